@@ -93,6 +93,7 @@ void cib_agents(struct reading *reading, const struct cib *cib, struct cib_agent
 		agents->sbd = true;
 		agents->watchdog_ms = watchdog_timeout < 0 ? WATCHDOG_MS : cib_time_ms(cib_get(timeout, "value")) / 2;
 	}
+	agents->sbd |= cib_has_bare_sbd(cib);
 	if (agents->sbd) {
 		add_agent_path(&list, SBD);
 		agents->watchdog_ms = agents->watchdog_ms == 0 ? WATCHDOG_MS : agents->watchdog_ms;

@@ -18,6 +18,9 @@ enum cib_note_kind {
 };
 
 #define CIB_NOTE_CONFINED "no-other-node" /* its id is the resource */
+#define CIB_NOTE_FAILED_DEVICE "failed-device"
+#define CIB_NOTE_OFFLINE "offline-node"
+#define CIB_INFINITY 1000000
 
 struct cib_note {
 	enum cib_note_kind kind;
@@ -29,6 +32,12 @@ struct cib_note {
 	const char *pcs, *crmsh;       /* the command that fixes it; NULL: none */
 	struct cib_element *temporary; /* the element that sets a temporary state; else NULL */
 	const char *set_command;       /* sets that state on a running cluster; NULL: it applies from the start */
+	const char *cause;             /* of "not-fenced": the sentences of the text that say why */
+	/* For what keeps resources off one node: */
+	const char *obstacle; /* the reason as a clause; NULL: this is another kind of note */
+	const char *node;
+	const char *resource; /* NULL: all */
+	bool of_promotion;    /* the resource may run there, but unpromoted */
 };
 
 /* The result of crm_verify on the user's CIB, before it is rewritten. */
@@ -56,6 +65,7 @@ struct cib_op_duration { /* the longest recorded duration of a resource's operat
 
 struct cib {
 	struct cib_element *root;
+	struct cib_element *saved; /* the status section as it was read; not part of the tree */
 	struct cib_verdict verdict;
 	bool has_status; /* false: the status section is empty, so ticket states are unknown */
 	uint32_t note_count, ticket_count, primary_count, duration_count;
@@ -91,10 +101,10 @@ const struct cib_note *cib_find_note(const struct cib *cib, const char *code);
 void cib_rewrite(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count);
 
 /*
- * Temporary states are standby, maintenance, bans, stopped or unmanaged resources, and revoked tickets. cib_rewrite()
- * adds a note for each. cib_clear_temporary_state() removes the states and their notes. cib_defer_temporary_state()
- * removes only those that would prevent the initial start of resources; the caller restores them afterwards with each
- * note's set_command.
+ * Temporary states are standby, maintenance, bans, stopped or unmanaged resources, revoked tickets, and what the
+ * status section records, such as fail counts. cib_rewrite() adds a note for each. cib_clear_temporary_state()
+ * removes the states and their notes. cib_defer_temporary_state() removes only those that would prevent the initial
+ * start of resources; the caller restores them afterwards with each note's set_command.
  */
 bool cib_has_temporary_state(const struct cib *cib);
 void cib_clear_temporary_state(struct cib *cib);
@@ -102,8 +112,8 @@ void cib_defer_temporary_state(struct cib *cib);
 
 /* Whether this fence agent cuts access to storage instead of power. */
 bool cib_is_fabric(const char *type);
-/* Whether the element is a location constraint that keeps the resource off the node, by its name. */
-bool cib_bans(const struct cib_element *constraint, const char *resource, const char *node);
+/* Whether sbd ran when the file was saved, and fencing is enabled without any device. */
+bool cib_has_bare_sbd(const struct cib *cib);
 /* The id of the first fencing device that can fence the node, or NULL. */
 const char *cib_fence_device(const struct cib *cib, const char *node);
 /* The next such device after `device`; the first if `device` is NULL. */
@@ -127,6 +137,10 @@ struct cib_service {
 	uint32_t colocation;    /* services that move together share this number; from 0, in file order */
 	uint32_t line;
 	uint32_t monitor_ms; /* monitor interval; 0: no monitor */
+	/* From cib_explain_services(); the texts are sentences, or NULL. */
+	uint32_t barred_nodes;   /* mask of the nodes on which it cannot run or, if promotable, be promoted */
+	const char *confinement; /* why at most one node is left for it */
+	const char *dependency;  /* a constraint that bars no particular node, but can keep it down */
 };
 
 struct cib_services {
@@ -136,6 +150,9 @@ struct cib_services {
 
 /* Lists the primitives of a rewritten CIB in file order, except fencing devices. `nodes` is the cluster size. */
 void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes, struct cib_services *services);
+/* Works out what keeps each service off each node. Temporary states count unless they have been cleared. */
+void cib_explain_services(struct reading *reading, const struct cib *cib, const struct cib_node *nodes,
+			  uint32_t count, struct cib_services *services);
 /* Whether it is a violation to be active on `running` nodes and promoted on `promoted` of them. */
 bool cib_is_multiple_active(const struct cib_service *service, uint32_t running, uint32_t promoted);
 

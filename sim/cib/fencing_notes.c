@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
+#include "sim/cib/location_rules.h"
 #include "sim/cib/rewrite.h"
 
 static bool is_device(const struct cib *cib, const struct cib_element *element)
@@ -19,7 +20,7 @@ static bool lists_host(const char *list, const char *name)
 	while (*(list += strspn(list, " ,;\t")) != '\0') {
 		size_t entry = strcspn(list, " ,;\t:=");
 
-		if (entry == size && memcmp(list, name, size) == 0)
+		if (entry == size && strncasecmp(list, name, size) == 0)
 			return true;
 		list += strcspn(list, " ,;\t");
 	}
@@ -28,6 +29,10 @@ static bool lists_host(const char *list, const char *name)
 
 static bool has_host_list(const struct cib *cib, const struct cib_element *device)
 {
+	const char *check = cib_value(cib, device, "instance_attributes", "pcmk_host_check");
+
+	if (*check != '\0' && strcmp(check, "static-list") != 0)
+		return false;
 	return cib_pair(cib, device, "instance_attributes", "pcmk_host_list") != NULL ||
 	       cib_pair(cib, device, "instance_attributes", "pcmk_host_map") != NULL;
 }
@@ -44,11 +49,15 @@ static bool knows_its_targets(const struct cib *cib, const struct cib_element *d
 /* Agents that precede a real device in a fencing level, and do not cut power themselves. */
 static const struct {
 	const char *type, *text;
+	const char *condition; /* for its success; NULL: it succeeds on a healthy node */
 } helpers[] = {
-	{"fence_heuristics_ping", NULL},
-	{"fence_kdump", "%s never succeeds in the simulation: no node writes a crash dump."},
-	{"fence_ack_manual", "%s never succeeds in the simulation: no administrator confirms that the node is off."},
-	{"meatware", "%s never succeeds in the simulation: no administrator confirms that the node is off."},
+	{"fence_heuristics_ping", NULL, NULL},
+	{"fence_kdump", "%s never succeeds in the simulation: no node writes a crash dump.",
+	 "while the node writes a crash dump"},
+	{"fence_ack_manual", "%s never succeeds in the simulation: no administrator confirms that the node is off.",
+	 "when an administrator confirms it"},
+	{"meatware", "%s never succeeds in the simulation: no administrator confirms that the node is off.",
+	 "when an administrator confirms it"},
 };
 
 /* The device's index in helpers[], or -1. */
@@ -60,10 +69,8 @@ static int helper_index(const struct cib *cib, const struct cib_element *device)
 	return -1;
 }
 
-static bool can_fence(const struct cib *cib, const struct cib_element *device, const char *node)
+static bool has_target(const struct cib *cib, const struct cib_element *device, const char *node)
 {
-	if (helper_index(cib, device) >= 0)
-		return false;
 	return !has_host_list(cib, device) ||
 	       lists_host(cib_value(cib, device, "instance_attributes", "pcmk_host_list"), node) ||
 	       lists_host(cib_value(cib, device, "instance_attributes", "pcmk_host_map"), node);
@@ -90,7 +97,7 @@ const char *cib_next_fence_device(const struct cib *cib, const char *device, con
 	const struct cib_element *at = device ? cib_by_id(cib->root, device) : cib->root;
 
 	while ((at = next_device(cib, at)) != NULL)
-		if (can_fence(cib, at, node))
+		if (helper_index(cib, at) < 0 && has_target(cib, at, node))
 			return cib_get(at, "id");
 	return NULL;
 }
@@ -100,17 +107,130 @@ const char *cib_fence_device(const struct cib *cib, const char *node)
 	return cib_next_fence_device(cib, NULL, node);
 }
 
-static void note_unfenced_node(struct reading *reading, struct cib *cib, const struct cib_element *node)
+/* ---- why a node cannot be fenced: each function returns sentences, or NULL if it can ---- */
+
+#define NOT_LISTED "A device needs the node's exact name in its pcmk_host_list or pcmk_host_map."
+
+/* A node cannot use a device that it may not run. */
+static const char *why_unusable(struct reading *reading, const struct cib *cib, const struct cib_element *device,
+				const struct cib_element *target)
+{
+	struct location_query query = {reading, cib, cib_first_in(cib, "nodes"), false, false};
+	const char *id = cib_get(device, "id"), *why = NULL;
+
+	for (; query.node != NULL; query.node = query.node->next) {
+		const struct cib_element *ban = cib_first_in(cib, "constraints");
+		const char *name = cib_get(query.node, "uname");
+
+		if (query.node == target)
+			continue;
+		while (ban != NULL && (!location_bans(&query, ban, device) || cib_is_temporary(cib, ban)))
+			ban = ban->next;
+		if (ban != NULL)
+			why = take_format(
+				reading,
+				"%s may run on no other node, so none can use it: the constraint %s bans it from %s.",
+				id, cib_get(ban, "id"), name);
+		else if (location_is_missing(&query, device))
+			why = take_format(
+				reading,
+				"%s may run on no other node, so none can use it: symmetric-cluster is false and no "
+				"constraint allows it on %s.",
+				id, name);
+		else
+			return NULL;
+	}
+	return why;
+}
+
+static const char *why_device_fails(struct reading *reading, const struct cib *cib, const struct cib_element *device,
+				    const struct cib_element *node)
+{
+	const char *id = cib_get(device, "id");
+	int index = helper_index(cib, device);
+
+	if (!has_target(cib, device, cib_get(node, "uname")))
+		return take_format(reading, "%s does not list it. " NOT_LISTED, id);
+	if (index >= 0 && helpers[index].condition != NULL)
+		return take_format(reading,
+				   "%s succeeds only %s. It needs a fencing level of its own, followed by a level "
+				   "that cuts the power.",
+				   id, helpers[index].condition);
+	return why_unusable(reading, cib, device, node);
+}
+
+static bool is_level_of(const struct cib *cib, const struct cib_element *level, const struct cib_element *node)
 {
 	const char *name = cib_get(node, "uname");
 
-	if (cib_fence_device(cib, name) != NULL)
-		return;
-	cib_note(reading, cib, CIB_SETTING, "not-fenced", name, node->line,
-		 "No fencing device can fence %s: if it becomes unreachable, "
-		 "its resources are not recovered.",
-		 name);
+	if (cib_has(level, "target-pattern"))
+		return cib_matches_pattern(cib_get(level, "target-pattern"), name);
+	if (cib_has(level, "target-attribute"))
+		return strcmp(cib_value(cib, node, "instance_attributes", cib_get(level, "target-attribute")),
+			      cib_get(level, "target-value")) == 0;
+	return strcasecmp(cib_get(level, "target"), name) == 0;
 }
+
+static const char *why_level_fails(struct reading *reading, const struct cib *cib, const struct cib_element *level,
+				   const struct cib_element *node)
+{
+	const char *list = cib_get(level, "devices"), *why = NULL;
+
+	while (why == NULL && *(list += strspn(list, ", ")) != '\0') {
+		const char *id = take_text(reading, list, strcspn(list, ", "));
+		const struct cib_element *device = cib_by_id(cib->root, id);
+
+		why = device == NULL ? take_format(reading, "%s does not exist.", id)
+				     : why_device_fails(reading, cib, device, node);
+		list += strlen(id);
+	}
+	return why == NULL ? NULL
+			   : take_format(reading, "Every device of fencing level %s must succeed, but %s",
+					 cib_get(level, "index"), why);
+}
+
+static const char *why_not_fenced(struct reading *reading, const struct cib *cib, const struct cib_element *node)
+{
+	const char *why = NULL;
+
+	for (const struct cib_element *level = cib_first_in(cib, "fencing-topology"); level; level = level->next)
+		if (is_level_of(cib, level, node) && (why = why_level_fails(reading, cib, level, node)) == NULL)
+			return NULL;
+	if (why != NULL) /* Pacemaker uses no device outside of a node's levels */
+		return why;
+	if (next_device(cib, cib->root) == NULL)
+		return "sbd runs, but Pacemaker does not use it. Without an sbd disk, set stonith-watchdog-timeout "
+		       "to "
+		       "twice SBD_WATCHDOG_TIMEOUT; with one, add a fence_sbd device.";
+	for (const struct cib_element *at = next_device(cib, cib->root); at != NULL; at = next_device(cib, at)) {
+		int index = helper_index(cib, at);
+
+		if (!has_target(cib, at, cib_get(node, "uname")) || (index >= 0 && helpers[index].condition == NULL))
+			continue;
+		why = why_device_fails(reading, cib, at, node);
+		if (why == NULL)
+			return NULL;
+	}
+	return why != NULL ? why : NOT_LISTED;
+}
+
+static void note_unfenced_node(struct reading *reading, struct cib *cib, const struct cib_element *node)
+{
+	const char *name = cib_get(node, "uname"), *why = why_not_fenced(reading, cib, node);
+	const struct cib_note *first = cib_find_note(cib, "not-fenced");
+
+	if (why == NULL)
+		return;
+	why = cib_user_spelling(reading, cib, why);
+	cib_note(reading, cib, CIB_SETTING, "not-fenced", name, node->line, "No fencing device can fence %s%s", name,
+		 first != NULL && strcmp(first->cause, why) == 0
+			 ? ", for the same reason."
+			 : take_format(reading, ": if it becomes unreachable, its resources are not recovered. %s",
+				       why))
+		->cause = why;
+}
+
+/* ---- special devices ---- */
 
 bool cib_is_fabric(const char *type)
 {
@@ -183,6 +303,33 @@ static void note_watchdog_devices(struct reading *reading, struct cib *cib, bool
 	}
 }
 
+static const struct cib_element *running_sbd(const struct cib *cib)
+{
+	const struct cib_element *pair = cib_property(cib, "have-watchdog");
+
+	return pair != NULL && cib_is_true(cib_get(pair, "value")) ? pair : NULL;
+}
+
+bool cib_has_bare_sbd(const struct cib *cib)
+{
+	const struct cib_element *enabled = cib_property(cib, "stonith-enabled");
+
+	return running_sbd(cib) != NULL && next_device(cib, cib->root) == NULL &&
+	       (enabled == NULL || !cib_is_false(cib_get(enabled, "value")));
+}
+
+/* The CIB does not say whether such an sbd has a disk, which decides when it resets a node. */
+static void note_unused_sbd(struct reading *reading, struct cib *cib)
+{
+	for (const struct cib_element *at = next_device(cib, cib->root); at != NULL; at = next_device(cib, at))
+		if (strstr(cib_inherited(cib, at, "type"), "sbd") != NULL)
+			return;
+	if (running_sbd(cib) != NULL && !cib_has_bare_sbd(cib))
+		cib_note(reading, cib, CIB_NOT_SIMULATED, "unused-sbd", "", running_sbd(cib)->line,
+			 "sbd runs (have-watchdog), but Pacemaker does not fence with it. Its own resets of a node "
+			 "are not simulated.");
+}
+
 void cib_note_fencing(struct reading *reading, struct cib *cib)
 {
 	const struct cib_element *enabled = cib_property(cib, "stonith-enabled");
@@ -191,9 +338,11 @@ void cib_note_fencing(struct reading *reading, struct cib *cib)
 	bool has_watchdog = watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0;
 
 	note_watchdog_devices(reading, cib, has_watchdog);
+	if (!has_watchdog)
+		note_unused_sbd(reading, cib);
 	if (enabled != NULL && cib_is_false(cib_get(enabled, "value")))
 		return;
-	if (!has_watchdog && next_device(cib, cib->root) == NULL) {
+	if (!has_watchdog && next_device(cib, cib->root) == NULL && !cib_has_bare_sbd(cib)) {
 		cib_note(reading, cib, CIB_SETTING, "no-fencing-device", "", 0,
 			 "Fencing is enabled but no fencing device is configured: "
 			 "Pacemaker does not start any resource.");

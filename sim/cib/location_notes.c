@@ -1,84 +1,248 @@
-/* Notes the resources that location constraints leave with no node to fail over to. */
+/* Explains why a resource has no node to fail over to. */
 #include <string.h>
-#include <strings.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/location_rules.h"
 #include "sim/cib/rewrite.h"
 
-#define SCORE_NEVER (-1000000)
+#define COLOCATION_DEPTH_MAX 4u /* colocations may form a cycle */
 
-static bool is_ban(const struct cib_element *element)
+struct obstacle_search {
+	struct location_query query;
+	const struct cib_element *subject; /* the resource that the text calls "it" */
+	bool is_direct;                    /* only lasting constraints on the subject itself */
+	uint32_t line;                     /* of the first constraint that was found */
+};
+
+static const char *name_in(const struct obstacle_search *search, const struct cib_element *resource)
 {
-	const char *role = cib_get(element, "role");
-
-	return cib_number(cib_get(element, "score"), 0) <= SCORE_NEVER &&
-	       (*role == '\0' || strcasecmp(role, "Started") == 0);
+	return resource == search->subject ? "it" : cib_get(resource, "id");
 }
 
-/* Only rules that consist of node names are evaluated: other attributes change while the cluster runs. */
-static bool rule_selects(const struct cib_element *rule, const char *node)
+static struct cib_element *find_resource(const struct cib *cib, const char *id)
 {
-	bool any = false, all = true;
+	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
 
-	for (const struct cib_element *at = rule->first; at != NULL; at = at->next) {
-		const char *operation = cib_get(at, "operation");
-		bool is_equal = strcasecmp(cib_get(at, "value"), node) == 0;
-		bool holds = strcmp(cib_get(at, "attribute"), "#uname") == 0 &&
-			     strcmp(operation, is_equal ? "eq" : "ne") == 0;
-
-		any = any || holds;
-		all = all && holds;
-	}
-	return any && (all || strcmp(cib_get(rule, "boolean-op"), "or") == 0);
+	return *id == '\0' || resources == NULL ? NULL : cib_by_id(resources, id);
 }
 
-bool cib_bans(const struct cib_element *constraint, const char *resource, const char *node)
+/* ---- one node: each function returns a clause, or NULL ---- */
+
+static const char *find_ban(struct obstacle_search *search, const struct cib_element *resource)
 {
-	if (!cib_is(constraint, "rsc_location") || strcmp(cib_get(constraint, "rsc"), resource) != 0)
-		return false;
-	for (const struct cib_element *rule = constraint->first; rule != NULL; rule = rule->next)
-		if (cib_is(rule, "rule") && is_ban(rule) && rule_selects(rule, node))
-			return true;
-	return is_ban(constraint) && strcasecmp(cib_get(constraint, "node"), node) == 0;
-}
+	const struct location_query *query = &search->query;
+	const char *node = cib_get(query->node, "uname"), *unset;
 
-static void note_resource(struct reading *reading, struct cib *cib, const char *resource)
-{
-	const struct cib_element *configuration = cib_child(cib->root, "configuration");
-	const struct cib_element *nodes = cib_child(configuration, "nodes"),
-				 *constraints = cib_child(configuration, "constraints");
-	const char *allowed = NULL, *reasons = "";
-	uint32_t line = 0;
-
-	if (nodes == NULL || constraints == NULL)
-		return;
-	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next) {
-		const struct cib_element *ban = constraints->first;
-		const char *name = cib_get(node, "uname");
-
-		/* The constraints of "move" and "ban" have their own note. */
-		while (ban != NULL && (!cib_bans(ban, resource, name) || strncmp(cib_get(ban, "id"), "cli-", 4) == 0))
-			ban = ban->next;
-		if (ban == NULL && allowed != NULL)
-			return;
-		if (ban == NULL) {
-			allowed = name;
+	for (const struct cib_element *at = cib_first_in(query->cib, "constraints"); at != NULL; at = at->next) {
+		if (!location_bans(query, at, resource) || (search->is_direct && cib_is_temporary(query->cib, at)))
 			continue;
-		}
-		line = *reasons ? line : ban->line;
-		reasons = take_format(reading, "%s%s%s bans it from %s", reasons, *reasons ? ", " : "",
-				      cib_get(ban, "id"), name);
+		search->line = search->line ? search->line : at->line;
+		unset = location_unset_attribute(query->reading, query->cib, at);
+		if (unset != NULL)
+			return take_format(query->reading,
+					   "the constraint %s tests the node attribute %s, which no node has in this "
+					   "CIB and no simulated agent sets",
+					   cib_get(at, "id"), unset);
+		return take_format(query->reading, "the constraint %s bans %s from %s", cib_get(at, "id"),
+				   name_in(search, resource), node);
 	}
-	if (*reasons)
-		cib_note(reading, cib, CIB_SETTING, CIB_NOTE_CONFINED, resource, line,
-			 "%s can run %s%s: the constraint %s.", resource, allowed ? "only on " : "on no node",
-			 allowed ? allowed : "", reasons);
+	if (cib_is(resource->parent, "resources") && location_is_missing(query, resource))
+		return take_format(query->reading, "symmetric-cluster is false and no constraint allows %s on %s",
+				   name_in(search, resource), node);
+	return NULL;
+}
+
+static const char *find_noted(const struct obstacle_search *search, const struct cib_element *resource)
+{
+	const struct cib *cib = search->query.cib;
+
+	for (const struct cib_note *note = cib->notes; note < cib->notes + cib->note_count; note++)
+		if (note->obstacle != NULL && strcmp(note->node, cib_get(search->query.node, "uname")) == 0 &&
+		    (search->query.promoted || !note->of_promotion) &&
+		    (note->resource == NULL || strcmp(note->resource, cib_get(resource, "id")) == 0))
+			return note->obstacle;
+	return NULL;
+}
+
+static const char *find_own(struct obstacle_search *search, const struct cib_element *resource)
+{
+	const char *clause = find_noted(search, resource);
+
+	return clause != NULL ? clause : find_ban(search, resource);
+}
+
+static const char *find_obstacle(struct obstacle_search *search, const struct cib_element *resource, uint32_t depth);
+
+static const char *find_by_colocation(const struct obstacle_search *search, const struct cib_element *resource,
+				      uint32_t depth)
+{
+	const struct cib *cib = search->query.cib;
+
+	for (const struct cib_element *at = cib_first_in(cib, "constraints"); at != NULL; at = at->next) {
+		struct obstacle_search other = *search;
+		const struct cib_element *primary;
+		const char *clause;
+
+		if (!cib_is(at, "rsc_colocation") || strcmp(cib_get(at, "rsc"), cib_get(resource, "id")) != 0 ||
+		    cib_number(cib_get(at, "score"), 0) < CIB_INFINITY || cib_has(at, "node-attribute") ||
+		    (cib_is_promoted_role(cib_get(at, "rsc-role")) && !search->query.promoted))
+			continue;
+		primary = find_resource(cib, cib_get(at, "with-rsc"));
+		other.query.promoted = cib_is_promoted_role(cib_get(at, "with-rsc-role"));
+		clause = primary == NULL ? NULL : find_obstacle(&other, primary, depth + 1);
+		if (clause != NULL)
+			return take_format(search->query.reading, "%s must run with %s and %s",
+					   name_in(search, resource), cib_get(primary, "id"), clause);
+	}
+	return NULL;
+}
+
+/* Looks at the resource's members, the resource, its parents, and what these are colocated with. */
+static const char *find_obstacle(struct obstacle_search *search, const struct cib_element *resource, uint32_t depth)
+{
+	const char *clause = NULL;
+
+	for (const struct cib_element *at = resource; at != NULL && clause == NULL; at = cib_walk(at, resource))
+		if (cib_is_service(search->query.cib, at))
+			clause = find_own(search, at);
+	for (const struct cib_element *at = resource; !cib_is(at, "resources") && clause == NULL; at = at->parent) {
+		clause = at == resource ? NULL : find_own(search, at);
+		if (clause == NULL && depth < COLOCATION_DEPTH_MAX)
+			clause = find_by_colocation(search, at, depth);
+	}
+	return clause;
+}
+
+/* ---- all nodes ---- */
+
+static bool has_promotable(const struct cib *cib, const struct cib_element *resource)
+{
+	for (const struct cib_element *at = resource; at != NULL; at = cib_walk(at, resource))
+		if (cib_is(at, "primitive"))
+			return cib_is_promotable(cib, at);
+	return false;
+}
+
+/* A sentence if at most one node is left, else NULL. */
+static const char *describe_confinement(struct obstacle_search *search)
+{
+	struct reading *reading = search->query.reading;
+	const char *allowed = NULL, *reasons = "";
+
+	for (const struct cib_element *node = cib_first_in(search->query.cib, "nodes"); node; node = node->next) {
+		const char *clause;
+
+		search->query.node = node;
+		clause = search->is_direct ? find_ban(search, search->subject)
+					   : find_obstacle(search, search->subject, 0);
+		if (clause == NULL && allowed != NULL)
+			return NULL;
+		if (clause == NULL)
+			allowed = cib_get(node, "uname");
+		else if (strstr(take_format(reading, "%s;", reasons), take_format(reading, "%s;", clause)) == NULL)
+			reasons = take_format(reading, "%s%s%s", reasons, *reasons ? "; " : "", clause);
+	}
+	return *reasons == '\0'
+		       ? NULL
+		       : take_format(reading, "can %s %s%s: %s.", search->query.promoted ? "be promoted" : "run",
+				     allowed ? "only on " : "on no node", allowed ? allowed : "", reasons);
+}
+
+static const char *describe_in_either_role(struct obstacle_search *search)
+{
+	const char *text = describe_confinement(search);
+
+	if (text == NULL && has_promotable(search->query.cib, search->subject)) {
+		search->query.promoted = true;
+		text = describe_confinement(search);
+	}
+	return text ? take_format(search->query.reading, "%s %s", cib_get(search->subject, "id"), text) : NULL;
 }
 
 void cib_note_locations(struct reading *reading, struct cib *cib)
 {
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is(at, "group") || cib_is(at, "clone") || cib_is(at, "master") || cib_is(at, "bundle") ||
-		    (cib_is(at, "primitive") && strcmp(cib_inherited(cib, at, "class"), "stonith") != 0))
-			note_resource(reading, cib, cib_get(at, "id"));
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
+		struct obstacle_search search = {.query = {reading, cib}, .subject = at, .is_direct = true};
+		const char *text = cib_is_service(cib, at) ? describe_in_either_role(&search) : NULL;
+
+		if (text != NULL)
+			cib_note(reading, cib, CIB_SETTING, CIB_NOTE_CONFINED, cib_get(at, "id"),
+				 search.line ? search.line : at->line, "%s", text);
+	}
+}
+
+/* ---- services ---- */
+
+/* The primitive or its parent with that id, or NULL. */
+static const struct cib_element *self_or_parent(const struct cib_element *primitive, const char *id)
+{
+	while (!cib_is(primitive, "resources") && strcmp(cib_get(primitive, "id"), id) != 0)
+		primitive = primitive->parent;
+	return cib_is(primitive, "resources") ? NULL : primitive;
+}
+
+/* The outermost resource comes first, so that the members of a banned group share one sentence. */
+static const char *confinement_of(struct reading *reading, const struct cib *cib, const struct cib_element *resource)
+{
+	struct obstacle_search search = {.query = {reading, cib}, .subject = resource};
+	const char *text = NULL;
+
+	if (!cib_is(resource->parent, "resources"))
+		text = confinement_of(reading, cib, resource->parent);
+	return text != NULL ? text : describe_in_either_role(&search);
+}
+
+/* A constraint that bars no particular node, but can keep the primitive down. */
+static const char *describe_dependency(struct reading *reading, const struct cib *cib,
+				       const struct cib_element *primitive, const struct cib_element *constraint)
+{
+	const char *id = cib_get(constraint, "id"), *kind = cib_get(constraint, "kind"), *text;
+	const struct cib_element *first;
+
+	if (cib_is(constraint, "rsc_colocation") && cib_number(cib_get(constraint, "score"), 0) <= -CIB_INFINITY &&
+	    self_or_parent(primitive, cib_get(constraint, "rsc")) != NULL)
+		return take_format(reading,
+				   "The constraint %s never lets %s share a node with %s; a finite score would.", id,
+				   cib_get(constraint, "rsc"), cib_get(constraint, "with-rsc"));
+	if (!cib_is(constraint, "rsc_order") || self_or_parent(primitive, cib_get(constraint, "then")) == NULL ||
+	    (*kind != '\0' ? strcmp(kind, "Mandatory") != 0 : cib_number(cib_get(constraint, "score"), 1) == 0) ||
+	    strcmp(cib_get(constraint, "first-action"), "stop") == 0 ||
+	    strcmp(cib_get(constraint, "then-action"), "stop") == 0)
+		return NULL;
+	first = find_resource(cib, cib_get(constraint, "first"));
+	text = first == NULL ? NULL : confinement_of(reading, cib, first);
+	return text == NULL ? NULL
+			    : take_format(reading, "The constraint %s makes %s wait for %s, and %s", id,
+					  cib_get(constraint, "then"), cib_get(first, "id"), text);
+}
+
+static bool may_run(struct reading *reading, const struct cib *cib, const struct cib_service *service,
+		    const char *node)
+{
+	const struct cib_element *primitive = find_resource(cib, service->id);
+	struct obstacle_search search = {
+		.query = {reading, cib, cib_first_in(cib, "nodes"), service->kind == CIB_PROMOTABLE}};
+
+	while (search.query.node != NULL && strcmp(cib_get(search.query.node, "uname"), node) != 0)
+		search.query.node = search.query.node->next;
+	return search.query.node == NULL || find_obstacle(&search, primitive, 0) == NULL;
+}
+
+void cib_explain_services(struct reading *reading, const struct cib *cib, const struct cib_node *nodes,
+			  uint32_t count, struct cib_services *services)
+{
+	for (struct cib_service *service = services->services; service < services->services + services->count;
+	     service++) {
+		const struct cib_element *primitive = find_resource(cib, service->id);
+
+		if (primitive == NULL)
+			continue;
+		for (uint32_t i = 0; i < count; i++)
+			if (nodes[i].name != NULL && !may_run(reading, cib, service, nodes[i].name))
+				service->barred_nodes |= 1u << i;
+		service->confinement = confinement_of(reading, cib, primitive);
+		for (const struct cib_element *at = cib_first_in(cib, "constraints"); at && !service->dependency;
+		     at = at->next)
+			service->dependency = describe_dependency(reading, cib, primitive, at);
+	}
 }

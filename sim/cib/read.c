@@ -79,7 +79,9 @@ static void extract_status(struct reading *reading, struct cib *cib)
 			record_duration(reading, cib, at);
 	}
 	cib_find_primaries(reading, cib);
-	cib_remove_children(status);
+	cib->saved = cib_add(reading, NULL, "status", status->line);
+	while (status->first != NULL)
+		cib_move(status->first, cib->saved);
 }
 
 /* Checked before crm_verify runs, which takes half a minute for 30000 resources. */

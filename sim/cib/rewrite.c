@@ -69,6 +69,7 @@ void cib_rewrite(struct reading *reading, struct cib *cib, struct cib_node *node
 	cib_drop_former_nodes(reading, cib, nodes, count);
 	cib_assign_node_ids(reading, cib, nodes, count);
 	cib_note_settings(reading, cib);
+	cib_note_status(reading, cib);
 	cib_note_locations(reading, cib);
 	cib_freeze_tickets(reading, cib);
 	cib_note_fencing(reading, cib);

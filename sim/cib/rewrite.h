@@ -6,6 +6,9 @@
 
 /* Notes the settings that affect every result. Must run before resources and dates are rewritten. */
 void cib_note_settings(struct reading *reading, struct cib *cib);
+/* Notes what the status section had recorded, and keeps the node attributes that constraints depend on. */
+void cib_note_status(struct reading *reading, struct cib *cib);
+bool cib_was_online(const struct cib_element *node_state);
 /* Notes the resources that are banned from all nodes but one, or from all. */
 void cib_note_locations(struct reading *reading, struct cib *cib);
 /* Notes nodes that no device can fence, and devices that are simulated differently. */

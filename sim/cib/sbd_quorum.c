@@ -20,6 +20,7 @@ uint32_t sbd_excessive_sync_timeout_s(const struct vq_config *config, uint32_t w
 void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct vq_config *config)
 {
 	const struct cib_element *timeout = cib_property(cib, "stonith-watchdog-timeout");
+	const struct cib_element *have_watchdog = cib_property(cib, "have-watchdog");
 	const char *property = cib_user_spelling(reading, cib, "stonith-watchdog-timeout");
 	struct cib_agents agents;
 	uint32_t watchdog_s, sync_s;
@@ -27,6 +28,8 @@ void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct 
 	cib_agents(reading, cib, &agents);
 	if (!agents.sbd || agents.sbd_disks)
 		return;
+	if (timeout == NULL || cib_number(cib_get(timeout, "value"), 0) == 0)
+		timeout = have_watchdog;
 	watchdog_s = (agents.watchdog_ms + 999) / 1000;
 	sync_s = sbd_excessive_sync_timeout_s(config, watchdog_s);
 	if (sbd_needs_both_nodes(config))
@@ -46,6 +49,8 @@ void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct 
 			 property, 2 * (sync_s + WATCHDOG_MARGIN_S));
 	cib_note(reading, cib, CIB_CHANGED, "sbd-watchdog-timeout", "", timeout->line,
 		 "SBD_WATCHDOG_TIMEOUT is not in the CIB. The simulation assumes %u s, %s%s.", watchdog_s,
-		 cib_number(cib_get(timeout, "value"), 0) < 0 ? "the default, with a negative " : "half of ",
+		 timeout == have_watchdog ? "the default, and no disk, as there is neither a device nor "
+		 : cib_number(cib_get(timeout, "value"), 0) < 0 ? "the default, with a negative "
+								: "half of ",
 		 property);
 }

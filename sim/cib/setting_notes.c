@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/location_rules.h"
 #include "sim/cib/rewrite.h"
 
 enum setting_scope { IN_CLUSTER, IN_RESOURCE, IN_NODE };
@@ -126,6 +127,10 @@ static void note_pair(struct reading *reading, struct cib *cib, struct cib_eleme
 							      cib_shell_word(reading, owner_id));
 		note->temporary = row->pcs == NULL ? pair : NULL;
 		note->set_command = command_to_set(reading, row, owner_id);
+		if (strcmp(name, "standby") == 0) {
+			note->node = owner_id;
+			note->obstacle = take_format(reading, "%s is in standby", owner_id);
+		}
 	}
 }
 
@@ -163,12 +168,34 @@ static bool has_expired(struct reading *reading, const struct cib *cib, const st
 	return false;
 }
 
+/* DRBD's fence-peer handler adds this constraint, and its unfence handler removes it. */
+static void note_drbd_constraint(struct reading *reading, struct cib *cib, struct cib_element *constraint)
+{
+	const char *id = cib_get(constraint, "id");
+
+	if (strncmp(id, "drbd-fence-by-handler", 21) != 0)
+		return;
+	cib_note(reading, cib, CIB_SETTING, "drbd-fence", id, constraint->line,
+		 "DRBD added %s when it lost its peer, so that outdated data is not promoted. If it outlasts the "
+		 "resync, check DRBD's unfence handler. Remove it only when drbdadm status shows every disk as "
+		 "UpToDate.",
+		 id)
+		->temporary = constraint;
+}
+
+static bool is_on_promotion(const struct cib_element *constraint)
+{
+	return cib_is_promoted_role(cib_get(constraint, "role")) ||
+	       (constraint->first != NULL && cib_is_promoted_role(cib_get(constraint->first, "role")));
+}
+
 /* The constraints that "move" and "ban" leave behind. */
 static void note_cli_constraint(struct reading *reading, struct cib *cib, struct cib_element *constraint)
 {
 	const char *id = cib_get(constraint, "id"), *resource = cib_get(constraint, "rsc"),
 		   *node = cib_get(constraint, "node");
-	bool prefers = strncmp(id, "cli-prefer-", 11) == 0, bans = strncmp(id, "cli-ban-", 8) == 0;
+	bool prefers = strncmp(id, "cli-prefer-", 11) == 0,
+	     bans = strncmp(id, "cli-ban-", 8) == 0 || strncmp(id, "cli-standby-", 12) == 0;
 	struct cib_note *note;
 
 	if ((!prefers && !bans) || has_expired(reading, cib, constraint))
@@ -180,8 +207,9 @@ static void note_cli_constraint(struct reading *reading, struct cib *cib, struct
 					      "Left behind by a \"move\": whenever %s returns, %s moves "
 					      "back to it.",
 					      node, resource)
-				: take_format(reading, "Left behind by a \"ban\" or \"move\": %s never runs on %s.",
-					      resource, node));
+				: take_format(reading, "Left behind by a \"ban\" or \"move\": %s %s on %s.", resource,
+					      is_on_promotion(constraint) ? "is never promoted" : "never runs",
+					      node));
 	note->pcs = take_format(reading, "pcs resource clear %s", cib_shell_word(reading, resource));
 	note->crmsh = take_format(reading, "crm resource clear %s", cib_shell_word(reading, resource));
 	note->temporary = constraint;
@@ -240,6 +268,9 @@ static void note_missing_utilization(struct reading *reading, struct cib *cib, c
 			continue;
 		note = cib_note(reading, cib, CIB_SETTING, "utilization", resource, requirement->line,
 				"%s never runs on %s, which has no utilization attribute %s.", resource, uname, name);
+		note->node = uname;
+		note->resource = resource;
+		note->obstacle = take_format(reading, "%s has no utilization attribute %s", uname, name);
 		note->pcs = take_format(reading, "pcs node utilization %s %s=NUMBER", shell_name, name);
 		note->crmsh = take_format(reading, "crm node utilization %s set %s NUMBER", shell_name, name);
 	}
@@ -286,6 +317,8 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 void cib_note_settings(struct reading *reading, struct cib *cib)
 {
 	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
+		if (cib_is(at, "rsc_location"))
+			note_drbd_constraint(reading, cib, at);
 		if (cib_is(at, "rsc_location"))
 			note_cli_constraint(reading, cib, at);
 		else if (cib_is(at, "rsc_order"))

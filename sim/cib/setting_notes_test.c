@@ -288,7 +288,7 @@ static void check_locations(struct fake_cib *fake)
 	for (uint32_t i = 0; i < fake->cib.note_count; i++)
 		if (strcmp(fake->cib.notes[i].code, CIB_NOTE_CONFINED) == 0)
 			confined = take_format(&fake->reading, "%s%s", confined, fake->cib.notes[i].id);
-	assert_string_equal(confined, "ab");
+	assert_string_equal(confined, "abd"); /* no node has a site, so d is banned everywhere */
 }
 
 #define LOCATION(id, resource, rest) "\n<rsc_location id=\"" id "\" rsc=\"" resource "\" " rest "</rsc_location>"

@@ -2,7 +2,7 @@
  * Prints what votesim derives from a CIB, for the Python tests.
  *
  * usage: tool_cib PART FILE ID=NAME...
- * PART: cib (rewritten), notes, services, agents, verdict, or make:DIRECTORY:PROGRAM (installs the stub agent)
+ * PART: cib (rewritten), notes, services, causes, agents, verdict, or make:DIRECTORY:PROGRAM (installs the stub agent)
  */
 #include <stdlib.h>
 #include <string.h>
@@ -51,6 +51,20 @@ static void print_services(struct cib_tool *tool, const struct cib *cib)
 	}
 }
 
+static void print_causes(struct cib_tool *tool, const struct cib *cib)
+{
+	struct cib_services services;
+
+	cib_services(&tool->reading, cib, tool->count, &services);
+	cib_explain_services(&tool->reading, cib, tool->nodes, tool->count, &services);
+	for (uint32_t i = 0; i < services.count; i++) {
+		const struct cib_service *service = &services.services[i];
+
+		if (service->confinement != NULL || service->dependency != NULL)
+			(void)printf("%s\n", service->confinement ? service->confinement : service->dependency);
+	}
+}
+
 static void print_agents(struct cib_tool *tool, const struct cib *cib)
 {
 	char *directory = strchr(tool->part, ':'), *program = directory == NULL ? NULL : strrchr(directory, ':');
@@ -86,6 +100,8 @@ static void run(void *context)
 		print_notes(&cib);
 	else if (strcmp(tool->part, "services") == 0)
 		print_services(tool, &cib);
+	else if (strcmp(tool->part, "causes") == 0)
+		print_causes(tool, &cib);
 	else
 		print_agents(tool, &cib);
 }

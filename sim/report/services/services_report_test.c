@@ -55,12 +55,17 @@ static void the_table_shows_downtime_overlap_and_outage(void **unused)
 
 static void a_recovery_on_the_rebooted_node_is_no_failover(void **unused)
 {
-	struct outcome_placement placements[] = {{FS, ALFA, S(14), S(60), false}, {FS, ALFA, S(99), S(200), false}};
+	/* The disk of the same group does move. */
+	struct outcome_placement placements[] = {{DISK, ALFA, S(12), S(60), true},
+						 {FS, ALFA, S(14), S(60), false},
+						 {DISK, BRAVO, S(70), S(95), true},
+						 {DISK, ALFA, S(97), S(200), true},
+						 {FS, ALFA, S(99), S(200), false}};
 	struct outcome_downtime downtime = {FS, S(60), S(100), false};
 	struct outcome_power_off off = {ALFA, S(60), S(90), false, OUTAGE_NONE, false};
 	struct outcome_run run = {.end_ns = S(200),
 				  .event_ns = crash_ns,
-				  .placement_count = 2,
+				  .placement_count = COUNT(placements),
 				  .placements = placements,
 				  .downtime_count = 1,
 				  .downtimes = &downtime,
@@ -68,15 +73,15 @@ static void a_recovery_on_the_rebooted_node_is_no_failover(void **unused)
 				  .power_offs = &off};
 	struct outcome_sequence sequence = {"crash-alfa", 1, crash, scenario, 1, &run, OUTAGE_NONE};
 	struct outcome outcome = outcome_of(&sequence, 1, true);
-	struct cib_note bans[] = {{.code = CIB_NOTE_CONFINED, .id = "export", .text = "Of another group."},
-				  {.code = CIB_NOTE_CONFINED, .id = "fs", .text = "The reason."}};
+	struct cib_service explained[] = {services[DISK], services[FS], services[EXPORT]};
 	struct outage_analysis analysis;
 	const struct summary_line *lines;
 	uint32_t count;
 
 	(void)unused;
-	outcome.cib.notes = bans;
-	outcome.cib.note_count = COUNT(bans);
+	explained[EXPORT].confinement = "Other.";
+	explained[FS].confinement = "The reason.";
+	outcome.services.services = explained;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(cell(&analysis, "crash", analysis.groups[0].name), "NO FAILOVER, down 40 s");
 	lines = services_summary(&analysis, &count);
@@ -385,9 +390,7 @@ static void advice_for_a_pinned_service(void **unused)
 	static uint64_t event_ns = S(60);
 	static struct outcome_placement placement = {FS, ALFA, S(14), S(60), false};
 	static struct outcome_downtime downtime = {FS, S(60), S(200), true};
-	struct reading reading = {0};
-	struct cib_element root = {.name = "cib"};
-	struct cib_element *location = cib_add(&reading, &root, "rsc_location", 0);
+	struct cib_service explained[] = {services[DISK], services[FS], services[EXPORT]};
 	struct outcome outcome = outcome_without_fencing();
 	struct outcome_run run = {.seed = 1,
 				  .end_ns = S(200),
@@ -397,32 +400,36 @@ static void advice_for_a_pinned_service(void **unused)
 				  .placements = &placement,
 				  .downtimes = &downtime};
 	struct outcome_sequence input = {"crash-alfa", 1, &crashes, scenario, 1, &run, OUTAGE_NONE};
-	struct cib_note no_device = {.code = "not-fenced", .id = "alfa.example.net"};
+	struct cib_note no_device = {.code = "not-fenced", .id = "alfa.example.net", .cause = "The cause."};
 	struct outage_analysis analysis;
 	const struct summary_line *lines;
 	uint32_t count;
 
 	(void)unused;
-	cib_set(&reading, location, "rsc", "fs");
-	cib_set(&reading, location, "node", "bravo.example.net");
-	cib_set(&reading, location, "score", "-100");
-	outcome.cib.root = &root;
+	outcome.services.services = explained;
 	outcome.sequences = &input;
 	outcome.sequence_count = 1;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_STAYS_DOWN);
 	analysis.findings[0].lacks_quorum = false;
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).command, "crm_resource --why");
-	cib_set(&reading, location, "score", "-INFINITY");
-	assert_string_equal(
-		advice_selected(&analysis, &analysis.findings[0]).text,
-		"The location constraints of fs allow no other node. Change them to allow a second node.");
+	explained[FS].dependency = "Apart.";
+	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text, "Apart.");
+	explained[FS].barred_nodes = 1u << BRAVO;
+	explained[FS].confinement = "Pinned.";
+	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text,
+			    "Pinned. Allow it on another node.");
 
 	outcome.fences = true;
 	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "second fencing level"));
+	analysis.findings[0].advice = 1; /* as if the confirmation had not helped */
+	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text,
+			    "Pinned. Allow it on another node.");
+	analysis.findings[0].advice = 0;
 	outcome.cib.notes = &no_device;
 	outcome.cib.note_count = 1;
-	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "no device can fence it"));
+	assert_non_null(
+		strstr(advice_selected(&analysis, &analysis.findings[0]).text, "no device can fence it. The cause."));
 
 	lines = services_summary(&analysis, &count);
 	assert_non_null(strstr(lines[count - 1].text, "when a node crashes"));
@@ -430,7 +437,6 @@ static void advice_for_a_pinned_service(void **unused)
 	lines = services_summary(&analysis, &count);
 	assert_string_equal(lines[count - 1].text, "A node crash can leave fs down.");
 	analysis_free(&analysis);
-	arena_free(reading.arena.blocks);
 }
 
 /*

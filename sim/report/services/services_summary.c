@@ -50,19 +50,37 @@ static void add_errors(struct summary_lines *lines)
 					 count == 1 ? "" : "s", reason));
 }
 
+/* Appends why the group cannot move or run. The shortest reason is the root: colocated services quote it. */
+static const char *append_reason(struct outage_analysis *analysis, const char *text, const struct outage_group *group,
+				 bool is_idle)
+{
+	const struct outcome *outcome = analysis->outcome;
+	const char *best = NULL, *dependency = NULL;
+
+	for (uint32_t i = 0; i < group->count; i++) {
+		const struct cib_service *service = &outcome->services.services[group->services[i]];
+
+		if (service->confinement != NULL && (best == NULL || strlen(service->confinement) < strlen(best)) &&
+		    (!is_idle || service->barred_nodes == (1u << outcome->node_count) - 1))
+			best = service->confinement;
+		dependency = dependency ? dependency : service->dependency;
+	}
+	best = best ? best : is_idle ? NULL : dependency;
+	return best == NULL || strstr(text, best) != NULL ? text : analysis_format(analysis, "%s %s", text, best);
+}
+
 /* Returns true if some services never ran. */
 static bool add_never_started(struct summary_lines *lines)
 {
 	struct outage_analysis *analysis = lines->analysis;
+	const char *text = "NOT RUNNING: all resources are down before any failure.";
 
 	if (analysis->idle.count == 0)
 		return false;
-	if (analysis->group_count == 0)
-		add_line(lines, true, "NOT RUNNING: all resources are down before any failure.");
-	else
-		add_line(lines, true,
-			 analysis_format(analysis, "NOT RUNNING: %s %s down before any failure.",
-					 describe_idle(analysis), analysis->idle.count > 1 ? "are" : "is"));
+	if (analysis->group_count != 0)
+		text = analysis_format(analysis, "NOT RUNNING: %s %s down before any failure.",
+				       describe_idle(analysis), analysis->idle.count > 1 ? "are" : "is");
+	add_line(lines, true, append_reason(analysis, text, &analysis->idle, true));
 	return true;
 }
 
@@ -100,6 +118,14 @@ static bool has_problem(const struct outage_analysis *analysis, enum outage_prob
 	return false;
 }
 
+static bool lacks_failover(const struct outage_analysis *analysis)
+{
+	for (uint32_t i = 0; i < analysis->failure_count * analysis->group_count; i++)
+		if (analysis->cells[i].without_failover)
+			return true;
+	return false;
+}
+
 /* Only the first finding of each kind. Power losses get a separate line. */
 static void add_findings(struct summary_lines *lines, bool all_ran)
 {
@@ -117,35 +143,9 @@ static void add_findings(struct summary_lines *lines, bool all_ran)
 		before = finding->problem;
 		add_line(lines, finding_is_fixable(finding), services_headline(analysis, finding));
 	}
-	if (all_ran && analysis->finding_count == 0 && analysis->run_count > analysis->unfinished)
+	if (all_ran && analysis->finding_count == 0 && analysis->run_count > analysis->unfinished &&
+	    !lacks_failover(analysis))
 		add_line(lines, false, "All resources recovered automatically.");
-}
-
-static bool confines(const struct outage_analysis *analysis, const struct cib_note *note,
-		     const struct outage_group *group)
-{
-	if (strcmp(note->code, CIB_NOTE_CONFINED) != 0 && strcmp(note->code, "utilization") != 0)
-		return false;
-	for (uint32_t i = 0; i < group->count; i++) {
-		const struct cib_service *service = &analysis->outcome->services.services[group->services[i]];
-
-		if (strcmp(note->id, service->id) == 0 || strcmp(note->id, service->top) == 0)
-			return true;
-	}
-	return false;
-}
-
-/* What the CIB says about a group that no other node took over. */
-static const char *why_no_failover(struct outage_analysis *analysis, const struct outage_group *group)
-{
-	const struct cib *cib = &analysis->outcome->cib;
-
-	for (uint32_t i = 0; i < cib->note_count; i++)
-		if (confines(analysis, &cib->notes[i], group))
-			return cib->notes[i].text;
-	return cib_find_note(cib, "symmetric-cluster")
-		       ? "With symmetric-cluster=false, check that a location constraint allows another node."
-		       : "Check the constraints.";
 }
 
 /* Whether the summary's line on resources that stay down is about a crash and nothing else. */
@@ -182,12 +182,9 @@ static void add_crash(struct summary_lines *lines)
 				down = analysis_format(analysis, "%s%s%s", down, *down ? ", " : "",
 						       analysis->groups[group].name);
 			if (cell->without_failover) {
-				const char *why = why_no_failover(analysis, &analysis->groups[group]);
-
 				stuck = analysis_format(analysis, "%s%s%s", stuck, *stuck ? ", " : "",
 							analysis->groups[group].name);
-				if (strstr(reasons, why) == NULL)
-					reasons = analysis_format(analysis, "%s %s", reasons, why);
+				reasons = append_reason(analysis, reasons, &analysis->groups[group], false);
 			}
 			if (span->count == cell->without_failover)
 				continue;
@@ -200,11 +197,16 @@ static void add_crash(struct summary_lines *lines)
 	if (*down && !headline_is_of_crash(analysis))
 		add_line(lines, true, analysis_format(analysis, "A node crash can leave %s down.", down));
 	if (*stuck)
-		add_line(lines, true,
-			 analysis_format(analysis,
-					 "NO FAILOVER for %s: after a crash, no other node took over. The downtime "
-					 "ended only because fencing rebooted the crashed node.%s",
-					 stuck, reasons));
+		add_line(
+			lines, true,
+			analysis_format(
+				analysis,
+				"NO FAILOVER for %s: after a crash, no other node fully took over. The downtime "
+				"ended only because fencing rebooted the crashed node.%s",
+				stuck,
+				*reasons
+					? reasons
+					: " crm_simulate --live-check --show-scores shows which nodes are allowed."));
 	if (downtime.count)
 		add_line(lines, false,
 			 analysis_format(analysis, "A node crash causes %s of downtime.",
@@ -300,16 +302,30 @@ static void add_fencing_settings(struct summary_lines *lines)
 			 "NOT SIMULATED: fencing with method=cycle can report success before the node is off.");
 }
 
+/* What the saved status shows, and a simulation from a healthy start does not. */
+static void add_saved_status(struct summary_lines *lines)
+{
+	static const char *const codes[] = {CIB_NOTE_OFFLINE, CIB_NOTE_FAILED_DEVICE};
+
+	for (size_t i = 0; i < sizeof(codes) / sizeof(*codes); i++) {
+		const struct cib_note *note = cib_find_note(&lines->analysis->outcome->cib, codes[i]);
+
+		if (note != NULL)
+			add_line(lines, true, analysis_format(lines->analysis, "NOT SIMULATED: %s", note->text));
+	}
+}
+
 struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t *count)
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 13, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 15, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);
 	add_remote_nodes(&lines);
 	add_fencing_settings(&lines);
+	add_saved_status(&lines);
 	add_unsettled(&lines);
 	add_findings(&lines, !add_never_started(&lines));
 	add_crash(&lines);

@@ -126,19 +126,31 @@ static void add_overlap(const struct outage_group *group, const struct outcome_r
 		add_span(&cell->overlap, last - first);
 }
 
-static bool starts_only_on(const struct outage_group *group, const struct outcome_run *run, uint32_t node,
-			   uint64_t from_ns, uint64_t until_ns)
+static bool starts_only_on(const struct outage_analysis *analysis, uint32_t service, const struct outcome_run *run,
+			   uint32_t node, uint64_t from_ns, uint64_t until_ns)
 {
+	enum cib_service_kind kind = analysis->outcome->services.services[service].kind;
 	uint32_t nodes = 0;
 
 	for (uint32_t i = 0; i < run->placement_count; i++) {
 		const struct outcome_placement *placement = &run->placements[i];
 
-		if (outage_group_has(group, placement->service) && placement->from_ns >= from_ns &&
-		    placement->from_ns < until_ns)
+		if (placement->service == service && placement->promoted == (kind == CIB_PROMOTABLE) &&
+		    placement->until_ns > from_ns && placement->from_ns < until_ns &&
+		    (placement->from_ns >= from_ns || (kind != CIB_SINGLE && placement->node != node)))
 			nodes |= 1u << placement->node;
 	}
 	return nodes == 1u << node;
+}
+
+/* One service is enough: an address that moves without its server is no failover. */
+static bool waits_for_node(const struct outage_analysis *analysis, const struct outage_group *group,
+			   const struct outcome_run *run, uint32_t node, uint64_t from_ns, uint64_t until_ns)
+{
+	for (uint32_t i = 0; i < group->count; i++)
+		if (starts_only_on(analysis, group->services[i], run, node, from_ns, until_ns))
+			return true;
+	return false;
 }
 
 void impact_add(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
@@ -161,7 +173,7 @@ void impact_add(const struct outage_analysis *analysis, const struct outcome_seq
 	if (down == 0 && downtime != 0 && sequence->events[event].kind == OUTAGE_CRASH) {
 		uint32_t node = sequence->events[event].node;
 
-		if (starts_only_on(selected, run, node, from_ns, until_ns))
+		if (waits_for_node(analysis, selected, run, node, from_ns, until_ns))
 			cell->without_failover++;
 		else if (!selected->everywhere &&
 			 analysis_group_nodes(analysis, run, group, until_ns - 1) == 1u << node)

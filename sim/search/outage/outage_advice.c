@@ -48,7 +48,7 @@ static struct outage_advice stop_without_quorum(const char *phrase)
 static struct outage_advice with_fencing(void)
 {
 	return suggest("Configure fencing, so that each partition makes sure that the other is off before it starts "
-		       "anything. To list the available fence agents:",
+		       "anything. Choose one of the available fence agents:",
 		       "pcs stonith list", "fencing");
 }
 
@@ -355,64 +355,58 @@ static bool has_second_level(const struct cib *cib)
 	return false;
 }
 
-/* Of rules, considers only those that ban a node by its name. */
-static bool may_run(const struct cib *cib, const struct cib_service *service, const char *node)
-{
-	const struct cib_element *symmetric = cib_property(cib, "symmetric-cluster");
-	bool may = symmetric == NULL || strcmp(cib_get(symmetric, "value"), "false") != 0;
-
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		const char *score = cib_get(at, "score");
-
-		if (cib_bans(at, service->id, node) || cib_bans(at, service->top, node))
-			return false;
-		if (!cib_is(at, "rsc_location") || strcmp(cib_get(at, "node"), node) != 0 ||
-		    (strcmp(cib_get(at, "rsc"), service->id) != 0 && strcmp(cib_get(at, "rsc"), service->top) != 0))
-			continue;
-		may |= *score != '-';
-	}
-	return may;
-}
-
-/* The first service that is down because no remaining node may run it, or NULL. */
-static const struct cib_service *pinned_service(const struct outage_analysis *analysis,
-						const struct outage_finding *finding, uint32_t lost)
+/* Why no remaining node runs one of the services that stay down, or NULL if the CIB does not show it. */
+static const char *why_pinned(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outcome *outcome = analysis->outcome;
-	const struct outcome_run *run = &outcome->sequences[finding->sequence].runs[finding->run];
+	const struct outcome_sequence *sequence = &outcome->sequences[finding->sequence];
+	const struct outcome_run *run = &sequence->runs[finding->run];
+	const struct outage_event *event = &sequence->events[finding->event];
+	uint32_t all = (1u << outcome->node_count) - 1;
+	uint32_t lost = event->kind == OUTAGE_ONE_BACK ? all & ~(1u << event->node) : hit_nodes(analysis, finding);
+	uint64_t end_ns = outage_event_end_ns(sequence, run, finding->event);
+	const char *dependency = NULL;
 
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].fenced && run->power_offs[i].from_ns < end_ns)
+			lost |= 1u << run->power_offs[i].node;
 	for (uint32_t i = 0; i < run->downtime_count && lost != 0; i++) {
-		const struct cib_service *service = &outcome->services.services[run->downtimes[i].service];
-		uint32_t node = 0;
+		const struct outcome_downtime *downtime = &run->downtimes[i];
+		const struct cib_service *service = &outcome->services.services[downtime->service];
 
-		while (node < outcome->node_count &&
-		       (lost >> node & 1 || !may_run(&outcome->cib, service, outcome->nodes[node])))
-			node++;
-		if (node == outcome->node_count)
-			return service;
+		if (downtime->from_ns >= end_ns || (!downtime->persists && downtime->until_ns < end_ns))
+			continue;
+		if (service->barred_nodes != 0 && (service->barred_nodes | lost) == all)
+			return analysis_format(
+				analysis, "%s Allow it on another node.",
+				service->confinement
+					? service->confinement
+					: analysis_format(analysis, "Constraints keep %s off %s.", service->id,
+							  describe_nodes(analysis, all & ~lost, "and")));
+		dependency = dependency ? dependency : service->dependency;
 	}
-	return NULL;
+	return dependency ? analysis_format(analysis, "%s", dependency) : NULL;
 }
 
-static uint32_t nodes_without_device(const struct outage_analysis *analysis)
+/* Why no device can fence one of these nodes, or NULL. */
+static const char *why_unfenced(const struct outage_analysis *analysis, uint32_t nodes)
 {
 	const struct outcome *outcome = analysis->outcome;
-	uint32_t nodes = 0;
 
 	for (uint32_t i = 0; i < outcome->cib.note_count; i++)
 		for (uint32_t node = 0; node < outcome->node_count; node++)
-			if (strcmp(outcome->cib.notes[i].code, "not-fenced") == 0 &&
+			if (nodes >> node & 1 && strcmp(outcome->cib.notes[i].code, "not-fenced") == 0 &&
 			    strcmp(outcome->cib.notes[i].id, outcome->nodes[node]) == 0)
-				nodes |= 1u << node;
-	return nodes;
+				return outcome->cib.notes[i].cause;
+	return NULL;
 }
 
 static struct outage_advice advise_stays_down(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
 	const struct outage_event *event = &events[finding->event];
-	const struct cib_service *bound;
 	uint32_t hit = hit_nodes(analysis, finding);
+	const char *pinned = why_pinned(analysis, finding), *unfenced = why_unfenced(analysis, hit);
 
 	if (event->kind == OUTAGE_ONE_BACK)
 		return advise_one_back(analysis, event->node);
@@ -429,11 +423,13 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 				 "these are lifted, recovery is manual.");
 	if (event->kind == OUTAGE_SERVICE_FAILS)
 		return advise_service_failure(analysis, event);
-	if (analysis->outcome->fences && hit & nodes_without_device(analysis) && !was_fenced(analysis, finding, hit))
+	if (analysis->outcome->fences && unfenced != NULL && !was_fenced(analysis, finding, hit))
 		return manual_recovery(
-			"Pacemaker waits until fencing confirms that the node is off, but no device can fence it. "
-			"A device needs the node's exact name in its pcmk_host_list or pcmk_host_map. If you are "
-			"sure that the node is off, confirm it manually:",
+			analysis_format(analysis,
+					"Pacemaker waits until fencing confirms that the node is off, but no device "
+					"can fence it. "
+					"%s If you are sure that the node is off, confirm it manually:",
+					unfenced),
 			confirm(analysis, hit));
 	if (analysis->outcome->fences && hit != 0 && !was_fenced(analysis, finding, hit))
 		return manual_recovery(has_second_level(&analysis->outcome->cib)
@@ -445,12 +441,8 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 						 "an independently powered device as a second fencing level. If you "
 						 "are sure that the node is off, confirm it manually:",
 				       confirm(analysis, hit));
-	bound = pinned_service(analysis, finding, hit);
-	if (bound != NULL)
-		return text_only(analysis_format(
-			analysis,
-			"The location constraints of %s allow no other node. Change them to allow a second node.",
-			bound->id));
+	if (pinned != NULL)
+		return text_only(pinned);
 	return suggest("On a surviving node, ask Pacemaker why it does not start the resource:", "crm_resource --why",
 		       NULL);
 }
@@ -543,6 +535,9 @@ uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage
 		advise_capacity(analysis, finding, &candidates);
 		advise_ordering(analysis, finding, &candidates);
 		add_advice(&candidates, advise_stays_down(analysis, finding));
+		/* No command brings back what may not run on the remaining nodes. */
+		if (candidates.list[candidates.count - 1].recovers && why_pinned(analysis, finding) != NULL)
+			add_advice(&candidates, text_only(why_pinned(analysis, finding)));
 		break;
 	case PROBLEM_CLONE_RESTART:
 		advise_clone_restart(analysis, finding, &candidates);

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/cib/cib_values.h"
 #include "sim/cib/sbd_quorum.h"
 #include "sim/cib/what_if.h"
 #include "sim/base/ensure.h"
@@ -56,11 +57,11 @@ static const char *serialize_cib(struct reading *reading, const struct cib *cib)
 /* Is fencing enabled, with a device or a watchdog? */
 static bool can_fence(const struct cib *cib)
 {
-	bool is_any = false;
+	bool is_any = cib_has_bare_sbd(cib);
 
 	for (const struct cib_element *at = cib->root; at; at = cib_walk(at, cib->root)) {
 		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "stonith-enabled") == 0 &&
-		    strcmp(cib_get(at, "value"), "false") == 0)
+		    cib_is_false(cib_get(at, "value")))
 			return false;
 		is_any |= (cib_is(at, "primitive") && strcmp(cib_get(at, "class"), "stonith") == 0) ||
 			  strcmp(cib_get(at, "name"), "stonith-watchdog-timeout") == 0;
@@ -166,6 +167,7 @@ static void prepare(void *ctx)
 	else
 		cib_defer_temporary_state(&outcome->cib);
 	cib_services(reading, &outcome->cib, cluster->node_count, &outcome->services);
+	cib_explain_services(reading, &outcome->cib, nodes, cluster->node_count, &outcome->services);
 	outcome->node_count = cluster->node_count;
 	for (uint32_t i = 0; i < cluster->node_count; i++)
 		outcome->nodes[i] = nodes[i].name ? nodes[i].name : take_format(reading, "node%u", nodes[i].id);

@@ -1,0 +1,132 @@
+"""The causes that the report names for a resource that does not move, and for a node that is not fenced."""
+
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from harness.support import ROOT
+from harness.tests.pacemaker.fencing_inputs import boards, cib, device, pairs
+
+pytestmark = pytest.mark.needs("Pacemaker")
+
+
+def primitive(name: str, agent: str = "heartbeat:Dummy") -> str:
+    provider, kind = agent.split(":")
+    return f'<primitive id="{name}" class="ocf" provider="{provider}" type="{kind}"/>'
+
+
+def meta(owner: str, values: dict[str, str]) -> str:
+    return f'<meta_attributes id="{owner}-m">{pairs(owner, values)}</meta_attributes>'
+
+
+def location(resource: str, node: str, score: str = "-INFINITY") -> str:
+    return f'<rsc_location id="{resource}-{node}" rsc="{resource}" node="{node}" score="{score}"/>'
+
+
+def rule(resource: str, expression: str, role: str = "", name: str = "loc") -> str:
+    return f'<rsc_location id="{name}" rsc="{resource}"><rule id="r" score="-INFINITY" {role}><expression id="e" {expression}/></rule></rsc_location>'
+
+
+def cluster(resources: str = "", constraints: str = "", properties: dict[str, str] | None = None, devices: str = boards(), rest: str = "",
+            south: dict[str, str] | None = None, south_is: str = "online", permanent: dict[str, str] | None = None) -> str:
+    """A CIB with vip. `south` and `permanent` are that node's attributes in the status and the nodes section."""
+    text = cib(properties or {}, resources + devices).replace("<constraints/>", f"<constraints>{constraints}</constraints>{rest}")
+    text = text.replace('uname="south"/>', f'uname="south"><instance_attributes id="n">{pairs("n", permanent or {})}</instance_attributes></node>')
+    if south is None:
+        return text
+    return text.replace("<status/>", f'<status><node_state id="2" uname="south" crmd="{south_is}"><transient_attributes id="2">'
+                                     f'<instance_attributes id="s">{pairs("s", south)}</instance_attributes></transient_attributes></node_state></status>')
+
+
+def printed(directory: Path, part: str, text: str) -> str:
+    (directory / "cib.xml").write_text(text)
+    return subprocess.run([f"{ROOT}/build/sim/cib/tool_cib", part, directory / "cib.xml", "1=north", "2=south"], capture_output=True, text=True,
+                          check=True, timeout=60).stdout
+
+
+WEB = primitive("web")
+DB = f'<clone id="dbs">{meta("dbs", {"promotable": "true"})}{primitive("db")}</clone>'
+PING = f'<clone id="pings">{primitive("ping", "pacemaker:ping")}</clone>'
+NO_PING = rule("vip", 'attribute="pingd" operation="lt" value="1"')
+NOT_NORTH = 'attribute="#uname" operation="ne" value="north"'
+WITH_DB = '<rsc_colocation id="c" rsc="vip" with-rsc="dbs" with-rsc-role="Promoted" score="INFINITY"/>'
+ONLY_NORTH = "vip can run only on north: "
+LIMIT = f'<rsc_defaults>{meta("d", {"migration-threshold": "3"})}</rsc_defaults>'
+
+PLACEMENTS = {
+    "standby": (cluster(permanent={"standby": "on"}), ONLY_NORTH + "south is in standby."),
+    "attribute": (cluster("", rule("vip", 'attribute="ram" operation="lte" value="8"'), permanent={"ram": "8"}), ONLY_NORTH + "the constraint loc bans it from south."),
+    "unset-attribute": (cluster(PING, rule("vip", 'attribute="ping" operation="not_defined"')), "vip can run on no node: the constraint loc tests the node attribute ping,"),
+    "pattern": (cluster("", '<rsc_location id="p" rsc-pattern="^v" node="south" score="-INFINITY"/>'), ONLY_NORTH + "the constraint p bans"),
+    "tag": (cluster("", location("all", "south"), rest='<tags><tag id="all"><obj_ref id="vip"/></tag></tags>'), ONLY_NORTH + "the constraint all-south"),
+    "opt-in": (cluster("", location("vip", "north", "0"), {"symmetric-cluster": "false"}), ONLY_NORTH + "symmetric-cluster is false and no constraint allows it on south."),
+    "promotion": (cluster(DB, WITH_DB + rule("dbs", NOT_NORTH, 'role="Promoted"')), ONLY_NORTH + "it must run with dbs and the constraint loc bans dbs from south."),
+    "apart": (cluster(WEB, '<rsc_colocation id="c" rsc="vip" with-rsc="web" score="-INFINITY"/>'), "The constraint c never lets vip share a node with web"),
+    "order": (cluster(WEB, location("web", "south") + '<rsc_order id="ord" first="web" then="vip"/>'), "The constraint ord makes vip wait for web, and web can run only on north"),
+    "failed-start": (cluster(south={"fail-count-vip#start_0": "INFINITY"}), ONLY_NORTH + "the fail count of vip keeps it off south."),
+    "threshold": (cluster(rest=LIMIT, south={"fail-count-vip#monitor_10000": "2", "fail-count-vip#monitor_20000": "1"}), ONLY_NORTH + "the fail count"),
+    "standby-until-reboot": (cluster(south={"standby": "on"}), ONLY_NORTH + "south is in standby until it reboots."),
+    "health": (cluster(properties={"node-health-strategy": "migrate-on-red"}, south={"#health-cpu": "red"}), ONLY_NORTH + "south has #health-cpu=red."),
+    "lost-ping": (cluster(PING, NO_PING, south={"pingd": "0"}), ONLY_NORTH + "the constraint loc bans vip from south."),
+    "promotion-score": (cluster(DB, south={"master-db": "-INFINITY"}), "dbs can be promoted only on north: the promotion score on south is negative."),
+    "script-attribute": (cluster("", rule("vip", 'attribute="ready" operation="not_defined"'), south={"ready": "1"}), "vip can run only on south"),
+}
+FREE = {
+    "finite-score": cluster("", location("vip", "south", "-100")),
+    "measured-attribute": cluster(PING, NO_PING),
+    "working-ping": cluster(PING, NO_PING, south={"pingd": "1000"}),
+    "below-threshold": cluster(rest=LIMIT, south={"fail-count-vip#monitor_10000": "2", "fail-count-vip2#start_0": "INFINITY"}),
+    "health-without-strategy": cluster(south={"#health-cpu": "red"}),
+    "offline": cluster(south={"fail-count-vip#start_0": "INFINITY"}, south_is="offline"),
+    "optional-order": cluster(WEB, location("web", "south") + '<rsc_order id="ord" first="web" then="vip" kind="Optional"/>'),
+}
+
+
+@pytest.mark.parametrize("text, cause", PLACEMENTS.values(), ids=PLACEMENTS)
+def test_the_cause_of_a_missing_failover_is_named(tmp_path: Path, text: str, cause: str) -> None:
+    assert cause in printed(tmp_path, "causes", text)
+
+
+@pytest.mark.parametrize("text", FREE.values(), ids=FREE)
+def test_no_cause_is_invented(tmp_path: Path, text: str) -> None:
+    assert "vip" not in printed(tmp_path, "causes", text)
+
+
+KDUMP = device("kdump", "fence_kdump", pcmk_host_list="north south")
+
+
+def levels(*devices: str) -> str:
+    return "<fencing-topology>" + "".join(f'<fencing-level id="l{i}" index="{i}" target="north" devices="{names}"/>'
+                                          for i, names in enumerate(devices, 1)) + "</fencing-topology>"
+
+
+NOTES = {
+    "kdump-alone": (cluster(devices=KDUMP), "kdump succeeds only while the node writes a crash dump"),
+    "kdump-in-one-level": (cluster(KDUMP, rest=levels("kdump,bmc-north")), "Every device of fencing level 1 must succeed, but kdump succeeds only"),
+    "level-of-another-node": (cluster(rest=levels("bmc-south")), "but bmc-south does not list it"),
+    "deleted-device": (cluster(rest=levels("gone")), "but gone does not exist"),
+    "banned-device": (cluster("", location("bmc-north", "south")), "none can use it: the constraint bmc-north-south bans it from south"),
+    "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "set stonith-watchdog-timeout"),
+    "unused-sbd": (cluster(properties={"have-watchdog": "true"}), "Its own resets of a node are not simulated"),
+    "failed-device": (cluster(south={"fail-count-bmc-north#start_0": "INFINITY"}), "bmc-north has failed on south; the simulation assumes that it works"),
+    "offline": (cluster(south={}, south_is="offline"), "south was offline when the CIB was saved"),
+    "drbd-handler": (cluster(DB, rule("dbs", NOT_NORTH, 'role="Master"', "drbd-fence-by-handler-r0-dbs")), "Remove it only when drbdadm status"),
+    "banned-promotion": (cluster(DB, '<rsc_location id="cli-ban-dbs" rsc="dbs" role="Promoted" node="south" score="-INFINITY"/>'), "dbs is never promoted on south"),
+}
+FENCED = {
+    "kdump-first": cluster(KDUMP, rest=levels("kdump", "bmc-north")),
+    "banned-from-its-target": cluster("", location("bmc-north", "north")),
+    "upper-case": cluster(devices=device("pdu", "fence_apc", pcmk_host_list="NORTH SOUTH")),
+    "no-host-check": cluster(devices=device("pdu", "fence_apc", pcmk_host_list="other", pcmk_host_check="none")),
+}
+
+
+@pytest.mark.parametrize("text, note", NOTES.values(), ids=NOTES)
+def test_what_changes_the_results_is_noted(tmp_path: Path, text: str, note: str) -> None:
+    assert note in printed(tmp_path, "notes", text)
+
+
+@pytest.mark.parametrize("text", FENCED.values(), ids=FENCED)
+def test_working_fencing_is_not_doubted(tmp_path: Path, text: str) -> None:
+    assert "not-fenced" not in printed(tmp_path, "notes", text)

@@ -1,0 +1,279 @@
+#include "sim/cib/location_rules.h"
+
+#include <regex.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "sim/cib/cib_values.h"
+#include "sim/cib/rewrite.h"
+
+/* In this order, so that "and" is the minimum and "or" the maximum. */
+enum rule_result { RULE_FALSE, RULE_UNKNOWN, RULE_TRUE };
+
+struct cib_element *cib_first_in(const struct cib *cib, const char *section)
+{
+	const struct cib_element *found = cib_child(cib_child(cib->root, "configuration"), section);
+
+	return found == NULL ? NULL : found->first;
+}
+
+bool cib_is_service(const struct cib *cib, const struct cib_element *element)
+{
+	return cib_is(element, "group") || cib_is(element, "clone") || cib_is(element, "master") ||
+	       cib_is(element, "bundle") ||
+	       (cib_is(element, "primitive") && strcmp(cib_inherited(cib, element, "class"), "stonith") != 0);
+}
+
+bool cib_is_promoted_role(const char *role)
+{
+	return strcasecmp(role, "Promoted") == 0 || strcasecmp(role, "Master") == 0;
+}
+
+bool cib_is_temporary(const struct cib *cib, const struct cib_element *element)
+{
+	for (uint32_t i = 0; i < cib->note_count; i++)
+		if (cib->notes[i].temporary == element)
+			return true;
+	return false;
+}
+
+/* ---- node attributes ---- */
+
+const struct cib_element *cib_saved_attributes(const struct cib *cib, const char *node)
+{
+	for (const struct cib_element *at = cib->saved ? cib->saved->first : NULL; at != NULL; at = at->next)
+		if (cib_is(at, "node_state") && strcmp(cib_get(at, "uname"), node) == 0 && cib_was_online(at))
+			return cib_child(at, "transient_attributes");
+	return NULL;
+}
+
+/* Follows attributes_update() in sim/programs/agent. NULL if the agent sets none. */
+static const char *attribute_of(struct reading *reading, const struct cib *cib, const struct cib_element *primitive)
+{
+	const char *type = cib_inherited(cib, primitive, "type"), *fallback;
+	const char *name = cib_value(cib, primitive, "instance_attributes", "name");
+
+	if (strcmp(type, "ping") == 0 || strcmp(type, "pingd") == 0)
+		fallback = "pingd";
+	else if (strcmp(type, "ethmonitor") == 0)
+		fallback = take_format(reading, "ethmonitor-%s",
+				       cib_value(cib, primitive, "instance_attributes", "interface"));
+	else if (strcmp(type, "diskd") == 0)
+		fallback = "diskcheck_status";
+	else if (strcmp(type, "attribute") == 0)
+		fallback = take_format(reading, "opa-%s", cib_get(primitive, "id"));
+	else
+		return NULL;
+	return *name != '\0' ? name : fallback;
+}
+
+bool cib_agent_sets(struct reading *reading, const struct cib *cib, const char *attribute)
+{
+	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
+
+	if (strncmp(attribute, "master-", 7) == 0 || strncmp(attribute, "#health", 7) == 0)
+		return true;
+	for (const struct cib_element *at = resources; at != NULL; at = cib_walk(at, resources)) {
+		const char *name = cib_is(at, "primitive") ? attribute_of(reading, cib, at) : NULL;
+
+		if (name != NULL && strcmp(name, attribute) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Returns false if the value is only known in a running cluster. *value is NULL for an undefined attribute. */
+static bool find_attribute_value(const struct location_query *query, const char *name, const char **value)
+{
+	const struct cib_element *saved = cib_saved_attributes(query->cib, cib_get(query->node, "uname"));
+	const struct cib_element *pair = NULL;
+
+	if (strcmp(name, "#uname") == 0 || strcmp(name, "#kind") == 0) {
+		*value = name[1] == 'u' ? cib_get(query->node, "uname") : "cluster";
+		return true;
+	}
+	if (query->as_saved && saved != NULL)
+		pair = cib_pair(query->cib, saved, "instance_attributes", name);
+	else if (cib_agent_sets(query->reading, query->cib, name))
+		return false;
+	if (pair == NULL && (*name == '#' || strchr(name, '%') != NULL))
+		return false;
+	pair = pair != NULL ? pair : cib_pair(query->cib, query->node, "instance_attributes", name);
+	*value = pair == NULL ? NULL : cib_get(pair, "value");
+	return true;
+}
+
+const char *location_unset_attribute(struct reading *reading, const struct cib *cib,
+				     const struct cib_element *constraint)
+{
+	for (const struct cib_element *at = constraint; at != NULL; at = cib_walk(at, constraint)) {
+		struct location_query query = {reading, cib, cib_first_in(cib, "nodes"), false, false};
+		const char *name = cib_get(at, "attribute"), *value = NULL;
+
+		if (!cib_is(at, "expression"))
+			continue;
+		while (query.node != NULL && find_attribute_value(&query, name, &value) && value == NULL)
+			query.node = query.node->next;
+		if (query.node == NULL)
+			return name;
+	}
+	return NULL;
+}
+
+/* ---- rules ---- */
+
+static enum rule_result result_of(bool holds)
+{
+	return holds ? RULE_TRUE : RULE_FALSE;
+}
+
+static bool parse_integer(const char *text, long long *number)
+{
+	char *end;
+
+	*number = strtoll(text, &end, 10);
+	return end != text && *end == '\0';
+}
+
+static enum rule_result compare_values(const char *operation, const char *type, const char *value, const char *other)
+{
+	bool is_equality = strcmp(operation, "eq") == 0 || strcmp(operation, "ne") == 0;
+	long long left, right;
+	int order;
+
+	if (value == NULL)
+		return is_equality ? result_of(*operation == 'n') : RULE_UNKNOWN;
+	if (strcmp(type, "string") == 0 || (*type == '\0' && is_equality))
+		order = strcasecmp(value, other);
+	else if (strcmp(type, "version") != 0 && parse_integer(value, &left) && parse_integer(other, &right))
+		order = (left > right) - (left < right);
+	else
+		return RULE_UNKNOWN;
+	if (order == 0)
+		return result_of(strcmp(operation, "eq") == 0 || strcmp(operation, "lte") == 0 ||
+				 strcmp(operation, "gte") == 0);
+	return result_of(*operation == 'n' || *operation == (order < 0 ? 'l' : 'g'));
+}
+
+static enum rule_result evaluate_expression(const struct location_query *query, const struct cib_element *expression)
+{
+	const char *operation = cib_get(expression, "operation"), *source = cib_get(expression, "value-source");
+	const char *value;
+
+	if (!find_attribute_value(query, cib_get(expression, "attribute"), &value) ||
+	    (*source != '\0' && strcmp(source, "literal") != 0))
+		return RULE_UNKNOWN;
+	if (strstr(operation, "defined") != NULL)
+		return result_of((value != NULL) == (*operation == 'd'));
+	return compare_values(operation, cib_get(expression, "type"), value, cib_get(expression, "value"));
+}
+
+static enum rule_result evaluate_rule(const struct location_query *query, const struct cib_element *rule)
+{
+	bool is_or = strcmp(cib_get(rule, "boolean-op"), "or") == 0;
+	enum rule_result all = result_of(!is_or);
+
+	if (cib_is(rule, "expression"))
+		return evaluate_expression(query, rule);
+	if (cib_is(rule, "date_expression"))
+		return result_of(cib_date_holds(query->reading, query->cib, rule));
+	if (!cib_is(rule, "rule") || rule->first == NULL)
+		return RULE_UNKNOWN;
+	for (const struct cib_element *at = rule->first; at != NULL; at = at->next) {
+		enum rule_result one = evaluate_rule(query, at);
+
+		all = (one > all) == is_or ? one : all;
+	}
+	return all;
+}
+
+/* ---- constraints ---- */
+
+/* Whether the id is that of the resource, of its template, or of a tag that lists it. */
+static bool stands_for(const struct cib *cib, const char *id, const struct cib_element *resource)
+{
+	if (*id == '\0')
+		return false;
+	for (const struct cib_element *tag = cib_first_in(cib, "tags"); tag != NULL; tag = tag->next)
+		if (strcmp(cib_get(tag, "id"), id) == 0)
+			return cib_by_id(tag, cib_get(resource, "id")) != NULL;
+	return strcmp(id, cib_get(resource, "id")) == 0 || strcmp(id, cib_get(resource, "template")) == 0;
+}
+
+bool cib_matches_pattern(const char *pattern, const char *name)
+{
+	bool is_inverted = *pattern == '!', matches;
+	regex_t compiled;
+
+	/* regcomp() expands counted repetitions, which can take any amount of memory. */
+	if (strchr(pattern, '{') != NULL || regcomp(&compiled, pattern + is_inverted, REG_EXTENDED | REG_NOSUB) != 0)
+		return false;
+	matches = regexec(&compiled, name, 0, NULL, 0) == 0;
+	regfree(&compiled);
+	return matches != is_inverted;
+}
+
+/* The constraint or its resource set, whichever names the resource and has the role; NULL if neither does. */
+static const struct cib_element *selector_of(const struct cib *cib, const struct cib_element *constraint,
+					     const struct cib_element *resource)
+{
+	if (!cib_is(constraint, "rsc_location"))
+		return NULL;
+	if (cib_has(constraint, "rsc-pattern") && cib_is(resource->parent, "resources") &&
+	    cib_matches_pattern(cib_get(constraint, "rsc-pattern"), cib_get(resource, "id")))
+		return constraint;
+	for (const struct cib_element *at = constraint; at != NULL; at = cib_walk(at, constraint))
+		if (cib_is(at, "resource_ref") && stands_for(cib, cib_get(at, "id"), resource))
+			return at->parent;
+	return stands_for(cib, cib_get(constraint, "rsc"), resource) ? constraint : NULL;
+}
+
+static bool is_ban(const struct location_query *query, const struct cib_element *scored, const char *role)
+{
+	role = cib_has(scored, "role") ? cib_get(scored, "role") : role;
+	return cib_number(cib_get(scored, "score"), 0) <= -CIB_INFINITY &&
+	       (*role == '\0' || strcasecmp(role, "Started") == 0 || (query->promoted && cib_is_promoted_role(role)));
+}
+
+static bool names_node(const struct location_query *query, const struct cib_element *constraint)
+{
+	return strcasecmp(cib_get(constraint, "node"), cib_get(query->node, "uname")) == 0;
+}
+
+bool location_bans(const struct location_query *query, const struct cib_element *constraint,
+		   const struct cib_element *resource)
+{
+	const struct cib_element *selector = selector_of(query->cib, constraint, resource);
+
+	if (selector == NULL)
+		return false;
+	for (const struct cib_element *rule = constraint->first; rule != NULL; rule = rule->next)
+		if (cib_is(rule, "rule") && is_ban(query, rule, cib_get(selector, "role")) &&
+		    evaluate_rule(query, rule) == RULE_TRUE)
+			return true;
+	return is_ban(query, constraint, cib_get(selector, "role")) && names_node(query, constraint);
+}
+
+static bool may_allow(const struct location_query *query, const struct cib_element *constraint)
+{
+	for (const struct cib_element *rule = constraint->first; rule != NULL; rule = rule->next)
+		if (cib_is(rule, "rule") && evaluate_rule(query, rule) != RULE_FALSE)
+			return true;
+	return names_node(query, constraint);
+}
+
+bool location_is_missing(const struct location_query *query, const struct cib_element *resource)
+{
+	const struct cib_element *symmetric = cib_property(query->cib, "symmetric-cluster");
+
+	if (symmetric == NULL || !cib_is_false(cib_get(symmetric, "value")))
+		return false;
+	while (!cib_is(resource->parent, "resources"))
+		resource = resource->parent;
+	for (const struct cib_element *at = cib_first_in(query->cib, "constraints"); at != NULL; at = at->next)
+		for (const struct cib_element *part = resource; part != NULL; part = cib_walk(part, resource))
+			if (selector_of(query->cib, at, part) != NULL && may_allow(query, at))
+				return false;
+	return true;
+}

@@ -1,0 +1,40 @@
+/* Evaluates location constraints without Pacemaker, to explain its decisions. In doubt, a node counts as allowed. */
+#ifndef SIM_CIB_LOCATION_RULES_H
+#define SIM_CIB_LOCATION_RULES_H
+
+#include "sim/cib/cib.h"
+
+struct location_query {
+	struct reading *reading;
+	const struct cib *cib;
+	const struct cib_element *node;
+	bool promoted; /* constraints on the promoted role count too */
+	bool as_saved; /* node attributes have their values from the status section, even those that agents set */
+};
+
+/* The first element of a section of the configuration, such as "nodes" or "constraints"; NULL if there is none. */
+struct cib_element *cib_first_in(const struct cib *cib, const char *section);
+/* Whether the element is a group, clone, bundle or primitive, but not a fencing device. */
+bool cib_is_service(const struct cib *cib, const struct cib_element *element);
+bool cib_is_promoted_role(const char *role);
+
+/* Whether a note has the element as its temporary state. */
+bool cib_is_temporary(const struct cib *cib, const struct cib_element *element);
+/* Whether an extended regular expression matches. A leading "!" inverts it. */
+bool cib_matches_pattern(const char *pattern, const char *name);
+
+/* The nvpairs that the node had in the status section, below one element; NULL if it was offline or has none. */
+const struct cib_element *cib_saved_attributes(const struct cib *cib, const char *node);
+/* Whether the stub agent of one of the CIB's resources sets this node attribute. */
+bool cib_agent_sets(struct reading *reading, const struct cib *cib, const char *attribute);
+
+/* Whether the element is a location constraint that keeps this very resource off the node. */
+bool location_bans(const struct location_query *query, const struct cib_element *constraint,
+		   const struct cib_element *resource);
+/* Whether the cluster is opt-in, and no constraint allows the resource, its parents or its members on the node. */
+bool location_is_missing(const struct location_query *query, const struct cib_element *resource);
+/* A node attribute that the constraint tests, and that neither a node nor an agent provides; or NULL. */
+const char *location_unset_attribute(struct reading *reading, const struct cib *cib,
+				     const struct cib_element *constraint);
+
+#endif
