@@ -4,12 +4,11 @@
 #include <string.h>
 
 #include "sim/base/text.h"
-/* The parameters that the stub agent reads (sim/programs/agent). Pacemaker itself reads pcmk_*. */
+/* The parameters that the stub agent reads (sim/programs/agent). Pacemaker itself reads pcmk_* and action. */
 static const char *const kept[] = {
-	"active_value",    "dampen",       "delay",      "host_list", "inactive_value",
-	"interface",       "method",       "multiplier", "name",      "nodename",
-	"ping_maxfail",    "ping_targets", "plug",       "port",      "timeout",
-	"votesim_primary", NULL,
+	"action",       "active_value", "dampen",     "delay",   "host_list",       "inactive_value",
+	"interface",    "method",       "multiplier", "name",    "nodename",        "ping_maxfail",
+	"ping_targets", "plug",         "port",       "timeout", "votesim_primary", NULL,
 };
 
 static bool is_kept(const char *name)

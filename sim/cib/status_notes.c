@@ -2,6 +2,7 @@
  * What the status section says that changes the results. Virtual nodes start with an empty one, so each such fact
  * becomes a temporary state, a permanent node attribute, or a note that it is not simulated.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
@@ -59,6 +60,39 @@ static const struct cib_element *outermost(const struct cib_element *resource)
 	return resource;
 }
 
+/* Whether the last operation on the node left the resource running. */
+static bool was_active(const struct cib_element *node_state, const char *id)
+{
+	const struct cib_element *history = cib_child(node_state, "lrm"), *last = NULL;
+
+	history = history == NULL ? NULL : cib_by_id(history, id);
+	for (const struct cib_element *at = history == NULL ? NULL : history->first; at != NULL; at = at->next)
+		if (last == NULL || atoll(cib_get(at, "call-id")) > atoll(cib_get(last, "call-id")))
+			last = at;
+	return last != NULL && strcmp(cib_get(last, "rc-code"), "0") == 0 &&
+	       strcmp(cib_get(last, "operation"), "stop") != 0 &&
+	       strcmp(cib_get(last, "operation"), "migrate_to") != 0;
+}
+
+static void note_active_twice(struct reading *reading, struct cib *cib, const struct cib_element *primitive)
+{
+	const char *id = cib_get(primitive, "id"), *first = NULL;
+
+	for (const struct cib_element *at = cib->saved->first; at != NULL; at = at->next) {
+		if (!cib_is(at, "node_state") || !cib_was_online(at) || !was_active(at, id))
+			continue;
+		if (first != NULL) {
+			cib_note(
+				reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_ACTIVE_TWICE, id, at->line,
+				"%s was active on %s and %s when the CIB was saved. Check that nothing but Pacemaker "
+				"starts it, such as systemd at boot.",
+				id, first, cib_get(at, "uname"));
+			return;
+		}
+		first = cib_get(at, "uname");
+	}
+}
+
 /* ---- fail counts and promotion scores ---- */
 
 /* Whether the name is PREFIX ID, alone or followed by a clone instance or an operation. */
@@ -94,12 +128,20 @@ static void note_fail_count(const struct saved_node *saved, const struct cib_ele
 			count += cib_number(cib_get(at, "value"), 0);
 			last = at;
 		}
-	if (count > 0 && !cib_is_service(saved->cib, primitive))
+	if (count <= 0)
+		return;
+	if (!cib_is_service(saved->cib, primitive)) {
 		cib_note(reading, saved->cib, CIB_NOT_SIMULATED, CIB_NOTE_FAILED_DEVICE, id, last->line,
 			 "The fencing device %s has failed on %s; the simulation assumes that it works.", id,
 			 saved->name);
-	if (limit <= 0 || count < limit || !cib_is_service(saved->cib, primitive))
 		return;
+	}
+	if (limit <= 0 || count < limit) {
+		cib_note(reading, saved->cib, CIB_NOT_SIMULATED, "earlier-failures", id, last->line,
+			 "%s has a fail count of %lld on %s; the simulation starts from 0.", id, (long long)count,
+			 saved->name);
+		return;
+	}
 	note = note_state(
 		saved, "fail-count", id, last->line,
 		take_format(reading, "%s has failed on %s (fail count %s), and cannot run there until %s.", id,
@@ -113,24 +155,46 @@ static void note_fail_count(const struct saved_node *saved, const struct cib_ele
 	note->obstacle = take_format(reading, "the fail count of %s keeps it off %s", id, saved->name);
 }
 
+static const struct cib_element *find_score(const struct cib_element *within, const char *id)
+{
+	const struct cib_element *at = within;
+
+	while (at != NULL && !is_attribute_of(cib_get(at, "name"), "master-", id))
+		at = cib_walk(at, within);
+	return at;
+}
+
+/* Such a preference can make up for a missing promotion score. */
+static bool has_promotion_preference(const struct cib *cib)
+{
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is_within(at, "rsc_location") && cib_is_promoted_role(cib_get(at, "role")) &&
+		    cib_number(cib_get(at, "score"), 1) > 0)
+			return true;
+	return false;
+}
+
+/* Agents refuse a promotion with a negative score or, as DRBD's does, by deleting the score. */
 static void note_promotion_score(const struct saved_node *saved, const struct cib_element *primitive)
 {
-	const char *id = cib_get(primitive, "id");
+	const char *id = cib_get(primitive, "id"), *why;
+	const struct cib_element *score = find_score(saved->attributes, id);
+	struct cib_note *note;
 
-	for (const struct cib_element *at = saved->attributes; at != NULL; at = cib_walk(at, saved->attributes)) {
-		struct cib_note *note;
-
-		if (!is_attribute_of(cib_get(at, "name"), "master-", id) || cib_number(cib_get(at, "value"), 0) >= 0)
-			continue;
-		note = note_state(saved, "promotion-score", id, at->line,
-				  take_format(saved->reading,
-					      "The agent of %s does not let %s be promoted (score %s). Check that "
-					      "replication to this node works.",
-					      id, saved->name, cib_get(at, "value")));
-		note->obstacle = take_format(saved->reading, "the promotion score on %s is negative", saved->name);
-		simulate_as_ban(saved, note, outermost(primitive), true);
+	score = score != NULL ? score : find_score(saved->node, id);
+	if (score != NULL ? cib_number(cib_get(score, "value"), 0) >= 0
+			  : !was_active(saved->attributes->parent, id) || find_score(saved->cib->saved, id) == NULL ||
+				    has_promotion_preference(saved->cib))
 		return;
-	}
+	why = take_format(saved->reading, "the promotion score on %s is %s", saved->name,
+			  score != NULL ? cib_get(score, "value") : "not set");
+	note = note_state(saved, "promotion-score", id, (score != NULL ? score : saved->attributes)->line,
+			  take_format(saved->reading,
+				      "The agent of %s refuses a promotion: %s. Check that replication to this node "
+				      "works.",
+				      id, why));
+	note->obstacle = why;
+	simulate_as_ban(saved, note, outermost(primitive), true);
 }
 
 /* ---- other node attributes ---- */
@@ -245,6 +309,10 @@ static void note_saved_node(const struct saved_node *saved)
 
 void cib_note_status(struct reading *reading, struct cib *cib)
 {
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is(at, "primitive") && cib_is_service(cib, at) && !cib_is_within(at, "clone") &&
+		    !cib_is_within(at, "master") && !cib_is_within(at, "bundle"))
+			note_active_twice(reading, cib, at);
 	for (struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next) {
 		const char *name = cib_get(node, "uname");
 		const struct saved_node saved = {reading, cib, node, name, cib_saved_attributes(cib, name)};

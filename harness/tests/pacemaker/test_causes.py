@@ -45,6 +45,15 @@ def printed(directory: Path, part: str, text: str) -> str:
                           check=True, timeout=60).stdout
 
 
+def with_history(text: str, resource: str, operations: dict[str, str], north: dict[str, str]) -> str:
+    """Adds each node's last operation, and north's attributes, to a CIB that has a status for south."""
+    def history(node: str) -> str:
+        return (f'<lrm id="{node}"><lrm_resources><lrm_resource id="{resource}"><lrm_rsc_op id="{resource}_last_0" operation="{operations[node]}" '
+                'call-id="5" rc-code="0"/></lrm_resource></lrm_resources></lrm></node_state>')
+    return text.replace("</node_state>", f'{history("south")}<node_state id="1" uname="north" crmd="online"><transient_attributes id="1">'
+                                         f'<instance_attributes id="t">{pairs("t", north)}</instance_attributes></transient_attributes>{history("north")}')
+
+
 WEB = primitive("web")
 DB = f'<clone id="dbs">{meta("dbs", {"promotable": "true"})}{primitive("db")}</clone>'
 PING = f'<clone id="pings">{primitive("ping", "pacemaker:ping")}</clone>'
@@ -69,7 +78,8 @@ PLACEMENTS = {
     "standby-until-reboot": (cluster(south={"standby": "on"}), ONLY_NORTH + "south is in standby until it reboots."),
     "health": (cluster(properties={"node-health-strategy": "migrate-on-red"}, south={"#health-cpu": "red"}), ONLY_NORTH + "south has #health-cpu=red."),
     "lost-ping": (cluster(PING, NO_PING, south={"pingd": "0"}), ONLY_NORTH + "the constraint loc bans vip from south."),
-    "promotion-score": (cluster(DB, south={"master-db": "-INFINITY"}), "dbs can be promoted only on north: the promotion score on south is negative."),
+    "promotion-score": (cluster(DB, south={"master-db": "-INFINITY"}), "dbs can be promoted only on north: the promotion score on south is -INFINITY."),
+    "no-promotion-score": (with_history(cluster(DB, south={}), "db", {"north": "promote", "south": "start"}, {"master-db": "10000"}), "score on south is not set"),
     "script-attribute": (cluster("", rule("vip", 'attribute="ready" operation="not_defined"'), south={"ready": "1"}), "vip can run only on south"),
 }
 FREE = {
@@ -79,6 +89,7 @@ FREE = {
     "below-threshold": cluster(rest=LIMIT, south={"fail-count-vip#monitor_10000": "2", "fail-count-vip2#start_0": "INFINITY"}),
     "health-without-strategy": cluster(south={"#health-cpu": "red"}),
     "offline": cluster(south={"fail-count-vip#start_0": "INFINITY"}, south_is="offline"),
+    "stopped-secondary": with_history(cluster(DB, WITH_DB, south={}), "db", {"north": "promote", "south": "stop"}, {"master-db": "10000"}),
     "optional-order": cluster(WEB, location("web", "south") + '<rsc_order id="ord" first="web" then="vip" kind="Optional"/>'),
 }
 
@@ -111,6 +122,8 @@ NOTES = {
     "unused-sbd": (cluster(properties={"have-watchdog": "true"}), "Its own resets of a node are not simulated"),
     "failed-device": (cluster(south={"fail-count-bmc-north#start_0": "INFINITY"}), "bmc-north has failed on south; the simulation assumes that it works"),
     "offline": (cluster(south={}, south_is="offline"), "south was offline when the CIB was saved"),
+    "earlier-failures": (cluster(south={"fail-count-vip#monitor_10000": "2"}), "vip has a fail count of 2 on south; the simulation starts from 0"),
+    "active-twice": (with_history(cluster(south={}), "vip", {"north": "start", "south": "monitor"}, {}), "vip was active on south and north"),
     "drbd-handler": (cluster(DB, rule("dbs", NOT_NORTH, 'role="Master"', "drbd-fence-by-handler-r0-dbs")), "Remove it only when drbdadm status"),
     "banned-promotion": (cluster(DB, '<rsc_location id="cli-ban-dbs" rsc="dbs" role="Promoted" node="south" score="-INFINITY"/>'), "dbs is never promoted on south"),
 }
@@ -125,6 +138,10 @@ FENCED = {
 @pytest.mark.parametrize("text, note", NOTES.values(), ids=NOTES)
 def test_what_changes_the_results_is_noted(tmp_path: Path, text: str, note: str) -> None:
     assert note in printed(tmp_path, "notes", text)
+
+
+def test_the_action_of_a_device_reaches_pacemaker(tmp_path: Path) -> None:
+    assert 'name="action" value="off"' in printed(tmp_path, "cib", cluster(devices=boards(action="off")))
 
 
 @pytest.mark.parametrize("text", FENCED.values(), ids=FENCED)

@@ -74,6 +74,21 @@ def test_one_of_two_nodes_lacks_quorum_without_two_node(tools):
     assert "advice One node of two has no quorum" in output, output
 
 
+@in_full
+def test_a_saved_fail_count_prevents_the_failover(tools):
+    status = ('<status><node_state id="1" uname="north" crmd="online"><transient_attributes id="1"><instance_attributes id="s">'
+              '<nvpair id="f" name="fail-count-vip#start_0" value="INFINITY"/></instance_attributes></transient_attributes></node_state></status>')
+    text = cib({}, boards(pcmk_delay_base="10s")).replace("<status/>", status)
+    assert "finding nowhere fixable: vip is down" in sequence(tools, conf(TWO_NODE), text, "split")
+    assert "finding" not in sequence(tools, conf(TWO_NODE), text, "split", "resume")
+
+
+@in_full
+def test_sbd_without_a_watchdog_timeout_starts_resources_but_recovers_none(tools):
+    output = sequence(tools, conf("", (1, 2, 3)), cib({"have-watchdog": "true"}, ids=(1, 2, 3)), "cut-off-north")
+    assert "finding nowhere fixable: vip is down" in output and "set stonith-watchdog-timeout" in output, output
+
+
 @in_gate
 def test_diskless_sbd_resets_the_survivor_of_two(tools):
     output = sequence(tools, conf(TWO_NODE), DISKLESS, "crash-south")

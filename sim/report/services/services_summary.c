@@ -305,7 +305,7 @@ static void add_fencing_settings(struct summary_lines *lines)
 /* What the saved status shows, and a simulation from a healthy start does not. */
 static void add_saved_status(struct summary_lines *lines)
 {
-	static const char *const codes[] = {CIB_NOTE_OFFLINE, CIB_NOTE_FAILED_DEVICE};
+	static const char *const codes[] = {CIB_NOTE_ACTIVE_TWICE, CIB_NOTE_OFFLINE, CIB_NOTE_FAILED_DEVICE};
 
 	for (size_t i = 0; i < sizeof(codes) / sizeof(*codes); i++) {
 		const struct cib_note *note = cib_find_note(&lines->analysis->outcome->cib, codes[i]);
@@ -319,7 +319,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 15, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 16, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);

@@ -114,7 +114,7 @@ static enum advice_result try_changes(const struct outage_plan *plan, struct out
 	return trial;
 }
 
-/* A node that is up after the failure, where an administrator could run a command. */
+/* A node that is up and not isolated after the failure, where an administrator could run a command. */
 static uint32_t surviving_node(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
@@ -126,6 +126,8 @@ static uint32_t surviving_node(const struct outage_analysis *analysis, const str
 		if (run->power_offs[i].from_ns <= now_ns &&
 		    (run->power_offs[i].persists || run->power_offs[i].until_ns > now_ns))
 			down |= 1u << run->power_offs[i].node;
+	if (sequence->events[finding->event].kind == OUTAGE_ISOLATE)
+		down |= 1u << sequence->events[finding->event].node;
 	while (node + 1 < analysis->outcome->node_count && down >> node & 1)
 		node++;
 	return node;

@@ -423,7 +423,7 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 				 "these are lifted, recovery is manual.");
 	if (event->kind == OUTAGE_SERVICE_FAILS)
 		return advise_service_failure(analysis, event);
-	if (analysis->outcome->fences && unfenced != NULL && !was_fenced(analysis, finding, hit))
+	if (analysis->outcome->fences && unfenced != NULL)
 		return manual_recovery(
 			analysis_format(analysis,
 					"Pacemaker waits until fencing confirms that the node is off, but no device "

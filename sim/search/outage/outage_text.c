@@ -531,11 +531,11 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 	const struct outcome *outcome = analysis->outcome;
 
 	if (number == 0)
-		return analysis_format(analysis,
-				       "Pacemaker is real%s%s. Resources and fencing devices are replaced by stub "
-				       "agents: none of your software was started.",
-				       pacemaker_root() ? ", taken from " : "",
-				       pacemaker_root() ? pacemaker_root() : "");
+		return analysis_format(
+			analysis,
+			"Pacemaker is real%s%s. Resources and fencing devices are replaced by stub "
+			"agents: none of your software was started, and no address, plug or password was checked.",
+			pacemaker_root() ? ", taken from " : "", pacemaker_root() ? pacemaker_root() : "");
 	if (number == 2)
 		return "A failed resource is down until its monitor detects the failure, so actual downtime can "
 		       "differ by up to one monitor interval.";
