@@ -65,21 +65,27 @@ LIMIT = f'<rsc_defaults>{meta("d", {"migration-threshold": "3"})}</rsc_defaults>
 
 PLACEMENTS = {
     "standby": (cluster(permanent={"standby": "on"}), ONLY_NORTH + "south is in standby."),
-    "attribute": (cluster("", rule("vip", 'attribute="ram" operation="lte" value="8"'), permanent={"ram": "8"}), ONLY_NORTH + "the constraint loc bans it from south."),
-    "unset-attribute": (cluster(PING, rule("vip", 'attribute="ping" operation="not_defined"')), "vip can run on no node: the constraint loc tests the node attribute ping,"),
+    "attribute": (cluster("", rule("vip", 'attribute="ram" operation="lte" value="8"'), permanent={"ram": "8"}),
+                  ONLY_NORTH + "the constraint loc bans it from south."),
+    "unset-attribute": (cluster(PING, rule("vip", 'attribute="ping" operation="not_defined"')),
+                        "vip can run on no node: the constraint loc tests the node attribute ping,"),
     "pattern": (cluster("", '<rsc_location id="p" rsc-pattern="^v" node="south" score="-INFINITY"/>'), ONLY_NORTH + "the constraint p bans"),
     "tag": (cluster("", location("all", "south"), rest='<tags><tag id="all"><obj_ref id="vip"/></tag></tags>'), ONLY_NORTH + "the constraint all-south"),
-    "opt-in": (cluster("", location("vip", "north", "0"), {"symmetric-cluster": "false"}), ONLY_NORTH + "symmetric-cluster is false and no constraint allows it on south."),
-    "promotion": (cluster(DB, WITH_DB + rule("dbs", NOT_NORTH, 'role="Promoted"')), ONLY_NORTH + "it must run with dbs and the constraint loc bans dbs from south."),
+    "opt-in": (cluster("", location("vip", "north", "0"), {"symmetric-cluster": "false"}),
+               ONLY_NORTH + "symmetric-cluster is false and no constraint allows it on south."),
+    "promotion": (cluster(DB, WITH_DB + rule("dbs", NOT_NORTH, 'role="Promoted"')),
+                  ONLY_NORTH + "it must run with dbs and the constraint loc bans dbs from south."),
     "apart": (cluster(WEB, '<rsc_colocation id="c" rsc="vip" with-rsc="web" score="-INFINITY"/>'), "The constraint c never lets vip share a node with web"),
-    "order": (cluster(WEB, location("web", "south") + '<rsc_order id="ord" first="web" then="vip"/>'), "The constraint ord makes vip wait for web, and web can run only on north"),
+    "order": (cluster(WEB, location("web", "south") + '<rsc_order id="ord" first="web" then="vip"/>'),
+              "The constraint ord makes vip wait for web, and web can run only on north"),
     "failed-start": (cluster(south={"fail-count-vip#start_0": "INFINITY"}), ONLY_NORTH + "the fail count of vip keeps it off south."),
     "threshold": (cluster(rest=LIMIT, south={"fail-count-vip#monitor_10000": "2", "fail-count-vip#monitor_20000": "1"}), ONLY_NORTH + "the fail count"),
     "standby-until-reboot": (cluster(south={"standby": "on"}), ONLY_NORTH + "south is in standby until it reboots."),
     "health": (cluster(properties={"node-health-strategy": "migrate-on-red"}, south={"#health-cpu": "red"}), ONLY_NORTH + "south has #health-cpu=red."),
     "lost-ping": (cluster(PING, NO_PING, south={"pingd": "0"}), ONLY_NORTH + "the constraint loc bans vip from south."),
     "promotion-score": (cluster(DB, south={"master-db": "-INFINITY"}), "dbs can be promoted only on north: the promotion score on south is -INFINITY."),
-    "no-promotion-score": (with_history(cluster(DB, south={}), "db", {"north": "promote", "south": "start"}, {"master-db": "10000"}), "score on south is not set"),
+    "no-promotion-score": (with_history(cluster(DB, south={}), "db", {"north": "promote", "south": "start"}, {"master-db": "10000"}),
+                           "score on south is not set"),
     "script-attribute": (cluster("", rule("vip", 'attribute="ready" operation="not_defined"'), south={"ready": "1"}), "vip can run only on south"),
 }
 FREE = {
@@ -125,7 +131,8 @@ NOTES = {
     "earlier-failures": (cluster(south={"fail-count-vip#monitor_10000": "2"}), "vip has a fail count of 2 on south; the simulation starts from 0"),
     "active-twice": (with_history(cluster(south={}), "vip", {"north": "start", "south": "monitor"}, {}), "vip was active on south and north"),
     "drbd-handler": (cluster(DB, rule("dbs", NOT_NORTH, 'role="Master"', "drbd-fence-by-handler-r0-dbs")), "Remove it only when drbdadm status"),
-    "banned-promotion": (cluster(DB, '<rsc_location id="cli-ban-dbs" rsc="dbs" role="Promoted" node="south" score="-INFINITY"/>'), "dbs is never promoted on south"),
+    "banned-promotion": (cluster(DB, '<rsc_location id="cli-ban-dbs" rsc="dbs" role="Promoted" node="south" score="-INFINITY"/>'),
+                         "dbs is never promoted on south"),
 }
 FENCED = {
     "kdump-first": cluster(KDUMP, rest=levels("kdump", "bmc-north")),

@@ -85,7 +85,7 @@ def test_a_saved_fail_count_prevents_the_failover(tools):
 
 @in_full
 def test_sbd_without_a_watchdog_timeout_starts_resources_but_recovers_none(tools):
-    output = sequence(tools, conf("", (1, 2, 3)), cib({"have-watchdog": "true"}, ids=(1, 2, 3)), "cut-off-north")
+    output = sequence(tools, conf("", (1, 2, 3)), cib({"have-watchdog": "true"}, ids=(1, 2, 3)), "cut-off-east")
     assert "finding nowhere fixable: vip is down" in output and "set stonith-watchdog-timeout" in output, output
 
 
