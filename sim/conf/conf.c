@@ -9,6 +9,7 @@
 #include "sim/conf/conf_causes.h"
 #include "sim/conf/conf_file.h"
 #include "sim/conf/conf_values.h"
+#include "sim/conf/unsimulated.h"
 #include "sim/base/text_file.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
@@ -493,6 +494,21 @@ static void note_same_names(struct conf_file *file)
 	}
 }
 
+static void note_unsimulated(struct conf_file *file)
+{
+	struct totem totem = file->conf->totem;
+	const struct unsimulated_cluster cluster = {&file->map, &totem, file->place_count, !totem.no_heartbeats,
+						    file->conf->is_corosync2};
+	struct unsimulated found;
+
+	if (file->refusal.words != NULL)
+		return;
+	totem.given_options = 0;
+	unsimulated_find(&cluster, &found);
+	for (const struct unsimulated_setting *one = found.settings; one < found.settings + found.count; one++)
+		(one->changes_results ? conf_warn : conf_note)(file, one->line, "%s", one->text);
+}
+
 static void note_whole(struct conf_file *file)
 {
 	const struct conf_value *network = conf_map_get(&file->map, "totem.interface.0.bindnetaddr");
@@ -502,6 +518,7 @@ static void note_whole(struct conf_file *file)
 	note_seconds(file);
 	note_consensus(file);
 	note_same_names(file);
+	note_unsimulated(file);
 	if (file->first_address == NULL && file->place_count > 0 && file->refusal.words == NULL)
 		conf_note(file, 0,
 			  "No node has a ring0_addr: corosync starts only on hosts whose host name matches their "
@@ -509,8 +526,7 @@ static void note_whole(struct conf_file *file)
 	if (network != NULL && strncmp(network->text, "127.", 4) == 0)
 		conf_warn(file, network->line,
 			  "bindnetaddr is a loopback address. corosync 3 ignores it, but corosync 2 binds to it, and "
-			  "then "
-			  "never meets another node. Write the address of the cluster's network.");
+			  "then never meets another node. Write the address of the cluster's network.");
 	else if (network != NULL && file->place_count > 0 && !file->conf->is_corosync2)
 		conf_note(file, network->line,
 			  "bindnetaddr is ignored when there is a nodelist: corosync uses the nodes' addresses.");

@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "sim/conf/conf_file.h"
+#include "sim/conf/conf_peers.h"
 
 struct parsed_address {
 	size_t size; /* 4 or 16; 0: a host name */
@@ -41,6 +42,11 @@ static bool is_same_address(const char *one, const char *other)
 	a = parse_address(one);
 	b = parse_address(other);
 	return a.size == 16 && b.size == 16 && memcmp(a.bytes, b.bytes, sizeof a.bytes) == 0;
+}
+
+bool conf_addresses_differ(const char *one, const char *other)
+{
+	return parse_address(one).size && parse_address(other).size && !is_same_address(one, other);
 }
 
 /* addresses: of one link, by node. Why the node is cut off on that link; NULL: it is not. */
@@ -94,6 +100,39 @@ static void check_subnets(struct conf_file *file, const struct conf_place *place
 		}
 }
 
+static bool is_host_of(const struct conf_file *file, const struct conf_place *place, const char *host)
+{
+	const struct conf_value *name = conf_node(file, place, "name");
+
+	for (uint32_t link = 0; link < CONF_LINKS; link++)
+		if (conf_address(file, place, link) && is_same_address(conf_address(file, place, link), host))
+			return true;
+	return name && strcasecmp(name->text, host) == 0;
+}
+
+/* The simulated qnetd has a machine of its own. */
+static void check_server(struct conf_file *file)
+{
+	const struct conf_value *host = conf_map_get(&file->map, "quorum.device.net.host");
+
+	if (!host || file->conf->device.refusal)
+		return;
+	if (is_loopback(host->text)) {
+		conf_warn(file, host->line,
+			  "qnetd's host is a loopback address, so each node asks its own qnetd, and every partition "
+			  "can get a vote. votesim assumes one qnetd outside the cluster: run it there.");
+		return;
+	}
+	for (uint32_t node = 0; node < file->place_count; node++)
+		if (is_host_of(file, &file->places[node], host->text)) {
+			conf_warn(file, host->line,
+				  "qnetd runs on node %s. If that node fails, THE DEVICE'S VOTE IS LOST WITH IT, and "
+				  "the results for \"qnetd down\" apply. Run qnetd on a machine outside the cluster.",
+				  file->conf->names[node] ? file->conf->names[node] : host->text);
+			return;
+		}
+}
+
 void conf_set_obstacle(struct conf_file *file, uint32_t node, const char *obstacle)
 {
 	if (!file->conf->obstacles)
@@ -109,6 +148,7 @@ void conf_check_addresses(struct conf_file *file)
 
 	if (count < 2 || file->refusal.words)
 		return;
+	check_server(file);
 	addresses = take(file->reading, count, sizeof *addresses);
 	obstacles = take(file->reading, count, sizeof *obstacles);
 	has_sound_link = take(file->reading, count, sizeof *has_sound_link);

@@ -583,6 +583,18 @@ static uint32_t nodes_on(const struct conf_check *check, uint32_t link)
 	return count;
 }
 
+static const char *advise_even(const struct conf_check *check, uint32_t link, uint32_t other)
+{
+	const struct conf_file *file = check->file;
+	const struct conf_place *place = file->places;
+
+	while (!conf_address(file, place, link) == !conf_address(file, place, other))
+		place++;
+	return take_format(file->reading,
+			   "give every node an address on each link: the node on line %u has no ring%u_addr",
+			   place->line, conf_address(file, place, link) ? other : link);
+}
+
 static void check_even(struct conf_check *check)
 {
 	uint32_t first = 0;
@@ -591,7 +603,7 @@ static void check_even(struct conf_check *check)
 		first++;
 	for (uint32_t link = first; link < CONF_LINKS; link++)
 		if ((check->links >> link & 1) && nodes_on(check, link) != nodes_on(check, first))
-			conf_refuse(check->file, CONF_CHECK, 0, "give every node an address on each link",
+			conf_refuse(check->file, CONF_CHECK, 0, advise_even(check, link, first),
 				    "Not all nodes have the same number of links");
 }
 

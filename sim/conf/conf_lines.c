@@ -10,6 +10,7 @@
 
 #include "sim/conf/conf_brackets.h"
 #include "sim/conf/conf_causes.h"
+#include "sim/base/text.h"
 #include "sim/conf/conf_file.h"
 #include "sim/conf/conf_keys.h"
 #include "sim/base/amount.h"
@@ -306,6 +307,14 @@ static void note_slip(struct conf_lines *lines, const char *near)
 	file->slip = take_format(file->reading, "write '%s' on line %u", near, lines->line);
 }
 
+/* Without such a key, all times of a report differ from those that the user has in mind. */
+static bool is_main_timeout(const char *name)
+{
+	static const char *const names[] = {"token", "token_coefficient", "consensus", NULL};
+
+	return name != NULL && text_is_in(name, names);
+}
+
 static void note_unknown(struct conf_lines *lines, const char *name)
 {
 	const struct conf_section *section = lines->section;
@@ -319,6 +328,8 @@ static void note_unknown(struct conf_lines *lines, const char *name)
 		tell = conf_warn;
 	near = conf_nearest_key(section, name);
 	home = conf_home(name);
+	if (is_main_timeout(home != NULL ? name : near))
+		tell = conf_warn;
 	note_slip(lines, near);
 	shown = quoted(lines->file->reading, name, strlen(name));
 	if (home != NULL)

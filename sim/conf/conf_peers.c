@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/conf/conf_file.h"
+
 #define DEFAULT_PORT 5405u
 
 static const char *crypto_of(const struct conf *conf, const char *key, const char *with_secauth)
@@ -24,6 +26,13 @@ static uint32_t port_of(const struct conf *conf, uint32_t link)
 	return port && port->is_number ? (uint32_t)port->number : DEFAULT_PORT + link;
 }
 
+static const char *protocol_of(const struct conf *conf, uint32_t link)
+{
+	const struct conf_value *protocol = conf_map_find(&conf->map, "totem.interface.%u.knet_transport", link);
+
+	return protocol ? protocol->text : "udp";
+}
+
 uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting settings[PEER_SETTINGS_MAX])
 {
 	const char *const texts[][2] = {
@@ -39,15 +48,12 @@ uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting setting
 		snprintf(settings[count].value, sizeof settings->value, "%s", texts[count][1]);
 	}
 	for (uint32_t link = 0; count < PEER_SETTINGS_MAX && (link == 0 || link < conf->link_count); link++) {
-		const struct conf_value *protocol =
-			conf_map_find(&conf->map, "totem.interface.%u.knet_transport", link);
-
 		settings[count] = (struct peer_setting){.is_of_link = true};
 		snprintf(settings[count].key, sizeof settings->key, "mcastport of link %u", link);
 		snprintf(settings[count].value, sizeof settings->value, "%u", port_of(conf, link));
 		settings[++count] = (struct peer_setting){.is_of_link = true};
 		snprintf(settings[count].key, sizeof settings->key, "knet_transport of link %u", link);
-		snprintf(settings[count++].value, sizeof settings->value, "%s", protocol ? protocol->text : "udp");
+		snprintf(settings[count++].value, sizeof settings->value, "%s", protocol_of(conf, link));
 	}
 	return count;
 }
@@ -85,4 +91,21 @@ const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t
 		return address ? address->text : NULL;
 	}
 	return NULL;
+}
+
+bool conf_cuts_off(const struct conf *a, const struct conf *b, uint32_t nodeid)
+{
+	bool has_link = false;
+
+	for (uint32_t link = 0; link < CONF_LINKS; link++) {
+		const char *one = conf_node_address(a, nodeid, link), *other = conf_node_address(b, nodeid, link);
+
+		if (!one || !other)
+			continue;
+		if (!conf_addresses_differ(one, other) && port_of(a, link) == port_of(b, link) &&
+		    strcmp(protocol_of(a, link), protocol_of(b, link)) == 0)
+			return false;
+		has_link = true;
+	}
+	return has_link;
 }

@@ -18,4 +18,9 @@ const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t
 /* The totem keys that the files write differently, in alphabetical order: the one after `after` (""), or NULL. */
 const char *conf_next_totem_difference(const struct conf *a, const struct conf *b, const char *after);
 
+/* False also if one is a host name, which may resolve to the other. */
+bool conf_addresses_differ(const char *one, const char *other);
+/* Is it certain that no link joins this node, if it has one of the files, and nodes that have the other? */
+bool conf_cuts_off(const struct conf *a, const struct conf *b, uint32_t nodeid);
+
 #endif

@@ -14,6 +14,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
+#include "sim/conf/unsimulated.h"
 #include "sim/world/lossy.h"
 #include "sim/world/real/playback.h"
 
@@ -472,6 +473,19 @@ static void tell_slips(struct world *world, const struct conf *conf)
 		}
 }
 
+static void tell_unsimulated(struct world *world)
+{
+	const struct scenario *scenario = world->scenario;
+	const struct unsimulated_cluster cluster = {scenario->conf ? &scenario->conf->map : NULL, &scenario->totem,
+						    scenario->nodelist_count, scenario_has_knet(scenario), false};
+	struct unsimulated found;
+
+	unsimulated_find(&cluster, &found);
+	for (uint32_t i = 0; i < found.count; i++)
+		if (found.settings[i].is_of_scenario && found.settings[i].changes_results)
+			remark(world, found.settings[i].text);
+}
+
 static __attribute__((noinline)) void warn_of_configuration(struct world *world)
 {
 	const struct conf *conf = world->scenario->conf;
@@ -480,6 +494,8 @@ static __attribute__((noinline)) void warn_of_configuration(struct world *world)
 		tell_no_provider(world, conf);
 	if (conf)
 		tell_slips(world, conf);
+	if (world->scenario->totem.given_options)
+		tell_unsimulated(world);
 	if (world->scenario->nodelist_count == 0)
 		remark(world, "corosync 3 does not start without a nodelist");
 }

@@ -69,18 +69,95 @@ def test_a_file_for_either_version_has_the_times_of_both(program, tmp_path):
 
 @pytest.mark.parametrize("old, new, expected", [
     ("secauth: on", "secauth: off", "crypto_hash sha256 none ! A node with A and a node with B CANNOT COMMUNICATE"),
-    ("linknumber: 0", "linknumber: 0\nmcastport: 5415", "mcastport of link 0 5405 5415 ! A link between"),
-    ("linknumber: 0", "linknumber: 0\nknet_transport: sctp", "knet_transport of link 0 udp sctp ! A link between"),
+    ("linknumber: 0", "linknumber: 0\nmcastport: 5415", "mcastport of link 0 5405 5415 ! A node with A and a node with B CANNOT COMMUNICATE: no link"),
+    ("linknumber: 0", "linknumber: 0\nknet_transport: sctp", "knet_transport of link 0 udp sctp ! A node with A and a node with B CANNOT COMMUNICATE: no link"),
     ("secauth: on", "secauth: on\nnetmtu: 1400\nkeyfile: /k", "totem.keyfile - /k totem.netmtu - 1400"),
     ("secauth: on", "secauth: on\nkey: " + "secret" * 30, "totem.key - a key"),
-    ("nodeid: 2", "nodeid: 3", "! Node 2 is not in the nodelist of B. While a node runs with B, it rejects"),
-    ("10.0.0.2", "10.0.0.22", "ring0_addr of node 2 10.0.0.2 10.0.0.22 ! A link between"),
+    ("nodeid: 2", "nodeid: 3", "! Node 2 is not in the nodelist of B. While a node runs with B, unlisted nodes cannot join"),
+    ("10.0.0.2", "10.0.0.22", "ring0_addr of node 2 10.0.0.2 10.0.0.22 ! Node 2 CANNOT JOIN"),
+    ("10.0.0.2", "pve2", "ring0_addr of node 2 10.0.0.2 pve2 ! A link between"),
     ("config_version: 7", "config_version: 6", "starts with B, the older file, exits"),
     ("secauth: on", "crypto_cipher: aes256\ncrypto_hash: sha256", "Effective settings No differences."),
 ])
 def test_the_files_of_two_nodes_are_compared(program, tmp_path, old, new, expected):
     (tmp_path / "b.conf").write_text(pve(2).replace(old, new))
     assert expected in words(explore(program, tmp_path, pve(2), "--compare", "b.conf", *SHALLOW).stdout)
+
+
+UDPU = conf(3).replace("version: 2", "version: 2\ntransport: udpu\ntoken: 3000")
+
+
+@pytest.mark.parametrize("one, other, expected, absent", [
+    (pve(2), pve(2).replace("secauth: on", "secauth: off").replace("config_version: 7", "config_version: 6"), "CANNOT COMMUNICATE", "exits"),
+    (pve(2, links=2), pve(2, links=2).replace("10.0.0.2", "10.0.0.22"), "A link between", "CANNOT"),
+    (UDPU, UDPU.replace("nodeid: 3", "nodeid: 4"), "Node 3 is not in the nodelist of B", "CANNOT"),
+    (RRP, RRP.replace("udpu", "udp").replace("config_version: 7", "config_version: 6"), "totem.transport udpu udp config_version 7 6", "CANNOT"),
+], ids=["older-and-unreachable", "one-link-of-two", "unlisted-with-udpu", "corosync-2"])
+def test_a_comparison_says_only_what_follows(program, tmp_path, one, other, expected, absent):
+    (tmp_path / "b.conf").write_text(other)
+    report = words(explore(program, tmp_path, one, "--compare", "b.conf", *SHALLOW).stdout)
+    assert expected in report and absent not in report
+
+
+def with_link(settings: str, link: int = 0, links: int = 1) -> str:
+    return pve(3, links=links).replace(f"linknumber: {link}\n", f"linknumber: {link}\n{settings}\n")
+
+
+def with_server(host: str) -> str:
+    return pve(2).replace("quorum {", f"quorum {{\ndevice {{\nmodel: net\nvotes: 1\nnet {{\nhost: {host}\n}}\n}}")
+
+
+@pytest.mark.parametrize("text, expected", [
+    (pve(3, totem="  token: 10000\n  heartbeat_failures_allowed: 3\n"), "detect a failure from 10650 ms to 7655 ms"),
+    (pve(3, totem="  send_join: 500\n"), "send_join: 500 is not simulated"),
+    (with_link("knet_ping_timeout: 500"), "(500 ms) is shorter than the time between pings (912 ms)"),
+    (with_link("knet_ping_interval: 2000", 1, 2), "(1825 ms) is shorter than the time between pings (2000 ms)"),
+    (with_link("token: 10000"), "It belongs in totem"),
+    (pve(3, totem="  tokn: 10000\n"), "Did you mean 'token'"),
+    (with_server("10.0.0.2"), "qnetd runs on node pve2"),
+    (with_server("localhost"), "each node asks its own qnetd"),
+], ids=["heartbeat", "send_join", "ping-timeout", "ping-interval", "misplaced", "misspelled", "qnetd-on-a-node", "qnetd-on-each-node"])
+def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text, expected):
+    assert expected in in_short(explore(program, tmp_path, text, *SHALLOW))
+
+
+@pytest.mark.parametrize("text, expected", [
+    (UDPU.replace("udpu", "udpu\nnetmtu: 9000"), "netmtu: 9000 needs jumbo frames"),
+    (pve(3, totem="  knet_mtu: 9000\n"), "knet_mtu: 9000 needs jumbo frames"),
+    (MULTICAST, "The cluster uses multicast"),
+    (MULTICAST, "A second link requires rrp_mode"),
+    (MULTICAST, "consensus timeout (1.2 s). Outages"),
+    (with_link("knet_transport: sctp"), "sctp is not simulated"),
+    (pve(3) + "resources {\nwatchdog_device: /dev/watchdog\n}\n", "watchdog_device is not simulated"),
+    (with_link("knet_link_priority: 5", 1, 2), "Traffic uses link 1 while it is up: it has the highest"),
+    (pve(3, links=2), "Traffic uses link 0 while it is up: it has the lowest number"),
+    (pve(3, links=2).replace("passive", "rr"), "Traffic uses all links in turn"),
+    (pve(3), "Before corosync 3.1 the default token is 1000"),
+    (pve(3), "pvecm delnode"),
+    (pve(3, totem="  consensus: 6000\n"), "Raising token together with consensus"),
+    (pve(2).replace("quorum_votes: 1", "quorum_votes: 2", 1), "adding a third vote First give each node one vote"),
+], ids=lambda value: "file" if "{" in value else value)
+def test_details_stay_out_of_the_summary(program, tmp_path, text, expected):
+    report = explore(program, tmp_path, text, *SHALLOW)
+    assert expected in words(report.stdout) and expected not in in_short(report)
+
+
+def test_harmless_settings_get_no_warning(program, tmp_path):
+    text = with_link("knet_ping_interval: 200\nknet_ping_timeout: 5000").replace(
+        "secauth: on", "secauth: on\ntoken: 3000\nnetmtu: 9000\nsend_join: 80\nheartbeat_failures_allowed: 5")
+    report = explore(program, tmp_path, text, *SHALLOW).stdout
+    assert "Failure tolerance" in report and "Warnings" not in report and "Before corosync 3.1" not in report
+
+
+def test_a_run_names_the_settings_that_it_ignores(program, tmp_path):
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 3}\ntotem: {heartbeat_failures_allowed: 2}\nsteps: [start: all]\n")
+    assert "heartbeat_failures_allowed: 2 is not simulated" in words(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout)
+
+
+def test_the_node_that_lacks_a_link_is_named(program, tmp_path):
+    text = pve(3, links=2).replace("ring1_addr: 10.1.0.3", "")
+    line = text[:text.rindex("node {")].count("\n") + 1
+    assert f"the node on line {line} has no ring1_addr" in explore(program, tmp_path, text).stderr
 
 
 def test_a_loopback_bindnetaddr_is_a_warning(program, tmp_path):

@@ -42,6 +42,8 @@ char *failover_time(const struct page *page, enum fault fault, bool alone)
 
 	if (times->who == WHO_NOBODY)
 		return text_format(fault == FAULT_SPLIT ? "until it heals" : "until it returns");
+	if (times->who == WHO_DEPENDS && times->until_on.most_ns < AT_ONCE_NS)
+		return text_format("depends on which");
 	pause = format_pause(times->until_on.most_ns);
 	text = text_format("%s%s", pause,
 			   times->who == WHO_BOTH_PARTS ? ", then SPLIT BRAIN"
@@ -60,9 +62,9 @@ char *failover_explanation(const struct page *page)
 	text = text_format("A failure is detected after the token timeout (%s). The remaining nodes then form a new "
 			   "membership within the consensus timeout (%s).%s",
 			   token, consensus,
-			   scenario->node_count > 2 && scenario->totem.token_coefficient_ms
-				   ? " Both timeouts grow with the number of nodes."
-				   : "");
+			   scenario->nodelist_count <= 2 || !scenario->totem.token_coefficient_ms ? ""
+			   : scenario->totem.consensus_ms ? " The token timeout grows with the number of nodes."
+							  : " Both timeouts grow with the number of nodes.");
 	free(token);
 	free(consensus);
 	return text;

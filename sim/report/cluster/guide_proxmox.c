@@ -140,9 +140,10 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 		text = text_format("The %s quorum, so none of the failed node's guests restart elsewhere, not even "
 				   "HA guests. %s",
 				   who_loses(cluster),
-				   cluster->n == 2 ? "If the surviving node has HA guests, it resets itself after a "
-						     "minute. A two-node cluster needs a third vote: see below."
-						   : "Nodes with HA guests then reset themselves after a minute.");
+				   cluster->n == 2 && !cluster->page->settings.device_votes
+					   ? "If the surviving node has HA guests, it resets itself after a "
+					     "minute. A two-node cluster needs a third vote: see below."
+					   : "Nodes with HA guests then reset themselves after a minute.");
 	guide_add(guide, "node-fails", "node failure", text);
 }
 
@@ -252,12 +253,24 @@ static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 	guide_command(row, text_format("pvecm expected 1"));
 }
 
+static void add_removal(struct guide *guide, const struct cluster *cluster)
+{
+	struct guide_row *row =
+		guide_add(guide, "remove", "removing a node",
+			  text_format("A node that is off for good counts as failed until you run, with quorum:"));
+
+	if (cluster->page->settings.device_votes)
+		guide_command(row, text_format("pvecm qdevice remove"));
+	guide_command(row, text_format("pvecm delnode NAME"));
+}
+
 /* An odd number of nodes needs no QDevice. */
 static void add_third_vote(struct guide *guide, const struct cluster *cluster)
 {
 	struct guide_row *row;
 
-	if (cluster->page->settings.device_votes || cluster->n % 2 || !cluster->page->classes.equal_votes)
+	if (cluster->page->settings.device_votes || cluster->n % 2 ||
+	    (cluster->n > 2 && !cluster->page->classes.equal_votes))
 		return;
 	row = guide_add(
 		guide, "device", cluster->n == 2 ? "adding a third vote" : "adding a vote",
@@ -265,7 +278,8 @@ static void add_third_vote(struct guide *guide, const struct cluster *cluster)
 			    "first command on that host, the second on all nodes, and the third on one node.",
 			    cluster->page->settings.flags & VQ_INFO_TWONODE
 				    ? "First remove two_node from corosync.conf. "
-				    : "",
+			    : !cluster->page->classes.equal_votes ? "First give each node one vote. "
+								  : "",
 			    cluster->n == 2 ? "keeps one node quorate while the other is down"
 					    : "keeps one half quorate after an even split"));
 	guide_command(row, text_format("apt install corosync-qnetd"));
@@ -316,6 +330,7 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 	add_updates(guide, &cluster);
 	add_power_cut(guide, &cluster);
 	add_lone_node(guide, &cluster);
+	add_removal(guide, &cluster);
 	add_third_vote(guide, &cluster);
 	add_editing(guide, &cluster);
 }

@@ -268,21 +268,27 @@ static bool warn_of_unlisted(struct pair *pair, uint32_t side)
 		if (place == other->node_count && unlisted++ == 0)
 			first = own->nodes[node].nodeid;
 	}
-	if (unlisted == 0 || unlisted == own->node_count || strcmp(transport, "knet") != 0)
+	if (unlisted == 0 || unlisted == own->node_count || strcmp(transport, "udp") == 0)
 		return false;
 	doc_item(pair->doc->last, DOC_WARNING, "!",
-		 "Node %u%s not in the nodelist of %s. While a node runs with %s, it rejects the packets of unlisted "
-		 "nodes.",
+		 "Node %u%s not in the nodelist of %s. While a node runs with %s, unlisted nodes cannot join it.",
 		 first, unlisted > 1 ? " and others are" : " is", side ? "A" : "B", side ? "A" : "B");
 	return true;
+}
+
+/* corosync 2 has other defaults for transport and encryption. */
+static bool knows_defaults(const struct conf *a, const struct conf *b)
+{
+	return !a->is_corosync2 && !b->is_corosync2;
 }
 
 /* So that "No differences" is never said of files whose totem sections differ in something without a row. */
 static bool compare_other_totem_keys(struct pair *pair)
 {
-	static const char *const have_rows[] = {"transport",      "crypto_cipher",  "crypto_hash",       "secauth",
-						"config_version", "token",          "token_coefficient", "consensus",
-						"mcastport",      "knet_transport", "linknumber",        NULL};
+	static const char *const have_rows[] = {"config_version", "token",      "token_coefficient",
+						"consensus",      "linknumber", NULL};
+	static const char *const of_peers[] = {"transport", "crypto_cipher",  "crypto_hash", "secauth",
+					       "mcastport", "knet_transport", NULL};
 	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
 	bool differ = false;
 
@@ -292,7 +298,7 @@ static bool compare_other_totem_keys(struct pair *pair)
 		const struct conf_value *one = conf_map_get(&a->map, path), *other = conf_map_get(&b->map, path);
 		const char *key = strrchr(path, '.') + 1;
 
-		if (text_is_in(key, have_rows))
+		if (text_is_in(key, have_rows) || (text_is_in(key, of_peers) && knows_defaults(a, b)))
 			continue;
 		/* totem.key is a secret. */
 		if (strcmp(key, "key") == 0)
@@ -307,17 +313,42 @@ static bool compare_other_totem_keys(struct pair *pair)
 	return differ;
 }
 
+/* Returns whether no node at all is left with a link. */
+static bool warn_of_links(struct pair *pair, const struct conf *a, const struct conf *b)
+{
+	uint32_t count = 0, first = 0;
+
+	for (uint32_t node = 0; node < a->node_count; node++)
+		if (conf_cuts_off(a, b, a->nodes[node].nodeid) && count++ == 0)
+			first = a->nodes[node].nodeid;
+	if (count == 0)
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "A link between a node with A and a node with B works only if both files give it the same "
+			 "port, protocol and addresses. Host names were not resolved.");
+	else if (count == a->node_count)
+		doc_item(
+			pair->doc->last, DOC_WARNING, "!",
+			"A node with A and a node with B CANNOT COMMUNICATE: no link has the same port, protocol and "
+			"addresses in both files.");
+	else
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "Node %u%s CANNOT JOIN nodes that have the other file, whichever is newer: A and B disagree "
+			 "on %s.",
+			 first, count > 1 ? " and others" : "", count > 1 ? "their addresses" : "its address");
+	return count != 0 && count == a->node_count;
+}
+
 /* A and B may be the files of two nodes of one cluster. */
 static bool compare_peers(struct pair *pair)
 {
 	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
 	struct peer_setting one[PEER_SETTINGS_MAX], other[PEER_SETTINGS_MAX];
-	bool of_cluster = false, of_link, of_version, of_nodes;
+	bool of_cluster = false, of_link, of_version, of_nodes, never_meet;
 	uint32_t count, other_count;
 
-	if (!a || !b || a->is_corosync2 || b->is_corosync2)
+	if (!a || !b)
 		return false;
-	count = conf_peer_settings(a, one);
+	count = knows_defaults(a, b) ? conf_peer_settings(a, one) : 0;
 	other_count = conf_peer_settings(b, other);
 	of_link = compare_addresses(pair, a, b);
 	for (uint32_t i = 0; i < count && i < other_count; i++)
@@ -330,17 +361,14 @@ static bool compare_peers(struct pair *pair)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
 			 "A node with A and a node with B CANNOT COMMUNICATE: all nodes need the same transport and "
 			 "encryption.");
-	if (of_link)
+	never_meet = of_cluster || (of_link && warn_of_links(pair, a, b));
+	if (of_version && !never_meet)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "A link between a node with A and a node with B works only if both files give it the same "
-			 "port, protocol and addresses. Host names were not resolved.");
-	if (of_version)
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "A node that starts with %s, the older file, exits when it meets nodes that have %s.",
+			 "A node that starts with %s, the older file, exits if it can reach nodes that have %s.",
 			 a->config_version < b->config_version ? "A" : "B",
 			 a->config_version < b->config_version ? "B" : "A");
-	of_nodes = warn_of_unlisted(pair, 0);
-	of_nodes |= warn_of_unlisted(pair, 1);
+	of_nodes = !b->is_corosync2 && warn_of_unlisted(pair, 0);
+	of_nodes |= !a->is_corosync2 && warn_of_unlisted(pair, 1);
 	return of_cluster || of_link || of_version || of_nodes;
 }
 

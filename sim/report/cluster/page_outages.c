@@ -1,8 +1,12 @@
 #include "sim/report/cluster/page_outages.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "sim/conf/knet_settings.h"
+#include "sim/conf/totem_options.h"
 #include "sim/report/cluster/page_words.h"
+#include "sim/scenario/network_address.h"
 #include "sim/scenario/node_overrides.h"
 
 #define FAULT_COLUMNS 41u
@@ -69,6 +73,8 @@ static const char *link_advice(const struct page *page)
 
 	if (!scenario_has_knet(page->scenario) && page->limits.link_count > 1)
 		return "The redundant rings of corosync 2 (rrp_mode) are not simulated.";
+	if (conf && conf->is_corosync2)
+		return "A second link requires rrp_mode, or corosync 3 with transport: knet.";
 	if (!scenario_has_knet(page->scenario))
 		return "A second link requires transport: knet.";
 	if (page->limits.link_loss == LINK_LOSS_UNTESTED)
@@ -94,6 +100,46 @@ static void add_limit(struct doc_node *table, const char *label, uint64_t limit_
 	free(text);
 }
 
+static void add_link_in_use(const struct scenario *scenario, struct doc_node *section)
+{
+	const struct conf_map *map = scenario->conf ? &scenario->conf->map : NULL;
+	const char *mode = totem_has_option(&scenario->totem, TOTEM_LINK_MODE)
+				   ? totem_option_word(&scenario->totem, TOTEM_LINK_MODE)
+			   : map ? conf_map_text(map, "totem.link_mode", "")
+				 : "";
+	uint32_t best = 0, best_priority = 0, best_count = 0;
+
+	for (uint32_t link = 0; link < network_links(scenario); link++) {
+		const uint32_t priority = knet_settings_of_file(map, link).priority;
+
+		if (map && !network_address_configured(scenario, 0, link))
+			continue;
+		if (!best_count || priority > best_priority) {
+			best = link;
+			best_priority = priority;
+			best_count = 0;
+		}
+		best_count += priority == best_priority;
+	}
+	if (strcmp(mode, "active") == 0 || strcmp(mode, "rr") == 0)
+		doc_paragraph(section, DOC_PLAIN,
+			      "Traffic uses all links %s (link_mode: %s), whatever their priority.",
+			      *mode == 'a' ? "at once" : "in turn", mode);
+	else
+		doc_paragraph(section, DOC_PLAIN, "Traffic uses link %u while it is up: it has the %s.", best,
+			      best_count > 1 ? "lowest number, and no link has a higher knet_link_priority"
+					     : "highest knet_link_priority");
+}
+
+/* The summary says so if the file may be one of corosync 2. A pcs that writes cluster_uuid came after corosync 3.1. */
+static bool may_have_old_default(const struct scenario *scenario)
+{
+	const struct conf *conf = scenario->conf;
+
+	return conf && !conf_map_get(&conf->map, "totem.token") && scenario->totem.token_ms == TOTEM_TOKEN_MS &&
+	       !conf_may_be_corosync2(conf) && conf->maker != CONF_MAKER_PCS;
+}
+
 void outages_add_section(const struct page *page, struct doc_node *doc)
 {
 	struct doc_node *section, *table;
@@ -106,12 +152,19 @@ void outages_add_section(const struct page *page, struct doc_node *doc)
 	add_limit(table, "a node is paused (VM snapshot, swapping)", page->limits.pause_ms);
 	doc_row(table, DOC_PLAIN, "one network fails", outages_network_text(page), NULL);
 	doc_paragraph(section, DOC_PLAIN,
-		      "After a longer outage or pause the node can be dropped from the membership. Raising token "
+		      "After a longer outage or pause the node can be dropped from the membership. Raising token%s "
 		      "extends both limits, and the failover time.%s",
-		      scenario_has_knet(page->scenario)
-			      ? " The limits include the time that knet needs to bring a link up again, at its worst."
-			      : "");
+		      page->scenario->totem.consensus_ms ? " together with consensus" : "",
+		      scenario_has_knet(page->scenario) ? " The limits include the time that knet needs to bring a "
+							  "link up again; real ones can be 5 % shorter."
+							: "");
+	if (may_have_old_default(page->scenario))
+		doc_paragraph(
+			section, DOC_PLAIN,
+			"Before corosync 3.1 the default token is 1000, not 3000, and the limits are much shorter.");
 	doc_paragraph(section, DOC_PLAIN, "%s", link_advice(page));
+	if (scenario_has_knet(page->scenario) && page->limits.link_count > 1)
+		add_link_in_use(page->scenario, section);
 }
 
 void outages_add_not_simulated(const struct page *page, struct doc_node *section)

@@ -168,6 +168,17 @@ static const char device_says[] = "The quorum device votes in both partitions: w
 static const char device_advice[] =
 	"Use algorithm: ffsplit with votes: 1, which gives the vote to only one partition.";
 
+static const char needless_device_advice[] = "Remove the quorum device: an odd number of votes needs none.";
+
+static bool has_odd_votes(const struct conf *conf)
+{
+	uint32_t votes = 0;
+
+	for (uint32_t node = 0; node < conf->node_count; node++)
+		votes += conf->nodes[node].votes;
+	return votes % 2;
+}
+
 static bool is_servers_doing(const struct scenario *scenario, uint32_t hazard)
 {
 	const char *algorithm = scenario->conf ? scenario->conf->device.algorithm : NULL;
@@ -190,6 +201,6 @@ char *hazard_says(const struct scenario *scenario, uint32_t hazard)
 char *hazard_advice(const struct scenario *scenario, uint32_t hazard)
 {
 	if (is_servers_doing(scenario, hazard))
-		return cause_expand(scenario, device_advice);
+		return cause_expand(scenario, has_odd_votes(scenario->conf) ? needless_device_advice : device_advice);
 	return cause_expand(scenario, hazards[hazard].advice ? hazards[hazard].advice : "");
 }
