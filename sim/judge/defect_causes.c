@@ -272,8 +272,14 @@ void why_not_recovered(struct verdict *verdict)
 	      "a retransmitted token has freed the message while one member was cut off, and its sender has left");
 }
 
-/* It takes old join messages, which a node reads after a pause, or which the network has delayed. */
-void why_storm(const struct judge *judge, struct verdict *verdict)
+static void blame_false_pause(struct verdict *verdict)
+{
+	blame(verdict, DEFECT_FALSE_PAUSE,
+	      "a daemon that was not paused has logged 'Process pause detected', and dropped join messages");
+}
+
+/* A join storm takes old join messages, which a node reads after a pause, or which the network has delayed. */
+void why_storm(const struct judge *judge, bool drops_joins, struct verdict *verdict)
 {
 	const struct ring_clock *clock = &real_checks(judge)->clock;
 	uint64_t old_packets_ns = clock->late_ns;
@@ -284,6 +290,8 @@ void why_storm(const struct judge *judge, struct verdict *verdict)
 	if (old_packets_ns && clock->change == CHANGE_MIXED &&
 	    judge->seen->time_ns <= old_packets_ns + ring_clock_limit_ns(judge))
 		blame(verdict, DEFECT_JOIN_STORM, "a node has received old join messages while a ring was forming");
+	else if (drops_joins)
+		blame_false_pause(verdict);
 }
 
 void why_cipher_differs(const struct judge *judge, struct verdict *verdict)
@@ -315,6 +323,5 @@ void why_ring_is_late(const struct judge *judge, struct verdict *verdict)
 
 	why_packets_are_missing(judge, verdict);
 	if (clock->false_pause_ns && clock->false_pause_ns >= clock->change_ns)
-		blame(verdict, DEFECT_FALSE_PAUSE,
-		      "a daemon that was not paused has logged 'Process pause detected', and dropped join messages");
+		blame_false_pause(verdict);
 }

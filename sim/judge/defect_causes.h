@@ -19,7 +19,7 @@ void why_group_differs(const struct judge *judge, uint32_t node, const uint64_t 
 void why_process_returned(const struct judge *judge, uint32_t node, struct verdict *verdict);
 /* A member that was cut off lacks a message, whose sender resent the token and then left the ring. */
 void why_not_recovered(struct verdict *verdict);
-void why_storm(const struct judge *judge, struct verdict *verdict);
+void why_storm(const struct judge *judge, bool drops_joins, struct verdict *verdict);
 void why_cipher_differs(const struct judge *judge, struct verdict *verdict);
 void why_not_downscaled(const struct judge *judge, struct verdict *verdict);
 /* The daemons behave as if packets were lost, but the network has lost none. */

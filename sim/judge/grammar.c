@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "sim/judge/real_checks.h"
+
 static uint64_t digest_of_entries(const struct vq_notification *n)
 {
 	uint64_t digest = n->count;
@@ -384,6 +386,8 @@ void grammar_settled(const struct judge *judge)
 	uint32_t i;
 
 	calls_are_answered(judge);
+	if (sync_may_be_interrupted(judge))
+		return;
 	for (i = 0; i < judge->check->node_count; i++) {
 		const struct seen_node *node = judge_node(judge, i);
 

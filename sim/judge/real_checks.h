@@ -73,6 +73,7 @@ struct tracker_window {
 	struct context_tally tallies[TRACKER_CONTEXTS];
 	uint64_t context;            /* with which it tracks */
 	uint64_t requested_context;  /* of its last trackstart */
+	uint64_t change_ns;          /* when its node last notified its trackers */
 	struct vq_ring_id last_ring; /* of its last nodelist callback */
 	uint32_t requested_flags;
 	uint32_t tally_count;
@@ -117,6 +118,7 @@ struct ring_clock {
 	uint64_t faults_ns[FAULTS_KEPT]; /* of packets, newest first; those that follow closely are left out */
 	uint64_t last_fault_ns;
 	uint64_t late_ns;        /* until when a delayed packet may arrive */
+	uint64_t gained_ns;      /* when a node last came to reach another */
 	uint64_t links_up_ns;    /* until when a link may be down although its path works */
 	uint64_t false_pause_ns; /* when a daemon last logged a pause that it did not have; 0: never */
 	uint64_t link_delay_ns;  /* the longest on a single link, or from a node to itself: the world has neither */
@@ -204,6 +206,8 @@ void knet_restarts_observe(const struct judge *judge);
 /* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, no-spin, I8 ---- */
 void ring_rules_observe(const struct judge *judge);
 void ring_rules_settled(const struct judge *judge);
+/* On paths that do not form separate partitions, a new ring may interrupt a sync at any moment. */
+bool sync_may_be_interrupted(const struct judge *judge);
 /* Does the node form ring after ring without finishing a sync? Then votequorum's answers are stale. */
 bool rings_keep_forming(const struct judge *judge, uint32_t node);
 

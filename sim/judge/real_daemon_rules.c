@@ -24,17 +24,21 @@ static uint64_t *group_of(const struct judge *judge, uint32_t node)
 static void report_storm(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
+	const uint64_t false_pause_ns = real_checks(judge)->clock.false_pause_ns;
+	/* A daemon logs that for each join message that it drops, so the packets are not the workload's. */
+	const bool drops_joins = false_pause_ns && seen->time_ns < false_pause_ns + STORM_REPORT_NS;
 	struct verdict verdict;
 
 	judge_exercise(judge, RULE_NO_STORM);
-	if (seen->time_ns < real_checks(judge)->retransmits_until_ns ||
-	    workload_explains_packets(judge, seen->node, seen->number - seen->context) ||
-	    !judge_breach(judge, &verdict, RULE_NO_STORM, seen->node, NOBODY))
+	if (!drops_joins && (seen->time_ns < real_checks(judge)->retransmits_until_ns ||
+			     workload_explains_packets(judge, seen->node, seen->number - seen->context)))
+		return;
+	if (!judge_breach(judge, &verdict, RULE_NO_STORM, seen->node, NOBODY))
 		return;
 	say(verdict.expected, "node " NODE_ID " sends at most %llu packets in a second",
 	    judge->scenario->nodes[seen->node].nodeid, (unsigned long long)seen->context);
 	say(verdict.came, "it has sent %llu", (unsigned long long)seen->number);
-	why_storm(judge, &verdict);
+	why_storm(judge, drops_joins, &verdict);
 	judge_tell(judge, &verdict);
 }
 

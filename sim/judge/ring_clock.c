@@ -271,6 +271,8 @@ static bool follow_reach(const struct judge *judge)
 	}
 	if (!lost && !gained)
 		return false;
+	if (gained)
+		clock_of(judge)->gained_ns = judge->seen->time_ns;
 	if ((lost && gained) || (left & (left - 1)) || judge->seen->kind == OBSERVE_NODE_RESUMED ||
 	    real_checks(judge)->reload_is_pending)
 		ring_clock_change(judge, CHANGE_MIXED);
@@ -355,11 +357,13 @@ static void note_setting(const struct judge *judge)
 		ring_clock_change(judge, CHANGE_MIXED);
 }
 
-/* knet may then take a link down for the heartbeats that were missed, although the node is back in the ring. */
-static bool had_quick_restart(const struct judge *judge)
+/* knet may take a link down for the heartbeats that were missed, although the node is back in the ring. */
+static bool had_recent_outage(const struct judge *judge)
 {
 	const struct ring_timeouts *timeouts = &clock_of(judge)->longest;
 
+	if (judge->seen->time_ns <= clock_of(judge)->gained_ns + timeouts->link_up_ns)
+		return true;
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
 		const struct real_check_node *state = real_check_node(judge, node);
 
@@ -377,7 +381,7 @@ static void note_log(const struct judge *judge)
 	const char *line = judge->seen->text;
 	const bool is_link_down = strstr(line, "[KNET  ] link: ") && strstr(line, " is down");
 
-	if (is_link_down && (had_recent_fault(judge) || had_quick_restart(judge)))
+	if (is_link_down && (had_recent_fault(judge) || had_recent_outage(judge)))
 		ring_clock_change(judge, CHANGE_MIXED);
 	/* A reload that slows the pings can take links down. The ring must survive that, but not another change on top. */
 	if (is_link_down && state->settings.has_reloaded &&

@@ -298,10 +298,15 @@ static bool is_on_a_ring(const struct judge *judge, uint32_t node)
 	return seen->up && !seen->paused && seen->rings;
 }
 
-bool rings_keep_forming(const struct judge *judge, uint32_t node)
+bool sync_may_be_interrupted(const struct judge *judge)
 {
 	return judge->check->real_at && real_checks(judge)->has_settings &&
-	       real_checks(judge)->clock.network != NETWORK_SOUND && real_check_node(judge, node)->logs_sync &&
+	       real_checks(judge)->clock.network != NETWORK_SOUND;
+}
+
+bool rings_keep_forming(const struct judge *judge, uint32_t node)
+{
+	return sync_may_be_interrupted(judge) && real_check_node(judge, node)->logs_sync &&
 	       real_check_node(judge, node)->aborted_sync;
 }
 
@@ -340,7 +345,7 @@ void ring_rules_settled(const struct judge *judge)
 			judge_exercise(judge, RULE_RING_HAS_CAUSE);
 	}
 	note_unsettled_rings(judge);
-	if (real_cluster_is_disturbed(judge) || (checks->has_settings && checks->clock.network != NETWORK_SOUND))
+	if (real_cluster_is_disturbed(judge) || sync_may_be_interrupted(judge))
 		return;
 	for (uint32_t i = 0; i < judge->check->node_count; i++)
 		for (uint32_t k = i + 1; k < judge->check->node_count && is_on_a_ring(judge, i); k++)

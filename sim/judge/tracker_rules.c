@@ -90,8 +90,12 @@ static void note_call(const struct judge *judge, struct tracker_window *window)
 	if (seen->verb == VERB_DISPATCH && !seen->automatic && step && step->dispatch_type != VQ_DISPATCH_ALL &&
 	    !judge->scenario->clients[seen->client].manual)
 		window->is_open = 0; /* two threads dispatch, in any order */
-	if (seen->verb == VERB_TRACKSTOP)
+	if (seen->verb == VERB_TRACKSTOP) {
+		/* The daemon may have handled the call before what the monitor has reported at the same time. */
+		window->is_incomplete |=
+			window->is_counted && window->saw_change && window->change_ns == seen->time_ns;
 		window->is_counted = 0;
+	}
 	if (seen->verb != VERB_TRACKSTART || !seen->request)
 		return;
 	window->requested_context = seen->request->context;
@@ -138,6 +142,7 @@ static void note_node_event(const struct judge *judge, struct tracker_window *wi
 	enum observation_kind kind = judge->seen->kind;
 
 	window->saw_change = 1;
+	window->change_ns = judge->seen->time_ns;
 	window->is_drained = 0;
 	if (kind == OBSERVE_NODE_DOWN || kind == OBSERVE_NODE_REFUSED)
 		window->is_open = 0;

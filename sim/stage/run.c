@@ -9,6 +9,7 @@
 #include "sim/base/memory.h"
 #include "sim/stage/event_hash.h"
 #include "sim/judge/known_ids.h"
+#include "sim/judge/rules.h"
 #include "sim/stage/findings.h"
 #include "sim/stage/node_warnings.h"
 
@@ -37,6 +38,7 @@ struct run {
 	char why_not[RUN_WORDS_MAX];         /* why they could not be; "": they were */
 	const struct known_ids *known;
 	bool *shown; /* by rule: findings that have come */
+	bool ends_at_storm, has_storm;
 	bool is_set_up;
 };
 
@@ -70,6 +72,7 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 	struct run_result *result = run->result;
 	struct verdict verdict = *given;
 
+	run->has_storm = run->has_storm || (given->kind == VERDICT_BREACH && given->rule == RULE_NO_STORM);
 	if (finding_is_named(run->scenario, given)) {
 		verdict.kind = VERDICT_FINDING;
 		run->shown[verdict.rule] = true;
@@ -336,6 +339,7 @@ static void set_up(struct run *run, const struct run_options *options)
 	run->known = options->known;
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->stop = options->stop;
+	run->ends_at_storm = options->ends_at_storm;
 	result->strict = options->strict;
 	trace_init(&run->trace, scenario, options->trace, options->trace_all, options->label);
 	if (options->hash_events)
@@ -372,7 +376,7 @@ bool run_advance(struct run *run)
 		run->result->interrupted = true;
 		return false;
 	}
-	return !run->why_not[0] && stage_advance(&run->stage);
+	return !run->why_not[0] && !(run->has_storm && run->ends_at_storm) && stage_advance(&run->stage);
 }
 
 struct stage *run_stage(struct run *run)

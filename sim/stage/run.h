@@ -37,6 +37,7 @@ struct run_options {
 	const struct known_ids *known;       /* their violations are findings, not failures; may be NULL */
 	bool is_repetition;                  /* the second of those runs, which saves nothing */
 	const atomic_int *stop;              /* the run is interrupted when this is not 0; NULL: never */
+	bool ends_at_storm;                  /* a violation of no-storm ends the run: the rest would take minutes */
 	bool label;                          /* name the scenario in each line of the trace */
 	const struct run_programs *programs; /* NULL: no program is started */
 	const void *program_settings;

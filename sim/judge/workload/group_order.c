@@ -196,12 +196,12 @@ static bool was_released_early(const struct judge *judge, const struct segment_r
 	const struct group_segment *segment = has->segment;
 	const struct group_event *event = current(has);
 	const uint32_t sender = judge_index(judge, event->nodeid);
+	const struct vq_ring_id next = ring_history_next(judge, segment->node, segment->ring);
 	uint64_t exit_ns;
 
-	if (sender == NOBODY || event->is_late || !(event->cut_off & node_bit(lacks->segment->node)) ||
-	    segment->end != SEGMENT_AT_RING || (current(lacks) && !current(lacks)->is_late) ||
-	    ring_history_is_direct(judge, sender, segment->ring,
-				   ring_history_next(judge, segment->node, segment->ring)))
+	if (sender == NOBODY || event->is_late || !(event->cut_off & node_bit(lacks->segment->node)) || !next.seq ||
+	    (current(lacks) && !current(lacks)->is_late) ||
+	    ring_history_is_direct(judge, sender, segment->ring, next))
 		return false;
 	/* Half of the timeout, because the sender's timer started before the delivery. */
 	exit_ns = real_check_node(judge, sender)->exit_ns;

@@ -18,6 +18,14 @@ static bool draw_scenario(const struct swarm_options *options, const struct draw
 	return true;
 }
 
+static struct run_options run_options_of(const struct swarm_options *options)
+{
+	struct run_options run = options->target->options;
+
+	run.ends_at_storm = true;
+	return run;
+}
+
 static void open_worker(struct swarm_worker *worker)
 {
 	worker->state = draw_open(&worker->options->draw);
@@ -33,6 +41,7 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 	const struct swarm_options *options = worker->options;
 	const struct drawn *drawn = draw_run(worker->state, options->seed, name);
 	struct event_steps events = {drawn->steps_after, drawn->event_count};
+	const struct run_options run = run_options_of(options);
 	struct real_outcome outcome = {0};
 	struct run_result result;
 	struct scenario_set set;
@@ -40,7 +49,7 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 	if (!draw_scenario(options, drawn, &set, outcome.error))
 		return real_outcome_add(worker, name, &outcome);
 	events.count -= events.count == options->draw.events_max; /* a branch needs an event of its own */
-	run_scenario(set.scenarios, &options->target->options, &result);
+	run_scenario(set.scenarios, &run, &result);
 	real_outcome_read(&outcome, &result, worker->learning ? &events : NULL);
 	run_result_free(&result);
 	scenario_free(&set);
@@ -51,14 +60,15 @@ static void shrink_result(const struct swarm_options *options, struct swarm_resu
 {
 	struct draw *draw = draw_open(&options->draw);
 	const struct scenario *scenario = options->target->scenario;
+	const struct run_options run = run_options_of(options);
 	char message[MESSAGE_BYTES];
 
 	result->has_scenario =
 		draw_scenario(options, draw_run(draw, options->seed, &result->finding.run), &result->drawn, message);
 	draw_close(draw);
 	if (result->has_scenario) {
-		shrink_real_finding(result->drawn.scenarios, &options->target->options, &result->finding.found,
-				    result->shrink_runs, &result->shrunk_real);
+		shrink_real_finding(result->drawn.scenarios, &run, &result->finding.found, result->shrink_runs,
+				    &result->shrunk_real);
 		result->finding.found = result->shrunk_real.finding;
 		scenario = &result->shrunk_real.scenario;
 	}
