@@ -33,10 +33,19 @@ static bool is_loopback(const char *text)
 	       strcasecmp(text, "ip6-localhost") == 0;
 }
 
+bool conf_is_masked(const char *text)
+{
+	const bool is_numeric = strchr(text, ':') || (strchr(text, '.') && !text[strspn(text, "0123456789.xX")]);
+
+	return strpbrk(text, "*<?") || strcasecmp(text, "redacted") == 0 || (is_numeric && strpbrk(text, "xX"));
+}
+
 static bool is_same_address(const char *one, const char *other)
 {
 	struct parsed_address a, b;
 
+	if (conf_is_masked(one))
+		return false;
 	if (!strchr(one, ':'))
 		return strcasecmp(one, other) == 0;
 	a = parse_address(one);
@@ -61,6 +70,8 @@ static const char *check_address(struct conf_file *file, const char *const *addr
 			  link, file->conf->link_count > 1 ? "cannot use that link" : "never joins the cluster");
 		return "it has a loopback address, which no other machine can reach";
 	}
+	if (conf_is_masked(addresses[node]))
+		conf_note(file, place->line, "This node's address seems to be masked. votesim assumes a valid one.");
 	for (uint32_t other = 0; other < node; other++) {
 		if (!addresses[other] || !is_same_address(addresses[other], addresses[node]))
 			continue;

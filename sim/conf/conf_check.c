@@ -106,7 +106,9 @@ static const char *address_meant(const struct conf_check *check, const char *add
 	const char *first = take_text(reading, address, size), *rest = address + size + strspn(address + size, ",; ");
 	char plain[INET6_ADDRSTRLEN];
 
-	if (address[size] == '\0') {
+	if (conf_is_masked(first))
+		return "it seems to be masked: write any valid address, a different one for each node";
+	if (address[size] == '\0' && strchr(address, ':') == strrchr(address, ':')) {
 		size = strcspn(address, ":");
 		first = take_text(reading, address, size);
 		rest = "";

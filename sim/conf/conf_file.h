@@ -66,6 +66,8 @@ void conf_read_device(struct conf_file *file);
 
 /* Warns of loopback and shared addresses. Requires conf->link_count. */
 void conf_check_addresses(struct conf_file *file);
+/* As people hide addresses before they share a file: 10.0.0.x, 2001:db8::xxxx, <ip>. */
+bool conf_is_masked(const char *text);
 void conf_set_obstacle(struct conf_file *file, uint32_t node, const char *obstacle);
 /* True: corosync 2 does not refuse what file->refusal says, which is now among the objections. */
 bool conf_excuse_for_corosync2(struct conf_file *file);

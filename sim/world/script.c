@@ -14,6 +14,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
+#include "sim/conf/knet_settings.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/world/lossy.h"
 #include "sim/world/real/playback.h"
@@ -500,6 +501,29 @@ static __attribute__((noinline)) void warn_of_configuration(struct world *world)
 		remark(world, "corosync 3 does not start without a nodelist");
 }
 
+/* The scenario names no transport, and this step ends an outage that only udpu bridges. */
+static bool depends_on_transport(struct world *world, uint32_t index)
+{
+	const struct scenario *scenario = world->scenario;
+	const struct step *step = step_of(world, index);
+	const bool is_pause = step->verb == VERB_RESUME;
+	struct knet_settings settings;
+	struct totem_times times;
+	struct knet_times knet;
+	uint64_t limit_ns;
+
+	if (!step->after_ns || index == 0 || (!is_pause && step->verb != VERB_HEAL) ||
+	    step_of(world, index - 1)->verb != (is_pause ? VERB_PAUSE : VERB_PARTITION) || scenario->conf ||
+	    scenario->totem.transport || scenario_has_knet(scenario))
+		return false;
+	settings = knet_settings_of_file(NULL, 0);
+	times = totem_times(&scenario->totem, scenario->nodelist_count);
+	knet = knet_times(&settings, times.token_ms);
+	limit_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS;
+	return step->after_ns < limit_ns && step->after_ns >= knet.down_ns &&
+	       step->after_ns + (knet.pongs - is_pause) * knet.period_ns + times.hold_ms * SCENARIO_MS > limit_ns;
+}
+
 void script_warn_of_limits(struct world *world, uint32_t index)
 {
 	if (step_of(world, index)->packet)
@@ -508,6 +532,9 @@ void script_warn_of_limits(struct world *world, uint32_t index)
 		       "to crash it after a packet");
 	if (is_first_start(world, index) && !world->scenario->refusal)
 		warn_of_configuration(world);
+	if (depends_on_transport(world, index))
+		remark(world, "this run simulates udpu; with knet, corosync's default, an outage this long can drop "
+			      "the node: choose with 'totem: {transport: knet}' or 'udpu'");
 	if (changes_members(step_of(world, index)->verb) && is_cut_unforeseen(world))
 		remark(world,
 		       "the outcome of this cut is unpredictable: real nodes keep forming different rings until it "

@@ -154,6 +154,25 @@ def test_a_run_names_the_settings_that_it_ignores(program, tmp_path):
     assert "heartbeat_failures_allowed: 2 is not simulated" in words(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout)
 
 
+@pytest.mark.parametrize("begin, end", [("isolate: 3", "heal: all"), ("pause: 3", "resume: 3")])
+@pytest.mark.parametrize("duration", ["4s", "6500ms"])
+def test_a_run_says_when_knet_would_drop_the_node(program, tmp_path, begin, end, duration):
+    results = {}
+    for totem in ("", "totem: {transport: knet}\n", "totem: {transport: udpu}\n"):
+        (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 3}}\n{totem}always: {{members: {{1: [1, 2, 3]}}}}\n"
+                                         f"steps: [start: all, {begin}, {{{end}, after: {duration}}}, wait: 20s]\n")
+        result = votesim(program, "run", "s.yaml", cwd=tmp_path)
+        results[totem] = (result.returncode, "this run simulates udpu" in result.stdout)
+    is_long = duration != "4s"
+    assert list(results.values()) == [(0, is_long), (int(is_long), False), (0, False)]
+
+
+@pytest.mark.parametrize("mask, status", [("xxx.xxx.xxx.xxx", 0), ("10.0.0.X", 0), ("2001:db8::xx", 2), ("<ip>", 2)])
+def test_masked_addresses_are_not_taken_for_the_same(program, tmp_path, mask, status):
+    report = explore(program, tmp_path, re.sub(r"10\.0\.0\.\d", mask, pve(3)), *SHALLOW)
+    assert report.returncode == status and "seems to be masked" in words(report.stdout + report.stderr)
+
+
 def test_the_node_that_lacks_a_link_is_named(program, tmp_path):
     text = pve(3, links=2).replace("ring1_addr: 10.1.0.3", "")
     line = text[:text.rindex("node {")].count("\n") + 1
