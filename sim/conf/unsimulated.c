@@ -110,10 +110,9 @@ static void find_jumbo_frames(const struct unsimulated_cluster *cluster, struct 
 
 	if (mtu.value > ETHERNET_MTU)
 		add(found, mtu, false,
-		    "%s: %u needs jumbo frames on every card and switch, which votesim assumes. Where one lacks "
-		    "them, "
-		    "small packets pass and large ones are lost: corosync logs \"Retransmit List\", and the cluster "
-		    "stalls. Test each path with ping -M do -s %u, or remove the line.",
+		    "%s: %u needs jumbo frames on the whole path, which votesim assumes. If a switch lacks them, "
+		    "small packets pass and large ones are lost: corosync logs \"Retransmit List\", and the "
+		    "cluster stalls. Test each path with ping -M do -s %u, or remove the line.",
 		    totem_option_keys[option].name, mtu.value, mtu.value - 28);
 }
 
