@@ -20,6 +20,7 @@ enum cib_note_kind {
 #define CIB_NOTE_CONFINED "no-other-node" /* its id is the resource */
 #define CIB_NOTE_FAILED_DEVICE "failed-device"
 #define CIB_NOTE_ACTIVE_TWICE "active-twice"
+#define CIB_NOTE_LOOSE_DRBD "loose-drbd"
 #define CIB_NOTE_OFFLINE "offline-node"
 #define CIB_INFINITY 1000000
 

@@ -109,6 +109,7 @@ const char *cib_fence_device(const struct cib *cib, const char *node)
 
 /* ---- why a node cannot be fenced: each function returns sentences, or NULL if it can ---- */
 
+#define DEFAULT_TIMEOUT_MS 60000u /* of stonith-timeout */
 #define NOT_LISTED "A device needs the node's exact name in its pcmk_host_list or pcmk_host_map."
 
 /* A node cannot use a device that it may not run. */
@@ -143,10 +144,30 @@ static const char *why_unusable(struct reading *reading, const struct cib *cib, 
 	return why;
 }
 
+/* Pacemaker adds its own delays to the timeout, but knows nothing of the agent's. */
+static const char *why_too_slow(struct reading *reading, const struct cib *cib, const struct cib_element *device)
+{
+	const struct cib_element *action = cib_property(cib, "stonith-action");
+	const char *name = action == NULL || strcmp(cib_get(action, "value"), "reboot") == 0 ? "pcmk_reboot_timeout"
+											     : "pcmk_off_timeout";
+	const struct cib_element *timeout = cib_pair(cib, device, "instance_attributes", name);
+	uint32_t delay_ms = cib_time_ms(cib_value(cib, device, "instance_attributes", "delay")), timeout_ms;
+
+	if (timeout == NULL) {
+		name = "stonith-timeout";
+		timeout = cib_property(cib, name);
+	}
+	timeout_ms = timeout == NULL ? DEFAULT_TIMEOUT_MS : cib_time_ms(cib_get(timeout, "value"));
+	if (timeout_ms == 0 || delay_ms <= timeout_ms)
+		return NULL;
+	return take_format(reading, "%s times out: its delay of %u s exceeds %s (%u s).", cib_get(device, "id"),
+			   delay_ms / 1000, name, timeout_ms / 1000);
+}
+
 static const char *why_device_fails(struct reading *reading, const struct cib *cib, const struct cib_element *device,
 				    const struct cib_element *node)
 {
-	const char *id = cib_get(device, "id");
+	const char *id = cib_get(device, "id"), *too_slow = why_too_slow(reading, cib, device);
 	int index = helper_index(cib, device);
 
 	if (!has_target(cib, device, cib_get(node, "uname")))
@@ -156,7 +177,7 @@ static const char *why_device_fails(struct reading *reading, const struct cib *c
 				   "%s succeeds only %s. It needs a fencing level of its own, followed by a level "
 				   "that cuts the power.",
 				   id, helpers[index].condition);
-	return why_unusable(reading, cib, device, node);
+	return too_slow != NULL ? too_slow : why_unusable(reading, cib, device, node);
 }
 
 static bool is_level_of(const struct cib *cib, const struct cib_element *level, const struct cib_element *node)

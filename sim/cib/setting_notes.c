@@ -276,6 +276,59 @@ static void note_missing_utilization(struct reading *reading, struct cib *cib, c
 	}
 }
 
+static bool is_reference_to(const struct cib_element *element, const char *attribute, const char *id)
+{
+	return strcmp(cib_get(element, attribute), id) == 0;
+}
+
+/* What the constraints lack to keep a resource on the clone's promoted instance, or NULL. */
+static const char *missing_for_promoted(const struct cib *cib, const char *clone)
+{
+	bool is_colocated = false, is_ordered = false;
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
+		bool in_set = cib_is(at, "resource_ref") && is_reference_to(at, "id", clone);
+
+		is_colocated |=
+			(is_reference_to(at, "with-rsc", clone) &&
+			 cib_is_promoted_role(cib_get(at, "with-rsc-role"))) ||
+			(is_reference_to(at, "rsc", clone) && cib_is_promoted_role(cib_get(at, "rsc-role"))) ||
+			(in_set && cib_is_promoted_role(cib_get(at->parent, "role")));
+		is_ordered |= (is_reference_to(at, "first", clone) &&
+			       strcmp(cib_get(at, "first-action"), "promote") == 0) ||
+			      (in_set && strcmp(cib_get(at->parent, "action"), "promote") == 0);
+	}
+	return !is_colocated ? "colocated with the promoted role"
+	       : !is_ordered ? "ordered after the promotion"
+			     : NULL;
+}
+
+/* A stub file system mounts anywhere, so no run shows this. */
+static void note_loose_drbd(struct reading *reading, struct cib *cib)
+{
+	const struct cib_element *user = cib->root;
+
+	while (user != NULL &&
+	       !(cib_is(user, "primitive") && strcmp(cib_inherited(cib, user, "type"), "Filesystem") == 0))
+		user = cib_walk(user, cib->root);
+	for (const struct cib_element *at = cib->root; user != NULL && at != NULL; at = cib_walk(at, cib->root)) {
+		const struct cib_element *clone = at->parent;
+		const char *missing;
+
+		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "type"), "drbd") != 0 ||
+		    !cib_is_promotable(cib, at))
+			continue;
+		clone = cib_is(clone, "group") ? clone->parent : clone;
+		missing = missing_for_promoted(cib, cib_get(clone, "id"));
+		if (missing != NULL)
+			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_DRBD, cib_get(clone, "id"),
+				 clone->line,
+				 "No resource is %s of %s. A file system on it fails to mount while DRBD is "
+				 "secondary.",
+				 missing, cib_get(clone, "id"));
+	}
+}
+
 #define NAMED_MAX 3u
 
 /* One note covers all resources, because many CIBs have no monitors at all. */
@@ -330,6 +383,7 @@ void cib_note_settings(struct reading *reading, struct cib *cib)
 		if (cib_is(at, "nvpair"))
 			note_pair(reading, cib, at);
 	}
+	note_loose_drbd(reading, cib);
 	note_missing_monitors(reading, cib, false);
 	note_missing_monitors(reading, cib, true);
 }

@@ -56,6 +56,7 @@ def with_history(text: str, resource: str, operations: dict[str, str], north: di
 
 WEB = primitive("web")
 DB = f'<clone id="dbs">{meta("dbs", {"promotable": "true"})}{primitive("db")}</clone>'
+DRBD = DB.replace('"heartbeat" type="Dummy"', '"linbit" type="drbd"') + primitive("fs", "heartbeat:Filesystem")
 PING = f'<clone id="pings">{primitive("ping", "pacemaker:ping")}</clone>'
 NO_PING = rule("vip", 'attribute="pingd" operation="lt" value="1"')
 NOT_NORTH = 'attribute="#uname" operation="ne" value="north"'
@@ -130,6 +131,9 @@ NOTES = {
     "offline": (cluster(south={}, south_is="offline"), "south was offline when the CIB was saved"),
     "earlier-failures": (cluster(south={"fail-count-vip#monitor_10000": "2"}), "vip has a fail count of 2 on south; the simulation starts from 0"),
     "active-twice": (with_history(cluster(south={}), "vip", {"north": "start", "south": "monitor"}, {}), "vip was active on south and north"),
+    "slow-device": (cluster(devices=boards(delay="30", pcmk_reboot_timeout="20")), "its delay of 30 s exceeds pcmk_reboot_timeout (20 s)"),
+    "drbd-not-colocated": (cluster(DRBD), "No resource is colocated with the promoted role of dbs"),
+    "drbd-not-ordered": (cluster(DRBD, WITH_DB), "No resource is ordered after the promotion of dbs"),
     "drbd-handler": (cluster(DB, rule("dbs", NOT_NORTH, 'role="Master"', "drbd-fence-by-handler-r0-dbs")), "Remove it only when drbdadm status"),
     "banned-promotion": (cluster(DB, '<rsc_location id="cli-ban-dbs" rsc="dbs" role="Promoted" node="south" score="-INFINITY"/>'),
                          "dbs is never promoted on south"),
@@ -137,6 +141,7 @@ NOTES = {
 FENCED = {
     "kdump-first": cluster(KDUMP, rest=levels("kdump", "bmc-north")),
     "banned-from-its-target": cluster("", location("bmc-north", "north")),
+    "short-delay": cluster(devices=boards(delay="30")),
     "upper-case": cluster(devices=device("pdu", "fence_apc", pcmk_host_list="NORTH SOUTH")),
     "no-host-check": cluster(devices=device("pdu", "fence_apc", pcmk_host_list="other", pcmk_host_check="none")),
 }
@@ -145,6 +150,11 @@ FENCED = {
 @pytest.mark.parametrize("text, note", NOTES.values(), ids=NOTES)
 def test_what_changes_the_results_is_noted(tmp_path: Path, text: str, note: str) -> None:
     assert note in printed(tmp_path, "notes", text)
+
+
+def test_drbd_with_both_constraints_is_not_doubted(tmp_path: Path) -> None:
+    order = '<rsc_order id="ord" first="dbs" first-action="promote" then="fs" then-action="start"/>'
+    assert "loose-drbd" not in printed(tmp_path, "notes", cluster(DRBD, WITH_DB + order))
 
 
 def test_the_action_of_a_device_reaches_pacemaker(tmp_path: Path) -> None:

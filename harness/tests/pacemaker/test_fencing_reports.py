@@ -75,6 +75,13 @@ def test_one_of_two_nodes_lacks_quorum_without_two_node(tools):
 
 
 @in_full
+def test_a_second_level_is_advised_only_for_a_silent_device(tools):
+    assert "second fencing level" in sequence(tools, conf(TWO_NODE), cib({}, boards()), "no-fencing-crash-north")
+    output = sequence(tools, conf(TWO_NODE), cib({}, boards(delay="30", pcmk_reboot_timeout="20")), "crash-north")
+    assert "bmc-north times out" in output and "second fencing level" not in output, output
+
+
+@in_full
 def test_a_saved_fail_count_prevents_the_failover(tools):
     status = ('<status><node_state id="1" uname="north" crmd="online"><transient_attributes id="1"><instance_attributes id="s">'
               '<nvpair id="f" name="fail-count-vip#start_0" value="INFINITY"/></instance_attributes></transient_attributes></node_state></status>')

@@ -421,7 +421,7 @@ static void advice_for_a_pinned_service(void **unused)
 			    "Pinned. Allow it on another node.");
 
 	outcome.fences = true;
-	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "second fencing level"));
+	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "no device did so"));
 	analysis.findings[0].advice = 1; /* as if the confirmation had not helped */
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text,
 			    "Pinned. Allow it on another node.");

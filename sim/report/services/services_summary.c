@@ -182,8 +182,11 @@ static void add_crash(struct summary_lines *lines)
 				down = analysis_format(analysis, "%s%s%s", down, *down ? ", " : "",
 						       analysis->groups[group].name);
 			if (cell->without_failover) {
-				stuck = analysis_format(analysis, "%s%s%s", stuck, *stuck ? ", " : "",
-							analysis->groups[group].name);
+				stuck = analysis_format(
+					analysis, "%s%s%s", stuck, *stuck ? ", " : "",
+					analysis->groups[group].everywhere
+						? describe_services(analysis, &analysis->groups[group])
+						: analysis->groups[group].name);
 				reasons = append_reason(analysis, reasons, &analysis->groups[group], false);
 			}
 			if (span->count == cell->without_failover)
@@ -302,10 +305,11 @@ static void add_fencing_settings(struct summary_lines *lines)
 			 "NOT SIMULATED: fencing with method=cycle can report success before the node is off.");
 }
 
-/* What the saved status shows, and a simulation from a healthy start does not. */
-static void add_saved_status(struct summary_lines *lines)
+/* Faults that the CIB shows, and that stub agents on healthy nodes do not. */
+static void add_unsimulated_faults(struct summary_lines *lines)
 {
-	static const char *const codes[] = {CIB_NOTE_ACTIVE_TWICE, CIB_NOTE_OFFLINE, CIB_NOTE_FAILED_DEVICE};
+	static const char *const codes[] = {CIB_NOTE_LOOSE_DRBD, CIB_NOTE_ACTIVE_TWICE, CIB_NOTE_OFFLINE,
+					    CIB_NOTE_FAILED_DEVICE};
 
 	for (size_t i = 0; i < sizeof(codes) / sizeof(*codes); i++) {
 		const struct cib_note *note = cib_find_note(&lines->analysis->outcome->cib, codes[i]);
@@ -319,13 +323,13 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 16, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 17, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);
 	add_remote_nodes(&lines);
 	add_fencing_settings(&lines);
-	add_saved_status(&lines);
+	add_unsimulated_faults(&lines);
 	add_unsettled(&lines);
 	add_findings(&lines, !add_never_started(&lines));
 	add_crash(&lines);

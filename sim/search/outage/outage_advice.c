@@ -347,6 +347,13 @@ static bool is_held_back(const struct outage_analysis *analysis)
 	return false;
 }
 
+static bool has_silent_devices(const struct outage_event *events, uint32_t count)
+{
+	while (count > 0 && events[count - 1].kind != OUTAGE_FENCING_SILENT)
+		count--;
+	return count > 0;
+}
+
 static bool has_second_level(const struct cib *cib)
 {
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
@@ -407,6 +414,7 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 	const struct outage_event *event = &events[finding->event];
 	uint32_t hit = hit_nodes(analysis, finding);
 	const char *pinned = why_pinned(analysis, finding), *unfenced = why_unfenced(analysis, hit);
+	bool awaits_fencing = analysis->outcome->fences && hit != 0 && !was_fenced(analysis, finding, hit);
 
 	if (event->kind == OUTAGE_ONE_BACK)
 		return advise_one_back(analysis, event->node);
@@ -431,7 +439,14 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 					"%s If you are sure that the node is off, confirm it manually:",
 					unfenced),
 			confirm(analysis, hit));
-	if (analysis->outcome->fences && hit != 0 && !was_fenced(analysis, finding, hit))
+	if (awaits_fencing && !has_silent_devices(events, finding->event))
+		return manual_recovery(
+			"Pacemaker waits until fencing confirms that the node is off, and no device did so. "
+			"Check the devices' timeouts, the fencing levels, and that the remaining nodes reach the "
+			"devices. If you are sure that "
+			"the node is off, confirm it manually:",
+			confirm(analysis, hit));
+	if (awaits_fencing)
 		return manual_recovery(has_second_level(&analysis->outcome->cib)
 					       ? "Pacemaker waits until fencing confirms that the node is off, and "
 						 "here the devices of all fencing levels fail to respond. If you are "
