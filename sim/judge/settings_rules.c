@@ -26,6 +26,16 @@ struct file_reading {
 
 #define DEFAULT_OF(identifier, key, usual) {"totem." key, usual},
 
+/* token_coefficient counts only the nodes that have link 0. */
+static uint32_t nodes_on_link_0(const struct conf_map *map, uint32_t node_count)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < node_count; i++)
+		count += conf_map_find(map, "nodelist.node.%u.ring0_addr", i) != NULL;
+	return count;
+}
+
 static void derive_timeouts(uint32_t due[SETTING_COUNT], const struct conf_map *map, uint32_t node_count)
 {
 	const struct totem totem = {
@@ -36,7 +46,7 @@ static void derive_timeouts(uint32_t due[SETTING_COUNT], const struct conf_map *
 		.token_retransmit_ms = due[SETTING_RETRANSMIT],
 		.hold_ms = due[SETTING_HOLD],
 	};
-	const struct totem_times times = totem_times(&totem, node_count);
+	const struct totem_times times = totem_times(&totem, nodes_on_link_0(map, node_count));
 
 	due[SETTING_TOKEN] = (uint32_t)times.token_ms;
 	due[SETTING_CONSENSUS] = (uint32_t)times.consensus_ms;

@@ -325,3 +325,10 @@ def test_a_reload_that_moves_votes_is_not_blamed_on_the_tie_breaker(program, tmp
             "  quorum: {auto_tie_breaker: 1, expected_votes_tracking: 1}\nsteps:\n  - start: {nodes: all, together: true}\n"
             "  - reload: {nodes: [1, 2, {nodeid: 3, quorum_votes: 0}]}\n")
     assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("atb-two-tie-breakers", "votes-disagreement")] == [1, 0]
+
+
+def test_nodes_without_link_0_do_not_raise_the_token(program, tmp_path):
+    nodes = "".join(f"node {{\nname: n{node}\nnodeid: {node}\nring1_addr: 10.1.0.{node}\n}}\n" for node in (1, 2, 3))
+    (tmp_path / "c.conf").write_text(f"totem {{\nversion: 2\ncluster_name: c\n}}\nnodelist {{\n{nodes}}}\nquorum {{\nprovider: corosync_votequorum\n}}\n")
+    done = run(program, tmp_path, "scenario: s\ncluster: {corosync_conf: c.conf}\nsteps: [start: all, wait: 5s]\n", "--real")
+    assert done.returncode == 0, done.stderr
