@@ -123,24 +123,39 @@ static bool has_promotable(const struct cib *cib, const struct cib_element *reso
 	return false;
 }
 
+/* The length of the clause without the node's name at its end; 0 if it ends otherwise. */
+static size_t stem_length(const char *clause, const char *node)
+{
+	size_t size = strlen(clause), name_size = strlen(node);
+
+	return size > name_size && strcmp(clause + size - name_size, node) == 0 ? size - name_size : 0;
+}
+
 /* A sentence if at most one node is left, else NULL. */
 static const char *describe_confinement(struct obstacle_search *search)
 {
 	struct reading *reading = search->query.reading;
-	const char *allowed = NULL, *reasons = "";
+	const char *allowed = NULL, *reasons = "", *previous = "";
 
 	for (const struct cib_element *node = cib_first_in(search->query.cib, "nodes"); node; node = node->next) {
-		const char *clause;
+		const char *name = cib_get(node, "uname"), *clause;
+		size_t stem;
 
 		search->query.node = node;
 		clause = search->is_direct ? find_ban(search, search->subject)
 					   : find_obstacle(search, search->subject, 0);
 		if (clause == NULL && allowed != NULL)
 			return NULL;
-		if (clause == NULL)
-			allowed = cib_get(node, "uname");
+		if (clause == NULL) {
+			allowed = name;
+			continue;
+		}
+		stem = stem_length(clause, name);
+		if (stem != 0 && strncmp(clause, previous, stem) == 0)
+			reasons = take_format(reading, "%s, %s", reasons, name);
 		else if (strstr(take_format(reading, "%s;", reasons), take_format(reading, "%s;", clause)) == NULL)
 			reasons = take_format(reading, "%s%s%s", reasons, *reasons ? "; " : "", clause);
+		previous = clause;
 	}
 	return *reasons == '\0'
 		       ? NULL
@@ -181,15 +196,11 @@ static const struct cib_element *self_or_parent(const struct cib_element *primit
 	return cib_is(primitive, "resources") ? NULL : primitive;
 }
 
-/* The outermost resource comes first, so that the members of a banned group share one sentence. */
 static const char *confinement_of(struct reading *reading, const struct cib *cib, const struct cib_element *resource)
 {
 	struct obstacle_search search = {.query = {reading, cib}, .subject = resource};
-	const char *text = NULL;
 
-	if (!cib_is(resource->parent, "resources"))
-		text = confinement_of(reading, cib, resource->parent);
-	return text != NULL ? text : describe_in_either_role(&search);
+	return describe_in_either_role(&search);
 }
 
 /* A constraint that bars no particular node, but can keep the primitive down. */
@@ -231,6 +242,8 @@ static bool may_run(struct reading *reading, const struct cib *cib, const struct
 void cib_explain_services(struct reading *reading, const struct cib *cib, const struct cib_node *nodes,
 			  uint32_t count, struct cib_services *services)
 {
+	const char *of_top = NULL; /* the members of a banned group share one sentence */
+
 	for (struct cib_service *service = services->services; service < services->services + services->count;
 	     service++) {
 		const struct cib_element *primitive = find_resource(cib, service->id);
@@ -240,7 +253,9 @@ void cib_explain_services(struct reading *reading, const struct cib *cib, const 
 		for (uint32_t i = 0; i < count; i++)
 			if (nodes[i].name != NULL && !may_run(reading, cib, service, nodes[i].name))
 				service->barred_nodes |= 1u << i;
-		service->confinement = confinement_of(reading, cib, primitive);
+		if (service == services->services || strcmp(service->top, service[-1].top) != 0)
+			of_top = confinement_of(reading, cib, find_resource(cib, service->top));
+		service->confinement = of_top != NULL ? of_top : confinement_of(reading, cib, primitive);
 		for (const struct cib_element *at = cib_first_in(cib, "constraints"); at && !service->dependency;
 		     at = at->next)
 			service->dependency = describe_dependency(reading, cib, primitive, at);

@@ -74,6 +74,7 @@ PLACEMENTS = {
     "tag": (cluster("", location("all", "south"), rest='<tags><tag id="all"><obj_ref id="vip"/></tag></tags>'), ONLY_NORTH + "the constraint all-south"),
     "opt-in": (cluster("", location("vip", "north", "0"), {"symmetric-cluster": "false"}),
                ONLY_NORTH + "symmetric-cluster is false and no constraint allows it on south."),
+    "no-constraint": (cluster(properties={"symmetric-cluster": "false"}), "no constraint allows it on north, south."),
     "promotion": (cluster(DB, WITH_DB + rule("dbs", NOT_NORTH, 'role="Promoted"')),
                   ONLY_NORTH + "it must run with dbs and the constraint loc bans dbs from south."),
     "apart": (cluster(WEB, '<rsc_colocation id="c" rsc="vip" with-rsc="web" score="-INFINITY"/>'), "The constraint c never lets vip share a node with web"),

@@ -311,6 +311,10 @@ static void add_limitations(struct outage_analysis *analysis, struct doc_node *d
 
 	for (uint32_t i = 0; i < LIMITATION_COUNT; i++)
 		doc_paragraph(section, DOC_PLAIN, "%s", describe_limitation(analysis, i));
+	if (!cib->has_status)
+		doc_paragraph(section, DOC_PLAIN,
+			      "The file has no status section, so a fail count that keeps a resource off a node "
+			      "is not seen. cibadmin --query includes it.");
 	for (uint32_t i = 0; i < cib->note_count; i++) {
 		if (cib->notes[i].kind == CIB_SETTING)
 			continue;
