@@ -101,7 +101,9 @@ def _verb(run: dict, step: dict):
     if verb == "start":
         return {"nodes": nodes, "together": step["together"]}
     if verb in ("stop", "crash"):
-        return {"nodes": nodes, "wipe": step["wipe"]}
+        return {"nodes": nodes, "wipe": step["wipe"], **({"via": step["via"]} if "via" in step else {})}
+    if "by" in step:
+        return {"node": nodes[0], "by": step["by"]}
     if verb in ("kill", "pause", "freeze", "resume", "cancel_wait_for_all",
                 "qdevice_start", "qdevice_stop", "qdevice_kill", "qdevice_pause", "qdevice_resume"):
         return nodes

@@ -11,6 +11,7 @@ void real_checks_before(const struct judge *judge)
 	real_checks(judge)->ran_program |= judge->seen->kind == OBSERVE_PROGRAM_STARTED;
 	ring_rules_observe(judge);
 	knet_restarts_observe(judge);
+	cfg_requests_observe(judge);
 	settings_rules_observe(judge);
 	vote_rules_observe(judge);
 	tracker_rules_observe(judge);
@@ -24,6 +25,7 @@ void real_checks_after(const struct judge *judge)
 void real_checks_settled(const struct judge *judge)
 {
 	ring_rules_settled(judge);
+	cfg_requests_settled(judge);
 	settings_rules_settled(judge);
 	vote_rules_settled(judge);
 	if (real_checks(judge)->has_settings)

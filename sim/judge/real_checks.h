@@ -46,6 +46,7 @@ struct real_check_node {
 	uint64_t logged_seq; /* of the last ring in its log */
 	uint64_t resumed_ns; /* 0: it has not been paused */
 	uint64_t exit_ns;    /* of its last daemon */
+	uint64_t killed_ns; /* when a request to kill its daemon was accepted; 0: none was */
 	uint64_t link_up_ns; /* when its daemon's first knet link came up; 0: none has */
 	uint64_t first_undecrypted_ns, last_undecrypted_ns; /* of a series of packets that it could not decrypt */
 	uint64_t unaware_peers; /* nodes whose knet may take its packets for those of its previous daemon */
@@ -210,6 +211,11 @@ void ring_rules_settled(const struct judge *judge);
 bool sync_may_be_interrupted(const struct judge *judge);
 /* Does the node form ring after ring without finishing a sync? Then votequorum's answers are stale. */
 bool rings_keep_forming(const struct judge *judge, uint32_t node);
+
+/* ---- cfg_requests.c: a shutdown or a kill through libcfg ---- */
+bool is_cfg_request(const struct observation *seen);
+void cfg_requests_observe(const struct judge *judge);
+void cfg_requests_settled(const struct judge *judge);
 
 /* ---- settings_rules.c: settings-in-force ---- */
 void settings_rules_observe(const struct judge *judge);

@@ -232,7 +232,7 @@ void settings_rules_observe(const struct judge *judge)
 		note_setting(judge, settings);
 	} else if (seen->kind == OBSERVE_LOG && strstr(seen->text, "[KNET  ] rx: Unable to decrypt")) {
 		note_undecrypted_packet(judge);
-	} else if (seen->kind == OBSERVE_ADMIN_CALL) {
+	} else if (seen->kind == OBSERVE_ADMIN_CALL && !is_cfg_request(seen)) {
 		check_admin_reply(judge);
 	} else if (seen->kind == OBSERVE_RING && real_checks(judge)->reload_is_pending &&
 		   faults_explain_token_loss(judge)) {

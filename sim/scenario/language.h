@@ -206,7 +206,8 @@ VOCABULARY(words_start, "start",
 	{"together", WORD_BOOL, OPTIONAL});
 VOCABULARY(words_stop, "stop",
 	{"nodes", WORD_NODES, REQUIRED},
-	{"wipe", WORD_BOOL, OPTIONAL});
+	{"wipe", WORD_BOOL, OPTIONAL},
+	{"via", WORD_TEXT, OPTIONAL});
 VOCABULARY(words_crash, "crash",
 	{"node", WORD_NODES, OPTIONAL},
 	{"nodes", WORD_NODES, OPTIONAL},
@@ -272,7 +273,8 @@ VOCABULARY(words_away, "away",
 	{"max", WORD_DURATION, REQUIRED});
 VOCABULARY(words_kill, "kill",
 	{"node", WORD_NODE, REQUIRED},
-	{"client", WORD_TEXT, OPTIONAL});
+	{"client", WORD_TEXT, OPTIONAL},
+	{"by", WORD_NODE, OPTIONAL});
 VOCABULARY(words_inject, "inject",
 	{"node", WORD_NODE, REQUIRED},
 	{"kind", WORD_OTHER, REQUIRED},

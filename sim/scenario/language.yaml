@@ -1078,7 +1078,7 @@ mappings:
         manual: |
           Stop corosync cleanly.
           As a mapping:
-          .Brq Cm nodes : No \&... , Cm wipe : true
+          .Brq Cm nodes : No \&... , Cm wipe : true , Cm via : shutdown
       crash:
         group: Nodes
         value: crash
@@ -1104,14 +1104,17 @@ mappings:
         group: Nodes
         value: kill
         description: "Kill processes while their machine stays up: corosync and all clients of a node, or one client."
-        examples: [3, {node: 1, client: a}]
+        examples: [3, {node: 1, client: a}, {node: 3, by: 1}]
         manual: |
           Kill all processes of these nodes while the machines stay up.
           Connections therefore close immediately, instead of timing out as with
           .Cm crash .
           The mapping
           .Brq Cm node : No \&... , Cm client : No \&...
-          kills the process of one client.
+          kills the process of one client, and
+          .Brq Cm node : No \&... , Cm by : No \&...
+          runs
+          .Ic corosync-cfgtool -k .
       pause:
         group: Nodes
         value: machines
@@ -1450,6 +1453,12 @@ mappings:
         description: Also erase the data on the node's disk.
         examples: [true]
         default: "false"
+      via:
+        value: "'signal' | 'shutdown' | 'force' | 'systemd'"
+        read: text
+        description: "How a real daemon is stopped: by SIGTERM, by `corosync-cfgtool -H`, by `corosync-cfgtool -H --force`, or by that and then SIGTERM, as its systemd unit does. A daemon that refuses the request gets SIGTERM. The simulator treats all alike."
+        examples: [systemd]
+        default: signal
 
   crash:
     title: crash
@@ -1884,9 +1893,14 @@ mappings:
 
   kill:
     title: kill
-    description: Kills a client's process without closing its connection cleanly.
+    description: Kills a client's process without closing its connection cleanly, or with `by` the node's corosync.
     short: machines
     extends: client_keys
+    keys:
+      by:
+        value: id
+        description: "Instead of `client`: another node, which kills the real daemon with `corosync-cfgtool -k`. In the simulator, if the two are not on one ring, or if the request is refused, the daemon is killed directly."
+        examples: [2]
 
   inject:
     title: inject

@@ -62,6 +62,14 @@ static void read_start(struct reader *reader, const struct tree *value, struct s
 	step->nodes = read_startable(reader, nodes, "start");
 }
 
+static enum stop_method read_stop_method(struct reader *reader, const struct field *via)
+{
+	for (enum stop_method method = STOP_SIGNAL; method < STOP_METHOD_COUNT; method++)
+		if (strcmp(via->text, stop_method_names[method]) == 0)
+			return method;
+	mistake_word(&reader->reading, via->tree->at, "stop method", via->text, stop_method_names, STOP_METHOD_COUNT);
+}
+
 static void read_stop(struct reader *reader, const struct tree *value, struct step *step)
 {
 	struct fields fields;
@@ -76,6 +84,8 @@ static void read_stop(struct reader *reader, const struct tree *value, struct st
 	fields_read(reader, &words_stop, value, &fields);
 	step->nodes = field(&fields, "nodes")->nodes;
 	step->wipe = field(&fields, "wipe") != NULL && field(&fields, "wipe")->number != 0;
+	if (field(&fields, "via") != NULL)
+		step->via = read_stop_method(reader, field(&fields, "via"));
 }
 
 #define PACKETS_MAX 1000000u
@@ -226,6 +236,20 @@ static void read_call(struct reader *reader, const struct tree *value, struct st
 			type == NULL ? VQ_DISPATCH_ALL : read_name(reader, type->tree, "type", &names_dispatch_types);
 }
 
+static void read_kill_request(struct reader *reader, const struct fields *fields, struct step *step)
+{
+	const struct field *by = field(fields, "by"), *node = field(fields, "node");
+
+	if (field(fields, "client") != NULL)
+		mistake(&reader->reading, by->tree->at, "by: kills corosync, not a client: remove 'by' or 'client'");
+	if (by->number == node->number)
+		mistake(&reader->reading, by->tree->at, "by: must be another node than the one that is killed");
+	step->nodes = read_nodes(reader, node->tree, "node");
+	step->verb = VERB_CRASH;
+	step->process = step->has_killer = true;
+	step->killer = (uint32_t)by->number;
+}
+
 static void read_kill(struct reader *reader, const struct tree *value, struct step *step)
 {
 	struct fields fields;
@@ -243,7 +267,10 @@ static void read_kill(struct reader *reader, const struct tree *value, struct st
 		return;
 	}
 	fields_read(reader, &words_kill, value, &fields);
-	step->client = client_known(reader, &fields);
+	if (field(&fields, "by") != NULL)
+		read_kill_request(reader, &fields, step);
+	else
+		step->client = client_known(reader, &fields);
 }
 
 static enum verb read_fault_call(struct reader *reader, const struct tree *tree)

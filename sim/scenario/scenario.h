@@ -333,6 +333,17 @@ struct round {
 	uint32_t number; /* from 1 on */
 };
 
+/* How a real daemon is stopped. */
+enum stop_method {
+	STOP_SIGNAL,
+	STOP_SHUTDOWN, /* corosync-cfgtool -H */
+	STOP_FORCE,    /* with --force */
+	STOP_SYSTEMD,  /* that, and SIGTERM as soon as it returns */
+	STOP_METHOD_COUNT
+};
+
+extern const char *const stop_method_names[STOP_METHOD_COUNT];
+
 struct step {
 	enum verb verb;
 	struct position at;
@@ -350,6 +361,9 @@ struct step {
 	bool wipe;                     /* stop, crash: what is on disk is lost */
 	uint32_t packet;               /* crash: after so many that its daemon has sent; 0: at once */
 	bool process;                  /* crash: written kill: the process dies, its machine lives */
+	bool has_killer;               /* kill: by corosync-cfgtool -k on the node `killer` */
+	uint32_t killer;
+	enum stop_method via; /* stop */
 	bool freezes;                  /* pause: written freeze: the whole machine stands still */
 	bool has_down; /* restart: each node is down for down_ns, else until the others have settled */
 	uint64_t down_ns;

@@ -258,3 +258,5 @@ uint32_t list_aliases(const struct vocabulary *words, const char **names)
 			names[count++] = aliases[i].name;
 	return count;
 }
+
+const char *const stop_method_names[STOP_METHOD_COUNT] = {"signal", "shutdown", "force", "systemd"};

@@ -44,7 +44,14 @@ static void write_step_nodes(struct scenario_writer *writer, const struct step *
 
 static void write_machines(struct scenario_writer *writer, const struct step *step)
 {
-	if (!step->together && !step->wipe && !step->has_down && !step->packet) {
+	if (step->has_killer) {
+		yaml_open(&writer->yaml, "kill", '{');
+		write_one_node(writer, "node", step->nodes.index[0]);
+		write_one_node(writer, "by", step->killer);
+		yaml_close(&writer->yaml, '}');
+		return;
+	}
+	if (!step->together && !step->wipe && !step->has_down && !step->packet && !step->via) {
 		write_step_nodes(writer, step, step_verb_name(step));
 		return;
 	}
@@ -56,6 +63,8 @@ static void write_machines(struct scenario_writer *writer, const struct step *st
 		yaml_duration(&writer->yaml, "down", step->down_ns);
 	else if (step->together || step->wipe)
 		yaml_bool(&writer->yaml, step->verb == VERB_START ? "together" : "wipe", true);
+	if (step->via)
+		yaml_word(&writer->yaml, "via", stop_method_names[step->via]);
 	yaml_close(&writer->yaml, '}');
 }
 

@@ -61,7 +61,8 @@ enum observation_kind {
 	OBSERVE_SETTING,      /* node; text: a cmap key; number: its value from now on */
 	OBSERVE_PACKET_FAULT, /* node: the sender; number: enum packet_fate */
 	OBSERVE_SPIN, /* node; number: for how many ms its daemon has not slept; context: 1 if on unread input */
-	OBSERVE_ADMIN_CALL, /* node; verb; number: its result, or VQ_PENDING when it is made */
+	OBSERVE_ADMIN_CALL, /* node; verb; number: its result, or VQ_PENDING when it is made. Of a kill and a stop there
+			       is only the result; node is their target, and context 1 for a forced stop */
 	OBSERVE_WORKLOAD,   /* node, or none; text: a report of the built-in workload (real/workload_protocol.h) */
 	/* messages and timers: to those that see SEES_MESSAGES */
 	OBSERVE_SENT,      /* node; message bytes: data, size; number: 1 when a step says so, and no core */

@@ -4,6 +4,7 @@
  *
  * usage: client monitor NODEID...                            the daemon's monitor; queries are about these nodes
  *        client client CALLBACKS MANUAL SLOW_NS IN_CALLBACK  a client of the scenario: struct scenario_client, as numbers
+ *        client shutdown FORCE                               corosync-cfgtool -H; exits with 0 if that is granted
  */
 #include <dlfcn.h>
 #include <poll.h>
@@ -25,6 +26,8 @@
 #define DISPATCH_ONE 1
 #define DISPATCH_ALL 2
 #define DISPATCH_BLOCKING 3
+#define SHUTDOWN_REQUEST 0
+#define SHUTDOWN_REGARDLESS 1
 #define TRACK_ALL 3 /* CS_TRACK_CURRENT | CS_TRACK_CHANGES */
 
 /* ---- the libraries, declared after votequorum_overview(3) and cpg_overview(3) and loaded at run time ---- */
@@ -384,20 +387,65 @@ static void answer_query(uint32_t round)
 	send_message(&(struct real_message){.kind = REAL_MSG_QUERY_DONE, .round = round});
 }
 
+/* ---- the administrator ---- */
+
+static bool open_cfg(handle *cfg)
+{
+	int (*initialize)(handle *, const void *callbacks) = load_function("libcfg.so.7", "corosync_cfg_initialize");
+	static const void *const no_callbacks[4];
+
+	return initialize && initialize(cfg, no_callbacks) == VQ_OK;
+}
+
+static void close_cfg(handle cfg)
+{
+	int (*finalize)(handle) = load_function("libcfg.so.7", "corosync_cfg_finalize");
+
+	if (finalize)
+		finalize(cfg);
+}
+
+/* As corosync-cfgtool -H. False: the daemon has not agreed. */
+static bool request_shutdown(bool is_forced)
+{
+	int (*try_shutdown)(handle, int flags) = load_function("libcfg.so.7", "corosync_cfg_try_shutdown");
+	struct real_message message = {.kind = REAL_MSG_SHUTDOWN_END, .value = is_forced};
+	handle cfg;
+
+	if (!try_shutdown || !open_cfg(&cfg))
+		return false;
+	message.error = try_shutdown(cfg, is_forced ? SHUTDOWN_REGARDLESS : SHUTDOWN_REQUEST);
+	send_message(&message);
+	close_cfg(cfg);
+	return message.error == VQ_OK;
+}
+
+/* As corosync-cfgtool -k */
+static void request_kill(uint32_t nodeid)
+{
+	int (*kill_node)(handle, unsigned int nodeid, const char *reason) =
+		load_function("libcfg.so.7", "corosync_cfg_kill_node");
+	struct real_message message = {.kind = REAL_MSG_KILL_END, .nodeid = nodeid, .error = VQ_ERR_LIBRARY};
+	handle cfg;
+
+	if (kill_node && open_cfg(&cfg)) {
+		message.error = kill_node(cfg, nodeid, "Killed by votesim");
+		close_cfg(cfg);
+	}
+	send_message(&message);
+}
+
 /* As corosync-cfgtool -R */
 static void reload_daemon(void)
 {
-	int (*initialize)(handle *, const void *callbacks) = load_function("libcfg.so.7", "corosync_cfg_initialize");
 	int (*reload_config)(handle) = load_function("libcfg.so.7", "corosync_cfg_reload_config");
-	int (*finalize)(handle) = load_function("libcfg.so.7", "corosync_cfg_finalize");
-	static const void *const no_callbacks[4];
 	handle cfg;
 
-	if (!initialize || !reload_config || !finalize || initialize(&cfg, no_callbacks) != VQ_OK)
+	if (!reload_config || !open_cfg(&cfg))
 		return;
 	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_BEGIN});
 	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_END, .error = reload_config(cfg)});
-	finalize(cfg);
+	close_cfg(cfg);
 }
 
 /* As corosync-cmapctl -s quorum.cancel_wait_for_all u8 1 */
@@ -438,6 +486,8 @@ static size_t run_commands(char *input, size_t size)
 			reload_daemon();
 		else if (command.kind == REAL_CMD_CANCEL_WAIT_FOR_ALL)
 			cancel_wait_for_all();
+		else if (command.kind == REAL_CMD_KILL_NODE)
+			request_kill(command.nodeid);
 	}
 	return size;
 }
@@ -461,6 +511,8 @@ int main(int count, char **arguments)
 	size_t size = 0;
 
 	setvbuf(stdout, NULL, _IOLBF, 0);
+	if (count == 3 && strcmp(arguments[1], "shutdown") == 0)
+		return request_shutdown(arguments[2][0] == '1') ? 0 : 1;
 	load_votequorum();
 	is_monitor = count > 1 && strcmp(arguments[1], "monitor") == 0;
 	if (is_monitor) {

@@ -31,10 +31,12 @@ struct client_process { /* a client or a monitor: daemon_client.c */
 struct daemon {
 	struct process process;
 	struct client_process monitor;
+	struct client_process shutdown; /* the process that requests it */
+	enum stop_method stop_method;
 	char error[REAL_TEXT_MAX];     /* the most telling error in its log */
 	char last_line[REAL_TEXT_MAX]; /* the last output that is not a log line, such as a failed assertion */
 	bool is_stopping;              /* a clean stop is under way */
-	bool needs_sigterm;            /* for that stop */
+	bool needs_request;            /* the daemon has not been asked to stop yet */
 	bool needs_wipe;
 	uint32_t stored_votes; /* expected votes to store before its first start; 0: none */
 	bool is_killed;        /* by daemons_kill(), and not reported yet */
@@ -69,7 +71,8 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 	daemons->daemons = allocate(plan->scenario->node_count, sizeof *daemons->daemons);
 	daemons->clients = allocate(plan->scenario->client_count, sizeof *daemons->clients);
 	for (uint32_t i = 0; i < plan->scenario->node_count; i++) {
-		daemons->daemons[i].monitor.input = -1;
+		daemons->daemons[i].monitor.input = daemons->daemons[i].shutdown.input = -1;
+		daemons->daemons[i].shutdown.process = NO_PROCESS;
 		daemons->daemons[i].needs_wipe = true; /* hides the state of the host's corosync */
 		daemons->daemons[i].stored_votes = plan->scenario->nodes[i].stored_expected_votes;
 		daemons->daemons[i].process = daemons->daemons[i].monitor.process = NO_PROCESS;
@@ -139,6 +142,7 @@ static void clean_up_daemon(struct daemons *daemons, uint32_t node)
 {
 	daemon_process_close(&daemons->daemons[node].process);
 	kill_client(daemons, &daemons->daemons[node].monitor);
+	kill_client(daemons, &daemons->daemons[node].shutdown);
 	workload_processes_daemon_gone(daemons->workload, node);
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
 		if (daemons->plan.scenario->clients[i].node == node && daemons->clients[i].process.pid)
@@ -223,7 +227,8 @@ static void start_daemon(struct daemons *daemons, uint32_t node)
 			    daemon->stored_votes);
 	daemon->stored_votes = 0;
 	*daemon->error = *daemon->last_line = '\0';
-	daemon->is_stopping = daemon->needs_sigterm = daemon->needs_wipe = daemon->is_killed = false;
+	daemon->stop_method = STOP_SIGNAL;
+	daemon->is_stopping = daemon->needs_request = daemon->needs_wipe = daemon->is_killed = false;
 	if (daemon_process_start(&daemons->build, &daemon->process, node, *daemons->build.loader ? loaded : corosync,
 				 NULL))
 		start_monitor(daemons, node);
@@ -233,6 +238,9 @@ void daemons_step_begins(struct daemons *daemons, const struct step *step)
 {
 	for (uint32_t i = 0; i < step->nodes.count && step->wipe; i++)
 		daemons->daemons[step->nodes.index[i]].needs_wipe = true;
+	for (uint32_t i = 0; i < step->nodes.count && step->verb == VERB_STOP; i++)
+		if (!daemons->daemons[step->nodes.index[i]].is_stopping)
+			daemons->daemons[step->nodes.index[i]].stop_method = step->via;
 }
 
 void daemons_close(struct daemons *daemons)
@@ -244,6 +252,7 @@ void daemons_close(struct daemons *daemons)
 	for (uint32_t i = 0; i < daemons->plan.scenario->node_count; i++) {
 		daemon_process_close(&daemons->daemons[i].process);
 		close_client(&daemons->daemons[i].monitor);
+		close_client(&daemons->daemons[i].shutdown);
 	}
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
 		close_client(&daemons->clients[i]);
@@ -276,15 +285,18 @@ static void write_command(struct daemons *daemons, const struct client_process *
 }
 
 /* The quorum device depends on corosync, so it has to exit first. */
-static void signal_stop_if_ready(struct daemons *daemons, uint32_t node)
+static void request_stop_if_ready(struct daemons *daemons, uint32_t node)
 {
 	struct daemon *daemon = &daemons->daemons[node];
+	const char *const shutdown[] = {daemons->program, "shutdown", daemon->stop_method == STOP_SHUTDOWN ? "0" : "1", NULL};
 
-	if (!daemon->needs_sigterm || (daemons->devices && devices_is_running(daemons->devices, node)))
+	if (!daemon->needs_request || (daemons->devices && devices_is_running(daemons->devices, node)))
 		return;
-	daemon->needs_sigterm = false;
-	if (daemon->process.pid)
+	daemon->needs_request = false;
+	if (daemon->process.pid && daemon->stop_method == STOP_SIGNAL)
 		engine_signal(daemons->plan.engine, daemon->process.pid, SIGTERM);
+	else if (daemon->process.pid)
+		start_client_process(daemons, &daemon->shutdown, node, shutdown);
 }
 
 void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t node)
@@ -298,10 +310,10 @@ void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t 
 		start_daemon(daemons, node);
 		break;
 	case NODE_STOPS:
-		daemon->is_stopping = daemon->needs_sigterm = true;
+		daemon->is_stopping = daemon->needs_request = true;
 		if (daemons->devices)
 			devices_command(daemons->devices, node, &(struct real_command){.kind = REAL_CMD_DEVICE_STOP});
-		signal_stop_if_ready(daemons, node);
+		request_stop_if_ready(daemons, node);
 		break;
 	case NODE_DIES:
 		if (!daemon->is_stopping)
@@ -437,6 +449,21 @@ static bool collect_client(struct daemons *daemons, struct client_process *clien
 	return true;
 }
 
+static bool collect_shutdown(struct daemons *daemons, uint32_t node)
+{
+	struct daemon *daemon = &daemons->daemons[node];
+	struct daemon_source source = {daemons, node, CLIENT_MONITOR};
+	int status;
+
+	if (!process_reap(&daemon->shutdown.process, false, &status))
+		return false;
+	process_read(&daemon->shutdown.process, on_message_line, &source);
+	close_client(&daemon->shutdown);
+	if (status != 0 || daemon->stop_method == STOP_SYSTEMD)
+		engine_signal(daemons->plan.engine, daemon->process.pid, SIGTERM);
+	return true;
+}
+
 static void report_exit(struct daemons *daemons, uint32_t node, int status)
 {
 	const struct daemon *daemon = &daemons->daemons[node];
@@ -463,6 +490,7 @@ static bool collect_daemon(struct daemons *daemons, uint32_t node)
 	int status;
 
 	has_input = collect_client(daemons, &daemon->monitor, node, CLIENT_MONITOR) || has_input;
+	has_input = collect_shutdown(daemons, node) || has_input;
 	if (daemon->is_killed) {
 		kill_daemon(daemons, node);
 		daemon->is_killed = false;
@@ -482,7 +510,7 @@ bool daemons_collect(struct daemons *daemons)
 	bool has_input = daemons->devices && devices_collect(daemons->devices);
 
 	for (uint32_t i = 0; i < daemons->plan.scenario->node_count; i++) {
-		signal_stop_if_ready(daemons, i);
+		request_stop_if_ready(daemons, i);
 		has_input = collect_daemon(daemons, i) || has_input;
 	}
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)

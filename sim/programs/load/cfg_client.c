@@ -1,5 +1,6 @@
 /* The calls of libcfg that must change nothing in the cluster: queries, and requests that have to be refused. */
 #include <pthread.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,16 +10,23 @@
 #define SHUTDOWN_REQUEST 0
 #define SHUTDOWN_NO 0
 #define SHUTDOWN_YES 1
-#define VETO_RETRY_NS (20 * MILLISECOND_NS)
+#define REPLY_RETRY_NS (20 * MILLISECOND_NS)
 
 static struct client_connection connection;
 static bool is_tracking;
+static atomic_bool is_requesting; /* a shutdown, which its objector has to veto */
 
-/* A scenario's program may ask the daemon to shut down, which then asks its trackers. */
+static void reply_to_shutdown(library_handle handle, int answer)
+{
+	while (libcfg.replyto_shutdown(handle, answer) == VQ_ERR_TRY_AGAIN)
+		sleep_for(REPLY_RETRY_NS);
+}
+
+/* A step or a program may ask the daemon to shut down, which then asks its trackers. */
 static void on_shutdown(library_handle handle, int flags)
 {
 	(void)flags;
-	(void)libcfg.replyto_shutdown(handle, SHUTDOWN_YES);
+	reply_to_shutdown(handle, SHUTDOWN_YES);
 }
 
 static void query_nodeid(void)
@@ -105,11 +113,10 @@ static void kill_unknown_node(void)
 		expect_result(error, VQ_ERR_NOT_EXIST);
 }
 
+/* It also objects to a forced shutdown, which the daemon has to carry out nevertheless. */
 static void veto(library_handle handle, int flags)
 {
-	(void)flags;
-	while (libcfg.replyto_shutdown(handle, SHUTDOWN_NO) == VQ_ERR_TRY_AGAIN)
-		sleep_for(VETO_RETRY_NS);
+	reply_to_shutdown(handle, is_requesting || flags != SHUTDOWN_REQUEST ? SHUTDOWN_NO : SHUTDOWN_YES);
 }
 
 static void *dispatch_vetoes(void *handle)
@@ -136,10 +143,12 @@ static bool start_objector(void)
 
 static void request_vetoed_shutdown(void)
 {
-	if (start_objector())
-		expect_result(
-			RETRY("corosync_cfg_try_shutdown", libcfg.try_shutdown(connection.handle, SHUTDOWN_REQUEST)),
-			VQ_ERR_BUSY);
+	if (!start_objector())
+		return;
+	is_requesting = true;
+	expect_result(RETRY("corosync_cfg_try_shutdown", libcfg.try_shutdown(connection.handle, SHUTDOWN_REQUEST)),
+		      VQ_ERR_BUSY);
+	is_requesting = false;
 }
 
 static void make_cfg_call(void)

@@ -170,6 +170,12 @@ void wording_step(const struct scenario *scenario, uint32_t index, FILE *to)
 			put_nodes(scenario, &step->fails, to);
 		}
 		fputs(step->together ? " together" : step->wipe ? " wipe" : "", to);
+		if (step->via)
+			fprintf(to, " via %s", stop_method_names[step->via]);
+		if (step->has_killer) {
+			fputs(" by", to);
+			put_nodes(scenario, &(struct index_list){1, &(uint32_t){step->killer}}, to);
+		}
 		if (step->has_down)
 			fprintf(to, " down %s s", fact_seconds(step->down_ns, text));
 	}

@@ -290,6 +290,8 @@ static bool step_without(const struct dropping *dropping, struct step *step)
 	}
 	if (step->group_count && !groups_without(dropping, step))
 		return false;
+	step->has_killer &= step->killer != dropping->node;
+	step->killer -= step->killer > dropping->node;
 	if (step->verb == VERB_RELOAD)
 		configs_without(dropping, step);
 	if (step->verb == VERB_LINK && !step->group_count) {

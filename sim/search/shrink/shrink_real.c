@@ -178,11 +178,22 @@ static bool edit_expectation(struct draft *draft, uint32_t step)
 	return true;
 }
 
+/* A signal instead of a request of libcfg. */
+static bool edit_request(struct draft *draft, uint32_t step)
+{
+	if (step >= draft->scenario.step_count || (!draft->steps[step].via && !draft->steps[step].has_killer))
+		return false;
+	draft->steps[step].via = STOP_SIGNAL;
+	draft->steps[step].has_killer = false;
+	return true;
+}
+
 static bool simplify_steps(void *ctx)
 {
 	uint32_t count = ((struct real_shrinking *)ctx)->shrunk->scenario.step_count;
 	bool any = try_edits(ctx, edit_expectation, count);
 
+	any |= try_edits(ctx, edit_request, count);
 	return try_edits(ctx, edit_timing, count) || any;
 }
 

@@ -136,6 +136,7 @@ static void draw_end_of(struct draw *draw, uint32_t node, enum verb verb)
 
 	draw_one_node(draw, step, node);
 	step->wipe = draw_one_in(draw, 12);
+	draw_stop_method(draw, step);
 	draw->up[node] = draw->paused[node] = false;
 }
 

@@ -81,6 +81,8 @@ void draw_real_traits(struct draw *draw);
 
 /* draw_real.c: events for real daemons */
 void draw_episode_traits(struct draw *draw);
+/* For a step that stops a node. */
+void draw_stop_method(const struct draw *draw, struct step *step);
 /* False: the event is to be one of draw.c. */
 bool draw_episode(struct draw *draw);
 /* Now and then the cluster starts without its last node, which a reload adds. False: not this time. */

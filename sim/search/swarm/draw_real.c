@@ -50,9 +50,35 @@ static struct step *step_after(struct draw *draw, enum verb verb, uint64_t after
 	return step;
 }
 
+/* Consumes no random number, so that a run's faults do not depend on how its daemons are ended. */
+static uint32_t peek_below(const struct draw *draw, uint32_t n)
+{
+	uint64_t stream = rng_stream(draw->random, draw->drawn.scenario.step_count);
+
+	return (uint32_t)rng_below(&stream, n);
+}
+
+void draw_stop_method(const struct draw *draw, struct step *step)
+{
+	if (draw->options->real && step->verb == VERB_STOP)
+		step->via = (enum stop_method)peek_below(draw, STOP_METHOD_COUNT);
+}
+
+/* Turns some crashes into corosync-cfgtool -k. The next step has to wait until the cluster has settled. */
+static void draw_killer(const struct draw *draw, struct step *step)
+{
+	const uint32_t others = node_count(draw) - 1, drawn = peek_below(draw, 2 * others);
+
+	if (step->verb != VERB_CRASH || draw->options->no_administrator || drawn >= others)
+		return;
+	step->process = step->has_killer = true;
+	step->killer = (step->nodes.index[0] + 1 + drawn) % node_count(draw);
+}
+
 static struct step *on_node(struct draw *draw, struct step *step, uint32_t node)
 {
 	draw_one_node(draw, step, node);
+	draw_stop_method(draw, step);
 	if (step->verb != VERB_RESUME && step->verb != VERB_PAUSE)
 		draw->up[node] = step->verb == VERB_START;
 	draw->paused[node] = step->verb == VERB_PAUSE;
@@ -119,7 +145,7 @@ static void crash_during_rejoin(struct draw *draw)
 	uint32_t node = draw_node(draw), how = draw_below(draw, 6);
 
 	if (how == 0) {
-		(void)on_node(draw, settled_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node);
+		draw_killer(draw, on_node(draw, settled_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node));
 		(void)on_node(draw, settled_step(draw, VERB_START), node);
 	} else if (how == 1) {
 		(void)on_node(draw, settled_step(draw, VERB_PAUSE), node);
@@ -267,7 +293,7 @@ static void administer_without_node(struct draw *draw)
 	bool may_wait = draw->file->wait_for_all || draw->file->two_node;
 
 	draw->hurry = 0;
-	(void)on_node(draw, draw_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node);
+	draw_killer(draw, on_node(draw, draw_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node));
 	if (may_wait && draw_one_in(draw, 3)) {
 		uint32_t other = draw_other_node(draw, node);
 

@@ -49,6 +49,8 @@ static const struct {
 	[REAL_MSG_RELOAD_END] = {"reloaded", {FIELD(ERROR)}},
 	[REAL_MSG_CANCEL_BEGIN] = {.keyword = "obeys cancel_wait_for_all"},
 	[REAL_MSG_CANCEL_END] = {"cancelled", {FIELD(ERROR)}},
+	[REAL_MSG_KILL_END] = {"killed", {U32(nodeid), FIELD(ERROR)}},
+	[REAL_MSG_SHUTDOWN_END] = {"shutdown", {U32(value), FIELD(ERROR)}},
 	[REAL_MSG_SETTING] = {"setting", {U32(value), FIELD(WORD)}},
 	[REAL_MSG_SPIN] = {"spin", {U32(value), U32(has_input)}},
 	[REAL_MSG_PACKET_FAULT] = {"fault", {U32(value)}},

@@ -29,6 +29,7 @@ enum real_command_kind {
 	REAL_CMD_QUERY, /* round: reply with REAL_MSG_NODE_INFO for each node, then REAL_MSG_QUERY_DONE */
 	REAL_CMD_RELOAD,
 	REAL_CMD_CANCEL_WAIT_FOR_ALL,
+	REAL_CMD_KILL_NODE, /* nodeid */
 	/* to a device */
 	REAL_CMD_DEVICE_START,
 	REAL_CMD_DEVICE_STOP,
@@ -50,7 +51,7 @@ struct real_command {
 	uint32_t size; /* in a pipe: how many bytes of this struct were sent; the rest is zero */
 	enum real_command_kind kind;
 	union {
-		uint32_t round;
+		uint32_t round, nodeid;
 		struct {
 			bool fail;
 			uint64_t duration_ns;
@@ -79,6 +80,8 @@ enum real_message_kind {
 	REAL_MSG_RELOAD_END, /* error */
 	REAL_MSG_CANCEL_BEGIN,
 	REAL_MSG_CANCEL_END, /* error */
+	REAL_MSG_KILL_END, /* nodeid, error */
+	REAL_MSG_SHUTDOWN_END, /* error, value: 1 if it was forced; from a process of its own */
 	REAL_MSG_SETTING,    /* value, text: its key (daemon_settings.h) */
 	/* about a node's daemon, from the scheduler, with each query */
 	REAL_MSG_SPIN, /* value: for how many ms it has not slept; has_input */

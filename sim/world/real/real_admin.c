@@ -1,5 +1,5 @@
 /*
- * An administrator's operations on real daemons (reload, cancel_wait_for_all), and the daemons' log. corosync-cfgtool -R
+ * An administrator's operations on real daemons (reload, cancel_wait_for_all, kill), and their log. corosync-cfgtool -R
  * returns once the local daemon has read its file, and other nodes read theirs a moment later. A step that has expectations
  * must last until then, even if the next one does not wait for the cluster to settle.
  */
@@ -69,6 +69,12 @@ void real_admin_cancel_wait_for_all(struct world *world, uint32_t node)
 	participants_hear(world, NODE_CANCELS_WAIT_FOR_ALL, node);
 }
 
+void real_admin_kill(struct world *world, uint32_t killer, uint32_t node)
+{
+	real_command_send(world, killer, CLIENT_MONITOR,
+			  &(struct real_command){.kind = REAL_CMD_KILL_NODE, .nodeid = world->scenario->nodes[node].nodeid});
+}
+
 static void set_done_after(struct world *world, uint64_t delay_ns)
 {
 	admin_of(world)->done_ns = state_of(world)->now_ns + delay_ns;
@@ -120,11 +126,36 @@ bool real_admin_is_done(const struct world *world)
 	return state_of(world)->now_ns >= admin_of(world)->done_ns;
 }
 
+static void observe_request(struct world *world, uint32_t node, enum verb verb, const struct real_message *message)
+{
+	observe(world, &(struct observation){.kind = OBSERVE_ADMIN_CALL,
+					     .node = node,
+					     .client = NONE,
+					     .verb = verb,
+					     .context = message->value,
+					     .number = (uint64_t)message->error});
+}
+
+static void end_kill(struct world *world, const struct real_message *message)
+{
+	int node = scenario_node_index(world->scenario, message->nodeid);
+
+	if (node < 0)
+		return;
+	observe_request(world, (uint32_t)node, VERB_KILL, message);
+	if (message->error != VQ_OK)
+		real_daemon_kill_failed(world, (uint32_t)node);
+}
+
 void real_admin_receive(struct world *world, uint32_t node, const struct real_message *message)
 {
 	bool is_reload = message->kind == REAL_MSG_RELOAD_BEGIN || message->kind == REAL_MSG_RELOAD_END;
 	bool begins = message->kind == REAL_MSG_RELOAD_BEGIN || message->kind == REAL_MSG_CANCEL_BEGIN;
 
+	if (message->kind == REAL_MSG_KILL_END)
+		end_kill(world, message);
+	if (message->kind == REAL_MSG_SHUTDOWN_END)
+		observe_request(world, node, VERB_STOP, message);
 	if (!is_reload && !begins && message->kind != REAL_MSG_CANCEL_END)
 		return;
 	if (begins)

@@ -37,6 +37,7 @@
 	"--sysconfdir=/etc --localstatedir=/var"
 
 enum settle_phase { UNSETTLED, QUERYING, SETTLED };
+enum armed_crash { NOT_ARMED, ARMED_BY_PACKET, ARMED_BY_REQUEST /* of corosync-cfgtool -k */ };
 enum real_event { CHECK_SETTLED, SNAPSHOT_DONE, QUERY_TIMEOUT };
 
 struct real_cluster {
@@ -67,7 +68,7 @@ struct real_node {
 	uint8_t quorate;
 	uint8_t is_held;        /* a device holds its sync */
 	uint8_t is_exiting;     /* in a clean stop it has disconnected its clients, and counts as down */
-	uint8_t crash_is_armed; /* it is to crash after a packet that it has not sent yet */
+	uint8_t crash_is_armed; /* enum armed_crash: its next exit is the crash that a step has ordered */
 	uint8_t is_queried;     /* and has not answered */
 	uint8_t reserved[5];
 };
@@ -455,7 +456,8 @@ static bool has_wrong_prefix(const char *error)
 
 static void handle_exit(struct world *world, uint32_t node, const char *error)
 {
-	static const struct step crash = {.verb = VERB_CRASH};
+	const struct step crash = {.verb = VERB_CRASH,
+				   .process = real_node(world, node)->crash_is_armed == ARMED_BY_REQUEST};
 
 	if (real_node(world, node)->crash_is_armed) {
 		mark_up(world, node); /* observers must see a node up before it goes down */
@@ -480,6 +482,12 @@ static void handle_exit(struct world *world, uint32_t node, const char *error)
 					     .text = has_wrong_prefix(error) ? WRONG_PREFIX_TEXT : error,
 					     .config = daemon_config(world, node)});
 	note_change(world, false);
+}
+
+void real_daemon_kill_failed(struct world *world, uint32_t node)
+{
+	if (real_node(world, node)->crash_is_armed == ARMED_BY_REQUEST)
+		handle_exit(world, node, "");
 }
 
 void real_daemon_disconnected(struct world *world, uint32_t node)
@@ -762,12 +770,22 @@ static void real_start(struct world *world, uint32_t node)
 	participants_hear(world, NODE_BOOTS, node);
 }
 
+static bool can_kill(const struct world *world, uint32_t killer, uint32_t node)
+{
+	return can_answer(world, killer) && can_answer(world, node) && has_expected_ring(world, killer) &&
+	       set_has(ring_set(world, killer), node);
+}
+
 static void real_crash(struct world *world, uint32_t node, const struct step *step)
 {
-	if (!step->packet)
+	if (step->has_killer && can_kill(world, step->killer, node)) {
+		real_node(world, node)->crash_is_armed = ARMED_BY_REQUEST;
+		real_admin_kill(world, step->killer, node);
+	} else if (!step->packet) {
 		daemon_crash(world, node, step);
-	else if (node_of(world, node)->up)
-		real_node(world, node)->crash_is_armed = 1;
+	} else if (node_of(world, node)->up) {
+		real_node(world, node)->crash_is_armed = ARMED_BY_PACKET;
+	}
 }
 
 static void real_pause(struct world *world, uint32_t node)

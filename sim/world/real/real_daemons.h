@@ -17,6 +17,8 @@ void real_daemon_disconnected(struct world *world, uint32_t node);
 bool real_daemon_announces_itself(const struct incoming *input);
 /* OBSERVE_NODE_UP or OBSERVE_RELOADED; `context` identifies the file, as for scenario_conf(). */
 void real_daemon_observe_file(struct world *world, enum observation_kind kind, uint32_t node);
+/* The request to kill the daemon has failed, so it is killed directly. */
+void real_daemon_kill_failed(struct world *world, uint32_t node);
 bool real_daemon_is_in_sync(const struct world *world, uint32_t node);
 struct vq_ring_id real_daemon_ring(const struct world *world, uint32_t node);
 
@@ -40,7 +42,9 @@ uint64_t real_devices_slowest_ns(const struct world *world);
 /* ---- real_admin.c ---- */
 void real_admin_reload(struct world *world, uint32_t node, uint32_t file);
 void real_admin_cancel_wait_for_all(struct world *world, uint32_t node);
-/* Ignores messages that are not about these two operations. */
+/* Asks the monitor of `killer` to kill the node's daemon. */
+void real_admin_kill(struct world *world, uint32_t killer, uint32_t node);
+/* Ignores messages that are not about these operations. */
 void real_admin_receive(struct world *world, uint32_t node, const struct real_message *message);
 /* Have they taken effect on all nodes? */
 bool real_admin_is_done(const struct world *world);

@@ -1,0 +1,70 @@
+/* The rule `answered` for corosync-cfgtool -H and -k. That a granted shutdown takes effect is up to `leave-at-once`. */
+#include "sim/judge/real_checks.h"
+
+#include "sim/judge/workload/workload_checks.h"
+
+bool is_cfg_request(const struct observation *seen)
+{
+	return seen->kind == OBSERVE_ADMIN_CALL && (seen->verb == VERB_STOP || seen->verb == VERB_KILL);
+}
+
+static bool is_excused(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	const bool has_cfg_clients = judge->scenario->workload.is_on || real_checks(judge)->ran_program;
+
+	if (seen->number == VQ_ERR_TRY_AGAIN || seen->number == VQ_ERR_LIBRARY)
+		return true;
+	if (seen->verb == VERB_KILL) /* the target may have left the ring */
+		return !real_cluster_is_steady(judge);
+	/* Another request may be pending, and only one that is not forced can be vetoed. */
+	return has_cfg_clients && (seen->number == VQ_ERR_EXIST || (seen->number == VQ_ERR_BUSY && !seen->context));
+}
+
+static void check_result(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	struct verdict verdict;
+
+	judge_exercise(judge, RULE_ANSWERED);
+	if (seen->number == VQ_OK || is_excused(judge) ||
+	    !judge_breach(judge, &verdict, RULE_ANSWERED, seen->node, NOBODY))
+		return;
+	say(verdict.expected, "%s returns OK",
+	    seen->verb == VERB_KILL ? "corosync_cfg_kill_node for a member of the ring"
+	    : seen->context         ? "a forced corosync_cfg_try_shutdown"
+				    : "corosync_cfg_try_shutdown without a veto");
+	say_text(verdict.came, say_error((int)seen->number));
+	judge_tell(judge, &verdict);
+}
+
+void cfg_requests_observe(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+
+	if (seen->kind == OBSERVE_NODE_DOWN)
+		real_check_node(judge, seen->node)->killed_ns = 0;
+	if (!is_cfg_request(seen))
+		return;
+	check_result(judge);
+	if (seen->verb == VERB_KILL && seen->number == VQ_OK && judge_node(judge, seen->node)->up)
+		real_check_node(judge, seen->node)->killed_ns = seen->time_ns;
+}
+
+void cfg_requests_settled(const struct judge *judge)
+{
+	if (!real_cluster_is_steady(judge) || workload_has_backlog(judge))
+		return;
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		struct verdict verdict;
+
+		/* After a change, the request may have been delivered on a ring without its target. */
+		if (real_check_node(judge, node)->killed_ns <= real_checks(judge)->clock.change_ns ||
+		    !judge_breach(judge, &verdict, RULE_ANSWERED, node, NOBODY))
+			continue;
+		say(verdict.expected, "node " NODE_ID " exits after corosync_cfg_kill_node has returned OK",
+		    judge_id(judge, node));
+		say(verdict.came, "its daemon is still running");
+		judge_tell(judge, &verdict);
+	}
+}
