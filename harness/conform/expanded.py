@@ -130,7 +130,8 @@ def _verb(run: dict, step: dict):
         return value
     assert verb == "reload", verb
     value = {**_nodes(run, {int(nodeid): config for nodeid, config in step["configs"].items() if config}), "on": step["on"],
-             **({"refused": step["refused"]} if "refused" in step else {}), **({"totem": _totem(step["totem"])} if "totem" in step else {})}
+             **{key: step[key] for key in ("refused", "links") if key in step},
+             **({"totem": _totem(step["totem"])} if "totem" in step else {})}
     if value.get("nodelist") is False:  # the cluster's file has none, and a reload keeps to that
         return {key: value[key] for key in value if key not in ("nodes", "nodelist")}
     return value

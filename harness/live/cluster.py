@@ -254,15 +254,20 @@ class Cluster:
     def end(self, ids: list[int], how: signal.Signals) -> None:
         """Send SIGTERM or SIGKILL to all of `ids` that run, then wait for them; not for a paused one that is to stop,
         which ends some time after it is resumed. Raises subprocess.TimeoutExpired after 20 s."""
-        ending = [self.nodes[nodeid] for nodeid in ids if self.nodes[nodeid].daemon]
-        for node in ending:
-            node.daemon.send_signal(how)
-        for node in ending:
-            if node.paused and how == signal.SIGTERM:
-                node.stopping = True
-                continue
-            node.daemon.wait(STOP_TIMEOUT_S)
-            node.daemon, node.paused = None, False
+        ending = [nodeid for nodeid in ids if self.nodes[nodeid].daemon]
+        for nodeid in ending:
+            self.nodes[nodeid].daemon.send_signal(how)
+        for nodeid in ending:
+            if self.nodes[nodeid].paused and how == signal.SIGTERM:
+                self.nodes[nodeid].stopping = True
+            else:
+                self.await_exit(nodeid)
+
+    def await_exit(self, nodeid: int) -> None:
+        """Raises subprocess.TimeoutExpired after 20 s."""
+        node = self.nodes[nodeid]
+        node.daemon.wait(STOP_TIMEOUT_S)
+        node.daemon, node.paused = None, False
 
     def store(self, nodeid: int, content: bytes) -> None:
         """Write the file of tracked expected votes."""
@@ -325,7 +330,11 @@ class Cluster:
 
     def reload(self, nodeid: int) -> str:
         """`corosync-cfgtool -R` on one node, which makes every node it reaches read its file; returns what it printed."""
-        tool = processes.spawn(self.nodes[nodeid].namespace.enter(*self.build.command("corosync-cfgtool"), "-R"),
+        return self.cfgtool(nodeid, "-R")
+
+    def cfgtool(self, nodeid: int, *arguments: str) -> str:
+        """Returns what it printed."""
+        tool = processes.spawn(self.nodes[nodeid].namespace.enter(*self.build.command("corosync-cfgtool"), *arguments),
                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         try:
             return tool.communicate(timeout=TOOL_TIMEOUT_S)[0].strip()

@@ -81,6 +81,8 @@ def why_not(scenario: dict) -> str | None:
         return "heuristics that take time"
     if any(step["verb"] == "inject" for step in steps):
         return "messages that no daemon sends"
+    if any("links" in step for step in steps):
+        return "a reload of links: the real-time backend has only one"
     if any(client.get("library") == "quorum" for client in scenario["clients"]):
         return "libquorum clients: the real-time backend has only libvotequorum clients"
     if "qnetd" in cluster and devices.why_unavailable():
@@ -322,8 +324,19 @@ class Player(Ground):
                 if self._await(nodeid, PROBE, "init"):
                     self.devices.start(nodeid)
 
+    def _ends_on_request(self, step: dict, nodeid: int) -> bool:
+        """Runs corosync-cfgtool for `via` and `by`. False: the daemon still needs a signal."""
+        caller = step.get("by", nodeid)
+        if not {"via", "by"} & step.keys() or not {caller, nodeid} <= set(self.cluster.reachable(nodeid)):
+            return False
+        arguments = ["-k", str(nodeid)] if "by" in step else ["-H"] if step["via"] == "shutdown" else ["-H", "--force"]
+        if "error" in self.cluster.cfgtool(caller, *arguments).lower() or step.get("via") == "systemd":
+            return False
+        self.cluster.await_exit(nodeid)
+        return True
+
     def _do_stop(self, step, how=signal.SIGTERM):
-        self.cluster.end(step["nodes"], how)
+        self.cluster.end([nodeid for nodeid in step["nodes"] if not self._ends_on_request(step, nodeid)], how)
         for nodeid in step["nodes"] if step["wipe"] else []:
             self.cluster.wipe(nodeid)
 

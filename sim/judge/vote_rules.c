@@ -467,7 +467,8 @@ void vote_rules_observe(const struct judge *judge)
 		return;
 	if (seen->kind == OBSERVE_NODE_UP || seen->kind == OBSERVE_RELOADED)
 		note_file(judge);
-	if (seen->kind == OBSERVE_ADMIN_CALL && !is_cfg_request(seen) && seen->number != VQ_PENDING && seen->number != VQ_OK)
+	if (seen->kind == OBSERVE_ADMIN_CALL && !is_cfg_request(seen) && seen->number != VQ_PENDING &&
+	    seen->number != VQ_OK)
 		forget_dues(judge);
 	if (seen->kind == OBSERVE_RING)
 		note_ring(judge);

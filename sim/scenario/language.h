@@ -229,6 +229,7 @@ VOCABULARY(words_link, "link",
 VOCABULARY(words_reload, "reload",
 	{"quorum", WORD_OTHER, OPTIONAL},
 	{"nodes", WORD_OTHER, OPTIONAL},
+	{"links", WORD_OTHER, OPTIONAL},
 	{"on", WORD_NODES, OPTIONAL},
 	{"totem", WORD_OTHER, OPTIONAL},
 	{"refused", WORD_OTHER, OPTIONAL});

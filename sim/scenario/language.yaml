@@ -1587,6 +1587,11 @@ mappings:
           Replaces the nodelist in every node's file, including the per-node keys.
           Added nodes can be started from this step on.
         default: no change
+      links:
+        value: 1..8
+        description: Real daemons only. The new file has only this many of the cluster's `links`, the first ones. Single links cannot be cut meanwhile.
+        examples: [1]
+        default: all of them
       on:
         value: nodes
         description: The nodes that get the new file and read it. The command runs on the first one. With a `config_version`, the others keep their old file.

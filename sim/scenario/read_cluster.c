@@ -745,6 +745,17 @@ static void read_new_files(struct reader *reader, const struct fields *fields)
 		mistake_follows(&reader->reading);
 }
 
+static uint32_t read_file_links(struct reader *reader, const struct field *links)
+{
+	if (links == NULL)
+		return 0;
+	if (reader->scenario->conf != NULL)
+		mistake(&reader->reading, links->tree->at,
+			"links: cannot change those of a corosync_conf: describe the cluster with 'nodes' and "
+			"'links'");
+	return (uint32_t)read_number(reader, links->tree, "links", 1, network_links(reader->scenario));
+}
+
 void read_reload(struct reader *reader, const struct tree *value, struct step *step)
 {
 	uint32_t count = reader->scenario->node_count;
@@ -769,6 +780,7 @@ void read_reload(struct reader *reader, const struct tree *value, struct step *s
 	step->configs = configs;
 	step->devices = devices_of_step(reader);
 	step->totem = reader->totem;
+	step->file_links = read_file_links(reader, field(&fields, "links"));
 	if (step->refused != RELOAD_TAKEN) {
 		memcpy(reader->files, before, count * sizeof(*before));
 		memcpy(reader->devices, devices_before, count * sizeof(*devices_before));

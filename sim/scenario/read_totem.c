@@ -44,12 +44,32 @@ void read_totem(struct reader *reader, const struct tree *tree, struct totem *to
 	}
 }
 
+/* The checker takes a path for open as long as one of the cluster's links is. */
+static void check_removed_links(struct reader *reader)
+{
+	const struct scenario *scenario = reader->scenario;
+	bool has_removed = false, has_cut = false;
+
+	for (uint32_t i = 0; scenario->steps && i < scenario->step_count; i++) {
+		const struct step *step = &scenario->steps[i];
+
+		if (step->verb == VERB_RELOAD)
+			has_removed = step->file_links && step->file_links < scenario->link_count;
+		has_cut = step->link_has_number || (has_cut && step->verb != VERB_HEAL);
+		if (has_removed && has_cut)
+			mistake(&reader->reading, step->at,
+				"a single link cannot fail while a reload has removed links: heal it before that "
+				"reload, or reload with all links first");
+	}
+}
+
 void check_transport(struct reader *reader, const struct tree *totem)
 {
 	const struct scenario *scenario = reader->scenario;
 
 	if (totem && scenario->link_count > 1 && scenario->totem.transport == TRANSPORT_UDPU)
 		mistake(&reader->reading, totem->at, "transport: udpu has only one link: write 'transport: knet'");
+	check_removed_links(reader);
 	for (uint32_t i = 0; scenario->steps && i < scenario->step_count; i++) {
 		const struct totem *later = scenario->steps[i].totem;
 

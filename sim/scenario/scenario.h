@@ -363,9 +363,10 @@ struct step {
 	bool process;                  /* crash: written kill: the process dies, its machine lives */
 	bool has_killer;               /* kill: by corosync-cfgtool -k on the node `killer` */
 	uint32_t killer;
+	uint32_t file_links;  /* reload: the new file has only the first so many; 0: all */
 	enum stop_method via; /* stop */
-	bool freezes;                  /* pause: written freeze: the whole machine stands still */
-	bool has_down; /* restart: each node is down for down_ns, else until the others have settled */
+	bool freezes;         /* pause: written freeze: the whole machine stands still */
+	bool has_down;        /* restart: each node is down for down_ns, else until the others have settled */
 	uint64_t down_ns;
 	bool server;              /* it is about the quorum devices' server, too, or about that alone */
 	struct index_list fails;  /* heuristics: those of nodes whose commands fail from now on */

@@ -17,6 +17,7 @@ struct conf_writer {
 	FILE *to;
 	char open[KEY_PATH_MAX]; /* path of the open sections, such as "quorum.device.", or "" */
 	uint32_t depth;
+	uint32_t links; /* that the file has */
 };
 
 /* ---- sections and keys ---- */
@@ -135,7 +136,7 @@ static void write_totem_options(struct conf_writer *writer, const struct scenari
 	write_options_in(writer, &totem, false);
 	for (uint32_t i = 0; i < TOTEM_OPTION_COUNT; i++)
 		has_link_options |= totem_has_option(&totem, i) && totem_option_keys[i].is_per_link;
-	for (uint32_t link = 0; has_link_options && link < network_links(scenario); link++) {
+	for (uint32_t link = 0; has_link_options && link < writer->links; link++) {
 		write_unless_default(writer, "totem.interface.linknumber", link, UINT32_MAX);
 		write_options_in(writer, &totem, true);
 		close_sections(writer, strlen("totem."));
@@ -175,7 +176,7 @@ static void write_node(struct conf_writer *writer, const struct scenario *scenar
 	char path[64], default_name[16];
 
 	(void)snprintf(default_name, sizeof(default_name), "node%u", listed->nodeid);
-	for (uint32_t link = 0; link < network_links(scenario); link++) {
+	for (uint32_t link = 0; link < writer->links; link++) {
 		given = network_address_configured(scenario, (uint32_t)node, link);
 		(void)snprintf(path, sizeof(path), "nodelist.node.ring%u_addr", link);
 		write_key(writer, path,
@@ -246,7 +247,8 @@ char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload
 	const struct corosync_conf conf = scenario_conf(scenario, node, reload);
 	bool has_udpu = scenario->daemons ? conf_transport(scenario) == TRANSPORT_UDPU
 					  : scenario->totem.transport == TRANSPORT_UDPU;
-	struct conf_writer writer = {0};
+	const uint32_t file_links = reload ? scenario->steps[reload - 1].file_links : 0;
+	struct conf_writer writer = {.links = file_links ? file_links : network_links(scenario)};
 	char *text = NULL;
 
 	writer.to = open_memstream(&text, size);

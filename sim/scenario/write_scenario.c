@@ -571,6 +571,8 @@ void write_reload(struct scenario_writer *writing, const struct step *step)
 				writing->problem = "a reload without a nodelist, combined with per-node keys";
 	if (step->totem != NULL && step->refused == RELOAD_TAKEN)
 		write_totem(writing, step->totem, &TOTEM_DEFAULTS);
+	if (step->file_links)
+		yaml_number(&writing->yaml, "links", step->file_links);
 	if (step->refused != RELOAD_TAKEN)
 		yaml_word(&writing->yaml, "refused", refused_reload_name(step->refused));
 	if (!is_everybody(writing, step))

@@ -254,11 +254,12 @@ static bool can_simulate(struct run *run)
 	for (uint32_t i = 0; !run->scenario->daemons && i < run->scenario->step_count; i++) {
 		const struct step *step = &run->scenario->steps[i];
 
-		if (!link_needs_real_daemons(step))
+		if (!link_needs_real_daemons(step) && !step->file_links)
 			continue;
 		(void)snprintf(run->why_not, sizeof run->why_not,
 			       "line %u: the simulator cannot tell the effect of %s: run with --real", step->at.line,
-			       step->link_has_mtu      ? "an mtu"
+			       step->file_links        ? "a reload of links"
+			       : step->link_has_mtu    ? "an mtu"
 			       : link_is_to_self(step) ? "delaying a node's own packets"
 						       : "loss on a single link");
 		return false;

@@ -288,7 +288,8 @@ static void write_command(struct daemons *daemons, const struct client_process *
 static void request_stop_if_ready(struct daemons *daemons, uint32_t node)
 {
 	struct daemon *daemon = &daemons->daemons[node];
-	const char *const shutdown[] = {daemons->program, "shutdown", daemon->stop_method == STOP_SHUTDOWN ? "0" : "1", NULL};
+	const char *const shutdown[] = {daemons->program, "shutdown",
+					daemon->stop_method == STOP_SHUTDOWN ? "0" : "1", NULL};
 
 	if (!daemon->needs_request || (daemons->devices && devices_is_running(daemons->devices, node)))
 		return;

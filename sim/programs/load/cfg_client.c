@@ -10,6 +10,7 @@
 #define SHUTDOWN_REQUEST 0
 #define SHUTDOWN_NO 0
 #define SHUTDOWN_YES 1
+#define SHUTDOWN_TIMEOUT_MS 10u
 #define REPLY_RETRY_NS (20 * MILLISECOND_NS)
 
 static struct client_connection connection;
@@ -151,9 +152,25 @@ static void request_vetoed_shutdown(void)
 	is_requesting = false;
 }
 
+/* A tracker that does not answer in time counts as one that objects. */
+static void request_unanswered_shutdown(void)
+{
+	static const struct libcfg_callbacks callbacks = {veto};
+	library_handle silent;
+
+	set_shutdown_timeout(
+		SHUTDOWN_TIMEOUT_MS); /* first, so that the tracker never holds up a step's shutdown for long */
+	MUST("corosync_cfg_initialize", libcfg.initialize(&silent, &callbacks));
+	MUST("corosync_cfg_trackstart", libcfg.trackstart(silent, 0));
+	expect_result(RETRY("corosync_cfg_try_shutdown", libcfg.try_shutdown(connection.handle, SHUTDOWN_REQUEST)),
+		      VQ_ERR_BUSY);
+	MUST("corosync_cfg_finalize", libcfg.finalize(silent));
+	set_shutdown_timeout(0);
+}
+
 static void make_cfg_call(void)
 {
-	const uint32_t action = draw(8);
+	const uint32_t action = draw(9);
 
 	if (action == 0)
 		query_addresses();
@@ -169,6 +186,8 @@ static void make_cfg_call(void)
 		kill_unknown_node();
 	else if (action == 6 && libcfg.reopen_log_files)
 		MUST("corosync_cfg_reopen_log_files", libcfg.reopen_log_files(connection.handle));
+	else if (action == 7 && libcfg.trackstart && self.start.is_alone)
+		request_unanswered_shutdown();
 	else
 		query_nodeid();
 }

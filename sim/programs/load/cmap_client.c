@@ -1,4 +1,4 @@
-/* Calls of libcmap. The client changes only keys of its own, and compares the daemon's answers with its copy of them. */
+/* Calls of libcmap. The client compares the daemon's answers about its own keys with its copy of them. */
 #include <stdio.h>
 #include <string.h>
 
@@ -19,6 +19,8 @@
 #define VALUE_BYTES 16384u
 #define OWN_PREFIX "votesim.workload."
 #define OWN_KEYS 4u
+#define TOKENS_KEY "stats.srp.orf_token_rx"
+#define TOKENS_DURING_CALLS 100u /* far more than can arrive between two calls */
 #define KEYS_PER_ITERATION 12u
 
 static struct own_key {
@@ -28,7 +30,7 @@ static struct own_key {
 } own_keys[OWN_KEYS];
 
 static struct client_connection configuration, stats;
-static library_handle own_track;
+static library_handle own_track, stats_track /* 0: none */;
 static int32_t tracked_events; /* of the own keys; 0: they are not tracked */
 static int32_t due_event;      /* for the change that was just made; 0: none */
 static uint32_t due_key;
@@ -242,9 +244,34 @@ static void write_read_only_key(void)
 		      VQ_ERR_ACCESS);
 }
 
+/* The daemon then rereads all keys of the section. None of its other settings may change, which the checker watches. */
+static void set_and_delete_setting(void)
+{
+	static const uint32_t threshold = 100; /* the default */
+	static const struct {
+		const char *name;
+		const void *value;
+		size_t size;
+		int type;
+	} settings[] = {{"totem.knet_compression_threshold", &threshold, sizeof threshold, TYPE_UINT32},
+			{"logging.syslog_facility", "daemon", sizeof "daemon" - 1, TYPE_STRING}};
+	const __typeof__(*settings) *setting = &settings[draw(sizeof settings / sizeof *settings)];
+	size_t size = 0;
+	int type, error;
+
+	if (RETRY("cmap_get", libcmap.get(configuration.handle, setting->name, NULL, &size, &type)) !=
+	    VQ_ERR_NOT_EXIST)
+		return;
+	MUST("cmap_set",
+	     libcmap.set(configuration.handle, setting->name, setting->value, setting->size, setting->type));
+	error = RETRY("cmap_delete", libcmap.delete(configuration.handle, setting->name));
+	if (error != VQ_ERR_NOT_EXIST) /* a reload may have deleted it */
+		expect_result(error, VQ_OK);
+}
+
 static void make_cmap_call(void)
 {
-	const uint32_t key = draw(OWN_KEYS), action = draw(20);
+	const uint32_t key = draw(OWN_KEYS), action = draw(21);
 
 	if (action < 8)
 		set_own_key(key);
@@ -260,6 +287,8 @@ static void make_cmap_call(void)
 		(void)iterate_keys(&configuration, draw_daemon_prefix());
 	else if (action == 18)
 		write_read_only_key();
+	else
+		set_and_delete_setting();
 	check_own_key(key);
 }
 
@@ -277,17 +306,78 @@ void use_cmap(void)
 		disconnect_from_map(&configuration);
 }
 
+void set_shutdown_timeout(uint32_t timeout_ms)
+{
+	static const char name[] = "cfg.shutdown_timeout";
+	library_handle handle;
+
+	MUST("cmap_initialize_map", libcmap.initialize_map(&handle, MAP_CONFIGURATION));
+	if (timeout_ms)
+		MUST("cmap_set", libcmap.set(handle, name, &timeout_ms, sizeof timeout_ms, TYPE_UINT32));
+	else
+		MUST("cmap_delete", libcmap.delete(handle, name));
+	MUST("cmap_finalize", libcmap.finalize(handle));
+}
+
+/* ---- statistics ---- */
+
+static uint64_t count_tokens(void)
+{
+	uint64_t count = 0;
+	size_t size = sizeof count;
+	int type;
+
+	MUST("cmap_get", libcmap.get(stats.handle, TOKENS_KEY, &count, &size, &type));
+	return count;
+}
+
+static void clear_stats(void)
+{
+	static const char *const keys[] = {"stats.clear.totem", "stats.clear.all", "stats.clear.knet",
+					   "stats.clear.ipc", "stats.clear.schedmiss"};
+	const uint32_t key = draw(sizeof keys / sizeof *keys), one = 1;
+	const uint64_t before = count_tokens();
+	const bool clears_totem = key < 2; /* the manual does not promise that the others keep them */
+	uint64_t after;
+
+	MUST("cmap_set", libcmap.set(stats.handle, keys[key], &one, sizeof one, TYPE_UINT32));
+	after = count_tokens();
+	begin_library_call("cmap_set");
+	if (clears_totem && before > TOKENS_DURING_CALLS && after >= before)
+		report_wrong("clears the statistics of totem", "%llu tokens before %s, and %llu after it",
+			     (unsigned long long)before, keys[key], (unsigned long long)after);
+}
+
+/* Modifications can be tracked only for single keys. */
+static void toggle_stats_tracking(void)
+{
+	if (stats_track)
+		MUST("cmap_track_delete", libcmap.track_delete(stats.handle, stats_track));
+	if (stats_track && chance(50))
+		stats_track = 0;
+	else
+		MUST("cmap_track_add", libcmap.track_add(stats.handle, TOKENS_KEY, TRACK_MODIFY, on_other_change,
+							 (void *)TOKENS_KEY, &stats_track));
+}
+
 void use_stats(void)
 {
-	static const char *const prefixes[] = {"stats.srp.", "stats.pg.", "stats.knet.", "stats.ipcs."};
+	static const char *const prefixes[] = {"stats.srp.",      "stats.pg.",   "stats.knet.",
+					       "stats.knet.node", "stats.ipcs.", "stats.ipcs.service",
+					       "stats.schedmiss."};
 	const char *prefix = prefixes[draw(sizeof prefixes / sizeof *prefixes)];
 
 	if (!stats.is_open) {
 		connect_to_map(&stats, MAP_STATS);
+		stats_track = 0;
 		if (chance(50))
 			track_prefix(&stats, prefix, TRACK_ADD | TRACK_DELETE | TRACK_PREFIX);
 	}
 	(void)iterate_keys(&stats, prefix);
+	if (self.start.is_alone && chance(25))
+		clear_stats();
+	if (chance(25))
+		toggle_stats_tracking();
 	if (chance(8))
 		disconnect_from_map(&stats);
 }

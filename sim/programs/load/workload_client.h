@@ -122,6 +122,8 @@ void use_tracker(enum workload_tracker which);
 void use_cmap(void);
 void use_stats(void);
 void use_cfg(void);
+/* cfg.shutdown_timeout; 0: the default again. */
+void set_shutdown_timeout(uint32_t timeout_ms);
 /* The last calls of the trackers that are connected. */
 void audit_trackers(void);
 

@@ -137,6 +137,8 @@ static void begin_to_use(struct draw *draw, uint32_t client)
 {
 	if (plays_device(draw, client) && draw_one_in(draw, 2)) {
 		call_of(draw, client, VERB_QDEVICE_REGISTER);
+		if (draw->options->real && draw_one_in(draw, 2)) /* so few runs would hardly ever make these calls */
+			call_of(draw, client, draw_one_in(draw, 3) ? VERB_QDEVICE_UPDATE : VERB_QDEVICE_MASTER_WINS);
 		call_of(draw, client, VERB_QDEVICE_POLL);
 	} else if (!draw_one_in(draw, 4))
 		call_of(draw, client, VERB_TRACKSTART);

@@ -50,24 +50,16 @@ static struct step *step_after(struct draw *draw, enum verb verb, uint64_t after
 	return step;
 }
 
-/* Consumes no random number, so that a run's faults do not depend on how its daemons are ended. */
-static uint32_t peek_below(const struct draw *draw, uint32_t n)
-{
-	uint64_t stream = rng_stream(draw->random, draw->drawn.scenario.step_count);
-
-	return (uint32_t)rng_below(&stream, n);
-}
-
 void draw_stop_method(const struct draw *draw, struct step *step)
 {
 	if (draw->options->real && step->verb == VERB_STOP)
-		step->via = (enum stop_method)peek_below(draw, STOP_METHOD_COUNT);
+		step->via = (enum stop_method)draw_peek_below(draw, STOP_METHOD_COUNT);
 }
 
 /* Turns some crashes into corosync-cfgtool -k. The next step has to wait until the cluster has settled. */
 static void draw_killer(const struct draw *draw, struct step *step)
 {
-	const uint32_t others = node_count(draw) - 1, drawn = peek_below(draw, 2 * others);
+	const uint32_t others = node_count(draw) - 1, drawn = draw_peek_below(draw, 2 * others);
 
 	if (step->verb != VERB_CRASH || draw->options->no_administrator || drawn >= others)
 		return;
@@ -145,7 +137,8 @@ static void crash_during_rejoin(struct draw *draw)
 	uint32_t node = draw_node(draw), how = draw_below(draw, 6);
 
 	if (how == 0) {
-		draw_killer(draw, on_node(draw, settled_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node));
+		draw_killer(draw,
+			    on_node(draw, settled_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node));
 		(void)on_node(draw, settled_step(draw, VERB_START), node);
 	} else if (how == 1) {
 		(void)on_node(draw, settled_step(draw, VERB_PAUSE), node);
@@ -254,13 +247,14 @@ static void lose_one_link(struct draw *draw)
 
 /* ---- reloads ---- */
 
-static void reload_all(struct draw *draw, const struct vq_config *config)
+static struct step *reload_all(struct draw *draw, const struct vq_config *config)
 {
 	struct step *step = settled_step(draw, VERB_RELOAD);
 
 	draw_new_files(draw, step, config);
 	step->totem = draw->totem;
 	draw->file = config;
+	return step;
 }
 
 /* A cluster that the user gave is reloaded unchanged. */
@@ -283,6 +277,14 @@ static void reload_settings(struct draw *draw)
 static void change_cipher(struct draw *draw)
 {
 	draw->totem = draw_other_cipher(draw, totem_in_force(draw));
+	reload_all(draw, draw->file);
+}
+
+static void remove_and_add_link(struct draw *draw)
+{
+	reload_all(draw, draw->file)->file_links = network_links(&draw->drawn.scenario) - 1;
+	if (draw_one_in(draw, 2)) /* its daemon has never had the link */
+		stop_and_start(draw);
 	reload_all(draw, draw->file);
 }
 
@@ -403,6 +405,8 @@ static bool draw_episode_for_feature(struct draw *draw)
 
 	if (network_links(scenario) > 1 && draw_one_in(draw, 3))
 		lose_one_link(draw);
+	else if (network_links(scenario) > 1 && may_reload && draw_one_in(draw, 2))
+		remove_and_add_link(draw);
 	else if (totem_has_option(totem, TOTEM_FAIL_RECV) && scenario->workload.messages && draw_one_in(draw, 3))
 		lose_large_packets(draw);
 	else if (totem_has_option(totem, TOTEM_CRYPTO_CIPHER) && may_reload && draw_one_in(draw, 6))

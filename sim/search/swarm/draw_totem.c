@@ -6,7 +6,7 @@
 
 #define JITTER_NS 200000u /* equal delays would keep the daemons in step */
 
-/* Options that a reload may set, change and remove. A list of values ends at its first 0. */
+/* Options that a reload may set, change and remove. A list of values ends at a 0 that is not the first. */
 static const struct {
 	enum totem_option option;
 	uint32_t values[4];
@@ -14,7 +14,7 @@ static const struct {
 	{TOTEM_WINDOW_SIZE, {5, 20, 300}},        {TOTEM_MAX_MESSAGES, {1, 3, 50}},
 	{TOTEM_MISS_COUNT, {1, 2, 20}},           {TOTEM_FAIL_RECV, {50, 200}},
 	{TOTEM_SEQNO_UNCHANGED, {3, 10, 50}},     {TOTEM_SEND_JOIN, {5, 20}},
-	{TOTEM_DOWNCHECK, {500, 2000}},           {TOTEM_TOKEN_WARNING, {25, 90}},
+	{TOTEM_DOWNCHECK, {500, 2000}},           {TOTEM_TOKEN_WARNING, {0, 25, 90}},
 	{TOTEM_MAX_NETWORK_DELAY, {30, 100}},     {TOTEM_CANCEL_HOLD, {1}},
 	{TOTEM_COMPRESSION_THRESHOLD, {1, 1000}}, {TOTEM_COMPRESSION_LEVEL, {1, 5}},
 	{TOTEM_PMTUD_INTERVAL, {5, 60}},          {TOTEM_KNET_MTU, {1000, 1500, 9000}},
@@ -115,6 +115,8 @@ void draw_totem(struct draw *draw)
 		totem_set_option(&scenario->totem, TOTEM_NETMTU, draw_listed(draw, (uint32_t[4]){1200, 1400, 8982}));
 	if (draw_one_in(draw, 6))
 		totem_set_option(&scenario->totem, TOTEM_CONFIG_VERSION, 1);
+	if (draw_peek_below(draw, 10) == 0)
+		totem_set_option(&scenario->totem, TOTEM_HEARTBEAT_FAILURES, 2);
 	if (!uses_udpu)
 		draw_knet(draw, scenario);
 	if (draw_one_in(draw, 3)) /* a slow network also saves CPU time: the token makes fewer rounds */

@@ -79,10 +79,10 @@ enum real_message_kind {
 	REAL_MSG_RELOAD_BEGIN,
 	REAL_MSG_RELOAD_END, /* error */
 	REAL_MSG_CANCEL_BEGIN,
-	REAL_MSG_CANCEL_END, /* error */
-	REAL_MSG_KILL_END, /* nodeid, error */
+	REAL_MSG_CANCEL_END,   /* error */
+	REAL_MSG_KILL_END,     /* nodeid, error */
 	REAL_MSG_SHUTDOWN_END, /* error, value: 1 if it was forced; from a process of its own */
-	REAL_MSG_SETTING,    /* value, text: its key (daemon_settings.h) */
+	REAL_MSG_SETTING,      /* value, text: its key (daemon_settings.h) */
 	/* about a node's daemon, from the scheduler, with each query */
 	REAL_MSG_SPIN, /* value: for how many ms it has not slept; has_input */
 	/* about a node's traffic, from the network */

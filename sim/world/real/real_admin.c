@@ -71,8 +71,9 @@ void real_admin_cancel_wait_for_all(struct world *world, uint32_t node)
 
 void real_admin_kill(struct world *world, uint32_t killer, uint32_t node)
 {
-	real_command_send(world, killer, CLIENT_MONITOR,
-			  &(struct real_command){.kind = REAL_CMD_KILL_NODE, .nodeid = world->scenario->nodes[node].nodeid});
+	real_command_send(
+		world, killer, CLIENT_MONITOR,
+		&(struct real_command){.kind = REAL_CMD_KILL_NODE, .nodeid = world->scenario->nodes[node].nodeid});
 }
 
 static void set_done_after(struct world *world, uint64_t delay_ns)

@@ -38,7 +38,7 @@ struct workload_command {
 	/* CUE_START only */
 	uint32_t nodeid, node_count, boot;
 	uint32_t unused_nodeid;
-	uint32_t is_alone; /* no program of the scenario could take part in a shutdown */
+	uint32_t is_alone; /* no program of the scenario could take part in a shutdown, or read statistics */
 	struct scenario_workload settings;
 };
 
