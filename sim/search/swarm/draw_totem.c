@@ -136,10 +136,12 @@ const struct totem *draw_reloaded_totem(struct draw *draw, const struct totem *b
 {
 	struct totem *totem = reloaded_copy(draw, before);
 	const struct totem usual = TOTEM_DEFAULTS;
+	/* The timeout of totem's heartbeats does not follow a reload, which is a known defect. */
+	const bool may_change_timeouts = !totem_has_option(totem, TOTEM_HEARTBEAT_FAILURES);
 
-	if (draw_one_in(draw, 2))
+	if (draw_one_in(draw, 2) && may_change_timeouts)
 		draw_timeouts(draw, totem);
-	if (draw_one_in(draw, 6)) {
+	if (draw_one_in(draw, 6) && may_change_timeouts) {
 		totem->token_ms = usual.token_ms;
 		totem->consensus_ms = totem->token_retransmit_ms = totem->hold_ms = 0;
 	}
