@@ -1,6 +1,5 @@
 /* The calls of libcfg that must change nothing in the cluster: queries, and requests that have to be refused. */
 #include <pthread.h>
-#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,7 +14,10 @@
 
 static struct client_connection connection;
 static bool is_tracking;
-static atomic_bool is_requesting; /* a shutdown, which its objector has to veto */
+static bool has_replied;   /* to a shutdown, on `connection` */
+static bool is_requesting; /* a shutdown, which its objector has to veto */
+/* A late consent of the objector must not reach the daemon during such a request. */
+static pthread_mutex_t request_lock = PTHREAD_MUTEX_INITIALIZER;
 
 static void reply_to_shutdown(library_handle handle, int answer)
 {
@@ -27,6 +29,7 @@ static void reply_to_shutdown(library_handle handle, int answer)
 static void on_shutdown(library_handle handle, int flags)
 {
 	(void)flags;
+	has_replied = true;
 	reply_to_shutdown(handle, SHUTDOWN_YES);
 }
 
@@ -117,7 +120,9 @@ static void kill_unknown_node(void)
 /* It also objects to a forced shutdown, which the daemon has to carry out nevertheless. */
 static void veto(library_handle handle, int flags)
 {
+	pthread_mutex_lock(&request_lock);
 	reply_to_shutdown(handle, is_requesting || flags != SHUTDOWN_REQUEST ? SHUTDOWN_NO : SHUTDOWN_YES);
+	pthread_mutex_unlock(&request_lock);
 }
 
 static void *dispatch_vetoes(void *handle)
@@ -142,14 +147,19 @@ static bool start_objector(void)
 	return is_started;
 }
 
-static void request_vetoed_shutdown(void)
+static void set_requesting(bool value)
 {
-	if (!start_objector())
-		return;
-	is_requesting = true;
+	pthread_mutex_lock(&request_lock);
+	is_requesting = value;
+	pthread_mutex_unlock(&request_lock);
+}
+
+static void request_refused_shutdown(void)
+{
+	set_requesting(true);
 	expect_result(RETRY("corosync_cfg_try_shutdown", libcfg.try_shutdown(connection.handle, SHUTDOWN_REQUEST)),
 		      VQ_ERR_BUSY);
-	is_requesting = false;
+	set_requesting(false);
 }
 
 /* A tracker that does not answer in time counts as one that objects. */
@@ -162,8 +172,7 @@ static void request_unanswered_shutdown(void)
 		SHUTDOWN_TIMEOUT_MS); /* first, so that the tracker never holds up a step's shutdown for long */
 	MUST("corosync_cfg_initialize", libcfg.initialize(&silent, &callbacks));
 	MUST("corosync_cfg_trackstart", libcfg.trackstart(silent, 0));
-	expect_result(RETRY("corosync_cfg_try_shutdown", libcfg.try_shutdown(connection.handle, SHUTDOWN_REQUEST)),
-		      VQ_ERR_BUSY);
+	request_refused_shutdown();
 	MUST("corosync_cfg_finalize", libcfg.finalize(silent));
 	set_shutdown_timeout(0);
 }
@@ -180,8 +189,8 @@ static void make_cfg_call(void)
 		query_ring_status();
 	else if (action == 3 && libcfg.trackstart && libcfg.trackstop)
 		toggle_tracking();
-	else if (action == 4 && libcfg.trackstart && self.start.is_alone)
-		request_vetoed_shutdown();
+	else if (action == 4 && libcfg.trackstart && self.start.is_alone && start_objector())
+		request_refused_shutdown();
 	else if (action == 5)
 		kill_unknown_node();
 	else if (action == 6 && libcfg.reopen_log_files)
@@ -199,12 +208,14 @@ void use_cfg(void)
 	if (!connection.is_open) {
 		MUST("corosync_cfg_initialize", libcfg.initialize(&connection.handle, &callbacks));
 		watch_connection(&connection, "corosync_cfg_dispatch", libcfg.dispatch, libcfg.fd_get);
-		is_tracking = false;
+		is_tracking = has_replied = false;
 	}
 	for (uint32_t calls = draw_between(1, 4); calls > 0; calls--)
 		make_cfg_call();
 	if (!chance(8))
 		return;
+	if (is_tracking && has_replied) /* a known defect: finalize would leave a tracker that never answers */
+		toggle_tracking();
 	connection.is_open = false;
 	MUST("corosync_cfg_finalize", libcfg.finalize(connection.handle));
 }

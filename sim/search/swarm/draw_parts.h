@@ -51,14 +51,6 @@ static inline bool draw_one_in(struct draw *draw, uint32_t n)
 	return draw_below(draw, n) == 0;
 }
 
-/* Consumes no random number, so that a run's faults do not depend on such a detail. */
-static inline uint32_t draw_peek_below(const struct draw *draw, uint32_t n)
-{
-	uint64_t stream = rng_stream(draw->random, draw->drawn.scenario.step_count);
-
-	return (uint32_t)rng_below(&stream, n);
-}
-
 static inline uint32_t draw_bits(struct draw *draw)
 {
 	return draw->bytes ? draw_byte_below(draw->bytes, UINT32_MAX) : (uint32_t)rng_next(&draw->random);

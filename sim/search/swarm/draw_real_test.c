@@ -48,19 +48,31 @@ static void count_words(uint32_t features, const char *const *words, uint32_t *c
 
 static void each_feature_is_in_some_runs_and_not_in_all(void **state)
 {
-	static const char *const words[] = {"transport: knet", "transport: udpu",
-					    "links: 2",        "number: ",
-					    "mtu: ",           "loss: ",
-					    "packet: ",        "reload: ",
-					    "window_size",     "crypto_cipher",
-					    "two_node",        "wait_for_all",
-					    "setexpected",     "trackstart: ",
-					    "freeze: ",        "kill: ",
-					    "stop: ",          "workload",
-					    "quorum_votes",    "via: shutdown",
-					    "via: systemd",    "by: ",
-					    "links: 1",        "heartbeat_failures",
-					    "master_wins",     NULL};
+	static const char *const words[] = {"transport: knet",
+					    "transport: udpu",
+					    "links: 2",
+					    "number: ",
+					    "mtu: ",
+					    "loss: ",
+					    "packet: ",
+					    "reload: ",
+					    "window_size",
+					    "crypto_cipher",
+					    "two_node",
+					    "wait_for_all",
+					    "setexpected",
+					    "trackstart: ",
+					    "freeze: ",
+					    "kill: ",
+					    "stop: ",
+					    "workload",
+					    "quorum_votes",
+					    "via: shutdown",
+					    "via: systemd",
+					    "by: ",
+					    "links: 1",
+					    "master_wins",
+					    NULL};
 	uint32_t counts[sizeof words / sizeof *words] = {0};
 
 	(void)state;

@@ -115,8 +115,6 @@ void draw_totem(struct draw *draw)
 		totem_set_option(&scenario->totem, TOTEM_NETMTU, draw_listed(draw, (uint32_t[4]){1200, 1400, 8982}));
 	if (draw_one_in(draw, 6))
 		totem_set_option(&scenario->totem, TOTEM_CONFIG_VERSION, 1);
-	if (draw_peek_below(draw, 10) == 0)
-		totem_set_option(&scenario->totem, TOTEM_HEARTBEAT_FAILURES, 2);
 	if (!uses_udpu)
 		draw_knet(draw, scenario);
 	if (draw_one_in(draw, 3)) /* a slow network also saves CPU time: the token makes fewer rounds */
@@ -136,12 +134,10 @@ const struct totem *draw_reloaded_totem(struct draw *draw, const struct totem *b
 {
 	struct totem *totem = reloaded_copy(draw, before);
 	const struct totem usual = TOTEM_DEFAULTS;
-	/* The timeout of totem's heartbeats does not follow a reload, which is a known defect. */
-	const bool may_change_timeouts = !totem_has_option(totem, TOTEM_HEARTBEAT_FAILURES);
 
-	if (draw_one_in(draw, 2) && may_change_timeouts)
+	if (draw_one_in(draw, 2))
 		draw_timeouts(draw, totem);
-	if (draw_one_in(draw, 6) && may_change_timeouts) {
+	if (draw_one_in(draw, 6)) {
 		totem->token_ms = usual.token_ms;
 		totem->consensus_ms = totem->token_retransmit_ms = totem->hold_ms = 0;
 	}
