@@ -207,7 +207,7 @@ VOCABULARY(words_start, "start",
 VOCABULARY(words_stop, "stop",
 	{"nodes", WORD_NODES, REQUIRED},
 	{"wipe", WORD_BOOL, OPTIONAL},
-	{"via", WORD_TEXT, OPTIONAL});
+	{"via", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_crash, "crash",
 	{"node", WORD_NODES, OPTIONAL},
 	{"nodes", WORD_NODES, OPTIONAL},
@@ -229,8 +229,8 @@ VOCABULARY(words_link, "link",
 VOCABULARY(words_reload, "reload",
 	{"quorum", WORD_OTHER, OPTIONAL},
 	{"nodes", WORD_OTHER, OPTIONAL},
-	{"links", WORD_OTHER, OPTIONAL},
 	{"on", WORD_NODES, OPTIONAL},
+	{"links", WORD_OTHER, OPTIONAL},
 	{"totem", WORD_OTHER, OPTIONAL},
 	{"refused", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_fault, "fault",

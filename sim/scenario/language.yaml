@@ -1455,7 +1455,6 @@ mappings:
         default: "false"
       via:
         value: "'signal' | 'shutdown' | 'force' | 'systemd'"
-        read: text
         description: "How a real daemon is stopped: by SIGTERM, by `corosync-cfgtool -H`, by `corosync-cfgtool -H --force`, or by that and then SIGTERM, as its systemd unit does. A daemon that refuses the request gets SIGTERM. The simulator treats all alike."
         examples: [systemd]
         default: signal
@@ -1587,11 +1586,6 @@ mappings:
           Replaces the nodelist in every node's file, including the per-node keys.
           Added nodes can be started from this step on.
         default: no change
-      links:
-        value: 1..8
-        description: Real daemons only. The new file has only this many of the cluster's `links`, the first ones. Single links cannot be cut meanwhile.
-        examples: [1]
-        default: all of them
       on:
         value: nodes
         description: The nodes that get the new file and read it. The command runs on the first one. With a `config_version`, the others keep their old file.
@@ -1607,6 +1601,11 @@ mappings:
           runs on the first listed node, which notifies the others and sends its own messages last.
           A node that is in a sync, for example while waiting for a quorum device, refuses to reload and keeps its old settings.
         default: every node
+      links:
+        value: 1..8
+        description: Real daemons only. The new file has only this many of the cluster's `links`, the first ones. Single links cannot be cut meanwhile.
+        examples: [1]
+        default: all of them
       totem:
         value: totem
         description: The new totem section.

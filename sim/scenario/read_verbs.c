@@ -62,12 +62,14 @@ static void read_start(struct reader *reader, const struct tree *value, struct s
 	step->nodes = read_startable(reader, nodes, "start");
 }
 
-static enum stop_method read_stop_method(struct reader *reader, const struct field *via)
+static enum stop_method read_stop_method(struct reader *reader, const struct tree *tree)
 {
+	const char *text = read_text(reader, tree, "via");
+
 	for (enum stop_method method = STOP_SIGNAL; method < STOP_METHOD_COUNT; method++)
-		if (strcmp(via->text, stop_method_names[method]) == 0)
+		if (strcmp(text, stop_method_names[method]) == 0)
 			return method;
-	mistake_word(&reader->reading, via->tree->at, "stop method", via->text, stop_method_names, STOP_METHOD_COUNT);
+	mistake_word(&reader->reading, tree->at, "stop method", text, stop_method_names, STOP_METHOD_COUNT);
 }
 
 static void read_stop(struct reader *reader, const struct tree *value, struct step *step)
@@ -85,7 +87,7 @@ static void read_stop(struct reader *reader, const struct tree *value, struct st
 	step->nodes = field(&fields, "nodes")->nodes;
 	step->wipe = field(&fields, "wipe") != NULL && field(&fields, "wipe")->number != 0;
 	if (field(&fields, "via") != NULL)
-		step->via = read_stop_method(reader, field(&fields, "via"));
+		step->via = read_stop_method(reader, field(&fields, "via")->tree);
 }
 
 #define PACKETS_MAX 1000000u

@@ -33,6 +33,8 @@ static void each_kind_keeps_its_recorded_form(void **state)
 		[REAL_MSG_RELOAD_END] = "reloaded 1",
 		[REAL_MSG_CANCEL_BEGIN] = "obeys cancel_wait_for_all",
 		[REAL_MSG_CANCEL_END] = "cancelled -1",
+		[REAL_MSG_KILL_END] = "killed 3 12",
+		[REAL_MSG_SHUTDOWN_END] = "shutdown 1 10",
 		[REAL_MSG_SETTING] = "setting 3650 token",
 		[REAL_MSG_SPIN] = "spin 250 0",
 		[REAL_MSG_PACKET_FAULT] = "fault 1",
