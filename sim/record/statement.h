@@ -64,6 +64,8 @@ enum sign {
 	SIGN_BRIDGE_LOOP,
 	SIGN_HIGH_LOAD,
 	SIGN_UNFENCING,
+	SIGN_CARD_HANGS,
+	SIGN_CONNECT_FAILED, /* of corosync-qdevice */
 };
 
 #endif

@@ -62,8 +62,29 @@ REJECTED = (2, "[KNET  ] rx: Packet rejected from 10.0.0.9:5405")
 SBD_DISK = (1, "sbd[60]: warning: inquisitor_child: Servant /dev/sdb is outdated (age: 4)")
 NEEDS_QUORUM = "pengine[9]: warning: Fencing and resource management disabled due to lack of quorum"
 NO_COROSYNC = "pmxcfs[5]: [quorum] crit: quorum_initialize failed: 2"
+NO_SERVER = "corosync-qdevice[9]: Can't connect to qnetd host. (-5986): Network address not available (in use?)"
+BOOTS_WITHOUT_SERVER = [(1, START), (2, NO_SERVER), (4, NO_SERVER), *ring(5, "1.9", "1 2", " joined: 2"), (5, QUORUM)]
+MTU = "[KNET  ] pmtud: possible MTU misconfiguration detected. kernel is reporting MTU: 9000 bytes for host 2 link 0"
+LATE = "[TOTEM ] Token has not been received in 2737 ms"
+
+
+def later(seconds: int, lines: list[tuple[int, str]]) -> list[tuple[int, str]]:
+    return [(second + seconds, text) for second, text in lines]
+
+
+CONGESTED = [RETRANSMITS[0], (100, LATE), (200, RETRANSMITS[0][1]), *later(300, LOSES_3 + GETS_3), down(450, 2), up(452, 2)]
 
 CASES = {
+    "congestion": (log("db1", *CONGESTED), [("packet-loss", [3], "likely")]),
+    "congestion, and a node that stays away": (log("db1", *CONGESTED, *later(600, LOSES_3)), [("packet-loss", [3], "likely"), ("unknown", [3], "guess")]),
+    "symptoms far apart": (log("db1", RETRANSMITS[0], (1000, LATE), (2000, RETRANSMITS[0][1])), [("packet-loss", [], "likely"), ("token-loss", [], "guess")]),
+    "the MTU and a few retransmits": (log("db1", (18, MTU), *RETRANSMITS[:2]), [("mtu", [2], "likely")]),
+    "no qnetd for a moment at boot": (log("db1", *BOOTS_WITHOUT_SERVER), []),
+    "no qnetd since the boot": (log("db1", *BOOTS_WITHOUT_SERVER, *[(i, NO_SERVER) for i in range(10, 90, 8)]), [("quorum-device", [], "certain")]),
+    "a card at a direct cable": (log("db1", CARD, *FENCES[:-2]), [("network-outage", [1], "likely")]),
+    "a card that fails afterwards": (log("db3", *CUT_OFF[:3], (17, CARD[1]), *CUT_OFF[3:]), [("network-outage", [3], "likely")]),
+    "a pause too short to drop a node": (log("db1", (12, PAUSE[0][1].replace("7000.", "2950.")), *FENCES[1:-2]), [("pause", [1], "guess")]),
+    "only the lines of one link": (log("db1", down(5, 2), up(200, 2)), [("link-failure", [2], "likely")]),
     "the id from Pacemaker": (log("db1", (1, "crmd[9]: notice: Node db2 state is now lost | nodeid=2 previous=member"), (2, PLANS.format(2))),
                               [("fencing", [2], "certain")]),
     "the loser of a fence race": (log("db1", *FENCES[:-1], (19, "sbd[6]: notice: Received command reset from db2")), [("fence-race", [2], "likely")]),
@@ -258,6 +279,18 @@ def test_other_advice(program, tmp_path):
     assert "With a second link" in advice(log("db3", *CUT_OFF))
     assert "A longer timeout is no remedy" in advice(log("db3", *PAUSE).replace("for 7000.", "for 90000."))
     assert "With a quorum device" in advice(log("db1", *FENCES[:-2], (17, NO_QUORUM)))
+
+
+@pytest.mark.parametrize("lines, claim", [
+    ([down(5, 2, 0), down(5, 2, 1), up(200, 2, 0), up(200, 2, 1)], "Another link carried"),
+    ([down(5, 2, 1), up(8, 2, 1), down(500, 2, 1), (500, "[KNET  ] host: host: 2 has no active links"), up(502, 2, 1)], "Another link carried"),
+    ([(10, "kernel: e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:"), *CUT_OFF], "interface went down"),
+    ([*BOOTS_WITHOUT_SERVER, *later(600, [*FENCES[:-2], (17, NO_QUORUM)])], "without the quorum device's vote"),
+    ([(1, MTU), (31, MTU)], '"count": 2'),
+], ids=["both links", "the last link", "a card that hangs", "qnetd at boot", "one MTU"])
+def test_no_claim_that_the_log_does_not_support(program, tmp_path, lines, claim):
+    incidents = pasted(program, tmp_path, log("db1", *lines))["incidents"]
+    assert incidents and claim not in json.dumps(incidents)
 
 
 def test_fencing_is_an_effect(program, tmp_path):

@@ -1,5 +1,6 @@
 /* Why nodes left the membership. A ring shows who left; only a node's own log can show why. */
 #include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
 
 #define STOP_MS (30 * SECOND_MS)  /* from the start of a clean stop to the ring without the node */
 #define RESET_MS (2 * MINUTE_MS)  /* from the decision to reset a node until it is gone */
@@ -293,6 +294,28 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 
 /* ---- the network ---- */
 
+/* A card also loses its link when the machine at the other end of a direct cable goes down. */
+static void blame_card(const struct departure *departure, struct incident *incident, const struct log_event *card,
+		       bool has_both_sides)
+{
+	bool hangs = card->fact->detail == SIGN_CARD_HANGS;
+
+	incident->summary = diagnosis_text(departure->diagnosis, "%s after its own network %s", incident->summary,
+					   hangs ? "card had stopped sending" : "interface went down");
+	if (hangs) {
+		incident->doubt =
+			"The kernel reports a hang of the card, which usually points to its driver, firmware or "
+			"offloading (ethtool -K CARD tso off gso off), rather than to the cable.";
+	} else if (!has_both_sides && departure->timeline->cluster_size == 2) {
+		incident->confidence = CONFIDENCE_LIKELY;
+		incident->doubt = "If a cable connects the two nodes directly, the other node may instead have lost "
+				  "power or been reset. Its log would settle it.";
+	} else {
+		incident->doubt = "The card, its cable and the switch all look the same from here. If other nodes "
+				  "lost their links too, it is the switch.";
+	}
+}
+
 static void explain_by_network(const struct departure *departure, struct incident *incident,
 			       const struct log_node *node, bool has_both_sides)
 {
@@ -300,8 +323,9 @@ static void explain_by_network(const struct departure *departure, struct inciden
 	const struct log_timeline *timeline = departure->timeline;
 	const char *who =
 		incident->nodes.count ? timeline_labels(timeline, &incident->nodes) : label(departure, node);
-	bool has_card = cite_network_card(diagnosis, incident, node, departure->ring->ms),
-	     is_half = 2 * incident->nodes.count == timeline->cluster_size;
+	const struct log_event *card =
+		cite_network_card(diagnosis, incident, node, departure->begin_ms + timeline->token_ms);
+	bool has_card = card != NULL, is_half = 2 * incident->nodes.count == timeline->cluster_size;
 
 	if (!has_card && explain_by_bad_path(diagnosis, incident, departure->begin_ms + timeline->token_ms)) {
 		incident->summary = diagnosis_text(diagnosis, "%s lost contact with the others because %s", who,
@@ -313,15 +337,13 @@ static void explain_by_network(const struct departure *departure, struct inciden
 					 departure->ring->ms));
 	incident_conclude(diagnosis, incident, CAUSE_NETWORK,
 			  has_card || has_both_sides ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY,
-			  "%s kept running, but %s cut off from the other %s%s%s%s", who,
+			  "%s kept running, but %s cut off from the other %s%s%s", who,
 			  incident->nodes.count > 1 ? "were" : "was",
 			  timeline->cluster_size - incident->nodes.count > 1 ? "nodes" : "node",
 			  incident->duration_ms ? " for about " : "",
-			  incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "",
-			  has_card ? ": all links went down after its own network interface went down" : "");
+			  incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "");
 	if (has_card) {
-		incident->doubt = "The card, its cable and the switch all look the same from here. If other nodes "
-				  "lost their links too, it is the switch.";
+		blame_card(departure, incident, card, has_both_sides);
 		return;
 	}
 	if (has_both_sides && is_half)
@@ -580,12 +602,12 @@ static void add_outcome(const struct departure *departure, struct incident *inci
 {
 	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - 60 * MINUTE_MS,
 					   departure->ring->ms + STOP_MS};
+	const struct log_event *lost = timeline_last(departure->timeline, device);
 	const char *outcome = fencing == FACT_FENCED         ? "then it was fenced"
 			      : fencing == FACT_FENCE_FAILED ? "fencing it failed, so its resources did not move"
 			      : !incident->cost_quorum       ? NULL
-			      : timeline_last(departure->timeline, device)
-				      ? "without the quorum device's vote, the rest lost quorum"
-				      : "the rest had too few votes for quorum";
+			      : lost && !lost->is_explained ? "without the quorum device's vote, the rest lost quorum"
+							    : "the rest had too few votes for quorum";
 
 	if (outcome)
 		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
@@ -716,8 +738,9 @@ static bool is_own_side_in_trouble(const struct departure *departure)
 		return false;
 	if (pause && pause->fact->kind == FACT_PROCESS_PAUSE && pause->fact->number < departure->timeline->token_ms)
 		pause = first_of(departure, KIND(FACT_NOT_SCHEDULED), ring->node, departure->begin_ms, ring->ms);
-	if (stayed == 1 && (pause || first_of(departure, KIND(FACT_NIC_DOWN), ring->node,
-					      departure->begin_ms - 5 * SECOND_MS, ring->ms)))
+	if (stayed == 1 &&
+	    (pause || first_of(departure, KIND(FACT_NIC_DOWN), ring->node, departure->begin_ms - 5 * SECOND_MS,
+			       departure->begin_ms + departure->timeline->token_ms)))
 		return true;
 	for (uint32_t i = 0; i < ring->fact->left.count; i++)
 		if (shows_own_failure(departure, timeline_node(departure->timeline, ring->fact->left.list[i])))

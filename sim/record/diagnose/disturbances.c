@@ -5,6 +5,7 @@
 #define LINK_GAP_MS (6 * 60 * MINUTE_MS) /* failures of a link that are further apart are separate incidents */
 #define REPEATED_RINGS_MIN 4u
 #define RETRANSMIT_GAP_MS MINUTE_MS
+#define MTU_GAP_MS (10 * MINUTE_MS)
 
 /* ---- whose links ---- */
 
@@ -210,7 +211,7 @@ void find_token_losses(struct diagnosis *diagnosis)
 		incident = incident_open(diagnosis, event);
 		incident->begin_ms = event->ms - event->fact->number;
 		(void)explain_by_pause(diagnosis, incident, event->node, event->ms);
-		incident_note(diagnosis, &incident->effects, "These logs show no change of membership.");
+		incident_note(diagnosis, &incident->effects, "These logs show no change of membership at that time.");
 	}
 }
 
@@ -221,7 +222,24 @@ struct link_history { /* of one link number */
 	uint32_t failures;  /* as the first node that logged one saw them */
 	int64_t longest_ms; /* until it was up again */
 	struct log_event *last_down, *last_up;
+	bool was_last; /* once, no other link to the peer was up */
 };
+
+static bool was_last_link(const struct log_timeline *timeline, const struct log_event *down)
+{
+	const struct event_query query = {KIND(FACT_UNREACHABLE), down->node, down->ms, down->ms + SECOND_MS};
+	const struct event_query others = {KINDS_LINK, down->node, down->ms - SLACK_MS, down->ms + SLACK_MS};
+	uint32_t links = 0;
+
+	EACH_EVENT(timeline, event, query)
+	if (event->fact->nodeid == down->fact->nodeid)
+		return true;
+	/* An excerpt may lack "has no active links". */
+	EACH_EVENT(timeline, event, others)
+	if (event->fact->kind == FACT_LINK_DOWN && event->fact->nodeid == down->fact->nodeid)
+		links |= 1u << (event->fact->number & 31);
+	return timeline->link_count > 1 && (uint32_t)__builtin_popcount(links) >= timeline->link_count;
+}
 
 static struct link_history follow_link(const struct log_timeline *timeline, struct log_event *first)
 {
@@ -237,8 +255,10 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 		if (event->is_explained || event->fact->number != first->fact->number)
 			continue;
 		event->is_explained = true;
-		if (event->fact->kind == FACT_LINK_DOWN)
+		if (event->fact->kind == FACT_LINK_DOWN) {
 			add_failed_link(timeline, &history.ends, event);
+			history.was_last = history.was_last || was_last_link(timeline, event);
+		}
 		if (event->fact->kind == FACT_LINK_DOWN && event->node == first->node) {
 			history.failures += !is_first_pair && event->ms - latest_ms > 2 * (int64_t)timeline->token_ms;
 			latest_ms = event->ms;
@@ -255,16 +275,6 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 	return history;
 }
 
-static bool was_last_link(const struct log_timeline *timeline, const struct log_event *down)
-{
-	const struct event_query query = {KIND(FACT_UNREACHABLE), down->node, down->ms, down->ms + SECOND_MS};
-
-	EACH_EVENT(timeline, event, query)
-	if (event->fact->nodeid == down->fact->nodeid)
-		return true;
-	return false;
-}
-
 static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -274,9 +284,8 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 		   *longest = timeline_duration(timeline, history.longest_ms);
 	bool is_down = history.last_down > history.last_up;
 	bool is_rrp = !first->fact->nodeid;
-	bool has_other_link = !was_last_link(timeline, first) &&
-			      (is_rrp || timeline->link_count > 1 ||
-			       history.longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms);
+	bool has_other_link = !history.was_last && (is_rrp || timeline->link_count > 1);
+	bool is_long = history.longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms;
 
 	incident_cite(incident, first);
 	incident_cite(incident, history.last_down);
@@ -287,16 +296,22 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 				  "link %u %s flaps: it went down %u times, for up to %s", first->fact->number, ends,
 				  history.failures, longest);
 	else
-		incident_conclude(diagnosis, incident, has_other_link || is_down ? CAUSE_LINK_FAILURE : CAUSE_NETWORK,
+		incident_conclude(diagnosis, incident,
+				  has_other_link || is_down || (is_long && !history.was_last) ? CAUSE_LINK_FAILURE
+											      : CAUSE_NETWORK,
 				  has_other_link ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY, "link %u %s went down%s%s",
 				  first->fact->number, ends, is_down ? "" : " for ", is_down ? "" : longest);
 	incident_note(diagnosis, &incident->effects,
 		      has_other_link ? "Another link carried the traffic, and the membership did not change."
-				     : "These logs show no change of membership.");
+				     : "These logs show no change of membership at that time.");
 	if (is_down)
 		incident_note(diagnosis, &incident->effects, "The link is still down when the logs end.");
 	if (is_down && !has_other_link)
 		incident->doubt = "The other node may as well have stopped or crashed. Its log would settle it.";
+	else if (is_long && !has_other_link)
+		incident->doubt =
+			"Unless another link worked, that is long enough to drop a node, which may as well have "
+			"been stopped or rebooted. The lines with TOTEM, and the other node's log, would settle it.";
 	else if (is_rrp)
 		incident->doubt = "A slow or saturated ring is marked faulty too. The kernel's messages and ip -s "
 				  "link would tell that from a broken one.";
@@ -319,9 +334,12 @@ static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *f
 									last->ms + RETRANSMIT_GAP_MS}))
 		;
 	if (!explain_by_bad_path(diagnosis, &probe, last->ms)) {
+		if (find_mtu_trouble(timeline, first->ms - RETRANSMIT_GAP_MS, last->ms + RETRANSMIT_GAP_MS))
+			return; /* which accounts for them */
 		incident_cite(&probe, first);
 		incident_conclude(diagnosis, &probe, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
 				  "the network lost a few packets, which corosync sent again");
+		probe.doubt = "A node that is briefly too busy looks the same. A few such lines are harmless.";
 	}
 	incident = incident_open(diagnosis, first);
 	probe.next = incident->next;
@@ -340,6 +358,13 @@ static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)
 
 	add_failed_link(&diagnosis->timeline, &ends, event);
 	incident_cite(incident, event);
+	for (struct log_event *next = event, *last = event; next;
+	     next = timeline_next(&diagnosis->timeline, next,
+				  (struct event_query){KINDS_MTU, event->node, next->ms, last->ms + MTU_GAP_MS}))
+		if (is_mtu_trouble(next) && next->fact->nodeid == event->fact->nodeid) {
+			next->is_explained = true;
+			last = next;
+		}
 	incident_conclude(diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
 			  "the path %s drops packets of the size that the interfaces allow",
 			  name_ends(diagnosis, incident, &ends));

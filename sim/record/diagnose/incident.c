@@ -169,6 +169,7 @@ static void sort_incidents(struct diagnosis *diagnosis)
 {
 	uint32_t count = diagnosis->count, number = count;
 	struct found_incident *all = take(&diagnosis->timeline.record->reading, count, sizeof *all);
+	struct incident **sorted = take(&diagnosis->timeline.record->reading, count, sizeof(struct incident *));
 
 	for (struct incident *incident = diagnosis->latest; incident; incident = incident->next, number--)
 		all[number - 1] = (struct found_incident){incident, number};
@@ -176,13 +177,18 @@ static void sort_incidents(struct diagnosis *diagnosis)
 	diagnosis->count = 0;
 	diagnosis->latest = NULL;
 	for (uint32_t i = 0; i < count; i++)
-		add_in_order(diagnosis, all[i].incident);
+		sorted[i] = all[i].incident;
+	join_congestion(diagnosis, sorted, count);
+	for (uint32_t i = 0; i < count; i++)
+		if (sorted[i])
+			add_in_order(diagnosis, sorted[i]);
 }
 
 void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, const struct scenario *conf)
 {
 	*diagnosis = (struct diagnosis){0};
 	timeline_build(&diagnosis->timeline, record, conf);
+	excuse_device_starts(diagnosis);
 	find_statements(diagnosis);
 	find_status_output(diagnosis);
 	find_fence_races(diagnosis);

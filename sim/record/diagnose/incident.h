@@ -89,17 +89,21 @@ const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
 /* Each adds incidents for the events that are not explained yet, and is called in this order. */
-void find_statements(struct diagnosis *diagnosis);     /* statements.c */
-void find_status_output(struct diagnosis *diagnosis);  /* status_output.c */
-void find_fence_races(struct diagnosis *diagnosis);    /* resets.c */
-void find_refused_nodes(struct diagnosis *diagnosis);  /* join_failures.c */
-void find_unstable_paths(struct diagnosis *diagnosis); /* unstable_paths.c */
-void find_departures(struct diagnosis *diagnosis);     /* departures.c */
-void find_token_losses(struct diagnosis *diagnosis);   /* disturbances.c */
-void find_link_trouble(struct diagnosis *diagnosis);   /* disturbances.c */
-void find_resets(struct diagnosis *diagnosis);         /* resets.c */
-void find_lonely_nodes(struct diagnosis *diagnosis);   /* join_failures.c */
-void find_fragments(struct diagnosis *diagnosis);      /* fragments.c */
+void excuse_device_starts(struct diagnosis *diagnosis); /* resets.c; adds none */
+void find_statements(struct diagnosis *diagnosis);      /* statements.c */
+void find_status_output(struct diagnosis *diagnosis);   /* status_output.c */
+void find_fence_races(struct diagnosis *diagnosis);     /* resets.c */
+void find_refused_nodes(struct diagnosis *diagnosis);   /* join_failures.c */
+void find_unstable_paths(struct diagnosis *diagnosis);  /* unstable_paths.c */
+void find_departures(struct diagnosis *diagnosis);      /* departures.c */
+void find_token_losses(struct diagnosis *diagnosis);    /* disturbances.c */
+void find_link_trouble(struct diagnosis *diagnosis);    /* disturbances.c */
+void find_resets(struct diagnosis *diagnosis);          /* resets.c */
+void find_lonely_nodes(struct diagnosis *diagnosis);    /* join_failures.c */
+void find_fragments(struct diagnosis *diagnosis);       /* fragments.c */
+
+/* congestion.c. all: in order of time; those that become part of another are set to NULL. */
+void join_congestion(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
 
 #define FENCING_REMEDY                                                                                               \
 	"Test the device with stonith_admin --reboot NODE. A BMC that loses power with its node cannot confirm the " \
@@ -121,11 +125,12 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident);
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event);
 /* knet warns of the MTU, or lowers it. */
 bool is_mtu_trouble(const struct log_event *event);
+struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);
 /* MTU trouble or lost packets. */
 bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
-/* Cites what the node's kernel said about its network card. */
-bool cite_network_card(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
-		       int64_t until_ms);
+/* Cites and returns what the node's kernel said about its network card; NULL: nothing. */
+const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct incident *incident,
+					  const struct log_node *node, int64_t until_ms);
 /* From the first lost packet until the network was back, before knet noticed that; 0: not known. */
 int64_t outage_duration_ms(const struct log_timeline *timeline, int64_t begin_ms, int64_t until_ms);
 /* When the token was last seen, from a message that it is missing. */

@@ -69,6 +69,12 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 	incident->doubt =
 		"The log does not say why. Usual causes are a snapshot, backup or migration of a virtual "
 		"machine, an overloaded hypervisor, and swapping. The hypervisor's task log or sar would show it.";
+	if (incident->was_dropped && !timeline->is_token_assumed && pause->fact->number < timeline->token_ms) {
+		incident->confidence = CONFIDENCE_GUESS;
+		incident->doubt =
+			"This pause is shorter than the token timeout, and drops no node by itself. More pauses "
+			"followed, or the network or another node failed too. The logs of all nodes would settle it.";
+	}
 	return true;
 }
 
@@ -115,7 +121,7 @@ bool is_mtu_trouble(const struct log_event *event)
 	       (event->fact->kind == FACT_PATH_MTU && event->fact->number < event->fact->other);
 }
 
-static struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
+struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
 {
 	const struct event_query query = {KINDS_MTU, NULL, from_ms, to_ms};
 
@@ -184,15 +190,15 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 	return true;
 }
 
-bool cite_network_card(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
-		       int64_t until_ms)
+const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct incident *incident,
+					  const struct log_node *node, int64_t until_ms)
 {
 	struct log_event *card = timeline_first(
 		&diagnosis->timeline,
 		(struct event_query){KIND(FACT_NIC_DOWN), node, incident->begin_ms - 5 * SECOND_MS, until_ms});
 
 	incident_cite(incident, card);
-	return card != NULL;
+	return card;
 }
 
 int64_t outage_duration_ms(const struct log_timeline *timeline, int64_t begin_ms, int64_t until_ms)

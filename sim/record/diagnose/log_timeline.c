@@ -214,8 +214,7 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	add_listed_nodes(timeline, &fact->list);
 	add_listed_nodes(timeline, &fact->left);
 	add_listed_nodes(timeline, &fact->joined);
-	if (kind & (KINDS_LINK | KIND(FACT_PEER) | KIND(FACT_PATH_MTU) | KIND(FACT_UNREACHABLE) |
-		    KIND(FACT_BEST_LINK)) &&
+	if (kind & (KINDS_LINK | KIND(FACT_PEER) | KINDS_MTU | KIND(FACT_UNREACHABLE) | KIND(FACT_BEST_LINK)) &&
 	    fact->nodeid) {
 		add_node(timeline, fact->nodeid, NULL);
 		timeline->has_knet = true;

@@ -9,6 +9,7 @@
 #define LOOP_FENCES_MIN 3u
 #define WATCHDOG_MS (90 * SECOND_MS) /* Proxmox VE's takes 60 s; sbd's usually less */
 #define REBOOT_MS (20 * MINUTE_MS)
+#define DEVICE_START_MS (30 * SECOND_MS) /* for the network to come up; also longer than between two attempts */
 #define KINDS_WARNING (KIND(FACT_HA_LOCK_LOST) | KIND(FACT_SBD_UNHEALTHY))
 #define KINDS_FENCE (KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED))
 
@@ -222,7 +223,9 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 					  : "");
 	if (!is_sbd && timeline->is_proxmox)
 		incident_note(diagnosis, &incident->effects,
-			      "A node with HA guests does that after 60 s without quorum.");
+			      loss ? "A node with HA guests does that after 60 s without quorum."
+				   : "A node with HA guests does that after 60 s without quorum, or if its HA "
+				     "services hang that long.");
 	if (confidence != CONFIDENCE_CERTAIN)
 		incident->doubt =
 			"A watchdog's last message rarely reaches the disk, and another node may have fenced this "
@@ -268,6 +271,37 @@ static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 			 (struct event_query){KIND(FACT_MACHINE_BOOT), boot->node, last->ms, boot->ms + REBOOT_MS});
 }
 
+/* corosync-qdevice cannot connect while its node starts, and then stops complaining. It does not log its success. */
+static bool is_early_attempt(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct log_event *start = timeline_last(
+		timeline, (struct event_query){KIND(FACT_BOOT), event->node, event->ms - DEVICE_START_MS, event->ms});
+
+	return start && !timeline->lacks_times && event->fact->detail == SIGN_CONNECT_FAILED &&
+	       !timeline_first(timeline,
+			       (struct event_query){KIND(FACT_DEVICE_LOST), event->node,
+						    start->ms + DEVICE_START_MS + 1, start->ms + 10 * MINUTE_MS});
+}
+
+static bool has_moved_on(const struct log_timeline *timeline, const struct log_event *attempt)
+{
+	const struct log_event *last = timeline_last(
+		timeline, (struct event_query){KIND(FACT_QUORATE) | KIND(FACT_DEVICE_LOST), attempt->node,
+					       attempt->ms, attempt->ms + DEVICE_START_MS});
+
+	return attempt->node->last_ms > attempt->ms + 2 * DEVICE_START_MS ||
+	       (last && last->fact->kind == FACT_QUORATE && last->fact->number);
+}
+
+void excuse_device_starts(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+		if (event->fact->kind == FACT_DEVICE_LOST)
+			event->is_explained |= is_early_attempt(timeline, event) && has_moved_on(timeline, event);
+}
+
 static void explain_device(struct diagnosis *diagnosis, struct log_event *event)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -276,10 +310,18 @@ static void explain_device(struct diagnosis *diagnosis, struct log_event *event)
 	incident_add_node(diagnosis, incident, event->node);
 	incident_cite(incident, event);
 	incident_conclude(diagnosis, incident, CAUSE_DEVICE_LOST, CONFIDENCE_CERTAIN,
-			  "%s lost contact with its quorum device or that device's server",
+			  event->fact->detail == SIGN_CONNECT_FAILED
+				  ? "%s could not connect to its quorum device's server"
+				  : "%s lost contact with its quorum device or that device's server",
 			  timeline_label(timeline, event->node));
 	incident->doubt =
 		"corosync-qdevice-tool -s on the node, and the log of corosync-qnetd on the server, would show why.";
+	if (is_early_attempt(timeline, event)) {
+		incident->summary = diagnosis_text(
+			diagnosis, "%s while it started, which is harmless if it succeeded later", incident->summary);
+		incident->doubt = "corosync-qdevice tries again, and logs no success. corosync-qdevice-tool -s shows "
+				  "whether it is connected.";
+	}
 	timeline_explain(timeline, (struct event_query){KIND(FACT_DEVICE_LOST), event->node, event->ms,
 							event->ms + 10 * MINUTE_MS});
 }

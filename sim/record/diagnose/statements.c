@@ -46,7 +46,8 @@ static const struct explanation {
 				"Usually /etc/hosts resolves the node's name to it. corosync 2 also falls back to it "
 				"when its interface is down.",
 				"Write the address of the network card as ring0_addr, and restart corosync."},
-	[STATEMENT_FIREWALL] = {CAUSE_NOT_JOINED, "the firewall on @ drops packets to corosync's port", NULL,
+	[STATEMENT_FIREWALL] = {CAUSE_NOT_JOINED, "the firewall on @ drops packets to corosync's port",
+				"That is harmless if the packets do not come from a node of the cluster.",
 				"Allow UDP ports 5405 to 5412 between the nodes."},
 	[STATEMENT_OTHER_VERSION] =
 		{CAUSE_NOT_JOINED, "@ receives packets of another major version of corosync, or of another transport",

@@ -23,7 +23,7 @@ static const char *const predicates[FACT_KIND_COUNT] = {
 	[FACT_BAD_CONFIG] = "refused its configuration",
 	[FACT_NO_RING] = "could not form a ring",
 	[FACT_KILLED] = "lost its corosync, which was killed or crashed",
-	[FACT_DEVICE_LOST] = "lost contact with the quorum device",
+	[FACT_DEVICE_LOST] = "had no contact with the quorum device",
 
 	[FACT_SHUTDOWN] = "began to shut down",
 	[FACT_NIC_DOWN] = "reported a failed network interface",
