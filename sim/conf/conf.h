@@ -118,6 +118,8 @@ struct conf {
 	const char *path;         /* as it was opened; NULL: it was read from memory */
 	const char **obstacles;   /* by node: why it never joins, "it has ...", or NULL; NULL: all can join */
 	bool links_share_subnet, has_useless_link;
+	bool has_server_on_node; /* qnetd's host is a node */
+	uint32_t server_node;    /* its index */
 
 	/* A file of corosync 2 that corosync 3 refuses is read once more, as corosync 2 would. */
 	const struct conf *as_corosync2; /* the result; NULL: it is no such file */

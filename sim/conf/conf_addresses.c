@@ -111,6 +111,32 @@ static void check_subnets(struct conf_file *file, const struct conf_place *place
 		}
 }
 
+/* addresses: of one link, by node. Two or more of them share a subnet, and only this one does not. */
+static bool is_only_outsider(const char *const *addresses, uint32_t count, uint32_t node)
+{
+	const char *usual = addresses[node ? 0 : 1];
+
+	if (count < 3 || !usual || !addresses[node] || !parse_address(addresses[node]).size ||
+	    is_loopback(addresses[node]) || is_same_subnet(usual, addresses[node]))
+		return false;
+	for (uint32_t other = 0; other < count; other++)
+		if (other != node && !(addresses[other] && is_same_subnet(usual, addresses[other])))
+			return false;
+	return true;
+}
+
+static void check_outsider(struct conf_file *file, const char *const *addresses, uint32_t link)
+{
+	for (uint32_t node = 0; node < file->place_count; node++)
+		if (is_only_outsider(addresses, file->place_count, node))
+			conf_warn(
+				file, file->places[node].line,
+				"%s is the only ring%u_addr outside the /%u subnet of the others. If that is a typo, "
+				"this node %s. votesim assumes that a route or a wider netmask connects them.",
+				addresses[node], link, strchr(addresses[node ? 0 : 1], ':') ? 64 : 24,
+				file->conf->link_count > 1 ? "cannot use that link" : "never joins");
+}
+
 static bool is_host_of(const struct conf_file *file, const struct conf_place *place, const char *host)
 {
 	const struct conf_value *name = conf_node(file, place, "name");
@@ -121,7 +147,6 @@ static bool is_host_of(const struct conf_file *file, const struct conf_place *pl
 	return name && strcasecmp(name->text, host) == 0;
 }
 
-/* The simulated qnetd has a machine of its own. */
 static void check_server(struct conf_file *file)
 {
 	const struct conf_value *host = conf_map_get(&file->map, "quorum.device.net.host");
@@ -136,9 +161,12 @@ static void check_server(struct conf_file *file)
 	}
 	for (uint32_t node = 0; node < file->place_count; node++)
 		if (is_host_of(file, &file->places[node], host->text)) {
+			file->conf->has_server_on_node = true;
+			file->conf->server_node = node;
 			conf_warn(file, host->line,
-				  "qnetd runs on node %s. If that node fails, THE DEVICE'S VOTE IS LOST WITH IT, and "
-				  "the results for \"qnetd down\" apply. Run qnetd on a machine outside the cluster.",
+				  "qnetd runs on node %s. If that node fails, THE DEVICE'S VOTE IS LOST WITH IT. "
+				  "Run qnetd on a machine outside the cluster. The results for tolerance, splits "
+				  "and failover time allow for this; the rest assumes a separate machine.",
 				  file->conf->names[node] ? file->conf->names[node] : host->text);
 			return;
 		}
@@ -163,7 +191,7 @@ void conf_check_addresses(struct conf_file *file)
 	addresses = take(file->reading, count, sizeof *addresses);
 	obstacles = take(file->reading, count, sizeof *obstacles);
 	has_sound_link = take(file->reading, count, sizeof *has_sound_link);
-	for (uint32_t link = 0; link < CONF_LINKS; link++)
+	for (uint32_t link = 0; link < CONF_LINKS; link++) {
 		for (uint32_t node = 0; node < count; node++) {
 			const char *obstacle;
 
@@ -172,6 +200,8 @@ void conf_check_addresses(struct conf_file *file)
 			has_sound_link[node] |= addresses[node] && !obstacle;
 			obstacles[node] = obstacles[node] ? obstacles[node] : obstacle;
 		}
+		check_outsider(file, addresses, link);
+	}
 	for (uint32_t node = 0; node < count; node++) {
 		file->conf->has_useless_link |= obstacles[node] && has_sound_link[node];
 		if (obstacles[node] && !has_sound_link[node])

@@ -116,7 +116,10 @@ def with_server(host: str) -> str:
     (pve(3, totem="  tokn: 10000\n"), "Did you mean 'token'"),
     (with_server("10.0.0.2"), "qnetd runs on node pve2"),
     (with_server("localhost"), "each node asks its own qnetd"),
-], ids=["heartbeat", "send_join", "ping-timeout", "ping-interval", "misplaced", "misspelled", "qnetd-on-a-node", "qnetd-on-each-node"])
+    (pve(3).replace("10.0.0.1", "10.0.9.1"), "10.0.9.1 is the only ring0_addr outside the /24 subnet"),
+    (pve(3, links=2).replace("10.1.0.3", "10.11.0.3"), "If that is a typo, this node cannot use that link"),
+], ids=["heartbeat", "send_join", "ping-timeout", "ping-interval", "misplaced", "misspelled", "qnetd-on-a-node", "qnetd-on-each-node",
+        "other-subnet", "other-subnet-on-link-1"])
 def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text, expected):
     assert expected in in_short(explore(program, tmp_path, text, *SHALLOW))
 
@@ -140,6 +143,23 @@ def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text,
 def test_details_stay_out_of_the_summary(program, tmp_path, text, expected):
     report = explore(program, tmp_path, text, *SHALLOW)
     assert expected in words(report.stdout) and expected not in in_short(report)
+
+
+@pytest.mark.parametrize("text", [pve(2).replace("10.0.0.2", "10.0.9.2"), pve(3).replace("10.0.0.2", "10.0.8.2").replace("10.0.0.3", "10.0.9.3")],
+                         ids=["two nodes", "three sites"])
+def test_routed_nodes_are_no_typo(program, tmp_path, text):
+    report = explore(program, tmp_path, text, *SHALLOW)
+    assert "Failure tolerance" in report.stdout and "typo" not in report.stdout
+
+
+@pytest.mark.parametrize("host, expected", [
+    ("10.0.0.9", "The cluster stays quorate as long as one of its 2 nodes is up"),
+    ("10.0.0.1", "The cluster can lose quorum if one node fails (for example, node pve1)"),
+    ("pve2", "The cluster can lose quorum if one node fails (for example, node pve2)"),
+])
+def test_qnetd_fails_with_its_node(program, tmp_path, host, expected):
+    report = explore(program, tmp_path, with_server(host), *SHALLOW)
+    assert expected in in_short(report) and "qnetd may decide before" not in words(report.stdout)
 
 
 def test_harmless_settings_get_no_warning(program, tmp_path):

@@ -79,6 +79,11 @@ static char *lead(const struct cluster *cluster)
 			cluster->n);
 	if (!cluster->page->classes.equal_votes && cluster->best > cluster->spare)
 		return lead_by_votes(cluster);
+	if (!cluster->spare && cluster->best && cluster->page->served &&
+	    device_server_node(cluster->page->scenario) != SERVER_ON_NO_NODE)
+		return text_format(
+			"Proxmox VE cluster with %u nodes. IF THE NODE WITH QNETD IS DOWN, quorum is lost: %s.",
+			cluster->n, stopped);
 	if (!cluster->spare)
 		return text_format("Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, %s: %s there.", cluster->n,
 				   cluster->n == 2 ? "the other loses quorum" : "the others can lose quorum",

@@ -28,6 +28,12 @@ static const struct probe_service *service_of(const struct answer_asking *asking
 	return asking->page->served ? &asking->service : NULL;
 }
 
+static uint32_t server_node_of(const struct answer_asking *asking)
+{
+	return service_of(asking) && !asking->service.lost ? device_server_node(asking->page->scenario)
+							   : SERVER_ON_NO_NODE;
+}
+
 static void ask_survive(struct answer_asking *asking)
 {
 	const struct scenario *scenario = asking->page->scenario;
@@ -36,16 +42,23 @@ static void ask_survive(struct answer_asking *asking)
 
 	asking->probe = probe_create_with_device(scenario, service_of(asking),
 						 ways_steps > survive_steps ? ways_steps : survive_steps);
-	survive_ask(&asking->answer->survive, scenario, &asking->page->classes, asking->probe);
+	survive_ask(&asking->answer->survive, scenario, &asking->page->classes, asking->probe,
+		    server_node_of(asking));
 }
 
 static void ask_ways(struct answer_asking *asking, const struct explore_options *options)
 {
 	const struct page *page = asking->page;
 	struct page_answer *answer = asking->answer;
+	bool has_server_on_node = server_node_of(asking) != SERVER_ON_NO_NODE;
+	struct survive apart = {0};
 
-	ways_find(&answer->ways, page->scenario, &page->classes, &answer->survive, asking->probe, service_of(asking),
-		  options);
+	/* The search gives qnetd a machine of its own, so the failures that it begins with must too. */
+	if (has_server_on_node)
+		survive_ask(&apart, page->scenario, &page->classes, asking->probe, SERVER_ON_NO_NODE);
+	ways_find(&answer->ways, page->scenario, &page->classes, has_server_on_node ? &apart : &answer->survive,
+		  asking->probe, service_of(asking), options);
+	survive_free(&apart);
 	needs_find(&answer->ways, page->scenario, service_of(asking));
 	probe_destroy(asking->probe);
 }

@@ -9,7 +9,7 @@ static void survey_without_device(const struct scenario *scenario, struct surviv
 	struct classes classes;
 
 	classes_make(&classes, scenario, probe);
-	survive_ask(survive, scenario, &classes, probe);
+	survive_ask(survive, scenario, &classes, probe, SERVER_ON_NO_NODE);
 	classes_free(&classes);
 	probe_destroy(probe);
 }

@@ -203,6 +203,8 @@ static void begin_faults(struct fault_asking *asking, const struct scenario *sce
 		.runs = scenario->node_count > MANY ? RUNS_OF_MANY : RUNS,
 	};
 	trial_open(&asking->trial, scenario, device);
+	if (device)
+		asking->trial.server_node = device_server_node(scenario);
 }
 
 void faults_ask(struct faults *faults, const struct scenario *scenario, const struct conf_device *device)
@@ -217,6 +219,7 @@ void faults_ask(struct faults *faults, const struct scenario *scenario, const st
 	for (enum fault fault = 0; fault < (device ? FAULT_COUNT : FAULT_SERVER_ENDS); fault++)
 		ask_about_fault(&asking, &faults->served[fault], fault);
 	asking.alone = true;
+	asking.trial.server_node = SERVER_ON_NO_NODE;
 	for (enum fault fault = 0; fault < FAULT_SERVER_ENDS && device; fault++)
 		ask_about_fault(&asking, &faults->alone[fault], fault);
 	trial_close(&asking.trial);

@@ -27,6 +27,27 @@ void device_read(struct page_device *device, const struct scenario *scenario)
 	}
 }
 
+uint32_t device_server_node(const struct scenario *scenario)
+{
+	const struct conf *conf = scenario->conf;
+
+	for (uint32_t node = 0; conf && conf->has_server_on_node && node < scenario->node_count; node++)
+		if (scenario->nodes[node].nodeid == conf->nodes[conf->server_node].nodeid)
+			return node;
+	return SERVER_ON_NO_NODE;
+}
+
+struct step device_server_follows(struct step step, uint32_t node)
+{
+	step.server |= index_list_has(&step.nodes, node);
+	for (uint32_t group = 0; group < step.group_count; group++)
+		if (index_list_has(&step.groups[group], node)) {
+			step.server = true;
+			step.server_group = group;
+		}
+	return step;
+}
+
 uint64_t device_connect_ms(const struct scenario *scenario, const struct conf_device *conf)
 {
 	const struct vq_config *config = scenario->nodes[0].config;

@@ -20,6 +20,12 @@ struct page_device {
 
 void device_read(struct page_device *device, const struct scenario *scenario);
 
+#define SERVER_ON_NO_NODE UINT32_MAX
+/* The index of the node whose machine also runs qnetd. */
+uint32_t device_server_node(const struct scenario *scenario);
+/* The step in which qnetd shares the fate of that node: it fails, starts and is cut off with it. */
+struct step device_server_follows(struct step step, uint32_t node);
+
 /* How long an attempt to reach the server may take. */
 uint64_t device_connect_ms(const struct scenario *scenario, const struct conf_device *conf);
 

@@ -21,7 +21,7 @@ struct survival_asker {
 	struct survive_row *row;
 	const struct classes *classes;
 	struct probe *probe;
-	uint32_t n;
+	uint32_t n, server_node;
 	uint32_t *set, *other; /* room for n indices each */
 	uint32_t *orders[ORDERS_MAX];
 	uint32_t order_count;
@@ -34,6 +34,13 @@ struct survival_asker {
 	uint8_t *part; /* of a split */
 };
 
+static void do_step(struct survival_asker *asker, struct step step)
+{
+	step = device_server_follows(step, asker->server_node);
+	probe_do(asker->probe, &step);
+	asker->survive->tried++;
+}
+
 static void happen(struct survival_asker *asker, enum verb verb, uint32_t *nodes, uint32_t count)
 {
 	const struct step step = {
@@ -43,8 +50,7 @@ static void happen(struct survival_asker *asker, enum verb verb, uint32_t *nodes
 		.wait_ns = MINUTE_NS,
 	};
 
-	probe_do(asker->probe, &step);
-	asker->survive->tried++;
+	do_step(asker, step);
 }
 
 /* ---- orders of the nodes ---- */
@@ -387,8 +393,7 @@ static void try_split(struct survival_asker *asker, uint32_t part_count)
 	}
 	weigh_parts(asker, part_count, votes, sorted);
 	probe_restart(asker->probe);
-	probe_do(asker->probe, &step);
-	asker->survive->tried++;
+	do_step(asker, step);
 	note_split(asker, split_of(asker, sorted, part_count), votes);
 }
 
@@ -486,10 +491,13 @@ static void end_survival(struct survival_asker *asker)
 }
 
 void survive_ask(struct survive *survive, const struct scenario *scenario, const struct classes *classes,
-		 struct probe *probe)
+		 struct probe *probe, uint32_t server_node)
 {
-	struct survival_asker asker = {
-		.survive = survive, .classes = classes, .probe = probe, .n = scenario->node_count};
+	struct survival_asker asker = {.survive = survive,
+				       .classes = classes,
+				       .probe = probe,
+				       .n = scenario->node_count,
+				       .server_node = server_node};
 
 	memset(survive, 0, sizeof *survive);
 	begin_survival(&asker);

@@ -8,6 +8,7 @@
 #define SIM_SEARCH_SURVEY_SURVIVE_H
 
 #include "sim/search/explore/classes.h"
+#include "sim/search/survey/page_device.h"
 
 #define SURVIVE_ALL_NODES 8u
 #define SURVIVE_TURN_NODES_MAX 64u /* one after another is not asked of more nodes */
@@ -56,8 +57,9 @@ struct survive {
 	uint64_t tried;       /* events */
 };
 
+/* server_node: as from device_server_node(), if the probe has a server that works; else SERVER_ON_NO_NODE. */
 void survive_ask(struct survive *survive, const struct scenario *scenario, const struct classes *classes,
-		 struct probe *probe);
+		 struct probe *probe, uint32_t server_node);
 void survive_free(struct survive *survive);
 /* Nodes of which any may fail, at once or one after another. */
 uint32_t survive_count(const struct survive *survive);

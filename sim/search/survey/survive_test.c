@@ -30,7 +30,7 @@ static void ask(struct asked *asked, const char *cluster)
 		fail_msg("%s", message);
 	asked->probe = probe_create(asked->set.scenarios, survive_steps_max(asked->set.scenarios->node_count));
 	classes_make(&asked->classes, asked->set.scenarios, asked->probe);
-	survive_ask(&asked->survive, asked->set.scenarios, &asked->classes, asked->probe);
+	survive_ask(&asked->survive, asked->set.scenarios, &asked->classes, asked->probe, SERVER_ON_NO_NODE);
 }
 
 static void forget(struct asked *asked)

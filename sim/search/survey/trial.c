@@ -70,6 +70,7 @@ void trial_open(struct page_trial *trial, const struct scenario *scenario, const
 
 	memset(trial, 0, sizeof *trial);
 	trial->node_count = n;
+	trial->server_node = SERVER_ON_NO_NODE;
 	trial->nodes = allocate(n, sizeof *trial->nodes);
 	trial->start = allocate(n, sizeof *trial->start);
 	trial->order = allocate(n, sizeof *trial->order);
@@ -103,6 +104,7 @@ static void trial_event(struct page_trial *trial, struct step step)
 {
 	ALWAYS(trial->event_count < EVENTS_MAX);
 	trial->event_count++;
+	step = device_server_follows(step, trial->server_node);
 	probe_do(trial->probe, &step);
 }
 

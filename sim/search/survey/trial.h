@@ -7,6 +7,7 @@
 
 #include "sim/conf/conf.h"
 #include "sim/scenario/scenario.h"
+#include "sim/search/survey/page_device.h"
 
 struct node_range {
 	uint32_t first, count;
@@ -24,7 +25,8 @@ struct trial_node {
 struct page_trial {
 	uint32_t node_count;
 	struct trial_node *nodes;
-	uint64_t event_ns; /* when the latest event came */
+	uint64_t event_ns;    /* when the latest event came */
+	uint32_t server_node; /* whose fate qnetd shares; SERVER_ON_NO_NODE unless the caller sets it */
 	/* private */
 	struct trial_node *start;
 	struct probe *probe;
