@@ -25,6 +25,7 @@ enum defect_number {
 	DEFECT_DOWNSCALE_MISSED,
 	DEFECT_CIPHER_RELOAD,
 	DEFECT_EARLY_RELEASE,
+	DEFECT_SLOWER_PINGS,
 	DEFECT_COUNT
 };
 
@@ -55,6 +56,7 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 	[DEFECT_EARLY_RELEASE] =
 		{"early-release",
 		 "A retransmitted token makes a node free messages that another member still lacks."},
+	[DEFECT_SLOWER_PINGS] = {"knet-slower-pings", "A reload that slows knet's pings takes working links down."},
 };
 
 const uint32_t corosync_defect_count = DEFECT_COUNT;
@@ -309,8 +311,20 @@ void why_not_downscaled(const struct judge *judge, struct verdict *verdict)
 			      "the daemon has exited while messages were under way");
 }
 
+static bool have_slower_pings_cut_links(const struct judge *judge)
+{
+	const struct ring_clock *clock = &real_checks(judge)->clock;
+	const uint64_t slowed_ns = real_checks(judge)->pings_slowed_ns;
+	const struct ring_timeouts *timeouts = &clock->longest;
+
+	return slowed_ns && clock->links_up_ns > slowed_ns &&
+	       judge->seen->time_ns <= slowed_ns + timeouts->link_up_ns + timeouts->token_ns + timeouts->consensus_ns;
+}
+
 void why_packets_are_missing(const struct judge *judge, struct verdict *verdict)
 {
+	if (have_slower_pings_cut_links(judge))
+		blame(verdict, DEFECT_SLOWER_PINGS, "a reload has slowed knet's pings, and taken its links down");
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (real_check_node(judge, node)->unaware_peers & real_check_node(judge, node)->reach)
 			blame(verdict, DEFECT_KNET_RESTART,

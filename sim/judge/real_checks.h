@@ -138,6 +138,7 @@ struct real_checks {
 		uint64_t members;
 	} rings[RINGS_KEPT]; /* the latest */
 	uint64_t reload_ns, votes_checked_ns;
+	uint64_t pings_slowed_ns;      /* when a reload last raised knet's ping interval; 0: never */
 	uint64_t retransmits_until_ns; /* a storm that is reported before then may consist of retransmissions */
 	uint32_t ring_count;
 	uint32_t configured_votes;  /* of all nodes at the start */

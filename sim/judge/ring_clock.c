@@ -383,7 +383,7 @@ static void note_log(const struct judge *judge)
 
 	if (is_link_down && (had_recent_fault(judge) || had_recent_outage(judge)))
 		ring_clock_change(judge, CHANGE_MIXED);
-	/* A reload that slows the pings can take links down. The ring must survive that, but not another change on top. */
+	/* A reload that slows the pings can take links down. That explains a late ring after another change. */
 	if (is_link_down && state->settings.has_reloaded &&
 	    judge->seen->time_ns <= real_checks(judge)->reload_ns + clock->longest.token_ns)
 		clock->links_up_ns = judge->seen->time_ns + clock->longest.link_up_ns + clock->longest.retransmit_ns;

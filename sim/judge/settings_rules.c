@@ -166,6 +166,9 @@ static void note_setting(const struct judge *judge, struct node_settings *settin
 
 	if (setting == SETTING_COUNT)
 		return;
+	if (setting == SETTING_PING_INTERVAL && settings->has_reloaded &&
+	    judge->seen->number > settings->in_force[setting])
+		real_checks(judge)->pings_slowed_ns = judge->seen->time_ns;
 	settings->in_force[setting] = (uint32_t)judge->seen->number;
 	settings->reported |= 1u << setting;
 	real_checks(judge)->has_settings = 1;
