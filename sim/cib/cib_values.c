@@ -221,6 +221,26 @@ uint32_t cib_monitor_ms(const struct cib *cib, const struct cib_element *resourc
 	return ms ? ms : own_monitor_ms(template_of(cib, resource), promoted);
 }
 
+const char *cib_monitor_on_fail(const struct cib *cib, const struct cib_element *resource, uint32_t *line)
+{
+	const struct cib_element *defaults = cib_child(cib_child(cib->root, "configuration"), "op_defaults"), *pair;
+	const struct cib_element *owners[] = {resource, template_of(cib, resource)};
+
+	for (size_t i = 0; i < sizeof(owners) / sizeof(*owners); i++)
+		for (const struct cib_element *at = owners[i]; at != NULL; at = cib_walk(at, owners[i]))
+			if (cib_is(at, "op") && strcmp(cib_get(at, "name"), "monitor") == 0 &&
+			    cib_has(at, "on-fail") &&
+			    monitors_role(cib_get(at, "role"), cib_is_promotable(cib, resource))) {
+				*line = at->line;
+				return cib_get(at, "on-fail");
+			}
+	pair = defaults == NULL ? NULL : find_pair(cib, defaults, "meta_attributes", "on-fail");
+	if (pair == NULL || cib_child(pair->parent, "rule") != NULL)
+		return "";
+	*line = pair->line;
+	return cib_get(pair, "value");
+}
+
 const char *cib_value(const struct cib *cib, const struct cib_element *element, const char *set, const char *name)
 {
 	const struct cib_element *pair = cib_pair(cib, element, set, name);

@@ -47,6 +47,8 @@ bool cib_is_promotable(const struct cib *cib, const struct cib_element *resource
 const char *cib_promoted_role(const struct cib *cib);
 /* The shortest monitor interval, for a promotable resource that of the promoted role; 0: no monitor. */
 uint32_t cib_monitor_ms(const struct cib *cib, const struct cib_element *resource);
+/* The on-fail of the resource's monitor, or else that of op_defaults; "" if neither has one. */
+const char *cib_monitor_on_fail(const struct cib *cib, const struct cib_element *resource, uint32_t *line);
 /* The value of cib_pair(), or "". */
 const char *cib_value(const struct cib *cib, const struct cib_element *element, const char *set, const char *name);
 

@@ -351,6 +351,33 @@ static void note_unused_sbd(struct reading *reading, struct cib *cib)
 			 "are not simulated.");
 }
 
+/* A fence_watchdog device limits watchdog fencing to the nodes that it lists. */
+static bool has_watchdog_fencing(const struct cib *cib, const struct cib_element *node)
+{
+	for (const struct cib_element *at = next_device(cib, cib->root); at != NULL; at = next_device(cib, at))
+		if (strcmp(cib_inherited(cib, at, "type"), "fence_watchdog") == 0)
+			return has_target(cib, at, cib_get(node, "uname"));
+	return true;
+}
+
+static void note_idle_priority_delay(struct reading *reading, struct cib *cib)
+{
+	const struct cib_element *delay = cib_property(cib, "priority-fencing-delay");
+	struct cib_note *note;
+
+	if (delay == NULL || cib_time_ms(cib_get(delay, "value")) == 0)
+		return;
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "priority") == 0 &&
+		    cib_is(at->parent, "meta_attributes") && cib_number(cib_get(at, "value"), 0) != 0)
+			return;
+	note = cib_note(reading, cib, CIB_SETTING, "priority-fencing-delay", "", delay->line,
+			"This delay has no effect, because no resource has a priority. To favor the node that runs "
+			"more resources:");
+	note->pcs = "pcs resource defaults update priority=1";
+	note->crmsh = "crm configure rsc_defaults priority=1";
+}
+
 void cib_note_fencing(struct reading *reading, struct cib *cib)
 {
 	const struct cib_element *enabled = cib_property(cib, "stonith-enabled");
@@ -369,8 +396,10 @@ void cib_note_fencing(struct reading *reading, struct cib *cib)
 			 "Pacemaker does not start any resource.");
 		return;
 	}
-	for (const struct cib_element *node = nodes->first; node != NULL && !has_watchdog; node = node->next)
-		note_unfenced_node(reading, cib, node);
+	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next)
+		if (!has_watchdog || !has_watchdog_fencing(cib, node))
+			note_unfenced_node(reading, cib, node);
+	note_idle_priority_delay(reading, cib);
 	for (const struct cib_element *device = next_device(cib, cib->root); device;
 	     device = next_device(cib, device))
 		note_device(reading, cib, device);

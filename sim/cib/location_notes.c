@@ -12,6 +12,7 @@ struct obstacle_search {
 	const struct cib_element *subject; /* the resource that the text calls "it" */
 	bool is_direct;                    /* only lasting constraints on the subject itself */
 	uint32_t line;                     /* of the first constraint that was found */
+	const struct cib_element *via;     /* the colocation constraint that led here */
 };
 
 static const char *name_in(const struct obstacle_search *search, const struct cib_element *resource)
@@ -24,6 +25,58 @@ static struct cib_element *find_resource(const struct cib *cib, const char *id)
 	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
 
 	return *id == '\0' || resources == NULL ? NULL : cib_by_id(resources, id);
+}
+
+/* ---- resource sets ---- */
+
+/* The constraint's resource_ref after `ref`; the first if `ref` is the constraint. */
+static const struct cib_element *next_ref(const struct cib_element *ref, const struct cib_element *constraint)
+{
+	do
+		ref = cib_walk(ref, constraint);
+	while (ref != NULL && !cib_is(ref, "resource_ref"));
+	return ref;
+}
+
+static const struct cib_element *find_ref(const struct cib_element *constraint, const char *id)
+{
+	const struct cib_element *ref = next_ref(constraint, constraint);
+
+	while (ref != NULL && strcmp(cib_get(ref, "id"), id) != 0)
+		ref = next_ref(ref, constraint);
+	return ref;
+}
+
+static bool precedes(const struct cib_element *one, const struct cib_element *sibling)
+{
+	do
+		one = one->next;
+	while (one != NULL && one != sibling);
+	return one != NULL;
+}
+
+/*
+ * Whether `ref` depends on `other`. Within a sequential set, a member depends on the earlier ones. A set depends on
+ * the earlier sets of an ordering constraint, but on the later sets of a colocation constraint.
+ */
+static bool depends_on(const struct cib_element *ref, const struct cib_element *other)
+{
+	const struct cib_element *set = ref->parent;
+
+	if (other->parent == set)
+		return !cib_is_false(cib_get(set, "sequential")) && precedes(other, ref) &&
+		       strcmp(cib_get(set, "ordering"), "listed") != 0;
+	if (cib_is(set->parent, "rsc_colocation"))
+		return precedes(set, other->parent);
+	return precedes(other->parent, set) && !cib_is_false(cib_get(other->parent, "require-all"));
+}
+
+/* A set's own score applies only between its members. */
+static int32_t score_between(const struct cib_element *ref, const struct cib_element *other)
+{
+	int32_t score = cib_number(cib_get(ref->parent->parent, "score"), 0);
+
+	return ref->parent == other->parent ? cib_number(cib_get(ref->parent, "score"), score) : score;
 }
 
 /* ---- one node: each function returns a clause, or NULL ---- */
@@ -73,28 +126,55 @@ static const char *find_own(struct obstacle_search *search, const struct cib_ele
 
 static const char *find_obstacle(struct obstacle_search *search, const struct cib_element *resource, uint32_t depth);
 
+static const char *find_at_primary(const struct obstacle_search *search, const struct cib_element *constraint,
+				   const struct cib_element *resource, const char *id, const char *role,
+				   uint32_t depth)
+{
+	const struct cib_element *primary = find_resource(search->query.cib, id);
+	struct obstacle_search other = *search;
+	const char *clause;
+
+	other.query.promoted = cib_is_promoted_role(role);
+	other.via = constraint;
+	clause = primary == NULL ? NULL : find_obstacle(&other, primary, depth + 1);
+	return clause == NULL ? NULL
+			      : take_format(search->query.reading, "%s must run with %s and %s",
+					    name_in(search, resource), id, clause);
+}
+
+static const char *find_in_sets(const struct obstacle_search *search, const struct cib_element *constraint,
+				const struct cib_element *resource, uint32_t depth)
+{
+	const struct cib_element *ref = find_ref(constraint, cib_get(resource, "id"));
+	const char *clause = NULL;
+
+	if (ref == NULL || (cib_is_promoted_role(cib_get(ref->parent, "role")) && !search->query.promoted))
+		return NULL;
+	for (const struct cib_element *at = next_ref(constraint, constraint); at != NULL && clause == NULL;
+	     at = next_ref(at, constraint))
+		if (depends_on(ref, at) && score_between(ref, at) >= CIB_INFINITY)
+			clause = find_at_primary(search, constraint, resource, cib_get(at, "id"),
+						 cib_get(at->parent, "role"), depth);
+	return clause;
+}
+
 static const char *find_by_colocation(const struct obstacle_search *search, const struct cib_element *resource,
 				      uint32_t depth)
 {
-	const struct cib *cib = search->query.cib;
+	const char *clause = NULL;
 
-	for (const struct cib_element *at = cib_first_in(cib, "constraints"); at != NULL; at = at->next) {
-		struct obstacle_search other = *search;
-		const struct cib_element *primary;
-		const char *clause;
-
-		if (!cib_is(at, "rsc_colocation") || strcmp(cib_get(at, "rsc"), cib_get(resource, "id")) != 0 ||
-		    cib_number(cib_get(at, "score"), 0) < CIB_INFINITY || cib_has(at, "node-attribute") ||
-		    (cib_is_promoted_role(cib_get(at, "rsc-role")) && !search->query.promoted))
+	for (const struct cib_element *at = cib_first_in(search->query.cib, "constraints"); at && !clause;
+	     at = at->next) {
+		if (!cib_is(at, "rsc_colocation") || cib_has(at, "node-attribute") || at == search->via)
 			continue;
-		primary = find_resource(cib, cib_get(at, "with-rsc"));
-		other.query.promoted = cib_is_promoted_role(cib_get(at, "with-rsc-role"));
-		clause = primary == NULL ? NULL : find_obstacle(&other, primary, depth + 1);
-		if (clause != NULL)
-			return take_format(search->query.reading, "%s must run with %s and %s",
-					   name_in(search, resource), cib_get(primary, "id"), clause);
+		if (strcmp(cib_get(at, "rsc"), cib_get(resource, "id")) != 0)
+			clause = find_in_sets(search, at, resource, depth);
+		else if (cib_number(cib_get(at, "score"), 0) >= CIB_INFINITY &&
+			 (search->query.promoted || !cib_is_promoted_role(cib_get(at, "rsc-role"))))
+			clause = find_at_primary(search, at, resource, cib_get(at, "with-rsc"),
+						 cib_get(at, "with-rsc-role"), depth);
 	}
-	return NULL;
+	return clause;
 }
 
 /* Looks at the resource's members, the resource, its parents, and what these are colocated with. */
@@ -203,28 +283,72 @@ static const char *confinement_of(struct reading *reading, const struct cib *cib
 	return describe_in_either_role(&search);
 }
 
+static const char *describe_apart(struct reading *reading, const struct cib_element *constraint, const char *id,
+				  const char *other)
+{
+	return take_format(reading, "The constraint %s never lets %s share a node with %s; a finite score would.",
+			   cib_get(constraint, "id"), id, other);
+}
+
+static const char *describe_wait(struct reading *reading, const struct cib *cib, const struct cib_element *constraint,
+				 const char *then, const char *first)
+{
+	const struct cib_element *resource = find_resource(cib, first);
+	const char *text = resource == NULL ? NULL : confinement_of(reading, cib, resource);
+
+	return text == NULL ? NULL
+			    : take_format(reading, "The constraint %s makes %s wait for %s, and %s",
+					  cib_get(constraint, "id"), then, first, text);
+}
+
+/* The element is an ordering constraint, or one of its sets. */
+static bool is_mandatory(const struct cib_element *element)
+{
+	return cib_has(element, "kind") ? strcmp(cib_get(element, "kind"), "Mandatory") == 0
+					: cib_number(cib_get(element, "score"), 1) != 0;
+}
+
+static bool is_mandatory_start(const struct cib_element *set)
+{
+	return is_mandatory(set->parent) && is_mandatory(set) && strcmp(cib_get(set, "action"), "stop") != 0 &&
+	       strcmp(cib_get(set, "action"), "demote") != 0;
+}
+
+static const char *describe_set_dependency(struct reading *reading, const struct cib *cib,
+					   const struct cib_element *ref)
+{
+	const struct cib_element *constraint = ref->parent->parent;
+	const char *text = NULL;
+
+	for (const struct cib_element *at = next_ref(constraint, constraint); at != NULL && text == NULL;
+	     at = next_ref(at, constraint)) {
+		if (!depends_on(ref, at))
+			continue;
+		if (cib_is(constraint, "rsc_colocation") && score_between(ref, at) <= -CIB_INFINITY)
+			text = describe_apart(reading, constraint, cib_get(ref, "id"), cib_get(at, "id"));
+		if (cib_is(constraint, "rsc_order") && is_mandatory_start(ref->parent) &&
+		    is_mandatory_start(at->parent))
+			text = describe_wait(reading, cib, constraint, cib_get(ref, "id"), cib_get(at, "id"));
+	}
+	return text;
+}
+
 /* A constraint that bars no particular node, but can keep the primitive down. */
 static const char *describe_dependency(struct reading *reading, const struct cib *cib,
 				       const struct cib_element *primitive, const struct cib_element *constraint)
 {
-	const char *id = cib_get(constraint, "id"), *kind = cib_get(constraint, "kind"), *text;
-	const struct cib_element *first;
-
+	for (const struct cib_element *at = next_ref(constraint, constraint); at; at = next_ref(at, constraint))
+		if (self_or_parent(primitive, cib_get(at, "id")) != NULL)
+			return describe_set_dependency(reading, cib, at);
 	if (cib_is(constraint, "rsc_colocation") && cib_number(cib_get(constraint, "score"), 0) <= -CIB_INFINITY &&
 	    self_or_parent(primitive, cib_get(constraint, "rsc")) != NULL)
-		return take_format(reading,
-				   "The constraint %s never lets %s share a node with %s; a finite score would.", id,
-				   cib_get(constraint, "rsc"), cib_get(constraint, "with-rsc"));
+		return describe_apart(reading, constraint, cib_get(constraint, "rsc"),
+				      cib_get(constraint, "with-rsc"));
 	if (!cib_is(constraint, "rsc_order") || self_or_parent(primitive, cib_get(constraint, "then")) == NULL ||
-	    (*kind != '\0' ? strcmp(kind, "Mandatory") != 0 : cib_number(cib_get(constraint, "score"), 1) == 0) ||
-	    strcmp(cib_get(constraint, "first-action"), "stop") == 0 ||
+	    !is_mandatory(constraint) || strcmp(cib_get(constraint, "first-action"), "stop") == 0 ||
 	    strcmp(cib_get(constraint, "then-action"), "stop") == 0)
 		return NULL;
-	first = find_resource(cib, cib_get(constraint, "first"));
-	text = first == NULL ? NULL : confinement_of(reading, cib, first);
-	return text == NULL ? NULL
-			    : take_format(reading, "The constraint %s makes %s wait for %s, and %s", id,
-					  cib_get(constraint, "then"), cib_get(first, "id"), text);
+	return describe_wait(reading, cib, constraint, cib_get(constraint, "then"), cib_get(constraint, "first"));
 }
 
 static bool may_run(struct reading *reading, const struct cib *cib, const struct cib_service *service,

@@ -367,6 +367,81 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 			    shell_name);
 }
 
+static bool is_service_primitive(const struct cib *cib, const struct cib_element *element)
+{
+	return cib_is(element, "primitive") && cib_is_service(cib, element);
+}
+
+/* Not every resource is made to fail, so the runs may not show this. */
+static void note_on_fail(struct reading *reading, struct cib *cib, const char *value, const char *effect)
+{
+	const char *names = "", *first = NULL;
+	uint32_t count = 0, first_line = 0, line = 0;
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
+		if (!is_service_primitive(cib, at) || cib_monitor_ms(cib, at) == 0 ||
+		    strcmp(cib_monitor_on_fail(cib, at, &line), value) != 0)
+			continue;
+		if (count++ == 0) {
+			first = cib_get(at, "id");
+			first_line = line;
+		}
+		if (count <= NAMED_MAX)
+			names = take_format(reading, "%s%s%s", names, count > 1 ? ", " : "", cib_get(at, "id"));
+	}
+	if (count > NAMED_MAX)
+		names = take_format(reading, "%s and %u more", names, count - NAMED_MAX);
+	if (count > 0)
+		cib_note(reading, cib, CIB_SETTING, "on-fail", first, first_line,
+			 "With on-fail=%s, a single failed monitor %s: %s.", value, effect, names);
+}
+
+static void note_failure_reactions(struct reading *reading, struct cib *cib)
+{
+	const struct cib_element *enabled = cib_property(cib, "stonith-enabled");
+
+	if (enabled == NULL || !cib_is_false(cib_get(enabled, "value")))
+		note_on_fail(reading, cib, "fence", "gets the node fenced");
+	note_on_fail(reading, cib, "standby", "moves all resources off the node");
+	note_on_fail(reading, cib, "block", "leaves the resource unmanaged, without a restart or move");
+	note_on_fail(reading, cib, "stop", "stops the resource, without a restart or move");
+	note_on_fail(reading, cib, "ignore", "is ignored, without a restart or move");
+}
+
+/* Whether resources may follow the clone: by colocation, or by a node attribute that its agent may set. */
+static bool may_be_followed(const struct cib *cib, const struct cib_element *clone)
+{
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
+		bool is_ref =
+			cib_is(at, "obj_ref") || (cib_is(at, "resource_ref") && cib_is_within(at, "rsc_colocation"));
+		const char *id = cib_get(at, is_ref ? "id" : "with-rsc");
+
+		if (*id != '\0' && (is_reference_to(clone, "id", id) || cib_by_id(clone, id) != NULL))
+			return true;
+		if (cib_is(at, "expression") && cib_is_within(at, "rsc_location") && *cib_get(at, "attribute") != '#')
+			return true;
+	}
+	return cib_property(cib, "node-health-strategy") != NULL;
+}
+
+/* An address is often expected to leave the node on which its cloned proxy has failed. */
+static void note_loose_clones(struct reading *reading, struct cib *cib)
+{
+	const struct cib_element *address = cib_first_in(cib, "resources");
+
+	while (address != NULL && !(cib_is(address, "primitive") && !cib_is_within(address, "clone") &&
+				    strncmp(cib_inherited(cib, address, "type"), "IPaddr", 6) == 0))
+		address = cib_walk(address, cib->root);
+	for (const struct cib_element *at = cib_first_in(cib, "resources"); address && at; at = at->next)
+		if (cib_is(at, "clone") && cib_is_service(cib, at) && cib_child(at, "primitive") != NULL &&
+		    is_service_primitive(cib, cib_child(at, "primitive")) &&
+		    !cib_is_promotable(cib, cib_child(at, "primitive")) && !may_be_followed(cib, at))
+			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE, cib_get(at, "id"), at->line,
+				 "No resource is colocated with %s, so an address may stay on a node where it has "
+				 "stopped. Failures of its instances are not simulated.",
+				 cib_get(at, "id"));
+}
+
 void cib_note_settings(struct reading *reading, struct cib *cib)
 {
 	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
@@ -384,6 +459,8 @@ void cib_note_settings(struct reading *reading, struct cib *cib)
 			note_pair(reading, cib, at);
 	}
 	note_loose_drbd(reading, cib);
+	note_loose_clones(reading, cib);
+	note_failure_reactions(reading, cib);
 	note_missing_monitors(reading, cib, false);
 	note_missing_monitors(reading, cib, true);
 }

@@ -54,7 +54,19 @@ def with_history(text: str, resource: str, operations: dict[str, str], north: di
                                          f'<instance_attributes id="t">{pairs("t", north)}</instance_attributes></transient_attributes>{history("north")}')
 
 
+def with_sets(kind: str, score: str, *sets: str, attributes: str = "") -> str:
+    """A CIB in which web is banned from south, and a constraint has these sets of space-separated resources."""
+    text = "".join(f'<resource_set id="set{i}" {attributes}>' + "".join(f'<resource_ref id="{name}"/>' for name in names.split()) + "</resource_set>"
+                   for i, names in enumerate(sets))
+    return cluster(WEB + primitive("app"), location("web", "south") + f'<rsc_{kind} id="c" score="{score}">{text}</rsc_{kind}>')
+
+
+def monitored(on_fail: str) -> str:
+    return primitive("web").replace("/>", f'><operations><op id="m" name="monitor" interval="10s" on-fail="{on_fail}"/></operations></primitive>')
+
+
 WEB = primitive("web")
+PROXY = f'<clone id="proxies">{primitive("proxy")}</clone>'
 DB = f'<clone id="dbs">{meta("dbs", {"promotable": "true"})}{primitive("db")}</clone>'
 DRBD = DB.replace('"heartbeat" type="Dummy"', '"linbit" type="drbd"') + primitive("fs", "heartbeat:Filesystem")
 PING = f'<clone id="pings">{primitive("ping", "pacemaker:ping")}</clone>'
@@ -80,6 +92,11 @@ PLACEMENTS = {
     "apart": (cluster(WEB, '<rsc_colocation id="c" rsc="vip" with-rsc="web" score="-INFINITY"/>'), "The constraint c never lets vip share a node with web"),
     "order": (cluster(WEB, location("web", "south") + '<rsc_order id="ord" first="web" then="vip"/>'),
               "The constraint ord makes vip wait for web, and web can run only on north"),
+    "colocation-set": (with_sets("colocation", "INFINITY", "web app vip"), ONLY_NORTH + "it must run with web and the constraint web-south bans web"),
+    "colocation-sets": (with_sets("colocation", "INFINITY", "vip", "app web"), ONLY_NORTH + "it must run with web"),
+    "apart-set": (with_sets("colocation", "-INFINITY", "app vip"), "The constraint c never lets vip share a node with app"),
+    "order-set": (with_sets("order", "INFINITY", "web app vip"), "The constraint c makes vip wait for web"),
+    "order-sets": (with_sets("order", "INFINITY", "web", "vip"), "The constraint c makes vip wait for web"),
     "failed-start": (cluster(south={"fail-count-vip#start_0": "INFINITY"}), ONLY_NORTH + "the fail count of vip keeps it off south."),
     "threshold": (cluster(rest=LIMIT, south={"fail-count-vip#monitor_10000": "2", "fail-count-vip#monitor_20000": "1"}), ONLY_NORTH + "the fail count"),
     "standby-until-reboot": (cluster(south={"standby": "on"}), ONLY_NORTH + "south is in standby until it reboots."),
@@ -92,6 +109,11 @@ PLACEMENTS = {
 }
 FREE = {
     "finite-score": cluster("", location("vip", "south", "-100")),
+    "first-of-a-set": with_sets("colocation", "INFINITY", "vip web"),
+    "last-set": with_sets("colocation", "INFINITY", "web", "vip"),
+    "unordered-set": with_sets("colocation", "INFINITY", "web vip", attributes='sequential="false"'),
+    "finite-set": with_sets("colocation", "100", "web vip"),
+    "one-of-a-set": with_sets("order", "INFINITY", "web app", "vip", attributes='sequential="false" require-all="false"'),
     "measured-attribute": cluster(PING, NO_PING),
     "working-ping": cluster(PING, NO_PING, south={"pingd": "1000"}),
     "below-threshold": cluster(rest=LIMIT, south={"fail-count-vip#monitor_10000": "2", "fail-count-vip2#start_0": "INFINITY"}),
@@ -127,6 +149,13 @@ NOTES = {
     "deleted-device": (cluster(rest=levels("gone")), "but gone does not exist"),
     "banned-device": (cluster("", location("bmc-north", "south")), "none can use it: the constraint bmc-north-south bans it from south"),
     "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "set stonith-watchdog-timeout"),
+    "watchdog-of-one-node": (cluster(properties={"stonith-watchdog-timeout": "10"}, devices=device("watchdog", "fence_watchdog", pcmk_host_list="north")),
+                             "No fencing device can fence south"),
+    "no-priority": (cluster(properties={"priority-fencing-delay": "15s"}), "no resource has a priority"),
+    "on-fail": (cluster(monitored("fence")), "a single failed monitor gets the node fenced: web."),
+    "default-on-fail": (cluster(monitored("").replace(' on-fail=""', ""), rest=f'<op_defaults>{meta("d", {"on-fail": "block"})}</op_defaults>'),
+                        "With on-fail=block"),
+    "loose-clone": (cluster(PROXY), "No resource is colocated with proxies"),
     "unused-sbd": (cluster(properties={"have-watchdog": "true"}), "Its own resets of a node are not simulated"),
     "failed-device": (cluster(south={"fail-count-bmc-north#start_0": "INFINITY"}), "bmc-north has failed on south; the simulation assumes that it works"),
     "offline": (cluster(south={}, south_is="offline"), "south was offline when the CIB was saved"),
@@ -156,6 +185,16 @@ def test_what_changes_the_results_is_noted(tmp_path: Path, text: str, note: str)
 def test_drbd_with_both_constraints_is_not_doubted(tmp_path: Path) -> None:
     order = '<rsc_order id="ord" first="dbs" first-action="promote" then="fs" then-action="start"/>'
     assert "loose-drbd" not in printed(tmp_path, "notes", cluster(DRBD, WITH_DB + order))
+
+
+@pytest.mark.parametrize("text, code", [
+    (cluster(PROXY, '<rsc_colocation id="c" rsc="vip" with-rsc="proxies" score="100"/>'), "loose-clone"),
+    (cluster(PING, NO_PING), "loose-clone"),
+    (cluster(properties={"priority-fencing-delay": "15s"}, rest=f'<rsc_defaults>{meta("d", {"priority": "1"})}</rsc_defaults>'), "priority-fencing-delay"),
+    (cluster(monitored("restart")), "on-fail"),
+], ids=["colocated", "ping", "priority", "restart"])
+def test_a_sound_setting_is_not_noted(tmp_path: Path, text: str, code: str) -> None:
+    assert code not in printed(tmp_path, "notes", text)
 
 
 def test_the_action_of_a_device_reaches_pacemaker(tmp_path: Path) -> None:
