@@ -81,6 +81,7 @@ static const char *describe_group(struct outage_analysis *analysis, const struct
 
 static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
 {
+	const struct cib *cib = &analysis->outcome->cib;
 	uint32_t width = analysis->idle.count ? doc_width(analysis->idle.name) : 0;
 	struct doc_node *table;
 
@@ -94,6 +95,9 @@ static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
 			NULL);
 	if (analysis->idle.count)
 		doc_row(table, DOC_PLAIN, analysis->idle.name, describe_services(analysis, &analysis->idle), NULL);
+	for (uint32_t i = 0; i < cib->note_count; i++)
+		if (strcmp(cib->notes[i].code, CIB_NOTE_LOOSE_CLONE) == 0)
+			doc_paragraph(doc->last, DOC_PLAIN, "%s", escaped(analysis, cib->notes[i].text));
 }
 
 /* ---- the impact table ---- */
@@ -277,6 +281,23 @@ static void add_finding(struct outage_analysis *analysis, struct doc_node *secti
 	}
 }
 
+static const char *describe_split_result(struct outage_analysis *analysis, const struct split_fencing *split)
+{
+	const char *verb = split->reset == split->fenced ? "reset by the watchdog" : "fenced";
+	uint32_t nodes = split->fenced;
+
+	if (nodes == 0)
+		return "no node is fenced";
+	if (split->reset != 0 && split->reset != nodes)
+		return analysis_format(analysis, "fencing takes down %s, and the watchdog resets %s",
+				       describe_nodes(analysis, nodes & ~split->reset, "and"),
+				       describe_nodes(analysis, split->reset, "and"));
+	if (nodes == (1u << analysis->outcome->node_count) - 1)
+		return analysis_format(analysis, "ALL NODES are %s", verb);
+	return analysis_format(analysis, "%s %s %s", describe_nodes(analysis, nodes, "and"),
+			       nodes & (nodes - 1) ? "are" : "is", verb);
+}
+
 static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 {
 	struct doc_node *section = doc_section(doc, "splits", "Fencing after a network split");
@@ -289,11 +310,7 @@ static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 		doc_item(section, all ? DOC_BAD : DOC_PLAIN, "", "%s%s: %s%s",
 			 describe_split(analysis, split->partition),
 			 split->kind == OUTAGE_BRIEF_SPLIT ? " (brief split)" : "",
-			 split->fenced == 0 ? "no node is fenced"
-			 : all              ? "ALL NODES are fenced"
-					    : analysis_format(analysis, "%s %s fenced",
-							      describe_nodes(analysis, split->fenced, "and"),
-                                                 split->fenced & (split->fenced - 1) ? "are" : "is"),
+			 describe_split_result(analysis, split),
 			 split->seen == split->of
 				 ? ""
 				 : analysis_format(analysis, ", in %u of %u runs", split->seen, split->of));
@@ -316,7 +333,7 @@ static void add_limitations(struct outage_analysis *analysis, struct doc_node *d
 			      "The file has no status section, so a fail count that keeps a resource off a node "
 			      "is not seen. cibadmin --query includes it.");
 	for (uint32_t i = 0; i < cib->note_count; i++) {
-		if (cib->notes[i].kind == CIB_SETTING)
+		if (cib->notes[i].kind == CIB_SETTING || strcmp(cib->notes[i].code, CIB_NOTE_LOOSE_CLONE) == 0)
 			continue;
 		doc_item(section, DOC_PLAIN, "-", "%s", escaped(analysis, cib->notes[i].text));
 		if (cib->notes[i].line)

@@ -23,6 +23,22 @@ static const char *cell(struct outage_analysis *analysis, const char *id, const 
 	return NULL;
 }
 
+static bool report_has(const struct outcome *outcome, const char *phrase)
+{
+	struct outage_analysis analysis;
+	struct doc_node *doc;
+	bool says = false;
+
+	analysis_make(&analysis, outcome);
+	doc = services_document(&analysis);
+	for (const struct doc_node *section = doc->first; section != NULL; section = section->next)
+		for (const struct doc_node *at = section->first; at != NULL; at = at->next)
+			says = says || (at->text != NULL && strstr(at->text, phrase) != NULL);
+	doc_free(doc);
+	analysis_free(&analysis);
+	return says;
+}
+
 static void colocated_services_form_one_group(void **unused)
 {
 	const struct outcome outcome = outcome_without_fencing();
@@ -102,18 +118,8 @@ static bool report_says(const struct outage_event *event, struct outcome_placeme
 				  .downtimes = &downtime};
 	struct outcome_sequence sequence = {"one", 1, event, scenario, 1, &run, OUTAGE_NONE};
 	const struct outcome outcome = outcome_of(&sequence, 1, true);
-	struct outage_analysis analysis;
-	struct doc_node *doc;
-	bool says = false;
 
-	analysis_make(&analysis, &outcome);
-	doc = services_document(&analysis);
-	for (const struct doc_node *section = doc->first; section != NULL; section = section->next)
-		for (const struct doc_node *at = section->first; at != NULL; at = at->next)
-			says = says || (at->text != NULL && strstr(at->text, phrase) != NULL);
-	doc_free(doc);
-	analysis_free(&analysis);
-	return says;
+	return report_has(&outcome, phrase);
 }
 
 static void failback_and_restart_in_place_are_explained(void **unused)
@@ -337,6 +343,9 @@ static void advice_for_insufficient_capacity(void **unused)
 	assert_null(advice_selected(&analysis, finding).change); /* it has no utilization */
 	(void)cib_add(&reading, disk, "utilization", 0);
 	assert_string_equal(advice_selected(&analysis, finding).change, "property placement-strategy=default");
+	assert_non_null(strstr(advice_selected(&analysis, finding).text, "a guess"));
+	finding->trial = ADVICE_HELPS;
+	assert_null(strstr(advice_selected(&analysis, finding).text, "a guess"));
 	cib_set_pair(&reading, options, "cluster_property_set", "placement-strategy", "default");
 	assert_null(advice_selected(&analysis, finding).change);
 	analysis_free(&analysis);
@@ -352,7 +361,10 @@ static void advice_for_on_fail_block(void **unused)
 	static struct outcome_downtime downtime = {FS, S(60), S(200), true};
 	struct reading reading = {0};
 	struct cib_element root = {.name = "cib"};
-	struct cib_element *fs = cib_add(&reading, &root, "primitive", 0);
+	struct cib_element *resources =
+		cib_add(&reading, cib_add(&reading, &root, "configuration", 0), "resources", 0);
+	struct cib_element *fs = cib_add(&reading, resources, "primitive", 0);
+	struct outcome_reason reason = {FS, BRAVO, 0, "Resource fs cannot run anywhere"};
 	struct cib_element *monitor = cib_add(&reading, cib_add(&reading, fs, "operations", 0), "op", 12);
 	struct outcome outcome = outcome_without_fencing();
 	struct outcome_run run = {.seed = 1,
@@ -377,6 +389,12 @@ static void advice_for_on_fail_block(void **unused)
 	outcome.sequence_count = 1;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_STAYS_DOWN);
+	run.reasons = &reason;
+	run.reason_count = 1;
+	assert_non_null(
+		strstr(advice_selected(&analysis, &analysis.findings[0]).text,
+		       "does not know the cause. Pacemaker on bravo logged \"Resource fs cannot run anywhere\"."));
+	cib_set_pair(&reading, fs, "meta_attributes", "migration-threshold", "1");
 	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "It has failed too often"));
 	cib_set(&reading, monitor, "on-fail", "block");
 	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "on-fail=block (line 12)"));
@@ -622,6 +640,44 @@ static void pairs_of_failures_have_findings(void **unused)
 	analysis_free(&analysis);
 }
 
+static void a_watchdog_reset_is_not_called_fencing(void **unused)
+{
+	static const struct outage_event cut = {OUTAGE_ISOLATE, ALFA, OUTAGE_NONE, 0, 0};
+	struct outcome_power_off off = {ALFA, S(68), S(88), true, OUTAGE_NONE, false};
+	struct outcome_run run = {.end_ns = S(200),
+				  .event_ns = minute_ns,
+				  .placement_count = 2,
+				  .placements = moved,
+				  .power_off_count = 1,
+				  .power_offs = &off};
+	struct outcome_sequence input = {"cut-off-1", 1, &cut, "", 1, &run, OUTAGE_NONE};
+	const struct outcome outcome = outcome_of_three(&input, 1);
+
+	(void)unused;
+	assert_true(report_has(&outcome, "10.0.0.1 is reset by the watchdog"));
+	off.by = BRAVO;
+	assert_true(report_has(&outcome, "10.0.0.1 is fenced"));
+}
+
+static void a_fixable_finding_is_the_headline(void **unused)
+{
+	static const struct outage_event silent[] = {{OUTAGE_FENCING_SILENT, OUTAGE_NONE, OUTAGE_NONE, 0, 0},
+						     {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0}};
+	static const struct outage_event fails = {OUTAGE_SERVICE_FAILS, OUTAGE_NONE, 0, 1, 0};
+	struct outcome_run run = {.end_ns = S(200),
+				  .event_ns = minute_ns,
+				  .placement_count = 1,
+				  .placements = stayed,
+				  .downtime_count = 1,
+				  .downtimes = permanent};
+	struct outcome_sequence input[] = {{"no-fencing-crash-1", 2, silent, "", 1, &run, OUTAGE_NONE},
+					   {"web-fails", 1, &fails, "", 1, &run, OUTAGE_NONE}};
+	const struct outcome outcome = outcome_of_three(input, COUNT(input));
+
+	(void)unused;
+	assert_true(report_has(&outcome, "RESOURCES CAN STAY DOWN: when web fails"));
+}
+
 static void a_fence_loop_is_a_finding(void **unused)
 {
 	static const struct outage_event fails[] = {{OUTAGE_SERVICE_FAILS, OUTAGE_NONE, 0, 0, 0}};
@@ -830,6 +886,8 @@ int main(void)
 		cmocka_unit_test(rows_distinguish_own_node_from_others),
 		cmocka_unit_test(a_brief_split_includes_its_healing),
 		cmocka_unit_test(pairs_of_failures_have_findings),
+		cmocka_unit_test(a_watchdog_reset_is_not_called_fencing),
+		cmocka_unit_test(a_fixable_finding_is_the_headline),
 		cmocka_unit_test(a_fence_loop_is_a_finding),
 		cmocka_unit_test(clone_restarts_are_reported),
 		cmocka_unit_test(a_service_that_never_ran_is_reported_once),

@@ -126,22 +126,35 @@ static bool lacks_failover(const struct outage_analysis *analysis)
 	return false;
 }
 
-/* Only the first finding of each kind. Power losses get a separate line. */
+/* The finding of this kind that the summary names: the first that can be fixed, else the first; or NULL. */
+static const struct outage_finding *headline_finding(const struct outage_analysis *analysis,
+						     enum outage_problem problem)
+{
+	const struct outage_finding *best = NULL;
+
+	for (uint32_t i = 0; i < analysis->finding_count; i++) {
+		const struct outage_finding *finding = &analysis->findings[i];
+
+		if (finding->problem == problem && !is_of_one_back(analysis, finding) &&
+		    (best == NULL || finding_is_fixable(finding) > finding_is_fixable(best)))
+			best = finding;
+	}
+	return best;
+}
+
+/* One finding of each kind. Power losses get a separate line. */
 static void add_findings(struct summary_lines *lines, bool all_ran)
 {
 	struct outage_analysis *analysis = lines->analysis;
-	enum outage_problem before = PROBLEM_COUNT;
 
 	if (analysis->run_count > analysis->unfinished && analysis->group_count != 0 &&
 	    !has_problem(analysis, PROBLEM_MULTIPLE_ACTIVE))
 		add_line(lines, false, "No resource ran twice in any of the runs.");
-	for (uint32_t i = 0; i < analysis->finding_count; i++) {
-		const struct outage_finding *finding = &analysis->findings[i];
+	for (enum outage_problem problem = 0; problem < PROBLEM_COUNT; problem++) {
+		const struct outage_finding *finding = headline_finding(analysis, problem);
 
-		if (finding->problem == before || is_of_one_back(analysis, finding))
-			continue;
-		before = finding->problem;
-		add_line(lines, finding_is_fixable(finding), services_headline(analysis, finding));
+		if (finding != NULL)
+			add_line(lines, finding_is_fixable(finding), services_headline(analysis, finding));
 	}
 	if (all_ran && analysis->finding_count == 0 && analysis->run_count > analysis->unfinished &&
 	    !lacks_failover(analysis))
@@ -151,14 +164,10 @@ static void add_findings(struct summary_lines *lines, bool all_ran)
 /* Whether the summary's line on resources that stay down is about a crash and nothing else. */
 static bool headline_is_of_crash(const struct outage_analysis *analysis)
 {
-	for (uint32_t i = 0; i < analysis->finding_count; i++) {
-		const struct outage_finding *finding = &analysis->findings[i];
+	const struct outage_finding *finding = headline_finding(analysis, PROBLEM_STAYS_DOWN);
 
-		if (finding->problem == PROBLEM_STAYS_DOWN && !is_of_one_back(analysis, finding))
-			return finding->event == 0 &&
-			       analysis->outcome->sequences[finding->sequence].events[0].kind == OUTAGE_CRASH;
-	}
-	return false;
+	return finding != NULL && finding->event == 0 &&
+	       analysis->outcome->sequences[finding->sequence].events[0].kind == OUTAGE_CRASH;
 }
 
 /* The downtime after a service's node crashes, over all groups. */

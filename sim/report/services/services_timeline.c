@@ -51,10 +51,7 @@ static void add_fencing(struct timeline *timeline)
 			continue;
 		add_entry(timeline, down->from_ns,
 			  down->by == OUTAGE_NONE
-				  ? analysis_format(analysis,
-						    timeline->finding->by_watchdog ? "the watchdog resets %s"
-										   : "%s is fenced",
-						    analysis->nodes[down->node])
+				  ? analysis_format(analysis, "the watchdog resets %s", analysis->nodes[down->node])
 				  : analysis_format(analysis, "%s fences %s", analysis->nodes[down->by],
 						    analysis->nodes[down->node]));
 	}

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 #include "sim/cib/what_if.h"
 #include "sim/search/outage/outage_text.h"
@@ -26,6 +27,55 @@ static struct outage_advice suggest(const char *phrase, const char *command, con
 static struct outage_advice manual_recovery(const char *phrase, const char *command)
 {
 	return (struct outage_advice){.text = phrase, .command = command, .recovers = true};
+}
+
+static struct outage_advice guess(struct outage_advice advice)
+{
+	advice.is_guess = true;
+	return advice;
+}
+
+static const struct outcome_run *run_of(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	return &analysis->outcome->sequences[finding->sequence].runs[finding->run];
+}
+
+static bool is_down_at(const struct outcome_run *run, uint32_t service, uint64_t ns)
+{
+	for (uint32_t i = 0; i < run->downtime_count; i++)
+		if (run->downtimes[i].service == service && run->downtimes[i].from_ns < ns &&
+		    (run->downtimes[i].persists || run->downtimes[i].until_ns >= ns))
+			return true;
+	return false;
+}
+
+/* A sentence that quotes the scheduler on the finding, or "". An isolated node's view does not explain the others'. */
+static const char *quote_scheduler(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
+	const struct outage_event *event = &sequence->events[finding->event];
+	const struct outcome_run *run = run_of(analysis, finding);
+
+	for (uint32_t i = run->reason_count; i-- > 0;) {
+		const struct outcome_reason *reason = &run->reasons[i];
+
+		if (reason->event != finding->event || (event->kind == OUTAGE_ISOLATE && reason->node == event->node))
+			continue;
+		if (finding->problem == PROBLEM_STAYS_DOWN
+			    ? is_down_at(run, reason->service, outage_event_end_ns(sequence, run, finding->event))
+			    : reason->service == OUTAGE_NONE)
+			return analysis_format(analysis, " Pacemaker on %s logged \"%s\".",
+					       analysis->nodes[reason->node], reason->text);
+	}
+	return "";
+}
+
+static struct outage_advice advise_unknown(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	return suggest(analysis_format(analysis,
+				       "votesim does not know the cause.%s On a surviving node, ask Pacemaker:",
+				       quote_scheduler(analysis, finding)),
+		       "crm_resource --why", NULL);
 }
 
 /* The most likely first; the last one is the fallback. */
@@ -129,12 +179,37 @@ static const char *delay_command(struct outage_analysis *analysis, uint32_t winn
 	return *text ? without_other_delays(analysis, name, text) : "pcs stonith update DEVICE pcmk_delay_base=10s";
 }
 
+/* The fixed delay before the node is fenced; 0 unless exactly one device can do that. */
+static uint32_t fixed_delay_ms(const struct cib *cib, const char *node)
+{
+	const char *id = cib_fence_device(cib, node), *base;
+	const struct cib_element *device = id ? cib_by_id(cib->root, id) : NULL;
+
+	if (device == NULL || cib_next_fence_device(cib, id, node) != NULL)
+		return 0;
+	base = cib_value(cib, device, "instance_attributes", "pcmk_delay_base");
+	if (strchr(base, ':') != NULL) /* a value for each node */
+		return 0;
+	return cib_time_ms(base) + cib_time_ms(cib_value(cib, device, "instance_attributes", "delay"));
+}
+
+static const char *describe_equal_delays(struct outage_analysis *analysis)
+{
+	const struct outcome *outcome = analysis->outcome;
+	uint32_t ms = fixed_delay_ms(&outcome->cib, outcome->nodes[0]);
+
+	if (outcome->node_count != 2 || ms < 1000 || ms != fixed_delay_ms(&outcome->cib, outcome->nodes[1]))
+		return "";
+	return analysis_format(analysis, "The same delay of %u s applies to both nodes, so it favors neither. ",
+			       ms / 1000);
+}
+
 static struct outage_advice advise_delay(struct outage_analysis *analysis, uint32_t node)
 {
 	return suggest(analysis_format(analysis,
-				       "Choose the node that should survive, for example %s, and delay the device "
+				       "%sChoose the node that should survive, for example %s, and delay the device "
 				       "that fences it by 10 s, and no other. By then %s has fenced the other node.",
-				       analysis->nodes[node], analysis->nodes[node]),
+				       describe_equal_delays(analysis), analysis->nodes[node], analysis->nodes[node]),
 		       delay_command(analysis, node),
 		       analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
 }
@@ -169,7 +244,7 @@ static void advise_fence_race(struct outage_analysis *analysis, struct advice_li
 					 "which nodes were fenced, and when."));
 }
 
-static void advise_fence_loop(const struct outage_analysis *analysis, const struct outage_finding *finding,
+static void advise_fence_loop(struct outage_analysis *analysis, const struct outage_finding *finding,
 			      struct advice_list *candidates)
 {
 	if (has_note(analysis, "no-quorum-policy"))
@@ -186,8 +261,10 @@ static void advise_fence_loop(const struct outage_analysis *analysis, const stru
 				     "fenced node stays out until the network is repaired."));
 		return;
 	}
-	add_advice(candidates, suggest("Something fails again each time the node rejoins. Keep the node out of the "
-				       "cluster until the cause is fixed. To see what fails:",
+	add_advice(candidates, suggest(analysis_format(analysis,
+						       "votesim does not know the cause.%s Keep the node out of the "
+						       "cluster until it is fixed. To see what fails:",
+						       quote_scheduler(analysis, finding)),
 				       "crm_mon --one-shot --inactive --failcounts", NULL));
 }
 
@@ -281,24 +358,40 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, ui
 		command);
 }
 
-/* The service's monitor operation whose on-fail prevents a restart, or NULL. */
-static const struct cib_element *non_restarting_monitor(const struct outage_analysis *analysis, const char *service)
+/* Whether that many failures reach the migration-threshold of the resource, of a parent, or of rsc_defaults. */
+static bool reaches_threshold(const struct cib *cib, const struct cib_element *resource, uint32_t failures)
 {
-	static const char *const reactions[] = {"ignore", "block", "stop"};
-	const struct cib_element *top = cib_by_id(analysis->outcome->cib.root, service);
+	const struct cib_element *defaults = cib_child(cib_child(cib->root, "configuration"), "rsc_defaults");
+	const char *value = "";
+	int32_t threshold;
 
-	for (const struct cib_element *at = top; at != NULL; at = cib_walk(at, top))
-		for (size_t i = 0; cib_is(at, "op") && i < sizeof(reactions) / sizeof(*reactions); i++)
-			if (strcmp(cib_get(at, "name"), "monitor") == 0 &&
-			    strcmp(cib_get(at, "on-fail"), reactions[i]) == 0)
-				return at;
-	return NULL;
+	for (; *value == '\0' && !cib_is(resource, "resources"); resource = resource->parent)
+		value = cib_value(cib, resource, "meta_attributes", "migration-threshold");
+	if (*value == '\0' && defaults != NULL)
+		value = cib_value(cib, defaults, "meta_attributes", "migration-threshold");
+	threshold = cib_number(value, 0);
+	return threshold > 0 && (uint32_t)threshold <= failures;
 }
 
-static struct outage_advice advise_service_failure(struct outage_analysis *analysis, const struct outage_event *event)
+static const char *why_pinned(struct outage_analysis *analysis, const struct outage_finding *finding);
+
+static struct outage_advice advise_placement(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
+	const char *pinned = why_pinned(analysis, finding);
+
+	return pinned != NULL ? text_only(pinned) : advise_unknown(analysis, finding);
+}
+
+static struct outage_advice advise_service_failure(struct outage_analysis *analysis,
+						   const struct outage_finding *finding,
+						   const struct outage_event *event)
+{
+	static const char *const without_restart[] = {"ignore", "block", "stop", NULL};
+	const struct cib *cib = &analysis->outcome->cib;
 	const struct cib_service *service = &analysis->outcome->services.services[event->service];
-	const struct cib_element *monitor = non_restarting_monitor(analysis, service->id);
+	const struct cib_element *primitive = cib_by_id(cib->root, service->id);
+	uint32_t line = 0;
+	const char *on_fail = primitive ? cib_monitor_on_fail(cib, primitive, &line) : "";
 	bool hangs = event->times == 0;
 
 	if (service->monitor_ms == 0 && service->kind == CIB_PROMOTABLE)
@@ -316,16 +409,19 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 					       service->id),
 			       analysis_format(analysis, "pcs resource op add %s monitor interval=10s", service->id),
 			       analysis_format(analysis, "monitor %s=10", service->id));
-	if (monitor != NULL)
+	if (text_is_in(on_fail, without_restart))
 		return manual_recovery(analysis_format(analysis,
 						       "Pacemaker does not restart it because its monitor has "
-						       "on-fail=%s (line %u). After fixing the cause, run:",
-						       cib_get(monitor, "on-fail"), monitor->line),
+						       "on-fail=%s%s. After fixing the cause, run:",
+						       on_fail,
+						       line ? analysis_format(analysis, " (line %u)", line) : ""),
 				       "crm_resource --cleanup");
-	if (!hangs)
+	if (!hangs && primitive != NULL && reaches_threshold(cib, primitive, event->times))
 		return manual_recovery(
 			"It has failed too often on the nodes that may run it. After fixing the cause, run:",
 			"crm_resource --cleanup");
+	if (!hangs || was_fenced(analysis, finding, UINT32_MAX))
+		return advise_placement(analysis, finding);
 	if (!analysis->outcome->fences)
 		return suggest("A resource that fails to stop is not started elsewhere. With fencing, Pacemaker "
 			       "would fence the node instead. Without fencing, stop the resource manually, then run:",
@@ -408,16 +504,31 @@ static const char *why_unfenced(const struct outage_analysis *analysis, uint32_t
 	return NULL;
 }
 
+/* If so, a lack of quorum does not explain what stays down. */
+static bool starts_anything(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outcome_run *run = run_of(analysis, finding);
+	uint64_t end_ns = outage_event_end_ns(&analysis->outcome->sequences[finding->sequence], run, finding->event);
+
+	for (uint32_t i = 0; i < run->placement_count; i++)
+		if (run->placements[i].from_ns >= run->event_ns[finding->event] &&
+		    run->placements[i].from_ns < end_ns)
+			return true;
+	return false;
+}
+
 static struct outage_advice advise_stays_down(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
 	const struct outage_event *event = &events[finding->event];
 	uint32_t hit = hit_nodes(analysis, finding);
-	const char *pinned = why_pinned(analysis, finding), *unfenced = why_unfenced(analysis, hit);
+	const char *unfenced = why_unfenced(analysis, hit);
 	bool awaits_fencing = analysis->outcome->fences && hit != 0 && !was_fenced(analysis, finding, hit);
 
 	if (event->kind == OUTAGE_ONE_BACK)
-		return advise_one_back(analysis, event->node);
+		return analysis->outcome->node_count > 2 && starts_anything(analysis, finding)
+			       ? advise_placement(analysis, finding)
+			       : advise_one_back(analysis, event->node);
 	if (finding->lacks_quorum)
 		return text_only(
 			"Too few nodes remain for quorum, so they start nothing. Start more than half of the nodes.");
@@ -430,7 +541,7 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 		return text_only("Pacemaker is configured to leave resources alone: see \"Temporary states\". Until "
 				 "these are lifted, recovery is manual.");
 	if (event->kind == OUTAGE_SERVICE_FAILS)
-		return advise_service_failure(analysis, event);
+		return advise_service_failure(analysis, finding, event);
 	if (analysis->outcome->fences && unfenced != NULL)
 		return manual_recovery(
 			analysis_format(analysis,
@@ -456,10 +567,7 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 						 "an independently powered device as a second fencing level. If you "
 						 "are sure that the node is off, confirm it manually:",
 				       confirm(analysis, hit));
-	if (pinned != NULL)
-		return text_only(pinned);
-	return suggest("On a surviving node, ask Pacemaker why it does not start the resource:", "crm_resource --why",
-		       NULL);
+	return advise_placement(analysis, finding);
 }
 
 /* A symmetrical ordering constraint can deadlock a move. */
@@ -471,12 +579,13 @@ static void advise_ordering(struct outage_analysis *analysis, const struct outag
 	for (uint32_t i = 0; !finding->unavoidable && i < cib->note_count; i++)
 		if (strcmp(cib->notes[i].code, "two-way-order") == 0)
 			add_advice(candidates,
-				   suggest(analysis_format(analysis,
+				   guess(suggest(
+					   analysis_format(analysis,
 							   "Pacemaker schedules the move but deadlocks, because the "
 							   "ordering constraint %s also applies in reverse.",
 							   cib->notes[i].id),
 					   cib->notes[i].pcs,
-					   analysis_format(analysis, "one-way %s", cib->notes[i].id)));
+					   analysis_format(analysis, "one-way %s", cib->notes[i].id))));
 }
 
 static bool has_utilization(const struct outage_analysis *analysis, const struct outage_finding *finding)
@@ -501,11 +610,12 @@ static void advise_capacity(const struct outage_analysis *analysis, const struct
 
 	if (!finding->unavoidable && strategy != NULL && strcmp(cib_get(strategy, "value"), "default") != 0 &&
 	    has_utilization(analysis, finding))
-		add_advice(candidates, suggest("The remaining nodes lack the capacity for all resources. Increase "
-					       "their capacity or run fewer resources; priority decides which are "
-					       "placed first. Alternatively, make Pacemaker ignore utilization:",
-					       "pcs property set placement-strategy=default",
-					       "property placement-strategy=default"));
+		add_advice(candidates,
+			   guess(suggest("The remaining nodes lack the capacity for all resources. Increase "
+					 "their capacity or run fewer resources; priority decides which are "
+					 "placed first. Alternatively, make Pacemaker ignore utilization:",
+					 "pcs property set placement-strategy=default",
+					 "property placement-strategy=default")));
 }
 
 static void advise_stale_data(const struct outage_analysis *analysis, const struct outage_finding *finding,
@@ -602,10 +712,12 @@ struct outage_advice advice_selected(struct outage_analysis *analysis, const str
 
 	if (finding->advice == ADVICE_COMBINED)
 		return advice_combine(analysis, list, count);
-	if (finding->advice < count)
-		return list[finding->advice];
-	return suggest("votesim knows of no setting that fixes this. Ask Pacemaker on a surviving node:",
-		       "crm_resource --why", NULL);
+	if (finding->advice >= count)
+		return advise_unknown(analysis, finding);
+	if (list[finding->advice].is_guess && finding->trial != ADVICE_HELPS)
+		list[finding->advice].text = analysis_format(analysis, "This cause is a guess, not verified. %s",
+							     list[finding->advice].text);
+	return list[finding->advice];
 }
 
 const char *describe_trial(struct outage_analysis *analysis, const struct outage_finding *finding)

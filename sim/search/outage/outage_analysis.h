@@ -88,6 +88,7 @@ struct split_fencing {
 	enum outage_kind kind; /* one for which outage_is_split() is true */
 	uint32_t partition;    /* node mask of one side */
 	uint32_t fenced;       /* node mask */
+	uint32_t reset;        /* those of them that their own watchdog reset */
 	uint32_t seen, of;     /* this result occurred in `seen` of `of` runs */
 };
 

@@ -500,14 +500,14 @@ const struct outcome_run *analysis_unsettled_run(const struct outage_analysis *a
 
 /* ---- fencing after a split ---- */
 
-static uint32_t fenced_after(const struct outcome_sequence *sequence, const struct outcome_run *run)
+static uint32_t fenced_after(const struct outcome_sequence *sequence, const struct outcome_run *run, bool by_watchdog)
 {
 	uint64_t until_ns = outage_event_end_ns(sequence, run, 0);
 	uint32_t nodes = 0;
 
 	for (uint32_t i = 0; i < run->power_off_count; i++)
 		if (run->power_offs[i].fenced && run->power_offs[i].from_ns >= run->event_ns[0] &&
-		    run->power_offs[i].from_ns < until_ns)
+		    run->power_offs[i].from_ns < until_ns && (run->power_offs[i].by == OUTAGE_NONE) == by_watchdog)
 			nodes |= 1u << run->power_offs[i].node;
 	return nodes;
 }
@@ -517,16 +517,18 @@ static void add_split(struct outage_analysis *analysis, const struct outcome_seq
 {
 	const struct outage_event *cut = &sequence->events[0];
 	uint32_t partition = cut->kind == OUTAGE_ISOLATE ? 1u << cut->node : cut->partition;
-	uint32_t fenced = fenced_after(sequence, run), i = 0;
+	uint32_t reset = fenced_after(sequence, run, true), fenced = reset | fenced_after(sequence, run, false),
+		 i = 0;
 
 	partition = partition & 1 ? partition : all_nodes(analysis) & ~partition;
 	while (i < analysis->split_count &&
 	       (analysis->splits[i].partition != partition || analysis->splits[i].fenced != fenced ||
+		analysis->splits[i].reset != reset ||
 		(analysis->splits[i].kind == OUTAGE_BRIEF_SPLIT) != (cut->kind == OUTAGE_BRIEF_SPLIT)))
 		i++;
 	if (i == analysis->split_count)
-		analysis->splits[analysis->split_count++] =
-			(struct split_fencing){.kind = cut->kind, .partition = partition, .fenced = fenced};
+		analysis->splits[analysis->split_count++] = (struct split_fencing){
+			.kind = cut->kind, .partition = partition, .fenced = fenced, .reset = reset};
 	analysis->splits[i].seen++;
 }
 

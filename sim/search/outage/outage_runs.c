@@ -294,6 +294,7 @@ static void store_run(struct outcome *outcome, struct outcome_sequence *sequence
 	run.overlaps = copy_to_outcome(outcome, run.overlaps, run.overlap_count, sizeof *run.overlaps);
 	run.stales = copy_to_outcome(outcome, run.stales, run.stale_count, sizeof *run.stales);
 	run.power_offs = copy_to_outcome(outcome, run.power_offs, run.power_off_count, sizeof *run.power_offs);
+	run.reasons = copy_to_outcome(outcome, run.reasons, run.reason_count, sizeof *run.reasons);
 	sequence->runs[sequence->run_count++] = run;
 	outcome->virtual_ns += run.end_ns;
 }

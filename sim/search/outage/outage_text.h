@@ -49,6 +49,7 @@ struct outage_advice {
 	const char *command;          /* shell command, or NULL */
 	const char *change;           /* the equivalent argument of --try, or NULL */
 	bool recovers;                /* the command is run after the failure, to recover from it */
+	bool is_guess;                /* the text names a cause that only a trial can confirm */
 	const char *also[ADVICE_MAX]; /* further arguments of --try; NULL-terminated */
 };
 /* Fills `list` with the candidates, the most likely first, and returns their number. */

@@ -72,8 +72,14 @@ struct outcome_power_off { /* a node without power */
 	uint32_t node;
 	uint64_t from_ns, until_ns;
 	bool fenced; /* false: caused by the fault sequence */
-	uint32_t by; /* the node that requested the fencing; OUTAGE_NONE: unknown, or its own watchdog */
+	uint32_t by; /* the node that requested the fencing; OUTAGE_NONE: its own watchdog, if fenced */
 	bool persists;
+};
+
+struct outcome_reason {   /* the last explanation that a node's scheduler logged during an event */
+	uint32_t service; /* why it is stopped or blocked; OUTAGE_NONE: why a node is fenced */
+	uint32_t node, event;
+	char text[200];
 };
 
 /* One fault sequence with one seed. */
@@ -90,6 +96,8 @@ struct outcome_run {
 	struct outcome_overlap *overlaps;
 	struct outcome_stale *stales; /* one for each service at most */
 	struct outcome_power_off *power_offs;
+	uint32_t reason_count;
+	struct outcome_reason *reasons;
 };
 
 struct outcome_sequence {

@@ -24,6 +24,7 @@ struct service_record {
 	uint32_t fenced_by[OUTAGE_NODES_MAX]; /* 1 + the node that requested the pending fencing */
 	bool is_fenced[OUTAGE_NODES_MAX];
 	bool has_begun, has_ended;
+	uint32_t event; /* the latest */
 	uint64_t now_ns;
 	struct outcome_run *run;
 };
@@ -159,11 +160,11 @@ static void set_serving(struct service_record *record, uint32_t service, uint32_
 	track_downtime(record, service);
 }
 
-/* The name may be followed by more words. */
+/* The name may be followed by an instance number, or by more words. */
 static uint32_t find_service(const struct service_record *record, const char *text)
 {
 	const struct cib_services *services = &record->settings->outcome->services;
-	size_t length = strcspn(text, " ");
+	size_t length = strcspn(text, " :");
 
 	for (uint32_t i = 0; i < services->count; i++)
 		if (strlen(services->services[i].id) == length && memcmp(services->services[i].id, text, length) == 0)
@@ -226,6 +227,49 @@ static void power_on(struct service_record *record, uint32_t node)
 	record->is_fenced[node] = false;
 }
 
+/* ---- the scheduler's log ---- */
+
+static const char *next_word(const char *text)
+{
+	text += strcspn(text, " ");
+	return text + strspn(text, " ");
+}
+
+static void keep_reason(struct service_record *record, uint32_t service, uint32_t node, const char *text)
+{
+	struct outcome_run *run = record->run;
+	struct outcome_reason reason = {.service = service, .node = node, .event = record->event};
+	uint32_t at = 0;
+
+	for (size_t size = 0; *text != '\0' && size + 1 < sizeof reason.text; text++)
+		if (*text != ' ' || (text[1] != ' ' && text[1] != '\0')) /* the log aligns columns */
+			reason.text[size++] = *text;
+	while (at < run->reason_count && (run->reasons[at].service != service || run->reasons[at].node != node ||
+					  run->reasons[at].event != reason.event))
+		at++;
+	if (at == run->reason_count)
+		run->reasons = doubled(run->reasons, run->reason_count++, sizeof *run->reasons);
+	run->reasons[at] = reason;
+}
+
+/* "Resource ip cannot run anywhere", "Actions: Start ip ( alfa ) due to ...", "Cluster node alfa will be fenced: ..." */
+static void observe_log(struct service_record *record, const struct observation *seen)
+{
+	const char *text = strncmp(seen->text, "pacemaker-schedulerd ", 21) == 0 ? strstr(seen->text, ": ") : NULL;
+	uint32_t service;
+
+	if (text == NULL || !record->has_begun)
+		return;
+	text = next_word(text);
+	text = strncmp(text, "Actions: ", 9) == 0 ? next_word(text) : text;
+	service = find_service(record, next_word(text));
+	if (strstr(text, " will be fenced") != NULL)
+		keep_reason(record, OUTAGE_NONE, seen->node, text);
+	else if (service != NONE &&
+		 (strstr(text, " due to ") != NULL || strstr(text, " cannot run anywhere") != NULL))
+		keep_reason(record, service, seen->node, text);
+}
+
 /* ---- the fault sequence ---- */
 
 static void observe_step(struct service_record *record, uint32_t step)
@@ -233,8 +277,10 @@ static void observe_step(struct service_record *record, uint32_t step)
 	const struct record_settings *settings = record->settings;
 
 	for (uint32_t i = 0; i < settings->sequence->event_count; i++)
-		if (settings->script->steps[i] == step)
+		if (settings->script->steps[i] == step) {
 			record->run->event_ns[i] = record->now_ns;
+			record->event = i;
+		}
 	if (step == settings->script->steps[0]) {
 		record->has_begun = true;
 		for (uint32_t i = 0; i < settings->outcome->services.count; i++)
@@ -277,6 +323,9 @@ static void observe_services(void *ctx, const struct world_view *view, const str
 		break;
 	case OBSERVE_RESOURCE:
 		observe_resource(record, seen);
+		break;
+	case OBSERVE_LOG:
+		observe_log(record, seen);
 		break;
 	case OBSERVE_FENCED:
 		record->is_fenced[seen->node] = seen->number != POWER_ON;
@@ -339,6 +388,7 @@ static void free_run(void *left)
 	free(run->overlaps);
 	free(run->stales);
 	free(run->power_offs);
+	free(run->reasons);
 	free(run);
 }
 

@@ -155,11 +155,36 @@ static void fencing_ends_all_placements(void **state)
 	record_watcher.free(run);
 }
 
+static void scheduler_logs(const char *text)
+{
+	observe(30, (struct observation){.kind = OBSERVE_LOG, .node = BRAVO, .text = text});
+}
+
+static void the_last_reason_of_the_scheduler_is_kept(void **state)
+{
+	struct outcome_run *run;
+
+	(void)state;
+	scheduler_logs("pacemaker-schedulerd info: Resource db:1 cannot run anywhere");
+	scheduler_logs("pacemaker-schedulerd info: Resource ip cannot run anywhere");
+	scheduler_logs("pacemaker-schedulerd notice: Actions: Stop       ip     (  alfa )  due to node availability");
+	scheduler_logs("pacemaker-schedulerd info: Leave   ip (Stopped)");
+	scheduler_logs("pacemaker-controld info: Resource ip cannot run anywhere");
+	scheduler_logs("pacemaker-schedulerd warning: Cluster node alfa will be fenced: ip failed there");
+	run = finish(90);
+	assert_int_equal(run->reason_count, 3);
+	assert_int_equal(run->reasons[0].service, DB);
+	assert_string_equal(run->reasons[1].text, "Stop ip ( alfa ) due to node availability");
+	assert_int_equal(run->reasons[2].service, OUTAGE_NONE);
+	record_watcher.free(run);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(a_split_causes_an_overlap, begin),
 		cmocka_unit_test_setup(failover_to_a_current_replica_is_not_stale, begin),
+		cmocka_unit_test_setup(the_last_reason_of_the_scheduler_is_kept, begin),
 		cmocka_unit_test_setup(fencing_ends_all_placements, begin),
 	};
 
