@@ -52,8 +52,9 @@ static const char *pasted_in_line(const char *line, size_t size)
 		return "this line has the markup of a mail or a forum: remove it";
 	while (word < size && line[word] != ' ' && line[word] != '\t')
 		word++;
-	if (user && user < line + word && (memchr(line, '#', size) || memchr(line, '$', size)))
-		return "this line looks like a shell's prompt: remove it";
+	if ((user && user < line + word && (memchr(line, '#', size) || memchr(line, '$', size))) ||
+	    (word < size && ((word == 1 && *line == '$') || (word == 3 && memcmp(line, "cat", 3) == 0))))
+		return "this line looks like a shell command that was pasted with the file: remove it, and try again";
 	return NULL;
 }
 

@@ -64,6 +64,15 @@ static void find_heartbeat(const struct unsimulated_cluster *cluster, struct uns
 		    failures.value, (unsigned long long)times.token_ms, (unsigned long long)timeout_ms);
 }
 
+bool unsimulated_has_heartbeats(const struct conf_map *map, const struct totem *totem, uint32_t nodelist_count)
+{
+	const struct unsimulated_cluster cluster = {.map = map, .totem = totem, .nodelist_count = nodelist_count};
+	struct unsimulated found = {0};
+
+	find_heartbeat(&cluster, &found);
+	return found.count != 0;
+}
+
 static void find_send_join(const struct unsimulated_cluster *cluster, struct unsimulated *found)
 {
 	const struct given delay = given_option(cluster, TOTEM_SEND_JOIN, 0);

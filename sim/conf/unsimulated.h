@@ -26,4 +26,12 @@ struct unsimulated_cluster {
 
 void unsimulated_find(const struct unsimulated_cluster *cluster, struct unsimulated *found);
 
+/* Whether daemons that start with this corosync.conf use totem's heartbeats. map may be NULL. */
+bool unsimulated_has_heartbeats(const struct conf_map *map, const struct totem *totem, uint32_t nodelist_count);
+
+/* A defect of corosync: see "A reload with totem's heartbeats" in defects.md. */
+#define HEARTBEAT_RELOAD_WARNING                                                                                    \
+	"With heartbeat_failures_allowed, restart corosync on each node to raise token: after a reload, rings can " \
+	"form again and again."
+
 #endif

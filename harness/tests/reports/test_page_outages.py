@@ -162,6 +162,28 @@ def test_qnetd_fails_with_its_node(program, tmp_path, host, expected):
     assert expected in in_short(report) and "qnetd may decide before" not in words(report.stdout)
 
 
+def test_one_node_with_qnetd_is_enough_after_a_power_outage(program, tmp_path):
+    assert "wait for 2 votes. The QDevice votes only once" in words(explore(program, tmp_path, with_server("10.0.0.2"), *SHALLOW).stdout)
+
+
+@pytest.mark.parametrize("failures, is_used", [(0, False), (2, True), (5, False)])
+def test_a_longer_token_with_heartbeats_needs_a_restart(program, tmp_path, failures, is_used):
+    warning = "restart corosync on each node to raise token"
+    text = pve(3, totem=f"  token: 3000\n  heartbeat_failures_allowed: {failures}\n")
+    assert (warning in words(explore(program, tmp_path, text, *SHALLOW).stdout)) == is_used
+    for token in 2000, 5000:
+        (tmp_path / "b.conf").write_text(pve(3, totem=f"  token: {token}\n"))
+        comparison = explore(program, tmp_path, text, "--compare", "b.conf", *SHALLOW).stdout
+        assert (warning in words(comparison)) == (is_used and token > 3000)
+
+
+@pytest.mark.parametrize("line", ["root@pve1:~# cat /etc/pve/corosync.conf", "[root@n1 ~]# cat corosync.conf", "$ cat corosync.conf", "cat corosync.conf"])
+def test_a_pasted_command_is_named(program, tmp_path, line):
+    (tmp_path / "c.conf").write_text(f"{line}\n{pve(3)}")
+    done = votesim(program, "explore", "c.conf", cwd=tmp_path)
+    assert done.returncode == 2 and "c.conf:1: " in done.stderr and "a shell command that was pasted with the file" in done.stderr
+
+
 def test_harmless_settings_get_no_warning(program, tmp_path):
     text = with_link("knet_ping_interval: 200\nknet_ping_timeout: 5000").replace(
         "secauth: on", "secauth: on\ntoken: 3000\nnetmtu: 9000\nsend_join: 80\nheartbeat_failures_allowed: 5")

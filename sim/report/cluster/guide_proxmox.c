@@ -225,6 +225,11 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 
 	if (needed > n) {
 		text = text_format("No guest starts automatically, even when all nodes are back.");
+	} else if (cluster->page->served && device_server_node(cluster->page->scenario) != SERVER_ON_NO_NODE &&
+		   cluster->page->answer.survive.rows[SURVIVE_RETURN].best < needed) {
+		text = text_format("Guests with \"start at boot\" wait for %u votes. The QDevice votes only once the "
+				   "node with qnetd is up.",
+				   cluster->page->settings.quorum);
 	} else if (!cluster->page->classes.equal_votes && !cluster->page->served &&
 		   cluster->page->answer.survive.rows[SURVIVE_RETURN].best < needed) {
 		text = text_format("Guests with \"start at boot\" wait until nodes with %u votes are up.",

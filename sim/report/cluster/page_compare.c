@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/judge/rules.h"
 #include "sim/conf/conf_peers.h"
+#include "sim/conf/unsimulated.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/unique_names.h"
 #include "sim/search/survey/causes.h"
@@ -404,6 +405,8 @@ static void compare_settings(struct pair *pair)
 	differ |= compare_other_totem_keys(pair);
 	differ |= compare_devices(pair);
 	differ |= compare_peers(pair);
+	if (outages_have_heartbeats(a) && scenario_token_ms(b->scenario) > scenario_token_ms(a->scenario))
+		doc_item(pair->doc->last, DOC_WARNING, "!", "%s", HEARTBEAT_RELOAD_WARNING);
 	say_same(pair, differ);
 }
 

@@ -5,6 +5,7 @@
 
 #include "sim/conf/knet_settings.h"
 #include "sim/conf/totem_options.h"
+#include "sim/conf/unsimulated.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/scenario/network_address.h"
 #include "sim/scenario/node_overrides.h"
@@ -140,6 +141,14 @@ static bool may_have_old_default(const struct scenario *scenario)
 	       !conf_may_be_corosync2(conf) && conf->maker != CONF_MAKER_PCS;
 }
 
+bool outages_have_heartbeats(const struct page *page)
+{
+	const struct scenario *scenario = page->scenario;
+
+	return unsimulated_has_heartbeats(scenario->conf ? &scenario->conf->map : NULL, &scenario->totem,
+					  scenario->nodelist_count);
+}
+
 void outages_add_section(const struct page *page, struct doc_node *doc)
 {
 	struct doc_node *section, *table;
@@ -158,6 +167,8 @@ void outages_add_section(const struct page *page, struct doc_node *doc)
 		      scenario_has_knet(page->scenario) ? " The limits include the time that knet needs to bring a "
 							  "link up again; real ones can be 5 % shorter."
 							: "");
+	if (outages_have_heartbeats(page))
+		doc_paragraph(section, DOC_WARNING, "%s", HEARTBEAT_RELOAD_WARNING);
 	if (may_have_old_default(page->scenario))
 		doc_paragraph(
 			section, DOC_PLAIN,

@@ -13,6 +13,7 @@ const char *outages_network_text(const struct page *page);
 bool outages_survives_network(const struct page *page);
 
 void outages_add_summary(const struct page *page, struct doc_node *section);
+bool outages_have_heartbeats(const struct page *page);
 void outages_add_section(const struct page *page, struct doc_node *doc);
 void outages_add_not_simulated(const struct page *page, struct doc_node *section);
 /* lead: what each paragraph begins with. */
