@@ -114,7 +114,8 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 	} else if (stamp_read(line, strlen(line), &stamp)) {
 		const char *host = host_word(line + stamp.size);
 
-		if (is_program(host, next_word(host), entry))
+		/* journalctl --no-hostname prints the program right after the time. */
+		if (ends_with_colon(host) ? is_program(NULL, host, entry) : is_program(host, next_word(host), entry))
 			symptom_parse(record, entry->source, entry->text, fact);
 		if (!record->is_lenient && fact->kind != FACT_FENCED)
 			fact->kind = FACT_NONE;
