@@ -73,6 +73,9 @@ def later(seconds: int, lines: list[tuple[int, str]]) -> list[tuple[int, str]]:
 
 
 CONGESTED = [RETRANSMITS[0], (100, LATE), (200, RETRANSMITS[0][1]), *later(300, LOSES_3 + GETS_3), down(450, 2), up(452, 2)]
+ALLEGEDLY = "pacemaker-controld[92]: crit: We were allegedly just fenced by db2 for db2!"
+BACK_AND_FENCED = [*LOSES_3, (18, PLANS.format(3)), *GETS_3, *later(30, LOSES_3), (60, FENCED.format(3)),
+                   (60, "pacemaker-controld[92]: notice: Peer db3 was terminated (reboot) by db1: OK")]
 
 CASES = {
     "congestion": (log("db1", *CONGESTED), [("packet-loss", [3], "likely")]),
@@ -87,7 +90,7 @@ CASES = {
     "only the lines of one link": (log("db1", down(5, 2), up(200, 2)), [("link-failure", [2], "likely")]),
     "the id from Pacemaker": (log("db1", (1, "crmd[9]: notice: Node db2 state is now lost | nodeid=2 previous=member"), (2, PLANS.format(2))),
                               [("fencing", [2], "certain")]),
-    "the loser of a fence race": (log("db1", *FENCES[:-1], (19, "sbd[6]: notice: Received command reset from db2")), [("fence-race", [2], "likely")]),
+    "the loser of a fence race": (log("db1", *FENCES[:-1], (19, "sbd[6]: notice: Received command reset from db2")), [("fence-race", [1, 2], "likely")]),
     "a new address": (log("db1", (1, "[CFG   ] Cannot configure new interface definitions: To reconfigure")), [("bad-configuration", [], "certain")]),
     "a split, without lists of members": ("".join(log(f"db{i}", (13, TOKEN), ring(17, f"{i}.d", "", f" left: {3 - i}")[1]) for i in (1, 2)),
                                           [("network-outage", [2], "certain")]),
@@ -177,7 +180,17 @@ CASES = {
     "a guest's interface": (log("db3", (10, "NetworkManager[9]: <info> device (vnet4): state change: activated -> unmanaged"),
                                 (10, "systemd-networkd[8]: veth1a2b: Lost carrier"), *CUT_OFF), [("network-outage", [3], "likely")]),
     "retransmits, then silence": (log("db1", *RETRANSMITS, *[(second + 20, line) for second, line in LOSES_3]), [("packet-loss", [3], "guess")]),
-    "sbd's disk, then a boot": (log("db1", SBD_DISK, (200, BOOT)), [("sbd", [], "certain"), ("watchdog", [], "likely")]),
+    "sbd's disk, then a boot": (log("db1", SBD_DISK, (200, BOOT)), [("watchdog", [], "likely")]),
+    "sbd's disk, then its reset": (log("db3", *ring(0, "1.9", "1 2 3", " joined: 1 2"), SBD_DISK, (9, "sbd[60]: emerg: Rebooting system: reboot"))
+                                   + log("db1", *LOSES_3), [("watchdog", [3], "certain")]),
+    "sbd's disk on another node": (log("db2", SBD_DISK) + log("db1", (9, "sbd[60]: emerg: Rebooting system: reboot")),
+                                   [("sbd", [], "certain"), ("watchdog", [], "certain")]),
+    "allegedly fenced": (log("db1", (5, FENCED.format(1)), (5, ALLEGEDLY)), [("fencing", [], "certain")]),
+    "allegedly fenced, after a split": (log("db1", *FENCES[:-2], *ring(40, "1.11", "1 2", " joined: 2"), (40, FENCED.format(1)), (40, ALLEGEDLY)),
+                                        [("fence-race", [1, 2], "likely")]),
+    "back, and then fenced": (log("db1", *BACK_AND_FENCED), [("network-outage", [3], "guess")]),
+    "back, fenced, and lost again later": (log("db1", *BACK_AND_FENCED, *later(200, GETS_3), *later(400, LOSES_3)),
+                                           [("network-outage", [3], "guess"), ("unknown", [3], "guess")]),
     "sbd's disk, and a boot much later": (log("db1", SBD_DISK, (3000, BOOT)), [("sbd", [], "certain")]),
     "pmxcfs starts before corosync": (log("db1", (1, NO_COROSYNC), *ring(5, "1.d", "1 2", " joined: 2")), []),
     "unfencing": (log("db1", *ring(5, "1.d", "1 2", " joined: 2"), (6, "crmd[9]: notice: Requesting fencing (on) of node db2"),
@@ -293,10 +306,56 @@ def test_no_claim_that_the_log_does_not_support(program, tmp_path, lines, claim)
     assert incidents and claim not in json.dumps(incidents)
 
 
+@pytest.mark.parametrize("has_host", [True, False])
+def test_the_survivor_of_two_has_not_left(program, tmp_path, has_host):
+    text = log("db1", CARD, *FENCES)
+    incident, = pasted(program, tmp_path, text if has_host else text.replace(" db1 ", " "))["incidents"]
+    assert incident["summary"].endswith("interface went down; then db2 (node 2) was fenced")
+    assert "The two sides are still apart when the logs end." in incident["effects"] and "left the" not in " ".join(incident["effects"])
+
+
+def test_a_journal_without_host_names(program, tmp_path):
+    text, expected = CASES["sbd"]
+    assert causes(pasted(program, tmp_path, text.replace(" db3 ", " "))) == expected
+
+
+def test_a_split_names_the_fenced_side(program, tmp_path):
+    other = log("db2", (13, TOKEN), *ring(17, "2.d", "2", " left: 1", "1"))
+    for text in log("db1", *FENCES) + other, other + log("db1", *FENCES):
+        incident, = pasted(program, tmp_path, text)["incidents"]
+        assert incident["summary"].endswith("lost each other; then db2 (node 2) was fenced")
+
+
+@pytest.mark.parametrize("consensus, token", [(1, 1000), (6, 5000), (12, 10000)])
+def test_the_token_follows_from_the_wait_for_consensus(program, tmp_path, consensus, token):
+    lines = [COROSYNC_2[0], *later(consensus - 2, COROSYNC_2[1:]),
+             (consensus + 4, "[TOTEM ] A new membership (10.1.1.1:92) was formed. Members joined: 2")]
+    assert f"(now {token}, presumably)" in pasted(program, tmp_path, log("db1", *lines))["incidents"][0]["prevention"][0]
+
+
+def test_congestion_says_whether_a_node_left(program, tmp_path):
+    for lines, has_left in (CONGESTED[:3], False), (CONGESTED[:3] + later(300, LOSES_3), True):
+        effects = " ".join(pasted(program, tmp_path, log("db1", *lines))["incidents"][0]["effects"])
+        assert ("no node leaving" in effects) != has_left
+
+
+def test_a_log_without_an_id_may_be_that_of_any_member(program, tmp_path):
+    (tmp_path / "a.log").write_text(log("db1", *LOSES_3))
+    assert "No log is known to be from nodes 1, 2 and 3." in votesim(program, "diagnose", "a.log", cwd=tmp_path).stdout
+
+
+@pytest.mark.parametrize("failures", [0, 2])
+def test_a_longer_token_with_heartbeats_needs_a_restart(program, tmp_path, failures):
+    (tmp_path / "c.conf").write_text(CONF.replace("version: 2", f"version: 2\nheartbeat_failures_allowed: {failures}"))
+    (tmp_path / "a.log").write_text(log("vm3", *PAUSE))
+    advice = " ".join(diagnose(program, tmp_path, "--conf", "c.conf", "a.log")["incidents"][0]["prevention"])
+    assert "With token: 5000" in advice and ("restart corosync" in advice) == bool(failures)
+
+
 def test_fencing_is_an_effect(program, tmp_path):
     incident, = pasted(program, tmp_path, log("db1", *FENCES))["incidents"]
     assert incident["summary"].endswith("then it was fenced")
-    assert "db1 (node 1) kept quorum alone and fenced its peer, so two_node or a quorum device is on." in incident["effects"]
+    assert "db1 (node 1) fenced its peer while alone, so two_node or a quorum device is probably on." in incident["effects"]
 
 
 @pytest.mark.parametrize("line, summary", [

@@ -135,7 +135,8 @@ static bool is_fence_of(const struct departure *departure, const struct log_even
 	const struct log_node *target =
 		fence->fact->name ? timeline_node_named(departure->timeline, fence->fact->name) : fence->node;
 
-	return target ? target == node : !node->name && departure->ring->fact->left.count == 1;
+	return target ? target == node
+		      : !node->name && node != departure->ring->node && departure->ring->fact->left.count == 1;
 }
 
 /* Returns the last thing known of its fencing, or FACT_NONE. */
@@ -149,7 +150,11 @@ static enum fact_kind note_fencing(const struct departure *departure, struct inc
 	EACH_EVENT(departure->timeline, fence, query)
 	{
 		/* A fencing that has been decided continues, even if the node comes back. */
-		if (fence->ms - SLACK_MS > incident->end_ms && !(last && last->fact->kind == FACT_FENCE_PLANNED))
+		bool continues =
+			last && (last->fact->kind == FACT_FENCE_PLANNED ||
+				 (last->fact->kind == fence->fact->kind && fence->ms - last->ms <= SLACK_MS));
+
+		if (fence->ms - SLACK_MS > incident->end_ms && !continues)
 			break;
 		if (!is_fence_of(departure, fence, node))
 			continue;
@@ -171,7 +176,7 @@ static enum fact_kind note_fencing(const struct departure *departure, struct inc
 	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 &&
 	    departure->ring->fact->list.count == 1 && last->node != node && !incident->cost_quorum)
 		incident_note(departure->diagnosis, &incident->effects,
-			      "%s kept quorum alone and fenced its peer, so two_node or a quorum device is on.",
+			      "%s fenced its peer while alone, so two_node or a quorum device is probably on.",
 			      label(departure, last->node));
 	if (last && last->fact->kind == FACT_FENCE_FAILED)
 		incident->remedy = FENCING_REMEDY;
@@ -389,6 +394,28 @@ static void note_quorum(const struct departure *departure, struct incident *inci
 			      timeline_labels(departure->timeline, &lost));
 }
 
+/* Of two equal sides that both kept running, neither is the one that left. */
+static bool is_even_split(const struct departure *departure, const struct incident *incident)
+{
+	return 2 * departure->ring->fact->left.count == departure->timeline->cluster_size &&
+	       (incident->cause == CAUSE_FENCE_RACE ||
+		(incident->cause == CAUSE_NETWORK && incident->confidence != CONFIDENCE_GUESS));
+}
+
+static void note_separation(const struct departure *departure, struct incident *incident,
+			    const struct log_event *back)
+{
+	if (!back)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "The two sides are still apart when the logs end.");
+	else if (back == departure->ring || departure->timeline->lacks_times)
+		incident_note(departure->diagnosis, &incident->effects, "The two sides formed one ring again.");
+	else
+		incident_note(departure->diagnosis, &incident->effects,
+			      "The two sides formed one ring again %s later.",
+			      timeline_duration(departure->timeline, back->ms - departure->ring->ms));
+}
+
 static void note_absence(const struct departure *departure, struct incident *incident, const struct log_node *node,
 			 const struct log_event *back)
 {
@@ -396,7 +423,9 @@ static void note_absence(const struct departure *departure, struct incident *inc
 	bool is_one = incident->nodes.count < 2;
 	const char *who = is_one ? label(departure, node) : timeline_labels(timeline, &incident->nodes);
 
-	if (back == departure->ring)
+	if (is_even_split(departure, incident))
+		note_separation(departure, incident, back);
+	else if (back == departure->ring)
 		incident_note(departure->diagnosis, &incident->effects,
 			      "%s dropped out of the membership, and rejoined.", who);
 	else if (!back)
@@ -543,8 +572,9 @@ static bool explain_by_lost_race(const struct departure *departure, struct incid
 	const struct event_query query = {KIND(FACT_FENCED), ring->node, ring->ms, ring->ms + STOP_MS};
 
 	EACH_EVENT(departure->timeline, fence, query)
-	if (!fence->fact->name && departure->timeline->cluster_size == 2) {
+	if (is_fence_of(departure, fence, ring->node) && departure->timeline->cluster_size == 2) {
 		incident_cite(incident, fence);
+		incident_add_node(departure->diagnosis, incident, ring->node);
 		incident_conclude(departure->diagnosis, incident, CAUSE_FENCE_RACE, CONFIDENCE_LIKELY,
 				  "%s and %s lost each other while both were running, and %s lost the fence race",
 				  label(departure, ring->node), label(departure, node), label(departure, ring->node));
@@ -597,18 +627,42 @@ static void note_dead_link(const struct departure *departure, struct incident *i
 	}
 }
 
+static const char *fencing_outcome(const struct departure *departure, enum fact_kind fencing, const char *who)
+{
+	if (fencing == FACT_FENCED)
+		return diagnosis_text(departure->diagnosis, "then %s was fenced", who);
+	if (fencing == FACT_FENCE_FAILED)
+		return diagnosis_text(departure->diagnosis, "fencing %s failed, so its resources did not move", who);
+	return NULL;
+}
+
+/* Of two nodes, either can be fenced, whichever had the fault. */
+static void add_peer_fencing(const struct departure *departure, struct incident *incident, struct log_node *peer)
+{
+	enum fact_kind fencing;
+	const char *outcome;
+
+	if (departure->timeline->cluster_size != 2 || !is_even_split(departure, incident))
+		return;
+	fencing = note_fencing(departure, incident, peer, departure->begin_ms);
+	outcome = fencing_outcome(departure, fencing, label(departure, peer));
+	if (outcome && incident->cause != CAUSE_FENCE_RACE)
+		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
+}
+
 /* What the administrator has noticed belongs into the summary. */
-static void add_outcome(const struct departure *departure, struct incident *incident, enum fact_kind fencing)
+static void add_outcome(const struct departure *departure, struct incident *incident, const struct log_node *node,
+			enum fact_kind fencing)
 {
 	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - 60 * MINUTE_MS,
 					   departure->ring->ms + STOP_MS};
 	const struct log_event *lost = timeline_last(departure->timeline, device);
-	const char *outcome = fencing == FACT_FENCED         ? "then it was fenced"
-			      : fencing == FACT_FENCE_FAILED ? "fencing it failed, so its resources did not move"
-			      : !incident->cost_quorum       ? NULL
-			      : lost && !lost->is_explained ? "without the quorum device's vote, the rest lost quorum"
-							    : "the rest had too few votes for quorum";
+	const char *outcome = fencing_outcome(departure, fencing,
+					      is_even_split(departure, incident) ? label(departure, node) : "it");
 
+	if (!outcome && incident->cost_quorum)
+		outcome = lost && !lost->is_explained ? "without the quorum device's vote, the rest lost quorum"
+						      : "the rest had too few votes for quorum";
 	if (outcome)
 		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
 }
@@ -658,7 +712,8 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 	}
 	if (incident->cause == CAUSE_UNKNOWN || incident->cause == CAUSE_NETWORK)
 		note_dead_link(departure, incident, node);
-	add_outcome(departure, incident, fencing);
+	add_outcome(departure, incident, node, fencing);
+	add_peer_fencing(departure, incident, departure->ring->node);
 	note_absence(departure, incident, node, back);
 	explain_absence(departure, incident, node);
 }
@@ -711,7 +766,8 @@ static void explain_own_side(const struct departure *departure)
 			explain_by_network(departure, incident, node, has_both_sides);
 	}
 	note_quorum(departure, incident);
-	add_outcome(departure, incident, note_fencing(departure, incident, node, departure->begin_ms));
+	add_outcome(departure, incident, node, note_fencing(departure, incident, node, departure->begin_ms));
+	add_peer_fencing(departure, incident, timeline_node(departure->timeline, left->list[0]));
 	note_absence(departure, incident, node, back);
 	explain_absence(departure, incident, node);
 }
@@ -749,6 +805,38 @@ static bool is_own_side_in_trouble(const struct departure *departure)
 	       (departure->stayed.count || ring->fact->list.count || (quorum && !quorum->fact->number));
 }
 
+static const struct log_event *cited_fencing(const struct incident *incident)
+{
+	for (uint32_t i = 0; i < incident->evidence_count; i++)
+		if (incident->evidence[i]->fact->kind == FACT_FENCED)
+			return incident->evidence[i];
+	return NULL;
+}
+
+/* A node that came back while its fencing was under way leaves again. That is no new failure. */
+static bool continue_fencing(const struct departure *departure, const struct log_node *node)
+{
+	struct incident *incident = departure->diagnosis->latest;
+
+	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next) {
+		const struct log_event *fence = cited_fencing(incident);
+		const struct log_event *back;
+
+		if (!incident->was_dropped || !fence || !is_fence_of(departure, fence, node) ||
+		    fence->ms <= incident->end_ms || fence->ms < departure->begin_ms - STOP_MS ||
+		    fence->ms > departure->ring->ms + RESET_MS)
+			continue;
+		back = find_return(departure, node->nodeid);
+		incident_cite(incident, departure->ring);
+		incident_note(departure->diagnosis, &incident->effects,
+			      "Its fencing continued although it was back, and it left again.");
+		incident->end_ms = back ? back->ms : NO_TIME;
+		explain_absence(departure, incident, node);
+		return true;
+	}
+	return false;
+}
+
 static void explain_ring(struct diagnosis *diagnosis, struct log_event *ring)
 {
 	const struct departure departure = departure_at(diagnosis, ring);
@@ -758,9 +846,12 @@ static void explain_ring(struct diagnosis *diagnosis, struct log_event *ring)
 		if (!is_covered(&departure, ring->node->nodeid))
 			explain_own_side(&departure);
 	} else if (!is_covered(&departure, ring->node->nodeid) || departure.is_clean) {
-		for (uint32_t i = 0; i < left->count; i++)
-			if (!is_covered(&departure, left->list[i]))
-				explain_other_node(&departure, timeline_node(&diagnosis->timeline, left->list[i]));
+		for (uint32_t i = 0; i < left->count; i++) {
+			struct log_node *node = timeline_node(&diagnosis->timeline, left->list[i]);
+
+			if (!is_covered(&departure, node->nodeid) && !continue_fencing(&departure, node))
+				explain_other_node(&departure, node);
+		}
 	}
 	ring->is_explained = true;
 	timeline_explain(&diagnosis->timeline,

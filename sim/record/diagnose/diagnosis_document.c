@@ -132,10 +132,12 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct doc_node *section = doc_section(doc, NULL, "What was read");
 	struct ids without_log = {0};
+	bool has_unknown_id = false;
 
 	for (uint32_t i = 0; i < timeline->node_count; i++) {
 		const struct log_node *node = &timeline->nodes[i];
 
+		has_unknown_id |= node->path && !node->nodeid;
 		if (!node->path && node->nodeid)
 			ids_add(timeline->record, &without_log, node->nodeid);
 		else if (node->path)
@@ -153,7 +155,8 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 	if (timeline->count && timeline->events[timeline->count - 1].fact->kind == FACT_STATUS)
 		doc_item(section, DOC_PLAIN, "-", "The output of status commands, which shows one moment.");
 	if (without_log.count)
-		doc_item(section, DOC_PLAIN, "-", "No log of %s.", timeline_labels(timeline, &without_log));
+		doc_item(section, DOC_PLAIN, "-", has_unknown_id ? "No log is known to be from %s." : "No log of %s.",
+			 timeline_labels(timeline, &without_log));
 	if (timeline->is_corosync2)
 		doc_item(section, DOC_PLAIN, "-", "These are logs of corosync 2.");
 	if (timeline->lacks_times)

@@ -56,6 +56,8 @@ struct incident {
 	int64_t duration_ms; /* of a pause or an outage; 0: not known */
 	bool was_dropped;    /* from the membership */
 	bool cost_quorum;    /* of the nodes that remained */
+	bool is_statement;   /* it rests on one message, which states the problem */
+	bool names_sbd_disk; /* in its summary */
 	const char *summary; /* one sentence: who, what and why */
 	const char *doubt;   /* what else it can have been, and which log would settle it; NULL: nothing */
 	const char *remedy;  /* what has to be done; NULL: nothing */
@@ -104,6 +106,8 @@ void find_fragments(struct diagnosis *diagnosis);       /* fragments.c */
 
 /* congestion.c. all: in order of time; those that become part of another are set to NULL. */
 void join_congestion(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
+/* related.c: likewise, and skips those that are NULL. */
+void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
 
 #define FENCING_REMEDY                                                                                               \
 	"Test the device with stonith_admin --reboot NODE. A BMC that loses power with its node cannot confirm the " \

@@ -362,7 +362,7 @@ static void identify_fenced_hosts(struct log_timeline *timeline)
 }
 
 /* By default, corosync warns when three quarters of the token timeout have passed; after a pause, it does so later. */
-static void infer_token(struct log_timeline *timeline)
+static bool infer_token_from_warning(struct log_timeline *timeline)
 {
 	uint32_t least_ms = UINT32_MAX;
 
@@ -375,8 +375,35 @@ static void infer_token(struct log_timeline *timeline)
 			least_ms = event->fact->number;
 	}
 	if (least_ms < SECOND_MS / 2 || least_ms > MINUTE_MS)
-		return;
+		return false;
 	timeline->token_ms = (least_ms * 4 / 3 + 25) / 50 * 50;
+	timeline->consensus_ms = timeline->token_ms * 6 / 5;
+	return true;
+}
+
+/* From the loss of the token to the ring without the silent node, at least the consensus timeout passes. */
+static void infer_token_from_consensus(struct log_timeline *timeline)
+{
+	int64_t least_ms = NO_TIME, token_ms;
+	int64_t added_ms = timeline->cluster_size > 2 ? (timeline->cluster_size - 2) * TOTEM_TOKEN_COEFFICIENT_MS : 0;
+
+	for (uint32_t i = 0; i < timeline->count && !timeline->lacks_times; i++) {
+		const struct log_event *lost = &timeline->events[i], *ring;
+		struct event_query query = {KIND(FACT_RING), lost->node, lost->ms, lost->ms + 2 * MINUTE_MS};
+
+		if (lost->fact->kind != FACT_LOST || !(ring = timeline_next(timeline, lost, query)))
+			continue;
+		query = (struct event_query){KINDS_PAUSE, lost->node, lost->ms - SECOND_MS, ring->ms};
+		if (ring->fact->left.count && !ring->fact->joined.count && ring->ms - lost->ms < least_ms &&
+		    !timeline_first(timeline, query))
+			least_ms = ring->ms - lost->ms;
+	}
+	if (least_ms == NO_TIME || llabs(least_ms - timeline->consensus_ms) <= SECOND_MS)
+		return;
+	token_ms = (least_ms * 5 / 6 - added_ms + SECOND_MS / 2) / SECOND_MS * SECOND_MS;
+	if (token_ms < SECOND_MS)
+		return;
+	timeline->token_ms = (uint32_t)(token_ms + added_ms);
 	timeline->consensus_ms = timeline->token_ms * 6 / 5;
 }
 
@@ -401,8 +428,8 @@ static void find_timeouts(struct log_timeline *timeline)
 	timeline->token_ms = (uint32_t)times.token_ms;
 	timeline->consensus_ms = (uint32_t)times.consensus_ms;
 	timeline->is_token_assumed = !timeline->conf;
-	if (!timeline->conf)
-		infer_token(timeline);
+	if (!timeline->conf && !infer_token_from_warning(timeline))
+		infer_token_from_consensus(timeline);
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		const struct fact *fact = timeline->events[i].fact;
 

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/knet_settings.h"
+#include "sim/conf/unsimulated.h"
 #include "sim/record/diagnose/incident.h"
 #include "sim/stage/stage.h"
 
@@ -179,6 +180,9 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 			      : detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS
 				      ? " That is too long for the HA watchdog of Proxmox VE."
 				      : "");
+		if (timeline->conf && unsimulated_has_heartbeats(&timeline->conf->conf->map, &timeline->conf->totem,
+								 timeline->conf->nodelist_count))
+			incident_note(diagnosis, &incident->advice, "%s", HEARTBEAT_RELOAD_WARNING);
 		return;
 	}
 	incident_note(diagnosis, &incident->advice,

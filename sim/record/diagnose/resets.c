@@ -221,6 +221,7 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			  loss            ? ", because it had lost quorum"
 			  : has_lost_disk ? ", because sbd could not read its disk"
 					  : "");
+	incident->names_sbd_disk = has_lost_disk && !loss;
 	if (!is_sbd && timeline->is_proxmox)
 		incident_note(diagnosis, &incident->effects,
 			      loss ? "A node with HA guests does that after 60 s without quorum."

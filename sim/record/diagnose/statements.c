@@ -85,7 +85,7 @@ static const struct explanation {
 		{CAUSE_FENCING,
 		 "@ was running when it was reported as fenced, so its Pacemaker stopped or "
 		 "reset it",
-		 "Its uptime would show why. If that is short, it has rebooted and rejoined before "
+		 "If the fenced node's uptime is short, it has rebooted and rejoined before "
 		 "the fencing was confirmed. If not, the device has cut off only its storage, has hit "
 		 "another machine, or has reported a success that was none.",
 		 "If it reboots that fast, delay the start of the cluster: SBD_DELAY_START with "
@@ -198,6 +198,7 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 		incident = incident_open(diagnosis, event);
 		incident_cite(incident, event);
 		incident_conclude(diagnosis, incident, explanation->cause, CONFIDENCE_CERTAIN, "%s", summary);
+		incident->is_statement = true;
 		incident->doubt = explanation->doubt;
 		incident->remedy = explanation->remedy;
 	}

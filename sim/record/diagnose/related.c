@@ -1,0 +1,74 @@
+/* A message that states a problem is an incident of its own, unless it is a detail of a fencing or a reset. */
+#include <stdlib.h>
+
+#include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
+
+#define SAME_FENCE_MS (30 * SECOND_MS)
+#define RESET_MS (90 * SECOND_MS) /* from sbd's last complaint */
+
+static bool is_fencing_of(const struct log_timeline *timeline, const struct incident *incident,
+			  const struct log_event *notice)
+{
+	for (uint32_t i = 0; i < incident->evidence_count; i++) {
+		const struct log_event *fence = incident->evidence[i];
+
+		if (fence->fact->kind == FACT_FENCED && llabs(fence->ms - notice->ms) <= SAME_FENCE_MS &&
+		    (fence->fact->name ? timeline_node_named(timeline, fence->fact->name) : fence->node) ==
+			    notice->node)
+			return true;
+	}
+	return false;
+}
+
+static bool is_reset_after(const struct incident *incident, const struct incident *disk)
+{
+	const uint64_t kinds = KIND(FACT_SBD_RESET) | KIND(FACT_MACHINE_BOOT);
+
+	if (incident->cause != CAUSE_WATCHDOG || incident->event->ms < disk->begin_ms ||
+	    incident->event->ms > disk->end_ms + RESET_MS)
+		return false;
+	for (uint32_t i = 0; i < incident->evidence_count; i++)
+		if (KIND(incident->evidence[i]->fact->kind) & kinds &&
+		    incident->evidence[i]->node == disk->event->node)
+			return true;
+	return false;
+}
+
+static void absorb(struct diagnosis *diagnosis, struct incident *whole, const struct incident *part)
+{
+	incident_cite(whole, &diagnosis->timeline.events[part->event - diagnosis->timeline.events]);
+	whole->doubt = whole->doubt ? diagnosis_text(diagnosis, "%s %s", whole->doubt, part->doubt) : part->doubt;
+	whole->remedy = whole->remedy ? whole->remedy : part->remedy;
+}
+
+static bool join(struct diagnosis *diagnosis, struct incident *whole, const struct incident *part)
+{
+	const struct log_event *event = part->event;
+
+	if (event->fact->detail == STATEMENT_FENCED_ALIVE && is_fencing_of(&diagnosis->timeline, whole, event)) {
+		whole->summary = diagnosis_text(diagnosis, "%s; %s", whole->summary, part->summary);
+	} else if (event->fact->detail == STATEMENT_SBD_DISK && is_reset_after(whole, part)) {
+		if (!whole->names_sbd_disk)
+			whole->summary = diagnosis_text(diagnosis, "%s; before that, sbd could not read its disk",
+							whole->summary);
+		whole->names_sbd_disk = true;
+	} else {
+		return false;
+	}
+	absorb(diagnosis, whole, part);
+	return true;
+}
+
+void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t count)
+{
+	for (uint32_t i = 0; i < count; i++) {
+		uint32_t first = i > RECENT_INCIDENTS ? i - RECENT_INCIDENTS : 0;
+
+		if (!all[i] || !all[i]->is_statement)
+			continue;
+		for (uint32_t k = first; all[i] && k < count && k <= i + RECENT_INCIDENTS; k++)
+			if (all[k] && !all[k]->is_statement && join(diagnosis, all[k], all[i]))
+				all[i] = NULL;
+	}
+}
