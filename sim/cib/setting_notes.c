@@ -103,6 +103,21 @@ static bool is_in_scope(const struct cib_element *pair, enum setting_scope scope
 	return false;
 }
 
+/* What else a disabled resource takes with it: a sentence, or "". */
+static const char *describe_disabled(struct reading *reading, const struct cib *cib,
+				     const struct cib_element *resource)
+{
+	if (!cib_is(resource, "primitive"))
+		return "";
+	if (strcmp(cib_inherited(cib, resource, "class"), "stonith") == 0)
+		return " A disabled device fences no node.";
+	if (!cib_is(resource->parent, "group") || resource->next == NULL || !cib_is(resource->next, "primitive") ||
+	    cib_is_false(cib_value(cib, resource->parent, "meta_attributes", "ordered")))
+		return "";
+	return take_format(reading, " That also stops the later members of the group %s.",
+			   cib_get(resource->parent, "id"));
+}
+
 static void note_pair(struct reading *reading, struct cib *cib, struct cib_element *pair)
 {
 	const char *name = cib_get(pair, "name"), *owner_id;
@@ -116,8 +131,10 @@ static void note_pair(struct reading *reading, struct cib *cib, struct cib_eleme
 		    !is_in_scope(pair, row->scope, &owner_id))
 			continue;
 		all = row->scope == IN_RESOURCE && *owner_id == '\0';
-		note = cib_note(reading, cib, CIB_SETTING, row->name, owner_id, pair->line, "%s",
-				substitute(reading, row->text, all ? "any resource" : owner_id));
+		note = cib_note(reading, cib, CIB_SETTING, row->name, owner_id, pair->line, "%s%s",
+				substitute(reading, row->text, all ? "any resource" : owner_id),
+				row->matches == is_stopped ? describe_disabled(reading, cib, pair->parent->parent)
+							   : "");
 		note->spelling = cib_user_spelling(reading, cib, row->name);
 		note->pcs = row->pcs == NULL ? NULL
 					     : substitute(reading, cib_user_spelling(reading, cib, row->pcs),

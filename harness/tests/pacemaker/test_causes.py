@@ -66,6 +66,7 @@ def monitored(on_fail: str) -> str:
 
 
 WEB = primitive("web")
+STOPPED = meta("off", {"target-role": "Stopped"})
 PROXY = f'<clone id="proxies">{primitive("proxy")}</clone>'
 DB = f'<clone id="dbs">{meta("dbs", {"promotable": "true"})}{primitive("db")}</clone>'
 DRBD = DB.replace('"heartbeat" type="Dummy"', '"linbit" type="drbd"') + primitive("fs", "heartbeat:Filesystem")
@@ -156,6 +157,8 @@ NOTES = {
     "default-on-fail": (cluster(monitored("").replace(' on-fail=""', ""), rest=f'<op_defaults>{meta("d", {"on-fail": "block"})}</op_defaults>'),
                         "With on-fail=block"),
     "loose-clone": (cluster(PROXY), "No resource is colocated with proxies"),
+    "disabled-device": (cluster(devices=KDUMP.replace("</primitive>", STOPPED + "</primitive>")), "A disabled device fences no node"),
+    "disabled-member": (cluster(f'<group id="g">{WEB.replace("/>", ">")}{STOPPED}</primitive>{primitive("app")}</group>'), "later members of the group g"),
     "unused-sbd": (cluster(properties={"have-watchdog": "true"}), "Its own resets of a node are not simulated"),
     "failed-device": (cluster(south={"fail-count-bmc-north#start_0": "INFINITY"}), "bmc-north has failed on south; the simulation assumes that it works"),
     "offline": (cluster(south={}, south_is="offline"), "south was offline when the CIB was saved"),
