@@ -210,6 +210,15 @@ static const char *why_level_fails(struct reading *reading, const struct cib *ci
 					 cib_get(level, "index"), why);
 }
 
+/* A fence_watchdog device limits watchdog fencing to the nodes that it lists. */
+static bool has_watchdog_fencing(const struct cib *cib, const struct cib_element *node)
+{
+	for (const struct cib_element *at = next_device(cib, cib->root); at != NULL; at = next_device(cib, at))
+		if (strcmp(cib_inherited(cib, at, "type"), "fence_watchdog") == 0)
+			return has_target(cib, at, cib_get(node, "uname"));
+	return true;
+}
+
 static const char *why_not_fenced(struct reading *reading, const struct cib *cib, const struct cib_element *node)
 {
 	const char *why = NULL;
@@ -232,6 +241,8 @@ static const char *why_not_fenced(struct reading *reading, const struct cib *cib
 		if (why == NULL)
 			return NULL;
 	}
+	if (why == NULL && !has_watchdog_fencing(cib, node))
+		return "A fence_watchdog device limits watchdog fencing to the nodes in its pcmk_host_list.";
 	return why != NULL ? why : NOT_LISTED;
 }
 
@@ -351,15 +362,6 @@ static void note_unused_sbd(struct reading *reading, struct cib *cib)
 			 "are not simulated.");
 }
 
-/* A fence_watchdog device limits watchdog fencing to the nodes that it lists. */
-static bool has_watchdog_fencing(const struct cib *cib, const struct cib_element *node)
-{
-	for (const struct cib_element *at = next_device(cib, cib->root); at != NULL; at = next_device(cib, at))
-		if (strcmp(cib_inherited(cib, at, "type"), "fence_watchdog") == 0)
-			return has_target(cib, at, cib_get(node, "uname"));
-	return true;
-}
-
 static void note_idle_priority_delay(struct reading *reading, struct cib *cib)
 {
 	const struct cib_element *delay = cib_property(cib, "priority-fencing-delay");
@@ -373,9 +375,9 @@ static void note_idle_priority_delay(struct reading *reading, struct cib *cib)
 			return;
 	note = cib_note(reading, cib, CIB_SETTING, "priority-fencing-delay", "", delay->line,
 			"This delay has no effect, because no resource has a priority. To favor the node that runs "
-			"more resources:");
-	note->pcs = "pcs resource defaults update priority=1";
-	note->crmsh = "crm configure rsc_defaults priority=1";
+			"a resource:");
+	note->pcs = "pcs resource meta RESOURCE priority=10";
+	note->crmsh = "crm resource meta RESOURCE set priority 10";
 }
 
 void cib_note_fencing(struct reading *reading, struct cib *cib)

@@ -151,7 +151,7 @@ NOTES = {
     "banned-device": (cluster("", location("bmc-north", "south")), "none can use it: the constraint bmc-north-south bans it from south"),
     "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "set stonith-watchdog-timeout"),
     "watchdog-of-one-node": (cluster(properties={"stonith-watchdog-timeout": "10"}, devices=device("watchdog", "fence_watchdog", pcmk_host_list="north")),
-                             "No fencing device can fence south"),
+                             "fence south: if it becomes unreachable, its resources are not recovered. A fence_watchdog device limits"),
     "no-priority": (cluster(properties={"priority-fencing-delay": "15s"}), "no resource has a priority"),
     "on-fail": (cluster(monitored("fence")), "a single failed monitor gets the node fenced: web."),
     "default-on-fail": (cluster(monitored("").replace(' on-fail=""', ""), rest=f'<op_defaults>{meta("d", {"on-fail": "block"})}</op_defaults>'),

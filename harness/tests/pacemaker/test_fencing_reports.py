@@ -63,6 +63,21 @@ def test_a_fence_loop_is_a_finding_and_the_advice_ends_it(tools, quorum, propert
 
 
 @in_full
+def test_equal_delays_are_named_as_the_cause_of_a_race(tools):
+    output = sequence(tools, conf(TWO_NODE), cib({}, device("hypervisor", "fence_xvm", pcmk_host_list="north south", delay="15")), "split")
+    assert "The same delay of 15 s applies to both nodes" in output, output
+
+
+@in_full
+def test_an_unknown_cause_is_left_to_the_scheduler(tools):
+    text = cib({}, boards(pcmk_delay_base="10s") + '<clone id="one"><meta_attributes id="m"><nvpair id="n" name="clone-min" value="2"/></meta_attributes>'
+                                                   '<primitive id="db" class="ocf" provider="heartbeat" type="Dummy"/></clone>')
+    text = text.replace("<constraints/>", '<constraints><rsc_order id="ord" first="one" then="vip"/></constraints>')
+    output = sequence(tools, conf(TWO_NODE), text, "split")
+    assert "votesim does not know the cause. Pacemaker on north logged" in output, output
+
+
+@in_full
 def test_wait_for_all_is_not_cancelled_if_it_is_off(tools):
     output = sequence(tools, conf(NO_WAIT), cib({}, boards()), "power-loss-north-back")
     assert "stonith_admin --confirm south" in output and "cancel_wait_for_all" not in output, output

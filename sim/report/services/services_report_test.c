@@ -106,6 +106,34 @@ static void a_recovery_on_the_rebooted_node_is_no_failover(void **unused)
 	analysis_free(&analysis);
 }
 
+static void a_move_to_the_rebooted_node_is_no_missing_failover(void **unused)
+{
+	struct outcome_placement placements[] = {{FS, BRAVO, S(14), S(95), false}, {FS, ALFA, S(95), S(200), false}};
+	struct outcome_downtime downtime = {FS, S(95), S(96), false};
+	struct outcome_power_off off = {ALFA, S(60), S(90), false, OUTAGE_NONE, false};
+	struct outcome_run run = {.end_ns = S(200),
+				  .event_ns = crash_ns,
+				  .placement_count = COUNT(placements),
+				  .placements = placements,
+				  .downtime_count = 1,
+				  .downtimes = &downtime,
+				  .power_off_count = 1,
+				  .power_offs = &off};
+	struct outcome_sequence sequence = {"crash-alfa", 1, crash, scenario, 1, &run, OUTAGE_NONE};
+	const struct outcome outcome = outcome_of(&sequence, 1, true);
+	struct outage_analysis analysis;
+
+	(void)unused;
+	analysis_make(&analysis, &outcome);
+	assert_string_equal(cell(&analysis, "other-crash", "fs"), "down 1 s, then on alfa");
+	analysis_free(&analysis);
+	assert_false(report_has(&outcome, "Moves back"));
+	placements[0].until_ns = downtime.from_ns = S(70); /* displaced by the services of the crashed node */
+	analysis_make(&analysis, &outcome);
+	assert_string_equal(cell(&analysis, "other-crash", "fs"), "NO FAILOVER, down 26 s, then on alfa");
+	analysis_free(&analysis);
+}
+
 static bool report_says(const struct outage_event *event, struct outcome_placement *placements, uint32_t count,
 			const char *phrase)
 {
@@ -869,6 +897,7 @@ int main(void)
 		cmocka_unit_test(colocated_services_form_one_group),
 		cmocka_unit_test(the_table_shows_downtime_overlap_and_outage),
 		cmocka_unit_test(a_recovery_on_the_rebooted_node_is_no_failover),
+		cmocka_unit_test(a_move_to_the_rebooted_node_is_no_missing_failover),
 		cmocka_unit_test(failback_and_restart_in_place_are_explained),
 		cmocka_unit_test(rounding_hides_differences_between_versions),
 		cmocka_unit_test(runs_that_differ_are_counted),

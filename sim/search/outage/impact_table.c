@@ -126,6 +126,16 @@ static void add_overlap(const struct outage_group *group, const struct outcome_r
 		add_span(&cell->overlap, last - first);
 }
 
+/* When the node has power again after its crash at `crash_ns`. */
+static uint64_t reboot_ns(const struct outcome_run *run, uint32_t node, uint64_t crash_ns)
+{
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].node == node && run->power_offs[i].until_ns > crash_ns)
+			return run->power_offs[i].until_ns;
+	return UINT64_MAX;
+}
+
+/* A service that runs elsewhere until the node has rebooted does not wait for it, even if it then moves there. */
 static bool starts_only_on(const struct outage_analysis *analysis, uint32_t service, const struct outcome_run *run,
 			   uint32_t node, uint64_t from_ns, uint64_t until_ns)
 {
@@ -137,7 +147,9 @@ static bool starts_only_on(const struct outage_analysis *analysis, uint32_t serv
 
 		if (placement->service == service && placement->promoted == (kind == CIB_PROMOTABLE) &&
 		    placement->until_ns > from_ns && placement->from_ns < until_ns &&
-		    (placement->from_ns >= from_ns || (kind != CIB_SINGLE && placement->node != node)))
+		    (placement->from_ns >= from_ns ||
+		     (placement->node != node &&
+		      (kind != CIB_SINGLE || placement->until_ns > reboot_ns(run, node, from_ns)))))
 			nodes |= 1u << placement->node;
 	}
 	return nodes == 1u << node;
@@ -176,6 +188,7 @@ void impact_add(const struct outage_analysis *analysis, const struct outcome_seq
 		if (waits_for_node(analysis, selected, run, node, from_ns, until_ns))
 			cell->without_failover++;
 		else if (!selected->everywhere &&
+			 analysis_group_nodes(analysis, run, group, from_ns - 1) >> node & 1 &&
 			 analysis_group_nodes(analysis, run, group, until_ns - 1) == 1u << node)
 			cell->failbacks++;
 	}

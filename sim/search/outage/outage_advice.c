@@ -40,6 +40,16 @@ static const struct outcome_run *run_of(const struct outage_analysis *analysis, 
 	return &analysis->outcome->sequences[finding->sequence].runs[finding->run];
 }
 
+static bool was_fenced(const struct outage_analysis *analysis, const struct outage_finding *finding, uint32_t nodes)
+{
+	const struct outcome_run *run = run_of(analysis, finding);
+
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].fenced && nodes >> run->power_offs[i].node & 1)
+			return true;
+	return false;
+}
+
 static bool is_down_at(const struct outcome_run *run, uint32_t service, uint64_t ns)
 {
 	for (uint32_t i = 0; i < run->downtime_count; i++)
@@ -49,7 +59,7 @@ static bool is_down_at(const struct outcome_run *run, uint32_t service, uint64_t
 	return false;
 }
 
-/* A sentence that quotes the scheduler on the finding, or "". An isolated node's view does not explain the others'. */
+/* A sentence that quotes the scheduler on the finding, or "". Isolated and fenced nodes do not speak for the others. */
 static const char *quote_scheduler(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
@@ -62,7 +72,9 @@ static const char *quote_scheduler(struct outage_analysis *analysis, const struc
 		if (reason->event != finding->event || (event->kind == OUTAGE_ISOLATE && reason->node == event->node))
 			continue;
 		if (finding->problem == PROBLEM_STAYS_DOWN
-			    ? is_down_at(run, reason->service, outage_event_end_ns(sequence, run, finding->event))
+			    ? !was_fenced(analysis, finding, 1u << reason->node) &&
+				      is_down_at(run, reason->service,
+						 outage_event_end_ns(sequence, run, finding->event))
 			    : reason->service == OUTAGE_NONE)
 			return analysis_format(analysis, " Pacemaker on %s logged \"%s\".",
 					       analysis->nodes[reason->node], reason->text);
@@ -306,16 +318,6 @@ static uint32_t hit_nodes(const struct outage_analysis *analysis, const struct o
 		if (sequence->events[i].kind == OUTAGE_CRASH || sequence->events[i].kind == OUTAGE_ISOLATE)
 			nodes |= 1u << sequence->events[i].node;
 	return nodes;
-}
-
-static bool was_fenced(const struct outage_analysis *analysis, const struct outage_finding *finding, uint32_t nodes)
-{
-	const struct outcome_run *run = &analysis->outcome->sequences[finding->sequence].runs[finding->run];
-
-	for (uint32_t i = 0; i < run->power_off_count; i++)
-		if (run->power_offs[i].fenced && nodes >> run->power_offs[i].node & 1)
-			return true;
-	return false;
 }
 
 /* The commands that confirm to Pacemaker that these nodes are off. */
