@@ -16,6 +16,7 @@ SHIM = """#define _GNU_SOURCE
 #include <dlfcn.h>
 #include <signal.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
@@ -45,6 +46,11 @@ ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
     static int floods;
     while (is("floods") && message->msg_name && is_between(4, 6) && floods++ < 160000)
         sendto(fd, "", 1, 0, &(struct sockaddr){AF_INET, {0, 9, 10, 0, 0, 3}}, sizeof(struct sockaddr));
+    if (is("drops") && message->msg_name && is_between(4, 5) && !floods) {
+        fputs("[TOTEM ] Process pause detected for 4000 ms, flushing membership messages.\\n", stderr);
+        while (floods++ < 20000)
+            sendto(fd, "", 1, 0, &(struct sockaddr){AF_INET, {0, 9, 10, 0, 0, 3}}, sizeof(struct sockaddr));
+    }
     return is("mute") && message->msg_name && is_between(4, 6) ? (ssize_t)message->msg_iov->iov_len : NEXT(sendmsg)(fd, message, flags);
 }
 int epoll_wait(int fd, struct epoll_event *events, int count, int timeout)
@@ -274,6 +280,14 @@ def test_a_run_is_given_up_in_a_lasting_storm(program, tmp_path, corosync, shim)
     text = HEAD.replace("token: 1s", "token: 2s") + "  - {crash: 3, at: 3s}\n"
     for done in (run(program, tmp_path, text, f"--real={build}", "--record", "r"), votesim(program, "run", "r", cwd=tmp_path)):
         assert broken_rules(done) == {"no-storm"} and "the daemons keep flooding the network" in done.stderr, done.stderr
+
+
+def test_a_storm_of_dropped_joins_is_not_taken_for_retransmissions(program, tmp_path, corosync, shim):
+    build = wrapped_build(tmp_path, corosync, f"export FAULT=drops LD_PRELOAD={shim}")
+    text = (HEAD.replace("steps:", "workload: {seed: 1, messages: 1, max_size: 1000}\nsteps:")
+            + "  - link: {from: 1, to: 2, mtu: 9000}\n  - heal: all\n  - wait: 6s\n")
+    done = run(program, tmp_path, text, f"--real={build}", "--known", "false-pause")
+    assert done.returncode == 0 and "shows a known finding" in done.stdout, done.stdout + done.stderr
 
 
 def test_a_waiting_client_may_connect_before_the_monitor(program, tmp_path):

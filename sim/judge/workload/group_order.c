@@ -57,6 +57,9 @@ static uint64_t nodes_cut_off(const struct judge *judge, uint32_t sender)
 
 	if (clock->last_fault_ns && judge->seen->time_ns <= clock->last_fault_ns + clock->longest.rotation_ns)
 		return UINT64_MAX;
+	/* knet sends over a link that is cut until it notices, and over none that it holds to be down. */
+	if (clock->cut_links || judge->seen->time_ns < clock->links_up_ns)
+		return UINT64_MAX;
 	for (uint32_t node = 0; sender != NOBODY && node < judge->check->node_count; node++)
 		if (judge_node(judge, node)->paused || !judge->view->way(judge->view->world, sender, node).is_open)
 			nodes |= node_bit(node);

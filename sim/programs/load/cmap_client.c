@@ -351,8 +351,11 @@ static void clear_stats(void)
 /* Modifications can be tracked only for single keys. */
 static void toggle_stats_tracking(void)
 {
-	if (stats_track)
+	if (stats_track) {
 		MUST("cmap_track_delete", libcmap.track_delete(stats.handle, stats_track));
+		/* Dispatched singly, a notification of a deleted tracker fails (defects.md). */
+		dispatch_now(&stats);
+	}
 	if (stats_track && chance(50))
 		stats_track = 0;
 	else

@@ -1,0 +1,53 @@
+"""Runs in which a sound corosync looks faulty. They pass, or show a known defect and nothing else."""
+
+import pytest
+
+from harness.support import need, votesim
+from harness.tests.real.test_real import COROSYNC
+
+pytestmark = pytest.mark.needs("corosync")
+
+KNET = "totem: {transport: knet, token: 1s"
+PASSING = {
+    "a link goes down just after an outage": (
+        "cluster: {nodes: 2}\n" + KNET + ", token_retransmits_before_loss_const: 10}\n"
+        "workload: {seed: 466311, clients: 0, calls: 0, max_size: 1000}\n"
+        "steps: [start: 2, start: 1, partition: [[1], [2]], heal: all]\n"),
+    "a trackstop in the midst of a sync": (
+        "cluster: {nodes: 2}\n" + KNET + "}\n"
+        "steps: [start: all, trackstart: {node: 2, client: a, in_callback: trackstop, flags: [CHANGES_ONLY]}, stop: 1]\n"),
+}
+KNOWN = {
+    "knet-slower-pings": (
+        "cluster: {nodes: 3}\ntotem: {transport: knet, token: 600ms, consensus: 2470ms}\n"
+        "workload: {seed: 832088, messages: 5, clients: 0, calls: 0, max_size: 1000}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n  - crash: 3\n  - {start: 3, after: 409ms}\n  - wait: 7440ms\n"
+        "  - reload: {totem: {knet_pong_count: 3}}\n  - wait: 16060ms\n  - reload: {totem: {knet_pong_count: 3}}\n  - wait: 100ms\n"),
+    "early-release": (
+        "cluster: {nodes: 3, links: 2}\n" + KNET + ", token_coefficient: 0ms, token_retransmits_before_loss_const: 10}\n"
+        "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 1000}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n  - wait: 3s\n  - link: {between: [[1], [2, 3]], number: 0, up: false}\n"
+        "  - {crash: 2, after: 200ms}\n"),
+}
+
+
+@pytest.fixture
+def run(program, tmp_path):
+    need(COROSYNC or "corosync", "corosync")
+
+    def run_scenario(text, *options):
+        (tmp_path / "s.yaml").write_text("scenario: s\n" + text, encoding="utf-8")
+        return votesim(program, "run", "--real", *options, "s.yaml", cwd=tmp_path)
+    return run_scenario
+
+
+@pytest.mark.parametrize("name", PASSING)
+def test_the_run_passes(run, name):
+    done = run(PASSING[name])
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize("defect", KNOWN)
+def test_the_known_defect_is_recognized(run, defect):
+    done = run(KNOWN[defect], "--known", defect)
+    assert done.returncode == 0 and "shows a known finding" in done.stdout, done.stdout + done.stderr
