@@ -77,6 +77,13 @@ static int check_tools(const struct scenario *const *runs, uint32_t count)
 	return status;
 }
 
+static int check_directory_name(const char *directory)
+{
+	if (!*directory || strcmp(directory, "-") == 0)
+		return usage_error("--coverage expects a directory, not '%s'", directory);
+	return 0;
+}
+
 int code_coverage_open(struct code_coverage *coverage, struct live_settings *live, const struct scenario *const *runs,
 		       uint32_t count)
 {
@@ -85,8 +92,8 @@ int code_coverage_open(struct code_coverage *coverage, struct live_settings *liv
 
 	if (!coverage->directory)
 		return 0;
-	if (!*coverage->directory || strcmp(coverage->directory, "-") == 0)
-		return usage_error("--coverage expects a directory, not '%s'", coverage->directory);
+	if (check_directory_name(coverage->directory) != 0)
+		return EXIT_USAGE;
 	for (uint32_t i = 0; i < count && !with_programs; i++)
 		if (scenario_has_programs(runs[i]))
 			with_programs = runs[i];
@@ -222,4 +229,14 @@ int code_coverage_finish(struct code_coverage *coverage, int status, FILE *to)
 		status = EXIT_USAGE;
 	code_coverage_close(coverage, to);
 	return status;
+}
+
+int code_coverage_report(const char *directory, const struct code_counters *counters, FILE *to)
+{
+	struct code_coverage coverage = {.directory = directory, .is_open = true, .counters = CODE_COUNTERS_EMPTY};
+
+	if (check_directory_name(directory) != 0 || output_folder(directory) != 0)
+		return EXIT_USAGE;
+	code_counters_merge(&coverage.counters, counters);
+	return code_coverage_finish(&coverage, 0, to);
 }

@@ -34,5 +34,7 @@ int code_coverage_write(struct code_coverage *coverage);
 void code_coverage_close(struct code_coverage *coverage, FILE *to);
 /* Both of these, for a command that would end with `status`. Returns its final status. */
 int code_coverage_finish(struct code_coverage *coverage, int status, FILE *to);
+/* All of the above for counters that were saved, without any run. */
+int code_coverage_report(const char *directory, const struct code_counters *counters, FILE *to);
 
 #endif

@@ -112,6 +112,9 @@ static int parse_campaign_option(void *ctx, const struct option_given *given)
 		return 0;
 	case OPTION_SCHEDULER:
 		return parse_text_option(campaign, given, "an address, such as tcp://HOST:8786");
+	case OPTION_CODE_COVERAGE:
+		return strcmp(given->text, "-") == 0 ? bad_value(given, "a directory")
+						     : parse_text_option(campaign, given, "a directory");
 	case OPTION_CAMPAIGN_FOLDER:
 		return parse_text_option(campaign, given, "a directory");
 	case OPTION_AROUND_CIB:

@@ -257,6 +257,17 @@ static int prepare_programs(struct swarm_command *command, struct inject_target 
 	return status;
 }
 
+/* The runs count apart from the baseline, so that the sum of findings files does not depend on how many there are. */
+static void run_and_count(struct swarm_command *command, struct swarm *swarm)
+{
+	struct live_settings *live = &command->programs.live;
+	struct code_counters *all = live->counters;
+
+	live->counters = all ? &swarm->counters : NULL;
+	swarm_run(&command->options, swarm);
+	live->counters = all;
+}
+
 /* target: NULL for a simulated cluster. */
 static int search(struct swarm_command *command, struct inject_target *target)
 {
@@ -279,12 +290,13 @@ static int search(struct swarm_command *command, struct inject_target *target)
 				: code_coverage_refuse(&command->programs.coverage);
 	options->earlier = command->learns ? &earlier.discoveries : NULL;
 	if (!status && !command->findings_in) {
-		swarm_run(options, &swarm);
+		run_and_count(command, &swarm);
 		swarm.identity = identity;
 		if (options->progress)
 			fputs("\r\033[K", stderr);
 	}
 	if (!status) {
+		code_counters_merge(&command->programs.coverage.counters, &swarm.counters);
 		status = command->findings_out ? swarm_write_findings(command->findings_out, &swarm)
 					       : swarm_report(command, &swarm, warnings ? warnings : "");
 		status = swarm_status(&swarm, status, options->stop);
@@ -453,7 +465,8 @@ int command_swarm(int argc, char **argv)
 	if (status)
 		return status;
 	if (command.findings_in && command.findings_out)
-		return swarm_merge_findings(command.findings_in, command.findings_out);
+		return swarm_merge_findings(command.findings_in, command.findings_out,
+					    command.programs.coverage.directory);
 	if (command.cib)
 		return search_services(&command);
 	if (command.programs.corosync)

@@ -142,7 +142,7 @@ OPTION(RECORDING, "record", 0, TEXT("FILE"), 3, RUN | EXEC,
 	"record everything that the real programs do, for votesim replay FILE")
 OPTION(KEEP, "keep", 0, TEXT("DIR"), 3, RUN | EXEC,
 	"keep the files that real programs write on each node, in DIR/NODE")
-OPTION(CODE_COVERAGE, "coverage", 0, TEXT("DIR"), 4, EXEC | EXPLORE | SWARM,
+OPTION(CODE_COVERAGE, "coverage", 0, TEXT("DIR"), 4, EXEC | EXPLORE | SWARM | CAMPAIGN,
 	"write the line and branch coverage of an instrumented corosync or program to DIR, as HTML and Cobertura")
 OPTION(SHARE, "share", 0, TEXT("DIR"), 4, RUN | EXEC | REPLAY | SHRINK | EXPLORE | SWARM | CAMPAIGN,
 	"let all nodes write to this host directory; may be repeated")

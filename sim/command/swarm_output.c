@@ -73,7 +73,7 @@ int swarm_write_findings(const char *path, const struct swarm *swarm)
 	return output_close(to, path);
 }
 
-int swarm_merge_findings(const char *from, const char *to)
+int swarm_merge_findings(const char *from, const char *to, const char *coverage)
 {
 	struct swarm swarm = {0};
 	int status = read_any_findings(from, &swarm);
@@ -81,6 +81,8 @@ int swarm_merge_findings(const char *from, const char *to)
 	if (status)
 		return status;
 	status = swarm_status(&swarm, swarm_write_findings(to, &swarm), NULL);
+	if (coverage && code_coverage_report(coverage, &swarm.counters, stderr) != 0)
+		status = EXIT_USAGE;
 	swarm_free(&swarm);
 	return status;
 }

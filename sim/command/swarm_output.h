@@ -22,7 +22,8 @@ struct swarm_command { /* the command line; a path is NULL if it was not given *
 /* These three return 0, or EXIT_USAGE after a message. A file from a search with another identity is refused. */
 int swarm_read_findings(const char *path, uint64_t identity, struct swarm *swarm);
 int swarm_write_findings(const char *path, const struct swarm *swarm);
-int swarm_merge_findings(const char *from, const char *to);
+/* coverage: the directory for a report of the merged counters, or NULL. */
+int swarm_merge_findings(const char *from, const char *to, const char *coverage);
 
 /* Groups, shrinks and prints the findings. Each of the warnings ends with a newline. Returns the exit status. */
 int swarm_report(const struct swarm_command *command, struct swarm *swarm, const char *warnings);

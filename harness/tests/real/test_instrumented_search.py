@@ -3,6 +3,7 @@
 import os
 import re
 import subprocess
+from pathlib import Path
 
 import pytest
 import yaml
@@ -66,9 +67,42 @@ def test_a_search_is_guided_and_groups_reports_by_place(program, tmp_path):
 def test_coverage_of_a_search_needs_instrumented_code(program, tmp_path):
     (tmp_path / "s.yaml").write_text(SERVED.replace("./service", "sleep, '100'"), encoding="utf-8")
     for arguments, message in ((["swarm", "--programs", "s.yaml"], "no instrumented code ran"), (["swarm"], "needs --real"),
-                               (["explore", "s.yaml"], "needs --real")):
+                               (["explore", "s.yaml"], "needs --real"), (["campaign", "--runs=1"], "needs --real"),
+                               (["campaign", "--runs=1", "--programs", "s.yaml"], "no instrumented code ran")):
         done = votesim(program, *arguments, "--coverage", "out", cwd=tmp_path)
         assert (done.returncode, done.stdout) == (2, "") and message in done.stderr, done.stderr
+
+
+def hits(directory: Path, line: int) -> int:
+    [found] = re.findall(rf"^DA:{line},(\d+)", (directory / "lcov.info").read_text(encoding="utf-8"), re.MULTILINE)
+    return int(found)
+
+
+def test_a_campaign_counts_each_run_once_across_workers_and_a_resume(program: str, tmp_path: Path) -> None:
+    corosync_tree(tmp_path / "corosync", "gcc --coverage", PROBE)
+    search, line = ("--real=corosync", "--nodes=2", "--events=1", "--known=cpg-ghost"), line_of(PROBE, "sent++")
+    assert votesim(program, "campaign", *search, "--runs=2", "-j2", cwd=tmp_path, timeout=300).returncode == 0
+    done = votesim(program, "campaign", *search, "--runs=4", "-j2", "--coverage=out", cwd=tmp_path, timeout=300)
+    assert done.returncode == 0 and "probe.c\neach line: out/code/index.html" in done.stdout and "coverage" not in done.stderr, done.stdout + done.stderr
+    assert (tmp_path / "out/cobertura.xml").is_file() and (tmp_path / "out/code/index.html").is_file()
+    assert votesim(program, "swarm", *search, "--runs=4", "--findings=all", "--coverage=whole", cwd=tmp_path, timeout=300).returncode == 0
+    assert votesim(program, "swarm", "--tell=all", "--findings=copy", "--coverage=runs", cwd=tmp_path).returncode == 0
+    assert votesim(program, "swarm", *search, "--tell=all", "--coverage=told", cwd=tmp_path).returncode == 0
+    assert 0 < hits(tmp_path / "out", line) == hits(tmp_path / "runs", line) < hits(tmp_path / "whole", line) == hits(tmp_path / "told", line)
+
+
+def test_a_campaign_keeps_its_report_if_coverage_fails(program: str, tmp_path: Path) -> None:
+    (tmp_path / "service.c").write_text(SERVICE.replace("recover();", "(void)recover;"), encoding="utf-8")
+    for name in ("a.yaml", "b.yaml"):
+        (tmp_path / name).write_text(SERVED, encoding="utf-8")
+    compile_c(tmp_path, "gcc --coverage", "-o", "service", "service.c")
+    campaign = ("campaign", "--programs", "--runs=2", "a.yaml", "b.yaml")
+    done = votesim(program, *campaign, "--coverage=service.c/out", cwd=tmp_path)
+    assert done.returncode == 2 and "cannot create the directory" in done.stderr and not (tmp_path / "campaign").exists(), done.stderr
+    (tmp_path / "out/a.yaml/lcov.info").mkdir(parents=True)
+    done = votesim(program, *campaign, "--coverage=out", cwd=tmp_path)
+    assert done.returncode == 2 and "out/a.yaml/lcov.info" in done.stderr, done.stderr
+    assert (tmp_path / "campaign/a.yaml/report.html").is_file() and hits(tmp_path / "out/b.yaml", line_of(SERVICE, "O_CREAT")) >= 2
 
 
 def test_the_job_for_corosync(program, tmp_path):

@@ -5,10 +5,12 @@ import os
 import signal
 import subprocess
 import time
+from pathlib import Path
 
 import pytest
 
 from harness.support import missing, votesim
+from harness.tests.real.instrumented_builds import compile_c
 from .test_campaign import report
 from .test_campaign_robustness import SERVICE, TWO_NODES, another_build, processes_with, wait_until
 
@@ -200,3 +202,17 @@ def test_sigterm_ends_a_campaign_whose_scheduler_hangs(program, tmp_path, cluste
         process.terminate()
         assert process.wait(60) == -signal.SIGTERM
     assert report(tmp_path / "campaign")["runs"] > 0
+
+
+@pytest.mark.needs("corosync")
+def test_coverage_of_a_program_that_is_sent_to_workers(program: str, tmp_path: Path, cluster: Cluster) -> None:
+    cluster.worker()
+    (tmp_path / "s").mkdir()
+    (tmp_path / "service.c").write_text("#include <unistd.h>\nint main(void)\n{\n    pause();\n}\n")
+    compile_c(tmp_path, "gcc --coverage", "-o", "service", "service.c")
+    (tmp_path / "s/s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nprograms: {service: {node: 1, run: [../service]}}\n"
+                                       "steps: [start: all, run: service, wait: 1s]\n")
+    for name, pool in (("local", "-j1"), ("remote", f"--scheduler={cluster.address}")):
+        done = votesim(program, "campaign", "--programs", "--runs=6", pool, "-o", name, f"--coverage={name}/coverage", "s/s.yaml", cwd=tmp_path)
+        assert done.returncode == 0 and "service.c\n" in done.stdout, done.stdout + done.stderr
+    assert (tmp_path / "remote/coverage/lcov.info").read_text() == (tmp_path / "local/coverage/lcov.info").read_text()

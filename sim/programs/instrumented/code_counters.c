@@ -39,6 +39,12 @@ void code_counters_add(struct code_counters *counters, const struct module_count
 	pthread_mutex_unlock(&counters->lock);
 }
 
+void code_counters_merge(struct code_counters *counters, const struct code_counters *other)
+{
+	for (uint32_t i = 0; i < other->module_count; i++)
+		code_counters_add(counters, other->modules[i]);
+}
+
 void code_counters_free(struct code_counters *counters)
 {
 	for (uint32_t i = 0; i < counters->module_count; i++)

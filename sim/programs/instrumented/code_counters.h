@@ -32,6 +32,7 @@ struct code_counters { /* initialize with CODE_COUNTERS_EMPTY */
 
 /* Thread-safe. */
 void code_counters_add(struct code_counters *counters, const struct module_counters *module);
+void code_counters_merge(struct code_counters *counters, const struct code_counters *other);
 void code_counters_free(struct code_counters *counters);
 /* How many counters there are, and how many of them are not zero. */
 void code_counters_totals(const struct code_counters *counters, uint64_t *all, uint64_t *reached);

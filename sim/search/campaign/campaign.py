@@ -1,7 +1,7 @@
 """votesim campaign: distributes runs of votesim swarm over cores or machines. The C command starts this program.
 
 usage: campaign.py --program=VOTESIM --called=NAME [--input=FILE]... [--runs=N] [--for=SECONDS] [--scheduler=ADDRESS]
-                   [--output=DIR] [--jobs=N] [--cib=FILE] -- OPTIONS OF VOTESIM SWARM
+                   [--output=DIR] [--jobs=N] [--cib=FILE] [--coverage=DIR] -- OPTIONS OF VOTESIM SWARM
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import re
 import shlex
 import signal
 import sys
@@ -30,6 +31,7 @@ from terminal import CampaignError, StatusLine, count, print_line, warn, write
 from votesim_shard import Finished, Job, Scratch, one_line
 
 SHRINK_SECONDS = 2.0, 4.0  # after a signal: until shrinking is asked to end, and until it is killed
+TRIAL_COVERAGE = re.compile(r"^(The search was guided by code coverage|code coverage$).*", re.M | re.S)  # of one run: misleading
 PATH_OPTIONS = "--real=", "--share="
 
 
@@ -67,9 +69,10 @@ class Campaign:
         options = self.options
         self.job = self.inputs.copy(options.swarm) if options.scheduler else Job(tuple(options.swarm_arguments), options.input)
         with Scratch() as scratch:
-            done = self._votesim(scratch, "swarm", *options.swarm_arguments, "--runs=1", f"--findings={scratch.file('findings')}", *self.file)
+            coverage = [f"--coverage={scratch.file('coverage')}"] if options.coverage else []
+            done = self._votesim(scratch, "swarm", *options.swarm_arguments, *coverage, "--runs=1", f"--findings={scratch.file('findings')}", *self.file)
             findings = scratch.read("findings")
-        write(sys.stderr, as_campaign(done.stderr))
+        write(sys.stderr, as_campaign(TRIAL_COVERAGE.sub("", done.stderr)))
         self.inputs.drop_outputs()
         generations = Generations(findings)
         self.generations = generations if generations.all else None
@@ -79,6 +82,8 @@ class Campaign:
         self.progress = Progress(options.output, options.program, State(self.version, portable_options, self.inputs.digests), self.inputs.difference)
 
     def open(self) -> None:
+        if self.options.coverage:
+            check_writable(self.options.coverage)
         self.progress.open()
         self.progress.state.digests = self.inputs.keep_only(self.progress.state.digests)
 
@@ -122,6 +127,19 @@ class Campaign:
             raise CampaignError(f"{self.progress.parts} is damaged: it has the results of {count(result['runs'], 'run')} instead of {self.progress.runs():,}")
         return result
 
+    def _write_coverage(self) -> str:
+        """Reports the counters of all runs so far. Returns why it cannot, if so."""
+        if not self.options.coverage or not self.progress.runs() or self.stopped():
+            return ""
+        with Scratch() as scratch:
+            command = [self.options.called, "swarm", f"--tell={self.progress.merge()}", f"--findings={scratch.file('unused')}",
+                       f"--coverage={self.options.coverage}"]
+            done = scratch.run(command, lambda: signal.SIGKILL if self.stopped() else 0, executable=self.options.program)
+        if done.status != PASSED:
+            return done.reason()
+        print_line(f"\n{done.stderr.rstrip()}")
+        return ""
+
     def _unshrunk(self) -> dict[str, Any]:
         """A substitute for swarm's JSON, with only the commands that reproduce the findings."""
         options = self.options
@@ -164,7 +182,20 @@ class Campaign:
         if has_nothing_new and (error or self.stopped()):  # the earlier report is the better one
             return ERROR, error
         reason = f"interrupted by {signal.Signals(self.stopped.by).name}" if self.stopped() else error
-        return report.write(self.options, self.version, progress, result, self._not_executed(reason), reason), error
+        status = report.write(self.options, self.version, progress, result, self._not_executed(reason), reason)
+        if (coverage_error := self._write_coverage()) and not self.stopped():  # the other files' campaigns continue
+            warn(coverage_error)
+            return ERROR, error
+        return status, error
+
+
+def check_writable(directory: str) -> None:
+    try:
+        os.makedirs(directory, exist_ok=True)
+    except OSError as exception:
+        raise CampaignError(f"--coverage: cannot create the directory {directory}: {exception.strerror}") from exception
+    if not os.access(directory, os.W_OK | os.X_OK):
+        raise CampaignError(f"--coverage: cannot write to {directory}: name another directory")
 
 
 def as_campaign(message: str) -> str:
@@ -188,6 +219,7 @@ def read_command_line() -> argparse.Namespace:
     parser.add_argument("--output", default="campaign")
     parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
     parser.add_argument("--cib")
+    parser.add_argument("--coverage")
     parser.add_argument("swarm", nargs="*")
     options = parser.parse_args()
     options.swarm = [with_absolute_path(word) for word in options.swarm]

@@ -240,7 +240,9 @@ class Inputs:
         files[scenario] = text, 0o600
         if self.cib:
             files[f"{COPIES}/cib.xml"] = read_file(self.cib)
-        return Job((*arguments, *([f"--cib={COPIES}/cib.xml"] if self.cib else [])), scenario, files, installed=tuple(sorted(self.installed)))
+        originals = {os.path.normpath(os.path.join(home, self._name_on_workers(name, moved))): os.path.realpath(self._at(name)) for name in self.files}
+        return Job((*arguments, *([f"--cib={COPIES}/cib.xml"] if self.cib else [])), scenario, files, installed=tuple(sorted(self.installed)),
+                   originals=originals)
 
     def _with_relative_keys(self) -> tuple[bytes, dict[str, str]]:
         """Returns the scenario's text for workers, and the new places of the files that it names by absolute paths."""

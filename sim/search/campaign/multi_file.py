@@ -45,6 +45,7 @@ def options_by_file(options: argparse.Namespace) -> list[argparse.Namespace]:
             directory += ".campaign"
         entry = copy.copy(options)
         entry.input, entry.output, entry.seconds = path, os.path.join(options.output, directory), options.seconds / len(options.inputs)
+        entry.coverage = options.coverage and os.path.join(options.coverage, directory)
         campaigns.append(entry)
     return campaigns
 

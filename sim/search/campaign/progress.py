@@ -147,8 +147,8 @@ class Progress:
         return self.done[0][1] if self.done and self.done[0][0] == 0 else 0
 
     def learned(self) -> str:
-        """All results without the findings: what is needed to derive later runs."""
-        return "".join(line for line in self._text(self.merge()).splitlines(keepends=True) if not line.startswith("finding "))
+        """All results without the findings and coverage counters: what is needed to derive later runs."""
+        return "".join(line for line in self._text(self.merge()).splitlines(keepends=True) if not line.startswith(("finding ", "counters ")))
 
     def finding_runs(self) -> list[str]:
         """The names of runs that have a finding."""

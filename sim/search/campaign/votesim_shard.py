@@ -9,6 +9,7 @@ import contextlib
 import json
 import os
 import platform
+import re
 import secrets
 import shutil
 import signal
@@ -47,6 +48,7 @@ class Job:
     learned: str | None = field(default=None, repr=False)  # a findings file of earlier runs; None: the search does not learn
     installed: tuple[str, ...] = ()  # programs that the worker must have itself
     unchanged: dict[str, str] = field(default_factory=dict)  # digests by path, as the worker's probe found them
+    originals: dict[str, str] = field(default_factory=dict, repr=False)  # the coordinator's paths of `files`
 
 
 @dataclass(frozen=True)
@@ -185,6 +187,14 @@ def unpack(job: Job, scratch: Scratch) -> str | None:
     return root
 
 
+def with_original_paths(findings: str, job: Job, root: str | None) -> str:
+    """Coverage counters name their program, and the worker's copy of it is temporary."""
+    if root is None:
+        return findings
+    paths = {os.fsencode(os.path.join(os.path.realpath(root), name)).hex(): os.fsencode(path).hex() for name, path in job.originals.items()}
+    return re.sub(r"(?<=\ncounters )\w+", lambda match: paths.get(match[0], match[0]), findings)
+
+
 def find_votesim(job: Job) -> str:
     path = job.program or shutil.which(os.environ.get("VOTESIM", "votesim"))
     return os.path.abspath(path) if path else ""
@@ -199,13 +209,14 @@ def execute(job: Job, is_cancelled: Callable[[], bool] = is_cancelled_by_dask) -
         command = [program, "swarm", *job.arguments, f"--first={job.first}", f"--runs={job.runs}", f"--findings={scratch.file('findings')}"]
         if job.learned is not None:
             command.append(f"--learn={scratch.write('learned', job.learned)}" if job.learned else "--learn")
-        done = scratch.run([*command, "--", job.input] if job.input else command, limit, unpack(job, scratch))
+        root = unpack(job, scratch)
+        done = scratch.run([*command, "--", job.input] if job.input else command, limit, root)
         changed = next((path for path, before in job.unchanged.items() if digest(path) != before), None)
         if changed:
             return Result("", f"{changed} has changed on the worker")
         if done.status != 0:
             return Result("", f"timed out after {job.seconds:.0f} s" if limit.left < 0 else done.reason())
-        return Result(scratch.read("findings"), seconds=time.monotonic() - started)
+        return Result(with_original_paths(scratch.read("findings"), job, root), seconds=time.monotonic() - started)
 
 
 def probe(job: Job, is_cancelled: Callable[[], bool] = is_cancelled_by_dask) -> Probe:

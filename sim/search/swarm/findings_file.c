@@ -8,6 +8,7 @@
  * generation: its first run, its first run that is not purely random, and its end. Only in the file with run 0.
  * finding: the name of its run, numbers, then strings in hexadecimal.
  * sight: a discovery.
+ * counters: the path of an instrumented module in hexadecimal, then its coverage counters, summed over the runs.
  * end: without it the file is truncated.
  */
 #include "sim/search/swarm/findings_file.h"
@@ -116,6 +117,15 @@ static void write_extent(const struct swarm *swarm, FILE *to)
 	}
 }
 
+static void write_counters(struct module_counters *module, FILE *to)
+{
+	fputs("counters", to);
+	write_bytes(&(struct bytes){module->path, strlen(module->path)}, to);
+	for (uint64_t i = 0; i < module->count; i++)
+		fprintf(to, " %" PRIu64, module->values[i]);
+	fputc('\n', to);
+}
+
 void findings_write(const struct swarm *swarm, FILE *to)
 {
 	fprintf(to, FIRST_WORD " %.*s %" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64, (int)sizeof version_here.rules,
@@ -132,6 +142,8 @@ void findings_write(const struct swarm *swarm, FILE *to)
 	for (uint32_t i = 0; i < swarm->discoveries.count; i++)
 		fprintf(to, "sight %" PRIu32 " %" PRIu32 " %" PRIu64 "\n", swarm->discoveries.list[i].signature,
 			swarm->discoveries.list[i].events, swarm->discoveries.list[i].run);
+	for (uint32_t i = 0; i < swarm->counters.module_count; i++)
+		write_counters(swarm->counters.modules[i], to);
 	fputs(LAST_LINE "\n", to);
 }
 
@@ -211,6 +223,24 @@ static bool parse_discovery(char *line, struct discoveries *discoveries)
 	return true;
 }
 
+static bool parse_counters(char *line, struct code_counters *counters)
+{
+	struct module_counters *module;
+	uint64_t count = 0;
+	bool is_valid;
+
+	for (const char *at = line; at && *at; at++)
+		count += *at == ' ';
+	module = module_counters_new("", count);
+	is_valid = next_bytes(&line, &(struct bytes){module->path, sizeof module->path - 1}) && *module->path;
+	for (uint64_t i = 0; is_valid && i < count; i++)
+		is_valid = next_number(&line, UINT64_MAX, &module->values[i]);
+	if (is_valid)
+		code_counters_add(counters, module);
+	free(module);
+	return is_valid;
+}
+
 static bool parse_totals(char *line, struct swarm *swarm)
 {
 	const char *rules = strsep(&line, " ");
@@ -260,6 +290,8 @@ static bool parse_entry(const char *word, char *line, struct swarm *swarm)
 		return parse_error(line, swarm);
 	if (strcmp(word, "sight") == 0)
 		return parse_discovery(line, &swarm->discoveries);
+	if (strcmp(word, "counters") == 0)
+		return parse_counters(line, &swarm->counters);
 	return strcmp(word, "finding") == 0 && parse_finding(line, swarm);
 }
 
@@ -280,6 +312,7 @@ uint32_t findings_read(char *text, struct swarm *swarm, bool *is_mixed)
 	uint32_t number = 0;
 
 	memset(swarm, 0, sizeof *swarm);
+	swarm->counters = CODE_COUNTERS_EMPTY;
 	*is_mixed = false;
 	swarm->totals.exercised = allocate(check_rule_count, sizeof(uint64_t));
 	while (is_valid && text && *text) {

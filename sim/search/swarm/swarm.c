@@ -198,7 +198,8 @@ static void run_generations(const struct swarm_options *options, struct swarm *s
 
 void swarm_run(const struct swarm_options *options, struct swarm *swarm)
 {
-	*swarm = (struct swarm){.totals.exercised = allocate(check_rule_count, sizeof(uint64_t))};
+	*swarm = (struct swarm){.totals.exercised = allocate(check_rule_count, sizeof(uint64_t)),
+				.counters = CODE_COUNTERS_EMPTY};
 	run_ranges_add(&swarm->wanted, options->first, options->first + options->count);
 	run_ranges_reserve(&swarm->done, options->jobs + 1); /* so that it need not grow when memory is short */
 	if (options->earlier)
@@ -218,6 +219,7 @@ void swarm_free(struct swarm *swarm)
 	free(swarm->errors);
 	free(swarm->discoveries.list);
 	free(swarm->totals.exercised);
+	code_counters_free(&swarm->counters);
 	memset(swarm, 0, sizeof *swarm);
 }
 

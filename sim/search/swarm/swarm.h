@@ -9,6 +9,7 @@
 
 #include <stdatomic.h>
 
+#include "sim/programs/instrumented/code_counters.h"
 #include "sim/judge/known_ids.h"
 #include "sim/search/shrink/shrink_real.h"
 #include "sim/search/shrink/shrink_simulated.h"
@@ -58,6 +59,7 @@ struct swarm {
 	struct find_totals totals;      /* exercised: owned */
 	enum learning_kind generations; /* to list in its file; LEARNING_NONE unless the search started at run 0 */
 	struct discoveries discoveries; /* owned, sorted; only in a search that learns */
+	struct code_counters counters;  /* of instrumented programs; the runs fill it through their live_settings */
 	uint32_t finding_count;
 	struct swarm_finding *findings; /* owned */
 };
