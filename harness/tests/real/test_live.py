@@ -5,11 +5,12 @@ import os
 import subprocess
 import sys
 import time
+from pathlib import Path
 
 import pytest
 
-from harness.live import compare, late, processes, recorder
-from harness.support import ROOT
+from harness.live import compare, late, player, processes, recorder
+from harness.support import ROOT, votesim
 SHOWN = os.path.join(ROOT, "harness", "truth", "shown.jsonl")
 
 pytestmark = [pytest.mark.real_time, pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")]
@@ -91,3 +92,15 @@ def test_another_outcome_that_is_known_is_no_difference(tmp_path):
     beside.unlink()
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert (done.returncode, "from the file" in done.stderr) == (1, True), done.stderr
+
+
+def test_the_player_ends_daemons_through_cfgtool(program: str, tmp_path: Path) -> None:
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2}\ntotem: {token: 1s}\nsteps:\n  - start: {nodes: all, together: true}\n"
+                                     "  - kill: {node: 2, by: 1}\n  - stop: {node: 1, via: shutdown}\n", encoding="utf-8")
+    scenario = json.loads(votesim(program, "check", "--json", "s.yaml", cwd=tmp_path).stdout)
+    with processes.held(), player.Player(scenario) as ground:
+        result = ground.play()
+        assert (ground.cluster.running(), result["died"]) == ([], [])
+        assert "Killed by node 1" in ground.cluster.nodes[2].log()
+        assert "Node 1 was shut down by sysadmin" in ground.cluster.nodes[1].log()
+        assert "by a signal" not in ground.cluster.nodes[1].log()
