@@ -50,14 +50,15 @@ void join_check_version(struct world *world, uint32_t node)
 	daemon_stop_now(world, node);
 }
 
-void join_check_log(struct world *world, uint32_t node, const char *line, size_t size)
+bool join_check_log(struct world *world, uint32_t node, const char *line, size_t size)
 {
 	const char *message = size ? memmem(line, size, MESSAGE_START, strlen(MESSAGE_START)) : NULL;
 
 	if (!message || !world->scenario->daemons || node >= world->node_count || !node_of(world, node)->up)
-		return;
+		return false;
 	warn_of_version(world, node, message, size - (size_t)(message - line));
 	node_of(world, node)->leaving = LEAVES;
+	return true;
 }
 
 void join_warn_of_islands(struct world *world, const struct step *step)

@@ -6,8 +6,8 @@
 
 /* A simulated daemon has finished a sync, and has yet to compare its config_version with others'. */
 void join_check_version(struct world *world, uint32_t node);
-/* A real daemon may say in this line that it exits because of its config_version. */
-void join_check_log(struct world *world, uint32_t node, const char *line, size_t size);
+/* A real daemon may say in this line that it exits because of its config_version. True: it does. */
+bool join_check_log(struct world *world, uint32_t node, const char *line, size_t size);
 /* Warns of each node that the step has started on an island. */
 void join_warn_of_islands(struct world *world, const struct step *step);
 

@@ -5,6 +5,7 @@
 #include "sim/base/ensure.h"
 #include "sim/world/join_checks.h"
 #include "sim/world/participant.h"
+#include "sim/world/real/real_workload.h"
 
 enum program_phase { PROGRAM_NEW, PROGRAM_REQUESTED, PROGRAM_RUNNING, PROGRAM_EXITED };
 
@@ -559,7 +560,8 @@ static void programs_input(struct world *world, const struct incoming *input)
 		break;
 	case IN_LOG:
 		observe_input(world, OBSERVE_LOG, input);
-		join_check_log(world, input->node, input->data, input->size);
+		if (join_check_log(world, input->node, input->data, input->size))
+			workload_daemon_stops(world, input->node);
 		break;
 	case IN_LOST:
 		free(world->lost);

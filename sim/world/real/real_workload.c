@@ -210,6 +210,12 @@ static void workload_step(struct world *world, const struct step *step)
 
 /* ---- daemons ---- */
 
+void workload_daemon_stops(struct world *world, uint32_t node)
+{
+	if (world->scenario->workload.is_on)
+		observe_report(world, node, WORKLOAD_STOPPING);
+}
+
 static void workload_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
 	if (event == NODE_DIES || event == NODE_LOSES_POWER || event == NODE_BOOTS)
@@ -217,7 +223,7 @@ static void workload_on_node_event(struct world *world, enum node_news event, ui
 	if (event == NODE_BOOTS && workload_of(world)->phase == WORKLOAD_RUNS)
 		cue_all(world, CUE_STEP);
 	if (event == NODE_STOPS)
-		observe_report(world, node, WORKLOAD_STOPPING);
+		workload_daemon_stops(world, node);
 }
 
 static void workload_sync(struct world *world, enum sync_news phase, uint32_t node)
