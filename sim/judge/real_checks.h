@@ -18,6 +18,7 @@ static inline uint64_t ring_members(const struct judge *judge, uint32_t node)
 }
 
 struct node_settings {
+	uint64_t config_version;          /* of its file */
 	uint32_t in_force[SETTING_COUNT]; /* as the daemon reports them; until then, as its file has them */
 	uint32_t due[SETTING_COUNT];      /* as its file has them */
 	uint32_t reported, checked;       /* bits by setting */
@@ -26,6 +27,7 @@ struct node_settings {
 	uint8_t file_is_known; /* it has certainly read the file that the world assumes */
 	uint8_t was_in_doubt;  /* that was not so at some time since its start */
 	uint8_t has_reloaded;
+	uint8_t is_outdated; /* the last step has started it alone, with an older file than all running nodes have */
 };
 
 /* A node's figures when they were last checked, and what must follow from the steps since. */

@@ -8,6 +8,7 @@
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 #include "sim/judge/workload/workload_checks.h"
+#include "sim/scenario/config_version.h"
 #include "sim/scenario/write_conf.h"
 
 #define BIT(setting) (1u << SETTING_##setting)
@@ -102,6 +103,7 @@ static void read_settings(const struct judge *judge, struct node_settings *setti
 		memory_out();
 	arena_free(file.reading.arena.blocks);
 	free(text);
+	settings->config_version = config_version_of(judge->scenario, seen->node, (uint32_t)seen->context);
 	settings->due[SETTING_NODEID] = judge_id(judge, seen->node);
 	settings->checked |= BIT(NODEID) | BIT(TWO_NODE);
 }
@@ -125,6 +127,8 @@ static void note_step(const struct judge *judge)
 
 	if (!step || step->verb == VERB_NONE || step->verb == VERB_WAIT || verb_is_call(step->verb))
 		return;
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		real_check_node(judge, node)->settings.is_outdated = 0;
 	if (checks->reload_is_pending && (!real_cluster_is_steady(judge) ||
 					  judge->seen->time_ns < checks->reload_ns + checks->clock.longest.token_ns))
 		doubt_files(judge);
@@ -212,6 +216,40 @@ static void note_undecrypted_packet(const struct judge *judge)
 		report_old_cipher(judge, now_ns - node->first_undecrypted_ns);
 }
 
+/* ---- a start with an old config_version ---- */
+
+/* Only its first ring with others counts, so it must be unable to meet a node that has no newer file. */
+static bool starts_outdated(const struct judge *judge, const struct node_settings *own)
+{
+	const struct step *step = judge_step(judge, judge->seen->step);
+
+	if (!own->config_version || !own->file_is_known || !step || step->nodes.count != 1)
+		return false;
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		const struct node_settings *other = &real_check_node(judge, node)->settings;
+
+		if (other != own && judge_node(judge, node)->up &&
+		    (!other->file_is_known || other->config_version <= own->config_version))
+			return false;
+	}
+	return true;
+}
+
+static void check_outdated_node_is_alone(const struct judge *judge, uint32_t node)
+{
+	const struct node_settings *settings = &real_check_node(judge, node)->settings;
+	struct verdict verdict;
+
+	if (!settings->is_outdated || !(ring_members(judge, node) & ~node_bit(node)) ||
+	    !judge_breach(judge, &verdict, RULE_SETTINGS, NOBODY, NOBODY))
+		return;
+	verdict.node = node;
+	say(verdict.expected, "node " NODE_ID " exits, because the others have a higher config_version",
+	    judge_id(judge, node));
+	say(verdict.came, "it stays in their ring");
+	judge_tell(judge, &verdict);
+}
+
 void settings_rules_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
@@ -226,6 +264,7 @@ void settings_rules_observe(const struct judge *judge)
 		*settings = (struct node_settings){.file_is_known = !real_checks(judge)->reload_is_pending};
 		settings->was_in_doubt = !settings->file_is_known;
 		read_settings(judge, settings);
+		settings->is_outdated = starts_outdated(judge, settings);
 		memcpy(settings->in_force, settings->due, sizeof settings->in_force);
 	} else if (seen->kind == OBSERVE_RELOADED) {
 		settings->has_reloaded = 1;
@@ -272,6 +311,7 @@ void settings_rules_settled(const struct judge *judge)
 
 		if (!real_check_node(judge, node)->reach || !settings->file_is_known)
 			continue;
+		check_outdated_node_is_alone(judge, node);
 		settings->due[SETTING_TWO_NODE] = twins_look(judge, node)->two_node;
 		for (enum daemon_setting setting = SETTING_TOKEN; setting < SETTING_COUNT; setting++)
 			if (settings->checked & settings->reported & 1u << setting)

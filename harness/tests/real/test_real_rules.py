@@ -3,6 +3,7 @@
 import re
 import shutil
 import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -106,6 +107,31 @@ def test_a_build_that_reloads_its_old_file(program, tmp_path, corosync):
     build = wrapped_build(tmp_path, corosync, 'cp /etc/corosync/corosync.conf /run/old.conf; set -- -c /run/old.conf "$@"')
     done = run(program, tmp_path, f"{HEAD}  - reload: {{totem: {{token: 2s}}}}\n", f"--real={build}")
     assert broken_rules(done) == {"settings-in-force"} and "after a reload, runtime.config.totem.token is 2650" in done.stderr, done.stderr
+
+
+OUTDATED = """scenario: s
+cluster: {nodes: 3}
+totem: {transport: knet, token: 1s, config_version: 1}
+workload: {seed: 2, messages: 1, clients: 1, calls: 1, max_size: 1000}
+steps:
+  - start: {nodes: all, together: true}
+  - stop: 1
+  - reload: {totem: {token: 1s, config_version: 2}, on: [2, 3]}
+  - start: 1
+"""
+
+
+def test_a_daemon_that_exits_in_its_first_sync_breaks_no_rule(program: str, tmp_path: Path) -> None:
+    """The others hear that its processes have ended before they hear that these were members."""
+    done = run(program, tmp_path, OUTDATED, "--real")
+    assert done.returncode == 0 and "node 1 exits at its first ring" in done.stdout + done.stderr, done.stderr
+
+
+def test_a_build_that_ignores_config_version(program: str, tmp_path: Path, corosync: str) -> None:
+    build = wrapped_build(tmp_path, corosync, 'grep -v config_version /etc/corosync/corosync.conf >/run/own.conf; set -- -c /run/own.conf "$@"')
+    text = "scenario: s\ncluster: {nodes: 2, overrides: {2: {config_version: 1}}}\ntotem: {config_version: 2}\nsteps: [start: 1, start: 2]\n"
+    done = run(program, tmp_path, text, f"--real={build}")
+    assert broken_rules(done) == {"settings-in-force"} and "node 2 exits, because the others have a higher" in done.stderr, done.stderr
 
 
 SOUND = """scenario: s
