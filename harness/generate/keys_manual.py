@@ -90,7 +90,7 @@ def plural(kind: str) -> str:
 def to_mdoc(text: str) -> str:
     """Converts text to mdoc: one sentence per line, and `code` as .Ql."""
     lines = []
-    for sentence in re.split(r"(?<=[a-z0-9)`]\.) (?=[A-Z`])", text):
+    for sentence in re.split(r"(?<=[A-Za-z0-9)`]\.) (?=[A-Z`])", text):
         parts = re.split(r"`([^`]*)`([.,;:)]*)", sentence)
         for plain, word, after in zip(parts[0::3], [*parts[1::3], ""], [*parts[2::3], ""]):
             lines += [plain.strip()] if plain.strip() else []
