@@ -58,7 +58,8 @@ struct real_check_node {
 	uint8_t aborted_sync;   /* a ring has interrupted a sync since its start */
 	uint8_t has_new_ring;   /* since the last change */
 	uint8_t group_double;   /* 1 + a node with two processes in its view of the monitors' group; 0: none */
-	uint8_t reserved[2];
+	uint8_t was_alone;      /* its daemon's first ring had no other member */
+	uint8_t reserved;
 };
 
 #define TRACKER_CONTEXTS 8u

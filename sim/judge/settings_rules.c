@@ -15,6 +15,7 @@
 #define DERIVED (BIT(RETRANSMIT) | BIT(HOLD) | BIT(CONSENSUS)) /* with floating point numbers */
 #define PINGS (BIT(PING_INTERVAL) | BIT(PING_TIMEOUT))
 #define DEFAULT_PONG_COUNT 2u
+#define JOINED "was formed. Members joined: "
 
 /* ---- what a file means, after corosync.conf(5) ---- */
 
@@ -235,12 +236,23 @@ static bool starts_outdated(const struct judge *judge, const struct node_setting
 	return true;
 }
 
+/* corosync.conf(5) promises the exit only on the way from a single-node membership, which a start may skip. */
+static void note_first_ring(const struct judge *judge)
+{
+	const char *joined = strstr(judge->seen->text, JOINED);
+	char *end;
+
+	if (joined && strtoul(joined + strlen(JOINED), &end, 10) == judge_id(judge, judge->seen->node) && *end != ' ')
+		real_check_node(judge, judge->seen->node)->was_alone = 1;
+}
+
 static void check_outdated_node_is_alone(const struct judge *judge, uint32_t node)
 {
 	const struct node_settings *settings = &real_check_node(judge, node)->settings;
 	struct verdict verdict;
 
-	if (!settings->is_outdated || !(ring_members(judge, node) & ~node_bit(node)) ||
+	if (!settings->is_outdated || !real_check_node(judge, node)->was_alone ||
+	    !(ring_members(judge, node) & ~node_bit(node)) ||
 	    !judge_breach(judge, &verdict, RULE_SETTINGS, NOBODY, NOBODY))
 		return;
 	verdict.node = node;
@@ -274,6 +286,10 @@ void settings_rules_observe(const struct judge *judge)
 		note_setting(judge, settings);
 	} else if (seen->kind == OBSERVE_LOG && strstr(seen->text, "[KNET  ] rx: Unable to decrypt")) {
 		note_undecrypted_packet(judge);
+	} else if (seen->kind == OBSERVE_LOG) {
+		note_first_ring(judge);
+	} else if (seen->kind == OBSERVE_NODE_DOWN) {
+		real_check_node(judge, seen->node)->was_alone = 0;
 	} else if (seen->kind == OBSERVE_ADMIN_CALL && !is_cfg_request(seen)) {
 		check_admin_reply(judge);
 	} else if (seen->kind == OBSERVE_RING && real_checks(judge)->reload_is_pending &&

@@ -127,6 +127,18 @@ def test_a_daemon_that_exits_in_its_first_sync_breaks_no_rule(program: str, tmp_
     assert done.returncode == 0 and "node 1 exits at its first ring" in done.stdout + done.stderr, done.stderr
 
 
+def test_a_daemon_that_is_never_alone_may_keep_an_old_file(program: str, tmp_path: Path) -> None:
+    done = run(program, tmp_path, """scenario: s
+cluster: {nodes: 2, overrides: {2: {config_version: 1}}}
+totem: {transport: udpu, config_version: 2}
+steps:
+  - start: 1
+  - link: {from: 2, to: 2, latency: 5ms}
+  - {start: 2, expect: {members: {1: [1, 2]}}}
+""", "--real")
+    assert done.returncode == 0, done.stderr
+
+
 def test_a_build_that_ignores_config_version(program: str, tmp_path: Path, corosync: str) -> None:
     build = wrapped_build(tmp_path, corosync, 'grep -v config_version /etc/corosync/corosync.conf >/run/own.conf; set -- -c /run/own.conf "$@"')
     text = "scenario: s\ncluster: {nodes: 2, overrides: {2: {config_version: 1}}}\ntotem: {config_version: 2}\nsteps: [start: 1, start: 2]\n"
