@@ -200,17 +200,29 @@ static void explain_different_quorums(const struct judge *judge, uint32_t a, uin
 }
 
 /* Each node applies its own new votes first, so some count a total that neither file has, and keep it. */
+static bool has_reload_moved_votes(const struct judge *judge)
+{
+	return judge->check->real_at && real_checks(judge)->reload_gave_votes &&
+	       real_checks(judge)->reload_took_votes;
+}
+
 static bool explain_moved_votes(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
 {
 	const struct twin *one = twins_look(judge, a), *other = twins_look(judge, b);
 
-	if (!judge->check->real_at || !real_checks(judge)->reload_gave_votes ||
-	    !real_checks(judge)->reload_took_votes || twin_total_votes(one) != twin_total_votes(other) ||
+	if (!has_reload_moved_votes(judge) || twin_total_votes(one) != twin_total_votes(other) ||
 	    (one->quorum == other->quorum && twin_own(one)->expected_votes == twin_own(other)->expected_votes))
 		return false;
 	blame(verdict, DEFECT_SET_VOTES,
 	      "a reload has moved votes between nodes, and the two have kept different expected votes");
 	return true;
+}
+
+void why_majority_lacks_quorum(const struct judge *judge, struct verdict *verdict)
+{
+	if (has_reload_moved_votes(judge))
+		blame(verdict, DEFECT_SET_VOTES,
+		      "a reload has moved votes between nodes, and left expected votes too high");
 }
 
 void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
@@ -300,7 +312,7 @@ void why_cipher_differs(const struct judge *judge, struct verdict *verdict)
 {
 	if (real_checks(judge)->reload_met_faults)
 		blame(verdict, DEFECT_CIPHER_RELOAD,
-		      "a fault or a backlog has delayed the reload at one node, and the others did not wait");
+		      "a fault, jitter or a backlog has delayed the reload at one node, and the others did not wait");
 }
 
 void why_not_downscaled(const struct judge *judge, struct verdict *verdict)

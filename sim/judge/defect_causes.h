@@ -21,6 +21,7 @@ void why_process_returned(const struct judge *judge, uint32_t node, struct verdi
 void why_not_recovered(struct verdict *verdict);
 void why_storm(const struct judge *judge, bool drops_joins, struct verdict *verdict);
 void why_cipher_differs(const struct judge *judge, struct verdict *verdict);
+void why_majority_lacks_quorum(const struct judge *judge, struct verdict *verdict);
 void why_not_downscaled(const struct judge *judge, struct verdict *verdict);
 /* The daemons behave as if packets were lost, but the network has lost none. */
 void why_packets_are_missing(const struct judge *judge, struct verdict *verdict);

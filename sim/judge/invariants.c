@@ -207,6 +207,7 @@ static void majority_is_quorate(const struct judge *judge, uint32_t number, uint
 	say(verdict.expected, "quorate: %u of %llu votes are here, and nothing may withhold it", votes,
 	    (unsigned long long)*all);
 	say(verdict.came, "not quorate, quorum %u", twin->quorum);
+	why_majority_lacks_quorum(judge, &verdict);
 	hazard_tell(judge, &verdict, hazard_of_withheld(judge, number));
 }
 

@@ -42,10 +42,11 @@ static void report_storm(const struct judge *judge)
 	judge_tell(judge, &verdict);
 }
 
-/* If the token passes but a path is cut, the same messages are requested and sent with every rotation. */
+/* If the token passes but a path is cut or loses most large frames, the same messages are sent with every rotation. */
 static void note_retransmissions(const struct judge *judge)
 {
-	if (real_checks(judge)->clock.network == NETWORK_UNEVEN && strstr(judge->seen->text, "Retransmit List"))
+	if ((real_checks(judge)->clock.network == NETWORK_UNEVEN || workload_has_lost_frames(judge)) &&
+	    strstr(judge->seen->text, "Retransmit List"))
 		real_checks(judge)->retransmits_until_ns = judge->seen->time_ns + STORM_REPORT_NS;
 }
 

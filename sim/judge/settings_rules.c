@@ -208,7 +208,8 @@ static void note_undecrypted_packet(const struct judge *judge)
 		node->first_undecrypted_ns = now_ns;
 	node->last_undecrypted_ns = now_ns;
 	checks->reload_met_faults |= !checks->reload_is_safe || had_recent_fault(judge) ||
-				     workload_has_backlog(judge) || checks->clock.change_ns > checks->reload_ns;
+				     judge->scenario->network.jitter_ns || workload_has_backlog(judge) ||
+				     checks->clock.change_ns > checks->reload_ns;
 	if (checks->reload_met_faults) {
 		ring_clock_fault(judge, PACKET_LOST);
 		doubt_files(judge);

@@ -28,6 +28,18 @@ KNOWN = {
         "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 1000}\n"
         "steps:\n  - start: {nodes: all, together: true}\n  - wait: 3s\n  - link: {between: [[1], [2, 3]], number: 0, up: false}\n"
         "  - {crash: 2, after: 200ms}\n"),
+    "cipher-reload": (
+        "seed: 14\ncluster: {nodes: 5}\nnetwork: {jitter: 200us}\n"
+        "totem: {transport: knet, token: 600ms, token_coefficient: 100ms, crypto_cipher: aes256, crypto_hash: sha512}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n"
+        "  - reload: {totem: {token: 600ms, token_coefficient: 100ms, crypto_cipher: aes128, crypto_hash: sha512}}\n  - wait: 2s\n"),
+    "downscale-missed": (
+        "cluster: {nodes: [15842, 41662], quorum: {allow_downscale: 1}}\nnetwork: {latency: 4ms}\n"
+        + KNET + ", token_coefficient: 100ms, netmtu: 1200}\nworkload: {seed: 958865, messages: 2, calls: 0, max_size: 20000}\n"
+        "steps: [start: {nodes: all, together: true}, wait: 5800ms, stop: {nodes: 41662, via: shutdown}]\n"),
+    "votes-disagreement": (
+        "cluster: {nodes: [1, {nodeid: 2, quorum_votes: 0}, {nodeid: 3, quorum_votes: 2}]}\n"
+        "totem: {token: 1s}\nsteps: [start: {nodes: all, together: true}, reload: {nodes: [1, 2, 3]}, partition: [[1, 2], [3]]]\n"),
 }
 
 

@@ -99,6 +99,11 @@ bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_
 				   judge->check->node_count);
 }
 
+bool workload_has_lost_frames(const struct judge *judge)
+{
+	return judge->check->workload_at && workload_checks(judge)->has_lost_frames;
+}
+
 bool workload_has_backlog(const struct judge *judge)
 {
 	for (uint32_t node = 0; judge->check->workload_at && node < judge->check->node_count; node++)
@@ -233,10 +238,12 @@ static void node_down(const struct judge *judge, uint32_t node)
 	struct workload_check_node *own = workload_node(judge, node);
 
 	own->stopped_with_backlog =
-		own->is_stopping && (connections_have_backlog(judge, node) || workload_has_backlog(judge));
+		own->is_stopping &&
+		(own->stop_met_backlog || connections_have_backlog(judge, node) || workload_has_backlog(judge));
 	group_views_node_down(judge, node);
 	memset(own->trackers, 0, sizeof own->trackers);
 	own->is_running = own->is_stopping = own->is_audited = 0;
+	own->stop_met_backlog = 0;
 	own->deferred.time_ns = 0;
 }
 
@@ -308,6 +315,10 @@ static void check_report_line(const struct judge *judge)
 	} else if (workload_node(judge, node)->is_running) {
 		check_node_report(judge, &report);
 	}
+	/* A daemon may exit long after it has left its ring. */
+	for (uint32_t other = 0; other < judge->check->node_count; other++)
+		if (workload_node(judge, other)->is_stopping && workload_has_backlog(judge))
+			workload_node(judge, other)->stop_met_backlog = 1;
 }
 
 static void note_step(const struct judge *judge)

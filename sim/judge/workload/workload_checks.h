@@ -131,7 +131,8 @@ struct workload_check_node {
 	uint8_t lost_records;          /* old ones have been overwritten */
 	uint32_t exits;                /* of its daemon */
 	uint32_t ring_count;           /* ever logged */
-	uint32_t stopped_with_backlog; /* its last daemon stopped cleanly while messages were under way */
+	uint16_t stop_met_backlog;     /* messages have been under way since it began to stop */
+	uint16_t stopped_with_backlog; /* its last daemon stopped cleanly while messages were under way */
 	uint64_t sent_bytes, largest_burst;
 	uint64_t discarders; /* of its last ring, without those that have got something since */
 	uint64_t ring_ns;    /* when the last one was */
@@ -183,6 +184,9 @@ static inline struct vq_ring_id reported_ring(const struct workload_report *repo
 
 /* Can the workload's messages account for so many packets of the node within a second? Also without a workload. */
 bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets);
+
+/* Has a path lost many packets while messages were queued? Also without a workload. */
+bool workload_has_lost_frames(const struct judge *judge);
 
 /* Does a running node have messages queued? Also without a workload. */
 bool workload_has_backlog(const struct judge *judge);
