@@ -115,6 +115,13 @@ static void read_logs(struct diagnose_command *command)
 		incident_note(&command->diagnosis, &command->remarks,
 			      "%u of the logs could not be read, such as %s; pass it by name to see why.", unreadable,
 			      record_printable(record, example, strlen(example)));
+	if (record->unknown.path)
+		incident_note(&command->diagnosis, &command->remarks,
+			      "%u of the %u lines of %s were not understood, such as line %u, and may show another "
+			      "cause. journalctl -o short-iso-precise prints a format that is understood.",
+			      record->unknown.count, record->unknown.total,
+			      record_printable(record, record->unknown.path, strlen(record->unknown.path)),
+			      record->unknown.first);
 	if (record->dropped_lines)
 		incident_note(&command->diagnosis, &command->remarks,
 			      "The earliest %llu messages about the cluster were left out. For that time, pass a "
@@ -156,7 +163,8 @@ static void diagnose(void *ctx)
 	record->reading.path = command->operand_count == 1 ? command->operands[0] : "the logs";
 	if (!record->count)
 		mistake(&record->reading, (struct position){0},
-			"%s no messages about a cluster; on each node, journalctl -o short-iso-precise "
+			"%s no messages about a cluster that votesim recognizes; on each node, journalctl -o "
+			"short-iso-precise "
 			"--since TIME prints the log that is needed",
 			command->operand_count == 1 ? "contains" : "contain");
 	diagnosis_make(&command->diagnosis, record, read_conf(command));

@@ -79,7 +79,7 @@ struct ids {
 struct log_time {         /* only with log_record.is_lenient */
 	const char *text; /* as the line has it; "": it has none, and counts as written just after the line before */
 	int32_t zone_ms;
-	bool has_year, has_zone;
+	bool has_year, has_zone, is_uptime;
 };
 
 struct fact {
@@ -109,7 +109,7 @@ struct log_source {
 	uint32_t given_nodeid;   /* by ID=FILE */
 	uint32_t count, room;
 	struct fact *facts;
-	int64_t shift_ms; /* its clock was set back by so much, as at the end of summer time */
+	int64_t shift_ms; /* its clock was set back by so much, as at the end of summer time, or by a boot */
 };
 
 struct log_record {
@@ -122,6 +122,10 @@ struct log_record {
 	bool is_lenient;
 	uint32_t lines_per_file; /* with that: so many of the latest lines that matter are kept */
 	uint64_t dropped_lines;
+	struct unknown_lines {
+		const char *path; /* NULL: no file has many lines in an unknown format */
+		uint32_t count, total, first;
+	} unknown; /* of the file that has most of them */
 };
 
 /* A copy in the record's memory that is fit to be shown, and not too long. */

@@ -18,6 +18,8 @@
 #define YEAR_MS (366 * 86400000ll) /* between times without a year: the year they are put into is a leap year */
 #define MINUTE_MS 60000ll
 #define SCRATCH_MAX (1u << 20)
+#define UNKNOWN_LINES_MIN 2u
+#define UNKNOWN_PERCENT_MIN 10u
 #define HOUR_MS 3600000ll
 #define TIMES "that of corosync with 'timestamp: on', or of journalctl -u corosync -o short-iso-precise"
 
@@ -29,7 +31,8 @@ struct log {
 	int64_t years_ms;
 	bool any;        /* a line of corosync's was read */
 	const char *cut; /* what the first line says behind a time that is no whole one; NULL: it is whole */
-	bool is_conf;
+	bool is_conf, has_status;
+	struct unknown_lines unknown;
 	struct pasted_lines lines;
 	struct log_tail tail;
 	struct log_record scratch; /* for the lists of lines that are only tried */
@@ -103,7 +106,7 @@ static void add_log_fact(struct log *log, const char *line, const struct log_ent
 
 	if (!entry->tag && !log->any) /* fencing alone says nothing about the node's rings */
 		return;
-	if (!log_entry_stamp(line, entry, &stamp)) {
+	if (!log_entry_stamp(line, entry, &stamp) || stamp.is_uptime) {
 		log->cut = quoted(&log->record->reading, entry->tag, strlen(entry->tag));
 		if (log->line == 1)
 			return;
@@ -114,7 +117,7 @@ static void add_log_fact(struct log *log, const char *line, const struct log_ent
 		printable(entry->text, strlen(entry->text), shown);
 		fact->words = take_text(&log->record->reading, shown, strlen(shown));
 	}
-	source = source_at(log, log_entry_host(log->record, line + stamp.size, entry), &fact->ms);
+	source = source_at(log, log_entry_host(log->record, line, &stamp, entry), &fact->ms);
 	source->given_nodeid = log->nodeid;
 	source_add(log->record, source, fact);
 	log->any = true;
@@ -151,12 +154,12 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 	struct log_source *source;
 	struct stamp stamp = {0};
 	bool has_time = log_entry_stamp(line, entry, &stamp);
-	const char *host = log_entry_host(record, line + stamp.size, entry);
+	const char *host = log_entry_host(record, line, &stamp, entry);
 
 	log->ms = fact->ms = has_time ? time_of(log, &stamp) : log->ms + 1;
 	log->host = has_time || *host || !log->host ? host : log->host;
 	fact->time = (struct log_time){record_printable(record, line + stamp.start, stamp.size - stamp.start),
-				       stamp.zone_ms, stamp.has_year, stamp.has_zone};
+				       stamp.zone_ms, stamp.has_year, stamp.has_zone, stamp.is_uptime};
 	if (fact->kind != FACT_ADDRESS)
 		fact->words = record_printable(record, entry->text, strlen(entry->text));
 	if (has_time)
@@ -188,6 +191,10 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 	    !(log->scratch.is_lenient && log_entry_stamp(line, &entry, &stamp) &&
 	      log_tail_is_flood(&log->tail, fact.kind, stamp.ms)))
 		log_tail_add(&log->tail, line, number);
+	log->has_status |= fact.kind == FACT_STATUS;
+	log->unknown.total += *line != '\0';
+	if (entry.is_unknown && *line && !log->unknown.count++)
+		log->unknown.first = number;
 	if (log->scratch.reading.arena.total > SCRATCH_MAX) {
 		arena_free(log->scratch.reading.arena.blocks);
 		log->scratch.reading.arena = (struct arena){0};
@@ -220,6 +227,18 @@ static void add_kept_lines(void *ctx)
 	}
 }
 
+/* Most lines of a tool's output say nothing, and are not missed. */
+static void note_unknown_lines(struct log *log)
+{
+	const struct unknown_lines *unknown = &log->unknown;
+
+	if (log->has_status || unknown->count < UNKNOWN_LINES_MIN || unknown->count <= log->record->unknown.count ||
+	    (uint64_t)unknown->count * 100 < (uint64_t)unknown->total * UNKNOWN_PERCENT_MIN)
+		return;
+	log->record->unknown = *unknown;
+	log->record->unknown.path = log->path;
+}
+
 /* Reads `text`, or the file if that is NULL. Returns NULL, or why it cannot be read. */
 static const char *read_log(struct log *log, char *text, size_t size)
 {
@@ -234,6 +253,7 @@ static const char *read_log(struct log *log, char *text, size_t size)
 	log->lines = (struct pasted_lines){.ctx = log, .line = keep_line};
 	why = text ? log_text_read(text, size, &reader) : log_file_read(log->path, &reader);
 	pasted_lines_flush(&log->lines);
+	note_unknown_lines(log);
 	arena_free(log->scratch.reading.arena.blocks);
 	is_added = why || attempt(&record->reading, add_kept_lines, log);
 	log_tail_close(&log->tail);

@@ -1,11 +1,13 @@
 #include "sim/record/log_entry.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "sim/record/says.h"
 #include "sim/record/symptoms.h"
 
 #define SUBSYSTEM_MAX 7u
+#define HEADER_WORDS_MAX 7u
 
 /* "[TOTEM ] text": the first word in brackets that is one of corosync's. */
 static bool find_subsystem(const char *line, struct log_entry *entry)
@@ -34,43 +36,68 @@ static const char *next_word(const char *at)
 	return at + strspn(at, " \t");
 }
 
-/* Behind the time there may be its zone ("UTC") and, in older logs of Pacemaker, "[PID]". */
-static const char *host_word(const char *after_stamp)
+static bool is_pid(const char *word)
 {
-	const char *at = next_word(after_stamp);
-	size_t capitals = strspn(at, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
-
-	if (*at == '[' || (capitals >= 3 && capitals <= 4 && at[capitals] == ' ' && at[capitals - 1] == 'T') ||
-	    strncmp(at, "UTC ", 4) == 0)
-		at = next_word(at);
-	return at;
+	return word[0] == '[' && word[1] >= '0' && word[1] <= '9';
 }
 
-static bool is_program(const char *host, const char *program, struct log_entry *entry)
+/* RFC 5424 has "PID MSGID [DATA]" behind the program, with "-" for each that is missing. NULL: this is not that. */
+static const char *skip_rfc5424_fields(const char *word)
+{
+	const char *data;
+
+	if (word[*word == '-' ? 1 : strspn(word, "0123456789")] != ' ')
+		return NULL;
+	data = next_word(next_word(word));
+	if (*data == '[')
+		data = strstr(data, "] ");
+	else if (strncmp(data, "- ", 2) != 0)
+		data = NULL;
+	return data ? next_word(data) : NULL;
+}
+
+static void set_program(struct log_entry *entry, const char *program, const char *text)
 {
 	size_t size = strcspn(program, "[: \t");
 
 	size = size < sizeof entry->source ? size : sizeof entry->source - 1;
 	memcpy(entry->source, program, size);
 	entry->source[size] = '\0';
-	entry->tag = NULL;
-	entry->text = next_word(program);
-	entry->host = host;
-	return symptom_source_is_known(entry->source);
+	entry->program = program;
+	entry->text = text;
 }
 
-static bool ends_with_colon(const char *word)
+/*
+ * Formats differ in what stands between the time and the program: a zone, a pid, the host, a priority. The program is
+ * the first word that ends with a colon or has a pid.
+ */
+static bool find_program(const char *word, unsigned words_max, struct log_entry *entry)
 {
-	size_t size = strcspn(word, " \t");
+	for (unsigned i = 0; *word && i < words_max; i++) {
+		const char *end = word + strcspn(word, " \t"), *next = end + strspn(end, " \t");
+		const char *text = NULL;
 
-	return size && word[size - 1] == ':';
+		if (end > word && *word != '[' && (end[-1] == ':' || end[-1] == ']' || (i && is_pid(next))))
+			text = next;
+		else if (i == 1)
+			text = skip_rfc5424_fields(next);
+		if (text) {
+			set_program(entry, word, text);
+			return true;
+		}
+		word = next;
+	}
+	return false;
 }
 
-/* "sbd[12]: text" or "HOST sbd[12]: text" */
+/* Prose may name a program too, so it must come first, or behind the host, or behind a time in an unknown format. */
 static bool find_program_without_time(const char *line, struct log_entry *entry)
 {
-	return (ends_with_colon(line) && is_program(NULL, line, entry)) ||
-	       (ends_with_colon(next_word(line)) && is_program(line, next_word(line), entry));
+	const char *colon = strchr(line, ':');
+	bool has_clock =
+		colon && colon > line && isdigit((unsigned char)colon[-1]) && isdigit((unsigned char)colon[1]);
+
+	return find_program(line, has_clock ? HEADER_WORDS_MAX : 2, entry) && symptom_source_is_known(entry->source);
 }
 
 static bool is_boot_mark(const char *line)
@@ -91,6 +118,7 @@ static void parse_without_time(struct log_record *record, const char *line, stru
 		fact->kind = FACT_MACHINE_BOOT;
 	else
 		symptom_parse(record, SYMPTOM_TOOL, entry->text, fact);
+	entry->is_unknown = !fact->kind && strncmp(line, "-- ", 3) != 0;
 }
 
 bool log_entry_stands_alone(const char *line, const char *before)
@@ -105,6 +133,7 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 	struct stamp stamp;
 
 	*fact = (struct fact){0};
+	*entry = (struct log_entry){0};
 	if (find_subsystem(line, entry)) {
 		symptom_parse(record, entry->source, entry->text, fact);
 		if (!record->is_lenient) /* the step quotes the line, which tells why the node stops */
@@ -112,10 +141,9 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 		if (!fact->kind && says_subsystem(entry->source))
 			says(record, entry->source, entry->text, fact);
 	} else if (stamp_read(line, strlen(line), &stamp)) {
-		const char *host = host_word(line + stamp.size);
-
-		/* journalctl --no-hostname prints the program right after the time. */
-		if (ends_with_colon(host) ? is_program(NULL, host, entry) : is_program(host, next_word(host), entry))
+		if (!find_program(next_word(line + stamp.size), HEADER_WORDS_MAX, entry))
+			entry->is_unknown = !strchr(line + stamp.size, '['); /* else another subsystem of corosync */
+		else if (symptom_source_is_known(entry->source))
 			symptom_parse(record, entry->source, entry->text, fact);
 		if (!record->is_lenient && fact->kind != FACT_FENCED)
 			fact->kind = FACT_NONE;
@@ -130,26 +158,60 @@ bool log_entry_stamp(const char *line, const struct log_entry *entry, struct sta
 	return stamp_read(line, (size_t)((entry->tag ? entry->tag : entry->text) - line), stamp);
 }
 
-/* The word before " corosync": in corosync's own format "[PID] HOST corosync", in syslog's "HOST corosync[PID]:". */
-static const char *corosync_host(const char *from, const char *to, size_t *size)
+/* In corosync's own format "[PID] HOST corosync", in syslog's "HOST corosync[PID]:". NULL: the line does not name it. */
+static const char *corosync_name(const char *from, const char *to)
 {
-	const char *name = NULL, *begin;
+	const char *name = NULL;
 
 	for (const char *at = from; at + 9 <= to; at++)
 		if (memcmp(at, " corosync", 9) == 0)
-			name = at;
-	for (begin = name; name && begin > from && begin[-1] != ' '; begin--)
-		;
-	*size = name ? (size_t)(name - begin) : 0;
-	return name ? begin : "";
+			name = at + 1;
+	return name;
 }
 
-const char *log_entry_host(struct log_record *record, const char *after_stamp, const struct log_entry *entry)
+/* "daemon.notice", "notice" or "daemon", as busybox and some templates of rsyslog and syslog-ng write it. */
+static bool is_priority(const char *word, size_t size)
 {
-	size_t size;
-	const char *host = entry->tag    ? corosync_host(after_stamp, entry->tag, &size)
-			   : entry->host ? entry->host
-					 : "";
+	static const char *const names[] = {"debug", "info", "notice", "warn",  "warning", "err",
+					    "error", "crit", "alert",  "emerg", "daemon",  "kern"};
+	const char *dot = memchr(word, '.', size), *last = dot ? dot + 1 : word;
+	size_t last_size = size - (size_t)(last - word);
 
-	return record_printable(record, host, entry->tag ? size : strcspn(host, " \t"));
+	/* A host may be in the domain "info". */
+	if (dot && strncmp(word, "daemon.", 7) != 0 && strncmp(word, "kern.", 5) != 0 &&
+	    strncmp(word, "user.", 5) != 0 && strncmp(word, "local", 5) != 0)
+		return false;
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		if (strlen(names[i]) == last_size && memcmp(names[i], last, last_size) == 0)
+			return true;
+	return false;
+}
+
+/* syslog-ng may write "SOURCE@HOST" or "HOST/RELAY". */
+static const char *plain_host(struct log_record *record, const char *word, size_t size)
+{
+	const char *sign = memchr(word, '@', size), *begin = sign ? sign + 1 : word;
+
+	return record_printable(record, begin, strcspn(begin, "/ \t"));
+}
+
+const char *log_entry_host(struct log_record *record, const char *line, const struct stamp *stamp,
+			   const struct log_entry *entry)
+{
+	const char *from = line + stamp->size;
+	const char *program = entry->tag ? corosync_name(from, entry->tag) : entry->program, *host = NULL;
+	const char *word = stamp->size ? next_word(from) : from;
+
+	if (stamp->has_zone_word && !stamp->has_zone)
+		word = next_word(word);
+	for (; program && word < program; word = next_word(word)) {
+		size_t size = strcspn(word, " \t");
+
+		if (!stamp->size && memchr(word, ':', size)) /* a time in an unknown format */
+			host = NULL;
+		else if (*word != '[' && strncmp(word, "UTC ", 4) != 0 &&
+			 !(*word == '<' && size > 2 ? is_priority(word + 1, size - 2) : is_priority(word, size)))
+			host = word;
+	}
+	return host ? plain_host(record, host, strcspn(host, " \t")) : "";
 }

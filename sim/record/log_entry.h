@@ -9,7 +9,8 @@ struct log_entry {
 	char source[24]; /* corosync's subsystem without blanks, or the name of another program */
 	const char *tag; /* where "[SUBSYSTEM]" stands; NULL: it is no line of corosync */
 	const char *text;
-	const char *host; /* of a line of another program; NULL: it names none */
+	const char *program; /* where its name stands in a line of another program; NULL: nowhere */
+	bool is_unknown;     /* the line is in no known format */
 };
 
 /* Parses the message. False: the line says nothing of interest. Other programs count only with record->is_lenient. */
@@ -18,7 +19,8 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 bool log_entry_stands_alone(const char *line, const char *before);
 /* False: the line has no time. */
 bool log_entry_stamp(const char *line, const struct log_entry *entry, struct stamp *stamp);
-/* In the record's memory; "" if the line names none. `after_stamp` is the rest of the line. */
-const char *log_entry_host(struct log_record *record, const char *after_stamp, const struct log_entry *entry);
+/* In the record's memory; "" if the line names none. The stamp of a line without a time is all zero. */
+const char *log_entry_host(struct log_record *record, const char *line, const struct stamp *stamp,
+			   const struct log_entry *entry);
 
 #endif

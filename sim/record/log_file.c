@@ -48,7 +48,8 @@ static const char *why_not_a_log(const char *text, size_t size)
 		return "is a tar archive: unpack it with tar xf first";
 	if (begins_with(text, size, "LPKSHHRH"))
 		return "is a binary journal: print it with journalctl --file";
-	if (begins_with(text, size, "{ \"") || begins_with(text, size, "{\""))
+	if (begins_with(text, size, "{ \"") || begins_with(text, size, "{\"") || begins_with(text, size, "{\n\t\"") ||
+	    begins_with(text, size, "data: {") || begins_with(text, size, "\x1e{"))
 		return "is JSON: use journalctl -o short-iso-precise instead";
 	return NULL;
 }

@@ -113,9 +113,11 @@ static void weekday(struct cursor *cursor)
 
 static bool iso(struct cursor *cursor, struct stamp *stamp)
 {
+	const char *begin = cursor->at;
 	int64_t days, ms;
 
 	weekday(cursor);
+	stamp->has_zone_word = cursor->at != begin;
 	if (!date(cursor, stamp, &days) || !(literal(cursor, 'T') || literal(cursor, ' ')) ||
 	    !time_of_day(cursor, &ms))
 		return false;
@@ -154,6 +156,36 @@ static bool seconds(struct cursor *cursor, struct stamp *stamp)
 	return true;
 }
 
+/* "Sun Nov 22 19:41:08 2026" of logread, or "2026 Nov 22 19:41:08" of syslog-ng. The year is ignored. */
+static bool month_day_and_year(struct cursor *cursor, struct stamp *stamp)
+{
+	static const char weekdays[] = "Mon Tue Wed Thu Fri Sat Sun ";
+	int64_t year;
+
+	if (cursor->end - cursor->at < 4 || cursor->at[3] != ' ' || !memmem(weekdays, sizeof weekdays, cursor->at, 4))
+		return digits(cursor, 4, 4, &year) && literal(cursor, ' ') && month_day(cursor, stamp);
+	cursor->at += 4;
+	return month_day(cursor, stamp) && literal(cursor, ' ') && digits(cursor, 4, 4, &year);
+}
+
+/* "[  468.466123]" of journalctl's short-monotonic, and "[  468.466123 <    0.000120 >]" of its short-delta. */
+static bool uptime(struct cursor *cursor, struct stamp *stamp)
+{
+	int64_t number;
+
+	if (!literal(cursor, '['))
+		return false;
+	while (literal(cursor, ' '))
+		;
+	if (!digits(cursor, 1, 9, &number) || cursor->at == cursor->end || *cursor->at != '.')
+		return false;
+	stamp->ms = number * 1000 + fraction(cursor);
+	stamp->is_uptime = true;
+	while (cursor->at < cursor->end && strchr(" <>*.0123456789", *cursor->at))
+		cursor->at++;
+	return literal(cursor, ']');
+}
+
 /* "<29>", or "<29>1 " with RFC 5424: what syslog sends before the time. */
 static void priority(struct cursor *cursor)
 {
@@ -187,7 +219,8 @@ static void prefix(struct cursor *cursor)
 
 static bool read_form(struct cursor *cursor, struct stamp *stamp)
 {
-	static bool (*const forms[])(struct cursor *, struct stamp *) = {month_day, iso, seconds};
+	static bool (*const forms[])(struct cursor *, struct stamp *) = {month_day, iso, seconds, uptime,
+									 month_day_and_year};
 
 	for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
 		struct cursor ahead = *cursor;
@@ -210,8 +243,10 @@ bool stamp_read(const char *text, size_t size, struct stamp *stamp)
 	if (!read_form(&cursor, stamp)) {
 		prefix(&cursor);
 		start = (size_t)(cursor.at - text);
-		if (!read_form(&cursor, stamp))
+		if (!read_form(&cursor, stamp)) {
+			*stamp = (struct stamp){0};
 			return false;
+		}
 	}
 	stamp->start = start;
 	stamp->size = (size_t)(cursor.at - text);

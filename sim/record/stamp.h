@@ -9,17 +9,19 @@
 struct stamp {
 	int64_t ms; /* since 1970, or since the first of January where the form has no year */
 	bool has_year;
-	bool has_zone;   /* ms is UTC; else it is what the clock on the wall showed */
-	int32_t zone_ms; /* what was subtracted for that */
-	size_t start;    /* bytes before it */
-	unsigned month;  /* 1 to 12; 0: the form has none */
-	size_t size;     /* bytes that it takes */
+	bool is_uptime;     /* ms is since the machine's boot instead */
+	bool has_zone_word; /* the next word is the name of a zone */
+	bool has_zone;      /* ms is UTC; else it is what the clock on the wall showed */
+	int32_t zone_ms;    /* what was subtracted for that */
+	size_t start;       /* bytes before it */
+	unsigned month;     /* 1 to 12; 0: the form has none */
+	size_t size;        /* bytes that it takes */
 };
 
 /*
  * Reads the time with which the text begins: "Nov 22 19:41:08", the same with a fraction, ISO 8601 with or without
- * a zone, "Sun 2026-11-22 19:41:08 UTC", "1795376468.466". The name of a file may stand before it, as grep prints it.
- * False: there is none that is known.
+ * a zone, "Sun 2026-11-22 19:41:08 UTC", "1795376468.466", "Sun Nov 22 19:41:08 2026", "[  468.466123]". The name of a
+ * file may stand before it, as grep prints it. False: there is none that is known.
  */
 bool stamp_read(const char *text, size_t size, struct stamp *stamp);
 

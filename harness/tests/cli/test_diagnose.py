@@ -78,6 +78,9 @@ BACK_AND_FENCED = [*LOSES_3, (18, PLANS.format(3)), *GETS_3, *later(30, LOSES_3)
                    (60, "pacemaker-controld[92]: notice: Peer db3 was terminated (reboot) by db1: OK")]
 
 CASES = {
+    "qdevice hangs up": (log("db1", (1, "corosync-qdevice[9]: Unhandled error when reading from server. Disconnecting from server")),
+                         [("quorum-device", [], "certain")]),
+    "an old file, pasted without the start": (log("db3", *OLD_FILE[1:]), [("config-version", [3], "certain")]),
     "congestion": (log("db1", *CONGESTED), [("packet-loss", [3], "likely")]),
     "congestion, and a node that stays away": (log("db1", *CONGESTED, *later(600, LOSES_3)), [("packet-loss", [3], "likely"), ("unknown", [3], "guess")]),
     "symptoms far apart": (log("db1", RETRANSMITS[0], (1000, LATE), (2000, RETRANSMITS[0][1])), [("packet-loss", [], "likely"), ("token-loss", [], "guess")]),
@@ -257,6 +260,66 @@ def test_a_paste_in_another_form(program, tmp_path, change):
         assert causes(pasted(program, tmp_path, change(text))) == expected
 
 
+FORMATS = {
+    "short-full": "Tue 2026-04-07 {time} MSK {host} {tag}: {text}",
+    "short-monotonic": "[{uptime:12.6f}] {host} {tag}: {text}",
+    "short-delta": "[{uptime:12.6f} <    0.000120 >] {host} {tag}: {text}",
+    "with-unit": "Tue 2026-04-07 {time} +03 {host} {unit}: {text}",
+    "RFC 5424": "<29>1 2026-04-07T{time}.000000+02:00 {host} {program} 77 - - {text}",
+    "RFC 5424 with data": '<29>1 2026-04-07T{time}+02:00 {host} {program} - - [meta sequenceId="1"] {text}',
+    "syslog-ng, chained": "2026 Apr  7 {time} src@{host}/relay [daemon.notice] {tag}: {text}",
+    "busybox": "Apr  7 {time} {host} daemon.notice {tag}: {text}",
+    "logread": "Tue Apr  7 {time} 2026 {host} daemon.notice {tag}: {text}",
+}
+
+
+def in_format(form: str, text: str) -> str:
+    """Each host has been up for another number of days."""
+    def rewrite(line: re.Match[str]) -> str:
+        time, host, program, pid, message = line.groups("")
+        uptime = 86400 * int(host[-1]) + 60 * int(time[3:5]) + int(time[6:])
+        unit = {"systemd": "init.scope", "kernel": "kernel"}.get(program, program + ".service")
+        return form.format(time=time, uptime=uptime, host=host, program=program, tag=program + pid, unit=unit + pid, text=message)
+
+    return re.sub(r"(?m)^Apr 07 (\S+) (\S+) ([\w-]+)(\[\d+])?: (.*)", rewrite, text)
+
+
+@pytest.mark.parametrize("form", FORMATS)
+def test_the_format_of_the_lines_changes_nothing(program, tmp_path, form):
+    def findings(text: str) -> list[object]:
+        diagnosis = pasted(program, tmp_path, text)
+        return [diagnosis["remarks"], *[(one["summary"], one["confidence"], one["effects"], [line["text"] for line in one["evidence"]])
+                                        for one in diagnosis["incidents"]]]
+
+    killed = (9, "systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL")
+    for text in log("db3", CARD, *CUT_OFF), log("db1", *FENCES), log("db1", *LOSES_3) + log("db3", *CUT_OFF), log("db1", killed):
+        assert in_format(FORMATS[form], text) != text and findings(in_format(FORMATS[form], text)) == findings(text)
+
+
+def test_uptimes_without_a_common_ring_prove_no_order(program, tmp_path):
+    text = log("db1", *LOSES_3) + log("db3", *PAUSE[:2])
+    incidents = pasted(program, tmp_path, in_format(FORMATS["short-monotonic"], text))["incidents"]
+    assert incidents and all(one["confidence"] != "certain" and "order of events" in one["open"] for one in incidents)
+
+
+def test_uptimes_across_a_reboot(program, tmp_path):
+    before = log("db3", *CUT_OFF, (20, "pve-ha-lrm[9]: lost lock 'ha_agent_db3_lock"))
+    text = in_format(FORMATS["short-monotonic"], before) + f"-- Boot 8c1f --\n[    0.000000] db3 {BOOT}\n"
+    assert [cause for cause, _, _ in causes(pasted(program, tmp_path, text))] == ["network-outage", "watchdog"]
+
+
+def test_lines_that_are_not_understood_are_reported(program, tmp_path):
+    text = log("db3", CARD, CARD, *CUT_OFF)
+    assert pasted(program, tmp_path, text)["remarks"] == []
+    remark, = pasted(program, tmp_path, in_format("{text}", text))["remarks"]
+    assert remark.startswith("2 of the 11 lines of paste.txt were not understood, such as line 1,")
+
+
+def test_other_programs_count_behind_an_unknown_time(program, tmp_path):
+    text = in_format("04/07/2026 {time} {host} {tag}: {text}", log("db3", CARD, *CUT_OFF))
+    assert "its own network interface" in pasted(program, tmp_path, text)["incidents"][0]["summary"]
+
+
 def test_lines_without_times(program, tmp_path):
     assert causes(pasted(program, tmp_path, "".join(text + "\n" for _, text in OLD_FILE))) == [("config-version", [3], "certain")]
 
@@ -387,6 +450,7 @@ def test_a_single_line(program, tmp_path, line, summary):
 @pytest.mark.parametrize("text, words, is_said", [
     (log("db1", *FENCES[:-2], (17, NO_QUORUM)), "node 2 left the membership", True),
     (log("db1", *COROSYNC_2, *RETRANSMITS), "multicast", True),
+    (log("db1", *RETRANSMITS), "first suspect", False),
     (log("db1", *ring(5, "1.d", "1 2", " joined: 2"), *RETRANSMITS), "multicast", False),
     (log("db1", (1, "vzdump[7]: INFO: Starting Backup of VM 100 (qemu)"), *RETRANSMITS), "A backup ran on db1", True),
     (log("db1", (1, "vzdump[7]: INFO: Starting Backup of VM 100 (qemu)"), *OLD_FILE), "A backup ran", False),

@@ -159,6 +159,9 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 			 timeline_labels(timeline, &without_log));
 	if (timeline->is_corosync2)
 		doc_item(section, DOC_PLAIN, "-", "These are logs of corosync 2.");
+	if (timeline->has_uptimes)
+		doc_item(section, DOC_WARNING, "-",
+			 "Times count from each boot, so a duration across a reboot is too short.");
 	if (timeline->lacks_times)
 		doc_item(section, DOC_WARNING, "-", "Some lines have no time, so only their order is known.");
 	for (uint32_t i = 0; i < remarks->count; i++)

@@ -185,6 +185,19 @@ static void sort_incidents(struct diagnosis *diagnosis)
 			add_in_order(diagnosis, sorted[i]);
 }
 
+static void doubt_guessed_order(struct diagnosis *diagnosis)
+{
+	for (struct incident *incident = diagnosis->first; incident; incident = incident->next) {
+		if (incident->confidence == CONFIDENCE_CERTAIN)
+			incident->confidence = CONFIDENCE_LIKELY;
+		incident->doubt =
+			diagnosis_text(diagnosis,
+				       "%s%sThe times count from each host's boot, so the order of events between "
+				       "hosts is a guess. journalctl -o short-iso-precise would settle it.",
+				       incident->doubt ? incident->doubt : "", incident->doubt ? " " : "");
+	}
+}
+
 void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, const struct scenario *conf)
 {
 	*diagnosis = (struct diagnosis){0};
@@ -207,4 +220,6 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 		note_manual_fencing(diagnosis, incident);
 		find_prevention(diagnosis, incident);
 	}
+	if (diagnosis->timeline.is_order_guessed)
+		doubt_guessed_order(diagnosis);
 }

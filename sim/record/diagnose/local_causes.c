@@ -179,14 +179,18 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 		"A saturated link (backup, migration, storage), a bad cable, a node that is too slow, and a "
 		"path that drops only large packets all look like this. The counters of ip -s link, and "
 		"ping -M do -s SIZE between the nodes, would tell them apart.";
-	if (timeline->is_corosync2 ||
-	    (!timeline->has_knet &&
-	     !timeline_last(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, until_ms})))
+	if (timeline->is_corosync2)
 		incident->doubt = diagnosis_text(
 			diagnosis,
 			"With multicast, the default of corosync 2, first suspect a switch that drops it (IGMP "
 			"snooping without a querier): omping tests that, and transport: udpu avoids it. %s",
 			incident->doubt);
+	else if (!timeline->has_knet &&
+		 !timeline_last(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, until_ms}))
+		incident->doubt = diagnosis_text(diagnosis,
+						 "%s If this is corosync 2 with multicast, a switch may drop that "
+						 "(IGMP snooping without a querier): omping tests it.",
+						 incident->doubt);
 	return true;
 }
 

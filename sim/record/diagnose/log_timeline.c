@@ -15,8 +15,10 @@
 #define DUPLICATES_LOOKBACK 64u
 #define CLOCK_TOLERANCE_MS (2 * SECOND_MS)
 #define SAME_SIGN_MS (5 * MINUTE_MS)
+#define BOOT_MS (10 * MINUTE_MS) /* until a machine that boots logs about its cluster */
 #define DAY_MS (86400 * SECOND_MS)
 #define COROSYNC2_TOKEN_MS 1000u
+#define UPTIME_RINGS_MAX 16u
 #define LABELS_MAX 6u
 #define SPLIT_RINGS_MAX 256u
 #define STATUS_MS (INT64_C(1) << 52) /* a tool's output comes after all logs */
@@ -33,6 +35,48 @@ static int64_t without_year(int64_t ms)
 	struct tm date = {0};
 
 	return gmtime_r(&seconds, &date) ? (days_before[date.tm_mon] + date.tm_mday - 1) * DAY_MS + ms % DAY_MS : 0;
+}
+
+/* Makes the times since each boot continue those before it, as if the machine had not been off. */
+static void join_boots(struct log_source *source)
+{
+	for (uint32_t i = 1; i < source->count; i++) {
+		struct fact *fact = &source->facts[i];
+
+		if (!fact->time.is_uptime) {
+			fact->ms = fact[-1].ms + 1;
+			continue;
+		}
+		if (fact->ms + source->shift_ms < fact[-1].ms - CLOCK_TOLERANCE_MS &&
+		    (fact->ms < BOOT_MS || fact[-1].kind == FACT_MACHINE_BOOT))
+			source->shift_ms = fact[-1].ms + 1;
+		fact->ms += source->shift_ms;
+	}
+}
+
+/* Beside times of day, a time since the boot is as good as none. */
+static void use_uptimes(struct log_timeline *timeline)
+{
+	const struct log_record *record = timeline->record;
+	bool has_dates = false;
+
+	for (uint32_t i = 0; i < record->count; i++)
+		for (uint32_t k = 0; k < record->sources[i].count; k++) {
+			const struct log_time *time = &record->sources[i].facts[k].time;
+
+			timeline->has_uptimes |= time->is_uptime;
+			has_dates |= *time->text && !time->is_uptime;
+		}
+	timeline->has_uptimes &= !has_dates;
+	for (uint32_t i = 0; i < record->count; i++) {
+		struct log_source *source = &record->sources[i];
+
+		if (timeline->has_uptimes)
+			join_boots(source);
+		for (uint32_t k = 0; has_dates && k < source->count; k++)
+			if (source->facts[k].time.is_uptime)
+				source->facts[k].time.text = "";
+	}
 }
 
 /* journalctl -r prints the newest line first, also among those of one second. */
@@ -247,6 +291,11 @@ static void add_events(struct log_timeline *timeline, const struct log_source *s
 	}
 }
 
+static bool is_same_ring(const struct fact *one, const struct fact *other)
+{
+	return one->seq == other->seq && one->nodeid == other->nodeid;
+}
+
 static const struct log_event *same_ring_elsewhere(const struct log_timeline *timeline, const struct log_event *ring,
 						   const struct log_node *reference)
 {
@@ -254,7 +303,7 @@ static const struct log_event *same_ring_elsewhere(const struct log_timeline *ti
 	const struct log_event *nearest = NULL;
 
 	EACH_EVENT(timeline, other, query)
-	if (other->fact->seq == ring->fact->seq && other->fact->nodeid == ring->fact->nodeid &&
+	if (is_same_ring(other->fact, ring->fact) &&
 	    (!nearest || llabs(other->ms - ring->ms) < llabs(nearest->ms - ring->ms)))
 		nearest = other;
 	return nearest;
@@ -281,6 +330,63 @@ static void align_clocks(struct log_timeline *timeline)
 	for (uint32_t i = 0; i < timeline->count; i++)
 		if (timeline->events[i].fact->kind != FACT_STATUS)
 			timeline->events[i].ms += timeline->events[i].node->clock_ms;
+}
+
+/* The two sides form their rings at about the same time. */
+static bool is_same_split(const struct fact *one, const struct fact *other)
+{
+	return one->seq == other->seq && ids_have(&one->left, other->nodeid) && ids_have(&other->left, one->nodeid);
+}
+
+/* A ring of `node`, and in `same` that of `reference`. NULL: there is none. */
+static const struct log_event *ring_in_common(const struct log_timeline *timeline, const struct log_node *node,
+					      const struct log_node *reference,
+					      bool (*is_same)(const struct fact *, const struct fact *),
+					      const struct log_event **same)
+{
+	const struct event_query own = {KIND(FACT_RING), node, -NO_TIME, NO_TIME};
+	const struct event_query others = {KIND(FACT_RING), reference, -NO_TIME, NO_TIME};
+	const struct log_event *ring = timeline_first(timeline, own);
+
+	for (uint32_t tries = 0; ring && tries < UPTIME_RINGS_MAX;
+	     tries++, ring = timeline_next(timeline, ring, own)) {
+		const struct log_event *other = timeline_first(timeline, others);
+
+		while (other && !is_same(ring->fact, other->fact))
+			other = timeline_next(timeline, other, others);
+		if (other) {
+			*same = other;
+			return ring;
+		}
+	}
+	return NULL;
+}
+
+/* Without a ring in common, logs presumably begin together. The time that a reboot took is never known. */
+static void align_uptimes(struct log_timeline *timeline)
+{
+	int64_t *shifts_ms = take(&timeline->record->reading, timeline->node_count, sizeof *shifts_ms);
+	const struct log_event *first = timeline->events;
+	bool has_reboot = false;
+
+	for (uint32_t i = 0; i < timeline->record->count; i++)
+		has_reboot |= timeline->record->sources[i].shift_ms != 0;
+	for (uint32_t i = 0; i < timeline->node_count; i++) {
+		const struct log_node *node = &timeline->nodes[i];
+		const struct log_event *same = first, *own;
+
+		if (!node->path || node == first->node)
+			continue;
+		own = ring_in_common(timeline, node, first->node, is_same_ring, &same);
+		own = own ? own : ring_in_common(timeline, node, first->node, is_same_split, &same);
+		timeline->is_order_guessed |= !own || has_reboot;
+		for (uint32_t k = 0; !own && k < timeline->count; k++)
+			own = timeline->events[k].node == node ? &timeline->events[k] : NULL;
+		shifts_ms[i] = own ? same->ms - own->ms : 0;
+	}
+	for (uint32_t i = 0; i < timeline->count; i++)
+		if (timeline->events[i].fact->kind != FACT_STATUS)
+			timeline->events[i].ms += shifts_ms[timeline->events[i].node - timeline->nodes];
 }
 
 /* A report has most lines twice: in corosync.log, and in the journal, which may have only whole seconds. */
@@ -456,6 +562,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	timeline->has_knet = conf && scenario_has_knet(conf);
 	timeline->is_proxmox = conf && conf->conf->maker == CONF_MAKER_PVECM;
 	timeline->has_device = conf && conf->device;
+	use_uptimes(timeline);
 	for (uint32_t i = 0; i < record->count; i++)
 		restore_order(&record->sources[i]);
 	unify_times(timeline);
@@ -465,7 +572,10 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	for (uint32_t i = 0; i < timeline->node_count; i++)
 		timeline->cluster_size += timeline->nodes[i].nodeid != 0;
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
-	align_clocks(timeline);
+	if (timeline->has_uptimes && timeline->count)
+		align_uptimes(timeline);
+	else
+		align_clocks(timeline);
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
 	drop_duplicates(timeline);
 	identify_fenced_hosts(timeline);

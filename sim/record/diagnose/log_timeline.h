@@ -35,7 +35,9 @@ struct log_timeline {
 	uint32_t token_ms, consensus_ms; /* in force */
 	bool is_token_assumed;           /* nothing states them */
 	bool is_corosync2, has_knet, is_proxmox, has_sbd, has_device;
-	bool lacks_times; /* some lines have none */
+	bool lacks_times;      /* some lines have none */
+	bool has_uptimes;      /* all times count from the boot of their machine */
+	bool is_order_guessed; /* with that: of the lines of different hosts */
 };
 
 void timeline_build(struct log_timeline *timeline, struct log_record *record, const struct scenario *conf);
