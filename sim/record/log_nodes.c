@@ -69,7 +69,7 @@ static struct ids candidates_of(struct log_record *record, const struct log_sour
 			continue;
 		for (uint32_t j = 0; !any && j < fact->list.count; j++)
 			ids_add(record, &candidates, fact->list.list[j]);
-		/* Only the first ring after a start has one member that has also joined. */
+		/* A node that is alone and has lost nobody may have just started, and then joins its own ring. */
 		keep_candidates(&candidates, fact, booted || (fact->list.count == 1 && !fact->left.count));
 		booted = false;
 		any = true;

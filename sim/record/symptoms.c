@@ -383,12 +383,12 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
 		struct symptom_match match;
 
-		if (!(patterns[i].source & from))
+		/* Nearly all lines match nothing, so the fact is only set up for one that does. */
+		if (!(patterns[i].source & from) || !matches(patterns[i].pattern, text, &match))
 			continue;
 		match = (struct symptom_match){.fact = {.kind = from == FROM_TOOL ? FACT_STATUS : patterns[i].kind,
 							.detail = patterns[i].detail}};
-		if (!matches(patterns[i].pattern, text, &match))
-			continue;
+		(void)matches(patterns[i].pattern, text, &match);
 		if (match.fact.kind == FACT_NIC_DOWN && is_other_interface(text))
 			return;
 		*fact = match.fact;

@@ -141,7 +141,8 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 		if (!node->path && node->nodeid)
 			ids_add(timeline->record, &without_log, node->nodeid);
 		else if (node->path)
-			doc_item(section, DOC_PLAIN, "-", "The log of %s, in %s.%s%s", timeline_label(timeline, node),
+			doc_item(section, DOC_PLAIN, "-", "The log of %s, in %s.%s%s",
+				 node->name || node->nodeid ? timeline_label(timeline, node) : "an unnamed node",
 				 plain_path(diagnosis, node->path),
 				 node->nodeid ? ""
 					      : " It does not show its node id: pass --conf FILE, or write ID=LOG.",
