@@ -351,6 +351,28 @@ static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *f
 		      "Retransmissions delay everything that uses corosync, such as Pacemaker or /etc/pve.");
 }
 
+/* A peer that has stopped, or has no link, acknowledges no probe of any size. */
+static bool probes_absent_peer(const struct log_timeline *timeline, const struct log_event *probe)
+{
+	const struct event_query before = {KIND(FACT_RING) | KIND(FACT_UNREACHABLE) | KIND(FACT_LINK_UP), probe->node,
+					   probe->ms - MINUTE_MS, probe->ms};
+	const uint32_t peer = probe->fact->nodeid;
+	bool is_absent = false;
+
+	for (const struct log_event *event = timeline_first(timeline, before); event && event < probe;
+	     event = timeline_next(timeline, event, before)) {
+		const struct fact *fact = event->fact;
+
+		if (fact->kind != FACT_RING)
+			is_absent = fact->nodeid == peer ? fact->kind == FACT_UNREACHABLE : is_absent;
+		else if (ids_have(&fact->joined, peer))
+			is_absent = false;
+		else if (ids_have(&fact->left, peer) && !ids_have(&fact->failed, peer))
+			is_absent = true;
+	}
+	return is_absent;
+}
+
 static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)
 {
 	struct incident *incident = incident_open(diagnosis, event);
@@ -387,6 +409,7 @@ void find_link_trouble(struct diagnosis *diagnosis)
 			explain_retransmits(diagnosis, event);
 	}
 	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
-		if (!diagnosis->timeline.events[i].is_explained && is_mtu_trouble(&diagnosis->timeline.events[i]))
+		if (!diagnosis->timeline.events[i].is_explained && is_mtu_trouble(&diagnosis->timeline.events[i]) &&
+		    !probes_absent_peer(&diagnosis->timeline, &diagnosis->timeline.events[i]))
 			explain_mtu(diagnosis, &diagnosis->timeline.events[i]);
 }
