@@ -80,7 +80,7 @@ BACK_AND_FENCED = [*LOSES_3, (18, PLANS.format(3)), *GETS_3, *later(30, LOSES_3)
 STOPS_2 = [(5, "[CFG   ] Node 2 was shut down by sysadmin"), *ring(5, "1.d", "1 3", " left: 2")]
 CASES = {
     "an MTU probe to a stopped node": (log("db1", *STOPS_2, (8, MTU)), [("clean-stop", [2], "certain")]),
-    "an MTU probe to a node that is back": (log("db1", *STOPS_2, up(7, 2), (8, MTU)), [("clean-stop", [2], "certain"), ("mtu", [1, 2], "likely")]),
+    "an MTU probe to a node that is back": (log("db1", *STOPS_2, up(7, 2), (8, MTU)), [("clean-stop", [2], "certain"), ("mtu", [2], "likely")]),
     "qdevice hangs up": (log("db1", (1, "corosync-qdevice[9]: Unhandled error when reading from server. Disconnecting from server")),
                          [("quorum-device", [], "certain")]),
     "an old file, pasted without the start": (log("db3", *OLD_FILE[1:]), [("config-version", [3], "certain")]),
