@@ -29,7 +29,7 @@ KNOWN = {
         "steps:\n  - start: {nodes: all, together: true}\n  - wait: 3s\n  - link: {between: [[1], [2, 3]], number: 0, up: false}\n"
         "  - {crash: 2, after: 200ms}\n"),
     "cipher-reload": (
-        "seed: 14\ncluster: {nodes: 5}\nnetwork: {jitter: 200us}\n"
+        "seed: 24\ncluster: {nodes: 5}\nnetwork: {jitter: 200us}\n"
         "totem: {transport: knet, token: 600ms, token_coefficient: 100ms, crypto_cipher: aes256, crypto_hash: sha512}\n"
         "steps:\n  - start: {nodes: all, together: true}\n"
         "  - reload: {totem: {token: 600ms, token_coefficient: 100ms, crypto_cipher: aes128, crypto_hash: sha512}}\n  - wait: 2s\n"),
