@@ -302,12 +302,21 @@ static void note_stops(const struct judge *judge)
 	}
 }
 
+static void expect_links_up(const struct judge *judge)
+{
+	struct ring_clock *clock = clock_of(judge);
+
+	clock->links_up_ns = judge->seen->time_ns + clock->longest.link_up_ns + clock->longest.retransmit_ns;
+}
+
 static void note_links(const struct judge *judge)
 {
 	const struct step *step = judge_step(judge, judge->seen->step);
 	struct ring_clock *clock = clock_of(judge);
 
 	if (step && step->verb == VERB_HEAL && (clock->cut_links || clock->link_delay_ns)) {
+		if (clock->cut_links)
+			expect_links_up(judge);
 		clock->cut_links = 0;
 		clock->link_delay_ns = 0;
 		ring_clock_change(judge, CHANGE_MIXED);
@@ -386,7 +395,7 @@ static void note_log(const struct judge *judge)
 	/* A reload that slows the pings can take links down. That explains a late ring after another change. */
 	if (is_link_down && state->settings.has_reloaded &&
 	    judge->seen->time_ns <= real_checks(judge)->reload_ns + clock->longest.token_ns)
-		clock->links_up_ns = judge->seen->time_ns + clock->longest.link_up_ns + clock->longest.retransmit_ns;
+		expect_links_up(judge);
 	if (strstr(line, "Process pause detected") &&
 	    (!state->resumed_ns || judge->seen->time_ns > state->resumed_ns + clock->longest.token_ns))
 		clock->false_pause_ns = judge->seen->time_ns;

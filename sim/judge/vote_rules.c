@@ -294,7 +294,8 @@ static void check_node(const struct judge *judge, uint32_t node, bool is_plain)
 
 bool votes_may_be_queued(const struct judge *judge)
 {
-	return real_checks(judge)->votes_are_changing && workload_has_backlog(judge);
+	return real_checks(judge)->votes_are_changing &&
+	       (workload_has_backlog(judge) || judge->seen->time_ns < real_checks(judge)->clock.links_up_ns);
 }
 
 void vote_rules_settled(const struct judge *judge)

@@ -16,6 +16,10 @@ PASSING = {
     "a trackstop in the midst of a sync": (
         "cluster: {nodes: 2}\n" + KNET + "}\n"
         "steps: [start: all, trackstart: {node: 2, client: a, in_callback: trackstop, flags: [CHANGES_ONLY]}, stop: 1]\n"),
+    "a reload removes the only link that is up": (
+        "cluster: {nodes: 2, links: 2, quorum: {expected_votes: 1}}\n" + KNET + ", token_coefficient: 0s}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n  - link: {between: [[2], [1]], number: 0, up: false}\n"
+        "  - {heal: all, after: 3200ms}\n  - reload: {quorum: {expected_votes: 1}, nodes: [1, 2], links: 1}\n"),
 }
 KNOWN = {
     "knet-slower-pings": (
