@@ -324,8 +324,7 @@ static void note_unsettled_rings(const struct judge *judge)
 		       "step";
 	if (votes_may_be_queued(judge))
 		note = "an administrator's change may still be queued behind the workload's messages, or for a link "
-		       "that is "
-		       "down, so quorum is not checked at the end of this step";
+		       "that is down, so quorum is not checked at the end of this step";
 	if (checks->has_settings && checks->clock.network == NETWORK_SLOW)
 		note = "the token cannot safely rotate within the timeouts of these nodes and paths, so rings and "
 		       "quorum are not checked";
