@@ -224,17 +224,20 @@ static void note_undecrypted_packet(const struct judge *judge)
 static bool starts_outdated(const struct judge *judge, const struct node_settings *own)
 {
 	const struct step *step = judge_step(judge, judge->seen->step);
+	bool has_peer = false;
 
 	if (!own->config_version || !own->file_is_known || !step || step->nodes.count != 1)
 		return false;
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
 		const struct node_settings *other = &real_check_node(judge, node)->settings;
 
-		if (other != own && judge_node(judge, node)->up &&
-		    (!other->file_is_known || other->config_version <= own->config_version))
+		if (other == own || !judge_node(judge, node)->up)
+			continue;
+		if (!other->file_is_known || other->config_version <= own->config_version)
 			return false;
+		has_peer = true;
 	}
-	return true;
+	return has_peer;
 }
 
 /* corosync.conf(5) promises the exit only on the way from a single-node membership, which a start may skip. */

@@ -20,6 +20,8 @@ PASSING = {
         "cluster: {nodes: 2, links: 2, quorum: {expected_votes: 1}}\n" + KNET + ", token_coefficient: 0s}\n"
         "steps:\n  - start: {nodes: all, together: true}\n  - link: {between: [[2], [1]], number: 0, up: false}\n"
         "  - {heal: all, after: 3200ms}\n  - reload: {quorum: {expected_votes: 1}, nodes: [1, 2], links: 1}\n"),
+    "the first node to start has no old config_version": (
+        "cluster: {nodes: 2}\n" + KNET + ", config_version: 1}\nsteps: [start: 1, start: 2]\n"),
 }
 KNOWN = {
     "knet-slower-pings": (
