@@ -257,7 +257,8 @@ static const char *describe_in_either_role(struct obstacle_search *search)
 void cib_note_locations(struct reading *reading, struct cib *cib)
 {
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		struct obstacle_search search = {.query = {reading, cib}, .subject = at, .is_direct = true};
+		struct obstacle_search search = {
+			.query = {.reading = reading, .cib = cib}, .subject = at, .is_direct = true};
 		const char *text = cib_is_service(cib, at) ? describe_in_either_role(&search) : NULL;
 
 		if (text != NULL)
@@ -278,7 +279,7 @@ static const struct cib_element *self_or_parent(const struct cib_element *primit
 
 static const char *confinement_of(struct reading *reading, const struct cib *cib, const struct cib_element *resource)
 {
-	struct obstacle_search search = {.query = {reading, cib}, .subject = resource};
+	struct obstacle_search search = {.query = {.reading = reading, .cib = cib}, .subject = resource};
 
 	return describe_in_either_role(&search);
 }
@@ -355,8 +356,10 @@ static bool may_run(struct reading *reading, const struct cib *cib, const struct
 		    const char *node)
 {
 	const struct cib_element *primitive = find_resource(cib, service->id);
-	struct obstacle_search search = {
-		.query = {reading, cib, cib_first_in(cib, "nodes"), service->kind == CIB_PROMOTABLE}};
+	struct obstacle_search search = {.query = {.reading = reading,
+						   .cib = cib,
+						   .node = cib_first_in(cib, "nodes"),
+						   .promoted = service->kind == CIB_PROMOTABLE}};
 
 	while (search.query.node != NULL && strcmp(cib_get(search.query.node, "uname"), node) != 0)
 		search.query.node = search.query.node->next;
