@@ -21,7 +21,7 @@ PASSING = {
         "steps:\n  - start: {nodes: all, together: true}\n  - link: {between: [[2], [1]], number: 0, up: false}\n"
         "  - {heal: all, after: 3200ms}\n  - reload: {quorum: {expected_votes: 1}, nodes: [1, 2], links: 1}\n"),
     "the first node to start has no old config_version": (
-        "cluster: {nodes: 2}\n" + KNET + ", config_version: 1}\nsteps: [start: 1, start: 2]\n"),
+        "cluster: {nodes: 2}\n" + KNET + ", config_version: 1}\nsteps: [start: {nodes: 1, together: true}, {start: 2, after: 200ms}]\n"),
 }
 KNOWN = {
     "knet-slower-pings": (
