@@ -206,6 +206,15 @@ bool faults_explain_token_loss(const struct judge *judge)
 	return fault_ns && judge->seen->time_ns <= fault_ns + clock->longest.token_ns + round_ns(&clock->longest);
 }
 
+/* A monitor learns of a ring only in the midst of its sync. */
+static bool has_unreported_ring(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->reach && real_check_node(judge, node)->logs_sync)
+			return true;
+	return false;
+}
+
 void ring_clock_fault(const struct judge *judge, enum packet_fate fate)
 {
 	struct ring_clock *clock = clock_of(judge);
@@ -218,7 +227,7 @@ void ring_clock_fault(const struct judge *judge, enum packet_fate fate)
 		clock->faults_ns[0] = now_ns;
 	}
 	clock->last_fault_ns = now_ns;
-	if (clock->ordered_ns == NEVER_NS)
+	if (clock->ordered_ns == NEVER_NS || has_unreported_ring(judge))
 		ring_clock_change(judge, CHANGE_MIXED);
 }
 
@@ -532,15 +541,6 @@ bool one_ring_may_be_outdated(const struct judge *judge, uint32_t a, uint32_t b)
 	       clock_of(judge)->network == NETWORK_UNEVEN && ring_members(judge, a) & ring_members(judge, b) &&
 	       judge->seen->time_ns <= clock_of(judge)->change_ns + ring_clock_limit_ns(judge) &&
 	       !has_lasting_one_way_path(judge);
-}
-
-/* A monitor learns of a ring only in the midst of its sync. */
-static bool has_unreported_ring(const struct judge *judge)
-{
-	for (uint32_t node = 0; node < judge->check->node_count; node++)
-		if (real_check_node(judge, node)->reach && real_check_node(judge, node)->logs_sync)
-			return true;
-	return false;
 }
 
 bool real_cluster_is_disturbed(const struct judge *judge)
