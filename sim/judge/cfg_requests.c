@@ -8,6 +8,15 @@ bool is_cfg_request(const struct observation *seen)
 	return seen->kind == OBSERVE_ADMIN_CALL && (seen->verb == VERB_STOP || seen->verb == VERB_KILL);
 }
 
+bool shutdown_may_be_queued(const struct judge *judge)
+{
+	for (uint32_t node = 0; judge->check->workload_at && node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->has_granted_shutdown &&
+		    workload_node(judge, node)->stop_met_backlog)
+			return true;
+	return false;
+}
+
 static bool is_excused(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
@@ -42,11 +51,14 @@ void cfg_requests_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 
-	if (seen->kind == OBSERVE_NODE_DOWN)
+	if (seen->kind == OBSERVE_NODE_DOWN) {
 		real_check_node(judge, seen->node)->killed_ns = 0;
+		real_check_node(judge, seen->node)->has_granted_shutdown = 0;
+	}
 	if (!is_cfg_request(seen))
 		return;
 	check_result(judge);
+	real_check_node(judge, seen->node)->has_granted_shutdown |= seen->verb == VERB_STOP && seen->number == VQ_OK;
 	if (seen->verb == VERB_KILL && seen->number == VQ_OK && judge_node(judge, seen->node)->up)
 		real_check_node(judge, seen->node)->killed_ns = seen->time_ns;
 }

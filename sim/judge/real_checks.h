@@ -59,7 +59,7 @@ struct real_check_node {
 	uint8_t has_new_ring;   /* since the last change */
 	uint8_t group_double;   /* 1 + a node with two processes in its view of the monitors' group; 0: none */
 	uint8_t was_alone;      /* its daemon's first ring had no other member */
-	uint8_t reserved;
+	uint8_t has_granted_shutdown;
 };
 
 #define TRACKER_CONTEXTS 8u
@@ -217,6 +217,8 @@ bool sync_may_be_interrupted(const struct judge *judge);
 bool rings_keep_forming(const struct judge *judge, uint32_t node);
 
 /* ---- cfg_requests.c: a shutdown or a kill through libcfg ---- */
+/* A granted shutdown is a message to the ring, which waits behind those of the workload. */
+bool shutdown_may_be_queued(const struct judge *judge);
 bool is_cfg_request(const struct observation *seen);
 void cfg_requests_observe(const struct judge *judge);
 void cfg_requests_settled(const struct judge *judge);

@@ -70,7 +70,7 @@ static void check_deadline(const struct judge *judge)
 		judge_exercise(judge, rule);
 	if (judge->seen->time_ns <= clock->change_ns + ring_clock_limit_ns(judge))
 		return;
-	if (sync_may_be_held(judge)) {
+	if (sync_may_be_held(judge) || shutdown_may_be_queued(judge)) {
 		ring_clock_change(judge, CHANGE_MIXED);
 		return;
 	}

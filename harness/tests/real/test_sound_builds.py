@@ -22,6 +22,10 @@ PASSING = {
         "  - {heal: all, after: 3200ms}\n  - reload: {quorum: {expected_votes: 1}, nodes: [1, 2], links: 1}\n"),
     "the first node to start has no old config_version": (
         "cluster: {nodes: 2}\n" + KNET + ", config_version: 1}\nsteps: [start: {nodes: 1, together: true}, {start: 2, after: 200ms}]\n"),
+    "a shutdown waits behind a large message": (
+        "cluster: {nodes: 2}\nnetwork: {latency: 2ms}\ntotem: {transport: knet, token: 600ms, netmtu: 1400, max_messages: 1}\n"
+        "workload: {seed: 40052, messages: 2, clients: 0, calls: 0}\n"
+        "steps: [start: {nodes: all, together: true}, crash: 1, start: 1, wait: 2640ms, stop: {nodes: 2, via: shutdown}]\n"),
 }
 KNOWN = {
     "knet-slower-pings": (
