@@ -599,7 +599,8 @@ static bool has_limited_mtu(const struct world *world)
 
 static void count_storm(struct world *world, const struct real_message *message)
 {
-	if (all_have_expected_rings(world) || has_limited_mtu(world))
+	/* Messages over a path that is cut are retransmitted for as long as the token passes. */
+	if (all_have_expected_rings(world) || has_limited_mtu(world) || !has_clean_partitions(world))
 		return;
 	cluster_of(world)->storm_packets += message->packets - message->packet_limit;
 	if (cluster_of(world)->storm_packets <= STORM_PACKETS_MAX || state_of(world)->stuck != STUCK_NOT)
