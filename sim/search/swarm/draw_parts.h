@@ -77,6 +77,7 @@ void draw_recovery(struct draw *draw);
 void draw_totem(struct draw *draw);
 const struct totem *draw_reloaded_totem(struct draw *draw, const struct totem *before);
 const struct totem *draw_other_cipher(struct draw *draw, const struct totem *before);
+const struct totem *draw_newer_version(struct draw *draw, const struct totem *before);
 void draw_real_traits(struct draw *draw);
 
 /* draw_real.c: events for real daemons */

@@ -355,6 +355,23 @@ static void remove_and_add_node(struct draw *draw)
 	(void)on_node(draw, settled_step(draw, VERB_START), node);
 }
 
+/* A node is down during a reload, and exits when it meets the others. It joins once it has the new file. */
+static void start_with_old_file(struct draw *draw)
+{
+	const uint32_t node = draw_node(draw);
+	struct step *step;
+
+	(void)on_node(draw, settled_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node);
+	draw->totem = draw_newer_version(draw, totem_in_force(draw));
+	step = reload_all(draw, draw->file);
+	step->nodes.count--;
+	for (uint32_t i = node; i < step->nodes.count; i++)
+		step->nodes.index[i] = i + 1;
+	(void)on_node(draw, settled_step(draw, VERB_START), node);
+	reload_all(draw, draw->file);
+	(void)on_node(draw, settled_step(draw, VERB_START), node);
+}
+
 bool draw_growing_boot(struct draw *draw)
 {
 	uint32_t last = node_count(draw) - 1;
@@ -419,6 +436,8 @@ static bool draw_episode_for_feature(struct draw *draw)
 		lose_large_packets(draw);
 	else if (totem_has_option(totem, TOTEM_CRYPTO_CIPHER) && may_reload && draw_one_in(draw, 6))
 		change_cipher(draw);
+	else if (totem_has_option(&scenario->totem, TOTEM_CONFIG_VERSION) && may_reload && draw_one_in(draw, 6))
+		start_with_old_file(draw);
 	else
 		return false;
 	return true;

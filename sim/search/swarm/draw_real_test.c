@@ -8,6 +8,7 @@
 
 #include "sim/conf/conf.h"
 #include "sim/conf/totem_options.h"
+#include "sim/scenario/config_version.h"
 #include "sim/search/shrink/fake_found.h"
 #include "sim/search/swarm/swarm.h"
 
@@ -118,6 +119,37 @@ static void a_default_search_draws_rare_combinations(void **state)
 	assert_in_range(lone_stops, 60, RUNS);
 }
 
+static void a_node_that_starts_with_an_old_file_then_gets_the_new_one(void **state)
+{
+	const struct scenario daemons = {.daemons = "corosync"};
+	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
+	struct draw *draw = draw_open(&options);
+	uint32_t count = 0;
+
+	(void)state;
+	for (uint64_t run = 0; run < RUNS; run++) {
+		const struct run_name name = run_name_random(run);
+		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
+
+		for (uint32_t i = 0; i < scenario->step_count; i++) {
+			const struct step *step = &scenario->steps[i];
+			uint32_t node;
+
+			if (step->verb != VERB_RELOAD || step->nodes.count == scenario->node_count)
+				continue;
+			node = step[1].nodes.index[0];
+			assert_true(step[1].verb == VERB_START && reload_skips_node(scenario, step, node));
+			assert_in_range(config_version_of(scenario, node, i), 1,
+					config_version_of(scenario, node, i + 1) - 1);
+			assert_true(step[2].verb == VERB_RELOAD && !reload_skips_node(scenario, &step[2], node));
+			assert_true(step[3].verb == VERB_START && step[3].nodes.index[0] == node);
+			count++;
+		}
+	}
+	draw_close(draw);
+	assert_in_range(count, 5, RUNS / 10);
+}
+
 static void nothing_is_drawn_that_the_build_lacks(void **state)
 {
 	static const char *const words[] = {"udpu", "openssl", "zlib", "lz4", "fault: ", NULL};
@@ -200,6 +232,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_feature_is_in_some_runs_and_not_in_all),
 		cmocka_unit_test(a_default_search_draws_rare_combinations),
+		cmocka_unit_test(a_node_that_starts_with_an_old_file_then_gets_the_new_one),
 		cmocka_unit_test(nothing_is_drawn_that_the_build_lacks),
 		cmocka_unit_test(a_branch_keeps_the_first_faults),
 		cmocka_unit_test(faults_leave_the_scenario_as_it_was),

@@ -161,6 +161,15 @@ const struct totem *draw_other_cipher(struct draw *draw, const struct totem *bef
 	return totem;
 }
 
+const struct totem *draw_newer_version(struct draw *draw, const struct totem *before)
+{
+	struct totem *totem = reloaded_copy(draw, before);
+
+	/* Above every earlier version: the first is 1, and each later one needs a step. */
+	totem_set_option(totem, TOTEM_CONFIG_VERSION, draw->drawn.scenario.step_count + 2);
+	return totem;
+}
+
 void draw_real_traits(struct draw *draw)
 {
 	struct scenario *scenario = &draw->drawn.scenario;
