@@ -309,6 +309,8 @@ static void note_saved_node(const struct saved_node *saved)
 
 void cib_note_status(struct reading *reading, struct cib *cib)
 {
+	if (cib->saved == NULL)
+		return;
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
 		if (cib_is(at, "primitive") && cib_is_service(cib, at) && !cib_is_within(at, "clone") &&
 		    !cib_is_within(at, "master") && !cib_is_within(at, "bundle"))

@@ -632,6 +632,9 @@ static void advise_stale_data(const struct outage_analysis *analysis, const stru
 			   text_only("Pacemaker cannot prevent this: the primary must not acknowledge a write until "
 				     "the other node has it. For DRBD, use protocol C and fencing "
 				     "resource-and-stonith. For PostgreSQL, set synchronous_standby_names."));
+	else if (analysis->outcome->lone_node == LONE_WAITS)
+		add_advice(candidates,
+			   text_only("When starting nodes manually, start the most recent primary first."));
 	else
 		add_advice(candidates, text_only("Make a node that boots alone wait for the others: set "
 						 "wait_for_all: 1 in the quorum section of corosync.conf. When "
