@@ -54,7 +54,7 @@ static const char *pasted_in_line(const char *line, size_t size)
 		word++;
 	if ((user && user < line + word && (memchr(line, '#', size) || memchr(line, '$', size))) ||
 	    (word < size && ((word == 1 && *line == '$') || (word == 3 && memcmp(line, "cat", 3) == 0))))
-		return "this line looks like a shell command that was pasted with the file: remove it, and try again";
+		return "this line looks like a shell prompt or command that was pasted with the file: remove it";
 	return NULL;
 }
 

@@ -99,7 +99,10 @@ static const struct {
 	 VERDICT_REMARK, "", "steps 2 to 5: the longest cut lasted 1.25 s"},
 	{TOLD "  - reload: {totem: {token: 9s}}\n  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 8s\n",
 	 VERDICT_REMARK, "", "the cut lasted 8 s, and a ring waits 9.65 s"},
-	{TOLD "  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 5s\n", QUIET, "", ""},
+	{TOLD "  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 5s\ntotem: {transport: udpu}\n", QUIET, "",
+	 ""},
+	{TOLD "  - partition: [[1], [2, 3]]\n  - heal: all\n    after: 5s\n", VERDICT_REMARK, "",
+	 "this run simulates udpu"},
 	{TOLD "  - link: {from: 1, to: 2, latency: 2ms}\n  - heal: all\n", QUIET, "", ""},
 };
 

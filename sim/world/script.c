@@ -517,7 +517,7 @@ static bool depends_on_transport(struct world *world, uint32_t index)
 	    scenario->totem.transport || scenario_has_knet(scenario))
 		return false;
 	settings = knet_settings_of_file(NULL, 0);
-	times = totem_times(&scenario->totem, scenario->nodelist_count);
+	times = daemon_times(world, 0);
 	knet = knet_times(&settings, times.token_ms);
 	limit_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS;
 	return step->after_ns < limit_ns && step->after_ns >= knet.down_ns &&

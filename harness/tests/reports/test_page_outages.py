@@ -181,7 +181,7 @@ def test_a_longer_token_with_heartbeats_needs_a_restart(program, tmp_path, failu
 def test_a_pasted_command_is_named(program, tmp_path, line):
     (tmp_path / "c.conf").write_text(f"{line}\n{pve(3)}")
     done = votesim(program, "explore", "c.conf", cwd=tmp_path)
-    assert done.returncode == 2 and "c.conf:1: " in done.stderr and "a shell command that was pasted with the file" in done.stderr
+    assert done.returncode == 2 and "c.conf:1: " in done.stderr and "a shell prompt or command that was pasted with the file" in done.stderr
 
 
 def test_harmless_settings_get_no_warning(program, tmp_path):
