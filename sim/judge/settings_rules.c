@@ -8,7 +8,6 @@
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 #include "sim/judge/workload/workload_checks.h"
-#include "sim/scenario/config_version.h"
 #include "sim/scenario/write_conf.h"
 
 #define BIT(setting) (1u << SETTING_##setting)
@@ -65,8 +64,10 @@ static void parse_settings(void *ctx)
 	struct file_reading *file = ctx;
 	struct node_settings *settings = file->settings;
 	const struct conf_map map = conf_keys_of(&file->reading, file->text, COROSYNC_3_1_7);
+	const struct conf_value *version = conf_map_get(&map, "totem.config_version");
 	uint32_t *due = settings->due;
 
+	settings->config_version = version ? strtoull(version->text, NULL, 10) : 0;
 	settings->checked = (1u << sizeof keys / sizeof *keys) - 1;
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		due[i] = conf_map_number(&map, keys[i].path, keys[i].usual);
@@ -104,7 +105,6 @@ static void read_settings(const struct judge *judge, struct node_settings *setti
 		memory_out();
 	arena_free(file.reading.arena.blocks);
 	free(text);
-	settings->config_version = config_version_of(judge->scenario, seen->node, (uint32_t)seen->context);
 	settings->due[SETTING_NODEID] = judge_id(judge, seen->node);
 	settings->checked |= BIT(NODEID) | BIT(TWO_NODE);
 }
