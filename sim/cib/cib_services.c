@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/location_rules.h"
 
 struct service_lister {
 	const struct cib *cib;
@@ -65,9 +66,7 @@ static const char *agent_of(struct reading *reading, const struct cib *cib, cons
 
 static const char *top_of(const struct cib_element *element)
 {
-	while (!cib_is(element->parent, "resources"))
-		element = element->parent;
-	return cib_get(element, "id");
+	return cib_get(cib_outermost(element), "id");
 }
 
 /* ---- colocation ---- */

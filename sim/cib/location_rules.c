@@ -25,6 +25,13 @@ bool cib_is_service(const struct cib *cib, const struct cib_element *element)
 	       (cib_is(element, "primitive") && strcmp(cib_inherited(cib, element, "class"), "stonith") != 0);
 }
 
+const struct cib_element *cib_outermost(const struct cib_element *resource)
+{
+	while (!cib_is(resource->parent, "resources"))
+		resource = resource->parent;
+	return resource;
+}
+
 bool cib_is_promoted_role(const char *role)
 {
 	return strcasecmp(role, "Promoted") == 0 || strcasecmp(role, "Master") == 0;
@@ -269,8 +276,7 @@ bool location_is_missing(const struct location_query *query, const struct cib_el
 
 	if (symmetric == NULL || !cib_is_false(cib_get(symmetric, "value")))
 		return false;
-	while (!cib_is(resource->parent, "resources"))
-		resource = resource->parent;
+	resource = cib_outermost(resource);
 	for (const struct cib_element *at = cib_first_in(query->cib, "constraints"); at != NULL; at = at->next)
 		for (const struct cib_element *part = resource; part != NULL; part = cib_walk(part, resource))
 			if (selector_of(query->cib, at, part) != NULL && may_allow(query, at))

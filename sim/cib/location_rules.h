@@ -14,6 +14,8 @@ struct location_query {
 
 /* The first element of a section of the configuration, such as "nodes" or "constraints"; NULL if there is none. */
 struct cib_element *cib_first_in(const struct cib *cib, const char *section);
+/* The outermost group, clone or bundle that contains the resource, or else the resource. */
+const struct cib_element *cib_outermost(const struct cib_element *resource);
 /* Whether the element is a group, clone, bundle or primitive, but not a fencing device. */
 bool cib_is_service(const struct cib *cib, const struct cib_element *element);
 bool cib_is_promoted_role(const char *role);

@@ -53,13 +53,6 @@ static void simulate_as_ban(const struct saved_node *saved, struct cib_note *not
 			    cib_shell_word(saved->reading, saved->name), of_promotion ? " --promoted" : "");
 }
 
-static const struct cib_element *outermost(const struct cib_element *resource)
-{
-	while (!cib_is(resource->parent, "resources"))
-		resource = resource->parent;
-	return resource;
-}
-
 /* Whether the last operation on the node left the resource running. */
 static bool was_active(const struct cib_element *node_state, const char *id)
 {
@@ -194,7 +187,7 @@ static void note_promotion_score(const struct saved_node *saved, const struct ci
 				      "works.",
 				      id, why));
 	note->obstacle = why;
-	simulate_as_ban(saved, note, outermost(primitive), true);
+	simulate_as_ban(saved, note, cib_outermost(primitive), true);
 }
 
 /* ---- other node attributes ---- */
@@ -283,7 +276,7 @@ static void note_saved_ban(const struct saved_node *saved, const struct cib_elem
 				      id, name, saved->name));
 	note->obstacle = take_format(saved->reading, "the constraint %s bans %s from %s", id, name, saved->name);
 	query.promoted = false;
-	simulate_as_ban(saved, note, cib_is(outermost(resource), "group") ? resource : outermost(resource),
+	simulate_as_ban(saved, note, cib_is(cib_outermost(resource), "group") ? resource : cib_outermost(resource),
 			!location_bans(&query, constraint, resource));
 }
 

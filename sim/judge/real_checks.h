@@ -194,6 +194,7 @@ void ring_clock_fault(const struct judge *judge, enum packet_fate fate);
 uint64_t ring_clock_limit_ns(const struct judge *judge);
 /* The first node whose ring is not as the network has it, or NOBODY. */
 uint32_t ring_clock_straggler(const struct judge *judge);
+bool had_fault_within(const struct judge *judge, uint64_t span_ns);
 bool had_recent_fault(const struct judge *judge);
 /* Can the recent packet faults have cost the token? */
 bool faults_explain_token_loss(const struct judge *judge);

@@ -165,7 +165,7 @@ static enum network_state assess_network(const struct judge *judge)
 
 /* ---- packet faults ---- */
 
-static bool had_fault_within(const struct judge *judge, uint64_t span_ns)
+bool had_fault_within(const struct judge *judge, uint64_t span_ns)
 {
 	return clock_of(judge)->last_fault_ns && judge->seen->time_ns <= clock_of(judge)->last_fault_ns + span_ns;
 }

@@ -55,7 +55,7 @@ static uint64_t nodes_cut_off(const struct judge *judge, uint32_t sender)
 	const struct ring_clock *clock = &real_checks(judge)->clock;
 	uint64_t nodes = 0;
 
-	if (clock->last_fault_ns && judge->seen->time_ns <= clock->last_fault_ns + clock->longest.rotation_ns)
+	if (had_fault_within(judge, clock->longest.rotation_ns))
 		return UINT64_MAX;
 	/* knet sends over a link that is cut until it notices, and over none that it holds to be down. */
 	if (clock->cut_links || judge->seen->time_ns < clock->links_up_ns)

@@ -73,16 +73,6 @@ static void take_over(struct diagnosis *diagnosis, struct incident *whole, const
 		incident_note(diagnosis, &whole->effects, "%s", part->effects.texts[i]);
 }
 
-static bool has_departure(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
-{
-	const struct event_query query = {KIND(FACT_RING), NULL, from_ms, to_ms};
-
-	EACH_EVENT(timeline, ring, query)
-	if (ring->fact->left.count)
-		return true;
-	return false;
-}
-
 static void join_symptoms(struct diagnosis *diagnosis, struct incident **all, const struct congestion *congestion)
 {
 	struct incident whole = {.end_ms = congestion->end_ms}, *first = NULL;
@@ -105,7 +95,8 @@ static void join_symptoms(struct diagnosis *diagnosis, struct incident **all, co
 			  "the network was congested or kept losing packets: %u disturbances in %s%s", count,
 			  timeline_duration(&diagnosis->timeline, congestion->end_ms - whole.event->ms),
 			  whole.was_dropped ? ", in which nodes dropped out" : "");
-	if (!whole.was_dropped && !has_departure(&diagnosis->timeline, whole.begin_ms, whole.end_ms + GAP_MS))
+	if (!whole.was_dropped &&
+	    !timeline_has_departure(&diagnosis->timeline, whole.begin_ms, whole.end_ms + GAP_MS))
 		incident_note(diagnosis, &whole.effects,
 			      "The logs show no node leaving the membership in that time.");
 	whole.doubt =

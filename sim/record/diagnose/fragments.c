@@ -5,16 +5,6 @@
 #define AROUND_MS (2 * MINUTE_MS)
 #define WHOLE_JOURNAL "The whole journal of each node, from two minutes before, would show the cause."
 
-static bool has_departure(const struct log_timeline *timeline, const struct log_event *event)
-{
-	const struct event_query rings = {KIND(FACT_RING), NULL, event->ms - AROUND_MS, event->ms + AROUND_MS};
-
-	EACH_EVENT(timeline, ring, rings)
-	if (ring->fact->left.count)
-		return true;
-	return false;
-}
-
 /* Its own corosync has ended, which its other programs log as a loss of quorum and of all peers. */
 static bool has_ended(const struct log_timeline *timeline, const struct log_event *event)
 {
@@ -48,7 +38,8 @@ static void find_lost_members(struct diagnosis *diagnosis)
 
 		if (event->is_explained ||
 		    !(is_quorum_loss || fact->kind == FACT_PEER_LOST || fact->kind == FACT_FAILED) ||
-		    has_departure(timeline, event) || has_ended(timeline, event))
+		    timeline_has_departure(timeline, event->ms - AROUND_MS, event->ms + AROUND_MS) ||
+		    has_ended(timeline, event))
 			continue;
 		if (is_quorum_loss)
 			open_fragment(diagnosis, event, CAUSE_UNKNOWN, who, "lost quorum");

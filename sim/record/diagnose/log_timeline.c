@@ -693,3 +693,13 @@ void timeline_explain(const struct log_timeline *timeline, struct event_query qu
 	EACH_EVENT(timeline, event, query)
 	event->is_explained = true;
 }
+
+bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
+{
+	const struct event_query query = {KIND(FACT_RING), NULL, from_ms, to_ms};
+
+	EACH_EVENT(timeline, ring, query)
+	if (ring->fact->left.count)
+		return true;
+	return false;
+}

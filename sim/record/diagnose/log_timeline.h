@@ -76,4 +76,7 @@ void timeline_explain(const struct log_timeline *timeline, struct event_query qu
 	for (struct log_event *event = timeline_first(timeline, query); event; \
 	     event = timeline_next(timeline, event, query))
 
+/* Does a node leave a ring in this period? */
+bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);
+
 #endif
