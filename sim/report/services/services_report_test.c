@@ -485,6 +485,16 @@ static void advice_for_a_pinned_service(void **unused)
 	analysis_free(&analysis);
 }
 
+static bool advises(struct outage_analysis *analysis, const struct outage_finding *finding, const char *words)
+{
+	struct outage_advice list[ADVICE_MAX];
+
+	for (uint32_t i = advice_candidates(analysis, finding, list); i-- > 0;)
+		if (strstr(list[i].text, words))
+			return true;
+	return false;
+}
+
 /*
  * Both nodes are fenced in turn. A node that was off while the other wrote lacks those writes with any replication.
  */
@@ -510,6 +520,11 @@ static void stale_data_is_fixable_only_if_writes_were_missed(void **unused)
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_FENCE_LOOP);
 	assert_int_equal(analysis.findings[1].problem, PROBLEM_STALE_DATA);
 	assert_false(analysis.findings[1].unavoidable);
+	outcome.lone_node = LONE_QUORATE;
+	assert_true(advises(&analysis, &analysis.findings[1], "wait_for_all: 1"));
+	outcome.lone_node = LONE_WAITS;
+	assert_false(advises(&analysis, &analysis.findings[1], "wait_for_all: 1"));
+	assert_true(advises(&analysis, &analysis.findings[1], "most recent primary first"));
 	analysis_free(&analysis);
 	power_offs[0].from_ns = S(104); /* just before the other one */
 	power_offs[0].until_ns = S(109);
