@@ -4,6 +4,8 @@ import functools
 import json
 import re
 import subprocess
+from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 
@@ -100,6 +102,24 @@ def test_the_guide_follows_the_node_count(program, tmp_path, report_of, nodes, o
     assert "EVERY node with HA guests resets itself" in rows["switch-fails"]
     assert "restart on another node after 2 to 3 minutes" in rows["node-fails"]
     assert ("device" in rows) == (nodes % 2 == 0)
+
+
+@pytest.mark.parametrize("text, one_continues", [
+    (pve(2).replace("quorum_votes: 1", "quorum_votes: 2", 1), True),
+    (pve(3, links=2).replace("quorum_votes: 1", "quorum_votes: 3", 1), True),
+    (pve(2, quorum="  auto_tie_breaker: 1\n"), True),
+    (pve(3).replace("quorum_votes: 1", "quorum_votes: 2", 1), False),
+    (pve(2, quorum=QDEVICE), False),
+], ids=["most votes", "two links", "tie breaker", "half of the votes", "device"])
+def test_a_node_that_is_quorate_alone_survives_the_switch(program: str, tmp_path: Path, text: str, one_continues: bool) -> None:
+    row = guide(explore_json(program, tmp_path, text, "--depth", "1"))["switch-fails"]
+    assert ("but the one that is quorate alone" in row) == one_continues
+
+
+def test_the_watchdog_limits_a_tolerated_pause(program: str, tmp_path: Path, report_of: Callable[[int], subprocess.CompletedProcess]) -> None:
+    limit = "unless its HA watchdog resets it first"
+    assert limit in in_short(explore(program, tmp_path, pve(3, totem="  token: 60000\n"), "--depth", "1"))
+    assert limit not in in_short(report_of(3))
 
 
 def test_a_single_node(program, tmp_path):

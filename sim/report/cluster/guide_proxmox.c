@@ -155,7 +155,11 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 {
 	const struct conf *conf = cluster->page->scenario->conf;
+	const struct page_answer *cut_off = cluster->page->served ? &cluster->page->unserved : &cluster->page->answer;
 	uint32_t links = conf ? conf->link_count : 0;
+	/* It has most of the votes, or wins the tie. */
+	bool one_continues = cut_off->survive.rows[SURVIVE_CRASH_AT_ONCE].best + 1 == cluster->n;
+	const char *but = one_continues ? " but the one that is quorate alone" : "";
 
 	if (cluster->splits)
 		return;
@@ -167,17 +171,19 @@ static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 				    "reset themselves after a minute without quorum.",
 				    links, outages_network_text(cluster->page)));
 	else if (links > 1)
-		guide_add(guide, "switch-fails", "switch failure",
-			  text_format("Each node has %u links. If they use different switches, the cluster is "
-				      "unaffected as long as one works. If all links fail, every node loses quorum, "
-				      "and those with HA guests reset themselves after a minute.",
-				      links));
+		guide_add(
+			guide, "switch-fails", "switch failure",
+			text_format("Each node has %u links. If they use different switches, the cluster is "
+				    "unaffected as long as one works. If all links fail, every node%s loses quorum, "
+				    "and those with HA guests reset themselves after a minute.",
+				    links, but));
 	else
 		guide_add(guide, "switch-fails", "switch failure",
-			  text_format("All nodes lose quorum at once%s. If this lasts more than a minute, EVERY "
-				      "node with HA guests resets itself, even if it is healthy. A second link "
+			  text_format("All nodes%s lose quorum at once%s. If this lasts about a minute, EVERY "
+				      "%snode with HA guests resets itself, even if it is healthy. A second link "
 				      "through another switch (ring1_addr) prevents this.",
-				      cluster->page->served ? " if the QDevice is behind the same switch" : ""));
+				      but, cluster->page->served ? " if the QDevice is behind the same switch" : "",
+				      one_continues ? "other " : ""));
 }
 
 static void add_device_fails(struct guide *guide, const struct cluster *cluster)

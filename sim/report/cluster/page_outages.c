@@ -6,6 +6,7 @@
 #include "sim/conf/knet_settings.h"
 #include "sim/conf/totem_options.h"
 #include "sim/conf/unsimulated.h"
+#include "sim/report/cluster/failover.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/scenario/network_address.h"
 #include "sim/scenario/node_overrides.h"
@@ -55,6 +56,7 @@ const char *outages_network_text(const struct page *page)
 
 void outages_add_summary(const struct page *page, struct doc_node *section)
 {
+	const uint64_t watchdog_ms = failover_watchdog_ns(page) / SCENARIO_MS;
 	char *outage, *pause;
 
 	if (!page->limits.is_known)
@@ -62,7 +64,9 @@ void outages_add_summary(const struct page *page, struct doc_node *section)
 	outage = outages_limit_text(page->limits.outage_ms);
 	pause = outages_limit_text(page->limits.pause_ms);
 	doc_paragraph(section, DOC_PLAIN,
-		      "A node stays a member through a network outage of %s, and a pause of %s.%s", outage, pause,
+		      "A node stays a member through a network outage of %s, and a pause of %s%s.%s", outage, pause,
+		      watchdog_ms && page->limits.pause_ms >= watchdog_ms ? ", unless its HA watchdog resets it first"
+									  : "",
 		      outages_survives_network(page) ? " The cluster survives the loss of one network." : "");
 	free(outage);
 	free(pause);
