@@ -122,6 +122,13 @@ static void read_logs(struct diagnose_command *command)
 			      record->unknown.count, record->unknown.total,
 			      record_printable(record, record->unknown.path, strlen(record->unknown.path)),
 			      record->unknown.first);
+	if (record->dmesg.path)
+		incident_note(&command->diagnosis, &command->remarks,
+			      "Line %u of %s, from dmesg, may show a cause: \"%s\". It was not used, because dmesg "
+			      "prints no host and no reliable time. journalctl -k -o short-iso-precise prints both.",
+			      record->dmesg.number,
+			      record_printable(record, record->dmesg.path, strlen(record->dmesg.path)),
+			      record_printable(record, record->dmesg.text, strlen(record->dmesg.text)));
 	if (record->dropped_lines)
 		incident_note(&command->diagnosis, &command->remarks,
 			      "The earliest %llu messages about the cluster were left out. For that time, pass a "
@@ -168,6 +175,7 @@ static void diagnose(void *ctx)
 			"--since TIME prints the log that is needed",
 			command->operand_count == 1 ? "contains" : "contain");
 	diagnosis_make(&command->diagnosis, record, read_conf(command));
+	note_distant_log(&command->diagnosis, &command->remarks);
 	command->status = command->report ? write_report(command) : 0;
 	if (command->status)
 		return;

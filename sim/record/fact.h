@@ -60,6 +60,7 @@ enum fact_kind {
 	FACT_FENCED,        /* name: the target; NULL: the node itself */
 	FACT_FENCE_FAILED,  /* name: the target */
 	FACT_SBD_UNHEALTHY,
+	FACT_SBD_HEALTHY, /* one of its checks, again */
 	FACT_SBD_RESET,
 	FACT_HA_LOCK_LOST, /* Proxmox VE's HA manager no longer feeds the watchdog */
 	FACT_WATCHDOG_EXPIRED,
@@ -126,6 +127,11 @@ struct log_record {
 		const char *path; /* NULL: no file has many lines in an unknown format */
 		uint32_t count, total, first;
 	} unknown; /* of the file that has most of them */
+	struct dmesg_line {
+		const char *path; /* NULL: there is none */
+		uint32_t number;
+		char text[200];
+	} dmesg; /* the last one that can show a cause */
 };
 
 /* A copy in the record's memory that is fit to be shown, and not too long. */

@@ -179,6 +179,18 @@ static const char *check_start(void *ctx, const char *text, size_t size)
 	return NULL;
 }
 
+/* Without a host and a reliable time, it cannot be placed among the events. */
+static void keep_dmesg_line(struct log *log, const char *line, uint32_t number)
+{
+	const char *text = log_entry_dmesg_symptom(&log->scratch, line);
+	struct dmesg_line *kept = &log->record->dmesg;
+
+	if (!text)
+		return;
+	*kept = (struct dmesg_line){.path = log->path, .number = number};
+	memcpy(kept->text, text, strnlen(text, sizeof kept->text - 1));
+}
+
 /* Makes no mistake, so that the file is closed again. */
 static void keep_line(void *ctx, const char *line, uint32_t number)
 {
@@ -191,6 +203,8 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 	    !(log->scratch.is_lenient && log_entry_stamp(line, &entry, &stamp) &&
 	      log_tail_is_flood(&log->tail, fact.kind, stamp.ms)))
 		log_tail_add(&log->tail, line, number);
+	if (!fact.kind)
+		keep_dmesg_line(log, line, number);
 	log->has_status |= fact.kind == FACT_STATUS;
 	log->unknown.total += *line != '\0';
 	if (entry.is_unknown && *line && !log->unknown.count++)

@@ -121,11 +121,34 @@ static void parse_without_time(struct log_record *record, const char *line, stru
 	entry->is_unknown = !fact->kind && strncmp(line, "-- ", 3) != 0;
 }
 
+/* Behind "[  468.466123] ", or "[Sun Nov 22 19:41:08 2026] " of dmesg -T. NULL: the line does not begin so. */
+static const char *dmesg_text(const char *line)
+{
+	const char *close = *line == '[' ? strstr(line, "] ") : NULL;
+	struct stamp stamp;
+
+	return close && (stamp_read(line, (size_t)(close + 1 - line), &stamp) ||
+			 stamp_read(line + 1, (size_t)(close - line), &stamp))
+		       ? close + 2
+		       : NULL;
+}
+
+const char *log_entry_dmesg_symptom(struct log_record *record, const char *line)
+{
+	const char *text = dmesg_text(line);
+	struct fact fact = {0};
+
+	if (text)
+		symptom_parse(record, "kernel", text, &fact);
+	return fact.kind && fact.kind != FACT_MACHINE_BOOT ? text : NULL;
+}
+
 bool log_entry_stands_alone(const char *line, const char *before)
 {
 	struct log_entry entry;
 
-	return is_boot_mark(line) || (find_subsystem(line, &entry) && find_subsystem(before, &entry));
+	return is_boot_mark(line) || dmesg_text(line) ||
+	       (find_subsystem(line, &entry) && find_subsystem(before, &entry));
 }
 
 bool log_entry_parse(struct log_record *record, const char *line, struct log_entry *entry, struct fact *fact)

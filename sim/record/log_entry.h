@@ -17,6 +17,8 @@ struct log_entry {
 bool log_entry_parse(struct log_record *record, const char *line, struct log_entry *entry, struct fact *fact);
 /* A line without a time that cannot be the rest of the message `before`. */
 bool log_entry_stands_alone(const char *line, const char *before);
+/* The message, if the line is one of dmesg that can show a cause; else NULL. */
+const char *log_entry_dmesg_symptom(struct log_record *record, const char *line);
 /* False: the line has no time. */
 bool log_entry_stamp(const char *line, const struct log_entry *entry, struct stamp *stamp);
 /* In the record's memory; "" if the line names none. The stamp of a line without a time is all zero. */

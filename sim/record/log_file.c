@@ -13,6 +13,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/text_file.h"
 #include "sim/base/utf16.h"
+#include "sim/record/journal_json.h"
 
 #define BLOCK_BYTES (1u << 20)
 #define UTF16_MAX_BYTES (64u << 20)
@@ -48,9 +49,10 @@ static const char *why_not_a_log(const char *text, size_t size)
 		return "is a tar archive: unpack it with tar xf first";
 	if (begins_with(text, size, "LPKSHHRH"))
 		return "is a binary journal: print it with journalctl --file";
-	if (begins_with(text, size, "{ \"") || begins_with(text, size, "{\"") || begins_with(text, size, "{\n\t\"") ||
-	    begins_with(text, size, "data: {") || begins_with(text, size, "\x1e{"))
-		return "is JSON: use journalctl -o short-iso-precise instead";
+	if (begins_with(text, size, "{\n\t\"") ||
+	    ((begins_with(text, size, "{ \"") || begins_with(text, size, "{\"")) &&
+	     !memmem(text, size, JOURNAL_TIME_KEY, strlen(JOURNAL_TIME_KEY))))
+		return "is JSON, but not that of journalctl -o json: use that, or -o short-iso-precise";
 	return NULL;
 }
 

@@ -69,8 +69,10 @@ static struct ids candidates_of(struct log_record *record, const struct log_sour
 			continue;
 		for (uint32_t j = 0; !any && j < fact->list.count; j++)
 			ids_add(record, &candidates, fact->list.list[j]);
-		/* A node that is alone and has lost nobody may have just started, and then joins its own ring. */
-		keep_candidates(&candidates, fact, booted || (fact->list.count == 1 && !fact->left.count));
+		/* A node that has lost nobody, and is alone or has all for new, may have just started and joined itself. */
+		keep_candidates(&candidates, fact,
+				booted || (!fact->left.count &&
+					   (fact->list.count == 1 || fact->list.count == fact->joined.count)));
 		booted = false;
 		any = true;
 	}

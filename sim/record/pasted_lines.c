@@ -68,6 +68,15 @@ static bool continues(const struct pasted_lines *lines, const char *text, size_t
 	       has_time(lines->held, lines->held_size) && !log_entry_stands_alone(text, lines->held);
 }
 
+static void add_journal_entry(struct pasted_lines *lines)
+{
+	pasted_lines_flush(lines);
+	if (lines->json.is_new_boot)
+		lines->line(lines->ctx, "-- Reboot --", lines->count);
+	clean(lines->json.line);
+	lines->line(lines->ctx, lines->json.line, lines->count);
+}
+
 void pasted_lines_add(struct pasted_lines *lines, char *line)
 {
 	const char *text = line;
@@ -77,6 +86,10 @@ void pasted_lines_add(struct pasted_lines *lines, char *line)
 	clean(line);
 	while ((size = markup_size(text)))
 		text += size;
+	if (journal_entry_parse(text, &lines->json)) {
+		add_journal_entry(lines);
+		return;
+	}
 	size = strlen(text);
 	width = size + (size_t)(text - line);
 	if (lines->held_size && width <= WRAP_MAX && continues(lines, text, size)) {

@@ -5,6 +5,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "sim/record/journal_json.h"
+
 struct pasted_lines {
 	void *ctx;
 	void (*line)(void *ctx, const char *line, uint32_t number); /* number: of its first part */
@@ -12,6 +14,7 @@ struct pasted_lines {
 	char held[1024]; /* a message that the next line may continue */
 	uint32_t held_number;
 	size_t held_size, last_width; /* of its last part, with the quotation marks */
+	struct journal_entry json;
 };
 
 /* Changes `line` in place. */

@@ -65,6 +65,8 @@ enum sign {
 	SIGN_HIGH_LOAD,
 	SIGN_UNFENCING,
 	SIGN_CARD_HANGS,
+	SIGN_NO_LIVENESS, /* sbd no longer feeds the watchdog */
+	SIGN_OUT_OF_MEMORY,
 	SIGN_CONNECT_FAILED, /* of corosync-qdevice */
 };
 

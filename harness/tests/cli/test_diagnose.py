@@ -6,6 +6,7 @@ import json
 import re
 import sys
 import textwrap
+from pathlib import Path
 
 import pytest
 
@@ -297,6 +298,95 @@ def test_the_format_of_the_lines_changes_nothing(program, tmp_path, form):
     killed = (9, "systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL")
     for text in log("db3", CARD, *CUT_OFF), log("db1", *FENCES), log("db1", *LOSES_3) + log("db3", *CUT_OFF), log("db1", killed):
         assert in_format(FORMATS[form], text) != text and findings(in_format(FORMATS[form], text)) == findings(text)
+
+
+def as_json(text: str, prefix: str = "", as_bytes: bool = False) -> str:
+    """As journalctl prints it: the keys in no order, and a new boot only in its id."""
+    entries, boot = [], 0
+    for time, host, program, message in re.findall(r"(?m)^Apr 07 (\S+) (\S+) ([\w-]+)(?:\[\d+])?: (.*)|^-- Boot", text):
+        boot += not time
+        if time:
+            entries.append({"_CMDLINE": 'x "MESSAGE": "y"', "CODE_FUNC": "MESSAGE", "MESSAGE": list(message.encode()) if as_bytes else message,
+                            "_BOOT_ID": f"{boot:032}", "SYSLOG_IDENTIFIER": program, "_HOSTNAME": host,
+                            "__REALTIME_TIMESTAMP": f"{1775559600 + 60 * int(time[3:5]) + int(time[6:])}000000"})
+    return "".join(prefix + json.dumps(entry).replace("Link", "\\u004cink") + "\n" for entry in entries)
+
+
+@pytest.mark.parametrize("prefix, as_bytes", [("", False), ("", True), ("\x1e", False), ("data: ", False)])
+def test_the_json_of_journalctl(program: str, tmp_path: Path, prefix: str, as_bytes: bool) -> None:
+    reset = log("db3", CARD, *CUT_OFF, (20, "pve-ha-lrm[9]: lost lock 'ha_agent_db3_lock")) + "-- Boot 8c1f --\n" + log("db3", (200, START))
+    for text in reset, log("db1", *FENCES), log("db1", *LOSES_3) + log("db3", *CUT_OFF):
+        plain, read = pasted(program, tmp_path, text), pasted(program, tmp_path, as_json(text, prefix, as_bytes))
+        assert [one["summary"] for one in read["incidents"]] == [one["summary"] for one in plain["incidents"]] != []
+        assert read["incidents"][0]["time"] == plain["incidents"][0]["time"].replace("Apr 07 ", "2026-04-07T") + ".000000Z"
+
+
+@pytest.mark.parametrize("time", ["[ 8123.456789]", "[Tue Apr  7 11:00:10 2026]"])
+def test_dmesg_is_quoted_but_proves_nothing(program: str, tmp_path: Path, time: str) -> None:
+    text = log("db3", *CUT_OFF, (19, "sshd[1]: Connection closed by 192.0.2.1 port 5052"))
+    diagnosis = pasted(program, tmp_path, f"{text}{time} igb eth1: NIC Link is Down\n{time} tap101i0: Link is Down\n")
+    assert causes(diagnosis) == [("network-outage", [3], "likely")]
+    assert any('Line 11 of paste.txt, from dmesg, may show a cause: "igb eth1: NIC Link is Down"' in one for one in diagnosis["remarks"])
+
+
+@pytest.mark.parametrize("old", [False, True], ids=["corosync 3", "corosync 2"])
+@pytest.mark.parametrize("clock", ["10:00", "11:03", "16:30"])
+def test_the_sides_of_a_split_have_different_clocks(program: str, tmp_path: Path, clock: str, old: bool) -> None:
+    text = log("db1", *LOSES_3) + log("db3", *CUT_OFF).replace("11:00", clock)
+    text = re.sub(r"\((\d)\.d\)", r"(10.0.0.\1:12)", text) if old else text
+    assert causes(pasted(program, tmp_path, text)) == [("network-outage", [3], "certain")]
+
+
+def test_a_ring_after_a_pause_shows_no_other_clock(program: str, tmp_path: Path) -> None:
+    pause = (100, "[MAIN  ] Corosync main process was not scheduled (@1775559700000) for 90000.0 ms (threshold is 2920.0000 ms).")
+    text = log("db1", *LOSES_3) + log("db3", pause, (100, TOKEN), *ring(104, "3.d", "3", " left: 1 2", "1 2"))
+    assert causes(pasted(program, tmp_path, text)) == [("pause", [3], "certain")]
+    assert "Its clock" not in votesim(program, "diagnose", "paste.txt", cwd=tmp_path).stdout
+
+
+def test_long_timeouts_delay_one_side_of_a_split(program: str, tmp_path: Path) -> None:
+    token = TOKEN.replace("3650", "30000").replace("4380", "36000")
+    first = log("db1", (30, token), *ring(66, "1.d", "1", " left: 2", "2"))
+    pasted(program, tmp_path, first + log("db2", (30, token), *ring(102, "2.d", "2", " left: 1", "1")))
+    assert "Its clock" not in votesim(program, "diagnose", "paste.txt", cwd=tmp_path).stdout
+
+
+def test_clocks_that_nothing_aligns(program: str, tmp_path: Path) -> None:
+    others, paused = log("db1", *LOSES_3), log("db3", *PAUSE[:2])
+    assert pasted(program, tmp_path, others + paused)["remarks"] == []
+    remark, = pasted(program, tmp_path, others + paused.replace(" 11:", " 12:"))["remarks"]
+    assert "60 min away from those of any other host" in remark
+
+
+def test_a_log_that_ends_with_the_warnings_of_sbd(program: str, tmp_path: Path) -> None:
+    def summaries(*lines: tuple[int, str]) -> list[str]:
+        return [one["summary"] for one in pasted(program, tmp_path, log("db3", *lines))["incidents"] if one["cause"] in ("watchdog", "sbd")]
+
+    warnings = [(second, "sbd[60]: warning: inquisitor_child: Latency: No liveness for 4 s exceeds threshold of 3 s") for second in (22, 23)]
+    assert summaries(*CUT_OFF, *warnings) == ["db3 (node 3) was about to reset itself through sbd, because it had lost quorum"]
+    assert summaries(SBD_DISK, *warnings) == ["db3 was about to reset itself through sbd, because sbd could not read its disk"]
+    assert summaries(*CUT_OFF, *warnings, (99, BOOT)) == ["db3 (node 3) reset itself through sbd, because it had lost quorum"]
+    assert summaries(*CUT_OFF, *warnings, (24, "sbd[60]: notice: inquisitor_child: Servant pcmk is healthy (age: 0)")) == []
+    assert summaries(*CUT_OFF, *warnings, up(600, 1)) == []
+
+
+FAILED_STOP = [(9, "pacemaker-schedulerd[90]: warning: Cluster node db2 will be fenced: fs failed there"), *FENCES[:-2], FENCES[-1]]
+WAITS = [(1, START), (2, "[VOTEQ ] Waiting for all cluster members. Current votes: 1 expected_votes: 2"), *ring(2, "1.5", "1", " joined: 1")]
+OUT_OF_MEMORY = [(5, "kernel: Out of memory: Killed process 77 (corosync)"), (5, "systemd[1]: corosync.service: Main process exited, code=killed")]
+
+
+@pytest.mark.parametrize("lines, words, is_said", [
+    (FAILED_STOP, "while alone", False),
+    ([(5, LATE)], "These logs show no new ring", True),
+    ([CARD, down(11, 2, 1), up(40, 2, 1)], "db1 reported a failed interface at that time", True),
+    (OUT_OF_MEMORY, "run out of memory", True),
+    (OUT_OF_MEMORY[1:], "run out of memory", False),
+    (WAITS, "Only if they are certainly off, run pcs quorum unblock", True),
+    ([*ring(1, "1.9", "1 2 3", " joined: 1 2 3"), *CUT_OFF], "db1 (node 3) kept running", True),
+])
+def test_it_says_what_the_lines_show(program: str, tmp_path: Path, lines: list[tuple[int, str]], words: str, is_said: bool) -> None:
+    incidents = pasted(program, tmp_path, log("db1", *lines))["incidents"]
+    assert incidents and (words in json.dumps(incidents)) == is_said
 
 
 def test_uptimes_without_a_common_ring_prove_no_order(program, tmp_path):

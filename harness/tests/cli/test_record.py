@@ -400,7 +400,7 @@ def test_the_same_logs_in_another_order(program):
     (["untimed.log"], "untimed.log:1: expected a time before '[MAIN"),
     (["klingon.log"], "klingon.log:1: expected a time before '[MAIN"),
     (["three.conf"], "three.conf: is a corosync.conf, not a log: pass it as --conf FILE\n"),
-    (["journal.json"], "journal.json: is JSON: use journalctl -o short-iso-precise instead\n"),
+    (["journal.json"], "journal.json: is JSON, but not that of journalctl -o json: use that, or -o short-iso-precise\n"),
     (["two.log"], "two.log: this log of host vm does not contain its node's id, which may be 1 or 2: write 1=two.log\n"),
     (["5=two.log", "--conf", "three.conf"], "two.log: node 5 is not in the nodelist of the corosync.conf\n"),
     (["long.log"], "the logs: span more than a year: use a shorter part, for example with journalctl --since --until\n"),

@@ -112,8 +112,8 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 				  end->fact->kind == FACT_SBD_RESET ? "sbd" : "its watchdog");
 	} else if ((end = find_end(departure, node, KIND(FACT_KILLED), SLACK_MS)) &&
 		   end->ms < departure->begin_ms + departure->timeline->token_ms) {
-		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN,
-				  "corosync on %s was killed, or crashed", label(departure, node));
+		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN, "corosync on %s %s",
+				  label(departure, node), describe_kill(departure->timeline, end));
 	} else if ((end = find_end(departure, node, KIND(FACT_ENDED), SLACK_MS))) {
 		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN,
 				  "corosync on %s exited with an error", label(departure, node));
@@ -146,6 +146,7 @@ static enum fact_kind note_fencing(const struct departure *departure, struct inc
 	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED),
 					  NULL, from_ms, departure->ring->ms + FENCE_MS};
 	const struct log_event *last = NULL;
+	bool was_decided_before = false; /* while the node was a member */
 
 	EACH_EVENT(departure->timeline, fence, query)
 	{
@@ -160,6 +161,7 @@ static enum fact_kind note_fencing(const struct departure *departure, struct inc
 			continue;
 		node->name = node->name ? node->name : fence->fact->name;
 		fence->is_explained = true;
+		was_decided_before |= fence->ms < departure->ring->ms - SLACK_MS;
 		if (last && (last->fact->kind == FACT_FENCED || last->fact->kind == fence->fact->kind ||
 			     fence->fact->kind == FACT_FENCE_PLANNED))
 			continue;
@@ -174,7 +176,8 @@ static enum fact_kind note_fencing(const struct departure *departure, struct inc
 				      : "%s was to be fenced; the logs do not show the result.",
 			      label(departure, node));
 	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 &&
-	    departure->ring->fact->list.count == 1 && last->node != node && !incident->cost_quorum)
+	    departure->ring->fact->list.count == 1 && last->node != node && !incident->cost_quorum &&
+	    !was_decided_before)
 		incident_note(departure->diagnosis, &incident->effects,
 			      "%s fenced its peer while alone, so two_node or a quorum device is probably on.",
 			      label(departure, last->node));

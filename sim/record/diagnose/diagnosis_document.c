@@ -146,12 +146,12 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 				 plain_path(diagnosis, node->path),
 				 node->nodeid ? ""
 					      : " It does not show its node id: pass --conf FILE, or write ID=LOG.",
-				 node->clock_ms
-					 ? diagnosis_text(diagnosis,
-							  " Its clock is %s %s; the order of events allows for that.",
-							  timeline_duration(timeline, llabs(node->clock_ms)),
-							  node->clock_ms > 0 ? "behind" : "ahead")
-					 : "");
+				 node->clock_ms ? diagnosis_text(diagnosis,
+								 " Its clock seems to be %s %s; the order of events "
+								 "allows for that.",
+								 timeline_duration(timeline, llabs(node->clock_ms)),
+								 node->clock_ms > 0 ? "behind" : "ahead")
+						: "");
 	}
 	if (timeline->count && timeline->events[timeline->count - 1].fact->kind == FACT_STATUS)
 		doc_item(section, DOC_PLAIN, "-", "The output of status commands, which shows one moment.");

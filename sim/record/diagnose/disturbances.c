@@ -171,7 +171,7 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	incident_note(diagnosis, &incident->effects,
 		      ring   ? "The token was lost, and the same ring formed again. No node left."
 		      : lost ? "The token was lost. The logs end before a new ring has formed."
-			     : "The token was late, but the ring held.");
+			     : "The token was late. These logs show no new ring.");
 	timeline_explain(timeline,
 			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
 }
@@ -283,6 +283,7 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	const char *ends = name_ends(diagnosis, incident, &history.ends),
 		   *longest = timeline_duration(timeline, history.longest_ms);
 	bool is_down = history.last_down > history.last_up;
+	const struct log_event *card = cite_network_card(diagnosis, incident, NULL, first->ms + SLACK_MS);
 	bool is_rrp = !first->fact->nodeid;
 	bool has_other_link = !history.was_last && (is_rrp || timeline->link_count > 1);
 	bool is_long = history.longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms;
@@ -290,7 +291,6 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	incident_cite(incident, first);
 	incident_cite(incident, history.last_down);
 	incident_cite(incident, history.last_up);
-	(void)cite_network_card(diagnosis, incident, NULL, first->ms + SLACK_MS);
 	if (history.failures > 1)
 		incident_conclude(diagnosis, incident, CAUSE_LINK_FLAPS, CONFIDENCE_CERTAIN,
 				  "link %u %s flaps: it went down %u times, for up to %s", first->fact->number, ends,
@@ -302,7 +302,7 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 				  has_other_link ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY, "link %u %s went down%s%s",
 				  first->fact->number, ends, is_down ? "" : " for ", is_down ? "" : longest);
 	incident_note(diagnosis, &incident->effects,
-		      has_other_link ? "Another link carried the traffic, and the membership did not change."
+		      has_other_link ? "Another link carried the traffic. These logs show no change of membership."
 				     : "These logs show no change of membership at that time.");
 	if (is_down)
 		incident_note(diagnosis, &incident->effects, "The link is still down when the logs end.");
@@ -312,6 +312,11 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 		incident->doubt =
 			"Unless another link worked, that is long enough to drop a node, which may as well have "
 			"been stopped or rebooted. The lines with TOTEM, and the other node's log, would settle it.";
+	else if (card)
+		incident->doubt = diagnosis_text(diagnosis,
+						 "%s reported a failed interface at that time. Its card, the cable "
+						 "and the port at the other end all look the same from here.",
+						 timeline_label(timeline, card->node));
 	else if (is_rrp)
 		incident->doubt = "A slow or saturated ring is marked faulty too. The kernel's messages and ip -s "
 				  "link would tell that from a broken one.";

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #define TEXT_MAX 1024u
+#define DISTANT_MS (10 * MINUTE_MS)
 
 const char *const incident_cause_names[CAUSE_COUNT] = {
 	[CAUSE_UNKNOWN] = "unknown",
@@ -195,6 +196,46 @@ static void doubt_guessed_order(struct diagnosis *diagnosis)
 				       "%s%sThe times count from each host's boot, so the order of events between "
 				       "hosts is a guess. journalctl -o short-iso-precise would settle it.",
 				       incident->doubt ? incident->doubt : "", incident->doubt ? " " : "");
+	}
+}
+
+/* Between its events and those of the nearest other log. NO_TIME: there is no other. */
+static int64_t distance_ms(const struct log_timeline *timeline, const struct log_node *node)
+{
+	int64_t least_ms = NO_TIME;
+
+	for (const struct log_node *other = timeline->nodes; other < timeline->nodes + timeline->node_count;
+	     other++) {
+		int64_t ms;
+
+		if (other == node || !other->path || other->first_ms == NO_TIME)
+			continue;
+		ms = other->first_ms > node->last_ms ? other->first_ms - node->last_ms
+						     : node->first_ms - other->last_ms;
+		least_ms = ms < least_ms ? ms : least_ms;
+	}
+	return least_ms;
+}
+
+void note_distant_log(struct diagnosis *diagnosis, struct incident_notes *remarks)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	for (uint32_t i = 0; i < timeline->node_count && !timeline->lacks_times && diagnosis->count > 1; i++) {
+		const struct log_node *node = &timeline->nodes[i];
+		int64_t ms = node->path && !node->is_aligned && node->first_ms != NO_TIME
+				     ? distance_ms(timeline, node)
+				     : 0;
+
+		if (ms < DISTANT_MS || ms == NO_TIME)
+			continue;
+		incident_note(
+			diagnosis, remarks,
+			"The messages of %s are %s away from those of any other host. If its clock or time zone "
+			"differs, one event is shown as several incidents. journalctl -o short-iso-precise prints "
+			"the zone.",
+			timeline_label(timeline, node), timeline_duration(timeline, ms));
+		return;
 	}
 }
 

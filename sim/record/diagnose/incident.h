@@ -77,6 +77,9 @@ struct diagnosis {
 /* Finds all incidents in what `record` has read. Mistakes leave to its reading. conf: NULL if there is none. */
 void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, const struct scenario *conf);
 
+/* Warns of a log that nothing relates to the others in time. */
+void note_distant_log(struct diagnosis *diagnosis, struct incident_notes *remarks);
+
 /* ---- for the files that find incidents ---- */
 
 struct incident *incident_open(struct diagnosis *diagnosis, const struct log_event *event);
@@ -109,6 +112,9 @@ void join_congestion(struct diagnosis *diagnosis, struct incident **all, uint32_
 /* related.c: likewise, and skips those that are NULL. */
 void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
 
+#define WAIT_FOR_ALL_REMEDY                                                                  \
+	"Start the other nodes. Only if they are certainly off, run pcs quorum unblock, or " \
+	"corosync-cmapctl -s quorum.cancel_wait_for_all u8 1."
 #define FENCING_REMEDY                                                                                               \
 	"Test the device with stonith_admin --reboot NODE. A BMC that loses power with its node cannot confirm the " \
 	"fencing, and needs a second level, such as sbd or a power switch."
@@ -123,6 +129,8 @@ bool fence_follows_departure(const struct log_event *fence);
 
 bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
 		      int64_t until_ms);
+/* "was killed, or crashed", or more exactly if the kernel says why. */
+const char *describe_kill(const struct log_timeline *timeline, const struct log_event *killed);
 /* What else happened at that time and can contribute to this cause, such as a backup. */
 void note_circumstances(struct diagnosis *diagnosis, struct incident *incident);
 /* Not one of those that are normal while a new ring starts. */

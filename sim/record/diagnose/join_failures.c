@@ -177,6 +177,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 		incident_note(diagnosis, &incident->effects,
 			      "Because of wait_for_all or two_node, it waits until it has seen all nodes.");
 	peer = find_running_peer(timeline, ring);
+	incident->remedy = waiting && !peer ? WAIT_FOR_ALL_REMEDY : NULL;
 	incident->doubt = diagnosis_text(
 		diagnosis,
 		"%s this node may have another authkey, a wrong address or a firewall. corosync-cfgtool -s and the "
@@ -191,7 +192,8 @@ static void explain_exit(struct diagnosis *diagnosis, struct log_event *event)
 
 	incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN, "corosync on %s %s",
 			  timeline_label(&diagnosis->timeline, event->node),
-			  event->fact->kind == FACT_KILLED ? "was killed, or crashed" : "exited with an error");
+			  event->fact->kind == FACT_KILLED ? describe_kill(&diagnosis->timeline, event)
+							   : "exited with an error");
 	if (event->fact->kind == FACT_ENDED)
 		incident->doubt = "votesim does not recognize a reason in these logs. corosync's last lines before "
 				  "the exit usually state it; corosync -f prints them.";

@@ -78,6 +78,17 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 	return true;
 }
 
+const char *describe_kill(const struct log_timeline *timeline, const struct log_event *killed)
+{
+	const struct event_query query = {KIND(FACT_KILLED), killed->node, killed->ms - SYNC_MS,
+					  killed->ms + SYNC_MS};
+
+	EACH_EVENT(timeline, event, query)
+	if (event->fact->detail == SIGN_OUT_OF_MEMORY)
+		return "was killed by the kernel, which had run out of memory";
+	return "was killed, or crashed";
+}
+
 #define CAUSE(cause) (1u << (cause))
 #define CAUSES_NETWORK                                                                                         \
 	(CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_PACKET_LOSS) | CAUSE(CAUSE_LINK_FLAPS) | CAUSE(CAUSE_TOKEN_LOSS) | \

@@ -14,6 +14,7 @@
 #define SCAN_MAX 2000u
 #define DUPLICATES_LOOKBACK 64u
 #define CLOCK_TOLERANCE_MS (2 * SECOND_MS)
+#define SPLIT_TOLERANCE_MS (10 * SECOND_MS)
 #define SAME_SIGN_MS (5 * MINUTE_MS)
 #define BOOT_MS (10 * MINUTE_MS) /* until a machine that boots logs about its cluster */
 #define DAY_MS (86400 * SECOND_MS)
@@ -291,57 +292,88 @@ static void add_events(struct log_timeline *timeline, const struct log_source *s
 	}
 }
 
-static bool is_same_ring(const struct fact *one, const struct fact *other)
+typedef bool ring_relation(const struct log_event *one, const struct log_event *other);
+
+static bool is_same_ring(const struct log_event *one, const struct log_event *other)
 {
-	return one->seq == other->seq && one->nodeid == other->nodeid;
+	return one->fact->seq == other->fact->seq && one->fact->nodeid == other->fact->nodeid;
 }
 
-static const struct log_event *same_ring_elsewhere(const struct log_timeline *timeline, const struct log_event *ring,
-						   const struct log_node *reference)
+/* The two sides form their rings at about the same time. */
+static bool is_same_split(const struct log_event *one, const struct log_event *other)
+{
+	return one->fact->seq == other->fact->seq && ids_have(&one->fact->left, other->fact->nodeid) &&
+	       ids_have(&other->fact->left, one->fact->nodeid);
+}
+
+/* A node that was paused forms its ring later by that much. */
+static bool is_split_without_pause(const struct log_timeline *timeline, const struct log_event *one,
+				   const struct log_event *other)
+{
+	const struct log_event *later = one->ms > other->ms ? one : other;
+	const struct event_query pauses = {KINDS_PAUSE, later->node, later->ms - 2 * MINUTE_MS,
+					   later->ms + CLOCK_TOLERANCE_MS};
+
+	return is_same_split(one, other) && !timeline_first(timeline, pauses);
+}
+
+static const struct log_event *ring_elsewhere(const struct log_timeline *timeline, const struct log_event *ring,
+					      const struct log_node *reference, bool is_split)
 {
 	const struct event_query query = {KIND(FACT_RING), reference, ring->ms - DAY_MS, ring->ms + DAY_MS};
 	const struct log_event *nearest = NULL;
 
 	EACH_EVENT(timeline, other, query)
-	if (is_same_ring(other->fact, ring->fact) &&
+	if ((is_split ? is_split_without_pause(timeline, other, ring) : is_same_ring(other, ring)) &&
 	    (!nearest || llabs(other->ms - ring->ms) < llabs(nearest->ms - ring->ms)))
 		nearest = other;
 	return nearest;
 }
 
-/* All members install a ring at the same moment, which shows how their clocks differ from that of the first log. */
+static void find_clocks(struct log_timeline *timeline, struct log_node *reference, bool is_split)
+{
+	/* One side of a split may need another round of timeouts. */
+	const int64_t tolerance_ms =
+		is_split ? SPLIT_TOLERANCE_MS + timeline->token_ms + timeline->consensus_ms : CLOCK_TOLERANCE_MS;
+	uint8_t *tries = take(&timeline->record->reading, timeline->node_count, 1);
+
+	for (uint32_t i = timeline->count; i-- > 0;) {
+		const struct log_event *event = &timeline->events[i], *same;
+		struct log_node *node = event->node;
+		uint8_t *tried = &tries[node - timeline->nodes];
+
+		if (event->fact->kind != FACT_RING || node == reference || node->is_aligned || *tried == UINT8_MAX)
+			continue;
+		++*tried;
+		if (!(same = ring_elsewhere(timeline, event, reference, is_split)))
+			continue;
+		node->is_aligned = reference->is_aligned = true;
+		if (llabs(same->ms - event->ms) > tolerance_ms)
+			node->clock_ms = same->ms - event->ms;
+	}
+}
+
+/*
+ * All members install a ring at the same moment, which shows how their clocks differ from that of the first log.
+ * Excerpts of one failure often have no ring in common, but only the two sides of a split.
+ */
 static void align_clocks(struct log_timeline *timeline)
 {
 	const struct log_event *first =
 		timeline_first(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, NO_TIME});
-	uint8_t *tries = take(&timeline->record->reading, timeline->node_count, 1);
 
-	for (uint32_t i = timeline->count; first && !timeline->lacks_times && i-- > 0;) {
-		const struct log_event *event = &timeline->events[i], *same;
-		uint8_t *tried = &tries[event->node - timeline->nodes];
-
-		if (event->fact->kind != FACT_RING || event->node == first->node || *tried == UINT8_MAX)
-			continue;
-		same = same_ring_elsewhere(timeline, event, first->node);
-		*tried = same ? UINT8_MAX : (uint8_t)(*tried + 1);
-		if (same && llabs(same->ms - event->ms) > CLOCK_TOLERANCE_MS)
-			event->node->clock_ms = same->ms - event->ms;
-	}
+	if (!first || timeline->lacks_times)
+		return;
+	find_clocks(timeline, first->node, false);
+	find_clocks(timeline, first->node, true);
 	for (uint32_t i = 0; i < timeline->count; i++)
 		if (timeline->events[i].fact->kind != FACT_STATUS)
 			timeline->events[i].ms += timeline->events[i].node->clock_ms;
 }
 
-/* The two sides form their rings at about the same time. */
-static bool is_same_split(const struct fact *one, const struct fact *other)
-{
-	return one->seq == other->seq && ids_have(&one->left, other->nodeid) && ids_have(&other->left, one->nodeid);
-}
-
 /* A ring of `node`, and in `same` that of `reference`. NULL: there is none. */
 static const struct log_event *ring_in_common(const struct log_timeline *timeline, const struct log_node *node,
-					      const struct log_node *reference,
-					      bool (*is_same)(const struct fact *, const struct fact *),
+					      const struct log_node *reference, ring_relation *is_same,
 					      const struct log_event **same)
 {
 	const struct event_query own = {KIND(FACT_RING), node, -NO_TIME, NO_TIME};
@@ -352,7 +384,7 @@ static const struct log_event *ring_in_common(const struct log_timeline *timelin
 	     tries++, ring = timeline_next(timeline, ring, own)) {
 		const struct log_event *other = timeline_first(timeline, others);
 
-		while (other && !is_same(ring->fact, other->fact))
+		while (other && !is_same(ring, other))
 			other = timeline_next(timeline, other, others);
 		if (other) {
 			*same = other;
@@ -572,6 +604,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	for (uint32_t i = 0; i < timeline->node_count; i++)
 		timeline->cluster_size += timeline->nodes[i].nodeid != 0;
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
+	find_timeouts(timeline); /* and again below, without the duplicates */
 	if (timeline->has_uptimes && timeline->count)
 		align_uptimes(timeline);
 	else

@@ -15,6 +15,7 @@ struct log_node {
 	const char *path; /* of its first log; NULL: it has none */
 	int64_t first_ms, last_ms;
 	int64_t clock_ms; /* by which its times were corrected */
+	bool is_aligned;  /* its rings show how its clock relates to that of another log */
 };
 
 struct log_event {

@@ -23,7 +23,7 @@ static bool is_fencing_of(const struct log_timeline *timeline, const struct inci
 
 static bool is_reset_after(const struct incident *incident, const struct incident *disk)
 {
-	const uint64_t kinds = KIND(FACT_SBD_RESET) | KIND(FACT_MACHINE_BOOT);
+	const uint64_t kinds = KIND(FACT_SBD_RESET) | KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_MACHINE_BOOT);
 
 	if (incident->cause != CAUSE_WATCHDOG || incident->event->ms < disk->begin_ms ||
 	    incident->event->ms > disk->end_ms + RESET_MS)

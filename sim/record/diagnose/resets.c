@@ -204,8 +204,9 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 	struct log_event *loss = find_quorum_loss(timeline, event->node, last_line->ms);
 	struct incident *incident = incident_open(diagnosis, last_line);
 	const struct event_query warnings = {KINDS_WARNING, event->node, last_line->ms - WATCHDOG_MS, last_line->ms};
-	bool has_lost_disk = false;
-	bool is_sbd = event->fact->kind == FACT_SBD_RESET || (timeline->has_sbd && !timeline->is_proxmox);
+	bool has_lost_disk = false, is_unconfirmed = event->fact->kind == FACT_SBD_UNHEALTHY;
+	bool is_sbd =
+		event->fact->kind == FACT_SBD_RESET || is_unconfirmed || (timeline->has_sbd && !timeline->is_proxmox);
 
 	incident_add_node(diagnosis, incident, event->node);
 	incident_cite(incident, loss);
@@ -213,8 +214,9 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 	EACH_EVENT(timeline, warning, warnings)
 	has_lost_disk |= warning->fact->detail == STATEMENT_SBD_DISK;
 	incident_cite(incident, event);
-	incident_conclude(diagnosis, incident, CAUSE_WATCHDOG, confidence, "%s reset itself through %s%s",
+	incident_conclude(diagnosis, incident, CAUSE_WATCHDOG, confidence, "%s %s through %s%s",
 			  timeline_label(timeline, event->node),
+			  is_unconfirmed ? "was about to reset itself" : "reset itself",
 			  is_sbd                 ? "sbd"
 			  : timeline->is_proxmox ? "the HA watchdog of Proxmox VE"
 						 : "a watchdog",
@@ -227,7 +229,11 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			      loss ? "A node with HA guests does that after 60 s without quorum."
 				   : "A node with HA guests does that after 60 s without quorum, or if its HA "
 				     "services hang that long.");
-	if (confidence != CONFIDENCE_CERTAIN)
+	if (is_unconfirmed)
+		incident->doubt =
+			"sbd had stopped feeding the watchdog, and the log shows neither a recovery nor a boot. "
+			"journalctl --list-boots on that node would settle it.";
+	else if (confidence != CONFIDENCE_CERTAIN)
 		incident->doubt =
 			"A watchdog's last message rarely reaches the disk, and another node may have fenced this "
 			"one "
@@ -270,6 +276,21 @@ static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 			 timeline->is_proxmox || timeline->has_sbd ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS);
 	timeline_explain(timeline,
 			 (struct event_query){KIND(FACT_MACHINE_BOOT), boot->node, last->ms, boot->ms + REBOOT_MS});
+}
+
+/* The log of a node that sbd resets ends with its warnings. If a boot or a reset follows, that is the better evidence. */
+static bool is_last_warning(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const uint64_t kinds = KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_SBD_HEALTHY) | KIND(FACT_SBD_RESET) |
+			       KIND(FACT_MACHINE_BOOT) | KIND(FACT_BOOT) | KIND(FACT_STOPPING);
+	const struct event_query later = {kinds, event->node, event->ms, NO_TIME};
+
+	if (event->fact->detail != SIGN_NO_LIVENESS || event->node->last_ms > event->ms + WATCHDOG_MS)
+		return false;
+	for (const struct log_event *next = event; (next = timeline_next(timeline, next, later));)
+		if (next->fact->kind != FACT_SBD_UNHEALTHY || next->fact->detail == SIGN_NO_LIVENESS)
+			return false;
+	return true;
 }
 
 /* corosync-qdevice cannot connect while its node starts, and then stops complaining. It does not log its success. */
@@ -342,6 +363,8 @@ void find_resets(struct diagnosis *diagnosis)
 			explain_fencing(diagnosis, event);
 		else if (kind & (KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET)))
 			explain_watchdog(diagnosis, event, event, CONFIDENCE_CERTAIN);
+		else if (is_last_warning(timeline, event))
+			explain_watchdog(diagnosis, event, event, CONFIDENCE_LIKELY);
 		else if (kind & KIND(FACT_MACHINE_BOOT))
 			check_boot(diagnosis, event);
 		else if (kind & KIND(FACT_DEVICE_LOST))

@@ -32,9 +32,7 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 			"%s has no quorum because of wait_for_all, which two_node turns on: since its start, "
 			"it has not seen all nodes",
 			who);
-		incident->remedy =
-			"Start the other nodes. Only if they are certainly off, run pcs quorum unblock, or "
-			"corosync-cmapctl -s quorum.cancel_wait_for_all u8 1.";
+		incident->remedy = WAIT_FOR_ALL_REMEDY;
 	} else if (total >= quorum) {
 		incident_conclude(diagnosis, incident, CAUSE_NO_QUORUM, CONFIDENCE_GUESS,
 				  "%s has enough votes but no quorum: a tie breaker or wait_for_all may withhold it",
