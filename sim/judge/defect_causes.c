@@ -26,6 +26,7 @@ enum defect_number {
 	DEFECT_CIPHER_RELOAD,
 	DEFECT_EARLY_RELEASE,
 	DEFECT_SLOWER_PINGS,
+	DEFECT_SPLIT_SYNC,
 	DEFECT_COUNT
 };
 
@@ -57,6 +58,9 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 		{"early-release",
 		 "A retransmitted token makes a node free messages that another member still lacks."},
 	[DEFECT_SLOWER_PINGS] = {"knet-slower-pings", "A reload that slows knet's pings takes working links down."},
+	[DEFECT_SPLIT_SYNC] =
+		{"split-sync",
+		 "Messages are lost, and a sync hangs, after only some members have ended the previous one."},
 };
 
 const uint32_t corosync_defect_count = DEFECT_COUNT;
@@ -286,6 +290,33 @@ void why_not_recovered(struct verdict *verdict)
 	      "a retransmitted token has freed the message while one member was cut off, and its sender has left");
 }
 
+static bool may_follow_split_sync(const struct judge *judge, uint32_t rule)
+{
+	switch (rule) {
+	case RULE_CPG_FIFO:
+	case RULE_CPG_DELIVERY:
+	case RULE_CPG_VIRTUAL_SYNCHRONY:
+		return true;
+	case RULE_SYNC_ENDS:
+	case RULE_RING_IN_TIME:
+	case RULE_LEAVE_AT_ONCE:
+	case RULE_ANSWERED:
+	case RULE_CALL_COMPLETES:
+	case RULE_PROCESS_GROUP:
+		return some_sync_has_not_ended(judge);
+	default:
+		return false;
+	}
+}
+
+void why_frames_are_dropped(const struct judge *judge, struct verdict *verdict)
+{
+	if (judge->check->real_at && real_checks(judge)->has_split_sync && !verdict->defect &&
+	    may_follow_split_sync(judge, verdict->rule))
+		blame(verdict, DEFECT_SPLIT_SYNC,
+		      "a ring has broken when only some of its members had ended their sync");
+}
+
 static void blame_false_pause(struct verdict *verdict)
 {
 	blame(verdict, DEFECT_FALSE_PAUSE,
@@ -329,7 +360,7 @@ static bool have_slower_pings_cut_links(const struct judge *judge)
 	const uint64_t slowed_ns = real_checks(judge)->pings_slowed_ns;
 	const struct ring_timeouts *timeouts = &clock->longest;
 
-	return slowed_ns && clock->links_up_ns > slowed_ns &&
+	return slowed_ns && clock->reload_cut_ns >= slowed_ns &&
 	       judge->seen->time_ns <= slowed_ns + timeouts->link_up_ns + timeouts->token_ns + timeouts->consensus_ns;
 }
 

@@ -19,6 +19,8 @@ void why_group_differs(const struct judge *judge, uint32_t node, const uint64_t 
 void why_process_returned(const struct judge *judge, uint32_t node, struct verdict *verdict);
 /* A member that was cut off lacks a message, whose sender resent the token and then left the ring. */
 void why_not_recovered(struct verdict *verdict);
+/* For any violation that nothing else explains: the frames of any service may be missing. */
+void why_frames_are_dropped(const struct judge *judge, struct verdict *verdict);
 void why_storm(const struct judge *judge, bool drops_joins, struct verdict *verdict);
 void why_cipher_differs(const struct judge *judge, struct verdict *verdict);
 void why_majority_lacks_quorum(const struct judge *judge, struct verdict *verdict);

@@ -41,8 +41,16 @@ struct node_votes {
 	uint32_t reserved;
 };
 
+/* A daemon's last two rings, from its log. */
+struct ring_transition {
+	struct vq_ring_id from, to;
+	uint32_t had_ended_sync; /* of `from` */
+	uint32_t reserved;
+};
+
 struct real_check_node {
 	struct node_settings settings;
+	struct ring_transition transition;
 	struct node_votes votes;
 	uint64_t reach;      /* the nodes that it exchanges packets with, itself included; 0: it does not run */
 	uint64_t logged_seq; /* of the last ring in its log */
@@ -124,6 +132,7 @@ struct ring_clock {
 	uint64_t late_ns;        /* until when a delayed packet may arrive */
 	uint64_t gained_ns;      /* when a node last came to reach another */
 	uint64_t links_up_ns;    /* until when a link may be down although its path works */
+	uint64_t reload_cut_ns;  /* when a link last went down just after a reload; 0: never */
 	uint64_t false_pause_ns; /* when a daemon last logged a pause that it did not have; 0: never */
 	uint64_t link_delay_ns;  /* the longest on a single link, or from a node to itself: the world has neither */
 	uint32_t change;         /* enum change_kind */
@@ -158,7 +167,8 @@ struct real_checks {
 	uint8_t reload_is_everywhere; /* the last one was for all nodes */
 	uint8_t reload_met_faults;    /* a node has failed to decrypt a packet, and may have got that reload late */
 	uint8_t reload_gave_votes, reload_took_votes; /* to or from some node */
-	uint8_t reserved[2];
+	uint8_t has_split_sync; /* two nodes have left a ring together whose sync only one had ended */
+	uint8_t reserved;
 	struct real_check_node nodes[];
 	/* a struct tracker_window for each client follows */
 };
@@ -208,6 +218,11 @@ bool real_cluster_is_disturbed(const struct judge *judge);
 
 /* ---- knet_restarts.c: which nodes have missed that a daemon has restarted ---- */
 void knet_restarts_observe(const struct judge *judge);
+
+/* ---- split_syncs.c: whether only some members of a ring have ended its sync ---- */
+/* Call before the node's `logs_sync` is set. */
+void split_syncs_new_ring(const struct judge *judge, struct vq_ring_id ring);
+bool some_sync_has_not_ended(const struct judge *judge);
 
 /* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, no-spin, I8 ---- */
 void ring_rules_observe(const struct judge *judge);

@@ -403,8 +403,10 @@ static void note_log(const struct judge *judge)
 		ring_clock_change(judge, CHANGE_MIXED);
 	/* A reload that slows the pings can take links down. That explains a late ring after another change. */
 	if (is_link_down && state->settings.has_reloaded &&
-	    judge->seen->time_ns <= real_checks(judge)->reload_ns + clock->longest.token_ns)
+	    judge->seen->time_ns <= real_checks(judge)->reload_ns + clock->longest.token_ns) {
+		clock->reload_cut_ns = judge->seen->time_ns;
 		expect_links_up(judge);
+	}
 	if (strstr(line, "Process pause detected") &&
 	    (!state->resumed_ns || judge->seen->time_ns > state->resumed_ns + clock->longest.token_ns))
 		clock->false_pause_ns = judge->seen->time_ns;

@@ -1,9 +1,9 @@
 /* When the rings of real daemons form, and what they are called. ring_clock.c has the limits. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/judge/defect_causes.h"
 #include "sim/judge/real_checks.h"
+#include "sim/world/real/workload_protocol.h"
 
 #define IDLE_SPIN_MS 250u
 #define INPUT_SPIN_MS 5000u /* flow control leaves requests unread while the queue of the ring is full */
@@ -194,22 +194,21 @@ static void check_id_is_unique(const struct judge *judge)
 /* The log also has the rings that no client sees: the first after a start, and those whose sync is interrupted. */
 static void check_logged_ring(const struct judge *judge)
 {
-	static const char formed[] = "[TOTEM ] A new membership (";
 	struct real_check_node *node = real_check_node(judge, judge->seen->node);
-	const char *id = strstr(judge->seen->text, formed), *dot = id ? strchr(id + sizeof formed - 1, '.') : NULL;
-	uint64_t seq = dot ? strtoull(dot + 1, NULL, 16) : 0;
+	uint32_t nodeid, seq;
 	struct verdict verdict;
 
 	if (strstr(judge->seen->text, "Completed service synchronization"))
 		node->logs_sync = 0;
-	if (!seq)
+	if (!workload_log_has_ring(judge->seen->text, &nodeid, &seq))
 		return;
 	if (seq <= node->logged_seq && real_checks(judge)->has_settings && !real_checks(judge)->ran_program &&
 	    judge_breach(judge, &verdict, RULE_I8, judge->seen->node, NOBODY)) {
 		say(verdict.expected, "a ring sequence above %llu", (unsigned long long)node->logged_seq);
-		say(verdict.came, "it logs a ring with sequence %llu", (unsigned long long)seq);
+		say(verdict.came, "it logs a ring with sequence %u", seq);
 		judge_tell(judge, &verdict);
 	}
+	split_syncs_new_ring(judge, (struct vq_ring_id){.nodeid = nodeid, .seq = seq});
 	node->logged_seq = seq;
 	node->aborted_sync |= node->logs_sync;
 	node->logs_sync = 1;
@@ -221,6 +220,7 @@ static void forget_daemon(const struct judge *judge, uint32_t node)
 {
 	real_check_node(judge, node)->exit_ns = judge->seen->time_ns;
 	real_check_node(judge, node)->logs_sync = real_check_node(judge, node)->aborted_sync = 0;
+	real_check_node(judge, node)->transition = (struct ring_transition){0};
 	if (!judge_node(judge, node)->wiped)
 		return;
 	real_check_node(judge, node)->logged_seq = 0;

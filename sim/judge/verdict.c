@@ -1,6 +1,7 @@
 /* Verdicts: their words, and who has been told what already. */
 #include "sim/judge/judge.h"
 #include "sim/conf/conf.h"
+#include "sim/judge/defect_causes.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -264,6 +265,7 @@ void judge_tell(const struct judge *judge, struct verdict *verdict)
 {
 	if (!judge->report)
 		return;
+	why_frames_are_dropped(judge, verdict);
 	take_marks_out(verdict->expected, verdict->expected_ids);
 	take_marks_out(verdict->came, verdict->came_ids);
 	take_marks_out(verdict->why, verdict->why_ids);

@@ -42,6 +42,11 @@ KNOWN = {
         "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 1000}\n"
         "steps:\n  - start: {nodes: all, together: true}\n  - wait: 3s\n  - link: {between: [[1], [2, 3]], number: 0, up: false}\n"
         "  - {crash: 2, after: 200ms}\n"),
+    "split-sync": (
+        "cluster: {nodes: 4}\nnetwork: {latency: 10ms}\ntotem: {token: 1s, token_coefficient: 0ms, max_messages: 4}\n"
+        "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 100000}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n  - wait: 3s\n  - stop: 4\n"
+        "  - {partition: [[2], [1, 3]], after: 435ms}\n  - {crash: 3, after: 700ms}\n  - {heal: all, after: 0s}\n"),
     "cipher-reload": (
         "seed: 24\ncluster: {nodes: 5}\nnetwork: {jitter: 200us}\n"
         "totem: {transport: knet, token: 600ms, token_coefficient: 100ms, crypto_cipher: aes256, crypto_hash: sha512}\n"
