@@ -442,6 +442,9 @@ static uint64_t aftermath_ns(const struct judge *judge)
 	const struct ring_timeouts *timeouts = &clock->longest;
 	uint64_t link_ns = timeouts->link_up_ns ? timeouts->token_ns + timeouts->link_up_ns : 0;
 
+	/* A delayed packet of a node that has left makes the others wait for that node's join message. */
+	if (clock->late_ns > clock->change_ns)
+		return link_ns + round_ns(timeouts);
 	if (clock->change != CHANGE_MIXED)
 		return FORMING_ROTATIONS * timeouts->rotation_ns + timeouts->join_ns;
 	for (uint32_t node = 0; node < judge->check->node_count; node++)

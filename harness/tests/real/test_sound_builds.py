@@ -26,6 +26,10 @@ PASSING = {
         "cluster: {nodes: 2}\nnetwork: {latency: 2ms}\ntotem: {transport: knet, token: 600ms, netmtu: 1400, max_messages: 1}\n"
         "workload: {seed: 40052, messages: 2, clients: 0, calls: 0}\n"
         "steps: [start: {nodes: all, together: true}, crash: 1, start: 1, wait: 2640ms, stop: {nodes: 2, via: shutdown}]\n"),
+    "a delayed packet arrives after its sender has stopped": (
+        "seed: 678539\ncluster: {nodes: 3}\nnetwork: {jitter: 200us}\ntotem: {transport: udpu, token: 1s}\n"
+        "workload: {seed: 998744, messages: 8, clients: 8, calls: 0}\n"
+        "steps: [start: {nodes: all, together: true}, stop: 3, reload: {nodes: [1, 2, 3]}]\n"),
     "retransmissions over a cut path do not end the run": (
         "cluster: {nodes: 3}\n" + KNET + ", token_coefficient: 100ms, cancel_token_hold_on_retransmit: yes, knet_mtu: 1500}\n"
         "workload: {seed: 536578, clients: 0, calls: 0, max_size: 200000}\n"
