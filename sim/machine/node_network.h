@@ -54,7 +54,9 @@ void network_watch_daemons(struct node_network *network, const struct daemon_wat
 void network_step_begins(struct node_network *network, const struct step *step);
 
 /* After the node has sent `packets` more datagrams, kill() is called at once, and any further ones are dropped. 0: never. */
-void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets);
+void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets, bool from_new_ring);
+/* Starts the count of a network_kill_after() with `from_new_ring`. */
+void network_note_new_ring(struct node_network *network, uint32_t node);
 
 struct node_address {
 	uint8_t bytes[16]; /* IPv6; an IPv4 address is mapped to ::ffff:a.b.c.d */

@@ -176,6 +176,13 @@ static void kill_daemon(void *ctx, uint32_t node)
 	backend->must_collect = true;
 }
 
+static void note_new_ring(void *ctx, uint32_t node)
+{
+	const struct backend *backend = ctx;
+
+	network_note_new_ring(backend->network, node);
+}
+
 static bool open_real(struct backend *backend, char *why, size_t why_size)
 {
 	if (!require_isolation("the real corosync", why, why_size))
@@ -194,6 +201,7 @@ static bool open_real(struct backend *backend, char *why, size_t why_size)
 							       .engine = backend->engine,
 							       .directory = backend->plan.directory,
 							       .on_input = backend_emit,
+							       .on_new_ring = note_new_ring,
 							       .ctx = backend},
 					why, why_size);
 	return backend->daemons != NULL;
@@ -209,7 +217,7 @@ static void real_node_event(struct backend *backend, enum node_news event, uint3
 {
 	if (event == NODE_BOOTS) {
 		backend_boot(backend, node);
-		network_kill_after(backend->network, node, 0);
+		network_kill_after(backend->network, node, 0, false);
 	}
 	if (node < backend->cluster->node_count)
 		daemons_node_event(backend->daemons, event, node);
@@ -227,7 +235,7 @@ static void real_step_begins(struct backend *backend, const struct step *step)
 	daemons_step_begins(backend->daemons, step);
 	network_step_begins(backend->network, step);
 	for (uint32_t i = 0; i < step->nodes.count && step->packet; i++)
-		network_kill_after(backend->network, step->nodes.index[i], step->packet);
+		network_kill_after(backend->network, step->nodes.index[i], step->packet, step->from_new_ring);
 }
 
 static bool send_to_real(struct backend *backend, const struct outgoing *outgoing)

@@ -212,7 +212,8 @@ VOCABULARY(words_crash, "crash",
 	{"node", WORD_NODES, OPTIONAL},
 	{"nodes", WORD_NODES, OPTIONAL},
 	{"wipe", WORD_BOOL, OPTIONAL},
-	{"packet", WORD_OTHER, OPTIONAL});
+	{"packet", WORD_OTHER, OPTIONAL},
+	{"from_new_ring", WORD_BOOL, OPTIONAL});
 VOCABULARY(words_restart, "restart",
 	{"node", WORD_NODES, OPTIONAL},
 	{"nodes", WORD_NODES, OPTIONAL},

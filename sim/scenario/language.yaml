@@ -1482,10 +1482,15 @@ mappings:
         examples: [true]
         default: "false"
       packet:
-        value: 1..10000000
+        value: 1..1000000
         description: Crash after the node's corosync has sent this many packets since the step started. Only real daemons (`--real`) send packets.
         examples: [77]
         default: crash immediately
+      from_new_ring:
+        value: boolean
+        description: Count `packet` from the moment at which the node logs its next ring, which is when the sync begins. A daemon's first ring does not count.
+        examples: [true]
+        default: "false"
 
   restart:
     title: restart

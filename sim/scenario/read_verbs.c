@@ -94,7 +94,7 @@ static void read_stop(struct reader *reader, const struct tree *value, struct st
 
 static void read_crash(struct reader *reader, const struct tree *value, struct step *step)
 {
-	const struct field *node, *nodes, *packet;
+	const struct field *node, *nodes, *packet, *from_new_ring;
 	struct fields fields;
 
 	step->located = read_located(reader, value);
@@ -108,12 +108,17 @@ static void read_crash(struct reader *reader, const struct tree *value, struct s
 	node = field(&fields, "node");
 	nodes = field(&fields, "nodes");
 	packet = field(&fields, "packet");
+	from_new_ring = field(&fields, "from_new_ring");
 	if ((node == NULL) == (nodes == NULL))
 		mistake(&reader->reading, value->at,
 			"crash: name the node exactly once, as in {node: 2, packet: 77}");
 	step->nodes = node != NULL ? node->nodes : nodes->nodes;
 	step->wipe = field(&fields, "wipe") != NULL && field(&fields, "wipe")->number != 0;
 	step->packet = packet != NULL ? (uint32_t)read_number(reader, packet->tree, "packet", 1, PACKETS_MAX) : 0;
+	step->from_new_ring = from_new_ring != NULL && from_new_ring->number != 0;
+	if (step->from_new_ring && packet == NULL)
+		mistake(&reader->reading, from_new_ring->tree->at,
+			"from_new_ring: needs 'packet', as in {node: 2, packet: 5, from_new_ring: true}");
 }
 
 static void read_restart(struct reader *reader, const struct tree *value, struct step *step)

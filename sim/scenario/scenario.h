@@ -360,6 +360,7 @@ struct step {
 	bool together;                 /* start */
 	bool wipe;                     /* stop, crash: what is on disk is lost */
 	uint32_t packet;               /* crash: after so many that its daemon has sent; 0: at once */
+	bool from_new_ring;            /* crash: `packet` counts from its next ring, not from the step's start */
 	bool process;                  /* crash: written kill: the process dies, its machine lives */
 	bool has_killer;               /* kill: by corosync-cfgtool -k on the node `killer` */
 	uint32_t killer;

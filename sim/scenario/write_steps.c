@@ -59,6 +59,8 @@ static void write_machines(struct scenario_writer *writer, const struct step *st
 	write_step_nodes(writer, step, "nodes");
 	if (step->packet)
 		yaml_number(&writer->yaml, "packet", step->packet);
+	if (step->from_new_ring)
+		yaml_bool(&writer->yaml, "from_new_ring", true);
 	if (step->has_down)
 		yaml_duration(&writer->yaml, "down", step->down_ns);
 	else if (step->together || step->wipe)

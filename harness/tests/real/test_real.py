@@ -90,6 +90,22 @@ def test_a_scenario_of_the_guide_passes_and_is_deterministic(run):
     assert traces[0] == traces[1]
 
 
+@pytest.mark.parametrize("transport", ["udpu", "knet"])
+def test_a_crash_counts_packets_from_the_new_ring(run, transport):
+    def log_of_node_2(key):
+        trace = run(f"scenario: s\ncluster: {{nodes: 2}}\ntotem: {{token: 600ms, transport: {transport}}}\n"
+                    f"steps: [start: 1, start: 2, {{crash: {{node: 2, packet: 2{key}}}, after: 0s}}]\n", "--real", "--trace", "-", "--trace-all")
+        log = "\n".join(line for line in trace.splitlines() if '"node":2,"event":"log"' in line)
+        return log.count("A new membership"), log.count("Completed service synchronization")
+
+    assert log_of_node_2(", from_new_ring: true") == (2, 1)
+    assert log_of_node_2("")[0] < 2
+
+
+def test_from_new_ring_needs_a_packet(run):
+    assert "from_new_ring: needs 'packet'" in run(THREE + "  - crash: {node: 1, from_new_ring: true}\n", status=2)
+
+
 def test_a_recording_replays_without_its_build(run, program, tmp_path, corosync):
     build = tmp_path / "build" / "corosync"
     build.parent.mkdir()

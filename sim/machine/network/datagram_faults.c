@@ -18,10 +18,16 @@ void network_step_begins(struct node_network *network, const struct step *step)
 		network->hosts[i].delays_own = false;
 }
 
-void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets)
+void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets, bool from_new_ring)
 {
 	network->hosts[node].sender.packets_until_kill = packets;
+	network->hosts[node].sender.awaits_ring = from_new_ring;
 	network->hosts[node].sender.is_killed = false;
+}
+
+void network_note_new_ring(struct node_network *network, uint32_t node)
+{
+	network->hosts[node].sender.awaits_ring = false;
 }
 
 /* A storm is reported with the node's first datagram of a later second. */
@@ -37,7 +43,7 @@ static void count_datagram(struct node_network *network, uint32_t node)
 		sender->packets_in_second = 0;
 	}
 	sender->packets_in_second++;
-	if (sender->packets_until_kill && !--sender->packets_until_kill)
+	if (sender->packets_until_kill && !sender->awaits_ring && !--sender->packets_until_kill)
 		sender->is_killed = sender->must_kill = network->must_kill = true;
 }
 

@@ -63,6 +63,7 @@ struct neighbor_entry {
 
 struct network_sender {
 	uint32_t packets_until_kill; /* 0: no limit */
+	bool awaits_ring;            /* its packets do not count yet */
 	bool is_killed, must_kill;
 	uint64_t second; /* of virtual time */
 	uint32_t packets_in_second;

@@ -38,6 +38,7 @@ struct daemon {
 	bool is_stopping;              /* a clean stop is under way */
 	bool needs_request;            /* the daemon has not been asked to stop yet */
 	bool needs_wipe;
+	bool has_ring;
 	uint32_t stored_votes; /* expected votes to store before its first start; 0: none */
 	bool is_killed;        /* by daemons_kill(), and not reported yet */
 };
@@ -228,6 +229,7 @@ static void start_daemon(struct daemons *daemons, uint32_t node)
 	daemon->stored_votes = 0;
 	*daemon->error = *daemon->last_line = '\0';
 	daemon->stop_method = STOP_SIGNAL;
+	daemon->has_ring = false;
 	daemon->is_stopping = daemon->needs_request = daemon->needs_wipe = daemon->is_killed = false;
 	if (daemon_process_start(&daemons->build, &daemon->process, node, *daemons->build.loader ? loaded : corosync,
 				 NULL))
@@ -426,12 +428,24 @@ static void note_error(struct daemon *daemon, const char *line, size_t size)
 	}
 }
 
+static void note_ring(struct daemons *daemons, uint32_t node, const char *line, size_t size)
+{
+	static const char formed[] = "[TOTEM ] A new membership (";
+
+	if (!memmem(line, size, formed, sizeof formed - 1))
+		return;
+	if (daemons->daemons[node].has_ring)
+		daemons->plan.on_new_ring(daemons->plan.ctx, node);
+	daemons->daemons[node].has_ring = true;
+}
+
 static void on_log_line(void *ctx, uint32_t output, const char *line, size_t size)
 {
 	const struct daemon_source *source = ctx;
 
 	(void)output;
 	note_error(&source->daemons->daemons[source->node], line, size);
+	note_ring(source->daemons, source->node, line, size);
 	source->daemons->plan.on_input(
 		source->daemons->plan.ctx,
 		&(struct incoming){.kind = IN_LOG, .node = source->node, .data = line, .size = size});

@@ -19,6 +19,7 @@ struct daemons_plan {
 	struct engine *engine;
 	const char *directory; /* a relative path to corosync starts here */
 	void (*on_input)(void *ctx, const struct incoming *incoming);
+	void (*on_new_ring)(void *ctx, uint32_t node); /* for each ring in a daemon's log but the first */
 	void *ctx;
 };
 

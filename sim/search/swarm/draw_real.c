@@ -126,17 +126,21 @@ static uint64_t draw_duration_ns(struct draw *draw)
 
 /* ---- episodes; each begins with all nodes up and the network whole ---- */
 
-/* A node sends about 30 packets until a rejoin is complete. After a start, knet first discovers the MTU. */
+/*
+ * In a sync, a node sends about 6 packets for each member, or 4 with knet. The number before the sync varies: after a
+ * start, knet first discovers the MTU.
+ */
 static void crash_after_packet(struct draw *draw, uint32_t node, bool has_started)
 {
+	struct step *step = on_node(draw, step_after(draw, VERB_CRASH, 0), node);
 	uint32_t packets = 15 + 6 * node_count(draw);
-	uint32_t first = 1;
 
-	if (draw_one_in(draw, 5) || (has_started && has_knet(draw)))
+	step->from_new_ring = !draw_one_in(draw, 3);
+	if (step->from_new_ring)
+		packets = (has_knet(draw) ? 4 : 6) * node_count(draw) + 1;
+	else if (draw_one_in(draw, 3) || (has_started && has_knet(draw)))
 		packets *= 4;
-	else if (!draw_one_in(draw, 3)) /* the sync, rather than the forming of the ring */
-		first = packets / 2;
-	on_node(draw, step_after(draw, VERB_CRASH, 0), node)->packet = first + draw_below(draw, packets + 1 - first);
+	step->packet = 1 + draw_below(draw, packets);
 	(void)on_node(draw, settled_step(draw, VERB_START), node);
 }
 

@@ -56,6 +56,7 @@ static void each_feature_is_in_some_runs_and_not_in_all(void **state)
 					    "mtu: ",
 					    "loss: ",
 					    "packet: ",
+					    "from_new_ring",
 					    "reload: ",
 					    "window_size",
 					    "crypto_cipher",
