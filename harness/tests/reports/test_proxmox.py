@@ -211,3 +211,46 @@ def test_a_device_without_benefit(program, tmp_path, nodes, net, helps):
 def test_a_file_with_many_warnings(program, tmp_path):
     text = conf(2).replace("provider:", "".join(f"zzz{i}: 1\n    " for i in range(40)) + "provider:")
     assert explore(program, tmp_path, text).returncode == 0
+
+
+# ---- statements that hold only for some files ----------------------------------------------------------------------------
+
+
+def with_votes(*votes: int, quorum: str = "") -> str:
+    each = iter(votes)
+    return re.sub("quorum_votes: 1", lambda _: f"quorum_votes: {next(each)}", pve(len(votes), quorum=quorum))
+
+
+TIE_BREAKER = "  auto_tie_breaker: 1\n"
+CLAIMS = {
+    "two links and a device": (pve(2, quorum=QDEVICE, links=2), ["If all links fail and the QDevice is cut off too"], []),
+    "a device that outweighs the nodes": (pve(2, quorum=QDEVICE.replace("ffsplit", "lms").replace("votes: 1", "votes: 2")),
+                                          ["HAS NO QUORUM, even with all nodes up", "ALL NODES LOSE QUORUM"], ["No immediate effect"]),
+    "a device and too many expected votes": (pve(2, quorum=QDEVICE + "  expected_votes: 4\n"), ["The QDevice provides 1.", "exceeds the 3 votes"], []),
+    "a device that does not start": (with_votes(2, 1, quorum=QDEVICE), ["wait until 1 to 2 nodes are up"], ["nodes with 3 votes"]),
+    "a device that a start does not need": (pve(3, quorum=QDEVICE), ["any 2 of the 3 nodes are up."], []),
+    "one vote in all": (with_votes(1, 0), ["Requires 1 of the 1 votes", "Without node pve1, for example"], ["because of two_node", "none of the failed"]),
+    "two votes each": (with_votes(2, 2), ["splits 2 | 2 votes", "Sizes are in votes", "First give each node one vote"], []),
+    "too many expected votes": (pve(3, quorum="  expected_votes: 5\n"), ["3 of the 5 votes"], ["5 nodes"]),
+    "a tie breaker for two": (pve(2, quorum=TIE_BREAKER), ["the other can lose quorum", "the half that wins the tie", "First remove auto_tie_breaker"], []),
+    "a tie breaker for four": (pve(4, quorum=TIE_BREAKER), ["quorum can be lost", "in some orders also one after another"], []),
+    "a tie breaker without a vote": (with_votes(0, 1, 1, quorum=TIE_BREAKER), ["any 1 of its 3 nodes"], ["may be off in addition"]),
+    "last man standing": (pve(4, quorum="  last_man_standing: 1\n"), ["First remove last_man_standing", "also in quick succession"], []),
+}
+
+
+@pytest.mark.parametrize("name", CLAIMS)
+def test_the_report_claims_what_holds_for_the_file(program: str, tmp_path: Path, name: str) -> None:
+    text, present, absent = CLAIMS[name]
+    printed = " ".join(explore(program, tmp_path, text, "--depth", "1").stdout.split())
+    assert [phrase for phrase in present + absent if phrase in printed] == present, printed
+
+
+@pytest.mark.parametrize("text, failure, first", [
+    (pve(2), "The rest loses quorum", "A quorum device"),
+    (pve(2, quorum=TIE_BREAKER), "If the rest is still quorate", "First remove auto_tie_breaker"),
+    (pve(2, quorum="  two_node: 1\n"), "The quorate partition fences", "A quorum device"),
+])
+def test_pacemaker_fences_only_with_quorum(program: str, tmp_path: Path, text: str, failure: str, first: str) -> None:
+    rows = guide(explore_json(program, tmp_path, text, "--for", "pacemaker", "--depth", "1"))
+    assert rows["node-fails"].startswith(failure) and rows["device"].startswith(first)

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/report/cluster/page.h"
+#include "sim/report/cluster/page_words.h"
 
 struct guide_row *guide_add(struct guide *guide, const char *id, const char *about, char *text)
 {
@@ -17,6 +19,29 @@ void guide_command(struct guide_row *row, char *command)
 {
 	ALWAYS(row->command_count < GUIDE_COMMANDS_MAX);
 	row->commands[row->command_count++] = command;
+}
+
+char *guide_before_device(const struct page *page)
+{
+	const struct vq_config *config = page->scenario->nodes[0].config;
+	/* pcs removes two_node itself. */
+	const char *const keys[] = {config->two_node && page->software != SOFTWARE_PACEMAKER ? "two_node" : NULL,
+				    config->auto_tie_breaker ? "auto_tie_breaker" : NULL,
+				    config->last_man_standing ? "last_man_standing" : NULL,
+				    config->allow_downscale ? "allow_downscale" : NULL,
+				    config->given & VQ_KEY_EXPECTED_VOTES ? "expected_votes" : NULL};
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+	uint32_t count = 0;
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+		if (keys[i])
+			fprintf(to, "%s%s", count++ ? " and " : "First remove ", keys[i]);
+	if (count)
+		fputs(" from corosync.conf. ", to);
+	if (!words_one_vote_each(page))
+		fprintf(to, "%s give each node one vote. ", count ? "Also" : "First");
+	return text_close(&stream);
 }
 
 void guide_make(struct guide *guide, const struct page *page)

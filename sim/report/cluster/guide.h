@@ -33,6 +33,8 @@ void guide_free(struct guide *guide);
 struct guide_row *guide_add(struct guide *guide, const char *id, const char *about, char *text);
 /* Takes ownership of `command`. */
 void guide_command(struct guide_row *row, char *command);
+/* "First remove ... . ", for what rules out a quorum device with ffsplit; "" if nothing does. */
+char *guide_before_device(const struct page *page);
 void guide_proxmox(struct guide *guide, const struct page *page);
 void guide_pacemaker(struct guide *guide, const struct page *page);
 

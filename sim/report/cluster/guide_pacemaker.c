@@ -22,12 +22,16 @@ static void add_lone_node(struct guide *guide, const struct page *page)
 static void add_device(struct guide *guide, const struct page *page)
 {
 	struct guide_row *row;
+	char *first;
 
 	if (page->settings.device_votes || page->scenario->node_count % 2 || !page->classes.equal_votes)
 		return;
+	first = guide_before_device(page);
 	row = guide_add(guide, "device", "adding a vote",
-			text_format("A quorum device on a host outside the cluster keeps one half quorate after an "
-				    "even split. Run the first command on that host and the second on one node."));
+			text_format("%sA quorum device on a host outside the cluster keeps one half quorate after an "
+				    "even split. Run the first command on that host and the second on one node.",
+				    first));
+	free(first);
 	guide_command(row, text_format("pcs qdevice setup model net --enable --start"));
 	guide_command(row, text_format("pcs quorum device add model net host=ADDRESS algorithm=ffsplit"));
 }
@@ -48,6 +52,18 @@ static void add_watchdog(struct guide *guide, const struct page *page)
 			      "delays: set SBD_WATCHDOG_TIMEOUT (default 5 s) higher than sync_timeout, which is %s.",
 			      time));
 	free(time);
+}
+
+static void add_node_fails(struct guide *guide, const struct page *page)
+{
+	const struct survive_row *crash = &page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE];
+
+	guide_add(guide, "node-fails", "node failure",
+		  crash->best ? text_format("%s the node, and only then starts its resources elsewhere.",
+					    crash->always ? "The quorate partition fences"
+							  : "If the rest is still quorate, it fences")
+			      : text_format("The rest loses quorum. By default it then neither fences the node nor "
+					    "takes over its resources."));
 }
 
 static void add_services(struct guide *guide, const struct page *page)
@@ -75,9 +91,7 @@ void guide_pacemaker(struct guide *guide, const struct page *page)
 	guide_add(guide, "no-quorum", "loss of quorum",
 		  text_format("Pacemaker stops the resources on an inquorate node, unless no-quorum-policy says "
 			      "otherwise."));
-	guide_add(
-		guide, "node-fails", "node failure",
-		text_format("The quorate partition fences the node, and only then starts its resources elsewhere."));
+	add_node_fails(guide, page);
 	add_watchdog(guide, page);
 	row = guide_add(guide, "status", "quorum status", text_format("To check it, run:"));
 	guide_command(row, text_format("corosync-quorumtool -s"));

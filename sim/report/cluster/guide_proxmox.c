@@ -42,6 +42,13 @@ static const char *who_loses(const struct cluster *cluster)
 	return cluster->n > 2 ? "other nodes can lose" : cluster->best ? "other node can lose" : "other node loses";
 }
 
+/* Through a tie breaker, last_man_standing or its votes, the cluster outlives some losses of more than `spare`. */
+static bool may_spare_more(const struct cluster *cluster)
+{
+	return cluster->best > cluster->spare ||
+	       cluster->page->answer.survive.rows[SURVIVE_CRASH_WITH_TIME].best > cluster->spare;
+}
+
 /* ---- what happens ---- */
 
 /* With unequal votes it matters which nodes are down. */
@@ -52,7 +59,7 @@ static char *lead_by_votes(const struct cluster *cluster)
 
 	for (uint32_t node = 0; node < cluster->n; node++)
 		voters += classes_votes(&cluster->page->classes, node) != 0;
-	if (voteless && cluster->spare)
+	if (voteless && cluster->spare && words_voteless_are_spare(cluster->page))
 		text = text_format("Proxmox VE cluster: the nodes without a vote (%s) may be down, and also any %u "
 				   "of the %u with a vote.",
 				   voteless, cluster->spare, voters);
@@ -86,13 +93,16 @@ static char *lead(const struct cluster *cluster)
 			cluster->n, stopped);
 	if (!cluster->spare)
 		return text_format("Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, %s: %s there.", cluster->n,
-				   cluster->n == 2 ? "the other loses quorum" : "the others can lose quorum",
+				   cluster->n > 2  ? "the others can lose quorum"
+				   : cluster->best ? "the other can lose quorum"
+						   : "the other loses quorum",
 				   stopped);
 	any = format_any(cluster->spare, cluster->n);
 	text = cluster->spare + 1 == cluster->n
 		       ? text_format("Proxmox VE cluster: %s may be down%s.", any,
 				     cluster->page->served ? " as long as the QDevice is up" : "")
-		       : text_format("Proxmox VE cluster: %s may be down. If more are down, %s.", any, stopped);
+		       : text_format("Proxmox VE cluster: %s may be down. If more are down, %s%s.", any,
+				     may_spare_more(cluster) ? "quorum can be lost: " : "", stopped);
 	free(any);
 	return text;
 }
@@ -100,17 +110,22 @@ static char *lead(const struct cluster *cluster)
 static void add_quorum(struct guide *guide, const struct cluster *cluster)
 {
 	const struct page_settings *settings = &cluster->page->settings;
-	bool plain = cluster->page->classes.equal_votes && cluster->page->classes.class[0].votes == 1;
+	bool plain = words_one_vote_each(cluster->page) && settings->expected_votes == cluster->n;
 	char *text;
 
 	if (cluster->page->served)
 		text = text_format("Requires %u of %u votes. The QDevice provides %u.", settings->quorum,
 				   settings->expected_votes, settings->device_votes);
-	else if (settings->quorum == 1)
+	else if (settings->flags & VQ_INFO_TWONODE)
 		text = text_format("Each node is quorate alone, because of two_node.");
 	else
-		text = text_format("Requires %u of the %u %s.", settings->quorum, settings->expected_votes,
-				   plain ? "nodes" : "votes");
+		text = text_format("Requires %u of the %u %s%s.%s", settings->quorum, settings->expected_votes,
+				   plain ? "nodes" : "votes",
+				   settings->flags & VQ_INFO_AUTO_TIE_BREAKER ? ", or the half that wins the tie"
+									      : "",
+				   settings->flags & VQ_INFO_LAST_MAN_STANDING
+					   ? " last_man_standing lowers that after nodes are lost."
+					   : "");
 	guide_add(guide, "quorum", "quorum", text);
 	guide_add(guide, "no-quorum", "loss of quorum",
 		  text_format("Guests keep running, but /etc/pve is read-only: guests cannot be created, changed, "
@@ -131,6 +146,19 @@ static void add_ha(struct guide *guide, const struct cluster *cluster)
 				      "the last 10 minutes."));
 }
 
+static char *fatal_for_some(const struct cluster *cluster)
+{
+	const struct survive_row *row = &cluster->page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE];
+	char *fatal = words_nodes(cluster->page->scenario, row->lost, row->lost_count);
+	char *text = text_format("It depends on the node. Without %s, for example, quorum is lost: no guest restarts "
+				 "elsewhere, and nodes with HA guests reset themselves after a minute. If quorum "
+				 "remains, the failed node's HA guests restart elsewhere after 2 to 3 minutes.",
+				 fatal);
+
+	free(fatal);
+	return text;
+}
+
 static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 {
 	char *text;
@@ -141,6 +169,8 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 	else if (cluster->spare)
 		text = text_format("Its HA guests restart on another node after 2 to 3 minutes. Its other guests "
 				   "stay down until the node returns.");
+	else if (cluster->best && cluster->page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE].lost_count)
+		text = fatal_for_some(cluster);
 	else
 		text = text_format("The %s quorum, so none of the failed node's guests restart elsewhere, not even "
 				   "HA guests. %s",
@@ -171,12 +201,12 @@ static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 				    "reset themselves after a minute without quorum.",
 				    links, outages_network_text(cluster->page)));
 	else if (links > 1)
-		guide_add(
-			guide, "switch-fails", "switch failure",
-			text_format("Each node has %u links. If they use different switches, the cluster is "
-				    "unaffected as long as one works. If all links fail, every node%s loses quorum, "
-				    "and those with HA guests reset themselves after a minute.",
-				    links, but));
+		guide_add(guide, "switch-fails", "switch failure",
+			  text_format(
+				  "Each node has %u links. If they use different switches, the cluster is "
+				  "unaffected as long as one works. If all links fail%s, every node%s loses quorum, "
+				  "and those with HA guests reset themselves after a minute.",
+				  links, cluster->page->served ? " and the QDevice is cut off too" : "", but));
 	else
 		guide_add(guide, "switch-fails", "switch failure",
 			  text_format("All nodes%s lose quorum at once%s. If this lasts about a minute, EVERY "
@@ -192,13 +222,21 @@ static void add_device_fails(struct guide *guide, const struct cluster *cluster)
 
 	if (!cluster->page->served)
 		return;
-	if (spare)
+	if (settings_need_device(&cluster->page->settings))
+		guide_add(
+			guide, "device-fails", "QDevice failure",
+			text_format("ALL NODES LOSE QUORUM, because together they have too few votes. Those with HA "
+				    "guests reset themselves after a minute."));
+	else if (spare)
 		guide_add(guide, "device-fails", "QDevice failure",
 			  text_format("No immediate effect. Until it returns, any %u of the %u nodes may be down.",
 				      spare, cluster->n));
 	else
 		guide_add(guide, "device-fails", "QDevice failure",
-			  text_format("No immediate effect. Until it returns, all nodes must stay up."));
+			  text_format("No immediate effect. Until it returns, %s.",
+				      cluster->page->unserved.survive.rows[SURVIVE_CRASH_AT_ONCE].best
+					      ? "the loss of one node can be too many"
+					      : "all nodes must stay up"));
 }
 
 static void add_updates(struct guide *guide, const struct cluster *cluster)
@@ -224,29 +262,42 @@ static void add_updates(struct guide *guide, const struct cluster *cluster)
 	guide_command(row, text_format("pvecm status"));
 }
 
+static bool has_expected_votes(const struct cluster *cluster)
+{
+	return cluster->page->scenario->nodes[0].config->given & VQ_KEY_EXPECTED_VOTES;
+}
+
 static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 {
 	uint32_t n = cluster->n, needed = cluster->needed;
+	uint32_t fewest = cluster->page->answer.survive.rows[SURVIVE_RETURN].best;
 	char *nodes, *text;
 
 	if (needed > n) {
 		text = text_format("No guest starts automatically, even when all nodes are back.");
 	} else if (cluster->page->served && device_server_node(cluster->page->scenario) != SERVER_ON_NO_NODE &&
-		   cluster->page->answer.survive.rows[SURVIVE_RETURN].best < needed) {
+		   fewest < needed) {
 		text = text_format("Guests with \"start at boot\" wait for %u votes. The QDevice votes only once the "
 				   "node with qnetd is up.",
 				   cluster->page->settings.quorum);
-	} else if (!cluster->page->classes.equal_votes && !cluster->page->served &&
-		   cluster->page->answer.survive.rows[SURVIVE_RETURN].best < needed) {
-		text = text_format("Guests with \"start at boot\" wait until nodes with %u votes are up.",
-				   cluster->page->settings.quorum);
+	} else if (fewest < needed && (cluster->page->settings.device_votes || has_expected_votes(cluster))) {
+		/* Starting nodes expect other votes than the running cluster does. */
+		text = text_format("Guests with \"start at boot\" wait until %u to %u nodes are up, depending on "
+				   "which.",
+				   fewest, needed);
+	} else if (fewest < needed) {
+		text = text_format("Guests with \"start at boot\" wait until nodes with %u vote%s are up.",
+				   cluster->page->settings.quorum, cluster->page->settings.quorum == 1 ? "" : "s");
 	} else if (needed == 1) {
 		text = text_format("Guests with \"start at boot\" start as soon as their node %s.",
 				   cluster->page->served ? "reaches the QDevice" : "is up");
 	} else {
 		nodes = needed < n ? format_any(needed, n) : text_format("%s", n == 2 ? "both nodes" : "all nodes");
-		text = text_format("Guests with \"start at boot\" wait until %s are up%s.", nodes,
-				   cluster->page->served ? " and reach the QDevice" : "");
+		text = text_format(
+			"Guests with \"start at boot\" wait until %s are up%s.", nodes,
+			cluster->page->served && cluster->page->unserved.survive.rows[SURVIVE_RETURN].always > needed
+				? " and reach the QDevice"
+				: "");
 		free(nodes);
 	}
 	guide_add(guide, "power-cut", "power outage", text);
@@ -263,7 +314,7 @@ static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 	row = guide_add(guide, "alone", cluster->n == 2 ? "other node is down" : "too few nodes left",
 			text_format("To continue without the other nodes, run this command%s. Do so only if they "
 				    "are definitely off; otherwise guests can run twice.",
-				    !cluster->page->classes.equal_votes ? " with the number of remaining votes"
+				    !words_one_vote_each(cluster->page) ? " with the number of remaining votes"
 				    : cluster->n == 2                   ? ""
 									: " with the number of remaining nodes"));
 	guide_command(row, text_format("pvecm expected 1"));
@@ -284,20 +335,20 @@ static void add_removal(struct guide *guide, const struct cluster *cluster)
 static void add_third_vote(struct guide *guide, const struct cluster *cluster)
 {
 	struct guide_row *row;
+	char *first;
 
 	if (cluster->page->settings.device_votes || cluster->n % 2 ||
 	    (cluster->n > 2 && !cluster->page->classes.equal_votes))
 		return;
+	first = guide_before_device(cluster->page);
 	row = guide_add(
 		guide, "device", cluster->n == 2 ? "adding a third vote" : "adding a vote",
 		text_format("%sA QDevice on a small host outside the cluster, such as a Raspberry Pi, %s. Run the "
 			    "first command on that host, the second on all nodes, and the third on one node.",
-			    cluster->page->settings.flags & VQ_INFO_TWONODE
-				    ? "First remove two_node from corosync.conf. "
-			    : !cluster->page->classes.equal_votes ? "First give each node one vote. "
-								  : "",
+			    first,
 			    cluster->n == 2 ? "keeps one node quorate while the other is down"
 					    : "keeps one half quorate after an even split"));
+	free(first);
 	guide_command(row, text_format("apt install corosync-qnetd"));
 	guide_command(row, text_format("apt install corosync-qdevice"));
 	guide_command(row, text_format("pvecm qdevice setup ADDRESS"));

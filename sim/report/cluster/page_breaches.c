@@ -14,7 +14,7 @@ static void print_breach(const struct printer *printer, uint32_t way_number, uin
 {
 	const struct page_answer *answer = printer->answer;
 	const struct way *way = &answer->ways.ways[way_number];
-	char *also = words_also(way), *came;
+	char *also = words_also(printer->page, way), *came;
 	struct doc_node *item;
 
 	if (way->defect)

@@ -633,7 +633,7 @@ static bool is_of(const struct way *way, enum sort sort)
 /* All that is told of it. */
 static char *says_way(const struct page *page, const struct way *way)
 {
-	char *also = words_also(way), *then, *text;
+	char *also = words_also(page, way), *then, *text;
 
 	if (way->rule == WAY_RULE_LOSS) {
 		then = words_back(page, way);

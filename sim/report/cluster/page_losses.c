@@ -12,7 +12,7 @@
 
 static void print_loss(const struct printer *printer, const struct way *way, uint32_t number)
 {
-	char *also = words_also(way), *back = words_back(printer->page, way);
+	char *also = words_also(printer->page, way), *back = words_back(printer->page, way);
 	struct doc_node *item = doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s%s", way->named, also);
 
 	if (way->alike_same < way->alike || way->step_count > 1)

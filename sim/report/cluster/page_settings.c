@@ -67,6 +67,11 @@ bool settings_wait_undone(const struct page_settings *settings, const struct sce
 	       config->expected_votes && config->expected_votes < settings->total_votes;
 }
 
+bool settings_need_device(const struct page_settings *settings)
+{
+	return settings->device_votes && settings->total_votes < settings->quorum;
+}
+
 static void warn(struct settings_writer *writer, const char *id, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 static void warn(struct settings_writer *writer, const char *id, const char *format, ...)
@@ -165,7 +170,8 @@ static void say_settings(struct settings_writer *writer)
 	if (writer->settings->device_votes)
 		say_device(writer);
 	if (writer->config->given & VQ_KEY_EXPECTED_VOTES &&
-	    writer->config->expected_votes != writer->settings->total_votes)
+	    writer->config->expected_votes != writer->settings->total_votes &&
+	    writer->config->expected_votes != writer->settings->total_votes + writer->settings->device_votes)
 		say_expected_votes(writer);
 }
 
@@ -364,6 +370,8 @@ void settings_make(struct page_settings *settings, const struct scenario *scenar
 	if (writer.config->device_model && writer.config->device_model[0])
 		settings->device_votes =
 			info.highest_expected > info.total_votes ? info.highest_expected - info.total_votes : 0;
+	if (settings->device_votes && writer.config->given & VQ_KEY_DEVICE_VOTES && writer.config->device_votes)
+		settings->device_votes = writer.config->device_votes; /* expected_votes may count more than exist */
 	settings->hazards = hazards_of(&writer);
 	say_settings(&writer);
 	for (uint32_t i = 0; i < scenario->remark_count; i++)

@@ -38,6 +38,8 @@ void settings_make(struct page_settings *settings, const struct scenario *scenar
 
 /* Is wait_for_all in force, and expected_votes less than the votes of all? */
 bool settings_wait_undone(const struct page_settings *settings, const struct scenario *scenario);
+/* Do all nodes together have too few votes without the device's? */
+bool settings_need_device(const struct page_settings *settings);
 /* One more. "@two_node" and the like stand for settings (causes.h). */
 void settings_warn(struct page_settings *settings, const struct scenario *scenario, const char *id,
 		   const char *format, ...) __attribute__((format(printf, 4, 5)));

@@ -43,7 +43,7 @@ static void put_survived(struct doc_node *section, const struct page *page)
 	doc_paragraph(section, fragile ? DOC_WARNING : DOC_PLAIN, "The cluster %s.", text);
 	free(text);
 	text = words_without_vote(page);
-	if (text)
+	if (text && words_voteless_are_spare(page))
 		doc_paragraph(section, DOC_PLAIN, "Nodes without a vote may be off in addition: %s.", text);
 	free(text);
 	if (!page->served)
@@ -55,7 +55,8 @@ static void put_survived(struct doc_node *section, const struct page *page)
 			      "However, if node %s loses power, the others can lose quorum too.", text);
 		free(text);
 	}
-	text = says_survived(page, &page->unserved.survive);
+	text = settings_need_device(&page->settings) ? text_format("HAS NO QUORUM, even with all nodes up")
+						     : says_survived(page, &page->unserved.survive);
 	doc_paragraph(section, DOC_PLAIN, "While the quorum server (qnetd) is down or unreachable, the cluster %s.",
 		      text);
 	free(text);
@@ -74,7 +75,7 @@ static void put_lost_split(struct doc_node *section, const struct page *page)
 			continue;
 		parts = words_parts(split);
 		doc_paragraph(section, DOC_WARNING, "If the network splits %s%s, no partition is quorate.", parts,
-			      page->classes.equal_votes ? "" : " votes");
+			      words_one_vote_each(page) ? "" : " votes");
 		free(parts);
 		return;
 	}

@@ -75,6 +75,8 @@ static char *return_of(const struct survive_row *row, uint32_t n)
 		return n == 2 ? text_format("both nodes") : text_format("all %u nodes", n);
 	if (row->best == row->always)
 		return text_format("any %u of the nodes", row->best);
+	if (row->always == n)
+		return text_format("up to %u nodes; %u in the best case", n, row->best);
 	return text_format("any %u of the nodes; %u in the best case", row->always, row->best);
 }
 
@@ -132,7 +134,7 @@ void page_put_splits(const struct printer *printer, const struct survive *surviv
 		return;
 	doc_section(printer->doc, NULL, "Quorate partition after a network split%s", which);
 	doc_paragraph(printer->doc->last, DOC_PLAIN, "Sizes are in %s, starting with all nodes up.",
-		      printer->page->classes.equal_votes ? "nodes" : "votes");
+		      words_one_vote_each(printer->page) ? "nodes" : "votes");
 	for (uint32_t i = 0; i < survive->split_count;) {
 		uint32_t last = i;
 

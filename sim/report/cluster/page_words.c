@@ -152,13 +152,33 @@ static uint32_t count_nodes(const struct way *way)
 	return count;
 }
 
-char *words_also(const struct way *way)
+bool words_one_vote_each(const struct page *page)
+{
+	return page->classes.equal_votes && page->classes.class[0].votes == 1;
+}
+
+bool words_voteless_are_spare(const struct page *page)
+{
+	return !page->served && !(page->settings.flags & VQ_INFO_AUTO_TIE_BREAKER);
+}
+
+/* One order was tried, without a wait. The tie breaker passes from node to node, so other orders can differ. */
+static const char *in_turn_too(const struct page *page)
+{
+	if (page->settings.flags & VQ_INFO_AUTO_TIE_BREAKER)
+		return "; in some orders also one after another";
+	if (page->settings.flags & VQ_INFO_LAST_MAN_STANDING)
+		return "; also in quick succession";
+	return "; also one after another";
+}
+
+char *words_also(const struct page *page, const struct way *way)
 {
 	struct text_stream stream;
 	FILE *file = text_open(&stream);
 
 	if (way->in_turn_too)
-		fputs("; also one after another", file);
+		fputs(in_turn_too(page), file);
 	if (way->stop_too)
 		fputs(count_nodes(way) == 1 ? "; likewise a clean stop" : "; likewise clean stops", file);
 	if (way->alike_known ? way->alike_others : way->alike_same < way->alike)

@@ -26,7 +26,11 @@ char *words_who(const struct page *page, const struct survive_split *split);
 char *words_who_of_range(const struct survive_split *split);
 bool words_same_kind(const struct survive_split *a, const struct survive_split *b);
 /* "; whichever nodes they are; ..." */
-char *words_also(const struct way *way);
+char *words_also(const struct page *page, const struct way *way);
+/* Then a number of votes is a number of nodes. */
+bool words_one_vote_each(const struct page *page);
+/* Nothing but votes decides, so the loss of a node without one changes nothing. */
+bool words_voteless_are_spare(const struct page *page);
 /* What a breach is: who is quorate, or the judge's words, with names for ids. */
 char *words_came(const struct scenario *scenario, const struct way *way);
 char *words_verdict(const struct scenario *scenario, const struct verdict *verdict);
