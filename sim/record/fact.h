@@ -77,8 +77,10 @@ struct ids {
 	uint32_t *list; /* ascending */
 };
 
-struct log_time {         /* only with log_record.is_lenient */
-	const char *text; /* as the line has it; "": it has none, and counts as written just after the line before */
+struct log_time {          /* only with log_record.is_lenient */
+	const char *text;  /* as the line has it; "": it has none, and counts as written just after the line before */
+	const char *after; /* of a boot mark: the time of the line before it; else NULL */
+	int64_t ran_ms;    /* with that: from the fact before it to that line */
 	int32_t zone_ms;
 	bool has_year, has_zone, is_uptime;
 };

@@ -20,6 +20,7 @@
 #define SCRATCH_MAX (1u << 20)
 #define UNKNOWN_LINES_MIN 2u
 #define UNKNOWN_PERCENT_MIN 10u
+#define STAMP_LINE_MAX 128u
 #define HOUR_MS 3600000ll
 #define TIMES "that of corosync with 'timestamp: on', or of journalctl -u corosync -o short-iso-precise"
 
@@ -35,9 +36,12 @@ struct log {
 	struct unknown_lines unknown;
 	struct pasted_lines lines;
 	struct log_tail tail;
-	struct log_record scratch; /* for the lists of lines that are only tried */
-	const char *host;          /* of the line before */
-	int64_t ms;                /* likewise */
+	struct log_record scratch;    /* for the lists of lines that are only tried */
+	const char *host;             /* of the line before */
+	int64_t ms;                   /* likewise */
+	const char *time;             /* likewise, as the line has it */
+	int64_t ran_ms;               /* from the last fact to that line */
+	char skipped[STAMP_LINE_MAX]; /* the beginning of the line before, if that was not kept */
 };
 
 static void check_form(struct log *log, const struct stamp *stamp)
@@ -137,14 +141,17 @@ static struct log_source *status_source(struct log *log, const struct fact *fact
 static void adopt_boot_mark(struct log *log, const char *host, const struct fact *next)
 {
 	struct log_source *last = log->record->count ? &log->record->sources[log->record->count - 1] : NULL;
+	const char *after;
 
 	if (!last || last->path != log->path || *last->host || last->count != 1 ||
 	    last->facts[0].kind != FACT_MACHINE_BOOT)
 		return;
 	last->host = host;
 	last->facts[0].ms = next->ms - 1;
+	after = last->facts[0].time.after;
 	last->facts[0].time = next->time;
 	last->facts[0].time.text = "";
+	last->facts[0].time.after = after;
 }
 
 /* A line without a time belongs to the host of the line before, unless it names one. */
@@ -158,8 +165,17 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 
 	log->ms = fact->ms = has_time ? time_of(log, &stamp) : log->ms + 1;
 	log->host = has_time || *host || !log->host ? host : log->host;
-	fact->time = (struct log_time){record_printable(record, line + stamp.start, stamp.size - stamp.start),
-				       stamp.zone_ms, stamp.has_year, stamp.has_zone, stamp.is_uptime};
+	fact->time = (struct log_time){.text = record_printable(record, line + stamp.start, stamp.size - stamp.start),
+				       .zone_ms = stamp.zone_ms,
+				       .has_year = stamp.has_year,
+				       .has_zone = stamp.has_zone,
+				       .is_uptime = stamp.is_uptime};
+	if (!has_time && fact->kind == FACT_MACHINE_BOOT) {
+		fact->time.after = log->time;
+		fact->time.ran_ms = log->ran_ms;
+	}
+	log->time = has_time ? fact->time.text : NULL;
+	log->ran_ms = 0;
 	if (fact->kind != FACT_ADDRESS)
 		fact->words = record_printable(record, entry->text, strlen(entry->text));
 	if (has_time)
@@ -191,6 +207,27 @@ static void keep_dmesg_line(struct log *log, const char *line, uint32_t number)
 	memcpy(kept->text, text, strnlen(text, sizeof kept->text - 1));
 }
 
+/* Whatever the last line before a boot mark says, its time shows how long the machine ran. */
+static void keep_last_line(struct log *log, const char *line, const struct fact *fact, uint32_t number)
+{
+	size_t size = fact->kind ? 0 : strnlen(line, sizeof log->skipped - 1);
+
+	if (fact->kind == FACT_MACHINE_BOOT && *line == '-' && *log->skipped)
+		log_tail_add(&log->tail, log->skipped, number - 1);
+	memcpy(log->skipped, line, size);
+	log->skipped[size] = '\0';
+}
+
+static void note_last_line(struct log *log, const char *line)
+{
+	struct stamp stamp;
+
+	if (!stamp_read(line, strlen(line), &stamp))
+		return;
+	log->ran_ms = time_of(log, &stamp) - log->ms;
+	log->time = record_printable(log->record, line + stamp.start, stamp.size - stamp.start);
+}
+
 /* Makes no mistake, so that the file is closed again. */
 static void keep_line(void *ctx, const char *line, uint32_t number)
 {
@@ -198,10 +235,11 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 	struct log_entry entry;
 	struct stamp stamp;
 	struct fact fact;
+	bool is_fact = log_entry_parse(&log->scratch, line, &entry, &fact);
 
-	if (log_entry_parse(&log->scratch, line, &entry, &fact) &&
-	    !(log->scratch.is_lenient && log_entry_stamp(line, &entry, &stamp) &&
-	      log_tail_is_flood(&log->tail, fact.kind, stamp.ms)))
+	keep_last_line(log, line, &fact, number);
+	if (is_fact && !(log->scratch.is_lenient && log_entry_stamp(line, &entry, &stamp) &&
+			 log_tail_is_flood(&log->tail, fact.kind, stamp.ms)))
 		log_tail_add(&log->tail, line, number);
 	if (!fact.kind)
 		keep_dmesg_line(log, line, number);
@@ -234,7 +272,10 @@ static void add_kept_lines(void *ctx)
 		struct log_entry entry;
 		struct fact fact;
 
-		(void)log_entry_parse(record, line->text, &entry, &fact);
+		if (!log_entry_parse(record, line->text, &entry, &fact)) {
+			note_last_line(log, line->text);
+			continue;
+		}
 		fact.path = log->path;
 		fact.line = log->line = line->number;
 		(record->is_lenient ? add_pasted_fact : add_log_fact)(log, line->text, &entry, &fact);

@@ -3,8 +3,11 @@
  */
 #include "sim/record/stamp.h"
 
+#include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/record/month.h"
 
 struct cursor {
@@ -251,4 +254,43 @@ bool stamp_read(const char *text, size_t size, struct stamp *stamp)
 	stamp->start = start;
 	stamp->size = (size_t)(cursor.at - text);
 	return true;
+}
+
+/* "HH:MM:SS" within the text; NULL: there is none. */
+static char *find_time_of_day(char *text)
+{
+	static const char shape[] = "00:00:00";
+
+	for (; *text; text++) {
+		size_t i = 0;
+
+		while (shape[i] && (shape[i] == ':' ? text[i] == ':' : isdigit((unsigned char)text[i])))
+			i++;
+		if (!shape[i])
+			return text;
+	}
+	return NULL;
+}
+
+char *stamp_shift(const char *text, int64_t ms)
+{
+	static const int64_t digits_ms[] = {36000000, 3600000, 0, 600000, 60000, 0, 10000, 1000, 0, 100, 10, 1};
+	char *copy = text_format("%s", text), *clock = find_time_of_day(copy);
+	size_t size = strlen("HH:MM:SS");
+
+	while (clock && clock[8] == '.' && size < sizeof digits_ms / sizeof *digits_ms &&
+	       isdigit((unsigned char)clock[size + (size == 8)]))
+		size++;
+	for (size_t i = 0; clock && i < size; i++)
+		ms += digits_ms[i] * (clock[i] - '0');
+	if (!clock || ms < 0 || ms >= 24 * digits_ms[1]) {
+		free(copy);
+		return NULL;
+	}
+	for (size_t i = 0; i < size; i++)
+		if (digits_ms[i]) {
+			clock[i] = (char)('0' + ms / digits_ms[i]);
+			ms %= digits_ms[i];
+		}
+	return copy;
 }

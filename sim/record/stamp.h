@@ -25,4 +25,7 @@ struct stamp {
  */
 bool stamp_read(const char *text, size_t size, struct stamp *stamp);
 
+/* The time as a clock shows it that is `ms` ahead, in the same form; owned. NULL: it has no time of day, or the day changes. */
+char *stamp_shift(const char *text, int64_t ms);
+
 #endif

@@ -129,7 +129,7 @@ CASES = {
     "fenced for a resource, in its own log": (
         log("db3", (2, "pengine[90]: warning: Processing failed stop of ip on db3: unknown error"),
             (2, "pengine[90]: warning: Node db3 will be fenced: ip failed"))
-        + log("db1", *LOSES_3), [("resource", [], "certain"), ("fencing", [3], "certain")]),
+        + log("db1", *LOSES_3), [("fencing", [3], "certain")]),
     "a filtered excerpt": (log("db1", (17, "[TOTEM ] A new membership (1.d) was formed. Members left: 2"), (17, PLANS.format(2))), [("unknown", [2], "guess")]),
     "an announced stop": (log("db1", (5, "[CFG   ] Node 3 was shut down by sysadmin"), *ring(5, "1.d", "1 2", " left: 3")), [("clean-stop", [3], "certain")]),
     "two at once": (log("db1", (14, TOKEN), *ring(18, "1.d", "1 2 3", " left: 4 5", "4 5")), [("unknown", [4, 5], "guess")]),
@@ -356,6 +356,79 @@ def test_clocks_that_nothing_aligns(program: str, tmp_path: Path) -> None:
     assert pasted(program, tmp_path, others + paused)["remarks"] == []
     remark, = pasted(program, tmp_path, others + paused.replace(" 11:", " 12:"))["remarks"]
     assert "60 min away from those of any other host" in remark
+
+
+def half(members: str, others: str) -> list[tuple[int, str]]:
+    return [*[down(11, int(peer)) for peer in others.split()], (14, TOKEN), *ring(18, f"{members[0]}.d", members, f" left: {others}", others), (18, NO_QUORUM)]
+
+
+def stops(members: str, others: str) -> list[tuple[int, str]]:
+    return [*ring(18, "1.d", members, f" left: {others}"), (18, NO_QUORUM)]
+
+
+def report(program: str, directory: Path, text: str, *options: str) -> str:
+    (directory / "paste.txt").write_text(text)
+    return " ".join(votesim(program, "diagnose", *options, "paste.txt", cwd=directory).stdout.split())
+
+
+ORDINARY = "pvestatd[7]: status update time (5 seconds)"
+PVE_LOSS = (18, "pmxcfs[5]: [status] notice: node lost quorum")
+STOP_FAILS = [(2, "pengine[90]: warning: Processing failed stop of ip on db3: unknown error"), (2, "pengine[90]: warning: Node db3 will be fenced: ip failed")]
+CLAIMS = {
+    "a log without an id loses quorum": (log("db1", *half("1 2", "3 4")), ["db1 lost quorum.", "too few votes", "With a quorum device"], []),
+    "both halves lack an id": (log("db1", *half("1 2", "3 4")) + log("db3", *half("3 4", "1 2")), ["the network split: "], ["Incident 2", "the rest had"]),
+    "majority and minority lack an id": (log("db4", *half("4 5", "1 2 3")) + log("db1", *half("1 2 3", "4 5")[:-1]), ["the logs show it"], ["Incident 2"]),
+    "a device does not help one of four": (log("db1", *stops("1", "2 3 4")), ["too few votes"], ["With a quorum device"]),
+    "three of four lose quorum": (log("db1", *stops("1 2 3", "4")), ["too few votes"], ["With a quorum device"]),
+    "a device may be back": (log("db1", (1, NO_SERVER), *[(second + 1800, text) for second, text in stops("1", "2")]), ["too few votes"], ["device's vote"]),
+    "a link does not help against a pause": (log("db1", *LOSES_3, *GETS_3), ["Only if it was the network: with a second link"], []),
+    "fencing failed": (log("db1", STOP_FAILS[1], (5, "pacemaker-fenced[91]: error: Operation 'reboot' targeting db3 by db1 for x: Error"), *LOSES_3),
+                       ["reported as failed"], ["was fenced"]),
+    "a failed stop and its fencing": (log("db1", *STOP_FAILS, *LOSES_3), ["failed to stop on db3; db3 (node 3) was fenced"], ["Incident 2"]),
+    "a failed stop on another node": (log("db1", (2, STOP_FAILS[0][1].replace("db3", "db2")), STOP_FAILS[1], *LOSES_3), ["Incident 2"], []),
+    "one kill in two lines": (log("db1", *LOSES_3) + log("db3", *ring(1, "3.5", "3", " joined: 3"), (10, "kernel: Out of memory: Killed process 77 (corosync)"),
+                                                         (10, "systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL")),
+                              ["out of memory"], ["Incident 2"]),
+    "the watchdog follows at once": (log("pve3", *CUT_OFF, PVE_LOSS, (70, ORDINARY)) + "-- Reboot --\n" + log("pve3", (200, BOOT)), ["HA watchdog"], []),
+    "the node outlives the watchdog": (log("pve3", *CUT_OFF, PVE_LOSS, (600, ORDINARY)) + "-- Reboot --\n" + log("pve3", (700, BOOT)),
+                                       ["booted"], ["reset itself"]),
+    "quorum returns too late": (log("pve3", PVE_LOSS, (70, QUORUM), (75, "watchdog-mux[4]: client watchdog expired")), ["too late"], ["no loss of quorum"]),
+    "a reboot has the time of the last line": (log("pve3", (1, ORDINARY), (9, ORDINARY)) + "-- Reboot --\n" + log("pve3", (99, BOOT)),
+                                               ["Incident 1, after Apr 07 11:00:09"], ["line 3"]),
+    "the second link fails too": (log("db1", down(1, 2), down(600, 2, 1), up(603, 2, 1)),
+                                  ["link 1 between db1 and node 2 went down for 3 s. - These logs"], ["2 times"]),
+    "a link returns to one peer": (log("db1", down(1, 2, 1), down(1, 3, 1), up(30, 2, 1)), ["link to node 3 came up again"], []),
+    "a link returns to both peers": (log("db1", down(1, 2, 1), down(1, 3, 1), up(30, 2, 1), up(30, 3, 1)), ["for 29 s"], ["came up again"]),
+    "a node without a vote": (VOTES.format(2, 2, "").replace("votes:      1", "votes:      0"), ["nodes that have votes"], ["expected 0"]),
+    "a link flaps and stays down": (log("db1", down(1, 2, 1), up(3, 2, 1), down(300, 2, 1)), ["and then stayed down"], ["for up to"]),
+}
+
+
+@pytest.mark.parametrize("name", CLAIMS)
+def test_the_report_claims_what_the_logs_support(program: str, tmp_path: Path, name: str) -> None:
+    text, present, absent = CLAIMS[name]
+    printed = report(program, tmp_path, text)
+    assert [phrase for phrase in present + absent if phrase in printed] == present, printed
+
+
+def test_no_device_is_advised_for_unequal_votes(program: str, tmp_path: Path) -> None:
+    for votes in (1, 2):
+        (tmp_path / "c.conf").write_text(CONF.replace("node {\nname: vm3\nnodeid: 3\nring0_addr: 10.0.0.3\n}\n", "")
+                                         .replace("nodeid: 2", f"nodeid: 2\nquorum_votes: {votes}"))
+        assert ("With a quorum device" in report(program, tmp_path, log("vm1", *stops("1", "2")), "--conf", "c.conf")) == (votes == 1)
+
+
+@pytest.mark.parametrize("first, second, shown", [
+    ("Apr 07 11:00:{}", "Apr 07 13:30:{}", "Apr 07 11:00:18"),
+    ("2026-04-07T11:00:{}.250000+0200", "2026-04-07T11:10:{}.750000+0200", "2026-04-07T11:00:18.250000+0200"),
+    ("Apr 07 23:30:{}", "Apr 08 01:30:{}", "Apr 08 01:30:18 - 2 h"),
+])
+def test_the_timeline_shows_one_clock(program: str, tmp_path: Path, first: str, second: str, shown: str) -> None:
+    def stamped(text: str, form: str) -> str:
+        return re.sub(r"Apr 07 11:00:(\d\d)", lambda found: form.format(found[1]), text)
+
+    printed = report(program, tmp_path, stamped(log("db1", *LOSES_3), first) + stamped(log("db3", *CUT_OFF), second))
+    assert f"{shown} db3 (node 3) lost quorum" in printed and f"{second.format(18)} db3: This node" in printed
 
 
 def test_a_log_that_ends_with_the_warnings_of_sbd(program: str, tmp_path: Path) -> None:

@@ -5,6 +5,7 @@
 #define STOP_MS (30 * SECOND_MS)  /* from the start of a clean stop to the ring without the node */
 #define RESET_MS (2 * MINUTE_MS)  /* from the decision to reset a node until it is gone */
 #define FENCE_MS (10 * MINUTE_MS) /* from the ring until fencing has ended */
+#define DEVICE_MS (2 * MINUTE_MS) /* a device that has not complained for so long may be connected again */
 #define SLACK_MS (2 * SECOND_MS)
 #define LINK_EVENTS_MAX 64u /* that are searched for an earlier failure */
 #define KINDS_ALIVE (KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_LINK_DOWN))
@@ -30,6 +31,14 @@ static struct log_event *first_of(const struct departure *departure, uint64_t ki
 static const char *label(const struct departure *departure, const struct log_node *node)
 {
 	return timeline_label(departure->timeline, node);
+}
+
+/* If the observer's id is not known, that of a node which stayed with it stands for its side. */
+static uint32_t own_side_id(const struct departure *departure)
+{
+	uint32_t nodeid = departure->ring->node->nodeid;
+
+	return nodeid || !departure->stayed.count ? nodeid : departure->stayed.list[0];
 }
 
 /* An excerpt may lack the lines about the token and the leave message, and still show a failure. */
@@ -87,6 +96,20 @@ static struct log_event *find_sign_of_life(const struct departure *departure, co
 	return sign && !find_start(departure, node, sign->ms) ? sign : NULL;
 }
 
+/* A log without a known id can show the node as a member of the other side of a split. */
+static struct log_event *find_other_side(const struct departure *departure, const struct log_node *node)
+{
+	const struct event_query rings = {KIND(FACT_RING), NULL, departure->begin_ms + 1,
+					  departure->ring->ms + departure->timeline->consensus_ms};
+
+	EACH_EVENT(departure->timeline, ring, rings)
+	if (!ring->node->nodeid && ids_have(&ring->fact->list, node->nodeid) &&
+	    !ids_have(&ring->fact->joined, node->nodeid) && ids_have(&ring->fact->left, own_side_id(departure)) &&
+	    !ids_have(&ring->fact->list, own_side_id(departure)))
+		return ring;
+	return NULL;
+}
+
 /* The last event of these kinds shortly before the departure, unless the node has started again since. */
 static struct log_event *find_end(const struct departure *departure, const struct log_node *node, uint64_t kinds,
 				  int64_t within_ms)
@@ -114,6 +137,10 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 		   end->ms < departure->begin_ms + departure->timeline->token_ms) {
 		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN, "corosync on %s %s",
 				  label(departure, node), describe_kill(departure->timeline, end));
+		/* The kernel and systemd both log it. */
+		EACH_EVENT(departure->timeline, killed,
+			   ((struct event_query){KIND(FACT_KILLED), node, end->ms - SLACK_MS, end->ms}))
+		incident_cite(incident, killed);
 	} else if ((end = find_end(departure, node, KIND(FACT_ENDED), SLACK_MS))) {
 		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN,
 				  "corosync on %s exited with an error", label(departure, node));
@@ -194,6 +221,7 @@ static bool explain_by_fencing(const struct departure *departure, struct inciden
 	EACH_EVENT(departure->timeline, fence, query)
 	{
 		const char *reason = fence_reason(fence);
+		bool has_failed;
 
 		if (fence_follows_departure(fence) && is_fence_of(departure, fence, node))
 			return false;
@@ -201,16 +229,22 @@ static bool explain_by_fencing(const struct departure *departure, struct inciden
 		    !is_fence_of(departure, fence, node))
 			continue;
 		incident_cite(incident, fence);
-		(void)note_fencing(departure, incident, node, fence->ms);
+		has_failed = note_fencing(departure, incident, node, fence->ms) == FACT_FENCE_FAILED;
 		incident_conclude(
-			departure->diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
-			"%s was fenced while it was still a member, so corosync is not the cause%s",
+			departure->diagnosis, incident, CAUSE_FENCING,
+			has_failed ? CONFIDENCE_GUESS : CONFIDENCE_CERTAIN,
+			has_failed ? "%s left after an attempt to fence it, which was reported as failed%s"
+				   : "%s was fenced while it was still a member, so corosync is not the cause%s",
 			label(departure, node),
 			reason ? diagnosis_text(departure->diagnosis, "; Pacemaker's reason: \"%s\"", reason) : "");
 		incident->doubt = reason ? NULL
 					 : "The scheduler's messages on the node that was Pacemaker's DC give the "
 					   "reason, such as a "
 					   "resource that failed to stop.";
+		if (has_failed)
+			incident->doubt =
+				"The device may have acted all the same, or the node may have failed or been "
+				"reset by hand. The event log of its BMC or hypervisor would settle it.";
 		return true;
 	}
 	return false;
@@ -379,16 +413,24 @@ static void note_quorum(const struct departure *departure, struct incident *inci
 {
 	const struct event_query query = {KIND(FACT_QUORATE), NULL, departure->ring->ms - SECOND_MS,
 					  departure->ring->ms + 30 * SECOND_MS};
+	const struct log_node *observer = departure->ring->node;
 	struct ids lost = {0};
 
+	incident->remaining = departure->ring->fact->list.count;
 	EACH_EVENT(departure->timeline, change, query)
 	{
 		if (change->fact->number || change->ms > incident->end_ms)
 			continue;
 		if (!lost.count)
 			incident_cite(incident, change);
-		if (!change->node->nodeid)
+		if (!change->node->nodeid && (change->node == observer || change->node->name))
+			incident_note(departure->diagnosis, &incident->effects, "%s lost quorum.",
+				      change->node->name ? change->node->name : "This node");
+		if (!change->node->nodeid) {
+			incident->cost_quorum |= change->node == observer && own_side_id(departure) &&
+						 !ids_have(&incident->nodes, own_side_id(departure));
 			continue;
+		}
 		ids_add(departure->timeline->record, &lost, change->node->nodeid);
 		incident->cost_quorum |= !ids_have(&incident->nodes, change->node->nodeid);
 	}
@@ -657,7 +699,7 @@ static void add_peer_fencing(const struct departure *departure, struct incident 
 static void add_outcome(const struct departure *departure, struct incident *incident, const struct log_node *node,
 			enum fact_kind fencing)
 {
-	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - 60 * MINUTE_MS,
+	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - DEVICE_MS,
 					   departure->ring->ms + STOP_MS};
 	const struct log_event *lost = timeline_last(departure->timeline, device);
 	const char *outcome = fencing_outcome(departure, fencing,
@@ -665,7 +707,8 @@ static void add_outcome(const struct departure *departure, struct incident *inci
 
 	if (!outcome && incident->cost_quorum)
 		outcome = lost && !lost->is_explained ? "without the quorum device's vote, the rest lost quorum"
-						      : "the rest had too few votes for quorum";
+			  : is_even_split(departure, incident) ? "half of the nodes had too few votes for quorum"
+							       : "the rest had too few votes for quorum";
 	if (outcome)
 		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
 }
@@ -702,8 +745,8 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 				       "This rests on the absence of \"Failed to receive the leave message\", which "
 				       "an excerpt may have left out. The log of %s would settle it.",
 				       label(departure, node));
-	} else if (sign) {
-		add_companions(departure, incident, node);
+	} else if (sign || (sign = find_other_side(departure, node))) {
+		add_companions(departure, incident, sign->node);
 		incident_cite(incident, sign);
 		explain_by_network(departure, incident, node, true);
 	} else if (!explain_by_nameless_pause(departure, incident, node) &&
@@ -719,6 +762,8 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 	add_peer_fencing(departure, incident, departure->ring->node);
 	note_absence(departure, incident, node, back);
 	explain_absence(departure, incident, node);
+	if (sign && sign->node != node)
+		explain_absence(departure, incident, sign->node);
 }
 
 /* Of three or more nodes, several that are each alone have lost what they share. */
@@ -755,7 +800,7 @@ static void explain_own_side(const struct departure *departure)
 	bool has_both_sides = false;
 
 	EACH_EVENT(departure->timeline, ring, rings)
-	if (ring->node != node && ids_have(&ring->fact->left, node->nodeid)) {
+	if (ring->node != node && ids_have(&ring->fact->left, own_side_id(departure))) {
 		has_both_sides = true;
 		incident_cite(incident, ring);
 		break;
@@ -846,9 +891,9 @@ static void explain_ring(struct diagnosis *diagnosis, struct log_event *ring)
 	const struct ids *left = &ring->fact->left;
 
 	if (is_own_side_in_trouble(&departure)) {
-		if (!is_covered(&departure, ring->node->nodeid))
+		if (!is_covered(&departure, own_side_id(&departure)))
 			explain_own_side(&departure);
-	} else if (!is_covered(&departure, ring->node->nodeid) || departure.is_clean) {
+	} else if (!is_covered(&departure, own_side_id(&departure)) || departure.is_clean) {
 		for (uint32_t i = 0; i < left->count; i++) {
 			struct log_node *node = timeline_node(&diagnosis->timeline, left->list[i]);
 

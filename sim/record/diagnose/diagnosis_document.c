@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/record/diagnose/diagnosis_report.h"
+#include "sim/record/stamp.h"
 
 #define INCIDENTS_SHOWN_MAX 30u
 #define SHORT_TIMELINE_MAX 20u /* a longer one follows the incidents, which it would push out of sight */
@@ -9,10 +10,29 @@
 static const char *const confidence_words[] = {
 	[CONFIDENCE_GUESS] = "a guess", [CONFIDENCE_LIKELY] = "likely", [CONFIDENCE_CERTAIN] = "the logs show it"};
 
+static const char *shifted_time(struct diagnosis *diagnosis, const char *text, int64_t shift_ms)
+{
+	char *shifted = shift_ms ? stamp_shift(text, shift_ms) : NULL;
+
+	if (shifted)
+		text = diagnosis_text(diagnosis, "%s", shifted);
+	else if (shift_ms)
+		text = diagnosis_text(diagnosis, "%s %c %s", text, shift_ms < 0 ? '-' : '+',
+				      timeline_duration(&diagnosis->timeline, llabs(shift_ms)));
+	free(shifted);
+	return text;
+}
+
 static const char *time_of_event(struct diagnosis *diagnosis, const struct log_event *event)
 {
-	return *event->fact->time.text ? event->fact->time.text
-				       : diagnosis_text(diagnosis, "line %u", event->fact->line);
+	const struct log_time *time = &event->fact->time;
+	int64_t shift_ms = time->is_uptime ? 0 : event->node->clock_ms;
+
+	if (*time->text)
+		return shifted_time(diagnosis, time->text, shift_ms);
+	if (time->after)
+		return diagnosis_text(diagnosis, "after %s", shifted_time(diagnosis, time->after, shift_ms));
+	return diagnosis_text(diagnosis, "line %u", event->fact->line);
 }
 
 static const char *plain_path(struct diagnosis *diagnosis, const char *path)
@@ -147,8 +167,8 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 				 node->nodeid ? ""
 					      : " It does not show its node id: pass --conf FILE, or write ID=LOG.",
 				 node->clock_ms ? diagnosis_text(diagnosis,
-								 " Its clock seems to be %s %s; the order of events "
-								 "allows for that.",
+								 " Its clock seems to be %s %s; all times but "
+								 "those of the evidence are corrected for that.",
 								 timeline_duration(timeline, llabs(node->clock_ms)),
 								 node->clock_ms > 0 ? "behind" : "ahead")
 						: "");

@@ -5,6 +5,7 @@
 #define LINK_GAP_MS (6 * 60 * MINUTE_MS) /* failures of a link that are further apart are separate incidents */
 #define REPEATED_RINGS_MIN 4u
 #define RETRANSMIT_GAP_MS MINUTE_MS
+#define LINK_EVENTS_MAX 64u /* that are searched for the state of another link */
 #define MTU_GAP_MS (10 * MINUTE_MS)
 
 /* ---- whose links ---- */
@@ -222,14 +223,35 @@ struct link_history { /* of one link number */
 	uint32_t failures;  /* as the first node that logged one saw them */
 	int64_t longest_ms; /* until it was up again */
 	struct log_event *last_down, *last_up;
-	bool was_last; /* once, no other link to the peer was up */
+	struct log_event *other_down; /* to another peer than the first, and not up again */
+	bool was_last;                /* once, no other link to the peer was up */
 };
+
+/* A bit for each link to the same peer that was down at that time. */
+static uint32_t links_down_before(const struct log_timeline *timeline, const struct log_event *down)
+{
+	const struct log_event *event = down;
+	uint32_t seen = 0, links = 0;
+
+	for (uint32_t i = 0; i < LINK_EVENTS_MAX && event-- > timeline->events; i++) {
+		uint32_t link = 1u << (event->fact->number & 31);
+
+		if (event->node == down->node && event->fact->kind == FACT_BOOT)
+			break;
+		if (event->node != down->node || !(KIND(event->fact->kind) & KINDS_LINK) ||
+		    event->fact->nodeid != down->fact->nodeid)
+			continue;
+		links |= event->fact->kind == FACT_LINK_DOWN ? link & ~seen : 0;
+		seen |= link;
+	}
+	return links;
+}
 
 static bool was_last_link(const struct log_timeline *timeline, const struct log_event *down)
 {
 	const struct event_query query = {KIND(FACT_UNREACHABLE), down->node, down->ms, down->ms + SECOND_MS};
 	const struct event_query others = {KINDS_LINK, down->node, down->ms - SLACK_MS, down->ms + SLACK_MS};
-	uint32_t links = 0;
+	uint32_t links = links_down_before(timeline, down);
 
 	EACH_EVENT(timeline, event, query)
 	if (event->fact->nodeid == down->fact->nodeid)
@@ -239,6 +261,15 @@ static bool was_last_link(const struct log_timeline *timeline, const struct log_
 	if (event->fact->kind == FACT_LINK_DOWN && event->fact->nodeid == down->fact->nodeid)
 		links |= 1u << (event->fact->number & 31);
 	return timeline->link_count > 1 && (uint32_t)__builtin_popcount(links) >= timeline->link_count;
+}
+
+static void follow_other_peer(struct link_history *history, struct log_event *event)
+{
+	if (event->fact->kind == FACT_LINK_DOWN && !history->other_down)
+		history->other_down = event;
+	else if (event->fact->kind == FACT_LINK_UP && history->other_down &&
+		 history->other_down->fact->nodeid == event->fact->nodeid)
+		history->other_down = NULL;
 }
 
 static struct link_history follow_link(const struct log_timeline *timeline, struct log_event *first)
@@ -263,6 +294,8 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 			history.failures += !is_first_pair && event->ms - latest_ms > 2 * (int64_t)timeline->token_ms;
 			latest_ms = event->ms;
 		}
+		if (!is_first_pair && event->node == first->node)
+			follow_other_peer(&history, event);
 		if (is_first_pair && event->fact->kind == FACT_LINK_DOWN && !is_down) {
 			history.failures++;
 			history.last_down = event;
@@ -293,8 +326,9 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	incident_cite(incident, history.last_up);
 	if (history.failures > 1)
 		incident_conclude(diagnosis, incident, CAUSE_LINK_FLAPS, CONFIDENCE_CERTAIN,
-				  "link %u %s flaps: it went down %u times, for up to %s", first->fact->number, ends,
-				  history.failures, longest);
+				  "link %u %s flaps: it went down %u times, %s%s", first->fact->number, ends,
+				  history.failures, is_down ? "and then stayed down" : "for up to ",
+				  is_down ? "" : longest);
 	else
 		incident_conclude(diagnosis, incident,
 				  has_other_link || is_down || (is_long && !history.was_last) ? CAUSE_LINK_FAILURE
@@ -306,6 +340,10 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 				     : "These logs show no change of membership at that time.");
 	if (is_down)
 		incident_note(diagnosis, &incident->effects, "The link is still down when the logs end.");
+	else if (history.other_down)
+		incident_note(diagnosis, &incident->effects,
+			      "The logs do not show that the link to node %u came up again.",
+			      history.other_down->fact->nodeid);
 	if (is_down && !has_other_link)
 		incident->doubt = "The other node may as well have stopped or crashed. Its log would settle it.";
 	else if (is_long && !has_other_link)

@@ -133,8 +133,16 @@ static int compare_incidents(const void *one, const void *other)
 	return a->number < b->number ? -1 : 1;
 }
 
+static bool is_link_event(const struct log_event *event)
+{
+	return event->fact->kind == FACT_LINK_DOWN;
+}
+
 static bool is_alike(const struct incident *one, const struct incident *other)
 {
+	if (is_link_event(one->event) && is_link_event(other->event) &&
+	    one->event->fact->number != other->event->fact->number)
+		return false;
 	return one->cause == other->cause && one->confidence == other->confidence &&
 	       one->was_dropped == other->was_dropped && one->nodes.count == other->nodes.count &&
 	       (one->nodes.count && one->cause != CAUSE_NO_QUORUM

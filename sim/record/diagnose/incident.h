@@ -56,6 +56,7 @@ struct incident {
 	int64_t duration_ms; /* of a pause or an outage; 0: not known */
 	bool was_dropped;    /* from the membership */
 	bool cost_quorum;    /* of the nodes that remained */
+	uint32_t remaining;  /* with that: how many they are */
 	bool is_statement;   /* it rests on one message, which states the problem */
 	bool names_sbd_disk; /* in its summary */
 	const char *summary; /* one sentence: who, what and why */

@@ -95,8 +95,10 @@ static void restore_order(struct log_source *source)
 		source->facts[i] = source->facts[source->count - 1 - i];
 		source->facts[source->count - 1 - i] = first;
 	}
-	for (uint32_t i = 0; i < source->count; i++)
+	for (uint32_t i = 0; i < source->count; i++) {
 		source->facts[i].order = rises < -1 ? UINT32_MAX - source->facts[i].line : source->facts[i].line;
+		source->facts[i].time.after = rises < -1 ? NULL : source->facts[i].time.after;
+	}
 }
 
 /* Times in several formats can be compared only in what all of them have. */

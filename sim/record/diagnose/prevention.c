@@ -195,18 +195,39 @@ static void advise_link(struct diagnosis *diagnosis, struct incident *incident, 
 	what_if.fault = VERB_LINK;
 	if (what_if.timeline->link_count == 1 && assumes_knet(what_if.timeline) && keeps_node(&what_if))
 		incident_note(diagnosis, &incident->advice,
-			      "With a second link (ring1_addr) through another card and switch, all nodes stay "
-			      "members when the first one fails.");
+			      "%sith a second link (ring1_addr) through another card and switch, all nodes stay "
+			      "members when the first one fails.",
+			      incident->confidence == CONFIDENCE_GUESS ? "Only if it was the network: w" : "W");
 }
 
+/* The trial gives each node one vote, as ffsplit requires. */
+static bool has_one_vote_each(const struct scenario *conf)
+{
+	const struct vq_config *config = conf ? conf->nodes[0].config : NULL;
+
+	for (uint32_t node = 0; config && node < config->node_count; node++)
+		if (config->nodes[node].votes != 1)
+			return false;
+	return true;
+}
+
+/* Its one vote helps exactly half of the nodes. Nodes that had left earlier count as missing too. */
 static void advise_device(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
 {
+	const struct log_timeline *timeline = what_if.timeline;
+	bool is_down = incident->cause == CAUSE_CLEAN_STOP || incident->cause == CAUSE_CRASH;
+
+	what_if.victims = incident->remaining ? timeline->cluster_size - incident->remaining : what_if.victims;
+	if (timeline->has_device || 2 * what_if.victims != timeline->cluster_size ||
+	    !has_one_vote_each(timeline->conf))
+		return;
 	what_if.fault = VERB_PARTITION;
 	what_if.duration_ms = LONG_OUTAGE_MS;
 	what_if.has_device = true;
-	if (!what_if.timeline->has_device && what_if.timeline->cluster_size % 2 == 0 && keeps_quorum(&what_if))
+	if (keeps_quorum(&what_if))
 		incident_note(diagnosis, &incident->advice,
-			      "With a quorum device (corosync-qnetd on another machine), one side keeps quorum.");
+			      "With a quorum device (corosync-qnetd on another machine), %s keeps quorum.",
+			      is_down ? "the rest" : "one side");
 }
 
 void find_prevention(struct diagnosis *diagnosis, struct incident *incident)

@@ -1,5 +1,6 @@
 /* A message that states a problem is an incident of its own, unless it is a detail of a fencing or a reset. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/record/diagnose/incident.h"
 #include "sim/record/statement.h"
@@ -35,6 +36,21 @@ static bool is_reset_after(const struct incident *incident, const struct inciden
 	return false;
 }
 
+/* Pacemaker fences a node on which a stop has failed, and names the resource in its reason. */
+static bool is_fencing_for(const struct incident *incident, const struct log_event *stop)
+{
+	for (uint32_t i = 0; incident->cause == CAUSE_FENCING && i < incident->evidence_count; i++) {
+		const struct log_event *fence = incident->evidence[i];
+		const char *reason = fence_reason(fence);
+
+		if (reason && fence->fact->name && llabs(fence->ms - stop->ms) <= SAME_FENCE_MS &&
+		    strcmp(fence->fact->name, stop->fact->place) == 0 &&
+		    (strstr(reason, stop->fact->name) || strstr(reason, "resource failure")))
+			return true;
+	}
+	return false;
+}
+
 static void absorb(struct diagnosis *diagnosis, struct incident *whole, const struct incident *part)
 {
 	incident_cite(whole, &diagnosis->timeline.events[part->event - diagnosis->timeline.events]);
@@ -46,6 +62,13 @@ static bool join(struct diagnosis *diagnosis, struct incident *whole, const stru
 {
 	const struct log_event *event = part->event;
 
+	if (event->fact->detail == STATEMENT_STOP_FAILED && is_fencing_for(whole, event)) {
+		whole->summary = diagnosis_text(diagnosis, "%s; %s", part->summary, whole->summary);
+		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
+		if (whole->confidence == CONFIDENCE_CERTAIN)
+			whole->doubt = "The messages of the resource's agent show why the stop failed.";
+		return true;
+	}
 	if (event->fact->detail == STATEMENT_FENCED_ALIVE && is_fencing_of(&diagnosis->timeline, whole, event)) {
 		whole->summary = diagnosis_text(diagnosis, "%s; %s", whole->summary, part->summary);
 	} else if (event->fact->detail == STATEMENT_SBD_DISK && is_reset_after(whole, part)) {

@@ -197,6 +197,20 @@ static struct log_event *find_quorum_loss(const struct log_timeline *timeline, c
 	return change && !change->fact->number ? change : NULL;
 }
 
+static const char *doubt_without_loss(const struct log_timeline *timeline, struct incident *incident,
+				      const struct log_event *reset)
+{
+	const struct event_query changes = {KIND(FACT_QUORATE) | KIND(FACT_PROXMOX), reset->node,
+					    reset->ms - WATCHDOG_MS, reset->ms};
+
+	EACH_EVENT(timeline, change, changes)
+	if (!change->fact->number) {
+		incident_cite(incident, change);
+		return "It had lost quorum shortly before. Quorum returned, but perhaps too late for the watchdog.";
+	}
+	return "These logs show no loss of quorum before it. corosync's log of the minute before would show one.";
+}
+
 static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *event, const struct log_event *last_line,
 			     enum confidence confidence)
 {
@@ -239,8 +253,7 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			"one "
 			"instead. The event log of its BMC, and the logs of the other nodes, would settle it.";
 	else if (!loss && !has_lost_disk)
-		incident->doubt = "These logs show no loss of quorum before it. corosync's log of the minute before "
-				  "would show one.";
+		incident->doubt = doubt_without_loss(timeline, incident, event);
 }
 
 /* A watchdog resets the machine within a minute or so. journalctl's mark of a boot has no time; the next line has. */
@@ -253,6 +266,15 @@ static bool boots_soon(const struct log_timeline *timeline, const struct log_eve
 	return !timed || timed->ms - last->ms <= REBOOT_MS;
 }
 
+/* Its journal continues for longer than a watchdog would have let it. */
+static bool has_outlived(const struct log_timeline *timeline, const struct log_event *last)
+{
+	const struct log_event *mark = timeline_next(
+		timeline, last, (struct event_query){KIND(FACT_MACHINE_BOOT), last->node, last->ms, NO_TIME});
+
+	return mark && mark->fact->time.after && mark->fact->time.ran_ms > WATCHDOG_MS;
+}
+
 /* The machine booted without a shutdown, and had no quorum or had been warned when its log ended. */
 static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 {
@@ -262,7 +284,7 @@ static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 	const uint64_t explanations =
 		KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN) | KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET);
 
-	if (!last || !boots_soon(timeline, last, boot) ||
+	if (!last || !boots_soon(timeline, last, boot) || has_outlived(timeline, last) ||
 	    !(find_quorum_loss(timeline, boot->node, last->ms) ||
 	      timeline_last(timeline,
 			    (struct event_query){KINDS_WARNING, boot->node, last->ms - WATCHDOG_MS, last->ms})) ||

@@ -50,6 +50,8 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 				       2 * total == output->expected->fact->number && !output->device
 					       ? " With a quorum device, half of the nodes are enough."
 					       : "");
+		if (!total) /* corosync refuses 0 expected votes */
+			incident->remedy = "Bring back nodes that have votes.";
 	}
 }
 

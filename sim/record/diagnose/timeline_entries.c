@@ -91,7 +91,8 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 	case FACT_FENCE_PLANNED:
 		return diagnosis_text(diagnosis, "the cluster decided to fence %s", target);
 	case FACT_FENCED:
-		return diagnosis_text(diagnosis, "%s was fenced", target);
+		return diagnosis_text(diagnosis, "%s was fenced",
+				      fact->name || !event->node->name ? target : event->node->name);
 	case FACT_FENCE_FAILED:
 		return diagnosis_text(diagnosis, "fencing %s failed", target);
 	default:
