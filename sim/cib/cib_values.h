@@ -21,6 +21,9 @@ size_t cib_base_id_length(const char *resource);
 /* Records where resources are promoted. Call it before the status is dropped and parameters are redacted. */
 void cib_find_primaries(struct reading *reading, struct cib *cib);
 
+/* Gives legacy fencing plugins a pcmk_host_list of the targets they name. Call it before parameters are redacted. */
+void cib_list_plugin_hosts(struct reading *reading, struct cib *cib);
+
 /* The name, quoted for a shell if necessary. */
 const char *cib_shell_word(struct reading *reading, const char *name);
 

@@ -288,6 +288,33 @@ static void note_power_cycle(struct reading *reading, struct cib *cib, const str
 	note->crmsh = take_format(reading, "crm resource param %s set method onoff", shell_name);
 }
 
+/* A management controller switches its own server, whichever node Pacemaker names. */
+static bool is_controller(const char *type)
+{
+	static const char *const types[] = {"fence_idrac", "fence_imm", "fence_ipmilan", "fence_redfish", NULL};
+
+	return text_is_in(type, types) || (strncmp(type, "fence_ilo", 9) == 0 && strstr(type, "moonshot") == NULL);
+}
+
+static void note_unknown_targets(struct reading *reading, struct cib *cib, const struct cib_element *device)
+{
+	const char *id = cib_get(device, "id"), *shell_name = cib_shell_word(reading, id);
+	struct cib_note *note;
+
+	if (!is_controller(cib_inherited(cib, device, "type"))) {
+		cib_note(reading, cib, CIB_CHANGED, "device-nodes", id, device->line,
+			 "%s has no pcmk_host_list: the simulation assumes that it knows the nodes by name.", id);
+		return;
+	}
+	note = cib_note(
+		reading, cib, CIB_SETTING, "device-nodes", id, device->line,
+		"%s controls one server, but has no pcmk_host_list that Pacemaker checks, so it may be used for "
+		"any node. The simulation assumes that the right node goes down. Name the node:",
+		id);
+	note->pcs = take_format(reading, "pcs stonith update %s pcmk_host_list=NODE", shell_name);
+	note->crmsh = take_format(reading, "crm resource param %s set pcmk_host_list NODE", shell_name);
+}
+
 static void note_device(struct reading *reading, struct cib *cib, const struct cib_element *device)
 {
 	const char *id = cib_get(device, "id");
@@ -307,10 +334,7 @@ static void note_device(struct reading *reading, struct cib *cib, const struct c
 	if (index >= 0 && helpers[index].text != NULL)
 		cib_note(reading, cib, CIB_NOT_SIMULATED, "device-helper", id, device->line, helpers[index].text, id);
 	if (index < 0 && !knows_its_targets(cib, device))
-		cib_note(reading, cib, CIB_CHANGED, "device-nodes", id, device->line,
-			 "%s has no pcmk_host_list: the simulation assumes "
-			 "that it knows the nodes by name.",
-			 id);
+		note_unknown_targets(reading, cib, device);
 }
 
 /* Any fence_watchdog but one with the id "watchdog" aborts the fencer, even with fencing disabled. */

@@ -254,6 +254,47 @@ static const char *describe_in_either_role(struct obstacle_search *search)
 	return text ? take_format(search->query.reading, "%s %s", cib_get(search->subject, "id"), text) : NULL;
 }
 
+/* ---- resources that measure something, such as ping ---- */
+
+static bool is_tested(const struct cib *cib, const char *attribute)
+{
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (strcmp(cib_get(at, "attribute"), attribute) == 0 ||
+		    strcmp(cib_get(at, "score-attribute"), attribute) == 0 ||
+		    strcmp(cib_get(at, "node-attribute"), attribute) == 0)
+			return true;
+	return *attribute == '#'; /* node health */
+}
+
+/* A sentence on a rule that was probably meant to test the measurement, or "". */
+static const char *describe_other_attribute(struct reading *reading, const struct cib *cib)
+{
+	for (const struct cib_element *at = cib_first_in(cib, "constraints"); at != NULL; at = at->next) {
+		const char *unset = location_unset_attribute(reading, cib, at);
+
+		if (unset != NULL)
+			return take_format(reading, " The constraint %s tests %s, which no node has in this CIB.",
+					   cib_get(at, "id"), unset);
+	}
+	return "";
+}
+
+static void note_measurement(struct reading *reading, struct cib *cib, const struct cib_element *primitive)
+{
+	const char *attribute = cib_attribute_of(reading, cib, primitive), *id = cib_get(primitive, "id");
+
+	if (attribute == NULL || strcmp(cib_inherited(cib, primitive, "type"), "attribute") == 0)
+		return;
+	if (is_tested(cib, attribute) || cib_pair(cib, primitive, "instance_attributes", "failure_score") != NULL)
+		cib_note(reading, cib, CIB_NOT_SIMULATED, "measurement", id, primitive->line,
+			 "No run fails only what %s checks, such as a gateway or an interface.", id);
+	else
+		cib_note(reading, cib, CIB_SETTING, "unused-measurement", id, primitive->line,
+			 "%s sets the node attribute %s, but no rule tests it, so a change of its value moves "
+			 "nothing.%s",
+			 id, attribute, describe_other_attribute(reading, cib));
+}
+
 void cib_note_locations(struct reading *reading, struct cib *cib)
 {
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
@@ -264,6 +305,8 @@ void cib_note_locations(struct reading *reading, struct cib *cib)
 		if (text != NULL)
 			cib_note(reading, cib, CIB_SETTING, CIB_NOTE_CONFINED, cib_get(at, "id"),
 				 search.line ? search.line : at->line, "%s", text);
+		if (cib_is(at, "primitive"))
+			note_measurement(reading, cib, at);
 	}
 }
 

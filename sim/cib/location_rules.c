@@ -55,8 +55,8 @@ const struct cib_element *cib_saved_attributes(const struct cib *cib, const char
 	return NULL;
 }
 
-/* Follows attributes_update() in sim/programs/agent. NULL if the agent sets none. */
-static const char *attribute_of(struct reading *reading, const struct cib *cib, const struct cib_element *primitive)
+/* Follows attributes_update() in sim/programs/agent. */
+const char *cib_attribute_of(struct reading *reading, const struct cib *cib, const struct cib_element *primitive)
 {
 	const char *type = cib_inherited(cib, primitive, "type"), *fallback;
 	const char *name = cib_value(cib, primitive, "instance_attributes", "name");
@@ -82,7 +82,7 @@ bool cib_agent_sets(struct reading *reading, const struct cib *cib, const char *
 	if (strncmp(attribute, "master-", 7) == 0 || strncmp(attribute, "#health", 7) == 0)
 		return true;
 	for (const struct cib_element *at = resources; at != NULL; at = cib_walk(at, resources)) {
-		const char *name = cib_is(at, "primitive") ? attribute_of(reading, cib, at) : NULL;
+		const char *name = cib_is(at, "primitive") ? cib_attribute_of(reading, cib, at) : NULL;
 
 		if (name != NULL && strcmp(name, attribute) == 0)
 			return true;

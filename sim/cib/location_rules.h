@@ -27,6 +27,8 @@ bool cib_matches_pattern(const char *pattern, const char *name);
 
 /* The nvpairs that the node had in the status section, below one element; NULL if it was offline or has none. */
 const struct cib_element *cib_saved_attributes(const struct cib *cib, const char *node);
+/* The node attribute that the primitive's stub agent sets, or NULL. */
+const char *cib_attribute_of(struct reading *reading, const struct cib *cib, const struct cib_element *primitive);
 /* Whether the stub agent of one of the CIB's resources sets this node attribute. */
 bool cib_agent_sets(struct reading *reading, const struct cib *cib, const char *attribute);
 

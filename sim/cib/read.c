@@ -117,6 +117,7 @@ void cib_read(struct reading *reading, const char *path, struct cib *cib)
 	check_resource_count(reading, cib);
 	cib->has_new_names = cib_use_old_fencing_names(reading, cib->root);
 	extract_status(reading, cib);
+	cib_list_plugin_hosts(reading, cib);
 	cib_redact(cib->root);
 	cib_verify(reading, cib);
 }

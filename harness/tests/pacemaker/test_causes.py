@@ -149,6 +149,13 @@ NOTES = {
     "level-of-another-node": (cluster(rest=levels("bmc-south")), "but bmc-south does not list it"),
     "deleted-device": (cluster(rest=levels("gone")), "but gone does not exist"),
     "banned-device": (cluster("", location("bmc-north", "south")), "none can use it: the constraint bmc-north-south bans it from south"),
+    "plugin-of-one-node": (cluster(devices=device("bmc", "external/ipmi", hostname="north")), "No fencing device can fence south"),
+    "banned-plugin": (cluster(device("old", "external/ipmi", hostname="north"), location("old", "south"),
+                              devices=device("bmc", "external/ipmi", hostname="south")), "the constraint old-south bans it from south"),
+    "controller-without-host": (cluster(devices=device("bmc", "fence_ilo4")), "bmc controls one server"),
+    "untested-ping": (cluster(PING), "ping sets the node attribute pingd, but no rule tests it"),
+    "other-attribute": (cluster(PING, rule("vip", 'attribute="gateway" operation="defined"')), "moves nothing. The constraint loc tests gateway"),
+    "tested-ping": (cluster(PING, NO_PING), "No run fails only what ping checks"),
     "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "set stonith-watchdog-timeout"),
     "watchdog-of-one-node": (cluster(properties={"stonith-watchdog-timeout": "10"}, devices=device("watchdog", "fence_watchdog", pcmk_host_list="north")),
                              "fence south: if it becomes unreachable, its resources are not recovered. A fence_watchdog device limits"),
@@ -176,6 +183,8 @@ FENCED = {
     "banned-from-its-target": cluster("", location("bmc-north", "north")),
     "short-delay": cluster(devices=boards(delay="30")),
     "upper-case": cluster(devices=device("pdu", "fence_apc", pcmk_host_list="NORTH SOUTH")),
+    "plugin-list": cluster(devices=device("host", "external/libvirt", hostlist="north:vm1,south:vm2")),
+    "plugin-with-host-list": cluster(devices=device("host", "external/ssh", hostlist="other", pcmk_host_list="north south")),
     "no-host-check": cluster(devices=device("pdu", "fence_apc", pcmk_host_list="other", pcmk_host_check="none")),
 }
 
@@ -195,7 +204,10 @@ def test_drbd_with_both_constraints_is_not_doubted(tmp_path: Path) -> None:
     (cluster(PING, NO_PING), "loose-clone"),
     (cluster(properties={"priority-fencing-delay": "15s"}, rest=f'<rsc_defaults>{meta("d", {"priority": "1"})}</rsc_defaults>'), "priority-fencing-delay"),
     (cluster(monitored("restart")), "on-fail"),
-], ids=["colocated", "ping", "priority", "restart"])
+    (cluster(PING, NO_PING), "unused-measurement"),
+    (cluster(PING, '<rsc_location id="l" rsc="vip"><rule id="r" score-attribute="pingd"><expression id="e" attribute="#uname" operation="defined"/></rule>'
+                   '</rsc_location>'), "unused-measurement"),
+], ids=["colocated", "ping", "priority", "restart", "tested-ping", "ping-as-score"])
 def test_a_sound_setting_is_not_noted(tmp_path: Path, text: str, code: str) -> None:
     assert code not in printed(tmp_path, "notes", text)
 
