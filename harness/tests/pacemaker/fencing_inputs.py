@@ -1,7 +1,7 @@
 """Small clusters for the tests of fencing."""
 
 DEVICE = "device {\nmodel: net\nvotes: 1\n%snet {\nhost: 198.51.100.9\nalgorithm: ffsplit\n}\n}"
-NAMES = ("north", "south", "east")
+NAMES = ("north", "south", "east", "west")
 
 
 def conf(quorum: str, ids: tuple[int, ...] = (1, 2), named: bool = True) -> str:

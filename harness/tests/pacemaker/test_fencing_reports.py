@@ -90,6 +90,32 @@ def test_one_of_two_nodes_lacks_quorum_without_two_node(tools):
 
 
 @in_full
+@pytest.mark.parametrize("conf_text, count, name, advice", [
+    (conf("auto_tie_breaker: 1"), 2, "crash-north", "With auto_tie_breaker, only one of the two nodes has quorum"),
+    (conf("").replace("nodeid: 1", "nodeid: 1\nquorum_votes: 2"), 2, "crash-north", "The node with fewer quorum_votes"),
+    (conf("").replace("nodeid: 1", "nodeid: 1\nquorum_votes: 2"), 2, "power-loss-north-back", "on north: stonith_admin --confirm south"),
+    (conf("expected_votes: 4", (1, 2, 3)), 3, "crash-north", "it counts 1 more vote than the nodes have"),
+    (conf("", (1, 2, 3, 4)), 4, "split", "Neither partition has quorum"),
+], ids=["tie-breaker", "unequal", "quorate-alone", "expected-votes", "halves"])
+def test_the_reason_for_a_missing_quorum_is_named(tools, conf_text, count, name, advice):
+    assert advice in sequence(tools, conf_text, cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east west"), (1, 2, 3, 4)[:count]), name)
+
+
+@in_full
+def test_nodes_that_sbd_resets_do_not_fence_each_other(tools):
+    output = sequence(tools, conf("", (1, 2, 3, 4)), cib({"stonith-watchdog-timeout": "12"}, ids=(1, 2, 3, 4)), "split")
+    assert "sbd resets north, south, east and west" in output and "Neither partition" in output and "delay" not in output, output
+    output = sequence(tools, conf("auto_tie_breaker: 1"), DISKLESS, "crash-north")
+    assert "sbd resets the remaining node" in output and "With auto_tie_breaker" in output and "sync_timeout" in output, output
+
+
+@in_full
+@pytest.mark.parametrize("version, delay", [("2.0.3-4b1f869f0f", "DEVICE pcmk_delay_base=10s"), ("2.1.10", ":10s'")])
+def test_a_delay_by_node_is_advised_only_where_it_exists(tools, version, delay):
+    assert delay in sequence(tools, conf(TWO_NODE), cib({"dc-version": version}, device("disk", "fence_sbd")), "split")
+
+
+@in_full
 def test_a_second_level_is_advised_only_for_a_silent_device(tools):
     assert "second fencing level" in sequence(tools, conf(TWO_NODE), cib({}, boards()), "no-fencing-crash-north")
     output = sequence(tools, conf(TWO_NODE), cib({}, boards(delay="30", pcmk_reboot_timeout="20")), "crash-north")

@@ -1,6 +1,7 @@
 /* The report on a CIB's resources as a document, and the comparison for --try. */
 #include <string.h>
 
+#include "sim/cib/cib_values.h"
 #include "sim/report/services/services_report.h"
 
 #define GROUP_NAME_MAX 24u /* columns */
@@ -147,16 +148,38 @@ static const char **column_headings(struct outage_analysis *analysis)
 	return headings;
 }
 
+/* A sentence on a location constraint that outweighs stickiness, or "". */
+static const char *describe_preference(struct outage_analysis *analysis, const struct outage_group *group)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		for (uint32_t i = 0; cib_is(at, "rsc_location") && i < group->count; i++) {
+			const struct cib_service *service = &analysis->outcome->services.services[group->services[i]];
+
+			if (cib_number(cib_get(at, "score"), 0) >= CIB_INFINITY &&
+			    (strcmp(cib_get(at, "rsc"), service->id) == 0 ||
+			     strcmp(cib_get(at, "rsc"), service->top) == 0))
+				return analysis_format(analysis,
+						       " No finite stickiness exceeds the INFINITY with which the "
+						       "constraint %s prefers %s.",
+						       cib_get(at, "id"), cib_get(at, "node"));
+		}
+	return "";
+}
+
 /* The table shows only the sum of the two outages. */
 static void add_failbacks(struct outage_analysis *analysis, struct doc_node *section)
 {
-	const char *names = "";
+	const char *names = "", *preference = "";
 
 	for (uint32_t group = 0; group < analysis->group_count; group++) {
 		uint32_t failbacks = 0;
 
 		for (uint32_t row = 0; row < analysis->failure_count; row++)
 			failbacks += impact_at(analysis, row, group)->failbacks;
+		if (failbacks && *preference == '\0')
+			preference = describe_preference(analysis, &analysis->groups[group]);
 		if (failbacks)
 			names = analysis_format(analysis, "%s%s%s", names, *names ? ", " : "",
 						analysis->groups[group].name);
@@ -165,8 +188,8 @@ static void add_failbacks(struct outage_analysis *analysis, struct doc_node *sec
 		doc_paragraph(section, DOC_PLAIN,
 			      "Moves back when the crashed node has rebooted: %s. The downtime includes both moves. "
 			      "A resource stays where it is if its resource-stickiness exceeds its preference for "
-			      "the other node.",
-			      names);
+			      "the other node.%s",
+			      names, escaped(analysis, preference));
 }
 
 /* Users often expect a failed resource to move. */
@@ -191,6 +214,19 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 			return;
 		}
 	}
+}
+
+/* The stub agents know nothing of locks. */
+static void add_dlm(struct outage_analysis *analysis, struct doc_node *section)
+{
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (outage_group_has_dlm(analysis, &analysis->groups[group])) {
+			doc_paragraph(section, DOC_PLAIN,
+				      "Until a lost node is fenced, DLM grants no locks, so GFS2, OCFS2 and whatever "
+				      "uses them hang on all nodes. This is not simulated, and not part of any "
+				      "downtime above.");
+			return;
+		}
 }
 
 static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, const char *heading)
@@ -226,6 +262,7 @@ static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, c
 	}
 	if (has_gaps)
 		doc_paragraph(doc->last, DOC_PLAIN, "-: not applicable to these resources, or not tested.");
+	add_dlm(analysis, doc->last);
 	add_failbacks(analysis, doc->last);
 	add_restarts(analysis, doc->last);
 }

@@ -200,6 +200,7 @@ static void write_splits(struct json *json, const struct outage_analysis *analys
 		write_nodes(json, "part", analysis, analysis->splits[i].partition);
 		json_bool(json, "for_seconds", analysis->splits[i].kind == OUTAGE_BRIEF_SPLIT);
 		write_nodes(json, "turned_off", analysis, analysis->splits[i].fenced);
+		write_nodes(json, "reset", analysis, analysis->splits[i].reset);
 		json_number(json, "seen", analysis->splits[i].seen);
 		json_number(json, "runs", analysis->splits[i].of);
 		json_close(json, '}');

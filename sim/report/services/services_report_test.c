@@ -158,9 +158,19 @@ static void failback_and_restart_in_place_are_explained(void **unused)
 	struct outcome_placement returns[] = {{FS, ALFA, S(14), S(60), false},
 					      {FS, BRAVO, S(70), S(100), false},
 					      {FS, ALFA, S(100), S(200), false}};
+	struct reading reading = {0};
+	struct cib_element *location = cib_add(&reading, &no_cib, "rsc_location", 0);
 
 	(void)unused;
 	assert_true(report_says(crash, returns, 3, "Moves back when the crashed node has rebooted: fs."));
+	assert_false(report_says(crash, returns, 3, "INFINITY"));
+	cib_set(&reading, location, "id", "home");
+	cib_set(&reading, location, "rsc", "fs");
+	cib_set(&reading, location, "node", "alfa");
+	cib_set(&reading, location, "score", "INFINITY");
+	assert_true(report_says(crash, returns, 3, "INFINITY with which the constraint home prefers alfa"));
+	cib_remove(location);
+	arena_free(reading.arena.blocks);
 	assert_false(report_says(crash, moves, 2, "Moves back"));
 	assert_false(report_says(crash, stays, 2, "Moves back"));
 	assert_true(report_says(&fails, stays, 2, "migration-threshold"));
@@ -359,6 +369,8 @@ static void advice_for_insufficient_capacity(void **unused)
 	struct outcome outcome = outcome_without_fencing();
 	struct outage_finding *finding;
 	struct outage_analysis analysis;
+	const struct summary_line *lines;
+	uint32_t count;
 
 	(void)unused;
 	cib_set_pair(&reading, options, "cluster_property_set", "placement-strategy", "balanced");
@@ -374,6 +386,12 @@ static void advice_for_insufficient_capacity(void **unused)
 	assert_non_null(strstr(advice_selected(&analysis, finding).text, "a guess"));
 	finding->trial = ADVICE_HELPS;
 	assert_null(strstr(advice_selected(&analysis, finding).text, "a guess"));
+	assert_int_equal(analysis.failures[0].kind, OUTAGE_CRASH);
+	analysis.cells[0].without_failover = 1;
+	lines = services_summary(&analysis, &count);
+	while (count > 0 && strstr(lines[count - 1].text, "may lack the capacity (utilization)") == NULL)
+		count--;
+	assert_int_not_equal(count, 0);
 	cib_set_pair(&reading, options, "cluster_property_set", "placement-strategy", "default");
 	assert_null(advice_selected(&analysis, finding).change);
 	analysis_free(&analysis);
@@ -423,7 +441,9 @@ static void advice_for_on_fail_block(void **unused)
 		strstr(advice_selected(&analysis, &analysis.findings[0]).text,
 		       "does not know the cause. Pacemaker on bravo logged \"Resource fs cannot run anywhere\"."));
 	cib_set_pair(&reading, fs, "meta_attributes", "migration-threshold", "1");
-	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "It has failed too often"));
+	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text,
+			       "too often on one node (migration-threshold), and no other node took over. votesim "
+			       "does not know why."));
 	cib_set(&reading, monitor, "on-fail", "block");
 	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "on-fail=block (line 12)"));
 	analysis_free(&analysis);
@@ -457,7 +477,6 @@ static void advice_for_a_pinned_service(void **unused)
 	outcome.sequence_count = 1;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_STAYS_DOWN);
-	analysis.findings[0].lacks_quorum = false;
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).command, "crm_resource --why");
 	explained[FS].dependency = "Apart.";
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text, "Apart.");
@@ -702,6 +721,51 @@ static void a_watchdog_reset_is_not_called_fencing(void **unused)
 	assert_true(report_has(&outcome, "10.0.0.1 is fenced"));
 }
 
+static void dlm_blocks_until_fencing(void **unused)
+{
+	static const struct outage_event crashes = {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0};
+	struct cib_service dlm = {
+		.id = "dlm", .agent = "ocf:pacemaker:controld", .top = "dlms", .kind = CIB_CLONE, .instances_max = 3};
+	struct outcome_placement placements[] = {{0, ALFA, S(10), S(60), false}, {0, BRAVO, S(10), S(200), false}};
+	struct outcome_power_off off = {ALFA, S(60), S(200), false, OUTAGE_NONE, true};
+	struct outcome_run run = {.end_ns = S(200),
+				  .event_ns = minute_ns,
+				  .placement_count = 2,
+				  .placements = placements,
+				  .power_off_count = 1,
+				  .power_offs = &off};
+	struct outcome_sequence input = {"crash-1", 1, &crashes, "", 1, &run, OUTAGE_NONE};
+	struct outcome outcome = outcome_of_three(&input, 1);
+	struct outage_analysis analysis;
+
+	(void)unused;
+	outcome.services.services = &dlm;
+	analysis_make(&analysis, &outcome);
+	assert_string_equal(cell(&analysis, "crash", "everywhere"), "blocked until fencing succeeds");
+	analysis_free(&analysis);
+	assert_true(report_has(&outcome, "DLM grants no locks"));
+	dlm.agent = "ocf:heartbeat:apache";
+	assert_false(report_has(&outcome, "DLM"));
+}
+
+static void a_random_delay_matters_only_in_a_race(void **unused)
+{
+	struct reading reading = {0};
+	struct outcome outcome = outcome_with_fencing();
+	struct cib_element *device;
+
+	(void)unused;
+	outcome.cib.root = cib_add(&reading, NULL, "cib", 0);
+	device = cib_add(&reading, outcome.cib.root, "primitive", 0);
+	cib_set(&reading, device, "id", "pdu");
+	cib_set(&reading, device, "class", "stonith");
+	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "10");
+	assert_true(report_has(&outcome, "Either node may survive"));
+	outcome.pair_quorum = PAIR_NEEDS_BOTH;
+	assert_false(report_has(&outcome, "Either node may survive"));
+	arena_free(reading.arena.blocks);
+}
+
 static void a_fixable_finding_is_the_headline(void **unused)
 {
 	static const struct outage_event silent[] = {{OUTAGE_FENCING_SILENT, OUTAGE_NONE, OUTAGE_NONE, 0, 0},
@@ -931,6 +995,8 @@ int main(void)
 		cmocka_unit_test(a_brief_split_includes_its_healing),
 		cmocka_unit_test(pairs_of_failures_have_findings),
 		cmocka_unit_test(a_watchdog_reset_is_not_called_fencing),
+		cmocka_unit_test(dlm_blocks_until_fencing),
+		cmocka_unit_test(a_random_delay_matters_only_in_a_race),
 		cmocka_unit_test(a_fixable_finding_is_the_headline),
 		cmocka_unit_test(a_fence_loop_is_a_finding),
 		cmocka_unit_test(clone_restarts_are_reported),

@@ -65,6 +65,10 @@ static const char *append_reason(struct outage_analysis *analysis, const char *t
 			best = service->confinement;
 		dependency = dependency ? dependency : service->dependency;
 	}
+	if (dependency == NULL && outage_group_has_utilization(analysis, group))
+		dependency =
+			"The other nodes may lack the capacity (utilization); to check that, use --try 'property "
+			"placement-strategy=default'.";
 	best = best ? best : is_idle ? NULL : dependency;
 	return best == NULL || strstr(text, best) != NULL ? text : analysis_format(analysis, "%s %s", text, best);
 }

@@ -165,6 +165,25 @@ static bool waits_for_node(const struct outage_analysis *analysis, const struct 
 	return false;
 }
 
+bool outage_group_has_dlm(const struct outage_analysis *analysis, const struct outage_group *group)
+{
+	for (uint32_t i = 0; i < group->count; i++)
+		if (strcmp(analysis->outcome->services.services[group->services[i]].agent,
+			   "ocf:pacemaker:controld") == 0)
+			return true;
+	return false;
+}
+
+/* Did one of these nodes crash or get fenced in the interval? */
+static bool loses_node(const struct outcome_run *run, uint32_t nodes, uint64_t from_ns, uint64_t until_ns)
+{
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (nodes >> run->power_offs[i].node & 1 && run->power_offs[i].from_ns >= from_ns &&
+		    run->power_offs[i].from_ns < until_ns)
+			return true;
+	return false;
+}
+
 void impact_add(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
 		const struct outcome_run *run, uint32_t event, uint32_t group, struct impact_cell *cell)
 {
@@ -175,6 +194,10 @@ void impact_add(const struct outage_analysis *analysis, const struct outcome_seq
 	cell->runs++;
 	cell->from |= analysis_group_nodes(analysis, run, group, from_ns - 1);
 	cell->to |= analysis_group_nodes(analysis, run, group, until_ns - 1);
+	cell->awaits_fencing |=
+		outage_group_has_dlm(analysis, selected) &&
+		(sequence->events[event].kind == OUTAGE_EVEN_SPLIT ||
+		 sequence->events[event].kind == OUTAGE_ISOLATE || loses_node(run, cell->from, from_ns, until_ns));
 	downtime = downtime_ns(selected, run, from_ns, until_ns, &down);
 	if (down == selected->count)
 		cell->all_down++;

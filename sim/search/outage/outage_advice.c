@@ -216,8 +216,29 @@ static const char *describe_equal_delays(struct outage_analysis *analysis)
 			       ms / 1000);
 }
 
+/* Whether the delay needs a value for one node, which the user's Pacemaker does not understand. */
+static bool lacks_delay_by_node(const struct outcome *outcome, uint32_t winner)
+{
+	const struct cib_element *version = cib_property(&outcome->cib, "dc-version");
+	const char *device = cib_fence_device(&outcome->cib, outcome->nodes[winner]);
+
+	return version != NULL && *cib_get(version, "value") != '\0' &&
+	       strverscmp(cib_get(version, "value"), "2.1.2") < 0 && device != NULL &&
+	       can_fence_node(&outcome->cib, device, outcome->nodes[!winner]);
+}
+
 static struct outage_advice advise_delay(struct outage_analysis *analysis, uint32_t node)
 {
+	if (lacks_delay_by_node(analysis->outcome, node))
+		return suggest(
+			analysis_format(analysis,
+					"Choose the node that should survive, for example %s, and delay only its "
+					"fencing. Before Pacemaker 2.1.2 that needs a separate device for each "
+					"node, with its own pcmk_host_list and no other delay. For the device that "
+					"fences %s:",
+					analysis->nodes[node], analysis->nodes[node]),
+			"pcs stonith update DEVICE pcmk_delay_base=10s",
+			analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
 	return suggest(analysis_format(analysis,
 				       "%sChoose the node that should survive, for example %s, and delay the device "
 				       "that fences it by 10 s, and no other. By then %s has fenced the other node.",
@@ -234,14 +255,6 @@ static void advise_wait_for_all(const struct outage_analysis *analysis, struct a
 				   "fences the other. Set wait_for_all: 1 in corosync.conf, or stop the "
 				   "cluster and run:",
 				   "pcs quorum update wait_for_all=1", CIB_WAIT_FOR_ALL));
-}
-
-static struct outage_advice advise_third_vote(void)
-{
-	return text_only(
-		"With two_node, diskless sbd counts a lone node as without quorum and resets it. Replace "
-		"two_node with a quorum device whose sync_timeout does not exceed SBD_WATCHDOG_TIMEOUT, add a "
-		"third node, or give sbd a shared disk.");
 }
 
 static void advise_fence_race(struct outage_analysis *analysis, struct advice_list *candidates)
@@ -332,16 +345,17 @@ static const char *confirm(struct outage_analysis *analysis, uint32_t nodes)
 	return text;
 }
 
-static struct outage_advice advise_one_back(struct outage_analysis *analysis, uint32_t node)
+static struct outage_advice advise_one_back(struct outage_analysis *analysis, const struct outage_finding *finding,
+					    uint32_t node)
 {
 	static const char *const to_quorum[] = {[LONE_WAITS] = "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
 						[LONE_QUORATE] = "",
 						[LONE_ASKS_DEVICE] = "",
 						[LONE_INQUORATE] = "corosync-quorumtool -e 1"};
 	uint32_t others = ((1u << analysis->outcome->node_count) - 1) & ~(1u << node);
-	const char *command = to_quorum[analysis->outcome->lone_node];
+	const char *command = finding->lacks_quorum ? to_quorum[analysis->outcome->lone_node] : "";
 
-	if (analysis->outcome->node_count > 2)
+	if (analysis->outcome->node_count > 2 && finding->lacks_quorum)
 		return text_only(analysis_format(
 			analysis,
 			"One node out of %u has no quorum, so it starts nothing. Start more than half of the nodes.",
@@ -353,10 +367,14 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, ui
 		return suggest("Start the other node too, or ask Pacemaker why it does not start the resource:",
 			       "crm_resource --why", NULL);
 	return manual_recovery(
-		analysis_format(analysis,
-				"A node that boots alone cannot know whether the other is running, so it waits. "
-				"Start the other node too. Only if you are sure that it is off, run this on %s:",
-				analysis->nodes[node]),
+		analysis_format(
+			analysis,
+			analysis->outcome->node_count == 2
+				? "A node that boots alone cannot know whether the other is running, so it waits. "
+				  "Start the other node too. Only if you are sure that it is off, run this on %s:"
+				: "A node that boots alone cannot know whether the others are running, so it waits. "
+				  "Start them too. Only if you are sure that they are off, run this on %s:",
+			analysis->nodes[node]),
 		command);
 }
 
@@ -420,14 +438,19 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 				       "crm_resource --cleanup");
 	if (!hangs && primitive != NULL && reaches_threshold(cib, primitive, event->times))
 		return manual_recovery(
-			"It has failed too often on the nodes that may run it. After fixing the cause, run:",
+			analysis_format(
+				analysis,
+				"It has failed too often on one node (migration-threshold), and no other node "
+				"took over. %s After fixing the cause, run:",
+				service->confinement ? service->confinement : "votesim does not know why."),
 			"crm_resource --cleanup");
 	if (!hangs || was_fenced(analysis, finding, UINT32_MAX))
 		return advise_placement(analysis, finding);
 	if (!analysis->outcome->fences)
-		return suggest("A resource that fails to stop is not started elsewhere. With fencing, Pacemaker "
-			       "would fence the node instead. Without fencing, stop the resource manually, then run:",
-			       "crm_resource --cleanup", "fencing");
+		return suggest("A resource that fails to stop is not started elsewhere, until you stop it manually "
+			       "and run crm_resource --cleanup. Configure fencing, so that Pacemaker fences the "
+			       "node instead. Choose one of the available fence agents:",
+			       "pcs stonith list", "fencing");
 	return suggest("A resource that fails to stop is not started elsewhere, and no device has fenced the node. "
 		       "Stop the resource manually, then run:",
 		       "crm_resource --cleanup", NULL);
@@ -530,15 +553,9 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 	if (event->kind == OUTAGE_ONE_BACK)
 		return analysis->outcome->node_count > 2 && starts_anything(analysis, finding)
 			       ? advise_placement(analysis, finding)
-			       : advise_one_back(analysis, event->node);
+			       : advise_one_back(analysis, finding, event->node);
 	if (finding->lacks_quorum)
-		return text_only(
-			"Too few nodes remain for quorum, so they start nothing. Start more than half of the nodes.");
-	if (analysis->outcome->needs_both_nodes && !has_note(analysis, "no-quorum-policy") &&
-	    (event->kind == OUTAGE_CRASH || outage_is_split(event->kind)))
-		return text_only(
-			"One node of two has no quorum, so it stops its resources and fences nobody. Add a quorum "
-			"device, or set two_node: 1 in corosync.conf, which needs working fencing.");
+		return text_only(describe_missing_quorum(analysis, finding));
 	if (is_held_back(analysis) && !finding->unavoidable)
 		return text_only("Pacemaker is configured to leave resources alone: see \"Temporary states\". Until "
 				 "these are lifted, recovery is manual.");
@@ -590,17 +607,20 @@ static void advise_ordering(struct outage_analysis *analysis, const struct outag
 					   analysis_format(analysis, "one-way %s", cib->notes[i].id))));
 }
 
-static bool has_utilization(const struct outage_analysis *analysis, const struct outage_finding *finding)
+bool outage_group_has_utilization(const struct outage_analysis *analysis, const struct outage_group *group)
 {
-	for (uint32_t group = 0; group < analysis->group_count; group++)
-		for (uint32_t i = 0; finding->groups[group] && i < analysis->groups[group].count; i++) {
-			const struct cib_element *service = cib_by_id(
-				analysis->outcome->cib.root,
-				analysis->outcome->services.services[analysis->groups[group].services[i]].id);
+	const struct cib *cib = &analysis->outcome->cib;
+	const struct cib_element *strategy = cib_property(cib, "placement-strategy");
 
-			if (service != NULL && cib_child(service, "utilization") != NULL)
-				return true;
-		}
+	if (strategy == NULL || strcmp(cib_get(strategy, "value"), "default") == 0)
+		return false;
+	for (uint32_t i = 0; i < group->count; i++) {
+		const struct cib_element *service =
+			cib_by_id(cib->root, analysis->outcome->services.services[group->services[i]].id);
+
+		if (service != NULL && cib_child(service, "utilization") != NULL)
+			return true;
+	}
 	return false;
 }
 
@@ -608,10 +628,12 @@ static bool has_utilization(const struct outage_analysis *analysis, const struct
 static void advise_capacity(const struct outage_analysis *analysis, const struct outage_finding *finding,
 			    struct advice_list *candidates)
 {
-	const struct cib_element *strategy = cib_property(&analysis->outcome->cib, "placement-strategy");
+	bool needs_capacity = false;
 
-	if (!finding->unavoidable && strategy != NULL && strcmp(cib_get(strategy, "value"), "default") != 0 &&
-	    has_utilization(analysis, finding))
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		needs_capacity |=
+			finding->groups[group] && outage_group_has_utilization(analysis, &analysis->groups[group]);
+	if (!finding->unavoidable && !finding->lacks_quorum && needs_capacity)
 		add_advice(candidates,
 			   guess(suggest("The remaining nodes lack the capacity for all resources. Increase "
 					 "their capacity or run fewer resources; priority decides which are "
@@ -648,7 +670,7 @@ uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage
 
 	if (finding->by_watchdog &&
 	    (finding->problem == PROBLEM_FENCE_RACE || finding->problem == PROBLEM_STAYS_DOWN)) {
-		list[0] = advise_third_vote();
+		list[0] = text_only(describe_watchdog_reset(analysis, finding));
 		return 1;
 	}
 	switch (finding->problem) {
@@ -744,7 +766,11 @@ const char *describe_random_delay(struct outage_analysis *analysis)
 {
 	const struct outcome *outcome = analysis->outcome;
 
-	for (uint32_t node = 0; outcome->node_count == 2 && node < 2; node++)
+	if (outcome->node_count != 2 ||
+	    (outcome->pair_quorum != PAIR_TWO_NODE && !has_note(analysis, "no-quorum-policy")) ||
+	    has_note(analysis, "not-fenced"))
+		return NULL;
+	for (uint32_t node = 0; node < 2; node++)
 		for (const char *device = cib_fence_device(&outcome->cib, outcome->nodes[node]); device != NULL;
 		     device = cib_next_fence_device(&outcome->cib, device, outcome->nodes[node]))
 			if (has_random_delay(outcome, device))

@@ -37,6 +37,7 @@ struct impact_cell {
 	uint32_t all_down;              /* runs in which none of it had recovered by the next event */
 	uint32_t partly_down;           /* runs in which only part of it had */
 	uint32_t without_failover; /* runs in which it recovered only on the crashed node, which fencing rebooted */
+	bool awaits_fencing;       /* the group contains DLM, which blocks until the lost node is fenced */
 	uint32_t failbacks;        /* runs in which another node took over, and the rebooted node then took it back */
 	struct duration_range overlap;
 	uint32_t lasting_overlaps; /* runs in which the overlap persisted until the next event */
@@ -72,10 +73,10 @@ struct outage_finding {
 	uint64_t from_ns, until_ns;
 	bool persists;     /* until the next event */
 	bool unavoidable;  /* no setting fixes it: say, the survivors cannot know that the others are off */
-	bool lacks_quorum; /* PROBLEM_STAYS_DOWN: the survivors are inquorate */
+	bool lacks_quorum; /* PROBLEM_STAYS_DOWN: no survivor is quorate, and Pacemaker needs quorum */
 	bool loses_writes; /* PROBLEM_MULTIPLE_ACTIVE: both sides write, and one side's writes are lost */
 	bool retaliates;   /* during a split, a fenced node reboots and fences another */
-	bool by_watchdog;  /* diskless sbd has reset a lone two_node node */
+	bool by_watchdog;  /* sbd has reset the last node that was up */
 	const char *file;  /* path of the saved scenario, or NULL */
 	uint32_t advice;   /* index into advice_candidates(), or ADVICE_COMBINED */
 	enum advice_result trial;
@@ -147,6 +148,9 @@ uint32_t analysis_group_nodes(const struct outage_analysis *analysis, const stru
 uint64_t outage_event_end_ns(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event);
 bool outage_is_split(enum outage_kind kind);
 bool outage_group_has(const struct outage_group *group, uint32_t service);
+/* Whether the group needs capacity, and the placement strategy takes that into account. */
+bool outage_group_has_utilization(const struct outage_analysis *analysis, const struct outage_group *group);
+bool outage_group_has_dlm(const struct outage_analysis *analysis, const struct outage_group *group);
 /* The sort key of a row, which also identifies it. */
 uint32_t impact_row_key(const struct outage_failure *failure);
 /* Adds the effect of one event of one run to a cell. */

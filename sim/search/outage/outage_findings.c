@@ -100,14 +100,15 @@ static bool has_retaliation(const struct problem_check *check)
 	return false;
 }
 
-/* Has diskless sbd reset a node of two since the first failure? */
+/* Has diskless sbd reset one of two nodes that counts as without quorum, since the first failure? */
 static bool has_two_node_reset(const struct outage_analysis *analysis, const struct problem_check *check)
 {
 	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
 		const struct outcome_power_off *down = &check->run->power_offs[i];
 
 		if (down->fenced && down->by == OUTAGE_NONE && down->from_ns < check->until_ns)
-			return cib_find_note(&analysis->outcome->cib, CIB_NOTE_SBD_TWO_NODE) != NULL;
+			return cib_find_note(&analysis->outcome->cib, CIB_NOTE_SBD_TWO_NODE) != NULL ||
+			       (analysis->outcome->node_count == 2 && check->found->lacks_quorum);
 	}
 	return false;
 }
@@ -131,6 +132,7 @@ static bool check_fence_race(const struct outage_analysis *analysis, const struc
 			check->found->until_ns = check->until_ns;
 		}
 		check->found->nodes = fenced;
+		check->found->by_watchdog = down->by == OUTAGE_NONE;
 		check->found->retaliates = has_retaliation(check);
 		check->found->persists = check->found->until_ns >= check->until_ns;
 		return true;
@@ -237,9 +239,12 @@ static uint32_t nodes_left(const struct outage_analysis *analysis, const struct 
  */
 static bool must_wait(const struct outage_analysis *analysis, const struct problem_check *check)
 {
-	check->found->lacks_quorum =
-		analysis->outcome->node_count > 2 && 2 * nodes_left(analysis, check) <= analysis->outcome->node_count;
-	if (check->found->lacks_quorum)
+	const struct outcome *outcome = analysis->outcome;
+
+	check->found->lacks_quorum = check->run->inquorate_events >> check->event & 1 &&
+				     cib_find_note(&outcome->cib, "no-quorum-policy") == NULL;
+	if (check->found->lacks_quorum && outcome->node_count > 2 &&
+	    2 * nodes_left(analysis, check) <= outcome->node_count)
 		return true;
 	for (uint32_t i = 0; i <= check->event; i++)
 		if (check->sequence->events[i].kind == OUTAGE_ONE_BACK ||
@@ -410,7 +415,7 @@ static void check_event(struct outage_analysis *analysis, enum outage_problem pr
 		.problem = problem, .groups = groups, .sequence = sequence, .run = run, .event = event};
 	if (!check_problem(analysis, problem, &check))
 		return;
-	found->by_watchdog = has_two_node_reset(analysis, &check);
+	found->by_watchdog |= has_two_node_reset(analysis, &check);
 	same = find_duplicate(analysis, current, found);
 	if (same != NULL && problem == PROBLEM_STALE_DATA)
 		same->loses_writes = true;

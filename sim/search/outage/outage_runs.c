@@ -69,12 +69,27 @@ static bool can_fence(const struct cib *cib)
 	return is_any;
 }
 
-static bool needs_both_nodes(const struct vq_config *config)
+static enum pair_quorum pair_quorum_of(const struct vq_config *config)
 {
-	return config->node_count == 2 && config->nodes[0].votes == config->nodes[1].votes &&
-	       !(config->given & VQ_KEY_TWO_NODE && config->two_node) &&
-	       !(config->given & VQ_KEY_AUTO_TIE_BREAKER && config->auto_tie_breaker) &&
-	       !(config->device_model && *config->device_model);
+	if (config->device_model && *config->device_model)
+		return PAIR_DEVICE;
+	if (config->given & VQ_KEY_TWO_NODE && config->two_node)
+		return PAIR_TWO_NODE;
+	if (config->node_count == 2 && config->nodes[0].votes != config->nodes[1].votes)
+		return PAIR_UNEQUAL_VOTES;
+	return config->given & VQ_KEY_AUTO_TIE_BREAKER && config->auto_tie_breaker ? PAIR_TIE_BREAKER
+										   : PAIR_NEEDS_BOTH;
+}
+
+static uint32_t surplus_votes_of(const struct vq_config *config)
+{
+	uint64_t votes = 0;
+
+	if (config->node_count == 0 || pair_quorum_of(config) == PAIR_DEVICE)
+		return 0;
+	for (uint32_t i = 0; i < config->node_count; i++)
+		votes += config->nodes[i].votes;
+	return config->expected_votes > votes ? config->expected_votes - (uint32_t)votes : 0;
 }
 
 static enum lone_node lone_node_of(const struct vq_config *config)
@@ -160,7 +175,8 @@ static void prepare(void *ctx)
 	cib_rewrite(reading, &outcome->cib, nodes, cluster->node_count);
 	cib_note_sbd_quorum(reading, &outcome->cib, cluster->nodes[0].config);
 	outcome->lone_node = waits ? LONE_WAITS : lone_node_of(cluster->nodes[0].config);
-	outcome->needs_both_nodes = needs_both_nodes(cluster->nodes[0].config);
+	outcome->pair_quorum = pair_quorum_of(cluster->nodes[0].config);
+	outcome->surplus_votes = surplus_votes_of(cluster->nodes[0].config);
 	outcome->is_brief = setup->plan->is_brief && cib_has_temporary_state(&outcome->cib);
 	if (resumes)
 		cib_clear_temporary_state(&outcome->cib);

@@ -271,7 +271,7 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 		text = analysis_format(analysis, "%s%sdown %s", text, *text ? ", " : "",
 				       describe_seconds(analysis, cell->downtime.min_ns, cell->downtime.max_ns));
 	if (*text == '\0')
-		return "unaffected";
+		return cell->awaits_fencing ? "blocked until fencing succeeds" : "unaffected";
 	if (cell->downtime.count && cell->to != cell->from && (cell->to & (cell->to - 1)) == 0 && cell->to)
 		text = analysis_format(analysis, "%s, then on %s", text, describe_nodes(analysis, cell->to, "or"));
 	return text;
@@ -443,6 +443,22 @@ static uint32_t count_fencings(const struct outage_analysis *analysis, const str
 	return count;
 }
 
+static const char *describe_resets(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outcome_run *run = &analysis->outcome->sequences[finding->sequence].runs[finding->run];
+	uint32_t by_device = 0;
+	const char *text;
+
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].by != OUTAGE_NONE && run->power_offs[i].from_ns < finding->from_ns)
+			by_device |= finding->nodes & 1u << run->power_offs[i].node;
+	text = analysis_format(analysis, "sbd resets %s",
+			       describe_nodes(analysis, finding->nodes & ~by_device, "and"));
+	return by_device == 0 ? text
+			      : analysis_format(analysis, "fencing takes down %s, %s",
+						describe_nodes(analysis, by_device, "and"), text);
+}
+
 const char *describe_problem(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	bool many;
@@ -456,9 +472,9 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 				       finding->loses_writes ? ", and the writes of one of them are lost" : "");
 	case PROBLEM_FENCE_RACE:
 		if (finding->by_watchdog)
-			return analysis_format(analysis, "sbd resets %s, and nothing runs %s", nodes,
-					       finding->persists ? "until the network heals"
-								 : how_long(analysis, finding));
+			return analysis_format(
+				analysis, "%s, and nothing runs %s", describe_resets(analysis, finding),
+				finding->persists ? "until the network heals" : how_long(analysis, finding));
 		if (finding->retaliates)
 			return analysis_format(
 				analysis,

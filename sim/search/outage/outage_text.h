@@ -65,5 +65,9 @@ const char *describe_trial(struct outage_analysis *analysis, const struct outage
 
 /* A note that a random fencing delay decides which node survives a split; NULL if there is no such delay. */
 const char *describe_random_delay(struct outage_analysis *analysis);
+/* Sentences on why the nodes that remain after the finding's event have no quorum, and on the remedy. */
+const char *describe_missing_quorum(struct outage_analysis *analysis, const struct outage_finding *finding);
+/* The same for nodes that sbd has reset. */
+const char *describe_watchdog_reset(struct outage_analysis *analysis, const struct outage_finding *finding);
 
 #endif

@@ -89,7 +89,8 @@ struct outcome_run {
 	bool not_executed;        /* the error lies with votesim or the host, not with the cluster */
 	const char *conf_warning; /* a complaint of corosync or corosync-qdevice about corosync.conf, or NULL */
 	uint64_t end_ns;
-	uint64_t *event_ns; /* when each event of the sequence occurred */
+	uint64_t *event_ns;        /* when each event of the sequence occurred */
+	uint32_t inquorate_events; /* bit 1u << event: at its end, no node had quorum */
 	uint32_t placement_count, downtime_count, overlap_count, stale_count, power_off_count;
 	struct outcome_placement *placements; /* each list is sorted by from_ns */
 	struct outcome_downtime *downtimes;   /* from the first event on */
@@ -117,6 +118,14 @@ enum lone_node {                   /* the quorum of one of two nodes that boots 
 		 LONE_INQUORATE,
 };
 
+enum pair_quorum {                /* which of two nodes keeps quorum when it loses the other */
+		   PAIR_TWO_NODE, /* either, even both at once */
+		   PAIR_DEVICE,
+		   PAIR_TIE_BREAKER,
+		   PAIR_UNEQUAL_VOTES,
+		   PAIR_NEEDS_BOTH,
+};
+
 struct outcome {
 	const char *conf_path, *cib_path;
 	uint32_t node_count;
@@ -125,7 +134,8 @@ struct outcome {
 	struct cib_services services;        /* those with the same `together` form one group of the report */
 	bool fences;                         /* fencing is enabled and a device is configured */
 	enum lone_node lone_node;
-	bool needs_both_nodes; /* there are two, and neither has quorum alone */
+	enum pair_quorum pair_quorum; /* only for two nodes */
+	uint32_t surplus_votes;       /* by which expected_votes exceeds the votes of the nodes; 0 with a device */
 	uint32_t sequence_count;
 	struct outcome_sequence *sequences; /* single failures first, then pairs */
 	uint32_t omitted;                   /* sequences omitted to save time */

@@ -23,6 +23,7 @@ struct service_record {
 	uint32_t down[OUTAGE_NODES_MAX];
 	uint32_t fenced_by[OUTAGE_NODES_MAX]; /* 1 + the node that requested the pending fencing */
 	bool is_fenced[OUTAGE_NODES_MAX];
+	uint32_t quorate; /* node mask */
 	bool has_begun, has_ended;
 	uint32_t event; /* the latest */
 	uint64_t now_ns;
@@ -305,6 +306,16 @@ static void observe_copies(struct service_record *record, const struct world_vie
 	}
 }
 
+static void observe_quorum(struct service_record *record, const struct observation *seen)
+{
+	if (seen->kind == OBSERVE_PRIMARY && seen->number)
+		record->quorate |= 1u << seen->node;
+	else if (seen->kind == OBSERVE_PRIMARY || seen->kind == OBSERVE_NODE_DOWN)
+		record->quorate &= ~(1u << seen->node);
+	record->run->inquorate_events &= ~(1u << record->event);
+	record->run->inquorate_events |= record->quorate ? 0 : 1u << record->event;
+}
+
 static void observe_services(void *ctx, const struct world_view *view, const struct observation *seen)
 {
 	struct service_record *record = ctx;
@@ -313,6 +324,7 @@ static void observe_services(void *ctx, const struct world_view *view, const str
 		return;
 	record->now_ns = seen->time_ns;
 	observe_copies(record, view, seen);
+	observe_quorum(record, seen);
 	switch (seen->kind) {
 	case OBSERVE_STEP_BEGIN:
 		observe_step(record, seen->step);
