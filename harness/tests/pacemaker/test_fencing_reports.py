@@ -102,6 +102,12 @@ def test_the_reason_for_a_missing_quorum_is_named(tools, conf_text, count, name,
 
 
 @in_full
+def test_nodes_that_fence_themselves_need_quorum_not_a_delay(tools):
+    output = sequence(tools, conf(""), cib({"no-quorum-policy": "suicide"}, boards()), "split")
+    assert "lose quorum and fence themselves" in output and "advice One node of two has no quorum" in output, output
+
+
+@in_full
 def test_nodes_that_sbd_resets_do_not_fence_each_other(tools):
     output = sequence(tools, conf("", (1, 2, 3, 4)), cib({"stonith-watchdog-timeout": "12"}, ids=(1, 2, 3, 4)), "split")
     assert "sbd resets north, south, east and west" in output and "Neither partition" in output and "delay" not in output, output

@@ -702,6 +702,27 @@ static void pairs_of_failures_have_findings(void **unused)
 	analysis_free(&analysis);
 }
 
+static bool json_has_reset(const struct outcome *outcome)
+{
+	struct outage_analysis analysis;
+	char *text;
+	size_t size;
+	FILE *file = open_memstream(&text, &size);
+	const char *reset;
+	bool has_node;
+
+	assert_non_null(file);
+	analysis_make(&analysis, outcome);
+	services_json(&analysis, NULL, NULL, file);
+	assert_int_equal(fclose(file), 0);
+	reset = strstr(text, "\"reset\"");
+	assert_non_null(reset);
+	has_node = memchr(reset, '.', strcspn(reset, "]")) != NULL; /* the nodes are named by address */
+	free(text);
+	analysis_free(&analysis);
+	return has_node;
+}
+
 static void a_watchdog_reset_is_not_called_fencing(void **unused)
 {
 	static const struct outage_event cut = {OUTAGE_ISOLATE, ALFA, OUTAGE_NONE, 0, 0};
@@ -717,7 +738,9 @@ static void a_watchdog_reset_is_not_called_fencing(void **unused)
 
 	(void)unused;
 	assert_true(report_has(&outcome, "10.0.0.1 is reset by the watchdog"));
+	assert_true(json_has_reset(&outcome));
 	off.by = BRAVO;
+	assert_false(json_has_reset(&outcome));
 	assert_true(report_has(&outcome, "10.0.0.1 is fenced"));
 }
 
@@ -764,6 +787,19 @@ static void a_random_delay_matters_only_in_a_race(void **unused)
 	outcome.pair_quorum = PAIR_NEEDS_BOTH;
 	assert_false(report_has(&outcome, "Either node may survive"));
 	arena_free(reading.arena.blocks);
+}
+
+static void surplus_votes_are_named_if_nothing_starts(void **unused)
+{
+	static const struct outage_event crashes = {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0};
+	struct outcome_run run = {.end_ns = S(200), .event_ns = minute_ns};
+	struct outcome_sequence input = {"crash-1", 1, &crashes, "", 1, &run, OUTAGE_NONE};
+	struct outcome outcome = outcome_of_three(&input, 1);
+
+	(void)unused;
+	assert_false(report_has(&outcome, "expected_votes"));
+	outcome.surplus_votes = 3;
+	assert_true(report_has(&outcome, "before any failure. Remove expected_votes"));
 }
 
 static void a_fixable_finding_is_the_headline(void **unused)
@@ -997,6 +1033,7 @@ int main(void)
 		cmocka_unit_test(a_watchdog_reset_is_not_called_fencing),
 		cmocka_unit_test(dlm_blocks_until_fencing),
 		cmocka_unit_test(a_random_delay_matters_only_in_a_race),
+		cmocka_unit_test(surplus_votes_are_named_if_nothing_starts),
 		cmocka_unit_test(a_fixable_finding_is_the_headline),
 		cmocka_unit_test(a_fence_loop_is_a_finding),
 		cmocka_unit_test(clone_restarts_are_reported),

@@ -84,6 +84,8 @@ static bool add_never_started(struct summary_lines *lines)
 	if (analysis->group_count != 0)
 		text = analysis_format(analysis, "NOT RUNNING: %s %s down before any failure.",
 				       describe_idle(analysis), analysis->idle.count > 1 ? "are" : "is");
+	else
+		text = append_surplus_votes(analysis, text);
 	add_line(lines, true, append_reason(analysis, text, &analysis->idle, true));
 	return true;
 }

@@ -673,6 +673,10 @@ uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage
 		list[0] = text_only(describe_watchdog_reset(analysis, finding));
 		return 1;
 	}
+	if (finding->by_itself) {
+		list[0] = text_only(describe_missing_quorum(analysis, finding));
+		return 1;
+	}
 	switch (finding->problem) {
 	case PROBLEM_MULTIPLE_ACTIVE:
 		advise_multiple_active(analysis, &candidates);

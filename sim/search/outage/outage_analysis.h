@@ -77,6 +77,7 @@ struct outage_finding {
 	bool loses_writes; /* PROBLEM_MULTIPLE_ACTIVE: both sides write, and one side's writes are lost */
 	bool retaliates;   /* during a split, a fenced node reboots and fences another */
 	bool by_watchdog;  /* sbd has reset the last node that was up */
+	bool by_itself;    /* the last node that was up fenced itself for lack of quorum */
 	const char *file;  /* path of the saved scenario, or NULL */
 	uint32_t advice;   /* index into advice_candidates(), or ADVICE_COMBINED */
 	enum advice_result trial;

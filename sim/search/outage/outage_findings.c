@@ -113,6 +113,12 @@ static bool has_two_node_reset(const struct outage_analysis *analysis, const str
 	return false;
 }
 
+static bool is_inquorate_split(const struct problem_check *check)
+{
+	return outage_is_split(check->sequence->events[check->event].kind) &&
+	       check->run->inquorate_events >> check->event & 1;
+}
+
 static bool check_fence_race(const struct outage_analysis *analysis, const struct problem_check *check)
 {
 	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
@@ -133,6 +139,7 @@ static bool check_fence_race(const struct outage_analysis *analysis, const struc
 		}
 		check->found->nodes = fenced;
 		check->found->by_watchdog = down->by == OUTAGE_NONE;
+		check->found->by_itself = down->by == down->node && is_inquorate_split(check);
 		check->found->retaliates = has_retaliation(check);
 		check->found->persists = check->found->until_ns >= check->until_ns;
 		return true;

@@ -475,6 +475,8 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 			return analysis_format(
 				analysis, "%s, and nothing runs %s", describe_resets(analysis, finding),
 				finding->persists ? "until the network heals" : how_long(analysis, finding));
+		if (finding->by_itself)
+			return analysis_format(analysis, "%s lose quorum and fence themselves", nodes);
 		if (finding->retaliates)
 			return analysis_format(
 				analysis,

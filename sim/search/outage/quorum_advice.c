@@ -6,7 +6,8 @@ static const char *describe_pair(enum pair_quorum rule)
 {
 	switch (rule) {
 	case PAIR_NEEDS_BOTH:
-		return "One node of two has no quorum, so it stops its resources and fences nobody. Add a quorum "
+		return "One node of two has no quorum, so it stops its resources and does not fence the other. Add a "
+		       "quorum "
 		       "device, or set two_node: 1 in corosync.conf, which needs working fencing.";
 	case PAIR_TIE_BREAKER:
 		return "With auto_tie_breaker, only one of the two nodes has quorum alone; when that one is lost, "
@@ -29,10 +30,17 @@ const char *describe_missing_quorum(struct outage_analysis *analysis, const stru
 	if (outcome->node_count == 2)
 		text = describe_pair(outcome->pair_quorum);
 	else if (outcome->sequences[finding->sequence].events[finding->event].kind == OUTAGE_EVEN_SPLIT)
-		text = "Neither partition has quorum, so neither starts or fences anything. Add a quorum device or "
+		text = "Neither partition has quorum, so neither takes over. Add a quorum device or "
 		       "another node at a third site. Without one, auto_tie_breaker: 1 lets one fixed half continue.";
 	else if (outcome->surplus_votes == 0 && !finding->unavoidable)
 		text = "Too few votes remain for quorum, so nothing is started. Check each node's quorum_votes.";
+	return append_surplus_votes(analysis, text);
+}
+
+const char *append_surplus_votes(struct outage_analysis *analysis, const char *text)
+{
+	const struct outcome *outcome = analysis->outcome;
+
 	if (outcome->surplus_votes == 0)
 		return text;
 	return analysis_format(analysis,
