@@ -491,7 +491,8 @@ void ring_clock_observe(const struct judge *judge)
 	case OBSERVE_RING:
 		note_leaves(judge);
 		(void)follow_reach(judge);
-		real_check_node(judge, seen->node)->has_new_ring = 1;
+		/* A daemon's first ring is reported only once its monitor has connected, so it may precede the change. */
+		real_check_node(judge, seen->node)->has_new_ring = judge_node(judge, seen->node)->rings > 1;
 		break;
 	case OBSERVE_NODE_UP:
 	case OBSERVE_SETTING:

@@ -30,6 +30,9 @@ PASSING = {
         "seed: 678539\ncluster: {nodes: 3}\nnetwork: {jitter: 200us}\ntotem: {transport: udpu, token: 1s}\n"
         "workload: {seed: 998744, messages: 8, clients: 8, calls: 0}\n"
         "steps: [start: {nodes: all, together: true}, stop: 3, reload: {nodes: [1, 2, 3]}]\n"),
+    "a peer crashes before a daemon's first ring is reported": (
+        "cluster: {nodes: 2}\ntotem: {transport: udpu, token: 600ms}\n"
+        "steps: [start: {nodes: all, together: true}, stop: 1, start: 1, {crash: {nodes: 2, packet: 1}, after: 0s}, wait: 2s]\n"),
     "retransmissions over a cut path do not end the run": (
         "cluster: {nodes: 3}\n" + KNET + ", token_coefficient: 100ms, cancel_token_hold_on_retransmit: yes, knet_mtu: 1500}\n"
         "workload: {seed: 536578, clients: 0, calls: 0, max_size: 200000}\n"
