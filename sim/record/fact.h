@@ -64,7 +64,7 @@ enum fact_kind {
 	FACT_SBD_RESET,
 	FACT_HA_LOCK_LOST, /* Proxmox VE's HA manager no longer feeds the watchdog */
 	FACT_WATCHDOG_EXPIRED,
-	FACT_PROXMOX, /* its file system has lost quorum */
+	FACT_PROXMOX, /* number: 1 or 0, as its file system has gained or lost quorum */
 	FACT_CPG_STUCK,
 	FACT_STATEMENT, /* only its detail matters */
 	FACT_SIGN,      /* likewise */

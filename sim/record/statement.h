@@ -58,6 +58,7 @@ enum status_field {
 /* Messages that are common in healthy clusters, or follow from any trouble: they count only beside others, or alone. */
 enum sign {
 	SIGN_NO_QUORUM = STATUS_END,
+	SIGN_HAS_QUORUM,
 	SIGN_NO_COROSYNC,
 	SIGN_START_FAILED,
 	SIGN_STANDBY,

@@ -272,6 +272,7 @@ static const struct symptom_pattern {
 	{FROM_PROXMOX, FACT_BACKUP, "starting new backup job", 0},
 	{FROM_PROXMOX, FACT_BACKUP, "guest-fsfreeze called", 0},
 	{FROM_PROXMOX, FACT_PROXMOX, "node lost quorum", 0},
+	{FROM_PROXMOX, FACT_PROXMOX, "node has quorum", SIGN_HAS_QUORUM},
 	{FROM_PROXMOX, FACT_CPG_STUCK, "cpg_send_message retry", 0},
 	{FROM_PROXMOX, FACT_CPG_STUCK, "cpg_join retry", 0},
 	{FROM_PROXMOX | FROM_TOOL, FACT_SIGN, "error: no quorum!", SIGN_NO_QUORUM},
@@ -394,6 +395,7 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 		if (match.fact.kind == FACT_NIC_DOWN && is_other_interface(text))
 			return;
 		*fact = match.fact;
+		fact->number |= fact->detail == SIGN_HAS_QUORUM;
 		fact->name = match.name.text ? record_printable(record, match.name.text, match.name.size) : NULL;
 		fact->place = match.place.text ? record_printable(record, match.place.text, match.place.size) : NULL;
 		return;

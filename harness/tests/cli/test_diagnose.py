@@ -79,7 +79,13 @@ BACK_AND_FENCED = [*LOSES_3, (18, PLANS.format(3)), *GETS_3, *later(30, LOSES_3)
                    (60, "pacemaker-controld[92]: notice: Peer db3 was terminated (reboot) by db1: OK")]
 
 STOPS_2 = [(5, "[CFG   ] Node 2 was shut down by sysadmin"), *ring(5, "1.d", "1 3", " left: 2")]
+STOPS_3 = [(6, "[CFG   ] Node 3 was shut down by sysadmin"), *ring(6, "1.11", "1", " left: 3"), (6, NO_QUORUM)]
+LOST_QUORUM, HAS_QUORUM = (f"pmxcfs[5]: [status] notice: node {change} quorum" for change in ("lost", "has"))
 CASES = {
+    "two stops in one ring": (log("db1", *ring(5, "1.d", "1 4 5", " left: 2 3")), [("clean-stop", [2, 3], "likely")]),
+    "two stops within a second": (log("db1", *STOPS_2, *STOPS_3), [("clean-stop", [2, 3], "certain")]),
+    "two stops a minute apart": (log("db1", *STOPS_2, *later(60, STOPS_3)), [("clean-stop", [2], "certain"), ("clean-stop", [3], "certain")]),
+    "pmxcfs waits for quorum at boot": (log("db1", (1, NO_COROSYNC), (7, HAS_QUORUM)), []),
     "an MTU probe to a stopped node": (log("db1", *STOPS_2, (8, MTU)), [("clean-stop", [2], "certain")]),
     "an MTU probe to a node that is back": (log("db1", *STOPS_2, up(7, 2), (8, MTU)), [("clean-stop", [2], "certain"), ("mtu", [2], "likely")]),
     "qdevice hangs up": (log("db1", (1, "corosync-qdevice[9]: Unhandled error when reading from server. Disconnecting from server")),
@@ -678,6 +684,14 @@ def test_unreadable_input_is_one_error(program, tmp_path, content, message):
     done = votesim(program, "diagnose", "--report", "out", "x", cwd=tmp_path)
     assert (done.returncode, done.stdout, done.stderr.count("\n")) == (2, "", 1) and done.stderr.startswith(message)
     assert not (tmp_path / "out").exists()
+
+
+def test_a_reset_is_not_blamed_on_a_quorum_loss_that_has_ended(program: str, tmp_path: Path) -> None:
+    expired = (70, "watchdog-mux[7]: client watchdog expired - disable watchdog updates")
+    for lines, is_blamed in ([(10, LOST_QUORUM), expired], True), ([(10, LOST_QUORUM), (15, HAS_QUORUM), expired], False):
+        printed = json.dumps(pasted(program, tmp_path, log("db1", *lines)))
+        assert ("because it had lost quorum" in printed) == is_blamed
+    assert "Quorum returned 5 s later." in json.dumps(pasted(program, tmp_path, log("db1", (10, LOST_QUORUM), (15, HAS_QUORUM))))
 
 
 def test_what_is_left_out_is_said(program, tmp_path):

@@ -756,6 +756,7 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 				   fencing == FACT_FENCED && first_of(departure, KIND(FACT_FENCED), NULL,
 								      departure->begin_ms, incident->end_ms));
 	}
+	incident->is_plain_stop = incident->cause == CAUSE_CLEAN_STOP && departure->is_clean && fencing == FACT_NONE;
 	if (incident->cause == CAUSE_UNKNOWN || incident->cause == CAUSE_NETWORK)
 		note_dead_link(departure, incident, node);
 	add_outcome(departure, incident, node, fencing);

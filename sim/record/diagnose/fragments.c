@@ -3,6 +3,7 @@
 #include "sim/record/statement.h"
 
 #define AROUND_MS (2 * MINUTE_MS)
+#define KINDS_QUORUM (KIND(FACT_PROXMOX) | KIND(FACT_QUORATE))
 #define WHOLE_JOURNAL "The whole journal of each node, from two minutes before, would show the cause."
 
 /* Its own corosync has ended, which its other programs log as a loss of quorum and of all peers. */
@@ -26,6 +27,34 @@ static struct incident *open_fragment(struct diagnosis *diagnosis, struct log_ev
 	return incident;
 }
 
+static struct log_event *find_quorum_gain(const struct log_timeline *timeline, const struct log_event *after)
+{
+	const struct event_query later = {KINDS_QUORUM, after->node, after->ms, NO_TIME};
+
+	EACH_EVENT(timeline, change, later)
+	if (change > after && change->fact->number)
+		return change;
+	return NULL;
+}
+
+static void explain_quorum_loss(struct diagnosis *diagnosis, struct log_event *loss)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct log_event *gain = find_quorum_gain(timeline, loss);
+	struct incident *incident =
+		open_fragment(diagnosis, loss, CAUSE_UNKNOWN, timeline_label(timeline, loss->node), "lost quorum");
+
+	if (!gain)
+		return;
+	incident_cite(incident, gain);
+	incident->end_ms = gain->ms;
+	if (timeline->lacks_times)
+		incident_note(diagnosis, &incident->effects, "Quorum returned later.");
+	else
+		incident_note(diagnosis, &incident->effects, "Quorum returned %s later.",
+			      timeline_duration(timeline, gain->ms - loss->ms));
+}
+
 static void find_lost_members(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -33,8 +62,7 @@ static void find_lost_members(struct diagnosis *diagnosis)
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		struct log_event *event = &timeline->events[i];
 		const struct fact *fact = event->fact;
-		const char *who = timeline_label(timeline, event->node);
-		bool is_quorum_loss = fact->kind == FACT_PROXMOX || (fact->kind == FACT_QUORATE && !fact->number);
+		bool is_quorum_loss = KIND(fact->kind) & KINDS_QUORUM && !fact->number;
 
 		if (event->is_explained ||
 		    !(is_quorum_loss || fact->kind == FACT_PEER_LOST || fact->kind == FACT_FAILED) ||
@@ -42,16 +70,16 @@ static void find_lost_members(struct diagnosis *diagnosis)
 		    has_ended(timeline, event))
 			continue;
 		if (is_quorum_loss)
-			open_fragment(diagnosis, event, CAUSE_UNKNOWN, who, "lost quorum");
+			explain_quorum_loss(diagnosis, event);
 		else if (fact->kind == FACT_PEER_LOST)
 			open_fragment(diagnosis, event, CAUSE_UNKNOWN, fact->name, "left the cluster");
 		else if (fact->list.count)
 			open_fragment(diagnosis, event, CAUSE_UNKNOWN, timeline_labels(timeline, &fact->list),
 				      "stopped answering");
-		timeline_explain(timeline,
-				 (struct event_query){is_quorum_loss ? KIND(FACT_PROXMOX) | KIND(FACT_QUORATE)
-								     : KIND(FACT_PEER_LOST) | KIND(FACT_FAILED),
-						      NULL, event->ms, event->ms + 5 * SECOND_MS});
+		timeline_explain(
+			timeline,
+			(struct event_query){is_quorum_loss ? KINDS_QUORUM : KIND(FACT_PEER_LOST) | KIND(FACT_FAILED),
+					     NULL, event->ms, event->ms + 5 * SECOND_MS});
 	}
 }
 
@@ -63,7 +91,7 @@ static const char *describe_lasting_sign(const struct log_timeline *timeline, co
 	const struct event_query stop = {KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN), event->node,
 					 event->ms - AROUND_MS, event->ms + SECOND_MS};
 
-	if (timeline_first(timeline, later) || timeline_first(timeline, stop))
+	if (timeline_first(timeline, later) || timeline_first(timeline, stop) || find_quorum_gain(timeline, event))
 		return NULL;
 	switch (event->fact->detail) {
 	case SIGN_NO_QUORUM:

@@ -188,6 +188,7 @@ static void sort_incidents(struct diagnosis *diagnosis)
 	for (uint32_t i = 0; i < count; i++)
 		sorted[i] = all[i].incident;
 	join_congestion(diagnosis, sorted, count);
+	join_clean_stops(diagnosis, sorted, count);
 	join_related(diagnosis, sorted, count);
 	for (uint32_t i = 0; i < count; i++)
 		if (sorted[i])

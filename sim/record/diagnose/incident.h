@@ -58,6 +58,7 @@ struct incident {
 	bool cost_quorum;    /* of the nodes that remained */
 	uint32_t remaining;  /* with that: how many they are */
 	bool is_statement;   /* it rests on one message, which states the problem */
+	bool is_plain_stop;  /* a clean stop without fencing; its last effect is the node's absence */
 	bool names_sbd_disk; /* in its summary */
 	const char *summary; /* one sentence: who, what and why */
 	const char *doubt;   /* what else it can have been, and which log would settle it; NULL: nothing */
@@ -110,6 +111,8 @@ void find_fragments(struct diagnosis *diagnosis);       /* fragments.c */
 
 /* congestion.c. all: in order of time; those that become part of another are set to NULL. */
 void join_congestion(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
+/* clean_stops.c: likewise. */
+void join_clean_stops(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
 /* related.c: likewise, and skips those that are NULL. */
 void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
 
