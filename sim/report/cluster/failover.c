@@ -38,17 +38,15 @@ static char *format_pause(uint64_t ns)
 char *failover_time(const struct page *page, enum fault fault, bool alone)
 {
 	const struct fault_told *times = &(alone ? page->faults.alone : page->faults.served)[fault];
+	const char *stall = fault == FAULT_SPLIT ? "until it heals" : "until it returns";
 	char *pause, *text;
 
-	if (times->who == WHO_NOBODY)
-		return text_format(fault == FAULT_SPLIT ? "until it heals" : "until it returns");
-	if (times->who == WHO_DEPENDS && times->until_on.most_ns < AT_ONCE_NS)
-		return text_format("depends on which");
-	pause = format_pause(times->until_on.most_ns);
-	text = text_format("%s%s", pause,
-			   times->who == WHO_BOTH_PARTS ? ", then SPLIT BRAIN"
-			   : times->who == WHO_DEPENDS  ? ", or longer"
-							: "");
+	if (!times->until_any.count)
+		return text_format("%s", stall);
+	pause = format_pause(times->until_any.most_ns);
+	text = times->can_stall
+		       ? text_format("%s, or %s", pause, stall)
+		       : text_format("%s%s", pause, times->who == WHO_BOTH_PARTS ? ", then SPLIT BRAIN" : "");
 	free(pause);
 	return text;
 }

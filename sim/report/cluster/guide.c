@@ -44,6 +44,31 @@ char *guide_before_device(const struct page *page)
 	return text_close(&stream);
 }
 
+char *guide_remaining_votes(const struct page *page, const char *status_command)
+{
+	if (words_one_vote_each(page) && !page->served)
+		return NULL;
+	return text_format(" with the \"Total votes\" that %s shows%s", status_command,
+			   classes_has_voteless(&page->classes) ? ", which must be at least one" : "");
+}
+
+char *guide_expected_device(const struct page *page)
+{
+	const struct page_settings *settings = &page->settings;
+	const char *plural = settings->device_votes == 1 ? "" : "s";
+
+	if (!settings->device_votes)
+		return text_format("%s", "");
+	if (settings->flags & VQ_INFO_WAIT_FOR_ALL || settings->device_votes + 1 >= settings->total_votes)
+		return text_format(
+			" corosync keeps expecting the device's vote%s, so this works only if the device votes.",
+			plural);
+	return text_format(
+		" corosync keeps expecting the device's vote%s, so this works only if the device votes, or the "
+		"remaining nodes have more than %u vote%s.",
+		plural, settings->device_votes, plural);
+}
+
 void guide_make(struct guide *guide, const struct page *page)
 {
 	memset(guide, 0, sizeof *guide);

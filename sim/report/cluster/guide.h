@@ -35,6 +35,10 @@ struct guide_row *guide_add(struct guide *guide, const char *id, const char *abo
 void guide_command(struct guide_row *row, char *command);
 /* "First remove ... . ", for what rules out a quorum device with ffsplit; "" if nothing does. */
 char *guide_before_device(const struct page *page);
+/* For a command that lowers expected votes: " with the ...", or NULL if its argument is the number of nodes. */
+char *guide_remaining_votes(const struct page *page, const char *status_command);
+/* " corosync keeps expecting ... .", for when that command does not help; "" if there is no device. */
+char *guide_expected_device(const struct page *page);
 void guide_proxmox(struct guide *guide, const struct page *page);
 void guide_pacemaker(struct guide *guide, const struct page *page);
 

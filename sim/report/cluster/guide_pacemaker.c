@@ -10,13 +10,19 @@
 static void add_lone_node(struct guide *guide, const struct page *page)
 {
 	struct guide_row *row;
+	char *votes, *device;
 
 	if (survive_count(&page->answer.survive) + 1 >= page->scenario->node_count)
 		return;
+	device = guide_expected_device(page);
+	votes = guide_remaining_votes(page, "corosync-quorumtool -s");
 	row = guide_add(guide, "alone", "only one node left",
-			text_format("To make it quorate alone, run this command on it. Do so only if the other "
-				    "nodes are definitely off; otherwise resources can run twice."));
-	guide_command(row, text_format("pcs quorum expected-votes 1"));
+			text_format("To make it quorate alone, run this command on it%s. Do so only if the other "
+				    "nodes are definitely off; otherwise resources can run twice.%s",
+				    votes ? votes : "", device));
+	guide_command(row, text_format("pcs quorum expected-votes %s", votes ? "VOTES" : "1"));
+	free(votes);
+	free(device);
 }
 
 static void add_device(struct guide *guide, const struct page *page)

@@ -45,8 +45,7 @@ static const char *who_loses(const struct cluster *cluster)
 /* Through a tie breaker, last_man_standing or its votes, the cluster outlives some losses of more than `spare`. */
 static bool may_spare_more(const struct cluster *cluster)
 {
-	return cluster->best > cluster->spare ||
-	       cluster->page->answer.survive.rows[SURVIVE_CRASH_WITH_TIME].best > cluster->spare;
+	return survive_best_count(&cluster->page->answer.survive) > cluster->spare;
 }
 
 /* ---- what happens ---- */
@@ -66,7 +65,7 @@ static char *lead_by_votes(const struct cluster *cluster)
 	else
 		text = text_format("Proxmox VE cluster with %u nodes: up to %u may be down, but it depends on their "
 				   "votes, and %s.",
-				   cluster->n, cluster->best,
+				   cluster->n, survive_best_count(&cluster->page->answer.survive),
 				   cluster->spare ? "fewer can be too many" : "ONE CAN BE TOO MANY");
 	free(voteless);
 	return text;
@@ -117,7 +116,8 @@ static void add_quorum(struct guide *guide, const struct cluster *cluster)
 		text = text_format("Requires %u of %u votes. The QDevice provides %u.", settings->quorum,
 				   settings->expected_votes, settings->device_votes);
 	else if (settings->flags & VQ_INFO_TWONODE)
-		text = text_format("Each node is quorate alone, because of two_node.");
+		text = text_format("Each node%s is quorate alone, because of two_node.",
+				   classes_has_voteless(&cluster->page->classes) ? " with a vote" : "");
 	else
 		text = text_format("Requires %u of the %u %s%s.%s", settings->quorum, settings->expected_votes,
 				   plain ? "nodes" : "votes",
@@ -185,9 +185,11 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 {
 	const struct conf *conf = cluster->page->scenario->conf;
-	const struct page_answer *cut_off = cluster->page->served ? &cluster->page->unserved : &cluster->page->answer;
+	bool has_remote_qnetd =
+		cluster->page->served && device_server_node(cluster->page->scenario) == SERVER_ON_NO_NODE;
+	const struct page_answer *cut_off = has_remote_qnetd ? &cluster->page->unserved : &cluster->page->answer;
 	uint32_t links = conf ? conf->link_count : 0;
-	/* It has most of the votes, or wins the tie. */
+	/* It has most of the votes, wins the tie, or runs qnetd. */
 	bool one_continues = cut_off->survive.rows[SURVIVE_CRASH_AT_ONCE].best + 1 == cluster->n;
 	const char *but = one_continues ? " but the one that is quorate alone" : "";
 
@@ -206,13 +208,13 @@ static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 				  "Each node has %u links. If they use different switches, the cluster is "
 				  "unaffected as long as one works. If all links fail%s, every node%s loses quorum, "
 				  "and those with HA guests reset themselves after a minute.",
-				  links, cluster->page->served ? " and the QDevice is cut off too" : "", but));
+				  links, has_remote_qnetd ? " and the QDevice is cut off too" : "", but));
 	else
 		guide_add(guide, "switch-fails", "switch failure",
 			  text_format("All nodes%s lose quorum at once%s. If this lasts about a minute, EVERY "
 				      "%snode with HA guests resets itself, even if it is healthy. A second link "
 				      "through another switch (ring1_addr) prevents this.",
-				      but, cluster->page->served ? " if the QDevice is behind the same switch" : "",
+				      but, has_remote_qnetd ? " if the QDevice is behind the same switch" : "",
 				      one_continues ? "other " : ""));
 }
 
@@ -262,9 +264,13 @@ static void add_updates(struct guide *guide, const struct cluster *cluster)
 	guide_command(row, text_format("pvecm status"));
 }
 
-static bool has_expected_votes(const struct cluster *cluster)
+/* Do starting nodes become quorate exactly if they have the votes that the running cluster needs? */
+static bool boots_by_votes(const struct cluster *cluster)
 {
-	return cluster->page->scenario->nodes[0].config->given & VQ_KEY_EXPECTED_VOTES;
+	const struct survive_row *boot = &cluster->page->answer.survive.rows[SURVIVE_RETURN];
+	uint32_t quorum = cluster->page->settings.quorum;
+
+	return boot->most_votes_lost < quorum && quorum <= boot->fewest_votes_kept;
 }
 
 static void add_power_cut(struct guide *guide, const struct cluster *cluster)
@@ -276,12 +282,13 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 	if (needed > n) {
 		text = text_format("No guest starts automatically, even when all nodes are back.");
 	} else if (cluster->page->served && device_server_node(cluster->page->scenario) != SERVER_ON_NO_NODE &&
-		   fewest < needed) {
+		   fewest < needed && cluster->page->classes.equal_votes &&
+		   !(cluster->page->settings.flags & VQ_INFO_WAIT_FOR_ALL) &&
+		   !(cluster->page->scenario->nodes[0].config->given & VQ_KEY_EXPECTED_VOTES)) {
 		text = text_format("Guests with \"start at boot\" wait for %u votes. The QDevice votes only once the "
 				   "node with qnetd is up.",
 				   cluster->page->settings.quorum);
-	} else if (fewest < needed && (cluster->page->settings.device_votes || has_expected_votes(cluster))) {
-		/* Starting nodes expect other votes than the running cluster does. */
+	} else if (fewest < needed && !boots_by_votes(cluster)) {
 		text = text_format("Guests with \"start at boot\" wait until %u to %u nodes are up, depending on "
 				   "which.",
 				   fewest, needed);
@@ -308,16 +315,22 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 {
 	struct guide_row *row;
+	char *votes, *device;
 
 	if (cluster->spare + 1 >= cluster->n)
 		return;
+	device = guide_expected_device(cluster->page);
+	votes = guide_remaining_votes(cluster->page, "pvecm status");
 	row = guide_add(guide, "alone", cluster->n == 2 ? "other node is down" : "too few nodes left",
 			text_format("To continue without the other nodes, run this command%s. Do so only if they "
-				    "are definitely off; otherwise guests can run twice.",
-				    !words_one_vote_each(cluster->page) ? " with the number of remaining votes"
-				    : cluster->n == 2                   ? ""
-									: " with the number of remaining nodes"));
-	guide_command(row, text_format("pvecm expected 1"));
+				    "are definitely off; otherwise guests can run twice.%s",
+				    votes             ? votes
+				    : cluster->n == 2 ? ""
+						      : " with the number of remaining nodes",
+				    device));
+	guide_command(row, text_format("pvecm expected %s", votes ? "VOTES" : "1"));
+	free(votes);
+	free(device);
 }
 
 static void add_removal(struct guide *guide, const struct cluster *cluster)

@@ -93,7 +93,7 @@ static void read_settings(struct page *page)
 	} else {
 		device_read(&page->device, page->scenario);
 		classes_make(&page->classes, page->scenario, probe);
-		settings_make(&page->settings, page->scenario, &page->classes, &page->device, probe);
+		settings_make(&page->settings, page->scenario, probe);
 		page->served = page->settings.device_votes && !page->device.refusal;
 		if (page->served)
 			page->settings.starts_quorate = starts_quorate(page);
@@ -144,7 +144,10 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 	make_usual(page, scenario, path, &usual);
 	page->corrected = corrected;
 	page->software = software;
-	if (page->refusal || !page->settings.starts_quorate)
+	if (page->refusal)
+		return;
+	settings_describe(&page->settings, scenario, &page->classes, &page->device, &page->answer.survive);
+	if (!page->settings.starts_quorate)
 		return;
 	failover_warn(page);
 	guide_make(&page->guide, page);

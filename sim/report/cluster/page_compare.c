@@ -591,7 +591,7 @@ static void compare_faults(struct pair *pair)
 		return;
 	compared_heading(pair, "Nodes that are quorate after each failure");
 	for (enum fault fault = 0; fault < FAULT_COUNT; fault++) {
-		char *label = faults_label(fault, a->scenario->node_count);
+		char *label = faults_label(faults_split_needs_names(b) ? b : a, fault);
 
 		differ |= print_row(pair, label, fault_of(pair, 0, fault), fault_of(pair, 1, fault));
 		free(label);

@@ -2,16 +2,40 @@
 
 #include <stdlib.h>
 
+#include "sim/base/ensure.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/report/cluster/printer.h"
 
 #define LABEL_COLUMNS 34u
 #define NAMED_MAX 3u /* nodes of a part that are all named */
 
-char *faults_label(enum fault fault, uint32_t node_count)
+bool faults_split_needs_names(const struct page *page)
 {
-	uint32_t first = faults_first_part(node_count);
+	bool qnetd_on_node = page->served && device_server_node(page->scenario) != SERVER_ON_NO_NODE;
 
+	return (!page->classes.equal_votes || qnetd_on_node) && page->scenario->node_count > 2;
+}
+
+static char *named_split(const struct page *page, const char *lead)
+{
+	uint32_t count = faults_first_part(page->scenario->node_count), *nodes = allocate(count, sizeof *nodes);
+	char *names, *text;
+
+	for (uint32_t node = 0; node < count; node++)
+		nodes[node] = node;
+	names = words_nodes(page->scenario, nodes, count);
+	text = text_format("%s%s %s split off", lead, names, count == 1 ? "is" : "are");
+	free(names);
+	free(nodes);
+	return text;
+}
+
+char *faults_label(const struct page *page, enum fault fault)
+{
+	uint32_t node_count = page->scenario->node_count, first = faults_first_part(node_count);
+
+	if ((fault == FAULT_SPLIT || fault == FAULT_BOOT_APART) && faults_split_needs_names(page))
+		return named_split(page, fault == FAULT_SPLIT ? "" : "boot while ");
 	switch (fault) {
 	case FAULT_POWER_LOSS:
 		return text_format("a node loses power");
@@ -134,7 +158,7 @@ char *faults_says(const struct page *page, enum fault fault, bool alone)
 
 static void print_fault(const struct printer *printer, enum fault fault, bool alone)
 {
-	char *name = faults_label(fault, printer->page->scenario->node_count);
+	char *name = faults_label(printer->page, fault);
 	char *label = text_format("%s%s", alone ? "  " : "", name);
 	char *says = faults_says(printer->page, fault, alone);
 

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/report/cluster/failover.h"
+#include "sim/report/cluster/page_faults.h"
 
 #define TOPIC_COLUMNS 20u
 #define FAULT_COLUMNS 41u
@@ -18,8 +19,8 @@ static uint64_t scale_ns(const struct page *page)
 
 	max = max ? max + max / 10 : SCALE_MIN_NS;
 	for (enum fault fault = 0; fault < FAULT_SERVER_ENDS; fault++) {
-		uint64_t served = page->faults.served[fault].until_on.most_ns,
-			 alone = page->faults.alone[fault].until_on.most_ns;
+		uint64_t served = page->faults.served[fault].until_any.most_ns,
+			 alone = page->faults.alone[fault].until_any.most_ns;
 
 		max = served > max ? served : max;
 		max = alone > max ? alone : max;
@@ -35,11 +36,11 @@ static void add_time(const struct page *page, struct doc_node *row, enum fault f
 	struct doc_node *cell = doc_cell(row, DOC_PLAIN, text);
 
 	doc_markup(cell, "<span class=\"time\" aria-hidden=\"true\">");
-	if (times->who == WHO_NOBODY)
+	if (!times->until_any.count)
 		doc_markup(cell, "<i class=\"ever\"></i>");
 	else
 		doc_markup(cell, "<i style=\"width:%u%%\"></i>",
-			   (uint32_t)(100 * times->until_on.most_ns / scale_ns(page)));
+			   (uint32_t)(100 * times->until_any.most_ns / scale_ns(page)));
 	if (failover_watchdog_ns(page))
 		doc_markup(cell, "<i class=\"limit\" style=\"left:%u%%\"></i>",
 			   (uint32_t)(100 * failover_watchdog_ns(page) / scale_ns(page)));
@@ -65,7 +66,9 @@ void page_add_failover(const struct printer *printer)
 
 	if (!page->faults.served[FAULT_POWER_LOSS].asked)
 		return;
-	split = text_format("the network splits %u | %u", page->scenario->node_count - first, first);
+	split = faults_split_needs_names(page)
+			? faults_label(page, FAULT_SPLIT)
+			: text_format("the network splits %u | %u", page->scenario->node_count - first, first);
 	explanation = failover_explanation(page);
 	section = doc_section(printer->doc, NULL, "Failover time");
 	doc_paragraph(section, DOC_PLAIN, "Time until a partition is quorate and can work again:");

@@ -18,8 +18,8 @@ struct settings_writer {
 	const struct vq_config *config; /* of the first node */
 	const struct classes *classes;
 	const struct page_device *device;
+	const struct survive *survive;
 	uint32_t n;
-	uint32_t notices;
 };
 
 static void add_setting(struct settings_writer *writer, const char *key, const char *value, const char *format, ...)
@@ -88,6 +88,44 @@ static bool has_flag(const struct settings_writer *writer, uint32_t flag)
 	return writer->settings->flags & flag;
 }
 
+/* ---- what the survey has shown ---- */
+
+static const struct survive_row *row_of(const struct settings_writer *writer, enum survive_kind kind)
+{
+	return &writer->survive->rows[kind];
+}
+
+static bool can_be_quorate_alone(const struct settings_writer *writer, enum survive_kind kind)
+{
+	return row_of(writer, kind)->asked && row_of(writer, kind)->best + 1 == writer->n;
+}
+
+static bool boots_with_fewer_votes(const struct settings_writer *writer)
+{
+	const struct survive_row *boot = row_of(writer, SURVIVE_RETURN);
+	uint32_t running = row_of(writer, SURVIVE_CRASH_AT_ONCE)->fewest_votes_kept;
+
+	return !boot->asked || boot->fewest_votes_kept < (running < UINT32_MAX ? running : writer->settings->quorum);
+}
+
+static bool can_both_be_quorate(const struct settings_writer *writer)
+{
+	for (uint32_t i = 0; i < writer->survive->split_count; i++)
+		if (writer->survive->splits[i].split)
+			return true;
+	return !writer->survive->split_count;
+}
+
+static bool can_split_evenly(const struct settings_writer *writer)
+{
+	const struct survive *survive = writer->survive;
+
+	for (uint32_t i = 0; i < survive->split_count; i++)
+		if (survive->splits[i].part_count == 2 && survive->splits[i].parts[0] == survive->splits[i].parts[1])
+			return true;
+	return !survive->split_count || survive->splits_sampled;
+}
+
 /* ---- what is in force ---- */
 
 static void say_last_man(struct settings_writer *writer)
@@ -103,17 +141,22 @@ static void say_last_man(struct settings_writer *writer)
 static void say_tie_breaker(struct settings_writer *writer)
 {
 	const char *who = writer->config->auto_tie_breaker_node;
+	char unless[64] = "";
 
+	/* corosync counts the nodes that have left, not their votes. */
+	if (classes_has_voteless(writer->classes))
+		(void)snprintf(unless, sizeof unless, ", unless %u or more nodes have left at once",
+			       writer->settings->quorum);
 	if (who && strcmp(who, "highest") != 0 && strcmp(who, "lowest") != 0)
 		add_setting(writer, "auto_tie_breaker", who,
 			    "a partition with exactly half of the votes stays quorate if it contains the first of "
-			    "nodes %s that was in the previous membership",
-			    who);
+			    "nodes %s that was in the previous membership%s",
+			    who, unless);
 	else
 		add_setting(writer, "auto_tie_breaker", who ? who : "lowest",
 			    "a partition with exactly half of the votes stays quorate if it contains the %s node ID "
-			    "of the previous membership",
-			    who ? who : "lowest");
+			    "of the previous membership%s",
+			    who ? who : "lowest", unless);
 }
 
 static void say_device(struct settings_writer *writer)
@@ -144,9 +187,25 @@ static void say_expected_votes(struct settings_writer *writer)
 			    : "exceeds the nodes' total; the missing votes count as failed nodes");
 }
 
+/* It waits for votes, not for nodes. */
+static const char *wait_exception(const struct settings_writer *writer)
+{
+	const struct survive_row *boot = row_of(writer, SURVIVE_RETURN);
+
+	if (!boot->asked || boot->best >= writer->n)
+		return "";
+	if (boot->fewest_votes_kept == writer->settings->total_votes)
+		return "; it does not wait for nodes without a vote";
+	return "; but the device's votes can take the place of missing nodes";
+}
+
 static void say_settings(struct settings_writer *writer)
 {
-	if (has_flag(writer, VQ_INFO_TWONODE) && writer->n == 2)
+	if (has_flag(writer, VQ_INFO_TWONODE) && classes_has_voteless(writer->classes))
+		add_setting(
+			writer, "two_node", "1",
+			"quorum is 1 in any partition of one or two nodes; nodes without a vote do not reach that");
+	else if (has_flag(writer, VQ_INFO_TWONODE) && writer->n == 2)
 		add_setting(writer, "two_node", "1", "quorum is 1, so either node stays quorate alone");
 	else if (has_flag(writer, VQ_INFO_TWONODE))
 		add_setting(writer, "two_node", "1",
@@ -158,8 +217,9 @@ static void say_settings(struct settings_writer *writer)
 	else if (has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
 		add_setting(writer, "wait_for_all", "1",
 			    "%sa starting node becomes quorate only after all nodes have been visible at the same "
-			    "time, or by joining a quorate partition",
-			    writer->config->given & VQ_KEY_WAIT_FOR_ALL ? "" : "enabled by two_node; ");
+			    "time, or by joining a quorate partition%s",
+			    writer->config->given & VQ_KEY_WAIT_FOR_ALL ? "" : "enabled by two_node; ",
+			    wait_exception(writer));
 	if (has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER))
 		say_tie_breaker(writer);
 	if (has_flag(writer, VQ_INFO_LAST_MAN_STANDING))
@@ -181,7 +241,7 @@ static void warn_of_two_node(struct settings_writer *writer)
 {
 	if (!writer->config->two_node)
 		return;
-	if (writer->notices & 1u << VQ_NOTICE_TWO_NODE_AND_TIE_BREAKER) {
+	if (writer->settings->notices & 1u << VQ_NOTICE_TWO_NODE_AND_TIE_BREAKER) {
 		warn(writer, "two-node-off",
 		     "@two_node has no effect because @auto_tie_breaker disables it. Remove one of them.");
 		return;
@@ -191,11 +251,11 @@ static void warn_of_two_node(struct settings_writer *writer)
 		     "@two_node is set in a cluster of %u node%s. votequorum(5) intends it for two nodes only, but "
 		     "corosync still lets one or two nodes of this cluster be quorate on their own. Remove it.",
 		     writer->n, writer->n == 1 ? "" : "s");
-	else
+	else if (can_both_be_quorate(writer))
 		warn(writer, "two-node-fencing",
 		     "@two_node: if the network between the nodes fails, both stay quorate. Quorum does not protect "
 		     "this cluster; only fencing keeps the nodes from using the same data.");
-	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
+	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL) && can_both_be_quorate(writer))
 		warn(writer, "two-node-wait",
 		     "@wait_for_all with two_node: a node that boots without seeing the other is quorate "
 		     "immediately. According to votequorum(5), two_node \"automatically enables wait_for_all\", but "
@@ -206,7 +266,7 @@ static void warn_of_last_man(struct settings_writer *writer)
 {
 	if (!writer->config->last_man_standing)
 		return;
-	if (writer->notices & 1u << VQ_NOTICE_LAST_MAN_OFF_VOTES) {
+	if (writer->settings->notices & 1u << VQ_NOTICE_LAST_MAN_OFF_VOTES) {
 		warn(writer, "last-man-votes",
 		     "@last_man_standing has no effect: \"each node must vote 1\" (votequorum(5)), but some nodes "
 		     "have a different number of votes: @quorum_votes.");
@@ -216,7 +276,7 @@ static void warn_of_last_man(struct settings_writer *writer)
 		warn(writer, "last-man-wait",
 		     "@last_man_standing is set without wait_for_all. votequorum(5): \"It is essential to enable WFA "
 		     "when using LMS in High Availability clusters.\" Add wait_for_all: 1.");
-	if (!has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER))
+	if (!has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER) && !can_be_quorate_alone(writer, SURVIVE_CRASH_WITH_TIME))
 		warn(writer, "last-man-tie",
 		     "@last_man_standing without auto_tie_breaker works only down to two nodes: if one of the last "
 		     "two fails, the other loses quorum (votequorum(5)).");
@@ -226,25 +286,26 @@ static void warn_of_ties(struct settings_writer *writer)
 {
 	bool even = writer->settings->expected_votes % 2 == 0;
 
-	if (writer->notices & 1u << VQ_NOTICE_TIE_BREAKER_OFF_ODD)
+	if (writer->settings->notices & 1u << VQ_NOTICE_TIE_BREAKER_OFF_ODD)
 		warn(writer, "tie-breaker-odd",
 		     "@auto_tie_breaker has no effect: corosync disables it when the number of votes is odd and "
 		     "wait_for_all is not set. Remove it; an odd number of votes cannot split evenly.");
-	if (writer->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_UNUSED)
+	if (writer->settings->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_UNUSED)
 		warn(writer, "tie-breaker-unused",
 		     "auto_tie_breaker_node has no effect without auto_tie_breaker. Add auto_tie_breaker: 1, or "
 		     "remove it.");
-	if (writer->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_INVALID)
+	if (writer->settings->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_INVALID)
 		warn(writer, "tie-breaker-node",
 		     "@auto_tie_breaker has no effect because corosync cannot parse auto_tie_breaker_node. Use "
 		     "lowest, highest, or a space-separated list of node IDs; node names are not accepted.");
 	if (even && writer->n > 1 && writer->settings->expected_votes == writer->settings->total_votes &&
 	    !has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER) && !has_flag(writer, VQ_INFO_TWONODE) &&
-	    !writer->settings->device_votes)
+	    !writer->settings->device_votes && can_split_evenly(writer))
 		warn(writer, "even-votes",
 		     "The cluster has an even number of votes (%u) and no tie breaker, so neither half is quorate "
-		     "after an even split. Use an odd number of votes, auto_tie_breaker or a quorum device.",
-		     writer->settings->expected_votes);
+		     "after an even split. Use an odd number of votes%s.",
+		     writer->settings->expected_votes,
+		     classes_one_vote_each(writer->classes) ? ", auto_tie_breaker or a quorum device" : "");
 }
 
 static void warn_of_expected_votes(struct settings_writer *writer)
@@ -261,9 +322,9 @@ static void warn_of_expected_votes(struct settings_writer *writer)
 	else if (given && writer->config->expected_votes < settings->total_votes)
 		warn(writer, "expected-less",
 		     "@expected_votes is less than the nodes' %u votes. Nodes that start without the others use the "
-		     "lower value and can become quorate with too few votes. Remove it; corosync calculates it from "
-		     "the nodelist.",
-		     settings->total_votes);
+		     "lower value%s. Remove it; corosync calculates it from the nodelist.",
+		     settings->total_votes,
+		     boots_with_fewer_votes(writer) ? " and can become quorate with too few votes" : "");
 }
 
 static void warn_of_votes(struct settings_writer *writer)
@@ -273,8 +334,10 @@ static void warn_of_votes(struct settings_writer *writer)
 	warn_of_expected_votes(writer);
 	for (uint32_t i = 0; i < writer->classes->count; i++) {
 		const struct node_class *class = &writer->classes->class[i];
+		bool rest_can_tie = has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER) && !class->breaks_ties &&
+				    settings->total_votes - class->votes == settings->expected_votes / 2;
 
-		if (class->size == 1 && class->votes >= settings->quorum && writer->n > 1 &&
+		if (class->size == 1 && class->votes >= settings->quorum && writer->n > 1 && !rest_can_tie &&
 		    !has_flag(writer, VQ_INFO_TWONODE))
 			warn(writer, "one-decides",
 			     "One node has %u of %u votes and is quorate alone; without it, the others are not.",
@@ -287,11 +350,12 @@ static void warn_of_device(struct settings_writer *writer)
 	if (!writer->settings->device_votes || writer->device->refusal)
 		return;
 	if (writer->device->rules.algorithm == QNETD_LMS && writer->config->given & VQ_KEY_DEVICE_VOTES &&
-	    writer->config->device_votes + 1 < writer->n)
+	    writer->config->device_votes + 1 < writer->n && !can_be_quorate_alone(writer, SURVIVE_CRASH_AT_ONCE))
 		warn(writer, "device-votes",
 		     "The device has @votes with the lms algorithm, so the last remaining node is not quorate. "
-		     "Remove that line to get the default of %u.",
-		     writer->n - 1);
+		     "%s that line%s to get the default of %u.",
+		     classes_one_vote_each(writer->classes) ? "Remove" : "Give each node one vote, and remove",
+		     writer->config->given & VQ_KEY_EXPECTED_VOTES ? " and expected_votes" : "", writer->n - 1);
 	if (!writer->scenario->conf /* whose remarks have that */ && writer->device->rules.algorithm == QNETD_LMS &&
 	    writer->device->rules.tie == QNETD_LOWEST && writer->device->rules.small_ids == 0)
 		warn(writer, "device-ids",
@@ -337,27 +401,32 @@ static bool expects_too_few(const struct settings_writer *writer)
 	       2 * ((uint64_t)expected / 2 + 1) <= writer->settings->total_votes;
 }
 
+/* Can the nodes that have failed in this way start again with quorum, while the others keep it? */
+static bool lost_nodes_suffice(const struct settings_writer *writer, enum survive_kind kind)
+{
+	const struct survive_row *lost = row_of(writer, kind);
+
+	return !lost->asked ||
+	       (uint64_t)lost->fewest_votes_kept + row_of(writer, SURVIVE_RETURN)->fewest_votes_kept <=
+		       writer->settings->total_votes;
+}
+
 static uint32_t hazards_of(const struct settings_writer *writer)
 {
-	bool last_man = has_flag(writer, VQ_INFO_LAST_MAN_STANDING) && !has_flag(writer, VQ_INFO_WAIT_FOR_ALL);
-	uint32_t two_node = writer->n == 2 ? HAZARD_TWO_NODE : writer->n > 2 ? HAZARD_TWO_NODE_OF_MORE : 0;
+	bool last_man = has_flag(writer, VQ_INFO_LAST_MAN_STANDING) && !has_flag(writer, VQ_INFO_WAIT_FOR_ALL) &&
+			lost_nodes_suffice(writer, SURVIVE_CRASH_WITH_TIME);
+	bool two_node = has_flag(writer, VQ_INFO_TWONODE) && writer->n > 1 && can_both_be_quorate(writer);
+	bool too_few = expects_too_few(writer) && lost_nodes_suffice(writer, SURVIVE_RETURN);
 
 	return (last_man ? 1u << HAZARD_LAST_MAN : 0) |
 	       (has_flag(writer, VQ_INFO_ALLOW_DOWNSCALE) ? 1u << HAZARD_DOWNSCALE : 0) |
-	       (has_flag(writer, VQ_INFO_TWONODE) && two_node ? 1u << two_node : 0) |
-	       (expects_too_few(writer) ? 1u << HAZARD_EXPECTED_VOTES : 0);
+	       (two_node ? 1u << (writer->n == 2 ? HAZARD_TWO_NODE : HAZARD_TWO_NODE_OF_MORE) : 0) |
+	       (too_few ? 1u << HAZARD_EXPECTED_VOTES : 0);
 }
 
-void settings_make(struct page_settings *settings, const struct scenario *scenario, const struct classes *classes,
-		   const struct page_device *device, const struct probe *probe)
+void settings_make(struct page_settings *settings, const struct scenario *scenario, const struct probe *probe)
 {
-	struct settings_writer writer = {settings,
-					 scenario,
-					 scenario->nodes[0].config,
-					 classes,
-					 device,
-					 scenario->node_count,
-					 probe_notices(probe)};
+	const struct vq_config *config = scenario->nodes[0].config;
 	struct vq_info info = {0};
 
 	memset(settings, 0, sizeof *settings);
@@ -366,12 +435,21 @@ void settings_make(struct page_settings *settings, const struct scenario *scenar
 	settings->total_votes = info.total_votes;
 	settings->quorum = info.quorum;
 	settings->flags = info.flags;
+	settings->notices = probe_notices(probe);
 	settings->starts_quorate = info.flags & VQ_INFO_QUORATE;
-	if (writer.config->device_model && writer.config->device_model[0])
+	if (config->device_model && config->device_model[0])
 		settings->device_votes =
 			info.highest_expected > info.total_votes ? info.highest_expected - info.total_votes : 0;
-	if (settings->device_votes && writer.config->given & VQ_KEY_DEVICE_VOTES && writer.config->device_votes)
-		settings->device_votes = writer.config->device_votes; /* expected_votes may count more than exist */
+	if (settings->device_votes && config->given & VQ_KEY_DEVICE_VOTES && config->device_votes)
+		settings->device_votes = config->device_votes; /* expected_votes may count more than exist */
+}
+
+void settings_describe(struct page_settings *settings, const struct scenario *scenario, const struct classes *classes,
+		       const struct page_device *device, const struct survive *survive)
+{
+	struct settings_writer writer = {settings, scenario, scenario->nodes[0].config, classes,
+					 device,   survive,  scenario->node_count};
+
 	settings->hazards = hazards_of(&writer);
 	say_settings(&writer);
 	for (uint32_t i = 0; i < scenario->remark_count; i++)

@@ -5,7 +5,7 @@
 #define SIM_REPORT_CLUSTER_PAGE_SETTINGS_H
 
 #include "sim/search/explore/classes.h"
-#include "sim/search/survey/page_device.h"
+#include "sim/search/survey/survive.h"
 
 #define SETTINGS_MAX 16u
 #define WARNINGS_MAX 56u /* those of the file's lines, and ours */
@@ -28,13 +28,16 @@ struct page_settings {
 	uint32_t expected_votes, total_votes, quorum; /* all nodes up */
 	bool starts_quorate;
 	uint32_t flags;        /* VQ_INFO_* of the first node */
+	uint32_t notices;      /* bit 1u << n: VQ_NOTICE_* that the nodes have logged */
 	uint32_t device_votes; /* 0: no device is configured */
 	uint32_t hazards;      /* bit 1u << n: enum hazard_number, a split brain that these settings can bring */
 };
 
-/* probe: at its start, all nodes up. */
-void settings_make(struct page_settings *settings, const struct scenario *scenario, const struct classes *classes,
-		   const struct page_device *device, const struct probe *probe);
+/* The numbers and flags. probe: at its start, all nodes up. */
+void settings_make(struct page_settings *settings, const struct scenario *scenario, const struct probe *probe);
+/* The words and hazards. They claim an effect only if `survive` shows it, or is empty. */
+void settings_describe(struct page_settings *settings, const struct scenario *scenario, const struct classes *classes,
+		       const struct page_device *device, const struct survive *survive);
 
 /* Is wait_for_all in force, and expected_votes less than the votes of all? */
 bool settings_wait_undone(const struct page_settings *settings, const struct scenario *scenario);

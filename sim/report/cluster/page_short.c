@@ -333,15 +333,15 @@ static void put_slips(const struct page *page, struct doc_node *section)
 /* expected_votes says how many votes all of them are. */
 static void put_wait_undone(const struct page *page, struct doc_node *section)
 {
-	uint32_t alone = page->answer.survive.rows[SURVIVE_RETURN].best;
+	const struct survive_row *boot = &page->answer.survive.rows[SURVIVE_RETURN];
 	char *text;
 
-	if (!settings_wait_undone(&page->settings, page->scenario) || alone >= page->scenario->node_count)
+	if (!settings_wait_undone(&page->settings, page->scenario) || boot->best >= page->scenario->node_count)
 		return;
 	text = cause_expand(page->scenario, "@wait_for_all IS INEFFECTIVE because of @expected_votes.");
 	doc_paragraph(section, DOC_BAD, "%s %s immediately, regardless of the other nodes.", text,
-		      alone == 1 ? "A node that starts alone is quorate"
-				 : "Some nodes that start without the others are quorate");
+		      boot->always == 1 ? "A node that starts alone is quorate"
+					: "Some nodes that start without the others are quorate");
 	free(text);
 	text = cause_expand(page->scenario, "Remove @expected_votes; corosync calculates it from the nodelist.");
 	doc_item(section, DOC_ADVICE, "", "What to do: %s", text);

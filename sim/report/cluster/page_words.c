@@ -67,25 +67,25 @@ static bool is_tied(const struct survive_split *split, uint32_t rank)
 	return rank + 1 < split->part_count && split->parts[rank] == split->parts[rank + 1];
 }
 
-static uint32_t in_every(const struct page *page, const struct survive_split *split)
+/* A node that is in every quorate partition, and whose partition wins whenever it has that size. */
+static uint32_t deciding_node(const struct page *page, const struct survive_split *split, uint32_t rank)
 {
 	for (uint32_t node = 0; node < page->scenario->node_count; node++)
-		if (split->in_every[node])
+		if (split->in_every[node] && !(split->lost_in[node] >> rank & 1))
 			return node;
 	return UINT32_MAX;
 }
 
 static void put_winner(const struct page *page, const struct survive_split *split, uint32_t rank, FILE *file)
 {
-	uint32_t node = in_every(page, split);
-	bool sometimes = split->wins[rank] < split->tried && node != UINT32_MAX;
+	uint32_t node = deciding_node(page, split, rank), size = split->parts[rank];
+	bool sometimes = split->wins[rank] < split->tried, tied = is_tied(split, rank);
 
-	if (!sometimes && is_tied(split, rank) && node == UINT32_MAX) {
-		fprintf(file, "one partition of %u", split->parts[rank]);
-		return;
-	}
-	fprintf(file, "partition of %u", split->parts[rank]);
-	if (!sometimes && !is_tied(split, rank))
+	fprintf(file, "%spartition of %u", tied && node == UINT32_MAX ? "one " : "", size);
+	/* "partition of 1 with node a" would read as that node alone. */
+	if (classes_has_voteless(&page->classes))
+		fputs(size == 1 ? " vote" : " votes", file);
+	if (node == UINT32_MAX || (!sometimes && !tied))
 		return;
 	fputs(sometimes ? " if it contains node " : " with node ", file);
 	put_node(page->scenario, node, NAMES_INSTEAD, file);
@@ -154,22 +154,12 @@ static uint32_t count_nodes(const struct way *way)
 
 bool words_one_vote_each(const struct page *page)
 {
-	return page->classes.equal_votes && page->classes.class[0].votes == 1;
+	return classes_one_vote_each(&page->classes);
 }
 
 bool words_voteless_are_spare(const struct page *page)
 {
 	return !page->served && !(page->settings.flags & VQ_INFO_AUTO_TIE_BREAKER);
-}
-
-/* One order was tried, without a wait. The tie breaker passes from node to node, so other orders can differ. */
-static const char *in_turn_too(const struct page *page)
-{
-	if (page->settings.flags & VQ_INFO_AUTO_TIE_BREAKER)
-		return "; in some orders also one after another";
-	if (page->settings.flags & VQ_INFO_LAST_MAN_STANDING)
-		return "; also in quick succession";
-	return "; also one after another";
 }
 
 char *words_also(const struct page *page, const struct way *way)
@@ -178,7 +168,9 @@ char *words_also(const struct page *page, const struct way *way)
 	FILE *file = text_open(&stream);
 
 	if (way->in_turn_too)
-		fputs(in_turn_too(page), file);
+		fprintf(file, "; %salso %s", way->order_counts ? "in some orders " : "",
+			page->settings.flags & VQ_INFO_LAST_MAN_STANDING ? "in quick succession"
+									 : "one after another");
 	if (way->stop_too)
 		fputs(count_nodes(way) == 1 ? "; likewise a clean stop" : "; likewise clean stops", file);
 	if (way->alike_known ? way->alike_others : way->alike_same < way->alike)
@@ -339,7 +331,9 @@ char *words_back(const struct page *page, const struct way *way)
 							 : "Quorum returns when any one of these nodes restarts.");
 	case BACK_START_SOME:
 		node = words_one_node(page->scenario, way->back_node);
-		text = text_format("Quorum returns when node %s restarts; no other single node is enough.", node);
+		text = text_format("Quorum returns when node %s restarts; %s.", node,
+				   way->back_node_only ? "no other single node is enough"
+						       : "some other nodes are not enough");
 		free(node);
 		return text;
 	case BACK_START_ALL:

@@ -33,4 +33,17 @@ static inline uint32_t classes_votes(const struct classes *classes, uint32_t nod
 	return classes->class[classes->of_node[node]].votes;
 }
 
+static inline bool classes_one_vote_each(const struct classes *classes)
+{
+	return classes->equal_votes && classes->class[0].votes == 1;
+}
+
+static inline bool classes_has_voteless(const struct classes *classes)
+{
+	for (uint32_t i = 0; i < classes->count; i++)
+		if (!classes->class[i].votes)
+			return true;
+	return false;
+}
+
 #endif

@@ -264,7 +264,7 @@ static void say_parts(FILE *to, const struct scenario *scenario, const struct cl
 
 			most = part.size < below && part.size > most ? part.size : most;
 		}
-		for (uint32_t mark = 0; mark < classes->node_count && most > 0; mark++) {
+		for (uint32_t mark = 0; mark < classes->node_count; mark++) {
 			struct path_part part = part_of(classes, marks, mark, before);
 
 			if (part.nodes == 0 || part.size != most)

@@ -35,6 +35,16 @@ static void tell_fault(struct fault_told *told, enum who who, uint64_t until_on_
 		add_to_span(&told->until_on, until_on_ns);
 }
 
+static void note_failover(const struct page_trial *trial, struct fault_told *told)
+{
+	const struct node_range all = {0, trial->node_count};
+
+	if (trial_going(trial, all))
+		add_to_span(&told->until_any, trial_until_on_ns(trial, all));
+	else
+		told->can_stall = true;
+}
+
 static enum who who_of(uint32_t going, uint32_t count, enum who all)
 {
 	return going == 0 ? WHO_NOBODY : going == count ? all : WHO_SOME;
@@ -103,6 +113,7 @@ static void hit_node(struct fault_asking *asking, struct fault_told *told, enum 
 		others = trial_going(trial, all) - trial->nodes[hit].goes_on;
 		on_ns = others ? trial_until_on_ns(trial, all) : 0;
 		tell_fault(told, who_of(others, all.count - 1, WHO_OTHERS), on_ns);
+		note_failover(trial, told);
 		if (others < all.count - 1)
 			told->fatal = hit;
 		if (fault == FAULT_CUT_OFF)
@@ -119,6 +130,7 @@ static void split_for_fault(struct fault_asking *asking, struct fault_told *told
 		trial_split(trial, faults_first_part(trial->node_count));
 		tell_fault(told, who_of_parts(trial),
 			   trial_until_on_ns(trial, (struct node_range){0, trial->node_count}));
+		note_failover(trial, told);
 	}
 }
 

@@ -103,10 +103,28 @@ static void begin_row(struct survival_asker *asker, enum survive_kind kind)
 	asker->row = &asker->survive->rows[kind];
 	asker->row->asked = true;
 	asker->row->lost = allocate(asker->n, sizeof *asker->row->lost);
+	asker->row->fewest_votes_kept = UINT32_MAX;
 	asker->lost_count = UINT32_MAX;
 	asker->met_count = 0;
 	memset(asker->tried, 0, (asker->n + 1) * sizeof *asker->tried);
 	memset(asker->kept, 0, (asker->n + 1) * sizeof *asker->kept);
+}
+
+static uint32_t votes_of(const struct survival_asker *asker, const uint32_t *nodes, uint32_t count)
+{
+	uint32_t votes = 0;
+
+	for (uint32_t i = 0; i < count; i++)
+		votes += classes_votes(asker->classes, nodes[i]);
+	return votes;
+}
+
+static void note_votes(struct survive_row *row, uint32_t votes, bool kept)
+{
+	if (kept && votes < row->fewest_votes_kept)
+		row->fewest_votes_kept = votes;
+	if (!kept && votes > row->most_votes_lost)
+		row->most_votes_lost = votes;
 }
 
 /* A way of `count` nodes was tried. The first of the fewest that loses is kept. */
@@ -114,6 +132,7 @@ static void note_survival(struct survival_asker *asker, const uint32_t *nodes, u
 {
 	asker->tried[count]++;
 	asker->kept[count] += kept;
+	note_votes(asker->row, votes_of(asker, asker->orders[0], asker->n) - votes_of(asker, nodes, count), kept);
 	if (kept || count >= asker->lost_count)
 		return;
 	memcpy(asker->row->lost, nodes, count * sizeof *nodes);
@@ -204,6 +223,7 @@ static void come_back(struct survival_asker *asker, uint32_t count)
 	quorate = probe_quorate(asker->probe) > 0;
 	asker->tried[count]++;
 	asker->kept[count] += quorate;
+	note_votes(asker->row, votes_of(asker, asker->set, count), quorate);
 	if (!quorate) {
 		memcpy(asker->row->lost, asker->set, count * sizeof *asker->set);
 		asker->row->lost_count = count;
@@ -326,6 +346,7 @@ static struct survive_split *split_of(struct survival_asker *asker, const uint32
 	memcpy(split->parts, parts, part_count * sizeof *parts);
 	split->in_every = allocate(asker->n, sizeof *split->in_every);
 	memset(split->in_every, true, asker->n * sizeof *split->in_every);
+	split->lost_in = allocate(asker->n, sizeof *split->lost_in);
 	return split;
 }
 
@@ -376,6 +397,10 @@ static void note_split(struct survival_asker *asker, struct survive_split *split
 	split->wins[rank] += winners == 1;
 	for (uint32_t node = 0; node < asker->n && winners; node++)
 		split->in_every[node] = split->in_every[node] && on[asker->part[node]];
+	for (uint32_t node = 0; node < asker->n; node++)
+		for (uint32_t i = 0; i < split->part_count; i++)
+			if (split->parts[i] == votes[asker->part[node]] && (winners != 1 || !on[asker->part[node]]))
+				split->lost_in[node] |= (uint8_t)(1u << i);
 }
 
 static void try_split(struct survival_asker *asker, uint32_t part_count)
@@ -522,6 +547,7 @@ void survive_free(struct survive *survive)
 		free(survive->rows[i].lost);
 	for (uint32_t i = 0; i < survive->split_count; i++) {
 		free(survive->splits[i].in_every);
+		free(survive->splits[i].lost_in);
 		free(survive->splits[i].lost);
 		free(survive->splits[i].several);
 	}
@@ -532,6 +558,15 @@ void survive_free(struct survive *survive)
 uint32_t survive_steps_max(uint32_t node_count)
 {
 	return 2 * node_count + 4;
+}
+
+uint32_t survive_best_count(const struct survive *survive)
+{
+	uint32_t best = 0;
+
+	for (uint32_t kind = 0; kind < SURVIVE_RETURN; kind++)
+		best = survive->rows[kind].best > best ? survive->rows[kind].best : best;
+	return best;
 }
 
 uint32_t survive_count(const struct survive *survive)

@@ -30,6 +30,9 @@ struct survive_row {
 	 * `always` nodes or more it is quorate again whichever they are, with `best` if they are the right ones;
 	 * node_count + 1: never. */
 	uint32_t always, best;
+	/* Votes of the nodes that are up: the fewest with which some way is quorate (UINT32_MAX: none is), and the most
+	 * with which some way is not. */
+	uint32_t fewest_votes_kept, most_votes_lost;
 	uint32_t lost_count; /* a way of always + 1 nodes that loses quorum; 0: none. Return: one of always - 1 that
 			      * does not suffice */
 	uint32_t *lost;      /* indices, in order; owned */
@@ -42,8 +45,10 @@ struct survive_split {       /* all splits into parts of these sizes */
 	uint32_t wins[3];     /* splits in which only a part of that size went on; counted for the first of a size */
 	uint32_t none, split; /* nobody, more than one */
 	bool *in_every;       /* by node: in every part that went on; owned */
-	uint8_t *lost;        /* a split after which nobody goes on: node -> part; NULL: none; owned */
-	uint8_t *several;     /* likewise: more than one */
+	uint8_t *
+		lost_in; /* by node: bit r if its part of parts[r] votes was not always the only quorate one; owned */
+	uint8_t *lost;   /* a split after which nobody goes on: node -> part; NULL: none; owned */
+	uint8_t *several; /* likewise: more than one */
 };
 
 struct survive {
@@ -63,6 +68,8 @@ void survive_ask(struct survive *survive, const struct scenario *scenario, const
 void survive_free(struct survive *survive);
 /* Nodes of which any may fail, at once or one after another. */
 uint32_t survive_count(const struct survive *survive);
+/* The most nodes that may fail, if they are the right ones and fail in the right order. */
+uint32_t survive_best_count(const struct survive *survive);
 /* Steps that probes of survive_ask() need. */
 uint32_t survive_steps_max(uint32_t node_count);
 

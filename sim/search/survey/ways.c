@@ -25,6 +25,8 @@
 #define COST_MAX 30000000ull        /* of the exploration, in events x cost_of() */
 #define LESSEN_COST_MAX 10000000ull /* of lessening, likewise */
 #define STOPPED_COST_MAX 10000ull   /* cost_of(): whoever has interrupted the search waits no longer */
+#define ORDERS_MAX 120u             /* of crashes in turn; of more, only ascending and descending are tried */
+#define DESCENDING UINT32_MAX
 #define STATES_DEFAULT 2000000u
 
 /* The goal of ways after which nobody is quorate. */
@@ -370,35 +372,90 @@ static uint32_t weight_of(const struct failure_path *path)
 	return weight;
 }
 
-/* Nodes that crash at once: the same one after another, in the order of their ids? */
-static bool comes_in_turn_too(struct way_finder *finder, const struct failure_path *path,
-			      const struct violation_key *goal)
+/* Removes and returns the marked node that has `place` marked nodes before it. */
+static uint32_t pop_marked(uint32_t *marks, uint32_t place)
 {
-	bool several = false;
+	uint32_t node = 0;
 
-	finder->trial.count = 0;
-	for (uint32_t i = 0; i < path->count; i++) {
+	while (!marks[node] || place--)
+		node++;
+	marks[node] = 0;
+	return node;
+}
+
+/* The trial becomes the path with single crashes. Each digit of `order` selects the next node: 0 is ascending. */
+static bool crash_in_turn(struct way_finder *finder, const struct failure_path *path, uint32_t order)
+{
+	struct failure_path *trial = &finder->trial;
+	uint32_t *left = allocate(finder->n, sizeof *left), count = 0;
+
+	trial->count = 0;
+	for (uint32_t i = 0; i < path->count && !count; i++) {
 		bool crash = path->verbs[i] == VERB_CRASH;
 
-		several = several || (crash && count_marked(path_marks(path, i), finder->n) > 1);
-		for (uint32_t node = 0; node < (crash ? finder->n : 1); node++) {
-			uint32_t at = finder->trial.count;
+		memcpy(left, path_marks(path, i), finder->n * sizeof *left);
+		for (count = crash ? count_marked(left, finder->n) : 1; count && trial->count < trial->room;
+		     count--) {
+			uint32_t *marks = path_marks(trial, trial->count);
 
-			if (crash && !path_marks(path, i)[node])
+			trial->verbs[trial->count++] = path->verbs[i];
+			memcpy(marks, left, finder->n * sizeof *marks);
+			if (!crash)
 				continue;
-			if (at == finder->trial.room)
-				return false;
-			finder->trial.verbs[at] = path->verbs[i];
-			memset(path_marks(&finder->trial, at), 0, finder->n * sizeof *path->marks);
-			if (crash)
-				path_marks(&finder->trial, at)[node] = 1;
-			else
-				memcpy(path_marks(&finder->trial, at), path_marks(path, i),
-				       finder->n * sizeof *path->marks);
-			finder->trial.count++;
+			memset(marks, 0, finder->n * sizeof *marks);
+			marks[pop_marked(left, order == DESCENDING ? count - 1 : order % count)] = 1;
+			order = order == DESCENDING ? order : order / count;
 		}
 	}
-	return several && steps_to(finder, &finder->trial, goal) == finder->trial.count;
+	free(left);
+	return !count;
+}
+
+/* More than ORDERS_MAX if there are more. */
+static uint32_t count_orders(const struct failure_path *path)
+{
+	uint32_t orders = 1;
+
+	for (uint32_t i = 0; i < path->count; i++)
+		for (uint32_t k = path->verbs[i] == VERB_CRASH ? count_marked(path_marks(path, i), path->node_count)
+							       : 0;
+		     k > 1 && orders <= ORDERS_MAX; k--)
+			orders *= k;
+	return orders;
+}
+
+static bool has_tie_breaker(const struct way_finder *finder)
+{
+	for (uint32_t i = 0; i < finder->classes->count; i++)
+		if (finder->classes->class[i].breaks_ties)
+			return true;
+	return finder->served;
+}
+
+/* A tie breaker passes from node to node, so the order can count. These runs do not use up the budget for ways. */
+static void try_other_orders(struct way_finder *finder, const struct failure_path *path,
+			     const struct violation_key *goal, struct way *way, bool all)
+{
+	uint32_t orders = count_orders(path);
+	bool is_sample = !all || orders > ORDERS_MAX || finder->n > SURVIVE_ALL_NODES;
+	uint64_t tried = finder->ways->tried;
+
+	if (orders == 1 || !has_tie_breaker(finder))
+		return;
+	for (uint32_t order = 0; order < (is_sample ? 2 : orders) && !way->order_counts; order++)
+		if (crash_in_turn(finder, path, is_sample && order ? DESCENDING : order))
+			way->order_counts = (steps_to(finder, &finder->trial, goal) > 0) != way->in_turn_too;
+	way->in_turn_too |= way->order_counts;
+	finder->ways->tried = tried;
+}
+
+/* Nodes that crash at once: the same one after another? */
+static void try_in_turn(struct way_finder *finder, const struct failure_path *path, const struct violation_key *goal,
+			struct way *way)
+{
+	way->in_turn_too = count_orders(path) > 1 && crash_in_turn(finder, path, 0) &&
+			   steps_to(finder, &finder->trial, goal) > 0;
+	try_other_orders(finder, path, goal, way, true);
 }
 
 static bool comes_by_stop_too(struct way_finder *finder, const struct failure_path *path,
@@ -459,6 +516,7 @@ static void find_back(struct way_finder *finder, const struct probe_mark *lost, 
 	for (uint32_t i = 0; i < count && way->back == BACK_NEVER; i++)
 		if (helps(finder, lost, false, &down[i], 1) && any++ == 0)
 			way->back_node = down[i];
+	way->back_node_only = any == 1;
 	if (way->back == BACK_NEVER && any)
 		way->back = any == count ? BACK_START_ONE : BACK_START_SOME;
 	else if (way->back == BACK_NEVER && count && helps(finder, lost, false, down, count))
@@ -568,13 +626,17 @@ static bool is_told(const struct ways *ways)
 struct like { /* whether a path comes to a goal, for alike_nodes.h */
 	struct way_finder *finder;
 	const struct violation_key *goal;
+	struct way *way;
 };
 
 static bool comes_to_the_same(void *ctx, const struct failure_path *path)
 {
 	const struct like *like = ctx;
 
-	return steps_to(like->finder, path, like->goal) > 0;
+	if (!steps_to(like->finder, path, like->goal))
+		return false;
+	try_other_orders(like->finder, path, like->goal, like->way, false);
+	return true;
 }
 
 /* Which like nodes can take each other's places? */
@@ -582,7 +644,7 @@ static void try_alike(struct way_finder *finder, const struct failure_path *path
 		      struct way *way)
 {
 	bool few = finder->n <= SURVIVE_ALL_NODES;
-	struct like like = {finder, goal};
+	struct like like = {finder, goal, way};
 	struct choices choices;
 	struct classes classes;
 
@@ -636,8 +698,8 @@ static void add_way(struct way_finder *finder, const struct candidate *candidate
 		ways->count--;
 		return;
 	}
+	try_in_turn(finder, &candidate->path, &candidate->goal, way);
 	try_alike(finder, &candidate->path, &candidate->goal, way);
-	way->in_turn_too = comes_in_turn_too(finder, &candidate->path, &candidate->goal);
 	way->stop_too = comes_by_stop_too(finder, &candidate->path, &candidate->goal);
 }
 

@@ -37,9 +37,11 @@ struct way {
 	bool alike_known;  /* `named` has the nodes that it depends on */
 	bool alike_others; /* and in some choices it comes to the same with others */
 	bool in_turn_too;  /* nodes that crash at once may as well crash one after another */
+	bool order_counts; /* but not in every order */
 	bool stop_too;     /* and crashes may be clean stops */
 	enum way_back back;
 	uint32_t back_node; /* BACK_START_SOME: index */
+	bool back_node_only;
 	uint32_t script_count;
 	struct step *script; /* the same with what quorum devices do, for a scenario; NULL: there are none; owned */
 	struct verdict verdict; /* not of a loss */

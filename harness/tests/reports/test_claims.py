@@ -1,0 +1,40 @@
+"""Each sentence of the report on a corosync.conf that says who is quorate, checked by scenarios on the same file."""
+
+from pathlib import Path
+
+import pytest
+
+from harness.conf.claims import Config, check, random_config
+
+TIE_BREAKER, LAST_MAN, WAIT = "auto_tie_breaker: 1", "last_man_standing: 1", "wait_for_all: 1"
+# With each file, a claim that its report must have: a reworded sentence would otherwise go unchecked.
+CONFIGS = {
+    "most votes on one node": (Config((3, 1)), "one_node_decides"),
+    "half of the votes on one node": (Config((2, 1, 1), software="pacemaker"), "even_split"),
+    "two_node and a node without a vote": (Config((1, 0), ("two_node: 1",)), "waits_for_all"),
+    "last_man_standing for three": (Config((1, 1, 1), (LAST_MAN,)), "last_two_nodes"),
+    "last_man_standing for five": (Config((1,) * 5, (LAST_MAN,), links=2), "split_brain"),
+    "a tie breaker for four": (Config((1,) * 4, (TIE_BREAKER, "auto_tie_breaker_node: 2")), "boot_needs_between"),
+    "the lowest of four breaks ties": (Config((1,) * 4, (TIE_BREAKER,)), "Failure sequences that lose quorum"),
+    "a tie breaker without a vote": (Config((0, 1, 1), (TIE_BREAKER,)), "Failure sequences that lose quorum"),
+    "a tie breaker and a node without a vote": (Config((1, 0, 1), (TIE_BREAKER,)), "tie_breaker"),
+    "expected_votes with the same quorum": (Config((1, 1, 1), ("expected_votes: 2",)), "required_votes"),
+    "a device that does not start": (Config((2, 1), (), "ffsplit", 1), "lowering_expected_votes"),
+    "a device and wait_for_all": (Config((1, 1), (WAIT,), "ffsplit", 1, links=2), "qnetd_fails"),
+    "a device for three": (Config((1, 1, 1), (), "ffsplit", 1), "lowering_expected_votes"),
+    "qnetd on a node": (Config((1, 1), (), "lms", qnetd_node=1), "switch_fails"),
+}
+
+
+@pytest.mark.parametrize("name", CONFIGS)
+def test_the_claims_of_the_report_are_true(program: str, tmp_path: Path, name: str) -> None:
+    config, expected = CONFIGS[name]
+    results = check(program, tmp_path, config)
+    assert [claim for claim, is_true in results if not is_true] == []
+    assert {expected, "Failover time"} <= {claim.partition(":")[0] for claim, _ in results}
+
+
+@pytest.mark.full("half a minute")
+def test_the_claims_are_true_for_random_files(program: str, tmp_path: Path) -> None:
+    results = [(config, *result) for config in map(random_config, range(100)) for result in check(program, tmp_path, config)]
+    assert len(results) > 1000 and [(config, claim) for config, claim, is_true in results if not is_true] == []
