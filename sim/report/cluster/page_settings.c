@@ -440,7 +440,8 @@ void settings_make(struct page_settings *settings, const struct scenario *scenar
 	if (config->device_model && config->device_model[0])
 		settings->device_votes =
 			info.highest_expected > info.total_votes ? info.highest_expected - info.total_votes : 0;
-	if (settings->device_votes && config->given & VQ_KEY_DEVICE_VOTES && config->device_votes)
+	if (settings->device_votes && config->given & VQ_KEY_DEVICE_VOTES && config->device_votes &&
+	    config->device_votes != UINT32_MAX /* which corosync takes for unset */)
 		settings->device_votes = config->device_votes; /* expected_votes may count more than exist */
 }
 
