@@ -109,10 +109,10 @@ static bool write_text(const char *path, const char *text)
 }
 
 /* Its messages are discarded: they may quote passwords. Returns NULL, or why it failed. */
-static const char *run_crm(char *home, char *cib_file, char *input)
+static const char *run_crm(char *home, char *temporary, char *cib_file, char *input)
 {
 	char path[] = "PATH=/usr/sbin:/usr/bin:/sbin:/bin", locale[] = "LC_ALL=C.UTF-8";
-	char *const environment[] = {path, locale, home, cib_file, NULL};
+	char *const environment[] = {path, locale, home, temporary, cib_file, NULL};
 	const char *arguments[] = {"crm", "--force", "configure", "load", "replace", input, NULL};
 	char *const *argv = (char *const *)(uintptr_t)arguments;
 	posix_spawn_file_actions_t files;
@@ -148,13 +148,15 @@ static char *convert(const char *directory, const char *statements, size_t *size
 {
 	char *home = text_format("HOME=%s", directory), *cib_file = text_format("CIB_file=%s/cib.xml", directory);
 	char *input = text_format("%s/cib.txt", directory), *output = strchr(cib_file, '=') + 1, *xml = NULL;
+	char *temporary = text_format("TMPDIR=%s", directory);
 
 	*why = "its temporary copy cannot be written";
 	if (write_text(input, statements) && write_text(output, EMPTY_CIB))
-		*why = run_crm(home, cib_file, input);
+		*why = run_crm(home, temporary, cib_file, input);
 	if (*why == NULL && (xml = file_read(output, XML_MAX, true, size, why)) != NULL)
 		*why = NULL;
 	free(home);
+	free(temporary);
 	free(cib_file);
 	free(input);
 	return xml;
@@ -163,13 +165,17 @@ static char *convert(const char *directory, const char *statements, size_t *size
 struct cib_element *cib_from_crmsh(struct reading *reading, const char *text)
 {
 	const char *statements = join_statements(reading, text), *why = "there is no temporary directory for crm";
-	char directory[] = "/tmp/votesim-crm-XXXXXX", *xml = NULL, *copy;
+	char in_tmp[] = "/tmp/votesim-crm-XXXXXX", in_memory[] = "/dev/shm/votesim-crm-XXXXXX";
+	char *directory, *xml = NULL, *copy;
 	struct cib_element *root;
 	size_t size = 0;
 
 	if (statements == NULL)
 		return NULL;
-	if (mkdtemp(directory) != NULL) {
+	directory = mkdtemp(in_tmp);
+	if (directory == NULL) /* in a run's namespaces, only /dev/shm is writable */
+		directory = mkdtemp(in_memory);
+	if (directory != NULL) {
 		xml = convert(directory, statements, &size, &why);
 		(void)nftw(directory, remove_entry, 8, FTW_DEPTH | FTW_PHYS);
 	}

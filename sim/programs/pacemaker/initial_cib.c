@@ -47,12 +47,15 @@ static struct cib_element *read_unredacted(struct cib_builder *builder)
 	const char *error;
 	size_t size;
 	char *text = file_read(builder->path, BYTES_MAX, false, &size, &error), *copy, *begin;
+	struct cib_element *converted;
 
 	if (!text)
 		mistake(reading, (struct position){0, 0}, "%s", error);
 	copy = take_text(reading, text, size);
 	free(text);
 	begin = strstr(copy, "<cib ");
+	if (!begin && (converted = cib_from_crmsh(reading, copy)))
+		return converted;
 	if (!begin)
 		mistake(reading, (struct position){0, 0}, "no <cib> element found");
 	return xml_read(reading, begin, size - (size_t)(begin - copy));

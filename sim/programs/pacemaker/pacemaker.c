@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mount.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
@@ -19,6 +20,7 @@
 #include "sim/programs/pacemaker/agent_requests.h"
 #include "sim/machine/process.h"
 
+#define CRMSH_LOGS "/var/log/crmsh"
 #define PROGRAM "/usr/sbin/pacemakerd"
 #define QUIET_NS 2000000000ull /* idle only after this long without input from corosync */
 
@@ -278,13 +280,25 @@ static char *path_from(const char *directory, const char *path)
 	return resolved;
 }
 
+/* crmsh, which converts its own syntax, exits unless it can write its log. The host's files are read-only here. */
+static bool build_cib(struct initial_cib *cib, const struct scenario *scenario, const char *path, char *error,
+		      size_t error_size)
+{
+	bool is_mounted = mount("votesim", CRMSH_LOGS, "tmpfs", MS_NODEV, NULL) == 0;
+	bool ok = initial_cib_build(cib, scenario, path, error, error_size);
+
+	if (is_mounted)
+		(void)umount2(CRMSH_LOGS, MNT_DETACH);
+	return ok;
+}
+
 static bool create_files(const struct pacemaker_plan *plan, struct cib_agents *needed, char *error, size_t error_size)
 {
 	const struct scenario_pacemaker *scenario = plan->scenario->pacemaker;
 	char *path = path_from(plan->directory, scenario->cib);
 	char *agents = scenario->agents ? path_from(plan->directory, scenario->agents) : NULL;
 	struct initial_cib cib = {0};
-	bool ok = initial_cib_build(&cib, plan->scenario, path, error, error_size) &&
+	bool ok = build_cib(&cib, plan->scenario, path, error, error_size) &&
 		  pacemaker_files_create(plan->scenario, &cib, agents, error, error_size);
 
 	*needed = cib.agents;
