@@ -118,6 +118,31 @@ static const char *describe_disabled(struct reading *reading, const struct cib *
 			   cib_get(resource->parent, "id"));
 }
 
+/* The only node in standby, of an odd number: it breaks the tie between the others. */
+static bool is_witness(const struct cib *cib, const struct cib_element *node)
+{
+	uint32_t count = 0, in_standby = 0;
+
+	for (const struct cib_element *at = node->parent->first; at != NULL; at = at->next) {
+		count++;
+		in_standby += cib_is_true(cib_value(cib, at, "instance_attributes", "standby"));
+	}
+	return count >= 3 && count % 2 == 1 && in_standby == 1;
+}
+
+static void describe_standby(struct reading *reading, const struct cib *cib, struct cib_note *note)
+{
+	note->node = note->id;
+	note->obstacle = take_format(reading, "%s is in standby", note->id);
+	if (!is_witness(cib, note->temporary->parent->parent))
+		return;
+	note->temporary = NULL;
+	note->text = take_format(reading,
+				 "%s It still votes, so all results treat it as a quorum witness that stays in "
+				 "standby. If the standby is temporary, use --try 'unstandby %s'.",
+				 note->text, note->id);
+}
+
 static void note_pair(struct reading *reading, struct cib *cib, struct cib_element *pair)
 {
 	const char *name = cib_get(pair, "name"), *owner_id;
@@ -144,10 +169,8 @@ static void note_pair(struct reading *reading, struct cib *cib, struct cib_eleme
 							      cib_shell_word(reading, owner_id));
 		note->temporary = row->pcs == NULL ? pair : NULL;
 		note->set_command = command_to_set(reading, row, owner_id);
-		if (strcmp(name, "standby") == 0) {
-			note->node = owner_id;
-			note->obstacle = take_format(reading, "%s is in standby", owner_id);
-		}
+		if (strcmp(name, "standby") == 0)
+			describe_standby(reading, cib, note);
 	}
 }
 

@@ -150,6 +150,21 @@ static void make_asymmetrical(struct reading *reading, const struct cib *cib, co
 	cib_set(reading, order, "symmetrical", "false");
 }
 
+static void end_standby(struct reading *reading, const struct cib *cib, const char *name)
+{
+	bool found = false;
+
+	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "standby") == 0 &&
+		    cib_is_true(cib_get(at, "value")) && strcmp(cib_get(at->parent->parent, "uname"), name) == 0) {
+			cib_set(reading, at, "value", "off");
+			found = true;
+		}
+	if (!found)
+		mistake(reading, (struct position){0, 0}, "the nodes section has no node %s in standby",
+			quoted(reading, name, strlen(name)));
+}
+
 static void add_monitor(struct reading *reading, struct cib *cib, const char *resource, const char *interval)
 {
 	struct cib_element *primitive = require_resource(reading, cib, resource);
@@ -180,6 +195,8 @@ void cib_apply_change(struct reading *reading, struct cib *cib, const char *chan
 		cib_remove_with_references(cib, require_resource(reading, cib, change + 8));
 	} else if (strncmp(change, "one-way ", 8) == 0) {
 		make_asymmetrical(reading, cib, change + 8);
+	} else if (strncmp(change, "unstandby ", 10) == 0) {
+		end_standby(reading, cib, change + 10);
 	} else if (strncmp(change, "monitor ", 8) == 0) {
 		value = parse_assignment(reading, change, change + 8, &name);
 		add_monitor(reading, cib, name, value);

@@ -7,7 +7,7 @@
 #define CIB_CHANGES_USAGE                                                                                  \
 	"fencing, interleave, resume, wait_for_all, \"property NAME=VALUE\", \"clear RESOURCE\", \"delay " \
 	"NODE=SECONDS\", "                                                                                 \
-	"\"monitor RESOURCE=SECONDS\", \"one-way ORDER\", \"without RESOURCE\""
+	"\"monitor RESOURCE=SECONDS\", \"one-way ORDER\", \"unstandby NODE\", \"without RESOURCE\""
 #define CIB_WAIT_FOR_ALL "wait_for_all" /* a change to corosync.conf, which is the caller's to make */
 #define CIB_RESUME "resume"             /* handled by cib_clear_temporary_state(), after cib_rewrite() */
 
@@ -21,6 +21,7 @@
  *   monitor RESOURCE=SECONDS  add a recurring monitor
  *   without RESOURCE          remove the resource and all references to it
  *   one-way ORDER             set symmetrical=false on an ordering constraint
+ *   unstandby NODE            end the node's permanent standby
  */
 void cib_apply_change(struct reading *reading, struct cib *cib, const char *change);
 /* Enables fencing and adds a stub device. Fencing of the node `first` is delayed, unless it is NULL. */

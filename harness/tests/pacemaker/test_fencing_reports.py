@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from harness.support import ROOT, missing
-from harness.tests.pacemaker.fencing_inputs import DEVICE, boards, cib, conf, device
+from harness.tests.pacemaker.fencing_inputs import DEVICE, boards, cib, conf, device, pairs
 
 TWO_NODE, NO_WAIT = "two_node: 1", "two_node: 1\nwait_for_all: 0"
 DISKLESS = cib({"stonith-watchdog-timeout": "12"})
@@ -255,3 +255,42 @@ def test_the_cib_of_a_sosreport_is_found(program, tmp_path, path, text, error):
     write_tree(tmp_path / "sos", {"etc/corosync/corosync.conf": conf(TWO_NODE), path: text})
     done = explore(program, tmp_path, "sos", "--cib", "sos")
     assert done.returncode == 2 and error in done.stderr, done.stderr
+
+
+def run_scenario(program, directory, conf_text, cib_text, agents, steps):
+    write_tree(directory, {"corosync.conf": conf_text, "cib": cib_text,
+                           "s.yaml": f"scenario: s\ntags: [programs]\ncluster: {{corosync_conf: corosync.conf}}\npacemaker: {{cib: cib{agents}}}\nsteps:\n{steps}"})
+    done = subprocess.run([program, "run", "--programs", "-v", "s.yaml"], cwd=directory, capture_output=True, text=True, timeout=300)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+@pytest.mark.full("Pacemaker and crmsh")
+@pytest.mark.parametrize("agents", [", agents: stand-ins", ""], ids=["stubs", "real"])
+def test_a_scenario_takes_crmsh_syntax(program, tools, tmp_path, agents):
+    if not shutil.which("crm", path="/usr/sbin:/usr/bin"):
+        missing("crm", "crmsh")
+    text = "node 1: north\nnode 2: south\nprimitive job ocf:pacemaker:Dummy\nlocation l job 50: south\nproperty stonith-enabled=false\n"
+    run_scenario(program, tmp_path, conf(TWO_NODE), text, agents, "  - start: all\n    expect: {resources: {job: [2]}}\n")
+
+
+@in_full
+@pytest.mark.parametrize("node, victims", [("north", ["east"]), ("west", ["east", "west"])], ids=["idle", "active"])
+def test_a_node_that_is_lost_with_the_dc_is_fenced_only_if_it_runs_resources(program, tools, tmp_path, node, victims):
+    """east starts first and becomes the DC; the others join one by one."""
+    ids = (1, 2, 3, 4)
+    locations = "".join(f'<rsc_location id="on-{name}" rsc="{name}" node="{at}" score="INFINITY"/>' for name, at in (("vip", node), ("bmc", "south")))
+    text = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east west"), ids).replace("<constraints/>", f"<constraints>{locations}</constraints>")
+    steps = "".join(f"  - start: {nodeid}\n  - wait: 5s\n" for nodeid in (3, 1, 2, 4)) + "  - partition: [[1, 2], [3, 4]]\n  - wait: 30s\n"
+    output = run_scenario(program, tmp_path, conf("auto_tie_breaker: 1\nwait_for_all: 1", ids), text, ", agents: stand-ins", steps)
+    assert [name for name in ("east", "west") if f"node {name} is fenced" in output] == victims, output
+
+
+@in_full
+def test_a_witness_stays_in_standby(tools):
+    text = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east"), (1, 2, 3))
+    text = text.replace('uname="east"/>', f'uname="east"><instance_attributes id="n">{pairs("n", {"standby": "on"})}</instance_attributes></node>')
+    text = text.replace("<constraints/>", '<constraints><rsc_location id="l" rsc="vip" node="south" score="-INFINITY"/></constraints>')
+    output = sequence(tools, conf("", (1, 2, 3)), text, "cut-off-north", "resume")
+    assert "finding nowhere fixable" in output and "east is in standby" in output and "Temporary states" not in output, output
+    assert "finding" not in sequence(tools, conf("", (1, 2, 3)), text, "cut-off-north", "unstandby east")
