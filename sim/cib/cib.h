@@ -23,6 +23,7 @@ enum cib_note_kind {
 #define CIB_NOTE_LOOSE_DRBD "loose-drbd"
 #define CIB_NOTE_OFFLINE "offline-node"
 #define CIB_NOTE_LOOSE_CLONE "loose-clone"
+#define CIB_NOTE_GROUP_ORDER "group-order"
 #define CIB_INFINITY 1000000
 
 struct cib_note {

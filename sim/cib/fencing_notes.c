@@ -257,7 +257,9 @@ static void note_unfenced_node(struct reading *reading, struct cib *cib, const s
 	cib_note(reading, cib, CIB_SETTING, "not-fenced", name, node->line, "No fencing device can fence %s%s", name,
 		 first != NULL && strcmp(first->cause, why) == 0
 			 ? ", for the same reason."
-			 : take_format(reading, ": if it becomes unreachable, its resources are not recovered. %s",
+			 : take_format(reading,
+				       ": if it becomes unreachable, Pacemaker starts and recovers no resource on "
+				       "any node until it returns or is confirmed to be off. %s",
 				       why))
 		->cause = why;
 }

@@ -26,6 +26,10 @@ void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct 
 	uint32_t watchdog_s, sync_s;
 
 	cib_agents(reading, cib, &agents);
+	if (agents.sbd_disks)
+		cib_note(reading, cib, CIB_CHANGED, "sbd-msgwait", "", 0,
+			 "Fencing through an sbd disk takes 3 s here. Real sbd waits for the disk's msgwait timeout, "
+			 "which adds to the downtime. The loss of a disk is not simulated.");
 	if (!agents.sbd || agents.sbd_disks)
 		return;
 	if (timeout == NULL || cib_number(cib_get(timeout, "value"), 0) == 0)

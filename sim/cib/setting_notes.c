@@ -482,6 +482,25 @@ static void note_loose_clones(struct reading *reading, struct cib *cib)
 				 cib_get(at, "id"));
 }
 
+/* The runs let only one member of a group die. One note covers all groups. */
+static void note_group_order(struct reading *reading, struct cib *cib)
+{
+	for (const struct cib_element *at = cib_first_in(cib, "resources"); at != NULL; at = at->next) {
+		const struct cib_element *first = cib_is(at, "group") ? cib_child(at, "primitive") : NULL;
+
+		if (first == NULL || first->next == NULL || !is_service_primitive(cib, first) ||
+		    !is_service_primitive(cib, first->next) ||
+		    cib_is_false(cib_value(cib, at, "meta_attributes", "ordered")))
+			continue;
+		cib_note(
+			reading, cib, CIB_CHANGED, CIB_NOTE_GROUP_ORDER, cib_get(at, "id"), at->line,
+			"A member of a group depends on those before it: when %s of %s is restarted or cannot start, "
+			"the later members stop too. Put what is not essential last, or outside the group.",
+			cib_get(first, "id"), cib_get(at, "id"));
+		return;
+	}
+}
+
 void cib_note_settings(struct reading *reading, struct cib *cib)
 {
 	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
@@ -500,6 +519,7 @@ void cib_note_settings(struct reading *reading, struct cib *cib)
 	}
 	note_loose_drbd(reading, cib);
 	note_loose_clones(reading, cib);
+	note_group_order(reading, cib);
 	note_failure_reactions(reading, cib);
 	note_missing_monitors(reading, cib, false);
 	note_missing_monitors(reading, cib, true);

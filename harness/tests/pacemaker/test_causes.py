@@ -158,12 +158,14 @@ NOTES = {
     "tested-ping": (cluster(PING, NO_PING), "No run fails only what ping checks"),
     "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "set stonith-watchdog-timeout"),
     "watchdog-of-one-node": (cluster(properties={"stonith-watchdog-timeout": "10"}, devices=device("watchdog", "fence_watchdog", pcmk_host_list="north")),
-                             "fence south: if it becomes unreachable, its resources are not recovered. A fence_watchdog device limits"),
+                             "fence south: if it becomes unreachable, Pacemaker starts and recovers no resource on any node until it returns or is "
+                             "confirmed to be off. A fence_watchdog device limits"),
     "no-priority": (cluster(properties={"priority-fencing-delay": "15s"}), "no resource has a priority"),
     "on-fail": (cluster(monitored("fence")), "a single failed monitor gets the node fenced: web."),
     "default-on-fail": (cluster(monitored("").replace(' on-fail=""', ""), rest=f'<op_defaults>{meta("d", {"on-fail": "block"})}</op_defaults>'),
                         "With on-fail=block"),
     "loose-clone": (cluster(PROXY), "No resource is colocated with proxies"),
+    "group-order": (cluster(f'<group id="g">{WEB}{primitive("app")}</group>'), "when web of g is restarted or cannot start, the later members stop too"),
     "disabled-device": (cluster(devices=KDUMP.replace("</primitive>", STOPPED + "</primitive>")), "A disabled device fences no node"),
     "disabled-member": (cluster(f'<group id="g">{WEB.replace("/>", ">")}{STOPPED}</primitive>{primitive("app")}</group>'), "later members of the group g"),
     "unused-sbd": (cluster(properties={"have-watchdog": "true"}), "Its own resets of a node are not simulated"),
@@ -204,10 +206,11 @@ def test_drbd_with_both_constraints_is_not_doubted(tmp_path: Path) -> None:
     (cluster(PING, NO_PING), "loose-clone"),
     (cluster(properties={"priority-fencing-delay": "15s"}, rest=f'<rsc_defaults>{meta("d", {"priority": "1"})}</rsc_defaults>'), "priority-fencing-delay"),
     (cluster(monitored("restart")), "on-fail"),
+    (cluster(f'<group id="g">{meta("g", {"ordered": "false"})}{WEB}{primitive("app")}</group>'), "group-order"),
     (cluster(PING, NO_PING), "unused-measurement"),
     (cluster(PING, '<rsc_location id="l" rsc="vip"><rule id="r" score-attribute="pingd"><expression id="e" attribute="#uname" operation="defined"/></rule>'
                    '</rsc_location>'), "unused-measurement"),
-], ids=["colocated", "ping", "priority", "restart", "tested-ping", "ping-as-score"])
+], ids=["colocated", "ping", "priority", "restart", "unordered", "tested-ping", "ping-as-score"])
 def test_a_sound_setting_is_not_noted(tmp_path: Path, text: str, code: str) -> None:
     assert code not in printed(tmp_path, "notes", text)
 

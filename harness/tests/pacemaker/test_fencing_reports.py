@@ -81,6 +81,7 @@ def test_an_unknown_cause_is_left_to_the_scheduler(tools):
 def test_wait_for_all_is_not_cancelled_if_it_is_off(tools):
     output = sequence(tools, conf(NO_WAIT), cib({}, boards()), "power-loss-north-back")
     assert "stonith_admin --confirm south" in output and "cancel_wait_for_all" not in output, output
+    assert "north starts nothing until it has fenced the other node" in output, output
 
 
 @in_full
@@ -181,6 +182,13 @@ def test_two_nodes_with_an_sbd_disk_need_a_delay(tools, parameters, victims):
 
 
 @in_full
+def test_the_report_says_that_msgwait_is_not_simulated(program, tools):
+    write_tree(tools, {"corosync.conf": conf(TWO_NODE), "cib.xml": cib({}, device("disk", "fence_sbd", pcmk_delay_base="north:10s"))})
+    text = " ".join(explore(program, tools, "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1").stdout.split())
+    assert "msgwait timeout, which adds to the downtime" in text and "north has a head start, because disk waits 10 s" in text, text
+
+
+@in_full
 def test_unnamed_nodes_with_large_unsorted_ids_are_fenced(tools):
     ids = (7002, 65000, 7001)
     output = sequence(tools, conf("", ids, named=False), cib(UNFENCED, ids=ids), "cut-off-north", "fencing")
@@ -259,7 +267,8 @@ def test_the_cib_of_a_sosreport_is_found(program, tmp_path, path, text, error):
 
 def run_scenario(program, directory, conf_text, cib_text, agents, steps):
     write_tree(directory, {"corosync.conf": conf_text, "cib": cib_text,
-                           "s.yaml": f"scenario: s\ntags: [programs]\ncluster: {{corosync_conf: corosync.conf}}\npacemaker: {{cib: cib{agents}}}\nsteps:\n{steps}"})
+                           "s.yaml": "scenario: s\ntags: [programs]\ncluster: {corosync_conf: corosync.conf}\n"
+                                     f"pacemaker: {{cib: cib{agents}}}\nsteps:\n{steps}"})
     done = subprocess.run([program, "run", "--programs", "-v", "s.yaml"], cwd=directory, capture_output=True, text=True, timeout=300)
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
@@ -280,10 +289,25 @@ def test_a_node_that_is_lost_with_the_dc_is_fenced_only_if_it_runs_resources(pro
     """east starts first and becomes the DC; the others join one by one."""
     ids = (1, 2, 3, 4)
     locations = "".join(f'<rsc_location id="on-{name}" rsc="{name}" node="{at}" score="INFINITY"/>' for name, at in (("vip", node), ("bmc", "south")))
-    text = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east west"), ids).replace("<constraints/>", f"<constraints>{locations}</constraints>")
+    text = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east west"), ids)
+    text = text.replace("<constraints/>", f"<constraints>{locations}</constraints>")
     steps = "".join(f"  - start: {nodeid}\n  - wait: 5s\n" for nodeid in (3, 1, 2, 4)) + "  - partition: [[1, 2], [3, 4]]\n  - wait: 30s\n"
     output = run_scenario(program, tmp_path, conf("auto_tie_breaker: 1\nwait_for_all: 1", ids), text, ", agents: stand-ins", steps)
     assert [name for name in ("east", "west") if f"node {name} is fenced" in output] == victims, output
+
+
+@in_full
+def test_an_idle_node_that_cannot_be_fenced_blocks_all_starts(program, tools, tmp_path):
+    ids = (1, 2, 3)
+    locations = "".join(f'<rsc_location id="on-{node}" rsc="vip" node="{node}" score="{score}"/>' for node, score in (("north", 50), ("east", "-INFINITY")))
+    text = cib({}, boards(), ids).replace("<constraints/>", f"<constraints>{locations}</constraints>")
+    steps = ("  - start: {nodes: all, together: true}\n    expect: {resources: {vip: [1]}}\n  - wait: 5s\n"
+             "  - {crash: 3, settle: false}\n  - {wait: 20s, settle: false}\n"
+             "  - {run: {node: 1, command: crm_resource --resource vip --ban}, settle: false}\n"
+             "  - {wait: 60s, settle: false, expect: {resources: {vip: []}}}\n"
+             "  - {run: {node: 1, command: stonith_admin --confirm east}, settle: false}\n"
+             "  - {wait: 30s, settle: false, expect: {resources: {vip: [2]}}}\n")
+    run_scenario(program, tmp_path, conf("", ids), text, ", agents: stand-ins", steps)
 
 
 @in_full

@@ -17,12 +17,12 @@ SBD = ("test ! -w /proc/sysrq-trigger && test -f /dev/watchdog && test ! -c /dev
 IN_TIME = DEVICE % "timeout: 2000\nsync_timeout: 5000\n"
 
 
-def run(program, directory, quorum, step, pacemaker=True):
+def run(program, directory, quorum, step, pacemaker=True, policy="stop"):
     """The nodes on which sbd finished starting, and those that were reset."""
     if not shutil.which("sbd", path="/usr/sbin"):
         missing("sbd", "sbd")
     (directory / "corosync.conf").write_text(conf(quorum))
-    (directory / "cib.xml").write_text(cib({"stonith-enabled": "false"}))
+    (directory / "cib.xml").write_text(cib({"stonith-enabled": "false", "no-quorum-policy": policy}))
     (directory / "sbd.yaml").write_text(
         "scenario: sbd\ncluster: {corosync_conf: corosync.conf}\n" + ("pacemaker: {cib: cib.xml}\n" if pacemaker else "") +
         f"programs:\n  one: {{node: 1, run: {json.dumps(SBD)}}}\n  two: {{node: 2, run: {json.dumps(SBD)}}}\n"
@@ -35,6 +35,11 @@ def run(program, directory, quorum, step, pacemaker=True):
 
 def test_a_lone_node_of_two_is_reset(program, tmp_path):
     assert run(program, tmp_path, "two_node: 1", "crash: 2") == (["north", "south"], ["north"])
+
+
+@pytest.mark.parametrize("policy", ["stop", "ignore"])
+def test_a_node_without_quorum_is_reset_whatever_the_policy(program, tmp_path, policy):
+    assert run(program, tmp_path, "", "crash: 2", policy=policy) == (["north", "south"], ["north"])
 
 
 def test_nodes_are_reset_when_the_sync_timeout_exceeds_the_watchdog_timeout(program, tmp_path):

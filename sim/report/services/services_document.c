@@ -80,6 +80,12 @@ static const char *describe_group(struct outage_analysis *analysis, const struct
 			       describe_nodes(analysis, group->initial_nodes, group->everywhere ? "and" : "or"));
 }
 
+/* Notes that are printed with the groups, not with the limitations. */
+static bool is_about_groups(const struct cib_note *note)
+{
+	return strcmp(note->code, CIB_NOTE_LOOSE_CLONE) == 0 || strcmp(note->code, CIB_NOTE_GROUP_ORDER) == 0;
+}
+
 static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
 {
 	const struct cib *cib = &analysis->outcome->cib;
@@ -97,7 +103,7 @@ static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
 	if (analysis->idle.count)
 		doc_row(table, DOC_PLAIN, analysis->idle.name, describe_services(analysis, &analysis->idle), NULL);
 	for (uint32_t i = 0; i < cib->note_count; i++)
-		if (strcmp(cib->notes[i].code, CIB_NOTE_LOOSE_CLONE) == 0)
+		if (is_about_groups(&cib->notes[i]))
 			doc_paragraph(doc->last, DOC_PLAIN, "%s", escaped(analysis, cib->notes[i].text));
 }
 
@@ -338,7 +344,7 @@ static const char *describe_split_result(struct outage_analysis *analysis, const
 static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 {
 	struct doc_node *section = doc_section(doc, "splits", "Fencing after a network split");
-	const char *random_delay = analysis->split_count ? describe_random_delay(analysis) : NULL;
+	const char *random_delay = describe_random_delay(analysis), *fixed_delay = describe_fixed_delay(analysis);
 
 	for (uint32_t i = 0; i < analysis->split_count; i++) {
 		const struct split_fencing *split = &analysis->splits[i];
@@ -354,6 +360,8 @@ static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 	}
 	if (random_delay != NULL)
 		doc_paragraph(section, DOC_PLAIN, "%s", random_delay);
+	if (fixed_delay != NULL)
+		doc_paragraph(section, DOC_PLAIN, "%s", fixed_delay);
 }
 
 /* ---- limitations and scope ---- */
@@ -370,7 +378,7 @@ static void add_limitations(struct outage_analysis *analysis, struct doc_node *d
 			      "The file has no status section, so a fail count that keeps a resource off a node "
 			      "is not seen. cibadmin --query includes it.");
 	for (uint32_t i = 0; i < cib->note_count; i++) {
-		if (cib->notes[i].kind == CIB_SETTING || strcmp(cib->notes[i].code, CIB_NOTE_LOOSE_CLONE) == 0)
+		if (cib->notes[i].kind == CIB_SETTING || is_about_groups(&cib->notes[i]))
 			continue;
 		doc_item(section, DOC_PLAIN, "-", "%s", escaped(analysis, cib->notes[i].text));
 		if (cib->notes[i].line)

@@ -320,7 +320,7 @@ static void write_report(struct json *json, struct outage_analysis *analysis)
 		write_finding(json, analysis, &analysis->findings[i]);
 	json_close(json, ']');
 	write_splits(json, analysis);
-	json_text(json, "splits_by_chance", analysis->split_count ? describe_random_delay(analysis) : NULL);
+	json_text(json, "splits_by_chance", describe_random_delay(analysis));
 	json_open(json, "trust", '[');
 	for (uint32_t i = 0; i < LIMITATION_COUNT; i++)
 		json_text(json, NULL, describe_limitation(analysis, i));

@@ -784,9 +784,50 @@ static void a_random_delay_matters_only_in_a_race(void **unused)
 	cib_set(&reading, device, "class", "stonith");
 	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "10");
 	assert_true(report_has(&outcome, "Either node may survive"));
+	assert_true(report_has(&outcome, "pcmk_delay_base=NODE:10s")); /* pdu fences both nodes */
 	outcome.pair_quorum = PAIR_NEEDS_BOTH;
 	assert_false(report_has(&outcome, "Either node may survive"));
+	outcome.pair_quorum = PAIR_TWO_NODE;
+	outcome.sequences =
+		&(struct outcome_sequence){"split", 2, split, scenario, 1, &fence_race_runs[1], OUTAGE_NONE};
+	assert_false(report_has(&outcome, "Either node may survive")); /* neither did */
 	arena_free(reading.arena.blocks);
+}
+
+static void a_fixed_delay_explains_the_survivor(void **unused)
+{
+	struct reading reading = {0};
+	struct outcome_sequence won = {"split", 2, split, scenario, 1, fence_race_runs, OUTAGE_NONE};
+	struct outcome outcome = outcome_of(&won, 1, true);
+	struct cib_element *device;
+
+	(void)unused;
+	outcome.cib.root = cib_add(&reading, NULL, "cib", 0);
+	device = cib_add(&reading, outcome.cib.root, "primitive", 0);
+	cib_set(&reading, device, "id", "pdu");
+	cib_set(&reading, device, "class", "stonith");
+	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_base", "15s");
+	assert_false(report_has(&outcome, "head start"));
+	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_base", "bravo.example.net:15s");
+	assert_false(report_has(&outcome, "head start")); /* bravo was fenced */
+	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_base",
+		     "bravo.example.net:1;alfa.example.net:15s");
+	assert_true(report_has(&outcome, "alfa has a head start, because pdu waits 15 s before it fences alfa"));
+	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "20");
+	assert_false(report_has(&outcome, "Either node may survive"));
+	arena_free(reading.arena.blocks);
+}
+
+static void advice_to_fence_two_nodes_includes_a_delay(void **unused)
+{
+	const struct outcome outcome = outcome_without_fencing();
+	struct outage_analysis analysis;
+
+	(void)unused;
+	analysis_make(&analysis, &outcome);
+	assert_non_null(
+		strstr(advice_selected(&analysis, &analysis.findings[0]).text, "Delay the fencing of one node"));
+	analysis_free(&analysis);
 }
 
 static void surplus_votes_are_named_if_nothing_starts(void **unused)
@@ -1033,6 +1074,8 @@ int main(void)
 		cmocka_unit_test(a_watchdog_reset_is_not_called_fencing),
 		cmocka_unit_test(dlm_blocks_until_fencing),
 		cmocka_unit_test(a_random_delay_matters_only_in_a_race),
+		cmocka_unit_test(a_fixed_delay_explains_the_survivor),
+		cmocka_unit_test(advice_to_fence_two_nodes_includes_a_delay),
 		cmocka_unit_test(surplus_votes_are_named_if_nothing_starts),
 		cmocka_unit_test(a_fixable_finding_is_the_headline),
 		cmocka_unit_test(a_fence_loop_is_a_finding),

@@ -7,6 +7,8 @@
 #include "sim/cib/what_if.h"
 #include "sim/search/outage/outage_text.h"
 
+#define BOTH_NODES 3u
+
 static bool has_note(const struct outage_analysis *analysis, const char *code)
 {
 	return cib_find_note(&analysis->outcome->cib, code) != NULL;
@@ -107,17 +109,31 @@ static struct outage_advice stop_without_quorum(const char *phrase)
 	return suggest(phrase, "pcs property set no-quorum-policy=stop", "property no-quorum-policy=stop");
 }
 
-static struct outage_advice with_fencing(void)
+/* Whether each of two nodes may fence the other in a split. */
+static bool both_can_fence(const struct outage_analysis *analysis)
 {
-	return suggest("Configure fencing, so that each partition makes sure that the other is off before it starts "
-		       "anything. Choose one of the available fence agents:",
+	const struct outcome *outcome = analysis->outcome;
+
+	return outcome->node_count == 2 && !has_note(analysis, "not-fenced") &&
+	       (outcome->pair_quorum == PAIR_TWO_NODE || has_note(analysis, "no-quorum-policy"));
+}
+
+/* The device of the trial has that delay. */
+static struct outage_advice with_fencing(struct outage_analysis *analysis, const char *reason)
+{
+	return suggest(analysis_format(analysis, "%s%s Choose one of the available fence agents:", reason,
+				       both_can_fence(analysis)
+					       ? " Delay the fencing of one node (pcmk_delay_base), or both can go "
+						 "down in a split."
+					       : ""),
 		       "pcs stonith list", "fencing");
 }
 
 static void advise_multiple_active(struct outage_analysis *analysis, struct advice_list *candidates)
 {
 	if (!analysis->outcome->fences)
-		add_advice(candidates, with_fencing());
+		add_advice(candidates, with_fencing(analysis, "Configure fencing, so that each partition makes sure "
+							      "that the other is off before it starts anything."));
 	if (has_note(analysis, "no-quorum-policy"))
 		add_advice(candidates, stop_without_quorum("Allow only the quorate partition to run resources."));
 	if (has_note(analysis, "fabric-fencing"))
@@ -191,18 +207,34 @@ static const char *delay_command(struct outage_analysis *analysis, uint32_t winn
 	return *text ? without_other_delays(analysis, name, text) : "pcs stonith update DEVICE pcmk_delay_base=10s";
 }
 
+/* pcmk_delay_base is one time, or a list such as "alfa:10s;bravo:0". */
+static uint32_t base_delay_ms(const char *base, const char *node)
+{
+	size_t size = strlen(node);
+
+	if (strchr(base, ':') == NULL)
+		return cib_time_ms(base);
+	for (; *(base += strspn(base, "; \t")) != '\0'; base += strcspn(base, "; \t"))
+		if (strncasecmp(base, node, size) == 0 && base[size] == ':') {
+			char time[32];
+
+			(void)snprintf(time, sizeof time, "%.*s", (int)strcspn(base + size + 1, "; \t"),
+				       base + size + 1);
+			return cib_time_ms(time);
+		}
+	return 0;
+}
+
 /* The fixed delay before the node is fenced; 0 unless exactly one device can do that. */
 static uint32_t fixed_delay_ms(const struct cib *cib, const char *node)
 {
-	const char *id = cib_fence_device(cib, node), *base;
+	const char *id = cib_fence_device(cib, node);
 	const struct cib_element *device = id ? cib_by_id(cib->root, id) : NULL;
 
 	if (device == NULL || cib_next_fence_device(cib, id, node) != NULL)
 		return 0;
-	base = cib_value(cib, device, "instance_attributes", "pcmk_delay_base");
-	if (strchr(base, ':') != NULL) /* a value for each node */
-		return 0;
-	return cib_time_ms(base) + cib_time_ms(cib_value(cib, device, "instance_attributes", "delay"));
+	return base_delay_ms(cib_value(cib, device, "instance_attributes", "pcmk_delay_base"), node) +
+	       cib_time_ms(cib_value(cib, device, "instance_attributes", "delay"));
 }
 
 static const char *describe_equal_delays(struct outage_analysis *analysis)
@@ -363,6 +395,16 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, co
 	if (analysis->outcome->fences)
 		command = analysis_format(analysis, "%s%s%s", command, *command ? " && " : "",
 					  confirm(analysis, others));
+	if (analysis->outcome->fences && analysis->outcome->node_count == 2 && !finding->lacks_quorum &&
+	    !was_fenced(analysis, finding, others))
+		return manual_recovery(
+			analysis_format(
+				analysis,
+				"%s starts nothing until it has fenced the other node, and no device did so; "
+				"an IPMI board without power cannot. Start the other node too. Only if you are "
+				"sure that it is off, run this on %s:",
+				analysis->nodes[node], analysis->nodes[node]),
+			command);
 	if (*command == '\0')
 		return suggest("Start the other node too, or ask Pacemaker why it does not start the resource:",
 			       "crm_resource --why", NULL);
@@ -447,10 +489,11 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 	if (!hangs || was_fenced(analysis, finding, UINT32_MAX))
 		return advise_placement(analysis, finding);
 	if (!analysis->outcome->fences)
-		return suggest("A resource that fails to stop is not started elsewhere, until you stop it manually "
-			       "and run crm_resource --cleanup. Configure fencing, so that Pacemaker fences the "
-			       "node instead. Choose one of the available fence agents:",
-			       "pcs stonith list", "fencing");
+		return with_fencing(
+			analysis,
+			"A resource that fails to stop is not started elsewhere, until you stop it manually "
+			"and run crm_resource --cleanup. Configure fencing, so that Pacemaker fences the "
+			"node instead.");
 	return suggest("A resource that fails to stop is not started elsewhere, and no device has fenced the node. "
 		       "Stop the resource manually, then run:",
 		       "crm_resource --cleanup", NULL);
@@ -624,22 +667,36 @@ bool outage_group_has_utilization(const struct outage_analysis *analysis, const 
 	return false;
 }
 
+static bool needs_capacity(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (finding->groups[group] && outage_group_has_utilization(analysis, &analysis->groups[group]))
+			return true;
+	return false;
+}
+
 /* A trial shows whether capacity is the cause: the default strategy ignores utilization. */
 static void advise_capacity(const struct outage_analysis *analysis, const struct outage_finding *finding,
 			    struct advice_list *candidates)
 {
-	bool needs_capacity = false;
-
-	for (uint32_t group = 0; group < analysis->group_count; group++)
-		needs_capacity |=
-			finding->groups[group] && outage_group_has_utilization(analysis, &analysis->groups[group]);
-	if (!finding->unavoidable && !finding->lacks_quorum && needs_capacity)
+	if (!finding->unavoidable && !finding->lacks_quorum && needs_capacity(analysis, finding))
 		add_advice(candidates,
 			   guess(suggest("The remaining nodes lack the capacity for all resources. Increase "
 					 "their capacity or run fewer resources; priority decides which are "
-					 "placed first. Alternatively, make Pacemaker ignore utilization:",
+					 "placed first. Only if a node can in fact carry the extra load, make "
+					 "Pacemaker ignore utilization:",
 					 "pcs property set placement-strategy=default",
 					 "property placement-strategy=default")));
+}
+
+/* For a recovery command whose trial has failed: the reason for the command still holds. */
+static struct outage_advice with_too_little_capacity(struct outage_analysis *analysis, struct outage_advice recovery)
+{
+	return suggest(analysis_format(analysis,
+				       "The command below was not enough in the simulation; the remaining nodes may "
+				       "lack the capacity (utilization). %s",
+				       recovery.text),
+		       recovery.command, NULL);
 }
 
 static void advise_stale_data(const struct outage_analysis *analysis, const struct outage_finding *finding,
@@ -694,6 +751,9 @@ uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage
 		/* No command brings back what may not run on the remaining nodes. */
 		if (candidates.list[candidates.count - 1].recovers && why_pinned(analysis, finding) != NULL)
 			add_advice(&candidates, text_only(why_pinned(analysis, finding)));
+		else if (candidates.list[candidates.count - 1].recovers && needs_capacity(analysis, finding))
+			add_advice(&candidates,
+				   with_too_little_capacity(analysis, candidates.list[candidates.count - 1]));
 		break;
 	case PROBLEM_CLONE_RESTART:
 		advise_clone_restart(analysis, finding, &candidates);
@@ -766,22 +826,79 @@ const char *describe_trial(struct outage_analysis *analysis, const struct outage
 			       finding->still_down);
 }
 
+/* The nodes that were the only survivor of a lasting split in some run. */
+static uint32_t split_winners(const struct outage_analysis *analysis)
+{
+	uint32_t nodes = 0;
+
+	for (uint32_t i = 0; i < analysis->split_count; i++)
+		if (analysis->splits[i].kind != OUTAGE_BRIEF_SPLIT && analysis->splits[i].fenced != 0)
+			nodes |= BOTH_NODES & ~analysis->splits[i].fenced;
+	return nodes;
+}
+
+/* The first device that fences the node after a random delay, or NULL. */
+static const char *random_device(const struct outcome *outcome, uint32_t node)
+{
+	const char *device = cib_fence_device(&outcome->cib, outcome->nodes[node]);
+
+	while (device != NULL && !has_random_delay(outcome, device))
+		device = cib_next_fence_device(&outcome->cib, device, outcome->nodes[node]);
+	return device;
+}
+
+static bool has_priority_delay(const struct cib *cib)
+{
+	const struct cib_element *delay = cib_property(cib, "priority-fencing-delay");
+
+	return delay != NULL && cib_time_ms(cib_get(delay, "value")) != 0;
+}
+
+/* A few runs may all have the same winner by chance. */
+static bool favors_neither(const struct outcome *outcome)
+{
+	return random_device(outcome, 0) != NULL && random_device(outcome, 1) != NULL &&
+	       !has_priority_delay(&outcome->cib) &&
+	       fixed_delay_ms(&outcome->cib, outcome->nodes[0]) == fixed_delay_ms(&outcome->cib, outcome->nodes[1]);
+}
+
 const char *describe_random_delay(struct outage_analysis *analysis)
 {
 	const struct outcome *outcome = analysis->outcome;
+	uint32_t winners = split_winners(analysis), node;
+	const char *device;
 
-	if (outcome->node_count != 2 ||
-	    (outcome->pair_quorum != PAIR_TWO_NODE && !has_note(analysis, "no-quorum-policy")) ||
-	    has_note(analysis, "not-fenced"))
+	if (!both_can_fence(analysis) || winners == 0 || (winners != BOTH_NODES && !favors_neither(outcome)))
 		return NULL;
-	for (uint32_t node = 0; node < 2; node++)
-		for (const char *device = cib_fence_device(&outcome->cib, outcome->nodes[node]); device != NULL;
-		     device = cib_next_fence_device(&outcome->cib, device, outcome->nodes[node]))
-			if (has_random_delay(outcome, device))
-				return analysis_format(analysis,
-						       "Either node may survive, because %s has a random delay "
-						       "(pcmk_delay_max). To choose the survivor, set "
-						       "pcmk_delay_base on the device that fences it instead.",
-						       device);
-	return NULL;
+	node = random_device(outcome, 0) == NULL;
+	device = random_device(outcome, node);
+	if (device == NULL)
+		return NULL;
+	return analysis_format(
+		analysis,
+		"Either node may survive, because %s has a random delay (pcmk_delay_max); both can go down if their "
+		"delays are nearly equal. To choose the survivor, %s.",
+		device,
+		can_fence_node(&outcome->cib, device, outcome->nodes[!node])
+			? "replace it with pcmk_delay_base=NODE:10s. That needs Pacemaker 2.1.2; before, use a "
+			  "device for each node. A value without a node delays both equally"
+			: "remove the random delays, and set pcmk_delay_base only on the device that fences it");
+}
+
+const char *describe_fixed_delay(struct outage_analysis *analysis)
+{
+	const struct outcome *outcome = analysis->outcome;
+	uint32_t winners = split_winners(analysis), winner = winners >> 1, ms;
+
+	if (!both_can_fence(analysis) || winners == 0 || winners == BOTH_NODES || has_priority_delay(&outcome->cib) ||
+	    describe_random_delay(analysis) != NULL)
+		return NULL;
+	ms = fixed_delay_ms(&outcome->cib, outcome->nodes[winner]);
+	if (ms < 1000 || ms <= fixed_delay_ms(&outcome->cib, outcome->nodes[!winner]))
+		return NULL;
+	return analysis_format(analysis,
+			       "%s has a head start, because %s waits %u s before it fences %s. A delay protects the "
+			       "node that is to be fenced; for %s to survive, delay its fencing instead.",
+			       analysis->nodes[winner], cib_fence_device(&outcome->cib, outcome->nodes[winner]),
+			       ms / 1000, analysis->nodes[winner], analysis->nodes[!winner]);
 }
