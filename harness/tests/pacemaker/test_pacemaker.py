@@ -135,7 +135,7 @@ def test_custom_agents_run_on_the_nodes(program, tmp_path):
 
 
 @pytest.mark.parametrize("change, expected", [
-    (lambda text: "primitive database ocf:pacemaker:Dummy\n", "cib.xml"),
+    (lambda text: "primitive database\n", "cib.xml"),
     (lambda text: text.replace("<nodes/>", "<knots/>"), "cib.xml"),
     (lambda text: text.replace("</cib>", ""), "cib.xml"),
 ])
