@@ -322,7 +322,7 @@ def no_split_brain(c: Cluster) -> bool:
 
 @claim(r"A split brain is possible|SPLIT BRAIN IS POSSIBLE|CAN RUN TWICE")
 def split_brain(c: Cluster) -> bool:
-    """By a split, by a boot during a split, or by nodes that fail in turn and boot again apart from the rest."""
+    """By a split, by a boot during a split, by nodes that fail in turn and boot again apart from the rest, or by a longer search."""
     runs: list[tuple[Nodes, list[Step]]] = []
     for down in c.sets():
         split, boot = c.partition([down, c.rest(down)]), {"start": {"nodes": c.machines(down), "together": True}}
@@ -330,7 +330,9 @@ def split_brain(c: Cluster) -> bool:
                  (down, [{"crash": c.machines(c.nodes)}, SETTLE, split, boot, {"start": {"nodes": c.machines(c.rest(down)), "together": True}}])]
         runs += [(down, [*[step for node in order for step in ({"crash": c.machines([node])}, SETTLE)], split, boot]) for order in (down, down[::-1])]
     results = c.quorate((steps, c.nodes) for _, steps in runs)
-    return any(up & set(down) and up - set(down) for (down, _), up in zip(runs, results))
+    return (any(up & set(down) and up - set(down) for (down, _), up in zip(runs, results))
+            or any(way["kind"] == "split_brain" for depth in ("--depth=3", "--depth=6")
+                   for way in json.loads(c.explore("--format", "json", depth))["ways"]))
 
 
 @claim(r"(?:All nodes|every node)( but the one that is quorate alone)? loses? quorum(?: at once|, and those)")
@@ -380,12 +382,6 @@ def boot_needs_between(c: Cluster, fewest: str, most: str) -> bool:
 @claim(r"wait until nodes with (\d+) votes? are up")
 def boot_needs_votes(c: Cluster, votes: str) -> bool:
     return c.boots(c.sets()) == [c.votes(up) >= int(votes) for up in c.sets()]
-
-
-@claim(r"wait for (\d+) votes\. The QDevice votes only once")
-def boot_needs_qnetd(c: Cluster, votes: str) -> bool:
-    device = json.loads(c.explore("--depth", "1", "--format", "json"))["expected_votes"] - c.votes(c.nodes)
-    return c.boots(c.sets()) == [c.votes(up) + device * (c.config.qnetd_node in up) >= int(votes) for up in c.sets()]
 
 
 @claim(r"A node that starts alone is quorate|a node that boots without seeing the other is quorate")
@@ -453,6 +449,7 @@ def loss_item(c: Cluster, text: str, example: Nodes) -> bool:
     title, _, back = text.partition("Quorum returns when")
     like = [down for down in c.sets(len(example)) if set(named(title)) <= set(down)
             and sorted(c.votes([node]) for node in down) == sorted(c.votes([node]) for node in example)]
+    like = [example] if "tie-breaker" in title else like
     lost = [down for down, kept in zip(like, c.survives(like)) if not kept]
     in_turn = c.survives(lost, "crash") + (c.survives(lost, "crash minute") if "one after another" in text else [])
     helps = [bool(up) for up in c.quorate(([{"crash": example}, SETTLE, {"start": node}], (*c.rest(example), node)) for node in example)]

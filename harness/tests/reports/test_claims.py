@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from harness.conf.claims import Config, check, random_config
+from harness.conf.claims import Cluster, Config, check, random_config
 
 TIE_BREAKER, LAST_MAN, WAIT = "auto_tie_breaker: 1", "last_man_standing: 1", "wait_for_all: 1"
 # With each file, a claim that its report must have: a reworded sentence would otherwise go unchecked.
@@ -13,15 +13,18 @@ CONFIGS = {
     "half of the votes on one node": (Config((2, 1, 1), software="pacemaker"), "even_split"),
     "two_node and a node without a vote": (Config((1, 0), ("two_node: 1",)), "waits_for_all"),
     "last_man_standing for three": (Config((1, 1, 1), (LAST_MAN,)), "last_two_nodes"),
+    "last_man_standing for four": (Config((1,) * 4, (LAST_MAN,)), "split_brain"),
     "last_man_standing for five": (Config((1,) * 5, (LAST_MAN,), links=2), "split_brain"),
     "a tie breaker for four": (Config((1,) * 4, (TIE_BREAKER, "auto_tie_breaker_node: 2")), "boot_needs_between"),
     "the lowest of four breaks ties": (Config((1,) * 4, (TIE_BREAKER,)), "Failure sequences that lose quorum"),
+    "a list of tie breakers": (Config((1,) * 4, (TIE_BREAKER, "auto_tie_breaker_node: 4 1")), "Failure sequences that lose quorum"),
     "a tie breaker without a vote": (Config((0, 1, 1), (TIE_BREAKER,)), "Failure sequences that lose quorum"),
     "a tie breaker and a node without a vote": (Config((1, 0, 1), (TIE_BREAKER,)), "tie_breaker"),
     "expected_votes with the same quorum": (Config((1, 1, 1), ("expected_votes: 2",)), "required_votes"),
     "a device that does not start": (Config((2, 1), (), "ffsplit", 1), "lowering_expected_votes"),
     "a device and wait_for_all": (Config((1, 1), (WAIT,), "ffsplit", 1, links=2), "qnetd_fails"),
     "a device for three": (Config((1, 1, 1), (), "ffsplit", 1), "lowering_expected_votes"),
+    "splits with equal votes and different results": (Config((1, 1, 1, 3, 1), (), "lms", 1), "Failure sequences that lose quorum with the quorum device"),
     "qnetd on a node": (Config((1, 1), (), "lms", qnetd_node=1), "switch_fails"),
 }
 
@@ -32,6 +35,13 @@ def test_the_claims_of_the_report_are_true(program: str, tmp_path: Path, name: s
     results = check(program, tmp_path, config)
     assert [claim for claim, is_true in results if not is_true] == []
     assert {expected, "Failover time"} <= {claim.partition(":")[0] for claim, _ in results}
+
+
+def test_last_man_standing_counts_nodes_without_a_vote(program: str, tmp_path: Path) -> None:
+    cluster = Cluster(program, tmp_path, Config((1, 1, 0, 0, 1), (LAST_MAN,)))
+    report = " ".join(cluster.explore("--depth", "1").split())
+    assert cluster.survives([(1,)]) == [False]
+    assert "can lose quorum if one node fails." in report and "when last_man_standing_window ends" in report
 
 
 @pytest.mark.full("half a minute")

@@ -163,7 +163,8 @@ def test_qnetd_fails_with_its_node(program, tmp_path, host, expected):
 
 
 def test_one_node_with_qnetd_is_enough_after_a_power_outage(program, tmp_path):
-    assert "wait for 2 votes. The QDevice votes only once" in words(explore(program, tmp_path, with_server("10.0.0.2"), *SHALLOW).stdout)
+    boot = "wait until 1 to 2 nodes are up, depending on which. The QDevice votes only once"
+    assert boot in words(explore(program, tmp_path, with_server("10.0.0.2"), *SHALLOW).stdout)
 
 
 @pytest.mark.parametrize("failures, is_used", [(0, False), (2, True), (5, False)])

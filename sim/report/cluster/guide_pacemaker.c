@@ -66,8 +66,9 @@ static void add_node_fails(struct guide *guide, const struct page *page)
 
 	guide_add(guide, "node-fails", "node failure",
 		  crash->best ? text_format("%s the node, and only then starts its resources elsewhere.",
-					    crash->always ? "The quorate partition fences"
-							  : "If the rest is still quorate, it fences")
+					    survive_count(&page->answer.survive)
+						    ? "The quorate partition fences"
+						    : "If the rest is still quorate, it fences")
 			      : text_format("The rest loses quorum. By default it then neither fences the node nor "
 					    "takes over its resources."));
 }

@@ -48,6 +48,11 @@ static bool may_spare_more(const struct cluster *cluster)
 	return survive_best_count(&cluster->page->answer.survive) > cluster->spare;
 }
 
+static bool has_qnetd_on_node(const struct cluster *cluster)
+{
+	return cluster->page->served && device_server_node(cluster->page->scenario) != SERVER_ON_NO_NODE;
+}
+
 /* ---- what happens ---- */
 
 /* With unequal votes it matters which nodes are down. */
@@ -85,8 +90,7 @@ static char *lead(const struct cluster *cluster)
 			cluster->n);
 	if (!cluster->page->classes.equal_votes && cluster->best > cluster->spare)
 		return lead_by_votes(cluster);
-	if (!cluster->spare && cluster->best && cluster->page->served &&
-	    device_server_node(cluster->page->scenario) != SERVER_ON_NO_NODE)
+	if (!cluster->spare && cluster->best && has_qnetd_on_node(cluster))
 		return text_format(
 			"Proxmox VE cluster with %u nodes. IF THE NODE WITH QNETD IS DOWN, quorum is lost: %s.",
 			cluster->n, stopped);
@@ -185,8 +189,7 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 {
 	const struct conf *conf = cluster->page->scenario->conf;
-	bool has_remote_qnetd =
-		cluster->page->served && device_server_node(cluster->page->scenario) == SERVER_ON_NO_NODE;
+	bool has_remote_qnetd = cluster->page->served && !has_qnetd_on_node(cluster);
 	const struct page_answer *cut_off = has_remote_qnetd ? &cluster->page->unserved : &cluster->page->answer;
 	uint32_t links = conf ? conf->link_count : 0;
 	/* It has most of the votes, wins the tie, or runs qnetd. */
@@ -281,17 +284,11 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 
 	if (needed > n) {
 		text = text_format("No guest starts automatically, even when all nodes are back.");
-	} else if (cluster->page->served && device_server_node(cluster->page->scenario) != SERVER_ON_NO_NODE &&
-		   fewest < needed && cluster->page->classes.equal_votes &&
-		   !(cluster->page->settings.flags & VQ_INFO_WAIT_FOR_ALL) &&
-		   !(cluster->page->scenario->nodes[0].config->given & VQ_KEY_EXPECTED_VOTES)) {
-		text = text_format("Guests with \"start at boot\" wait for %u votes. The QDevice votes only once the "
-				   "node with qnetd is up.",
-				   cluster->page->settings.quorum);
-	} else if (fewest < needed && !boots_by_votes(cluster)) {
-		text = text_format("Guests with \"start at boot\" wait until %u to %u nodes are up, depending on "
-				   "which.",
-				   fewest, needed);
+	} else if (fewest < needed && (has_qnetd_on_node(cluster) || !boots_by_votes(cluster))) {
+		text = text_format(
+			"Guests with \"start at boot\" wait until %u to %u nodes are up, depending on which.%s",
+			fewest, needed,
+			has_qnetd_on_node(cluster) ? " The QDevice votes only once the node with qnetd is up." : "");
 	} else if (fewest < needed) {
 		text = text_format("Guests with \"start at boot\" wait until nodes with %u vote%s are up.",
 				   cluster->page->settings.quorum, cluster->page->settings.quorum == 1 ? "" : "s");

@@ -272,6 +272,13 @@ static void warn_of_last_man(struct settings_writer *writer)
 		     "have a different number of votes: @quorum_votes.");
 		return;
 	}
+	if (row_of(writer, SURVIVE_CRASH_WITH_TIME)->always < row_of(writer, SURVIVE_CRASH_AT_ONCE)->always &&
+	    classes_has_voteless(writer->classes))
+		warn(writer, "last-man-voteless",
+		     "@last_man_standing expects a vote of each remaining node, even of those without one. The "
+		     "cluster "
+		     "can lose quorum when last_man_standing_window ends, after failures that the tables below show "
+		     "as survived. Remove it, or give each node one vote.");
 	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
 		warn(writer, "last-man-wait",
 		     "@last_man_standing is set without wait_for_all. votequorum(5): \"It is essential to enable WFA "
@@ -334,7 +341,7 @@ static void warn_of_votes(struct settings_writer *writer)
 	warn_of_expected_votes(writer);
 	for (uint32_t i = 0; i < writer->classes->count; i++) {
 		const struct node_class *class = &writer->classes->class[i];
-		bool rest_can_tie = has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER) && !class->breaks_ties &&
+		bool rest_can_tie = has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER) &&
 				    settings->total_votes - class->votes == settings->expected_votes / 2;
 
 		if (class->size == 1 && class->votes >= settings->quorum && writer->n > 1 && !rest_can_tie &&
@@ -413,10 +420,14 @@ static bool lost_nodes_suffice(const struct settings_writer *writer, enum surviv
 
 static uint32_t hazards_of(const struct settings_writer *writer)
 {
+	/* From four nodes on, two splits in a row suffice: 3 | 1, then 2 | 2. */
 	bool last_man = has_flag(writer, VQ_INFO_LAST_MAN_STANDING) && !has_flag(writer, VQ_INFO_WAIT_FOR_ALL) &&
-			lost_nodes_suffice(writer, SURVIVE_CRASH_WITH_TIME);
+			(writer->n >= 4 || lost_nodes_suffice(writer, SURVIVE_CRASH_WITH_TIME));
 	bool two_node = has_flag(writer, VQ_INFO_TWONODE) && writer->n > 1 && can_both_be_quorate(writer);
-	bool too_few = expects_too_few(writer) && lost_nodes_suffice(writer, SURVIVE_RETURN);
+	/* With these two, a partition can keep quorum with fewer votes than it needs to start. */
+	bool too_few =
+		expects_too_few(writer) && (has_flag(writer, VQ_INFO_WAIT_FOR_ALL | VQ_INFO_AUTO_TIE_BREAKER) ||
+					    lost_nodes_suffice(writer, SURVIVE_RETURN));
 
 	return (last_man ? 1u << HAZARD_LAST_MAN : 0) |
 	       (has_flag(writer, VQ_INFO_ALLOW_DOWNSCALE) ? 1u << HAZARD_DOWNSCALE : 0) |

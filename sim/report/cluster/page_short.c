@@ -27,7 +27,7 @@ static char *says_survived(const struct page *page, const struct survive *surviv
 		return text_format("stays quorate as long as one of its %u nodes is up", n);
 	if (count > 0)
 		return text_format("stays quorate if any %u of its %u nodes fail%s", count, n, count == 1 ? "s" : "");
-	if (at_once->lost_count == 0)
+	if (at_once->lost_count != 1)
 		return text_format("can lose quorum if one node fails");
 	lost = words_nodes(page->scenario, at_once->lost, at_once->lost_count);
 	text = text_format("can lose quorum if one node fails (for example, %s)", lost);

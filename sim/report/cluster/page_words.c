@@ -159,7 +159,7 @@ bool words_one_vote_each(const struct page *page)
 
 bool words_voteless_are_spare(const struct page *page)
 {
-	return !page->served && !(page->settings.flags & VQ_INFO_AUTO_TIE_BREAKER);
+	return !page->served && !(page->settings.flags & (VQ_INFO_AUTO_TIE_BREAKER | VQ_INFO_LAST_MAN_STANDING));
 }
 
 char *words_also(const struct page *page, const struct way *way)

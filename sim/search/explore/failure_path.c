@@ -146,7 +146,9 @@ static void say_of_class(FILE *to, const struct scenario *scenario, const struct
 		put_node(scenario, class->first, NAMES_INSTEAD, to);
 		return;
 	}
-	if (classes->count > 1 && classes->equal_votes)
+	if (classes->count > 1 && class->breaks_ties)
+		fprintf(to, count == 1 ? "one of the tie-breaker nodes" : "%u of the tie-breaker nodes", count);
+	else if (classes->count > 1 && classes->equal_votes)
 		fprintf(to, count == 1 ? "one of the other nodes" : "%u of the other nodes", count);
 	else
 		fprintf(to, count == 1 ? "a node" : "%u nodes", count);

@@ -571,8 +571,10 @@ uint32_t survive_best_count(const struct survive *survive)
 
 uint32_t survive_count(const struct survive *survive)
 {
-	const struct survive_row *at_once = &survive->rows[SURVIVE_CRASH_AT_ONCE];
-	const struct survive_row *in_turn = &survive->rows[SURVIVE_CRASH_IN_TURN];
+	uint32_t count = survive->rows[SURVIVE_CRASH_AT_ONCE].always;
 
-	return in_turn->asked && in_turn->always < at_once->always ? in_turn->always : at_once->always;
+	for (uint32_t kind = 0; kind < SURVIVE_RETURN; kind++)
+		if (survive->rows[kind].asked && survive->rows[kind].always < count)
+			count = survive->rows[kind].always;
+	return count;
 }
