@@ -30,7 +30,12 @@ void network_note_new_ring(struct node_network *network, uint32_t node)
 	network->hosts[node].sender.awaits_ring = false;
 }
 
-/* A storm is reported with the node's first datagram of a later second. */
+#define EARLY_STORM_FACTOR 8u
+
+/*
+ * A storm is reported with the node's first datagram of a later second. A heavy one is also reported at once, because its
+ * second can take minutes to run.
+ */
 static void count_datagram(struct node_network *network, uint32_t node)
 {
 	struct network_sender *sender = &network->hosts[node].sender;
@@ -42,7 +47,8 @@ static void count_datagram(struct node_network *network, uint32_t node)
 		sender->second = second;
 		sender->packets_in_second = 0;
 	}
-	sender->packets_in_second++;
+	if (++sender->packets_in_second == EARLY_STORM_FACTOR * network->watch.storm_limit)
+		network->watch.report_storm(network->plan.ctx, node, sender->packets_in_second);
 	if (sender->packets_until_kill && !sender->awaits_ring && !--sender->packets_until_kill)
 		sender->is_killed = sender->must_kill = network->must_kill = true;
 }
