@@ -27,6 +27,7 @@ enum defect_number {
 	DEFECT_EARLY_RELEASE,
 	DEFECT_SLOWER_PINGS,
 	DEFECT_SPLIT_SYNC,
+	DEFECT_SHORT_RECOVERY,
 	DEFECT_COUNT
 };
 
@@ -61,6 +62,8 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 	[DEFECT_SPLIT_SYNC] =
 		{"split-sync",
 		 "Messages are lost, and a sync hangs, after only some members have ended the previous one."},
+	[DEFECT_SHORT_RECOVERY] = {"short-recovery",
+				   "After an interrupted recovery, the next one ends although messages are missing."},
 };
 
 const uint32_t corosync_defect_count = DEFECT_COUNT;
@@ -290,7 +293,7 @@ void why_not_recovered(struct verdict *verdict)
 	      "a retransmitted token has freed the message while one member was cut off, and its sender has left");
 }
 
-static bool may_follow_split_sync(const struct judge *judge, uint32_t rule)
+static bool may_follow_lost_frames(const struct judge *judge, uint32_t rule)
 {
 	switch (rule) {
 	case RULE_CPG_FIFO:
@@ -298,6 +301,7 @@ static bool may_follow_split_sync(const struct judge *judge, uint32_t rule)
 	case RULE_CPG_VIRTUAL_SYNCHRONY:
 		return true;
 	case RULE_SYNC_ENDS:
+	case RULE_ONE_RING:
 	case RULE_RING_IN_TIME:
 	case RULE_LEAVE_AT_ONCE:
 	case RULE_ANSWERED:
@@ -311,10 +315,14 @@ static bool may_follow_split_sync(const struct judge *judge, uint32_t rule)
 
 void why_frames_are_dropped(const struct judge *judge, struct verdict *verdict)
 {
-	if (judge->check->real_at && real_checks(judge)->has_split_sync && !verdict->defect &&
-	    may_follow_split_sync(judge, verdict->rule))
+	if (!judge->check->real_at || verdict->defect || !may_follow_lost_frames(judge, verdict->rule))
+		return;
+	if (real_checks(judge)->has_split_sync)
 		blame(verdict, DEFECT_SPLIT_SYNC,
 		      "a ring has broken when only some of its members had ended their sync");
+	else if (real_checks(judge)->has_short_recovery)
+		blame(verdict, DEFECT_SHORT_RECOVERY,
+		      "a recovery has followed an interrupted one, and has not waited for lost packets");
 }
 
 static void blame_false_pause(struct verdict *verdict)
@@ -323,7 +331,7 @@ static void blame_false_pause(struct verdict *verdict)
 	      "a daemon that was not paused has logged 'Process pause detected', and dropped join messages");
 }
 
-/* A join storm takes old join messages, which a node reads after a pause, or which the network has delayed. */
+/* A join storm takes old join messages, which a node reads after a pause, or which the network has delayed; or lost ones. */
 void why_storm(const struct judge *judge, bool drops_joins, struct verdict *verdict)
 {
 	const struct ring_clock *clock = &real_checks(judge)->clock;
@@ -337,6 +345,8 @@ void why_storm(const struct judge *judge, bool drops_joins, struct verdict *verd
 		blame(verdict, DEFECT_JOIN_STORM, "a node has received old join messages while a ring was forming");
 	else if (drops_joins)
 		blame_false_pause(verdict);
+	else if (clock->ordered_ns == NEVER_NS && faults_explain_token_loss(judge))
+		blame(verdict, DEFECT_JOIN_STORM, "join messages were lost while a ring was forming");
 }
 
 void why_cipher_differs(const struct judge *judge, struct verdict *verdict)

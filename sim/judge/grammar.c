@@ -385,7 +385,8 @@ void grammar_settled(const struct judge *judge)
 {
 	uint32_t i;
 
-	calls_are_answered(judge);
+	if (!messages_may_be_late(judge))
+		calls_are_answered(judge);
 	if (sync_may_be_interrupted(judge))
 		return;
 	for (i = 0; i < judge->check->node_count; i++) {

@@ -130,6 +130,7 @@ struct ring_clock {
 	uint64_t faults_ns[FAULTS_KEPT]; /* of packets, newest first; those that follow closely are left out */
 	uint64_t last_fault_ns;
 	uint64_t late_ns;        /* until when a delayed packet may arrive */
+	uint64_t lost_ns;        /* when a node last ceased to reach another; 0: never */
 	uint64_t gained_ns;      /* when a node last came to reach another */
 	uint64_t links_up_ns;    /* until when a link may be down although its path works */
 	uint64_t reload_cut_ns;  /* when a link last went down just after a reload; 0: never */
@@ -151,6 +152,7 @@ struct real_checks {
 	} rings[RINGS_KEPT]; /* the latest */
 	uint64_t reload_ns, votes_checked_ns;
 	uint64_t pings_slowed_ns;      /* when a reload last raised knet's ping interval; 0: never */
+	uint64_t retransmit_ns;        /* when a daemon last logged a retransmit list; 0: never */
 	uint64_t retransmits_until_ns; /* a storm that is reported before then may consist of retransmissions */
 	uint32_t ring_count;
 	uint32_t configured_votes;  /* of all nodes at the start */
@@ -167,8 +169,8 @@ struct real_checks {
 	uint8_t reload_is_everywhere; /* the last one was for all nodes */
 	uint8_t reload_met_faults;    /* a node has failed to decrypt a packet, and may have got that reload late */
 	uint8_t reload_gave_votes, reload_took_votes; /* to or from some node */
-	uint8_t has_split_sync; /* two nodes have left a ring together whose sync only one had ended */
-	uint8_t reserved;
+	uint8_t has_split_sync;     /* two nodes have left a ring together whose sync only one had ended */
+	uint8_t has_short_recovery; /* a recovery has followed an interrupted one, and has lost packets */
 	struct real_check_node nodes[];
 	/* a struct tracker_window for each client follows */
 };
@@ -211,6 +213,8 @@ bool faults_explain_token_loss(const struct judge *judge);
 bool device_may_hold_sync(const struct judge *judge);
 /* The network is sound, each ring is as the network has it, and no packet was lost lately: messages are delivered. */
 bool real_cluster_is_steady(const struct judge *judge);
+/* Packets were lost lately, and the ring may be breaking or resending them without a sign. */
+bool messages_may_be_late(const struct judge *judge);
 /* Paths are uneven, and one of the two may still be trying to form its next ring. */
 bool one_ring_may_be_outdated(const struct judge *judge, uint32_t a, uint32_t b);
 /* The network is too slow, or has just lost packets while rings form, or votes are queued: nothing need have settled. */
@@ -219,9 +223,9 @@ bool real_cluster_is_disturbed(const struct judge *judge);
 /* ---- knet_restarts.c: which nodes have missed that a daemon has restarted ---- */
 void knet_restarts_observe(const struct judge *judge);
 
-/* ---- split_syncs.c: whether only some members of a ring have ended its sync ---- */
+/* ---- ring_transitions.c: whether a new ring has lost frames through a known defect ---- */
 /* Call before the node's `logs_sync` is set. */
-void split_syncs_new_ring(const struct judge *judge, struct vq_ring_id ring);
+void ring_transitions_new_ring(const struct judge *judge, struct vq_ring_id ring);
 bool some_sync_has_not_ended(const struct judge *judge);
 
 /* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, no-spin, I8 ---- */

@@ -45,8 +45,10 @@ static void report_storm(const struct judge *judge)
 /* If the token passes but a path is cut or loses most large frames, the same messages are sent with every rotation. */
 static void note_retransmissions(const struct judge *judge)
 {
-	if ((real_checks(judge)->clock.network == NETWORK_UNEVEN || workload_has_lost_frames(judge)) &&
-	    strstr(judge->seen->text, "Retransmit List"))
+	if (!strstr(judge->seen->text, "Retransmit List"))
+		return;
+	real_checks(judge)->retransmit_ns = judge->seen->time_ns;
+	if (real_checks(judge)->clock.network == NETWORK_UNEVEN || workload_has_lost_frames(judge))
 		real_checks(judge)->retransmits_until_ns = judge->seen->time_ns + STORM_REPORT_NS;
 }
 
@@ -114,6 +116,9 @@ static bool is_on_a_ring(const struct judge *judge, uint32_t node)
 
 void real_daemons_settled(const struct judge *judge)
 {
+	/* A join that was queued behind a sync may still await its retransmission. */
+	if (messages_may_be_late(judge) && had_fault_within(judge, real_checks(judge)->clock.longest.retransmit_ns))
+		return;
 	for (uint32_t i = 0; i < judge->check->node_count; i++) {
 		if (!is_on_a_ring(judge, i))
 			continue;

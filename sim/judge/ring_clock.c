@@ -280,6 +280,8 @@ static bool follow_reach(const struct judge *judge)
 	}
 	if (!lost && !gained)
 		return false;
+	if (lost)
+		clock_of(judge)->lost_ns = judge->seen->time_ns;
 	if (gained)
 		clock_of(judge)->gained_ns = judge->seen->time_ns;
 	if ((lost && gained) || (left & (left - 1)) || judge->seen->kind == OBSERVE_NODE_RESUMED ||
@@ -442,11 +444,12 @@ static uint64_t aftermath_ns(const struct judge *judge)
 	const struct ring_timeouts *timeouts = &clock->longest;
 	uint64_t link_ns = timeouts->link_up_ns ? timeouts->token_ns + timeouts->link_up_ns : 0;
 
-	/* A delayed packet of a node that has left makes the others wait for that node's join message. */
-	if (clock->late_ns > clock->change_ns)
-		return link_ns + round_ns(timeouts);
 	if (clock->change != CHANGE_MIXED)
 		return FORMING_ROTATIONS * timeouts->rotation_ns + timeouts->join_ns;
+	/* The last packets of a node that is gone make the others wait a consensus timeout for its join message. */
+	if (clock->late_ns > clock->change_ns ||
+	    (clock->lost_ns && judge->seen->time_ns < clock->lost_ns + timeouts->consensus_ns))
+		return link_ns + round_ns(timeouts);
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (real_check_node(judge, node)->reach && !real_check_node(judge, node)->has_new_ring)
 			return link_ns + round_ns(timeouts); /* it may have lost the token without a sign */
@@ -491,8 +494,7 @@ void ring_clock_observe(const struct judge *judge)
 	case OBSERVE_RING:
 		note_leaves(judge);
 		(void)follow_reach(judge);
-		/* A daemon's first ring is reported only once its monitor has connected, so it may precede the change. */
-		real_check_node(judge, seen->node)->has_new_ring = judge_node(judge, seen->node)->rings > 1;
+		real_check_node(judge, seen->node)->has_new_ring = 1;
 		break;
 	case OBSERVE_NODE_UP:
 	case OBSERVE_SETTING:
@@ -524,7 +526,13 @@ bool real_cluster_is_steady(const struct judge *judge)
 	const struct ring_clock *clock = clock_of(judge);
 
 	return clock->network == NETWORK_SOUND && clock->ordered_ns != NEVER_NS && !had_recent_fault(judge) &&
-	       (judge->seen->time_ns >= clock->stable_ns || !had_fault_within(judge, round_ns(&clock->longest)));
+	       !messages_may_be_late(judge);
+}
+
+bool messages_may_be_late(const struct judge *judge)
+{
+	return judge->check->real_at && judge->seen->time_ns < clock_of(judge)->stable_ns &&
+	       had_fault_within(judge, round_ns(&clock_of(judge)->longest));
 }
 
 /* With udpu, a path that works in one direction keeps a node on its old ring for good. */

@@ -208,7 +208,7 @@ static void check_logged_ring(const struct judge *judge)
 		say(verdict.came, "it logs a ring with sequence %u", seq);
 		judge_tell(judge, &verdict);
 	}
-	split_syncs_new_ring(judge, (struct vq_ring_id){.nodeid = nodeid, .seq = seq});
+	ring_transitions_new_ring(judge, (struct vq_ring_id){.nodeid = nodeid, .seq = seq});
 	node->logged_seq = seq;
 	node->aborted_sync |= node->logs_sync;
 	node->logs_sync = 1;

@@ -33,6 +33,15 @@ PASSING = {
     "a peer crashes before a daemon's first ring is reported": (
         "cluster: {nodes: 2}\ntotem: {transport: udpu, token: 600ms}\n"
         "steps: [start: {nodes: all, together: true}, stop: 1, start: 1, {crash: {nodes: 2, packet: 1}, after: 0s}, wait: 2s]\n"),
+    "a node crashes just after it has resumed": (
+        "cluster: {nodes: [18547, 22649]}\ntotem: {transport: udpu, token: 1s}\n"
+        "workload: {seed: 840627, messages: 1, clients: 1, calls: 0, max_size: 1000}\n"
+        "steps: [start: {nodes: 18547, together: true}, wait: 100ms, wait: 100ms, start: 22649, freeze: 22649,\n"
+        "        resume: 22649, pause: 22649, resume: 22649, {crash: {nodes: 22649, packet: 9}, after: 0s}]\n"),
+    "a call waits while a lossy ring breaks": (
+        "cluster: {nodes: 3}\n" + KNET + ", merge: 100ms}\n"
+        "steps: [start: {nodes: all, together: true}, {crash: {nodes: 1, packet: 2, from_new_ring: true}, after: 0s}, start: 1,\n"
+        "        link: {from: 3, to: 2, loss: 27%, latency: 5500us}, {wait: 400ms, after: 2500ms}, qdevice_register: {node: 1, client: a, name: d}]\n"),
     "retransmissions over a cut path do not end the run": (
         "cluster: {nodes: 3}\n" + KNET + ", token_coefficient: 100ms, cancel_token_hold_on_retransmit: yes, knet_mtu: 1500}\n"
         "workload: {seed: 536578, clients: 0, calls: 0, max_size: 200000}\n"
@@ -54,6 +63,11 @@ KNOWN = {
         "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 100000}\n"
         "steps:\n  - start: {nodes: all, together: true}\n  - wait: 3s\n  - stop: 4\n"
         "  - {partition: [[2], [1, 3]], after: 435ms}\n  - {crash: 3, after: 700ms}\n  - {heal: all, after: 0s}\n"),
+    "short-recovery": (
+        "cluster: {nodes: 3}\nnetwork: {latency: 2ms}\ntotem: {token: 1s, token_coefficient: 0ms}\n"
+        "workload: {seed: 2, messages: 3, clients: 0, calls: 0, max_size: 1000}\n"
+        "steps:\n  - start: {nodes: [2, 3], together: true}\n  - wait: 3s\n  - link: {from: [1, 3], to: [2], mtu: 576}\n"
+        "  - {start: 1, after: 200ms}\n  - {pause: 1, after: 1s}\n  - {resume: 1, after: 1100ms}\n  - {heal: all, after: 1s}\n"),
     "cipher-reload": (
         "seed: 24\ncluster: {nodes: 5}\nnetwork: {jitter: 200us}\n"
         "totem: {transport: knet, token: 600ms, token_coefficient: 100ms, crypto_cipher: aes256, crypto_hash: sha512}\n"
