@@ -331,7 +331,7 @@ def split_brain(c: Cluster) -> bool:
         runs += [(down, [*[step for node in order for step in ({"crash": c.machines([node])}, SETTLE)], split, boot]) for order in (down, down[::-1])]
     results = c.quorate((steps, c.nodes) for _, steps in runs)
     return (any(up & set(down) and up - set(down) for (down, _), up in zip(runs, results))
-            or any(way["kind"] == "split_brain" for depth in ("--depth=3", "--depth=6")
+            or any(way["kind"] == "split_brain" for depth in ("--depth=3", "--ways=0")
                    for way in json.loads(c.explore("--format", "json", depth))["ways"]))
 
 

@@ -422,7 +422,8 @@ static uint32_t hazards_of(const struct settings_writer *writer)
 {
 	/* From four nodes on, two splits in a row suffice: 3 | 1, then 2 | 2. */
 	bool last_man = has_flag(writer, VQ_INFO_LAST_MAN_STANDING) && !has_flag(writer, VQ_INFO_WAIT_FOR_ALL) &&
-			(writer->n >= 4 || lost_nodes_suffice(writer, SURVIVE_CRASH_WITH_TIME));
+			((writer->n >= 4 && survive_best_count(writer->survive)) ||
+			 lost_nodes_suffice(writer, SURVIVE_CRASH_WITH_TIME));
 	bool two_node = has_flag(writer, VQ_INFO_TWONODE) && writer->n > 1 && can_both_be_quorate(writer);
 	/* With these two, a partition can keep quorum with fewer votes than it needs to start. */
 	bool too_few =
