@@ -732,6 +732,17 @@ def test_record_reproduces_a_lost_token(program, tmp_path, before, paused, is_gu
     assert done.returncode == 0 and rings and all(members == [1, 2, 3] for members in rings)
 
 
+def test_a_node_that_leaves_again_at_once_is_not_back(program, tmp_path):
+    visit = [*ring(1, "1.d", "1 2 3", " joined: 3"), *ring(1, "1.11", "1 2", " left: 3")]
+    again = [*ring(300, "1.19", "1 2 3", " joined: 3"), *ring(300, "1.1d", "1 2", " left: 3")]
+    (tmp_path / "x").write_text(log("db1", *visit, *again))
+    report = votesim(program, "diagnose", "x", cwd=tmp_path).stdout
+    assert "This happened 2 times" in report and "After the last time, these logs show no return" in report
+    (tmp_path / "x").write_text(log("db1", *visit, *again, *ring(600, "1.25", "1 2 3", " joined: 3")))
+    report = votesim(program, "diagnose", "x", cwd=tmp_path).stdout
+    assert "This happened 2 times" in report and "no return" not in report
+
+
 def test_record_writes_no_empty_scenario(program, tmp_path):
     (tmp_path / "x").write_text(log("db1", *SAME_RING[1:]))
     done = votesim(program, "record", "1=x", cwd=tmp_path)

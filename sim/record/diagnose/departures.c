@@ -517,6 +517,20 @@ static struct log_event *find_return(const struct departure *departure, uint32_t
 	return NULL;
 }
 
+/* One log needs no allowance for clocks: a node that it shows back, and then leaving, has left twice. */
+static bool was_back_since(const struct departure *departure, const struct incident *incident, uint32_t nodeid)
+{
+	const struct event_query query = {KIND(FACT_RING), departure->ring->node, incident->event->ms,
+					  departure->ring->ms};
+
+	if (!departure->is_clean || incident->event->node != departure->ring->node)
+		return false;
+	EACH_EVENT(departure->timeline, ring, query)
+	if (ring > incident->event && ring < departure->ring && ids_have(&ring->fact->joined, nodeid))
+		return true;
+	return false;
+}
+
 static bool is_covered(const struct departure *departure, uint32_t nodeid)
 {
 	const struct incident *incident = departure->diagnosis->latest;
@@ -527,7 +541,8 @@ static bool is_covered(const struct departure *departure, uint32_t nodeid)
 		    departure->ring->ms <= (incident->end_ms == NO_TIME ? incident->event->ms + STOP_MS
 									: incident->end_ms + SECOND_MS) &&
 		    (incident->end_ms == NO_TIME || departure->begin_ms < incident->end_ms - SECOND_MS ||
-		     departure->is_clean))
+		     departure->is_clean) &&
+		    !was_back_since(departure, incident, nodeid))
 			return true;
 	return false;
 }

@@ -165,8 +165,11 @@ static void add_in_order(struct diagnosis *diagnosis, struct incident *incident)
 	}
 	(*at)->repeats++;
 	(*at)->last = incident->event;
-	if (incident->duration_ms <= (*at)->duration_ms)
+	if (incident->duration_ms <= (*at)->duration_ms) {
+		if (incident->was_dropped && incident->end_ms == NO_TIME && (*at)->end_ms != NO_TIME)
+			incident_note(diagnosis, &(*at)->effects, "After the last time, these logs show no return.");
 		return;
+	}
 	incident->next = (*at)->next;
 	incident->repeats = (*at)->repeats;
 	incident->last = incident->event;
