@@ -374,6 +374,11 @@ def boot_needs(c: Cluster, count: str | None) -> bool:
     return c.boot_needs(needed, needed)
 
 
+@claim(r"After a power outage, quorum needs (?:both|all) nodes")
+def boot_needs_all(c: Cluster) -> bool:
+    return c.boot_needs(len(c.nodes), len(c.nodes))
+
+
 @claim(r"wait until (\d+) to (\d+) nodes are up")
 def boot_needs_between(c: Cluster, fewest: str, most: str) -> bool:
     return c.boot_needs(int(fewest), int(most))

@@ -103,8 +103,8 @@ def with_link(settings: str, link: int = 0, links: int = 1) -> str:
     return pve(3, links=links).replace(f"linknumber: {link}\n", f"linknumber: {link}\n{settings}\n")
 
 
-def with_server(host: str) -> str:
-    return pve(2).replace("quorum {", f"quorum {{\ndevice {{\nmodel: net\nvotes: 1\nnet {{\nhost: {host}\n}}\n}}")
+def with_server(host: str, nodes: int = 2) -> str:
+    return pve(nodes).replace("quorum {", f"quorum {{\ndevice {{\nmodel: net\nvotes: 1\nnet {{\nhost: {host}\n}}\n}}")
 
 
 @pytest.mark.parametrize("text, expected", [
@@ -160,6 +160,26 @@ def test_routed_nodes_are_no_typo(program, tmp_path, text):
 def test_qnetd_fails_with_its_node(program, tmp_path, host, expected):
     report = explore(program, tmp_path, with_server(host), *SHALLOW)
     assert expected in in_short(report) and "qnetd may decide before" not in words(report.stdout)
+
+
+@pytest.mark.parametrize("nodes, quorum, needed", [
+    (2, "two_node: 1\n", ["both"]), (3, "wait_for_all: 1\n", ["all"]), (2, "two_node: 1\nwait_for_all: 0\n", []), (3, "", []),
+])
+def test_the_summary_says_that_a_start_needs_all_nodes(program, tmp_path, nodes, quorum, needed):
+    summary = in_short(explore(program, tmp_path, pve(nodes, quorum=quorum), *SHALLOW))
+    assert re.findall(r"After a power outage, quorum needs (\w+) nodes", summary) == needed
+
+
+def test_the_device_is_not_removed_while_quorum_needs_it(program, tmp_path):
+    two = guide(explore_json(program, tmp_path, with_server("10.0.0.9"), *SHALLOW))["remove"]
+    four = guide(explore_json(program, tmp_path, with_server("10.0.0.9", 4), *SHALLOW))["remove"]
+    assert "pvecm qdevice remove" not in two and "only if all nodes are up" in two and two.endswith("pvecm delnode NAME")
+    assert four.endswith("pvecm qdevice remove pvecm delnode NAME")
+
+
+@pytest.mark.parametrize("software, expected", [("none", "resets by sbd or another watchdog, depend on"), ("pacemaker", "Diskless sbd resets such a node")])
+def test_resets_by_sbd_are_mentioned(program, tmp_path, software, expected):
+    assert expected in words(explore(program, tmp_path, pve(2), "--for", software, *SHALLOW).stdout)
 
 
 def test_one_node_with_qnetd_is_enough_after_a_power_outage(program, tmp_path):

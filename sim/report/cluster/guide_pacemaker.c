@@ -97,7 +97,7 @@ void guide_pacemaker(struct guide *guide, const struct page *page)
 		return;
 	guide_add(guide, "no-quorum", "loss of quorum",
 		  text_format("Pacemaker stops the resources on an inquorate node, unless no-quorum-policy says "
-			      "otherwise."));
+			      "otherwise. Diskless sbd resets such a node."));
 	add_node_fails(guide, page);
 	add_watchdog(guide, page);
 	row = guide_add(guide, "status", "quorum status", text_format("To check it, run:"));

@@ -332,11 +332,16 @@ static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 
 static void add_removal(struct guide *guide, const struct cluster *cluster)
 {
-	struct guide_row *row =
-		guide_add(guide, "remove", "removing a node",
-			  text_format("A node that is off for good counts as failed until you run, with quorum:"));
+	const struct page *page = cluster->page;
+	bool needs_device = page->served && survive_count(&page->unserved.survive) == 0;
+	struct guide_row *row = guide_add(
+		guide, "remove", "removing a node",
+		text_format("%sA node that is off for good counts as failed until you run, with quorum:",
+			    needs_device ? "Remove the QDevice first only if all nodes are up; otherwise the "
+					   "rest can need its vote. "
+					 : ""));
 
-	if (cluster->page->settings.device_votes)
+	if (page->settings.device_votes && !needs_device)
 		guide_command(row, text_format("pvecm qdevice remove"));
 	guide_command(row, text_format("pvecm delnode NAME"));
 }

@@ -62,6 +62,18 @@ static void put_survived(struct doc_node *section, const struct page *page)
 	free(text);
 }
 
+/* A cluster that runs on with fewer nodes does not start with them. */
+static void put_wait_for_all(const struct page *page, struct doc_node *section)
+{
+	const struct survive *survive = &page->answer.survive;
+	uint32_t n = page->scenario->node_count;
+
+	if (page->settings.flags & VQ_INFO_WAIT_FOR_ALL && survive_count(survive) > 0 &&
+	    survive->rows[SURVIVE_RETURN].best == n)
+		doc_paragraph(section, DOC_PLAIN, "After a power outage, quorum needs %s nodes (wait_for_all).",
+			      n == 2 ? "both" : "all");
+}
+
 /* The first split in two after which nobody goes on, whoever is where. */
 static void put_lost_split(struct doc_node *section, const struct page *page)
 {
@@ -396,6 +408,7 @@ void page_put_short(const struct page *page, struct doc_node *section)
 		return;
 	}
 	put_survived(section, page);
+	put_wait_for_all(page, section);
 	put_lost_split(section, page);
 	outages_add_summary(page, section);
 	put_split_brain(section, page);

@@ -152,6 +152,10 @@ static void page_put_covered(const struct printer *printer)
 					     : "",
 		      page->served ? ", loss of qnetd by only some nodes" : "");
 	outages_add_not_simulated(page, printer->doc->last);
+	if (page->software == SOFTWARE_NONE && page->scenario->conf && n > 1)
+		doc_paragraph(printer->doc->last, DOC_PLAIN,
+			      "Fencing, and resets by sbd or another watchdog, depend on what runs on the cluster: "
+			      "add --for pacemaker or --for proxmox.");
 	if (page_count(page, true))
 		doc_paragraph(printer->doc->last, DOC_PLAIN,
 			      "The DEFECTS were found with a model of corosync 3.1.7. --output DIR saves each as a "
