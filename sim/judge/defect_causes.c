@@ -232,13 +232,27 @@ void why_majority_lacks_quorum(const struct judge *judge, struct verdict *verdic
 		      "a reload has moved votes between nodes, and left expected votes too high");
 }
 
+/* Among an odd number of nodes, a minority takes itself for a half if a node was missing from its previous ring. */
+void why_minority_breaks_tie(const struct judge *judge, uint32_t node, struct verdict *verdict)
+{
+	const uint32_t expected = twin_own(twins_look(judge, node))->expected_votes;
+
+	if (judge->check->real_at && is_quorate_by_tie_breaker(judge, node) && expected % 2 &&
+	    (uint32_t)__builtin_popcountll(real_check_node(judge, node)->previous_members) < expected)
+		blame(verdict, DEFECT_TIE_BREAKERS,
+		      "auto_tie_breaker: a minority has broken a tie, because its previous ring lacked a node");
+}
+
 void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
 {
 	if (explain_one_way_cut(judge, a, b, verdict) || explain_one_way_cut(judge, b, a, verdict) ||
 	    !may_blame_settings(judge))
 		return;
-	(void)(explain_two_tie_breakers(judge, a, b, verdict) || explain_lowered_votes(judge, a, verdict) ||
-	       explain_lowered_votes(judge, b, verdict));
+	if (explain_two_tie_breakers(judge, a, b, verdict) || explain_lowered_votes(judge, a, verdict) ||
+	    explain_lowered_votes(judge, b, verdict))
+		return;
+	why_minority_breaks_tie(judge, a, verdict);
+	why_minority_breaks_tie(judge, b, verdict);
 }
 
 void why_members_disagree(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)

@@ -23,6 +23,7 @@ void why_not_recovered(struct verdict *verdict);
 void why_frames_are_dropped(const struct judge *judge, struct verdict *verdict);
 void why_storm(const struct judge *judge, bool drops_joins, struct verdict *verdict);
 void why_cipher_differs(const struct judge *judge, struct verdict *verdict);
+void why_minority_breaks_tie(const struct judge *judge, uint32_t node, struct verdict *verdict);
 void why_majority_lacks_quorum(const struct judge *judge, struct verdict *verdict);
 void why_not_downscaled(const struct judge *judge, struct verdict *verdict);
 /* The daemons behave as if packets were lost, but the network has lost none. */

@@ -185,6 +185,8 @@ static void tie_is_safe(const struct judge *judge, uint32_t number)
 	say(verdict.expected, "no tie to break: %llu votes are outside, and quorum there is %u",
 	    (unsigned long long)outside, quorum);
 	say(verdict.came, "quorate with %u vote%s", twin_total_votes(twin), twin_total_votes(twin) == 1 ? "" : "s");
+	if (!hazard_of_tie(judge, number))
+		why_minority_breaks_tie(judge, number, &verdict);
 	hazard_tell(judge, &verdict, hazard_of_tie(judge, number));
 }
 

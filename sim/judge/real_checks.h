@@ -52,12 +52,13 @@ struct real_check_node {
 	struct node_settings settings;
 	struct ring_transition transition;
 	struct node_votes votes;
-	uint64_t reach;      /* the nodes that it exchanges packets with, itself included; 0: it does not run */
-	uint64_t logged_seq; /* of the last ring in its log */
-	uint64_t resumed_ns; /* 0: it has not been paused */
-	uint64_t exit_ns;    /* of its last daemon */
-	uint64_t killed_ns;  /* when a request to kill its daemon was accepted; 0: none was */
-	uint64_t link_up_ns; /* when its daemon's first knet link came up; 0: none has */
+	uint64_t reach;            /* the nodes that it exchanges packets with, itself included; 0: it does not run */
+	uint64_t previous_members; /* of the ring before its current one */
+	uint64_t logged_seq;       /* of the last ring in its log */
+	uint64_t resumed_ns;       /* 0: it has not been paused */
+	uint64_t exit_ns;          /* of its last daemon */
+	uint64_t killed_ns;        /* when a request to kill its daemon was accepted; 0: none was */
+	uint64_t link_up_ns;       /* when its daemon's first knet link came up; 0: none has */
 	uint64_t first_undecrypted_ns, last_undecrypted_ns; /* of a series of packets that it could not decrypt */
 	uint64_t unaware_peers; /* nodes whose knet may take its packets for those of its previous daemon */
 	uint8_t is_stopping;    /* a step stops it */

@@ -249,6 +249,7 @@ void ring_rules_observe(const struct judge *judge)
 	if (seen->kind == OBSERVE_RING) {
 		check_cause(judge);
 		check_id_is_unique(judge);
+		real_check_node(judge, seen->node)->previous_members = ring_members(judge, seen->node);
 	} else if (seen->kind == OBSERVE_LOG) {
 		check_logged_ring(judge);
 	} else if (seen->kind == OBSERVE_SPIN) {

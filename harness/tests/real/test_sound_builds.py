@@ -68,6 +68,9 @@ KNOWN = {
         "workload: {seed: 2, messages: 3, clients: 0, calls: 0, max_size: 1000}\n"
         "steps:\n  - start: {nodes: [2, 3], together: true}\n  - wait: 3s\n  - link: {from: [1, 3], to: [2], mtu: 576}\n"
         "  - {start: 1, after: 200ms}\n  - {pause: 1, after: 1s}\n  - {resume: 1, after: 1100ms}\n  - {heal: all, after: 1s}\n"),
+    "atb-two-tie-breakers": (
+        "cluster: {nodes: 5, quorum: {wait_for_all: 1, auto_tie_breaker: 1}}\ntotem: {token: 600ms, token_coefficient: 0ms}\n"
+        "steps: [start: {nodes: all, together: true}, partition: [[1], [2, 3, 4, 5]], partition: [[2, 3], [1, 4, 5]]]\n"),
     "cipher-reload": (
         "seed: 24\ncluster: {nodes: 5}\nnetwork: {jitter: 200us}\n"
         "totem: {transport: knet, token: 600ms, token_coefficient: 100ms, crypto_cipher: aes256, crypto_hash: sha512}\n"
