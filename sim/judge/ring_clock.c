@@ -352,6 +352,14 @@ static void note_leaves(const struct judge *judge)
 			real_check_node(judge, node)->has_left |= real_check_node(judge, node)->is_stopping;
 }
 
+static bool another_node_is_stopping(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (node != judge->seen->node && real_check_node(judge, node)->is_stopping)
+			return true;
+	return false;
+}
+
 static void note_down(const struct judge *judge)
 {
 	struct real_check_node *state = real_check_node(judge, judge->seen->node);
@@ -359,7 +367,8 @@ static void note_down(const struct judge *judge)
 	bool was_paused = !state->reach && !state->has_left;
 
 	if (judge->seen->kind == OBSERVE_NODE_REFUSED || (is_clean ? was_paused : state->has_left) ||
-	    (judge->seen->kind == OBSERVE_NODE_DOWN && judge->seen->number == DOWN_ABORT))
+	    (judge->seen->kind == OBSERVE_NODE_DOWN && judge->seen->number == DOWN_ABORT) ||
+	    another_node_is_stopping(judge))
 		ring_clock_change(judge, CHANGE_MIXED);
 	state->has_left = is_clean;
 	(void)follow_reach(judge);

@@ -42,6 +42,10 @@ PASSING = {
         "cluster: {nodes: 3}\n" + KNET + ", merge: 100ms}\n"
         "steps: [start: {nodes: all, together: true}, {crash: {nodes: 1, packet: 2, from_new_ring: true}, after: 0s}, start: 1,\n"
         "        link: {from: 3, to: 2, loss: 27%, latency: 5500us}, {wait: 400ms, after: 2500ms}, qdevice_register: {node: 1, client: a, name: d}]\n"),
+    "a daemon exits while another is stopping beside a device": (
+        "seed: 288255\nchoices: {}\ncluster: {nodes: 2, quorum: {device: {model: net}}}\nnetwork: {jitter: 512us}\n" + KNET + ", token_coefficient: 0s}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n  - trackstart: {node: 2, client: c, in_callback: qdevice_poll, flags: [CURRENT]}\n"
+        "  - wait: 4400ms\n  - stop: 1\n  - {stop: 2, after: 2ms}\n"),
     "retransmissions over a cut path do not end the run": (
         "cluster: {nodes: 3}\n" + KNET + ", token_coefficient: 100ms, cancel_token_hold_on_retransmit: yes, knet_mtu: 1500}\n"
         "workload: {seed: 536578, clients: 0, calls: 0, max_size: 200000}\n"
