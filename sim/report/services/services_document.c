@@ -198,6 +198,36 @@ static void add_failbacks(struct outage_analysis *analysis, struct doc_node *sec
 			      names, escaped(analysis, preference));
 }
 
+static bool leaves_healthy_node(const struct outage_analysis *analysis, uint32_t group)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		const struct outage_failure *failure = &analysis->failures[row];
+		const struct impact_cell *cell = impact_at(analysis, row, group);
+
+		if (failure->kind == OUTAGE_CRASH && failure->before == OUTAGE_NO_EVENT &&
+		    (!failure->own_node || failure->recovery == OUTAGE_RETURN) && cell->downtime.count != 0 &&
+		    cell->from != 0 && (cell->to & ~cell->from) != 0)
+			return true;
+	}
+	return false;
+}
+
+static void add_moves(struct outage_analysis *analysis, struct doc_node *section)
+{
+	const char *names = "";
+
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (!analysis->groups[group].everywhere && leaves_healthy_node(analysis, group))
+			names = analysis_format(analysis, "%s%s%s", names, *names ? ", " : "",
+						analysis->groups[group].name);
+	if (*names)
+		doc_paragraph(section, DOC_PLAIN,
+			      "Moves off a healthy node when another node crashes or returns: %s. Check its "
+			      "constraints and its resource-stickiness. Without stickiness, Pacemaker also moves "
+			      "resources to balance the nodes.",
+			      names);
+}
+
 /* Users often expect a failed resource to move. */
 static void add_restarts(struct outage_analysis *analysis, struct doc_node *section)
 {
@@ -270,6 +300,7 @@ static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, c
 		doc_paragraph(doc->last, DOC_PLAIN, "-: not applicable to these resources, or not tested.");
 	add_dlm(analysis, doc->last);
 	add_failbacks(analysis, doc->last);
+	add_moves(analysis, doc->last);
 	add_restarts(analysis, doc->last);
 }
 
@@ -324,13 +355,19 @@ static void add_finding(struct outage_analysis *analysis, struct doc_node *secti
 	}
 }
 
+/* A run records only fencing that cuts the power. */
+static bool fences_storage(const struct outage_analysis *analysis)
+{
+	return cib_find_note(&analysis->outcome->cib, "fabric-fencing") != NULL;
+}
+
 static const char *describe_split_result(struct outage_analysis *analysis, const struct split_fencing *split)
 {
 	const char *verb = split->reset == split->fenced ? "reset by the watchdog" : "fenced";
 	uint32_t nodes = split->fenced;
 
 	if (nodes == 0)
-		return "no node is fenced";
+		return fences_storage(analysis) ? "no node is powered off" : "no node is fenced";
 	if (split->reset != 0 && split->reset != nodes)
 		return analysis_format(analysis, "fencing takes down %s, and the watchdog resets %s",
 				       describe_nodes(analysis, nodes & ~split->reset, "and"),
@@ -358,6 +395,10 @@ static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 				 ? ""
 				 : analysis_format(analysis, ", in %u of %u runs", split->seen, split->of));
 	}
+	if (fences_storage(analysis))
+		doc_paragraph(section, DOC_PLAIN,
+			      "This list does not show whether a node is cut off from its storage. Such a node stays "
+			      "powered on.");
 	if (random_delay != NULL)
 		doc_paragraph(section, DOC_PLAIN, "%s", random_delay);
 	if (fixed_delay != NULL)

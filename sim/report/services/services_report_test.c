@@ -177,6 +177,34 @@ static void failback_and_restart_in_place_are_explained(void **unused)
 	assert_false(report_says(&fails, moves, 2, "migration-threshold"));
 }
 
+static void a_move_from_a_healthy_node_is_explained(void **unused)
+{
+	static const struct outage_event other = {OUTAGE_CRASH, BRAVO, OUTAGE_NONE, 0, 0};
+	struct outcome_placement moves[] = {{FS, ALFA, S(14), S(60), false}, {FS, BRAVO, S(70), S(200), false}};
+	struct outcome_placement stays[] = {{FS, ALFA, S(14), S(60), false}, {FS, ALFA, S(70), S(200), false}};
+	struct outcome outcome = outcome_without_fencing();
+
+	(void)unused;
+	assert_true(report_has(&outcome, "Moves off a healthy node when another node crashes or returns: disk."));
+	assert_true(report_says(&other, moves, 2, "Moves off"));
+	assert_false(report_says(&other, stays, 2, "Moves off"));
+	assert_false(report_says(crash, moves, 2, "Moves off"));
+}
+
+static void storage_fencing_is_not_denied(void **unused)
+{
+	struct cib_note fabric = {.kind = CIB_CHANGED, .code = "fabric-fencing", .id = "scsi", .text = ""};
+	struct outcome outcome = outcome_of(&sequences[1], 1, true);
+
+	(void)unused;
+	assert_true(report_has(&outcome, "no node is fenced"));
+	outcome.cib.notes = &fabric;
+	outcome.cib.note_count = 1;
+	assert_false(report_has(&outcome, "no node is fenced"));
+	assert_true(report_has(&outcome, "no node is powered off"));
+	assert_true(report_has(&outcome, "cut off from its storage"));
+}
+
 /* The times of Pacemaker 2.1.5 and 3.0.0 for the same sequence. */
 static void rounding_hides_differences_between_versions(void **unused)
 {
@@ -495,12 +523,20 @@ static void advice_for_a_pinned_service(void **unused)
 	outcome.cib.note_count = 1;
 	assert_non_null(
 		strstr(advice_selected(&analysis, &analysis.findings[0]).text, "no device can fence it. The cause."));
+	analysis.findings[0].advice = 1; /* another node alone would not help */
+	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text,
+			       "Pinned. Allow it on another node. That alone is not enough: Pacemaker waits"));
+	analysis.findings[0].advice = 0;
 
 	lines = services_summary(&analysis, &count);
 	assert_non_null(strstr(lines[count - 1].text, "when a node crashes"));
 	analysis.finding_count = 0; /* as if the headline were about another failure */
 	lines = services_summary(&analysis, &count);
 	assert_string_equal(lines[count - 1].text, "A node crash can leave fs down.");
+	analysis.groups[0].everywhere = true;
+	analysis.groups[0].name = "everywhere";
+	lines = services_summary(&analysis, &count);
+	assert_null(strstr(lines[count - 1].text, "everywhere"));
 	analysis_free(&analysis);
 }
 
@@ -920,6 +956,42 @@ static void clone_restarts_are_reported(void **unused)
 	analysis_free(&analysis);
 }
 
+static uint32_t findings_of_a_brief_split(uint32_t node_count, enum pair_quorum quorum, uint32_t inquorate_events)
+{
+	static const struct outage_event events[] = {{OUTAGE_BRIEF_SPLIT, ALFA, OUTAGE_NONE, 0, 1u << ALFA},
+						     {OUTAGE_HEAL, OUTAGE_NONE, OUTAGE_NONE, 0, 0}};
+	uint64_t event_ns[] = {S(60), S(70)};
+	struct outcome_placement placements[] = {{EXPORT, BRAVO, S(10), S(68), false},
+						 {EXPORT, BRAVO, S(74), S(200), false}};
+	struct outcome_run run = {.end_ns = S(200),
+				  .event_ns = event_ns,
+				  .inquorate_events = inquorate_events,
+				  .placement_count = COUNT(placements),
+				  .placements = placements};
+	struct outcome_sequence input = {"short-cut-alfa", 2, events, "", 1, &run, OUTAGE_NONE};
+	struct outcome outcome = outcome_of(&input, 1, false);
+	struct outage_analysis analysis;
+	uint32_t count;
+
+	outcome.nodes[CHARLIE] = "charlie.example.net";
+	outcome.node_count = node_count;
+	outcome.pair_quorum = quorum;
+	analysis_make(&analysis, &outcome);
+	count = analysis.finding_count;
+	analysis_free(&analysis);
+	return count;
+}
+
+static void a_stop_without_quorum_is_no_clone_restart(void **unused)
+{
+	(void)unused;
+	assert_int_equal(findings_of_a_brief_split(2, PAIR_TWO_NODE, 0), 1);
+	assert_int_equal(findings_of_a_brief_split(2, PAIR_NEEDS_BOTH, 1), 0);
+	assert_int_equal(findings_of_a_brief_split(2, PAIR_TIE_BREAKER, 0), 0);
+	assert_int_equal(findings_of_a_brief_split(3, PAIR_NEEDS_BOTH, 0), 1);
+	assert_int_equal(findings_of_a_brief_split(3, PAIR_NEEDS_BOTH, 1), 0);
+}
+
 /* With symmetric-cluster=false a service without a constraint runs nowhere: no failure is to blame for that. */
 static void a_service_that_never_ran_is_reported_once(void **unused)
 {
@@ -1055,6 +1127,8 @@ int main(void)
 		cmocka_unit_test(a_recovery_on_the_rebooted_node_is_no_failover),
 		cmocka_unit_test(a_move_to_the_rebooted_node_is_no_missing_failover),
 		cmocka_unit_test(failback_and_restart_in_place_are_explained),
+		cmocka_unit_test(a_move_from_a_healthy_node_is_explained),
+		cmocka_unit_test(storage_fencing_is_not_denied),
 		cmocka_unit_test(rounding_hides_differences_between_versions),
 		cmocka_unit_test(runs_that_differ_are_counted),
 		cmocka_unit_test(each_problem_is_reported_once),
@@ -1080,6 +1154,7 @@ int main(void)
 		cmocka_unit_test(a_fixable_finding_is_the_headline),
 		cmocka_unit_test(a_fence_loop_is_a_finding),
 		cmocka_unit_test(clone_restarts_are_reported),
+		cmocka_unit_test(a_stop_without_quorum_is_no_clone_restart),
 		cmocka_unit_test(a_service_that_never_ran_is_reported_once),
 		cmocka_unit_test(a_fence_race_persists_without_services),
 		cmocka_unit_test(a_crash_looping_pacemaker_is_reported),

@@ -192,16 +192,14 @@ static void add_crash(struct summary_lines *lines)
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
 			const struct impact_cell *cell = impact_at(analysis, row, group);
 			const struct duration_range *span = &cell->downtime;
+			const char *name = analysis->groups[group].everywhere
+						   ? describe_services(analysis, &analysis->groups[group])
+						   : analysis->groups[group].name;
 
 			if (cell->all_down || cell->partly_down)
-				down = analysis_format(analysis, "%s%s%s", down, *down ? ", " : "",
-						       analysis->groups[group].name);
+				down = analysis_format(analysis, "%s%s%s", down, *down ? ", " : "", name);
 			if (cell->without_failover) {
-				stuck = analysis_format(
-					analysis, "%s%s%s", stuck, *stuck ? ", " : "",
-					analysis->groups[group].everywhere
-						? describe_services(analysis, &analysis->groups[group])
-						: analysis->groups[group].name);
+				stuck = analysis_format(analysis, "%s%s%s", stuck, *stuck ? ", " : "", name);
 				reasons = append_reason(analysis, reasons, &analysis->groups[group], false);
 			}
 			if (span->count == cell->without_failover)

@@ -273,8 +273,9 @@ static struct outage_advice advise_delay(struct outage_analysis *analysis, uint3
 			analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
 	return suggest(analysis_format(analysis,
 				       "%sChoose the node that should survive, for example %s, and delay the device "
-				       "that fences it by 10 s, and no other. By then %s has fenced the other node.",
-				       describe_equal_delays(analysis), analysis->nodes[node], analysis->nodes[node]),
+				       "that fences it by 10 s, and no other. Use a longer delay if it takes longer "
+				       "to fence the other node.",
+				       describe_equal_delays(analysis), analysis->nodes[node]),
 		       delay_command(analysis, node),
 		       analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
 }
@@ -699,6 +700,21 @@ static struct outage_advice with_too_little_capacity(struct outage_analysis *ana
 		       recovery.command, NULL);
 }
 
+/* For a recovery command whose trial has failed: if fencing cannot work, another node would wait for it too. */
+static struct outage_advice with_pinned_service(struct outage_analysis *analysis,
+						const struct outage_finding *finding, struct outage_advice recovery)
+{
+	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
+	const char *pinned = why_pinned(analysis, finding);
+
+	if (events[finding->event].kind == OUTAGE_SERVICE_FAILS || events[finding->event].kind == OUTAGE_ONE_BACK ||
+	    (!has_silent_devices(events, finding->event) &&
+	     why_unfenced(analysis, hit_nodes(analysis, finding)) == NULL))
+		return text_only(pinned);
+	return suggest(analysis_format(analysis, "%s That alone is not enough: %s", pinned, recovery.text),
+		       recovery.command, NULL);
+}
+
 static void advise_stale_data(const struct outage_analysis *analysis, const struct outage_finding *finding,
 			      struct advice_list *candidates)
 {
@@ -750,7 +766,8 @@ uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage
 		add_advice(&candidates, advise_stays_down(analysis, finding));
 		/* No command brings back what may not run on the remaining nodes. */
 		if (candidates.list[candidates.count - 1].recovers && why_pinned(analysis, finding) != NULL)
-			add_advice(&candidates, text_only(why_pinned(analysis, finding)));
+			add_advice(&candidates,
+				   with_pinned_service(analysis, finding, candidates.list[candidates.count - 1]));
 		else if (candidates.list[candidates.count - 1].recovers && needs_capacity(analysis, finding))
 			add_advice(&candidates,
 				   with_too_little_capacity(analysis, candidates.list[candidates.count - 1]));

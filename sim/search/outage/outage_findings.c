@@ -187,15 +187,21 @@ static bool is_healthy(const struct problem_check *check, uint32_t node, uint64_
 	return true;
 }
 
-/* The nodes that the sequence has isolated; all nodes after an even split. */
+/* The nodes that a split of the sequence has isolated, or may have left without quorum. */
 static uint32_t isolated_nodes(const struct outage_analysis *analysis, const struct problem_check *check)
 {
+	bool either_loses = analysis->outcome->node_count == 2 && analysis->outcome->pair_quorum != PAIR_TWO_NODE;
 	uint32_t nodes = 0;
 
-	for (uint32_t i = 0; i <= check->event; i++)
-		nodes |= check->sequence->events[i].kind == OUTAGE_EVEN_SPLIT ? all_nodes(analysis)
-			 : outage_is_split(check->sequence->events[i].kind)   ? 1u << check->sequence->events[i].node
-									      : 0;
+	for (uint32_t i = 0; i <= check->event; i++) {
+		const struct outage_event *event = &check->sequence->events[i];
+
+		if (!outage_is_split(event->kind))
+			continue;
+		if (event->kind == OUTAGE_EVEN_SPLIT || either_loses || check->run->inquorate_events >> i & 1)
+			return all_nodes(analysis);
+		nodes |= 1u << event->node;
+	}
 	return nodes;
 }
 
