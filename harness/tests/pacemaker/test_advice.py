@@ -82,7 +82,7 @@ FOR_CLUSTER = {
     "crm_resource --why": "",
     "crm_simulate --live-check": "",
     "pcs cluster cib cib.xml": "cd /tmp && pcs cluster cib cib.xml && test -s cib.xml",
-    "pcs quorum expected-votes 1": "",
+    "pcs quorum expected-votes %s": "pcs quorum expected-votes 1",
     "pcs stonith list": "",
     "%s%sstonith_admin --confirm %s": "stonith_admin --confirm node2",
 }
