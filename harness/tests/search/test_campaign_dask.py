@@ -73,13 +73,21 @@ def wait_for_results(directory, process, count: int) -> None:
 
 
 def test_findings_stay_the_same_when_a_worker_dies_and_the_campaign_is_stopped(program, tmp_path, cluster):
-    workers = [cluster.worker() for _ in range(4)]
+    gated, gate = tmp_path / "gated", tmp_path / "gate"  # holds back the last range, so the campaign cannot end before the signal
+    gated.write_text(f'''#!/bin/sh
+for word; do case $word in --first=*) first=${{word#*=}} ;; --runs=*) runs=${{word#*=}} ;; esac; done
+while [ $((${{first:-0}} + ${{runs:-0}})) = {RUNS} ] && [ -d {tmp_path} ] && [ ! -e {gate} ]; do sleep 0.05; done
+exec {os.path.abspath(program)} "$@"
+''')
+    gated.chmod(0o755)
+    workers = [cluster.worker(VOTESIM=str(gated)) for _ in range(4)]
     command = [os.path.abspath(program), "campaign", f"--runs={RUNS}", f"--scheduler={cluster.address}"]
     with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
         wait_for_results(tmp_path / "campaign/parts", process, 2)
         workers[0].kill()
         wait_for_results(tmp_path / "campaign/parts", process, 6)
         process.send_signal(signal.SIGINT)
+        gate.touch()
         errors = process.communicate()[1]
     assert process.returncode == -signal.SIGINT and "the same command resumes the campaign" in errors
     again = votesim(program, *command[1:], cwd=tmp_path)
