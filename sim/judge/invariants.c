@@ -165,7 +165,7 @@ static void tie_is_safe(const struct judge *judge, uint32_t number)
 {
 	const struct twin *twin = twins_look(judge, number);
 	uint64_t outside = 0;
-	uint32_t quorum = UINT32_MAX;
+	uint32_t quorum = UINT32_MAX, hazard;
 	bool awake = !twin->wait_for_all;
 	struct verdict verdict;
 	uint32_t i;
@@ -185,9 +185,10 @@ static void tie_is_safe(const struct judge *judge, uint32_t number)
 	say(verdict.expected, "no tie to break: %llu votes are outside, and quorum there is %u",
 	    (unsigned long long)outside, quorum);
 	say(verdict.came, "quorate with %u vote%s", twin_total_votes(twin), twin_total_votes(twin) == 1 ? "" : "s");
-	if (!hazard_of_tie(judge, number))
+	hazard = hazard_of_tie(judge, number);
+	if (!hazard)
 		why_minority_breaks_tie(judge, number, &verdict);
-	hazard_tell(judge, &verdict, hazard_of_tie(judge, number));
+	hazard_tell(judge, &verdict, hazard);
 }
 
 /* all: the votes configured; 0: nobody has asked yet. */

@@ -851,8 +851,7 @@ static bool is_own_side_in_trouble(const struct departure *departure)
 	const struct log_event *ring = departure->ring;
 	uint32_t stayed = departure->stayed.count ? departure->stayed.count : 1;
 	const struct log_event *pause = first_of(departure, KINDS_PAUSE, ring->node, departure->begin_ms, ring->ms);
-	const struct log_event *quorum = first_of(departure, KIND(FACT_QUORATE) | KIND(FACT_PROXMOX), ring->node,
-						  ring->ms, ring->ms + SLACK_MS);
+	const struct log_event *quorum = first_of(departure, KINDS_QUORUM, ring->node, ring->ms, ring->ms + SLACK_MS);
 
 	if (departure->is_clean)
 		return false;

@@ -3,7 +3,6 @@
 #include "sim/record/statement.h"
 
 #define AROUND_MS (2 * MINUTE_MS)
-#define KINDS_QUORUM (KIND(FACT_PROXMOX) | KIND(FACT_QUORATE))
 #define WHOLE_JOURNAL "The whole journal of each node, from two minutes before, would show the cause."
 
 /* Its own corosync has ended, which its other programs log as a loss of quorum and of all peers. */

@@ -58,6 +58,7 @@ const char *timeline_duration(const struct log_timeline *timeline, int64_t ms);
 #define KINDS_LINK (KIND(FACT_LINK_DOWN) | KIND(FACT_LINK_UP))
 #define KINDS_PAUSE (KIND(FACT_NOT_SCHEDULED) | KIND(FACT_PROCESS_PAUSE))
 #define KINDS_MTU (KIND(FACT_MTU_TROUBLE) | KIND(FACT_PATH_MTU))
+#define KINDS_QUORUM (KIND(FACT_PROXMOX) | KIND(FACT_QUORATE))
 #define KINDS_ALL UINT64_MAX
 
 struct event_query {

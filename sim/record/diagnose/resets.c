@@ -191,8 +191,8 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 static struct log_event *find_quorum_loss(const struct log_timeline *timeline, const struct log_node *node,
 					  int64_t ms)
 {
-	struct log_event *change = timeline_last(
-		timeline, (struct event_query){KIND(FACT_QUORATE) | KIND(FACT_PROXMOX), node, ms - WATCHDOG_MS, ms});
+	struct log_event *change =
+		timeline_last(timeline, (struct event_query){KINDS_QUORUM, node, ms - WATCHDOG_MS, ms});
 
 	return change && !change->fact->number ? change : NULL;
 }
@@ -200,8 +200,7 @@ static struct log_event *find_quorum_loss(const struct log_timeline *timeline, c
 static const char *doubt_without_loss(const struct log_timeline *timeline, struct incident *incident,
 				      const struct log_event *reset)
 {
-	const struct event_query changes = {KIND(FACT_QUORATE) | KIND(FACT_PROXMOX), reset->node,
-					    reset->ms - WATCHDOG_MS, reset->ms};
+	const struct event_query changes = {KINDS_QUORUM, reset->node, reset->ms - WATCHDOG_MS, reset->ms};
 
 	EACH_EVENT(timeline, change, changes)
 	if (!change->fact->number) {

@@ -48,11 +48,6 @@ static bool may_spare_more(const struct cluster *cluster)
 	return survive_best_count(&cluster->page->answer.survive) > cluster->spare;
 }
 
-static bool has_qnetd_on_node(const struct cluster *cluster)
-{
-	return cluster->page->served && device_server_node(cluster->page->scenario) != SERVER_ON_NO_NODE;
-}
-
 /* ---- what happens ---- */
 
 /* With unequal votes it matters which nodes are down. */
@@ -90,7 +85,7 @@ static char *lead(const struct cluster *cluster)
 			cluster->n);
 	if (!cluster->page->classes.equal_votes && cluster->best > cluster->spare)
 		return lead_by_votes(cluster);
-	if (!cluster->spare && cluster->best && has_qnetd_on_node(cluster))
+	if (!cluster->spare && cluster->best && words_qnetd_is_on_node(cluster->page))
 		return text_format(
 			"Proxmox VE cluster with %u nodes. IF THE NODE WITH QNETD IS DOWN, quorum is lost: %s.",
 			cluster->n, stopped);
@@ -189,7 +184,7 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 {
 	const struct conf *conf = cluster->page->scenario->conf;
-	bool has_remote_qnetd = cluster->page->served && !has_qnetd_on_node(cluster);
+	bool has_remote_qnetd = cluster->page->served && !words_qnetd_is_on_node(cluster->page);
 	const struct page_answer *cut_off = has_remote_qnetd ? &cluster->page->unserved : &cluster->page->answer;
 	uint32_t links = conf ? conf->link_count : 0;
 	/* It has most of the votes, wins the tie, or runs qnetd. */
@@ -284,11 +279,13 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 
 	if (needed > n) {
 		text = text_format("No guest starts automatically, even when all nodes are back.");
-	} else if (fewest < needed && (has_qnetd_on_node(cluster) || !boots_by_votes(cluster))) {
+	} else if (fewest < needed && (words_qnetd_is_on_node(cluster->page) || !boots_by_votes(cluster))) {
 		text = text_format(
 			"Guests with \"start at boot\" wait until %u to %u nodes are up, depending on which.%s",
 			fewest, needed,
-			has_qnetd_on_node(cluster) ? " The QDevice votes only once the node with qnetd is up." : "");
+			words_qnetd_is_on_node(cluster->page)
+				? " The QDevice votes only once the node with qnetd is up."
+				: "");
 	} else if (fewest < needed) {
 		text = text_format("Guests with \"start at boot\" wait until nodes with %u vote%s are up.",
 				   cluster->page->settings.quorum, cluster->page->settings.quorum == 1 ? "" : "s");

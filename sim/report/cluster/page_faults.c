@@ -11,9 +11,7 @@
 
 bool faults_split_needs_names(const struct page *page)
 {
-	bool qnetd_on_node = page->served && device_server_node(page->scenario) != SERVER_ON_NO_NODE;
-
-	return (!page->classes.equal_votes || qnetd_on_node) && page->scenario->node_count > 2;
+	return (!page->classes.equal_votes || words_qnetd_is_on_node(page)) && page->scenario->node_count > 2;
 }
 
 static char *named_split(const struct page *page, const char *lead)

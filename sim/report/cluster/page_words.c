@@ -157,6 +157,11 @@ bool words_one_vote_each(const struct page *page)
 	return classes_one_vote_each(&page->classes);
 }
 
+bool words_qnetd_is_on_node(const struct page *page)
+{
+	return page->served && device_server_node(page->scenario) != SERVER_ON_NO_NODE;
+}
+
 bool words_voteless_are_spare(const struct page *page)
 {
 	return !page->served && !(page->settings.flags & (VQ_INFO_AUTO_TIE_BREAKER | VQ_INFO_LAST_MAN_STANDING));

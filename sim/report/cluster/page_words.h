@@ -29,6 +29,7 @@ bool words_same_kind(const struct survive_split *a, const struct survive_split *
 char *words_also(const struct page *page, const struct way *way);
 /* Then a number of votes is a number of nodes. */
 bool words_one_vote_each(const struct page *page);
+bool words_qnetd_is_on_node(const struct page *page);
 /* Nothing but votes decides, so the loss of a node without one changes nothing. */
 bool words_voteless_are_spare(const struct page *page);
 /* What a breach is: who is quorate, or the judge's words, with names for ids. */

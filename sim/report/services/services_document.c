@@ -187,8 +187,7 @@ static void add_failbacks(struct outage_analysis *analysis, struct doc_node *sec
 		if (failbacks && *preference == '\0')
 			preference = describe_preference(analysis, &analysis->groups[group]);
 		if (failbacks)
-			names = analysis_format(analysis, "%s%s%s", names, *names ? ", " : "",
-						analysis->groups[group].name);
+			names = append_name(analysis, names, analysis->groups[group].name);
 	}
 	if (*names)
 		doc_paragraph(section, DOC_PLAIN,
@@ -218,8 +217,7 @@ static void add_moves(struct outage_analysis *analysis, struct doc_node *section
 
 	for (uint32_t group = 0; group < analysis->group_count; group++)
 		if (!analysis->groups[group].everywhere && leaves_healthy_node(analysis, group))
-			names = analysis_format(analysis, "%s%s%s", names, *names ? ", " : "",
-						analysis->groups[group].name);
+			names = append_name(analysis, names, analysis->groups[group].name);
 	if (*names)
 		doc_paragraph(section, DOC_PLAIN,
 			      "Moves off a healthy node when another node crashes or returns: %s. Check its "

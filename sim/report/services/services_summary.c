@@ -197,9 +197,9 @@ static void add_crash(struct summary_lines *lines)
 						   : analysis->groups[group].name;
 
 			if (cell->all_down || cell->partly_down)
-				down = analysis_format(analysis, "%s%s%s", down, *down ? ", " : "", name);
+				down = append_name(analysis, down, name);
 			if (cell->without_failover) {
-				stuck = analysis_format(analysis, "%s%s%s", stuck, *stuck ? ", " : "", name);
+				stuck = append_name(analysis, stuck, name);
 				reasons = append_reason(analysis, reasons, &analysis->groups[group], false);
 			}
 			if (span->count == cell->without_failover)

@@ -443,6 +443,11 @@ static uint32_t count_fencings(const struct outage_analysis *analysis, const str
 	return count;
 }
 
+const char *append_name(struct outage_analysis *analysis, const char *names, const char *name)
+{
+	return analysis_format(analysis, "%s%s%s", names, *names ? ", " : "", name);
+}
+
 static const char *describe_resets(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outcome_run *run = &analysis->outcome->sequences[finding->sequence].runs[finding->run];

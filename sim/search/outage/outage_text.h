@@ -71,6 +71,8 @@ const char *describe_fixed_delay(struct outage_analysis *analysis);
 const char *describe_missing_quorum(struct outage_analysis *analysis, const struct outage_finding *finding);
 /* The same for nodes that sbd has reset. */
 const char *describe_watchdog_reset(struct outage_analysis *analysis, const struct outage_finding *finding);
+/* Appends to a comma-separated list, which may be "". */
+const char *append_name(struct outage_analysis *analysis, const char *names, const char *name);
 /* Appends a sentence if expected_votes exceeds the votes of the nodes. */
 const char *append_surplus_votes(struct outage_analysis *analysis, const char *text);
 
