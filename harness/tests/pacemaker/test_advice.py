@@ -60,7 +60,8 @@ quorum {
 """
 
 # Every command in the reports' sources, with the form in which it is tested ("" if unchanged).
-SOURCES = ("sim/search/outage/outage_advice.c", "sim/report/cluster/guide_pacemaker.c")
+SOURCES = (*(f"sim/search/outage/{name}" for name in ("advice_list.h", "downtime_advice.c", "fencing_advice.c", "outage_advice.c")),
+           "sim/report/cluster/guide_pacemaker.c")
 FOR_CIB = {
     "pcs property set no-quorum-policy=stop": "",
     "pcs property set stonith-action=off": "",

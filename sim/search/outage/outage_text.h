@@ -41,7 +41,7 @@ const char *describe_crm_verify(struct outage_analysis *analysis);
 #define LIMITATION_COUNT 3u
 const char *describe_limitation(struct outage_analysis *analysis, uint32_t number);
 
-/* ---- outage_advice.c ---- */
+/* ---- advice ---- */
 
 #define ADVICE_MAX 4u
 struct outage_advice {

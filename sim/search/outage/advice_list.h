@@ -1,0 +1,68 @@
+/* Shared by the files that produce advice. */
+#ifndef SIM_SEARCH_OUTAGE_ADVICE_LIST_H
+#define SIM_SEARCH_OUTAGE_ADVICE_LIST_H
+
+#include "sim/search/outage/outage_text.h"
+
+static inline bool has_note(const struct outage_analysis *analysis, const char *code)
+{
+	return cib_find_note(&analysis->outcome->cib, code) != NULL;
+}
+
+static inline struct outage_advice text_only(const char *phrase)
+{
+	return (struct outage_advice){.text = phrase};
+}
+
+/* Advice with an optional command and --try argument. */
+static inline struct outage_advice suggest(const char *phrase, const char *command, const char *change)
+{
+	return (struct outage_advice){.text = phrase, .command = command, .change = change};
+}
+
+/* A command that recovers from the failure once it has happened. */
+static inline struct outage_advice manual_recovery(const char *phrase, const char *command)
+{
+	return (struct outage_advice){.text = phrase, .command = command, .recovers = true};
+}
+
+static inline const struct outcome_run *run_of(const struct outage_analysis *analysis,
+					       const struct outage_finding *finding)
+{
+	return &analysis->outcome->sequences[finding->sequence].runs[finding->run];
+}
+
+/* The most likely first; the last one is the fallback. */
+struct advice_list {
+	uint32_t count;
+	struct outage_advice list[ADVICE_MAX];
+};
+
+static inline void add_advice(struct advice_list *candidates, struct outage_advice advice)
+{
+	if (candidates->count < ADVICE_MAX)
+		candidates->list[candidates->count++] = advice;
+}
+
+static inline struct outage_advice stop_without_quorum(const char *phrase)
+{
+	return suggest(phrase, "pcs property set no-quorum-policy=stop", "property no-quorum-policy=stop");
+}
+
+/* ---- fencing_advice.c ---- */
+
+/* `reason`, and how to begin. */
+struct outage_advice with_fencing(struct outage_analysis *analysis, const char *reason);
+void advise_fence_race(struct outage_analysis *analysis, struct advice_list *candidates);
+void advise_fence_loop(struct outage_analysis *analysis, const struct outage_finding *finding,
+		       struct advice_list *candidates);
+
+/* ---- downtime_advice.c ---- */
+
+void advise_downtime(struct outage_analysis *analysis, const struct outage_finding *finding,
+		     struct advice_list *candidates);
+/* A sentence that quotes the scheduler on the finding, or "". */
+const char *quote_scheduler(struct outage_analysis *analysis, const struct outage_finding *finding);
+struct outage_advice advise_unknown(struct outage_analysis *analysis, const struct outage_finding *finding);
+
+#endif

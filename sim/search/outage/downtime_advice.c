@@ -1,0 +1,437 @@
+/* Advice on services that stay down. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/cib/cib_values.h"
+#include "sim/search/outage/advice_list.h"
+
+static struct outage_advice guess(struct outage_advice advice)
+{
+	advice.is_guess = true;
+	return advice;
+}
+
+static bool was_fenced(const struct outage_analysis *analysis, const struct outage_finding *finding, uint32_t nodes)
+{
+	const struct outcome_run *run = run_of(analysis, finding);
+
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].fenced && nodes >> run->power_offs[i].node & 1)
+			return true;
+	return false;
+}
+
+static bool is_down_at(const struct outcome_run *run, uint32_t service, uint64_t ns)
+{
+	for (uint32_t i = 0; i < run->downtime_count; i++)
+		if (run->downtimes[i].service == service && run->downtimes[i].from_ns < ns &&
+		    (run->downtimes[i].persists || run->downtimes[i].until_ns >= ns))
+			return true;
+	return false;
+}
+
+/* Isolated and fenced nodes do not speak for the others. */
+const char *quote_scheduler(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
+	const struct outage_event *event = &sequence->events[finding->event];
+	const struct outcome_run *run = run_of(analysis, finding);
+
+	for (uint32_t i = run->reason_count; i-- > 0;) {
+		const struct outcome_reason *reason = &run->reasons[i];
+
+		if (reason->event != finding->event || (event->kind == OUTAGE_ISOLATE && reason->node == event->node))
+			continue;
+		if (finding->problem == PROBLEM_STAYS_DOWN
+			    ? !was_fenced(analysis, finding, 1u << reason->node) &&
+				      is_down_at(run, reason->service,
+						 outage_event_end_ns(sequence, run, finding->event))
+			    : reason->service == OUTAGE_NONE)
+			return analysis_format(analysis, " Pacemaker on %s logged \"%s\".",
+					       analysis->nodes[reason->node], reason->text);
+	}
+	return "";
+}
+
+struct outage_advice advise_unknown(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	return suggest(analysis_format(analysis,
+				       "votesim does not know the cause.%s On a surviving node, ask Pacemaker:",
+				       quote_scheduler(analysis, finding)),
+		       "crm_resource --why", NULL);
+}
+
+/* The nodes that have crashed or been isolated, up to and including the finding's event. */
+static uint32_t hit_nodes(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
+	uint32_t nodes = 0;
+
+	for (uint32_t i = 0; i <= finding->event; i++)
+		if (sequence->events[i].kind == OUTAGE_CRASH || sequence->events[i].kind == OUTAGE_ISOLATE)
+			nodes |= 1u << sequence->events[i].node;
+	return nodes;
+}
+
+/* The commands that confirm to Pacemaker that these nodes are off. */
+static const char *confirm(struct outage_analysis *analysis, uint32_t nodes)
+{
+	const char *text = "";
+
+	for (uint32_t node = 0; node < analysis->outcome->node_count; node++)
+		if (nodes >> node & 1)
+			text = analysis_format(analysis, "%s%sstonith_admin --confirm %s", text, *text ? " && " : "",
+					       analysis->outcome->nodes[node]);
+	return text;
+}
+
+static struct outage_advice advise_one_back(struct outage_analysis *analysis, const struct outage_finding *finding,
+					    uint32_t node)
+{
+	static const char *const to_quorum[] = {[LONE_WAITS] = "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
+						[LONE_QUORATE] = "",
+						[LONE_ASKS_DEVICE] = "",
+						[LONE_INQUORATE] = "corosync-quorumtool -e 1"};
+	uint32_t others = ((1u << analysis->outcome->node_count) - 1) & ~(1u << node);
+	const char *command = finding->lacks_quorum ? to_quorum[analysis->outcome->lone_node] : "";
+
+	if (analysis->outcome->node_count > 2 && finding->lacks_quorum)
+		return text_only(analysis_format(
+			analysis,
+			"One node out of %u has no quorum, so it starts nothing. Start more than half of the nodes.",
+			analysis->outcome->node_count));
+	if (analysis->outcome->fences)
+		command = analysis_format(analysis, "%s%s%s", command, *command ? " && " : "",
+					  confirm(analysis, others));
+	if (analysis->outcome->fences && analysis->outcome->node_count == 2 && !finding->lacks_quorum &&
+	    !was_fenced(analysis, finding, others))
+		return manual_recovery(
+			analysis_format(
+				analysis,
+				"%s starts nothing until it has fenced the other node, and no device did so; "
+				"an IPMI board without power cannot. Start the other node too. Only if you are "
+				"sure that it is off, run this on %s:",
+				analysis->nodes[node], analysis->nodes[node]),
+			command);
+	if (*command == '\0')
+		return suggest("Start the other node too, or ask Pacemaker why it does not start the resource:",
+			       "crm_resource --why", NULL);
+	return manual_recovery(
+		analysis_format(
+			analysis,
+			analysis->outcome->node_count == 2
+				? "A node that boots alone cannot know whether the other is running, so it waits. "
+				  "Start the other node too. Only if you are sure that it is off, run this on %s:"
+				: "A node that boots alone cannot know whether the others are running, so it waits. "
+				  "Start them too. Only if you are sure that they are off, run this on %s:",
+			analysis->nodes[node]),
+		command);
+}
+
+/* Whether that many failures reach the migration-threshold of the resource, of a parent, or of rsc_defaults. */
+static bool reaches_threshold(const struct cib *cib, const struct cib_element *resource, uint32_t failures)
+{
+	const struct cib_element *defaults = cib_child(cib_child(cib->root, "configuration"), "rsc_defaults");
+	const char *value = "";
+	int32_t threshold;
+
+	for (; *value == '\0' && !cib_is(resource, "resources"); resource = resource->parent)
+		value = cib_value(cib, resource, "meta_attributes", "migration-threshold");
+	if (*value == '\0' && defaults != NULL)
+		value = cib_value(cib, defaults, "meta_attributes", "migration-threshold");
+	threshold = cib_number(value, 0);
+	return threshold > 0 && (uint32_t)threshold <= failures;
+}
+
+/* Why no remaining node runs one of the services that stay down, or NULL if the CIB does not show it. */
+static const char *why_pinned(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outcome *outcome = analysis->outcome;
+	const struct outcome_sequence *sequence = &outcome->sequences[finding->sequence];
+	const struct outcome_run *run = &sequence->runs[finding->run];
+	const struct outage_event *event = &sequence->events[finding->event];
+	uint32_t all = (1u << outcome->node_count) - 1;
+	uint32_t lost = event->kind == OUTAGE_ONE_BACK ? all & ~(1u << event->node) : hit_nodes(analysis, finding);
+	uint64_t end_ns = outage_event_end_ns(sequence, run, finding->event);
+	const char *dependency = NULL;
+
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].fenced && run->power_offs[i].from_ns < end_ns)
+			lost |= 1u << run->power_offs[i].node;
+	for (uint32_t i = 0; i < run->downtime_count && lost != 0; i++) {
+		const struct outcome_downtime *downtime = &run->downtimes[i];
+		const struct cib_service *service = &outcome->services.services[downtime->service];
+
+		if (downtime->from_ns >= end_ns || (!downtime->persists && downtime->until_ns < end_ns))
+			continue;
+		if (service->barred_nodes != 0 && (service->barred_nodes | lost) == all)
+			return analysis_format(
+				analysis, "%s Allow it on another node.",
+				service->confinement
+					? service->confinement
+					: analysis_format(analysis, "Constraints keep %s off %s.", service->id,
+							  describe_nodes(analysis, all & ~lost, "and")));
+		dependency = dependency ? dependency : service->dependency;
+	}
+	return dependency ? analysis_format(analysis, "%s", dependency) : NULL;
+}
+
+static struct outage_advice advise_placement(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const char *pinned = why_pinned(analysis, finding);
+
+	return pinned != NULL ? text_only(pinned) : advise_unknown(analysis, finding);
+}
+
+static struct outage_advice advise_service_failure(struct outage_analysis *analysis,
+						   const struct outage_finding *finding,
+						   const struct outage_event *event)
+{
+	static const char *const without_restart[] = {"ignore", "block", "stop", NULL};
+	const struct cib *cib = &analysis->outcome->cib;
+	const struct cib_service *service = &analysis->outcome->services.services[event->service];
+	const struct cib_element *primitive = cib_by_id(cib->root, service->id);
+	uint32_t line = 0;
+	const char *on_fail = primitive ? cib_monitor_on_fail(cib, primitive, &line) : "";
+	bool hangs = event->times == 0;
+
+	if (service->monitor_ms == 0 && service->kind == CIB_PROMOTABLE)
+		return suggest(analysis_format(
+				       analysis,
+				       "The failure goes undetected because the promoted instance of %s has no "
+				       "monitor; a monitor without a role checks only unpromoted instances. Add one:",
+				       service->id),
+			       analysis_format(analysis, "pcs resource op add %s monitor interval=9s role=%s",
+					       service->id, cib_promoted_role(&analysis->outcome->cib)),
+			       analysis_format(analysis, "monitor %s=9", service->id));
+	if (service->monitor_ms == 0)
+		return suggest(analysis_format(analysis,
+					       "The failure goes undetected because %s has no monitor. Add one:",
+					       service->id),
+			       analysis_format(analysis, "pcs resource op add %s monitor interval=10s", service->id),
+			       analysis_format(analysis, "monitor %s=10", service->id));
+	if (text_is_in(on_fail, without_restart))
+		return manual_recovery(analysis_format(analysis,
+						       "Pacemaker does not restart it because its monitor has "
+						       "on-fail=%s%s. After fixing the cause, run:",
+						       on_fail,
+						       line ? analysis_format(analysis, " (line %u)", line) : ""),
+				       "crm_resource --cleanup");
+	if (!hangs && primitive != NULL && reaches_threshold(cib, primitive, event->times))
+		return manual_recovery(
+			analysis_format(
+				analysis,
+				"It has failed too often on one node (migration-threshold), and no other node "
+				"took over. %s After fixing the cause, run:",
+				service->confinement ? service->confinement : "votesim does not know why."),
+			"crm_resource --cleanup");
+	if (!hangs || was_fenced(analysis, finding, UINT32_MAX))
+		return advise_placement(analysis, finding);
+	if (!analysis->outcome->fences)
+		return with_fencing(
+			analysis,
+			"A resource that fails to stop is not started elsewhere, until you stop it manually "
+			"and run crm_resource --cleanup. Configure fencing, so that Pacemaker fences the "
+			"node instead.");
+	return suggest("A resource that fails to stop is not started elsewhere, and no device has fenced the node. "
+		       "Stop the resource manually, then run:",
+		       "crm_resource --cleanup", NULL);
+}
+
+/* Is there a temporary state, such as standby or maintenance, that is meant to hold things in place? */
+static bool is_held_back(const struct outage_analysis *analysis)
+{
+	for (uint32_t i = 0; i < analysis->outcome->cib.note_count; i++) {
+		const struct cib_note *note = &analysis->outcome->cib.notes[i];
+
+		if (note->temporary != NULL && strncmp(note->code, "cli-", 4) != 0)
+			return true;
+	}
+	return false;
+}
+
+static bool has_silent_devices(const struct outage_event *events, uint32_t count)
+{
+	while (count > 0 && events[count - 1].kind != OUTAGE_FENCING_SILENT)
+		count--;
+	return count > 0;
+}
+
+static bool has_second_level(const struct cib *cib)
+{
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is(at, "fencing-level") && atoi(cib_get(at, "index")) > 1)
+			return true;
+	return false;
+}
+
+/* Why no device can fence one of these nodes, or NULL. */
+static const char *why_unfenced(const struct outage_analysis *analysis, uint32_t nodes)
+{
+	const struct outcome *outcome = analysis->outcome;
+
+	for (uint32_t i = 0; i < outcome->cib.note_count; i++)
+		for (uint32_t node = 0; node < outcome->node_count; node++)
+			if (nodes >> node & 1 && strcmp(outcome->cib.notes[i].code, "not-fenced") == 0 &&
+			    strcmp(outcome->cib.notes[i].id, outcome->nodes[node]) == 0)
+				return outcome->cib.notes[i].cause;
+	return NULL;
+}
+
+/* If so, a lack of quorum does not explain what stays down. */
+static bool starts_anything(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outcome_run *run = run_of(analysis, finding);
+	uint64_t end_ns = outage_event_end_ns(&analysis->outcome->sequences[finding->sequence], run, finding->event);
+
+	for (uint32_t i = 0; i < run->placement_count; i++)
+		if (run->placements[i].from_ns >= run->event_ns[finding->event] &&
+		    run->placements[i].from_ns < end_ns)
+			return true;
+	return false;
+}
+
+static struct outage_advice advise_stays_down(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
+	const struct outage_event *event = &events[finding->event];
+	uint32_t hit = hit_nodes(analysis, finding);
+	const char *unfenced = why_unfenced(analysis, hit);
+	bool awaits_fencing = analysis->outcome->fences && hit != 0 && !was_fenced(analysis, finding, hit);
+
+	if (event->kind == OUTAGE_ONE_BACK)
+		return analysis->outcome->node_count > 2 && starts_anything(analysis, finding)
+			       ? advise_placement(analysis, finding)
+			       : advise_one_back(analysis, finding, event->node);
+	if (finding->lacks_quorum)
+		return text_only(describe_missing_quorum(analysis, finding));
+	if (is_held_back(analysis) && !finding->unavoidable)
+		return text_only("Pacemaker is configured to leave resources alone: see \"Temporary states\". Until "
+				 "these are lifted, recovery is manual.");
+	if (event->kind == OUTAGE_SERVICE_FAILS)
+		return advise_service_failure(analysis, finding, event);
+	if (analysis->outcome->fences && unfenced != NULL)
+		return manual_recovery(
+			analysis_format(analysis,
+					"Pacemaker waits until fencing confirms that the node is off, but no device "
+					"can fence it. "
+					"%s If you are sure that the node is off, confirm it manually:",
+					unfenced),
+			confirm(analysis, hit));
+	if (awaits_fencing && !has_silent_devices(events, finding->event))
+		return manual_recovery(
+			"Pacemaker waits until fencing confirms that the node is off, and no device did so. "
+			"Check the devices' timeouts, the fencing levels, and that the remaining nodes reach the "
+			"devices. If you are sure that "
+			"the node is off, confirm it manually:",
+			confirm(analysis, hit));
+	if (awaits_fencing)
+		return manual_recovery(has_second_level(&analysis->outcome->cib)
+					       ? "Pacemaker waits until fencing confirms that the node is off, and "
+						 "here the devices of all fencing levels fail to respond. If you are "
+						 "sure that the node is off, confirm it manually:"
+					       : "Pacemaker waits until fencing confirms that the node is off. A "
+						 "device that loses power together with the node never does, so add "
+						 "an independently powered device as a second fencing level. If you "
+						 "are sure that the node is off, confirm it manually:",
+				       confirm(analysis, hit));
+	return advise_placement(analysis, finding);
+}
+
+/* A symmetrical ordering constraint can deadlock a move. */
+static void advise_ordering(struct outage_analysis *analysis, const struct outage_finding *finding,
+			    struct advice_list *candidates)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+
+	for (uint32_t i = 0; !finding->unavoidable && i < cib->note_count; i++)
+		if (strcmp(cib->notes[i].code, "two-way-order") == 0)
+			add_advice(candidates,
+				   guess(suggest(
+					   analysis_format(analysis,
+							   "Pacemaker schedules the move but deadlocks, because the "
+							   "ordering constraint %s also applies in reverse.",
+							   cib->notes[i].id),
+					   cib->notes[i].pcs,
+					   analysis_format(analysis, "one-way %s", cib->notes[i].id))));
+}
+
+bool outage_group_has_utilization(const struct outage_analysis *analysis, const struct outage_group *group)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+	const struct cib_element *strategy = cib_property(cib, "placement-strategy");
+
+	if (strategy == NULL || strcmp(cib_get(strategy, "value"), "default") == 0)
+		return false;
+	for (uint32_t i = 0; i < group->count; i++) {
+		const struct cib_element *service =
+			cib_by_id(cib->root, analysis->outcome->services.services[group->services[i]].id);
+
+		if (service != NULL && cib_child(service, "utilization") != NULL)
+			return true;
+	}
+	return false;
+}
+
+static bool needs_capacity(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (finding->groups[group] && outage_group_has_utilization(analysis, &analysis->groups[group]))
+			return true;
+	return false;
+}
+
+/* A trial shows whether capacity is the cause: the default strategy ignores utilization. */
+static void advise_capacity(const struct outage_analysis *analysis, const struct outage_finding *finding,
+			    struct advice_list *candidates)
+{
+	if (!finding->unavoidable && !finding->lacks_quorum && needs_capacity(analysis, finding))
+		add_advice(candidates,
+			   guess(suggest("The remaining nodes lack the capacity for all resources. Increase "
+					 "their capacity or run fewer resources; priority decides which are "
+					 "placed first. Only if a node can in fact carry the extra load, make "
+					 "Pacemaker ignore utilization:",
+					 "pcs property set placement-strategy=default",
+					 "property placement-strategy=default")));
+}
+
+/* For a recovery command whose trial has failed: the reason for the command still holds. */
+static struct outage_advice with_too_little_capacity(struct outage_analysis *analysis, struct outage_advice recovery)
+{
+	return suggest(analysis_format(analysis,
+				       "The command below was not enough in the simulation; the remaining nodes may "
+				       "lack the capacity (utilization). %s",
+				       recovery.text),
+		       recovery.command, NULL);
+}
+
+/* For a recovery command whose trial has failed: if fencing cannot work, another node would wait for it too. */
+static struct outage_advice with_pinned_service(struct outage_analysis *analysis,
+						const struct outage_finding *finding, struct outage_advice recovery)
+{
+	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
+	const char *pinned = why_pinned(analysis, finding);
+
+	if (events[finding->event].kind == OUTAGE_SERVICE_FAILS || events[finding->event].kind == OUTAGE_ONE_BACK ||
+	    (!has_silent_devices(events, finding->event) &&
+	     why_unfenced(analysis, hit_nodes(analysis, finding)) == NULL))
+		return text_only(pinned);
+	return suggest(analysis_format(analysis, "%s That alone is not enough: %s", pinned, recovery.text),
+		       recovery.command, NULL);
+}
+
+void advise_downtime(struct outage_analysis *analysis, const struct outage_finding *finding,
+		     struct advice_list *candidates)
+{
+	struct outage_advice advice = advise_stays_down(analysis, finding);
+
+	advise_capacity(analysis, finding, candidates);
+	advise_ordering(analysis, finding, candidates);
+	add_advice(candidates, advice);
+	/* No command brings back what may not run on the remaining nodes. */
+	if (advice.recovers && why_pinned(analysis, finding) != NULL)
+		add_advice(candidates, with_pinned_service(analysis, finding, advice));
+	else if (advice.recovers && needs_capacity(analysis, finding))
+		add_advice(candidates, with_too_little_capacity(analysis, advice));
+}

@@ -1,0 +1,284 @@
+/* Advice on fence races and fence loops, and notes on the delays that decide a race. */
+#include <string.h>
+
+#include "sim/cib/cib_values.h"
+#include "sim/cib/what_if.h"
+#include "sim/search/outage/advice_list.h"
+
+#define BOTH_NODES 3u
+
+/* Whether each of two nodes may fence the other in a split. */
+static bool both_can_fence(const struct outage_analysis *analysis)
+{
+	const struct outcome *outcome = analysis->outcome;
+
+	return outcome->node_count == 2 && !has_note(analysis, "not-fenced") &&
+	       (outcome->pair_quorum == PAIR_TWO_NODE || has_note(analysis, "no-quorum-policy"));
+}
+
+/* The device of the trial has that delay. */
+struct outage_advice with_fencing(struct outage_analysis *analysis, const char *reason)
+{
+	return suggest(analysis_format(analysis, "%s%s Choose one of the available fence agents:", reason,
+				       both_can_fence(analysis)
+					       ? " Delay the fencing of one node (pcmk_delay_base), or both can go "
+						 "down in a split."
+					       : ""),
+		       "pcs stonith list", "fencing");
+}
+
+/* A random delay would sometimes cancel out a fixed one. */
+static bool has_random_delay(const struct outcome *outcome, const char *device)
+{
+	const struct cib_element *element = device ? cib_by_id(outcome->cib.root, device) : NULL;
+
+	return element && cib_pair(&outcome->cib, element, "instance_attributes", "pcmk_delay_max");
+}
+
+/* The user chooses the winner; as an example, use the first node that runs a single-instance service. */
+static uint32_t winner_of(const struct outage_analysis *analysis)
+{
+	uint32_t initial_nodes = 0;
+
+	for (uint32_t i = 0; i < analysis->group_count; i++)
+		initial_nodes |= analysis->groups[i].everywhere ? 0 : analysis->groups[i].initial_nodes;
+	return initial_nodes ? (uint32_t)__builtin_ctz(initial_nodes) : 0;
+}
+
+static bool can_fence_node(const struct cib *cib, const char *device, const char *node)
+{
+	const char *at = cib_fence_device(cib, node);
+
+	while (at != NULL && strcmp(at, device) != 0)
+		at = cib_next_fence_device(cib, at, node);
+	return at != NULL;
+}
+
+/* A delay on the devices that fence the other nodes would use up the winner's head start. */
+static const char *without_other_delays(struct outage_analysis *analysis, const char *winner, const char *command)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is(at, "primitive") && strcmp(cib_get(at, "class"), "stonith") == 0 &&
+		    !can_fence_node(cib, cib_get(at, "id"), winner) &&
+		    (has_random_delay(analysis->outcome, cib_get(at, "id")) ||
+		     cib_pair(cib, at, "instance_attributes", "pcmk_delay_base")))
+			command = analysis_format(
+				analysis, "%s%spcs stonith update %s pcmk_delay_max= pcmk_delay_base=", command,
+				" && ", cib_get(at, "id"));
+	return command;
+}
+
+/* Delays every device that can fence the winner, because Pacemaker may use any of them. */
+static const char *delay_command(struct outage_analysis *analysis, uint32_t winner)
+{
+	const struct outcome *outcome = analysis->outcome;
+	const char *name = outcome->nodes[winner], *text = "";
+
+	for (const char *device = cib_fence_device(&outcome->cib, name); device != NULL;
+	     device = cib_next_fence_device(&outcome->cib, device, name))
+		text = analysis_format(analysis,
+				       can_fence_node(&outcome->cib, device, outcome->nodes[!winner])
+					       ? "%s%spcs stonith update %s %s'pcmk_delay_base=%s:10s'"
+					       : "%s%spcs stonith update %s %spcmk_delay_base=10s",
+				       text, *text ? " && " : "", device,
+				       has_random_delay(outcome, device) ? "pcmk_delay_max= " : "", name);
+	return *text ? without_other_delays(analysis, name, text) : "pcs stonith update DEVICE pcmk_delay_base=10s";
+}
+
+/* pcmk_delay_base is one time, or a list such as "alfa:10s;bravo:0". */
+static uint32_t base_delay_ms(const char *base, const char *node)
+{
+	size_t size = strlen(node);
+
+	if (strchr(base, ':') == NULL)
+		return cib_time_ms(base);
+	for (; *(base += strspn(base, "; \t")) != '\0'; base += strcspn(base, "; \t"))
+		if (strncasecmp(base, node, size) == 0 && base[size] == ':') {
+			char time[32];
+
+			(void)snprintf(time, sizeof time, "%.*s", (int)strcspn(base + size + 1, "; \t"),
+				       base + size + 1);
+			return cib_time_ms(time);
+		}
+	return 0;
+}
+
+/* The fixed delay before the node is fenced; 0 unless exactly one device can do that. */
+static uint32_t fixed_delay_ms(const struct cib *cib, const char *node)
+{
+	const char *id = cib_fence_device(cib, node);
+	const struct cib_element *device = id ? cib_by_id(cib->root, id) : NULL;
+
+	if (device == NULL || cib_next_fence_device(cib, id, node) != NULL)
+		return 0;
+	return base_delay_ms(cib_value(cib, device, "instance_attributes", "pcmk_delay_base"), node) +
+	       cib_time_ms(cib_value(cib, device, "instance_attributes", "delay"));
+}
+
+static const char *describe_equal_delays(struct outage_analysis *analysis)
+{
+	const struct outcome *outcome = analysis->outcome;
+	uint32_t ms = fixed_delay_ms(&outcome->cib, outcome->nodes[0]);
+
+	if (outcome->node_count != 2 || ms < 1000 || ms != fixed_delay_ms(&outcome->cib, outcome->nodes[1]))
+		return "";
+	return analysis_format(analysis, "The same delay of %u s applies to both nodes, so it favors neither. ",
+			       ms / 1000);
+}
+
+/* Whether the delay needs a value for one node, which the user's Pacemaker does not understand. */
+static bool lacks_delay_by_node(const struct outcome *outcome, uint32_t winner)
+{
+	const struct cib_element *version = cib_property(&outcome->cib, "dc-version");
+	const char *device = cib_fence_device(&outcome->cib, outcome->nodes[winner]);
+
+	return version != NULL && *cib_get(version, "value") != '\0' &&
+	       strverscmp(cib_get(version, "value"), "2.1.2") < 0 && device != NULL &&
+	       can_fence_node(&outcome->cib, device, outcome->nodes[!winner]);
+}
+
+static struct outage_advice advise_delay(struct outage_analysis *analysis, uint32_t node)
+{
+	if (lacks_delay_by_node(analysis->outcome, node))
+		return suggest(
+			analysis_format(analysis,
+					"Choose the node that should survive, for example %s, and delay only its "
+					"fencing. Before Pacemaker 2.1.2 that needs a separate device for each "
+					"node, with its own pcmk_host_list and no other delay. For the device that "
+					"fences %s:",
+					analysis->nodes[node], analysis->nodes[node]),
+			"pcs stonith update DEVICE pcmk_delay_base=10s",
+			analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
+	return suggest(analysis_format(analysis,
+				       "%sChoose the node that should survive, for example %s, and delay the device "
+				       "that fences it by 10 s, and no other. Use a longer delay if it takes longer "
+				       "to fence the other node.",
+				       describe_equal_delays(analysis), analysis->nodes[node]),
+		       delay_command(analysis, node),
+		       analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
+}
+
+static void advise_wait_for_all(const struct outage_analysis *analysis, struct advice_list *candidates)
+{
+	if (analysis->outcome->lone_node == LONE_QUORATE)
+		add_advice(candidates,
+			   suggest("With two_node and wait_for_all: 0, a rebooted node is quorate alone and "
+				   "fences the other. Set wait_for_all: 1 in corosync.conf, or stop the "
+				   "cluster and run:",
+				   "pcs quorum update wait_for_all=1", CIB_WAIT_FOR_ALL));
+}
+
+void advise_fence_race(struct outage_analysis *analysis, struct advice_list *candidates)
+{
+	if (has_note(analysis, "no-quorum-policy"))
+		add_advice(candidates,
+			   stop_without_quorum("A fenced node reboots, ignores quorum and fences the other node, "
+					       "repeatedly. Make inquorate nodes stop instead:"));
+	advise_wait_for_all(analysis, candidates);
+	add_advice(candidates, advise_delay(analysis, winner_of(analysis)));
+	add_advice(candidates, text_only("votesim knows of no setting that prevents this. Check in the timeline "
+					 "which nodes were fenced, and when."));
+}
+
+void advise_fence_loop(struct outage_analysis *analysis, const struct outage_finding *finding,
+		       struct advice_list *candidates)
+{
+	if (has_note(analysis, "no-quorum-policy"))
+		add_advice(candidates, stop_without_quorum("A rebooted node ignores quorum and fences the other "
+							   "node. Make inquorate nodes stop instead:"));
+	if (finding->retaliates) {
+		advise_wait_for_all(analysis, candidates);
+		add_advice(candidates,
+			   suggest("Keep a fenced node from rejoining by itself: do not start the cluster at "
+				   "boot, or make fencing power the node off:",
+				   "pcs property set stonith-action=off", "property stonith-action=off"));
+		add_advice(candidates,
+			   text_only("Do not start the cluster at boot (pcs cluster disable --all), so that a "
+				     "fenced node stays out until the network is repaired."));
+		return;
+	}
+	add_advice(candidates, suggest(analysis_format(analysis,
+						       "votesim does not know the cause.%s Keep the node out of the "
+						       "cluster until it is fixed. To see what fails:",
+						       quote_scheduler(analysis, finding)),
+				       "crm_mon --one-shot --inactive --failcounts", NULL));
+}
+
+/* The nodes that were the only survivor of a lasting split in some run. */
+static uint32_t split_winners(const struct outage_analysis *analysis)
+{
+	uint32_t nodes = 0;
+
+	for (uint32_t i = 0; i < analysis->split_count; i++)
+		if (analysis->splits[i].kind != OUTAGE_BRIEF_SPLIT && analysis->splits[i].fenced != 0)
+			nodes |= BOTH_NODES & ~analysis->splits[i].fenced;
+	return nodes;
+}
+
+/* The first device that fences the node after a random delay, or NULL. */
+static const char *random_device(const struct outcome *outcome, uint32_t node)
+{
+	const char *device = cib_fence_device(&outcome->cib, outcome->nodes[node]);
+
+	while (device != NULL && !has_random_delay(outcome, device))
+		device = cib_next_fence_device(&outcome->cib, device, outcome->nodes[node]);
+	return device;
+}
+
+static bool has_priority_delay(const struct cib *cib)
+{
+	const struct cib_element *delay = cib_property(cib, "priority-fencing-delay");
+
+	return delay != NULL && cib_time_ms(cib_get(delay, "value")) != 0;
+}
+
+/* A few runs may all have the same winner by chance. */
+static bool favors_neither(const struct outcome *outcome)
+{
+	return random_device(outcome, 0) != NULL && random_device(outcome, 1) != NULL &&
+	       !has_priority_delay(&outcome->cib) &&
+	       fixed_delay_ms(&outcome->cib, outcome->nodes[0]) == fixed_delay_ms(&outcome->cib, outcome->nodes[1]);
+}
+
+const char *describe_random_delay(struct outage_analysis *analysis)
+{
+	const struct outcome *outcome = analysis->outcome;
+	uint32_t winners = split_winners(analysis), node;
+	const char *device;
+
+	if (!both_can_fence(analysis) || winners == 0 || (winners != BOTH_NODES && !favors_neither(outcome)))
+		return NULL;
+	node = random_device(outcome, 0) == NULL;
+	device = random_device(outcome, node);
+	if (device == NULL)
+		return NULL;
+	return analysis_format(
+		analysis,
+		"Either node may survive, because %s has a random delay (pcmk_delay_max); both can go down if their "
+		"delays are nearly equal. To choose the survivor, %s.",
+		device,
+		can_fence_node(&outcome->cib, device, outcome->nodes[!node])
+			? "replace it with pcmk_delay_base=NODE:10s. That needs Pacemaker 2.1.2; before, use a "
+			  "device for each node. A value without a node delays both equally"
+			: "remove the random delays, and set pcmk_delay_base only on the device that fences it");
+}
+
+const char *describe_fixed_delay(struct outage_analysis *analysis)
+{
+	const struct outcome *outcome = analysis->outcome;
+	uint32_t winners = split_winners(analysis), winner = winners >> 1, ms;
+
+	if (!both_can_fence(analysis) || winners == 0 || winners == BOTH_NODES || has_priority_delay(&outcome->cib) ||
+	    describe_random_delay(analysis) != NULL)
+		return NULL;
+	ms = fixed_delay_ms(&outcome->cib, outcome->nodes[winner]);
+	if (ms < 1000 || ms <= fixed_delay_ms(&outcome->cib, outcome->nodes[!winner]))
+		return NULL;
+	return analysis_format(analysis,
+			       "%s has a head start, because %s waits %u s before it fences %s. A delay protects the "
+			       "node that is to be fenced; for %s to survive, delay its fencing instead.",
+			       analysis->nodes[winner], cib_fence_device(&outcome->cib, outcome->nodes[winner]),
+			       ms / 1000, analysis->nodes[winner], analysis->nodes[!winner]);
+}
