@@ -311,6 +311,18 @@ def test_an_idle_node_that_cannot_be_fenced_blocks_all_starts(program, tools, tm
 
 
 @in_full
+@pytest.mark.parametrize("totem, properties, of_north", [
+    ("token: 30000\nconsensus: 36000", {}, {"pcmk_delay_base": "30s"}),
+    ("", {}, {"delay": "100", "pcmk_reboot_timeout": "200"}),
+    ("", {"transition-delay": "100s"}, {}),
+], ids=["token", "delay", "transition"])
+def test_a_slow_failover_is_not_a_resource_that_stays_down(tools, totem, properties, of_north):
+    output = sequence(tools, conf(TWO_NODE).replace("version: 2", f"version: 2\n{totem}"), cib(properties, boards(**of_north)), "crash-north")
+    (_, _, begin, end), *_ = (line.split() for line in output.splitlines() if line.startswith("  away vip"))
+    assert int(end) - int(begin) > 90 and "finding" not in output, output
+
+
+@in_full
 def test_a_witness_stays_in_standby(tools):
     text = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east"), (1, 2, 3))
     text = text.replace('uname="east"/>', f'uname="east"><instance_attributes id="n">{pairs("n", {"standby": "on"})}</instance_attributes></node>')

@@ -42,7 +42,7 @@ static uint64_t downtime_limit_ns(const struct expected *expected, uint32_t serv
 {
 	const struct outcome *outcome = expected->analysis->outcome;
 	const struct outcome_sequence *sequence = expected->sequence;
-	uint64_t max_ns = DOWNTIME_MAX_NS + (uint64_t)durations_extra_s(outcome) * SECOND_NS;
+	uint64_t max_ns = DOWNTIME_MAX_NS + (uint64_t)outcome->extra_wait_s * SECOND_NS;
 	bool must_recover = expected->finding && expected->finding->problem != PROBLEM_MULTIPLE_ACTIVE &&
 			    expected->finding->problem != PROBLEM_STALE_DATA && is_of_finding(expected, service);
 

@@ -4,6 +4,7 @@
 #include "sim/cib/cib_values.h"
 #include "sim/cib/what_if.h"
 #include "sim/search/outage/advice_list.h"
+#include "sim/search/outage/reaction_delays.h"
 
 #define BOTH_NODES 3u
 
@@ -87,24 +88,6 @@ static const char *delay_command(struct outage_analysis *analysis, uint32_t winn
 	return *text ? without_other_delays(analysis, name, text) : "pcs stonith update DEVICE pcmk_delay_base=10s";
 }
 
-/* pcmk_delay_base is one time, or a list such as "alfa:10s;bravo:0". */
-static uint32_t base_delay_ms(const char *base, const char *node)
-{
-	size_t size = strlen(node);
-
-	if (strchr(base, ':') == NULL)
-		return cib_time_ms(base);
-	for (; *(base += strspn(base, "; \t")) != '\0'; base += strcspn(base, "; \t"))
-		if (strncasecmp(base, node, size) == 0 && base[size] == ':') {
-			char time[32];
-
-			(void)snprintf(time, sizeof time, "%.*s", (int)strcspn(base + size + 1, "; \t"),
-				       base + size + 1);
-			return cib_time_ms(time);
-		}
-	return 0;
-}
-
 /* The fixed delay before the node is fenced; 0 unless exactly one device can do that. */
 static uint32_t fixed_delay_ms(const struct cib *cib, const char *node)
 {
@@ -113,8 +96,7 @@ static uint32_t fixed_delay_ms(const struct cib *cib, const char *node)
 
 	if (device == NULL || cib_next_fence_device(cib, id, node) != NULL)
 		return 0;
-	return base_delay_ms(cib_value(cib, device, "instance_attributes", "pcmk_delay_base"), node) +
-	       cib_time_ms(cib_value(cib, device, "instance_attributes", "delay"));
+	return device_delay_ms(cib, device, node);
 }
 
 static const char *describe_equal_delays(struct outage_analysis *analysis)
@@ -229,9 +211,7 @@ static const char *random_device(const struct outcome *outcome, uint32_t node)
 
 static bool has_priority_delay(const struct cib *cib)
 {
-	const struct cib_element *delay = cib_property(cib, "priority-fencing-delay");
-
-	return delay != NULL && cib_time_ms(cib_get(delay, "value")) != 0;
+	return property_ms(cib, "priority-fencing-delay") != 0;
 }
 
 /* A few runs may all have the same winner by chance. */

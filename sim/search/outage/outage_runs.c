@@ -12,6 +12,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
 #include "sim/search/outage/outcome.h"
+#include "sim/search/outage/reaction_delays.h"
 #include "sim/search/outage/service_record.h"
 #include "sim/search/outage/outage_sequences.h"
 #include "sim/programs/live_run.h"
@@ -191,6 +192,7 @@ static void prepare(void *ctx)
 	outcome->cib_text = serialize_cib(reading, &outcome->cib);
 	outcome->conf_text = rewrite_conf(reading, cluster, nodes, waits);
 	durations_read(reading, outcome, setup->plan->durations);
+	outcome->extra_wait_s = durations_extra_s(outcome) + reaction_extra_s(outcome, cluster);
 }
 
 static bool open_outcome(struct outcome *outcome, const struct outage_plan *plan, char *why, size_t why_size)

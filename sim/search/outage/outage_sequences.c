@@ -130,7 +130,7 @@ static uint32_t wait_after_s(const struct sequence_generator *generator, const s
 		return waits_s[kind];
 	if ((kind == OUTAGE_ISOLATE || kind == OUTAGE_EVEN_SPLIT) && can_loop(generator->outcome))
 		wait_s = FENCE_LOOP_S;
-	return wait_s + durations_extra_s(generator->outcome) + device_delay_s(generator->plan->cluster) +
+	return wait_s + generator->outcome->extra_wait_s + device_delay_s(generator->plan->cluster) +
 	       (kind == OUTAGE_SERVICE_FAILS ? detection_delay_s(generator->outcome, event) : 0);
 }
 
@@ -212,8 +212,7 @@ static void write_command(struct sequence_writer *writer)
 	yaml_put_text(writer->generator->plan->command, writer->to);
 	fputs("}\n    settle: false\n", writer->to);
 	writer->step++;
-	write_step(writer, "wait: %us",
-		   180 + durations_extra_s(writer->generator->outcome)); /* failed fencing is slow */
+	write_step(writer, "wait: %us", 180 + writer->generator->outcome->extra_wait_s); /* failed fencing is slow */
 }
 
 static const char *write_scenario(struct sequence_generator *generator, const struct outcome_sequence *sequence,

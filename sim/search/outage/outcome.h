@@ -145,6 +145,7 @@ struct outcome {
 	uint32_t duration_count;
 	const char **durations;       /* operation durations: "db start 45" */
 	uint32_t user_duration_count; /* this many come from --durations; the rest from the CIB's history */
+	uint32_t extra_wait_s;        /* for slow operations, long timeouts and fencing delays */
 	uint32_t change_count;        /* the changes that were applied, from the plan */
 	const char *const *changes;
 	bool stopped;        /* interrupted before all sequences were run */
