@@ -237,7 +237,7 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
 			const struct impact_cell *cell = impact_at(analysis, row, group);
 
-			if (analysis->groups[group].everywhere || cell->downtime.count == 0 || cell->to != cell->from)
+			if (analysis->groups[group].everywhere || cell->downtime.count == 0 || cell->leaves)
 				continue;
 			doc_paragraph(section, DOC_PLAIN,
 				      "After %u failures, %s is still on the same node. Pacemaker restarts a failed "
@@ -248,6 +248,27 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 			return;
 		}
 	}
+}
+
+/* The downtime depends on which member of a group fails. */
+static void add_failed_members(struct outage_analysis *analysis, struct doc_node *section)
+{
+	const char *names = "";
+
+	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
+		const struct outage_event *event = &sequence->events[0];
+
+		if (sequence->run_count == 0 || event->kind != OUTAGE_SERVICE_FAILS || event->times != 1)
+			continue;
+		for (uint32_t group = 0; group < analysis->group_count; group++)
+			if (analysis->groups[group].count > 1 &&
+			    outage_group_has(&analysis->groups[group], event->service))
+				names = append_name(analysis, names,
+						    analysis->outcome->services.services[event->service].id);
+	}
+	if (*names)
+		doc_paragraph(section, DOC_PLAIN, "\"A resource fails\" was tested with: %s.", names);
 }
 
 /* The stub agents know nothing of locks. */
@@ -296,6 +317,7 @@ static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, c
 	}
 	if (has_gaps)
 		doc_paragraph(doc->last, DOC_PLAIN, "-: not applicable to these resources, or not tested.");
+	add_failed_members(analysis, doc->last);
 	add_dlm(analysis, doc->last);
 	add_failbacks(analysis, doc->last);
 	add_moves(analysis, doc->last);
@@ -340,12 +362,14 @@ static void add_finding(struct outage_analysis *analysis, struct doc_node *secti
 	add_advice(item, &advice);
 	if (trial != NULL)
 		doc_paragraph(item, DOC_PLAIN, "Verified: %s.", trial);
+	else if (advice.change != NULL || advice.recovers)
+		doc_paragraph(item, DOC_PLAIN, "Not verified: no run has tried this advice.");
 	if (advice.change != NULL) {
 		doc_paragraph(item, DOC_PLAIN, "To preview the report with this change:");
 		doc_command(item, 1, services_try_command(analysis, &advice));
 	}
 	if (finding->more)
-		doc_paragraph(item, DOC_PLAIN, "%u other failure%s the same effect.", finding->more,
+		doc_paragraph(item, DOC_PLAIN, "%u other fault sequence%s a similar effect.", finding->more,
 			      finding->more == 1 ? " has" : "s have");
 	if (finding->file != NULL) {
 		doc_paragraph(item, DOC_PLAIN, "To run it as a test:");
@@ -353,27 +377,31 @@ static void add_finding(struct outage_analysis *analysis, struct doc_node *secti
 	}
 }
 
-/* A run records only fencing that cuts the power. */
-static bool fences_storage(const struct outage_analysis *analysis)
+static const char *describe_fenced(struct outage_analysis *analysis, uint32_t nodes, const char *how)
 {
-	return cib_find_note(&analysis->outcome->cib, "fabric-fencing") != NULL;
+	return analysis_format(analysis, "%s %s %s",
+			       nodes == (1u << analysis->outcome->node_count) - 1
+				       ? "ALL NODES"
+				       : describe_nodes(analysis, nodes, "and"),
+			       nodes & (nodes - 1) ? "are" : "is", how);
 }
 
 static const char *describe_split_result(struct outage_analysis *analysis, const struct split_fencing *split)
 {
-	const char *verb = split->reset == split->fenced ? "reset by the watchdog" : "fenced";
-	uint32_t nodes = split->fenced;
+	const char *text = "";
 
-	if (nodes == 0)
-		return fences_storage(analysis) ? "no node is powered off" : "no node is fenced";
-	if (split->reset != 0 && split->reset != nodes)
-		return analysis_format(analysis, "fencing takes down %s, and the watchdog resets %s",
-				       describe_nodes(analysis, nodes & ~split->reset, "and"),
-				       describe_nodes(analysis, split->reset, "and"));
-	if (nodes == (1u << analysis->outcome->node_count) - 1)
-		return analysis_format(analysis, "ALL NODES are %s", verb);
-	return analysis_format(analysis, "%s %s %s", describe_nodes(analysis, nodes, "and"),
-			       nodes & (nodes - 1) ? "are" : "is", verb);
+	if (split->fenced & ~split->reset)
+		text = describe_fenced(analysis, split->fenced & ~split->reset, "fenced");
+	if (split->reset)
+		text = append_name(analysis, text, describe_fenced(analysis, split->reset, "reset by the watchdog"));
+	if (split->left_up)
+		text = append_name(analysis, text,
+				   describe_fenced(analysis, split->left_up,
+						   cib_find_note(&analysis->outcome->cib, "fabric-fencing")
+							   ? "fenced from the storage, but not powered off"
+							   : "counted as fenced, but not powered off"));
+	return *text ? analysis_format(analysis, "%s%s", text, split->in_turn ? " in turn" : "")
+		     : "no node is fenced";
 }
 
 static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
@@ -393,10 +421,6 @@ static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 				 ? ""
 				 : analysis_format(analysis, ", in %u of %u runs", split->seen, split->of));
 	}
-	if (fences_storage(analysis))
-		doc_paragraph(section, DOC_PLAIN,
-			      "This list does not show whether a node is cut off from its storage. Such a node stays "
-			      "powered on.");
 	if (random_delay != NULL)
 		doc_paragraph(section, DOC_PLAIN, "%s", random_delay);
 	if (fixed_delay != NULL)

@@ -166,7 +166,7 @@ static void write_finding(struct json *json, struct outage_analysis *analysis, c
 	json_text(json, "text", describe_problem(analysis, finding));
 	json_open(json, "groups", '[');
 	for (uint32_t group = 0; group < analysis->group_count; group++)
-		if (finding->groups[group])
+		if (finding_affects(finding, &analysis->groups[group]))
 			json_text(json, NULL, analysis->groups[group].name);
 	json_close(json, ']');
 	write_nodes(json, "nodes", analysis, finding->nodes);
@@ -201,6 +201,7 @@ static void write_splits(struct json *json, const struct outage_analysis *analys
 		json_bool(json, "for_seconds", analysis->splits[i].kind == OUTAGE_BRIEF_SPLIT);
 		write_nodes(json, "turned_off", analysis, analysis->splits[i].fenced);
 		write_nodes(json, "reset", analysis, analysis->splits[i].reset);
+		write_nodes(json, "left_up", analysis, analysis->splits[i].left_up);
 		json_number(json, "seen", analysis->splits[i].seen);
 		json_number(json, "runs", analysis->splits[i].of);
 		json_close(json, '}');

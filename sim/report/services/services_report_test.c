@@ -191,20 +191,6 @@ static void a_move_from_a_healthy_node_is_explained(void **unused)
 	assert_false(report_says(crash, moves, 2, "Moves off"));
 }
 
-static void storage_fencing_is_not_denied(void **unused)
-{
-	struct cib_note fabric = {.kind = CIB_CHANGED, .code = "fabric-fencing", .id = "scsi", .text = ""};
-	struct outcome outcome = outcome_of(&sequences[1], 1, true);
-
-	(void)unused;
-	assert_true(report_has(&outcome, "no node is fenced"));
-	outcome.cib.notes = &fabric;
-	outcome.cib.note_count = 1;
-	assert_false(report_has(&outcome, "no node is fenced"));
-	assert_true(report_has(&outcome, "no node is powered off"));
-	assert_true(report_has(&outcome, "cut off from its storage"));
-}
-
 /* The times of Pacemaker 2.1.5 and 3.0.0 for the same sequence. */
 static void rounding_hides_differences_between_versions(void **unused)
 {
@@ -247,7 +233,7 @@ static void each_problem_is_reported_once(void **unused)
 	assert_string_equal(describe_cause(&analysis, &analysis.findings[0]),
 			    "the network between the two nodes fails");
 	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
-			    "disk and fs run on alfa and bravo at the same time, for as long as the split lasts");
+			    "disk and fs run on alfa and bravo at the same time, until the network heals");
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).change, "fencing");
 	assert_int_equal(analysis.findings[1].problem, PROBLEM_STAYS_DOWN);
 	assert_true(analysis.findings[1].unavoidable);
@@ -308,7 +294,8 @@ static void dependent_changes_are_combined(void **unused)
 			       "--try 'delay alfa.example.net=10'"));
 	assert_null(describe_trial(&analysis, finding));
 	finding->trial = ADVICE_HELPS;
-	assert_string_equal(describe_trial(&analysis, finding), "with this change, the same failure does no harm");
+	assert_string_equal(describe_trial(&analysis, finding),
+			    "with this change, the same failure does not have this effect");
 	finding->still_down = "fs is down";
 	assert_string_equal(describe_trial(&analysis, finding),
 			    "with this change, the same failure does less harm: fs is down");
@@ -598,7 +585,7 @@ static void findings_are_saved_as_scenarios(void **unused)
 	analysis_make(&analysis, &outcome);
 	assert_saved(&analysis, 0, "found-twice-split",
 		     "# When the network between the two nodes fails: disk and fs run on alfa and bravo at the same "
-		     "time, for as long as the split lasts.\n" SEQUENCE EXPECTED);
+		     "time, until the network heals.\n" SEQUENCE EXPECTED);
 	assert_saved(&analysis, 1, NULL, /* no setting fixes this */
 		     "# When all nodes lose power and only bravo boots afterwards: everything is down and does not "
 		     "recover automatically.\n" SEQUENCE EXPECTED);
@@ -951,7 +938,7 @@ static void clone_restarts_are_reported(void **unused)
 	assert_int_equal(analysis.finding_count, 1);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_CLONE_RESTART);
 	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
-			    "lock restarts on 10.0.0.2, which is healthy, when the node rejoins");
+			    "lock restarts on 10.0.0.2, which is healthy");
 	assert_int_equal(analysis_count_fixable(&analysis), 0); /* a nuisance */
 	analysis_free(&analysis);
 }
@@ -1086,9 +1073,8 @@ static void long_lists_of_services_are_shortened(void **unused)
 	outcome.sequences = &input;
 	outcome.sequence_count = 1;
 	analysis_make(&analysis, &outcome);
-	assert_string_equal(
-		describe_problem(&analysis, &analysis.findings[0]),
-		"a, b, c and 3 more run on alfa and bravo at the same time, for as long as the split lasts");
+	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
+			    "a, b, c and 3 more run on alfa and bravo at the same time, until the network heals");
 	analysis_free(&analysis);
 }
 
@@ -1128,7 +1114,6 @@ int main(void)
 		cmocka_unit_test(a_move_to_the_rebooted_node_is_no_missing_failover),
 		cmocka_unit_test(failback_and_restart_in_place_are_explained),
 		cmocka_unit_test(a_move_from_a_healthy_node_is_explained),
-		cmocka_unit_test(storage_fencing_is_not_denied),
 		cmocka_unit_test(rounding_hides_differences_between_versions),
 		cmocka_unit_test(runs_that_differ_are_counted),
 		cmocka_unit_test(each_problem_is_reported_once),

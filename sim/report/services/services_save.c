@@ -31,10 +31,7 @@ struct expected {
 
 static bool is_of_finding(const struct expected *expected, uint32_t service)
 {
-	for (uint32_t group = 0; expected->finding && group < expected->analysis->group_count; group++)
-		if (expected->finding->groups[group] && outage_group_has(&expected->analysis->groups[group], service))
-			return true;
-	return false;
+	return expected->finding != NULL && expected->finding->services[service];
 }
 
 /* The downtime limit, rounded up to 10 s; 0 if the service may stay down. */

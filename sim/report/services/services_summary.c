@@ -73,14 +73,18 @@ static const char *append_reason(struct outage_analysis *analysis, const char *t
 	return best == NULL || strstr(text, best) != NULL ? text : analysis_format(analysis, "%s %s", text, best);
 }
 
-/* Returns true if some services never ran. */
+/* Returns true if some services are down before any failure. */
 static bool add_never_started(struct summary_lines *lines)
 {
 	struct outage_analysis *analysis = lines->analysis;
 	const char *text = "NOT RUNNING: all resources are down before any failure.";
 
+	if (analysis->late.count != 0)
+		add_line(lines, true,
+			 analysis_format(analysis, "NOT RUNNING until some failure occurs: %s.",
+					 describe_services(analysis, &analysis->late)));
 	if (analysis->idle.count == 0)
-		return false;
+		return analysis->late.count != 0;
 	if (analysis->group_count != 0)
 		text = analysis_format(analysis, "NOT RUNNING: %s %s down before any failure.",
 				       describe_idle(analysis), analysis->idle.count > 1 ? "are" : "is");
@@ -225,7 +229,9 @@ static void add_crash(struct summary_lines *lines)
 					: " crm_simulate --live-check --show-scores shows which nodes are allowed."));
 	if (downtime.count)
 		add_line(lines, false,
-			 analysis_format(analysis, "A node crash causes %s of downtime.",
+			 analysis_format(analysis,
+					 *down || *stuck ? "What does fail over after a crash is down for %s."
+							 : "A node crash causes %s of downtime.",
 					 describe_seconds(analysis, downtime.min_ns, downtime.max_ns)));
 }
 
@@ -251,7 +257,7 @@ static bool brings_back(const struct outage_analysis *analysis, uint32_t row, st
 static void add_power_loss(struct summary_lines *lines)
 {
 	struct outage_analysis *analysis = lines->analysis;
-	uint32_t selected = 0, able = 0;
+	uint32_t all = (1u << analysis->outcome->node_count) - 1, selected = 0, able = 0;
 	struct duration_range span = {0};
 
 	for (uint32_t row = 0; analysis->group_count != 0 && row < analysis->failure_count; row++) {
@@ -263,15 +269,14 @@ static void add_power_loss(struct summary_lines *lines)
 	}
 	if (able != 0)
 		add_line(lines, false,
-			 analysis_format(
-				 analysis, "After a power outage, %s alone restores all resources, %s after booting.",
-				 able == selected && selected & (selected - 1) ? "any node"
-									       : describe_nodes(analysis, able, "or"),
-				 describe_seconds(analysis, span.min_ns, span.max_ns)));
+			 analysis_format(analysis,
+					 "After a power outage, %s alone restores all resources, %s after booting.",
+					 able == all ? "any node" : describe_nodes(analysis, able, "or"),
+					 describe_seconds(analysis, span.min_ns, span.max_ns)));
 	if (selected & ~able)
 		add_line(lines, true,
 			 analysis_format(analysis, "After a power outage, %s alone does not restore all resources.",
-					 able == 0 && selected & (selected - 1)
+					 able == 0 && selected == all
 						 ? "one node"
 						 : describe_nodes(analysis, selected & ~able, "or")));
 }
@@ -336,7 +341,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 17, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 18, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);

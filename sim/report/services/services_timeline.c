@@ -40,20 +40,55 @@ static bool in_interval(const struct timeline *timeline, uint64_t ns)
 	return ns >= timeline->from_ns && ns < timeline->until_ns;
 }
 
-static void add_fencing(struct timeline *timeline)
+static bool is_at_event(const struct timeline *timeline, uint64_t ns)
+{
+	for (uint32_t i = 0; i < timeline->sequence->event_count; i++)
+		if (whole_seconds(timeline->run->event_ns[i]) == whole_seconds(ns))
+			return true;
+	return false;
+}
+
+static void add_power(struct timeline *timeline)
 {
 	struct outage_analysis *analysis = timeline->analysis;
 
 	for (uint32_t i = 0; i < timeline->run->power_off_count; i++) {
 		const struct outcome_power_off *down = &timeline->run->power_offs[i];
+		const char *node = analysis->nodes[down->node];
 
-		if (!down->fenced || !in_interval(timeline, down->from_ns))
-			continue;
-		add_entry(timeline, down->from_ns,
-			  down->by == OUTAGE_NONE
-				  ? analysis_format(analysis, "the watchdog resets %s", analysis->nodes[down->node])
-				  : analysis_format(analysis, "%s fences %s", analysis->nodes[down->by],
-						    analysis->nodes[down->node]));
+		if (down->fenced && in_interval(timeline, down->from_ns))
+			add_entry(timeline, down->from_ns,
+				  down->by == OUTAGE_NONE ? analysis_format(analysis, "the watchdog resets %s", node)
+							  : analysis_format(analysis, "%s fences %s",
+									    analysis->nodes[down->by], node));
+		if (in_interval(timeline, down->until_ns) && !is_at_event(timeline, down->until_ns))
+			add_entry(timeline, down->until_ns, analysis_format(analysis, "%s boots", node));
+	}
+}
+
+/* Was the node last taken down by a fault of the sequence? Other fencing has an entry already. */
+static bool had_crashed(const struct outcome_run *run, const struct outcome_confirmation *confirmation)
+{
+	bool crashed = false;
+
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].node == confirmation->node &&
+		    run->power_offs[i].from_ns <= confirmation->at_ns)
+			crashed = !run->power_offs[i].fenced;
+	return crashed;
+}
+
+static void add_confirmations(struct timeline *timeline)
+{
+	for (uint32_t i = 0; i < timeline->run->confirmation_count; i++) {
+		const struct outcome_confirmation *confirmation = &timeline->run->confirmations[i];
+		bool is_up = outcome_stayed_up(timeline->run, confirmation);
+
+		if (in_interval(timeline, confirmation->at_ns) && (is_up || had_crashed(timeline->run, confirmation)))
+			add_entry(timeline, confirmation->at_ns,
+				  analysis_format(timeline->analysis, "%s counts as fenced%s",
+						  timeline->analysis->nodes[confirmation->node],
+						  is_up ? ", but is not powered off" : ""));
 	}
 }
 
@@ -79,13 +114,9 @@ static bool is_listed(const struct timeline *timeline, const struct outcome_plac
 {
 	const struct cib_service *service = &timeline->analysis->outcome->services.services[placement->service];
 
-	if (!in_interval(timeline, placement->from_ns) || placement->promoted != (service->kind == CIB_PROMOTABLE))
-		return false;
-	for (uint32_t i = 0; i < timeline->analysis->group_count; i++)
-		if (timeline->finding->groups[i] &&
-		    outage_group_has(&timeline->analysis->groups[i], placement->service))
-			return true;
-	return false;
+	return in_interval(timeline, placement->from_ns) &&
+	       placement->promoted == (service->kind == CIB_PROMOTABLE) &&
+	       timeline->finding->services[placement->service];
 }
 
 static void add_starts(struct timeline *timeline)
@@ -126,11 +157,13 @@ struct timeline_entry *services_timeline(struct outage_analysis *analysis, const
 				    .from_ns = run->event_ns[0],
 				    .until_ns = outage_event_end_ns(sequence, run, finding->event)};
 
-	timeline.entries =
-		analysis_alloc(analysis, sequence->event_count + run->power_off_count + run->placement_count + 1,
-			       sizeof(*timeline.entries));
+	timeline.entries = analysis_alloc(analysis,
+					  sequence->event_count + 2 * run->power_off_count + run->confirmation_count +
+						  run->placement_count + 1,
+					  sizeof(*timeline.entries));
 	add_events(&timeline);
-	add_fencing(&timeline);
+	add_power(&timeline);
+	add_confirmations(&timeline);
 	add_starts(&timeline);
 	*count = timeline.count;
 	return timeline.entries;

@@ -120,12 +120,8 @@ static uint32_t surviving_node(const struct outage_analysis *analysis, const str
 	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
 	const struct outcome_run *run = &sequence->runs[finding->run];
 	uint64_t now_ns = outage_event_end_ns(sequence, run, finding->event) - 1;
-	uint32_t node = 0, down = 0;
+	uint32_t node = 0, down = outcome_nodes_off(run, now_ns);
 
-	for (uint32_t i = 0; i < run->power_off_count; i++)
-		if (run->power_offs[i].from_ns <= now_ns &&
-		    (run->power_offs[i].persists || run->power_offs[i].until_ns > now_ns))
-			down |= 1u << run->power_offs[i].node;
 	if (sequence->events[finding->event].kind == OUTAGE_ISOLATE)
 		down |= 1u << sequence->events[finding->event].node;
 	while (node + 1 < analysis->outcome->node_count && down >> node & 1)
@@ -159,14 +155,16 @@ static enum advice_result check_recovery(struct outage_analysis *analysis, struc
 static enum advice_result try_command(const struct outage_plan *plan, struct outage_analysis *analysis,
 				      struct outage_finding *finding, const char *command)
 {
+	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
 	struct outage_plan tried = *plan;
 	enum advice_result trial = ADVICE_UNVERIFIED;
 	struct outcome outcome;
 	char why[2048];
 
-	tried.only = analysis->outcome->sequences[finding->sequence].name;
+	tried.only = sequence->name;
 	tried.is_quick = tried.is_brief = false;
 	tried.seeds = 1;
+	tried.skipped_seeds = (uint32_t)sequence->runs[finding->run].seed - 1;
 	tried.command = command;
 	tried.command_event = finding->event;
 	tried.command_node = surviving_node(analysis, finding);

@@ -12,23 +12,34 @@ static struct outage_advice guess(struct outage_advice advice)
 	return advice;
 }
 
-static bool was_fenced(const struct outage_analysis *analysis, const struct outage_finding *finding, uint32_t nodes)
+static uint64_t end_of(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_run *run = run_of(analysis, finding);
-
-	for (uint32_t i = 0; i < run->power_off_count; i++)
-		if (run->power_offs[i].fenced && nodes >> run->power_offs[i].node & 1)
-			return true;
-	return false;
+	return outage_event_end_ns(&analysis->outcome->sequences[finding->sequence], run_of(analysis, finding),
+				   finding->event);
 }
 
-static bool is_down_at(const struct outcome_run *run, uint32_t service, uint64_t ns)
+/* The nodes that a device or their watchdog has taken down by the end of the finding's event. */
+static uint32_t fenced_nodes(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	for (uint32_t i = 0; i < run->downtime_count; i++)
-		if (run->downtimes[i].service == service && run->downtimes[i].from_ns < ns &&
-		    (run->downtimes[i].persists || run->downtimes[i].until_ns >= ns))
-			return true;
-	return false;
+	const struct outcome_run *run = run_of(analysis, finding);
+	uint32_t nodes = 0;
+
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].fenced && run->power_offs[i].from_ns < end_of(analysis, finding))
+			nodes |= 1u << run->power_offs[i].node;
+	return nodes;
+}
+
+/* The nodes that Pacemaker counts as fenced by then. */
+static uint32_t confirmed_nodes(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outcome_run *run = run_of(analysis, finding);
+	uint32_t nodes = 0;
+
+	for (uint32_t i = 0; i < run->confirmation_count; i++)
+		if (run->confirmations[i].at_ns < end_of(analysis, finding))
+			nodes |= 1u << run->confirmations[i].node;
+	return nodes;
 }
 
 /* Isolated and fenced nodes do not speak for the others. */
@@ -44,9 +55,8 @@ const char *quote_scheduler(struct outage_analysis *analysis, const struct outag
 		if (reason->event != finding->event || (event->kind == OUTAGE_ISOLATE && reason->node == event->node))
 			continue;
 		if (finding->problem == PROBLEM_STAYS_DOWN
-			    ? !was_fenced(analysis, finding, 1u << reason->node) &&
-				      is_down_at(run, reason->service,
-						 outage_event_end_ns(sequence, run, finding->event))
+			    ? !(fenced_nodes(analysis, finding) >> reason->node & 1) &&
+				      reason->service != OUTAGE_NONE && finding->services[reason->service]
 			    : reason->service == OUTAGE_NONE)
 			return analysis_format(analysis, " Pacemaker on %s logged \"%s\".",
 					       analysis->nodes[reason->node], reason->text);
@@ -104,8 +114,7 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, co
 	if (analysis->outcome->fences)
 		command = analysis_format(analysis, "%s%s%s", command, *command ? " && " : "",
 					  confirm(analysis, others));
-	if (analysis->outcome->fences && analysis->outcome->node_count == 2 && !finding->lacks_quorum &&
-	    !was_fenced(analysis, finding, others))
+	if (analysis->outcome->fences && analysis->outcome->node_count == 2 && !finding->lacks_quorum)
 		return manual_recovery(
 			analysis_format(
 				analysis,
@@ -129,19 +138,11 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, co
 		command);
 }
 
-/* Whether that many failures reach the migration-threshold of the resource, of a parent, or of rsc_defaults. */
-static bool reaches_threshold(const struct cib *cib, const struct cib_element *resource, uint32_t failures)
+static bool reaches_threshold(const struct outcome *outcome, const struct outage_event *event)
 {
-	const struct cib_element *defaults = cib_child(cib_child(cib->root, "configuration"), "rsc_defaults");
-	const char *value = "";
-	int32_t threshold;
+	int32_t threshold = cib_number(outage_meta_attribute(outcome, event->service, "migration-threshold"), 0);
 
-	for (; *value == '\0' && !cib_is(resource, "resources"); resource = resource->parent)
-		value = cib_value(cib, resource, "meta_attributes", "migration-threshold");
-	if (*value == '\0' && defaults != NULL)
-		value = cib_value(cib, defaults, "meta_attributes", "migration-threshold");
-	threshold = cib_number(value, 0);
-	return threshold > 0 && (uint32_t)threshold <= failures;
+	return threshold > 0 && (uint32_t)threshold <= event->times;
 }
 
 /* Why no remaining node runs one of the services that stay down, or NULL if the CIB does not show it. */
@@ -149,21 +150,16 @@ static const char *why_pinned(struct outage_analysis *analysis, const struct out
 {
 	const struct outcome *outcome = analysis->outcome;
 	const struct outcome_sequence *sequence = &outcome->sequences[finding->sequence];
-	const struct outcome_run *run = &sequence->runs[finding->run];
 	const struct outage_event *event = &sequence->events[finding->event];
 	uint32_t all = (1u << outcome->node_count) - 1;
 	uint32_t lost = event->kind == OUTAGE_ONE_BACK ? all & ~(1u << event->node) : hit_nodes(analysis, finding);
-	uint64_t end_ns = outage_event_end_ns(sequence, run, finding->event);
 	const char *dependency = NULL;
 
-	for (uint32_t i = 0; i < run->power_off_count; i++)
-		if (run->power_offs[i].fenced && run->power_offs[i].from_ns < end_ns)
-			lost |= 1u << run->power_offs[i].node;
-	for (uint32_t i = 0; i < run->downtime_count && lost != 0; i++) {
-		const struct outcome_downtime *downtime = &run->downtimes[i];
-		const struct cib_service *service = &outcome->services.services[downtime->service];
+	lost |= fenced_nodes(analysis, finding);
+	for (uint32_t i = 0; i < outcome->services.count && lost != 0; i++) {
+		const struct cib_service *service = &outcome->services.services[i];
 
-		if (downtime->from_ns >= end_ns || (!downtime->persists && downtime->until_ns < end_ns))
+		if (!finding->services[i])
 			continue;
 		if (service->barred_nodes != 0 && (service->barred_nodes | lost) == all)
 			return analysis_format(
@@ -218,7 +214,7 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 						       on_fail,
 						       line ? analysis_format(analysis, " (line %u)", line) : ""),
 				       "crm_resource --cleanup");
-	if (!hangs && primitive != NULL && reaches_threshold(cib, primitive, event->times))
+	if (reaches_threshold(analysis->outcome, event))
 		return manual_recovery(
 			analysis_format(
 				analysis,
@@ -226,7 +222,7 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 				"took over. %s After fixing the cause, run:",
 				service->confinement ? service->confinement : "votesim does not know why."),
 			"crm_resource --cleanup");
-	if (!hangs || was_fenced(analysis, finding, UINT32_MAX))
+	if (!hangs || (fenced_nodes(analysis, finding) | confirmed_nodes(analysis, finding)) != 0)
 		return advise_placement(analysis, finding);
 	if (!analysis->outcome->fences)
 		return with_fencing(
@@ -283,7 +279,7 @@ static const char *why_unfenced(const struct outage_analysis *analysis, uint32_t
 static bool starts_anything(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outcome_run *run = run_of(analysis, finding);
-	uint64_t end_ns = outage_event_end_ns(&analysis->outcome->sequences[finding->sequence], run, finding->event);
+	uint64_t end_ns = end_of(analysis, finding);
 
 	for (uint32_t i = 0; i < run->placement_count; i++)
 		if (run->placements[i].from_ns >= run->event_ns[finding->event] &&
@@ -292,16 +288,27 @@ static bool starts_anything(const struct outage_analysis *analysis, const struct
 	return false;
 }
 
+/* Whether the only node that has booted has quorum, and has nobody left to fence. */
+static bool may_start_alone(const struct outage_analysis *analysis, const struct outage_finding *finding,
+			    uint32_t node)
+{
+	const struct outcome *outcome = analysis->outcome;
+
+	if (outcome->node_count > 2)
+		return starts_anything(analysis, finding);
+	return !finding->lacks_quorum && (!outcome->fences || confirmed_nodes(analysis, finding) >> !node & 1);
+}
+
 static struct outage_advice advise_stays_down(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
 	const struct outage_event *event = &events[finding->event];
-	uint32_t hit = hit_nodes(analysis, finding);
+	uint32_t hit = hit_nodes(analysis, finding) & ~confirmed_nodes(analysis, finding);
 	const char *unfenced = why_unfenced(analysis, hit);
-	bool awaits_fencing = analysis->outcome->fences && hit != 0 && !was_fenced(analysis, finding, hit);
+	bool awaits_fencing = analysis->outcome->fences && hit != 0;
 
 	if (event->kind == OUTAGE_ONE_BACK)
-		return analysis->outcome->node_count > 2 && starts_anything(analysis, finding)
+		return may_start_alone(analysis, finding, event->node)
 			       ? advise_placement(analysis, finding)
 			       : advise_one_back(analysis, finding, event->node);
 	if (finding->lacks_quorum)
@@ -377,7 +384,8 @@ bool outage_group_has_utilization(const struct outage_analysis *analysis, const 
 static bool needs_capacity(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	for (uint32_t group = 0; group < analysis->group_count; group++)
-		if (finding->groups[group] && outage_group_has_utilization(analysis, &analysis->groups[group]))
+		if (finding_affects(finding, &analysis->groups[group]) &&
+		    outage_group_has_utilization(analysis, &analysis->groups[group]))
 			return true;
 	return false;
 }

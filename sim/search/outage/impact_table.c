@@ -34,8 +34,10 @@ static bool classify_first_failure(const struct outage_analysis *analysis, const
 	return true;
 }
 
-bool impact_classify(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
-		     const struct outcome_run *run, uint32_t event, uint32_t group, struct outage_failure *failure)
+/* Finds the row to which an event belongs for this group. Returns false if it has none, as for a second failure. */
+static bool impact_classify(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
+			    const struct outcome_run *run, uint32_t event, uint32_t group,
+			    struct outage_failure *failure)
 {
 	const struct outage_event *now = &sequence->events[event];
 
@@ -80,13 +82,19 @@ static void add_span(struct duration_range *span, uint64_t ns)
 	span->count++;
 }
 
-/* How long any service of the group was down in the interval. *down: how many were still down at its end. */
-static uint64_t downtime_ns(const struct outage_group *group, const struct outcome_run *run, uint64_t from_ns,
-			    uint64_t until_ns, uint32_t *down)
-{
-	uint64_t sum = 0, counted_ns = from_ns;
+struct group_downtime {
+	uint64_t ns;      /* for how long any service was down */
+	uint32_t outages; /* separate intervals */
+	uint32_t down;    /* services that were still down at the end */
+	bool was_down;    /* some service, before the beginning */
+};
 
-	*down = 0;
+static struct group_downtime downtime_of(const struct outage_group *group, const struct outcome_run *run,
+					 uint64_t from_ns, uint64_t until_ns)
+{
+	struct group_downtime sum = {0};
+	uint64_t counted_ns = from_ns;
+
 	for (uint32_t i = 0; i < run->downtime_count; i++) { /* sorted by from_ns */
 		const struct outcome_downtime *downtime = &run->downtimes[i];
 		uint64_t begin = downtime->from_ns > counted_ns ? downtime->from_ns : counted_ns;
@@ -95,10 +103,12 @@ static uint64_t downtime_ns(const struct outage_group *group, const struct outco
 		if (!outage_group_has(group, downtime->service) || downtime->from_ns >= until_ns ||
 		    downtime->until_ns <= from_ns)
 			continue;
-		*down += downtime->persists || downtime->until_ns >= until_ns;
+		sum.down += downtime->persists || downtime->until_ns >= until_ns;
+		sum.was_down |= downtime->from_ns < from_ns;
 		if (end <= begin)
 			continue;
-		sum += end - begin;
+		sum.outages += sum.ns == 0 || begin > counted_ns;
+		sum.ns += end - begin;
 		counted_ns = end;
 	}
 	return sum;
@@ -184,12 +194,27 @@ static bool loses_node(const struct outcome_run *run, uint32_t nodes, uint64_t f
 	return false;
 }
 
-void impact_add(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
-		const struct outcome_run *run, uint32_t event, uint32_t group, struct impact_cell *cell)
+/* Did one of the group's services start on a node on which the group was not running? */
+static bool starts_elsewhere(const struct outage_analysis *analysis, uint32_t group, const struct outcome_run *run,
+			     uint64_t from_ns, uint64_t until_ns)
+{
+	uint32_t before = analysis_group_nodes(analysis, run, group, from_ns - 1);
+
+	for (uint32_t i = 0; i < run->placement_count; i++)
+		if (run->placements[i].from_ns >= from_ns && run->placements[i].from_ns < until_ns &&
+		    analysis_group_nodes(analysis, run, group, run->placements[i].from_ns) & ~before)
+			return true;
+	return false;
+}
+
+static void impact_add(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
+		       const struct outcome_run *run, uint32_t event, uint32_t group, struct impact_cell *cell)
 {
 	const struct outage_group *selected = &analysis->groups[group];
-	uint64_t from_ns = run->event_ns[event], until_ns = outage_event_end_ns(sequence, run, event), downtime;
-	uint32_t down;
+	uint64_t from_ns = run->event_ns[event], until_ns = outage_event_end_ns(sequence, run, event);
+	const struct group_downtime downtime = downtime_of(selected, run, from_ns, until_ns);
+	bool is_recovery =
+		sequence->events[event].kind == OUTAGE_HEAL || sequence->events[event].kind == OUTAGE_RETURN;
 
 	cell->runs++;
 	cell->from |= analysis_group_nodes(analysis, run, group, from_ns - 1);
@@ -198,14 +223,17 @@ void impact_add(const struct outage_analysis *analysis, const struct outcome_seq
 		outage_group_has_dlm(analysis, selected) &&
 		(sequence->events[event].kind == OUTAGE_EVEN_SPLIT ||
 		 sequence->events[event].kind == OUTAGE_ISOLATE || loses_node(run, cell->from, from_ns, until_ns));
-	downtime = downtime_ns(selected, run, from_ns, until_ns, &down);
-	if (down == selected->count)
+	cell->leaves |= starts_elsewhere(analysis, group, run, from_ns, until_ns);
+	cell->adds_up |= downtime.down == 0 && downtime.outages > 1;
+	cell->already_down += is_recovery && downtime.was_down;
+	cell->fence_loops += !is_recovery && outage_has_fence_loop(sequence, run, event);
+	if (downtime.down == selected->count)
 		cell->all_down++;
-	else if (down != 0)
+	else if (downtime.down != 0)
 		cell->partly_down++;
-	else if (downtime != 0)
-		add_span(&cell->downtime, downtime);
-	if (down == 0 && downtime != 0 && sequence->events[event].kind == OUTAGE_CRASH) {
+	else if (downtime.ns != 0)
+		add_span(&cell->downtime, downtime.ns);
+	if (downtime.down == 0 && downtime.ns != 0 && sequence->events[event].kind == OUTAGE_CRASH) {
 		uint32_t node = sequence->events[event].node;
 
 		if (waits_for_node(analysis, selected, run, node, from_ns, until_ns))

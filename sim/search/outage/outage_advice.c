@@ -30,7 +30,8 @@ static void advise_clone_restart(struct outage_analysis *analysis, const struct 
 	const char *command = "", *name = "";
 
 	for (uint32_t group = 0; group < analysis->group_count; group++)
-		for (uint32_t i = 0; finding->groups[group] && i < analysis->groups[group].count; i++) {
+		for (uint32_t i = 0;
+		     finding_affects(finding, &analysis->groups[group]) && i < analysis->groups[group].count; i++) {
 			const struct cib_service *service =
 				&analysis->outcome->services.services[analysis->groups[group].services[i]];
 			const struct cib_element *clone = cib_by_id(cib->root, service->top);
@@ -161,7 +162,7 @@ const char *describe_trial(struct outage_analysis *analysis, const struct outage
 	if (finding->trial != ADVICE_HELPS)
 		return NULL;
 	if (finding->still_down == NULL)
-		return in_place ? "with this change, the same failure does no harm"
+		return in_place ? "with this change, the same failure does not have this effect"
 				: "after this command, everything runs again";
 	return analysis_format(analysis,
 			       in_place ? "with this change, the same failure does less harm: %s"

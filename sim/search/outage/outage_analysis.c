@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/cib/cib_values.h"
 
 /* ---- memory ---- */
 
@@ -47,6 +48,28 @@ bool outage_group_has(const struct outage_group *group, uint32_t service)
 		if (group->services[i] == service)
 			return true;
 	return false;
+}
+
+bool finding_affects(const struct outage_finding *finding, const struct outage_group *group)
+{
+	for (uint32_t i = 0; i < group->count; i++)
+		if (finding->services[group->services[i]])
+			return true;
+	return false;
+}
+
+const char *outage_meta_attribute(const struct outcome *outcome, uint32_t service, const char *name)
+{
+	const struct cib *cib = &outcome->cib;
+	const struct cib_element *resource = cib_by_id(cib->root, outcome->services.services[service].id), *defaults;
+	const char *value = "";
+
+	if (resource == NULL)
+		return value;
+	for (; *value == '\0' && resource != NULL && !cib_is(resource, "resources"); resource = resource->parent)
+		value = cib_value(cib, resource, "meta_attributes", name);
+	defaults = cib_child(cib_child(cib->root, "configuration"), "rsc_defaults");
+	return *value == '\0' && defaults != NULL ? cib_value(cib, defaults, "meta_attributes", name) : value;
 }
 
 uint32_t analysis_group_nodes(const struct outage_analysis *analysis, const struct outcome_run *run, uint32_t group,
@@ -161,8 +184,9 @@ static uint32_t initial_nodes_of(const struct outage_analysis *analysis, uint32_
 	return initial_nodes;
 }
 
-/* If it ran in no run, no failure can be to blame. */
-static bool never_ran(const struct outage_analysis *analysis, uint32_t service)
+/* Whether runs have finished, and `ran` is false for all of them. */
+static bool in_no_run(const struct outage_analysis *analysis, uint32_t service,
+		      bool (*ran)(const struct outcome *outcome, const struct outcome_run *run, uint32_t service))
 {
 	if (analysis->run_count == analysis->unfinished)
 		return false;
@@ -170,8 +194,7 @@ static bool never_ran(const struct outage_analysis *analysis, uint32_t service)
 		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
 
 		for (uint32_t j = 0; j < sequence->run_count; j++)
-			if (sequence->runs[j].error == NULL &&
-			    outcome_ran(analysis->outcome, &sequence->runs[j], service))
+			if (sequence->runs[j].error == NULL && ran(analysis->outcome, &sequence->runs[j], service))
 				return false;
 	}
 	return true;
@@ -186,14 +209,18 @@ void analysis_make_groups(struct outage_analysis *analysis)
 	analysis->idle = (struct outage_group){
 		.name = "down",
 		.services = analysis_alloc(analysis, services->count, sizeof(*analysis->idle.services))};
+	analysis->late.services = analysis_alloc(analysis, services->count, sizeof(*analysis->late.services));
 	for (uint32_t pass = 0; pass < 2; pass++)
 		for (uint32_t i = 0; i < services->count; i++) {
 			struct outage_group *group;
 
 			if (is_single_instance(&services->services[i]) != (pass == 0))
 				continue;
-			group = never_ran(analysis, i) ? &analysis->idle : group_of(analysis, &services->services[i]);
+			group = in_no_run(analysis, i, outcome_ran) ? &analysis->idle
+								    : group_of(analysis, &services->services[i]);
 			group->services[group->count++] = i;
+			if (group != &analysis->idle && in_no_run(analysis, i, outcome_ran_initially))
+				analysis->late.services[analysis->late.count++] = i;
 		}
 	for (uint32_t i = 0; i < analysis->group_count; i++) {
 		analysis->groups[i].name =

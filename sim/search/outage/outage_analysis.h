@@ -39,9 +39,13 @@ struct impact_cell {
 	uint32_t without_failover; /* runs in which it recovered only on the crashed node, which fencing rebooted */
 	bool awaits_fencing;       /* the group contains DLM, which blocks until the lost node is fenced */
 	uint32_t failbacks;        /* runs in which another node took over, and the rebooted node then took it back */
+	bool adds_up;              /* in some run, the downtime is the sum of several outages */
+	uint32_t already_down;     /* runs in which the group was down when the event occurred */
+	uint32_t fence_loops;      /* runs */
 	struct duration_range overlap;
 	uint32_t lasting_overlaps; /* runs in which the overlap persisted until the next event */
 	uint32_t from, to;         /* nodes that ran the group before the failure, and afterwards */
+	bool leaves;               /* in some run it started on another node, if only for a while */
 };
 
 /* ---- findings ---- */
@@ -63,15 +67,19 @@ enum advice_result { ADVICE_UNVERIFIED, ADVICE_HELPS, ADVICE_FAILS };
 
 struct outage_finding {
 	enum outage_problem problem;
-	bool *groups;      /* by group: is it affected? */
+	bool *services;    /* by service: is it affected? */
 	uint32_t sequence; /* the first sequence that shows it */
 	uint32_t run;      /* the first run of that sequence that shows it */
 	uint32_t event;    /* the event that caused it */
 	uint32_t seen, of; /* it occurred in `seen` of that sequence's `of` runs */
-	uint32_t more;     /* other sequences with the same result */
+	uint32_t more;     /* other sequences with a result that this finding covers */
+	uint32_t counted;  /* the last of them */
 	uint32_t nodes;    /* that were active at once, were fenced, or are otherwise involved */
 	uint64_t from_ns, until_ns;
-	bool persists;     /* until the next event */
+	bool persists;                       /* until the next event */
+	const struct outage_event *recovery; /* if it persists: the heal or restart that follows, or NULL */
+	bool outlasts;                       /* that recovery does not end it */
+	uint32_t retry_s;  /* PROBLEM_STAYS_DOWN: a failure-timeout for which the run did not wait, or 0 */
 	bool unavoidable;  /* no setting fixes it: say, the survivors cannot know that the others are off */
 	bool lacks_quorum; /* PROBLEM_STAYS_DOWN: no survivor is quorate, and Pacemaker needs quorum */
 	bool loses_writes; /* PROBLEM_MULTIPLE_ACTIVE: both sides write, and one side's writes are lost */
@@ -91,6 +99,8 @@ struct split_fencing {
 	uint32_t partition;    /* node mask of one side */
 	uint32_t fenced;       /* node mask */
 	uint32_t reset;        /* those of them that their own watchdog reset */
+	uint32_t left_up;      /* other nodes, which count as fenced but were not powered off */
+	bool in_turn;          /* all nodes are fenced, but never all at once */
 	uint32_t seen, of;     /* this result occurred in `seen` of `of` runs */
 };
 
@@ -100,6 +110,7 @@ struct outage_analysis {
 	uint32_t group_count, failure_count, finding_count, split_count;
 	struct outage_group *groups;
 	struct outage_group idle; /* services that never ran; they belong to no other group */
+	struct outage_group late; /* services of the groups that ran only after a failure */
 	struct outage_failure *failures;
 	struct impact_cell *cells;       /* failure * group_count + group */
 	struct outage_finding *findings; /* the most severe first */
@@ -149,17 +160,16 @@ uint32_t analysis_group_nodes(const struct outage_analysis *analysis, const stru
 uint64_t outage_event_end_ns(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event);
 bool outage_is_split(enum outage_kind kind);
 bool outage_group_has(const struct outage_group *group, uint32_t service);
+bool finding_affects(const struct outage_finding *finding, const struct outage_group *group);
+/* Are nodes fenced again and again, by the end of this event? */
+bool outage_has_fence_loop(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event);
+/* A meta attribute of the service, of a parent, or of rsc_defaults; "" if none has it. */
+const char *outage_meta_attribute(const struct outcome *outcome, uint32_t service, const char *name);
 /* Whether the group needs capacity, and the placement strategy takes that into account. */
 bool outage_group_has_utilization(const struct outage_analysis *analysis, const struct outage_group *group);
 bool outage_group_has_dlm(const struct outage_analysis *analysis, const struct outage_group *group);
 /* The sort key of a row, which also identifies it. */
 uint32_t impact_row_key(const struct outage_failure *failure);
-/* Adds the effect of one event of one run to a cell. */
-void impact_add(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
-		const struct outcome_run *run, uint32_t event, uint32_t group, struct impact_cell *cell);
-/* Finds the row to which an event belongs for this group. Returns false if it has none, as for a second failure. */
-bool impact_classify(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
-		     const struct outcome_run *run, uint32_t event, uint32_t group, struct outage_failure *failure);
 
 /* Selects for each finding the first advice that is not shown to fail. `plan` produced the outcome. */
 void advice_verify(const struct outage_plan *plan, struct outage_analysis *analysis);

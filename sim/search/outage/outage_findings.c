@@ -2,7 +2,9 @@
 
 #include "sim/search/outage/outage_analysis.h"
 
+#include "sim/cib/cib_values.h"
 #include "sim/cib/sbd_quorum.h"
+#include "sim/search/outage/outage_sequences.h"
 
 #define BOOT_NS 60000000000u /* time from power-on until a node has started its services */
 
@@ -12,56 +14,53 @@ struct problem_check {
 	const struct outcome_run *run;
 	uint32_t event;
 	uint64_t from_ns, until_ns;   /* the interval attributed to the event */
-	struct outage_finding *found; /* zeroed, with `groups` allocated */
+	struct outage_finding *found; /* zeroed, with `services` allocated */
 };
 
 /* ---- one check per kind of problem ---- */
 
-static void widen(struct outage_finding *found, uint32_t group, uint64_t from_ns, uint64_t until_ns)
+static void widen(struct outage_finding *found, uint32_t service, uint64_t from_ns, uint64_t until_ns)
 {
 	if (found->from_ns == 0 || from_ns < found->from_ns)
 		found->from_ns = from_ns;
 	if (until_ns > found->until_ns)
 		found->until_ns = until_ns;
-	found->groups[group] = true;
+	found->services[service] = true;
 }
 
-static uint32_t group_with(const struct outage_analysis *analysis, uint32_t service)
+static void widen_to_all(const struct outage_analysis *analysis, const struct problem_check *check, uint64_t from_ns,
+			 uint64_t until_ns)
 {
-	uint32_t group = 0;
-
-	while (group + 1 < analysis->group_count && !outage_group_has(&analysis->groups[group], service))
-		group++;
-	return group;
+	check->found->from_ns = from_ns;
+	check->found->until_ns = until_ns;
+	for (uint32_t service = 0; service < analysis->outcome->services.count; service++)
+		check->found->services[service] = outcome_ran_initially(analysis->outcome, check->run, service);
 }
 
-static bool check_multiple_active(const struct outage_analysis *analysis, const struct problem_check *check)
+static bool check_multiple_active(const struct problem_check *check)
 {
 	for (uint32_t i = 0; i < check->run->overlap_count; i++) {
 		const struct outcome_overlap *overlap = &check->run->overlaps[i];
 
 		if (overlap->from_ns < check->from_ns || overlap->from_ns >= check->until_ns)
 			continue;
-		widen(check->found, group_with(analysis, overlap->service), overlap->from_ns, overlap->until_ns);
+		widen(check->found, overlap->service, overlap->from_ns, overlap->until_ns);
 		check->found->nodes |= overlap->nodes;
 	}
 	check->found->persists = check->found->until_ns >= check->until_ns;
 	return check->found->from_ns != 0;
 }
 
-/* The mask of nodes that are off at that time. *fenced: those of them that were fenced. */
-static uint32_t nodes_off_at(const struct outcome_run *run, uint64_t at_ns, uint32_t *fenced)
+/* The mask of nodes that are off at that time because they were fenced. */
+static uint32_t fenced_at(const struct outcome_run *run, uint64_t at_ns)
 {
 	uint32_t nodes = 0;
 
-	*fenced = 0;
 	for (uint32_t i = 0; i < run->power_off_count; i++) {
 		const struct outcome_power_off *down = &run->power_offs[i];
 
-		if (down->from_ns > at_ns || (!down->persists && down->until_ns <= at_ns))
-			continue;
-		nodes |= 1u << down->node;
-		*fenced |= down->fenced ? 1u << down->node : 0;
+		if (down->fenced && down->from_ns <= at_ns && (down->persists || down->until_ns > at_ns))
+			nodes |= 1u << down->node;
 	}
 	return nodes;
 }
@@ -84,18 +83,19 @@ static uint64_t recovery_ns(const struct outcome_run *run, uint64_t from_ns, uin
 }
 
 /* While a split lasts, does a node that was fenced reboot and fence another? Nothing but the heal ends that. */
-static bool has_retaliation(const struct problem_check *check)
+static bool has_retaliation(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event)
 {
-	enum outage_kind kind = check->sequence->events[check->event].kind;
-	const struct outcome_power_off *downs = check->run->power_offs;
+	enum outage_kind kind = sequence->events[event].kind;
+	const struct outcome_power_off *downs = run->power_offs;
 
 	if (kind != OUTAGE_ISOLATE && kind != OUTAGE_EVEN_SPLIT)
 		return false;
-	for (uint32_t i = 0; i < check->run->power_off_count; i++)
-		for (uint32_t j = i + 1; downs[i].fenced && j < check->run->power_off_count; j++)
-			if (downs[i].from_ns >= check->from_ns && downs[j].fenced && downs[j].by == downs[i].node &&
-			    downs[j].node != downs[i].node && downs[j].from_ns > downs[i].until_ns &&
-			    downs[j].from_ns < check->until_ns)
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		for (uint32_t j = i + 1; downs[i].fenced && j < run->power_off_count; j++)
+			if (downs[i].from_ns >= run->event_ns[event] && downs[j].fenced &&
+			    downs[j].by == downs[i].node && downs[j].node != downs[i].node &&
+			    downs[j].from_ns > downs[i].until_ns &&
+			    downs[j].from_ns < outage_event_end_ns(sequence, run, event))
 				return true;
 	return false;
 }
@@ -123,24 +123,17 @@ static bool check_fence_race(const struct outage_analysis *analysis, const struc
 {
 	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
 		const struct outcome_power_off *down = &check->run->power_offs[i];
-		uint32_t fenced;
+		uint32_t fenced = fenced_at(check->run, down->from_ns);
 
 		if (!down->fenced || down->from_ns < check->from_ns || down->from_ns >= check->until_ns ||
-		    nodes_off_at(check->run, down->from_ns, &fenced) != all_nodes(analysis) ||
+		    outcome_nodes_off(check->run, down->from_ns) != all_nodes(analysis) ||
 		    (fenced & (fenced - 1)) == 0)
 			continue;
-		for (uint32_t group = 0; group < analysis->group_count; group++)
-			if (analysis->groups[group].initial_nodes != 0)
-				widen(check->found, group, down->from_ns,
-				      recovery_ns(check->run, down->from_ns, check->until_ns));
-		if (check->found->from_ns == 0) { /* no service was running to begin with */
-			check->found->from_ns = down->from_ns;
-			check->found->until_ns = check->until_ns;
-		}
+		widen_to_all(analysis, check, down->from_ns, recovery_ns(check->run, down->from_ns, check->until_ns));
 		check->found->nodes = fenced;
 		check->found->by_watchdog = down->by == OUTAGE_NONE;
 		check->found->by_itself = down->by == down->node && is_inquorate_split(check);
-		check->found->retaliates = has_retaliation(check);
+		check->found->retaliates = has_retaliation(check->sequence, check->run, check->event);
 		check->found->persists = check->found->until_ns >= check->until_ns;
 		return true;
 	}
@@ -149,28 +142,40 @@ static bool check_fence_race(const struct outage_analysis *analysis, const struc
 
 #define FENCE_LOOP_MIN 3u /* one fencing may be the cure, and two may be bad luck */
 
+static bool is_fencing_until(const struct outcome_run *run, const struct outcome_power_off *down, uint64_t until_ns)
+{
+	return down->fenced && down->from_ns >= run->event_ns[0] && down->from_ns < until_ns;
+}
+
 /* One node fenced repeatedly, or two that fence each other in turn. Counted from the first failure. */
-static bool check_fence_loop(const struct outage_analysis *analysis, const struct problem_check *check)
+bool outage_has_fence_loop(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event)
 {
 	uint32_t times = 0, nodes = 0;
 
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (is_fencing_until(run, &run->power_offs[i], outage_event_end_ns(sequence, run, event))) {
+			times++;
+			nodes |= 1u << run->power_offs[i].node;
+		}
+	return (times >= FENCE_LOOP_MIN && times > (uint32_t)__builtin_popcount(nodes)) ||
+	       has_retaliation(sequence, run, event);
+}
+
+static bool check_fence_loop(const struct outage_analysis *analysis, const struct problem_check *check)
+{
+	if (!outage_has_fence_loop(check->sequence, check->run, check->event))
+		return false;
 	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
 		const struct outcome_power_off *down = &check->run->power_offs[i];
 
-		if (!down->fenced || down->from_ns < check->run->event_ns[0] || down->from_ns >= check->until_ns)
+		if (!is_fencing_until(check->run, down, check->until_ns))
 			continue;
-		times++;
-		nodes |= 1u << down->node;
+		check->found->nodes |= 1u << down->node;
 		check->found->persists = down->from_ns + BOOT_NS > check->until_ns;
 	}
-	check->found->retaliates = has_retaliation(check);
+	check->found->retaliates = has_retaliation(check->sequence, check->run, check->event);
 	check->found->persists |= check->found->retaliates;
-	if (times < FENCE_LOOP_MIN && !check->found->retaliates)
-		return false;
-	for (uint32_t group = 0; group < analysis->group_count; group++)
-		if (analysis->groups[group].initial_nodes != 0)
-			widen(check->found, group, check->run->event_ns[0], check->until_ns);
-	check->found->nodes = nodes;
+	widen_to_all(analysis, check, check->run->event_ns[0], check->until_ns);
 	return true;
 }
 
@@ -225,8 +230,7 @@ static bool check_clone_restart(const struct outage_analysis *analysis, const st
 			    next->from_ns >= check->until_ns || cut >> placement->node & 1 ||
 			    !is_healthy(check, placement->node, placement->until_ns, next->from_ns))
 				continue;
-			widen(check->found, group_with(analysis, placement->service), placement->until_ns,
-			      next->from_ns);
+			widen(check->found, placement->service, placement->until_ns, next->from_ns);
 			check->found->nodes |= 1u << placement->node;
 		}
 	return check->found->from_ns != 0;
@@ -235,7 +239,7 @@ static bool check_clone_restart(const struct outage_analysis *analysis, const st
 /* Nodes that are up and reach each other at the end of the event. */
 static uint32_t nodes_left(const struct outage_analysis *analysis, const struct problem_check *check)
 {
-	uint32_t cut = 0, fenced;
+	uint32_t cut = 0;
 
 	for (uint32_t i = 0; i <= check->event; i++)
 		if (check->sequence->events[i].kind == OUTAGE_ISOLATE)
@@ -243,7 +247,7 @@ static uint32_t nodes_left(const struct outage_analysis *analysis, const struct 
 		else if (check->sequence->events[i].kind == OUTAGE_HEAL)
 			cut = 0;
 	return (uint32_t)__builtin_popcount(all_nodes(analysis) & ~cut &
-					    ~nodes_off_at(check->run, check->until_ns - 1, &fenced));
+					    ~outcome_nodes_off(check->run, check->until_ns - 1));
 }
 
 /*
@@ -266,61 +270,68 @@ static bool must_wait(const struct outage_analysis *analysis, const struct probl
 	return false;
 }
 
-/* Part or all of a group is still down at the end of the event, although a node could run it. */
+/* A failure-timeout that had no time to expire after the last failure. */
+static uint32_t pending_retry_s(const struct outage_analysis *analysis, const struct outage_event *event)
+{
+	uint32_t timeout_s;
+
+	if (event->kind != OUTAGE_SERVICE_FAILS || event->times == 0)
+		return 0;
+	timeout_s = cib_time_ms(outage_meta_attribute(analysis->outcome, event->service, "failure-timeout")) / 1000;
+	return timeout_s > SEQUENCE_MONITOR_SLACK_S ? timeout_s : 0;
+}
+
+/* A service that was running is still down at the end of the event, although a node could run it. */
 static bool check_stays_down(const struct outage_analysis *analysis, const struct problem_check *check)
 {
-	enum outage_kind kind = check->sequence->events[check->event].kind;
-	uint32_t fenced, down = nodes_off_at(check->run, check->until_ns - 1, &fenced);
+	const struct outage_event *event = &check->sequence->events[check->event];
 
-	if (kind == OUTAGE_POWER_LOSS || (down == all_nodes(analysis) && fenced == 0))
+	if (event->kind == OUTAGE_POWER_LOSS ||
+	    (outcome_nodes_off(check->run, check->until_ns - 1) == all_nodes(analysis) &&
+	     fenced_at(check->run, check->until_ns - 1) == 0))
 		return false;
-	if (kind == OUTAGE_RETURN && nodes_off_at(check->run, check->from_ns - 1, &fenced) == all_nodes(analysis))
+	if (event->kind == OUTAGE_RETURN && outcome_nodes_off(check->run, check->from_ns - 1) == all_nodes(analysis))
 		return false; /* equivalent to a power loss with one node back, which has its own sequence */
-	for (uint32_t group = 0; group < analysis->group_count; group++) {
-		struct impact_cell cell = {0};
-
-		impact_add(analysis, check->sequence, check->run, check->event, group, &cell);
-		if (analysis->groups[group].initial_nodes == 0 || cell.all_down + cell.partly_down == 0)
+	for (uint32_t service = 0; service < analysis->outcome->services.count; service++) {
+		if (!outcome_is_down(check->run, service, check->until_ns) ||
+		    !outcome_ran_initially(analysis->outcome, check->run, service))
 			continue;
-		widen(check->found, group, check->from_ns, check->until_ns);
+		widen(check->found, service, check->from_ns, check->until_ns);
 		check->found->persists = true;
 	}
 	check->found->unavoidable = must_wait(analysis, check);
+	check->found->retry_s = pending_retry_s(analysis, event);
 	return check->found->persists;
 }
 
 /* Was the node off while the other one kept writing? Synchronous replication would not help then. */
 static bool has_missed_writes(const struct problem_check *check, const struct outcome_stale *stale)
 {
-	uint32_t fenced;
-
 	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
 		const struct outcome_power_off *down = &check->run->power_offs[i];
 
 		if (down->node == stale->node && !down->persists && down->from_ns >= check->from_ns &&
 		    down->until_ns <= stale->from_ns &&
-		    !(nodes_off_at(check->run, down->until_ns, &fenced) >> stale->newer & 1))
+		    !(outcome_nodes_off(check->run, down->until_ns) >> stale->newer & 1))
 			return true;
 	}
 	return false;
 }
 
-static bool check_stale_data(const struct outage_analysis *analysis, const struct problem_check *check)
+static bool check_stale_data(const struct problem_check *check)
 {
-	uint32_t fenced;
-
 	for (uint32_t i = 0; i < check->run->stale_count; i++) {
 		const struct outcome_stale *stale = &check->run->stales[i];
 
 		if (stale->from_ns < check->from_ns || stale->from_ns >= check->until_ns)
 			continue;
-		widen(check->found, group_with(analysis, stale->service), stale->from_ns, check->until_ns);
+		widen(check->found, stale->service, stale->from_ns, check->until_ns);
 		check->found->nodes |= 1u << stale->node;
 		/*
 		 * The old primary wrote until it was fenced; whether those writes survive depends on the replication.
 		 */
 		check->found->unavoidable = outage_is_split(check->sequence->events[check->event].kind) &&
-					    nodes_off_at(check->run, stale->from_ns, &fenced) >> stale->newer & 1 &&
+					    outcome_nodes_off(check->run, stale->from_ns) >> stale->newer & 1 &&
 					    !has_missed_writes(check, stale);
 	}
 	return check->found->from_ns != 0;
@@ -331,7 +342,7 @@ static bool check_problem(const struct outage_analysis *analysis, enum outage_pr
 {
 	switch (problem) {
 	case PROBLEM_MULTIPLE_ACTIVE:
-		return check_multiple_active(analysis, check);
+		return check_multiple_active(check);
 	case PROBLEM_FENCE_RACE:
 		return check_fence_race(analysis, check);
 	case PROBLEM_FENCE_LOOP:
@@ -341,8 +352,41 @@ static bool check_problem(const struct outage_analysis *analysis, enum outage_pr
 	case PROBLEM_CLONE_RESTART:
 		return check_clone_restart(analysis, check);
 	default:
-		return check_stale_data(analysis, check);
+		return check_stale_data(check);
 	}
+}
+
+static bool persists_at(const struct outcome_run *run, const struct outage_finding *found, uint32_t service,
+			uint64_t ns)
+{
+	if (found->problem != PROBLEM_MULTIPLE_ACTIVE)
+		return outcome_is_down(run, service, ns);
+	for (uint32_t i = 0; i < run->overlap_count; i++)
+		if (run->overlaps[i].service == service && run->overlaps[i].from_ns < ns &&
+		    run->overlaps[i].until_ns >= ns)
+			return true;
+	return false;
+}
+
+/* Does a problem that persists end when the fault does? */
+static void check_recovery(const struct outage_analysis *analysis, const struct problem_check *check)
+{
+	const struct outage_event *next = &check->sequence->events[check->event + 1];
+	struct outage_finding *found = check->found;
+	uint64_t end_ns;
+
+	if (!found->persists || check->until_ns == check->run->end_ns ||
+	    (next->kind != OUTAGE_HEAL && next->kind != OUTAGE_RETURN))
+		return;
+	found->recovery = next;
+	end_ns = outage_event_end_ns(check->sequence, check->run, check->event + 1);
+	if (found->problem == PROBLEM_FENCE_RACE) {
+		found->outlasts =
+			analysis->group_count != 0 && recovery_ns(check->run, found->from_ns, end_ns) == end_ns;
+		return;
+	}
+	for (uint32_t service = 0; service < analysis->outcome->services.count; service++)
+		found->outlasts |= found->services[service] && persists_at(check->run, found, service, end_ns);
 }
 
 /* ---- duplicates ---- */
@@ -377,8 +421,11 @@ static bool covers(const struct outage_analysis *analysis, const struct outage_f
 {
 	if (finding->unavoidable && found->unavoidable)
 		return true;
+	if (found->problem == finding->problem && found->outlasts && !finding->outlasts)
+		return false;
 	for (uint32_t group = 0; group < analysis->group_count; group++)
-		if (found->groups[group] && !finding->groups[group])
+		if (finding_affects(found, &analysis->groups[group]) &&
+		    !finding_affects(finding, &analysis->groups[group]))
 			return false;
 	return true;
 }
@@ -416,7 +463,7 @@ static void check_event(struct outage_analysis *analysis, enum outage_problem pr
 {
 	const struct outcome_sequence *current = &analysis->outcome->sequences[sequence];
 	struct outage_finding *found = &analysis->findings[analysis->finding_count], *same;
-	bool *groups = analysis_alloc(analysis, analysis->group_count, sizeof(*groups));
+	bool *services = analysis_alloc(analysis, analysis->outcome->services.count, sizeof(*services));
 	const struct problem_check check = {current,
 					    &current->runs[run],
 					    event,
@@ -424,11 +471,16 @@ static void check_event(struct outage_analysis *analysis, enum outage_problem pr
 					    outage_event_end_ns(current, &current->runs[run], event),
 					    found};
 
-	*found = (struct outage_finding){
-		.problem = problem, .groups = groups, .sequence = sequence, .run = run, .event = event};
+	*found = (struct outage_finding){.problem = problem,
+					 .services = services,
+					 .sequence = sequence,
+					 .counted = sequence,
+					 .run = run,
+					 .event = event};
 	if (!check_problem(analysis, problem, &check))
 		return;
 	found->by_watchdog |= has_two_node_reset(analysis, &check);
+	check_recovery(analysis, &check);
 	same = find_duplicate(analysis, current, found);
 	if (same != NULL && problem == PROBLEM_STALE_DATA)
 		same->loses_writes = true;
@@ -437,8 +489,9 @@ static void check_event(struct outage_analysis *analysis, enum outage_problem pr
 		analysis->finding_count++;
 	} else if (same->sequence == sequence) {
 		same->seen += same->problem == problem && same->event == event && same->run != run;
-	} else {
-		same->more += run == 0 && same->problem == problem;
+	} else if (same->problem == problem && same->counted != sequence) {
+		same->more++;
+		same->counted = sequence;
 	}
 }
 
@@ -514,62 +567,4 @@ const struct outcome_run *analysis_unsettled_run(const struct outage_analysis *a
 				return &(*sequence)->runs[j];
 	}
 	return NULL;
-}
-
-/* ---- fencing after a split ---- */
-
-static uint32_t fenced_after(const struct outcome_sequence *sequence, const struct outcome_run *run, bool by_watchdog)
-{
-	uint64_t until_ns = outage_event_end_ns(sequence, run, 0);
-	uint32_t nodes = 0;
-
-	for (uint32_t i = 0; i < run->power_off_count; i++)
-		if (run->power_offs[i].fenced && run->power_offs[i].from_ns >= run->event_ns[0] &&
-		    run->power_offs[i].from_ns < until_ns && (run->power_offs[i].by == OUTAGE_NONE) == by_watchdog)
-			nodes |= 1u << run->power_offs[i].node;
-	return nodes;
-}
-
-static void add_split(struct outage_analysis *analysis, const struct outcome_sequence *sequence,
-		      const struct outcome_run *run)
-{
-	const struct outage_event *cut = &sequence->events[0];
-	uint32_t partition = cut->kind == OUTAGE_ISOLATE ? 1u << cut->node : cut->partition;
-	uint32_t reset = fenced_after(sequence, run, true), fenced = reset | fenced_after(sequence, run, false),
-		 i = 0;
-
-	partition = partition & 1 ? partition : all_nodes(analysis) & ~partition;
-	while (i < analysis->split_count &&
-	       (analysis->splits[i].partition != partition || analysis->splits[i].fenced != fenced ||
-		analysis->splits[i].reset != reset ||
-		(analysis->splits[i].kind == OUTAGE_BRIEF_SPLIT) != (cut->kind == OUTAGE_BRIEF_SPLIT)))
-		i++;
-	if (i == analysis->split_count)
-		analysis->splits[analysis->split_count++] = (struct split_fencing){
-			.kind = cut->kind, .partition = partition, .fenced = fenced, .reset = reset};
-	analysis->splits[i].seen++;
-}
-
-/* Counts the runs by split and by the nodes that were fenced. Empty without fencing. */
-void analysis_make_splits(struct outage_analysis *analysis)
-{
-	const struct outcome *outcome = analysis->outcome;
-
-	analysis->splits = analysis_alloc(analysis, analysis->run_count + 1, sizeof(*analysis->splits));
-	if (!outcome->fences)
-		return;
-	for (uint32_t i = 0; i < outcome->sequence_count; i++) {
-		const struct outcome_sequence *sequence = &outcome->sequences[i];
-
-		for (uint32_t j = 0; j < sequence->run_count; j++)
-			if (sequence->event_count != 0 && outage_is_split(sequence->events[0].kind) &&
-			    sequence->runs[j].error == NULL)
-				add_split(analysis, sequence, &sequence->runs[j]);
-	}
-	for (uint32_t i = 0; i < analysis->split_count; i++)
-		for (uint32_t j = 0; j < analysis->split_count; j++)
-			if (analysis->splits[j].partition == analysis->splits[i].partition &&
-			    (analysis->splits[j].kind == OUTAGE_BRIEF_SPLIT) ==
-				    (analysis->splits[i].kind == OUTAGE_BRIEF_SPLIT))
-				analysis->splits[i].of += analysis->splits[j].seen;
 }

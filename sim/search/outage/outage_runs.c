@@ -313,6 +313,8 @@ static void store_run(struct outcome *outcome, struct outcome_sequence *sequence
 	run.stales = copy_to_outcome(outcome, run.stales, run.stale_count, sizeof *run.stales);
 	run.power_offs = copy_to_outcome(outcome, run.power_offs, run.power_off_count, sizeof *run.power_offs);
 	run.reasons = copy_to_outcome(outcome, run.reasons, run.reason_count, sizeof *run.reasons);
+	run.confirmations =
+		copy_to_outcome(outcome, run.confirmations, run.confirmation_count, sizeof *run.confirmations);
 	sequence->runs[sequence->run_count++] = run;
 	outcome->virtual_ns += run.end_ns;
 }
@@ -436,7 +438,7 @@ static bool run_next(void *ctx, uint64_t index, uint32_t thread)
 		runner->outcome->started = runner->outcome->sequences[sequence].name;
 		runner->stopping = !report_progress(runner, OUTAGE_NONE);
 		pthread_mutex_unlock(&runner->lock);
-		run_sequence(runner, sequence, 1 + round);
+		run_sequence(runner, sequence, 1 + runner->plan->skipped_seeds + round);
 		pthread_mutex_lock(&runner->lock);
 		runner->finished++;
 		runner->cannot_start |= cannot_start(runner, sequence);

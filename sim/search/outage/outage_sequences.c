@@ -121,7 +121,7 @@ static uint32_t wait_after_s(const struct sequence_generator *generator, const s
 {
 	enum outage_kind kind = event->kind;
 	uint32_t wait_s = kind == OUTAGE_ONE_BACK ? 150 : 90;
-	static const uint32_t waits_s[OUTAGE_KIND_COUNT] = {[OUTAGE_BRIEF_SPLIT] = 10,
+	static const uint32_t waits_s[OUTAGE_KIND_COUNT] = {[OUTAGE_BRIEF_SPLIT] = OUTAGE_BRIEF_SPLIT_S,
 							    [OUTAGE_POWER_LOSS] = 30,
 							    [OUTAGE_STOP_FAILS] = 1,
 							    [OUTAGE_FENCING_SILENT] = 1};

@@ -127,25 +127,6 @@ static const char *name_services(struct outage_analysis *analysis, const bool *s
 	return more ? analysis_format(analysis, "%s and %u more", text, more) : text;
 }
 
-/* The services of a finding: only those that ran twice or stayed down, otherwise whole groups. */
-static const char *name_affected(struct outage_analysis *analysis, const struct outage_finding *finding, bool *many)
-{
-	const struct outcome_run *run = &analysis->outcome->sequences[finding->sequence].runs[finding->run];
-	bool *services = analysis_alloc(analysis, analysis->outcome->services.count, sizeof(*services));
-	bool by_group = finding->problem != PROBLEM_STAYS_DOWN && finding->problem != PROBLEM_MULTIPLE_ACTIVE;
-
-	for (uint32_t i = 0; i < analysis->group_count; i++)
-		for (uint32_t j = 0; j < analysis->groups[i].count; j++)
-			services[analysis->groups[i].services[j]] = by_group && finding->groups[i];
-	for (uint32_t i = 0; finding->problem == PROBLEM_MULTIPLE_ACTIVE && i < run->overlap_count; i++)
-		if (run->overlaps[i].from_ns >= finding->from_ns && run->overlaps[i].from_ns < finding->until_ns)
-			services[run->overlaps[i].service] = true;
-	for (uint32_t i = 0; finding->problem == PROBLEM_STAYS_DOWN && i < run->downtime_count; i++)
-		if (run->downtimes[i].persists || run->downtimes[i].until_ns >= finding->until_ns)
-			services[run->downtimes[i].service] |= run->downtimes[i].from_ns < finding->until_ns;
-	return name_services(analysis, services, many);
-}
-
 uint64_t whole_seconds(uint64_t ns)
 {
 	return (ns + 550000000) / 1000000000;
@@ -205,7 +186,7 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 	case OUTAGE_EVEN_SPLIT:
 		return pair ? "the network splits" : "the network splits evenly";
 	case OUTAGE_BRIEF_SPLIT:
-		return "the network splits briefly";
+		return analysis_format(analysis, "the network splits for %u s", OUTAGE_BRIEF_SPLIT_S);
 	case OUTAGE_ONE_BACK:
 		return analysis_format(analysis, "power outage, only %s boots", analysis->nodes[failure->node]);
 	case OUTAGE_SERVICE_FAILS:
@@ -236,7 +217,7 @@ const char *describe_failure(struct outage_analysis *analysis, const struct outa
 bool impact_is_bad(const struct impact_cell *cell)
 {
 	return cell->overlap.count || cell->lasting_overlaps || cell->all_down || cell->partly_down ||
-	       cell->without_failover;
+	       cell->without_failover || cell->fence_loops;
 }
 
 /* " in 1 of 3 runs"; "" if it happened in all. */
@@ -258,6 +239,11 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 		text = analysis_format(analysis, "%s%sRUNS TWICE for %s%s", text, *text ? ", " : "",
 				       describe_seconds(analysis, cell->overlap.min_ns, cell->overlap.max_ns),
 				       in_some_runs(analysis, cell->overlap.count, cell->runs));
+	if (cell->fence_loops)
+		text = analysis_format(analysis, "%s%sFENCE LOOP%s", text, *text ? ", " : "",
+				       in_some_runs(analysis, cell->fence_loops, cell->runs));
+	if (cell->fence_loops == cell->runs) /* the rest depends on when the run ended */
+		return text;
 	if (cell->all_down)
 		text = analysis_format(analysis, "%s%sSTAYS DOWN%s", text, *text ? ", " : "",
 				       in_some_runs(analysis, cell->all_down, cell->runs));
@@ -268,8 +254,10 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 		text = analysis_format(analysis, "%s%sNO FAILOVER%s", text, *text ? ", " : "",
 				       in_some_runs(analysis, cell->without_failover, cell->runs));
 	if (cell->downtime.count)
-		text = analysis_format(analysis, "%s%sdown %s", text, *text ? ", " : "",
-				       describe_seconds(analysis, cell->downtime.min_ns, cell->downtime.max_ns));
+		text = analysis_format(analysis, "%s%s%s %s%s", text, *text ? ", " : "",
+				       cell->already_down == cell->runs && !cell->adds_up ? "back after" : "down",
+				       describe_seconds(analysis, cell->downtime.min_ns, cell->downtime.max_ns),
+				       cell->adds_up ? " in total" : "");
 	if (*text == '\0')
 		return cell->awaits_fencing ? "blocked until fencing succeeds" : "unaffected";
 	if (cell->downtime.count && cell->to != cell->from && (cell->to & (cell->to - 1)) == 0 && cell->to)
@@ -382,15 +370,22 @@ const char *outage_problem_id(enum outage_problem problem)
 	return ids[problem];
 }
 
-static const char *how_long(struct outage_analysis *analysis, const struct outage_finding *finding)
+static const char *for_duration(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	uint64_t ns = finding->until_ns - finding->from_ns;
 
+	return analysis_format(analysis, "for %s", describe_seconds(analysis, ns, ns));
+}
+
+/* "until the network heals", "indefinitely" */
+static const char *how_long(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
 	if (!finding->persists)
-		return analysis_format(analysis, "for %s", describe_seconds(analysis, ns, ns));
-	return outage_is_split(analysis->outcome->sequences[finding->sequence].events[finding->event].kind)
-		       ? "for as long as the split lasts"
-		       : "indefinitely";
+		return for_duration(analysis, finding);
+	if (finding->recovery == NULL)
+		return "indefinitely";
+	return analysis_format(analysis, "%s %s", finding->outlasts ? "even after" : "until",
+			       describe_outage_event(analysis, finding->recovery));
 }
 
 /* "bravo takes over disk with older data than alfa has" */
@@ -464,10 +459,22 @@ static const char *describe_resets(struct outage_analysis *analysis, const struc
 						describe_nodes(analysis, by_device, "and"), text);
 }
 
+static const char *describe_no_recovery(struct outage_analysis *analysis, const struct outage_finding *finding,
+					bool many)
+{
+	if (finding->retry_s != 0)
+		return analysis_format(analysis, " at least until the failure-timeout of %u s expires",
+				       finding->retry_s);
+	if (finding->recovery != NULL && !finding->outlasts)
+		return analysis_format(analysis, " %s", how_long(analysis, finding));
+	return analysis_format(analysis, " and %s not recover automatically%s%s", many ? "do" : "does",
+			       finding->outlasts ? ", " : "", finding->outlasts ? how_long(analysis, finding) : "");
+}
+
 const char *describe_problem(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	bool many;
-	const char *groups = name_affected(analysis, finding, &many);
+	const char *groups = name_services(analysis, finding->services, &many);
 	const char *nodes = describe_nodes(analysis, finding->nodes, "and");
 
 	switch (finding->problem) {
@@ -477,9 +484,8 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 				       finding->loses_writes ? ", and the writes of one of them are lost" : "");
 	case PROBLEM_FENCE_RACE:
 		if (finding->by_watchdog)
-			return analysis_format(
-				analysis, "%s, and nothing runs %s", describe_resets(analysis, finding),
-				finding->persists ? "until the network heals" : how_long(analysis, finding));
+			return analysis_format(analysis, "%s, and nothing runs %s",
+					       describe_resets(analysis, finding), how_long(analysis, finding));
 		if (finding->by_itself)
 			return analysis_format(analysis, "%s lose quorum and fence themselves", nodes);
 		if (finding->retaliates)
@@ -493,7 +499,7 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 				analysis, "%s fence each other and stay off: nothing runs until you power them on",
 				nodes);
 		return analysis_format(analysis, "%s fence each other, and nothing runs %s", nodes,
-				       finding->persists ? "until the network heals" : how_long(analysis, finding));
+				       how_long(analysis, finding));
 	case PROBLEM_FENCE_LOOP:
 		if (finding->retaliates)
 			return analysis_format(
@@ -509,13 +515,12 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 				       finding->nodes & (finding->nodes - 1) ? " in total" : "",
 				       finding->persists ? ", and the cycle continues" : "");
 	case PROBLEM_CLONE_RESTART:
-		return analysis_format(analysis, "%s restart%s on %s, which %s healthy, when the node rejoins",
-				       groups, many ? "" : "s", nodes,
-				       finding->nodes & (finding->nodes - 1) ? "are" : "is");
+		return analysis_format(analysis, "%s restart%s on %s, which %s healthy", groups, many ? "" : "s",
+				       nodes, finding->nodes & (finding->nodes - 1) ? "are" : "is");
 	case PROBLEM_STAYS_DOWN:
-		return analysis_format(analysis, "%s%s %s down and %s not recover automatically",
+		return analysis_format(analysis, "%s%s %s down%s",
 				       finding->by_watchdog ? "sbd resets the remaining node, so " : "", groups,
-				       many ? "are" : "is", many ? "do" : "does");
+				       many ? "are" : "is", describe_no_recovery(analysis, finding, many));
 	default:
 		return describe_stale_data(analysis, finding);
 	}
@@ -562,6 +567,9 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 	if (number == 2)
 		return "A failed resource is down until its monitor detects the failure, so actual downtime can "
 		       "differ by up to one monitor interval.";
+	if (number == 3)
+		return "Not injected: a clean shutdown, standby, a failed start, lost storage, and a paused or "
+		       "overloaded node.";
 	if (outcome->user_duration_count)
 		return "Start, stop and promote operations take the times given by --durations, or else 1 s.";
 	if (outcome->duration_count)

@@ -38,7 +38,7 @@ const char *describe_conf_warning(struct outage_analysis *analysis);
 const char *describe_crm_verify(struct outage_analysis *analysis);
 
 /* Sentences on what is real in the simulation and what is not. */
-#define LIMITATION_COUNT 3u
+#define LIMITATION_COUNT 4u
 const char *describe_limitation(struct outage_analysis *analysis, uint32_t number);
 
 /* ---- advice ---- */

@@ -16,6 +16,41 @@ uint32_t outcome_where(const struct outcome_run *run, uint32_t service, bool pro
 	return nodes;
 }
 
+bool outcome_ran_initially(const struct outcome *outcome, const struct outcome_run *run, uint32_t service)
+{
+	return outcome_where(run, service, outcome->services.services[service].kind == CIB_PROMOTABLE,
+			     run->event_ns[0] - 1) != 0;
+}
+
+bool outcome_is_down(const struct outcome_run *run, uint32_t service, uint64_t ns)
+{
+	for (uint32_t i = 0; i < run->downtime_count; i++)
+		if (run->downtimes[i].service == service && run->downtimes[i].from_ns < ns &&
+		    (run->downtimes[i].persists || run->downtimes[i].until_ns >= ns))
+			return true;
+	return false;
+}
+
+uint32_t outcome_nodes_off(const struct outcome_run *run, uint64_t at_ns)
+{
+	uint32_t nodes = 0;
+
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].from_ns <= at_ns &&
+		    (run->power_offs[i].persists || run->power_offs[i].until_ns > at_ns))
+			nodes |= 1u << run->power_offs[i].node;
+	return nodes;
+}
+
+bool outcome_stayed_up(const struct outcome_run *run, const struct outcome_confirmation *confirmation)
+{
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].node == confirmation->node &&
+		    run->power_offs[i].from_ns <= confirmation->at_ns)
+			return false;
+	return true;
+}
+
 bool outcome_ran(const struct outcome *outcome, const struct outcome_run *run, uint32_t service)
 {
 	bool promoted = outcome->services.services[service].kind == CIB_PROMOTABLE;

@@ -15,6 +15,7 @@
 
 #define OUTAGE_NODES_MAX 16u
 #define OUTAGE_NONE UINT32_MAX
+#define OUTAGE_BRIEF_SPLIT_S 10u
 
 /* ---- fault sequences ---- */
 
@@ -23,7 +24,7 @@ enum outage_kind {
 	OUTAGE_RETURN,         /* node: it is started again */
 	OUTAGE_ISOLATE,        /* node: it is isolated from all others */
 	OUTAGE_EVEN_SPLIT,     /* partition: these nodes are separated from the others */
-	OUTAGE_BRIEF_SPLIT,    /* partition: the same, for a few seconds */
+	OUTAGE_BRIEF_SPLIT,    /* partition: the same, for OUTAGE_BRIEF_SPLIT_S */
 	OUTAGE_HEAL,           /* the network heals */
 	OUTAGE_POWER_LOSS,     /* all nodes crash */
 	OUTAGE_ONE_BACK,       /* node: the only one that starts after that */
@@ -76,6 +77,11 @@ struct outcome_power_off { /* a node without power */
 	bool persists;
 };
 
+struct outcome_confirmation { /* Pacemaker logged that the node is fenced; it may have been off already, or still be on */
+	uint32_t node;
+	uint64_t at_ns;
+};
+
 struct outcome_reason {   /* the last explanation that a node's scheduler logged during an event */
 	uint32_t service; /* why it is stopped or blocked; OUTAGE_NONE: why a node is fenced */
 	uint32_t node, event;
@@ -99,6 +105,8 @@ struct outcome_run {
 	struct outcome_power_off *power_offs;
 	uint32_t reason_count;
 	struct outcome_reason *reasons;
+	uint32_t confirmation_count;
+	struct outcome_confirmation *confirmations;
 };
 
 struct outcome_sequence {
@@ -176,10 +184,11 @@ struct outage_plan {
 	bool is_brief; /* if the CIB has temporary states, run only the basic failures, once each */
 	bool is_quick; /* limit the sequences to what two cores run in about two minutes */
 	enum outage_reach reach;
-	const char *durations; /* path for durations_read(), or NULL */
-	uint32_t events;       /* failures per sequence, at most: 1 or 2 */
-	uint32_t seeds;        /* runs per sequence that contains a race */
-	uint32_t jobs;         /* parallel runs */
+	const char *durations;  /* path for durations_read(), or NULL */
+	uint32_t events;        /* failures per sequence, at most: 1 or 2 */
+	uint32_t seeds;         /* runs per sequence that contains a race */
+	uint32_t skipped_seeds; /* the first seed is 1 plus this */
+	uint32_t jobs;          /* parallel runs */
 	/*
 	 * Optional. Called from one thread at a time, when a run starts (sequence: OUTAGE_NONE) and when it ends (its
 	 * index). `total` shrinks when a finding makes other sequences redundant. Return false to stop.
@@ -198,6 +207,14 @@ void *outcome_alloc(struct outcome *outcome, size_t count, size_t size);
 
 /* The mask of nodes on which a service was active (or promoted) at that time. */
 uint32_t outcome_where(const struct outcome_run *run, uint32_t service, bool promoted, uint64_t at_ns);
+/* Was the service active (if promotable: promoted) just before the first failure? */
+bool outcome_ran_initially(const struct outcome *outcome, const struct outcome_run *run, uint32_t service);
+/* Is the service down just before that time? */
+bool outcome_is_down(const struct outcome_run *run, uint32_t service, uint64_t ns);
+/* The mask of nodes that are off at that time. */
+uint32_t outcome_nodes_off(const struct outcome_run *run, uint64_t at_ns);
+/* Whether the node was up from the first failure until Pacemaker counted it as fenced, as with storage fencing. */
+bool outcome_stayed_up(const struct outcome_run *run, const struct outcome_confirmation *confirmation);
 /* Was the service ever active (if promotable: promoted)? */
 bool outcome_ran(const struct outcome *outcome, const struct outcome_run *run, uint32_t service);
 

@@ -6,7 +6,7 @@ static const char *describe_pair(enum pair_quorum rule)
 {
 	switch (rule) {
 	case PAIR_NEEDS_BOTH:
-		return "One node of two has no quorum, so it stops its resources and does not fence the other. Add a "
+		return "One node of two has no quorum, so it starts nothing and does not fence the other. Add a "
 		       "quorum "
 		       "device, or set two_node: 1 in corosync.conf, which needs working fencing.";
 	case PAIR_TIE_BREAKER:

@@ -7,6 +7,7 @@
 #include "sim/judge/data_copies.h"
 
 #define NONE UINT32_MAX
+#define SAME_FENCING_NS 5000000000u /* every node logs a fencing */
 
 struct service_state {         /* node masks, and the indices of the intervals that are still open */
 	uint32_t on, promoted; /* set when a start or promotion begins */
@@ -228,7 +229,7 @@ static void power_on(struct service_record *record, uint32_t node)
 	record->is_fenced[node] = false;
 }
 
-/* ---- the scheduler's log ---- */
+/* ---- Pacemaker's log ---- */
 
 static const char *next_word(const char *text)
 {
@@ -254,7 +255,7 @@ static void keep_reason(struct service_record *record, uint32_t service, uint32_
 }
 
 /* "Resource ip cannot run anywhere", "Actions: Start ip ( alfa ) due to ...", "Cluster node alfa will be fenced: ..." */
-static void observe_log(struct service_record *record, const struct observation *seen)
+static void observe_scheduler(struct service_record *record, const struct observation *seen)
 {
 	const char *text = strncmp(seen->text, "pacemaker-schedulerd ", 21) == 0 ? strstr(seen->text, ": ") : NULL;
 	uint32_t service;
@@ -269,6 +270,37 @@ static void observe_log(struct service_record *record, const struct observation 
 	else if (service != NONE &&
 		 (strstr(text, " due to ") != NULL || strstr(text, " cannot run anywhere") != NULL))
 		keep_reason(record, service, seen->node, text);
+}
+
+static void add_confirmation(struct service_record *record, uint32_t node)
+{
+	struct outcome_run *run = record->run;
+
+	for (uint32_t i = 0; i < run->confirmation_count; i++)
+		if (run->confirmations[i].node == node &&
+		    record->now_ns - run->confirmations[i].at_ns < SAME_FENCING_NS)
+			return;
+	run->confirmations = doubled(run->confirmations, run->confirmation_count, sizeof *run->confirmations);
+	run->confirmations[run->confirmation_count++] = (struct outcome_confirmation){node, record->now_ns};
+}
+
+/* "Peer alfa was terminated (reboot) by bravo on behalf of ..." */
+static void observe_controller(struct service_record *record, const struct observation *seen)
+{
+	static const char peer[] = ": Peer ", terminated[] = " was terminated (";
+	const struct outcome *outcome = record->settings->outcome;
+	const char *name = strncmp(seen->text, "pacemaker-controld ", 19) == 0 ? strstr(seen->text, peer) : NULL;
+
+	if (name == NULL || !record->has_begun)
+		return;
+	name += strlen(peer);
+	for (uint32_t node = 0; node < outcome->node_count; node++) {
+		size_t size = strlen(outcome->nodes[node]);
+
+		if (strncmp(name, outcome->nodes[node], size) == 0 &&
+		    strncmp(name + size, terminated, strlen(terminated)) == 0)
+			add_confirmation(record, node);
+	}
 }
 
 /* ---- the fault sequence ---- */
@@ -337,7 +369,8 @@ static void observe_services(void *ctx, const struct world_view *view, const str
 		observe_resource(record, seen);
 		break;
 	case OBSERVE_LOG:
-		observe_log(record, seen);
+		observe_scheduler(record, seen);
+		observe_controller(record, seen);
 		break;
 	case OBSERVE_FENCED:
 		record->is_fenced[seen->node] = seen->number != POWER_ON;
@@ -401,6 +434,7 @@ static void free_run(void *left)
 	free(run->stales);
 	free(run->power_offs);
 	free(run->reasons);
+	free(run->confirmations);
 	free(run);
 }
 

@@ -16,7 +16,8 @@ static struct cib_service services[] = {
 	[IP] = {.id = "ip", .kind = CIB_SINGLE, .instances_max = 1},
 };
 static const struct outage_event events[] = {{.kind = OUTAGE_EVEN_SPLIT, .node = OUTAGE_NONE, .partition = 1}};
-static const struct outcome outcome = {.node_count = 2, .services = {.count = 2, .services = services}};
+static const struct outcome outcome = {
+	.node_count = 2, .nodes = {"alfa", "alfa2"}, .services = {.count = 2, .services = services}};
 static const struct outcome_sequence sequence = {.event_count = 1, .events = events};
 static const struct sequence_script script = {.steps = {CUT_STEP}, .last = LAST_STEP};
 static bool is_over;
@@ -155,7 +156,7 @@ static void fencing_ends_all_placements(void **state)
 	record_watcher.free(run);
 }
 
-static void scheduler_logs(const char *text)
+static void pacemaker_logs(const char *text)
 {
 	observe(30, (struct observation){.kind = OBSERVE_LOG, .node = BRAVO, .text = text});
 }
@@ -165,17 +166,32 @@ static void the_last_reason_of_the_scheduler_is_kept(void **state)
 	struct outcome_run *run;
 
 	(void)state;
-	scheduler_logs("pacemaker-schedulerd info: Resource db:1 cannot run anywhere");
-	scheduler_logs("pacemaker-schedulerd info: Resource ip cannot run anywhere");
-	scheduler_logs("pacemaker-schedulerd notice: Actions: Stop       ip     (  alfa )  due to node availability");
-	scheduler_logs("pacemaker-schedulerd info: Leave   ip (Stopped)");
-	scheduler_logs("pacemaker-controld info: Resource ip cannot run anywhere");
-	scheduler_logs("pacemaker-schedulerd warning: Cluster node alfa will be fenced: ip failed there");
+	pacemaker_logs("pacemaker-schedulerd info: Resource db:1 cannot run anywhere");
+	pacemaker_logs("pacemaker-schedulerd info: Resource ip cannot run anywhere");
+	pacemaker_logs("pacemaker-schedulerd notice: Actions: Stop       ip     (  alfa )  due to node availability");
+	pacemaker_logs("pacemaker-schedulerd info: Leave   ip (Stopped)");
+	pacemaker_logs("pacemaker-controld info: Resource ip cannot run anywhere");
+	pacemaker_logs("pacemaker-schedulerd warning: Cluster node alfa will be fenced: ip failed there");
 	run = finish(90);
 	assert_int_equal(run->reason_count, 3);
 	assert_int_equal(run->reasons[0].service, DB);
 	assert_string_equal(run->reasons[1].text, "Stop ip ( alfa ) due to node availability");
 	assert_int_equal(run->reasons[2].service, OUTAGE_NONE);
+	record_watcher.free(run);
+}
+
+static void a_fencing_is_confirmed_once(void **state)
+{
+	struct outcome_run *run;
+
+	(void)state;
+	pacemaker_logs("pacemaker-controld notice: Peer alfa was not terminated (reboot) by alfa2: Timer expired");
+	for (uint32_t i = 0; i < 2; i++)
+		pacemaker_logs("pacemaker-controld notice: Peer alfa2 was terminated (reboot) by alfa: OK");
+	run = finish(90);
+	assert_int_equal(run->confirmation_count, 1);
+	assert_int_equal(run->confirmations[0].node, BRAVO);
+	assert_true(outcome_stayed_up(run, &run->confirmations[0]));
 	record_watcher.free(run);
 }
 
@@ -185,6 +201,7 @@ int main(void)
 		cmocka_unit_test_setup(a_split_causes_an_overlap, begin),
 		cmocka_unit_test_setup(failover_to_a_current_replica_is_not_stale, begin),
 		cmocka_unit_test_setup(the_last_reason_of_the_scheduler_is_kept, begin),
+		cmocka_unit_test_setup(a_fencing_is_confirmed_once, begin),
 		cmocka_unit_test_setup(fencing_ends_all_placements, begin),
 	};
 

@@ -25,6 +25,9 @@ static void write_run(const struct outcome *outcome, const struct outcome_run *r
 		       seconds(run->power_offs[i].from_ns), seconds(run->power_offs[i].until_ns),
 		       run->power_offs[i].fenced ? " fenced" : "", run->power_offs[i].by != OUTAGE_NONE ? " by " : "",
 		       run->power_offs[i].by != OUTAGE_NONE ? outcome->nodes[run->power_offs[i].by] : "");
+	for (uint32_t i = 0; i < run->confirmation_count; i++)
+		printf("  confirmed %s %.0f\n", outcome->nodes[run->confirmations[i].node],
+		       seconds(run->confirmations[i].at_ns));
 	for (uint32_t i = 0; i < run->downtime_count; i++)
 		printf("  away %s %.0f %.0f%s\n", services[run->downtimes[i].service].id,
 		       seconds(run->downtimes[i].from_ns), seconds(run->downtimes[i].until_ns),

@@ -1,0 +1,292 @@
+/* Each sentence of the report holds for the run that it describes. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "sim/report/services/services_report.h"
+
+#define S(seconds) ((seconds)*1000000000ull)
+#define NONE OUTAGE_NONE
+#define END S(200)
+
+enum { A, B, C, D, E, F };
+enum { IP, DB, WEB, DNS };
+
+/* One sequence with one run. Its events occur at 60 s and 120 s. Each list ends with the first zeroed entry. */
+struct sample {
+	uint32_t nodes; /* 0: two */
+	uint32_t event_count;
+	struct outage_event events[2];
+	struct outcome_placement placements[8];
+	struct outcome_downtime downtimes[4];
+	struct outcome_overlap overlaps[2];
+	struct outcome_power_off power_offs[5];
+	struct outcome_confirmation confirmations[2];
+	struct cib_element *root;
+	struct cib_note note;
+};
+
+static struct cib_service services[] = {
+	[IP] = {.id = "ip", .agent = "ocf:x:y", .top = "ip", .instances_max = 1, .monitor_ms = 1000},
+	[DB] = {.id = "db", .agent = "ocf:x:y", .top = "db", .instances_max = 1, .colocation = 1},
+	[WEB] = {.id = "web", .agent = "ocf:x:y", .top = "webs", .kind = CIB_CLONE, .colocation = 2},
+	[DNS] = {.id = "dns", .agent = "ocf:x:y", .top = "dnss", .kind = CIB_CLONE, .colocation = 3},
+};
+
+#define SPLIT .event_count = 2, .events = {{OUTAGE_EVEN_SPLIT, NONE, NONE, 0, 1}, {OUTAGE_HEAL, NONE, NONE, 0, 0}}
+#define CRASH .event_count = 2, .events = {{OUTAGE_CRASH, A, NONE, 0, 0}, {OUTAGE_RETURN, A, NONE, 0, 0}}
+#define FAILS(node, service) .event_count = 1, .events = {{OUTAGE_SERVICE_FAILS, node, service, 3, 0}}
+#define USED(list, count, field)         \
+	while ((list)[count].field != 0) \
+	(count)++
+
+/* The report as text, on one line. */
+static char *report_of(struct sample *sample)
+{
+	static struct cib_element empty = {.name = "cib"};
+	uint64_t event_ns[] = {S(60), S(120)};
+	struct outcome_run run = {.end_ns = END,
+				  .event_ns = event_ns,
+				  .placements = sample->placements,
+				  .downtimes = sample->downtimes,
+				  .overlaps = sample->overlaps,
+				  .power_offs = sample->power_offs,
+				  .confirmations = sample->confirmations};
+	struct outcome_sequence sequence = {"one", sample->event_count, sample->events, "", 1, &run, NONE};
+	const struct outcome outcome = {.conf_path = "corosync.conf",
+					.cib_path = "cib.xml",
+					.node_count = sample->nodes ? sample->nodes : 2,
+					.nodes = {"a", "b", "c", "d", "e", "f"},
+					.cib = {.root = sample->root ? sample->root : &empty,
+						.note_count = sample->note.code != NULL,
+						.notes = &sample->note},
+					.services = {.count = 4, .colocation_count = 4, .services = services},
+					.fences = true,
+					.sequence_count = 1,
+					.sequences = &sequence};
+	struct outage_analysis analysis;
+	struct doc_node *doc;
+	char *text, *end;
+	size_t size;
+	FILE *file = open_memstream(&text, &size);
+
+	USED(sample->placements, run.placement_count, until_ns);
+	USED(sample->downtimes, run.downtime_count, until_ns);
+	USED(sample->overlaps, run.overlap_count, until_ns);
+	USED(sample->power_offs, run.power_off_count, until_ns);
+	USED(sample->confirmations, run.confirmation_count, at_ns);
+	analysis_make(&analysis, &outcome);
+	doc = services_document(&analysis);
+	doc_write_text(doc, false, file);
+	assert_int_equal(fclose(file), 0);
+	doc_free(doc);
+	analysis_free(&analysis);
+	end = text;
+	for (const char *at = text; *at != '\0'; at++)
+		if (*at != ' ' && *at != '\n')
+			*end++ = *at;
+		else if (end > text && end[-1] != ' ')
+			*end++ = ' ';
+	*end = '\0';
+	return text;
+}
+
+static void expect(struct sample *sample, bool wanted, const char *phrase)
+{
+	char *text = report_of(sample);
+
+	if ((strstr(text, phrase) != NULL) != wanted)
+		fail_msg("%s \"%s\" in: %s", wanted ? "no" : "unexpected", phrase, text);
+	free(text);
+}
+
+static void a_downtime_ends_with_its_fault_or_outlasts_it(void **unused)
+{
+	struct sample sample = {SPLIT, .placements = {{IP, A, S(10), S(65), false}, {IP, A, S(124), END, false}},
+				.downtimes = {{IP, S(65), S(125), false}}};
+
+	(void)unused;
+	expect(&sample, true, "ip is down until the network heals");
+	expect(&sample, true, "and the network heals back after 5 s");
+	sample.downtimes[0] = (struct outcome_downtime){IP, S(65), END, true};
+	expect(&sample, true, "ip is down and does not recover automatically, even after the network heals");
+}
+
+static void an_overlap_can_outlast_the_split(void **unused)
+{
+	struct sample sample = {SPLIT, .placements = {{IP, A, S(10), END, false}, {IP, B, S(70), END, false}},
+				.overlaps = {{IP, 3, S(70), END, true}}};
+
+	(void)unused;
+	expect(&sample, true, "ip runs on a and b at the same time, even after the network heals");
+}
+
+static void a_reset_after_a_crash_is_not_blamed_on_the_network(void **unused)
+{
+	struct sample sample = {CRASH, .nodes = 3,
+				.placements = {{IP, A, S(10), S(60), false}, {IP, A, S(130), END, false}},
+				.downtimes = {{IP, S(60), S(131), false}},
+				.power_offs = {{A, S(60), S(120), false, NONE, false},
+					       {B, S(70), S(90), true, NONE, false},
+					       {C, S(70), S(90), true, NONE, false}}};
+
+	(void)unused;
+	expect(&sample, true, "sbd resets b and c, and nothing runs until a is restarted");
+}
+
+static void three_nodes_that_are_fenced_once_are_no_loop(void **unused)
+{
+	struct sample sample = {SPLIT, .nodes = 6, .placements = {{IP, A, S(10), END, false}},
+				.power_offs = {{D, S(70), S(90), true, A, false},
+					       {E, S(72), S(92), true, A, false},
+					       {F, S(74), S(94), true, A, false}}};
+
+	(void)unused;
+	expect(&sample, true, "d, e and f are fenced");
+	expect(&sample, false, "REPEATEDLY");
+}
+
+static void a_fence_loop_has_no_single_downtime(void **unused)
+{
+	struct sample sample = {
+		SPLIT, .placements = {{IP, A, S(10), S(100), false}, {IP, B, S(101), END, false}},
+		.downtimes = {{IP, S(100), S(102), false}},
+		.power_offs = {{B, S(70), S(90), true, A, false}, {A, S(100), S(120), true, B, false}}};
+
+	(void)unused;
+	expect(&sample, true, "the network splits FENCE LOOP");
+	expect(&sample, true, "ALL NODES are fenced in turn");
+	expect(&sample, true, "10 s a fences b 30 s b boots 40 s b fences a");
+}
+
+static void fencing_that_leaves_a_node_up_is_listed(void **unused)
+{
+	struct sample sample = {SPLIT, .placements = {{IP, B, S(10), S(125), false}, {IP, A, S(71), END, false}},
+				.overlaps = {{IP, 3, S(71), S(125), false}}, .confirmations = {{B, S(70)}}};
+
+	(void)unused;
+	expect(&sample, true, "a | b: b is counted as fenced, but not powered off");
+	expect(&sample, true, "10 s b counts as fenced, but is not powered off");
+	sample.note = (struct cib_note){.kind = CIB_CHANGED, .code = "fabric-fencing", .id = "scsi", .text = ""};
+	expect(&sample, true, "a | b: b is fenced from the storage, but not powered off");
+	sample.confirmations[0].at_ns = 0;
+	expect(&sample, true, "a | b: no node is fenced");
+}
+
+static void fencing_is_blamed_only_if_it_failed(void **unused)
+{
+	struct sample sample = {CRASH, .placements = {{IP, A, S(10), S(60), false}},
+				.downtimes = {{IP, S(60), END, true}},
+				.power_offs = {{A, S(60), S(120), false, NONE, false}}};
+
+	(void)unused;
+	expect(&sample, true, "no device did so");
+	expect(&sample, true, "Not verified");
+	sample.confirmations[0] = (struct outcome_confirmation){A, S(70)};
+	expect(&sample, false, "no device did so");
+	expect(&sample, true, "10 s a counts as fenced");
+}
+
+static void a_lone_node_that_has_fenced_does_not_wait(void **unused)
+{
+	struct sample sample = {
+		.event_count = 2,
+		.events = {{OUTAGE_POWER_LOSS, NONE, NONE, 0, 0}, {OUTAGE_ONE_BACK, B, NONE, 0, 0}},
+		.placements = {{IP, A, S(10), S(60), false}},
+		.downtimes = {{IP, S(60), END, true}},
+		.power_offs = {{A, S(60), END, false, NONE, true}, {B, S(60), S(120), false, NONE, false}}};
+
+	(void)unused;
+	expect(&sample, true, "b starts nothing until it has fenced the other node");
+	expect(&sample, true, "After a power outage, b alone does not restore");
+	sample.confirmations[0] = (struct outcome_confirmation){A, S(150)};
+	expect(&sample, false, "stonith_admin");
+}
+
+static void only_the_clone_that_restarts_is_named(void **unused)
+{
+	struct sample sample = {CRASH, .placements = {{WEB, B, S(10), S(70), false},
+						      {DNS, B, S(10), END, false},
+						      {WEB, B, S(72), END, false}}};
+
+	(void)unused;
+	expect(&sample, true, "when a node crashes, web restarts on b, which is healthy.");
+}
+
+static void the_downtime_of_a_crash_omits_nothing_silently(void **unused)
+{
+	struct sample sample = {CRASH,
+				.placements = {{IP, A, S(10), S(60), false},
+					       {DB, A, S(10), S(60), false},
+					       {IP, B, S(67), END, false}},
+				.downtimes = {{IP, S(60), S(68), false}, {DB, S(60), END, true}}};
+
+	(void)unused;
+	expect(&sample, true, "What does fail over after a crash is down for 8 s.");
+}
+
+static void a_resource_that_moves_and_returns_did_not_restart_in_place(void **unused)
+{
+	struct sample sample = {FAILS(NONE, IP),
+				.placements = {{IP, A, S(10), S(60), false},
+					       {IP, B, S(70), S(130), false},
+					       {IP, A, S(131), END, false}},
+				.downtimes = {{IP, S(60), S(71), false}, {IP, S(130), S(132), false}}};
+
+	(void)unused;
+	expect(&sample, true, "a resource fails 3 times down 13 s in total");
+	expect(&sample, false, "still on the same node");
+}
+
+static void a_failure_timeout_may_still_bring_recovery(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {FAILS(NONE, IP), .placements = {{IP, A, S(10), S(60), false}},
+				.downtimes = {{IP, S(60), END, true}}, .root = cib_add(&reading, NULL, "cib", 0)};
+	struct cib_element *configuration = cib_add(&reading, sample.root, "configuration", 0);
+
+	(void)unused;
+	cib_set(&reading, cib_add(&reading, cib_add(&reading, configuration, "resources", 0), "primitive", 0), "id",
+		"ip");
+	expect(&sample, true, "ip is down and does not recover automatically");
+	cib_set_pair(&reading, cib_add(&reading, configuration, "rsc_defaults", 0), "meta_attributes",
+		     "failure-timeout", "10min");
+	expect(&sample, true, "ip is down at least until the failure-timeout of 600 s expires");
+	arena_free(reading.arena.blocks);
+}
+
+static void a_resource_that_starts_only_after_a_failure_is_named(void **unused)
+{
+	struct sample sample = {CRASH, .placements = {{IP, B, S(10), END, false}, {DB, B, S(70), S(130), false}},
+				.downtimes = {{DB, S(60), S(71), false}, {DB, S(130), END, true}}};
+
+	(void)unused;
+	expect(&sample, true, "NOT RUNNING until some failure occurs: db.");
+	expect(&sample, false, "CAN STAY DOWN");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_downtime_ends_with_its_fault_or_outlasts_it),
+		cmocka_unit_test(an_overlap_can_outlast_the_split),
+		cmocka_unit_test(a_reset_after_a_crash_is_not_blamed_on_the_network),
+		cmocka_unit_test(three_nodes_that_are_fenced_once_are_no_loop),
+		cmocka_unit_test(a_fence_loop_has_no_single_downtime),
+		cmocka_unit_test(fencing_that_leaves_a_node_up_is_listed),
+		cmocka_unit_test(fencing_is_blamed_only_if_it_failed),
+		cmocka_unit_test(a_lone_node_that_has_fenced_does_not_wait),
+		cmocka_unit_test(only_the_clone_that_restarts_is_named),
+		cmocka_unit_test(the_downtime_of_a_crash_omits_nothing_silently),
+		cmocka_unit_test(a_resource_that_moves_and_returns_did_not_restart_in_place),
+		cmocka_unit_test(a_failure_timeout_may_still_bring_recovery),
+		cmocka_unit_test(a_resource_that_starts_only_after_a_failure_is_named),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
