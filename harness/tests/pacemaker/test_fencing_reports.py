@@ -322,6 +322,40 @@ def test_a_slow_failover_is_not_a_resource_that_stays_down(tools, totem, propert
     assert int(end) - int(begin) > 90 and "finding" not in output, output
 
 
+def with_clone(provider, agent, constraint, meta=None, **parameters):
+    """vip, which prefers north, and the clone of one resource, probe."""
+    clone = (f'<clone id="probes"><primitive id="probe" class="ocf" provider="{provider}" type="{agent}">'
+             f'<instance_attributes id="p">{pairs("p", parameters)}</instance_attributes><meta_attributes id="m">{pairs("m", meta or {})}</meta_attributes>'
+             '<operations><op id="probe-m" name="monitor" interval="10s"/></operations></primitive></clone>')
+    home = '<rsc_location id="home" rsc="vip" node="north" score="50"/>'
+    return cib(UNFENCED, clone).replace("<constraints/>", f"<constraints>{home}{constraint}</constraints>")
+
+
+@in_full
+@pytest.mark.parametrize("provider, agent, attribute, score, moves", [
+    ("pacemaker", "ping", "pingd", "-INFINITY", True), ("pacemaker", "ping", "pingd", "-10", False), ("heartbeat", "ethmonitor", "ethmonitor-eth1", "-100", True)])
+def test_a_resource_leaves_a_node_without_connectivity_if_a_rule_says_so(tools, provider, agent, attribute, score, moves):
+    rule = (f'<rsc_location id="l" rsc="vip"><rule id="r" score="{score}">'
+            f'<expression id="e" attribute="{attribute}" operation="lt" value="1" type="integer"/></rule></rsc_location>')
+    output = sequence(tools, conf(TWO_NODE), with_clone(provider, agent, rule, host_list="192.0.2.1", interface="eth1"), "probe-disconnected-on-north")
+    assert ("away vip" in output) == moves and "finding" not in output, output
+
+
+@in_full
+@pytest.mark.parametrize("constraint, moves", [('<rsc_colocation id="c" rsc="vip" with-rsc="probes" score="INFINITY"/>', True), ("", False)],
+                         ids=["colocated", "loose"])
+def test_a_resource_leaves_a_failed_clone_instance_if_it_is_colocated(tools, constraint, moves):
+    output = sequence(tools, conf(TWO_NODE), with_clone("heartbeat", "nginx", constraint, {"migration-threshold": "2"}), "probe-fails-3-times-on-north")
+    assert ("away vip" in output) == moves and "away probe" not in output, output
+
+
+@in_full
+@pytest.mark.parametrize("agent", ["fence_scsi", "fence_ipmilan"])
+def test_a_run_records_the_fencing_that_pacemaker_confirms(tools, agent):
+    output = sequence(tools, conf("", (1, 2, 3)), cib({}, device("fence", agent, pcmk_host_list="north south east"), (1, 2, 3)), "cut-off-north")
+    assert "confirmed north" in output and fenced(output) == ["north"] * (agent == "fence_ipmilan"), output
+
+
 @in_full
 def test_a_witness_stays_in_standby(tools):
     text = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east"), (1, 2, 3))

@@ -45,5 +45,7 @@ int main(int count, char **arguments)
 		return fail_command(count - 2, arguments + 2);
 	if (count > 1 && strcmp(arguments[1], "forget") == 0)
 		return forget_command();
+	if (count > 1 && strcmp(arguments[1], "disconnect") == 0)
+		return disconnect_command();
 	return fence_agent_main(name, count, arguments);
 }

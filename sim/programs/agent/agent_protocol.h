@@ -11,8 +11,6 @@
  *   data NODE RESOURCE                                              -> older|unused|primary|newest
  *       The state of a promotable resource's data on this node. older: a reachable node has newer data. Otherwise,
  *       unused: never promoted; primary: last promoted here; newest: last promoted elsewhere.
- *   reach NODE HOST                                                 -> yes|no
- *       Whether the host answers a ping.
  *   nodes NODE                                                      -> NODE NODE...
  *       All cluster nodes, up or down, as a power switch or hypervisor lists them.
  *   fence NODE AGENT POWER ACTION VICTIM                            -> ok|on|off|failed MESSAGE

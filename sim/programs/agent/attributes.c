@@ -12,8 +12,9 @@
 
 extern char **environ;
 
-#define EXIT_NO_SUCH_OBJECT 105 /* of Pacemaker's tools */
-#define RESEND_S 9              /* an unchanged value is not sent again within this time */
+#define EXIT_NO_SUCH_OBJECT 105      /* of Pacemaker's tools */
+#define DISCONNECTED ".disconnected" /* a state file */
+#define RESEND_S 9                   /* an unchanged value is not sent again within this time */
 
 /*
  * Whether this value was recently sent to the same Pacemaker. Every update goes to all nodes, so a cluster with
@@ -92,14 +93,27 @@ static const char *parameter(const char *name, const char *fallback)
 	return value == NULL || *value == '\0' ? fallback : value;
 }
 
-static int count_reachable_hosts(void)
+int disconnect_command(void)
+{
+	return state_write(DISCONNECTED, "1") ? 0 : 1;
+}
+
+bool is_connected(void)
+{
+	char text[2];
+
+	state_read(DISCONNECTED, text, sizeof(text));
+	return text[0] == '\0';
+}
+
+static int count_hosts(void)
 {
 	char hosts[AGENT_LINE_MAX], *rest = hosts;
 	int count = 0;
 
 	(void)snprintf(hosts, sizeof(hosts), "%s", parameter("host_list", ""));
-	for (const char *host = strtok_r(rest, " ", &rest); host != NULL; host = strtok_r(rest, " ", &rest))
-		count += host_is_reachable(host);
+	while (strtok_r(rest, " ", &rest) != NULL)
+		count++;
 	return count;
 }
 
@@ -121,10 +135,10 @@ void attributes_update(const char *agent, const char *resource, bool running)
 
 	if (strcmp(agent, "pacemaker:ping") == 0 || strcmp(agent, "pacemaker:pingd") == 0 ||
 	    strcmp(agent, "heartbeat:pingd") == 0)
-		set_number(parameter("name", "pingd"), running ? count_reachable_hosts() : 0, running);
+		set_number(parameter("name", "pingd"), is_connected() ? count_hosts() : 0, running);
 	if (strcmp(agent, "heartbeat:ethmonitor") == 0) {
 		(void)snprintf(name, sizeof(name), "ethmonitor-%s", parameter("interface", ""));
-		set_number(parameter("name", name), 1, running);
+		set_number(parameter("name", name), is_connected(), running);
 	}
 	if (strcmp(agent, "pacemaker:diskd") == 0)
 		attribute_set(parameter("name", "diskcheck_status"), running ? "normal" : NULL, NULL);

@@ -119,11 +119,8 @@ static int ping(const struct options *options)
 	uint32_t failures = 0;
 
 	(void)strcpy(targets, options->ping_targets);
-	for (const char *target = strtok_r(rest, ", ", &rest); target != NULL; target = strtok_r(rest, ", ", &rest)) {
-		if (strncmp(target, "inet:", 5) == 0 || strncmp(target, "inet6:", 6) == 0)
-			target = strchr(target, ':') + 1;
-		failures += !host_is_reachable(target);
-	}
+	while (!is_connected() && strtok_r(rest, ", ", &rest) != NULL)
+		failures++;
 	return failures <= options->ping_failures_max ? FENCE_OK
 						      : fail_fencing("too many ping targets are unreachable");
 }

@@ -102,13 +102,6 @@ bool simulator_request(char *response, const char *format, ...)
 	return send_all(to, request, (size_t)size) && receive_line(to, response);
 }
 
-bool host_is_reachable(const char *host)
-{
-	char response[AGENT_LINE_MAX];
-
-	return !simulator_request(response, "reach %s %s", node_name(), host) || strcmp(response, "no") != 0;
-}
-
 /* On how many nodes the resource may run, or for "promote" be promoted. */
 static int instances_max(const char *action)
 {

@@ -36,8 +36,6 @@ const char *node_name(void);
 const char *path_next_to_program(char path[PATH_MAX], const char *name);
 /* Sends a request and waits for the response. Returns false if there is no simulator or no response. */
 bool simulator_request(char *response, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Whether the host answers a ping. Always true without a simulator. */
-bool host_is_reachable(const char *host);
 /* `phase` is "begins" or "ends"; `status` is the exit status for "ends". */
 void log_action(const char *resource, const char *action, const char *phase, int status);
 
@@ -85,6 +83,9 @@ void state_remove(const char *name);
 void attribute_set(const char *name, const char *value, const char *delay);
 /* Whether this node's attribute is known to have no value. */
 bool attribute_is_unset(const char *name);
+/* "votesim-agent disconnect": from now on, this node's pings get no answer, and its monitored links are down. */
+int disconnect_command(void);
+bool is_connected(void);
 /* Sets the node attributes that the real agent would set, for rules that depend on them. */
 void attributes_update(const char *agent, const char *resource, bool running);
 

@@ -310,8 +310,7 @@ static bool release_next_waiter(struct requests *requests)
 static const struct {
 	const char *name;
 	uint32_t fields; /* including the name */
-} kinds[] = {{"log", 8},   {"nodes", 2}, {"fence", 6},  {"reset", 2},
-	     {"reach", 3}, {"data", 3},  {"health", 4}, {"storage", 3}};
+} kinds[] = {{"log", 8}, {"nodes", 2}, {"fence", 6}, {"reset", 2}, {"data", 3}, {"health", 4}, {"storage", 3}};
 
 static bool is_request(const struct request_fields *fields, const char *name)
 {
@@ -344,8 +343,6 @@ static void handle_request(struct requests *requests, int fd, char *line)
 									   .reboot_mode = REBOOT_ALWAYS,
 									   .power = POWER_CYCLE});
 		respond(fd, "ok");
-	} else if (is_request(&fields, "reach")) {
-		respond(fd, "yes");
 	} else if (is_request(&fields, "data")) {
 		respond(fd, data_state(requests->plan.facts, fields.field[2], node));
 	} else if (is_request(&fields, "storage")) {

@@ -232,7 +232,7 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 	for (uint32_t row = 0; row < analysis->failure_count; row++) {
 		const struct outage_failure *failure = &analysis->failures[row];
 
-		if (failure->kind != OUTAGE_SERVICE_FAILS || failure->times < 2)
+		if (failure->kind != OUTAGE_SERVICE_FAILS || failure->times < 2 || failure->clone != OUTAGE_NONE)
 			continue;
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
 			const struct impact_cell *cell = impact_at(analysis, row, group);
@@ -248,6 +248,18 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 			return;
 		}
 	}
+}
+
+static void add_stays(struct outage_analysis *analysis, struct doc_node *section, enum outage_kind kind,
+		      const char *explanation)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++)
+		for (uint32_t group = 0; analysis->failures[row].kind == kind && group < analysis->group_count;
+		     group++)
+			if (impact_does_not_move(impact_at(analysis, row, group))) {
+				doc_paragraph(section, DOC_PLAIN, "%s", explanation);
+				return;
+			}
 }
 
 /* The downtime depends on which member of a group fails. */
@@ -322,6 +334,14 @@ static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, c
 	add_failbacks(analysis, doc->last);
 	add_moves(analysis, doc->last);
 	add_restarts(analysis, doc->last);
+	add_stays(analysis, doc->last, OUTAGE_SERVICE_FAILS,
+		  "A resource leaves a failed clone instance only if it is colocated with the clone, and the "
+		  "instance is "
+		  "not restarted in place; see the clone's migration-threshold.");
+	add_stays(analysis, doc->last, OUTAGE_DISCONNECT,
+		  "A resource leaves a node without connectivity only if a location rule tests the attribute of ping "
+		  "or "
+		  "ethmonitor, with a score that outweighs its stickiness and its other preferences.");
 }
 
 /* ---- findings ---- */

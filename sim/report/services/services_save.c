@@ -44,7 +44,7 @@ static uint64_t downtime_limit_ns(const struct expected *expected, uint32_t serv
 			    expected->finding->problem != PROBLEM_STALE_DATA && is_of_finding(expected, service);
 
 	for (uint32_t i = 0; i < sequence->event_count; i++)
-		if (sequence->events[i].kind == OUTAGE_SERVICE_FAILS)
+		if (sequence->events[i].kind == OUTAGE_SERVICE_FAILS || sequence->events[i].kind == OUTAGE_DISCONNECT)
 			max_ns += (uint64_t)outcome->services.services[sequence->events[i].service].monitor_ms *
 					  1000000 +
 				  SEQUENCE_MONITOR_SLACK_S * SECOND_NS;

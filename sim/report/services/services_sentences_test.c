@@ -270,6 +270,24 @@ static void a_resource_that_starts_only_after_a_failure_is_named(void **unused)
 	expect(&sample, false, "CAN STAY DOWN");
 }
 
+static void a_group_moves_or_stays_when_a_clone_fails_on_its_node(void **unused)
+{
+	struct sample sample = {FAILS(A, WEB), .placements = {{IP, A, S(10), END, false},
+							      {WEB, A, S(10), S(60), false},
+							      {WEB, B, S(10), END, false}}};
+
+	(void)unused;
+	expect(&sample, true, "web fails 3 times on its node does not move -");
+	sample.placements[0].until_ns = S(70);
+	sample.placements[3] = (struct outcome_placement){IP, B, S(70), END, false};
+	sample.downtimes[0] = (struct outcome_downtime){IP, S(70), S(71), false};
+	expect(&sample, true, "web fails 3 times on its node down 1 s, then on b");
+	sample.events[0] = (struct outage_event){OUTAGE_DISCONNECT, A, WEB, 0, 0};
+	expect(&sample, true, "web loses connectivity on its node down 1 s, then on b");
+	sample.events[0].node = B;
+	expect(&sample, false, "on its node");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -286,6 +304,7 @@ int main(void)
 		cmocka_unit_test(a_resource_that_moves_and_returns_did_not_restart_in_place),
 		cmocka_unit_test(a_failure_timeout_may_still_bring_recovery),
 		cmocka_unit_test(a_resource_that_starts_only_after_a_failure_is_named),
+		cmocka_unit_test(a_group_moves_or_stays_when_a_clone_fails_on_its_node),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -155,7 +155,7 @@ static const char *why_pinned(struct outage_analysis *analysis, const struct out
 	uint32_t lost = event->kind == OUTAGE_ONE_BACK ? all & ~(1u << event->node) : hit_nodes(analysis, finding);
 	const char *dependency = NULL;
 
-	lost |= fenced_nodes(analysis, finding);
+	lost |= fenced_nodes(analysis, finding) | (outage_hits_instance(event) ? 1u << event->node : 0);
 	for (uint32_t i = 0; i < outcome->services.count && lost != 0; i++) {
 		const struct cib_service *service = &outcome->services.services[i];
 
@@ -214,7 +214,7 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 						       on_fail,
 						       line ? analysis_format(analysis, " (line %u)", line) : ""),
 				       "crm_resource --cleanup");
-	if (reaches_threshold(analysis->outcome, event))
+	if (!outage_hits_instance(event) && reaches_threshold(analysis->outcome, event))
 		return manual_recovery(
 			analysis_format(
 				analysis,

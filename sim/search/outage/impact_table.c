@@ -3,6 +3,8 @@
 
 #include "sim/search/outage/outage_analysis.h"
 
+#define TIMES_MAX 64u
+
 /* ---- which row an event belongs to ---- */
 
 /* With two nodes, every split is the same. */
@@ -44,7 +46,14 @@ static bool impact_classify(const struct outage_analysis *analysis, const struct
 	*failure = (struct outage_failure){.before = OUTAGE_NO_EVENT,
 					   .kind = kind_of(analysis, now),
 					   .recovery = OUTAGE_NO_EVENT,
-					   .node = OUTAGE_NONE};
+					   .node = OUTAGE_NONE,
+					   .clone = OUTAGE_NONE};
+	if (outage_hits_instance(now)) {
+		failure->clone = now->service;
+		failure->times = now->times;
+		return !analysis->groups[group].everywhere &&
+		       analysis_group_nodes(analysis, run, group, run->event_ns[event] - 1) >> now->node & 1;
+	}
 	switch (now->kind) {
 	case OUTAGE_RETURN:
 	case OUTAGE_HEAL:
@@ -223,6 +232,7 @@ static void impact_add(const struct outage_analysis *analysis, const struct outc
 		outage_group_has_dlm(analysis, selected) &&
 		(sequence->events[event].kind == OUTAGE_EVEN_SPLIT ||
 		 sequence->events[event].kind == OUTAGE_ISOLATE || loses_node(run, cell->from, from_ns, until_ns));
+	cell->may_move |= outage_hits_instance(&sequence->events[event]);
 	cell->leaves |= starts_elsewhere(analysis, group, run, from_ns, until_ns);
 	cell->adds_up |= downtime.down == 0 && downtime.outages > 1;
 	cell->already_down += is_recovery && downtime.was_down;
@@ -252,15 +262,17 @@ static void impact_add(const struct outage_analysis *analysis, const struct outc
 uint32_t impact_row_key(const struct outage_failure *failure)
 {
 	static const uint32_t places[OUTAGE_KIND_COUNT] = {
-		[OUTAGE_CRASH] = 0,       [OUTAGE_ISOLATE] = 1,  [OUTAGE_EVEN_SPLIT] = 2,
-		[OUTAGE_BRIEF_SPLIT] = 3, [OUTAGE_ONE_BACK] = 4, [OUTAGE_SERVICE_FAILS] = 5,
+		[OUTAGE_CRASH] = 0,    [OUTAGE_ISOLATE] = 1,       [OUTAGE_EVEN_SPLIT] = 2, [OUTAGE_BRIEF_SPLIT] = 3,
+		[OUTAGE_ONE_BACK] = 4, [OUTAGE_SERVICE_FAILS] = 5, [OUTAGE_DISCONNECT] = 6,
 	};
 	uint32_t place = failure->before == OUTAGE_NO_EVENT ? 0 : failure->before;
-	uint32_t detail = failure->kind == OUTAGE_ONE_BACK        ? failure->node
-			  : failure->kind == OUTAGE_SERVICE_FAILS ? failure->times % 64
+	uint32_t detail = failure->clone != OUTAGE_NONE           ? TIMES_MAX + failure->clone
+			  : failure->kind == OUTAGE_ONE_BACK      ? failure->node
+			  : failure->kind == OUTAGE_SERVICE_FAILS ? failure->times % TIMES_MAX
 								  : !failure->own_node;
 
-	return ((place * 8 + places[failure->kind]) * 64 + detail) * 2 + (failure->recovery != OUTAGE_NO_EVENT);
+	return ((place * 8 + places[failure->kind]) * (TIMES_MAX + CIB_RESOURCES_MAX) + detail) * 2 +
+	       (failure->recovery != OUTAGE_NO_EVENT);
 }
 
 /* Finds the row of a failure, inserting it if necessary. */

@@ -24,6 +24,7 @@ struct outage_failure {
 	bool own_node;             /* the failure hits the node that runs the group */
 	uint32_t node;             /* for OUTAGE_ONE_BACK; else OUTAGE_NONE */
 	uint32_t times;            /* for OUTAGE_SERVICE_FAILS */
+	uint32_t clone;            /* the service, if the failure hits one of its instances; else OUTAGE_NONE */
 };
 
 struct duration_range { /* over several runs */
@@ -45,6 +46,7 @@ struct impact_cell {
 	struct duration_range overlap;
 	uint32_t lasting_overlaps; /* runs in which the overlap persisted until the next event */
 	uint32_t from, to;         /* nodes that ran the group before the failure, and afterwards */
+	bool may_move;             /* the failure hits a clone on its node, so the question is whether it leaves */
 	bool leaves;               /* in some run it started on another node, if only for a while */
 };
 

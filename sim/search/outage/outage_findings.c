@@ -214,10 +214,9 @@ static uint32_t isolated_nodes(const struct outage_analysis *analysis, const str
 static bool check_clone_restart(const struct outage_analysis *analysis, const struct problem_check *check)
 {
 	const struct outcome_run *run = check->run;
-	enum outage_kind kind = check->sequence->events[check->event].kind;
 	uint32_t cut = isolated_nodes(analysis, check);
 
-	if (kind == OUTAGE_SERVICE_FAILS || kind == OUTAGE_STOP_FAILS)
+	if (check->sequence->events[check->event].service != OUTAGE_NONE)
 		return false;
 	for (uint32_t i = 0; i < run->placement_count; i++)
 		for (uint32_t j = 0; j < run->placement_count; j++) {

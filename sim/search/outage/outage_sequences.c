@@ -5,6 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/cib/cib_values.h"
 #include "sim/search/outage/outcome.h"
 #include "sim/base/yaml_text.h"
 
@@ -13,6 +14,7 @@
 #define MONITOR_MAX_S 3600u
 #define FENCE_LOOP_S 240u /* a split that is long enough for several rounds of fencing and rebooting */
 #define GROUPS_MAX 6u     /* groups in which a service is made to fail; more add time but little information */
+#define CLONES_MAX 3u     /* clones of which an instance is made to fail */
 #define STOPS_MAX 12u     /* additional services whose stop is made to fail */
 
 struct sequence_generator {
@@ -67,15 +69,17 @@ static void write_partition(struct sequence_writer *writer, uint32_t partition)
 	write_step(writer, "partition: %s", text);
 }
 
-/* The service's node is not known in advance, so the command runs on all nodes; it has no effect on the others. */
-static void write_failure(struct sequence_writer *writer, uint32_t service, const char *action, uint32_t times)
+/* A service's node is not known in advance, so the command runs on all nodes; it has no effect on the others. */
+static void write_failure(struct sequence_writer *writer, const struct outage_event *event, const char *action,
+			  uint32_t times)
 {
-	const struct cib_service *config = &writer->generator->outcome->services.services[service];
+	const struct cib_service *config = &writer->generator->outcome->services.services[event->service];
 
 	for (uint32_t node = 0; node < writer->generator->outcome->node_count; node++)
-		write_step(writer, "run: {node: %u, command: [votesim-agent, fail, \"%s\", %s, \"%u\"%s]}",
-			   id_of(writer, node), config->id, action, times,
-			   config->kind == CIB_PROMOTABLE ? ", primary" : "");
+		if (event->node == OUTAGE_NONE || event->node == node)
+			write_step(writer, "run: {node: %u, command: [votesim-agent, fail, \"%s\", %s, \"%u\"%s]}",
+				   id_of(writer, node), config->id, action, times,
+				   config->kind == CIB_PROMOTABLE ? ", primary" : "");
 }
 
 /* With --fencing-network same, a partition also makes the fencing devices unreachable. */
@@ -131,7 +135,7 @@ static uint32_t wait_after_s(const struct sequence_generator *generator, const s
 	if ((kind == OUTAGE_ISOLATE || kind == OUTAGE_EVEN_SPLIT) && can_loop(generator->outcome))
 		wait_s = FENCE_LOOP_S;
 	return wait_s + generator->outcome->extra_wait_s + device_delay_s(generator->plan->cluster) +
-	       (kind == OUTAGE_SERVICE_FAILS ? detection_delay_s(generator->outcome, event) : 0);
+	       (event->service != OUTAGE_NONE ? detection_delay_s(generator->outcome, event) : 0);
 }
 
 static void write_event(struct sequence_writer *writer, const struct outage_event *event)
@@ -159,11 +163,15 @@ static void write_event(struct sequence_writer *writer, const struct outage_even
 		write_step(writer, "crash: all");
 		break;
 	case OUTAGE_SERVICE_FAILS:
-		write_failure(writer, event->service, event->times ? "monitor" : "check",
+		write_failure(writer, event, event->times ? "monitor" : "check",
 			      event->times ? event->times : UNTIL_REBOOT);
 		break;
+	case OUTAGE_DISCONNECT:
+		write_step(writer, "run: {node: %u, command: [votesim-agent, disconnect]}",
+			   id_of(writer, event->node));
+		break;
 	case OUTAGE_STOP_FAILS:
-		write_failure(writer, event->service, "stop", UNTIL_REBOOT);
+		write_failure(writer, event, "stop", UNTIL_REBOOT);
 		break;
 	case OUTAGE_FENCING_SILENT:
 		write_step(writer,
@@ -444,6 +452,67 @@ static void add_services(struct sequence_generator *generator)
 		add_other_stops(generator);
 }
 
+static bool tests_connectivity(const struct cib_service *service)
+{
+	static const char *const agents[] = {"ocf:pacemaker:ping", "ocf:pacemaker:pingd", "ocf:heartbeat:pingd",
+					     "ocf:heartbeat:ethmonitor", NULL};
+
+	return text_is_in(service->agent, agents);
+}
+
+/* The stub agent does not fail for a low score. */
+static bool has_failure_score(const struct cib *cib, const struct cib_service *service)
+{
+	return cib_pair(cib, cib_by_id(cib->root, service->id), "instance_attributes", "failure_score") != NULL;
+}
+
+/* The last monitored member stands for its clone. One test of connectivity stands for all, and comes first. */
+static bool is_made_to_fail(const struct outcome *outcome, uint32_t index, bool of_connectivity)
+{
+	const struct cib_service *service = &outcome->services.services[index];
+
+	if (service->kind != CIB_CLONE || service->monitor_ms == 0 || tests_connectivity(service) != of_connectivity)
+		return false;
+	for (uint32_t i = index + 1; i < outcome->services.count; i++) {
+		const struct cib_service *later = &outcome->services.services[i];
+
+		if (later->kind == CIB_CLONE && later->monitor_ms != 0 &&
+		    tests_connectivity(later) == of_connectivity &&
+		    (of_connectivity || later->colocation == service->colocation))
+			return false;
+	}
+	return !of_connectivity || !has_failure_score(&outcome->cib, service);
+}
+
+static void add_instance_failures(struct sequence_generator *generator, uint32_t service, bool of_connectivity)
+{
+	const struct outcome *outcome = generator->outcome;
+
+	for (uint32_t node = 0; node < outcome->node_count; node++) {
+		const struct outage_event event = {of_connectivity ? OUTAGE_DISCONNECT : OUTAGE_SERVICE_FAILS, node,
+						   service, of_connectivity ? 0 : 3, 0};
+
+		add(generator, &event, 1, OUTAGE_NONE, "%s-%s-on-%s", outcome->services.services[service].id,
+		    of_connectivity ? "disconnected" : "fails-3-times", outcome->nodes[node]);
+	}
+}
+
+/* These sequences show whether the other services leave the node, so there must be some. */
+static void add_clones(struct sequence_generator *generator)
+{
+	const struct outcome *outcome = generator->outcome;
+	uint32_t clones = 0, added = 0;
+
+	for (uint32_t i = 0; i < outcome->services.count; i++)
+		clones += outcome->services.services[i].kind == CIB_CLONE;
+	for (uint32_t pass = 0; pass < 2 && clones < outcome->services.count; pass++)
+		for (uint32_t i = 0; i < outcome->services.count && added < CLONES_MAX; i++)
+			if (is_made_to_fail(outcome, i, pass == 0)) {
+				add_instance_failures(generator, i, pass == 0);
+				added++;
+			}
+}
+
 /* A second failure while the first persists. */
 static void add_pairs(struct sequence_generator *generator, const uint32_t *cuts, const uint32_t *crashes)
 {
@@ -475,6 +544,8 @@ const struct sequence_script *sequences_generate(struct outcome *outcome, const 
 	add_network(&generator, cuts);
 	add_crashes(&generator, crashes);
 	add_services(&generator);
+	if (!outcome->is_brief)
+		add_clones(&generator);
 	if (plan->events > 1 && !outcome->is_brief)
 		add_pairs(&generator, cuts, crashes);
 	return generator.scripts;

@@ -156,6 +156,7 @@ static const struct {
 	[OUTAGE_BRIEF_SPLIT] = {"short-split", "the network splits briefly", NULL},
 	[OUTAGE_ONE_BACK] = {"power-loss", "power outage, only %s boots", NULL},
 	[OUTAGE_SERVICE_FAILS] = {"service-fails", "one of its resources fails", NULL},
+	[OUTAGE_DISCONNECT] = {"disconnect", "its node loses connectivity", NULL},
 };
 
 const char *impact_row_id(struct outage_analysis *analysis, const struct outage_failure *failure)
@@ -169,15 +170,29 @@ const char *impact_row_id(struct outage_analysis *analysis, const struct outage_
 
 	if (failure->node != OUTAGE_NONE)
 		id = analysis_format(analysis, "%s-%s-back", id, analysis->outcome->nodes[failure->node]);
+	if (failure->clone != OUTAGE_NONE)
+		id = analysis_format(analysis, "%s-%s", id, analysis->outcome->services.services[failure->clone].id);
 	if (failure->times > 1)
 		id = analysis_format(analysis, "%s-%u-times", id, failure->times);
 	return failure->recovery == OUTAGE_NO_EVENT ? id : analysis_format(analysis, "%s-ends", id);
+}
+
+/* "haproxy fails 3 times on alfa" */
+static const char *describe_instance_failure(struct outage_analysis *analysis, enum outage_kind kind,
+					     uint32_t service, uint32_t times, const char *node)
+{
+	const char *id = analysis->outcome->services.services[service].id;
+
+	return kind == OUTAGE_DISCONNECT ? analysis_format(analysis, "%s loses connectivity on %s", id, node)
+					 : analysis_format(analysis, "%s fails %u times on %s", id, times, node);
 }
 
 static const char *failure_label(struct outage_analysis *analysis, const struct outage_failure *failure)
 {
 	bool pair = analysis->outcome->node_count == 2;
 
+	if (failure->clone != OUTAGE_NONE)
+		return describe_instance_failure(analysis, failure->kind, failure->clone, failure->times, "its node");
 	switch (failure->kind) {
 	case OUTAGE_CRASH:
 		return failure->own_node ? "its node crashes"
@@ -220,6 +235,11 @@ bool impact_is_bad(const struct impact_cell *cell)
 	       cell->without_failover || cell->fence_loops;
 }
 
+bool impact_does_not_move(const struct impact_cell *cell)
+{
+	return cell->may_move && !cell->leaves && !impact_is_bad(cell);
+}
+
 /* " in 1 of 3 runs"; "" if it happened in all. */
 static const char *in_some_runs(struct outage_analysis *analysis, uint32_t count, uint32_t of)
 {
@@ -258,6 +278,8 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 				       cell->already_down == cell->runs && !cell->adds_up ? "back after" : "down",
 				       describe_seconds(analysis, cell->downtime.min_ns, cell->downtime.max_ns),
 				       cell->adds_up ? " in total" : "");
+	if (impact_does_not_move(cell))
+		return append_name(analysis, text, "does not move");
 	if (*text == '\0')
 		return cell->awaits_fencing ? "blocked until fencing succeeds" : "unaffected";
 	if (cell->downtime.count && cell->to != cell->from && (cell->to & (cell->to - 1)) == 0 && cell->to)
@@ -274,6 +296,8 @@ const char *describe_outage_event(struct outage_analysis *analysis, const struct
 				      ? analysis->outcome->services.services[event->service].id
 				      : "";
 
+	if (outage_hits_instance(event))
+		return describe_instance_failure(analysis, event->kind, event->service, event->times, node);
 	switch (event->kind) {
 	case OUTAGE_CRASH:
 		return analysis_format(analysis, "%s crashes", node);

@@ -23,6 +23,8 @@ const char *describe_failure(struct outage_analysis *analysis, const struct outa
 /* "down 9 s, then on bravo" */
 const char *describe_impact(struct outage_analysis *analysis, const struct impact_cell *cell);
 bool impact_is_bad(const struct impact_cell *cell);
+/* Whether the group stays on a node on which a clone has failed or lost connectivity. */
+bool impact_does_not_move(const struct impact_cell *cell);
 
 /* "alfa crashes" */
 const char *describe_outage_event(struct outage_analysis *analysis, const struct outage_event *event);

@@ -20,16 +20,17 @@
 /* ---- fault sequences ---- */
 
 enum outage_kind {
-	OUTAGE_CRASH,          /* node */
-	OUTAGE_RETURN,         /* node: it is started again */
-	OUTAGE_ISOLATE,        /* node: it is isolated from all others */
-	OUTAGE_EVEN_SPLIT,     /* partition: these nodes are separated from the others */
-	OUTAGE_BRIEF_SPLIT,    /* partition: the same, for OUTAGE_BRIEF_SPLIT_S */
-	OUTAGE_HEAL,           /* the network heals */
-	OUTAGE_POWER_LOSS,     /* all nodes crash */
-	OUTAGE_ONE_BACK,       /* node: the only one that starts after that */
-	OUTAGE_SERVICE_FAILS,  /* service dies on its node, `times` times; 0: it hangs */
-	OUTAGE_STOP_FAILS,     /* service: from now on its stop operation fails */
+	OUTAGE_CRASH,         /* node */
+	OUTAGE_RETURN,        /* node: it is started again */
+	OUTAGE_ISOLATE,       /* node: it is isolated from all others */
+	OUTAGE_EVEN_SPLIT,    /* partition: these nodes are separated from the others */
+	OUTAGE_BRIEF_SPLIT,   /* partition: the same, for OUTAGE_BRIEF_SPLIT_S */
+	OUTAGE_HEAL,          /* the network heals */
+	OUTAGE_POWER_LOSS,    /* all nodes crash */
+	OUTAGE_ONE_BACK,      /* node: the only one that starts after that */
+	OUTAGE_SERVICE_FAILS, /* service dies on its node, `times` times; 0: it hangs. For a clone, node says where */
+	OUTAGE_DISCONNECT,    /* service, a clone of ping or ethmonitor, finds no connectivity on node */
+	OUTAGE_STOP_FAILS,    /* service: from now on its stop operation fails */
 	OUTAGE_FENCING_SILENT, /* from now on no fencing device answers */
 	OUTAGE_KIND_COUNT
 };
@@ -41,6 +42,12 @@ struct outage_event {
 	uint32_t times;
 	uint32_t partition; /* bit 1u << node */
 };
+
+/* Whether the event hits one instance of a clone. */
+static inline bool outage_hits_instance(const struct outage_event *event)
+{
+	return event->node != OUTAGE_NONE && event->service != OUTAGE_NONE;
+}
 
 /* ---- results ---- */
 
