@@ -606,7 +606,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	for (uint32_t i = 0; i < timeline->node_count; i++)
 		timeline->cluster_size += timeline->nodes[i].nodeid != 0;
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
-	find_timeouts(timeline); /* and again below, without the duplicates */
+	find_timeouts(timeline);
 	if (timeline->has_uptimes && timeline->count)
 		align_uptimes(timeline);
 	else
@@ -614,7 +614,6 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
 	drop_duplicates(timeline);
 	identify_fenced_hosts(timeline);
-	find_timeouts(timeline);
 }
 
 /* ---- words ---- */

@@ -1,0 +1,69 @@
+/* A ring without some nodes, as the node that logged it saw that. Shared by the departure*.c files only. */
+#ifndef SIM_RECORD_DIAGNOSE_DEPARTURE_H
+#define SIM_RECORD_DIAGNOSE_DEPARTURE_H
+
+#include "sim/record/diagnose/incident.h"
+
+#define STOP_MS (30 * SECOND_MS)  /* from the start of a clean stop to the ring without the node */
+#define RESET_MS (2 * MINUTE_MS)  /* from the decision to reset a node until it is gone */
+#define FENCE_MS (10 * MINUTE_MS) /* from the ring until fencing has ended */
+#define SLACK_MS (2 * SECOND_MS)
+#define KINDS_START (KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT))
+
+struct departure {
+	struct diagnosis *diagnosis;
+	const struct log_timeline *timeline;
+	struct log_event *ring;
+	struct log_event *token; /* the first message that the token is missing; NULL: there is none */
+	int64_t begin_ms;        /* when the trouble began */
+	struct ids stayed;       /* with the node that logged the ring */
+	bool is_clean;           /* those that left said so */
+};
+
+static inline struct log_event *first_of(const struct departure *departure, uint64_t kinds,
+					 const struct log_node *node, int64_t from_ms, int64_t to_ms)
+{
+	return timeline_first(departure->timeline, (struct event_query){kinds, node, from_ms, to_ms});
+}
+
+static inline const char *label(const struct departure *departure, const struct log_node *node)
+{
+	return timeline_label(departure->timeline, node);
+}
+
+/* If the observer's id is not known, that of a node which stayed with it stands for its side. */
+static inline uint32_t own_side_id(const struct departure *departure)
+{
+	uint32_t nodeid = departure->ring->node->nodeid;
+
+	return nodeid || !departure->stayed.count ? nodeid : departure->stayed.list[0];
+}
+
+/* ---- departure_causes.c ---- */
+
+struct log_event *find_start(const struct departure *departure, const struct log_node *node, int64_t to_ms);
+struct log_event *find_sign_of_life(const struct departure *departure, const struct log_node *node);
+/* Each concludes the incident; those that return false have not. back: the ring with the node again, or NULL. */
+bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node);
+void explain_departure(const struct departure *departure, struct incident *incident, struct log_node *node,
+		       const struct log_event *back, bool was_fenced);
+void explain_by_network(const struct departure *departure, struct incident *incident, const struct log_node *node,
+			bool has_both_sides);
+bool explain_by_shared_network(const struct departure *departure, struct incident *incident,
+			       struct event_query rings);
+
+/* ---- departure_effects.c ---- */
+
+bool is_fence_of(const struct departure *departure, const struct log_event *fence, const struct log_node *node);
+enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
+			    int64_t from_ms);
+void note_quorum(const struct departure *departure, struct incident *incident);
+void note_absence(const struct departure *departure, struct incident *incident, const struct log_node *node,
+		  const struct log_event *back);
+void explain_absence(const struct departure *departure, const struct incident *incident, const struct log_node *node);
+void note_dead_link(const struct departure *departure, struct incident *incident, const struct log_node *node);
+void add_peer_fencing(const struct departure *departure, struct incident *incident, struct log_node *peer);
+void add_outcome(const struct departure *departure, struct incident *incident, const struct log_node *node,
+		 enum fact_kind fencing);
+
+#endif

@@ -1,0 +1,224 @@
+/* What followed when a node left: fencing, the loss of quorum, and its return. */
+#include "sim/record/diagnose/departure.h"
+
+#define DEVICE_MS (2 * MINUTE_MS) /* a device that has not complained for so long may be connected again */
+#define LINK_EVENTS_MAX 64u       /* that are searched for an earlier failure */
+
+bool is_fence_of(const struct departure *departure, const struct log_event *fence, const struct log_node *node)
+{
+	const struct log_node *target =
+		fence->fact->name ? timeline_node_named(departure->timeline, fence->fact->name) : fence->node;
+
+	return target ? target == node
+		      : !node->name && node != departure->ring->node && departure->ring->fact->left.count == 1;
+}
+
+/* Returns the last thing known of its fencing, or FACT_NONE. */
+enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
+			    int64_t from_ms)
+{
+	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED),
+					  NULL, from_ms, departure->ring->ms + FENCE_MS};
+	const struct log_event *last = NULL;
+	bool was_decided_before = false; /* while the node was a member */
+
+	EACH_EVENT(departure->timeline, fence, query)
+	{
+		/* A fencing that has been decided continues, even if the node comes back. */
+		bool continues =
+			last && (last->fact->kind == FACT_FENCE_PLANNED ||
+				 (last->fact->kind == fence->fact->kind && fence->ms - last->ms <= SLACK_MS));
+
+		if (fence->ms - SLACK_MS > incident->end_ms && !continues)
+			break;
+		if (!is_fence_of(departure, fence, node))
+			continue;
+		node->name = node->name ? node->name : fence->fact->name;
+		fence->is_explained = true;
+		was_decided_before |= fence->ms < departure->ring->ms - SLACK_MS;
+		if (last && (last->fact->kind == FACT_FENCED || last->fact->kind == fence->fact->kind ||
+			     fence->fact->kind == FACT_FENCE_PLANNED))
+			continue;
+		last = fence;
+		incident_cite(incident, fence);
+	}
+	if (last)
+		incident_note(departure->diagnosis, &incident->effects,
+			      last->fact->kind == FACT_FENCED ? "%s was fenced."
+			      : last->fact->kind == FACT_FENCE_FAILED
+				      ? "Fencing %s failed, so its services could not start elsewhere."
+				      : "%s was to be fenced; the logs do not show the result.",
+			      label(departure, node));
+	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 &&
+	    departure->ring->fact->list.count == 1 && last->node != node && !incident->cost_quorum &&
+	    !was_decided_before)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "%s fenced its peer while alone, so two_node or a quorum device is probably on.",
+			      label(departure, last->node));
+	if (last && last->fact->kind == FACT_FENCE_FAILED)
+		incident->remedy = FENCING_REMEDY;
+	return last ? last->fact->kind : FACT_NONE;
+}
+
+void note_quorum(const struct departure *departure, struct incident *incident)
+{
+	const struct event_query query = {KIND(FACT_QUORATE), NULL, departure->ring->ms - SECOND_MS,
+					  departure->ring->ms + 30 * SECOND_MS};
+	const struct log_node *observer = departure->ring->node;
+	struct ids lost = {0};
+
+	incident->remaining = departure->ring->fact->list.count;
+	EACH_EVENT(departure->timeline, change, query)
+	{
+		if (change->fact->number || change->ms > incident->end_ms)
+			continue;
+		if (!lost.count)
+			incident_cite(incident, change);
+		if (!change->node->nodeid && (change->node == observer || change->node->name))
+			incident_note(departure->diagnosis, &incident->effects, "%s lost quorum.",
+				      change->node->name ? change->node->name : "This node");
+		if (!change->node->nodeid) {
+			incident->cost_quorum |= change->node == observer && own_side_id(departure) &&
+						 !ids_have(&incident->nodes, own_side_id(departure));
+			continue;
+		}
+		ids_add(departure->timeline->record, &lost, change->node->nodeid);
+		incident->cost_quorum |= !ids_have(&incident->nodes, change->node->nodeid);
+	}
+	if (lost.count)
+		incident_note(departure->diagnosis, &incident->effects, "%s lost quorum.",
+			      timeline_labels(departure->timeline, &lost));
+}
+
+/* Of two equal sides that both kept running, neither is the one that left. */
+static bool is_even_split(const struct departure *departure, const struct incident *incident)
+{
+	return 2 * departure->ring->fact->left.count == departure->timeline->cluster_size &&
+	       (incident->cause == CAUSE_FENCE_RACE ||
+		(incident->cause == CAUSE_NETWORK && incident->confidence != CONFIDENCE_GUESS));
+}
+
+static void note_separation(const struct departure *departure, struct incident *incident,
+			    const struct log_event *back)
+{
+	if (!back)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "The two sides are still apart when the logs end.");
+	else if (back == departure->ring || departure->timeline->lacks_times)
+		incident_note(departure->diagnosis, &incident->effects, "The two sides formed one ring again.");
+	else
+		incident_note(departure->diagnosis, &incident->effects,
+			      "The two sides formed one ring again %s later.",
+			      timeline_duration(departure->timeline, back->ms - departure->ring->ms));
+}
+
+void note_absence(const struct departure *departure, struct incident *incident, const struct log_node *node,
+		  const struct log_event *back)
+{
+	const struct log_timeline *timeline = departure->timeline;
+	bool is_one = incident->nodes.count < 2;
+	const char *who = is_one ? label(departure, node) : timeline_labels(timeline, &incident->nodes);
+
+	if (is_even_split(departure, incident))
+		note_separation(departure, incident, back);
+	else if (back == departure->ring)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "%s dropped out of the membership, and rejoined.", who);
+	else if (!back)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "%s left the membership, and %s not back when the logs end.", who,
+			      is_one ? "is" : "are");
+	else if (timeline->lacks_times)
+		incident_note(departure->diagnosis, &incident->effects, "%s left the membership, and rejoined later.",
+			      who);
+	else
+		incident_note(departure->diagnosis, &incident->effects,
+			      "%s left the membership, and rejoined %s later.", who,
+			      timeline_duration(timeline, back->ms - departure->ring->ms));
+}
+
+/* What the other logs say about the same absence is no incident of its own. */
+void explain_absence(const struct departure *departure, const struct incident *incident, const struct log_node *node)
+{
+	const struct log_timeline *timeline = departure->timeline;
+	int64_t end_ms = incident->end_ms == NO_TIME ? NO_TIME : incident->end_ms + SLACK_MS;
+	const struct event_query links = {KINDS_LINK, NULL, departure->begin_ms - SLACK_MS,
+					  end_ms == NO_TIME ? end_ms : end_ms + timeline->token_ms};
+
+	timeline_explain(timeline, (struct event_query){KINDS_TOKEN | KIND(FACT_RETRANSMIT), NULL,
+							departure->begin_ms, departure->ring->ms + SECOND_MS});
+	timeline_explain(timeline, (struct event_query){KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_PROCESS_PAUSE),
+							node, departure->begin_ms, end_ms});
+	EACH_EVENT(timeline, link, links)
+	link->is_explained |= link->node == node || ids_have(&incident->nodes, link->node->nodeid) ||
+			      ids_have(&incident->nodes, link->fact->nodeid);
+}
+
+/* A link to the node that had failed long before, so that the cluster had less redundancy than it seemed. */
+void note_dead_link(const struct departure *departure, struct incident *incident, const struct log_node *node)
+{
+	const struct log_timeline *timeline = departure->timeline;
+	struct event_query query = {KINDS_LINK | KINDS_START, departure->ring->node, -NO_TIME, departure->ring->ms};
+	struct log_event *event;
+	uint32_t seen = 0; /* a bit for each link whose last state before the trouble is known */
+
+	for (uint32_t i = 0; i < LINK_EVENTS_MAX && (event = timeline_last(timeline, query)); i++) {
+		uint32_t link = 1u << (event->fact->number & 31);
+
+		if (KIND(event->fact->kind) & KINDS_START)
+			return;
+		query.to_ms = event->ms - 1;
+		if (event->fact->nodeid != node->nodeid || seen & link)
+			continue;
+		if (event->fact->kind == FACT_LINK_DOWN && seen && event->ms < departure->begin_ms - MINUTE_MS) {
+			incident_cite(incident, event);
+			incident_note(departure->diagnosis, &incident->effects,
+				      "Link %u to it had already been down for %s, so it could not take over.",
+				      event->fact->number,
+				      timeline_duration(timeline, departure->begin_ms - event->ms));
+			return;
+		}
+		seen |= link;
+	}
+}
+
+static const char *fencing_outcome(const struct departure *departure, enum fact_kind fencing, const char *who)
+{
+	if (fencing == FACT_FENCED)
+		return diagnosis_text(departure->diagnosis, "then %s was fenced", who);
+	if (fencing == FACT_FENCE_FAILED)
+		return diagnosis_text(departure->diagnosis, "fencing %s failed, so its resources did not move", who);
+	return NULL;
+}
+
+/* Of two nodes, either can be fenced, whichever had the fault. */
+void add_peer_fencing(const struct departure *departure, struct incident *incident, struct log_node *peer)
+{
+	enum fact_kind fencing;
+	const char *outcome;
+
+	if (departure->timeline->cluster_size != 2 || !is_even_split(departure, incident))
+		return;
+	fencing = note_fencing(departure, incident, peer, departure->begin_ms);
+	outcome = fencing_outcome(departure, fencing, label(departure, peer));
+	if (outcome && incident->cause != CAUSE_FENCE_RACE)
+		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
+}
+
+/* What the administrator has noticed belongs into the summary. */
+void add_outcome(const struct departure *departure, struct incident *incident, const struct log_node *node,
+		 enum fact_kind fencing)
+{
+	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - DEVICE_MS,
+					   departure->ring->ms + STOP_MS};
+	const struct log_event *lost = timeline_last(departure->timeline, device);
+	const char *outcome = fencing_outcome(departure, fencing,
+					      is_even_split(departure, incident) ? label(departure, node) : "it");
+
+	if (!outcome && incident->cost_quorum)
+		outcome = lost && !lost->is_explained ? "without the quorum device's vote, the rest lost quorum"
+			  : is_even_split(departure, incident) ? "half of the nodes had too few votes for quorum"
+							       : "the rest had too few votes for quorum";
+	if (outcome)
+		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
+}
