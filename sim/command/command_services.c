@@ -302,7 +302,7 @@ static int status_of(const struct services_output *output)
 		fputs("votesim: no run was completed, so there are no results\n", stderr);
 		return EXIT_USAGE;
 	}
-	return analysis_count_fixable(analysis) ? EXIT_FAILED : EXIT_HELD;
+	return analysis_count_fixable(analysis) || analysis_nothing_runs(analysis) ? EXIT_FAILED : EXIT_HELD;
 }
 
 static int write_outputs(const struct services_command *command, struct services_output *output)

@@ -322,6 +322,14 @@ def test_a_slow_failover_is_not_a_resource_that_stays_down(tools, totem, propert
     assert int(end) - int(begin) > 90 and "finding" not in output, output
 
 
+@in_full
+def test_a_cluster_that_runs_nothing_does_not_pass(program, tmp_path):
+    (tmp_path / "corosync.conf").write_text(conf(TWO_NODE))
+    (tmp_path / "cib.xml").write_text(cib({**UNFENCED, "symmetric-cluster": "false"}))
+    done = explore(program, tmp_path, "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1")
+    assert done.returncode == 1 and "NOT RUNNING: all resources" in done.stdout and "Findings" not in done.stdout, done.stdout
+
+
 def with_clone(provider, agent, constraint, meta=None, **parameters):
     """vip, which prefers north, and the clone of one resource, probe."""
     clone = (f'<clone id="probes"><primitive id="probe" class="ocf" provider="{provider}" type="{agent}">'

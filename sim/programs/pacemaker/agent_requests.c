@@ -12,8 +12,7 @@
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/machine/node/node_name.h"
 
-#define FENCING_DELAY_NS 2000000000ull /* from a fence request until it takes effect */
-#define SBD_LOOP_NS 1000000000ull      /* sbd reads its slot on the disk this often */
+#define SBD_LOOP_NS 1000000000ull /* sbd reads its slot on the disk this often */
 #define FIELDS_MAX 8u
 #define NO_NODE UINT32_MAX
 

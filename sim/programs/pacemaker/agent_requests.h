@@ -12,6 +12,8 @@
 #include "sim/scenario/scenario.h"
 #include "sim/world/outside.h"
 
+#define FENCING_DELAY_NS 2000000000ull /* from a fence request until it takes effect */
+
 struct requests;
 
 struct requests_plan {

@@ -136,7 +136,7 @@ static void a_reset_after_a_crash_is_not_blamed_on_the_network(void **unused)
 					       {C, S(70), S(90), true, NONE, false}}};
 
 	(void)unused;
-	expect(&sample, true, "sbd resets b and c, and nothing runs until a is restarted");
+	expect(&sample, true, "sbd resets b and c, and nothing runs until that node is restarted");
 }
 
 static void three_nodes_that_are_fenced_once_are_no_loop(void **unused)
@@ -278,6 +278,9 @@ static void a_group_moves_or_stays_when_a_clone_fails_on_its_node(void **unused)
 
 	(void)unused;
 	expect(&sample, true, "web fails 3 times on its node does not move -");
+	sample.events[0].kind = OUTAGE_DISCONNECT;
+	expect(&sample, true, "Does not leave a node that loses connectivity: ip.");
+	sample.events[0].kind = OUTAGE_SERVICE_FAILS;
 	sample.placements[0].until_ns = S(70);
 	sample.placements[3] = (struct outcome_placement){IP, B, S(70), END, false};
 	sample.downtimes[0] = (struct outcome_downtime){IP, S(70), S(71), false};

@@ -235,6 +235,21 @@ static void add_crash(struct summary_lines *lines)
 					 describe_seconds(analysis, downtime.min_ns, downtime.max_ns)));
 }
 
+static void add_connectivity(struct summary_lines *lines)
+{
+	struct outage_analysis *analysis = lines->analysis;
+	const char *names = "";
+
+	for (uint32_t row = 0; row < analysis->failure_count; row++)
+		for (uint32_t group = 0; group < analysis->group_count; group++)
+			if (analysis->failures[row].kind == OUTAGE_DISCONNECT &&
+			    impact_does_not_move(impact_at(analysis, row, group)))
+				names = append_name(analysis, names, analysis->groups[group].name);
+	if (*names)
+		add_line(lines, true,
+			 analysis_format(analysis, "Does not leave a node that loses connectivity: %s.", names));
+}
+
 /* Does this row's node restore everything that was running? If so, *span includes the time that it takes. */
 static bool brings_back(const struct outage_analysis *analysis, uint32_t row, struct duration_range *span)
 {
@@ -341,7 +356,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 18, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 19, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);
@@ -351,6 +366,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 	add_unsettled(&lines);
 	add_findings(&lines, !add_never_started(&lines));
 	add_crash(&lines);
+	add_connectivity(&lines);
 	add_power_loss(&lines);
 	*count = lines.count;
 	return lines.lines;

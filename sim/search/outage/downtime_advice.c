@@ -334,15 +334,16 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 			"the node is off, confirm it manually:",
 			confirm(analysis, hit));
 	if (awaits_fencing)
-		return manual_recovery(has_second_level(&analysis->outcome->cib)
-					       ? "Pacemaker waits until fencing confirms that the node is off, and "
-						 "here the devices of all fencing levels fail to respond. If you are "
-						 "sure that the node is off, confirm it manually:"
-					       : "Pacemaker waits until fencing confirms that the node is off. A "
-						 "device that loses power together with the node never does, so add "
-						 "an independently powered device as a second fencing level. If you "
-						 "are sure that the node is off, confirm it manually:",
-				       confirm(analysis, hit));
+		return manual_recovery(
+			has_second_level(&analysis->outcome->cib)
+				? "Pacemaker waits until fencing confirms that the node is off, and "
+				  "here the devices of all fencing levels fail to respond. If you are "
+				  "sure that the node is off, confirm it manually:"
+				: "Pacemaker waits until fencing confirms that the node is off. A second fencing "
+				  "level helps if its device does not fail for the same reason; an IPMI board, for "
+				  "example, loses power together with its node. If you are sure that the node is "
+				  "off, confirm it manually:",
+			confirm(analysis, hit));
 	return advise_placement(analysis, finding);
 }
 

@@ -145,6 +145,8 @@ static inline bool finding_is_fixable(const struct outage_finding *finding)
 	return !finding->unavoidable && finding->problem != PROBLEM_CLONE_RESTART;
 }
 uint32_t analysis_count_fixable(const struct outage_analysis *analysis);
+/* Whether no service ever ran, and not for lack of the remote nodes, which are not simulated. */
+bool analysis_nothing_runs(const struct outage_analysis *analysis);
 /* Runs that could not be executed; if there are any, *reason is that of the first. */
 uint32_t analysis_count_errors(const struct outage_analysis *analysis, const char **reason);
 /* The first run that the cluster itself kept from finishing, such as by a daemon's crash loop; NULL if none. */

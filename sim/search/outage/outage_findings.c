@@ -541,6 +541,14 @@ uint32_t analysis_count_fixable(const struct outage_analysis *analysis)
 	return count;
 }
 
+bool analysis_nothing_runs(const struct outage_analysis *analysis)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+
+	return analysis->group_count == 0 && analysis->idle.count != 0 && cib_find_note(cib, "remote-node") == NULL &&
+	       cib_find_note(cib, "guest-node") == NULL;
+}
+
 uint32_t analysis_count_errors(const struct outage_analysis *analysis, const char **reason)
 {
 	uint32_t count = 0;

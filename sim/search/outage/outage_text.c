@@ -5,6 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/cib/pacemaker_install.h"
+#include "sim/programs/pacemaker/agent_requests.h"
 
 #define SERVICES_NAMED 4u
 
@@ -248,6 +249,7 @@ static const char *in_some_runs(struct outage_analysis *analysis, uint32_t count
 
 const char *describe_impact(struct outage_analysis *analysis, const struct impact_cell *cell)
 {
+	bool comes_back = cell->already_down == cell->runs && !cell->adds_up;
 	const char *text = "";
 
 	if (cell->runs == 0)
@@ -275,7 +277,7 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 				       in_some_runs(analysis, cell->without_failover, cell->runs));
 	if (cell->downtime.count)
 		text = analysis_format(analysis, "%s%s%s %s%s", text, *text ? ", " : "",
-				       cell->already_down == cell->runs && !cell->adds_up ? "back after" : "down",
+				       comes_back ? "back after" : "down",
 				       describe_seconds(analysis, cell->downtime.min_ns, cell->downtime.max_ns),
 				       cell->adds_up ? " in total" : "");
 	if (impact_does_not_move(cell))
@@ -283,7 +285,8 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 	if (*text == '\0')
 		return cell->awaits_fencing ? "blocked until fencing succeeds" : "unaffected";
 	if (cell->downtime.count && cell->to != cell->from && (cell->to & (cell->to - 1)) == 0 && cell->to)
-		text = analysis_format(analysis, "%s, then on %s", text, describe_nodes(analysis, cell->to, "or"));
+		text = analysis_format(analysis, "%s%s on %s", text, comes_back ? "" : ", then",
+				       describe_nodes(analysis, cell->to, "or"));
 	return text;
 }
 
@@ -409,7 +412,9 @@ static const char *how_long(struct outage_analysis *analysis, const struct outag
 	if (finding->recovery == NULL)
 		return "indefinitely";
 	return analysis_format(analysis, "%s %s", finding->outlasts ? "even after" : "until",
-			       describe_outage_event(analysis, finding->recovery));
+			       finding->event == 0 && finding->recovery->kind == OUTAGE_RETURN
+				       ? "that node is restarted"
+				       : describe_outage_event(analysis, finding->recovery));
 }
 
 /* "bravo takes over disk with older data than alfa has" */
@@ -586,8 +591,14 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 		return analysis_format(
 			analysis,
 			"Pacemaker is real%s%s. Resources and fencing devices are replaced by stub "
-			"agents: none of your software was started, and no address, plug or password was checked.",
-			pacemaker_root() ? ", taken from " : "", pacemaker_root() ? pacemaker_root() : "");
+			"agents: none of your software was started, and no address, plug or password was checked.%s",
+			pacemaker_root() ? ", taken from " : "", pacemaker_root() ? pacemaker_root() : "",
+			outcome->fences
+				? analysis_format(analysis,
+						  " A stub fences in %s, after its delays; a real device can take "
+						  "much longer.",
+						  describe_seconds(analysis, FENCING_DELAY_NS, FENCING_DELAY_NS))
+				: "");
 	if (number == 2)
 		return "A failed resource is down until its monitor detects the failure, so actual downtime can "
 		       "differ by up to one monitor interval.";
