@@ -287,7 +287,7 @@ static bool is_race(const struct outcome *outcome, enum outage_kind kind)
 /* ---- the time budget ---- */
 
 #define BUDGET_MS 150000u /* CPU budget in quick mode */
-#define SEQUENCES_MIN 8u  /* always run: covers the node and network failures of two nodes */
+#define SEQUENCES_MIN 8u  /* always run: the common failures of two nodes */
 /* The same limits for a CIB with its temporary states; most of the budget goes to the runs without them. */
 #define BRIEF_BUDGET_MS 40000u
 #define BRIEF_SEQUENCES_MIN 3u
@@ -371,12 +371,20 @@ static void add_crashes(struct sequence_generator *generator, uint32_t *crashes)
 			ADD(generator, OUTAGE_NONE,
 			    ((struct outage_event[]){on_node(OUTAGE_CRASH, node), on_node(OUTAGE_RETURN, node)}),
 			    "crash-%s", outcome->nodes[node]);
-	if (generator->outcome->is_brief)
-		return;
-	for (uint32_t node = 0; node < outcome->node_count; node++)
+}
+
+static void add_power_losses(struct sequence_generator *generator, uint32_t first, uint32_t end)
+{
+	for (uint32_t node = first; node < end; node++)
 		ADD(generator, OUTAGE_NONE,
 		    ((struct outage_event[]){on_all(OUTAGE_POWER_LOSS, 0), on_node(OUTAGE_ONE_BACK, node)}),
-		    "power-loss-%s-back", outcome->nodes[node]);
+		    "power-loss-%s-back", generator->outcome->nodes[node]);
+}
+
+static void add_rare_node_failures(struct sequence_generator *generator)
+{
+	const struct outcome *outcome = generator->outcome;
+
 	/* With two nodes, isolating either one is the same split. */
 	for (uint32_t node = 0; node < (outcome->node_count == 2 ? 1 : outcome->node_count); node++)
 		ADD(generator, OUTAGE_NONE,
@@ -429,17 +437,17 @@ static void add_other_stops(struct sequence_generator *generator)
 	}
 }
 
-static void add_services(struct sequence_generator *generator)
+/* `first` and `end` count only the groups that have a service to fail. */
+static void add_services(struct sequence_generator *generator, uint32_t first, uint32_t end)
 {
 	const struct cib_services *services = &generator->outcome->services;
 
-	for (uint32_t group = 0, added = 0; group < services->colocation_count && added < GROUPS_MAX; group++) {
+	for (uint32_t group = 0, seen = 0; group < services->colocation_count && seen < end; group++) {
 		uint32_t service = service_of(services, group);
 		const char *id = service == OUTAGE_NONE ? "" : services->services[service].id;
 
-		if (service == OUTAGE_NONE)
+		if (service == OUTAGE_NONE || seen++ < first)
 			continue;
-		added++;
 		ADD(generator, OUTAGE_NONE, ((struct outage_event[]){on_service(OUTAGE_SERVICE_FAILS, service, 1)}),
 		    "%s-fails", id);
 		if (generator->outcome->is_brief)
@@ -448,8 +456,6 @@ static void add_services(struct sequence_generator *generator)
 		    "%s-fails-3-times", id);
 		add_stop_failure(generator, service);
 	}
-	if (!generator->outcome->is_brief)
-		add_other_stops(generator);
 }
 
 static bool tests_connectivity(const struct cib_service *service)
@@ -466,7 +472,7 @@ static bool has_failure_score(const struct cib *cib, const struct cib_service *s
 	return cib_pair(cib, cib_by_id(cib->root, service->id), "instance_attributes", "failure_score") != NULL;
 }
 
-/* The last monitored member stands for its clone. One test of connectivity stands for all, and comes first. */
+/* The last monitored member stands for its clone. One test of connectivity stands for all. */
 static bool is_made_to_fail(const struct outcome *outcome, uint32_t index, bool of_connectivity)
 {
 	const struct cib_service *service = &outcome->services.services[index];
@@ -498,19 +504,19 @@ static void add_instance_failures(struct sequence_generator *generator, uint32_t
 }
 
 /* These sequences show whether the other services leave the node, so there must be some. */
-static void add_clones(struct sequence_generator *generator)
+static void add_clones(struct sequence_generator *generator, bool of_connectivity)
 {
 	const struct outcome *outcome = generator->outcome;
 	uint32_t clones = 0, added = 0;
 
 	for (uint32_t i = 0; i < outcome->services.count; i++)
 		clones += outcome->services.services[i].kind == CIB_CLONE;
-	for (uint32_t pass = 0; pass < 2 && clones < outcome->services.count; pass++)
-		for (uint32_t i = 0; i < outcome->services.count && added < CLONES_MAX; i++)
-			if (is_made_to_fail(outcome, i, pass == 0)) {
-				add_instance_failures(generator, i, pass == 0);
-				added++;
-			}
+	for (uint32_t i = 0; i < outcome->services.count && clones < outcome->services.count && added < CLONES_MAX;
+	     i++)
+		if (is_made_to_fail(outcome, i, of_connectivity)) {
+			add_instance_failures(generator, i, of_connectivity);
+			added++;
+		}
 }
 
 /* A second failure while the first persists. */
@@ -537,16 +543,27 @@ static void add_pairs(struct sequence_generator *generator, const uint32_t *cuts
 const struct sequence_script *sequences_generate(struct outcome *outcome, const struct outage_plan *plan)
 {
 	uint32_t cuts[OUTAGE_NODES_MAX], crashes[OUTAGE_NODES_MAX];
+	uint32_t early_losses = outcome->node_count == 2 ? 2 : 1; /* one of more nodes rarely has quorum */
 	struct sequence_generator generator = {outcome, plan,
 					       outcome_alloc(outcome, SEQUENCES_MAX, sizeof *generator.scripts), 0};
 
 	outcome->sequences = outcome_alloc(outcome, SEQUENCES_MAX, sizeof *outcome->sequences);
 	add_network(&generator, cuts);
 	add_crashes(&generator, crashes);
-	add_services(&generator);
-	if (!outcome->is_brief)
-		add_clones(&generator);
-	if (plan->events > 1 && !outcome->is_brief)
+	if (outcome->is_brief) {
+		add_services(&generator, 0, GROUPS_MAX);
+		return generator.scripts;
+	}
+	/* The budget may end anywhere, so each kind of failure comes before the repetitions of another. */
+	add_power_losses(&generator, 0, early_losses);
+	add_services(&generator, 0, 1);
+	add_clones(&generator, true);
+	add_rare_node_failures(&generator);
+	add_services(&generator, 1, GROUPS_MAX);
+	add_clones(&generator, false);
+	add_power_losses(&generator, early_losses, outcome->node_count);
+	add_other_stops(&generator);
+	if (plan->events > 1)
 		add_pairs(&generator, cuts, crashes);
 	return generator.scripts;
 }

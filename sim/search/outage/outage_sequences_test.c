@@ -93,6 +93,7 @@ static void quick_mode_omits_rare_failures(void **state)
 	assert_int_equal(quick.sequence_count, 8);
 	assert_int_equal(quick.omitted, all.sequence_count - 8);
 	assert_string_equal(quick.sequences[0].name, all.sequences[0].name);
+	assert_string_equal(quick.sequences[7].name, "ip-fails"); /* before the second power loss */
 	scenario_free(&nodes);
 	outcome_free(&all);
 	outcome_free(&quick);

@@ -596,7 +596,7 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 			outcome->fences
 				? analysis_format(analysis,
 						  " A stub fences in %s, after its delays; a real device can take "
-						  "much longer.",
+						  "much longer. A fenced node starts the cluster when it boots.",
 						  describe_seconds(analysis, FENCING_DELAY_NS, FENCING_DELAY_NS))
 				: "");
 	if (number == 2)
