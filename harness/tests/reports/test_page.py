@@ -648,7 +648,7 @@ def test_a_comparison_tells_what_changes(program, desk):
     assert re.search(r"^  nodes crash a minute apart +any 2 of 5 +any 3 of 5$", survives, re.M)
     assert "crash at once" not in survives
     split = section(page.stdout, "Split brain")
-    assert "Only with B" in split and "Only with A" not in split
+    assert "With B:" in split and "With A:" not in split
 
 
 def test_a_comparison_tells_defects_in_words_and_how_far_was_looked(program, desk):
@@ -665,7 +665,8 @@ def test_a_comparison_calls_nothing_the_same_that_differs(program, tmp_path):
     (tmp_path / "plain.conf").write_text(conf(2))
     page = explore(program, tmp_path, conf(2, device=True), "--compare", "plain.conf").stdout
     ways = section(page, "Failure sequences that lose quorum")
-    assert "Only with A:\n    - 2 nodes crash at once" in ways and "Only with B:\n    - a node crashes" in ways
+    assert "With A:\n    - 2 nodes crash at once" in ways and "With B:\n    - a node crashes" in ways
+    assert "Only" not in ways, "two crashes lose quorum with B too"
     assert page.endswith("While the qnetd of A is down, A behaves like B.\n")
     (tmp_path / "highest.conf").write_text(conf(2, device=True, net={"tie_breaker": "highest"}))
     page = explore(program, tmp_path, conf(2, device=True), "--compare", "highest.conf").stdout
@@ -676,7 +677,7 @@ def test_a_comparison_calls_nothing_the_same_that_differs(program, tmp_path):
 def test_where_a_setting_stands_is_no_difference(program, tmp_path):
     (tmp_path / "b.conf").write_text("# one line more\n" + conf(2, two_node=1))
     page = explore(program, tmp_path, conf(2, two_node=1), "--compare", "b.conf").stdout
-    assert "Warnings" not in page and "Only with" not in page
+    assert "Warnings" not in page and "With A:" not in page
 
 
 def test_one_version_of_corosync_can_be_asked(program, desk):

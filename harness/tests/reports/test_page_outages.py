@@ -170,11 +170,10 @@ def test_the_summary_says_that_a_start_needs_all_nodes(program, tmp_path, nodes,
     assert re.findall(r"After a power outage, quorum needs (\w+) nodes", summary) == needed
 
 
-def test_the_device_is_not_removed_while_quorum_needs_it(program, tmp_path):
-    two = guide(explore_json(program, tmp_path, with_server("10.0.0.9"), *SHALLOW))["remove"]
-    four = guide(explore_json(program, tmp_path, with_server("10.0.0.9", 4), *SHALLOW))["remove"]
-    assert "pvecm qdevice remove" not in two and "only if all nodes are up" in two and two.endswith("pvecm delnode NAME")
-    assert four.endswith("pvecm qdevice remove pvecm delnode NAME")
+@pytest.mark.parametrize("nodes", [2, 4])
+def test_the_device_is_not_removed_while_a_node_is_offline(program, tmp_path, nodes):
+    advice = guide(explore_json(program, tmp_path, with_server("10.0.0.9", nodes), *SHALLOW))["remove"]
+    assert "refuses that while a node is offline" in advice and advice.endswith("with quorum: pvecm delnode NAME")
 
 
 @pytest.mark.parametrize("software, expected", [("none", "resets by sbd or another watchdog, depend on"), ("pacemaker", "Diskless sbd resets such a node")])

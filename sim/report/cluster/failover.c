@@ -1,7 +1,6 @@
 #include "sim/report/cluster/failover.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/text.h"
 
@@ -58,11 +57,14 @@ char *failover_explanation(const struct page *page)
 	char *consensus = format_seconds(scenario_consensus_ms(scenario) * SCENARIO_MS), *text;
 
 	text = text_format("A failure is detected after the token timeout (%s). The remaining nodes then form a new "
-			   "membership within the consensus timeout (%s).%s",
+			   "membership within the consensus timeout (%s).%s%s",
 			   token, consensus,
 			   scenario->nodelist_count <= 2 || !scenario->totem.token_coefficient_ms ? ""
 			   : scenario->totem.consensus_ms ? " The token timeout grows with the number of nodes."
-							  : " Both timeouts grow with the number of nodes.");
+							  : " Both timeouts grow with the number of nodes.",
+			   page->served ? " The quorum device's timers add to that. Their moments are sampled, so a "
+					  "failover can take a little longer."
+					: "");
 	free(token);
 	free(consensus);
 	return text;
@@ -75,49 +77,61 @@ uint64_t failover_watchdog_ns(const struct page *page)
 
 #define SHORT_COEFFICIENT_MS 125u
 
-/* Does the watchdog outlast a failover, even with a second crash? */
-static bool is_short_enough(const struct scenario *scenario, const struct totem *totem)
+/* A second crash during the consensus phase restarts that phase. */
+static bool has_margin(const struct scenario *scenario, uint64_t failover_ns)
 {
-	const struct totem_times times = totem_times(totem, scenario->nodelist_count);
-
-	return times.token_ms + 2 * (times.consensus_ms + times.join_ms) < PROXMOX_WATCHDOG_MS;
+	return failover_ns / SCENARIO_MS + scenario_consensus_ms(scenario) < PROXMOX_WATCHDOG_MS;
 }
 
-/* The smallest change that is enough: the coefficient alone, else a shorter token, else both. */
-static bool find_shorter(const struct scenario *scenario, struct totem *shorter)
+/* The failover time with these timeouts; 0: it leaves no margin. */
+static uint64_t try_totem(const struct page *page, const struct totem *totem)
+{
+	struct scenario changed = *page->scenario;
+	uint64_t failover_ns;
+
+	changed.totem = *totem;
+	if (!has_margin(&changed, (scenario_token_ms(&changed) + scenario_consensus_ms(&changed)) * SCENARIO_MS))
+		return 0;
+	failover_ns =
+		faults_ask_one(&changed, page->served ? &page->device.conf : NULL, FAULT_POWER_LOSS).until_on.most_ns;
+	return has_margin(&changed, failover_ns) ? failover_ns : 0;
+}
+
+/* The smallest change that is enough: the coefficient alone, else a shorter token, else both. Returns as try_totem(). */
+static uint64_t find_shorter(const struct page *page, struct totem *shorter)
 {
 	static const uint32_t tokens_ms[] = {UINT32_MAX, 10000, 5000, TOTEM_TOKEN_MS};
-	const struct totem *now = &scenario->totem;
+	const struct totem *now = &page->scenario->totem;
+	uint64_t failover_ns = 0;
 
-	for (size_t i = 0; i < 2 * sizeof tokens_ms / sizeof *tokens_ms; i++) {
+	for (size_t i = 0; i < 2 * sizeof tokens_ms / sizeof *tokens_ms && !failover_ns; i++) {
 		*shorter = *now;
 		shorter->consensus_ms = 0;
 		if (tokens_ms[i / 2] < now->token_ms)
 			shorter->token_ms = tokens_ms[i / 2];
 		if (i % 2 && now->token_coefficient_ms > SHORT_COEFFICIENT_MS)
 			shorter->token_coefficient_ms = SHORT_COEFFICIENT_MS;
-		if (is_short_enough(scenario, shorter))
-			return true;
+		failover_ns = try_totem(page, shorter);
 	}
-	return false;
+	return failover_ns;
 }
 
-static char *advise(const struct scenario *scenario)
+static char *advise(const struct page *page)
 {
-	const struct totem *now = &scenario->totem;
+	const struct totem *now = &page->scenario->totem;
 	struct text_stream stream;
-	struct totem_times times;
 	struct totem shorter;
+	const uint64_t failover_ns = find_shorter(page, &shorter);
 	bool has_token, has_coefficient;
 	char *time;
 	FILE *to;
 
-	if (!find_shorter(scenario, &shorter) || memcmp(&shorter, now, sizeof shorter) == 0)
-		return text_format("Reduce token, token_coefficient and consensus in the totem section.");
+	if (!failover_ns)
+		return text_format("Reduce token, token_coefficient and consensus in the totem section%s.",
+				   page->served ? ", and timeout and sync_timeout in the device section" : "");
 	has_token = shorter.token_ms != now->token_ms;
 	has_coefficient = shorter.token_coefficient_ms != now->token_coefficient_ms;
-	times = totem_times(&shorter, scenario->nodelist_count);
-	time = format_seconds((times.token_ms + times.consensus_ms) * SCENARIO_MS);
+	time = format_seconds(failover_ns);
 	to = text_open(&stream);
 	if (has_token)
 		fprintf(to, "Lower token. With token: %u", shorter.token_ms);
@@ -139,23 +153,26 @@ bool failover_outlasts_watchdog(const struct page *page)
 	       times->until_on.most_ns / SCENARIO_MS >= PROXMOX_WATCHDOG_MS;
 }
 
-/* A second crash during the consensus phase restarts that phase. */
 void failover_warn(struct page *page)
 {
 	const struct fault_told *times = &page->faults.served[FAULT_POWER_LOSS];
-	uint64_t most_ms = times->until_on.most_ns / SCENARIO_MS, again_ms = scenario_consensus_ms(page->scenario);
 	char *pause, *again, *advice;
 
 	if (page->software != SOFTWARE_PROXMOX || times->who == WHO_NOBODY ||
-	    most_ms + again_ms < PROXMOX_WATCHDOG_MS)
+	    has_margin(page->scenario, times->until_on.most_ns))
 		return;
 	pause = format_seconds(times->until_on.most_ns);
-	again = format_seconds(again_ms * SCENARIO_MS);
-	advice = advise(page->scenario);
+	again = format_seconds(scenario_consensus_ms(page->scenario) * SCENARIO_MS);
+	advice = advise(page);
 	if (failover_outlasts_watchdog(page))
 		settings_warn(&page->settings, page->scenario, "watchdog",
 			      "Failover after one crash takes up to %s, but the watchdog on nodes with HA guests "
 			      "expires after 60 s: ONE CRASH RESETS ALL OF THEM. %s",
+			      pause, advice);
+	else if (page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE].best < 2)
+		settings_warn(&page->settings, page->scenario, "watchdog",
+			      "Failover after one crash takes up to %s. The watchdog on nodes with HA guests expires "
+			      "after 60 s, so a further delay can reset all of them. %s",
 			      pause, advice);
 	else
 		settings_warn(&page->settings, page->scenario, "watchdog",

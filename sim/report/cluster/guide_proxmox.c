@@ -122,7 +122,9 @@ static void add_quorum(struct guide *guide, const struct cluster *cluster)
 				   plain ? "nodes" : "votes",
 				   settings->flags & VQ_INFO_AUTO_TIE_BREAKER ? ", or the half that wins the tie"
 									      : "",
-				   settings->flags & VQ_INFO_LAST_MAN_STANDING
+				   cluster->page->answer.survive.has_late_loss
+					   ? " last_man_standing can raise that after nodes are lost."
+				   : settings->flags & VQ_INFO_LAST_MAN_STANDING
 					   ? " last_man_standing lowers that after nodes are lost."
 					   : "");
 	guide_add(guide, "quorum", "quorum", text);
@@ -136,8 +138,8 @@ static void add_ha(struct guide *guide, const struct cluster *cluster)
 	if (cluster->splits)
 		guide_add(guide, "ha", "HA guests",
 			  text_format("CAN RUN TWICE: two partitions of this cluster can be quorate at the same "
-				      "time. Each then starts the other's HA guests, on the same disks. Remove the "
-				      "setting that allows this: see \"Split brain\"."));
+				      "time. Each then starts the other's HA guests, on the same disks. See "
+				      "\"Split brain\" for what to do."));
 	else
 		guide_add(guide, "ha", "HA guests",
 			  text_format("A node with HA guests RESETS ITSELF after one minute without quorum, when "
@@ -210,10 +212,13 @@ static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 	else
 		guide_add(guide, "switch-fails", "switch failure",
 			  text_format("All nodes%s lose quorum at once%s. If this lasts about a minute, EVERY "
-				      "%snode with HA guests resets itself, even if it is healthy. A second link "
-				      "through another switch (ring1_addr) prevents this.",
+				      "%snode with HA guests resets itself, even if it is healthy.%s",
 				      but, has_remote_qnetd ? " if the QDevice is behind the same switch" : "",
-				      one_continues ? "other " : ""));
+				      one_continues ? "other " : "",
+				      scenario_has_knet(cluster->page->scenario) &&
+						      cluster->page->limits.link_loss != LINK_LOSS_DROPS
+					      ? " A second link through another switch (ring1_addr) prevents this."
+					      : ""));
 }
 
 static void add_device_fails(struct guide *guide, const struct cluster *cluster)
@@ -329,17 +334,14 @@ static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 
 static void add_removal(struct guide *guide, const struct cluster *cluster)
 {
-	const struct page *page = cluster->page;
-	bool needs_device = page->served && survive_count(&page->unserved.survive) == 0;
-	struct guide_row *row = guide_add(
-		guide, "remove", "removing a node",
-		text_format("%sA node that is off for good counts as failed until you run, with quorum:",
-			    needs_device ? "Remove the QDevice first only if all nodes are up; otherwise the "
-					   "rest can need its vote. "
-					 : ""));
+	struct guide_row *row =
+		guide_add(guide, "remove", "removing a node",
+			  text_format("%sA node that is off for good counts as failed until you run, with quorum:",
+				      cluster->page->settings.device_votes
+					      ? "If the node still works, first run pvecm qdevice remove; pvecm "
+						"refuses that while a node is offline. "
+					      : ""));
 
-	if (page->settings.device_votes && !needs_device)
-		guide_command(row, text_format("pvecm qdevice remove"));
 	guide_command(row, text_format("pvecm delnode NAME"));
 }
 

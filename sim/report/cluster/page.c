@@ -72,13 +72,16 @@ static void answer_free(struct page_answer *answer)
 	ways_free(&answer->ways);
 }
 
-/* With the vote of a quorum device that works. */
-static bool starts_quorate(const struct page *page)
+/* With the vote of a quorum device that works. Nodes that cannot join do not count. */
+static bool starts_quorate(const struct page *page, const struct scenario *scenario)
 {
 	const struct probe_service service = {&page->device.conf, false};
-	struct probe *probe = probe_create_with_device(page->scenario, &service, 1);
-	bool quorate = probe_quorate(probe) > 0;
+	struct probe *probe = probe_create_with_device(scenario, page->served ? &service : NULL, 1);
+	const struct explore_node *nodes = probe_nodes(probe);
+	bool quorate = false;
 
+	for (uint32_t node = 0; node < scenario->node_count; node++)
+		quorate |= nodes[node].quorate && !(scenario->has_islands && scenario->nodes[node].island);
 	probe_destroy(probe);
 	return quorate;
 }
@@ -96,7 +99,7 @@ static void read_settings(struct page *page)
 		settings_make(&page->settings, page->scenario, probe);
 		page->served = page->settings.device_votes && !page->device.refusal;
 		if (page->served)
-			page->settings.starts_quorate = starts_quorate(page);
+			page->settings.starts_quorate = starts_quorate(page, page->scenario);
 	}
 	probe_destroy(probe);
 }
@@ -138,21 +141,21 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 	if (corrected) {
 		*corrected = *scenario;
 		corrected->has_islands = false;
-		scenario = corrected;
 	}
 	usual.interleavings = 0;
-	make_usual(page, scenario, path, &usual);
+	make_usual(page, corrected ? corrected : scenario, path, &usual);
 	page->corrected = corrected;
 	page->software = software;
 	if (page->refusal)
 		return;
-	settings_describe(&page->settings, scenario, &page->classes, &page->device, &page->answer.survive);
+	page->is_quorate_uncorrected = corrected && starts_quorate(page, scenario);
+	settings_describe(&page->settings, page->scenario, &page->classes, &page->device, &page->answer.survive);
 	if (!page->settings.starts_quorate)
 		return;
 	failover_warn(page);
 	guide_make(&page->guide, page);
 	if (options->interleavings)
-		orders_find(&page->orders, scenario, options);
+		orders_find(&page->orders, page->scenario, options);
 }
 
 void page_free(struct page *page)
@@ -245,11 +248,15 @@ char *page_advice(const struct page *page, uint32_t hazard)
 
 uint32_t page_hazards_not_met(const struct page *page)
 {
+	const struct ways *ways = &page->answer.ways;
 	uint32_t hazards = page->settings.hazards;
 
-	for (uint32_t i = 0; i < page->answer.ways.count; i++)
-		if (page->answer.ways.ways[i].rule == RULE_I1)
-			hazards &= ~(1u << page->answer.ways.ways[i].hazard);
+	/* These need no event that the search lacks. */
+	if (ways->exploration.exhausted && ways->all_events)
+		hazards &= ~(1u << HAZARD_LAST_MAN | 1u << HAZARD_EXPECTED_VOTES);
+	for (uint32_t i = 0; i < ways->count; i++)
+		if (ways->ways[i].rule == RULE_I1)
+			hazards &= ~(1u << ways->ways[i].hazard);
 	return hazards;
 }
 

@@ -32,8 +32,9 @@ struct page {
 	const struct scenario *scenario;
 	struct scenario
 		*corrected; /* then `scenario`: a copy in which all nodes can join; owned; NULL: they can anyway */
-	char *refusal;      /* corosync would not start, in its words; then all below is empty; NULL: it does */
-	uint32_t refused;   /* the node */
+	bool is_quorate_uncorrected; /* the nodes that can join are quorate without the others */
+	char *refusal;    /* corosync would not start, in its words; then all below is empty; NULL: it does */
+	uint32_t refused; /* the node */
 	struct page_device device;
 	struct page_settings settings;
 	struct classes classes;

@@ -504,14 +504,7 @@ static void compare_survives(struct pair *pair)
 
 static const struct survive_split *split_like(const struct page_answer *answer, const struct survive_split *split)
 {
-	for (uint32_t i = 0; i < answer->survive.split_count; i++) {
-		const struct survive_split *other = &answer->survive.splits[i];
-
-		if (other->part_count == split->part_count &&
-		    memcmp(other->parts, split->parts, split->part_count * sizeof *split->parts) == 0)
-			return other;
-	}
-	return NULL;
+	return survive_find_split(&answer->survive, split->parts, split->part_count);
 }
 
 static char *who_compared(const struct page *page, const struct survive_split *split)
@@ -523,6 +516,7 @@ static char *who_compared(const struct page *page, const struct survive_split *s
 static void compare_splits(struct pair *pair)
 {
 	const struct survive *one = &pair->answers[0]->survive;
+	const bool counts_nodes = words_one_vote_each(pair->pages[0]) && words_one_vote_each(pair->pages[1]);
 	uint32_t both = 0;
 	bool differ = false;
 
@@ -533,13 +527,15 @@ static void compare_splits(struct pair *pair)
 	compared_heading(pair, "Quorate partition after a network split");
 	for (uint32_t i = 0; i < one->split_count; i++) {
 		const struct survive_split *other = split_like(pair->answers[1], &one->splits[i]);
-		char *label;
+		char *parts, *label;
 
 		if (!other)
 			continue;
-		label = words_parts(&one->splits[i]);
+		parts = words_parts(&one->splits[i]);
+		label = text_format("%s%s", parts, counts_nodes ? "" : " votes");
 		differ |= print_row(pair, label, who_compared(pair->pages[0], &one->splits[i]),
 				    who_compared(pair->pages[1], other));
+		free(parts);
 		free(label);
 	}
 	if (!differ && !pair->only_differences &&
@@ -681,6 +677,7 @@ static void print_way(struct doc_node *list, const struct page *page, const stru
 	}
 }
 
+/* A sequence that one side lacks can still harm it, if a part of that sequence is enough there. */
 static bool print_only(struct pair *pair, uint32_t side, enum sort sort)
 {
 	const struct ways *ways = &pair->answers[side]->ways;
@@ -696,7 +693,7 @@ static bool print_only(struct pair *pair, uint32_t side, enum sort sort)
 		says = says_way(pair->pages[side], way);
 		if (!has_way(pair, 1 - side, way, says)) {
 			if (all++ == 0)
-				list = doc_item(pair->doc->last, DOC_PLAIN, "", "Only with %s:", side ? "B" : "A");
+				list = doc_item(pair->doc->last, DOC_PLAIN, "", "With %s:", side ? "B" : "A");
 			if (!pair->look->ways_max || told < pair->look->ways_max) {
 				print_way(list, pair->pages[side], way, says);
 				told++;

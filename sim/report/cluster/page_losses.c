@@ -58,22 +58,12 @@ static uint32_t count_losses(const struct printer *printer, enum loss loss)
 	return count;
 }
 
-/* Different sets of nodes can have the same votes. Is some split of these sizes survived? */
-static bool has_survived_twin(const struct printer *printer, const struct way *way)
+/* Different sets of nodes can have the same votes. */
+static bool depends_on_nodes(const struct printer *printer, const struct way *way)
 {
-	const struct survive *survive = &printer->answer->survive;
+	const struct classes *classes = &printer->page->classes;
 
-	for (uint32_t i = 0; i < survive->split_count && !printer->page->classes.equal_votes; i++) {
-		char *parts = words_parts(&survive->splits[i]),
-		     *title = text_format("the network splits %s votes", parts);
-		bool is_same = strcmp(way->title, title) == 0;
-
-		free(title);
-		free(parts);
-		if (is_same)
-			return survive->splits[i].none < survive->splits[i].tried;
-	}
-	return false;
+	return !classes->equal_votes && survive_some_split_like(&printer->answer->survive, classes, &way->steps[0]);
 }
 
 /* All splits that lose quorum, as one way. */
@@ -91,7 +81,7 @@ static void print_lost_splits(const struct printer *printer, uint32_t number)
 			continue;
 		ALWAYS(strncmp(way->title, begin, strlen(begin)) == 0);
 		fprintf(file, "%s%s%s", told++ ? ", or " : "", way->title + strlen(begin),
-			has_survived_twin(printer, way) ? " (depending on the nodes)" : "");
+			depends_on_nodes(printer, way) ? " (depending on the nodes)" : "");
 	}
 	if (told < count)
 		fprintf(file, ", or %u more splits (see the table above)", count - told);

@@ -57,6 +57,8 @@ const char *outages_network_text(const struct page *page)
 void outages_add_summary(const struct page *page, struct doc_node *section)
 {
 	const uint64_t watchdog_ms = failover_watchdog_ns(page) / SCENARIO_MS;
+	/* The ring stands still for longer than the outage lasts. */
+	const uint64_t stall_ms = scenario_token_ms(page->scenario) + scenario_consensus_ms(page->scenario);
 	char *outage, *pause;
 
 	if (!page->limits.is_known)
@@ -65,8 +67,7 @@ void outages_add_summary(const struct page *page, struct doc_node *section)
 	pause = outages_limit_text(page->limits.pause_ms);
 	doc_paragraph(section, DOC_PLAIN,
 		      "A node stays a member through a network outage of %s, and a pause of %s%s.%s", outage, pause,
-		      watchdog_ms && page->limits.pause_ms >= watchdog_ms ? ", unless its HA watchdog resets it first"
-									  : "",
+		      watchdog_ms && stall_ms >= watchdog_ms ? ", unless its HA watchdog resets it first" : "",
 		      outages_survives_network(page) ? " The cluster survives the loss of one network." : "");
 	free(outage);
 	free(pause);
@@ -198,6 +199,19 @@ void outages_add_not_simulated(const struct page *page, struct doc_node *section
 	free(stream.text);
 }
 
+static const char *result_of_joining(const struct page *page, uint32_t votes)
+{
+	const uint32_t quorum = page->settings.quorum;
+
+	if (page->is_quorate_uncorrected)
+		return votes < quorum    ? ", but the other nodes still become quorate"
+		       : votes == quorum ? ": no vote is left to spare"
+					 : "";
+	return votes >= quorum && page->settings.flags & VQ_INFO_WAIT_FOR_ALL
+		       ? ", but wait_for_all waits for every node"
+		       : ": the cluster is NEVER QUORATE";
+}
+
 void outages_add_never_joining(const struct page *page, struct doc_node *section, const char *lead)
 {
 	const struct scenario *scenario = page->scenario;
@@ -221,11 +235,7 @@ void outages_add_never_joining(const struct page *page, struct doc_node *section
 		section, DOC_BAD,
 		"%sThat leaves %u of %u votes, and quorum is %u%s. The rest of this report assumes that you have "
 		"corrected this.",
-		lead, votes, page->settings.expected_votes, page->settings.quorum,
-		votes < page->settings.quorum                 ? ": the cluster is NEVER QUORATE"
-		: page->settings.flags & VQ_INFO_WAIT_FOR_ALL ? ", but wait_for_all waits for every node"
-		: votes == page->settings.quorum              ? ": no vote is left to spare"
-							      : "");
+		lead, votes, page->settings.expected_votes, page->settings.quorum, result_of_joining(page, votes));
 }
 
 void outages_write_json(struct json *json, const struct page *page)

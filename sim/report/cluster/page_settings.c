@@ -272,13 +272,11 @@ static void warn_of_last_man(struct settings_writer *writer)
 		     "have a different number of votes: @quorum_votes.");
 		return;
 	}
-	if (row_of(writer, SURVIVE_CRASH_WITH_TIME)->always < row_of(writer, SURVIVE_CRASH_AT_ONCE)->always &&
-	    classes_has_voteless(writer->classes))
+	if (writer->survive->has_late_loss)
 		warn(writer, "last-man-voteless",
-		     "@last_man_standing expects a vote of each remaining node, even of those without one. The "
-		     "cluster "
-		     "can lose quorum when last_man_standing_window ends, after failures that the tables below show "
-		     "as survived. Remove it, or give each node one vote.");
+		     "@last_man_standing expects a vote of each remaining node, even of those without one. "
+		     "After a failure, the cluster can therefore lose quorum when last_man_standing_window ends. "
+		     "Remove it, or give each node one vote.");
 	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
 		warn(writer, "last-man-wait",
 		     "@last_man_standing is set without wait_for_all. votequorum(5): \"It is essential to enable WFA "
@@ -420,9 +418,9 @@ static bool lost_nodes_suffice(const struct settings_writer *writer, enum surviv
 
 static uint32_t hazards_of(const struct settings_writer *writer)
 {
-	/* From four nodes on, two splits in a row suffice: 3 | 1, then 2 | 2. */
+	/* From four votes on, two splits in a row suffice: 3 | 1, then 2 | 2. */
 	bool last_man = has_flag(writer, VQ_INFO_LAST_MAN_STANDING) && !has_flag(writer, VQ_INFO_WAIT_FOR_ALL) &&
-			((writer->n >= 4 && survive_best_count(writer->survive)) ||
+			((writer->settings->total_votes >= 4 && survive_best_count(writer->survive)) ||
 			 lost_nodes_suffice(writer, SURVIVE_CRASH_WITH_TIME));
 	bool two_node = has_flag(writer, VQ_INFO_TWONODE) && writer->n > 1 && can_both_be_quorate(writer);
 	/* With these two, a partition can keep quorum with fewer votes than it needs to start. */

@@ -363,7 +363,8 @@ char *words_depth(const struct exploration *exploration)
 	if (part)
 		return text_format("all of up to %u event%s, and some of %u", exploration->depth_done,
 				   exploration->depth_done == 1 ? "" : "s", exploration->depth_done + 1);
-	return text_format("all of up to %u events", exploration->depth_done);
+	return text_format("all of up to %u event%s", exploration->depth_done,
+			   exploration->depth_done == 1 ? "" : "s");
 }
 
 char *words_without_vote(const struct page *page)

@@ -165,8 +165,8 @@ static const struct {
 /* Its server gives the vote to several parts by itself: only ffsplit never does. */
 static const char device_says[] = "The quorum device votes in both partitions: with @algorithm, qnetd does this when "
 				  "partitions merge that it has evaluated separately.";
-static const char device_advice[] =
-	"Use algorithm: ffsplit with votes: 1, which gives the vote to only one partition.";
+static const char device_advice[] = "Use algorithm: ffsplit, which gives the vote to only one partition. It requires "
+				    "one vote for the device and for each node.";
 
 static const char needless_device_advice[] = "Remove the quorum device: an odd number of votes needs none.";
 

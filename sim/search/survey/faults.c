@@ -67,10 +67,12 @@ static enum who who_of_parts(const struct page_trial *trial)
 static void go_to(struct fault_asking *asking, uint32_t run)
 {
 	uint64_t wait_ns = asking->round_ns * run / asking->runs;
+	bool is_silent = (asking->trial.node_count < asking->runs ? run / asking->trial.node_count : run) % 2;
 
 	trial_restart(&asking->trial);
+	/* A server whose host is off can delay a sync for longer than one that has exited. Each node meets both. */
 	if (asking->alone)
-		trial_server(&asking->trial, SERVER_DIES);
+		trial_server(&asking->trial, is_silent ? SERVER_FALLS_SILENT : SERVER_DIES);
 	if (wait_ns)
 		trial_wait(&asking->trial, wait_ns);
 }
@@ -105,7 +107,8 @@ static void hit_node(struct fault_asking *asking, struct fault_told *told, enum 
 		uint32_t hit = node_of_run(asking, run), others;
 		uint64_t on_ns;
 
-		go_to(asking, run);
+		/* Each node is hit once just after the token has passed, which is detected last. */
+		go_to(asking, run < all.count && all.count <= asking->runs ? 0 : run);
 		if (fault == FAULT_CUT_OFF)
 			trial_cut_off(trial, hit);
 		else
@@ -237,7 +240,7 @@ void faults_ask(struct faults *faults, const struct scenario *scenario, const st
 	trial_close(&asking.trial);
 }
 
-enum who faults_who(const struct scenario *scenario, const struct conf_device *device, enum fault fault)
+struct fault_told faults_ask_one(const struct scenario *scenario, const struct conf_device *device, enum fault fault)
 {
 	struct fault_told told = {.asked = false};
 	struct fault_asking asking;
@@ -245,5 +248,5 @@ enum who faults_who(const struct scenario *scenario, const struct conf_device *d
 	begin_faults(&asking, scenario, device);
 	ask_about_fault(&asking, &told, fault);
 	trial_close(&asking.trial);
-	return told.who;
+	return told;
 }

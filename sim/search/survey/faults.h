@@ -66,6 +66,6 @@ static inline bool fault_hits_node(enum fault fault)
 /* device: what corosync-qdevice reads; NULL: there is none. */
 void faults_ask(struct faults *faults, const struct scenario *scenario, const struct conf_device *device);
 /* Of one fault alone, while the server is there. */
-enum who faults_who(const struct scenario *scenario, const struct conf_device *device, enum fault fault);
+struct fault_told faults_ask_one(const struct scenario *scenario, const struct conf_device *device, enum fault fault);
 
 #endif

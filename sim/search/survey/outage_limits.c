@@ -58,10 +58,12 @@ static uint64_t find_limit_ms(struct limit_search *search, bool is_pause)
 {
 	const struct scenario *scenario = search->scenario;
 	const struct totem_times times = totem_times(&scenario->totem, scenario->nodelist_count);
+	const uint64_t hold_ns = times.hold_ms * SCENARIO_MS;
 	uint64_t limit = (times.token_ms + times.consensus_ms + times.join_ms) * SCENARIO_MS / RESOLUTION_NS + 1;
 
 	for (uint32_t phase = 0; phase < PHASES && limit; phase++) {
-		const uint64_t idle_ns = IDLE_NS + times.hold_ms * SCENARIO_MS * phase / PHASES;
+		/* The first phase is the worst: the token has been held longest. */
+		const uint64_t idle_ns = (IDLE_NS / hold_ns + 1) * hold_ns - SCENARIO_MS - hold_ns * phase / PHASES;
 		uint64_t kept = 0;
 
 		if (!is_dropped(search, is_pause, idle_ns, limit * RESOLUTION_NS))

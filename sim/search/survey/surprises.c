@@ -34,7 +34,7 @@ static void find_first_boot(struct surprise_finder *finder)
 	if (finder->faults->served[FAULT_BOOT_APART].who != WHO_BOOTS_FIRST)
 		return;
 	without.keep_active = false;
-	tie_breaker_decides = faults_who(finder->scenario, &without, FAULT_BOOT_APART) != WHO_BOOTS_FIRST;
+	tie_breaker_decides = faults_ask_one(finder->scenario, &without, FAULT_BOOT_APART).who != WHO_BOOTS_FIRST;
 	add_surprise(finder, "first-boot",
 		     text_format("If the cluster boots while the network is split, the partition that is up first "
 				 "gets the vote and keeps it, regardless of the tie breaker. %s",
@@ -53,7 +53,7 @@ static void find_lone_winner(struct surprise_finder *finder)
 	add_surprise(finder, "lone-winner",
 		     text_format("After an even split, only the tie-breaker node itself gets the vote; the other "
 				 "nodes in its half lose quorum too.%s",
-				 faults_who(finder->scenario, &lowest, FAULT_SPLIT) == WHO_FIRST_PART
+				 faults_ask_one(finder->scenario, &lowest, FAULT_SPLIT).who == WHO_FIRST_PART
 					 ? " With tie_breaker: lowest, a whole half stays quorate."
 					 : ""));
 }
@@ -110,7 +110,7 @@ static void find_power_loss(struct surprise_finder *finder)
 		     text_format("If node %s loses power, the others can lose quorum too, because qnetd may decide "
 				 "before it notices that the node is gone.%s",
 				 node,
-				 faults_who(finder->scenario, &ffsplit, FAULT_POWER_LOSS) == WHO_OTHERS
+				 faults_ask_one(finder->scenario, &ffsplit, FAULT_POWER_LOSS).who == WHO_OTHERS
 					 ? " With algorithm: ffsplit and votes: 1, they stay quorate."
 					 : ""));
 	free(node);
@@ -146,7 +146,7 @@ static bool survives_without_device(const struct surprise_finder *finder)
 
 	if (!device_take_out(finder->scenario, &scenario))
 		return false;
-	who = faults_who(&scenario, NULL, FAULT_POWER_LOSS);
+	who = faults_ask_one(&scenario, NULL, FAULT_POWER_LOSS).who;
 	device_put_back(&scenario);
 	return who == WHO_OTHERS;
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/conf/conf_values.h"
 
 #define ORDERS_MAX 6u
 #define MET_MAX 4096u       /* states of one question that are gone on from */
@@ -22,6 +23,7 @@ struct survival_asker {
 	const struct classes *classes;
 	struct probe *probe;
 	uint32_t n, server_node;
+	uint64_t late_loss_ns;
 	uint32_t *set, *other; /* room for n indices each */
 	uint32_t *orders[ORDERS_MAX];
 	uint32_t order_count;
@@ -51,6 +53,43 @@ static void happen(struct survival_asker *asker, enum verb verb, uint32_t *nodes
 	};
 
 	do_step(asker, step);
+}
+
+/* last_man_standing expects a vote of each remaining node, so it can raise quorum above the votes that are left. */
+uint64_t survive_late_loss_ns(const struct scenario *scenario)
+{
+	const struct vq_config *config = scenario->nodes[0].config;
+
+	for (uint32_t node = 0; node < config->node_count && config->last_man_standing; node++)
+		if (config->nodes[node].votes == 0)
+			return conf_effective(config, VQ_KEY_LAST_MAN_STANDING_WINDOW) * SCENARIO_MS;
+	return 0;
+}
+
+/* Is some partition quorate for good? */
+static bool await_quorum(struct survival_asker *asker)
+{
+	bool is_quorate = probe_quorate(asker->probe) > 0;
+
+	if (!is_quorate || !asker->late_loss_ns)
+		return is_quorate;
+	do_step(asker, (struct step){.verb = VERB_WAIT, .wait_ns = asker->late_loss_ns});
+	is_quorate = probe_quorate(asker->probe) > 0;
+	asker->survive->has_late_loss |= !is_quorate;
+	return is_quorate;
+}
+
+/* The same, but the next event does not wait for the answer. */
+static bool foresee_quorum(struct survival_asker *asker)
+{
+	struct probe_mark *mark = asker->late_loss_ns ? probe_mark(asker->probe) : NULL;
+	bool is_quorate = await_quorum(asker);
+
+	if (mark) {
+		probe_return(asker->probe, mark);
+		probe_mark_free(mark);
+	}
+	return is_quorate;
 }
 
 /* ---- orders of the nodes ---- */
@@ -110,12 +149,12 @@ static void begin_row(struct survival_asker *asker, enum survive_kind kind)
 	memset(asker->kept, 0, (asker->n + 1) * sizeof *asker->kept);
 }
 
-static uint32_t votes_of(const struct survival_asker *asker, const uint32_t *nodes, uint32_t count)
+static uint32_t votes_of(const struct classes *classes, const uint32_t *nodes, uint32_t count)
 {
 	uint32_t votes = 0;
 
 	for (uint32_t i = 0; i < count; i++)
-		votes += classes_votes(asker->classes, nodes[i]);
+		votes += classes_votes(classes, nodes[i]);
 	return votes;
 }
 
@@ -132,7 +171,9 @@ static void note_survival(struct survival_asker *asker, const uint32_t *nodes, u
 {
 	asker->tried[count]++;
 	asker->kept[count] += kept;
-	note_votes(asker->row, votes_of(asker, asker->orders[0], asker->n) - votes_of(asker, nodes, count), kept);
+	note_votes(asker->row,
+		   votes_of(asker->classes, asker->orders[0], asker->n) - votes_of(asker->classes, nodes, count),
+		   kept);
 	if (kept || count >= asker->lost_count)
 		return;
 	memcpy(asker->row->lost, nodes, count * sizeof *nodes);
@@ -208,7 +249,7 @@ static void crash_at_once(struct survival_asker *asker, uint32_t count)
 {
 	probe_restart(asker->probe);
 	happen(asker, VERB_CRASH, asker->set, count);
-	note_survival(asker, asker->set, count, probe_quorate(asker->probe) > 0);
+	note_survival(asker, asker->set, count, await_quorum(asker));
 }
 
 static void come_back(struct survival_asker *asker, uint32_t count)
@@ -223,7 +264,7 @@ static void come_back(struct survival_asker *asker, uint32_t count)
 	quorate = probe_quorate(asker->probe) > 0;
 	asker->tried[count]++;
 	asker->kept[count] += quorate;
-	note_votes(asker->row, votes_of(asker, asker->set, count), quorate);
+	note_votes(asker->row, votes_of(asker->classes, asker->set, count), quorate);
 	if (!quorate) {
 		memcpy(asker->row->lost, asker->set, count * sizeof *asker->set);
 		asker->row->lost_count = count;
@@ -259,7 +300,7 @@ static bool one_more(struct survival_asker *asker, uint32_t count)
 		happen(asker, VERB_WAIT, NULL, 0);
 		kept = probe_quorate(asker->probe) > 0;
 	}
-	note_survival(asker, asker->set, count + 1, kept);
+	note_survival(asker, asker->set, count + 1, foresee_quorum(asker));
 	return kept;
 }
 
@@ -319,7 +360,7 @@ static void ask_rolling_restart(struct survival_asker *asker)
 	for (uint32_t node = 0; node < asker->n && node < SURVIVE_TURN_NODES_MAX && kept; node++) {
 		asker->other[0] = node;
 		happen(asker, VERB_STOP, asker->other, 1);
-		kept = probe_quorate(asker->probe) > 0;
+		kept = foresee_quorum(asker);
 		happen(asker, VERB_START, asker->other, 1);
 		kept = kept && probe_quorate(asker->probe) > 0;
 		if (!kept)
@@ -329,15 +370,24 @@ static void ask_rolling_restart(struct survival_asker *asker)
 
 /* ---- splits ---- */
 
-static struct survive_split *split_of(struct survival_asker *asker, const uint32_t *parts, uint32_t part_count)
+const struct survive_split *survive_find_split(const struct survive *survive, const uint32_t *parts,
+					       uint32_t part_count)
 {
-	struct survive *survive = asker->survive;
-	struct survive_split *split;
-
 	for (uint32_t i = 0; i < survive->split_count; i++)
 		if (survive->splits[i].part_count == part_count &&
 		    memcmp(survive->splits[i].parts, parts, part_count * sizeof *parts) == 0)
 			return &survive->splits[i];
+	return NULL;
+}
+
+static struct survive_split *split_of(struct survival_asker *asker, const uint32_t *parts, uint32_t part_count)
+{
+	struct survive *survive = asker->survive;
+	const struct survive_split *known = survive_find_split(survive, parts, part_count);
+	struct survive_split *split;
+
+	if (known)
+		return &survive->splits[known - survive->splits];
 	survive->splits = realloc(survive->splits, (survive->split_count + 1) * sizeof *survive->splits);
 	ALWAYS_GETS(survive->splits != NULL);
 	split = &survive->splits[survive->split_count++];
@@ -351,19 +401,29 @@ static struct survive_split *split_of(struct survival_asker *asker, const uint32
 }
 
 /* Votes of each part, and the same sorted, the largest first. */
-static void weigh_parts(const struct survival_asker *asker, uint32_t part_count, uint32_t votes[3],
+static void weigh_parts(const struct classes *classes, const struct step *split, uint32_t votes[3],
 			uint32_t sorted[3])
 {
-	memset(votes, 0, 3 * sizeof *votes);
-	for (uint32_t node = 0; node < asker->n; node++)
-		votes[asker->part[node]] += classes_votes(asker->classes, node);
-	for (uint32_t i = 0; i < part_count; i++) {
+	for (uint32_t i = 0; i < split->group_count; i++) {
 		uint32_t at = i;
 
+		votes[i] = votes_of(classes, split->groups[i].index, split->groups[i].count);
 		for (; at > 0 && sorted[at - 1] < votes[i]; at--)
 			sorted[at] = sorted[at - 1];
 		sorted[at] = votes[i];
 	}
+}
+
+bool survive_some_split_like(const struct survive *survive, const struct classes *classes, const struct step *step)
+{
+	const struct survive_split *split;
+	uint32_t votes[3], sorted[3];
+
+	if (step->group_count > 3)
+		return false;
+	weigh_parts(classes, step, votes, sorted);
+	split = survive_find_split(survive, sorted, step->group_count);
+	return split && split->none < split->tried;
 }
 
 /* The first of its kind is kept. */
@@ -406,7 +466,7 @@ static void note_split(struct survival_asker *asker, struct survive_split *split
 static void try_split(struct survival_asker *asker, uint32_t part_count)
 {
 	struct index_list groups[3] = {{0, NULL}};
-	uint32_t votes[3], sorted[3], at = 0;
+	uint32_t votes[3] = {0}, sorted[3], at = 0;
 	const struct step step = {.verb = VERB_PARTITION, .group_count = part_count, .groups = groups};
 
 	for (uint32_t part = 0; part < part_count; part++) {
@@ -416,9 +476,10 @@ static void try_split(struct survival_asker *asker, uint32_t part_count)
 				asker->other[at++] = node;
 		groups[part].count = (uint32_t)(&asker->other[at] - groups[part].index);
 	}
-	weigh_parts(asker, part_count, votes, sorted);
+	weigh_parts(asker->classes, &step, votes, sorted);
 	probe_restart(asker->probe);
 	do_step(asker, step);
+	await_quorum(asker);
 	note_split(asker, split_of(asker, sorted, part_count), votes);
 }
 
@@ -522,7 +583,8 @@ void survive_ask(struct survive *survive, const struct scenario *scenario, const
 				       .classes = classes,
 				       .probe = probe,
 				       .n = scenario->node_count,
-				       .server_node = server_node};
+				       .server_node = server_node,
+				       .late_loss_ns = survive_late_loss_ns(scenario)};
 
 	memset(survive, 0, sizeof *survive);
 	begin_survival(&asker);

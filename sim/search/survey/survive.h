@@ -57,6 +57,7 @@ struct survive {
 	struct survive_split *splits; /* two parts first, then by the largest part, descending; owned */
 	bool splits_sampled;
 	bool three_asked;
+	bool has_late_loss; /* some failure costs quorum only when last_man_standing_window ends */
 	uint32_t
 		rolling_lost; /* nodes, stopped and started one at a time: first that costs quorum; UINT32_MAX: none */
 	uint64_t tried;       /* events */
@@ -66,6 +67,13 @@ struct survive {
 void survive_ask(struct survive *survive, const struct scenario *scenario, const struct classes *classes,
 		 struct probe *probe, uint32_t server_node);
 void survive_free(struct survive *survive);
+/* How long after a failure quorum can still be lost; 0: it cannot. */
+uint64_t survive_late_loss_ns(const struct scenario *scenario);
+/* The splits into partitions with these votes, the largest first; NULL: none was tried. */
+const struct survive_split *survive_find_split(const struct survive *survive, const uint32_t *parts,
+					       uint32_t part_count);
+/* Is some split survived whose partitions have the same votes as those of this step? */
+bool survive_some_split_like(const struct survive *survive, const struct classes *classes, const struct step *step);
 /* Nodes of which any may fail, at once or one after another. */
 uint32_t survive_count(const struct survive *survive);
 /* The most nodes that may fail, if they are the right ones and fail in the right order. */

@@ -5,6 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/search/explore/probe.h"
+#include "sim/search/survey/survive.h"
 
 #define EVENTS_MAX 12u
 
@@ -71,6 +72,7 @@ void trial_open(struct page_trial *trial, const struct scenario *scenario, const
 	memset(trial, 0, sizeof *trial);
 	trial->node_count = n;
 	trial->server_node = SERVER_ON_NO_NODE;
+	trial->late_loss_ns = survive_late_loss_ns(scenario);
 	trial->nodes = allocate(n, sizeof *trial->nodes);
 	trial->start = allocate(n, sizeof *trial->start);
 	trial->order = allocate(n, sizeof *trial->order);
@@ -78,8 +80,8 @@ void trial_open(struct page_trial *trial, const struct scenario *scenario, const
 	trial->groups = allocate((size_t)2 * EVENTS_MAX, sizeof *trial->groups);
 	for (uint32_t node = 0; node < n; node++)
 		trial->order[node] = node;
-	trial->probe = probe_create_watched(scenario, device,
-					    (struct observer){.ctx = trial, .observe = observe_trial}, EVENTS_MAX);
+	trial->probe = probe_create_watched(
+		scenario, device, (struct observer){.ctx = trial, .observe = observe_trial}, 2 * EVENTS_MAX);
 	memcpy(trial->start, trial->nodes, n * sizeof *trial->nodes);
 }
 
@@ -106,6 +108,12 @@ static void trial_event(struct page_trial *trial, struct step step)
 	trial->event_count++;
 	step = device_server_follows(step, trial->server_node);
 	probe_do(trial->probe, &step);
+	if (trial->late_loss_ns) {
+		const uint64_t event_ns = trial->event_ns;
+
+		probe_do(trial->probe, &(struct step){.verb = VERB_WAIT, .wait_ns = trial->late_loss_ns});
+		trial->event_ns = event_ns;
+	}
 }
 
 static struct index_list list_range(const struct page_trial *trial, struct node_range nodes)

@@ -34,6 +34,7 @@ struct page_trial {
 	uint32_t *others;          /* all but the one that was cut off */
 	struct index_list *groups; /* two of each event */
 	uint32_t event_count;
+	uint64_t late_loss_ns;
 };
 
 /* All nodes up and settled. device: NULL: there are none. Scenario and device must outlive it. */

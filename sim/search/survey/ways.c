@@ -721,7 +721,10 @@ static void lessen_all(struct way_finder *finder)
 			continue;
 		}
 		candidate->path.count = steps_to(finder, &candidate->path, &candidate->goal);
-		ALWAYS(candidate->path.count > 0);
+		if (!candidate->path.count) {
+			ALWAYS(survive_late_loss_ns(finder->scenario) > 0); /* later than a way can wait */
+			continue;
+		}
 		lessen(finder, &candidate->path, &candidate->goal);
 		candidate->signature = signature_of(finder, &candidate->path);
 		for (uint32_t k = 0; k < i && !known; k++)
@@ -755,8 +758,11 @@ static void seed_with(struct way_finder *finder, const struct step *step, const 
 	path_append(&path, step);
 	candidate = new_candidate(
 		finder, path_mix(0, path_signature(finder->classes, step->verb, path.marks, finder->nodes)), goal);
-	if (candidate)
+	if (candidate) {
 		append_event(&candidate->path, &path);
+		/* The goal may come late. What follows it is cut off. */
+		path_append(&candidate->path, &(struct step){.verb = VERB_WAIT});
+	}
 	path_free(&path);
 }
 
