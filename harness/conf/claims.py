@@ -3,161 +3,18 @@
 A claim is a pattern for one sentence and a function that says whether the sentence is true of the cluster.
 """
 
-import itertools
 import json
-import random
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator
+from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
-from harness.support import votesim
+from harness.conf.cluster import SETTLE, Cluster, Config, Nodes, Step
 
-Step = dict[str, Any]
-Nodes = tuple[int, ...]
-ORDERS_MAX = 120
-SETTLE: Step = {"wait": "100s"}
-
-
-@dataclass(frozen=True)
-class Config:
-    votes: Nodes
-    options: tuple[str, ...] = ()
-    algorithm: str = ""
-    device_votes: int = 0
-    qnetd_node: int = 0
-    links: int = 1
-    token: int = 0
-    software: str = "proxmox"
-
-    def text(self) -> str:
-        lines = ["nodelist {"]
-        for node, votes in enumerate(self.votes, 1):
-            lines += ["node {", f"name: n{node}", f"nodeid: {node}", f"quorum_votes: {votes}"]
-            lines += [f"ring{link}_addr: 10.{link}.0.{node}" for link in range(self.links)] + ["}"]
-        lines += ["}", "quorum {", "provider: corosync_votequorum", *self.options]
-        if self.algorithm:
-            lines += ["device {", "model: net", *[f"votes: {self.device_votes}"] * bool(self.device_votes)]
-            lines += ["net {", f"algorithm: {self.algorithm}", f"host: 10.0.0.{self.qnetd_node or 99}", "}", "}"]
-        lines += ["}", "totem {", "version: 2", "cluster_name: lab", *[f"token: {self.token}"] * bool(self.token), "}"]
-        return "\n".join(lines) + "\n"
-
-
-def random_config(seed: int) -> Config:
-    """corosync refuses a few of them."""
-    rng = random.Random(seed)
-    count = rng.choice([2, 3, 4] * 8 + [5, 6] * 3 + [7, 8])
-    votes = [1] * count
-    for _ in range(rng.choice([0, 0, 0, 0, 1, 1, 2])):
-        votes[rng.randrange(count)] = rng.choice([0, 0, 2, 2, 3])
-    votes[0] += not any(votes)
-    algorithm = rng.choice(["ffsplit", "lms", "", "", "", ""]) if count < 7 else ""
-    chances = {"last_man_standing: 1": 0.2, f"wait_for_all: {rng.choice('1110')}": 0.3,
-               f"expected_votes: {max(1, sum(votes) + rng.randint(-2, 2))}": 0.15}
-    if not algorithm:
-        chances |= {"two_node: 1": 0.4 if count == 2 else 0.05, "auto_tie_breaker: 1": 0.35}
-    options = [option for option, chance in chances.items() if rng.random() < chance]
-    if "auto_tie_breaker: 1" in options and rng.random() < 0.4:
-        options.append(f"auto_tie_breaker_node: {rng.choice(['highest', '2', f'{count} 1'])}")
-    return Config(tuple(votes), tuple(options), algorithm, 1 if algorithm == "ffsplit" else rng.choice([0, 0, 1]),
-                  int(rng.random() < 0.15), rng.choice([1, 2]), rng.choice([0, 0, 0, 1000, 10000]),
-                  rng.choice(["proxmox", "proxmox", "pacemaker"]))
-
-
-class Cluster:
-    """Runs steps on a settled cluster. Without `served`, qnetd is down from the start."""
-
-    def __init__(self, program: str, directory: Path, config: Config, served: bool = True) -> None:
-        self.program, self.directory, self.config, self.served = program, directory, config, served
-        self.nodes = tuple(range(1, len(config.votes) + 1))
-        self.has_qnetd = config.algorithm == "lms" or (config.algorithm == "ffsplit" and set(config.votes) == {1})
-        self.results: dict[str, set[int]] = {}
-
-    def changed(self, config: Config) -> "Cluster":
-        return Cluster(self.program, self.directory, config)
-
-    def unserved(self) -> "Cluster":
-        return Cluster(self.program, self.directory, self.config, served=False)
-
-    def call(self, *arguments: str) -> str:
-        (self.directory / "corosync.conf").write_text(self.config.text())
-        return votesim(self.program, *arguments, cwd=self.directory).stdout
-
-    def explore(self, *options: str) -> str:
-        return self.call("explore", "corosync.conf", "--for", self.config.software, "--ways", "0", *options)
-
-    def quorate(self, runs: Iterable[tuple[list[Step], Nodes]]) -> list[set[int]]:
-        """For each list of steps, those of its live nodes that are quorate in the end."""
-        begin: list[Step] = [{"start": {"nodes": "all", "together": True}}, {"wait": "5s"}]
-        if self.has_qnetd and not self.served:
-            begin += [{"crash": "qnetd"}, SETTLE]
-        keys = [json.dumps([*begin, *steps, SETTLE, {"getquorate": {"node": live, "client": "q"}}]) for steps, live in runs]
-        new = [key for key in dict.fromkeys(keys) if key not in self.results]
-        if new:
-            cluster = json.dumps({"corosync_conf": "corosync.conf", "qnetd": self.has_qnetd})
-            (self.directory / "runs.yaml").write_text(
-                "---\n".join(f'{{"scenario": "r{i}", "cluster": {cluster}, "steps": {key}}}\n' for i, key in enumerate(new)))
-            for line in self.call("run", "runs.yaml", "--trace", "-").splitlines():
-                if '"reply":"getquorate"' in line:
-                    reply = json.loads(line)
-                    self.results.setdefault(new[int(reply.get("scenario", "r0")[1:])], set()).update([reply["node"]] * reply.get("quorate", 0))
-        return [self.results[key] for key in keys]
-
-    def votes(self, nodes: Iterable[int]) -> int:
-        return sum(self.config.votes[node - 1] for node in nodes)
-
-    def rest(self, nodes: Sequence[int]) -> Nodes:
-        return tuple(node for node in self.nodes if node not in nodes)
-
-    def sets(self, *sizes: int) -> list[Nodes]:
-        return [nodes for size in sizes or self.nodes[:-1] for nodes in itertools.combinations(self.nodes, size)]
-
-    def machines(self, nodes: Sequence[int]) -> list[int | str]:
-        return [*nodes, *["qnetd"] * (self.has_qnetd and self.served and self.config.qnetd_node in nodes)]
-
-    def survives(self, sets: Iterable[Nodes], how: str = "at once") -> list[bool]:
-        """Is some node still quorate without each set? Unless they crash at once, each order has its own result."""
-        if how == "at once":
-            return [bool(up) for up in self.quorate(([{"crash": self.machines(down)}], self.rest(down)) for down in sets)]
-        orders = [order for down in sets for order in itertools.permutations(down)]
-        orders = random.Random(0).sample(orders, min(len(orders), ORDERS_MAX))
-        verb = "stop" if "stop" in how else "crash"
-        pause: list[Step] = [{"wait": "60s"}] * ("minute" in how)
-        return [bool(up) for up in self.quorate(
-            ([step for node in order for step in [{verb: self.machines([node])}, *pause]], self.rest(order)) for order in orders)]
-
-    def survives_anyhow(self, sets: Sequence[Nodes]) -> list[bool]:
-        return [kept for how in ("at once", "crash", "crash minute", "stop") for kept in self.survives(sets, how)]
-
-    def tolerates(self, count: int) -> bool:
-        return all(self.survives_anyhow(self.sets(*range(1, count + 1))))
-
-    def partition(self, parts: Sequence[Nodes], reach_qnetd: bool = True) -> Step:
-        if self.has_qnetd and not self.config.qnetd_node:
-            return {"partition": [[*part, "qnetd"] for part in parts] if reach_qnetd else [*map(self.machines, parts), ["qnetd"]]}
-        return {"partition": [self.machines(part) for part in parts]}
-
-    def winners(self, splits: Sequence[Sequence[Nodes]], reach_qnetd: bool = True) -> list[list[Nodes]]:
-        results = self.quorate(([self.partition(parts, reach_qnetd)], self.nodes) for parts in splits)
-        return [[part for part in parts if up & set(part)] for parts, up in zip(splits, results)]
-
-    def splits(self, *sizes: int) -> list[list[Nodes]]:
-        """All splits into partitions with these votes, or all splits in two."""
-        count, found = len(sizes) or 2, set()
-        for places in itertools.product(range(count), repeat=len(self.nodes)):
-            parts = sorted(tuple(node for node in self.nodes if places[node - 1] == part) for part in range(count))
-            if all(parts) and (not sizes or sorted(map(self.votes, parts)) == sorted(sizes)):
-                found.add(tuple(parts))
-        return [list(parts) for parts in sorted(found)]
-
-    def boots(self, sets: Sequence[Nodes]) -> list[bool]:
-        return [bool(up) for up in self.quorate(
-            ([{"crash": self.machines(self.nodes)}, SETTLE, {"start": {"nodes": self.machines(up), "together": True}}], up) for up in sets)]
-
-    def boot_needs(self, fewest: int, most: int) -> bool:
-        return (all(self.boots(self.sets(most))) and any(self.boots(self.sets(fewest)))
-                and (fewest == 1 or not any(self.boots(self.sets(fewest - 1)))))
+ROUNDING_S = 0.051
+WATCHDOG_S = 60
+DEVICE_SPREAD_S = 10
+SHUTDOWN_S = 0.25  # in which a stopping node still serves the ring
 
 
 def named(text: str) -> Nodes:
@@ -243,7 +100,7 @@ def voteless_nodes_and_others(c: Cluster, nodes: str, count: str) -> bool:
     return voteless_nodes_are_spare(c, count, nodes)
 
 
-@claim(r"Requires (\d+) of the (\d+) (?:nodes|votes)(, or the half that wins the tie)?\.")
+@claim(r"Requires (\d+) of the (\d+) (?:nodes|votes)(, or the half that wins the tie)?\.(?! last_man_standing can raise)")
 def required_votes(c: Cluster, quorum: str, expected: str, tie: str | None) -> bool:
     votes = [c.votes(c.rest(down)) for down in c.sets()]
     return all(kept == (left >= int(quorum)) or (bool(tie) and left == int(expected) // 2) for left, kept in zip(votes, c.survives(c.sets())))
@@ -267,9 +124,9 @@ def last_node_is_inquorate(c: Cluster) -> bool:
 
 @claim(r"(Remove|one vote, and remove) that line( and expected_votes)? to get the default of (\d+)")
 def default_device_votes(c: Cluster, how: str, expected: str | None, votes: str) -> bool:
-    options = tuple(option for option in c.config.options if not (expected and option.startswith("expected_votes")))
-    advised = replace(c.config, options=options, device_votes=0, votes=c.config.votes if how == "Remove" else (1,) * len(c.nodes))
-    return f"a quorum device with {votes} vote" in " ".join(c.changed(advised).explore("--depth", "1").split())
+    config = c.config.without("expected_votes") if expected else c.config
+    advised = replace(config, device_votes=0, votes=c.config.votes if how == "Remove" else (1,) * len(c.nodes))
+    return f"a quorum device with {votes} vote" in c.changed(advised).text()
 
 
 @claim(r"if one of the last two fails, the other loses quorum")
@@ -407,6 +264,125 @@ def waits_for_all(c: Cluster, exception: str | None) -> bool:
     return bool(early) == bool(exception)
 
 
+# ---- outages, links and the watchdog ----
+
+
+@claim(r"(outage|pause) of up to ([\d.]+) s")
+def outage_limit(c: Cluster, kind: str, seconds: str) -> bool:
+    return not any(c.drops(c.outages(kind, float(seconds)))) and any(c.drops(c.outages(kind, 1.1 * float(seconds) + 0.3)))
+
+
+@claim(r"outage of up to ([\d.]+) s, and a pause of up to ([\d.]+) s.*Raising token( together with consensus)? extends both")
+def raising_token(c: Cluster, outage: str, pause: str, consensus: str | None) -> bool:
+    values = {key: 2 * c.config.number(key, 3000) for key in ["token", *["consensus"] * bool(consensus)]}
+    raised = c.changed(c.config.with_totem(**values))
+    return not any(raised.drops(raised.outages("outage", float(outage) + 0.2) + raised.outages("pause", float(pause) + 0.2)))
+
+
+@claim(r"outage of up to ([\d.]+) s, and a pause of up to ([\d.]+) s\..*On Proxmox VE")
+def outages_spare_the_watchdog(c: Cluster, outage: str, pause: str) -> bool:
+    return max(c.stalls(c.outages("outage", float(outage)) + c.outages("pause", float(pause))), default=0) < WATCHDOG_S
+
+
+@claim(r"one network fails (survived: membership does not|survived: a new ring|not survived: knet)")
+def network_loss(c: Cluster, result: str) -> bool:
+    has_rings = any(c.callbacks(c.link_failures()))
+    return (has_rings, any(c.drops(c.link_failures()))) == ("membership" not in result, "not survived" in result)
+
+
+@claim(r"With a second link \(ring1_addr\) through|A second link through another switch \(ring1_addr\) prevents")
+def a_second_link_helps(c: Cluster) -> bool:
+    advised = c.changed(replace(c.config, links=2, interface=()))
+    return "start with this file" in advised.text() and not any(advised.drops(advised.link_failures()))
+
+
+@claim(r"remove knet_ping_interval and knet_ping_timeout")
+def default_pings_help(c: Cluster) -> bool:
+    return a_second_link_helps(c.changed(c.config.without("knet_ping_interval", "knet_ping_timeout")))
+
+
+@claim(r"token timeout \(([\d.]+) s\)\. The remaining nodes then form a new membership within the consensus timeout \(([\d.]+) s")
+def timeouts(c: Cluster, token: str, consensus: str) -> bool:
+    rings = [events[0]["t"] for events in c.callbacks([[{"crash": node}] for node in c.nodes])]
+    return float(consensus) < max(rings) <= float(token) + float(consensus) + 2 * ROUNDING_S
+
+
+def is_limit(c: Cluster, limit: float, longest: float) -> bool:
+    """The few moments that are tried here can miss the worst one. With a device, so can those of the report."""
+    if c.has_qnetd:
+        return 0.8 * limit - DEVICE_SPREAD_S < longest <= 1.1 * limit + ROUNDING_S
+    return 0.8 * limit - 0.1 < longest <= limit + ROUNDING_S
+
+
+def crash_stall(c: Cluster) -> float:
+    return max(c.stalls([[{"crash": c.machines(one)}] for one in c.sets(1)]), default=0)
+
+
+@claim(r"(?:Failover after one crash takes up to ([\d.]+) s(, but)?.*?)?On Proxmox VE quorum")
+def watchdog_margin(c: Cluster, seconds: str | None, expires: str | None) -> bool:
+    """Only real daemons show what a second crash adds."""
+    if not seconds:
+        return crash_stall(c) < 2 / 3 * WATCHDOG_S + DEVICE_SPREAD_S * c.has_qnetd
+    return is_limit(c, float(seconds), crash_stall(c)) and (float(seconds) >= WATCHDOG_S) == bool(expires)
+
+
+@claim(r"((?:With token|Without consensus)[^.]*) in the totem section, failover takes (?:up to )?([\d.]+) s")
+def shorter_failover(c: Cluster, change: str, seconds: str) -> bool:
+    advised = c.changed(c.config.without("consensus").with_totem(**dict(re.findall(r"(\w+): (\d+)", change))))
+    return is_limit(c, float(seconds), crash_stall(advised)) and "expires after 60 s" not in advised.text()
+
+
+# ---- advice ----
+
+
+@claim(r"! (\w+)(?:: \d+)? \(line \d+\) ((?:(?! ! ).)*?) Remove (?:it|that line|one of them)")
+def removing_ends_the_warning(c: Cluster, key: str, warning: str) -> bool:
+    text = c.changed(c.config.without(key, f"{key}_node")).text()
+    return "Summary" in text and warning not in text
+
+
+@claim(r"(H\d+)(?:(?!H\d).)*? What to do: Remove (\w+)(?:: \d+)? \(line")
+def removing_ends_the_hazard(c: Cluster, hazard: str, key: str) -> bool:
+    text = c.changed(c.config.without(key)).text()
+    return "Summary" in text and hazard not in text
+
+
+@claim(r"The quorum device HAS NO BENEFIT")
+def useless_device(c: Cluster) -> bool:
+    plain = c.changed(replace(c.config, algorithm=""))
+    return all(without or not kept for kept, without in zip(c.survives(c.sets()), plain.survives(c.sets())))
+
+
+@claim(r"With tie_breaker: lowest, a whole half stays quorate")
+def the_lowest_tie_breaker_helps(c: Cluster) -> bool:
+    return c.changed(c.config.without("tie_breaker")).quorate([([c.partition(c.halves())], c.nodes)]) == [set(c.halves()[0])]
+
+
+@claim(r"remains inquorate even if the other partition then fails\. (Once the other)?")
+def the_loser_stays_inquorate(c: Cluster, advice: str | None) -> bool:
+    winners = [node for half in c.winners([c.halves()])[0] for node in half]
+    losers, steps = c.rest(winners), [c.partition(c.halves()), {"crash": winners}]
+    restart: list[Step] = [{"stop": losers}, {"start": {"nodes": losers, "together": True}}]
+    return bool(c.config.qnetd_node) or list(map(bool, c.quorate([(steps, losers), (steps + restart, losers)]))) == [False, bool(advice)]
+
+
+@claim(r"the partition that is up first gets the vote and keeps it, regardless of the tie breaker\. (To let the tie)?")
+def first_boot(c: Cluster, advice: str | None) -> bool:
+    halves = c.halves()
+
+    def winners(here: Cluster) -> list[set[int]]:
+        down: list[Step] = [{"crash": here.nodes}, SETTLE, here.partition(halves)]
+        return here.quorate(([*down, *[step for half in order for step in ({"start": {"nodes": half, "together": True}}, SETTLE)]], here.nodes)
+                            for order in (halves, halves[::-1]))
+    advised = winners(c.changed(replace(c.config, net=(*c.config.net, "keep_active_partition_tie_breaker: off",))))
+    return bool(c.config.qnetd_node) or (winners(c) == [set(half) for half in halves] and (not advice or advised[0] == advised[1] != set()))
+
+
+@claim(r"While qnetd is down, the cluster does not survive the failure of one node, although it would")
+def the_device_harms(c: Cluster) -> bool:
+    return every_node_is_fatal(c.unserved()) and all(c.changed(replace(c.config, algorithm="")).survives(c.sets(1)))
+
+
 # ---- tables ----
 
 
@@ -415,6 +391,19 @@ def tolerance_row(c: Cluster, label: str, always: str, best: str) -> bool:
     most, how = count if best == "same" else int(best), "at once" if "at once" in label else label
     return (all(c.survives(c.sets(count), how) if count else []) and (not most or any(c.survives(c.sets(most), how)))
             and (most + 1 == len(c.nodes) or not any(c.survives(c.sets(most + 1), how))))
+
+
+def boot_row(c: Cluster, needed: str) -> bool:
+    counts = [int(count) for count in re.findall(r"\d+", needed)] or [len(c.nodes)]
+    if needed.lower().startswith("no"):
+        return not any(c.boots([c.nodes]))
+    return c.boot_needs(counts[-1], counts[0]) and (counts[0] == 1 or not all(c.boots(c.sets(counts[0] - 1))))
+
+
+def rolling_row(c: Cluster, result: str) -> bool:
+    restarts: list[Step] = [{verb: c.machines([node])} for node in c.nodes for verb in ("stop", "start")]
+    runs = [(restarts[:2 * node - 1], c.rest([node])) for node in c.nodes]
+    return all(c.quorate(runs)) == result.startswith("stays")
 
 
 def split_row(c: Cluster, label: str, who: str) -> bool:
@@ -437,16 +426,21 @@ def split_row(c: Cluster, label: str, who: str) -> bool:
 
 
 def failover_row(c: Cluster, label: str, time: str) -> bool:
+    faults: list[tuple[Step, Nodes]]
     if sizes := re.search(r"splits (\d+) \| (\d+)", label):
-        kept = [bool(won) for won in c.winners([parts for parts in c.splits() if len(parts[0]) in map(int, sizes.groups())])]
+        faults = [(c.partition(parts), c.nodes) for parts in c.splits() if len(parts[0]) in map(int, sizes.groups())]
     elif named(label):
-        kept = [bool(won) for won in c.winners([[named(label), c.rest(named(label))]])]
+        faults = [(c.partition([named(label), c.rest(named(label))]), c.nodes)]
     elif "isolated" in label:
-        apart = ["qnetd"] * (c.has_qnetd and not c.config.qnetd_node)
-        kept = [bool(up) for up in c.quorate(([{"partition": [c.machines(one), [*c.machines(c.rest(one)), *apart]]}], c.nodes) for one in c.sets(1))]
+        faults = [(c.isolation(one), c.nodes) for one in c.sets(1)]
     else:
-        kept = c.survives(c.sets(1), "stop" if "stopped" in label else "at once")
-    return not any(kept) if time.startswith("until") else any(kept) if "until" in time else all(kept)
+        faults = [({"stop" if "stopped" in label else "crash": c.machines(one)}, c.rest(one)) for one in c.sets(1)]
+    kept = c.quorate(([step], live) for step, live in faults)
+    if time.startswith("until"):
+        return not any(kept)
+    longest = max(c.stalls([[step] for step, _ in faults[:len(c.nodes)]]), default=-1) - SHUTDOWN_S * ("stopped" in label)
+    limit = float(time.split()[2]) if time.startswith("up to") else 0.1
+    return (any(kept) if "until" in time else all(kept)) and is_limit(c, limit, longest)
 
 
 def loss_item(c: Cluster, text: str, example: Nodes) -> bool:
@@ -495,6 +489,10 @@ def table_claims(c: Cluster, report: str) -> Iterator[tuple[str, bool]]:
             if heading.startswith("Failure tolerance") and label.startswith("nodes "):
                 always, best = re.findall(r"(none|all but one|any \d+ of \d+) (\w+)", " ".join(cells))[0]
                 yield f"{heading}: {label} {cells}", tolerance_row(here, label, always, best)
+            elif label.startswith("rolling restart"):
+                yield f"{heading}: {label} {cells}", rolling_row(here, cells[0])
+            elif label.startswith("needed for quorum"):
+                yield f"{heading}: {label} {cells}", boot_row(here, " ".join(cells))
             elif heading.startswith("Quorate partition") and re.fullmatch(r"[\d |]+", label) and "to" not in cells:
                 yield f"{heading}: {label} {cells}", split_row(here, label, " ".join(cells))
             elif heading == "Failover time" and re.match("a node|the network|nodes? n.* split off", label):
@@ -512,6 +510,60 @@ def table_claims(c: Cluster, report: str) -> Iterator[tuple[str, bool]]:
                     yield f"{heading}: {item} [{example}]", loss_item(apart, item, named(example))
 
 
+def comparison_rows(body: str) -> dict[str, list[str]]:
+    """Long values have a line each."""
+    long_rows = re.findall(r"^  (\S.*)\n    A: ((?:.|\n     )*)\n    B: ((?:.|\n     )*)", body, re.M)
+    rows = {label: [" ".join(a.split()), " ".join(b.split())] for label, a, b in long_rows}
+    return rows | {row[2:43].strip(): [row[43:62].strip(), row[62:]] for row in re.findall(r"^  \S.{39} \S.{17} \S.*", body, re.M) if "  " in row[2:]}
+
+
+def compared_row(c: Cluster, label: str, value: str) -> bool:
+    if label.startswith("nodes "):
+        always, _, best = value.partition(", best ")
+        return tolerance_row(c, label, always, best or "same")
+    if label.startswith("rolling"):
+        return rolling_row(c, value)
+    if label.startswith("needed"):
+        return boot_row(c, value)
+    if "that a node survives" in label:
+        return outage_limit(c, "pause" if "pause" in label else "outage", value.split()[2])
+    if label.startswith("failover"):
+        return failover_row(c, "a node crashes", value)
+    if label == "one network fails":
+        return not re.match("survived|.*knet changes", value) or network_loss(c, value)
+    return split_row(c, label.removesuffix(" votes"), value)
+
+
+def compare(program: str, directory: Path, a: Config, b: Config) -> list[tuple[str, bool]]:
+    """The same for the rows of --compare. Without a row for crashes, both clusters must tolerate the same."""
+    pair = [Cluster(program, directory, replace(config, stray="")) for config in (a, b)]
+    (directory / "b.conf").write_text(b.text())
+    report = Cluster(program, directory, a).explore("--depth", "1", "--compare", "b.conf")
+    if not report.startswith("Comparison") or "NEVER QUORATE, even" in report:
+        return []
+    results = []
+    for heading, body in re.findall(r"^(Failure tolerance.*|Quorate partition.*|Outages.*)\n((?:  .*\n)+)", report, re.M):
+        here = [c.unserved() for c in pair] if "is down" in heading else pair
+        rows = comparison_rows(body)
+        results += [(f"{heading}: {side} {label} {value}", compared_row(c, label, value))
+                    for label, values in rows.items() for side, c, value in zip("AB", here, values)]
+        if heading.startswith("Failure tolerance") and "nodes crash at once" not in rows:
+            kept = [[c.survives(c.sets(count)) for count in c.nodes[:-1]] for c in here]
+            counts = [(sum(map(all, one)), sum(map(any, one))) for one in kept]
+            results.append((f"{heading}: the same", counts[0] == counts[1] or all(always == len(c.nodes) - 1 for c, (always, _) in zip(here, counts))))
+    return results
+
+
+def never_joins(c: Cluster, text: str) -> bool:
+    """The summary says whether the other nodes are quorate without it."""
+    said = re.search(rf"Node n{c.nodes[-1]} NEVER JOINS.*? That leaves (\d+) of \d+ votes, and quorum is (\d+)([^.]*)", text)
+    others = c.nodes[:-1]
+    members = c.events([[{"trackstart": {"node": 1, "client": "q", "flags": ["CURRENT"]}}]])[0]
+    if not said or any(c.nodes[-1] in event.get("members", ()) for event in members):
+        return False
+    return bool(c.quorate([([], others)])[0]) != bool(re.search("NEVER QUORATE|wait_for_all", said[3]))
+
+
 def check(program: str, directory: Path, config: Config) -> list[tuple[str, bool]]:
     """Each claim of the report, and whether it is true. There are none if corosync refuses the file."""
     cluster = Cluster(program, directory, config)
@@ -519,6 +571,8 @@ def check(program: str, directory: Path, config: Config) -> list[tuple[str, bool
     if "\nSummary\n" not in report:
         return []
     text = " ".join(report.split())
+    if config.stray:
+        return [("a node never joins", never_joins(cluster, text)), *check(program, directory, replace(config, stray=""))]
     if "is NEVER QUORATE" in text:
         return [("never quorate", cluster.quorate([([], cluster.nodes)]) == [set()])]
     results = {f"{test.__name__}: {match[0][-120:]}": test(cluster, *match.groups())

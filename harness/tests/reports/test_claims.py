@@ -1,10 +1,11 @@
-"""Each sentence of the report on a corosync.conf that says who is quorate, checked by scenarios on the same file."""
+"""Each sentence of the report on a corosync.conf and of its comparison, checked by scenarios on the same file."""
 
 from pathlib import Path
 
 import pytest
 
-from harness.conf.claims import Cluster, Config, check, random_config
+from harness.conf.claims import check, compare
+from harness.conf.cluster import Cluster, Config, random_config, random_pair
 
 TIE_BREAKER, LAST_MAN, WAIT = "auto_tie_breaker: 1", "last_man_standing: 1", "wait_for_all: 1"
 # With each file, a claim that its report must have: a reworded sentence would otherwise go unchecked.
@@ -26,6 +27,14 @@ CONFIGS = {
     "a device for three": (Config((1, 1, 1), (), "ffsplit", 1), "lowering_expected_votes"),
     "splits with equal votes and different results": (Config((1, 1, 1, 3, 1), (), "lms", 1), "Failure sequences that lose quorum with the quorum device"),
     "qnetd on a node": (Config((1, 1), (), "lms", qnetd_node=1), "switch_fails"),
+    "last_man_standing and a node without a vote": (Config((1, 1, 0, 1), (LAST_MAN,)), "best_case"),
+    "last_man_standing loses quorum late": (Config((1, 1, 0, 0, 1), (LAST_MAN, WAIT)), "fatal_nodes"),
+    "udpu": (Config((1,) * 4, totem=("transport: udpu",)), "outage_limit"),
+    "slow pings": (Config((1, 1), interface=("knet_ping_interval: 2000", "knet_ping_timeout: 20000")), "default_pings_help"),
+    "a token that outlasts the watchdog": (Config((1, 1, 1), totem=("token: 30000",)), "shorter_failover"),
+    "a long token beside a device": (Config((1, 1), (), "ffsplit", 1, totem=("token: 20000",)), "shorter_failover"),
+    "a device that waits for its server": (Config((1, 1), (WAIT,), "lms", software="pacemaker"), "Failover time"),
+    "a node that the others do not wait for": (Config((1, 1, 1), (WAIT, "expected_votes: 2"), stray="127.0.{}.1"), "a node never joins"),
 }
 
 
@@ -41,10 +50,26 @@ def test_last_man_standing_counts_nodes_without_a_vote(program: str, tmp_path: P
     cluster = Cluster(program, tmp_path, Config((1, 1, 0, 0, 1), (LAST_MAN,)))
     report = " ".join(cluster.explore("--depth", "1").split())
     assert cluster.survives([(1,)]) == [False]
-    assert "can lose quorum if one node fails." in report and "when last_man_standing_window ends" in report
+    assert "can lose quorum if one node fails (for example, node n1)" in report and "when last_man_standing_window ends" in report
 
 
-@pytest.mark.full("half a minute")
+def test_an_exhaustive_search_rules_out_a_hazard(program: str, tmp_path: Path) -> None:
+    cluster = Cluster(program, tmp_path, Config((1, 3), ("expected_votes: 3", TIE_BREAKER, WAIT)))
+    assert "hazard H13" in cluster.text() and "H13" not in cluster.explore()
+
+
+def test_the_rows_of_a_comparison_are_true(program: str, tmp_path: Path) -> None:
+    results = compare(program, tmp_path, Config((1, 1)), Config((1, 1), (), "ffsplit", 1, links=2, totem=("token: 5000",)))
+    assert len(results) > 15 and [row for row, is_true in results if not is_true] == []
+
+
+@pytest.mark.full("a quarter of a minute")
+def test_comparisons_are_true_for_random_files(program: str, tmp_path: Path) -> None:
+    results = [(pair, *result) for pair in map(random_pair, range(50)) for result in compare(program, tmp_path, *pair)]
+    assert len(results) > 300 and [(pair, row) for pair, row, is_true in results if not is_true] == []
+
+
+@pytest.mark.full("a minute")
 def test_the_claims_are_true_for_random_files(program: str, tmp_path: Path) -> None:
     results = [(config, *result) for config in map(random_config, range(100)) for result in check(program, tmp_path, config)]
     assert len(results) > 1000 and [(config, claim) for config, claim, is_true in results if not is_true] == []
