@@ -184,6 +184,8 @@ void cib_verify(struct reading *reading, struct cib *cib);
 
 /* The CIB for the output of `crm configure show`; NULL if the text is something else. An input error if crm fails. */
 struct cib_element *cib_from_crmsh(struct reading *reading, const char *text);
+/* Whether the file is readable but has no <cib> tag, so that cib_read() may run crmsh. */
+bool cib_may_need_crmsh(const char *path);
 /* For a file that is not a CIB: reports what it appears to be, and the command that saves the CIB. */
 _Noreturn void cib_reject_wrong_format(struct reading *reading, const char *text, size_t size);
 
