@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/colocations.h"
 #include "sim/cib/location_rules.h"
 
 struct service_lister {
@@ -80,67 +81,51 @@ static void merge_colocations(struct cib_services *services, uint32_t one, uint3
 			services->services[i].colocation = low;
 }
 
-/* The first service within the primitive, group or clone with that id, or NULL. */
-static struct cib_service *service_in(const struct service_lister *lister, const char *id)
+/* The first service within the resource if it has one location, as a primitive or a promoted instance; or NULL. */
+static const struct cib_service *single_service(const struct service_lister *lister, const struct colocated *side)
 {
-	const struct cib_element *resource = *id == '\0' ? NULL : cib_by_id(lister->cib->root, id), *at = resource;
+	const struct cib_element *first = cib_next_primitive(side->resource, NULL);
 
-	while (at != NULL && !cib_is(at, "primitive"))
-		at = cib_walk(at, resource);
-	for (uint32_t i = 0; at != NULL && i < lister->services->count; i++)
-		if (lister->primitives[i] == at)
-			return &lister->services->services[i];
+	for (uint32_t i = 0; i < lister->services->count; i++) {
+		const struct cib_service *service = &lister->services->services[i];
+
+		if (lister->primitives[i] == first)
+			return service->kind == CIB_SINGLE || side->promoted ? service : NULL;
+	}
 	return NULL;
 }
 
-/* Colocation ties services together only if each has one location: a primitive, or a clone's promoted instance. */
-static bool has_single_location(const struct cib_service *service, const char *role)
+/* With a finite score, a resource follows only if that outweighs its stickiness. */
+static bool is_followed(const struct cib *cib, const struct colocation *pair)
 {
-	return service != NULL &&
-	       (service->kind == CIB_SINGLE ||
-		(service->kind == CIB_PROMOTABLE && (strcmp(role, "Master") == 0 || strcmp(role, "Promoted") == 0)));
+	const struct cib_element *resource = pair->dependent.resource;
+	int32_t stickiness = 0;
+
+	for (const struct cib_element *at = NULL; (at = cib_next_primitive(resource, at)) != NULL;)
+		stickiness += cib_number(cib_meta(cib, at, "resource-stickiness"), 0);
+	return pair->score >= CIB_INFINITY || (pair->score > 0 && pair->score > stickiness);
 }
 
-static void colocate_pair(const struct service_lister *lister, const char *one, const char *one_role,
-			  const char *other, const char *other_role)
+static void colocate_by_constraints(struct reading *reading, const struct service_lister *lister)
 {
-	const struct cib_service *first = service_in(lister, one), *second = service_in(lister, other);
+	struct colocations all = cib_colocations(reading, lister->cib);
 
-	if (has_single_location(first, one_role) && has_single_location(second, other_role))
-		merge_colocations(lister->services, first->colocation, second->colocation);
-}
+	for (uint32_t i = 0; i < all.count; i++) {
+		const struct cib_service *dependent = single_service(lister, &all.pairs[i].dependent),
+					 *primary = single_service(lister, &all.pairs[i].primary);
 
-static void colocate_sets(const struct service_lister *lister, const struct cib_element *constraint)
-{
-	const struct cib_element *previous = NULL;
-
-	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_walk(at, constraint)) {
-		if (!cib_is(at, "resource_ref"))
-			continue;
-		if (previous != NULL)
-			colocate_pair(lister, cib_get(previous, "id"), cib_get(previous->parent, "role"),
-				      cib_get(at, "id"), cib_get(at->parent, "role"));
-		previous = at;
+		if (dependent != NULL && primary != NULL && is_followed(lister->cib, &all.pairs[i]))
+			merge_colocations(lister->services, dependent->colocation, primary->colocation);
 	}
 }
 
-static void colocate_by_constraints(const struct service_lister *lister)
+static void colocate_groups(const struct service_lister *lister)
 {
-	const struct cib_element *root = lister->cib->root;
+	struct cib_services *services = lister->services;
 
-	for (const struct cib_element *at = root; at != NULL; at = cib_walk(at, root)) {
-		if (!cib_is(at, "rsc_colocation") || cib_number(cib_get(at, "score"), 1000000) <= 0)
-			continue;
-		colocate_sets(lister, at);
-		colocate_pair(lister, cib_get(at, "rsc"), cib_get(at, "rsc-role"), cib_get(at, "with-rsc"),
-			      cib_get(at, "with-rsc-role"));
-	}
-}
-
-static void colocate_groups(struct cib_services *services)
-{
 	for (uint32_t i = 1; i < services->count; i++)
-		if (strcmp(services->services[i].top, services->services[i - 1].top) == 0)
+		if (strcmp(services->services[i].top, services->services[i - 1].top) == 0 &&
+		    !cib_is_scattered(lister->cib, lister->primitives[i]->parent))
 			merge_colocations(services, services->services[i].colocation,
 					  services->services[i - 1].colocation);
 }
@@ -185,8 +170,8 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 		fill_clone(&lister, at, service);
 		services->count++;
 	}
-	colocate_groups(services);
-	colocate_by_constraints(&lister);
+	colocate_groups(&lister);
+	colocate_by_constraints(reading, &lister);
 	renumber(services);
 }
 

@@ -58,6 +58,17 @@ bool cib_is_false(const char *value)
 	return is_one_of(value, words);
 }
 
+/* The time part of an ISO 8601 duration, such as "1M30S". */
+static double iso_duration_ms(const char *value)
+{
+	char *end;
+	double number = strtod(value, &end);
+
+	if (end == value || *end == '\0')
+		return 0;
+	return number * (*end == 'H' ? 3.6e6 : *end == 'M' ? 6e4 : 1e3) + iso_duration_ms(end + 1);
+}
+
 uint32_t cib_time_ms(const char *value)
 {
 	static const struct {
@@ -72,7 +83,8 @@ uint32_t cib_time_ms(const char *value)
 	for (size_t i = 0; i < sizeof(units) / sizeof(*units); i++)
 		if (strcasecmp(end, units[i].unit) == 0)
 			ms = units[i].ms;
-	return number * ms > 0 && number * ms < 4e9 ? (uint32_t)(number * ms) : 0;
+	ms = strncmp(value, "PT", 2) == 0 && strlen(value) < 32 ? iso_duration_ms(value + 2) : number * ms;
+	return ms > 0 && ms < 4e9 ? (uint32_t)ms : 0;
 }
 
 int32_t cib_number(const char *value, int32_t fallback)
@@ -110,18 +122,53 @@ static const struct cib_element *follow_id_ref(const struct cib *cib, const stru
 	return other == NULL ? element : other;
 }
 
+static const struct cib_element *pair_in(const struct cib *cib, const struct cib_element *set, const char *name)
+{
+	for (const struct cib_element *pair = follow_id_ref(cib, set)->first; pair != NULL; pair = pair->next)
+		if (cib_is(pair, "nvpair") && strcmp(cib_get(follow_id_ref(cib, pair), "name"), name) == 0)
+			return follow_id_ref(cib, pair);
+	return NULL;
+}
+
+/* Of several sets with the same name in them, the one with the highest rank counts. */
+static int32_t rank_of(const struct cib *cib, const struct cib_element *set)
+{
+	if (strcmp(cib_get(set, "id"), "cib-bootstrap-options") == 0)
+		return CIB_INFINITY + 1;
+	return cib_number(cib_get(follow_id_ref(cib, set), "score"), 0);
+}
+
 static const struct cib_element *find_pair(const struct cib *cib, const struct cib_element *element, const char *set,
 					   const char *name)
 {
-	for (const struct cib_element *pairs = element->first; pairs != NULL; pairs = pairs->next) {
-		if (!cib_is(pairs, set))
-			continue;
-		for (const struct cib_element *pair = follow_id_ref(cib, pairs)->first; pair != NULL;
-		     pair = pair->next)
-			if (cib_is(pair, "nvpair") && strcmp(cib_get(follow_id_ref(cib, pair), "name"), name) == 0)
-				return follow_id_ref(cib, pair);
+	const struct cib_element *best = NULL;
+
+	for (const struct cib_element *at = element->first; at != NULL; at = at->next)
+		if (cib_is(at, set) && pair_in(cib, at, name) != NULL &&
+		    (best == NULL || rank_of(cib, at) > rank_of(cib, best)))
+			best = at;
+	return best == NULL ? NULL : pair_in(cib, best, name);
+}
+
+/* Between sets of equal rank, Pacemaker 2.1.5 prefers the last, and its documentation the first. */
+bool cib_is_certain(const struct cib *cib, const struct cib_element *pair)
+{
+	if (pair == NULL || pair->parent->parent == NULL || cib_child(pair->parent, "rule") != NULL)
+		return false;
+	for (const struct cib_element *set = pair->parent->parent->first; set != NULL; set = set->next) {
+		const struct cib_element *rival =
+			cib_is(set, pair->parent->name) ? pair_in(cib, set, cib_get(pair, "name")) : NULL;
+
+		if (rival != NULL && rank_of(cib, set) >= rank_of(cib, pair->parent) &&
+		    strcasecmp(cib_get(rival, "value"), cib_get(pair, "value")) != 0)
+			return false;
 	}
-	return NULL;
+	return true;
+}
+
+static const char *certain_value(const struct cib *cib, const struct cib_element *pair)
+{
+	return cib_is_certain(cib, pair) ? cib_get(pair, "value") : "";
 }
 
 const struct cib_element *cib_property(const struct cib *cib, const char *name)
@@ -141,30 +188,89 @@ const struct cib_element *cib_pair(const struct cib *cib, const struct cib_eleme
 	return pair != NULL || template == NULL ? pair : find_pair(cib, template, set, name);
 }
 
-#define DEFAULT_TIMEOUT_MS 20000u /* Pacemaker's default */
+const char *cib_property_value(const struct cib *cib, const char *name)
+{
+	return certain_value(cib, cib_property(cib, name));
+}
 
-static const char *own_timeout(const struct cib_element *resource, const char *action)
+bool cib_fencing_is_disabled(const struct cib *cib)
+{
+	return cib_is_false(cib_property_value(cib, "stonith-enabled"));
+}
+
+/* `section` is rsc_defaults or op_defaults. */
+static const struct cib_element *find_default(const struct cib *cib, const char *section, const char *name)
+{
+	const struct cib_element *defaults = cib_child(cib_child(cib->root, "configuration"), section);
+
+	return defaults == NULL ? NULL : find_pair(cib, defaults, "meta_attributes", name);
+}
+
+const struct cib_element *cib_meta_pair(const struct cib *cib, const struct cib_element *resource, const char *name)
+{
+	const struct cib_element *pair = NULL;
+
+	for (; pair == NULL && resource != NULL && !cib_is(resource, "resources"); resource = resource->parent)
+		pair = cib_pair(cib, resource, "meta_attributes", name);
+	return pair != NULL ? pair : find_default(cib, "rsc_defaults", name);
+}
+
+const char *cib_meta(const struct cib *cib, const struct cib_element *resource, const char *name)
+{
+	return certain_value(cib, cib_meta_pair(cib, resource, name));
+}
+
+bool cib_has_meta(const struct cib *cib, const char *name)
+{
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is(at, "primitive") && cib_meta_pair(cib, at, name) != NULL)
+			return true;
+	return false;
+}
+
+/* ---- operations ---- */
+
+static const struct cib_element *first_op(const struct cib *cib, const struct cib_element *resource)
 {
 	const struct cib_element *operations = resource == NULL ? NULL : cib_child(resource, "operations");
 
-	for (const struct cib_element *at = operations == NULL ? NULL : operations->first; at != NULL; at = at->next)
-		if (strcmp(cib_get(at, "name"), action) == 0 && cib_has(at, "timeout"))
-			return cib_get(at, "timeout");
-	return "";
+	return operations == NULL ? NULL : follow_id_ref(cib, operations)->first;
 }
+
+const struct cib_element *cib_next_op(const struct cib *cib, const struct cib_element *resource,
+				      const struct cib_element *op)
+{
+	const struct cib_element *next = op == NULL ? first_op(cib, resource) : op->next;
+	const struct cib_element *inherited = next != NULL ? next : first_op(cib, template_of(cib, resource));
+
+	return next != NULL || (op != NULL && inherited != NULL && op->parent == inherited->parent) ? next
+												    : inherited;
+}
+
+/* An attribute of the operation, its meta-attribute, or else that of op_defaults; or "". */
+static const char *op_value(const struct cib *cib, const struct cib_element *op, const char *name, uint32_t *line)
+{
+	const struct cib_element *pair = op == NULL ? NULL : find_pair(cib, op, "meta_attributes", name);
+
+	if (op != NULL && cib_has(op, name)) {
+		*line = op->line;
+		return cib_get(op, name);
+	}
+	pair = pair != NULL ? pair : find_default(cib, "op_defaults", name);
+	*line = pair == NULL ? 0 : pair->line;
+	return certain_value(cib, pair);
+}
+
+#define DEFAULT_TIMEOUT_MS 20000u /* Pacemaker's default */
 
 uint32_t cib_timeout_ms(const struct cib *cib, const struct cib_element *resource, const char *action)
 {
-	const struct cib_element *defaults = cib_child(cib_child(cib->root, "configuration"), "op_defaults");
-	const char *timeout = own_timeout(resource, action);
-	uint32_t ms;
+	const struct cib_element *op = cib_next_op(cib, resource, NULL);
+	uint32_t line, ms;
 
-	if (*timeout == '\0')
-		timeout = own_timeout(template_of(cib, resource), action);
-	for (const struct cib_element *at = defaults; at != NULL && *timeout == '\0'; at = cib_walk(at, defaults))
-		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "timeout") == 0)
-			timeout = cib_get(at, "value");
-	ms = cib_time_ms(timeout);
+	while (op != NULL && !(strcmp(cib_get(op, "name"), action) == 0 && cib_has(op, "timeout")))
+		op = cib_next_op(cib, resource, op);
+	ms = cib_time_ms(op_value(cib, op, "timeout", &line));
 	return ms ? ms : DEFAULT_TIMEOUT_MS;
 }
 
@@ -196,49 +302,34 @@ static bool monitors_role(const char *role, bool promoted)
 	return promoted ? strcmp(role, "Promoted") == 0 || strcmp(role, "Master") == 0 : strcmp(role, "Stopped") != 0;
 }
 
-/* The shortest interval of the resource's own monitors for that role, or 0. */
-static uint32_t own_monitor_ms(const struct cib_element *resource, bool promoted)
+static uint32_t interval_ms(const struct cib_element *op)
 {
-	const struct cib_element *operations = resource == NULL ? NULL : cib_child(resource, "operations");
-	uint32_t shortest = 0;
+	return op == NULL ? 0 : cib_time_ms(cib_get(op, "interval"));
+}
 
-	for (const struct cib_element *at = operations == NULL ? NULL : operations->first; at != NULL;
-	     at = at->next) {
-		uint32_t ms = cib_time_ms(cib_get(at, "interval"));
+/* The enabled monitor with the shortest interval, or NULL. The resource's own monitors replace its template's. */
+static const struct cib_element *find_monitor(const struct cib *cib, const struct cib_element *resource)
+{
+	const struct cib_element *found = NULL;
+	uint32_t line;
 
-		if (strcmp(cib_get(at, "name"), "monitor") == 0 && ms != 0 && !cib_is_false(cib_get(at, "enabled")) &&
-		    monitors_role(cib_get(at, "role"), promoted) && (shortest == 0 || ms < shortest))
-			shortest = ms;
-	}
-	return shortest;
+	for (const struct cib_element *op = NULL; (op = cib_next_op(cib, resource, op)) != NULL;)
+		if (strcmp(cib_get(op, "name"), "monitor") == 0 && interval_ms(op) != 0 &&
+		    !cib_is_false(op_value(cib, op, "enabled", &line)) &&
+		    monitors_role(cib_get(op, "role"), cib_is_promotable(cib, resource)) &&
+		    (found == NULL || (op->parent == found->parent && interval_ms(op) < interval_ms(found))))
+			found = op;
+	return found;
 }
 
 uint32_t cib_monitor_ms(const struct cib *cib, const struct cib_element *resource)
 {
-	bool promoted = cib_is_promotable(cib, resource);
-	uint32_t ms = own_monitor_ms(resource, promoted);
-
-	return ms ? ms : own_monitor_ms(template_of(cib, resource), promoted);
+	return interval_ms(find_monitor(cib, resource));
 }
 
 const char *cib_monitor_on_fail(const struct cib *cib, const struct cib_element *resource, uint32_t *line)
 {
-	const struct cib_element *defaults = cib_child(cib_child(cib->root, "configuration"), "op_defaults"), *pair;
-	const struct cib_element *owners[] = {resource, template_of(cib, resource)};
-
-	for (size_t i = 0; i < sizeof(owners) / sizeof(*owners); i++)
-		for (const struct cib_element *at = owners[i]; at != NULL; at = cib_walk(at, owners[i]))
-			if (cib_is(at, "op") && strcmp(cib_get(at, "name"), "monitor") == 0 &&
-			    cib_has(at, "on-fail") &&
-			    monitors_role(cib_get(at, "role"), cib_is_promotable(cib, resource))) {
-				*line = at->line;
-				return cib_get(at, "on-fail");
-			}
-	pair = defaults == NULL ? NULL : find_pair(cib, defaults, "meta_attributes", "on-fail");
-	if (pair == NULL || cib_child(pair->parent, "rule") != NULL)
-		return "";
-	*line = pair->line;
-	return cib_get(pair, "value");
+	return op_value(cib, find_monitor(cib, resource), "on-fail", line);
 }
 
 const char *cib_value(const struct cib *cib, const struct cib_element *element, const char *set, const char *name)

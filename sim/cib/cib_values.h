@@ -30,7 +30,7 @@ const char *cib_shell_word(struct reading *reading, const char *name);
 /* Pacemaker's boolean spellings, case-insensitive. */
 bool cib_is_true(const char *value);
 bool cib_is_false(const char *value);
-/* Parses "10", "10s", "2min" or "500ms". */
+/* Parses "10", "10s", "2min", "500ms" or "PT1M30S". */
 uint32_t cib_time_ms(const char *value);
 /* Parses an integer or score; INFINITY is 1000000. */
 int32_t cib_number(const char *value, int32_t fallback);
@@ -42,15 +42,32 @@ const struct cib_element *cib_property(const struct cib *cib, const char *name);
 /* The nvpair in the element's own sets, else in its template's, or NULL. */
 const struct cib_element *cib_pair(const struct cib *cib, const struct cib_element *element, const char *set,
 				   const char *name);
+/*
+ * Whether the nvpair is sure to apply: its set has no rule, and no other set of the same or a higher rank has another
+ * value. False for NULL.
+ */
+bool cib_is_certain(const struct cib *cib, const struct cib_element *pair);
+/* The value of a cluster property, or "" if it is not set or not certain. */
+const char *cib_property_value(const struct cib *cib, const char *name);
+bool cib_fencing_is_disabled(const struct cib *cib);
+/* The meta-attribute that the resource has itself, or inherits from its template, its parents or rsc_defaults; or NULL. */
+const struct cib_element *cib_meta_pair(const struct cib *cib, const struct cib_element *resource, const char *name);
+/* The value of such a meta-attribute, or "" if it is not set or not certain. */
+const char *cib_meta(const struct cib *cib, const struct cib_element *resource, const char *name);
+/* Whether a primitive has or inherits the meta-attribute. */
+bool cib_has_meta(const struct cib *cib, const char *name);
 /* The effective timeout of a resource's operation. */
 uint32_t cib_timeout_ms(const struct cib *cib, const struct cib_element *resource, const char *action);
 /* Whether the resource is part of a promotable clone or bundle. */
 bool cib_is_promotable(const struct cib *cib, const struct cib_element *resource);
 /* The role's name in this file's schema: "Promoted", or "Master" before Pacemaker 2.1. */
 const char *cib_promoted_role(const struct cib *cib);
+/* The resource's <op> after `op`, or its first if that is NULL; those of its template follow its own. */
+const struct cib_element *cib_next_op(const struct cib *cib, const struct cib_element *resource,
+				      const struct cib_element *op);
 /* The shortest monitor interval, for a promotable resource that of the promoted role; 0: no monitor. */
 uint32_t cib_monitor_ms(const struct cib *cib, const struct cib_element *resource);
-/* The on-fail of the resource's monitor, or else that of op_defaults; "" if neither has one. */
+/* The on-fail of that monitor, or else that of op_defaults; "" if neither has one. */
 const char *cib_monitor_on_fail(const struct cib *cib, const struct cib_element *resource, uint32_t *line);
 /* The value of cib_pair(), or "". */
 const char *cib_value(const struct cib *cib, const struct cib_element *element, const char *set, const char *name);

@@ -37,6 +37,13 @@ bool cib_is_within(const struct cib_element *element, const char *name)
 	return element != NULL;
 }
 
+bool cib_is_or_contains(const struct cib_element *outer, const struct cib_element *element)
+{
+	while (element != NULL && element != outer)
+		element = element->parent;
+	return element != NULL;
+}
+
 struct cib_element *cib_child(const struct cib_element *element, const char *name)
 {
 	struct cib_element *child = element->first;

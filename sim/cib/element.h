@@ -30,6 +30,7 @@ bool cib_has(const struct cib_element *element, const char *name);
 bool cib_is(const struct cib_element *element, const char *name);
 /* Whether the element or one of its ancestors has that name. */
 bool cib_is_within(const struct cib_element *element, const char *name);
+bool cib_is_or_contains(const struct cib_element *outer, const struct cib_element *element);
 /* The first child with that name, or NULL. */
 struct cib_element *cib_child(const struct cib_element *element, const char *name);
 /* The next element in document order within `top`, or NULL. */

@@ -147,9 +147,9 @@ static const char *why_unusable(struct reading *reading, const struct cib *cib, 
 /* Pacemaker adds its own delays to the timeout, but knows nothing of the agent's. */
 static const char *why_too_slow(struct reading *reading, const struct cib *cib, const struct cib_element *device)
 {
-	const struct cib_element *action = cib_property(cib, "stonith-action");
-	const char *name = action == NULL || strcmp(cib_get(action, "value"), "reboot") == 0 ? "pcmk_reboot_timeout"
-											     : "pcmk_off_timeout";
+	const char *name = strcasestr(cib_property_value(cib, "stonith-action"), "off") == NULL
+				   ? "pcmk_reboot_timeout"
+				   : "pcmk_off_timeout";
 	const struct cib_element *timeout = cib_pair(cib, device, "instance_attributes", name);
 	uint32_t delay_ms = cib_time_ms(cib_value(cib, device, "instance_attributes", "delay")), timeout_ms;
 
@@ -258,9 +258,9 @@ static void note_unfenced_node(struct reading *reading, struct cib *cib, const s
 		 first != NULL && strcmp(first->cause, why) == 0
 			 ? ", for the same reason."
 			 : take_format(reading,
-				       ": if it becomes unreachable, Pacemaker starts and recovers no resource on "
+				       ": if it becomes unreachable, Pacemaker starts and recovers no resource%s on "
 				       "any node until it returns or is confirmed to be off. %s",
-				       why))
+				       cib_has_meta(cib, "requires") ? " that requires fencing" : "", why))
 		->cause = why;
 }
 
@@ -298,23 +298,45 @@ static bool is_controller(const char *type)
 	return text_is_in(type, types) || (strncmp(type, "fence_ilo", 9) == 0 && strstr(type, "moonshot") == NULL);
 }
 
+/* A node with fencing levels is fenced only by the devices in them. */
+static bool may_be_used_for(const struct cib *cib, const struct cib_element *device, const struct cib_element *node)
+{
+	bool has_levels = false;
+
+	for (const struct cib_element *level = cib_first_in(cib, "fencing-topology"); level; level = level->next) {
+		if (is_level_of(cib, level, node) && lists_host(cib_get(level, "devices"), cib_get(device, "id")))
+			return true;
+		has_levels |= is_level_of(cib, level, node);
+	}
+	return !has_levels;
+}
+
 static void note_unknown_targets(struct reading *reading, struct cib *cib, const struct cib_element *device)
 {
 	const char *id = cib_get(device, "id"), *shell_name = cib_shell_word(reading, id);
+	bool has_check = cib_pair(cib, device, "instance_attributes", "pcmk_host_check") != NULL;
 	struct cib_note *note;
+	uint32_t targets = 0;
 
-	if (!is_controller(cib_inherited(cib, device, "type"))) {
+	for (const struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next)
+		targets += may_be_used_for(cib, device, node);
+	if (targets < 2 || !is_controller(cib_inherited(cib, device, "type"))) {
 		cib_note(reading, cib, CIB_CHANGED, "device-nodes", id, device->line,
-			 "%s has no pcmk_host_list: the simulation assumes that it knows the nodes by name.", id);
+			 "%s has no pcmk_host_list%s: the simulation assumes that it knows the nodes by name.", id,
+			 has_check ? " that Pacemaker checks" : "");
 		return;
 	}
 	note = cib_note(
 		reading, cib, CIB_SETTING, "device-nodes", id, device->line,
 		"%s controls one server, but has no pcmk_host_list that Pacemaker checks, so it may be used for "
-		"any node. The simulation assumes that the right node goes down. Name the node:",
+		"another node. The simulation assumes that the right node goes down. Name the node:",
 		id);
-	note->pcs = take_format(reading, "pcs stonith update %s pcmk_host_list=NODE", shell_name);
+	note->pcs = take_format(reading, "pcs stonith update %s pcmk_host_list=NODE%s", shell_name,
+				has_check ? " pcmk_host_check=static-list" : "");
 	note->crmsh = take_format(reading, "crm resource param %s set pcmk_host_list NODE", shell_name);
+	if (has_check)
+		note->crmsh = take_format(reading, "%s && crm resource param %s set pcmk_host_check static-list",
+					  note->crmsh, shell_name);
 }
 
 static void note_device(struct reading *reading, struct cib *cib, const struct cib_element *device)
@@ -325,13 +347,13 @@ static void note_device(struct reading *reading, struct cib *cib, const struct c
 	note_power_cycle(reading, cib, device);
 	if (cib_is_fabric(cib_inherited(cib, device, "type")))
 		cib_note(reading, cib, CIB_CHANGED, "fabric-fencing", id, device->line,
-			 "%s cuts off a node's storage, not its power. Resources that need the "
-			 "storage fail on that node; IP addresses and other resources keep running.",
+			 "%s cuts off a node's storage, not its power. That makes resources that need the "
+			 "storage fail, but does not stop IP addresses and other resources.",
 			 id);
 	if (is_dummy(cib, device))
 		cib_note(reading, cib, CIB_SETTING, "fencing-for-tests", id, device->line,
 			 "%s reports success without powering the node off: %s is only for testing. "
-			 "Services can run in both partitions. Replace it with a real device.",
+			 "Where Pacemaker relies on it, services can run twice. Replace it with a real device.",
 			 id, cib_inherited(cib, device, "type"));
 	if (index >= 0 && helpers[index].text != NULL)
 		cib_note(reading, cib, CIB_NOT_SIMULATED, "device-helper", id, device->line, helpers[index].text, id);
@@ -370,10 +392,7 @@ static const struct cib_element *running_sbd(const struct cib *cib)
 
 bool cib_has_bare_sbd(const struct cib *cib)
 {
-	const struct cib_element *enabled = cib_property(cib, "stonith-enabled");
-
-	return running_sbd(cib) != NULL && next_device(cib, cib->root) == NULL &&
-	       (enabled == NULL || !cib_is_false(cib_get(enabled, "value")));
+	return running_sbd(cib) != NULL && next_device(cib, cib->root) == NULL && !cib_fencing_is_disabled(cib);
 }
 
 /* The CIB does not say whether such an sbd has a disk, which decides when it resets a node. */
@@ -408,7 +427,6 @@ static void note_idle_priority_delay(struct reading *reading, struct cib *cib)
 
 void cib_note_fencing(struct reading *reading, struct cib *cib)
 {
-	const struct cib_element *enabled = cib_property(cib, "stonith-enabled");
 	const struct cib_element *watchdog = cib_property(cib, "stonith-watchdog-timeout");
 	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
 	bool has_watchdog = watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0;
@@ -416,7 +434,7 @@ void cib_note_fencing(struct reading *reading, struct cib *cib)
 	note_watchdog_devices(reading, cib, has_watchdog);
 	if (!has_watchdog)
 		note_unused_sbd(reading, cib);
-	if (enabled != NULL && cib_is_false(cib_get(enabled, "value")))
+	if (cib_fencing_is_disabled(cib))
 		return;
 	if (!has_watchdog && next_device(cib, cib->root) == NULL && !cib_has_bare_sbd(cib)) {
 		cib_note(reading, cib, CIB_SETTING, "no-fencing-device", "", 0,

@@ -2,81 +2,24 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/colocations.h"
 #include "sim/cib/location_rules.h"
 #include "sim/cib/rewrite.h"
 
-#define COLOCATION_DEPTH_MAX 4u /* colocations may form a cycle */
+#define COLOCATIONS_MAX 32u /* that one search follows */
 
 struct obstacle_search {
 	struct location_query query;
 	const struct cib_element *subject; /* the resource that the text calls "it" */
 	bool is_direct;                    /* only lasting constraints on the subject itself */
 	uint32_t line;                     /* of the first constraint that was found */
-	const struct cib_element *via;     /* the colocation constraint that led here */
+	struct colocations *colocations;
+	uint32_t followed; /* colocations, for the current node */
 };
 
 static const char *name_in(const struct obstacle_search *search, const struct cib_element *resource)
 {
 	return resource == search->subject ? "it" : cib_get(resource, "id");
-}
-
-static struct cib_element *find_resource(const struct cib *cib, const char *id)
-{
-	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
-
-	return *id == '\0' || resources == NULL ? NULL : cib_by_id(resources, id);
-}
-
-/* ---- resource sets ---- */
-
-/* The constraint's resource_ref after `ref`; the first if `ref` is the constraint. */
-static const struct cib_element *next_ref(const struct cib_element *ref, const struct cib_element *constraint)
-{
-	do
-		ref = cib_walk(ref, constraint);
-	while (ref != NULL && !cib_is(ref, "resource_ref"));
-	return ref;
-}
-
-static const struct cib_element *find_ref(const struct cib_element *constraint, const char *id)
-{
-	const struct cib_element *ref = next_ref(constraint, constraint);
-
-	while (ref != NULL && strcmp(cib_get(ref, "id"), id) != 0)
-		ref = next_ref(ref, constraint);
-	return ref;
-}
-
-static bool precedes(const struct cib_element *one, const struct cib_element *sibling)
-{
-	do
-		one = one->next;
-	while (one != NULL && one != sibling);
-	return one != NULL;
-}
-
-/*
- * Whether `ref` depends on `other`. Within a sequential set, a member depends on the earlier ones. A set depends on
- * the earlier sets of an ordering constraint, but on the later sets of a colocation constraint.
- */
-static bool depends_on(const struct cib_element *ref, const struct cib_element *other)
-{
-	const struct cib_element *set = ref->parent;
-
-	if (other->parent == set)
-		return !cib_is_false(cib_get(set, "sequential")) && precedes(other, ref) &&
-		       strcmp(cib_get(set, "ordering"), "listed") != 0;
-	if (cib_is(set->parent, "rsc_colocation"))
-		return precedes(set, other->parent);
-	return precedes(other->parent, set) && !cib_is_false(cib_get(other->parent, "require-all"));
-}
-
-/* A set's own score applies only between its members. */
-static int32_t score_between(const struct cib_element *ref, const struct cib_element *other)
-{
-	int32_t score = cib_number(cib_get(ref->parent->parent, "score"), 0);
-
-	return ref->parent == other->parent ? cib_number(cib_get(ref->parent, "score"), score) : score;
 }
 
 /* ---- one node: each function returns a clause, or NULL ---- */
@@ -112,6 +55,9 @@ static const char *find_noted(const struct obstacle_search *search, const struct
 	for (const struct cib_note *note = cib->notes; note < cib->notes + cib->note_count; note++)
 		if (note->obstacle != NULL && strcmp(note->node, cib_get(search->query.node, "uname")) == 0 &&
 		    (search->query.promoted || !note->of_promotion) &&
+		    (strcmp(note->code, "node-health") != 0 ||
+		     (cib_is(resource, "primitive") &&
+		      !cib_is_true(cib_meta(cib, resource, "allow-unhealthy-nodes")))) &&
 		    (note->resource == NULL || strcmp(note->resource, cib_get(resource, "id")) == 0))
 			return note->obstacle;
 	return NULL;
@@ -124,84 +70,55 @@ static const char *find_own(struct obstacle_search *search, const struct cib_ele
 	return clause != NULL ? clause : find_ban(search, resource);
 }
 
-static const char *find_obstacle(struct obstacle_search *search, const struct cib_element *resource, uint32_t depth);
-
-static const char *find_at_primary(const struct obstacle_search *search, const struct cib_element *constraint,
-				   const struct cib_element *resource, const char *id, const char *role,
-				   uint32_t depth)
+/* Looks at the resource's members, the resource, and its parents. */
+static const char *find_in_family(struct obstacle_search *search, const struct cib_element *resource)
 {
-	const struct cib_element *primary = find_resource(search->query.cib, id);
-	struct obstacle_search other = *search;
-	const char *clause;
-
-	other.query.promoted = cib_is_promoted_role(role);
-	other.via = constraint;
-	clause = primary == NULL ? NULL : find_obstacle(&other, primary, depth + 1);
-	return clause == NULL ? NULL
-			      : take_format(search->query.reading, "%s must run with %s and %s",
-					    name_in(search, resource), id, clause);
-}
-
-static const char *find_in_sets(const struct obstacle_search *search, const struct cib_element *constraint,
-				const struct cib_element *resource, uint32_t depth)
-{
-	const struct cib_element *ref = find_ref(constraint, cib_get(resource, "id"));
+	const struct cib *cib = search->query.cib;
 	const char *clause = NULL;
 
-	if (ref == NULL || (cib_is_promoted_role(cib_get(ref->parent, "role")) && !search->query.promoted))
-		return NULL;
-	for (const struct cib_element *at = next_ref(constraint, constraint); at != NULL && clause == NULL;
-	     at = next_ref(at, constraint))
-		if (depends_on(ref, at) && score_between(ref, at) >= CIB_INFINITY)
-			clause = find_at_primary(search, constraint, resource, cib_get(at, "id"),
-						 cib_get(at->parent, "role"), depth);
-	return clause;
-}
-
-static const char *find_by_colocation(const struct obstacle_search *search, const struct cib_element *resource,
-				      uint32_t depth)
-{
-	const char *clause = NULL;
-
-	for (const struct cib_element *at = cib_first_in(search->query.cib, "constraints"); at && !clause;
-	     at = at->next) {
-		if (!cib_is(at, "rsc_colocation") || cib_has(at, "node-attribute") || at == search->via)
-			continue;
-		if (strcmp(cib_get(at, "rsc"), cib_get(resource, "id")) != 0)
-			clause = find_in_sets(search, at, resource, depth);
-		else if (cib_number(cib_get(at, "score"), 0) >= CIB_INFINITY &&
-			 (search->query.promoted || !cib_is_promoted_role(cib_get(at, "rsc-role"))))
-			clause = find_at_primary(search, at, resource, cib_get(at, "with-rsc"),
-						 cib_get(at, "with-rsc-role"), depth);
-	}
-	return clause;
-}
-
-/* Looks at the resource's members, the resource, its parents, and what these are colocated with. */
-static const char *find_obstacle(struct obstacle_search *search, const struct cib_element *resource, uint32_t depth)
-{
-	const char *clause = NULL;
-
-	for (const struct cib_element *at = resource; at != NULL && clause == NULL; at = cib_walk(at, resource))
-		if (cib_is_service(search->query.cib, at))
+	for (const struct cib_element *at = resource; at != NULL && clause == NULL;
+	     at = cib_is_scattered(cib, at) ? cib_walk_past(at, resource) : cib_walk(at, resource))
+		if (cib_is_service(cib, at))
 			clause = find_own(search, at);
-	for (const struct cib_element *at = resource; !cib_is(at, "resources") && clause == NULL; at = at->parent) {
-		clause = at == resource ? NULL : find_own(search, at);
-		if (clause == NULL && depth < COLOCATION_DEPTH_MAX)
-			clause = find_by_colocation(search, at, depth);
-	}
+	for (const struct cib_element *at = resource->parent; !cib_is(at, "resources") && !clause; at = at->parent)
+		clause = find_own(search, at);
 	return clause;
+}
+
+/* Follows mandatory colocations to a resource that cannot run on the node, and names only that one. */
+static const char *find_by_colocation(struct obstacle_search *search, const struct cib_element *resource)
+{
+	bool promoted = search->query.promoted;
+	const char *clause = NULL;
+
+	for (uint32_t i = 0; i < search->colocations->count && clause == NULL; i++) {
+		const struct colocation *pair = &search->colocations->pairs[i];
+		const struct cib_element *primary = pair->primary.resource;
+
+		if (pair->score < CIB_INFINITY || !cib_is_or_contains(pair->dependent.resource, resource) ||
+		    (pair->dependent.promoted && !promoted) || search->followed++ >= COLOCATIONS_MAX)
+			continue;
+		search->query.promoted = pair->primary.promoted;
+		clause = find_in_family(search, primary);
+		clause = clause == NULL ? find_by_colocation(search, primary)
+					: take_format(search->query.reading, "it must run with %s and %s",
+						      cib_get(primary, "id"), clause);
+		if (clause != NULL && colocation_is_cyclic(search->colocations, pair))
+			clause = NULL;
+	}
+	search->query.promoted = promoted;
+	return clause;
+}
+
+static const char *find_obstacle(struct obstacle_search *search)
+{
+	const char *clause = find_in_family(search, search->subject);
+
+	search->followed = 0;
+	return clause != NULL ? clause : find_by_colocation(search, search->subject);
 }
 
 /* ---- all nodes ---- */
-
-static bool has_promotable(const struct cib *cib, const struct cib_element *resource)
-{
-	for (const struct cib_element *at = resource; at != NULL; at = cib_walk(at, resource))
-		if (cib_is(at, "primitive"))
-			return cib_is_promotable(cib, at);
-	return false;
-}
 
 /* The length of the clause without the node's name at its end; 0 if it ends otherwise. */
 static size_t stem_length(const char *clause, const char *node)
@@ -222,8 +139,7 @@ static const char *describe_confinement(struct obstacle_search *search)
 		size_t stem;
 
 		search->query.node = node;
-		clause = search->is_direct ? find_ban(search, search->subject)
-					   : find_obstacle(search, search->subject, 0);
+		clause = search->is_direct ? find_ban(search, search->subject) : find_obstacle(search);
 		if (clause == NULL && allowed != NULL)
 			return NULL;
 		if (clause == NULL) {
@@ -243,11 +159,11 @@ static const char *describe_confinement(struct obstacle_search *search)
 				     allowed ? "only on " : "on no node", allowed ? allowed : "", reasons);
 }
 
-static const char *describe_in_either_role(struct obstacle_search *search)
+static const char *describe_in_role(struct obstacle_search *search, bool or_promoted)
 {
 	const char *text = describe_confinement(search);
 
-	if (text == NULL && has_promotable(search->query.cib, search->subject)) {
+	if (text == NULL && or_promoted && cib_has_promotable(search->query.cib, search->subject)) {
 		search->query.promoted = true;
 		text = describe_confinement(search);
 	}
@@ -255,16 +171,6 @@ static const char *describe_in_either_role(struct obstacle_search *search)
 }
 
 /* ---- resources that measure something, such as ping ---- */
-
-static bool is_tested(const struct cib *cib, const char *attribute)
-{
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (strcmp(cib_get(at, "attribute"), attribute) == 0 ||
-		    strcmp(cib_get(at, "score-attribute"), attribute) == 0 ||
-		    strcmp(cib_get(at, "node-attribute"), attribute) == 0)
-			return true;
-	return *attribute == '#'; /* node health */
-}
 
 /* A sentence on a rule that was probably meant to test the measurement, or "". */
 static const char *describe_other_attribute(struct reading *reading, const struct cib *cib)
@@ -285,7 +191,8 @@ static void note_measurement(struct reading *reading, struct cib *cib, const str
 
 	if (attribute == NULL || strcmp(cib_inherited(cib, primitive, "type"), "attribute") == 0)
 		return;
-	if (is_tested(cib, attribute) || cib_pair(cib, primitive, "instance_attributes", "failure_score") != NULL)
+	if (*attribute == '#' /* node health */ || cib_tests_attribute(cib->root, attribute) ||
+	    cib_pair(cib, primitive, "instance_attributes", "failure_score") != NULL)
 		cib_note(reading, cib, CIB_NOT_SIMULATED, "measurement", id, primitive->line,
 			 "No run fails only what %s checks, such as a gateway or an interface.", id);
 	else
@@ -300,7 +207,7 @@ void cib_note_locations(struct reading *reading, struct cib *cib)
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		struct obstacle_search search = {
 			.query = {.reading = reading, .cib = cib}, .subject = at, .is_direct = true};
-		const char *text = cib_is_service(cib, at) ? describe_in_either_role(&search) : NULL;
+		const char *text = cib_is_service(cib, at) ? describe_in_role(&search, true) : NULL;
 
 		if (text != NULL)
 			cib_note(reading, cib, CIB_SETTING, CIB_NOTE_CONFINED, cib_get(at, "id"),
@@ -312,38 +219,51 @@ void cib_note_locations(struct reading *reading, struct cib *cib)
 
 /* ---- services ---- */
 
-/* The primitive or its parent with that id, or NULL. */
-static const struct cib_element *self_or_parent(const struct cib_element *primitive, const char *id)
+struct service_explainer {
+	struct reading *reading;
+	const struct cib *cib;
+	struct colocations colocations;
+};
+
+static struct obstacle_search search_for(struct service_explainer *explainer, const struct cib_element *resource)
 {
-	while (!cib_is(primitive, "resources") && strcmp(cib_get(primitive, "id"), id) != 0)
-		primitive = primitive->parent;
-	return cib_is(primitive, "resources") ? NULL : primitive;
+	return (struct obstacle_search){.query = {.reading = explainer->reading, .cib = explainer->cib},
+					.subject = resource,
+					.colocations = &explainer->colocations};
 }
 
-static const char *confinement_of(struct reading *reading, const struct cib *cib, const struct cib_element *resource)
+static const char *confinement_of(struct service_explainer *explainer, const char *id, bool or_promoted)
 {
-	struct obstacle_search search = {.query = {.reading = reading, .cib = cib}, .subject = resource};
+	struct obstacle_search search = search_for(explainer, cib_find_resource(explainer->cib, id));
 
-	return describe_in_either_role(&search);
+	return search.subject == NULL ? NULL : describe_in_role(&search, or_promoted);
 }
 
-static const char *describe_apart(struct reading *reading, const struct cib_element *constraint, const char *id,
-				  const char *other)
+static const char *describe_colocated(struct reading *reading, const struct colocated *colocated)
 {
-	return take_format(reading, "The constraint %s never lets %s share a node with %s; a finite score would.",
-			   cib_get(constraint, "id"), id, other);
+	return take_format(reading, "%s%s", colocated->promoted ? "the promoted instance of " : "",
+			   cib_get(colocated->resource, "id"));
 }
 
-static const char *describe_wait(struct reading *reading, const struct cib *cib, const struct cib_element *constraint,
-				 const char *then, const char *first)
+static const char *describe_apart(struct service_explainer *explainer, const struct cib_element *primitive)
 {
-	const struct cib_element *resource = find_resource(cib, first);
-	const char *text = resource == NULL ? NULL : confinement_of(reading, cib, resource);
+	struct reading *reading = explainer->reading;
 
-	return text == NULL ? NULL
-			    : take_format(reading, "The constraint %s makes %s wait for %s, and %s",
-					  cib_get(constraint, "id"), then, first, text);
+	for (uint32_t i = 0; i < explainer->colocations.count; i++) {
+		const struct colocation *pair = &explainer->colocations.pairs[i];
+
+		if (pair->score <= -CIB_INFINITY && cib_is_or_contains(pair->dependent.resource, primitive) &&
+		    !colocation_is_cyclic(&explainer->colocations, pair))
+			return take_format(
+				reading,
+				"The constraint %s never lets %s share a node with %s; a finite score would.",
+				cib_get(pair->constraint, "id"), describe_colocated(reading, &pair->dependent),
+				describe_colocated(reading, &pair->primary));
+	}
+	return NULL;
 }
+
+/* ---- ordering constraints ---- */
 
 /* The element is an ordering constraint, or one of its sets. */
 static bool is_mandatory(const struct cib_element *element)
@@ -352,82 +272,96 @@ static bool is_mandatory(const struct cib_element *element)
 					: cib_number(cib_get(element, "score"), 1) != 0;
 }
 
-static bool is_mandatory_start(const struct cib_element *set)
+static const char *describe_wait(struct service_explainer *explainer, const struct cib_element *constraint,
+				 const char *then, const char *first, const char *first_action)
 {
-	return is_mandatory(set->parent) && is_mandatory(set) && strcmp(cib_get(set, "action"), "stop") != 0 &&
-	       strcmp(cib_get(set, "action"), "demote") != 0;
+	const char *text = cib_is_stop_or_demote(first_action)
+				   ? NULL
+				   : confinement_of(explainer, first, strcmp(first_action, "promote") == 0);
+
+	return text == NULL ? NULL
+			    : take_format(explainer->reading, "The constraint %s makes %s wait for %s, and %s",
+					  cib_get(constraint, "id"), then, first, text);
 }
 
-static const char *describe_set_dependency(struct reading *reading, const struct cib *cib,
-					   const struct cib_element *ref)
+static bool is_mandatory_start(const struct cib_element *set)
 {
-	const struct cib_element *constraint = ref->parent->parent;
+	return is_mandatory(set) && !cib_is_stop_or_demote(cib_get(set, "action"));
+}
+
+/* A member waits for the earlier ones of a sequential set, and for the set before its own. */
+static const char *describe_wait_in_set(struct service_explainer *explainer, const struct cib_element *ref)
+{
+	const struct cib_element *set = ref->parent, *previous = set->before;
+	const struct cib_element *at = cib_is_false(cib_get(set, "sequential")) ? ref : set->first;
 	const char *text = NULL;
 
-	for (const struct cib_element *at = next_ref(constraint, constraint); at != NULL && text == NULL;
-	     at = next_ref(at, constraint)) {
-		if (!depends_on(ref, at))
-			continue;
-		if (cib_is(constraint, "rsc_colocation") && score_between(ref, at) <= -CIB_INFINITY)
-			text = describe_apart(reading, constraint, cib_get(ref, "id"), cib_get(at, "id"));
-		if (cib_is(constraint, "rsc_order") && is_mandatory_start(ref->parent) &&
-		    is_mandatory_start(at->parent))
-			text = describe_wait(reading, cib, constraint, cib_get(ref, "id"), cib_get(at, "id"));
-	}
+	if (!is_mandatory_start(set))
+		return NULL;
+	for (; at != ref && text == NULL; at = at->next)
+		text = describe_wait(explainer, set->parent, cib_get(ref, "id"), cib_get(at, "id"),
+				     cib_get(set, "action"));
+	if (previous == NULL || !is_mandatory_start(previous) || cib_is_false(cib_get(previous, "require-all")))
+		return text;
+	for (at = previous->first; at != NULL && text == NULL; at = at->next)
+		text = describe_wait(explainer, set->parent, cib_get(ref, "id"), cib_get(at, "id"),
+				     cib_get(previous, "action"));
 	return text;
 }
 
-/* A constraint that bars no particular node, but can keep the primitive down. */
-static const char *describe_dependency(struct reading *reading, const struct cib *cib,
-				       const struct cib_element *primitive, const struct cib_element *constraint)
+static bool names_service(const struct cib_element *primitive, const char *id)
 {
-	for (const struct cib_element *at = next_ref(constraint, constraint); at; at = next_ref(at, constraint))
-		if (self_or_parent(primitive, cib_get(at, "id")) != NULL)
-			return describe_set_dependency(reading, cib, at);
-	if (cib_is(constraint, "rsc_colocation") && cib_number(cib_get(constraint, "score"), 0) <= -CIB_INFINITY &&
-	    self_or_parent(primitive, cib_get(constraint, "rsc")) != NULL)
-		return describe_apart(reading, constraint, cib_get(constraint, "rsc"),
-				      cib_get(constraint, "with-rsc"));
-	if (!cib_is(constraint, "rsc_order") || self_or_parent(primitive, cib_get(constraint, "then")) == NULL ||
-	    !is_mandatory(constraint) || strcmp(cib_get(constraint, "first-action"), "stop") == 0 ||
-	    strcmp(cib_get(constraint, "then-action"), "stop") == 0)
-		return NULL;
-	return describe_wait(reading, cib, constraint, cib_get(constraint, "then"), cib_get(constraint, "first"));
+	while (!cib_is(primitive, "resources") && strcmp(cib_get(primitive, "id"), id) != 0)
+		primitive = primitive->parent;
+	return !cib_is(primitive, "resources");
 }
 
-static bool may_run(struct reading *reading, const struct cib *cib, const struct cib_service *service,
-		    const char *node)
+static const char *describe_order(struct service_explainer *explainer, const struct cib_element *primitive,
+				  const struct cib_element *order)
 {
-	const struct cib_element *primitive = find_resource(cib, service->id);
-	struct obstacle_search search = {.query = {.reading = reading,
-						   .cib = cib,
-						   .node = cib_first_in(cib, "nodes"),
-						   .promoted = service->kind == CIB_PROMOTABLE}};
+	if (!cib_is(order, "rsc_order") || !is_mandatory(order))
+		return NULL;
+	for (const struct cib_element *at = order; at != NULL; at = cib_walk(at, order))
+		if (cib_is(at, "resource_ref") && names_service(primitive, cib_get(at, "id")))
+			return describe_wait_in_set(explainer, at);
+	if (!names_service(primitive, cib_get(order, "then")) || cib_is_stop_or_demote(cib_get(order, "then-action")))
+		return NULL;
+	return describe_wait(explainer, order, cib_get(order, "then"), cib_get(order, "first"),
+			     cib_get(order, "first-action"));
+}
 
+static bool may_run(struct service_explainer *explainer, const struct cib_element *primitive, const char *node)
+{
+	struct obstacle_search search = search_for(explainer, primitive);
+
+	search.query.promoted = cib_is_promotable(explainer->cib, primitive);
+	search.query.node = cib_first_in(explainer->cib, "nodes");
 	while (search.query.node != NULL && strcmp(cib_get(search.query.node, "uname"), node) != 0)
 		search.query.node = search.query.node->next;
-	return search.query.node == NULL || find_obstacle(&search, primitive, 0) == NULL;
+	return search.query.node == NULL || find_obstacle(&search) == NULL;
 }
 
 void cib_explain_services(struct reading *reading, const struct cib *cib, const struct cib_node *nodes,
 			  uint32_t count, struct cib_services *services)
 {
+	struct service_explainer explainer = {reading, cib, cib_colocations(reading, cib)};
 	const char *of_top = NULL; /* the members of a banned group share one sentence */
 
 	for (struct cib_service *service = services->services; service < services->services + services->count;
 	     service++) {
-		const struct cib_element *primitive = find_resource(cib, service->id);
+		const struct cib_element *primitive = cib_find_resource(cib, service->id);
 
 		if (primitive == NULL)
 			continue;
 		for (uint32_t i = 0; i < count; i++)
-			if (nodes[i].name != NULL && !may_run(reading, cib, service, nodes[i].name))
+			if (nodes[i].name != NULL && !may_run(&explainer, primitive, nodes[i].name))
 				service->barred_nodes |= 1u << i;
 		if (service == services->services || strcmp(service->top, service[-1].top) != 0)
-			of_top = confinement_of(reading, cib, find_resource(cib, service->top));
-		service->confinement = of_top != NULL ? of_top : confinement_of(reading, cib, primitive);
+			of_top = confinement_of(&explainer, service->top, true);
+		service->confinement = of_top != NULL ? of_top : confinement_of(&explainer, service->id, true);
+		service->dependency = describe_apart(&explainer, primitive);
 		for (const struct cib_element *at = cib_first_in(cib, "constraints"); at && !service->dependency;
 		     at = at->next)
-			service->dependency = describe_dependency(reading, cib, primitive, at);
+			service->dependency = describe_order(&explainer, primitive, at);
 	}
 }

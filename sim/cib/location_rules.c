@@ -18,6 +18,47 @@ struct cib_element *cib_first_in(const struct cib *cib, const char *section)
 	return found == NULL ? NULL : found->first;
 }
 
+uint32_t cib_node_count(const struct cib *cib)
+{
+	uint32_t count = 0;
+
+	for (const struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next)
+		count++;
+	return count;
+}
+
+struct cib_element *cib_find_resource(const struct cib *cib, const char *id)
+{
+	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
+
+	return *id == '\0' || resources == NULL ? NULL : cib_by_id(resources, id);
+}
+
+const struct cib_element *cib_next_primitive(const struct cib_element *resource, const struct cib_element *at)
+{
+	at = at == NULL ? resource : cib_walk_past(at, resource);
+	while (at != NULL && !cib_is(at, "primitive"))
+		at = cib_walk(at, resource);
+	return at;
+}
+
+bool cib_is_cloned(const struct cib_element *resource)
+{
+	return resource != cib_outermost(resource) && !cib_is(cib_outermost(resource), "group");
+}
+
+bool cib_is_scattered(const struct cib *cib, const struct cib_element *resource)
+{
+	return cib_is(resource, "group") && cib_is_false(cib_meta(cib, resource, "collocated"));
+}
+
+bool cib_has_promotable(const struct cib *cib, const struct cib_element *resource)
+{
+	const struct cib_element *primitive = cib_next_primitive(resource, NULL);
+
+	return primitive != NULL && cib_is_promotable(cib, primitive);
+}
+
 bool cib_is_service(const struct cib *cib, const struct cib_element *element)
 {
 	return cib_is(element, "group") || cib_is(element, "clone") || cib_is(element, "master") ||
@@ -27,7 +68,7 @@ bool cib_is_service(const struct cib *cib, const struct cib_element *element)
 
 const struct cib_element *cib_outermost(const struct cib_element *resource)
 {
-	while (!cib_is(resource->parent, "resources"))
+	while (resource->parent != NULL && !cib_is(resource->parent, "resources"))
 		resource = resource->parent;
 	return resource;
 }
@@ -35,6 +76,11 @@ const struct cib_element *cib_outermost(const struct cib_element *resource)
 bool cib_is_promoted_role(const char *role)
 {
 	return strcasecmp(role, "Promoted") == 0 || strcasecmp(role, "Master") == 0;
+}
+
+bool cib_is_stop_or_demote(const char *action)
+{
+	return strcmp(action, "stop") == 0 || strcmp(action, "demote") == 0;
 }
 
 bool cib_is_temporary(const struct cib *cib, const struct cib_element *element)
@@ -46,6 +92,16 @@ bool cib_is_temporary(const struct cib *cib, const struct cib_element *element)
 }
 
 /* ---- node attributes ---- */
+
+bool cib_tests_attribute(const struct cib_element *within, const char *name)
+{
+	for (const struct cib_element *at = within; at != NULL; at = cib_walk(at, within))
+		if (strcmp(cib_get(at, "attribute"), name) == 0 ||
+		    strcmp(cib_get(at, "score-attribute"), name) == 0 ||
+		    strcmp(cib_get(at, "node-attribute"), name) == 0)
+			return true;
+	return false;
+}
 
 const struct cib_element *cib_saved_attributes(const struct cib *cib, const char *node)
 {
@@ -108,7 +164,7 @@ static bool find_attribute_value(const struct location_query *query, const char 
 		return false;
 	pair = pair != NULL ? pair : cib_pair(query->cib, query->node, "instance_attributes", name);
 	*value = pair == NULL ? NULL : cib_get(pair, "value");
-	return true;
+	return pair == NULL || cib_is_certain(query->cib, pair);
 }
 
 const char *location_unset_attribute(struct reading *reading, const struct cib *cib,
@@ -197,8 +253,7 @@ static enum rule_result evaluate_rule(const struct location_query *query, const 
 
 /* ---- constraints ---- */
 
-/* Whether the id is that of the resource, of its template, or of a tag that lists it. */
-static bool stands_for(const struct cib *cib, const char *id, const struct cib_element *resource)
+bool cib_stands_for(const struct cib *cib, const char *id, const struct cib_element *resource)
 {
 	if (*id == '\0')
 		return false;
@@ -208,13 +263,18 @@ static bool stands_for(const struct cib *cib, const char *id, const struct cib_e
 	return strcmp(id, cib_get(resource, "id")) == 0 || strcmp(id, cib_get(resource, "template")) == 0;
 }
 
+/* regcomp() expands counted repetitions, which can take any amount of memory. */
+static bool is_safe_pattern(const char *pattern)
+{
+	return strchr(pattern, '{') == NULL;
+}
+
 bool cib_matches_pattern(const char *pattern, const char *name)
 {
 	bool is_inverted = *pattern == '!', matches;
 	regex_t compiled;
 
-	/* regcomp() expands counted repetitions, which can take any amount of memory. */
-	if (strchr(pattern, '{') != NULL || regcomp(&compiled, pattern + is_inverted, REG_EXTENDED | REG_NOSUB) != 0)
+	if (!is_safe_pattern(pattern) || regcomp(&compiled, pattern + is_inverted, REG_EXTENDED | REG_NOSUB) != 0)
 		return false;
 	matches = regexec(&compiled, name, 0, NULL, 0) == 0;
 	regfree(&compiled);
@@ -231,14 +291,16 @@ static const struct cib_element *selector_of(const struct cib *cib, const struct
 	    cib_matches_pattern(cib_get(constraint, "rsc-pattern"), cib_get(resource, "id")))
 		return constraint;
 	for (const struct cib_element *at = constraint; at != NULL; at = cib_walk(at, constraint))
-		if (cib_is(at, "resource_ref") && stands_for(cib, cib_get(at, "id"), resource))
+		if (cib_is(at, "resource_ref") && cib_stands_for(cib, cib_get(at, "id"), resource))
 			return at->parent;
-	return stands_for(cib, cib_get(constraint, "rsc"), resource) ? constraint : NULL;
+	return cib_stands_for(cib, cib_get(constraint, "rsc"), resource) ? constraint : NULL;
 }
 
 static bool is_ban(const struct location_query *query, const struct cib_element *scored, const char *role)
 {
 	role = cib_has(scored, "role") ? cib_get(scored, "role") : role;
+	if (cib_is(scored, "rule") && cib_has(scored, "role") && !cib_is_promoted_role(role))
+		return false; /* Pacemaker 2.1.5 does not apply a rule with role=Started to a stopped resource */
 	return cib_number(cib_get(scored, "score"), 0) <= -CIB_INFINITY &&
 	       (*role == '\0' || strcasecmp(role, "Started") == 0 || (query->promoted && cib_is_promoted_role(role)));
 }
@@ -253,7 +315,7 @@ bool location_bans(const struct location_query *query, const struct cib_element 
 {
 	const struct cib_element *selector = selector_of(query->cib, constraint, resource);
 
-	if (selector == NULL)
+	if (selector == NULL || cib_is_cloned(resource) || cib_child(constraint, "lifetime") != NULL)
 		return false;
 	for (const struct cib_element *rule = constraint->first; rule != NULL; rule = rule->next)
 		if (cib_is(rule, "rule") && is_ban(query, rule, cib_get(selector, "role")) &&
@@ -272,14 +334,14 @@ static bool may_allow(const struct location_query *query, const struct cib_eleme
 
 bool location_is_missing(const struct location_query *query, const struct cib_element *resource)
 {
-	const struct cib_element *symmetric = cib_property(query->cib, "symmetric-cluster");
-
-	if (symmetric == NULL || !cib_is_false(cib_get(symmetric, "value")))
+	if (!cib_is_false(cib_property_value(query->cib, "symmetric-cluster")))
 		return false;
 	resource = cib_outermost(resource);
 	for (const struct cib_element *at = cib_first_in(query->cib, "constraints"); at != NULL; at = at->next)
 		for (const struct cib_element *part = resource; part != NULL; part = cib_walk(part, resource))
-			if (selector_of(query->cib, at, part) != NULL && may_allow(query, at))
+			if ((selector_of(query->cib, at, part) != NULL ||
+			     !is_safe_pattern(cib_get(at, "rsc-pattern"))) &&
+			    may_allow(query, at))
 				return false;
 	return true;
 }

@@ -14,11 +14,28 @@ struct location_query {
 
 /* The first element of a section of the configuration, such as "nodes" or "constraints"; NULL if there is none. */
 struct cib_element *cib_first_in(const struct cib *cib, const char *section);
+uint32_t cib_node_count(const struct cib *cib);
+/* The element of the resources section with that id, or NULL. */
+struct cib_element *cib_find_resource(const struct cib *cib, const char *id);
+/* The first primitive after `at` within the resource, which may be one itself; start with NULL. */
+const struct cib_element *cib_next_primitive(const struct cib_element *resource, const struct cib_element *at);
+/* Whether the resource is part of a clone or bundle. A constraint on such a part may not apply to all instances. */
+bool cib_is_cloned(const struct cib_element *resource);
+/* Whether the resource is a group whose members may run on different nodes. */
+bool cib_is_scattered(const struct cib *cib, const struct cib_element *resource);
+/* Whether the resource is a promotable clone, or a part of one. */
+bool cib_has_promotable(const struct cib *cib, const struct cib_element *resource);
 /* The outermost group, clone or bundle that contains the resource, or else the resource. */
 const struct cib_element *cib_outermost(const struct cib_element *resource);
 /* Whether the element is a group, clone, bundle or primitive, but not a fencing device. */
 bool cib_is_service(const struct cib *cib, const struct cib_element *element);
 bool cib_is_promoted_role(const char *role);
+bool cib_is_stop_or_demote(const char *action);
+
+/* Whether the id is that of the resource, of its template, or of a tag that lists it. */
+bool cib_stands_for(const struct cib *cib, const char *id, const struct cib_element *resource);
+/* Whether a rule or colocation within the element uses the node attribute. */
+bool cib_tests_attribute(const struct cib_element *within, const char *name);
 
 /* Whether a note has the element as its temporary state. */
 bool cib_is_temporary(const struct cib *cib, const struct cib_element *element);

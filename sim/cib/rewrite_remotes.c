@@ -34,7 +34,7 @@ static void drop_connection(struct reading *reading, struct cib *cib, struct cib
 	const char *name = cib_get(connection, "id");
 
 	cib_note(reading, cib, CIB_NOT_SIMULATED, "remote-node", name, connection->line,
-		 "Remote node %s is not simulated: its resources count as down.", name);
+		 "Remote node %s is not simulated: resources that can run only there count as down.", name);
 	cib_remove_with_references(cib, connection);
 	forget_node(cib, name);
 }
@@ -46,7 +46,8 @@ static void drop_guest_node(struct reading *reading, struct cib *cib, struct cib
 	const char *name = cib_get(pair, "value"), *vm = cib_get(set->parent, "id");
 
 	cib_note(reading, cib, CIB_NOT_SIMULATED, "guest-node", vm, pair->line,
-		 "%s runs as a resource but not as a guest node: the resources on %s count as down.", vm, name);
+		 "%s runs as a resource but not as a guest node: resources that can run only on %s count as down.",
+		 vm, name);
 	for (pair = set->first; pair != NULL; pair = next) {
 		next = pair->next;
 		if (strncmp(cib_get(pair, "name"), "remote-", 7) == 0)

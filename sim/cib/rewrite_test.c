@@ -138,8 +138,9 @@ static void check_remotes(struct fake_cib *fake)
 	expect_part(&fake->cib, "<primitive id=\"vm\"");
 	expect_part(&fake->cib, "<rsc_location id=\"l2\"");
 	assert_int_equal(fake_cib_note(&fake->cib, "remote-node")->kind, CIB_NOT_SIMULATED);
-	assert_string_equal(fake_cib_note(&fake->cib, "guest-node")->text,
-			    "vm runs as a resource but not as a guest node: the resources on inner count as down.");
+	assert_string_equal(
+		fake_cib_note(&fake->cib, "guest-node")->text,
+		"vm runs as a resource but not as a guest node: resources that can run only on inner count as down.");
 }
 
 static void remote_nodes_are_removed_with_their_references(void **state)
@@ -251,7 +252,7 @@ static void dates_are_frozen_and_alerts_dropped(void **state)
 static void check_bans(struct fake_cib *fake)
 {
 	assert_string_equal(fake_cib_note(&fake->cib, "cli-ban")->text,
-			    "Left behind by a \"ban\" or \"move\": ip never runs on bravo.");
+			    "Left behind by a \"ban\" or \"move\": ip cannot run on bravo.");
 	expect_part(&fake->cib, "<date_expression id=\"d1\" operation=\"gt\" start=\"2000-01-01\"/>");
 	expect_part(&fake->cib, "<date_expression id=\"d2\" operation=\"lt\" end=\"2000-01-01\"/>");
 }
@@ -304,7 +305,9 @@ static void check_a_missing_ticket(struct fake_cib *fake)
 	assert_non_null(
 		cib_child(cib_child(cib_child(fake->cib.root, "configuration"), "constraints"), "rsc_ticket"));
 	assert_int_equal(note->kind, CIB_SETTING);
-	assert_string_equal(note->pcs, "crm_ticket --ticket north --grant --force");
+	assert_string_equal(note->pcs, fake->cib.ticket_count > 0 && fake->cib.tickets[0].standby
+					       ? "crm_ticket --ticket north --activate"
+					       : "crm_ticket --ticket north --grant --force");
 }
 
 /* Nothing would grant the ticket again after a power loss, so its constraint is removed. */

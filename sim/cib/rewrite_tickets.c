@@ -7,17 +7,23 @@
 #include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
-static bool is_granted(const struct cib *cib, const char *ticket)
+static struct cib_ticket state_of(const struct cib *cib, const char *ticket)
 {
 	for (uint32_t i = 0; i < cib->ticket_count; i++)
-		if (cib->tickets[i].granted && !cib->tickets[i].standby && strcmp(cib->tickets[i].id, ticket) == 0)
-			return true;
-	return !cib->has_status;
+		if (strcmp(cib->tickets[i].id, ticket) == 0)
+			return cib->tickets[i];
+	return (struct cib_ticket){ticket, !cib->has_status, false};
+}
+
+static bool is_granted(const struct cib *cib, const char *ticket)
+{
+	return state_of(cib, ticket).granted && !state_of(cib, ticket).standby;
 }
 
 static void note_ticket(struct reading *reading, struct cib *cib, struct cib_element *constraint)
 {
 	const char *ticket = cib_get(constraint, "ticket");
+	bool granted = state_of(cib, ticket).granted;
 	struct cib_note *note;
 
 	if (is_granted(cib, ticket)) {
@@ -27,13 +33,13 @@ static void note_ticket(struct reading *reading, struct cib *cib, struct cib_ele
 			 ticket, cib->has_status ? "" : ", because the file does not record its state");
 		return;
 	}
-	note = cib_note(
-		reading, cib, CIB_SETTING, "ticket", ticket, constraint->line,
-		"Ticket %s was not granted when the file was saved: the resources that depend on it stay stopped.",
-		ticket);
+	note = cib_note(reading, cib, CIB_SETTING, "ticket", ticket, constraint->line,
+			"Ticket %s was %s when the file was saved: what depends on it is not started or promoted. "
+			"Only if no other site holds the ticket, run:",
+			ticket, granted ? "in standby" : "not granted");
 	note->temporary = constraint;
-	note->pcs = note->crmsh =
-		take_format(reading, "crm_ticket --ticket %s --grant --force", cib_shell_word(reading, ticket));
+	note->pcs = note->crmsh = take_format(reading, "crm_ticket --ticket %s %s", cib_shell_word(reading, ticket),
+					      granted ? "--activate" : "--grant --force");
 }
 
 /* Several constraints may name one ticket. */

@@ -1,6 +1,7 @@
 #include "sim/cib/sbd_quorum.h"
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/location_rules.h"
 
 #define WATCHDOG_MARGIN_S 5u /* of the suggested watchdog timeout over sync_timeout */
 
@@ -36,11 +37,11 @@ void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct 
 		timeout = have_watchdog;
 	watchdog_s = (agents.watchdog_ms + 999) / 1000;
 	sync_s = sbd_excessive_sync_timeout_s(config, watchdog_s);
-	if (sbd_needs_both_nodes(config))
+	if (sbd_needs_both_nodes(config) && cib_node_count(cib) == 2)
 		cib_note(reading, cib, CIB_SETTING, CIB_NOTE_SBD_TWO_NODE, "", timeout->line,
 			 "With two_node, diskless sbd counts a lone node as without quorum: when one node is lost, "
-			 "the "
-			 "watchdog resets the other. Add a quorum device, a third node or an sbd disk.");
+			 "the watchdog resets the other. Add an sbd disk, or replace two_node with a quorum device "
+			 "or a third node.");
 	if (sync_s)
 		cib_note(reading, cib, CIB_SETTING, CIB_NOTE_SBD_SYNC_TIMEOUT, "", timeout->line,
 			 "The quorum device's sync_timeout (%u s) exceeds sbd's watchdog timeout (%u s), so diskless "

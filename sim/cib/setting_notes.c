@@ -1,5 +1,6 @@
 /* Notes the settings that affect every result, each with the command that fixes it. */
 #include <string.h>
+#include <strings.h>
 
 #include "sim/cib/cib_values.h"
 #include "sim/cib/location_rules.h"
@@ -18,23 +19,23 @@ struct setting_row {
 
 static bool is_ignore(const char *value)
 {
-	return strcmp(value, "ignore") == 0;
+	return strcasecmp(value, "ignore") == 0;
 }
 
 static bool is_stopped(const char *value)
 {
-	return strcmp(value, "Stopped") == 0 || strcmp(value, "stopped") == 0;
+	return strcasecmp(value, "Stopped") == 0;
 }
 
 static bool is_unpromoted(const char *value)
 {
-	return strcmp(value, "Slave") == 0 || strcmp(value, "Unpromoted") == 0;
+	return strcasecmp(value, "Slave") == 0 || strcasecmp(value, "Unpromoted") == 0;
 }
 
 static const struct setting_row rows[] = {
 	{IN_CLUSTER, "stonith-enabled", cib_is_false,
-	 "Unreachable nodes are not fenced, so services can run in both partitions. After configuring fencing "
-	 "devices, run:",
+	 "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. After "
+	 "configuring fencing devices, run:",
 	 "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true", NULL},
 	{IN_CLUSTER, "no-quorum-policy", is_ignore,
 	 "An inquorate partition keeps running its services: only fencing prevents them from running twice.",
@@ -64,6 +65,41 @@ static const struct setting_row rows[] = {
 	 NULL, "crm_attribute --node @ --name maintenance --update true"},
 };
 
+#define NAMED_MAX 3u
+
+struct name_list {
+	uint32_t count;
+	const struct cib_element *first;
+	const char *names; /* of the first NAMED_MAX */
+};
+
+static void add_name(struct reading *reading, struct name_list *list, const struct cib_element *resource)
+{
+	const char *id = cib_get(resource, "id");
+
+	if (list->count++ == 0)
+		*list = (struct name_list){1, resource, id};
+	else if (list->count <= NAMED_MAX)
+		list->names = take_format(reading, "%s, %s", list->names, id);
+}
+
+static const char *describe_names(struct reading *reading, const struct name_list *list)
+{
+	return list->count <= NAMED_MAX
+		       ? list->names
+		       : take_format(reading, "%s and %u more", list->names, list->count - NAMED_MAX);
+}
+
+/* The first primitive whose type begins with this text, or NULL. */
+static const struct cib_element *find_type(const struct cib *cib, const char *type, bool unless_cloned)
+{
+	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+		if (strncmp(cib_inherited(cib, at, "type"), type, strlen(type)) == 0 &&
+		    !(unless_cloned && cib_is_cloned(at)))
+			return at;
+	return NULL;
+}
+
 static const char *substitute(struct reading *reading, const char *text, const char *name)
 {
 	const char *placeholder = strchr(text, '@');
@@ -71,36 +107,6 @@ static const char *substitute(struct reading *reading, const char *text, const c
 	return placeholder == NULL
 		       ? text
 		       : take_format(reading, "%.*s%s%s", (int)(placeholder - text), text, name, placeholder + 1);
-}
-
-/* An empty owner_id of a resource setting means rsc_defaults. */
-static const char *command_to_set(struct reading *reading, const struct setting_row *row, const char *owner_id)
-{
-	if (row->set_command == NULL)
-		return NULL;
-	if (row->scope == IN_RESOURCE && *owner_id == '\0')
-		return take_format(reading, "crm_attribute --type rsc_defaults --name %s --update %s", row->name,
-				   row->matches("true") ? "true" : "false");
-	return substitute(reading, row->set_command, cib_shell_word(reading, owner_id));
-}
-
-/* Whether the nvpair is in that scope. Sets *owner_id to its resource or node, or to "" if it applies to all. */
-static bool is_in_scope(const struct cib_element *pair, enum setting_scope scope, const char **owner_id)
-{
-	const struct cib_element *set = pair->parent, *owner = set->parent;
-
-	*owner_id = cib_get(owner, "id");
-	switch (scope) {
-	case IN_CLUSTER:
-		*owner_id = "";
-		return cib_is(set, "cluster_property_set");
-	case IN_RESOURCE:
-		return cib_is(set, "meta_attributes") && !cib_is(owner, "op") && !cib_is(owner, "op_defaults");
-	case IN_NODE:
-		*owner_id = cib_get(owner, "uname");
-		return cib_is(owner, "node");
-	}
-	return false;
 }
 
 /* What else a disabled resource takes with it: a sentence, or "". */
@@ -112,21 +118,19 @@ static const char *describe_disabled(struct reading *reading, const struct cib *
 	if (strcmp(cib_inherited(cib, resource, "class"), "stonith") == 0)
 		return " A disabled device fences no node.";
 	if (!cib_is(resource->parent, "group") || resource->next == NULL || !cib_is(resource->next, "primitive") ||
-	    cib_is_false(cib_value(cib, resource->parent, "meta_attributes", "ordered")))
+	    cib_is_false(cib_meta(cib, resource->parent, "ordered")))
 		return "";
 	return take_format(reading, " That also stops the later members of the group %s.",
 			   cib_get(resource->parent, "id"));
 }
 
 /* The only node in standby, of an odd number: it breaks the tie between the others. */
-static bool is_witness(const struct cib *cib, const struct cib_element *node)
+static bool has_witness(const struct cib *cib)
 {
-	uint32_t count = 0, in_standby = 0;
+	uint32_t count = cib_node_count(cib), in_standby = 0;
 
-	for (const struct cib_element *at = node->parent->first; at != NULL; at = at->next) {
-		count++;
+	for (const struct cib_element *at = cib_first_in(cib, "nodes"); at != NULL; at = at->next)
 		in_standby += cib_is_true(cib_value(cib, at, "instance_attributes", "standby"));
-	}
 	return count >= 3 && count % 2 == 1 && in_standby == 1;
 }
 
@@ -134,7 +138,7 @@ static void describe_standby(struct reading *reading, const struct cib *cib, str
 {
 	note->node = note->id;
 	note->obstacle = take_format(reading, "%s is in standby", note->id);
-	if (!is_witness(cib, note->temporary->parent->parent))
+	if (!has_witness(cib))
 		return;
 	note->temporary = NULL;
 	note->text = take_format(reading,
@@ -143,48 +147,131 @@ static void describe_standby(struct reading *reading, const struct cib *cib, str
 				 note->text, note->id);
 }
 
-static void note_pair(struct reading *reading, struct cib *cib, struct cib_element *pair)
+static struct cib_note *note_row(struct reading *reading, struct cib *cib, const struct setting_row *row,
+				 struct cib_element *pair, const char *id, const char *subject)
 {
-	const char *name = cib_get(pair, "name"), *owner_id;
+	struct cib_note *note = cib_note(reading, cib, CIB_SETTING, row->name, id, pair->line, "%s",
+					 substitute(reading, row->text, subject));
+
+	note->spelling = cib_user_spelling(reading, cib, row->name);
+	note->pcs = cib_user_spelling(reading, cib, row->pcs);
+	note->crmsh = cib_user_spelling(reading, cib, row->crmsh);
+	note->temporary = row->pcs == NULL ? pair : NULL;
+	if (row->set_command != NULL)
+		note->set_command = substitute(reading, row->set_command, cib_shell_word(reading, id));
+	return note;
+}
+
+/* Without quorum DLM cannot stop cleanly, and one of two nodes needs help to have quorum at all. */
+static void adapt_quorum_policy(struct reading *reading, const struct cib *cib, struct cib_note *note)
+{
+	if (find_type(cib, "controld", false) != NULL) {
+		note->pcs = "pcs property set no-quorum-policy=freeze";
+		note->crmsh = "crm configure property no-quorum-policy=freeze";
+	}
+	if (cib_node_count(cib) == 2)
+		note->text = take_format(
+			reading,
+			"%s Make sure that corosync.conf has two_node or a quorum device, then run:", note->text);
+}
+
+static void note_property(struct reading *reading, struct cib *cib, const struct setting_row *row,
+			  struct cib_element *pair)
+{
 	struct cib_note *note;
 
-	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
-		const struct setting_row *row = &rows[i];
-		bool all;
+	if (strcmp(row->name, "startup-fencing") == 0 && cib_fencing_is_disabled(cib))
+		return;
+	note = note_row(reading, cib, row, pair, "", "");
+	if (row->matches == is_ignore)
+		adapt_quorum_policy(reading, cib, note);
+}
 
-		if (strcmp(row->name, name) != 0 || !row->matches(cib_get(pair, "value")) ||
-		    !is_in_scope(pair, row->scope, &owner_id))
+static void note_node_attribute(struct reading *reading, struct cib *cib, const struct setting_row *row,
+				struct cib_element *pair)
+{
+	const char *name = cib_get(pair->parent->parent, "uname");
+	struct cib_note *note = note_row(reading, cib, row, pair, name, name);
+
+	if (strcmp(row->name, "standby") == 0)
+		describe_standby(reading, cib, note);
+}
+
+/* Whether the primitive would inherit the meta-attribute if it had no value of its own. */
+static bool is_below(const struct cib *cib, const struct cib_element *primitive, const struct cib_element *pair)
+{
+	const struct cib_element *owner = pair->parent->parent;
+
+	return cib_is(owner, "rsc_defaults") || cib_is_or_contains(owner, primitive) ||
+	       cib_meta_pair(cib, primitive, cib_get(pair, "name")) == pair;
+}
+
+/* A member can override the value of its group, clone, template or rsc_defaults. Only those that do not are named. */
+static void note_meta_attribute(struct reading *reading, struct cib *cib, const struct setting_row *row,
+				struct cib_element *pair)
+{
+	const struct cib_element *owner = pair->parent->parent;
+	bool is_default = cib_is(owner, "rsc_defaults"), is_whole = !cib_is(owner, "template");
+	const char *id = cib_get(owner, "id"), *commands = "";
+	struct name_list list = {0};
+	struct cib_note *note;
+
+	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;) {
+		bool applies = is_below(cib, at, pair) && row->matches(cib_meta(cib, at, row->name)) &&
+			       (row->matches != is_unpromoted || cib_is_promotable(cib, at));
+
+		is_whole &= applies == (is_default || cib_is_or_contains(owner, at));
+		if (applies)
+			add_name(reading, &list, at);
+		if (applies && row->set_command != NULL)
+			commands = take_format(
+				reading, "%s%s%s", commands, *commands ? " && " : "",
+				substitute(reading, row->set_command, cib_shell_word(reading, cib_get(at, "id"))));
+	}
+	if (list.count == 0)
+		return;
+	note = note_row(reading, cib, row, pair, id,
+			!is_whole    ? describe_names(reading, &list)
+			: is_default ? "any resource"
+				     : id);
+	if (row->matches == is_stopped)
+		note->text = take_format(reading, "%s%s", note->text, describe_disabled(reading, cib, owner));
+	if (row->set_command != NULL && is_default)
+		note->set_command = take_format(reading, "crm_attribute --type rsc_defaults --name %s --update %s",
+						row->name, row->matches("true") ? "true" : "false");
+	else if (row->set_command != NULL && !is_whole)
+		note->set_command = commands;
+}
+
+static void note_pair(struct reading *reading, struct cib *cib, struct cib_element *pair)
+{
+	const struct cib_element *set = pair->parent;
+
+	for (const struct setting_row *row = rows; row < rows + sizeof(rows) / sizeof(*rows); row++) {
+		if (strcmp(row->name, cib_get(pair, "name")) != 0 || !row->matches(cib_get(pair, "value")) ||
+		    !cib_is_certain(cib, pair))
 			continue;
-		all = row->scope == IN_RESOURCE && *owner_id == '\0';
-		note = cib_note(reading, cib, CIB_SETTING, row->name, owner_id, pair->line, "%s%s",
-				substitute(reading, row->text, all ? "any resource" : owner_id),
-				row->matches == is_stopped ? describe_disabled(reading, cib, pair->parent->parent)
-							   : "");
-		note->spelling = cib_user_spelling(reading, cib, row->name);
-		note->pcs = row->pcs == NULL ? NULL
-					     : substitute(reading, cib_user_spelling(reading, cib, row->pcs),
-							  cib_shell_word(reading, owner_id));
-		note->crmsh = row->crmsh == NULL ? NULL
-						 : substitute(reading, cib_user_spelling(reading, cib, row->crmsh),
-							      cib_shell_word(reading, owner_id));
-		note->temporary = row->pcs == NULL ? pair : NULL;
-		note->set_command = command_to_set(reading, row, owner_id);
-		if (strcmp(name, "standby") == 0)
-			describe_standby(reading, cib, note);
+		if (row->scope == IN_CLUSTER && cib_is(set, "cluster_property_set"))
+			note_property(reading, cib, row, pair);
+		else if (row->scope == IN_NODE && cib_is(set->parent, "node"))
+			note_node_attribute(reading, cib, row, pair);
+		else if (row->scope == IN_RESOURCE && cib_is(set, "meta_attributes"))
+			note_meta_attribute(reading, cib, row, pair);
 	}
 }
 
-/* Outside a bundle, this attribute makes the scheduler and crm_verify of Pacemaker 2.1.5 abort on every run. */
+/* Outside a bundle, the scheduler of Pacemaker 2.1.5 aborts when it looks up a node attribute for the resource. */
 static void note_bundle_attribute(struct reading *reading, struct cib *cib, const struct cib_element *pair)
 {
 	const char *resource = cib_get(pair->parent->parent, "id"), *shell_name = cib_shell_word(reading, resource);
 	struct cib_note *note;
 
-	if (strcmp(cib_get(pair, "name"), "container-attribute-target") != 0 || cib_is_within(pair, "bundle"))
+	if (strcmp(cib_get(pair, "name"), "container-attribute-target") != 0 || cib_is_within(pair, "bundle") ||
+	    strcasecmp(cib_get(pair, "value"), "host") != 0 || !cib_is_service(cib, pair->parent->parent))
 		return;
 	note = cib_note(reading, cib, CIB_SETTING, "container-attribute-target", resource, pair->line,
-			"This setting crashes Pacemaker's scheduler because %s is not in a "
-			"bundle. The simulation ignores it.",
+			"This setting can crash Pacemaker's scheduler because %s is not in a bundle. The simulation "
+			"ignores it.",
 			resource);
 	note->pcs = take_format(reading, "pcs resource meta %s container-attribute-target=", shell_name);
 	note->crmsh = take_format(reading, "crm resource meta %s delete container-attribute-target", shell_name);
@@ -229,35 +316,55 @@ static bool is_on_promotion(const struct cib_element *constraint)
 	       (constraint->first != NULL && cib_is_promoted_role(cib_get(constraint->first, "role")));
 }
 
+/* Stickiness or another constraint can outweigh a preference, and a constraint may have been edited. */
+static const char *describe_cli_constraint(struct reading *reading, const struct cib_element *constraint,
+					   const char *node)
+{
+	const struct cib_element *rule = cib_child(constraint, "rule");
+	int32_t score = cib_number(cib_get(rule != NULL ? rule : constraint, "score"), 0);
+	const char *resource = cib_get(constraint, "rsc");
+	bool promoted = is_on_promotion(constraint);
+
+	if (score >= 0)
+		return take_format(reading, "%s%s prefers %s, and can move back whenever that node returns",
+				   promoted ? "the promoted role of " : "", resource, node);
+	if (score > -CIB_INFINITY)
+		return take_format(reading, "%s avoids %s", resource, node);
+	return take_format(reading, "%s cannot %s on %s", resource, promoted ? "be promoted" : "run", node);
+}
+
 /* The constraints that "move" and "ban" leave behind. */
 static void note_cli_constraint(struct reading *reading, struct cib *cib, struct cib_element *constraint)
 {
-	const char *id = cib_get(constraint, "id"), *resource = cib_get(constraint, "rsc"),
-		   *node = cib_get(constraint, "node");
+	const char *id = cib_get(constraint, "id"), *resource = cib_shell_word(reading, cib_get(constraint, "rsc"));
+	const char *node = cib_has(constraint, "node") ? cib_get(constraint, "node") : node_of_rule(constraint);
 	bool prefers = strncmp(id, "cli-prefer-", 11) == 0,
 	     bans = strncmp(id, "cli-ban-", 8) == 0 || strncmp(id, "cli-standby-", 12) == 0;
 	struct cib_note *note;
 
 	if ((!prefers && !bans) || has_expired(reading, cib, constraint))
 		return;
-	if (*node == '\0') /* the node is given by a rule */
-		node = *node_of_rule(constraint) == '\0' ? "its node" : node_of_rule(constraint);
-	note = cib_note(reading, cib, CIB_SETTING, prefers ? "cli-prefer" : "cli-ban", id, constraint->line, "%s",
-			prefers ? take_format(reading,
-					      "Left behind by a \"move\": whenever %s returns, %s moves "
-					      "back to it.",
-					      node, resource)
-				: take_format(reading, "Left behind by a \"ban\" or \"move\": %s %s on %s.", resource,
-					      is_on_promotion(constraint) ? "is never promoted" : "never runs",
-					      node));
-	note->pcs = take_format(reading, "pcs resource clear %s", cib_shell_word(reading, resource));
-	note->crmsh = take_format(reading, "crm resource clear %s", cib_shell_word(reading, resource));
+	note = cib_note(reading, cib, CIB_SETTING, prefers ? "cli-prefer" : "cli-ban", id, constraint->line,
+			"Left behind by a %s\"move\": %s.", prefers ? "" : "\"ban\" or ",
+			describe_cli_constraint(reading, constraint, *node != '\0' ? node : "a node"));
+	if (strncmp(id, "cli-standby-", 12) == 0) { /* of Pacemaker 1.1; "clear" no longer knows it */
+		note->pcs = take_format(reading, "pcs constraint delete %s", cib_shell_word(reading, id));
+		note->crmsh = take_format(reading, "crm configure delete %s", cib_shell_word(reading, id));
+	} else {
+		note->pcs = take_format(reading, "pcs resource clear %s", resource);
+		note->crmsh = take_format(reading, "crm resource clear %s", resource);
+	}
 	note->temporary = constraint;
 }
 
-static bool is_stop_or_demote(const char *action)
+static const char *inverse_of(const char *action)
 {
-	return strcmp(action, "stop") == 0 || strcmp(action, "demote") == 0;
+	static const char *const actions[] = {"start", "stop", "promote", "demote"};
+	uint32_t i = 0;
+
+	while (i < 3 && strcmp(actions[i], action) != 0)
+		i++;
+	return actions[i ^ 1];
 }
 
 /* "start ascs, then stop ers": without symmetrical=false Pacemaker also applies the inverse, and may deadlock. */
@@ -270,16 +377,18 @@ static void note_symmetrical_order(struct reading *reading, struct cib *cib, con
 
 	first_action = *first_action == '\0' ? "start" : first_action;
 	then_action = *then_action == '\0' ? first_action : then_action;
-	kind = *kind == '\0' ? "Mandatory" : kind;
-	if (*first == '\0' || *then == '\0' || is_stop_or_demote(first_action) == is_stop_or_demote(then_action) ||
+	kind = *kind != '\0' ? kind : cib_number(cib_get(order, "score"), 1) != 0 ? "Mandatory" : "Optional";
+	if (*first == '\0' || *then == '\0' ||
+	    cib_is_stop_or_demote(first_action) == cib_is_stop_or_demote(then_action) ||
 	    strcmp(kind, "Serialize") == 0 || cib_is_false(cib_get(order, "symmetrical")))
 		return;
 	first = cib_shell_word(reading, first);
 	then = cib_shell_word(reading, then);
 	note = cib_note(reading, cib, CIB_SETTING, "two-way-order", id, order->line,
-			"%s is symmetrical, so it also applies in reverse: %s stops only after "
-			"%s has started. This can deadlock Pacemaker, which then moves nothing.",
-			id, cib_get(order, "first"), cib_get(order, "then"));
+			"%s is symmetrical, so it also applies in reverse: %s %s, then %s %s. "
+			"This can deadlock Pacemaker, which then moves nothing.",
+			id, inverse_of(then_action), cib_get(order, "then"), inverse_of(first_action),
+			cib_get(order, "first"));
 	note->pcs = take_format(reading,
 				"pcs constraint delete %s && pcs constraint order %s %s then %s %s "
 				"kind=%s symmetrical=false id=%s",
@@ -290,53 +399,73 @@ static void note_symmetrical_order(struct reading *reading, struct cib *cib, con
 				  shell_name, shell_name, kind, first, first_action, then, then_action);
 }
 
+static void note_node_without(struct reading *reading, struct cib *cib, const struct cib_element *primitive,
+			      const struct cib_element *requirement, const char *node)
+{
+	const char *name = cib_get(requirement, "name"), *resource = cib_get(primitive, "id");
+	const char *shell_name = cib_shell_word(reading, node);
+	struct cib_note *note =
+		cib_note(reading, cib, CIB_SETTING, "utilization", resource, requirement->line,
+			 "%s never runs on %s, which has no utilization attribute %s.", resource, node, name);
+
+	note->node = node;
+	note->resource = resource;
+	note->obstacle = take_format(reading, "%s has no utilization attribute %s", node, name);
+	note->pcs = take_format(reading, "pcs node utilization %s %s=NUMBER", shell_name, name);
+	note->crmsh = take_format(reading, "crm node utilization %s set %s NUMBER", shell_name, name);
+}
+
 /* A resource never runs on a node that lacks a utilization attribute which the resource requires. */
 static void note_missing_utilization(struct reading *reading, struct cib *cib, const struct cib_element *requirement)
 {
-	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
-	const struct cib_element *strategy = cib_property(cib, "placement-strategy");
-	const char *name = cib_get(requirement, "name"), *resource = cib_get(requirement->parent->parent, "id");
-	struct cib_note *note;
+	const char *name = cib_get(requirement, "name"), *strategy = cib_property_value(cib, "placement-strategy");
 
-	if (strategy == NULL || strcmp(cib_get(strategy, "value"), "default") == 0 ||
-	    cib_is(requirement->parent->parent, "node"))
+	if (*strategy == '\0' || strcasecmp(strategy, "default") == 0 || !cib_is_certain(cib, requirement) ||
+	    cib_number(cib_get(requirement, "value"), 0) <= 0)
 		return;
-	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next) {
-		const char *uname = cib_get(node, "uname"), *shell_name = cib_shell_word(reading, uname);
-
+	for (const struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next) {
 		if (cib_pair(cib, node, "utilization", name) != NULL)
 			continue;
-		note = cib_note(reading, cib, CIB_SETTING, "utilization", resource, requirement->line,
-				"%s never runs on %s, which has no utilization attribute %s.", resource, uname, name);
-		note->node = uname;
-		note->resource = resource;
-		note->obstacle = take_format(reading, "%s has no utilization attribute %s", uname, name);
-		note->pcs = take_format(reading, "pcs node utilization %s %s=NUMBER", shell_name, name);
-		note->crmsh = take_format(reading, "crm node utilization %s set %s NUMBER", shell_name, name);
+		for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+			if (cib_pair(cib, at, "utilization", name) == requirement)
+				note_node_without(reading, cib, at, requirement, cib_get(node, "uname"));
 	}
 }
 
-static bool is_reference_to(const struct cib_element *element, const char *attribute, const char *id)
+/* Whether the element's attribute names the resource or a part of it, also through a tag or a template. */
+static bool is_reference_to(const struct cib *cib, const struct cib_element *element, const char *attribute,
+			    const struct cib_element *resource)
 {
-	return strcmp(cib_get(element, attribute), id) == 0;
+	const char *id = cib_get(element, attribute);
+
+	for (const struct cib_element *part = *id != '\0' ? resource : NULL; part != NULL;
+	     part = cib_walk(part, resource))
+		if (cib_is_service(cib, part) && cib_stands_for(cib, id, part))
+			return true;
+	return false;
 }
 
 /* What the constraints lack to keep a resource on the clone's promoted instance, or NULL. */
-static const char *missing_for_promoted(const struct cib *cib, const char *clone)
+static const char *missing_for_promoted(const struct cib *cib, const struct cib_element *clone)
 {
 	bool is_colocated = false, is_ordered = false;
 
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		bool in_set = cib_is(at, "resource_ref") && is_reference_to(at, "id", clone);
+		const char *action = cib_is(at, "resource_ref") && is_reference_to(cib, at, "id", clone)
+					     ? cib_get(at->parent, "action")
+					     : NULL;
 
 		is_colocated |=
-			(is_reference_to(at, "with-rsc", clone) &&
+			(is_reference_to(cib, at, "with-rsc", clone) &&
 			 cib_is_promoted_role(cib_get(at, "with-rsc-role"))) ||
-			(is_reference_to(at, "rsc", clone) && cib_is_promoted_role(cib_get(at, "rsc-role"))) ||
-			(in_set && cib_is_promoted_role(cib_get(at->parent, "role")));
-		is_ordered |= (is_reference_to(at, "first", clone) &&
+			(is_reference_to(cib, at, "rsc", clone) && cib_is_promoted_role(cib_get(at, "rsc-role"))) ||
+			(action != NULL && cib_is_promoted_role(cib_get(at->parent, "role")));
+		/* "stop fs, then demote drbd" is symmetrical, and so says the same. */
+		is_ordered |= (is_reference_to(cib, at, "first", clone) &&
 			       strcmp(cib_get(at, "first-action"), "promote") == 0) ||
-			      (in_set && strcmp(cib_get(at->parent, "action"), "promote") == 0);
+			      (is_reference_to(cib, at, "then", clone) &&
+			       strcmp(cib_get(at, "then-action"), "demote") == 0) ||
+			      (action != NULL && (strcmp(action, "promote") == 0 || strcmp(action, "demote") == 0));
 	}
 	return !is_colocated ? "colocated with the promoted role"
 	       : !is_ordered ? "ordered after the promotion"
@@ -346,20 +475,15 @@ static const char *missing_for_promoted(const struct cib *cib, const char *clone
 /* A stub file system mounts anywhere, so no run shows this. */
 static void note_loose_drbd(struct reading *reading, struct cib *cib)
 {
-	const struct cib_element *user = cib->root;
+	if (find_type(cib, "Filesystem", false) == NULL)
+		return;
+	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;) {
+		const struct cib_element *clone = cib_outermost(at);
+		const char *missing =
+			strcmp(cib_inherited(cib, at, "type"), "drbd") == 0 && cib_is_promotable(cib, at)
+				? missing_for_promoted(cib, clone)
+				: NULL;
 
-	while (user != NULL &&
-	       !(cib_is(user, "primitive") && strcmp(cib_inherited(cib, user, "type"), "Filesystem") == 0))
-		user = cib_walk(user, cib->root);
-	for (const struct cib_element *at = cib->root; user != NULL && at != NULL; at = cib_walk(at, cib->root)) {
-		const struct cib_element *clone = at->parent;
-		const char *missing;
-
-		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "type"), "drbd") != 0 ||
-		    !cib_is_promotable(cib, at))
-			continue;
-		clone = cib_is(clone, "group") ? clone->parent : clone;
-		missing = missing_for_promoted(cib, cib_get(clone, "id"));
 		if (missing != NULL)
 			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_DRBD, cib_get(clone, "id"),
 				 clone->line,
@@ -369,42 +493,47 @@ static void note_loose_drbd(struct reading *reading, struct cib *cib)
 	}
 }
 
-#define NAMED_MAX 3u
+/* Pacemaker tells monitors apart by their interval, and pcs adds a second one for a role only by force. */
+static void suggest_monitor(struct reading *reading, const struct cib *cib, const struct cib_element *primitive,
+			    struct cib_note *note)
+{
+	const char *shell_name = cib_shell_word(reading, cib_get(primitive, "id")), *force = "";
+	bool promoted = cib_is_promotable(cib, primitive);
+	uint32_t seconds = promoted ? 9 : 10;
+
+	for (const struct cib_element *op = NULL; (op = cib_next_op(cib, primitive, op)) != NULL;) {
+		if (strcmp(cib_get(op, "name"), "monitor") != 0)
+			continue;
+		if (cib_is_promoted_role(cib_get(op, "role")) == promoted)
+			force = " --force";
+		if (cib_time_ms(cib_get(op, "interval")) == seconds * 1000) {
+			seconds++;
+			op = NULL; /* check the new interval from the start */
+		}
+	}
+	note->pcs = take_format(reading, "pcs resource op add %s monitor interval=%us%s%s%s", shell_name, seconds,
+				promoted ? " role=" : "", promoted ? cib_promoted_role(cib) : "", force);
+	note->crmsh = take_format(reading, "crm configure monitor %s%s %us", shell_name, promoted ? ":Master" : "",
+				  seconds);
+}
 
 /* One note covers all resources, because many CIBs have no monitors at all. */
 static void note_missing_monitors(struct reading *reading, struct cib *cib, bool promoted)
 {
-	const struct cib_element *first = NULL;
-	const char *names = "", *shell_name;
-	uint32_t count = 0;
-	struct cib_note *note;
+	struct name_list list = {0};
+	const char *lack = promoted ? take_format(reading, "with role=%s, so a failure of the promoted instance goes",
+						  cib_promoted_role(cib))
+				    : "operation, so failures go";
 
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "class"), "stonith") == 0 ||
-		    cib_monitor_ms(cib, at) != 0 || cib_is_promotable(cib, at) != promoted)
-			continue;
-		first = count++ ? first : at;
-		if (count <= NAMED_MAX)
-			names = take_format(reading, "%s%s%s", names, count > 1 ? ", " : "", cib_get(at, "id"));
-	}
-	if (count == 0)
+	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+		if (cib_is_service(cib, at) && cib_monitor_ms(cib, at) == 0 && cib_is_promotable(cib, at) == promoted)
+			add_name(reading, &list, at);
+	if (list.count == 0)
 		return;
-	if (count > NAMED_MAX)
-		names = take_format(reading, "%s and %u more", names, count - NAMED_MAX);
-	shell_name = cib_shell_word(reading, cib_get(first, "id"));
-	note = cib_note(reading, cib, CIB_SETTING, promoted ? "no-monitor-of-primary" : "no-monitor",
-			cib_get(first, "id"), first->line,
-			promoted ? "No monitor with role=%2$s, so a failure of the promoted "
-				   "instance goes undetected: %1$s."
-				 : "No monitor operation, so failures go undetected: "
-				   "%1$s.",
-			names, cib_promoted_role(cib));
-	note->pcs = promoted ? take_format(reading, "pcs resource op add %s monitor interval=9s role=%s", shell_name,
-					   cib_promoted_role(cib))
-			     : take_format(reading, "pcs resource op add %s monitor interval=10s", shell_name);
-	note->crmsh =
-		take_format(reading, promoted ? "crm configure monitor %s:Master 9s" : "crm configure monitor %s 10s",
-			    shell_name);
+	suggest_monitor(reading, cib, list.first,
+			cib_note(reading, cib, CIB_SETTING, promoted ? "no-monitor-of-primary" : "no-monitor",
+				 cib_get(list.first, "id"), list.first->line, "No monitor %s undetected: %s.%s", lack,
+				 describe_names(reading, &list), list.count > 1 ? " For the first:" : ""));
 }
 
 static bool is_service_primitive(const struct cib *cib, const struct cib_element *element)
@@ -415,32 +544,23 @@ static bool is_service_primitive(const struct cib *cib, const struct cib_element
 /* Not every resource is made to fail, so the runs may not show this. */
 static void note_on_fail(struct reading *reading, struct cib *cib, const char *value, const char *effect)
 {
-	const char *names = "", *first = NULL;
-	uint32_t count = 0, first_line = 0, line = 0;
+	struct name_list list = {0};
+	uint32_t line;
 
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		if (!is_service_primitive(cib, at) || cib_monitor_ms(cib, at) == 0 ||
-		    strcmp(cib_monitor_on_fail(cib, at, &line), value) != 0)
-			continue;
-		if (count++ == 0) {
-			first = cib_get(at, "id");
-			first_line = line;
-		}
-		if (count <= NAMED_MAX)
-			names = take_format(reading, "%s%s%s", names, count > 1 ? ", " : "", cib_get(at, "id"));
-	}
-	if (count > NAMED_MAX)
-		names = take_format(reading, "%s and %u more", names, count - NAMED_MAX);
-	if (count > 0)
-		cib_note(reading, cib, CIB_SETTING, "on-fail", first, first_line,
-			 "With on-fail=%s, a single failed monitor %s: %s.", value, effect, names);
+	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+		if (cib_is_service(cib, at) && cib_monitor_ms(cib, at) != 0 &&
+		    strcasecmp(cib_monitor_on_fail(cib, at, &line), value) == 0)
+			add_name(reading, &list, at);
+	if (list.count == 0)
+		return;
+	(void)cib_monitor_on_fail(cib, list.first, &line);
+	cib_note(reading, cib, CIB_SETTING, "on-fail", cib_get(list.first, "id"), line,
+		 "With on-fail=%s, a single failed monitor %s: %s.", value, effect, describe_names(reading, &list));
 }
 
 static void note_failure_reactions(struct reading *reading, struct cib *cib)
 {
-	const struct cib_element *enabled = cib_property(cib, "stonith-enabled");
-
-	if (enabled == NULL || !cib_is_false(cib_get(enabled, "value")))
+	if (!cib_fencing_is_disabled(cib))
 		note_on_fail(reading, cib, "fence", "gets the node fenced");
 	note_on_fail(reading, cib, "standby", "moves all resources off the node");
 	note_on_fail(reading, cib, "block", "leaves the resource unmanaged, without a restart or move");
@@ -448,34 +568,35 @@ static void note_failure_reactions(struct reading *reading, struct cib *cib)
 	note_on_fail(reading, cib, "ignore", "is ignored, without a restart or move");
 }
 
-/* Whether resources may follow the clone: by colocation, or by a node attribute that its agent may set. */
+/* Whether resources may follow the clone: by colocation, by its on-fail, or by an attribute that its agent sets. */
 static bool may_be_followed(const struct cib *cib, const struct cib_element *clone)
 {
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		bool is_ref =
-			cib_is(at, "obj_ref") || (cib_is(at, "resource_ref") && cib_is_within(at, "rsc_colocation"));
-		const char *id = cib_get(at, is_ref ? "id" : "with-rsc");
+	uint32_t line;
+	const char *on_fail = cib_monitor_on_fail(cib, cib_child(clone, "primitive"), &line);
 
-		if (*id != '\0' && (is_reference_to(clone, "id", id) || cib_by_id(clone, id) != NULL))
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
+		if (cib_is_within(at, "rsc_colocation") &&
+		    (is_reference_to(cib, at, "id", clone) || is_reference_to(cib, at, "rsc", clone) ||
+		     is_reference_to(cib, at, "with-rsc", clone)))
 			return true;
-		if (cib_is(at, "expression") && cib_is_within(at, "rsc_location") && *cib_get(at, "attribute") != '#')
+		if (cib_is_within(at, "rsc_location") &&
+		    (cib_has(at, "score-attribute") ||
+		     (cib_is(at, "expression") && *cib_get(at, "attribute") != '#')))
 			return true;
 	}
-	return cib_property(cib, "node-health-strategy") != NULL;
+	return cib_property(cib, "node-health-strategy") != NULL || strcasecmp(on_fail, "fence") == 0 ||
+	       strcasecmp(on_fail, "standby") == 0;
 }
 
 /* An address is often expected to leave the node on which its cloned proxy has failed. */
 static void note_loose_clones(struct reading *reading, struct cib *cib)
 {
-	const struct cib_element *address = cib_first_in(cib, "resources");
-
-	while (address != NULL && !(cib_is(address, "primitive") && !cib_is_within(address, "clone") &&
-				    strncmp(cib_inherited(cib, address, "type"), "IPaddr", 6) == 0))
-		address = cib_walk(address, cib->root);
-	for (const struct cib_element *at = cib_first_in(cib, "resources"); address && at; at = at->next)
-		if (cib_is(at, "clone") && cib_is_service(cib, at) && cib_child(at, "primitive") != NULL &&
-		    is_service_primitive(cib, cib_child(at, "primitive")) &&
-		    !cib_is_promotable(cib, cib_child(at, "primitive")) && !may_be_followed(cib, at))
+	if (find_type(cib, "IPaddr", true) == NULL)
+		return;
+	for (const struct cib_element *at = cib_first_in(cib, "resources"); at != NULL; at = at->next)
+		if (cib_is(at, "clone") && cib_child(at, "primitive") != NULL &&
+		    is_service_primitive(cib, cib_child(at, "primitive")) && !cib_has_promotable(cib, at) &&
+		    !may_be_followed(cib, at))
 			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE, cib_get(at, "id"), at->line,
 				 "No resource is colocated with %s, so an address may stay on a node where it has "
 				 "stopped. Failures of its instances are not simulated.",
@@ -489,8 +610,7 @@ static void note_group_order(struct reading *reading, struct cib *cib)
 		const struct cib_element *first = cib_is(at, "group") ? cib_child(at, "primitive") : NULL;
 
 		if (first == NULL || first->next == NULL || !is_service_primitive(cib, first) ||
-		    !is_service_primitive(cib, first->next) ||
-		    cib_is_false(cib_value(cib, at, "meta_attributes", "ordered")))
+		    !is_service_primitive(cib, first->next) || cib_is_false(cib_meta(cib, at, "ordered")))
 			continue;
 		cib_note(
 			reading, cib, CIB_CHANGED, CIB_NOTE_GROUP_ORDER, cib_get(at, "id"), at->line,

@@ -31,7 +31,7 @@ static void expect(const struct cib *cib, const char *code, uint32_t line, const
 static void check_orders(struct fake_cib *fake)
 {
 	expect(&fake->cib, "two-way-order", 5,
-	       "back is symmetrical, so it also applies in reverse: a stops only after b has started. This can "
+	       "back is symmetrical, so it also applies in reverse: start b, then stop a. This can "
 	       "deadlock Pacemaker, which then moves nothing.",
 	       "pcs constraint delete back && pcs constraint order start a then stop b kind=Optional "
 	       "symmetrical=false "
@@ -60,7 +60,8 @@ static void check_monitors(struct fake_cib *fake)
 {
 	expect(&fake->cib, "no-monitor-of-primary", 4,
 	       "No monitor with role=Promoted, so a failure of the promoted instance goes undetected: half.",
-	       "pcs resource op add half monitor interval=9s role=Promoted", "crm configure monitor half:Master 9s");
+	       "pcs resource op add half monitor interval=10s role=Promoted",
+	       "crm configure monitor half:Master 10s");
 }
 
 #define PROMOTABLE(id, monitors)                                                                             \
@@ -86,11 +87,12 @@ static void missing_promoted_monitor_is_noted(void **state)
 static void check_options(struct fake_cib *fake)
 {
 	expect(&fake->cib, "stonith-enabled", 3,
-	       "Unreachable nodes are not fenced, so services can run in both partitions. After configuring fencing "
-	       "devices, run:",
+	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. After "
+	       "configuring fencing devices, run:",
 	       "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true");
 	expect(&fake->cib, "no-quorum-policy", 4,
-	       "An inquorate partition keeps running its services: only fencing prevents them from running twice.",
+	       "An inquorate partition keeps running its services: only fencing prevents them from running twice. "
+	       "Make sure that corosync.conf has two_node or a quorum device, then run:",
 	       "pcs property set no-quorum-policy=stop", "crm configure property no-quorum-policy=stop");
 	assert_int_equal(fake->cib.note_count, 2);
 }
@@ -110,8 +112,8 @@ static void check_new_names(struct fake_cib *fake)
 	char *text = fake_cib_written(&fake->cib);
 
 	expect(&fake->cib, "stonith-enabled", 4,
-	       "Unreachable nodes are not fenced, so services can run in both partitions. After configuring fencing "
-	       "devices, run:",
+	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. After "
+	       "configuring fencing devices, run:",
 	       "pcs property set fencing-enabled=true", "crm configure property fencing-enabled=true");
 	assert_string_equal(fake_cib_note(&fake->cib, "stonith-enabled")->spelling, "fencing-enabled");
 	assert_non_null(strstr(text, "id=\"p2\" name=\"stonith-enabled\" value=\"false\""));
@@ -134,7 +136,7 @@ static void check_resources(struct fake_cib *fake)
 	assert_string_equal(fake_cib_note(&fake->cib, "is-managed")->set_command,
 			    "crm_attribute --type rsc_defaults --name is-managed --update false");
 	expect(&fake->cib, "standby", 3, "Node alfa runs no resources.", NULL, NULL);
-	expect(&fake->cib, "cli-ban", 4, "Left behind by a \"ban\" or \"move\": ip never runs on bravo.",
+	expect(&fake->cib, "cli-ban", 4, "Left behind by a \"ban\" or \"move\": ip cannot run on bravo.",
 	       "pcs resource clear ip", "crm resource clear ip");
 	expect(&fake->cib, "no-monitor", 3, "No monitor operation, so failures go undetected: ip.",
 	       "pcs resource op add ip monitor interval=10s", "crm configure monitor ip 10s");
@@ -179,7 +181,8 @@ static void missing_utilization_is_noted(void **state)
 static void check_crash(struct fake_cib *fake)
 {
 	expect(&fake->cib, "container-attribute-target", 3,
-	       "This setting crashes Pacemaker's scheduler because ip is not in a bundle. The simulation ignores it.",
+	       "This setting can crash Pacemaker's scheduler because ip is not in a bundle. The simulation ignores "
+	       "it.",
 	       "pcs resource meta ip container-attribute-target=",
 	       "crm resource meta ip delete container-attribute-target");
 	assert_int_equal(fake->cib.note_count, 3); /* with stonith-enabled, and no monitor */
@@ -248,7 +251,7 @@ static void check_dummy(struct fake_cib *fake)
 {
 	assert_string_equal(fake_cib_note(&fake->cib, "fencing-for-tests")->text,
 			    "f reports success without powering the node off: fence_dummy is only for testing. "
-			    "Services can run in both partitions. Replace it with a real device.");
+			    "Where Pacemaker relies on it, services can run twice. Replace it with a real device.");
 }
 
 static void dummy_device_is_noted(void **state)

@@ -97,21 +97,11 @@ static bool is_attribute_of(const char *name, const char *prefix, const char *id
 	       strchr(":#", name[skipped + size]) != NULL;
 }
 
-static const char *inherited_meta(const struct cib *cib, const struct cib_element *resource, const char *name)
-{
-	const struct cib_element *defaults = cib_child(cib_child(cib->root, "configuration"), "rsc_defaults");
-
-	for (; !cib_is(resource, "resources"); resource = resource->parent)
-		if (cib_pair(cib, resource, "meta_attributes", name) != NULL)
-			return cib_value(cib, resource, "meta_attributes", name);
-	return defaults == NULL ? "" : cib_value(cib, defaults, "meta_attributes", name);
-}
-
 static void note_fail_count(const struct saved_node *saved, const struct cib_element *primitive)
 {
 	struct reading *reading = saved->reading;
-	const char *id = cib_get(primitive, "id"), *expiry = inherited_meta(saved->cib, primitive, "failure-timeout");
-	int32_t limit = cib_number(inherited_meta(saved->cib, primitive, "migration-threshold"), CIB_INFINITY);
+	const char *id = cib_get(primitive, "id"), *expiry = cib_meta(saved->cib, primitive, "failure-timeout");
+	int32_t limit = cib_number(cib_meta(saved->cib, primitive, "migration-threshold"), CIB_INFINITY);
 	const struct cib_element *last = NULL;
 	struct cib_note *note;
 	int64_t count = 0;
@@ -157,7 +147,7 @@ static const struct cib_element *find_score(const struct cib_element *within, co
 	return at;
 }
 
-/* Such a preference can make up for a missing promotion score. */
+/* Such a preference can make up for a promotion score that is missing, or negative but finite. */
 static bool has_promotion_preference(const struct cib *cib)
 {
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
@@ -173,11 +163,14 @@ static void note_promotion_score(const struct saved_node *saved, const struct ci
 	const char *id = cib_get(primitive, "id"), *why;
 	const struct cib_element *score = find_score(saved->attributes, id);
 	struct cib_note *note;
+	int32_t value;
 
 	score = score != NULL ? score : find_score(saved->node, id);
-	if (score != NULL ? cib_number(cib_get(score, "value"), 0) >= 0
-			  : !was_active(saved->attributes->parent, id) || find_score(saved->cib->saved, id) == NULL ||
-				    has_promotion_preference(saved->cib))
+	if (score == NULL &&
+	    (!was_active(saved->attributes->parent, id) || find_score(saved->cib->saved, id) == NULL))
+		return;
+	value = score == NULL ? -1 : cib_number(cib_get(score, "value"), 0);
+	if (value >= 0 || (value > -CIB_INFINITY && has_promotion_preference(saved->cib)))
 		return;
 	why = take_format(saved->reading, "the promotion score on %s is %s", saved->name,
 			  score != NULL ? cib_get(score, "value") : "not set");
@@ -194,8 +187,7 @@ static void note_promotion_score(const struct saved_node *saved, const struct ci
 
 static bool is_unhealthy(const struct cib *cib, const char *name, const char *value)
 {
-	const struct cib_element *property = cib_property(cib, "node-health-strategy");
-	const char *strategy = property == NULL ? "" : cib_get(property, "value");
+	const char *strategy = cib_property_value(cib, "node-health-strategy");
 
 	if (strncmp(name, "#health", 7) != 0)
 		return false;
@@ -225,29 +217,21 @@ static void note_node_state(const struct saved_node *saved, const struct cib_ele
 	else
 		return;
 	note = note_state(saved, *name == '#' ? "node-health" : name, saved->name, pair->line,
-			  take_format(saved->reading, "Node %s, so it runs no resources.", clause));
+			  take_format(saved->reading, "Node %s, so it runs no resources%s.", clause,
+				      *name == '#' && cib_has_meta(saved->cib, "allow-unhealthy-nodes")
+					      ? " but those with allow-unhealthy-nodes"
+					      : ""));
 	note->obstacle = clause;
 	note->set_command = command_to_update(saved, "standby", "true");
-}
-
-static bool is_used_by_constraint(const struct cib *cib, const char *name)
-{
-	const struct cib_element *constraints = cib_child(cib_child(cib->root, "configuration"), "constraints");
-
-	for (const struct cib_element *at = constraints; at != NULL; at = cib_walk(at, constraints))
-		if (strcmp(cib_get(at, "attribute"), name) == 0 ||
-		    strcmp(cib_get(at, "score-attribute"), name) == 0 ||
-		    strcmp(cib_get(at, "node-attribute"), name) == 0)
-			return true;
-	return false;
 }
 
 /* Nothing in the simulation would set an attribute that comes from a script or from a real agent. */
 static void keep_attribute(const struct saved_node *saved, const struct cib_element *pair)
 {
+	const struct cib_element *constraint = cib_first_in(saved->cib, "constraints");
 	const char *name = cib_get(pair, "name");
 
-	if (*name == '\0' || !is_used_by_constraint(saved->cib, name) ||
+	if (*name == '\0' || constraint == NULL || !cib_tests_attribute(constraint->parent, name) ||
 	    cib_agent_sets(saved->reading, saved->cib, name))
 		return;
 	cib_set_pair(saved->reading, saved->node, "instance_attributes", name, cib_get(pair, "value"));

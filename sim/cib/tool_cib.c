@@ -62,6 +62,9 @@ static void print_causes(struct cib_tool *tool, const struct cib *cib)
 
 		if (service->confinement != NULL || service->dependency != NULL)
 			(void)printf("%s\n", service->confinement ? service->confinement : service->dependency);
+		for (uint32_t node = 0; node < tool->count; node++)
+			if (service->barred_nodes >> node & 1)
+				(void)printf("%s is barred from %s\n", service->id, tool->nodes[node].name);
 	}
 }
 

@@ -178,7 +178,7 @@ NOTES = {
     "drbd-not-ordered": (cluster(DRBD, WITH_DB), "No resource is ordered after the promotion of dbs"),
     "drbd-handler": (cluster(DB, rule("dbs", NOT_NORTH, 'role="Master"', "drbd-fence-by-handler-r0-dbs")), "Remove it only when drbdadm status"),
     "banned-promotion": (cluster(DB, '<rsc_location id="cli-ban-dbs" rsc="dbs" role="Promoted" node="south" score="-INFINITY"/>'),
-                         "dbs is never promoted on south"),
+                         "dbs cannot be promoted on south"),
 }
 FENCED = {
     "kdump-first": cluster(KDUMP, rest=levels("kdump", "bmc-north")),
