@@ -188,18 +188,19 @@ static const char *describe_other_attribute(struct reading *reading, const struc
 static void note_measurement(struct reading *reading, struct cib *cib, const struct cib_element *primitive)
 {
 	const char *attribute = cib_attribute_of(reading, cib, primitive), *id = cib_get(primitive, "id");
+	const char *type = cib_inherited(cib, primitive, "type");
+	bool can_fail = cib_pair(cib, primitive, "instance_attributes", "failure_score") != NULL;
 
-	if (attribute == NULL || strcmp(cib_inherited(cib, primitive, "type"), "attribute") == 0)
+	if (attribute == NULL || strcmp(type, "attribute") == 0)
 		return;
-	if (*attribute == '#' /* node health */ || cib_tests_attribute(cib->root, attribute) ||
-	    cib_pair(cib, primitive, "instance_attributes", "failure_score") != NULL)
-		cib_note(reading, cib, CIB_NOT_SIMULATED, "measurement", id, primitive->line,
-			 "No run fails only what %s checks, such as a gateway or an interface.", id);
-	else
+	if (!can_fail && *attribute != '#' /* node health */ && !cib_tests_attribute(cib->root, attribute))
 		cib_note(reading, cib, CIB_SETTING, "unused-measurement", id, primitive->line,
 			 "%s sets the node attribute %s, but no rule tests it, so a change of its value moves "
 			 "nothing.%s",
 			 id, attribute, describe_other_attribute(reading, cib));
+	else if (can_fail || !cib_is_cloned(primitive) || strcmp(type, "diskd") == 0) /* else a run disconnects it */
+		cib_note(reading, cib, CIB_NOT_SIMULATED, "measurement", id, primitive->line,
+			 "No run fails only what %s checks, such as a gateway or an interface.", id);
 }
 
 void cib_note_locations(struct reading *reading, struct cib *cib)

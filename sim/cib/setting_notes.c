@@ -599,7 +599,7 @@ static void note_loose_clones(struct reading *reading, struct cib *cib)
 		    !may_be_followed(cib, at))
 			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE, cib_get(at, "id"), at->line,
 				 "No resource is colocated with %s, so an address may stay on a node where it has "
-				 "stopped. Failures of its instances are not simulated.",
+				 "stopped.",
 				 cib_get(at, "id"));
 }
 

@@ -155,7 +155,7 @@ NOTES = {
     "controller-without-host": (cluster(devices=device("bmc", "fence_ilo4")), "bmc controls one server"),
     "untested-ping": (cluster(PING), "ping sets the node attribute pingd, but no rule tests it"),
     "other-attribute": (cluster(PING, rule("vip", 'attribute="gateway" operation="defined"')), "moves nothing. The constraint loc tests gateway"),
-    "tested-ping": (cluster(PING, NO_PING), "No run fails only what ping checks"),
+    "uncloned-ping": (cluster(primitive("ping", "pacemaker:ping"), NO_PING), "No run fails only what ping checks"),
     "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "set stonith-watchdog-timeout"),
     "watchdog-of-one-node": (cluster(properties={"stonith-watchdog-timeout": "10"}, devices=device("watchdog", "fence_watchdog", pcmk_host_list="north")),
                              "fence south: if it becomes unreachable, Pacemaker starts and recovers no resource on any node until it returns or is "
@@ -207,7 +207,7 @@ def test_drbd_with_both_constraints_is_not_doubted(tmp_path: Path) -> None:
     (cluster(properties={"priority-fencing-delay": "15s"}, rest=f'<rsc_defaults>{meta("d", {"priority": "1"})}</rsc_defaults>'), "priority-fencing-delay"),
     (cluster(monitored("restart")), "on-fail"),
     (cluster(f'<group id="g">{meta("g", {"ordered": "false"})}{WEB}{primitive("app")}</group>'), "group-order"),
-    (cluster(PING, NO_PING), "unused-measurement"),
+    (cluster(PING, NO_PING), "measurement"),
     (cluster(PING, '<rsc_location id="l" rsc="vip"><rule id="r" score-attribute="pingd"><expression id="e" attribute="#uname" operation="defined"/></rule>'
                    '</rsc_location>'), "unused-measurement"),
 ], ids=["colocated", "ping", "priority", "restart", "unordered", "tested-ping", "ping-as-score"])
