@@ -70,7 +70,12 @@ def fatal_nodes(c: Cluster, nodes: str) -> bool:
     return not any(c.survives([named(nodes)]))
 
 
-@claim(r"the other loses quorum: |[Tt]he other node loses quorum|The rest loses quorum")
+@claim(r"unreachable, the cluster can lose quorum if one node fails \(for example, (node n\d+)")
+def fatal_nodes_without_qnetd(c: Cluster, nodes: str) -> bool:
+    return fatal_nodes(c.unserved(), nodes)
+
+
+@claim(r"the other loses quorum: |[Tt]he other nodes? loses? quorum|The rest loses quorum")
 def every_node_is_fatal(c: Cluster) -> bool:
     return not any(c.survives_anyhow(c.sets(1)))
 
@@ -351,6 +356,12 @@ def removing_ends_the_hazard(c: Cluster, hazard: str, key: str) -> bool:
 def useless_device(c: Cluster) -> bool:
     plain = c.changed(replace(c.config, algorithm=""))
     return all(without or not kept for kept, without in zip(c.survives(c.sets()), plain.survives(c.sets())))
+
+
+@claim(r"If (node n\d+) loses power, the others can lose quorum too, because qnetd may decide before.*?\.( With algorithm: ffsplit)?")
+def qnetd_decides_early(c: Cluster, node: str, advice: str | None) -> bool:
+    advised = c.changed(replace(c.config, algorithm="ffsplit", device_votes=1))
+    return all(c.survives([named(node)], "stop")) and (not advice or advised.has_qnetd and advised.tolerates(1))
 
 
 @claim(r"With tie_breaker: lowest, a whole half stays quorate")

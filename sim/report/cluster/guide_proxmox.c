@@ -39,7 +39,9 @@ static char *format_any(uint32_t count, uint32_t n)
 
 static const char *who_loses(const struct cluster *cluster)
 {
-	return cluster->n > 2 ? "other nodes can lose" : cluster->best ? "other node can lose" : "other node loses";
+	if (cluster->n > 2)
+		return cluster->best ? "other nodes can lose" : "other nodes lose";
+	return cluster->best ? "other node can lose" : "other node loses";
 }
 
 /* Through a tie breaker, last_man_standing or its votes, the cluster outlives some losses of more than `spare`. */

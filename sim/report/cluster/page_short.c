@@ -48,8 +48,7 @@ static void put_survived(struct doc_node *section, const struct page *page)
 	free(text);
 	if (!page->served)
 		return;
-	if (page->faults.served[FAULT_POWER_LOSS].who == WHO_DEPENDS &&
-	    page->faults.served[FAULT_POWER_LOSS].fatal != device_server_node(page->scenario)) {
+	if (faults_power_loss_races(&page->faults)) {
 		text = words_one_node(page->scenario, page->faults.served[FAULT_POWER_LOSS].fatal);
 		doc_paragraph(section, DOC_WARNING,
 			      "However, if node %s loses power, the others can lose quorum too.", text);

@@ -63,6 +63,12 @@ static inline bool fault_hits_node(enum fault fault)
 	return fault == FAULT_POWER_LOSS || fault == FAULT_CUT_OFF || fault == FAULT_STOP;
 }
 
+/* Can the power loss of a node cost quorum, although its votes can be spared? */
+static inline bool faults_power_loss_races(const struct faults *faults)
+{
+	return faults->served[FAULT_POWER_LOSS].who == WHO_DEPENDS && faults->served[FAULT_STOP].who == WHO_OTHERS;
+}
+
 /* device: what corosync-qdevice reads; NULL: there is none. */
 void faults_ask(struct faults *faults, const struct scenario *scenario, const struct conf_device *device);
 /* Of one fault alone, while the server is there. */

@@ -102,7 +102,7 @@ static void find_power_loss(struct surprise_finder *finder)
 	struct conf_device ffsplit = *finder->conf;
 	char *node;
 
-	if (told->who != WHO_DEPENDS || told->fatal == device_server_node(finder->scenario))
+	if (!faults_power_loss_races(finder->faults))
 		return;
 	ffsplit.algorithm = "ffsplit";
 	node = words_one_node(finder->scenario, told->fatal);
