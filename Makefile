@@ -118,7 +118,7 @@ $(BUILD)/lib/libvotesim.a: $(call objects,$(API)) $(LIBRARIES) sim/library/expor
 	@$(OBJCOPY) --wildcard $$(sed -n 's/^\t\(\w.*\);/--keep-global-symbol=\1/p' sim/library/exports.map) $(@:.a=.o)
 	@$(AR) rcs $@ $(@:.a=.o)
 
-$(BUILD)/votesim-agent: $(call objects,$(AGENT))
+$(BUILD)/votesim-agent: $(call objects,$(AGENT) sim/cib/fence_devices.c)
 	$(call say,LINK)$(LINK) -o $@ $^
 
 $(BUILD)/libvotequorum_core.a: $(call objects,$(CORE))

@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
+#include "sim/cib/fence_devices.h"
 #include "sim/cib/location_rules.h"
 #include "sim/cib/rewrite.h"
 
@@ -268,10 +269,7 @@ static void note_unfenced_node(struct reading *reading, struct cib *cib, const s
 
 bool cib_is_fabric(const char *type)
 {
-	static const char *const types[] = {"fence_brocade", "fence_cisco_mds", "fence_ifmib", "fence_mpath",
-					    "fence_sanbox2", "fence_scsi",      NULL};
-
-	return text_is_in(type, types);
+	return strcmp(fence_device_lookup(type).power, "fabric") == 0;
 }
 
 static void note_power_cycle(struct reading *reading, struct cib *cib, const struct cib_element *device)

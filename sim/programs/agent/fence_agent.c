@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/programs/agent/agent_protocol.h"
-#include "sim/programs/agent/fence_devices.h"
+#include "sim/cib/fence_devices.h"
 #include "sim/programs/agent/stub_agent.h"
 
 enum { FENCE_OK, FENCE_FAILED, FENCE_OFF }; /* exit statuses; FENCE_OFF is a result of "status" */

@@ -192,6 +192,27 @@ static void fencing_is_blamed_only_if_it_failed(void **unused)
 	expect(&sample, true, "10 s a counts as fenced");
 }
 
+static void a_bmc_loses_power_with_its_node(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {.event_count = 2,
+				.events = {{OUTAGE_FENCING_SILENT, NONE, NONE, 0, 0}, {OUTAGE_CRASH, A, NONE, 0, 0}},
+				.placements = {{IP, A, S(10), S(120), false}},
+				.downtimes = {{IP, S(120), END, true}},
+				.root = cib_add(&reading, NULL, "cib", 0)};
+	struct cib_element *device = cib_add(&reading, sample.root, "primitive", 0);
+
+	(void)unused;
+	cib_set(&reading, device, "id", "fence");
+	cib_set(&reading, device, "class", "stonith");
+	cib_set(&reading, device, "type", "fence_idrac");
+	expect(&sample, true, "If a or b loses power, so does the BMC that fences it");
+	expect(&sample, true, "add a power switch or sbd");
+	cib_set(&reading, device, "type", "fence_azure_arm");
+	expect(&sample, false, "BMC");
+	arena_free(reading.arena.blocks);
+}
+
 static void a_lone_node_that_has_fenced_does_not_wait(void **unused)
 {
 	struct sample sample = {
@@ -301,6 +322,7 @@ int main(void)
 		cmocka_unit_test(a_fence_loop_has_no_single_downtime),
 		cmocka_unit_test(fencing_that_leaves_a_node_up_is_listed),
 		cmocka_unit_test(fencing_is_blamed_only_if_it_failed),
+		cmocka_unit_test(a_bmc_loses_power_with_its_node),
 		cmocka_unit_test(a_lone_node_that_has_fenced_does_not_wait),
 		cmocka_unit_test(only_the_clone_that_restarts_is_named),
 		cmocka_unit_test(the_downtime_of_a_crash_omits_nothing_silently),

@@ -235,6 +235,29 @@ static void add_crash(struct summary_lines *lines)
 					 describe_seconds(analysis, downtime.min_ns, downtime.max_ns)));
 }
 
+/* The runs in which no device answers stand for a BMC without power. */
+static void add_lost_bmc(struct summary_lines *lines)
+{
+	struct outage_analysis *analysis = lines->analysis;
+	uint32_t nodes = 0;
+
+	for (uint32_t row = 0; row < analysis->failure_count; row++)
+		for (uint32_t group = 0; group < analysis->group_count; group++) {
+			const struct outage_failure *failure = &analysis->failures[row];
+			const struct impact_cell *cell = impact_at(analysis, row, group);
+
+			if (failure->before == OUTAGE_FENCING_SILENT && failure->own_node &&
+			    !analysis->groups[group].everywhere && cell->all_down + cell->partly_down != 0)
+				nodes = nodes_with_only_a_bmc(analysis->outcome);
+		}
+	if (nodes != 0)
+		add_line(lines, true,
+			 analysis_format(analysis,
+					 "If %s loses power, so does the BMC that fences it: fencing fails, and its "
+					 "resources are not recovered.",
+					 describe_nodes(analysis, nodes, "or")));
+}
+
 static void add_connectivity(struct summary_lines *lines)
 {
 	struct outage_analysis *analysis = lines->analysis;
@@ -356,7 +379,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 19, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 20, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);
@@ -366,6 +389,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 	add_unsettled(&lines);
 	add_findings(&lines, !add_never_started(&lines));
 	add_crash(&lines);
+	add_lost_bmc(&lines);
 	add_connectivity(&lines);
 	add_power_loss(&lines);
 	*count = lines.count;

@@ -262,6 +262,17 @@ static bool has_second_level(const struct cib *cib)
 	return false;
 }
 
+static const char *describe_fallback(const struct outcome *outcome, uint32_t nodes)
+{
+	if (nodes_with_only_a_bmc(outcome) & nodes)
+		return "Its BMC cannot do that once the node has lost power, so add a power switch or sbd as a "
+		       "second "
+		       "fencing level.";
+	return has_second_level(&outcome->cib)
+		       ? "Here the devices of all fencing levels fail to respond."
+		       : "An independent device as a second fencing level makes this less likely.";
+}
+
 /* Why no device can fence one of these nodes, or NULL. */
 static const char *why_unfenced(const struct outage_analysis *analysis, uint32_t nodes)
 {
@@ -335,14 +346,11 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 			confirm(analysis, hit));
 	if (awaits_fencing)
 		return manual_recovery(
-			has_second_level(&analysis->outcome->cib)
-				? "Pacemaker waits until fencing confirms that the node is off, and "
-				  "here the devices of all fencing levels fail to respond. If you are "
-				  "sure that the node is off, confirm it manually:"
-				: "Pacemaker waits until fencing confirms that the node is off. A second fencing "
-				  "level helps if its device does not fail for the same reason; an IPMI board, for "
-				  "example, loses power together with its node. If you are sure that the node is "
-				  "off, confirm it manually:",
+			analysis_format(
+				analysis,
+				"Pacemaker waits until fencing confirms that the node is off. %s If you are sure "
+				"that the node is off, confirm it manually:",
+				describe_fallback(analysis->outcome, hit)),
 			confirm(analysis, hit));
 	return advise_placement(analysis, finding);
 }

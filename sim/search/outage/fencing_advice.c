@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/fence_devices.h"
 #include "sim/cib/what_if.h"
 #include "sim/search/outage/advice_list.h"
 #include "sim/search/outage/reaction_delays.h"
@@ -186,6 +187,32 @@ void advise_fence_loop(struct outage_analysis *analysis, const struct outage_fin
 						       "cluster until it is fixed. To see what fails:",
 						       quote_scheduler(analysis, finding)),
 				       "crm_mon --one-shot --inactive --failcounts", NULL));
+}
+
+static bool has_only_a_bmc(const struct cib *cib, const char *node)
+{
+	bool has_bmc = false;
+
+	for (const char *id = cib_fence_device(cib, node); id != NULL; id = cib_next_fence_device(cib, id, node)) {
+		const struct cib_element *element = cib_by_id(cib->root, id);
+		const struct fence_device device =
+			fence_device_lookup(element ? cib_inherited(cib, element, "type") : "");
+
+		if (strcmp(device.power, "node") == 0)
+			has_bmc = true;
+		else if (!(device.can & CUTS_NOTHING))
+			return false;
+	}
+	return has_bmc;
+}
+
+uint32_t nodes_with_only_a_bmc(const struct outcome *outcome)
+{
+	uint32_t nodes = 0;
+
+	for (uint32_t node = 0; node < outcome->node_count; node++)
+		nodes |= has_only_a_bmc(&outcome->cib, outcome->nodes[node]) ? 1u << node : 0;
+	return nodes;
 }
 
 /* The nodes that were the only survivor of a lasting split in some run. */

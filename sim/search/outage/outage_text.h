@@ -69,6 +69,8 @@ const char *describe_trial(struct outage_analysis *analysis, const struct outage
 const char *describe_random_delay(struct outage_analysis *analysis);
 /* A note on the fixed delay that favors the node which survived the splits, or NULL. */
 const char *describe_fixed_delay(struct outage_analysis *analysis);
+/* The nodes that only their own BMC can fence, which loses power together with them. */
+uint32_t nodes_with_only_a_bmc(const struct outcome *outcome);
 /* Sentences on why the nodes that remain after the finding's event have no quorum, and on the remedy. */
 const char *describe_missing_quorum(struct outage_analysis *analysis, const struct outage_finding *finding);
 /* The same for nodes that sbd has reset. */

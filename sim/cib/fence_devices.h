@@ -1,6 +1,6 @@
 /* The capabilities of the real fence agents. */
-#ifndef SIM_PROGRAMS_AGENT_FENCE_DEVICES_H
-#define SIM_PROGRAMS_AGENT_FENCE_DEVICES_H
+#ifndef SIM_CIB_FENCE_DEVICES_H
+#define SIM_CIB_FENCE_DEVICES_H
 
 enum {
 	CAN_ON = 1 << 0,

@@ -3,7 +3,7 @@
  * without a host list, Pacemaker asks it for each node's status, and assumes that it can fence every node for which
  * it answers.
  */
-#include "sim/programs/agent/fence_devices.h"
+#include "sim/cib/fence_devices.h"
 
 #include <string.h>
 
