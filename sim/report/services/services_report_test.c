@@ -445,6 +445,7 @@ static void advice_for_on_fail_block(void **unused)
 	outcome.services.services = monitored;
 	cib_set(&reading, fs, "id", "fs");
 	cib_set(&reading, monitor, "name", "monitor");
+	cib_set(&reading, monitor, "interval", "10s");
 	outcome.cib.root = &root;
 	outcome.sequences = &input;
 	outcome.sequence_count = 1;
