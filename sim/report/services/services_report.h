@@ -14,6 +14,10 @@ struct doc_node *services_document_resumed(struct outage_analysis *current, stru
 struct doc_node *services_comparison(struct outage_analysis *now, struct outage_analysis *changed,
 				     const char *changes);
 
+void services_add_impact(struct outage_analysis *analysis, struct doc_node *doc, const char *heading);
+/* The text of one cell. */
+const char *impact_text(struct outage_analysis *analysis, uint32_t row, uint32_t group);
+
 /* ---- other formats; `changed` is NULL unless a second search was run ---- */
 
 void services_json(struct outage_analysis *now, struct outage_analysis *changed, const char *changes, FILE *file);

@@ -4,6 +4,11 @@
 
 #include "sim/search/outage/outage_analysis.h"
 
+#define SERVICES_NAMED 4u /* a longer list is shortened */
+
+/* Appends to a list: "a", "a and b", "a, b and c". `word` is "and" or "or". */
+const char *append_item(struct outage_analysis *analysis, const char *text, const char *item, bool last,
+			const char *word);
 /* Rounds up from 0.45 s, so that x.5 s rounds the same in Pacemaker versions that differ by a few milliseconds. */
 uint64_t whole_seconds(uint64_t ns);
 /* "9 s", "7 to 12 s" */

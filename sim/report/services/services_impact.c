@@ -1,0 +1,240 @@
+/* The impact table as a section of the document, with the notes that explain it. */
+#include <string.h>
+
+#include "sim/cib/cib_values.h"
+#include "sim/report/services/services_report.h"
+
+const char *impact_text(struct outage_analysis *analysis, uint32_t row, uint32_t group)
+{
+	return describe_impact(analysis, impact_at(analysis, row, group));
+}
+
+/* True if the result of a power loss is the same whichever node boots, so that one row is enough. */
+static bool power_losses_agree(struct outage_analysis *analysis)
+{
+	uint32_t first = 0, count = 0;
+
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		if (analysis->failures[row].kind != OUTAGE_ONE_BACK)
+			continue;
+		first = count++ ? first : row;
+		for (uint32_t group = 0; group < analysis->group_count; group++)
+			if (strcmp(impact_text(analysis, first, group), impact_text(analysis, row, group)) != 0)
+				return false;
+	}
+	return count > 1;
+}
+
+static bool same_impact(struct outage_analysis *analysis, uint32_t group, uint32_t other)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++)
+		if (strcmp(impact_text(analysis, row, group), impact_text(analysis, row, other)) != 0)
+			return false;
+	return true;
+}
+
+/* Groups with identical results share the column of the first. Returns the headings by group, NULL for the others. */
+static const char **column_headings(struct outage_analysis *analysis)
+{
+	const char **headings = analysis_alloc(analysis, analysis->group_count, sizeof(*headings));
+
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		const char *name = analysis->groups[group].name;
+		uint32_t first = 0;
+
+		while (first < group && !(headings[first] && same_impact(analysis, first, group)))
+			first++;
+		headings[first] = first < group ? analysis_format(analysis, "%s, %s", headings[first], name) : name;
+	}
+	return headings;
+}
+
+/* A sentence on a location constraint that outweighs stickiness, or "". */
+static const char *describe_preference(struct outage_analysis *analysis, const struct outage_group *group)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		for (uint32_t i = 0; cib_is(at, "rsc_location") && i < group->count; i++) {
+			const struct cib_service *service = &analysis->outcome->services.services[group->services[i]];
+
+			if (cib_number(cib_get(at, "score"), 0) >= CIB_INFINITY &&
+			    (strcmp(cib_get(at, "rsc"), service->id) == 0 ||
+			     strcmp(cib_get(at, "rsc"), service->top) == 0))
+				return analysis_format(analysis,
+						       " No finite stickiness exceeds the INFINITY with which the "
+						       "constraint %s prefers %s.",
+						       cib_get(at, "id"), cib_get(at, "node"));
+		}
+	return "";
+}
+
+/* The table shows only the sum of the two outages. */
+static void add_failbacks(struct outage_analysis *analysis, struct doc_node *section)
+{
+	const char *names = "", *preference = "";
+
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		uint32_t failbacks = 0;
+
+		for (uint32_t row = 0; row < analysis->failure_count; row++)
+			failbacks += impact_at(analysis, row, group)->failbacks;
+		if (failbacks && *preference == '\0')
+			preference = describe_preference(analysis, &analysis->groups[group]);
+		if (failbacks)
+			names = append_name(analysis, names, analysis->groups[group].name);
+	}
+	if (*names)
+		doc_paragraph(section, DOC_PLAIN,
+			      "Moves back when the crashed node has rebooted: %s. The downtime includes both moves. "
+			      "A resource stays where it is if its resource-stickiness exceeds its preference for "
+			      "the other node.%s",
+			      names, preference);
+}
+
+static bool leaves_healthy_node(const struct outage_analysis *analysis, uint32_t group)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		const struct outage_failure *failure = &analysis->failures[row];
+		const struct impact_cell *cell = impact_at(analysis, row, group);
+
+		if (failure->kind == OUTAGE_CRASH && failure->before == OUTAGE_NO_EVENT &&
+		    (!failure->own_node || failure->recovery == OUTAGE_RETURN) && cell->downtime.count != 0 &&
+		    cell->from != 0 && (cell->to & ~cell->from) != 0)
+			return true;
+	}
+	return false;
+}
+
+static void add_moves(struct outage_analysis *analysis, struct doc_node *section)
+{
+	const char *names = "";
+
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (!analysis->groups[group].everywhere && leaves_healthy_node(analysis, group))
+			names = append_name(analysis, names, analysis->groups[group].name);
+	if (*names)
+		doc_paragraph(section, DOC_PLAIN,
+			      "Moves off a healthy node when another node crashes or returns: %s. Check its "
+			      "constraints and its resource-stickiness. Without stickiness, Pacemaker also moves "
+			      "resources to balance the nodes.",
+			      names);
+}
+
+/* Users often expect a failed resource to move. */
+static void add_restarts(struct outage_analysis *analysis, struct doc_node *section)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		const struct outage_failure *failure = &analysis->failures[row];
+
+		if (failure->kind != OUTAGE_SERVICE_FAILS || failure->times < 2 || failure->clone != OUTAGE_NONE)
+			continue;
+		for (uint32_t group = 0; group < analysis->group_count; group++) {
+			const struct impact_cell *cell = impact_at(analysis, row, group);
+
+			if (analysis->groups[group].everywhere || cell->downtime.count == 0 || cell->leaves)
+				continue;
+			doc_paragraph(section, DOC_PLAIN,
+				      "After %u failures, %s is still on the same node. Pacemaker restarts a failed "
+				      "resource in "
+				      "place until its failures there reach its meta attribute migration-threshold "
+				      "(default: 1000000).",
+				      failure->times, analysis->groups[group].name);
+			return;
+		}
+	}
+}
+
+static void add_stays(struct outage_analysis *analysis, struct doc_node *section, enum outage_kind kind,
+		      const char *explanation)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++)
+		for (uint32_t group = 0; analysis->failures[row].kind == kind && group < analysis->group_count;
+		     group++)
+			if (impact_does_not_move(impact_at(analysis, row, group))) {
+				doc_paragraph(section, DOC_PLAIN, "%s", explanation);
+				return;
+			}
+}
+
+/* The downtime depends on which member of a group fails. */
+static void add_failed_members(struct outage_analysis *analysis, struct doc_node *section)
+{
+	const char *names = "";
+
+	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
+		const struct outage_event *event = &sequence->events[0];
+
+		if (sequence->run_count == 0 || event->kind != OUTAGE_SERVICE_FAILS || event->times != 1)
+			continue;
+		for (uint32_t group = 0; group < analysis->group_count; group++)
+			if (analysis->groups[group].count > 1 &&
+			    outage_group_has(&analysis->groups[group], event->service))
+				names = append_name(analysis, names,
+						    analysis->outcome->services.services[event->service].id);
+	}
+	if (*names)
+		doc_paragraph(section, DOC_PLAIN, "\"A resource fails\" was tested with: %s.", names);
+}
+
+/* The stub agents know nothing of locks. */
+static void add_dlm(struct outage_analysis *analysis, struct doc_node *section)
+{
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (outage_group_has_dlm(analysis, &analysis->groups[group])) {
+			doc_paragraph(section, DOC_PLAIN,
+				      "Until a lost node is fenced, DLM grants no locks, so GFS2, OCFS2 and whatever "
+				      "uses them hang on all nodes. This is not simulated, and not part of any "
+				      "downtime above.");
+			return;
+		}
+}
+
+void services_add_impact(struct outage_analysis *analysis, struct doc_node *doc, const char *heading)
+{
+	const char **headings = column_headings(analysis);
+	bool agree = power_losses_agree(analysis), has_gaps = false;
+	struct doc_node *table;
+
+	if (analysis->failure_count == 0 || analysis->group_count == 0)
+		return;
+	table = doc_table(doc_section(doc, "impact", "%s", heading), 0, 0, 0);
+	doc_row(table, DOC_HEADER, "", NULL);
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (headings[group])
+			doc_cell(table->last, DOC_PLAIN, headings[group]);
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		bool merged = agree && analysis->failures[row].kind == OUTAGE_ONE_BACK;
+
+		if (merged && row > 0 && analysis->failures[row - 1].kind == OUTAGE_ONE_BACK)
+			continue;
+		doc_row(table, DOC_PLAIN,
+			merged ? "power outage, only one node boots"
+			       : describe_failure(analysis, &analysis->failures[row]),
+			NULL);
+		for (uint32_t group = 0; group < analysis->group_count; group++) {
+			const struct impact_cell *cell = impact_at(analysis, row, group);
+
+			has_gaps = has_gaps || cell->runs == 0;
+			if (headings[group])
+				doc_cell(table->last, impact_is_bad(cell) ? DOC_BAD : DOC_PLAIN,
+					 describe_impact(analysis, cell));
+		}
+	}
+	if (has_gaps)
+		doc_paragraph(doc->last, DOC_PLAIN, "-: not applicable to these resources, or not tested.");
+	add_failed_members(analysis, doc->last);
+	add_dlm(analysis, doc->last);
+	add_failbacks(analysis, doc->last);
+	add_moves(analysis, doc->last);
+	add_restarts(analysis, doc->last);
+	add_stays(analysis, doc->last, OUTAGE_SERVICE_FAILS,
+		  "A resource leaves a failed clone instance only if it is colocated with the clone, and the "
+		  "instance is "
+		  "not restarted in place; see the clone's migration-threshold.");
+	add_stays(analysis, doc->last, OUTAGE_DISCONNECT,
+		  "A resource leaves a node without connectivity only if a location rule tests the attribute of ping "
+		  "or "
+		  "ethmonitor, with a score that outweighs its stickiness and its other preferences.");
+}
