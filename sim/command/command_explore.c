@@ -189,6 +189,9 @@ static int parse_explore(struct explore_command *command, int argc, char **argv)
 {
 	int status = take_options(COMMAND_EXPLORE, argc, argv, take_explore_option, command);
 
+	if (status == 0 && optind == argc && command->services.cib_path != NULL)
+		return usage_error(
+			"--cib needs the cluster's corosync.conf too: votesim explore corosync.conf --cib FILE");
 	if (status == 0 && optind + 1 != argc)
 		return usage_error("explore expects one corosync.conf or scenario (*.yaml)");
 	command->path = argv[optind];

@@ -58,6 +58,24 @@ static const char *pasted_in_line(const char *line, size_t size)
 	return NULL;
 }
 
+/* Several lines, none of which opens a section. */
+static const char *another_kind_of_file(const char *text, size_t size)
+{
+	size_t lines = 0;
+	char last = '\0';
+
+	for (size_t at = 0; at < size; at++) {
+		if (text[at] == '\n' && last == '{')
+			return NULL;
+		lines += text[at] == '\n';
+		last = strchr(" \t\r", text[at]) ? last : text[at];
+	}
+	if (lines < 3 || memmem(text, size, "totem {", 7) != NULL)
+		return NULL;
+	return "the file has no section, so it is not a corosync.conf: for a log, use votesim diagnose; for a CIB, "
+	       "votesim explore corosync.conf --cib FILE";
+}
+
 /* ---- text after a value ---- */
 
 static bool is_blank(char c)
@@ -127,6 +145,7 @@ const char *conf_cause(struct reading *reading, const char *text, size_t size, u
 	const char *cause = hidden_in_file(text, size);
 	size_t length;
 
+	cause = cause != NULL ? cause : another_kind_of_file(text, size);
 	if (cause != NULL || line == 0)
 		return cause;
 	text = line_at(text, size, line, &length);

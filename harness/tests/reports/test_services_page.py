@@ -144,6 +144,12 @@ def test_usage_errors(program, arguments, words):
     assert words in done.stderr
 
 
+@pytest.mark.parametrize("arguments, words", [(["--cib", "cib.xml"], "needs the cluster's corosync.conf too"), (["cib.xml"], "it is not a corosync.conf")])
+def test_a_cib_alone_is_answered_with_the_command(program, arguments, words):
+    done = votesim(program, "explore", *arguments, cwd=f"{ROOT}/scenarios/services")
+    assert done.returncode == 2 and words in done.stderr and "explore corosync.conf --cib FILE" in done.stderr
+
+
 def test_the_links_of_the_manual_page_exist():
     with open(f"{ROOT}/reports/manual/services.md", encoding="utf-8") as file:
         links = re.findall(r"\]\(([^)#]+)\)", file.read())
