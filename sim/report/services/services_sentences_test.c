@@ -136,7 +136,7 @@ static void a_reset_after_a_crash_is_not_blamed_on_the_network(void **unused)
 					       {C, S(70), S(90), true, NONE, false}}};
 
 	(void)unused;
-	expect(&sample, true, "sbd resets b and c, and nothing runs until that node is restarted");
+	expect(&sample, true, "sbd resets b and c, and nothing runs until the crashed node is restarted");
 }
 
 static void three_nodes_that_are_fenced_once_are_no_loop(void **unused)

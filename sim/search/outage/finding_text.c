@@ -89,7 +89,7 @@ static const char *how_long(struct outage_analysis *analysis, const struct outag
 		return "indefinitely";
 	return analysis_format(analysis, "%s %s", finding->outlasts ? "even after" : "until",
 			       finding->event == 0 && finding->recovery->kind == OUTAGE_RETURN
-				       ? "that node is restarted"
+				       ? "the crashed node is restarted"
 				       : describe_outage_event(analysis, finding->recovery));
 }
 
