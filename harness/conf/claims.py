@@ -211,15 +211,15 @@ def adding_a_device(c: Cluster, first: str | None) -> bool:
     return after.has_qnetd and all(len(parts) == 1 for parts in after.winners(after.splits(half, half))) and after.tolerates(1)
 
 
-@claim(r"To (?:continue without the other nodes|make it quorate alone), run this command([^.]*)\..*? twice\.( corosync keeps[^.]*)?")
-def lowering_expected_votes(c: Cluster, how: str, limit: str | None) -> bool:
+@claim(r"To (?:continue without the other nodes|make it quorate alone), run this command([^.]*)\..*? twice\.( corosync keeps[^.]*\.)? p.*? (1|VOTES|NUMBER)")
+def lowering_expected_votes(c: Cluster, how: str, limit: str | None, value: str) -> bool:
     lost = [down for down, kept in zip(c.sets(), c.survives(c.sets())) if not kept and (c.config.software == "proxmox" or len(c.rest(down)) == 1)]
     more_than = re.search(r"more than (\d+)", limit or "")
     fewest = int(more_than[1]) + 1 if more_than else 99 if limit else int("at least one" in how)
     runs: list[tuple[list[Step], Nodes]] = []
     for down in lost:
         live = c.rest(down)
-        votes = c.votes(live) if "votes" in how else len(live)
+        votes = {"VOTES": c.votes(live), "NUMBER": len(live), "1": 1}[value]
         # corosync refuses the second value while the device votes.
         values = [votes + (c.config.device_votes or len(c.nodes) - 1)] * (c.has_qnetd and "Total" in how) + [votes]
         if c.votes(live) >= fewest:

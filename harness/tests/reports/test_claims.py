@@ -1,5 +1,6 @@
 """Each sentence of the report on a corosync.conf and of its comparison, checked by scenarios on the same file."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -62,6 +63,12 @@ def test_an_exhaustive_search_rules_out_a_hazard(program: str, tmp_path: Path) -
 def test_the_rows_of_a_comparison_are_true(program: str, tmp_path: Path) -> None:
     results = compare(program, tmp_path, Config((1, 1)), Config((1, 1), (), "ffsplit", 1, links=2, totem=("token: 5000",)))
     assert len(results) > 15 and [row for row, is_true in results if not is_true] == []
+
+
+def test_an_isolated_node_that_stays_quorate_is_named(program: str, tmp_path: Path) -> None:
+    (tmp_path / "b.conf").write_text(Config((1, 1), (), "ffsplit", 1).text())
+    report = Cluster(program, tmp_path, Config((1, 1), ("two_node: 1",))).explore("--depth", "1", "--compare", "b.conf")
+    assert re.search(r"all network links A: [^:]*THAT NODE CAN STAY QUORATE TOO B: the others after [\d. to]+ s [a-z]", " ".join(report.split()))
 
 
 @pytest.mark.full("a quarter of a minute")

@@ -260,3 +260,8 @@ def test_the_advice_for_a_long_token_satisfies_the_watchdog(program, tmp_path):
                             in_short(explore(program, tmp_path, pve(3, totem="  token: 40000\n"), *SHALLOW))).groups()
     after = explore(program, tmp_path, pve(3, totem=f"  token: {token}\n"), *SHALLOW)
     assert "watchdog" not in in_short(after) and abs(float(re.search(r"a node crashes +up to ([\d.]+) s", after.stdout)[1]) - float(time)) < 0.3
+
+
+def test_a_file_that_may_be_of_corosync2_is_warned_of_multicast(program, tmp_path):
+    text = pve(3).replace("linknumber: 0", "ringnumber: 0").replace("  link_mode: passive\n", "")
+    assert "By default it uses multicast" in in_short(explore(program, tmp_path, text, *SHALLOW))

@@ -140,7 +140,8 @@ static void add_ha(struct guide *guide, const struct cluster *cluster)
 	if (cluster->splits)
 		guide_add(guide, "ha", "HA guests",
 			  text_format("CAN RUN TWICE: two partitions of this cluster can be quorate at the same "
-				      "time. Each then starts the other's HA guests, on the same disks. See "
+				      "time. Each then starts the other's HA guests, on the same disks. Without "
+				      "quorum, a node with HA guests resets itself after a minute. See "
 				      "\"Split brain\" for what to do."));
 	else
 		guide_add(guide, "ha", "HA guests",
@@ -315,6 +316,7 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 
 static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 {
+	const bool is_alone = cluster->n - cluster->spare == 2;
 	struct guide_row *row;
 	char *votes, *device;
 
@@ -325,11 +327,11 @@ static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 	row = guide_add(guide, "alone", cluster->n == 2 ? "other node is down" : "too few nodes left",
 			text_format("To continue without the other nodes, run this command%s. Do so only if they "
 				    "are definitely off; otherwise guests can run twice.%s",
-				    votes             ? votes
-				    : cluster->n == 2 ? ""
-						      : " with the number of remaining nodes",
+				    votes      ? votes
+				    : is_alone ? ""
+					       : " with the number of remaining nodes",
 				    device));
-	guide_command(row, text_format("pvecm expected %s", votes ? "VOTES" : "1"));
+	guide_command(row, text_format("pvecm expected %s", votes ? "VOTES" : is_alone ? "1" : "NUMBER"));
 	free(votes);
 	free(device);
 }

@@ -147,7 +147,8 @@ char *faults_says(const struct page *page, enum fault fault, bool alone)
 		return who;
 	after = says_after(&told->until_on);
 	exception = says_exception(page, fault, told);
-	text = text_format("%s %s%s", who, after, exception);
+	text = text_format("%s %s%s%s", who, after, exception,
+			   told->can_split ? "; THAT NODE CAN STAY QUORATE TOO" : "");
 	free(who);
 	free(after);
 	free(exception);

@@ -265,7 +265,8 @@ static void put_times_of_corosync2(const struct scenario *scenario, struct doc_n
 	if (scenario_has_knet(scenario))
 		doc_paragraph(section, DOC_PLAIN,
 			      "It looks like a file of corosync 2, but this report describes corosync 3. corosync 2 "
-			      "has no knet, so the times differ.");
+			      "has no knet, so the times differ. By default it uses multicast, which switches with "
+			      "IGMP snooping and no querier stop after a few minutes.");
 	if (conf_map_get(&scenario->conf->map, "totem.token") != NULL)
 		return;
 	totem.token_ms = COROSYNC2_TOKEN_MS;

@@ -116,7 +116,8 @@ static const struct {
 	[HAZARD_TWO_NODE] = {"@two_node",
 			     "@two_node: each node stays quorate when it cannot reach the other. votequorum(5): "
 			     "\"quorum is set artificially to 1\".",
-			     "Configure working fencing for both nodes, with a delay on one of them, or add a third "
+			     "Configure working fencing for both nodes, with a delay on one of them so that they do "
+			     "not fence each other, or add a third "
 			     "vote (a node or a quorum device)."},
 	[HAZARD_FILES_DIFFER] =
 		{"configurations that differ between the nodes",

@@ -117,6 +117,7 @@ static void hit_node(struct fault_asking *asking, struct fault_told *told, enum 
 		on_ns = others ? trial_until_on_ns(trial, all) : 0;
 		tell_fault(told, who_of(others, all.count - 1, WHO_OTHERS), on_ns);
 		note_failover(trial, told);
+		told->can_split |= others && trial->nodes[hit].goes_on;
 		if (others < all.count - 1)
 			told->fatal = hit;
 		if (fault == FAULT_CUT_OFF)

@@ -40,6 +40,7 @@ struct fault_told {
 	uint32_t fatal;        /* WHO_DEPENDS: a node after whose fault the others do not all go on */
 	struct span until_on;  /* the last of those goes on */
 	struct span until_any; /* the same, but counts a node that is cut off and stays quorate */
+	bool can_split;        /* FAULT_CUT_OFF: in some run that node goes on too */
 	bool can_stall;        /* in some run no node at all is quorate */
 	struct span until_off; /* FAULT_CUT_OFF: the node no longer says that it is quorate; of the server: no device
 				* casts its vote any more */
