@@ -109,7 +109,7 @@ static void set_fencing_delay(struct reading *reading, struct cib *cib, const ch
 	bool found = false;
 
 	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		if (!cib_is(at, "primitive") || strcmp(cib_get(at, "class"), "stonith") != 0)
+		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "class"), "stonith") != 0)
 			continue;
 		cib_set_pair(reading, at, "instance_attributes", "pcmk_delay_base",
 			     take_format(reading, "%s:%ss", node, seconds));

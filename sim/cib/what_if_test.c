@@ -97,6 +97,17 @@ static void delay_replaces_a_random_delay(void **state)
 	free(result);
 }
 
+static void delay_reaches_a_device_from_a_template(void **state)
+{
+	(void)state;
+	APPLY(CIB(RUNS(
+		      "<template id=\"t\" class=\"stonith\" type=\"fence_sbd\"/><primitive id=\"f\" template=\"t\"/>",
+		      "")),
+	      "delay alfa=10");
+	assert_has("name=\"pcmk_delay_base\" value=\"alfa:10s\"");
+	free(result);
+}
+
 static void an_order_is_made_one_way(void **state)
 {
 	(void)state;
@@ -156,6 +167,7 @@ int main(void)
 		cmocka_unit_test(clear_removes_cli_constraints),
 		cmocka_unit_test(delay_replaces_a_random_delay),
 		cmocka_unit_test(fencing_device_runs_in_an_opt_in_cluster),
+		cmocka_unit_test(delay_reaches_a_device_from_a_template),
 		cmocka_unit_test(an_order_is_made_one_way),
 		cmocka_unit_test(without_removes_a_resource),
 		cmocka_unit_test(promotable_resource_gets_a_promoted_monitor),
