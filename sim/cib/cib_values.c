@@ -150,7 +150,7 @@ static const struct cib_element *find_pair(const struct cib *cib, const struct c
 	return best == NULL ? NULL : pair_in(cib, best, name);
 }
 
-/* Between sets of equal rank, Pacemaker 2.1.5 prefers the last, and its documentation the first. */
+/* A tie between sets is not relied on: Pacemaker 2.1.5 takes the last of them, and find_pair() the first. */
 bool cib_is_certain(const struct cib *cib, const struct cib_element *pair)
 {
 	if (pair == NULL || pair->parent->parent == NULL || cib_child(pair->parent, "rule") != NULL)
@@ -241,10 +241,12 @@ const struct cib_element *cib_next_op(const struct cib *cib, const struct cib_el
 				      const struct cib_element *op)
 {
 	const struct cib_element *next = op == NULL ? first_op(cib, resource) : op->next;
-	const struct cib_element *inherited = next != NULL ? next : first_op(cib, template_of(cib, resource));
+	const struct cib_element *inherited;
 
-	return next != NULL || (op != NULL && inherited != NULL && op->parent == inherited->parent) ? next
-												    : inherited;
+	if (next != NULL)
+		return next;
+	inherited = first_op(cib, template_of(cib, resource));
+	return op != NULL && inherited != NULL && op->parent == inherited->parent ? NULL : inherited;
 }
 
 /* An attribute of the operation, its meta-attribute, or else that of op_defaults; or "". */
