@@ -342,7 +342,7 @@ mutants-all:  ## mutation testing with systematically generated mutants (slow)
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
 	@harness/setup.sh run corosync
 	$(PYTHON) -m harness.conform.virtual_time $(CONFORM)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.incidents)
+	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.incidents && $(PYTHON) -m harness.conform.excerpts)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.reloads)
 
 conform-live:  ## the same in real time, which is authoritative (root, slow)

@@ -15,7 +15,7 @@ import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from harness.support import ROOT, make
 
@@ -32,7 +32,7 @@ class Incident(NamedTuple):
     effects: tuple[str, ...]  # that are true as well
 
 
-def fault_steps(kind: str, node: int, others: list[int], timeout_ms: int, rng: random.Random) -> tuple[list[str], tuple[str, ...]]:
+def fault_steps(kind: str, node: int, others: list[int], token_ms: int, timeout_ms: int, rng: random.Random) -> tuple[list[str], tuple[str, ...]]:
     """The steps of a fault, and the causes that name it."""
     long = f"after: {int(timeout_ms * rng.uniform(2.5, 6))}ms"
     short = f"after: {int(timeout_ms * rng.uniform(0.9, 1.2))}ms"
@@ -50,7 +50,7 @@ def fault_steps(kind: str, node: int, others: list[int], timeout_ms: int, rng: r
         "stop": ([f"stop: {node}", f"{{start: {node}, {long}}}"], ("clean-stop",)),
         "link": (link, ("link-failure",)),
         "flaps": (link * 3, ("link-flaps",)),
-        "old-file": ([f"stop: {node}", f"reload: {{totem: {{join: 60ms}}, on: {others}}}", f"start: {node}"], ("config-version",)),
+        "old-file": ([f"stop: {node}", f"reload: {{totem: {{token: {token_ms}ms, join: 60ms}}, on: {others}}}", f"start: {node}"], ("config-version",)),
         "loss": ([f"link: {{{path}, loss: 25%}}", f"{{heal: all, after: {timeout_ms * 15}ms}}"], ("packet-loss", "link-flaps")),
     }
     return steps[kind]
@@ -61,24 +61,29 @@ def draw(rng: random.Random) -> Incident:
     kind, nodes, token_ms = rng.choice(KINDS), rng.choice((2, 3, 3, 4, 5)), rng.choice((1000, 3000, 3000, 5000))
     nodes = max(nodes, 3) if kind == "old-file" else nodes
     node, timeout_ms = rng.randint(1, nodes), token_ms + (nodes - 2) * 650
-    steps, causes = fault_steps(kind, node, [other for other in range(1, nodes + 1) if other != node], timeout_ms, rng)
+    steps, causes = fault_steps(kind, node, [other for other in range(1, nodes + 1) if other != node], token_ms, timeout_ms, rng)
     steps = ["start: all", f"wait: {rng.randint(5000, 15000)}ms", *steps, f"{{wait: {timeout_ms * 4}ms, after: 0s}}"]
     text = (f"scenario: {kind}\ncluster: {{nodes: {nodes}, links: {2 if kind in ('link', 'flaps') else 1}}}\n"
             f"totem: {{transport: knet, token: {token_ms}ms, config_version: 3}}\nsteps:\n" + "".join(f"  - {step}\n" for step in steps))
     return Incident(kind, node, text, causes, {"old-file": ("clean-stop",), "loss": ("network-outage",)}.get(kind, ()))
 
 
-def write_logs(votesim: str, incident: Incident, directory: str) -> list[str]:
-    """Runs the incident, and writes what each daemon logged. Raises ValueError."""
+def run_real(votesim: str, scenario: str, directory: str) -> list[dict[str, Any]]:
+    """The trace of a scenario on real daemons, with what they logged. Raises ValueError."""
     os.makedirs(directory, exist_ok=True)
     with open(f"{directory}/incident.yaml", "w", encoding="utf-8") as file:
-        file.write(incident.text)
+        file.write(scenario)
     done = subprocess.run([votesim, "run", "-q", "--real", "--trace-all", "--trace", "-", file.name], capture_output=True, text=True, check=False)
     if done.returncode not in (0, 1):
         raise ValueError(done.stderr)
+    return [event for event in map(json.loads, done.stdout.splitlines()) if not event.get("text", "").startswith("votesim:")]
+
+
+def write_logs(votesim: str, incident: Incident, directory: str) -> list[str]:
+    """Runs the incident, and writes what each daemon logged. Raises ValueError."""
     logs: dict[str, list[str]] = {}
-    for event in map(json.loads, done.stdout.splitlines()):
-        if event.get("event") == "log" and not event["text"].startswith("votesim:"):
+    for event in run_real(votesim, incident.text, directory):
+        if event.get("event") == "log":
             logs.setdefault(f"{directory}/{event['node']}.log", []).append(event["text"] + "\n")
     for path, lines in logs.items():
         with open(path, "w", encoding="utf-8") as file:

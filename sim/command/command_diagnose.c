@@ -122,6 +122,11 @@ static void read_logs(struct diagnose_command *command)
 			      record->unknown.count, record->unknown.total,
 			      record_printable(record, record->unknown.path, strlen(record->unknown.path)),
 			      record->unknown.first);
+	if (record->truncated_lines)
+		incident_note(&command->diagnosis, &command->remarks,
+			      "Truncated lines of corosync (%llu) were not used, and may show another cause. "
+			      "journalctl --no-pager prints whole lines.",
+			      (unsigned long long)record->truncated_lines);
 	if (record->dmesg.path)
 		incident_note(&command->diagnosis, &command->remarks,
 			      "Line %u of %s, from dmesg, may show a cause: \"%s\". It was not used, because dmesg "

@@ -16,8 +16,9 @@ enum fact_kind {
 	FACT_OWN_ID,       /* nodeid: of the node itself */
 	FACT_ADDRESS,      /* words: an address of the node itself */
 	FACT_PEER,         /* nodeid, or words: the address; a node of the nodelist */
-	FACT_SYNC_MEMBERS, /* list; number: of members */
-	FACT_RING, /* nodeid, seq; other: 2 for corosync 2; list: members; left, joined: as against the ring before */
+	FACT_SYNC_MEMBERS, /* list, or for `diagnose` also left or joined; number: of members */
+	/* nodeid, seq: 0 if its line is missing; other: 2 for corosync 2; list: members; left, joined: since the last */
+	FACT_RING,
 	FACT_FAILED,        /* list: left without a word */
 	FACT_MEMBERS,       /* list, as votequorum has told it; number: of members */
 	FACT_SYNCED,        /* services are synchronized */
@@ -66,9 +67,10 @@ enum fact_kind {
 	FACT_WATCHDOG_EXPIRED,
 	FACT_PROXMOX, /* number: 1 or 0, as its file system has gained or lost quorum */
 	FACT_CPG_STUCK,
-	FACT_STATEMENT, /* only its detail matters */
-	FACT_SIGN,      /* likewise */
-	FACT_STATUS,    /* a line of a tool's output, which has no time */
+	FACT_TRUNCATED_RING, /* its line does not show who joined or left */
+	FACT_STATEMENT,      /* only its detail matters */
+	FACT_SIGN,           /* likewise */
+	FACT_STATUS,         /* a line of a tool's output, which has no time */
 	FACT_KIND_COUNT
 };
 
@@ -90,9 +92,10 @@ struct fact {
 	int64_t ms;
 	const char *path;
 	uint32_t line;
-	uint32_t order;    /* for `diagnose`: among the facts of one time and file */
-	uint32_t detail;   /* an enum statement, status_field or sign; 0: none */
-	const char *words; /* what the line says, fit to be shown */
+	uint32_t order;       /* for `diagnose`: among the facts of one time and file */
+	uint32_t detail;      /* an enum statement, status_field or sign; 0: none */
+	bool is_from_proxmox; /* one of its programs logged it */
+	const char *words;    /* what the line says, fit to be shown */
 	const char *name;
 	const char *place; /* the node on which the resource `name` has failed */
 	struct log_time time;
@@ -124,7 +127,7 @@ struct log_record {
 	/* For `diagnose`: symptoms are read too; times may be missing, out of order, or in several formats. */
 	bool is_lenient;
 	uint32_t lines_per_file; /* with that: so many of the latest lines that matter are kept */
-	uint64_t dropped_lines;
+	uint64_t dropped_lines, truncated_lines;
 	struct unknown_lines {
 		const char *path; /* NULL: no file has many lines in an unknown format */
 		uint32_t count, total, first;

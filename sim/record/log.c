@@ -41,6 +41,7 @@ struct log {
 	int64_t ms;                   /* likewise */
 	const char *time;             /* likewise, as the line has it */
 	int64_t ran_ms;               /* from the last fact to that line */
+	const char *heading;          /* the host that the heading of this block names; NULL: none */
 	char skipped[STAMP_LINE_MAX]; /* the beginning of the line before, if that was not kept */
 };
 
@@ -163,6 +164,10 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 	bool has_time = log_entry_stamp(line, entry, &stamp);
 	const char *host = log_entry_host(record, line, &stamp, entry);
 
+	if (*host)
+		log->heading = NULL;
+	else if (log->heading)
+		host = log->heading;
 	log->ms = fact->ms = has_time ? time_of(log, &stamp) : log->ms + 1;
 	log->host = has_time || *host || !log->host ? host : log->host;
 	fact->time = (struct log_time){.text = record_printable(record, line + stamp.start, stamp.size - stamp.start),
@@ -218,10 +223,15 @@ static void keep_last_line(struct log *log, const char *line, const struct fact 
 	log->skipped[size] = '\0';
 }
 
-static void note_last_line(struct log *log, const char *line)
+/* A heading, or the line before a boot mark. */
+static void note_other_line(struct log *log, const char *line)
 {
 	struct stamp stamp;
+	size_t size;
+	const char *host = log_entry_heading(line, &size);
 
+	if (host)
+		log->heading = record_printable(log->record, host, size);
 	if (!stamp_read(line, strlen(line), &stamp))
 		return;
 	log->ran_ms = time_of(log, &stamp) - log->ms;
@@ -236,7 +246,13 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 	struct stamp stamp;
 	struct fact fact;
 	bool is_fact = log_entry_parse(&log->scratch, line, &entry, &fact);
+	size_t size;
 
+	if (entry.is_unknown && log->scratch.is_lenient && log_entry_heading(line, &size)) {
+		log_tail_add(&log->tail, line, number);
+		return;
+	}
+	log->record->truncated_lines += entry.is_truncated;
 	keep_last_line(log, line, &fact, number);
 	if (is_fact && !(log->scratch.is_lenient && log_entry_stamp(line, &entry, &stamp) &&
 			 log_tail_is_flood(&log->tail, fact.kind, stamp.ms)))
@@ -273,7 +289,7 @@ static void add_kept_lines(void *ctx)
 		struct fact fact;
 
 		if (!log_entry_parse(record, line->text, &entry, &fact)) {
-			note_last_line(log, line->text);
+			note_other_line(log, line->text);
 			continue;
 		}
 		fact.path = log->path;

@@ -2,12 +2,14 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "sim/record/says.h"
 #include "sim/record/symptoms.h"
 
 #define SUBSYSTEM_MAX 7u
 #define HEADER_WORDS_MAX 7u
+#define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_."
 
 /* "[TOTEM ] text": the first word in brackets that is one of corosync's. */
 static bool find_subsystem(const char *line, struct log_entry *entry)
@@ -143,12 +145,44 @@ const char *log_entry_dmesg_symptom(struct log_record *record, const char *line)
 	return fact.kind && fact.kind != FACT_MACHINE_BOOT ? text : NULL;
 }
 
+/* Only a digit tells the name of a host from words such as "Code:". */
+const char *log_entry_heading(const char *line, size_t *size)
+{
+	const char *user = line + (*line == '['), *at = user + strspn(user, HOST_CHARACTERS);
+	const char *host = *at == '@' ? at + 1 : line + strspn(line, "-=#* "), *end;
+
+	host += strncasecmp(host, "on ", 3) == 0 ? 3 : 0;
+	*size = strspn(host, HOST_CHARACTERS);
+	end = host + *size;
+	if (!isalpha((unsigned char)*host) || memmem(host, *size, ".log", 4))
+		return NULL;
+	if (*at == '@')
+		return (*end == ':' || *end == ' ') && strpbrk(end, "#$") ? host : NULL;
+	return strcspn(host, "0123456789.") < strcspn(host, ".") && strcspn(host, "0123456789") < *size &&
+			       (*end == ':' || host > line) && !end[strspn(end, ":-=#* ")]
+		       ? host
+		       : NULL;
+}
+
 bool log_entry_stands_alone(const char *line, const char *before)
 {
 	struct log_entry entry;
+	size_t size;
 
-	return is_boot_mark(line) || dmesg_text(line) ||
+	return is_boot_mark(line) || dmesg_text(line) || log_entry_heading(line, &size) ||
 	       (find_subsystem(line, &entry) && find_subsystem(before, &entry));
+}
+
+/* A pager ends a long line with ">", and systemctl status leaves out its middle. A list or number may then be partial. */
+static bool is_truncated(const char *text, const struct fact *fact)
+{
+	size_t size = strlen(text);
+	bool has_mark = size > 1 && text[size - 1] == '>';
+
+	if (fact->kind == FACT_RING || fact->kind == FACT_ENDED || fact->list.count || fact->left.count ||
+	    fact->joined.count)
+		return has_mark || strstr(text, "...") || strstr(text, "\u2026");
+	return has_mark && (!fact->kind || isdigit((unsigned char)text[size - 2]));
 }
 
 bool log_entry_parse(struct log_record *record, const char *line, struct log_entry *entry, struct fact *fact)
@@ -163,6 +197,9 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 			*fact = (struct fact){.kind = fact->kind == FACT_OLD_CONFIG ? FACT_STOPPING : FACT_NONE};
 		if (!fact->kind && says_subsystem(entry->source))
 			says(record, entry->source, entry->text, fact);
+		entry->is_truncated = record->is_lenient && is_truncated(entry->text, fact);
+		if (entry->is_truncated)
+			*fact = (struct fact){.kind = fact->kind == FACT_RING ? FACT_TRUNCATED_RING : FACT_NONE};
 	} else if (stamp_read(line, strlen(line), &stamp)) {
 		if (!find_program(next_word(line + stamp.size), HEADER_WORDS_MAX, entry))
 			entry->is_unknown = !strchr(line + stamp.size, '['); /* else another subsystem of corosync */

@@ -11,12 +11,15 @@ struct log_entry {
 	const char *text;
 	const char *program; /* where its name stands in a line of another program; NULL: nowhere */
 	bool is_unknown;     /* the line is in no known format */
+	bool is_truncated;   /* by a pager */
 };
 
 /* Parses the message. False: the line says nothing of interest. Other programs count only with record->is_lenient. */
 bool log_entry_parse(struct log_record *record, const char *line, struct log_entry *entry, struct fact *fact);
 /* A line without a time that cannot be the rest of the message `before`. */
 bool log_entry_stands_alone(const char *line, const char *before);
+/* The host that a heading such as "app1:" or a shell's prompt names, and its size. NULL: the line is neither. */
+const char *log_entry_heading(const char *line, size_t *size);
 /* The message, if the line is one of dmesg that can show a cause; else NULL. */
 const char *log_entry_dmesg_symptom(struct log_record *record, const char *line);
 /* False: the line has no time. */

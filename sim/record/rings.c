@@ -4,6 +4,12 @@
  */
 #include "sim/record/rings.h"
 
+#include <stdlib.h>
+
+#define SAME_RING_MS 1000
+#define SAME_START_MS 10000
+#define NEARBY_FACTS 16u
+
 /* A list that was too long for one line goes on in the next. */
 static void join_lists(struct log_record *record, struct log_source *source)
 {
@@ -37,6 +43,64 @@ static struct ids changed(struct log_record *record, const struct ids *from, con
 	return list;
 }
 
+/* Several lines show each start, before its first ring. */
+static void join_starts(struct log_source *source)
+{
+	const struct fact *start = NULL;
+
+	for (struct fact *fact = source->facts; fact < source->facts + source->count; fact++)
+		if (fact->kind == FACT_BOOT && start && fact->ms - start->ms <= SAME_START_MS)
+			fact->kind = FACT_NONE;
+		else if (fact->kind == FACT_BOOT || fact->kind == FACT_RING || fact->kind == FACT_ENDED)
+			start = fact->kind == FACT_BOOT ? fact : NULL;
+}
+
+static bool is_beside_ring(const struct log_source *source, uint32_t at)
+{
+	for (uint32_t i = at > NEARBY_FACTS ? at - NEARBY_FACTS : 0; i < source->count && i <= at + NEARBY_FACTS; i++)
+		if (source->facts[i].kind == FACT_RING && source->facts[i].seq &&
+		    llabs(source->facts[i].ms - source->facts[at].ms) <= SAME_RING_MS)
+			return true;
+	return false;
+}
+
+/* "Sync joined" and "Sync left" follow "Sync members". */
+static void gather_sync(struct log_source *source, uint32_t at)
+{
+	struct fact *ring = &source->facts[at];
+
+	for (struct fact *next = ring + 1; next < source->facts + source->count && next->kind == FACT_SYNC_MEMBERS &&
+					   !next->list.count && next->ms - ring->ms <= SAME_RING_MS;
+	     next++) {
+		ring->joined = next->joined.count ? next->joined : ring->joined;
+		ring->left = next->left.count ? next->left : ring->left;
+		next->kind = FACT_NONE;
+	}
+}
+
+/* An excerpt may lack a ring's own line, and still show in those of QUORUM that the members changed. */
+static void infer_missing_rings(struct log_record *record, struct log_source *source)
+{
+	static const struct ids nobody;
+	const struct ids *known = NULL; /* since the last ring */
+
+	for (uint32_t i = 0; i < source->count; i++) {
+		struct fact *fact = &source->facts[i];
+		bool is_whole = fact->kind == FACT_MEMBERS && fact->list.count == fact->number;
+
+		if (fact->kind == FACT_SYNC_MEMBERS && !is_beside_ring(source, i)) {
+			gather_sync(source, i);
+			fact->kind = fact->joined.count || fact->left.count ? FACT_RING : fact->kind;
+		} else if (is_whole && known && !is_beside_ring(source, i)) {
+			fact->left = changed(record, known, &fact->list, &nobody);
+			fact->joined = changed(record, &fact->list, known, &nobody);
+			fact->kind = fact->joined.count || fact->left.count ? FACT_RING : fact->kind;
+		}
+		if (is_whole || fact->kind == FACT_RING || fact->kind == FACT_BOOT)
+			known = is_whole ? &fact->list : NULL;
+	}
+}
+
 /* From the lines before the ring, or the one that is told when its sync is done. */
 static void take_told(struct log_record *record, struct log_source *source)
 {
@@ -46,7 +110,7 @@ static void take_told(struct log_record *record, struct log_source *source)
 	for (uint32_t i = 0; i < source->count; i++) {
 		struct fact *fact = &source->facts[i];
 
-		if (fact->kind == FACT_BOOT) {
+		if (fact->kind == FACT_BOOT || fact->kind == FACT_TRUNCATED_RING) {
 			members = (struct ids){0};
 			ring = NULL;
 		} else if (fact->kind == FACT_SYNC_MEMBERS) {
@@ -57,12 +121,12 @@ static void take_told(struct log_record *record, struct log_source *source)
 		} else if (fact->kind == FACT_MEMBERS && ring && !ring->list.count) {
 			ring->list = fact->list;
 		} else if (fact->kind == FACT_RING && ring && fact->seq == ring->seq &&
-			   fact->nodeid == ring->nodeid && fact->ms - ring->ms <= 1000) {
+			   fact->nodeid == ring->nodeid && fact->ms - ring->ms <= SAME_RING_MS && fact->seq) {
 			fact->kind = FACT_NONE; /* under systemd, syslog may get each line from stderr too */
 			members = (struct ids){0};
 		} else if (fact->kind == FACT_RING) {
 			ring = fact;
-			ring->list = members;
+			ring->list = ring->list.count ? ring->list : members;
 			members = (struct ids){0};
 		}
 	}
@@ -182,6 +246,10 @@ static void drop_default_configuration(struct log_source *source)
 void rings_finish(struct log_record *record, struct log_source *source)
 {
 	join_lists(record, source);
+	if (record->is_lenient) {
+		join_starts(source);
+		infer_missing_rings(record, source);
+	}
 	take_told(record, source);
 	take_lost(source);
 	follow_forward(record, source);

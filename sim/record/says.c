@@ -155,6 +155,12 @@ static void says_quorum(const struct log_line *line)
 		return;
 	if (view(line, "Members[", FACT_MEMBERS))
 		return;
+	if (line->record->is_lenient &&
+	    (view(line, "Sync left[", FACT_SYNC_MEMBERS) || view(line, "Sync joined[", FACT_SYNC_MEMBERS))) {
+		*(strstr(line->text, "Sync left[") ? &fact->left : &fact->joined) = fact->list;
+		fact->list = (struct ids){0};
+		return;
+	}
 	fact->number = strstr(line->text, "within the primary component") != NULL;
 	if (fact->number || strstr(line->text, "within the non-primary component"))
 		fact->kind = FACT_QUORATE;
@@ -195,7 +201,7 @@ static void daemon(const struct log_line *line)
 		says_pause(line);
 	else if (strstr(text, "Node was shut down by") || strstr(text, "Unloading all Corosync service engines"))
 		fact->kind = FACT_STOPPING;
-	else if (strstr(text, "Corosync Cluster Engine exiting normally"))
+	else if (strstr(text, "Corosync Cluster Engine exiting normally") || strstr(text, "exiting with status 0 "))
 		fact->kind = FACT_STOPPED;
 	else if (strstr(text, "Corosync Cluster Engine exiting"))
 		fact->kind = FACT_ENDED;

@@ -20,6 +20,7 @@ enum symptom_source {
 	FROM_QDEVICE = 256,
 	FROM_NETWORK_MANAGER = 512,
 	FROM_TOOL = 1024, /* the output of a status command */
+	FROM_QUORUM = 2048,
 };
 
 static const struct {
@@ -33,6 +34,7 @@ static const struct {
 	{"CMAP", FROM_COROSYNC},
 	{"CFG", FROM_COROSYNC},
 	{"VOTEQ", FROM_COROSYNC},
+	{"QUORUM", FROM_QUORUM},
 	{"kernel", FROM_KERNEL},
 	{"systemd", FROM_SYSTEMD},
 	{"init.scope", FROM_SYSTEMD}, /* journalctl -o with-unit */
@@ -186,6 +188,9 @@ static const struct symptom_pattern {
 	{FROM_TOTEM, FACT_BAD_PACKET, "has invalid digest", 0},
 	{FROM_TOTEM, FACT_BAD_PACKET, "has bad magic number", 0},
 	{FROM_TOTEM, FACT_BAD_PACKET, "Invalid packet data", 0},
+	/* These show a start in a log that was filtered by subsystem. */
+	{FROM_TOTEM, FACT_BOOT, "Initializing transport (", 0},
+	{FROM_QUORUM, FACT_BOOT, "Using quorum provider", 0},
 	{FROM_TOTEM, FACT_RETRANSMIT, "Retransmit List:", 0},
 	{FROM_TOTEM, FACT_RETRANSMIT, "FAILED TO RECEIVE", 0},
 	{FROM_TOTEM, FACT_PROCESS_PAUSE, "Process pause detected for %n", 0},
@@ -396,6 +401,7 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 			return;
 		*fact = match.fact;
 		fact->number |= fact->detail == SIGN_HAS_QUORUM;
+		fact->is_from_proxmox = from == FROM_PROXMOX && strcmp(source, "qemu-ga") != 0;
 		fact->name = match.name.text ? record_printable(record, match.name.text, match.name.size) : NULL;
 		fact->place = match.place.text ? record_printable(record, match.place.text, match.place.size) : NULL;
 		return;

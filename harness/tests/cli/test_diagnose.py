@@ -13,6 +13,7 @@ import pytest
 from harness.support import ROOT, votesim
 
 TOKEN = "[TOTEM ] A processor failed, forming new configuration: token timed out (3650ms), waiting 4380ms for consensus."
+TOKEN_OF_TWO = TOKEN.replace("3650", "3000").replace("4380", "3600")
 NO_QUORUM = "[QUORUM] This node is within the non-primary component and will NOT provide any services."
 QUORUM = "[QUORUM] This node is within the primary component and will provide service."
 START = "[MAIN  ] Corosync Cluster Engine 3.1.7 starting up"
@@ -43,7 +44,7 @@ CUT_OFF = [down(11, 1), down(11, 2), (14, TOKEN), *ring(18, "3.d", "3", " left: 
 CARD = (10, "kernel: igb 0000:03:00.0 eth1: igb: eth1 NIC Link is Down")
 PAUSE = [(17, "[MAIN  ] Corosync main process was not scheduled (@1775560217000) for 7000.2500 ms (threshold is 2920.0000 ms)."), (17, TOKEN),
          *ring(19, "1.11", "1 2 3", " joined: 1 2 left: 1 2", "1 2")]
-FENCES = [down(11, 2), (13, TOKEN), *ring(17, "1.d", "1", " left: 2", "2"),
+FENCES = [down(11, 2), (13, TOKEN_OF_TWO), *ring(17, "1.d", "1", " left: 2", "2"),
           (17, "pacemaker-schedulerd[90]: warning: Cluster node db2 will be fenced: peer is no longer part of the cluster"),
           (25, "pacemaker-fenced[91]: notice: Operation 'reboot' targeting db2 by db1 for pacemaker-controld.92@db1: OK")]
 BOOT = "kernel: Linux version 6.8.12"
@@ -66,6 +67,7 @@ NO_COROSYNC = "pmxcfs[5]: [quorum] crit: quorum_initialize failed: 2"
 NO_SERVER = "corosync-qdevice[9]: Can't connect to qnetd host. (-5986): Network address not available (in use?)"
 BOOTS_WITHOUT_SERVER = [(1, START), (2, NO_SERVER), (4, NO_SERVER), *ring(5, "1.9", "1 2", " joined: 2"), (5, QUORUM)]
 MTU = "[KNET  ] pmtud: possible MTU misconfiguration detected. kernel is reporting MTU: 9000 bytes for host 2 link 0"
+NO_LINK = "[KNET  ] host: host: 2 has no active links"
 LATE = "[TOTEM ] Token has not been received in 2737 ms"
 
 
@@ -126,7 +128,7 @@ CASES = {
                             [("pause", [], "likely")]),
     "joins and leaves": (log("db1", *ring(4, "1.d", "1 2 3", " joined: 3"), *ring(5, "1.11", "1 2", " left: 3")), [("config-version", [3], "guess")]),
     "the log ends": (log("db1", *LOSES_3[:2]), [("unknown", [3], "guess")]),
-    "fence race": (log("db1", *FENCES[:-1]) + log("db2", (13, TOKEN), *ring(17, "2.d", "2", " left: 1", "1"), (18, PLANS.format(1))),
+    "fence race": (log("db1", *FENCES[:-1]) + log("db2", (13, TOKEN_OF_TWO), *ring(17, "2.d", "2", " left: 1", "1"), (18, PLANS.format(1))),
                    [("network-outage", [2], "certain"), ("fence-race", [1, 2], "certain")]),
     "the victim restarts": (log("db1", *FENCES) + log("db2", (90, START), *ring(90, "2.e", "2", " joined: 2"), *ring(93, "1.12", "1 2", " joined: 1")),
                             [("unknown", [2], "guess")]),
@@ -390,7 +392,8 @@ CLAIMS = {
     "a link does not help against a pause": (log("db1", *LOSES_3, *GETS_3), ["Only if it was the network: with a second link"], []),
     "fencing failed": (log("db1", STOP_FAILS[1], (5, "pacemaker-fenced[91]: error: Operation 'reboot' targeting db3 by db1 for x: Error"), *LOSES_3),
                        ["reported as failed"], ["was fenced"]),
-    "a failed stop and its fencing": (log("db1", *STOP_FAILS, *LOSES_3), ["failed to stop on db3; db3 (node 3) was fenced"], ["Incident 2"]),
+    "a failed stop and its fencing": (log("db1", *STOP_FAILS, *LOSES_3),
+                                      ["failed to stop on db3; db3 (node 3) left after the cluster had decided to fence it"], ["Incident 2", "was fenced"]),
     "a failed stop on another node": (log("db1", (2, STOP_FAILS[0][1].replace("db3", "db2")), STOP_FAILS[1], *LOSES_3), ["Incident 2"], []),
     "one kill in two lines": (log("db1", *LOSES_3) + log("db3", *ring(1, "3.5", "3", " joined: 3"), (10, "kernel: Out of memory: Killed process 77 (corosync)"),
                                                          (10, "systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL")),
@@ -406,7 +409,32 @@ CLAIMS = {
     "a link returns to one peer": (log("db1", down(1, 2, 1), down(1, 3, 1), up(30, 2, 1)), ["link to node 3 came up again"], []),
     "a link returns to both peers": (log("db1", down(1, 2, 1), down(1, 3, 1), up(30, 2, 1), up(30, 3, 1)), ["for 29 s"], ["came up again"]),
     "a node without a vote": (VOTES.format(2, 2, "").replace("votes:      1", "votes:      0"), ["nodes that have votes"], ["expected 0"]),
-    "a link flaps and stays down": (log("db1", down(1, 2, 1), up(3, 2, 1), down(300, 2, 1)), ["and then stayed down"], ["for up to"]),
+    "only the lines of QUORUM": (log("db1", (1, "[QUORUM] Members[3]: 1 2 3"), (9, "[QUORUM] Members[2]: 1 2"), (30, "[QUORUM] Members[3]: 1 2 3")),
+                                 ["node 3 left: it was stopped, crashed", "rejoined 21 s later"], ["cleanly"]),
+    "only the line of the ring": (log("db1", ring(5, "1.d", "", " left: 3")[1]), ["cannot tell which"], ["cleanly"]),
+    "a pager truncates the ring": (log("db1", (14, TOKEN), (18, "[TOTEM ] A new membership (1.d) was formed. Members le>")), ["--no-pager"], ["same"]),
+    "systemctl shortens the ring": (log("db1", (14, TOKEN), (18, "[TOTEM ] A new membership (1.d) was f...t: 3")), ["--no-pager"], ["same"]),
+    "a pause without the lines of MAIN": (log("db1", *LOSES_3) + log("db3", (17, LATE.replace("2737", "7000")), *PAUSE[1:5]), ["was paused"], ["kept running"]),
+    "a restart without the lines of MAIN": (log("db1", *LOSES_3) + log("db3", (16, "[TOTEM ] Initializing transport (Kronosnet)."),
+                                                                       *ring(16, "3.e", "3", " joined: 3")), ["started again"], ["kept running"]),
+    "another log shows the return": (log("db1", *LOSES_3) + log("db3", *CUT_OFF, *ring(40, "1.11", "1 2 3", " joined: 1 2")), ["rejoined 22 s later"], []),
+    "only the minority loses quorum": (log("db1", *ring(1, "1.9", "1 2 3 4 5", " joined: 2 3 4 5"), *half("1 2 3", "4 5")[:-1])
+                                       + "".join(log(f"db{i}", down(5, 9 - i, 1), *half("4 5", "1 2 3")) for i in (4, 5)),
+                                       ["db4 and db5 lost quorum"], ["too few"]),
+    "the second departure costs quorum": (log("db1", *STOPS_2, *later(10, STOPS_3)), ["node 2 was stopped cleanly. 2.", "too few votes"], []),
+    "a peer that reboots is no flapping link": (log("db1", *[line for i in (0, 900) for line in (down(i, 2), (i, NO_LINK), up(i + 200, 2))]),
+                                                ["went down 2 times", "or have crashed"], ["flaps", "the logs show it"]),
+    "the links of a stopping node": (log("db1", down(1, 2), (9, "[MAIN  ] Node was shut down by a signal"),
+                                         (10, "[KNET  ] link: Resetting MTU for link 0 because host 2 joined")), ["do not show that the link came up"], []),
+    "the timeout shows a third node": (log("db1", (14, TOKEN), *ring(18, "1.d", "1", " left: 2", "2"), (18, NO_QUORUM)), [], ["half", "With a quorum device"]),
+    "a fencing and a failed one": (log("db1", (1, "crmd[9]: notice: Node db2 state is now lost | nodeid=2"), (2, FENCED.format(2)),
+                                       (3000, "crmd[9]: notice: Peer db2 was not terminated")), ["was fenced", "fencing db2 failed,"], ["such incidents"]),
+    "the longest of several": (log("db3", *PAUSE, *later(600, [(17, PAUSE[0][1].replace("7000.", "7500.")), PAUSE[1],
+                                                               *ring(19, "1.19", "1 2 3", " joined: 1 2 left: 1 2", "1 2")])),
+                               ["11:00:19 to Apr 07 11:10:19", "7.5 s (the longest of 2"], []),
+    "Proxmox VE has no Pacemaker": (log("pve1", (1, "pve-ha-crm[9]: node 'pve2': state changed from 'unknown' => 'fence'")), ["HA manager"], ["Pacemaker"]),
+    "a link flaps and stays down": (log("db1", down(1, 2, 1), up(3, 2, 1), down(300, 2, 1)),
+                                    ["went down 2 times", "do not show that the link came up again"], ["for up to"]),
 }
 
 
@@ -487,6 +515,14 @@ def test_lines_that_are_not_understood_are_reported(program, tmp_path):
     assert remark.startswith("2 of the 11 lines of paste.txt were not understood, such as line 1,")
 
 
+@pytest.mark.parametrize("heading", ["{}:", "On {}:", "--- {} ---", "root@{}:~# cat corosync.log", "[root@{} ~]# tail corosync.log"])
+def test_a_heading_names_the_host(program: str, tmp_path: Path, heading: str) -> None:
+    blocks = {"db1": log("db1", *LOSES_3), "db3": log("db3", *CUT_OFF)}
+    diagnosis = pasted(program, tmp_path, "".join(f"{heading.format(host)}\n{text.replace(f' {host} ', ' ')}" for host, text in blocks.items()))
+    assert diagnosis["remarks"] == [] and diagnosis["incidents"][0]["summary"].startswith("db3 (node 3) kept running")
+    assert "Code" not in json.dumps(pasted(program, tmp_path, "Code:\n" + blocks["db3"].replace(" db3 ", " ")))
+
+
 def test_other_programs_count_behind_an_unknown_time(program, tmp_path):
     text = in_format("04/07/2026 {time} {host} {tag}: {text}", log("db3", CARD, *CUT_OFF))
     assert "its own network interface" in pasted(program, tmp_path, text)["incidents"][0]["summary"]
@@ -516,7 +552,7 @@ def test_the_advice_is_what_a_run_shows(program, tmp_path):
 def test_a_link_that_had_failed_earlier(program, tmp_path, repair):
     text = log("db1", down(1, 2, 1), *repair, *[(second + 600, line) for second, line in FENCES])
     effects = " ".join(pasted(program, tmp_path, text)["incidents"][-1]["effects"])
-    assert ("Link 1 to it had already been down for 10 min" in effects) == (not repair)
+    assert ("Link 1 to it had gone down 10 min earlier" in effects) == (not repair)
 
 
 def test_other_advice(program, tmp_path):
@@ -531,7 +567,7 @@ def test_other_advice(program, tmp_path):
 
 @pytest.mark.parametrize("lines, claim", [
     ([down(5, 2, 0), down(5, 2, 1), up(200, 2, 0), up(200, 2, 1)], "Another link carried"),
-    ([down(5, 2, 1), up(8, 2, 1), down(500, 2, 1), (500, "[KNET  ] host: host: 2 has no active links"), up(502, 2, 1)], "Another link carried"),
+    ([down(5, 2, 1), up(8, 2, 1), down(500, 2, 1), (500, NO_LINK), up(502, 2, 1)], "Another link carried"),
     ([(10, "kernel: e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:"), *CUT_OFF], "interface went down"),
     ([*BOOTS_WITHOUT_SERVER, *later(600, [*FENCES[:-2], (17, NO_QUORUM)])], "without the quorum device's vote"),
     ([(1, MTU), (31, MTU)], '"count": 2'),
@@ -546,7 +582,7 @@ def test_the_survivor_of_two_has_not_left(program, tmp_path, has_host):
     text = log("db1", CARD, *FENCES)
     incident, = pasted(program, tmp_path, text if has_host else text.replace(" db1 ", " "))["incidents"]
     assert incident["summary"].endswith("interface went down; then db2 (node 2) was fenced")
-    assert "The two sides are still apart when the logs end." in incident["effects"] and "left the" not in " ".join(incident["effects"])
+    assert "These logs do not show that the two sides met again." in incident["effects"] and "left the" not in " ".join(incident["effects"])
 
 
 def test_a_journal_without_host_names(program, tmp_path):
@@ -555,7 +591,7 @@ def test_a_journal_without_host_names(program, tmp_path):
 
 
 def test_a_split_names_the_fenced_side(program, tmp_path):
-    other = log("db2", (13, TOKEN), *ring(17, "2.d", "2", " left: 1", "1"))
+    other = log("db2", (13, TOKEN_OF_TWO), *ring(17, "2.d", "2", " left: 1", "1"))
     for text in log("db1", *FENCES) + other, other + log("db1", *FENCES):
         incident, = pasted(program, tmp_path, text)["incidents"]
         assert incident["summary"].endswith("lost each other; then db2 (node 2) was fenced")
@@ -753,3 +789,14 @@ def test_record_writes_no_empty_scenario(program, tmp_path):
 def test_faults_of_real_daemons_are_named(program):
     done = votesim([sys.executable, "-m", "harness.conform.incidents"], "-j", "1", "--votesim", program, timeout=900)
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.full("corosync, and a minute")
+def test_statements_about_excerpts_of_real_logs_are_true(program: str) -> None:
+    done = votesim([sys.executable, "-m", "harness.conform.excerpts"], "-n", "10", "--votesim", program, timeout=900)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_the_return_is_found_behind_many_other_lines(program: str, tmp_path: Path) -> None:
+    flaps = [line for second in range(100, 3100, 2) for line in (down(second, 2, 1), up(second + 1, 2, 1))]
+    assert "rejoined 53 min later" in report(program, tmp_path, log("db1", *LOSES_3, *flaps, *later(3200, GETS_3)))

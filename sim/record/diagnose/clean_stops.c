@@ -17,7 +17,7 @@ static void absorb_stop(struct diagnosis *diagnosis, struct incident *whole, con
 	ids_add(diagnosis->timeline.record, &whole->nodes, part->nodes.list[0]);
 	for (uint32_t i = 0; i < part->evidence_count; i++)
 		incident_cite(whole, &events[part->evidence[i] - events]);
-	for (uint32_t i = 0; i + 1 < part->effects.count; i++)
+	for (uint32_t i = 0; i < part->effects.count; i++)
 		incident_note(diagnosis, &whole->effects, "%s", part->effects.texts[i]);
 	whole->confidence = part->confidence < whole->confidence ? part->confidence : whole->confidence;
 	whole->end_ms = part->end_ms > whole->end_ms ? part->end_ms : whole->end_ms;
@@ -40,33 +40,23 @@ static void conclude_stops(struct diagnosis *diagnosis, struct incident *whole)
 		whole->doubt =
 			"This rests on the absence of \"Failed to receive the leave message\", which an excerpt "
 			"may have left out. The logs of these nodes would settle it.";
-	if (whole->end_ms == NO_TIME)
-		incident_note(diagnosis, &whole->effects,
-			      "%s left the membership, and are not back when the logs end.", who);
-	else if (timeline->lacks_times)
-		incident_note(diagnosis, &whole->effects, "%s left the membership, and rejoined later.", who);
-	else
-		incident_note(diagnosis, &whole->effects,
-			      "%s left the membership, and the last of them rejoined %s later.", who,
-			      timeline_duration(timeline, whole->end_ms - whole->event->ms));
 }
 
 void join_clean_stops(struct diagnosis *diagnosis, struct incident **all, uint32_t count)
 {
 	for (uint32_t i = 0; i < count; i++) {
 		struct incident *whole = all[i];
-		uint32_t joined = 0;
 
 		if (!whole || !whole->is_plain_stop)
 			continue;
 		for (uint32_t k = i + 1; k < count && k <= i + RECENT_INCIDENTS; k++) {
 			if (!all[k] || !belongs_to(whole, all[k]))
 				continue;
-			whole->effects.count -= joined++ == 0;
 			absorb_stop(diagnosis, whole, all[k]);
 			all[k] = NULL;
 		}
-		if (joined)
+		if (whole->nodes.count > 1)
 			conclude_stops(diagnosis, whole);
+		incident_note_absence(diagnosis, whole, timeline_labels(&diagnosis->timeline, &whole->nodes));
 	}
 }

@@ -17,7 +17,8 @@ struct departure {
 	struct log_event *token; /* the first message that the token is missing; NULL: there is none */
 	int64_t begin_ms;        /* when the trouble began */
 	struct ids stayed;       /* with the node that logged the ring */
-	bool is_clean;           /* those that left said so */
+	bool is_clean;           /* nothing shows that those that left have failed */
+	bool is_complete; /* "Failed to receive the leave message" would be there: the log is not cut or filtered */
 };
 
 static inline struct log_event *first_of(const struct departure *departure, uint64_t kinds,
@@ -47,8 +48,9 @@ struct log_event *find_sign_of_life(const struct departure *departure, const str
 bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node);
 void explain_departure(const struct departure *departure, struct incident *incident, struct log_node *node,
 		       const struct log_event *back, bool was_fenced);
+/* other_side: a line of another log than the observer's, which shows the same trouble; NULL: there is none. */
 void explain_by_network(const struct departure *departure, struct incident *incident, const struct log_node *node,
-			bool has_both_sides);
+			const struct log_event *other_side);
 bool explain_by_shared_network(const struct departure *departure, struct incident *incident,
 			       struct event_query rings);
 

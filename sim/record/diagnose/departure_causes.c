@@ -2,14 +2,21 @@
 #include "sim/record/diagnose/departure.h"
 #include "sim/record/statement.h"
 
+#define RESTART_GAP_MAX 16u /* of sequence numbers; in a larger one, other nodes may have restarted */
 #define KINDS_ALIVE (KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_LINK_DOWN))
 #define KINDS_RESET (KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET))
 
 /* ---- what a node's own log shows ---- */
 
+/* Unless the node went on for some time first, or was stopped. */
 struct log_event *find_start(const struct departure *departure, const struct log_node *node, int64_t to_ms)
 {
-	return first_of(departure, KINDS_START, node, departure->begin_ms - SECOND_MS, to_ms);
+	struct log_event *start = first_of(departure, KINDS_START, node, departure->begin_ms - SECOND_MS, to_ms);
+
+	return start && !first_of(departure, KIND(FACT_RING) | KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN), node,
+				  departure->begin_ms + 1, start->ms - 1)
+		       ? start
+		       : NULL;
 }
 
 /* It noticed the trouble too, so it was running. */
@@ -18,7 +25,10 @@ struct log_event *find_sign_of_life(const struct departure *departure, const str
 	struct log_event *sign =
 		first_of(departure, KINDS_ALIVE, node, departure->begin_ms + 1, departure->ring->ms + SLACK_MS);
 
-	return sign && !find_start(departure, node, sign->ms) ? sign : NULL;
+	/* A node that only gains members may have just started. */
+	return sign && !find_start(departure, node, sign->ms) && (sign->fact->left.count || !sign->fact->joined.count)
+		       ? sign
+		       : NULL;
 }
 
 /* A log without a known id can show the node as a member of the other side of a split. */
@@ -90,20 +100,24 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 	EACH_EVENT(departure->timeline, fence, query)
 	{
 		const char *reason = fence_reason(fence);
+		enum fact_kind result;
 		bool has_failed;
 
-		if (fence_follows_departure(fence) && is_fence_of(departure, fence, node))
+		if ((fence_follows_departure(fence) || fence->fact->is_from_proxmox) &&
+		    is_fence_of(departure, fence, node))
 			return false;
 		if (fence->is_explained || fence->ms > departure->ring->ms - SLACK_MS ||
 		    !is_fence_of(departure, fence, node))
 			continue;
 		incident_cite(incident, fence);
-		has_failed = note_fencing(departure, incident, node, fence->ms) == FACT_FENCE_FAILED;
+		result = note_fencing(departure, incident, node, fence->ms);
+		has_failed = result == FACT_FENCE_FAILED;
 		incident_conclude(
 			departure->diagnosis, incident, CAUSE_FENCING,
 			has_failed ? CONFIDENCE_GUESS : CONFIDENCE_CERTAIN,
 			has_failed ? "%s left after an attempt to fence it, which was reported as failed%s"
-				   : "%s was fenced while it was still a member, so corosync is not the cause%s",
+			: result == FACT_FENCED ? "%s was fenced while it was still a member%s"
+						: "%s left after the cluster had decided to fence it%s",
 			label(departure, node),
 			reason ? diagnosis_text(departure->diagnosis, "; Pacemaker's reason: \"%s\"", reason) : "");
 		incident->doubt = reason ? NULL
@@ -122,13 +136,22 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 /* A ring's sequence number grows by 4, and by one more at the start of a corosync 3. */
 static bool has_restarted(const struct departure *departure, const struct log_event *back)
 {
-	const struct log_event *before =
-		back != departure->ring
-			? departure->ring
-			: timeline_last(departure->timeline,
-					(struct event_query){KIND(FACT_RING), back->node, -NO_TIME, back->ms - 1});
+	const struct log_event *before = timeline_last(
+		departure->timeline, (struct event_query){KIND(FACT_RING), back->node, -NO_TIME, back->ms - 1});
+	uint64_t gap = before ? back->fact->seq - before->fact->seq : 0;
 
-	return before && back->fact->seq % 4 != before->fact->seq % 4;
+	return gap % 4 && gap < RESTART_GAP_MAX && before->fact->seq;
+}
+
+/* Its log covers the absence, is not filtered, and has nothing until shortly before the return. */
+static bool was_silent(const struct departure *departure, const struct log_node *node, const struct log_event *back)
+{
+	const struct log_timeline *timeline = departure->timeline;
+
+	return node->first_ms < departure->begin_ms && node->last_ms >= back->ms - SLACK_MS &&
+	       node->kinds & KIND(FACT_SYNCED) &&
+	       !first_of(departure, KINDS_ALL, node, departure->begin_ms + SECOND_MS,
+			 back->ms - timeline->token_ms - timeline->consensus_ms);
 }
 
 static void explain_by_silence(const struct departure *departure, struct incident *incident,
@@ -158,8 +181,8 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 						 "may be another. On %s, journalctl -b -1 -e and the event log of "
 						 "its BMC or hypervisor would settle it.",
 						 who);
-	} else if (back && node->first_ms < departure->begin_ms && node->last_ms >= back->ms - SLACK_MS) {
-		incident->duration_ms = outage_duration_ms(departure->timeline, departure->begin_ms, back->ms);
+	} else if (back && was_silent(departure, node, back)) {
+		(void)measure_outage(diagnosis, incident, back->ms);
 		incident_conclude(diagnosis, incident, CAUSE_PAUSE, CONFIDENCE_LIKELY,
 				  "%s stood still: it logged nothing while it was away, and did not restart", who);
 		incident->doubt =
@@ -173,7 +196,7 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 			"The journal of %s from before its restart (journalctl -b -1) would settle it.",
 			who);
 	} else if (back) {
-		incident->duration_ms = outage_duration_ms(departure->timeline, departure->begin_ms, back->ms);
+		(void)measure_outage(diagnosis, incident, back->ms);
 		incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_GUESS,
 				  "%s did not answer for a while: %s cut off or paused", who,
 				  incident->nodes.count > 1 ? "they were" : "it was");
@@ -299,8 +322,23 @@ static void blame_card(const struct departure *departure, struct incident *incid
 	}
 }
 
+/* Its log is not filtered so that it would hide a pause, or it formed its ring when the other side did. */
+static bool was_running(const struct departure *departure, const struct log_node *node,
+			const struct log_event *other_side)
+{
+	const struct log_event *ring =
+		other_side ? first_of(departure, KIND(FACT_RING), other_side->node, departure->ring->ms - SLACK_MS,
+				      departure->ring->ms + SLACK_MS)
+			   : NULL;
+	const struct log_node *logger = node->path || !other_side ? node : other_side->node;
+
+	return (logger->kinds & KIND(FACT_SYNCED) &&
+		logger->first_ms <= departure->begin_ms + departure->timeline->token_ms + SECOND_MS) ||
+	       (ring && ring->fact->left.count && !ring->fact->joined.count);
+}
+
 void explain_by_network(const struct departure *departure, struct incident *incident, const struct log_node *node,
-			bool has_both_sides)
+			const struct log_event *other_side)
 {
 	struct diagnosis *diagnosis = departure->diagnosis;
 	const struct log_timeline *timeline = departure->timeline;
@@ -308,6 +346,8 @@ void explain_by_network(const struct departure *departure, struct incident *inci
 		incident->nodes.count ? timeline_labels(timeline, &incident->nodes) : label(departure, node);
 	const struct log_event *card =
 		cite_network_card(diagnosis, incident, node, departure->begin_ms + timeline->token_ms);
+	const char *duration;
+	bool has_both_sides = other_side != NULL, is_running = was_running(departure, node, other_side);
 	bool has_card = card != NULL, is_half = 2 * incident->nodes.count == timeline->cluster_size;
 
 	if (!has_card && explain_by_bad_path(diagnosis, incident, departure->begin_ms + timeline->token_ms)) {
@@ -315,25 +355,21 @@ void explain_by_network(const struct departure *departure, struct incident *inci
 						   incident->summary);
 		return;
 	}
-	incident->duration_ms = outage_duration_ms(timeline, departure->begin_ms, incident->end_ms);
+	duration = measure_outage(diagnosis, incident, incident->end_ms);
 	incident_cite(incident, first_of(departure, KIND(FACT_LINK_DOWN), node, departure->begin_ms - SECOND_MS,
 					 departure->ring->ms));
 	incident_conclude(diagnosis, incident, CAUSE_NETWORK,
-			  has_card || has_both_sides ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY,
-			  "%s kept running, but %s cut off from the other %s%s%s", who,
+			  has_card || (has_both_sides && is_running) ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY,
+			  "%s kept running, but %s cut off from the other %s%s", who,
 			  incident->nodes.count > 1 ? "were" : "was",
-			  timeline->cluster_size - incident->nodes.count > 1 ? "nodes" : "node",
-			  incident->duration_ms ? " for about " : "",
-			  incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "");
+			  timeline->cluster_size - incident->nodes.count > 1 ? "nodes" : "node", duration);
 	if (has_card) {
 		blame_card(departure, incident, card, has_both_sides);
 		return;
 	}
 	if (has_both_sides && is_half)
 		incident->summary = diagnosis_text(
-			diagnosis, "the network split%s%s: %s and %s kept running, but lost each other",
-			incident->duration_ms ? " for about " : "",
-			incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "", who,
+			diagnosis, "the network split%s: %s and %s kept running, but lost each other", duration, who,
 			incident->nodes.count > 1       ? "the other half"
 			: node != departure->ring->node ? label(departure, departure->ring->node)
 							: "the other node");
@@ -346,6 +382,10 @@ void explain_by_network(const struct departure *departure, struct incident *inci
 				       "The logs do not show which part of the network failed%s. The kernel's "
 				       "messages (journalctl -k) and the switch's log would.",
 				       is_half ? ", or on which side" : "");
+	if (!is_running)
+		incident->doubt = diagnosis_text(
+			diagnosis, "%s This excerpt would not show a pause or a restart; the whole log would.",
+			incident->doubt);
 }
 
 /* Of three or more nodes, several that are each alone have lost what they share. */
@@ -362,7 +402,7 @@ bool explain_by_shared_network(const struct departure *departure, struct inciden
 	if (incident->nodes.count < 2 || departure->stayed.count > 1)
 		return false;
 	(void)cite_network_card(departure->diagnosis, incident, NULL, own->ms);
-	incident->duration_ms = outage_duration_ms(departure->timeline, departure->begin_ms, incident->end_ms);
+	(void)measure_outage(departure->diagnosis, incident, incident->end_ms);
 	incident_conclude(departure->diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY,
 			  "%s were each cut off from all others at once: a switch or network that they share failed",
 			  timeline_labels(departure->timeline, &incident->nodes));
@@ -400,6 +440,12 @@ void explain_departure(const struct departure *departure, struct incident *incid
 				  "%s joined and left again at once, as a node with an old corosync.conf does",
 				  label(departure, node));
 		incident->doubt = "Its log would settle it: look for \"Received config version\".";
+	} else if (departure->is_clean && !departure->is_complete) {
+		incident_conclude(departure->diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
+				  "%s left: it was stopped, crashed, hung or was cut off",
+				  timeline_labels(departure->timeline, &incident->nodes));
+		incident->doubt = "This excerpt cannot tell which. In corosync's whole log, \"Failed to receive the "
+				  "leave message\" follows the new membership unless the node was stopped.";
 	} else if (departure->is_clean && back != departure->ring) {
 		incident_conclude(departure->diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_LIKELY,
 				  "%s left cleanly: its corosync was stopped", label(departure, node));
@@ -411,7 +457,7 @@ void explain_departure(const struct departure *departure, struct incident *incid
 	} else if ((sign = find_sign_of_life(departure, node)) || (sign = find_other_side(departure, node))) {
 		add_companions(departure, incident, sign->node);
 		incident_cite(incident, sign);
-		explain_by_network(departure, incident, node, true);
+		explain_by_network(departure, incident, node, sign);
 		if (sign->node != node)
 			explain_absence(departure, incident, sign->node);
 	} else if (!explain_by_nameless_pause(departure, incident, node) &&

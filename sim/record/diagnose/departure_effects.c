@@ -2,7 +2,6 @@
 #include "sim/record/diagnose/departure.h"
 
 #define DEVICE_MS (2 * MINUTE_MS) /* a device that has not complained for so long may be connected again */
-#define LINK_EVENTS_MAX 64u       /* that are searched for an earlier failure */
 
 bool is_fence_of(const struct departure *departure, const struct log_event *fence, const struct log_node *node)
 {
@@ -46,7 +45,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		incident_note(departure->diagnosis, &incident->effects,
 			      last->fact->kind == FACT_FENCED ? "%s was fenced."
 			      : last->fact->kind == FACT_FENCE_FAILED
-				      ? "Fencing %s failed, so its services could not start elsewhere."
+				      ? "Fencing %s failed. Until it succeeds, its services cannot start elsewhere."
 				      : "%s was to be fenced; the logs do not show the result.",
 			      label(departure, node));
 	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 &&
@@ -55,9 +54,34 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		incident_note(departure->diagnosis, &incident->effects,
 			      "%s fenced its peer while alone, so two_node or a quorum device is probably on.",
 			      label(departure, last->node));
+	incident->fencing = last ? last->fact->kind : incident->fencing;
 	if (last && last->fact->kind == FACT_FENCE_FAILED)
 		incident->remedy = FENCING_REMEDY;
 	return last ? last->fact->kind : FACT_NONE;
+}
+
+/* More nodes left a ring of its own afterwards, so that this departure was not the one that cost it quorum. */
+static bool follows_other_departure(const struct departure *departure, const struct log_event *loss)
+{
+	const struct fact *own = departure->ring->fact;
+	const struct event_query rings = {KIND(FACT_RING), loss->node, departure->ring->ms, loss->ms};
+
+	EACH_EVENT(departure->timeline, ring, rings)
+	if (ring > departure->ring && ring < loss && ring->fact->left.count &&
+	    !ids_have(&ring->fact->left, own->left.list[0]) && !ids_have(&ring->fact->list, own->left.list[0]) &&
+	    !ids_have(&own->left, ring->node->nodeid) &&
+	    (ring->node == departure->ring->node || ring->fact->seq > own->seq))
+		return true;
+	return false;
+}
+
+/* Nodes that left in the same ring are no part of the rest, whether or not they have the same cause. */
+static bool has_remained(const struct departure *departure, const struct incident *incident, uint32_t nodeid)
+{
+	const struct ids *left = &departure->ring->fact->left;
+
+	return !ids_have(&incident->nodes, nodeid) &&
+	       !(incident->nodes.count && ids_have(left, incident->nodes.list[0]) && ids_have(left, nodeid));
 }
 
 void note_quorum(const struct departure *departure, struct incident *incident)
@@ -70,7 +94,8 @@ void note_quorum(const struct departure *departure, struct incident *incident)
 	incident->remaining = departure->ring->fact->list.count;
 	EACH_EVENT(departure->timeline, change, query)
 	{
-		if (change->fact->number || change->ms > incident->end_ms)
+		if (change->fact->number || change->ms > incident->end_ms ||
+		    follows_other_departure(departure, change))
 			continue;
 		if (!lost.count)
 			incident_cite(incident, change);
@@ -83,7 +108,7 @@ void note_quorum(const struct departure *departure, struct incident *incident)
 			continue;
 		}
 		ids_add(departure->timeline->record, &lost, change->node->nodeid);
-		incident->cost_quorum |= !ids_have(&incident->nodes, change->node->nodeid);
+		incident->cost_quorum |= has_remained(departure, incident, change->node->nodeid);
 	}
 	if (lost.count)
 		incident_note(departure->diagnosis, &incident->effects, "%s lost quorum.",
@@ -103,7 +128,7 @@ static void note_separation(const struct departure *departure, struct incident *
 {
 	if (!back)
 		incident_note(departure->diagnosis, &incident->effects,
-			      "The two sides are still apart when the logs end.");
+			      "These logs do not show that the two sides met again.");
 	else if (back == departure->ring || departure->timeline->lacks_times)
 		incident_note(departure->diagnosis, &incident->effects, "The two sides formed one ring again.");
 	else
@@ -115,26 +140,13 @@ static void note_separation(const struct departure *departure, struct incident *
 void note_absence(const struct departure *departure, struct incident *incident, const struct log_node *node,
 		  const struct log_event *back)
 {
-	const struct log_timeline *timeline = departure->timeline;
-	bool is_one = incident->nodes.count < 2;
-	const char *who = is_one ? label(departure, node) : timeline_labels(timeline, &incident->nodes);
-
 	if (is_even_split(departure, incident))
 		note_separation(departure, incident, back);
-	else if (back == departure->ring)
-		incident_note(departure->diagnosis, &incident->effects,
-			      "%s dropped out of the membership, and rejoined.", who);
-	else if (!back)
-		incident_note(departure->diagnosis, &incident->effects,
-			      "%s left the membership, and %s not back when the logs end.", who,
-			      is_one ? "is" : "are");
-	else if (timeline->lacks_times)
-		incident_note(departure->diagnosis, &incident->effects, "%s left the membership, and rejoined later.",
-			      who);
-	else
-		incident_note(departure->diagnosis, &incident->effects,
-			      "%s left the membership, and rejoined %s later.", who,
-			      timeline_duration(timeline, back->ms - departure->ring->ms));
+	else if (!incident->is_plain_stop)
+		incident_note_absence(departure->diagnosis, incident,
+				      incident->nodes.count < 2
+					      ? label(departure, node)
+					      : timeline_labels(departure->timeline, &incident->nodes));
 }
 
 /* What the other logs say about the same absence is no incident of its own. */
@@ -163,7 +175,7 @@ void note_dead_link(const struct departure *departure, struct incident *incident
 	uint32_t seen = 0; /* a bit for each link whose last state before the trouble is known */
 
 	for (uint32_t i = 0; i < LINK_EVENTS_MAX && (event = timeline_last(timeline, query)); i++) {
-		uint32_t link = 1u << (event->fact->number & 31);
+		uint32_t link = LINK_BIT(event);
 
 		if (KIND(event->fact->kind) & KINDS_START)
 			return;
@@ -173,7 +185,8 @@ void note_dead_link(const struct departure *departure, struct incident *incident
 		if (event->fact->kind == FACT_LINK_DOWN && seen && event->ms < departure->begin_ms - MINUTE_MS) {
 			incident_cite(incident, event);
 			incident_note(departure->diagnosis, &incident->effects,
-				      "Link %u to it had already been down for %s, so it could not take over.",
+				      "Link %u to it had gone down %s earlier, and these logs do not show that it "
+				      "came up again.",
 				      event->fact->number,
 				      timeline_duration(timeline, departure->begin_ms - event->ms));
 			return;
@@ -187,7 +200,8 @@ static const char *fencing_outcome(const struct departure *departure, enum fact_
 	if (fencing == FACT_FENCED)
 		return diagnosis_text(departure->diagnosis, "then %s was fenced", who);
 	if (fencing == FACT_FENCE_FAILED)
-		return diagnosis_text(departure->diagnosis, "fencing %s failed, so its resources did not move", who);
+		return diagnosis_text(departure->diagnosis,
+				      "fencing %s failed, which keeps its resources from moving", who);
 	return NULL;
 }
 

@@ -1,14 +1,22 @@
 /* Makes an incident of each departure, however many rings and logs show it. */
 #include "sim/record/diagnose/departure.h"
 
+#define RINGS_MAX 2000u /* that are searched for a return */
+
 /* An excerpt may lack the lines about the token and the leave message, and still show a failure. */
 static bool shows_failure(const struct departure *departure, int64_t change_ms)
 {
 	const struct log_event *ring = departure->ring;
 	const struct event_query links = {KIND(FACT_UNREACHABLE), ring->node, ring->ms - 2 * change_ms,
 					  ring->ms - SLACK_MS};
+	const struct event_query rings = {KIND(FACT_RING), NULL, ring->ms - SLACK_MS, ring->ms + SLACK_MS};
 	const struct event_query fences = {KIND(FACT_FENCE_PLANNED), NULL, ring->ms, ring->ms + STOP_MS};
 
+	if (!departure->is_complete && ring->fact->list.count == 1 && ring->fact->left.count > 1)
+		return true;
+	EACH_EVENT(departure->timeline, other, rings)
+	if (!departure->is_complete && ids_have(&ring->fact->left, other->node->nodeid) && other->fact->left.count)
+		return true;
 	EACH_EVENT(departure->timeline, link, links)
 	if (ids_have(&ring->fact->left, link->fact->nodeid) &&
 	    !first_of(departure, KIND(FACT_RING) | KIND(FACT_LINK_UP), ring->node, link->ms, ring->ms - 1))
@@ -17,6 +25,14 @@ static bool shows_failure(const struct departure *departure, int64_t change_ms)
 	if (!fence_reason(fence) || fence_follows_departure(fence))
 		return true;
 	return false;
+}
+
+static bool is_complete(const struct log_timeline *timeline, const struct log_event *ring)
+{
+	const uint64_t kinds = ring->node->kinds & KIND(FACT_FAILED) ? KINDS_ALL : KIND(FACT_SYNCED);
+
+	return ring->fact->seq &&
+	       timeline_next(timeline, ring, (struct event_query){kinds, ring->node, ring->ms, NO_TIME});
 }
 
 static struct departure departure_at(struct diagnosis *diagnosis, struct log_event *ring)
@@ -31,6 +47,7 @@ static struct departure departure_at(struct diagnosis *diagnosis, struct log_eve
 
 	departure.token = first_of(&departure, KINDS_TOKEN, ring->node,
 				   before && before->ms > from_ms ? before->ms : from_ms, ring->ms);
+	departure.is_complete = is_complete(timeline, ring);
 	departure.is_clean = !fact->failed.count && !departure.token && !shows_failure(&departure, change_ms);
 	departure.begin_ms = departure.token ? token_last_seen_ms(timeline, departure.token)
 					     : ring->ms - (departure.is_clean ? 0 : change_ms);
@@ -40,15 +57,24 @@ static struct departure departure_at(struct diagnosis *diagnosis, struct log_eve
 	return departure;
 }
 
-/* The first ring of the observer in which the two sides are together again. */
+/* The first ring in which the two sides are together again. NULL also if the logs lack it, and show the node leave anew. */
 static struct log_event *find_return(const struct departure *departure, uint32_t nodeid)
 {
-	const struct event_query query = {KIND(FACT_RING), departure->ring->node, departure->ring->ms, NO_TIME};
+	struct log_event *ring = departure->ring, *elsewhere = NULL;
 
-	EACH_EVENT(departure->timeline, ring, query)
-	if (ring >= departure->ring && ids_have(&ring->fact->joined, nodeid))
-		return ring;
-	return NULL;
+	for (uint32_t i = 0; ring && i < RINGS_MAX && (!elsewhere || ring->ms <= elsewhere->ms + SLACK_MS);
+	     i++, ring = ring->next_ring) {
+		const struct fact *fact = ring->fact;
+
+		if (ring->node == departure->ring->node && ring != departure->ring && ids_have(&fact->left, nodeid))
+			break;
+		if (ring->node == departure->ring->node && ids_have(&fact->joined, nodeid))
+			return ring;
+		if (!elsewhere && fact->seq > departure->ring->fact->seq && fact->joined.count &&
+		    ids_have(&fact->list, nodeid) && ids_have(&fact->list, own_side_id(departure)))
+			elsewhere = ring;
+	}
+	return elsewhere;
 }
 
 /* One log needs no allowance for clocks: a node that it shows back, and then leaving, has left twice. */
@@ -140,11 +166,11 @@ static void explain_own_side(const struct departure *departure)
 	struct incident *incident = open_departure(departure, back);
 	const struct event_query rings = {KIND(FACT_RING), NULL, departure->begin_ms,
 					  departure->ring->ms + departure->timeline->consensus_ms};
-	bool has_both_sides = false;
+	const struct log_event *other_side = NULL;
 
 	EACH_EVENT(departure->timeline, ring, rings)
 	if (ring->node != node && ids_have(&ring->fact->left, own_side_id(departure))) {
-		has_both_sides = true;
+		other_side = ring;
 		incident_cite(incident, ring);
 		break;
 	}
@@ -154,7 +180,7 @@ static void explain_own_side(const struct departure *departure)
 					  timeline_node(departure->timeline, departure->stayed.list[i]));
 		incident_add_node(departure->diagnosis, incident, node);
 		if (!explain_by_shared_network(departure, incident, rings))
-			explain_by_network(departure, incident, node, has_both_sides);
+			explain_by_network(departure, incident, node, other_side);
 	}
 	note_quorum(departure, incident);
 	add_outcome(departure, incident, node, note_fencing(departure, incident, node, departure->begin_ms));
@@ -192,7 +218,9 @@ static bool is_own_side_in_trouble(const struct departure *departure)
 		if (shows_own_failure(departure, timeline_node(departure->timeline, ring->fact->left.list[i])))
 			return false;
 	return stayed < ring->fact->left.count &&
-	       (departure->stayed.count || ring->fact->list.count || (quorum && !quorum->fact->number));
+	       (ring->fact->list.count || ids_have(&ring->fact->left, ring->fact->nodeid) ||
+		ring->fact->joined.count + 1 >= departure->timeline->cluster_size ||
+		(quorum && !quorum->fact->number));
 }
 
 static const struct log_event *cited_fencing(const struct incident *incident)

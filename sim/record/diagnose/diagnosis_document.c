@@ -57,6 +57,21 @@ static enum doc_style style_of(const struct incident *incident)
 	}
 }
 
+static const char *period_of(struct diagnosis *diagnosis, const struct incident *incident)
+{
+	const char *first = time_of_event(diagnosis, incident->event);
+
+	return incident->repeats
+		       ? diagnosis_text(diagnosis, "%s to %s", first, time_of_event(diagnosis, incident->last))
+		       : first;
+}
+
+/* Which of several incidents stands for all. */
+static const char *shown_of(const struct incident *incident)
+{
+	return incident->duration_ms ? "longest" : "first";
+}
+
 static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *first)
 {
 	struct doc_node *section = doc_section(doc, NULL, "In short");
@@ -65,18 +80,19 @@ static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const
 	if (!first)
 		doc_paragraph(
 			section, DOC_PLAIN,
-			"These logs show no trouble that votesim knows: no node left, and no token or link was lost. "
+			"These logs show no trouble that votesim knows, such as a node that leaves or a lost token "
+			"or link. "
 			"If something did go wrong, pass the whole journal of each node for that time. For resources "
 			"that do not move, use votesim explore corosync.conf --cib cib.xml.");
 	if (first != diagnosis->first)
 		doc_paragraph(section, DOC_PLAIN, "These are the last %u of %u incidents; --format json has all.",
 			      INCIDENTS_SHOWN_MAX, diagnosis->count);
 	for (const struct incident *incident = first; incident; incident = incident->next)
-		doc_numbered(section, style_of(incident), number++, "%s: %s%s%s.",
-			     time_of_event(diagnosis, incident->event), incident->summary,
-			     incident->repeats
-				     ? diagnosis_text(diagnosis, " (%u such incidents)", incident->repeats + 1)
-				     : "",
+		doc_numbered(section, style_of(incident), number++, "%s: %s%s%s.", period_of(diagnosis, incident),
+			     incident->summary,
+			     incident->repeats ? diagnosis_text(diagnosis, " (the %s of %u such incidents)",
+								shown_of(incident), incident->repeats + 1)
+					       : "",
 			     incident->confidence == CONFIDENCE_CERTAIN || incident->cause == CAUSE_UNKNOWN
 				     ? ""
 				     : diagnosis_text(diagnosis, " (the cause is %s)",
@@ -131,9 +147,8 @@ static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, cons
 		      incident->cause == CAUSE_UNKNOWN ? "not known" : confidence_words[incident->confidence],
 		      incident->summary);
 	if (incident->repeats)
-		doc_paragraph(section, DOC_PLAIN, "This happened %u times, last at %s.%s", incident->repeats + 1,
-			      time_of_event(diagnosis, incident->last),
-			      incident->duration_ms ? " The longest is shown." : "");
+		doc_paragraph(section, DOC_PLAIN, "This happened %u times, last at %s. The %s is shown.",
+			      incident->repeats + 1, time_of_event(diagnosis, incident->last), shown_of(incident));
 	for (uint32_t i = 0; i < incident->effects.count; i++)
 		doc_item(section, DOC_PLAIN, "-", "%s", incident->effects.texts[i]);
 	add_evidence(section, diagnosis, incident);

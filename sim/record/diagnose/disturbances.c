@@ -5,7 +5,6 @@
 #define LINK_GAP_MS (6 * 60 * MINUTE_MS) /* failures of a link that are further apart are separate incidents */
 #define REPEATED_RINGS_MIN 4u
 #define RETRANSMIT_GAP_MS MINUTE_MS
-#define LINK_EVENTS_MAX 64u /* that are searched for the state of another link */
 #define MTU_GAP_MS (10 * MINUTE_MS)
 
 /* ---- whose links ---- */
@@ -27,7 +26,7 @@ static void add_failed_link(const struct log_timeline *timeline, struct link_end
 		ends->one = NULL;
 	if (ends->other != down->node && ends->other != peer)
 		ends->other = NULL;
-	ends->links |= down->fact->kind == FACT_UNREACHABLE ? UINT32_MAX : 1u << (down->fact->number & 31);
+	ends->links |= down->fact->kind == FACT_UNREACHABLE ? UINT32_MAX : LINK_BIT(down);
 }
 
 /* "between alfa and bravo", "of alfa" or "of several nodes"; the incident gets those nodes. */
@@ -86,17 +85,18 @@ static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incid
 					  incident->begin_ms - SECOND_MS, until_ms};
 	struct link_ends ends = {0};
 	bool has_card = cite_network_card(diagnosis, incident, NULL, until_ms);
+	const struct log_event *up;
 
 	EACH_EVENT(timeline, down, downs)
 	add_failed_link(timeline, &ends, down);
 	if (!ends.first || is_link_change(timeline, incident->begin_ms, until_ms))
 		return false;
 	incident_cite(incident, ends.first);
-	if (incident->end_ms == NO_TIME &&
-	    !timeline_first(timeline, (struct event_query){KIND(FACT_LINK_UP), NULL, ends.first->ms, NO_TIME})) {
+	up = timeline_first(timeline, (struct event_query){KIND(FACT_LINK_UP), ends.first->node, ends.first->ms,
+							   until_ms + timeline->consensus_ms});
+	if (incident->end_ms == NO_TIME && !up) {
 		incident_conclude(diagnosis, incident, has_card ? CAUSE_NETWORK : CAUSE_UNKNOWN,
-				  has_card ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS,
-				  "the links %s went down, and the logs end there: %s",
+				  has_card ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS, "the links %s went down: %s",
 				  name_ends(diagnosis, incident, &ends),
 				  has_card ? "a network interface had failed"
 					   : "the network failed, or the other side crashed or hung");
@@ -104,14 +104,15 @@ static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incid
 		timeline_explain(timeline, downs);
 		return true;
 	}
-	incident->duration_ms = outage_duration_ms(timeline, incident->begin_ms, incident->end_ms);
-	incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "the network %s failed for %s%s",
-			  name_ends(diagnosis, incident, &ends), incident->duration_ms ? "about " : "a short time",
-			  incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "");
+
+	incident_conclude(
+		diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "the network %s failed%s",
+		name_ends(diagnosis, incident, &ends),
+		measure_outage(diagnosis, incident, incident->end_ms == NO_TIME ? up->ms : incident->end_ms));
 	if (!has_card)
-		incident->doubt =
-			"A node that is paused or overloaded looks the same to the others. The logs of all nodes, "
-			"with the kernel's messages, would settle it.";
+		incident->doubt = "A node that is paused, overloaded or restarted looks the same to the others. The "
+				  "logs of all nodes, "
+				  "with the kernel's messages, would settle it.";
 	timeline_explain(timeline,
 			 (struct event_query){KINDS_LINK, NULL, downs.from_ms, until_ms + timeline->token_ms});
 	return true;
@@ -138,18 +139,20 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	struct log_event *lost =
 		timeline_first(timeline, (struct event_query){KIND(FACT_TOKEN) | KIND(FACT_LOST), NULL, event->ms,
 							      event->ms + timeline->token_ms});
-	struct log_event *ring =
-		timeline_first(timeline, (struct event_query){KIND(FACT_RING), event->node, event->ms,
-							      event->ms + (lost ? 2 : 1) * change_ms});
+	struct log_event *ring = timeline_first(
+		timeline, (struct event_query){KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING), event->node, event->ms,
+					       event->ms + (lost ? 2 : 1) * change_ms});
 	uint32_t rings = 0;
 	struct log_event *last;
+	bool is_same;
 
-	ring = ring && (lost || is_same_ring_again(ring)) ? ring : NULL;
+	ring = ring && (lost || is_same_ring_again(ring) || ring->fact->kind == FACT_TRUNCATED_RING) ? ring : NULL;
+	is_same = ring && is_same_ring_again(ring);
 	last = ring ? follow_rings(timeline, ring, &rings) : NULL;
 
 	incident->begin_ms =
 		event->fact->kind == FACT_RING ? event->ms - timeline->token_ms : token_last_seen_ms(timeline, event);
-	incident->end_ms = ring ? ring->ms : lost ? NO_TIME : event->ms + timeline->token_ms / 4;
+	incident->end_ms = ring && ring->fact->kind == FACT_RING ? ring->ms : NO_TIME;
 	until_ms = last ? last->ms : event->ms + timeline->token_ms;
 	incident_cite(incident, lost ? lost : event);
 	incident_cite(incident, ring);
@@ -159,20 +162,22 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	} else if (rings >= REPEATED_RINGS_MIN) {
 		explain_repeated_rings(diagnosis, incident, last, rings);
 	} else {
-		incident_conclude(diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
-				  "the token was %s: for a few seconds the network failed, or a node was paused",
-				  ring   ? "lost, and the same ring formed again"
-				  : lost ? "lost"
-					 : "late");
+		incident_conclude(
+			diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
+			is_same        ? "the token was lost, and the same ring formed again: for a few seconds "
+					 "the network failed, or a node was paused or restarted"
+			: lost || ring ? "the token was lost: the network failed, or a node was paused or crashed"
+				       : "the token was late: the network failed, or a node was paused or crashed");
 		incident->doubt =
 			"The logs of the other nodes for that minute would settle it: a paused node logs \"was not "
 			"scheduled\", and a network failure shows as \"link: N is down\" or in the kernel's "
 			"messages.";
 	}
 	incident_note(diagnosis, &incident->effects,
-		      ring   ? "The token was lost, and the same ring formed again. No node left."
-		      : lost ? "The token was lost. The logs end before a new ring has formed."
-			     : "The token was late. These logs show no new ring.");
+		      is_same ? "The token was lost, and a ring with the same members formed."
+		      : ring  ? "The token was lost, and a new ring formed."
+		      : lost  ? "The token was lost. These logs show no new ring."
+			      : "The token was late. These logs show no new ring.");
 	timeline_explain(timeline,
 			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
 }
@@ -227,26 +232,6 @@ struct link_history { /* of one link number */
 	bool was_last;                /* once, no other link to the peer was up */
 };
 
-/* A bit for each link to the same peer that was down at that time. */
-static uint32_t links_down_before(const struct log_timeline *timeline, const struct log_event *down)
-{
-	const struct log_event *event = down;
-	uint32_t seen = 0, links = 0;
-
-	for (uint32_t i = 0; i < LINK_EVENTS_MAX && event-- > timeline->events; i++) {
-		uint32_t link = 1u << (event->fact->number & 31);
-
-		if (event->node == down->node && event->fact->kind == FACT_BOOT)
-			break;
-		if (event->node != down->node || !(KIND(event->fact->kind) & KINDS_LINK) ||
-		    event->fact->nodeid != down->fact->nodeid)
-			continue;
-		links |= event->fact->kind == FACT_LINK_DOWN ? link & ~seen : 0;
-		seen |= link;
-	}
-	return links;
-}
-
 static bool was_last_link(const struct log_timeline *timeline, const struct log_event *down)
 {
 	const struct event_query query = {KIND(FACT_UNREACHABLE), down->node, down->ms, down->ms + SECOND_MS};
@@ -259,7 +244,7 @@ static bool was_last_link(const struct log_timeline *timeline, const struct log_
 	/* An excerpt may lack "has no active links". */
 	EACH_EVENT(timeline, event, others)
 	if (event->fact->kind == FACT_LINK_DOWN && event->fact->nodeid == down->fact->nodeid)
-		links |= 1u << (event->fact->number & 31);
+		links |= LINK_BIT(event);
 	return timeline->link_count > 1 && (uint32_t)__builtin_popcount(links) >= timeline->link_count;
 }
 
@@ -296,7 +281,8 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 		}
 		if (!is_first_pair && event->node == first->node)
 			follow_other_peer(&history, event);
-		if (is_first_pair && event->fact->kind == FACT_LINK_DOWN && !is_down) {
+		if (is_first_pair && event->fact->kind == FACT_LINK_DOWN &&
+		    (!is_down || (event->fact->nodeid && event->ms - history.last_down->ms > SLACK_MS))) {
 			history.failures++;
 			history.last_down = event;
 		} else if (is_first_pair && event->fact->kind == FACT_LINK_UP && is_down) {
@@ -308,49 +294,61 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 	return history;
 }
 
+/* Unless another link worked, the lines of knet do not tell a failed link from a failed peer. */
+static void conclude_link(struct diagnosis *diagnosis, struct incident *incident, const struct link_history *history,
+			  bool has_other_link)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const char *ends = name_ends(diagnosis, incident, &history->ends),
+		   *longest = timeline_duration(timeline, history->longest_ms);
+	uint32_t link = incident->event->fact->number;
+	bool is_down = history->last_down > history->last_up, is_timed = !is_down && !timeline->lacks_times;
+	bool is_long = is_down || history->other_down ||
+		       history->longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms;
+	enum incident_cause cause = history->was_last && is_long ? CAUSE_UNKNOWN
+				    : history->failures > 1      ? CAUSE_LINK_FLAPS
+				    : has_other_link || is_long  ? CAUSE_LINK_FAILURE
+								 : CAUSE_NETWORK;
+	enum confidence confidence = has_other_link           ? CONFIDENCE_CERTAIN
+				     : cause == CAUSE_UNKNOWN ? CONFIDENCE_GUESS
+							      : CONFIDENCE_LIKELY;
+
+	if (history->failures > 1)
+		incident_conclude(diagnosis, incident, cause, confidence, "link %u %s %swent down %u times%s%s", link,
+				  ends, has_other_link || !is_long ? "flaps: it " : "", history->failures,
+				  is_timed ? ", for up to " : "", is_timed ? longest : "");
+	else
+		incident_conclude(diagnosis, incident, cause, confidence, "link %u %s went down%s%s", link, ends,
+				  is_timed ? " for " : "", is_timed ? longest : "");
+	if (!has_other_link && is_long)
+		incident->doubt = "The network may have failed, or the other node may have been stopped or paused, "
+				  "or have crashed. "
+				  "The lines with TOTEM, and the other node's log, would settle it.";
+}
+
 static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct link_history history = follow_link(timeline, first);
 	struct incident *incident = incident_open(diagnosis, first);
-	const char *ends = name_ends(diagnosis, incident, &history.ends),
-		   *longest = timeline_duration(timeline, history.longest_ms);
-	bool is_down = history.last_down > history.last_up;
 	const struct log_event *card = cite_network_card(diagnosis, incident, NULL, first->ms + SLACK_MS);
 	bool is_rrp = !first->fact->nodeid;
 	bool has_other_link = !history.was_last && (is_rrp || timeline->link_count > 1);
-	bool is_long = history.longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms;
 
 	incident_cite(incident, first);
 	incident_cite(incident, history.last_down);
 	incident_cite(incident, history.last_up);
-	if (history.failures > 1)
-		incident_conclude(diagnosis, incident, CAUSE_LINK_FLAPS, CONFIDENCE_CERTAIN,
-				  "link %u %s flaps: it went down %u times, %s%s", first->fact->number, ends,
-				  history.failures, is_down ? "and then stayed down" : "for up to ",
-				  is_down ? "" : longest);
-	else
-		incident_conclude(diagnosis, incident,
-				  has_other_link || is_down || (is_long && !history.was_last) ? CAUSE_LINK_FAILURE
-											      : CAUSE_NETWORK,
-				  has_other_link ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY, "link %u %s went down%s%s",
-				  first->fact->number, ends, is_down ? "" : " for ", is_down ? "" : longest);
+	conclude_link(diagnosis, incident, &history, has_other_link);
 	incident_note(diagnosis, &incident->effects,
 		      has_other_link ? "Another link carried the traffic. These logs show no change of membership."
 				     : "These logs show no change of membership at that time.");
-	if (is_down)
-		incident_note(diagnosis, &incident->effects, "The link is still down when the logs end.");
+	if (history.last_down > history.last_up)
+		incident_note(diagnosis, &incident->effects, "These logs do not show that the link came up again.");
 	else if (history.other_down)
 		incident_note(diagnosis, &incident->effects,
-			      "The logs do not show that the link to node %u came up again.",
+			      "These logs do not show that the link to node %u came up again.",
 			      history.other_down->fact->nodeid);
-	if (is_down && !has_other_link)
-		incident->doubt = "The other node may as well have stopped or crashed. Its log would settle it.";
-	else if (is_long && !has_other_link)
-		incident->doubt =
-			"Unless another link worked, that is long enough to drop a node, which may as well have "
-			"been stopped or rebooted. The lines with TOTEM, and the other node's log, would settle it.";
-	else if (card)
+	if (card)
 		incident->doubt = diagnosis_text(diagnosis,
 						 "%s reported a failed interface at that time. Its card, the cable "
 						 "and the port at the other end all look the same from here.",
@@ -358,11 +356,13 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	else if (is_rrp)
 		incident->doubt = "A slow or saturated ring is marked faulty too. The kernel's messages and ip -s "
 				  "link would tell that from a broken one.";
-	else
-		incident->doubt =
-			"knet takes a link down when a single ping is lost, so a saturated link or a stalled peer "
-			"looks like a broken link. "
-			"The kernel's messages, ip -s link and the switch's port counters would tell them apart.";
+	else if (!incident->doubt)
+		incident->doubt = diagnosis_text(
+			diagnosis,
+			"knet takes a link down when a single ping is lost, so a saturated link%s "
+			"looks like a broken one. "
+			"The kernel's messages, ip -s link and the switch's port counters would tell them apart.",
+			has_other_link ? "" : ", or a peer that stalls or restarts,");
 }
 
 static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *first)
@@ -394,28 +394,6 @@ static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *f
 		      "Retransmissions delay everything that uses corosync, such as Pacemaker or /etc/pve.");
 }
 
-/* A peer that has stopped, or has no link, acknowledges no probe of any size. */
-static bool probes_absent_peer(const struct log_timeline *timeline, const struct log_event *probe)
-{
-	const struct event_query before = {KIND(FACT_RING) | KIND(FACT_UNREACHABLE) | KIND(FACT_LINK_UP), probe->node,
-					   probe->ms - MINUTE_MS, probe->ms};
-	const uint32_t peer = probe->fact->nodeid;
-	bool is_absent = false;
-
-	for (const struct log_event *event = timeline_first(timeline, before); event && event < probe;
-	     event = timeline_next(timeline, event, before)) {
-		const struct fact *fact = event->fact;
-
-		if (fact->kind != FACT_RING)
-			is_absent = fact->nodeid == peer ? fact->kind == FACT_UNREACHABLE : is_absent;
-		else if (ids_have(&fact->joined, peer))
-			is_absent = false;
-		else if (ids_have(&fact->left, peer) && !ids_have(&fact->failed, peer))
-			is_absent = true;
-	}
-	return is_absent;
-}
-
 static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)
 {
 	struct incident *incident = incident_open(diagnosis, event);
@@ -434,8 +412,8 @@ static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)
 			  "the path %s drops packets of the size that the interfaces allow",
 			  name_ends(diagnosis, incident, &ends));
 	incident_note(diagnosis, &incident->effects, "knet continues with smaller packets.");
-	incident->doubt =
-		"Packet loss during knet's probing gives the same message. ping -M do -s SIZE would settle it.";
+	incident->doubt = "Packet loss, or a peer that is stopped during knet's probing, gives the same message. "
+			  "ping -M do -s SIZE would settle it.";
 	incident->remedy = "Give all interfaces and switches on the path the same MTU.";
 }
 
@@ -451,8 +429,9 @@ void find_link_trouble(struct diagnosis *diagnosis)
 		else if (is_real_retransmit(&diagnosis->timeline, event))
 			explain_retransmits(diagnosis, event);
 	}
+	/* An absent peer acknowledges no probe of any size. */
 	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
 		if (!diagnosis->timeline.events[i].is_explained && is_mtu_trouble(&diagnosis->timeline.events[i]) &&
-		    !probes_absent_peer(&diagnosis->timeline, &diagnosis->timeline.events[i]))
+		    !is_peer_absent(&diagnosis->timeline, &diagnosis->timeline.events[i], false))
 			explain_mtu(diagnosis, &diagnosis->timeline.events[i]);
 }

@@ -96,7 +96,8 @@ static const char *describe_lasting_sign(const struct log_timeline *timeline, co
 	case SIGN_NO_QUORUM:
 		return "has no quorum, so /etc/pve is read-only and guests do not start";
 	case SIGN_NO_COROSYNC:
-		return "has no running corosync, or its programs cannot reach it";
+		return "has no running corosync, or its programs cannot reach it, which is normal only for the first "
+		       "seconds of a boot";
 	case SIGN_START_FAILED:
 		return "failed to start corosync";
 	default:

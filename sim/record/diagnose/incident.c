@@ -95,6 +95,23 @@ void incident_note(struct diagnosis *diagnosis, struct incident_notes *notes, co
 		notes->texts[notes->count++] = text;
 }
 
+void incident_note_absence(struct diagnosis *diagnosis, struct incident *incident, const char *who)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	if (incident->end_ms == NO_TIME)
+		incident_note(diagnosis, &incident->effects, "%s left the membership, and these logs show no return.",
+			      who);
+	else if (incident->end_ms == incident->event->ms)
+		incident_note(diagnosis, &incident->effects, "%s dropped out of the membership, and rejoined.", who);
+	else if (timeline->lacks_times)
+		incident_note(diagnosis, &incident->effects, "%s left the membership, and rejoined later.", who);
+	else
+		incident_note(diagnosis, &incident->effects, "%s left the membership, and %srejoined %s later.", who,
+			      incident->is_plain_stop && incident->nodes.count > 1 ? "the last of them " : "",
+			      timeline_duration(timeline, incident->end_ms - incident->event->ms));
+}
+
 void incident_cite(struct incident *incident, struct log_event *event)
 {
 	uint32_t at = incident->evidence_count;
@@ -138,14 +155,23 @@ static bool is_link_event(const struct log_event *event)
 	return event->fact->kind == FACT_LINK_DOWN;
 }
 
+/* Its summary differs from one time to the next only in durations and counts. */
+static bool has_figures(const struct incident *incident)
+{
+	return CAUSE(incident->cause) &
+	       (CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_ONE_WAY) | CAUSE(CAUSE_PACKET_LOSS) |
+		CAUSE(CAUSE_LINK_FAILURE) | CAUSE(CAUSE_LINK_FLAPS) | CAUSE(CAUSE_FENCE_LOOP));
+}
+
 static bool is_alike(const struct incident *one, const struct incident *other)
 {
 	if (is_link_event(one->event) && is_link_event(other->event) &&
 	    one->event->fact->number != other->event->fact->number)
 		return false;
 	return one->cause == other->cause && one->confidence == other->confidence &&
-	       one->was_dropped == other->was_dropped && one->nodes.count == other->nodes.count &&
-	       (one->nodes.count && one->cause != CAUSE_NO_QUORUM
+	       one->was_dropped == other->was_dropped && one->cost_quorum == other->cost_quorum &&
+	       one->fencing == other->fencing && one->nodes.count == other->nodes.count &&
+	       (one->nodes.count && has_figures(one)
 			? memcmp(one->nodes.list, other->nodes.list, one->nodes.count * sizeof(uint32_t)) == 0
 			: strcmp(one->summary, other->summary) == 0);
 }
@@ -165,11 +191,9 @@ static void add_in_order(struct diagnosis *diagnosis, struct incident *incident)
 	}
 	(*at)->repeats++;
 	(*at)->last = incident->event;
-	if (incident->duration_ms <= (*at)->duration_ms) {
-		if (incident->was_dropped && incident->end_ms == NO_TIME && (*at)->end_ms != NO_TIME)
-			incident_note(diagnosis, &(*at)->effects, "After the last time, these logs show no return.");
+	(*at)->is_last_open = incident->was_dropped && incident->end_ms == NO_TIME;
+	if (incident->duration_ms <= (*at)->duration_ms)
 		return;
-	}
 	incident->next = (*at)->next;
 	incident->repeats = (*at)->repeats;
 	incident->last = incident->event;
@@ -269,6 +293,9 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 	find_fragments(diagnosis);
 	sort_incidents(diagnosis);
 	for (struct incident *incident = diagnosis->first; incident; incident = incident->next) {
+		if (incident->is_last_open)
+			incident_note(diagnosis, &incident->effects,
+				      "After the last time, these logs show no return.");
 		note_circumstances(diagnosis, incident);
 		note_manual_fencing(diagnosis, incident);
 		find_prevention(diagnosis, incident);

@@ -6,6 +6,8 @@
 
 #define INCIDENT_EVIDENCE_MAX 8u
 #define INCIDENT_NOTES_MAX 6u
+#define LINK_EVENTS_MAX 64u /* that are searched for the state of a link */
+#define LINK_BIT(event) (1u << ((event)->fact->number & 31))
 #define RECENT_INCIDENTS 64u /* that a finder looks back at */
 
 /* incident_cause_names[] has their names in JSON. */
@@ -36,6 +38,7 @@ enum incident_cause {
 	CAUSE_RESOURCE,
 	CAUSE_COUNT
 };
+#define CAUSE(cause) (1u << (cause))
 extern const char *const incident_cause_names[CAUSE_COUNT];
 
 enum confidence { CONFIDENCE_GUESS, CONFIDENCE_LIKELY, CONFIDENCE_CERTAIN };
@@ -52,22 +55,24 @@ struct incident {
 	int64_t begin_ms, end_ms;      /* end_ms: NO_TIME if the logs do not show it */
 	enum incident_cause cause;
 	enum confidence confidence;
-	struct ids nodes;    /* those that it happened to, as far as their ids are known */
-	int64_t duration_ms; /* of a pause or an outage; 0: not known */
-	bool was_dropped;    /* from the membership */
-	bool cost_quorum;    /* of the nodes that remained */
-	uint32_t remaining;  /* with that: how many they are */
-	bool is_statement;   /* it rests on one message, which states the problem */
-	bool is_plain_stop;  /* a clean stop without fencing; its last effect is the node's absence */
-	bool names_sbd_disk; /* in its summary */
-	const char *summary; /* one sentence: who, what and why */
-	const char *doubt;   /* what else it can have been, and which log would settle it; NULL: nothing */
-	const char *remedy;  /* what has to be done; NULL: nothing */
+	struct ids nodes;       /* those that it happened to, as far as their ids are known */
+	int64_t duration_ms;    /* of a pause or an outage; 0: not known */
+	bool was_dropped;       /* from the membership */
+	bool cost_quorum;       /* of the nodes that remained */
+	uint32_t remaining;     /* with that: how many they are */
+	bool is_statement;      /* it rests on one message, which states the problem */
+	enum fact_kind fencing; /* the last thing known of that, if it followed; or FACT_NONE */
+	bool is_plain_stop;     /* a clean stop without fencing, whose absence join_clean_stops() notes */
+	bool names_sbd_disk;    /* in its summary */
+	const char *summary;    /* one sentence: who, what and why */
+	const char *doubt;      /* what else it can have been, and which log would settle it; NULL: nothing */
+	const char *remedy;     /* what has to be done; NULL: nothing */
 	struct incident_notes effects, advice; /* the advice has been simulated */
 	uint32_t evidence_count;
 	const struct log_event *evidence[INCIDENT_EVIDENCE_MAX];
 	uint32_t repeats;             /* later incidents with the same cause and nodes, which this one stands for */
 	const struct log_event *last; /* the event of the last of them */
+	bool is_last_open;            /* a node left then, and the logs show no return */
 };
 
 struct diagnosis {
@@ -92,6 +97,8 @@ void incident_cite(struct incident *incident, struct log_event *event);
 void incident_add_node(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node);
 void incident_note(struct diagnosis *diagnosis, struct incident_notes *notes, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* That they left at its event, and were back at its end. */
+void incident_note_absence(struct diagnosis *diagnosis, struct incident *incident, const char *who);
 const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
@@ -139,6 +146,10 @@ const char *describe_kill(const struct log_timeline *timeline, const struct log_
 void note_circumstances(struct diagnosis *diagnosis, struct incident *incident);
 /* Not one of those that are normal while a new ring starts. */
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event);
+/* The peer that the event is about has stopped, or else no link to it works. */
+bool is_peer_absent(const struct log_timeline *timeline, const struct log_event *event, bool only_stopped);
+/* A bit for each link to the same peer that was down at that time. */
+uint32_t links_down_before(const struct log_timeline *timeline, const struct log_event *event);
 /* knet warns of the MTU, or lowers it. */
 bool is_mtu_trouble(const struct log_event *event);
 struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);
@@ -147,8 +158,8 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 /* Cites and returns what the node's kernel said about its network card; NULL: nothing. */
 const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct incident *incident,
 					  const struct log_node *node, int64_t until_ms);
-/* From the first lost packet until the network was back, before knet noticed that; 0: not known. */
-int64_t outage_duration_ms(const struct log_timeline *timeline, int64_t begin_ms, int64_t until_ms);
+/* Sets its duration: from the first lost packet until the network was back. Returns " for about 5 s", or "". */
+const char *measure_outage(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
 /* When the token was last seen, from a message that it is missing. */
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event);
 

@@ -152,8 +152,8 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 			continue;
 		if ((fact->kind == FACT_RING && fact->list.count > 1) || fact->detail == STATEMENT_LOOPBACK ||
 		    fact->detail == STATEMENT_OTHER_VERSION || (fact->kind == FACT_QUORATE && fact->number) ||
-		    KIND(fact->kind) &
-			    (KIND(FACT_STOPPING) | KIND(FACT_ENDED) | KIND(FACT_BAD_PACKET) | KIND(FACT_NO_RING)))
+		    KIND(fact->kind) & (KIND(FACT_STOPPING) | KIND(FACT_ENDED) | KIND(FACT_BAD_PACKET) |
+					KIND(FACT_NO_RING) | KIND(FACT_TRUNCATED_RING)))
 			return;
 		ring = !ring && fact->kind == FACT_RING ? event : ring;
 		waiting = fact->kind == FACT_WAITING ? event : waiting;
@@ -171,7 +171,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	incident_cite(incident, waiting);
 	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED,
 			  node->last_ms > boot->ms + JOIN_MS || waiting ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS,
-			  "%s started, but met no other node, and has no quorum when its log ends",
+			  "%s started, and its log shows neither another node nor quorum after that",
 			  timeline_label(timeline, node));
 	if (waiting)
 		incident_note(diagnosis, &incident->effects,
@@ -184,6 +184,8 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 		"corosync.conf and log of each node would settle it.",
 		peer ? diagnosis_text(diagnosis, "%s seems to be running, so", timeline_label(timeline, peer))
 		     : "The others may be down, or");
+	if (incident->confidence == CONFIDENCE_GUESS)
+		incident->doubt = diagnosis_text(diagnosis, "The log may just end too early. %s", incident->doubt);
 }
 
 static void explain_exit(struct diagnosis *diagnosis, struct log_event *event)

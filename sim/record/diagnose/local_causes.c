@@ -89,7 +89,6 @@ const char *describe_kill(const struct log_timeline *timeline, const struct log_
 	return "was killed, or crashed";
 }
 
-#define CAUSE(cause) (1u << (cause))
 #define CAUSES_NETWORK                                                                                         \
 	(CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_PACKET_LOSS) | CAUSE(CAUSE_LINK_FLAPS) | CAUSE(CAUSE_TOKEN_LOSS) | \
 	 CAUSE(CAUSE_UNKNOWN))
@@ -126,6 +125,47 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 	}
 }
 
+uint32_t links_down_before(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct log_event *earlier = event;
+	uint32_t seen = 0, links = 0;
+
+	for (uint32_t i = 0; i < LINK_EVENTS_MAX && earlier-- > timeline->events; i++) {
+		uint32_t link = LINK_BIT(earlier);
+
+		if (earlier->node == event->node && earlier->fact->kind == FACT_BOOT)
+			break;
+		if (earlier->node != event->node || !(KIND(earlier->fact->kind) & KINDS_LINK) ||
+		    earlier->fact->nodeid != event->fact->nodeid)
+			continue;
+		links |= earlier->fact->kind == FACT_LINK_DOWN ? link & ~seen : 0;
+		seen |= link;
+	}
+	return links;
+}
+
+bool is_peer_absent(const struct log_timeline *timeline, const struct log_event *event, bool only_stopped)
+{
+	const struct event_query before = {KIND(FACT_RING) | KIND(FACT_LINK_UP) |
+						   (only_stopped ? 0 : KIND(FACT_UNREACHABLE)),
+					   event->node, event->ms - MINUTE_MS, event->ms};
+	const uint32_t peer = event->fact->nodeid;
+	bool is_absent = false;
+
+	for (const struct log_event *earlier = timeline_first(timeline, before); earlier && earlier < event;
+	     earlier = timeline_next(timeline, earlier, before)) {
+		const struct fact *fact = earlier->fact;
+
+		if (fact->kind != FACT_RING)
+			is_absent = fact->nodeid == peer ? fact->kind == FACT_UNREACHABLE : is_absent;
+		else if (ids_have(&fact->joined, peer))
+			is_absent = false;
+		else if (ids_have(&fact->left, peer) && !ids_have(&fact->failed, peer))
+			is_absent = true;
+	}
+	return is_absent;
+}
+
 bool is_mtu_trouble(const struct log_event *event)
 {
 	return event->fact->kind == FACT_MTU_TROUBLE ||
@@ -145,8 +185,8 @@ struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t 
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event)
 {
 	return event->fact->kind == FACT_RETRANSMIT &&
-	       !timeline_first(timeline,
-			       (struct event_query){KIND(FACT_RING), NULL, event->ms - SYNC_MS, event->ms + SYNC_MS});
+	       !timeline_first(timeline, (struct event_query){KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING), NULL,
+							      event->ms - SYNC_MS, event->ms + SYNC_MS});
 }
 
 bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
@@ -216,18 +256,26 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 	return card;
 }
 
-int64_t outage_duration_ms(const struct log_timeline *timeline, int64_t begin_ms, int64_t until_ms)
+const char *measure_outage(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
 {
+	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct knet_settings defaults =
 		knet_settings_of_file(timeline->conf ? &timeline->conf->conf->map : NULL, 0);
 	const struct knet_times times = knet_times(&defaults, timeline->token_ms);
+	const int64_t begin_ms = incident->begin_ms;
 	const struct log_event *up =
 		timeline_first(timeline, (struct event_query){KIND(FACT_LINK_UP), NULL, begin_ms, until_ms});
 	int64_t end_ms = up ? up->ms : until_ms, period_ms = (int64_t)times.period_ns / NS_PER_MS;
 
-	if (until_ms == NO_TIME || timeline->lacks_times)
-		return 0;
+	/* Without a line about the token, only its timeout shows when the outage began. */
+	if (until_ms == NO_TIME || timeline->lacks_times ||
+	    (timeline->is_token_assumed &&
+	     !timeline_first(timeline, (struct event_query){KINDS_TOKEN, NULL, begin_ms, until_ms})))
+		return "";
 	if (up || timeline->has_knet)
 		end_ms -= (times.pongs - 1) * period_ms;
-	return end_ms - begin_ms > period_ms ? end_ms - begin_ms : period_ms;
+	incident->duration_ms = end_ms - begin_ms > period_ms ? end_ms - begin_ms : period_ms;
+	/* A new ring may form long after the network is back. */
+	return diagnosis_text(diagnosis, " for %s %s", up ? "about" : "up to",
+			      timeline_duration(timeline, incident->duration_ms));
 }

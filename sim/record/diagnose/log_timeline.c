@@ -15,6 +15,9 @@
 #define DUPLICATES_LOOKBACK 64u
 #define CLOCK_TOLERANCE_MS (2 * SECOND_MS)
 #define SPLIT_TOLERANCE_MS (10 * SECOND_MS)
+#define TOGETHER_MS 100u
+#define PROMPT_WARNING_MAX_MS 3000u /* of those that can come in the same second as the token timeout */
+#define UNSEEN_NODES_MAX 8u
 #define SAME_SIGN_MS (5 * MINUTE_MS)
 #define BOOT_MS (10 * MINUTE_MS) /* until a machine that boots logs about its cluster */
 #define DAY_MS (86400 * SECOND_MS)
@@ -216,8 +219,29 @@ static void complete_split_rings(struct log_record *record)
 	for (uint32_t i = 0; i < count; i++)
 		for (uint32_t k = 0; k < count; k++)
 			if (!rings[i]->list.count && rings[i]->seq == rings[k]->seq &&
-			    rings[i]->left.list[0] == rings[k]->nodeid && rings[k]->left.list[0] == rings[i]->nodeid)
+			    rings[i]->nodeid != rings[k]->nodeid && rings[i]->left.list[0] == rings[k]->nodeid &&
+			    rings[k]->left.list[0] == rings[i]->nodeid)
 				rings[i]->list = rings[k]->left;
+}
+
+/* Timers that fire together and late show a pause, also if the line "was not scheduled" is missing. */
+static void infer_pauses(struct log_source *source)
+{
+	for (uint32_t i = 1; i < source->count; i++) {
+		struct fact *warning = &source->facts[i - 1];
+		const struct fact *lost = &source->facts[i];
+		bool is_stated = false;
+
+		if (warning->kind != FACT_SILENCE || (lost->kind != FACT_TOKEN && lost->kind != FACT_LOST) ||
+		    !*lost->time.text || lost->ms - warning->ms > TOGETHER_MS ||
+		    warning->number <= (lost->number ? lost->number + TOGETHER_MS : PROMPT_WARNING_MAX_MS))
+			continue;
+		for (uint32_t k = i > DUPLICATES_LOOKBACK ? i - DUPLICATES_LOOKBACK : 0;
+		     k < source->count && k < i + DUPLICATES_LOOKBACK; k++)
+			is_stated |= source->facts[k].kind == FACT_NOT_SCHEDULED &&
+				     llabs(source->facts[k].ms - lost->ms) <= SECOND_MS;
+		warning->kind = is_stated ? warning->kind : FACT_PROCESS_PAUSE;
+	}
 }
 
 static void identify_sources(struct log_timeline *timeline)
@@ -235,6 +259,7 @@ static void identify_sources(struct log_timeline *timeline)
 	for (uint32_t i = 0; i < record->count; i++) {
 		qsort(record->sources[i].facts, record->sources[i].count, sizeof(struct fact), compare_facts);
 		rings_finish(record, &record->sources[i]);
+		infer_pauses(&record->sources[i]);
 	}
 	complete_split_rings(record);
 	sources_identify(record, known, count);
@@ -261,6 +286,8 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	add_listed_nodes(timeline, &fact->list);
 	add_listed_nodes(timeline, &fact->left);
 	add_listed_nodes(timeline, &fact->joined);
+	if (fact->kind == FACT_RING && fact->nodeid)
+		add_node(timeline, fact->nodeid, NULL);
 	if (kind & (KINDS_LINK | KIND(FACT_PEER) | KINDS_MTU | KIND(FACT_UNREACHABLE) | KIND(FACT_BEST_LINK)) &&
 	    fact->nodeid) {
 		add_node(timeline, fact->nodeid, NULL);
@@ -272,9 +299,7 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	    fact->number < NETWORK_LINKS_MAX)
 		timeline->link_count = fact->number + 1;
 	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
-	timeline->is_proxmox |= fact->detail == SIGN_NO_QUORUM ||
-				(kind & (KIND(FACT_PROXMOX) | KIND(FACT_CPG_STUCK) | KIND(FACT_HA_LOCK_LOST) |
-					 KIND(FACT_WATCHDOG_EXPIRED))) != 0;
+	timeline->is_proxmox |= fact->is_from_proxmox || fact->detail == SIGN_NO_QUORUM;
 	timeline->has_sbd |= (kind & (KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_SBD_RESET))) != 0;
 	timeline->has_device |= fact->kind == FACT_DEVICE_LOST || fact->kind == FACT_HAS_DEVICE;
 }
@@ -289,8 +314,10 @@ static void add_events(struct log_timeline *timeline, const struct log_source *s
 		const struct fact *fact = &source->facts[i];
 
 		note_cluster_facts(timeline, fact);
+		node->kinds |= KIND(fact->kind);
 		if (is_event(fact))
-			timeline->events[timeline->count++] = (struct log_event){fact, node, fact->ms, false};
+			timeline->events[timeline->count++] =
+				(struct log_event){.fact = fact, .node = node, .ms = fact->ms};
 	}
 }
 
@@ -298,14 +325,14 @@ typedef bool ring_relation(const struct log_event *one, const struct log_event *
 
 static bool is_same_ring(const struct log_event *one, const struct log_event *other)
 {
-	return one->fact->seq == other->fact->seq && one->fact->nodeid == other->fact->nodeid;
+	return one->fact->seq && one->fact->seq == other->fact->seq && one->fact->nodeid == other->fact->nodeid;
 }
 
 /* The two sides form their rings at about the same time. */
 static bool is_same_split(const struct log_event *one, const struct log_event *other)
 {
-	return one->fact->seq == other->fact->seq && ids_have(&one->fact->left, other->fact->nodeid) &&
-	       ids_have(&other->fact->left, one->fact->nodeid);
+	return one->fact->seq && one->fact->seq == other->fact->seq &&
+	       ids_have(&one->fact->left, other->fact->nodeid) && ids_have(&other->fact->left, one->fact->nodeid);
 }
 
 /* A node that was paused forms its ring later by that much. */
@@ -453,6 +480,17 @@ static bool is_repeated_sign(const struct log_event *kept, uint32_t count, const
 	return false;
 }
 
+/* knet logs "Resetting MTU ... joined" for all hosts while it shuts down. */
+static bool is_link_teardown(const struct log_event *kept, uint32_t count, const struct log_event *event)
+{
+	if (event->fact->kind != FACT_LINK_UP)
+		return false;
+	for (uint32_t i = count; i-- > 0 && count - i <= DUPLICATES_LOOKBACK && event->ms - kept[i].ms <= MINUTE_MS;)
+		if (kept[i].node == event->node && KIND(kept[i].fact->kind) & (KIND(FACT_BOOT) | KIND(FACT_STOPPING)))
+			return kept[i].fact->kind == FACT_STOPPING;
+	return false;
+}
+
 static void drop_duplicates(struct log_timeline *timeline)
 {
 	uint32_t kept = 0;
@@ -462,6 +500,7 @@ static void drop_duplicates(struct log_timeline *timeline)
 
 		if (event.fact->kind != FACT_STATUS && (is_duplicate(timeline->events, kept, &event) ||
 							is_repeated_sign(timeline->events, kept, &event) ||
+							is_link_teardown(timeline->events, kept, &event) ||
 							is_requested_reset(timeline->events, kept, &event)))
 			continue;
 		timeline->events[kept++] = event;
@@ -583,6 +622,30 @@ static void find_timeouts(struct log_timeline *timeline)
 	}
 }
 
+/* Each node beyond two lengthens the timeout, so an odd one shows nodes that an excerpt does not name. */
+static void count_unseen_nodes(struct log_timeline *timeline)
+{
+	uint32_t seen = timeline->cluster_size > 2 ? timeline->cluster_size : 2;
+
+	for (uint32_t size = seen; !timeline->conf && size <= seen + UNSEEN_NODES_MAX; size++) {
+		int64_t token_ms = timeline->token_ms - (size - 2) * (int64_t)TOTEM_TOKEN_COEFFICIENT_MS;
+
+		if (token_ms >= SECOND_MS && token_ms % (size == seen ? SECOND_MS / 2 : SECOND_MS) == 0) {
+			timeline->cluster_size = size > seen ? size : timeline->cluster_size;
+			return;
+		}
+	}
+	timeline->is_token_assumed |= !timeline->conf;
+}
+
+static void link_rings(struct log_timeline *timeline)
+{
+	for (uint32_t i = timeline->count; i-- > 1;)
+		timeline->events[i - 1].next_ring = timeline->events[i].fact->kind == FACT_RING
+							    ? &timeline->events[i]
+							    : timeline->events[i].next_ring;
+}
+
 void timeline_build(struct log_timeline *timeline, struct log_record *record, const struct scenario *conf)
 {
 	size_t facts = 0;
@@ -607,12 +670,14 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 		timeline->cluster_size += timeline->nodes[i].nodeid != 0;
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
 	find_timeouts(timeline);
+	count_unseen_nodes(timeline);
 	if (timeline->has_uptimes && timeline->count)
 		align_uptimes(timeline);
 	else
 		align_clocks(timeline);
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
 	drop_duplicates(timeline);
+	link_rings(timeline);
 	identify_fenced_hosts(timeline);
 }
 

@@ -15,6 +15,7 @@ struct log_node {
 	const char *path; /* of its first log; NULL: it has none */
 	int64_t first_ms, last_ms;
 	int64_t clock_ms; /* by which its times were corrected */
+	uint64_t kinds;   /* of the facts in its log, which show how that was filtered */
 	bool is_aligned;  /* its rings show how its clock relates to that of another log */
 };
 
@@ -22,7 +23,8 @@ struct log_event {
 	const struct fact *fact;
 	struct log_node *node; /* that logged it */
 	int64_t ms;
-	bool is_explained; /* it belongs to an incident */
+	struct log_event *next_ring; /* in any log; NULL: there is none */
+	bool is_explained;           /* it belongs to an incident */
 };
 
 struct log_timeline {
@@ -31,7 +33,7 @@ struct log_timeline {
 	uint32_t count, node_count;
 	struct log_event *events;
 	struct log_node *nodes;
-	uint32_t cluster_size;           /* the nodes of the configuration, or all that the logs name */
+	uint32_t cluster_size;           /* the nodes of the configuration, or as the logs imply */
 	uint32_t link_count;             /* as far as is known */
 	uint32_t token_ms, consensus_ms; /* in force */
 	bool is_token_assumed;           /* nothing states them */

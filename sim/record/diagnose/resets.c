@@ -169,10 +169,9 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	}
 	incident_add_node(diagnosis, incident, timeline_node_named(timeline, target));
 	incident_conclude(diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
-			  result == FACT_FENCED ? "%s was fenced"
-			  : result == FACT_FENCE_FAILED
-				  ? "fencing %s failed, so its resources could not start elsewhere"
-				  : "%s was to be fenced",
+			  result == FACT_FENCED         ? "%s was fenced"
+			  : result == FACT_FENCE_FAILED ? "fencing %s failed, which keeps its resources from moving"
+							: "%s was to be fenced",
 			  target);
 	if (reason)
 		incident->summary =
@@ -183,8 +182,11 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 		incident->remedy = FENCING_REMEDY;
 	incident->doubt =
 		reason ? "The journal of that node, and corosync's log of that minute, would show what led to it."
-		       : "The line \"will be fenced\" on Pacemaker's DC gives the reason; corosync's log of that "
-			 "minute shows whether the node had left.";
+		: timeline->is_proxmox
+			? "The HA manager does that when a node has been out of the membership for a minute. The "
+			  "journal of that node would show why it left."
+			: "The line \"will be fenced\" on Pacemaker's DC gives the reason; corosync's log of that "
+			  "minute shows whether the node had left.";
 }
 
 /* The loss of quorum that a watchdog reset at this time can have followed. */

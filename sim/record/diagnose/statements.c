@@ -13,26 +13,26 @@ static const struct explanation {
 	enum incident_cause cause;
 	const char *summary, *doubt, *remedy;
 } explanations[STATEMENT_COUNT] = {
-	[STATEMENT_NO_AUTHKEY] = {CAUSE_BAD_CONFIG, "corosync on @ does not start: it cannot read its authkey", NULL,
+	[STATEMENT_NO_AUTHKEY] = {CAUSE_BAD_CONFIG, "corosync on @ did not start: it cannot read its authkey", NULL,
 				  "Copy /etc/corosync/authkey from another node, with owner root and mode 0400."},
-	[STATEMENT_NO_CONF] = {CAUSE_BAD_CONFIG, "corosync on @ does not start: it cannot read its corosync.conf",
+	[STATEMENT_NO_CONF] = {CAUSE_BAD_CONFIG, "corosync on @ did not start: it cannot read its corosync.conf",
 			       NULL, "Copy /etc/corosync/corosync.conf from another node."},
 	[STATEMENT_NOT_IN_NODELIST] =
-		{CAUSE_BAD_CONFIG, "corosync on @ does not start: it does not find itself in the nodelist",
+		{CAUSE_BAD_CONFIG, "corosync on @ did not start: it does not find itself in the nodelist",
 		 "Its address may have changed, or have been set up only after corosync started.",
 		 "Compare uname -n and ip address with name and ring0_addr in corosync.conf."},
 	[STATEMENT_BAD_ADDRESS] =
 		{CAUSE_BAD_CONFIG, "corosync refused its configuration: it cannot resolve the ring address @", NULL,
 		 "Write an IP address in corosync.conf, or add the name to /etc/hosts on every node."},
-	[STATEMENT_NO_LOG_FILE] = {CAUSE_BAD_CONFIG, "corosync on @ does not start: it cannot open its log file",
-				   NULL, "Create the directory of logfile, or correct that path in corosync.conf."},
-	[STATEMENT_NO_KNET] = {CAUSE_BAD_CONFIG, "corosync on @ does not start: it cannot set up knet",
+	[STATEMENT_NO_LOG_FILE] = {CAUSE_BAD_CONFIG, "corosync on @ did not start: it cannot open its log file", NULL,
+				   "Create the directory of logfile, or correct that path in corosync.conf."},
+	[STATEMENT_NO_KNET] = {CAUSE_BAD_CONFIG, "corosync on @ did not start: it cannot set up knet",
 			       "In an unprivileged container, knet may not enlarge its socket buffers or lock "
 			       "memory. With debug: on, knet logs which step failed.",
 			       NULL},
 	[STATEMENT_ALREADY_RUNNING] = {CAUSE_BAD_CONFIG,
-				       "corosync on @ does not start, because another corosync is running there",
-				       NULL, "Stop the one that pgrep -a corosync shows, and start the service."},
+				       "corosync on @ did not start, because another corosync is running there", NULL,
+				       "Stop the one that pgrep -a corosync shows, and start the service."},
 	[STATEMENT_CANNOT_BIND] = {CAUSE_NOT_JOINED, "corosync on @ cannot bind to its ring address",
 				   "The address may be missing on this node, or another corosync may use the port.",
 				   "Compare ip address and ss -ulpn with this node's entry in corosync.conf."},
@@ -73,11 +73,11 @@ static const struct explanation {
 		 "show why the disk does not answer.",
 		 NULL},
 	[STATEMENT_SBD_NO_WATCHDOG] =
-		{CAUSE_SBD, "sbd on @ does not start: it cannot open its watchdog", NULL,
+		{CAUSE_SBD, "sbd on @ did not start: it cannot open its watchdog", NULL,
 		 "sbd query-watchdog lists the devices. Load a driver, or stop the program that "
 		 "holds it."},
 	[STATEMENT_SBD_SLOT] = {CAUSE_SBD,
-				"sbd on @ does not start, because its slot still holds the request that fenced it",
+				"sbd on @ did not start, because its slot still holds the request that fenced it",
 				NULL,
 				"That is what SBD_STARTMODE=clean asks for. Run sbd -d DISK message LOCAL clear, and "
 				"start the cluster."},
@@ -111,7 +111,7 @@ static const struct explanation {
 		 "Pacemaker neither fences nor starts resources, because its partition has no quorum",
 		 "corosync-quorumtool -s shows which votes are missing.", NULL},
 	[STATEMENT_RUNS_TWICE] =
-		{CAUSE_RUNS_TWICE, "resource @ was active on several nodes at once",
+		{CAUSE_RUNS_TWICE, "Pacemaker found that resource @ is or may be active on several nodes at once",
 		 "That follows a network split without working fencing, or a start outside of the "
 		 "cluster, as by systemd at boot. A failed probe gives the same message. " EXPLORE_CIB
 		 " shows whether a split can cause it.",
@@ -121,10 +121,11 @@ static const struct explanation {
 					"That follows a network split without working fencing. " EXPLORE_CIB
 					" shows whether the configuration allows it.",
 					"Choose the side whose changes are discarded, as DRBD's manual describes."},
-	[STATEMENT_STOP_FAILED] = {CAUSE_RESOURCE, "resource @ failed to stop on #",
-				   "Pacemaker then fences the node; without fencing, the resource is blocked and "
-				   "starts nowhere else. The messages of its agent show why it failed.",
-				   NULL},
+	[STATEMENT_STOP_FAILED] =
+		{CAUSE_RESOURCE, "resource @ failed to stop on #",
+		 "By default, Pacemaker then fences the node; without fencing, the resource is blocked and "
+		 "starts nowhere else. The messages of its agent show why it failed.",
+		 NULL},
 	[STATEMENT_START_FAILED] = {CAUSE_RESOURCE, "resource @ failed to start on #",
 				    "The messages of its agent show why.",
 				    "By default, Pacemaker does not try that node again until you run crm_resource "

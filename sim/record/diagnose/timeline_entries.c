@@ -15,7 +15,7 @@ static const char *const predicates[FACT_KIND_COUNT] = {
 	[FACT_TOKEN] = "gave up waiting for the token",
 	[FACT_LOST] = "gave up waiting for the token",
 	[FACT_WAITING] = "waited for all nodes",
-	[FACT_MTU_TROUBLE] = "found that large packets do not arrive",
+	[FACT_MTU_TROUBLE] = "suspected that large packets do not arrive",
 	[FACT_BAD_PACKET] = "received packets that it cannot read",
 	[FACT_REJECTED_PACKET] = "rejected packets from an unknown address",
 	[FACT_RETRANSMIT] = "saw messages being sent again",
@@ -41,6 +41,8 @@ static const char *describe_ring(struct diagnosis *diagnosis, const struct log_e
 	const char *members =
 		ring->list.count ? timeline_labels(timeline, &ring->list) : timeline_label(timeline, event->node);
 
+	if (ring->left.count && !ring->seq && !ring->list.count) /* the same nodes may have joined it */
+		return diagnosis_text(diagnosis, "%s saw %s leave", members, timeline_labels(timeline, &ring->left));
 	if (ring->left.count && !ring->joined.count)
 		return diagnosis_text(diagnosis, "%s formed a ring without %s", members,
 				      timeline_labels(timeline, &ring->left));
@@ -60,6 +62,11 @@ static const char *describe_link(struct diagnosis *diagnosis, const struct log_e
 			      event->fact->kind == FACT_LINK_DOWN ? "go down" : "come up");
 }
 
+static bool ends_failure(const struct log_timeline *timeline, const struct log_event *up)
+{
+	return up->is_explained && links_down_before(timeline, up) & LINK_BIT(up);
+}
+
 /* NULL: the event is not worth an entry. */
 static const char *describe(struct diagnosis *diagnosis, const struct log_event *event)
 {
@@ -71,7 +78,9 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 		return describe_ring(diagnosis, event);
 	case FACT_LINK_DOWN:
 	case FACT_LINK_UP:
-		return fact->kind == FACT_LINK_DOWN || event->is_explained ? describe_link(diagnosis, event) : NULL;
+		return fact->kind == FACT_LINK_DOWN || ends_failure(&diagnosis->timeline, event)
+			       ? describe_link(diagnosis, event)
+			       : NULL;
 	case FACT_QUORATE:
 		return diagnosis_text(diagnosis, "%s %s quorum", who, fact->number ? "gained" : "lost");
 	case FACT_NOT_SCHEDULED:
@@ -115,7 +124,7 @@ static bool is_in_entry(struct log_timeline_entry *entry, const struct log_event
 
 	if (fact->kind == FACT_RING && first->kind == FACT_RING && fact->seq == first->seq &&
 	    fact->nodeid == first->nodeid)
-		return true;
+		return fact->seq || (since_ms <= SECOND_MS && strcmp(entry->text, text) == 0);
 	if (strcmp(entry->text, text) != 0)
 		return false;
 	if (is_flood(fact->kind) && since_ms <= FLOOD_GAP_MS) {

@@ -25,7 +25,7 @@ static struct unstable_period follow_failures(const struct log_timeline *timelin
 		const struct log_node *peer = timeline_node(timeline, event->fact->nodeid);
 
 		period.last = event;
-		period.links |= 1u << (event->fact->number & 31);
+		period.links |= LINK_BIT(event);
 		failures[event->node - timeline->nodes]++;
 		if (peer)
 			failures[peer - timeline->nodes]++;
@@ -42,7 +42,8 @@ static uint32_t count_failures(const struct log_timeline *timeline, const struct
 	uint32_t count = 1;
 
 	for (const struct log_event *event = period->first, *begin = event; event <= period->last; event++)
-		if (event->fact->kind == FACT_LINK_DOWN && event->ms - begin->ms > timeline->token_ms) {
+		if (event->fact->kind == FACT_LINK_DOWN && event->ms - begin->ms > timeline->token_ms &&
+		    !is_peer_absent(timeline, event, true)) {
 			begin = event;
 			count++;
 		}
@@ -81,7 +82,8 @@ static bool has_one_sided_failure(const struct log_timeline *timeline, const str
 	{
 		const struct log_node *peer = timeline_node(timeline, down->fact->nodeid);
 
-		if (peer && peer->path &&
+		if (peer && peer->kinds & KIND(FACT_LINK_DOWN) && peer->first_ms < down->ms &&
+		    peer->last_ms > down->ms &&
 		    !timeline_first(timeline, (struct event_query){KIND(FACT_LINK_DOWN), peer,
 								   down->ms - timeline->token_ms / 2,
 								   down->ms + timeline->token_ms / 2}))
@@ -105,8 +107,8 @@ static void note_effects(struct diagnosis *diagnosis, struct incident *incident,
 			ids_add(timeline->record, &without_quorum, event->node->nodeid);
 	}
 	incident_note(diagnosis, &incident->effects,
-		      incident->was_dropped ? "The token was lost, and nodes dropped out of the membership."
-					    : "The token was lost or late, but no node left.");
+		      incident->was_dropped ? "Nodes dropped out of the membership."
+					    : "The token was lost or late. These logs show no node leaving.");
 	if (without_quorum.count)
 		incident_note(diagnosis, &incident->effects, "%s lost quorum.",
 			      timeline_labels(timeline, &without_quorum));
@@ -140,7 +142,8 @@ static void explain_period(struct diagnosis *diagnosis, const struct unstable_pe
 			  worst ? "of " : "between the nodes", worst ? timeline_label(timeline, worst) : "", count,
 			  timeline_duration(timeline, period->last->ms - period->first->ms));
 	incident->doubt =
-		"A saturated link (backup, migration, storage), a bad cable or port, and a flapping bond all look "
+		"A saturated link (backup, migration, storage), a bad cable or port, a flapping bond, and a node "
+		"that stalls again and again all look "
 		"like this. The kernel's messages, ip -s link and the switch's port counters would tell them apart.";
 	note_effects(diagnosis, incident, query);
 	query.kinds = KINDS_SYMPTOM;
