@@ -459,7 +459,9 @@ def loss_item(c: Cluster, text: str, example: Nodes) -> bool:
     title, _, back = text.partition("Quorum returns when")
     like = [down for down in c.sets(len(example)) if set(named(title)) <= set(down)
             and sorted(c.votes([node]) for node in down) == sorted(c.votes([node]) for node in example)]
-    like = [example] if "tie-breaker" in title else like
+    if "tie-breaker" in title:
+        listed = {int(node) for option in c.config.options if "_node" in option and "tie" in option for node in re.findall(r"\d+", option)}
+        like = [down for down in like if len(listed & set(down)) == len(listed & set(example))] if listed else [example]
     lost = [down for down, kept in zip(like, c.survives(like)) if not kept]
     in_turn = c.survives(lost, "crash") + (c.survives(lost, "crash minute") if "one after another" in text else [])
     helps = [bool(up) for up in c.quorate(([{"crash": example}, SETTLE, {"start": node}], (*c.rest(example), node)) for node in example)]
