@@ -221,6 +221,9 @@ static void begin_faults(struct fault_asking *asking, const struct scenario *sce
 	trial_open(&asking->trial, scenario, device);
 	if (device)
 		asking->trial.server_node = device_server_node(scenario);
+	/* Devices that lose their server together with a node need differently long in each of the first rounds. */
+	if (asking->trial.server_node != SERVER_ON_NO_NODE)
+		asking->round_ns = asking->round_ns * 41 / 10;
 }
 
 void faults_ask(struct faults *faults, const struct scenario *scenario, const struct conf_device *device)
