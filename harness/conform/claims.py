@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 WHO = r"((?:n\d|nodes? \d|\(node \d\)|\d|,| and | )+?)"
 TIME = r"([\d.]+ (?:s|min|h))"
 LASTED = r"(?: for ((?:about|up to) [\d.]+ (?:s|min|h)))?"
+RING = "was formed|Sync |Members"
 SLACK = 2
 EFFECTS = {"old-file": ("clean-stop",), "loss": ("network-outage", "link-failure"), "flaps": ("link-failure",)}
 # Words with which a diagnosis that is not certain leaves room for the injected fault.
@@ -77,14 +78,14 @@ class History:
 class Context:
     """The lines that a statement cites, and the period of the faults at that time."""
 
-    def __init__(self, history: History, cited: list[Line]) -> None:
-        self.history, self.cited = history, cited
+    def __init__(self, history: History, excerpt: list[Line], cited: list[Line]) -> None:
+        self.history, self.excerpt, self.cited = history, excerpt, cited
         begins = [0, *(fault.begin for fault in history.faults), float("inf")]
         self.begin = max(time for time in begins if time <= min(line.time for line in cited))
         self.end = min(time for time in begins if time > max(line.time for line in cited))
         self.faults = [fault for fault in history.faults if self.begin <= fault.begin < self.end]
         self.rings = [ring for ring in history.rings if self.begin <= ring.time < self.end]
-        self.cited_rings = [history.ring_at(line) for line in cited if re.search("was formed|Sync |Members", line.text)]
+        self.cited_rings = [history.ring_at(line) for line in cited if re.search(RING, line.text)]
 
     def causes(self) -> set[str]:
         """Those that name one of the faults, or a part of it."""
@@ -93,6 +94,16 @@ class Context:
     def logged(self, who: str, pattern: str) -> bool:
         """Has each of these nodes logged that in the period?"""
         return ids(who) <= {line.node for line in self.history.lines if self.begin <= line.time < self.end and re.search(pattern, line.text)}
+
+    def shown_after(self, cited: str, pattern: str, seconds: float = float("inf")) -> bool:
+        """Does the log of the last such cited line match soon after that, as far as it is in the excerpt?"""
+        last = [line for line in self.cited if re.search(cited, line.text)][-1]
+        return any(line.node == last.node and last.time < line.time <= last.time + seconds and re.search(pattern, line.text) for line in self.excerpt)
+
+    def shows_link_again(self) -> bool:
+        """Has the excerpt a later line of the last cited link that went down?"""
+        link = re.findall(r"host: \d link: \d is (?=down)", " ".join(line.text for line in self.cited))[-1]
+        return self.shown_after("is down", link)
 
     def left(self, who: str) -> bool:
         """Has another node formed a ring without each of them?"""
@@ -120,13 +131,14 @@ Check = Callable[..., bool]
 
 
 def trivial(*_: object) -> bool:
-    """For a sentence that repeats its line, offers alternatives, or only says what the logs lack."""
+    """For a sentence that repeats its line, offers alternatives, gives advice, or only says what the logs lack."""
     return True
 
 
 ENTRIES: dict[str, Check] = {
     rf"{WHO} formed a ring without {WHO}": lambda c, who, left: ids(who) <= c.cited_rings[0].members and not ids(left) & c.cited_rings[0].members,
     rf"{WHO} saw {WHO} leave": lambda c, _, left: c.left(left),
+    rf"{WHO} formed a ring that {WHO} joined": lambda c, _, joined: ids(joined) <= c.cited_rings[0].members,
     rf"{WHO} formed a ring alone": lambda c, who: ids(who) == c.cited_rings[0].members,
     rf"{WHO} formed a ring": lambda c, who: ids(who) <= c.cited_rings[0].members,
     rf"{WHO} formed the same ring again": lambda c, who: ids(who) <= c.cited_rings[0].members and not c.cited_rings[0].left | c.cited_rings[0].joined,
@@ -142,7 +154,12 @@ ENTRIES: dict[str, Check] = {
 STATEMENTS: dict[str, Check] = {
     rf"{WHO} (?:left the membership, and (?:the last of them )?rejoined {TIME} later|dropped out of the membership, and rejoined)":
         lambda c, who, duration: c.left(who) and c.returned(who, duration),
-    rf"{WHO} left the membership(?:, and these logs show no return)?": Context.left,
+    rf"{WHO} left the membership, and these logs show no return":
+        lambda c, who: c.left(who) and not c.shown_after(RING, f"Members joined:[ 0-9]* {min(ids(who))}[ 0-9]*$", c.end - c.cited[-1].time),
+    rf"{WHO} left the membership": Context.left,
+    r"These logs do not show that the link came up again": lambda c: not c.shows_link_again(),
+    r"The token was (?:late|lost). These logs show no new ring": lambda c: not c.shown_after("Token|A processor", "was formed", c.history.timeout),
+    rf"{WHO} (?:gained quorum|ran corosync) (?:{TIME} )?later": lambda c, who, _: ids(who) == {c.cited[-1].node},
     rf"The two sides formed one ring again(?: {TIME} later)?": lambda c, duration: c.returned("", duration),
     rf"{WHO} lost quorum": lambda c, who: c.logged(who, "the non-primary"),
     rf"Quorum returned {TIME} later": lambda c, duration: c.returned("", duration),
@@ -160,14 +177,14 @@ STATEMENTS: dict[str, Check] = {
         lambda c, who, own, other: c.logged(who, rf"\({other}\) is different .* \({own}\)"),
     rf"{WHO} started, and its log shows neither another node nor quorum after that": lambda c, who: c.logged(who, "starting up"),
     r"The token was lost, and a ring with the same members formed": lambda c: any(not ring.left | ring.joined for ring in c.cited_rings),
-    r"The token was lost, and a new ring formed": lambda c: bool(c.cited_rings),
+    r"The token was (?:late|lost), and a new ring formed": lambda c: bool(c.cited_rings),
     r"Nodes dropped out of the membership": lambda c: any(ring.left for ring in c.rings),
     r"Another link carried the traffic.*": lambda c: any(fault.kind in ("link", "flaps", "loss") for fault in c.faults),
     rf"Link (\d) to it had gone down {TIME} earlier, and these logs do not show .*":
         lambda c, link, _: any(f"link: {link} is down" in line.text for line in c.cited),
     r"With token: \d+ \(now (\d+)\).*": lambda c, now: int(now) == c.history.token_ms,
     r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*": trivial,
-    r"(?:The token was (?:late|lost|lost or late)\. )?(?:After the last time, these|These|The) logs (?:show no|do not show) .*": trivial,
+    r"(?:The token was lost or late\. )?(?:After the last time, these|These|The) logs (?:show no|do not show) .*": trivial,
     r"It does so at every start.*|Retransmissions delay .*|knet continues with smaller packets": trivial,
     rf"{WHO} (?:stopped answering|did not answer for a while|crashed|left: it was|left cleanly|joined and left again).*": trivial,
     rf"{WHO} (?:lost contact with|were each cut off|formed the same ring).*": trivial,
@@ -189,9 +206,9 @@ def false_claims(history: History, excerpt: list[Line], diagnosis: dict[str, Any
     """The statements about an excerpt that are false, or have no check."""
     errors: list[str] = []
     for entry in diagnosis["timeline"]:
-        errors += check_sentence(ENTRIES, Context(history, [excerpt[entry["line"] - 1]]), entry["text"])
+        errors += check_sentence(ENTRIES, Context(history, excerpt, [excerpt[entry["line"] - 1]]), entry["text"])
     for incident in diagnosis["incidents"]:
-        context = Context(history, [excerpt[line["line"] - 1] for line in incident["evidence"]])
+        context = Context(history, excerpt, [excerpt[line["line"] - 1] for line in incident["evidence"]])
         sentences = incident["summary"].split("; ") + incident["effects"] + incident["prevention"]
         if incident["cause"] not in {*context.causes(), "unknown"}:
             cause = sentences.pop(0)

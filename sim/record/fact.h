@@ -50,7 +50,7 @@ enum fact_kind {
 	FACT_KILLED,
 	FACT_PEER_STOPPED, /* nodeid */
 	FACT_PEER_LOST,    /* name, and perhaps nodeid: as Pacemaker saw it */
-	FACT_HAS_DEVICE,
+	FACT_HAS_DEVICE,   /* a sync waits for it */
 	FACT_DEVICE_LOST,
 	FACT_MACHINE_BOOT,
 	FACT_SHUTDOWN, /* of the machine */

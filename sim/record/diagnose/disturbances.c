@@ -139,16 +139,12 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	struct log_event *lost =
 		timeline_first(timeline, (struct event_query){KIND(FACT_TOKEN) | KIND(FACT_LOST), NULL, event->ms,
 							      event->ms + timeline->token_ms});
-	struct log_event *ring = timeline_first(
-		timeline, (struct event_query){KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING), event->node, event->ms,
-					       event->ms + (lost ? 2 : 1) * change_ms});
+	const struct event_query later = {KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING), event->node, event->ms,
+					  event->ms + (lost ? 2 : 1) * change_ms};
+	struct log_event *ring = event->fact->kind == FACT_RING ? event : timeline_next(timeline, event, later);
+	bool is_same = ring && is_same_ring_again(ring);
 	uint32_t rings = 0;
-	struct log_event *last;
-	bool is_same;
-
-	ring = ring && (lost || is_same_ring_again(ring) || ring->fact->kind == FACT_TRUNCATED_RING) ? ring : NULL;
-	is_same = ring && is_same_ring_again(ring);
-	last = ring ? follow_rings(timeline, ring, &rings) : NULL;
+	struct log_event *last = ring ? follow_rings(timeline, ring, &rings) : NULL;
 
 	incident->begin_ms =
 		event->fact->kind == FACT_RING ? event->ms - timeline->token_ms : token_last_seen_ms(timeline, event);
@@ -162,22 +158,20 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	} else if (rings >= REPEATED_RINGS_MIN) {
 		explain_repeated_rings(diagnosis, incident, last, rings);
 	} else {
-		incident_conclude(
-			diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
-			is_same        ? "the token was lost, and the same ring formed again: for a few seconds "
-					 "the network failed, or a node was paused or restarted"
-			: lost || ring ? "the token was lost: the network failed, or a node was paused or crashed"
-				       : "the token was late: the network failed, or a node was paused or crashed");
+		incident_conclude(diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
+				  is_same ? "the token was lost, and the same ring formed again: for a few seconds "
+					    "the network failed, or a node was paused or restarted"
+				  : lost  ? "the token was lost: the network failed, or a node was paused or crashed"
+					 : "the token was late: the network failed, or a node was paused or crashed");
 		incident->doubt =
 			"The logs of the other nodes for that minute would settle it: a paused node logs \"was not "
 			"scheduled\", and a network failure shows as \"link: N is down\" or in the kernel's "
 			"messages.";
 	}
-	incident_note(diagnosis, &incident->effects,
-		      is_same ? "The token was lost, and a ring with the same members formed."
-		      : ring  ? "The token was lost, and a new ring formed."
-		      : lost  ? "The token was lost. These logs show no new ring."
-			      : "The token was late. These logs show no new ring.");
+	incident_note(diagnosis, &incident->effects, "The token was %s%s.", lost || is_same ? "lost" : "late",
+		      is_same ? ", and a ring with the same members formed"
+		      : ring  ? ", and a new ring formed"
+			      : ". These logs show no new ring");
 	timeline_explain(timeline,
 			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
 }
@@ -326,6 +320,18 @@ static void conclude_link(struct diagnosis *diagnosis, struct incident *incident
 				  "The lines with TOTEM, and the other node's log, would settle it.";
 }
 
+/* Later lines of the link may belong to another incident. With knet, one that fails again has been up. */
+static bool stays_down(const struct log_timeline *timeline, const struct log_event *down)
+{
+	const struct event_query later = {KINDS_LINK, down->node, down->ms, NO_TIME};
+
+	EACH_EVENT(timeline, event, later)
+	if (event > down && event->fact->nodeid == down->fact->nodeid && event->fact->number == down->fact->number &&
+	    (event->fact->kind == FACT_LINK_UP || event->fact->nodeid))
+		return false;
+	return true;
+}
+
 static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -342,9 +348,9 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	incident_note(diagnosis, &incident->effects,
 		      has_other_link ? "Another link carried the traffic. These logs show no change of membership."
 				     : "These logs show no change of membership at that time.");
-	if (history.last_down > history.last_up)
+	if (history.last_down > history.last_up && stays_down(timeline, history.last_down))
 		incident_note(diagnosis, &incident->effects, "These logs do not show that the link came up again.");
-	else if (history.other_down)
+	else if (history.other_down && stays_down(timeline, history.other_down))
 		incident_note(diagnosis, &incident->effects,
 			      "These logs do not show that the link to node %u came up again.",
 			      history.other_down->fact->nodeid);

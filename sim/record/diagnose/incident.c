@@ -95,13 +95,19 @@ void incident_note(struct diagnosis *diagnosis, struct incident_notes *notes, co
 		notes->texts[notes->count++] = text;
 }
 
+static bool may_hide_return(const struct log_timeline *timeline, const struct log_event *departure)
+{
+	return timeline_first(timeline, (struct event_query){KIND(FACT_TRUNCATED_RING), NULL,
+							     departure->ms + SECOND_MS, NO_TIME}) != NULL;
+}
+
 void incident_note_absence(struct diagnosis *diagnosis, struct incident *incident, const char *who)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
 	if (incident->end_ms == NO_TIME)
-		incident_note(diagnosis, &incident->effects, "%s left the membership, and these logs show no return.",
-			      who);
+		incident_note(diagnosis, &incident->effects, "%s left the membership%s.", who,
+			      may_hide_return(timeline, incident->event) ? "" : ", and these logs show no return");
 	else if (incident->end_ms == incident->event->ms)
 		incident_note(diagnosis, &incident->effects, "%s dropped out of the membership, and rejoined.", who);
 	else if (timeline->lacks_times)
@@ -293,10 +299,11 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 	find_fragments(diagnosis);
 	sort_incidents(diagnosis);
 	for (struct incident *incident = diagnosis->first; incident; incident = incident->next) {
-		if (incident->is_last_open)
+		if (incident->is_last_open && !may_hide_return(&diagnosis->timeline, incident->last))
 			incident_note(diagnosis, &incident->effects,
 				      "After the last time, these logs show no return.");
 		note_circumstances(diagnosis, incident);
+		note_recovery(diagnosis, incident);
 		note_manual_fencing(diagnosis, incident);
 		find_prevention(diagnosis, incident);
 	}

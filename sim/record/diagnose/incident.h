@@ -163,6 +163,10 @@ const char *measure_outage(struct diagnosis *diagnosis, struct incident *inciden
 /* When the token was last seen, from a message that it is missing. */
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event);
 
+/* ---- recoveries.c ---- */
+
+void note_recovery(struct diagnosis *diagnosis, struct incident *incident);
+
 /* ---- prevention.c ---- */
 
 /* Simulates the incident with other settings, and notes those that help. */

@@ -171,11 +171,11 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	incident_cite(incident, waiting);
 	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED,
 			  node->last_ms > boot->ms + JOIN_MS || waiting ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS,
-			  "%s started, and its log shows neither another node nor quorum after that",
-			  timeline_label(timeline, node));
-	if (waiting)
-		incident_note(diagnosis, &incident->effects,
-			      "Because of wait_for_all or two_node, it waits until it has seen all nodes.");
+			  "%s started, and its log shows neither another node nor quorum after that%s",
+			  timeline_label(timeline, node),
+			  waiting ? "; because of wait_for_all or two_node, it waits until it has seen all nodes"
+				  : "");
+
 	peer = find_running_peer(timeline, ring);
 	incident->remedy = waiting && !peer ? WAIT_FOR_ALL_REMEDY : NULL;
 	incident->doubt = diagnosis_text(

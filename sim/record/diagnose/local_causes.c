@@ -33,7 +33,8 @@ static struct log_event *find_pause(const struct log_timeline *timeline, const s
 	/* "Process pause detected" also comes without a pause, when rings form in quick succession. */
 	EACH_EVENT(timeline, pause, query)
 	if (pause->ms - pause->fact->number <= begin_ms + timeline->token_ms / 2 + SECOND_MS &&
-	    (!found || (found->fact->kind != FACT_NOT_SCHEDULED && pause->fact->kind == FACT_NOT_SCHEDULED)))
+	    (!found || (found->fact->kind == pause->fact->kind ? pause->fact->number > found->fact->number
+							       : pause->fact->kind == FACT_NOT_SCHEDULED)))
 		found = pause;
 	return found;
 }

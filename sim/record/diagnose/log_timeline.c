@@ -274,9 +274,8 @@ static void identify_sources(struct log_timeline *timeline)
 
 static bool is_event(const struct fact *fact)
 {
-	return !(KIND(fact->kind) &
-		 (KIND(FACT_NONE) | KIND(FACT_OWN_ID) | KIND(FACT_ADDRESS) | KIND(FACT_PEER) |
-		  KIND(FACT_SYNC_MEMBERS) | KIND(FACT_VOTES) | KIND(FACT_BEST_LINK) | KIND(FACT_HAS_DEVICE)));
+	return !(KIND(fact->kind) & (KIND(FACT_NONE) | KIND(FACT_OWN_ID) | KIND(FACT_ADDRESS) | KIND(FACT_PEER) |
+				     KIND(FACT_SYNC_MEMBERS) | KIND(FACT_VOTES) | KIND(FACT_BEST_LINK)));
 }
 
 static void note_cluster_facts(struct log_timeline *timeline, const struct fact *fact)

@@ -212,6 +212,22 @@ static const char *doubt_without_loss(const struct log_timeline *timeline, struc
 	return "These logs show no loss of quorum before it. corosync's log of the minute before would show one.";
 }
 
+static void note_device_wait(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct log_event *last = incident->event;
+	struct log_event *wait =
+		timeline_last(&diagnosis->timeline,
+			      (struct event_query){KIND(FACT_HAS_DEVICE) | KIND(FACT_SYNCED) | KIND(FACT_MEMBERS),
+						   last->node, last->ms - WATCHDOG_MS, last->ms});
+
+	if (!wait || wait->fact->kind != FACT_HAS_DEVICE)
+		return;
+	incident_cite(incident, wait);
+	incident_note(diagnosis, &incident->effects,
+		      "corosync was waiting for the quorum device. Without a disk, sbd resets the node if the "
+		      "device's sync_timeout exceeds the watchdog timeout.");
+}
+
 static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *event, const struct log_event *last_line,
 			     enum confidence confidence)
 {
@@ -244,15 +260,18 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			      loss ? "A node with HA guests does that after 60 s without quorum."
 				   : "A node with HA guests does that after 60 s without quorum, or if its HA "
 				     "services hang that long.");
+	if (is_sbd && !loss && !has_lost_disk)
+		note_device_wait(diagnosis, incident);
 	if (is_unconfirmed)
 		incident->doubt =
 			"sbd had stopped feeding the watchdog, and the log shows neither a recovery nor a boot. "
 			"journalctl --list-boots on that node would settle it.";
 	else if (confidence != CONFIDENCE_CERTAIN)
-		incident->doubt =
-			"A watchdog's last message rarely reaches the disk, and another node may have fenced this "
-			"one "
-			"instead. The event log of its BMC, and the logs of the other nodes, would settle it.";
+		incident->doubt = diagnosis_text(
+			diagnosis,
+			"A watchdog's last message rarely reaches the disk. The node may instead have %s. The event "
+			"log of its BMC, and the logs of the other nodes, would settle it.",
+			timeline->is_proxmox ? "crashed, or been reset by hand" : "crashed, or been fenced");
 	else if (!loss && !has_lost_disk)
 		incident->doubt = doubt_without_loss(timeline, incident, event);
 }

@@ -67,7 +67,7 @@ static const struct explanation {
 		 "Set them up again, with pcs quorum device add, crm cluster init qdevice or "
 		 "pvecm qdevice setup."},
 	[STATEMENT_SBD_DISK] =
-		{CAUSE_SBD, "sbd on @ cannot read its disk in time",
+		{CAUSE_SBD, "sbd on @ could not read its disk in time",
 		 "Without most of its disks, sbd resets the node as soon as it also lacks quorum, or at "
 		 "once if SBD_PACEMAKER is off. The messages of iSCSI, multipath and the kernel would "
 		 "show why the disk does not answer.",

@@ -46,6 +46,9 @@ static const char *describe_ring(struct diagnosis *diagnosis, const struct log_e
 	if (ring->left.count && !ring->joined.count)
 		return diagnosis_text(diagnosis, "%s formed a ring without %s", members,
 				      timeline_labels(timeline, &ring->left));
+	if (!ring->list.count && ring->joined.count && !ids_have(&ring->joined, event->node->nodeid))
+		return diagnosis_text(diagnosis, "%s formed a ring that %s joined", members,
+				      timeline_labels(timeline, &ring->joined));
 	if (ring->list.count == 1)
 		return diagnosis_text(diagnosis, "%s formed a ring alone", members);
 	return diagnosis_text(diagnosis, ring->joined.count ? "%s formed a ring" : "%s formed the same ring again",

@@ -1,0 +1,56 @@
+/* What a node's log shows after trouble that may have ended by itself, or may have been repaired. */
+#include <string.h>
+
+#include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
+
+#define EXIT_MS (10 * SECOND_MS) /* a corosync that exits may still log a ring or quorum */
+
+struct recovery {
+	uint64_t kinds; /* 0: no line shows one */
+	int64_t after_ms;
+	const char *text;
+};
+
+static struct recovery recovery_from(const struct incident *incident)
+{
+	const struct fact *fact = incident->event->fact;
+
+	if (fact->kind == FACT_SBD_UNHEALTHY && incident->cause != CAUSE_WATCHDOG)
+		return (struct recovery){KIND(FACT_SBD_HEALTHY), 0, "passed that check of sbd again"};
+	if (incident->cause == CAUSE_NO_QUORUM || fact->kind == FACT_OLD_CONFIG || fact->detail == STATEMENT_LOOPBACK)
+		return (struct recovery){KINDS_QUORUM, EXIT_MS, "gained quorum"};
+	if ((incident->cause == CAUSE_BAD_CONFIG && fact->detail != STATEMENT_RELOAD_REFUSED) ||
+	    (incident->cause == CAUSE_CRASH && !incident->was_dropped))
+		return (struct recovery){KIND(FACT_RING), 0, "ran corosync"};
+	return (struct recovery){0};
+}
+
+/* sbd has a check for each disk, and others for the cluster. */
+static bool ends(const struct log_event *trouble, const struct log_event *event)
+{
+	if (event->fact->kind == FACT_SBD_HEALTHY)
+		return (trouble->fact->detail == STATEMENT_SBD_DISK) == (strstr(event->fact->words, "/dev/") != NULL);
+	return event->fact->kind == FACT_RING || event->fact->number;
+}
+
+void note_recovery(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_event *trouble = incident->repeats ? incident->last : incident->event;
+	const struct recovery recovery = recovery_from(incident);
+	int64_t last_ms = incident->is_statement && incident->end_ms > trouble->ms ? incident->end_ms : trouble->ms;
+	const struct event_query later = {recovery.kinds, trouble->node, last_ms + recovery.after_ms, NO_TIME};
+
+	EACH_EVENT(timeline, event, later)
+	if (event > trouble && ends(trouble, event)) {
+		incident_cite(incident, event);
+		incident_note(diagnosis, &incident->effects, "%s %s %slater.", timeline_label(timeline, event->node),
+			      recovery.text,
+			      timeline->lacks_times || incident->repeats
+				      ? ""
+				      : diagnosis_text(diagnosis, "%s ",
+						       timeline_duration(timeline, event->ms - trouble->ms)));
+		return;
+	}
+}
