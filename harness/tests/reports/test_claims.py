@@ -55,9 +55,11 @@ def test_last_man_standing_counts_nodes_without_a_vote(program: str, tmp_path: P
     assert "can lose quorum if one node fails (for example, node n1)" in report and "when last_man_standing_window ends" in report
 
 
-def test_an_exhaustive_search_rules_out_a_hazard(program: str, tmp_path: Path) -> None:
-    cluster = Cluster(program, tmp_path, Config((1, 3), ("expected_votes: 3", TIE_BREAKER, WAIT)))
-    assert "hazard H13" in cluster.text() and "H13" not in cluster.explore()
+@pytest.mark.parametrize("hazard, config", [("H13", Config((1, 3), ("expected_votes: 3", TIE_BREAKER, WAIT))),
+                                            ("H1", Config((1, 1), (LAST_MAN, TIE_BREAKER, "auto_tie_breaker_node: 2")))])
+def test_an_exhaustive_search_rules_out_a_hazard(program: str, tmp_path: Path, hazard: str, config: Config) -> None:
+    cluster = Cluster(program, tmp_path, config)
+    assert f"hazard {hazard}" in cluster.text() and hazard not in cluster.explore()
 
 
 def test_the_rows_of_a_comparison_are_true(program: str, tmp_path: Path) -> None:

@@ -252,7 +252,7 @@ uint32_t page_hazards_not_met(const struct page *page)
 	uint32_t hazards = page->settings.hazards;
 
 	/* These need no event that the search lacks. */
-	if (ways->exploration.exhausted && ways->all_events)
+	if (ways->all_events && (ways->exploration.exhausted || ways->exploration.depth_done == EXPLORE_DEPTH_MAX))
 		hazards &= ~(1u << HAZARD_LAST_MAN | 1u << HAZARD_EXPECTED_VOTES);
 	for (uint32_t i = 0; i < ways->count; i++)
 		if (ways->ways[i].rule == RULE_I1)
