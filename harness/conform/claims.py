@@ -114,8 +114,9 @@ class Context:
         return not any(fault.node in ids(who) and fault.causes[0] in ("crash", "clean-stop", "pause", "config-version") for fault in self.faults)
 
     def returned(self, who: str, duration: str | None) -> bool:
-        """Were they in a larger ring again, so long after a cited line?"""
-        return any(ring.joined and ring.members > ids(who) and ring.time >= line.time - SLACK and (not duration or is_about(duration, ring.time - line.time))
+        """Were they in a ring of several nodes again, so long after a cited line?"""
+        return any(ring.joined and len(ring.members) > 1 and ring.members >= ids(who) and ring.time >= line.time - SLACK
+                   and (not duration or is_about(duration, ring.time - line.time))
                    for ring in self.history.rings for line in self.cited)
 
     def lasted(self, duration: str | None) -> bool:
@@ -152,7 +153,7 @@ ENTRIES: dict[str, Check] = {
 }
 
 STATEMENTS: dict[str, Check] = {
-    rf"{WHO} (?:left the membership, and (?:the last of them )?rejoined {TIME} later|dropped out of the membership, and rejoined)":
+    rf"{WHO} (?:left the membership, and (?:the last of them )?rejoined {TIME} later|dropped out of the membership(?: at least once)?, and rejoined)":
         lambda c, who, duration: c.left(who) and c.returned(who, duration),
     rf"{WHO} left the membership, and these logs show no return":
         lambda c, who: c.left(who) and not c.shown_after(RING, f"Members joined:[ 0-9]* {min(ids(who))}[ 0-9]*$", c.end - c.cited[-1].time),

@@ -69,8 +69,7 @@ static void take_over(struct diagnosis *diagnosis, struct incident *whole, const
 	whole->was_dropped = true;
 	for (uint32_t i = 0; i < part->nodes.count; i++)
 		ids_add(diagnosis->timeline.record, &whole->nodes, part->nodes.list[i]);
-	for (uint32_t i = 0; i < part->effects.count; i++)
-		incident_note(diagnosis, &whole->effects, "%s", part->effects.texts[i]);
+	whole->end_ms = part->end_ms > whole->end_ms ? part->end_ms : whole->end_ms;
 }
 
 static void join_symptoms(struct diagnosis *diagnosis, struct incident **all, const struct congestion *congestion)
@@ -95,6 +94,11 @@ static void join_symptoms(struct diagnosis *diagnosis, struct incident **all, co
 			  "the network was congested or kept losing packets: %u disturbances in %s%s", count,
 			  timeline_duration(&diagnosis->timeline, congestion->end_ms - whole.event->ms),
 			  whole.was_dropped ? ", in which nodes dropped out" : "");
+	if (whole.nodes.count)
+		incident_note(diagnosis, &whole.effects,
+			      "%s dropped out of the membership at least once, and rejoined.",
+			      timeline_labels(&diagnosis->timeline, &whole.nodes));
+	note_quorum_losses(diagnosis, &whole, whole.begin_ms, whole.end_ms);
 	if (!whole.was_dropped &&
 	    !timeline_has_departure(&diagnosis->timeline, whole.begin_ms, whole.end_ms + GAP_MS))
 		incident_note(diagnosis, &whole.effects,

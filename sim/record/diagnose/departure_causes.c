@@ -439,7 +439,8 @@ void explain_departure(const struct departure *departure, struct incident *incid
 		incident_conclude(departure->diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_GUESS,
 				  "%s joined and left again at once, as a node with an old corosync.conf does",
 				  label(departure, node));
-		incident->doubt = "Its log would settle it: look for \"Received config version\".";
+		incident->doubt = "A lossy network can do that too. Its log would settle it: look for \"Received "
+				  "config version\".";
 	} else if (departure->is_clean && !departure->is_complete) {
 		incident_conclude(departure->diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
 				  "%s left: it was stopped, crashed, hung or was cut off",

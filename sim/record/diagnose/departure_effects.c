@@ -63,15 +63,15 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 /* More nodes left a ring of its own afterwards, so that this departure was not the one that cost it quorum. */
 static bool follows_other_departure(const struct departure *departure, const struct log_event *loss)
 {
-	const struct fact *own = departure->ring->fact;
+	const struct ids *left = &departure->ring->fact->left;
 	const struct event_query rings = {KIND(FACT_RING), loss->node, departure->ring->ms, loss->ms};
 
 	EACH_EVENT(departure->timeline, ring, rings)
-	if (ring > departure->ring && ring < loss && ring->fact->left.count &&
-	    !ids_have(&ring->fact->left, own->left.list[0]) && !ids_have(&ring->fact->list, own->left.list[0]) &&
-	    !ids_have(&own->left, ring->node->nodeid) &&
-	    (ring->node == departure->ring->node || ring->fact->seq > own->seq))
-		return true;
+	for (uint32_t i = 0; ring > departure->ring && ring < loss && i < ring->fact->left.count; i++)
+		if (!ids_have(left, ring->fact->left.list[i]) &&
+		    ids_have(&departure->ring->fact->list,
+			     ring->node->nodeid ? ring->node->nodeid : ring->fact->nodeid))
+			return true;
 	return false;
 }
 

@@ -139,7 +139,8 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	struct log_event *lost =
 		timeline_first(timeline, (struct event_query){KIND(FACT_TOKEN) | KIND(FACT_LOST), NULL, event->ms,
 							      event->ms + timeline->token_ms});
-	const struct event_query later = {KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING), event->node, event->ms,
+	const struct event_query later = {KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING),
+					  lost ? lost->node : event->node, event->ms,
 					  event->ms + (lost ? 2 : 1) * change_ms};
 	struct log_event *ring = event->fact->kind == FACT_RING ? event : timeline_next(timeline, event, later);
 	bool is_same = ring && is_same_ring_again(ring);

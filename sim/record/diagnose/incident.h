@@ -144,6 +144,7 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 const char *describe_kill(const struct log_timeline *timeline, const struct log_event *killed);
 /* What else happened at that time and can contribute to this cause, such as a backup. */
 void note_circumstances(struct diagnosis *diagnosis, struct incident *incident);
+void note_quorum_losses(struct diagnosis *diagnosis, struct incident *incident, int64_t from_ms, int64_t to_ms);
 /* Not one of those that are normal while a new ring starts. */
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event);
 /* The peer that the event is about has stopped, or else no link to it works. */

@@ -126,6 +126,22 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 	}
 }
 
+void note_quorum_losses(struct diagnosis *diagnosis, struct incident *incident, int64_t from_ms, int64_t to_ms)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query changes = {KIND(FACT_QUORATE), NULL, from_ms, to_ms};
+	struct ids lost = {0};
+
+	EACH_EVENT(timeline, change, changes)
+	if (!change->fact->number && change->node->nodeid)
+		ids_add(timeline->record, &lost, change->node->nodeid);
+	else if (!change->fact->number)
+		incident_note(diagnosis, &incident->effects, "%s lost quorum.",
+			      timeline_label(timeline, change->node));
+	if (lost.count)
+		incident_note(diagnosis, &incident->effects, "%s lost quorum.", timeline_labels(timeline, &lost));
+}
+
 uint32_t links_down_before(const struct log_timeline *timeline, const struct log_event *event)
 {
 	const struct log_event *earlier = event;

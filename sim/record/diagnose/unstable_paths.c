@@ -95,23 +95,18 @@ static bool has_one_sided_failure(const struct log_timeline *timeline, const str
 static void note_effects(struct diagnosis *diagnosis, struct incident *incident, struct event_query query)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
-	struct ids without_quorum = {0};
 
-	query.kinds = KIND(FACT_RING) | KIND(FACT_QUORATE);
+	query.kinds = KIND(FACT_RING);
 	EACH_EVENT(timeline, event, query)
 	{
 		if (event->fact->left.count && !incident->was_dropped)
 			incident_cite(incident, event);
 		incident->was_dropped |= event->fact->left.count != 0;
-		if (event->fact->kind == FACT_QUORATE && !event->fact->number && event->node->nodeid)
-			ids_add(timeline->record, &without_quorum, event->node->nodeid);
 	}
 	incident_note(diagnosis, &incident->effects,
 		      incident->was_dropped ? "Nodes dropped out of the membership."
 					    : "The token was lost or late. These logs show no node leaving.");
-	if (without_quorum.count)
-		incident_note(diagnosis, &incident->effects, "%s lost quorum.",
-			      timeline_labels(timeline, &without_quorum));
+	note_quorum_losses(diagnosis, incident, query.from_ms, query.to_ms);
 }
 
 static void explain_period(struct diagnosis *diagnosis, const struct unstable_period *period)
