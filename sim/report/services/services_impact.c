@@ -121,6 +121,20 @@ static void add_moves(struct outage_analysis *analysis, struct doc_node *section
 			      names);
 }
 
+/* The member of the group that was made to fail, or OUTAGE_NONE. */
+static uint32_t failed_member(const struct outage_analysis *analysis, uint32_t group)
+{
+	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
+
+		if (sequence->run_count != 0 && sequence->events[0].kind == OUTAGE_SERVICE_FAILS &&
+		    !outage_hits_instance(&sequence->events[0]) &&
+		    outage_group_has(&analysis->groups[group], sequence->events[0].service))
+			return sequence->events[0].service;
+	}
+	return OUTAGE_NONE;
+}
+
 /* Users often expect a failed resource to move. */
 static void add_restarts(struct outage_analysis *analysis, struct doc_node *section)
 {
@@ -131,15 +145,21 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 			continue;
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
 			const struct impact_cell *cell = impact_at(analysis, row, group);
+			const char *threshold;
+			uint32_t service;
 
 			if (analysis->groups[group].everywhere || cell->downtime.count == 0 || cell->leaves)
 				continue;
-			doc_paragraph(section, DOC_PLAIN,
-				      "After %u failures, %s is still on the same node. Pacemaker restarts a failed "
-				      "resource in "
-				      "place until its failures there reach its meta attribute migration-threshold "
-				      "(default: 1000000).",
-				      failure->times, analysis->groups[group].name);
+			service = failed_member(analysis, group);
+			threshold = outage_meta_attribute(analysis->outcome, service, "migration-threshold");
+			doc_paragraph(
+				section, DOC_PLAIN,
+				"After %u failures, %s is still on the same node. Pacemaker restarts a failed "
+				"resource in place until its failures there reach its meta attribute "
+				"migration-threshold (%s).",
+				failure->times,
+				analysis_format(analysis, "%s", analysis->outcome->services.services[service].id),
+				*threshold ? analysis_format(analysis, "here: %s", threshold) : "default: 1000000");
 			return;
 		}
 	}
@@ -162,17 +182,11 @@ static void add_failed_members(struct outage_analysis *analysis, struct doc_node
 {
 	const char *names = "";
 
-	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
-		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
-		const struct outage_event *event = &sequence->events[0];
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		uint32_t service = failed_member(analysis, group);
 
-		if (sequence->run_count == 0 || event->kind != OUTAGE_SERVICE_FAILS || event->times != 1)
-			continue;
-		for (uint32_t group = 0; group < analysis->group_count; group++)
-			if (analysis->groups[group].count > 1 &&
-			    outage_group_has(&analysis->groups[group], event->service))
-				names = append_name(analysis, names,
-						    analysis->outcome->services.services[event->service].id);
+		if (service != OUTAGE_NONE && analysis->groups[group].count > 1)
+			names = append_name(analysis, names, analysis->outcome->services.services[service].id);
 	}
 	if (*names)
 		doc_paragraph(section, DOC_PLAIN, "\"A resource fails\" was tested with: %s.", names);

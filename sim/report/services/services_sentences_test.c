@@ -170,7 +170,7 @@ static void fencing_that_leaves_a_node_up_is_listed(void **unused)
 				.overlaps = {{IP, 3, S(71), S(125), false}}, .confirmations = {{B, S(70)}}};
 
 	(void)unused;
-	expect(&sample, true, "a | b: b is counted as fenced, but not powered off");
+	expect(&sample, true, "a | b: b is counted as fenced, but not powered off No fencing delay favors either");
 	expect(&sample, true, "10 s b counts as fenced, but is not powered off");
 	sample.note = (struct cib_note){.kind = CIB_CHANGED, .code = "fabric-fencing", .id = "scsi", .text = ""};
 	expect(&sample, true, "a | b: b is fenced from the storage, but not powered off");
@@ -278,6 +278,10 @@ static void a_failure_timeout_may_still_bring_recovery(void **unused)
 	cib_set_pair(&reading, cib_add(&reading, configuration, "rsc_defaults", 0), "meta_attributes",
 		     "failure-timeout", "10min");
 	expect(&sample, true, "ip is down at least until the failure-timeout of 600 s expires");
+	sample.downtimes[0] = (struct outcome_downtime){IP, S(60), S(65), false};
+	cib_set_pair(&reading, cib_child(configuration, "rsc_defaults"), "meta_attributes", "migration-threshold",
+		     "5");
+	expect(&sample, true, "migration-threshold (here: 5)");
 	arena_free(reading.arena.blocks);
 }
 

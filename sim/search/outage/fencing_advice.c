@@ -134,13 +134,14 @@ static struct outage_advice advise_delay(struct outage_analysis *analysis, uint3
 					analysis->nodes[node], analysis->nodes[node]),
 			"pcs stonith update DEVICE pcmk_delay_base=10s",
 			analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
-	return suggest(analysis_format(analysis,
-				       "%sChoose the node that should survive, for example %s, and delay the device "
-				       "that fences it by 10 s, and no other. Use a longer delay if it takes longer "
-				       "to fence the other node.",
-				       describe_equal_delays(analysis), analysis->nodes[node]),
-		       delay_command(analysis, node),
-		       analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
+	return suggest(
+		analysis_format(
+			analysis,
+			"%sChoose the node that should survive, for example %s, and delay its fencing by 10 s more "
+			"than that of the other node. Use a longer delay if it takes longer to fence the other node.",
+			describe_equal_delays(analysis), analysis->nodes[node]),
+		delay_command(analysis, node),
+		analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
 }
 
 static void advise_wait_for_all(const struct outage_analysis *analysis, struct advice_list *candidates)
@@ -215,14 +216,17 @@ uint32_t nodes_with_only_a_bmc(const struct outcome *outcome)
 	return nodes;
 }
 
-/* The nodes that were the only survivor of a lasting split in some run. */
+/* The nodes that were the only survivor of a lasting split in some run, without a watchdog deciding it. */
 static uint32_t split_winners(const struct outage_analysis *analysis)
 {
 	uint32_t nodes = 0;
 
-	for (uint32_t i = 0; i < analysis->split_count; i++)
-		if (analysis->splits[i].kind != OUTAGE_BRIEF_SPLIT && analysis->splits[i].fenced != 0)
-			nodes |= BOTH_NODES & ~analysis->splits[i].fenced;
+	for (uint32_t i = 0; i < analysis->split_count; i++) {
+		uint32_t losers = analysis->splits[i].fenced | analysis->splits[i].left_up;
+
+		if (analysis->splits[i].kind != OUTAGE_BRIEF_SPLIT && losers != 0 && analysis->splits[i].reset == 0)
+			nodes |= BOTH_NODES & ~losers;
+	}
 	return nodes;
 }
 
@@ -280,6 +284,8 @@ const char *describe_fixed_delay(struct outage_analysis *analysis)
 	if (!both_can_fence(analysis) || winners == 0 || winners == BOTH_NODES || has_priority_delay(&outcome->cib) ||
 	    describe_random_delay(analysis) != NULL)
 		return NULL;
+	if (longest_fencing_delay_ms(outcome) == 0)
+		return "No fencing delay favors either node, so the other one may be quicker in a real split.";
 	ms = fixed_delay_ms(&outcome->cib, outcome->nodes[winner]);
 	if (ms < 1000 || ms <= fixed_delay_ms(&outcome->cib, outcome->nodes[!winner]))
 		return NULL;

@@ -73,20 +73,14 @@ const char *outage_problem_id(enum outage_problem problem)
 	return ids[problem];
 }
 
-static const char *for_duration(struct outage_analysis *analysis, const struct outage_finding *finding)
+/* "until the network heals", "for at least 90 s" */
+static const char *how_long(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	uint64_t ns = finding->until_ns - finding->from_ns;
 
-	return analysis_format(analysis, "for %s", describe_seconds(analysis, ns, ns));
-}
-
-/* "until the network heals", "indefinitely" */
-static const char *how_long(struct outage_analysis *analysis, const struct outage_finding *finding)
-{
-	if (!finding->persists)
-		return for_duration(analysis, finding);
 	if (finding->recovery == NULL)
-		return "indefinitely";
+		return analysis_format(analysis, "for %s%s", finding->persists ? "at least " : "",
+				       describe_seconds(analysis, ns, ns));
 	return analysis_format(analysis, "%s %s", finding->outlasts ? "even after" : "until",
 			       finding->event == 0 && finding->recovery->kind == OUTAGE_RETURN
 				       ? "the crashed node is restarted"

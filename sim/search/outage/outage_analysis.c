@@ -60,16 +60,9 @@ bool finding_affects(const struct outage_finding *finding, const struct outage_g
 
 const char *outage_meta_attribute(const struct outcome *outcome, uint32_t service, const char *name)
 {
-	const struct cib *cib = &outcome->cib;
-	const struct cib_element *resource = cib_by_id(cib->root, outcome->services.services[service].id), *defaults;
-	const char *value = "";
+	const struct cib_element *resource = cib_by_id(outcome->cib.root, outcome->services.services[service].id);
 
-	if (resource == NULL)
-		return value;
-	for (; *value == '\0' && resource != NULL && !cib_is(resource, "resources"); resource = resource->parent)
-		value = cib_value(cib, resource, "meta_attributes", name);
-	defaults = cib_child(cib_child(cib->root, "configuration"), "rsc_defaults");
-	return *value == '\0' && defaults != NULL ? cib_value(cib, defaults, "meta_attributes", name) : value;
+	return resource == NULL ? "" : cib_meta(&outcome->cib, resource, name);
 }
 
 uint32_t analysis_group_nodes(const struct outage_analysis *analysis, const struct outcome_run *run, uint32_t group,

@@ -167,7 +167,7 @@ bool outage_group_has(const struct outage_group *group, uint32_t service);
 bool finding_affects(const struct outage_finding *finding, const struct outage_group *group);
 /* Are nodes fenced again and again, by the end of this event? */
 bool outage_has_fence_loop(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event);
-/* A meta attribute of the service, of a parent, or of rsc_defaults; "" if none has it. */
+/* cib_meta() of a service. */
 const char *outage_meta_attribute(const struct outcome *outcome, uint32_t service, const char *name);
 /* Whether the group needs capacity, and the placement strategy takes that into account. */
 bool outage_group_has_utilization(const struct outage_analysis *analysis, const struct outage_group *group);

@@ -72,7 +72,7 @@ const char *describe_trial(struct outage_analysis *analysis, const struct outage
 
 /* A note that a random fencing delay decides which node survives a split; NULL if there is no such delay. */
 const char *describe_random_delay(struct outage_analysis *analysis);
-/* A note on the fixed delay that favors the node which survived the splits, or NULL. */
+/* A note on the fixed delay that favors the node which survived the splits, or on the lack of one; or NULL. */
 const char *describe_fixed_delay(struct outage_analysis *analysis);
 /* The nodes that only their own BMC can fence, which loses power together with them. */
 uint32_t nodes_with_only_a_bmc(const struct outcome *outcome);

@@ -64,17 +64,24 @@ static uint64_t fencing_ms(const struct cib *cib, const char *node)
 	return sum;
 }
 
-uint32_t reaction_extra_s(const struct outcome *outcome, const struct scenario *cluster)
+uint64_t longest_fencing_delay_ms(const struct outcome *outcome)
 {
-	static const char *const properties[] = {"priority-fencing-delay", "stonith-watchdog-timeout",
-						 "transition-delay", "dc-deadtime"};
 	uint64_t ms = 0;
 
-	for (uint32_t node = 0; outcome->fences && node < outcome->node_count; node++) {
+	for (uint32_t node = 0; node < outcome->node_count; node++) {
 		uint64_t of_node = fencing_ms(&outcome->cib, outcome->nodes[node]);
 
 		ms = of_node > ms ? of_node : ms;
 	}
+	return ms;
+}
+
+uint32_t reaction_extra_s(const struct outcome *outcome, const struct scenario *cluster)
+{
+	static const char *const properties[] = {"priority-fencing-delay", "stonith-watchdog-timeout",
+						 "transition-delay", "dc-deadtime"};
+	uint64_t ms = outcome->fences ? longest_fencing_delay_ms(outcome) : 0;
+
 	for (size_t i = 0; i < sizeof properties / sizeof *properties; i++)
 		ms += property_ms(&outcome->cib, properties[i]);
 	ms += scenario_token_ms(cluster) + scenario_consensus_ms(cluster);
