@@ -117,7 +117,7 @@ const char *cib_fence_device(const struct cib *cib, const char *node)
 static const char *why_unusable(struct reading *reading, const struct cib *cib, const struct cib_element *device,
 				const struct cib_element *target)
 {
-	struct location_query query = {reading, cib, cib_first_in(cib, "nodes"), false, false};
+	struct location_query query = {.reading = reading, .cib = cib, .node = cib_first_in(cib, "nodes")};
 	const char *id = cib_get(device, "id"), *why = NULL;
 
 	for (; query.node != NULL; query.node = query.node->next) {

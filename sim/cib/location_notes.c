@@ -185,6 +185,41 @@ static const char *describe_other_attribute(struct reading *reading, const struc
 	return "";
 }
 
+/* Whether the constraint bans the resource from every node once the attribute is 0 there, and from none before. */
+static bool bans_after_failure(struct location_query query, const struct cib_element *constraint,
+			       const struct cib_element *resource, const char *attribute)
+{
+	for (query.node = cib_first_in(query.cib, "nodes"); query.node != NULL; query.node = query.node->next) {
+		struct location_query after = query;
+
+		after.failed = attribute;
+		if (location_bans(&query, constraint, resource) || !location_bans(&after, constraint, resource))
+			return false;
+	}
+	return true;
+}
+
+/* The runs disconnect one node at a time, but a gateway fails for all. One note covers all resources. */
+static void note_common_failure(struct reading *reading, struct cib *cib, const char *id, const char *attribute)
+{
+	const struct location_query query = {.reading = reading, .cib = cib};
+
+	for (const struct cib_element *rule = cib_first_in(cib, "constraints"); rule != NULL; rule = rule->next) {
+		const struct cib_element *at =
+			cib_tests_attribute(rule, attribute) ? cib_first_in(cib, "resources") : NULL;
+
+		while (at != NULL && !(cib_is_service(cib, at) && bans_after_failure(query, rule, at, attribute)))
+			at = cib_walk(at, cib->root);
+		if (at == NULL)
+			continue;
+		cib_note(reading, cib, CIB_NOT_SIMULATED, "common-failure", id, rule->line,
+			 "No run lets the check of %s fail on all nodes at once. The constraint %s would then stop "
+			 "%s everywhere.",
+			 id, cib_get(rule, "id"), cib_get(at, "id"));
+		return;
+	}
+}
+
 static void note_measurement(struct reading *reading, struct cib *cib, const struct cib_element *primitive)
 {
 	const char *attribute = cib_attribute_of(reading, cib, primitive), *id = cib_get(primitive, "id");
@@ -201,6 +236,8 @@ static void note_measurement(struct reading *reading, struct cib *cib, const str
 	else if (can_fail || !cib_is_cloned(primitive) || strcmp(type, "diskd") == 0) /* else a run disconnects it */
 		cib_note(reading, cib, CIB_NOT_SIMULATED, "measurement", id, primitive->line,
 			 "No run fails only what %s checks, such as a gateway or an interface.", id);
+	else
+		note_common_failure(reading, cib, id, attribute);
 }
 
 void cib_note_locations(struct reading *reading, struct cib *cib)

@@ -156,6 +156,10 @@ static bool find_attribute_value(const struct location_query *query, const char 
 		*value = name[1] == 'u' ? cib_get(query->node, "uname") : "cluster";
 		return true;
 	}
+	if (query->failed != NULL && strcmp(name, query->failed) == 0) {
+		*value = "0";
+		return true;
+	}
 	if (query->as_saved && saved != NULL)
 		pair = cib_pair(query->cib, saved, "instance_attributes", name);
 	else if (cib_agent_sets(query->reading, query->cib, name))
@@ -171,7 +175,7 @@ const char *location_unset_attribute(struct reading *reading, const struct cib *
 				     const struct cib_element *constraint)
 {
 	for (const struct cib_element *at = constraint; at != NULL; at = cib_walk(at, constraint)) {
-		struct location_query query = {reading, cib, cib_first_in(cib, "nodes"), false, false};
+		struct location_query query = {.reading = reading, .cib = cib, .node = cib_first_in(cib, "nodes")};
 		const char *name = cib_get(at, "attribute"), *value = NULL;
 
 		if (!cib_is(at, "expression"))

@@ -10,6 +10,7 @@ struct location_query {
 	const struct cib_element *node;
 	bool promoted; /* constraints on the promoted role count too */
 	bool as_saved; /* node attributes have their values from the status section, even those that agents set */
+	const char *failed; /* an attribute that is 0, as after a failed ping; NULL: none */
 };
 
 /* The first element of a section of the configuration, such as "nodes" or "constraints"; NULL if there is none. */

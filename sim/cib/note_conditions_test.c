@@ -19,6 +19,10 @@
 #define A_AND_B SINGLE("a", "IPaddr2") SINGLE("b", "x")
 #define DB IN("clone", "dbs", META("dm", "promotable", "true") SINGLE("db", "drbd"))
 #define BAN(resource) "<rsc_location id='ban' rsc='" resource "' node='bravo' score='-INFINITY'/>"
+#define PING IN("clone", "pings", SINGLE("ping", "ping"))
+#define UNLESS_PING(score)                                        \
+	"<rsc_location id='l' rsc='a'><rule id='r' score='" score \
+	"'><expression id='e' attribute='pingd' operation='lt' value='1'/></rule></rsc_location>"
 #define COLOCATION(rest) "<rsc_colocation id='c' " rest "/>"
 #define REF(id) "<resource_ref id='" id "'/>"
 #define BMC(body) "<primitive id='bmc' class='stonith' type='fence_ipmilan'>" body "</primitive>"
@@ -100,6 +104,10 @@ static const struct note_case cases[] = {
 	 .omits = "No resource is colocated"},
 	{.resources = A_AND_B IN("clone", "ws", WITH("w", "x", MONITOR("m", "interval='5' on-fail='fence'"))),
 	 .omits = "an address may stay"},
+	{.resources = A_AND_B PING,
+	 .constraints = UNLESS_PING("-INFINITY"),
+	 .says = "constraint l would then stop a everywhere"},
+	{.resources = A_AND_B PING, .constraints = UNLESS_PING("-100"), .omits = "everywhere"},
 	/* resources that move together */
 	{.resources = A_AND_B,
 	 .constraints = COLOCATION("rsc='a' with-rsc='b' score='100'"),

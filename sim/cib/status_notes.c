@@ -244,7 +244,8 @@ static void keep_attribute(const struct saved_node *saved, const struct cib_elem
 static void note_saved_ban(const struct saved_node *saved, const struct cib_element *resource,
 			   const struct cib_element *constraint)
 {
-	struct location_query query = {saved->reading, saved->cib, saved->node, true, false};
+	struct location_query query = {
+		.reading = saved->reading, .cib = saved->cib, .node = saved->node, .promoted = true};
 	const char *id = cib_get(constraint, "id"), *name = cib_get(resource, "id");
 	struct cib_note *note;
 
