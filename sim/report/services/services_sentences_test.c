@@ -251,6 +251,22 @@ static void the_downtime_of_a_crash_omits_nothing_silently(void **unused)
 	expect(&sample, true, "What does fail over after a crash is down for 8 s.");
 }
 
+static void a_recovery_that_waits_for_the_reboot_is_no_failover(void **unused)
+{
+	struct sample sample = {CRASH,
+				.placements = {{IP, A, S(10), S(60), false},
+					       {DB, B, S(10), S(94), false},
+					       {DB, A, S(95), END, false},
+					       {IP, B, S(95), END, false}},
+				.downtimes = {{IP, S(60), S(96), false}, {DB, S(94), S(96), false}},
+				.power_offs = {{A, S(60), S(90), false, NONE, false}}, .confirmations = {{A, S(70)}}};
+
+	(void)unused;
+	expect(&sample, true, "NO FAILOVER for ip:");
+	sample.placements[1].until_ns = S(89); /* the reaction was still under way */
+	expect(&sample, false, "NO FAILOVER for ip");
+}
+
 static void a_resource_that_moves_and_returns_did_not_restart_in_place(void **unused)
 {
 	struct sample sample = {FAILS(NONE, IP),
@@ -330,6 +346,7 @@ int main(void)
 		cmocka_unit_test(a_lone_node_that_has_fenced_does_not_wait),
 		cmocka_unit_test(only_the_clone_that_restarts_is_named),
 		cmocka_unit_test(the_downtime_of_a_crash_omits_nothing_silently),
+		cmocka_unit_test(a_recovery_that_waits_for_the_reboot_is_no_failover),
 		cmocka_unit_test(a_resource_that_moves_and_returns_did_not_restart_in_place),
 		cmocka_unit_test(a_failure_timeout_may_still_bring_recovery),
 		cmocka_unit_test(a_resource_that_starts_only_after_a_failure_is_named),

@@ -281,9 +281,14 @@ const char *describe_fixed_delay(struct outage_analysis *analysis)
 	const struct outcome *outcome = analysis->outcome;
 	uint32_t winners = split_winners(analysis), winner = winners >> 1, ms;
 
-	if (!both_can_fence(analysis) || winners == 0 || winners == BOTH_NODES || has_priority_delay(&outcome->cib) ||
+	if (!both_can_fence(analysis) || winners == 0 || winners == BOTH_NODES ||
 	    describe_random_delay(analysis) != NULL)
 		return NULL;
+	if (has_priority_delay(&outcome->cib))
+		return analysis_format(analysis,
+				       "With priority-fencing-delay, the node whose resources have the higher total "
+				       "priority is fenced %u s later, also after a crash.",
+				       property_ms(&outcome->cib, "priority-fencing-delay") / 1000);
 	if (longest_fencing_delay_ms(outcome) == 0)
 		return "No fencing delay favors either node, so the other one may be quicker in a real split.";
 	ms = fixed_delay_ms(&outcome->cib, outcome->nodes[winner]);

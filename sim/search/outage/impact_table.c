@@ -2,8 +2,10 @@
 #include <string.h>
 
 #include "sim/search/outage/outage_analysis.h"
+#include "sim/search/outage/reaction_delays.h"
 
 #define TIMES_MAX 64u
+#define IDLE_NS 10000000000ull /* without a start or stop */
 
 /* ---- which row an event belongs to ---- */
 
@@ -174,12 +176,40 @@ static bool starts_only_on(const struct outage_analysis *analysis, uint32_t serv
 	return nodes == 1u << node;
 }
 
+/* Had Pacemaker finished its reaction by then? Slow operations hide that, so only a quick cluster can tell. */
+static bool is_idle_at(const struct outcome *outcome, const struct outcome_run *run, uint64_t ns)
+{
+	for (uint32_t i = 0; i < run->placement_count; i++) {
+		const struct outcome_placement *placement = &run->placements[i];
+
+		if ((placement->from_ns <= ns && placement->from_ns + IDLE_NS > ns) ||
+		    (placement->until_ns <= ns && placement->until_ns + IDLE_NS > ns))
+			return false;
+	}
+	return durations_extra_s(outcome) * 1000000000ull < IDLE_NS &&
+	       property_ms(&outcome->cib, "transition-delay") == 0;
+}
+
+/* The service may then start on any node, as when another one makes room by moving to the rebooted node. */
+static bool is_down_until_reboot(const struct outcome *outcome, uint32_t service, const struct outcome_run *run,
+				 uint32_t node, uint64_t from_ns)
+{
+	uint64_t boot_ns = reboot_ns(run, node, from_ns);
+
+	for (uint32_t i = 0; i < run->confirmation_count; i++)
+		if (run->confirmations[i].node == node && run->confirmations[i].at_ns + IDLE_NS < boot_ns)
+			return boot_ns < run->end_ns && outcome_is_down(run, service, boot_ns) &&
+			       is_idle_at(outcome, run, boot_ns);
+	return false;
+}
+
 /* One service is enough: an address that moves without its server is no failover. */
 static bool waits_for_node(const struct outage_analysis *analysis, const struct outage_group *group,
 			   const struct outcome_run *run, uint32_t node, uint64_t from_ns, uint64_t until_ns)
 {
 	for (uint32_t i = 0; i < group->count; i++)
-		if (starts_only_on(analysis, group->services[i], run, node, from_ns, until_ns))
+		if (starts_only_on(analysis, group->services[i], run, node, from_ns, until_ns) ||
+		    is_down_until_reboot(analysis->outcome, group->services[i], run, node, from_ns))
 			return true;
 	return false;
 }

@@ -37,7 +37,7 @@ struct impact_cell {
 	struct duration_range downtime; /* runs in which the group recovered */
 	uint32_t all_down;              /* runs in which none of it had recovered by the next event */
 	uint32_t partly_down;           /* runs in which only part of it had */
-	uint32_t without_failover; /* runs in which it recovered only on the crashed node, which fencing rebooted */
+	uint32_t without_failover; /* runs in which it recovered only after fencing had rebooted the crashed node */
 	bool awaits_fencing;       /* the group contains DLM, which blocks until the lost node is fenced */
 	uint32_t failbacks;        /* runs in which another node took over, and the rebooted node then took it back */
 	bool adds_up;              /* in some run, the downtime is the sum of several outages */

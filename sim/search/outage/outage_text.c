@@ -215,6 +215,8 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 	if (cell->without_failover)
 		text = analysis_format(analysis, "%s%sNO FAILOVER%s", text, *text ? ", " : "",
 				       in_some_runs(analysis, cell->without_failover, cell->runs));
+	if (cell->awaits_fencing && !impact_is_bad(cell))
+		text = "blocked until fencing succeeds";
 	if (cell->downtime.count)
 		text = analysis_format(analysis, "%s%s%s %s%s", text, *text ? ", " : "",
 				       comes_back ? "back after" : "down",
@@ -223,7 +225,7 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 	if (impact_does_not_move(cell))
 		return append_name(analysis, text, "does not move");
 	if (*text == '\0')
-		return cell->awaits_fencing ? "blocked until fencing succeeds" : "unaffected";
+		return "unaffected";
 	if (cell->downtime.count && cell->to != cell->from && (cell->to & (cell->to - 1)) == 0 && cell->to)
 		text = analysis_format(analysis, "%s%s on %s", text, comes_back ? "" : ", then",
 				       describe_nodes(analysis, cell->to, "or"));
