@@ -42,6 +42,7 @@ class Ring(NamedTuple):
     members: set[int]
     joined: set[int]
     left: set[int]
+    text: str
 
 
 def ids(text: str | None) -> set[int]:
@@ -68,11 +69,11 @@ class History:
             if "Sync members" in line.text:
                 members[line.node] = ids(line.text.split(":")[1])
             elif found := re.search(r"was formed. Members(?: joined:([ \d]+?))?(?: left:([ \d]+))?$", line.text):
-                self.rings.append(Ring(line.time, line.node, members[line.node], ids(found[1]), ids(found[2])))
+                self.rings.append(Ring(line.time, line.node, members[line.node], ids(found[1]), ids(found[2]), line.text))
 
     def ring_at(self, line: Line) -> Ring:
-        """The ring of its node that is nearest in time."""
-        return min((ring for ring in self.rings if ring.node == line.node), key=lambda ring: abs(ring.time - line.time))
+        """The ring of this line, or else that of its node which is nearest in time."""
+        return min((ring for ring in self.rings if ring.node == line.node), key=lambda ring: (ring.text != line.text, abs(ring.time - line.time)))
 
 
 class Context:

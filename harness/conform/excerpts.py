@@ -7,9 +7,7 @@ grep, or truncated by a pager. claims.py checks the diagnosis of each excerpt. -
 Exit status: 0; 1 if a statement is false or has no check; 2 if a run could not be made.
 """
 
-import argparse
 import json
-import os
 import random
 import re
 import subprocess
@@ -18,8 +16,7 @@ import tempfile
 from pathlib import Path
 
 from harness.conform.claims import Fault, History, Line, false_claims
-from harness.conform.incidents import KINDS, fault_steps, run_real
-from harness.support import ROOT, make
+from harness.conform.incidents import KINDS, fault_steps, parse_options, run_real
 
 FILTERS = ("TOTEM", "KNET", "QUORUM", "TOTEM|QUORUM", "TOTEM|KNET", "TOTEM|MAIN", "^(?!.KNET)", "membership", "link:",
            "is down", "(?i)token", "(?i)fail|left|down")
@@ -89,26 +86,17 @@ def check_excerpt(votesim: str, history: History, rng: random.Random, path: Path
 
 def main() -> int:
     """Prints each false statement. Returns the exit status."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("-n", type=int, default=20, metavar="RUNS")
-    parser.add_argument("--excerpts", type=int, default=50, metavar="N")
-    parser.add_argument("--seed", type=int, default=1, metavar="N")
-    parser.add_argument("--keep", metavar="DIR")
-    parser.add_argument("--votesim", metavar="PATH")
-    options = parser.parse_args()
-    if not options.votesim:
-        make("all")
-    votesim, failed = options.votesim or os.path.join(ROOT, "votesim"), 0
+    options, failed = parse_options(__doc__, "--excerpts", 50), 0
     with tempfile.TemporaryDirectory() as scratch:
         for run in range(options.n):
             rng, directory = random.Random(f"{options.seed} {run}"), f"{options.keep or scratch}/{run}"
             try:
-                history = run_faults(votesim, rng, directory)
+                history = run_faults(options.votesim, rng, directory)
             except ValueError as error:
                 print(error, file=sys.stderr)
                 return 2
             for number in range(options.excerpts):
-                errors = check_excerpt(votesim, history, rng, Path(f"{directory}/{number}.log"))
+                errors = check_excerpt(options.votesim, history, rng, Path(f"{directory}/{number}.log"))
                 failed += bool(errors)
                 for text in errors:
                     print(f"{run}/{number}.log: {text}", flush=True)

@@ -101,18 +101,25 @@ def judge(votesim: str, incident: Incident, directory: str) -> tuple[str, str]:
     return "wrong" if is_wrong else "named" if is_named else "missed", "; ".join(f"{one['cause']} {one['nodes']} ({one['confidence']})" for one in found)
 
 
-def main() -> int:
-    """Prints a line for each incident. Returns the exit status."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("-n", type=int, default=20, metavar="INCIDENTS")
+def parse_options(usage: str | None, option: str, default: int) -> argparse.Namespace:
+    """The command line, with one more numeric option. Builds votesim unless --votesim names one."""
+    parser = argparse.ArgumentParser(description=usage, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("-n", type=int, default=20, metavar="N")
     parser.add_argument("--seed", type=int, default=1, metavar="N")
-    parser.add_argument("-j", type=int, default=2, metavar="N")
+    parser.add_argument(option, type=int, default=default, metavar="N")
     parser.add_argument("--keep", metavar="DIR")
     parser.add_argument("--votesim", metavar="PATH")
     options = parser.parse_args()
     if not options.votesim:
         make("all")
-    rng, votesim, verdicts = random.Random(options.seed), options.votesim or os.path.join(ROOT, "votesim"), []
+        options.votesim = os.path.join(ROOT, "votesim")
+    return options
+
+
+def main() -> int:
+    """Prints a line for each incident. Returns the exit status."""
+    options = parse_options(__doc__, "-j", 2)
+    rng, votesim, verdicts = random.Random(options.seed), options.votesim, []
     incidents = [draw(rng) for _ in range(options.n)]
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(options.j) as pool:
         try:

@@ -158,10 +158,9 @@ const char *log_entry_heading(const char *line, size_t *size)
 		return NULL;
 	if (*at == '@')
 		return (*end == ':' || *end == ' ') && strpbrk(end, "#$") ? host : NULL;
-	return strcspn(host, "0123456789.") < strcspn(host, ".") && strcspn(host, "0123456789") < *size &&
-			       (*end == ':' || host > line) && !end[strspn(end, ":-=#* ")]
-		       ? host
-		       : NULL;
+	if (strcspn(host, "0123456789") >= strcspn(host, ".: "))
+		return NULL;
+	return (*end == ':' || host > line) && !end[strspn(end, ":-=#* ")] ? host : NULL;
 }
 
 bool log_entry_stands_alone(const char *line, const char *before)

@@ -141,8 +141,8 @@ static void follow_forward(struct log_record *record, struct log_source *source)
 	for (uint32_t i = 0; i < source->count; i++) {
 		struct fact *fact = &source->facts[i];
 
-		if (fact->kind == FACT_BOOT)
-			known = &nobody;
+		if (fact->kind == FACT_BOOT || fact->kind == FACT_TRUNCATED_RING)
+			known = fact->kind == FACT_BOOT ? &nobody : NULL;
 		if (fact->kind == FACT_MEMBERS && fact->list.count)
 			known = &fact->list;
 		if (fact->kind != FACT_RING)
@@ -161,7 +161,7 @@ static void follow_backward(struct log_record *record, struct log_source *source
 	for (uint32_t i = source->count; i-- > 0;) {
 		struct fact *fact = &source->facts[i];
 
-		if (fact->kind == FACT_BOOT)
+		if (fact->kind == FACT_BOOT || fact->kind == FACT_TRUNCATED_RING)
 			next = NULL;
 		if (fact->kind != FACT_RING)
 			continue;

@@ -434,6 +434,7 @@ CLAIMS = {
                                ["11:00:19 to Apr 07 11:10:19", "7.5 s (the longest of 2"], []),
     "Proxmox VE has no Pacemaker": (log("pve1", (1, "pve-ha-crm[9]: node 'pve2': state changed from 'unknown' => 'fence'")), ["HA manager"], ["Pacemaker"]),
     "a link that fails again was up": (log("db1", down(1, 2), down(900, 2), (901, LATE), up(903, 2)), ["Incident 2"], ["came up again"]),
+    "both links fail, one for the second time": (log("db1", down(1, 2), *later(600, [down(11, 2), down(11, 2, 1), *FENCES[1:-2]])), [], ["had gone down"]),
     "the longest pause": (log("db3", (17, PAUSE[0][1].replace("7000.", "3000.")), *PAUSE), ["not scheduled for 7 s"], []),
     "sbd's disk returns": (log("db1", SBD_DISK, (42, "sbd[60]: notice: Servant /dev/sdb is healthy (age: 0)")), ["sbd again 41 s later"], []),
     "another check of sbd passes": (log("db1", SBD_DISK, (42, "sbd[60]: notice: Servant pcmk is healthy (age: 0)")), [], ["sbd again"]),

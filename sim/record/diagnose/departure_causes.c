@@ -322,7 +322,7 @@ static void blame_card(const struct departure *departure, struct incident *incid
 	}
 }
 
-/* Its log is not filtered so that it would hide a pause, or it formed its ring when the other side did. */
+/* Its log is not filtered or truncated so that it would hide a pause, or it formed its ring when the other side did. */
 static bool was_running(const struct departure *departure, const struct log_node *node,
 			const struct log_event *other_side)
 {
@@ -332,7 +332,7 @@ static bool was_running(const struct departure *departure, const struct log_node
 			   : NULL;
 	const struct log_node *logger = node->path || !other_side ? node : other_side->node;
 
-	return (logger->kinds & KIND(FACT_SYNCED) &&
+	return (logger->kinds & KIND(FACT_SYNCED) && !departure->timeline->record->truncated_lines &&
 		logger->first_ms <= departure->begin_ms + departure->timeline->token_ms + SECOND_MS) ||
 	       (ring && ring->fact->left.count && !ring->fact->joined.count);
 }

@@ -182,7 +182,8 @@ void note_dead_link(const struct departure *departure, struct incident *incident
 		query.to_ms = event->ms - 1;
 		if (event->fact->nodeid != node->nodeid || seen & link)
 			continue;
-		if (event->fact->kind == FACT_LINK_DOWN && seen && event->ms < departure->begin_ms - MINUTE_MS) {
+		if (event->fact->kind == FACT_LINK_DOWN && seen && event->ms < departure->begin_ms - MINUTE_MS &&
+		    stays_down(timeline, event, departure->ring->ms)) {
 			incident_cite(incident, event);
 			incident_note(departure->diagnosis, &incident->effects,
 				      "Link %u to it had gone down %s earlier, and these logs do not show that it "

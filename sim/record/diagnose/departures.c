@@ -66,7 +66,9 @@ static struct log_event *find_return(const struct departure *departure, uint32_t
 	     i++, ring = ring->next_ring) {
 		const struct fact *fact = ring->fact;
 
-		if (ring->node == departure->ring->node && ring != departure->ring && ids_have(&fact->left, nodeid))
+		/* "Sync left" repeats a departure until a sync has completed. */
+		if (ring->node == departure->ring->node && ring != departure->ring && ids_have(&fact->left, nodeid) &&
+		    (fact->seq || ring->ms > departure->ring->ms + SECOND_MS))
 			break;
 		if (ring->node == departure->ring->node && ids_have(&fact->joined, nodeid))
 			return ring;

@@ -111,8 +111,7 @@ static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incid
 		measure_outage(diagnosis, incident, incident->end_ms == NO_TIME ? up->ms : incident->end_ms));
 	if (!has_card)
 		incident->doubt = "A node that is paused, overloaded or restarted looks the same to the others. The "
-				  "logs of all nodes, "
-				  "with the kernel's messages, would settle it.";
+				  "logs of all nodes, with the kernel's messages, would settle it.";
 	timeline_explain(timeline,
 			 (struct event_query){KINDS_LINK, NULL, downs.from_ms, until_ms + timeline->token_ms});
 	return true;
@@ -152,7 +151,6 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	incident->end_ms = ring && ring->fact->kind == FACT_RING ? ring->ms : NO_TIME;
 	until_ms = last ? last->ms : event->ms + timeline->token_ms;
 	incident_cite(incident, lost ? lost : event);
-	incident_cite(incident, ring);
 	if (explain_by_pause(diagnosis, incident, NULL, until_ms) ||
 	    explain_by_bad_path(diagnosis, incident, until_ms) || explain_by_links(diagnosis, incident, until_ms)) {
 		/* concluded */
@@ -169,6 +167,10 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 			"scheduled\", and a network failure shows as \"link: N is down\" or in the kernel's "
 			"messages.";
 	}
+	if (!ring) /* a paused node's log may show it, later */
+		ring = timeline_first(timeline, (struct event_query){later.kinds, NULL, event->ms + 1,
+								     later.to_ms + incident->duration_ms});
+	incident_cite(incident, ring);
 	incident_note(diagnosis, &incident->effects, "The token was %s%s.", lost || is_same ? "lost" : "late",
 		      is_same ? ", and a ring with the same members formed"
 		      : ring  ? ", and a new ring formed"
@@ -317,20 +319,7 @@ static void conclude_link(struct diagnosis *diagnosis, struct incident *incident
 				  is_timed ? " for " : "", is_timed ? longest : "");
 	if (!has_other_link && is_long)
 		incident->doubt = "The network may have failed, or the other node may have been stopped or paused, "
-				  "or have crashed. "
-				  "The lines with TOTEM, and the other node's log, would settle it.";
-}
-
-/* Later lines of the link may belong to another incident. With knet, one that fails again has been up. */
-static bool stays_down(const struct log_timeline *timeline, const struct log_event *down)
-{
-	const struct event_query later = {KINDS_LINK, down->node, down->ms, NO_TIME};
-
-	EACH_EVENT(timeline, event, later)
-	if (event > down && event->fact->nodeid == down->fact->nodeid && event->fact->number == down->fact->number &&
-	    (event->fact->kind == FACT_LINK_UP || event->fact->nodeid))
-		return false;
-	return true;
+				  "or have crashed. The lines with TOTEM, and the other node's log, would settle it.";
 }
 
 static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
@@ -349,9 +338,9 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	incident_note(diagnosis, &incident->effects,
 		      has_other_link ? "Another link carried the traffic. These logs show no change of membership."
 				     : "These logs show no change of membership at that time.");
-	if (history.last_down > history.last_up && stays_down(timeline, history.last_down))
+	if (history.last_down > history.last_up && stays_down(timeline, history.last_down, NO_TIME))
 		incident_note(diagnosis, &incident->effects, "These logs do not show that the link came up again.");
-	else if (history.other_down && stays_down(timeline, history.other_down))
+	else if (history.other_down && stays_down(timeline, history.other_down, NO_TIME))
 		incident_note(diagnosis, &incident->effects,
 			      "These logs do not show that the link to node %u came up again.",
 			      history.other_down->fact->nodeid);

@@ -151,6 +151,7 @@ bool is_real_retransmit(const struct log_timeline *timeline, const struct log_ev
 bool is_peer_absent(const struct log_timeline *timeline, const struct log_event *event, bool only_stopped);
 /* A bit for each link to the same peer that was down at that time. */
 uint32_t links_down_before(const struct log_timeline *timeline, const struct log_event *event);
+bool stays_down(const struct log_timeline *timeline, const struct log_event *down, int64_t until_ms);
 /* knet warns of the MTU, or lowers it. */
 bool is_mtu_trouble(const struct log_event *event);
 struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);

@@ -161,6 +161,18 @@ uint32_t links_down_before(const struct log_timeline *timeline, const struct log
 	return links;
 }
 
+/* Later lines of the link may belong to another incident. With knet, one that fails again has been up. */
+bool stays_down(const struct log_timeline *timeline, const struct log_event *down, int64_t until_ms)
+{
+	const struct event_query later = {KINDS_LINK, down->node, down->ms, until_ms};
+
+	EACH_EVENT(timeline, event, later)
+	if (event > down && event->fact->nodeid == down->fact->nodeid && event->fact->number == down->fact->number &&
+	    (event->fact->kind == FACT_LINK_UP || event->fact->nodeid))
+		return false;
+	return true;
+}
+
 bool is_peer_absent(const struct log_timeline *timeline, const struct log_event *event, bool only_stopped)
 {
 	const struct event_query before = {KIND(FACT_RING) | KIND(FACT_LINK_UP) |
