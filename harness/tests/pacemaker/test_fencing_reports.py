@@ -1,5 +1,6 @@
 """Fence loops, sbd, and the inputs that people have at hand. Most tests run one fault sequence, since a whole report takes dozens."""
 
+import json
 import os
 import shutil
 import subprocess
@@ -328,6 +329,16 @@ def test_a_cluster_that_runs_nothing_does_not_pass(program, tmp_path):
     (tmp_path / "cib.xml").write_text(cib({**UNFENCED, "symmetric-cluster": "false"}))
     done = explore(program, tmp_path, "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1")
     assert done.returncode == 1 and "NOT RUNNING: all resources" in done.stdout and "Findings" not in done.stdout, done.stdout
+
+
+@in_full
+def test_being_down_counts_as_better_than_running_twice(program, tmp_path):
+    ids = (1, 2, 3, 4)
+    (tmp_path / "corosync.conf").write_text(conf("", ids))
+    (tmp_path / "cib.xml").write_text(cib({**UNFENCED, "no-quorum-policy": "ignore"}, ids=ids))
+    report = json.loads(explore(program, tmp_path, "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1", "--format", "json").stdout)
+    finding = report["findings"][0]
+    assert finding["story"] == "split" and "no-quorum-policy=stop" in finding["try"] and "vip is down until the network heals" in finding["tried"], finding
 
 
 def with_clone(provider, agent, constraint, meta=None, **parameters):

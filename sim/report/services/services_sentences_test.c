@@ -151,6 +151,23 @@ static void three_nodes_that_are_fenced_once_are_no_loop(void **unused)
 	expect(&sample, false, "REPEATEDLY");
 }
 
+static void an_odd_number_of_nodes_does_not_split_evenly(void **unused)
+{
+	struct sample sample = {SPLIT, .nodes = 5, .placements = {{IP, A, S(10), END, false}}};
+
+	(void)unused;
+	expect(&sample, true, "the network splits into 2 and 3 nodes");
+}
+
+static void an_idle_node_that_cannot_be_fenced_is_in_the_summary(void **unused)
+{
+	struct sample sample = {CRASH, .placements = {{IP, B, S(10), END, false}},
+				.note = {.code = "not-fenced", .id = "a", .text = "", .cause = ""}};
+
+	(void)unused;
+	expect(&sample, true, "Summary CANNOT BE FENCED: a.");
+}
+
 static void a_fence_loop_has_no_single_downtime(void **unused)
 {
 	struct sample sample = {
@@ -339,6 +356,8 @@ int main(void)
 		cmocka_unit_test(an_overlap_can_outlast_the_split),
 		cmocka_unit_test(a_reset_after_a_crash_is_not_blamed_on_the_network),
 		cmocka_unit_test(three_nodes_that_are_fenced_once_are_no_loop),
+		cmocka_unit_test(an_odd_number_of_nodes_does_not_split_evenly),
+		cmocka_unit_test(an_idle_node_that_cannot_be_fenced_is_in_the_summary),
 		cmocka_unit_test(a_fence_loop_has_no_single_downtime),
 		cmocka_unit_test(fencing_that_leaves_a_node_up_is_listed),
 		cmocka_unit_test(fencing_is_blamed_only_if_it_failed),

@@ -1,10 +1,12 @@
 /* The summary: the worst findings, the downtime after a crash, and whether one node alone restores the services. */
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/cib/sbd_quorum.h"
 #include "sim/report/services/services_report.h"
 
 #define NAMED_MAX 3u
+#define LINES_MAX 40u
 
 struct summary_lines {
 	struct outage_analysis *analysis;
@@ -14,6 +16,7 @@ struct summary_lines {
 
 static void add_line(struct summary_lines *lines, bool bad, const char *phrase)
 {
+	ALWAYS(lines->count < LINES_MAX);
 	lines->lines[lines->count++] = (struct summary_line){bad, phrase};
 }
 
@@ -361,6 +364,22 @@ static void add_fencing_settings(struct summary_lines *lines)
 			 "NOT SIMULATED: fencing with method=cycle can report success before the node is off.");
 }
 
+/* The loss of such a node alone may show nothing, if it runs no resources. */
+static void add_unfenced_nodes(struct summary_lines *lines)
+{
+	struct outage_analysis *analysis = lines->analysis;
+	uint32_t nodes = 0;
+
+	for (uint32_t node = 0; analysis->outcome->fences && node < analysis->outcome->node_count; node++)
+		nodes |= why_unfenced(analysis->outcome, 1u << node) != NULL ? 1u << node : 0;
+	if (nodes != 0)
+		add_line(lines, true,
+			 analysis_format(analysis,
+					 "CANNOT BE FENCED: %s. While such a node is unreachable, recovery is "
+					 "blocked on all nodes.",
+					 describe_nodes(analysis, nodes, "and")));
+}
+
 /* Faults that the CIB shows, and that stub agents on healthy nodes do not. */
 static void add_unsimulated_faults(struct summary_lines *lines)
 {
@@ -379,12 +398,13 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 20, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, LINES_MAX, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);
 	add_remote_nodes(&lines);
 	add_fencing_settings(&lines);
+	add_unfenced_nodes(&lines);
 	add_unsimulated_faults(&lines);
 	add_unsettled(&lines);
 	add_findings(&lines, !add_never_started(&lines));

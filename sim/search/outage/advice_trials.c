@@ -54,7 +54,10 @@ static bool fenced_in_turn(const struct outcome_sequence *sequence, uint32_t nod
 	return false;
 }
 
-/* A partial improvement counts: one node may lack the capacity for everything that ran on two. */
+/*
+ * A partial improvement counts: one node may lack the capacity for everything that ran on two, and it is better to be
+ * down than to run twice.
+ */
 static enum advice_result compare_harm(struct outage_analysis *analysis, struct outage_finding *finding,
 				       struct outage_analysis *tried)
 {
@@ -77,7 +80,10 @@ static enum advice_result compare_harm(struct outage_analysis *analysis, struct 
 	if (left == NULL)
 		return ADVICE_HELPS;
 	finding->still_down = analysis_format(analysis, "%s", describe_problem(tried, left));
-	return keeps_serving(tried, &tried->outcome->sequences[left->sequence]) ? ADVICE_HELPS : ADVICE_FAILS;
+	return finding->problem == PROBLEM_MULTIPLE_ACTIVE ||
+			       keeps_serving(tried, &tried->outcome->sequences[left->sequence])
+		       ? ADVICE_HELPS
+		       : ADVICE_FAILS;
 }
 
 /* Runs the finding's sequence again with the advice's changes applied to the CIB. */

@@ -273,11 +273,8 @@ static const char *describe_fallback(const struct outcome *outcome, uint32_t nod
 		       : "An independent device as a second fencing level makes this less likely.";
 }
 
-/* Why no device can fence one of these nodes, or NULL. */
-static const char *why_unfenced(const struct outage_analysis *analysis, uint32_t nodes)
+const char *why_unfenced(const struct outcome *outcome, uint32_t nodes)
 {
-	const struct outcome *outcome = analysis->outcome;
-
 	for (uint32_t i = 0; i < outcome->cib.note_count; i++)
 		for (uint32_t node = 0; node < outcome->node_count; node++)
 			if (nodes >> node & 1 && strcmp(outcome->cib.notes[i].code, "not-fenced") == 0 &&
@@ -315,7 +312,7 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
 	const struct outage_event *event = &events[finding->event];
 	uint32_t hit = hit_nodes(analysis, finding) & ~confirmed_nodes(analysis, finding);
-	const char *unfenced = why_unfenced(analysis, hit);
+	const char *unfenced = why_unfenced(analysis->outcome, hit);
 	bool awaits_fencing = analysis->outcome->fences && hit != 0;
 
 	if (event->kind == OUTAGE_ONE_BACK)
@@ -432,7 +429,7 @@ static struct outage_advice with_pinned_service(struct outage_analysis *analysis
 
 	if (events[finding->event].kind == OUTAGE_SERVICE_FAILS || events[finding->event].kind == OUTAGE_ONE_BACK ||
 	    (!has_silent_devices(events, finding->event) &&
-	     why_unfenced(analysis, hit_nodes(analysis, finding)) == NULL))
+	     why_unfenced(analysis->outcome, hit_nodes(analysis, finding)) == NULL))
 		return text_only(pinned);
 	return suggest(analysis_format(analysis, "%s That alone is not enough: %s", pinned, recovery.text),
 		       recovery.command, NULL);

@@ -162,8 +162,9 @@ void advise_fence_race(struct outage_analysis *analysis, struct advice_list *can
 					       "repeatedly. Make inquorate nodes stop instead:"));
 	advise_wait_for_all(analysis, candidates);
 	add_advice(candidates, advise_delay(analysis, winner_of(analysis)));
-	add_advice(candidates, text_only("votesim knows of no setting that prevents this. Check in the timeline "
-					 "which nodes were fenced, and when."));
+	add_advice(candidates,
+		   text_only("None of the changes that votesim tried prevents this. Check in the timeline "
+			     "which nodes were fenced, and when."));
 }
 
 void advise_fence_loop(struct outage_analysis *analysis, const struct outage_finding *finding,

@@ -19,7 +19,7 @@ static void advise_multiple_active(struct outage_analysis *analysis, struct advi
 	add_advice(candidates,
 		   text_only(analysis->outcome->fences ? "Fencing is enabled but happened too late or not at all. "
 							 "Check in the timeline which nodes were fenced, and when."
-						       : "votesim knows of no setting that prevents this."));
+						       : "None of the changes that votesim tried prevents this."));
 }
 
 /* Clones without interleave=true. */

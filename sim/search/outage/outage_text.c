@@ -128,6 +128,15 @@ static const char *describe_instance_failure(struct outage_analysis *analysis, e
 					 : analysis_format(analysis, "%s fails %u times on %s", id, times, node);
 }
 
+static const char *describe_halves(struct outage_analysis *analysis)
+{
+	uint32_t count = analysis->outcome->node_count;
+
+	return count % 2 ? analysis_format(analysis, "the network splits into %u and %u nodes", count / 2,
+					   count / 2 + 1)
+			 : "the network splits evenly";
+}
+
 static const char *failure_label(struct outage_analysis *analysis, const struct outage_failure *failure)
 {
 	bool pair = analysis->outcome->node_count == 2;
@@ -140,7 +149,7 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 		       : pair            ? "the other node crashes"
 					 : "another node crashes";
 	case OUTAGE_EVEN_SPLIT:
-		return pair ? "the network splits" : "the network splits evenly";
+		return pair ? "the network splits" : describe_halves(analysis);
 	case OUTAGE_BRIEF_SPLIT:
 		return analysis_format(analysis, "the network splits for %u s", OUTAGE_BRIEF_SPLIT_S);
 	case OUTAGE_ONE_BACK:
@@ -288,7 +297,7 @@ static const char *event_in_general(struct outage_analysis *analysis, const stru
 	case OUTAGE_EVEN_SPLIT:
 		return pair                            ? "the network between the two nodes fails"
 		       : event->kind == OUTAGE_ISOLATE ? "a node is isolated"
-						       : "the network splits evenly";
+						       : describe_halves(analysis);
 	case OUTAGE_BRIEF_SPLIT:
 		return pair ? "the network between the two nodes fails briefly" : "the network splits briefly";
 	case OUTAGE_ONE_BACK:

@@ -74,6 +74,8 @@ const char *describe_trial(struct outage_analysis *analysis, const struct outage
 const char *describe_random_delay(struct outage_analysis *analysis);
 /* A note on the fixed delay that favors the node which survived the splits, or on the lack of one; or NULL. */
 const char *describe_fixed_delay(struct outage_analysis *analysis);
+/* Why no device can fence one of these nodes, or NULL. */
+const char *why_unfenced(const struct outcome *outcome, uint32_t nodes);
 /* The nodes that only their own BMC can fence, which loses power together with them. */
 uint32_t nodes_with_only_a_bmc(const struct outcome *outcome);
 /* Sentences on why the nodes that remain after the finding's event have no quorum, and on the remedy. */
