@@ -352,7 +352,10 @@ def with_clone(provider, agent, constraint, meta=None, **parameters):
 
 @in_full
 @pytest.mark.parametrize("provider, agent, attribute, score, moves", [
-    ("pacemaker", "ping", "pingd", "-INFINITY", True), ("pacemaker", "ping", "pingd", "-10", False), ("heartbeat", "ethmonitor", "ethmonitor-eth1", "-100", True)])
+    ("pacemaker", "ping", "pingd", "-INFINITY", True),
+    ("pacemaker", "ping", "pingd", "-10", False),
+    ("heartbeat", "ethmonitor", "ethmonitor-eth1", "-100", True),
+])
 def test_a_resource_leaves_a_node_without_connectivity_if_a_rule_says_so(tools, provider, agent, attribute, score, moves):
     rule = (f'<rsc_location id="l" rsc="vip"><rule id="r" score="{score}">'
             f'<expression id="e" attribute="{attribute}" operation="lt" value="1" type="integer"/></rule></rsc_location>')
