@@ -120,8 +120,8 @@ def run(part: str) -> tuple[int, str]:
 
 def within_a_second(line: str, other: str) -> bool:
     """Whether two lines give the same downtime. Pacemaker 3 runs monitors at whole seconds of a node's uptime, so it detects a failure earlier or later."""
-    first, second = (re.fullmatch(r"(  a resource fails .* down )(\d+) s", text) for text in (line, other))
-    return bool(first and second and first[1] == second[1] and abs(int(first[2]) - int(second[2])) <= 1)
+    first, second = (re.fullmatch(r"(  a resource fails .* down )(\d+) s( in total)?", text) for text in (line, other))
+    return bool(first and second and first.group(1, 3) == second.group(1, 3) and abs(int(first[2]) - int(second[2])) <= 1)
 
 
 def is_same(outputs: dict[str, str]) -> bool:

@@ -385,8 +385,8 @@ void cib_explain_services(struct reading *reading, const struct cib *cib, const 
 	struct service_explainer explainer = {reading, cib, cib_colocations(reading, cib)};
 	const char *of_top = NULL; /* the members of a banned group share one sentence */
 
-	for (struct cib_service *service = services->services; service < services->services + services->count;
-	     service++) {
+	for (uint32_t index = 0; index < services->count; index++) {
+		struct cib_service *service = &services->services[index];
 		const struct cib_element *primitive = cib_find_resource(cib, service->id);
 
 		if (primitive == NULL)

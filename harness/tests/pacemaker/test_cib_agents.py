@@ -22,7 +22,7 @@ class Simulator:
     def __init__(self, path: str):
         """Listens at `path` until it is closed."""
         self.path = path
-        self.responses = {"log": "ok", "data": "newest", "reach": "yes", "nodes": "alfa bravo", "fence": "ok"}
+        self.responses = {"log": "ok", "data": "newest", "nodes": "alfa bravo", "fence": "ok"}
         self.requests: list[str] = []
         self.server = socket.socket(socket.AF_UNIX)
         self.server.bind(path)
@@ -196,14 +196,14 @@ def test_overrides_fail_actions(node, orders, actions, statuses):
 
 def test_gateways_and_interfaces_become_attributes(node, simulator):
     assert node.act("start", "gw", "pacemaker/ping", host_list="192.0.2.1 192.0.2.2", multiplier="100", dampen="5s") == 0
-    assert simulator.requests_of("reach") == ["reach 192.0.2.1", "reach 192.0.2.2"]
-    simulator.responses["reach"] = "no"
+    assert node.act("start", "eth", "heartbeat/ethmonitor", interface="eth0") == 0
+    assert node.run("bin/votesim-agent", "disconnect").returncode == 0
     assert node.act("monitor", "gw", "pacemaker/ping", host_list="192.0.2.1", name="gateway") == 0
     assert node.act("stop", "gw", "pacemaker/ping", host_list="192.0.2.1") == 0
-    assert node.act("start", "eth", "heartbeat/ethmonitor", interface="eth0") == 0
+    assert node.act("monitor", "eth", "heartbeat/ethmonitor", interface="eth0") == 0
     assert node.act("start", "disk", "pacemaker/diskd", name="disk_status") == 0
-    assert node.pop_lines("attributes") == ["-n pingd -U 200 -d 5s", "-n gateway -U 0", "-n pingd -D", "-n ethmonitor-eth0 -U 1",
-                                            "-n disk_status -U normal"]
+    assert node.pop_lines("attributes") == ["-n pingd -U 200 -d 5s", "-n ethmonitor-eth0 -U 1", "-n gateway -U 0", "-n pingd -D",
+                                            "-n ethmonitor-eth0 -U 0", "-n disk_status -U normal"]
 
 
 def test_fence_requests_name_the_victim_and_the_power_source(node, simulator):
@@ -229,10 +229,9 @@ def test_diag_reboots_the_node(node, simulator):
 def test_helper_devices_send_no_fence_request(node, simulator):
     ping = "action=off\nnodename=bravo\nping_targets=192.0.2.1,inet6:fe80::1\n"
     assert node.run("usr/sbin/fence_heuristics_ping", text=ping).returncode == 0
-    simulator.responses["reach"] = "no"
+    assert node.run("bin/votesim-agent", "disconnect").returncode == 0
     assert node.run("usr/sbin/fence_heuristics_ping", text=ping + "ping_maxfail=1\n").returncode == 1
     assert node.run("usr/sbin/fence_heuristics_ping", text=ping + "ping_maxfail=2\n").returncode == 0
-    assert simulator.requests_of("reach")[:2] == ["reach 192.0.2.1", "reach fe80::1"]
     done = node.run("usr/sbin/fence_kdump", text="action=off\nnodename=bravo\ntimeout=0.1\n")
     assert (done.returncode, done.stderr) == (1, "no kdump notification from the node\n")
     assert node.run("usr/sbin/meatware", text="action=reboot\nnodename=bravo\n").returncode == 1
