@@ -316,7 +316,7 @@ static const char *impact_on(struct outage_analysis *analysis, const struct outa
 
 	while (group < analysis->group_count && strcmp(analysis->groups[group].name, group_name) != 0)
 		group++;
-	while (row < analysis->failure_count && impact_row_key(&analysis->failures[row]) != impact_row_key(failure))
+	while (row < analysis->failure_count && impact_row_compare(&analysis->failures[row], failure) != 0)
 		row++;
 	if (row < analysis->failure_count && group < analysis->group_count)
 		return impact_text(analysis, row, group);
@@ -324,19 +324,21 @@ static const char *impact_on(struct outage_analysis *analysis, const struct outa
 	return failure->recovery == OUTAGE_NO_EVENT ? "-" : describe_impact(analysis, &unaffected);
 }
 
-/* Merges the rows of both analyses; both are sorted by key. */
+/* Merges the rows of both analyses; both are sorted. */
 static uint32_t merge_rows(const struct outage_analysis *now, const struct outage_analysis *changed,
 			   const struct outage_failure **rows)
 {
 	uint32_t count = 0, i = 0, j = 0;
 
 	while (i < now->failure_count || j < changed->failure_count) {
-		uint32_t one = i < now->failure_count ? impact_row_key(&now->failures[i]) : UINT32_MAX;
-		uint32_t other = j < changed->failure_count ? impact_row_key(&changed->failures[j]) : UINT32_MAX;
+		int order = i == now->failure_count ? 1
+			    : j == changed->failure_count
+				    ? -1
+				    : impact_row_compare(&now->failures[i], &changed->failures[j]);
 
-		rows[count++] = one <= other ? &now->failures[i] : &changed->failures[j];
-		i += one <= other;
-		j += other <= one;
+		rows[count++] = order <= 0 ? &now->failures[i] : &changed->failures[j];
+		i += order <= 0;
+		j += order >= 0;
 	}
 	return count;
 }

@@ -141,7 +141,7 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 	for (uint32_t row = 0; row < analysis->failure_count; row++) {
 		const struct outage_failure *failure = &analysis->failures[row];
 
-		if (failure->kind != OUTAGE_SERVICE_FAILS || failure->times < 2 || failure->clone != OUTAGE_NONE)
+		if (failure->kind != OUTAGE_SERVICE_FAILS || failure->times < 2 || failure->clone != NULL)
 			continue;
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
 			const struct impact_cell *cell = impact_at(analysis, row, group);

@@ -1106,6 +1106,34 @@ static void groups_with_identical_results_share_a_column(void **unused)
 	analysis_free(&analysis);
 }
 
+/* --try 'without disk' shifts the indices of the other services. */
+static void a_comparison_matches_clones_by_name(void **unused)
+{
+	struct outage_event events[2] = {{OUTAGE_SERVICE_FAILS, ALFA, EXPORT, 3, 0},
+					 {OUTAGE_SERVICE_FAILS, ALFA, EXPORT - 1, 3, 0}};
+	struct outcome_placement placements[2] = {{FS, ALFA, S(14), S(200), false},
+						  {FS - 1, ALFA, S(14), S(200), false}};
+	struct outcome_run runs[2];
+	struct outcome_sequence inputs[2];
+	struct outcome outcomes[2];
+	struct outage_analysis analyses[2];
+
+	(void)unused;
+	for (uint32_t i = 0; i < 2; i++) {
+		runs[i] = (struct outcome_run){
+			.end_ns = S(200), .event_ns = minute_ns, .placement_count = 1, .placements = &placements[i]};
+		inputs[i] = (struct outcome_sequence){"export-fails", 1, &events[i], "", 1, &runs[i], OUTAGE_NONE};
+		outcomes[i] = outcome_of(&inputs[i], 1, false);
+		outcomes[i].services = (struct cib_services){COUNT(services) - i, 2, services + i};
+		analysis_make(&analyses[i], &outcomes[i]);
+	}
+	assert_int_equal(impact_row_compare(&analyses[0].failures[0], &analyses[1].failures[0]), 0);
+	assert_string_equal(describe_failure(&analyses[0], &analyses[1].failures[0]),
+			    "export fails 3 times on its node");
+	analysis_free(&analyses[0]);
+	analysis_free(&analyses[1]);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -1144,6 +1172,7 @@ int main(void)
 		cmocka_unit_test(a_service_that_never_ran_is_reported_once),
 		cmocka_unit_test(a_fence_race_persists_without_services),
 		cmocka_unit_test(a_crash_looping_pacemaker_is_reported),
+		cmocka_unit_test(a_comparison_matches_clones_by_name),
 		cmocka_unit_test(long_lists_of_services_are_shortened),
 		cmocka_unit_test(groups_with_identical_results_share_a_column),
 	};

@@ -4,7 +4,6 @@
 #include "sim/search/outage/outage_analysis.h"
 #include "sim/search/outage/reaction_delays.h"
 
-#define TIMES_MAX 64u
 #define IDLE_NS 10000000000ull /* without a start or stop */
 
 /* ---- which row an event belongs to ---- */
@@ -48,10 +47,9 @@ static bool impact_classify(const struct outage_analysis *analysis, const struct
 	*failure = (struct outage_failure){.before = OUTAGE_NO_EVENT,
 					   .kind = kind_of(analysis, now),
 					   .recovery = OUTAGE_NO_EVENT,
-					   .node = OUTAGE_NONE,
-					   .clone = OUTAGE_NONE};
+					   .node = OUTAGE_NONE};
 	if (outage_hits_instance(now)) {
-		failure->clone = now->service;
+		failure->clone = analysis->outcome->services.services[now->service].id;
 		failure->times = now->times;
 		return !analysis->groups[group].everywhere &&
 		       analysis_group_nodes(analysis, run, group, run->event_ns[event] - 1) >> now->node & 1;
@@ -289,20 +287,25 @@ static void impact_add(const struct outage_analysis *analysis, const struct outc
 /* ---- the table ---- */
 
 /* Common failures come before rare ones, and each recovery directly after its failure. */
-uint32_t impact_row_key(const struct outage_failure *failure)
+static uint32_t row_key(const struct outage_failure *failure)
 {
 	static const uint32_t places[OUTAGE_KIND_COUNT] = {
 		[OUTAGE_CRASH] = 0,    [OUTAGE_ISOLATE] = 1,       [OUTAGE_EVEN_SPLIT] = 2, [OUTAGE_BRIEF_SPLIT] = 3,
 		[OUTAGE_ONE_BACK] = 4, [OUTAGE_SERVICE_FAILS] = 5, [OUTAGE_DISCONNECT] = 6,
 	};
 	uint32_t place = failure->before == OUTAGE_NO_EVENT ? 0 : failure->before;
-	uint32_t detail = failure->clone != OUTAGE_NONE           ? TIMES_MAX + failure->clone
-			  : failure->kind == OUTAGE_ONE_BACK      ? failure->node
-			  : failure->kind == OUTAGE_SERVICE_FAILS ? failure->times % TIMES_MAX
+	uint32_t detail = failure->kind == OUTAGE_ONE_BACK        ? failure->node
+			  : failure->kind == OUTAGE_SERVICE_FAILS ? failure->times % 64
 								  : !failure->own_node;
 
-	return ((place * 8 + places[failure->kind]) * (TIMES_MAX + CIB_RESOURCES_MAX) + detail) * 2 +
-	       (failure->recovery != OUTAGE_NO_EVENT);
+	return ((place * 8 + places[failure->kind]) * 64 + detail) * 2 + (failure->recovery != OUTAGE_NO_EVENT);
+}
+
+int impact_row_compare(const struct outage_failure *one, const struct outage_failure *other)
+{
+	if (row_key(one) != row_key(other))
+		return row_key(one) < row_key(other) ? -1 : 1;
+	return strcmp(one->clone ? one->clone : "", other->clone ? other->clone : "");
 }
 
 /* Finds the row of a failure, inserting it if necessary. */
@@ -310,9 +313,9 @@ static uint32_t row_of(struct outage_analysis *analysis, const struct outage_fai
 {
 	uint32_t row = 0;
 
-	while (row < analysis->failure_count && impact_row_key(&analysis->failures[row]) < impact_row_key(failure))
+	while (row < analysis->failure_count && impact_row_compare(&analysis->failures[row], failure) < 0)
 		row++;
-	if (row < analysis->failure_count && impact_row_key(&analysis->failures[row]) == impact_row_key(failure))
+	if (row < analysis->failure_count && impact_row_compare(&analysis->failures[row], failure) == 0)
 		return row;
 	memmove(&analysis->failures[row + 1], &analysis->failures[row],
 		(analysis->failure_count - row) * sizeof(*analysis->failures));

@@ -24,7 +24,7 @@ struct outage_failure {
 	bool own_node;             /* the failure hits the node that runs the group */
 	uint32_t node;             /* for OUTAGE_ONE_BACK; else OUTAGE_NONE */
 	uint32_t times;            /* for OUTAGE_SERVICE_FAILS */
-	uint32_t clone;            /* the service, if the failure hits one of its instances; else OUTAGE_NONE */
+	const char *clone;         /* the id of the service, if the failure hits one of its instances; else NULL */
 };
 
 struct duration_range { /* over several runs */
@@ -172,8 +172,8 @@ const char *outage_meta_attribute(const struct outcome *outcome, uint32_t servic
 /* Whether the group needs capacity, and the placement strategy takes that into account. */
 bool outage_group_has_utilization(const struct outage_analysis *analysis, const struct outage_group *group);
 bool outage_group_has_dlm(const struct outage_analysis *analysis, const struct outage_group *group);
-/* The sort key of a row, which also identifies it. */
-uint32_t impact_row_key(const struct outage_failure *failure);
+/* The order of rows, as for strcmp(). They may belong to different analyses. */
+int impact_row_compare(const struct outage_failure *one, const struct outage_failure *other);
 
 /* Selects for each finding the first advice that is not shown to fail. `plan` produced the outcome. */
 void advice_verify(const struct outage_plan *plan, struct outage_analysis *analysis);

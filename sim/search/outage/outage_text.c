@@ -111,19 +111,17 @@ const char *impact_row_id(struct outage_analysis *analysis, const struct outage_
 
 	if (failure->node != OUTAGE_NONE)
 		id = analysis_format(analysis, "%s-%s-back", id, analysis->outcome->nodes[failure->node]);
-	if (failure->clone != OUTAGE_NONE)
-		id = analysis_format(analysis, "%s-%s", id, analysis->outcome->services.services[failure->clone].id);
+	if (failure->clone != NULL)
+		id = analysis_format(analysis, "%s-%s", id, failure->clone);
 	if (failure->times > 1)
 		id = analysis_format(analysis, "%s-%u-times", id, failure->times);
 	return failure->recovery == OUTAGE_NO_EVENT ? id : analysis_format(analysis, "%s-ends", id);
 }
 
 /* "haproxy fails 3 times on alfa" */
-static const char *describe_instance_failure(struct outage_analysis *analysis, enum outage_kind kind,
-					     uint32_t service, uint32_t times, const char *node)
+static const char *describe_instance_failure(struct outage_analysis *analysis, enum outage_kind kind, const char *id,
+					     uint32_t times, const char *node)
 {
-	const char *id = analysis->outcome->services.services[service].id;
-
 	return kind == OUTAGE_DISCONNECT ? analysis_format(analysis, "%s loses connectivity on %s", id, node)
 					 : analysis_format(analysis, "%s fails %u times on %s", id, times, node);
 }
@@ -141,7 +139,7 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 {
 	bool pair = analysis->outcome->node_count == 2;
 
-	if (failure->clone != OUTAGE_NONE)
+	if (failure->clone != NULL)
 		return describe_instance_failure(analysis, failure->kind, failure->clone, failure->times, "its node");
 	switch (failure->kind) {
 	case OUTAGE_CRASH:
@@ -251,7 +249,7 @@ const char *describe_outage_event(struct outage_analysis *analysis, const struct
 				      : "";
 
 	if (outage_hits_instance(event))
-		return describe_instance_failure(analysis, event->kind, event->service, event->times, node);
+		return describe_instance_failure(analysis, event->kind, service, event->times, node);
 	switch (event->kind) {
 	case OUTAGE_CRASH:
 		return analysis_format(analysis, "%s crashes", node);
