@@ -163,12 +163,17 @@ def marked(mark: str) -> list[str]:
 def test_sigkill_at_any_moment_leaves_nothing_behind(program):
     draw = random.Random(20261223)
     mounts = open("/proc/self/mountinfo", encoding="utf-8").read()
-    for moment in range(10):
-        mark = f"{os.getpid()}-{moment}"
+    longest, killed = 4.0, 0
+    while killed < 10:
+        mark = f"{os.getpid()}-{killed}"
         run = subprocess.Popen([program, "run", "--programs", os.path.join(EXAMPLES, "three-nodes.yaml")], env={**os.environ, MARK: mark},
                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        time.sleep(draw.uniform(0.02, 4))
-        assert marked(mark)
+        time.sleep(draw.uniform(0.02, longest))
+        if not marked(mark):  # a fast host has finished the run
+            assert run.wait() == 0 and longest > 0.2
+            longest /= 2
+            continue
+        killed += 1
         run.kill()
         run.wait()
         end = time.monotonic() + GONE_S
