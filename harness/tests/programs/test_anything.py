@@ -13,7 +13,7 @@ from .test_backend import run_backend, output_of
 pytestmark = pytest.mark.needs("languages, a database, corosync's quorum device")
 
 HERE = f"{ROOT}/harness/anything"
-BUILT = os.path.join(ROOT, "build", "anything", os.environ.get("PYTEST_XDIST_WORKER", "main"))  # no worker overwrites a program that another runs
+BUILT = os.path.join(BUILD, "anything", os.environ.get("PYTEST_XDIST_WORKER", "main"))  # no worker overwrites a program that another runs
 GO = {**os.environ, "GOCACHE": f"{BUILT}/cache", "HOME": BUILT}
 
 
