@@ -238,12 +238,8 @@ static void add_crash(struct summary_lines *lines)
 					 describe_seconds(analysis, downtime.min_ns, downtime.max_ns)));
 }
 
-/* The runs in which no device answers stand for a BMC without power. */
-static void add_lost_bmc(struct summary_lines *lines)
+static bool stays_down_without_fencing(const struct outage_analysis *analysis)
 {
-	struct outage_analysis *analysis = lines->analysis;
-	uint32_t nodes = 0;
-
 	for (uint32_t row = 0; row < analysis->failure_count; row++)
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
 			const struct outage_failure *failure = &analysis->failures[row];
@@ -251,8 +247,17 @@ static void add_lost_bmc(struct summary_lines *lines)
 
 			if (failure->before == OUTAGE_FENCING_SILENT && failure->own_node &&
 			    !analysis->groups[group].everywhere && cell->all_down + cell->partly_down != 0)
-				nodes = nodes_with_only_a_bmc(analysis->outcome);
+				return true;
 		}
+	return false;
+}
+
+/* The runs in which no device answers stand for a BMC without power. */
+static void add_lost_bmc(struct summary_lines *lines)
+{
+	struct outage_analysis *analysis = lines->analysis;
+	uint32_t nodes = stays_down_without_fencing(analysis) ? nodes_with_only_a_bmc(analysis->outcome) : 0;
+
 	if (nodes != 0)
 		add_line(lines, true,
 			 analysis_format(analysis,
