@@ -14,6 +14,7 @@ struct knet_link {
 
 struct knet_pair {
 	uint64_t latency_ns; /* of the link in use */
+	struct knet_contact contact;
 	uint64_t is_blocked;
 	struct knet_link links[];
 };
@@ -100,6 +101,11 @@ bool knet_links_block_any(const struct world *world)
 uint64_t knet_links_latency_ns(const struct world *world, uint32_t node, uint32_t other)
 {
 	return node == other ? 0 : pair_of(world, node, other)->latency_ns;
+}
+
+struct knet_contact knet_contact_between(const struct world *world, uint32_t node, uint32_t other)
+{
+	return pair_of(world, node, other)->contact;
 }
 
 uint64_t knet_resumed_ns(const struct world *world, uint32_t node)
@@ -277,6 +283,22 @@ static struct link_use find_link_in_use(const struct world *world, uint32_t node
 	return use;
 }
 
+static bool has_left(const struct world *world, uint32_t node)
+{
+	return !node_of(world, node)->up && node_of(world, node)->leaving == LEFT;
+}
+
+static void note_contact(struct world *world, uint32_t node, uint32_t other, bool is_open)
+{
+	struct knet_contact *contact = &pair_of(world, node, other)->contact;
+
+	if (contact->is_open && !is_open) {
+		contact->ended_ns = state_of(world)->now_ns;
+		contact->ended_by_leave = has_left(world, node) || has_left(world, other);
+	}
+	contact->is_open = is_open;
+}
+
 /*
  * Only nodes that wait for each other's token are blocked. For the others, membership.c just delays the merge, which
  * leaves the explorer free to let a link come up at any moment.
@@ -295,6 +317,7 @@ static uint64_t update_pair(struct world *world, uint32_t node, uint32_t other)
 	is_blocked = use.is_wired && !use.is_usable && (pair->is_blocked || has_returned || use.is_failing) &&
 		     have_common_ring(world, node, other);
 	pair->latency_ns = use.latency_ns;
+	note_contact(world, node, other, use.is_wired && !is_blocked);
 	if (is_blocked != (pair->is_blocked != 0)) {
 		pair->is_blocked = is_blocked;
 		knet_state(world)->blocked_pairs += is_blocked ? 1u : -1u;

@@ -14,6 +14,12 @@
 #include "sim/conf/knet_settings.h"
 #include "sim/world/participant.h"
 
+struct knet_contact {      /* between two daemons */
+	uint64_t ended_ns; /* when it last did; 0: never */
+	bool ended_by_leave;
+	bool is_open;
+};
+
 /* Does the network connect the two, while knet has yet to find that out? */
 bool knet_links_await(const struct world *world, uint32_t node, uint32_t other);
 /* As the node's daemon has read them. */
@@ -31,6 +37,8 @@ bool knet_links_block_any(const struct world *world);
 uint64_t knet_links_latency_ns(const struct world *world, uint32_t node, uint32_t other);
 /* From when all nodes of the component have a link to each other. */
 uint64_t knet_links_up_ns(const struct world *world, uint32_t component);
+/* For two different nodes. */
+struct knet_contact knet_contact_between(const struct world *world, uint32_t node, uint32_t other);
 /* When the node's daemon last continued after a pause; 0: never. */
 uint64_t knet_resumed_ns(const struct world *world, uint32_t node);
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/consensus.h"
 #include "sim/world/knet_links.h"
 
 #define CONTACT_LATE 3u /* joins were lost: it takes as long as a lost member */
@@ -298,10 +299,9 @@ struct ready {          /* of a component's rings, in ns */
 static void add_ready(struct world *world, uint32_t number, uint32_t component, struct component *found,
 		      struct ready *ready)
 {
-	uint32_t slot = world->list[number];
-	const struct totem_times times = found->one_file
-						 ? daemon_times(world, world->list[world->node_count + number])
-						 : ring_times(world, slot, component);
+	uint32_t slot = world->list[number], member = world->list[world->node_count + number];
+	const struct totem_times times =
+		found->one_file ? daemon_times(world, member) : ring_times(world, slot, component);
 	struct ring_state *ring = ring_of(world, slot);
 
 	note_contact(world, ring);
@@ -309,7 +309,7 @@ static void add_ready(struct world *world, uint32_t number, uint32_t component, 
 		found->first_ready_ns = sooner(found->first_ready_ns, ring->contact_ns + ms(times.join_ms));
 		found->alone_first = found->alone_first || !(ring->flags & RING_HURRIES);
 	} else if (ring->broken_ns != NEVER_NS && count_lost(world, slot, component)) {
-		ready->lost = later_of(ready->lost, ring->broken_ns + ms(times.token_ms + times.consensus_ms));
+		ready->lost = later_of(ready->lost, consensus_ends_ns(world, member, &times));
 		ready->late = ready->late || ring->early == CONTACT_LATE;
 	} else if (ring->early == CONTACT_LATE)
 		ready->merge = later_of(ready->merge, ring->contact_ns + ms(times.token_ms + times.consensus_ms));

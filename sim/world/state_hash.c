@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/consensus.h"
 #include "sim/world/participant.h"
 #include "sim/world/state.h"
 #include "sim/base/xxhash.h"
@@ -163,6 +164,16 @@ static uint64_t met_after_ns(const struct world *world, uint32_t node, const str
 	return from_next(met_ns + meeting_ns(&times), moments);
 }
 
+/* With knet, the nodes of one ring may wait for consensus until different times. */
+static void add_consensus(const struct world *world, XXH3_state_t *hash, uint32_t node, const struct moments *moments)
+{
+	const struct totem_times times = daemon_times(world, node);
+	uint64_t ends_ns = consensus_ends_ns(world, node, &times);
+
+	ends_ns = moments->exact ? from_now(world, ends_ns) : from_next(ends_ns, moments);
+	add_to_hash(hash, &ends_ns, sizeof ends_ns);
+}
+
 static void add_node(const struct world *world, XXH3_state_t *hash, uint32_t index, enum depth depth,
 		     const struct moments *moments)
 {
@@ -188,6 +199,8 @@ static void add_node(const struct world *world, XXH3_state_t *hash, uint32_t ind
 	if (awaits)
 		node.barriers = node.barriers_early = 0;
 	add_to_hash(hash, &node, sizeof node);
+	if (world->knet && node.up && !node.moves && ring_of(world, node_of(world, index)->ring)->broken_ns != NEVER_NS)
+		add_consensus(world, hash, index, moments);
 	if (node.up && whole)
 		add_to_hash(hash, core_of(world, index), world->core_size);
 	else if (node.up)

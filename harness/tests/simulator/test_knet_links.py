@@ -51,6 +51,24 @@ def test_a_paused_node_rejoins_after_two_ping_intervals(program, tmp_path):
     assert ring == [1, 2, 3] and 22 <= seconds <= 22.3  # real daemons: 22.1
 
 
+FIVE_NODES = "{nodes: 5}\ntotem: {transport: knet}"  # the token timeout is 4.95 s, and the consensus timeout 5.94 s
+
+
+@pytest.mark.parametrize("options", [(), pytest.param(("--real",), marks=pytest.mark.needs("corosync"))], ids=["simulated", "real"])
+@pytest.mark.parametrize("steps, ring, seconds", [
+    ("{crash: 5}, {crash: 4, after: 4s}", [1, 2, 3], 10.7),
+    ("{crash: 5}, {crash: 4, after: 7s}", [1, 2, 3], 16.6),
+    ("{crash: 5}, {crash: 4, after: 6s}, {crash: 3, after: 7s}", [1, 2], 22.5),
+    ("{crash: 5}, {partition: [[1, 2], [3, 4]], after: 7s}", [1, 2], 16.6),
+    ("{partition: [[1, 2, 3], [4, 5]]}, {crash: 4, after: 7s}", [1, 2, 3], 10.7),
+    ("{crash: 5}, {pause: 4, after: 6s}, {resume: 4, after: 1s}", [1, 2, 3, 4], 10.7),
+    ("{crash: 5}, {stop: 4, after: 2s}", [1, 2, 3], 8.2),
+    ("{crash: 5}, {stop: 4, after: 7s}", [1, 2, 3], 13.1),
+], ids=["before consensus", "during consensus", "three faults", "split", "on the other side", "short pause", "early stop", "late stop"])
+def test_a_second_fault_moves_the_end_of_consensus(program, tmp_path, options, steps, ring, seconds):
+    assert rings(program, tmp_path, steps, FIVE_NODES, *options) == [(ring, pytest.approx(seconds, abs=1))]
+
+
 @pytest.mark.parametrize("totem, steps, is_dropped", [
     ("", link(0), False),
     ("", link(1), False),

@@ -1,0 +1,55 @@
+#include "sim/world/consensus.h"
+
+#include "sim/world/knet_links.h"
+
+struct departures { /* of the members of a node's ring, as that node sees them */
+	uint64_t first_silent_ns, last_silent_ns;
+	uint64_t last_leave_ns;
+};
+
+static struct departures find_departures(const struct world *world, uint32_t node)
+{
+	uint32_t slot = node_of(world, node)->ring;
+	struct departures found = {.first_silent_ns = NEVER_NS};
+
+	for (uint32_t i = 0; i < ring_of(world, slot)->member_count; i++) {
+		uint32_t other = ring_members(world, slot)[i];
+		struct knet_contact contact;
+
+		if (other == node)
+			continue;
+		contact = knet_contact_between(world, node, other);
+		if (contact.is_open && node_of(world, other)->ring == slot)
+			continue;
+		if (contact.ended_by_leave) {
+			if (contact.ended_ns > found.last_leave_ns)
+				found.last_leave_ns = contact.ended_ns;
+			continue;
+		}
+		if (contact.ended_ns < found.first_silent_ns)
+			found.first_silent_ns = contact.ended_ns;
+		if (contact.ended_ns > found.last_silent_ns)
+			found.last_silent_ns = contact.ended_ns;
+	}
+	return found;
+}
+
+/*
+ * The timeout starts when the token is given up, and again when a member leaves cleanly. A member that falls silent while it
+ * runs has already answered, so the others wait for it until the next timeout as well.
+ */
+uint64_t consensus_ends_ns(const struct world *world, uint32_t node, const struct totem_times *times)
+{
+	uint64_t start_ns = ring_of(world, node_of(world, node)->ring)->broken_ns + times->token_ms * SCENARIO_MS;
+	uint64_t timeout_ns = times->consensus_ms * SCENARIO_MS;
+	struct departures departures;
+
+	if (!world->knet || !timeout_ns)
+		return start_ns + timeout_ns;
+	departures = find_departures(world, node);
+	if (departures.last_leave_ns > departures.first_silent_ns)
+		start_ns = departures.last_leave_ns;
+	if (departures.last_silent_ns <= start_ns)
+		return start_ns + timeout_ns;
+	return start_ns + ((departures.last_silent_ns - start_ns) / timeout_ns + 2) * timeout_ns;
+}

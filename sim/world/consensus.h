@@ -1,0 +1,12 @@
+/*
+ * When the members that remain of a broken ring agree on who is gone (corosync.conf(5): token, consensus).
+ */
+#ifndef SIM_WORLD_CONSENSUS_H
+#define SIM_WORLD_CONSENSUS_H
+
+#include "sim/world/state.h"
+
+/* For a node whose ring has lost its token. Without knet it is always one token and one consensus timeout later. */
+uint64_t consensus_ends_ns(const struct world *world, uint32_t node, const struct totem_times *times);
+
+#endif
