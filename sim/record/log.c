@@ -36,12 +36,14 @@ struct log {
 	struct unknown_lines unknown;
 	struct pasted_lines lines;
 	struct log_tail tail;
-	struct log_record scratch;    /* for the lists of lines that are only tried */
-	const char *host;             /* of the line before */
-	int64_t ms;                   /* likewise */
-	const char *time;             /* likewise, as the line has it */
-	int64_t ran_ms;               /* from the last fact to that line */
-	const char *heading;          /* the host that the heading of this block names; NULL: none */
+	struct log_record scratch; /* for the lists of lines that are only tried */
+	const char *host;          /* of the line before */
+	int64_t ms;                /* likewise */
+	const char *time;          /* likewise, as the line has it */
+	int64_t ran_ms;            /* from the last fact to that line */
+	const char *heading;       /* the host that the heading of this block names; NULL: none */
+	char first_heading[STAMP_LINE_MAX];
+	bool has_several_headings;
 	char skipped[STAMP_LINE_MAX]; /* the beginning of the line before, if that was not kept */
 };
 
@@ -223,14 +225,22 @@ static void keep_last_line(struct log *log, const char *line, const struct fact 
 	log->skipped[size] = '\0';
 }
 
-/* A heading, or the line before a boot mark. */
+static void keep_heading(struct log *log, const char *line, uint32_t number)
+{
+	if (!*log->first_heading)
+		memcpy(log->first_heading, line, strnlen(line, sizeof log->first_heading - 1));
+	log->has_several_headings |= strncmp(log->first_heading, line, sizeof log->first_heading - 1) != 0;
+	log_tail_add(&log->tail, line, number);
+}
+
+/* A heading, or the line before a boot mark. A plain word above all the lines is more likely a title than a host. */
 static void note_other_line(struct log *log, const char *line)
 {
 	struct stamp stamp;
 	size_t size;
 	const char *host = log_entry_heading(line, &size);
 
-	if (host)
+	if (host && (log->has_several_headings || strpbrk(line, "@0123456789")))
 		log->heading = record_printable(log->record, host, size);
 	if (!stamp_read(line, strlen(line), &stamp))
 		return;
@@ -249,7 +259,7 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 	size_t size;
 
 	if (entry.is_unknown && log->scratch.is_lenient && log_entry_heading(line, &size)) {
-		log_tail_add(&log->tail, line, number);
+		keep_heading(log, line, number);
 		return;
 	}
 	log->record->truncated_lines += entry.is_truncated;

@@ -145,7 +145,23 @@ const char *log_entry_dmesg_symptom(struct log_record *record, const char *line)
 	return fact.kind && fact.kind != FACT_MACHINE_BOOT ? text : NULL;
 }
 
-/* Only a digit tells the name of a host from words such as "Code:". */
+/* Without a digit, only a word in lower case that says nothing about the lines below it can be a host. */
+static bool may_be_host(const char *word)
+{
+	static const char labels[] =
+		" after again and before code conf config corosync dmesg edit error errors failed first here joined "
+		"journal journalctl kernel later left log logs message messages next node now or output pacemaker "
+		"quote result sbd second status syslog then update wrote ";
+	size_t size = strcspn(word, ".: ");
+
+	if (strcspn(word, "0123456789") < size)
+		return true;
+	for (const char *label = labels; (label = strchr(label, ' ')) && *++label;)
+		if (strncmp(label, word, size) == 0 && label[size] == ' ')
+			return false;
+	return islower((unsigned char)*word);
+}
+
 const char *log_entry_heading(const char *line, size_t *size)
 {
 	const char *user = line + (*line == '['), *at = user + strspn(user, HOST_CHARACTERS);
@@ -158,7 +174,7 @@ const char *log_entry_heading(const char *line, size_t *size)
 		return NULL;
 	if (*at == '@')
 		return (*end == ':' || *end == ' ') && strpbrk(end, "#$") ? host : NULL;
-	if (strcspn(host, "0123456789") >= strcspn(host, ".: "))
+	if (!may_be_host(host))
 		return NULL;
 	return (*end == ':' || host > line) && !end[strspn(end, ":-=#* ")] ? host : NULL;
 }

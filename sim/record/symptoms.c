@@ -244,6 +244,8 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Requesting fencing (*) of node %s", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Requesting fencing (*) targeting node %s", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "perform '*' action targeting %s", 0},
+	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Client stonith_admin.*wants to fence (*) '%s'", 0},
+	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Client stonith_admin.*wants to fence (*) %s", 0},
 	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s state is now lost | nodeid=%i", 0},
 	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s[%i] - state is now lost", 0},
 	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s state is now lost", 0},

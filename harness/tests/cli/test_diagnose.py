@@ -382,7 +382,30 @@ def report(program: str, directory: Path, text: str, *options: str) -> str:
 ORDINARY = "pvestatd[7]: status update time (5 seconds)"
 PVE_LOSS = (18, "pmxcfs[5]: [status] notice: node lost quorum")
 STOP_FAILS = [(2, "pengine[90]: warning: Processing failed stop of ip on db3: unknown error"), (2, "pengine[90]: warning: Node db3 will be fenced: ip failed")]
+BY_HAND = "pacemaker-controld[92]: notice: Peer db3 was terminated (reboot) by db1 on behalf of stonith_admin.44: OK"
+REQUEST = "pacemaker-fenced[91]: notice: Client stonith_admin.44 wants to fence (reboot) {} using any device"
 CLAIMS = {
+    "fenced by hand": (log("db1", *LOSES_3[:2], (15, BY_HAND), *LOSES_3[2:]), ["fenced while it was still a member", "An administrator"], ["crashed"]),
+    "a request by hand": (log("db1", (9, REQUEST.format("db3")), *LOSES_3), ["after a request to fence it", "asked to fence db3"], ["decided"]),
+    "a request with quotes": (log("db1", (9, REQUEST.format("'db3'"))), ["db3 was to be fenced"], ["decided"]),
+    "a test of fencing fails": (log("db1", (9, BY_HAND.replace("was", "was not"))), ["fencing db3 failed.", "--list"], ["from moving", "--reboot"]),
+    "confirmed by hand": (log("db1", *LOSES_3, (60, BY_HAND.replace("by db1", "by a human"))), ["crashed", "declared the node to be off"], ["requested"]),
+    "tests of fencing are no loop": (log("db1", *[(400 * i, BY_HAND) for i in range(3)]), ["An administrator"], ["loop"]),
+    "Proxmox VE has no fence loop": (log("pve1", *[(400 * i, "pve-ha-crm[9]: fencing: acknowledged - got agent lock for node 'pve2'") for i in range(3)]),
+                                     ["pve2 was fenced"], ["loop", "no-quorum-policy"]),
+    "only told of its fencing": (log("db1", (5, ALLEGEDLY)), ["was told that it had been fenced"], ["db1 was fenced"]),
+    "a watchdog's warning shows no lock": (log("pve1", (1, "watchdog-mux[9]: client watchdog is about to expire")), ["stopped feeding"], ["HA lock"]),
+    "sbd may survive on its disk": (log("db1", (1, "sbd[6]: warning: pcmk health check: UNHEALTHY")), ["unless it can still read"], []),
+    "one retry of pmxcfs": (log("pve1", (1, "pmxcfs[5]: [status] notice: cpg_send_message retry 10")), ["had to retry"], ["hangs"]),
+    "standby with resources": ("Node db1: standby (with active resources)\n", ["places no resources"], ["runs no"]),
+    "a machine without a cluster": (log("pve1", (1, "systemd[1]: skipped (ConditionPathExists=/etc/corosync/corosync.conf).")), ["no cluster"], []),
+    "a second corosync": (log("db1", (1, "[MAIN  ] Another Corosync instance is already running.")), ["harmless if"], ["To repair"]),
+    "a restart can fence": (log("db1", (1, "[TOTEM ] new config has different address for link 0")), ["stop HA or Pacemaker"], []),
+    "a busy watchdog": (log("db1", (1, "sbd[6]: error: Cannot open watchdog device '/dev/watchdog'")), ["cannot open"], ["stop the", "did not start"]),
+    "no-quorum-policy is not known": ("Current DC: db1 - partition WITHOUT quorum\n", ["by default it neither"], []),
+    "on-fail is not known": (log("db1", (1, "pengine[9]: warning: Processing failed monitor of ip on db1: error")), ["By default", "on-fail"], []),
+    "a spare instance of a clone": (log("db1", (1, "pengine[9]: info: Resource dlm:1 cannot run anywhere")), ["instance of a clone"], []),
+    "clearing a ban can move": ("cli-ban-ip-on-db1\n", ["may then move"], []),
     "a log without an id loses quorum": (log("db1", *half("1 2", "3 4")), ["db1 lost quorum.", "too few votes", "With a quorum device"], []),
     "both halves lack an id": (log("db1", *half("1 2", "3 4")) + log("db3", *half("3 4", "1 2")), ["the network split: "], ["Incident 2", "the rest had"]),
     "majority and minority lack an id": (log("db4", *half("4 5", "1 2 3")) + log("db1", *half("1 2 3", "4 5")[:-1]), ["the logs show it"], ["Incident 2"]),
@@ -523,6 +546,13 @@ def test_lines_that_are_not_understood_are_reported(program, tmp_path):
     assert pasted(program, tmp_path, text)["remarks"] == []
     remark, = pasted(program, tmp_path, in_format("{text}", text))["remarks"]
     assert remark.startswith("2 of the 11 lines of paste.txt were not understood, such as line 1,")
+
+
+@pytest.mark.parametrize("first, second, are_hosts", [("alfa", "carl", True), ("db1", "carl", True), ("before", "after", False),
+                                                      ("Code", "Quote", False), ("excerpt", "excerpt", False)])
+def test_headings_without_a_digit(program: str, tmp_path: Path, first: str, second: str, are_hosts: bool) -> None:
+    text = f"{first}:\n{log('x', *LOSES_3)}{second}:\n{log('x', *CUT_OFF)}".replace(" x ", " ")
+    assert (f"The log of {second}" in report(program, tmp_path, text)) == are_hosts
 
 
 @pytest.mark.parametrize("heading", ["{}:", "On {}:", "--- {} ---", "root@{}:~# cat corosync.log", "[root@{} ~]# tail corosync.log"])

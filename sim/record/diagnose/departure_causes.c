@@ -95,7 +95,7 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node)
 {
 	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
-					  departure->begin_ms - RESET_MS, departure->begin_ms + SECOND_MS};
+					  departure->begin_ms - RESET_MS, departure->ring->ms};
 
 	EACH_EVENT(departure->timeline, fence, query)
 	{
@@ -103,6 +103,9 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 		enum fact_kind result;
 		bool has_failed;
 
+		/* A device reports its success after the node fell silent, but nobody reacts by hand that fast. */
+		if (fence->ms > departure->begin_ms + SECOND_MS && !is_manual_fencing(fence))
+			continue;
 		if ((fence_follows_departure(fence) || fence->fact->is_from_proxmox) &&
 		    is_fence_of(departure, fence, node))
 			return false;
@@ -116,8 +119,9 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 			departure->diagnosis, incident, CAUSE_FENCING,
 			has_failed ? CONFIDENCE_GUESS : CONFIDENCE_CERTAIN,
 			has_failed ? "%s left after an attempt to fence it, which was reported as failed%s"
-			: result == FACT_FENCED ? "%s was fenced while it was still a member%s"
-						: "%s left after the cluster had decided to fence it%s",
+			: result == FACT_FENCED    ? "%s was fenced while it was still a member%s"
+			: is_manual_fencing(fence) ? "%s left after a request to fence it%s"
+						   : "%s left after the cluster had decided to fence it%s",
 			label(departure, node),
 			reason ? diagnosis_text(departure->diagnosis, "; Pacemaker's reason: \"%s\"", reason) : "");
 		incident->doubt = reason ? NULL

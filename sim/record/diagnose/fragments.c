@@ -129,15 +129,16 @@ static const char *describe_sign(const struct log_timeline *timeline, const stru
 			       : "has no quorum: because of wait_for_all or two_node, it waits "
 				 "until it has seen all nodes";
 	case FACT_HA_LOCK_LOST:
-		return "lost its HA lock, so its watchdog resets it within a minute unless the lock returns";
+		return "stopped feeding its HA watchdog, which resets it within a minute unless that resumes";
 	case FACT_SBD_UNHEALTHY:
-		return "was found unhealthy by its sbd, which resets it if that lasts";
+		return "was found unhealthy by its sbd, which resets it if that lasts, unless it can still read its "
+		       "sbd disks";
 	case FACT_STALL:
 		return "had a stall in its kernel";
 	case FACT_PROCESS_PAUSE:
 		return "did not run its corosync for a moment";
 	case FACT_CPG_STUCK:
-		return "cannot send through corosync, so /etc/pve hangs";
+		return "had to retry sending through corosync, which delays or blocks writes to /etc/pve";
 	case FACT_SIGN:
 	case FACT_STATUS:
 		return describe_lasting_sign(timeline, event);
@@ -157,7 +158,7 @@ void find_fragments(struct diagnosis *diagnosis)
 
 		if (event->fact->detail == SIGN_STANDBY)
 			open_fragment(diagnosis, event, CAUSE_RESOURCE, event->fact->name,
-				      "is in standby, so it runs no resources")
+				      "is in standby, so Pacemaker places no resources on it")
 				->doubt = NULL;
 		else if (what)
 			open_fragment(diagnosis, event,

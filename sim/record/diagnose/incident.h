@@ -126,12 +126,14 @@ void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t c
 #define WAIT_FOR_ALL_REMEDY                                                                  \
 	"Start the other nodes. Only if they are certainly off, run pcs quorum unblock, or " \
 	"corosync-cmapctl -s quorum.cancel_wait_for_all u8 1."
-#define FENCING_REMEDY                                                                                               \
-	"Test the device with stonith_admin --reboot NODE. A BMC that loses power with its node cannot confirm the " \
+#define FENCING_REMEDY                                                                                              \
+	"Check that stonith_admin --list NODE shows a device. A BMC that loses power with its node cannot confirm " \
+	"the "                                                                                                      \
 	"fencing, and needs a second level, such as sbd or a power switch."
 
 /* resets.c: why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
 const char *fence_reason(const struct log_event *fence);
+bool is_manual_fencing(const struct log_event *fence);
 void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident);
 /* The reason is that the node had left. */
 bool fence_follows_departure(const struct log_event *fence);

@@ -37,16 +37,28 @@ bool fence_follows_departure(const struct log_event *fence)
 			  strstr(reason, "un-expectedly down"));
 }
 
+bool is_manual_fencing(const struct log_event *fence)
+{
+	return KIND(fence->fact->kind) & KINDS_FENCE && strstr(fence->fact->words, " stonith_admin.");
+}
+
 void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident)
 {
-	for (uint32_t i = 0; incident->cause == CAUSE_FENCING && i < incident->evidence_count; i++)
-		if (incident->evidence[i]->fact->kind == FACT_FENCED &&
-		    strstr(incident->evidence[i]->fact->words, " for stonith_admin.")) {
-			incident_note(diagnosis, &incident->effects,
-				      "An administrator or a script requested that, with stonith_admin or pcs "
-				      "stonith fence.");
+	for (uint32_t i = 0; i < incident->evidence_count; i++) {
+		const struct log_event *fence = incident->evidence[i];
+
+		if (!is_manual_fencing(fence))
+			continue;
+		incident_note(
+			diagnosis, &incident->effects,
+			strstr(fence->fact->words, " by a human ")
+				? "No device confirmed the fencing: an administrator declared the node to be off."
+				: "An administrator or a script requested the fencing, with stonith_admin or "
+				  "pcs stonith fence.");
+		if (incident->cause == CAUSE_FENCING && incident->confidence == CONFIDENCE_CERTAIN)
 			incident->doubt = NULL;
-		}
+		return;
+	}
 }
 
 static bool is_target(const struct log_timeline *timeline, const struct log_event *fence, const struct log_node *node)
@@ -106,6 +118,13 @@ static bool strikes_back(const struct log_timeline *timeline, const struct log_e
 	       !last->fact->left.count;
 }
 
+/* Tests by hand are no loop, and neither is a node of Proxmox VE that fails repeatedly: it fences only itself. */
+static bool may_loop(const struct log_event *fence)
+{
+	return fence->fact->kind == FACT_FENCED && !fence->fact->detail && !fence->fact->is_from_proxmox &&
+	       !is_manual_fencing(fence);
+}
+
 /* Returns the last fencing of the series. */
 static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log_event *first)
 {
@@ -118,7 +137,7 @@ static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log
 	while ((seen = timeline_next(
 			timeline, seen,
 			(struct event_query){KIND(FACT_FENCED), NULL, seen->ms, seen->ms + LOOP_GAP_MS}))) {
-		if (seen->ms - last->ms <= SAME_FENCE_MS || seen->fact->detail)
+		if (seen->ms - last->ms <= SAME_FENCE_MS || !may_loop(seen))
 			continue;
 		has_repeat |= strcmp(target_of(timeline, seen), target_of(timeline, first)) == 0;
 		last = seen;
@@ -170,8 +189,9 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	incident_add_node(diagnosis, incident, timeline_node_named(timeline, target));
 	incident_conclude(diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
 			  result == FACT_FENCED         ? "%s was fenced"
-			  : result == FACT_FENCE_FAILED ? "fencing %s failed, which keeps its resources from moving"
-							: "%s was to be fenced",
+			  : result != FACT_FENCE_FAILED ? "%s was to be fenced"
+			  : is_manual_fencing(first)    ? "fencing %s failed"
+							: "fencing %s failed, which keeps its resources from moving",
 			  target);
 	if (reason)
 		incident->summary =
@@ -395,7 +415,7 @@ void find_resets(struct diagnosis *diagnosis)
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
 	for (uint32_t i = 0; i < timeline->count; i++)
-		if (timeline->events[i].fact->kind == FACT_FENCED && !timeline->events[i].fact->detail)
+		if (may_loop(&timeline->events[i]))
 			i = (uint32_t)(find_fence_loop(diagnosis, &timeline->events[i]) - timeline->events);
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		struct log_event *event = &timeline->events[i];

@@ -16,7 +16,8 @@ static const struct explanation {
 	[STATEMENT_NO_AUTHKEY] = {CAUSE_BAD_CONFIG, "corosync on @ did not start: it cannot read its authkey", NULL,
 				  "Copy /etc/corosync/authkey from another node, with owner root and mode 0400."},
 	[STATEMENT_NO_CONF] = {CAUSE_BAD_CONFIG, "corosync on @ did not start: it cannot read its corosync.conf",
-			       NULL, "Copy /etc/corosync/corosync.conf from another node."},
+			       "That is normal on a machine that belongs to no cluster.",
+			       "If it belongs to one, copy /etc/corosync/corosync.conf from another node."},
 	[STATEMENT_NOT_IN_NODELIST] =
 		{CAUSE_BAD_CONFIG, "corosync on @ did not start: it does not find itself in the nodelist",
 		 "Its address may have changed, or have been set up only after corosync started.",
@@ -31,16 +32,18 @@ static const struct explanation {
 			       "memory. With debug: on, knet logs which step failed.",
 			       NULL},
 	[STATEMENT_ALREADY_RUNNING] = {CAUSE_BAD_CONFIG,
-				       "corosync on @ did not start, because another corosync is running there", NULL,
-				       "Stop the one that pgrep -a corosync shows, and start the service."},
+				       "corosync on @ did not start, because another corosync is running there",
+				       "That is harmless if systemctl status corosync shows the service running. "
+				       "Stopping the corosync of a member can get it fenced.",
+				       NULL},
 	[STATEMENT_CANNOT_BIND] = {CAUSE_NOT_JOINED, "corosync on @ cannot bind to its ring address",
 				   "The address may be missing on this node, or another corosync may use the port.",
 				   "Compare ip address and ss -ulpn with this node's entry in corosync.conf."},
 	[STATEMENT_RELOAD_REFUSED] =
 		{CAUSE_BAD_CONFIG,
 		 "corosync on @ did not apply the new file: a reload cannot change the address of a link", NULL,
-		 "Add the new addresses as another link and then remove the old one, or restart corosync on all "
-		 "nodes."},
+		 "With knet, add the new addresses as another link, and then remove the old one. Otherwise, stop HA "
+		 "or Pacemaker on all nodes before you restart corosync."},
 	[STATEMENT_LOOPBACK] = {CAUSE_NOT_JOINED,
 				"corosync on @ uses a loopback address, which no other node can reach",
 				"Usually /etc/hosts resolves the node's name to it. corosync 2 also falls back to it "
@@ -72,10 +75,9 @@ static const struct explanation {
 		 "once if SBD_PACEMAKER is off. The messages of iSCSI, multipath and the kernel would "
 		 "show why the disk does not answer.",
 		 NULL},
-	[STATEMENT_SBD_NO_WATCHDOG] =
-		{CAUSE_SBD, "sbd on @ did not start: it cannot open its watchdog", NULL,
-		 "sbd query-watchdog lists the devices. Load a driver, or stop the program that "
-		 "holds it."},
+	[STATEMENT_SBD_NO_WATCHDOG] = {CAUSE_SBD, "sbd on @ cannot open its watchdog", NULL,
+				       "sbd query-watchdog lists the devices. If there is none, load a driver. Only "
+				       "one program at a time can use each."},
 	[STATEMENT_SBD_SLOT] = {CAUSE_SBD,
 				"sbd on @ did not start, because its slot still holds the request that fenced it",
 				NULL,
@@ -108,7 +110,7 @@ static const struct explanation {
 			       NULL},
 	[STATEMENT_NEEDS_QUORUM] =
 		{CAUSE_NO_QUORUM,
-		 "Pacemaker neither fences nor starts resources, because its partition has no quorum",
+		 "Pacemaker's partition has no quorum, so by default it neither fences nor starts resources",
 		 "corosync-quorumtool -s shows which votes are missing.", NULL},
 	[STATEMENT_RUNS_TWICE] =
 		{CAUSE_RUNS_TWICE, "Pacemaker found that resource @ is or may be active on several nodes at once",
@@ -133,19 +135,20 @@ static const struct explanation {
 	[STATEMENT_PROMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be promoted on #",
 				      "The messages of its agent show why.", NULL},
 	[STATEMENT_MONITOR_FAILED] = {CAUSE_RESOURCE, "the monitor of resource @ failed on #",
-				      "The messages of its agent show why. Until migration-threshold is reached, "
-				      "Pacemaker restarts it on the same node.",
+				      "The messages of its agent show why. By default, Pacemaker restarts it on the "
+				      "same node; on-fail and migration-threshold change that.",
 				      NULL},
 	[STATEMENT_FAIL_COUNT] = {CAUSE_RESOURCE, "resource @ is banned from #, because it has failed there", NULL,
 				  "Fix the failure, and run crm_resource --cleanup. With failure-timeout, the ban "
 				  "expires."},
 	[STATEMENT_NOWHERE] = {CAUSE_RESOURCE, "Pacemaker finds no node for resource @",
-			       "It may be disabled, banned, or tied to a resource that is stopped. crm_simulate -Ls "
-			       "shows the scores.",
+			       "It may be disabled, banned, or tied to a resource that is stopped. For an instance "
+			       "of a clone, that is normal while a node is away. crm_simulate -Ls shows the scores.",
 			       NULL},
 	[STATEMENT_MOVE_CONSTRAINT] = {CAUSE_RESOURCE,
 				       "a constraint that a move or ban has left restricts where a resource runs",
-				       NULL, "crm_resource --clear -r RESOURCE removes it."},
+				       NULL,
+				       "crm_resource --clear -r RESOURCE removes it. The resource may then move."},
 	[STATEMENT_MAINTENANCE] = {CAUSE_RESOURCE,
 				   "the cluster is in maintenance mode, so Pacemaker starts and moves nothing", NULL,
 				   NULL},

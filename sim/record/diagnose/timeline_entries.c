@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "sim/record/diagnose/diagnosis_report.h"
+#include "sim/record/statement.h"
 
 #define SAME_ENTRY_MS (3 * SECOND_MS)
 #define FLOOD_GAP_MS MINUTE_MS
@@ -101,9 +102,14 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 	case FACT_RELOAD:
 		return "corosync.conf was reloaded";
 	case FACT_FENCE_PLANNED:
-		return diagnosis_text(diagnosis, "the cluster decided to fence %s", target);
+		return diagnosis_text(diagnosis,
+				      is_manual_fencing(event) ? "stonith_admin asked to fence %s"
+							       : "the cluster decided to fence %s",
+				      target);
 	case FACT_FENCED:
-		return diagnosis_text(diagnosis, "%s was fenced",
+		return diagnosis_text(diagnosis,
+				      fact->detail == STATEMENT_FENCED_ALIVE ? "%s was told that it had been fenced"
+									     : "%s was fenced",
 				      fact->name || !event->node->name ? target : event->node->name);
 	case FACT_FENCE_FAILED:
 		return diagnosis_text(diagnosis, "fencing %s failed", target);
