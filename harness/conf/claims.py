@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 from harness.conf.cluster import SETTLE, Cluster, Config, Nodes, Step
 
@@ -182,9 +183,20 @@ def no_split_brain(c: Cluster) -> bool:
     return all(len(parts) < 2 for parts in c.winners(c.splits()))
 
 
+def witnesses(c: Cluster) -> list[dict[str, Any]]:
+    report = json.loads(c.explore("--depth", "1", "--format", "json"))
+    return [way for way in report["ways"] + report.get("ways_with_device", []) if way["kind"] == "split_brain"]
+
+
+@claim(r"NOT RULED OUT with .*? known hazard \(H(\d+)\)")
+def hazard_without_witness(c: Cluster, hazard: str) -> bool:
+    return all(way["hazard"] != int(hazard) for way in witnesses(c))
+
+
 @claim(r"A split brain is possible|SPLIT BRAIN IS POSSIBLE|CAN RUN TWICE")
 def split_brain(c: Cluster) -> bool:
-    """By a split, by a boot during a split, by nodes that fail in turn and boot again apart from the rest, or by a longer search."""
+    """The report has a witness, and a scenario shows one too: by a split, by a boot during a split, or by nodes that fail in turn
+    and boot again apart from the rest."""
     runs: list[tuple[Nodes, list[Step]]] = []
     for down in c.sets():
         split, boot = c.partition([down, c.rest(down)]), {"start": {"nodes": c.machines(down), "together": True}}
@@ -192,9 +204,7 @@ def split_brain(c: Cluster) -> bool:
                  (down, [{"crash": c.machines(c.nodes)}, SETTLE, split, boot, {"start": {"nodes": c.machines(c.rest(down)), "together": True}}])]
         runs += [(down, [*[step for node in order for step in ({"crash": c.machines([node])}, SETTLE)], split, boot]) for order in (down, down[::-1])]
     results = c.quorate((steps, c.nodes) for _, steps in runs)
-    return (any(up & set(down) and up - set(down) for (down, _), up in zip(runs, results))
-            or any(way["kind"] == "split_brain" for depth in ("--depth=3", "--ways=0")
-                   for way in json.loads(c.explore("--format", "json", depth))["ways"]))
+    return bool(witnesses(c)) and any(up & set(down) and up - set(down) for (down, _), up in zip(runs, results))
 
 
 @claim(r"(?:All nodes|every node)( but the one that is quorate alone)? loses? quorum(?: at once|, and those)")

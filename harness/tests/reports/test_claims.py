@@ -15,8 +15,9 @@ CONFIGS = {
     "half of the votes on one node": (Config((2, 1, 1), software="pacemaker"), "even_split"),
     "two_node and a node without a vote": (Config((1, 0), ("two_node: 1",)), "waits_for_all"),
     "last_man_standing for three": (Config((1, 1, 1), (LAST_MAN,)), "last_two_nodes"),
-    "last_man_standing for four": (Config((1,) * 4, (LAST_MAN,)), "split_brain"),
-    "last_man_standing for five": (Config((1,) * 5, (LAST_MAN,), links=2), "split_brain"),
+    "last_man_standing for four": (Config((1,) * 4, (LAST_MAN,)), "hazard_without_witness"),
+    "two_node": (Config((1, 1), ("two_node: 1",)), "split_brain"),
+    "last_man_standing for five": (Config((1,) * 5, (LAST_MAN,), links=2), "hazard_without_witness"),
     "a tie breaker for four": (Config((1,) * 4, (TIE_BREAKER, "auto_tie_breaker_node: 2")), "boot_needs_between"),
     "the lowest of four breaks ties": (Config((1,) * 4, (TIE_BREAKER,)), "Failure sequences that lose quorum"),
     "a list of tie breakers": (Config((1,) * 4, (TIE_BREAKER, "auto_tie_breaker_node: 4 1")), "Failure sequences that lose quorum"),
@@ -59,7 +60,14 @@ def test_last_man_standing_counts_nodes_without_a_vote(program: str, tmp_path: P
                                             ("H1", Config((1, 1), (LAST_MAN, TIE_BREAKER, "auto_tie_breaker_node: 2")))])
 def test_an_exhaustive_search_rules_out_a_hazard(program: str, tmp_path: Path, hazard: str, config: Config) -> None:
     cluster = Cluster(program, tmp_path, config)
-    assert f"hazard {hazard}" in cluster.text() and hazard not in cluster.explore()
+    assert f"known hazard ({hazard})" in " ".join(cluster.text().split()) and hazard not in cluster.explore()
+
+
+@pytest.mark.parametrize("depth, has_witness", [("1", False), ("3", True)])
+def test_a_split_brain_is_stated_only_with_a_witness(program: str, tmp_path: Path, depth: str, has_witness: bool) -> None:
+    report = Cluster(program, tmp_path, Config((1,) * 4, (LAST_MAN,))).explore("--depth", depth, "--report", "out")
+    html = (tmp_path / "out" / "cluster.html").read_text()
+    assert {"1. hazard H1" in report, "CAN RUN TWICE" in report, "NOT RULED OUT" not in report, "setting allows two" in html} == {has_witness}
 
 
 def test_the_rows_of_a_comparison_are_true(program: str, tmp_path: Path) -> None:

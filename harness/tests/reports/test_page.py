@@ -282,8 +282,8 @@ def test_in_short_tells_a_disagreement_in_plain_words(pages):
 def test_in_short_names_what_the_settings_can_bring(pages, told):
     """Also where nothing that was tried shows it."""
     text = in_short(pages("three-downscale"))
-    assert f"A split brain is possible with allow_downscale: 1{line_of('three-downscale', 'allow_downscale')} (hazard H2)." in text
-    assert f"No other {NONE_FOUND} in " in text
+    assert f"NOT RULED OUT with allow_downscale: 1{line_of('three-downscale', 'allow_downscale')}: this is a known hazard (H2)" in text
+    assert f"No {NONE_FOUND} in " in text
     assert [known["hazard"] for known in told("three-downscale")["hazards"]] == [2]
     assert "H2 (not triggered by the sequences tested): " in section(pages("three-downscale").stdout, "Split brain")
 
@@ -655,7 +655,7 @@ def test_a_comparison_tells_defects_in_words_and_how_far_was_looked(program, des
     page = votesim(program, "explore", "four-wait.conf", "--compare", "three-downscale.conf", cwd=desk).stdout
     split = " ".join(section(page, "Split brain").split())
     assert f"A: No {NONE_FOUND} in any sequence of failures and recoveries." in split
-    assert f"(hazard H2). B: No other {NONE_FOUND} in any sequence of failures and recoveries." in split
+    assert f"(H2), but none of the sequences tested triggers it in this cluster. B: No {NONE_FOUND} in any sequence of failures and recoveries." in split
     assert "(I2)" not in page
     assert "Members of one partition can disagree about quorum." in " ".join(section(page, "Other rule violations").split())
 

@@ -107,14 +107,14 @@ static void note_hazards(struct line_notes *notes, const struct page *page)
 	};
 
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
-		bool applies = page->settings.hazards >> causes[i].hazard & 1;
+		const uint32_t line = line_of(page->scenario->conf, causes[i].path);
 
-		for (uint32_t j = 0; j < page->answer.ways.count; j++)
-			applies = applies || (page->answer.ways.ways[j].rule == RULE_I1 &&
-					      page->answer.ways.ways[j].hazard == causes[i].hazard);
-		if (applies)
-			note_line(notes, line_of(page->scenario->conf, causes[i].path), NOTE_ERROR,
+		if (page_split_brain(page).hazards >> causes[i].hazard & 1)
+			note_line(notes, line, NOTE_ERROR,
 				  text_format("This setting allows two partitions to be quorate at the same time"));
+		else if (page_hazards_not_met(page) >> causes[i].hazard & 1)
+			note_line(notes, line, NOTE_WARNING,
+				  text_format("With this setting, a split brain is not ruled out"));
 	}
 }
 

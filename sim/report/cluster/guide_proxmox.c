@@ -8,7 +8,6 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
-#include "sim/judge/rules.h"
 #include "sim/report/cluster/failover.h"
 #include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page_words.h"
@@ -20,15 +19,14 @@ struct cluster {
 	uint32_t spare;  /* how many nodes may be down, whichever they are */
 	uint32_t best;   /* how many may be down if they are the right ones */
 	uint32_t needed; /* nodes needed after a power loss; more than n if even all are not enough */
-	bool splits;     /* a split brain is possible */
+	bool splits;     /* a simulated sequence leads to a split brain */
 };
 
 static bool can_split(const struct page *page)
 {
-	for (uint32_t i = 0; i < page->answer.ways.count; i++)
-		if (page->answer.ways.ways[i].rule == RULE_I1)
-			return true;
-	return page_hazards_not_met(page) != 0;
+	const struct split_brain found = page_split_brain(page);
+
+	return found.defect || found.hazards;
 }
 
 /* "one of the 3 nodes", "any 2 of the 5 nodes" */
@@ -132,7 +130,7 @@ static void add_quorum(struct guide *guide, const struct cluster *cluster)
 	guide_add(guide, "quorum", "quorum", text);
 	guide_add(guide, "no-quorum", "loss of quorum",
 		  text_format("Guests keep running, but /etc/pve is read-only: guests cannot be created, changed, "
-			      "started or migrated, and passwords and firewall rules cannot be changed."));
+			      "started or migrated, and firewall rules cannot be changed."));
 }
 
 static void add_ha(struct guide *guide, const struct cluster *cluster)
@@ -144,10 +142,14 @@ static void add_ha(struct guide *guide, const struct cluster *cluster)
 				      "quorum, a node with HA guests resets itself after a minute. See "
 				      "\"Split brain\" for what to do."));
 	else
-		guide_add(guide, "ha", "HA guests",
-			  text_format("A node with HA guests RESETS ITSELF after one minute without quorum, when "
-				      "its watchdog expires. Nodes without HA guests stay up, unless they had one in "
-				      "the last 10 minutes."));
+		guide_add(
+			guide, "ha", "HA guests",
+			text_format("A node with HA guests RESETS ITSELF after one minute without quorum, when "
+				    "its watchdog expires. Nodes without HA guests stay up, unless they had one in "
+				    "the last 10 minutes.%s",
+				    page_hazards_not_met(cluster->page)
+					    ? " In a split brain, which is not ruled out, HA guests would run twice."
+					    : ""));
 }
 
 static char *fatal_for_some(const struct cluster *cluster)

@@ -153,9 +153,9 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 	if (!page->settings.starts_quorate)
 		return;
 	failover_warn(page);
-	guide_make(&page->guide, page);
 	if (options->interleavings)
 		orders_find(&page->orders, page->scenario, options);
+	guide_make(&page->guide, page);
 }
 
 void page_free(struct page *page)
@@ -246,6 +246,37 @@ char *page_advice(const struct page *page, uint32_t hazard)
 	return hazard_advice(page->scenario, hazard);
 }
 
+static void note_split_brain(struct split_brain *found, uint32_t rule, uint32_t hazard, bool defect)
+{
+	if (rule != RULE_I1)
+		return;
+	if (defect)
+		found->defect = true;
+	else
+		found->hazards |= 1u << hazard;
+}
+
+static void note_ways(struct split_brain *found, const struct ways *ways)
+{
+	for (uint32_t i = 0; i < ways->count; i++)
+		note_split_brain(found, ways->ways[i].rule, ways->ways[i].hazard, ways->ways[i].defect);
+}
+
+struct split_brain page_split_brain(const struct page *page)
+{
+	const struct orders *orders = &page->orders;
+	struct split_brain found = {false, 0};
+
+	note_ways(&found, &page->answer.ways);
+	note_ways(&found, &page->unserved.ways);
+	for (uint32_t i = 0; i < orders->count; i++) {
+		const struct verdict *verdict = &orders->all.findings[orders->found[i]].verdict;
+
+		note_split_brain(&found, verdict->rule, verdict->hazard, verdict->kind == VERDICT_BREACH);
+	}
+	return found;
+}
+
 uint32_t page_hazards_not_met(const struct page *page)
 {
 	const struct ways *ways = &page->answer.ways;
@@ -254,10 +285,7 @@ uint32_t page_hazards_not_met(const struct page *page)
 	/* These need no event that the search lacks. */
 	if (ways->all_events && (ways->exploration.exhausted || ways->exploration.depth_done == EXPLORE_DEPTH_MAX))
 		hazards &= ~(1u << HAZARD_LAST_MAN | 1u << HAZARD_EXPECTED_VOTES);
-	for (uint32_t i = 0; i < ways->count; i++)
-		if (ways->ways[i].rule == RULE_I1)
-			hazards &= ~(1u << ways->ways[i].hazard);
-	return hazards;
+	return hazards & ~page_split_brain(page).hazards;
 }
 
 bool page_starved(const struct page *page)

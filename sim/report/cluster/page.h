@@ -65,6 +65,13 @@ bool page_is_split_brain_too(const struct page_answer *answer, const struct way 
 const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *unserved);
 /* What to do about a hazard where this software runs. The caller's to free(). */
 char *page_advice(const struct page *page, uint32_t hazard);
+struct split_brain {
+	bool defect;
+	uint32_t hazards; /* bit 1u << number */
+};
+
+/* The causes of the split brains that a simulated sequence shows. */
+struct split_brain page_split_brain(const struct page *page);
 /* Of settings.hazards those that no way shows. */
 uint32_t page_hazards_not_met(const struct page *page);
 /* By options->stop: it does not tell all. */

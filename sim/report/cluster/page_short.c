@@ -94,42 +94,6 @@ static void put_lost_split(struct doc_node *section, const struct page *page)
 
 /* ---- split brains ---- */
 
-struct split_brain {
-	bool defect;
-	uint32_t hazards; /* bit 1u << number */
-};
-
-static void note_split_brain(struct split_brain *found, uint32_t rule, uint32_t hazard, bool defect)
-{
-	if (rule != RULE_I1)
-		return;
-	if (defect)
-		found->defect = true;
-	else
-		found->hazards |= 1u << hazard;
-}
-
-static void note_ways(struct split_brain *found, const struct ways *ways)
-{
-	for (uint32_t i = 0; i < ways->count; i++)
-		note_split_brain(found, ways->ways[i].rule, ways->ways[i].hazard, ways->ways[i].defect);
-}
-
-static struct split_brain find_split_brain(const struct page *page)
-{
-	const struct orders *orders = &page->orders;
-	struct split_brain found = {false, 0};
-
-	note_ways(&found, &page->answer.ways);
-	note_ways(&found, &page->unserved.ways);
-	for (uint32_t i = 0; i < orders->count; i++) {
-		const struct verdict *verdict = &orders->all.findings[orders->found[i]].verdict;
-
-		note_split_brain(&found, verdict->rule, verdict->hazard, verdict->kind == VERDICT_BREACH);
-	}
-	return found;
-}
-
 void page_put_hazards(const struct page *page, struct doc_node *section, const char *lead)
 {
 	uint32_t hazards = page_hazards_not_met(page);
@@ -140,8 +104,10 @@ void page_put_hazards(const struct page *page, struct doc_node *section, const c
 		if (!(hazards >> hazard & 1))
 			continue;
 		brief = hazard_brief(page->scenario, hazard);
-		doc_paragraph(section, DOC_WARNING, "%sA split brain is possible with %s (hazard H%u).", lead, brief,
-			      hazard);
+		doc_paragraph(section, DOC_WARNING,
+			      "%sA split brain is NOT RULED OUT with %s: this is a known hazard (H%u), but none of "
+			      "the sequences tested triggers it in this cluster.",
+			      lead, brief, hazard);
 		free(brief);
 	}
 }
@@ -149,19 +115,18 @@ void page_put_hazards(const struct page *page, struct doc_node *section, const c
 void page_put_no_split_brain(const struct page *page, struct doc_node *section, const char *lead)
 {
 	const struct exploration *exploration = &page->answer.ways.exploration;
-	bool other = page_hazards_not_met(page);
+	bool is_in_doubt = page_hazards_not_met(page);
 	char *how_far = words_how_far(&page->answer.ways);
 
 	if (exploration->stopped || exploration->dropped || !how_far)
-		doc_paragraph(section, DOC_BAD, "%sIt is NOT KNOWN whether %s split brain is possible: %s.", lead,
-			      other ? "any other" : "a",
+		doc_paragraph(section, DOC_BAD, "%sIt is NOT KNOWN whether a split brain is possible: %s.", lead,
 			      exploration->stopped   ? "the search was interrupted"
 			      : exploration->dropped ? "the search reached the state or memory limit"
 						     : "the cluster is too large to test every failure");
 	else
-		doc_paragraph(section, other ? DOC_PLAIN : DOC_GOOD,
-			      "%sNo %ssplit brain (two partitions quorate at the same time) was found %s.", lead,
-			      other ? "other " : "", how_far);
+		doc_paragraph(section, is_in_doubt ? DOC_PLAIN : DOC_GOOD,
+			      "%sNo split brain (two partitions quorate at the same time) was found %s.", lead,
+			      how_far);
 	free(how_far);
 }
 
@@ -194,7 +159,7 @@ static char *says_causes(const struct page *page, const struct split_brain *foun
 /* What the settings can bring is told whether or not it came of the events that were tried. */
 static void put_split_brain(struct doc_node *section, const struct page *page)
 {
-	struct split_brain found = find_split_brain(page);
+	struct split_brain found = page_split_brain(page);
 	char *causes = says_causes(page, &found);
 
 	if (*causes)
