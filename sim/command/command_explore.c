@@ -17,6 +17,7 @@
 #include "sim/command/real_corosync.h"
 #include "sim/command/report_directory.h"
 #include "sim/command/search_messages.h"
+#include "sim/base/printable.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/events.h"
 #include "sim/search/explore/explore.h"
@@ -488,6 +489,25 @@ static const char *name_of(const char *path)
 	return path && strcmp(path, "-") == 0 ? "standard input" : path;
 }
 
+/* Only a report for people is made of a pasted file: saved scenarios and real daemons need the file itself. */
+static uint32_t versions_to_read(const struct explore_command *command)
+{
+	const bool is_for_people = command->format == FORMAT_PAGE && !command->folder && !command->programs.corosync;
+
+	return command->versions | (is_for_people ? CONF_ALLOW_PASTE : 0);
+}
+
+/* corosync refuses a pasted file, whatever the report on its cleaned copy says. */
+static int status_of_paste(const struct scenario *scenario, int status)
+{
+	if (!scenario->conf || !scenario->conf->paste_refusal)
+		return status;
+	(void)fflush(stdout);
+	put_printable_first(stderr, scenario->conf->paste_refusal);
+	fputc('\n', stderr);
+	return EXIT_USAGE;
+}
+
 static int tell_page(struct explore_command *command, const struct scenario *scenario)
 {
 	struct page_command page = {
@@ -506,12 +526,13 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 
 	pace_begin(&command->pace);
 	if (!command->other)
-		return command_page(&page, scenario, NULL);
-	status = cluster_file_read_for(command->other, command->versions, &other);
+		return status_of_paste(scenario, command_page(&page, scenario, NULL));
+	status = cluster_file_read_for(command->other, versions_to_read(command), &other);
 	if (status)
 		return status;
 	warn_about_programs(&other.scenarios[0]);
 	status = command_page(&page, scenario, &other.scenarios[0]);
+	status = status_of_paste(&other.scenarios[0], status_of_paste(scenario, status));
 	scenario_free(&other);
 	return status;
 }
@@ -643,7 +664,7 @@ int command_explore(int argc, char **argv)
 	}
 	status = command.format == FORMAT_JSON
 			 ? cluster_file_read_for_json(command.path, name_of(command.path), command.versions, &set)
-			 : cluster_file_read_for(command.path, command.versions, &set);
+			 : cluster_file_read_for(command.path, versions_to_read(&command), &set);
 	if (status)
 		return status;
 	if (command.programs.corosync) {

@@ -8,6 +8,7 @@
 
 #include "sim/conf/conf_causes.h"
 #include "sim/conf/conf_file.h"
+#include "sim/conf/conf_paste.h"
 #include "sim/conf/conf_values.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/base/text_file.h"
@@ -385,6 +386,7 @@ static void take_rest(struct conf_file *file, const char *text, size_t size)
 	conf->config_version = version == NULL ? 0 : strtoull(version->text, NULL, 10);
 	conf->cluster_name = conf_map_text(&file->map, "totem.cluster_name", NULL);
 	conf->text = take_text(file->reading, text, size);
+	conf->has_nul = strlen(conf->text) < size;
 }
 
 /* ---- what is likely not meant ---- */
@@ -470,7 +472,7 @@ static void note_consensus(struct conf_file *file)
 		conf_note(
 			file, consensus->line,
 			"consensus: %u is less than the token timeout, %llu ms with %u nodes. corosync.conf(5) warns "
-			"that this causes \"odd membership changes\". Remove the line: corosync computes the value.",
+			"of a risk of \"odd membership changes\". Remove the line: corosync computes the value.",
 			totem->consensus_ms, (unsigned long long)token, file->place_count);
 }
 
@@ -525,7 +527,8 @@ static void note_whole(struct conf_file *file)
 			  "node's name.");
 	if (network != NULL && strncmp(network->text, "127.", 4) == 0)
 		conf_warn(file, network->line,
-			  "bindnetaddr is a loopback address. corosync 3 ignores it, but corosync 2 binds to it, and "
+			  "bindnetaddr is a loopback address. corosync 3 ignores it, but corosync 2 can bind to it, "
+			  "and "
 			  "then never meets another node. Write the address of the cluster's network.");
 	else if (network != NULL && file->place_count > 0 && !file->conf->is_corosync2)
 		conf_note(file, network->line,
@@ -711,20 +714,13 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 	conf->path = take_format(reading, "%s", path);
 }
 
-void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf)
+/* "corosync refuses this file: WORDS (INSTEAD)" */
+static const char *refusal_message(struct reading *reading, const struct conf *conf)
 {
 	const struct conf_refusal *refusal = &conf->refusals[0];
-	const bool is_any_version = conf->versions == 0;
 	uint32_t refusing = 0, taking;
 	const char *instead = "", *others = "", *who = "";
 
-	conf_ask(reading, path, at, conf);
-	if (conf->as_corosync2 != NULL && is_any_version) {
-		*conf = *conf->as_corosync2;
-		conf->path = take_format(reading, "%s", path);
-	}
-	if (conf->refusal_count == 0)
-		return;
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
 		refusing |= conf->refusals[i].versions;
 	taking = conf->versions & ~refusing;
@@ -734,8 +730,52 @@ void conf_read(struct reading *reading, const char *path, struct position at, st
 		instead = take_format(reading, " (%s)", refusal->instead);
 	if (taking != 0)
 		others = take_format(reading, "; %s would accept it: see --corosync", corosync_names(taking));
+	return take_format(reading, "corosync%s refuse%s this file: %s%s%s", who,
+			   *who != '\0' && (refusing & (refusing - 1)) != 0 ? "" : "s", refusal->words, instead,
+			   others);
+}
+
+static void accept_corosync2(struct conf *conf, uint32_t versions_asked)
+{
+	const char *path = conf->path;
+
+	if (conf->as_corosync2 == NULL || versions_asked != 0)
+		return;
+	*conf = *conf->as_corosync2;
+	conf->path = path;
+}
+
+/* asked: what the caller gave for `conf`, which is refused. False: so is the cleaned copy. */
+static bool accept_paste(struct reading *reading, struct conf *conf, const struct conf *asked)
+{
+	const char *text = conf_clean_paste(reading, conf->text);
+	const uint32_t line = conf->refusals[0].line;
+	struct conf *copy = take(reading, 1, sizeof *copy);
+
+	*copy = *asked;
+	copy->path = conf->path;
+	conf_ask_text(reading, text, strlen(text), copy);
+	accept_corosync2(copy, asked->versions);
+	/* Cleaning also drops what follows a NUL, which is no trace of a paste. */
+	if (copy->refusal_count > 0 || line == 0 || conf->has_nul)
+		return false;
+	copy->paste_refusal = take_format(reading, "%s:%u: %s", conf->path, line, refusal_message(reading, conf));
+	*conf = *copy;
+	return true;
+}
+
+void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf)
+{
+	const bool allows_paste = conf->versions & CONF_ALLOW_PASTE;
+	struct conf *asked = take(reading, 1, sizeof *asked);
+
+	conf->versions &= ~CONF_ALLOW_PASTE;
+	*asked = *conf;
+	conf_ask(reading, path, at, conf);
+	accept_corosync2(conf, asked->versions);
+	if (conf->refusal_count == 0 || (allows_paste && accept_paste(reading, conf, asked)))
+		return;
 	reading->path = path;
 	reading->within = at;
-	mistake(reading, (struct position){refusal->line, 0}, "corosync%s refuse%s this file: %s%s%s", who,
-		*who != '\0' && (refusing & (refusing - 1)) != 0 ? "" : "s", refusal->words, instead, others);
+	mistake(reading, (struct position){conf->refusals[0].line, 0}, "%s", refusal_message(reading, conf));
 }

@@ -17,6 +17,8 @@ enum corosync { COROSYNC_3_1_7, COROSYNC_3_1_9, COROSYNC_3_1_10, COROSYNC_NEXT, 
 
 #define COROSYNC_SIMULATED (1u << COROSYNC_3_1_7)
 #define COROSYNC_RELEASED (1u << COROSYNC_3_1_7 | 1u << COROSYNC_3_1_9 | 1u << COROSYNC_3_1_10)
+/* With the versions for conf_read(): a file that is refused only for how it was pasted is read as a cleaned copy. */
+#define CONF_ALLOW_PASTE (1u << COROSYNC_COUNT)
 #define COROSYNC_NAMES "3.1.7, 3.1.9, 3.1.10 or next"
 
 /* The set of the one version that is called so, as in --corosync 3.1.9; 0: none is. */
@@ -44,6 +46,7 @@ enum conf_maker { /* the program that wrote the file, as its form tells */
 		  CONF_MAKER_UNKNOWN,
 		  CONF_MAKER_PVECM, /* of Proxmox VE */
 		  CONF_MAKER_PCS,
+		  CONF_MAKER_CRMSH, /* of SUSE */
 };
 
 struct conf_setting {    /* as it is written */
@@ -117,9 +120,13 @@ struct conf {
 	const char *text;         /* the whole file; what follows a NUL is left out */
 	const char *path;         /* as it was opened; NULL: it was read from memory */
 	const char **obstacles;   /* by node: why it never joins, "it has ...", or NULL; NULL: all can join */
+	bool has_nul;             /* so `text` is not all */
 	bool links_share_subnet, has_useless_link;
 	bool has_server_on_node; /* qnetd's host is a node */
 	uint32_t server_node;    /* its index */
+
+	const char *
+		paste_refusal; /* this is a cleaned copy, and that the error about the file itself; NULL: it is none */
 
 	/* A file of corosync 2 that corosync 3 refuses is read once more, as corosync 2 would. */
 	const struct conf *as_corosync2; /* the result; NULL: it is no such file */

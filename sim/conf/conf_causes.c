@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "sim/conf/conf_causes.h"
+#include "sim/conf/conf_paste.h"
 #include "sim/base/printable.h"
 
 /* ---- invisible characters ---- */
@@ -43,19 +44,11 @@ static const char *hidden_in_line(const char *line, size_t size)
 
 static const char *pasted_in_line(const char *line, size_t size)
 {
-	const char *user = memchr(line, '@', size);
-	size_t word = 0;
-
 	if (size &&
 	    (*line == '>' || (size > 2 && (memcmp(line, "```", 3) == 0 || strncasecmp(line, "[code", 5) == 0 ||
 					   strncasecmp(line, "[/code", 6) == 0))))
 		return "this line has the markup of a mail or a forum: remove it";
-	while (word < size && line[word] != ' ' && line[word] != '\t')
-		word++;
-	if ((user && user < line + word && (memchr(line, '#', size) || memchr(line, '$', size))) ||
-	    (word < size && ((word == 1 && *line == '$') || (word == 3 && memcmp(line, "cat", 3) == 0))))
-		return "this line looks like a shell prompt or command that was pasted with the file: remove it";
-	return NULL;
+	return conf_is_prompt(line, size) ? CONF_PROMPT_HINT : NULL;
 }
 
 /* Several lines, none of which opens a section. */

@@ -13,6 +13,7 @@
 #include "sim/base/text.h"
 #include "sim/conf/conf_file.h"
 #include "sim/conf/conf_keys.h"
+#include "sim/conf/conf_paste.h"
 #include "sim/base/amount.h"
 #include "sim/base/printable.h"
 
@@ -383,7 +384,7 @@ static void set_known(struct conf_lines *lines, const struct conf_key *key, cons
 }
 
 /* A key with a dot reaches into a section, and is text whatever it looks like. */
-static void set_key(struct conf_lines *lines, const char *name, const char *text)
+static void set_key(struct conf_lines *lines, const char *name, const char *text, bool is_prompt)
 {
 	struct reading *reading = lines->file->reading;
 	const struct conf_key *key = conf_key(lines->section, name);
@@ -395,7 +396,10 @@ static void set_key(struct conf_lines *lines, const char *name, const char *text
 	}
 	if (lines->section != NULL && key == NULL && strchr(name, '.') == NULL)
 		note_unknown(lines, name);
-	note_behind_value(lines, name, text);
+	if (is_prompt)
+		conf_note(lines->file, lines->line, "%s", CONF_PROMPT_HINT);
+	else
+		note_behind_value(lines, name, text);
 	value.path = whole_path(lines, name);
 	value.text = take_text(reading, text, strlen(text));
 	if (is_logger(lines))
@@ -422,7 +426,7 @@ static void read_key(struct conf_lines *lines, const char *line, const char *col
 		return;
 	memcpy(name, line, size);
 	name[size] = '\0';
-	set_key(lines, name, value);
+	set_key(lines, name, value, lines->depth == 0 && conf_is_prompt(line, strlen(line)));
 }
 
 /* ---- sections ---- */

@@ -1,4 +1,4 @@
-/* Guesses which tool (pcs or pvecm) generated a corosync.conf. */
+/* Guesses which tool (pcs, pvecm or crmsh) generated a corosync.conf. */
 #include <string.h>
 
 #include "sim/conf/conf_file.h"
@@ -31,9 +31,22 @@ static bool is_by_pvecm(const struct conf_file *file)
 	return signs >= 4;
 }
 
+/* Each sign alone is also common in files that were written by hand. */
+static bool is_by_crmsh(const struct conf_map *map)
+{
+	uint32_t signs = 0;
+
+	signs += strcmp(conf_map_text(map, "totem.cluster_name", ""), "hacluster") == 0;
+	signs += conf_map_get(map, "totem.clear_node_high_bit") != NULL;
+	signs += conf_map_get(map, "totem.max_messages") != NULL;
+	return signs >= 2;
+}
+
 enum conf_maker conf_made_by(const struct conf_file *file)
 {
 	if (conf_map_get(&file->map, "totem.cluster_uuid") != NULL)
 		return CONF_MAKER_PCS;
-	return is_by_pvecm(file) ? CONF_MAKER_PVECM : CONF_MAKER_UNKNOWN;
+	if (is_by_pvecm(file))
+		return CONF_MAKER_PVECM;
+	return is_by_crmsh(&file->map) ? CONF_MAKER_CRMSH : CONF_MAKER_UNKNOWN;
 }

@@ -426,7 +426,7 @@ static void what_is_likely_not_meant_is_remarked(void **state)
 										  "totem {\ntoken: 4000\n}\n",
 		    22,
 		    "consensus: 4000 is less than the token timeout, 4650 ms with 3 nodes. corosync.conf(5) warns "
-		    "that this causes \"odd membership changes\". Remove the line: corosync computes the value.");
+		    "of a risk of \"odd membership changes\". Remove the line: corosync computes the value.");
 	is_remarked(TOTEM NODES QUORUM("last_man_standing: 1\nlast_man_standing_window: 20\n"), 17,
 		    "last_man_standing_window: 20 is in milliseconds. Write 20000 for 20 s.");
 	is_remarked(TOTEM NODES QUORUM("quorum_votes: 1\n"), 16,

@@ -121,7 +121,7 @@ static void find_jumbo_frames(const struct unsimulated_cluster *cluster, struct 
 		add(found, mtu, false,
 		    "%s: %u needs jumbo frames on the whole path, which votesim assumes. If a switch lacks them, "
 		    "small packets pass and large ones are lost: corosync logs \"Retransmit List\", and the "
-		    "cluster stalls. Test each path with ping -M do -s %u, or remove the line.",
+		    "cluster stalls. Test each path with ping -4 -M do -s %u, or remove the line.",
 		    totem_option_keys[option].name, mtu.value, mtu.value - 28);
 }
 
@@ -133,7 +133,7 @@ static void find_multicast(const struct unsimulated_cluster *cluster, struct uns
 	    strcmp(conf_map_text(cluster->map, "totem.interface.0.broadcast", ""), "yes") != 0)
 		add(found, given_at(transport), false,
 		    "The cluster uses multicast, and votesim assumes that it works. Switches with IGMP snooping and "
-		    "no querier stop it after a few minutes; transport: %s does not need it.",
+		    "no querier can stop it after a few minutes; transport: %s does not need it.",
 		    cluster->is_corosync2 ? "udpu" : "knet");
 }
 

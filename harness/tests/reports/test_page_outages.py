@@ -204,6 +204,42 @@ def test_a_pasted_command_is_named(program, tmp_path, line):
     assert done.returncode == 2 and "c.conf:1: " in done.stderr and "a shell prompt or command that was pasted with the file" in done.stderr
 
 
+@pytest.mark.parametrize("text", [
+    f"root@pve1:~# cat /etc/pve/corosync.conf\n{pve(3)}root@pve1:~#", f"[CODE=bash]{pve(3)}[/CODE]", f"```\n{pve(3)}```\n",
+    re.sub(r"(?m)^", "> ", pve(3)), pve(3).replace("  ", "\xa0 "), pve(3).replace("10.0.0.", "10.x.x."),
+], ids=["prompt", "code tags", "fences", "quoted", "no-break spaces", "masked"])
+def test_a_pasted_file_gets_its_error_and_its_report(program, tmp_path, text):
+    report = explore(program, tmp_path, text, *SHALLOW)
+    assert report.returncode == 2 and "refuses this file" in report.stderr
+    summary = in_short(report)
+    assert "REFUSES THIS FILE" in summary and "any 1 of its 3 nodes" in summary and "start with this file" not in summary
+    (tmp_path / "b.conf").write_text(pve(3))
+    comparison = votesim(program, "explore", "b.conf", "--compare", "corosync.conf", *SHALLOW, cwd=tmp_path)
+    assert comparison.returncode == 2 and "B: corosync REFUSES THIS FILE" in comparison.stdout
+    assert explore(program, tmp_path, text, "--output", "out").stdout == ""
+
+
+@pytest.mark.parametrize("text", [pve(3, totem="  token: soon\n"), pve(3) + "# \0\n"], ids=["a bad value", "a NUL"])
+def test_a_pasted_file_with_another_error_gets_no_report(program, tmp_path, text):
+    report = explore(program, tmp_path, f"$ cat corosync.conf\n{text}")
+    assert (report.returncode, report.stdout) == (2, "")
+
+
+def test_a_file_of_crmsh_gets_the_guide_with_its_commands(program, tmp_path):
+    text = "db1:~ # cat corosync.conf\n" + pve(2, quorum="  two_node: 1\n", totem="  transport: knet\n  clear_node_high_bit: yes\n  max_messages: 20\n")
+    report = words(explore(program, tmp_path, text, *SHALLOW).stdout)
+    assert "the watchdog RESETS THE OTHER" in report and "crm cluster init qdevice" in report and "pcs " not in report
+    assert "Line 1: this line looks like a shell prompt" in report
+
+
+@pytest.mark.parametrize("old, new, expected", [(r"config_version: \d+", "", r"config_version \d+ 0"),
+                                                (r"10\.0\.0\.2", "10.0.0.9", "both have config_version")])
+def test_a_comparison_shows_a_config_version_that_protects_nothing(program, tmp_path, old, new, expected):
+    (tmp_path / "b.conf").write_text(re.sub(old, new, pve(3)))
+    comparison = words(explore(program, tmp_path, pve(3), "--compare", "b.conf", *SHALLOW).stdout)
+    assert re.search(expected, comparison) and "the older file, exits" not in comparison
+
+
 def test_harmless_settings_get_no_warning(program, tmp_path):
     text = with_link("knet_ping_interval: 200\nknet_ping_timeout: 5000").replace(
         "secauth: on", "secauth: on\ntoken: 3000\nnetmtu: 9000\nsend_join: 80\nheartbeat_failures_allowed: 5")

@@ -1,4 +1,4 @@
-/* The guide for Pacemaker. Its facts come from the manuals of Pacemaker, pcs and sbd. */
+/* The guide for Pacemaker. Its facts come from the manuals of Pacemaker, pcs, crmsh and sbd. */
 #include "sim/report/cluster/guide.h"
 
 #include <stdlib.h>
@@ -6,6 +6,12 @@
 #include "sim/report/cluster/page_words.h"
 #include "sim/report/cluster/page.h"
 #include "sim/base/shell_word.h"
+#include "sim/conf/conf.h"
+
+static bool uses_crmsh(const struct page *page)
+{
+	return page->scenario->conf && page->scenario->conf->maker == CONF_MAKER_CRMSH;
+}
 
 static void add_lone_node(struct guide *guide, const struct page *page)
 {
@@ -20,7 +26,9 @@ static void add_lone_node(struct guide *guide, const struct page *page)
 			text_format("To make it quorate alone, run this command on it%s. Do so only if the other "
 				    "nodes are definitely off; otherwise resources can run twice.%s",
 				    votes ? votes : "", device));
-	guide_command(row, text_format("pcs quorum expected-votes %s", votes ? "VOTES" : "1"));
+	guide_command(row,
+		      text_format("%s %s", uses_crmsh(page) ? "corosync-quorumtool -e" : "pcs quorum expected-votes",
+				  votes ? "VOTES" : "1"));
 	free(votes);
 	free(device);
 }
@@ -35,9 +43,17 @@ static void add_device(struct guide *guide, const struct page *page)
 	first = guide_before_device(page);
 	row = guide_add(guide, "device", "adding a vote",
 			text_format("%sA quorum device on a host outside the cluster keeps one half quorate after an "
-				    "even split. Run the first command on that host and the second on one node.",
-				    first));
+				    "even split. %s",
+				    first,
+				    uses_crmsh(page)
+					    ? "Install corosync-qnetd on that host and corosync-qdevice on all "
+					      "nodes, then run on one node:"
+					    : "Run the first command on that host and the second on one node."));
 	free(first);
+	if (uses_crmsh(page)) {
+		guide_command(row, text_format("crm cluster init qdevice --qnetd-hostname ADDRESS"));
+		return;
+	}
 	guide_command(row, text_format("pcs qdevice setup model net --enable --start"));
 	guide_command(row, text_format("pcs quorum device add model net host=ADDRESS algorithm=ffsplit"));
 }
@@ -50,6 +66,11 @@ static void add_watchdog(struct guide *guide, const struct page *page)
 								      : VQ_DEVICE_SYNC_TIMEOUT_MS;
 	char *time;
 
+	if (page->settings.flags & VQ_INFO_TWONODE && page->scenario->node_count == 2)
+		guide_add(guide, "watchdog", "sbd",
+			  text_format("With two_node, diskless sbd counts a lone node as without quorum: when one "
+				      "node is lost, the watchdog RESETS THE OTHER. If you use sbd, give it a disk, "
+				      "or add a third vote."));
 	if (!page->served)
 		return;
 	time = words_seconds(sync_ms * SCENARIO_MS, sync_ms * SCENARIO_MS);
@@ -65,7 +86,8 @@ static void add_node_fails(struct guide *guide, const struct page *page)
 	const struct survive_row *crash = &page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE];
 
 	guide_add(guide, "node-fails", "node failure",
-		  crash->best ? text_format("%s the node, and only then starts its resources elsewhere.",
+		  crash->best ? text_format("%s the node, and only then starts its resources elsewhere, unless "
+					    "fencing is disabled.",
 					    survive_count(&page->answer.survive)
 						    ? "The quorate partition fences"
 						    : "If the rest is still quorate, it fences")
@@ -85,7 +107,8 @@ static void add_services(struct guide *guide, const struct page *page)
 	put_shell_word(to, page->path);
 	fputs(" --cib cib.xml", to);
 	text_close(&stream);
-	guide_command(row, text_format("pcs cluster cib cib.xml"));
+	guide_command(row,
+		      text_format("%s", uses_crmsh(page) ? "cibadmin --query > cib.xml" : "pcs cluster cib cib.xml"));
 	guide_command(row, stream.text);
 }
 
@@ -97,7 +120,7 @@ void guide_pacemaker(struct guide *guide, const struct page *page)
 		return;
 	guide_add(guide, "no-quorum", "loss of quorum",
 		  text_format("Pacemaker stops the resources on an inquorate node, unless no-quorum-policy says "
-			      "otherwise. Diskless sbd resets such a node."));
+			      "otherwise. Diskless sbd resets such a node by default."));
 	add_node_fails(guide, page);
 	add_watchdog(guide, page);
 	row = guide_add(guide, "status", "quorum status", text_format("To check it, run:"));

@@ -355,21 +355,25 @@ static bool compare_peers(struct pair *pair)
 	for (uint32_t i = 0; i < count && i < other_count; i++)
 		if (print_row(pair, one[i].key, text_format("%s", one[i].value), text_format("%s", other[i].value)))
 			*(one[i].is_of_link ? &of_link : &of_cluster) = true;
-	of_version = a->config_version && b->config_version &&
-		     print_row(pair, "config_version", text_format("%llu", (unsigned long long)a->config_version),
+	of_version = print_row(pair, "config_version", text_format("%llu", (unsigned long long)a->config_version),
 			       text_format("%llu", (unsigned long long)b->config_version));
 	if (of_cluster)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
 			 "A node with A and a node with B CANNOT COMMUNICATE: all nodes need the same transport and "
 			 "encryption.");
 	never_meet = of_cluster || (of_link && warn_of_links(pair, a, b));
-	if (of_version && !never_meet)
+	if (of_version && a->config_version && b->config_version && !never_meet)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
 			 "A node that starts with %s, the older file, exits if it can reach nodes that have %s.",
 			 a->config_version < b->config_version ? "A" : "B",
 			 a->config_version < b->config_version ? "B" : "A");
 	of_nodes = !b->is_corosync2 && warn_of_unlisted(pair, 0);
 	of_nodes |= !a->is_corosync2 && warn_of_unlisted(pair, 1);
+	if ((of_cluster || of_link || of_nodes) && a->config_version && !of_version)
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "A and B differ, but both have config_version: %llu, so corosync cannot tell which is "
+			 "older. Raise it with every change.",
+			 (unsigned long long)a->config_version);
 	return of_cluster || of_link || of_version || of_nodes;
 }
 
@@ -804,6 +808,7 @@ struct doc_node *page_compare(const struct page *a, const struct page *b, const 
 	for (uint32_t side = 0; side < 2; side++) {
 		const struct conf *conf = pair.pages[side]->scenario->conf;
 
+		page_put_paste(pair.pages[side], pair.doc->last, side ? "B: " : "A: ");
 		outages_add_never_joining(pair.pages[side], pair.doc->last, side ? "B: " : "A: ");
 		if (conf && conf->is_corosync2)
 			doc_paragraph(pair.doc->last, DOC_WARNING,

@@ -79,8 +79,8 @@ static const char *link_advice(const struct page *page)
 
 	if (!scenario_has_knet(page->scenario) && page->limits.link_count > 1)
 		return "The redundant rings of corosync 2 (rrp_mode) are not simulated.";
-	if (conf && conf->is_corosync2)
-		return "A second link requires rrp_mode, or corosync 3 with transport: knet.";
+	if (conf && !scenario_has_knet(page->scenario) && conf_may_be_corosync2(conf))
+		return "A second link requires rrp_mode with corosync 2, or corosync 3 with transport: knet.";
 	if (!scenario_has_knet(page->scenario))
 		return "A second link requires transport: knet.";
 	if (page->limits.link_loss == LINK_LOSS_UNTESTED)

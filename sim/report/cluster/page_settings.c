@@ -259,7 +259,8 @@ static void warn_of_two_node(struct settings_writer *writer)
 		warn(writer, "two-node-wait",
 		     "@wait_for_all with two_node: a node that boots without seeing the other is quorate "
 		     "immediately. According to votequorum(5), two_node \"automatically enables wait_for_all\", but "
-		     "this file overrides that. Remove that line.");
+		     "this file overrides that. With Pacemaker, split nodes can then fence each other at every boot "
+		     "(a fence loop). Remove that line.");
 }
 
 static void warn_of_last_man(struct settings_writer *writer)

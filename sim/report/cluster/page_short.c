@@ -231,7 +231,7 @@ static void put_times_of_corosync2(const struct scenario *scenario, struct doc_n
 		doc_paragraph(section, DOC_PLAIN,
 			      "It looks like a file of corosync 2, but this report describes corosync 3. corosync 2 "
 			      "has no knet, so the times differ. By default it uses multicast, which switches with "
-			      "IGMP snooping and no querier stop after a few minutes.");
+			      "IGMP snooping and no querier can stop after a few minutes.");
 	if (conf_map_get(&scenario->conf->map, "totem.token") != NULL)
 		return;
 	totem.token_ms = COROSYNC2_TOKEN_MS;
@@ -253,8 +253,9 @@ static void put_corosync(const struct page *page, struct doc_node *section)
 
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
 		versions &= ~conf->refusals[i].versions;
-	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with this file%s.", corosync_names(versions),
-		      versions & (versions - 1) ? "" : "s", page->served ? ", and so does corosync-qdevice" : "");
+	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with %s%s.", corosync_names(versions),
+		      versions & (versions - 1) ? "" : "s", conf->paste_refusal ? "the cleaned copy" : "this file",
+		      page->served ? ", and so does corosync-qdevice" : "");
 	if (conf_may_be_corosync2(conf))
 		put_times_of_corosync2(page->scenario, section);
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
@@ -345,10 +346,21 @@ static void put_watchdog(const struct page *page, struct doc_node *section)
 			doc_paragraph(section, DOC_WARNING, "%s", page->settings.warnings[i].says);
 }
 
+void page_put_paste(const struct page *page, struct doc_node *section, const char *lead)
+{
+	if (page->scenario->conf && page->scenario->conf->paste_refusal)
+		doc_paragraph(section, DOC_BAD,
+			      "%scorosync REFUSES THIS FILE as it stands. It looks pasted, so this report describes "
+			      "a cleaned copy: without shell prompts, markup and no-break spaces, and with valid, "
+			      "distinct addresses for masked ones.",
+			      lead);
+}
+
 void page_put_short(const struct page *page, struct doc_node *section)
 {
 	if (page_stopped(page))
 		doc_paragraph(section, DOC_BAD, "INTERRUPTED: this report may be incomplete.");
+	page_put_paste(page, section, "");
 	if (page->scenario->conf && !page->scenario->conf->has_quorum) {
 		put_no_quorum(page, section);
 		return;

@@ -9,5 +9,7 @@ void page_put_short(const struct page *page, struct doc_node *section);
  * was looked. */
 void page_put_hazards(const struct page *page, struct doc_node *section, const char *lead);
 void page_put_no_split_brain(const struct page *page, struct doc_node *section, const char *lead);
+/* Says so if the report is on a cleaned copy of the file. */
+void page_put_paste(const struct page *page, struct doc_node *section, const char *lead);
 
 #endif

@@ -30,5 +30,5 @@ enum software software_of(const struct scenario *scenario, const char *path)
 
 	if (maker == CONF_MAKER_PVECM || strncmp(path, "/etc/pve/", strlen("/etc/pve/")) == 0)
 		return SOFTWARE_PROXMOX;
-	return maker == CONF_MAKER_PCS ? SOFTWARE_PACEMAKER : SOFTWARE_NONE;
+	return maker == CONF_MAKER_PCS || maker == CONF_MAKER_CRMSH ? SOFTWARE_PACEMAKER : SOFTWARE_NONE;
 }
