@@ -109,7 +109,6 @@ static const struct symptom_pattern {
 	 STATEMENT_NO_FENCE_DEVICE},
 	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "stonith devices and stonith-enabled is not false",
 	 STATEMENT_NO_FENCE_DEVICE},
-	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "Couldn't find anyone to fence", STATEMENT_NO_FENCE_DEVICE},
 	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "No devices found in cluster to fence",
 	 STATEMENT_NO_FENCE_DEVICE},
 	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "by <no-one>*No such device", STATEMENT_NO_FENCE_DEVICE},
@@ -255,6 +254,9 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_FENCED, "targeting %s on*: OK", 0},
 	{FROM_PACEMAKER, FACT_FENCED, "Operation reboot of %s by*: OK", 0},
 	{FROM_PACEMAKER, FACT_FENCED, "Operation off of %s by*: OK", 0},
+	/* It also follows the failure of every device, so it does not show that there is none. */
+	{FROM_PACEMAKER, FACT_FENCE_FAILED, "Couldn't find anyone to fence (*) %s", 0},
+	{FROM_TOOL, FACT_STATEMENT, "Couldn't find anyone to fence (*) %s", STATEMENT_CANNOT_FENCE},
 	{FROM_PACEMAKER, FACT_FENCE_FAILED, "Too many failures*to fence %s,", 0},
 	{FROM_PACEMAKER, FACT_FENCE_FAILED, "targeting %s by*: Error", 0},
 	{FROM_PACEMAKER, FACT_FENCE_FAILED, "targeting %s *: Timer expired", 0},

@@ -76,6 +76,8 @@ def later(seconds: int, lines: list[tuple[int, str]]) -> list[tuple[int, str]]:
 
 
 CONGESTED = [RETRANSMITS[0], (100, LATE), (200, RETRANSMITS[0][1]), *later(300, LOSES_3 + GETS_3), down(450, 2), up(452, 2)]
+NO_FENCER = "pacemaker-fenced[91]: notice: Couldn't find anyone to fence (reboot) db2 using any device"
+OLD_FAILURE = "pacemaker-schedulerd[90]: warning: Unexpected result (error) was recorded for start of fs on db1 at Apr  7 11:00:01 2026"
 ALLEGEDLY = "pacemaker-controld[92]: crit: We were allegedly just fenced by db2 for db2!"
 BACK_AND_FENCED = [*LOSES_3, (18, PLANS.format(3)), *GETS_3, *later(30, LOSES_3), (60, FENCED.format(3)),
                    (60, "pacemaker-controld[92]: notice: Peer db3 was terminated (reboot) by db1: OK")]
@@ -202,7 +204,10 @@ CASES = {
                                    [("sbd", [], "certain"), ("watchdog", [], "certain")]),
     "allegedly fenced": (log("db1", (5, FENCED.format(1)), (5, ALLEGEDLY)), [("fencing", [], "certain")]),
     "allegedly fenced, after a split": (log("db1", *FENCES[:-2], *ring(40, "1.11", "1 2", " joined: 2"), (40, FENCED.format(1)), (40, ALLEGEDLY)),
-                                        [("fence-race", [1, 2], "likely")]),
+                                        [("fencing", [1, 2], "likely")]),
+    "every fence device fails": (log("db1", *FENCES[:-1], (40, NO_FENCER)), [("unknown", [2], "guess")]),
+    "knet notices an exit later": (log("db1", *ring(4, "1.d", "1 2 3", " joined: 3"), *ring(4, "1.11", "1 2", " left: 3"), down(6, 3)) + log("db3", *OLD_FILE),
+                                   [("config-version", [3], "certain")]),
     "back, and then fenced": (log("db1", *BACK_AND_FENCED), [("network-outage", [3], "guess")]),
     "back, fenced, and lost again later": (log("db1", *BACK_AND_FENCED, *later(200, GETS_3), *later(400, LOSES_3)),
                                            [("network-outage", [3], "guess"), ("unknown", [3], "guess")]),
@@ -467,7 +472,10 @@ CLAIMS = {
     "sbd resets during a sync": (log("db1", *FENCES[:4], (17, "[VOTEQ ] waiting for quorum device Qdevice poll (but maximum for 30000 ms)"),
                                      (23, "sbd[60]: emerg: Rebooting system: reboot")), ["sync_timeout"], []),
     "a link flaps and stays down": (log("db1", down(1, 2, 1), up(3, 2, 1), down(300, 2, 1)),
-                                    ["went down 2 times", "do not show that the link came up again"], ["for up to"]),
+                                    ["went down 2 times", "After the last time, these logs do not show that the link came up again"], ["for up to"]),
+    "no node can fence": (log("db1", (40, NO_FENCER)), ["fencing db2 failed"], ["no device can"]),
+    "an old failure is logged again": (log("db1", (1, OLD_FAILURE)) + log("db1", (1, OLD_FAILURE)).replace(" 11:00:01 db1", " 14:00:01 db1"),
+                                       ["reported again, last at Apr 07 14:00:01"], ["2 times", "2 such"]),
 }
 
 

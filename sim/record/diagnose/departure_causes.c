@@ -276,11 +276,16 @@ static bool explain_by_lost_race(const struct departure *departure, struct incid
 
 	EACH_EVENT(departure->timeline, fence, query)
 	if (is_fence_of(departure, fence, ring->node) && departure->timeline->cluster_size == 2) {
+		const struct log_event *plan =
+			first_of(departure, KIND(FACT_FENCE_PLANNED), ring->node, ring->ms, fence->ms);
+		bool has_raced = plan && !is_fence_of(departure, plan, ring->node);
+
 		incident_cite(incident, fence);
 		incident_add_node(departure->diagnosis, incident, ring->node);
-		incident_conclude(departure->diagnosis, incident, CAUSE_FENCE_RACE, CONFIDENCE_LIKELY,
-				  "%s and %s lost each other while both were running, and %s lost the fence race",
-				  label(departure, ring->node), label(departure, node), label(departure, ring->node));
+		incident_conclude(departure->diagnosis, incident, has_raced ? CAUSE_FENCE_RACE : CAUSE_FENCING,
+				  CONFIDENCE_LIKELY, "%s and %s lost each other while both were running, and %s %s",
+				  label(departure, ring->node), label(departure, node), label(departure, ring->node),
+				  has_raced ? "lost the fence race" : "was fenced");
 		incident->doubt = "The network failed, or a node was paused. The other node's log would settle it.";
 		return true;
 	}

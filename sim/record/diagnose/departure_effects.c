@@ -50,7 +50,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 			      label(departure, node));
 	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 &&
 	    departure->ring->fact->list.count == 1 && last->node != node && !incident->cost_quorum &&
-	    !was_decided_before)
+	    !was_decided_before && !departure->timeline->conf)
 		incident_note(departure->diagnosis, &incident->effects,
 			      "%s fenced its peer while alone, so two_node or a quorum device is probably on.",
 			      label(departure, last->node));

@@ -90,9 +90,10 @@ static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const
 	for (const struct incident *incident = first; incident; incident = incident->next)
 		doc_numbered(section, style_of(incident), number++, "%s: %s%s%s.", period_of(diagnosis, incident),
 			     incident->summary,
-			     incident->repeats ? diagnosis_text(diagnosis, " (the %s of %u such incidents)",
-								shown_of(incident), incident->repeats + 1)
-					       : "",
+			     incident->repeats && !incident->is_statement
+				     ? diagnosis_text(diagnosis, " (the %s of %u such incidents)", shown_of(incident),
+						      incident->repeats + 1)
+				     : "",
 			     incident->confidence == CONFIDENCE_CERTAIN || incident->cause == CAUSE_UNKNOWN
 				     ? ""
 				     : diagnosis_text(diagnosis, " (the cause is %s)",
@@ -146,7 +147,11 @@ static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, cons
 	doc_paragraph(section, style_of(incident), "Cause (%s): %s.",
 		      incident->cause == CAUSE_UNKNOWN ? "not known" : confidence_words[incident->confidence],
 		      incident->summary);
-	if (incident->repeats)
+	/* Pacemaker and status commands repeat an old failure, so messages are no count of events. */
+	if (incident->repeats && incident->is_statement)
+		doc_paragraph(section, DOC_PLAIN, "It is reported again, last at %s.",
+			      time_of_event(diagnosis, incident->last));
+	else if (incident->repeats)
 		doc_paragraph(section, DOC_PLAIN, "This happened %u times, last at %s. The %s is shown.",
 			      incident->repeats + 1, time_of_event(diagnosis, incident->last), shown_of(incident));
 	for (uint32_t i = 0; i < incident->effects.count; i++)

@@ -265,7 +265,8 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 		bool is_first_pair = event->node == first->node && event->fact->nodeid == first->fact->nodeid;
 		bool is_down = history.last_down > history.last_up;
 
-		if (event->is_explained || event->fact->number != first->fact->number)
+		if (event->is_explained || event->fact->number != first->fact->number ||
+		    (event->fact->kind == FACT_LINK_DOWN && is_peer_absent(timeline, event, true)))
 			continue;
 		event->is_explained = true;
 		if (event->fact->kind == FACT_LINK_DOWN) {
@@ -339,7 +340,8 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 		      has_other_link ? "Another link carried the traffic. These logs show no change of membership."
 				     : "These logs show no change of membership at that time.");
 	if (history.last_down > history.last_up && stays_down(timeline, history.last_down, NO_TIME))
-		incident_note(diagnosis, &incident->effects, "These logs do not show that the link came up again.");
+		incident_note(diagnosis, &incident->effects, "%s logs do not show that the link came up again.",
+			      history.last_up ? "After the last time, these" : "These");
 	else if (history.other_down && stays_down(timeline, history.other_down, NO_TIME))
 		incident_note(diagnosis, &incident->effects,
 			      "These logs do not show that the link to node %u came up again.",
@@ -420,7 +422,7 @@ void find_link_trouble(struct diagnosis *diagnosis)
 
 		if (event->is_explained)
 			continue;
-		if (event->fact->kind == FACT_LINK_DOWN)
+		if (event->fact->kind == FACT_LINK_DOWN && !is_peer_absent(&diagnosis->timeline, event, true))
 			explain_link(diagnosis, event);
 		else if (is_real_retransmit(&diagnosis->timeline, event))
 			explain_retransmits(diagnosis, event);

@@ -100,10 +100,11 @@ static const struct explanation {
 	[STATEMENT_FENCING_DISABLED] = {CAUSE_FENCING,
 					"fencing is disabled, so the resources of a lost node can run twice", NULL,
 					"Configure a fencing device for each node, and set stonith-enabled=true."},
-	[STATEMENT_CANNOT_FENCE] = {CAUSE_FENCING, "Pacemaker has to fence @, but cannot",
-				    "Fencing may be disabled or have no device, or the partition may lack quorum. "
-				    "crm_verify -LV and corosync-quorumtool -s would settle it.",
-				    NULL},
+	[STATEMENT_CANNOT_FENCE] =
+		{CAUSE_FENCING, "Pacemaker has to fence @, but cannot",
+		 "Fencing may be disabled or have no working device, or the partition may lack quorum. "
+		 "crm_verify -LV and corosync-quorumtool -s would settle it.",
+		 NULL},
 	[STATEMENT_UNCLEAN] = {CAUSE_FENCING, "@ is lost and not yet fenced, so its resources do not start elsewhere",
 			       "Fencing may have failed, have no device, or wait for quorum. stonith_admin "
 			       "--history '*' and the messages of pacemaker-fenced would settle it.",
