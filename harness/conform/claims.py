@@ -159,7 +159,7 @@ STATEMENTS: dict[str, Check] = {
     rf"{WHO} left the membership, and these logs show no return":
         lambda c, who: c.left(who) and not c.shown_after(RING, f"Members joined:[ 0-9]* {min(ids(who))}[ 0-9]*$", c.end - c.cited[-1].time),
     rf"{WHO} left the membership": Context.left,
-    r"These logs do not show that the link came up again": lambda c: not c.shows_link_again(),
+    r"(?:These|After the last time, these) logs do not show that the link came up again": lambda c: not c.shows_link_again(),
     r"The token was (?:late|lost). These logs show no new ring": lambda c: not c.shown_after("Token|A processor", "was formed", c.history.timeout),
     rf"{WHO} (?:gained quorum|ran corosync) (?:{TIME} )?later": lambda c, who, _: ids(who) == {c.cited[-1].node},
     rf"The two sides formed one ring again(?: {TIME} later)?": lambda c, duration: c.returned("", duration),

@@ -79,6 +79,7 @@ static bool date(struct cursor *cursor, struct stamp *stamp, int64_t *days)
 		return false;
 	stamp->has_year = true;
 	stamp->month = (unsigned)month;
+	stamp->day = (unsigned)day;
 	*days = days_of(year, month, day);
 	return true;
 }
@@ -143,6 +144,7 @@ static bool month_day(struct cursor *cursor, struct stamp *stamp)
 		;
 	if (!digits(cursor, 1, 2, &day) || day < 1 || day > 31 || !literal(cursor, ' ') || !time_of_day(cursor, &ms))
 		return false;
+	stamp->day = (unsigned)day;
 	stamp->ms = (days_of(1972, stamp->month, day) - days_of(1972, 1, 1)) * 86400000 + ms;
 	return true;
 }
@@ -254,6 +256,12 @@ bool stamp_read(const char *text, size_t size, struct stamp *stamp)
 	stamp->start = start;
 	stamp->size = (size_t)(cursor.at - text);
 	return true;
+}
+
+bool stamps_are_near(const struct stamp *one, const struct stamp *other, int64_t ms)
+{
+	return one->month == other->month && one->day == other->day &&
+	       llabs((one->ms + one->zone_ms) % 86400000 - (other->ms + other->zone_ms) % 86400000) <= ms;
 }
 
 /* "HH:MM:SS" within the text; NULL: there is none. */

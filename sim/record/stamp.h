@@ -9,13 +9,13 @@
 struct stamp {
 	int64_t ms; /* since 1970, or since the first of January where the form has no year */
 	bool has_year;
-	bool is_uptime;     /* ms is since the machine's boot instead */
-	bool has_zone_word; /* the next word is the name of a zone */
-	bool has_zone;      /* ms is UTC; else it is what the clock on the wall showed */
-	int32_t zone_ms;    /* what was subtracted for that */
-	size_t start;       /* bytes before it */
-	unsigned month;     /* 1 to 12; 0: the form has none */
-	size_t size;        /* bytes that it takes */
+	bool is_uptime;      /* ms is since the machine's boot instead */
+	bool has_zone_word;  /* the next word is the name of a zone */
+	bool has_zone;       /* ms is UTC; else it is what the clock on the wall showed */
+	int32_t zone_ms;     /* what was subtracted for that */
+	size_t start;        /* bytes before it */
+	unsigned month, day; /* from 1; 0: the form has none */
+	size_t size;         /* bytes that it takes */
 };
 
 /*
@@ -24,6 +24,9 @@ struct stamp {
  * file may stand before it, as grep prints it. False: there is none that is known.
  */
 bool stamp_read(const char *text, size_t size, struct stamp *stamp);
+
+/* Both clocks show the same date, whatever the year, and times of day that differ by at most `ms`. */
+bool stamps_are_near(const struct stamp *one, const struct stamp *other, int64_t ms);
 
 /* The time as a clock shows it that is `ms` ahead, in the same form; owned. NULL: it has no time of day, or the day changes. */
 char *stamp_shift(const char *text, int64_t ms);

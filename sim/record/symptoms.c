@@ -237,6 +237,11 @@ static const struct symptom_pattern {
 	/* Unfencing, which precedes every start of a node that is fenced from its storage, is logged in the same words. */
 	{FROM_PACEMAKER, FACT_SIGN, "(on) ", SIGN_UNFENCING},
 	{FROM_PACEMAKER, FACT_SIGN, "'on' ", SIGN_UNFENCING},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Operation '*targeting %s using %p returned 1",
+	 STATEMENT_FENCE_DEVICE_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Operation '*targeting %s using %p could not be executed",
+	 STATEMENT_FENCE_DEVICE_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "for host '%s' with device '%p' returned: -", STATEMENT_FENCE_DEVICE_FAILED},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "ode %s will be fenced", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Scheduling Node %s for STONITH", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Scheduling node %s for fencing", 0},
@@ -294,6 +299,7 @@ static const struct symptom_pattern {
 	{FROM_SYSTEMD, FACT_SIGN, "Failed to start Corosync Cluster Engine", SIGN_START_FAILED},
 	{FROM_SYSTEMD, FACT_SIGN, "Failed to start corosync.service", SIGN_START_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^Node %s: standby", SIGN_STANDBY},
+	{FROM_PACEMAKER, FACT_SIGN, "Stop %s (*due to node availability", SIGN_NO_NODE},
 	{FROM_KERNEL, FACT_SIGN, "with own address as source address", SIGN_BRIDGE_LOOP},
 	{FROM_PACEMAKER, FACT_SIGN, "High CPU load detected", SIGN_HIGH_LOAD},
 };

@@ -77,6 +77,7 @@ def later(seconds: int, lines: list[tuple[int, str]]) -> list[tuple[int, str]]:
 
 CONGESTED = [RETRANSMITS[0], (100, LATE), (200, RETRANSMITS[0][1]), *later(300, LOSES_3 + GETS_3), down(450, 2), up(452, 2)]
 NO_FENCER = "pacemaker-fenced[91]: notice: Couldn't find anyone to fence (reboot) db2 using any device"
+DEVICE_RESULT = "pacemaker-fenced[91]: notice: Operation 'reboot' [771] targeting db2 using {} returned {}"
 OLD_FAILURE = "pacemaker-schedulerd[90]: warning: Unexpected result (error) was recorded for start of fs on db1 at Apr  7 11:00:01 2026"
 ALLEGEDLY = "pacemaker-controld[92]: crit: We were allegedly just fenced by db2 for db2!"
 BACK_AND_FENCED = [*LOSES_3, (18, PLANS.format(3)), *GETS_3, *later(30, LOSES_3), (60, FENCED.format(3)),
@@ -473,9 +474,25 @@ CLAIMS = {
                                      (23, "sbd[60]: emerg: Rebooting system: reboot")), ["sync_timeout"], []),
     "a link flaps and stays down": (log("db1", down(1, 2, 1), up(3, 2, 1), down(300, 2, 1)),
                                     ["went down 2 times", "After the last time, these logs do not show that the link came up again"], ["for up to"]),
+    "a failure of weeks ago": (log("db1", (0, "pacemaker-controld[92]: notice: High CPU load detected: 41"), (1, OLD_FAILURE.replace("Apr  7", "Mar  2"))),
+                               ["failed to start on db1, at Mar 2 11:00:01"], ["a high load"]),
+    "a failure of just now": (log("db1", (9, OLD_FAILURE), (1800, OLD_FAILURE)), ["failed to start on db1."], [", at Apr", "Incident 2"]),
+    "a reboot ends the outage": (log("db3", CARD, *CUT_OFF, (100, BOOT), (110, START), up(112, 1), *ring(112, "1.15", "1 2 3", " joined: 1 2")),
+                                 ["was cut off"], ["for about", "this outage of"]),
+    "the MTU is lowered without a warning": (log("db1", (1, "[KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 8885 to 1397")),
+                                             ["from 8885 to 1397. ", "That is normal if"], ["that the interfaces allow"]),
+    "the first fence device fails": (log("db1", *FENCES[:-1], (20, DEVICE_RESULT.format("ipmi", 1)), (25, DEVICE_RESULT.format("pdu", 0)), FENCES[-1]),
+                                     ["db2 with device ipmi failed", "then it was fenced"], ["device pdu"]),
+    "no node is left for a resource": (log("db1", (1, "pacemaker-schedulerd[90]: notice: Actions: Stop   vip   (  db1 )  due to node availability")),
+                                       ["vip was to be stopped"], []),
     "no node can fence": (log("db1", (40, NO_FENCER)), ["fencing db2 failed"], ["no device can"]),
     "an old failure is logged again": (log("db1", (1, OLD_FAILURE)) + log("db1", (1, OLD_FAILURE)).replace(" 11:00:01 db1", " 14:00:01 db1"),
-                                       ["reported again, last at Apr 07 14:00:01"], ["2 times", "2 such"]),
+                                       ["failed to start on db1."], ["2 times", "Incident 2"]),
+    "a new failure after an old one": (log("db1", (0, OLD_FAILURE.replace("Apr  7", "Mar  2")), (9, OLD_FAILURE)), ["Incident 2"], []),
+    "a state is logged again": (log("db1", (1, NEEDS_QUORUM)) + log("db1", (1, NEEDS_QUORUM)).replace("11:00", "14:00"),
+                                ["reported again, last at Apr 07 14:00:01"], ["2 times", "2 such"]),
+    "fenced without a race": (log("db1", *FENCES[:-2], *ring(40, "1.11", "1 2", " joined: 2"), (40, FENCED.format(1))),
+                              ["db1 (node 1) was fenced", "The two sides formed one ring"], ["race", "left the membership"]),
 }
 
 

@@ -286,6 +286,7 @@ static bool explain_by_lost_race(const struct departure *departure, struct incid
 				  CONFIDENCE_LIKELY, "%s and %s lost each other while both were running, and %s %s",
 				  label(departure, ring->node), label(departure, node), label(departure, ring->node),
 				  has_raced ? "lost the fence race" : "was fenced");
+		incident->is_own_fencing = true;
 		incident->doubt = "The network failed, or a node was paused. The other node's log would settle it.";
 		return true;
 	}

@@ -119,7 +119,7 @@ void note_quorum(const struct departure *departure, struct incident *incident)
 static bool is_even_split(const struct departure *departure, const struct incident *incident)
 {
 	return 2 * departure->ring->fact->left.count == departure->timeline->cluster_size &&
-	       (incident->cause == CAUSE_FENCE_RACE ||
+	       (incident->is_own_fencing ||
 		(incident->cause == CAUSE_NETWORK && incident->confidence != CONFIDENCE_GUESS));
 }
 
@@ -216,7 +216,7 @@ void add_peer_fencing(const struct departure *departure, struct incident *incide
 		return;
 	fencing = note_fencing(departure, incident, peer, departure->begin_ms);
 	outcome = fencing_outcome(departure, fencing, label(departure, peer));
-	if (outcome && incident->cause != CAUSE_FENCE_RACE)
+	if (outcome && !incident->is_own_fencing)
 		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
 }
 

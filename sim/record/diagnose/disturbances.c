@@ -396,6 +396,7 @@ static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)
 {
 	struct incident *incident = incident_open(diagnosis, event);
 	struct link_ends ends = {0};
+	bool has_warning = false;
 
 	add_failed_link(&diagnosis->timeline, &ends, event);
 	incident_cite(incident, event);
@@ -404,8 +405,19 @@ static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)
 				  (struct event_query){KINDS_MTU, event->node, next->ms, last->ms + MTU_GAP_MS}))
 		if (is_mtu_trouble(next) && next->fact->nodeid == event->fact->nodeid) {
 			next->is_explained = true;
+			has_warning |= next->fact->kind == FACT_MTU_TROUBLE;
 			last = next;
 		}
+	if (!has_warning) {
+		incident_conclude(
+			diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
+			"the path %s carries only smaller packets than before: knet lowered its MTU from %u to %u",
+			name_ends(diagnosis, incident, &ends), event->fact->other, event->fact->number);
+		incident->doubt =
+			"That is normal if the MTU of an interface was lowered. Otherwise the path drops large "
+			"packets, or lost knet's probes. ip link and ping -M do -s SIZE would settle it.";
+		return;
+	}
 	incident_conclude(diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
 			  "the path %s drops packets of the size that the interfaces allow",
 			  name_ends(diagnosis, incident, &ends));

@@ -160,6 +160,13 @@ void find_fragments(struct diagnosis *diagnosis)
 			open_fragment(diagnosis, event, CAUSE_RESOURCE, event->fact->name,
 				      "is in standby, so Pacemaker places no resources on it")
 				->doubt = NULL;
+		else if (event->fact->detail == SIGN_NO_NODE)
+			open_fragment(diagnosis, event, CAUSE_RESOURCE, event->fact->name,
+				      "was to be stopped, because Pacemaker found no node for it")
+				->doubt =
+				"It may be disabled, its nodes may be in standby or shutting down, or a constraint "
+				"may "
+				"exclude them, as with a ping attribute. crm_simulate -Ls shows the scores.";
 		else if (what)
 			open_fragment(diagnosis, event,
 				      event->fact->kind == FACT_WAITING ? CAUSE_NO_QUORUM : CAUSE_UNKNOWN,

@@ -111,7 +111,7 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 	int64_t end_ms = incident->begin_ms + incident->duration_ms;
 
 	end_ms = end_ms > incident->event->ms || incident->repeats ? end_ms : incident->event->ms;
-	for (size_t i = 0; i < sizeof circumstances / sizeof *circumstances; i++) {
+	for (size_t i = 0; !incident->is_old && i < sizeof circumstances / sizeof *circumstances; i++) {
 		const struct event_query query = {KIND(circumstances[i].kind), NULL, incident->begin_ms - CONTEXT_MS,
 						  end_ms + SYNC_MS};
 
@@ -285,6 +285,18 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 	return card;
 }
 
+/* The time that a node took to restart is no part of an outage. */
+static bool has_restart(const struct log_timeline *timeline, const struct incident *incident, int64_t until_ms)
+{
+	const struct event_query starts = {KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT), NULL, incident->event->ms,
+					   until_ms};
+
+	EACH_EVENT(timeline, start, starts)
+	if (ids_have(&incident->nodes, start->node->nodeid))
+		return true;
+	return false;
+}
+
 const char *measure_outage(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -297,7 +309,7 @@ const char *measure_outage(struct diagnosis *diagnosis, struct incident *inciden
 	int64_t end_ms = up ? up->ms : until_ms, period_ms = (int64_t)times.period_ns / NS_PER_MS;
 
 	/* Without a line about the token, only its timeout shows when the outage began. */
-	if (until_ms == NO_TIME || timeline->lacks_times ||
+	if (until_ms == NO_TIME || timeline->lacks_times || has_restart(timeline, incident, end_ms) ||
 	    (timeline->is_token_assumed &&
 	     !timeline_first(timeline, (struct event_query){KINDS_TOKEN, NULL, begin_ms, until_ms})))
 		return "";

@@ -2,10 +2,12 @@
 #include <string.h>
 
 #include "sim/record/diagnose/incident.h"
+#include "sim/record/stamp.h"
 #include "sim/record/statement.h"
 
 #define EXIT_MS (10 * SECOND_MS)
 #define SAME_PROBLEM_MS (60 * MINUTE_MS)
+#define OPERATION_MS (10 * MINUTE_MS) /* a failure bears the time at which its operation began */
 #define EXPLORE_CIB "votesim explore corosync.conf --cib cib.xml"
 
 /* In a summary, @ is the name in the message, or else the node that logged it; # is the place in the message. */
@@ -97,6 +99,9 @@ static const struct explanation {
 		 "fencing is enabled, but no device can fence the node, so resources do not start "
 		 "or move",
 		 NULL, "Configure a fencing device for each node, and check its pcmk_host_map."},
+	[STATEMENT_FENCE_DEVICE_FAILED] =
+		{CAUSE_FENCING, "an attempt to fence @ with device # failed",
+		 "The messages of its agent show why. Pacemaker tries again, or tries another device.", NULL},
 	[STATEMENT_FENCING_DISABLED] = {CAUSE_FENCING,
 					"fencing is disabled, so the resources of a lost node can run twice", NULL,
 					"Configure a fencing device for each node, and set stonith-enabled=true."},
@@ -155,6 +160,20 @@ static const struct explanation {
 				   NULL},
 };
 
+/* The scheduler repeats a failure until it is cleaned up. Returns its time if that is not the line's, or NULL. */
+static const char *date_of_old_failure(struct diagnosis *diagnosis, const struct fact *fact)
+{
+	const char *at = strstr(fact->words, " was recorded for ");
+	struct stamp failure, line;
+
+	if (!at || !(at = strstr(at, " at ")) || !stamp_read(at + 4, strlen(at + 4), &failure))
+		return NULL;
+	if (fact->time.text && stamp_read(fact->time.text, strlen(fact->time.text), &line) &&
+	    stamps_are_near(&failure, &line, OPERATION_MS))
+		return NULL;
+	return diagnosis_text(diagnosis, "%.*s", (int)failure.size, at + 4);
+}
+
 static const char *summary_of(struct diagnosis *diagnosis, const struct log_event *event)
 {
 	const struct fact *fact = event->fact;
@@ -183,12 +202,15 @@ static bool has_passed(const struct log_timeline *timeline, const struct log_eve
 
 /* Pacemaker repeats a failure whenever it schedules. */
 static struct incident *find_same_problem(const struct diagnosis *diagnosis, const struct log_event *event,
-					  const char *summary)
+					  const char *summary, const char *date)
 {
 	struct incident *incident = diagnosis->latest;
+	const size_t size = strlen(summary); /* the date of an old failure may follow */
 
 	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next)
-		if (strcmp(incident->summary, summary) == 0 && event->ms - incident->end_ms <= SAME_PROBLEM_MS)
+		if (strncmp(incident->summary, summary, size) == 0 && strchr(",", incident->summary[size]) &&
+		    ((date && strstr(incident->event->fact->words, date)) ||
+		     (!incident->is_old && event->ms - incident->end_ms <= SAME_PROBLEM_MS)))
 			return incident;
 	return NULL;
 }
@@ -197,13 +219,19 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 {
 	const struct explanation *explanation = &explanations[event->fact->detail];
 	const char *summary = summary_of(diagnosis, event);
-	struct incident *incident = find_same_problem(diagnosis, event, summary);
+	const char *date = date_of_old_failure(diagnosis, event->fact);
+	struct incident *incident = find_same_problem(diagnosis, event, summary, date);
 
 	if (!incident) {
 		incident = incident_open(diagnosis, event);
 		incident_cite(incident, event);
-		incident_conclude(diagnosis, incident, explanation->cause, CONFIDENCE_CERTAIN, "%s", summary);
+		incident_conclude(diagnosis, incident, explanation->cause, CONFIDENCE_CERTAIN, "%s%s%s", summary,
+				  date ? ", at " : "", date ? date : "");
 		incident->is_statement = true;
+		incident->is_old = date != NULL;
+		if (date)
+			incident_note(diagnosis, &incident->effects,
+				      "Pacemaker logs a failure again until it is cleaned up.");
 		incident->doubt = explanation->doubt;
 		incident->remedy = explanation->remedy;
 	}
