@@ -240,6 +240,11 @@ def test_a_comparison_shows_a_config_version_that_protects_nothing(program, tmp_
     assert re.search(expected, comparison) and "the older file, exits" not in comparison
 
 
+def test_a_short_consensus_has_no_margin_of_5_percent(program, tmp_path):
+    report = words(explore(program, tmp_path, pve(4, totem="  token: 10000\n  consensus: 3600\n"), *SHALLOW).stdout)
+    assert "can be more than 5 % shorter" in report and "can be 5 % shorter" not in report
+
+
 def test_harmless_settings_get_no_warning(program, tmp_path):
     text = with_link("knet_ping_interval: 200\nknet_ping_timeout: 5000").replace(
         "secauth: on", "secauth: on\ntoken: 3000\nnetmtu: 9000\nsend_join: 80\nheartbeat_failures_allowed: 5")
