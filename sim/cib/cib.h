@@ -131,6 +131,14 @@ enum cib_service_kind {
 	CIB_PROMOTABLE, /* a clone that must be promoted on at most promoted_max nodes */
 };
 
+struct cib_new_monitor { /* what to add to a resource that has no monitor */
+	uint32_t interval_s;
+	const char *pcs, *crmsh;
+};
+
+struct cib_new_monitor cib_suggest_monitor(struct reading *reading, const struct cib *cib,
+					   const struct cib_element *primitive);
+
 struct cib_service {
 	const char *id;    /* of the primitive, without the instance suffix ":N" */
 	const char *agent; /* "ocf:heartbeat:IPaddr2"; "ocf:systemd:nginx" for a unit */
@@ -140,7 +148,9 @@ struct cib_service {
 	uint32_t promoted_max;  /* 0 unless promotable */
 	uint32_t colocation;    /* services that move together share this number; from 0, in file order */
 	uint32_t line;
-	uint32_t monitor_ms; /* monitor interval; 0: no monitor */
+	uint32_t monitor_ms;                     /* monitor interval; 0: no monitor */
+	struct cib_new_monitor new_monitor;      /* if it has none */
+	bool tests_connectivity, can_disconnect; /* see location_rules.h */
 	/* From cib_explain_services(); the texts are sentences, or NULL. */
 	uint32_t barred_nodes;   /* mask of the nodes on which it cannot run or, if promotable, be promoted */
 	const char *confinement; /* why at most one node is left for it */
@@ -184,8 +194,6 @@ void cib_verify(struct reading *reading, struct cib *cib);
 
 /* The CIB for the output of `crm configure show`; NULL if the text is something else. An input error if crm fails. */
 struct cib_element *cib_from_crmsh(struct reading *reading, const char *text);
-/* Whether the file is readable but has no <cib> tag, so that cib_read() may run crmsh. */
-bool cib_may_need_crmsh(const char *path);
 /* For a file that is not a CIB: reports what it appears to be, and the command that saves the CIB. */
 _Noreturn void cib_reject_wrong_format(struct reading *reading, const char *text, size_t size);
 

@@ -165,9 +165,13 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 						.agent = agent_of(reading, cib, at),
 						.top = top_of(at),
 						.monitor_ms = cib_monitor_ms(cib, at),
+						.tests_connectivity = cib_tests_connectivity(cib, at),
+						.can_disconnect = cib_can_disconnect(cib, at),
 						.colocation = services->count,
 						.line = at->line};
 		fill_clone(&lister, at, service);
+		if (service->monitor_ms == 0)
+			service->new_monitor = cib_suggest_monitor(reading, cib, at);
 		services->count++;
 	}
 	colocate_groups(&lister);

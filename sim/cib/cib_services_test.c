@@ -24,11 +24,11 @@ static const char cluster[] = CIB(RUNS(
 static void check_services(struct fake_cib *fake)
 {
 	static const struct cib_service expected[] = {
-		{"disk", "ocf:heartbeat:drbd", "disk-clone", CIB_PROMOTABLE, 2, 1, 0, 0, 0, 0, NULL, NULL},
-		{"fs", "ocf:heartbeat:Filesystem", "shop", CIB_SINGLE, 1, 0, 0, 0, 0, 0, NULL, NULL},
-		{"ip", "ocf:heartbeat:IPaddr2", "shop", CIB_SINGLE, 1, 0, 0, 0, 0, 0, NULL, NULL},
-		{"mail", "ocf:heartbeat:postfix", "mail", CIB_SINGLE, 1, 0, 1, 0, 0, 0, NULL, NULL},
-		{"web", "ocf:heartbeat:nginx", "web-clone", CIB_CLONE, 2, 0, 2, 0, 0, 0, NULL, NULL},
+		{"disk", "ocf:heartbeat:drbd", "disk-clone", CIB_PROMOTABLE, 2, 1, 0, .monitor_ms = 0},
+		{"fs", "ocf:heartbeat:Filesystem", "shop", CIB_SINGLE, 1, 0, 0, .monitor_ms = 0},
+		{"ip", "ocf:heartbeat:IPaddr2", "shop", CIB_SINGLE, 1, 0, 0, .monitor_ms = 0},
+		{"mail", "ocf:heartbeat:postfix", "mail", CIB_SINGLE, 1, 0, 1, .monitor_ms = 0},
+		{"web", "ocf:heartbeat:nginx", "web-clone", CIB_CLONE, 2, 0, 2, .monitor_ms = 0},
 	};
 	struct cib_services services;
 

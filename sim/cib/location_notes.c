@@ -233,7 +233,7 @@ static void note_measurement(struct reading *reading, struct cib *cib, const str
 			 "%s sets the node attribute %s, but no rule tests it, so a change of its value moves "
 			 "nothing.%s",
 			 id, attribute, describe_other_attribute(reading, cib));
-	else if (can_fail || !cib_is_cloned(primitive) || strcmp(type, "diskd") == 0) /* else a run disconnects it */
+	else if (!cib_can_disconnect(cib, primitive))
 		cib_note(reading, cib, CIB_NOT_SIMULATED, "measurement", id, primitive->line,
 			 "No run fails only what %s checks, such as a gateway or an interface.", id);
 	else

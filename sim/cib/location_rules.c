@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
@@ -129,6 +130,21 @@ const char *cib_attribute_of(struct reading *reading, const struct cib *cib, con
 	else
 		return NULL;
 	return *name != '\0' ? name : fallback;
+}
+
+bool cib_tests_connectivity(const struct cib *cib, const struct cib_element *primitive)
+{
+	static const char *const types[] = {"ping", "pingd", "ethmonitor", NULL};
+
+	return text_is_in(cib_inherited(cib, primitive, "type"), types);
+}
+
+/* The stub agent does not fail for a low score. */
+bool cib_can_disconnect(const struct cib *cib, const struct cib_element *primitive)
+{
+	return cib_tests_connectivity(cib, primitive) && cib_is_cloned(primitive) &&
+	       !cib_is_promotable(cib, primitive) && cib_monitor_ms(cib, primitive) != 0 &&
+	       cib_pair(cib, primitive, "instance_attributes", "failure_score") == NULL;
 }
 
 bool cib_agent_sets(struct reading *reading, const struct cib *cib, const char *attribute)

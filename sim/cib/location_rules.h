@@ -47,6 +47,10 @@ bool cib_matches_pattern(const char *pattern, const char *name);
 const struct cib_element *cib_saved_attributes(const struct cib *cib, const char *node);
 /* The node attribute that the primitive's stub agent sets, or NULL. */
 const char *cib_attribute_of(struct reading *reading, const struct cib *cib, const struct cib_element *primitive);
+/* Whether the primitive is a ping or an ethmonitor. */
+bool cib_tests_connectivity(const struct cib *cib, const struct cib_element *primitive);
+/* Whether it is one that a run can disconnect on a single node. */
+bool cib_can_disconnect(const struct cib *cib, const struct cib_element *primitive);
 /* Whether the stub agent of one of the CIB's resources sets this node attribute. */
 bool cib_agent_sets(struct reading *reading, const struct cib *cib, const char *attribute);
 

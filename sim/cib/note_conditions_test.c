@@ -19,7 +19,7 @@
 #define A_AND_B SINGLE("a", "IPaddr2") SINGLE("b", "x")
 #define DB IN("clone", "dbs", META("dm", "promotable", "true") SINGLE("db", "drbd"))
 #define BAN(resource) "<rsc_location id='ban' rsc='" resource "' node='bravo' score='-INFINITY'/>"
-#define PING IN("clone", "pings", SINGLE("ping", "ping"))
+#define PING IN("clone", "pings", WITH("ping", "ping", MONITOR("pm", "interval='10'")))
 #define UNLESS_PING(score)                                        \
 	"<rsc_location id='l' rsc='a'><rule id='r' score='" score \
 	"'><expression id='e' attribute='pingd' operation='lt' value='1'/></rule></rsc_location>"

@@ -27,17 +27,6 @@ static char *find_cib_tag(char *text, const char *end)
 	return NULL;
 }
 
-bool cib_may_need_crmsh(const char *path)
-{
-	const char *error;
-	size_t size;
-	char *text = file_read(path, BYTES_MAX, false, &size, &error);
-	bool lacks_tag = text != NULL && find_cib_tag(text, text + size) == NULL;
-
-	free(text);
-	return lacks_tag;
-}
-
 static void parse_cib(void *context)
 {
 	struct cib_source *source = context;

@@ -494,8 +494,8 @@ static void note_loose_drbd(struct reading *reading, struct cib *cib)
 }
 
 /* Pacemaker tells monitors apart by their interval, and pcs adds a second one for a role only by force. */
-static void suggest_monitor(struct reading *reading, const struct cib *cib, const struct cib_element *primitive,
-			    struct cib_note *note)
+struct cib_new_monitor cib_suggest_monitor(struct reading *reading, const struct cib *cib,
+					   const struct cib_element *primitive)
 {
 	const char *shell_name = cib_shell_word(reading, cib_get(primitive, "id")), *force = "";
 	bool promoted = cib_is_promotable(cib, primitive);
@@ -511,16 +511,20 @@ static void suggest_monitor(struct reading *reading, const struct cib *cib, cons
 			op = NULL; /* check the new interval from the start */
 		}
 	}
-	note->pcs = take_format(reading, "pcs resource op add %s monitor interval=%us%s%s%s", shell_name, seconds,
-				promoted ? " role=" : "", promoted ? cib_promoted_role(cib) : "", force);
-	note->crmsh = take_format(reading, "crm configure monitor %s%s %us", shell_name, promoted ? ":Master" : "",
-				  seconds);
+	return (struct cib_new_monitor){
+		.interval_s = seconds,
+		.pcs = take_format(reading, "pcs resource op add %s monitor interval=%us%s%s%s", shell_name, seconds,
+				   promoted ? " role=" : "", promoted ? cib_promoted_role(cib) : "", force),
+		.crmsh = take_format(reading, "crm configure monitor %s%s %us", shell_name, promoted ? ":Master" : "",
+				     seconds)};
 }
 
 /* One note covers all resources, because many CIBs have no monitors at all. */
 static void note_missing_monitors(struct reading *reading, struct cib *cib, bool promoted)
 {
 	struct name_list list = {0};
+	struct cib_new_monitor monitor;
+	struct cib_note *note;
 	const char *lack = promoted ? take_format(reading, "with role=%s, so a failure of the promoted instance goes",
 						  cib_promoted_role(cib))
 				    : "operation, so failures go";
@@ -530,10 +534,12 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 			add_name(reading, &list, at);
 	if (list.count == 0)
 		return;
-	suggest_monitor(reading, cib, list.first,
-			cib_note(reading, cib, CIB_SETTING, promoted ? "no-monitor-of-primary" : "no-monitor",
-				 cib_get(list.first, "id"), list.first->line, "No monitor %s undetected: %s.%s", lack,
-				 describe_names(reading, &list), list.count > 1 ? " For the first:" : ""));
+	note = cib_note(reading, cib, CIB_SETTING, promoted ? "no-monitor-of-primary" : "no-monitor",
+			cib_get(list.first, "id"), list.first->line, "No monitor %s undetected: %s.%s", lack,
+			describe_names(reading, &list), list.count > 1 ? " For the first:" : "");
+	monitor = cib_suggest_monitor(reading, cib, list.first);
+	note->pcs = monitor.pcs;
+	note->crmsh = monitor.crmsh;
 }
 
 static bool is_service_primitive(const struct cib *cib, const struct cib_element *element)

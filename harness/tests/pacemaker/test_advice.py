@@ -71,8 +71,6 @@ FOR_CIB = {
     "%s%spcs stonith update %s pcmk_delay_max= pcmk_delay_base=": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=",
     "pcs stonith update DEVICE pcmk_delay_base=10s": "pcs stonith update fence pcmk_delay_base=10s",
     "%s%spcs resource meta %s interleave=true": "pcs resource meta db interleave=true",
-    "pcs resource op add %s monitor interval=10s": "pcs resource op add db monitor interval=10s",
-    "pcs resource op add %s monitor interval=9s role=%s": "pcs resource op add disk monitor interval=9s role=Promoted",
 }
 FOR_CLUSTER = {
     "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1": "",

@@ -70,7 +70,8 @@ STOPPED = meta("off", {"target-role": "Stopped"})
 PROXY = f'<clone id="proxies">{primitive("proxy")}</clone>'
 DB = f'<clone id="dbs">{meta("dbs", {"promotable": "true"})}{primitive("db")}</clone>'
 DRBD = DB.replace('"heartbeat" type="Dummy"', '"linbit" type="drbd"') + primitive("fs", "heartbeat:Filesystem")
-PING = f'<clone id="pings">{primitive("ping", "pacemaker:ping")}</clone>'
+UNMONITORED_PING = f'<clone id="pings">{primitive("ping", "pacemaker:ping")}</clone>'
+PING = UNMONITORED_PING.replace("/>", '><operations><op id="ping-m" name="monitor" interval="10s"/></operations></primitive>')
 NO_PING = rule("vip", 'attribute="pingd" operation="lt" value="1"')
 NOT_NORTH = 'attribute="#uname" operation="ne" value="north"'
 WITH_DB = '<rsc_colocation id="c" rsc="vip" with-rsc="dbs" with-rsc-role="Promoted" score="INFINITY"/>'
@@ -155,6 +156,7 @@ NOTES = {
     "controller-without-host": (cluster(devices=device("bmc", "fence_ilo4")), "bmc controls one server"),
     "untested-ping": (cluster(PING), "ping sets the node attribute pingd, but no rule tests it"),
     "other-attribute": (cluster(PING, rule("vip", 'attribute="gateway" operation="defined"')), "moves nothing. The constraint loc tests gateway"),
+    "unmonitored-ping": (cluster(UNMONITORED_PING, NO_PING), "No run fails only what ping checks"),
     "uncloned-ping": (cluster(primitive("ping", "pacemaker:ping"), NO_PING), "No run fails only what ping checks"),
     "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "set stonith-watchdog-timeout"),
     "watchdog-of-one-node": (cluster(properties={"stonith-watchdog-timeout": "10"}, devices=device("watchdog", "fence_watchdog", pcmk_host_list="north")),

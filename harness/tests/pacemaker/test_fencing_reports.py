@@ -379,6 +379,13 @@ def test_a_run_records_the_fencing_that_pacemaker_confirms(tools, agent):
 
 
 @in_full
+def test_the_advice_for_a_disabled_monitor_avoids_its_interval(tools):
+    monitor = '><operations><op id="m" name="monitor" interval="10s" enabled="false"/></operations></primitive>'
+    output = sequence(tools, conf(TWO_NODE), cib(UNFENCED).replace('"IPaddr2"/>', '"IPaddr2"' + monitor), "vip-fails")
+    assert "Add one: pcs resource op add vip monitor interval=11s --force\n" in output, output
+
+
+@in_full
 def test_a_witness_stays_in_standby(tools):
     text = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east"), (1, 2, 3))
     text = text.replace('uname="east"/>', f'uname="east"><instance_attributes id="n">{pairs("n", {"standby": "on"})}</instance_attributes></node>')

@@ -118,8 +118,10 @@ static int ping(const struct options *options)
 	char targets[sizeof(options->ping_targets)], *rest = targets;
 	uint32_t failures = 0;
 
+	if (is_connected())
+		return FENCE_OK;
 	(void)strcpy(targets, options->ping_targets);
-	while (!is_connected() && strtok_r(rest, ", ", &rest) != NULL)
+	while (strtok_r(rest, ", ", &rest) != NULL)
 		failures++;
 	return failures <= options->ping_failures_max ? FENCE_OK
 						      : fail_fencing("too many ping targets are unreachable");

@@ -284,7 +284,8 @@ static char *path_from(const char *directory, const char *path)
 static bool build_cib(struct initial_cib *cib, const struct scenario *scenario, const char *path, char *error,
 		      size_t error_size)
 {
-	bool is_mounted = cib_may_need_crmsh(path) && mount("votesim", CRMSH_LOGS, "tmpfs", MS_NODEV, NULL) == 0;
+	bool is_mounted =
+		!scenario->pacemaker->cib_text && mount("votesim", CRMSH_LOGS, "tmpfs", MS_NODEV, NULL) == 0;
 	bool ok = initial_cib_build(cib, scenario, path, error, error_size);
 
 	if (is_mounted)

@@ -245,10 +245,8 @@ void services_add_impact(struct outage_analysis *analysis, struct doc_node *doc,
 	add_restarts(analysis, doc->last);
 	add_stays(analysis, doc->last, OUTAGE_SERVICE_FAILS,
 		  "A resource leaves a failed clone instance only if it is colocated with the clone, and the "
-		  "instance is "
-		  "not restarted in place; see the clone's migration-threshold.");
+		  "instance is not restarted in place; see the clone's migration-threshold.");
 	add_stays(analysis, doc->last, OUTAGE_DISCONNECT,
 		  "A resource leaves a node without connectivity only if a location rule tests the attribute of ping "
-		  "or "
-		  "ethmonitor, with a score that outweighs its stickiness and its other preferences.");
+		  "or ethmonitor, with a score that outweighs its stickiness and its other preferences.");
 }

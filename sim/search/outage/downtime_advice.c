@@ -180,6 +180,20 @@ static struct outage_advice advise_placement(struct outage_analysis *analysis, c
 	return pinned != NULL ? text_only(pinned) : advise_unknown(analysis, finding);
 }
 
+static struct outage_advice advise_monitor(struct outage_analysis *analysis, const struct cib_service *service)
+{
+	return suggest(
+		analysis_format(
+			analysis,
+			service->kind == CIB_PROMOTABLE
+				? "The failure goes undetected because the promoted instance of %s has no "
+				  "monitor; a monitor without a role checks only unpromoted instances. Add one:"
+				: "The failure goes undetected because %s has no monitor. Add one:",
+			service->id),
+		service->new_monitor.pcs,
+		analysis_format(analysis, "monitor %s=%u", service->id, service->new_monitor.interval_s));
+}
+
 static struct outage_advice advise_service_failure(struct outage_analysis *analysis,
 						   const struct outage_finding *finding,
 						   const struct outage_event *event)
@@ -192,21 +206,8 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 	const char *on_fail = primitive ? cib_monitor_on_fail(cib, primitive, &line) : "";
 	bool hangs = event->times == 0;
 
-	if (service->monitor_ms == 0 && service->kind == CIB_PROMOTABLE)
-		return suggest(analysis_format(
-				       analysis,
-				       "The failure goes undetected because the promoted instance of %s has no "
-				       "monitor; a monitor without a role checks only unpromoted instances. Add one:",
-				       service->id),
-			       analysis_format(analysis, "pcs resource op add %s monitor interval=9s role=%s",
-					       service->id, cib_promoted_role(&analysis->outcome->cib)),
-			       analysis_format(analysis, "monitor %s=9", service->id));
 	if (service->monitor_ms == 0)
-		return suggest(analysis_format(analysis,
-					       "The failure goes undetected because %s has no monitor. Add one:",
-					       service->id),
-			       analysis_format(analysis, "pcs resource op add %s monitor interval=10s", service->id),
-			       analysis_format(analysis, "monitor %s=10", service->id));
+		return advise_monitor(analysis, service);
 	if (text_is_in(on_fail, without_restart))
 		return manual_recovery(analysis_format(analysis,
 						       "Pacemaker does not restart it because its monitor has "
@@ -266,8 +267,7 @@ static const char *describe_fallback(const struct outcome *outcome, uint32_t nod
 {
 	if (nodes_with_only_a_bmc(outcome) & nodes)
 		return "Its BMC cannot do that once the node has lost power, so add a power switch or sbd as a "
-		       "second "
-		       "fencing level.";
+		       "second fencing level.";
 	return has_second_level(&outcome->cib)
 		       ? "Here the devices of all fencing levels fail to respond."
 		       : "An independent device as a second fencing level makes this less likely.";
@@ -330,16 +330,14 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 		return manual_recovery(
 			analysis_format(analysis,
 					"Pacemaker waits until fencing confirms that the node is off, but no device "
-					"can fence it. "
-					"%s If you are sure that the node is off, confirm it manually:",
+					"can fence it. %s If you are sure that the node is off, confirm it manually:",
 					unfenced),
 			confirm(analysis, hit));
 	if (awaits_fencing && !has_silent_devices(events, finding->event))
 		return manual_recovery(
 			"Pacemaker waits until fencing confirms that the node is off, and no device did so. "
 			"Check the devices' timeouts, the fencing levels, and that the remaining nodes reach the "
-			"devices. If you are sure that "
-			"the node is off, confirm it manually:",
+			"devices. If you are sure that the node is off, confirm it manually:",
 			confirm(analysis, hit));
 	if (awaits_fencing)
 		return manual_recovery(

@@ -60,14 +60,10 @@ static bool can_fence(const struct cib *cib)
 {
 	bool is_any = cib_has_bare_sbd(cib);
 
-	for (const struct cib_element *at = cib->root; at; at = cib_walk(at, cib->root)) {
-		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "stonith-enabled") == 0 &&
-		    cib_is_false(cib_get(at, "value")))
-			return false;
+	for (const struct cib_element *at = cib->root; at; at = cib_walk(at, cib->root))
 		is_any |= (cib_is(at, "primitive") && strcmp(cib_get(at, "class"), "stonith") == 0) ||
 			  strcmp(cib_get(at, "name"), "stonith-watchdog-timeout") == 0;
-	}
-	return is_any;
+	return is_any && !cib_fencing_is_disabled(cib);
 }
 
 static enum pair_quorum pair_quorum_of(const struct vq_config *config)

@@ -5,7 +5,6 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/cib/cib_values.h"
 #include "sim/search/outage/outcome.h"
 #include "sim/base/yaml_text.h"
 
@@ -458,18 +457,11 @@ static void add_services(struct sequence_generator *generator, uint32_t first, u
 	}
 }
 
-static bool tests_connectivity(const struct cib_service *service)
+static bool can_fail_instance(const struct cib_service *service, bool of_connectivity)
 {
-	static const char *const agents[] = {"ocf:pacemaker:ping", "ocf:pacemaker:pingd", "ocf:heartbeat:pingd",
-					     "ocf:heartbeat:ethmonitor", NULL};
-
-	return text_is_in(service->agent, agents);
-}
-
-/* The stub agent does not fail for a low score. */
-static bool has_failure_score(const struct cib *cib, const struct cib_service *service)
-{
-	return cib_pair(cib, cib_by_id(cib->root, service->id), "instance_attributes", "failure_score") != NULL;
+	return of_connectivity
+		       ? service->can_disconnect
+		       : service->kind == CIB_CLONE && service->monitor_ms != 0 && !service->tests_connectivity;
 }
 
 /* The last monitored member stands for its clone. One test of connectivity stands for all. */
@@ -477,17 +469,14 @@ static bool is_made_to_fail(const struct outcome *outcome, uint32_t index, bool 
 {
 	const struct cib_service *service = &outcome->services.services[index];
 
-	if (service->kind != CIB_CLONE || service->monitor_ms == 0 || tests_connectivity(service) != of_connectivity)
-		return false;
 	for (uint32_t i = index + 1; i < outcome->services.count; i++) {
 		const struct cib_service *later = &outcome->services.services[i];
 
-		if (later->kind == CIB_CLONE && later->monitor_ms != 0 &&
-		    tests_connectivity(later) == of_connectivity &&
+		if (can_fail_instance(later, of_connectivity) &&
 		    (of_connectivity || later->colocation == service->colocation))
 			return false;
 	}
-	return !of_connectivity || !has_failure_score(&outcome->cib, service);
+	return can_fail_instance(service, of_connectivity);
 }
 
 static void add_instance_failures(struct sequence_generator *generator, uint32_t service, bool of_connectivity)
