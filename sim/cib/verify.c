@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -14,6 +15,7 @@
 #include "sim/base/ensure.h"
 
 #define OUTPUT_MAX 65536u
+#define CPU_MAX_S 10 /* processor time, so that the host's load does not matter */
 #define SCHEMA_ERROR "CIB did not pass schema validation"
 
 struct verify_run {
@@ -21,7 +23,7 @@ struct verify_run {
 	const struct cib *cib;
 	int input_fd, output_fd; /* memfds */
 	int status;              /* from waitpid() */
-	bool started, rejected;
+	bool started, rejected, too_slow;
 	char *output;
 };
 
@@ -93,6 +95,18 @@ static bool cibadmin_accepts(struct verify_run *run)
 	return WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
+/* Some constraints take the scheduler exponential time. At the limit, the kernel kills the process. */
+static void await_crm_verify(struct verify_run *run, pid_t child)
+{
+	struct rusage usage;
+
+	(void)prlimit(child, RLIMIT_CPU, &(struct rlimit){CPU_MAX_S, CPU_MAX_S}, NULL);
+	while (wait4(child, &run->status, 0, &usage) < 0)
+		ALWAYS(errno == EINTR);
+	run->too_slow = WIFSIGNALED(run->status) && WTERMSIG(run->status) == SIGKILL &&
+			usage.ru_utime.tv_sec + usage.ru_stime.tv_sec >= CPU_MAX_S / 2; /* the two clocks differ */
+}
+
 static void run_crm_verify(void *context)
 {
 	static const char *const arguments[] = {"crm_verify", "-V", "-V", "--xml-pipe", NULL};
@@ -110,8 +124,7 @@ static void run_crm_verify(void *context)
 	run->started = spawn_tool(run, arguments, &child);
 	if (!run->started)
 		return;
-	while (waitpid(child, &run->status, 0) < 0)
-		ALWAYS(errno == EINTR);
+	await_crm_verify(run, child);
 	run->output = take(run->reading, OUTPUT_MAX + 1, 1);
 	size = pread(run->output_fd, run->output, OUTPUT_MAX, 0);
 	run->output[size < 0 ? 0 : size] = '\0';
@@ -215,6 +228,12 @@ void cib_verify(struct reading *reading, struct cib *cib)
 	(void)close(run.output_fd);
 	if (!ok)
 		mistake_follows(reading);
+	if (run.too_slow)
+		mistake(reading, (struct position){0, 0},
+			"crm_verify did not finish within %d s of processor time, so Pacemaker's scheduler is too "
+			"slow "
+			"to simulate this CIB: remove some constraints, such as colocations that others imply",
+			CPU_MAX_S);
 	cib_remove_children(cib_ensure_child(reading, cib->root, "status"));
 	cib->verdict = (struct cib_verdict){.ran = run.started, .output = ""};
 	if (!run.started)

@@ -386,6 +386,14 @@ def test_the_advice_for_a_disabled_monitor_avoids_its_interval(tools):
 
 
 @in_full
+def test_a_cib_that_the_scheduler_cannot_finish_is_refused(tmp_path):
+    resources = "".join(f'<primitive id="r{i}" class="ocf" provider="heartbeat" type="Dummy"/>' for i in range(30))
+    constraints = "".join(f'<rsc_colocation id="c{i}-{j}" rsc="r{i}" with-rsc="r{j}" score="INFINITY"/>' for i in range(30) for j in range(i))
+    done = notes(tmp_path, cib(UNFENCED, resources).replace("<constraints/>", f"<constraints>{constraints}</constraints>"))
+    assert done.returncode == 2 and "crm_verify did not finish within 10 s" in done.stderr, done.stderr
+
+
+@in_full
 def test_a_witness_stays_in_standby(tools):
     text = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east"), (1, 2, 3))
     text = text.replace('uname="east"/>', f'uname="east"><instance_attributes id="n">{pairs("n", {"standby": "on"})}</instance_attributes></node>')
