@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 
@@ -391,6 +392,28 @@ def test_a_cib_that_the_scheduler_cannot_finish_is_refused(tmp_path):
     constraints = "".join(f'<rsc_colocation id="c{i}-{j}" rsc="r{i}" with-rsc="r{j}" score="INFINITY"/>' for i in range(30) for j in range(i))
     done = notes(tmp_path, cib(UNFENCED, resources).replace("<constraints/>", f"<constraints>{constraints}</constraints>"))
     assert done.returncode == 2 and "crm_verify did not finish within 10 s" in done.stderr, done.stderr
+
+
+@pytest.mark.parametrize("lock, score, moves", [
+    pytest.param("false", "0", True, marks=in_gate, id="moves"),
+    pytest.param("true", "0", False, marks=in_full, id="locked"),
+    pytest.param("false", "-INFINITY", False, marks=in_full, id="banned"),
+])
+def test_a_shutdown_moves_what_the_scheduler_moves(tools, lock, score, moves):
+    text = cib({"shutdown-lock": lock}, boards()).replace("<constraints/>", (
+        '<constraints><rsc_location id="home" rsc="vip" node="north" score="50"/>'
+        f'<rsc_location id="other" rsc="vip" node="south" score="{score}"/></constraints>'))
+    output = sequence(tools, conf(TWO_NODE), text, "shutdown-north")
+    away, = [line for line in output.splitlines() if line.startswith("  away vip")]
+    assert away.endswith(" lasts") != moves and fenced(output) == [] and "finding" not in output, output
+
+    def simulate(*options: str) -> str:
+        return subprocess.run(["/usr/sbin/crm_simulate", *options], cwd=tools, env={"CIB_shadow_dir": str(tools)}, capture_output=True, text=True,
+                              check=True, timeout=60).stdout
+    simulate("-Sx", "cib.xml", "--quorum", "1", "--node-up", "north", "--node-up", "south", "--save-output", "running.xml")
+    request = f'<transient_attributes id="1"><instance_attributes id="s">{pairs("s", {"shutdown": "1"})}</instance_attributes></transient_attributes>'
+    (tools / "leaving.xml").write_text((tools / "running.xml").read_text().replace("</node_state>", request + "</node_state>", 1))
+    assert re.search(r"\* (\w+) +vip +\( +north", simulate("-Rx", "leaving.xml"))[1] == ("Move" if moves else "Stop")
 
 
 @in_full

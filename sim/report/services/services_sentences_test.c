@@ -349,6 +349,25 @@ static void a_group_moves_or_stays_when_a_clone_fails_on_its_node(void **unused)
 	expect(&sample, false, "on its node");
 }
 
+static void a_shutdown_that_leaves_a_group_down_is_no_finding(void **unused)
+{
+	struct sample sample = {.event_count = 1,
+				.events = {{OUTAGE_SHUTDOWN, A, NONE, 0, 0}},
+				.placements = {{IP, A, S(10), S(61), false}},
+				.downtimes = {{IP, S(60), END, true}}};
+
+	(void)unused;
+	expect(&sample, true, "its node is shut down STAYS DOWN");
+	expect(&sample, true, "A clean shutdown of a node can leave ip down.");
+	expect(&sample, false, "All resources recovered");
+	expect(&sample, false, "shutdown-lock");
+	expect(&sample, false, "Findings");
+	sample.placements[1] = (struct outcome_placement){IP, B, S(61), END, false};
+	sample.downtimes[0] = (struct outcome_downtime){IP, S(60), S(62), false};
+	expect(&sample, true, "its node is shut down down 2 s, then on b");
+	expect(&sample, false, "can leave");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -370,6 +389,7 @@ int main(void)
 		cmocka_unit_test(a_failure_timeout_may_still_bring_recovery),
 		cmocka_unit_test(a_resource_that_starts_only_after_a_failure_is_named),
 		cmocka_unit_test(a_group_moves_or_stays_when_a_clone_fails_on_its_node),
+		cmocka_unit_test(a_shutdown_that_leaves_a_group_down_is_no_finding),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,6 +1,7 @@
 /* The summary: the worst findings, the downtime after a crash, and whether one node alone restores the services. */
 #include <string.h>
 
+#include "sim/cib/cib_values.h"
 #include "sim/base/ensure.h"
 #include "sim/cib/sbd_quorum.h"
 #include "sim/report/services/services_report.h"
@@ -134,7 +135,8 @@ static bool has_problem(const struct outage_analysis *analysis, enum outage_prob
 static bool lacks_failover(const struct outage_analysis *analysis)
 {
 	for (uint32_t i = 0; i < analysis->failure_count * analysis->group_count; i++)
-		if (analysis->cells[i].without_failover)
+		if (analysis->cells[i].without_failover || analysis->cells[i].all_down ||
+		    analysis->cells[i].partly_down)
 			return true;
 	return false;
 }
@@ -183,6 +185,11 @@ static bool headline_is_of_crash(const struct outage_analysis *analysis)
 	       analysis->outcome->sequences[finding->sequence].events[0].kind == OUTAGE_CRASH;
 }
 
+static const char *name_in_summary(struct outage_analysis *analysis, const struct outage_group *group)
+{
+	return group->everywhere ? describe_services(analysis, group) : group->name;
+}
+
 /* The downtime after a service's node crashes, over all groups. */
 static void add_crash(struct summary_lines *lines)
 {
@@ -199,9 +206,7 @@ static void add_crash(struct summary_lines *lines)
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
 			const struct impact_cell *cell = impact_at(analysis, row, group);
 			const struct duration_range *span = &cell->downtime;
-			const char *name = analysis->groups[group].everywhere
-						   ? describe_services(analysis, &analysis->groups[group])
-						   : analysis->groups[group].name;
+			const char *name = name_in_summary(analysis, &analysis->groups[group]);
 
 			if (cell->all_down || cell->partly_down)
 				down = append_name(analysis, down, name);
@@ -236,6 +241,41 @@ static void add_crash(struct summary_lines *lines)
 					 *down || *stuck ? "What does fail over after a crash is down for %s."
 							 : "A node crash causes %s of downtime.",
 					 describe_seconds(analysis, downtime.min_ns, downtime.max_ns)));
+}
+
+static bool stays_down_after_shutdown(const struct outage_analysis *analysis, uint32_t group, bool own_node)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		const struct impact_cell *cell = impact_at(analysis, row, group);
+
+		if (analysis->failures[row].kind == OUTAGE_SHUTDOWN && analysis->failures[row].own_node == own_node)
+			return cell->all_down + cell->partly_down != 0;
+	}
+	return false;
+}
+
+static void add_shutdown(struct summary_lines *lines)
+{
+	struct outage_analysis *analysis = lines->analysis;
+	const char *names = "";
+	bool is_locked = false;
+
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		bool with_own_node = stays_down_after_shutdown(analysis, group, true);
+
+		if (with_own_node || stays_down_after_shutdown(analysis, group, false))
+			names = append_name(analysis, names, name_in_summary(analysis, &analysis->groups[group]));
+		is_locked |=
+			with_own_node && cib_is_true(cib_property_value(&analysis->outcome->cib, "shutdown-lock"));
+	}
+	if (*names)
+		add_line(lines, true,
+			 analysis_format(
+				 analysis, "A clean shutdown of a node can leave %s down.%s", names,
+				 is_locked
+					 ? " With shutdown-lock, the resources of that node wait until it returns or "
+					   "shutdown-lock-limit expires. To move them, put the node in standby first."
+					 : ""));
 }
 
 static bool stays_down_without_fencing(const struct outage_analysis *analysis)
@@ -414,6 +454,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 	add_unsettled(&lines);
 	add_findings(&lines, !add_never_started(&lines));
 	add_crash(&lines);
+	add_shutdown(&lines);
 	add_lost_bmc(&lines);
 	add_connectivity(&lines);
 	add_power_loss(&lines);

@@ -143,6 +143,9 @@ static void write_event(struct sequence_writer *writer, const struct outage_even
 	case OUTAGE_CRASH:
 		write_step(writer, "crash: %u", id_of(writer, event->node));
 		break;
+	case OUTAGE_SHUTDOWN:
+		write_step(writer, "stop: %u", id_of(writer, event->node));
+		break;
 	case OUTAGE_RETURN:
 	case OUTAGE_ONE_BACK:
 		write_step(writer, "start: %u", id_of(writer, event->node));
@@ -372,6 +375,13 @@ static void add_crashes(struct sequence_generator *generator, uint32_t *crashes)
 			    "crash-%s", outcome->nodes[node]);
 }
 
+static void add_shutdowns(struct sequence_generator *generator)
+{
+	for (uint32_t node = 0; node < generator->outcome->node_count; node++)
+		ADD(generator, OUTAGE_NONE, ((struct outage_event[]){on_node(OUTAGE_SHUTDOWN, node)}), "shutdown-%s",
+		    generator->outcome->nodes[node]);
+}
+
 static void add_power_losses(struct sequence_generator *generator, uint32_t first, uint32_t end)
 {
 	for (uint32_t node = first; node < end; node++)
@@ -552,6 +562,7 @@ const struct sequence_script *sequences_generate(struct outcome *outcome, const 
 	add_clones(&generator, false);
 	add_power_losses(&generator, early_losses, outcome->node_count);
 	add_other_stops(&generator);
+	add_shutdowns(&generator);
 	if (plan->events > 1)
 		add_pairs(&generator, cuts, crashes);
 	return generator.scripts;

@@ -92,6 +92,7 @@ static const struct {
 	const char *id, *own_node, *other; /* other: NULL if the failure is not tied to a node */
 } failures[OUTAGE_KIND_COUNT] = {
 	[OUTAGE_CRASH] = {"crash", "its node crashes", "another node crashes"},
+	[OUTAGE_SHUTDOWN] = {"shutdown", "its node is shut down", "another node is shut down"},
 	[OUTAGE_ISOLATE] = {"cut-off", "its node is isolated", "another node is isolated"},
 	[OUTAGE_EVEN_SPLIT] = {"split", "the network splits evenly", NULL},
 	[OUTAGE_BRIEF_SPLIT] = {"short-split", "the network splits briefly", NULL},
@@ -146,6 +147,10 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 		return failure->own_node ? "its node crashes"
 		       : pair            ? "the other node crashes"
 					 : "another node crashes";
+	case OUTAGE_SHUTDOWN:
+		return failure->own_node ? "its node is shut down"
+		       : pair            ? "the other node is shut down"
+					 : "another node is shut down";
 	case OUTAGE_EVEN_SPLIT:
 		return pair ? "the network splits" : describe_halves(analysis);
 	case OUTAGE_BRIEF_SPLIT:
@@ -253,6 +258,8 @@ const char *describe_outage_event(struct outage_analysis *analysis, const struct
 	switch (event->kind) {
 	case OUTAGE_CRASH:
 		return analysis_format(analysis, "%s crashes", node);
+	case OUTAGE_SHUTDOWN:
+		return analysis_format(analysis, "%s is shut down", node);
 	case OUTAGE_RETURN:
 		return analysis_format(analysis, "%s is restarted", node);
 	case OUTAGE_ISOLATE:
@@ -291,6 +298,8 @@ static const char *event_in_general(struct outage_analysis *analysis, const stru
 	switch (event->kind) {
 	case OUTAGE_CRASH:
 		return "a node crashes";
+	case OUTAGE_SHUTDOWN:
+		return "a node is shut down";
 	case OUTAGE_ISOLATE:
 	case OUTAGE_EVEN_SPLIT:
 		return pair                            ? "the network between the two nodes fails"
@@ -382,8 +391,7 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 		return "A failed resource is down until its monitor detects the failure, so actual downtime can "
 		       "differ by up to one monitor interval.";
 	if (number == 3)
-		return "Not injected: a clean shutdown, standby, a failed start, lost storage, and a paused or "
-		       "overloaded node.";
+		return "Not injected: standby, a failed start, lost storage, and a paused or overloaded node.";
 	if (outcome->user_duration_count)
 		return "Start, stop and promote operations take the times given by --durations, or else 1 s.";
 	if (outcome->duration_count)

@@ -21,6 +21,7 @@
 
 enum outage_kind {
 	OUTAGE_CRASH,         /* node */
+	OUTAGE_SHUTDOWN,      /* node: Pacemaker and corosync are stopped cleanly */
 	OUTAGE_RETURN,        /* node: it is started again */
 	OUTAGE_ISOLATE,       /* node: it is isolated from all others */
 	OUTAGE_EVEN_SPLIT,    /* partition: these nodes are separated from the others */
