@@ -28,6 +28,15 @@ static bool lists_host(const char *list, const char *name)
 	return false;
 }
 
+/* Pacemaker 2.1.5 also takes the values of a pcmk_host_map for nodes, in any case, and does not translate those. */
+static bool maps_to_host(const char *map, const char *name)
+{
+	while (*(map += strcspn(map, ":=")) != '\0')
+		if (strcspn(++map, " ;\t") == strlen(name) && strncasecmp(map, name, strlen(name)) == 0)
+			return true;
+	return false;
+}
+
 static bool has_host_list(const struct cib *cib, const struct cib_element *device)
 {
 	const char *check = cib_value(cib, device, "instance_attributes", "pcmk_host_check");
@@ -70,11 +79,17 @@ static int helper_index(const struct cib *cib, const struct cib_element *device)
 	return -1;
 }
 
-static bool has_target(const struct cib *cib, const struct cib_element *device, const char *node)
+static bool names_target(const struct cib *cib, const struct cib_element *device, const char *node)
 {
 	return !has_host_list(cib, device) ||
 	       lists_host(cib_value(cib, device, "instance_attributes", "pcmk_host_list"), node) ||
 	       lists_host(cib_value(cib, device, "instance_attributes", "pcmk_host_map"), node);
+}
+
+static bool has_target(const struct cib *cib, const struct cib_element *device, const char *node)
+{
+	return names_target(cib, device, node) ||
+	       maps_to_host(cib_value(cib, device, "instance_attributes", "pcmk_host_map"), node);
 }
 
 /* Test agents: fencing always succeeds and has no effect. */
@@ -231,8 +246,7 @@ static const char *why_not_fenced(struct reading *reading, const struct cib *cib
 		return why;
 	if (next_device(cib, cib->root) == NULL)
 		return "sbd runs, but Pacemaker does not use it. Without an sbd disk, set stonith-watchdog-timeout "
-		       "to "
-		       "twice SBD_WATCHDOG_TIMEOUT; with one, add a fence_sbd device.";
+		       "to twice SBD_WATCHDOG_TIMEOUT; with one, add a fence_sbd device.";
 	for (const struct cib_element *at = next_device(cib, cib->root); at != NULL; at = next_device(cib, at)) {
 		int index = helper_index(cib, at);
 
@@ -337,12 +351,29 @@ static void note_unknown_targets(struct reading *reading, struct cib *cib, const
 					  note->crmsh, shell_name);
 }
 
+static void note_unmapped_node(struct reading *reading, struct cib *cib, const struct cib_element *device)
+{
+	for (const struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next) {
+		const char *id = cib_get(device, "id"), *name = cib_get(node, "uname");
+
+		if (!has_target(cib, device, name) || names_target(cib, device, name))
+			continue;
+		cib_note(reading, cib, CIB_SETTING, "unmapped-node", id, device->line,
+			 "In the pcmk_host_map of %s, the node name %s is only on the right of a colon. Fencing then "
+			 "gets the name untranslated, and the simulation assumes that the device knows it. Write "
+			 "each entry as NODE:PORT, with the node's exact name.",
+			 id, name);
+		return;
+	}
+}
+
 static void note_device(struct reading *reading, struct cib *cib, const struct cib_element *device)
 {
 	const char *id = cib_get(device, "id");
 	int index = helper_index(cib, device);
 
 	note_power_cycle(reading, cib, device);
+	note_unmapped_node(reading, cib, device);
 	if (cib_is_fabric(cib_inherited(cib, device, "type")))
 		cib_note(reading, cib, CIB_CHANGED, "fabric-fencing", id, device->line,
 			 "%s cuts off a node's storage, not its power. That makes resources that need the "

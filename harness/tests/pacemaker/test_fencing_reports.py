@@ -417,6 +417,14 @@ def test_a_shutdown_moves_what_the_scheduler_moves(tools, lock, score, moves):
 
 
 @in_full
+@pytest.mark.parametrize("port, is_fenced", [("NORTH", True), ("north2", False)])
+def test_the_notes_and_the_fencer_read_a_host_map_alike(tools, tmp_path, port, is_fenced):
+    text = cib({}, device("vcenter", "fence_vmware_soap", pcmk_host_map=f"north.example.com:{port};south:2"))
+    assert ("confirmed north" in sequence(tools, conf(TWO_NODE), text, "crash-north")) == is_fenced
+    assert ("not-fenced" in notes(tmp_path, text).stdout) != is_fenced
+
+
+@in_full
 def test_a_witness_stays_in_standby(tools):
     text = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="north south east"), (1, 2, 3))
     text = text.replace('uname="east"/>', f'uname="east"><instance_attributes id="n">{pairs("n", {"standby": "on"})}</instance_attributes></node>')
