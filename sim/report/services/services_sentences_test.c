@@ -27,6 +27,7 @@ struct sample {
 	struct outcome_overlap overlaps[2];
 	struct outcome_power_off power_offs[5];
 	struct outcome_confirmation confirmations[2];
+	uint32_t inquorate_events;
 	struct cib_element *root;
 	struct cib_note note;
 };
@@ -52,6 +53,7 @@ static char *report_of(struct sample *sample)
 	uint64_t event_ns[] = {S(60), S(120)};
 	struct outcome_run run = {.end_ns = END,
 				  .event_ns = event_ns,
+				  .inquorate_events = sample->inquorate_events,
 				  .placements = sample->placements,
 				  .downtimes = sample->downtimes,
 				  .overlaps = sample->overlaps,
@@ -368,6 +370,22 @@ static void a_shutdown_that_leaves_a_group_down_is_no_finding(void **unused)
 	expect(&sample, false, "can leave");
 }
 
+static void frozen_halves_are_named(void **unused)
+{
+	static const char text[] = "<cib><configuration><crm_config><cluster_property_set id='o'>"
+				   "<nvpair id='p' name='no-quorum-policy' value='freeze'/>"
+				   "</cluster_property_set></crm_config></configuration></cib>";
+	struct reading reading = {.path = "cib.xml", .variant = ""};
+	struct sample sample = {SPLIT, .nodes = 4, .placements = {{IP, A, S(10), END, false}},
+				.root = xml_read(&reading, take_text(&reading, text, strlen(text)), strlen(text))};
+
+	(void)unused;
+	expect(&sample, false, "neither side has quorum");
+	sample.inquorate_events = 1;
+	expect(&sample, true, "neither side has quorum");
+	arena_free(reading.arena.blocks);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -390,6 +408,7 @@ int main(void)
 		cmocka_unit_test(a_resource_that_starts_only_after_a_failure_is_named),
 		cmocka_unit_test(a_group_moves_or_stays_when_a_clone_fails_on_its_node),
 		cmocka_unit_test(a_shutdown_that_leaves_a_group_down_is_no_finding),
+		cmocka_unit_test(frozen_halves_are_named),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -278,6 +278,25 @@ static void add_shutdown(struct summary_lines *lines)
 					 : ""));
 }
 
+/* With no-quorum-policy=freeze the split itself is harmless, which hides that neither half could take over. */
+static void add_frozen_halves(struct summary_lines *lines)
+{
+	const struct outcome *outcome = lines->analysis->outcome;
+
+	if (outcome->node_count == 2 || strcmp(cib_property_value(&outcome->cib, "no-quorum-policy"), "freeze") != 0)
+		return;
+	for (uint32_t i = 0; i < outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &outcome->sequences[i];
+
+		if (sequence->events[0].kind == OUTAGE_EVEN_SPLIT && sequence->run_count != 0 &&
+		    sequence->runs[0].inquorate_events & 1)
+			add_line(lines, true,
+				 "When the cluster splits in two, neither side has quorum. With "
+				 "no-quorum-policy=freeze, "
+				 "resources keep running, but neither side takes over if the other is lost.");
+	}
+}
+
 static bool stays_down_without_fencing(const struct outage_analysis *analysis)
 {
 	for (uint32_t row = 0; row < analysis->failure_count; row++)
@@ -455,6 +474,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 	add_findings(&lines, !add_never_started(&lines));
 	add_crash(&lines);
 	add_shutdown(&lines);
+	add_frozen_halves(&lines);
 	add_lost_bmc(&lines);
 	add_connectivity(&lines);
 	add_power_loss(&lines);
