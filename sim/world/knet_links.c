@@ -185,16 +185,22 @@ static bool has_just_resumed(const struct world *world, uint32_t node)
 /*
  * A ring's timeouts run from the last time that it saw its token, which an idle ring holds for a while. Real daemons are
  * at another point of that cycle than the simulated ones, so a late point is assumed whichever the simulated one is.
+ * The rest of the cycle is the model's error. It must stay below 5 % of the longest survived outage, which shrinks with
+ * the consensus timeout.
  */
 static uint64_t allow_for_token_hold(const struct world *world, uint32_t node, const struct knet_link *link,
 				     uint64_t up_ns)
 {
 	uint32_t slot = node_of(world, node)->ring;
 	uint64_t broken_ns = ring_of(world, slot)->broken_ns, hold_ns = ring_hold_ns(world, slot);
+	const struct totem_times times = daemon_times(world, node);
+	uint64_t rest_ns = hold_ns / 4;
 
 	if (broken_ns > link->silent_ns || link->silent_ns - broken_ns > hold_ns)
 		return up_ns;
-	return up_ns + hold_ns * 3 / 4 - (link->silent_ns - broken_ns);
+	if (times.consensus_ms < times.token_ms)
+		rest_ns = rest_ns / times.token_ms * times.consensus_ms;
+	return up_ns + hold_ns - rest_ns - (link->silent_ns - broken_ns);
 }
 
 static void link_returns(struct world *world, uint32_t node, uint32_t other, uint32_t number)

@@ -240,9 +240,9 @@ def test_a_comparison_shows_a_config_version_that_protects_nothing(program, tmp_
     assert re.search(expected, comparison) and "the older file, exits" not in comparison
 
 
-def test_a_short_consensus_has_no_margin_of_5_percent(program, tmp_path):
+def test_the_limit_with_a_short_consensus_is_that_of_the_worst_timing(program, tmp_path):
     report = words(explore(program, tmp_path, pve(4, totem="  token: 10000\n  consensus: 3600\n"), *SHALLOW).stdout)
-    assert "can be more than 5 % shorter" in report and "can be 5 % shorter" not in report
+    assert "network outage of up to 3.9 s" in report  # real daemons: from 3.9 s to more than 5.5 s, by where the token is
 
 
 def test_harmless_settings_get_no_warning(program, tmp_path):

@@ -154,18 +154,6 @@ bool outages_have_heartbeats(const struct page *page)
 					  scenario->nodelist_count);
 }
 
-/* With four nodes, token: 10000 and consensus: 3600, real daemons drop a node after 3.9 s; the model's limit is 4.2 s. */
-static const char *knet_margin(const struct scenario *scenario)
-{
-	const struct totem_times times = totem_times(&scenario->totem, scenario->nodelist_count);
-
-	if (!scenario_has_knet(scenario))
-		return "";
-	if (times.consensus_ms < times.token_ms)
-		return " With a consensus below the token timeout, real limits can be more than 5 % shorter.";
-	return " The limits include the time that knet needs to bring a link up again; real ones can be 5 % shorter.";
-}
-
 void outages_add_section(const struct page *page, struct doc_node *doc)
 {
 	struct doc_node *section, *table;
@@ -181,7 +169,9 @@ void outages_add_section(const struct page *page, struct doc_node *doc)
 		      "After a longer outage or pause the node can be dropped from the membership. Raising token%s "
 		      "extends both limits, and the failover time.%s",
 		      page->scenario->totem.consensus_ms ? " together with consensus" : "",
-		      knet_margin(page->scenario));
+		      scenario_has_knet(page->scenario) ? " The limits include the time that knet needs to bring a "
+							  "link up again; real ones can be 5 % shorter."
+							: "");
 	if (outages_have_heartbeats(page))
 		doc_paragraph(section, DOC_WARNING, "%s", HEARTBEAT_RELOAD_WARNING);
 	if (may_have_old_default(page->scenario))
