@@ -528,8 +528,7 @@ static void note_whole(struct conf_file *file)
 	if (network != NULL && strncmp(network->text, "127.", 4) == 0)
 		conf_warn(file, network->line,
 			  "bindnetaddr is a loopback address. corosync 3 ignores it, but corosync 2 can bind to it, "
-			  "and "
-			  "then never meets another node. Write the address of the cluster's network.");
+			  "and then never meets another node. Write the address of the cluster's network.");
 	else if (network != NULL && file->place_count > 0 && !file->conf->is_corosync2)
 		conf_note(file, network->line,
 			  "bindnetaddr is ignored when there is a nodelist: corosync uses the nodes' addresses.");

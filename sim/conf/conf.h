@@ -125,8 +125,7 @@ struct conf {
 	bool has_server_on_node; /* qnetd's host is a node */
 	uint32_t server_node;    /* its index */
 
-	const char *
-		paste_refusal; /* this is a cleaned copy, and that the error about the file itself; NULL: it is none */
+	const char *paste_refusal; /* if this is a cleaned copy: the error about the file itself */
 
 	/* A file of corosync 2 that corosync 3 refuses is read once more, as corosync 2 would. */
 	const struct conf *as_corosync2; /* the result; NULL: it is no such file */

@@ -145,8 +145,8 @@ static void add_ha(struct guide *guide, const struct cluster *cluster)
 		guide_add(
 			guide, "ha", "HA guests",
 			text_format("A node with HA guests RESETS ITSELF after one minute without quorum, when "
-				    "its watchdog expires. Nodes without HA guests stay up, unless they had one in "
-				    "the last 10 minutes.%s",
+				    "its watchdog expires. So can the HA master, and a node that had an HA guest in "
+				    "the last 10 minutes. Other nodes stay up.%s",
 				    page_hazards_not_met(cluster->page)
 					    ? " In a split brain, which is not ruled out, HA guests would run twice."
 					    : ""));
