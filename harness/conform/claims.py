@@ -101,6 +101,11 @@ class Context:
         last = [line for line in self.cited if re.search(cited, line.text)][-1]
         return any(line.node == last.node and last.time < line.time <= last.time + seconds and re.search(pattern, line.text) for line in self.excerpt)
 
+    def shows_stop(self) -> bool:
+        """Has the excerpt a stop of the cited node, between the beginning of the fault and the cited line?"""
+        start = self.cited[0]
+        return any(line.node == start.node and self.begin <= line.time <= start.time and "Unloading all" in line.text for line in self.excerpt)
+
     def shows_link_again(self) -> bool:
         """Has the excerpt a later line of the last cited link that went down?"""
         link = re.findall(r"host: \d link: \d is (?=down)", " ".join(line.text for line in self.cited))[-1]
@@ -178,6 +183,7 @@ STATEMENTS: dict[str, Check] = {
     rf"{WHO} has an old corosync.conf, with config_version (\d+) where the cluster has (\d+), so its corosync exited":
         lambda c, who, own, other: c.logged(who, rf"\({other}\) is different .* \({own}\)"),
     rf"{WHO} started, and its log shows neither another node nor quorum after that": lambda c, who: c.logged(who, "starting up"),
+    rf"{WHO} started corosync again, and these logs show no stop before that: .*": lambda c, who: c.logged(who, "starting up") and not c.shows_stop(),
     r"The token was lost, and a ring with the same members formed": lambda c: any(not ring.left | ring.joined for ring in c.cited_rings),
     r"The token was (?:late|lost), and a new ring formed": lambda c: bool(c.cited_rings),
     r"Nodes dropped out of the membership": lambda c: any(ring.left for ring in c.rings),

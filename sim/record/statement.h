@@ -63,7 +63,12 @@ enum sign {
 	SIGN_NO_COROSYNC,
 	SIGN_START_FAILED,
 	SIGN_STANDBY,
-	SIGN_NO_NODE, /* for a resource, which is stopped */
+	SIGN_NO_NODE,        /* for a resource, which is stopped */
+	SIGN_NOT_RUNNING,    /* which a monitor of the Stopped role expects */
+	SIGN_PUT_IN_STANDBY, /* number: the node */
+	SIGN_BANNED,
+	SIGN_PACEMAKER_STARTS,
+	SIGN_PACEMAKER_STOPS,
 	SIGN_BRIDGE_LOOP,
 	SIGN_HIGH_LOAD,
 	SIGN_UNFENCING,

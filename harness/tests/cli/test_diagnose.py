@@ -495,6 +495,52 @@ CLAIMS = {
                               ["db1 (node 1) was fenced", "The two sides formed one ring"], ["race", "left the membership"]),
 }
 
+# The messages below are in the words of a running Pacemaker 2.1.5.
+SCHEDULER = "pacemaker-schedulerd[90]: "
+PEER = "pacemaker-controld[92]: notice: Peer db3 was "
+SHUTS_DOWN = (1, "pacemakerd[89]: notice: Shutting down Pacemaker")
+NOWHERE = SCHEDULER + "info: Resource ip cannot run anywhere"
+UNAVAILABLE = SCHEDULER + "notice: Actions: Stop       ip     ( db1 )  due to node availability"
+TIMED_OUT = PEER + "not terminated (reboot) by db2 on behalf of pacemaker-controld.20@db1: Timed Out (Fence agent did not complete within 60s)"
+NO_DEVICE = PEER + "not terminated (reboot) by the cluster on behalf of pacemaker-controld.20@db1: No fence device"
+TERMINATED = PEER + "terminated (reboot) by db2 on behalf of {}@db2: OK"
+STOP_COUNT = "pacemaker-attrd[93]: notice: Setting fail-count-ip#stop_0[db{}]: (unset) -> INFINITY"
+CIB_CHANGE = "pacemaker-based[94]: info: ++ "
+STANDBY = CIB_CHANGE + '      <nvpair id="nodes-2-standby" name="standby" value="{}"/>'
+RUNS = [(0, START), *ring(1, "1.9", "1 2 3", " joined: 2 3")]
+CLAIMS |= {
+    "a shutdown leaves no node": (log("db1", SHUTS_DOWN, (2, NOWHERE), (2, UNAVAILABLE)), [], ["no node for"]),
+    "no node after a restart": (log("db1", SHUTS_DOWN, (20, "pacemakerd[89]: notice: Starting Pacemaker 2.1.5"), (50, NOWHERE)), ["no node for"], []),
+    "no fencing without quorum": (log("db3", *CUT_OFF, (19, SCHEDULER + "warning: Node db1 is unclean but cannot be fenced"),
+                                      (19, SCHEDULER + "notice: Unclean nodes will not be fenced until quorum is attained")),
+                                  ["Without quorum, Pacemaker"], ["Fencing may be disabled", "Incident 2"]),
+    "no device lists the node": (log("db1", *LOSES_3, (20, NO_DEVICE)),
+                                 ["fencing it failed", "no device can"], []),
+    "fencing is tried for long": (log("db1", *LOSES_3, *[(second, TIMED_OUT) for second in range(80, 800, 60)]), ["fencing it failed"], ["Incident 2"]),
+    "a bystander of fencing by hand": (log("db1", *LOSES_3, (18, TERMINATED.format("stonith_admin.31"))),
+                                       ["(likely)", "fenced while it was still a member"], ["it crashed"]),
+    "fencing by hand after a failure": (log("db1", *LOSES_3, (60, TERMINATED.format("stonith_admin.31"))), ["it crashed"], ["still a member"]),
+    "a bystander of a failed stop": (log("db1", (8, STOP_COUNT.format(3)), *LOSES_3, (18, TERMINATED.format("pacemaker-controld.20"))),
+                                     ["ip failed to stop on db3; then that node was fenced"], ["it crashed", "Incident 2"]),
+    "a failed stop on another node": (log("db1", (8, STOP_COUNT.format(2)), *LOSES_3, (18, TERMINATED.format("pacemaker-controld.20"))),
+                                      ["it crashed", "Incident 2"], []),
+    "a fenced node leaves": (log("db1", (1, SCHEDULER + "warning: Cluster node db3 will be fenced: ip failed there"),
+                                 (11, "pacemaker-fenced[91]: notice: Node db3 state is now lost"), (11, TERMINATED.format("pacemaker-controld.20"))),
+                             ["db3 was fenced"], ["Incident 2"]),
+    "a failed stop is no ban": (log("db1", (1, SCHEDULER + "warning: Unexpected result (error) was recorded for stop of ip on db3 at Apr  7 11:00:01 2026"),
+                                    (1, SCHEDULER + "warning: ip cannot run on db3 due to reaching migration threshold (clean up resource to allow again)")),
+                                ["ip failed to stop on db3"], ["is banned"]),
+    "a monitor finds nothing": (log("db1", (1, "pacemaker-controld[92]: notice: Result of monitor operation for ip on db1: not running")),
+                                ["ip was not running on db1"], []),
+    "standby begins": (log("db1", (1, STANDBY.format("on"))), ["node 2 was put in standby"], []),
+    "standby ends": (log("db1", *RUNS, (2, STANDBY.format("off"))), [], ["was put in standby"]),
+    "a ban": (log("db1", (1, CIB_CHANGE + '/cib/configuration/constraints:  <rsc_location id="cli-ban-ip-on-db2" rsc="ip" role="Started" node="db2" '
+                                          'score="-INFINITY"/>')), ["ip was banned from db2 by a command"], []),
+    "a start without a stop": (log("db1", *RUNS, *later(200, RUNS)), ["show no stop before that"], []),
+    "a start after a stop": (log("db1", *RUNS, (100, "[SERV  ] Unloading all Corosync service engines."), *later(200, RUNS)), [], ["show no stop"]),
+    "a start during an outage": (log("db3", *CUT_OFF, (60, START), *ring(60, "3.12", "3", " joined: 3")), ["probably still lasts"], ["authkey"]),
+}
+
 
 @pytest.mark.parametrize("name", CLAIMS)
 def test_the_report_claims_what_the_logs_support(program: str, tmp_path: Path, name: str) -> None:
@@ -692,6 +738,13 @@ def test_fencing_is_an_effect(program, tmp_path):
     incident, = pasted(program, tmp_path, log("db1", *FENCES))["incidents"]
     assert incident["summary"].endswith("then it was fenced")
     assert "db1 (node 1) fenced its peer while alone, so two_node or a quorum device is probably on." in incident["effects"]
+
+
+def test_two_node_is_not_guessed_if_the_configuration_is_given(program: str, tmp_path: Path) -> None:
+    two_nodes = CONF.replace("node {\nname: vm3\nnodeid: 3\nring0_addr: 10.0.0.3\n}\n", "")
+    (tmp_path / "c.conf").write_text(two_nodes.replace("vm", "db").replace("votequorum\n", "votequorum\ntwo_node: 1\n"))
+    printed = report(program, tmp_path, log("db1", *FENCES), "--conf", "c.conf")
+    assert "then it was fenced" in printed and "is probably on" not in printed
 
 
 @pytest.mark.parametrize("line, summary", [

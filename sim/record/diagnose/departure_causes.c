@@ -95,13 +95,14 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node)
 {
 	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
-					  departure->begin_ms - RESET_MS, departure->ring->ms};
+					  departure->begin_ms - RESET_MS, departure->ring->ms + SLACK_MS};
 
 	EACH_EVENT(departure->timeline, fence, query)
 	{
 		const char *reason = fence_reason(fence);
 		enum fact_kind result;
-		bool has_failed;
+		/* Other nodes than the requester log only the result, which corosync holds back until the new ring. */
+		bool is_late = fence->ms > departure->ring->ms - SLACK_MS, has_failed;
 
 		/* A device reports its success after the node fell silent, but nobody reacts by hand that fast. */
 		if (fence->ms > departure->begin_ms + SECOND_MS && !is_manual_fencing(fence))
@@ -109,7 +110,8 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 		if ((fence_follows_departure(fence) || fence->fact->is_from_proxmox) &&
 		    is_fence_of(departure, fence, node))
 			return false;
-		if (fence->is_explained || fence->ms > departure->ring->ms - SLACK_MS ||
+		if (fence->is_explained ||
+		    (is_late && !(is_manual_fencing(fence) && fence->fact->kind == FACT_FENCED)) ||
 		    !is_fence_of(departure, fence, node))
 			continue;
 		incident_cite(incident, fence);
@@ -117,7 +119,9 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 		has_failed = result == FACT_FENCE_FAILED;
 		incident_conclude(
 			departure->diagnosis, incident, CAUSE_FENCING,
-			has_failed ? CONFIDENCE_GUESS : CONFIDENCE_CERTAIN,
+			has_failed ? CONFIDENCE_GUESS
+			: is_late  ? CONFIDENCE_LIKELY
+				   : CONFIDENCE_CERTAIN,
 			has_failed ? "%s left after an attempt to fence it, which was reported as failed%s"
 			: result == FACT_FENCED    ? "%s was fenced while it was still a member%s"
 			: is_manual_fencing(fence) ? "%s left after a request to fence it%s"
@@ -126,8 +130,10 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 			reason ? diagnosis_text(departure->diagnosis, "; Pacemaker's reason: \"%s\"", reason) : "");
 		incident->doubt = reason ? NULL
 					 : "The scheduler's messages on the node that was Pacemaker's DC give the "
-					   "reason, such as a "
-					   "resource that failed to stop.";
+					   "reason, such as a resource that failed to stop.";
+		if (is_late)
+			incident->doubt = "It may have failed just before the request. The log of the node that "
+					  "requested the fencing would settle it.";
 		if (has_failed)
 			incident->doubt =
 				"The device may have acted all the same, or the node may have failed or been "

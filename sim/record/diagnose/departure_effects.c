@@ -16,8 +16,8 @@ bool is_fence_of(const struct departure *departure, const struct log_event *fenc
 enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
 			    int64_t from_ms)
 {
-	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED),
-					  NULL, from_ms, departure->ring->ms + FENCE_MS};
+	struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED), NULL,
+				    from_ms, departure->ring->ms + FENCE_MS};
 	const struct log_event *last = NULL;
 	bool was_decided_before = false; /* while the node was a member */
 
@@ -34,6 +34,8 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 			continue;
 		node->name = node->name ? node->name : fence->fact->name;
 		fence->is_explained = true;
+		if (fence->fact->kind == FACT_FENCE_FAILED && fence->ms > departure->ring->ms)
+			query.to_ms = fence->ms + FENCE_MS; /* Pacemaker tries again */
 		was_decided_before |= fence->ms < departure->ring->ms - SLACK_MS;
 		if (last && (last->fact->kind == FACT_FENCED || last->fact->kind == fence->fact->kind ||
 			     fence->fact->kind == FACT_FENCE_PLANNED))

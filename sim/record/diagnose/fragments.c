@@ -105,6 +105,18 @@ static const char *describe_lasting_sign(const struct log_timeline *timeline, co
 	}
 }
 
+/* Each start logs several lines. A stopping corosync may still complete a ring. */
+static bool starts_without_stop(const struct log_timeline *timeline, const struct log_event *start)
+{
+	const uint64_t ends = KIND(FACT_STOPPING) | KIND(FACT_STOPPED) | KIND(FACT_SHUTDOWN) | KIND(FACT_ENDED);
+	const struct log_event *last =
+		timeline_last(timeline, (struct event_query){KIND(FACT_SYNCED) | KIND(FACT_BOOT), start->node,
+							     -NO_TIME, start->ms - 1});
+
+	return last && last->fact->kind == FACT_SYNCED &&
+	       !timeline_first(timeline, (struct event_query){ends, start->node, last->ms - AROUND_MS, start->ms});
+}
+
 /* NULL: the event is no sign of trouble. */
 static const char *describe_sign(const struct log_timeline *timeline, const struct log_event *event)
 {
@@ -117,6 +129,10 @@ static const char *describe_sign(const struct log_timeline *timeline, const stru
 		return *event->fact->time.text || event->fact->line <= 2 || timeline_last(timeline, shutdown)
 			       ? NULL
 			       : "rebooted; these logs show no shutdown and no trouble in the cluster before that";
+	case FACT_BOOT:
+		return starts_without_stop(timeline, event) ? "started corosync again, and these logs show no stop "
+							      "before that: it may have crashed or been fenced"
+							    : NULL;
 	case FACT_UNREACHABLE:
 		EACH_EVENT(timeline, next, later)
 		if (next->fact->kind == FACT_LINK_UP || ids_have(&next->fact->list, event->fact->nodeid))
@@ -147,6 +163,46 @@ static const char *describe_sign(const struct log_timeline *timeline, const stru
 	}
 }
 
+/* Returns false if the event does not tell why a resource stops or moves. */
+static bool explain_placement(struct diagnosis *diagnosis, struct log_event *event)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct fact *fact = event->fact;
+	const char *who = fact->name, *what, *doubt = NULL;
+	const struct log_node *node;
+
+	switch (fact->detail) {
+	case SIGN_STANDBY:
+		what = "is in standby, so Pacemaker places no resources on it";
+		break;
+	case SIGN_PUT_IN_STANDBY:
+		node = timeline_node(timeline, fact->number);
+		who = node ? timeline_label(timeline, node) : diagnosis_text(diagnosis, "node %u", fact->number);
+		what = "was put in standby, in which Pacemaker places no resources on it";
+		break;
+	case SIGN_BANNED:
+		what = diagnosis_text(diagnosis, "was banned from %s by a command, such as crm_resource --ban",
+				      fact->place);
+		break;
+	case SIGN_NOT_RUNNING:
+		what = diagnosis_text(diagnosis, "was not running on %s when its monitor checked it", fact->place);
+		doubt = "That is a failure unless the resource was meant to be stopped there. The log of "
+			"Pacemaker's DC would settle it.";
+		break;
+	case SIGN_NO_NODE:
+		if (is_during_shutdown(timeline, event))
+			return false;
+		what = "was to be stopped, because Pacemaker found no node for it";
+		doubt = "It may be disabled, its nodes may be in standby or shutting down, or a constraint may "
+			"exclude them, as with a ping attribute. crm_simulate -Ls shows the scores.";
+		break;
+	default:
+		return false;
+	}
+	open_fragment(diagnosis, event, CAUSE_RESOURCE, who, what)->doubt = doubt;
+	return true;
+}
+
 void find_fragments(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -156,18 +212,7 @@ void find_fragments(struct diagnosis *diagnosis)
 		struct log_event *event = &timeline->events[i];
 		const char *what = describe_sign(timeline, event);
 
-		if (event->fact->detail == SIGN_STANDBY)
-			open_fragment(diagnosis, event, CAUSE_RESOURCE, event->fact->name,
-				      "is in standby, so Pacemaker places no resources on it")
-				->doubt = NULL;
-		else if (event->fact->detail == SIGN_NO_NODE)
-			open_fragment(diagnosis, event, CAUSE_RESOURCE, event->fact->name,
-				      "was to be stopped, because Pacemaker found no node for it")
-				->doubt =
-				"It may be disabled, its nodes may be in standby or shutting down, or a constraint "
-				"may "
-				"exclude them, as with a ping attribute. crm_simulate -Ls shows the scores.";
-		else if (what)
+		if (!explain_placement(diagnosis, event) && what)
 			open_fragment(diagnosis, event,
 				      event->fact->kind == FACT_WAITING ? CAUSE_NO_QUORUM : CAUSE_UNKNOWN,
 				      timeline_label(timeline, event->node), what);

@@ -128,10 +128,12 @@ void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t c
 #define WAIT_FOR_ALL_REMEDY                                                                  \
 	"Start the other nodes. Only if they are certainly off, run pcs quorum unblock, or " \
 	"corosync-cmapctl -s quorum.cancel_wait_for_all u8 1."
-#define FENCING_REMEDY                                                                                              \
-	"Check that stonith_admin --list NODE shows a device. A BMC that loses power with its node cannot confirm " \
-	"the "                                                                                                      \
-	"fencing, and needs a second level, such as sbd or a power switch."
+#define FENCING_REMEDY                                                                                      \
+	"Check that stonith_admin --list NODE shows a device. A BMC that loses power with its node cannot " \
+	"confirm the fencing, and needs a second level, such as sbd or a power switch."
+
+/* statements.c: the Pacemaker that logged it was shutting down, and then has no node for its resources. */
+bool is_during_shutdown(const struct log_timeline *timeline, const struct log_event *event);
 
 /* resets.c: why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
 const char *fence_reason(const struct log_event *fence);

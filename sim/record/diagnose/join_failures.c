@@ -135,6 +135,19 @@ static struct incident *find_refusal(const struct diagnosis *diagnosis, const st
 	return NULL;
 }
 
+/* The logs show no end of an outage that had cut it off before. */
+static bool was_cut_off(const struct diagnosis *diagnosis, const struct log_event *boot)
+{
+	const struct incident *incident = diagnosis->latest;
+
+	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next)
+		if (incident->cause == CAUSE_NETWORK && incident->end_ms == NO_TIME &&
+		    incident->event->ms < boot->ms &&
+		    (ids_have(&incident->nodes, boot->node->nodeid) || diagnosis->timeline.cluster_size == 2))
+			return true;
+	return false;
+}
+
 /* Its last start, after which it met nobody and got no quorum. */
 static void check_last_start(struct diagnosis *diagnosis, struct log_node *node, struct log_event *boot)
 {
@@ -184,6 +197,11 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 		"corosync.conf and log of each node would settle it.",
 		peer ? diagnosis_text(diagnosis, "%s seems to be running, so", timeline_label(timeline, peer))
 		     : "The others may be down, or");
+	if (was_cut_off(diagnosis, boot)) {
+		incident->doubt = "The network outage from before its start probably still lasts. corosync-cfgtool "
+				  "-s would settle it.";
+		incident->remedy = NULL;
+	}
 	if (incident->confidence == CONFIDENCE_GUESS)
 		incident->doubt = diagnosis_text(diagnosis, "The log may just end too early. %s", incident->doubt);
 }

@@ -1,4 +1,4 @@
-/* A message that states a problem is an incident of its own, unless it is a detail of a fencing or a reset. */
+/* A message that states a problem is an incident of its own, unless it is a detail of a departure, a fencing or a reset. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,7 +6,8 @@
 #include "sim/record/statement.h"
 
 #define SAME_FENCE_MS (30 * SECOND_MS)
-#define RESET_MS (90 * SECOND_MS) /* from sbd's last complaint */
+#define ELECTION_MS (30 * SECOND_MS) /* until a new DC has run the scheduler */
+#define RESET_MS (90 * SECOND_MS)    /* from sbd's last complaint */
 
 static bool is_fencing_of(const struct log_timeline *timeline, const struct incident *incident,
 			  const struct log_event *notice)
@@ -51,6 +52,33 @@ static bool is_fencing_for(const struct incident *incident, const struct log_eve
 	return false;
 }
 
+/* Only the DC logs the reason. The other nodes see the failed stop, and then that the node falls silent and is fenced. */
+static bool is_silence_after(const struct incident *incident, const struct log_event *stop)
+{
+	if (incident->cause != CAUSE_UNKNOWN || stop->ms > incident->event->ms ||
+	    stop->ms < incident->begin_ms - SAME_FENCE_MS)
+		return false;
+	for (uint32_t i = 0; i < incident->evidence_count; i++) {
+		const struct fact *fact = incident->evidence[i]->fact;
+
+		if (fact->kind == FACT_FENCED && fact->name && strcmp(fact->name, stop->fact->place) == 0)
+			return true;
+	}
+	return false;
+}
+
+static bool cites_quorum_loss_before(const struct incident *incident, const struct log_event *event)
+{
+	for (uint32_t i = 0; incident->was_dropped && i < incident->evidence_count; i++) {
+		const struct log_event *loss = incident->evidence[i];
+
+		if (loss->fact->kind == FACT_QUORATE && !loss->fact->number && loss->node == event->node &&
+		    loss->ms <= event->ms && event->ms - loss->ms <= ELECTION_MS)
+			return true;
+	}
+	return false;
+}
+
 static void absorb(struct diagnosis *diagnosis, struct incident *whole, const struct incident *part)
 {
 	incident_cite(whole, &diagnosis->timeline.events[part->event - diagnosis->timeline.events]);
@@ -62,6 +90,21 @@ static bool join(struct diagnosis *diagnosis, struct incident *whole, const stru
 {
 	const struct log_event *event = part->event;
 
+	if (event->fact->detail == STATEMENT_NEEDS_QUORUM && cites_quorum_loss_before(whole, event)) {
+		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
+		incident_note(diagnosis, &whole->effects,
+			      "Without quorum, Pacemaker by default stops the resources in its partition, and fences "
+			      "no node.");
+		return true;
+	}
+	if (event->fact->detail == STATEMENT_STOP_FAILED && is_silence_after(whole, event)) {
+		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
+		incident_conclude(diagnosis, whole, CAUSE_FENCING, CONFIDENCE_LIKELY, "%s; then that node was fenced",
+				  part->summary);
+		whole->doubt =
+			"The line \"will be fenced\" on Pacemaker's DC would confirm that this was the reason.";
+		return true;
+	}
 	if (event->fact->detail == STATEMENT_STOP_FAILED && is_fencing_for(whole, event)) {
 		whole->summary = diagnosis_text(diagnosis, "%s; %s", part->summary, whole->summary);
 		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);

@@ -172,6 +172,7 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	struct incident *incident = incident_open(diagnosis, first);
 	enum fact_kind result = FACT_FENCE_PLANNED;
 	const char *reason = NULL;
+	struct event_query departures = {KIND(FACT_PEER_LOST), NULL, first->ms, first->ms};
 
 	incident_cite(incident, first);
 	EACH_EVENT(timeline, fence, query)
@@ -179,6 +180,7 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 		if (strcmp(target_of(timeline, fence), target) != 0)
 			continue;
 		fence->is_explained = true;
+		departures.to_ms = result == FACT_FENCED ? departures.to_ms : fence->ms + SAME_FENCE_MS;
 		if (!reason && (reason = fence_reason(fence)))
 			incident_cite(incident, fence);
 		if (fence->fact->kind == FACT_FENCE_PLANNED || result == FACT_FENCED || result == fence->fact->kind)
@@ -198,6 +200,8 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 			diagnosis_text(diagnosis, "%s; Pacemaker's reason: \"%s\"", incident->summary, reason);
 	timeline_explain(timeline,
 			 (struct event_query){KIND(FACT_PEER_LOST), NULL, first->ms - SAME_FENCE_MS, first->ms});
+	EACH_EVENT(timeline, lost, departures)
+	lost->is_explained |= result == FACT_FENCED && strcmp(lost->fact->name, target) == 0;
 	if (result == FACT_FENCE_FAILED)
 		incident->remedy = FENCING_REMEDY;
 	incident->doubt =

@@ -8,6 +8,7 @@
 #define EXIT_MS (10 * SECOND_MS)
 #define SAME_PROBLEM_MS (60 * MINUTE_MS)
 #define OPERATION_MS (10 * MINUTE_MS) /* a failure bears the time at which its operation began */
+#define SHUTDOWN_MS (20 * MINUTE_MS)  /* Pacemaker's shutdown-escalation */
 #define EXPLORE_CIB "votesim explore corosync.conf --cib cib.xml"
 
 /* In a summary, @ is the name in the message, or else the node that logged it; # is the place in the message. */
@@ -200,6 +201,53 @@ static bool has_passed(const struct log_timeline *timeline, const struct log_eve
 	return event->fact->detail == STATEMENT_NEEDS_QUORUM && change && change->fact->number;
 }
 
+bool is_during_shutdown(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct event_query before = {KIND(FACT_SIGN) | KIND(FACT_BOOT), event->node, event->ms - SHUTDOWN_MS,
+					   event->ms};
+	bool is_stopping = false;
+
+	EACH_EVENT(timeline, earlier, before)
+	if (earlier->fact->kind == FACT_BOOT || earlier->fact->detail == SIGN_PACEMAKER_STARTS)
+		is_stopping = false;
+	else if (earlier->fact->detail == SIGN_PACEMAKER_STOPS)
+		is_stopping = true;
+	return is_stopping;
+}
+
+static bool is_same_name(const char *one, const char *other)
+{
+	return !one || (other && strcmp(one, other) == 0);
+}
+
+/* In the same run of the scheduler, and about the same resource and node if it names any. */
+static bool comes_with(const struct log_timeline *timeline, const struct log_event *event, enum statement statement)
+{
+	const struct event_query run = {KIND(FACT_STATEMENT), event->node, event->ms - SECOND_MS,
+					event->ms + SECOND_MS};
+
+	EACH_EVENT(timeline, other, run)
+	if (other->fact->detail == statement && is_same_name(other->fact->name, event->fact->name) &&
+	    is_same_name(other->fact->place, event->fact->place))
+		return true;
+	return false;
+}
+
+/* It only follows from what another line states. */
+static bool is_consequence(const struct log_timeline *timeline, const struct log_event *event)
+{
+	switch (event->fact->detail) {
+	case STATEMENT_NOWHERE:
+		return is_during_shutdown(timeline, event);
+	case STATEMENT_CANNOT_FENCE:
+		return comes_with(timeline, event, STATEMENT_NEEDS_QUORUM);
+	case STATEMENT_FAIL_COUNT:
+		return comes_with(timeline, event, STATEMENT_STOP_FAILED);
+	default:
+		return false;
+	}
+}
+
 /* Pacemaker repeats a failure whenever it schedules. */
 static struct incident *find_same_problem(const struct diagnosis *diagnosis, const struct log_event *event,
 					  const char *summary, const char *date)
@@ -247,6 +295,7 @@ void find_statements(struct diagnosis *diagnosis)
 {
 	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
 		if (is_statement(&diagnosis->timeline.events[i]) &&
-		    !has_passed(&diagnosis->timeline, &diagnosis->timeline.events[i]))
+		    !has_passed(&diagnosis->timeline, &diagnosis->timeline.events[i]) &&
+		    !is_consequence(&diagnosis->timeline, &diagnosis->timeline.events[i]))
 			explain_statement(diagnosis, &diagnosis->timeline.events[i]);
 }
