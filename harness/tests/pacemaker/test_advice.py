@@ -81,7 +81,9 @@ FOR_CLUSTER = {
     "crm_resource --why": "",
     "crm_simulate --live-check": "",
     "pcs cluster cib cib.xml": "cd /tmp && pcs cluster cib cib.xml && test -s cib.xml",
-    "pcs quorum expected-votes %s": "pcs quorum expected-votes 1",
+    "cibadmin --query > cib.xml": "cd /tmp && rm cib.xml && cibadmin --query > cib.xml && test -s cib.xml",
+    "corosync-quorumtool -e": "corosync-quorumtool -e 1",
+    "pcs quorum expected-votes": "pcs quorum expected-votes 1",
     "pcs stonith list": "",
     "%s%sstonith_admin --confirm %s": "stonith_admin --confirm node2",
 }
@@ -90,6 +92,7 @@ FOR_CONF = {
     "pcs quorum device add model net host=ADDRESS algorithm=ffsplit": "pcs --corosync_conf=corosync.conf quorum device add model net host=10.0.0.9 "
                                                                       "algorithm=ffsplit",
     "pcs qdevice setup model net --enable --start": "pcs qdevice help | grep -F 'setup model <device model> [--enable] [--start]'",  # needs systemd
+    "crm cluster init qdevice --qnetd-hostname ADDRESS": "crm cluster init --help | grep -F -e --qnetd-hostname",  # needs systemd and ssh
 }
 
 
