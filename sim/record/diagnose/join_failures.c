@@ -61,9 +61,9 @@ static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *e
 	if (event->fact->kind == FACT_REJECTED_PACKET) {
 		incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED, CONFIDENCE_CERTAIN,
 				  "%s rejects packets from an address that is not in its nodelist", who);
-		incident->doubt = "Either the nodes' files differ, a node sends from another address than its ring "
-				  "address, or a "
-				  "removed node still runs. The corosync.conf of each node would settle it.";
+		incident->doubt =
+			"Either the nodes' files differ, a node sends from another address than its ring "
+			"address, or a removed node still runs. The corosync.conf of each node would settle it.";
 		return;
 	}
 	incident_conclude(diagnosis, incident, CAUSE_WRONG_KEY, CONFIDENCE_LIKELY,

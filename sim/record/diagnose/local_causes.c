@@ -254,7 +254,7 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 		return true;
 	}
 	incident_conclude(diagnosis, incident, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
-			  "the network lost packets, which corosync had to send again and again");
+			  "the network lost packets, which corosync had to send again");
 	incident->doubt =
 		"A saturated link (backup, migration, storage), a bad cable, a node that is too slow, and a "
 		"path that drops only large packets all look like this. The counters of ip -s link, and "

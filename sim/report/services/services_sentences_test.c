@@ -17,11 +17,11 @@
 enum { A, B, C, D, E, F };
 enum { IP, DB, WEB, DNS };
 
-/* One sequence with one run. Its events occur at 60 s and 120 s. Each list ends with the first zeroed entry. */
+/* One sequence with one run. Its events occur at 60, 120 and 160 s. Each list ends with the first zeroed entry. */
 struct sample {
 	uint32_t nodes; /* 0: two */
 	uint32_t event_count;
-	struct outage_event events[2];
+	struct outage_event events[3];
 	struct outcome_placement placements[8];
 	struct outcome_downtime downtimes[4];
 	struct outcome_overlap overlaps[2];
@@ -50,7 +50,7 @@ static struct cib_service services[] = {
 static char *report_of(struct sample *sample)
 {
 	static struct cib_element empty = {.name = "cib"};
-	uint64_t event_ns[] = {S(60), S(120)};
+	uint64_t event_ns[] = {S(60), S(120), S(160)};
 	struct outcome_run run = {.end_ns = END,
 				  .event_ns = event_ns,
 				  .inquorate_events = sample->inquorate_events,
@@ -139,6 +139,25 @@ static void a_reset_after_a_crash_is_not_blamed_on_the_network(void **unused)
 
 	(void)unused;
 	expect(&sample, true, "sbd resets b and c, and nothing runs until the crashed node is restarted");
+}
+
+static void a_node_that_fencing_has_rebooted_is_not_restarted(void **unused)
+{
+	struct sample sample = {
+		.nodes = 3,
+		.event_count = 3,
+		.events = {{OUTAGE_CRASH, A, NONE, 0, 0},
+			   {OUTAGE_CRASH, C, NONE, 0, 0},
+			   {OUTAGE_RETURN, A, NONE, 0, 0}},
+		.placements = {{IP, C, S(10), S(120), false}},
+		.downtimes = {{IP, S(120), END, true}},
+		.power_offs = {{A, S(60), S(90), false, NONE, false}, {C, S(120), END, false, NONE, true}}};
+
+	(void)unused;
+	expect(&sample, true, "ip is down and does not recover automatically");
+	expect(&sample, false, "a is restarted");
+	sample.power_offs[0].until_ns = S(160);
+	expect(&sample, true, "even after a is restarted");
 }
 
 static void three_nodes_that_are_fenced_once_are_no_loop(void **unused)
@@ -391,6 +410,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_downtime_ends_with_its_fault_or_outlasts_it),
 		cmocka_unit_test(an_overlap_can_outlast_the_split),
+		cmocka_unit_test(a_node_that_fencing_has_rebooted_is_not_restarted),
 		cmocka_unit_test(a_reset_after_a_crash_is_not_blamed_on_the_network),
 		cmocka_unit_test(three_nodes_that_are_fenced_once_are_no_loop),
 		cmocka_unit_test(an_odd_number_of_nodes_does_not_split_evenly),

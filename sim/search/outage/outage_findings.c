@@ -369,6 +369,15 @@ static bool persists_at(const struct outcome_run *run, const struct outage_findi
 	return false;
 }
 
+/* Fencing may have rebooted the node of an earlier crash before this event. */
+static bool ends_a_fault(const struct problem_check *check, const struct outage_event *next)
+{
+	if (next->kind != OUTAGE_RETURN)
+		return next->kind == OUTAGE_HEAL;
+	return next->node == check->sequence->events[check->event].node ||
+	       outcome_nodes_off(check->run, check->until_ns - 1) >> next->node & 1;
+}
+
 /* Does a problem that persists end when the fault does? */
 static void check_recovery(const struct outage_analysis *analysis, const struct problem_check *check)
 {
@@ -376,8 +385,7 @@ static void check_recovery(const struct outage_analysis *analysis, const struct 
 	struct outage_finding *found = check->found;
 	uint64_t end_ns;
 
-	if (!found->persists || check->until_ns == check->run->end_ns ||
-	    (next->kind != OUTAGE_HEAL && next->kind != OUTAGE_RETURN))
+	if (!found->persists || check->until_ns == check->run->end_ns || !ends_a_fault(check, next))
 		return;
 	found->recovery = next;
 	end_ns = outage_event_end_ns(check->sequence, check->run, check->event + 1);
