@@ -56,26 +56,52 @@ static bool names_a_peer(enum fact_kind kind)
 	       kind == FACT_BEST_LINK;
 }
 
+/* An excerpt may list no members, but another log may have the same ring with them. NULL: none has. */
+static const struct fact *same_ring_with_members(const struct log_record *record, const struct fact *ring)
+{
+	for (const struct log_source *source = record->sources; source < record->sources + record->count; source++)
+		for (const struct fact *fact = source->facts; fact < source->facts + source->count; fact++)
+			if (fact->kind == FACT_RING && fact->list.count && fact->seq == ring->seq &&
+			    fact->nodeid == ring->nodeid)
+				return fact;
+	return NULL;
+}
+
+/* The members that were already there when others joined. */
+static struct ids candidates_from_other_logs(struct log_record *record, const struct fact *ring)
+{
+	const struct fact *same = ring->seq && ring->nodeid ? same_ring_with_members(record, ring) : NULL;
+	struct ids candidates = {0};
+
+	for (uint32_t i = 0; same && i < same->list.count; i++)
+		if (!ids_have(&ring->joined, same->list.list[i]))
+			ids_add(record, &candidates, same->list.list[i]);
+	return candidates;
+}
+
 static struct ids candidates_of(struct log_record *record, const struct log_source *source)
 {
 	struct ids candidates = {0};
-	bool any = false, booted = false;
+	const struct fact *first = NULL;
+	bool booted = false;
 
 	for (uint32_t i = 0; i < source->count; i++) {
 		const struct fact *fact = &source->facts[i];
 
 		booted = booted || fact->kind == FACT_BOOT;
-		if (fact->kind != FACT_RING && (any || fact->kind != FACT_MEMBERS))
+		if (fact->kind != FACT_RING && (first || fact->kind != FACT_MEMBERS))
 			continue;
-		for (uint32_t j = 0; !any && j < fact->list.count; j++)
+		for (uint32_t j = 0; !first && j < fact->list.count; j++)
 			ids_add(record, &candidates, fact->list.list[j]);
 		/* A node that has lost nobody, and is alone or has all for new, may have just started and joined itself. */
 		keep_candidates(&candidates, fact,
 				booted || (!fact->left.count &&
 					   (fact->list.count == 1 || fact->list.count == fact->joined.count)));
 		booted = false;
-		any = true;
+		first = first ? first : fact;
 	}
+	if (first && first->kind == FACT_RING && !first->list.count)
+		candidates = candidates_from_other_logs(record, first);
 	for (uint32_t i = 0; i < source->count; i++)
 		if (names_a_peer(source->facts[i].kind) && source->facts[i].nodeid)
 			drop_id(&candidates, source->facts[i].nodeid);

@@ -209,6 +209,9 @@ CASES = {
     "every fence device fails": (log("db1", *FENCES[:-1], (40, NO_FENCER)), [("unknown", [2], "guess")]),
     "knet notices an exit later": (log("db1", *ring(4, "1.d", "1 2 3", " joined: 3"), *ring(4, "1.11", "1 2", " left: 3"), down(6, 3)) + log("db3", *OLD_FILE),
                                    [("config-version", [3], "certain")]),
+    "an excerpt without members": (log("db1", *ring(4, "1.d", "1 2 3", " joined: 3"), *ring(4, "1.11", "1 2", " left: 3")) +
+                                   log("db3", (4, "[TOTEM ] A new membership (1.d) was formed. Members joined: 1 2"), OLD_FILE[-1]),
+                                   [("config-version", [3], "certain")]),
     "back, and then fenced": (log("db1", *BACK_AND_FENCED), [("network-outage", [3], "guess")]),
     "back, fenced, and lost again later": (log("db1", *BACK_AND_FENCED, *later(200, GETS_3), *later(400, LOSES_3)),
                                            [("network-outage", [3], "guess"), ("unknown", [3], "guess")]),
