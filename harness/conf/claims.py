@@ -171,6 +171,11 @@ def a_tie_breaker_helps(c: Cluster) -> bool:
     return all(len(parts) == 1 for config in advised for parts in c.changed(config).winners(c.splits()))
 
 
+@claim(r"two_node: 1 lets either continue alone")
+def two_node_helps(c: Cluster) -> bool:
+    return all(len(parts) == 2 for parts in c.changed(replace(c.config, options=(*c.config.options, "two_node: 1"))).winners(c.splits()))
+
+
 @claim(r"exactly half of the votes stays quorate if it contains the (lowest|highest|first of nodes \d+).*? membership(?:, unless (\d+))?")
 def tie_breaker(c: Cluster, which: str, too_many: str | None) -> bool:
     node = {"lowest": 1, "highest": len(c.nodes)}.get(which) or int(which.split()[-1])

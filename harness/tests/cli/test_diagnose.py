@@ -473,6 +473,8 @@ CLAIMS = {
     "an old file is replaced": (log("db3", *OLD_FILE, (604, QUORUM)), ["gained quorum 10 min later"], []),
     "a syntax error is corrected": (log("db1", (1, "[MAIN  ] parse error in config: x"), (60, START), *ring(61, "1.9", "1 2", " joined: 1 2")),
                                     ["ran corosync 60 s later"], []),
+    "sbd survives without its disk": (log("db1", (1, "sbd[60]: warning: Majority of devices lost - surviving on pacemaker")),
+                                      ["sbd on db1 could not read a disk"], ["unhealthy"]),
     "sbd resets during a sync": (log("db1", *FENCES[:4], (17, "[VOTEQ ] waiting for quorum device Qdevice poll (but maximum for 30000 ms)"),
                                      (23, "sbd[60]: emerg: Rebooting system: reboot")), ["sync_timeout"], []),
     "a link flaps and stays down": (log("db1", down(1, 2, 1), up(3, 2, 1), down(300, 2, 1)),

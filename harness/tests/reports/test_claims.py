@@ -16,6 +16,7 @@ CONFIGS = {
     "two_node and a node without a vote": (Config((1, 0), ("two_node: 1",)), "waits_for_all"),
     "last_man_standing for three": (Config((1, 1, 1), (LAST_MAN,)), "last_two_nodes"),
     "last_man_standing for four": (Config((1,) * 4, (LAST_MAN,)), "hazard_without_witness"),
+    "two nodes": (Config((1, 1), software="pacemaker"), "two_node_helps"),
     "two_node": (Config((1, 1), ("two_node: 1",)), "split_brain"),
     "last_man_standing for five": (Config((1,) * 5, (LAST_MAN,), links=2), "hazard_without_witness"),
     "a tie breaker for four": (Config((1,) * 4, (TIE_BREAKER, "auto_tie_breaker_node: 2")), "boot_needs_between"),

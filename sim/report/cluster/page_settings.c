@@ -288,6 +288,14 @@ static void warn_of_last_man(struct settings_writer *writer)
 		     "two fails, the other loses quorum (votequorum(5)).");
 }
 
+/* The nodes of Proxmox VE do not fence each other. */
+static bool may_use_two_node(const struct settings_writer *writer)
+{
+	const struct conf *conf = writer->scenario->conf;
+
+	return writer->n == 2 && classes_one_vote_each(writer->classes) && !(conf && conf->maker == CONF_MAKER_PVECM);
+}
+
 static void warn_of_ties(struct settings_writer *writer)
 {
 	bool even = writer->settings->expected_votes % 2 == 0;
@@ -309,9 +317,12 @@ static void warn_of_ties(struct settings_writer *writer)
 	    !writer->settings->device_votes && can_split_evenly(writer))
 		warn(writer, "even-votes",
 		     "The cluster has an even number of votes (%u) and no tie breaker, so neither half is quorate "
-		     "after an even split. Use an odd number of votes%s.",
+		     "after an even split. Use an odd number of votes%s.%s",
 		     writer->settings->expected_votes,
-		     classes_one_vote_each(writer->classes) ? ", auto_tie_breaker or a quorum device" : "");
+		     classes_one_vote_each(writer->classes) ? ", auto_tie_breaker or a quorum device" : "",
+		     may_use_two_node(writer)
+			     ? " If the nodes fence each other, two_node: 1 lets either continue alone."
+			     : "");
 }
 
 static void warn_of_expected_votes(struct settings_writer *writer)

@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "sim/cib/what_if.h"
 #include "sim/report/services/fake_outcomes.h"
 #include "sim/report/services/services_report.h"
 
@@ -262,6 +263,22 @@ static void a_fence_race_needs_quorum_before_a_delay(void **unused)
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).change,
 			    "property no-quorum-policy=stop");
+	analysis_free(&analysis);
+}
+
+static void a_combined_command_needs_no_stopped_cluster(void **unused)
+{
+	const struct outage_advice list[] = {{.text = "Wait:", .command = "pcs quorum", .change = CIB_WAIT_FOR_ALL},
+					     {.text = "Delay:", .command = "pcs stonith", .change = "delay alfa=10"}};
+	struct outcome outcome = outcome_with_fencing();
+	struct outage_analysis analysis;
+	struct outage_advice advice;
+
+	(void)unused;
+	analysis_make(&analysis, &outcome);
+	advice = advice_combine(&analysis, list, 2);
+	assert_string_equal(advice.text, "Several changes are needed. Wait. Delay.");
+	assert_string_equal(advice.command, "pcs stonith");
 	analysis_free(&analysis);
 }
 
@@ -1148,6 +1165,7 @@ int main(void)
 		cmocka_unit_test(each_problem_is_reported_once),
 		cmocka_unit_test(a_fence_race_needs_quorum_before_a_delay),
 		cmocka_unit_test(dependent_changes_are_combined),
+		cmocka_unit_test(a_combined_command_needs_no_stopped_cluster),
 		cmocka_unit_test(the_timeline_lists_faults_and_starts),
 		cmocka_unit_test(advice_for_insufficient_capacity),
 		cmocka_unit_test(advice_for_on_fail_block),

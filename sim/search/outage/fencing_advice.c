@@ -149,8 +149,8 @@ static void advise_wait_for_all(const struct outage_analysis *analysis, struct a
 	if (analysis->outcome->lone_node == LONE_QUORATE)
 		add_advice(candidates,
 			   suggest("With two_node and wait_for_all: 0, a rebooted node is quorate alone and "
-				   "fences the other. Set wait_for_all: 1 in corosync.conf, or stop the "
-				   "cluster and run:",
+				   "fences the other. Set wait_for_all: 1 in corosync.conf while the cluster "
+				   "is stopped:",
 				   "pcs quorum update wait_for_all=1", CIB_WAIT_FOR_ALL));
 }
 

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/what_if.h"
 #include "sim/search/outage/advice_list.h"
 
 static void advise_multiple_active(struct outage_analysis *analysis, struct advice_list *candidates)
@@ -132,8 +133,10 @@ struct outage_advice advice_combine(struct outage_analysis *analysis, const stru
 		else
 			all.also[also++] = list[i].change;
 		all.text = append_sentences(analysis, all.text, list[i].text);
-		all.command =
-			analysis_format(analysis, "%s%s%s", all.command, *all.command ? " && " : "", list[i].command);
+		/* That command needs a stopped cluster, and the others a running one. */
+		if (strcmp(list[i].change, CIB_WAIT_FOR_ALL) != 0)
+			all.command = analysis_format(analysis, "%s%s%s", all.command, *all.command ? " && " : "",
+						      list[i].command);
 	}
 	if (also == 0)
 		all.change = NULL;
