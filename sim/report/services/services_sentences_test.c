@@ -391,14 +391,14 @@ static void a_shutdown_that_leaves_a_group_down_is_no_finding(void **unused)
 
 static void frozen_halves_are_named(void **unused)
 {
-	static const char text[] = "<cib><configuration><crm_config><cluster_property_set id='o'>"
-				   "<nvpair id='p' name='no-quorum-policy' value='freeze'/>"
-				   "</cluster_property_set></crm_config></configuration></cib>";
-	struct reading reading = {.path = "cib.xml", .variant = ""};
+	struct reading reading = {0};
 	struct sample sample = {SPLIT, .nodes = 4, .placements = {{IP, A, S(10), END, false}},
-				.root = xml_read(&reading, take_text(&reading, text, strlen(text)), strlen(text))};
+				.root = cib_add(&reading, NULL, "cib", 0)};
+	struct cib_element *configuration = cib_add(&reading, sample.root, "configuration", 0);
 
 	(void)unused;
+	cib_set_pair(&reading, cib_add(&reading, configuration, "crm_config", 0), "cluster_property_set",
+		     "no-quorum-policy", "freeze");
 	expect(&sample, false, "neither side has quorum");
 	sample.inquorate_events = 1;
 	expect(&sample, true, "neither side has quorum");
