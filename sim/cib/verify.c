@@ -231,8 +231,7 @@ void cib_verify(struct reading *reading, struct cib *cib)
 	if (run.too_slow)
 		mistake(reading, (struct position){0, 0},
 			"crm_verify did not finish within %d s of processor time, so Pacemaker's scheduler is too "
-			"slow "
-			"to simulate this CIB: remove some constraints, such as colocations that others imply",
+			"slow to simulate this CIB: remove some constraints, such as colocations that others imply",
 			CPU_MAX_S);
 	cib_remove_children(cib_ensure_child(reading, cib->root, "status"));
 	cib->verdict = (struct cib_verdict){.ran = run.started, .output = ""};

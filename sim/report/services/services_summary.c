@@ -292,8 +292,8 @@ static void add_frozen_halves(struct summary_lines *lines)
 		    sequence->runs[0].inquorate_events & 1)
 			add_line(lines, true,
 				 "When the cluster splits in two, neither side has quorum. With "
-				 "no-quorum-policy=freeze, "
-				 "resources keep running, but neither side takes over if the other is lost.");
+				 "no-quorum-policy=freeze, resources keep running, but neither side takes over if "
+				 "the other is lost.");
 	}
 }
 
