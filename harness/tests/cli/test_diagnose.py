@@ -124,6 +124,8 @@ CASES = {
                          (1, "systemd[1]: corosync.service: Main process exited, code=exited, status=8/n/a")), [("bad-configuration", [], "certain")]),
     "a late token at a change of links": (log("db1", down(5, 2), (5, "[KNET  ] host: host: 2 (passive) best link: 1 (pri: 1)"),
                                               (6, "[TOTEM ] Token has not been received in 2737 ms")), [("link-failure", [2], "certain")]),
+    "the MTU varies by a byte": (log("db3", *OLD_FILE, (4, "[KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 65481 to 65480")),
+                                 [("config-version", [3], "certain")]),
     "the MTU falls": (log("db1", (1, "[KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 8885 to 1397")), [("mtu", [2], "likely")]),
     "fenced through sbd": (log("db1", (1, "sbd[6]: notice: servant: Received command reset from db2"), (1, "sbd[5]: emerg: Rebooting system: reboot")),
                            [("fencing", [], "certain")]),

@@ -195,10 +195,13 @@ bool is_peer_absent(const struct log_timeline *timeline, const struct log_event 
 	return is_absent;
 }
 
+/* knet's probing varies by a byte on a healthy path. The smallest header that a path adds is a VLAN tag. */
 bool is_mtu_trouble(const struct log_event *event)
 {
+	const uint64_t vlan_tag_size = 4;
+
 	return event->fact->kind == FACT_MTU_TROUBLE ||
-	       (event->fact->kind == FACT_PATH_MTU && event->fact->number < event->fact->other);
+	       (event->fact->kind == FACT_PATH_MTU && event->fact->number + vlan_tag_size <= event->fact->other);
 }
 
 struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
