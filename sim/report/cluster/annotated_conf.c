@@ -105,14 +105,15 @@ static void note_hazards(struct line_notes *notes, const struct page *page)
 		{HAZARD_EXPECTED_VOTES, "quorum.expected_votes"},
 		{HAZARD_UNEVEN_TIE, "quorum.auto_tie_breaker"},
 	};
+	const uint32_t simulated = page_split_brain(page).hazards, not_ruled_out = page_hazards_not_met(page);
 
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
 		const uint32_t line = line_of(page->scenario->conf, causes[i].path);
 
-		if (page_split_brain(page).hazards >> causes[i].hazard & 1)
+		if (simulated >> causes[i].hazard & 1)
 			note_line(notes, line, NOTE_ERROR,
 				  text_format("This setting allows two partitions to be quorate at the same time"));
-		else if (page_hazards_not_met(page) >> causes[i].hazard & 1)
+		else if (not_ruled_out >> causes[i].hazard & 1)
 			note_line(notes, line, NOTE_WARNING,
 				  text_format("With this setting, a split brain is not ruled out"));
 	}

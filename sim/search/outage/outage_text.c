@@ -138,19 +138,16 @@ static const char *describe_halves(struct outage_analysis *analysis)
 
 static const char *failure_label(struct outage_analysis *analysis, const struct outage_failure *failure)
 {
+	const char *label = failure->own_node ? failures[failure->kind].own_node : failures[failure->kind].other;
 	bool pair = analysis->outcome->node_count == 2;
 
 	if (failure->clone != NULL)
 		return describe_instance_failure(analysis, failure->kind, failure->clone, failure->times, "its node");
 	switch (failure->kind) {
 	case OUTAGE_CRASH:
-		return failure->own_node ? "its node crashes"
-		       : pair            ? "the other node crashes"
-					 : "another node crashes";
+		return pair && !failure->own_node ? "the other node crashes" : label;
 	case OUTAGE_SHUTDOWN:
-		return failure->own_node ? "its node is shut down"
-		       : pair            ? "the other node is shut down"
-					 : "another node is shut down";
+		return pair && !failure->own_node ? "the other node is shut down" : label;
 	case OUTAGE_EVEN_SPLIT:
 		return pair ? "the network splits" : describe_halves(analysis);
 	case OUTAGE_BRIEF_SPLIT:
@@ -161,7 +158,7 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 		return failure->times > 1 ? analysis_format(analysis, "a resource fails %u times", failure->times)
 					  : "a resource fails once";
 	default:
-		return failure->own_node ? failures[failure->kind].own_node : failures[failure->kind].other;
+		return label;
 	}
 }
 
