@@ -22,14 +22,11 @@ static struct departures find_departures(const struct world *world, uint32_t nod
 		if (contact.is_open && node_of(world, other)->ring == slot)
 			continue;
 		if (contact.ended_by_leave) {
-			if (contact.ended_ns > found.last_leave_ns)
-				found.last_leave_ns = contact.ended_ns;
+			found.last_leave_ns = later_of(found.last_leave_ns, contact.ended_ns);
 			continue;
 		}
-		if (contact.ended_ns < found.first_silent_ns)
-			found.first_silent_ns = contact.ended_ns;
-		if (contact.ended_ns > found.last_silent_ns)
-			found.last_silent_ns = contact.ended_ns;
+		found.first_silent_ns = sooner(found.first_silent_ns, contact.ended_ns);
+		found.last_silent_ns = later_of(found.last_silent_ns, contact.ended_ns);
 	}
 	return found;
 }

@@ -91,16 +91,6 @@ static uint32_t count_here(const struct world *world, uint32_t ring, uint32_t co
 	return here;
 }
 
-static uint64_t later_of(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
-
-static uint64_t sooner(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
-
 /* ---- totem's times ---- */
 
 struct shortest { /* of nodes that may have read different files */

@@ -19,6 +19,16 @@
 
 #define NONE UINT32_MAX
 #define NEVER_NS UINT64_MAX
+
+static inline uint64_t later_of(uint64_t a, uint64_t b)
+{
+	return a > b ? a : b;
+}
+
+static inline uint64_t sooner(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
 #define OBSERVERS_MAX 6u
 #define PARTICIPANTS_MAX 12u /* kinds */
 
