@@ -32,10 +32,16 @@ class Case(NamedTuple):
     nodes: int
     token_ms: int
     knet: str = ""  # further settings of the totem section
+    timings: int = 1  # the limit is the shortest of this many starts of the outage
 
     def name(self) -> str:
         """The case as the table shows it."""
-        return f"{self.fault}, {self.nodes} nodes, token: {self.token_ms}" + (f", {self.knet}" if self.knet else "")
+        return f"{self.fault}, {self.nodes} nodes, token: {self.token_ms}" + (f", {self.knet}" if self.knet else "") + (
+            f"; shortest of {self.timings} timings" if self.timings > 1 else "")
+
+    def idle_times_ms(self) -> list[int]:
+        """When the outage starts: spread over a token timeout, and at no special point of knet's pings or the token."""
+        return [15000 + number * self.timeout_ms() // (self.timings + 1) for number in range(self.timings)]
 
     def timeout_ms(self) -> int:
         """The token timeout in force."""
@@ -46,21 +52,23 @@ CASES = [Case(fault, nodes, token_ms) for fault in ("cut", "pause") for nodes, t
          ((2, 1000), (2, 3000), (2, 30000), (3, 1000), (3, 3000), (3, 10000), (5, 3000), (5, 5000), (8, 3000))]
 CASES += [Case("freeze", 3, 3000), Case("cut", 3, 3000, "knet_ping_interval: 200ms, knet_ping_timeout: 1s"), Case("cut", 3, 5000, "knet_pong_count: 1"),
           Case("pause", 3, 3000, "knet_pong_count: 5")]
+# With a short consensus the real limit depends too much on the timing for one of them to stand for all.
+CASES += [Case(fault, 4, 10000, "consensus: 3600ms", timings=16) for fault in ("cut", "pause")]
 
 
-def scenario(case: Case, outage_ms: int) -> str:
-    """The cluster idles for a while, so that knet's pings and the token are at no special point."""
+def scenario(case: Case, idle_ms: int, outage_ms: int) -> str:
+    """The cluster idles, and then has the outage."""
     begin, end = (verb.format(node=case.nodes) for verb in VERBS[case.fault])
     return (f"scenario: outage\ncluster: {{nodes: {case.nodes}}}\n"
             f"totem: {{transport: knet, token: {case.token_ms}ms{', ' + case.knet if case.knet else ''}}}\n"
-            f"steps:\n  - start: all\n  - wait: 15s\n  - {begin}\n  - {{{end}, after: {outage_ms}ms}}\n"
+            f"steps:\n  - start: all\n  - wait: {idle_ms}ms\n  - {begin}\n  - {{{end}, after: {outage_ms}ms}}\n"
             f"  - {{wait: {max(case.timeout_ms() * 5 // 2 - outage_ms, 1)}ms, after: 0s}}\n")
 
 
-def is_dropped(command: list[str], case: Case, outage_ms: int) -> bool:
+def is_dropped(command: list[str], case: Case, idle_ms: int, outage_ms: int) -> bool:
     """Whether node 1 installs a ring without the highest node. Raises ValueError if the run cannot be made."""
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
-        file.write(scenario(case, outage_ms))
+        file.write(scenario(case, idle_ms, outage_ms))
         file.flush()
         done = subprocess.run([*command, "-q", "--trace-all", "--trace", "-", file.name], capture_output=True, text=True, check=False)
     events = [json.loads(line) for line in done.stdout.splitlines()]
@@ -71,13 +79,17 @@ def is_dropped(command: list[str], case: Case, outage_ms: int) -> bool:
 
 def limit_ms(command: list[str], case: Case) -> int:
     """Bisects between no outage at all and one that outlasts the token and consensus timeouts."""
-    kept_ms, dropped_ms = 0, case.timeout_ms() * 5 // 2
-    while dropped_ms - kept_ms > max(RESOLUTION * dropped_ms, 1):
-        middle_ms = (kept_ms + dropped_ms) // 2
-        if is_dropped(command, case, middle_ms):
-            dropped_ms = middle_ms
-        else:
-            kept_ms = middle_ms
+    dropped_ms = case.timeout_ms() * 5 // 2
+    for number, idle_ms in enumerate(case.idle_times_ms()):
+        if number and not is_dropped(command, case, idle_ms, dropped_ms):
+            continue
+        kept_ms = 0
+        while dropped_ms - kept_ms > max(RESOLUTION * dropped_ms, 1):
+            middle_ms = (kept_ms + dropped_ms) // 2
+            if is_dropped(command, case, idle_ms, middle_ms):
+                dropped_ms = middle_ms
+            else:
+                kept_ms = middle_ms
     return dropped_ms
 
 
