@@ -64,6 +64,16 @@ void ids_add(struct log_record *record, struct ids *ids, uint32_t id)
 	ids->count++;
 }
 
+struct ids ids_without(struct log_record *record, const struct ids *from, const struct ids *less)
+{
+	struct ids rest = {0};
+
+	for (uint32_t i = 0; i < from->count; i++)
+		if (!ids_have(less, from->list[i]))
+			ids_add(record, &rest, from->list[i]);
+	return rest;
+}
+
 struct log_source *record_source(struct log_record *record, const char *path, const char *host, bool anew)
 {
 	for (uint32_t i = record->count; i-- > 0 && !anew;)

@@ -144,6 +144,7 @@ const char *record_printable(struct log_record *record, const char *text, size_t
 bool ids_have(const struct ids *ids, uint32_t id);
 /* Sorted in, once. */
 void ids_add(struct log_record *record, struct ids *ids, uint32_t id);
+struct ids ids_without(struct log_record *record, const struct ids *from, const struct ids *less);
 /* The last one of that file and host; a new one where there is none, or `anew`. */
 struct log_source *record_source(struct log_record *record, const char *path, const char *host, bool anew);
 struct fact *source_add(struct log_record *record, struct log_source *source, const struct fact *fact);

@@ -71,12 +71,8 @@ static const struct fact *same_ring_with_members(const struct log_record *record
 static struct ids candidates_from_other_logs(struct log_record *record, const struct fact *ring)
 {
 	const struct fact *same = ring->seq && ring->nodeid ? same_ring_with_members(record, ring) : NULL;
-	struct ids candidates = {0};
 
-	for (uint32_t i = 0; same && i < same->list.count; i++)
-		if (!ids_have(&ring->joined, same->list.list[i]))
-			ids_add(record, &candidates, same->list.list[i]);
-	return candidates;
+	return same ? ids_without(record, &same->list, &ring->joined) : (struct ids){0};
 }
 
 static struct ids candidates_of(struct log_record *record, const struct log_source *source)

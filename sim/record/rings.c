@@ -33,11 +33,8 @@ static void join_lists(struct log_record *record, struct log_source *source)
 static struct ids changed(struct log_record *record, const struct ids *from, const struct ids *less,
 			  const struct ids *more)
 {
-	struct ids list = {0};
+	struct ids list = ids_without(record, from, less);
 
-	for (uint32_t i = 0; i < from->count; i++)
-		if (!ids_have(less, from->list[i]))
-			ids_add(record, &list, from->list[i]);
 	for (uint32_t i = 0; i < more->count; i++)
 		ids_add(record, &list, more->list[i]);
 	return list;
@@ -81,7 +78,6 @@ static void gather_sync(struct log_source *source, uint32_t at)
 /* An excerpt may lack a ring's own line, and still show in those of QUORUM that the members changed. */
 static void infer_missing_rings(struct log_record *record, struct log_source *source)
 {
-	static const struct ids nobody;
 	const struct ids *known = NULL; /* since the last ring */
 
 	for (uint32_t i = 0; i < source->count; i++) {
@@ -92,8 +88,8 @@ static void infer_missing_rings(struct log_record *record, struct log_source *so
 			gather_sync(source, i);
 			fact->kind = fact->joined.count || fact->left.count ? FACT_RING : fact->kind;
 		} else if (is_whole && known && !is_beside_ring(source, i)) {
-			fact->left = changed(record, known, &fact->list, &nobody);
-			fact->joined = changed(record, &fact->list, known, &nobody);
+			fact->left = ids_without(record, known, &fact->list);
+			fact->joined = ids_without(record, &fact->list, known);
 			fact->kind = fact->joined.count || fact->left.count ? FACT_RING : fact->kind;
 		}
 		if (is_whole || fact->kind == FACT_RING || fact->kind == FACT_BOOT)

@@ -51,9 +51,7 @@ static struct departure departure_at(struct diagnosis *diagnosis, struct log_eve
 	departure.is_clean = !fact->failed.count && !departure.token && !shows_failure(&departure, change_ms);
 	departure.begin_ms = departure.token ? token_last_seen_ms(timeline, departure.token)
 					     : ring->ms - (departure.is_clean ? 0 : change_ms);
-	for (uint32_t i = 0; i < fact->list.count; i++)
-		if (!ids_have(&fact->joined, fact->list.list[i]))
-			ids_add(timeline->record, &departure.stayed, fact->list.list[i]);
+	departure.stayed = ids_without(timeline->record, &fact->list, &fact->joined);
 	return departure;
 }
 
