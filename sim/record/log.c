@@ -33,7 +33,8 @@ struct log {
 	bool any;        /* a line of corosync's was read */
 	const char *cut; /* what the first line says behind a time that is no whole one; NULL: it is whole */
 	bool is_conf, has_status;
-	struct unknown_lines unknown;
+	bool has_times; /* so a sentence without one is no message */
+	struct unknown_lines unknown, unknown_without_prose;
 	struct pasted_lines lines;
 	struct log_tail tail;
 	struct log_record scratch; /* for the lists of lines that are only tried */
@@ -248,6 +249,23 @@ static void note_other_line(struct log *log, const char *line)
 	log->time = record_printable(log->record, line + stamp.start, stamp.size - stamp.start);
 }
 
+static void count_line(struct unknown_lines *lines, bool is_unknown, uint32_t number)
+{
+	lines->total++;
+	if (is_unknown && !lines->count++)
+		lines->first = number;
+}
+
+static void count_unknown_line(struct log *log, const char *line, const struct log_entry *entry, uint32_t number)
+{
+	bool is_unknown = entry->is_unknown && !log_entry_is_unit_status(line);
+	struct stamp stamp;
+
+	log->has_times = log->has_times || (!entry->is_unknown && stamp_read(line, strlen(line), &stamp));
+	count_line(&log->unknown, is_unknown, number);
+	count_line(&log->unknown_without_prose, is_unknown && !log_entry_is_prose(line), number);
+}
+
 /* Makes no mistake, so that the file is closed again. */
 static void keep_line(void *ctx, const char *line, uint32_t number)
 {
@@ -270,9 +288,8 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 	if (!fact.kind)
 		keep_dmesg_line(log, line, number);
 	log->has_status |= fact.kind == FACT_STATUS;
-	log->unknown.total += *line != '\0';
-	if (entry.is_unknown && *line && !log->unknown.count++)
-		log->unknown.first = number;
+	if (*line)
+		count_unknown_line(log, line, &entry, number);
 	if (log->scratch.reading.arena.total > SCRATCH_MAX) {
 		arena_free(log->scratch.reading.arena.blocks);
 		log->scratch.reading.arena = (struct arena){0};
@@ -311,7 +328,7 @@ static void add_kept_lines(void *ctx)
 /* Most lines of a tool's output say nothing, and are not missed. */
 static void note_unknown_lines(struct log *log)
 {
-	const struct unknown_lines *unknown = &log->unknown;
+	const struct unknown_lines *unknown = log->has_times ? &log->unknown_without_prose : &log->unknown;
 
 	if (log->has_status || unknown->count < UNKNOWN_LINES_MIN || unknown->count <= log->record->unknown.count ||
 	    (uint64_t)unknown->count * 100 < (uint64_t)unknown->total * UNKNOWN_PERCENT_MIN)

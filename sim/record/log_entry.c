@@ -123,6 +123,30 @@ static void parse_without_time(struct log_record *record, const char *line, stru
 	entry->is_unknown = !fact->kind && strncmp(line, "-- ", 3) != 0;
 }
 
+bool log_entry_is_unit_status(const char *line)
+{
+	static const char *const starts[] = {
+		"Loaded: ", "Drop-In: ", "Active: ", "Invocation: ", "Docs: ", "man:",   "Process: ", "Main PID: ",
+		"Tasks: ",  "Memory: ",  "CPU: ",    "CGroup: ",     "\u251c", "\u2514", "|-",        "`-"};
+	const char *unit = strstr(line, ".service - ");
+
+	line += strspn(line, " \t");
+	for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
+		if (strncmp(line, starts[i], strlen(starts[i])) == 0)
+			return true;
+	return unit && !(*line >= 'A' && *line <= 'Z'); /* behind a bullet, and not as in "Starting x.service - X" */
+}
+
+bool log_entry_is_prose(const char *line)
+{
+	size_t word = strspn(line, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'");
+
+	for (const char *colon = line; (colon = strchr(colon, ':')); colon++)
+		if (colon[1] >= '0' && colon[1] <= '9')
+			return false;
+	return word && (line[word] == ' ' || line[word] == ',' || !line[word]) && !strpbrk(line, "[=");
+}
+
 /* Behind "[  468.466123] ", or "[Sun Nov 22 19:41:08 2026] " of dmesg -T. NULL: the line does not begin so. */
 static const char *dmesg_text(const char *line)
 {

@@ -20,6 +20,10 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 bool log_entry_stands_alone(const char *line, const char *before);
 /* The host that a heading such as "app1:" or a shell's prompt names, and its size. NULL: the line is neither. */
 const char *log_entry_heading(const char *line, size_t *size);
+/* A line of the header of systemctl status. */
+bool log_entry_is_unit_status(const char *line);
+/* Words without the name of a program or device before them, as in a post. */
+bool log_entry_is_prose(const char *line);
 /* The message, if the line is one of dmesg that can show a cause; else NULL. */
 const char *log_entry_dmesg_symptom(struct log_record *record, const char *line);
 /* False: the line has no time. */

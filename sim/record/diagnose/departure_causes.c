@@ -389,15 +389,22 @@ void explain_by_network(const struct departure *departure, struct incident *inci
 			incident->nodes.count > 1       ? "the other half"
 			: node != departure->ring->node ? label(departure, departure->ring->node)
 							: "the other node");
-	if (!has_both_sides)
-		incident->doubt = "All the other nodes may instead have failed at once. The log of any of them would "
-				  "settle it.";
-	else
+	incident->is_one_sided = !has_both_sides;
+	if (!has_both_sides) {
+		incident->summary = diagnosis_text(diagnosis,
+						   "%s kept running, but lost contact with the other nodes%s: either "
+						   "%s cut off, or the others all "
+						   "failed at once",
+						   who, duration, incident->nodes.count > 1 ? "they were" : "it was");
+		incident->doubt =
+			"A failure of the network is the more common. The log of any other node would settle it.";
+	} else {
 		incident->doubt =
 			diagnosis_text(diagnosis,
 				       "The logs do not show which part of the network failed%s. The kernel's "
 				       "messages (journalctl -k) and the switch's log would.",
 				       is_half ? ", or on which side" : "");
+	}
 	if (!is_running)
 		incident->doubt = diagnosis_text(
 			diagnosis, "%s This excerpt would not show a pause or a restart; the whole log would.",

@@ -142,7 +142,7 @@ static void note_separation(const struct departure *departure, struct incident *
 void note_absence(const struct departure *departure, struct incident *incident, const struct log_node *node,
 		  const struct log_event *back)
 {
-	if (is_even_split(departure, incident))
+	if (is_even_split(departure, incident) || incident->is_one_sided)
 		note_separation(departure, incident, back);
 	else if (!incident->is_plain_stop)
 		incident_note_absence(departure->diagnosis, incident,
@@ -230,7 +230,10 @@ void add_outcome(const struct departure *departure, struct incident *incident, c
 					   departure->ring->ms + STOP_MS};
 	const struct log_event *lost = timeline_last(departure->timeline, device);
 	const char *outcome = fencing_outcome(departure, fencing,
-					      is_even_split(departure, incident) ? label(departure, node) : "it");
+					      is_even_split(departure, incident) || incident->is_one_sided ||
+							      incident->nodes.count > 1
+						      ? label(departure, node)
+						      : "it");
 
 	if (!outcome && incident->cost_quorum)
 		outcome = lost && !lost->is_explained ? "without the quorum device's vote, the rest lost quorum"

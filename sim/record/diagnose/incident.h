@@ -62,6 +62,7 @@ struct incident {
 	uint32_t remaining;     /* with that: how many they are */
 	bool is_statement;      /* it rests on one message, which states the problem */
 	bool is_old;            /* that message repeats a failure of another time */
+	bool is_one_sided;      /* only the side that lost the others has a log, so they may have failed instead */
 	bool is_own_fencing;    /* the peer that left then fenced the node that saw it leave */
 	enum fact_kind fencing; /* the last thing known of that, if it followed; or FACT_NONE */
 	bool is_plain_stop;     /* a clean stop without fencing, whose absence join_clean_stops() notes */

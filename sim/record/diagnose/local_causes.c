@@ -1,4 +1,6 @@
 /* Causes that several kinds of incident have in common. */
+#include <stdlib.h>
+
 #include "sim/conf/conf.h"
 #include "sim/conf/knet_settings.h"
 #include "sim/record/diagnose/incident.h"
@@ -7,6 +9,7 @@
 #define CONTEXT_MS (10 * MINUTE_MS) /* in which a backup or a stall may belong to an incident */
 #define RETRANSMITS_MIN 3u
 #define SYNC_MS (2 * SECOND_MS)
+#define LOAD_CHECK_MS (30 * SECOND_MS) /* between two of Pacemaker's */
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
 #define NS_PER_MS 1000000
 
@@ -94,18 +97,32 @@ const char *describe_kill(const struct log_timeline *timeline, const struct log_
 	(CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_PACKET_LOSS) | CAUSE(CAUSE_LINK_FLAPS) | CAUSE(CAUSE_TOKEN_LOSS) | \
 	 CAUSE(CAUSE_UNKNOWN))
 
+static struct log_event *find_nearest(const struct log_timeline *timeline, struct event_query query, uint32_t detail,
+				      int64_t ms)
+{
+	struct log_event *nearest = NULL;
+
+	EACH_EVENT(timeline, event, query)
+	if (event->fact->detail == detail && (!nearest || llabs(event->ms - ms) < llabs(nearest->ms - ms)))
+		nearest = event;
+	return nearest;
+}
+
 void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 {
 	static const struct {
 		enum fact_kind kind;
 		uint32_t detail, causes;
+		int64_t delay_ms; /* with which it may be logged */
 		const char *text;
 	} circumstances[] = {
-		{FACT_BACKUP, 0, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, "A backup ran"},
-		{FACT_STALL, 0, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS), "The kernel reported a stall"},
+		{FACT_BACKUP, 0, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, SYNC_MS, "A backup ran"},
+		{FACT_STALL, 0, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS), SYNC_MS, "The kernel reported a stall"},
 		{FACT_SIGN, SIGN_HIGH_LOAD, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
-		 "Pacemaker reported a high load"},
-		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, "A bridge reported a possible network loop"},
+		 LOAD_CHECK_MS, "Pacemaker reported a high load"},
+		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, SYNC_MS, "A bridge reported a possible network loop"},
+		{FACT_SIGN, SIGN_STORAGE_PATH, CAUSE(CAUSE_SBD) | CAUSE(CAUSE_WATCHDOG) | CAUSE(CAUSE_RESOURCE),
+		 SYNC_MS, "The kernel reported a failed path to the storage"},
 	};
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	int64_t end_ms = incident->begin_ms + incident->duration_ms;
@@ -113,16 +130,17 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 	end_ms = end_ms > incident->event->ms || incident->repeats ? end_ms : incident->event->ms;
 	for (size_t i = 0; !incident->is_old && i < sizeof circumstances / sizeof *circumstances; i++) {
 		const struct event_query query = {KIND(circumstances[i].kind), NULL, incident->begin_ms - CONTEXT_MS,
-						  end_ms + SYNC_MS};
+						  end_ms + circumstances[i].delay_ms};
+		struct log_event *event =
+			circumstances[i].causes & CAUSE(incident->cause)
+				? find_nearest(timeline, query, circumstances[i].detail, incident->begin_ms)
+				: NULL;
 
-		EACH_EVENT(timeline, event, query)
-		if (circumstances[i].causes & CAUSE(incident->cause) &&
-		    event->fact->detail == circumstances[i].detail) {
-			incident_cite(incident, event);
-			incident_note(diagnosis, &incident->effects, "%s on %s around that time.",
-				      circumstances[i].text, timeline_label(timeline, event->node));
-			break;
-		}
+		if (!event)
+			continue;
+		incident_cite(incident, event);
+		incident_note(diagnosis, &incident->effects, "%s on %s around that time.", circumstances[i].text,
+			      timeline_label(timeline, event->node));
 	}
 }
 

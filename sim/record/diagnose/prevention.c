@@ -12,6 +12,7 @@
 
 #define TRIAL_NODES_MAX 64u
 #define LONG_OUTAGE_MS (5 * MINUTE_MS)
+#define SHORT_OUTAGE_MS (5 * SECOND_MS)
 #define PROXMOX_CHANGE_MAX_MS (45 * SECOND_MS) /* token and consensus; its watchdog allows 60 s without quorum */
 #define FAULT_STEP 2u
 
@@ -26,8 +27,8 @@ struct what_if {
 
 struct what_if_result {
 	uint32_t nodes;
-	bool has_run;                  /* false: the timeouts of a log are none that corosync accepts */
-	bool drops_node, loses_quorum; /* as node 1 sees it */
+	bool has_run;                              /* false: the timeouts of a log are none that corosync accepts */
+	bool forms_ring, drops_node, loses_quorum; /* as node 1 sees it */
 };
 
 /* An excerpt may name no node. The smallest cluster has the shortest timeouts, so advice for it holds for any. */
@@ -108,6 +109,7 @@ static void watch_first_node(void *ctx, const struct world_view *view, const str
 	(void)view;
 	if (observation->node != 0 || observation->step < FAULT_STEP)
 		return;
+	result->forms_ring |= observation->kind == OBSERVE_RING;
 	result->drops_node |= observation->kind == OBSERVE_RING && observation->count < result->nodes;
 	result->loses_quorum |= observation->kind == OBSERVE_PRIMARY && !observation->number;
 }
@@ -141,6 +143,13 @@ static bool keeps_node(const struct what_if *what_if)
 	return result.has_run && !result.drops_node;
 }
 
+static bool keeps_ring(const struct what_if *what_if)
+{
+	const struct what_if_result result = simulate(what_if);
+
+	return result.has_run && !result.forms_ring;
+}
+
 static bool keeps_quorum(const struct what_if *what_if)
 {
 	const struct what_if_result result = simulate(what_if);
@@ -153,11 +162,14 @@ static int64_t detection_ms(const struct log_timeline *timeline, uint32_t token_
 	return (int64_t)token_in_force_ms(timeline, token_ms) * 11 / 5;
 }
 
-static void advise_token(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+static void advise_token(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if,
+			 bool (*passes)(const struct what_if *))
 {
 	static const uint32_t tokens_ms[] = {3000, 5000, 10000, 15000, 20000, 30000};
 	const struct log_timeline *timeline = what_if.timeline;
-	const char *fault = what_if.fault == VERB_PAUSE ? "pause" : "outage",
+	const char *fault = what_if.fault == VERB_PAUSE ? "this pause"
+			    : incident->duration_ms     ? "this outage"
+							: "an outage",
 		   *duration = timeline_duration(timeline, what_if.duration_ms);
 	uint32_t current_ms = what_if.token_ms, tried_ms = current_ms;
 
@@ -166,10 +178,10 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 		    (timeline->is_proxmox && detection_ms(timeline, tokens_ms[i]) > PROXMOX_CHANGE_MAX_MS))
 			continue;
 		what_if.token_ms = tried_ms = tokens_ms[i];
-		if (!keeps_node(&what_if))
+		if (!passes(&what_if))
 			continue;
 		incident_note(diagnosis, &incident->advice,
-			      "With token: %u (now %u%s) this %s of %s passes. A node that has really failed is then "
+			      "With token: %u (now %u%s) %s of %s passes. A node that has really failed is then "
 			      "noticed after %s instead of %s.%s",
 			      tried_ms, current_ms,
 			      timeline->is_token_assumed || timeline->cluster_size < 2 ? ", presumably" : "", fault,
@@ -185,9 +197,29 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 			incident_note(diagnosis, &incident->advice, "%s", HEARTBEAT_RELOAD_WARNING);
 		return;
 	}
-	incident_note(diagnosis, &incident->advice,
-		      "A longer timeout is no remedy: even with token: %u this %s of %s drops the node%s.", tried_ms,
-		      fault, duration, timeline->is_proxmox ? ", and the HA watchdog allows no more" : "");
+	if (passes == keeps_node)
+		incident_note(diagnosis, &incident->advice,
+			      "A longer timeout is no remedy: even with token: %u %s of %s drops the node%s.",
+			      tried_ms, fault, duration,
+			      timeline->is_proxmox ? ", and the HA watchdog allows no more" : "");
+}
+
+/* Fencing hides how long an outage lasted. With the short default of corosync 2, a few seconds are enough. */
+static void advise_for_short_outage(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+{
+	what_if.duration_ms = SHORT_OUTAGE_MS;
+	if (keeps_node(&what_if))
+		return;
+	advise_token(diagnosis, incident, what_if, keeps_node);
+	incident_note(diagnosis, &incident->advice, "These logs do not show whether this outage was that short.");
+}
+
+static bool cites_lost_token(const struct incident *incident)
+{
+	for (uint32_t i = 0; i < incident->evidence_count; i++)
+		if (KIND(incident->evidence[i]->fact->kind) & (KIND(FACT_TOKEN) | KIND(FACT_LOST)))
+			return true;
+	return false;
 }
 
 static void advise_link(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
@@ -255,7 +287,11 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 	if (!as_it_was.has_run)
 		return;
 	if (is_timed && incident->duration_ms && as_it_was.drops_node)
-		advise_token(diagnosis, incident, what_if);
+		advise_token(diagnosis, incident, what_if, keeps_node);
+	else if (incident->cause == CAUSE_PAUSE && as_it_was.forms_ring && cites_lost_token(incident))
+		advise_token(diagnosis, incident, what_if, keeps_ring);
+	else if (incident->cause == CAUSE_NETWORK && !incident->duration_ms && what_if.token_ms < TOTEM_TOKEN_MS)
+		advise_for_short_outage(diagnosis, incident, what_if);
 	if (incident->cause == CAUSE_NETWORK || incident->cause == CAUSE_TOKEN_LOSS)
 		advise_link(diagnosis, incident, what_if);
 	if (incident->cost_quorum)

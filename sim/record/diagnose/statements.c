@@ -9,6 +9,7 @@
 #define SAME_PROBLEM_MS (60 * MINUTE_MS)
 #define OPERATION_MS (10 * MINUTE_MS) /* a failure bears the time at which its operation began */
 #define SHUTDOWN_MS (20 * MINUTE_MS)  /* Pacemaker's shutdown-escalation */
+#define START_MS (5 * MINUTE_MS)      /* until systemd gives up on a service */
 #define EXPLORE_CIB "votesim explore corosync.conf --cib cib.xml"
 
 /* In a summary, @ is the name in the message, or else the node that logged it; # is the place in the message. */
@@ -75,8 +76,7 @@ static const struct explanation {
 	[STATEMENT_SBD_DISK] =
 		{CAUSE_SBD, "sbd on @ could not read its disk in time",
 		 "Without most of its disks, sbd resets the node as soon as it also lacks quorum, or at "
-		 "once if SBD_PACEMAKER is off. The messages of iSCSI, multipath and the kernel would "
-		 "show why the disk does not answer.",
+		 "once if SBD_PACEMAKER is off. The cause is usually the storage, or the path to it.",
 		 NULL},
 	[STATEMENT_SBD_NO_WATCHDOG] = {CAUSE_SBD, "sbd on @ cannot open its watchdog", NULL,
 				       "sbd query-watchdog lists the devices. If there is none, load a driver. Only "
@@ -86,6 +86,12 @@ static const struct explanation {
 				NULL,
 				"That is what SBD_STARTMODE=clean asks for. Run sbd -d DISK message LOCAL clear, and "
 				"start the cluster."},
+	[STATEMENT_SBD_FEW_DISKS] = {CAUSE_SBD, "sbd on @ did not start, because too few of its disks answered", NULL,
+				     "Check each disk of SBD_DEVICE with sbd -d DISK dump."},
+	[STATEMENT_SBD_SYNC_TIMEOUT] = {CAUSE_SBD,
+					"sbd on @ does not trust the quorum, because the quorum device's "
+					"sync_timeout exceeds the watchdog timeout",
+					NULL, "Set the watchdog timeout of sbd above the device's sync_timeout."},
 	[STATEMENT_FENCED_ALIVE] =
 		{CAUSE_FENCING,
 		 "@ was running when it was reported as fenced, so its Pacemaker stopped or "
@@ -263,6 +269,35 @@ static struct incident *find_same_problem(const struct diagnosis *diagnosis, con
 	return NULL;
 }
 
+static void note_blocked_pacemaker(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct log_event *event = incident->event;
+	const struct event_query later = {KIND(FACT_SIGN), event->node, event->ms, event->ms + START_MS};
+
+	EACH_EVENT(&diagnosis->timeline, sign, later)
+	if (sign->fact->detail == SIGN_PACEMAKER_BLOCKED) {
+		incident_cite(incident, sign);
+		incident->summary = diagnosis_text(diagnosis, "%s, and Pacemaker did not start", incident->summary);
+		return;
+	}
+}
+
+/* Returns false unless the same run of the scheduler has stated why it cannot fence. */
+static bool add_to_missing_fencing(struct diagnosis *diagnosis, struct log_event *event)
+{
+	struct incident *incident = diagnosis->latest;
+
+	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next) {
+		if (incident->event->fact->detail != STATEMENT_NO_FENCE_DEVICE ||
+		    event->ms - incident->end_ms > SECOND_MS)
+			continue;
+		incident_cite(incident, event);
+		incident_note(diagnosis, &incident->effects, "%s.", summary_of(diagnosis, event));
+		return true;
+	}
+	return false;
+}
+
 static void explain_statement(struct diagnosis *diagnosis, struct log_event *event)
 {
 	const struct explanation *explanation = &explanations[event->fact->detail];
@@ -270,6 +305,8 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 	const char *date = date_of_old_failure(diagnosis, event->fact);
 	struct incident *incident = find_same_problem(diagnosis, event, summary, date);
 
+	if (event->fact->detail == STATEMENT_CANNOT_FENCE && add_to_missing_fencing(diagnosis, event))
+		return;
 	if (!incident) {
 		incident = incident_open(diagnosis, event);
 		incident_cite(incident, event);
@@ -282,6 +319,8 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 				      "Pacemaker logs a failure again until it is cleaned up.");
 		incident->doubt = explanation->doubt;
 		incident->remedy = explanation->remedy;
+		if (explanation->cause == CAUSE_SBD || explanation->cause == CAUSE_BAD_CONFIG)
+			note_blocked_pacemaker(diagnosis, incident);
 	}
 	incident->end_ms = event->ms;
 	event->is_explained = true;

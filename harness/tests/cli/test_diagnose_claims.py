@@ -1,0 +1,204 @@
+"""What the report of `votesim diagnose` says about a log, and what it must not say."""
+
+from pathlib import Path
+
+import pytest
+
+from harness.tests.cli.log_lines import (ALLEGEDLY, BOOT, CARD, COROSYNC_2, CUT_OFF, DEVICE_RESULT, FENCED, FENCES, GETS_3, LATE, LOSES_3, NEEDS_QUORUM,
+                                         NO_FENCER, NO_LINK, NO_QUORUM, NO_SERVER, OLD_FAILURE, OLD_FILE, PAUSE, QUORUM, SBD_DISK, START, STOPS_2, STOPS_3,
+                                         TOKEN, VOTES, down, half, later, log, report, ring, stops, up)
+
+ORDINARY = "pvestatd[7]: status update time (5 seconds)"
+PVE_LOSS = (18, "pmxcfs[5]: [status] notice: node lost quorum")
+STOP_FAILS = [(2, "pengine[90]: warning: Processing failed stop of ip on db3: unknown error"), (2, "pengine[90]: warning: Node db3 will be fenced: ip failed")]
+BY_HAND = "pacemaker-controld[92]: notice: Peer db3 was terminated (reboot) by db1 on behalf of stonith_admin.44: OK"
+REQUEST = "pacemaker-fenced[91]: notice: Client stonith_admin.44 wants to fence (reboot) {} using any device"
+CLAIMS = {
+    "fenced by hand": (log("db1", *LOSES_3[:2], (15, BY_HAND), *LOSES_3[2:]), ["fenced while it was still a member", "An administrator"], ["crashed"]),
+    "a request by hand": (log("db1", (9, REQUEST.format("db3")), *LOSES_3), ["after a request to fence it", "asked to fence db3"], ["decided"]),
+    "a request with quotes": (log("db1", (9, REQUEST.format("'db3'"))), ["db3 was to be fenced"], ["decided"]),
+    "a test of fencing fails": (log("db1", (9, BY_HAND.replace("was", "was not"))), ["fencing db3 failed.", "--list"], ["from moving", "--reboot"]),
+    "confirmed by hand": (log("db1", *LOSES_3, (60, BY_HAND.replace("by db1", "by a human"))), ["crashed", "declared the node to be off"], ["requested"]),
+    "tests of fencing are no loop": (log("db1", *[(400 * i, BY_HAND) for i in range(3)]), ["An administrator"], ["loop"]),
+    "Proxmox VE has no fence loop": (log("pve1", *[(400 * i, "pve-ha-crm[9]: fencing: acknowledged - got agent lock for node 'pve2'") for i in range(3)]),
+                                     ["pve2 was fenced"], ["loop", "no-quorum-policy"]),
+    "only told of its fencing": (log("db1", (5, ALLEGEDLY)), ["was told that it had been fenced"], ["db1 was fenced"]),
+    "a watchdog's warning shows no lock": (log("pve1", (1, "watchdog-mux[9]: client watchdog is about to expire")), ["stopped feeding"], ["HA lock"]),
+    "sbd may survive on its disk": (log("db1", (1, "sbd[6]: warning: pcmk health check: UNHEALTHY")), ["unless it can still read"], []),
+    "one retry of pmxcfs": (log("pve1", (1, "pmxcfs[5]: [status] notice: cpg_send_message retry 10")), ["had to retry"], ["hangs"]),
+    "standby with resources": ("Node db1: standby (with active resources)\n", ["places no resources"], ["runs no"]),
+    "a machine without a cluster": (log("pve1", (1, "systemd[1]: skipped (ConditionPathExists=/etc/corosync/corosync.conf).")), ["no cluster"], []),
+    "a second corosync": (log("db1", (1, "[MAIN  ] Another Corosync instance is already running.")), ["harmless if"], ["To repair"]),
+    "a restart can fence": (log("db1", (1, "[TOTEM ] new config has different address for link 0")), ["stop HA or Pacemaker"], []),
+    "a busy watchdog": (log("db1", (1, "sbd[6]: error: Cannot open watchdog device '/dev/watchdog'")), ["cannot open"], ["stop the", "did not start"]),
+    "no-quorum-policy is not known": ("Current DC: db1 - partition WITHOUT quorum\n", ["by default it neither"], []),
+    "on-fail is not known": (log("db1", (1, "pengine[9]: warning: Processing failed monitor of ip on db1: error")), ["By default", "on-fail"], []),
+    "a spare instance of a clone": (log("db1", (1, "pengine[9]: info: Resource dlm:1 cannot run anywhere")), ["instance of a clone"], []),
+    "clearing a ban can move": ("cli-ban-ip-on-db1\n", ["may then move"], []),
+    "a log without an id loses quorum": (log("db1", *half("1 2", "3 4")), ["db1 lost quorum.", "too few votes", "With a quorum device"], []),
+    "both halves lack an id": (log("db1", *half("1 2", "3 4")) + log("db3", *half("3 4", "1 2")), ["the network split: "], ["Incident 2", "the rest had"]),
+    "majority and minority lack an id": (log("db4", *half("4 5", "1 2 3")) + log("db1", *half("1 2 3", "4 5")[:-1]), ["the logs show it"], ["Incident 2"]),
+    "a device does not help one of four": (log("db1", *stops("1", "2 3 4")), ["too few votes"], ["With a quorum device"]),
+    "three of four lose quorum": (log("db1", *stops("1 2 3", "4")), ["too few votes"], ["With a quorum device"]),
+    "a device may be back": (log("db1", (1, NO_SERVER), *[(second + 1800, text) for second, text in stops("1", "2")]), ["too few votes"], ["device's vote"]),
+    "a link does not help against a pause": (log("db1", *LOSES_3, *GETS_3), ["Only if it was the network: with a second link"], []),
+    "fencing failed": (log("db1", STOP_FAILS[1], (5, "pacemaker-fenced[91]: error: Operation 'reboot' targeting db3 by db1 for x: Error"), *LOSES_3),
+                       ["reported as failed"], ["was fenced"]),
+    "a failed stop and its fencing": (log("db1", *STOP_FAILS, *LOSES_3),
+                                      ["failed to stop on db3; db3 (node 3) left after the cluster had decided to fence it"], ["Incident 2", "was fenced"]),
+    "a failed stop on another node": (log("db1", (2, STOP_FAILS[0][1].replace("db3", "db2")), STOP_FAILS[1], *LOSES_3), ["Incident 2"], []),
+    "one kill in two lines": (log("db1", *LOSES_3) + log("db3", *ring(1, "3.5", "3", " joined: 3"), (10, "kernel: Out of memory: Killed process 77 (corosync)"),
+                                                         (10, "systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL")),
+                              ["out of memory"], ["Incident 2"]),
+    "the watchdog follows at once": (log("pve3", *CUT_OFF, PVE_LOSS, (70, ORDINARY)) + "-- Reboot --\n" + log("pve3", (200, BOOT)), ["HA watchdog"], []),
+    "the node outlives the watchdog": (log("pve3", *CUT_OFF, PVE_LOSS, (600, ORDINARY)) + "-- Reboot --\n" + log("pve3", (700, BOOT)),
+                                       ["booted"], ["reset itself"]),
+    "quorum returns too late": (log("pve3", PVE_LOSS, (70, QUORUM), (75, "watchdog-mux[4]: client watchdog expired")), ["too late"], ["no loss of quorum"]),
+    "a reboot has the time of the last line": (log("pve3", (1, ORDINARY), (9, ORDINARY)) + "-- Reboot --\n" + log("pve3", (99, BOOT)),
+                                               ["Incident 1, after Apr 07 11:00:09"], ["line 3"]),
+    "the second link fails too": (log("db1", down(1, 2), down(600, 2, 1), up(603, 2, 1)),
+                                  ["link 1 between db1 and node 2 went down for 3 s. - These logs"], ["2 times"]),
+    "a link returns to one peer": (log("db1", down(1, 2, 1), down(1, 3, 1), up(30, 2, 1)), ["link to node 3 came up again"], []),
+    "a link returns to both peers": (log("db1", down(1, 2, 1), down(1, 3, 1), up(30, 2, 1), up(30, 3, 1)), ["for 29 s"], ["came up again"]),
+    "a node without a vote": (VOTES.format(2, 2, "").replace("votes:      1", "votes:      0"), ["nodes that have votes"], ["expected 0"]),
+    "only the lines of QUORUM": (log("db1", (1, "[QUORUM] Members[3]: 1 2 3"), (9, "[QUORUM] Members[2]: 1 2"), (30, "[QUORUM] Members[3]: 1 2 3")),
+                                 ["node 3 left: it was stopped, crashed", "rejoined 21 s later"], ["cleanly"]),
+    "only the line of the ring": (log("db1", ring(5, "1.d", "", " left: 3")[1]), ["cannot tell which"], ["cleanly"]),
+    "a pager truncates the ring": (log("db1", (14, TOKEN), (18, "[TOTEM ] A new membership (1.d) was formed. Members le>")), ["--no-pager"], ["same"]),
+    "systemctl shortens the ring": (log("db1", (14, TOKEN), (18, "[TOTEM ] A new membership (1.d) was f...t: 3")), ["--no-pager"], ["same"]),
+    "a pause without the lines of MAIN": (log("db1", *LOSES_3) + log("db3", (17, LATE.replace("2737", "7000")), *PAUSE[1:5]), ["was paused"], ["kept running"]),
+    "a restart without the lines of MAIN": (log("db1", *LOSES_3) + log("db3", (16, "[TOTEM ] Initializing transport (Kronosnet)."),
+                                                                       *ring(16, "3.e", "3", " joined: 3")), ["started again"], ["kept running"]),
+    "another log shows the return": (log("db1", *LOSES_3) + log("db3", *CUT_OFF, *ring(40, "1.11", "1 2 3", " joined: 1 2")), ["rejoined 22 s later"], []),
+    "only the minority loses quorum": (log("db1", *ring(1, "1.9", "1 2 3 4 5", " joined: 2 3 4 5"), *half("1 2 3", "4 5")[:-1])
+                                       + "".join(log(f"db{i}", down(5, 9 - i, 1), *half("4 5", "1 2 3")) for i in (4, 5)),
+                                       ["db4 and db5 lost quorum"], ["too few"]),
+    "the second departure costs quorum": (log("db1", *STOPS_2, *later(10, STOPS_3)), ["node 2 was stopped cleanly. 2.", "too few votes"], []),
+    "a peer that reboots is no flapping link": (log("db1", *[line for i in (0, 900) for line in (down(i, 2), (i, NO_LINK), up(i + 200, 2))]),
+                                                ["went down 2 times", "or have crashed"], ["flaps", "the logs show it"]),
+    "the links of a stopping node": (log("db1", down(1, 2), (9, "[MAIN  ] Node was shut down by a signal"),
+                                         (10, "[KNET  ] link: Resetting MTU for link 0 because host 2 joined")), ["do not show that the link came up"], []),
+    "the timeout shows a third node": (log("db1", (14, TOKEN), *ring(18, "1.d", "1", " left: 2", "2"), (18, NO_QUORUM)), [], ["half", "With a quorum device"]),
+    "a fencing and a failed one": (log("db1", (1, "crmd[9]: notice: Node db2 state is now lost | nodeid=2"), (2, FENCED.format(2)),
+                                       (3000, "crmd[9]: notice: Peer db2 was not terminated")), ["was fenced", "fencing db2 failed,"], ["such incidents"]),
+    "the longest of several": (log("db3", *PAUSE, *later(600, [(17, PAUSE[0][1].replace("7000.", "7500.")), PAUSE[1],
+                                                               *ring(19, "1.19", "1 2 3", " joined: 1 2 left: 1 2", "1 2")])),
+                               ["11:00:19 to Apr 07 11:10:19", "7.5 s (the longest of 2"], []),
+    "Proxmox VE has no Pacemaker": (log("pve1", (1, "pve-ha-crm[9]: node 'pve2': state changed from 'unknown' => 'fence'")), ["HA manager"], ["Pacemaker"]),
+    "a link that fails again was up": (log("db1", down(1, 2), down(900, 2), (901, LATE), up(903, 2)), ["Incident 2"], ["came up again"]),
+    "both links fail, one for the second time": (log("db1", down(1, 2), *later(600, [down(11, 2), down(11, 2, 1), *FENCES[1:-2]])), [], ["had gone down"]),
+    "the longest pause": (log("db3", (17, PAUSE[0][1].replace("7000.", "3000.")), *PAUSE), ["not scheduled for 7 s"], []),
+    "sbd's disk returns": (log("db1", SBD_DISK, (42, "sbd[60]: notice: Servant /dev/sdb is healthy (age: 0)")), ["sbd again 41 s later"], []),
+    "another check of sbd passes": (log("db1", SBD_DISK, (42, "sbd[60]: notice: Servant pcmk is healthy (age: 0)")), [], ["sbd again"]),
+    "an old file is replaced": (log("db3", *OLD_FILE, (604, QUORUM)), ["gained quorum 10 min later"], []),
+    "a syntax error is corrected": (log("db1", (1, "[MAIN  ] parse error in config: x"), (60, START), *ring(61, "1.9", "1 2", " joined: 1 2")),
+                                    ["ran corosync 60 s later"], []),
+    "sbd survives without its disk": (log("db1", (1, "sbd[60]: warning: Majority of devices lost - surviving on pacemaker")),
+                                      ["sbd on db1 could not read a disk"], ["unhealthy"]),
+    "sbd resets during a sync": (log("db1", *FENCES[:4], (17, "[VOTEQ ] waiting for quorum device Qdevice poll (but maximum for 30000 ms)"),
+                                     (23, "sbd[60]: emerg: Rebooting system: reboot")), ["sync_timeout"], []),
+    "a link flaps and stays down": (log("db1", down(1, 2, 1), up(3, 2, 1), down(300, 2, 1)),
+                                    ["went down 2 times", "After the last time, these logs do not show that the link came up again"], ["for up to"]),
+    "a failure of weeks ago": (log("db1", (0, "pacemaker-controld[92]: notice: High CPU load detected: 41"), (1, OLD_FAILURE.replace("Apr  7", "Mar  2"))),
+                               ["failed to start on db1, at Mar 2 11:00:01"], ["a high load"]),
+    "a failure of just now": (log("db1", (9, OLD_FAILURE), (1800, OLD_FAILURE)), ["failed to start on db1."], [", at Apr", "Incident 2"]),
+    "a reboot ends the outage": (log("db3", CARD, *CUT_OFF, (100, BOOT), (110, START), up(112, 1), *ring(112, "1.15", "1 2 3", " joined: 1 2")),
+                                 ["was cut off"], ["for about", "this outage of"]),
+    "the MTU is lowered without a warning": (log("db1", (1, "[KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 8885 to 1397")),
+                                             ["from 8885 to 1397. ", "That is normal if"], ["that the interfaces allow"]),
+    "the first fence device fails": (log("db1", *FENCES[:-1], (20, DEVICE_RESULT.format("ipmi", 1)), (25, DEVICE_RESULT.format("pdu", 0)), FENCES[-1]),
+                                     ["db2 with device ipmi failed", "then it was fenced"], ["device pdu"]),
+    "no node is left for a resource": (log("db1", (1, "pacemaker-schedulerd[90]: notice: Actions: Stop   vip   (  db1 )  due to node availability")),
+                                       ["vip was to be stopped"], []),
+    "no node can fence": (log("db1", (40, NO_FENCER)), ["fencing db2 failed"], ["no device can"]),
+    "an old failure is logged again": (log("db1", (1, OLD_FAILURE)) + log("db1", (1, OLD_FAILURE)).replace(" 11:00:01 db1", " 14:00:01 db1"),
+                                       ["failed to start on db1."], ["2 times", "Incident 2"]),
+    "a new failure after an old one": (log("db1", (0, OLD_FAILURE.replace("Apr  7", "Mar  2")), (9, OLD_FAILURE)), ["Incident 2"], []),
+    "a state is logged again": (log("db1", (1, NEEDS_QUORUM)) + log("db1", (1, NEEDS_QUORUM)).replace("11:00", "14:00"),
+                                ["reported again, last at Apr 07 14:00:01"], ["2 times", "2 such"]),
+    "fenced without a race": (log("db1", *FENCES[:-2], *ring(40, "1.11", "1 2", " joined: 2"), (40, FENCED.format(1))),
+                              ["db1 (node 1) was fenced", "The two sides formed one ring"], ["race", "left the membership"]),
+}
+
+# The messages below are in the words of a running Pacemaker 2.1.5.
+SCHEDULER = "pacemaker-schedulerd[90]: "
+PEER = "pacemaker-controld[92]: notice: Peer db3 was "
+SHUTS_DOWN = (1, "pacemakerd[89]: notice: Shutting down Pacemaker")
+NOWHERE = SCHEDULER + "info: Resource ip cannot run anywhere"
+UNAVAILABLE = SCHEDULER + "notice: Actions: Stop       ip     ( db1 )  due to node availability"
+TIMED_OUT = PEER + "not terminated (reboot) by db2 on behalf of pacemaker-controld.20@db1: Timed Out (Fence agent did not complete within 60s)"
+NO_DEVICE = PEER + "not terminated (reboot) by the cluster on behalf of pacemaker-controld.20@db1: No fence device"
+TERMINATED = PEER + "terminated (reboot) by db2 on behalf of {}@db2: OK"
+STOP_COUNT = "pacemaker-attrd[93]: notice: Setting fail-count-ip#stop_0[db{}]: (unset) -> INFINITY"
+CIB_CHANGE = "pacemaker-based[94]: info: ++ "
+STANDBY = CIB_CHANGE + '      <nvpair id="nodes-2-standby" name="standby" value="{}"/>'
+RUNS = [(0, START), *ring(1, "1.9", "1 2 3", " joined: 2 3")]
+CLAIMS |= {
+    "a shutdown leaves no node": (log("db1", SHUTS_DOWN, (2, NOWHERE), (2, UNAVAILABLE)), [], ["no node for"]),
+    "no node after a restart": (log("db1", SHUTS_DOWN, (20, "pacemakerd[89]: notice: Starting Pacemaker 2.1.5"), (50, NOWHERE)), ["no node for"], []),
+    "no fencing without quorum": (log("db3", *CUT_OFF, (19, SCHEDULER + "warning: Node db1 is unclean but cannot be fenced"),
+                                      (19, SCHEDULER + "notice: Unclean nodes will not be fenced until quorum is attained")),
+                                  ["Without quorum, Pacemaker"], ["Fencing may be disabled", "Incident 2"]),
+    "no device lists the node": (log("db1", *LOSES_3, (20, NO_DEVICE)),
+                                 ["fencing it failed", "no device can"], []),
+    "fencing is tried for long": (log("db1", *LOSES_3, *[(second, TIMED_OUT) for second in range(80, 800, 60)]), ["fencing it failed"], ["Incident 2"]),
+    "a bystander of fencing by hand": (log("db1", *LOSES_3, (18, TERMINATED.format("stonith_admin.31"))),
+                                       ["(likely)", "fenced while it was still a member"], ["it crashed"]),
+    "fencing by hand after a failure": (log("db1", *LOSES_3, (60, TERMINATED.format("stonith_admin.31"))), ["it crashed"], ["still a member"]),
+    "a bystander of a failed stop": (log("db1", (8, STOP_COUNT.format(3)), *LOSES_3, (18, TERMINATED.format("pacemaker-controld.20"))),
+                                     ["ip failed to stop on db3; then that node was fenced"], ["it crashed", "Incident 2"]),
+    "a failed stop on another node": (log("db1", (8, STOP_COUNT.format(2)), *LOSES_3, (18, TERMINATED.format("pacemaker-controld.20"))),
+                                      ["it crashed", "Incident 2"], []),
+    "a fenced node leaves": (log("db1", (1, SCHEDULER + "warning: Cluster node db3 will be fenced: ip failed there"),
+                                 (11, "pacemaker-fenced[91]: notice: Node db3 state is now lost"), (11, TERMINATED.format("pacemaker-controld.20"))),
+                             ["db3 was fenced"], ["Incident 2"]),
+    "a failed stop is no ban": (log("db1", (1, SCHEDULER + "warning: Unexpected result (error) was recorded for stop of ip on db3 at Apr  7 11:00:01 2026"),
+                                    (1, SCHEDULER + "warning: ip cannot run on db3 due to reaching migration threshold (clean up resource to allow again)")),
+                                ["ip failed to stop on db3"], ["is banned"]),
+    "a monitor finds nothing": (log("db1", (1, "pacemaker-controld[92]: notice: Result of monitor operation for ip on db1: not running")),
+                                ["ip was not running on db1"], []),
+    "standby begins": (log("db1", (1, STANDBY.format("on"))), ["node 2 was put in standby"], []),
+    "standby ends": (log("db1", *RUNS, (2, STANDBY.format("off"))), [], ["was put in standby"]),
+    "a ban": (log("db1", (1, CIB_CHANGE + '/cib/configuration/constraints:  <rsc_location id="cli-ban-ip-on-db2" rsc="ip" role="Started" node="db2" '
+                                          'score="-INFINITY"/>')), ["ip was banned from db2 by a command"], []),
+    "a start without a stop": (log("db1", *RUNS, *later(200, RUNS)), ["show no stop before that"], []),
+    "a start after a stop": (log("db1", *RUNS, (100, "[SERV  ] Unloading all Corosync service engines."), *later(200, RUNS)), [], ["show no stop"]),
+    "a start during an outage": (log("db3", *CUT_OFF, (60, START), *ring(60, "3.12", "3", " joined: 3")), ["probably still lasts"], ["authkey"]),
+}
+
+NO_WATCHDOG = (1, "sbd[6]: error: Cannot open watchdog device '/dev/watchdog': No such file or directory (2)")
+BLOCKED = "systemd[1]: Dependency failed for Pacemaker High Availability Cluster Manager."
+LOAD = "crmd[9]: notice: High CPU load detected: {}"
+SHORT_PAUSE = [(1, "[MAIN  ] Corosync main process was not scheduled for 1422.3180 ms (threshold is 800.0000 ms)."), COROSYNC_2[0],
+               (1, "[TOTEM ] A new membership (10.1.1.1:88) was formed. Members"), (1, "[QUORUM] Members[2]: 1 2")]
+OLD_SPLIT = log("db1", *COROSYNC_2) + log("db2", *COROSYNC_2).replace("1.1:88", "1.2:88").replace(": 2\n", ": 1\n").replace("[1]: 1", "[1]: 2")
+UNIT = "\u25cf corosync.service - Corosync Cluster Engine\n   Loaded: loaded (/lib/systemd/system/corosync.service)\n   Active: active since 08:11:40\n"
+CLAIMS |= {
+    "one side cannot tell who failed": (log("db3", *CUT_OFF), ["either it was cut off, or the others all failed"], ["db3 (node 3) left"]),
+    "its own card decides": (log("db3", CARD, *CUT_OFF), ["but was cut off"], ["either"]),
+    "no device, so no fencing": (log("db1", *[(second, SCHEDULER + "error: Resource start-up disabled since no STONITH resources have been defined")
+                                              for second in (1, 90)], (90, SCHEDULER + "warning: Node db3 is unclean but cannot be fenced")),
+                                 ["has to fence db3, but cannot"], ["Incident 2", "may be disabled"]),
+    "sbd keeps Pacemaker from starting": (log("db1", NO_WATCHDOG, (91, BLOCKED)), ["watchdog, and Pacemaker did not start"], []),
+    "Pacemaker does not start on another node": (log("db1", NO_WATCHDOG) + log("db2", (91, BLOCKED)), [], ["Pacemaker did not start"]),
+    "a path to sbd's disk": (log("db1", (0, "kernel: device-mapper: multipath: 254:3: Failing path 8:48."), SBD_DISK),
+                             ["a failed path to the storage"], ["would show why"]),
+    "sbd lacks its disks": (log("db1", (1, "sbd[6]: error: SBD: Not enough votes to proceed. Aborting start-up.")), ["too few of its disks"], []),
+    "sbd distrusts the device": (log("db1", (1, "sbd[6]: warning: Connected to corosync but quorum using qdevice is distrusted for SBD as "
+                                                "qdevice-sync_timeout (30s) > watchdog-timeout (5s).")), ["does not trust the quorum"], []),
+    "sbd is told to dump": (log("db1", (1, "sbd[6]: notice: Received command crashdump from db2 on disk /dev/sdb")), ["db1 was fenced"], []),
+    "the nearest high load": (log("db1", (9, LOAD.format(5.5)), *later(500, SHORT_PAUSE), (510, LOAD.format(6.5))), ["detected: 6.5"], ["detected: 5.5"]),
+    "a pause that only costs the token": (log("db1", *SHORT_PAUSE), ["With token: 3000 (now 1000) this pause"], []),
+    "a pause that costs nothing": (log("db1", SHORT_PAUSE[0]).replace("1422", "822"), [], ["With token"]),
+    "a split of corosync 2 that does not end": (OLD_SPLIT, ["(now 1000, presumably) an outage of 5 s passes", "whether this outage was that short"], []),
+    "the header of systemctl status": (UNIT + log("db3", *CUT_OFF), [], ["not understood"]),
+    "prose": ("Hello, db3 has left.\nHere is its log\n" + log("db3", *CUT_OFF), [], ["not understood"]),
+    "messages without a time": ("eth1: NIC failed\nbond0: no slave\n" + log("db3", *CUT_OFF), ["not understood"], []),
+}
+
+
+@pytest.mark.parametrize("name", CLAIMS)
+def test_the_report_claims_what_the_logs_support(program: str, tmp_path: Path, name: str) -> None:
+    text, present, absent = CLAIMS[name]
+    printed = report(program, tmp_path, text)
+    assert [phrase for phrase in present + absent if phrase in printed] == present, printed
