@@ -3,7 +3,8 @@
     python3 -m harness.conform.cibs DIRECTORY [NAME...]
 
 DIRECTORY contains NAME.xml, NAME.yaml (a scenario for it) and NAME.expected: where each resource was after each step, which
-resources ran twice, and which nodes went down. Fencing races depend on the seed, so up to three seeds are tried.
+resources ran twice, and which nodes went down. Fencing races depend on the seed, so up to three seeds are tried, and
+many more if the CIB has a random fencing delay.
 """
 
 import argparse
@@ -21,8 +22,10 @@ import yaml
 from harness.support import ROOT
 
 TRIES = 3
+RANDOM_DELAY_TRIES = 100  # an outcome that depends on three draws of pcmk_delay_max recurs in about one run of 25
 RUN_TIMEOUT_S = 300
 PARTITION_DETECTION = "6600ms"  # until corosync has detected the partition
+MERGE = "3200ms"  # until knet has brought the links up, and corosync has formed the ring
 
 NEAR_NS = 1_500_000_000  # times differ by a second or so between runs
 
@@ -100,8 +103,12 @@ def _steps(steps: list[dict[str, Any]], nodes: int) -> Iterator[tuple[int, dict[
                 yield number, {"start": node, "after": "100ms"}
         else:
             yield number, {**step, "settle": False}
-        if "partition" in step:
+        # A device's poll counts only for the ring in which it is made.
+        polls_next = any(verb.startswith("qdevice_") for after in steps[number + 1:number + 2] for verb in after)
+        if "partition" in step or ("crash" in step and polls_next):
             yield number, {"wait": PARTITION_DETECTION, "settle": False}
+        elif step.keys() & {"start", "heal"} and polls_next:
+            yield number, {"wait": MERGE, "settle": False}
 
 
 def cib_of(directory: str, name: str) -> str | None:
@@ -230,13 +237,18 @@ def differences(wanted: Outcome, got: Outcome) -> list[str]:
     return lines
 
 
-def compare(directory: str, name: str, tries: int = TRIES) -> list[str]:
+def _tries_for(directory: str, name: str) -> int:
+    with open(cib_of(directory, name) or f"{directory}/{name}.xml", encoding="utf-8") as file:
+        return RANDOM_DELAY_TRIES if '"pcmk_delay_max"' in file.read() else TRIES
+
+
+def compare(directory: str, name: str, tries: int | None = None) -> list[str]:
     """The differences of the closest run."""
     with open(f"{directory}/{name}.expected", encoding="utf-8") as file:
         wanted = expected(file.read())
     resources = sorted({resource for placement in wanted.after.values() for resource in placement})
     closest: list[str] | None = None
-    for seed in range(1, tries + 1):
+    for seed in range(1, (tries or _tries_for(directory, name)) + 1):
         found = differences(wanted, run_once(directory, name, resources, seed))
         if closest is None or len(found) < len(closest):
             closest = found
@@ -255,7 +267,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("directory")
     parser.add_argument("names", nargs="*")
-    parser.add_argument("--tries", type=int, default=TRIES)
+    parser.add_argument("--tries", type=int)
     arguments = parser.parse_intermixed_args()
     differ = 0
     for name in arguments.names or names_in(arguments.directory):

@@ -4,6 +4,7 @@ import os
 import shutil
 
 import pytest
+import yaml
 
 from harness.conform import cibs
 from harness.support import missing
@@ -55,6 +56,16 @@ def test_each_difference_is_reported():
     assert cibs.differences(wanted, got) == [
         "step 1: expected ip on alfa, got bravo", "expected db twice, on alfa,bravo, got it once",
         "expected ip twice, on alfa,bravo, got it once", "expected alfa,bravo to go down, got alfa"]
+
+
+def test_a_device_polls_only_after_the_ring_has_formed(tmp_path):
+    poll = {"qdevice_poll": {"node": 1, "client": "a", "name": "Q"}}
+    (tmp_path / "x.xml").write_text('<node id="1" uname="alfa"/><node id="2" uname="bravo"/>')
+    (tmp_path / "x.yaml").write_text(yaml.safe_dump({"cluster": {}, "steps": [{"start": 1}, {"start": 2}, poll, {"crash": 2}, poll, {"heal": "all"}, poll]}))
+    (tmp_path / "out").mkdir()
+    cibs.write_scenario(str(tmp_path), "x", str(tmp_path / "out"))
+    steps = yaml.safe_load((tmp_path / "out" / "x.yaml").read_text())["steps"]
+    assert [next(iter(step)) for step in steps] == ["start", "start", "wait", "qdevice_poll", "crash", "wait", "qdevice_poll", "heal", "wait", "qdevice_poll"]
 
 
 @pytest.mark.needs("Pacemaker")
