@@ -114,6 +114,7 @@ bool cib_has_temporary_state(const struct cib *cib);
 void cib_clear_temporary_state(struct cib *cib);
 void cib_defer_temporary_state(struct cib *cib);
 
+bool cib_is_fence_device(const struct cib *cib, const struct cib_element *element);
 /* Whether this fence agent cuts access to storage instead of power. */
 bool cib_is_fabric(const char *type);
 /* Whether sbd ran when the file was saved, and fencing is enabled without any device. */
@@ -133,6 +134,7 @@ enum cib_service_kind {
 
 struct cib_new_monitor { /* what to add to a resource that has no monitor */
 	uint32_t interval_s;
+	bool is_second; /* it has one, but that is disabled */
 	const char *pcs, *crmsh;
 };
 

@@ -265,15 +265,27 @@ static const char *op_value(const struct cib *cib, const struct cib_element *op,
 
 #define DEFAULT_TIMEOUT_MS 20000u /* Pacemaker's default */
 
-uint32_t cib_timeout_ms(const struct cib *cib, const struct cib_element *resource, const char *action)
+static const char *action_value(const struct cib *cib, const struct cib_element *resource, const char *action,
+				const char *name)
 {
 	const struct cib_element *op = cib_next_op(cib, resource, NULL);
-	uint32_t line, ms;
+	uint32_t line;
 
-	while (op != NULL && !(strcmp(cib_get(op, "name"), action) == 0 && cib_has(op, "timeout")))
+	while (op != NULL && !(strcmp(cib_get(op, "name"), action) == 0 && cib_has(op, name)))
 		op = cib_next_op(cib, resource, op);
-	ms = cib_time_ms(op_value(cib, op, "timeout", &line));
+	return op_value(cib, op, name, &line);
+}
+
+uint32_t cib_timeout_ms(const struct cib *cib, const struct cib_element *resource, const char *action)
+{
+	uint32_t ms = cib_time_ms(action_value(cib, resource, action, "timeout"));
+
 	return ms ? ms : DEFAULT_TIMEOUT_MS;
+}
+
+const char *cib_stop_on_fail(const struct cib *cib, const struct cib_element *resource)
+{
+	return action_value(cib, resource, "stop", "on-fail");
 }
 
 bool cib_is_promotable(const struct cib *cib, const struct cib_element *resource)
@@ -309,15 +321,15 @@ static uint32_t interval_ms(const struct cib_element *op)
 	return op == NULL ? 0 : cib_time_ms(cib_get(op, "interval"));
 }
 
-/* The enabled monitor with the shortest interval, or NULL. The resource's own monitors replace its template's. */
-static const struct cib_element *find_monitor(const struct cib *cib, const struct cib_element *resource)
+/* The enabled (or disabled) monitor with the shortest interval, or NULL. The resource's own monitors replace its template's. */
+static const struct cib_element *find_monitor(const struct cib *cib, const struct cib_element *resource, bool enabled)
 {
 	const struct cib_element *found = NULL;
 	uint32_t line;
 
 	for (const struct cib_element *op = NULL; (op = cib_next_op(cib, resource, op)) != NULL;)
 		if (strcmp(cib_get(op, "name"), "monitor") == 0 && interval_ms(op) != 0 &&
-		    !cib_is_false(op_value(cib, op, "enabled", &line)) &&
+		    cib_is_false(op_value(cib, op, "enabled", &line)) != enabled &&
 		    monitors_role(cib_get(op, "role"), cib_is_promotable(cib, resource)) &&
 		    (found == NULL || (op->parent == found->parent && interval_ms(op) < interval_ms(found))))
 			found = op;
@@ -326,12 +338,17 @@ static const struct cib_element *find_monitor(const struct cib *cib, const struc
 
 uint32_t cib_monitor_ms(const struct cib *cib, const struct cib_element *resource)
 {
-	return interval_ms(find_monitor(cib, resource));
+	return interval_ms(find_monitor(cib, resource, true));
+}
+
+bool cib_has_disabled_monitor(const struct cib *cib, const struct cib_element *resource)
+{
+	return find_monitor(cib, resource, false) != NULL;
 }
 
 const char *cib_monitor_on_fail(const struct cib *cib, const struct cib_element *resource, uint32_t *line)
 {
-	return op_value(cib, find_monitor(cib, resource), "on-fail", line);
+	return op_value(cib, find_monitor(cib, resource, true), "on-fail", line);
 }
 
 const char *cib_value(const struct cib *cib, const struct cib_element *element, const char *set, const char *name)

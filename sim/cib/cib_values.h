@@ -67,8 +67,12 @@ const struct cib_element *cib_next_op(const struct cib *cib, const struct cib_el
 				      const struct cib_element *op);
 /* The shortest monitor interval, for a promotable resource that of the promoted role; 0: no monitor. */
 uint32_t cib_monitor_ms(const struct cib *cib, const struct cib_element *resource);
+/* Whether a monitor that would count has enabled=false. */
+bool cib_has_disabled_monitor(const struct cib *cib, const struct cib_element *resource);
 /* The on-fail of that monitor, or else that of op_defaults; "" if neither has one. */
 const char *cib_monitor_on_fail(const struct cib *cib, const struct cib_element *resource, uint32_t *line);
+/* The same for the stop operation. */
+const char *cib_stop_on_fail(const struct cib *cib, const struct cib_element *resource);
 /* The value of cib_pair(), or "". */
 const char *cib_value(const struct cib *cib, const struct cib_element *element, const char *set, const char *name);
 

@@ -8,7 +8,7 @@
 #include "sim/cib/location_rules.h"
 #include "sim/cib/rewrite.h"
 
-static bool is_device(const struct cib *cib, const struct cib_element *element)
+bool cib_is_fence_device(const struct cib *cib, const struct cib_element *element)
 {
 	return cib_is(element, "primitive") && strcmp(cib_inherited(cib, element, "class"), "stonith") == 0;
 }
@@ -104,7 +104,7 @@ static const struct cib_element *next_device(const struct cib *cib, const struct
 {
 	do
 		at = cib_walk(at, cib->root);
-	while (at != NULL && !is_device(cib, at));
+	while (at != NULL && !cib_is_fence_device(cib, at));
 	return at;
 }
 
@@ -127,6 +127,39 @@ const char *cib_fence_device(const struct cib *cib, const char *node)
 
 #define DEFAULT_TIMEOUT_MS 60000u /* of stonith-timeout */
 #define NOT_LISTED "A device needs the node's exact name in its pcmk_host_list or pcmk_host_map."
+
+/* The entry of a host list or map that differs from the name only in a domain, or NULL. */
+static const char *find_similar_host(struct reading *reading, const char *list, const char *name)
+{
+	size_t name_size = strlen(name);
+
+	while (*(list += strspn(list, " ,;\t")) != '\0') {
+		size_t size = strcspn(list, " ,;\t:="), shared = size < name_size ? size : name_size;
+
+		if (size != name_size && strncasecmp(list, name, shared) == 0 &&
+		    (size < name_size ? name : list)[shared] == '.')
+			return take_text(reading, list, size);
+		list += strcspn(list, " ,;\t");
+	}
+	return NULL;
+}
+
+/* Sentences on a device that lists the node with or without a domain, or NULL. */
+static const char *describe_similar_host(struct reading *reading, const struct cib *cib,
+					 const struct cib_element *device, const char *node)
+{
+	static const char *const lists[] = {"pcmk_host_list", "pcmk_host_map"};
+
+	for (size_t i = 0; i < sizeof(lists) / sizeof(*lists); i++) {
+		const char *host =
+			find_similar_host(reading, cib_value(cib, device, "instance_attributes", lists[i]), node);
+
+		if (host != NULL)
+			return take_format(reading, "%s lists %s, while the node's name is %s. " NOT_LISTED,
+					   cib_get(device, "id"), host, node);
+	}
+	return NULL;
+}
 
 /* A node cannot use a device that it may not run. */
 static const char *why_unusable(struct reading *reading, const struct cib *cib, const struct cib_element *device,
@@ -186,8 +219,11 @@ static const char *why_device_fails(struct reading *reading, const struct cib *c
 	const char *id = cib_get(device, "id"), *too_slow = why_too_slow(reading, cib, device);
 	int index = helper_index(cib, device);
 
-	if (!has_target(cib, device, cib_get(node, "uname")))
-		return take_format(reading, "%s does not list it. " NOT_LISTED, id);
+	if (!has_target(cib, device, cib_get(node, "uname"))) {
+		const char *similar = describe_similar_host(reading, cib, device, cib_get(node, "uname"));
+
+		return similar != NULL ? similar : take_format(reading, "%s does not list it. " NOT_LISTED, id);
+	}
 	if (index >= 0 && helpers[index].condition != NULL)
 		return take_format(reading,
 				   "%s succeeds only %s. It needs a fencing level of its own, followed by a level "
@@ -258,6 +294,8 @@ static const char *why_not_fenced(struct reading *reading, const struct cib *cib
 	}
 	if (why == NULL && !has_watchdog_fencing(cib, node))
 		return "A fence_watchdog device limits watchdog fencing to the nodes in its pcmk_host_list.";
+	for (const struct cib_element *at = cib->root; why == NULL && (at = next_device(cib, at)) != NULL;)
+		why = describe_similar_host(reading, cib, at, cib_get(node, "uname"));
 	return why != NULL ? why : NOT_LISTED;
 }
 
@@ -468,7 +506,8 @@ void cib_note_fencing(struct reading *reading, struct cib *cib)
 	if (!has_watchdog && next_device(cib, cib->root) == NULL && !cib_has_bare_sbd(cib)) {
 		cib_note(reading, cib, CIB_SETTING, "no-fencing-device", "", 0,
 			 "Fencing is enabled but no fencing device is configured: "
-			 "Pacemaker does not start any resource.");
+			 "Pacemaker does not start any resource%s.",
+			 cib_has_meta(cib, "requires") ? " that requires fencing" : "");
 		return;
 	}
 	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next)

@@ -64,11 +64,24 @@ static const struct note_case cases[] = {
 	{.resources = WITH("a", "x", MONITOR("m", "interval='10s'")) WITH("b", "x", "<operations id-ref='ms'/>"),
 	 .omits = "No monitor"},
 	{.resources = WITH("a", "x", MONITOR("m", "interval='10s' enabled='false'")),
-	 .says = "monitor interval=11s --force"},
+	 .says = "The monitor has enabled=false, so failures go undetected: a.",
+	 .omits = "No monitor"},
+	{.resources = WITH("a", "x", MONITOR("m", "interval='0'")), .says = "No monitor with an interval"},
 	{.resources = WITH("a", "x",
 			   "<operations><op id='p' name='monitor' interval='0' on-fail='block'/><op id='m' "
 			   "name='monitor' interval='5'/></operations>"),
 	 .omits = "on-fail"},
+	/* fencing */
+	{.resources = BMC(SET("instance_attributes", "i", "pcmk_host_list", "alfa,bravo.example.net")),
+	 .says = "bmc lists bravo.example.net, while the node's name is bravo."},
+	{.resources = BMC(SET("instance_attributes", "i", "pcmk_host_map", "alfa:1;Bravo.lan:2")),
+	 .rest = "<fencing-topology><fencing-level id='f' index='1' target='bravo' "
+		 "devices='bmc'/></fencing-topology>",
+	 .says = "but bmc lists Bravo.lan"},
+	{.resources = BMC(SET("instance_attributes", "i", "pcmk_host_list", "alfa bravo2.example.net bra")),
+	 .says = "No fencing device can fence bravo",
+	 .omits = "bmc lists"},
+	{.resources = WITH("a", "x", META("m", "requires", "quorum")), .says = "any resource that requires fencing"},
 	/* constraints */
 	{.resources = A_AND_B,
 	 .constraints = "<rsc_order id='o' first='a' first-action='stop' then='b' then-action='start' score='0'/>",

@@ -34,8 +34,8 @@ static bool is_unpromoted(const char *value)
 
 static const struct setting_row rows[] = {
 	{IN_CLUSTER, "stonith-enabled", cib_is_false,
-	 "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. After "
-	 "configuring fencing devices, run:",
+	 "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. Once "
+	 "fencing devices are configured and tested, run:",
 	 "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true", NULL},
 	{IN_CLUSTER, "no-quorum-policy", is_ignore,
 	 "An inquorate partition keeps running its services: only fencing prevents them from running twice.",
@@ -513,6 +513,7 @@ struct cib_new_monitor cib_suggest_monitor(struct reading *reading, const struct
 	}
 	return (struct cib_new_monitor){
 		.interval_s = seconds,
+		.is_second = cib_has_disabled_monitor(cib, primitive),
 		.pcs = take_format(reading, "pcs resource op add %s monitor interval=%us%s%s%s", shell_name, seconds,
 				   promoted ? " role=" : "", promoted ? cib_promoted_role(cib) : "", force),
 		.crmsh = take_format(reading, "crm configure monitor %s%s %us", shell_name, promoted ? ":Master" : "",
@@ -527,10 +528,11 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 	struct cib_note *note;
 	const char *lack = promoted ? take_format(reading, "with role=%s, so a failure of the promoted instance goes",
 						  cib_promoted_role(cib))
-				    : "operation, so failures go";
+				    : "with an interval, so failures go";
 
 	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
-		if (cib_is_service(cib, at) && cib_monitor_ms(cib, at) == 0 && cib_is_promotable(cib, at) == promoted)
+		if (cib_is_service(cib, at) && cib_monitor_ms(cib, at) == 0 &&
+		    cib_is_promotable(cib, at) == promoted && !cib_has_disabled_monitor(cib, at))
 			add_name(reading, &list, at);
 	if (list.count == 0)
 		return;
@@ -540,6 +542,20 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 	monitor = cib_suggest_monitor(reading, cib, list.first);
 	note->pcs = monitor.pcs;
 	note->crmsh = monitor.crmsh;
+}
+
+static void note_disabled_monitors(struct reading *reading, struct cib *cib)
+{
+	struct name_list list = {0};
+
+	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+		if (cib_is_service(cib, at) && cib_monitor_ms(cib, at) == 0 && cib_has_disabled_monitor(cib, at))
+			add_name(reading, &list, at);
+	if (list.count != 0)
+		cib_note(reading, cib, CIB_SETTING, "disabled-monitor", cib_get(list.first, "id"), list.first->line,
+			 "The monitor has enabled=false, so failures go undetected: %s. Remove that setting from the "
+			 "operation, or from op_defaults.",
+			 describe_names(reading, &list));
 }
 
 static bool is_service_primitive(const struct cib *cib, const struct cib_element *element)
@@ -649,4 +665,5 @@ void cib_note_settings(struct reading *reading, struct cib *cib)
 	note_failure_reactions(reading, cib);
 	note_missing_monitors(reading, cib, false);
 	note_missing_monitors(reading, cib, true);
+	note_disabled_monitors(reading, cib);
 }

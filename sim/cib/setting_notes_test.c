@@ -87,8 +87,8 @@ static void missing_promoted_monitor_is_noted(void **state)
 static void check_options(struct fake_cib *fake)
 {
 	expect(&fake->cib, "stonith-enabled", 3,
-	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. After "
-	       "configuring fencing devices, run:",
+	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. Once "
+	       "fencing devices are configured and tested, run:",
 	       "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true");
 	expect(&fake->cib, "no-quorum-policy", 4,
 	       "An inquorate partition keeps running its services: only fencing prevents them from running twice. "
@@ -112,8 +112,8 @@ static void check_new_names(struct fake_cib *fake)
 	char *text = fake_cib_written(&fake->cib);
 
 	expect(&fake->cib, "stonith-enabled", 4,
-	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. After "
-	       "configuring fencing devices, run:",
+	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. Once "
+	       "fencing devices are configured and tested, run:",
 	       "pcs property set fencing-enabled=true", "crm configure property fencing-enabled=true");
 	assert_string_equal(fake_cib_note(&fake->cib, "stonith-enabled")->spelling, "fencing-enabled");
 	assert_non_null(strstr(text, "id=\"p2\" name=\"stonith-enabled\" value=\"false\""));
@@ -138,7 +138,7 @@ static void check_resources(struct fake_cib *fake)
 	expect(&fake->cib, "standby", 3, "Node alfa runs no resources.", NULL, NULL);
 	expect(&fake->cib, "cli-ban", 4, "Left behind by a \"ban\" or \"move\": ip cannot run on bravo.",
 	       "pcs resource clear ip", "crm resource clear ip");
-	expect(&fake->cib, "no-monitor", 3, "No monitor operation, so failures go undetected: ip.",
+	expect(&fake->cib, "no-monitor", 3, "No monitor with an interval, so failures go undetected: ip.",
 	       "pcs resource op add ip monitor interval=10s", "crm configure monitor ip 10s");
 }
 

@@ -83,7 +83,19 @@ def test_an_unknown_cause_is_left_to_the_scheduler(tools):
 def test_wait_for_all_is_not_cancelled_if_it_is_off(tools):
     output = sequence(tools, conf(NO_WAIT), cib({}, boards()), "power-loss-north-back")
     assert "stonith_admin --confirm south" in output and "cancel_wait_for_all" not in output, output
-    assert "north starts nothing until it has fenced the other node" in output, output
+    assert "north waits until it has fenced the other node" in output, output
+
+
+@in_full
+def test_a_device_from_a_template_counts_as_fencing(tools):
+    text = cib({}, '<template id="bmc" class="stonith" type="fence_ipmilan"/>' + boards().replace('class="stonith" type="fence_ipmilan"', 'template="bmc"'))
+    assert "stonith_admin --confirm south" in sequence(tools, conf(TWO_NODE), text, "power-loss-north-back")
+
+
+@in_full
+def test_the_advice_for_disabled_fencing_uses_the_devices(tools):
+    output = sequence(tools, conf(TWO_NODE), cib(UNFENCED, boards()), "split")
+    assert "pcs property set stonith-enabled=true" in output and "pcs stonith list" not in output, output
 
 
 @in_full

@@ -135,6 +135,32 @@ static uint32_t failed_member(const struct outage_analysis *analysis, uint32_t g
 	return OUTAGE_NONE;
 }
 
+/* "here: 5". A count that has expired explains why a low threshold was not reached. */
+static const char *describe_threshold(struct outage_analysis *analysis, uint32_t service)
+{
+	const char *threshold = outage_meta_attribute(analysis->outcome, service, "migration-threshold");
+	const char *timeout = outage_meta_attribute(analysis->outcome, service, "failure-timeout");
+
+	if (*threshold == '\0')
+		return "default: 1000000";
+	if (cib_number(threshold, 1) == 0)
+		return "here: 0, which means no limit";
+	return cib_time_ms(timeout) == 0
+		       ? analysis_format(analysis, "here: %s", threshold)
+		       : analysis_format(analysis, "here: %s; the failure-timeout of %s resets the count", threshold,
+					 timeout);
+}
+
+/* A resource may also come back on the same node because that was fenced, and no other one may run it. */
+static bool restarts_in_place(const struct outage_analysis *analysis, uint32_t service)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+	const struct cib_element *primitive = cib_by_id(cib->root, analysis->outcome->services.services[service].id);
+	uint32_t line;
+
+	return primitive == NULL || strcmp(cib_monitor_on_fail(cib, primitive, &line), "fence") != 0;
+}
+
 /* Users often expect a failed resource to move. */
 static void add_restarts(struct outage_analysis *analysis, struct doc_node *section)
 {
@@ -145,13 +171,13 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 			continue;
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
 			const struct impact_cell *cell = impact_at(analysis, row, group);
-			const char *threshold;
 			uint32_t service;
 
 			if (analysis->groups[group].everywhere || cell->downtime.count == 0 || cell->leaves)
 				continue;
 			service = failed_member(analysis, group);
-			threshold = outage_meta_attribute(analysis->outcome, service, "migration-threshold");
+			if (!restarts_in_place(analysis, service))
+				continue;
 			doc_paragraph(
 				section, DOC_PLAIN,
 				"After %u failures, %s is still on the same node. Pacemaker restarts a failed "
@@ -159,7 +185,7 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 				"migration-threshold (%s).",
 				failure->times,
 				analysis_format(analysis, "%s", analysis->outcome->services.services[service].id),
-				*threshold ? analysis_format(analysis, "here: %s", threshold) : "default: 1000000");
+				describe_threshold(analysis, service));
 			return;
 		}
 	}
@@ -177,6 +203,16 @@ static void add_stays(struct outage_analysis *analysis, struct doc_node *section
 			}
 }
 
+static bool has_several_hangs(const struct outage_analysis *analysis)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++)
+		for (uint32_t group = 0; group < analysis->group_count; group++)
+			if (analysis->failures[row].before == OUTAGE_STOP_FAILS &&
+			    impact_at(analysis, row, group)->runs > 1)
+				return true;
+	return false;
+}
+
 /* The downtime depends on which member of a group fails. */
 static void add_failed_members(struct outage_analysis *analysis, struct doc_node *section)
 {
@@ -189,7 +225,10 @@ static void add_failed_members(struct outage_analysis *analysis, struct doc_node
 			names = append_name(analysis, names, analysis->outcome->services.services[service].id);
 	}
 	if (*names)
-		doc_paragraph(section, DOC_PLAIN, "\"A resource fails\" was tested with: %s.", names);
+		doc_paragraph(section, DOC_PLAIN, "\"A resource fails\" was tested with: %s.%s", names,
+			      has_several_hangs(analysis)
+				      ? " \"A resource hangs\" covers other members too, one per run."
+				      : "");
 }
 
 /* The stub agents know nothing of locks. */

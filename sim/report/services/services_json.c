@@ -273,7 +273,11 @@ static void write_sequences(struct json *json, struct outage_analysis *analysis)
 		json_text(json, "name", sequence->name);
 		json_open(json, "events", '[');
 		for (uint32_t j = 0; j < sequence->event_count; j++)
-			json_text(json, NULL, describe_outage_event(analysis, &sequence->events[j]));
+			json_text(json, NULL,
+				  analysis_format(
+					  analysis, "%s%s", describe_outage_event(analysis, &sequence->events[j]),
+					  outcome_had_effect(sequence->runs, j) ? ""
+										: " (no effect: it is up already)"));
 		json_close(json, ']');
 		json_open(json, "runs", '[');
 		for (uint32_t j = 0; j < sequence->run_count; j++)

@@ -268,8 +268,9 @@ static void a_fence_race_needs_quorum_before_a_delay(void **unused)
 
 static void a_combined_command_needs_no_stopped_cluster(void **unused)
 {
-	const struct outage_advice list[] = {{.text = "Wait:", .command = "pcs quorum", .change = CIB_WAIT_FOR_ALL},
-					     {.text = "Delay:", .command = "pcs stonith", .change = "delay alfa=10"}};
+	const struct outage_advice list[] = {
+		{.text = "Wait:", .command = "pcs quorum", .change = CIB_WAIT_FOR_ALL, .needs_stopped_cluster = true},
+		{.text = "Delay:", .command = "pcs stonith", .change = "delay alfa=10"}};
 	struct outcome outcome = outcome_with_fencing();
 	struct outage_analysis analysis;
 	struct outage_advice advice;

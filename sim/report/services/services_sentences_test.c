@@ -27,7 +27,9 @@ struct sample {
 	struct outcome_overlap overlaps[2];
 	struct outcome_power_off power_offs[5];
 	struct outcome_confirmation confirmations[2];
-	uint32_t inquorate_events;
+	uint32_t inquorate_events, void_events;
+	enum lone_node lone_node;
+	bool is_unfenced;
 	struct cib_element *root;
 	struct cib_note note;
 };
@@ -41,6 +43,10 @@ static struct cib_service services[] = {
 
 #define SPLIT .event_count = 2, .events = {{OUTAGE_EVEN_SPLIT, NONE, NONE, 0, 1}, {OUTAGE_HEAL, NONE, NONE, 0, 0}}
 #define CRASH .event_count = 2, .events = {{OUTAGE_CRASH, A, NONE, 0, 0}, {OUTAGE_RETURN, A, NONE, 0, 0}}
+#define ONE_BACK                                                                                               \
+	.event_count = 2, .events = {{OUTAGE_POWER_LOSS, NONE, NONE, 0, 0}, {OUTAGE_ONE_BACK, B, NONE, 0, 0}}, \
+	.placements = {{IP, A, S(10), S(60), false}}, .downtimes = {{IP, S(60), END, true}},                   \
+	.power_offs = {{A, S(60), END, false, NONE, true}, {B, S(60), S(120), false, NONE, false}}
 #define FAILS(node, service) .event_count = 1, .events = {{OUTAGE_SERVICE_FAILS, node, service, 3, 0}}
 #define USED(list, count, field)         \
 	while ((list)[count].field != 0) \
@@ -54,6 +60,7 @@ static char *report_of(struct sample *sample)
 	struct outcome_run run = {.end_ns = END,
 				  .event_ns = event_ns,
 				  .inquorate_events = sample->inquorate_events,
+				  .void_events = sample->void_events,
 				  .placements = sample->placements,
 				  .downtimes = sample->downtimes,
 				  .overlaps = sample->overlaps,
@@ -68,7 +75,8 @@ static char *report_of(struct sample *sample)
 						.note_count = sample->note.code != NULL,
 						.notes = &sample->note},
 					.services = {.count = 4, .colocation_count = 4, .services = services},
-					.fences = true,
+					.fences = !sample->is_unfenced,
+					.lone_node = sample->lone_node,
 					.sequence_count = 1,
 					.sequences = &sequence};
 	struct outage_analysis analysis;
@@ -105,6 +113,19 @@ static void expect(struct sample *sample, bool wanted, const char *phrase)
 	if ((strstr(text, phrase) != NULL) != wanted)
 		fail_msg("%s \"%s\" in: %s", wanted ? "no" : "unexpected", phrase, text);
 	free(text);
+}
+
+/* Gives the sample a CIB with this one resource. */
+static struct cib_element *add_primitive(struct reading *reading, struct sample *sample, const char *id)
+{
+	struct cib_element *primitive;
+
+	sample->root = cib_add(reading, NULL, "cib", 0);
+	primitive =
+		cib_add(reading, cib_add(reading, cib_add(reading, sample->root, "configuration", 0), "resources", 0),
+			"primitive", 0);
+	cib_set(reading, primitive, "id", id);
+	return primitive;
 }
 
 static void a_downtime_ends_with_its_fault_or_outlasts_it(void **unused)
@@ -146,6 +167,7 @@ static void a_node_that_fencing_has_rebooted_is_not_restarted(void **unused)
 	struct sample sample = {
 		.nodes = 3,
 		.event_count = 3,
+		.void_events = 4,
 		.events = {{OUTAGE_CRASH, A, NONE, 0, 0},
 			   {OUTAGE_CRASH, C, NONE, 0, 0},
 			   {OUTAGE_RETURN, A, NONE, 0, 0}},
@@ -157,6 +179,7 @@ static void a_node_that_fencing_has_rebooted_is_not_restarted(void **unused)
 	expect(&sample, true, "ip is down and does not recover automatically");
 	expect(&sample, false, "a is restarted");
 	sample.power_offs[0].until_ns = S(160);
+	sample.void_events = 0;
 	expect(&sample, true, "even after a is restarted");
 }
 
@@ -253,15 +276,10 @@ static void a_bmc_loses_power_with_its_node(void **unused)
 
 static void a_lone_node_that_has_fenced_does_not_wait(void **unused)
 {
-	struct sample sample = {
-		.event_count = 2,
-		.events = {{OUTAGE_POWER_LOSS, NONE, NONE, 0, 0}, {OUTAGE_ONE_BACK, B, NONE, 0, 0}},
-		.placements = {{IP, A, S(10), S(60), false}},
-		.downtimes = {{IP, S(60), END, true}},
-		.power_offs = {{A, S(60), END, false, NONE, true}, {B, S(60), S(120), false, NONE, false}}};
+	struct sample sample = {ONE_BACK};
 
 	(void)unused;
-	expect(&sample, true, "b starts nothing until it has fenced the other node");
+	expect(&sample, true, "b waits until it has fenced the other node");
 	expect(&sample, true, "After a power outage, b alone does not restore");
 	sample.confirmations[0] = (struct outcome_confirmation){A, S(150)};
 	expect(&sample, false, "stonith_admin");
@@ -335,7 +353,10 @@ static void a_failure_timeout_may_still_bring_recovery(void **unused)
 	sample.downtimes[0] = (struct outcome_downtime){IP, S(60), S(65), false};
 	cib_set_pair(&reading, cib_child(configuration, "rsc_defaults"), "meta_attributes", "migration-threshold",
 		     "5");
-	expect(&sample, true, "migration-threshold (here: 5)");
+	expect(&sample, true, "migration-threshold (here: 5; the failure-timeout of 10min resets the count)");
+	cib_set_pair(&reading, cib_child(configuration, "rsc_defaults"), "meta_attributes", "migration-threshold",
+		     "0");
+	expect(&sample, true, "(here: 0, which means no limit)");
 	arena_free(reading.arena.blocks);
 }
 
@@ -402,6 +423,182 @@ static void frozen_halves_are_named(void **unused)
 	expect(&sample, false, "neither side has quorum");
 	sample.inquorate_events = 1;
 	expect(&sample, true, "neither side has quorum");
+	sample.power_offs[0] = (struct outcome_power_off){A, S(70), S(90), true, NONE, false};
+	expect(&sample, false, "resources keep running");
+	arena_free(reading.arena.blocks);
+}
+
+static void a_recovery_after_a_needless_restart_is_not_owed_to_it(void **unused)
+{
+	struct sample sample = {
+		CRASH, .void_events = 2, .placements = {{IP, A, S(10), S(60), false}, {IP, B, S(70), END, false}},
+		.downtimes = {{IP, S(60), S(140), false}}, .power_offs = {{A, S(60), S(90), false, NONE, false}}};
+
+	(void)unused;
+	expect(&sample, true, "its node crashes down 80 s, then on b");
+	expect(&sample, false, "that node returns");
+	expect(&sample, false, "is restarted");
+}
+
+static void a_slow_takeover_that_the_reboot_interrupts_is_a_failover(void **unused)
+{
+	struct sample sample = {
+		CRASH, .void_events = 2,
+		.placements = {{IP, A, S(10), S(60), false},
+			       {DB, A, S(10), S(60), false},
+			       {IP, B, S(70), S(111), false},
+			       {IP, A, S(111), END, false},
+			       {DB, A, S(151), END, false}},
+		.downtimes = {{IP, S(60), S(110), false}, {DB, S(60), S(152), false}, {IP, S(111), S(151), false}},
+		.power_offs = {{A, S(60), S(90), false, NONE, false}}};
+
+	(void)unused;
+	services[DB].colocation = 0;
+	expect(&sample, false, "NO FAILOVER");
+	expect(&sample, true, "Moves back");
+	services[DB].barred_nodes = 1u << B;
+	expect(&sample, true, "NO FAILOVER");
+	services[DB].barred_nodes = 0;
+	services[DB].colocation = 1;
+}
+
+static void a_crash_of_another_node_counts_in_the_summary(void **unused)
+{
+	struct sample sample = {CRASH,
+				.placements = {{IP, A, S(10), S(60), false},
+					       {DB, B, S(10), S(70), false},
+					       {IP, B, S(70), END, false}},
+				.downtimes = {{IP, S(60), S(71), false}, {DB, S(70), END, true}}};
+
+	(void)unused;
+	expect(&sample, false, "A node crash causes");
+	expect(&sample, true, "What does fail over after a crash is down for 11 s.");
+}
+
+static void a_lone_node_waits_for_the_right_reason(void **unused)
+{
+	struct sample sample = {ONE_BACK};
+
+	(void)unused;
+	expect(&sample, false, "BMC");
+	expect(&sample, false, "IPMI");
+	sample.note = (struct cib_note){.code = "startup-fencing", .id = "", .text = ""};
+	expect(&sample, false, "until it has fenced");
+	sample.nodes = 3;
+	sample.inquorate_events = 3;
+	expect(&sample, true, "With wait_for_all, a cluster that has been off has no quorum until all nodes are up");
+	sample.lone_node = LONE_INQUORATE;
+	expect(&sample, true, "until they have more than half of the expected votes");
+}
+
+static void a_race_without_a_reboot_is_not_blamed_on_one(void **unused)
+{
+	struct sample sample = {SPLIT, .lone_node = LONE_QUORATE, .placements = {{IP, A, S(10), S(70), false}},
+				.downtimes = {{IP, S(70), END, true}},
+				.power_offs = {{A, S(70), END, true, B, true}, {B, S(70), END, true, A, true}}};
+
+	(void)unused;
+	expect(&sample, true, "What to do: Choose the node that should survive");
+	sample.note = (struct cib_note){.code = "no-quorum-policy", .id = "", .text = ""};
+	expect(&sample, true, "a node without quorum fences too");
+}
+
+static void only_a_state_that_holds_resources_is_blamed(void **unused)
+{
+	struct cib_element state = {.name = "nvpair"};
+	struct sample sample = {CRASH, .placements = {{IP, A, S(10), S(60), false}},
+				.downtimes = {{IP, S(60), END, true}}, .confirmations = {{A, S(70)}},
+				.note = {.code = "target-role", .id = "db", .text = "Held.", .temporary = &state}};
+
+	(void)unused;
+	expect(&sample, true, "What to do: votesim does not know the cause.");
+	sample.note.code = "is-managed";
+	expect(&sample, true, "A temporary state may be the cause (is-managed): Held.");
+}
+
+static void an_uneven_split_needs_no_tie_breaker(void **unused)
+{
+	struct sample sample = {SPLIT, .nodes = 5, .inquorate_events = 1,
+				.placements = {{IP, A, S(10), S(70), false}}, .downtimes = {{IP, S(70), END, true}}};
+
+	(void)unused;
+	expect(&sample, false, "auto_tie_breaker");
+	sample.nodes = 4;
+	expect(&sample, true, "auto_tie_breaker");
+}
+
+static void the_on_fail_of_a_stop_is_named(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {
+		.event_count = 2,
+		.events = {{OUTAGE_STOP_FAILS, NONE, IP, 0, 0}, {OUTAGE_SERVICE_FAILS, NONE, IP, 0, 0}},
+		.placements = {{IP, A, S(10), END, false}},
+		.downtimes = {{IP, S(120), END, true}}};
+	struct cib_element *op = cib_add(
+		&reading, cib_add(&reading, add_primitive(&reading, &sample, "ip"), "operations", 0), "op", 0);
+
+	(void)unused;
+	cib_set(&reading, op, "name", "stop");
+	cib_set(&reading, op, "on-fail", "block");
+	expect(&sample, true, "Its stop operation has on-fail=block");
+	cib_set(&reading, op, "on-fail", "ignore");
+	sample.overlaps[0] = (struct outcome_overlap){IP, 3, S(130), END, true};
+	expect(&sample, true, "Its stop operation has on-fail=ignore");
+	expect(&sample, false, "too late");
+	arena_free(reading.arena.blocks);
+}
+
+static void an_undetected_failure_does_not_expire(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {FAILS(NONE, DB), .placements = {{DB, A, S(10), S(60), false}},
+				.downtimes = {{DB, S(60), END, true}}};
+
+	(void)unused;
+	cib_set_pair(&reading, add_primitive(&reading, &sample, "db"), "meta_attributes", "failure-timeout", "10min");
+	expect(&sample, false, "failure-timeout");
+	services[DB].new_monitor.is_second = true;
+	expect(&sample, true, "the monitor of db is disabled");
+	services[DB].new_monitor.is_second = false;
+	arena_free(reading.arena.blocks);
+}
+
+static void devices_that_exist_need_only_be_enabled(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {
+		SPLIT, .is_unfenced = true, .placements = {{IP, A, S(10), END, false}, {IP, B, S(70), END, false}},
+		.overlaps = {{IP, 3, S(70), END, true}},
+		.note = {.code = "stonith-enabled", .id = "", .text = "", .pcs = "pcs enable", .crmsh = ""}};
+	struct cib_element *device = add_primitive(&reading, &sample, "fence");
+
+	(void)unused;
+	expect(&sample, true, "pcs stonith list");
+	cib_set(&reading, device, "class", "stonith");
+	expect(&sample, true, "Test the devices, then enable fencing: pcs enable");
+	expect(&sample, true, "--try 'property stonith-enabled=true' --try 'delay a=10'");
+	arena_free(reading.arena.blocks);
+}
+
+static void fencing_settings_without_effect_are_not_quoted(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {SPLIT, .placements = {{IP, A, S(10), END, false}},
+				.power_offs = {{B, S(70), S(90), true, A, false}},
+				.note = {.code = "priority-fencing-delay", .id = "", .text = ""}};
+	struct cib_element *device = add_primitive(&reading, &sample, "fence");
+
+	(void)unused;
+	cib_set(&reading, device, "class", "stonith");
+	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "0");
+	expect(&sample, false, "has a random delay");
+	cib_set_pair(&reading, cib_add(&reading, sample.root->first, "crm_config", 0), "cluster_property_set",
+		     "priority-fencing-delay", "15");
+	expect(&sample, true, "No fencing delay favors either node");
+	expect(&sample, true, "A stub fences in 2 s");
+	cib_set(&reading, device, "type", "fence_sbd");
+	expect(&sample, false, "A stub fences in 2 s");
 	arena_free(reading.arena.blocks);
 }
 
@@ -429,6 +626,17 @@ int main(void)
 		cmocka_unit_test(a_group_moves_or_stays_when_a_clone_fails_on_its_node),
 		cmocka_unit_test(a_shutdown_that_leaves_a_group_down_is_no_finding),
 		cmocka_unit_test(frozen_halves_are_named),
+		cmocka_unit_test(a_recovery_after_a_needless_restart_is_not_owed_to_it),
+		cmocka_unit_test(a_slow_takeover_that_the_reboot_interrupts_is_a_failover),
+		cmocka_unit_test(a_crash_of_another_node_counts_in_the_summary),
+		cmocka_unit_test(a_lone_node_waits_for_the_right_reason),
+		cmocka_unit_test(a_race_without_a_reboot_is_not_blamed_on_one),
+		cmocka_unit_test(only_a_state_that_holds_resources_is_blamed),
+		cmocka_unit_test(an_uneven_split_needs_no_tie_breaker),
+		cmocka_unit_test(the_on_fail_of_a_stop_is_named),
+		cmocka_unit_test(an_undetected_failure_does_not_expire),
+		cmocka_unit_test(devices_that_exist_need_only_be_enabled),
+		cmocka_unit_test(fencing_settings_without_effect_are_not_quoted),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

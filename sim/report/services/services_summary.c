@@ -196,11 +196,12 @@ static void add_crash(struct summary_lines *lines)
 	struct outage_analysis *analysis = lines->analysis;
 	struct duration_range downtime = {0};
 	const char *stuck = "", *reasons = "", *down = "";
+	bool *is_named = analysis_alloc(analysis, analysis->group_count, sizeof(*is_named));
 
 	for (uint32_t row = 0; row < analysis->failure_count; row++) {
 		const struct outage_failure *failure = &analysis->failures[row];
 
-		if (failure->kind != OUTAGE_CRASH || !failure->own_node || failure->before != OUTAGE_NO_EVENT ||
+		if (failure->kind != OUTAGE_CRASH || failure->before != OUTAGE_NO_EVENT ||
 		    failure->recovery != OUTAGE_NO_EVENT)
 			continue;
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
@@ -208,8 +209,12 @@ static void add_crash(struct summary_lines *lines)
 			const struct duration_range *span = &cell->downtime;
 			const char *name = name_in_summary(analysis, &analysis->groups[group]);
 
-			if (cell->all_down || cell->partly_down)
+			if ((cell->all_down || cell->partly_down) && !is_named[group]) {
 				down = append_name(analysis, down, name);
+				is_named[group] = true;
+			}
+			if (!failure->own_node)
+				continue;
 			if (cell->without_failover) {
 				stuck = append_name(analysis, stuck, name);
 				reasons = append_reason(analysis, reasons, &analysis->groups[group], false);
@@ -289,7 +294,7 @@ static void add_frozen_halves(struct summary_lines *lines)
 		const struct outcome_sequence *sequence = &outcome->sequences[i];
 
 		if (sequence->events[0].kind == OUTAGE_EVEN_SPLIT && sequence->run_count != 0 &&
-		    sequence->runs[0].inquorate_events & 1)
+		    sequence->runs[0].inquorate_events & 1 && sequence->runs[0].power_off_count == 0)
 			add_line(lines, true,
 				 "When the cluster splits in two, neither side has quorum. With "
 				 "no-quorum-policy=freeze, resources keep running, but neither side takes over if "
@@ -439,9 +444,12 @@ static void add_unfenced_nodes(struct summary_lines *lines)
 	if (nodes != 0)
 		add_line(lines, true,
 			 analysis_format(analysis,
-					 "CANNOT BE FENCED: %s. While such a node is unreachable, recovery is "
+					 "CANNOT BE FENCED: %s. While such a node is unreachable, recovery%s is "
 					 "blocked on all nodes.",
-					 describe_nodes(analysis, nodes, "and")));
+					 describe_nodes(analysis, nodes, "and"),
+					 cib_has_meta(&analysis->outcome->cib, "requires")
+						 ? " of resources that require fencing"
+						 : ""));
 }
 
 /* Faults that the CIB shows, and that stub agents on healthy nodes do not. */

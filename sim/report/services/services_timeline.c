@@ -30,14 +30,10 @@ static void add_events(struct timeline *timeline)
 {
 	uint32_t last = timeline->finding->event + 1;
 
-	for (uint32_t i = 0; i <= last && i < timeline->sequence->event_count; i++) {
-		const struct outage_event *event = &timeline->sequence->events[i];
-		const uint64_t ns = timeline->run->event_ns[i];
-
-		/* Fencing may have rebooted the node already. */
-		if (event->kind != OUTAGE_RETURN || outcome_nodes_off(timeline->run, ns - 1) >> event->node & 1)
-			add_entry(timeline, ns, describe_outage_event(timeline->analysis, event));
-	}
+	for (uint32_t i = 0; i <= last && i < timeline->sequence->event_count; i++)
+		if (outcome_had_effect(timeline->run, i))
+			add_entry(timeline, timeline->run->event_ns[i],
+				  describe_outage_event(timeline->analysis, &timeline->sequence->events[i]));
 }
 
 static bool in_interval(const struct timeline *timeline, uint64_t ns)
@@ -48,7 +44,8 @@ static bool in_interval(const struct timeline *timeline, uint64_t ns)
 static bool is_at_event(const struct timeline *timeline, uint64_t ns)
 {
 	for (uint32_t i = 0; i < timeline->sequence->event_count; i++)
-		if (whole_seconds(timeline->run->event_ns[i]) == whole_seconds(ns))
+		if (outcome_had_effect(timeline->run, i) &&
+		    whole_seconds(timeline->run->event_ns[i]) == whole_seconds(ns))
 			return true;
 	return false;
 }

@@ -4,6 +4,9 @@
 
 #include "sim/search/outage/outage_text.h"
 
+/* A change that ends the problem, but leaves everything down, does not count as help. */
+#define NO_CHANGE_HELPS "None of the changes that votesim tried prevents this without causing another problem."
+
 static inline bool has_note(const struct outage_analysis *analysis, const char *code)
 {
 	return cib_find_note(&analysis->outcome->cib, code) != NULL;
@@ -51,9 +54,10 @@ static inline struct outage_advice stop_without_quorum(const char *phrase)
 
 /* ---- fencing_advice.c ---- */
 
-/* `reason`, and how to begin. */
-struct outage_advice with_fencing(struct outage_analysis *analysis, const char *reason);
-void advise_fence_race(struct outage_analysis *analysis, struct advice_list *candidates);
+/* The sentences `before`, then the advice to use fencing so that `purpose`, and how to begin. */
+struct outage_advice with_fencing(struct outage_analysis *analysis, const char *before, const char *purpose);
+void advise_fence_race(struct outage_analysis *analysis, const struct outage_finding *finding,
+		       struct advice_list *candidates);
 void advise_fence_loop(struct outage_analysis *analysis, const struct outage_finding *finding,
 		       struct advice_list *candidates);
 
@@ -61,6 +65,7 @@ void advise_fence_loop(struct outage_analysis *analysis, const struct outage_fin
 
 void advise_downtime(struct outage_analysis *analysis, const struct outage_finding *finding,
 		     struct advice_list *candidates);
+bool stop_has_on_fail(const struct outcome *outcome, uint32_t service, const char *value);
 /* A sentence that quotes the scheduler on the finding, or "". */
 const char *quote_scheduler(struct outage_analysis *analysis, const struct outage_finding *finding);
 struct outage_advice advise_unknown(struct outage_analysis *analysis, const struct outage_finding *finding);

@@ -141,8 +141,10 @@ static enum advice_result check_recovery(struct outage_analysis *analysis, struc
 {
 	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
 	const struct outcome_run *before = &sequence->runs[finding->run];
-	uint64_t command_ns = run->event_ns[finding->event] + outage_event_end_ns(sequence, before, finding->event) -
-			      before->event_ns[finding->event];
+	/* The command takes the place of the next event. */
+	uint64_t next_ns =
+		finding->event + 1 < sequence->event_count ? before->event_ns[finding->event + 1] : before->end_ns;
+	uint64_t command_ns = run->event_ns[finding->event] + next_ns - before->event_ns[finding->event];
 	struct outage_group still = {.services =
 					     analysis_alloc(analysis, run->downtime_count, sizeof(*still.services))};
 	bool any_back = false;

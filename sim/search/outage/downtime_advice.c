@@ -1,6 +1,7 @@
 /* Advice on services that stay down. */
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
@@ -107,25 +108,30 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, co
 	const char *command = finding->lacks_quorum ? to_quorum[analysis->outcome->lone_node] : "";
 
 	if (analysis->outcome->node_count > 2 && finding->lacks_quorum)
-		return text_only(analysis_format(
-			analysis,
-			"One node out of %u has no quorum, so it starts nothing. Start more than half of the nodes.",
-			analysis->outcome->node_count));
+		return text_only(
+			analysis->outcome->lone_node == LONE_WAITS
+				? "With wait_for_all, a cluster that has been off has no quorum until all nodes are "
+				  "up. Start all of them."
+				: analysis_format(analysis,
+						  "One node out of %u has no quorum, so it starts nothing. Start "
+						  "more nodes, until they have more than half of the expected votes.",
+						  analysis->outcome->node_count));
 	if (analysis->outcome->fences)
 		command = analysis_format(analysis, "%s%s%s", command, *command ? " && " : "",
 					  confirm(analysis, others));
 	if (analysis->outcome->fences && analysis->outcome->node_count == 2 && !finding->lacks_quorum)
-		return manual_recovery(
-			analysis_format(
-				analysis,
-				"%s starts nothing until it has fenced the other node, and no device did so; "
-				"an IPMI board without power cannot. Start the other node too. Only if you are "
-				"sure that it is off, run this on %s:",
-				analysis->nodes[node], analysis->nodes[node]),
-			command);
+		return manual_recovery(analysis_format(analysis,
+						       "%s waits until it has fenced the other node, and no device "
+						       "did so%s. Start the other node too. Only if you are "
+						       "sure that it is off, run this on %s:",
+						       analysis->nodes[node],
+						       nodes_with_only_a_bmc(analysis->outcome) & others
+							       ? "; a BMC without power cannot"
+							       : "",
+						       analysis->nodes[node]),
+				       command);
 	if (*command == '\0')
-		return suggest("Start the other node too, or ask Pacemaker why it does not start the resource:",
-			       "crm_resource --why", NULL);
+		return advise_unknown(analysis, finding);
 	return manual_recovery(
 		analysis_format(
 			analysis,
@@ -185,13 +191,22 @@ static struct outage_advice advise_monitor(struct outage_analysis *analysis, con
 	return suggest(
 		analysis_format(
 			analysis,
-			service->kind == CIB_PROMOTABLE
+			service->new_monitor.is_second ? "The failure goes undetected because the monitor of %s is "
+							 "disabled. Enable it, or add another:"
+			: service->kind == CIB_PROMOTABLE
 				? "The failure goes undetected because the promoted instance of %s has no "
 				  "monitor; a monitor without a role checks only unpromoted instances. Add one:"
 				: "The failure goes undetected because %s has no monitor. Add one:",
 			service->id),
 		service->new_monitor.pcs,
 		analysis_format(analysis, "monitor %s=%u", service->id, service->new_monitor.interval_s));
+}
+
+bool stop_has_on_fail(const struct outcome *outcome, uint32_t service, const char *value)
+{
+	const struct cib_element *primitive = cib_by_id(outcome->cib.root, outcome->services.services[service].id);
+
+	return primitive != NULL && strcasecmp(cib_stop_on_fail(&outcome->cib, primitive), value) == 0;
 }
 
 static struct outage_advice advise_service_failure(struct outage_analysis *analysis,
@@ -215,6 +230,10 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 						       on_fail,
 						       line ? analysis_format(analysis, " (line %u)", line) : ""),
 				       "crm_resource --cleanup");
+	if (hangs && stop_has_on_fail(analysis->outcome, event->service, "block"))
+		return suggest("Its stop operation has on-fail=block, so Pacemaker neither fences the node nor "
+			       "starts the resource elsewhere. Stop the resource manually, then run:",
+			       "crm_resource --cleanup", NULL);
 	if (!outage_hits_instance(event) && reaches_threshold(analysis->outcome, event))
 		return manual_recovery(
 			analysis_format(
@@ -229,23 +248,22 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 		return with_fencing(
 			analysis,
 			"A resource that fails to stop is not started elsewhere, until you stop it manually "
-			"and run crm_resource --cleanup. Configure fencing, so that Pacemaker fences the "
-			"node instead.");
+			"and run crm_resource --cleanup. ",
+			"Pacemaker fences the node instead");
 	return suggest("A resource that fails to stop is not started elsewhere, and no device has fenced the node. "
 		       "Stop the resource manually, then run:",
 		       "crm_resource --cleanup", NULL);
 }
 
-/* Is there a temporary state, such as standby or maintenance, that is meant to hold things in place? */
-static bool is_held_back(const struct outage_analysis *analysis)
+/* A temporary state that makes Pacemaker leave resources alone, or NULL. */
+static const struct cib_note *find_hold(const struct cib *cib)
 {
-	for (uint32_t i = 0; i < analysis->outcome->cib.note_count; i++) {
-		const struct cib_note *note = &analysis->outcome->cib.notes[i];
+	static const char *const codes[] = {"maintenance-mode", "maintenance", "is-managed", NULL};
 
-		if (note->temporary != NULL && strncmp(note->code, "cli-", 4) != 0)
-			return true;
-	}
-	return false;
+	for (uint32_t i = 0; i < cib->note_count; i++)
+		if (text_is_in(cib->notes[i].code, codes))
+			return &cib->notes[i];
+	return NULL;
 }
 
 static bool has_silent_devices(const struct outage_event *events, uint32_t count)
@@ -302,9 +320,11 @@ static bool may_start_alone(const struct outage_analysis *analysis, const struct
 {
 	const struct outcome *outcome = analysis->outcome;
 
-	if (outcome->node_count > 2)
-		return starts_anything(analysis, finding);
-	return !finding->lacks_quorum && (!outcome->fences || confirmed_nodes(analysis, finding) >> !node & 1);
+	if (outcome->node_count > 2 && starts_anything(analysis, finding))
+		return true;
+	return !finding->lacks_quorum &&
+	       (!outcome->fences || has_note(analysis, "startup-fencing") ||
+		(confirmed_nodes(analysis, finding) | 1u << node) == (1u << outcome->node_count) - 1);
 }
 
 static struct outage_advice advise_stays_down(struct outage_analysis *analysis, const struct outage_finding *finding)
@@ -313,6 +333,7 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 	const struct outage_event *event = &events[finding->event];
 	uint32_t hit = hit_nodes(analysis, finding) & ~confirmed_nodes(analysis, finding);
 	const char *unfenced = why_unfenced(analysis->outcome, hit);
+	const struct cib_note *hold = find_hold(&analysis->outcome->cib);
 	bool awaits_fencing = analysis->outcome->fences && hit != 0;
 
 	if (event->kind == OUTAGE_ONE_BACK)
@@ -321,9 +342,11 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 			       : advise_one_back(analysis, finding, event->node);
 	if (finding->lacks_quorum)
 		return text_only(describe_missing_quorum(analysis, finding));
-	if (is_held_back(analysis) && !finding->unavoidable)
-		return text_only("Pacemaker is configured to leave resources alone: see \"Temporary states\". Until "
-				 "these are lifted, recovery is manual.");
+	if (hold != NULL && !finding->unavoidable)
+		return text_only(analysis_format(
+			analysis,
+			"A temporary state may be the cause (%s): %s --try resume shows the results without it.",
+			hold->code, hold->text));
 	if (event->kind == OUTAGE_SERVICE_FAILS)
 		return advise_service_failure(analysis, finding, event);
 	if (analysis->outcome->fences && unfenced != NULL)

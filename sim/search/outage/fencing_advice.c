@@ -18,23 +18,13 @@ static bool both_can_fence(const struct outage_analysis *analysis)
 	       (outcome->pair_quorum == PAIR_TWO_NODE || has_note(analysis, "no-quorum-policy"));
 }
 
-/* The device of the trial has that delay. */
-struct outage_advice with_fencing(struct outage_analysis *analysis, const char *reason)
-{
-	return suggest(analysis_format(analysis, "%s%s Choose one of the available fence agents:", reason,
-				       both_can_fence(analysis)
-					       ? " Delay the fencing of one node (pcmk_delay_base), or both can go "
-						 "down in a split."
-					       : ""),
-		       "pcs stonith list", "fencing");
-}
-
 /* A random delay would sometimes cancel out a fixed one. */
 static bool has_random_delay(const struct outcome *outcome, const char *device)
 {
 	const struct cib_element *element = device ? cib_by_id(outcome->cib.root, device) : NULL;
 
-	return element && cib_pair(&outcome->cib, element, "instance_attributes", "pcmk_delay_max");
+	return element &&
+	       cib_time_ms(cib_value(&outcome->cib, element, "instance_attributes", "pcmk_delay_max")) != 0;
 }
 
 /* The user chooses the winner; as an example, use the first node that runs a single-instance service. */
@@ -45,6 +35,42 @@ static uint32_t winner_of(const struct outage_analysis *analysis)
 	for (uint32_t i = 0; i < analysis->group_count; i++)
 		initial_nodes |= analysis->groups[i].everywhere ? 0 : analysis->groups[i].initial_nodes;
 	return initial_nodes ? (uint32_t)__builtin_ctz(initial_nodes) : 0;
+}
+
+static bool has_devices_for_all(const struct outcome *outcome)
+{
+	for (uint32_t node = 0; node < outcome->node_count; node++)
+		if (cib_fence_device(&outcome->cib, outcome->nodes[node]) == NULL)
+			return false;
+	return true;
+}
+
+/* The trial has the delay that the text asks for. */
+struct outage_advice with_fencing(struct outage_analysis *analysis, const char *before, const char *purpose)
+{
+	const struct outcome *outcome = analysis->outcome;
+	const struct cib_note *disabled = cib_find_note(&outcome->cib, "stonith-enabled");
+	bool has_devices = disabled != NULL && has_devices_for_all(outcome);
+	bool needs_delay = both_can_fence(analysis) && (!has_devices || longest_fencing_delay_ms(outcome) == 0);
+	const char *delay =
+		needs_delay ? " Delay the fencing of one node (pcmk_delay_base), or both can go down in a split."
+			    : "";
+	struct outage_advice advice;
+
+	if (!has_devices)
+		return suggest(analysis_format(
+				       analysis,
+				       "%sConfigure fencing, so that %s.%s Choose one of the available fence agents:",
+				       before, purpose, delay),
+			       "pcs stonith list", "fencing");
+	advice = suggest(analysis_format(analysis,
+					 "%sUse the fencing devices that the CIB has, so that %s.%s Test the "
+					 "devices, then enable fencing:",
+					 before, purpose, delay),
+			 disabled->pcs, "property stonith-enabled=true");
+	if (needs_delay)
+		advice.also[0] = analysis_format(analysis, "delay %s=10", outcome->nodes[winner_of(analysis)]);
+	return advice;
 }
 
 static bool can_fence_node(const struct cib *cib, const char *device, const char *node)
@@ -62,8 +88,7 @@ static const char *without_other_delays(struct outage_analysis *analysis, const 
 	const struct cib *cib = &analysis->outcome->cib;
 
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is(at, "primitive") && strcmp(cib_get(at, "class"), "stonith") == 0 &&
-		    !can_fence_node(cib, cib_get(at, "id"), winner) &&
+		if (cib_is_fence_device(cib, at) && !can_fence_node(cib, cib_get(at, "id"), winner) &&
 		    (has_random_delay(analysis->outcome, cib_get(at, "id")) ||
 		     cib_pair(cib, at, "instance_attributes", "pcmk_delay_base")))
 			command = analysis_format(
@@ -129,7 +154,8 @@ static struct outage_advice advise_delay(struct outage_analysis *analysis, uint3
 			analysis_format(analysis,
 					"Choose the node that should survive, for example %s, and delay only its "
 					"fencing. Before Pacemaker 2.1.2 that needs a separate device for each "
-					"node, with its own pcmk_host_list and no other delay. For the device that "
+					"node, with its own pcmk_host_list and no other delay. Set the delay on the "
+					"device that "
 					"fences %s:",
 					analysis->nodes[node], analysis->nodes[node]),
 			"pcs stonith update DEVICE pcmk_delay_base=10s",
@@ -148,29 +174,46 @@ static void advise_wait_for_all(const struct outage_analysis *analysis, struct a
 {
 	if (analysis->outcome->lone_node == LONE_QUORATE)
 		add_advice(candidates,
-			   suggest("With two_node and wait_for_all: 0, a rebooted node is quorate alone and "
-				   "fences the other. Set wait_for_all: 1 in corosync.conf while the cluster "
-				   "is stopped:",
-				   "pcs quorum update wait_for_all=1", CIB_WAIT_FOR_ALL));
+			   (struct outage_advice){.text = "With two_node and wait_for_all: 0, a rebooted node is "
+							  "quorate alone and fences the other. Set wait_for_all: 1 "
+							  "in corosync.conf while the cluster is stopped:",
+						  .command = "pcs quorum update wait_for_all=1",
+						  .change = CIB_WAIT_FOR_ALL,
+						  .needs_stopped_cluster = true});
 }
 
-void advise_fence_race(struct outage_analysis *analysis, struct advice_list *candidates)
+/* Two nodes that need each other for quorum cannot do without no-quorum-policy=ignore. */
+static const char *describe_race_fallback(const struct outage_analysis *analysis)
+{
+	if (analysis->outcome->node_count == 2 && analysis->outcome->pair_quorum == PAIR_NEEDS_BOTH &&
+	    has_note(analysis, "no-quorum-policy"))
+		return "Both nodes ignore quorum, because neither has it alone. Set two_node: 1 in corosync.conf, "
+		       "then no-quorum-policy=stop, and delay the fencing of one node (pcmk_delay_base). votesim has "
+		       "not tried this; run it again with the changed files.";
+	return NO_CHANGE_HELPS " Check in the timeline which nodes were fenced, and when.";
+}
+
+void advise_fence_race(struct outage_analysis *analysis, const struct outage_finding *finding,
+		       struct advice_list *candidates)
 {
 	if (has_note(analysis, "no-quorum-policy"))
 		add_advice(candidates,
-			   stop_without_quorum("A fenced node reboots, ignores quorum and fences the other node, "
-					       "repeatedly. Make inquorate nodes stop instead:"));
-	advise_wait_for_all(analysis, candidates);
-	add_advice(candidates, advise_delay(analysis, winner_of(analysis)));
-	add_advice(candidates,
-		   text_only("None of the changes that votesim tried prevents this. Check in the timeline "
-			     "which nodes were fenced, and when."));
+			   stop_without_quorum(finding->retaliates
+						       ? "A fenced node reboots, ignores quorum and fences the other "
+							 "node, repeatedly. Make inquorate nodes stop instead:"
+						       : "With no-quorum-policy=ignore, a node without quorum fences "
+							 "too. Make inquorate nodes stop instead:"));
+	if (finding->retaliates)
+		advise_wait_for_all(analysis, candidates);
+	if (analysis->outcome->node_count == 2)
+		add_advice(candidates, advise_delay(analysis, winner_of(analysis)));
+	add_advice(candidates, text_only(describe_race_fallback(analysis)));
 }
 
 void advise_fence_loop(struct outage_analysis *analysis, const struct outage_finding *finding,
 		       struct advice_list *candidates)
 {
-	if (has_note(analysis, "no-quorum-policy"))
+	if (has_note(analysis, "no-quorum-policy") && finding->retaliates)
 		add_advice(candidates, stop_without_quorum("A rebooted node ignores quorum and fences the other "
 							   "node. Make inquorate nodes stop instead:"));
 	if (finding->retaliates) {
@@ -241,9 +284,11 @@ static const char *random_device(const struct outcome *outcome, uint32_t node)
 	return device;
 }
 
+/* The note says that it has no effect. */
 static bool has_priority_delay(const struct cib *cib)
 {
-	return property_ms(cib, "priority-fencing-delay") != 0;
+	return property_ms(cib, "priority-fencing-delay") != 0 &&
+	       cib_find_note(cib, "priority-fencing-delay") == NULL;
 }
 
 /* A few runs may all have the same winner by chance. */

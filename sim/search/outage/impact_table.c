@@ -202,14 +202,36 @@ static bool is_down_until_reboot(const struct outcome *outcome, uint32_t service
 	return false;
 }
 
+/* Is another node in the middle of a slow start? The later members of the group would have followed it there. */
+static bool is_taking_over(const struct outage_analysis *analysis, const struct outage_group *group,
+			   const struct outcome_run *run, uint32_t node, uint64_t ns)
+{
+	for (uint32_t i = 0; i < group->count; i++) {
+		uint32_t service = group->services[i];
+		bool promoted = analysis->outcome->services.services[service].kind == CIB_PROMOTABLE;
+
+		if (outcome_where(run, service, promoted, ns) & ~(1u << node) && outcome_is_down(run, service, ns))
+			return true;
+	}
+	return false;
+}
+
 /* One service is enough: an address that moves without its server is no failover. */
 static bool waits_for_node(const struct outage_analysis *analysis, const struct outage_group *group,
 			   const struct outcome_run *run, uint32_t node, uint64_t from_ns, uint64_t until_ns)
 {
-	for (uint32_t i = 0; i < group->count; i++)
-		if (starts_only_on(analysis, group->services[i], run, node, from_ns, until_ns) ||
-		    is_down_until_reboot(analysis->outcome, group->services[i], run, node, from_ns))
+	uint32_t others = ((1u << analysis->outcome->node_count) - 1) & ~(1u << node);
+	bool is_slow = is_taking_over(analysis, group, run, node, reboot_ns(run, node, from_ns));
+
+	for (uint32_t i = 0; i < group->count; i++) {
+		uint32_t service = group->services[i];
+
+		if (is_slow && others & ~analysis->outcome->services.services[service].barred_nodes)
+			continue;
+		if (starts_only_on(analysis, service, run, node, from_ns, until_ns) ||
+		    is_down_until_reboot(analysis->outcome, service, run, node, from_ns))
 			return true;
+	}
 	return false;
 }
 
@@ -335,7 +357,8 @@ static void add_run(struct outage_analysis *analysis, const struct outcome_seque
 
 	for (uint32_t event = 0; event < sequence->event_count; event++)
 		for (uint32_t group = 0; group < analysis->group_count; group++)
-			if (impact_classify(analysis, sequence, run, event, group, &failure))
+			if (outcome_had_effect(run, event) &&
+			    impact_classify(analysis, sequence, run, event, group, &failure))
 				impact_add(
 					analysis, sequence, run, event, group,
 					&analysis->cells[row_of(analysis, &failure) * analysis->group_count + group]);

@@ -2,14 +2,23 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
-#include "sim/cib/what_if.h"
 #include "sim/search/outage/advice_list.h"
 
-static void advise_multiple_active(struct outage_analysis *analysis, struct advice_list *candidates)
+static void advise_multiple_active(struct outage_analysis *analysis, const struct outage_finding *finding,
+				   struct advice_list *candidates)
 {
+	const struct outage_event *event = &analysis->outcome->sequences[finding->sequence].events[finding->event];
+
+	if (event->kind == OUTAGE_SERVICE_FAILS && event->times == 0 &&
+	    stop_has_on_fail(analysis->outcome, event->service, "ignore")) {
+		add_advice(candidates, text_only("Its stop operation has on-fail=ignore, so Pacemaker takes a failed "
+						 "stop for a success. Remove that setting."));
+		return;
+	}
 	if (!analysis->outcome->fences)
-		add_advice(candidates, with_fencing(analysis, "Configure fencing, so that each partition makes sure "
-							      "that the other is off before it starts anything."));
+		add_advice(candidates,
+			   with_fencing(analysis, "",
+					"each partition makes sure that the other is off before it starts anything"));
 	if (has_note(analysis, "no-quorum-policy"))
 		add_advice(candidates, stop_without_quorum("Allow only the quorate partition to run resources."));
 	if (has_note(analysis, "fabric-fencing"))
@@ -20,7 +29,7 @@ static void advise_multiple_active(struct outage_analysis *analysis, struct advi
 	add_advice(candidates,
 		   text_only(analysis->outcome->fences ? "Fencing is enabled but happened too late or not at all. "
 							 "Check in the timeline which nodes were fenced, and when."
-						       : "None of the changes that votesim tried prevents this."));
+						       : NO_CHANGE_HELPS));
 }
 
 /* Clones without interleave=true. */
@@ -89,10 +98,10 @@ uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage
 	}
 	switch (finding->problem) {
 	case PROBLEM_MULTIPLE_ACTIVE:
-		advise_multiple_active(analysis, &candidates);
+		advise_multiple_active(analysis, finding, &candidates);
 		break;
 	case PROBLEM_FENCE_RACE:
-		advise_fence_race(analysis, &candidates);
+		advise_fence_race(analysis, finding, &candidates);
 		break;
 	case PROBLEM_FENCE_LOOP:
 		advise_fence_loop(analysis, finding, &candidates);
@@ -123,22 +132,23 @@ struct outage_advice advice_combine(struct outage_analysis *analysis, const stru
 				    uint32_t count)
 {
 	struct outage_advice all = {.text = "Several changes are needed.", .command = ""};
-	uint32_t also = 0;
+	uint32_t also = 0, changes = 0;
 
 	for (uint32_t i = 0; i < count; i++) {
 		if (list[i].change == NULL)
 			continue;
-		if (all.change == NULL)
+		if (changes++ == 0)
 			all.change = list[i].change;
 		else
 			all.also[also++] = list[i].change;
+		if (list[i].also[0] != NULL)
+			all.also[also++] = list[i].also[0];
 		all.text = append_sentences(analysis, all.text, list[i].text);
-		/* That command needs a stopped cluster, and the others a running one. */
-		if (strcmp(list[i].change, CIB_WAIT_FOR_ALL) != 0)
+		if (!list[i].needs_stopped_cluster)
 			all.command = analysis_format(analysis, "%s%s%s", all.command, *all.command ? " && " : "",
 						      list[i].command);
 	}
-	if (also == 0)
+	if (changes < 2)
 		all.change = NULL;
 	return all;
 }

@@ -84,6 +84,8 @@ uint64_t outage_event_end_ns(const struct outcome_sequence *sequence, const stru
 {
 	if (sequence->events[event].kind == OUTAGE_BRIEF_SPLIT && event + 1 < sequence->event_count)
 		event++;
+	while (event + 1 < sequence->event_count && !outcome_had_effect(run, event + 1))
+		event++;
 	return event + 1 < sequence->event_count ? run->event_ns[event + 1] : run->end_ns;
 }
 

@@ -160,7 +160,7 @@ const char *analysis_format(struct outage_analysis *analysis, const char *format
 /* The mask of nodes on which any service of the group was active (if promotable: promoted) at that time. */
 uint32_t analysis_group_nodes(const struct outage_analysis *analysis, const struct outcome_run *run, uint32_t group,
 			      uint64_t at_ns);
-/* The end of the interval attributed to an event: the next event, or the end of the run. */
+/* The end of the interval attributed to an event: the next event that had an effect, or the end of the run. */
 uint64_t outage_event_end_ns(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event);
 bool outage_is_split(enum outage_kind kind);
 bool outage_group_has(const struct outage_group *group, uint32_t service);

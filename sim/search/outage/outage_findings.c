@@ -269,12 +269,13 @@ static bool must_wait(const struct outage_analysis *analysis, const struct probl
 	return false;
 }
 
-/* A failure-timeout that had no time to expire after the last failure. */
+/* A failure-timeout that had no time to expire after the last failure. It needs a failure that Pacemaker has seen. */
 static uint32_t pending_retry_s(const struct outage_analysis *analysis, const struct outage_event *event)
 {
 	uint32_t timeout_s;
 
-	if (event->kind != OUTAGE_SERVICE_FAILS || event->times == 0)
+	if (event->kind != OUTAGE_SERVICE_FAILS || event->times == 0 ||
+	    analysis->outcome->services.services[event->service].monitor_ms == 0)
 		return 0;
 	timeout_s = cib_time_ms(outage_meta_attribute(analysis->outcome, event->service, "failure-timeout")) / 1000;
 	return timeout_s > SEQUENCE_MONITOR_SLACK_S ? timeout_s : 0;
@@ -369,15 +370,6 @@ static bool persists_at(const struct outcome_run *run, const struct outage_findi
 	return false;
 }
 
-/* Fencing may have rebooted the node of an earlier crash before this event. */
-static bool ends_a_fault(const struct problem_check *check, const struct outage_event *next)
-{
-	if (next->kind != OUTAGE_RETURN)
-		return next->kind == OUTAGE_HEAL;
-	return next->node == check->sequence->events[check->event].node ||
-	       outcome_nodes_off(check->run, check->until_ns - 1) >> next->node & 1;
-}
-
 /* Does a problem that persists end when the fault does? */
 static void check_recovery(const struct outage_analysis *analysis, const struct problem_check *check)
 {
@@ -385,7 +377,8 @@ static void check_recovery(const struct outage_analysis *analysis, const struct 
 	struct outage_finding *found = check->found;
 	uint64_t end_ns;
 
-	if (!found->persists || check->until_ns == check->run->end_ns || !ends_a_fault(check, next))
+	if (!found->persists || check->until_ns == check->run->end_ns ||
+	    (next->kind != OUTAGE_RETURN && next->kind != OUTAGE_HEAL))
 		return;
 	found->recovery = next;
 	end_ns = outage_event_end_ns(check->sequence, check->run, check->event + 1);
@@ -512,7 +505,8 @@ static void check_run(struct outage_analysis *analysis, enum outage_problem prob
 	if (current->runs[run].error != NULL)
 		return;
 	for (uint32_t event = 0; event < current->event_count; event++)
-		if (event == 0 || current->events[event - 1].kind != OUTAGE_BRIEF_SPLIT)
+		if (outcome_had_effect(&current->runs[run], event) &&
+		    (event == 0 || current->events[event - 1].kind != OUTAGE_BRIEF_SPLIT))
 			check_event(analysis, problem, sequence, run, event);
 }
 

@@ -61,8 +61,8 @@ static bool can_fence(const struct cib *cib)
 	bool is_any = cib_has_bare_sbd(cib);
 
 	for (const struct cib_element *at = cib->root; at; at = cib_walk(at, cib->root))
-		is_any |= (cib_is(at, "primitive") && strcmp(cib_get(at, "class"), "stonith") == 0) ||
-			  strcmp(cib_get(at, "name"), "stonith-watchdog-timeout") == 0;
+		is_any |=
+			cib_is_fence_device(cib, at) || strcmp(cib_get(at, "name"), "stonith-watchdog-timeout") == 0;
 	return is_any && !cib_fencing_is_disabled(cib);
 }
 

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/cib/cib_values.h"
 #include "sim/cib/pacemaker_install.h"
 #include "sim/programs/pacemaker/agent_requests.h"
 
@@ -368,6 +370,22 @@ const char *describe_crm_verify(struct outage_analysis *analysis)
 	return copy;
 }
 
+/* sbd has notes of its own. */
+static const char *describe_stub_fencing(struct outage_analysis *analysis)
+{
+	static const char *const of_sbd[] = {"external/sbd", "fence_sbd", "fence_watchdog", NULL};
+	const struct cib *cib = &analysis->outcome->cib;
+	const char *duration = "";
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is_fence_device(cib, at) && !text_is_in(cib_inherited(cib, at, "type"), of_sbd))
+			duration = analysis_format(
+				analysis,
+				" A stub fences in %s, after its delays; a real device can take much longer.",
+				describe_seconds(analysis, FENCING_DELAY_NS, FENCING_DELAY_NS));
+	return analysis_format(analysis, "%s A fenced node starts the cluster when it boots.", duration);
+}
+
 const char *describe_limitation(struct outage_analysis *analysis, uint32_t number)
 {
 	const struct outcome *outcome = analysis->outcome;
@@ -378,12 +396,7 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 			"Pacemaker is real%s%s. Resources and fencing devices are replaced by stub "
 			"agents: none of your software was started, and no address, plug or password was checked.%s",
 			pacemaker_root() ? ", taken from " : "", pacemaker_root() ? pacemaker_root() : "",
-			outcome->fences
-				? analysis_format(analysis,
-						  " A stub fences in %s, after its delays; a real device can take "
-						  "much longer. A fenced node starts the cluster when it boots.",
-						  describe_seconds(analysis, FENCING_DELAY_NS, FENCING_DELAY_NS))
-				: "");
+			outcome->fences ? describe_stub_fencing(analysis) : "");
 	if (number == 2)
 		return "A failed resource is down until its monitor detects the failure, so actual downtime can "
 		       "differ by up to one monitor interval.";

@@ -56,6 +56,7 @@ struct outage_advice {
 	const char *command;          /* shell command, or NULL */
 	const char *change;           /* the equivalent argument of --try, or NULL */
 	bool recovers;                /* the command is run after the failure, to recover from it */
+	bool needs_stopped_cluster;   /* for the command; the others need a running one */
 	bool is_guess;                /* the text names a cause that only a trial can confirm */
 	const char *also[ADVICE_MAX]; /* further arguments of --try; NULL-terminated */
 };

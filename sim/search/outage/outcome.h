@@ -105,6 +105,7 @@ struct outcome_run {
 	uint64_t end_ns;
 	uint64_t *event_ns;        /* when each event of the sequence occurred */
 	uint32_t inquorate_events; /* bit 1u << event: at its end, no node had quorum */
+	uint32_t void_events; /* likewise: it had no effect, as the restart of a node that fencing has rebooted */
 	uint32_t placement_count, downtime_count, overlap_count, stale_count, power_off_count;
 	struct outcome_placement *placements; /* each list is sorted by from_ns */
 	struct outcome_downtime *downtimes;   /* from the first event on */
@@ -212,6 +213,11 @@ bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, cha
 void outcome_free(struct outcome *outcome);
 /* Zeroed memory that outcome_free() releases; never NULL. */
 void *outcome_alloc(struct outcome *outcome, size_t count, size_t size);
+
+static inline bool outcome_had_effect(const struct outcome_run *run, uint32_t event)
+{
+	return !(run->void_events >> event & 1);
+}
 
 /* The mask of nodes on which a service was active (or promoted) at that time. */
 uint32_t outcome_where(const struct outcome_run *run, uint32_t service, bool promoted, uint64_t at_ns);

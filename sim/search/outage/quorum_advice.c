@@ -25,11 +25,13 @@ static const char *describe_pair(enum pair_quorum rule)
 const char *describe_missing_quorum(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outcome *outcome = analysis->outcome;
-	const char *text = "Too few votes remain for quorum, so nothing is started. Start the missing nodes.";
+	const char *text =
+		"Too few votes remain for quorum, so nothing is started. Start or reconnect the missing nodes.";
 
 	if (outcome->node_count == 2)
 		text = describe_pair(outcome->pair_quorum);
-	else if (outcome->sequences[finding->sequence].events[finding->event].kind == OUTAGE_EVEN_SPLIT)
+	else if (outcome->sequences[finding->sequence].events[finding->event].kind == OUTAGE_EVEN_SPLIT &&
+		 outcome->node_count % 2 == 0 && outcome->pair_quorum != PAIR_DEVICE)
 		text = "Neither partition has quorum, so neither takes over. Add a quorum device or "
 		       "another node at a third site. Without one, auto_tie_breaker: 1 lets one fixed half continue.";
 	else if (outcome->surplus_votes == 0 && !finding->unavoidable)

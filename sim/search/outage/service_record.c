@@ -311,8 +311,13 @@ static void observe_step(struct service_record *record, uint32_t step)
 
 	for (uint32_t i = 0; i < settings->sequence->event_count; i++)
 		if (settings->script->steps[i] == step) {
+			const struct outage_event *event = &settings->sequence->events[i];
+
 			record->run->event_ns[i] = record->now_ns;
-			record->event = i;
+			if (event->kind == OUTAGE_RETURN && record->down[event->node] == NONE)
+				record->run->void_events |= 1u << i;
+			else
+				record->event = i;
 		}
 	if (step == settings->script->steps[0]) {
 		record->has_begun = true;

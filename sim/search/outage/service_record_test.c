@@ -109,6 +109,28 @@ static void a_split_causes_an_overlap(void **state)
 	record_watcher.free(run);
 }
 
+static void the_restart_of_a_node_that_is_up_has_no_effect(void **state)
+{
+	static const struct outage_event returns[] = {{.kind = OUTAGE_RETURN, .node = ALFA},
+						      {.kind = OUTAGE_RETURN, .node = BRAVO}};
+	static const struct outcome_sequence both = {.event_count = 2, .events = returns};
+	static const struct sequence_script in_turn = {.steps = {1, 2}, .last = LAST_STEP};
+	const struct record_settings with_returns = {&outcome, &both, &in_turn, &is_over};
+	struct outcome_run *run;
+
+	(void)state;
+	watching = record_watcher.begin(&scenario, &with_returns);
+	for (uint32_t node = ALFA; node <= BRAVO; node++)
+		observe(1, (struct observation){.kind = OBSERVE_POWER_LOST, .node = node});
+	observe(2, (struct observation){.kind = OBSERVE_NODE_UP, .node = BRAVO});
+	step_begins(10, 1);
+	step_begins(20, 2);
+	run = finish(30);
+	assert_true(outcome_had_effect(run, 0));
+	assert_false(outcome_had_effect(run, 1));
+	record_watcher.free(run);
+}
+
 static void failover_to_a_current_replica_is_not_stale(void **state)
 {
 	struct outcome_run *run;
@@ -198,6 +220,7 @@ static void a_fencing_is_confirmed_once(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_restart_of_a_node_that_is_up_has_no_effect),
 		cmocka_unit_test_setup(a_split_causes_an_overlap, begin),
 		cmocka_unit_test_setup(failover_to_a_current_replica_is_not_stale, begin),
 		cmocka_unit_test_setup(the_last_reason_of_the_scheduler_is_kept, begin),
