@@ -60,6 +60,7 @@ static const struct note_case cases[] = {
 	 .omits = "utilization"},
 	{.resources = WITH("a", "x", META("m", "container-attribute-target", "container")), .omits = "crash"},
 	/* operations */
+	{.properties = PROPERTY("o", "start-failure-is-fatal", "false"), .says = "tried again on the same node"},
 	{.resources = WITH("a", "x", MONITOR("m", "interval='PT1M'")), .omits = "No monitor"},
 	{.resources = WITH("a", "x", MONITOR("m", "interval='10s'")) WITH("b", "x", "<operations id-ref='ms'/>"),
 	 .omits = "No monitor"},

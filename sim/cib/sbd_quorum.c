@@ -28,7 +28,7 @@ void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct 
 
 	cib_agents(reading, cib, &agents);
 	if (agents.sbd_disks)
-		cib_note(reading, cib, CIB_CHANGED, "sbd-msgwait", "", 0,
+		cib_note(reading, cib, CIB_CHANGED, CIB_NOTE_SBD_MSGWAIT, "", 0,
 			 "Fencing through an sbd disk takes 3 s here. Real sbd waits for the disk's msgwait timeout, "
 			 "which adds to the downtime. The loss of a disk is not simulated.");
 	if (!agents.sbd || agents.sbd_disks)

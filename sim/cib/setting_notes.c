@@ -47,6 +47,10 @@ static const struct setting_row rows[] = {
 	{IN_CLUSTER, "enable-startup-probes", cib_is_false,
 	 "Pacemaker does not detect resources that are already running, and starts them a second time.",
 	 "pcs property set enable-startup-probes=true", "crm configure property enable-startup-probes=true", NULL},
+	{IN_CLUSTER, "start-failure-is-fatal", cib_is_false,
+	 "A resource that fails to start is tried again on the same node, until its failures there reach its "
+	 "migration-threshold (default: 1000000). To move it after the first failed start:",
+	 "pcs property set start-failure-is-fatal=true", "crm configure property start-failure-is-fatal=true", NULL},
 	{IN_CLUSTER, "symmetric-cluster", cib_is_false,
 	 "A resource runs only on nodes that a location constraint allows; without a constraint it does not run.",
 	 "pcs constraint location RESOURCE prefers NODE=0", "crm configure location NAME RESOURCE 0: NODE", NULL},

@@ -20,6 +20,7 @@ CIB = """\
 <nvpair id="o2" name="no-quorum-policy" value="ignore"/>
 <nvpair id="o3" name="startup-fencing" value="false"/>
 <nvpair id="o4" name="enable-startup-probes" value="false"/>
+<nvpair id="o5" name="start-failure-is-fatal" value="false"/>
 </cluster_property_set></crm_config>
 <nodes><node id="1" uname="alfa"/><node id="2" uname="bravo"/></nodes>
 <resources>

@@ -429,6 +429,17 @@ def test_a_shutdown_moves_what_the_scheduler_moves(tools, lock, score, moves):
 
 
 @in_full
+@pytest.mark.parametrize("score, moves", [("0", True), ("-INFINITY", False)], ids=["free", "banned"])
+def test_standby_moves_a_resource_despite_shutdown_lock(tools, score, moves):
+    text = cib({"shutdown-lock": "true"}, boards()).replace("<constraints/>", (
+        '<constraints><rsc_location id="home" rsc="vip" node="north" score="50"/>'
+        f'<rsc_location id="other" rsc="vip" node="south" score="{score}"/></constraints>'))
+    output = sequence(tools, conf(TWO_NODE), text, "standby-north")
+    away, = [line for line in output.splitlines() if line.startswith("  away vip")]
+    assert away.endswith(" lasts") != moves and fenced(output) == [] and "finding" not in output, output
+
+
+@in_full
 @pytest.mark.parametrize("port, is_fenced", [("NORTH", True), ("north2", False)])
 def test_the_notes_and_the_fencer_read_a_host_map_alike(tools, tmp_path, port, is_fenced):
     text = cib({}, device("vcenter", "fence_vmware_soap", pcmk_host_map=f"north.example.com:{port};south:2"))

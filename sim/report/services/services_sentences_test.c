@@ -543,6 +543,7 @@ static void the_on_fail_of_a_stop_is_named(void **unused)
 	cib_set(&reading, op, "on-fail", "block");
 	expect(&sample, true, "Its stop operation has on-fail=block");
 	cib_set(&reading, op, "on-fail", "ignore");
+	expect(&sample, true, "Its stop operation has on-fail=ignore");
 	sample.overlaps[0] = (struct outcome_overlap){IP, 3, S(130), END, true};
 	expect(&sample, true, "Its stop operation has on-fail=ignore");
 	expect(&sample, false, "too late");
@@ -602,6 +603,49 @@ static void fencing_settings_without_effect_are_not_quoted(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
+static void a_standby_that_leaves_a_group_down_is_no_finding(void **unused)
+{
+	struct sample sample = {.event_count = 1,
+				.events = {{OUTAGE_STANDBY, A, NONE, 0, 0}},
+				.placements = {{IP, A, S(10), S(61), false}},
+				.downtimes = {{IP, S(60), END, true}}};
+
+	(void)unused;
+	expect(&sample, true, "its node is put in standby STAYS DOWN");
+	expect(&sample, true, "Putting a node in standby can leave ip down.");
+	expect(&sample, false, "All resources recovered");
+	expect(&sample, false, "Findings");
+}
+
+static void one_draw_of_a_random_delay_is_not_the_downtime(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {CRASH, .placements = {{IP, A, S(10), S(60), false}, {IP, B, S(70), END, false}},
+				.downtimes = {{IP, S(60), S(71), false}}};
+	struct cib_element *device = add_primitive(&reading, &sample, "fence");
+
+	(void)unused;
+	cib_set(&reading, device, "class", "stonith");
+	expect(&sample, false, "That varies");
+	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "30");
+	sample.note = (struct cib_note){.kind = CIB_CHANGED, .code = "sbd-msgwait", .id = "", .text = ""};
+	expect(&sample, true,
+	       "11 s of downtime. That varies with the random fencing delay (pcmk_delay_max). Real sbd adds");
+	arena_free(reading.arena.blocks);
+}
+
+static void a_promotion_after_a_power_outage_is_not_promised(void **unused)
+{
+	struct sample sample = {ONE_BACK};
+
+	(void)unused;
+	sample.downtimes[0] = (struct outcome_downtime){IP, S(60), S(150), false};
+	expect(&sample, false, "A real agent");
+	services[DB].kind = CIB_PROMOTABLE;
+	expect(&sample, true, "30 s after booting. A real agent may refuse to promote");
+	services[DB].kind = CIB_SINGLE;
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -626,6 +670,9 @@ int main(void)
 		cmocka_unit_test(a_group_moves_or_stays_when_a_clone_fails_on_its_node),
 		cmocka_unit_test(a_shutdown_that_leaves_a_group_down_is_no_finding),
 		cmocka_unit_test(frozen_halves_are_named),
+		cmocka_unit_test(a_standby_that_leaves_a_group_down_is_no_finding),
+		cmocka_unit_test(one_draw_of_a_random_delay_is_not_the_downtime),
+		cmocka_unit_test(a_promotion_after_a_power_outage_is_not_promised),
 		cmocka_unit_test(a_recovery_after_a_needless_restart_is_not_owed_to_it),
 		cmocka_unit_test(a_slow_takeover_that_the_reboot_interrupts_is_a_failover),
 		cmocka_unit_test(a_crash_of_another_node_counts_in_the_summary),

@@ -190,6 +190,20 @@ static const char *name_in_summary(struct outage_analysis *analysis, const struc
 	return group->everywhere ? describe_services(analysis, group) : group->name;
 }
 
+/* A crash is run once, so it shows one draw of a random delay. */
+static const char *describe_downtime_caveats(struct outage_analysis *analysis)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+	const char *text = "";
+
+	if (!analysis->outcome->fences)
+		return text;
+	if (has_random_fencing_delay(analysis->outcome))
+		text = " That varies with the random fencing delay (pcmk_delay_max).";
+	return analysis_format(analysis, "%s%s", text,
+			       cib_find_note(cib, CIB_NOTE_SBD_MSGWAIT) ? " Real sbd adds its msgwait timeout." : "");
+}
+
 /* The downtime after a service's node crashes, over all groups. */
 static void add_crash(struct summary_lines *lines)
 {
@@ -243,17 +257,19 @@ static void add_crash(struct summary_lines *lines)
 	if (downtime.count)
 		add_line(lines, false,
 			 analysis_format(analysis,
-					 *down || *stuck ? "What does fail over after a crash is down for %s."
-							 : "A node crash causes %s of downtime.",
-					 describe_seconds(analysis, downtime.min_ns, downtime.max_ns)));
+					 *down || *stuck ? "What does fail over after a crash is down for %s.%s"
+							 : "A node crash causes %s of downtime.%s",
+					 describe_seconds(analysis, downtime.min_ns, downtime.max_ns),
+					 describe_downtime_caveats(analysis)));
 }
 
-static bool stays_down_after_shutdown(const struct outage_analysis *analysis, uint32_t group, bool own_node)
+static bool stays_down_after(const struct outage_analysis *analysis, enum outage_kind kind, uint32_t group,
+			     bool own_node)
 {
 	for (uint32_t row = 0; row < analysis->failure_count; row++) {
 		const struct impact_cell *cell = impact_at(analysis, row, group);
 
-		if (analysis->failures[row].kind == OUTAGE_SHUTDOWN && analysis->failures[row].own_node == own_node)
+		if (analysis->failures[row].kind == kind && analysis->failures[row].own_node == own_node)
 			return cell->all_down + cell->partly_down != 0;
 	}
 	return false;
@@ -266,9 +282,9 @@ static void add_shutdown(struct summary_lines *lines)
 	bool is_locked = false;
 
 	for (uint32_t group = 0; group < analysis->group_count; group++) {
-		bool with_own_node = stays_down_after_shutdown(analysis, group, true);
+		bool with_own_node = stays_down_after(analysis, OUTAGE_SHUTDOWN, group, true);
 
-		if (with_own_node || stays_down_after_shutdown(analysis, group, false))
+		if (with_own_node || stays_down_after(analysis, OUTAGE_SHUTDOWN, group, false))
 			names = append_name(analysis, names, name_in_summary(analysis, &analysis->groups[group]));
 		is_locked |=
 			with_own_node && cib_is_true(cib_property_value(&analysis->outcome->cib, "shutdown-lock"));
@@ -281,6 +297,20 @@ static void add_shutdown(struct summary_lines *lines)
 					 ? " With shutdown-lock, the resources of that node wait until it returns or "
 					   "shutdown-lock-limit expires. To move them, put the node in standby first."
 					 : ""));
+}
+
+static void add_standby(struct summary_lines *lines)
+{
+	struct outage_analysis *analysis = lines->analysis;
+	const char *names = "";
+
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (stays_down_after(analysis, OUTAGE_STANDBY, group, true) ||
+		    stays_down_after(analysis, OUTAGE_STANDBY, group, false))
+			names = append_name(analysis, names, name_in_summary(analysis, &analysis->groups[group]));
+	if (*names)
+		add_line(lines, true,
+			 analysis_format(analysis, "Putting a node in standby can leave %s down.", names));
 }
 
 /* With no-quorum-policy=freeze the split itself is harmless, which hides that neither half could take over. */
@@ -364,6 +394,14 @@ static bool brings_back(const struct outage_analysis *analysis, uint32_t row, st
 	return span->count != 0;
 }
 
+static bool has_promotable(const struct cib_services *services)
+{
+	for (uint32_t i = 0; i < services->count; i++)
+		if (services->services[i].kind == CIB_PROMOTABLE)
+			return true;
+	return false;
+}
+
 static void add_power_loss(struct summary_lines *lines)
 {
 	struct outage_analysis *analysis = lines->analysis;
@@ -380,9 +418,13 @@ static void add_power_loss(struct summary_lines *lines)
 	if (able != 0)
 		add_line(lines, false,
 			 analysis_format(analysis,
-					 "After a power outage, %s alone restores all resources, %s after booting.",
+					 "After a power outage, %s alone restores all resources, %s after booting.%s",
 					 able == all ? "any node" : describe_nodes(analysis, able, "or"),
-					 describe_seconds(analysis, span.min_ns, span.max_ns)));
+					 describe_seconds(analysis, span.min_ns, span.max_ns),
+					 has_promotable(&analysis->outcome->services)
+						 ? " A real agent may refuse to promote until it has seen the other "
+						   "copy of the data."
+						 : ""));
 	if (selected & ~able)
 		add_line(lines, true,
 			 analysis_format(analysis, "After a power outage, %s alone does not restore all resources.",
@@ -482,6 +524,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 	add_findings(&lines, !add_never_started(&lines));
 	add_crash(&lines);
 	add_shutdown(&lines);
+	add_standby(&lines);
 	add_frozen_halves(&lines);
 	add_lost_bmc(&lines);
 	add_connectivity(&lines);

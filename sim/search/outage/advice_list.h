@@ -6,6 +6,9 @@
 
 /* A change that ends the problem, but leaves everything down, does not count as help. */
 #define NO_CHANGE_HELPS "None of the changes that votesim tried prevents this without causing another problem."
+#define STOP_IS_IGNORED                                                                                              \
+	"Its stop operation has on-fail=ignore, so Pacemaker takes a failed stop for a success, and does not fence " \
+	"the node. Remove that setting."
 
 static inline bool has_note(const struct outage_analysis *analysis, const char *code)
 {

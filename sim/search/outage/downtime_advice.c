@@ -230,6 +230,8 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 						       on_fail,
 						       line ? analysis_format(analysis, " (line %u)", line) : ""),
 				       "crm_resource --cleanup");
+	if (hangs && stop_has_on_fail(analysis->outcome, event->service, "ignore"))
+		return text_only(STOP_IS_IGNORED);
 	if (hangs && stop_has_on_fail(analysis->outcome, event->service, "block"))
 		return suggest("Its stop operation has on-fail=block, so Pacemaker neither fences the node nor "
 			       "starts the resource elsewhere. Stop the resource manually, then run:",

@@ -284,6 +284,14 @@ static const char *random_device(const struct outcome *outcome, uint32_t node)
 	return device;
 }
 
+bool has_random_fencing_delay(const struct outcome *outcome)
+{
+	for (uint32_t node = 0; node < outcome->node_count; node++)
+		if (random_device(outcome, node) != NULL)
+			return true;
+	return false;
+}
+
 /* The note says that it has no effect. */
 static bool has_priority_delay(const struct cib *cib)
 {

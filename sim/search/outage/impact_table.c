@@ -31,7 +31,7 @@ static bool classify_first_failure(const struct outage_analysis *analysis, const
 		return false;
 	if (event == 1)
 		failure->before = sequence->events[0].kind;
-	if (failure->kind == OUTAGE_CRASH || failure->kind == OUTAGE_SHUTDOWN || failure->kind == OUTAGE_ISOLATE)
+	if (failure->kind == OUTAGE_CRASH || outage_is_planned(failure->kind) || failure->kind == OUTAGE_ISOLATE)
 		failure->own_node =
 			analysis_group_nodes(analysis, run, group, run->event_ns[event] - 1) >> now->node & 1;
 	return true;
@@ -72,6 +72,7 @@ static bool impact_classify(const struct outage_analysis *analysis, const struct
 		       classify_first_failure(analysis, sequence, run, event, group, failure);
 	case OUTAGE_CRASH:
 	case OUTAGE_SHUTDOWN:
+	case OUTAGE_STANDBY:
 	case OUTAGE_ISOLATE:
 	case OUTAGE_EVEN_SPLIT:
 	case OUTAGE_BRIEF_SPLIT:
@@ -313,15 +314,17 @@ static void impact_add(const struct outage_analysis *analysis, const struct outc
 static uint32_t row_key(const struct outage_failure *failure)
 {
 	static const uint32_t places[OUTAGE_KIND_COUNT] = {
-		[OUTAGE_CRASH] = 0,       [OUTAGE_SHUTDOWN] = 1, [OUTAGE_ISOLATE] = 2,       [OUTAGE_EVEN_SPLIT] = 3,
-		[OUTAGE_BRIEF_SPLIT] = 4, [OUTAGE_ONE_BACK] = 5, [OUTAGE_SERVICE_FAILS] = 6, [OUTAGE_DISCONNECT] = 7,
+		[OUTAGE_CRASH] = 0,    [OUTAGE_SHUTDOWN] = 1,      [OUTAGE_STANDBY] = 2,
+		[OUTAGE_ISOLATE] = 3,  [OUTAGE_EVEN_SPLIT] = 4,    [OUTAGE_BRIEF_SPLIT] = 5,
+		[OUTAGE_ONE_BACK] = 6, [OUTAGE_SERVICE_FAILS] = 7, [OUTAGE_DISCONNECT] = 8,
 	};
 	uint32_t place = failure->before == OUTAGE_NO_EVENT ? 0 : failure->before;
 	uint32_t detail = failure->kind == OUTAGE_ONE_BACK        ? failure->node
 			  : failure->kind == OUTAGE_SERVICE_FAILS ? failure->times % 64
 								  : !failure->own_node;
 
-	return ((place * 8 + places[failure->kind]) * 64 + detail) * 2 + (failure->recovery != OUTAGE_NO_EVENT);
+	return ((place * OUTAGE_KIND_COUNT + places[failure->kind]) * 64 + detail) * 2 +
+	       (failure->recovery != OUTAGE_NO_EVENT);
 }
 
 int impact_row_compare(const struct outage_failure *one, const struct outage_failure *other)

@@ -11,8 +11,7 @@ static void advise_multiple_active(struct outage_analysis *analysis, const struc
 
 	if (event->kind == OUTAGE_SERVICE_FAILS && event->times == 0 &&
 	    stop_has_on_fail(analysis->outcome, event->service, "ignore")) {
-		add_advice(candidates, text_only("Its stop operation has on-fail=ignore, so Pacemaker takes a failed "
-						 "stop for a success. Remove that setting."));
+		add_advice(candidates, text_only(STOP_IS_IGNORED));
 		return;
 	}
 	if (!analysis->outcome->fences)

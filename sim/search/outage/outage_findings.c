@@ -286,8 +286,8 @@ static bool check_stays_down(const struct outage_analysis *analysis, const struc
 {
 	const struct outage_event *event = &check->sequence->events[check->event];
 
-	if (event->kind == OUTAGE_SHUTDOWN)
-		return false; /* it is planned, and shutdown-lock asks for this; the table and the summary show it */
+	if (outage_is_planned(event->kind))
+		return false; /* shutdown-lock may even ask for this; the table and the summary show it */
 	if (event->kind == OUTAGE_POWER_LOSS ||
 	    (outcome_nodes_off(check->run, check->until_ns - 1) == all_nodes(analysis) &&
 	     fenced_at(check->run, check->until_ns - 1) == 0))
@@ -393,10 +393,10 @@ static void check_recovery(const struct outage_analysis *analysis, const struct 
 
 /* ---- duplicates ---- */
 
-/* All kinds of split count as the same cause, and so do both ways of losing a node. */
+/* All kinds of split count as the same cause, and so do all ways of losing a node. */
 static enum outage_kind cause_of(enum outage_kind kind)
 {
-	return outage_is_split(kind) ? OUTAGE_ISOLATE : kind == OUTAGE_SHUTDOWN ? OUTAGE_CRASH : kind;
+	return outage_is_split(kind) ? OUTAGE_ISOLATE : outage_is_planned(kind) ? OUTAGE_CRASH : kind;
 }
 
 static bool has_cause(const struct outcome_sequence *sequence, enum outage_kind cause)

@@ -146,6 +146,12 @@ static void write_event(struct sequence_writer *writer, const struct outage_even
 	case OUTAGE_SHUTDOWN:
 		write_step(writer, "stop: %u", id_of(writer, event->node));
 		break;
+	case OUTAGE_STANDBY:
+		write_step(writer,
+			   "run: {node: %u, command: [crm_attribute, --lifetime, forever, --name, standby, --update, "
+			   "\"on\"]}",
+			   id_of(writer, event->node));
+		break;
 	case OUTAGE_RETURN:
 	case OUTAGE_ONE_BACK:
 		write_step(writer, "start: %u", id_of(writer, event->node));
@@ -375,10 +381,10 @@ static void add_crashes(struct sequence_generator *generator, uint32_t *crashes)
 			    "crash-%s", outcome->nodes[node]);
 }
 
-static void add_shutdowns(struct sequence_generator *generator)
+static void add_planned(struct sequence_generator *generator, enum outage_kind kind, const char *name)
 {
 	for (uint32_t node = 0; node < generator->outcome->node_count; node++)
-		ADD(generator, OUTAGE_NONE, ((struct outage_event[]){on_node(OUTAGE_SHUTDOWN, node)}), "shutdown-%s",
+		ADD(generator, OUTAGE_NONE, ((struct outage_event[]){on_node(kind, node)}), "%s-%s", name,
 		    generator->outcome->nodes[node]);
 }
 
@@ -562,7 +568,8 @@ const struct sequence_script *sequences_generate(struct outcome *outcome, const 
 	add_clones(&generator, false);
 	add_power_losses(&generator, early_losses, outcome->node_count);
 	add_other_stops(&generator);
-	add_shutdowns(&generator);
+	add_planned(&generator, OUTAGE_SHUTDOWN, "shutdown");
+	add_planned(&generator, OUTAGE_STANDBY, "standby");
 	if (plan->events > 1)
 		add_pairs(&generator, cuts, crashes);
 	return generator.scripts;

@@ -33,6 +33,7 @@ static enum verb verb_of(enum outage_kind kind)
 		[OUTAGE_POWER_LOSS] = VERB_CRASH,      [OUTAGE_ONE_BACK] = VERB_START,
 		[OUTAGE_SERVICE_FAILS] = VERB_RUN,     [OUTAGE_STOP_FAILS] = VERB_RUN,
 		[OUTAGE_FENCING_SILENT] = VERB_RUN,    [OUTAGE_SHUTDOWN] = VERB_STOP,
+		[OUTAGE_STANDBY] = VERB_RUN,
 	};
 
 	return verbs[kind];
@@ -53,7 +54,7 @@ static void sequences_are_scenarios(void **state)
 	assert_int_equal(scenario_parse(cluster, strlen(cluster), "t.yaml", &nodes, message, sizeof message), 0);
 	plan.cluster = nodes.scenarios;
 	scripts = sequences_generate(&outcome, &plan);
-	assert_int_equal(outcome.sequence_count, 3 + 3 + 3 + 3 + 3 + 3 + 3 + 6 + 6);
+	assert_int_equal(outcome.sequence_count, 3 + 3 + 3 + 3 + 3 + 3 + 3 + 3 + 6 + 6);
 	for (uint32_t i = 0; i < outcome.sequence_count; i++) {
 		const struct outcome_sequence *sequence = &outcome.sequences[i];
 

@@ -95,6 +95,7 @@ static const struct {
 } failures[OUTAGE_KIND_COUNT] = {
 	[OUTAGE_CRASH] = {"crash", "its node crashes", "another node crashes"},
 	[OUTAGE_SHUTDOWN] = {"shutdown", "its node is shut down", "another node is shut down"},
+	[OUTAGE_STANDBY] = {"standby", "its node is put in standby", "another node is put in standby"},
 	[OUTAGE_ISOLATE] = {"cut-off", "its node is isolated", "another node is isolated"},
 	[OUTAGE_EVEN_SPLIT] = {"split", "the network splits evenly", NULL},
 	[OUTAGE_BRIEF_SPLIT] = {"short-split", "the network splits briefly", NULL},
@@ -150,6 +151,8 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 		return pair && !failure->own_node ? "the other node crashes" : label;
 	case OUTAGE_SHUTDOWN:
 		return pair && !failure->own_node ? "the other node is shut down" : label;
+	case OUTAGE_STANDBY:
+		return pair && !failure->own_node ? "the other node is put in standby" : label;
 	case OUTAGE_EVEN_SPLIT:
 		return pair ? "the network splits" : describe_halves(analysis);
 	case OUTAGE_BRIEF_SPLIT:
@@ -259,6 +262,8 @@ const char *describe_outage_event(struct outage_analysis *analysis, const struct
 		return analysis_format(analysis, "%s crashes", node);
 	case OUTAGE_SHUTDOWN:
 		return analysis_format(analysis, "%s is shut down", node);
+	case OUTAGE_STANDBY:
+		return analysis_format(analysis, "%s is put in standby", node);
 	case OUTAGE_RETURN:
 		return analysis_format(analysis, "%s is restarted", node);
 	case OUTAGE_ISOLATE:
@@ -299,6 +304,8 @@ static const char *event_in_general(struct outage_analysis *analysis, const stru
 		return "a node crashes";
 	case OUTAGE_SHUTDOWN:
 		return "a node is shut down";
+	case OUTAGE_STANDBY:
+		return "a node is put in standby";
 	case OUTAGE_ISOLATE:
 	case OUTAGE_EVEN_SPLIT:
 		return pair                            ? "the network between the two nodes fails"
@@ -401,7 +408,7 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 		return "A failed resource is down until its monitor detects the failure, so actual downtime can "
 		       "differ by up to one monitor interval.";
 	if (number == 3)
-		return "Not injected: standby, a failed start, lost storage, and a paused or overloaded node.";
+		return "Not injected: a failed start, lost storage, and a paused or overloaded node.";
 	if (outcome->user_duration_count)
 		return "Start, stop and promote operations take the times given by --durations, or else 1 s.";
 	if (outcome->duration_count)

@@ -71,6 +71,7 @@ struct outage_advice advice_selected(struct outage_analysis *analysis, const str
 /* The result of verifying the advice; NULL unless it helped. */
 const char *describe_trial(struct outage_analysis *analysis, const struct outage_finding *finding);
 
+bool has_random_fencing_delay(const struct outcome *outcome);
 /* A note that a random fencing delay decides which node survives a split; NULL if there is no such delay. */
 const char *describe_random_delay(struct outage_analysis *analysis);
 /* A note on the fixed delay that favors the node which survived the splits, or on the lack of one; or NULL. */

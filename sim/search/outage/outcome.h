@@ -22,6 +22,7 @@
 enum outage_kind {
 	OUTAGE_CRASH,         /* node */
 	OUTAGE_SHUTDOWN,      /* node: Pacemaker and corosync are stopped cleanly */
+	OUTAGE_STANDBY,       /* node: it is put in standby */
 	OUTAGE_RETURN,        /* node: it is started again */
 	OUTAGE_ISOLATE,       /* node: it is isolated from all others */
 	OUTAGE_EVEN_SPLIT,    /* partition: these nodes are separated from the others */
@@ -43,6 +44,12 @@ struct outage_event {
 	uint32_t times;
 	uint32_t partition; /* bit 1u << node */
 };
+
+/* Whether an administrator takes the node out of service. */
+static inline bool outage_is_planned(enum outage_kind kind)
+{
+	return kind == OUTAGE_SHUTDOWN || kind == OUTAGE_STANDBY;
+}
 
 /* Whether the event hits one instance of a clone. */
 static inline bool outage_hits_instance(const struct outage_event *event)
