@@ -40,7 +40,8 @@ static const char *what_is_saved(const char *path)
 	return what_votesim_saved(begin, size);
 }
 
-static int read_into(const char *path, uint32_t versions, struct scenario_set *set, char message[MESSAGE_MAX])
+static int read_into(const char *path, uint32_t versions, bool allows_paste, struct scenario_set *set,
+		     char message[MESSAGE_MAX])
 {
 	const char *saved = what_is_saved(path);
 	int status = -1;
@@ -49,6 +50,8 @@ static int read_into(const char *path, uint32_t versions, struct scenario_set *s
 		(void)snprintf(message, MESSAGE_MAX, "%s: %s", path, saved);
 	else if (is_scenario_path(path))
 		status = scenario_read(path, set, message, MESSAGE_MAX);
+	else if (allows_paste)
+		status = scenario_read_pasted_conf(path, versions, set, message, MESSAGE_MAX);
 	else
 		status = scenario_read_conf_for(path, versions, set, message, MESSAGE_MAX);
 	if (status == 0 && findings_check(set, message, MESSAGE_MAX) != 0) {
@@ -93,7 +96,7 @@ int cluster_file_read_for_json(const char *path, const char *name, uint32_t vers
 	char message[MESSAGE_MAX];
 	const char *refusal;
 
-	if (read_into(path, versions, set, message) == 0)
+	if (read_into(path, versions, false, set, message) == 0)
 		return want_one(path, set);
 	refusal = refusal_in(message, path);
 	if (!refusal)
@@ -106,11 +109,17 @@ int cluster_file_read_for_json(const char *path, const char *name, uint32_t vers
 	return EXIT_USAGE;
 }
 
-int cluster_file_read_for(const char *path, uint32_t versions, struct scenario_set *set)
+int cluster_file_read_pasted(const char *path, uint32_t versions, bool allows_paste, struct scenario_set *set)
 {
 	char message[MESSAGE_MAX];
 
-	return read_into(path, versions, set, message) == 0 ? want_one(path, set) : tell_mistake(message);
+	return read_into(path, versions, allows_paste, set, message) == 0 ? want_one(path, set)
+									  : tell_mistake(message);
+}
+
+int cluster_file_read_for(const char *path, uint32_t versions, struct scenario_set *set)
+{
+	return cluster_file_read_pasted(path, versions, false, set);
 }
 
 static void tell_refusal(const char *path, const struct conf *conf, uint32_t nodeid, const char *refusal)

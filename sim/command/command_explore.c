@@ -490,11 +490,11 @@ static const char *name_of(const char *path)
 }
 
 /* Only a report for people is made of a pasted file: saved scenarios and real daemons need the file itself. */
-static uint32_t versions_to_read(const struct explore_command *command)
+static int read_cluster_file(const struct explore_command *command, const char *path, struct scenario_set *set)
 {
 	const bool is_for_people = command->format == FORMAT_PAGE && !command->folder && !command->programs.corosync;
 
-	return command->versions | (is_for_people ? CONF_ALLOW_PASTE : 0);
+	return cluster_file_read_pasted(path, command->versions, is_for_people, set);
 }
 
 /* corosync refuses a pasted file, whatever the report on its cleaned copy says. */
@@ -527,7 +527,7 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 	pace_begin(&command->pace);
 	if (!command->other)
 		return status_of_paste(scenario, command_page(&page, scenario, NULL));
-	status = cluster_file_read_for(command->other, versions_to_read(command), &other);
+	status = read_cluster_file(command, command->other, &other);
 	if (status)
 		return status;
 	warn_about_programs(&other.scenarios[0]);
@@ -664,7 +664,7 @@ int command_explore(int argc, char **argv)
 	}
 	status = command.format == FORMAT_JSON
 			 ? cluster_file_read_for_json(command.path, name_of(command.path), command.versions, &set)
-			 : cluster_file_read_for(command.path, versions_to_read(&command), &set);
+			 : read_cluster_file(&command, command.path, &set);
 	if (status)
 		return status;
 	if (command.programs.corosync) {

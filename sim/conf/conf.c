@@ -763,16 +763,19 @@ static bool accept_paste(struct reading *reading, struct conf *conf, const struc
 	return true;
 }
 
+bool conf_accept(struct reading *reading, struct conf *conf, const struct conf *asked)
+{
+	accept_corosync2(conf, asked->versions);
+	return conf->refusal_count == 0 || (asked->allows_paste && accept_paste(reading, conf, asked));
+}
+
 void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf)
 {
-	const bool allows_paste = conf->versions & CONF_ALLOW_PASTE;
 	struct conf *asked = take(reading, 1, sizeof *asked);
 
-	conf->versions &= ~CONF_ALLOW_PASTE;
 	*asked = *conf;
 	conf_ask(reading, path, at, conf);
-	accept_corosync2(conf, asked->versions);
-	if (conf->refusal_count == 0 || (allows_paste && accept_paste(reading, conf, asked)))
+	if (conf_accept(reading, conf, asked))
 		return;
 	reading->path = path;
 	reading->within = at;

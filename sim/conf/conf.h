@@ -17,8 +17,6 @@ enum corosync { COROSYNC_3_1_7, COROSYNC_3_1_9, COROSYNC_3_1_10, COROSYNC_NEXT, 
 
 #define COROSYNC_SIMULATED (1u << COROSYNC_3_1_7)
 #define COROSYNC_RELEASED (1u << COROSYNC_3_1_7 | 1u << COROSYNC_3_1_9 | 1u << COROSYNC_3_1_10)
-/* With the versions for conf_read(): a file that is refused only for how it was pasted is read as a cleaned copy. */
-#define CONF_ALLOW_PASTE (1u << COROSYNC_COUNT)
 #define COROSYNC_NAMES "3.1.7, 3.1.9, 3.1.10 or next"
 
 /* The set of the one version that is called so, as in --corosync 3.1.9; 0: none is. */
@@ -91,6 +89,7 @@ struct conf {
 	uint32_t versions;   /* who is asked; 0: COROSYNC_RELEASED */
 	struct totem totem;  /* what holds for keys that are not given */
 	bool test_algorithm; /* corosync-qdevice is started with -S net_test_algorithm_enabled=on */
+	bool allows_paste;   /* a file that is refused only for how it was pasted is read as a cleaned copy */
 
 	/* Whoever refuses it, the earliest version first. Refused files have nodes, too, as far as they could be
 	 * read: each with an id of its own. */
@@ -157,8 +156,11 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 /* The same, but a refusal is a mistake, too: "FILE:LINE: corosync refuses this file: WORDS (INSTEAD)". Unless
  * `versions` names some, a file of corosync 2 is read as such. */
 void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf);
-/* The same of text in memory. */
+/* conf_ask() of text in memory. */
 void conf_ask_text(struct reading *reading, const char *text, size_t size, struct conf *conf);
+/* Replaces a refused `conf` with its reading as corosync 2, or with its cleaned copy. False: it stays refused.
+ * asked: `conf` as the caller gave it. */
+bool conf_accept(struct reading *reading, struct conf *conf, const struct conf *asked);
 
 /* Only the keys of a text, as one version reads them, whether or not it takes the file. */
 struct conf_map conf_keys_of(struct reading *reading, const char *text, enum corosync version);

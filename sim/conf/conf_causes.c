@@ -1,7 +1,6 @@
 /* Hints for lines of corosync.conf that look correct but are not: invisible characters, and text after a value. */
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "sim/conf/conf_causes.h"
 #include "sim/conf/conf_paste.h"
@@ -44,9 +43,7 @@ static const char *hidden_in_line(const char *line, size_t size)
 
 static const char *pasted_in_line(const char *line, size_t size)
 {
-	if (size &&
-	    (*line == '>' || (size > 2 && (memcmp(line, "```", 3) == 0 || strncasecmp(line, "[code", 5) == 0 ||
-					   strncasecmp(line, "[/code", 6) == 0))))
+	if (conf_has_markup(line, size))
 		return "this line has the markup of a mail or a forum: remove it";
 	return conf_is_prompt(line, size) ? CONF_PROMPT_HINT : NULL;
 }

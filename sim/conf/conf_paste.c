@@ -8,6 +8,8 @@
 #include "sim/base/text.h"
 #include "sim/conf/conf_file.h"
 
+#define CODE_TAG_MAX 128u
+
 bool conf_is_prompt(const char *line, size_t size)
 {
 	const char *colon = memchr(line, ':', size);
@@ -23,28 +25,63 @@ bool conf_is_prompt(const char *line, size_t size)
 	return word < size && ((word == 1 && *line == '$') || (word == 3 && memcmp(line, "cat", 3) == 0));
 }
 
-static void remove_bytes(char *at, size_t count)
+/* "[CODE]", "[code=bash]" or "[/code]"; 0: no such tag begins here. */
+static size_t code_tag_size(const char *at, size_t size)
 {
-	memmove(at, at + count, strlen(at + count) + 1);
+	const char *end = *at == '[' ? memchr(at, ']', size < CODE_TAG_MAX ? size : CODE_TAG_MAX) : NULL;
+
+	return end && strncasecmp(at + 1 + (at[1] == '/'), "code", 4) == 0 ? (size_t)(end + 1 - at) : 0;
+}
+
+/* The size of the quote marks, code fence or code tag at that offset of a line; 0: there is none. */
+static size_t markup_size(const char *line, size_t size, size_t at)
+{
+	size_t quotes = 0;
+
+	if (at == 0 && *line == '>')
+		while (quotes < size && (line[quotes] == '>' || line[quotes] == ' '))
+			quotes++;
+	if (at == 0 && size - quotes >= 3 && memcmp(line + quotes, "```", 3) == 0)
+		return size;
+	return quotes ? quotes : code_tag_size(line + at, size - at);
+}
+
+bool conf_has_markup(const char *line, size_t size)
+{
+	for (size_t at = 0; at < size; at++)
+		if (markup_size(line, size, at))
+			return true;
+	return false;
 }
 
 static void remove_markup(char *line)
 {
-	char *at;
+	const size_t size = strlen(line);
+	char *to = line;
 
-	while ((at = strstr(line, "\xc2\xa0")) != NULL) {
-		remove_bytes(at, 1);
-		*at = ' ';
-	}
-	if (*line == '>')
-		remove_bytes(line, strspn(line, "> "));
-	for (at = line; (at = strchr(at, '[')) != NULL;)
-		if (strncasecmp(at + 1 + (at[1] == '/'), "code", 4) == 0 && strchr(at, ']'))
-			remove_bytes(at, strcspn(at, "]") + 1);
+	for (size_t at = 0; at < size;) {
+		const size_t markup = markup_size(line, size, at);
+
+		if (markup)
+			at += markup;
 		else
+			*to++ = line[at++];
+	}
+	*to = '\0';
+}
+
+static void replace_no_break_spaces(char *line)
+{
+	char *to = line;
+
+	for (const char *at = line; *at != '\0'; at++)
+		if (at[0] == '\xc2' && at[1] == '\xa0') {
+			*to++ = ' ';
 			at++;
-	if (strncmp(line, "```", 3) == 0)
-		*line = '\0';
+		} else {
+			*to++ = *at;
+		}
+	*to = '\0';
 }
 
 /* Where the value of "ringN_addr: VALUE" begins if it is masked; else NULL. */
@@ -70,6 +107,7 @@ const char *conf_clean_paste(struct reading *reading, const char *text)
 		char *line = take_text(reading, text, size), *address;
 
 		text += size + (text[size] == '\n');
+		replace_no_break_spaces(line);
 		remove_markup(line);
 		if (depth == 0 && conf_is_prompt(line, strlen(line)))
 			*line = '\0';

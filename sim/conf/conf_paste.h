@@ -8,6 +8,8 @@
 
 /* A shell's prompt, with or without a command, or the command that printed the file. */
 bool conf_is_prompt(const char *line, size_t size);
+/* Quote marks, a code fence or a code tag. */
+bool conf_has_markup(const char *line, size_t size);
 /*
  * The text without prompts, code tags, quote marks and no-break spaces, and with a host name for each masked address.
  * Lines keep their numbers.

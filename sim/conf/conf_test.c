@@ -355,6 +355,7 @@ static void hidden_characters_are_named(void **state)
 		{TOTEM NODES "[root@a ~]#\n", "prompt"},
 		{"> totem {\n> version: 2\n> }\n", "markup"},
 		{"```\n" TOTEM NODES, "markup"},
+		{"totem {\nversion: 2\n}[/CODE]\n" NODES, "markup"},
 	};
 	struct input input;
 

@@ -16,8 +16,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static void ask(void *context)
 {
 	struct input *input = context;
+	const struct conf asked = input->conf;
 
 	conf_ask_text(&input->reading, input->text, input->size, &input->conf);
+	if (conf_accept(&input->reading, &input->conf, &asked))
+		ALWAYS(input->conf.refusal_count == 0);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -31,7 +34,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	input.reading.message_size = sizeof(message);
 	input.conf.capacity = VQ_PROCESSORS_MAX;
 	input.conf.totem = TOTEM_DEFAULTS;
-	input.conf.versions = (1u << COROSYNC_COUNT) - 1;
+	/* A file of corosync 2 is read as such only if no version is named. */
+	input.conf.versions = size % 2 ? 0 : (1u << COROSYNC_COUNT) - 1;
+	input.conf.allows_paste = true;
+	input.conf.path = input.reading.path;
 	input.text = (const char *)data;
 	input.size = size;
 	if (attempt(&input.reading, ask, &input)) {

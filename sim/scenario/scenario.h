@@ -647,6 +647,9 @@ int scenario_parse_all(const char *text, size_t size, const char *path, struct s
  * the path, and one step, start: all. versions: of corosync (conf.h; 0: all that are released). */
 int scenario_read_conf_for(const char *path, uint32_t versions, struct scenario_set *set, char *message,
 			   size_t message_size);
+/* The same, but a file that is refused only for how it was pasted is read as a cleaned copy. */
+int scenario_read_pasted_conf(const char *path, uint32_t versions, struct scenario_set *set, char *message,
+			      size_t message_size);
 void scenario_free(struct scenario_set *set);
 
 #endif
