@@ -176,6 +176,24 @@ def two_node_helps(c: Cluster) -> bool:
     return all(len(parts) == 2 for parts in c.changed(replace(c.config, options=(*c.config.options, "two_node: 1"))).winners(c.splits()))
 
 
+@claim(r"replace two_node with a third vote")
+def a_third_vote_helps(c: Cluster) -> bool:
+    config = replace(c.config.without("two_node", "expected_votes"), votes=(1, 1))
+    advised = [c.changed(replace(config, votes=(1, 1, 1))), c.changed(replace(config, options=(), algorithm="ffsplit", device_votes=1, qnetd_node=0))]
+    return all(len(parts) <= 1 for one in advised for parts in one.winners(one.splits()))
+
+
+@claim(r"To end the wait, run this command on it")
+def unblocking_helps(c: Cluster) -> bool:
+    boots: list[tuple[list[Step], Nodes]] = [([{"crash": "all"}, {"start": node}, SETTLE], (node,)) for node in c.nodes]
+    return not any(c.quorate(boots)) and all(c.quorate([([*steps, {"cancel_wait_for_all": live[0]}], live) for steps, live in boots]))
+
+
+@claim(r"a fenced node that boots during a split is quorate")
+def boots_quorate_in_a_split(c: Cluster) -> bool:
+    return any(c.quorate([([{"isolate": node}, SETTLE, {"crash": node}, {"start": node}], (node,)) for node in c.nodes]))
+
+
 @claim(r"exactly half of the votes stays quorate if it contains the (lowest|highest|first of nodes \d+).*? membership(?:, unless (\d+))?")
 def tie_breaker(c: Cluster, which: str, too_many: str | None) -> bool:
     node = {"lowest": 1, "highest": len(c.nodes)}.get(which) or int(which.split()[-1])

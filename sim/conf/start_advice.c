@@ -33,7 +33,7 @@ static const struct {
 	const char *substring, *fix;
 } by_message[] = {
 	{"quorum.device.votes",
-	 "Add votes: 1 to the device section. With the ffsplit algorithm the device has one vote."},
+	 "Set votes: 1 in the device section. With the ffsplit algorithm the device has one vote."},
 	{"all nodes have exactly 1 vote",
 	 "Remove quorum_votes from the nodelist: with the ffsplit algorithm each node has one vote."},
 	{"qdevice has exactly 1 vote", "Set votes: 1 in the device section."},

@@ -151,7 +151,7 @@ def test_devices_that_end_for_one_reason_are_told_once(program, tmp_path):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 4, quorum: {device: {model: net, votes: 3, net: {algorithm: ffsplit}}}, qnetd: true}\n"
                                      "steps:\n  - start: all\n")
     out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
-    assert out.count(" ends: ") == 1 and "What to do: Add votes: 1 to the device section." in out
+    assert out.count(" ends: ") == 1 and "What to do: Set votes: 1 in the device section." in out
 
 
 @pytest.mark.parametrize("expected, remarks", [("", 1), ("\n    expect: {refused: {1: join timeout}}", 0)])

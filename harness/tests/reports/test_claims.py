@@ -18,6 +18,8 @@ CONFIGS = {
     "last_man_standing for four": (Config((1,) * 4, (LAST_MAN,)), "hazard_without_witness"),
     "two nodes": (Config((1, 1), software="pacemaker"), "two_node_helps"),
     "two_node": (Config((1, 1), ("two_node: 1",)), "split_brain"),
+    "two_node for Pacemaker": (Config((1, 1), ("two_node: 1",), software="pacemaker"), "unblocking_helps"),
+    "two_node without waiting": (Config((1, 1), ("two_node: 1", "wait_for_all: 0"), software="pacemaker"), "boots_quorate_in_a_split"),
     "last_man_standing for five": (Config((1,) * 5, (LAST_MAN,), links=2), "hazard_without_witness"),
     "a tie breaker for four": (Config((1,) * 4, (TIE_BREAKER, "auto_tie_breaker_node: 2")), "boot_needs_between"),
     "the lowest of four breaks ties": (Config((1,) * 4, (TIE_BREAKER,)), "Failure sequences that lose quorum"),

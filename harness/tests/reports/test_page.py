@@ -394,7 +394,7 @@ def test_a_misspelt_key_is_told_with_its_line(program, tmp_path):
 
 
 @pytest.mark.parametrize("text, log, instead", [
-    (conf(4, device=True, device_votes=None), "works only if quorum.device.votes configuration key is set to 1!", "Add votes: 1"),
+    (conf(4, device=True, device_votes=None), "works only if quorum.device.votes configuration key is set to 1!", "Set votes: 1"),
     (conf(2, device=True).replace("model: net", "timeout: 10000"), "Can't read quorum.device.model cmap key.", "Set model: net"),
     (conf(2, device=True).replace("            host: 10.0.0.99\n", ""), "quorum.device.net.host", "Add host: ADDRESS"),
     (conf(2, device=True, net={"tie_breaker": "first"}), "tie_breaker must be lowest|highest|valid_node_id", "Write tie_breaker: lowest"),
@@ -402,7 +402,7 @@ def test_a_misspelt_key_is_told_with_its_line(program, tmp_path):
 def test_a_device_that_does_not_start_is_no_device(program, tmp_path, text, log, instead):
     page = explore(program, tmp_path, text)
     short = in_short(page)
-    assert short.startswith(f"{STARTS}. corosync-qdevice DOES NOT START with this file, so this report describes the cluster without a quorum device")
+    assert short.startswith(f"{STARTS}. corosync-qdevice DOES NOT START with this file, so this report describes the cluster without the device's vote")
     assert log in short and f"What to do: {instead}" in short
     assert "can lose quorum if one node fails" in short and "with the quorum device" not in page.stdout
 
@@ -605,7 +605,7 @@ def test_a_cluster_that_is_never_quorate(program, tmp_path):
     page = votesim(program, "explore", "c.conf", cwd=tmp_path)
     assert page.returncode == 0
     assert "NEVER QUORATE\n" in page.stdout
-    assert "the cluster has 3 votes; quorum is 4." in page.stdout
+    assert "the cluster has 3 votes, but quorum is 4." in page.stdout
 
 
 @pytest.mark.parametrize("words, why", [

@@ -9,7 +9,7 @@ import pytest
 
 from harness.support import ROOT, votesim
 from .test_page import conf, in_short, words
-from .test_proxmox import explore, explore_json, guide, pve
+from .test_proxmox import QDEVICE, explore, explore_json, guide, pve
 
 SHALLOW = ("--depth", "1")
 RRP = pve(2, old=True, totem="  transport: udpu\n  rrp_mode: passive\n", links=2)
@@ -92,7 +92,12 @@ UDPU = conf(3).replace("version: 2", "version: 2\ntransport: udpu\ntoken: 3000")
     (pve(2, links=2), pve(2, links=2).replace("10.0.0.2", "10.0.0.22"), "A link between", "CANNOT"),
     (UDPU, UDPU.replace("nodeid: 3", "nodeid: 4"), "Node 3 is not in the nodelist of B", "CANNOT"),
     (RRP, RRP.replace("udpu", "udp").replace("config_version: 7", "config_version: 6"), "totem.transport udpu udp config_version 7 6", "CANNOT"),
-], ids=["older-and-unreachable", "one-link-of-two", "unlisted-with-udpu", "corosync-2"])
+    (RRP, pve(2, links=2), "A: not simulated", "Only B survives"),
+    (pve(2, links=2).replace("10.1.0.", "10.0.0.10"), pve(2, links=2), "A: uncertain", "Only B survives"),
+    (pve(2).replace("provider: corosync_votequorum", ""), pve(2), "quorum.provider A: MISSING", "settings No differences"),
+    (pve(2, quorum=QDEVICE), pve(2, quorum=QDEVICE.replace("tls: on", "port: 5555")),
+     "device.net.tls on - device.net.port - 5555 ! corosync-qdevice reads this only at startup", "settings No differences"),
+], ids=["older-and-unreachable", "one-link-of-two", "unlisted-with-udpu", "corosync-2", "rings", "one-subnet", "provider", "device"])
 def test_a_comparison_says_only_what_follows(program, tmp_path, one, other, expected, absent):
     (tmp_path / "b.conf").write_text(other)
     report = words(explore(program, tmp_path, one, "--compare", "b.conf", *SHALLOW).stdout)
@@ -168,6 +173,33 @@ def test_qnetd_fails_with_its_node(program, tmp_path, host, expected):
 def test_the_summary_says_that_a_start_needs_all_nodes(program, tmp_path, nodes, quorum, needed):
     summary = in_short(explore(program, tmp_path, pve(nodes, quorum=quorum), *SHALLOW))
     assert re.findall(r"After a power outage, quorum needs (\w+) nodes", summary) == needed
+
+
+@pytest.mark.parametrize("text, software, expected", [
+    (pve(2, quorum="two_node: 1\nexpected_votes: 3\n"), "none", "it has 2 votes, but wait_for_all waits for 3"),
+    (pve(2, quorum=f"expected_votes: 7\n{QDEVICE}"), "none", "it has 3 votes including the device's, but quorum is 4"),
+    (pve(2, quorum="two_node: 1\nwait_for_all: 0\n"), "none", "A FENCE LOOP IS POSSIBLE: because of wait_for_all: 0"),
+    (pve(3, totem="token: 30000\n").replace("10.0.0.3", "127.0.0.1"), "proxmox", "ONE CRASH RESETS ALL OF THEM"),
+    (pve(2), "proxmox", "Nodes with HA guests reset themselves"),
+], ids=["waits for a missing vote", "too few votes with a device", "fence loop", "watchdog beside an error", "HA without quorum"])
+def test_the_summary_names_the_cause_and_the_danger(program, tmp_path, text, software, expected):
+    assert expected in in_short(explore(program, tmp_path, text, "--for", software, *SHALLOW))
+
+
+def test_one_node_has_no_times_of_corosync_2(program, tmp_path):
+    text = conf(1).replace("version: 2", "version: 2\ntransport: udpu")
+    assert "TIMES BELOW" not in in_short(explore(program, tmp_path, text, *SHALLOW))
+
+
+@pytest.mark.parametrize("software, count", [("pacemaker", 2), ("proxmox", 0)])
+@pytest.mark.parametrize("text", [pve(2), conf(2)], ids=["pvecm", "by hand"])
+def test_two_node_is_advised_only_with_fencing(program, tmp_path, text, software, count):
+    assert words(explore(program, tmp_path, text, "--for", software, *SHALLOW).stdout).count("two_node: 1 lets either") == count
+
+
+def test_a_file_without_a_nodelist_needs_its_expected_votes(program, tmp_path):
+    report = words(explore(program, tmp_path, MULTICAST.replace("votes: 3", "votes: 2"), "--for", "pacemaker", *SHALLOW).stdout)
+    assert "First add a nodelist, then remove expected_votes" in report and "the number of nodes is assumed" in report
 
 
 @pytest.mark.parametrize("nodes", [2, 4])

@@ -30,13 +30,16 @@ char *guide_before_device(const struct page *page)
 				    config->last_man_standing ? "last_man_standing" : NULL,
 				    config->allow_downscale ? "allow_downscale" : NULL,
 				    config->given & VQ_KEY_EXPECTED_VOTES ? "expected_votes" : NULL};
+	/* Without a nodelist, corosync needs expected_votes. */
+	const char *first =
+		settings_lack_nodelist(page->scenario) ? "First add a nodelist, then remove " : "First remove ";
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 	uint32_t count = 0;
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		if (keys[i])
-			fprintf(to, "%s%s", count++ ? " and " : "First remove ", keys[i]);
+			fprintf(to, "%s%s", count++ ? " and " : first, keys[i]);
 	if (count)
 		fputs(" from corosync.conf. ", to);
 	if (!words_one_vote_each(page))

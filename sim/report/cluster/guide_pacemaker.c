@@ -33,6 +33,22 @@ static void add_lone_node(struct guide *guide, const struct page *page)
 	free(device);
 }
 
+/* A node of two is quorate once it stops waiting, so it needs no other expected votes. */
+static void add_unblock(struct guide *guide, const struct page *page)
+{
+	struct guide_row *row;
+
+	if (!(page->settings.flags & VQ_INFO_TWONODE) || page->scenario->node_count != 2 ||
+	    !survive_count(&page->answer.survive) || page->answer.survive.rows[SURVIVE_RETURN].best != 2)
+		return;
+	row = guide_add(
+		guide, "alone", "only one node boots",
+		text_format("It waits for the other (wait_for_all). To end the wait, run this command on it. Do "
+			    "so only if the other node is definitely off; otherwise resources can run twice."));
+	guide_command(row, text_format("%s", uses_crmsh(page) ? "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
+							      : "pcs quorum unblock"));
+}
+
 static void add_device(struct guide *guide, const struct page *page)
 {
 	struct guide_row *row;
@@ -70,7 +86,7 @@ static void add_watchdog(struct guide *guide, const struct page *page)
 		guide_add(guide, "watchdog", "sbd",
 			  text_format("With two_node, diskless sbd counts a lone node as without quorum: when one "
 				      "node is lost, the watchdog RESETS THE OTHER. If you use sbd, give it a disk, "
-				      "or add a third vote."));
+				      "or replace two_node with a third vote."));
 	if (!page->served)
 		return;
 	time = words_seconds(sync_ms * SCENARIO_MS, sync_ms * SCENARIO_MS);
@@ -84,6 +100,8 @@ static void add_watchdog(struct guide *guide, const struct page *page)
 static void add_node_fails(struct guide *guide, const struct page *page)
 {
 	const struct survive_row *crash = &page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE];
+	const bool suits_two_node = settings_warning(&page->settings, "even-votes") &&
+				    settings_suit_two_node(page->scenario, &page->classes, page->software);
 
 	guide_add(guide, "node-fails", "node failure",
 		  crash->best ? text_format("%s the node, and only then starts its resources elsewhere, unless "
@@ -92,7 +110,10 @@ static void add_node_fails(struct guide *guide, const struct page *page)
 						    ? "The quorate partition fences"
 						    : "If the rest is still quorate, it fences")
 			      : text_format("The rest loses quorum. By default it then neither fences the node nor "
-					    "takes over its resources."));
+					    "takes over its resources.%s",
+					    suits_two_node
+						    ? " With working fencing, two_node: 1 lets either continue alone."
+						    : ""));
 }
 
 static void add_services(struct guide *guide, const struct page *page)
@@ -126,6 +147,7 @@ void guide_pacemaker(struct guide *guide, const struct page *page)
 	row = guide_add(guide, "status", "quorum status", text_format("To check it, run:"));
 	guide_command(row, text_format("corosync-quorumtool -s"));
 	add_lone_node(guide, page);
+	add_unblock(guide, page);
 	add_device(guide, page);
 	add_services(guide, page);
 }

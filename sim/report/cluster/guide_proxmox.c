@@ -74,6 +74,7 @@ static char *lead_by_votes(const struct cluster *cluster)
 static char *lead(const struct cluster *cluster)
 {
 	static const char stopped[] = "guests keep running but cannot be started or changed";
+	static const char resets[] = "Nodes with HA guests reset themselves.";
 	char *any, *text;
 
 	if (cluster->splits)
@@ -87,20 +88,21 @@ static char *lead(const struct cluster *cluster)
 		return lead_by_votes(cluster);
 	if (!cluster->spare && cluster->best && words_qnetd_is_on_node(cluster->page))
 		return text_format(
-			"Proxmox VE cluster with %u nodes. IF THE NODE WITH QNETD IS DOWN, quorum is lost: %s.",
-			cluster->n, stopped);
+			"Proxmox VE cluster with %u nodes. IF THE NODE WITH QNETD IS DOWN, quorum is lost: %s. %s",
+			cluster->n, stopped, resets);
 	if (!cluster->spare)
-		return text_format("Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, %s: %s there.", cluster->n,
+		return text_format("Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, %s: %s there. %s",
+				   cluster->n,
 				   cluster->n > 2  ? "the others can lose quorum"
 				   : cluster->best ? "the other can lose quorum"
 						   : "the other loses quorum",
-				   stopped);
+				   stopped, resets);
 	any = format_any(cluster->spare, cluster->n);
 	text = cluster->spare + 1 == cluster->n
 		       ? text_format("Proxmox VE cluster: %s may be down%s.", any,
 				     cluster->page->served ? " as long as the QDevice is up" : "")
-		       : text_format("Proxmox VE cluster: %s may be down. If more are down, %s%s.", any,
-				     may_spare_more(cluster) ? "quorum can be lost: " : "", stopped);
+		       : text_format("Proxmox VE cluster: %s may be down. If more are down, %s%s. %s", any,
+				     may_spare_more(cluster) ? "quorum can be lost: " : "", stopped, resets);
 	free(any);
 	return text;
 }

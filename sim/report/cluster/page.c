@@ -149,7 +149,8 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 	if (page->refusal)
 		return;
 	page->is_quorate_uncorrected = corrected && starts_quorate(page, scenario);
-	settings_describe(&page->settings, page->scenario, &page->classes, &page->device, &page->answer.survive);
+	settings_describe(&page->settings, page->scenario, &page->classes, &page->device, &page->answer.survive,
+			  software);
 	if (!page->settings.starts_quorate)
 		return;
 	failover_warn(page);

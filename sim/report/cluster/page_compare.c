@@ -201,6 +201,37 @@ static void say_reload(struct pair *pair, enum device_reads reads)
 	doc_item(pair->doc->last, DOC_WARNING, "!", "%s", says);
 }
 
+/* The settings of the device with this prefix that have no row of their own. */
+static bool compare_other_device_keys(struct pair *pair, const char *prefix)
+{
+	static const char *const have_rows[] = {"net.host",
+						"net.algorithm",
+						"net.tie_breaker",
+						"net.connect_timeout",
+						"net.keep_active_partition_tie_breaker",
+						NULL};
+	const struct conf_device *devices[] = {&pair->pages[0]->device.conf, &pair->pages[1]->device.conf};
+	bool differ = false;
+
+	if (!pair->pages[0]->settings.device_votes || !pair->pages[1]->settings.device_votes)
+		return false;
+	for (uint32_t side = 0; side < 2; side++)
+		for (uint32_t i = 0; i < devices[side]->setting_count; i++) {
+			const char *key = devices[side]->settings[i].key;
+			const char *one = conf_device_setting(devices[0], key),
+				   *other = conf_device_setting(devices[1], key);
+			char *label;
+
+			if (strncmp(key, prefix, strlen(prefix)) != 0 || text_is_in(key, have_rows) || (side && one))
+				continue;
+			label = text_format("device.%s", key);
+			differ |= print_row(pair, label, text_format("%s", one ? one : "-"),
+					    text_format("%s", other ? other : "-"));
+			free(label);
+		}
+	return differ;
+}
+
 static bool compare_devices(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
@@ -231,6 +262,8 @@ static bool compare_devices(struct pair *pair)
 		device_setting(b, VQ_KEY_DEVICE_SYNC_TIMEOUT, other->device_sync_timeout_ms,
 			       VQ_DEVICE_SYNC_TIMEOUT_MS));
 	differ |= print_row(pair, "device.net.connect_timeout, ms", device_connects(a), device_connects(b));
+	differ |= compare_other_device_keys(pair, "net.");
+	read |= compare_other_device_keys(pair, "heuristics.");
 	differ |= is_last_man(a) && one->wait_for_all != other->wait_for_all; /* that has a row */
 	if (read || differ || alike)
 		say_reload(pair, alike ? WANTS_LIKE_OTHERS : differ ? READS_AT_START : READS_AT_RELOAD);
@@ -377,6 +410,12 @@ static bool compare_peers(struct pair *pair)
 	return of_cluster || of_link || of_version || of_nodes;
 }
 
+static char *provider_of(const struct page *page)
+{
+	return text_format(page->scenario->conf && !page->scenario->conf->has_quorum ? "MISSING"
+										     : "corosync_votequorum");
+}
+
 static void compare_settings(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
@@ -384,6 +423,7 @@ static void compare_settings(struct pair *pair)
 
 	compared_heading(pair, "Effective settings");
 	differ = compare_nodes(pair);
+	differ |= print_row(pair, "quorum.provider", provider_of(a), provider_of(b));
 	differ |= print_row(pair, "total votes", number_text(a->settings.total_votes),
 			    number_text(b->settings.total_votes));
 	differ |= print_row(pair, "expected votes", number_text(a->settings.expected_votes),
@@ -568,7 +608,8 @@ static void compare_outages(struct pair *pair)
 			    failover_time(b, FAULT_POWER_LOSS, false));
 	differ |= print_row(pair, "one network fails", text_format("%s", outages_network_text(a)),
 			    text_format("%s", outages_network_text(b)));
-	if (outages_survives_network(a) != outages_survives_network(b))
+	if (outages_network_is_known(a) && outages_network_is_known(b) &&
+	    outages_survives_network(a) != outages_survives_network(b))
 		doc_paragraph(pair->doc->last, DOC_PLAIN, "Only %s survives the loss of a network.",
 			      outages_survives_network(a) ? "A" : "B");
 	say_same(pair, differ);

@@ -36,6 +36,16 @@ bool outages_survives_network(const struct page *page)
 	       (page->limits.link_loss == LINK_LOSS_UNNOTICED || page->limits.link_loss == LINK_LOSS_REFORMS);
 }
 
+bool outages_network_is_known(const struct page *page)
+{
+	const struct conf *conf = page->scenario->conf;
+
+	if (page->limits.link_count < 2 || page->limits.link_loss == LINK_LOSS_DROPS)
+		return true;
+	return page->limits.link_loss != LINK_LOSS_UNTESTED &&
+	       (!conf || conf->has_useless_link || !conf->links_share_subnet);
+}
+
 const char *outages_network_text(const struct page *page)
 {
 	const struct conf *conf = page->scenario->conf;
@@ -93,8 +103,8 @@ static const char *link_advice(const struct page *page)
 		       "one network fails.";
 	if (conf && (conf->links_share_subnet || conf->has_useless_link))
 		return "See \"Warnings\" for what is wrong with the links.";
-	return "This requires that the links share no card, cable or switch. The outage above is one of all links; a "
-	       "second link does not help against a pause.";
+	return "A second link helps only if the links share no card, cable or switch. The outage above is one of all "
+	       "links; a second link does not help against a pause.";
 }
 
 static void add_limit(struct doc_node *table, const char *label, uint64_t limit_ms)

@@ -11,6 +11,8 @@ char *outages_limit_text(uint64_t limit_ms);
 const char *outages_network_text(const struct page *page);
 /* Does the cluster keep all its members then? */
 bool outages_survives_network(const struct page *page);
+/* False: whether it survives is uncertain, or not simulated. */
+bool outages_network_is_known(const struct page *page);
 
 void outages_add_summary(const struct page *page, struct doc_node *section);
 bool outages_have_heartbeats(const struct page *page);

@@ -20,6 +20,7 @@ struct settings_writer {
 	const struct page_device *device;
 	const struct survive *survive;
 	uint32_t n;
+	enum software software;
 };
 
 static void add_setting(struct settings_writer *writer, const char *key, const char *value, const char *format, ...)
@@ -65,6 +66,19 @@ bool settings_wait_undone(const struct page_settings *settings, const struct sce
 
 	return settings->flags & VQ_INFO_WAIT_FOR_ALL && config->given & VQ_KEY_EXPECTED_VOTES &&
 	       config->expected_votes && config->expected_votes < settings->total_votes;
+}
+
+bool settings_lack_nodelist(const struct scenario *scenario)
+{
+	return scenario->conf && !scenario->conf->node_count;
+}
+
+const struct warning *settings_warning(const struct page_settings *settings, const char *id)
+{
+	for (uint32_t i = 0; i < settings->warning_count; i++)
+		if (strcmp(settings->warnings[i].id, id) == 0)
+			return &settings->warnings[i];
+	return NULL;
 }
 
 bool settings_need_device(const struct page_settings *settings)
@@ -289,11 +303,9 @@ static void warn_of_last_man(struct settings_writer *writer)
 }
 
 /* The nodes of Proxmox VE do not fence each other. */
-static bool may_use_two_node(const struct settings_writer *writer)
+bool settings_suit_two_node(const struct scenario *scenario, const struct classes *classes, enum software software)
 {
-	const struct conf *conf = writer->scenario->conf;
-
-	return writer->n == 2 && classes_one_vote_each(writer->classes) && !(conf && conf->maker == CONF_MAKER_PVECM);
+	return scenario->node_count == 2 && classes_one_vote_each(classes) && software != SOFTWARE_PROXMOX;
 }
 
 static void warn_of_ties(struct settings_writer *writer)
@@ -320,7 +332,7 @@ static void warn_of_ties(struct settings_writer *writer)
 		     "after an even split. Use an odd number of votes%s.%s",
 		     writer->settings->expected_votes,
 		     classes_one_vote_each(writer->classes) ? ", auto_tie_breaker or a quorum device" : "",
-		     may_use_two_node(writer)
+		     settings_suit_two_node(writer->scenario, writer->classes, writer->software)
 			     ? " If the nodes fence each other, two_node: 1 lets either continue alone."
 			     : "");
 }
@@ -468,10 +480,10 @@ void settings_make(struct page_settings *settings, const struct scenario *scenar
 }
 
 void settings_describe(struct page_settings *settings, const struct scenario *scenario, const struct classes *classes,
-		       const struct page_device *device, const struct survive *survive)
+		       const struct page_device *device, const struct survive *survive, enum software software)
 {
 	struct settings_writer writer = {settings, scenario, scenario->nodes[0].config, classes,
-					 device,   survive,  scenario->node_count};
+					 device,   survive,  scenario->node_count,      software};
 
 	settings->hazards = hazards_of(&writer);
 	say_settings(&writer);

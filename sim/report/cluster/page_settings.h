@@ -5,6 +5,7 @@
 #define SIM_REPORT_CLUSTER_PAGE_SETTINGS_H
 
 #include "sim/search/explore/classes.h"
+#include "sim/report/cluster/software.h"
 #include "sim/search/survey/survive.h"
 
 #define SETTINGS_MAX 16u
@@ -37,10 +38,16 @@ struct page_settings {
 void settings_make(struct page_settings *settings, const struct scenario *scenario, const struct probe *probe);
 /* The words and hazards. They claim an effect only if `survive` shows it, or is empty. */
 void settings_describe(struct page_settings *settings, const struct scenario *scenario, const struct classes *classes,
-		       const struct page_device *device, const struct survive *survive);
+		       const struct page_device *device, const struct survive *survive, enum software software);
 
 /* Is wait_for_all in force, and expected_votes less than the votes of all? */
 bool settings_wait_undone(const struct page_settings *settings, const struct scenario *scenario);
+/* Is it a corosync.conf that lists no nodes? */
+bool settings_lack_nodelist(const struct scenario *scenario);
+/* NULL: there is none with this id. */
+const struct warning *settings_warning(const struct page_settings *settings, const char *id);
+/* Would two_node let either node continue, and is there software that could fence the other? */
+bool settings_suit_two_node(const struct scenario *scenario, const struct classes *classes, enum software software);
 /* Do all nodes together have too few votes without the device's? */
 bool settings_need_device(const struct page_settings *settings);
 /* One more. "@two_node" and the like stand for settings (causes.h). */

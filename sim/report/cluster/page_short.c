@@ -239,9 +239,9 @@ static void put_times_of_corosync2(const struct scenario *scenario, struct doc_n
 	limit_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS;
 	limit = words_seconds(limit_ns, limit_ns);
 	doc_paragraph(section, DOC_WARNING,
-		      "If the cluster runs corosync 2 (see corosync -v), THE TIMES BELOW ARE TOO LONG: its default "
-		      "token is 1000, so a silent node is dropped after %s. To see those times, add token: 1000 to "
-		      "a copy of the file.",
+		      "If the cluster runs corosync 2 or 3.0 (see corosync -v), THE TIMES BELOW ARE TOO LONG: its "
+		      "default token is 1000, so a silent node is dropped after %s. To see those times, add "
+		      "token: 1000 to a copy of the file.",
 		      limit);
 	free(limit);
 }
@@ -256,7 +256,7 @@ static void put_corosync(const struct page *page, struct doc_node *section)
 	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with %s%s.", corosync_names(versions),
 		      versions & (versions - 1) ? "" : "s", conf->paste_refusal ? "the cleaned copy" : "this file",
 		      page->served ? ", and so does corosync-qdevice" : "");
-	if (conf_may_be_corosync2(conf))
+	if (conf_may_be_corosync2(conf) && page->limits.is_known)
 		put_times_of_corosync2(page->scenario, section);
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
 		doc_paragraph(section, DOC_BAD, "corosync %s DOES NOT START with this file: line %u: %s",
@@ -270,7 +270,7 @@ static void put_device(const struct page_device *device, struct doc_node *sectio
 
 	doc_paragraph(section, DOC_BAD,
 		      "corosync-qdevice DOES NOT START with this file, so this report describes the cluster without "
-		      "a quorum device. corosync-qdevice logs:");
+		      "the device's vote. corosync-qdevice logs:");
 	doc_command(section, 2, log);
 	free(log);
 	if (device->instead)
@@ -341,9 +341,32 @@ static void put_help(const struct page *page, struct doc_node *section)
 
 static void put_watchdog(const struct page *page, struct doc_node *section)
 {
-	for (uint32_t i = 0; i < page->settings.warning_count; i++)
-		if (strcmp(page->settings.warnings[i].id, "watchdog") == 0)
-			doc_paragraph(section, DOC_WARNING, "%s", page->settings.warnings[i].says);
+	const struct warning *warning = settings_warning(&page->settings, "watchdog");
+
+	if (warning)
+		doc_paragraph(section, DOC_WARNING, "%s", warning->says);
+}
+
+static void put_fence_loop(const struct page *page, struct doc_node *section)
+{
+	char *setting;
+
+	if (page->software == SOFTWARE_PROXMOX || !settings_warning(&page->settings, "two-node-wait"))
+		return;
+	setting = cause_setting(page->scenario, "wait_for_all");
+	doc_paragraph(section, DOC_BAD,
+		      "With Pacemaker, A FENCE LOOP IS POSSIBLE: because of %s, a fenced node that boots during a "
+		      "split is quorate, and fences in turn. Remove that line.",
+		      setting);
+	free(setting);
+}
+
+static void put_never_quorate(const struct page *page, struct doc_node *section)
+{
+	char *lack = words_lack_of_votes(page);
+
+	doc_paragraph(section, DOC_BAD, "The cluster is NEVER QUORATE: with all nodes up, it has %s.", lack);
+	free(lack);
 }
 
 void page_put_paste(const struct page *page, struct doc_node *section, const char *lead)
@@ -356,11 +379,9 @@ void page_put_paste(const struct page *page, struct doc_node *section, const cha
 			      lead);
 }
 
-void page_put_short(const struct page *page, struct doc_node *section)
+/* Ends early with an error that makes the rest hypothetical. */
+static void put_results(const struct page *page, struct doc_node *section)
 {
-	if (page_stopped(page))
-		doc_paragraph(section, DOC_BAD, "INTERRUPTED: this report may be incomplete.");
-	page_put_paste(page, section, "");
 	if (page->scenario->conf && !page->scenario->conf->has_quorum) {
 		put_no_quorum(page, section);
 		return;
@@ -379,9 +400,7 @@ void page_put_short(const struct page *page, struct doc_node *section)
 	if (page->device.refusal)
 		put_device(&page->device, section);
 	if (!page->settings.starts_quorate) {
-		doc_paragraph(section, DOC_BAD,
-			      "The cluster is NEVER QUORATE: it has %u votes with all nodes up, but quorum is %u.",
-			      page->settings.total_votes, page->settings.quorum);
+		put_never_quorate(page, section);
 		return;
 	}
 	put_survived(section, page);
@@ -389,8 +408,17 @@ void page_put_short(const struct page *page, struct doc_node *section)
 	put_lost_split(section, page);
 	outages_add_summary(page, section);
 	put_split_brain(section, page);
+	put_fence_loop(page, section);
 	put_other_defects(section, page);
 	put_stuck(section, page);
 	put_help(page, section);
+}
+
+void page_put_short(const struct page *page, struct doc_node *section)
+{
+	if (page_stopped(page))
+		doc_paragraph(section, DOC_BAD, "INTERRUPTED: this report may be incomplete.");
+	page_put_paste(page, section, "");
+	put_results(page, section);
 	put_watchdog(page, section);
 }

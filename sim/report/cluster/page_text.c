@@ -80,6 +80,9 @@ static void print_read(const struct printer *printer)
 	doc_paragraph(printer->doc->last, DOC_PLAIN, "%u node%s, %s; expected votes %u, quorum %u.", n,
 		      n == 1 ? "" : "s", votes, settings->expected_votes, settings->quorum);
 	free(votes);
+	if (settings_lack_nodelist(page->scenario))
+		doc_paragraph(printer->doc->last, DOC_PLAIN,
+			      "The file has no nodelist, so the number of nodes is assumed from expected_votes.");
 	print_nodes(printer);
 	print_settings(printer);
 }
@@ -192,10 +195,12 @@ struct doc_node *page_document(const struct page *page, const struct page_look *
 	print_read(&printer);
 	print_warnings(&printer);
 	if (!page->settings.starts_quorate) {
+		char *lack = words_lack_of_votes(page);
+
 		doc_section(printer.doc, NULL, "NEVER QUORATE");
-		doc_paragraph(printer.doc->last, DOC_BAD,
-			      "With all nodes up and connected, the cluster has %u votes; quorum is %u.",
-			      page->settings.total_votes, page->settings.quorum);
+		doc_paragraph(printer.doc->last, DOC_BAD, "With all nodes up and connected, the cluster has %s.",
+			      lack);
+		free(lack);
 		return printer.doc;
 	}
 	page_put_survives(&printer, &page->answer.survive, which);

@@ -379,3 +379,17 @@ char *words_without_vote(const struct page *page)
 	free(nodes);
 	return text;
 }
+
+char *words_lack_of_votes(const struct page *page)
+{
+	const struct page_settings *settings = &page->settings;
+	const uint32_t with_device = settings->total_votes + (page->served ? settings->device_votes : 0);
+	const bool waits = settings->flags & VQ_INFO_WAIT_FOR_ALL && with_device >= settings->quorum;
+	const uint32_t needed = waits ? settings->expected_votes : settings->quorum;
+	/* If its votes would be enough, the device does not cast them. */
+	const uint32_t votes = with_device < needed ? with_device : settings->total_votes;
+
+	return text_format("%u vote%s%s, but %s %u", votes, votes == 1 ? "" : "s",
+			   votes > settings->total_votes ? " including the device's" : "",
+			   waits ? "wait_for_all waits for" : "quorum is", needed);
+}

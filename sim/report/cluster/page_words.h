@@ -43,5 +43,7 @@ char *words_how_far(const struct ways *ways);
 char *words_back(const struct page *page, const struct way *way);
 /* "all of up to 3 events" */
 char *words_depth(const struct exploration *exploration);
+/* Why a cluster is never quorate: "3 votes, but quorum is 4". */
+char *words_lack_of_votes(const struct page *page);
 
 #endif

@@ -113,12 +113,12 @@ static const struct {
 			      "@allow_downscale lowers quorum when a node is stopped cleanly. votequorum(5): \"THIS "
 			      "FEATURE IS INCOMPLETE AND CURRENTLY UNSUPPORTED.\"",
 			      "Remove @allow_downscale."},
-	[HAZARD_TWO_NODE] = {"@two_node",
-			     "@two_node: each node stays quorate when it cannot reach the other. votequorum(5): "
-			     "\"quorum is set artificially to 1\".",
-			     "Configure working fencing for both nodes, with a delay on one of them so that they do "
-			     "not fence each other, or add a third "
-			     "vote (a node or a quorum device)."},
+	[HAZARD_TWO_NODE] =
+		{"@two_node",
+		 "@two_node: each node stays quorate when it cannot reach the other. votequorum(5): "
+		 "\"quorum is set artificially to 1\".",
+		 "Configure working fencing for both nodes, with a delay on one of them so that they do "
+		 "not fence each other, or replace two_node with a third vote (a node or a quorum device)."},
 	[HAZARD_FILES_DIFFER] =
 		{"configurations that differ between the nodes",
 		 "The nodes' configurations differ. votequorum(5) requires the same values on all nodes.",

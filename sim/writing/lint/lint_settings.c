@@ -34,7 +34,7 @@ static void tell_setting(struct lint *lint, const struct scenario *scenario, con
 	device_read(&device, scenario);
 	classes_make(&classes, scenario, probe);
 	settings_make(&settings, scenario, probe);
-	settings_describe(&settings, scenario, &classes, &device, &(struct survive){0});
+	settings_describe(&settings, scenario, &classes, &device, &(struct survive){0}, software_of(scenario, ""));
 	classes_free(&classes);
 	for (uint32_t i = 0; i < settings.warning_count; i++) {
 		const char *says = settings.warnings[i].says;
