@@ -70,6 +70,7 @@ enum fact_kind {
 	FACT_TRUNCATED_RING, /* its line does not show who joined or left */
 	FACT_STATEMENT,      /* only its detail matters */
 	FACT_SIGN,           /* likewise */
+	FACT_CHANGE,         /* detail: an enum change */
 	FACT_STATUS,         /* a line of a tool's output, which has no time */
 	FACT_KIND_COUNT
 };

@@ -25,6 +25,7 @@ enum statement {
 	STATEMENT_SBD_SYNC_TIMEOUT,
 	STATEMENT_FENCED_ALIVE,
 	STATEMENT_NO_FENCE_DEVICE,
+	STATEMENT_NO_DEVICE_FOR_REQUEST,
 	STATEMENT_FENCE_DEVICE_FAILED,
 	STATEMENT_FENCING_DISABLED,
 	STATEMENT_CANNOT_FENCE,
@@ -69,8 +70,6 @@ enum sign {
 	SIGN_NOT_RUNNING,    /* which a monitor of the Stopped role expects */
 	SIGN_PUT_IN_STANDBY, /* number: the node */
 	SIGN_BANNED,
-	SIGN_PACEMAKER_STARTS,
-	SIGN_PACEMAKER_STOPS,
 	SIGN_PACEMAKER_BLOCKED, /* by a service that it requires */
 	SIGN_STORAGE_PATH,
 	SIGN_BRIDGE_LOOP,
@@ -80,6 +79,16 @@ enum sign {
 	SIGN_NO_LIVENESS, /* sbd no longer feeds the watchdog */
 	SIGN_OUT_OF_MEMORY,
 	SIGN_CONNECT_FAILED, /* of corosync-qdevice */
+	SIGN_END
+};
+
+/* Changes of Pacemaker's state. Unlike a sign, each counts, however soon it follows another. */
+enum change {
+	CHANGE_PACEMAKER_STARTS = SIGN_END,
+	CHANGE_PACEMAKER_STOPS,
+	CHANGE_QUORUM_ACQUIRED,
+	CHANGE_OTHER_DC,
+	CHANGE_PEER_IS_MEMBER,
 };
 
 #endif

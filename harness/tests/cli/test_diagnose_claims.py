@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from harness.tests.cli.log_lines import (ALLEGEDLY, BOOT, CARD, COROSYNC_2, CUT_OFF, DEVICE_RESULT, FENCED, FENCES, GETS_3, LATE, LOSES_3, NEEDS_QUORUM,
-                                         NO_FENCER, NO_LINK, NO_QUORUM, NO_SERVER, OLD_FAILURE, OLD_FILE, PAUSE, QUORUM, SBD_DISK, START, STOPS_2, STOPS_3,
-                                         TOKEN, VOTES, down, half, later, log, report, ring, stops, up)
+                                         NO_FENCER, NO_LINK, NO_QUORUM, NO_SERVER, OLD_FAILURE, OLD_FILE, PAUSE, PLANS, QUORUM, SBD_DISK, START, STOPS_2,
+                                         STOPS_3, TOKEN, VOTES, down, half, later, log, report, ring, stops, up)
 
 ORDINARY = "pvestatd[7]: status update time (5 seconds)"
 PVE_LOSS = (18, "pmxcfs[5]: [status] notice: node lost quorum")
@@ -31,7 +31,7 @@ CLAIMS = {
     "a second corosync": (log("db1", (1, "[MAIN  ] Another Corosync instance is already running.")), ["harmless if"], ["To repair"]),
     "a restart can fence": (log("db1", (1, "[TOTEM ] new config has different address for link 0")), ["stop HA or Pacemaker"], []),
     "a busy watchdog": (log("db1", (1, "sbd[6]: error: Cannot open watchdog device '/dev/watchdog'")), ["cannot open"], ["stop the", "did not start"]),
-    "no-quorum-policy is not known": ("Current DC: db1 - partition WITHOUT quorum\n", ["by default it neither"], []),
+    "no-quorum-policy is not known": ("Current DC: db1 - partition WITHOUT quorum\n", ["by default Pacemaker neither"], []),
     "on-fail is not known": (log("db1", (1, "pengine[9]: warning: Processing failed monitor of ip on db1: error")), ["By default", "on-fail"], []),
     "a spare instance of a clone": (log("db1", (1, "pengine[9]: info: Resource dlm:1 cannot run anywhere")), ["instance of a clone"], []),
     "clearing a ban can move": ("cli-ban-ip-on-db1\n", ["may then move"], []),
@@ -194,6 +194,36 @@ CLAIMS |= {
     "the header of systemctl status": (UNIT + log("db3", *CUT_OFF), [], ["not understood"]),
     "prose": ("Hello, db3 has left.\nHere is its log\n" + log("db3", *CUT_OFF), [], ["not understood"]),
     "messages without a time": ("eth1: NIC failed\nbond0: no slave\n" + log("db3", *CUT_OFF), ["not understood"], []),
+}
+
+LOST, MEMBER = (f"pacemaker-controld[92]: notice: Node db{{}} state is now {state}" for state in ("lost", "member"))
+FAILS = PEER + "not terminated (reboot) by db2 on behalf of {}@db2: Error"
+OTHER_DC = "pacemaker-controld[92]: warning: Another DC detected: db1 (op=noop)"
+NO_DEVICE_BY_HAND = [(1, REQUEST.format("db3")), (1, NO_DEVICE.replace("pacemaker-controld.20", "stonith_admin.44"))]
+TWO_LEAVE = [down(11, 3), (14, TOKEN), *ring(18, "1.d", "1 2 5", " left: 3 4", "3 4"), *[(18, LOST.format(i) + f" | nodeid={i}") for i in (3, 4)]]
+CLAIMS |= {
+    "no device for a request": (log("db1", *NO_DEVICE_BY_HAND), ["fencing db3 failed; no device can fence it"], ["fencing is enabled", "Incident 2"]),
+    "a pause after a failed request": (log("db1", *NO_DEVICE_BY_HAND, *later(50, LOSES_3)), ["stopped answering"], ["after an attempt", "Until it succeeds"]),
+    "back before its fencing fails": (log("db1", *LOSES_3, *GETS_3, (40, FAILS.format("crmd.20"))), ["While it was away"], ["from moving", "Incident 2"]),
+    "back, in pacemaker.log": (log("db1", (1, LOST.format(3)), (20, MEMBER.format(3)), (62, FAILS.format("crmd.20"))), ["db3 failed"], ["from moving"]),
+    "not back, in pacemaker.log": (log("db1", (1, LOST.format(3)), (62, FAILS.format("crmd.20"))), ["from moving"], []),
+    "Pacemaker loses all peers": (log("db3", (1, LOST.format(1)), (1, LOST.format(2))), ["db3 lost db1 and db2 at once"], ["left the cluster"]),
+    "the other side is the better witness": (log("db3", (1, LOST.format(1)), (1, LOST.format(2))) + log("db1", (2, LOST.format(3))),
+                                             ["db3 left the cluster"], ["db1 left"]),
+    "Pacemaker wakes from a pause": (log("db1", (1, LOST.format(2)), (1, MEMBER.format(2))), ["itself cut off or paused"], ["left the cluster"]),
+    "a DC that was paused is no racer": (log("db1", (1, PLANS.format(3))) + log("db3", (20, PLANS.format(1)), (20, OTHER_DC)), [], ["race", "db1 was to be"]),
+    "two nodes are fenced": (log("db1", *TWO_LEAVE, (22, FENCED.format(3)), (24, FENCED.format(4))),
+                             ["they crashed", "then db3 (node 3) was fenced; then db4 (node 4) was fenced"], ["Incident 2"]),
+    "two fencings in a row": (log("db1", (1, BY_HAND), (80, BY_HAND)), ["2 times"], []),
+    "a bystander without the reason": (log("db1", *LOSES_3, (18, FENCED.format(3))), ["or the fencing came first"], ["then it was fenced"]),
+    "a restart after losing the others": (log("db3", *CUT_OFF, (60, START)), ["Later, db3 (node 3) started corosync again"], []),
+    "a restart after a stop": (log("db3", *CUT_OFF, (40, "[SERV  ] Unloading all Corosync service engines."), (60, START)), [], ["Later, "]),
+    "the token is lost during a fencing": (log("db1", (9, PLANS.format(3)), (14, TOKEN)), ["after a request to fence a node"], ["paused or crashed"]),
+    "Pacemaker gets quorum again": (log("db3", (1, NEEDS_QUORUM), (91, "crmd[9]: notice: Quorum acquired")), ["partition of db3", "quorum 90 s later"], []),
+    "a failed start implies the ban": (log("db1", (1, OLD_FAILURE), (1, SCHEDULER + "warning: Forcing fs away from db1 after 1000000 failures")),
+                                       ["failed to start"], ["is banned"]),
+    "two shutdowns in a row": (log("db1", SHUTS_DOWN, (20, "pacemakerd[89]: notice: Starting Pacemaker 2.1.5"), (60, SHUTS_DOWN[1]), (61, NOWHERE)),
+                               [], ["no node for"]),
 }
 
 

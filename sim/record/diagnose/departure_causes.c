@@ -92,6 +92,21 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 	return true;
 }
 
+/* An attempt that is reported as failed may have acted, unless no device took it or the node's own log continues. */
+static bool has_failed_harmlessly(const struct departure *departure, const struct log_event *request,
+				  const struct log_node *node)
+{
+	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED),
+					  NULL, request->ms, departure->begin_ms};
+	const struct log_event *last = request;
+
+	EACH_EVENT(departure->timeline, fence, query)
+	last = is_fence_of(departure, fence, node) ? fence : last;
+	return last->fact->kind == FACT_FENCE_FAILED &&
+	       (last->fact->detail || find_sign_of_life(departure, node) ||
+		first_of(departure, KINDS_PAUSE, node, departure->begin_ms, departure->ring->ms + FENCE_MS));
+}
+
 bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node)
 {
 	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
@@ -112,7 +127,7 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 			return false;
 		if (fence->is_explained ||
 		    (is_late && !(is_manual_fencing(fence) && fence->fact->kind == FACT_FENCED)) ||
-		    !is_fence_of(departure, fence, node))
+		    !is_fence_of(departure, fence, node) || has_failed_harmlessly(departure, fence, node))
 			continue;
 		incident_cite(incident, fence);
 		result = note_fencing(departure, incident, node, fence->ms);
@@ -172,8 +187,9 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 	const char *who = timeline_labels(departure->timeline, &incident->nodes);
 
 	if (was_fenced) { /* which accounts for its restart, and for the end of its log */
-		incident_conclude(diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
-				  "%s stopped answering: it crashed, hung or was cut off", who);
+		incident_conclude(
+			diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS, "%s stopped answering: %s cut off", who,
+			incident->nodes.count > 1 ? "they crashed, hung or were" : "it crashed, hung or was");
 		incident->doubt = diagnosis_text(diagnosis,
 						 "These logs cannot tell which. The journal of %s from before the "
 						 "fencing (journalctl -b -1 -e) would settle it.",

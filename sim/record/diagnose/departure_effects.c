@@ -19,6 +19,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 	struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED), NULL,
 				    from_ms, departure->ring->ms + FENCE_MS};
 	const struct log_event *last = NULL;
+	bool is_manual = false;
 	bool was_decided_before = false; /* while the node was a member */
 
 	EACH_EVENT(departure->timeline, fence, query)
@@ -27,8 +28,10 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		bool continues =
 			last && (last->fact->kind == FACT_FENCE_PLANNED ||
 				 (last->fact->kind == fence->fact->kind && fence->ms - last->ms <= SLACK_MS));
+		bool is_late_failure = fence->fact->kind == FACT_FENCE_FAILED && !is_manual_fencing(fence) &&
+				       fence->ms - RESET_MS <= incident->end_ms;
 
-		if (fence->ms - SLACK_MS > incident->end_ms && !continues)
+		if (fence->ms - SLACK_MS > incident->end_ms && !continues && !is_late_failure)
 			break;
 		if (!is_fence_of(departure, fence, node))
 			continue;
@@ -36,6 +39,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		fence->is_explained = true;
 		if (fence->fact->kind == FACT_FENCE_FAILED && fence->ms > departure->ring->ms)
 			query.to_ms = fence->ms + FENCE_MS; /* Pacemaker tries again */
+		is_manual = last ? is_manual && !fence_reason(fence) : is_manual_fencing(fence);
 		was_decided_before |= fence->ms < departure->ring->ms - SLACK_MS;
 		if (last && (last->fact->kind == FACT_FENCED || last->fact->kind == fence->fact->kind ||
 			     fence->fact->kind == FACT_FENCE_PLANNED))
@@ -44,12 +48,16 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		incident_cite(incident, fence);
 	}
 	if (last)
-		incident_note(departure->diagnosis, &incident->effects,
-			      last->fact->kind == FACT_FENCED ? "%s was fenced."
-			      : last->fact->kind == FACT_FENCE_FAILED
-				      ? "Fencing %s failed. Until it succeeds, its services cannot start elsewhere."
-				      : "%s was to be fenced; the logs do not show the result.",
-			      label(departure, node));
+		incident_note(
+			departure->diagnosis, &incident->effects,
+			last->fact->kind == FACT_FENCED ? "%s was fenced."
+			: last->fact->kind != FACT_FENCE_FAILED
+				? "%s was to be fenced; the logs do not show the result."
+			: is_manual && was_decided_before ? "Fencing %s failed."
+			: incident->end_ms == NO_TIME
+				? "Fencing %s failed. Until it succeeds, its services cannot start elsewhere."
+				: "Fencing %s failed. While it was away, its services could not start elsewhere.",
+			label(departure, node));
 	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 &&
 	    departure->ring->fact->list.count == 1 && last->node != node && !incident->cost_quorum &&
 	    !was_decided_before && !departure->timeline->conf)
@@ -198,13 +206,14 @@ void note_dead_link(const struct departure *departure, struct incident *incident
 	}
 }
 
-static const char *fencing_outcome(const struct departure *departure, enum fact_kind fencing, const char *who)
+static const char *fencing_outcome(const struct departure *departure, const struct incident *incident,
+				   enum fact_kind fencing, const char *who)
 {
 	if (fencing == FACT_FENCED)
 		return diagnosis_text(departure->diagnosis, "then %s was fenced", who);
 	if (fencing == FACT_FENCE_FAILED)
-		return diagnosis_text(departure->diagnosis,
-				      "fencing %s failed, which keeps its resources from moving", who);
+		return diagnosis_text(departure->diagnosis, "fencing %s failed%s", who,
+				      incident->end_ms == NO_TIME ? ", which keeps its resources from moving" : "");
 	return NULL;
 }
 
@@ -217,9 +226,27 @@ void add_peer_fencing(const struct departure *departure, struct incident *incide
 	if (departure->timeline->cluster_size != 2 || !is_even_split(departure, incident))
 		return;
 	fencing = note_fencing(departure, incident, peer, departure->begin_ms);
-	outcome = fencing_outcome(departure, fencing, label(departure, peer));
+	outcome = fencing_outcome(departure, incident, fencing, label(departure, peer));
 	if (outcome && !incident->is_own_fencing)
 		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
+}
+
+/* Nodes that left together are fenced one by one. */
+static void add_companion_fencing(const struct departure *departure, struct incident *incident,
+				  const struct log_node *node)
+{
+	for (uint32_t i = 0; i < incident->nodes.count && departure->timeline->cluster_size > 2; i++) {
+		struct log_node *other = timeline_node(departure->timeline, incident->nodes.list[i]);
+		const char *outcome =
+			other == node ? NULL
+				      : fencing_outcome(departure, incident,
+							note_fencing(departure, incident, other, departure->begin_ms),
+							label(departure, other));
+
+		if (outcome)
+			incident->summary =
+				diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
+	}
 }
 
 /* What the administrator has noticed belongs into the summary. */
@@ -229,7 +256,7 @@ void add_outcome(const struct departure *departure, struct incident *incident, c
 	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - DEVICE_MS,
 					   departure->ring->ms + STOP_MS};
 	const struct log_event *lost = timeline_last(departure->timeline, device);
-	const char *outcome = fencing_outcome(departure, fencing,
+	const char *outcome = fencing_outcome(departure, incident, fencing,
 					      is_even_split(departure, incident) || incident->is_one_sided ||
 							      incident->nodes.count > 1
 						      ? label(departure, node)
@@ -241,4 +268,5 @@ void add_outcome(const struct departure *departure, struct incident *incident, c
 							       : "the rest had too few votes for quorum";
 	if (outcome)
 		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
+	add_companion_fencing(departure, incident, node);
 }

@@ -134,6 +134,19 @@ static void add_silent_companions(const struct departure *departure, struct inci
 	}
 }
 
+/* Other nodes than the DC log only the result of a fencing, which corosync holds back until the new ring. */
+static bool may_follow_fencing(const struct departure *departure, const struct incident *incident)
+{
+	for (uint32_t i = 0; i < incident->evidence_count; i++) {
+		const struct log_event *fence = incident->evidence[i];
+
+		if (fence->fact->kind == FACT_FENCE_PLANNED || fence->fact->kind == FACT_FENCED)
+			return fence->fact->kind == FACT_FENCED && fence->ms <= departure->ring->ms + SECOND_MS &&
+			       !fence->fact->is_from_proxmox;
+	}
+	return false;
+}
+
 static void explain_other_node(const struct departure *departure, struct log_node *node)
 {
 	struct log_event *back = find_return(departure, node->nodeid);
@@ -152,6 +165,16 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 	incident->is_plain_stop = incident->cause == CAUSE_CLEAN_STOP && departure->is_clean && fencing == FACT_NONE;
 	if (incident->cause == CAUSE_UNKNOWN || incident->cause == CAUSE_NETWORK)
 		note_dead_link(departure, incident, node);
+	if (incident->cause == CAUSE_UNKNOWN && incident->nodes.count == 1 &&
+	    may_follow_fencing(departure, incident)) {
+		incident_conclude(departure->diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
+				  "%s stopped answering, and was fenced: either it crashed, hung or was cut off, or "
+				  "the fencing came first",
+				  label(departure, node));
+		incident->doubt = "The line \"will be fenced\" on Pacemaker's DC gives the reason, such as a "
+				  "resource that failed to stop.";
+		fencing = FACT_NONE;
+	}
 	add_outcome(departure, incident, node, fencing);
 	add_peer_fencing(departure, incident, departure->ring->node);
 	note_absence(departure, incident, node, back);

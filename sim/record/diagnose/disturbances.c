@@ -162,6 +162,13 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 					    "the network failed, or a node was paused or restarted"
 				  : lost  ? "the token was lost: the network failed, or a node was paused or crashed"
 					 : "the token was late: the network failed, or a node was paused or crashed");
+		if (!is_same && timeline_last(timeline, (struct event_query){KIND(FACT_FENCE_PLANNED), NULL,
+									     event->ms - MINUTE_MS, event->ms}))
+			incident->summary = diagnosis_text(
+				diagnosis,
+				"the token was %s after a request to fence a node: that node was fenced, "
+				"or something else failed",
+				lost ? "lost" : "late");
 		incident->doubt =
 			"The logs of the other nodes for that minute would settle it: a paused node logs \"was not "
 			"scheduled\", and a network failure shows as \"link: N is down\" or in the kernel's "

@@ -1,8 +1,14 @@
 /* Excerpts that show trouble, but lack the lines from which its cause would follow. */
+#include <string.h>
+
 #include "sim/record/diagnose/incident.h"
 #include "sim/record/statement.h"
 
 #define AROUND_MS (2 * MINUTE_MS)
+#define SAME_LOSS_MS (5 * SECOND_MS)
+#define RESTART_MS (10 * MINUTE_MS)
+#define LOST_PEERS_MAX 32u
+#define NO_STOP "started corosync again, and these logs show no stop before that: it may have crashed or been fenced"
 #define WHOLE_JOURNAL "The whole journal of each node, from two minutes before, would show the cause."
 
 /* Its own corosync has ended, which its other programs log as a loss of quorum and of all peers. */
@@ -54,6 +60,75 @@ static void explain_quorum_loss(struct diagnosis *diagnosis, struct log_event *l
 			      timeline_duration(timeline, gain->ms - loss->ms));
 }
 
+/* The names of the peers that its node lost at that time, as a list. Returns how many they are. */
+static uint32_t list_lost_peers(struct diagnosis *diagnosis, const struct log_event *loss, const char **list)
+{
+	const struct event_query query = {KIND(FACT_PEER_LOST), loss->node, loss->ms, loss->ms + SECOND_MS};
+	const char *names[LOST_PEERS_MAX];
+	uint32_t count = 0;
+
+	EACH_EVENT(&diagnosis->timeline, event, query)
+	{
+		uint32_t i = 0;
+
+		while (i < count && strcmp(names[i], event->fact->name) != 0)
+			i++;
+		if (i == count && count < LOST_PEERS_MAX)
+			names[count++] = event->fact->name;
+	}
+	*list = "";
+	for (uint32_t i = 0; i < count; i++)
+		*list = diagnosis_text(diagnosis, "%s%s%s", *list,
+				       !i              ? ""
+				       : i + 1 < count ? ", "
+						       : " and ",
+				       names[i]);
+	return count;
+}
+
+/* So it looks to a node that returns from a pause. */
+static bool is_back_at_once(const struct log_timeline *timeline, const struct log_event *loss)
+{
+	const struct event_query later = {KIND(FACT_CHANGE), loss->node, loss->ms, loss->ms + SECOND_MS};
+
+	EACH_EVENT(timeline, change, later)
+	if (change > loss && change->fact->detail == CHANGE_PEER_IS_MEMBER &&
+	    strcmp(change->fact->name, loss->fact->name) == 0)
+		return true;
+	return false;
+}
+
+/* A node that is cut off logs all others as lost, so the log that has lost the fewest is the best witness. */
+static void explain_lost_peers(struct diagnosis *diagnosis, struct log_event *first)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query query = {KIND(FACT_PEER_LOST), NULL, first->ms, first->ms + SAME_LOSS_MS};
+	struct log_event *best = first;
+	const char *peers, *others;
+	uint32_t fewest = list_lost_peers(diagnosis, first, &peers);
+
+	EACH_EVENT(timeline, loss, query)
+	{
+		bool is_first_of_log =
+			fewest > 1 &&
+			loss == timeline_first(timeline, (struct event_query){query.kinds, loss->node, query.from_ms,
+									      query.to_ms});
+		uint32_t count = is_first_of_log ? list_lost_peers(diagnosis, loss, &others) : fewest;
+
+		if (count >= fewest)
+			continue;
+		best = loss;
+		fewest = count;
+		peers = others;
+	}
+	if (fewest == 1 && !is_back_at_once(timeline, best))
+		open_fragment(diagnosis, best, CAUSE_UNKNOWN, peers, "left the cluster");
+	else
+		open_fragment(diagnosis, best, CAUSE_UNKNOWN, timeline_label(timeline, best->node),
+			      diagnosis_text(diagnosis, "lost %s%s left, or it was itself cut off or paused", peers,
+					     fewest == 1 ? ": either that node" : " at once: either they"));
+}
+
 static void find_lost_members(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -71,14 +146,14 @@ static void find_lost_members(struct diagnosis *diagnosis)
 		if (is_quorum_loss)
 			explain_quorum_loss(diagnosis, event);
 		else if (fact->kind == FACT_PEER_LOST)
-			open_fragment(diagnosis, event, CAUSE_UNKNOWN, fact->name, "left the cluster");
+			explain_lost_peers(diagnosis, event);
 		else if (fact->list.count)
 			open_fragment(diagnosis, event, CAUSE_UNKNOWN, timeline_labels(timeline, &fact->list),
 				      "stopped answering");
 		timeline_explain(
 			timeline,
 			(struct event_query){is_quorum_loss ? KINDS_QUORUM : KIND(FACT_PEER_LOST) | KIND(FACT_FAILED),
-					     NULL, event->ms, event->ms + 5 * SECOND_MS});
+					     NULL, event->ms, event->ms + SAME_LOSS_MS});
 	}
 }
 
@@ -117,6 +192,37 @@ static bool starts_without_stop(const struct log_timeline *timeline, const struc
 	       !timeline_first(timeline, (struct event_query){ends, start->node, last->ms - AROUND_MS, start->ms});
 }
 
+static bool is_restart_explained(const struct diagnosis *diagnosis, const struct log_event *from,
+				 const struct log_event *start)
+{
+	const uint64_t ends =
+		KIND(FACT_KILLED) | KIND(FACT_SBD_RESET) | KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_OLD_CONFIG);
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query since = {ends | KIND(FACT_FENCED) | KIND(FACT_MACHINE_BOOT), NULL, from->ms,
+					  start->ms};
+
+	EACH_EVENT(timeline, event, since)
+	if ((event->fact->name ? timeline_node_named(timeline, event->fact->name) : event->node) == start->node &&
+	    (event->fact->kind != FACT_MACHINE_BOOT || event->is_explained))
+		return true;
+	return false;
+}
+
+void note_own_restart(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_event *ring = incident->event;
+	const int64_t until_ms = ring->ms + RESTART_MS < incident->end_ms ? ring->ms + RESTART_MS : incident->end_ms;
+	struct log_event *start =
+		timeline_first(timeline, (struct event_query){KIND(FACT_BOOT), ring->node, ring->ms + 1, until_ms});
+
+	if (!incident->was_dropped || incident->repeats || !start || is_restart_explained(diagnosis, ring, start) ||
+	    !starts_without_stop(timeline, start))
+		return;
+	incident_cite(incident, start);
+	incident_note(diagnosis, &incident->effects, "Later, %s " NO_STOP ".", timeline_label(timeline, ring->node));
+}
+
 /* NULL: the event is no sign of trouble. */
 static const char *describe_sign(const struct log_timeline *timeline, const struct log_event *event)
 {
@@ -130,9 +236,7 @@ static const char *describe_sign(const struct log_timeline *timeline, const stru
 			       ? NULL
 			       : "rebooted; these logs show no shutdown and no trouble in the cluster before that";
 	case FACT_BOOT:
-		return starts_without_stop(timeline, event) ? "started corosync again, and these logs show no stop "
-							      "before that: it may have crashed or been fenced"
-							    : NULL;
+		return starts_without_stop(timeline, event) ? NO_STOP : NULL;
 	case FACT_UNREACHABLE:
 		EACH_EVENT(timeline, next, later)
 		if (next->fact->kind == FACT_LINK_UP || ids_have(&next->fact->list, event->fact->nodeid))

@@ -304,6 +304,7 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 				      "After the last time, these logs show no return.");
 		note_circumstances(diagnosis, incident);
 		note_recovery(diagnosis, incident);
+		note_own_restart(diagnosis, incident);
 		note_manual_fencing(diagnosis, incident);
 		find_prevention(diagnosis, incident);
 	}

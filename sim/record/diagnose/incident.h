@@ -172,6 +172,11 @@ const char *measure_outage(struct diagnosis *diagnosis, struct incident *inciden
 /* When the token was last seen, from a message that it is missing. */
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event);
 
+/* ---- fragments.c ---- */
+
+/* That the node which saw others leave then restarted, as the loser of a fence race does. */
+void note_own_restart(struct diagnosis *diagnosis, struct incident *incident);
+
 /* ---- recoveries.c ---- */
 
 void note_recovery(struct diagnosis *diagnosis, struct incident *incident);

@@ -52,6 +52,15 @@ static bool is_fencing_for(const struct incident *incident, const struct log_eve
 	return false;
 }
 
+static bool is_request_for(const struct incident *incident, const struct log_event *failure)
+{
+	const struct fact *first = incident->event->fact;
+
+	return incident->cause == CAUSE_FENCING && first->name && failure->fact->name &&
+	       strcmp(first->name, failure->fact->name) == 0 &&
+	       llabs(incident->event->ms - failure->ms) <= SAME_FENCE_MS;
+}
+
 /* Only the DC logs the reason. The other nodes see the failed stop, and then that the node falls silent and is fenced. */
 static bool is_silence_after(const struct incident *incident, const struct log_event *stop)
 {
@@ -110,6 +119,11 @@ static bool join(struct diagnosis *diagnosis, struct incident *whole, const stru
 		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
 		if (whole->confidence == CONFIDENCE_CERTAIN)
 			whole->doubt = "The messages of the resource's agent show why the stop failed.";
+		return true;
+	}
+	if (event->fact->detail == STATEMENT_NO_DEVICE_FOR_REQUEST && is_request_for(whole, event)) {
+		whole->summary = diagnosis_text(diagnosis, "%s; no device can fence it", whole->summary);
+		whole->remedy = part->remedy;
 		return true;
 	}
 	if (event->fact->detail == STATEMENT_FENCED_ALIVE && is_fencing_of(&diagnosis->timeline, whole, event)) {

@@ -5,6 +5,7 @@
 #include "sim/record/statement.h"
 
 #define SAME_FENCE_MS (30 * SECOND_MS) /* several daemons on several nodes log each fencing */
+#define ATTEMPT_MS (5 * MINUTE_MS)
 #define LOOP_GAP_MS (20 * MINUTE_MS)
 #define LOOP_FENCES_MIN 3u
 #define WATCHDOG_MS (90 * SECOND_MS) /* Proxmox VE's takes 60 s; sbd's usually less */
@@ -66,6 +67,23 @@ static bool is_target(const struct log_timeline *timeline, const struct log_even
 	return fence->fact->name && timeline_node_named(timeline, fence->fact->name) == node;
 }
 
+/* A DC that returns from a pause plans to fence the others, and then meets their DC before it has acted. */
+static bool is_overtaken(const struct log_timeline *timeline, const struct log_event *plan)
+{
+	const struct event_query later = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_CHANGE), plan->node, plan->ms,
+					  plan->ms + SECOND_MS};
+	bool has_met = false;
+
+	EACH_EVENT(timeline, event, later)
+	{
+		if (event->fact->kind == FACT_FENCE_PLANNED &&
+		    (strstr(event->fact->words, "Requesting ") || is_manual_fencing(event)))
+			return false;
+		has_met |= event > plan && event->fact->detail == CHANGE_OTHER_DC;
+	}
+	return has_met;
+}
+
 static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -76,7 +94,8 @@ static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first
 		struct incident *incident;
 
 		if (other->node == first->node || !is_target(timeline, first, other->node) ||
-		    !is_target(timeline, other, first->node) || other->fact->kind != FACT_FENCE_PLANNED)
+		    !is_target(timeline, other, first->node) || other->fact->kind != FACT_FENCE_PLANNED ||
+		    is_overtaken(timeline, other))
 			continue;
 		incident = incident_open(diagnosis, first);
 		incident_add_node(diagnosis, incident, first->node);
@@ -101,9 +120,14 @@ void find_fence_races(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
-	for (uint32_t i = 0; i < timeline->count; i++)
-		if (timeline->events[i].fact->kind == FACT_FENCE_PLANNED && !timeline->events[i].is_explained)
-			find_fence_race(diagnosis, &timeline->events[i]);
+	for (struct log_event *plan = timeline->events; plan < timeline->events + timeline->count; plan++) {
+		if (plan->fact->kind != FACT_FENCE_PLANNED || plan->is_explained)
+			continue;
+		if (is_overtaken(timeline, plan))
+			plan->is_explained = true;
+		else
+			find_fence_race(diagnosis, plan);
+	}
 }
 
 /* The victim of `first` started again, met nobody, and fenced another node. */
@@ -164,14 +188,36 @@ static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log
 	return last;
 }
 
+/* Another node saw it return, or it saw another. An attempt may fail minutes after that. */
+static bool has_rejoined(const struct log_timeline *timeline, const char *name, int64_t ms)
+{
+	const struct event_query around = {KIND(FACT_CHANGE), NULL, ms - ATTEMPT_MS, ms + LOOP_GAP_MS};
+	const struct log_node *node = timeline_node_named(timeline, name);
+	bool is_back = false;
+
+	EACH_EVENT(timeline, event, around)
+	{
+		const struct event_query before = {KIND(FACT_PEER_LOST), event->node, ms - LOOP_GAP_MS, event->ms};
+		const struct event_query since = {KIND(FACT_PEER_LOST), event->node, event->ms + SECOND_MS, ms};
+
+		if (event->fact->detail == CHANGE_PEER_IS_MEMBER &&
+		    (event->node == node || strcmp(event->fact->name, name) == 0))
+			is_back |=
+				(strstr(event->fact->words, "previous=lost") || timeline_first(timeline, before)) &&
+				!timeline_first(timeline, since);
+	}
+	return is_back;
+}
+
 static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
-	const struct event_query query = {KINDS_FENCE, NULL, first->ms, first->ms + 5 * MINUTE_MS};
+	const struct event_query query = {KINDS_FENCE, NULL, first->ms, first->ms + ATTEMPT_MS};
 	const char *target = target_of(timeline, first);
 	struct incident *incident = incident_open(diagnosis, first);
 	enum fact_kind result = FACT_FENCE_PLANNED;
 	const char *reason = NULL;
+	bool is_back, is_for_resource = false;
 	struct event_query departures = {KIND(FACT_PEER_LOST), NULL, first->ms, first->ms};
 
 	incident_cite(incident, first);
@@ -179,21 +225,27 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	{
 		if (strcmp(target_of(timeline, fence), target) != 0)
 			continue;
+		if (result == FACT_FENCED && fence->ms > departures.to_ms)
+			break; /* another fencing */
 		fence->is_explained = true;
 		departures.to_ms = result == FACT_FENCED ? departures.to_ms : fence->ms + SAME_FENCE_MS;
-		if (!reason && (reason = fence_reason(fence)))
+		if (!reason && (reason = fence_reason(fence))) {
 			incident_cite(incident, fence);
+			is_for_resource = !fence_follows_departure(fence);
+		}
 		if (fence->fact->kind == FACT_FENCE_PLANNED || result == FACT_FENCED || result == fence->fact->kind)
 			continue;
 		result = fence->fact->kind;
 		incident_cite(incident, fence);
 	}
+	is_back = !is_for_resource && has_rejoined(timeline, target, first->ms);
 	incident_add_node(diagnosis, incident, timeline_node_named(timeline, target));
 	incident_conclude(diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
 			  result == FACT_FENCED         ? "%s was fenced"
 			  : result != FACT_FENCE_FAILED ? "%s was to be fenced"
-			  : is_manual_fencing(first)    ? "fencing %s failed"
-							: "fencing %s failed, which keeps its resources from moving",
+			  : is_manual_fencing(first) || is_back
+				  ? "fencing %s failed"
+				  : "fencing %s failed, which keeps its resources from moving",
 			  target);
 	if (reason)
 		incident->summary =

@@ -106,6 +106,9 @@ static const struct explanation {
 		 "fencing is enabled, but no device can fence the node, so resources do not start "
 		 "or move",
 		 NULL, "Configure a fencing device for each node, and check its pcmk_host_map."},
+	[STATEMENT_NO_DEVICE_FOR_REQUEST] =
+		{CAUSE_FENCING, "no device can fence the node that stonith_admin named", NULL,
+		 "Configure a fencing device for each node, and check its pcmk_host_map."},
 	[STATEMENT_FENCE_DEVICE_FAILED] =
 		{CAUSE_FENCING, "an attempt to fence @ with device # failed",
 		 "The messages of its agent show why. Pacemaker tries again, or tries another device.", NULL},
@@ -121,10 +124,10 @@ static const struct explanation {
 			       "Fencing may have failed, have no device, or wait for quorum. stonith_admin "
 			       "--history '*' and the messages of pacemaker-fenced would settle it.",
 			       NULL},
-	[STATEMENT_NEEDS_QUORUM] =
-		{CAUSE_NO_QUORUM,
-		 "Pacemaker's partition has no quorum, so by default it neither fences nor starts resources",
-		 "corosync-quorumtool -s shows which votes are missing.", NULL},
+	[STATEMENT_NEEDS_QUORUM] = {CAUSE_NO_QUORUM,
+				    "the partition of @ has no quorum, so by default Pacemaker neither fences nor "
+				    "starts resources there",
+				    "corosync-quorumtool -s shows which votes are missing.", NULL},
 	[STATEMENT_RUNS_TWICE] =
 		{CAUSE_RUNS_TWICE, "Pacemaker found that resource @ is or may be active on several nodes at once",
 		 "That follows a network split without working fencing, or a start outside of the "
@@ -201,22 +204,27 @@ static bool is_statement(const struct log_event *event)
 /* Pacemaker often starts a moment before the cluster has quorum. */
 static bool has_passed(const struct log_timeline *timeline, const struct log_event *event)
 {
-	const struct log_event *change = timeline_first(
-		timeline, (struct event_query){KIND(FACT_QUORATE), event->node, event->ms, event->ms + MINUTE_MS});
+	const struct event_query later = {KIND(FACT_QUORATE) | KIND(FACT_CHANGE), event->node, event->ms,
+					  event->ms + MINUTE_MS};
 
-	return event->fact->detail == STATEMENT_NEEDS_QUORUM && change && change->fact->number;
+	if (event->fact->detail != STATEMENT_NEEDS_QUORUM)
+		return false;
+	EACH_EVENT(timeline, change, later)
+	if (change->fact->kind == FACT_QUORATE || change->fact->detail == CHANGE_QUORUM_ACQUIRED)
+		return change->fact->kind == FACT_CHANGE || change->fact->number;
+	return false;
 }
 
 bool is_during_shutdown(const struct log_timeline *timeline, const struct log_event *event)
 {
-	const struct event_query before = {KIND(FACT_SIGN) | KIND(FACT_BOOT), event->node, event->ms - SHUTDOWN_MS,
+	const struct event_query before = {KIND(FACT_CHANGE) | KIND(FACT_BOOT), event->node, event->ms - SHUTDOWN_MS,
 					   event->ms};
 	bool is_stopping = false;
 
 	EACH_EVENT(timeline, earlier, before)
-	if (earlier->fact->kind == FACT_BOOT || earlier->fact->detail == SIGN_PACEMAKER_STARTS)
+	if (earlier->fact->kind == FACT_BOOT || earlier->fact->detail == CHANGE_PACEMAKER_STARTS)
 		is_stopping = false;
-	else if (earlier->fact->detail == SIGN_PACEMAKER_STOPS)
+	else if (earlier->fact->detail == CHANGE_PACEMAKER_STOPS)
 		is_stopping = true;
 	return is_stopping;
 }
@@ -248,7 +256,8 @@ static bool is_consequence(const struct log_timeline *timeline, const struct log
 	case STATEMENT_CANNOT_FENCE:
 		return comes_with(timeline, event, STATEMENT_NEEDS_QUORUM);
 	case STATEMENT_FAIL_COUNT:
-		return comes_with(timeline, event, STATEMENT_STOP_FAILED);
+		return comes_with(timeline, event, STATEMENT_STOP_FAILED) ||
+		       comes_with(timeline, event, STATEMENT_START_FAILED);
 	default:
 		return false;
 	}
