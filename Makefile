@@ -340,10 +340,10 @@ mutants-all:  ## mutation testing with systematically generated mutants (slow)
 	$(PYTHON) -m harness.systematic --rules --write
 
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
-	@harness/setup.sh run corosync
+	@harness/setup.sh run $(if $(CONFORM),corosync,live)
 	$(PYTHON) -m harness.conform.virtual_time $(CONFORM)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.incidents && $(PYTHON) -m harness.conform.excerpts)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.reloads)
+	$(if $(CONFORM),,$(PYTHON) -m harness.conform.pacemaker_logs && $(PYTHON) -m harness.conform.reloads)
 
 conform-live:  ## the same in real time, which is authoritative (root, slow)
 	@harness/setup.sh run live

@@ -16,11 +16,12 @@ EFFECTS = {"old-file": ("clean-stop",), "loss": ("network-outage", "link-failure
 # Words with which a diagnosis that is not certain leaves room for the injected fault.
 ALTERNATIVES = {"network-outage": "network|cut off|saturated", "pause": "pause|hung|stood still|stalls", "crash": "crash|failed at once|restart|too early",
                 "clean-stop": "stopped(?! answering)|restart|too early", "link-failure": "link", "link-flaps": "link",
-                "config-version": "corosync.conf|stopped(?! answering)", "packet-loss": "packets|network|cut off|lossy|saturated"}
+                "config-version": "corosync.conf|stopped(?! answering)", "packet-loss": "packets|network|cut off|lossy|saturated",
+                "fencing": "fenced", "resource": "resource"}
 
 
 class Line(NamedTuple):
-    """A message of corosync."""
+    """A message of a daemon."""
     time: float
     node: int
     text: str
@@ -119,6 +120,11 @@ class Context:
         """Has none of them stopped, crashed or paused?"""
         return not any(fault.node in ids(who) and fault.causes[0] in ("crash", "clean-stop", "pause", "config-version") for fault in self.faults)
 
+    def restarted(self, who: str) -> bool:
+        """Did it start again in the period, and does the excerpt lack its stop?"""
+        return self.logged(who, "starting up") and not any(
+            line.node in ids(who) and self.begin <= line.time <= self.cited[-1].time and "Unloading all" in line.text for line in self.excerpt)
+
     def returned(self, who: str, duration: str | None) -> bool:
         """Were they in a ring of several nodes again, so long after a cited line?"""
         return any(ring.joined and len(ring.members) > 1 and ring.members >= ids(who) and ring.time >= line.time - SLACK
@@ -170,10 +176,12 @@ STATEMENTS: dict[str, Check] = {
     rf"The two sides formed one ring again(?: {TIME} later)?": lambda c, duration: c.returned("", duration),
     rf"{WHO} lost quorum": lambda c, who: c.logged(who, "the non-primary"),
     rf"Quorum returned {TIME} later": lambda c, duration: c.returned("", duration),
-    r"(?:the rest|half of the nodes) had too few votes for quorum": Context.cost_quorum,
+    r"(?:the rest|half of the nodes) had too few votes for quorum": lambda c: c.cost_quorum(),
     rf"{WHO} was paused: its corosync was not scheduled for {TIME}": lambda c, who, duration: not c.kept_running(who) and c.lasted(duration),
     rf"{WHO} kept running, but (?:was|were) cut off from the other (nodes?){LASTED}":
         lambda c, who, others, duration: c.kept_running(who) and (others == "nodes" or c.history.size == len(ids(who)) + 1) and c.lasted(duration),
+    rf"{WHO} kept running, but lost contact with the other nodes{LASTED}: either (?:it was|they were) cut off, or the others all failed at once":
+        lambda c, who, duration: c.kept_running(who) and (c.lasted(duration) or "network-outage" not in c.causes()),
     rf"the network split{LASTED}: {WHO} and (?:the other half|the other node|{WHO}) kept running, but lost each other":
         lambda c, duration, who, other: c.kept_running(f"{who} {other}") and c.lasted(duration),
     rf"the network (?:of|between) .* failed{LASTED}": Context.lasted,
@@ -184,6 +192,7 @@ STATEMENTS: dict[str, Check] = {
         lambda c, who, own, other: c.logged(who, rf"\({other}\) is different .* \({own}\)"),
     rf"{WHO} started, and its log shows neither another node nor quorum after that": lambda c, who: c.logged(who, "starting up"),
     rf"{WHO} started corosync again, and these logs show no stop before that: .*": lambda c, who: c.logged(who, "starting up") and not c.shows_stop(),
+    rf"Later, {WHO} started corosync again, and these logs show no stop before that: .*": lambda c, who: c.restarted(who),
     r"The token was lost, and a ring with the same members formed": lambda c: any(not ring.left | ring.joined for ring in c.cited_rings),
     r"The token was (?:late|lost), and a new ring formed": lambda c: bool(c.cited_rings),
     r"Nodes dropped out of the membership": lambda c: any(ring.left for ring in c.rings),
@@ -195,7 +204,7 @@ STATEMENTS: dict[str, Check] = {
     r"(?:The token was lost or late\. )?(?:After the last time, these|These|The) logs (?:show no|do not show) .*": trivial,
     r"It does so at every start.*|Retransmissions delay .*|knet continues with smaller packets": trivial,
     rf"{WHO} (?:stopped answering|did not answer for a while|crashed|left: it was|left cleanly|joined and left again).*": trivial,
-    rf"{WHO} (?:lost contact with|were each cut off|formed the same ring).*": trivial,
+    rf"{WHO} (?:lost contact with the others because|were each cut off|formed the same ring).*": trivial,
     r"link \d .*|the links .*|the network (?:lost|was congested|dropped|.*kept losing).*|the token was .*|the path .*": trivial,
     rf"{WHO} (?:has no working link|did not run its corosync|cannot form a ring).*": trivial,
 }
@@ -210,20 +219,31 @@ def check_sentence(checks: dict[str, Check], context: Context, sentence: str) ->
         yield f"false: {sentence}"
 
 
-def false_claims(history: History, excerpt: list[Line], diagnosis: dict[str, Any]) -> list[str]:
+class Checks(NamedTuple):
+    """Those for the logs of one kind of cluster."""
+    context: Callable[..., Context]
+    entries: dict[str, Check]
+    statements: dict[str, Check]
+    stated: tuple[str, ...]  # causes that no fault has to name: the check of each sentence decides
+
+
+COROSYNC = Checks(Context, ENTRIES, STATEMENTS, ("unknown",))
+
+
+def false_claims(checks: Checks, history: History, excerpt: list[Line], diagnosis: dict[str, Any]) -> list[str]:
     """The statements about an excerpt that are false, or have no check."""
     errors: list[str] = []
     for entry in diagnosis["timeline"]:
-        errors += check_sentence(ENTRIES, Context(history, excerpt, [excerpt[entry["line"] - 1]]), entry["text"])
+        errors += check_sentence(checks.entries, checks.context(history, excerpt, [excerpt[entry["line"] - 1]]), entry["text"])
     for incident in diagnosis["incidents"]:
-        context = Context(history, excerpt, [excerpt[line["line"] - 1] for line in incident["evidence"]])
+        context = checks.context(history, excerpt, [excerpt[line["line"] - 1] for line in incident["evidence"]])
         sentences = incident["summary"].split("; ") + incident["effects"] + incident["prevention"]
-        if incident["cause"] not in {*context.causes(), "unknown"}:
+        if incident["cause"] not in {*context.causes(), *checks.stated}:
             cause = sentences.pop(0)
             if incident["confidence"] == "certain" or not any(re.search(ALTERNATIVES[one], f"{cause} {incident['open']}") for one in context.causes()):
                 errors.append(f"wrong cause ({incident['confidence']}) for {[fault.kind for fault in context.faults]}: {cause}")
         for sentence in sentences:
-            errors += check_sentence(STATEMENTS, context, sentence)
+            errors += check_sentence(checks.statements, context, sentence)
     if not diagnosis["incidents"] and any(re.search(r" left[:\[]|is down|A processor failed", line.text) for line in excerpt) and not diagnosis["remarks"]:
         errors.append("false: these logs show no trouble")
     return errors

@@ -14,8 +14,9 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
+from typing import Any
 
-from harness.conform.claims import Fault, History, Line, false_claims
+from harness.conform.claims import COROSYNC, Checks, Fault, History, Line, false_claims
 from harness.conform.incidents import KINDS, fault_steps, parse_options, run_real
 
 FILTERS = ("TOTEM", "KNET", "QUORUM", "TOTEM|QUORUM", "TOTEM|KNET", "TOTEM|MAIN", "^(?!.KNET)", "membership", "link:",
@@ -48,40 +49,56 @@ def run_faults(votesim: str, rng: random.Random, directory: str) -> History:
                    [Line(event["t"] / 1e9, event["node"], event["text"][event["text"].find("["):].rstrip()) for event in trace if event.get("event") == "log"])
 
 
-def cut(history: History, rng: random.Random) -> list[Line]:
+def cut(history: History, rng: random.Random, filters: tuple[str, ...]) -> list[Line]:
     """Some of the lines. A cut falls near a fault, and need not be the same for all hosts."""
     def near_a_fault() -> float:
         return rng.choice(history.faults).begin + history.timeout * rng.uniform(-1, 8)
 
     def period() -> list[float]:
-        return sorted((near_a_fault() if rng.random() < 0.4 else rng.choice((0, 140)), near_a_fault() if rng.random() < 0.4 else float("inf")))
+        starts = (0, history.faults[0].begin - 10)
+        return sorted((near_a_fault() if rng.random() < 0.4 else rng.choice(starts), near_a_fault() if rng.random() < 0.4 else float("inf")))
 
     nodes = rng.sample(range(1, history.size + 1), rng.choice((1, 1, 2, history.size)))
-    pattern, common = rng.choice(FILTERS) if rng.random() < 0.5 else "", period() if rng.random() < 0.6 else None
+    pattern, common = rng.choice(filters) if rng.random() < 0.5 else "", period() if rng.random() < 0.6 else None
     periods = {node: common or period() for node in nodes}
     return [line for node, (begin, end) in periods.items() for line in history.lines
             if line.node == node and begin <= line.time <= end and re.search(pattern, line.text)]
 
 
+def clock(line: Line) -> str:
+    """Its time of day, with nine decimals."""
+    return f"{int(line.time // 3600):02}:{int(line.time % 3600 // 60):02}:{line.time % 60:012.9f}"
+
+
 def paste(lines: list[Line], rng: random.Random) -> str:
     """As the journal shows them."""
     digits, width = rng.choice((8, 8, 12)), rng.choice(PAGER_WIDTHS) if rng.random() < 0.1 else sys.maxsize
-    clocks = (f"{int(line.time // 3600):02}:{int(line.time % 3600 // 60):02}:{line.time % 60:012.9f}" for line in lines)
-    texts = (f"Jan 01 {clock[:digits]} n{line.node} corosync[900]:   {line.text}" for clock, line in zip(clocks, lines))
+    texts = (f"Jan 01 {clock(line)[:digits]} n{line.node} corosync[900]:   {line.text}" for line in lines)
     return "".join(f"{text[:width - 1]}>\n" if len(text) > width else f"{text}\n" for text in texts)
 
 
-def check_excerpt(votesim: str, history: History, rng: random.Random, path: Path) -> list[str]:
-    """What is wrong with the diagnosis of one excerpt, which is then saved."""
-    lines = cut(history, rng)
-    text = paste(lines, rng)
+def diagnose(votesim: str, text: str) -> dict[str, Any]:
+    """The diagnosis of a paste. Raises ValueError."""
     done = subprocess.run([votesim, "diagnose", "--format", "json", "-"], input=text, capture_output=True, text=True, check=False)
     if "contains no messages about a cluster" in done.stderr:
-        return []
-    errors = [f"exit status {done.returncode}: {done.stderr}"] if done.returncode else false_claims(history, lines, json.loads(done.stdout))
+        return {"incidents": [], "timeline": [], "remarks": [done.stderr]}
+    if done.returncode:
+        raise ValueError(f"exit status {done.returncode}: {done.stderr}")
+    return dict(json.loads(done.stdout))
+
+
+def check_excerpt(votesim: str, checks: Checks, history: History, excerpt: tuple[list[Line], str], path: Path) -> bool:
+    """Is the diagnosis of these lines, pasted as this text, true? If not, prints why and saves the text."""
+    lines, text = excerpt
+    try:
+        errors = false_claims(checks, history, lines, diagnose(votesim, text))
+    except ValueError as error:
+        errors = [str(error)]
+    for one in dict.fromkeys(errors):
+        print(f"{path.parent.name}/{path.name}: {one}", flush=True)
     if errors:
         path.write_text(text, encoding="utf-8")
-    return errors
+    return not errors
 
 
 def main() -> int:
@@ -96,10 +113,8 @@ def main() -> int:
                 print(error, file=sys.stderr)
                 return 2
             for number in range(options.excerpts):
-                errors = check_excerpt(options.votesim, history, rng, Path(f"{directory}/{number}.log"))
-                failed += bool(errors)
-                for text in errors:
-                    print(f"{run}/{number}.log: {text}", flush=True)
+                lines = cut(history, rng, FILTERS)
+                failed += not check_excerpt(options.votesim, COROSYNC, history, (lines, paste(lines, rng)), Path(f"{directory}/{number}.log"))
     print(f"{failed} of {options.n * options.excerpts} excerpts with a false or unchecked statement")
     return 1 if failed else 0
 

@@ -68,12 +68,13 @@ def draw(rng: random.Random) -> Incident:
     return Incident(kind, node, text, causes, {"old-file": ("clean-stop",), "loss": ("network-outage",)}.get(kind, ()))
 
 
-def run_real(votesim: str, scenario: str, directory: str) -> list[dict[str, Any]]:
+def run_real(votesim: str, scenario: str, directory: str, *options: str) -> list[dict[str, Any]]:
     """The trace of a scenario on real daemons, with what they logged. Raises ValueError."""
     os.makedirs(directory, exist_ok=True)
     with open(f"{directory}/incident.yaml", "w", encoding="utf-8") as file:
         file.write(scenario)
-    done = subprocess.run([votesim, "run", "-q", "--real", "--trace-all", "--trace", "-", file.name], capture_output=True, text=True, check=False)
+    command = [votesim, "run", "-q", "--real", *options, "--trace-all", "--trace", "-", file.name]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode not in (0, 1):
         raise ValueError(done.stderr)
     return [event for event in map(json.loads, done.stdout.splitlines()) if not event.get("text", "").startswith("votesim:")]

@@ -673,6 +673,13 @@ def test_statements_about_excerpts_of_real_logs_are_true(program: str) -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@pytest.mark.needs("Pacemaker")
+@pytest.mark.full("half a minute")
+def test_statements_about_a_running_pacemaker_are_true(program: str) -> None:
+    done = votesim([sys.executable, "-m", "harness.conform.pacemaker_logs"], "-n", "5", "--excerpts", "5", "--votesim", program, timeout=900)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
 def test_the_return_is_found_behind_many_other_lines(program: str, tmp_path: Path) -> None:
     flaps = [line for second in range(100, 3100, 2) for line in (down(second, 2, 1), up(second + 1, 2, 1))]
     assert "rejoined 53 min later" in report(program, tmp_path, log("db1", *LOSES_3, *flaps, *later(3200, GETS_3)))
