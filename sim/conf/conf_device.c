@@ -205,6 +205,20 @@ static void note_heuristics(struct checked_device *device)
 			  commands, COMMANDS_MAX);
 }
 
+/* qnetd refuses these nodelists. */
+static void note_nodelist(struct checked_device *device)
+{
+	const struct conf_value *algorithm = device_value(device, "net.algorithm");
+
+	if (device->file->conf->node_count == 0)
+		conf_warn(device->file, first_line(&device->file->map, DEVICE),
+			  "Without a nodelist, THE DEVICE NEVER VOTES. List the nodes in a nodelist.");
+	else if (algorithm != NULL && strcmp(algorithm->text, "2nodelms") == 0 && device->file->conf->node_count != 2)
+		conf_warn(device->file, algorithm->line,
+			  "qnetd accepts the algorithm 2nodelms only for two nodes, so THE DEVICE NEVER VOTES. Write "
+			  "'algorithm: lms'.");
+}
+
 /* The server looks for the lowest id below this one. */
 static void note_ids(struct checked_device *device)
 {
@@ -303,6 +317,7 @@ void conf_read_device(struct conf_file *file)
 		refuse_device(&device, model, "Configured device model %.100s is not supported.", model->text);
 	}
 	note_heuristics(&device);
+	note_nodelist(&device);
 	note_ids(&device);
 	check_heuristics(&device);
 	check_net(&device);

@@ -74,7 +74,7 @@ def test_what_is_meant_is_not_told(lint):
 
 @pytest.mark.parametrize("quorum, nodes, what", [
     ("two_node: 1", 3, "two_node: 1 is set in a cluster of 3 nodes"),
-    ("two_node: 1, auto_tie_breaker: 1", 2, "two_node: 1 has no effect because auto_tie_breaker: 1 disables it"),
+    ("two_node: 1, auto_tie_breaker: 1", 2, "two_node: 1 does not lower quorum, because auto_tie_breaker: 1 disables it"),
     ("last_man_standing: 1, wait_for_all: 1, last_man_standing_window: 20", 4, "last_man_standing_window: 20 is in milliseconds; for seconds, add the unit"),
     ("auto_tie_breaker: 1", 3, "auto_tie_breaker: 1 has no effect: corosync disables it when the number of votes is odd"),
     ("expected_votes: 5", 3, "expected_votes: 5 exceeds the 3 votes that exist"),

@@ -181,7 +181,10 @@ def test_the_summary_says_that_a_start_needs_all_nodes(program, tmp_path, nodes,
     (pve(2, quorum="two_node: 1\nwait_for_all: 0\n"), "none", "A FENCE LOOP IS POSSIBLE: because of wait_for_all: 0"),
     (pve(3, totem="token: 30000\n").replace("10.0.0.3", "127.0.0.1"), "proxmox", "ONE CRASH RESETS ALL OF THEM"),
     (pve(2), "proxmox", "Nodes with HA guests reset themselves"),
-], ids=["waits for a missing vote", "too few votes with a device", "fence loop", "watchdog beside an error", "HA without quorum"])
+    (pve(3, quorum=QDEVICE.replace("ffsplit", "2nodelms")), "none", "2nodelms only for two nodes, so THE DEVICE NEVER VOTES"),
+    (MULTICAST.replace("quorum {", f"quorum {{\n{QDEVICE}"), "none", "Without a nodelist, THE DEVICE NEVER VOTES"),
+], ids=["waits for a missing vote", "too few votes with a device", "fence loop", "watchdog beside an error", "HA without quorum",
+        "2nodelms", "a device without a nodelist"])
 def test_the_summary_names_the_cause_and_the_danger(program, tmp_path, text, software, expected):
     assert expected in in_short(explore(program, tmp_path, text, "--for", software, *SHALLOW))
 
@@ -199,7 +202,11 @@ def test_two_node_is_advised_only_with_fencing(program, tmp_path, text, software
 
 def test_a_file_without_a_nodelist_needs_its_expected_votes(program, tmp_path):
     report = words(explore(program, tmp_path, MULTICAST.replace("votes: 3", "votes: 2"), "--for", "pacemaker", *SHALLOW).stdout)
-    assert "First add a nodelist, then remove expected_votes" in report and "the number of nodes is assumed" in report
+    assert "First add a nodelist, then remove expected_votes" in report and "this report ASSUMES 2 nodes" in report
+    report = words(explore(program, tmp_path, MULTICAST.replace("votes: 3", "votes: 1\ntwo_node: 1"), *SHALLOW).stdout)
+    assert "nodes that start apart are each quorate" in report and "in a cluster of 1 node" not in report
+    report = words(explore(program, tmp_path, MULTICAST.replace("votes: 3", "votes: 3\nvotes: 2"), *SHALLOW).stdout)
+    assert "the votes of the other nodes are unknown" in report and "Remove it" not in report
 
 
 @pytest.mark.parametrize("nodes", [2, 4])

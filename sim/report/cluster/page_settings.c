@@ -257,9 +257,11 @@ static void warn_of_two_node(struct settings_writer *writer)
 		return;
 	if (writer->settings->notices & 1u << VQ_NOTICE_TWO_NODE_AND_TIE_BREAKER) {
 		warn(writer, "two-node-off",
-		     "@two_node has no effect because @auto_tie_breaker disables it. Remove one of them.");
+		     "@two_node does not lower quorum, because @auto_tie_breaker disables it. Remove one of them.");
 		return;
 	}
+	if (writer->n == 1 && settings_lack_nodelist(writer->scenario))
+		return;
 	if (writer->n != 2)
 		warn(writer, "two-node-size",
 		     "@two_node is set in a cluster of %u node%s. votequorum(5) intends it for two nodes only, but "
@@ -343,7 +345,11 @@ static void warn_of_expected_votes(struct settings_writer *writer)
 	uint32_t there = settings->total_votes + settings->device_votes;
 	bool given = writer->config->given & VQ_KEY_EXPECTED_VOTES && writer->config->expected_votes;
 
-	if (settings->expected_votes > there)
+	if (settings->expected_votes > there && settings_lack_nodelist(writer->scenario))
+		warn(writer, "expected-more",
+		     "@expected_votes is no multiple of this node's votes, and without a nodelist the votes of the "
+		     "other nodes are unknown. THE RESULTS MAY NOT APPLY: list the nodes in a nodelist.");
+	else if (settings->expected_votes > there)
 		warn(writer, "expected-more",
 		     "@expected_votes exceeds the %u votes that exist, so the missing votes always count as failed. "
 		     "Remove it; corosync calculates it from the nodelist.",

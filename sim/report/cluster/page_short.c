@@ -334,8 +334,8 @@ static void put_help(const struct page *page, struct doc_node *section)
 		return;
 	doc_paragraph(
 		section, DOC_WARNING,
-		"The quorum device HAS NO BENEFIT: the cluster survives the same failures without it%s. Remove it%s.",
-		page->help == BENEFIT_NEGATIVE ? ", and survives fewer with it while qnetd is down" : "",
+		"The quorum device HAS NO BENEFIT: the cluster survives no fewer failures without it%s. Remove it%s.",
+		page->help == BENEFIT_NEGATIVE ? ", and more while qnetd is down" : "",
 		page->scenario->node_count % 2 ? "; a cluster with an odd number of nodes does not need one" : "");
 }
 
@@ -359,6 +359,18 @@ static void put_fence_loop(const struct page *page, struct doc_node *section)
 		      "split is quorate, and fences in turn. Remove that line.",
 		      setting);
 	free(setting);
+}
+
+static void put_assumed_nodes(const struct page *page, struct doc_node *section)
+{
+	const uint32_t n = page->scenario->node_count;
+
+	if (settings_lack_nodelist(page->scenario))
+		doc_paragraph(section, DOC_WARNING,
+			      "The file has no nodelist, so this report ASSUMES %u node%s, from expected_votes.%s", n,
+			      n == 1 ? "" : "s",
+			      n == 1 ? " If there are more, nodes that start apart are each quorate: a split brain."
+				     : "");
 }
 
 static void put_never_quorate(const struct page *page, struct doc_node *section)
@@ -403,6 +415,7 @@ static void put_results(const struct page *page, struct doc_node *section)
 		put_never_quorate(page, section);
 		return;
 	}
+	put_assumed_nodes(page, section);
 	put_survived(section, page);
 	put_wait_for_all(page, section);
 	put_lost_split(section, page);

@@ -80,9 +80,6 @@ static void print_read(const struct printer *printer)
 	doc_paragraph(printer->doc->last, DOC_PLAIN, "%u node%s, %s; expected votes %u, quorum %u.", n,
 		      n == 1 ? "" : "s", votes, settings->expected_votes, settings->quorum);
 	free(votes);
-	if (settings_lack_nodelist(page->scenario))
-		doc_paragraph(printer->doc->last, DOC_PLAIN,
-			      "The file has no nodelist, so the number of nodes is assumed from expected_votes.");
 	print_nodes(printer);
 	print_settings(printer);
 }
