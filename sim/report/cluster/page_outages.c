@@ -180,7 +180,8 @@ void outages_add_section(const struct page *page, struct doc_node *doc)
 		      "extends both limits, and the failover time.%s",
 		      page->scenario->totem.consensus_ms ? " together with consensus" : "",
 		      scenario_has_knet(page->scenario) ? " The limits include the time that knet needs to bring a "
-							  "link up again; real ones can be 5 % shorter."
+							  "link up again. With unlucky timing, a real cluster can "
+							  "drop a node after 80 % of a limit."
 							: "");
 	if (outages_have_heartbeats(page))
 		doc_paragraph(section, DOC_WARNING, "%s", HEARTBEAT_RELOAD_WARNING);
