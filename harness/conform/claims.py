@@ -188,7 +188,7 @@ STATEMENTS: dict[str, Check] = {
     rf"corosync on {WHO} was stopped cleanly(?:, at the same moment)?": lambda c, who: c.logged(who, "Unloading all"),
     rf"{WHO} stopped answering, and had restarted when it came back": lambda c, who: c.logged(who, "starting up"),
     rf"{WHO} stood still: it logged nothing while it was away, and did not restart": lambda c, who: not c.logged(who, "starting up"),
-    rf"{WHO} has an old corosync.conf, with config_version (\d+) where the cluster has (\d+), so its corosync exited":
+    rf"{WHO} has an old corosync.conf, with config_version (\d+) where another node has (\d+), so its corosync exited":
         lambda c, who, own, other: c.logged(who, rf"\({other}\) is different .* \({own}\)"),
     rf"{WHO} started, and its log shows neither another node nor quorum after that": lambda c, who: c.logged(who, "starting up"),
     rf"{WHO} started corosync again, and these logs show no stop before that: .*": lambda c, who: c.logged(who, "starting up") and not c.shows_stop(),

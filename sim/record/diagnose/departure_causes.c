@@ -83,8 +83,11 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 				   STOP_MS)) &&
 		   (departure->is_clean || end->ms < departure->begin_ms + departure->timeline->token_ms)) {
 		incident_conclude(diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_CERTAIN,
-				  "corosync on %s was stopped%s", label(departure, node),
-				  departure->is_clean ? " cleanly" : ", and its leave message did not arrive");
+				  departure->is_clean ? "corosync on %s was stopped cleanly"
+				  : end->fact->kind == FACT_SHUTDOWN
+					  ? "%s was shutting down, and fell silent without a leave message"
+					  : "corosync on %s was stopped, and its leave message did not arrive",
+				  label(departure, node));
 	} else {
 		return false;
 	}
@@ -191,7 +194,7 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 			diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS, "%s stopped answering: %s cut off", who,
 			incident->nodes.count > 1 ? "they crashed, hung or were" : "it crashed, hung or was");
 		incident->doubt = diagnosis_text(diagnosis,
-						 "These logs cannot tell which. The journal of %s from before the "
+						 "votesim cannot tell which. The journal of %s from before the "
 						 "fencing (journalctl -b -1 -e) would settle it.",
 						 who);
 	} else if (start) {
@@ -243,13 +246,18 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 				  "%s stopped answering at the same moment: the network split, or they share a host "
 				  "or a power supply",
 				  who);
-		incident->doubt = "These logs cannot tell which. The log of one of them would settle it.";
+		incident->doubt = "votesim cannot tell which. The log of one of them would settle it.";
 	} else {
 		incident_conclude(diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
 				  "%s stopped answering: it crashed, hung or was cut off", who);
 		incident->doubt = diagnosis_text(
-			diagnosis, "These logs cannot tell which. The log of %s for that time would settle it.", who);
+			diagnosis, "votesim cannot tell which. The log of %s for that time would settle it.", who);
 	}
+	if (incident->cause != CAUSE_CRASH && incident->confidence == CONFIDENCE_GUESS &&
+	    departure->timeline->cluster_size == 2)
+		incident->doubt =
+			diagnosis_text(diagnosis, "%s Of two nodes, the one whose own network fails logs the same.",
+				       incident->doubt);
 }
 
 static struct log_event *find_stop_notice(const struct departure *departure, const struct log_node *node)
@@ -284,6 +292,29 @@ static bool explain_by_nameless_pause(const struct departure *departure, struct 
 	    pause->node != departure->ring->node &&
 	    explain_by_pause(departure->diagnosis, incident, pause->node, departure->ring->ms)) {
 		incident->confidence = CONFIDENCE_LIKELY;
+		return true;
+	}
+	return false;
+}
+
+/* fence_kdump names only an address, so no other node may have left. */
+static bool explain_by_kdump(const struct departure *departure, struct incident *incident,
+			     const struct log_node *node)
+{
+	const struct event_query later = {KIND(FACT_SIGN) | KIND(FACT_RING), NULL, departure->ring->ms + SLACK_MS,
+					  departure->ring->ms + FENCE_MS};
+
+	EACH_EVENT(departure->timeline, event, later)
+	{
+		if (event->fact->kind == FACT_RING || departure->ring->fact->left.count > 1)
+			break;
+		if (event->fact->detail != SIGN_KDUMP)
+			continue;
+		incident_cite(incident, event);
+		incident_conclude(departure->diagnosis, incident, CAUSE_CRASH, CONFIDENCE_LIKELY,
+				  "%s crashed: its crash kernel reported to fence_kdump", label(departure, node));
+		incident->doubt = "The dump on that node, by default in /var/crash, shows why. A watchdog or sbd can "
+				  "cause one too.";
 		return true;
 	}
 	return false;
@@ -340,7 +371,11 @@ static void blame_card(const struct departure *departure, struct incident *incid
 
 	incident->summary = diagnosis_text(departure->diagnosis, "%s after its own network %s", incident->summary,
 					   hangs ? "card had stopped sending" : "interface went down");
-	if (hangs) {
+	if (card->fact->detail == SIGN_TAKEN_DOWN) {
+		incident->doubt =
+			"A command such as ifdown took the interface down. That also removes corosync's address, so "
+			"it is no test of a network failure: block the ports in the firewall instead.";
+	} else if (hangs) {
 		incident->doubt =
 			"The kernel reports a hang of the card, which usually points to its driver, firmware or "
 			"offloading (ethtool -K CARD tso off gso off), rather than to the cable.";
@@ -352,6 +387,21 @@ static void blame_card(const struct departure *departure, struct incident *incid
 		incident->doubt = "The card, its cable and the switch all look the same from here. If other nodes "
 				  "lost their links too, it is the switch.";
 	}
+}
+
+/* An excerpt of the node's log may have only the kernel's lines. */
+static bool explain_by_own_card(const struct departure *departure, struct incident *incident,
+				const struct log_node *node)
+{
+	const struct log_event *card = cite_network_card(departure->diagnosis, incident, node,
+							 departure->begin_ms + departure->timeline->token_ms);
+
+	if (!card)
+		return false;
+	incident_conclude(departure->diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "%s stopped answering",
+			  label(departure, node));
+	blame_card(departure, incident, card, true);
+	return true;
 }
 
 /* Its log is not filtered or truncated so that it would hide a pause, or it formed its ring when the other side did. */
@@ -500,7 +550,8 @@ void explain_departure(const struct departure *departure, struct incident *incid
 		explain_by_network(departure, incident, node, sign);
 		if (sign->node != node)
 			explain_absence(departure, incident, sign->node);
-	} else if (!explain_by_nameless_pause(departure, incident, node) &&
+	} else if (!explain_by_kdump(departure, incident, node) && !explain_by_own_card(departure, incident, node) &&
+		   !explain_by_nameless_pause(departure, incident, node) &&
 		   !explain_by_lost_race(departure, incident, node) &&
 		   !explain_by_earlier_loss(departure, incident, node)) {
 		explain_by_silence(departure, incident, node, back, was_fenced);

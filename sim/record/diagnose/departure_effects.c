@@ -66,7 +66,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 			      label(departure, last->node));
 	incident->fencing = last ? last->fact->kind : incident->fencing;
 	if (last && last->fact->kind == FACT_FENCE_FAILED)
-		incident->remedy = FENCING_REMEDY;
+		incident->remedy = fencing_remedy(last);
 	return last ? last->fact->kind : FACT_NONE;
 }
 

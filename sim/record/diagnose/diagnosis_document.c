@@ -35,6 +35,12 @@ static const char *time_of_event(struct diagnosis *diagnosis, const struct log_e
 	return diagnosis_text(diagnosis, "line %u", event->fact->line);
 }
 
+static const char *time_of_incident(struct diagnosis *diagnosis, const struct incident *incident)
+{
+	return diagnosis_text(diagnosis, "%s%s", incident->is_after_event ? "after " : "",
+			      time_of_event(diagnosis, incident->event));
+}
+
 static const char *plain_path(struct diagnosis *diagnosis, const char *path)
 {
 	return record_printable(diagnosis->timeline.record, path, strlen(path));
@@ -59,7 +65,7 @@ static enum doc_style style_of(const struct incident *incident)
 
 static const char *period_of(struct diagnosis *diagnosis, const struct incident *incident)
 {
-	const char *first = time_of_event(diagnosis, incident->event);
+	const char *first = time_of_incident(diagnosis, incident);
 
 	return incident->repeats
 		       ? diagnosis_text(diagnosis, "%s to %s", first, time_of_event(diagnosis, incident->last))
@@ -142,7 +148,7 @@ static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, cons
 			 uint32_t number)
 {
 	struct doc_node *section =
-		doc_section(doc, NULL, "Incident %u, %s", number, time_of_event(diagnosis, incident->event));
+		doc_section(doc, NULL, "Incident %u, %s", number, time_of_incident(diagnosis, incident));
 
 	doc_paragraph(section, style_of(incident), "Cause (%s): %s.",
 		      incident->cause == CAUSE_UNKNOWN ? "not known" : confidence_words[incident->confidence],

@@ -144,6 +144,7 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	struct log_event *ring = event->fact->kind == FACT_RING ? event : timeline_next(timeline, event, later);
 	bool is_same = ring && is_same_ring_again(ring);
 	uint32_t rings = 0;
+	const struct log_event *card;
 	struct log_event *last = ring ? follow_rings(timeline, ring, &rings) : NULL;
 
 	incident->begin_ms =
@@ -154,6 +155,13 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	if (explain_by_pause(diagnosis, incident, NULL, until_ms) ||
 	    explain_by_bad_path(diagnosis, incident, until_ms) || explain_by_links(diagnosis, incident, until_ms)) {
 		/* concluded */
+	} else if (is_same && rings < REPEATED_RINGS_MIN &&
+		   (card = cite_network_card(diagnosis, incident, NULL, event->ms))) {
+		incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY,
+				  "the token was lost after a network interface of %s had failed",
+				  timeline_label(timeline, card->node));
+		incident->doubt = "That is the cause only if corosync uses this interface. Its card, the cable and "
+				  "the switch all look the same from here.";
 	} else if (rings >= REPEATED_RINGS_MIN) {
 		explain_repeated_rings(diagnosis, incident, last, rings);
 	} else {
@@ -387,7 +395,8 @@ static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *f
 		incident_cite(&probe, first);
 		incident_conclude(diagnosis, &probe, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
 				  "the network lost a few packets, which corosync sent again");
-		probe.doubt = "A node that is briefly too busy looks the same. A few such lines are harmless.";
+		probe.doubt = "A node that is briefly too busy looks the same. By themselves, a few such lines are "
+			      "harmless.";
 	}
 	incident = incident_open(diagnosis, first);
 	probe.next = incident->next;

@@ -251,6 +251,9 @@ static const char *describe_sign(const struct log_timeline *timeline, const stru
 	case FACT_HA_LOCK_LOST:
 		return "stopped feeding its HA watchdog, which resets it within a minute unless that resumes";
 	case FACT_SBD_UNHEALTHY:
+		if (timeline_first(timeline, (struct event_query){KIND(FACT_STOPPING), event->node, event->ms,
+								  event->ms + SAME_LOSS_MS}))
+			return NULL;
 		return "was found unhealthy by its sbd, which resets it if that lasts, unless it can still read its "
 		       "sbd disks";
 	case FACT_STALL:
@@ -316,7 +319,13 @@ void find_fragments(struct diagnosis *diagnosis)
 		struct log_event *event = &timeline->events[i];
 		const char *what = describe_sign(timeline, event);
 
-		if (!explain_placement(diagnosis, event) && what)
+		if (event->fact->detail == SIGN_OFFLINE)
+			open_fragment(diagnosis, event, CAUSE_UNKNOWN, "Pacemaker shows",
+				      diagnosis_text(diagnosis, "%s as offline", event->fact->name))
+				->doubt = "Its cluster services may be stopped. If each node shows the other as "
+					  "offline, they do not reach each other, and without fencing a resource can "
+					  "run on both. corosync-cfgtool -s on each would settle it.";
+		else if (!explain_placement(diagnosis, event) && what)
 			open_fragment(diagnosis, event,
 				      event->fact->kind == FACT_WAITING ? CAUSE_NO_QUORUM : CAUSE_UNKNOWN,
 				      timeline_label(timeline, event->node), what);

@@ -62,6 +62,7 @@ struct incident {
 	uint32_t remaining;     /* with that: how many they are */
 	bool is_statement;      /* it rests on one message, which states the problem */
 	bool is_old;            /* that message repeats a failure of another time */
+	bool is_after_event;    /* which is only the last message before it */
 	bool is_one_sided;      /* only the side that lost the others has a log, so they may have failed instead */
 	bool is_own_fencing;    /* the peer that left then fenced the node that saw it leave */
 	enum fact_kind fencing; /* the last thing known of that, if it followed; or FACT_NONE */
@@ -129,15 +130,13 @@ void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t c
 #define WAIT_FOR_ALL_REMEDY                                                                  \
 	"Start the other nodes. Only if they are certainly off, run pcs quorum unblock, or " \
 	"corosync-cmapctl -s quorum.cancel_wait_for_all u8 1."
-#define FENCING_REMEDY                                                                                      \
-	"Check that stonith_admin --list NODE shows a device. A BMC that loses power with its node cannot " \
-	"confirm the fencing, and needs a second level, such as sbd or a power switch."
 
 /* statements.c: the Pacemaker that logged it was shutting down, and then has no node for its resources. */
 bool is_during_shutdown(const struct log_timeline *timeline, const struct log_event *event);
 
 /* resets.c: why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
 const char *fence_reason(const struct log_event *fence);
+const char *fencing_remedy(const struct log_event *failure);
 bool is_manual_fencing(const struct log_event *fence);
 void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident);
 /* The reason is that the node had left. */

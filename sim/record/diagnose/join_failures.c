@@ -24,14 +24,15 @@ static void explain_old_config(struct diagnosis *diagnosis, struct log_event *ev
 
 	incident->was_dropped = true;
 	incident_conclude(diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
-			  "%s has an old corosync.conf, with config_version %u where the cluster has %u, so its "
+			  "%s has an old corosync.conf, with config_version %u where another node has %u, so its "
 			  "corosync exited",
 			  who, event->fact->other, event->fact->number);
 	incident_note(diagnosis, &incident->effects,
-		      "It does so at every start, as soon as it meets the other nodes.");
+		      "It does so at every start with that file, as soon as it meets the other nodes.");
 	incident->remedy = diagnosis_text(
 		diagnosis,
-		"Copy /etc/corosync/corosync.conf from a node with version %u to %s, and start corosync there.",
+		"Copy /etc/corosync/corosync.conf from a node with version %u to %s, and start corosync there. If "
+		"only one node has that version, first check that its file is the right one.",
 		event->fact->number, who);
 	timeline_explain(&diagnosis->timeline,
 			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
@@ -68,7 +69,7 @@ static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *e
 	}
 	incident_conclude(diagnosis, incident, CAUSE_WRONG_KEY, CONFIDENCE_LIKELY,
 			  "%s receives packets that it cannot decrypt or parse: the sender has another authkey, "
-			  "cipher or transport",
+			  "cipher, transport or major version",
 			  who);
 	incident->doubt =
 		"The sender may also belong to another cluster. sha256sum /etc/corosync/authkey and the totem "

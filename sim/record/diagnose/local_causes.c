@@ -71,7 +71,7 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 							pause->ms + timeline->token_ms});
 	explain_links_to(timeline, pause, incident->begin_ms);
 	incident->doubt =
-		"The log does not say why. Usual causes are a snapshot, backup or migration of a virtual "
+		"corosync does not log why. Usual causes are a snapshot, backup or migration of a virtual "
 		"machine, an overloaded hypervisor, and swapping. The hypervisor's task log or sar would show it.";
 	if (incident->was_dropped && !timeline->is_token_assumed && pause->fact->number < timeline->token_ms) {
 		incident->confidence = CONFIDENCE_GUESS;
@@ -90,6 +90,10 @@ const char *describe_kill(const struct log_timeline *timeline, const struct log_
 	EACH_EVENT(timeline, event, query)
 	if (event->fact->detail == SIGN_OUT_OF_MEMORY)
 		return "was killed by the kernel, which had run out of memory";
+	else if (event->fact->detail == SIGN_KILLED_BY_PEER)
+		return "exited at the request of a node, which dlm_controld or corosync-cfgtool -k sends";
+	else if (event->fact->detail == SIGN_STOP_HANGS)
+		return "did not stop in time, and was killed by systemd";
 	return "was killed, or crashed";
 }
 
@@ -120,6 +124,11 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 		{FACT_STALL, 0, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS), SYNC_MS, "The kernel reported a stall"},
 		{FACT_SIGN, SIGN_HIGH_LOAD, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
 		 LOAD_CHECK_MS, "Pacemaker reported a high load"},
+		{FACT_SIGN, SIGN_LOW_MEMORY, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
+		 SYNC_MS, "The kernel ran out of memory"},
+		{FACT_SIGN, SIGN_GUEST_FROZEN, CAUSE(CAUSE_CLEAN_STOP), 0,
+		 "A guest was frozen, to wait for its node instead of moving (see shutdown_policy), by the HA "
+		 "manager"},
 		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, SYNC_MS, "A bridge reported a possible network loop"},
 		{FACT_SIGN, SIGN_STORAGE_PATH, CAUSE(CAUSE_SBD) | CAUSE(CAUSE_WATCHDOG) | CAUSE(CAUSE_RESOURCE),
 		 SYNC_MS, "The kernel reported a failed path to the storage"},

@@ -471,11 +471,17 @@ static bool is_requested_reset(const struct log_event *kept, uint32_t count, con
 }
 
 /* Signs repeat for as long as the trouble lasts, and would push its end out of the reach of a query. */
-static bool is_repeated_sign(const struct log_event *kept, uint32_t count, const struct log_event *event)
+static bool merge_repeated_sign(struct log_event *kept, uint32_t count, const struct log_event *event)
 {
 	for (uint32_t i = count; event->fact->kind == FACT_SIGN && i-- > 0 && count - i <= DUPLICATES_LOOKBACK;)
-		if (kept[i].node == event->node && kept[i].fact->detail == event->fact->detail)
-			return event->ms - kept[i].ms < SAME_SIGN_MS;
+		if (kept[i].node == event->node && kept[i].fact->detail == event->fact->detail) {
+			if (event->ms - kept[i].ms >= SAME_SIGN_MS)
+				return false;
+			kept[i].repeated_ms = event->ms - kept[i].ms;
+			return true;
+		} else if (kept[i].node == event->node && kept[i].fact->kind == FACT_MACHINE_BOOT) {
+			return false;
+		}
 	return false;
 }
 
@@ -498,7 +504,7 @@ static void drop_duplicates(struct log_timeline *timeline)
 		struct log_event event = timeline->events[i];
 
 		if (event.fact->kind != FACT_STATUS && (is_duplicate(timeline->events, kept, &event) ||
-							is_repeated_sign(timeline->events, kept, &event) ||
+							merge_repeated_sign(timeline->events, kept, &event) ||
 							is_link_teardown(timeline->events, kept, &event) ||
 							is_requested_reset(timeline->events, kept, &event)))
 			continue;
@@ -536,6 +542,27 @@ static void identify_fenced_hosts(struct log_timeline *timeline)
 
 		if (host && !host->nodeid && host != ring->node)
 			merge_nodes(timeline, left, host);
+	}
+}
+
+/* Likewise, it is the node that left when that host exited because of its config_version. */
+static void identify_refused_hosts(struct log_timeline *timeline)
+{
+	for (const struct log_event *end = timeline->events; end < timeline->events + timeline->count; end++) {
+		const struct event_query rings = {KIND(FACT_RING), NULL, end->ms - CLOCK_TOLERANCE_MS,
+						  end->ms + CLOCK_TOLERANCE_MS};
+
+		if (end->fact->kind != FACT_OLD_CONFIG)
+			continue;
+		EACH_EVENT(timeline, ring, rings)
+		{
+			struct log_node *left = ring->fact->left.count == 1
+							? timeline_node(timeline, ring->fact->left.list[0])
+							: NULL;
+
+			if (left && !left->name && !left->path && !end->node->nodeid && ring->node != end->node)
+				merge_nodes(timeline, left, end->node);
+		}
 	}
 }
 
@@ -678,6 +705,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	drop_duplicates(timeline);
 	link_rings(timeline);
 	identify_fenced_hosts(timeline);
+	identify_refused_hosts(timeline);
 }
 
 /* ---- words ---- */

@@ -23,6 +23,7 @@ struct log_event {
 	const struct fact *fact;
 	struct log_node *node; /* that logged it */
 	int64_t ms;
+	int64_t repeated_ms;         /* for so long, the same sign followed */
 	struct log_event *next_ring; /* in any log; NULL: there is none */
 	bool is_explained;           /* it belongs to an incident */
 };

@@ -8,6 +8,7 @@
 #include "sim/conf/knet_settings.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
 #include "sim/stage/stage.h"
 
 #define TRIAL_NODES_MAX 64u
@@ -197,7 +198,7 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 			incident_note(diagnosis, &incident->advice, "%s", HEARTBEAT_RELOAD_WARNING);
 		return;
 	}
-	if (passes == keeps_node)
+	if (incident->was_dropped && passes == keeps_node)
 		incident_note(diagnosis, &incident->advice,
 			      "A longer timeout is no remedy: even with token: %u %s of %s drops the node%s.",
 			      tried_ms, fault, duration,
@@ -262,6 +263,15 @@ static void advise_device(struct diagnosis *diagnosis, struct incident *incident
 			      is_down ? "the rest" : "one side");
 }
 
+/* The simulator cuts paths. It does not remove an address, to which corosync reacts differently. */
+static bool cites_ifdown(const struct incident *incident)
+{
+	for (uint32_t i = 0; i < incident->evidence_count; i++)
+		if (incident->evidence[i]->fact->detail == SIGN_TAKEN_DOWN)
+			return true;
+	return false;
+}
+
 void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -280,7 +290,7 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 
 	if (!(is_timed || incident->cause == CAUSE_TOKEN_LOSS || incident->cost_quorum) ||
 	    (timeline->cluster_size < 2 && (incident->cause != CAUSE_PAUSE || timeline->conf)) ||
-	    timeline->cluster_size > TRIAL_NODES_MAX)
+	    timeline->cluster_size > TRIAL_NODES_MAX || cites_ifdown(incident))
 		return;
 	what_if.token_ms = configured_token_ms(timeline);
 	as_it_was = simulate(&what_if);

@@ -20,7 +20,8 @@ static struct recovery recovery_from(const struct incident *incident)
 		return (struct recovery){KIND(FACT_SBD_HEALTHY), 0, "passed that check of sbd again"};
 	if (incident->cause == CAUSE_NO_QUORUM || fact->kind == FACT_OLD_CONFIG || fact->detail == STATEMENT_LOOPBACK)
 		return (struct recovery){KINDS_QUORUM | KIND(FACT_CHANGE), EXIT_MS, "gained quorum"};
-	if ((incident->cause == CAUSE_BAD_CONFIG && fact->detail != STATEMENT_RELOAD_REFUSED) ||
+	if ((incident->cause == CAUSE_BAD_CONFIG && fact->detail != STATEMENT_RELOAD_REFUSED &&
+	     fact->detail != STATEMENT_NEEDS_RESTART) ||
 	    (incident->cause == CAUSE_CRASH && !incident->was_dropped))
 		return (struct recovery){KIND(FACT_RING), 0, "ran corosync"};
 	return (struct recovery){0};
@@ -47,6 +48,8 @@ void note_recovery(struct diagnosis *diagnosis, struct incident *incident)
 	EACH_EVENT(timeline, event, later)
 	if (event > trouble && ends(trouble, event)) {
 		incident_cite(incident, event);
+		if (trouble->fact->kind == FACT_OLD_CONFIG)
+			incident->remedy = NULL;
 		incident_note(diagnosis, &incident->effects, "%s %s %slater.", timeline_label(timeline, event->node),
 			      recovery.text,
 			      timeline->lacks_times || incident->repeats

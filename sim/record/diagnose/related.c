@@ -88,6 +88,18 @@ static bool cites_quorum_loss_before(const struct incident *incident, const stru
 	return false;
 }
 
+/* Status output has no time, so any failure to fence that node accounts for it. */
+static bool is_failed_fencing_of(const struct incident *incident, const struct log_event *event)
+{
+	for (uint32_t i = 0; incident->fencing == FACT_FENCE_FAILED && i < incident->evidence_count; i++) {
+		const struct log_event *fence = incident->evidence[i];
+
+		if (fence->fact->kind == FACT_FENCE_FAILED && strcmp(fence->fact->name, event->fact->name) == 0)
+			return true;
+	}
+	return false;
+}
+
 static void absorb(struct diagnosis *diagnosis, struct incident *whole, const struct incident *part)
 {
 	incident_cite(whole, &diagnosis->timeline.events[part->event - diagnosis->timeline.events]);
@@ -106,6 +118,10 @@ static bool join(struct diagnosis *diagnosis, struct incident *whole, const stru
 			      "no node.");
 		return true;
 	}
+	if (event->fact->detail == STATEMENT_UNCLEAN && is_failed_fencing_of(whole, event)) {
+		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
+		return true;
+	}
 	if (event->fact->detail == STATEMENT_STOP_FAILED && is_silence_after(whole, event)) {
 		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
 		incident_conclude(diagnosis, whole, CAUSE_FENCING, CONFIDENCE_LIKELY, "%s; then that node was fenced",
@@ -118,7 +134,7 @@ static bool join(struct diagnosis *diagnosis, struct incident *whole, const stru
 		whole->summary = diagnosis_text(diagnosis, "%s; %s", part->summary, whole->summary);
 		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
 		if (whole->confidence == CONFIDENCE_CERTAIN)
-			whole->doubt = "The messages of the resource's agent show why the stop failed.";
+			whole->doubt = "The messages of the resource's agent usually show why the stop failed.";
 		return true;
 	}
 	if (event->fact->detail == STATEMENT_NO_DEVICE_FOR_REQUEST && is_request_for(whole, event)) {

@@ -43,6 +43,18 @@ bool is_manual_fencing(const struct log_event *fence)
 	return KIND(fence->fact->kind) & KINDS_FENCE && strstr(fence->fact->words, " stonith_admin.");
 }
 
+#define BMC_REMEDY                                                                                                   \
+	"A BMC that loses power with its node cannot confirm the fencing, and needs a second level, such as sbd or " \
+	"a power switch."
+
+const char *fencing_remedy(const struct log_event *failure)
+{
+	if (strstr(failure->fact->words, "Timer expired") || strcasestr(failure->fact->words, "timed out"))
+		return "It timed out: stonith-timeout must exceed the time that the device needs, which for sbd is "
+		       "its msgwait. " BMC_REMEDY;
+	return "Check that stonith_admin --list NODE shows a device, and that the device works. " BMC_REMEDY;
+}
+
 void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident)
 {
 	for (uint32_t i = 0; i < incident->evidence_count; i++) {
@@ -209,6 +221,26 @@ static bool has_rejoined(const struct log_timeline *timeline, const char *name, 
 	return is_back;
 }
 
+static bool follows_lonely_start(const struct log_timeline *timeline, const struct log_event *plan)
+{
+	struct event_query since = {KIND(FACT_BOOT), plan->node, plan->ms - ATTEMPT_MS, plan->ms};
+	const struct log_event *start = timeline_last(timeline, since);
+	bool is_alone = false;
+
+	if (!start || plan->fact->kind != FACT_FENCE_PLANNED || plan->fact->is_from_proxmox ||
+	    is_target(timeline, plan, plan->node))
+		return false;
+	since.kinds = KIND(FACT_RING);
+	since.from_ms = start->ms;
+	EACH_EVENT(timeline, ring, since)
+	{
+		if (ring->fact->list.count != 1 || ring->fact->left.count)
+			return false;
+		is_alone = true;
+	}
+	return is_alone;
+}
+
 static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -236,6 +268,7 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 		if (fence->fact->kind == FACT_FENCE_PLANNED || result == FACT_FENCED || result == fence->fact->kind)
 			continue;
 		result = fence->fact->kind;
+		incident->remedy = result == FACT_FENCE_FAILED ? fencing_remedy(fence) : NULL;
 		incident_cite(incident, fence);
 	}
 	is_back = !is_for_resource && has_rejoined(timeline, target, first->ms);
@@ -254,10 +287,14 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 			 (struct event_query){KIND(FACT_PEER_LOST), NULL, first->ms - SAME_FENCE_MS, first->ms});
 	EACH_EVENT(timeline, lost, departures)
 	lost->is_explained |= result == FACT_FENCED && strcmp(lost->fact->name, target) == 0;
-	if (result == FACT_FENCE_FAILED)
-		incident->remedy = FENCING_REMEDY;
+	incident->fencing = result == FACT_FENCE_FAILED ? result : FACT_NONE;
 	incident->doubt =
-		reason ? "The journal of that node, and corosync's log of that minute, would show what led to it."
+		(!reason || strstr(reason, "has not been seen")) && follows_lonely_start(timeline, first)
+			? "The node that decided this had just started, and its log shows no other node since. "
+			  "Pacemaker fences the nodes that it has not seen (startup-fencing). The other may be down, "
+			  "or unreachable."
+		: is_for_resource ? "The journal of that node, and that of Pacemaker's DC, would show what led to it."
+		: reason ? "The journal of that node, and corosync's log of that minute, would show what led to it."
 		: timeline->is_proxmox
 			? "The HA manager does that when a node has been out of the membership for a minute. The "
 			  "journal of that node would show why it left."
@@ -330,6 +367,7 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			  loss            ? ", because it had lost quorum"
 			  : has_lost_disk ? ", because sbd could not read its disk"
 					  : "");
+	incident->is_after_event = event != last_line;
 	incident->names_sbd_disk = has_lost_disk && !loss;
 	if (!is_sbd && timeline->is_proxmox)
 		incident_note(diagnosis, &incident->effects,
@@ -367,8 +405,25 @@ static bool has_outlived(const struct log_timeline *timeline, const struct log_e
 {
 	const struct log_event *mark = timeline_next(
 		timeline, last, (struct event_query){KIND(FACT_MACHINE_BOOT), last->node, last->ms, NO_TIME});
+	const struct event_query signs = {KIND(FACT_SIGN), last->node, last->ms - WATCHDOG_MS, last->ms};
 
+	EACH_EVENT(timeline, sign, signs)
+	if (sign->fact->detail == SIGN_NO_QUORUM && sign->repeated_ms > WATCHDOG_MS)
+		return true;
 	return mark && mark->fact->time.after && mark->fact->time.ran_ms > WATCHDOG_MS;
+}
+
+/* Its watchdog was not being fed, as far as the log shows. */
+static bool ends_with_warning(const struct log_timeline *timeline, const struct log_event *last)
+{
+	const struct event_query before = {KINDS_WARNING | KIND(FACT_SBD_HEALTHY) | KIND(FACT_CHANGE), last->node,
+					   last->ms - WATCHDOG_MS, last->ms};
+	bool is_warned = false;
+
+	EACH_EVENT(timeline, event, before)
+	if (event->fact->kind != FACT_CHANGE || event->fact->detail == CHANGE_WATCHDOG_FED)
+		is_warned = KIND(event->fact->kind) & KINDS_WARNING;
+	return is_warned;
 }
 
 /* The machine booted without a shutdown, and had no quorum or had been warned when its log ended. */
@@ -381,9 +436,7 @@ static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 		KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN) | KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET);
 
 	if (!last || !boots_soon(timeline, last, boot) || has_outlived(timeline, last) ||
-	    !(find_quorum_loss(timeline, boot->node, last->ms) ||
-	      timeline_last(timeline,
-			    (struct event_query){KINDS_WARNING, boot->node, last->ms - WATCHDOG_MS, last->ms})) ||
+	    !(find_quorum_loss(timeline, boot->node, last->ms) || ends_with_warning(timeline, last)) ||
 	    timeline_first(timeline,
 			   (struct event_query){explanations, boot->node, last->ms - WATCHDOG_MS, boot->ms}) ||
 	    (!timeline->is_proxmox &&

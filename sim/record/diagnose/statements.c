@@ -40,6 +40,9 @@ static const struct explanation {
 				       "That is harmless if systemctl status corosync shows the service running. "
 				       "Stopping the corosync of a member can get it fenced.",
 				       NULL},
+	[STATEMENT_START_TIMED_OUT] = {CAUSE_NOT_JOINED,
+				       "corosync on @ did not finish its start within systemd's timeout",
+				       "corosync -f shows where it waits, such as for a name to resolve.", NULL},
 	[STATEMENT_CANNOT_BIND] = {CAUSE_NOT_JOINED, "corosync on @ cannot bind to its ring address",
 				   "The address may be missing on this node, or another corosync may use the port.",
 				   "Compare ip address and ss -ulpn with this node's entry in corosync.conf."},
@@ -48,6 +51,9 @@ static const struct explanation {
 		 "corosync on @ did not apply the new file: a reload cannot change the address of a link", NULL,
 		 "With knet, add the new addresses as another link, and then remove the old one. Otherwise, stop HA "
 		 "or Pacemaker on all nodes before you restart corosync."},
+	[STATEMENT_NEEDS_RESTART] =
+		{CAUSE_BAD_CONFIG,
+		 "a reload did not apply the new value of @, which corosync reads only at its start", NULL, NULL},
 	[STATEMENT_LOOPBACK] = {CAUSE_NOT_JOINED,
 				"corosync on @ uses a loopback address, which no other node can reach",
 				"Usually /etc/hosts resolves the node's name to it. corosync 2 also falls back to it "
@@ -66,18 +72,21 @@ static const struct explanation {
 		 "on @, /etc/corosync/corosync.conf has a higher config_version than the file in "
 		 "/etc/pve, which is therefore not applied",
 		 NULL, "Give /etc/pve/corosync.conf a config_version above that of every node's file."},
+	[STATEMENT_UNRESOLVED_HOST] =
+		{CAUSE_BAD_CONFIG,
+		 "pve-cluster on @ did not start: the host name does not resolve to an address other than loopback",
+		 NULL, "Add the output of uname -n with the node's address to /etc/hosts, and restart pve-cluster."},
 	[STATEMENT_DEVICE_CERTIFICATE] =
 		{CAUSE_DEVICE_LOST,
-		 "the quorum device on @ does not work: its TLS certificates are missing or "
-		 "not accepted",
+		 "a connection of the quorum device fails on @: its TLS certificates are missing or not accepted",
 		 NULL,
 		 "Set them up again, with pcs quorum device add, crm cluster init qdevice or "
 		 "pvecm qdevice setup."},
-	[STATEMENT_SBD_DISK] =
-		{CAUSE_SBD, "sbd on @ could not read its disk in time",
-		 "Without most of its disks, sbd resets the node as soon as it also lacks quorum, or at "
-		 "once if SBD_PACEMAKER is off. The cause is usually the storage, or the path to it.",
-		 NULL},
+	[STATEMENT_SBD_DISK] = {CAUSE_SBD, "sbd on @ could not read its disk in time",
+				"Without most of its disks, sbd resets the node as soon as it also lacks quorum "
+				"(with two_node, its peer), or at "
+				"once if SBD_PACEMAKER is off. The cause is usually the storage, or the path to it.",
+				NULL},
 	[STATEMENT_SBD_NO_WATCHDOG] = {CAUSE_SBD, "sbd on @ cannot open its watchdog", NULL,
 				       "sbd query-watchdog lists the devices. If there is none, load a driver. Only "
 				       "one program at a time can use each."},
@@ -92,6 +101,9 @@ static const struct explanation {
 					"sbd on @ does not trust the quorum, because the quorum device's "
 					"sync_timeout exceeds the watchdog timeout",
 					NULL, "Set the watchdog timeout of sbd above the device's sync_timeout."},
+	[STATEMENT_SBD_SHORT_WAIT] =
+		{CAUSE_SBD, "Pacemaker on @ refuses a stonith-watchdog-timeout that is too short for sbd's watchdog",
+		 NULL, "Set it to twice SBD_WATCHDOG_TIMEOUT."},
 	[STATEMENT_FENCED_ALIVE] =
 		{CAUSE_FENCING,
 		 "@ was running when it was reported as fenced, so its Pacemaker stopped or "
@@ -111,7 +123,11 @@ static const struct explanation {
 		 "Configure a fencing device for each node, and check its pcmk_host_map."},
 	[STATEMENT_FENCE_DEVICE_FAILED] =
 		{CAUSE_FENCING, "an attempt to fence @ with device # failed",
-		 "The messages of its agent show why. Pacemaker tries again, or tries another device.", NULL},
+		 "The messages of its agent usually show why. Another attempt or device may still succeed.", NULL},
+	[STATEMENT_UNFENCING_FAILED] = {CAUSE_FENCING, "unfencing @ failed",
+					"Until it succeeds, resources that require unfencing do not start there. The "
+					"messages of the fence agent on that node usually show why.",
+					NULL},
 	[STATEMENT_FENCING_DISABLED] = {CAUSE_FENCING,
 					"fencing is disabled, so the resources of a lost node can run twice", NULL,
 					"Configure a fencing device for each node, and set stonith-enabled=true."},
@@ -124,6 +140,11 @@ static const struct explanation {
 			       "Fencing may have failed, have no device, or wait for quorum. stonith_admin "
 			       "--history '*' and the messages of pacemaker-fenced would settle it.",
 			       NULL},
+	[STATEMENT_NO_DC] = {CAUSE_UNKNOWN,
+			     "Pacemaker has no DC, so it starts nothing, and may show running nodes as UNCLEAN",
+			     "That is normal for about 20 s after its start (dc-deadtime). If it lasts, "
+			     "corosync-quorumtool -s and the messages of pacemaker-controld would show why.",
+			     NULL},
 	[STATEMENT_NEEDS_QUORUM] = {CAUSE_NO_QUORUM,
 				    "the partition of @ has no quorum, so by default Pacemaker neither fences nor "
 				    "starts resources there",
@@ -139,21 +160,39 @@ static const struct explanation {
 					"That follows a network split without working fencing. " EXPLORE_CIB
 					" shows whether the configuration allows it.",
 					"Choose the side whose changes are discarded, as DRBD's manual describes."},
+	[STATEMENT_DRBD_RESOLVED] =
+		{CAUSE_RUNS_TWICE,
+		 "DRBD on @ found a split brain, and resolved it by discarding the changes of one side",
+		 "Both sides had been primary while disconnected, which working fencing prevents.", NULL},
+	[STATEMENT_REMOTE_LOST] = {CAUSE_RESOURCE, "Pacemaker lost its connection to the remote node @",
+				   "That node, its pacemaker-remoted, or the network to it (TCP port 3121) failed. "
+				   "Its journal would settle it.",
+				   NULL},
 	[STATEMENT_STOP_FAILED] =
 		{CAUSE_RESOURCE, "resource @ failed to stop on #",
 		 "By default, Pacemaker then fences the node; without fencing, the resource is blocked and "
-		 "starts nowhere else. The messages of its agent show why it failed.",
+		 "starts nowhere else. The messages of its agent usually show why it failed.",
 		 NULL},
 	[STATEMENT_START_FAILED] = {CAUSE_RESOURCE, "resource @ failed to start on #",
-				    "The messages of its agent show why.",
+				    "The messages of its agent usually show why.",
 				    "By default, Pacemaker does not try that node again until you run crm_resource "
 				    "--cleanup."},
 	[STATEMENT_PROMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be promoted on #",
-				      "The messages of its agent show why.", NULL},
-	[STATEMENT_MONITOR_FAILED] = {CAUSE_RESOURCE, "the monitor of resource @ failed on #",
-				      "The messages of its agent show why. By default, Pacemaker restarts it on the "
-				      "same node; on-fail and migration-threshold change that.",
-				      NULL},
+				      "The messages of its agent usually show why.", NULL},
+	[STATEMENT_MONITOR_FAILED] =
+		{CAUSE_RESOURCE, "the monitor of resource @ failed on #",
+		 "The messages of its agent usually show why. By default, Pacemaker restarts it on the "
+		 "same node; on-fail, migration-threshold and errors such as \"not installed\" change that.",
+		 NULL},
+	[STATEMENT_PROBE_FAILED] =
+		{CAUSE_RESOURCE, "the probe of resource @ failed on #",
+		 "Pacemaker probes each resource on every node, also where it may not run. If its software is "
+		 "missing there on purpose, a ban with resource-discovery=never avoids the probe.",
+		 NULL},
+	[STATEMENT_FATAL_FAILURE] =
+		{CAUSE_RESOURCE,
+		 "resource @ starts on no node, because its agent reported a fatal error, such as \"not configured\"",
+		 NULL, "Correct its parameters, and run crm_resource --cleanup."},
 	[STATEMENT_FAIL_COUNT] = {CAUSE_RESOURCE, "resource @ is banned from #, because it has failed there", NULL,
 				  "Fix the failure, and run crm_resource --cleanup. With failure-timeout, the ban "
 				  "expires."},
@@ -168,6 +207,17 @@ static const struct explanation {
 	[STATEMENT_MAINTENANCE] = {CAUSE_RESOURCE,
 				   "the cluster is in maintenance mode, so Pacemaker starts and moves nothing", NULL,
 				   NULL},
+	[STATEMENT_NODE_MAINTENANCE] =
+		{CAUSE_RESOURCE, "@ is in maintenance, so Pacemaker does not monitor, restart or move its resources",
+		 NULL, NULL},
+	[STATEMENT_HA_NO_NODE] = {CAUSE_RESOURCE, "the HA manager found no node on which to recover @",
+				  "A restricted HA group or a strict affinity rule may allow no node that is online. "
+				  "ha-manager config and ha-manager status would settle it.",
+				  NULL},
+	[STATEMENT_HA_ERROR] =
+		{CAUSE_RESOURCE, "the HA manager put @ into the error state, in which it neither starts nor moves it",
+		 "The log of the task that failed to start or stop it shows why.",
+		 "Run ha-manager set SERVICE --state disabled, fix the cause, and set the state to started."},
 };
 
 /* The scheduler repeats a failure until it is cleaned up. Returns its time if that is not the line's, or NULL. */
@@ -234,10 +284,10 @@ static bool is_same_name(const char *one, const char *other)
 	return !one || (other && strcmp(one, other) == 0);
 }
 
-/* In the same run of the scheduler, and about the same resource and node if it names any. */
+/* In the same run of the scheduler or in status output, and about the same resource and node if it names any. */
 static bool comes_with(const struct log_timeline *timeline, const struct log_event *event, enum statement statement)
 {
-	const struct event_query run = {KIND(FACT_STATEMENT), event->node, event->ms - SECOND_MS,
+	const struct event_query run = {KIND(event->fact->kind), event->node, event->ms - SECOND_MS,
 					event->ms + SECOND_MS};
 
 	EACH_EVENT(timeline, other, run)
@@ -255,6 +305,10 @@ static bool is_consequence(const struct log_timeline *timeline, const struct log
 		return is_during_shutdown(timeline, event);
 	case STATEMENT_CANNOT_FENCE:
 		return comes_with(timeline, event, STATEMENT_NEEDS_QUORUM);
+	case STATEMENT_UNCLEAN:
+		return comes_with(timeline, event, STATEMENT_NO_DC);
+	case STATEMENT_MONITOR_FAILED:
+		return comes_with(timeline, event, STATEMENT_REMOTE_LOST);
 	case STATEMENT_FAIL_COUNT:
 		return comes_with(timeline, event, STATEMENT_STOP_FAILED) ||
 		       comes_with(timeline, event, STATEMENT_START_FAILED);

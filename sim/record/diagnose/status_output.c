@@ -66,27 +66,38 @@ static void explain_device_vote(struct diagnosis *diagnosis, struct log_event *l
 			  "corosync-qdevice-tool -s and its log would settle it.";
 }
 
-static void explain_disconnected(struct diagnosis *diagnosis, const struct tool_output *output, uint32_t link)
+static void explain_disconnected(struct diagnosis *diagnosis, struct log_event *line, uint32_t link,
+				 const struct ids *peers, bool has_other_link)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
-	struct log_event *line = output->first_down[link];
-	const struct ids *peers = &output->disconnected[link];
 	struct incident *incident = incident_open(diagnosis, line);
-	bool has_other_link = true;
 
-	for (uint32_t i = 0; i < peers->count; i++)
-		has_other_link &= ids_have(&output->connected, peers->list[i]);
 	incident_cite(incident, line);
 	incident_conclude(diagnosis, incident, has_other_link ? CAUSE_LINK_FAILURE : CAUSE_UNKNOWN,
 			  has_other_link ? CONFIDENCE_CERTAIN : CONFIDENCE_GUESS, "link %u of %s%s%s is down%s", link,
 			  timeline_label(timeline, line->node), peers->count ? " to " : "",
 			  peers->count ? timeline_labels(timeline, peers) : "",
 			  has_other_link && peers->count ? "; another link works" : "");
-	incident->doubt = has_other_link
+	incident->doubt = line->fact->detail == STATUS_FAULTY
+				  ? "Check that ring's addresses, cable and switch port, and its mcastport in the "
+				    "firewall. A slow or saturated ring is marked faulty too."
+			  : has_other_link
 				  ? "Check that link's addresses, cable and switch port, and UDP port 5405 plus "
 				    "the link's number in the firewall."
 				  : "corosync may not be running there, or a firewall, a wrong address or "
 				    "another authkey is in the way. That node's log would settle it.";
+}
+
+static void explain_link_state(struct diagnosis *diagnosis, const struct tool_output *output, uint32_t link)
+{
+	struct log_record *record = diagnosis->timeline.record;
+	const struct ids lost = ids_without(record, &output->disconnected[link], &output->connected);
+	const struct ids reached = ids_without(record, &output->disconnected[link], &lost);
+
+	if (reached.count || !lost.count)
+		explain_disconnected(diagnosis, output->first_down[link], link, &reached, true);
+	if (lost.count)
+		explain_disconnected(diagnosis, output->first_down[link], link, &lost, false);
 }
 
 static void finish_output(struct diagnosis *diagnosis, struct tool_output *output)
@@ -97,7 +108,7 @@ static void finish_output(struct diagnosis *diagnosis, struct tool_output *outpu
 		explain_device_vote(diagnosis, output->device);
 	for (uint32_t link = 0; link < LINKS_MAX; link++)
 		if (output->first_down[link])
-			explain_disconnected(diagnosis, output, link);
+			explain_link_state(diagnosis, output, link);
 	*output = (struct tool_output){0};
 }
 
