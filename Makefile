@@ -342,7 +342,8 @@ mutants-all:  ## mutation testing with systematically generated mutants (slow)
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
 	@harness/setup.sh run $(if $(CONFORM),corosync,live)
 	$(PYTHON) -m harness.conform.virtual_time $(CONFORM)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.incidents && $(PYTHON) -m harness.conform.excerpts)
+	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.outage_margin)
+	$(if $(CONFORM),,$(PYTHON) -m harness.conform.incidents && $(PYTHON) -m harness.conform.excerpts)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.pacemaker_logs && $(PYTHON) -m harness.conform.reloads)
 
 conform-live:  ## the same in real time, which is authoritative (root, slow)

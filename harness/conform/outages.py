@@ -65,8 +65,8 @@ def scenario(case: Case, idle_ms: int, outage_ms: int) -> str:
             f"  - {{wait: {max(case.timeout_ms() * 5 // 2 - outage_ms, 1)}ms, after: 0s}}\n")
 
 
-def is_dropped(command: list[str], case: Case, idle_ms: int, outage_ms: int) -> bool:
-    """Whether node 1 installs a ring without the highest node. Raises ValueError if the run cannot be made."""
+def rings_after_outage(command: list[str], case: Case, idle_ms: int, outage_ms: int) -> list[tuple[int, list[int]]]:
+    """The node and the members of each ring that is installed once the outage has begun. Raises ValueError if the run cannot be made."""
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(scenario(case, idle_ms, outage_ms))
         file.flush()
@@ -74,7 +74,12 @@ def is_dropped(command: list[str], case: Case, idle_ms: int, outage_ms: int) -> 
     events = [json.loads(line) for line in done.stdout.splitlines()]
     if done.returncode not in (0, 1) or not any(event.get("step") == 4 for event in events):
         raise ValueError(f"{case.name()}: {done.stderr.strip() or 'the run ended early'}")
-    return any(event.get("event") == "ring" and event["step"] >= 2 and event["node"] == 1 and case.nodes not in event["members"] for event in events)
+    return [(event["node"], event["members"]) for event in events if event.get("event") == "ring" and event["step"] >= 2]
+
+
+def is_dropped(command: list[str], case: Case, idle_ms: int, outage_ms: int) -> bool:
+    """Whether node 1 installs a ring without the highest node."""
+    return any(node == 1 and case.nodes not in members for node, members in rings_after_outage(command, case, idle_ms, outage_ms))
 
 
 def limit_ms(command: list[str], case: Case) -> int:
@@ -93,9 +98,9 @@ def limit_ms(command: list[str], case: Case) -> int:
     return dropped_ms
 
 
-def compare(votesim: str, real: str, case: Case) -> tuple[str, bool]:
+def compare(simulated: list[str], real: list[str], case: Case) -> tuple[str, bool]:
     """The case's row of the table, and whether its limit is within bounds."""
-    real_ms, simulated_ms = limit_ms([votesim, "run", real], case), limit_ms([votesim, "run"], case)
+    real_ms, simulated_ms = limit_ms(real, case), limit_ms(simulated, case)
     difference = simulated_ms / real_ms - 1
     is_within = -BELOW_MAX <= difference <= ABOVE_MAX
     verdict = f"{difference * 100:+.0f} %{'' if is_within else ', out of bounds'}"
@@ -110,25 +115,39 @@ def write_page(path: str, table: str) -> None:
         file.write(f"{text[:text.index(BEGIN)]}{BEGIN}\n{table}\n{text[text.index(END):]}")
 
 
+def add_program_options(parser: argparse.ArgumentParser) -> None:
+    """The options that commands() reads, and -j."""
+    parser.add_argument("-j", type=int, default=2, metavar="N")
+    for option in ("--corosync", "--votesim"):
+        parser.add_argument(option, metavar="PATH")
+
+
+def commands(options: argparse.Namespace) -> tuple[list[str], list[str]] | None:
+    """The commands that run a scenario in the simulator and on real daemons. None if there is no corosync."""
+    if not options.corosync and not shutil.which("corosync", path=f"{os.environ.get('PATH', '')}:/usr/sbin"):
+        print("skipped: corosync is not installed", file=sys.stderr)
+        return None
+    if not options.votesim:
+        make("all")
+    simulated = [options.votesim or os.path.join(ROOT, "votesim"), "run"]
+    return simulated, [*simulated, f"--real={options.corosync}" if options.corosync else "--real"]
+
+
 def main() -> int:
     """Prints the table. Returns the exit status."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("-k", default="", metavar="TEXT")
-    parser.add_argument("-j", type=int, default=2, metavar="N")
-    for option in ("--corosync", "--votesim", "--page"):
-        parser.add_argument(option, metavar="PATH")
+    parser.add_argument("--page", metavar="PATH")
+    add_program_options(parser)
     options = parser.parse_args()
-    if not options.corosync and not shutil.which("corosync", path=f"{os.environ.get('PATH', '')}:/usr/sbin"):
-        print("skipped: corosync is not installed", file=sys.stderr)
+    if not (programs := commands(options)):
         return 0
-    if not options.votesim:
-        make("all")
-    votesim, real = options.votesim or os.path.join(ROOT, "votesim"), f"--real={options.corosync}" if options.corosync else "--real"
+    simulated, real = programs
     rows, all_within = ["| outage | real daemons drop the node from | the simulator from | difference |", "|---|---|---|---|"], True
     print("\n".join(rows))
     try:
         with ThreadPoolExecutor(options.j) as pool:
-            for row, is_within in pool.map(lambda case: compare(votesim, real, case), [case for case in CASES if options.k in case.name()]):
+            for row, is_within in pool.map(lambda case: compare(simulated, real, case), [case for case in CASES if options.k in case.name()]):
                 print(row, flush=True)
                 rows.append(row)
                 all_within &= is_within
