@@ -408,13 +408,20 @@ def test_a_clock_that_is_ahead(program, tmp_path):
 
 
 def test_the_advice_is_what_a_run_shows(program, tmp_path):
-    advice, = pasted(program, tmp_path, log("db3", *PAUSE))["incidents"][0]["prevention"]
+    advice = pasted(program, tmp_path, log("db3", *PAUSE))["incidents"][0]["prevention"][0]
     assert advice.startswith("With token: 5000 (now 3000) this pause of 7 s passes.")
     for token, is_dropped in (3000, True), (5000, False):
         (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 3}}\ntotem: {{transport: knet, token: {token}ms}}\n"
                                          "steps: [{start: all}, {pause: 3}, {resume: 3, after: 7s}]\n")
         trace = votesim(program, "run", "--trace", "-", "--trace-all", "s.yaml", cwd=tmp_path).stdout
         assert any(line.get("members") == [1, 2] and line["step"] > 0 for line in map(json.loads, trace.splitlines())) == is_dropped
+
+
+@pytest.mark.parametrize("pause_ms, is_close", [(6500, False), (8200, True)])
+def test_advice_near_the_limit_says_so(program, tmp_path, pause_ms, is_close):
+    text = log("db3", *PAUSE).replace("for 7000.", f"for {pause_ms}.")
+    advice = " ".join(pasted(program, tmp_path, text)["incidents"][0]["prevention"])
+    assert advice.startswith("With token: 5000") and ("little margin" in advice) == is_close
 
 
 @pytest.mark.parametrize("repair", [[], [up(5, 2, 1)]])

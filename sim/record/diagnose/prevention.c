@@ -158,6 +158,13 @@ static bool keeps_quorum(const struct what_if *what_if)
 	return result.has_run && !result.loses_quorum;
 }
 
+/* Real daemons can drop a node from 80 % of the simulated limit. */
+static bool has_margin(struct what_if what_if)
+{
+	what_if.duration_ms += what_if.duration_ms / 4;
+	return keeps_node(&what_if);
+}
+
 static int64_t detection_ms(const struct log_timeline *timeline, uint32_t token_ms)
 {
 	return (int64_t)token_in_force_ms(timeline, token_ms) * 11 / 5;
@@ -193,6 +200,9 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 			      : detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS
 				      ? " That is too long for the HA watchdog of Proxmox VE."
 				      : "");
+		if (passes == keeps_node && !has_margin(what_if))
+			incident_note(diagnosis, &incident->advice,
+				      "That token leaves little margin, so a real cluster may need a longer one.");
 		if (timeline->conf && unsimulated_has_heartbeats(&timeline->conf->conf->map, &timeline->conf->totem,
 								 timeline->conf->nodelist_count))
 			incident_note(diagnosis, &incident->advice, "%s", HEARTBEAT_RELOAD_WARNING);
