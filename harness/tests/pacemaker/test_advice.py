@@ -11,7 +11,7 @@ import pytest
 
 from harness.support import ROOT, need, votesim
 
-pytestmark = pytest.mark.full("pcs and crmsh")
+needs_tools = pytest.mark.full("pcs and crmsh")
 
 CIB = """\
 <cib crm_feature_set="3.16.1" validate-with="pacemaker-3.7" epoch="5" num_updates="0" admin_epoch="0"><configuration>
@@ -88,6 +88,7 @@ FOR_CLUSTER = {
     "pcs stonith list": "",
     "%s%sstonith_admin --confirm %s": "stonith_admin --confirm node2",
 }
+FOR_WAITING_NODE = {"pcs quorum unblock": "pcs quorum unblock --force"}  # it asks otherwise
 FOR_CONF = {
     "pcs quorum update wait_for_all=1": "pcs --corosync_conf=corosync.conf quorum update wait_for_all=1",
     "pcs quorum device add model net host=ADDRESS algorithm=ffsplit": "pcs --corosync_conf=corosync.conf quorum device add model net host=10.0.0.9 "
@@ -119,6 +120,7 @@ def run(command: str, directory) -> set[tuple[str, str]]:
     return before - facts(path)
 
 
+@needs_tools
 def test_the_commands_for_settings_work(tmp_path):
     need("pcs", "pcs")
     need("crm", "crmsh")
@@ -138,15 +140,17 @@ def test_every_suggested_command_is_covered_here():
     for source in SOURCES:
         with open(f"{ROOT}/{source}", encoding="utf-8") as file:
             found |= set(re.findall(r'"((?:%s)*(?:pcs|crm|crm_\w+|cibadmin|stonith_admin|corosync-\w+) [a-z-][^"]*)"', file.read()))
-    assert found == {*FOR_CIB, *FOR_CLUSTER, *FOR_CONF}
+    assert found == {*FOR_CIB, *FOR_CLUSTER, *FOR_WAITING_NODE, *FOR_CONF}
 
 
+@needs_tools
 @pytest.mark.parametrize("command", [typed or suggested for suggested, typed in FOR_CIB.items()])
 def test_cib_commands_remove_nothing(tmp_path, command):
     need("pcs", "pcs")
     assert run(command, tmp_path) == set()
 
 
+@needs_tools
 def test_cluster_commands_work(program, tmp_path):
     """On a node that has lost its peer and its quorum."""
     need("pcs", "pcs")
@@ -158,6 +162,19 @@ def test_cluster_commands_work(program, tmp_path):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@needs_tools
+@pytest.mark.parametrize("command", FOR_WAITING_NODE.values())
+def test_a_node_stops_waiting_for_the_other(program, tmp_path, command):
+    need("pcs", "pcs")
+    shutil.copy(f"{ROOT}/scenarios/pacemaker/database.xml", tmp_path / "cib.xml")
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1}}\npacemaker: {cib: cib.xml, agents: stand-ins}\nsteps:\n"
+                                     "  - start: 1\n  - wait: 1m\n    expect: {quorate: {1: false}}\n"
+                                     f"  - run: {{node: 1, command: {command}}}\n    expect: {{exit: 0, quorate: {{1: true}}}}\n")
+    done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path, timeout=500)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@needs_tools
 @pytest.mark.parametrize("command", FOR_CONF.values())
 def test_pcs_accepts_the_quorum_device_commands(tmp_path, command):
     need("pcs", "pcs")
@@ -165,6 +182,7 @@ def test_pcs_accepts_the_quorum_device_commands(tmp_path, command):
     subprocess.run(["sh", "-c", command], cwd=tmp_path, capture_output=True, check=True, timeout=100)
 
 
+@needs_tools
 def test_a_longer_timeout_leaves_the_other_options(program, tmp_path):
     need("pcs", "pcs")
     # Pacemaker does not run with that device.
@@ -179,6 +197,7 @@ def test_a_longer_timeout_leaves_the_other_options(program, tmp_path):
     assert (after.get("timeout"), after.get("on-fail"), after.get("interval")) == ("18s", "block", "0s")
 
 
+@needs_tools
 def test_a_crash_loop_is_reported_with_its_cause(program, tmp_path):
     """A fence_watchdog without its timeout makes Pacemaker 2.1.5's fencer abort each time that it starts."""
     (tmp_path / "cib.xml").write_text(CIB.replace('name="stonith-enabled" value="false"', 'name="stonith-enabled" value="true"'))
