@@ -251,6 +251,11 @@ static void take_totem(struct conf_file *file)
 	}
 	totem->no_heartbeats =
 		file->conf->is_corosync2 || strcmp(conf_map_text(&file->map, "totem.transport", "knet"), "knet") != 0;
+	/* How corosync 2 counts is not known beyond its manual. */
+	if (file->conf->is_corosync2 || counted == listed)
+		return;
+	if (counted <= 2 && listed > 2)
+		totem->token_coefficient_ms = 0;
 	token = (counted > 2 ? counted - 2 : 0) - (listed > 2 ? listed - 2 : 0);
 	token = totem->token_ms + token * totem->token_coefficient_ms;
 	totem->token_ms = token < 1 ? 1 : token > UINT32_MAX ? UINT32_MAX : (uint32_t)token;
@@ -476,6 +481,19 @@ static void note_consensus(struct conf_file *file)
 			totem->consensus_ms, (unsigned long long)token, file->place_count);
 }
 
+static void note_counted_twice(struct conf_file *file)
+{
+	const struct totem *totem = &file->conf->totem;
+	const uint32_t counted = conf_counted(file);
+
+	if (counted > file->place_count && counted > 2 && totem->token_coefficient_ms && !file->conf->is_corosync2 &&
+	    file->refusal.words == NULL)
+		conf_note(file, 0,
+			  "corosync 3 counts a node twice if it has only a ring0_addr, which lengthens the token "
+			  "timeout to %llu ms. Give each node a nodeid.",
+			  (unsigned long long)totem_times(totem, file->place_count).token_ms);
+}
+
 /* Corosync does not mind; who names a node does, as Pacemaker and its tools. */
 static void note_same_names(struct conf_file *file)
 {
@@ -513,25 +531,17 @@ static void note_unsimulated(struct conf_file *file)
 
 static void note_whole(struct conf_file *file)
 {
-	const struct conf_value *network = conf_map_get(&file->map, "totem.interface.0.bindnetaddr");
-
 	note_switches(file);
 	note_encryption(file);
 	note_seconds(file);
 	note_consensus(file);
+	note_counted_twice(file);
 	note_same_names(file);
 	note_unsimulated(file);
 	if (file->first_address == NULL && file->place_count > 0 && file->refusal.words == NULL)
 		conf_note(file, 0,
 			  "No node has a ring0_addr: corosync starts only on hosts whose host name matches their "
 			  "node's name.");
-	if (network != NULL && strncmp(network->text, "127.", 4) == 0)
-		conf_warn(file, network->line,
-			  "bindnetaddr is a loopback address. corosync 3 ignores it, but corosync 2 can bind to it, "
-			  "and then never meets another node. Write the address of the cluster's network.");
-	else if (network != NULL && file->place_count > 0 && !file->conf->is_corosync2)
-		conf_note(file, network->line,
-			  "bindnetaddr is ignored when there is a nodelist: corosync uses the nodes' addresses.");
 }
 
 /* ---- whole files ------------------------------------------------------------------- */
@@ -586,6 +596,9 @@ static void ask_version(struct reading *reading, const char *text, size_t size, 
 	if (file.refusal.words == NULL)
 		return;
 	cause = conf_cause(reading, text, size, file.refusal.line);
+	if (cause == NULL && conf_looks_like_corosync1(conf))
+		cause = "this looks like a file of corosync 1, which votesim does not analyze; later versions need a "
+			"nodelist and 'provider: corosync_votequorum' in a quorum section";
 	if (cause != NULL) {
 		file.refusal.instead = cause;
 		drop_note(conf, file.refusal.line, cause);

@@ -1,5 +1,6 @@
 /* Addresses that corosync accepts, but with which a node never joins, or a link is of little use. */
 #include <arpa/inet.h>
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
@@ -33,11 +34,29 @@ static bool is_loopback(const char *text)
 	       strcasecmp(text, "ip6-localhost") == 0;
 }
 
+/* Four parts, of which some are one repeated letter and the rest numbers: aa.bb.cc.1, 192.168.1.NNN. */
+static bool has_letters_for_numbers(const char *text)
+{
+	uint32_t parts = 0, letters = 0;
+
+	for (size_t size; parts < 4; parts++, text += size + (text[size] == '.')) {
+		const char first[] = {*text, '\0'};
+
+		size = strcspn(text, ".");
+		if (size == 0 || size > 3 ||
+		    strspn(text, isalpha((unsigned char)*text) ? first : "0123456789") != size)
+			return false;
+		letters += !isdigit((unsigned char)*text);
+	}
+	return letters && *text == '\0';
+}
+
 bool conf_is_masked(const char *text)
 {
 	const bool is_numeric = strchr(text, ':') || (strchr(text, '.') && !text[strspn(text, "0123456789.xX")]);
 
-	return strpbrk(text, "*<?") || strcasecmp(text, "redacted") == 0 || (is_numeric && strpbrk(text, "xX"));
+	return strpbrk(text, "*<?") || strcasecmp(text, "redacted") == 0 || (is_numeric && strpbrk(text, "xX")) ||
+	       has_letters_for_numbers(text);
 }
 
 static bool is_same_address(const char *one, const char *other)
@@ -58,6 +77,21 @@ bool conf_addresses_differ(const char *one, const char *other)
 	return parse_address(one).size && parse_address(other).size && !is_same_address(one, other);
 }
 
+/* One word for every node, such as IP or hidden. Two equal numeric addresses are more likely a copied section. */
+static bool has_placeholder(const struct conf_file *file, uint32_t link)
+{
+	const char *first = conf_address(file, &file->places[0], link);
+
+	for (uint32_t node = 0; node < file->place_count; node++) {
+		const char *address = conf_address(file, &file->places[node], link);
+		const struct conf_value *name = conf_node(file, &file->places[node], "name");
+
+		if (!first || !address || strcmp(address, first) != 0 || (name && strcasecmp(name->text, first) == 0))
+			return false;
+	}
+	return file->place_count > 2 || !parse_address(first).size;
+}
+
 /* addresses: of one link, by node. Why the node is cut off on that link; NULL: it is not. */
 static const char *check_address(struct conf_file *file, const char *const *addresses, uint32_t node, uint32_t link)
 {
@@ -70,8 +104,18 @@ static const char *check_address(struct conf_file *file, const char *const *addr
 			  link, file->conf->link_count > 1 ? "cannot use that link" : "never joins the cluster");
 		return "it has a loopback address, which no other machine can reach";
 	}
-	if (conf_is_masked(addresses[node]))
+	if (conf_is_masked(addresses[node])) {
 		conf_note(file, place->line, "This node's address seems to be masked. votesim assumes a valid one.");
+		return NULL;
+	}
+	if (has_placeholder(file, link)) {
+		if (node == 0)
+			conf_warn(file, place->line,
+				  "All nodes have the same ring%u_addr, so it seems to be masked. votesim assumes "
+				  "that each has its own; otherwise they cannot use that link.",
+				  link);
+		return NULL;
+	}
 	for (uint32_t other = 0; other < node; other++) {
 		if (!addresses[other] || !is_same_address(addresses[other], addresses[node]))
 			continue;
@@ -125,16 +169,40 @@ static bool is_only_outsider(const char *const *addresses, uint32_t count, uint3
 	return true;
 }
 
+/* The link whose address this node seems to have exchanged with that of `link`; CONF_LINKS: none. */
+static uint32_t swapped_link(const struct conf_file *file, uint32_t node, uint32_t link)
+{
+	const struct conf_place *own = &file->places[node], *peer = &file->places[node ? 0 : 1];
+	const char *address = conf_address(file, own, link), *usual = conf_address(file, peer, link);
+
+	for (uint32_t other = 0; other < CONF_LINKS && address && usual && !is_same_subnet(address, usual); other++)
+		if (conf_address(file, own, other) && conf_address(file, peer, other) &&
+		    is_same_subnet(address, conf_address(file, peer, other)) &&
+		    is_same_subnet(usual, conf_address(file, own, other)))
+			return other;
+	return CONF_LINKS;
+}
+
 static void check_outsider(struct conf_file *file, const char *const *addresses, uint32_t link)
 {
-	for (uint32_t node = 0; node < file->place_count; node++)
-		if (is_only_outsider(addresses, file->place_count, node))
+	for (uint32_t node = 0; node < file->place_count; node++) {
+		const bool is_outsider = is_only_outsider(addresses, file->place_count, node);
+		const uint32_t swapped = swapped_link(file, node, link);
+
+		if (is_outsider && swapped == CONF_LINKS)
 			conf_warn(
 				file, file->places[node].line,
 				"%s is the only ring%u_addr outside the /%u subnet of the others. If that is a typo, "
 				"this node %s. votesim assumes that a route or a wider netmask connects them.",
 				addresses[node], link, strchr(addresses[node ? 0 : 1], ':') ? 64 : 24,
 				file->conf->link_count > 1 ? "cannot use that link" : "never joins");
+		else if (swapped < link && (is_outsider || (file->place_count == 2 && node == 1)))
+			conf_warn(file, file->places[node].line,
+				  "This node's ring%u_addr and ring%u_addr seem to be SWAPPED: each is in the subnet "
+				  "that the rest of the cluster uses for the other link. Without a route between "
+				  "the subnets, it can use neither link. votesim assumes that both work.",
+				  swapped, link);
+	}
 }
 
 static bool is_host_of(const struct conf_file *file, const struct conf_place *place, const char *host)
@@ -172,6 +240,40 @@ static void check_server(struct conf_file *file)
 		}
 }
 
+/* The file has no netmasks, and few are wider than /16. */
+static bool is_foreign_network(const struct conf_file *file, const char *text)
+{
+	const struct parsed_address network = parse_address(text);
+
+	for (uint32_t node = 0; node < file->place_count; node++) {
+		const char *own = conf_address(file, &file->places[node], 0);
+		const struct parsed_address address = parse_address(own ? own : "");
+
+		if (address.size != 4 || memcmp(address.bytes, network.bytes, network.bytes[1] ? 2 : 1) == 0)
+			return false;
+	}
+	return network.size == 4 && network.bytes[0] && file->place_count > 0;
+}
+
+static void check_bindnetaddr(struct conf_file *file)
+{
+	const struct conf_value *network = conf_map_get(&file->map, "totem.interface.0.bindnetaddr");
+
+	if (!network)
+		return;
+	if (strncmp(network->text, "127.", 4) == 0)
+		conf_warn(file, network->line,
+			  "bindnetaddr is a loopback address. corosync 3 ignores it, but corosync 2 can bind to it, "
+			  "and then never meets another node. Write the address of the cluster's network.");
+	else if (conf_may_be_corosync2(file->conf) && is_foreign_network(file, network->text))
+		conf_warn(file, network->line,
+			  "bindnetaddr seems to be in another network than the nodes' ring0_addr. corosync 3 "
+			  "ignores it, but corosync 2 can bind to it, and then may not meet the other nodes.");
+	else if (file->place_count > 0 && !file->conf->is_corosync2)
+		conf_note(file, network->line,
+			  "corosync 3 ignores bindnetaddr when there is a nodelist: it uses the nodes' addresses.");
+}
+
 void conf_set_obstacle(struct conf_file *file, uint32_t node, const char *obstacle)
 {
 	if (!file->conf->obstacles)
@@ -185,6 +287,11 @@ void conf_check_addresses(struct conf_file *file)
 	const char **addresses, **obstacles;
 	bool *has_sound_link;
 
+	check_bindnetaddr(file);
+	if (count == 1 && !file->refusal.words && file->first_address && is_loopback(file->first_address))
+		conf_warn(file, file->first_line,
+			  "The only node has a loopback address, as in the sample file that packages install: no "
+			  "other node can join. For a cluster, list every node with its network address.");
 	if (count < 2 || file->refusal.words)
 		return;
 	check_server(file);

@@ -41,10 +41,15 @@ static const char *hidden_in_line(const char *line, size_t size)
 
 /* ---- what a paste adds ---- */
 
+static bool marks_omission(const char *line, size_t size)
+{
+	return !memchr(line, ':', size) && (memmem(line, size, "...", 3) || memmem(line, size, "\xe2\x80\xa6", 3));
+}
+
 static const char *pasted_in_line(const char *line, size_t size)
 {
 	if (conf_has_markup(line, size))
-		return "this line has the markup of a mail or a forum: remove it";
+		return "this line has the markup of a mail or a forum, or a line number: remove it";
 	return conf_is_prompt(line, size) ? CONF_PROMPT_HINT : NULL;
 }
 
@@ -139,7 +144,9 @@ const char *conf_cause(struct reading *reading, const char *text, size_t size, u
 	if (cause != NULL || line == 0)
 		return cause;
 	text = line_at(text, size, line, &length);
-	cause = hidden_in_line(text, length);
+	cause = marks_omission(text, length)
+			? "this line seems to stand for omitted text: the results depend on the whole file"
+			: hidden_in_line(text, length);
 	cause = cause != NULL ? cause : pasted_in_line(text, length);
 	return cause != NULL ? cause : conf_value_hint(reading, value_of(reading, text, length));
 }

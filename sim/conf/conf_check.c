@@ -98,6 +98,16 @@ static bool is_address(const struct conf_check *check, const char *address)
 	       (family == IPV6 && strcmp(check->ip_version, "ipv4") != 0);
 }
 
+/* NULL: ip_version is not why the address is refused. */
+static const char *other_family(const struct conf_check *check, const char *address)
+{
+	char plain[INET6_ADDRSTRLEN];
+
+	return (family_of(address, plain) == IPV4 || family_of(address, plain) == IPV6) && !is_address(check, address)
+		       ? "the address does not match ip_version: write 'ip_version: ipv4-6' in totem"
+		       : NULL;
+}
+
 /* A mask, a port or a second address stands behind the one that is meant. */
 static const char *address_meant(const struct conf_check *check, const char *address, uint32_t link)
 {
@@ -106,6 +116,8 @@ static const char *address_meant(const struct conf_check *check, const char *add
 	const char *first = take_text(reading, address, size), *rest = address + size + strspn(address + size, ",; ");
 	char plain[INET6_ADDRSTRLEN];
 
+	if (other_family(check, address) != NULL)
+		return other_family(check, address);
 	if (conf_is_masked(first))
 		return "it seems to be masked: write any valid address, a different one for each node";
 	if (address[size] == '\0' && strchr(address, ':') == strrchr(address, ':')) {
@@ -391,8 +403,9 @@ static void read_link(struct conf_check *check, uint32_t link)
 	check->links |= 1u << link;
 	if (own != NULL ? !is_address(check, own) : bound != NULL && !is_number_address(check, bound->text))
 		conf_refuse(check->file, CONF_MAIN,
-			    own != NULL ? line_of_address(check, check->own, link) : bound->line, NULL,
-			    "failed to parse bindnet address '%s'", own != NULL ? own : bound->text);
+			    own != NULL ? line_of_address(check, check->own, link) : bound->line,
+			    own != NULL ? other_family(check, own) : NULL, "failed to parse bindnet address '%s'",
+			    own != NULL ? own : bound->text);
 	if (group != NULL && !is_number_address(check, group->text))
 		conf_refuse(check->file, CONF_MAIN, group->line, NULL, "failed to parse mcast address '%s'",
 			    group->text);
@@ -760,7 +773,10 @@ static void check_version(struct conf_check *check)
 	const struct conf_value *version = checked_value(check, "totem.version");
 
 	if (conf_map_number(&check->file->map, "totem.version", 0) != 2)
-		conf_refuse(check->file, CONF_CHECK, line_of(version), "add 'version: 2' to totem",
+		conf_refuse(check->file, CONF_CHECK, line_of(version),
+			    conf_map_has_key_with(&check->file->map, "totem.")
+				    ? "add 'version: 2' to totem"
+				    : "the totem section, with 'version: 2', is missing: is this the whole file?",
 			    "This totem parser can only parse version 2 configurations.");
 }
 

@@ -3,14 +3,6 @@
 
 #include "sim/conf/conf_file.h"
 
-static bool has_key_with(const struct conf_map *map, const char *part)
-{
-	for (uint32_t i = 0; i < map->room; i++)
-		if (map->slots[i].path && strstr(map->slots[i].path, part))
-			return true;
-	return false;
-}
-
 static bool has_line_with(const char *text, const char *key)
 {
 	for (const char *line = text; line; line = strchr(line, '\n')) {
@@ -25,15 +17,25 @@ static bool has_key_of_corosync3(const struct conf *conf)
 {
 	const struct conf_map *map = &conf->map;
 
-	return strcmp(conf_map_text(map, "totem.transport", ""), "knet") == 0 || has_key_with(map, ".knet_") ||
-	       has_key_with(map, "totem.link_mode") || has_key_with(map, "totem.cluster_uuid") ||
-	       has_line_with(conf->text, "linknumber");
+	return strcmp(conf_map_text(map, "totem.transport", ""), "knet") == 0 ||
+	       conf_map_has_key_with(map, ".knet_") || conf_map_has_key_with(map, "totem.link_mode") ||
+	       conf_map_has_key_with(map, "totem.cluster_uuid") || has_line_with(conf->text, "linknumber");
+}
+
+/* Its leftovers are common in later files, so they count only without votequorum and a nodelist. */
+bool conf_looks_like_corosync1(const struct conf *conf)
+{
+	const struct conf_map *map = &conf->map;
+
+	return conf_map_get(map, "quorum.provider") == NULL && conf->node_count == 0 &&
+	       (conf_map_get(map, "compatibility") || conf_map_get(map, "service.name") ||
+		conf_map_get(map, "amf.mode"));
 }
 
 bool conf_looks_like_corosync2(const struct conf *conf)
 {
-	return !has_key_of_corosync3(conf) &&
-	       (has_key_with(&conf->map, "totem.rrp_") || has_line_with(conf->text, "ringnumber"));
+	return !has_key_of_corosync3(conf) && !conf_looks_like_corosync1(conf) &&
+	       (conf_map_has_key_with(&conf->map, "totem.rrp_") || has_line_with(conf->text, "ringnumber"));
 }
 
 /* pcs for corosync 2 writes udpu, and no key that corosync 3 lacks. */

@@ -36,10 +36,10 @@ struct conf_file {
 	struct conf_map map;
 	bool has_interface; /* a section totem.interface, which may leave nothing in the map */
 	uint32_t place_count, place_room;
-	struct conf_place *places;   /* ascending */
-	const char *first_address;   /* ring0_addr of the first node in the file that has one; NULL: none has */
-	uint32_t first_line;         /* of that node */
-	const char *slip;            /* what to write so that nodes have addresses; NULL: they lack for another reason */
+	struct conf_place *places; /* ascending */
+	const char *first_address; /* ring0_addr of the first node in the file that has one; NULL: none has */
+	uint32_t first_line;       /* of that node */
+	const char *slip; /* what to write so that nodes have addresses; NULL: they lack for another reason */
 	struct conf_refusal refusal; /* the first; words NULL: none */
 	uint32_t objections;         /* of conf_corosync2.c: a bit for each kind that it has recorded */
 };
@@ -69,6 +69,7 @@ void conf_check_addresses(struct conf_file *file);
 /* As people hide addresses before they share a file: 10.0.0.x, 2001:db8::xxxx, <ip>. */
 bool conf_is_masked(const char *text);
 void conf_set_obstacle(struct conf_file *file, uint32_t node, const char *obstacle);
+bool conf_looks_like_corosync1(const struct conf *conf);
 /* True: corosync 2 does not refuse what file->refusal says, which is now among the objections. */
 bool conf_excuse_for_corosync2(struct conf_file *file);
 

@@ -446,7 +446,7 @@ static void note_section(struct conf_lines *lines, const struct conf_section *ou
 	shown = quoted(lines->file->reading, path, strlen(path));
 	note_slip(lines, near);
 	if (home != NULL)
-		conf_note(lines->file, lines->line, "corosync ignores the unknown section %s. It belongs in %.*s.",
+		conf_warn(lines->file, lines->line, "corosync ignores the unknown section %s. It belongs in %.*s.",
 			  shown, (int)(strrchr(home, '.') - home), home);
 	else if (near != NULL)
 		conf_note(lines->file, lines->line, "corosync ignores the unknown section %s. Did you mean '%s'?",
@@ -474,6 +474,15 @@ static void begin_inner(struct conf_lines *lines, const struct conf_section *out
 		lines->section = outer;
 }
 
+static void begin_nodelist(struct conf_lines *lines)
+{
+	if (lines->node > 0)
+		conf_warn(lines->file, lines->line,
+			  "This is a second nodelist: its nodes overwrite those of the first, in order. List all "
+			  "nodes in one. If these are two files, save them apart and use explore --compare.");
+	lines->node = 0;
+}
+
 static void begin_section(struct conf_lines *lines)
 {
 	const struct conf_section *outer = lines->section;
@@ -484,7 +493,7 @@ static void begin_section(struct conf_lines *lines)
 	if (lines->section == NULL)
 		begin_inner(lines, outer);
 	else if (strcmp(path, "nodelist") == 0)
-		lines->node = 0;
+		begin_nodelist(lines);
 	else if (strcmp(path, "nodelist.node") == 0)
 		lines->node_line = lines->line;
 	else if (strcmp(path, "totem.interface") == 0 || is_logger(lines))

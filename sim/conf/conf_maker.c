@@ -13,10 +13,10 @@ static bool all_have_name_and_votes(const struct conf_file *file)
 	return file->place_count > 0;
 }
 
-/* Users edit the generated file, so one of the five signs may be missing. */
+/* Users edit the generated file, so one of the five signs may be missing, or a transport added. */
 static bool is_by_pvecm(const struct conf_file *file)
 {
-	static const char *const never_written[] = {"totem.crypto_cipher", "totem.crypto_hash", "totem.transport"};
+	static const char *const never_written[] = {"totem.crypto_cipher", "totem.crypto_hash"};
 	const struct conf_map *map = &file->map;
 	uint32_t signs = 0;
 
@@ -28,7 +28,7 @@ static bool is_by_pvecm(const struct conf_file *file)
 	signs += conf_map_get(map, "totem.ip_version") != NULL;
 	signs += file->has_interface;
 	signs += all_have_name_and_votes(file);
-	return signs >= 4;
+	return signs >= (conf_map_get(map, "totem.transport") != NULL ? 5 : 4);
 }
 
 /* Each sign alone is also common in files that were written by hand. */
@@ -46,7 +46,7 @@ enum conf_maker conf_made_by(const struct conf_file *file)
 {
 	if (conf_map_get(&file->map, "totem.cluster_uuid") != NULL)
 		return CONF_MAKER_PCS;
-	if (is_by_pvecm(file))
-		return CONF_MAKER_PVECM;
-	return is_by_crmsh(&file->map) ? CONF_MAKER_CRMSH : CONF_MAKER_UNKNOWN;
+	if (is_by_crmsh(&file->map))
+		return CONF_MAKER_CRMSH;
+	return is_by_pvecm(file) ? CONF_MAKER_PVECM : CONF_MAKER_UNKNOWN;
 }

@@ -80,3 +80,11 @@ const char *conf_map_text(const struct conf_map *map, const char *path, const ch
 
 	return value != NULL && !value->is_number ? value->text : otherwise;
 }
+
+bool conf_map_has_key_with(const struct conf_map *map, const char *part)
+{
+	for (uint32_t i = 0; i < map->room; i++)
+		if (map->slots[i].path && strstr(map->slots[i].path, part))
+			return true;
+	return false;
+}

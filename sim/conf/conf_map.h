@@ -33,5 +33,6 @@ const struct conf_value *conf_map_find(const struct conf_map *map, const char *f
 uint32_t conf_map_number(const struct conf_map *map, const char *path, uint32_t otherwise);
 /* Of text that is given, else `otherwise`; a number is none. */
 const char *conf_map_text(const struct conf_map *map, const char *path, const char *otherwise);
+bool conf_map_has_key_with(const struct conf_map *map, const char *part);
 
 #endif

@@ -7,6 +7,7 @@
 
 #include "sim/base/text.h"
 #include "sim/conf/conf_file.h"
+#include "sim/conf/conf_keys.h"
 
 #define CODE_TAG_MAX 128u
 
@@ -33,11 +34,27 @@ static size_t code_tag_size(const char *at, size_t size)
 	return end && strncasecmp(at + 1 + (at[1] == '/'), "code", 4) == 0 ? (size_t)(end + 1 - at) : 0;
 }
 
-/* The size of the quote marks, code fence or code tag at that offset of a line; 0: there is none. */
+/* As cat -n, nl and editors print it, or grep -n with a colon. No key of corosync begins with a digit. */
+static size_t line_number_size(const char *line, size_t size)
+{
+	size_t at = 0, first;
+
+	while (at < size && line[at] == ' ')
+		at++;
+	for (first = at; at < size && line[at] >= '0' && line[at] <= '9';)
+		at++;
+	if (at == first || (at < size && !strchr(" \t\r:", line[at])))
+		return 0;
+	return at + (at < size);
+}
+
+/* The size of the line number, quote marks, code fence or code tag at that offset of a line; 0: there is none. */
 static size_t markup_size(const char *line, size_t size, size_t at)
 {
 	size_t quotes = 0;
 
+	if (at == 0 && line_number_size(line, size))
+		return line_number_size(line, size);
 	if (at == 0 && *line == '>')
 		while (quotes < size && (line[quotes] == '>' || line[quotes] == ' '))
 			quotes++;
@@ -95,12 +112,20 @@ static char *masked_address(struct reading *reading, char *line)
 		       : NULL;
 }
 
+static bool opens_section(struct reading *reading, const char *line)
+{
+	const char *name = line + strspn(line, " \t");
+
+	return strchr(name, '{') && conf_section(take_text(reading, name, strcspn(name, " \t:{")));
+}
+
 const char *conf_clean_paste(struct reading *reading, const char *text)
 {
 	const char *cleaned;
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 	int depth = 0;
+	bool is_output = false; /* of another command: from a prompt to the next section */
 
 	for (uint32_t number = 1; *text != '\0'; number++) {
 		const size_t size = strcspn(text, "\n");
@@ -109,7 +134,9 @@ const char *conf_clean_paste(struct reading *reading, const char *text)
 		text += size + (text[size] == '\n');
 		replace_no_break_spaces(line);
 		remove_markup(line);
-		if (depth == 0 && conf_is_prompt(line, strlen(line)))
+		is_output = depth == 0 &&
+			    (conf_is_prompt(line, strlen(line)) || (is_output && !opens_section(reading, line)));
+		if (is_output)
 			*line = '\0';
 		if (line[strspn(line, " \t")] != '#')
 			depth += (strchr(line, '{') != NULL) - (strchr(line, '}') != NULL);
