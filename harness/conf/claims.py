@@ -164,11 +164,10 @@ def even_split(c: Cluster, votes: str) -> bool:
     return bool(halves) and not any(c.winners(halves))
 
 
-@claim(r"Use an odd number of votes, auto_tie_breaker or a quorum device")
-def a_tie_breaker_helps(c: Cluster) -> bool:
-    advised = [replace(c.config, options=(*c.config.options, "auto_tie_breaker: 1")),
-               replace(c.config, options=(), algorithm="ffsplit", device_votes=1, qnetd_node=0)]
-    return all(len(parts) == 1 for config in advised for parts in c.changed(config).winners(c.splits()))
+@claim(r"Use an odd number of votes or a quorum device")
+def a_device_helps(c: Cluster) -> bool:
+    advised = replace(c.config, options=(), algorithm="ffsplit", device_votes=1, qnetd_node=0)
+    return all(len(parts) == 1 for parts in c.changed(advised).winners(c.splits()))
 
 
 @claim(r"two_node: 1 lets either continue alone")
@@ -441,6 +440,8 @@ def boot_row(c: Cluster, needed: str) -> bool:
     counts = [int(count) for count in re.findall(r"\d+", needed)] or [len(c.nodes)]
     if needed.lower().startswith("no"):
         return not any(c.boots([c.nodes]))
+    if "or more" in needed:
+        counts.insert(0, len(c.nodes))
     return c.boot_needs(counts[-1], counts[0]) and (counts[0] == 1 or not all(c.boots(c.sets(counts[0] - 1))))
 
 

@@ -97,7 +97,16 @@ UDPU = conf(3).replace("version: 2", "version: 2\ntransport: udpu\ntoken: 3000")
     (pve(2).replace("provider: corosync_votequorum", ""), pve(2), "quorum.provider A: MISSING", "settings No differences"),
     (pve(2, quorum=QDEVICE), pve(2, quorum=QDEVICE.replace("tls: on", "port: 5555")),
      "device.net.tls on - device.net.port - 5555 ! corosync-qdevice reads this only at startup", "settings No differences"),
-], ids=["older-and-unreachable", "one-link-of-two", "unlisted-with-udpu", "corosync-2", "rings", "one-subnet", "provider", "device"])
+    (pve(3), pve(3, quorum="wait_for_all: 1\n"), "A reload does not change wait_for_all:", "refuses a reload"),
+    (pve(2), pve(2, quorum="two_node: 1\n"), "two_node - 1", "A reload does not change"),
+    (pve(3), pve(3).replace("10.0.0.", "10.9.0."), "refuses a reload that changes a node's address", "A reload does not change"),
+    (pve(3), pve(3, links=2), "links 1 2", "refuses a reload"),
+    (pve(2), pve(2).replace("secauth: on", "secauth: off"), "a reload on all nodes can change the encryption", "corosync 2"),
+    (UDPU, pve(3), "A may be a file of corosync 2", "can change the encryption"),
+    (RRP, pve(2, links=2), "CANNOT COMMUNICATE", "can change the encryption"),
+    (RRP, pve(2, old=True), "B may be a file of corosync 2", "CANNOT"),
+], ids=["older-and-unreachable", "one-link-of-two", "unlisted-with-udpu", "corosync-2", "rings", "one-subnet", "provider", "device",
+        "option-read-at-start", "option-read-at-reload", "new-addresses", "new-link", "encryption", "either-version", "2-and-3", "2-and-either"])
 def test_a_comparison_says_only_what_follows(program, tmp_path, one, other, expected, absent):
     (tmp_path / "b.conf").write_text(other)
     report = words(explore(program, tmp_path, one, "--compare", "b.conf", *SHALLOW).stdout)
@@ -106,6 +115,10 @@ def test_a_comparison_says_only_what_follows(program, tmp_path, one, other, expe
 
 def with_link(settings: str, link: int = 0, links: int = 1) -> str:
     return pve(3, links=links).replace(f"linknumber: {link}\n", f"linknumber: {link}\n{settings}\n")
+
+
+def swapped(text: str, one: str, other: str) -> str:
+    return text.replace(one, "\0").replace(other, one).replace("\0", other)
 
 
 def with_server(host: str, nodes: int = 2) -> str:
@@ -123,8 +136,14 @@ def with_server(host: str, nodes: int = 2) -> str:
     (with_server("localhost"), "each node asks its own qnetd"),
     (pve(3).replace("10.0.0.1", "10.0.9.1"), "10.0.9.1 is the only ring0_addr outside the /24 subnet"),
     (pve(3, links=2).replace("10.1.0.3", "10.11.0.3"), "If that is a typo, this node cannot use that link"),
+    (swapped(pve(2, links=2), "10.0.0.2", "10.1.0.2"), "ring0_addr and ring1_addr seem to be SWAPPED"),
+    (swapped(pve(3, links=2), "10.0.0.1", "10.1.0.1"), "Line 7: This node's ring0_addr and ring1_addr seem to be SWAPPED"),
+    (pve(2, totem=QDEVICE), "It belongs in quorum"),
+    (pve(3) + pve(2), "This is a second nodelist"),
+    (pve(1).replace("10.0.0.1", "127.0.0.1"), "no other node can join"),
+    (RRP.replace("bindnetaddr: 10.0.0.1", "bindnetaddr: 192.168.1.0"), "bindnetaddr seems to be in another network"),
 ], ids=["heartbeat", "send_join", "ping-timeout", "ping-interval", "misplaced", "misspelled", "qnetd-on-a-node", "qnetd-on-each-node",
-        "other-subnet", "other-subnet-on-link-1"])
+        "other-subnet", "other-subnet-on-link-1", "swapped-of-two", "swapped-of-three", "misplaced-section", "two-files", "sample-file", "bindnetaddr"])
 def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text, expected):
     assert expected in in_short(explore(program, tmp_path, text, *SHALLOW))
 
@@ -142,6 +161,13 @@ def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text,
     (pve(3, links=2).replace("passive", "rr"), "Traffic uses all links in turn"),
     (pve(3), "Before corosync 3.1 the default token is 1000"),
     (pve(3), "pvecm delnode"),
+    (pve(3), "To start, corosync also needs"),
+    (pve(3, old=True), "corosync 3 ignores bindnetaddr"),
+    (with_server("10.0.0.9"), "qnetd is assumed to have a machine of its own"),
+    (with_server("10.0.0.9").replace("quorum_votes: 1", "quorum_votes: 2", 1), "1 vote, expected but never cast"),
+    (pve(3).replace("quorum_votes: 1", "quorum_votes: 0", 1), "power outage 2 or more nodes, depending on which"),
+    (pve(4), "Use an odd number of votes or a quorum device"),
+    (RRP, "On Proxmox VE"),
     (pve(3, totem="  consensus: 6000\n"), "Raising token together with consensus"),
     (pve(2).replace("quorum_votes: 1", "quorum_votes: 2", 1), "adding a third vote First give each node one vote"),
 ], ids=lambda value: "file" if "{" in value else value)
@@ -246,7 +272,9 @@ def test_a_pasted_command_is_named(program, tmp_path, line):
 @pytest.mark.parametrize("text", [
     f"root@pve1:~# cat /etc/pve/corosync.conf\n{pve(3)}root@pve1:~#", f"[CODE=bash]{pve(3)}[/CODE]", f"```\n{pve(3)}```\n",
     re.sub(r"(?m)^", "> ", pve(3)), pve(3).replace("  ", "\xa0 "), pve(3).replace("10.0.0.", "10.x.x."),
-], ids=["prompt", "code tags", "fences", "quoted", "no-break spaces", "masked"])
+    f"{pve(3)}root@pve1:~# pvecm status\nCluster information\n-------\nConfig Version:   7\n",
+    "".join(f"{number:6}\t{line}\n" for number, line in enumerate(pve(3).splitlines(), 1)),
+], ids=["prompt", "code tags", "fences", "quoted", "no-break spaces", "masked", "another command", "line numbers"])
 def test_a_pasted_file_gets_its_error_and_its_report(program, tmp_path, text):
     report = explore(program, tmp_path, text, *SHALLOW)
     assert report.returncode == 2 and "refuses this file" in report.stderr
@@ -309,7 +337,7 @@ def test_a_run_says_when_knet_would_drop_the_node(program, tmp_path, begin, end,
     assert list(results.values()) == [(0, is_long), (int(is_long), False), (0, False)]
 
 
-@pytest.mark.parametrize("mask, status", [("xxx.xxx.xxx.xxx", 0), ("10.0.0.X", 0), ("2001:db8::xx", 2), ("<ip>", 2)])
+@pytest.mark.parametrize("mask, status", [("xxx.xxx.xxx.xxx", 0), ("10.0.0.X", 0), ("aa.bb.cc.1", 2), ("IP", 0), ("1.2.3.4", 0), ("2001:db8::xx", 2), ("<ip>", 2)])
 def test_masked_addresses_are_not_taken_for_the_same(program, tmp_path, mask, status):
     report = explore(program, tmp_path, re.sub(r"10\.0\.0\.\d", mask, pve(3)), *SHALLOW)
     assert report.returncode == status and "seems to be masked" in words(report.stdout + report.stderr)
@@ -345,3 +373,39 @@ def test_the_advice_for_a_long_token_satisfies_the_watchdog(program, tmp_path):
 def test_a_file_that_may_be_of_corosync2_is_warned_of_multicast(program, tmp_path):
     text = pve(3).replace("linknumber: 0", "ringnumber: 0").replace("  link_mode: passive\n", "")
     assert "By default it uses multicast" in in_short(explore(program, tmp_path, text, *SHALLOW))
+
+
+def test_a_file_of_corosync_1_is_named(program, tmp_path):
+    report = explore(program, tmp_path, "compatibility: whitetank\n" + MULTICAST[:MULTICAST.index("quorum")])
+    assert report.returncode == 2 and "a file of corosync 1" in report.stderr
+    assert "a file of corosync 2" in in_short(explore(program, tmp_path, "compatibility: whitetank\n" + MULTICAST, *SHALLOW))
+
+
+def test_the_token_timeout_follows_the_nodes_that_corosync_counts(program, tmp_path):
+    text = re.sub(r".*(name|nodeid|quorum_votes): .*\n", "", pve(2, old=True, totem="transport: udpu\ntoken: 3000\n", quorum="two_node: 1\n"))
+    assert "token timeout (3 s)" in words(explore(program, tmp_path, text, *SHALLOW).stdout)
+    assert "lengthens the token timeout to 4300 ms" in words(explore(program, tmp_path, text.replace("secauth: on", ""), *SHALLOW).stdout)
+    report = words(explore(program, tmp_path, pve(3).replace("ring0_addr", "ring1_addr"), *SHALLOW).stdout)
+    assert "token timeout (3 s)" in report and "with the number of nodes" not in report
+
+
+def test_only_nodes_that_are_down_must_start(program, tmp_path):
+    report = words(explore(program, tmp_path, pve(4, quorum="wait_for_all: 1\nauto_tie_breaker: 1\n"), "--depth", "2").stdout)
+    assert "has healed and all nodes are up" in report and "all nodes have restarted" not in report
+    assert "Do not use HA with this configuration" in report and "Use fencing" not in report
+
+
+def test_one_node_with_a_device_has_no_quorum_to_lose_without_qnetd(program, tmp_path):
+    report = words(explore(program, tmp_path, with_server("10.0.0.9", 1), *SHALLOW).stdout)
+    assert "HAS NO QUORUM" in report and "None found" not in report and "If you add a second" not in report
+
+
+@pytest.mark.parametrize("text, hint", [
+    (pve(3).replace("  node {", "  [...]\n  node {", 1), "omitted text"),
+    (pve(3).replace("  node {", "  \u2026\n  node {", 1), "omitted text"),
+    (pve(3)[:pve(3).index("totem")], "is this the whole file?"),
+    (pve(3).replace("10.0.0.", "fd00::").replace("ipv4-6", "ipv4"), "does not match ip_version"),
+    (pve(3).replace("10.0.0.3", "fd00::3").replace("ipv4-6", "ipv4"), "does not match ip_version"),
+], ids=["dots", "ellipsis", "excerpt", "own-address", "other-address"])
+def test_a_refusal_names_its_cause(program, tmp_path, text, hint):
+    assert hint in explore(program, tmp_path, text).stderr

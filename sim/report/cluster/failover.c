@@ -62,8 +62,8 @@ char *failover_explanation(const struct page *page)
 			   scenario->nodelist_count <= 2 || !scenario->totem.token_coefficient_ms ? ""
 			   : scenario->totem.consensus_ms ? " The token timeout grows with the number of nodes."
 							  : " Both timeouts grow with the number of nodes.",
-			   page->served ? " The quorum device's timers add to that. Their moments are sampled, so a "
-					  "failover can take a little longer."
+			   page->served ? " The quorum device's timers can add to that. Their moments are sampled, "
+					  "so a failover can take a little longer."
 					: "");
 	free(token);
 	free(consensus);

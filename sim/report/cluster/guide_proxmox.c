@@ -405,8 +405,11 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 	};
 
 	if (cluster.n < 2) {
-		guide->lead = text_format("Proxmox VE cluster with one node. If you add a second, both must be up, "
-					  "unless a QDevice provides a third vote.");
+		guide->lead = text_format("Proxmox VE cluster with one node.%s",
+					  page->settings.device_votes
+						  ? ""
+						  : " If you add a second, both must be up, unless a QDevice "
+						    "provides a third vote.");
 		add_editing(guide, &cluster);
 		return;
 	}

@@ -65,7 +65,12 @@ static void print_hazard(const struct printer *printer, uint32_t hazard, const c
 	free(advice);
 }
 
-static const char fencing[] = "Use fencing: nothing else keeps both partitions from using the same data.";
+static const char *protection(const struct page *page)
+{
+	return page->software == SOFTWARE_PROXMOX
+		       ? "Do not use HA with this configuration: it relies on the loss of quorum to stop guests."
+		       : "Use fencing: nothing else keeps both partitions from using the same data.";
+}
 
 /* What brings a defect, and what to do. */
 static void print_defect(const struct printer *printer, uint32_t rule, const char *advice)
@@ -87,7 +92,7 @@ static uint32_t print_split_brains(const struct printer *printer)
 	uint32_t most = printer->look->ways_max, all = print_breaches(printer, RULE_I1, 0, true, most);
 
 	if (all)
-		print_defect(printer, RULE_I1, fencing);
+		print_defect(printer, RULE_I1, protection(printer->page));
 	for (uint32_t hazard = 0; hazard <= HAZARD_MAX; hazard++) {
 		if (!print_breaches(printer, RULE_I1, hazard, false, most))
 			continue;
@@ -126,7 +131,7 @@ void page_put_others(const struct printer *printer, const char *which)
 			continue;
 		if (print_breaches(printer, rule, 0, true, most))
 			print_defect(printer, rule,
-				     rule == RULE_I3 ? fencing
+				     rule == RULE_I3 ? protection(printer->page)
 						     : "Check corosync-quorumtool -s on every node, not just one.");
 		for (uint32_t hazard = 0; hazard <= HAZARD_MAX; hazard++)
 			if (print_breaches(printer, rule, hazard, false, most))

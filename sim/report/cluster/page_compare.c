@@ -10,6 +10,7 @@
 #include "sim/base/text.h"
 #include "sim/judge/rules.h"
 #include "sim/conf/conf_peers.h"
+#include "sim/conf/conf_values.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/unique_names.h"
@@ -270,6 +271,11 @@ static bool compare_devices(struct pair *pair)
 	return read || differ || alike;
 }
 
+static bool has_knet(const struct pair *pair, uint32_t side)
+{
+	return scenario_has_knet(pair->pages[side]->scenario);
+}
+
 static bool compare_addresses(struct pair *pair, const struct conf *a, const struct conf *b)
 {
 	bool differ = false;
@@ -390,10 +396,14 @@ static bool compare_peers(struct pair *pair)
 			*(one[i].is_of_link ? &of_link : &of_cluster) = true;
 	of_version = print_row(pair, "config_version", text_format("%llu", (unsigned long long)a->config_version),
 			       text_format("%llu", (unsigned long long)b->config_version));
+	of_cluster |= has_knet(pair, 0) != has_knet(pair, 1) && !conf_looks_like_corosync2(has_knet(pair, 0) ? a : b);
 	if (of_cluster)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
 			 "A node with A and a node with B CANNOT COMMUNICATE: all nodes need the same transport and "
-			 "encryption.");
+			 "encryption.%s",
+			 has_knet(pair, 0) && has_knet(pair, 1)
+				 ? " Since corosync 3.1, a reload on all nodes can change the encryption."
+				 : "");
 	never_meet = of_cluster || (of_link && warn_of_links(pair, a, b));
 	if (of_version && a->config_version && b->config_version && !never_meet)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
@@ -408,6 +418,52 @@ static bool compare_peers(struct pair *pair)
 			 "older. Raise it with every change.",
 			 (unsigned long long)a->config_version);
 	return of_cluster || of_link || of_version || of_nodes;
+}
+
+static bool moves_address(const struct conf *a, const struct conf *b)
+{
+	for (uint32_t node = 0; node < a->node_count; node++)
+		for (uint32_t link = 0; link < a->link_count; link++) {
+			const char *one = conf_node_address(a, a->nodes[node].nodeid, link),
+				   *other = conf_node_address(b, a->nodes[node].nodeid, link);
+
+			if (one && other && conf_addresses_differ(one, other))
+				return true;
+		}
+	return false;
+}
+
+static bool key_differs(const struct conf_key *key, const struct vq_config *a, const struct vq_config *b)
+{
+	const char *one, *other;
+
+	if (key->kind != CONF_TEXT)
+		return conf_number(key, a) != conf_number(key, b);
+	one = conf_text(key, a);
+	other = conf_text(key, b);
+	return strcmp(one ? one : "", other ? other : "") != 0;
+}
+
+/* B may be a planned change of A. */
+static void warn_of_reload(struct pair *pair)
+{
+	const struct scenario *a = pair->pages[0]->scenario, *b = pair->pages[1]->scenario;
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+	uint32_t count = 0;
+
+	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++)
+		if (key->fixed && key_differs(key, a->nodes[0].config, b->nodes[0].config))
+			fprintf(to, "%s%s", count++ ? ", " : "", key->name);
+	text_close(&stream);
+	if (count)
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "A reload does not change %s: corosync must be restarted on all nodes.", stream.text);
+	free(stream.text);
+	if (a->conf && b->conf && has_knet(pair, 0) && has_knet(pair, 1) && moves_address(a->conf, b->conf))
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "corosync 3.1 refuses a reload that changes a node's address on an existing link. Restart "
+			 "it with the new file, or add the new addresses as another link.");
 }
 
 static char *provider_of(const struct page *page)
@@ -449,6 +505,8 @@ static void compare_settings(struct pair *pair)
 	differ |= compare_other_totem_keys(pair);
 	differ |= compare_devices(pair);
 	differ |= compare_peers(pair);
+	if (differ)
+		warn_of_reload(pair);
 	if (outages_have_heartbeats(a) && scenario_token_ms(b->scenario) > scenario_token_ms(a->scenario))
 		doc_item(pair->doc->last, DOC_WARNING, "!", "%s", HEARTBEAT_RELOAD_WARNING);
 	say_same(pair, differ);
@@ -854,6 +912,11 @@ struct doc_node *page_compare(const struct page *a, const struct page *b, const 
 		if (conf && conf->is_corosync2)
 			doc_paragraph(pair.doc->last, DOC_WARNING,
 				      "%s is a file of corosync 2, which corosync 3 would refuse.", side ? "B" : "A");
+		else if (conf && conf_may_be_corosync2(conf))
+			doc_paragraph(pair.doc->last, DOC_WARNING,
+				      "%s may be a file of corosync 2, which has no knet and a default token of "
+				      "1000. The settings and times below are those of corosync 3.1.",
+				      side ? "B" : "A");
 	}
 	compared_heading(&pair, "");
 	doc_row(doc_table(pair.doc->last, LABEL_COLUMNS, SIDE_COLUMNS, 0), DOC_HEADER, "", "A", "B", NULL);

@@ -180,7 +180,7 @@ static void say_device(struct settings_writer *writer)
 
 	add_setting(writer, "device", writer->config->device_model, "a quorum device with %u vote%s%s%s%s%s%s",
 		    writer->settings->device_votes, writer->settings->device_votes == 1 ? "" : "s",
-		    device->refusal ? ", which has no effect because corosync-qdevice does not start"
+		    device->refusal ? ", expected but never cast, because corosync-qdevice does not start"
 				    : ", algorithm ",
 		    device->refusal ? "" : device->conf.algorithm, device->refusal || !ties ? "" : ", tie breaker ",
 		    device->refusal || !ties          ? ""
@@ -333,7 +333,7 @@ static void warn_of_ties(struct settings_writer *writer)
 		     "The cluster has an even number of votes (%u) and no tie breaker, so neither half is quorate "
 		     "after an even split. Use an odd number of votes%s.%s",
 		     writer->settings->expected_votes,
-		     classes_one_vote_each(writer->classes) ? ", auto_tie_breaker or a quorum device" : "",
+		     classes_one_vote_each(writer->classes) ? " or a quorum device" : "",
 		     settings_suit_two_node(writer->scenario, writer->classes, writer->software)
 			     ? " If the nodes fence each other, two_node: 1 lets either continue alone."
 			     : "");

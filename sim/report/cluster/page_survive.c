@@ -76,7 +76,7 @@ static char *return_of(const struct survive_row *row, uint32_t n)
 	if (row->best == row->always)
 		return text_format("any %u of the nodes", row->best);
 	if (row->always == n)
-		return text_format("up to %u nodes; %u in the best case", n, row->best);
+		return text_format("%u or more nodes, depending on which", row->best);
 	return text_format("any %u of the nodes; %u in the best case", row->always, row->best);
 }
 

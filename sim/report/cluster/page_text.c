@@ -108,7 +108,8 @@ static void print_unserved(const struct printer *printer)
 
 	page_put_survives(&other, &other.answer->survive, which);
 	page_put_splits(&other, &other.answer->survive, which);
-	page_put_losses(&other, which);
+	if (!settings_need_device(&printer->page->settings))
+		page_put_losses(&other, which);
 	page_put_split_brain_if_any(&other, which);
 	page_put_others(&other, which);
 }
@@ -152,6 +153,14 @@ static void page_put_covered(const struct printer *printer)
 					     : "",
 		      page->served ? ", loss of qnetd by only some nodes" : "");
 	outages_add_not_simulated(page, printer->doc->last);
+	if (page->scenario->conf)
+		doc_paragraph(printer->doc->last, DOC_PLAIN,
+			      "To start, corosync also needs what the file names on each host: the node's address, "
+			      "the log directory and, with encryption, the key file.");
+	if (page->served && !words_qnetd_is_on_node(page))
+		doc_paragraph(printer->doc->last, DOC_PLAIN,
+			      "qnetd is assumed to have a machine of its own. If it fails together with a node, for "
+			      "example as a VM on it, the results for \"qnetd down\" apply.");
 	if (page->software == SOFTWARE_NONE && page->scenario->conf && n > 1)
 		doc_paragraph(printer->doc->last, DOC_PLAIN,
 			      "Fencing, and resets by sbd or another watchdog, depend on what runs on the cluster: "

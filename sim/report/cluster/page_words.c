@@ -344,9 +344,9 @@ char *words_back(const struct page *page, const struct way *way)
 	case BACK_START_ALL:
 		return text_format("Quorum returns when all of these nodes have restarted.");
 	case BACK_BOTH:
-		return text_format("Quorum returns when the network has healed and all nodes have restarted.");
+		return text_format("Quorum returns when the network has healed and all nodes are up.");
 	default:
-		return text_format("REMAINS INQUORATE after the network has healed and all nodes have restarted, "
+		return text_format("REMAINS INQUORATE after the network has healed and all nodes are up, "
 				   "until %san administrator intervenes.",
 				   is_unserved(page, way) ? "the quorum device votes again or " : "");
 	}
