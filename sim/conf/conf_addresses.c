@@ -144,6 +144,14 @@ static void check_subnets(struct conf_file *file, const struct conf_place *place
 		for (uint32_t other = 0; other < link && !file->conf->links_share_subnet; other++) {
 			const char *one = conf_address(file, place, other), *two = conf_address(file, place, link);
 
+			if (one && two && is_same_address(one, two) && !has_placeholder(file, link)) {
+				file->conf->has_useless_link = true;
+				conf_warn(file, place->line,
+					  "This node has the same address on links %u and %u, so they fail together. "
+					  "Give each link its own card, subnet and switch.",
+					  other, link);
+				continue;
+			}
 			if (!one || !two || !is_same_subnet(one, two))
 				continue;
 			file->conf->links_share_subnet = true;

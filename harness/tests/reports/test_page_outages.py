@@ -36,7 +36,8 @@ def test_a_second_link_survives_the_loss_of_a_network(program, tmp_path):
 
 @pytest.mark.parametrize("old, new, reason", [
     ("10.1.0.", "10.0.0.10", "share a subnet"),
-    ("10.1.0.3", "127.0.0.1", "cannot use all links"),
+    ("10.1.0.3", "127.0.0.1", "a useless link"),
+    ("10.1.0.", "10.0.0.", "a useless link"),
     ("linknumber: 0\n", "linknumber: 0\nknet_ping_interval: 10000\nknet_ping_timeout: 20000\n", "too late"),
 ])
 def test_a_second_link_that_does_not_help(program, tmp_path, old, new, reason):
@@ -300,7 +301,8 @@ def test_a_file_of_crmsh_gets_the_guide_with_its_commands(program, tmp_path):
 
 
 @pytest.mark.parametrize("old, new, expected", [(r"config_version: \d+", "", r"config_version \d+ 0"),
-                                                (r"10\.0\.0\.2", "10.0.0.9", "both have config_version")])
+                                                (r"10\.0\.0\.2", "10.0.0.9", "both have config_version"),
+                                                ("secauth: on", "secauth: on\ntoken: 5000", "both have config_version")])
 def test_a_comparison_shows_a_config_version_that_protects_nothing(program, tmp_path, old, new, expected):
     (tmp_path / "b.conf").write_text(re.sub(old, new, pve(3)))
     comparison = words(explore(program, tmp_path, pve(3), "--compare", "b.conf", *SHALLOW).stdout)
@@ -337,7 +339,8 @@ def test_a_run_says_when_knet_would_drop_the_node(program, tmp_path, begin, end,
     assert list(results.values()) == [(0, is_long), (int(is_long), False), (0, False)]
 
 
-@pytest.mark.parametrize("mask, status", [("xxx.xxx.xxx.xxx", 0), ("10.0.0.X", 0), ("aa.bb.cc.1", 2), ("IP", 0), ("1.2.3.4", 0), ("2001:db8::xx", 2), ("<ip>", 2)])
+@pytest.mark.parametrize("mask, status", [("xxx.xxx.xxx.xxx", 0), ("10.0.0.X", 0), ("aa.bb.cc.1", 2), ("IP", 0), ("1.2.3.4", 0),
+                                          ("2001:db8::xx", 2), ("<ip>", 2)])
 def test_masked_addresses_are_not_taken_for_the_same(program, tmp_path, mask, status):
     report = explore(program, tmp_path, re.sub(r"10\.0\.0\.\d", mask, pve(3)), *SHALLOW)
     assert report.returncode == status and "seems to be masked" in words(report.stdout + report.stderr)
@@ -409,3 +412,8 @@ def test_one_node_with_a_device_has_no_quorum_to_lose_without_qnetd(program, tmp
 ], ids=["dots", "ellipsis", "excerpt", "own-address", "other-address"])
 def test_a_refusal_names_its_cause(program, tmp_path, text, hint):
     assert hint in explore(program, tmp_path, text).stderr
+
+
+def test_one_host_name_on_two_links_is_one_network(program, tmp_path):
+    summary = in_short(explore(program, tmp_path, re.sub(r"10\.\d\.0\.", "pve", pve(3, links=2)), *SHALLOW))
+    assert "same address on links 0 and 1" in summary and "survives the loss" not in summary

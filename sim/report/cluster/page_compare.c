@@ -412,12 +412,18 @@ static bool compare_peers(struct pair *pair)
 			 a->config_version < b->config_version ? "B" : "A");
 	of_nodes = !b->is_corosync2 && warn_of_unlisted(pair, 0);
 	of_nodes |= !a->is_corosync2 && warn_of_unlisted(pair, 1);
-	if ((of_cluster || of_link || of_nodes) && a->config_version && !of_version)
+	return of_cluster || of_link || of_version || of_nodes;
+}
+
+static void warn_of_same_version(struct pair *pair)
+{
+	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
+
+	if (a && b && a->config_version && a->config_version == b->config_version)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
 			 "A and B differ, but both have config_version: %llu, so corosync cannot tell which is "
 			 "older. Raise it with every change.",
 			 (unsigned long long)a->config_version);
-	return of_cluster || of_link || of_version || of_nodes;
 }
 
 static bool moves_address(const struct conf *a, const struct conf *b)
@@ -505,8 +511,10 @@ static void compare_settings(struct pair *pair)
 	differ |= compare_other_totem_keys(pair);
 	differ |= compare_devices(pair);
 	differ |= compare_peers(pair);
-	if (differ)
+	if (differ) {
+		warn_of_same_version(pair);
 		warn_of_reload(pair);
+	}
 	if (outages_have_heartbeats(a) && scenario_token_ms(b->scenario) > scenario_token_ms(a->scenario))
 		doc_item(pair->doc->last, DOC_WARNING, "!", "%s", HEARTBEAT_RELOAD_WARNING);
 	say_same(pair, differ);

@@ -57,7 +57,7 @@ const char *outages_network_text(const struct page *page)
 	if (page->limits.link_loss == LINK_LOSS_DROPS)
 		return "not survived: knet changes links too late";
 	if (conf && conf->has_useless_link)
-		return "not survived: a node cannot use all links";
+		return "not survived: a node has a useless link";
 	if (conf && conf->links_share_subnet)
 		return "uncertain: the links share a subnet";
 	return page->limits.link_loss == LINK_LOSS_REFORMS ? "survived: a new ring forms with all nodes"
