@@ -86,6 +86,11 @@ def some_node_is_fatal(c: Cluster) -> bool:
     return not all(c.survives_anyhow(c.sets(1)))
 
 
+@claim(r"their votes, and (\d+) can be too many")
+def some_set_is_fatal(c: Cluster, count: str) -> bool:
+    return c.tolerates(int(count) - 1) and not all(c.survives_anyhow(c.sets(int(count))))
+
+
 @claim(r"IF THE NODE WITH QNETD IS DOWN")
 def the_node_with_qnetd_is_fatal(c: Cluster) -> bool:
     return not any(c.survives([(c.config.qnetd_node,)]))

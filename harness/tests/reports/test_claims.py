@@ -35,6 +35,7 @@ CONFIGS = {
     "last_man_standing and a node without a vote": (Config((1, 1, 0, 1), (LAST_MAN,)), "best_case"),
     "last_man_standing loses quorum late": (Config((1, 1, 0, 0, 1), (LAST_MAN, WAIT)), "fatal_nodes"),
     "a node whose votes the device cannot replace": (Config((1, 3), (), "lms", 1), "fatal_nodes"),
+    "one of four with two votes": (Config((2, 1, 1, 1)), "some_set_is_fatal"),
     "udpu": (Config((1,) * 4, totem=("transport: udpu",)), "outage_limit"),
     "slow pings": (Config((1, 1), interface=("knet_ping_interval: 2000", "knet_ping_timeout: 20000")), "default_pings_help"),
     "a token that outlasts the watchdog": (Config((1, 1, 1), totem=("token: 30000",)), "shorter_failover"),

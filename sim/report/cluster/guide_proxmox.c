@@ -54,6 +54,7 @@ static bool may_spare_more(const struct cluster *cluster)
 static char *lead_by_votes(const struct cluster *cluster)
 {
 	char *voteless = words_without_vote(cluster->page), *text;
+	const uint32_t best = survive_best_count(&cluster->page->answer.survive);
 	uint32_t voters = 0;
 
 	for (uint32_t node = 0; node < cluster->n; node++)
@@ -62,11 +63,14 @@ static char *lead_by_votes(const struct cluster *cluster)
 		text = text_format("Proxmox VE cluster: the nodes without a vote (%s) may be down, and also any %u "
 				   "of the %u with a vote.",
 				   voteless, cluster->spare, voters);
+	else if (cluster->spare)
+		text = text_format("Proxmox VE cluster with %u nodes: up to %u may be down, but it depends on their "
+				   "votes, and %u can be too many.",
+				   cluster->n, best, cluster->spare + 1);
 	else
 		text = text_format("Proxmox VE cluster with %u nodes: up to %u may be down, but it depends on their "
-				   "votes, and %s.",
-				   cluster->n, survive_best_count(&cluster->page->answer.survive),
-				   cluster->spare ? "fewer can be too many" : "ONE CAN BE TOO MANY");
+				   "votes, and ONE CAN BE TOO MANY.",
+				   cluster->n, best);
 	free(voteless);
 	return text;
 }

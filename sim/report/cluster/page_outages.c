@@ -143,7 +143,7 @@ static void add_link_in_use(const struct scenario *scenario, struct doc_node *se
 			      *mode == 'a' ? "at once" : "in turn", mode);
 	else
 		doc_paragraph(section, DOC_PLAIN, "Traffic uses link %u while it is up: it has the %s.", best,
-			      best_count > 1 ? "lowest number, and no link has a higher knet_link_priority"
+			      best_count > 1 ? "lowest number among the links with the highest knet_link_priority"
 					     : "highest knet_link_priority");
 }
 

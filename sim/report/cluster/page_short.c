@@ -386,7 +386,7 @@ void page_put_paste(const struct page *page, struct doc_node *section, const cha
 	if (page->scenario->conf && page->scenario->conf->paste_refusal)
 		doc_paragraph(section, DOC_BAD,
 			      "%scorosync REFUSES THIS FILE as it stands. It looks pasted, so this report describes "
-			      "a cleaned copy: without shell prompts, other commands' output, markup and no-break "
+			      "a cleaned copy: without shell prompts, the text around the file, markup and no-break "
 			      "spaces, and with valid, distinct addresses for masked ones.",
 			      lead);
 }
