@@ -506,8 +506,8 @@ static void note_same_names(struct conf_file *file)
 			if (other == NULL || strcmp(other->text, name->text) != 0)
 				continue;
 			conf_note(file, name->line,
-				  "This node has the same name as the node on line %u. Pacemaker identifies nodes by "
-				  "name: make the names unique.",
+				  "This node has the same name as the node on line %u. Pacemaker and Proxmox VE "
+				  "identify nodes by name: make the names unique.",
 				  other->line);
 			break;
 		}

@@ -220,7 +220,9 @@ static bool is_host_of(const struct conf_file *file, const struct conf_place *pl
 	for (uint32_t link = 0; link < CONF_LINKS; link++)
 		if (conf_address(file, place, link) && is_same_address(conf_address(file, place, link), host))
 			return true;
-	return name && strcasecmp(name->text, host) == 0;
+	return name && (strcasecmp(name->text, host) == 0 ||
+			(!parse_address(host).size && strlen(name->text) == strcspn(host, ".") &&
+			 strncasecmp(name->text, host, strlen(name->text)) == 0));
 }
 
 static void check_server(struct conf_file *file)
@@ -229,6 +231,14 @@ static void check_server(struct conf_file *file)
 
 	if (!host || file->conf->device.refusal)
 		return;
+	if (!conf_is_masked(host->text) && !parse_address(host->text).size && !strchr(host->text, '%') &&
+	    strpbrk(host->text, ":/, ")) {
+		conf_warn(
+			file, host->line,
+			"qnetd's host is not one address or host name, so THE DEVICE NEVER VOTES. A port goes on its "
+			"own line, 'port: NUMBER'. This report assumes that you have corrected this.");
+		return;
+	}
 	if (is_loopback(host->text)) {
 		conf_warn(file, host->line,
 			  "qnetd's host is a loopback address, so each node asks its own qnetd, and every partition "

@@ -41,6 +41,7 @@ struct conf_lines {
 	uint32_t line;
 	uint32_t node;      /* the place of the node that is open, or comes next */
 	uint32_t node_line; /* where it began */
+	uint32_t links;     /* a bit for each linknumber so far */
 	uint32_t staged_count, staged_room;
 	struct staged *staged;
 	struct conf_brackets brackets;
@@ -165,6 +166,16 @@ static const char *staged(const struct conf_lines *lines, const char *name)
 	return NULL;
 }
 
+static void note_overwritten(struct conf_lines *lines, const struct conf_value *value, uint32_t line_before)
+{
+	const bool is_address = strstr(value->path, ".ring0_addr") != NULL;
+
+	(is_address ? conf_warn : conf_note)(
+		lines->file, value->line, "%s is also set on line %u. This value takes effect.%s", value->path,
+		line_before,
+		is_address ? " Use ring1_addr for a second address, and a node section for each node." : "");
+}
+
 static void store(struct conf_lines *lines, struct conf_value value)
 {
 	const struct conf_value *before = conf_map_get(&lines->file->map, value.path);
@@ -184,9 +195,7 @@ static void store(struct conf_lines *lines, struct conf_value value)
 		return;
 	}
 	if (before != NULL && lines->section != NULL && strcmp(before->text, value.text) != 0)
-		conf_note(lines->file, value.line, "%s is also set on line %u. This value takes effect.%s",
-			  value.path, before->line,
-			  strstr(value.path, ".ring0_addr") != NULL ? " Use ring1_addr for a second address." : "");
+		note_overwritten(lines, &value, before->line);
 	key = in_node(value.path, &node);
 	if (key != NULL)
 		note_node_key(lines->file, node, key, &value,
@@ -518,12 +527,23 @@ static void open_section(struct conf_lines *lines, const char *name, size_t size
 	begin_section(lines);
 }
 
+static void note_link(struct conf_lines *lines, uint32_t link)
+{
+	if (lines->links >> link & 1)
+		conf_note(lines->file, lines->outer[lines->depth - 1].line,
+			  "This is a second interface section for link %u. Give each section its own linknumber.",
+			  link);
+	lines->links |= 1u << link;
+}
+
 /* An interface's keys stand under its link, which may be given last. */
 static void end_interface(struct conf_lines *lines)
 {
 	const char *number = staged(lines, "linknumber");
 	uint32_t link = number == NULL ? 0 : (uint32_t)strtoull(number, NULL, 10);
 
+	if (number != NULL && link < CONF_LINKS && is_itself(lines))
+		note_link(lines, link);
 	lines->file->has_interface = true;
 	for (uint32_t i = 0; i < lines->staged_count; i++) {
 		const struct staged *one = &lines->staged[i];

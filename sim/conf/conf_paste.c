@@ -7,7 +7,6 @@
 
 #include "sim/base/text.h"
 #include "sim/conf/conf_file.h"
-#include "sim/conf/conf_keys.h"
 
 #define CODE_TAG_MAX 128u
 
@@ -112,11 +111,13 @@ static char *masked_address(struct reading *reading, char *line)
 		       : NULL;
 }
 
-static bool opens_section(struct reading *reading, const char *line)
+/* Several words before any colon, such as "Here is my file:". */
+static bool is_prose(const char *line)
 {
-	const char *name = line + strspn(line, " \t");
+	int end = 0;
 
-	return strchr(name, '{') && conf_section(take_text(reading, name, strcspn(name, " \t:{")));
+	(void)sscanf(line, " %*[A-Za-z,']%*[ ]%*1[A-Za-z]%n", &end);
+	return end != 0;
 }
 
 const char *conf_clean_paste(struct reading *reading, const char *text)
@@ -130,13 +131,14 @@ const char *conf_clean_paste(struct reading *reading, const char *text)
 	for (uint32_t number = 1; *text != '\0'; number++) {
 		const size_t size = strcspn(text, "\n");
 		char *line = take_text(reading, text, size), *address;
+		bool is_outside;
 
 		text += size + (text[size] == '\n');
 		replace_no_break_spaces(line);
 		remove_markup(line);
-		is_output = depth == 0 &&
-			    (conf_is_prompt(line, strlen(line)) || (is_output && !opens_section(reading, line)));
-		if (is_output)
+		is_outside = depth == 0 && !strpbrk(line, "{}");
+		is_output = (depth == 0 && conf_is_prompt(line, strlen(line))) || (is_output && is_outside);
+		if (is_output || (is_outside && is_prose(line)))
 			*line = '\0';
 		if (line[strspn(line, " \t")] != '#')
 			depth += (strchr(line, '{') != NULL) - (strchr(line, '}') != NULL);

@@ -133,8 +133,8 @@ static void find_multicast(const struct unsimulated_cluster *cluster, struct uns
 	    strcmp(conf_map_text(cluster->map, "totem.interface.0.broadcast", ""), "yes") != 0)
 		add(found, given_at(transport), false,
 		    "The cluster uses multicast, and votesim assumes that it works. Switches with IGMP snooping and "
-		    "no querier can stop it after a few minutes; transport: %s does not need it.",
-		    cluster->is_corosync2 ? "udpu" : "knet");
+		    "no querier can stop it after a few minutes; transport: udpu, and knet in corosync 3, do not "
+		    "need it.");
 }
 
 static void find_sctp(const struct unsimulated_cluster *cluster, struct unsimulated *found)

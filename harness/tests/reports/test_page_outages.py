@@ -140,11 +140,15 @@ def with_server(host: str, nodes: int = 2) -> str:
     (swapped(pve(2, links=2), "10.0.0.2", "10.1.0.2"), "ring0_addr and ring1_addr seem to be SWAPPED"),
     (swapped(pve(3, links=2), "10.0.0.1", "10.1.0.1"), "Line 7: This node's ring0_addr and ring1_addr seem to be SWAPPED"),
     (pve(2, totem=QDEVICE), "It belongs in quorum"),
+    (pve(3).replace("  }\n  node {\n", "", 1), "and a node section for each node"),
+    (with_server("10.0.0.9:5403"), "THE DEVICE NEVER VOTES"),
+    (with_server("pve2.home.lan"), "qnetd runs on node pve2"),
     (pve(3) + pve(2), "This is a second nodelist"),
     (pve(1).replace("10.0.0.1", "127.0.0.1"), "no other node can join"),
     (RRP.replace("bindnetaddr: 10.0.0.1", "bindnetaddr: 192.168.1.0"), "bindnetaddr seems to be in another network"),
 ], ids=["heartbeat", "send_join", "ping-timeout", "ping-interval", "misplaced", "misspelled", "qnetd-on-a-node", "qnetd-on-each-node",
-        "other-subnet", "other-subnet-on-link-1", "swapped-of-two", "swapped-of-three", "misplaced-section", "two-files", "sample-file", "bindnetaddr"])
+        "other-subnet", "other-subnet-on-link-1", "swapped-of-two", "swapped-of-three", "misplaced-section", "merged-nodes", "qnetd-with-a-port",
+        "qnetd-by-its-full-name", "two-files", "sample-file", "bindnetaddr"])
 def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text, expected):
     assert expected in in_short(explore(program, tmp_path, text, *SHALLOW))
 
@@ -153,15 +157,18 @@ def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text,
     (UDPU.replace("udpu", "udpu\nnetmtu: 9000"), "netmtu: 9000 needs jumbo frames"),
     (pve(3, totem="  knet_mtu: 9000\n"), "knet_mtu: 9000 needs jumbo frames"),
     (MULTICAST, "The cluster uses multicast"),
+    (UDPU.replace("udpu", "udp"), "transport: udpu, and knet in corosync 3"),
     (MULTICAST, "A second link requires rrp_mode"),
     (MULTICAST, "consensus timeout (1.2 s). Outages"),
     (with_link("knet_transport: sctp"), "sctp is not simulated"),
     (pve(3) + "resources {\nwatchdog_device: /dev/watchdog\n}\n", "watchdog_device is not simulated"),
     (with_link("knet_link_priority: 5", 1, 2), "Traffic uses link 1 while it is up: it has the highest"),
     (pve(3, links=2), "Traffic uses link 0 while it is up: it has the lowest number"),
+    (with_link("knet_link_priority: 0", 0, 3), "Traffic uses link 1 while it is up: it has the lowest number among"),
     (pve(3, links=2).replace("passive", "rr"), "Traffic uses all links in turn"),
     (pve(3), "Before corosync 3.1 the default token is 1000"),
     (pve(3), "pvecm delnode"),
+    (pve(3, links=2).replace("linknumber: 1", "linknumber: 0"), "a second interface section for link 0"),
     (pve(3), "To start, corosync also needs"),
     (pve(3, old=True), "corosync 3 ignores bindnetaddr"),
     (with_server("10.0.0.9"), "qnetd is assumed to have a machine of its own"),
@@ -273,9 +280,10 @@ def test_a_pasted_command_is_named(program, tmp_path, line):
 @pytest.mark.parametrize("text", [
     f"root@pve1:~# cat /etc/pve/corosync.conf\n{pve(3)}root@pve1:~#", f"[CODE=bash]{pve(3)}[/CODE]", f"```\n{pve(3)}```\n",
     re.sub(r"(?m)^", "> ", pve(3)), pve(3).replace("  ", "\xa0 "), pve(3).replace("10.0.0.", "10.x.x."),
+    f"Here is my file:\n{pve(3)}Thanks in advance\n",
     f"{pve(3)}root@pve1:~# pvecm status\nCluster information\n-------\nConfig Version:   7\n",
     "".join(f"{number:6}\t{line}\n" for number, line in enumerate(pve(3).splitlines(), 1)),
-], ids=["prompt", "code tags", "fences", "quoted", "no-break spaces", "masked", "another command", "line numbers"])
+], ids=["prompt", "code tags", "fences", "quoted", "no-break spaces", "masked", "prose", "another command", "line numbers"])
 def test_a_pasted_file_gets_its_error_and_its_report(program, tmp_path, text):
     report = explore(program, tmp_path, text, *SHALLOW)
     assert report.returncode == 2 and "refuses this file" in report.stderr
