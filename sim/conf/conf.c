@@ -392,6 +392,8 @@ static void take_rest(struct conf_file *file, const char *text, size_t size)
 	conf->cluster_name = conf_map_text(&file->map, "totem.cluster_name", NULL);
 	conf->text = take_text(file->reading, text, size);
 	conf->has_nul = strlen(conf->text) < size;
+	conf->has_rings = file->interface_count > 1 && conf_looks_like_corosync2(conf) &&
+			  strcmp(conf_map_text(&file->map, "totem.rrp_mode", "none"), "none") != 0;
 }
 
 /* ---- what is likely not meant ---- */

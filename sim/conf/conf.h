@@ -121,6 +121,7 @@ struct conf {
 	const char **obstacles;   /* by node: why it never joins, "it has ...", or NULL; NULL: all can join */
 	bool has_nul;             /* so `text` is not all */
 	bool links_share_subnet, has_useless_link;
+	bool has_rings;          /* the redundant rings of corosync 2, which need no ring1_addr */
 	bool has_server_on_node; /* qnetd's host is a node */
 	uint32_t server_node;    /* its index */
 

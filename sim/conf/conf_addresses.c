@@ -105,7 +105,11 @@ static const char *check_address(struct conf_file *file, const char *const *addr
 		return "it has a loopback address, which no other machine can reach";
 	}
 	if (conf_is_masked(addresses[node])) {
-		conf_note(file, place->line, "This node's address seems to be masked. votesim assumes a valid one.");
+		const char *before = link ? conf_address(file, place, link - 1) : NULL;
+
+		if (!before || !conf_is_masked(before))
+			conf_note(file, place->line,
+				  "This node's address seems to be masked. votesim assumes a valid one.");
 		return NULL;
 	}
 	if (has_placeholder(file, link)) {
@@ -218,7 +222,8 @@ static bool is_host_of(const struct conf_file *file, const struct conf_place *pl
 	const struct conf_value *name = conf_node(file, place, "name");
 
 	for (uint32_t link = 0; link < CONF_LINKS; link++)
-		if (conf_address(file, place, link) && is_same_address(conf_address(file, place, link), host))
+		if (conf_address(file, place, link) && is_same_address(conf_address(file, place, link), host) &&
+		    !has_placeholder(file, link))
 			return true;
 	return name && (strcasecmp(name->text, host) == 0 ||
 			(!parse_address(host).size && strlen(name->text) == strcspn(host, ".") &&
@@ -232,7 +237,7 @@ static void check_server(struct conf_file *file)
 	if (!host || file->conf->device.refusal)
 		return;
 	if (!conf_is_masked(host->text) && !parse_address(host->text).size && !strchr(host->text, '%') &&
-	    strpbrk(host->text, ":/, ")) {
+	    strpbrk(host->text, ":/,")) {
 		conf_warn(
 			file, host->line,
 			"qnetd's host is not one address or host name, so THE DEVICE NEVER VOTES. A port goes on its "
@@ -273,6 +278,7 @@ static bool is_foreign_network(const struct conf_file *file, const char *text)
 	return network.size == 4 && network.bytes[0] && file->place_count > 0;
 }
 
+/* corosync 3 ignores ringnumber, so the map has the bindnetaddr of the last ring. */
 static void check_bindnetaddr(struct conf_file *file)
 {
 	const struct conf_value *network = conf_map_get(&file->map, "totem.interface.0.bindnetaddr");
@@ -283,7 +289,8 @@ static void check_bindnetaddr(struct conf_file *file)
 		conf_warn(file, network->line,
 			  "bindnetaddr is a loopback address. corosync 3 ignores it, but corosync 2 can bind to it, "
 			  "and then never meets another node. Write the address of the cluster's network.");
-	else if (conf_may_be_corosync2(file->conf) && is_foreign_network(file, network->text))
+	else if (conf_may_be_corosync2(file->conf) && file->interface_count == 1 &&
+		 is_foreign_network(file, network->text))
 		conf_warn(file, network->line,
 			  "bindnetaddr seems to be in another network than the nodes' ring0_addr. corosync 3 "
 			  "ignores it, but corosync 2 can bind to it, and then may not meet the other nodes.");

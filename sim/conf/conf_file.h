@@ -34,7 +34,7 @@ struct conf_file {
 	bool misread; /* a bracket is not where it should be: what follows is not what it seems */
 
 	struct conf_map map;
-	bool has_interface; /* a section totem.interface, which may leave nothing in the map */
+	uint32_t interface_count; /* sections totem.interface, which may leave nothing in the map */
 	uint32_t place_count, place_room;
 	struct conf_place *places; /* ascending */
 	const char *first_address; /* ring0_addr of the first node in the file that has one; NULL: none has */

@@ -544,7 +544,7 @@ static void end_interface(struct conf_lines *lines)
 
 	if (number != NULL && link < CONF_LINKS && is_itself(lines))
 		note_link(lines, link);
-	lines->file->has_interface = true;
+	lines->file->interface_count += is_itself(lines);
 	for (uint32_t i = 0; i < lines->staged_count; i++) {
 		const struct staged *one = &lines->staged[i];
 		const struct conf_key *key = conf_key(lines->section, one->name);

@@ -26,7 +26,7 @@ static bool is_by_pvecm(const struct conf_file *file)
 	signs += strcmp(conf_map_text(map, "totem.secauth", ""), "on") == 0;
 	signs += conf_map_get(map, "totem.config_version") != NULL;
 	signs += conf_map_get(map, "totem.ip_version") != NULL;
-	signs += file->has_interface;
+	signs += file->interface_count > 0;
 	signs += all_have_name_and_votes(file);
 	return signs >= (conf_map_get(map, "totem.transport") != NULL ? 5 : 4);
 }

@@ -35,7 +35,7 @@ def test_a_second_link_survives_the_loss_of_a_network(program, tmp_path):
 
 
 @pytest.mark.parametrize("old, new, reason", [
-    ("10.1.0.", "10.0.0.10", "share a subnet"),
+    ("10.1.0.", "10.0.0.10", "may share a subnet"),
     ("10.1.0.3", "127.0.0.1", "a useless link"),
     ("10.1.0.", "10.0.0.", "a useless link"),
     ("linknumber: 0\n", "linknumber: 0\nknet_ping_interval: 10000\nknet_ping_timeout: 20000\n", "too late"),
@@ -425,3 +425,16 @@ def test_a_refusal_names_its_cause(program, tmp_path, text, hint):
 def test_one_host_name_on_two_links_is_one_network(program, tmp_path):
     summary = in_short(explore(program, tmp_path, re.sub(r"10\.\d\.0\.", "pve", pve(3, links=2)), *SHALLOW))
     assert "same address on links 0 and 1" in summary and "survives the loss" not in summary
+
+
+@pytest.mark.parametrize("text", [MULTICAST, RRP], ids=["without a nodelist", "with one"])
+def test_a_second_ring_is_a_second_network(program, tmp_path, text):
+    ring = "totem {\nrrp_mode: passive\ninterface {\nringnumber: 1\nbindnetaddr: 10.1.0.0\n}\n}\n"
+    report = words(explore(program, tmp_path, text + ring, *SHALLOW).stdout)
+    assert "one network fails not simulated" in report and "in another network" not in report
+
+
+@pytest.mark.parametrize("host", ["hidden", "IP of my Pi"])
+def test_a_masked_qnetd_is_a_machine_of_its_own(program, tmp_path, host):
+    summary = in_short(explore(program, tmp_path, re.sub(r"10\.0\.0\.\d", "hidden", with_server(host)), *SHALLOW))
+    assert "as long as one of its 2 nodes is up" in summary and "NEVER VOTES" not in summary

@@ -36,10 +36,19 @@ bool outages_survives_network(const struct page *page)
 	       (page->limits.link_loss == LINK_LOSS_UNNOTICED || page->limits.link_loss == LINK_LOSS_REFORMS);
 }
 
+static bool has_rings(const struct page *page)
+{
+	const struct conf *conf = page->scenario->conf;
+
+	return page->limits.link_count > 1 ? !scenario_has_knet(page->scenario) : conf && conf->has_rings;
+}
+
 bool outages_network_is_known(const struct page *page)
 {
 	const struct conf *conf = page->scenario->conf;
 
+	if (has_rings(page))
+		return false;
 	if (page->limits.link_count < 2 || page->limits.link_loss == LINK_LOSS_DROPS)
 		return true;
 	return page->limits.link_loss != LINK_LOSS_UNTESTED &&
@@ -50,16 +59,16 @@ const char *outages_network_text(const struct page *page)
 {
 	const struct conf *conf = page->scenario->conf;
 
-	if (page->limits.link_count < 2)
+	if (page->limits.link_count < 2 && !has_rings(page))
 		return "not survived: all nodes are cut off";
-	if (page->limits.link_loss == LINK_LOSS_UNTESTED)
+	if (has_rings(page) || page->limits.link_loss == LINK_LOSS_UNTESTED)
 		return "not simulated";
 	if (page->limits.link_loss == LINK_LOSS_DROPS)
 		return "not survived: knet changes links too late";
 	if (conf && conf->has_useless_link)
 		return "not survived: a node has a useless link";
 	if (conf && conf->links_share_subnet)
-		return "uncertain: the links share a subnet";
+		return "uncertain: the links may share a subnet";
 	return page->limits.link_loss == LINK_LOSS_REFORMS ? "survived: a new ring forms with all nodes"
 							   : "survived: membership does not change";
 }
@@ -87,8 +96,9 @@ static const char *link_advice(const struct page *page)
 {
 	const struct conf *conf = page->scenario->conf;
 
-	if (!scenario_has_knet(page->scenario) && page->limits.link_count > 1)
-		return "The redundant rings of corosync 2 (rrp_mode) are not simulated.";
+	if (has_rings(page))
+		return "The redundant rings of corosync 2 (rrp_mode) are not simulated. corosync 3 has none: it "
+		       "needs knet and a ring1_addr for each node.";
 	if (conf && !scenario_has_knet(page->scenario) && conf_may_be_corosync2(conf))
 		return "A second link requires rrp_mode with corosync 2, or corosync 3 with transport: knet.";
 	if (!scenario_has_knet(page->scenario))
@@ -102,7 +112,7 @@ static const char *link_advice(const struct page *page)
 		return "With a second link (ring1_addr) through another card and switch, all nodes stay members when "
 		       "one network fails.";
 	if (conf && (conf->links_share_subnet || conf->has_useless_link))
-		return "See \"Warnings\" for what is wrong with the links.";
+		return "See \"Warnings\" about the links.";
 	return "A second link helps only if the links share no card, cable or switch. The outage above is one of all "
 	       "links; a second link does not help against a pause.";
 }
