@@ -173,12 +173,13 @@ OWN_STATEMENTS: dict[str, Check] = {
     rf"{HOST} was to be fenced(?:; the logs do not show the result)?": lambda c, who: c.was_decided(who) or c.was_injected("manual-fencing", who),
     rf"{HOST} left after the cluster had decided to fence it": lambda c, who: c.was_decided(who) and not c.history.is_away(min(ids(who)), c.first),
     rf"{HOST} left after an attempt to fence it, which was reported as failed": lambda c, who: c.fencing_failed(who) and c.left(who) and not c.cannot_fence(),
+    r"Its fencing continued although it was back, and it left again": lambda c: c.was_fenced() and len(c.faults) == 1,
     rf"{HOST} left after a request to fence it": lambda c, who: c.was_injected("manual-fencing", who) and c.left(who),
     rf"[Ff]encing (?:it|{WHO}) failed": ClusterContext.fencing_failed,
     rf"Fencing {WHO} failed. While it was away, its services could not start elsewhere": lambda c, who: c.was_blocked(who) and c.returned(who, None),
     r"the token was (?:late|lost) after a request to fence a node: .*": lambda c: c.has_line("wants to fence", c.first - 70, c.last),
     r"no device can fence (?:it|the node that stonith_admin named)": lambda c: c.was_injected("manual-fencing") and c.history.fencing in NO_DEVICE,
-    r"because of wait_for_all or two_node, it waits .*": lambda c: c.history.size == 2 and c.lacks_quorum(),
+    r"[Bb]ecause of wait_for_all or two_node, (?:it waits|corosync waited) .*": lambda c: c.history.size == 2 and c.lacks_quorum(),
     rf"{WHO} lost {WHO}(?: at once)?: either (?:they|that node) left, or it was itself cut off or paused":
         lambda c, who, peers: any(ring.node in ids(who) and ring.left >= ids(peers) for ring in c.rings) or c.left(peers),
     rf"fencing (?:it|{WHO}) failed, which keeps its resources from moving": ClusterContext.blocks_recovery,
@@ -209,6 +210,7 @@ OWN_STATEMENTS: dict[str, Check] = {
     r"Pacemaker finds no node for resource (?:ipmi|kdump)|(?:ipmi|kdump) was to be stopped, because Pacemaker found no node for it":
         lambda c: any(fault.kind in (*OUTAGES, "standby") for fault in c.history.faults),
     r"Pacemaker found that resource (?:ipmi|kdump) is or may be active .*": lambda c: any(fault.kind in OUTAGES for fault in c.history.faults),
+    r"(n\d) left the cluster after its Pacemaker had been shut down": lambda c, who: c.has_line("Shutting down Pacemaker", c.begin, c.last, who),
     r"(n\d) left the cluster": ClusterContext.has_left,
 }
 STATEMENTS = {**OWN_STATEMENTS, **claims.STATEMENTS}  # the first pattern that matches counts

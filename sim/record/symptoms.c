@@ -73,11 +73,12 @@ static const struct symptom_pattern {
 	{FROM_COROSYNC, FACT_STATEMENT, "No valid name found for local host", STATEMENT_NOT_IN_NODELIST},
 	{FROM_COROSYNC, FACT_STATEMENT, "No valid address found for local host", STATEMENT_NOT_IN_NODELIST},
 	{FROM_COROSYNC, FACT_STATEMENT, "failed to find the local node", STATEMENT_NOT_IN_NODELIST},
+	{FROM_COROSYNC, FACT_STATEMENT, "nodelist or quorum.expected_votes must be configured", STATEMENT_NO_VOTES},
 	{FROM_COROSYNC, FACT_STATEMENT, "failed to parse node address '%s'", STATEMENT_BAD_ADDRESS},
 	{FROM_COROSYNC, FACT_STATEMENT, "Can't open logfile", STATEMENT_NO_LOG_FILE},
 	{FROM_COROSYNC, FACT_STATEMENT, "Another Corosync instance is already running", STATEMENT_ALREADY_RUNNING},
 	{FROM_TOTEM, FACT_STATEMENT, "knet_handle_new failed:", STATEMENT_NO_KNET},
-	{FROM_TOTEM, FACT_STATEMENT, "cast) failed (non-critical): Operation not permitted", STATEMENT_FIREWALL},
+	{FROM_TOTEM, FACT_STATEMENT, "cast) failed (non-critical): Operation not permitted", STATEMENT_SEND_DENIED},
 	{FROM_SYSTEMD, FACT_STATEMENT, "ConditionPathExists=/etc/corosync/corosync.conf", STATEMENT_NO_CONF},
 	{FROM_SYSTEMD, FACT_STATEMENT, "corosync.service*tart operation timed out", STATEMENT_START_TIMED_OUT},
 	{FROM_TOTEM | FROM_KNET, FACT_STATEMENT, "Unable to bind", STATEMENT_CANNOT_BIND},
@@ -106,6 +107,8 @@ static const struct symptom_pattern {
 	{FROM_COROSYNC, FACT_STATEMENT, "To reconfigure an interface it must be deleted", STATEMENT_RELOAD_REFUSED},
 	{FROM_COROSYNC, FACT_STATEMENT, "Modified entry '%s'*cannot be changed at run-time", STATEMENT_NEEDS_RESTART},
 	{FROM_TOTEM, FACT_STATEMENT, "new config has different address", STATEMENT_RELOAD_REFUSED},
+	{FROM_SBD, FACT_STATEMENT, "Opening device /*failed", STATEMENT_SBD_NO_DISK},
+	{FROM_SBD, FACT_STATEMENT, "Header magic does not match", STATEMENT_SBD_NO_HEADER},
 	{FROM_SBD, FACT_STATEMENT, "Found fencing message", STATEMENT_SBD_SLOT},
 	{FROM_SBD, FACT_STATEMENT, "Not enough votes to proceed", STATEMENT_SBD_FEW_DISKS},
 	{FROM_SBD, FACT_STATEMENT, "quorum using qdevice is distrusted", STATEMENT_SBD_SYNC_TIMEOUT},
@@ -127,6 +130,7 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_STATEMENT, "ENABLE STONITH TO KEEP YOUR RESOURCES SAFE", STATEMENT_FENCING_DISABLED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Node %s is unclean but cannot be fenced", STATEMENT_CANNOT_FENCE},
 	{FROM_PACEMAKER, FACT_STATEMENT, "node %s is unclean but cannot be fenced", STATEMENT_CANNOT_FENCE},
+	{FROM_TOOL, FACT_STATUS, "^reboot of %s failed: ", STATEMENT_FENCE_HISTORY},
 	{FROM_TOOL, FACT_STATUS, "^Current DC: NONE", STATEMENT_NO_DC},
 	{FROM_TOOL, FACT_STATUS, "Node %s: UNCLEAN (offline)", STATEMENT_UNCLEAN},
 	{FROM_TOOL, FACT_STATUS, "Node %s (*: UNCLEAN (offline)", STATEMENT_UNCLEAN},
@@ -159,6 +163,10 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op promote for %s on %p", STATEMENT_PROMOTE_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s_promote_%n on %p *call=", STATEMENT_PROMOTE_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s promote on %p returned '", STATEMENT_PROMOTE_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for demote of %s on %p", STATEMENT_DEMOTE_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed demote of %s on %p", STATEMENT_DEMOTE_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s start on %p could not be executed", STATEMENT_START_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s stop on %p could not be executed", STATEMENT_STOP_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for monitor of %s on %p", STATEMENT_MONITOR_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed monitor of %s on %p", STATEMENT_MONITOR_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op monitor for %s on %p", STATEMENT_MONITOR_FAILED},
@@ -201,6 +209,9 @@ static const struct symptom_pattern {
 	{FROM_TOOL, FACT_STATUS, "^nodeid: %o: connected", STATUS_CONNECTED},
 	{FROM_TOOL, FACT_STATUS, "^nodeid %o: connected", STATUS_CONNECTED},
 	{FROM_TOOL, FACT_STATUS, "^nodeid %o: link enabled:1 link connected:1", STATUS_CONNECTED},
+	{FROM_TOOL, FACT_STATUS, "^nodeid: %o reachable", STATUS_PEER},
+	{FROM_TOOL, FACT_STATUS, "^LINK: %n *enabled connected", STATUS_PEER_LINK_UP},
+	{FROM_TOOL, FACT_STATUS, "^LINK: %n *enabled mtu", STATUS_PEER_LINK_DOWN},
 	{FROM_TOOL, FACT_STATUS, "^status = Marking*ringid %n interface*FAULTY", STATUS_FAULTY},
 	{FROM_KNET, FACT_LINK_DOWN, "host: %i link: %n is down", 0},
 	{FROM_KNET, FACT_LINK_UP, "host: %i link: %n is up", 0},
@@ -220,13 +231,15 @@ static const struct symptom_pattern {
 	/* These show a start in a log that was filtered by subsystem. */
 	{FROM_TOTEM, FACT_BOOT, "Initializing transport (", 0},
 	{FROM_QUORUM, FACT_BOOT, "Using quorum provider", 0},
+	{FROM_TOTEM, FACT_TRUNCATED_RING, "A processor joined or left the membership", 0}, /* corosync 1 */
 	{FROM_TOTEM, FACT_RETRANSMIT, "Retransmit List:", 0},
-	{FROM_TOTEM, FACT_RETRANSMIT, "FAILED TO RECEIVE", 0},
+	{FROM_TOTEM, FACT_RETRANSMIT, "FAILED TO RECEIVE", SIGN_NEVER_RECEIVED},
 	{FROM_TOTEM, FACT_PROCESS_PAUSE, "Process pause detected for %n", 0},
 	{FROM_TOTEM, FACT_LINK_DOWN, "ringid %n interface*FAULTY", 0},
 	{FROM_TOTEM, FACT_LINK_UP, "Automatically recovered ring %n", 0},
 	{FROM_TOTEM, FACT_NIC_DOWN, "The network interface is down", 0},
 	{FROM_COROSYNC, FACT_OLD_CONFIG, "Received config version (%n) is different than my config version (%o)", 0},
+	{FROM_COROSYNC, FACT_STATEMENT, "Received config ver", STATEMENT_OLD_CONFIG},
 	{FROM_COROSYNC, FACT_NO_RING, "Totem is unable to form a cluster", 0},
 	{FROM_COROSYNC, FACT_BAD_CONFIG, "parse error in config", 0},
 	{FROM_COROSYNC, FACT_BAD_CONFIG, "configuration error", 0},
@@ -264,6 +277,13 @@ static const struct symptom_pattern {
 	{FROM_SYSTEMD, FACT_ENDED, "corosync.service: Main process exited, code=exited", 0},
 	{FROM_SYSTEMD, FACT_SHUTDOWN, "System is rebooting", 0},
 	{FROM_SYSTEMD, FACT_SHUTDOWN, "System is powering down", 0},
+	/* Not "Reached target Shutdown" or "Journal stopped", which a logout and a boot log too. */
+	{FROM_SYSTEMD, FACT_SHUTDOWN, "The system will reboot now", 0},
+	{FROM_SYSTEMD, FACT_SHUTDOWN, "The system will power off now", 0},
+	{FROM_SYSTEMD, FACT_SHUTDOWN, "Reached target*Reboot", 0},
+	{FROM_SYSTEMD, FACT_SHUTDOWN, "Reached target*Power*Off", 0},
+	{FROM_SYSTEMD, FACT_SHUTDOWN, "Syncing filesystems and block devices", 0},
+	{FROM_SYSTEMD, FACT_SIGN, "Power key pressed", SIGN_POWER_KEY},
 	{FROM_SYSTEMD, FACT_NIC_DOWN, ": Lost carrier", 0},
 	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> *'user-requested'", SIGN_TAKEN_DOWN},
 	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> ", 0},
@@ -333,6 +353,7 @@ static const struct symptom_pattern {
 	{FROM_PROXMOX, FACT_PROXMOX, "node lost quorum", 0},
 	{FROM_PROXMOX, FACT_PROXMOX, "node has quorum", SIGN_HAS_QUORUM},
 	{FROM_PROXMOX, FACT_CPG_STUCK, "cpg_send_message retry", 0},
+	{FROM_PROXMOX, FACT_SIGN, "cpg_send_message failed", SIGN_CPG_FAILS},
 	{FROM_PROXMOX, FACT_CPG_STUCK, "cpg_join retry", 0},
 	{FROM_PROXMOX | FROM_TOOL, FACT_SIGN, "error: no quorum!", SIGN_NO_QUORUM},
 	{FROM_PROXMOX | FROM_TOOL, FACT_SIGN, "cluster not ready - no quorum", SIGN_NO_QUORUM},
@@ -342,8 +363,11 @@ static const struct symptom_pattern {
 	{FROM_TOOL, FACT_STATUS, "Cannot initialize CMAP service", SIGN_NO_COROSYNC},
 	{FROM_TOOL, FACT_STATUS, "Cannot initialize QUORUM service", SIGN_NO_COROSYNC},
 	{FROM_SYSTEMD, FACT_SIGN, "Failed to start Corosync Cluster Engine", SIGN_START_FAILED},
+	{FROM_SYSTEMD, FACT_SIGN, "Failed to start*Corosync Qdevice daemon", SIGN_DEVICE_START_FAILED},
 	{FROM_SYSTEMD, FACT_SIGN, "Failed to start corosync.service", SIGN_START_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^OFFLINE: [ %s", SIGN_OFFLINE},
+	{FROM_TOOL, FACT_STATUS, "^Node %s: pending", SIGN_PENDING},
+	{FROM_TOOL, FACT_STATUS, "^%s (*Stopped (disabled)", SIGN_DISABLED},
 	{FROM_TOOL, FACT_STATUS, "^Node %s: standby", SIGN_STANDBY},
 	{FROM_PACEMAKER, FACT_SIGN, "Stop %s (*due to node availability", SIGN_NO_NODE},
 	{FROM_PACEMAKER, FACT_SIGN, "Result of monitor operation for %s on %p: not running", SIGN_NOT_RUNNING},
@@ -352,6 +376,7 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_SIGN, "++ *<rsc_location id=\"cli-ban-*rsc=\"%s\"*node=\"%p\"", SIGN_BANNED},
 	{FROM_PACEMAKER, FACT_CHANGE, "Starting Pacemaker %n.", CHANGE_PACEMAKER_STARTS},
 	{FROM_PACEMAKER, FACT_CHANGE, "Shutting down Pacemaker", CHANGE_PACEMAKER_STOPS},
+	{FROM_PACEMAKER, FACT_CHANGE, "do_shutdown of peer %s is complete", CHANGE_PEER_STOPS},
 	{FROM_PACEMAKER, FACT_CHANGE, "Quorum acquired", CHANGE_QUORUM_ACQUIRED},
 	{FROM_PACEMAKER, FACT_CHANGE, "Another DC detected", CHANGE_OTHER_DC},
 	{FROM_PACEMAKER, FACT_CHANGE, "Node %s state is now member", CHANGE_PEER_IS_MEMBER},
@@ -396,7 +421,7 @@ static const char *match_field(const char *field, const char *text, struct sympt
 
 	if (*field == 's' || *field == 'p') {
 		struct matched_name *name = *field == 's' ? &match->name : &match->place;
-		size_t word = strcspn(text, " '"), literal = strcspn(field + 1, "%* ");
+		size_t word = strcspn(text, " \t'"), literal = strcspn(field + 1, "%* ");
 		const char *next = literal ? memmem(text, word, field + 1, literal) : NULL;
 
 		*name = (struct matched_name){text, next ? (size_t)(next - text) : word};
@@ -445,8 +470,8 @@ static bool matches(const char *pattern, const char *text, struct symptom_match 
 /* The interfaces of guests and containers go down whenever one stops, and Fibre Channel carries no ring. */
 static bool is_other_interface(const char *text)
 {
-	static const char *const names[] = {"veth",   "vnet%n",   "tap%n",   "fwln%n",
-					    "fwpr%n", "docker%n", "qla2xxx", "lpfc"};
+	static const char *const names[] = {"veth",   "vnet%n", "tap%n", "fwln%n",  "fwpr%n",  "docker%n",
+					    "cali%n", "lxc%n",  "cni%n", "virbr%n", "qla2xxx", "lpfc"};
 	struct symptom_match match;
 
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)

@@ -253,6 +253,12 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 		incident->doubt = diagnosis_text(
 			diagnosis, "votesim cannot tell which. The log of %s for that time would settle it.", who);
 	}
+	if (incident->cause == CAUSE_UNKNOWN &&
+	    first_of(departure, KIND(FACT_RELOAD), NULL, departure->begin_ms - STOP_MS, departure->ring->ms))
+		incident->doubt = diagnosis_text(diagnosis,
+						 "corosync.conf was reloaded just before: a node that is removed "
+						 "from the nodelist while it runs leaves in the same way. %s",
+						 incident->doubt);
 	if (incident->cause != CAUSE_CRASH && incident->confidence == CONFIDENCE_GUESS &&
 	    departure->timeline->cluster_size == 2)
 		incident->doubt =

@@ -12,6 +12,28 @@ bool is_fence_of(const struct departure *departure, const struct log_event *fenc
 		      : !node->name && node != departure->ring->node && departure->ring->fact->left.count == 1;
 }
 
+/* A request ends with the node that made it, such as the loser of a fence race. */
+static bool has_lost_requester(const struct departure *departure, const struct log_event *plan, int64_t until_ms)
+{
+	const struct event_query since = {KINDS_START | KIND(FACT_FENCED), NULL, plan->ms, until_ms};
+
+	EACH_EVENT(departure->timeline, event, since)
+	if (event->fact->kind == FACT_FENCED ? is_fence_of(departure, event, plan->node) : event->node == plan->node)
+		return true;
+	return false;
+}
+
+/* Of two nodes, the one that could not fence was fenced itself, so the other runs the resources. */
+static bool is_failure_of_loser(const struct departure *departure, const struct log_event *failure)
+{
+	const struct event_query around = {KIND(FACT_FENCED), NULL, departure->ring->ms, failure->ms + RESET_MS};
+
+	EACH_EVENT(departure->timeline, fence, around)
+	if (departure->timeline->cluster_size == 2 && is_fence_of(departure, fence, failure->node))
+		return true;
+	return false;
+}
+
 /* Returns the last thing known of its fencing, or FACT_NONE. */
 enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
 			    int64_t from_ms)
@@ -26,7 +48,8 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 	{
 		/* A fencing that has been decided continues, even if the node comes back. */
 		bool continues =
-			last && (last->fact->kind == FACT_FENCE_PLANNED ||
+			last && ((last->fact->kind == FACT_FENCE_PLANNED &&
+				  !has_lost_requester(departure, last, fence->ms)) ||
 				 (last->fact->kind == fence->fact->kind && fence->ms - last->ms <= SLACK_MS));
 		bool is_late_failure = fence->fact->kind == FACT_FENCE_FAILED && !is_manual_fencing(fence) &&
 				       fence->ms - RESET_MS <= incident->end_ms;
@@ -46,6 +69,11 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 			continue;
 		last = fence;
 		incident_cite(incident, fence);
+	}
+	if (last && last->fact->kind == FACT_FENCE_FAILED && last->node != node &&
+	    is_failure_of_loser(departure, last)) {
+		incident_note(departure->diagnosis, &incident->effects, "Fencing %s failed.", label(departure, node));
+		return FACT_NONE;
 	}
 	if (last)
 		incident_note(

@@ -14,6 +14,9 @@ static bool shows_failure(const struct departure *departure, int64_t change_ms)
 
 	if (!departure->is_complete && ring->fact->list.count == 1 && ring->fact->left.count > 1)
 		return true;
+	if (ids_have(&ring->fact->joined, ring->fact->left.list[0]) &&
+	    first_of(departure, KIND(FACT_NOT_SCHEDULED), ring->node, ring->ms - change_ms, ring->ms))
+		return true;
 	EACH_EVENT(departure->timeline, other, rings)
 	if (!departure->is_complete && ids_have(&ring->fact->left, other->node->nodeid) && other->fact->left.count)
 		return true;

@@ -1,5 +1,6 @@
 /* Trouble that the membership survived: lost tokens, short pauses, links that fail, and retransmissions. */
 #include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
 
 #define SLACK_MS (2 * SECOND_MS)
 #define LINK_GAP_MS (6 * 60 * MINUTE_MS) /* failures of a link that are further apart are separate incidents */
@@ -130,6 +131,22 @@ static void explain_repeated_rings(struct diagnosis *diagnosis, struct incident 
 			  "corosync-cfgtool -s on every node would show which.";
 }
 
+/* corosync repeats its warning for as long as the same token is missing. */
+static void cite_lasting_silence(const struct log_timeline *timeline, struct incident *incident)
+{
+	const struct event_query later = {KIND(FACT_SILENCE), incident->event->node, incident->event->ms, NO_TIME};
+	struct log_event *last = NULL;
+
+	EACH_EVENT(timeline, warning, later)
+	{
+		if (token_last_seen_ms(timeline, warning) > incident->begin_ms + SLACK_MS)
+			break;
+		last = warning->is_explained ? last : warning;
+		warning->is_explained = true;
+	}
+	incident_cite(incident, last);
+}
+
 static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *event)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -192,6 +209,7 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 			      : ". These logs show no new ring");
 	timeline_explain(timeline,
 			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
+	cite_lasting_silence(timeline, incident);
 }
 
 /* The ring formed again because a node started, whose token the others did not miss. */
@@ -229,7 +247,9 @@ void find_token_losses(struct diagnosis *diagnosis)
 		incident = incident_open(diagnosis, event);
 		incident->begin_ms = event->ms - event->fact->number;
 		(void)explain_by_pause(diagnosis, incident, event->node, event->ms);
-		incident_note(diagnosis, &incident->effects, "These logs show no change of membership at that time.");
+		if (!timeline_has_departure(timeline, incident->begin_ms, event->ms + SLACK_MS))
+			incident_note(diagnosis, &incident->effects,
+				      "These logs show no change of membership at that time.");
 	}
 }
 
@@ -262,11 +282,15 @@ static bool was_last_link(const struct log_timeline *timeline, const struct log_
 
 static void follow_other_peer(struct link_history *history, struct log_event *event)
 {
-	if (event->fact->kind == FACT_LINK_DOWN && !history->other_down)
+	const struct log_event *down = history->other_down;
+
+	if (event->fact->kind == FACT_LINK_DOWN && !down) {
 		history->other_down = event;
-	else if (event->fact->kind == FACT_LINK_UP && history->other_down &&
-		 history->other_down->fact->nodeid == event->fact->nodeid)
+	} else if (event->fact->kind == FACT_LINK_UP && down && down->fact->nodeid == event->fact->nodeid) {
+		if (event->ms - down->ms > history->longest_ms)
+			history->longest_ms = event->ms - down->ms;
 		history->other_down = NULL;
+	}
 }
 
 static struct link_history follow_link(const struct log_timeline *timeline, struct log_event *first)
@@ -345,15 +369,25 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	struct incident *incident = incident_open(diagnosis, first);
 	const struct log_event *card = cite_network_card(diagnosis, incident, NULL, first->ms + SLACK_MS);
 	bool is_rrp = !first->fact->nodeid;
-	bool has_other_link = !history.was_last && (is_rrp || timeline->link_count > 1);
+	const int64_t change_ms = (int64_t)timeline->token_ms + timeline->consensus_ms + SLACK_MS;
+	const int64_t end_ms =
+		history.last_up > history.last_down ? history.last_up->ms : history.last_down->ms + change_ms;
+	/* corosync 2 marks a ring as faulty also when a peer falls silent. */
+	bool has_other_link =
+		!history.was_last && (is_rrp ? !timeline_has_departure(timeline, first->ms, first->ms + change_ms)
+					     : timeline->link_count > 1);
 
 	incident_cite(incident, first);
 	incident_cite(incident, history.last_down);
 	incident_cite(incident, history.last_up);
 	conclude_link(diagnosis, incident, &history, has_other_link);
-	incident_note(diagnosis, &incident->effects,
-		      has_other_link ? "Another link carried the traffic. These logs show no change of membership."
-				     : "These logs show no change of membership at that time.");
+	if (!timeline_has_departure(timeline, first->ms, end_ms))
+		incident_note(diagnosis, &incident->effects,
+			      has_other_link
+				      ? "Another link carried the traffic. These logs show no change of membership."
+				      : "These logs show no change of membership at that time.");
+	else if (has_other_link)
+		incident_note(diagnosis, &incident->effects, "Another link carried the traffic.");
 	if (history.last_down > history.last_up && stays_down(timeline, history.last_down, NO_TIME))
 		incident_note(diagnosis, &incident->effects, "%s logs do not show that the link came up again.",
 			      history.last_up ? "After the last time, these" : "These");
@@ -361,13 +395,18 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 		incident_note(diagnosis, &incident->effects,
 			      "These logs do not show that the link to node %u came up again.",
 			      history.other_down->fact->nodeid);
-	if (card)
+	if (card && card->fact->detail == SIGN_TAKEN_DOWN)
+		incident_note(diagnosis, &incident->effects,
+			      "A command such as ifdown took an interface of %s down at that time.",
+			      timeline_label(timeline, card->node));
+	else if (card)
 		incident->doubt = diagnosis_text(diagnosis,
 						 "%s reported a failed interface at that time. Its card, the cable "
 						 "and the port at the other end all look the same from here.",
 						 timeline_label(timeline, card->node));
 	else if (is_rrp)
-		incident->doubt = "A slow or saturated ring is marked faulty too. The kernel's messages and ip -s "
+		incident->doubt = "A slow or saturated ring, or one with a silent peer, is marked faulty too. The "
+				  "kernel's messages and ip -s "
 				  "link would tell that from a broken one.";
 	else if (!incident->doubt)
 		incident->doubt = diagnosis_text(

@@ -46,9 +46,18 @@ static void explain_quorum_loss(struct diagnosis *diagnosis, struct log_event *l
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct log_event *gain = find_quorum_gain(timeline, loss);
+	struct log_event *reload = timeline_last(
+		timeline, (struct event_query){KIND(FACT_RELOAD), loss->node, loss->ms - SECOND_MS, loss->ms});
 	struct incident *incident =
 		open_fragment(diagnosis, loss, CAUSE_UNKNOWN, timeline_label(timeline, loss->node), "lost quorum");
 
+	if (reload) {
+		incident_cite(incident, reload);
+		incident_conclude(diagnosis, incident, CAUSE_NO_QUORUM, CONFIDENCE_LIKELY,
+				  "%s when corosync.conf was reloaded", incident->summary);
+		incident->doubt = "The new file probably expects more votes, as when a node is added that has not "
+				  "joined yet. corosync-quorumtool -s, and the log of a new node, would settle it.";
+	}
 	if (!gain)
 		return;
 	incident_cite(incident, gain);
@@ -98,12 +107,22 @@ static bool is_back_at_once(const struct log_timeline *timeline, const struct lo
 	return false;
 }
 
+static struct log_event *find_peer_stop(const struct log_timeline *timeline, const struct log_event *loss)
+{
+	const struct event_query around = {KIND(FACT_CHANGE), NULL, loss->ms - SAME_LOSS_MS, loss->ms + SECOND_MS};
+
+	EACH_EVENT(timeline, change, around)
+	if (change->fact->detail == CHANGE_PEER_STOPS && strcmp(change->fact->name, loss->fact->name) == 0)
+		return change;
+	return NULL;
+}
+
 /* A node that is cut off logs all others as lost, so the log that has lost the fewest is the best witness. */
 static void explain_lost_peers(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query query = {KIND(FACT_PEER_LOST), NULL, first->ms, first->ms + SAME_LOSS_MS};
-	struct log_event *best = first;
+	struct log_event *best = first, *stop;
 	const char *peers, *others;
 	uint32_t fewest = list_lost_peers(diagnosis, first, &peers);
 
@@ -121,12 +140,19 @@ static void explain_lost_peers(struct diagnosis *diagnosis, struct log_event *fi
 		fewest = count;
 		peers = others;
 	}
-	if (fewest == 1 && !is_back_at_once(timeline, best))
+	if (fewest == 1 && (stop = find_peer_stop(timeline, best))) {
+		struct incident *incident = open_fragment(diagnosis, best, CAUSE_CLEAN_STOP, peers,
+							  "left the cluster after its Pacemaker had been shut down");
+
+		incident_cite(incident, stop);
+		incident->doubt = NULL;
+	} else if (fewest == 1 && !is_back_at_once(timeline, best)) {
 		open_fragment(diagnosis, best, CAUSE_UNKNOWN, peers, "left the cluster");
-	else
+	} else {
 		open_fragment(diagnosis, best, CAUSE_UNKNOWN, timeline_label(timeline, best->node),
 			      diagnosis_text(diagnosis, "lost %s%s left, or it was itself cut off or paused", peers,
 					     fewest == 1 ? ": either that node" : " at once: either they"));
+	}
 }
 
 static void find_lost_members(struct diagnosis *diagnosis)
@@ -173,6 +199,10 @@ static const char *describe_lasting_sign(const struct log_timeline *timeline, co
 	case SIGN_NO_COROSYNC:
 		return "has no running corosync, or its programs cannot reach it, which is normal only for the first "
 		       "seconds of a boot";
+	case SIGN_CPG_FAILS:
+		return "could not send through corosync, so writes to /etc/pve failed";
+	case SIGN_DEVICE_START_FAILED:
+		return "failed to start corosync-qdevice";
 	case SIGN_START_FAILED:
 		return "failed to start corosync";
 	default:
@@ -264,6 +294,8 @@ static const char *describe_sign(const struct log_timeline *timeline, const stru
 		return "had to retry sending through corosync, which delays or blocks writes to /etc/pve";
 	case FACT_SIGN:
 	case FACT_STATUS:
+		if (event->fact->detail == SIGN_POWER_KEY)
+			return "had its power button pressed: by hand, by a hypervisor, or by a fencing device";
 		return describe_lasting_sign(timeline, event);
 	default:
 		return NULL;
@@ -281,6 +313,15 @@ static bool explain_placement(struct diagnosis *diagnosis, struct log_event *eve
 	switch (fact->detail) {
 	case SIGN_STANDBY:
 		what = "is in standby, so Pacemaker places no resources on it";
+		break;
+	case SIGN_PENDING:
+		what = "is pending: its corosync is a member, but its Pacemaker has not joined, so it gets no "
+		       "resources";
+		doubt = "That is normal for a moment after a start. systemctl status pacemaker on that node would "
+			"settle it.";
+		break;
+	case SIGN_DISABLED:
+		what = "is disabled (target-role=Stopped), so Pacemaker does not start it";
 		break;
 	case SIGN_PUT_IN_STANDBY:
 		node = timeline_node(timeline, fact->number);

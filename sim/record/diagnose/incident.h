@@ -6,7 +6,8 @@
 
 #define INCIDENT_EVIDENCE_MAX 8u
 #define INCIDENT_NOTES_MAX 6u
-#define LINK_EVENTS_MAX 64u /* that are searched for the state of a link */
+#define LINK_EVENTS_MAX 64u                    /* that are searched for the state of a link */
+#define PROXMOX_CHANGE_MAX_MS (45 * SECOND_MS) /* token and consensus; its watchdog allows 60 s without quorum */
 #define LINK_BIT(event) (1u << ((event)->fact->number & 31))
 #define RECENT_INCIDENTS 64u /* that a finder looks back at */
 

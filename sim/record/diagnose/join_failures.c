@@ -67,13 +67,14 @@ static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *e
 			"address, or a removed node still runs. The corosync.conf of each node would settle it.";
 		return;
 	}
-	incident_conclude(diagnosis, incident, CAUSE_WRONG_KEY, CONFIDENCE_LIKELY,
-			  "%s receives packets that it cannot decrypt or parse: the sender has another authkey, "
-			  "cipher, transport or major version",
-			  who);
-	incident->doubt =
-		"The sender may also belong to another cluster. sha256sum /etc/corosync/authkey and the totem "
-		"section on each node would settle it.";
+	incident_conclude(
+		diagnosis, incident, CAUSE_WRONG_KEY, CONFIDENCE_LIKELY,
+		"%s receives packets that it cannot decrypt or parse, as from a sender with another authkey, "
+		"cipher, transport or major version",
+		who);
+	incident->doubt = "The sender may also belong to another cluster, or be a port scanner, which is harmless. "
+			  "sha256sum /etc/corosync/authkey and the totem "
+			  "section on each node would settle it.";
 }
 
 static void explain_no_ring(struct diagnosis *diagnosis, struct log_event *event)
@@ -130,7 +131,8 @@ static struct incident *find_refusal(const struct diagnosis *diagnosis, const st
 
 		if (incident->event->ms >= boot->ms && incident->event->ms <= boot->ms + JOIN_MS &&
 		    (fact->kind == FACT_REJECTED_PACKET || fact->kind == FACT_BAD_PACKET ||
-		     fact->detail == STATEMENT_FIREWALL || fact->detail == STATEMENT_CANNOT_BIND))
+		     fact->detail == STATEMENT_FIREWALL || fact->detail == STATEMENT_SEND_DENIED ||
+		     fact->detail == STATEMENT_CANNOT_BIND))
 			return incident;
 	}
 	return NULL;

@@ -11,6 +11,7 @@
 #define SYNC_MS (2 * SECOND_MS)
 #define LOAD_CHECK_MS (30 * SECOND_MS) /* between two of Pacemaker's */
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
+#define HANG_REPORT_MS (10 * SECOND_MS) /* until the kernel notices that a card no longer sends */
 #define NS_PER_MS 1000000
 
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event)
@@ -129,6 +130,8 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 		{FACT_SIGN, SIGN_GUEST_FROZEN, CAUSE(CAUSE_CLEAN_STOP), 0,
 		 "A guest was frozen, to wait for its node instead of moving (see shutdown_policy), by the HA "
 		 "manager"},
+		{FACT_WAITING, 0, CAUSE(CAUSE_NO_QUORUM), 0,
+		 "Because of wait_for_all or two_node, corosync waited for all nodes"},
 		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, SYNC_MS, "A bridge reported a possible network loop"},
 		{FACT_SIGN, SIGN_STORAGE_PATH, CAUSE(CAUSE_SBD) | CAUSE(CAUSE_WATCHDOG) | CAUSE(CAUSE_RESOURCE),
 		 SYNC_MS, "The kernel reported a failed path to the storage"},
@@ -145,7 +148,7 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 				? find_nearest(timeline, query, circumstances[i].detail, incident->begin_ms)
 				: NULL;
 
-		if (!event)
+		if (!event || (event->fact->kind == FACT_WAITING && !incident->is_statement))
 			continue;
 		incident_cite(incident, event);
 		incident_note(diagnosis, &incident->effects, "%s on %s around that time.", circumstances[i].text,
@@ -259,8 +262,10 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 
 	for (struct log_event *event = timeline_first(timeline, retransmits); event && count < RETRANSMITS_MIN;
 	     event = timeline_next(timeline, event, retransmits))
-		if (is_real_retransmit(timeline, event) && !count++)
-			first = event;
+		if (is_real_retransmit(timeline, event)) {
+			first = first ? first : event;
+			count += event->fact->detail == SIGN_NEVER_RECEIVED ? RETRANSMITS_MIN : 1;
+		}
 	if (count < RETRANSMITS_MIN)
 		return false;
 	incident_cite(incident, first);
@@ -289,7 +294,7 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 		"A saturated link (backup, migration, storage), a bad cable, a node that is too slow, and a "
 		"path that drops only large packets all look like this. The counters of ip -s link, and "
 		"ping -M do -s SIZE between the nodes, would tell them apart.";
-	if (timeline->is_corosync2)
+	if (timeline->is_corosync2 && !(first->node->kinds & KIND(FACT_PEER))) /* which udpu logs */
 		incident->doubt = diagnosis_text(
 			diagnosis,
 			"With multicast, the default of corosync 2, first suspect a switch that drops it (IGMP "
@@ -310,7 +315,9 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 	struct log_event *card = timeline_first(
 		&diagnosis->timeline,
 		(struct event_query){KIND(FACT_NIC_DOWN), node, incident->begin_ms - 5 * SECOND_MS, until_ms});
+	const struct event_query later = {KIND(FACT_NIC_DOWN), node, until_ms, incident->begin_ms + HANG_REPORT_MS};
 
+	card = card ? card : find_nearest(&diagnosis->timeline, later, SIGN_CARD_HANGS, until_ms);
 	incident_cite(incident, card);
 	return card;
 }

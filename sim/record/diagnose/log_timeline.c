@@ -292,7 +292,7 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 		add_node(timeline, fact->nodeid, NULL);
 		timeline->has_knet = true;
 	}
-	if (fact->detail == STATUS_DISCONNECTED && fact->other)
+	if ((fact->detail == STATUS_DISCONNECTED || fact->detail == STATUS_PEER) && fact->other)
 		add_node(timeline, fact->other, NULL);
 	if (kind & (KINDS_LINK | KIND(FACT_BEST_LINK)) && fact->number >= timeline->link_count &&
 	    fact->number < NETWORK_LINKS_MAX)
@@ -527,20 +527,37 @@ static void merge_nodes(struct log_timeline *timeline, struct log_node *into, st
 			timeline->events[i].node = into;
 }
 
+/* NULL: none or several leave a ring in this period. */
+static struct log_node *only_node_leaving(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
+{
+	const struct event_query rings = {KIND(FACT_RING), NULL, from_ms, to_ms};
+	uint32_t nodeid = 0;
+
+	EACH_EVENT(timeline, ring, rings)
+	for (uint32_t i = 0; i < ring->fact->left.count; i++) {
+		if (nodeid && nodeid != ring->fact->left.list[i])
+			return NULL;
+		nodeid = ring->fact->left.list[i];
+	}
+	return timeline_node(timeline, nodeid);
+}
+
 /* A host whose log does not show its id is the node that left a ring alone when that host was fenced. */
 static void identify_fenced_hosts(struct log_timeline *timeline)
 {
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		const struct log_event *ring = &timeline->events[i];
 		const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
-						  ring->ms - MINUTE_MS, ring->ms + MINUTE_MS};
+						  ring->ms - MINUTE_MS,
+						  ring->ms + (timeline->is_proxmox ? 2 : 1) * MINUTE_MS};
 		struct log_node *left =
 			ring->fact->left.count == 1 ? timeline_node(timeline, ring->fact->left.list[0]) : NULL;
 		const struct log_event *fence =
 			left && !left->name && !left->path ? timeline_first(timeline, query) : NULL;
 		struct log_node *host = fence ? timeline_node_named(timeline, fence->fact->name) : NULL;
 
-		if (host && !host->nodeid && host != ring->node)
+		if (host && !host->nodeid && host != ring->node &&
+		    (!timeline->is_proxmox || only_node_leaving(timeline, ring->ms, fence->ms) == left))
 			merge_nodes(timeline, left, host);
 	}
 }
@@ -549,20 +566,13 @@ static void identify_fenced_hosts(struct log_timeline *timeline)
 static void identify_refused_hosts(struct log_timeline *timeline)
 {
 	for (const struct log_event *end = timeline->events; end < timeline->events + timeline->count; end++) {
-		const struct event_query rings = {KIND(FACT_RING), NULL, end->ms - CLOCK_TOLERANCE_MS,
-						  end->ms + CLOCK_TOLERANCE_MS};
+		struct log_node *left = end->fact->kind == FACT_OLD_CONFIG && !end->node->nodeid
+						? only_node_leaving(timeline, end->ms - CLOCK_TOLERANCE_MS,
+								    end->ms + CLOCK_TOLERANCE_MS)
+						: NULL;
 
-		if (end->fact->kind != FACT_OLD_CONFIG)
-			continue;
-		EACH_EVENT(timeline, ring, rings)
-		{
-			struct log_node *left = ring->fact->left.count == 1
-							? timeline_node(timeline, ring->fact->left.list[0])
-							: NULL;
-
-			if (left && !left->name && !left->path && !end->node->nodeid && ring->node != end->node)
-				merge_nodes(timeline, left, end->node);
-		}
+		if (left && !left->name && !left->path)
+			merge_nodes(timeline, left, end->node);
 	}
 }
 

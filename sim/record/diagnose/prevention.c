@@ -14,7 +14,6 @@
 #define TRIAL_NODES_MAX 64u
 #define LONG_OUTAGE_MS (5 * MINUTE_MS)
 #define SHORT_OUTAGE_MS (5 * SECOND_MS)
-#define PROXMOX_CHANGE_MAX_MS (45 * SECOND_MS) /* token and consensus; its watchdog allows 60 s without quorum */
 #define FAULT_STEP 2u
 
 struct what_if {
@@ -269,8 +268,11 @@ static void advise_device(struct diagnosis *diagnosis, struct incident *incident
 	what_if.has_device = true;
 	if (keeps_quorum(&what_if))
 		incident_note(diagnosis, &incident->advice,
-			      "With a quorum device (corosync-qnetd on another machine), %s keeps quorum.",
-			      is_down ? "the rest" : "one side");
+			      "With a quorum device (corosync-qnetd on another machine), %s keeps quorum%s.",
+			      is_down ? "the rest" : "one side",
+			      timeline->conf ? ""
+					     : diagnosis_text(diagnosis, ", if the cluster has only %u nodes",
+							      timeline->cluster_size));
 }
 
 /* The simulator cuts paths. It does not remove an address, to which corosync reacts differently. */

@@ -18,6 +18,8 @@ static struct recovery recovery_from(const struct incident *incident)
 
 	if (fact->kind == FACT_SBD_UNHEALTHY && incident->cause != CAUSE_WATCHDOG)
 		return (struct recovery){KIND(FACT_SBD_HEALTHY), 0, "passed that check of sbd again"};
+	if (fact->kind == FACT_HA_LOCK_LOST && incident->cause != CAUSE_WATCHDOG)
+		return (struct recovery){KIND(FACT_CHANGE), 0, "fed its watchdog again"};
 	if (incident->cause == CAUSE_NO_QUORUM || fact->kind == FACT_OLD_CONFIG || fact->detail == STATEMENT_LOOPBACK)
 		return (struct recovery){KINDS_QUORUM | KIND(FACT_CHANGE), EXIT_MS, "gained quorum"};
 	if ((incident->cause == CAUSE_BAD_CONFIG && fact->detail != STATEMENT_RELOAD_REFUSED &&
@@ -33,7 +35,8 @@ static bool ends(const struct log_event *trouble, const struct log_event *event)
 	if (event->fact->kind == FACT_SBD_HEALTHY)
 		return (trouble->fact->detail == STATEMENT_SBD_DISK) == (strstr(event->fact->words, "/dev/") != NULL);
 	if (event->fact->kind == FACT_CHANGE)
-		return event->fact->detail == CHANGE_QUORUM_ACQUIRED;
+		return event->fact->detail ==
+		       (trouble->fact->kind == FACT_HA_LOCK_LOST ? CHANGE_WATCHDOG_FED : CHANGE_QUORUM_ACQUIRED);
 	return event->fact->kind == FACT_RING || event->fact->number;
 }
 

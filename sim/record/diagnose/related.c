@@ -118,7 +118,8 @@ static bool join(struct diagnosis *diagnosis, struct incident *whole, const stru
 			      "no node.");
 		return true;
 	}
-	if (event->fact->detail == STATEMENT_UNCLEAN && is_failed_fencing_of(whole, event)) {
+	if ((event->fact->detail == STATEMENT_UNCLEAN || event->fact->detail == STATEMENT_FENCE_HISTORY) &&
+	    is_failed_fencing_of(whole, event)) {
 		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
 		return true;
 	}

@@ -221,24 +221,27 @@ static bool has_rejoined(const struct log_timeline *timeline, const char *name, 
 	return is_back;
 }
 
-static bool follows_lonely_start(const struct log_timeline *timeline, const struct log_event *plan)
+/* The node that could not fence has lost a race, so its attempt holds nothing up. */
+static bool is_fenced_soon(const struct log_timeline *timeline, const struct log_event *attempt)
 {
-	struct event_query since = {KIND(FACT_BOOT), plan->node, plan->ms - ATTEMPT_MS, plan->ms};
-	const struct log_event *start = timeline_last(timeline, since);
-	bool is_alone = false;
+	const struct event_query around = {KIND(FACT_FENCED), NULL, attempt->ms - SAME_FENCE_MS,
+					   attempt->ms + WATCHDOG_MS};
 
-	if (!start || plan->fact->kind != FACT_FENCE_PLANNED || plan->fact->is_from_proxmox ||
-	    is_target(timeline, plan, plan->node))
-		return false;
-	since.kinds = KIND(FACT_RING);
-	since.from_ms = start->ms;
-	EACH_EVENT(timeline, ring, since)
-	{
-		if (ring->fact->list.count != 1 || ring->fact->left.count)
-			return false;
-		is_alone = true;
-	}
-	return is_alone;
+	EACH_EVENT(timeline, fence, around)
+	if (is_target(timeline, fence, attempt->node))
+		return true;
+	return false;
+}
+
+/* The node that planned it has lost no peer since it started. */
+static bool follows_start(const struct log_timeline *timeline, const struct log_event *plan)
+{
+	const struct log_event *start = timeline_last(
+		timeline, (struct event_query){KIND(FACT_BOOT), plan->node, plan->ms - ATTEMPT_MS, plan->ms});
+
+	return start && plan->fact->kind == FACT_FENCE_PLANNED && !plan->fact->is_from_proxmox &&
+	       !is_target(timeline, plan, plan->node) && !timeline_has_departure(timeline, start->ms, plan->ms) &&
+	       !timeline_first(timeline, (struct event_query){KIND(FACT_PEER_LOST), plan->node, start->ms, plan->ms});
 }
 
 static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first)
@@ -276,7 +279,7 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	incident_conclude(diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
 			  result == FACT_FENCED         ? "%s was fenced"
 			  : result != FACT_FENCE_FAILED ? "%s was to be fenced"
-			  : is_manual_fencing(first) || is_back
+			  : is_manual_fencing(first) || is_back || is_fenced_soon(timeline, first)
 				  ? "fencing %s failed"
 				  : "fencing %s failed, which keeps its resources from moving",
 			  target);
@@ -289,10 +292,10 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	lost->is_explained |= result == FACT_FENCED && strcmp(lost->fact->name, target) == 0;
 	incident->fencing = result == FACT_FENCE_FAILED ? result : FACT_NONE;
 	incident->doubt =
-		(!reason || strstr(reason, "has not been seen")) && follows_lonely_start(timeline, first)
-			? "The node that decided this had just started, and its log shows no other node since. "
-			  "Pacemaker fences the nodes that it has not seen (startup-fencing). The other may be down, "
-			  "or unreachable."
+		(!reason || strstr(reason, "has not been seen")) && follows_start(timeline, first)
+			? "The node that decided this had just started. Pacemaker then fences the nodes that it has "
+			  "not seen (startup-fencing), which may be down or unreachable. Any other reason would be "
+			  "in a line \"will be fenced\"."
 		: is_for_resource ? "The journal of that node, and that of Pacemaker's DC, would show what led to it."
 		: reason ? "The journal of that node, and corosync's log of that minute, would show what led to it."
 		: timeline->is_proxmox
@@ -341,6 +344,24 @@ static void note_device_wait(struct diagnosis *diagnosis, struct incident *incid
 		      "device's sync_timeout exceeds the watchdog timeout.");
 }
 
+static void note_slow_ring(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_event *last = incident->event;
+	struct log_event *lost = timeline_last(
+		timeline, (struct event_query){KIND(FACT_TOKEN), last->node, last->ms - WATCHDOG_MS, last->ms});
+	const int64_t change_ms = lost ? (int64_t)lost->fact->number + lost->fact->other : 0;
+
+	if (change_ms <= PROXMOX_CHANGE_MAX_MS)
+		return;
+	incident_cite(incident, lost);
+	incident_note(diagnosis, &incident->effects,
+		      "The token had been lost. With these timeouts, a new ring takes %s, during which the HA "
+		      "services hang.",
+		      timeline_duration(timeline, change_ms));
+	incident->remedy = "Lower token or token_coefficient, so that token and consensus together stay below 45 s.";
+}
+
 static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *event, const struct log_event *last_line,
 			     enum confidence confidence)
 {
@@ -374,6 +395,8 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			      loss ? "A node with HA guests does that after 60 s without quorum."
 				   : "A node with HA guests does that after 60 s without quorum, or if its HA "
 				     "services hang that long.");
+	if (!is_sbd && timeline->is_proxmox && !loss)
+		note_slow_ring(diagnosis, incident);
 	if (is_sbd && !loss && !has_lost_disk)
 		note_device_wait(diagnosis, incident);
 	if (is_unconfirmed)
@@ -426,14 +449,24 @@ static bool ends_with_warning(const struct log_timeline *timeline, const struct 
 	return is_warned;
 }
 
+/* Only corosync was stopped: in a shutdown, the HA services stop before it. */
+static bool loses_lock_after_stop(const struct log_timeline *timeline, const struct log_event *last)
+{
+	const struct log_event *latest =
+		timeline_last(timeline, (struct event_query){KIND(FACT_STOPPING) | KIND(FACT_HA_LOCK_LOST),
+							     last->node, last->ms - WATCHDOG_MS, last->ms});
+
+	return latest && latest->fact->kind == FACT_HA_LOCK_LOST;
+}
+
 /* The machine booted without a shutdown, and had no quorum or had been warned when its log ended. */
 static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct log_event *last = timeline_last(
 		timeline, (struct event_query){~KIND(FACT_MACHINE_BOOT), boot->node, -NO_TIME, boot->ms - 1});
-	const uint64_t explanations =
-		KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN) | KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET);
+	const uint64_t explanations = (last && loses_lock_after_stop(timeline, last) ? 0 : KIND(FACT_STOPPING)) |
+				      KIND(FACT_SHUTDOWN) | KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET);
 
 	if (!last || !boots_soon(timeline, last, boot) || has_outlived(timeline, last) ||
 	    !(find_quorum_loss(timeline, boot->node, last->ms) || ends_with_warning(timeline, last)) ||

@@ -26,6 +26,12 @@ static const struct explanation {
 		{CAUSE_BAD_CONFIG, "corosync on @ did not start: it does not find itself in the nodelist",
 		 "Its address may have changed, or have been set up only after corosync started.",
 		 "Compare uname -n and ip address with name and ring0_addr in corosync.conf."},
+	[STATEMENT_NO_VOTES] =
+		{CAUSE_BAD_CONFIG,
+		 "corosync on @ did not start: it has no expected_votes, and no nodelist in which it finds itself",
+		 NULL,
+		 "If corosync.conf has a nodelist, compare ip address with what this node's ring0_addr resolves to. "
+		 "Otherwise, add one."},
 	[STATEMENT_BAD_ADDRESS] =
 		{CAUSE_BAD_CONFIG, "corosync refused its configuration: it cannot resolve the ring address @", NULL,
 		 "Write an IP address in corosync.conf, or add the name to /etc/hosts on every node."},
@@ -62,11 +68,16 @@ static const struct explanation {
 	[STATEMENT_FIREWALL] = {CAUSE_NOT_JOINED, "the firewall on @ drops packets to corosync's port",
 				"That is harmless if the packets do not come from a node of the cluster.",
 				"Allow UDP ports 5405 to 5412 between the nodes."},
+	[STATEMENT_SEND_DENIED] = {CAUSE_NOT_JOINED, "the firewall on @ drops packets that its corosync sends", NULL,
+				   "Allow UDP ports 5405 to 5412 between the nodes, in both directions."},
 	[STATEMENT_OTHER_VERSION] =
 		{CAUSE_NOT_JOINED, "@ receives packets of another major version of corosync, or of another transport",
 		 NULL,
 		 "corosync 2 and 3 cannot form one cluster. Use the same version and transport on "
 		 "all nodes."},
+	[STATEMENT_OLD_CONFIG] =
+		{CAUSE_OLD_CONFIG, "corosync on @ exited, because another node has a higher config_version", NULL,
+		 "Compare /etc/corosync/corosync.conf on all nodes, copy the right one, and start corosync."},
 	[STATEMENT_LOCAL_CONF_NEWER] =
 		{CAUSE_OLD_CONFIG,
 		 "on @, /etc/corosync/corosync.conf has a higher config_version than the file in "
@@ -90,6 +101,13 @@ static const struct explanation {
 	[STATEMENT_SBD_NO_WATCHDOG] = {CAUSE_SBD, "sbd on @ cannot open its watchdog", NULL,
 				       "sbd query-watchdog lists the devices. If there is none, load a driver. Only "
 				       "one program at a time can use each."},
+	[STATEMENT_SBD_NO_DISK] = {CAUSE_SBD, "sbd on @ cannot open a disk",
+				   "The path in SBD_DEVICE may be wrong, or iSCSI or multipath had not set the disk "
+				   "up. sbd -d DISK dump tests it.",
+				   NULL},
+	[STATEMENT_SBD_NO_HEADER] =
+		{CAUSE_SBD, "a disk of sbd on @ has no sbd header",
+		 "SBD_DEVICE may name the wrong disk, or the disk was never initialized, or was overwritten.", NULL},
 	[STATEMENT_SBD_SLOT] = {CAUSE_SBD,
 				"sbd on @ did not start, because its slot still holds the request that fenced it",
 				NULL,
@@ -124,6 +142,11 @@ static const struct explanation {
 	[STATEMENT_FENCE_DEVICE_FAILED] =
 		{CAUSE_FENCING, "an attempt to fence @ with device # failed",
 		 "The messages of its agent usually show why. Another attempt or device may still succeed.", NULL},
+	[STATEMENT_FENCE_HISTORY] =
+		{CAUSE_FENCING, "the fencing history lists a failed attempt to fence @",
+		 "An entry stays after the trouble has ended, until stonith_admin --history '*' --cleanup. The "
+		 "messages of pacemaker-fenced at its time usually show why it failed.",
+		 NULL},
 	[STATEMENT_UNFENCING_FAILED] = {CAUSE_FENCING, "unfencing @ failed",
 					"Until it succeeds, resources that require unfencing do not start there. The "
 					"messages of the fence agent on that node usually show why.",
@@ -136,10 +159,11 @@ static const struct explanation {
 		 "Fencing may be disabled or have no working device, or the partition may lack quorum. "
 		 "crm_verify -LV and corosync-quorumtool -s would settle it.",
 		 NULL},
-	[STATEMENT_UNCLEAN] = {CAUSE_FENCING, "@ is lost and not yet fenced, so its resources do not start elsewhere",
-			       "Fencing may have failed, have no device, or wait for quorum. stonith_admin "
-			       "--history '*' and the messages of pacemaker-fenced would settle it.",
-			       NULL},
+	[STATEMENT_UNCLEAN] =
+		{CAUSE_FENCING, "@ is lost and not yet fenced, so its resources do not start elsewhere",
+		 "Fencing may be under way, have failed, have no device, or wait for quorum. stonith_admin "
+		 "--history '*' and the messages of pacemaker-fenced would settle it.",
+		 NULL},
 	[STATEMENT_NO_DC] = {CAUSE_UNKNOWN,
 			     "Pacemaker has no DC, so it starts nothing, and may show running nodes as UNCLEAN",
 			     "That is normal for about 20 s after its start (dc-deadtime). If it lasts, "
@@ -179,6 +203,8 @@ static const struct explanation {
 				    "--cleanup."},
 	[STATEMENT_PROMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be promoted on #",
 				      "The messages of its agent usually show why.", NULL},
+	[STATEMENT_DEMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be demoted on #",
+				     "The messages of its agent usually show why.", NULL},
 	[STATEMENT_MONITOR_FAILED] =
 		{CAUSE_RESOURCE, "the monitor of resource @ failed on #",
 		 "The messages of its agent usually show why. By default, Pacemaker restarts it on the "

@@ -6,7 +6,7 @@
 
 struct tool_output {
 	struct log_event *expected, *total, *blocked, *waits, *device;
-	uint32_t link; /* that the lines are about */
+	uint32_t link, peer; /* that the lines are about */
 	struct ids connected, disconnected[LINKS_MAX];
 	struct log_event *first_down[LINKS_MAX];
 };
@@ -115,21 +115,25 @@ static void finish_output(struct diagnosis *diagnosis, struct tool_output *outpu
 static void add_line(struct diagnosis *diagnosis, struct tool_output *output, struct log_event *line)
 {
 	const struct fact *fact = line->fact;
+	const bool is_of_peer = fact->detail == STATUS_PEER_LINK_UP || fact->detail == STATUS_PEER_LINK_DOWN;
+	const bool is_down = fact->detail == STATUS_DISCONNECTED || fact->detail == STATUS_PEER_LINK_DOWN;
+	const uint32_t peer = is_of_peer ? output->peer : fact->other;
 
 	if (fact->detail == STATUS_NODE_ID || (fact->detail == STATUS_EXPECTED && output->expected))
 		finish_output(diagnosis, output);
-	if (fact->detail == STATUS_LINK || fact->detail == STATUS_FAULTY)
+	if (fact->detail == STATUS_LINK || fact->detail == STATUS_FAULTY || is_of_peer)
 		output->link = fact->number % LINKS_MAX;
+	output->peer = fact->detail == STATUS_PEER ? peer : output->peer;
 	output->expected = fact->detail == STATUS_EXPECTED ? line : output->expected;
 	output->total = fact->detail == STATUS_TOTAL ? line : output->total;
 	output->blocked = fact->detail == STATUS_BLOCKED ? line : output->blocked;
 	output->waits = fact->detail == STATUS_WAITS_FOR_ALL ? line : output->waits;
 	output->device = fact->detail == STATUS_DEVICE_WITHOUT_VOTE ? line : output->device;
-	if (fact->detail == STATUS_CONNECTED && fact->other)
-		ids_add(diagnosis->timeline.record, &output->connected, fact->other);
-	if (fact->detail == STATUS_DISCONNECTED && fact->other)
-		ids_add(diagnosis->timeline.record, &output->disconnected[output->link], fact->other);
-	if ((fact->detail == STATUS_DISCONNECTED || fact->detail == STATUS_FAULTY) &&
+	if ((fact->detail == STATUS_CONNECTED || fact->detail == STATUS_PEER_LINK_UP) && peer)
+		ids_add(diagnosis->timeline.record, &output->connected, peer);
+	if (is_down && peer)
+		ids_add(diagnosis->timeline.record, &output->disconnected[output->link], peer);
+	if (((is_down && (peer || !is_of_peer)) || fact->detail == STATUS_FAULTY) &&
 	    !output->first_down[output->link])
 		output->first_down[output->link] = line;
 }
