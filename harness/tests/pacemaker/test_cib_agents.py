@@ -278,6 +278,13 @@ def test_failures_are_injected_where_the_resource_runs(node):
     assert node.run("usr/sbin/votesim-agent", "fail", "db").returncode == 2
 
 
+@pytest.mark.parametrize("times", [1, 2, 3])
+def test_as_many_monitors_fail_as_were_asked_for(node, times):
+    assert node.act("start") == 0
+    assert node.run("usr/sbin/votesim-agent", "fail", "db", "monitor", str(times)).returncode == 0
+    assert [node.act(action) for action in ("monitor", "start") * times + ("monitor",)] == [7, 0] * times + [0]
+
+
 def test_of_many_primaries_one_fails(node, simulator):
     """Always the same instance, so that the one that hangs is also the one that fails to stop."""
     fail = ("usr/sbin/votesim-agent", "fail", "db")

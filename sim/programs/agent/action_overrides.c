@@ -230,11 +230,11 @@ int fail_command(int count, char **fields)
 		char *name, *action, *status;
 	} failures[] = {
 		{"monitor", "monitor", "7"}, {"check", "monitor", "1"}, {"stop", "stop", "1"}, {"start", NULL, NULL}};
-	char state[16], node[256], left[32];
+	char state[16], node[256];
 	bool waits = count == 4 && strcmp(fields[3], "wait") == 0;
 	bool primary_only = count == 4 && strcmp(fields[3], "primary") == 0;
 	size_t which = 0;
-	int times, status = 0;
+	int status = 0;
 
 	while (count >= 3 && which < 4 && strcmp(fields[1], failures[which].name) != 0)
 		which++;
@@ -259,14 +259,12 @@ int fail_command(int count, char **fields)
 		kill_resource(fields[0]);
 	if (which == 1)
 		log_action(fields[0], "check", "ends", OCF_ERR_GENERIC);
-	times = strcmp(fields[2], CLEANUP) == 0 ? 1 : atoi(fields[2]) - (which == 0);
-	(void)snprintf(left, sizeof(left), "%d", times);
 	(void)snprintf(node, sizeof(node), "%s", node_name());
-	if (times != 0)
-		status = append_override(FIELDS_MAX, (char *[]){fields[0], failures[which].action, node, "-",
-								failures[which].status,
-								strcmp(fields[2], CLEANUP) == 0 ? fields[2] : left,
-								(char *)(uintptr_t)boot_id()});
+	/* The monitor that finds the killed resource counts as the first of TIMES. */
+	if (which != 0 || atoi(fields[2]) != 1)
+		status = append_override(FIELDS_MAX,
+					 (char *[]){fields[0], failures[which].action, node, "-",
+						    failures[which].status, fields[2], (char *)(uintptr_t)boot_id()});
 	if (waits)
 		wait_for_detection(fields[0]);
 	return status;
