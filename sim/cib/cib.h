@@ -23,8 +23,11 @@ enum cib_note_kind {
 #define CIB_NOTE_LOOSE_DRBD "loose-drbd"
 #define CIB_NOTE_OFFLINE "offline-node"
 #define CIB_NOTE_LOOSE_CLONE "loose-clone"
+#define CIB_NOTE_LOOSE_ORDER "loose-order"
+#define CIB_NOTE_TIED_CLONE "tied-clone"
 #define CIB_NOTE_GROUP_ORDER "group-order"
 #define CIB_INFINITY 1000000
+#define CIB_FENCING_TIMEOUT_MS 60000u /* the default of stonith-timeout */
 
 struct cib_note {
 	enum cib_note_kind kind;

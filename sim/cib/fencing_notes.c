@@ -125,7 +125,6 @@ const char *cib_fence_device(const struct cib *cib, const char *node)
 
 /* ---- why a node cannot be fenced: each function returns sentences, or NULL if it can ---- */
 
-#define DEFAULT_TIMEOUT_MS 60000u /* of stonith-timeout */
 #define NOT_LISTED "A device needs the node's exact name in its pcmk_host_list or pcmk_host_map."
 
 /* The entry of a host list or map that differs from the name only in a domain, or NULL. */
@@ -206,7 +205,7 @@ static const char *why_too_slow(struct reading *reading, const struct cib *cib, 
 		name = "stonith-timeout";
 		timeout = cib_property(cib, name);
 	}
-	timeout_ms = timeout == NULL ? DEFAULT_TIMEOUT_MS : cib_time_ms(cib_get(timeout, "value"));
+	timeout_ms = timeout == NULL ? CIB_FENCING_TIMEOUT_MS : cib_time_ms(cib_get(timeout, "value"));
 	if (timeout_ms == 0 || delay_ms <= timeout_ms)
 		return NULL;
 	return take_format(reading, "%s times out: its delay of %u s exceeds %s (%u s).", cib_get(device, "id"),

@@ -66,6 +66,7 @@ SOURCES = (*(f"sim/search/outage/{name}" for name in ("advice_list.h", "downtime
 FOR_CIB = {
     "pcs property set no-quorum-policy=stop": "",
     "pcs property set stonith-action=off": "",
+    "pcs property set %s-timeout=%u": "pcs property set stonith-timeout=144",
     "pcs property set placement-strategy=default": "",
     "%s%spcs stonith update %s %s'pcmk_delay_base=%s:10s'": "pcs stonith update fence 'pcmk_delay_base=alfa:10s'",
     "%s%spcs stonith update %s %spcmk_delay_base=10s": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=10s",

@@ -39,10 +39,10 @@ def cluster(resources: str = "", constraints: str = "", properties: dict[str, st
                                      f'<instance_attributes id="s">{pairs("s", south)}</instance_attributes></transient_attributes></node_state></status>')
 
 
-def printed(directory: Path, part: str, text: str) -> str:
+def printed(directory: Path, part: str, text: str, *nodes: str) -> str:
     (directory / "cib.xml").write_text(text)
-    return subprocess.run([f"{ROOT}/build/sim/cib/tool_cib", part, directory / "cib.xml", "1=north", "2=south"], capture_output=True, text=True,
-                          check=True, timeout=60).stdout
+    return subprocess.run([f"{ROOT}/build/sim/cib/tool_cib", part, directory / "cib.xml", "1=north", "2=south", *nodes], capture_output=True,
+                          text=True, check=True, timeout=60).stdout
 
 
 def with_history(text: str, resource: str, operations: dict[str, str], north: dict[str, str]) -> str:
@@ -75,6 +75,7 @@ PING = UNMONITORED_PING.replace("/>", '><operations><op id="ping-m" name="monito
 NO_PING = rule("vip", 'attribute="pingd" operation="lt" value="1"')
 NOT_NORTH = 'attribute="#uname" operation="ne" value="north"'
 WITH_DB = '<rsc_colocation id="c" rsc="vip" with-rsc="dbs" with-rsc-role="Promoted" score="INFINITY"/>'
+VIP_THEN_WEB = '<rsc_order id="ord" first="vip" then="web"/>'
 ONLY_NORTH = "vip can run only on north: "
 LIMIT = f'<rsc_defaults>{meta("d", {"migration-threshold": "3"})}</rsc_defaults>'
 
@@ -168,6 +169,9 @@ NOTES = {
     "default-on-fail": (cluster(monitored("").replace(' on-fail=""', ""), rest=f'<op_defaults>{meta("d", {"on-fail": "block"})}</op_defaults>'),
                         "With on-fail=block"),
     "loose-clone": (cluster(PROXY), "No resource is colocated with proxies"),
+    "loose-primary": (cluster(DB, WITH_DB.replace(' with-rsc-role="Promoted"', "")), "No resource is colocated with the promoted role of dbs"),
+    "loose-order": (cluster(WEB, VIP_THEN_WEB), "The constraint ord orders web after vip, but no colocation keeps them on the same node."),
+    "tied-clone": (cluster(PROXY, '<rsc_colocation id="c" rsc="proxies" with-rsc="vip" score="INFINITY"/>'), "run only on the node of vip"),
     "group-order": (cluster(f'<group id="g">{WEB}{primitive("app")}</group>'), "when web of g is restarted or cannot start, the later members stop too"),
     "disabled-device": (cluster(devices=KDUMP.replace("</primitive>", STOPPED + "</primitive>")), "A disabled device fences no node"),
     "disabled-member": (cluster(f'<group id="g">{WEB.replace("/>", ">")}{STOPPED}</primitive>{primitive("app")}</group>'), "later members of the group g"),
@@ -208,15 +212,25 @@ def test_drbd_with_both_constraints_is_not_doubted(tmp_path: Path) -> None:
 @pytest.mark.parametrize("text, code", [
     (cluster(PROXY, '<rsc_colocation id="c" rsc="vip" with-rsc="proxies" score="100"/>'), "loose-clone"),
     (cluster(PING, NO_PING), "loose-clone"),
+    (cluster(DB, WITH_DB), "loose-clone"),
+    (cluster(WEB, VIP_THEN_WEB + '<rsc_colocation id="c" rsc="web" with-rsc="vip" score="INFINITY"/>'), "loose-order"),
+    (cluster(PROXY, VIP_THEN_WEB.replace("web", "proxies")), "loose-order"),
     (cluster(properties={"priority-fencing-delay": "15s"}, rest=f'<rsc_defaults>{meta("d", {"priority": "1"})}</rsc_defaults>'), "priority-fencing-delay"),
     (cluster(monitored("restart")), "on-fail"),
     (cluster(f'<group id="g">{meta("g", {"ordered": "false"})}{WEB}{primitive("app")}</group>'), "group-order"),
     (cluster(PING, NO_PING), "measurement"),
     (cluster(PING, '<rsc_location id="l" rsc="vip"><rule id="r" score-attribute="pingd"><expression id="e" attribute="#uname" operation="defined"/></rule>'
                    '</rsc_location>'), "unused-measurement"),
-], ids=["colocated", "ping", "priority", "restart", "unordered", "tested-ping", "ping-as-score"])
+], ids=["colocated", "ping", "with-primary", "ordered-and-colocated", "ordered-clone", "priority", "restart", "unordered", "tested-ping", "ping-as-score"])
 def test_a_sound_setting_is_not_noted(tmp_path: Path, text: str, code: str) -> None:
     assert code not in printed(tmp_path, "notes", text)
+
+
+@pytest.mark.parametrize("constraint, is_noted", [("", True), (location("dbs", "east"), False)], ids=["anywhere", "banned"])
+def test_drbd_that_may_start_on_a_third_node_is_noted(tmp_path: Path, constraint: str, is_noted: bool) -> None:
+    drbd = DRBD.replace(meta("dbs", {"promotable": "true"}), meta("dbs", {"promotable": "true", "clone-max": "2"}))
+    text = cib({}, drbd, (1, 2, 3)).replace("<constraints/>", f"<constraints>{constraint}</constraints>")
+    assert ("chooses among the 3 nodes" in printed(tmp_path, "notes", text, "3=east")) == is_noted
 
 
 def test_the_action_of_a_device_reaches_pacemaker(tmp_path: Path) -> None:

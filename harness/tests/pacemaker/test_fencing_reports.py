@@ -455,3 +455,18 @@ def test_a_witness_stays_in_standby(tools):
     output = sequence(tools, conf("", (1, 2, 3)), text, "cut-off-north", "resume")
     assert "finding nowhere fixable" in output and "east is in standby" in output and "Temporary states" not in output, output
     assert "finding" not in sequence(tools, conf("", (1, 2, 3)), text, "cut-off-north", "unstandby east")
+
+
+@in_full
+def test_a_watchdog_timeout_beyond_the_fencing_timeout_is_named(tools):
+    files = conf("", (1, 2, 3)), cib({"stonith-watchdog-timeout": "80"}, "", (1, 2, 3))
+    assert "pcs property set stonith-timeout=96" in sequence(tools, *files, "crash-east")
+    assert "finding" not in sequence(tools, *files, "crash-east", "property stonith-timeout=96")
+
+
+@in_full
+def test_a_primary_without_a_replica_is_named(tools):
+    clone = (f'<clone id="dbs"><meta_attributes id="m">{pairs("m", {"promotable": "true", "clone-max": "1"})}</meta_attributes>'
+             '<primitive id="db" class="ocf" provider="linbit" type="drbd"/></clone>')
+    output = "".join(sequence(tools, conf(TWO_NODE), cib({}, clone + boards()), f"crash-{node}") for node in ("north", "south"))
+    assert "ran no instance of the clone" in output, output

@@ -82,7 +82,8 @@ static const char *describe_group(struct outage_analysis *analysis, const struct
 /* Notes that are printed with the groups, not with the limitations. */
 static bool is_about_groups(const struct cib_note *note)
 {
-	return strcmp(note->code, CIB_NOTE_LOOSE_CLONE) == 0 || strcmp(note->code, CIB_NOTE_GROUP_ORDER) == 0;
+	return strcmp(note->code, CIB_NOTE_LOOSE_CLONE) == 0 || strcmp(note->code, CIB_NOTE_LOOSE_ORDER) == 0 ||
+	       strcmp(note->code, CIB_NOTE_TIED_CLONE) == 0 || strcmp(note->code, CIB_NOTE_GROUP_ORDER) == 0;
 }
 
 static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)

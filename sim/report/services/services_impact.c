@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/location_rules.h"
 #include "sim/report/services/services_report.h"
 
 const char *impact_text(struct outage_analysis *analysis, uint32_t row, uint32_t group)
@@ -108,17 +109,22 @@ static bool leaves_healthy_node(const struct outage_analysis *analysis, uint32_t
 
 static void add_moves(struct outage_analysis *analysis, struct doc_node *section)
 {
-	const char *names = "";
+	const char *names = "", *capacity = "";
 
-	for (uint32_t group = 0; group < analysis->group_count; group++)
-		if (!analysis->groups[group].everywhere && leaves_healthy_node(analysis, group))
-			names = append_name(analysis, names, analysis->groups[group].name);
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		if (analysis->groups[group].everywhere || !leaves_healthy_node(analysis, group))
+			continue;
+		names = append_name(analysis, names, analysis->groups[group].name);
+		if (outage_group_has_utilization(analysis, &analysis->groups[group]))
+			capacity = " Whatever its stickiness, a resource can lose its node's capacity (utilization) "
+				   "to one with a higher priority.";
+	}
 	if (*names)
 		doc_paragraph(section, DOC_PLAIN,
-			      "Moves off a healthy node when another node crashes or returns: %s. Check its "
-			      "constraints and its resource-stickiness. Without stickiness, Pacemaker also moves "
-			      "resources to balance the nodes.",
-			      names);
+			      "Moves off a healthy node when another node crashes or returns: %s.%s Constraints can "
+			      "move a resource, and without resource-stickiness Pacemaker also moves resources to "
+			      "balance the nodes.",
+			      names, capacity);
 }
 
 /* The member of the group that was made to fail, or OUTAGE_NONE. */
@@ -151,14 +157,15 @@ static const char *describe_threshold(struct outage_analysis *analysis, uint32_t
 					 timeout);
 }
 
-/* A resource may also come back on the same node because that was fenced, and no other one may run it. */
+/* With another on-fail, migration-threshold does not decide whether the resource stays or moves. */
 static bool restarts_in_place(const struct outage_analysis *analysis, uint32_t service)
 {
 	const struct cib *cib = &analysis->outcome->cib;
 	const struct cib_element *primitive = cib_by_id(cib->root, analysis->outcome->services.services[service].id);
 	uint32_t line;
+	const char *on_fail = primitive == NULL ? "" : cib_monitor_on_fail(cib, primitive, &line);
 
-	return primitive == NULL || strcmp(cib_monitor_on_fail(cib, primitive, &line), "fence") != 0;
+	return strcmp(on_fail, "fence") != 0 && strcmp(on_fail, "standby") != 0;
 }
 
 /* Users often expect a failed resource to move. */
@@ -186,6 +193,78 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 				failure->times,
 				analysis_format(analysis, "%s", analysis->outcome->services.services[service].id),
 				describe_threshold(analysis, service));
+			return;
+		}
+	}
+}
+
+/* Whether the service is placed relative to another one, and has a say in where that one runs. */
+static bool influences_another(const struct outcome *outcome, uint32_t service)
+{
+	const struct cib *cib = &outcome->cib;
+	const char *id = outcome->services.services[service].id;
+	const struct cib_element *primitive = cib_by_id(cib->root, id);
+
+	if (primitive == NULL || cib_is_cloned(primitive) || cib_is_false(cib_meta(cib, primitive, "critical")))
+		return false;
+	if (cib_is(primitive->parent, "group"))
+		return cib_child(primitive->parent, "primitive") != primitive &&
+		       !cib_is_scattered(cib, primitive->parent);
+	for (const struct cib_element *at = cib_first_in(cib, "constraints"); at != NULL; at = at->next)
+		if (cib_is(at, "rsc_colocation") && strcmp(cib_get(at, "rsc"), id) == 0 &&
+		    !cib_has(at, "influence") && cib_number(cib_get(at, "score"), 0) >= CIB_INFINITY)
+			return true;
+	return false;
+}
+
+/* The member of the group whose failures reached its migration-threshold and moved it, or OUTAGE_NONE. */
+static uint32_t moved_by_threshold(const struct outage_analysis *analysis, uint32_t group)
+{
+	uint32_t service = failed_member(analysis, group);
+
+	for (uint32_t row = 0; service != OUTAGE_NONE && row < analysis->failure_count; row++) {
+		const struct outage_failure *failure = &analysis->failures[row];
+
+		if (failure->kind == OUTAGE_SERVICE_FAILS && failure->clone == NULL &&
+		    impact_at(analysis, row, group)->leaves &&
+		    outage_reaches_threshold(analysis->outcome, service, failure->times))
+			return service;
+	}
+	return OUTAGE_NONE;
+}
+
+/* Users are surprised that the others move too, and that the resource comes back or does not. */
+static void add_threshold_move(struct outage_analysis *analysis, struct doc_node *section, uint32_t group,
+			       uint32_t service)
+{
+	const struct outcome *outcome = analysis->outcome;
+	uint32_t timeout_s = cib_time_ms(outage_meta_attribute(outcome, service, "failure-timeout")) / 1000;
+	bool drags = analysis->groups[group].count > 1 && influences_another(outcome, service);
+
+	doc_paragraph(
+		section, DOC_PLAIN,
+		"%s leaves a node when its failures there reach its migration-threshold of %d. %s%s",
+		analysis_format(analysis, "%s", outcome->services.services[service].id),
+		cib_number(outage_meta_attribute(outcome, service, "migration-threshold"), 0),
+		timeout_s == 0
+			? "Without a failure-timeout, it may return only after a cleanup or a restart of that node."
+			: analysis_format(analysis,
+					  "When its failure-timeout of %u s has expired, it moves back if it "
+					  "prefers that node by more than its resource-stickiness.",
+					  timeout_s),
+		drags ? " The resources that it must run with move too. If it is not essential, set its meta "
+			"attribute critical=false (since Pacemaker 2.1), so that it stops instead."
+		      : "");
+}
+
+static void add_threshold_moves(struct outage_analysis *analysis, struct doc_node *section)
+{
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		uint32_t service = moved_by_threshold(analysis, group);
+
+		if (service != OUTAGE_NONE && !analysis->groups[group].everywhere &&
+		    restarts_in_place(analysis, service)) {
+			add_threshold_move(analysis, section, group, service);
 			return;
 		}
 	}
@@ -282,6 +361,7 @@ void services_add_impact(struct outage_analysis *analysis, struct doc_node *doc,
 	add_failbacks(analysis, doc->last);
 	add_moves(analysis, doc->last);
 	add_restarts(analysis, doc->last);
+	add_threshold_moves(analysis, doc->last);
 	add_stays(analysis, doc->last, OUTAGE_SERVICE_FAILS,
 		  "A resource leaves a failed clone instance only if it is colocated with the clone, and the "
 		  "instance is not restarted in place; see the clone's migration-threshold.");

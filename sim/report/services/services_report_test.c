@@ -574,6 +574,8 @@ static void stale_data_is_fixable_only_if_writes_were_missed(void **unused)
 	run.power_off_count = 2;
 	run.stales = &stale;
 	run.stale_count = 1;
+	run.placements = split_placements; /* the first six: both nodes have an instance, and alfa is the primary */
+	run.placement_count = 6;
 	input.runs = &run;
 	input.run_count = 1;
 	outcome.sequences = &input;

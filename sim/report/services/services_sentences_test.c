@@ -565,6 +565,76 @@ static void an_undetected_failure_does_not_expire(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
+static void a_move_at_the_threshold_is_explained(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {FAILS(NONE, IP),
+				.placements = {{IP, A, S(10), S(60), false}, {IP, B, S(70), END, false}},
+				.downtimes = {{IP, S(60), S(71), false}}};
+	struct cib_element *ip = add_primitive(&reading, &sample, "ip"), *op;
+
+	(void)unused;
+	cib_set_pair(&reading, ip, "meta_attributes", "migration-threshold", "4");
+	expect(&sample, false, "ip leaves a node");
+	cib_set_pair(&reading, ip, "meta_attributes", "migration-threshold", "3");
+	expect(&sample, true, "migration-threshold of 3. Without a failure-timeout");
+	expect(&sample, false, "critical=false");
+	cib_set_pair(&reading, ip, "meta_attributes", "failure-timeout", "60s");
+	expect(&sample, true, "When its failure-timeout of 60 s has expired");
+	op = cib_add(&reading, cib_add(&reading, ip, "operations", 0), "op", 0);
+	cib_set(&reading, op, "name", "monitor");
+	cib_set(&reading, op, "interval", "10s");
+	cib_set(&reading, op, "on-fail", "standby");
+	expect(&sample, false, "ip leaves a node");
+	arena_free(reading.arena.blocks);
+}
+
+static void a_resource_that_is_not_critical_stays_down(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {FAILS(NONE, IP), .placements = {{IP, A, S(10), S(60), false}},
+				.downtimes = {{IP, S(60), END, true}}};
+	struct cib_element *ip = add_primitive(&reading, &sample, "ip");
+
+	(void)unused;
+	cib_set_pair(&reading, ip, "meta_attributes", "migration-threshold", "3");
+	expect(&sample, true, "votesim does not know why.");
+	cib_set_pair(&reading, ip, "meta_attributes", "critical", "false");
+	expect(&sample, true, "With critical=false");
+	arena_free(reading.arena.blocks);
+}
+
+static void a_resource_that_does_not_wait_for_fencing_is_named(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {SPLIT, .placements = {{IP, A, S(10), END, false}, {IP, B, S(70), S(72), false}},
+				.overlaps = {{IP, 3, S(70), S(72), false}}};
+	struct cib_element *ip = add_primitive(&reading, &sample, "ip");
+
+	(void)unused;
+	cib_set_pair(&reading, ip, "meta_attributes", "requires", "fencing");
+	expect(&sample, false, "With requires");
+	cib_set_pair(&reading, ip, "meta_attributes", "requires", "quorum");
+	expect(&sample, true, "With requires=quorum, Pacemaker starts ip without waiting for fencing.");
+	arena_free(reading.arena.blocks);
+}
+
+static void a_move_for_capacity_is_not_blamed_on_stickiness(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {CRASH, .nodes = 3,
+				.placements = {{IP, B, S(10), S(70), false}, {IP, C, S(70), END, false}},
+				.downtimes = {{IP, S(70), S(71), false}}};
+
+	(void)unused;
+	cib_set_pair(&reading, add_primitive(&reading, &sample, "ip"), "utilization", "cpu", "1");
+	expect(&sample, false, "Whatever its stickiness");
+	cib_set_pair(&reading, cib_add(&reading, sample.root->first, "crm_config", 0), "cluster_property_set",
+		     "placement-strategy", "balanced");
+	expect(&sample, true, "Whatever its stickiness");
+	arena_free(reading.arena.blocks);
+}
+
 static void devices_that_exist_need_only_be_enabled(void **unused)
 {
 	struct reading reading = {0};
@@ -682,6 +752,10 @@ int main(void)
 		cmocka_unit_test(an_uneven_split_needs_no_tie_breaker),
 		cmocka_unit_test(the_on_fail_of_a_stop_is_named),
 		cmocka_unit_test(an_undetected_failure_does_not_expire),
+		cmocka_unit_test(a_move_at_the_threshold_is_explained),
+		cmocka_unit_test(a_resource_that_is_not_critical_stays_down),
+		cmocka_unit_test(a_resource_that_does_not_wait_for_fencing_is_named),
+		cmocka_unit_test(a_move_for_capacity_is_not_blamed_on_stickiness),
 		cmocka_unit_test(devices_that_exist_need_only_be_enabled),
 		cmocka_unit_test(fencing_settings_without_effect_are_not_quoted),
 	};

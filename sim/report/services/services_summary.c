@@ -326,7 +326,7 @@ static void add_frozen_halves(struct summary_lines *lines)
 		if (sequence->events[0].kind == OUTAGE_EVEN_SPLIT && sequence->run_count != 0 &&
 		    sequence->runs[0].inquorate_events & 1 && sequence->runs[0].power_off_count == 0)
 			add_line(lines, true,
-				 "When the cluster splits in two, neither side has quorum. With "
+				 "When the cluster splits evenly, neither side has quorum. With "
 				 "no-quorum-policy=freeze, resources keep running, but neither side takes over if "
 				 "the other is lost.");
 	}

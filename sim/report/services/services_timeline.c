@@ -140,8 +140,9 @@ static void add_starts(struct timeline *timeline)
 			    placements[j].from_ns - placements[i].from_ns > TOGETHER_NS)
 				continue;
 			listed[j] = true;
-			phrase =
-				analysis_format(analysis, "%s, %s", phrase, describe_start(analysis, &placements[j]));
+			if (placements[j].service != placements[i].service)
+				phrase = analysis_format(analysis, "%s, %s", phrase,
+							 describe_start(analysis, &placements[j]));
 		}
 		add_entry(timeline, placements[i].from_ns, phrase);
 	}

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 #include "sim/search/outage/advice_list.h"
+#include "sim/search/outage/reaction_delays.h"
 
 static struct outage_advice guess(struct outage_advice advice)
 {
@@ -144,11 +145,11 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, co
 		command);
 }
 
-static bool reaches_threshold(const struct outcome *outcome, const struct outage_event *event)
+bool outage_reaches_threshold(const struct outcome *outcome, uint32_t service, uint32_t failures)
 {
-	int32_t threshold = cib_number(outage_meta_attribute(outcome, event->service, "migration-threshold"), 0);
+	int32_t threshold = cib_number(outage_meta_attribute(outcome, service, "migration-threshold"), 0);
 
-	return threshold > 0 && (uint32_t)threshold <= event->times;
+	return threshold > 0 && (uint32_t)threshold <= failures;
 }
 
 /* Why no remaining node runs one of the services that stay down, or NULL if the CIB does not show it. */
@@ -162,7 +163,7 @@ static const char *why_pinned(struct outage_analysis *analysis, const struct out
 	const char *dependency = NULL;
 
 	lost |= fenced_nodes(analysis, finding) | (outage_hits_instance(event) ? 1u << event->node : 0);
-	for (uint32_t i = 0; i < outcome->services.count && lost != 0; i++) {
+	for (uint32_t i = 0; i < outcome->services.count && (lost != 0 || outage_is_split(event->kind)); i++) {
 		const struct cib_service *service = &outcome->services.services[i];
 
 		if (!finding->services[i])
@@ -209,6 +210,17 @@ bool stop_has_on_fail(const struct outcome *outcome, uint32_t service, const cha
 	return primitive != NULL && strcasecmp(cib_stop_on_fail(&outcome->cib, primitive), value) == 0;
 }
 
+static const char *why_none_took_over(const struct outage_analysis *analysis, uint32_t service)
+{
+	const char *confinement = analysis->outcome->services.services[service].confinement;
+
+	if (confinement != NULL)
+		return confinement;
+	return cib_is_false(outage_meta_attribute(analysis->outcome, service, "critical"))
+		       ? "With critical=false, the resources that it must run with do not move for its sake."
+		       : "votesim does not know why.";
+}
+
 static struct outage_advice advise_service_failure(struct outage_analysis *analysis,
 						   const struct outage_finding *finding,
 						   const struct outage_event *event)
@@ -236,13 +248,13 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 		return suggest("Its stop operation has on-fail=block, so Pacemaker neither fences the node nor "
 			       "starts the resource elsewhere. Stop the resource manually, then run:",
 			       "crm_resource --cleanup", NULL);
-	if (!outage_hits_instance(event) && reaches_threshold(analysis->outcome, event))
+	if (!outage_hits_instance(event) && outage_reaches_threshold(analysis->outcome, event->service, event->times))
 		return manual_recovery(
 			analysis_format(
 				analysis,
 				"It has failed too often on one node (migration-threshold), and no other node "
 				"took over. %s After fixing the cause, run:",
-				service->confinement ? service->confinement : "votesim does not know why."),
+				why_none_took_over(analysis, event->service)),
 			"crm_resource --cleanup");
 	if (!hangs || (fenced_nodes(analysis, finding) | confirmed_nodes(analysis, finding)) != 0)
 		return advise_placement(analysis, finding);
@@ -433,6 +445,28 @@ static void advise_capacity(const struct outage_analysis *analysis, const struct
 					 "property placement-strategy=default")));
 }
 
+/* Pacemaker 2.1.5 gives up a fencing after 1.2 times stonith-timeout, even while it waits for a watchdog. */
+static void advise_watchdog_wait(struct outage_analysis *analysis, const struct outage_finding *finding,
+				 struct advice_list *candidates)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+	uint32_t wait_s = property_ms(cib, "stonith-watchdog-timeout") / 1000;
+	uint32_t timeout_s = property_ms(cib, "stonith-timeout") / 1000, enough_s = wait_s + (wait_s + 4) / 5;
+	const char *name = cib->has_new_names ? "fencing" : "stonith";
+
+	timeout_s = timeout_s != 0 ? timeout_s : CIB_FENCING_TIMEOUT_MS / 1000;
+	if (finding->unavoidable || finding->lacks_quorum || !analysis->outcome->fences ||
+	    wait_s < timeout_s + timeout_s / 5)
+		return;
+	add_advice(candidates,
+		   guess(suggest(analysis_format(analysis,
+						 "Fencing by watchdog takes %s-watchdog-timeout (%u s), but "
+						 "Pacemaker gives up earlier, because %s-timeout is %u s. Raise it:",
+						 name, wait_s, name, timeout_s),
+				 analysis_format(analysis, "pcs property set %s-timeout=%u", name, enough_s),
+				 analysis_format(analysis, "property stonith-timeout=%u", enough_s))));
+}
+
 /* For a recovery command whose trial has failed: the reason for the command still holds. */
 static struct outage_advice with_too_little_capacity(struct outage_analysis *analysis, struct outage_advice recovery)
 {
@@ -463,6 +497,7 @@ void advise_downtime(struct outage_analysis *analysis, const struct outage_findi
 {
 	struct outage_advice advice = advise_stays_down(analysis, finding);
 
+	advise_watchdog_wait(analysis, finding, candidates);
 	advise_capacity(analysis, finding, candidates);
 	advise_ordering(analysis, finding, candidates);
 	add_advice(candidates, advice);

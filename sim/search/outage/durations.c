@@ -189,6 +189,13 @@ static const char *other_options(struct reading *reading, const struct cib_eleme
 	return options;
 }
 
+static bool fences_after_failed_stop(const struct cib *cib, const struct cib_element *resource)
+{
+	const char *on_fail = cib_stop_on_fail(cib, resource);
+
+	return !cib_fencing_is_disabled(cib) && (*on_fail == '\0' || strcmp(on_fail, "fence") == 0);
+}
+
 /* Warns of operations that take longer than their timeout. */
 static void warn_of_timeouts(struct reading *reading, struct outcome *outcome, const struct cib_service *service)
 {
@@ -202,8 +209,12 @@ static void warn_of_timeouts(struct reading *reading, struct outcome *outcome, c
 		if (seconds * 1000 < timeout_ms)
 			continue;
 		note = cib_note(reading, &outcome->cib, CIB_SETTING, "timeout", service->id, service->line,
-				"%s takes %.0f s to %s, but the operation times out after %u s.", service->id,
-				seconds, actions[i], timeout_ms / 1000);
+				"%s takes %.0f s to %s, but the operation times out after %u s.%s", service->id,
+				seconds, actions[i], timeout_ms / 1000,
+				strcmp(actions[i], "stop") == 0 && fences_after_failed_stop(&outcome->cib, resource)
+					? " Stopping it while it runs then gets the node fenced, also for a standby "
+					  "or a move."
+					: "");
 		note->pcs = take_format(reading, "pcs resource update %s op %s timeout=%.0fs%s",
 					cib_shell_word(reading, service->id), actions[i], 2 * seconds,
 					other_options(reading, resource, actions[i]));

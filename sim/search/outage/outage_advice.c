@@ -4,6 +4,23 @@
 #include "sim/cib/cib_values.h"
 #include "sim/search/outage/advice_list.h"
 
+static void advise_requires(struct outage_analysis *analysis, const struct outage_finding *finding,
+			    struct advice_list *candidates)
+{
+	for (uint32_t i = 0; i < analysis->outcome->services.count; i++) {
+		const char *requires = outage_meta_attribute(analysis->outcome, i, "requires");
+
+		if (!finding->services[i] || (strcmp(requires, "quorum") != 0 && strcmp(requires, "nothing") != 0))
+			continue;
+		add_advice(candidates,
+			   text_only(analysis_format(analysis,
+						     "With requires=%s, Pacemaker starts %s without waiting for "
+						     "fencing. Remove that meta attribute.",
+						     requires, analysis->outcome->services.services[i].id)));
+		return;
+	}
+}
+
 static void advise_multiple_active(struct outage_analysis *analysis, const struct outage_finding *finding,
 				   struct advice_list *candidates)
 {
@@ -20,6 +37,8 @@ static void advise_multiple_active(struct outage_analysis *analysis, const struc
 					"each partition makes sure that the other is off before it starts anything"));
 	if (has_note(analysis, "no-quorum-policy"))
 		add_advice(candidates, stop_without_quorum("Allow only the quorate partition to run resources."));
+	if (analysis->outcome->fences)
+		advise_requires(analysis, finding, candidates);
 	if (has_note(analysis, "fabric-fencing"))
 		add_advice(candidates,
 			   text_only("Storage fencing protects the data but leaves IP addresses and other resources "
@@ -63,6 +82,13 @@ static void advise_clone_restart(struct outage_analysis *analysis, const struct 
 static void advise_stale_data(const struct outage_analysis *analysis, const struct outage_finding *finding,
 			      struct advice_list *candidates)
 {
+	if (finding->had_no_replica) {
+		add_advice(candidates,
+			   text_only("The new primary ran no instance of the clone before the failure, so its copy "
+				     "was not kept up to date. Make clone-max and the location constraints allow an "
+				     "instance on exactly the nodes that have a copy."));
+		return;
+	}
 	/* A fenced node came back, needed no quorum, and fenced the node with the newer data. */
 	if (has_note(analysis, "no-quorum-policy") && !finding->unavoidable)
 		add_advice(candidates,

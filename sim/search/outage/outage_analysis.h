@@ -81,15 +81,16 @@ struct outage_finding {
 	bool persists;                       /* until the next event */
 	const struct outage_event *recovery; /* if it persists: the heal or restart that follows, or NULL */
 	bool outlasts;                       /* that recovery does not end it */
-	uint32_t retry_s;  /* PROBLEM_STAYS_DOWN: a failure-timeout for which the run did not wait, or 0 */
-	bool unavoidable;  /* no setting fixes it: say, the survivors cannot know that the others are off */
-	bool lacks_quorum; /* PROBLEM_STAYS_DOWN: no survivor is quorate, and Pacemaker needs quorum */
-	bool loses_writes; /* PROBLEM_MULTIPLE_ACTIVE: both sides write, and one side's writes are lost */
-	bool retaliates;   /* during a split, a fenced node reboots and fences another */
-	bool by_watchdog;  /* sbd has reset the last node that was up */
-	bool by_itself;    /* the last node that was up fenced itself for lack of quorum */
-	const char *file;  /* path of the saved scenario, or NULL */
-	uint32_t advice;   /* index into advice_candidates(), or ADVICE_COMBINED */
+	uint32_t retry_s;    /* PROBLEM_STAYS_DOWN: a failure-timeout for which the run did not wait, or 0 */
+	bool unavoidable;    /* no setting fixes it: say, the survivors cannot know that the others are off */
+	bool lacks_quorum;   /* PROBLEM_STAYS_DOWN: no survivor is quorate, and Pacemaker needs quorum */
+	bool loses_writes;   /* PROBLEM_MULTIPLE_ACTIVE: both sides write, and one side's writes are lost */
+	bool had_no_replica; /* PROBLEM_STALE_DATA: the new primary ran no instance before the first failure */
+	bool retaliates;     /* during a split, a fenced node reboots and fences another */
+	bool by_watchdog;    /* sbd has reset the last node that was up */
+	bool by_itself;      /* the last node that was up fenced itself for lack of quorum */
+	const char *file;    /* path of the saved scenario, or NULL */
+	uint32_t advice;     /* index into advice_candidates(), or ADVICE_COMBINED */
 	enum advice_result trial;
 	const char *still_down; /* what remains down with the advice applied, or NULL */
 };
@@ -169,6 +170,8 @@ bool finding_affects(const struct outage_finding *finding, const struct outage_g
 bool outage_has_fence_loop(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event);
 /* cib_meta() of a service. */
 const char *outage_meta_attribute(const struct outcome *outcome, uint32_t service, const char *name);
+/* Whether that many failures on one node reach the service's migration-threshold. */
+bool outage_reaches_threshold(const struct outcome *outcome, uint32_t service, uint32_t failures);
 /* Whether the group needs capacity, and the placement strategy takes that into account. */
 bool outage_group_has_utilization(const struct outage_analysis *analysis, const struct outage_group *group);
 bool outage_group_has_dlm(const struct outage_analysis *analysis, const struct outage_group *group);

@@ -329,12 +329,15 @@ static bool check_stale_data(const struct problem_check *check)
 			continue;
 		widen(check->found, stale->service, stale->from_ns, check->until_ns);
 		check->found->nodes |= 1u << stale->node;
+		check->found->had_no_replica = !(
+			outcome_where(check->run, stale->service, false, check->run->event_ns[0] - 1) >> stale->node &
+			1);
 		/*
 		 * The old primary wrote until it was fenced; whether those writes survive depends on the replication.
 		 */
 		check->found->unavoidable = outage_is_split(check->sequence->events[check->event].kind) &&
 					    outcome_nodes_off(check->run, stale->from_ns) >> stale->newer & 1 &&
-					    !has_missed_writes(check, stale);
+					    !has_missed_writes(check, stale) && !check->found->had_no_replica;
 	}
 	return check->found->from_ns != 0;
 }

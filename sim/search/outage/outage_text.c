@@ -393,6 +393,8 @@ static const char *describe_stub_fencing(struct outage_analysis *analysis)
 	return analysis_format(analysis, "%s A fenced node starts the cluster when it boots.", duration);
 }
 
+#define UP_WHILE_STOPPING " A resource counts as up until its stop has finished."
+
 const char *describe_limitation(struct outage_analysis *analysis, uint32_t number)
 {
 	const struct outcome *outcome = analysis->outcome;
@@ -410,11 +412,13 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 	if (number == 3)
 		return "Not injected: a failed start, lost storage, and a paused or overloaded node.";
 	if (outcome->user_duration_count)
-		return "Start, stop and promote operations take the times given by --durations, or else 1 s.";
+		return "Start, stop and promote operations take the times given by --durations, or else 1 "
+		       "s." UP_WHILE_STOPPING;
 	if (outcome->duration_count)
 		return analysis_format(analysis,
 				       "Start, stop and promote operations take the times last recorded in %s, or "
-				       "else 1 s. --durations FILE reads times from a list or a pacemaker.log.",
+				       "else 1 s." UP_WHILE_STOPPING
+				       " --durations FILE reads times from a list or a pacemaker.log.",
 				       outcome->cib_path);
 	return "Each start, stop and promote operation takes 1 s. --durations FILE reads times from a list or a "
 	       "pacemaker.log.";
