@@ -483,6 +483,15 @@ static void note_consensus(struct conf_file *file)
 			totem->consensus_ms, (unsigned long long)token, file->place_count);
 }
 
+static void note_own_votes(struct conf_file *file)
+{
+	const struct conf_value *votes = conf_map_get(&file->map, "quorum.votes");
+
+	if (votes != NULL && votes->number != 1 && file->place_count > 0)
+		conf_note(file, votes->line,
+			  "With a nodelist, quorum.votes is ignored. Set quorum_votes in a node's section.");
+}
+
 static void note_counted_twice(struct conf_file *file)
 {
 	const struct totem *totem = &file->conf->totem;
@@ -537,6 +546,7 @@ static void note_whole(struct conf_file *file)
 	note_encryption(file);
 	note_seconds(file);
 	note_consensus(file);
+	note_own_votes(file);
 	note_counted_twice(file);
 	note_same_names(file);
 	note_unsimulated(file);
@@ -620,7 +630,8 @@ static void ask_corosync2(struct reading *reading, const char *text, size_t size
 	old->totem.token_ms = COROSYNC2_TOKEN_MS;
 	old->is_corosync2 = true;
 	ask_version(reading, text, size, old, COROSYNC_3_1_7, true);
-	if (old->refusal_count == 0 && old->objection_count > 0)
+	conf->suits_corosync2 = old->refusal_count == 0 && old->objection_count > 0;
+	if (conf->suits_corosync2 && conf_looks_like_corosync2(conf))
 		conf->as_corosync2 = old;
 }
 
@@ -637,7 +648,7 @@ void conf_ask_text(struct reading *reading, const char *text, size_t size, struc
 		ask_version(reading, text, size, conf, (enum corosync)version, first);
 		first = false;
 	}
-	if (conf->refusal_count > 0 && conf_looks_like_corosync2(conf))
+	if (conf->refusal_count > 0 && conf_may_be_corosync2(conf))
 		ask_corosync2(reading, text, size, conf, &defaults);
 }
 
@@ -744,6 +755,9 @@ static const char *refusal_message(struct reading *reading, const struct conf *c
 		instead = take_format(reading, " (%s)", refusal->instead);
 	if (taking != 0)
 		others = take_format(reading, "; %s would accept it: see --corosync", corosync_names(taking));
+	else if (conf->suits_corosync2 && conf->as_corosync2 == NULL && conf->node_count > 0)
+		others = "; if the cluster runs corosync 2, this is no error: add 'rrp_mode: none' to totem in a "
+			 "copy to have it analyzed as such";
 	return take_format(reading, "corosync%s refuse%s this file: %s%s%s", who,
 			   *who != '\0' && (refusing & (refusing - 1)) != 0 ? "" : "s", refusal->words, instead,
 			   others);

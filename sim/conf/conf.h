@@ -129,6 +129,7 @@ struct conf {
 
 	/* A file of corosync 2 that corosync 3 refuses is read once more, as corosync 2 would. */
 	const struct conf *as_corosync2; /* the result; NULL: it is no such file */
+	bool suits_corosync2;            /* only what corosync 3 added refuses it */
 	bool is_corosync2;               /* this is such a result */
 	uint32_t objection_count;        /* and this is all that corosync 3 would refuse */
 	struct conf_refusal objections[CONF_OBJECTIONS_MAX];

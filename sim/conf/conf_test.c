@@ -120,7 +120,8 @@ static void a_whole_file(void **state)
 	assert_int_equal(input.conf.totem.retransmits, 5);
 	assert_int_equal(input.conf.totem.token_retransmit_ms, 0);
 	assert_int_equal(input.conf.totem.hold_ms, 100);
-	assert_int_equal(input.conf.remark_count, 0);
+	assert_int_equal(input.conf.remark_count, 1);
+	assert_non_null(strstr(input.conf.remarks[0], "quorum.votes is ignored"));
 	free_input(&input);
 }
 

@@ -168,6 +168,7 @@ def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text,
     (pve(3, links=2).replace("passive", "rr"), "Traffic uses all links in turn"),
     (pve(3), "Before corosync 3.1 the default token is 1000"),
     (pve(3), "pvecm delnode"),
+    (pve(2, quorum="votes: 2\n"), "quorum.votes is ignored"),
     (pve(3, links=2).replace("linknumber: 1", "linknumber: 0"), "a second interface section for link 0"),
     (pve(3), "To start, corosync also needs"),
     (pve(3, old=True), "corosync 3 ignores bindnetaddr"),
@@ -417,7 +418,8 @@ def test_one_node_with_a_device_has_no_quorum_to_lose_without_qnetd(program, tmp
     (pve(3)[:pve(3).index("totem")], "is this the whole file?"),
     (pve(3).replace("10.0.0.", "fd00::").replace("ipv4-6", "ipv4"), "does not match ip_version"),
     (pve(3).replace("10.0.0.3", "fd00::3").replace("ipv4-6", "ipv4"), "does not match ip_version"),
-], ids=["dots", "ellipsis", "excerpt", "own-address", "other-address"])
+    (UDPU.replace("udpu", "udpu\nsecauth: on"), "if the cluster runs corosync 2, this is no error"),
+], ids=["dots", "ellipsis", "excerpt", "own-address", "other-address", "corosync-2"])
 def test_a_refusal_names_its_cause(program, tmp_path, text, hint):
     assert hint in explore(program, tmp_path, text).stderr
 
@@ -438,3 +440,11 @@ def test_a_second_ring_is_a_second_network(program, tmp_path, text):
 def test_a_masked_qnetd_is_a_machine_of_its_own(program, tmp_path, host):
     summary = in_short(explore(program, tmp_path, re.sub(r"10\.0\.0\.\d", "hidden", with_server(host)), *SHALLOW))
     assert "as long as one of its 2 nodes is up" in summary and "NEVER VOTES" not in summary
+
+
+def test_last_man_standing_needs_time_between_crashes(program, tmp_path):
+    text = pve(4, totem="token: 10000\n", quorum="last_man_standing: 1\n")
+    report = words(explore(program, tmp_path, text, *SHALLOW).stdout)
+    assert "crash a minute apart any 2 of 4" in report and "nodes crash one after another" not in report
+    (tmp_path / "b.conf").write_text(pve(4))
+    assert "crash in quick succession" not in words(explore(program, tmp_path, text, "--compare", "b.conf", *SHALLOW).stdout)

@@ -410,7 +410,7 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 
 	if (cluster.n < 2) {
 		guide->lead = text_format("Proxmox VE cluster with one node.%s",
-					  page->settings.device_votes
+					  page->settings.device_votes || page->settings.flags & VQ_INFO_TWONODE
 						  ? ""
 						  : " If you add a second, both must be up, unless a QDevice "
 						    "provides a third vote.");

@@ -601,12 +601,15 @@ static void compare_survives(struct pair *pair)
 		{SURVIVE_STOP_IN_TURN, "nodes are stopped in quick succession"},
 		{SURVIVE_STOP_WITH_TIME, "nodes are stopped a minute apart"},
 	};
+	const bool needs_time =
+		survive_needs_time(&pair->answers[0]->survive) || survive_needs_time(&pair->answers[1]->survive);
 	bool differ = false;
 
 	compared_heading(pair, "Failure tolerance");
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-		differ |= print_row(pair, rows[i].label, survived(pair, 0, rows[i].kind),
-				    survived(pair, 1, rows[i].kind));
+		if (rows[i].kind != SURVIVE_CRASH_IN_TURN || !needs_time)
+			differ |= print_row(pair, rows[i].label, survived(pair, 0, rows[i].kind),
+					    survived(pair, 1, rows[i].kind));
 	differ |= print_row(pair, "rolling restart, one node at a time", rolling(pair, 0), rolling(pair, 1));
 	differ |= print_row(pair, "needed for quorum after a power outage", come_back(pair, 0), come_back(pair, 1));
 	say_same(pair, differ);

@@ -101,7 +101,10 @@ void page_put_survives(const struct printer *printer, const struct survive *surv
 	doc_row(table_of(printer), DOC_HEADER, "starting with all nodes up", "tolerated", "best case", "lost without",
 		NULL);
 	print_failure(printer, "nodes crash at once", &rows[SURVIVE_CRASH_AT_ONCE]);
-	print_in_turn(printer, "crash", &rows[SURVIVE_CRASH_IN_TURN], &rows[SURVIVE_CRASH_WITH_TIME]);
+	if (survive_needs_time(survive))
+		print_failure(printer, "nodes crash a minute apart", &rows[SURVIVE_CRASH_WITH_TIME]);
+	else
+		print_in_turn(printer, "crash", &rows[SURVIVE_CRASH_IN_TURN], &rows[SURVIVE_CRASH_WITH_TIME]);
 	print_in_turn(printer, "are stopped", &rows[SURVIVE_STOP_IN_TURN], &rows[SURVIVE_STOP_WITH_TIME]);
 	print_rolling(printer, survive);
 	print_return(printer, survive);

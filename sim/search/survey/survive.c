@@ -640,3 +640,11 @@ uint32_t survive_count(const struct survive *survive)
 			count = survive->rows[kind].always;
 	return count;
 }
+
+bool survive_needs_time(const struct survive *survive)
+{
+	const struct survive_row *rows = survive->rows;
+
+	return rows[SURVIVE_CRASH_IN_TURN].asked &&
+	       rows[SURVIVE_CRASH_IN_TURN].always > rows[SURVIVE_CRASH_AT_ONCE].always;
+}

@@ -76,6 +76,8 @@ const struct survive_split *survive_find_split(const struct survive *survive, co
 bool survive_some_split_like(const struct survive *survive, const struct classes *classes, const struct step *step);
 /* Nodes of which any may fail, at once or one after another. */
 uint32_t survive_count(const struct survive *survive);
+/* Are crashes in turn survived only because each waits for the new membership? Quicker ones count as at once. */
+bool survive_needs_time(const struct survive *survive);
 /* The most nodes that may fail, if they are the right ones and fail in the right order. */
 uint32_t survive_best_count(const struct survive *survive);
 /* Steps that probes of survive_ask() need. */
