@@ -167,6 +167,8 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed demote of %s on %p", STATEMENT_DEMOTE_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s start on %p could not be executed", STATEMENT_START_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s stop on %p could not be executed", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for migrate_*of %s on %p", STATEMENT_MIGRATION_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed migrate_*of %s on %p", STATEMENT_MIGRATION_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for monitor of %s on %p", STATEMENT_MONITOR_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed monitor of %s on %p", STATEMENT_MONITOR_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op monitor for %s on %p", STATEMENT_MONITOR_FAILED},
@@ -387,6 +389,7 @@ static const struct symptom_pattern {
 	{FROM_KERNEL, FACT_SIGN, "connection%n:*detected conn error", SIGN_STORAGE_PATH},
 	{FROM_KERNEL, FACT_SIGN, "with own address as source address", SIGN_BRIDGE_LOOP},
 	{FROM_PACEMAKER, FACT_SIGN, "received valid message from", SIGN_KDUMP},
+	{FROM_PACEMAKER, FACT_SIGN, "Delaying '*' action targeting", SIGN_FENCE_DELAY},
 	{FROM_PACEMAKER, FACT_SIGN, "High CPU load detected", SIGN_HIGH_LOAD},
 };
 

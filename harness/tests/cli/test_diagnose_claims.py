@@ -341,6 +341,11 @@ CLAIMS |= {
                            ["such as ifdown"], ["the cable"]),
     "two of three start": (log("db1", (1, START), *ring(3, "1.9", "1 2", " joined: 2"), (3, QUORUM), (24, "pengine[9]: Scheduling Node db3 for STONITH")),
                            ["startup-fencing"], []),
+    "a fenced node's reboot is no outage": (log("db1", *LOSES_3, (22, FENCED.format(3)), *later(30, GETS_3)) + log("db3", *CUT_OFF[:3]),
+                                            ["cut off"], ["for about", "this outage"]),
+    "a failed migration": (log("db1", (1, SCHEDULER + "warning: Unexpected result (error) was recorded for migrate_to of vm on db1")), ["of resource vm"], []),
+    "a race with a delay": (log("db1", (1, PLANS.format(2))) + log("db2", (1, PLANS.format(1)), (1, "stonith-ng[9]: Delaying 'reboot' action targeting db1")),
+                            ["A delay is configured"], ["head start"]),
 }
 
 

@@ -325,12 +325,17 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 /* The time that a node took to restart is no part of an outage. */
 static bool has_restart(const struct log_timeline *timeline, const struct incident *incident, int64_t until_ms)
 {
-	const struct event_query starts = {KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT), NULL, incident->event->ms,
-					   until_ms};
+	const struct event_query starts = {KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT) | KIND(FACT_FENCED), NULL,
+					   incident->event->ms, until_ms};
 
 	EACH_EVENT(timeline, start, starts)
-	if (ids_have(&incident->nodes, start->node->nodeid))
-		return true;
+	{
+		const struct log_node *node =
+			start->fact->name ? timeline_node_named(timeline, start->fact->name) : start->node;
+
+		if (node && ids_have(&incident->nodes, node->nodeid))
+			return true;
+	}
 	return false;
 }
 

@@ -96,6 +96,16 @@ static bool is_overtaken(const struct log_timeline *timeline, const struct log_e
 	return has_met;
 }
 
+static struct log_event *find_delay(const struct log_timeline *timeline, int64_t ms)
+{
+	const struct event_query signs = {KIND(FACT_SIGN), NULL, ms, ms + SAME_FENCE_MS};
+
+	EACH_EVENT(timeline, sign, signs)
+	if (sign->fact->detail == SIGN_FENCE_DELAY)
+		return sign;
+	return NULL;
+}
+
 static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -104,6 +114,7 @@ static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first
 	EACH_EVENT(timeline, other, query)
 	{
 		struct incident *incident;
+		struct log_event *delay;
 
 		if (other->node == first->node || !is_target(timeline, first, other->node) ||
 		    !is_target(timeline, other, first->node) || other->fact->kind != FACT_FENCE_PLANNED ||
@@ -122,6 +133,12 @@ static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first
 		incident->remedy = "Give one node a head start (pcmk_delay_base or priority-fencing-delay), or add a "
 				   "quorum device. votesim explore corosync.conf --cib cib.xml --try 'delay NODE=15' "
 				   "simulates the delay.";
+		if ((delay = find_delay(timeline, first->ms))) {
+			incident_cite(incident, delay);
+			incident->remedy = NULL;
+			incident->doubt = "A delay is configured. It settles the race if it applies to only one "
+					  "node, and is longer than a fencing takes.";
+		}
 		timeline_explain(timeline,
 				 (struct event_query){KIND(FACT_FENCE_PLANNED), NULL, query.from_ms, query.to_ms});
 		return;

@@ -173,12 +173,12 @@ static const struct explanation {
 				    "the partition of @ has no quorum, so by default Pacemaker neither fences nor "
 				    "starts resources there",
 				    "corosync-quorumtool -s shows which votes are missing.", NULL},
-	[STATEMENT_RUNS_TWICE] =
-		{CAUSE_RUNS_TWICE, "Pacemaker found that resource @ is or may be active on several nodes at once",
-		 "That follows a network split without working fencing, or a start outside of the "
-		 "cluster, as by systemd at boot. A failed probe gives the same message. " EXPLORE_CIB
-		 " shows whether a split can cause it.",
-		 NULL},
+	[STATEMENT_RUNS_TWICE] = {CAUSE_RUNS_TWICE,
+				  "Pacemaker found that resource @ is or may be active on several nodes at once",
+				  "That follows a network split without working fencing, or a start outside of the "
+				  "cluster, as by systemd at boot. A failed probe or live migration gives the same "
+				  "message. " EXPLORE_CIB " shows whether a split can cause it.",
+				  NULL},
 	[STATEMENT_DRBD_SPLIT_BRAIN] = {CAUSE_RUNS_TWICE,
 					"DRBD on @ found a split brain: both sides were primary while disconnected",
 					"That follows a network split without working fencing. " EXPLORE_CIB
@@ -205,6 +205,8 @@ static const struct explanation {
 				      "The messages of its agent usually show why.", NULL},
 	[STATEMENT_DEMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be demoted on #",
 				     "The messages of its agent usually show why.", NULL},
+	[STATEMENT_MIGRATION_FAILED] = {CAUSE_RESOURCE, "the live migration of resource @ failed on #",
+					"The messages of its agent usually show why.", NULL},
 	[STATEMENT_MONITOR_FAILED] =
 		{CAUSE_RESOURCE, "the monitor of resource @ failed on #",
 		 "The messages of its agent usually show why. By default, Pacemaker restarts it on the "
