@@ -395,7 +395,7 @@ def test_a_run_records_the_fencing_that_pacemaker_confirms(tools, agent):
 def test_the_advice_for_a_disabled_monitor_avoids_its_interval(tools):
     monitor = '><operations><op id="m" name="monitor" interval="10s" enabled="false"/></operations></primitive>'
     output = sequence(tools, conf(TWO_NODE), cib(UNFENCED).replace('"IPaddr2"/>', '"IPaddr2"' + monitor), "vip-fails")
-    assert "Add one: pcs resource op add vip monitor interval=11s --force\n" in output, output
+    assert "Enable it, or add another: pcs resource op add vip monitor interval=11s --force\n" in output, output
 
 
 @in_full

@@ -25,7 +25,6 @@ def left_behind(name: str, score: str) -> str:
 
 
 CASES = [
-    ("no-monitor", with_monitor(WEB, 'interval="10s" enabled="false"')),
     ("no-monitor", with_monitor(WEB, 'interval="0"')),
     ("no-monitor-of-primary", with_monitor(DB, 'interval="9s"')),
     ("no-quorum-policy", cluster(primitive("dlm", "pacemaker:controld"), properties={"no-quorum-policy": "ignore"})),
