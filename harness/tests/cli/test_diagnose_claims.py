@@ -346,6 +346,7 @@ CLAIMS |= {
     "a failed migration": (log("db1", (1, SCHEDULER + "warning: Unexpected result (error) was recorded for migrate_to of vm on db1")), ["of resource vm"], []),
     "a race with a delay": (log("db1", (1, PLANS.format(2))) + log("db2", (1, PLANS.format(1)), (1, "stonith-ng[9]: Delaying 'reboot' action targeting db1")),
                             ["A delay is configured"], ["head start"]),
+    "a short pause needs no long token": (log("db1", (14, PAUSE[0][1].replace("7000.", "4200.")), *SAME_RING), ["was paused"], ["With token"]),
 }
 
 

@@ -14,6 +14,7 @@
 #define TRIAL_NODES_MAX 64u
 #define LONG_OUTAGE_MS (5 * MINUTE_MS)
 #define SHORT_OUTAGE_MS (5 * SECOND_MS)
+#define RING_TOKEN_FACTOR_MAX 3 /* times the pause; a ring that loses no node is not worth a slower failover */
 #define FAULT_STEP 2u
 
 struct what_if {
@@ -184,6 +185,8 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 		if (tokens_ms[i] <= current_ms ||
 		    (timeline->is_proxmox && detection_ms(timeline, tokens_ms[i]) > PROXMOX_CHANGE_MAX_MS))
 			continue;
+		if (passes == keeps_ring && tokens_ms[i] > RING_TOKEN_FACTOR_MAX * what_if.duration_ms)
+			return;
 		what_if.token_ms = tried_ms = tokens_ms[i];
 		if (!passes(&what_if))
 			continue;
