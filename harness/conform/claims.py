@@ -190,6 +190,7 @@ STATEMENTS: dict[str, Check] = {
     rf"{WHO} stood still: it logged nothing while it was away, and did not restart": lambda c, who: not c.logged(who, "starting up"),
     rf"{WHO} has an old corosync.conf, with config_version (\d+) where another node has (\d+), so its corosync exited":
         lambda c, who, own, other: c.logged(who, rf"\({other}\) is different .* \({own}\)"),
+    rf"corosync on {WHO} exited, because another node has a higher config_version": lambda c, who: c.logged(who, "Received config version"),
     rf"{WHO} started, and its log shows neither another node nor quorum after that": lambda c, who: c.logged(who, "starting up"),
     rf"{WHO} started corosync again, and these logs show no stop before that: .*": lambda c, who: c.logged(who, "starting up") and not c.shows_stop(),
     rf"Later, {WHO} started corosync again, and these logs show no stop before that: .*": lambda c, who: c.restarted(who),
