@@ -15,7 +15,7 @@ if [ "$(hostname)" = node1 ]; then
 		wal_keep_size = 32MB
 		synchronous_standby_names = '$([ "$1" = asynchronous ] || echo 'ANY 1 (*)')'
 	END
-	pg_ctl start --log=/tmp/setup.log --options='-c synchronous_commit=local'
+	pg_ctl start --log=$PGDATA/setup.log --options='-c synchronous_commit=local'
 	psql -c 'CREATE TABLE writes (id uuid DEFAULT gen_random_uuid()); CREATE TABLE copies (node text)'
 	until [ "$(psql -Atc 'SELECT count(*) FROM copies')" = 2 ]; do sleep 1; done
 	pg_ctl stop
