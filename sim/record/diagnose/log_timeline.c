@@ -2,9 +2,9 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "sim/conf/conf.h"
+#include "sim/record/diagnose/timeline_steps.h"
 #include "sim/record/log_nodes.h"
 #include "sim/record/rings.h"
 #include "sim/record/statement.h"
@@ -13,125 +13,13 @@
 #define NODES_MAX 4096u
 #define SCAN_MAX 2000u
 #define DUPLICATES_LOOKBACK 64u
-#define CLOCK_TOLERANCE_MS (2 * SECOND_MS)
-#define SPLIT_TOLERANCE_MS (10 * SECOND_MS)
 #define TOGETHER_MS 100u
 #define PROMPT_WARNING_MAX_MS 3000u /* of those that can come in the same second as the token timeout */
-#define UNSEEN_NODES_MAX 8u
 #define SAME_SIGN_MS (5 * MINUTE_MS)
-#define BOOT_MS (10 * MINUTE_MS) /* until a machine that boots logs about its cluster */
-#define DAY_MS (86400 * SECOND_MS)
-#define COROSYNC2_TOKEN_MS 1000u
-#define UPTIME_RINGS_MAX 16u
 #define LABELS_MAX 6u
 #define SPLIT_RINGS_MAX 256u
-#define STATUS_MS (INT64_C(1) << 52) /* a tool's output comes after all logs */
 
 _Static_assert(FACT_KIND_COUNT <= 64, "a query has a bit for each kind");
-
-/* ---- one clock ---- */
-
-/* The time within a leap year, as stamp_read() returns it for a date without a year. */
-static int64_t without_year(int64_t ms)
-{
-	static const int days_before[] = {0, 31, 60, 91, 121, 152, 182, 213, 244, 274, 305, 335};
-	time_t seconds = (time_t)(ms / SECOND_MS);
-	struct tm date = {0};
-
-	return gmtime_r(&seconds, &date) ? (days_before[date.tm_mon] + date.tm_mday - 1) * DAY_MS + ms % DAY_MS : 0;
-}
-
-/* Makes the times since each boot continue those before it, as if the machine had not been off. */
-static void join_boots(struct log_source *source)
-{
-	for (uint32_t i = 1; i < source->count; i++) {
-		struct fact *fact = &source->facts[i];
-
-		if (!fact->time.is_uptime) {
-			fact->ms = fact[-1].ms + 1;
-			continue;
-		}
-		if (fact->ms + source->shift_ms < fact[-1].ms - CLOCK_TOLERANCE_MS &&
-		    (fact->ms < BOOT_MS || fact[-1].kind == FACT_MACHINE_BOOT))
-			source->shift_ms = fact[-1].ms + 1;
-		fact->ms += source->shift_ms;
-	}
-}
-
-/* Beside times of day, a time since the boot is as good as none. */
-static void use_uptimes(struct log_timeline *timeline)
-{
-	const struct log_record *record = timeline->record;
-	bool has_dates = false;
-
-	for (uint32_t i = 0; i < record->count; i++)
-		for (uint32_t k = 0; k < record->sources[i].count; k++) {
-			const struct log_time *time = &record->sources[i].facts[k].time;
-
-			timeline->has_uptimes |= time->is_uptime;
-			has_dates |= *time->text && !time->is_uptime;
-		}
-	timeline->has_uptimes &= !has_dates;
-	for (uint32_t i = 0; i < record->count; i++) {
-		struct log_source *source = &record->sources[i];
-
-		if (timeline->has_uptimes)
-			join_boots(source);
-		for (uint32_t k = 0; has_dates && k < source->count; k++)
-			if (source->facts[k].time.is_uptime)
-				source->facts[k].time.text = "";
-	}
-}
-
-/* journalctl -r prints the newest line first, also among those of one second. */
-static void restore_order(struct log_source *source)
-{
-	int64_t rises = 0;
-
-	for (uint32_t i = 1; i < source->count; i++)
-		if (*source->facts[i].time.text && *source->facts[i - 1].time.text)
-			rises += (source->facts[i].ms > source->facts[i - 1].ms) -
-				 (source->facts[i].ms < source->facts[i - 1].ms);
-	for (uint32_t i = 0; rises < -1 && i < source->count / 2; i++) {
-		const struct fact first = source->facts[i];
-
-		source->facts[i] = source->facts[source->count - 1 - i];
-		source->facts[source->count - 1 - i] = first;
-	}
-	for (uint32_t i = 0; i < source->count; i++) {
-		source->facts[i].order = rises < -1 ? UINT32_MAX - source->facts[i].line : source->facts[i].line;
-		source->facts[i].time.after = rises < -1 ? NULL : source->facts[i].time.after;
-	}
-}
-
-/* Times in several formats can be compared only in what all of them have. */
-static void unify_times(struct log_timeline *timeline)
-{
-	const struct log_record *record = timeline->record;
-	bool all_have_year = true, all_have_zone = true;
-
-	for (uint32_t i = 0; i < record->count; i++)
-		for (uint32_t k = 0; k < record->sources[i].count; k++) {
-			const struct log_time *time = &record->sources[i].facts[k].time;
-
-			all_have_year &= time->has_year || !*time->text;
-			all_have_zone &= time->has_zone || !*time->text;
-			timeline->lacks_times |= !*time->text && !(KIND(record->sources[i].facts[k].kind) &
-								   (KIND(FACT_MACHINE_BOOT) | KIND(FACT_STATUS)));
-		}
-	for (uint32_t i = 0; i < record->count; i++)
-		for (uint32_t k = 0; k < record->sources[i].count; k++) {
-			struct fact *fact = &record->sources[i].facts[k];
-
-			fact->ms += all_have_zone ? 0 : fact->time.zone_ms;
-			if (fact->kind == FACT_STATUS)
-				fact->ms = STATUS_MS;
-			else if (!*fact->time.text && k)
-				fact->ms = fact[-1].ms + 1;
-			else if (!all_have_year && fact->time.has_year)
-				fact->ms = without_year(fact->ms);
-		}
-}
 
 static int compare_numbers(int64_t a, int64_t b)
 {
@@ -320,135 +208,6 @@ static void add_events(struct log_timeline *timeline, const struct log_source *s
 	}
 }
 
-typedef bool ring_relation(const struct log_event *one, const struct log_event *other);
-
-static bool is_same_ring(const struct log_event *one, const struct log_event *other)
-{
-	return one->fact->seq && one->fact->seq == other->fact->seq && one->fact->nodeid == other->fact->nodeid;
-}
-
-/* The two sides form their rings at about the same time. */
-static bool is_same_split(const struct log_event *one, const struct log_event *other)
-{
-	return one->fact->seq && one->fact->seq == other->fact->seq &&
-	       ids_have(&one->fact->left, other->fact->nodeid) && ids_have(&other->fact->left, one->fact->nodeid);
-}
-
-/* A node that was paused forms its ring later by that much. */
-static bool is_split_without_pause(const struct log_timeline *timeline, const struct log_event *one,
-				   const struct log_event *other)
-{
-	const struct log_event *later = one->ms > other->ms ? one : other;
-	const struct event_query pauses = {KINDS_PAUSE, later->node, later->ms - 2 * MINUTE_MS,
-					   later->ms + CLOCK_TOLERANCE_MS};
-
-	return is_same_split(one, other) && !timeline_first(timeline, pauses);
-}
-
-static const struct log_event *ring_elsewhere(const struct log_timeline *timeline, const struct log_event *ring,
-					      const struct log_node *reference, bool is_split)
-{
-	const struct event_query query = {KIND(FACT_RING), reference, ring->ms - DAY_MS, ring->ms + DAY_MS};
-	const struct log_event *nearest = NULL;
-
-	EACH_EVENT(timeline, other, query)
-	if ((is_split ? is_split_without_pause(timeline, other, ring) : is_same_ring(other, ring)) &&
-	    (!nearest || llabs(other->ms - ring->ms) < llabs(nearest->ms - ring->ms)))
-		nearest = other;
-	return nearest;
-}
-
-static void find_clocks(struct log_timeline *timeline, struct log_node *reference, bool is_split)
-{
-	/* One side of a split may need another round of timeouts. */
-	const int64_t tolerance_ms =
-		is_split ? SPLIT_TOLERANCE_MS + timeline->token_ms + timeline->consensus_ms : CLOCK_TOLERANCE_MS;
-	uint8_t *tries = take(&timeline->record->reading, timeline->node_count, 1);
-
-	for (uint32_t i = timeline->count; i-- > 0;) {
-		const struct log_event *event = &timeline->events[i], *same;
-		struct log_node *node = event->node;
-		uint8_t *tried = &tries[node - timeline->nodes];
-
-		if (event->fact->kind != FACT_RING || node == reference || node->is_aligned || *tried == UINT8_MAX)
-			continue;
-		++*tried;
-		if (!(same = ring_elsewhere(timeline, event, reference, is_split)))
-			continue;
-		node->is_aligned = reference->is_aligned = true;
-		if (llabs(same->ms - event->ms) > tolerance_ms)
-			node->clock_ms = same->ms - event->ms;
-	}
-}
-
-/*
- * All members install a ring at the same moment, which shows how their clocks differ from that of the first log.
- * Excerpts of one failure often have no ring in common, but only the two sides of a split.
- */
-static void align_clocks(struct log_timeline *timeline)
-{
-	const struct log_event *first =
-		timeline_first(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, NO_TIME});
-
-	if (!first || timeline->lacks_times)
-		return;
-	find_clocks(timeline, first->node, false);
-	find_clocks(timeline, first->node, true);
-	for (uint32_t i = 0; i < timeline->count; i++)
-		if (timeline->events[i].fact->kind != FACT_STATUS)
-			timeline->events[i].ms += timeline->events[i].node->clock_ms;
-}
-
-/* A ring of `node`, and in `same` that of `reference`. NULL: there is none. */
-static const struct log_event *ring_in_common(const struct log_timeline *timeline, const struct log_node *node,
-					      const struct log_node *reference, ring_relation *is_same,
-					      const struct log_event **same)
-{
-	const struct event_query own = {KIND(FACT_RING), node, -NO_TIME, NO_TIME};
-	const struct event_query others = {KIND(FACT_RING), reference, -NO_TIME, NO_TIME};
-	const struct log_event *ring = timeline_first(timeline, own);
-
-	for (uint32_t tries = 0; ring && tries < UPTIME_RINGS_MAX;
-	     tries++, ring = timeline_next(timeline, ring, own)) {
-		const struct log_event *other = timeline_first(timeline, others);
-
-		while (other && !is_same(ring, other))
-			other = timeline_next(timeline, other, others);
-		if (other) {
-			*same = other;
-			return ring;
-		}
-	}
-	return NULL;
-}
-
-/* Without a ring in common, logs presumably begin together. The time that a reboot took is never known. */
-static void align_uptimes(struct log_timeline *timeline)
-{
-	int64_t *shifts_ms = take(&timeline->record->reading, timeline->node_count, sizeof *shifts_ms);
-	const struct log_event *first = timeline->events;
-	bool has_reboot = false;
-
-	for (uint32_t i = 0; i < timeline->record->count; i++)
-		has_reboot |= timeline->record->sources[i].shift_ms != 0;
-	for (uint32_t i = 0; i < timeline->node_count; i++) {
-		const struct log_node *node = &timeline->nodes[i];
-		const struct log_event *same = first, *own;
-
-		if (!node->path || node == first->node)
-			continue;
-		own = ring_in_common(timeline, node, first->node, is_same_ring, &same);
-		own = own ? own : ring_in_common(timeline, node, first->node, is_same_split, &same);
-		timeline->is_order_guessed |= !own || has_reboot;
-		for (uint32_t k = 0; !own && k < timeline->count; k++)
-			own = timeline->events[k].node == node ? &timeline->events[k] : NULL;
-		shifts_ms[i] = own ? same->ms - own->ms : 0;
-	}
-	for (uint32_t i = 0; i < timeline->count; i++)
-		if (timeline->events[i].fact->kind != FACT_STATUS)
-			timeline->events[i].ms += shifts_ms[timeline->events[i].node - timeline->nodes];
-}
-
 /* A report has most lines twice: in corosync.log, and in the journal, which may have only whole seconds. */
 static bool is_duplicate(const struct log_event *kept, uint32_t count, const struct log_event *event)
 {
@@ -576,104 +335,6 @@ static void identify_refused_hosts(struct log_timeline *timeline)
 	}
 }
 
-/* By default, corosync warns when three quarters of the token timeout have passed; after a pause, it does so later. */
-static bool infer_token_from_warning(struct log_timeline *timeline)
-{
-	uint32_t least_ms = UINT32_MAX;
-
-	for (uint32_t i = 0; i < timeline->count; i++) {
-		const struct log_event *event = &timeline->events[i];
-
-		if (event->fact->kind == FACT_SILENCE && event->fact->number < least_ms &&
-		    !timeline_first(timeline, (struct event_query){KINDS_PAUSE, event->node, event->ms - SECOND_MS,
-								   event->ms + SECOND_MS}))
-			least_ms = event->fact->number;
-	}
-	if (least_ms < SECOND_MS / 2 || least_ms > MINUTE_MS)
-		return false;
-	timeline->token_ms = (least_ms * 4 / 3 + 25) / 50 * 50;
-	timeline->consensus_ms = timeline->token_ms * 6 / 5;
-	return true;
-}
-
-/* From the loss of the token to the ring without the silent node, at least the consensus timeout passes. */
-static void infer_token_from_consensus(struct log_timeline *timeline)
-{
-	int64_t least_ms = NO_TIME, token_ms;
-	int64_t added_ms = timeline->cluster_size > 2 ? (timeline->cluster_size - 2) * TOTEM_TOKEN_COEFFICIENT_MS : 0;
-
-	for (uint32_t i = 0; i < timeline->count && !timeline->lacks_times; i++) {
-		const struct log_event *lost = &timeline->events[i], *ring;
-		struct event_query query = {KIND(FACT_RING), lost->node, lost->ms, lost->ms + 2 * MINUTE_MS};
-
-		if (lost->fact->kind != FACT_LOST || !(ring = timeline_next(timeline, lost, query)))
-			continue;
-		query = (struct event_query){KINDS_PAUSE, lost->node, lost->ms - SECOND_MS, ring->ms};
-		if (ring->fact->left.count && !ring->fact->joined.count && ring->ms - lost->ms < least_ms &&
-		    !timeline_first(timeline, query))
-			least_ms = ring->ms - lost->ms;
-	}
-	if (least_ms == NO_TIME || llabs(least_ms - timeline->consensus_ms) <= SECOND_MS)
-		return;
-	token_ms = (least_ms * 5 / 6 - added_ms + SECOND_MS / 2) / SECOND_MS * SECOND_MS;
-	if (token_ms < SECOND_MS)
-		return;
-	timeline->token_ms = (uint32_t)(token_ms + added_ms);
-	timeline->consensus_ms = timeline->token_ms * 6 / 5;
-}
-
-/* corosync reports a pause that is longer than four fifths of the token timeout. */
-static void set_token_by_threshold(struct log_timeline *timeline, uint32_t threshold_ms)
-{
-	if (timeline->token_ms * UINT64_C(4) / 5 != threshold_ms) {
-		timeline->token_ms = threshold_ms * 5 / 4;
-		timeline->consensus_ms = timeline->token_ms * 6 / 5;
-	}
-	timeline->is_token_assumed = false;
-}
-
-/* What a log states counts for more than a file, which may have changed since. */
-static void find_timeouts(struct log_timeline *timeline)
-{
-	struct totem defaults = TOTEM_DEFAULTS;
-	struct totem_times times;
-
-	defaults.token_ms = timeline->is_corosync2 ? COROSYNC2_TOKEN_MS : defaults.token_ms;
-	times = totem_times(timeline->conf ? &timeline->conf->totem : &defaults, timeline->cluster_size);
-	timeline->token_ms = (uint32_t)times.token_ms;
-	timeline->consensus_ms = (uint32_t)times.consensus_ms;
-	timeline->is_token_assumed = !timeline->conf;
-	if (!timeline->conf && !infer_token_from_warning(timeline))
-		infer_token_from_consensus(timeline);
-	for (uint32_t i = 0; i < timeline->count; i++) {
-		const struct fact *fact = timeline->events[i].fact;
-
-		if (fact->kind == FACT_TOKEN && fact->number) {
-			timeline->token_ms = fact->number;
-			timeline->consensus_ms = fact->other;
-			timeline->is_token_assumed = false;
-		} else if (fact->kind == FACT_NOT_SCHEDULED && fact->other && fact->other <= 60 * MINUTE_MS) {
-			set_token_by_threshold(timeline, fact->other);
-		}
-	}
-}
-
-/* Each node beyond two lengthens the timeout, so an odd one shows nodes that an excerpt does not name. */
-static void count_unseen_nodes(struct log_timeline *timeline)
-{
-	uint32_t seen = timeline->cluster_size > 2 ? timeline->cluster_size : 2;
-
-	for (uint32_t size = seen; !timeline->conf && size <= seen + UNSEEN_NODES_MAX; size++) {
-		int64_t token_ms = timeline->token_ms - (size - 2) * (int64_t)TOTEM_TOKEN_COEFFICIENT_MS;
-
-		if (token_ms >= SECOND_MS && token_ms % (size == seen ? SECOND_MS / 2 : SECOND_MS) == 0) {
-			timeline->cluster_size = size > seen ? size : timeline->cluster_size;
-			return;
-		}
-	}
-	timeline->is_token_assumed |= !timeline->conf;
-}
-
 static void link_rings(struct log_timeline *timeline)
 {
 	for (uint32_t i = timeline->count; i-- > 1;)
@@ -695,22 +356,15 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	timeline->has_knet = conf && scenario_has_knet(conf);
 	timeline->is_proxmox = conf && conf->conf->maker == CONF_MAKER_PVECM;
 	timeline->has_device = conf && conf->device;
-	use_uptimes(timeline);
-	for (uint32_t i = 0; i < record->count; i++)
-		restore_order(&record->sources[i]);
-	unify_times(timeline);
+	timeline_unify_times(timeline);
 	identify_sources(timeline);
 	for (uint32_t i = 0; i < record->count; i++)
 		add_events(timeline, &record->sources[i]);
 	for (uint32_t i = 0; i < timeline->node_count; i++)
 		timeline->cluster_size += timeline->nodes[i].nodeid != 0;
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
-	find_timeouts(timeline);
-	count_unseen_nodes(timeline);
-	if (timeline->has_uptimes && timeline->count)
-		align_uptimes(timeline);
-	else
-		align_clocks(timeline);
+	timeline_infer_timeouts(timeline);
+	timeline_align_clocks(timeline);
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
 	drop_duplicates(timeline);
 	link_rings(timeline);
