@@ -28,7 +28,8 @@ def test_the_limits_agree_with_a_run(program, tmp_path, key, begin, end):
 
 def test_a_second_link_survives_the_loss_of_a_network(program, tmp_path):
     (tmp_path / "two.conf").write_text(pve(3, links=2))
-    assert "Only B survives the loss of a network" in explore(program, tmp_path, pve(3), "--compare", "two.conf", *SHALLOW).stdout
+    comparison = words(explore(program, tmp_path, pve(3), "--compare", "two.conf", *SHALLOW).stdout)
+    assert "Only B survives the loss of a network. B: Traffic uses link 0" in comparison
     report = explore(program, tmp_path, pve(3, links=2), "--report", "out", *SHALLOW)
     assert "The cluster survives the loss of one network" in in_short(report) and "Not simulated: a path with a small MTU" in words(report.stdout)
     assert "membership does not change" in (tmp_path / "out" / "cluster.html").read_text()

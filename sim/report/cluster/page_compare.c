@@ -661,6 +661,20 @@ static void compare_splits(struct pair *pair)
 
 /* ---- faults ---- */
 
+static bool compare_links_in_use(struct pair *pair)
+{
+	char *texts[] = {outages_link_in_use(pair->pages[0]), outages_link_in_use(pair->pages[1])};
+	const bool differ = strcmp(texts[0] ? texts[0] : "", texts[1] ? texts[1] : "") != 0;
+
+	for (uint32_t side = 0; side < 2; side++) {
+		if (differ && texts[side])
+			doc_paragraph(pair->doc->last, DOC_PLAIN, "%c: %s", "AB"[side], texts[side]);
+		free(texts[side]);
+	}
+	pair->told |= differ;
+	return differ;
+}
+
 static void compare_outages(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
@@ -681,6 +695,7 @@ static void compare_outages(struct pair *pair)
 	    outages_survives_network(a) != outages_survives_network(b))
 		doc_paragraph(pair->doc->last, DOC_PLAIN, "Only %s survives the loss of a network.",
 			      outages_survives_network(a) ? "A" : "B");
+	differ |= compare_links_in_use(pair);
 	say_same(pair, differ);
 	outages_add_not_simulated(a, pair->doc->last);
 }

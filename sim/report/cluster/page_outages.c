@@ -126,8 +126,9 @@ static void add_limit(struct doc_node *table, const char *label, uint64_t limit_
 	free(text);
 }
 
-static void add_link_in_use(const struct scenario *scenario, struct doc_node *section)
+char *outages_link_in_use(const struct page *page)
 {
+	const struct scenario *scenario = page->scenario;
 	const struct conf_map *map = scenario->conf ? &scenario->conf->map : NULL;
 	const char *mode = totem_has_option(&scenario->totem, TOTEM_LINK_MODE)
 				   ? totem_option_word(&scenario->totem, TOTEM_LINK_MODE)
@@ -135,6 +136,8 @@ static void add_link_in_use(const struct scenario *scenario, struct doc_node *se
 				 : "";
 	uint32_t best = 0, best_priority = 0, best_count = 0;
 
+	if (!scenario_has_knet(scenario) || page->limits.link_count < 2)
+		return NULL;
 	for (uint32_t link = 0; link < network_links(scenario); link++) {
 		const uint32_t priority = knet_settings_of_file(map, link).priority;
 
@@ -148,13 +151,11 @@ static void add_link_in_use(const struct scenario *scenario, struct doc_node *se
 		best_count += priority == best_priority;
 	}
 	if (strcmp(mode, "active") == 0 || strcmp(mode, "rr") == 0)
-		doc_paragraph(section, DOC_PLAIN,
-			      "Traffic uses all links %s (link_mode: %s), whatever their priority.",
-			      *mode == 'a' ? "at once" : "in turn", mode);
-	else
-		doc_paragraph(section, DOC_PLAIN, "Traffic uses link %u while it is up: it has the %s.", best,
-			      best_count > 1 ? "lowest number among the links with the highest knet_link_priority"
-					     : "highest knet_link_priority");
+		return text_format("Traffic uses all links %s (link_mode: %s), whatever their priority.",
+				   *mode == 'a' ? "at once" : "in turn", mode);
+	return text_format("Traffic uses link %u while it is up: it has the %s.", best,
+			   best_count > 1 ? "lowest number among the links with the highest knet_link_priority"
+					  : "highest knet_link_priority");
 }
 
 /* The summary says so if the file may be one of corosync 2. A pcs that writes cluster_uuid came after corosync 3.1. */
@@ -177,6 +178,7 @@ bool outages_have_heartbeats(const struct page *page)
 void outages_add_section(const struct page *page, struct doc_node *doc)
 {
 	struct doc_node *section, *table;
+	char *link_in_use;
 
 	if (!page->limits.is_known)
 		return;
@@ -200,8 +202,10 @@ void outages_add_section(const struct page *page, struct doc_node *doc)
 			section, DOC_PLAIN,
 			"Before corosync 3.1 the default token is 1000, not 3000, and the limits are much shorter.");
 	doc_paragraph(section, DOC_PLAIN, "%s", link_advice(page));
-	if (scenario_has_knet(page->scenario) && page->limits.link_count > 1)
-		add_link_in_use(page->scenario, section);
+	link_in_use = outages_link_in_use(page);
+	if (link_in_use)
+		doc_paragraph(section, DOC_PLAIN, "%s", link_in_use);
+	free(link_in_use);
 }
 
 void outages_add_not_simulated(const struct page *page, struct doc_node *section)

@@ -11,6 +11,8 @@ char *outages_limit_text(uint64_t limit_ms);
 const char *outages_network_text(const struct page *page);
 /* Does the cluster keep all its members then? */
 bool outages_survives_network(const struct page *page);
+/* A sentence, which the caller frees. NULL: there is no choice of links. */
+char *outages_link_in_use(const struct page *page);
 /* False: whether it survives is uncertain, or not simulated. */
 bool outages_network_is_known(const struct page *page);
 
