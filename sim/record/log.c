@@ -256,9 +256,17 @@ static void count_line(struct unknown_lines *lines, bool is_unknown, uint32_t nu
 		lines->first = number;
 }
 
+/* "TDH <5a>": the later lines of a network driver's report of a hang. */
+static bool is_register_dump(const char *line)
+{
+	const char *value = strrchr(line, '<');
+
+	return value && strcmp(value + 1 + strspn(value + 1, "0123456789abcdef"), ">") == 0;
+}
+
 static void count_unknown_line(struct log *log, const char *line, const struct log_entry *entry, uint32_t number)
 {
-	bool is_unknown = entry->is_unknown && !log_entry_is_unit_status(line);
+	bool is_unknown = entry->is_unknown && !log_entry_is_unit_status(line) && !is_register_dump(line);
 	struct stamp stamp;
 
 	log->has_times = log->has_times || (!entry->is_unknown && stamp_read(line, strlen(line), &stamp));

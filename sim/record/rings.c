@@ -6,6 +6,7 @@
 
 #include <stdlib.h>
 
+#define FIRST_RING_SEQ_MAX 5u
 #define SAME_RING_MS 1000
 #define SAME_START_MS 10000
 #define NEARBY_FACTS 16u
@@ -215,10 +216,14 @@ static struct first_ring first_ring_from(const struct log_source *source, uint32
 	return first;
 }
 
-/* A package starts corosync as a cluster of one, before anybody has configured it. */
-static void drop_default_configuration(struct log_source *source)
+/*
+ * A package starts corosync as a cluster of one, before anybody has configured it. A configured node can be quorate
+ * alone too, and diagnose must not lose what it did then; but its first ring is not the first that it ever formed.
+ */
+static void drop_default_configuration(const struct log_record *record, struct log_source *source)
 {
 	uint32_t boot = 0;
+	bool is_new = !record->is_lenient;
 
 	while (boot < source->count && source->facts[boot].kind != FACT_BOOT && source->facts[boot].kind != FACT_RING)
 		boot++;
@@ -229,8 +234,9 @@ static void drop_default_configuration(struct log_source *source)
 		run = first_ring_from(source, run.end);
 		if (!run.ring || !run.stays_alone || !run.is_quorate || run.end == source->count)
 			return;
+		is_new |= run.ring->seq <= FIRST_RING_SEQ_MAX;
 		next = first_ring_from(source, run.end);
-		if (next.ring && (next.ring->nodeid != run.ring->nodeid || !next.is_quorate)) {
+		if (next.ring && (next.ring->nodeid != run.ring->nodeid || (is_new && !next.is_quorate))) {
 			source->facts += run.end;
 			source->count -= run.end;
 			source->room -= run.end;
@@ -251,5 +257,5 @@ void rings_finish(struct log_record *record, struct log_source *source)
 	follow_forward(record, source);
 	follow_backward(record, source);
 	name_representatives(source);
-	drop_default_configuration(source);
+	drop_default_configuration(record, source);
 }

@@ -108,6 +108,7 @@ enum sign {
 	SIGN_OFFLINE,
 	SIGN_FENCE_DELAY,
 	SIGN_NEVER_RECEIVED, /* in spite of many retransmissions */
+	SIGN_WATCHDOG_WARNS,
 	SIGN_POWER_KEY,
 	SIGN_PENDING,
 	SIGN_DISABLED,

@@ -342,7 +342,7 @@ static const struct symptom_pattern {
 	{FROM_SBD, FACT_SBD_RESET, "Rebooting system", 0},
 	{FROM_PROXMOX, FACT_WATCHDOG_EXPIRED, "watchdog expired", 0},
 	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "lost lock 'ha_agent", 0},
-	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "watchdog is about to expire", 0},
+	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "watchdog is about to expire", SIGN_WATCHDOG_WARNS},
 	{FROM_PROXMOX, FACT_CHANGE, "successfully acquired lock 'ha_agent", CHANGE_WATCHDOG_FED},
 	{FROM_PROXMOX, FACT_CHANGE, "lost_agent_lock => active", CHANGE_WATCHDOG_FED},
 	{FROM_PROXMOX, FACT_CHANGE, "watchdog was updated before expiring", CHANGE_WATCHDOG_FED},

@@ -13,6 +13,15 @@ PVE_LOSS = (18, "pmxcfs[5]: [status] notice: node lost quorum")
 STOP_FAILS = [(2, "pengine[90]: warning: Processing failed stop of ip on db3: unknown error"), (2, "pengine[90]: warning: Node db3 will be fenced: ip failed")]
 BY_HAND = "pacemaker-controld[92]: notice: Peer db3 was terminated (reboot) by db1 on behalf of stonith_admin.44: OK"
 REQUEST = "pacemaker-fenced[91]: notice: Client stonith_admin.44 wants to fence (reboot) {} using any device"
+NO_LIVENESS = [(second, "sbd[60]: warning: inquisitor_child: Latency: No liveness for 4 s exceeds threshold of 3 s") for second in (8, 9)]
+SBD_RECOVERS = (10, "sbd[60]: notice: inquisitor_child: Servant pcmk is healthy (age: 0)")
+
+
+def starts_alone(second: int, name: str) -> list[tuple[int, str]]:
+    nodeid = name.split(".")[0] if ":" not in name else "1"
+    return [(second, START), (second, f"[TOTEM ] A new membership ({name}) was formed. Members joined: {nodeid}"), (second, f"[QUORUM] Members[1]: {nodeid}")]
+
+
 CLAIMS = {
     "fenced by hand": (log("db1", *LOSES_3[:2], (15, BY_HAND), *LOSES_3[2:]), ["fenced while it was still a member", "An administrator"], ["crashed"]),
     "a request by hand": (log("db1", (9, REQUEST.format("db3")), *LOSES_3), ["after a request to fence it", "asked to fence db3"], ["decided"]),
@@ -347,6 +356,24 @@ CLAIMS |= {
     "a race with a delay": (log("db1", (1, PLANS.format(2))) + log("db2", (1, PLANS.format(1)), (1, "stonith-ng[9]: Delaying 'reboot' action targeting db1")),
                             ["A delay is configured"], ["head start"]),
     "a short pause needs no long token": (log("db1", (14, PAUSE[0][1].replace("7000.", "4200.")), *SAME_RING), ["was paused"], ["With token"]),
+    "corosync 2 has no links": (log("db1", *COROSYNC_2[:1], (2, "[TOTEM ] A new membership (10.1.1.1:88) was formed. Members")), ["Without knet"], ["link: N"]),
+    "corosync 2 has no state for each peer": (log("db1", *starts_alone(1, "10.1.1.1:88")), ["tcpdump"], ["cfgtool"]),
+    "sbd resets, and then the peer fences": (log("db1", *LOSES_3, (19, PLANS.format(3)), (50, FENCED.format(3))) + log("db3", SBD_DISK, *NO_LIVENESS),
+                                             ["db3 (node 3) reset itself through sbd; then it was fenced"], ["cannot tell", "Incident 2"]),
+    "sbd recovers before the node is lost": (log("db1", *LOSES_3, (19, PLANS.format(3)), (50, FENCED.format(3))) + log("db3", *NO_LIVENESS, SBD_RECOVERS),
+                                             ["cannot tell"], ["reset itself"]),
+    "quorum alone is no default configuration": (log("db2", *starts_alone(1, "2.55"), (1, QUORUM), (30, FENCED.format(1)), *starts_alone(500, "2.5a"),
+                                                     (520, PLANS.format(1))), ["db1 was fenced", "shows no other node"], ["nor quorum"]),
+    "the watchdog's warning is a later event": (log("pve1", (1, "pve-ha-lrm[9]: lost lock 'ha_agent_pve1_lock - cfs lock update failed"),
+                                                    (45, "watchdog-mux[9]: client watchdog is about to expire"),
+                                                    (55, "watchdog-mux[9]: client watchdog expired")), ["was about to expire"], []),
+    "a message of several lines": (log("db3", CARD) + "    next_to_use    <5a>\n" * 4 + log("db3", *CUT_OFF), [], ["not understood"]),
+    "a storm takes no card down": (log("db3", CARD, *CUT_OFF) + log("db2", *half("2", "1 3")), ["shut its ports down"], ["storm"]),
+    "congestion begins with its retransmits": (log("db1", *RETRANSMITS[:3], down(50, 2), (52, LATE), up(53, 2), (100, RETRANSMITS[0][1])), ["in 80 s"], []),
+    "votes are missing after stops": (log("db1", *STOPS_2, *STOPS_3) + VOTES.format(3, 2, ""), ["see the incidents"], ["another authkey"]),
+    "a range of a time and a line": ("[root@db1 ~]# corosync-cfgtool -s\nLocal node ID 1\nRING ID 0\n\tid\t= 127.0.0.1\n" +
+                                     log("db1", (1, "[TOTEM ] The network interface [127.0.0.1] is now up."), *starts_alone(1, "127.0.0.1:4")),
+                                     ["last at line"], ["to line"]),
 }
 
 
@@ -355,3 +382,13 @@ def test_the_report_claims_what_the_logs_support(program: str, tmp_path: Path, n
     text, present, absent = CLAIMS[name]
     printed = report(program, tmp_path, text)
     assert [phrase for phrase in present + absent if phrase in printed] == present, printed
+
+
+@pytest.mark.parametrize("address", ["10.0.0.{}", "db{}-hb"])
+def test_a_host_need_not_have_the_name_of_its_address(program: str, tmp_path: Path, address: str) -> None:
+    nodes = "".join(f"node {{\nnodeid: {i}\nring0_addr: {address.format(i)}\n}}\n" for i in (1, 2))
+    (tmp_path / "corosync.conf").write_text("totem {\nversion: 2\ntransport: udpu\n}\nquorum {\nprovider: corosync_votequorum\ntwo_node: 1\n"
+                                            f"wait_for_all: 0\n}}\nnodelist {{\n{nodes}}}\n")
+    text = log("db1", *starts_alone(1, "1.55"), (30, FENCED.format(2))) + log("db2", *starts_alone(200, "2.55"), (230, FENCED.format(1)))
+    printed = report(program, tmp_path, text, "--conf", "corosync.conf")
+    assert "a fence loop" in printed and "wait_for_all: 0, a node that boots has quorum alone" in printed and "10.0.0.1 (node" not in printed

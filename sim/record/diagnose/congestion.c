@@ -72,6 +72,15 @@ static void take_over(struct diagnosis *diagnosis, struct incident *whole, const
 	whole->end_ms = part->end_ms > whole->end_ms ? part->end_ms : whole->end_ms;
 }
 
+/* The retransmissions that led to a lost token began before it. */
+static int64_t first_symptom_ms(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct log_event *retransmit = timeline_first(
+		timeline, (struct event_query){KIND(FACT_RETRANSMIT), NULL, event->ms - MINUTE_MS, event->ms});
+
+	return (retransmit ? retransmit : event)->ms;
+}
+
 static void join_symptoms(struct diagnosis *diagnosis, struct incident **all, const struct congestion *congestion)
 {
 	struct incident whole = {.end_ms = congestion->end_ms}, *first = NULL;
@@ -92,7 +101,8 @@ static void join_symptoms(struct diagnosis *diagnosis, struct incident **all, co
 	whole.begin_ms = first->begin_ms;
 	incident_conclude(diagnosis, &whole, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
 			  "the network was congested or kept losing packets: %u disturbances in %s%s", count,
-			  timeline_duration(&diagnosis->timeline, congestion->end_ms - whole.event->ms),
+			  timeline_duration(&diagnosis->timeline,
+					    congestion->end_ms - first_symptom_ms(&diagnosis->timeline, whole.event)),
 			  whole.was_dropped ? ", in which nodes dropped out" : "");
 	if (whole.nodes.count)
 		incident_note(diagnosis, &whole.effects,

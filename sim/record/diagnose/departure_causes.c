@@ -4,6 +4,7 @@
 
 #define RESTART_GAP_MAX 16u /* of sequence numbers; in a larger one, other nodes may have restarted */
 #define KINDS_ALIVE (KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_LINK_DOWN))
+#define SBD_WARNING_MS (10 * SECOND_MS) /* the last ones may not reach the disk */
 #define KINDS_RESET (KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET))
 
 /* ---- what a node's own log shows ---- */
@@ -58,6 +59,22 @@ static struct log_event *find_end(const struct departure *departure, const struc
 	return start ? NULL : end;
 }
 
+/* sbd had stopped feeding the watchdog when the node fell silent. */
+static struct log_event *find_last_sbd_warning(const struct departure *departure, const struct log_node *node)
+{
+	const struct event_query query = {KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_SBD_HEALTHY), node,
+					  departure->begin_ms - SBD_WARNING_MS, departure->ring->ms};
+	struct log_event *last = NULL;
+
+	EACH_EVENT(departure->timeline, event, query)
+	if (event->fact->kind == FACT_SBD_HEALTHY || event->fact->detail == SIGN_NO_LIVENESS)
+		last = event;
+	return last && last->fact->kind == FACT_SBD_UNHEALTHY && last->ms <= departure->begin_ms + SLACK_MS &&
+			       !departure->is_clean && !find_sign_of_life(departure, node)
+		       ? last
+		       : NULL;
+}
+
 static bool explain_by_own_end(const struct departure *departure, struct incident *incident,
 			       const struct log_node *node)
 {
@@ -88,6 +105,12 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 					  ? "%s was shutting down, and fell silent without a leave message"
 					  : "corosync on %s was stopped, and its leave message did not arrive",
 				  label(departure, node));
+	} else if ((end = find_last_sbd_warning(departure, node))) {
+		incident_conclude(diagnosis, incident, CAUSE_WATCHDOG, CONFIDENCE_LIKELY,
+				  "%s reset itself through sbd", label(departure, node));
+		incident_cite(incident, find_start(departure, node, NO_TIME));
+		incident->doubt = "sbd had stopped feeding the watchdog when the node fell silent. The node may "
+				  "also have hung; the event log of its BMC would settle it.";
 	} else {
 		return false;
 	}
@@ -232,7 +255,7 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 		incident->doubt =
 			diagnosis_text(diagnosis,
 				       "The log of %s would settle it: \"was not scheduled\" means a pause, "
-				       "links that go down mean the network, and \"starting up\" means a crash.",
+				       "\"starting up\" means a crash, and neither means the network.",
 				       who);
 	} else if (node->first_ms < departure->begin_ms && node->last_ms <= departure->ring->ms) {
 		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_GUESS,
@@ -486,7 +509,7 @@ void explain_by_network(const struct departure *departure, struct incident *inci
 /* Of three or more nodes, several that are each alone have lost what they share. */
 bool explain_by_shared_network(const struct departure *departure, struct incident *incident, struct event_query rings)
 {
-	const struct log_event *own = departure->ring;
+	const struct log_event *own = departure->ring, *card;
 
 	EACH_EVENT(departure->timeline, ring, rings)
 	if (own->fact->left.count > 1 && own->fact->list.count == 1 && ring->node != own->node &&
@@ -496,12 +519,13 @@ bool explain_by_shared_network(const struct departure *departure, struct inciden
 	}
 	if (incident->nodes.count < 2 || departure->stayed.count > 1)
 		return false;
-	(void)cite_network_card(departure->diagnosis, incident, NULL, own->ms);
+	card = cite_network_card(departure->diagnosis, incident, NULL, own->ms);
 	(void)measure_outage(departure->diagnosis, incident, incident->end_ms);
 	incident_conclude(departure->diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY,
 			  "%s were each cut off from all others at once: a switch or network that they share failed",
 			  timeline_labels(departure->timeline, &incident->nodes));
-	incident->doubt = "A loop or a broadcast storm looks the same. The switch's log would settle it.";
+	incident->doubt = card ? "The switch's log would show whether it restarted or shut its ports down."
+			       : "A loop or a broadcast storm looks the same. The switch's log would settle it.";
 	return true;
 }
 

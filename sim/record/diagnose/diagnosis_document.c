@@ -63,11 +63,16 @@ static enum doc_style style_of(const struct incident *incident)
 	}
 }
 
+static bool has_time(const struct log_event *event)
+{
+	return *event->fact->time.text || event->fact->time.after;
+}
+
 static const char *period_of(struct diagnosis *diagnosis, const struct incident *incident)
 {
 	const char *first = time_of_incident(diagnosis, incident);
 
-	return incident->repeats
+	return incident->repeats && has_time(incident->event) == has_time(incident->last)
 		       ? diagnosis_text(diagnosis, "%s to %s", first, time_of_event(diagnosis, incident->last))
 		       : first;
 }

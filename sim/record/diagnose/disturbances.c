@@ -126,9 +126,12 @@ static void explain_repeated_rings(struct diagnosis *diagnosis, struct incident 
 		diagnosis, incident, CAUSE_ONE_WAY, CONFIDENCE_GUESS,
 		"%s formed the same ring %u times in a row: some node hears another, but is not heard by it",
 		timeline_label(&diagnosis->timeline, last->node), count);
-	incident->doubt = "A firewall that filters one direction, a wrong route, a node that is missing from some "
-			  "nodelists, or one with a very lossy path does this; that node need not be a member. "
-			  "corosync-cfgtool -s on every node would show which.";
+	incident->doubt = diagnosis_text(
+		diagnosis,
+		"A firewall that filters one direction, a wrong route, a node that is missing from some "
+		"nodelists, or one with a very lossy path does this; that node need not be a member. "
+		"%s on every node would show which.",
+		timeline_path_check(&diagnosis->timeline));
 }
 
 /* corosync repeats its warning for as long as the same token is missing. */
@@ -194,10 +197,15 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 				"the token was %s after a request to fence a node: that node was fenced, "
 				"or something else failed",
 				lost ? "lost" : "late");
-		incident->doubt =
-			"The logs of the other nodes for that minute would settle it: a paused node logs \"was not "
-			"scheduled\", and a network failure shows as \"link: N is down\" or in the kernel's "
-			"messages.";
+		incident->doubt = diagnosis_text(
+			diagnosis,
+			"The logs of the other nodes for that minute may settle it: a paused node logs \"was not "
+			"scheduled\". %s",
+			timeline_assumes_knet(timeline)
+				? "A network failure usually shows as \"link: N is down\" or in the kernel's "
+				  "messages."
+				: "Without knet, a short network failure often leaves no message: check the "
+				  "switch's counters and, with multicast, run omping.");
 	}
 	if (!ring) /* a paused node's log may show it, later */
 		ring = timeline_first(timeline, (struct event_query){later.kinds, NULL, event->ms + 1,
@@ -443,8 +451,8 @@ static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *f
 	probe.end_ms = last->ms;
 	*incident = probe;
 	incident_cite(incident, last);
-	incident_note(diagnosis, &incident->effects,
-		      "Retransmissions delay everything that uses corosync, such as Pacemaker or /etc/pve.");
+	incident_note(diagnosis, &incident->effects, "Retransmissions delay everything that uses corosync%s.",
+		      timeline->is_proxmox ? ", such as /etc/pve" : "");
 }
 
 static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)

@@ -365,7 +365,7 @@ void find_fragments(struct diagnosis *diagnosis)
 				      diagnosis_text(diagnosis, "%s as offline", event->fact->name))
 				->doubt = "Its cluster services may be stopped. If each node shows the other as "
 					  "offline, they do not reach each other, and without fencing a resource can "
-					  "run on both. corosync-cfgtool -s on each would settle it.";
+					  "run on both. corosync-quorumtool -s on each would settle it.";
 		else if (!explain_placement(diagnosis, event) && what)
 			open_fragment(diagnosis, event,
 				      event->fact->kind == FACT_WAITING ? CAUSE_NO_QUORUM : CAUSE_UNKNOWN,

@@ -157,6 +157,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query after = {KINDS_ALL, node, boot->ms, NO_TIME};
 	struct log_event *ring = NULL, *waiting = NULL;
+	bool fences = false; /* so it may have quorum after all */
 	const struct log_node *peer;
 	struct incident *incident;
 
@@ -173,6 +174,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 			return;
 		ring = !ring && fact->kind == FACT_RING ? event : ring;
 		waiting = fact->kind == FACT_WAITING ? event : waiting;
+		fences |= fact->kind == FACT_FENCE_PLANNED;
 	}
 	if (!ring)
 		return;
@@ -187,8 +189,8 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	incident_cite(incident, waiting);
 	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED,
 			  node->last_ms > boot->ms + JOIN_MS || waiting ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS,
-			  "%s started, and its log shows neither another node nor quorum after that%s",
-			  timeline_label(timeline, node),
+			  "%s started, and its log shows %s after that%s", timeline_label(timeline, node),
+			  fences ? "no other node" : "neither another node nor quorum",
 			  waiting ? "; because of wait_for_all or two_node, it waits until it has seen all nodes"
 				  : "");
 
@@ -196,13 +198,16 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	incident->remedy = waiting && !peer ? WAIT_FOR_ALL_REMEDY : NULL;
 	incident->doubt = diagnosis_text(
 		diagnosis,
-		"%s this node may have another authkey, a wrong address or a firewall. corosync-cfgtool -s and the "
+		"%s this node may have another authkey, a wrong address or a firewall. %s and the "
 		"corosync.conf and log of each node would settle it.",
 		peer ? diagnosis_text(diagnosis, "%s seems to be running, so", timeline_label(timeline, peer))
-		     : "The others may be down, or");
+		     : "The others may be down, or",
+		timeline_path_check(timeline));
 	if (was_cut_off(diagnosis, boot)) {
-		incident->doubt = "The network outage from before its start probably still lasts. corosync-cfgtool "
-				  "-s would settle it.";
+		incident->doubt = diagnosis_text(
+			diagnosis,
+			"The network outage from before its start probably still lasts. %s would settle it.",
+			timeline_path_check(timeline));
 		incident->remedy = NULL;
 	}
 	if (incident->confidence == CONFIDENCE_GUESS)

@@ -66,7 +66,8 @@ static bool is_same_host(const char *one, const char *other)
 struct log_node *timeline_node_named(const struct log_timeline *timeline, const char *name)
 {
 	for (uint32_t i = 0; name && i < timeline->node_count; i++)
-		if (timeline->nodes[i].name && is_same_host(timeline->nodes[i].name, name))
+		if ((timeline->nodes[i].name && is_same_host(timeline->nodes[i].name, name)) ||
+		    (timeline->nodes[i].alias && is_same_host(timeline->nodes[i].alias, name)))
 			return &timeline->nodes[i];
 	return NULL;
 }
@@ -85,6 +86,12 @@ static struct log_node *add_node(struct log_timeline *timeline, uint32_t nodeid,
 	}
 	node->nodeid = node->nodeid ? node->nodeid : nodeid;
 	node->name = node->name ? node->name : name;
+	if (name && !named && !node->alias && !is_same_host(node->name, name)) {
+		const bool is_address = !node->name[strspn(node->name, "0123456789.")] || strchr(node->name, ':');
+
+		node->alias = is_address ? node->name : name;
+		node->name = is_address ? name : node->name;
+	}
 	return node;
 }
 
@@ -492,4 +499,14 @@ bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms
 	if (ring->fact->left.count)
 		return true;
 	return false;
+}
+
+bool timeline_assumes_knet(const struct log_timeline *timeline)
+{
+	return timeline->conf ? timeline->has_knet : !timeline->is_corosync2;
+}
+
+const char *timeline_path_check(const struct log_timeline *timeline)
+{
+	return timeline_assumes_knet(timeline) ? "corosync-cfgtool -s" : "tcpdump udp port 5405";
 }

@@ -10,9 +10,10 @@
 #define NO_TIME INT64_MAX
 
 struct log_node {
-	uint32_t nodeid;  /* 0: the logs do not show it */
-	const char *name; /* NULL: not known */
-	const char *path; /* of its first log; NULL: it has none */
+	uint32_t nodeid;   /* 0: the logs do not show it */
+	const char *name;  /* NULL: not known */
+	const char *alias; /* NULL, or a second name: the configuration, the host and Pacemaker need not agree */
+	const char *path;  /* of its first log; NULL: it has none */
 	int64_t first_ms, last_ms;
 	int64_t clock_ms; /* by which its times were corrected */
 	uint64_t kinds;   /* of the facts in its log, which show how that was filtered */
@@ -83,5 +84,9 @@ void timeline_explain(const struct log_timeline *timeline, struct event_query qu
 
 /* Does a node leave a ring in this period? */
 bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);
+/* Logs of corosync 3 without a word of knet may just be filtered, and knet is its default. */
+bool timeline_assumes_knet(const struct log_timeline *timeline);
+/* The command that shows which nodes are heard. Only knet keeps a state for each peer. */
+const char *timeline_path_check(const struct log_timeline *timeline);
 
 #endif

@@ -56,12 +56,6 @@ static uint32_t configured_token_ms(const struct log_timeline *timeline)
 	return timeline->token_ms > added_ms + 200 ? timeline->token_ms - added_ms : TOTEM_TOKEN_MS;
 }
 
-/* Logs of corosync 3 without a word of knet may just be filtered, and knet is its default. */
-static bool assumes_knet(const struct log_timeline *timeline)
-{
-	return timeline->conf ? timeline->has_knet : !timeline->is_corosync2;
-}
-
 static void write_totem(const struct what_if *what_if, FILE *to)
 {
 	const struct log_timeline *timeline = what_if->timeline;
@@ -71,9 +65,9 @@ static void write_totem(const struct what_if *what_if, FILE *to)
 	fprintf(to, "totem: {token: %ums, token_coefficient: %ums", what_if->token_ms, coefficient_ms(timeline));
 	if (what_if->token_ms == configured_token_ms(timeline))
 		fprintf(to, ", consensus: %ums", timeline->consensus_ms);
-	if (assumes_knet(timeline))
+	if (timeline_assumes_knet(timeline))
 		fprintf(to, ", transport: knet, knet_pong_count: %u", knet.pong_count);
-	if (assumes_knet(timeline) && knet.interval_ms && knet.timeout_ms)
+	if (timeline_assumes_knet(timeline) && knet.interval_ms && knet.timeout_ms)
 		fprintf(to, ", knet_ping_interval: %ums, knet_ping_timeout: %ums", knet.interval_ms, knet.timeout_ms);
 	fputs("}\n", to);
 }
@@ -238,7 +232,7 @@ static bool cites_lost_token(const struct incident *incident)
 static void advise_link(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
 {
 	what_if.fault = VERB_LINK;
-	if (what_if.timeline->link_count == 1 && assumes_knet(what_if.timeline) && keeps_node(&what_if))
+	if (what_if.timeline->link_count == 1 && timeline_assumes_knet(what_if.timeline) && keeps_node(&what_if))
 		incident_note(diagnosis, &incident->advice,
 			      "%sith a second link (ring1_addr) through another card and switch, all nodes stay "
 			      "members when the first one fails.",

@@ -1,6 +1,7 @@
 /* Fencing and watchdogs, as far as no departure accounts for them; and the quorum device. */
 #include <string.h>
 
+#include "sim/conf/conf.h"
 #include "sim/record/diagnose/incident.h"
 #include "sim/record/statement.h"
 
@@ -178,6 +179,13 @@ static bool may_loop(const struct log_event *fence)
 	       !is_manual_fencing(fence);
 }
 
+static bool is_quorate_alone_at_boot(const struct scenario *conf)
+{
+	return conf && conf_map_number(&conf->conf->map, "quorum.two_node", 0) == 1 &&
+	       conf_map_number(&conf->conf->map, "quorum.wait_for_all", 1) == 0 &&
+	       conf_map_number(&conf->conf->map, "quorum.auto_tie_breaker", 0) == 0 && !conf->device;
+}
+
 /* Returns the last fencing of the series. */
 static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log_event *first)
 {
@@ -209,6 +217,11 @@ static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log
 	incident_conclude(diagnosis, incident, CAUSE_FENCE_LOOP, CONFIDENCE_LIKELY,
 			  "a fence loop: nodes were fenced %u times in %s", count,
 			  timeline_duration(timeline, last->ms - first->ms));
+	if (is_quorate_alone_at_boot(timeline->conf))
+		incident_note(
+			diagnosis, &incident->effects,
+			"With two_node: 1 and wait_for_all: 0, a node that boots has quorum alone, and fences a "
+			"peer that it cannot see.");
 	incident->doubt =
 		"It happens when a node that has rebooted gets quorum alone, or fails in the same way again. "
 		"votesim explore corosync.conf --cib cib.xml shows whether the configuration allows that.";
@@ -506,7 +519,8 @@ static bool is_last_warning(const struct log_timeline *timeline, const struct lo
 			       KIND(FACT_MACHINE_BOOT) | KIND(FACT_BOOT) | KIND(FACT_STOPPING);
 	const struct event_query later = {kinds, event->node, event->ms, NO_TIME};
 
-	if (event->fact->detail != SIGN_NO_LIVENESS || event->node->last_ms > event->ms + WATCHDOG_MS)
+	if (event->fact->detail != SIGN_NO_LIVENESS || event->is_explained ||
+	    event->node->last_ms > event->ms + WATCHDOG_MS)
 		return false;
 	for (const struct log_event *next = event; (next = timeline_next(timeline, next, later));)
 		if (next->fact->kind != FACT_SBD_UNHEALTHY || next->fact->detail == SIGN_NO_LIVENESS)

@@ -22,7 +22,11 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 	incident_cite(incident, output->total);
 	incident_cite(incident, output->blocked);
 	incident_cite(incident, output->device);
-	incident->doubt = "This output does not show why the other nodes are missing: they may be down, or be cut "
+	incident->doubt =
+		timeline_has_departure(&diagnosis->timeline, -NO_TIME, output->blocked->ms)
+			? "This output does not show why the other nodes are missing; see the incidents in which "
+			  "nodes left."
+			: "This output does not show why the other nodes are missing: they may be down, or be cut "
 			  "off by the network, a firewall, another authkey or a wrong address. corosync's log of "
 			  "each node would settle it.";
 	if (total >= quorum && output->waits) {

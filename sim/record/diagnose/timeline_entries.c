@@ -30,7 +30,6 @@ static const char *const predicates[FACT_KIND_COUNT] = {
 	[FACT_NIC_DOWN] = "reported a failed network interface",
 	[FACT_STALL] = "reported a stall in the kernel",
 	[FACT_SBD_RESET] = "was reset by its sbd",
-	[FACT_HA_LOCK_LOST] = "stopped feeding its HA watchdog",
 	[FACT_WATCHDOG_EXPIRED] = "let its watchdog expire",
 };
 
@@ -112,6 +111,12 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 				      fact->name || !event->node->name ? target : event->node->name);
 	case FACT_FENCE_FAILED:
 		return diagnosis_text(diagnosis, "fencing %s failed", target);
+	case FACT_HA_LOCK_LOST:
+		return diagnosis_text(diagnosis,
+				      fact->detail == SIGN_WATCHDOG_WARNS
+					      ? "the HA watchdog of %s was about to expire"
+					      : "%s stopped feeding its HA watchdog",
+				      who);
 	case FACT_SBD_UNHEALTHY:
 		return diagnosis_text(diagnosis,
 				      fact->detail == STATEMENT_SBD_DISK ? "sbd on %s could not read a disk"
