@@ -158,6 +158,13 @@ def test_sbd_without_a_watchdog_timeout_starts_resources_but_recovers_none(tools
     assert "finding nowhere fixable: vip is down" in output and "set stonith-watchdog-timeout" in output, output
 
 
+@in_full
+def test_sbd_resets_a_node_whose_resource_fails_to_stop(tools):
+    monitor = '"IPaddr2"><operations><op id="m" name="monitor" interval="5s"/></operations></primitive>'
+    output = sequence(tools, conf("", (1, 2, 3)), cib({"have-watchdog": "true"}, ids=(1, 2, 3)).replace('"IPaddr2"/>', monitor), "vip-fails-and-does-not-stop")
+    assert len(fenced(output)) == 1 and "Stop the resource manually" not in output, output
+
+
 @in_gate
 def test_diskless_sbd_resets_the_survivor_of_two(tools):
     output = sequence(tools, conf(TWO_NODE), DISKLESS, "crash-south")

@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from harness.support import missing
-from harness.tests.pacemaker.fencing_inputs import DEVICE, cib, conf
+from harness.tests.pacemaker.fencing_inputs import DEVICE, cib, conf, device
 
 pytestmark = pytest.mark.full("sbd, Pacemaker and corosync")
 
@@ -17,17 +17,17 @@ SBD = ("test ! -w /proc/sysrq-trigger && test -f /dev/watchdog && test ! -c /dev
 IN_TIME = DEVICE % "timeout: 2000\nsync_timeout: 5000\n"
 
 
-def run(program, directory, quorum, step, pacemaker=True, policy="stop"):
+def run(program, directory, quorum, step, pacemaker=True, policy="stop", configuration=None):
     """The nodes on which sbd finished starting, and those that were reset."""
     if not shutil.which("sbd", path="/usr/sbin"):
         missing("sbd", "sbd")
     (directory / "corosync.conf").write_text(conf(quorum))
-    (directory / "cib.xml").write_text(cib({"stonith-enabled": "false", "no-quorum-policy": policy}))
+    (directory / "cib.xml").write_text(configuration or cib({"stonith-enabled": "false", "no-quorum-policy": policy}))
     (directory / "sbd.yaml").write_text(
-        "scenario: sbd\ncluster: {corosync_conf: corosync.conf}\n" + ("pacemaker: {cib: cib.xml}\n" if pacemaker else "") +
+        "scenario: sbd\ncluster: {corosync_conf: corosync.conf}\n" + (f"pacemaker: {{cib: cib.xml{', agents: stand-ins' * bool(configuration)}}}\n" * pacemaker) +
         f"programs:\n  one: {{node: 1, run: {json.dumps(SBD)}}}\n  two: {{node: 2, run: {json.dumps(SBD)}}}\n"
         "steps:\n  - start: {nodes: all, together: true}\n  - run: one\n  - run: two\n  - wait: 10s\n"
-        f"  - {{{step}, settle: false}}\n  - {{wait: 15s, settle: false}}\n")
+        + "".join(f"  - {{{one}, settle: false}}\n" for one in (*step.split("; "), "wait: 15s")))
     done = subprocess.run([program, "run", "--real", "--programs", "-v", directory / "sbd.yaml"], capture_output=True, text=True, timeout=300)
     assert done.returncode == 0, done.stdout + done.stderr
     return tuple([name for name in ("north", "south") if text.format(name) in done.stdout] for text in ("on node {}: detached", "node {} is fenced"))
@@ -50,3 +50,11 @@ def test_nodes_are_reset_when_the_sync_timeout_exceeds_the_watchdog_timeout(prog
 @pytest.mark.parametrize("quorum, started", [(IN_TIME, ["north", "south"]), (DEVICE % "", [])], ids=["in-time", "slow"])
 def test_before_pacemaker_sbd_starts_only_with_a_device_that_answers_in_time(program, tmp_path, quorum, started):
     assert run(program, tmp_path, quorum, "wait: 30s", pacemaker=False) == (started, [])
+
+
+def test_a_node_whose_resource_fails_to_stop_is_reset(program, tmp_path):
+    """No device can fence it, and Pacemaker knows nothing of sbd."""
+    monitor = '"IPaddr2"><operations><op id="m" name="monitor" interval="5s"/></operations></primitive>'
+    unfenced = cib({}, device("bmc", "fence_ipmilan", pcmk_host_list="nobody")).replace('"IPaddr2"/>', monitor)
+    steps = "fail: {resource: vip, action: stop, times: cleanup}; fail: {resource: vip, action: hang}"
+    assert run(program, tmp_path, "two_node: 1", steps, configuration=unfenced)[1][0] == "north"

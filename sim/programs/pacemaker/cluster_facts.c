@@ -95,21 +95,29 @@ static const char *text_after(const char *text, const char *prefix)
 	return at ? at + strlen(prefix) : NULL;
 }
 
-/*
- * Looks for "pacemakerd has ended with status 100", and for "Waiting 10s for NODE to self-fence", which NODE also
- * knows if it is reachable and so has the same CIB.
- */
+/* The NODE of "Waiting 10s for NODE to self-fence", or of "Cluster node NODE will be fenced: db failed there". */
+static const char *unclean_node(const char *text, const char **end)
+{
+	const char *waits = text_after(text, "Waiting ");
+	const char *name = waits ? text_after(waits, " for ") : NULL;
+
+	if (name && (*end = strstr(name, " to self-fence")))
+		return name;
+	name = text_after(text, "Cluster node ");
+	*end = name && strstr(name, " failed there") ? strstr(name, " will be fenced: ") : NULL;
+	return *end ? name : NULL;
+}
+
+/* A node that is reachable has the same CIB as the DC, so its sbd also finds it unclean. */
 static void on_log(struct facts *facts, const struct world_view *view, const struct observation *observation)
 {
 	const char *status = text_after(observation->text, "pacemakerd has ended with status ");
-	const char *waits = text_after(observation->text, "Waiting "),
-		   *name = waits ? text_after(waits, " for ") : NULL;
-	const char *end = name ? strstr(name, " to self-fence") : NULL;
+	const char *end = NULL, *name = unclean_node(observation->text, &end);
 	char buffer[NODE_NAME_SIZE];
 
 	if (status && strcmp(status, "0") != 0)
 		facts->must_self_fence[observation->node] = true;
-	for (uint32_t node = 0; end && node < facts->scenario->node_count; node++) {
+	for (uint32_t node = 0; name && node < facts->scenario->node_count; node++) {
 		const char *other = name_of_node(facts->scenario, node, buffer);
 
 		if (strlen(other) == (size_t)(end - name) && strncmp(other, name, (size_t)(end - name)) == 0 &&

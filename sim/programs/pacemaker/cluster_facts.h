@@ -13,8 +13,8 @@ void facts_free(struct facts *facts);
 void facts_observe(struct facts *facts, const struct world_view *view, const struct observation *observation);
 
 /*
- * For sbd: a node is healthy if it is quorate, its Pacemaker has not failed, and no reachable peer is waiting for it
- * to self-fence. Until corosync first reports quorum, it may be neither healthy nor unhealthy. Quorum counts only if
+ * For sbd: a node is healthy if it is quorate, its Pacemaker has not failed, and no reachable DC has found it
+ * unclean. Until corosync first reports quorum, it may be neither healthy nor unhealthy. Quorum counts only if
  * sbd trusts it (sim/cib/sbd_quorum.h).
  */
 bool facts_is_healthy(const struct facts *facts, uint32_t node);
