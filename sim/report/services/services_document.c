@@ -129,6 +129,21 @@ static void add_advice(struct doc_node *item, const struct outage_advice *advice
 		doc_command(item, 1, advice->command);
 }
 
+/* A fence loop that follows a race has no finding of its own, but does not depend on the race. */
+static const char *describe_frequency(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const bool hides_loop = finding->problem == PROBLEM_FENCE_RACE && finding->retaliates &&
+				!finding->by_watchdog && !finding->by_itself;
+
+	if (finding->seen == finding->of)
+		return "";
+	return analysis_format(analysis,
+			       hides_loop
+				       ? " (they go down at once in %u of %u runs; the loop does not depend on that)"
+				       : " (in %u of %u runs)",
+			       finding->seen, finding->of);
+}
+
 static void add_finding(struct outage_analysis *analysis, struct doc_node *section, uint32_t number)
 {
 	const struct outage_finding *finding = &analysis->findings[number];
@@ -136,10 +151,7 @@ static void add_finding(struct outage_analysis *analysis, struct doc_node *secti
 	const char *trial = describe_trial(analysis, finding);
 	struct doc_node *item =
 		doc_numbered(section, DOC_BAD, number + 1, "When %s: %s%s", describe_cause(analysis, finding),
-			     describe_problem(analysis, finding),
-			     finding->seen == finding->of
-				     ? ""
-				     : analysis_format(analysis, " (in %u of %u runs)", finding->seen, finding->of));
+			     describe_problem(analysis, finding), describe_frequency(analysis, finding));
 
 	add_timeline(analysis, item, number);
 	add_advice(item, &advice);

@@ -24,18 +24,25 @@ static const char *cell(struct outage_analysis *analysis, const char *id, const 
 	return NULL;
 }
 
-static bool report_has(const struct outcome *outcome, const char *phrase)
+static bool document_has(struct outage_analysis *analysis, const char *phrase)
 {
-	struct outage_analysis analysis;
-	struct doc_node *doc;
+	struct doc_node *doc = services_document(analysis);
 	bool says = false;
 
-	analysis_make(&analysis, outcome);
-	doc = services_document(&analysis);
 	for (const struct doc_node *section = doc->first; section != NULL; section = section->next)
 		for (const struct doc_node *at = section->first; at != NULL; at = at->next)
 			says = says || (at->text != NULL && strstr(at->text, phrase) != NULL);
 	doc_free(doc);
+	return says;
+}
+
+static bool report_has(const struct outcome *outcome, const char *phrase)
+{
+	struct outage_analysis analysis;
+	bool says;
+
+	analysis_make(&analysis, outcome);
+	says = document_has(&analysis, phrase);
 	analysis_free(&analysis);
 	return says;
 }
@@ -218,6 +225,10 @@ static void runs_that_differ_are_counted(void **unused)
 	assert_int_equal(analysis.splits[1].fenced, 1u << ALFA | 1u << BRAVO);
 	assert_int_equal(analysis.splits[1].seen, 1);
 	assert_int_equal(analysis.splits[1].of, 2);
+	assert_int_equal(analysis.findings[0].problem, PROBLEM_FENCE_RACE);
+	assert_true(document_has(&analysis, "(in 1 of 2 runs)"));
+	analysis.findings[0].retaliates = true;
+	assert_true(document_has(&analysis, "at once in 1 of 2 runs; the loop does not depend on that"));
 	analysis_free(&analysis);
 }
 

@@ -36,7 +36,8 @@ static void advise_multiple_active(struct outage_analysis *analysis, const struc
 			   with_fencing(analysis, "",
 					"each partition makes sure that the other is off before it starts anything"));
 	if (has_note(analysis, "no-quorum-policy"))
-		add_advice(candidates, stop_without_quorum("Allow only the quorate partition to run resources."));
+		add_advice(candidates, stop_without_quorum("Keep a node without quorum, such as one that has just "
+							   "rebooted, from running resources."));
 	if (analysis->outcome->fences)
 		advise_requires(analysis, finding, candidates);
 	if (has_note(analysis, "fabric-fencing"))
