@@ -263,10 +263,10 @@ static void warn_of_two_node(struct settings_writer *writer)
 	if (writer->n == 1 && settings_lack_nodelist(writer->scenario))
 		return;
 	if (writer->n != 2)
-		warn(writer, "two-node-size",
-		     "@two_node is set in a cluster of %u node%s. votequorum(5) intends it for two nodes only, but "
-		     "corosync still lets one or two nodes of this cluster be quorate on their own. Remove it.",
-		     writer->n, writer->n == 1 ? "" : "s");
+		warn(writer, "two-node-size", "@two_node is set in a cluster of %u node%s Remove it.", writer->n,
+		     writer->n == 1 ? ", but is meant for two."
+				    : "s. votequorum(5) says that a third node disables it, but it applies again "
+				      "whenever one or two nodes are on their own, and can make them quorate.");
 	else if (can_both_be_quorate(writer))
 		warn(writer, "two-node-fencing",
 		     "@two_node: if the network between the nodes fails, both stay quorate. Quorum does not protect "
