@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from harness.tests.cli.log_lines import (ALLEGEDLY, BOOT, CARD, COROSYNC_2, CUT_OFF, DEVICE_RESULT, FENCED, FENCES, GETS_3, LATE, LINKS, LOSES_3, NEEDS_QUORUM,
-                                         NO_FENCER, NO_LINK, NO_QUORUM, NO_SERVER, OLD_FAILURE, OLD_FILE, PAUSE, PLANS, QUORUM, RETRANSMITS, SAME_RING,
-                                         SBD_DISK, START, STOPS_2, STOPS_3, TOKEN, VOTES, down, half, later, log, report, ring, stops, up)
+from harness.tests.cli.log_lines import (ALLEGEDLY, BOOT, CARD, CONF, COROSYNC_2, CUT_OFF, DEVICE_RESULT, FENCED, FENCES, GETS_3, LATE, LINKS, LOSES_3,
+                                         NEEDS_QUORUM, NO_FENCER, NO_LINK, NO_QUORUM, NO_SERVER, OLD_FAILURE, OLD_FILE, PAUSE, PLANS, QUORUM, RETRANSMITS,
+                                         SAME_RING, SBD_DISK, START, STOPS_2, STOPS_3, TOKEN, VOTES, down, half, later, log, report, ring, stops, up)
 
 ORDINARY = "pvestatd[7]: status update time (5 seconds)"
 PVE_LOSS = (18, "pmxcfs[5]: [status] notice: node lost quorum")
@@ -14,6 +14,7 @@ STOP_FAILS = [(2, "pengine[90]: warning: Processing failed stop of ip on db3: un
 BY_HAND = "pacemaker-controld[92]: notice: Peer db3 was terminated (reboot) by db1 on behalf of stonith_admin.44: OK"
 REQUEST = "pacemaker-fenced[91]: notice: Client stonith_admin.44 wants to fence (reboot) {} using any device"
 NO_LIVENESS = [(second, "sbd[60]: warning: inquisitor_child: Latency: No liveness for 4 s exceeds threshold of 3 s") for second in (8, 9)]
+SIGNAL = "[MAIN  ] Node was shut down by a signal"
 SBD_RECOVERS = (10, "sbd[60]: notice: inquisitor_child: Servant pcmk is healthy (age: 0)")
 
 
@@ -374,6 +375,13 @@ CLAIMS |= {
     "a range of a time and a line": ("[root@db1 ~]# corosync-cfgtool -s\nLocal node ID 1\nRING ID 0\n\tid\t= 127.0.0.1\n" +
                                      log("db1", (1, "[TOTEM ] The network interface [127.0.0.1] is now up."), *starts_alone(1, "127.0.0.1:4")),
                                      ["last at line"], ["to line"]),
+    "a host stops as a node leaves": (log("db1", *STOPS_2[2:3]) + log("second", (5, SIGNAL)), ["corosync on second (node 2) was stopped"], ["crashed"]),
+    "two hosts stop as a node leaves": (log("db1", *STOPS_2[2:3]) + log("b", (5, SIGNAL)) + log("c", (5, SIGNAL)), [], ["b (node 2)", "c (node 2)"]),
+    "sbd's last warning as a node leaves": (log("db1", *LOSES_3) + log("third", *NO_LIVENESS), ["third (node 3) reset itself"], ["Incident 2"]),
+    "a boot long after its mark": (log("db3", *CUT_OFF) + "-- Boot 6c1e --\n" + log("db3", (2400, BOOT)), ["11:40:00 db3 (node 3) booted"], ["after Apr"]),
+    "the power button after a request": (log("db1", *LOSES_3, (19, PLANS.format(3))) + log("db3", *CUT_OFF, (20, "systemd-logind[9]: Power key pressed.")),
+                                         ["had its power button pressed"], ["do not show the result"]),
+    "an unclean node may never have joined": ("Node db2: UNCLEAN (offline)\n", ["has not been seen since"], ["is lost"]),
 }
 
 
@@ -392,3 +400,10 @@ def test_a_host_need_not_have_the_name_of_its_address(program: str, tmp_path: Pa
     text = log("db1", *starts_alone(1, "1.55"), (30, FENCED.format(2))) + log("db2", *starts_alone(200, "2.55"), (230, FENCED.format(1)))
     printed = report(program, tmp_path, text, "--conf", "corosync.conf")
     assert "a fence loop" in printed and "wait_for_all: 0, a node that boots has quorum alone" in printed and "10.0.0.1 (node" not in printed
+
+
+@pytest.mark.parametrize("setting, uses_key", [("secauth: off", False), ("secauth: off\ncrypto_hash: sha1", True), ("", True)])
+def test_the_key_is_suspected_only_if_one_is_used(program: str, tmp_path: Path, setting: str, uses_key: bool) -> None:
+    (tmp_path / "corosync.conf").write_text(CONF.replace("version: 2", f"version: 2\n{setting}"))
+    printed = report(program, tmp_path, log("vm1", *starts_alone(1, "1.55")), "--conf", "corosync.conf")
+    assert "a wrong address" in printed and ("authkey" in printed) == uses_key

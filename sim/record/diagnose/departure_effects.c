@@ -1,5 +1,6 @@
 /* What followed when a node left: fencing, the loss of quorum, and its return. */
 #include "sim/record/diagnose/departure.h"
+#include "sim/record/statement.h"
 
 #define DEVICE_MS (2 * MINUTE_MS) /* a device that has not complained for so long may be connected again */
 
@@ -34,6 +35,16 @@ static bool is_failure_of_loser(const struct departure *departure, const struct 
 	return false;
 }
 
+static struct log_event *find_power_key(const struct departure *departure, const struct log_node *node, int64_t ms)
+{
+	const struct event_query signs = {KIND(FACT_SIGN), node, ms, ms + RESET_MS};
+
+	EACH_EVENT(departure->timeline, sign, signs)
+	if (sign->fact->detail == SIGN_POWER_KEY)
+		return sign;
+	return NULL;
+}
+
 /* Returns the last thing known of its fencing, or FACT_NONE. */
 enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
 			    int64_t from_ms)
@@ -41,6 +52,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 	struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED), NULL,
 				    from_ms, departure->ring->ms + FENCE_MS};
 	const struct log_event *last = NULL;
+	struct log_event *power_key;
 	bool is_manual = false;
 	bool was_decided_before = false; /* while the node was a member */
 
@@ -75,10 +87,14 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		incident_note(departure->diagnosis, &incident->effects, "Fencing %s failed.", label(departure, node));
 		return FACT_NONE;
 	}
+	power_key = last && last->fact->kind == FACT_FENCE_PLANNED ? find_power_key(departure, node, last->ms) : NULL;
+	incident_cite(incident, power_key);
 	if (last)
 		incident_note(
 			departure->diagnosis, &incident->effects,
 			last->fact->kind == FACT_FENCED ? "%s was fenced."
+			: power_key ? "%s was to be fenced, and then had its power button pressed, as by a fencing "
+				      "device."
 			: last->fact->kind != FACT_FENCE_FAILED
 				? "%s was to be fenced; the logs do not show the result."
 			: is_manual && was_decided_before ? "Fencing %s failed."

@@ -328,16 +328,41 @@ static void identify_fenced_hosts(struct log_timeline *timeline)
 	}
 }
 
-/* Likewise, it is the node that left when that host exited because of its config_version. */
-static void identify_refused_hosts(struct log_timeline *timeline)
+/* When the others form their ring after this last message of a host; NO_TIME: it is no such message. */
+static int64_t expected_ring_ms(const struct log_timeline *timeline, const struct log_event *end)
+{
+	const uint64_t silent_ends = KIND(FACT_KILLED) | KIND(FACT_SBD_RESET);
+
+	if (KIND(end->fact->kind) & (KIND(FACT_OLD_CONFIG) | KIND(FACT_STOPPING)))
+		return end->ms;
+	if (KIND(end->fact->kind) & silent_ends || end->fact->detail == SIGN_NO_LIVENESS)
+		return end->ms + timeline->token_ms + timeline->consensus_ms;
+	return NO_TIME;
+}
+
+/* No other host without an id ends at that time, and this one does not log the ring itself. */
+static bool is_only_end(const struct log_timeline *timeline, const struct log_event *end, int64_t ring_ms)
+{
+	const struct event_query around = {KINDS_ALL, NULL, end->ms - MINUTE_MS, ring_ms + CLOCK_TOLERANCE_MS};
+
+	EACH_EVENT(timeline, event, around)
+	if (event->node == end->node ? event->ms >= ring_ms - CLOCK_TOLERANCE_MS && event->fact->left.count
+				     : !event->node->nodeid && expected_ring_ms(timeline, event) != NO_TIME)
+		return false;
+	return true;
+}
+
+/* Likewise, it is the node that left when the corosync of that host ended. */
+static void identify_ended_hosts(struct log_timeline *timeline)
 {
 	for (const struct log_event *end = timeline->events; end < timeline->events + timeline->count; end++) {
-		struct log_node *left = end->fact->kind == FACT_OLD_CONFIG && !end->node->nodeid
-						? only_node_leaving(timeline, end->ms - CLOCK_TOLERANCE_MS,
-								    end->ms + CLOCK_TOLERANCE_MS)
-						: NULL;
+		const int64_t ms = end->node->nodeid ? NO_TIME : expected_ring_ms(timeline, end);
+		struct log_node *left =
+			ms == NO_TIME ? NULL
+				      : only_node_leaving(timeline, ms - CLOCK_TOLERANCE_MS, ms + CLOCK_TOLERANCE_MS);
 
-		if (left && !left->name && !left->path)
+		if (left && !left->name && !left->path &&
+		    (end->fact->kind == FACT_OLD_CONFIG || is_only_end(timeline, end, ms)))
 			merge_nodes(timeline, left, end->node);
 	}
 }
@@ -376,7 +401,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	drop_duplicates(timeline);
 	link_rings(timeline);
 	identify_fenced_hosts(timeline);
-	identify_refused_hosts(timeline);
+	identify_ended_hosts(timeline);
 }
 
 /* ---- words ---- */

@@ -139,9 +139,10 @@ static const struct explanation {
 	[STATEMENT_NO_DEVICE_FOR_REQUEST] =
 		{CAUSE_FENCING, "no device can fence the node that stonith_admin named", NULL,
 		 "Configure a fencing device for each node, and check its pcmk_host_map."},
-	[STATEMENT_FENCE_DEVICE_FAILED] =
-		{CAUSE_FENCING, "an attempt to fence @ with device # failed",
-		 "The messages of its agent usually show why. Another attempt or device may still succeed.", NULL},
+	[STATEMENT_FENCE_DEVICE_FAILED] = {CAUSE_FENCING, "an attempt to fence @ with device # failed",
+					   "The messages of its agent usually show why. This line alone does not "
+					   "show whether another attempt or device succeeded.",
+					   NULL},
 	[STATEMENT_FENCE_HISTORY] =
 		{CAUSE_FENCING, "the fencing history lists a failed attempt to fence @",
 		 "An entry stays after the trouble has ended, until stonith_admin --history '*' --cleanup. The "
@@ -159,11 +160,13 @@ static const struct explanation {
 		 "Fencing may be disabled or have no working device, or the partition may lack quorum. "
 		 "crm_verify -LV and corosync-quorumtool -s would settle it.",
 		 NULL},
-	[STATEMENT_UNCLEAN] =
-		{CAUSE_FENCING, "@ is lost and not yet fenced, so its resources do not start elsewhere",
-		 "Fencing may be under way, have failed, have no device, or wait for quorum. stonith_admin "
-		 "--history '*' and the messages of pacemaker-fenced would settle it.",
-		 NULL},
+	[STATEMENT_UNCLEAN] = {CAUSE_FENCING,
+			       "Pacemaker shows @ as UNCLEAN: until it joins or is fenced, no resource that it may "
+			       "run starts elsewhere",
+			       "The node was lost, or has not been seen since Pacemaker started. Fencing may be "
+			       "under way, have failed, have no device, or wait for quorum. stonith_admin "
+			       "--history '*' and the messages of pacemaker-fenced would settle it.",
+			       NULL},
 	[STATEMENT_NO_DC] = {CAUSE_UNKNOWN,
 			     "Pacemaker has no DC, so it starts nothing, and may show running nodes as UNCLEAN",
 			     "That is normal for about 20 s after its start (dc-deadtime). If it lasts, "

@@ -33,6 +33,16 @@ static const char *const predicates[FACT_KIND_COUNT] = {
 	[FACT_WATCHDOG_EXPIRED] = "let its watchdog expire",
 };
 
+static bool has_timed_boot(const struct log_timeline *timeline, const struct log_event *mark)
+{
+	const struct log_event *next =
+		timeline_next(timeline, mark, (struct event_query){KINDS_ALL, mark->node, mark->ms, NO_TIME});
+
+	return (next && next->fact->kind == FACT_MACHINE_BOOT && *next->fact->time.text) ||
+	       timeline_next(timeline, mark,
+			     (struct event_query){KIND(FACT_MACHINE_BOOT), mark->node, mark->ms, mark->ms + BOOT_MS});
+}
+
 static const char *describe_ring(struct diagnosis *diagnosis, const struct log_event *event)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -92,9 +102,7 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 	case FACT_PEER_LOST:
 		return diagnosis_text(diagnosis, "Pacemaker marked %s as lost", target);
 	case FACT_MACHINE_BOOT: /* journalctl's mark has no time; the kernel's first line has */
-		if (!*fact->time.text && timeline_next(&diagnosis->timeline, event,
-						       (struct event_query){KIND(FACT_MACHINE_BOOT), event->node,
-									    event->ms, event->ms + BOOT_MS}))
+		if (!*fact->time.text && has_timed_boot(&diagnosis->timeline, event))
 			return NULL;
 		return diagnosis_text(diagnosis, "%s booted", who);
 	case FACT_RELOAD:
