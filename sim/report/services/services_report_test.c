@@ -246,6 +246,8 @@ static void each_problem_is_reported_once(void **unused)
 			    "the network between the two nodes fails");
 	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
 			    "disk and fs run on alfa and bravo at the same time, until the network heals");
+	analysis.findings[0].trial = ADVICE_HELPS;
+	assert_non_null(strstr(describe_trial(&analysis, &analysis.findings[0]), "with working fencing devices"));
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).change, "fencing");
 	assert_int_equal(analysis.findings[1].problem, PROBLEM_STAYS_DOWN);
 	assert_true(analysis.findings[1].unavoidable);

@@ -1,6 +1,7 @@
 /* Collects the candidates of advice for a finding, and selects one. */
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 #include "sim/search/outage/advice_list.h"
 
@@ -194,17 +195,28 @@ struct outage_advice advice_selected(struct outage_analysis *analysis, const str
 	return list[finding->advice];
 }
 
+/* No command configures fencing devices, so the one shown is not the whole change. */
+static const char *name_change(const struct outage_advice *advice)
+{
+	if (strcmp(advice->change, "fencing") != 0 && !text_is_in("fencing", advice->also))
+		return "this change";
+	return advice->also[0] != NULL ? "working fencing devices and the other changes" : "working fencing devices";
+}
+
 const char *describe_trial(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	bool in_place = advice_selected(analysis, finding).change != NULL;
+	const struct outage_advice advice = advice_selected(analysis, finding);
 
 	if (finding->trial != ADVICE_HELPS)
 		return NULL;
-	if (finding->still_down == NULL)
-		return in_place ? "with this change, the same failure does not have this effect"
-				: "after this command, everything runs again";
-	return analysis_format(analysis,
-			       in_place ? "with this change, the same failure does less harm: %s"
-					: "after this command, everything runs again except %s",
-			       finding->still_down);
+	if (advice.change == NULL)
+		return finding->still_down == NULL
+			       ? "after this command, everything runs again"
+			       : analysis_format(analysis, "after this command, everything runs again except %s",
+						 finding->still_down);
+	return finding->still_down == NULL
+		       ? analysis_format(analysis, "with %s, the same failure does not have this effect",
+					 name_change(&advice))
+		       : analysis_format(analysis, "with %s, the same failure does less harm: %s",
+					 name_change(&advice), finding->still_down);
 }

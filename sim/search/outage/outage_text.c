@@ -408,7 +408,8 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 			outcome->fences ? describe_stub_fencing(analysis) : "");
 	if (number == 2)
 		return "A failed resource is down until its monitor detects the failure, so actual downtime can "
-		       "differ by up to one monitor interval.";
+		       "differ by up to one monitor interval. A stop that fails does so at once; one that hangs adds "
+		       "its timeout.";
 	if (number == 3)
 		return "Not injected: a failed start, lost storage, and a paused or overloaded node.";
 	if (outcome->user_duration_count)
