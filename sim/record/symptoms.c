@@ -195,6 +195,8 @@ static const struct symptom_pattern {
 	{FROM_PROXMOX, FACT_STATEMENT, "recovering service '%s' from fenced node*no recovery node",
 	 STATEMENT_HA_NO_NODE},
 	{FROM_PROXMOX, FACT_STATEMENT, "service '%s': state changed from*to 'error'", STATEMENT_HA_ERROR},
+	{FROM_PROXMOX, FACT_STATEMENT, "unable to start service %s", STATEMENT_HA_START_FAILED},
+	{FROM_PROXMOX, FACT_STATEMENT, "no zvol device link for '%s'", STATEMENT_HA_NO_DISK},
 	{FROM_PROXMOX, FACT_STATEMENT, "service %s is in an error state", STATEMENT_HA_ERROR},
 	{FROM_TOOL, FACT_STATUS, "^Node %s: maintenance", STATEMENT_NODE_MAINTENANCE},
 	{FROM_TOOL, FACT_STATUS, "^Node ID: %i", STATUS_NODE_ID},

@@ -382,6 +382,8 @@ CLAIMS |= {
     "the power button after a request": (log("db1", *LOSES_3, (19, PLANS.format(3))) + log("db3", *CUT_OFF, (20, "systemd-logind[9]: Power key pressed.")),
                                          ["had its power button pressed"], ["do not show the result"]),
     "an unclean node may never have joined": ("Node db2: UNCLEAN (offline)\n", ["has not been seen since"], ["is lost"]),
+    "a guest's disk stayed behind": (log("pve1", (1, "pve-ha-lrm[9]: timeout: no zvol device link for 'vm-7-disk-0' found after 10 sec found."),
+                                         (1, "pve-ha-lrm[8]: unable to start service vm:7")), ["volume vm-7-disk-0", "replication", "not start vm:7"], []),
 }
 
 
@@ -407,3 +409,11 @@ def test_the_key_is_suspected_only_if_one_is_used(program: str, tmp_path: Path, 
     (tmp_path / "corosync.conf").write_text(CONF.replace("version: 2", f"version: 2\n{setting}"))
     printed = report(program, tmp_path, log("vm1", *starts_alone(1, "1.55")), "--conf", "corosync.conf")
     assert "a wrong address" in printed and ("authkey" in printed) == uses_key
+
+
+@pytest.mark.parametrize("setting, phrases", [("", ["omping"]), ("transport: udpu", []), ("transport: udpu\nnetmtu: 8982", ["jumbo frames"])])
+def test_the_advice_on_lost_packets_follows_the_file(program: str, tmp_path: Path, setting: str, phrases: list[str]) -> None:
+    (tmp_path / "corosync.conf").write_text(CONF.replace("version: 2", f"version: 2\n{setting}"))
+    text = log("vm1", (1, "[TOTEM ] A new membership (10.0.0.1:88) was formed. Members joined: 2"), *RETRANSMITS)
+    printed = report(program, tmp_path, text, "--conf", "corosync.conf")
+    assert [phrase for phrase in ("omping", "jumbo frames") if phrase in printed] == phrases

@@ -419,7 +419,7 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	else if (!incident->doubt)
 		incident->doubt = diagnosis_text(
 			diagnosis,
-			"knet takes a link down when a single ping is lost, so a saturated link%s "
+			"By default, one lost ping can take a link down, so a saturated link%s "
 			"looks like a broken one. "
 			"The kernel's messages, ip -s link and the switch's port counters would tell them apart.",
 			has_other_link ? "" : ", or a peer that stalls or restarts,");

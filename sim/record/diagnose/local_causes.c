@@ -1,5 +1,6 @@
 /* Causes that several kinds of incident have in common. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/conf/conf.h"
 #include "sim/conf/knet_settings.h"
@@ -8,6 +9,7 @@
 
 #define CONTEXT_MS (10 * MINUTE_MS) /* in which a backup or a stall may belong to an incident */
 #define RETRANSMITS_MIN 3u
+#define STANDARD_MTU 1500u
 #define SYNC_MS (2 * SECOND_MS)
 #define LOAD_CHECK_MS (30 * SECOND_MS) /* between two of Pacemaker's */
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
@@ -128,8 +130,8 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 		{FACT_SIGN, SIGN_LOW_MEMORY, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
 		 SYNC_MS, "The kernel ran out of memory"},
 		{FACT_SIGN, SIGN_GUEST_FROZEN, CAUSE(CAUSE_CLEAN_STOP), 0,
-		 "A guest was frozen, to wait for its node instead of moving (see shutdown_policy), by the HA "
-		 "manager"},
+		 "Frozen guests wait for their node; with shutdown_policy=migrate they move instead. The HA manager "
+		 "froze a guest, as logged"},
 		{FACT_WAITING, 0, CAUSE(CAUSE_NO_QUORUM), 0,
 		 "Because of wait_for_all or two_node, corosync waited for all nodes"},
 		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, SYNC_MS, "A bridge reported a possible network loop"},
@@ -251,6 +253,14 @@ bool is_real_retransmit(const struct log_timeline *timeline, const struct log_ev
 							      event->ms - SYNC_MS, event->ms + SYNC_MS});
 }
 
+/* udpu logs each peer. */
+static bool may_use_multicast(const struct log_timeline *timeline, const struct log_node *node)
+{
+	if (timeline->conf && strcmp(conf_map_text(&timeline->conf->conf->map, "totem.transport", "udp"), "udp") != 0)
+		return false;
+	return timeline->is_corosync2 ? !(node->kinds & KIND(FACT_PEER)) : !timeline->has_knet;
+}
+
 bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -258,6 +268,9 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 						until_ms};
 	struct log_event *mtu = find_mtu_trouble(timeline, retransmits.from_ms, until_ms + MINUTE_MS);
 	struct log_event *first = NULL;
+	const uint32_t mtu_setting = timeline->conf && !timeline->has_knet
+					     ? conf_map_number(&timeline->conf->conf->map, "totem.netmtu", 0)
+					     : 0;
 	uint32_t count = 0;
 
 	for (struct log_event *event = timeline_first(timeline, retransmits); event && count < RETRANSMITS_MIN;
@@ -294,14 +307,19 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 		"A saturated link (backup, migration, storage), a bad cable, a node that is too slow, and a "
 		"path that drops only large packets all look like this. The counters of ip -s link, and "
 		"ping -M do -s SIZE between the nodes, would tell them apart.";
-	if (timeline->is_corosync2 && !(first->node->kinds & KIND(FACT_PEER))) /* which udpu logs */
+	if (mtu_setting > STANDARD_MTU)
+		incident->doubt = diagnosis_text(
+			diagnosis, "With netmtu: %u, first check that every card and switch passes jumbo frames. %s",
+			mtu_setting, incident->doubt);
+	if (!may_use_multicast(timeline, first->node))
+		return true;
+	if (timeline->is_corosync2)
 		incident->doubt = diagnosis_text(
 			diagnosis,
 			"With multicast, the default of corosync 2, first suspect a switch that drops it (IGMP "
 			"snooping without a querier): omping tests that, and transport: udpu avoids it. %s",
 			incident->doubt);
-	else if (!timeline->has_knet &&
-		 !timeline_last(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, until_ms}))
+	else if (!timeline_last(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, until_ms}))
 		incident->doubt = diagnosis_text(diagnosis,
 						 "%s If this is corosync 2 with multicast, a switch may drop that "
 						 "(IGMP snooping without a querier): omping tests it.",

@@ -135,7 +135,8 @@ static bool join(struct diagnosis *diagnosis, struct incident *whole, const stru
 		whole->summary = diagnosis_text(diagnosis, "%s; %s", part->summary, whole->summary);
 		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
 		if (whole->confidence == CONFIDENCE_CERTAIN)
-			whole->doubt = "The messages of the resource's agent usually show why the stop failed.";
+			whole->doubt = "If Pacemaker's line gives no reason for the failed stop, the messages of the "
+				       "resource's agent usually do.";
 		return true;
 	}
 	if (event->fact->detail == STATEMENT_NO_DEVICE_FOR_REQUEST && is_request_for(whole, event)) {

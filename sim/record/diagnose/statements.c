@@ -5,6 +5,7 @@
 #include "sim/record/stamp.h"
 #include "sim/record/statement.h"
 
+#define AGENT_SHOWS_WHY "If Pacemaker's line gives no reason, the messages of the resource's agent usually do."
 #define EXIT_MS (10 * SECOND_MS)
 #define SAME_PROBLEM_MS (60 * MINUTE_MS)
 #define OPERATION_MS (10 * MINUTE_MS) /* a failure bears the time at which its operation began */
@@ -198,21 +199,19 @@ static const struct explanation {
 	[STATEMENT_STOP_FAILED] =
 		{CAUSE_RESOURCE, "resource @ failed to stop on #",
 		 "By default, Pacemaker then fences the node; without fencing, the resource is blocked and "
-		 "starts nowhere else. The messages of its agent usually show why it failed.",
+		 "starts nowhere else. " AGENT_SHOWS_WHY,
 		 NULL},
-	[STATEMENT_START_FAILED] = {CAUSE_RESOURCE, "resource @ failed to start on #",
-				    "The messages of its agent usually show why.",
+	[STATEMENT_START_FAILED] = {CAUSE_RESOURCE, "resource @ failed to start on #", AGENT_SHOWS_WHY,
 				    "By default, Pacemaker does not try that node again until you run crm_resource "
 				    "--cleanup."},
-	[STATEMENT_PROMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be promoted on #",
-				      "The messages of its agent usually show why.", NULL},
-	[STATEMENT_DEMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be demoted on #",
-				     "The messages of its agent usually show why.", NULL},
+	[STATEMENT_PROMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be promoted on #", AGENT_SHOWS_WHY, NULL},
+	[STATEMENT_DEMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be demoted on #", AGENT_SHOWS_WHY, NULL},
 	[STATEMENT_MIGRATION_FAILED] = {CAUSE_RESOURCE, "the live migration of resource @ failed on #",
-					"The messages of its agent usually show why.", NULL},
+					AGENT_SHOWS_WHY, NULL},
 	[STATEMENT_MONITOR_FAILED] =
 		{CAUSE_RESOURCE, "the monitor of resource @ failed on #",
-		 "The messages of its agent usually show why. By default, Pacemaker restarts it on the "
+		 AGENT_SHOWS_WHY
+		 " By default, Pacemaker restarts it on the "
 		 "same node; on-fail, migration-threshold and errors such as \"not installed\" change that.",
 		 NULL},
 	[STATEMENT_PROBE_FAILED] =
@@ -245,6 +244,13 @@ static const struct explanation {
 				  "A restricted HA group or a strict affinity rule may allow no node that is online. "
 				  "ha-manager config and ha-manager status would settle it.",
 				  NULL},
+	[STATEMENT_HA_START_FAILED] = {CAUSE_RESOURCE, "the HA service of a node could not start @",
+				       "The lines of pve-ha-lrm just before usually show why.", NULL},
+	[STATEMENT_HA_NO_DISK] = {CAUSE_RESOURCE,
+				  "the ZFS volume @ did not appear on the node that was to start its guest",
+				  "After a failover, that usually means that the disk exists only on the old node. "
+				  "zfs list would settle it.",
+				  "If so, return the guest to that node. HA needs shared storage or replication."},
 	[STATEMENT_HA_ERROR] =
 		{CAUSE_RESOURCE, "the HA manager put @ into the error state, in which it neither starts nor moves it",
 		 "The log of the task that failed to start or stop it shows why.",
