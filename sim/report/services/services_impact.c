@@ -356,6 +356,10 @@ void services_add_impact(struct outage_analysis *analysis, struct doc_node *doc,
 	}
 	if (has_gaps)
 		doc_paragraph(doc->last, DOC_PLAIN, "-: not applicable to these resources, or not tested.");
+	if (describe_random_delay(analysis) != NULL)
+		doc_paragraph(
+			doc->last, DOC_PLAIN,
+			"A random delay decides which node a split fences, so another split can end differently.");
 	add_failed_members(analysis, doc->last);
 	add_dlm(analysis, doc->last);
 	add_failbacks(analysis, doc->last);

@@ -832,6 +832,7 @@ static void a_random_delay_matters_only_in_a_race(void **unused)
 {
 	struct reading reading = {0};
 	struct outcome outcome = outcome_with_fencing();
+	struct outage_analysis analysis;
 	struct cib_element *device;
 
 	(void)unused;
@@ -848,6 +849,12 @@ static void a_random_delay_matters_only_in_a_race(void **unused)
 	outcome.sequences =
 		&(struct outcome_sequence){"split", 2, split, scenario, 1, &fence_race_runs[1], OUTAGE_NONE};
 	assert_false(report_has(&outcome, "Either node may survive")); /* neither did */
+	analysis_make(&analysis, &outcome);
+	analysis.splits[0].kind = OUTAGE_BRIEF_SPLIT;
+	analysis.splits[0].fenced = 1u << BRAVO;
+	assert_true(document_has(&analysis, "Either node may survive"));
+	assert_true(document_has(&analysis, "another split can end differently"));
+	analysis_free(&analysis);
 	arena_free(reading.arena.blocks);
 }
 

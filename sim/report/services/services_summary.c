@@ -187,7 +187,12 @@ static bool headline_is_of_crash(const struct outage_analysis *analysis)
 
 static const char *name_in_summary(struct outage_analysis *analysis, const struct outage_group *group)
 {
-	return group->everywhere ? describe_services(analysis, group) : group->name;
+	if (group->everywhere)
+		return describe_services(analysis, group);
+	for (uint32_t i = 0; i < group->count && group->count > 1; i++)
+		if (strcmp(analysis->outcome->services.services[group->services[i]].id, group->name) == 0)
+			return analysis_format(analysis, "%s (with what moves with it)", group->name);
+	return group->name;
 }
 
 /* A crash is run once, so it shows one draw of a random delay. */

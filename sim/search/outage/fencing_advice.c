@@ -307,13 +307,24 @@ static bool favors_neither(const struct outcome *outcome)
 	       fixed_delay_ms(&outcome->cib, outcome->nodes[0]) == fixed_delay_ms(&outcome->cib, outcome->nodes[1]);
 }
 
+/* A fence loop has no winner, but a brief split of the same cluster has. */
+static bool has_brief_split_with_survivor(const struct outage_analysis *analysis)
+{
+	for (uint32_t i = 0; i < analysis->split_count; i++)
+		if (analysis->splits[i].kind == OUTAGE_BRIEF_SPLIT && analysis->splits[i].fenced != 0 &&
+		    analysis->splits[i].fenced != BOTH_NODES)
+			return true;
+	return false;
+}
+
 const char *describe_random_delay(struct outage_analysis *analysis)
 {
 	const struct outcome *outcome = analysis->outcome;
 	uint32_t winners = split_winners(analysis), node;
 	const char *device;
 
-	if (!both_can_fence(analysis) || winners == 0 || (winners != BOTH_NODES && !favors_neither(outcome)))
+	if (!both_can_fence(analysis) || (winners == 0 && !has_brief_split_with_survivor(analysis)) ||
+	    (winners != BOTH_NODES && !favors_neither(outcome)))
 		return NULL;
 	node = random_device(outcome, 0) == NULL;
 	device = random_device(outcome, node);
