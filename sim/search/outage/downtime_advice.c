@@ -137,7 +137,7 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, co
 		analysis_format(
 			analysis,
 			analysis->outcome->node_count == 2
-				? "A node that boots alone cannot know whether the other is running, so it waits. "
+				? "A node that boots alone has no quorum, so it waits for the other. "
 				  "Start the other node too. Only if you are sure that it is off, run this on %s:"
 				: "A node that boots alone cannot know whether the others are running, so it waits. "
 				  "Start them too. Only if you are sure that they are off, run this on %s:",
