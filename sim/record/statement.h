@@ -79,6 +79,7 @@ enum status_field {
 	STATUS_DISCONNECTED, /* other: the peer */
 	STATUS_CONNECTED,
 	STATUS_FAULTY,       /* number: the ring */
+	STATUS_LOCAL_NAME,   /* nodeid, name */
 	STATUS_PEER,         /* other: whose links follow, with corosync-cfgtool -n */
 	STATUS_PEER_LINK_UP, /* number */
 	STATUS_PEER_LINK_DOWN,

@@ -1,5 +1,6 @@
 """What the report of `votesim diagnose` says about a log, and what it must not say."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -384,6 +385,14 @@ CLAIMS |= {
     "an unclean node may never have joined": ("Node db2: UNCLEAN (offline)\n", ["has not been seen since"], ["is lost"]),
     "a guest's disk stayed behind": (log("pve1", (1, "pve-ha-lrm[9]: timeout: no zvol device link for 'vm-7-disk-0' found after 10 sec found."),
                                          (1, "pve-ha-lrm[8]: unable to start service vm:7")), ["volume vm-7-disk-0", "replication", "not start vm:7"], []),
+    "Pacemaker shuts a node down": (log("db1", (1, SCHEDULER + "notice: Scheduling shutdown of node db2"), *STOPS_2[2:3]),
+                                    ["node 2 left after Pacemaker had begun to shut db2 down"], ["cannot tell"]),
+    "a node that gave up saw no retransmit": (log("db1", *RETRANSMITS) + log("db2", (30, "[TOTEM ] FAILED TO RECEIVE")),
+                                              ["db2 gave up on a message", "db2: FAILED TO RECEIVE"], ["db2 saw messages"]),
+    "the node that gave up is the one that left": (log("db1", *LOSES_3[1:]) + log("third", (10, "[TOTEM ] FAILED TO RECEIVE")),
+                                                   ["third (node 3) gave up on a message and left"], ["crashed"]),
+    "the members name the local node": (log("db1", *LOSES_3) + "    Nodeid      Votes Name\n         1          1 db1 (local)\n",
+                                        ["The log of db1 (node 1)"], ["does not show its node id"]),
 }
 
 
@@ -417,3 +426,9 @@ def test_the_advice_on_lost_packets_follows_the_file(program: str, tmp_path: Pat
     text = log("vm1", (1, "[TOTEM ] A new membership (10.0.0.1:88) was formed. Members joined: 2"), *RETRANSMITS)
     printed = report(program, tmp_path, text, "--conf", "corosync.conf")
     assert [phrase for phrase in ("omping", "jumbo frames") if phrase in printed] == phrases
+
+
+def test_a_node_with_only_an_address_is_the_one_that_was_fenced(program: str, tmp_path: Path) -> None:
+    (tmp_path / "corosync.conf").write_text(re.sub(r"name: vm.\n", "", CONF))
+    printed = report(program, tmp_path, log("db1", *LOSES_3, (19, PLANS.format(3)), (50, FENCED.format(3))), "--conf", "corosync.conf")
+    assert "then it was fenced" in printed and "Incident 2" not in printed

@@ -379,8 +379,17 @@ static bool explain_by_lost_race(const struct departure *departure, struct incid
 static bool explain_by_earlier_loss(const struct departure *departure, struct incident *incident,
 				    const struct log_node *node)
 {
-	if (node->path || !explain_by_bad_path(departure->diagnosis, incident, departure->begin_ms))
+	const struct log_event *last = find_end(departure, node, KIND(FACT_RETRANSMIT), SLACK_MS);
+	const bool gave_up = last && last->fact->detail == SIGN_NEVER_RECEIVED;
+
+	if ((node->path && !gave_up) ||
+	    !explain_by_bad_path(departure->diagnosis, incident, gave_up ? last->ms : departure->begin_ms))
 		return false;
+	if (gave_up) {
+		incident->summary = diagnosis_text(departure->diagnosis, "%s gave up on a message and left, after %s",
+						   label(departure, node), incident->summary);
+		return true;
+	}
 	incident->confidence = CONFIDENCE_GUESS;
 	incident->summary = diagnosis_text(departure->diagnosis, "%s stopped answering after %s",
 					   timeline_labels(departure->timeline, &incident->nodes), incident->summary);
@@ -542,6 +551,34 @@ static void add_companions(const struct departure *departure, struct incident *i
 					  timeline_node(departure->timeline, ring->fact->list.list[i]));
 }
 
+/* Pacemaker names the node, and corosync only its id: an unnamed node is taken for the one that was named. */
+static bool explain_by_pacemaker_stop(const struct departure *departure, struct incident *incident,
+				      const struct log_node *node)
+{
+	const struct event_query query = {KIND(FACT_CHANGE), NULL, departure->ring->ms - STOP_MS,
+					  departure->ring->ms};
+
+	if (!departure->is_clean || departure->ring->fact->left.count != 1)
+		return false;
+	EACH_EVENT(departure->timeline, stop, query)
+	{
+		const struct log_node *named = stop->fact->detail == CHANGE_PEER_STOPS
+						       ? timeline_node_named(departure->timeline, stop->fact->name)
+						       : NULL;
+
+		if (stop->fact->detail != CHANGE_PEER_STOPS || stop->is_explained ||
+		    (named ? named != node : timeline_has_host_name(node)))
+			continue;
+		incident_cite(incident, stop);
+		incident_conclude(departure->diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_LIKELY,
+				  "%s left after Pacemaker had begun to shut %s down", label(departure, node),
+				  named ? "it" : stop->fact->name);
+		incident->doubt = "The log of that node would show whether its corosync stopped cleanly.";
+		return true;
+	}
+	return false;
+}
+
 void explain_departure(const struct departure *departure, struct incident *incident, struct log_node *node,
 		       const struct log_event *back, bool was_fenced)
 {
@@ -560,6 +597,8 @@ void explain_departure(const struct departure *departure, struct incident *incid
 				  label(departure, node));
 		incident->doubt = "A lossy network can do that too. Its log would settle it: look for \"Received "
 				  "config version\".";
+	} else if (!departure->is_complete && explain_by_pacemaker_stop(departure, incident, node)) {
+		/* concluded */
 	} else if (departure->is_clean && !departure->is_complete) {
 		incident_conclude(departure->diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
 				  "%s left: it was stopped, crashed, hung or was cut off",

@@ -10,7 +10,8 @@ bool is_fence_of(const struct departure *departure, const struct log_event *fenc
 		fence->fact->name ? timeline_node_named(departure->timeline, fence->fact->name) : fence->node;
 
 	return target ? target == node
-		      : !node->name && node != departure->ring->node && departure->ring->fact->left.count == 1;
+		      : !timeline_has_host_name(node) && node != departure->ring->node &&
+				departure->ring->fact->left.count == 1;
 }
 
 /* A request ends with the node that made it, such as the loser of a fence race. */

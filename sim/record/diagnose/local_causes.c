@@ -282,6 +282,7 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 	if (count < RETRANSMITS_MIN)
 		return false;
 	incident_cite(incident, first);
+	incident_cite(incident, find_nearest(timeline, retransmits, SIGN_NEVER_RECEIVED, until_ms));
 	incident_cite(incident, mtu);
 	timeline_explain(timeline, retransmits);
 	if (mtu) {

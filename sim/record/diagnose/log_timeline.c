@@ -72,6 +72,16 @@ struct log_node *timeline_node_named(const struct log_timeline *timeline, const 
 	return NULL;
 }
 
+static bool is_address(const char *name)
+{
+	return !name[strspn(name, "0123456789.")] || strchr(name, ':');
+}
+
+bool timeline_has_host_name(const struct log_node *node)
+{
+	return node->name && !is_address(node->name);
+}
+
 static struct log_node *add_node(struct log_timeline *timeline, uint32_t nodeid, const char *name)
 {
 	struct log_node *node = timeline_node(timeline, nodeid), *named = timeline_node_named(timeline, name);
@@ -87,10 +97,10 @@ static struct log_node *add_node(struct log_timeline *timeline, uint32_t nodeid,
 	node->nodeid = node->nodeid ? node->nodeid : nodeid;
 	node->name = node->name ? node->name : name;
 	if (name && !named && !node->alias && !is_same_host(node->name, name)) {
-		const bool is_address = !node->name[strspn(node->name, "0123456789.")] || strchr(node->name, ':');
+		const bool prefers_new = is_address(node->name);
 
-		node->alias = is_address ? node->name : name;
-		node->name = is_address ? name : node->name;
+		node->alias = prefers_new ? node->name : name;
+		node->name = prefers_new ? name : node->name;
 	}
 	return node;
 }
@@ -139,6 +149,12 @@ static void infer_pauses(struct log_source *source)
 	}
 }
 
+static bool names_node(const struct fact *fact)
+{
+	return fact->nodeid &&
+	       (fact->kind == FACT_PEER_LOST || (fact->detail == STATUS_LOCAL_NAME && !is_address(fact->name)));
+}
+
 static void identify_sources(struct log_timeline *timeline)
 {
 	struct log_record *record = timeline->record;
@@ -160,7 +176,7 @@ static void identify_sources(struct log_timeline *timeline)
 	sources_identify(record, known, count);
 	for (uint32_t i = 0; i < record->count; i++)
 		for (uint32_t k = 0; k < record->sources[i].count; k++)
-			if (record->sources[i].facts[k].kind == FACT_PEER_LOST && record->sources[i].facts[k].nodeid)
+			if (names_node(&record->sources[i].facts[k]))
 				add_node(timeline, record->sources[i].facts[k].nodeid,
 					 record->sources[i].facts[k].name);
 }
@@ -283,9 +299,15 @@ static void drop_duplicates(struct log_timeline *timeline)
 	timeline->count = kept;
 }
 
+static bool is_unidentified(const struct log_node *node)
+{
+	return node && !node->path && !timeline_has_host_name(node);
+}
+
 static void merge_nodes(struct log_timeline *timeline, struct log_node *into, struct log_node *from)
 {
 	from->nodeid = into->nodeid;
+	from->alias = into->name;
 	*into = *from;
 	*from = (struct log_node){0};
 	for (uint32_t i = 0; i < timeline->count; i++)
@@ -318,8 +340,7 @@ static void identify_fenced_hosts(struct log_timeline *timeline)
 						  ring->ms + (timeline->is_proxmox ? 2 : 1) * MINUTE_MS};
 		struct log_node *left =
 			ring->fact->left.count == 1 ? timeline_node(timeline, ring->fact->left.list[0]) : NULL;
-		const struct log_event *fence =
-			left && !left->name && !left->path ? timeline_first(timeline, query) : NULL;
+		const struct log_event *fence = is_unidentified(left) ? timeline_first(timeline, query) : NULL;
 		struct log_node *host = fence ? timeline_node_named(timeline, fence->fact->name) : NULL;
 
 		if (host && !host->nodeid && host != ring->node &&
@@ -335,7 +356,8 @@ static int64_t expected_ring_ms(const struct log_timeline *timeline, const struc
 
 	if (KIND(end->fact->kind) & (KIND(FACT_OLD_CONFIG) | KIND(FACT_STOPPING)))
 		return end->ms;
-	if (KIND(end->fact->kind) & silent_ends || end->fact->detail == SIGN_NO_LIVENESS)
+	if (KIND(end->fact->kind) & silent_ends || end->fact->detail == SIGN_NO_LIVENESS ||
+	    end->fact->detail == SIGN_NEVER_RECEIVED)
 		return end->ms + timeline->token_ms + timeline->consensus_ms;
 	return NO_TIME;
 }
@@ -361,8 +383,7 @@ static void identify_ended_hosts(struct log_timeline *timeline)
 			ms == NO_TIME ? NULL
 				      : only_node_leaving(timeline, ms - CLOCK_TOLERANCE_MS, ms + CLOCK_TOLERANCE_MS);
 
-		if (left && !left->name && !left->path &&
-		    (end->fact->kind == FACT_OLD_CONFIG || is_only_end(timeline, end, ms)))
+		if (is_unidentified(left) && (end->fact->kind == FACT_OLD_CONFIG || is_only_end(timeline, end, ms)))
 			merge_nodes(timeline, left, end->node);
 	}
 }

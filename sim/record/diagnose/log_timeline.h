@@ -49,6 +49,8 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 /* NULL: no log or configuration names it. */
 struct log_node *timeline_node(const struct log_timeline *timeline, uint32_t nodeid);
 struct log_node *timeline_node_named(const struct log_timeline *timeline, const char *name);
+/* False also if the configuration gives it only an address. */
+bool timeline_has_host_name(const struct log_node *node);
 
 /* "bravo (node 2)", "node 2" or "bravo" */
 const char *timeline_label(const struct log_timeline *timeline, const struct log_node *node);

@@ -422,8 +422,8 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 	incident->names_sbd_disk = has_lost_disk && !loss;
 	if (!is_sbd && timeline->is_proxmox)
 		incident_note(diagnosis, &incident->effects,
-			      loss ? "A node with HA guests does that after 60 s without quorum."
-				   : "A node with HA guests does that after 60 s without quorum, or if its HA "
+			      loss ? "A node with HA guests does that after about 60 s without quorum."
+				   : "A node with HA guests does that after about 60 s without quorum, or if its HA "
 				     "services hang that long.");
 	if (!is_sbd && timeline->is_proxmox && !loss)
 		note_slow_ring(diagnosis, incident);

@@ -19,7 +19,6 @@ static const char *const predicates[FACT_KIND_COUNT] = {
 	[FACT_MTU_TROUBLE] = "suspected that large packets do not arrive",
 	[FACT_BAD_PACKET] = "received packets that it cannot read",
 	[FACT_REJECTED_PACKET] = "rejected packets from an unknown address",
-	[FACT_RETRANSMIT] = "saw messages being sent again",
 	[FACT_OLD_CONFIG] = "found its corosync.conf outdated, and exited",
 	[FACT_BAD_CONFIG] = "refused its configuration",
 	[FACT_NO_RING] = "could not form a ring",
@@ -119,6 +118,12 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 				      fact->name || !event->node->name ? target : event->node->name);
 	case FACT_FENCE_FAILED:
 		return diagnosis_text(diagnosis, "fencing %s failed", target);
+	case FACT_RETRANSMIT:
+		return diagnosis_text(diagnosis,
+				      fact->detail == SIGN_NEVER_RECEIVED
+					      ? "%s gave up on a message that never reached it"
+					      : "%s saw messages being sent again",
+				      who);
 	case FACT_HA_LOCK_LOST:
 		return diagnosis_text(diagnosis,
 				      fact->detail == SIGN_WATCHDOG_WARNS
