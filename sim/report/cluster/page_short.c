@@ -208,10 +208,10 @@ static void put_stuck(struct doc_node *section, const struct page *page)
 
 static void put_corosync2(const struct conf *conf, struct doc_node *section)
 {
-	doc_paragraph(section, DOC_WARNING,
-		      "This is a file of corosync 2. For keys that it lacks, the report uses that version's defaults "
-		      "(token: 1000, no knet), "
-		      "with the quorum rules of corosync 3. corosync 3 would refuse the file:");
+	doc_paragraph(
+		section, DOC_WARNING,
+		"This is a file of corosync 2. For keys that it lacks, the report uses that version's defaults, "
+		"without knet and with the quorum rules of corosync 3. corosync 3 would refuse the file:");
 	for (const struct conf_refusal *one = conf->objections; one < conf->objections + conf->objection_count; one++)
 		if (one->line)
 			doc_item(section, DOC_ADVICE, "-", "line %u: %s (%s)", one->line, one->words, one->instead);
