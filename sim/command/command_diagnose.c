@@ -118,7 +118,7 @@ static void read_logs(struct diagnose_command *command)
 	if (record->unknown.path)
 		incident_note(&command->diagnosis, &command->remarks,
 			      "%u of the %u lines of %s were not understood, such as line %u, and may show another "
-			      "cause. journalctl -o short-iso-precise prints a format that is understood.",
+			      "cause. If they are from the journal, use journalctl -o short-iso-precise.",
 			      record->unknown.count, record->unknown.total,
 			      record_printable(record, record->unknown.path, strlen(record->unknown.path)),
 			      record->unknown.first);

@@ -43,6 +43,7 @@ struct log {
 	const char *time;          /* likewise, as the line has it */
 	int64_t ran_ms;            /* from the last fact to that line */
 	const char *heading;       /* the host that the heading of this block names; NULL: none */
+	bool may_name_status;      /* the next output of a status command is from that host */
 	char first_heading[STAMP_LINE_MAX];
 	bool has_several_headings;
 	char skipped[STAMP_LINE_MAX]; /* the beginning of the line before, if that was not kept */
@@ -186,6 +187,10 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 	log->ran_ms = 0;
 	if (fact->kind != FACT_ADDRESS)
 		fact->words = record_printable(record, entry->text, strlen(entry->text));
+	if (fact->detail == STATUS_NODE_ID && log->may_name_status) {
+		fact->name = log->heading;
+		log->may_name_status = false;
+	}
 	if (has_time)
 		adopt_boot_mark(log, host, fact);
 	source = fact->kind == FACT_STATUS ? status_source(log, fact)
@@ -241,8 +246,10 @@ static void note_other_line(struct log *log, const char *line)
 	size_t size;
 	const char *host = log_entry_heading(line, &size);
 
-	if (host && (log->has_several_headings || strpbrk(line, "@0123456789")))
+	if (host && (log->has_several_headings || strpbrk(line, "@0123456789") || strstr(line, " # "))) {
 		log->heading = record_printable(log->record, host, size);
+		log->may_name_status = !strstr(line, "ssh");
+	}
 	if (!stamp_read(line, strlen(line), &stamp))
 		return;
 	log->ran_ms = time_of(log, &stamp) - log->ms;

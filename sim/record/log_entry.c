@@ -198,6 +198,9 @@ const char *log_entry_heading(const char *line, size_t *size)
 		return NULL;
 	if (*at == '@')
 		return (*end == ':' || *end == ' ') && strpbrk(end, "#$") ? host : NULL;
+	if (host == line && *end == ':' && (end[1] == '~' || end[1] == '/') &&
+	    strncmp(end + strcspn(end, " "), " #", 2) == 0)
+		return host; /* SUSE's prompt */
 	if (!may_be_host(host))
 		return NULL;
 	return (*end == ':' || host > line) && !end[strspn(end, ":-=#* ")] ? host : NULL;

@@ -391,6 +391,13 @@ CLAIMS |= {
                                               ["db2 gave up on a message", "db2: FAILED TO RECEIVE"], ["db2 saw messages"]),
     "the node that gave up is the one that left": (log("db1", *LOSES_3[1:]) + log("third", (10, "[TOTEM ] FAILED TO RECEIVE")),
                                                    ["third (node 3) gave up on a message and left"], ["crashed"]),
+    "a prompt names the local node": (log("db1.example.com", *LOSES_3) + "[root@db1 ~]# corosync-cfgtool -s\nLocal node ID 1\n", ["(node 1), in paste"], []),
+    "a prompt of SUSE does": (log("alfa", *LOSES_3) + "alfa:~ # corosync-cfgtool -s\nLocal node ID 1\n", ["The log of alfa (node 1)"], []),
+    "a prompt with ssh does not": (log("db1", *LOSES_3) + "[root@db1 ~]# ssh db2 corosync-cfgtool -s\nLocal node ID 2\n", [], ["db1 (node 2)"]),
+    "two programs log one failure": (log("db3", CARD, (10, "systemd-networkd[5]: eth1: Lost carrier"), *CUT_OFF), ["failed network"], ["repeatedly"]),
+    "two cards at once": (log("db1", CARD, *LOSES_3) + log("db3", CARD, *CUT_OFF), ["interfaces of both", "connects them directly"], ["its own"]),
+    "expected votes keep the device's": (VOTES.format(3, 2, "Qdevice") + "0x00000000          0            Qdevice (votes 1)\n",
+                                         ["Restore the connection"], ["pvecm expected"]),
     "the members name the local node": (log("db1", *LOSES_3) + "    Nodeid      Votes Name\n         1          1 db1 (local)\n",
                                         ["The log of db1 (node 1)"], ["does not show its node id"]),
 }

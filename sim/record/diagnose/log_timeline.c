@@ -151,8 +151,9 @@ static void infer_pauses(struct log_source *source)
 
 static bool names_node(const struct fact *fact)
 {
-	return fact->nodeid &&
-	       (fact->kind == FACT_PEER_LOST || (fact->detail == STATUS_LOCAL_NAME && !is_address(fact->name)));
+	const bool is_local = fact->detail == STATUS_LOCAL_NAME || fact->detail == STATUS_NODE_ID;
+
+	return fact->nodeid && (fact->kind == FACT_PEER_LOST || (is_local && fact->name && !is_address(fact->name)));
 }
 
 static void identify_sources(struct log_timeline *timeline)

@@ -51,10 +51,13 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 				       "Bring the missing votes back. Only if the other nodes are certainly "
 				       "off, run corosync-quorumtool -e %u (pvecm expected %u).%s",
 				       total, total,
-				       2 * total == output->expected->fact->number && !output->device
+				       2 * total == output->expected->fact->number
 					       ? " With a quorum device, half of the nodes are enough."
 					       : "");
-		if (!total) /* corosync refuses 0 expected votes */
+		if (output->device) /* corosync keeps expecting its vote, whatever -e says */
+			incident->remedy = "Restore the connection to the quorum device's server, or bring the other "
+					   "nodes back.";
+		else if (!total) /* corosync refuses 0 expected votes */
 			incident->remedy = "Bring back nodes that have votes.";
 	}
 }

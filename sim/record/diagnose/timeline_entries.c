@@ -159,7 +159,7 @@ static bool is_in_entry(struct log_timeline_entry *entry, const struct log_event
 	if (strcmp(entry->text, text) != 0)
 		return false;
 	if (is_flood(fact->kind) && since_ms <= FLOOD_GAP_MS) {
-		entry->repeats++;
+		entry->repeats += since_ms > SECOND_MS; /* two programs may log one event */
 		return true;
 	}
 	return fact->kind != FACT_RING && fact->kind != FACT_QUORATE &&
