@@ -198,7 +198,7 @@ OWN_STATEMENTS: dict[str, Check] = {
     rf"the partition of {WHO} has no quorum, .*": ClusterContext.lacks_quorum,
     r"Without quorum, Pacemaker by default .*": ClusterContext.lacks_quorum,
     rf"{WHO} has no quorum: because of wait_for_all .*": lambda c, who: c.history.size == 2 and c.lacks_quorum(who),
-    r"resource database failed to (start|stop) on (n\d)": ClusterContext.action_failed,
+    r"resource database failed to (start|stop) on (n\d)(?:, at .+)?": ClusterContext.action_failed,
     r"the monitor of resource database failed on (n\d)": ClusterContext.died,
     r"database was not running on (n\d) when its monitor checked it": ClusterContext.died,
     r"resource database is banned from (n\d), because it has failed there": lambda c, who: c.action_failed("start", who) or c.action_failed("stop", who),

@@ -398,6 +398,8 @@ CLAIMS |= {
     "two cards at once": (log("db1", CARD, *LOSES_3) + log("db3", CARD, *CUT_OFF), ["interfaces of both", "connects them directly"], ["its own"]),
     "expected votes keep the device's": (VOTES.format(3, 2, "Qdevice") + "0x00000000          0            Qdevice (votes 1)\n",
                                          ["Restore the connection"], ["pvecm expected"]),
+    "a log that ends in a shutdown": (log("db1", *later(900, LOSES_3)) + log("db3", *starts_alone(1, "3.5"), (9, "pacemakerd[7]: Shutting down Pacemaker")),
+                                      ["it was stopped, crashed"], ["its log ends there"]),
     "the members name the local node": (log("db1", *LOSES_3) + "    Nodeid      Votes Name\n         1          1 db1 (local)\n",
                                         ["The log of db1 (node 1)"], ["does not show its node id"]),
 }

@@ -4,7 +4,8 @@
 
 #define RESTART_GAP_MAX 16u /* of sequence numbers; in a larger one, other nodes may have restarted */
 #define KINDS_ALIVE (KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_LINK_DOWN))
-#define SBD_WARNING_MS (10 * SECOND_MS) /* the last ones may not reach the disk */
+#define SBD_WARNING_MS (10 * SECOND_MS)    /* the last ones may not reach the disk */
+#define PACEMAKER_STOP_MS (30 * MINUTE_MS) /* a blocked shutdown is forced after 20 minutes */
 #define KINDS_RESET (KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET))
 
 /* ---- what a node's own log shows ---- */
@@ -205,6 +206,18 @@ static bool was_silent(const struct departure *departure, const struct log_node 
 			 back->ms - timeline->token_ms - timeline->consensus_ms);
 }
 
+static bool is_stopping_pacemaker(const struct departure *departure, const struct log_node *node)
+{
+	const struct event_query changes = {KIND(FACT_CHANGE), node, departure->ring->ms - PACEMAKER_STOP_MS,
+					    departure->ring->ms};
+	bool is_stopping = false;
+
+	EACH_EVENT(departure->timeline, change, changes)
+	if (change->fact->detail == CHANGE_PACEMAKER_STOPS || change->fact->detail == CHANGE_PACEMAKER_STARTS)
+		is_stopping = change->fact->detail == CHANGE_PACEMAKER_STOPS;
+	return is_stopping;
+}
+
 static void explain_by_silence(const struct departure *departure, struct incident *incident,
 			       const struct log_node *node, const struct log_event *back, bool was_fenced)
 {
@@ -257,6 +270,10 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 				       "The log of %s would settle it: \"was not scheduled\" means a pause, "
 				       "\"starting up\" means a crash, and neither means the network.",
 				       who);
+	} else if (node->last_ms <= departure->ring->ms && is_stopping_pacemaker(departure, node)) {
+		incident_conclude(diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
+				  "%s left: it was stopped, crashed, hung or was cut off", who);
+		incident->doubt = "Its Pacemaker had begun to shut down. The rest of its log would settle it.";
 	} else if (node->first_ms < departure->begin_ms && node->last_ms <= departure->ring->ms) {
 		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_GUESS,
 				  "%s stopped answering, and its log ends there: it crashed or hung", who);
