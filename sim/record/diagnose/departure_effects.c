@@ -36,16 +36,6 @@ static bool is_failure_of_loser(const struct departure *departure, const struct 
 	return false;
 }
 
-static struct log_event *find_power_key(const struct departure *departure, const struct log_node *node, int64_t ms)
-{
-	const struct event_query signs = {KIND(FACT_SIGN), node, ms, ms + RESET_MS};
-
-	EACH_EVENT(departure->timeline, sign, signs)
-	if (sign->fact->detail == SIGN_POWER_KEY)
-		return sign;
-	return NULL;
-}
-
 /* Returns the last thing known of its fencing, or FACT_NONE. */
 enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
 			    int64_t from_ms)
@@ -88,7 +78,10 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		incident_note(departure->diagnosis, &incident->effects, "Fencing %s failed.", label(departure, node));
 		return FACT_NONE;
 	}
-	power_key = last && last->fact->kind == FACT_FENCE_PLANNED ? find_power_key(departure, node, last->ms) : NULL;
+	power_key = last && last->fact->kind == FACT_FENCE_PLANNED
+			    ? timeline_first_sign(departure->timeline, SIGN_POWER_KEY, node, last->ms,
+						  last->ms + RESET_MS)
+			    : NULL;
 	incident_cite(incident, power_key);
 	if (last)
 		incident_note(

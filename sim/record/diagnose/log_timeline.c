@@ -532,6 +532,17 @@ struct log_event *timeline_last(const struct log_timeline *timeline, struct even
 	return NULL;
 }
 
+struct log_event *timeline_first_sign(const struct log_timeline *timeline, uint32_t sign, const struct log_node *node,
+				      int64_t from_ms, int64_t to_ms)
+{
+	const struct event_query signs = {KIND(FACT_SIGN), node, from_ms, to_ms};
+
+	EACH_EVENT(timeline, event, signs)
+	if (event->fact->detail == sign)
+		return event;
+	return NULL;
+}
+
 void timeline_explain(const struct log_timeline *timeline, struct event_query query)
 {
 	EACH_EVENT(timeline, event, query)

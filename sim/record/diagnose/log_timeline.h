@@ -78,6 +78,8 @@ struct log_event *timeline_first(const struct log_timeline *timeline, struct eve
 struct log_event *timeline_last(const struct log_timeline *timeline, struct event_query query);
 struct log_event *timeline_next(const struct log_timeline *timeline, const struct log_event *after,
 				struct event_query query);
+struct log_event *timeline_first_sign(const struct log_timeline *timeline, uint32_t sign, const struct log_node *node,
+				      int64_t from_ms, int64_t to_ms);
 void timeline_explain(const struct log_timeline *timeline, struct event_query query);
 
 #define EACH_EVENT(timeline, event, query)                                     \

@@ -97,16 +97,6 @@ static bool is_overtaken(const struct log_timeline *timeline, const struct log_e
 	return has_met;
 }
 
-static struct log_event *find_delay(const struct log_timeline *timeline, int64_t ms)
-{
-	const struct event_query signs = {KIND(FACT_SIGN), NULL, ms, ms + SAME_FENCE_MS};
-
-	EACH_EVENT(timeline, sign, signs)
-	if (sign->fact->detail == SIGN_FENCE_DELAY)
-		return sign;
-	return NULL;
-}
-
 static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -134,7 +124,7 @@ static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first
 		incident->remedy = "Give one node a head start (pcmk_delay_base or priority-fencing-delay), or add a "
 				   "quorum device. votesim explore corosync.conf --cib cib.xml --try 'delay NODE=15' "
 				   "simulates the delay.";
-		if ((delay = find_delay(timeline, first->ms))) {
+		if ((delay = timeline_first_sign(timeline, SIGN_FENCE_DELAY, NULL, query.from_ms, query.to_ms))) {
 			incident_cite(incident, delay);
 			incident->remedy = NULL;
 			incident->doubt = "A delay is configured. It settles the race if it applies to only one "
