@@ -7,11 +7,16 @@
 
 #define DEFAULT_PORT 5405u
 
-static const char *crypto_of(const struct conf *conf, const char *key, const char *with_secauth)
+static const char *crypto_of(const struct conf *conf, const char *key, const char *with_secauth, bool as_corosync2)
 {
-	bool has_secauth = strcmp(conf_map_text(&conf->map, "totem.secauth", "off"), "on") == 0;
+	bool has_secauth = strcmp(conf_map_text(&conf->map, "totem.secauth", as_corosync2 ? "on" : "off"), "on") == 0;
 
 	return conf_map_text(&conf->map, key, has_secauth ? with_secauth : "none");
+}
+
+bool conf_uses_key(const struct conf *conf, bool as_corosync2)
+{
+	return strcmp(crypto_of(conf, "totem.crypto_hash", "any", as_corosync2), "none") != 0;
 }
 
 static const char *transport_of(const struct conf *conf)
@@ -37,8 +42,8 @@ uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting setting
 {
 	const char *const texts[][2] = {
 		{"transport", transport_of(conf)},
-		{"crypto_cipher", crypto_of(conf, "totem.crypto_cipher", "aes256")},
-		{"crypto_hash", crypto_of(conf, "totem.crypto_hash", "sha256")},
+		{"crypto_cipher", crypto_of(conf, "totem.crypto_cipher", "aes256", false)},
+		{"crypto_hash", crypto_of(conf, "totem.crypto_hash", "sha256", false)},
 	};
 	uint32_t count = 0;
 

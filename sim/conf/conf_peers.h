@@ -13,6 +13,8 @@ struct peer_setting {
 
 /* With corosync 3's defaults, in an order that is the same for all files. Returns their number. */
 uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting settings[PEER_SETTINGS_MAX]);
+/* Does corosync need its authkey? corosync 2 does unless the file says otherwise, corosync 3 only if it says so. */
+bool conf_uses_key(const struct conf *conf, bool as_corosync2);
 /* As it is written; NULL: the file has none for that node and link. */
 const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t link);
 /* The totem keys that the files write differently, in alphabetical order: the one after `after` (""), or NULL. */

@@ -422,10 +422,11 @@ def test_a_host_need_not_have_the_name_of_its_address(program: str, tmp_path: Pa
     assert "a fence loop" in printed and "wait_for_all: 0, a node that boots has quorum alone" in printed and "10.0.0.1 (node" not in printed
 
 
-@pytest.mark.parametrize("setting, uses_key", [("secauth: off", False), ("secauth: off\ncrypto_hash: sha1", True), ("", True)])
-def test_the_key_is_suspected_only_if_one_is_used(program: str, tmp_path: Path, setting: str, uses_key: bool) -> None:
+@pytest.mark.parametrize("setting, ring_id, uses_key", [("secauth: off", "10.0.0.1:88", False), ("secauth: off\ncrypto_hash: sha1", "1.55", True),
+                                                        ("", "10.0.0.1:88", True), ("", "1.55", False)])
+def test_the_key_is_suspected_only_if_one_is_used(program: str, tmp_path: Path, setting: str, ring_id: str, uses_key: bool) -> None:
     (tmp_path / "corosync.conf").write_text(CONF.replace("version: 2", f"version: 2\n{setting}"))
-    printed = report(program, tmp_path, log("vm1", *starts_alone(1, "1.55")), "--conf", "corosync.conf")
+    printed = report(program, tmp_path, log("vm1", *starts_alone(1, ring_id)), "--conf", "corosync.conf")
     assert "a wrong address" in printed and ("authkey" in printed) == uses_key
 
 

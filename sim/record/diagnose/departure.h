@@ -48,6 +48,15 @@ struct log_event *find_sign_of_life(const struct departure *departure, const str
 bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node);
 void explain_departure(const struct departure *departure, struct incident *incident, struct log_node *node,
 		       const struct log_event *back, bool was_fenced);
+
+/* ---- departure_silence.c ---- */
+
+void explain_by_silence(const struct departure *departure, struct incident *incident, const struct log_node *node,
+			const struct log_event *back, bool was_fenced);
+
+/* ---- departure_network.c ---- */
+
+bool explain_by_own_card(const struct departure *departure, struct incident *incident, const struct log_node *node);
 /* other_side: a line of another log than the observer's, which shows the same trouble; NULL: there is none. */
 void explain_by_network(const struct departure *departure, struct incident *incident, const struct log_node *node,
 			const struct log_event *other_side);

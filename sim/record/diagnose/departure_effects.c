@@ -6,8 +6,7 @@
 
 bool is_fence_of(const struct departure *departure, const struct log_event *fence, const struct log_node *node)
 {
-	const struct log_node *target =
-		fence->fact->name ? timeline_node_named(departure->timeline, fence->fact->name) : fence->node;
+	const struct log_node *target = timeline_subject(departure->timeline, fence);
 
 	return target ? target == node
 		      : !timeline_has_host_name(node) && node != departure->ring->node &&
@@ -21,17 +20,6 @@ static bool has_lost_requester(const struct departure *departure, const struct l
 
 	EACH_EVENT(departure->timeline, event, since)
 	if (event->fact->kind == FACT_FENCED ? is_fence_of(departure, event, plan->node) : event->node == plan->node)
-		return true;
-	return false;
-}
-
-/* Of two nodes, the one that could not fence was fenced itself, so the other runs the resources. */
-static bool is_failure_of_loser(const struct departure *departure, const struct log_event *failure)
-{
-	const struct event_query around = {KIND(FACT_FENCED), NULL, departure->ring->ms, failure->ms + RESET_MS};
-
-	EACH_EVENT(departure->timeline, fence, around)
-	if (departure->timeline->cluster_size == 2 && is_fence_of(departure, fence, failure->node))
 		return true;
 	return false;
 }
@@ -74,7 +62,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		incident_cite(incident, fence);
 	}
 	if (last && last->fact->kind == FACT_FENCE_FAILED && last->node != node &&
-	    is_failure_of_loser(departure, last)) {
+	    departure->timeline->cluster_size == 2 && is_failure_of_loser(departure->timeline, last)) {
 		incident_note(departure->diagnosis, &incident->effects, "Fencing %s failed.", label(departure, node));
 		return FACT_NONE;
 	}

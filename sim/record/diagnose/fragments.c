@@ -232,7 +232,7 @@ static bool is_restart_explained(const struct diagnosis *diagnosis, const struct
 					  start->ms};
 
 	EACH_EVENT(timeline, event, since)
-	if ((event->fact->name ? timeline_node_named(timeline, event->fact->name) : event->node) == start->node &&
+	if (timeline_subject(timeline, event) == start->node &&
 	    (event->fact->kind != FACT_MACHINE_BOOT || event->is_explained))
 		return true;
 	return false;

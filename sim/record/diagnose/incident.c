@@ -294,7 +294,9 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 	find_departures(diagnosis);
 	find_token_losses(diagnosis);
 	find_link_trouble(diagnosis);
-	find_resets(diagnosis);
+	find_fencings(diagnosis);
+	find_watchdog_resets(diagnosis);
+	find_device_losses(diagnosis);
 	find_lonely_nodes(diagnosis);
 	find_fragments(diagnosis);
 	sort_incidents(diagnosis);

@@ -108,16 +108,18 @@ const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
 /* Each adds incidents for the events that are not explained yet, and is called in this order. */
-void excuse_device_starts(struct diagnosis *diagnosis); /* resets.c; adds none */
+void excuse_device_starts(struct diagnosis *diagnosis); /* device_losses.c; adds none */
 void find_statements(struct diagnosis *diagnosis);      /* statements.c */
 void find_status_output(struct diagnosis *diagnosis);   /* status_output.c */
-void find_fence_races(struct diagnosis *diagnosis);     /* resets.c */
+void find_fence_races(struct diagnosis *diagnosis);     /* fencing.c */
 void find_refused_nodes(struct diagnosis *diagnosis);   /* join_failures.c */
 void find_unstable_paths(struct diagnosis *diagnosis);  /* unstable_paths.c */
 void find_departures(struct diagnosis *diagnosis);      /* departures.c */
 void find_token_losses(struct diagnosis *diagnosis);    /* disturbances.c */
 void find_link_trouble(struct diagnosis *diagnosis);    /* disturbances.c */
-void find_resets(struct diagnosis *diagnosis);          /* resets.c */
+void find_fencings(struct diagnosis *diagnosis);        /* fencing.c */
+void find_watchdog_resets(struct diagnosis *diagnosis); /* watchdogs.c */
+void find_device_losses(struct diagnosis *diagnosis);   /* device_losses.c */
 void find_lonely_nodes(struct diagnosis *diagnosis);    /* join_failures.c */
 void find_fragments(struct diagnosis *diagnosis);       /* fragments.c */
 
@@ -135,13 +137,23 @@ void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t c
 /* statements.c: the Pacemaker that logged it was shutting down, and then has no node for its resources. */
 bool is_during_shutdown(const struct log_timeline *timeline, const struct log_event *event);
 
-/* resets.c: why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
+/* ---- fencing.c ---- */
+
+/* Why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
 const char *fence_reason(const struct log_event *fence);
 const char *fencing_remedy(const struct log_event *failure);
 bool is_manual_fencing(const struct log_event *fence);
 void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident);
 /* The reason is that the node had left. */
 bool fence_follows_departure(const struct log_event *fence);
+/* The node that could not fence was fenced itself, so its attempt holds nothing up. */
+bool is_failure_of_loser(const struct log_timeline *timeline, const struct log_event *failure);
+
+/* ---- watchdogs.c ---- */
+
+/* That sbd no longer feeds the watchdog; NULL also if it has recovered since. */
+struct log_event *find_last_sbd_warning(const struct log_timeline *timeline, const struct log_node *node,
+					int64_t from_ms, int64_t to_ms);
 
 /* ---- local_causes.c: each concludes the incident if the logs show that cause between its begin_ms and until_ms ---- */
 

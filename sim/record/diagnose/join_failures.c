@@ -1,7 +1,6 @@
 /* Why a node does not start, does not join, or ends by itself. */
 #include <string.h>
 
-#include "sim/conf/conf.h"
 #include "sim/record/diagnose/incident.h"
 #include "sim/record/statement.h"
 
@@ -154,16 +153,6 @@ static bool was_cut_off(const struct diagnosis *diagnosis, const struct log_even
 	return false;
 }
 
-/* corosync 2 uses one unless the file says otherwise. */
-static bool may_use_key(const struct scenario *conf)
-{
-	const struct conf_map *map = conf ? &conf->conf->map : NULL;
-	const char *hash =
-		map ? conf_map_text(map, "totem.crypto_hash", conf_map_text(map, "totem.secauth", "on")) : "on";
-
-	return strcmp(hash, "off") != 0 && strcmp(hash, "none") != 0;
-}
-
 /* Its last start, after which it met nobody and got no quorum. */
 static void check_last_start(struct diagnosis *diagnosis, struct log_node *node, struct log_event *boot)
 {
@@ -215,7 +204,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 		"corosync.conf and log of each node would settle it.",
 		peer ? diagnosis_text(diagnosis, "%s seems to be running, so", timeline_label(timeline, peer))
 		     : "The others may be down, or",
-		may_use_key(timeline->conf) ? "another authkey, " : "", timeline_path_check(timeline));
+		timeline_may_use_key(timeline) ? "another authkey, " : "", timeline_path_check(timeline));
 	if (was_cut_off(diagnosis, boot)) {
 		incident->doubt = diagnosis_text(
 			diagnosis,

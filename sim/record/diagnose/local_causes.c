@@ -349,8 +349,7 @@ static bool has_restart(const struct log_timeline *timeline, const struct incide
 
 	EACH_EVENT(timeline, start, starts)
 	{
-		const struct log_node *node =
-			start->fact->name ? timeline_node_named(timeline, start->fact->name) : start->node;
+		const struct log_node *node = timeline_subject(timeline, start);
 
 		if (node && ids_have(&incident->nodes, node->nodeid))
 			return true;

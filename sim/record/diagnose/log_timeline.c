@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/conf/conf.h"
+#include "sim/conf/conf_peers.h"
 #include "sim/record/diagnose/timeline_steps.h"
 #include "sim/record/log_nodes.h"
 #include "sim/record/rings.h"
@@ -70,6 +70,11 @@ struct log_node *timeline_node_named(const struct log_timeline *timeline, const 
 		    (timeline->nodes[i].alias && is_same_host(timeline->nodes[i].alias, name)))
 			return &timeline->nodes[i];
 	return NULL;
+}
+
+struct log_node *timeline_subject(const struct log_timeline *timeline, const struct log_event *event)
+{
+	return event->fact->name ? timeline_node_named(timeline, event->fact->name) : event->node;
 }
 
 static bool is_address(const char *name)
@@ -562,6 +567,13 @@ bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms
 bool timeline_assumes_knet(const struct log_timeline *timeline)
 {
 	return timeline->conf ? timeline->has_knet : !timeline->is_corosync2;
+}
+
+bool timeline_may_use_key(const struct log_timeline *timeline)
+{
+	const struct conf *conf = timeline->conf ? timeline->conf->conf : NULL;
+
+	return !conf || conf_uses_key(conf, timeline->is_corosync2 || conf->is_corosync2);
 }
 
 const char *timeline_path_check(const struct log_timeline *timeline)

@@ -49,6 +49,8 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 /* NULL: no log or configuration names it. */
 struct log_node *timeline_node(const struct log_timeline *timeline, uint32_t nodeid);
 struct log_node *timeline_node_named(const struct log_timeline *timeline, const char *name);
+/* The node that the line names, or else the one that logged it. NULL: that name is not known. */
+struct log_node *timeline_subject(const struct log_timeline *timeline, const struct log_event *event);
 /* False also if the configuration gives it only an address. */
 bool timeline_has_host_name(const struct log_node *node);
 
@@ -90,6 +92,8 @@ void timeline_explain(const struct log_timeline *timeline, struct event_query qu
 bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);
 /* Logs of corosync 3 without a word of knet may just be filtered, and knet is its default. */
 bool timeline_assumes_knet(const struct log_timeline *timeline);
+/* False only if the configuration shows that there is no authkey. */
+bool timeline_may_use_key(const struct log_timeline *timeline);
 /* The command that shows which nodes are heard. Only knet keeps a state for each peer. */
 const char *timeline_path_check(const struct log_timeline *timeline);
 

@@ -16,8 +16,7 @@ static bool is_fencing_of(const struct log_timeline *timeline, const struct inci
 		const struct log_event *fence = incident->evidence[i];
 
 		if (fence->fact->kind == FACT_FENCED && llabs(fence->ms - notice->ms) <= SAME_FENCE_MS &&
-		    (fence->fact->name ? timeline_node_named(timeline, fence->fact->name) : fence->node) ==
-			    notice->node)
+		    timeline_subject(timeline, fence) == notice->node)
 			return true;
 	}
 	return false;

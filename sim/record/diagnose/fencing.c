@@ -1,0 +1,336 @@
+/* What the lines about fencing mean; races, loops, and fencings that no departure accounts for. */
+#include <string.h>
+
+#include "sim/conf/conf.h"
+#include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
+
+#define SAME_FENCE_MS (30 * SECOND_MS) /* several daemons on several nodes log each fencing */
+#define ATTEMPT_MS (5 * MINUTE_MS)
+#define LOOP_GAP_MS (20 * MINUTE_MS)
+#define LOOP_FENCES_MIN 3u
+#define RACE_MS (2 * MINUTE_MS) /* from the failed attempt of the loser until it is fenced */
+#define KINDS_FENCE (KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED))
+
+static const char *target_of(const struct log_timeline *timeline, const struct log_event *fence)
+{
+	return fence->fact->name   ? fence->fact->name
+	       : fence->node->name ? fence->node->name
+				   : timeline_label(timeline, fence->node);
+}
+
+const char *fence_reason(const struct log_event *fence)
+{
+	const char *at =
+		fence->fact->kind == FACT_FENCE_PLANNED ? strstr(fence->fact->words, "will be fenced") : NULL;
+
+	at = at ? at + strlen("will be fenced") : "";
+	return *at == ':' || *at == ' ' ? at + strspn(at, ": ") : NULL;
+}
+
+bool fence_follows_departure(const struct log_event *fence)
+{
+	const char *reason = fence_reason(fence);
+
+	return reason && (strstr(reason, "no longer part") || strstr(reason, "has not been seen") ||
+			  strstr(reason, "un-expectedly down"));
+}
+
+bool is_manual_fencing(const struct log_event *fence)
+{
+	return KIND(fence->fact->kind) & KINDS_FENCE && strstr(fence->fact->words, " stonith_admin.");
+}
+
+#define BMC_REMEDY                                                                                                   \
+	"A BMC that loses power with its node cannot confirm the fencing, and needs a second level, such as sbd or " \
+	"a power switch."
+
+const char *fencing_remedy(const struct log_event *failure)
+{
+	if (strstr(failure->fact->words, "Timer expired") || strcasestr(failure->fact->words, "timed out"))
+		return "It timed out: stonith-timeout must exceed the time that the device needs, which for sbd is "
+		       "its msgwait. " BMC_REMEDY;
+	return "Check that stonith_admin --list NODE shows a device, and that the device works. " BMC_REMEDY;
+}
+
+void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident)
+{
+	for (uint32_t i = 0; i < incident->evidence_count; i++) {
+		const struct log_event *fence = incident->evidence[i];
+
+		if (!is_manual_fencing(fence))
+			continue;
+		incident_note(
+			diagnosis, &incident->effects,
+			strstr(fence->fact->words, " by a human ")
+				? "No device confirmed the fencing: an administrator declared the node to be off."
+				: "An administrator or a script requested the fencing, with stonith_admin or "
+				  "pcs stonith fence.");
+		if (incident->cause == CAUSE_FENCING && incident->confidence == CONFIDENCE_CERTAIN)
+			incident->doubt = NULL;
+		return;
+	}
+}
+
+static bool is_target(const struct log_timeline *timeline, const struct log_event *fence, const struct log_node *node)
+{
+	return fence->fact->name && timeline_node_named(timeline, fence->fact->name) == node;
+}
+
+bool is_failure_of_loser(const struct log_timeline *timeline, const struct log_event *failure)
+{
+	const struct event_query around = {KIND(FACT_FENCED), NULL, failure->ms - SAME_FENCE_MS,
+					   failure->ms + RACE_MS};
+
+	EACH_EVENT(timeline, fence, around)
+	if (timeline_subject(timeline, fence) == failure->node)
+		return true;
+	return false;
+}
+
+/* A DC that returns from a pause plans to fence the others, and then meets their DC before it has acted. */
+static bool is_overtaken(const struct log_timeline *timeline, const struct log_event *plan)
+{
+	const struct event_query later = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_CHANGE), plan->node, plan->ms,
+					  plan->ms + SECOND_MS};
+	bool has_met = false;
+
+	EACH_EVENT(timeline, event, later)
+	{
+		if (event->fact->kind == FACT_FENCE_PLANNED &&
+		    (strstr(event->fact->words, "Requesting ") || is_manual_fencing(event)))
+			return false;
+		has_met |= event > plan && event->fact->detail == CHANGE_OTHER_DC;
+	}
+	return has_met;
+}
+
+static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query query = {KINDS_FENCE, NULL, first->ms, first->ms + SAME_FENCE_MS};
+
+	EACH_EVENT(timeline, other, query)
+	{
+		struct incident *incident;
+		struct log_event *delay;
+
+		if (other->node == first->node || !is_target(timeline, first, other->node) ||
+		    !is_target(timeline, other, first->node) || other->fact->kind != FACT_FENCE_PLANNED ||
+		    is_overtaken(timeline, other))
+			continue;
+		incident = incident_open(diagnosis, first);
+		incident_add_node(diagnosis, incident, first->node);
+		incident_add_node(diagnosis, incident, other->node);
+		incident_cite(incident, first);
+		incident_cite(incident, other);
+		incident_conclude(diagnosis, incident, CAUSE_FENCE_RACE, CONFIDENCE_CERTAIN,
+				  "a fence race: %s and %s each decided to fence the other",
+				  timeline_label(timeline, first->node), timeline_label(timeline, other->node));
+		incident_note(diagnosis, &incident->effects,
+			      "Without a fencing delay for one of them, both can go down.");
+		incident->remedy = "Give one node a head start (pcmk_delay_base or priority-fencing-delay), or add a "
+				   "quorum device. votesim explore corosync.conf --cib cib.xml --try 'delay NODE=15' "
+				   "simulates the delay.";
+		if ((delay = timeline_first_sign(timeline, SIGN_FENCE_DELAY, NULL, query.from_ms, query.to_ms))) {
+			incident_cite(incident, delay);
+			incident->remedy = NULL;
+			incident->doubt = "A delay is configured. It settles the race if it applies to only one "
+					  "node, and is longer than a fencing takes.";
+		}
+		timeline_explain(timeline,
+				 (struct event_query){KIND(FACT_FENCE_PLANNED), NULL, query.from_ms, query.to_ms});
+		return;
+	}
+}
+
+void find_fence_races(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	for (struct log_event *plan = timeline->events; plan < timeline->events + timeline->count; plan++) {
+		if (plan->fact->kind != FACT_FENCE_PLANNED || plan->is_explained)
+			continue;
+		if (is_overtaken(timeline, plan))
+			plan->is_explained = true;
+		else
+			find_fence_race(diagnosis, plan);
+	}
+}
+
+/* The victim of `first` started again, met nobody, and fenced another node. */
+static bool strikes_back(const struct log_timeline *timeline, const struct log_event *first,
+			 const struct log_event *second)
+{
+	const struct event_query since = {KIND(FACT_BOOT) | KIND(FACT_RING), second->node, first->ms, second->ms};
+	const struct log_event *last = timeline_last(timeline, since);
+
+	return is_target(timeline, first, second->node) && second->fact->name &&
+	       !is_target(timeline, second, second->node) && last && last->fact->list.count <= 1 &&
+	       !last->fact->left.count;
+}
+
+/* Tests by hand are no loop, and neither is a node of Proxmox VE that fails repeatedly: it fences only itself. */
+static bool may_loop(const struct log_event *fence)
+{
+	return fence->fact->kind == FACT_FENCED && !fence->fact->detail && !fence->fact->is_from_proxmox &&
+	       !is_manual_fencing(fence);
+}
+
+static bool is_quorate_alone_at_boot(const struct scenario *conf)
+{
+	const struct vq_config *config = conf ? &conf->conf->config : NULL;
+
+	return config && config->two_node && config->given & VQ_KEY_WAIT_FOR_ALL && !config->wait_for_all &&
+	       !config->auto_tie_breaker && !conf->device;
+}
+
+/* Returns the last fencing of the series. */
+static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log_event *first)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct log_event *fences[LOOP_FENCES_MIN] = {first}, *last = first, *seen = first;
+	struct incident *incident;
+	uint32_t count = 1;
+	bool has_repeat = false;
+
+	while ((seen = timeline_next(
+			timeline, seen,
+			(struct event_query){KIND(FACT_FENCED), NULL, seen->ms, seen->ms + LOOP_GAP_MS}))) {
+		if (seen->ms - last->ms <= SAME_FENCE_MS || !may_loop(seen))
+			continue;
+		has_repeat |= strcmp(target_of(timeline, seen), target_of(timeline, first)) == 0;
+		last = seen;
+		if (count++ < LOOP_FENCES_MIN)
+			fences[count - 1] = seen;
+	}
+	if ((count < LOOP_FENCES_MIN || !has_repeat) && !(count > 1 && strikes_back(timeline, first, fences[1])))
+		return last;
+	incident = incident_open(diagnosis, first);
+	for (uint32_t i = 0; i < LOOP_FENCES_MIN && i < count; i++) {
+		incident_cite(incident, fences[i]);
+		incident_add_node(diagnosis, incident, timeline_node_named(timeline, target_of(timeline, fences[i])));
+	}
+	timeline_explain(timeline, (struct event_query){KINDS_FENCE, NULL, first->ms - SAME_FENCE_MS,
+							last->ms + SAME_FENCE_MS});
+	incident_conclude(diagnosis, incident, CAUSE_FENCE_LOOP, CONFIDENCE_LIKELY,
+			  "a fence loop: nodes were fenced %u times in %s", count,
+			  timeline_duration(timeline, last->ms - first->ms));
+	if (is_quorate_alone_at_boot(timeline->conf))
+		incident_note(
+			diagnosis, &incident->effects,
+			"With two_node: 1 and wait_for_all: 0, a node that boots has quorum alone, and fences a "
+			"peer that it cannot see.");
+	incident->doubt =
+		"It happens when a node that has rebooted gets quorum alone, or fails in the same way again. "
+		"votesim explore corosync.conf --cib cib.xml shows whether the configuration allows that.";
+	incident->remedy = "Keep the cluster software from starting at boot until the cause is repaired. With two "
+			   "nodes, leave wait_for_all on, and do not set no-quorum-policy=ignore.";
+	return last;
+}
+
+/* Another node saw it return, or it saw another. An attempt may fail minutes after that. */
+static bool has_rejoined(const struct log_timeline *timeline, const char *name, int64_t ms)
+{
+	const struct event_query around = {KIND(FACT_CHANGE), NULL, ms - ATTEMPT_MS, ms + LOOP_GAP_MS};
+	const struct log_node *node = timeline_node_named(timeline, name);
+	bool is_back = false;
+
+	EACH_EVENT(timeline, event, around)
+	{
+		const struct event_query before = {KIND(FACT_PEER_LOST), event->node, ms - LOOP_GAP_MS, event->ms};
+		const struct event_query since = {KIND(FACT_PEER_LOST), event->node, event->ms + SECOND_MS, ms};
+
+		if (event->fact->detail == CHANGE_PEER_IS_MEMBER &&
+		    (event->node == node || strcmp(event->fact->name, name) == 0))
+			is_back |=
+				(strstr(event->fact->words, "previous=lost") || timeline_first(timeline, before)) &&
+				!timeline_first(timeline, since);
+	}
+	return is_back;
+}
+
+/* The node that planned it has lost no peer since it started. */
+static bool follows_start(const struct log_timeline *timeline, const struct log_event *plan)
+{
+	const struct log_event *start = timeline_last(
+		timeline, (struct event_query){KIND(FACT_BOOT), plan->node, plan->ms - ATTEMPT_MS, plan->ms});
+
+	return start && plan->fact->kind == FACT_FENCE_PLANNED && !plan->fact->is_from_proxmox &&
+	       !is_target(timeline, plan, plan->node) && !timeline_has_departure(timeline, start->ms, plan->ms) &&
+	       !timeline_first(timeline, (struct event_query){KIND(FACT_PEER_LOST), plan->node, start->ms, plan->ms});
+}
+
+static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query query = {KINDS_FENCE, NULL, first->ms, first->ms + ATTEMPT_MS};
+	const char *target = target_of(timeline, first);
+	struct incident *incident = incident_open(diagnosis, first);
+	enum fact_kind result = FACT_FENCE_PLANNED;
+	const char *reason = NULL;
+	bool is_back, is_for_resource = false, has_lost_race = false;
+	struct event_query departures = {KIND(FACT_PEER_LOST), NULL, first->ms, first->ms};
+
+	incident_cite(incident, first);
+	EACH_EVENT(timeline, fence, query)
+	{
+		if (strcmp(target_of(timeline, fence), target) != 0)
+			continue;
+		if (result == FACT_FENCED && fence->ms > departures.to_ms)
+			break; /* another fencing */
+		fence->is_explained = true;
+		departures.to_ms = result == FACT_FENCED ? departures.to_ms : fence->ms + SAME_FENCE_MS;
+		if (!reason && (reason = fence_reason(fence))) {
+			incident_cite(incident, fence);
+			is_for_resource = !fence_follows_departure(fence);
+		}
+		if (fence->fact->kind == FACT_FENCE_PLANNED || result == FACT_FENCED || result == fence->fact->kind)
+			continue;
+		result = fence->fact->kind;
+		has_lost_race = is_failure_of_loser(timeline, fence);
+		incident->remedy = result == FACT_FENCE_FAILED ? fencing_remedy(fence) : NULL;
+		incident_cite(incident, fence);
+	}
+	is_back = !is_for_resource && has_rejoined(timeline, target, first->ms);
+	incident_add_node(diagnosis, incident, timeline_node_named(timeline, target));
+	incident_conclude(diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
+			  result == FACT_FENCED         ? "%s was fenced"
+			  : result != FACT_FENCE_FAILED ? "%s was to be fenced"
+			  : is_manual_fencing(first) || is_back || has_lost_race
+				  ? "fencing %s failed"
+				  : "fencing %s failed, which keeps its resources from moving",
+			  target);
+	if (reason)
+		incident->summary =
+			diagnosis_text(diagnosis, "%s; Pacemaker's reason: \"%s\"", incident->summary, reason);
+	timeline_explain(timeline,
+			 (struct event_query){KIND(FACT_PEER_LOST), NULL, first->ms - SAME_FENCE_MS, first->ms});
+	EACH_EVENT(timeline, lost, departures)
+	lost->is_explained |= result == FACT_FENCED && strcmp(lost->fact->name, target) == 0;
+	incident->fencing = result == FACT_FENCE_FAILED ? result : FACT_NONE;
+	incident->doubt =
+		(!reason || strstr(reason, "has not been seen")) && follows_start(timeline, first)
+			? "The node that decided this had just started. Pacemaker then fences the nodes that it has "
+			  "not seen (startup-fencing), which may be down or unreachable. Any other reason would be "
+			  "in a line \"will be fenced\"."
+		: is_for_resource ? "The journal of that node, and that of Pacemaker's DC, would show what led to it."
+		: reason ? "The journal of that node, and corosync's log of that minute, would show what led to it."
+		: timeline->is_proxmox
+			? "The HA manager does that when a node has been out of the membership for a minute. The "
+			  "journal of that node would show why it left."
+			: "The line \"will be fenced\" on Pacemaker's DC gives the reason; corosync's log of that "
+			  "minute shows whether the node had left.";
+}
+
+void find_fencings(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	for (uint32_t i = 0; i < timeline->count; i++)
+		if (may_loop(&timeline->events[i]))
+			i = (uint32_t)(find_fence_loop(diagnosis, &timeline->events[i]) - timeline->events);
+	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+		if (!event->is_explained && KIND(event->fact->kind) & KINDS_FENCE)
+			explain_fencing(diagnosis, event);
+}
