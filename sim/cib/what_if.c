@@ -204,5 +204,6 @@ void cib_apply_change(struct reading *reading, struct cib *cib, const char *chan
 		value = parse_assignment(reading, change, strncmp(change, "property ", 9) == 0 ? change + 9 : "",
 					 &name);
 		set_property(reading, cib->root, name, value);
+		(void)cib_use_old_fencing_names(reading, cib->root);
 	}
 }

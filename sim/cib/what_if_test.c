@@ -85,6 +85,14 @@ static void clear_removes_cli_constraints(void **state)
 	free(result);
 }
 
+static void a_property_may_have_its_new_name(void **state)
+{
+	(void)state;
+	APPLY(CIB(RUNS("", "")), "property fencing-timeout=99");
+	assert_has("name=\"stonith-timeout\" value=\"99\"");
+	free(result);
+}
+
 static void delay_replaces_a_random_delay(void **state)
 {
 	(void)state;
@@ -165,6 +173,7 @@ int main(void)
 		cmocka_unit_test(fencing_adds_a_device_for_all_nodes),
 		cmocka_unit_test(properties_are_set),
 		cmocka_unit_test(clear_removes_cli_constraints),
+		cmocka_unit_test(a_property_may_have_its_new_name),
 		cmocka_unit_test(delay_replaces_a_random_delay),
 		cmocka_unit_test(fencing_device_runs_in_an_opt_in_cluster),
 		cmocka_unit_test(delay_reaches_a_device_from_a_template),
