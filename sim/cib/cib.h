@@ -23,8 +23,6 @@ enum cib_note_kind {
 #define CIB_NOTE_LOOSE_DRBD "loose-drbd"
 #define CIB_NOTE_OFFLINE "offline-node"
 #define CIB_NOTE_LOOSE_CLONE "loose-clone"
-#define CIB_NOTE_LOOSE_ORDER "loose-order"
-#define CIB_NOTE_TIED_CLONE "tied-clone"
 #define CIB_NOTE_GROUP_ORDER "group-order"
 #define CIB_INFINITY 1000000
 #define CIB_FENCING_TIMEOUT_MS 60000u /* the default of stonith-timeout */
@@ -40,6 +38,7 @@ struct cib_note {
 	struct cib_element *temporary; /* the element that sets a temporary state; else NULL */
 	const char *set_command;       /* sets that state on a running cluster; NULL: it applies from the start */
 	const char *cause;             /* of "not-fenced": the sentences of the text that say why */
+	bool doubts_constraints;       /* a constraint seems to be missing or reversed */
 	/* For what keeps resources off one node: */
 	const char *obstacle; /* the reason as a clause; NULL: this is another kind of note */
 	const char *node;
@@ -81,6 +80,7 @@ struct cib {
 	struct cib_primary *primaries;
 	struct cib_op_duration *durations;
 	bool has_new_names; /* the file uses fencing-* instead of stonith-* */
+	bool is_crmsh;      /* the file is in crmsh syntax, so its user has no need of pcs commands */
 };
 
 #define CIB_RESOURCES_MAX 1000u /* every run starts one agent process per resource */

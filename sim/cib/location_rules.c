@@ -43,6 +43,15 @@ const struct cib_element *cib_next_primitive(const struct cib_element *resource,
 	return at;
 }
 
+const struct cib_element *cib_find_type(const struct cib *cib, const char *type, bool unless_cloned)
+{
+	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
+		if (strncmp(cib_inherited(cib, at, "type"), type, strlen(type)) == 0 &&
+		    !(unless_cloned && cib_is_cloned(at)))
+			return at;
+	return NULL;
+}
+
 bool cib_is_cloned(const struct cib_element *resource)
 {
 	return resource != cib_outermost(resource) && !cib_is(cib_outermost(resource), "group");

@@ -20,6 +20,8 @@ uint32_t cib_node_count(const struct cib *cib);
 struct cib_element *cib_find_resource(const struct cib *cib, const char *id);
 /* The first primitive after `at` within the resource, which may be one itself; start with NULL. */
 const struct cib_element *cib_next_primitive(const struct cib_element *resource, const struct cib_element *at);
+/* The first primitive whose type begins with this text, or NULL. */
+const struct cib_element *cib_find_type(const struct cib *cib, const char *type, bool unless_cloned);
 /* Whether the resource is part of a clone or bundle. A constraint on such a part may not apply to all instances. */
 bool cib_is_cloned(const struct cib_element *resource);
 /* Whether the resource is a group whose members may run on different nodes. */

@@ -122,6 +122,28 @@ static const struct note_case cases[] = {
 	 .constraints = UNLESS_PING("-INFINITY"),
 	 .says = "constraint l would then stop a everywhere"},
 	{.resources = A_AND_B PING, .constraints = UNLESS_PING("-100"), .omits = "everywhere"},
+	{.resources = A_AND_B,
+	 .says = "(doubt) No group or colocation keeps a on the same node as another resource, such as b."},
+	{.resources = IN("group", "g", A_AND_B) SINGLE("c", "x"), .omits = "(doubt)"},
+	{.resources = SINGLE("a", "IPaddr2") SINGLE("b", "IPaddr2") BMC(""), .omits = "(doubt)"},
+	{.resources = A_AND_B PING, .constraints = UNLESS_PING("-100"), .omits = "(doubt)"},
+	{.resources = A_AND_B,
+	 .constraints = "<rsc_order id='o' first='a' then='b'/>",
+	 .says = "(doubt) The constraint o orders b after a",
+	 .omits = "No group"},
+	{.resources = A_AND_B,
+	 .constraints = COLOCATION("rsc='b' with-rsc='a' score='INFINITY'"),
+	 .says = "(doubt) The constraint c keeps b with a, but no ordering constraint"},
+	{.resources = A_AND_B,
+	 .constraints = COLOCATION("rsc='b' with-rsc='a' score='INFINITY'")
+		 IN("rsc_order", "o", IN("resource_set", "s", REF("a") REF("b"))),
+	 .omits = "(doubt)"},
+	{.resources = SINGLE("a", "IPaddr2") IN("clone", "ws", SINGLE("w", "x")),
+	 .says = "(doubt) No resource is colocated with ws"},
+	{.resources = SINGLE("a", "IPaddr2") DB IN("clone", "ws", SINGLE("w", "x")),
+	 .constraints = COLOCATION("rsc='a' with-rsc='dbs' with-rsc-role='Master' score='2000'"),
+	 .says = "No resource is colocated with ws",
+	 .omits = "(doubt)"},
 	/* resources that move together */
 	{.resources = A_AND_B,
 	 .constraints = COLOCATION("rsc='a' with-rsc='b' score='100'"),
@@ -185,8 +207,8 @@ static const char *describe(struct fake_cib *fake)
 	cib_explain_services(reading, &fake->cib, fake->nodes, 2, &services);
 	text = take_format(reading, "colocations: %u", services.colocation_count);
 	for (const struct cib_note *note = fake->cib.notes; note < fake->cib.notes + fake->cib.note_count; note++)
-		text = take_format(reading, "%s\n%s %s %s", text, note->text, or_empty(note->pcs),
-				   or_empty(note->set_command));
+		text = take_format(reading, "%s\n%s%s %s %s", text, note->doubts_constraints ? "(doubt) " : "",
+				   note->text, or_empty(note->pcs), or_empty(note->set_command));
 	for (uint32_t i = 0; i < services.count; i++)
 		text = take_format(reading, "%s\n%s %s", text, or_empty(services.services[i].confinement),
 				   or_empty(services.services[i].dependency));

@@ -32,7 +32,9 @@ static void parse_cib(void *context)
 	struct cib_source *source = context;
 	char *end = source->text + source->size, *begin = find_cib_tag(source->text, end), *close = end;
 
-	if (begin == NULL && (source->cib->root = cib_from_crmsh(source->reading, source->text)) != NULL)
+	source->cib->root = begin == NULL ? cib_from_crmsh(source->reading, source->text) : NULL;
+	source->cib->is_crmsh = source->cib->root != NULL;
+	if (source->cib->is_crmsh)
 		return;
 	if (begin == NULL)
 		cib_reject_wrong_format(source->reading, source->text, source->size);

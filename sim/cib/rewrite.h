@@ -6,6 +6,7 @@
 
 /* Notes the settings that affect every result. Must run before resources and dates are rewritten. */
 void cib_note_settings(struct reading *reading, struct cib *cib);
+void cib_note_constraints(struct reading *reading, struct cib *cib); /* a part of cib_note_settings() */
 /* Notes what the status section had recorded, and keeps the node attributes that constraints depend on. */
 void cib_note_status(struct reading *reading, struct cib *cib);
 bool cib_was_online(const struct cib_element *node_state);

@@ -90,8 +90,8 @@ static void convert_class(struct reading *reading, struct cib *cib, struct cib_e
 	if (!is_non_ocf_class(class))
 		return;
 	if (cib_is(element, "primitive"))
-		cib_note(reading, cib, CIB_CHANGED, "class", id, element->line, "%s (%s:%s) runs as an OCF agent.",
-			 id, class, cib_get(element, "type"));
+		cib_note(reading, cib, CIB_CHANGED, "class", id, element->line,
+			 "%s (%s:%s) is simulated as an OCF resource.", id, class, cib_get(element, "type"));
 	cib_set(reading, element, "provider", class);
 	cib_set(reading, element, "class", "ocf");
 }

@@ -91,7 +91,8 @@ static void check_agents(struct fake_cib *fake)
 {
 	expect_part(&fake->cib, "id=\"web\" class=\"ocf\" type=\"nginx@a\" provider=\"systemd\"");
 	expect_part(&fake->cib, "id=\"old\" class=\"ocf\" type=\"nfs\" provider=\"lsb\"");
-	assert_string_equal(fake_cib_note(&fake->cib, "class")->text, "web (systemd:nginx@a) runs as an OCF agent.");
+	assert_string_equal(fake_cib_note(&fake->cib, "class")->text,
+			    "web (systemd:nginx@a) is simulated as an OCF resource.");
 	assert_int_equal(fake_cib_note(&fake->cib, "class")->kind, CIB_CHANGED);
 }
 

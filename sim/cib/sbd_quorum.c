@@ -44,9 +44,9 @@ void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct 
 			 "or a third node.");
 	if (sync_s)
 		cib_note(reading, cib, CIB_SETTING, CIB_NOTE_SBD_SYNC_TIMEOUT, "", timeout->line,
-			 "The quorum device's sync_timeout (%u s) exceeds sbd's watchdog timeout (%u s), so diskless "
-			 "sbd "
-			 "counts every node as without quorum. A running sbd resets its node; at boot it does not "
+			 "The quorum device's sync_timeout (%u s) exceeds sbd's watchdog timeout (assumed: %u s), so "
+			 "diskless sbd counts every node as without quorum. A running sbd resets its node; at boot "
+			 "it does not "
 			 "finish starting, and Pacemaker does not start. Set SBD_WATCHDOG_TIMEOUT=%u on all nodes, "
 			 "then "
 			 "%s=%u. To preview that, use --try 'property %s=%u'",

@@ -45,7 +45,7 @@ static const struct setting_row rows[] = {
 	 "services.",
 	 "pcs property set startup-fencing=true", "crm configure property startup-fencing=true", NULL},
 	{IN_CLUSTER, "enable-startup-probes", cib_is_false,
-	 "Pacemaker does not detect resources that are already running, and starts them a second time.",
+	 "Pacemaker does not detect resources that are already running, and may start them a second time.",
 	 "pcs property set enable-startup-probes=true", "crm configure property enable-startup-probes=true", NULL},
 	{IN_CLUSTER, "start-failure-is-fatal", cib_is_false,
 	 "A resource that fails to start is tried again on the same node, until its failures there reach its "
@@ -92,16 +92,6 @@ static const char *describe_names(struct reading *reading, const struct name_lis
 	return list->count <= NAMED_MAX
 		       ? list->names
 		       : take_format(reading, "%s and %u more", list->names, list->count - NAMED_MAX);
-}
-
-/* The first primitive whose type begins with this text, or NULL. */
-static const struct cib_element *find_type(const struct cib *cib, const char *type, bool unless_cloned)
-{
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;)
-		if (strncmp(cib_inherited(cib, at, "type"), type, strlen(type)) == 0 &&
-		    !(unless_cloned && cib_is_cloned(at)))
-			return at;
-	return NULL;
 }
 
 static const char *substitute(struct reading *reading, const char *text, const char *name)
@@ -169,7 +159,7 @@ static struct cib_note *note_row(struct reading *reading, struct cib *cib, const
 /* Without quorum DLM cannot stop cleanly, and one of two nodes needs help to have quorum at all. */
 static void adapt_quorum_policy(struct reading *reading, const struct cib *cib, struct cib_note *note)
 {
-	if (find_type(cib, "controld", false) != NULL) {
+	if (cib_find_type(cib, "controld", false) != NULL) {
 		note->pcs = "pcs property set no-quorum-policy=freeze";
 		note->crmsh = "crm configure property no-quorum-policy=freeze";
 	}
@@ -436,74 +426,6 @@ static void note_missing_utilization(struct reading *reading, struct cib *cib, c
 	}
 }
 
-/* Whether the element's attribute names the resource or a part of it, also through a tag or a template. */
-static bool is_reference_to(const struct cib *cib, const struct cib_element *element, const char *attribute,
-			    const struct cib_element *resource)
-{
-	const char *id = cib_get(element, attribute);
-
-	for (const struct cib_element *part = *id != '\0' ? resource : NULL; part != NULL;
-	     part = cib_walk(part, resource))
-		if (cib_is_service(cib, part) && cib_stands_for(cib, id, part))
-			return true;
-	return false;
-}
-
-static bool has_promoted_colocation(const struct cib *cib, const struct cib_element *clone)
-{
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if ((is_reference_to(cib, at, "with-rsc", clone) &&
-		     cib_is_promoted_role(cib_get(at, "with-rsc-role"))) ||
-		    (is_reference_to(cib, at, "rsc", clone) && cib_is_promoted_role(cib_get(at, "rsc-role"))) ||
-		    (cib_is(at, "resource_ref") && is_reference_to(cib, at, "id", clone) &&
-		     cib_is_promoted_role(cib_get(at->parent, "role"))))
-			return true;
-	return false;
-}
-
-/* What the constraints lack to keep a resource on the clone's promoted instance, or NULL. */
-static const char *missing_for_promoted(const struct cib *cib, const struct cib_element *clone)
-{
-	bool is_ordered = false;
-
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		const char *action = cib_is(at, "resource_ref") && is_reference_to(cib, at, "id", clone)
-					     ? cib_get(at->parent, "action")
-					     : "";
-
-		/* "stop fs, then demote drbd" is symmetrical, and so says the same. */
-		is_ordered |= (is_reference_to(cib, at, "first", clone) &&
-			       strcmp(cib_get(at, "first-action"), "promote") == 0) ||
-			      (is_reference_to(cib, at, "then", clone) &&
-			       strcmp(cib_get(at, "then-action"), "demote") == 0) ||
-			      strcmp(action, "promote") == 0 || strcmp(action, "demote") == 0;
-	}
-	return !has_promoted_colocation(cib, clone) ? "colocated with the promoted role"
-	       : !is_ordered                        ? "ordered after the promotion"
-						    : NULL;
-}
-
-/* A stub file system mounts anywhere, so no run shows this. */
-static void note_loose_drbd(struct reading *reading, struct cib *cib)
-{
-	if (find_type(cib, "Filesystem", false) == NULL)
-		return;
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;) {
-		const struct cib_element *clone = cib_outermost(at);
-		const char *missing =
-			strcmp(cib_inherited(cib, at, "type"), "drbd") == 0 && cib_is_promotable(cib, at)
-				? missing_for_promoted(cib, clone)
-				: NULL;
-
-		if (missing != NULL)
-			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_DRBD, cib_get(clone, "id"),
-				 clone->line,
-				 "No resource is %s of %s. A file system on it fails to mount while DRBD is "
-				 "secondary.",
-				 missing, cib_get(clone, "id"));
-	}
-}
-
 /* Pacemaker tells monitors apart by their interval, and pcs adds a second one for a role only by force. */
 struct cib_new_monitor cib_suggest_monitor(struct reading *reading, const struct cib *cib,
 					   const struct cib_element *primitive)
@@ -569,11 +491,6 @@ static void note_disabled_monitors(struct reading *reading, struct cib *cib)
 			 describe_names(reading, &list));
 }
 
-static bool is_service_primitive(const struct cib *cib, const struct cib_element *element)
-{
-	return cib_is(element, "primitive") && cib_is_service(cib, element);
-}
-
 /* Not every resource is made to fail, so the runs may not show this. */
 static void note_on_fail(struct reading *reading, struct cib *cib, const char *value, const char *effect)
 {
@@ -601,157 +518,6 @@ static void note_failure_reactions(struct reading *reading, struct cib *cib)
 	note_on_fail(reading, cib, "ignore", "is ignored, without a restart or move");
 }
 
-static bool has_colocation(const struct cib *cib, const struct cib_element *resource)
-{
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is_within(at, "rsc_colocation") &&
-		    (is_reference_to(cib, at, "id", resource) || is_reference_to(cib, at, "rsc", resource) ||
-		     is_reference_to(cib, at, "with-rsc", resource)))
-			return true;
-	return false;
-}
-
-/* Any node attribute may be one that an agent sets. */
-static bool places_by_attribute(const struct cib *cib)
-{
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is_within(at, "rsc_location") &&
-		    (cib_has(at, "score-attribute") ||
-		     (cib_is(at, "expression") && *cib_get(at, "attribute") != '#')))
-			return true;
-	return false;
-}
-
-/* Whether resources may follow the clone: by colocation, by its on-fail, or by an attribute that its agent sets. */
-static bool may_be_followed(const struct cib *cib, const struct cib_element *clone)
-{
-	uint32_t line;
-	const char *on_fail = cib_monitor_on_fail(cib, cib_child(clone, "primitive"), &line);
-
-	return has_colocation(cib, clone) || places_by_attribute(cib) ||
-	       cib_property(cib, "node-health-strategy") != NULL || strcasecmp(on_fail, "fence") == 0 ||
-	       strcasecmp(on_fail, "standby") == 0;
-}
-
-/* An address is often expected to leave the node on which its cloned proxy has failed. */
-static void note_loose_clones(struct reading *reading, struct cib *cib)
-{
-	if (find_type(cib, "IPaddr", true) == NULL)
-		return;
-	for (const struct cib_element *at = cib_first_in(cib, "resources"); at != NULL; at = at->next)
-		if (cib_is(at, "clone") && cib_child(at, "primitive") != NULL &&
-		    is_service_primitive(cib, cib_child(at, "primitive")) && !cib_has_promotable(cib, at) &&
-		    !may_be_followed(cib, at))
-			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE, cib_get(at, "id"), at->line,
-				 "No resource is colocated with %s, so an address may stay on a node where it has "
-				 "stopped.",
-				 cib_get(at, "id"));
-}
-
-/* In the runs, an address may be on the primary's node by chance. */
-static void note_loose_primaries(struct reading *reading, struct cib *cib)
-{
-	if (find_type(cib, "IPaddr", true) == NULL || places_by_attribute(cib) ||
-	    cib_find_note(cib, CIB_NOTE_LOOSE_DRBD) != NULL)
-		return;
-	for (const struct cib_element *at = cib_first_in(cib, "resources"); at != NULL; at = at->next)
-		if (cib_has_promotable(cib, at) && cib_number(cib_meta(cib, at, "promoted-max"), 1) == 1 &&
-		    cib_number(cib_meta(cib, at, "master-max"), 1) == 1 && !has_promoted_colocation(cib, at))
-			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE, cib_get(at, "id"), at->line,
-				 "No resource is colocated with the promoted role of %s, so an address may run on a "
-				 "node where it is not promoted.",
-				 cib_get(at, "id"));
-}
-
-/* A third node that only votes has no DRBD device, but a stub starts on any node. */
-static void note_unbound_drbd(struct reading *reading, struct cib *cib)
-{
-	for (const struct cib_element *at = cib_first_in(cib, "constraints"); at != NULL; at = at->next) {
-		const struct cib_element *placed = cib_find_resource(cib, cib_get(at, "rsc"));
-
-		if (cib_is(at, "rsc_location") && (placed == NULL || !cib_is_fence_device(cib, placed)))
-			return;
-	}
-	if (cib_find_note(cib, "standby") != NULL)
-		return;
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;) {
-		const struct cib_element *clone = cib_outermost(at);
-		int32_t instances = cib_number(cib_meta(cib, clone, "clone-max"), CIB_INFINITY);
-
-		if (strcmp(cib_inherited(cib, at, "type"), "drbd") != 0 || instances < 2 ||
-		    instances >= (int32_t)cib_node_count(cib))
-			continue;
-		cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_DRBD, cib_get(clone, "id"), clone->line,
-			 "%s has clone-max=%d, but no location constraint chooses among the %u nodes. It fails "
-			 "to start on a node without the DRBD device.",
-			 cib_get(clone, "id"), instances, cib_node_count(cib));
-		return;
-	}
-}
-
-/* The group or primitive that a side of an ordering constraint starts; NULL for a clone or another action. */
-static const struct cib_element *started_by(const struct cib *cib, const struct cib_element *order, const char *side,
-					    const char *action)
-{
-	const struct cib_element *resource = cib_find_resource(cib, cib_get(order, side));
-
-	if (resource == NULL || !cib_is_service(cib, resource) ||
-	    (cib_has(order, action) && strcmp(cib_get(order, action), "start") != 0))
-		return NULL;
-	resource = cib_outermost(resource);
-	return cib_is(resource, "primitive") || cib_is(resource, "group") ? resource : NULL;
-}
-
-/* An ordering constraint is often taken for a colocation. One note covers all. */
-static void note_loose_order(struct reading *reading, struct cib *cib)
-{
-	for (const struct cib_element *at = cib_first_in(cib, "constraints"); at != NULL; at = at->next) {
-		const struct cib_element *first = started_by(cib, at, "first", "first-action"),
-					 *then = started_by(cib, at, "then", "then-action");
-
-		if (first == NULL || then == NULL || first == then || strcmp(cib_get(at, "kind"), "Serialize") == 0 ||
-		    (has_colocation(cib, first) && has_colocation(cib, then)))
-			continue;
-		cib_note(reading, cib, CIB_CHANGED, CIB_NOTE_LOOSE_ORDER, cib_get(at, "then"), at->line,
-			 "The constraint %s orders %s after %s, but no colocation keeps them on the same node.",
-			 cib_get(at, "id"), cib_get(at, "then"), cib_get(at, "first"));
-		return;
-	}
-}
-
-/* The two sides of a colocation are easily swapped. */
-static void note_tied_clone(struct reading *reading, struct cib *cib, const struct cib_element *colocation)
-{
-	const char *id = cib_get(colocation, "rsc"), *with = cib_get(colocation, "with-rsc");
-	const struct cib_element *clone = cib_find_resource(cib, id), *primary = cib_find_resource(cib, with);
-
-	if (clone == NULL || primary == NULL || !cib_is(clone, "clone") || cib_has(colocation, "rsc-role") ||
-	    cib_has(colocation, "node-attribute") || cib_number(cib_get(colocation, "score"), 0) < CIB_INFINITY ||
-	    !(cib_is(cib_outermost(primary), "primitive") || cib_is(cib_outermost(primary), "group")))
-		return;
-	cib_note(reading, cib, CIB_CHANGED, CIB_NOTE_TIED_CLONE, id, colocation->line,
-		 "The constraint %s lets the clone %s run only on the node of %s. If %s is to follow the clone, swap "
-		 "the two sides.",
-		 cib_get(colocation, "id"), id, with, with);
-}
-
-/* The runs let only one member of a group die. One note covers all groups. */
-static void note_group_order(struct reading *reading, struct cib *cib)
-{
-	for (const struct cib_element *at = cib_first_in(cib, "resources"); at != NULL; at = at->next) {
-		const struct cib_element *first = cib_is(at, "group") ? cib_child(at, "primitive") : NULL;
-
-		if (first == NULL || first->next == NULL || !is_service_primitive(cib, first) ||
-		    !is_service_primitive(cib, first->next) || cib_is_false(cib_meta(cib, at, "ordered")))
-			continue;
-		cib_note(reading, cib, CIB_CHANGED, CIB_NOTE_GROUP_ORDER, cib_get(at, "id"), at->line,
-			 "A member of a group depends on those before it: when %s of %s is restarted or cannot "
-			 "start, the later members stop too.",
-			 cib_get(first, "id"), cib_get(at, "id"));
-		return;
-	}
-}
-
 void cib_note_settings(struct reading *reading, struct cib *cib)
 {
 	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
@@ -759,8 +525,6 @@ void cib_note_settings(struct reading *reading, struct cib *cib)
 			note_drbd_constraint(reading, cib, at);
 		if (cib_is(at, "rsc_location"))
 			note_cli_constraint(reading, cib, at);
-		else if (cib_is(at, "rsc_colocation"))
-			note_tied_clone(reading, cib, at);
 		else if (cib_is(at, "rsc_order"))
 			note_symmetrical_order(reading, cib, at);
 		else if (cib_is(at, "nvpair") && cib_is(at->parent, "utilization"))
@@ -770,12 +534,7 @@ void cib_note_settings(struct reading *reading, struct cib *cib)
 		if (cib_is(at, "nvpair"))
 			note_pair(reading, cib, at);
 	}
-	note_loose_drbd(reading, cib);
-	note_loose_clones(reading, cib);
-	note_loose_primaries(reading, cib);
-	note_unbound_drbd(reading, cib);
-	note_loose_order(reading, cib);
-	note_group_order(reading, cib);
+	cib_note_constraints(reading, cib);
 	note_failure_reactions(reading, cib);
 	note_missing_monitors(reading, cib, false);
 	note_missing_monitors(reading, cib, true);

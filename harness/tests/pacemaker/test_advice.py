@@ -64,15 +64,15 @@ quorum {
 SOURCES = (*(f"sim/search/outage/{name}" for name in ("advice_list.h", "downtime_advice.c", "fencing_advice.c", "outage_advice.c")),
            "sim/report/cluster/guide_pacemaker.c")
 FOR_CIB = {
-    "pcs property set no-quorum-policy=stop": "",
-    "pcs property set stonith-action=off": "",
-    "pcs property set %s-timeout=%u": "pcs property set stonith-timeout=144",
-    "pcs property set placement-strategy=default": "",
-    "%s%spcs stonith update %s %s'pcmk_delay_base=%s:10s'": "pcs stonith update fence 'pcmk_delay_base=alfa:10s'",
-    "%s%spcs stonith update %s %spcmk_delay_base=10s": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=10s",
-    "%s%spcs stonith update %s pcmk_delay_max= pcmk_delay_base=": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=",
-    "pcs stonith update DEVICE pcmk_delay_base=10s": "pcs stonith update fence pcmk_delay_base=10s",
-    "%s%spcs resource meta %s interleave=true": "pcs resource meta db interleave=true",
+    "pcs property set %s": "pcs property set no-quorum-policy=freeze stonith-action=off stonith-timeout=144 placement-strategy=default",
+    "crm configure property %s": "crm configure property no-quorum-policy=freeze stonith-action=off stonith-timeout=144 placement-strategy=default",
+    "pcs stonith update %s %spcmk_delay_base=%s": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=alfa:10s",
+    "crm resource param %s set pcmk_delay_base %s": "crm resource param fence set pcmk_delay_base alfa:10s",
+    "crm resource param %s delete pcmk_delay_base": "crm resource param fence set pcmk_delay_base 10s && crm resource param fence delete pcmk_delay_base",
+    "crm resource param %s delete pcmk_delay_max": "crm resource param fence set pcmk_delay_max 10s && crm resource param fence delete pcmk_delay_max",
+    "pcs resource meta %s interleave=true": "pcs resource meta disks interleave=true",
+    "crm resource meta %s set interleave true": "crm resource meta disks set interleave true",
+    "crm ra list stonith": "",
 }
 FOR_CLUSTER = {
     "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1": "",
@@ -87,11 +87,15 @@ FOR_CLUSTER = {
     "corosync-quorumtool -e": "corosync-quorumtool -e 1",
     "pcs quorum expected-votes": "pcs quorum expected-votes 1",
     "pcs stonith list": "",
-    "%s%sstonith_admin --confirm %s": "stonith_admin --confirm node2",
+    "stonith_admin --confirm %s": "stonith_admin --confirm node2",
 }
 FOR_WAITING_NODE = {"pcs quorum unblock": "pcs quorum unblock --force"}  # it asks otherwise
 FOR_CONF = {
     "pcs quorum update wait_for_all=1": "pcs --corosync_conf=corosync.conf quorum update wait_for_all=1",
+    "crm corosync set quorum.wait_for_all 1": "COROSYNC_MAIN_CONFIG_FILE=corosync.conf crm corosync set quorum.wait_for_all 1 && "
+                                              "grep 'wait_for_all: 1' corosync.conf",
+    "pcs cluster disable --all": "pcs cluster help | grep -F 'disable [--all'",  # needs systemd
+    "crm cluster disable --all": "crm cluster help disable | grep -F 'disable [--all'",
     "pcs quorum device add model net host=ADDRESS algorithm=ffsplit": "pcs --corosync_conf=corosync.conf quorum device add model net host=10.0.0.9 "
                                                                       "algorithm=ffsplit",
     "pcs qdevice setup model net --enable --start": "pcs qdevice help | grep -F 'setup model <device model> [--enable] [--start]'",  # needs systemd
@@ -148,6 +152,7 @@ def test_every_suggested_command_is_covered_here():
 @pytest.mark.parametrize("command", [typed or suggested for suggested, typed in FOR_CIB.items()])
 def test_cib_commands_remove_nothing(tmp_path, command):
     need("pcs", "pcs")
+    need("crm", "crmsh")
     assert run(command, tmp_path) == set()
 
 
@@ -177,8 +182,9 @@ def test_a_node_stops_waiting_for_the_other(program, tmp_path, command):
 
 @needs_tools
 @pytest.mark.parametrize("command", FOR_CONF.values())
-def test_pcs_accepts_the_quorum_device_commands(tmp_path, command):
+def test_the_commands_for_corosync_are_accepted(tmp_path, command):
     need("pcs", "pcs")
+    need("crm", "crmsh")
     (tmp_path / "corosync.conf").write_text(CONF)
     subprocess.run(["sh", "-c", command], cwd=tmp_path, capture_output=True, check=True, timeout=100)
 

@@ -131,7 +131,7 @@ def test_nodes_that_sbd_resets_do_not_fence_each_other(tools):
 
 
 @in_full
-@pytest.mark.parametrize("version, delay", [("2.0.3-4b1f869f0f", "DEVICE pcmk_delay_base=10s"), ("2.1.10", ":10s'")])
+@pytest.mark.parametrize("version, delay", [("2.0.3-4b1f869f0f", "DEVICE pcmk_delay_base=10s"), ("2.1.10", ":10s")])
 def test_a_delay_by_node_is_advised_only_where_it_exists(tools, version, delay):
     assert delay in sequence(tools, conf(TWO_NODE), cib({"dc-version": version}, device("disk", "fence_sbd")), "split")
 
@@ -192,7 +192,7 @@ def test_a_slow_device_keeps_diskless_sbd_from_starting(program, tools):
 def test_equal_delays_are_a_race_and_the_advice_removes_one(tools):
     devices = "".join(device(f"bmc-{name}", "fence_ipmilan", pcmk_host_list=name, pcmk_delay_base="10s") for name in ("north", "south"))
     output = sequence(tools, conf(TWO_NODE), cib({}, devices), "split")
-    assert "bmc-north pcmk_delay_base=10s && pcs stonith update bmc-south pcmk_delay_max= pcmk_delay_base=\n" in output, output
+    assert "bmc-north pcmk_delay_base=10s && pcs stonith update bmc-south pcmk_delay_base=\n" in output, output
 
 
 @in_full

@@ -54,7 +54,7 @@ def test_text_fits_80_columns(fake_report, form):
 def test_the_summary_starts_with_the_worst_finding(fake_report):
     text = " ".join(fake_report("page").split())
     short = text[text.index("Summary"):text.index("Settings that affect")]
-    assert short.startswith("Summary RESOURCES CAN RUN TWICE: when the network between the two nodes fails, disk and fs run on alfa and bravo")
+    assert short.startswith("Summary RESOURCES CAN RUN TWICE: when the network between the two nodes fails, disk is promoted, and fs runs, on alfa")
     assert "A node crash causes 9 s of downtime." in short
     assert "After a power outage, bravo alone does not restore all resources." in short
 

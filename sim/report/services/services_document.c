@@ -20,6 +20,18 @@ static void add_summary(struct outage_analysis *analysis, struct doc_node *doc, 
 		doc_paragraph(section, lines[i].bad ? DOC_BAD : DOC_PLAIN, "%s", lines[i].text);
 }
 
+/* XML does not show which tool its user has, so it gets the commands of both. */
+static void add_commands(struct outage_analysis *analysis, struct doc_node *item, uint32_t indent, const char *pcs,
+			 const char *crmsh)
+{
+	bool differ = crmsh != NULL && strcmp(pcs, crmsh) != 0;
+
+	if (!differ || !analysis->outcome->cib.is_crmsh)
+		doc_command(item, indent, escaped(analysis, pcs));
+	if (differ)
+		doc_command(item, indent, escaped(analysis, crmsh));
+}
+
 /* ---- the configuration ---- */
 
 /* The CIB's temporary states, or else its other notable settings. */
@@ -40,9 +52,7 @@ static void add_settings(struct outage_analysis *analysis, struct doc_node *doc,
 				note->line ? analysis_format(analysis, " (line %u)", note->line) : "",
 				escaped(analysis, note->text));
 		if (note->pcs != NULL)
-			doc_command(item, 2, escaped(analysis, note->pcs));
-		if (note->pcs != NULL && strcmp(note->pcs, note->crmsh) != 0)
-			doc_command(item, 2, escaped(analysis, note->crmsh));
+			add_commands(analysis, item, 2, note->pcs, note->crmsh);
 	}
 	if (warning != NULL)
 		doc_item(section, DOC_WARNING, "!", "%s: %s", escaped(analysis, analysis->outcome->conf_path),
@@ -82,8 +92,8 @@ static const char *describe_group(struct outage_analysis *analysis, const struct
 /* Notes that are printed with the groups, not with the limitations. */
 static bool is_about_groups(const struct cib_note *note)
 {
-	return strcmp(note->code, CIB_NOTE_LOOSE_CLONE) == 0 || strcmp(note->code, CIB_NOTE_LOOSE_ORDER) == 0 ||
-	       strcmp(note->code, CIB_NOTE_TIED_CLONE) == 0 || strcmp(note->code, CIB_NOTE_GROUP_ORDER) == 0;
+	return note->doubts_constraints || strcmp(note->code, CIB_NOTE_LOOSE_CLONE) == 0 ||
+	       strcmp(note->code, CIB_NOTE_GROUP_ORDER) == 0;
 }
 
 static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
@@ -122,11 +132,15 @@ static void add_timeline(struct outage_analysis *analysis, struct doc_node *item
 			 "%s", entries[i].text);
 }
 
-static void add_advice(struct doc_node *item, const struct outage_advice *advice)
+static void add_advice(struct outage_analysis *analysis, struct doc_node *item, const struct outage_advice *advice)
 {
-	doc_paragraph(item, DOC_PLAIN, "What to do: %s", advice->text);
-	if (advice->command != NULL)
-		doc_command(item, 1, advice->command);
+	doc_paragraph(item, DOC_PLAIN, "What to do: %s", advice->part_count ? ADVICE_HAS_PARTS : advice->text);
+	if (advice->part_count == 0 && advice->command != NULL)
+		add_commands(analysis, item, 1, advice->command, advice->crmsh);
+	for (uint32_t i = 0; i < advice->part_count; i++) {
+		doc_paragraph(item, DOC_PLAIN, "%s", advice->parts[i].text);
+		add_commands(analysis, item, 1, advice->parts[i].command, advice->parts[i].crmsh);
+	}
 }
 
 /* A fence loop that follows a race has no finding of its own, but does not depend on the race. */
@@ -148,19 +162,22 @@ static void add_finding(struct outage_analysis *analysis, struct doc_node *secti
 {
 	const struct outage_finding *finding = &analysis->findings[number];
 	const struct outage_advice advice = advice_selected(analysis, finding);
-	const char *trial = describe_trial(analysis, finding);
+	const char *trial = describe_trial(analysis, finding), *chance = describe_chance(analysis, finding);
 	struct doc_node *item =
 		doc_numbered(section, DOC_BAD, number + 1, "When %s: %s%s", describe_cause(analysis, finding),
 			     describe_problem(analysis, finding), describe_frequency(analysis, finding));
 
 	add_timeline(analysis, item, number);
-	add_advice(item, &advice);
+	if (*chance != '\0')
+		doc_paragraph(item, DOC_PLAIN, "%s", chance + 1);
+	add_advice(analysis, item, &advice);
 	if (trial != NULL)
 		doc_paragraph(item, DOC_PLAIN, "Verified: %s.", trial);
 	else if (advice.change != NULL || advice.recovers)
 		doc_paragraph(item, DOC_PLAIN, "Not verified: no run has tried this advice.");
 	if (advice.change != NULL) {
-		doc_paragraph(item, DOC_PLAIN, "To preview the report with this change:");
+		doc_paragraph(item, DOC_PLAIN, "To preview the report with %s:",
+			      advice.also[0] != NULL ? "these changes" : "this change");
 		doc_command(item, 1, services_try_command(analysis, &advice));
 	}
 	if (finding->more)
@@ -392,7 +409,8 @@ struct doc_node *services_comparison(struct outage_analysis *now, struct outage_
 		const struct outage_finding *finding = &changed->findings[i];
 		const struct outage_advice advice = advice_selected(changed, finding);
 
-		add_advice(doc_numbered(doc->last, DOC_PLAIN, i + 1, "When %s: %s", describe_cause(changed, finding),
+		add_advice(changed,
+			   doc_numbered(doc->last, DOC_PLAIN, i + 1, "When %s: %s", describe_cause(changed, finding),
 					describe_problem(changed, finding)),
 			   &advice);
 	}

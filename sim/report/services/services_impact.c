@@ -50,47 +50,56 @@ static const char **column_headings(struct outage_analysis *analysis)
 	return headings;
 }
 
-/* A sentence on a location constraint that outweighs stickiness, or "". */
+/* A sentence on a location constraint that outweighs stickiness, or "". One for another node would cancel it out. */
 static const char *describe_preference(struct outage_analysis *analysis, const struct outage_group *group)
 {
 	const struct cib *cib = &analysis->outcome->cib;
+	const struct cib_element *found = NULL;
 
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
 		for (uint32_t i = 0; cib_is(at, "rsc_location") && i < group->count; i++) {
 			const struct cib_service *service = &analysis->outcome->services.services[group->services[i]];
 
-			if (cib_number(cib_get(at, "score"), 0) >= CIB_INFINITY &&
-			    (strcmp(cib_get(at, "rsc"), service->id) == 0 ||
-			     strcmp(cib_get(at, "rsc"), service->top) == 0))
-				return analysis_format(analysis,
-						       " No finite stickiness exceeds the INFINITY with which the "
-						       "constraint %s prefers %s.",
-						       cib_get(at, "id"), cib_get(at, "node"));
+			if (cib_number(cib_get(at, "score"), 0) < CIB_INFINITY ||
+			    (strcmp(cib_get(at, "rsc"), service->id) != 0 &&
+			     strcmp(cib_get(at, "rsc"), service->top) != 0))
+				continue;
+			if (found != NULL && strcmp(cib_get(found, "node"), cib_get(at, "node")) != 0)
+				return "";
+			found = found ? found : at;
 		}
-	return "";
+	return found == NULL ? ""
+			     : analysis_format(analysis,
+					       " No finite stickiness exceeds the INFINITY with which the constraint "
+					       "%s prefers %s.",
+					       cib_get(found, "id"), cib_get(found, "node"));
 }
 
-/* The table shows only the sum of the two outages. */
+/* The table shows only the sum of the two outages. Promotion scores place a promoted role, whatever its stickiness. */
 static void add_failbacks(struct outage_analysis *analysis, struct doc_node *section)
 {
-	const char *names = "", *preference = "";
+	const char *names = "", *preference = "",
+		   *rule = " A resource stays where it is if its resource-stickiness exceeds its preference for the "
+			   "other node.";
 
 	for (uint32_t group = 0; group < analysis->group_count; group++) {
 		uint32_t failbacks = 0;
 
 		for (uint32_t row = 0; row < analysis->failure_count; row++)
 			failbacks += impact_at(analysis, row, group)->failbacks;
-		if (failbacks && *preference == '\0')
+		if (failbacks == 0)
+			continue;
+		names = append_name(analysis, names, analysis->groups[group].name);
+		if (*preference == '\0')
 			preference = describe_preference(analysis, &analysis->groups[group]);
-		if (failbacks)
-			names = append_name(analysis, names, analysis->groups[group].name);
+		if (outage_group_has_promotable(analysis, &analysis->groups[group]))
+			rule = "";
 	}
 	if (*names)
-		doc_paragraph(section, DOC_PLAIN,
-			      "Moves back when the crashed node has rebooted: %s. The downtime includes both moves. "
-			      "A resource stays where it is if its resource-stickiness exceeds its preference for "
-			      "the other node.%s",
-			      names, preference);
+		doc_paragraph(
+			section, DOC_PLAIN,
+			"Moves back when the crashed node has rebooted: %s. The downtime includes both moves.%s%s",
+			names, rule, preference);
 }
 
 static bool leaves_healthy_node(const struct outage_analysis *analysis, uint32_t group)
@@ -165,7 +174,7 @@ static bool restarts_in_place(const struct outage_analysis *analysis, uint32_t s
 	uint32_t line;
 	const char *on_fail = primitive == NULL ? "" : cib_monitor_on_fail(cib, primitive, &line);
 
-	return strcmp(on_fail, "fence") != 0 && strcmp(on_fail, "standby") != 0;
+	return *on_fail == '\0' || strcmp(on_fail, "restart") == 0;
 }
 
 /* Users often expect a failed resource to move. */
@@ -185,14 +194,12 @@ static void add_restarts(struct outage_analysis *analysis, struct doc_node *sect
 			service = failed_member(analysis, group);
 			if (!restarts_in_place(analysis, service))
 				continue;
-			doc_paragraph(
-				section, DOC_PLAIN,
-				"After %u failures, %s is still on the same node. Pacemaker restarts a failed "
-				"resource in place until its failures there reach its meta attribute "
-				"migration-threshold (%s).",
-				failure->times,
-				analysis_format(analysis, "%s", analysis->outcome->services.services[service].id),
-				describe_threshold(analysis, service));
+			doc_paragraph(section, DOC_PLAIN,
+				      "After %u failures, %s is still on the same node. Pacemaker restarts a failed "
+				      "resource in place until its failures there reach its meta attribute "
+				      "migration-threshold (%s).",
+				      failure->times, describe_service(analysis, service),
+				      describe_threshold(analysis, service));
 			return;
 		}
 	}
@@ -248,10 +255,11 @@ static void add_threshold_move(struct outage_analysis *analysis, struct doc_node
 		cib_number(outage_meta_attribute(outcome, service, "migration-threshold"), 0),
 		timeout_s == 0
 			? "Without a failure-timeout, it may return only after a cleanup or a restart of that node."
-			: analysis_format(analysis,
-					  "When its failure-timeout of %u s has expired, it moves back if it "
-					  "prefers that node by more than its resource-stickiness.",
-					  timeout_s),
+			: analysis_format(analysis, "When its failure-timeout of %u s has expired, it %s.", timeout_s,
+					  outage_group_has_promotable(analysis, &analysis->groups[group])
+						  ? "may return"
+						  : "moves back if it prefers that node by more than its "
+						    "resource-stickiness"),
 		drags ? " The resources that it must run with move too. If it is not essential, set its meta "
 			"attribute critical=false (since Pacemaker 2.1), so that it stops instead."
 		      : "");
@@ -310,6 +318,19 @@ static void add_failed_members(struct outage_analysis *analysis, struct doc_node
 				      : "");
 }
 
+/* Pacemaker runs a monitor as soon as a resource has started, and that is the one which fails next. */
+static void add_repetitions(struct outage_analysis *analysis, struct doc_node *section)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++)
+		for (uint32_t group = 0; analysis->failures[row].times > 1 && group < analysis->group_count; group++)
+			if (impact_at(analysis, row, group)->downtime.count != 0) {
+				doc_paragraph(section, DOC_PLAIN,
+					      "Repeated failures come right after a restart, so they are detected at "
+					      "once. A later failure stays undetected for up to a monitor interval.");
+				return;
+			}
+}
+
 /* The stub agents know nothing of locks. */
 static void add_dlm(struct outage_analysis *analysis, struct doc_node *section)
 {
@@ -361,14 +382,15 @@ void services_add_impact(struct outage_analysis *analysis, struct doc_node *doc,
 			doc->last, DOC_PLAIN,
 			"A random delay decides which node a split fences, so another split can end differently.");
 	add_failed_members(analysis, doc->last);
+	add_repetitions(analysis, doc->last);
 	add_dlm(analysis, doc->last);
 	add_failbacks(analysis, doc->last);
 	add_moves(analysis, doc->last);
 	add_restarts(analysis, doc->last);
 	add_threshold_moves(analysis, doc->last);
 	add_stays(analysis, doc->last, OUTAGE_SERVICE_FAILS,
-		  "A resource leaves a failed clone instance only if it is colocated with the clone, and the "
-		  "instance is not restarted in place; see the clone's migration-threshold.");
+		  "By default, a resource leaves a failed clone instance only if it is colocated with the clone, and "
+		  "the instance is not restarted in place; see the clone's migration-threshold.");
 	add_stays(analysis, doc->last, OUTAGE_DISCONNECT,
 		  "A resource leaves a node without connectivity only if a location rule tests the attribute of ping "
 		  "or ethmonitor, with a score that outweighs its stickiness and its other preferences.");

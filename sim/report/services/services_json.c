@@ -180,6 +180,7 @@ static void write_finding(struct json *json, struct outage_analysis *analysis, c
 	write_timeline(json, analysis, finding);
 	json_text(json, "advice", advice.text);
 	json_text(json, "command", advice.command);
+	json_text(json, "crmsh", advice.crmsh ? advice.crmsh : advice.command);
 	if (finding->trial == ADVICE_HELPS)
 		json_bool(json, "helps", true);
 	else

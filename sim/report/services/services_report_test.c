@@ -24,14 +24,21 @@ static const char *cell(struct outage_analysis *analysis, const char *id, const 
 	return NULL;
 }
 
+static bool node_has(const struct doc_node *node, const char *phrase)
+{
+	for (const struct doc_node *at = node->first; at != NULL; at = at->next)
+		if ((at->text != NULL && strstr(at->text, phrase) != NULL) || node_has(at, phrase))
+			return true;
+	return false;
+}
+
 static bool document_has(struct outage_analysis *analysis, const char *phrase)
 {
 	struct doc_node *doc = services_document(analysis);
 	bool says = false;
 
 	for (const struct doc_node *section = doc->first; section != NULL; section = section->next)
-		for (const struct doc_node *at = section->first; at != NULL; at = at->next)
-			says = says || (at->text != NULL && strstr(at->text, phrase) != NULL);
+		says = says || node_has(section, phrase);
 	doc_free(doc);
 	return says;
 }
@@ -55,7 +62,7 @@ static void colocated_services_form_one_group(void **unused)
 	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.group_count, 2);
-	assert_string_equal(describe_services(&analysis, &analysis.groups[0]), "disk and fs");
+	assert_string_equal(describe_services(&analysis, &analysis.groups[0]), "disk (promoted role) and fs");
 	assert_int_equal(analysis.groups[0].initial_nodes, 1u << ALFA);
 	assert_true(analysis.groups[1].everywhere);
 	assert_string_equal(analysis.nodes[BRAVO], "bravo"); /* without the shared domain */
@@ -244,8 +251,9 @@ static void each_problem_is_reported_once(void **unused)
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_MULTIPLE_ACTIVE);
 	assert_string_equal(describe_cause(&analysis, &analysis.findings[0]),
 			    "the network between the two nodes fails");
-	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
-			    "disk and fs run on alfa and bravo at the same time, until the network heals");
+	assert_string_equal(
+		describe_problem(&analysis, &analysis.findings[0]),
+		"disk is promoted, and fs runs, on alfa and bravo at the same time, until the network heals");
 	analysis.findings[0].trial = ADVICE_HELPS;
 	assert_non_null(strstr(describe_trial(&analysis, &analysis.findings[0]), "with working fencing devices"));
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).change, "fencing");
@@ -319,17 +327,19 @@ static void dependent_changes_are_combined(void **unused)
 	assert_null(advice.also[1]);
 	assert_non_null(
 		strstr(advice.text, "Make inquorate nodes stop instead. Choose the node that should survive"));
-	assert_non_null(strstr(advice.command, "no-quorum-policy=stop && pcs stonith update"));
+	assert_non_null(strstr(advice.command, "no-quorum-policy=stop\npcs stonith update"));
+	assert_true(document_has(&analysis, "crm configure property no-quorum-policy=stop"));
+	assert_false(document_has(&analysis, "=stop &&"));
 	assert_non_null(strstr(services_try_command(&analysis, &advice),
 			       " --try resume --try 'property no-quorum-policy=stop' "
 			       "--try 'delay alfa.example.net=10'"));
 	assert_null(describe_trial(&analysis, finding));
 	finding->trial = ADVICE_HELPS;
 	assert_string_equal(describe_trial(&analysis, finding),
-			    "with this change, the same failure does not have this effect");
+			    "with these changes, the same failure does not have this effect");
 	finding->still_down = "fs is down";
 	assert_string_equal(describe_trial(&analysis, finding),
-			    "with this change, the same failure does less harm: fs is down");
+			    "with these changes, the same failure does less harm: fs is down");
 	analysis_free(&analysis);
 }
 
@@ -618,7 +628,8 @@ static void findings_are_saved_as_scenarios(void **unused)
 	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_saved(&analysis, 0, "found-twice-split",
-		     "# When the network between the two nodes fails: disk and fs run on alfa and bravo at the same "
+		     "# When the network between the two nodes fails: disk is promoted, and fs runs, on alfa and "
+		     "bravo at the same "
 		     "time, until the network heals.\n" SEQUENCE EXPECTED);
 	assert_saved(&analysis, 1, NULL, /* no setting fixes this */
 		     "# When all nodes lose power and only bravo boots afterwards: everything is down and does not "
@@ -849,6 +860,7 @@ static void a_random_delay_matters_only_in_a_race(void **unused)
 	outcome.sequences =
 		&(struct outcome_sequence){"split", 2, split, scenario, 1, &fence_race_runs[1], OUTAGE_NONE};
 	assert_false(report_has(&outcome, "Either node may survive")); /* neither did */
+	assert_true(report_has(&outcome, "it is a matter of chance whether they go down at once"));
 	analysis_make(&analysis, &outcome);
 	analysis.splits[0].kind = OUTAGE_BRIEF_SPLIT;
 	analysis.splits[0].fenced = 1u << BRAVO;
@@ -1037,7 +1049,7 @@ static void a_service_that_never_ran_is_reported_once(void **unused)
 						     .colocation = services[FS].colocation};
 	outcome.services = (struct cib_services){COUNT(more), 2, more};
 	analysis_make(&analysis, &outcome);
-	assert_string_equal(describe_services(&analysis, &analysis.groups[0]), "disk and fs");
+	assert_string_equal(describe_services(&analysis, &analysis.groups[0]), "disk (promoted role) and fs");
 	assert_string_equal(services_summary(&analysis, &count)->text,
 			    "NOT RUNNING: mail is down before any failure.");
 	assert_string_equal(cell(&analysis, "crash", "disk"), "down 9 s, then on bravo");

@@ -29,7 +29,8 @@ struct sample {
 	struct outcome_confirmation confirmations[2];
 	uint32_t inquorate_events, void_events;
 	enum lone_node lone_node;
-	bool is_unfenced;
+	enum pair_quorum pair_quorum;
+	bool is_unfenced, is_crmsh;
 	struct cib_element *root;
 	struct cib_note note;
 };
@@ -73,10 +74,12 @@ static char *report_of(struct sample *sample)
 					.nodes = {"a", "b", "c", "d", "e", "f"},
 					.cib = {.root = sample->root ? sample->root : &empty,
 						.note_count = sample->note.code != NULL,
-						.notes = &sample->note},
+						.notes = &sample->note,
+						.is_crmsh = sample->is_crmsh},
 					.services = {.count = 4, .colocation_count = 4, .services = services},
 					.fences = !sample->is_unfenced,
 					.lone_node = sample->lone_node,
+					.pair_quorum = sample->pair_quorum,
 					.sequence_count = 1,
 					.sequences = &sequence};
 	struct outage_analysis analysis;
@@ -716,6 +719,121 @@ static void a_promotion_after_a_power_outage_is_not_promised(void **unused)
 	services[DB].kind = CIB_SINGLE;
 }
 
+#define TWICE(service)                                                                           \
+	SPLIT, .placements = {{service, A, S(10), END, false}, {service, B, S(70), END, false}}, \
+	       .overlaps = {{service, 3, S(70), END, true}}
+
+static void a_promotable_clone_is_promoted_twice_or_not_at_all(void **unused)
+{
+	struct sample twice = {SPLIT, .placements = {{DB, A, S(10), END, true}, {DB, B, S(70), END, true}},
+			       .overlaps = {{DB, 3, S(70), END, true}}};
+	struct sample never = {CRASH, .placements = {{DB, A, S(10), S(60), false}, {DB, B, S(10), END, false}}};
+
+	(void)unused;
+	services[DB].kind = CIB_PROMOTABLE;
+	expect(&twice, true, "db is promoted on a and b at the same time");
+	expect(&never, true, "NOT RUNNING: ip, db (promoted role), web and dns are down");
+	services[DB].kind = CIB_SINGLE;
+}
+
+static void a_user_of_crmsh_gets_no_pcs_commands(void **unused)
+{
+	struct sample sample = {
+		TWICE(IP), .is_unfenced = true,
+		.note = {.code = "other", .id = "", .text = "", .pcs = "pcs fix", .crmsh = "crm fix"}};
+
+	(void)unused;
+	expect(&sample, true, "agents: pcs stonith list crm ra list stonith");
+	sample.is_crmsh = true;
+	expect(&sample, true, "agents: crm ra list stonith");
+	expect(&sample, false, "pcs ");
+}
+
+static void a_doubt_about_the_constraints_is_in_the_summary(void **unused)
+{
+	struct sample sample = {
+		TWICE(IP),
+		.note = {.kind = CIB_CHANGED, .code = "x", .id = "", .text = "Loose.", .doubts_constraints = true}};
+
+	(void)unused;
+	expect(&sample, true, "Check the constraints: Loose.");
+}
+
+static void the_quorum_policy_suits_the_cluster(void **unused)
+{
+	struct sample sample = {TWICE(IP), .note = {.code = "no-quorum-policy", .id = "", .text = ""}};
+
+	(void)unused;
+	expect(&sample, true, "runs resources. Make inquorate nodes stop instead");
+	sample.pair_quorum = PAIR_NEEDS_BOTH;
+	expect(&sample, true, "so that one node can still take over. Then make inquorate nodes stop");
+	sample.placements[2] = (struct outcome_placement){DNS, A, S(10), END, false};
+	services[DNS].agent = "ocf:pacemaker:controld";
+	expect(&sample, true, "freeze instead: pcs property set no-quorum-policy=freeze");
+	services[DNS].agent = "ocf:x:y";
+}
+
+static void a_downtime_that_ends_with_the_split_needs_no_manual_recovery(void **unused)
+{
+	struct sample sample = {SPLIT, .nodes = 4, .inquorate_events = 1,
+				.placements = {{IP, A, S(10), S(65), false}, {IP, A, S(124), END, false}},
+				.downtimes = {{IP, S(65), S(125), false}}};
+
+	(void)unused;
+	sample.events[0].partition = 3;
+	sample.power_offs[0] = (struct outcome_power_off){C, S(70), S(122), true, NONE, false};
+	sample.power_offs[1] = (struct outcome_power_off){D, S(70), S(122), true, NONE, false};
+	expect(&sample, true, "No node takes over: when the network splits evenly, ip is down until");
+}
+
+static void what_never_ran_is_not_restored(void **unused)
+{
+	struct sample sample = {ONE_BACK};
+
+	(void)unused;
+	sample.downtimes[0] = (struct outcome_downtime){IP, S(60), S(150), false};
+	expect(&sample, true, "b alone restores what ran before");
+}
+
+static void no_change_is_said_to_be_tried_if_there_is_none(void **unused)
+{
+	struct sample sample = {SPLIT, .nodes = 3, .placements = {{IP, A, S(10), S(70), false}},
+				.downtimes = {{IP, S(70), END, true}},
+				.power_offs = {{A, S(70), S(90), true, B, false},
+					       {B, S(70), S(90), true, A, false},
+					       {C, S(70), S(90), true, A, false}}};
+
+	(void)unused;
+	expect(&sample, true, "votesim does not know the cause. Check in the timeline");
+}
+
+static void repeated_failures_are_detected_at_once(void **unused)
+{
+	struct sample sample = {FAILS(NONE, IP),
+				.placements = {{IP, A, S(10), S(60), false}, {IP, A, S(65), END, false}},
+				.downtimes = {{IP, S(60), S(66), false}}};
+
+	(void)unused;
+	expect(&sample, true, "so they are detected at once");
+	sample.events[0].times = 1;
+	expect(&sample, false, "so they are detected at once");
+}
+
+static void a_maximum_that_the_base_uses_up_is_no_random_delay(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {CRASH, .placements = {{IP, A, S(10), S(60), false}, {IP, B, S(70), END, false}},
+				.downtimes = {{IP, S(60), S(71), false}}};
+	struct cib_element *device = add_primitive(&reading, &sample, "fence");
+
+	(void)unused;
+	cib_set(&reading, device, "class", "stonith");
+	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "10");
+	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_base", "10s");
+	expect(&sample, false, "random");
+	arena_free(reading.arena.blocks);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -758,6 +876,15 @@ int main(void)
 		cmocka_unit_test(a_move_for_capacity_is_not_blamed_on_stickiness),
 		cmocka_unit_test(devices_that_exist_need_only_be_enabled),
 		cmocka_unit_test(fencing_settings_without_effect_are_not_quoted),
+		cmocka_unit_test(a_promotable_clone_is_promoted_twice_or_not_at_all),
+		cmocka_unit_test(a_user_of_crmsh_gets_no_pcs_commands),
+		cmocka_unit_test(a_doubt_about_the_constraints_is_in_the_summary),
+		cmocka_unit_test(the_quorum_policy_suits_the_cluster),
+		cmocka_unit_test(a_downtime_that_ends_with_the_split_needs_no_manual_recovery),
+		cmocka_unit_test(what_never_ran_is_not_restored),
+		cmocka_unit_test(no_change_is_said_to_be_tried_if_there_is_none),
+		cmocka_unit_test(repeated_failures_are_detected_at_once),
+		cmocka_unit_test(a_maximum_that_the_base_uses_up_is_no_random_delay),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

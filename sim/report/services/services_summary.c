@@ -77,8 +77,7 @@ static const char *append_reason(struct outage_analysis *analysis, const char *t
 	return best == NULL || strstr(text, best) != NULL ? text : analysis_format(analysis, "%s %s", text, best);
 }
 
-/* Returns true if some services are down before any failure. */
-static bool add_never_started(struct summary_lines *lines)
+static void add_never_started(struct summary_lines *lines)
 {
 	struct outage_analysis *analysis = lines->analysis;
 	const char *text = "NOT RUNNING: all resources are down before any failure.";
@@ -88,14 +87,13 @@ static bool add_never_started(struct summary_lines *lines)
 			 analysis_format(analysis, "NOT RUNNING until some failure occurs: %s.",
 					 describe_services(analysis, &analysis->late)));
 	if (analysis->idle.count == 0)
-		return analysis->late.count != 0;
-	if (analysis->group_count != 0)
+		return;
+	if (analysis->group_count != 0 || outage_group_has_promotable(analysis, &analysis->idle))
 		text = analysis_format(analysis, "NOT RUNNING: %s %s down before any failure.",
 				       describe_idle(analysis), analysis->idle.count > 1 ? "are" : "is");
-	else
+	if (analysis->group_count == 0)
 		text = append_surplus_votes(analysis, text);
 	add_line(lines, true, append_reason(analysis, text, &analysis->idle, true));
-	return true;
 }
 
 static bool is_of_one_back(const struct outage_analysis *analysis, const struct outage_finding *finding)
@@ -118,10 +116,12 @@ const char *services_headline(struct outage_analysis *analysis, const struct out
 	const char *head = !finding->unavoidable ? heads[finding->problem]
 			   : finding->problem == PROBLEM_STALE_DATA
 				   ? "Writes are lost unless replication is synchronous"
+			   : finding->recovery != NULL && finding->recovery->kind == OUTAGE_HEAL && !finding->outlasts
+				   ? "No node takes over"
 				   : "Manual recovery is needed";
 
-	return analysis_format(analysis, "%s: when %s, %s.", head, describe_cause(analysis, finding),
-			       describe_problem(analysis, finding));
+	return analysis_format(analysis, "%s: when %s, %s.%s", head, describe_cause(analysis, finding),
+			       describe_problem(analysis, finding), describe_chance(analysis, finding));
 }
 
 static bool has_problem(const struct outage_analysis *analysis, enum outage_problem problem)
@@ -158,7 +158,7 @@ static const struct outage_finding *headline_finding(const struct outage_analysi
 }
 
 /* One finding of each kind. Power losses get a separate line. */
-static void add_findings(struct summary_lines *lines, bool all_ran)
+static void add_findings(struct summary_lines *lines)
 {
 	struct outage_analysis *analysis = lines->analysis;
 
@@ -171,8 +171,8 @@ static void add_findings(struct summary_lines *lines, bool all_ran)
 		if (finding != NULL)
 			add_line(lines, finding_is_fixable(finding), services_headline(analysis, finding));
 	}
-	if (all_ran && analysis->finding_count == 0 && analysis->run_count > analysis->unfinished &&
-	    !lacks_failover(analysis))
+	if (analysis_all_ran(analysis) && analysis->finding_count == 0 &&
+	    analysis->run_count > analysis->unfinished && !lacks_failover(analysis))
 		add_line(lines, false, "All resources recovered automatically.");
 }
 
@@ -183,16 +183,6 @@ static bool headline_is_of_crash(const struct outage_analysis *analysis)
 
 	return finding != NULL && finding->event == 0 &&
 	       analysis->outcome->sequences[finding->sequence].events[0].kind == OUTAGE_CRASH;
-}
-
-static const char *name_in_summary(struct outage_analysis *analysis, const struct outage_group *group)
-{
-	if (group->everywhere)
-		return describe_services(analysis, group);
-	for (uint32_t i = 0; i < group->count && group->count > 1; i++)
-		if (strcmp(analysis->outcome->services.services[group->services[i]].id, group->name) == 0)
-			return analysis_format(analysis, "%s (with what moves with it)", group->name);
-	return group->name;
 }
 
 /* A crash is run once, so it shows one draw of a random delay. */
@@ -226,7 +216,7 @@ static void add_crash(struct summary_lines *lines)
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
 			const struct impact_cell *cell = impact_at(analysis, row, group);
 			const struct duration_range *span = &cell->downtime;
-			const char *name = name_in_summary(analysis, &analysis->groups[group]);
+			const char *name = describe_group_name(analysis, &analysis->groups[group]);
 
 			if ((cell->all_down || cell->partly_down) && !is_named[group]) {
 				down = append_name(analysis, down, name);
@@ -290,7 +280,7 @@ static void add_shutdown(struct summary_lines *lines)
 		bool with_own_node = stays_down_after(analysis, OUTAGE_SHUTDOWN, group, true);
 
 		if (with_own_node || stays_down_after(analysis, OUTAGE_SHUTDOWN, group, false))
-			names = append_name(analysis, names, name_in_summary(analysis, &analysis->groups[group]));
+			names = append_name(analysis, names, describe_group_name(analysis, &analysis->groups[group]));
 		is_locked |=
 			with_own_node && cib_is_true(cib_property_value(&analysis->outcome->cib, "shutdown-lock"));
 	}
@@ -312,7 +302,7 @@ static void add_standby(struct summary_lines *lines)
 	for (uint32_t group = 0; group < analysis->group_count; group++)
 		if (stays_down_after(analysis, OUTAGE_STANDBY, group, true) ||
 		    stays_down_after(analysis, OUTAGE_STANDBY, group, false))
-			names = append_name(analysis, names, name_in_summary(analysis, &analysis->groups[group]));
+			names = append_name(analysis, names, describe_group_name(analysis, &analysis->groups[group]));
 	if (*names)
 		add_line(lines, true,
 			 analysis_format(analysis, "Putting a node in standby can leave %s down.", names));
@@ -422,9 +412,9 @@ static void add_power_loss(struct summary_lines *lines)
 	}
 	if (able != 0)
 		add_line(lines, false,
-			 analysis_format(analysis,
-					 "After a power outage, %s alone restores all resources, %s after booting.%s",
+			 analysis_format(analysis, "After a power outage, %s alone restores %s, %s after booting.%s",
 					 able == all ? "any node" : describe_nodes(analysis, able, "or"),
+					 analysis_all_ran(analysis) ? "all resources" : "what ran before",
 					 describe_seconds(analysis, span.min_ns, span.max_ns),
 					 has_promotable(&analysis->outcome->services)
 						 ? " A real agent may refuse to promote until it has seen the other "
@@ -473,8 +463,9 @@ static void add_fencing_settings(struct summary_lines *lines)
 
 	if (cib_find_note(cib, CIB_NOTE_SBD_SYNC_TIMEOUT))
 		add_line(lines, true,
-			 "SBD DISTRUSTS QUORUM: the quorum device's sync_timeout exceeds the watchdog timeout, so a "
-			 "running sbd resets its node, and after a boot neither sbd nor Pacemaker starts.");
+			 "SBD DISTRUSTS QUORUM: the quorum device's sync_timeout exceeds the assumed watchdog "
+			 "timeout, so a running sbd resets its node, and after a boot neither sbd nor Pacemaker "
+			 "starts.");
 	if (cib_find_note(cib, "method-cycle"))
 		add_line(lines, true,
 			 "NOT SIMULATED: fencing with method=cycle can report success before the node is off.");
@@ -502,14 +493,30 @@ static void add_unfenced_nodes(struct summary_lines *lines)
 /* Faults that the CIB shows, and that stub agents on healthy nodes do not. */
 static void add_unsimulated_faults(struct summary_lines *lines)
 {
-	static const char *const codes[] = {CIB_NOTE_LOOSE_DRBD, CIB_NOTE_ACTIVE_TWICE, CIB_NOTE_OFFLINE,
-					    CIB_NOTE_FAILED_DEVICE};
+	static const char *const codes[] = {CIB_NOTE_ACTIVE_TWICE, CIB_NOTE_OFFLINE, CIB_NOTE_FAILED_DEVICE};
 
 	for (size_t i = 0; i < sizeof(codes) / sizeof(*codes); i++) {
 		const struct cib_note *note = cib_find_note(&lines->analysis->outcome->cib, codes[i]);
 
 		if (note != NULL)
 			add_line(lines, true, analysis_format(lines->analysis, "NOT SIMULATED: %s", note->text));
+	}
+}
+
+/* A resource that does not follow another one fails no run, but is often what the user is looking for. */
+static void add_constraints(struct summary_lines *lines)
+{
+	const struct cib *cib = &lines->analysis->outcome->cib;
+
+	for (uint32_t i = 0, count = 0; i < cib->note_count && count < NAMED_MAX; i++) {
+		bool is_fault = strcmp(cib->notes[i].code, CIB_NOTE_LOOSE_DRBD) == 0;
+
+		if (!cib->notes[i].doubts_constraints)
+			continue;
+		count++;
+		add_line(lines, is_fault,
+			 analysis_format(lines->analysis, "Check the constraints: %s%s", cib->notes[i].text,
+					 is_fault ? " The runs do not show this." : ""));
 	}
 }
 
@@ -526,7 +533,8 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 	add_unfenced_nodes(&lines);
 	add_unsimulated_faults(&lines);
 	add_unsettled(&lines);
-	add_findings(&lines, !add_never_started(&lines));
+	add_never_started(&lines);
+	add_findings(&lines);
 	add_crash(&lines);
 	add_shutdown(&lines);
 	add_standby(&lines);
@@ -534,6 +542,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 	add_lost_bmc(&lines);
 	add_connectivity(&lines);
 	add_power_loss(&lines);
+	add_constraints(&lines);
 	*count = lines.count;
 	return lines.lines;
 }

@@ -26,6 +26,27 @@ static inline struct outage_advice suggest(const char *phrase, const char *comma
 	return (struct outage_advice){.text = phrase, .command = command, .change = change};
 }
 
+/* The same for a command that pcs and crmsh spell differently. */
+static inline struct outage_advice configure(const char *phrase, const char *pcs, const char *crmsh,
+					     const char *change)
+{
+	return (struct outage_advice){.text = phrase, .command = pcs, .crmsh = crmsh, .change = change};
+}
+
+static inline struct outage_advice set_property(struct outage_analysis *analysis, const char *phrase,
+						const char *assignment)
+{
+	return configure(phrase, analysis_format(analysis, "pcs property set %s", assignment),
+			 analysis_format(analysis, "crm configure property %s", assignment),
+			 analysis_format(analysis, "property %s", assignment));
+}
+
+/* Appends a command to a chain, which may be "". */
+static inline const char *and_then(struct outage_analysis *analysis, const char *chain, const char *command)
+{
+	return analysis_format(analysis, "%s%s%s", chain, *chain ? " && " : "", command);
+}
+
 /* A command that recovers from the failure once it has happened. */
 static inline struct outage_advice manual_recovery(const char *phrase, const char *command)
 {
@@ -50,10 +71,10 @@ static inline void add_advice(struct advice_list *candidates, struct outage_advi
 		candidates->list[candidates->count++] = advice;
 }
 
-static inline struct outage_advice stop_without_quorum(const char *phrase)
-{
-	return suggest(phrase, "pcs property set no-quorum-policy=stop", "property no-quorum-policy=stop");
-}
+/* ---- quorum_advice.c ---- */
+
+/* The sentence `cause`, then the advice to replace no-quorum-policy=ignore. */
+struct outage_advice respect_quorum(struct outage_analysis *analysis, const char *cause);
 
 /* ---- fencing_advice.c ---- */
 

@@ -93,8 +93,9 @@ static const char *confirm(struct outage_analysis *analysis, uint32_t nodes)
 
 	for (uint32_t node = 0; node < analysis->outcome->node_count; node++)
 		if (nodes >> node & 1)
-			text = analysis_format(analysis, "%s%sstonith_admin --confirm %s", text, *text ? " && " : "",
-					       analysis->outcome->nodes[node]);
+			text = and_then(analysis, text,
+					analysis_format(analysis, "stonith_admin --confirm %s",
+							analysis->outcome->nodes[node]));
 	return text;
 }
 
@@ -118,8 +119,7 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, co
 						  "more nodes, until they have more than half of the expected votes.",
 						  analysis->outcome->node_count));
 	if (analysis->outcome->fences)
-		command = analysis_format(analysis, "%s%s%s", command, *command ? " && " : "",
-					  confirm(analysis, others));
+		command = and_then(analysis, command, confirm(analysis, others));
 	if (analysis->outcome->fences && analysis->outcome->node_count == 2 && !finding->lacks_quorum)
 		return manual_recovery(analysis_format(analysis,
 						       "%s waits until it has fenced the other node, and no device "
@@ -189,7 +189,7 @@ static struct outage_advice advise_placement(struct outage_analysis *analysis, c
 
 static struct outage_advice advise_monitor(struct outage_analysis *analysis, const struct cib_service *service)
 {
-	return suggest(
+	return configure(
 		analysis_format(
 			analysis,
 			service->new_monitor.is_second ? "The failure goes undetected because the monitor of %s is "
@@ -199,7 +199,7 @@ static struct outage_advice advise_monitor(struct outage_analysis *analysis, con
 				  "monitor; a monitor without a role checks only unpromoted instances. Add one:"
 				: "The failure goes undetected because %s has no monitor. Add one:",
 			service->id),
-		service->new_monitor.pcs,
+		service->new_monitor.pcs, service->new_monitor.crmsh,
 		analysis_format(analysis, "monitor %s=%u", service->id, service->new_monitor.interval_s));
 }
 
@@ -396,12 +396,12 @@ static void advise_ordering(struct outage_analysis *analysis, const struct outag
 	for (uint32_t i = 0; !finding->unavoidable && i < cib->note_count; i++)
 		if (strcmp(cib->notes[i].code, "two-way-order") == 0)
 			add_advice(candidates,
-				   guess(suggest(
+				   guess(configure(
 					   analysis_format(analysis,
 							   "Pacemaker schedules the move but deadlocks, because the "
 							   "ordering constraint %s also applies in reverse.",
 							   cib->notes[i].id),
-					   cib->notes[i].pcs,
+					   cib->notes[i].pcs, cib->notes[i].crmsh,
 					   analysis_format(analysis, "one-way %s", cib->notes[i].id))));
 }
 
@@ -432,17 +432,17 @@ static bool needs_capacity(const struct outage_analysis *analysis, const struct 
 }
 
 /* A trial shows whether capacity is the cause: the default strategy ignores utilization. */
-static void advise_capacity(const struct outage_analysis *analysis, const struct outage_finding *finding,
+static void advise_capacity(struct outage_analysis *analysis, const struct outage_finding *finding,
 			    struct advice_list *candidates)
 {
 	if (!finding->unavoidable && !finding->lacks_quorum && needs_capacity(analysis, finding))
 		add_advice(candidates,
-			   guess(suggest("The remaining nodes lack the capacity for all resources. Increase "
-					 "their capacity or run fewer resources; priority decides which are "
-					 "placed first. Only if a node can in fact carry the extra load, make "
-					 "Pacemaker ignore utilization:",
-					 "pcs property set placement-strategy=default",
-					 "property placement-strategy=default")));
+			   guess(set_property(analysis,
+					      "The remaining nodes lack the capacity for all resources. Increase "
+					      "their capacity or run fewer resources; priority decides which are "
+					      "placed first. Only if a node can in fact carry the extra load, make "
+					      "Pacemaker ignore utilization:",
+					      "placement-strategy=default")));
 }
 
 /* Pacemaker 2.1.5 gives up a fencing after 1.2 times stonith-timeout, even while it waits for a watchdog. */
@@ -459,12 +459,13 @@ static void advise_watchdog_wait(struct outage_analysis *analysis, const struct 
 	    wait_s < timeout_s + timeout_s / 5)
 		return;
 	add_advice(candidates,
-		   guess(suggest(analysis_format(analysis,
-						 "Fencing by watchdog takes %s-watchdog-timeout (%u s), but "
-						 "Pacemaker gives up earlier, because %s-timeout is %u s. Raise it:",
-						 name, wait_s, name, timeout_s),
-				 analysis_format(analysis, "pcs property set %s-timeout=%u", name, enough_s),
-				 analysis_format(analysis, "property stonith-timeout=%u", enough_s))));
+		   guess(set_property(
+			   analysis,
+			   analysis_format(analysis,
+					   "Fencing by watchdog takes %s-watchdog-timeout (%u s), but "
+					   "Pacemaker gives up earlier, because %s-timeout is %u s. Raise it:",
+					   name, wait_s, name, timeout_s),
+			   analysis_format(analysis, "%s-timeout=%u", name, enough_s))));
 }
 
 /* For a recovery command whose trial has failed: the reason for the command still holds. */

@@ -8,6 +8,7 @@
 #include "sim/search/outage/reaction_delays.h"
 
 #define BOTH_NODES 3u
+#define FENCES_AFTER_REBOOT "A fenced node reboots, ignores quorum and fences in turn."
 
 /* Whether each of two nodes may fence the other in a split. */
 static bool both_can_fence(const struct outage_analysis *analysis)
@@ -18,13 +19,14 @@ static bool both_can_fence(const struct outage_analysis *analysis)
 	       (outcome->pair_quorum == PAIR_TWO_NODE || has_note(analysis, "no-quorum-policy"));
 }
 
-/* A random delay would sometimes cancel out a fixed one. */
+/* pcmk_delay_max limits the sum of both delays, so only what it adds to pcmk_delay_base is random. */
 static bool has_random_delay(const struct outcome *outcome, const char *device)
 {
-	const struct cib_element *element = device ? cib_by_id(outcome->cib.root, device) : NULL;
+	const struct cib *cib = &outcome->cib;
+	const struct cib_element *element = cib_by_id(cib->root, device);
 
-	return element &&
-	       cib_time_ms(cib_value(&outcome->cib, element, "instance_attributes", "pcmk_delay_max")) != 0;
+	return element && cib_time_ms(cib_value(cib, element, "instance_attributes", "pcmk_delay_max")) >
+				  cib_time_ms(cib_value(cib, element, "instance_attributes", "pcmk_delay_base"));
 }
 
 /* The user chooses the winner; as an example, use the first node that runs a single-instance service. */
@@ -57,17 +59,21 @@ struct outage_advice with_fencing(struct outage_analysis *analysis, const char *
 			    : "";
 	struct outage_advice advice;
 
-	if (!has_devices)
-		return suggest(analysis_format(
-				       analysis,
-				       "%sConfigure fencing, so that %s.%s Choose one of the available fence agents:",
-				       before, purpose, delay),
-			       "pcs stonith list", "fencing");
-	advice = suggest(analysis_format(analysis,
-					 "%sUse the fencing devices that the CIB has, so that %s.%s Test the "
-					 "devices, then enable fencing:",
-					 before, purpose, delay),
-			 disabled->pcs, "property stonith-enabled=true");
+	if (!has_devices) {
+		advice = configure(
+			analysis_format(
+				analysis,
+				"%sConfigure fencing, so that %s.%s Choose one of the available fence agents:",
+				before, purpose, delay),
+			"pcs stonith list", "crm ra list stonith", "fencing");
+		advice.needs_devices = true;
+		return advice;
+	}
+	advice = configure(analysis_format(analysis,
+					   "%sUse the fencing devices that the CIB has, so that %s.%s Test the "
+					   "devices, then enable fencing:",
+					   before, purpose, delay),
+			   disabled->pcs, disabled->crmsh, "property stonith-enabled=true");
 	if (needs_delay)
 		advice.also[0] = analysis_format(analysis, "delay %s=10", outcome->nodes[winner_of(analysis)]);
 	return advice;
@@ -82,36 +88,55 @@ static bool can_fence_node(const struct cib *cib, const char *device, const char
 	return at != NULL;
 }
 
-/* A delay on the devices that fence the other nodes would use up the winner's head start. */
-static const char *without_other_delays(struct outage_analysis *analysis, const char *winner, const char *command)
+static bool has_parameter(const struct cib *cib, const char *device, const char *name)
 {
-	const struct cib *cib = &analysis->outcome->cib;
+	const struct cib_element *element = cib_by_id(cib->root, device);
 
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is_fence_device(cib, at) && !can_fence_node(cib, cib_get(at, "id"), winner) &&
-		    (has_random_delay(analysis->outcome, cib_get(at, "id")) ||
-		     cib_pair(cib, at, "instance_attributes", "pcmk_delay_base")))
-			command = analysis_format(
-				analysis, "%s%spcs stonith update %s pcmk_delay_max= pcmk_delay_base=", command,
-				" && ", cib_get(at, "id"));
-	return command;
+	return element != NULL && cib_pair(cib, element, "instance_attributes", name) != NULL;
 }
 
-/* Delays every device that can fence the winner, because Pacemaker may use any of them. */
-static const char *delay_command(struct outage_analysis *analysis, uint32_t winner)
+/* Appends the commands that make `base` the device's only delay; "": none. A random delay could cancel it out. */
+static void set_delay(struct outage_analysis *analysis, struct outage_advice *advice, const char *device,
+		      const char *base)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+	bool has_max = has_parameter(cib, device, "pcmk_delay_max");
+
+	if (*base == '\0' && !has_max && !has_parameter(cib, device, "pcmk_delay_base"))
+		return;
+	advice->command = and_then(analysis, advice->command,
+				   analysis_format(analysis, "pcs stonith update %s %spcmk_delay_base=%s", device,
+						   has_max ? "pcmk_delay_max= " : "", base));
+	if (has_max)
+		advice->crmsh =
+			and_then(analysis, advice->crmsh,
+				 analysis_format(analysis, "crm resource param %s delete pcmk_delay_max", device));
+	if (*base != '\0')
+		advice->crmsh = and_then(
+			analysis, advice->crmsh,
+			analysis_format(analysis, "crm resource param %s set pcmk_delay_base %s", device, base));
+	else if (has_parameter(cib, device, "pcmk_delay_base"))
+		advice->crmsh =
+			and_then(analysis, advice->crmsh,
+				 analysis_format(analysis, "crm resource param %s delete pcmk_delay_base", device));
+}
+
+/* Delays every device that can fence the winner, because Pacemaker may use any. Other delays would use up its head start. */
+static void set_delays(struct outage_analysis *analysis, struct outage_advice *advice, uint32_t winner)
 {
 	const struct outcome *outcome = analysis->outcome;
-	const char *name = outcome->nodes[winner], *text = "";
+	const struct cib *cib = &outcome->cib;
+	const char *name = outcome->nodes[winner];
 
-	for (const char *device = cib_fence_device(&outcome->cib, name); device != NULL;
-	     device = cib_next_fence_device(&outcome->cib, device, name))
-		text = analysis_format(analysis,
-				       can_fence_node(&outcome->cib, device, outcome->nodes[!winner])
-					       ? "%s%spcs stonith update %s %s'pcmk_delay_base=%s:10s'"
-					       : "%s%spcs stonith update %s %spcmk_delay_base=10s",
-				       text, *text ? " && " : "", device,
-				       has_random_delay(outcome, device) ? "pcmk_delay_max= " : "", name);
-	return *text ? without_other_delays(analysis, name, text) : "pcs stonith update DEVICE pcmk_delay_base=10s";
+	for (const char *device = cib_fence_device(cib, name); device != NULL;
+	     device = cib_next_fence_device(cib, device, name))
+		set_delay(analysis, advice, device,
+			  can_fence_node(cib, device, outcome->nodes[!winner])
+				  ? analysis_format(analysis, "%s:10s", name)
+				  : "10s");
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is_fence_device(cib, at) && !can_fence_node(cib, cib_get(at, "id"), name))
+			set_delay(analysis, advice, cib_get(at, "id"), "");
 }
 
 /* The fixed delay before the node is fenced; 0 unless exactly one device can do that. */
@@ -149,82 +174,89 @@ static bool lacks_delay_by_node(const struct outcome *outcome, uint32_t winner)
 
 static struct outage_advice advise_delay(struct outage_analysis *analysis, uint32_t node)
 {
-	if (lacks_delay_by_node(analysis->outcome, node))
-		return suggest(
+	const struct outcome *outcome = analysis->outcome;
+	bool needs_device = lacks_delay_by_node(outcome, node);
+	struct outage_advice advice =
+		configure(NULL, "", "", analysis_format(analysis, "delay %s=10", outcome->nodes[node]));
+
+	if (needs_device)
+		advice.text =
 			analysis_format(analysis,
 					"Choose the node that should survive, for example %s, and delay only its "
 					"fencing. Before Pacemaker 2.1.2 that needs a separate device for each "
 					"node, with its own pcmk_host_list and no other delay. Set the delay on the "
-					"device that "
-					"fences %s:",
-					analysis->nodes[node], analysis->nodes[node]),
-			"pcs stonith update DEVICE pcmk_delay_base=10s",
-			analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
-	return suggest(
-		analysis_format(
+					"device that fences %s:",
+					analysis->nodes[node], analysis->nodes[node]);
+	else
+		advice.text = analysis_format(
 			analysis,
 			"%sChoose the node that should survive, for example %s, and delay its fencing by 10 s more "
 			"than that of the other node. Use a longer delay if it takes longer to fence the other node.",
-			describe_equal_delays(analysis), analysis->nodes[node]),
-		delay_command(analysis, node),
-		analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
+			describe_equal_delays(analysis), analysis->nodes[node]);
+	if (needs_device || cib_fence_device(&outcome->cib, outcome->nodes[node]) == NULL)
+		set_delay(analysis, &advice, "DEVICE", "10s");
+	else
+		set_delays(analysis, &advice, node);
+	return advice;
 }
 
 static void advise_wait_for_all(const struct outage_analysis *analysis, struct advice_list *candidates)
 {
 	if (analysis->outcome->lone_node == LONE_QUORATE)
-		add_advice(candidates,
-			   (struct outage_advice){.text = "With two_node and wait_for_all: 0, a rebooted node is "
-							  "quorate alone and fences the other. Set wait_for_all: 1 "
-							  "in corosync.conf while the cluster is stopped:",
-						  .command = "pcs quorum update wait_for_all=1",
-						  .change = CIB_WAIT_FOR_ALL,
-						  .needs_stopped_cluster = true});
+		add_advice(candidates, (struct outage_advice){
+					       .text = "With two_node and wait_for_all: 0, a rebooted node is "
+						       "quorate alone and fences the other. Set wait_for_all: 1 "
+						       "in corosync.conf on all nodes, while the cluster is stopped:",
+					       .command = "pcs quorum update wait_for_all=1",
+					       .crmsh = "crm corosync set quorum.wait_for_all 1",
+					       .change = CIB_WAIT_FOR_ALL,
+					       .needs_stopped_cluster = true});
 }
 
 /* Two nodes that need each other for quorum cannot do without no-quorum-policy=ignore. */
-static const char *describe_race_fallback(const struct outage_analysis *analysis)
+static const char *describe_race_fallback(struct outage_analysis *analysis, bool has_tried)
 {
 	if (analysis->outcome->node_count == 2 && analysis->outcome->pair_quorum == PAIR_NEEDS_BOTH &&
 	    has_note(analysis, "no-quorum-policy"))
 		return "Both nodes ignore quorum, because neither has it alone. Set two_node: 1 in corosync.conf, "
 		       "then no-quorum-policy=stop, and delay the fencing of one node (pcmk_delay_base). votesim has "
 		       "not tried this; run it again with the changed files.";
-	return NO_CHANGE_HELPS " Check in the timeline which nodes were fenced, and when.";
+	return analysis_format(analysis, "%s Check in the timeline which nodes were fenced, and when.",
+			       has_tried ? NO_CHANGE_HELPS : "votesim does not know the cause.");
 }
 
 void advise_fence_race(struct outage_analysis *analysis, const struct outage_finding *finding,
 		       struct advice_list *candidates)
 {
 	if (has_note(analysis, "no-quorum-policy"))
-		add_advice(candidates,
-			   stop_without_quorum(finding->retaliates
-						       ? "A fenced node reboots, ignores quorum and fences the other "
-							 "node, repeatedly. Make inquorate nodes stop instead:"
-						       : "With no-quorum-policy=ignore, a node without quorum fences "
-							 "too. Make inquorate nodes stop instead:"));
+		add_advice(
+			candidates,
+			respect_quorum(analysis,
+				       finding->retaliates
+					       ? FENCES_AFTER_REBOOT
+					       : "With no-quorum-policy=ignore, a node without quorum fences too."));
 	if (finding->retaliates)
 		advise_wait_for_all(analysis, candidates);
 	if (analysis->outcome->node_count == 2)
 		add_advice(candidates, advise_delay(analysis, winner_of(analysis)));
-	add_advice(candidates, text_only(describe_race_fallback(analysis)));
+	add_advice(candidates, text_only(describe_race_fallback(analysis, candidates->count != 0)));
 }
 
 void advise_fence_loop(struct outage_analysis *analysis, const struct outage_finding *finding,
 		       struct advice_list *candidates)
 {
 	if (has_note(analysis, "no-quorum-policy") && finding->retaliates)
-		add_advice(candidates, stop_without_quorum("A rebooted node ignores quorum and fences the other "
-							   "node. Make inquorate nodes stop instead:"));
+		add_advice(candidates, respect_quorum(analysis, FENCES_AFTER_REBOOT));
 	if (finding->retaliates) {
 		advise_wait_for_all(analysis, candidates);
 		add_advice(candidates,
-			   suggest("Keep a fenced node from rejoining by itself: do not start the cluster at "
-				   "boot, or make fencing power the node off:",
-				   "pcs property set stonith-action=off", "property stonith-action=off"));
-		add_advice(candidates,
-			   text_only("Do not start the cluster at boot (pcs cluster disable --all), so that a "
-				     "fenced node stays out until the network is repaired."));
+			   set_property(analysis,
+					"Keep a fenced node from rejoining by itself: do not start the cluster at "
+					"boot, or make fencing power the node off:",
+					"stonith-action=off"));
+		add_advice(candidates, configure("Do not start the cluster at boot, so that a fenced node stays out "
+						 "until the network is repaired:",
+						 "pcs cluster disable --all", "crm cluster disable --all", NULL));
 		return;
 	}
 	add_advice(candidates, suggest(analysis_format(analysis,
@@ -290,6 +322,17 @@ bool has_random_fencing_delay(const struct outcome *outcome)
 		if (random_device(outcome, node) != NULL)
 			return true;
 	return false;
+}
+
+const char *describe_chance(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	if (finding->problem != PROBLEM_FENCE_RACE || finding->by_watchdog || finding->by_itself)
+		return "";
+	for (uint32_t node = 0; node < analysis->outcome->node_count; node++)
+		if (finding->nodes >> node & 1 && random_device(analysis->outcome, node) != NULL)
+			return " With a random delay (pcmk_delay_max), it is a matter of chance whether they go down "
+			       "at once.";
+	return "";
 }
 
 /* The note says that it has no effect. */

@@ -13,54 +13,71 @@ static uint32_t count_in(const struct outage_group *group, const bool *services)
 
 static bool is_everything(const struct outage_analysis *analysis, const bool *services)
 {
-	uint32_t groups = 0;
-
-	for (uint32_t i = 0; i < analysis->group_count; i++) {
-		if (analysis->groups[i].initial_nodes == 0)
-			continue;
+	for (uint32_t i = 0; i < analysis->group_count; i++)
 		if (count_in(&analysis->groups[i], services) < analysis->groups[i].count)
 			return false;
-		groups++;
-	}
-	return groups > 1;
+	return analysis->group_count > 1 && analysis->idle.count == 0;
 }
 
 /* Names a few services individually, and many by their groups. *many: the result is a plural. */
 static const char *name_services(struct outage_analysis *analysis, const bool *services, bool *many)
 {
-	const struct cib_services *all = &analysis->outcome->services;
-	uint32_t count = 0, left = 0, more;
-	const char *text = "";
+	const char **names = analysis_alloc(analysis, analysis->outcome->services.count + 1, sizeof(*names));
+	uint32_t total = 0, count = 0;
 
-	for (uint32_t i = 0; i < analysis->group_count; i++) {
-		count += count_in(&analysis->groups[i], services);
-		left += count_in(&analysis->groups[i], services) != 0;
-	}
 	*many = false;
 	if (is_everything(analysis, services))
 		return "everything";
-	left = count > SERVICES_NAMED ? left : count;
-	*many = left > 1;
-	more = left > SERVICES_NAMED ? left - SERVICES_NAMED + 1 : 0;
-	left -= more;
-	for (uint32_t i = 0; i < analysis->group_count && left > 0; i++) {
+	for (uint32_t i = 0; i < analysis->group_count; i++)
+		total += count_in(&analysis->groups[i], services);
+	for (uint32_t i = 0; i < analysis->group_count; i++) {
 		const struct outage_group *group = &analysis->groups[i];
-		const char *name = group->everywhere ? "every clone" : group->name;
+		uint32_t selected = count_in(group, services);
 
-		if (count_in(group, services) == 0)
-			continue;
-		if (count > SERVICES_NAMED)
-			text = append_item(analysis, text,
-					   count_in(group, services) == group->count
-						   ? name
-						   : analysis_format(analysis, "part of %s", name),
-					   --left == 0 && more == 0, "and");
-		for (uint32_t j = 0; count <= SERVICES_NAMED && j < group->count; j++)
-			if (services[group->services[j]])
-				text = append_item(analysis, text, all->services[group->services[j]].id, --left == 0,
-						   "and");
+		if (total <= SERVICES_NAMED || selected <= 1) {
+			for (uint32_t j = 0; j < group->count; j++)
+				if (services[group->services[j]])
+					names[count++] = describe_service(analysis, group->services[j]);
+		} else if (group->everywhere) {
+			names[count++] = analysis_format(analysis, "%u cloned resources", selected);
+			*many = true;
+		} else {
+			names[count++] = analysis_format(analysis, "%s%s", selected < group->count ? "part of " : "",
+							 describe_group_name(analysis, group));
+		}
 	}
-	return more ? analysis_format(analysis, "%s and %u more", text, more) : text;
+	*many |= count > 1;
+	return join_names(analysis, names, count);
+}
+
+/* The ids of the selected services that are promotable, or of those that are not. */
+static const char *list_ids(struct outage_analysis *analysis, const bool *services, bool promotable, uint32_t *count)
+{
+	const struct cib_services *all = &analysis->outcome->services;
+	const char **ids = analysis_alloc(analysis, all->count + 1, sizeof(*ids));
+
+	*count = 0;
+	for (uint32_t i = 0; i < all->count; i++)
+		if (services[i] && (all->services[i].kind == CIB_PROMOTABLE) == promotable)
+			ids[(*count)++] = analysis_format(analysis, "%s", all->services[i].id);
+	return join_names(analysis, ids, *count);
+}
+
+/* "disk is promoted, and fs runs,": it is normal for a promotable clone to run on several nodes. */
+static const char *describe_active(struct outage_analysis *analysis, const bool *services)
+{
+	uint32_t promoted_count, other_count;
+	const char *promoted = list_ids(analysis, services, true, &promoted_count);
+	const char *others = list_ids(analysis, services, false, &other_count);
+	bool many = other_count > 1;
+
+	if (promoted_count == 0)
+		others = name_services(analysis, services, &many);
+	promoted = analysis_format(analysis, "%s %s promoted", promoted, promoted_count > 1 ? "are" : "is");
+	others = analysis_format(analysis, "%s run%s", others, many ? "" : "s");
+	return promoted_count == 0 ? others
+	       : other_count == 0  ? promoted
+				   : analysis_format(analysis, "%s, and %s,", promoted, others);
 }
 
 const char *outage_problem_id(enum outage_problem problem)
@@ -173,8 +190,9 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 
 	switch (finding->problem) {
 	case PROBLEM_MULTIPLE_ACTIVE:
-		return analysis_format(analysis, "%s run%s on %s at the same time, %s%s", groups, many ? "" : "s",
-				       nodes, how_long(analysis, finding),
+		return analysis_format(analysis, "%s on %s at the same time, %s%s",
+				       describe_active(analysis, finding->services), nodes,
+				       how_long(analysis, finding),
 				       finding->loses_writes ? ", and the writes of one of them are lost" : "");
 	case PROBLEM_FENCE_RACE:
 		if (finding->by_watchdog)

@@ -236,6 +236,14 @@ static bool waits_for_node(const struct outage_analysis *analysis, const struct 
 	return false;
 }
 
+bool outage_group_has_promotable(const struct outage_analysis *analysis, const struct outage_group *group)
+{
+	for (uint32_t i = 0; i < group->count; i++)
+		if (analysis->outcome->services.services[group->services[i]].kind == CIB_PROMOTABLE)
+			return true;
+	return false;
+}
+
 bool outage_group_has_dlm(const struct outage_analysis *analysis, const struct outage_group *group)
 {
 	for (uint32_t i = 0; i < group->count; i++)

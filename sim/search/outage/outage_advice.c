@@ -1,7 +1,6 @@
 /* Collects the candidates of advice for a finding, and selects one. */
 #include <string.h>
 
-#include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 #include "sim/search/outage/advice_list.h"
 
@@ -37,8 +36,10 @@ static void advise_multiple_active(struct outage_analysis *analysis, const struc
 			   with_fencing(analysis, "",
 					"each partition makes sure that the other is off before it starts anything"));
 	if (has_note(analysis, "no-quorum-policy"))
-		add_advice(candidates, stop_without_quorum("Keep a node without quorum, such as one that has just "
-							   "rebooted, from running resources."));
+		add_advice(
+			candidates,
+			respect_quorum(analysis,
+				       "A node without quorum, such as one that has just rebooted, runs resources."));
 	if (analysis->outcome->fences)
 		advise_requires(analysis, finding, candidates);
 	if (has_note(analysis, "fabric-fencing"))
@@ -57,7 +58,7 @@ static void advise_clone_restart(struct outage_analysis *analysis, const struct 
 				 struct advice_list *candidates)
 {
 	const struct cib *cib = &analysis->outcome->cib;
-	const char *command = "", *name = "";
+	const char *pcs = "", *crmsh = "", *name = "";
 
 	for (uint32_t group = 0; group < analysis->group_count; group++)
 		for (uint32_t i = 0;
@@ -70,18 +71,20 @@ static void advise_clone_restart(struct outage_analysis *analysis, const struct 
 			    cib_is_true(cib_value(cib, clone, "meta_attributes", "interleave")))
 				continue;
 			name = service->top;
-			command = analysis_format(analysis, "%s%spcs resource meta %s interleave=true", command,
-						  *command ? " && " : "", name);
+			pcs = and_then(analysis, pcs,
+				       analysis_format(analysis, "pcs resource meta %s interleave=true", name));
+			crmsh = and_then(analysis, crmsh,
+					 analysis_format(analysis, "crm resource meta %s set interleave true", name));
 		}
-	if (*command != '\0')
+	if (*pcs != '\0')
 		add_advice(candidates,
-			   suggest("Make each clone instance depend only on the instances on its own node:", command,
-				   "interleave"));
+			   configure("Make each clone instance depend only on the instances on its own node:", pcs,
+				     crmsh, "interleave"));
 	add_advice(candidates,
 		   suggest("Ask Pacemaker what it would restart, and why:", "crm_simulate --live-check", NULL));
 }
 
-static void advise_stale_data(const struct outage_analysis *analysis, const struct outage_finding *finding,
+static void advise_stale_data(struct outage_analysis *analysis, const struct outage_finding *finding,
 			      struct advice_list *candidates)
 {
 	if (finding->had_no_replica) {
@@ -94,13 +97,14 @@ static void advise_stale_data(const struct outage_analysis *analysis, const stru
 	/* A fenced node came back, needed no quorum, and fenced the node with the newer data. */
 	if (has_note(analysis, "no-quorum-policy") && !finding->unavoidable)
 		add_advice(candidates,
-			   stop_without_quorum("Make a lone node wait for the others, which may have newer data."));
+			   respect_quorum(analysis,
+					  "A lone node ignores quorum, although the others may have newer data."));
 	if (finding->unavoidable)
 		add_advice(candidates,
 			   text_only("Pacemaker cannot prevent this: the primary must not acknowledge a write until "
 				     "the other node has it. For DRBD, use protocol C and fencing "
 				     "resource-and-stonith. For PostgreSQL, set synchronous_standby_names."));
-	else if (analysis->outcome->lone_node == LONE_WAITS)
+	else if (analysis->outcome->lone_node == LONE_WAITS || has_note(analysis, "no-quorum-policy"))
 		add_advice(candidates,
 			   text_only("When starting nodes manually, start the most recent primary first."));
 	else
@@ -155,27 +159,39 @@ static const char *append_sentences(struct outage_analysis *analysis, const char
 	return analysis_format(analysis, "%s %.*s.", before, (int)(size - 1), phrase);
 }
 
+static const char *append_line(struct outage_analysis *analysis, const char *lines, const char *line)
+{
+	char *text = analysis_alloc(analysis, strlen(lines) + strlen(line) + 2, 1);
+
+	stpcpy(stpcpy(stpcpy(text, lines), *lines ? "\n" : ""), line);
+	return text;
+}
+
 struct outage_advice advice_combine(struct outage_analysis *analysis, const struct outage_advice *list,
 				    uint32_t count)
 {
-	struct outage_advice all = {.text = "Several changes are needed.", .command = ""};
-	uint32_t also = 0, changes = 0;
+	struct outage_advice *parts = analysis_alloc(analysis, ADVICE_MAX, sizeof(*parts));
+	struct outage_advice all = {.text = ADVICE_HAS_PARTS, .command = "", .crmsh = "", .parts = parts};
+	uint32_t also = 0;
 
-	for (uint32_t i = 0; i < count; i++) {
-		if (list[i].change == NULL)
+	for (const struct outage_advice *part = list; part < list + count; part++) {
+		if (part->change == NULL)
 			continue;
-		if (changes++ == 0)
-			all.change = list[i].change;
+		if (all.part_count == 0)
+			all.change = part->change;
 		else
-			all.also[also++] = list[i].change;
-		if (list[i].also[0] != NULL)
-			all.also[also++] = list[i].also[0];
-		all.text = append_sentences(analysis, all.text, list[i].text);
-		if (!list[i].needs_stopped_cluster)
-			all.command = analysis_format(analysis, "%s%s%s", all.command, *all.command ? " && " : "",
-						      list[i].command);
+			all.also[also++] = part->change;
+		if (part->also[0] != NULL)
+			all.also[also++] = part->also[0];
+		parts[all.part_count++] = *part;
+		all.needs_devices |= part->needs_devices;
+		all.text = append_sentences(analysis, all.text, part->text);
+		if (part->needs_stopped_cluster)
+			continue;
+		all.command = append_line(analysis, all.command, part->command);
+		all.crmsh = append_line(analysis, all.crmsh, part->crmsh ? part->crmsh : part->command);
 	}
-	if (changes < 2)
+	if (all.part_count < 2)
 		all.change = NULL;
 	return all;
 }
@@ -195,24 +211,24 @@ struct outage_advice advice_selected(struct outage_analysis *analysis, const str
 	return list[finding->advice];
 }
 
-/* No command configures fencing devices, so the one shown is not the whole change. */
 static const char *name_change(const struct outage_advice *advice)
 {
-	if (strcmp(advice->change, "fencing") != 0 && !text_is_in("fencing", advice->also))
-		return "this change";
+	if (!advice->needs_devices)
+		return advice->also[0] != NULL ? "these changes" : "this change";
 	return advice->also[0] != NULL ? "working fencing devices and the other changes" : "working fencing devices";
 }
 
 const char *describe_trial(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outage_advice advice = advice_selected(analysis, finding);
+	const char *all = analysis_all_ran(analysis) ? "everything" : "what ran before";
 
 	if (finding->trial != ADVICE_HELPS)
 		return NULL;
 	if (advice.change == NULL)
 		return finding->still_down == NULL
-			       ? "after this command, everything runs again"
-			       : analysis_format(analysis, "after this command, everything runs again except %s",
+			       ? analysis_format(analysis, "after this command, %s runs again", all)
+			       : analysis_format(analysis, "after this command, %s runs again except %s", all,
 						 finding->still_down);
 	return finding->still_down == NULL
 		       ? analysis_format(analysis, "with %s, the same failure does not have this effect",

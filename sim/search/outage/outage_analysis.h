@@ -146,6 +146,11 @@ static inline bool finding_is_fixable(const struct outage_finding *finding)
 	return !finding->unavoidable && finding->problem != PROBLEM_CLONE_RESTART;
 }
 uint32_t analysis_count_fixable(const struct outage_analysis *analysis);
+/* Whether every service was up before the first failure. */
+static inline bool analysis_all_ran(const struct outage_analysis *analysis)
+{
+	return analysis->idle.count == 0 && analysis->late.count == 0;
+}
 /* Whether no service ever ran, and not for lack of the remote nodes, which are not simulated. */
 bool analysis_nothing_runs(const struct outage_analysis *analysis);
 /* Runs that could not be executed; if there are any, *reason is that of the first. */
@@ -174,6 +179,7 @@ const char *outage_meta_attribute(const struct outcome *outcome, uint32_t servic
 bool outage_reaches_threshold(const struct outcome *outcome, uint32_t service, uint32_t failures);
 /* Whether the group needs capacity, and the placement strategy takes that into account. */
 bool outage_group_has_utilization(const struct outage_analysis *analysis, const struct outage_group *group);
+bool outage_group_has_promotable(const struct outage_analysis *analysis, const struct outage_group *group);
 bool outage_group_has_dlm(const struct outage_analysis *analysis, const struct outage_group *group);
 /* The order of rows, as for strcmp(). They may belong to different analyses. */
 int impact_row_compare(const struct outage_failure *one, const struct outage_failure *other);

@@ -42,27 +42,51 @@ const char *describe_split(struct outage_analysis *analysis, uint32_t partition)
 	return analysis_format(analysis, "%s | %s", sides[0], sides[1]);
 }
 
+const char *describe_service(struct outage_analysis *analysis, uint32_t service)
+{
+	const struct cib_service *config = &analysis->outcome->services.services[service];
+
+	return analysis_format(analysis, "%s%s", config->id,
+			       config->kind == CIB_PROMOTABLE ? " (promoted role)" : "");
+}
+
 const char *describe_services(struct outage_analysis *analysis, const struct outage_group *group)
 {
-	const struct cib_service *services = analysis->outcome->services.services;
 	const char *text = "";
 
 	for (uint32_t i = 0; i < group->count; i++)
-		text = append_item(analysis, text, services[group->services[i]].id, i + 1 == group->count, "and");
+		text = append_item(analysis, text, describe_service(analysis, group->services[i]),
+				   i + 1 == group->count, "and");
 	return text;
+}
+
+const char *describe_group_name(struct outage_analysis *analysis, const struct outage_group *group)
+{
+	if (group->everywhere || group->count == 1)
+		return describe_services(analysis, group);
+	for (uint32_t i = 0; i < group->count; i++)
+		if (strcmp(analysis->outcome->services.services[group->services[i]].id, group->name) == 0)
+			return analysis_format(analysis, "%s (with what moves with it)", group->name);
+	return group->name;
+}
+
+const char *join_names(struct outage_analysis *analysis, const char *const *names, uint32_t count)
+{
+	uint32_t named = count > SERVICES_NAMED ? SERVICES_NAMED - 1 : count;
+	const char *text = "";
+
+	for (uint32_t i = 0; i < named; i++)
+		text = append_item(analysis, text, names[i], i + 1 == count, "and");
+	return named == count ? text : analysis_format(analysis, "%s and %u more", text, count - named);
 }
 
 const char *describe_idle(struct outage_analysis *analysis)
 {
-	const struct outage_group *idle = &analysis->idle;
-	const char *text = "";
+	const char **names = analysis_alloc(analysis, analysis->idle.count + 1, sizeof(*names));
 
-	if (idle->count <= SERVICES_NAMED)
-		return describe_services(analysis, idle);
-	for (uint32_t i = 0; i + 1 < SERVICES_NAMED; i++)
-		text = append_item(analysis, text, analysis->outcome->services.services[idle->services[i]].id, false,
-				   "and");
-	return analysis_format(analysis, "%s and %u more", text, idle->count + 1 - SERVICES_NAMED);
+	for (uint32_t i = 0; i < analysis->idle.count; i++)
+		names[i] = describe_service(analysis, analysis->idle.services[i]);
+	return join_names(analysis, names, analysis->idle.count);
 }
 
 const char *append_name(struct outage_analysis *analysis, const char *names, const char *name)

@@ -17,8 +17,14 @@ const char *describe_seconds(struct outage_analysis *analysis, uint64_t min_ns, 
 const char *describe_nodes(struct outage_analysis *analysis, uint32_t nodes, const char *word);
 /* "alfa | bravo charlie" */
 const char *describe_split(struct outage_analysis *analysis, uint32_t partition);
-/* "disk, fs and ip" */
+/* "a, b and c"; a long list is shortened. */
+const char *join_names(struct outage_analysis *analysis, const char *const *names, uint32_t count);
+/* "fs", "disk (promoted role)": a promotable service counts as up only where it is promoted. */
+const char *describe_service(struct outage_analysis *analysis, uint32_t service);
+/* "fs, db and ip" */
 const char *describe_services(struct outage_analysis *analysis, const struct outage_group *group);
+/* A group as the subject of a sentence. */
+const char *describe_group_name(struct outage_analysis *analysis, const struct outage_group *group);
 /* The services that never ran; a long list is shortened. */
 const char *describe_idle(struct outage_analysis *analysis);
 
@@ -35,8 +41,10 @@ bool impact_does_not_move(const struct impact_cell *cell);
 const char *describe_outage_event(struct outage_analysis *analysis, const struct outage_event *event);
 /* The events that led to a finding: "the network between the two nodes fails" */
 const char *describe_cause(struct outage_analysis *analysis, const struct outage_finding *finding);
-/* "disk and fs run on alfa and bravo at the same time, for 121 s" */
+/* "fs and ip run on alfa and bravo at the same time, for 121 s" */
 const char *describe_problem(struct outage_analysis *analysis, const struct outage_finding *finding);
+/* A sentence, after a space, if random fencing delays decide whether the finding occurs; else "". */
+const char *describe_chance(const struct outage_analysis *analysis, const struct outage_finding *finding);
 const char *outage_problem_id(enum outage_problem problem);
 
 /* corosync's complaint about corosync.conf, or NULL. */
@@ -51,14 +59,19 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 /* ---- advice ---- */
 
 #define ADVICE_MAX 4u
+#define ADVICE_HAS_PARTS "Several changes are needed."
 struct outage_advice {
 	const char *text;
 	const char *command;          /* shell command, or NULL */
+	const char *crmsh;            /* the same with crmsh, if `command` uses pcs; else NULL */
 	const char *change;           /* the equivalent argument of --try, or NULL */
 	bool recovers;                /* the command is run after the failure, to recover from it */
 	bool needs_stopped_cluster;   /* for the command; the others need a running one */
 	bool is_guess;                /* the text names a cause that only a trial can confirm */
+	bool needs_devices;           /* the change adds fencing devices, which no command does */
 	const char *also[ADVICE_MAX]; /* further arguments of --try; NULL-terminated */
+	uint32_t part_count;          /* of combined advice; its `command` has a line for each part */
+	const struct outage_advice *parts;
 };
 /* Fills `list` with the candidates, the most likely first, and returns their number. */
 uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage_finding *finding,

@@ -1,6 +1,6 @@
 /* Why the remaining nodes had no quorum, and what would give it to them. */
 #include "sim/cib/sbd_quorum.h"
-#include "sim/search/outage/outage_text.h"
+#include "sim/search/outage/advice_list.h"
 
 static const char *describe_pair(enum pair_quorum rule)
 {
@@ -49,6 +49,25 @@ const char *append_surplus_votes(struct outage_analysis *analysis, const char *t
 			       "%s Remove expected_votes from corosync.conf: it counts %u more vote%s than the nodes "
 			       "have.",
 			       text, outcome->surplus_votes, outcome->surplus_votes == 1 ? "" : "s");
+}
+
+/* Without quorum DLM cannot stop cleanly. */
+struct outage_advice respect_quorum(struct outage_analysis *analysis, const char *cause)
+{
+	const struct outcome *outcome = analysis->outcome;
+	bool needs_both = outcome->node_count == 2 && outcome->pair_quorum == PAIR_NEEDS_BOTH;
+	const char *policy = "stop";
+
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (outage_group_has_dlm(analysis, &analysis->groups[group]))
+			policy = "freeze";
+	return set_property(analysis,
+			    analysis_format(analysis, "%s %s inquorate nodes %s instead:", cause,
+					    needs_both ? "Set two_node: 1 in corosync.conf or add a quorum device, "
+							 "so that one node can still take over. Then make"
+						       : "Make",
+					    policy),
+			    analysis_format(analysis, "no-quorum-policy=%s", policy));
 }
 
 #define QUICK_DEVICE "a quorum device whose sync_timeout does not exceed SBD_WATCHDOG_TIMEOUT"
