@@ -774,7 +774,9 @@ static void check_version(struct conf_check *check)
 
 	if (conf_map_number(&check->file->map, "totem.version", 0) != 2)
 		conf_refuse(check->file, CONF_CHECK, line_of(version),
-			    conf_map_has_key_with(&check->file->map, "totem.")
+			    version != NULL
+				    ? "write 'version: 2': the number to raise after a change is config_version"
+			    : conf_map_has_key_with(&check->file->map, "totem.")
 				    ? "add 'version: 2' to totem"
 				    : "the totem section, with 'version: 2', is missing: is this the whole file?",
 			    "This totem parser can only parse version 2 configurations.");

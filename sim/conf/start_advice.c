@@ -14,9 +14,7 @@ static const struct {
 	[VQ_REFUSED_TIE_BREAKER_AND_LAST_MAN_ODD] =
 		{"Remove both: with an odd number of nodes a majority decides, and no split has two equal halves.",
 		 VQ_KEY_LAST_MAN_STANDING},
-	[VQ_REFUSED_DEVICE_AND_LAST_MAN] =
-		{"Remove last_man_standing. A device with algorithm: lms and no votes setting has the same effect.",
-		 VQ_KEY_LAST_MAN_STANDING},
+	[VQ_REFUSED_DEVICE_AND_LAST_MAN] = {"Remove last_man_standing.", VQ_KEY_LAST_MAN_STANDING},
 	[VQ_REFUSED_DEVICE_AND_TIE_BREAKER] =
 		{"Remove auto_tie_breaker: the quorum device breaks ties, using tie_breaker in its net section.",
 		 VQ_KEY_AUTO_TIE_BREAKER},
