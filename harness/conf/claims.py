@@ -56,44 +56,38 @@ def tolerates_all_but_one(c: Cluster, lead: str) -> bool:
     return (c if lead == "The" else c.unserved()).tolerates(len(c.nodes) - 1)
 
 
-@claim(r"(\d+|one) of the \d+ nodes may be down\. If more are down, guests")
+@claim(r"(\d+|one) of the \d+ nodes may be down(?: as long as the QDevice is up)?\. If more are down, guests")
 def tolerates_no_more(c: Cluster, count: str) -> bool:
     return not any(c.survives_anyhow(c.sets(number(count) + 1)))
 
 
-@claim(r"nodes: up to (\d+) may be down, but")
-def best_case(c: Cluster, count: str) -> bool:
-    return any(c.survives_anyhow(c.sets(int(count)))) and (int(count) + 1 == len(c.nodes) or not any(c.survives_anyhow(c.sets(int(count) + 1))))
-
-
-@claim(r"(?:The cluster can lose quorum if one node fails \(for example,|It depends on the node. Without) (nodes? [n\d ]+)")
+@claim(r"(?:It depends on the node. Without|their votes: without) (nodes? [n\d ]+)")
 def fatal_nodes(c: Cluster, nodes: str) -> bool:
     return not any(c.survives([named(nodes)]))
 
 
-@claim(r"unreachable, the cluster can lose quorum if one node fails \(for example, (node n\d+)")
-def fatal_nodes_without_qnetd(c: Cluster, nodes: str) -> bool:
-    return fatal_nodes(c.unserved(), nodes)
+@claim(r"(The|unreachable, the) cluster loses quorum if ([\w ]+) fails(?:, but not if (?:only )?([\w ]+) fail)?")
+def single_failures(c: Cluster, lead: str, fatal: str, spare: str | None) -> bool:
+    c = c if lead == "The" else c.unserved()
+    lost = tuple(node for node, is_kept in zip(c.nodes, c.survives(c.sets(1))) if not is_kept)
+    if spare == "all other nodes":
+        return lost == named(fatal) and all(c.survives([c.rest(lost)]))
+    return (lost, c.rest(lost)) == (named(fatal) or c.nodes, named(spare or ""))
 
 
-@claim(r"the other loses quorum: |[Tt]he other nodes? loses? quorum|The rest loses quorum")
+@claim(r"QUORUM IS LOST WITHOUT ([\w ]+)(, which also runs qnetd)?")
+def each_is_fatal(c: Cluster, nodes: str, qnetd: str | None) -> bool:
+    return not any(c.survives([(node,) for node in named(nodes)])) and (not qnetd or named(nodes) == (c.config.qnetd_node,))
+
+
+@claim(r"the others? loses? quorum: |[Tt]he other nodes? loses? quorum|The rest loses quorum")
 def every_node_is_fatal(c: Cluster) -> bool:
     return not any(c.survives_anyhow(c.sets(1)))
 
 
-@claim(r"ONE CAN BE TOO MANY|the others? can lose quorum: |the other nodes? can lose quorum")
+@claim(r"the others? can lose quorum: |the other nodes? can lose quorum")
 def some_node_is_fatal(c: Cluster) -> bool:
     return not all(c.survives_anyhow(c.sets(1)))
-
-
-@claim(r"their votes, and (\d+) can be too many")
-def some_set_is_fatal(c: Cluster, count: str) -> bool:
-    return c.tolerates(int(count) - 1) and not all(c.survives_anyhow(c.sets(int(count))))
-
-
-@claim(r"IF THE NODE WITH QNETD IS DOWN")
-def the_node_with_qnetd_is_fatal(c: Cluster) -> bool:
-    return not any(c.survives([(c.config.qnetd_node,)]))
 
 
 @claim(r"Its HA guests restart on another node|The quorate partition fences")
@@ -122,9 +116,9 @@ def each_node_alone(c: Cluster) -> bool:
     return all(c.survives(c.sets(*{len(c.nodes) - 1, max(1, len(c.nodes) - 2)})))
 
 
-@claim(r"One node has (\d+) of \d+ votes and is quorate alone; without it, the others are not")
-def one_node_decides(c: Cluster, votes: str) -> bool:
-    node = (c.config.votes.index(int(votes)) + 1,)
+@claim(r"Node (n\d+) has \d+ of \d+ votes and is quorate alone; without it, the others are not")
+def one_node_decides(c: Cluster, name: str) -> bool:
+    node = named(name)
     return c.survives([c.rest(node), node]) == [True, False]
 
 
@@ -169,7 +163,7 @@ def even_split(c: Cluster, votes: str) -> bool:
     return bool(halves) and not any(c.winners(halves))
 
 
-@claim(r"Use an odd number of votes or a quorum device")
+@claim(r"Add a node or a quorum device")
 def a_device_helps(c: Cluster) -> bool:
     advised = replace(c.config, options=(), algorithm="ffsplit", device_votes=1, qnetd_node=0)
     return all(len(parts) == 1 for parts in c.changed(advised).winners(c.splits()))
@@ -189,8 +183,21 @@ def a_third_vote_helps(c: Cluster) -> bool:
 
 @claim(r"To end the wait, run this command on it")
 def unblocking_helps(c: Cluster) -> bool:
-    boots: list[tuple[list[Step], Nodes]] = [([{"crash": "all"}, {"start": node}, SETTLE], (node,)) for node in c.nodes]
+    boots: list[tuple[list[Step], Nodes]] = [([{"crash": c.machines(c.nodes)}, SETTLE, {"start": node}, SETTLE], (node,)) for node in c.nodes]
     return not any(c.quorate(boots)) and all(c.quorate([([*steps, {"cancel_wait_for_all": live[0]}], live) for steps, live in boots]))
+
+
+@claim(r"If at least (\d+) of the \d+ nodes (?:is|are) up[^.]* ends the wait")
+def unblocking_helps_enough_nodes(c: Cluster, count: str) -> bool:
+    boots: list[tuple[list[Step], Nodes]] = [
+        ([{"crash": c.machines(c.nodes)}, SETTLE, {"start": {"nodes": c.machines(up), "together": True}}, SETTLE], up) for up in c.sets(int(count))]
+    return not all(c.quorate(boots)) and all(c.quorate([([*steps, {"cancel_wait_for_all": up[0]}], up) for steps, up in boots]))
+
+
+@claim(r"splits (\d+) \| \d+(?: votes)?, only the half with node n(\d+) stays")
+def winning_half(c: Cluster, size: str, node: str) -> bool:
+    halves = c.splits(int(size), int(size))
+    return c.winners(halves) == [[half for half in split if int(node) in half] for split in halves]
 
 
 @claim(r"a fenced node that boots during a split is quorate")
@@ -205,7 +212,7 @@ def tie_breaker(c: Cluster, which: str, too_many: str | None) -> bool:
     return all(c.survives([down for down in c.sets() if node not in down and len(down) < int(too_many or 99) and 2 * c.votes(c.rest(down)) == expected]))
 
 
-@claim(r"No split brain \(two partitions quorate at the same time\) was found after any single")
+@claim(r"No split brain \(two partitions quorate at the same time\) was found after any single|but not after any single failure")
 def no_split_brain(c: Cluster) -> bool:
     return all(len(parts) < 2 for parts in c.winners(c.splits()))
 
@@ -234,7 +241,7 @@ def split_brain(c: Cluster) -> bool:
     return bool(witnesses(c)) and any(up & set(down) and up - set(down) for (down, _), up in zip(runs, results))
 
 
-@claim(r"(?:All nodes|every node)( but the one that is quorate alone)? loses? quorum(?: at once|, and those)")
+@claim(r"every node( but the one that is quorate alone)? loses quorum(?: at once|, and those)")
 def switch_fails(c: Cluster, but: str | None) -> bool:
     return len(c.winners([[(node,) for node in c.nodes]], reach_qnetd=False)[0]) == bool(but)
 

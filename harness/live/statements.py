@@ -47,7 +47,7 @@ SERVER_GONE = ("kill: qnetd", "12:2")
 STATEMENTS = [
     Statement("start with this file, and so does corosync-qdevice", [START]),
     Statement("The cluster stays quorate as long as one of its 2 nodes is up", [START, ("crash: 2", "1"), ("start: 2", "12"), ("crash: 1", "2")]),
-    Statement("the cluster can lose quorum if one node fails (for example, node 10.0.0.1)", [START, SERVER_GONE, ("crash: 1", "")]),
+    Statement("the cluster loses quorum if either node fails", [START, SERVER_GONE, ("crash: 1", "")]),
     Statement("nodes are stopped one after another any 1 of 2", [START, ("stop: 1", "2"), ("start: 1", "12"), ("stop: 2", "1")]),
     Statement("rolling restart, one node at a time stays quorate", [START, ("stop: 1", "2"), ("start: 1", "12"), ("stop: 2", "1"), ("start: 2", "12")]),
     Statement("needed for quorum after a power outage any 1 of the nodes", [START, ("crash: all", ""), ("start: 2", "2"), ("crash: 2", ""), ("start: 1", "1")]),

@@ -32,10 +32,16 @@ CONFIGS = {
     "a device for three": (Config((1, 1, 1), (), "ffsplit", 1), "lowering_expected_votes"),
     "splits with equal votes and different results": (Config((1, 1, 1, 3, 1), (), "lms", 1), "Failure sequences that lose quorum with the quorum device"),
     "qnetd on a node": (Config((1, 1), (), "lms", qnetd_node=1), "switch_fails"),
-    "last_man_standing and a node without a vote": (Config((1, 1, 0, 1), (LAST_MAN,)), "best_case"),
+    "last_man_standing and a node without a vote": (Config((1, 1, 0, 1), (LAST_MAN,)), "fatal_nodes"),
     "last_man_standing loses quorum late": (Config((1, 1, 0, 0, 1), (LAST_MAN, WAIT)), "fatal_nodes"),
     "a node whose votes the device cannot replace": (Config((1, 3), (), "lms", 1), "fatal_nodes"),
-    "one of four with two votes": (Config((2, 1, 1, 1)), "some_set_is_fatal"),
+    "one of four with two votes": (Config((2, 1, 1, 1)), "fatal_nodes"),
+    "one of three with most votes": (Config((1, 3, 1)), "single_failures"),
+    "one of three with half of the votes": (Config((1, 2, 1)), "each_is_fatal"),
+    "the highest of four wins a tie": (Config((1,) * 4, (TIE_BREAKER, "auto_tie_breaker_node: highest")), "winning_half"),
+    "two_node for Proxmox VE": (Config((1, 1), ("two_node: 1",)), "unblocking_helps"),
+    "three nodes that wait": (Config((1, 1, 1), (WAIT,)), "unblocking_helps_enough_nodes"),
+    "four nodes and a device that wait": (Config((1,) * 4, (WAIT,), "ffsplit", 1, software="pacemaker"), "unblocking_helps_enough_nodes"),
     "udpu": (Config((1,) * 4, totem=("transport: udpu",)), "outage_limit"),
     "slow pings": (Config((1, 1), interface=("knet_ping_interval: 2000", "knet_ping_timeout: 20000")), "default_pings_help"),
     "a token that outlasts the watchdog": (Config((1, 1, 1), totem=("token: 30000",)), "shorter_failover"),
@@ -57,7 +63,7 @@ def test_last_man_standing_counts_nodes_without_a_vote(program: str, tmp_path: P
     cluster = Cluster(program, tmp_path, Config((1, 1, 0, 0, 1), (LAST_MAN,)))
     report = " ".join(cluster.explore("--depth", "1").split())
     assert cluster.survives([(1,)]) == [False]
-    assert "can lose quorum if one node fails (for example, node n1)" in report and "when last_man_standing_window ends" in report
+    assert "loses quorum if one of nodes n1 n2 n5 fails" in report and "when last_man_standing_window ends" in report
 
 
 @pytest.mark.parametrize("hazard, config", [("H13", Config((1, 3), ("expected_votes: 3", TIE_BREAKER, WAIT))),
@@ -72,6 +78,12 @@ def test_a_split_brain_is_stated_only_with_a_witness(program: str, tmp_path: Pat
     report = Cluster(program, tmp_path, Config((1,) * 4, (LAST_MAN,))).explore("--depth", depth, "--report", "out")
     html = (tmp_path / "out" / "cluster.html").read_text()
     assert {"1. hazard H1" in report, "CAN RUN TWICE" in report, "NOT RULED OUT" not in report, "setting allows two" in html} == {has_witness}
+
+
+@pytest.mark.parametrize("config, winner", [(Config((1,) * 10, (), "ffsplit", 1, net=("tie_breaker: highest",)), "n10"),
+                                            (Config((1,) * 10, (TIE_BREAKER, "auto_tie_breaker_node: 4 1")), "n4")])
+def test_sampled_splits_name_the_node_that_wins_a_tie(program: str, tmp_path: Path, config: Config, winner: str) -> None:
+    assert f"5 | 5 partition of 5 with node {winner} " in Cluster(program, tmp_path, config).text()
 
 
 def test_the_rows_of_a_comparison_are_true(program: str, tmp_path: Path) -> None:

@@ -252,10 +252,11 @@ def test_in_short(pages):
     assert short["three"] == f"{STARTS}. The cluster stays quorate if any 1 of its 3 nodes fails. {outages.format(4.5, 5.5)} {clean} failures and recoveries."
     assert short["two"].startswith(f"{STARTS}. The cluster stays quorate as long as one of its 2 nodes is up. "
                                    f"After a power outage, quorum needs both nodes (wait_for_all). {outages.format(3.7, 4.5)} SPLIT BRAIN IS POSSIBLE")
-    assert short["six"] == (f"{STARTS}. The cluster stays quorate if any 2 of its 6 nodes fail. If the network splits 3 | 3, no partition is quorate. {outages.format(7.3, 8.7)} {clean} up to 2 failures and recoveries.")
+    assert short["six"] == (f"{STARTS}. The cluster stays quorate if any 2 of its 6 nodes fail. If the network splits 3 | 3, no partition is quorate. "
+                            f"{outages.format(7.3, 8.7)} {clean} up to 2 failures and recoveries.")
     assert short["sixteen"].endswith(" failures and recoveries that were tested (not exhaustive).")
-    assert "The cluster can lose quorum if one node fails (for example, node 10.0.0.1)." in short["votes"]
-    assert "While the quorum server (qnetd) is down or unreachable, the cluster can lose quorum if one node fails" in short["two-device"]
+    assert "The cluster loses quorum if node 10.0.0.1 fails, but not if only one of nodes 10.0.0.2 10.0.0.3 10.0.0.4 fails." in short["votes"]
+    assert "While the quorum server (qnetd) is down or unreachable, the cluster loses quorum if either node fails" in short["two-device"]
 
 
 @pytest.mark.parametrize("name", by_tier(CONFS))
@@ -275,7 +276,7 @@ def test_in_short_says_why_the_status_is_1(pages, name):
 def test_in_short_tells_a_disagreement_in_plain_words(pages):
     page = pages("four-wait")
     plain = "Members of one partition can disagree about quorum"
-    assert f"{plain}, because of a defect in corosync: for example, node 10.0.0.1 is quorate, node 10.0.0.2 is not quorate." in in_short(page)
+    assert f"{plain}, because of a defect in corosync: in one tested sequence, node 10.0.0.1 is quorate, node 10.0.0.2 is not quorate." in in_short(page)
     assert f"  {plain}.\n  1. DEFECT" in section(page.stdout, "Other rule violations")
 
 
@@ -324,7 +325,8 @@ def test_ways_are_as_many_as_asked_for(program, desk, pages, most):
 def test_a_way_names_the_nodes_on_which_it_depends(pages, told):
     """Without node 1 the lowest node is 2, which breaks the tie: alone it costs the others their quorum."""
     title = "node 10.0.0.1 crashes, then the network splits 2 | 1 (node 10.0.0.2)"
-    assert f" 3. {title} (likewise a clean stop)" in words(pages("four-ties").stdout)
+    example = "node 10.0.0.1 crashes, then the network splits: 10.0.0.1 10.0.0.2 | 10.0.0.3 10.0.0.4"
+    assert f" 3. {example} (likewise a clean stop)" in words(pages("four-ties").stdout)
     ways = [way for way in told("four-ties")["ways"] if way["title"] == title]
     assert [(way["like_choices_same"], way["like_choices_tried"]) for way in ways] == [(1, 3)]
 
@@ -404,7 +406,7 @@ def test_a_device_that_does_not_start_is_no_device(program, tmp_path, text, log,
     short = in_short(page)
     assert short.startswith(f"{STARTS}. corosync-qdevice DOES NOT START with this file, so this report describes the cluster without the device's vote")
     assert log in short and f"What to do: {instead}" in short
-    assert "can lose quorum if one node fails" in short and "with the quorum device" not in page.stdout
+    assert f"loses quorum if {'any one' if 'nodeid: 4' in text else 'either'} node fails" in short and "with the quorum device" not in page.stdout
 
 
 @pytest.mark.parametrize("nodes, net, split, who", [

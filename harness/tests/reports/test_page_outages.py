@@ -176,7 +176,7 @@ def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text,
     (with_server("10.0.0.9"), "qnetd is assumed to have a machine of its own"),
     (with_server("10.0.0.9").replace("quorum_votes: 1", "quorum_votes: 2", 1), "1 vote, expected but never cast"),
     (pve(3).replace("quorum_votes: 1", "quorum_votes: 0", 1), "power outage 2 or more nodes, depending on which"),
-    (pve(4), "Use an odd number of votes or a quorum device"),
+    (pve(4), "Add a node or a quorum device"),
     (RRP, "On Proxmox VE"),
     (pve(3, totem="  consensus: 6000\n"), "Raising token together with consensus"),
     (pve(2).replace("quorum_votes: 1", "quorum_votes: 2", 1), "adding a third vote First give each node one vote"),
@@ -195,8 +195,8 @@ def test_routed_nodes_are_no_typo(program, tmp_path, text):
 
 @pytest.mark.parametrize("host, expected", [
     ("10.0.0.9", "The cluster stays quorate as long as one of its 2 nodes is up"),
-    ("10.0.0.1", "The cluster can lose quorum if one node fails (for example, node pve1)"),
-    ("pve2", "The cluster can lose quorum if one node fails (for example, node pve2)"),
+    ("10.0.0.1", "The cluster loses quorum if node pve1 fails, but not if only node pve2 fails"),
+    ("pve2", "The cluster loses quorum if node pve2 fails, but not if only node pve1 fails"),
 ])
 def test_qnetd_fails_with_its_node(program, tmp_path, host, expected):
     report = explore(program, tmp_path, with_server(host), *SHALLOW)

@@ -232,10 +232,19 @@ CLAIMS = {
     "one vote in all": (with_votes(1, 0), ["Requires 1 of the 1 votes", "Without node pve1, for example"], ["because of two_node", "none of the failed"]),
     "two votes each": (with_votes(2, 2), ["splits 2 | 2 votes", "Sizes are in votes", "First give each node one vote"], []),
     "too many expected votes": (pve(3, quorum="  expected_votes: 5\n"), ["3 of the 5 votes"], ["5 nodes"]),
-    "a tie breaker for two": (pve(2, quorum=TIE_BREAKER), ["the other can lose quorum", "the half that wins the tie", "First remove auto_tie_breaker"], []),
+    "a tie breaker for two": (pve(2, quorum=TIE_BREAKER), ["QUORUM IS LOST WITHOUT node pve1", "the half that wins the tie", "only a restart of corosync"], []),
     "a tie breaker for four": (pve(4, quorum=TIE_BREAKER), ["quorum can be lost", "in some orders also one after another"], []),
     "a tie breaker without a vote": (with_votes(0, 1, 1, quorum=TIE_BREAKER), ["any 1 of its 3 nodes"], ["may be off in addition"]),
     "last man standing": (pve(4, quorum="  last_man_standing: 1\n"), ["First remove last_man_standing", "also in quick succession"], []),
+    "two_node without waiting": (pve(2, quorum="  two_node: 1\n  wait_for_all: 0\n"),
+                                 ["RUN TWICE.", "isolated up to 6.6 s, then SPLIT BRAIN"], ["Pacemaker", "only fencing", "cancel_wait_for_all"]),
+    "two_node and a tie breaker": (pve(2, quorum="  two_node: 1\n" + TIE_BREAKER), ["Remove two_node."], ["one of them", "cancel_wait_for_all"]),
+    "no provider": (pve(3).replace("  provider: corosync_votequorum\n", ""), ["HAS NO QUORUM"], ["Pacemaker"]),
+    "a device for four": (pve(4, quorum=QDEVICE), ["4 nodes may be down as long as the QDevice is up", "Every partition reaches qnetd"], ["same switch"]),
+    "a device for five": (pve(5, quorum=QDEVICE), ["2 of the 5 nodes may be down as long as"], []),
+    "a device and a tie breaker's node": (pve(2, quorum=QDEVICE + "  auto_tie_breaker_node: 1\n"), ["without auto_tie_breaker"], ["Add auto_tie_breaker"]),
+    "a device and a long token": (pve(2, quorum=QDEVICE, totem="  token: 30000\n"), ["ONE CRASH CAN RESET"], ["CRASH RESETS"]),
+    "expected votes of 0": (pve(3, quorum="  expected_votes: 0\n"), ["expected votes 3"], ["expects this many"]),
 }
 
 
@@ -254,3 +263,21 @@ def test_the_report_claims_what_holds_for_the_file(program: str, tmp_path: Path,
 def test_pacemaker_fences_only_with_quorum(program: str, tmp_path: Path, text: str, failure: str, first: str) -> None:
     rows = guide(explore_json(program, tmp_path, text, "--for", "pacemaker", "--depth", "1"))
     assert rows["node-fails"].startswith(failure) and rows["device"].startswith(first)
+
+
+def test_a_split_brain_that_needs_two_failures_says_so(program: str, tmp_path: Path) -> None:
+    report = explore(program, tmp_path, pve(3, quorum=QDEVICE.replace("ffsplit", "lms").replace("    votes: 1\n", "")), "--depth", "3")
+    assert "CAN RUN TWICE after several failures or recoveries in a row." in in_short(report)
+    assert "not after any single failure that was tested: 2 events in a row" in in_short(report) and "cause is algorithm: lms" in in_short(report)
+    assert "H11: the network splits: pve1 | pve2 | pve3, then the network splits: pve1 | pve2 pve3 Result:" in words(report.stdout)
+    assert "of the other nodes" not in words(report.stdout) and "switch failure" in report.stdout
+
+
+def test_a_raised_totem_version_points_to_config_version(program: str, tmp_path: Path) -> None:
+    report = explore(program, tmp_path, pve(3).replace("  version: 2", "  version: 3"))
+    assert "write 'version: 2': the number to raise after a change is config_version" in words(report.stdout + report.stderr)
+
+
+def test_a_comparison_says_why_the_device_exits(program: str, tmp_path: Path) -> None:
+    (tmp_path / "b.conf").write_text(pve(2))
+    assert "B has no quorum device, so a reload" in words(explore(program, tmp_path, pve(2, quorum=QDEVICE), "--compare", "b.conf").stdout)

@@ -45,7 +45,8 @@ char *failover_time(const struct page *page, enum fault fault, bool alone)
 	pause = format_pause(times->until_any.most_ns);
 	text = times->can_stall
 		       ? text_format("%s, or %s", pause, stall)
-		       : text_format("%s%s", pause, times->who == WHO_BOTH_PARTS ? ", then SPLIT BRAIN" : "");
+		       : text_format("%s%s", pause,
+				     times->who == WHO_BOTH_PARTS || times->can_split ? ", then SPLIT BRAIN" : "");
 	free(pause);
 	return text;
 }
@@ -153,6 +154,11 @@ bool failover_outlasts_watchdog(const struct page *page)
 	       times->until_on.most_ns / SCENARIO_MS >= PROXMOX_WATCHDOG_MS;
 }
 
+const char *failover_resets(const struct page *page)
+{
+	return page->served ? "CAN RESET" : "RESETS";
+}
+
 void failover_warn(struct page *page)
 {
 	const struct fault_told *times = &page->faults.served[FAULT_POWER_LOSS];
@@ -167,8 +173,8 @@ void failover_warn(struct page *page)
 	if (failover_outlasts_watchdog(page))
 		settings_warn(&page->settings, page->scenario, "watchdog",
 			      "Failover after one crash takes up to %s, but the watchdog on nodes with HA guests "
-			      "expires after 60 s: ONE CRASH RESETS ALL OF THEM. %s",
-			      pause, advice);
+			      "expires after 60 s: ONE CRASH %s ALL OF THEM. %s",
+			      pause, failover_resets(page), advice);
 	else if (page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE].best < 2)
 		settings_warn(&page->settings, page->scenario, "watchdog",
 			      "Failover after one crash takes up to %s. The watchdog on nodes with HA guests expires "

@@ -12,6 +12,8 @@ char *failover_explanation(const struct page *page);
 uint64_t failover_watchdog_ns(const struct page *page);
 /* Does that watchdog expire during the failover after a single crash? */
 bool failover_outlasts_watchdog(const struct page *page);
+/* "RESETS", or "CAN RESET" where the failover time depends on the timers of a quorum device. */
+const char *failover_resets(const struct page *page);
 /* Adds a warning if that watchdog can expire during a failover. */
 void failover_warn(struct page *page);
 

@@ -41,7 +41,10 @@ char *guide_before_device(const struct page *page)
 		if (keys[i])
 			fprintf(to, "%s%s", count++ ? " and " : first, keys[i]);
 	if (count)
-		fputs(" from corosync.conf. ", to);
+		fprintf(to, " from corosync.conf%s. ",
+			config->auto_tie_breaker || config->last_man_standing || config->allow_downscale
+				? "; a reload does not apply that, only a restart of corosync"
+				: "");
 	if (!words_one_vote_each(page))
 		fprintf(to, "%s give each node one vote. ", count ? "Also" : "First");
 	return text_close(&stream);
@@ -70,6 +73,32 @@ char *guide_expected_device(const struct page *page)
 		" corosync keeps expecting the device's vote%s, so this works only if the device votes, or the "
 		"remaining nodes have more than %u vote%s.",
 		plural, settings->device_votes, plural);
+}
+
+void guide_add_unblock(struct guide *guide, const struct page *page, const char *workload, const char *command)
+{
+	const struct survive *survive = &page->answer.survive;
+	const uint32_t n = page->scenario->node_count, spare = survive_count(survive);
+	struct guide_row *row;
+
+	if (!(page->settings.flags & VQ_INFO_WAIT_FOR_ALL) || !spare ||
+	    survive->rows[SURVIVE_RETURN].always + spare <= n)
+		return;
+	if (n == 2)
+		row = guide_add(
+			guide, "alone", "only one node boots",
+			text_format("It waits for the other (wait_for_all). To end the wait, run this command on "
+				    "it. Do so only if the other node is definitely off; otherwise %s can run twice.",
+				    workload));
+	else
+		row = guide_add(
+			guide, "waiting", "not all nodes boot",
+			text_format("The others can keep waiting for them (wait_for_all). If at least %u of the %u "
+				    "nodes %s up%s, this command on one of them ends the wait. Run it only if the "
+				    "missing nodes are definitely off; otherwise %s can run twice.",
+				    n - spare, n, n - spare == 1 ? "is" : "are",
+				    page->served ? " and qnetd is reachable" : "", workload));
+	guide_command(row, text_format("%s", command));
 }
 
 void guide_make(struct guide *guide, const struct page *page)

@@ -39,6 +39,9 @@ char *guide_before_device(const struct page *page);
 char *guide_remaining_votes(const struct page *page, const char *status_command);
 /* " corosync keeps expecting ... .", for when that command does not help; "" if there is no device. */
 char *guide_expected_device(const struct page *page);
+#define GUIDE_CANCEL_WAIT "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
+/* The row with the command that ends wait_for_all, if that helps. workload: "guests" or "resources". */
+void guide_add_unblock(struct guide *guide, const struct page *page, const char *workload, const char *command);
 void guide_proxmox(struct guide *guide, const struct page *page);
 void guide_pacemaker(struct guide *guide, const struct page *page);
 

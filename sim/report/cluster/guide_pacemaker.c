@@ -33,22 +33,6 @@ static void add_lone_node(struct guide *guide, const struct page *page)
 	free(device);
 }
 
-/* A node of two is quorate once it stops waiting, so it needs no other expected votes. */
-static void add_unblock(struct guide *guide, const struct page *page)
-{
-	struct guide_row *row;
-
-	if (!(page->settings.flags & VQ_INFO_TWONODE) || page->scenario->node_count != 2 ||
-	    !survive_count(&page->answer.survive) || page->answer.survive.rows[SURVIVE_RETURN].best != 2)
-		return;
-	row = guide_add(
-		guide, "alone", "only one node boots",
-		text_format("It waits for the other (wait_for_all). To end the wait, run this command on it. Do "
-			    "so only if the other node is definitely off; otherwise resources can run twice."));
-	guide_command(row, text_format("%s", uses_crmsh(page) ? "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
-							      : "pcs quorum unblock"));
-}
-
 static void add_device(struct guide *guide, const struct page *page)
 {
 	struct guide_row *row;
@@ -57,14 +41,16 @@ static void add_device(struct guide *guide, const struct page *page)
 	if (page->settings.device_votes || page->scenario->node_count % 2 || !page->classes.equal_votes)
 		return;
 	first = guide_before_device(page);
-	row = guide_add(guide, "device", "adding a vote",
-			text_format("%sA quorum device on a host outside the cluster keeps one half quorate after an "
-				    "even split. %s",
-				    first,
-				    uses_crmsh(page)
-					    ? "Install corosync-qnetd on that host and corosync-qdevice on all "
-					      "nodes, then run on one node:"
-					    : "Run the first command on that host and the second on one node."));
+	row = guide_add(
+		guide, "device", "adding a vote",
+		text_format(
+			"%sA quorum device on a host outside the cluster keeps one half quorate after an "
+			"even split. Install corosync-qnetd on that host and corosync-qdevice on all nodes%s",
+			first,
+			uses_crmsh(page)
+				? ", then run on one node:"
+				: ". The host also needs pcs and pcsd, and the nodes must be authenticated to it. "
+				  "Run the first command there and the second on one node."));
 	free(first);
 	if (uses_crmsh(page)) {
 		guide_command(row, text_format("crm cluster init qdevice --qnetd-hostname ADDRESS"));
@@ -147,7 +133,7 @@ void guide_pacemaker(struct guide *guide, const struct page *page)
 	row = guide_add(guide, "status", "quorum status", text_format("To check it, run:"));
 	guide_command(row, text_format("corosync-quorumtool -s"));
 	add_lone_node(guide, page);
-	add_unblock(guide, page);
+	guide_add_unblock(guide, page, "resources", uses_crmsh(page) ? GUIDE_CANCEL_WAIT : "pcs quorum unblock");
 	add_device(guide, page);
 	add_services(guide, page);
 }

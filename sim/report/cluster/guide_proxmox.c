@@ -16,18 +16,11 @@
 struct cluster {
 	const struct page *page;
 	uint32_t n;
-	uint32_t spare;  /* how many nodes may be down, whichever they are */
-	uint32_t best;   /* how many may be down if they are the right ones */
-	uint32_t needed; /* nodes needed after a power loss; more than n if even all are not enough */
-	bool splits;     /* a simulated sequence leads to a split brain */
+	uint32_t spare;       /* how many nodes may be down, whichever they are */
+	uint32_t best;        /* how many may be down if they are the right ones */
+	uint32_t needed;      /* nodes needed after a power loss; more than n if even all are not enough */
+	uint32_t split_steps; /* of the shortest simulated sequence that leads to a split brain; 0: none does */
 };
-
-static bool can_split(const struct page *page)
-{
-	const struct split_brain found = page_split_brain(page);
-
-	return found.defect || found.hazards;
-}
 
 /* "one of the 3 nodes", "any 2 of the 5 nodes" */
 static char *format_any(uint32_t count, uint32_t n)
@@ -48,65 +41,91 @@ static bool may_spare_more(const struct cluster *cluster)
 	return survive_best_count(&cluster->page->answer.survive) > cluster->spare;
 }
 
+/* The condition under which `spare` nodes may be down. */
+static const char *while_served(const struct cluster *cluster)
+{
+	return cluster->page->served && survive_count(&cluster->page->unserved.survive) < cluster->spare
+		       ? " as long as the QDevice is up"
+		       : "";
+}
+
 /* ---- what happens ---- */
 
-/* With unequal votes it matters which nodes are down. */
+#define WITHOUT_QUORUM "guests keep running but cannot be started or changed"
+#define RESETS "Nodes with HA guests reset themselves."
+
+/* The cluster survives the loss of some single nodes, but not of others. */
+static char *lead_by_fatal_nodes(const struct cluster *cluster)
+{
+	const struct page *page = cluster->page;
+	char *fatal = words_one_of(page->scenario, &page->answer.survive, true);
+	char *text = text_format("Proxmox VE cluster with %u nodes. QUORUM IS LOST WITHOUT %s%s: " WITHOUT_QUORUM
+				 ". " RESETS,
+				 cluster->n, fatal,
+				 words_qnetd_is_on_node(page) && page->answer.survive.fatal_count == 1 &&
+						 page->answer.survive.is_fatal[device_server_node(page->scenario)]
+					 ? ", which also runs qnetd"
+					 : "");
+
+	free(fatal);
+	return text;
+}
+
+/* Any `spare` nodes may be down, and more if they have few votes. */
 static char *lead_by_votes(const struct cluster *cluster)
 {
-	char *voteless = words_without_vote(cluster->page), *text;
-	const uint32_t best = survive_best_count(&cluster->page->answer.survive);
+	const struct survive_row *row = &cluster->page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE];
+	char *voteless = words_without_vote(cluster->page), *any = format_any(cluster->spare, cluster->n);
+	char *lost = words_nodes(cluster->page->scenario, row->lost, row->lost_count), *text;
 	uint32_t voters = 0;
 
 	for (uint32_t node = 0; node < cluster->n; node++)
 		voters += classes_votes(&cluster->page->classes, node) != 0;
-	if (voteless && cluster->spare && words_voteless_are_spare(cluster->page))
+	if (voteless && words_voteless_are_spare(cluster->page))
 		text = text_format("Proxmox VE cluster: the nodes without a vote (%s) may be down, and also any %u "
 				   "of the %u with a vote.",
 				   voteless, cluster->spare, voters);
-	else if (cluster->spare)
-		text = text_format("Proxmox VE cluster with %u nodes: up to %u may be down, but it depends on their "
-				   "votes, and %u can be too many.",
-				   cluster->n, best, cluster->spare + 1);
 	else
-		text = text_format("Proxmox VE cluster with %u nodes: up to %u may be down, but it depends on their "
-				   "votes, and ONE CAN BE TOO MANY.",
-				   cluster->n, best);
+		text = text_format("Proxmox VE cluster: %s may be down%s. Beyond that it depends on their votes: "
+				   "without %s, for example, quorum is lost.",
+				   any, while_served(cluster), lost);
 	free(voteless);
+	free(any);
+	free(lost);
 	return text;
 }
 
 static char *lead(const struct cluster *cluster)
 {
-	static const char stopped[] = "guests keep running but cannot be started or changed";
-	static const char resets[] = "Nodes with HA guests reset themselves.";
+	const struct survive *survive = &cluster->page->answer.survive;
 	char *any, *text;
 
-	if (cluster->splits)
-		return text_format("Proxmox VE cluster with %u nodes: HA GUESTS CAN RUN TWICE.", cluster->n);
+	if (cluster->split_steps)
+		return text_format("Proxmox VE cluster with %u nodes: HA GUESTS CAN RUN TWICE%s.", cluster->n,
+				   cluster->split_steps > 1 ? " after several failures or recoveries in a row" : "");
 	if (failover_outlasts_watchdog(cluster->page))
-		return text_format(
-			"Proxmox VE cluster with %u nodes: ONE CRASH RESETS ALL NODES WITH HA GUESTS, because "
-			"failover takes longer than their watchdog allows.",
-			cluster->n);
-	if (!cluster->page->classes.equal_votes && cluster->best > cluster->spare)
-		return lead_by_votes(cluster);
-	if (!cluster->spare && cluster->best && words_qnetd_is_on_node(cluster->page))
-		return text_format(
-			"Proxmox VE cluster with %u nodes. IF THE NODE WITH QNETD IS DOWN, quorum is lost: %s. %s",
-			cluster->n, stopped, resets);
+		return text_format("Proxmox VE cluster with %u nodes: ONE CRASH %s ALL NODES WITH HA GUESTS, because "
+				   "failover takes longer than their watchdog allows.",
+				   cluster->n, failover_resets(cluster->page));
+	if (survive->fatal_count && survive->fatal_count < cluster->n)
+		return lead_by_fatal_nodes(cluster);
 	if (!cluster->spare)
-		return text_format("Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, %s: %s there. %s",
-				   cluster->n,
-				   cluster->n > 2  ? "the others can lose quorum"
-				   : cluster->best ? "the other can lose quorum"
-						   : "the other loses quorum",
-				   stopped, resets);
+		return text_format(
+			"Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, the %s quorum: " WITHOUT_QUORUM
+			" there. " RESETS,
+			cluster->n,
+			cluster->n > 2 ? (may_spare_more(cluster) ? "others can lose" : "others lose")
+				       : (may_spare_more(cluster) ? "other can lose" : "other loses"));
+	if (!cluster->page->classes.equal_votes && cluster->best > cluster->spare &&
+	    survive->rows[SURVIVE_CRASH_AT_ONCE].lost_count)
+		return lead_by_votes(cluster);
 	any = format_any(cluster->spare, cluster->n);
 	text = cluster->spare + 1 == cluster->n
-		       ? text_format("Proxmox VE cluster: %s may be down%s.", any,
-				     cluster->page->served ? " as long as the QDevice is up" : "")
-		       : text_format("Proxmox VE cluster: %s may be down. If more are down, %s%s. %s", any,
-				     may_spare_more(cluster) ? "quorum can be lost: " : "", stopped, resets);
+		       ? text_format("Proxmox VE cluster: %s may be down%s.", any, while_served(cluster))
+		       : text_format("Proxmox VE cluster: %s may be down%s. If more are down, %s" WITHOUT_QUORUM
+				     ". " RESETS,
+				     any, while_served(cluster),
+				     may_spare_more(cluster) ? "quorum can be lost: " : "");
 	free(any);
 	return text;
 }
@@ -141,10 +160,10 @@ static void add_quorum(struct guide *guide, const struct cluster *cluster)
 
 static void add_ha(struct guide *guide, const struct cluster *cluster)
 {
-	if (cluster->splits)
+	if (cluster->split_steps)
 		guide_add(guide, "ha", "HA guests",
 			  text_format("CAN RUN TWICE: two partitions of this cluster can be quorate at the same "
-				      "time. Each then starts the other's HA guests, on the same disks. Without "
+				      "time. Each can then start the other's HA guests, on the same disks. Without "
 				      "quorum, a node with HA guests resets itself after a minute. See "
 				      "\"Split brain\" for what to do."));
 	else
@@ -176,11 +195,14 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 	char *text;
 
 	if (failover_outlasts_watchdog(cluster->page))
-		text = text_format("If it crashes, all other nodes with HA guests RESET THEMSELVES before the new "
-				   "membership has formed: see \"Summary\".");
+		text = text_format("If it crashes, all other nodes with HA guests %sRESET THEMSELVES before the new "
+				   "membership has formed: see \"Summary\".",
+				   cluster->page->served ? "can " : "");
 	else if (cluster->spare)
-		text = text_format("Its HA guests restart on another node after 2 to 3 minutes. Its other guests "
-				   "stay down until the node returns.");
+		text = text_format("%s HA guests restart on another node after 2 to 3 minutes. Its other guests "
+				   "stay down until the node returns.",
+				   faults_power_loss_races(&cluster->page->faults) ? "If quorum remains, its"
+										   : "Its");
 	else if (cluster->best && cluster->page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE].lost_count)
 		text = fatal_for_some(cluster);
 	else
@@ -204,7 +226,7 @@ static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 	bool one_continues = cut_off->survive.rows[SURVIVE_CRASH_AT_ONCE].best + 1 == cluster->n;
 	const char *but = one_continues ? " but the one that is quorate alone" : "";
 
-	if (cluster->splits)
+	if (cluster->split_steps == 1)
 		return;
 	if (links > 1 && cluster->page->limits.link_loss != LINK_LOSS_UNTESTED &&
 	    !outages_survives_network(cluster->page))
@@ -221,15 +243,17 @@ static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 				  "and those with HA guests reset themselves after a minute.",
 				  links, has_remote_qnetd ? " and the QDevice is cut off too" : "", but));
 	else
-		guide_add(guide, "switch-fails", "switch failure",
-			  text_format("All nodes%s lose quorum at once%s. If this lasts about a minute, EVERY "
-				      "%snode with HA guests resets itself, even if it is healthy.%s",
-				      but, has_remote_qnetd ? " if the QDevice is behind the same switch" : "",
-				      one_continues ? "other " : "",
-				      scenario_has_knet(cluster->page->scenario) &&
-						      cluster->page->limits.link_loss != LINK_LOSS_DROPS
-					      ? " A second link through another switch (ring1_addr) prevents this."
-					      : ""));
+		guide_add(
+			guide, "switch-fails", "switch failure",
+			text_format("corosync has one link. If its network fails%s, every node%s loses quorum at "
+				    "once. If this lasts about a minute, EVERY %snode with HA guests resets itself, "
+				    "even if it is healthy.%s",
+				    has_remote_qnetd ? " and the QDevice is cut off too" : "", but,
+				    one_continues ? "other " : "",
+				    scenario_has_knet(cluster->page->scenario) &&
+						    cluster->page->limits.link_loss != LINK_LOSS_DROPS
+					    ? " A second link through another switch (ring1_addr) prevents this."
+					    : ""));
 }
 
 static void add_device_fails(struct guide *guide, const struct cluster *cluster)
@@ -261,11 +285,12 @@ static void add_updates(struct guide *guide, const struct cluster *cluster)
 	char *text;
 
 	if (cluster->spare > 1)
-		text = text_format("Reboot the nodes in turn; up to %u may be down at the same time. To see which "
+		text = text_format("Reboot the nodes in turn; up to %u may be down at the same time%s. To see which "
 				   "have rejoined, run:",
-				   cluster->spare);
+				   cluster->spare, while_served(cluster));
 	else if (cluster->spare == 1)
-		text = text_format("Reboot ONE node at a time. Before the next, check that it has rejoined:");
+		text = text_format("Reboot ONE node at a time%s. Before the next, check that it has rejoined:",
+				   *while_served(cluster) ? ", and only while the QDevice is up" : "");
 	else
 		text = text_format("While one node reboots, the %s quorum. Remove the guests there from HA first, "
 				   "and wait until ha-manager status shows that node's lrm as idle: its watchdog "
@@ -383,15 +408,16 @@ static void add_third_vote(struct guide *guide, const struct cluster *cluster)
 static void add_editing(struct guide *guide, const struct cluster *cluster)
 {
 	const struct conf *conf = cluster->page->scenario->conf;
-	struct guide_row *row;
+	char *version = conf && conf->config_version ? text_format("set config_version: %llu in it",
+								   (unsigned long long)conf->config_version + 1)
+						     : text_format("increment its config_version");
+	struct guide_row *row = guide_add(
+		guide, "file", "editing the file",
+		text_format("Edit a copy, %s, and move it into place. This requires quorum. All nodes reload "
+			    "it automatically, but some settings need a restart of corosync.",
+			    version));
 
-	row = guide_add(guide, "file", "editing the file",
-			conf && conf->config_version
-				? text_format("Edit a copy, set config_version: %llu in it, and move it into place. "
-					      "All nodes reload it automatically. This requires quorum.",
-					      (unsigned long long)conf->config_version + 1)
-				: text_format("Edit a copy, increment its config_version, and move it into place. "
-					      "All nodes reload it automatically. This requires quorum."));
+	free(version);
 	guide_command(row, text_format("cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new"));
 	guide_command(row, text_format("nano /etc/pve/corosync.conf.new"));
 	guide_command(row, text_format("mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf"));
@@ -405,7 +431,7 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 		.spare = survive_count(&page->answer.survive),
 		.best = page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE].best,
 		.needed = page->answer.survive.rows[SURVIVE_RETURN].always,
-		.splits = can_split(page),
+		.split_steps = page_split_brain(page).fewest_steps,
 	};
 
 	if (cluster.n < 2) {
@@ -425,6 +451,7 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 	add_device_fails(guide, &cluster);
 	add_updates(guide, &cluster);
 	add_power_cut(guide, &cluster);
+	guide_add_unblock(guide, page, "guests", GUIDE_CANCEL_WAIT);
 	add_lone_node(guide, &cluster);
 	add_removal(guide, &cluster);
 	add_third_vote(guide, &cluster);

@@ -247,10 +247,12 @@ char *page_advice(const struct page *page, uint32_t hazard)
 	return hazard_advice(page->scenario, hazard);
 }
 
-static void note_split_brain(struct split_brain *found, uint32_t rule, uint32_t hazard, bool defect)
+static void note_split_brain(struct split_brain *found, uint32_t rule, uint32_t hazard, bool defect, uint32_t steps)
 {
 	if (rule != RULE_I1)
 		return;
+	if (!found->fewest_steps || steps < found->fewest_steps)
+		found->fewest_steps = steps;
 	if (defect)
 		found->defect = true;
 	else
@@ -260,20 +262,22 @@ static void note_split_brain(struct split_brain *found, uint32_t rule, uint32_t 
 static void note_ways(struct split_brain *found, const struct ways *ways)
 {
 	for (uint32_t i = 0; i < ways->count; i++)
-		note_split_brain(found, ways->ways[i].rule, ways->ways[i].hazard, ways->ways[i].defect);
+		note_split_brain(found, ways->ways[i].rule, ways->ways[i].hazard, ways->ways[i].defect,
+				 ways->ways[i].step_count);
 }
 
 struct split_brain page_split_brain(const struct page *page)
 {
 	const struct orders *orders = &page->orders;
-	struct split_brain found = {false, 0};
+	struct split_brain found = {.defect = false};
 
 	note_ways(&found, &page->answer.ways);
 	note_ways(&found, &page->unserved.ways);
 	for (uint32_t i = 0; i < orders->count; i++) {
-		const struct verdict *verdict = &orders->all.findings[orders->found[i]].verdict;
+		const struct explore_finding *finding = &orders->all.findings[orders->found[i]];
 
-		note_split_brain(&found, verdict->rule, verdict->hazard, verdict->kind == VERDICT_BREACH);
+		note_split_brain(&found, finding->verdict.rule, finding->verdict.hazard,
+				 finding->verdict.kind == VERDICT_BREACH, finding->step_count);
 	}
 	return found;
 }

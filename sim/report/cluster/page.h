@@ -67,7 +67,8 @@ const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *
 char *page_advice(const struct page *page, uint32_t hazard);
 struct split_brain {
 	bool defect;
-	uint32_t hazards; /* bit 1u << number */
+	uint32_t hazards;      /* bit 1u << number */
+	uint32_t fewest_steps; /* of those sequences; 0: there is none */
 };
 
 /* The causes of the split brains that a simulated sequence shows. */

@@ -14,21 +14,19 @@ static void print_breach(const struct printer *printer, uint32_t way_number, uin
 {
 	const struct page_answer *answer = printer->answer;
 	const struct way *way = &answer->ways.ways[way_number];
-	char *also = words_also(printer->page, way), *came;
+	char *events = words_way(printer->page, way), *came;
 	struct doc_node *item;
 
 	if (way->defect)
-		item = doc_numbered(printer->doc->last, DOC_BAD, number, "DEFECT in corosync: %s%s", way->named,
-				    also);
+		item = doc_numbered(printer->doc->last, DOC_BAD, number, "DEFECT in corosync: %s", events);
 	else
-		item = doc_numbered(printer->doc->last, DOC_WARNING, number, "hazard H%u: %s%s", way->hazard,
-				    way->named, also);
+		item = doc_numbered(printer->doc->last, DOC_WARNING, number, "hazard H%u: %s", way->hazard, events);
 	printer_steps(printer, item, way);
 	came = words_came(printer->page->scenario, way);
 	doc_item(item, DOC_PLAIN, "", "Result: %s", came);
 	if (answer->files && answer->files[way_number])
 		printer_command(item, answer->files[way_number]);
-	free(also);
+	free(events);
 	free(came);
 }
 

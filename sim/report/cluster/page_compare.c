@@ -193,12 +193,14 @@ static void say_reload(struct pair *pair, enum device_reads reads)
 
 	if (!a->settings.device_votes || a->device.refusal)
 		return;
-	if (ends)
-		says = "A reload from A to B makes corosync-qdevice exit on all nodes: ffsplit requires one vote for "
-		       "each node and for the device.";
-	else if (!b->settings.device_votes)
-		says = "After a reload from A to B, corosync-qdevice keeps running without a vote. Stop it on each "
-		       "node.";
+	if (!b->settings.device_votes)
+		says = ends ? "B has no quorum device, so a reload from A to B makes corosync-qdevice exit on all "
+			      "nodes."
+			    : "After a reload from A to B, corosync-qdevice keeps running without a vote. Stop it on "
+			      "each node.";
+	else if (ends)
+		says = "A reload from A to B makes corosync-qdevice exit on all nodes: ffsplit, with which it was "
+		       "started, requires one vote for each node and for the device.";
 	doc_item(pair->doc->last, DOC_WARNING, "!", "%s", says);
 }
 
@@ -758,16 +760,16 @@ static bool is_of(const struct way *way, enum sort sort)
 /* All that is told of it. */
 static char *says_way(const struct page *page, const struct way *way)
 {
-	char *also = words_also(page, way), *then, *text;
+	char *events = words_way(page, way), *then, *text;
 
 	if (way->rule == WAY_RULE_LOSS) {
 		then = words_back(page, way);
-		text = text_format("%s%s. %s", way->named, also, then);
+		text = text_format("%s. %s", events, then);
 	} else {
 		then = words_came(page->scenario, way);
-		text = text_format("%s%s. Result: %s", way->named, also, then);
+		text = text_format("%s. Result: %s", events, then);
 	}
-	free(also);
+	free(events);
 	free(then);
 	return text;
 }

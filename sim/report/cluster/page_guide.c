@@ -71,7 +71,8 @@ void page_add_failover(const struct printer *printer)
 			: text_format("the network splits %u | %u", page->scenario->node_count - first, first);
 	explanation = failover_explanation(page);
 	section = doc_section(printer->doc, NULL, "Failover time");
-	doc_paragraph(section, DOC_PLAIN, "Time until a partition is quorate and can work again:");
+	doc_paragraph(section, DOC_PLAIN,
+		      "Time until a quorate membership has formed, without fencing and restarts:");
 	table = doc_table(section, FAULT_COLUMNS, SERVED_COLUMNS, 0);
 	if (page->served)
 		doc_row(table, DOC_HEADER, "", "qnetd up", "qnetd down", NULL);

@@ -12,13 +12,13 @@
 
 static void print_loss(const struct printer *printer, const struct way *way, uint32_t number)
 {
-	char *also = words_also(printer->page, way), *back = words_back(printer->page, way);
-	struct doc_node *item = doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s%s", way->named, also);
+	char *events = words_way(printer->page, way), *back = words_back(printer->page, way);
+	struct doc_node *item = doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s", events);
 
 	if (way->alike_same < way->alike || way->step_count > 1)
 		printer_steps(printer, item, way);
 	doc_item(item, way->back == BACK_NEVER ? DOC_BAD : DOC_PLAIN, "", "%s", back);
-	free(also);
+	free(events);
 	free(back);
 }
 

@@ -10,6 +10,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/search/survey/causes.h"
+#include "sim/search/survey/survey_words.h"
 #include "sim/conf/conf_values.h"
 
 struct settings_writer {
@@ -243,9 +244,9 @@ static void say_settings(struct settings_writer *writer)
 			add_setting(writer, key->name, "1", "%s", key->says);
 	if (writer->settings->device_votes)
 		say_device(writer);
-	if (writer->config->given & VQ_KEY_EXPECTED_VOTES &&
-	    writer->config->expected_votes != writer->settings->total_votes &&
-	    writer->config->expected_votes != writer->settings->total_votes + writer->settings->device_votes)
+	if (writer->config->given & VQ_KEY_EXPECTED_VOTES && writer->config->expected_votes &&
+	    (writer->config->expected_votes < writer->settings->total_votes ||
+	     writer->config->expected_votes > writer->settings->total_votes + writer->settings->device_votes))
 		say_expected_votes(writer);
 }
 
@@ -257,7 +258,9 @@ static void warn_of_two_node(struct settings_writer *writer)
 		return;
 	if (writer->settings->notices & 1u << VQ_NOTICE_TWO_NODE_AND_TIE_BREAKER) {
 		warn(writer, "two-node-off",
-		     "@two_node does not lower quorum, because @auto_tie_breaker disables it. Remove one of them.");
+		     "@two_node does not lower quorum, because @auto_tie_breaker disables it. Remove %s.",
+		     settings_suit_two_node(writer->scenario, writer->classes, writer->software) ? "one of them"
+												 : "two_node");
 		return;
 	}
 	if (writer->n == 1 && settings_lack_nodelist(writer->scenario))
@@ -270,13 +273,18 @@ static void warn_of_two_node(struct settings_writer *writer)
 	else if (can_both_be_quorate(writer))
 		warn(writer, "two-node-fencing",
 		     "@two_node: if the network between the nodes fails, both stay quorate. Quorum does not protect "
-		     "this cluster; only fencing keeps the nodes from using the same data.");
+		     "this cluster%s.",
+		     writer->software == SOFTWARE_PROXMOX
+			     ? ", and HA in Proxmox VE relies on it"
+			     : "; only fencing keeps the nodes from using the same data");
 	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL) && can_both_be_quorate(writer))
 		warn(writer, "two-node-wait",
 		     "@wait_for_all with two_node: a node that boots without seeing the other is quorate "
 		     "immediately. According to votequorum(5), two_node \"automatically enables wait_for_all\", but "
-		     "this file overrides that. With Pacemaker, split nodes can then fence each other at every boot "
-		     "(a fence loop). Remove that line.");
+		     "this file overrides that.%s Remove that line.",
+		     writer->software == SOFTWARE_PROXMOX ? ""
+							  : " With Pacemaker, split nodes can then fence each other "
+							    "at every boot (a fence loop).");
 }
 
 static void warn_of_last_man(struct settings_writer *writer)
@@ -319,9 +327,10 @@ static void warn_of_ties(struct settings_writer *writer)
 		     "@auto_tie_breaker has no effect: corosync disables it when the number of votes is odd and "
 		     "wait_for_all is not set. Remove it; an odd number of votes cannot split evenly.");
 	if (writer->settings->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_UNUSED)
-		warn(writer, "tie-breaker-unused",
-		     "auto_tie_breaker_node has no effect without auto_tie_breaker. Add auto_tie_breaker: 1, or "
-		     "remove it.");
+		warn(writer, "tie-breaker-unused", "auto_tie_breaker_node has no effect without auto_tie_breaker%s.",
+		     writer->settings->device_votes || writer->config->two_node
+			     ? ". Remove it"
+			     : ". Add auto_tie_breaker: 1, or remove it");
 	if (writer->settings->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_INVALID)
 		warn(writer, "tie-breaker-node",
 		     "@auto_tie_breaker has no effect because corosync cannot parse auto_tie_breaker_node. Use "
@@ -331,9 +340,10 @@ static void warn_of_ties(struct settings_writer *writer)
 	    !writer->settings->device_votes && can_split_evenly(writer))
 		warn(writer, "even-votes",
 		     "The cluster has an even number of votes (%u) and no tie breaker, so neither half is quorate "
-		     "after an even split. Use an odd number of votes%s.%s",
+		     "after an even split. %s.%s",
 		     writer->settings->expected_votes,
-		     classes_one_vote_each(writer->classes) ? " or a quorum device" : "",
+		     classes_one_vote_each(writer->classes) ? "Add a node or a quorum device"
+							    : "Use an odd number of votes",
 		     settings_suit_two_node(writer->scenario, writer->classes, writer->software)
 			     ? " If the nodes fence each other, two_node: 1 lets either continue alone."
 			     : "");
@@ -373,10 +383,14 @@ static void warn_of_votes(struct settings_writer *writer)
 				    settings->total_votes - class->votes == settings->expected_votes / 2;
 
 		if (class->size == 1 && class->votes >= settings->quorum && writer->n > 1 && !rest_can_tie &&
-		    !has_flag(writer, VQ_INFO_TWONODE))
+		    !has_flag(writer, VQ_INFO_TWONODE)) {
+			char *name = words_one_node(writer->scenario, class->first);
+
 			warn(writer, "one-decides",
-			     "One node has %u of %u votes and is quorate alone; without it, the others are not.",
+			     "Node %s has %u of %u votes and is quorate alone; without it, the others are not.", name,
 			     class->votes, settings->expected_votes);
+			free(name);
+		}
 	}
 }
 

@@ -14,12 +14,18 @@
 #include "sim/report/cluster/page_words.h"
 #include "sim/conf/conf.h"
 
+static bool only_one_matters(const struct page *page, const struct survive *survive)
+{
+	const struct survive_row *at_once = &survive->rows[SURVIVE_CRASH_AT_ONCE];
+
+	return survive->fatal_count == 1 && classes_votes(&page->classes, at_once->lost[0]) >= page->settings.quorum;
+}
+
 /* After "the cluster". */
 static char *says_survived(const struct page *page, const struct survive *survive)
 {
-	const struct survive_row *at_once = &survive->rows[SURVIVE_CRASH_AT_ONCE];
 	uint32_t n = page->scenario->node_count, count = survive_count(survive);
-	char *lost, *text;
+	char *fatal, *spare, *text;
 
 	if (n == 1)
 		return text_format("has only one node, and no quorum while that node is down");
@@ -27,11 +33,17 @@ static char *says_survived(const struct page *page, const struct survive *surviv
 		return text_format("stays quorate as long as one of its %u nodes is up", n);
 	if (count > 0)
 		return text_format("stays quorate if any %u of its %u nodes fail%s", count, n, count == 1 ? "s" : "");
-	if (at_once->lost_count != 1)
+	if (!survive->fatal_count)
 		return text_format("can lose quorum if one node fails");
-	lost = words_nodes(page->scenario, at_once->lost, at_once->lost_count);
-	text = text_format("can lose quorum if one node fails (for example, %s)", lost);
-	free(lost);
+	if (survive->fatal_count == n)
+		return text_format("loses quorum if %s node fails", n == 2 ? "either" : "any one");
+	fatal = words_one_of(page->scenario, survive, true);
+	spare = words_one_of(page->scenario, survive, false);
+	text = n > 2 && only_one_matters(page, survive)
+		       ? text_format("loses quorum if %s fails, but not if all other nodes fail", fatal)
+		       : text_format("loses quorum if %s fails, but not if only %s fails", fatal, spare);
+	free(fatal);
+	free(spare);
 	return text;
 }
 
@@ -90,6 +102,22 @@ static void put_lost_split(struct doc_node *section, const struct page *page)
 		free(parts);
 		return;
 	}
+}
+
+static void put_won_tie(struct doc_node *section, const struct page *page)
+{
+	const struct survive_split *tie = survive_won_tie(&page->answer.survive);
+	const uint32_t node = tie ? words_deciding_node(page, tie, 0) : UINT32_MAX;
+	char *name;
+
+	if (node == UINT32_MAX || !(page->settings.flags & VQ_INFO_AUTO_TIE_BREAKER))
+		return;
+	name = words_one_node(page->scenario, node);
+	doc_paragraph(section, DOC_PLAIN,
+		      "If all nodes are up and the network splits %u | %u%s, only the half with node %s stays "
+		      "quorate (auto_tie_breaker).",
+		      tie->parts[0], tie->parts[1], words_one_vote_each(page) ? "" : " votes", name);
+	free(name);
 }
 
 /* ---- split brains ---- */
@@ -162,7 +190,14 @@ static void put_split_brain(struct doc_node *section, const struct page *page)
 	struct split_brain found = page_split_brain(page);
 	char *causes = says_causes(page, &found);
 
-	if (*causes)
+	if (found.fewest_steps > 1)
+		doc_paragraph(
+			section, DOC_BAD,
+			"SPLIT BRAIN IS POSSIBLE, but not after any single failure that was tested: %u events in "
+			"a row can leave two partitions quorate at the same time. The cause is %s. See \"Split "
+			"brain\" below.",
+			found.fewest_steps, causes);
+	else if (*causes)
 		doc_paragraph(section, DOC_BAD,
 			      "SPLIT BRAIN IS POSSIBLE: two partitions can be quorate at the same time. The cause is "
 			      "%s. See \"Split brain\" below.",
@@ -185,7 +220,7 @@ static void put_other_defects(struct doc_node *section, const struct page *page)
 		if (!verdict)
 			continue;
 		came = words_verdict(page->scenario, verdict);
-		doc_paragraph(section, DOC_BAD, "%s%s, because of a defect in corosync: for example, %s.",
+		doc_paragraph(section, DOC_BAD, "%s%s, because of a defect in corosync: in one tested sequence, %s.",
 			      words_broken(rule), unserved ? " while the quorum device casts no vote" : "", came);
 		free(came);
 	}
@@ -286,7 +321,8 @@ static void put_no_quorum(const struct page *page, struct doc_node *section)
 
 	doc_paragraph(section, DOC_BAD,
 		      "THIS CLUSTER HAS NO QUORUM: quorum.provider is missing. corosync starts but does not count "
-		      "votes; corosync-quorumtool fails, and Pacemaker starts no resources.");
+		      "votes; corosync-quorumtool fails%s.",
+		      page->software == SOFTWARE_PROXMOX ? "" : ", and Pacemaker starts no resources");
 	if (conf->provider_line)
 		doc_item(section, DOC_ADVICE, "",
 			 "What to do: Add 'provider: corosync_votequorum' to the quorum section; line %u may be "
@@ -419,6 +455,7 @@ static void put_results(const struct page *page, struct doc_node *section)
 	put_survived(section, page);
 	put_wait_for_all(page, section);
 	put_lost_split(section, page);
+	put_won_tie(section, page);
 	outages_add_summary(page, section);
 	put_split_brain(section, page);
 	put_fence_loop(page, section);

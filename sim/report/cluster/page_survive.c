@@ -136,8 +136,12 @@ void page_put_splits(const struct printer *printer, const struct survive *surviv
 	if (!survive->split_count)
 		return;
 	doc_section(printer->doc, NULL, "Quorate partition after a network split%s", which);
-	doc_paragraph(printer->doc->last, DOC_PLAIN, "Sizes are in %s, starting with all nodes up.",
-		      words_one_vote_each(printer->page) ? "nodes" : "votes");
+	doc_paragraph(printer->doc->last, DOC_PLAIN, "Sizes are in %s, starting with all nodes up.%s",
+		      words_one_vote_each(printer->page) ? "nodes" : "votes",
+		      printer->page->served && survive == &printer->page->answer.survive &&
+				      !words_qnetd_is_on_node(printer->page)
+			      ? " Every partition reaches qnetd."
+			      : "");
 	for (uint32_t i = 0; i < survive->split_count;) {
 		uint32_t last = i;
 

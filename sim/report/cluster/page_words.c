@@ -44,6 +44,21 @@ char *words_nodes(const struct scenario *scenario, const uint32_t *nodes, uint32
 	return text;
 }
 
+char *words_one_of(const struct scenario *scenario, const struct survive *survive, bool is_fatal)
+{
+	uint32_t *nodes = allocate(scenario->node_count, sizeof *nodes), count = 0;
+	char *names, *text;
+
+	for (uint32_t node = 0; node < scenario->node_count; node++)
+		if (survive->is_fatal[node] == is_fatal)
+			nodes[count++] = node;
+	names = words_nodes(scenario, nodes, count);
+	text = text_format("%s%s", count > 1 ? "one of " : "", names);
+	free(names);
+	free(nodes);
+	return text;
+}
+
 char *words_survived(uint32_t count, uint32_t node_count)
 {
 	if (count == 0)
@@ -67,18 +82,20 @@ static bool is_tied(const struct survive_split *split, uint32_t rank)
 	return rank + 1 < split->part_count && split->parts[rank] == split->parts[rank + 1];
 }
 
-/* A node that is in every quorate partition, and whose partition wins whenever it has that size. */
-static uint32_t deciding_node(const struct page *page, const struct survive_split *split, uint32_t rank)
+uint32_t words_deciding_node(const struct page *page, const struct survive_split *split, uint32_t rank)
 {
+	uint32_t first = UINT32_MAX, count = 0;
+
 	for (uint32_t node = 0; node < page->scenario->node_count; node++)
-		if (split->in_every[node] && !(split->lost_in[node] >> rank & 1))
-			return node;
-	return UINT32_MAX;
+		if (split->in_every[node] && !(split->lost_in[node] >> rank & 1) && count++ == 0)
+			first = node;
+	/* Of several, the samples do not show which one decides. */
+	return count > 1 && page->answer.survive.splits_sampled ? UINT32_MAX : first;
 }
 
 static void put_winner(const struct page *page, const struct survive_split *split, uint32_t rank, FILE *file)
 {
-	uint32_t node = deciding_node(page, split, rank), size = split->parts[rank];
+	uint32_t node = words_deciding_node(page, split, rank), size = split->parts[rank];
 	bool sometimes = split->wins[rank] < split->tried, tied = is_tied(split, rank);
 
 	fprintf(file, "%spartition of %u", tied && node == UINT32_MAX ? "one " : "", size);
@@ -167,7 +184,21 @@ bool words_voteless_are_spare(const struct page *page)
 	return !page->served && !(page->settings.flags & (VQ_INFO_AUTO_TIE_BREAKER | VQ_INFO_LAST_MAN_STANDING));
 }
 
-char *words_also(const struct page *page, const struct way *way)
+bool words_way_is_example(const struct page *page, const struct way *way)
+{
+	return way->step_count > 1 && (page->classes.count > 1 || strcmp(way->named, way->title) != 0);
+}
+
+static void put_example(const struct scenario *scenario, const struct way *way, FILE *file)
+{
+	for (uint32_t i = 0; i < way->step_count; i++) {
+		fputs(i ? ", then " : "", file);
+		tell_event(scenario, &way->steps[i], NAMES_INSTEAD, file);
+	}
+}
+
+/* " (also ...; ...)", or "". */
+static char *format_variants(const struct page *page, const struct way *way)
 {
 	struct text_stream stream;
 	FILE *file = text_open(&stream);
@@ -178,7 +209,9 @@ char *words_also(const struct page *page, const struct way *way)
 									 : "one after another");
 	if (way->stop_too)
 		fputs(count_nodes(way) == 1 ? "; likewise a clean stop" : "; likewise clean stops", file);
-	if (way->alike_known ? way->alike_others : way->alike_same < way->alike)
+	if (words_way_is_example(page, way))
+		fputs(way->alike_same > 1 ? "; also with some other nodes" : "", file);
+	else if (way->alike_known ? way->alike_others : way->alike_same < way->alike)
 		fprintf(file, "; %s: %u of %u choices%s",
 			way->alike_known ? "also with some other nodes" : "only with some nodes", way->alike_same,
 			way->alike, way->alike_known ? "" : " tested");
@@ -190,6 +223,21 @@ char *words_also(const struct page *page, const struct way *way)
 		free(inner);
 	}
 	return stream.text;
+}
+
+char *words_way(const struct page *page, const struct way *way)
+{
+	char *variants = format_variants(page, way);
+	struct text_stream stream;
+	FILE *file = text_open(&stream);
+
+	if (words_way_is_example(page, way))
+		put_example(page->scenario, way, file);
+	else
+		fputs(way->named, file);
+	fputs(variants, file);
+	free(variants);
+	return text_close(&stream);
 }
 
 static uint32_t members_of(const struct scenario *scenario, const struct way *way, uint32_t side, uint32_t *members)

@@ -16,6 +16,8 @@ char *words_names(const struct scenario *scenario, const uint32_t *nodes, uint32
 char *words_nodes(const struct scenario *scenario, const uint32_t *nodes, uint32_t count);
 /* "nodes delta echo"; NULL: every node has a vote, or none has. */
 char *words_without_vote(const struct page *page);
+/* "node alpha", "one of nodes beta gamma": those whose crash alone costs quorum, or the others. */
+char *words_one_of(const struct scenario *scenario, const struct survive *survive, bool is_fatal);
 /* "any 2 of 5", "none", "all but one" */
 char *words_survived(uint32_t count, uint32_t node_count);
 /* "3 | 2" */
@@ -25,8 +27,12 @@ char *words_who(const struct page *page, const struct survive_split *split);
 /* The same for several splits that are of one kind. */
 char *words_who_of_range(const struct survive_split *split);
 bool words_same_kind(const struct survive_split *a, const struct survive_split *b);
-/* "; whichever nodes they are; ..." */
-char *words_also(const struct page *page, const struct way *way);
+/* The events of a way, and its variants: "2 nodes crash at once (likewise clean stops)". */
+char *words_way(const struct page *page, const struct way *way);
+/* Does words_way() name every node? It does where a general description would have to tell their roles apart. */
+bool words_way_is_example(const struct page *page, const struct way *way);
+/* A node that is in every quorate partition, and whose partition wins whenever it has that size; else UINT32_MAX. */
+uint32_t words_deciding_node(const struct page *page, const struct survive_split *split, uint32_t rank);
 /* Then a number of votes is a number of nodes. */
 bool words_one_vote_each(const struct page *page);
 bool words_qnetd_is_on_node(const struct page *page);

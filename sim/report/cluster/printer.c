@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/base/shell_word.h"
+#include "sim/report/cluster/page_words.h"
 
 char *printer_event(const struct printer *printer, const struct step *step)
 {
@@ -16,8 +17,11 @@ char *printer_event(const struct printer *printer, const struct step *step)
 
 void printer_steps(const struct printer *printer, struct doc_node *item, const struct way *way)
 {
-	struct doc_node *example = doc_item(item, DOC_PLAIN, "", "Example:");
+	struct doc_node *example;
 
+	if (words_way_is_example(printer->page, way))
+		return;
+	example = doc_item(item, DOC_PLAIN, "", "Example:");
 	for (uint32_t i = 0; i < way->step_count; i++) {
 		char *text = printer_event(printer, &way->steps[i]);
 

@@ -189,6 +189,8 @@ static bool is_servers_doing(const struct scenario *scenario, uint32_t hazard)
 
 char *hazard_brief(const struct scenario *scenario, uint32_t hazard)
 {
+	if (is_servers_doing(scenario, hazard))
+		return cause_expand(scenario, "@algorithm, with which the quorum device can vote in both partitions");
 	return cause_expand(scenario, hazards[hazard].brief ? hazards[hazard].brief : "");
 }
 

@@ -205,7 +205,7 @@ static void find_both_quorate(struct surprise_finder *finder)
 	add_surprise(
 		finder, "both-quorate",
 		text_format("A node that loses contact with the other nodes and qnetd at once still reports quorum "
-			    "for up to %s after the others have taken over. Fencing covers this interval.",
+			    "for up to %s after the others have taken over. Only fencing covers this interval.",
 			    time));
 	free(time);
 }

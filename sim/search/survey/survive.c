@@ -252,6 +252,23 @@ static void crash_at_once(struct survival_asker *asker, uint32_t count)
 	note_survival(asker, asker->set, count, await_quorum(asker));
 }
 
+/* If the samples disagree, it depends on the node, and each is asked. */
+static void find_fatal_nodes(struct survival_asker *asker)
+{
+	struct survive *survive = asker->survive;
+	const bool depends = asker->n > 1 && asker->kept[1] && asker->kept[1] < asker->tried[1];
+
+	survive->is_fatal = allocate(asker->n, sizeof *survive->is_fatal);
+	for (uint32_t node = 0; node < asker->n; node++) {
+		if (depends) {
+			probe_restart(asker->probe);
+			happen(asker, VERB_CRASH, &node, 1);
+		}
+		survive->is_fatal[node] = depends ? !await_quorum(asker) : !asker->kept[1];
+		survive->fatal_count += survive->is_fatal[node];
+	}
+}
+
 static void come_back(struct survival_asker *asker, uint32_t count)
 {
 	bool quorate;
@@ -380,6 +397,17 @@ const struct survive_split *survive_find_split(const struct survive *survive, co
 	return NULL;
 }
 
+const struct survive_split *survive_won_tie(const struct survive *survive)
+{
+	for (uint32_t i = 0; i < survive->split_count; i++) {
+		const struct survive_split *split = &survive->splits[i];
+
+		if (split->part_count == 2 && split->parts[0] == split->parts[1] && split->wins[0] == split->tried)
+			return split;
+	}
+	return NULL;
+}
+
 static struct survive_split *split_of(struct survival_asker *asker, const uint32_t *parts, uint32_t part_count)
 {
 	struct survive *survive = asker->survive;
@@ -504,6 +532,16 @@ static void split_order(struct survival_asker *asker, const uint32_t *order, uin
 	try_split(asker, first + second < asker->n ? 3 : 2);
 }
 
+/* The orders keep neighbors together. To single out the node that wins a tie, any two must be apart in some split. */
+static void rotate_halves(struct survival_asker *asker)
+{
+	for (uint32_t shift = 1; shift < asker->n / 2; shift++) {
+		for (uint32_t node = 0; node < asker->n; node++)
+			asker->part[node] = (node + shift) % asker->n >= asker->n / 2;
+		try_split(asker, 2);
+	}
+}
+
 static void sample_splits(struct survival_asker *asker)
 {
 	asker->survive->splits_sampled = true;
@@ -515,6 +553,8 @@ static void sample_splits(struct survival_asker *asker)
 			     second++)
 				split_order(asker, asker->orders[i], first, second);
 		}
+	if (survive_won_tie(asker->survive))
+		rotate_halves(asker);
 }
 
 static bool goes_before(const struct survive_split *a, const struct survive_split *b)
@@ -591,6 +631,7 @@ void survive_ask(struct survive *survive, const struct scenario *scenario, const
 	begin_row(&asker, SURVIVE_CRASH_AT_ONCE);
 	each_set(&asker, asker.n - 1, crash_at_once);
 	end_row(&asker);
+	find_fatal_nodes(&asker);
 	ask_in_turn(&asker, SURVIVE_CRASH_IN_TURN, VERB_CRASH, false);
 	ask_in_turn(&asker, SURVIVE_CRASH_WITH_TIME, VERB_CRASH, true);
 	ask_in_turn(&asker, SURVIVE_STOP_IN_TURN, VERB_STOP, false);
@@ -614,6 +655,7 @@ void survive_free(struct survive *survive)
 		free(survive->splits[i].several);
 	}
 	free(survive->splits);
+	free(survive->is_fatal);
 	memset(survive, 0, sizeof *survive);
 }
 

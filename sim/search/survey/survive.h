@@ -53,6 +53,8 @@ struct survive_split {       /* all splits into parts of these sizes */
 
 struct survive {
 	struct survive_row rows[SURVIVE_KIND_COUNT];
+	uint32_t fatal_count;
+	bool *is_fatal; /* by node: its crash alone costs quorum; owned */
 	uint32_t split_count;
 	struct survive_split *splits; /* two parts first, then by the largest part, descending; owned */
 	bool splits_sampled;
@@ -72,6 +74,8 @@ uint64_t survive_late_loss_ns(const struct scenario *scenario);
 /* The splits into partitions with these votes, the largest first; NULL: none was tried. */
 const struct survive_split *survive_find_split(const struct survive *survive, const uint32_t *parts,
 					       uint32_t part_count);
+/* The split into halves, if exactly one of them always stays quorate; else NULL. */
+const struct survive_split *survive_won_tie(const struct survive *survive);
 /* Is some split survived whose partitions have the same votes as those of this step? */
 bool survive_some_split_like(const struct survive *survive, const struct classes *classes, const struct step *step);
 /* Nodes of which any may fail, at once or one after another. */
