@@ -186,12 +186,19 @@ STATEMENTS: dict[str, Check] = {
         lambda c, duration, who, other: c.kept_running(f"{who} {other}") and c.lasted(duration),
     rf"the network (?:of|between) .* failed{LASTED}": Context.lasted,
     rf"corosync on {WHO} was stopped cleanly(?:, at the same moment)?": lambda c, who: c.logged(who, "Unloading all"),
-    rf"{WHO} stopped answering, and had restarted when it came back": lambda c, who: c.logged(who, "starting up"),
+    rf"{WHO} stopped answering, and (?:had restarted when it came back|started again later)": lambda c, who: c.logged(who, "starting up"),
     rf"{WHO} stood still: it logged nothing while it was away, and did not restart": lambda c, who: not c.logged(who, "starting up"),
     rf"{WHO} has an old corosync.conf, with config_version (\d+) where another node has (\d+), so its corosync exited":
         lambda c, who, own, other: c.logged(who, rf"\({other}\) is different .* \({own}\)"),
     rf"corosync on {WHO} exited, because another node has a higher config_version": lambda c, who: c.logged(who, "Received config version"),
-    rf"{WHO} started, and its log shows neither another node nor quorum after that": lambda c, who: c.logged(who, "starting up"),
+    rf"{WHO} started, and its log shows (?:(?:neither another node nor quorum|no other node) after that|no ring with another node)":
+        lambda c, who: c.logged(who, "starting up"),
+    rf"{WHO} started, and its log shows a working link, but no ring with another node after that":
+        lambda c, who: c.logged(who, "starting up") and c.logged(who, "is up"),
+    rf"the log of {WHO} shows the same": lambda c, who: ids(who) <= {line.node for line in c.cited},
+    r"the same ring formed again: .*": lambda c: any(not ring.left | ring.joined for ring in c.cited_rings),
+    rf"corosync on {WHO} was stopped(?:, and its leave message did not arrive)?": lambda c, who: c.logged(who, "Unloading all"),
+    r"That assumes that consensus is removed .*": trivial,
     rf"{WHO} started corosync again, and these logs show no stop before that: .*": lambda c, who: c.logged(who, "starting up") and not c.shows_stop(),
     rf"Later, {WHO} started corosync again, and these logs show no stop before that: .*": lambda c, who: c.restarted(who),
     r"The token was lost, and a ring with the same members formed": lambda c: any(not ring.left | ring.joined for ring in c.cited_rings),
@@ -208,7 +215,7 @@ STATEMENTS: dict[str, Check] = {
     rf"{WHO} (?:stopped answering|did not answer for a while|crashed|left: it was|left cleanly|joined and left again).*": trivial,
     rf"{WHO} (?:lost contact with the others because|were each cut off|formed the same ring).*": trivial,
     r"link \d .*|the links .*|the network (?:lost|was congested|dropped|.*kept losing).*|the token was .*|the path .*": trivial,
-    rf"{WHO} (?:has no working link|did not run its corosync|cannot form a ring).*": trivial,
+    rf"{WHO} (?:has no working link|may not have run its corosync|cannot form a ring).*": trivial,
 }
 
 
@@ -239,7 +246,7 @@ def false_claims(checks: Checks, history: History, excerpt: list[Line], diagnosi
         errors += check_sentence(checks.entries, checks.context(history, excerpt, [excerpt[entry["line"] - 1]]), entry["text"])
     for incident in diagnosis["incidents"]:
         context = checks.context(history, excerpt, [excerpt[line["line"] - 1] for line in incident["evidence"]])
-        sentences = incident["summary"].split("; ") + incident["effects"] + incident["prevention"]
+        sentences = incident["summary"].split("; ") + [effect.removeprefix("In addition, ") for effect in incident["effects"]] + incident["prevention"]
         if incident["cause"] not in {*context.causes(), *checks.stated}:
             cause = sentences.pop(0)
             if incident["confidence"] == "certain" or not any(re.search(ALTERNATIVES[one], f"{cause} {incident['open']}") for one in context.causes()):

@@ -187,8 +187,6 @@ OWN_STATEMENTS: dict[str, Check] = {
     r"an attempt to fence n\d with device (\w+) failed": lambda c, device: device == "kdump" or c.history.fencing == "hangs",
     r'Pacemaker\'s reason: "(.*)"': lambda c, reason: c.has_line(f"will be fenced:? {re.escape(reason)}$", c.first, c.last),
     r"An administrator or a script requested the fencing, .*": lambda c: c.was_injected("manual-fencing"),
-    rf"{WHO} fenced its peer while alone, so two_node or a quorum device is probably on":
-        lambda c, who: c.history.size == 2 and c.was_fenced(str(3 - min(ids(who)))),
     rf"a fence race: {HOST} and {HOST} each decided to fence the other":
         lambda c, *two: all(c.has_line(f"Requesting fencing .* node {one}", c.begin, c.end, other) for one, other in (two, two[::-1])),
     r"Without a fencing delay for one of them, both can go down": trivial,
@@ -204,7 +202,7 @@ OWN_STATEMENTS: dict[str, Check] = {
     r"resource database is banned from (n\d), because it has failed there": lambda c, who: c.action_failed("start", who) or c.action_failed("stop", who),
     r"database was banned from (n\d) by a command, .*": lambda c, who: c.was_injected("ban", who),
     rf"{WHO} was put in standby, .*": lambda c, who: c.was_injected("standby", who),
-    r"Pacemaker found that resource database is or may be active on several nodes at once":
+    r"Pacemaker found that resource database is or may be active on several nodes at once(?:, after a probe .*)?":
         lambda c: any(sum(c.history.runs(node, time) for node in range(1, c.history.size + 1)) > 1 for time in (c.first - SLACK, c.first)),
     r"Pacemaker finds no node for resource database|database was to be stopped, because Pacemaker found no node for it": ClusterContext.is_stopped,
     r"Pacemaker finds no node for resource (?:ipmi|kdump)|(?:ipmi|kdump) was to be stopped, because Pacemaker found no node for it":

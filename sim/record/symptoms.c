@@ -21,6 +21,7 @@ enum symptom_source {
 	FROM_NETWORK_MANAGER = 512,
 	FROM_TOOL = 1024, /* the output of a status command */
 	FROM_QUORUM = 2048,
+	FROM_HA_AGENT = 4096, /* the HA manager logs the same about the locks of the nodes that it fences */
 };
 
 static const struct {
@@ -45,6 +46,7 @@ static const struct {
 	{"fence_kdump", FROM_PACEMAKER},
 	{"sbd", FROM_SBD},
 	{"watchdog-mux", FROM_PROXMOX},
+	{"pve-ha-lrm", FROM_PROXMOX | FROM_HA_AGENT},
 	{"pve", FROM_PROXMOX},
 	{"pmxcfs", FROM_PROXMOX},
 	{"vzdump", FROM_PROXMOX},
@@ -198,6 +200,11 @@ static const struct symptom_pattern {
 	{FROM_PROXMOX, FACT_STATEMENT, "unable to start service %s", STATEMENT_HA_START_FAILED},
 	{FROM_PROXMOX, FACT_STATEMENT, "no zvol device link for '%s'", STATEMENT_HA_NO_DISK},
 	{FROM_PROXMOX, FACT_STATEMENT, "service %s is in an error state", STATEMENT_HA_ERROR},
+	{FROM_TOOL, FACT_STATUS, "^service %s (%p, error)", STATEMENT_HA_ERROR},
+	{FROM_TOOL, FACT_STATUS, "^service %s (%p, recovery)", STATEMENT_HA_RECOVERY},
+	{FROM_TOOL, FACT_STATUS, "^service %s (%p, fence)", STATEMENT_HA_FENCE},
+	{FROM_TOOL, FACT_STATUS, "^service %s (%p, freeze)", STATEMENT_HA_FROZEN},
+	{FROM_TOOL, FACT_STATUS, "^lrm %s (old timestamp - dead?", STATEMENT_HA_SILENT},
 	{FROM_TOOL, FACT_STATUS, "^Node %s: maintenance", STATEMENT_NODE_MAINTENANCE},
 	{FROM_TOOL, FACT_STATUS, "^Node ID: %i", STATUS_NODE_ID},
 	{FROM_TOOL, FACT_STATUS, "^Local node ID %i", STATUS_NODE_ID},
@@ -344,9 +351,9 @@ static const struct symptom_pattern {
 	{FROM_SBD, FACT_SBD_HEALTHY, "health check: OK", 0},
 	{FROM_SBD, FACT_SBD_RESET, "Rebooting system", 0},
 	{FROM_PROXMOX, FACT_WATCHDOG_EXPIRED, "watchdog expired", 0},
-	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "lost lock 'ha_agent", 0},
+	{FROM_HA_AGENT, FACT_HA_LOCK_LOST, "lost lock 'ha_agent", 0},
 	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "watchdog is about to expire", SIGN_WATCHDOG_WARNS},
-	{FROM_PROXMOX, FACT_CHANGE, "successfully acquired lock 'ha_agent", CHANGE_WATCHDOG_FED},
+	{FROM_HA_AGENT, FACT_CHANGE, "successfully acquired lock 'ha_agent", CHANGE_WATCHDOG_FED},
 	{FROM_PROXMOX, FACT_CHANGE, "lost_agent_lock => active", CHANGE_WATCHDOG_FED},
 	{FROM_PROXMOX, FACT_CHANGE, "watchdog was updated before expiring", CHANGE_WATCHDOG_FED},
 	{FROM_PROXMOX, FACT_FENCE_PLANNED, "node '%s': state changed from 'unknown' => 'fence'", 0},
@@ -362,6 +369,7 @@ static const struct symptom_pattern {
 	{FROM_PROXMOX, FACT_CPG_STUCK, "cpg_join retry", 0},
 	{FROM_PROXMOX | FROM_TOOL, FACT_SIGN, "error: no quorum!", SIGN_NO_QUORUM},
 	{FROM_PROXMOX | FROM_TOOL, FACT_SIGN, "cluster not ready - no quorum", SIGN_NO_QUORUM},
+	{FROM_TOOL, FACT_STATUS, "^quorum No quorum on node", SIGN_NO_QUORUM},
 	{FROM_PROXMOX, FACT_SIGN, "quorum_initialize failed", SIGN_NO_COROSYNC},
 	{FROM_PACEMAKER, FACT_SIGN, "Connection to the CPG API failed", SIGN_NO_COROSYNC},
 	{FROM_PACEMAKER, FACT_SIGN, "Lost connection to cluster layer", SIGN_NO_COROSYNC},
@@ -384,6 +392,9 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_CHANGE, "Scheduling shutdown of node %s", CHANGE_PEER_STOPS},
 	{FROM_PACEMAKER, FACT_CHANGE, "Scheduling Node %s for shutdown", CHANGE_PEER_STOPS},
 	{FROM_PACEMAKER, FACT_CHANGE, "do_shutdown of peer %s is complete", CHANGE_PEER_STOPS},
+	{FROM_PACEMAKER, FACT_CHANGE, "(%s_monitor_0 on %p): expected 'not running' but got 'ok'",
+	 CHANGE_FOUND_RUNNING},
+	{FROM_PACEMAKER, FACT_CHANGE, "(%s_monitor_0) on %p failed (target: 7 vs. rc: 0)", CHANGE_FOUND_RUNNING},
 	{FROM_PACEMAKER, FACT_CHANGE, "Quorum acquired", CHANGE_QUORUM_ACQUIRED},
 	{FROM_PACEMAKER, FACT_CHANGE, "Another DC detected", CHANGE_OTHER_DC},
 	{FROM_PACEMAKER, FACT_CHANGE, "Node %s state is now member", CHANGE_PEER_IS_MEMBER},
@@ -505,7 +516,7 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 			return;
 		*fact = match.fact;
 		fact->number |= fact->detail == SIGN_HAS_QUORUM;
-		fact->is_from_proxmox = from == FROM_PROXMOX && strcmp(source, "qemu-ga") != 0;
+		fact->is_from_proxmox = from & FROM_PROXMOX && strcmp(source, "qemu-ga") != 0;
 		fact->name = match.name.text ? record_printable(record, match.name.text, match.name.size) : NULL;
 		fact->place = match.place.text ? record_printable(record, match.place.text, match.place.size) : NULL;
 		return;

@@ -98,7 +98,8 @@ CASES = {
     "both sides in one paste": (log("db3", *CUT_OFF) + log("db1", *LOSES_3), [("network-outage", [3], "certain")]),
     "pause": (log("db3", *PAUSE), [("pause", [3], "certain")]),
     "pause, seen from both sides": (log("db1", *LOSES_3, *GETS_3) + log("db3", *PAUSE), [("pause", [3], "certain")]),
-    "reboot": (log("db1", *LOSES_3) + log("db3", (70, BOOT), (80, START), *ring(80, "3.e", "3", " joined: 3"), *ring(83, "1.12", "1 2 3", " joined: 1 2")),
+    "reboot": (log("db1", *LOSES_3) + log("db3", (1, QUORUM), (70, BOOT), (80, START), *ring(80, "3.e", "3", " joined: 3"),
+                                          *ring(83, "1.12", "1 2 3", " joined: 1 2")),
                [("crash", [3], "likely")]),
     "out of memory": (log("db1", *LOSES_3) + log("db3", *ring(1, "3.5", "3"), (10, "kernel: Out of memory: Killed process 77 (corosync) total-vm:1kB")),
                       [("token-loss", [], "guess"), ("crash", [3], "certain")]),
@@ -502,14 +503,7 @@ def test_a_longer_token_with_heartbeats_needs_a_restart(program, tmp_path, failu
 def test_fencing_is_an_effect(program, tmp_path):
     incident, = pasted(program, tmp_path, log("db1", *FENCES))["incidents"]
     assert incident["summary"].endswith("then it was fenced")
-    assert "db1 (node 1) fenced its peer while alone, so two_node or a quorum device is probably on." in incident["effects"]
-
-
-def test_two_node_is_not_guessed_if_the_configuration_is_given(program: str, tmp_path: Path) -> None:
-    two_nodes = CONF.replace("node {\nname: vm3\nnodeid: 3\nring0_addr: 10.0.0.3\n}\n", "")
-    (tmp_path / "c.conf").write_text(two_nodes.replace("vm", "db").replace("votequorum\n", "votequorum\ntwo_node: 1\n"))
-    printed = report(program, tmp_path, log("db1", *FENCES), "--conf", "c.conf")
-    assert "then it was fenced" in printed and "is probably on" not in printed
+    assert "db2 (node 2) was fenced." in incident["effects"] and "two_node" not in str(incident["effects"])
 
 
 @pytest.mark.parametrize("line, summary", [
@@ -543,8 +537,8 @@ def test_a_single_line(program, tmp_path, line, summary):
     (log("db1", *COROSYNC_2, *RETRANSMITS), "multicast", True),
     (log("db1", *RETRANSMITS), "first suspect", False),
     (log("db1", *ring(5, "1.d", "1 2", " joined: 2"), *RETRANSMITS), "multicast", False),
-    (log("db1", (1, "vzdump[7]: INFO: Starting Backup of VM 100 (qemu)"), *RETRANSMITS), "A backup ran on db1", True),
-    (log("db1", (1, "vzdump[7]: INFO: Starting Backup of VM 100 (qemu)"), *OLD_FILE), "A backup ran", False),
+    (log("db1", (1, "vzdump[7]: INFO: Starting Backup of VM 100 (qemu)"), *RETRANSMITS), "A backup or snapshot began on db1", True),
+    (log("db1", (1, "vzdump[7]: INFO: Starting Backup of VM 100 (qemu)"), *OLD_FILE), "A backup", False),
     (log("db3", (9, "kernel: vmbr0: received packet on bond0 with own address as source address"), *CUT_OFF), "network loop", True),
     (log("db3", (9, "crmd[9]: notice: High CPU load detected: 48.2"), *PAUSE), "high load", True),
     (log("db1", (1, "[MAIN  ] Corosync Cluster Engine exiting with status 15 at main.c:1.")), "does not recognize a reason", True),

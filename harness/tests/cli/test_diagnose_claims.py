@@ -6,8 +6,9 @@ from pathlib import Path
 import pytest
 
 from harness.tests.cli.log_lines import (ALLEGEDLY, BOOT, CARD, CONF, COROSYNC_2, CUT_OFF, DEVICE_RESULT, FENCED, FENCES, GETS_3, LATE, LINKS, LOSES_3,
-                                         NEEDS_QUORUM, NO_FENCER, NO_LINK, NO_QUORUM, NO_SERVER, OLD_FAILURE, OLD_FILE, PAUSE, PLANS, QUORUM, RETRANSMITS,
-                                         SAME_RING, SBD_DISK, START, STOPS_2, STOPS_3, TOKEN, VOTES, down, half, later, log, report, ring, stops, up)
+                                         NEEDS_QUORUM, NO_FENCER, NO_LINK, NO_QUORUM, NO_SERVER, OLD_FAILURE, OLD_FILE, PAUSE, PLANS, QUORUM, REJECTED,
+                                         RETRANSMITS, SAME_RING, SBD_DISK, START, STOPS_2, STOPS_3, TOKEN, VOTES, down, half, later, log, report, ring,
+                                         stops, up)
 
 ORDINARY = "pvestatd[7]: status update time (5 seconds)"
 PVE_LOSS = (18, "pmxcfs[5]: [status] notice: node lost quorum")
@@ -17,6 +18,13 @@ REQUEST = "pacemaker-fenced[91]: notice: Client stonith_admin.44 wants to fence 
 NO_LIVENESS = [(second, "sbd[60]: warning: inquisitor_child: Latency: No liveness for 4 s exceeds threshold of 3 s") for second in (8, 9)]
 SIGNAL = "[MAIN  ] Node was shut down by a signal"
 SBD_RECOVERS = (10, "sbd[60]: notice: inquisitor_child: Servant pcmk is healthy (age: 0)")
+NO_VOTES = VOTES.format(3, 2, "").replace("0x0000000a", "1")
+UNREADABLE = "[KNET  ] rx: Unable to decrypt packet"
+HANG = (10, "kernel: e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:")
+BUTTON = (19, "systemd-logind[9]: Power key pressed.")
+PROBE = "pacemaker-controld[92]: notice: Transition 3 action 5 (web_monitor_0 on db{}): expected 'not running' but got 'ok'"
+TWICE = (2, "pacemaker-schedulerd[90]: error: Resource web is active on 2 nodes (attempting recovery)")
+HA_STATUS = "quorum OK\nmaster pve1 (active, Thu Oct 12 09:40:05 2023)\nlrm db3 ({}, Thu Oct 12 09:29:55 2023)\nservice vm:105 (db3, {})\n"
 
 
 def starts_alone(second: int, name: str) -> list[tuple[int, str]]:
@@ -372,7 +380,7 @@ CLAIMS |= {
     "a message of several lines": (log("db3", CARD) + "    next_to_use    <5a>\n" * 4 + log("db3", *CUT_OFF), [], ["not understood"]),
     "a storm takes no card down": (log("db3", CARD, *CUT_OFF) + log("db2", *half("2", "1 3")), ["shut its ports down"], ["storm"]),
     "congestion begins with its retransmits": (log("db1", *RETRANSMITS[:3], down(50, 2), (52, LATE), up(53, 2), (100, RETRANSMITS[0][1])), ["in 80 s"], []),
-    "votes are missing after stops": (log("db1", *STOPS_2, *STOPS_3) + VOTES.format(3, 2, ""), ["see the incidents"], ["another authkey"]),
+    "votes are missing after stops": (log("db1", *STOPS_2, *STOPS_3) + NO_VOTES, ["From the status output", "votes back"], ["authkey", "Incident 2"]),
     "a range of a time and a line": ("[root@db1 ~]# corosync-cfgtool -s\nLocal node ID 1\nRING ID 0\n\tid\t= 127.0.0.1\n" +
                                      log("db1", (1, "[TOTEM ] The network interface [127.0.0.1] is now up."), *starts_alone(1, "127.0.0.1:4")),
                                      ["last at line"], ["to line"]),
@@ -399,9 +407,54 @@ CLAIMS |= {
     "expected votes keep the device's": (VOTES.format(3, 2, "Qdevice") + "0x00000000          0            Qdevice (votes 1)\n",
                                          ["Restore the connection"], ["pvecm expected"]),
     "a log that ends in a shutdown": (log("db1", *later(900, LOSES_3)) + log("db3", *starts_alone(1, "3.5"), (9, "pacemakerd[7]: Shutting down Pacemaker")),
-                                      ["it was stopped, crashed"], ["its log ends there"]),
+                                      ["it was stopped, crashed"], ["crashed or hung"]),
     "the members name the local node": (log("db1", *LOSES_3) + "    Nodeid      Votes Name\n         1          1 db1 (local)\n",
                                         ["The log of db1 (node 1)"], ["does not show its node id"]),
+    "the fencing of another node shows no failure": (log("db1", *ring(1, "1.9", "1 2", " joined: 2"), *ring(18, "1.d", "1", " left: 2"),
+                                                         (19, "crmd[9]: notice: Requesting fencing (reboot) of node db1")), ["left cleanly"], ["answering"]),
+    "a stop while another node fails": (log("db1", (14, TOKEN), *ring(18, "1.d", "1", " left: 2 3", "3"))
+                                        + log("db2", *starts_alone(1, "2.5"), (12, SIGNAL)), ["db2 (node 2) was stopped"], ["did not arrive"]),
+    "a log that begins with its boot": (log("db1", *LOSES_3) + log("db3", *starts_alone(200, "3.e")), ["started again later"], ["db3 (node 3) crashed"]),
+    "a log that ends long before": (log("db1", *later(900, LOSES_3)) + log("db3", *starts_alone(1, "3.5")), ["if that log is complete"], ["ends there"]),
+    "corosync 2 hides a restart": (log("db1", *COROSYNC_2, (200, "[TOTEM ] A new membership (10.1.1.1:92) was formed. Members joined: 2")),
+                                   ["cut off, paused or restarted"], []),
+    "the device of the node that left": (log("db1", *stops("1", "2")) + log("db2", *starts_alone(1, "2.5"), (16, NO_SERVER), (17, SIGNAL)),
+                                         ["too few votes"], ["device's vote"]),
+    "a reboot without any sign of a watchdog": (log("db3", *CUT_OFF, (200, BOOT)), ["a watchdog reset it, or it was fenced"], ["reset itself"]),
+    "the HA manager's lock is not its watchdog's": (log("pve1", *STOPS_2, (60, "pve-ha-crm[9]: lost lock 'ha_agent_pve2_lock - can't get cfs lock")),
+                                                    [], ["stopped feeding"]),
+    "a ring without a lost token": (log("db1", *SAME_RING[1:]), ["tried to join"], ["token was lost"]),
+    "a late token": (log("db1", (5, LATE)), ["slow or failed"], []),
+    "a join is a change of membership": (log("db1", down(1, 2), up(3, 2), *ring(3, "1.d", "1 2 3", " joined: 3")), ["no node leaving"], ["no change"]),
+    "a start with a working link": (log("db1", *starts_alone(1, "1.5"), up(3, 2), (60, "[QUORUM] Members[1]: 1")),
+                                    ["a working link"], ["may be down", "firewall"]),
+    "a lone start names no cause": (log("db1", *starts_alone(1, "1.5")), ["Cause (not known)"], ["the cause is"]),
+    "both nodes cannot decrypt": (log("db1", (1, UNREADABLE)) + log("db2", (2, UNREADABLE)), ["the log of db2 shows the same"], ["scanner", "Incident 2"]),
+    "members are scanned": ("".join(log(f"db{i}", *ring(1, "1.9", "1 2", f" joined: {3 - i}"), (99, UNREADABLE)) for i in (1, 2)), ["port scanner"], []),
+    "a card that hangs needs no token": (log("db3", HANG, *CUT_OFF, up(20, 1), *ring(21, "1.11", "1 2 3", " joined: 1 2")), ["repair it: Try"], ["With token"]),
+    "a card that hangs on one link": (log("db1", HANG, down(11, 2, 1), up(15, 2, 1)), ["tso off"], ["look the same"]),
+    "a filtered log may hide a second link": (log("db3", *CUT_OFF[2:]), ["lost contact"], ["second link"]),
+    "status output shows a device": (log("db1", *stops("1", "2")) + NO_VOTES + "0x00000000  0  Qdevice (votes 1)\n", [], ["With a quorum device"]),
+    "no link to itself": ("Local node ID 1\nLINK ID 1\nnodeid 1: disconnected\nnodeid 2: connected\n", [], ["is down"]),
+    "all resources may be stopped": ("*** Resource management is DISABLED ***\n", ["stop-all-resources"], []),
+    "both buttons are pressed": (log("db1", (18, PLANS.format(2)), BUTTON) + log("db2", (18, PLANS.format(1)), BUTTON), ["power button of each"], []),
+    "only the loser's log has the button": (log("db1", *FENCES[:-1], BUTTON), ["both were running", "db1 (node 1) had its power button"], ["crashed"]),
+    "sbd's reset has the time of its warning": (log("db1", *LOSES_3) + log("third", *NO_LIVENESS), ["1. after Apr 07 11:00:09: third"], []),
+    "a probe finds the second instance": (log("db1", (1, PROBE.format(2)), TWICE), ["already running on db2", "is-enabled"], []),
+    "probes find both instances": (log("db1", (1, PROBE.format(1)), (1, PROBE.format(2)), TWICE), ["several nodes"], ["already running"]),
+    "a probe alone is normal": (log("db1", (1, PROBE.format(2))), ["no trouble"], []),
+    "ha-manager status": (HA_STATUS.format("old timestamp - dead?", "fence"), ["db3 has not reported", "until the HA manager has fenced db3"], ["understood"]),
+    "ha-manager shows an error": (HA_STATUS.format("active", "error"), ["vm:105 into the error state"], ["Incident 2"]),
+    "an old file rejects a new node": (log("db3", *OLD_FILE[:5], REJECTED, *OLD_FILE[5:]), ["old corosync.conf", "In addition, db3"], ["Incident 2"]),
+    "a start that another node rejects": (log("db2", *starts_alone(1, "2.5")) + log("db1", (40, REJECTED[1])), ["nodelist; db2"], ["Incident 2"]),
+    "two lone starts and their status": (log("db1", *starts_alone(1, "1.5")) + log("db2", *starts_alone(2, "2.5")) + NO_VOTES + "Node db2: UNCLEAN (offline)\n",
+                                         ["shows the same", "1 of 3 votes", "UNCLEAN"], ["Incident 2", "pvecm expected"]),
+    "status after quorum has returned": (log("db1", *stops("1", "2 3"), *ring(60, "1.11", "1 2", " joined: 2"), (60, QUORUM)) + NO_VOTES, ["Incident 2"], []),
+    "status repeats a failed link": (log("db1", down(1, 2, 1)) + LINKS.format(0, "connected", 1, "disconnected"), ["From the status"], ["Incident 2"]),
+    "status shows another link": (log("db1", down(1, 2, 1), up(9, 2, 1)) + LINKS.format(0, "disconnected", 1, "connected"), ["Incident 2"], []),
+    "a retransmit and a short outage": (log("db1", RETRANSMITS[0], down(30, 2), up(32, 2)), ["In addition, the network lost a few"], ["Incident 2"]),
+    "many retransmits and a short outage": (log("db1", *RETRANSMITS, down(30, 2), up(32, 2)), ["In addition, link 0"], ["Incident 2"]),
+    "a retransmit long before an outage": (log("db1", RETRANSMITS[0], down(300, 2), up(302, 2)), ["Incident 2"], []),
 }
 
 
@@ -436,6 +489,11 @@ def test_the_advice_on_lost_packets_follows_the_file(program: str, tmp_path: Pat
     text = log("vm1", (1, "[TOTEM ] A new membership (10.0.0.1:88) was formed. Members joined: 2"), *RETRANSMITS)
     printed = report(program, tmp_path, text, "--conf", "corosync.conf")
     assert [phrase for phrase in ("omping", "jumbo frames") if phrase in printed] == phrases
+
+
+def test_a_fixed_consensus_must_grow_with_the_token(program: str, tmp_path: Path) -> None:
+    (tmp_path / "corosync.conf").write_text(CONF.replace("version: 2", "version: 2\nconsensus: 4380"))
+    assert "consensus is removed" in report(program, tmp_path, log("vm3", *PAUSE), "--conf", "corosync.conf")
 
 
 def test_a_node_with_only_an_address_is_the_one_that_was_fenced(program: str, tmp_path: Path) -> None:

@@ -94,6 +94,8 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 		   (departure->is_clean || end->ms < departure->begin_ms + departure->timeline->token_ms)) {
 		incident_conclude(diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_CERTAIN,
 				  departure->is_clean ? "corosync on %s was stopped cleanly"
+				  : !ids_have(&departure->ring->fact->failed, node->nodeid)
+					  ? "corosync on %s was stopped"
 				  : end->fact->kind == FACT_SHUTDOWN
 					  ? "%s was shutting down, and fell silent without a leave message"
 					  : "corosync on %s was stopped, and its leave message did not arrive",
@@ -106,6 +108,10 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 				  "also have hung; the event log of its BMC would settle it.";
 	} else {
 		return false;
+	}
+	if (incident->cause == CAUSE_WATCHDOG) {
+		incident->dated_by = end;
+		incident->is_after_event = end->fact->kind == FACT_SBD_UNHEALTHY;
 	}
 	incident_cite(incident, end);
 	return true;
@@ -237,30 +243,44 @@ static bool explain_by_kdump(const struct departure *departure, struct incident 
 	return false;
 }
 
-/* The node that had left then fenced the observer, so it was running. */
-static bool explain_by_lost_race(const struct departure *departure, struct incident *incident,
-				 const struct log_node *node)
+/* A device that powers off through ACPI presses the button, and the log ends before anything reports the fencing. */
+static struct log_event *find_own_fencing(const struct departure *departure)
 {
 	const struct log_event *ring = departure->ring;
 	const struct event_query query = {KIND(FACT_FENCED), ring->node, ring->ms, ring->ms + STOP_MS};
 
 	EACH_EVENT(departure->timeline, fence, query)
-	if (is_fence_of(departure, fence, ring->node) && departure->timeline->cluster_size == 2) {
-		const struct log_event *plan =
-			first_of(departure, KIND(FACT_FENCE_PLANNED), ring->node, ring->ms, fence->ms);
-		bool has_raced = plan && !is_fence_of(departure, plan, ring->node);
+	if (is_fence_of(departure, fence, ring->node))
+		return fence;
+	return first_of(departure, KIND(FACT_FENCE_PLANNED), ring->node, ring->ms, query.to_ms)
+		       ? timeline_first_sign(departure->timeline, SIGN_POWER_KEY, ring->node, ring->ms, query.to_ms)
+		       : NULL;
+}
 
-		incident_cite(incident, fence);
-		incident_add_node(departure->diagnosis, incident, ring->node);
-		incident_conclude(departure->diagnosis, incident, has_raced ? CAUSE_FENCE_RACE : CAUSE_FENCING,
-				  CONFIDENCE_LIKELY, "%s and %s lost each other while both were running, and %s %s",
-				  label(departure, ring->node), label(departure, node), label(departure, ring->node),
-				  has_raced ? "lost the fence race" : "was fenced");
-		incident->is_own_fencing = true;
-		incident->doubt = "The network failed, or a node was paused. The other node's log would settle it.";
-		return true;
-	}
-	return false;
+/* The node that had left then fenced the observer, so it was running. */
+static bool explain_by_lost_race(const struct departure *departure, struct incident *incident,
+				 const struct log_node *node)
+{
+	const struct log_event *ring = departure->ring, *plan;
+	struct log_event *fence = departure->timeline->cluster_size == 2 ? find_own_fencing(departure) : NULL;
+	bool has_raced;
+
+	if (!fence)
+		return false;
+	plan = first_of(departure, KIND(FACT_FENCE_PLANNED), ring->node, ring->ms, fence->ms);
+	has_raced = plan && !is_fence_of(departure, plan, ring->node);
+	incident_cite(incident, fence);
+	incident_add_node(departure->diagnosis, incident, ring->node);
+	incident_conclude(departure->diagnosis, incident, has_raced ? CAUSE_FENCE_RACE : CAUSE_FENCING,
+			  CONFIDENCE_LIKELY, "%s and %s lost each other while both were running, and %s %s",
+			  label(departure, ring->node), label(departure, node), label(departure, ring->node),
+			  fence->fact->kind == FACT_SIGN
+				  ? "had its power button pressed, as by the other's fencing device"
+			  : has_raced ? "lost the fence race"
+				      : "was fenced");
+	incident->is_own_fencing = true;
+	incident->doubt = "The network failed, or a node was paused. The other node's log would settle it.";
+	return true;
 }
 
 /* Without the node's log, retransmissions that began before it fell silent are the only hint. */

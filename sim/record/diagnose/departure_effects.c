@@ -84,12 +84,6 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 				? "Fencing %s failed. Until it succeeds, its services cannot start elsewhere."
 				: "Fencing %s failed. While it was away, its services could not start elsewhere.",
 			label(departure, node));
-	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 &&
-	    departure->ring->fact->list.count == 1 && last->node != node && !incident->cost_quorum &&
-	    !was_decided_before && !departure->timeline->conf)
-		incident_note(departure->diagnosis, &incident->effects,
-			      "%s fenced its peer while alone, so two_node or a quorum device is probably on.",
-			      label(departure, last->node));
 	incident->fencing = last ? last->fact->kind : incident->fencing;
 	if (last && last->fact->kind == FACT_FENCE_FAILED)
 		incident->remedy = fencing_remedy(last);
@@ -281,15 +275,17 @@ void add_outcome(const struct departure *departure, struct incident *incident, c
 {
 	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - DEVICE_MS,
 					   departure->ring->ms + STOP_MS};
-	const struct log_event *lost = timeline_last(departure->timeline, device);
+	bool lacks_device = false;
 	const char *outcome = fencing_outcome(departure, incident, fencing,
 					      is_even_split(departure, incident) || incident->is_one_sided ||
 							      incident->nodes.count > 1
 						      ? label(departure, node)
 						      : "it");
 
+	EACH_EVENT(departure->timeline, lost, device)
+	lacks_device |= !lost->is_explained && !ids_have(&incident->nodes, lost->node->nodeid);
 	if (!outcome && incident->cost_quorum)
-		outcome = lost && !lost->is_explained ? "without the quorum device's vote, the rest lost quorum"
+		outcome = lacks_device ? "without the quorum device's vote, the rest lost quorum"
 			  : is_even_split(departure, incident) ? "half of the nodes had too few votes for quorum"
 							       : "the rest had too few votes for quorum";
 	if (outcome)

@@ -30,21 +30,12 @@ static void blame_card(const struct departure *departure, struct incident *incid
 	}
 	incident->summary = diagnosis_text(departure->diagnosis, "%s after its own network %s", incident->summary,
 					   hangs ? "card had stopped sending" : "interface went down");
-	if (card->fact->detail == SIGN_TAKEN_DOWN) {
-		incident->doubt =
-			"A command such as ifdown took the interface down. That also removes corosync's address, so "
-			"it is no test of a network failure: block the ports in the firewall instead.";
-	} else if (hangs) {
-		incident->doubt =
-			"The kernel reports a hang of the card, which usually points to its driver, firmware or "
-			"offloading (ethtool -K CARD tso off gso off), rather than to the cable.";
-	} else if (!has_both_sides && departure->timeline->cluster_size == 2) {
+	if (!card->fact->detail && !has_both_sides && departure->timeline->cluster_size == 2) {
 		incident->confidence = CONFIDENCE_LIKELY;
 		incident->doubt = "If a cable connects the two nodes directly, the other node may instead have lost "
 				  "power or been reset. Its log would settle it.";
 	} else {
-		incident->doubt = "The card, its cable and the switch all look the same from here. If other nodes "
-				  "lost their links too, it is the switch.";
+		note_card_failure(incident, card);
 	}
 }
 
@@ -126,7 +117,7 @@ void explain_by_network(const struct departure *departure, struct incident *inci
 		incident->doubt =
 			diagnosis_text(diagnosis,
 				       "The logs do not show which part of the network failed%s. The kernel's "
-				       "messages (journalctl -k) and the switch's log would.",
+				       "messages (journalctl -k) and the switch's log may.",
 				       is_half ? ", or on which side" : "");
 	}
 	if (!is_running)

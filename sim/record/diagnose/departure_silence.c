@@ -5,14 +5,20 @@
 #define RESTART_GAP_MAX 16u                /* of sequence numbers; in a larger one, other nodes may have restarted */
 #define PACEMAKER_STOP_MS (30 * MINUTE_MS) /* a blocked shutdown is forced after 20 minutes */
 
-/* A ring's sequence number grows by 4, and by one more at the start of a corosync 3. */
-static bool has_restarted(const struct departure *departure, const struct log_event *back)
+/* By how much the sequence number had grown at the return; 0: not known. It grows by 4, and by one more at the start of a corosync 3. */
+static uint64_t sequence_gap(const struct departure *departure, const struct log_event *back)
 {
 	const struct log_event *before = timeline_last(
 		departure->timeline, (struct event_query){KIND(FACT_RING), back->node, -NO_TIME, back->ms - 1});
-	uint64_t gap = before ? back->fact->seq - before->fact->seq : 0;
 
-	return gap % 4 && gap < RESTART_GAP_MAX && before->fact->seq;
+	return before && before->fact->seq && back->fact->seq ? back->fact->seq - before->fact->seq : 0;
+}
+
+/* A log that begins with a late start, as that of journalctl -b does, shows nothing of how the node went down. */
+static bool shows_crash(const struct departure *departure, const struct log_event *start)
+{
+	return start->node->first_ms < departure->begin_ms || start->fact->time.after ||
+	       start->ms <= departure->ring->ms + SLACK_MS;
 }
 
 /* Its log covers the absence, is not filtered, and has nothing until shortly before the return. */
@@ -44,6 +50,8 @@ void explain_by_silence(const struct departure *departure, struct incident *inci
 	struct diagnosis *diagnosis = departure->diagnosis;
 	struct log_event *start = find_start(departure, node, back ? back->ms : NO_TIME);
 	const char *who = timeline_labels(departure->timeline, &incident->nodes);
+	const uint64_t gap = back ? sequence_gap(departure, back) : 0;
+	const bool has_restarted = start || (gap % 4 && gap < RESTART_GAP_MAX);
 
 	if (was_fenced) { /* which accounts for its restart, and for the end of its log */
 		incident_conclude(
@@ -53,28 +61,29 @@ void explain_by_silence(const struct departure *departure, struct incident *inci
 						 "votesim cannot tell which. The journal of %s from before the "
 						 "fencing (journalctl -b -1 -e) would settle it.",
 						 who);
-	} else if (start) {
+	} else if (start && shows_crash(departure, start)) {
 		incident_cite(incident, start);
 		incident_conclude(
 			diagnosis, incident, CAUSE_CRASH, CONFIDENCE_LIKELY,
 			start->fact->kind == FACT_BOOT
-				? "%s crashed: corosync started again without having been stopped"
-				: "%s crashed, lost power or was reset: it booted without having been shut down",
+				? "%s crashed: corosync started again, and its log shows no stop"
+				: "%s crashed, lost power or was reset: it booted, and its log shows no shutdown",
 			who);
 		incident->doubt = diagnosis_text(diagnosis,
 						 "If it was fenced, its last lines may be lost, and the first cause "
 						 "may be another. On %s, journalctl -b -1 -e and the event log of "
 						 "its BMC or hypervisor would settle it.",
 						 who);
-	} else if (back && was_silent(departure, node, back)) {
+	} else if (back && !start && was_silent(departure, node, back)) {
 		(void)measure_outage(diagnosis, incident, back->ms);
 		incident_conclude(diagnosis, incident, CAUSE_PAUSE, CONFIDENCE_LIKELY,
 				  "%s stood still: it logged nothing while it was away, and did not restart", who);
 		incident->doubt =
 			"A suspended virtual machine behaves so. The hypervisor's task log would settle it.";
-	} else if (back && has_restarted(departure, back)) {
-		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_GUESS,
-				  "%s stopped answering, and had restarted when it came back", who);
+	} else if (has_restarted) {
+		incident_cite(incident, start);
+		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_GUESS, "%s stopped answering, and %s",
+				  who, back ? "had restarted when it came back" : "started again later");
 		incident->doubt = diagnosis_text(
 			diagnosis,
 			"It may have crashed, or have been cut off and then fenced or reset. "
@@ -82,21 +91,26 @@ void explain_by_silence(const struct departure *departure, struct incident *inci
 			who);
 	} else if (back) {
 		(void)measure_outage(diagnosis, incident, back->ms);
-		incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_GUESS,
-				  "%s did not answer for a while: %s cut off or paused", who,
-				  incident->nodes.count > 1 ? "they were" : "it was");
+		incident_conclude(
+			diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_GUESS, "%s did not answer for a while: %s %s",
+			who, incident->nodes.count > 1 ? "they were" : "it was",
+			gap && gap % 4 == 0 && !departure->timeline->is_corosync2 ? "cut off or paused"
+										  : "cut off, paused or restarted");
 		incident->doubt =
 			diagnosis_text(diagnosis,
 				       "The log of %s would settle it: \"was not scheduled\" means a pause, "
-				       "\"starting up\" means a crash, and neither means the network.",
+				       "\"starting up\" means a restart, and neither means the network.",
 				       who);
 	} else if (node->last_ms <= departure->ring->ms && is_stopping_pacemaker(departure, node)) {
 		incident_conclude(diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
 				  "%s left: it was stopped, crashed, hung or was cut off", who);
 		incident->doubt = "Its Pacemaker had begun to shut down. The rest of its log would settle it.";
 	} else if (node->first_ms < departure->begin_ms && node->last_ms <= departure->ring->ms) {
+		/* A healthy corosync logs nothing for weeks, so an early end does not show that the log is cut. */
 		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_GUESS,
-				  "%s stopped answering, and its log ends there: it crashed or hung", who);
+				  "%s stopped answering, and its log shows nothing after that: if that log is "
+				  "complete, it crashed or hung",
+				  who);
 		incident->doubt = diagnosis_text(
 			diagnosis,
 			"If the log of %s is incomplete, it may have been cut off. The rest of it would settle that.",

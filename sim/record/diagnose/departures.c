@@ -3,6 +3,13 @@
 
 #define RINGS_MAX 2000u /* that are searched for a return */
 
+/* node: NULL if it is not known. */
+static bool may_have_left(const struct departure *departure, const struct log_node *node)
+{
+	return !node ||
+	       (node->nodeid ? ids_have(&departure->ring->fact->left, node->nodeid) : node != departure->ring->node);
+}
+
 /* An excerpt may lack the lines about the token and the leave message, and still show a failure. */
 static bool shows_failure(const struct departure *departure, int64_t change_ms)
 {
@@ -25,7 +32,8 @@ static bool shows_failure(const struct departure *departure, int64_t change_ms)
 	    !first_of(departure, KIND(FACT_RING) | KIND(FACT_LINK_UP), ring->node, link->ms, ring->ms - 1))
 		return true;
 	EACH_EVENT(departure->timeline, fence, fences)
-	if (!fence_reason(fence) || fence_follows_departure(fence))
+	if ((!fence_reason(fence) || fence_follows_departure(fence)) &&
+	    may_have_left(departure, timeline_subject(departure->timeline, fence)))
 		return true;
 	return false;
 }
@@ -126,13 +134,13 @@ static struct incident *open_departure(const struct departure *departure, const 
 static void add_silent_companions(const struct departure *departure, struct incident *incident,
 				  const struct log_node *node, const struct log_event *back)
 {
-	const struct ids *left = &departure->ring->fact->left;
+	const struct ids *left = &departure->ring->fact->left, *failed = &departure->ring->fact->failed;
 
 	for (uint32_t i = 0; !node->path && !departure->is_clean && i < left->count; i++) {
 		const struct log_node *other = timeline_node(departure->timeline, left->list[i]);
 
-		if (!other->path && find_return(departure, other->nodeid) == back &&
-		    !is_covered(departure, other->nodeid))
+		if (!other->path && ids_have(failed, other->nodeid) == ids_have(failed, node->nodeid) &&
+		    find_return(departure, other->nodeid) == back && !is_covered(departure, other->nodeid))
 			incident_add_node(departure->diagnosis, incident, other);
 	}
 }

@@ -83,6 +83,11 @@ static const char *shown_of(const struct incident *incident)
 	return incident->duration_ms ? "longest" : "first";
 }
 
+static bool names_cause(const struct incident *incident)
+{
+	return incident->cause != CAUSE_UNKNOWN && !incident->is_observation;
+}
+
 static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *first)
 {
 	struct doc_node *section = doc_section(doc, NULL, "In short");
@@ -105,7 +110,7 @@ static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const
 				     ? diagnosis_text(diagnosis, " (the %s of %u such incidents)", shown_of(incident),
 						      incident->repeats + 1)
 				     : "",
-			     incident->confidence == CONFIDENCE_CERTAIN || incident->cause == CAUSE_UNKNOWN
+			     incident->confidence == CONFIDENCE_CERTAIN || !names_cause(incident)
 				     ? ""
 				     : diagnosis_text(diagnosis, " (the cause is %s)",
 						      confidence_words[incident->confidence]));
@@ -156,7 +161,7 @@ static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, cons
 		doc_section(doc, NULL, "Incident %u, %s", number, time_of_incident(diagnosis, incident));
 
 	doc_paragraph(section, style_of(incident), "Cause (%s): %s.",
-		      incident->cause == CAUSE_UNKNOWN ? "not known" : confidence_words[incident->confidence],
+		      names_cause(incident) ? confidence_words[incident->confidence] : "not known",
 		      incident->summary);
 	/* Pacemaker and status commands repeat an old failure, so messages are no count of events. */
 	if (incident->repeats && incident->is_statement)

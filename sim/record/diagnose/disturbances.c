@@ -85,8 +85,8 @@ static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incid
 	const struct event_query downs = {KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), NULL,
 					  incident->begin_ms - SECOND_MS, until_ms};
 	struct link_ends ends = {0};
-	bool has_card = cite_network_card(diagnosis, incident, NULL, until_ms);
-	const struct log_event *up;
+	const struct log_event *card = cite_network_card(diagnosis, incident, NULL, until_ms), *up;
+	const bool has_card = card != NULL;
 
 	EACH_EVENT(timeline, down, downs)
 	add_failed_link(timeline, &ends, down);
@@ -110,7 +110,9 @@ static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incid
 		diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "the network %s failed%s",
 		name_ends(diagnosis, incident, &ends),
 		measure_outage(diagnosis, incident, incident->end_ms == NO_TIME ? up->ms : incident->end_ms));
-	if (!has_card)
+	if (card)
+		note_card_failure(incident, card);
+	else
 		incident->doubt = "A node that is paused, overloaded or restarted looks the same to the others. The "
 				  "logs of all nodes, with the kernel's messages, would settle it.";
 	timeline_explain(timeline,
@@ -162,7 +164,7 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 					  lost ? lost->node : event->node, event->ms,
 					  event->ms + (lost ? 2 : 1) * change_ms};
 	struct log_event *ring = event->fact->kind == FACT_RING ? event : timeline_next(timeline, event, later);
-	bool is_same = ring && is_same_ring_again(ring);
+	bool is_same = ring && is_same_ring_again(ring), is_bare = ring == event && !lost;
 	uint32_t rings = 0;
 	const struct log_event *card;
 	struct log_event *last = ring ? follow_rings(timeline, ring, &rings) : NULL;
@@ -180,16 +182,20 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 		incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY,
 				  "the token was lost after a network interface of %s had failed",
 				  timeline_label(timeline, card->node));
-		incident->doubt = "That is the cause only if corosync uses this interface. Its card, the cable and "
-				  "the switch all look the same from here.";
+		note_card_failure(incident, card);
+		incident->doubt = diagnosis_text(
+			diagnosis, "That is the cause only if corosync uses this interface. %s", incident->doubt);
 	} else if (rings >= REPEATED_RINGS_MIN) {
 		explain_repeated_rings(diagnosis, incident, last, rings);
 	} else {
 		incident_conclude(diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
-				  is_same ? "the token was lost, and the same ring formed again: for a few seconds "
-					    "the network failed, or a node was paused or restarted"
-				  : lost  ? "the token was lost: the network failed, or a node was paused or crashed"
-					 : "the token was late: the network failed, or a node was paused or crashed");
+				  is_bare ? "the same ring formed again: for a few seconds the network failed, or a "
+					    "node was paused, restarted or tried to join"
+				  : is_same ? "the token was lost, and the same ring formed again: for a few seconds "
+					      "the network failed, or a node was paused or restarted"
+				  : lost ? "the token was lost: the network failed, or a node was paused or crashed"
+					 : "the token was late: the network was slow or failed, or a node was paused "
+					   "or crashed");
 		if (!is_same && timeline_last(timeline, (struct event_query){KIND(FACT_FENCE_PLANNED), NULL,
 									     event->ms - MINUTE_MS, event->ms}))
 			incident->summary = diagnosis_text(
@@ -211,10 +217,11 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 		ring = timeline_first(timeline, (struct event_query){later.kinds, NULL, event->ms + 1,
 								     later.to_ms + incident->duration_ms});
 	incident_cite(incident, ring);
-	incident_note(diagnosis, &incident->effects, "The token was %s%s.", lost || is_same ? "lost" : "late",
-		      is_same ? ", and a ring with the same members formed"
-		      : ring  ? ", and a new ring formed"
-			      : ". These logs show no new ring");
+	if (!is_bare)
+		incident_note(diagnosis, &incident->effects, "The token was %s%s.", lost || is_same ? "lost" : "late",
+			      is_same ? ", and a ring with the same members formed"
+			      : ring  ? ", and a new ring formed"
+				      : ". These logs show no new ring");
 	timeline_explain(timeline,
 			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
 	cite_lasting_silence(timeline, incident);
@@ -256,8 +263,7 @@ void find_token_losses(struct diagnosis *diagnosis)
 		incident->begin_ms = event->ms - event->fact->number;
 		(void)explain_by_pause(diagnosis, incident, event->node, event->ms);
 		if (!timeline_has_departure(timeline, incident->begin_ms, event->ms + SLACK_MS))
-			incident_note(diagnosis, &incident->effects,
-				      "These logs show no change of membership at that time.");
+			incident_note(diagnosis, &incident->effects, "These logs show no node leaving at that time.");
 	}
 }
 
@@ -391,9 +397,8 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	conclude_link(diagnosis, incident, &history, has_other_link);
 	if (!timeline_has_departure(timeline, first->ms, end_ms))
 		incident_note(diagnosis, &incident->effects,
-			      has_other_link
-				      ? "Another link carried the traffic. These logs show no change of membership."
-				      : "These logs show no change of membership at that time.");
+			      has_other_link ? "Another link carried the traffic. These logs show no node leaving."
+					     : "These logs show no node leaving at that time.");
 	else if (has_other_link)
 		incident_note(diagnosis, &incident->effects, "Another link carried the traffic.");
 	if (history.last_down > history.last_up && stays_down(timeline, history.last_down, NO_TIME))
@@ -403,15 +408,14 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 		incident_note(diagnosis, &incident->effects,
 			      "These logs do not show that the link to node %u came up again.",
 			      history.other_down->fact->nodeid);
-	if (card && card->fact->detail == SIGN_TAKEN_DOWN)
+	if (card)
 		incident_note(diagnosis, &incident->effects,
-			      "A command such as ifdown took an interface of %s down at that time.",
+			      card->fact->detail == SIGN_TAKEN_DOWN
+				      ? "A command such as ifdown took an interface of %s down at that time."
+				      : "%s reported a failed interface at that time.",
 			      timeline_label(timeline, card->node));
-	else if (card)
-		incident->doubt = diagnosis_text(diagnosis,
-						 "%s reported a failed interface at that time. Its card, the cable "
-						 "and the port at the other end all look the same from here.",
-						 timeline_label(timeline, card->node));
+	if (card)
+		note_card_failure(incident, card);
 	else if (is_rrp)
 		incident->doubt = "A slow or saturated ring, or one with a silent peer, is marked faulty too. The "
 				  "kernel's messages and ip -s "
@@ -442,6 +446,7 @@ static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *f
 		incident_cite(&probe, first);
 		incident_conclude(diagnosis, &probe, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
 				  "the network lost a few packets, which corosync sent again");
+		probe.is_slight = true;
 		probe.doubt = "A node that is briefly too busy looks the same. By themselves, a few such lines are "
 			      "harmless.";
 	}
@@ -451,8 +456,9 @@ static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *f
 	probe.end_ms = last->ms;
 	*incident = probe;
 	incident_cite(incident, last);
-	incident_note(diagnosis, &incident->effects, "Retransmissions delay everything that uses corosync%s.",
-		      timeline->is_proxmox ? ", such as /etc/pve" : "");
+	if (!incident->is_slight)
+		incident_note(diagnosis, &incident->effects, "Retransmissions delay everything that uses corosync%s.",
+			      timeline->is_proxmox ? ", such as /etc/pve" : "");
 }
 
 static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)

@@ -105,6 +105,24 @@ static bool is_overtaken(const struct log_timeline *timeline, const struct log_e
 	return has_met;
 }
 
+static void add_power_buttons(struct diagnosis *diagnosis, struct incident *incident, const struct log_event *first,
+			      const struct log_event *other)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct log_event *one =
+		timeline_first_sign(timeline, SIGN_POWER_KEY, first->node, other->ms, other->ms + RACE_MS);
+	struct log_event *two =
+		timeline_first_sign(timeline, SIGN_POWER_KEY, other->node, first->ms, first->ms + RACE_MS);
+
+	incident_cite(incident, one);
+	incident_cite(incident, two);
+	if (one || two)
+		incident->summary = diagnosis_text(
+			diagnosis, "%s; then the power button of %s was pressed, as by a fencing device",
+			incident->summary,
+			one && two ? "each" : timeline_label(timeline, one ? one->node : two->node));
+}
+
 static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -127,11 +145,14 @@ static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first
 		incident_conclude(diagnosis, incident, CAUSE_FENCE_RACE, CONFIDENCE_CERTAIN,
 				  "a fence race: %s and %s each decided to fence the other",
 				  timeline_label(timeline, first->node), timeline_label(timeline, other->node));
+		add_power_buttons(diagnosis, incident, first, other);
 		incident_note(diagnosis, &incident->effects,
 			      "Without a fencing delay for one of them, both can go down.");
-		incident->remedy = "Give one node a head start (pcmk_delay_base or priority-fencing-delay), or add a "
-				   "quorum device. votesim explore corosync.conf --cib cib.xml --try 'delay NODE=15' "
-				   "simulates the delay.";
+		incident->remedy = diagnosis_text(
+			diagnosis,
+			"Give one node a head start (pcmk_delay_base or priority-fencing-delay)%s. "
+			"votesim explore corosync.conf --cib cib.xml --try 'delay NODE=15' simulates the delay.",
+			timeline->has_device ? "" : ", or add a quorum device");
 		if ((delay = timeline_first_sign(timeline, SIGN_FENCE_DELAY, NULL, query.from_ms, query.to_ms))) {
 			incident_cite(incident, delay);
 			incident->remedy = NULL;

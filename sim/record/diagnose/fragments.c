@@ -246,8 +246,8 @@ void note_own_restart(struct diagnosis *diagnosis, struct incident *incident)
 	struct log_event *start =
 		timeline_first(timeline, (struct event_query){KIND(FACT_BOOT), ring->node, ring->ms + 1, until_ms});
 
-	if (!incident->was_dropped || incident->repeats || !start || is_restart_explained(diagnosis, ring, start) ||
-	    !starts_without_stop(timeline, start))
+	if (!incident->was_dropped || incident->repeats || incident->dated_by || !start ||
+	    is_restart_explained(diagnosis, ring, start) || !starts_without_stop(timeline, start))
 		return;
 	incident_cite(incident, start);
 	incident_note(diagnosis, &incident->effects, "Later, %s " NO_STOP ".", timeline_label(timeline, ring->node));
@@ -271,7 +271,8 @@ static const char *describe_sign(const struct log_timeline *timeline, const stru
 		EACH_EVENT(timeline, next, later)
 		if (next->fact->kind == FACT_LINK_UP || ids_have(&next->fact->list, event->fact->nodeid))
 			return NULL;
-		return "has no working link to some nodes, which is normal only just after a start";
+		return "has no working link to some nodes, which is normal only just after a start, or if they are "
+		       "stopped";
 	case FACT_WAITING:
 		later.kinds = KIND(FACT_QUORATE);
 		return timeline_first(timeline, later)
@@ -289,7 +290,8 @@ static const char *describe_sign(const struct log_timeline *timeline, const stru
 	case FACT_STALL:
 		return "had a stall in its kernel";
 	case FACT_PROCESS_PAUSE:
-		return "did not run its corosync for a moment";
+		return "may not have run its corosync for a moment: rings that form in quick succession give the "
+		       "same message";
 	case FACT_CPG_STUCK:
 		return "had to retry sending through corosync, which delays or blocks writes to /etc/pve";
 	case FACT_SIGN:

@@ -176,7 +176,8 @@ static bool is_alike(const struct incident *one, const struct incident *other)
 		return false;
 	return one->cause == other->cause && one->confidence == other->confidence &&
 	       one->was_dropped == other->was_dropped && one->cost_quorum == other->cost_quorum &&
-	       one->fencing == other->fencing && one->nodes.count == other->nodes.count &&
+	       one->fencing == other->fencing && one->has_status == other->has_status &&
+	       one->nodes.count == other->nodes.count &&
 	       (one->nodes.count && has_figures(one)
 			? memcmp(one->nodes.list, other->nodes.list, one->nodes.count * sizeof(uint32_t)) == 0
 			: strcmp(one->summary, other->summary) == 0);
@@ -213,8 +214,10 @@ static void sort_incidents(struct diagnosis *diagnosis)
 	struct found_incident *all = take(&diagnosis->timeline.record->reading, count, sizeof *all);
 	struct incident **sorted = take(&diagnosis->timeline.record->reading, count, sizeof(struct incident *));
 
-	for (struct incident *incident = diagnosis->latest; incident; incident = incident->next, number--)
+	for (struct incident *incident = diagnosis->latest; incident; incident = incident->next, number--) {
+		incident->event = incident->dated_by ? incident->dated_by : incident->event;
 		all[number - 1] = (struct found_incident){incident, number};
+	}
 	qsort(all, count, sizeof *all, compare_incidents);
 	diagnosis->count = 0;
 	diagnosis->latest = NULL;

@@ -5,7 +5,7 @@
 #include "sim/record/diagnose/log_timeline.h"
 
 #define INCIDENT_EVIDENCE_MAX 8u
-#define INCIDENT_NOTES_MAX 6u
+#define INCIDENT_NOTES_MAX 10u
 #define LINK_EVENTS_MAX 64u                    /* that are searched for the state of a link */
 #define PROXMOX_CHANGE_MAX_MS (45 * SECOND_MS) /* token and consensus; its watchdog allows 60 s without quorum */
 #define LINK_BIT(event) (1u << ((event)->fact->number & 31))
@@ -51,12 +51,15 @@ struct incident_notes {
 };
 
 struct incident {
-	struct incident *next;         /* in order of time */
-	const struct log_event *event; /* whose time is shown */
-	int64_t begin_ms, end_ms;      /* end_ms: NO_TIME if the logs do not show it */
+	struct incident *next;            /* in order of time */
+	const struct log_event *event;    /* whose time is shown */
+	const struct log_event *dated_by; /* takes its place once all incidents are found; NULL: none does */
+	int64_t begin_ms, end_ms;         /* end_ms: NO_TIME if the logs do not show it */
 	enum incident_cause cause;
 	enum confidence confidence;
 	struct ids nodes;       /* those that it happened to, as far as their ids are known */
+	uint32_t link;          /* that status output shows as down */
+	struct ids peers;       /* at its other end */
 	int64_t duration_ms;    /* of a pause or an outage; 0: not known */
 	bool was_dropped;       /* from the membership */
 	bool cost_quorum;       /* of the nodes that remained */
@@ -68,6 +71,10 @@ struct incident {
 	bool is_own_fencing;    /* the peer that left then fenced the node that saw it leave */
 	enum fact_kind fencing; /* the last thing known of that, if it followed; or FACT_NONE */
 	bool is_plain_stop;     /* a clean stop without fencing, whose absence join_clean_stops() notes */
+	bool is_slight;         /* a few retransmissions, which healthy clusters log too */
+	bool is_observation;    /* its summary names no cause */
+	bool has_running_peer;  /* of a node that does not join, so forcing quorum is no remedy */
+	bool has_status;        /* status output shows it too, so no earlier incident stands for it */
 	bool names_sbd_disk;    /* in its summary */
 	const char *summary;    /* one sentence: who, what and why */
 	const char *doubt;      /* what else it can have been, and which log would settle it; NULL: nothing */
@@ -130,8 +137,8 @@ void join_clean_stops(struct diagnosis *diagnosis, struct incident **all, uint32
 /* related.c: likewise, and skips those that are NULL. */
 void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
 
-#define WAIT_FOR_ALL_REMEDY                                                                  \
-	"Start the other nodes. Only if they are certainly off, run pcs quorum unblock, or " \
+#define WAIT_FOR_ALL_REMEDY                                                                               \
+	"Start or reconnect the other nodes. Only if they are certainly off, run pcs quorum unblock, or " \
 	"corosync-cmapctl -s quorum.cancel_wait_for_all u8 1."
 
 /* statements.c: the Pacemaker that logged it was shutting down, and then has no node for its resources. */
@@ -179,6 +186,8 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 /* Cites and returns what the node's kernel said about its network card; NULL: nothing. */
 const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct incident *incident,
 					  const struct log_node *node, int64_t until_ms);
+/* Sets what is still open about that card, and its repair. */
+void note_card_failure(struct incident *incident, const struct log_event *card);
 /* Sets its duration: from the first lost packet until the network was back. Returns " for about 5 s", or "". */
 const char *measure_outage(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
 /* When the token was last seen, from a message that it is missing. */

@@ -53,7 +53,23 @@ static void explain_bad_config(struct diagnosis *diagnosis, struct log_event *ev
 			  end ? ", and exited" : "", event->fact->words);
 	timeline_explain(timeline,
 			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
-	incident->remedy = "votesim check corosync.conf names the line, and what to write instead.";
+	incident->remedy = "votesim check corosync.conf usually names the line, and what to write instead.";
+}
+
+/* It is alone, or another node that is not in its ring cannot read packets either. A scan reaches members too. */
+static bool is_kept_out(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct event_query around = {KIND(FACT_BAD_PACKET), NULL, event->ms - JOIN_MS, event->ms + JOIN_MS};
+	const struct log_event *ring =
+		timeline_last(timeline, (struct event_query){KIND(FACT_RING), event->node, -NO_TIME, around.to_ms});
+
+	if (ring && ring->fact->list.count == 1)
+		return true;
+	EACH_EVENT(timeline, other, around)
+	if (other->node != event->node && (!ring || (ring->fact->list.count && other->node->nodeid &&
+						     !ids_have(&ring->fact->list, other->node->nodeid))))
+		return true;
+	return false;
 }
 
 static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *event)
@@ -74,9 +90,11 @@ static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *e
 		"%s receives packets that it cannot decrypt or parse, as from a sender with another authkey, "
 		"cipher, transport or major version",
 		who);
-	incident->doubt = "The sender may also belong to another cluster, or be a port scanner, which is harmless. "
-			  "sha256sum /etc/corosync/authkey and the totem "
-			  "section on each node would settle it.";
+	incident->doubt = diagnosis_text(
+		diagnosis, "%ssha256sum /etc/corosync/authkey and the totem section on each node would settle it.",
+		is_kept_out(&diagnosis->timeline, event)
+			? "The line does not show what differs. "
+			: "The sender may also belong to another cluster, or be a port scanner, which is harmless. ");
 }
 
 static void explain_no_ring(struct diagnosis *diagnosis, struct log_event *event)
@@ -123,23 +141,6 @@ static const struct log_node *find_running_peer(const struct log_timeline *timel
 	return NULL;
 }
 
-/* The incident since that start in which some node refuses packets. */
-static struct incident *find_refusal(const struct diagnosis *diagnosis, const struct log_event *boot)
-{
-	struct incident *incident = diagnosis->latest;
-
-	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next) {
-		const struct fact *fact = incident->event->fact;
-
-		if (incident->event->ms >= boot->ms && incident->event->ms <= boot->ms + JOIN_MS &&
-		    (fact->kind == FACT_REJECTED_PACKET || fact->kind == FACT_BAD_PACKET ||
-		     fact->detail == STATEMENT_FIREWALL || fact->detail == STATEMENT_SEND_DENIED ||
-		     fact->detail == STATEMENT_CANNOT_BIND))
-			return incident;
-	}
-	return NULL;
-}
-
 /* The logs show no end of an outage that had cut it off before. */
 static bool was_cut_off(const struct diagnosis *diagnosis, const struct log_event *boot)
 {
@@ -158,7 +159,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query after = {KINDS_ALL, node, boot->ms, NO_TIME};
-	struct log_event *ring = NULL, *waiting = NULL;
+	struct log_event *ring = NULL, *waiting = NULL, *link = NULL;
 	bool fences = false; /* so it may have quorum after all */
 	const struct log_node *peer;
 	struct incident *incident;
@@ -176,41 +177,49 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 			return;
 		ring = !ring && fact->kind == FACT_RING ? event : ring;
 		waiting = fact->kind == FACT_WAITING ? event : waiting;
+		/* At a start, knet logs "Resetting MTU ... joined" also for the node itself. */
+		link = fact->kind == FACT_LINK_UP && strstr(fact->words, " is up") ? event
+		       : fact->kind == FACT_LINK_DOWN                              ? NULL
+										   : link;
 		fences |= fact->kind == FACT_FENCE_PLANNED;
 	}
 	if (!ring)
 		return;
-	if ((incident = find_refusal(diagnosis, boot))) {
-		incident_cite(incident, ring);
-		incident_note(diagnosis, &incident->effects, "%s started, but met no other node.",
-			      timeline_label(timeline, node));
-		return;
-	}
 	incident = open_for_node(diagnosis, ring, 0);
 	incident_cite(incident, boot);
 	incident_cite(incident, waiting);
 	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED,
 			  node->last_ms > boot->ms + JOIN_MS || waiting ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS,
 			  "%s started, and its log shows %s after that%s", timeline_label(timeline, node),
-			  fences ? "no other node" : "neither another node nor quorum",
+			  link     ? "a working link, but no ring with another node"
+			  : fences ? "no other node"
+				   : "neither another node nor quorum",
 			  waiting ? "; because of wait_for_all or two_node, it waits until it has seen all nodes"
 				  : "");
 
+	incident->is_observation = true;
 	peer = find_running_peer(timeline, ring);
-	incident->remedy = waiting && !peer ? WAIT_FOR_ALL_REMEDY : NULL;
+	incident->has_running_peer = peer || link;
+	incident->remedy = waiting && !incident->has_running_peer ? WAIT_FOR_ALL_REMEDY : NULL;
 	incident->doubt = diagnosis_text(
 		diagnosis,
-		"%s this node may have %sa wrong address or a firewall. %s and the "
+		"%s %sa wrong address or a firewall may be in the way. %s and the "
 		"corosync.conf and log of each node would settle it.",
 		peer ? diagnosis_text(diagnosis, "%s seems to be running, so", timeline_label(timeline, peer))
 		     : "The others may be down, or",
 		timeline_may_use_key(timeline) ? "another authkey, " : "", timeline_path_check(timeline));
-	if (was_cut_off(diagnosis, boot)) {
+	if (link) {
+		incident_cite(incident, link);
+		incident->doubt = "Small packets reach that peer. The path may drop large ones, or the nodes' files "
+				  "may differ. "
+				  "ping -M do -s SIZE, and the corosync.conf and log of each node, would settle it.";
+	} else if (was_cut_off(diagnosis, boot)) {
 		incident->doubt = diagnosis_text(
 			diagnosis,
 			"The network outage from before its start probably still lasts. %s would settle it.",
 			timeline_path_check(timeline));
 		incident->remedy = NULL;
+		incident->has_running_peer = true;
 	}
 	if (incident->confidence == CONFIDENCE_GUESS)
 		incident->doubt = diagnosis_text(diagnosis, "The log may just end too early. %s", incident->doubt);

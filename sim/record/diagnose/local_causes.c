@@ -75,7 +75,7 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 	explain_links_to(timeline, pause, incident->begin_ms);
 	incident->doubt =
 		"corosync does not log why. Usual causes are a snapshot, backup or migration of a virtual "
-		"machine, an overloaded hypervisor, and swapping. The hypervisor's task log or sar would show it.";
+		"machine, an overloaded hypervisor, and swapping. The hypervisor's task log or sar may show it.";
 	if (incident->was_dropped && !timeline->is_token_assumed && pause->fact->number < timeline->token_ms) {
 		incident->confidence = CONFIDENCE_GUESS;
 		incident->doubt =
@@ -123,7 +123,7 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 		int64_t delay_ms; /* with which it may be logged */
 		const char *text;
 	} circumstances[] = {
-		{FACT_BACKUP, 0, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, SYNC_MS, "A backup ran"},
+		{FACT_BACKUP, 0, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, SYNC_MS, "A backup or snapshot began"},
 		{FACT_STALL, 0, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS), SYNC_MS, "The kernel reported a stall"},
 		{FACT_SIGN, SIGN_HIGH_LOAD, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
 		 LOAD_CHECK_MS, "Pacemaker reported a high load"},
@@ -339,6 +339,23 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 	card = card ? card : find_nearest(&diagnosis->timeline, later, SIGN_CARD_HANGS, until_ms);
 	incident_cite(incident, card);
 	return card;
+}
+
+void note_card_failure(struct incident *incident, const struct log_event *card)
+{
+	if (card->fact->detail == SIGN_TAKEN_DOWN) {
+		incident->doubt =
+			"A command such as ifdown took the interface down. That also removes corosync's address, so "
+			"it is no test of a network failure: block the ports in the firewall instead.";
+	} else if (card->fact->detail == SIGN_CARD_HANGS) {
+		incident->doubt = "The kernel reports a hang of the card, which usually points to its driver, "
+				  "firmware or offloading, rather than to the cable.";
+		incident->remedy =
+			"Try another kernel or firmware, or turn offloading off (ethtool -K CARD tso off gso off).";
+	} else {
+		incident->doubt = "The card, its cable and the port at the other end all look the same from here. If "
+				  "other nodes lost their links too, suspect the switch.";
+	}
 }
 
 /* The time that a node took to restart is no part of an outage. */

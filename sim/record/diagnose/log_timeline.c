@@ -217,7 +217,10 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
 	timeline->is_proxmox |= fact->is_from_proxmox || fact->detail == SIGN_NO_QUORUM;
 	timeline->has_sbd |= (kind & (KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_SBD_RESET))) != 0;
-	timeline->has_device |= fact->kind == FACT_DEVICE_LOST || fact->kind == FACT_HAS_DEVICE;
+	timeline->has_device |= fact->kind == FACT_DEVICE_LOST || fact->kind == FACT_HAS_DEVICE ||
+				fact->detail == STATUS_DEVICE_WITHOUT_VOTE ||
+				fact->detail == STATEMENT_DEVICE_CERTIFICATE ||
+				fact->detail == SIGN_DEVICE_START_FAILED;
 }
 
 static void add_events(struct log_timeline *timeline, const struct log_source *source)

@@ -196,6 +196,10 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 			      : detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS
 				      ? " That is too long for the HA watchdog of Proxmox VE."
 				      : "");
+		if (timeline->conf && conf_map_number(&timeline->conf->conf->map, "totem.consensus", 0))
+			incident_note(
+				diagnosis, &incident->advice,
+				"That assumes that consensus is removed from the file, so that it grows with token.");
 		if (passes == keeps_node && !has_margin(what_if))
 			incident_note(diagnosis, &incident->advice,
 				      "That token leaves little margin, so a real cluster may need a longer one.");
@@ -232,7 +236,7 @@ static bool cites_lost_token(const struct incident *incident)
 static void advise_link(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
 {
 	what_if.fault = VERB_LINK;
-	if (what_if.timeline->link_count == 1 && timeline_assumes_knet(what_if.timeline) && keeps_node(&what_if))
+	if (what_if.timeline->link_count == 1 && what_if.timeline->has_knet && keeps_node(&what_if))
 		incident_note(diagnosis, &incident->advice,
 			      "%sith a second link (ring1_addr) through another card and switch, all nodes stay "
 			      "members when the first one fails.",
@@ -272,13 +276,24 @@ static void advise_device(struct diagnosis *diagnosis, struct incident *incident
 							      timeline->cluster_size));
 }
 
-/* The simulator cuts paths. It does not remove an address, to which corosync reacts differently. */
-static bool cites_ifdown(const struct incident *incident)
+static bool cites_sign(const struct incident *incident, enum sign sign)
 {
 	for (uint32_t i = 0; i < incident->evidence_count; i++)
-		if (incident->evidence[i]->fact->detail == SIGN_TAKEN_DOWN)
+		if (incident->evidence[i]->fact->detail == sign)
 			return true;
 	return false;
+}
+
+/* as_it_was: the run with the present timeouts. */
+static void advise_timeouts(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if,
+			    struct what_if_result as_it_was)
+{
+	if (incident->duration_ms && as_it_was.drops_node)
+		advise_token(diagnosis, incident, what_if, keeps_node);
+	else if (incident->cause == CAUSE_PAUSE && as_it_was.forms_ring && cites_lost_token(incident))
+		advise_token(diagnosis, incident, what_if, keeps_ring);
+	else if (incident->cause == CAUSE_NETWORK && !incident->duration_ms && what_if.token_ms < TOTEM_TOKEN_MS)
+		advise_for_short_outage(diagnosis, incident, what_if);
 }
 
 void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
@@ -297,20 +312,18 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 	struct what_if_result as_it_was;
 	bool is_timed = incident->cause == CAUSE_PAUSE || incident->cause == CAUSE_NETWORK;
 
+	/* The simulator cuts paths. It does not remove an address, to which corosync reacts differently. */
 	if (!(is_timed || incident->cause == CAUSE_TOKEN_LOSS || incident->cost_quorum) ||
 	    (timeline->cluster_size < 2 && (incident->cause != CAUSE_PAUSE || timeline->conf)) ||
-	    timeline->cluster_size > TRIAL_NODES_MAX || cites_ifdown(incident))
+	    timeline->cluster_size > TRIAL_NODES_MAX || cites_sign(incident, SIGN_TAKEN_DOWN))
 		return;
 	what_if.token_ms = configured_token_ms(timeline);
 	as_it_was = simulate(&what_if);
 	if (!as_it_was.has_run)
 		return;
-	if (is_timed && incident->duration_ms && as_it_was.drops_node)
-		advise_token(diagnosis, incident, what_if, keeps_node);
-	else if (incident->cause == CAUSE_PAUSE && as_it_was.forms_ring && cites_lost_token(incident))
-		advise_token(diagnosis, incident, what_if, keeps_ring);
-	else if (incident->cause == CAUSE_NETWORK && !incident->duration_ms && what_if.token_ms < TOTEM_TOKEN_MS)
-		advise_for_short_outage(diagnosis, incident, what_if);
+	/* A card that hangs does so again, for any length of time. */
+	if (is_timed && !cites_sign(incident, SIGN_CARD_HANGS))
+		advise_timeouts(diagnosis, incident, what_if, as_it_was);
 	if (incident->cause == CAUSE_NETWORK || incident->cause == CAUSE_TOKEN_LOSS)
 		advise_link(diagnosis, incident, what_if);
 	if (incident->cost_quorum)

@@ -1,4 +1,7 @@
-/* A message that states a problem is an incident of its own, unless it is a detail of a departure, a fencing or a reset. */
+/*
+ * One fault often leaves several kinds of message, and each finder makes an incident of its own kind. relations[] says
+ * when such a part belongs to another incident, and how that then shows it.
+ */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,40 +11,74 @@
 #define SAME_FENCE_MS (30 * SECOND_MS)
 #define ELECTION_MS (30 * SECOND_MS) /* until a new DC has run the scheduler */
 #define RESET_MS (90 * SECOND_MS)    /* from sbd's last complaint */
+#define NEAR_MS MINUTE_MS
+#define ATTEMPT_MS (10 * MINUTE_MS) /* to fence, to join, or to start a guest */
+#define SAME_IN_OTHER_LOG "; the log of "
+#define CAUSES_JOIN (CAUSE(CAUSE_NOT_JOINED) | CAUSE(CAUSE_WRONG_KEY))
+#define CAUSES_LOSS (CAUSE(CAUSE_PACKET_LOSS) | CAUSE(CAUSE_MTU))
+#define CAUSES_LINK (CAUSE(CAUSE_LINK_FAILURE) | CAUSE(CAUSE_LINK_FLAPS))
 
-static bool is_fencing_of(const struct log_timeline *timeline, const struct incident *incident,
-			  const struct log_event *notice)
+#define EACH_EVIDENCE(incident, event)                                         \
+	for (const struct log_event *const *at = (incident)->evidence, *event; \
+	     at < (incident)->evidence + (incident)->evidence_count && (event = *at); at++)
+
+struct pair {
+	struct diagnosis *diagnosis;
+	const struct log_timeline *timeline;
+	struct incident *whole;
+	const struct incident *part;
+	const struct log_event *event; /* of the part */
+};
+
+static bool is_status(const struct log_event *event)
 {
-	for (uint32_t i = 0; i < incident->evidence_count; i++) {
-		const struct log_event *fence = incident->evidence[i];
+	return event->fact->kind == FACT_STATUS;
+}
 
-		if (fence->fact->kind == FACT_FENCED && llabs(fence->ms - notice->ms) <= SAME_FENCE_MS &&
-		    timeline_subject(timeline, fence) == notice->node)
-			return true;
-	}
+/* Status output often shows only an id or nothing, and a log only a name. */
+static bool may_be_same(const struct log_node *one, const struct log_node *other)
+{
+	return one == other || !((one->nodeid && other->nodeid) || (one->name && other->name));
+}
+
+static bool is_near(const struct pair *pair, int64_t within_ms)
+{
+	return llabs(pair->whole->event->ms - pair->event->ms) <= within_ms;
+}
+
+/* ---- fencing and sbd ---- */
+
+static bool is_notice_of_fencing(const struct pair *pair)
+{
+	EACH_EVIDENCE(pair->whole, fence)
+	if (fence->fact->kind == FACT_FENCED && llabs(fence->ms - pair->event->ms) <= SAME_FENCE_MS &&
+	    timeline_subject(pair->timeline, fence) == pair->event->node)
+		return true;
 	return false;
 }
 
-static bool is_reset_after(const struct incident *incident, const struct incident *disk)
+static bool precedes_reset(const struct pair *pair)
 {
 	const uint64_t kinds = KIND(FACT_SBD_RESET) | KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_MACHINE_BOOT);
+	const struct incident *whole = pair->whole;
 
-	if (incident->cause != CAUSE_WATCHDOG || incident->event->ms < disk->begin_ms ||
-	    incident->event->ms > disk->end_ms + RESET_MS)
+	if (whole->cause != CAUSE_WATCHDOG || whole->event->ms < pair->part->begin_ms ||
+	    whole->event->ms > pair->part->end_ms + RESET_MS)
 		return false;
-	for (uint32_t i = 0; i < incident->evidence_count; i++)
-		if (KIND(incident->evidence[i]->fact->kind) & kinds &&
-		    incident->evidence[i]->node == disk->event->node)
-			return true;
+	EACH_EVIDENCE(whole, event)
+	if (KIND(event->fact->kind) & kinds && event->node == pair->event->node)
+		return true;
 	return false;
 }
 
 /* Pacemaker fences a node on which a stop has failed, and names the resource in its reason. */
-static bool is_fencing_for(const struct incident *incident, const struct log_event *stop)
+static bool is_reason_of_fencing(const struct pair *pair)
 {
-	for (uint32_t i = 0; incident->cause == CAUSE_FENCING && i < incident->evidence_count; i++) {
-		const struct log_event *fence = incident->evidence[i];
-		const char *reason = fence_reason(fence);
+	const struct log_event *stop = pair->event;
+
+	EACH_EVIDENCE(pair->whole, fence)
+	{
+		const char *reason = pair->whole->cause == CAUSE_FENCING ? fence_reason(fence) : NULL;
 
 		if (reason && fence->fact->name && llabs(fence->ms - stop->ms) <= SAME_FENCE_MS &&
 		    strcmp(fence->fact->name, stop->fact->place) == 0 &&
@@ -51,121 +88,414 @@ static bool is_fencing_for(const struct incident *incident, const struct log_eve
 	return false;
 }
 
-static bool is_request_for(const struct incident *incident, const struct log_event *failure)
+static bool names_same(const struct pair *pair)
 {
-	const struct fact *first = incident->event->fact;
+	const char *one = pair->whole->event->fact->name, *other = pair->event->fact->name;
 
-	return incident->cause == CAUSE_FENCING && first->name && failure->fact->name &&
-	       strcmp(first->name, failure->fact->name) == 0 &&
-	       llabs(incident->event->ms - failure->ms) <= SAME_FENCE_MS;
+	return one && other && strcmp(one, other) == 0;
+}
+
+static bool answers_request(const struct pair *pair)
+{
+	return pair->whole->cause == CAUSE_FENCING && names_same(pair) && is_near(pair, SAME_FENCE_MS);
+}
+
+static const struct log_event *find_fencing(const struct incident *incident, enum fact_kind result,
+					    const char *target)
+{
+	EACH_EVIDENCE(incident, fence)
+	if (fence->fact->kind == result && fence->fact->name && strcmp(fence->fact->name, target) == 0)
+		return fence;
+	return NULL;
 }
 
 /* Only the DC logs the reason. The other nodes see the failed stop, and then that the node falls silent and is fenced. */
-static bool is_silence_after(const struct incident *incident, const struct log_event *stop)
+static bool precedes_silence(const struct pair *pair)
 {
-	if (incident->cause != CAUSE_UNKNOWN || stop->ms > incident->event->ms ||
-	    stop->ms < incident->begin_ms - SAME_FENCE_MS)
-		return false;
-	for (uint32_t i = 0; i < incident->evidence_count; i++) {
-		const struct fact *fact = incident->evidence[i]->fact;
+	const struct incident *whole = pair->whole;
 
-		if (fact->kind == FACT_FENCED && fact->name && strcmp(fact->name, stop->fact->place) == 0)
-			return true;
-	}
-	return false;
-}
-
-static bool cites_quorum_loss_before(const struct incident *incident, const struct log_event *event)
-{
-	for (uint32_t i = 0; incident->was_dropped && i < incident->evidence_count; i++) {
-		const struct log_event *loss = incident->evidence[i];
-
-		if (loss->fact->kind == FACT_QUORATE && !loss->fact->number && loss->node == event->node &&
-		    loss->ms <= event->ms && event->ms - loss->ms <= ELECTION_MS)
-			return true;
-	}
-	return false;
+	return whole->cause == CAUSE_UNKNOWN && pair->event->ms <= whole->event->ms &&
+	       pair->event->ms >= whole->begin_ms - SAME_FENCE_MS &&
+	       find_fencing(whole, FACT_FENCED, pair->event->fact->place);
 }
 
 /* Status output has no time, so any failure to fence that node accounts for it. */
-static bool is_failed_fencing_of(const struct incident *incident, const struct log_event *event)
+static bool shows_failed_fencing(const struct pair *pair)
 {
-	for (uint32_t i = 0; incident->fencing == FACT_FENCE_FAILED && i < incident->evidence_count; i++) {
-		const struct log_event *fence = incident->evidence[i];
+	const struct log_event *failure =
+		pair->whole->fencing == FACT_FENCE_FAILED
+			? find_fencing(pair->whole, FACT_FENCE_FAILED, pair->event->fact->name)
+			: NULL;
 
-		if (fence->fact->kind == FACT_FENCE_FAILED && strcmp(fence->fact->name, event->fact->name) == 0)
-			return true;
+	return failure && (is_status(pair->event) || llabs(failure->ms - pair->event->ms) <= SAME_FENCE_MS);
+}
+
+/* ---- quorum, and nodes that are missing ---- */
+
+static bool follows_quorum_loss(const struct pair *pair)
+{
+	const struct log_event *event = pair->event;
+
+	EACH_EVIDENCE(pair->whole, loss)
+	if (pair->whole->was_dropped && !is_status(event) && loss->fact->kind == FACT_QUORATE &&
+	    !loss->fact->number && loss->node == event->node && loss->ms <= event->ms &&
+	    event->ms - loss->ms <= ELECTION_MS)
+		return true;
+	return false;
+}
+
+static const struct log_event *last_of(const struct pair *pair, uint64_t kinds, const struct log_node *node)
+{
+	return timeline_last(pair->timeline, (struct event_query){kinds, node, -NO_TIME, NO_TIME});
+}
+
+static bool is_lasting_absence(const struct incident *incident)
+{
+	return incident->was_dropped && incident->end_ms == NO_TIME;
+}
+
+/* The whole is a failure to join, and the log of the part's node ends without another member or quorum. */
+static bool leaves_alone(const struct pair *pair)
+{
+	if (!(CAUSE(pair->whole->cause) & CAUSES_JOIN) ||
+	    !(is_status(pair->event) || (pair->event->ms >= pair->whole->event->ms && is_near(pair, ATTEMPT_MS))))
+		return false;
+	EACH_EVIDENCE(pair->whole, event)
+	if (may_be_same(event->node, pair->event->node)) {
+		const struct log_event *ring = last_of(pair, KIND(FACT_RING), event->node);
+		const struct log_event *quorum = last_of(pair, KINDS_QUORUM, event->node);
+
+		return (!ring || ring->fact->list.count == 1) && !(quorum && quorum->fact->number);
 	}
 	return false;
 }
 
-static void absorb(struct diagnosis *diagnosis, struct incident *whole, const struct incident *part)
+static bool lacks_quorum_alone(const struct pair *pair)
 {
-	incident_cite(whole, &diagnosis->timeline.events[part->event - diagnosis->timeline.events]);
-	whole->doubt = whole->doubt ? diagnosis_text(diagnosis, "%s %s", whole->doubt, part->doubt) : part->doubt;
-	whole->remedy = whole->remedy ? whole->remedy : part->remedy;
+	return pair->part->cause == CAUSE_NO_QUORUM && (is_status(pair->event) || pair->part->is_statement) &&
+	       leaves_alone(pair);
 }
 
-static bool join(struct diagnosis *diagnosis, struct incident *whole, const struct incident *part)
+static bool still_lacks_quorum(const struct pair *pair)
 {
-	const struct log_event *event = part->event;
-
-	if (event->fact->detail == STATEMENT_NEEDS_QUORUM && cites_quorum_loss_before(whole, event)) {
-		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
-		incident_note(diagnosis, &whole->effects,
-			      "Without quorum, Pacemaker by default stops the resources in its partition, and fences "
-			      "no node.");
-		return true;
-	}
-	if ((event->fact->detail == STATEMENT_UNCLEAN || event->fact->detail == STATEMENT_FENCE_HISTORY) &&
-	    is_failed_fencing_of(whole, event)) {
-		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
-		return true;
-	}
-	if (event->fact->detail == STATEMENT_STOP_FAILED && is_silence_after(whole, event)) {
-		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
-		incident_conclude(diagnosis, whole, CAUSE_FENCING, CONFIDENCE_LIKELY, "%s; then that node was fenced",
-				  part->summary);
-		whole->doubt =
-			"The line \"will be fenced\" on Pacemaker's DC would confirm that this was the reason.";
-		return true;
-	}
-	if (event->fact->detail == STATEMENT_STOP_FAILED && is_fencing_for(whole, event)) {
-		whole->summary = diagnosis_text(diagnosis, "%s; %s", part->summary, whole->summary);
-		incident_cite(whole, &diagnosis->timeline.events[event - diagnosis->timeline.events]);
-		if (whole->confidence == CONFIDENCE_CERTAIN)
-			whole->doubt = "If Pacemaker's line gives no reason for the failed stop, the messages of the "
-				       "resource's agent usually do.";
-		return true;
-	}
-	if (event->fact->detail == STATEMENT_NO_DEVICE_FOR_REQUEST && is_request_for(whole, event)) {
-		whole->summary = diagnosis_text(diagnosis, "%s; no device can fence it", whole->summary);
-		whole->remedy = part->remedy;
-		return true;
-	}
-	if (event->fact->detail == STATEMENT_FENCED_ALIVE && is_fencing_of(&diagnosis->timeline, whole, event)) {
-		whole->summary = diagnosis_text(diagnosis, "%s; %s", whole->summary, part->summary);
-	} else if (event->fact->detail == STATEMENT_SBD_DISK && is_reset_after(whole, part)) {
-		if (!whole->names_sbd_disk)
-			whole->summary = diagnosis_text(diagnosis, "%s; before that, sbd could not read its disk",
-							whole->summary);
-		whole->names_sbd_disk = true;
-	} else {
+	if (pair->part->cause != CAUSE_NO_QUORUM || !is_status(pair->event) || !is_lasting_absence(pair->whole))
 		return false;
-	}
-	absorb(diagnosis, whole, part);
+	EACH_EVIDENCE(pair->whole, loss)
+	if (loss->fact->kind == FACT_QUORATE && may_be_same(loss->node, pair->event->node) &&
+	    loss == last_of(pair, KIND(FACT_QUORATE), loss->node))
+		return !loss->fact->number;
+	return false;
+}
+
+static bool is_still_absent(const struct pair *pair)
+{
+	const struct log_node *node = timeline_subject(pair->timeline, pair->event);
+
+	return node && is_lasting_absence(pair->whole) && ids_have(&pair->whole->nodes, node->nodeid);
+}
+
+/* No link to these peers works. */
+static bool lacks_absent_peers(const struct pair *pair)
+{
+	const struct ids *peers = &pair->part->peers;
+
+	return peers->count && pair->part->cause == CAUSE_UNKNOWN &&
+	       (leaves_alone(pair) || (is_lasting_absence(pair->whole) &&
+				       !ids_without(pair->timeline->record, peers, &pair->whole->nodes).count));
+}
+
+/* ---- joins ---- */
+
+static bool is_refused_start(const struct pair *pair)
+{
+	const struct log_event *refusal = pair->whole->event;
+	const struct fact *fact = refusal->fact;
+
+	return pair->part->is_observation && refusal->ms >= pair->part->evidence[0]->ms &&
+	       is_near(pair, ATTEMPT_MS) &&
+	       (fact->kind == FACT_REJECTED_PACKET || fact->kind == FACT_BAD_PACKET ||
+		fact->detail == STATEMENT_FIREWALL || fact->detail == STATEMENT_SEND_DENIED ||
+		fact->detail == STATEMENT_CANNOT_BIND);
+}
+
+/* What its summary says about the node that logged it; NULL: it does not begin with that node. */
+static const char *predicate_of(const struct log_timeline *timeline, const struct incident *incident)
+{
+	const char *who = timeline_label(timeline, incident->event->node);
+
+	return strncmp(incident->summary, who, strlen(who)) == 0 ? incident->summary + strlen(who) : NULL;
+}
+
+static bool is_other_side(const struct pair *pair)
+{
+	const char *one, *other;
+
+	if (!(CAUSE(pair->part->cause) & CAUSES_JOIN) || pair->whole->cause != pair->part->cause ||
+	    pair->whole->event > pair->event || pair->whole->event->node == pair->event->node ||
+	    !is_near(pair, ATTEMPT_MS))
+		return false;
+	one = predicate_of(pair->timeline, pair->whole);
+	other = predicate_of(pair->timeline, pair->part);
+	if (!one || !other || strncmp(one, other, strlen(other)) != 0)
+		return false;
+	one += strlen(other);
+	return !*one || strncmp(one, SAME_IN_OTHER_LOG, strlen(SAME_IN_OTHER_LOG)) == 0;
+}
+
+/* An old file lacks the nodes that were added since. */
+static bool comes_from_old_file(const struct pair *pair)
+{
+	return pair->event->fact->kind == FACT_REJECTED_PACKET && pair->whole->cause == CAUSE_OLD_CONFIG &&
+	       pair->whole->event->node == pair->event->node && is_near(pair, NEAR_MS);
+}
+
+/* ---- the network ---- */
+
+static bool shows_same_link(const struct pair *pair)
+{
+	const struct incident *whole = pair->whole, *part = pair->part;
+	const struct log_event *down = whole->event;
+
+	return is_status(pair->event) && part->cause == CAUSE_LINK_FAILURE && CAUSE(whole->cause) & CAUSES_LINK &&
+	       down->fact->kind == FACT_LINK_DOWN && down->fact->number == part->link &&
+	       may_be_same(down->node, pair->event->node) &&
+	       (!part->peers.count || ids_have(&part->peers, down->fact->nodeid));
+}
+
+/* Within a minute of the lines that show the whole, apart from those of a later return or boot. */
+static bool is_during(const struct pair *pair, int64_t ms)
+{
+	const uint64_t kinds = KINDS_TOKEN | KINDS_PAUSE | KINDS_MTU | KIND(FACT_LINK_DOWN) | KIND(FACT_RETRANSMIT);
+	const struct log_event *first = pair->whole->event;
+	const struct event_query around = {KIND(FACT_LINK_DOWN), first->node, ms - NEAR_MS, ms + NEAR_MS};
+
+	if (first->fact->kind == FACT_RETRANSMIT && ms >= first->ms && ms <= pair->whole->end_ms)
+		return true;
+	EACH_EVIDENCE(pair->whole, event)
+	if (KIND(event->fact->kind) & kinds && llabs(event->ms - ms) <= NEAR_MS)
+		return true;
+	/* It cites only the first and the last failure. */
+	return pair->whole->cause == CAUSE_LINK_FLAPS && ms >= first->ms &&
+	       ms <= pair->whole->evidence[pair->whole->evidence_count - 1]->ms &&
+	       timeline_first(pair->timeline, around);
+}
+
+static bool is_slight_loss(const struct pair *pair)
+{
+	const uint32_t causes =
+		CAUSES_LINK | CAUSES_LOSS | CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_PAUSE);
+
+	return pair->part->is_slight && !pair->timeline->lacks_times && CAUSE(pair->whole->cause) & causes &&
+	       !pair->whole->is_slight && is_during(pair, pair->event->ms) && is_during(pair, pair->part->end_ms);
+}
+
+/* A path that loses packets also loses knet's pings. */
+static bool is_lost_ping(const struct pair *pair)
+{
+	if (pair->part->cause != CAUSE_NETWORK || pair->event->fact->kind != FACT_LINK_DOWN ||
+	    pair->timeline->lacks_times || pair->whole->cause != CAUSE_PACKET_LOSS || pair->whole->is_slight)
+		return false;
+	EACH_EVIDENCE(pair->part, event)
+	if (event->fact->kind == FACT_NIC_DOWN)
+		return false;
+	return is_during(pair, pair->event->ms);
+}
+
+static bool lowers_same_mtu(const struct pair *pair)
+{
+	if (pair->event->fact->kind != FACT_PATH_MTU || pair->whole->cause != CAUSE_MTU)
+		return false;
+	EACH_EVIDENCE(pair->whole, event)
+	if (event->fact->kind == FACT_MTU_TROUBLE && event->node == pair->event->node &&
+	    event->fact->nodeid == pair->event->fact->nodeid && llabs(event->ms - pair->event->ms) <= ATTEMPT_MS)
+		return true;
+	return false;
+}
+
+/* ---- resources ---- */
+
+static bool repeats_statement(const struct pair *pair)
+{
+	const struct fact *logged = pair->whole->event->fact, *shown = pair->event->fact;
+
+	return is_status(pair->event) && pair->part->cause == CAUSE_RESOURCE && !is_status(pair->whole->event) &&
+	       names_same(pair) &&
+	       (logged->detail == shown->detail ||
+		(logged->detail == STATEMENT_HA_NO_NODE && shown->detail == STATEMENT_HA_RECOVERY)) &&
+	       (!logged->place || !shown->place || strcmp(logged->place, shown->place) == 0);
+}
+
+static bool leads_to_error_state(const struct pair *pair)
+{
+	return pair->event->fact->detail == STATEMENT_HA_START_FAILED &&
+	       pair->whole->event->fact->detail == STATEMENT_HA_ERROR && !is_status(pair->whole->event) &&
+	       names_same(pair) && pair->whole->event > pair->event && is_near(pair, ATTEMPT_MS);
+}
+
+/* ---- how the whole shows the part ---- */
+
+static void extend_summary(const struct pair *pair, const char *text)
+{
+	pair->whole->summary = diagnosis_text(pair->diagnosis, "%s; %s", pair->whole->summary, text);
+}
+
+static void inherit_remedy(const struct pair *pair)
+{
+	pair->whole->remedy = pair->whole->remedy ? pair->whole->remedy : pair->part->remedy;
+}
+
+static void inherit_advice(const struct pair *pair)
+{
+	struct incident *whole = pair->whole;
+
+	whole->doubt = whole->doubt ? diagnosis_text(pair->diagnosis, "%s %s", whole->doubt, pair->part->doubt)
+				    : pair->part->doubt;
+	inherit_remedy(pair);
+}
+
+static void as_effect(const struct pair *pair)
+{
+	incident_note(pair->diagnosis, &pair->whole->effects,
+		      is_status(pair->event) ? "From the status output: %s." : "In addition, %s.",
+		      pair->part->summary);
+}
+
+static void as_outcome(const struct pair *pair)
+{
+	extend_summary(pair, pair->part->summary);
+	inherit_advice(pair);
+}
+
+static void as_missing_quorum(const struct pair *pair)
+{
+	if (strstr(pair->whole->summary, "quorum"))
+		as_effect(pair);
+	else
+		extend_summary(pair, pair->part->summary);
+	if (!pair->whole->has_running_peer)
+		inherit_remedy(pair);
+}
+
+static void as_quorum_policy(const struct pair *pair)
+{
+	incident_note(
+		pair->diagnosis, &pair->whole->effects,
+		"Without quorum, Pacemaker by default stops the resources in its partition, and fences no node.");
+}
+
+static void as_likely_reason(const struct pair *pair)
+{
+	incident_conclude(pair->diagnosis, pair->whole, CAUSE_FENCING, CONFIDENCE_LIKELY,
+			  "%s; then that node was fenced", pair->part->summary);
+	pair->whole->doubt = "The line \"will be fenced\" on Pacemaker's DC would confirm that this was the reason.";
+}
+
+static void as_reason(const struct pair *pair)
+{
+	struct incident *whole = pair->whole;
+
+	whole->summary = diagnosis_text(pair->diagnosis, "%s; %s", pair->part->summary, whole->summary);
+	if (whole->confidence == CONFIDENCE_CERTAIN)
+		whole->doubt = "If Pacemaker's line gives no reason for the failed stop, the messages of the "
+			       "resource's agent usually do.";
+}
+
+static void as_missing_device(const struct pair *pair)
+{
+	extend_summary(pair, "no device can fence it");
+	pair->whole->remedy = pair->part->remedy;
+}
+
+static void as_lost_disk(const struct pair *pair)
+{
+	if (!pair->whole->names_sbd_disk)
+		extend_summary(pair, "before that, sbd could not read its disk");
+	pair->whole->names_sbd_disk = true;
+	inherit_advice(pair);
+}
+
+static void as_lone_start(const struct pair *pair)
+{
+	extend_summary(pair,
+		       diagnosis_text(pair->diagnosis, "%s started, and its log shows no ring with another node",
+				      timeline_label(pair->timeline, pair->event->node)));
+	pair->whole->has_running_peer |= pair->whole->event->node != pair->event->node;
+}
+
+static void as_other_side(const struct pair *pair)
+{
+	pair->whole->summary =
+		diagnosis_text(pair->diagnosis, "%s" SAME_IN_OTHER_LOG "%s shows the same", pair->whole->summary,
+			       timeline_label(pair->timeline, pair->event->node));
+	pair->whole->has_running_peer = true;
+	incident_add_node(pair->diagnosis, pair->whole, pair->event->node);
+}
+
+/* In this order. A part belongs to the first incident for which a relation holds. */
+static const struct relation {
+	enum statement
+		statement; /* that the part is, while the whole is none; STATEMENT_NONE: `holds` alone decides */
+	bool (*holds)(const struct pair *pair);
+	void (*show)(const struct pair *pair); /* NULL: only as evidence */
+} relations[] = {
+	{STATEMENT_NEEDS_QUORUM, follows_quorum_loss, as_quorum_policy},
+	{STATEMENT_UNCLEAN, shows_failed_fencing, NULL},
+	{STATEMENT_FENCE_HISTORY, shows_failed_fencing, NULL},
+	{STATEMENT_FENCE_DEVICE_FAILED, shows_failed_fencing, as_effect},
+	{STATEMENT_STOP_FAILED, is_reason_of_fencing, as_reason},
+	{STATEMENT_STOP_FAILED, precedes_silence, as_likely_reason},
+	{STATEMENT_NO_DEVICE_FOR_REQUEST, answers_request, as_missing_device},
+	{STATEMENT_FENCED_ALIVE, is_notice_of_fencing, as_outcome},
+	{STATEMENT_SBD_DISK, precedes_reset, as_lost_disk},
+	{STATEMENT_NONE, comes_from_old_file, as_effect},
+	{STATEMENT_NONE, is_refused_start, as_lone_start},
+	{STATEMENT_NONE, is_other_side, as_other_side},
+	{STATEMENT_NONE, still_lacks_quorum, as_missing_quorum},
+	{STATEMENT_NONE, lacks_quorum_alone, as_missing_quorum},
+	{STATEMENT_UNCLEAN, leaves_alone, as_effect},
+	{STATEMENT_HA_SILENT, is_still_absent, as_effect},
+	{STATEMENT_NONE, lacks_absent_peers, as_effect},
+	{STATEMENT_NONE, shows_same_link, as_effect},
+	{STATEMENT_NONE, is_lost_ping, as_effect},
+	{STATEMENT_NONE, is_slight_loss, as_effect},
+	{STATEMENT_NONE, lowers_same_mtu, as_effect},
+	{STATEMENT_NONE, repeats_statement, NULL},
+	{STATEMENT_NONE, leads_to_error_state, as_effect},
+};
+
+static bool join(struct diagnosis *diagnosis, const struct relation *relation, struct incident *whole,
+		 const struct incident *part)
+{
+	const struct pair pair = {diagnosis, &diagnosis->timeline, whole, part, part->event};
+	struct log_event *events = diagnosis->timeline.events;
+
+	if (whole == part || (relation->statement && whole->is_statement) || !relation->holds(&pair))
+		return false;
+	incident_cite(whole, &events[part->event - events]);
+	EACH_EVIDENCE(part, event)
+	incident_cite(whole, &events[event - events]);
+	whole->has_status |= is_status(part->event);
+	if (relation->show)
+		relation->show(&pair);
 	return true;
 }
 
-void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t count)
+static void apply(struct diagnosis *diagnosis, const struct relation *relation, struct incident **all, uint32_t count)
 {
 	for (uint32_t i = 0; i < count; i++) {
 		uint32_t first = i > RECENT_INCIDENTS ? i - RECENT_INCIDENTS : 0;
 
-		if (!all[i] || !all[i]->is_statement)
+		if (!all[i] || (relation->statement &&
+				!(all[i]->is_statement && all[i]->event->fact->detail == relation->statement)))
 			continue;
 		for (uint32_t k = first; all[i] && k < count && k <= i + RECENT_INCIDENTS; k++)
-			if (all[k] && !all[k]->is_statement && join(diagnosis, all[k], all[i]))
+			if (all[k] && join(diagnosis, relation, all[k], all[i]))
 				all[i] = NULL;
 	}
+}
+
+void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t count)
+{
+	for (size_t i = 0; i < sizeof relations / sizeof *relations; i++)
+		apply(diagnosis, &relations[i], all, count);
 }

@@ -61,11 +61,11 @@ static const struct explanation {
 	[STATEMENT_NEEDS_RESTART] =
 		{CAUSE_BAD_CONFIG,
 		 "a reload did not apply the new value of @, which corosync reads only at its start", NULL, NULL},
-	[STATEMENT_LOOPBACK] = {CAUSE_NOT_JOINED,
-				"corosync on @ uses a loopback address, which no other node can reach",
-				"Usually /etc/hosts resolves the node's name to it. corosync 2 also falls back to it "
-				"when its interface is down.",
-				"Write the address of the network card as ring0_addr, and restart corosync."},
+	[STATEMENT_LOOPBACK] =
+		{CAUSE_NOT_JOINED, "corosync on @ uses a loopback address, which no other node can reach",
+		 "Usually /etc/hosts resolves the node's name to it. corosync 2 also falls back to it "
+		 "when its interface is down.",
+		 "If the name is the cause, write the card's address as ring0_addr. Then restart corosync."},
 	[STATEMENT_FIREWALL] = {CAUSE_NOT_JOINED, "the firewall on @ drops packets to corosync's port",
 				"That is harmless if the packets do not come from a node of the cluster.",
 				"Allow UDP ports 5405 to 5412 between the nodes."},
@@ -185,12 +185,12 @@ static const struct explanation {
 				  NULL},
 	[STATEMENT_DRBD_SPLIT_BRAIN] = {CAUSE_RUNS_TWICE,
 					"DRBD on @ found a split brain: both sides were primary while disconnected",
-					"That follows a network split without working fencing. " EXPLORE_CIB
+					"That usually follows a network split without working fencing. " EXPLORE_CIB
 					" shows whether the configuration allows it.",
 					"Choose the side whose changes are discarded, as DRBD's manual describes."},
 	[STATEMENT_DRBD_RESOLVED] =
 		{CAUSE_RUNS_TWICE,
-		 "DRBD on @ found a split brain, and resolved it by discarding the changes of one side",
+		 "DRBD on @ found a split brain, and resolved it by discarding any changes of one side",
 		 "Both sides had been primary while disconnected, which working fencing prevents.", NULL},
 	[STATEMENT_REMOTE_LOST] = {CAUSE_RESOURCE, "Pacemaker lost its connection to the remote node @",
 				   "That node, its pacemaker-remoted, or the network to it (TCP port 3121) failed. "
@@ -235,8 +235,9 @@ static const struct explanation {
 				       NULL,
 				       "crm_resource --clear -r RESOURCE removes it. The resource may then move."},
 	[STATEMENT_MAINTENANCE] = {CAUSE_RESOURCE,
-				   "the cluster is in maintenance mode, so Pacemaker starts and moves nothing", NULL,
-				   NULL},
+				   "the cluster is in maintenance mode, or stop-all-resources is set, so Pacemaker "
+				   "starts and moves nothing",
+				   NULL, NULL},
 	[STATEMENT_NODE_MAINTENANCE] =
 		{CAUSE_RESOURCE, "@ is in maintenance, so Pacemaker does not monitor, restart or move its resources",
 		 NULL, NULL},
@@ -244,6 +245,23 @@ static const struct explanation {
 				  "A restricted HA group or a strict affinity rule may allow no node that is online. "
 				  "ha-manager config and ha-manager status would settle it.",
 				  NULL},
+	[STATEMENT_HA_RECOVERY] =
+		{CAUSE_RESOURCE, "@ waits for the HA manager to find a node on which to recover it",
+		 "If that lasts, a restricted HA group or a strict affinity rule may allow no node that is online. "
+		 "ha-manager config would settle it.",
+		 NULL},
+	[STATEMENT_HA_FENCE] = {CAUSE_RESOURCE, "@ does not move until the HA manager has fenced #",
+				"That takes about two minutes, and needs quorum. If it lasts, the messages of "
+				"pve-ha-crm may show why.",
+				NULL},
+	[STATEMENT_HA_FROZEN] = {CAUSE_RESOURCE, "@ is frozen, so the HA manager does not move it from #",
+				 "That is normal while that node reboots, or its pve-ha-lrm is stopped or updated.",
+				 NULL},
+	[STATEMENT_HA_SILENT] =
+		{CAUSE_UNKNOWN, "the HA service of @ has not reported for some time",
+		 "That node may be down or without quorum, its pve-ha-lrm may be stopped, or its clock may be wrong. "
+		 "pvecm status and its journal would settle it.",
+		 NULL},
 	[STATEMENT_HA_START_FAILED] = {CAUSE_RESOURCE, "the HA service of a node could not start @",
 				       "The lines of pve-ha-lrm just before usually show why.", NULL},
 	[STATEMENT_HA_NO_DISK] = {CAUSE_RESOURCE,
@@ -382,6 +400,30 @@ static void note_blocked_pacemaker(struct diagnosis *diagnosis, struct incident 
 	}
 }
 
+/* By itself, that is normal: after a cleanup, a probe finds the resource where it belongs. */
+static void note_probe(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct log_event *event = incident->event;
+	const struct event_query before = {KIND(FACT_CHANGE), NULL, event->ms - MINUTE_MS, event->ms};
+	struct log_event *found = NULL;
+
+	EACH_EVENT(&diagnosis->timeline, probe, before)
+	if (probe->fact->detail == CHANGE_FOUND_RUNNING && strcmp(probe->fact->name, event->fact->name) == 0) {
+		if (found && strcmp(found->fact->place, probe->fact->place) != 0)
+			return;
+		found = probe;
+	}
+	if (!found)
+		return;
+	incident_cite(incident, found);
+	incident->summary = diagnosis_text(diagnosis, "%s, after a probe had found it already running on %s",
+					   incident->summary, found->fact->place);
+	incident->doubt = "It was started there outside of the cluster, as by systemd at boot (systemctl is-enabled "
+			  "shows that), "
+			  "or it kept running there while the nodes were apart. An agent that misjudges the state "
+			  "gives the same message.";
+}
+
 /* Returns false unless the same run of the scheduler has stated why it cannot fence. */
 static bool add_to_missing_fencing(struct diagnosis *diagnosis, struct log_event *event)
 {
@@ -421,6 +463,8 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 		incident->remedy = explanation->remedy;
 		if (explanation->cause == CAUSE_SBD || explanation->cause == CAUSE_BAD_CONFIG)
 			note_blocked_pacemaker(diagnosis, incident);
+		if (event->fact->detail == STATEMENT_RUNS_TWICE)
+			note_probe(diagnosis, incident);
 	}
 	incident->end_ms = event->ms;
 	event->is_explained = true;

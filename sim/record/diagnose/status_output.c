@@ -6,10 +6,15 @@
 
 struct tool_output {
 	struct log_event *expected, *total, *blocked, *waits, *device;
-	uint32_t link, peer; /* that the lines are about */
+	uint32_t local, link, peer; /* that the lines are about */
 	struct ids connected, disconnected[LINKS_MAX];
 	struct log_event *first_down[LINKS_MAX];
 };
+
+static const char *or_key(const struct log_timeline *timeline)
+{
+	return timeline_may_use_key(timeline) ? ", another authkey" : "";
+}
 
 static void explain_votes(struct diagnosis *diagnosis, const struct tool_output *output)
 {
@@ -22,13 +27,11 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 	incident_cite(incident, output->total);
 	incident_cite(incident, output->blocked);
 	incident_cite(incident, output->device);
-	incident->doubt =
-		timeline_has_departure(&diagnosis->timeline, -NO_TIME, output->blocked->ms)
-			? "This output does not show why the other nodes are missing; see the incidents in which "
-			  "nodes left."
-			: "This output does not show why the other nodes are missing: they may be down, or be cut "
-			  "off by the network, a firewall, another authkey or a wrong address. corosync's log of "
-			  "each node would settle it.";
+	incident->doubt = diagnosis_text(
+		diagnosis,
+		"This output does not show why the other nodes are missing: they may be down, or be cut "
+		"off by the network, a firewall%s or a wrong address. corosync's log of each node would settle it.",
+		or_key(&diagnosis->timeline));
 	if (total >= quorum && output->waits) {
 		incident_cite(incident, output->waits);
 		incident_conclude(
@@ -51,7 +54,7 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 				       "Bring the missing votes back. Only if the other nodes are certainly "
 				       "off, run corosync-quorumtool -e %u (pvecm expected %u).%s",
 				       total, total,
-				       2 * total == output->expected->fact->number
+				       2 * total == output->expected->fact->number && !diagnosis->timeline.has_device
 					       ? " With a quorum device, half of the nodes are enough."
 					       : "");
 		if (output->device) /* corosync keeps expecting its vote, whatever -e says */
@@ -79,6 +82,8 @@ static void explain_disconnected(struct diagnosis *diagnosis, struct log_event *
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct incident *incident = incident_open(diagnosis, line);
 
+	incident->link = link;
+	incident->peers = *peers;
 	incident_cite(incident, line);
 	incident_conclude(diagnosis, incident, has_other_link ? CAUSE_LINK_FAILURE : CAUSE_UNKNOWN,
 			  has_other_link ? CONFIDENCE_CERTAIN : CONFIDENCE_GUESS, "link %u of %s%s%s is down%s", link,
@@ -91,8 +96,11 @@ static void explain_disconnected(struct diagnosis *diagnosis, struct log_event *
 			  : has_other_link
 				  ? "Check that link's addresses, cable and switch port, and UDP port 5405 plus "
 				    "the link's number in the firewall."
-				  : "corosync may not be running there, or a firewall, a wrong address or "
-				    "another authkey is in the way. That node's log would settle it.";
+				  : diagnosis_text(diagnosis,
+						   "corosync may not be running there, or a firewall%s or a wrong "
+						   "address is in the way. "
+						   "That node's log would settle it.",
+						   or_key(timeline));
 }
 
 static void explain_link_state(struct diagnosis *diagnosis, const struct tool_output *output, uint32_t link)
@@ -123,13 +131,16 @@ static void add_line(struct diagnosis *diagnosis, struct tool_output *output, st
 {
 	const struct fact *fact = line->fact;
 	const bool is_of_peer = fact->detail == STATUS_PEER_LINK_UP || fact->detail == STATUS_PEER_LINK_DOWN;
-	const bool is_down = fact->detail == STATUS_DISCONNECTED || fact->detail == STATUS_PEER_LINK_DOWN;
 	const uint32_t peer = is_of_peer ? output->peer : fact->other;
+	/* A node has no link to itself, whatever its own row says. */
+	const bool is_down = (fact->detail == STATUS_DISCONNECTED || fact->detail == STATUS_PEER_LINK_DOWN) &&
+			     (!peer || peer != output->local);
 
 	if (fact->detail == STATUS_NODE_ID || (fact->detail == STATUS_EXPECTED && output->expected))
 		finish_output(diagnosis, output);
 	if (fact->detail == STATUS_LINK || fact->detail == STATUS_FAULTY || is_of_peer)
 		output->link = fact->number % LINKS_MAX;
+	output->local = fact->detail == STATUS_NODE_ID ? fact->nodeid : output->local;
 	output->peer = fact->detail == STATUS_PEER ? peer : output->peer;
 	output->expected = fact->detail == STATUS_EXPECTED ? line : output->expected;
 	output->total = fact->detail == STATUS_TOTAL ? line : output->total;

@@ -26,7 +26,6 @@ static const char *const predicates[FACT_KIND_COUNT] = {
 	[FACT_DEVICE_LOST] = "had no contact with the quorum device",
 
 	[FACT_SHUTDOWN] = "began to shut down",
-	[FACT_NIC_DOWN] = "reported a failed network interface",
 	[FACT_STALL] = "reported a stall in the kernel",
 	[FACT_SBD_RESET] = "was reset by its sbd",
 	[FACT_WATCHDOG_EXPIRED] = "let its watchdog expire",
@@ -104,6 +103,11 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 		if (!*fact->time.text && has_timed_boot(&diagnosis->timeline, event))
 			return NULL;
 		return diagnosis_text(diagnosis, "%s booted", who);
+	case FACT_NIC_DOWN:
+		return diagnosis_text(diagnosis,
+				      fact->detail == SIGN_TAKEN_DOWN ? "%s took a network interface down"
+								      : "%s reported a failed network interface",
+				      who);
 	case FACT_RELOAD:
 		return "corosync.conf was reloaded";
 	case FACT_FENCE_PLANNED:

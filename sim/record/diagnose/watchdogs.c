@@ -26,7 +26,7 @@ static const char *doubt_without_loss(const struct log_timeline *timeline, struc
 		incident_cite(incident, change);
 		return "It had lost quorum shortly before. Quorum returned, but perhaps too late for the watchdog.";
 	}
-	return "These logs show no loss of quorum before it. corosync's log of the minute before would show one.";
+	return "These logs show no loss of quorum just before it. corosync's whole log would show one.";
 }
 
 static void note_device_wait(struct diagnosis *diagnosis, struct incident *incident)
@@ -89,6 +89,10 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			  loss            ? ", because it had lost quorum"
 			  : has_lost_disk ? ", because sbd could not read its disk"
 					  : "");
+	if (confidence == CONFIDENCE_GUESS && loss)
+		incident->summary = diagnosis_text(
+			diagnosis, "%s lost quorum and then rebooted: a watchdog reset it, or it was fenced",
+			timeline_label(timeline, event->node));
 	incident->is_after_event = event != last_line;
 	incident->names_sbd_disk = has_lost_disk && !loss;
 	if (!is_sbd && timeline->is_proxmox)
