@@ -11,6 +11,8 @@
 #include "sim/conf/totem.h"
 
 #define KNET_CHECK_MS 200u /* knet looks at its links this often */
+/* Of a simulated limit. Above it, links that return one by one can break a real ring (harness.conform.outage_margin). */
+#define KNET_SAFE_PERCENT 80u
 
 struct knet_settings {                    /* as configured */
 	uint32_t interval_ms, timeout_ms; /* 0: derived from the token timeout */

@@ -248,12 +248,12 @@ def test_in_short(pages):
     """What somebody reads who reads no further."""
     short = {name: in_short(pages(name)) for name in ("two", "three", "six", "sixteen", "votes", "two-device")}
     clean = f"No {NONE_FOUND} in any sequence of"
-    outages = "A node stays a member through a network outage of up to {} s, and a pause of up to {} s."
-    assert short["three"] == f"{STARTS}. The cluster stays quorate if any 1 of its 3 nodes fails. {outages.format(4.5, 5.5)} {clean} failures and recoveries."
+    outages = "A node stays a member through a network outage of up to {} s, and a pause of up to {} s (with unlucky timing, {} s and {} s)."
+    assert short["three"] == f"{STARTS}. The cluster stays quorate if any 1 of its 3 nodes fails. {outages.format(4.5, 5.5, 3.6, 4.4)} {clean} failures and recoveries."
     assert short["two"].startswith(f"{STARTS}. The cluster stays quorate as long as one of its 2 nodes is up. "
-                                   f"After a power outage, quorum needs both nodes (wait_for_all). {outages.format(3.7, 4.5)} SPLIT BRAIN IS POSSIBLE")
+                                   f"After a power outage, quorum needs both nodes (wait_for_all). {outages.format(3.7, 4.5, 2.9, 3.6)} SPLIT BRAIN IS POSSIBLE")
     assert short["six"] == (f"{STARTS}. The cluster stays quorate if any 2 of its 6 nodes fail. If the network splits 3 | 3, no partition is quorate. "
-                            f"{outages.format(7.3, 8.7)} {clean} up to 2 failures and recoveries.")
+                            f"{outages.format(7.3, 8.7, 5.8, 6.9)} {clean} up to 2 failures and recoveries.")
     assert short["sixteen"].endswith(" failures and recoveries that were tested (not exhaustive).")
     assert "The cluster loses quorum if node 10.0.0.1 fails, but not if only one of nodes 10.0.0.2 10.0.0.3 10.0.0.4 fails." in short["votes"]
     assert "While the quorum server (qnetd) is down or unreachable, the cluster loses quorum if either node fails" in short["two-device"]

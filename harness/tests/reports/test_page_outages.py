@@ -26,6 +26,15 @@ def test_the_limits_agree_with_a_run(program, tmp_path, key, begin, end):
         assert votesim(program, "run", "s.yaml", cwd=tmp_path).returncode == status
 
 
+@pytest.mark.parametrize("totem, has_margin", [("", True), ("  transport: udpu\n", False)])
+def test_only_the_limits_of_knet_have_a_margin(program, tmp_path, totem, has_margin):
+    text = pve(3, totem=totem).replace("secauth: on", "secauth: off")
+    outages = explore_json(program, tmp_path, text, *SHALLOW)["outages"]
+    for key in ("outage_ms", "pause_ms"):
+        assert outages["safe_" + key] == (outages[key] * 4 // 500 * 100 if has_margin else outages[key])
+    assert ("with unlucky timing" in in_short(explore(program, tmp_path, text, *SHALLOW))) == has_margin
+
+
 def test_a_second_link_survives_the_loss_of_a_network(program, tmp_path):
     (tmp_path / "two.conf").write_text(pve(3, links=2))
     comparison = words(explore(program, tmp_path, pve(3), "--compare", "two.conf", *SHALLOW).stdout)

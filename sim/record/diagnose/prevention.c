@@ -152,10 +152,9 @@ static bool keeps_quorum(const struct what_if *what_if)
 	return result.has_run && !result.loses_quorum;
 }
 
-/* Real daemons can drop a node from 80 % of the simulated limit. */
 static bool has_margin(struct what_if what_if)
 {
-	what_if.duration_ms += what_if.duration_ms / 4;
+	what_if.duration_ms = what_if.duration_ms * 100 / KNET_SAFE_PERCENT;
 	return keeps_node(&what_if);
 }
 

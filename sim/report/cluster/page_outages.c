@@ -18,14 +18,33 @@ static const char *const not_simulated[] = {
 	"firewalls and name resolution", "another key or an older file on one node",
 };
 
-char *outages_limit_text(uint64_t limit_ms)
+static char *seconds_text(const char *lead, uint64_t limit_ms)
 {
 	const unsigned long long tenths = limit_ms / 100;
 
 	if (!tenths)
 		return text_format("less than 0.1 s");
-	return tenths % 10 ? text_format("up to %llu.%llu s", tenths / 10, tenths % 10)
-			   : text_format("up to %llu s", tenths / 10);
+	return tenths % 10 ? text_format("%s%llu.%llu s", lead, tenths / 10, tenths % 10)
+			   : text_format("%s%llu s", lead, tenths / 10);
+}
+
+char *outages_limit_text(uint64_t limit_ms)
+{
+	return seconds_text("up to ", limit_ms);
+}
+
+static char *unlucky_timing_text(const struct outage_limits *limits)
+{
+	char *outage, *pause, *text;
+
+	if (limits->safe_pause_ms == limits->pause_ms)
+		return text_format("%s", "");
+	outage = seconds_text("", limits->safe_outage_ms);
+	pause = seconds_text("", limits->safe_pause_ms);
+	text = text_format(" (with unlucky timing, %s and %s)", outage, pause);
+	free(outage);
+	free(pause);
+	return text;
 }
 
 bool outages_survives_network(const struct page *page)
@@ -78,18 +97,21 @@ void outages_add_summary(const struct page *page, struct doc_node *section)
 	const uint64_t watchdog_ms = failover_watchdog_ns(page) / SCENARIO_MS;
 	/* The ring stands still for longer than the outage lasts. */
 	const uint64_t stall_ms = scenario_token_ms(page->scenario) + scenario_consensus_ms(page->scenario);
-	char *outage, *pause;
+	char *outage, *pause, *unlucky;
 
 	if (!page->limits.is_known)
 		return;
 	outage = outages_limit_text(page->limits.outage_ms);
 	pause = outages_limit_text(page->limits.pause_ms);
+	unlucky = unlucky_timing_text(&page->limits);
 	doc_paragraph(section, DOC_PLAIN,
-		      "A node stays a member through a network outage of %s, and a pause of %s%s.%s", outage, pause,
+		      "A node stays a member through a network outage of %s, and a pause of %s%s%s.%s", outage, pause,
+		      unlucky,
 		      watchdog_ms && stall_ms >= watchdog_ms ? ", unless its HA watchdog resets it first" : "",
 		      outages_survives_network(page) ? " The cluster survives the loss of one network." : "");
 	free(outage);
 	free(pause);
+	free(unlucky);
 }
 
 static const char *link_advice(const struct page *page)
@@ -191,10 +213,11 @@ void outages_add_section(const struct page *page, struct doc_node *doc)
 		      "After a longer outage or pause the node can be dropped from the membership. Raising token%s "
 		      "extends both limits, and the failover time.%s",
 		      page->scenario->totem.consensus_ms ? " together with consensus" : "",
-		      scenario_has_knet(page->scenario) ? " The limits include the time that knet needs to bring a "
-							  "link up again. With unlucky timing, a real cluster can "
-							  "drop a node after 80 % of a limit."
-							: "");
+		      scenario_has_knet(page->scenario)
+			      ? " The limits include the time that knet needs to bring a "
+				"link up again. If its links return one by one, a real cluster "
+				"can drop a node up to a fifth sooner."
+			      : "");
 	if (outages_have_heartbeats(page))
 		doc_paragraph(section, DOC_WARNING, "%s", HEARTBEAT_RELOAD_WARNING);
 	if (may_have_old_default(page->scenario))
@@ -282,6 +305,8 @@ void outages_write_json(struct json *json, const struct page *page)
 	json_open(json, "outages", '{');
 	json_number(json, "outage_ms", page->limits.outage_ms);
 	json_number(json, "pause_ms", page->limits.pause_ms);
+	json_number(json, "safe_outage_ms", page->limits.safe_outage_ms);
+	json_number(json, "safe_pause_ms", page->limits.safe_pause_ms);
 	json_number(json, "links", page->limits.link_count);
 	json_bool(json, "survives_network_loss", outages_survives_network(page));
 	json_text(json, "network_loss", outages_network_text(page));

@@ -153,6 +153,13 @@ static enum link_loss find_link_loss(const struct limit_search *search, uint32_t
 	return worst;
 }
 
+static uint64_t safe_ms(const struct scenario *scenario, uint64_t limit_ms)
+{
+	const uint64_t unit_ms = RESOLUTION_NS / SCENARIO_MS;
+
+	return scenario_has_knet(scenario) ? limit_ms * KNET_SAFE_PERCENT / 100 / unit_ms * unit_ms : limit_ms;
+}
+
 void outage_limits_find(struct outage_limits *limits, const struct scenario *scenario)
 {
 	struct limit_search search = {.scenario = scenario, .watch.node_count = scenario->node_count};
@@ -168,6 +175,8 @@ void outage_limits_find(struct outage_limits *limits, const struct scenario *sce
 	limits->outage_ms = find_limit_ms(&search, false);
 	limits->pause_ms = find_limit_ms(&search, true);
 	probe_destroy(search.probe);
+	limits->safe_outage_ms = safe_ms(scenario, limits->outage_ms);
+	limits->safe_pause_ms = safe_ms(scenario, limits->pause_ms);
 	limits->link_count =
 		scenario->conf && scenario->conf->link_count ? scenario->conf->link_count : network_links(scenario);
 	limits->link_loss = find_link_loss(&search, limits->link_count);
