@@ -75,7 +75,7 @@ static const char *describe_preference(struct outage_analysis *analysis, const s
 					       cib_get(found, "id"), cib_get(found, "node"));
 }
 
-/* The table shows only the sum of the two outages. Promotion scores place a promoted role, whatever its stickiness. */
+/* The table shows only the sum of the two outages. A promoted role also follows promotion scores. */
 static void add_failbacks(struct outage_analysis *analysis, struct doc_node *section)
 {
 	const char *names = "", *preference = "",

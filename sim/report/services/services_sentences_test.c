@@ -766,7 +766,7 @@ static void the_quorum_policy_suits_the_cluster(void **unused)
 	(void)unused;
 	expect(&sample, true, "runs resources. Make inquorate nodes stop instead");
 	sample.pair_quorum = PAIR_NEEDS_BOTH;
-	expect(&sample, true, "so that one node can still take over. Then make inquorate nodes stop");
+	expect(&sample, true, "stop instead; neither node can then take over from the other, unless");
 	sample.placements[2] = (struct outcome_placement){DNS, A, S(10), END, false};
 	services[DNS].agent = "ocf:pacemaker:controld";
 	expect(&sample, true, "freeze instead: pcs property set no-quorum-policy=freeze");

@@ -62,11 +62,10 @@ struct outage_advice respect_quorum(struct outage_analysis *analysis, const char
 		if (outage_group_has_dlm(analysis, &analysis->groups[group]))
 			policy = "freeze";
 	return set_property(analysis,
-			    analysis_format(analysis, "%s %s inquorate nodes %s instead:", cause,
-					    needs_both ? "Set two_node: 1 in corosync.conf or add a quorum device, "
-							 "so that one node can still take over. Then make"
-						       : "Make",
-					    policy),
+			    analysis_format(analysis, "%s Make inquorate nodes %s instead%s:", cause, policy,
+					    needs_both ? "; neither node can then take over from the other, unless "
+							 "you also set two_node: 1 or add a quorum device"
+						       : ""),
 			    analysis_format(analysis, "no-quorum-policy=%s", policy));
 }
 
