@@ -22,7 +22,7 @@
 	for (const struct log_event *const *at = (incident)->evidence, *event; \
 	     at < (incident)->evidence + (incident)->evidence_count && (event = *at); at++)
 
-struct pair {
+struct incident_pair {
 	struct diagnosis *diagnosis;
 	const struct log_timeline *timeline;
 	struct incident *whole;
@@ -41,14 +41,14 @@ static bool may_be_same(const struct log_node *one, const struct log_node *other
 	return one == other || !((one->nodeid && other->nodeid) || (one->name && other->name));
 }
 
-static bool is_near(const struct pair *pair, int64_t within_ms)
+static bool is_near(const struct incident_pair *pair, int64_t within_ms)
 {
 	return llabs(pair->whole->event->ms - pair->event->ms) <= within_ms;
 }
 
 /* ---- fencing and sbd ---- */
 
-static bool is_notice_of_fencing(const struct pair *pair)
+static bool is_notice_of_fencing(const struct incident_pair *pair)
 {
 	EACH_EVIDENCE(pair->whole, fence)
 	if (fence->fact->kind == FACT_FENCED && llabs(fence->ms - pair->event->ms) <= SAME_FENCE_MS &&
@@ -57,7 +57,7 @@ static bool is_notice_of_fencing(const struct pair *pair)
 	return false;
 }
 
-static bool precedes_reset(const struct pair *pair)
+static bool precedes_reset(const struct incident_pair *pair)
 {
 	const uint64_t kinds = KIND(FACT_SBD_RESET) | KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_MACHINE_BOOT);
 	const struct incident *whole = pair->whole;
@@ -72,7 +72,7 @@ static bool precedes_reset(const struct pair *pair)
 }
 
 /* Pacemaker fences a node on which a stop has failed, and names the resource in its reason. */
-static bool is_reason_of_fencing(const struct pair *pair)
+static bool is_reason_of_fencing(const struct incident_pair *pair)
 {
 	const struct log_event *stop = pair->event;
 
@@ -88,14 +88,14 @@ static bool is_reason_of_fencing(const struct pair *pair)
 	return false;
 }
 
-static bool names_same(const struct pair *pair)
+static bool names_same(const struct incident_pair *pair)
 {
 	const char *one = pair->whole->event->fact->name, *other = pair->event->fact->name;
 
 	return one && other && strcmp(one, other) == 0;
 }
 
-static bool answers_request(const struct pair *pair)
+static bool answers_request(const struct incident_pair *pair)
 {
 	return pair->whole->cause == CAUSE_FENCING && names_same(pair) && is_near(pair, SAME_FENCE_MS);
 }
@@ -110,7 +110,7 @@ static const struct log_event *find_fencing(const struct incident *incident, enu
 }
 
 /* Only the DC logs the reason. The other nodes see the failed stop, and then that the node falls silent and is fenced. */
-static bool precedes_silence(const struct pair *pair)
+static bool precedes_silence(const struct incident_pair *pair)
 {
 	const struct incident *whole = pair->whole;
 
@@ -120,7 +120,7 @@ static bool precedes_silence(const struct pair *pair)
 }
 
 /* Status output has no time, so any failure to fence that node accounts for it. */
-static bool shows_failed_fencing(const struct pair *pair)
+static bool shows_failed_fencing(const struct incident_pair *pair)
 {
 	const struct log_event *failure =
 		pair->whole->fencing == FACT_FENCE_FAILED
@@ -132,7 +132,7 @@ static bool shows_failed_fencing(const struct pair *pair)
 
 /* ---- quorum, and nodes that are missing ---- */
 
-static bool follows_quorum_loss(const struct pair *pair)
+static bool follows_quorum_loss(const struct incident_pair *pair)
 {
 	const struct log_event *event = pair->event;
 
@@ -144,7 +144,7 @@ static bool follows_quorum_loss(const struct pair *pair)
 	return false;
 }
 
-static const struct log_event *last_of(const struct pair *pair, uint64_t kinds, const struct log_node *node)
+static const struct log_event *last_of(const struct incident_pair *pair, uint64_t kinds, const struct log_node *node)
 {
 	return timeline_last(pair->timeline, (struct event_query){kinds, node, -NO_TIME, NO_TIME});
 }
@@ -155,7 +155,7 @@ static bool is_lasting_absence(const struct incident *incident)
 }
 
 /* The whole is a failure to join, and the log of the part's node ends without another member or quorum. */
-static bool leaves_alone(const struct pair *pair)
+static bool leaves_alone(const struct incident_pair *pair)
 {
 	if (!(CAUSE(pair->whole->cause) & CAUSES_JOIN) ||
 	    !(is_status(pair->event) || (pair->event->ms >= pair->whole->event->ms && is_near(pair, ATTEMPT_MS))))
@@ -170,13 +170,13 @@ static bool leaves_alone(const struct pair *pair)
 	return false;
 }
 
-static bool lacks_quorum_alone(const struct pair *pair)
+static bool lacks_quorum_alone(const struct incident_pair *pair)
 {
 	return pair->part->cause == CAUSE_NO_QUORUM && (is_status(pair->event) || pair->part->is_statement) &&
 	       leaves_alone(pair);
 }
 
-static bool still_lacks_quorum(const struct pair *pair)
+static bool still_lacks_quorum(const struct incident_pair *pair)
 {
 	if (pair->part->cause != CAUSE_NO_QUORUM || !is_status(pair->event) || !is_lasting_absence(pair->whole))
 		return false;
@@ -187,7 +187,7 @@ static bool still_lacks_quorum(const struct pair *pair)
 	return false;
 }
 
-static bool is_still_absent(const struct pair *pair)
+static bool is_still_absent(const struct incident_pair *pair)
 {
 	const struct log_node *node = timeline_subject(pair->timeline, pair->event);
 
@@ -195,7 +195,7 @@ static bool is_still_absent(const struct pair *pair)
 }
 
 /* No link to these peers works. */
-static bool lacks_absent_peers(const struct pair *pair)
+static bool lacks_absent_peers(const struct incident_pair *pair)
 {
 	const struct ids *peers = &pair->part->peers;
 
@@ -206,7 +206,7 @@ static bool lacks_absent_peers(const struct pair *pair)
 
 /* ---- joins ---- */
 
-static bool is_refused_start(const struct pair *pair)
+static bool is_refused_start(const struct incident_pair *pair)
 {
 	const struct log_event *refusal = pair->whole->event;
 	const struct fact *fact = refusal->fact;
@@ -226,7 +226,7 @@ static const char *predicate_of(const struct log_timeline *timeline, const struc
 	return strncmp(incident->summary, who, strlen(who)) == 0 ? incident->summary + strlen(who) : NULL;
 }
 
-static bool is_other_side(const struct pair *pair)
+static bool is_other_side(const struct incident_pair *pair)
 {
 	const char *one, *other;
 
@@ -243,7 +243,7 @@ static bool is_other_side(const struct pair *pair)
 }
 
 /* An old file lacks the nodes that were added since. */
-static bool comes_from_old_file(const struct pair *pair)
+static bool comes_from_old_file(const struct incident_pair *pair)
 {
 	return pair->event->fact->kind == FACT_REJECTED_PACKET && pair->whole->cause == CAUSE_OLD_CONFIG &&
 	       pair->whole->event->node == pair->event->node && is_near(pair, NEAR_MS);
@@ -251,7 +251,7 @@ static bool comes_from_old_file(const struct pair *pair)
 
 /* ---- the network ---- */
 
-static bool shows_same_link(const struct pair *pair)
+static bool shows_same_link(const struct incident_pair *pair)
 {
 	const struct incident *whole = pair->whole, *part = pair->part;
 	const struct log_event *down = whole->event;
@@ -263,7 +263,7 @@ static bool shows_same_link(const struct pair *pair)
 }
 
 /* Within a minute of the lines that show the whole, apart from those of a later return or boot. */
-static bool is_during(const struct pair *pair, int64_t ms)
+static bool is_during(const struct incident_pair *pair, int64_t ms)
 {
 	const uint64_t kinds = KINDS_TOKEN | KINDS_PAUSE | KINDS_MTU | KIND(FACT_LINK_DOWN) | KIND(FACT_RETRANSMIT);
 	const struct log_event *first = pair->whole->event;
@@ -280,7 +280,7 @@ static bool is_during(const struct pair *pair, int64_t ms)
 	       timeline_first(pair->timeline, around);
 }
 
-static bool is_slight_loss(const struct pair *pair)
+static bool is_slight_loss(const struct incident_pair *pair)
 {
 	const uint32_t causes =
 		CAUSES_LINK | CAUSES_LOSS | CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_PAUSE);
@@ -290,7 +290,7 @@ static bool is_slight_loss(const struct pair *pair)
 }
 
 /* A path that loses packets also loses knet's pings. */
-static bool is_lost_ping(const struct pair *pair)
+static bool is_lost_ping(const struct incident_pair *pair)
 {
 	if (pair->part->cause != CAUSE_NETWORK || pair->event->fact->kind != FACT_LINK_DOWN ||
 	    pair->timeline->lacks_times || pair->whole->cause != CAUSE_PACKET_LOSS || pair->whole->is_slight)
@@ -301,7 +301,7 @@ static bool is_lost_ping(const struct pair *pair)
 	return is_during(pair, pair->event->ms);
 }
 
-static bool lowers_same_mtu(const struct pair *pair)
+static bool lowers_same_mtu(const struct incident_pair *pair)
 {
 	if (pair->event->fact->kind != FACT_PATH_MTU || pair->whole->cause != CAUSE_MTU)
 		return false;
@@ -314,7 +314,7 @@ static bool lowers_same_mtu(const struct pair *pair)
 
 /* ---- resources ---- */
 
-static bool repeats_statement(const struct pair *pair)
+static bool repeats_statement(const struct incident_pair *pair)
 {
 	const struct fact *logged = pair->whole->event->fact, *shown = pair->event->fact;
 
@@ -325,7 +325,7 @@ static bool repeats_statement(const struct pair *pair)
 	       (!logged->place || !shown->place || strcmp(logged->place, shown->place) == 0);
 }
 
-static bool leads_to_error_state(const struct pair *pair)
+static bool leads_to_error_state(const struct incident_pair *pair)
 {
 	return pair->event->fact->detail == STATEMENT_HA_START_FAILED &&
 	       pair->whole->event->fact->detail == STATEMENT_HA_ERROR && !is_status(pair->whole->event) &&
@@ -334,17 +334,17 @@ static bool leads_to_error_state(const struct pair *pair)
 
 /* ---- how the whole shows the part ---- */
 
-static void extend_summary(const struct pair *pair, const char *text)
+static void extend_summary(const struct incident_pair *pair, const char *text)
 {
 	pair->whole->summary = diagnosis_text(pair->diagnosis, "%s; %s", pair->whole->summary, text);
 }
 
-static void inherit_remedy(const struct pair *pair)
+static void inherit_remedy(const struct incident_pair *pair)
 {
 	pair->whole->remedy = pair->whole->remedy ? pair->whole->remedy : pair->part->remedy;
 }
 
-static void inherit_advice(const struct pair *pair)
+static void inherit_advice(const struct incident_pair *pair)
 {
 	struct incident *whole = pair->whole;
 
@@ -353,20 +353,20 @@ static void inherit_advice(const struct pair *pair)
 	inherit_remedy(pair);
 }
 
-static void as_effect(const struct pair *pair)
+static void as_effect(const struct incident_pair *pair)
 {
 	incident_note(pair->diagnosis, &pair->whole->effects,
 		      is_status(pair->event) ? "From the status output: %s." : "In addition, %s.",
 		      pair->part->summary);
 }
 
-static void as_outcome(const struct pair *pair)
+static void as_outcome(const struct incident_pair *pair)
 {
 	extend_summary(pair, pair->part->summary);
 	inherit_advice(pair);
 }
 
-static void as_missing_quorum(const struct pair *pair)
+static void as_missing_quorum(const struct incident_pair *pair)
 {
 	if (strstr(pair->whole->summary, "quorum"))
 		as_effect(pair);
@@ -376,21 +376,21 @@ static void as_missing_quorum(const struct pair *pair)
 		inherit_remedy(pair);
 }
 
-static void as_quorum_policy(const struct pair *pair)
+static void as_quorum_policy(const struct incident_pair *pair)
 {
 	incident_note(
 		pair->diagnosis, &pair->whole->effects,
 		"Without quorum, Pacemaker by default stops the resources in its partition, and fences no node.");
 }
 
-static void as_likely_reason(const struct pair *pair)
+static void as_likely_reason(const struct incident_pair *pair)
 {
 	incident_conclude(pair->diagnosis, pair->whole, CAUSE_FENCING, CONFIDENCE_LIKELY,
 			  "%s; then that node was fenced", pair->part->summary);
 	pair->whole->doubt = "The line \"will be fenced\" on Pacemaker's DC would confirm that this was the reason.";
 }
 
-static void as_reason(const struct pair *pair)
+static void as_reason(const struct incident_pair *pair)
 {
 	struct incident *whole = pair->whole;
 
@@ -400,13 +400,13 @@ static void as_reason(const struct pair *pair)
 			       "resource's agent usually do.";
 }
 
-static void as_missing_device(const struct pair *pair)
+static void as_missing_device(const struct incident_pair *pair)
 {
 	extend_summary(pair, "no device can fence it");
 	pair->whole->remedy = pair->part->remedy;
 }
 
-static void as_lost_disk(const struct pair *pair)
+static void as_lost_disk(const struct incident_pair *pair)
 {
 	if (!pair->whole->names_sbd_disk)
 		extend_summary(pair, "before that, sbd could not read its disk");
@@ -414,7 +414,7 @@ static void as_lost_disk(const struct pair *pair)
 	inherit_advice(pair);
 }
 
-static void as_lone_start(const struct pair *pair)
+static void as_lone_start(const struct incident_pair *pair)
 {
 	extend_summary(pair,
 		       diagnosis_text(pair->diagnosis, "%s started, and its log shows no ring with another node",
@@ -422,7 +422,7 @@ static void as_lone_start(const struct pair *pair)
 	pair->whole->has_running_peer |= pair->whole->event->node != pair->event->node;
 }
 
-static void as_other_side(const struct pair *pair)
+static void as_other_side(const struct incident_pair *pair)
 {
 	pair->whole->summary =
 		diagnosis_text(pair->diagnosis, "%s" SAME_IN_OTHER_LOG "%s shows the same", pair->whole->summary,
@@ -435,8 +435,8 @@ static void as_other_side(const struct pair *pair)
 static const struct relation {
 	enum statement
 		statement; /* that the part is, while the whole is none; STATEMENT_NONE: `holds` alone decides */
-	bool (*holds)(const struct pair *pair);
-	void (*show)(const struct pair *pair); /* NULL: only as evidence */
+	bool (*holds)(const struct incident_pair *pair);
+	void (*show)(const struct incident_pair *pair); /* NULL: only as evidence */
 } relations[] = {
 	{STATEMENT_NEEDS_QUORUM, follows_quorum_loss, as_quorum_policy},
 	{STATEMENT_UNCLEAN, shows_failed_fencing, NULL},
@@ -466,7 +466,7 @@ static const struct relation {
 static bool join(struct diagnosis *diagnosis, const struct relation *relation, struct incident *whole,
 		 const struct incident *part)
 {
-	const struct pair pair = {diagnosis, &diagnosis->timeline, whole, part, part->event};
+	const struct incident_pair pair = {diagnosis, &diagnosis->timeline, whole, part, part->event};
 	struct log_event *events = diagnosis->timeline.events;
 
 	if (whole == part || (relation->statement && whole->is_statement) || !relation->holds(&pair))
