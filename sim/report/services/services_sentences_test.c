@@ -768,6 +768,7 @@ static void the_quorum_policy_suits_the_cluster(void **unused)
 	sample.pair_quorum = PAIR_NEEDS_BOTH;
 	expect(&sample, true, "stop instead; neither node can then take over from the other, unless");
 	sample.placements[2] = (struct outcome_placement){DNS, A, S(10), END, false};
+	sample.pair_quorum = PAIR_TWO_NODE;
 	services[DNS].agent = "ocf:pacemaker:controld";
 	expect(&sample, true, "freeze instead: pcs property set no-quorum-policy=freeze");
 	services[DNS].agent = "ocf:x:y";
