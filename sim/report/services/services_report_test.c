@@ -327,7 +327,7 @@ static void dependent_changes_are_combined(void **unused)
 	assert_null(advice.also[1]);
 	assert_non_null(
 		strstr(advice.text, "Make inquorate nodes stop instead. Choose the node that should survive"));
-	assert_non_null(strstr(advice.command, "no-quorum-policy=stop\npcs stonith update"));
+	assert_non_null(strstr(advice.command, "no-quorum-policy=stop && pcs stonith update"));
 	assert_true(document_has(&analysis, "crm configure property no-quorum-policy=stop"));
 	assert_false(document_has(&analysis, "=stop &&"));
 	assert_non_null(strstr(services_try_command(&analysis, &advice),

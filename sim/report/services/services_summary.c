@@ -173,7 +173,7 @@ static void add_findings(struct summary_lines *lines)
 	}
 	if (analysis_all_ran(analysis) && analysis->finding_count == 0 &&
 	    analysis->run_count > analysis->unfinished && !lacks_failover(analysis))
-		add_line(lines, false, "All resources recovered automatically.");
+		add_line(lines, false, "After each failure, every resource ran again without manual recovery.");
 }
 
 /* Whether the summary's line on resources that stay down is about a crash and nothing else. */

@@ -159,14 +159,6 @@ static const char *append_sentences(struct outage_analysis *analysis, const char
 	return analysis_format(analysis, "%s %.*s.", before, (int)(size - 1), phrase);
 }
 
-static const char *append_line(struct outage_analysis *analysis, const char *lines, const char *line)
-{
-	char *text = analysis_alloc(analysis, strlen(lines) + strlen(line) + 2, 1);
-
-	stpcpy(stpcpy(stpcpy(text, lines), *lines ? "\n" : ""), line);
-	return text;
-}
-
 struct outage_advice advice_combine(struct outage_analysis *analysis, const struct outage_advice *list,
 				    uint32_t count)
 {
@@ -188,8 +180,8 @@ struct outage_advice advice_combine(struct outage_analysis *analysis, const stru
 		all.text = append_sentences(analysis, all.text, part->text);
 		if (part->needs_stopped_cluster)
 			continue;
-		all.command = append_line(analysis, all.command, part->command);
-		all.crmsh = append_line(analysis, all.crmsh, part->crmsh ? part->crmsh : part->command);
+		all.command = and_then(analysis, all.command, part->command);
+		all.crmsh = and_then(analysis, all.crmsh, part->crmsh ? part->crmsh : part->command);
 	}
 	if (all.part_count < 2)
 		all.change = NULL;

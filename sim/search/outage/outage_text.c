@@ -180,7 +180,8 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 	case OUTAGE_EVEN_SPLIT:
 		return pair ? "the network splits" : describe_halves(analysis);
 	case OUTAGE_BRIEF_SPLIT:
-		return analysis_format(analysis, "the network splits for %u s", OUTAGE_BRIEF_SPLIT_S);
+		return analysis_format(analysis, "%s for %u s", pair ? "the network splits" : "one node is cut off",
+				       OUTAGE_BRIEF_SPLIT_S);
 	case OUTAGE_ONE_BACK:
 		return analysis_format(analysis, "power outage, only %s boots", analysis->nodes[failure->node]);
 	case OUTAGE_SERVICE_FAILS:
