@@ -33,6 +33,19 @@ def starts_alone(second: int, name: str) -> list[tuple[int, str]]:
 
 
 CLAIMS = {
+    "a peer's status shows that it runs": (log("db4", *starts_alone(1, "4.5"), (90, ORDINARY)) + "root@db1:~# pvecm status\nNode ID: 0x00000001\nTotal votes: 3\n",
+                                           ["running on node 1, so"], ["may be down"]),
+    "its own status shows no peer": (log("db4", *starts_alone(1, "4.5"), (90, ORDINARY)) + "Node ID: 0x00000004\nTotal votes: 1\n", ["may be down"], []),
+    "no fewer votes beside another key": (log("db1", (1, UNREADABLE), (2, UNREADABLE)) + "\nExpected votes: 2\nTotal votes: 1\nQuorum: 2 Activity blocked\n",
+                                          ["authkey", "no quorum"], ["pvecm expected"]),
+    "unclean for lack of a device": (log("db1", (1, "pengine[90]: error: Resource start-up disabled since no STONITH resources have been defined"))
+                                     + "  * Node db2: UNCLEAN (offline)\n", ["no device can fence", "UNCLEAN"], ["Incident 2", "may be under way"]),
+    "a lost device in log and status": (log("db1", (1, "corosync-qdevice[8]: Server closed connection")) + "\nNode ID: 0x00000001\n0x00000000 0 Qdevice (votes 1)\n",
+                                        ["gives no vote"], ["Incident 2"]),
+    "a guest's volume is missing": (log("db1", (1, "pve-ha-lrm[8]: no such logical volume pve/vm-120-disk-0")), ["pve/vm-120-disk-0 was not found"], []),
+    "a guest's image is missing": (log("db1", (1, "pve-ha-lrm[8]: volume 'local:120/a.qcow2' does not exist")), ["local:120/a.qcow2 was not found"], []),
+    "sbd finds no disk": (log("db1", (1, "sbd[6]: error: No devices were available at start-up within 120 seconds.")), ["too few of its disks"], []),
+    "not a watchdog": (log("db1", (1, "sbd[6]: error: Seems as if '/dev/x' isn't a valid watchdog-device")), ["cannot open its watchdog"], []),
     "fenced by hand": (log("db1", *LOSES_3[:2], (15, BY_HAND), *LOSES_3[2:]), ["fenced while it was still a member", "An administrator"], ["crashed"]),
     "a request by hand": (log("db1", (9, REQUEST.format("db3")), *LOSES_3), ["after a request to fence it", "asked to fence db3"], ["decided"]),
     "a request with quotes": (log("db1", (9, REQUEST.format("'db3'"))), ["db3 was to be fenced"], ["decided"]),

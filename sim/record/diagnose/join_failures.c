@@ -141,6 +141,28 @@ static const struct log_node *find_running_peer(const struct log_timeline *timel
 	return NULL;
 }
 
+/* Status output has no time, so this only suggests that the peer was running. 0: there is none of another node. */
+static uint32_t find_peer_with_status(const struct log_timeline *timeline, const struct log_node *node)
+{
+	for (uint32_t i = 0; node->nodeid && i < timeline->count; i++) {
+		const struct fact *fact = timeline->events[i].fact;
+
+		if (fact->kind == FACT_STATUS && fact->detail == STATUS_NODE_ID && fact->nodeid != node->nodeid)
+			return fact->nodeid;
+	}
+	return 0;
+}
+
+static const char *state_of_peers(struct diagnosis *diagnosis, const struct log_node *peer, uint32_t peer_with_status)
+{
+	if (peer)
+		return diagnosis_text(diagnosis, "%s seems to be running, so",
+				      timeline_label(&diagnosis->timeline, peer));
+	return peer_with_status ? diagnosis_text(diagnosis, "The status output shows corosync running on node %u, so",
+						 peer_with_status)
+				: "The others may be down, or";
+}
+
 /* The logs show no end of an outage that had cut it off before. */
 static bool was_cut_off(const struct diagnosis *diagnosis, const struct log_event *boot)
 {
@@ -162,6 +184,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	struct log_event *ring = NULL, *waiting = NULL, *link = NULL;
 	bool fences = false; /* so it may have quorum after all */
 	const struct log_node *peer;
+	uint32_t peer_with_status;
 	struct incident *incident;
 
 	EACH_EVENT(timeline, event, after)
@@ -199,15 +222,15 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 
 	incident->is_observation = true;
 	peer = find_running_peer(timeline, ring);
-	incident->has_running_peer = peer || link;
+	peer_with_status = find_peer_with_status(timeline, node);
+	incident->has_running_peer = peer || peer_with_status || link;
 	incident->remedy = waiting && !incident->has_running_peer ? WAIT_FOR_ALL_REMEDY : NULL;
-	incident->doubt = diagnosis_text(
-		diagnosis,
-		"%s %sa wrong address or a firewall may be in the way. %s and the "
-		"corosync.conf and log of each node would settle it.",
-		peer ? diagnosis_text(diagnosis, "%s seems to be running, so", timeline_label(timeline, peer))
-		     : "The others may be down, or",
-		timeline_may_use_key(timeline) ? "another authkey, " : "", timeline_path_check(timeline));
+	incident->doubt = diagnosis_text(diagnosis,
+					 "%s %sa wrong address or a firewall may be in the way. %s and the "
+					 "corosync.conf and log of each node would settle it.",
+					 state_of_peers(diagnosis, peer, peer_with_status),
+					 timeline_may_use_key(timeline) ? "another authkey, " : "",
+					 timeline_path_check(timeline));
 	if (link) {
 		incident_cite(incident, link);
 		incident->doubt = "Small packets reach that peer. The path may drop large ones, or the nodes' files "

@@ -130,7 +130,19 @@ static bool shows_failed_fencing(const struct incident_pair *pair)
 	return failure && (is_status(pair->event) || llabs(failure->ms - pair->event->ms) <= SAME_FENCE_MS);
 }
 
+static bool lacks_fence_device(const struct incident_pair *pair)
+{
+	return pair->whole->is_statement && pair->whole->event->fact->detail == STATEMENT_NO_FENCE_DEVICE &&
+	       pair->part->is_statement && pair->event->fact->detail == STATEMENT_UNCLEAN;
+}
+
 /* ---- quorum, and nodes that are missing ---- */
+
+static bool still_lacks_device(const struct incident_pair *pair)
+{
+	return pair->part->cause == CAUSE_DEVICE_LOST && is_status(pair->event) &&
+	       pair->whole->cause == CAUSE_DEVICE_LOST && !is_status(pair->whole->event);
+}
 
 static bool follows_quorum_loss(const struct incident_pair *pair)
 {
@@ -372,7 +384,8 @@ static void as_missing_quorum(const struct incident_pair *pair)
 		as_effect(pair);
 	else
 		extend_summary(pair, pair->part->summary);
-	if (!pair->whole->has_running_peer)
+	/* Unreadable packets suggest a running peer, beside which fewer expected votes allow a split brain. */
+	if (!pair->whole->has_running_peer && pair->whole->cause != CAUSE_WRONG_KEY)
 		inherit_remedy(pair);
 }
 
@@ -447,6 +460,8 @@ static const struct relation {
 	{STATEMENT_NO_DEVICE_FOR_REQUEST, answers_request, as_missing_device},
 	{STATEMENT_FENCED_ALIVE, is_notice_of_fencing, as_outcome},
 	{STATEMENT_SBD_DISK, precedes_reset, as_lost_disk},
+	{STATEMENT_NONE, lacks_fence_device, as_effect},
+	{STATEMENT_NONE, still_lacks_device, as_effect},
 	{STATEMENT_NONE, comes_from_old_file, as_effect},
 	{STATEMENT_NONE, is_refused_start, as_lone_start},
 	{STATEMENT_NONE, is_other_side, as_other_side},

@@ -262,12 +262,12 @@ static const struct explanation {
 		 "That node may be down or without quorum, its pve-ha-lrm may be stopped, or its clock may be wrong. "
 		 "pvecm status and its journal would settle it.",
 		 NULL},
-	[STATEMENT_HA_START_FAILED] = {CAUSE_RESOURCE, "the HA service of a node could not start @",
+	[STATEMENT_HA_START_FAILED] = {CAUSE_RESOURCE, "the HA manager could not start @",
 				       "The lines of pve-ha-lrm just before usually show why.", NULL},
 	[STATEMENT_HA_NO_DISK] = {CAUSE_RESOURCE,
-				  "the ZFS volume @ did not appear on the node that was to start its guest",
+				  "the volume @ was not found on the node that was to start its guest",
 				  "After a failover, that usually means that the disk exists only on the old node. "
-				  "zfs list would settle it.",
+				  "pvesm list STORAGE on each node would settle it.",
 				  "If so, return the guest to that node. HA needs shared storage or replication."},
 	[STATEMENT_HA_ERROR] =
 		{CAUSE_RESOURCE, "the HA manager put @ into the error state, in which it neither starts nor moves it",
