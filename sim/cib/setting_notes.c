@@ -164,9 +164,8 @@ static void adapt_quorum_policy(struct reading *reading, const struct cib *cib, 
 		note->crmsh = "crm configure property no-quorum-policy=freeze";
 	}
 	if (cib_node_count(cib) == 2)
-		note->text = take_format(
-			reading,
-			"%s Make sure that corosync.conf has two_node or a quorum device, then run:", note->text);
+		note->text =
+			take_format(reading, "%s If corosync.conf has two_node or a quorum device, run:", note->text);
 }
 
 static void note_property(struct reading *reading, struct cib *cib, const struct setting_row *row,

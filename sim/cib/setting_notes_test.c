@@ -92,7 +92,7 @@ static void check_options(struct fake_cib *fake)
 	       "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true");
 	expect(&fake->cib, "no-quorum-policy", 4,
 	       "An inquorate partition keeps running its services: only fencing prevents them from running twice. "
-	       "Make sure that corosync.conf has two_node or a quorum device, then run:",
+	       "If corosync.conf has two_node or a quorum device, run:",
 	       "pcs property set no-quorum-policy=stop", "crm configure property no-quorum-policy=stop");
 	assert_int_equal(fake->cib.note_count, 2);
 }
