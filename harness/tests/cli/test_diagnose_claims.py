@@ -513,3 +513,22 @@ def test_a_node_with_only_an_address_is_the_one_that_was_fenced(program: str, tm
     (tmp_path / "corosync.conf").write_text(re.sub(r"name: vm.\n", "", CONF))
     printed = report(program, tmp_path, log("db1", *LOSES_3, (19, PLANS.format(3)), (50, FENCED.format(3))), "--conf", "corosync.conf")
     assert "then it was fenced" in printed and "Incident 2" not in printed
+
+
+@pytest.mark.parametrize("ring_id, setting, current", [("10.0.0.1", "", "(now 1000)"), ("1.", "", "(now 1000, presumably)"),
+                                                       ("10.0.0.1", "token: 2000", "(now 2000)")])
+def test_a_file_without_a_token_has_the_default_of_its_version(program: str, tmp_path: Path, ring_id: str, setting: str, current: str) -> None:
+    (tmp_path / "corosync.conf").write_text(CONF.replace("version: 2", f"version: 2\n{setting}"))
+    formed = "[TOTEM ] A new membership (" + ring_id + ("" if ring_id == "1." else ":") + "{}) was formed. Members {}"
+    lost = (10, "[TOTEM ] A processor failed, forming new configuration.")
+    text = "".join(log(host, lost, (12, formed.format(88, f"left: {peers}")), (12, f"[TOTEM ] Failed to receive the leave message. failed: {peers}"),
+                       (16, formed.format(92, f"joined: {peers}"))) for host, peers in (("vm1", "3"), ("vm3", "1 2")))
+    assert current in report(program, tmp_path, text, "--conf", "corosync.conf")
+
+
+@pytest.mark.parametrize("is_known_first", [False, True])
+@pytest.mark.parametrize("peers, ends", [((2,), "link 1 between"), ((2, 3), "link 1 of db1")])
+def test_one_link_seen_from_both_ends_blames_neither(program: str, tmp_path: Path, is_known_first: bool, peers: tuple[int, ...], ends: str) -> None:
+    failed = "[KNET  ] link: host: {} link: 1 is down"
+    text = log("db2", (1 + 2 * is_known_first, failed.format(1))) + log("db1", *((2, failed.format(peer)) for peer in peers))
+    assert ends in report(program, tmp_path, text + "[root@db1 ~]# corosync-cfgtool -s\nLocal node ID 1, transport knet\n")

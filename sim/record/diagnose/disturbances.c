@@ -15,19 +15,37 @@ struct link_ends {
 		*other; /* that all the failed links have in common; NULL: there is no such node */
 	struct log_event *first;
 	uint32_t links; /* a bit for each link number */
+	const struct log_node *alias; /* may be an end of the first link under another name */
 };
+
+/* A host whose id is unknown is "node N" in its peer's log. That alone does not show a second failed link. */
+static bool may_be_first_link(struct link_ends *ends, const struct log_node *node, const struct log_node *peer)
+{
+	const struct log_node *alias = NULL;
+
+	if (!ends->one || !ends->other)
+		return false;
+	if (node == ends->other && !ends->one->nodeid)
+		alias = peer;
+	else if (peer == ends->one && !node->nodeid)
+		alias = node;
+	ends->alias = ends->alias ? ends->alias : alias;
+	return alias && alias == ends->alias;
+}
 
 static void add_failed_link(const struct log_timeline *timeline, struct link_ends *ends, struct log_event *down)
 {
 	const struct log_node *peer = timeline_node(timeline, down->fact->nodeid);
 
 	if (!ends->first)
-		*ends = (struct link_ends){down->node, peer, down, 0};
+		*ends = (struct link_ends){.one = down->node, .other = peer, .first = down};
+	ends->links |= down->fact->kind == FACT_UNREACHABLE ? UINT32_MAX : LINK_BIT(down);
+	if (may_be_first_link(ends, down->node, peer))
+		return;
 	if (ends->one != down->node && ends->one != peer)
 		ends->one = NULL;
 	if (ends->other != down->node && ends->other != peer)
 		ends->other = NULL;
-	ends->links |= down->fact->kind == FACT_UNREACHABLE ? UINT32_MAX : LINK_BIT(down);
 }
 
 /* "between alfa and bravo", "of alfa" or "of several nodes"; the incident gets those nodes. */

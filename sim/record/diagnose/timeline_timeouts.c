@@ -66,16 +66,19 @@ static void set_token_by_threshold(struct log_timeline *timeline, uint32_t thres
 /* What a log states counts for more than a file, which may have changed since. */
 static void find_timeouts(struct log_timeline *timeline)
 {
-	struct totem defaults = TOTEM_DEFAULTS;
+	const struct scenario *conf = timeline->conf;
+	/* The default depends on the version of corosync, which a file does not state. */
+	const bool has_token = conf && conf_map_get(&conf->conf->map, "totem.token");
+	struct totem totem = conf ? conf->totem : (struct totem)TOTEM_DEFAULTS;
 	struct totem_times times;
 
-	defaults.token_ms = timeline->is_corosync2 ? COROSYNC2_TOKEN_MS : defaults.token_ms;
-	times = totem_times(timeline->conf ? &timeline->conf->totem : &defaults, timeline->cluster_size);
+	totem.token_ms = timeline->is_corosync2 && !has_token ? COROSYNC2_TOKEN_MS : totem.token_ms;
+	times = totem_times(&totem, timeline->cluster_size);
 	timeline->token_ms = (uint32_t)times.token_ms;
 	timeline->consensus_ms = (uint32_t)times.consensus_ms;
-	timeline->is_token_assumed = !timeline->conf;
-	if (!timeline->conf && !infer_token_from_warning(timeline))
+	if (!has_token && !totem.consensus_ms && !infer_token_from_warning(timeline))
 		infer_token_from_consensus(timeline);
+	timeline->is_token_assumed = !conf || timeline->token_ms != times.token_ms;
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		const struct fact *fact = timeline->events[i].fact;
 
