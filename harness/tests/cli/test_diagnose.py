@@ -489,7 +489,7 @@ def test_congestion_says_whether_a_node_left(program, tmp_path):
 
 def test_a_log_without_an_id_may_be_that_of_any_member(program, tmp_path):
     (tmp_path / "a.log").write_text(log("db1", *LOSES_3))
-    assert "No log is known to be from nodes 1, 2 and 3." in votesim(program, "diagnose", "a.log", cwd=tmp_path).stdout
+    assert "No log could be matched to nodes 1, 2 and 3." in votesim(program, "diagnose", "a.log", cwd=tmp_path).stdout
 
 
 @pytest.mark.parametrize("failures", [0, 2])

@@ -212,7 +212,7 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 	if (timeline->count && timeline->events[timeline->count - 1].fact->kind == FACT_STATUS)
 		doc_item(section, DOC_PLAIN, "-", "The output of status commands, which shows one moment.");
 	if (without_log.count)
-		doc_item(section, DOC_PLAIN, "-", has_unknown_id ? "No log is known to be from %s." : "No log of %s.",
+		doc_item(section, DOC_PLAIN, "-", has_unknown_id ? "No log could be matched to %s." : "No log of %s.",
 			 timeline_labels(timeline, &without_log));
 	if (timeline->is_corosync2)
 		doc_item(section, DOC_PLAIN, "-", "These are logs of corosync 2.");
