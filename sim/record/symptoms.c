@@ -154,6 +154,7 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed stop of %s on %p", STATEMENT_STOP_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op stop for %s on %p", STATEMENT_STOP_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on %p: error", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on %p: 1 (", STATEMENT_STOP_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on %p: Timed Out", STATEMENT_STOP_FAILED},
 	/* The only trace of it on the nodes that are neither the DC nor the one where it failed. */
 	{FROM_PACEMAKER, FACT_STATEMENT, "Setting fail-count-%s#stop_0[%p]: *-> INFINITY", STATEMENT_STOP_FAILED},
@@ -161,6 +162,7 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed start of %s on %p", STATEMENT_START_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op start for %s on %p", STATEMENT_START_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: error", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: 1 (", STATEMENT_START_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: Timed Out", STATEMENT_START_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for promote of %s on %p", STATEMENT_PROMOTE_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed promote of %s on %p", STATEMENT_PROMOTE_FAILED},
@@ -209,6 +211,7 @@ static const struct symptom_pattern {
 	{FROM_TOOL, FACT_STATUS, "^service %s (%p, fence)", STATEMENT_HA_FENCE},
 	{FROM_TOOL, FACT_STATUS, "^service %s (%p, freeze)", STATEMENT_HA_FROZEN},
 	{FROM_TOOL, FACT_STATUS, "^lrm %s (old timestamp - dead?", STATEMENT_HA_SILENT},
+	{FROM_TOOL, FACT_STATUS, "^lrm %s (maintenance mode", STATEMENT_HA_MAINTENANCE},
 	{FROM_TOOL, FACT_STATUS, "^Node %s: maintenance", STATEMENT_NODE_MAINTENANCE},
 	{FROM_TOOL, FACT_STATUS, "^Node ID: %i", STATUS_NODE_ID},
 	{FROM_TOOL, FACT_STATUS, "^Local node ID %i", STATUS_NODE_ID},

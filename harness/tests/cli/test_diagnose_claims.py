@@ -33,19 +33,33 @@ def starts_alone(second: int, name: str) -> list[tuple[int, str]]:
 
 
 CLAIMS = {
-    "a peer's status shows that it runs": (log("db4", *starts_alone(1, "4.5"), (90, ORDINARY)) + "root@db1:~# pvecm status\nNode ID: 0x00000001\nTotal votes: 3\n",
+    "a peer's status shows that it runs": (log("db4", *starts_alone(1, "4.5"), (90, ORDINARY)) +
+                                           "root@db1:~# pvecm status\nNode ID: 0x00000001\nTotal votes: 3\n",
                                            ["running on node 1, so"], ["may be down"]),
     "its own status shows no peer": (log("db4", *starts_alone(1, "4.5"), (90, ORDINARY)) + "Node ID: 0x00000004\nTotal votes: 1\n", ["may be down"], []),
     "no fewer votes beside another key": (log("db1", (1, UNREADABLE), (2, UNREADABLE)) + "\nExpected votes: 2\nTotal votes: 1\nQuorum: 2 Activity blocked\n",
                                           ["authkey", "no quorum"], ["pvecm expected"]),
     "unclean for lack of a device": (log("db1", (1, "pengine[90]: error: Resource start-up disabled since no STONITH resources have been defined"))
                                      + "  * Node db2: UNCLEAN (offline)\n", ["no device can fence", "UNCLEAN"], ["Incident 2", "may be under way"]),
-    "a lost device in log and status": (log("db1", (1, "corosync-qdevice[8]: Server closed connection")) + "\nNode ID: 0x00000001\n0x00000000 0 Qdevice (votes 1)\n",
+    "a lost device in log and status": (log("db1", (1, "corosync-qdevice[8]: Server closed connection")) +
+                                        "\nNode ID: 0x00000001\n0x00000000 0 Qdevice (votes 1)\n",
                                         ["gives no vote"], ["Incident 2"]),
     "a guest's volume is missing": (log("db1", (1, "pve-ha-lrm[8]: no such logical volume pve/vm-120-disk-0")), ["pve/vm-120-disk-0 was not found"], []),
     "a guest's image is missing": (log("db1", (1, "pve-ha-lrm[8]: volume 'local:120/a.qcow2' does not exist")), ["local:120/a.qcow2 was not found"], []),
     "sbd finds no disk": (log("db1", (1, "sbd[6]: error: No devices were available at start-up within 120 seconds.")), ["too few of its disks"], []),
     "not a watchdog": (log("db1", (1, "sbd[6]: error: Seems as if '/dev/x' isn't a valid watchdog-device")), ["cannot open its watchdog"], []),
+    "both sides paste their status": (NO_VOTES + "Node ID: 2\nExpected votes: 3\nTotal votes: 2\nLocal node ID 2\nLINK ID 0 udp\nnodeid: 1: disconnected\n",
+                                      ["running on node 2", "running on that node"], ["may be down", "may not be running", "pvecm expected"]),
+    "two of one partition paste their status": ("".join(f"Node ID: {i}\nExpected votes: 5\nTotal votes: 2\nQuorum: 3 Activity blocked\n" for i in (1, 2)),
+                                                ["may be down"], ["running on"]),
+    "a node in HA maintenance": (HA_STATUS.format("maintenance mode", "started"), ["db3 is in HA maintenance mode", "node-maintenance disable"], []),
+    "a failed stop in Pacemaker 1.1": (log("db1", (1, "crmd[9]: notice: Result of stop operation for fs on db1: 1 (unknown error)")),
+                                       ["stop", "Incident 1"], []),
+    "loopback in log and status": (log("db1", (1, "[TOTEM ] The network interface [127.0.1.1] is now up.")) + "\nLocal node ID 1\nid = 127.0.1.1\n",
+                                   ["a loopback address"], ["Incident 2"]),
+    "the fenced node's log is there": (log("db1", *LOSES_3, (19, PLANS.format(3)), (50, FENCED.format(3))) +
+                                       log("db3", (1, "[QUORUM] Members[3]: 1 2 3"), (200, BOOT)),
+                                       ["Its own log does not show"], ["from before the fencing"]),
     "fenced by hand": (log("db1", *LOSES_3[:2], (15, BY_HAND), *LOSES_3[2:]), ["fenced while it was still a member", "An administrator"], ["crashed"]),
     "a request by hand": (log("db1", (9, REQUEST.format("db3")), *LOSES_3), ["after a request to fence it", "asked to fence db3"], ["decided"]),
     "a request with quotes": (log("db1", (9, REQUEST.format("'db3'"))), ["db3 was to be fenced"], ["decided"]),
@@ -394,8 +408,8 @@ CLAIMS |= {
     "a storm takes no card down": (log("db3", CARD, *CUT_OFF) + log("db2", *half("2", "1 3")), ["shut its ports down"], ["storm"]),
     "congestion begins with its retransmits": (log("db1", *RETRANSMITS[:3], down(50, 2), (52, LATE), up(53, 2), (100, RETRANSMITS[0][1])), ["in 80 s"], []),
     "votes are missing after stops": (log("db1", *STOPS_2, *STOPS_3) + NO_VOTES, ["From the status output", "votes back"], ["authkey", "Incident 2"]),
-    "a range of a time and a line": ("[root@db1 ~]# corosync-cfgtool -s\nLocal node ID 1\nRING ID 0\n\tid\t= 127.0.0.1\n" +
-                                     log("db1", (1, "[TOTEM ] The network interface [127.0.0.1] is now up."), *starts_alone(1, "127.0.0.1:4")),
+    "a range of a time and a line": ("[root@db1 ~]# pcs status\nLocal node ID 1\nCurrent DC: db1 (version 2.1.5) - partition WITHOUT quorum\n" +
+                                     log("db1", (1, "pengine[90]: warning: Fencing and resource management disabled due to lack of quorum")),
                                      ["last at line"], ["to line"]),
     "a host stops as a node leaves": (log("db1", *STOPS_2[2:3]) + log("second", (5, SIGNAL)), ["corosync on second (node 2) was stopped"], ["crashed"]),
     "two hosts stop as a node leaves": (log("db1", *STOPS_2[2:3]) + log("b", (5, SIGNAL)) + log("c", (5, SIGNAL)), [], ["b (node 2)", "c (node 2)"]),
@@ -532,3 +546,9 @@ def test_one_link_seen_from_both_ends_blames_neither(program: str, tmp_path: Pat
     failed = "[KNET  ] link: host: {} link: 1 is down"
     text = log("db2", (1 + 2 * is_known_first, failed.format(1))) + log("db1", *((2, failed.format(peer)) for peer in peers))
     assert ends in report(program, tmp_path, text + "[root@db1 ~]# corosync-cfgtool -s\nLocal node ID 1, transport knet\n")
+
+
+def test_a_file_that_was_passed_is_not_asked_for(program: str, tmp_path: Path) -> None:
+    (tmp_path / "corosync.conf").write_text(re.sub(r"name: vm.\n", "", CONF))
+    printed = report(program, tmp_path, log("db1", *RETRANSMITS), "--conf", "corosync.conf")
+    assert "write ID=LOG" in printed and "pass --conf" not in printed

@@ -249,9 +249,11 @@ def test_in_short(pages):
     short = {name: in_short(pages(name)) for name in ("two", "three", "six", "sixteen", "votes", "two-device")}
     clean = f"No {NONE_FOUND} in any sequence of"
     outages = "A node stays a member through a network outage of up to {} s, and a pause of up to {} s (with unlucky timing, {} s and {} s)."
-    assert short["three"] == f"{STARTS}. The cluster stays quorate if any 1 of its 3 nodes fails. {outages.format(4.5, 5.5, 3.6, 4.4)} {clean} failures and recoveries."
+    assert short["three"] == (f"{STARTS}. The cluster stays quorate if any 1 of its 3 nodes fails. "
+                              f"{outages.format(4.5, 5.5, 3.6, 4.4)} {clean} failures and recoveries.")
     assert short["two"].startswith(f"{STARTS}. The cluster stays quorate as long as one of its 2 nodes is up. "
-                                   f"After a power outage, quorum needs both nodes (wait_for_all). {outages.format(3.7, 4.5, 2.9, 3.6)} SPLIT BRAIN IS POSSIBLE")
+                                   f"After a power outage, quorum needs both nodes (wait_for_all). "
+                                   f"{outages.format(3.7, 4.5, 2.9, 3.6)} SPLIT BRAIN IS POSSIBLE")
     assert short["six"] == (f"{STARTS}. The cluster stays quorate if any 2 of its 6 nodes fail. If the network splits 3 | 3, no partition is quorate. "
                             f"{outages.format(7.3, 8.7, 5.8, 6.9)} {clean} up to 2 failures and recoveries.")
     assert short["sixteen"].endswith(" failures and recoveries that were tested (not exhaustive).")

@@ -61,6 +61,11 @@ void explain_by_silence(const struct departure *departure, struct incident *inci
 						 "votesim cannot tell which. The journal of %s from before the "
 						 "fencing (journalctl -b -1 -e) would settle it.",
 						 who);
+		if (start && (node->first_ms < departure->begin_ms || start->fact->time.after) &&
+		    !first_of(departure, KINDS_TOKEN | KINDS_LINK, node, departure->begin_ms, start->ms - 1))
+			incident->doubt = "Its own log does not show that it lost the others, which suggests a crash "
+					  "or a hang. But a reset can lose the last lines. "
+					  "The event log of its BMC or hypervisor may settle it.";
 	} else if (start && shows_crash(departure, start)) {
 		incident_cite(incident, start);
 		incident_conclude(

@@ -98,8 +98,9 @@ static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const
 			section, DOC_PLAIN,
 			"These logs show no trouble that votesim knows, such as a node that leaves or a lost token "
 			"or link. "
-			"If something did go wrong, pass the whole journal of each node for that time. For resources "
-			"that do not move, use votesim explore corosync.conf --cib cib.xml.");
+			"If something did go wrong, pass the whole journal of each node for that time. If "
+			"Pacemaker's "
+			"resources do not move, use votesim explore corosync.conf --cib cib.xml.");
 	if (first != diagnosis->first)
 		doc_paragraph(section, DOC_PLAIN, "These are the last %u of %u incidents; --format json has all.",
 			      INCIDENTS_SHOWN_MAX, diagnosis->count);
@@ -201,7 +202,9 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 				 node->name || node->nodeid ? timeline_label(timeline, node) : "an unnamed node",
 				 plain_path(diagnosis, node->path),
 				 node->nodeid ? ""
-					      : " It does not show its node id: pass --conf FILE, or write ID=LOG.",
+				 : timeline->conf
+					 ? " Neither it nor corosync.conf shows its node id: write ID=LOG."
+					 : " It does not show its node id: pass --conf FILE, or write ID=LOG.",
 				 node->clock_ms ? diagnosis_text(diagnosis,
 								 " Its clock seems to be %s %s; all times but "
 								 "those of the evidence are corrected for that.",
@@ -212,7 +215,8 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 	if (timeline->count && timeline->events[timeline->count - 1].fact->kind == FACT_STATUS)
 		doc_item(section, DOC_PLAIN, "-", "The output of status commands, which shows one moment.");
 	if (without_log.count)
-		doc_item(section, DOC_PLAIN, "-", has_unknown_id ? "No log could be matched to %s." : "No log of %s.",
+		doc_item(section, DOC_PLAIN, "-",
+			 has_unknown_id ? "No log could be matched to %s." : "No log of %s was recognized.",
 			 timeline_labels(timeline, &without_log));
 	if (timeline->is_corosync2)
 		doc_item(section, DOC_PLAIN, "-", "These are logs of corosync 2.");

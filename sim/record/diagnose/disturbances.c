@@ -14,7 +14,7 @@ struct link_ends {
 	const struct log_node *one,
 		*other; /* that all the failed links have in common; NULL: there is no such node */
 	struct log_event *first;
-	uint32_t links; /* a bit for each link number */
+	uint32_t links;               /* a bit for each link number */
 	const struct log_node *alias; /* may be an end of the first link under another name */
 };
 

@@ -118,6 +118,8 @@ const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
 void excuse_device_starts(struct diagnosis *diagnosis); /* device_losses.c; adds none */
 void find_statements(struct diagnosis *diagnosis);      /* statements.c */
 void find_status_output(struct diagnosis *diagnosis);   /* status_output.c */
+/* A node whose status output shows it running outside the partition of `nodeid`, which has `votes`; 0: none does. */
+uint32_t status_of_other_partition(const struct log_timeline *timeline, uint32_t nodeid, uint32_t votes);
 void find_fence_races(struct diagnosis *diagnosis);     /* fencing.c */
 void find_refused_nodes(struct diagnosis *diagnosis);   /* join_failures.c */
 void find_unstable_paths(struct diagnosis *diagnosis);  /* unstable_paths.c */

@@ -141,18 +141,6 @@ static const struct log_node *find_running_peer(const struct log_timeline *timel
 	return NULL;
 }
 
-/* Status output has no time, so this only suggests that the peer was running. 0: there is none of another node. */
-static uint32_t find_peer_with_status(const struct log_timeline *timeline, const struct log_node *node)
-{
-	for (uint32_t i = 0; node->nodeid && i < timeline->count; i++) {
-		const struct fact *fact = timeline->events[i].fact;
-
-		if (fact->kind == FACT_STATUS && fact->detail == STATUS_NODE_ID && fact->nodeid != node->nodeid)
-			return fact->nodeid;
-	}
-	return 0;
-}
-
 static const char *state_of_peers(struct diagnosis *diagnosis, const struct log_node *peer, uint32_t peer_with_status)
 {
 	if (peer)
@@ -222,7 +210,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 
 	incident->is_observation = true;
 	peer = find_running_peer(timeline, ring);
-	peer_with_status = find_peer_with_status(timeline, node);
+	peer_with_status = status_of_other_partition(timeline, node->nodeid, 1);
 	incident->has_running_peer = peer || peer_with_status || link;
 	incident->remedy = waiting && !incident->has_running_peer ? WAIT_FOR_ALL_REMEDY : NULL;
 	incident->doubt = diagnosis_text(diagnosis,

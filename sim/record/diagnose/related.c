@@ -95,9 +95,14 @@ static bool names_same(const struct incident_pair *pair)
 	return one && other && strcmp(one, other) == 0;
 }
 
+static bool was_fenced(const struct incident_pair *pair)
+{
+	return pair->whole->cause == CAUSE_FENCING && names_same(pair);
+}
+
 static bool answers_request(const struct incident_pair *pair)
 {
-	return pair->whole->cause == CAUSE_FENCING && names_same(pair) && is_near(pair, SAME_FENCE_MS);
+	return was_fenced(pair) && is_near(pair, SAME_FENCE_MS);
 }
 
 static const struct log_event *find_fencing(const struct incident *incident, enum fact_kind result,
@@ -337,6 +342,15 @@ static bool repeats_statement(const struct incident_pair *pair)
 	       (!logged->place || !shown->place || strcmp(logged->place, shown->place) == 0);
 }
 
+static bool repeats_loopback(const struct incident_pair *pair)
+{
+	const struct log_event *logged = pair->whole->event;
+
+	return is_status(pair->event) && pair->event->fact->detail == STATEMENT_LOOPBACK && !is_status(logged) &&
+	       logged->fact->kind == FACT_STATEMENT && logged->fact->detail == STATEMENT_LOOPBACK &&
+	       may_be_same(logged->node, pair->event->node);
+}
+
 static bool leads_to_error_state(const struct incident_pair *pair)
 {
 	return pair->event->fact->detail == STATEMENT_HA_START_FAILED &&
@@ -469,12 +483,14 @@ static const struct relation {
 	{STATEMENT_NONE, lacks_quorum_alone, as_missing_quorum},
 	{STATEMENT_UNCLEAN, leaves_alone, as_effect},
 	{STATEMENT_HA_SILENT, is_still_absent, as_effect},
+	{STATEMENT_HA_SILENT, was_fenced, as_effect},
 	{STATEMENT_NONE, lacks_absent_peers, as_effect},
 	{STATEMENT_NONE, shows_same_link, as_effect},
 	{STATEMENT_NONE, is_lost_ping, as_effect},
 	{STATEMENT_NONE, is_slight_loss, as_effect},
 	{STATEMENT_NONE, lowers_same_mtu, as_effect},
 	{STATEMENT_NONE, repeats_statement, NULL},
+	{STATEMENT_NONE, repeats_loopback, NULL},
 	{STATEMENT_NONE, leads_to_error_state, as_effect},
 };
 

@@ -262,6 +262,9 @@ static const struct explanation {
 		 "That node may be down or without quorum, its pve-ha-lrm may be stopped, or its clock may be wrong. "
 		 "pvecm status and its journal would settle it.",
 		 NULL},
+	[STATEMENT_HA_MAINTENANCE] =
+		{CAUSE_RESOURCE, "@ is in HA maintenance mode, so the HA manager keeps guests off it", NULL,
+		 "If the maintenance is over, run ha-manager crm-command node-maintenance disable NODE."},
 	[STATEMENT_HA_START_FAILED] = {CAUSE_RESOURCE, "the HA manager could not start @",
 				       "The lines of pve-ha-lrm just before usually show why.", NULL},
 	[STATEMENT_HA_NO_DISK] = {CAUSE_RESOURCE,

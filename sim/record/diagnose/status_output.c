@@ -16,10 +16,48 @@ static const char *or_key(const struct log_timeline *timeline)
 	return timeline_may_use_key(timeline) ? ", another authkey" : "";
 }
 
+uint32_t status_of_other_partition(const struct log_timeline *timeline, uint32_t nodeid, uint32_t votes)
+{
+	uint32_t local = 0;
+
+	for (uint32_t i = 0; nodeid && i < timeline->count; i++) {
+		const struct fact *fact = timeline->events[i].fact;
+
+		if (fact->kind != FACT_STATUS)
+			continue;
+		local = fact->detail == STATUS_NODE_ID ? fact->nodeid : local;
+		if (local && local != nodeid &&
+		    (votes == 1 || (fact->detail == STATUS_TOTAL && fact->number != votes)))
+			return local;
+	}
+	return 0;
+}
+
+static bool have_status(const struct log_timeline *timeline, const struct ids *nodes)
+{
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		const struct fact *fact = timeline->events[i].fact;
+
+		if (fact->kind == FACT_STATUS && fact->detail == STATUS_NODE_ID && ids_have(nodes, fact->nodeid))
+			return true;
+	}
+	return false;
+}
+
+static const char *doubt_beside_running_peer(struct diagnosis *diagnosis, const char *peer)
+{
+	return diagnosis_text(diagnosis,
+			      "The status output shows corosync running on %s, so the network, a firewall%s or a "
+			      "wrong address may be in the way. "
+			      "Check UDP port 5405 between the nodes, and compare their corosync.conf.",
+			      peer, or_key(&diagnosis->timeline));
+}
+
 static void explain_votes(struct diagnosis *diagnosis, const struct tool_output *output)
 {
 	uint32_t quorum = output->blocked->fact->number, total = output->total->fact->number;
 	const char *who = timeline_label(&diagnosis->timeline, output->blocked->node);
+	const uint32_t peer = status_of_other_partition(&diagnosis->timeline, output->local, total);
 	struct incident *incident = incident_open(diagnosis, output->blocked);
 
 	incident_add_node(diagnosis, incident, output->blocked->node);
@@ -63,6 +101,10 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 		else if (!total) /* corosync refuses 0 expected votes */
 			incident->remedy = "Bring back nodes that have votes.";
 	}
+	if (peer) { /* beside which fewer expected votes would allow a split brain */
+		incident->doubt = doubt_beside_running_peer(diagnosis, diagnosis_text(diagnosis, "node %u", peer));
+		incident->remedy = NULL;
+	}
 }
 
 static void explain_device_vote(struct diagnosis *diagnosis, struct log_event *line)
@@ -96,6 +138,9 @@ static void explain_disconnected(struct diagnosis *diagnosis, struct log_event *
 			  : has_other_link
 				  ? "Check that link's addresses, cable and switch port, and UDP port 5405 plus "
 				    "the link's number in the firewall."
+			  : have_status(timeline, peers)
+				  ? doubt_beside_running_peer(diagnosis,
+							      peers->count > 1 ? "at least one of them" : "that node")
 				  : diagnosis_text(diagnosis,
 						   "corosync may not be running there, or a firewall%s or a wrong "
 						   "address is in the way. "
