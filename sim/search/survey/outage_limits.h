@@ -14,8 +14,8 @@ enum link_loss {
 };
 
 struct outage_limits {
-	bool is_known;                /* false: the cluster has one node */
-	uint64_t outage_ms, pause_ms; /* the longest that leave the node a member, rounded down to 100 ms */
+	bool is_known;                          /* false: the cluster has one node */
+	uint64_t outage_ms, pause_ms;           /* the longest that leave the node a member, rounded down to 100 ms */
 	uint64_t safe_outage_ms, safe_pause_ms; /* the same, less the margin for knet */
 	uint32_t link_count;
 	/* The worst result when one link fails on all nodes. With a single link: if there were a second. */
