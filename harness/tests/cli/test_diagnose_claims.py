@@ -60,6 +60,8 @@ CLAIMS = {
     "the fenced node's log is there": (log("db1", *LOSES_3, (19, PLANS.format(3)), (50, FENCED.format(3))) +
                                        log("db3", (1, "[QUORUM] Members[3]: 1 2 3"), (200, BOOT)),
                                        ["Its own log does not show"], ["from before the fencing"]),
+    "a ring after a long silence": (log("db1", *((second, f"[TOTEM ] Token has not been received in {second}000 ms") for second in (3, 12, 21, 30)),
+                                        (34, "[TOTEM ] A new membership (1.62) was formed. Members joined: 3")), ["a new ring formed"], ["no new ring"]),
     "fenced by hand": (log("db1", *LOSES_3[:2], (15, BY_HAND), *LOSES_3[2:]), ["fenced while it was still a member", "An administrator"], ["crashed"]),
     "a request by hand": (log("db1", (9, REQUEST.format("db3")), *LOSES_3), ["after a request to fence it", "asked to fence db3"], ["decided"]),
     "a request with quotes": (log("db1", (9, REQUEST.format("'db3'"))), ["db3 was to be fenced"], ["decided"]),

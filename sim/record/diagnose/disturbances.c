@@ -235,14 +235,21 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 		ring = timeline_first(timeline, (struct event_query){later.kinds, NULL, event->ms + 1,
 								     later.to_ms + incident->duration_ms});
 	incident_cite(incident, ring);
+	timeline_explain(timeline,
+			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
+	cite_lasting_silence(timeline, incident);
+	if (!ring) { /* the warnings may go on for longer than the timeouts */
+		const int64_t last_ms = incident->evidence[incident->evidence_count - 1]->ms;
+
+		ring = timeline_first(
+			timeline, (struct event_query){later.kinds, later.node, event->ms + 1, last_ms + change_ms});
+		incident_cite(incident, ring);
+	}
 	if (!is_bare)
 		incident_note(diagnosis, &incident->effects, "The token was %s%s.", lost || is_same ? "lost" : "late",
 			      is_same ? ", and a ring with the same members formed"
 			      : ring  ? ", and a new ring formed"
 				      : ". These logs show no new ring");
-	timeline_explain(timeline,
-			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
-	cite_lasting_silence(timeline, incident);
 }
 
 /* The ring formed again because a node started, whose token the others did not miss. */
