@@ -15,10 +15,9 @@ static uint64_t sequence_gap(const struct departure *departure, const struct log
 }
 
 /* A log that begins with a late start, as that of journalctl -b does, shows nothing of how the node went down. */
-static bool shows_crash(const struct departure *departure, const struct log_event *start)
+static bool covers_time_before(const struct departure *departure, const struct log_event *start)
 {
-	return start->node->first_ms < departure->begin_ms || start->fact->time.after ||
-	       start->ms <= departure->ring->ms + SLACK_MS;
+	return start->node->first_ms < departure->begin_ms || start->fact->time.after;
 }
 
 /* Its log covers the absence, is not filtered, and has nothing until shortly before the return. */
@@ -61,12 +60,12 @@ void explain_by_silence(const struct departure *departure, struct incident *inci
 						 "votesim cannot tell which. The journal of %s from before the "
 						 "fencing (journalctl -b -1 -e) would settle it.",
 						 who);
-		if (start && (node->first_ms < departure->begin_ms || start->fact->time.after) &&
+		if (start && covers_time_before(departure, start) &&
 		    !first_of(departure, KINDS_TOKEN | KINDS_LINK, node, departure->begin_ms, start->ms - 1))
 			incident->doubt = "Its own log does not show that it lost the others, which suggests a crash "
 					  "or a hang. But a reset can lose the last lines. "
 					  "The event log of its BMC or hypervisor may settle it.";
-	} else if (start && shows_crash(departure, start)) {
+	} else if (start && (covers_time_before(departure, start) || start->ms <= departure->ring->ms + SLACK_MS)) {
 		incident_cite(incident, start);
 		incident_conclude(
 			diagnosis, incident, CAUSE_CRASH, CONFIDENCE_LIKELY,

@@ -154,8 +154,8 @@ static void explain_repeated_rings(struct diagnosis *diagnosis, struct incident 
 		timeline_path_check(&diagnosis->timeline));
 }
 
-/* corosync repeats its warning for as long as the same token is missing. */
-static void cite_lasting_silence(const struct log_timeline *timeline, struct incident *incident)
+/* corosync repeats its warning for as long as the same token is missing. Returns the time of the last one. */
+static int64_t cite_lasting_silence(const struct log_timeline *timeline, struct incident *incident)
 {
 	const struct event_query later = {KIND(FACT_SILENCE), incident->event->node, incident->event->ms, NO_TIME};
 	struct log_event *last = NULL;
@@ -168,6 +168,7 @@ static void cite_lasting_silence(const struct log_timeline *timeline, struct inc
 		warning->is_explained = true;
 	}
 	incident_cite(incident, last);
+	return last ? last->ms : incident->event->ms;
 }
 
 static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *event)
@@ -231,20 +232,12 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 				: "Without knet, a short network failure often leaves no message: check the "
 				  "switch's counters and, with multicast, run omping.");
 	}
-	if (!ring) /* a paused node's log may show it, later */
-		ring = timeline_first(timeline, (struct event_query){later.kinds, NULL, event->ms + 1,
-								     later.to_ms + incident->duration_ms});
-	incident_cite(incident, ring);
 	timeline_explain(timeline,
 			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
-	cite_lasting_silence(timeline, incident);
-	if (!ring) { /* the warnings may go on for longer than the timeouts */
-		const int64_t last_ms = incident->evidence[incident->evidence_count - 1]->ms;
-
-		ring = timeline_first(
-			timeline, (struct event_query){later.kinds, later.node, event->ms + 1, last_ms + change_ms});
-		incident_cite(incident, ring);
-	}
+	until_ms = cite_lasting_silence(timeline, incident) + (later.to_ms - later.from_ms) + incident->duration_ms;
+	if (!ring) /* it comes later after a long silence, and may be only in a paused node's log */
+		ring = timeline_first(timeline, (struct event_query){later.kinds, NULL, event->ms + 1, until_ms});
+	incident_cite(incident, ring);
 	if (!is_bare)
 		incident_note(diagnosis, &incident->effects, "The token was %s%s.", lost || is_same ? "lost" : "late",
 			      is_same ? ", and a ring with the same members formed"

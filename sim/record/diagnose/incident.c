@@ -307,6 +307,8 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 		if (incident->is_last_open && !may_hide_return(&diagnosis->timeline, incident->last))
 			incident_note(diagnosis, &incident->effects,
 				      "After the last time, these logs show no return.");
+		if (incident->forces_quorum && incident->has_running_peer)
+			incident->remedy = NULL;
 		note_circumstances(diagnosis, incident);
 		note_recovery(diagnosis, incident);
 		note_own_restart(diagnosis, incident);

@@ -73,9 +73,11 @@ struct incident {
 	bool is_plain_stop;     /* a clean stop without fencing, whose absence join_clean_stops() notes */
 	bool is_slight;         /* a few retransmissions, which healthy clusters log too */
 	bool is_observation;    /* its summary names no cause */
-	bool has_running_peer;  /* of a node that does not join, so forcing quorum is no remedy */
+	bool has_running_peer;  /* of a node that does not join or has no quorum */
+	bool forces_quorum;     /* its remedy does, which beside a running peer would allow a split brain */
 	bool has_status;        /* status output shows it too, so no earlier incident stands for it */
 	bool names_sbd_disk;    /* in its summary */
+	bool names_quorum;      /* likewise, that it is missing, from an incident that has become part of it */
 	const char *summary;    /* one sentence: who, what and why */
 	const char *doubt;      /* what else it can have been, and which log would settle it; NULL: nothing */
 	const char *remedy;     /* what has to be done; NULL: nothing */

@@ -90,6 +90,7 @@ static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *e
 		"%s receives packets that it cannot decrypt or parse, as from a sender with another authkey, "
 		"cipher, transport or major version",
 		who);
+	incident->has_running_peer = true;
 	incident->doubt = diagnosis_text(
 		diagnosis, "%ssha256sum /etc/corosync/authkey and the totem section on each node would settle it.",
 		is_kept_out(&diagnosis->timeline, event)
@@ -170,7 +171,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query after = {KINDS_ALL, node, boot->ms, NO_TIME};
 	struct log_event *ring = NULL, *waiting = NULL, *link = NULL;
-	bool fences = false; /* so it may have quorum after all */
+	struct log_event *fence = NULL; /* so it may have quorum after all */
 	const struct log_node *peer;
 	uint32_t peer_with_status;
 	struct incident *incident;
@@ -192,19 +193,20 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 		link = fact->kind == FACT_LINK_UP && strstr(fact->words, " is up") ? event
 		       : fact->kind == FACT_LINK_DOWN                              ? NULL
 										   : link;
-		fences |= fact->kind == FACT_FENCE_PLANNED;
+		fence = !fence && fact->kind == FACT_FENCE_PLANNED ? event : fence;
 	}
 	if (!ring)
 		return;
 	incident = open_for_node(diagnosis, ring, 0);
 	incident_cite(incident, boot);
 	incident_cite(incident, waiting);
+	incident_cite(incident, fence);
 	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED,
 			  node->last_ms > boot->ms + JOIN_MS || waiting ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS,
 			  "%s started, and its log shows %s after that%s", timeline_label(timeline, node),
-			  link     ? "a working link, but no ring with another node"
-			  : fences ? "no other node"
-				   : "neither another node nor quorum",
+			  link    ? "a working link, but no ring with another node"
+			  : fence ? "no other node"
+				  : "neither another node nor quorum",
 			  waiting ? "; because of wait_for_all or two_node, it waits until it has seen all nodes"
 				  : "");
 
@@ -212,7 +214,8 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	peer = find_running_peer(timeline, ring);
 	peer_with_status = status_of_other_partition(timeline, node->nodeid, 1);
 	incident->has_running_peer = peer || peer_with_status || link;
-	incident->remedy = waiting && !incident->has_running_peer ? WAIT_FOR_ALL_REMEDY : NULL;
+	incident->remedy = waiting ? WAIT_FOR_ALL_REMEDY : NULL;
+	incident->forces_quorum = waiting;
 	incident->doubt = diagnosis_text(diagnosis,
 					 "%s %sa wrong address or a firewall may be in the way. %s and the "
 					 "corosync.conf and log of each node would settle it.",
@@ -229,7 +232,6 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 			diagnosis,
 			"The network outage from before its start probably still lasts. %s would settle it.",
 			timeline_path_check(timeline));
-		incident->remedy = NULL;
 		incident->has_running_peer = true;
 	}
 	if (incident->confidence == CONFIDENCE_GUESS)

@@ -234,6 +234,8 @@ static void add_events(struct log_timeline *timeline, const struct log_source *s
 
 		note_cluster_facts(timeline, fact);
 		node->kinds |= KIND(fact->kind);
+		node->has_status |= fact->detail == STATUS_NODE_ID;
+		node->total_votes = fact->detail == STATUS_TOTAL ? fact : node->total_votes;
 		if (is_event(fact))
 			timeline->events[timeline->count++] =
 				(struct log_event){.fact = fact, .node = node, .ms = fact->ms};

@@ -18,6 +18,8 @@ struct log_node {
 	int64_t clock_ms; /* by which its times were corrected */
 	uint64_t kinds;   /* of the facts in its log, which show how that was filtered */
 	bool is_aligned;  /* its rings show how its clock relates to that of another log */
+	bool has_status;  /* the output of a status command shows its corosync running */
+	const struct fact *total_votes; /* the last line of such output with them; NULL: there is none */
 };
 
 struct log_event {

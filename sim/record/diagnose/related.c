@@ -13,7 +13,6 @@
 #define RESET_MS (90 * SECOND_MS)    /* from sbd's last complaint */
 #define NEAR_MS MINUTE_MS
 #define ATTEMPT_MS (10 * MINUTE_MS) /* to fence, to join, or to start a guest */
-#define SAME_IN_OTHER_LOG "; the log of "
 #define CAUSES_JOIN (CAUSE(CAUSE_NOT_JOINED) | CAUSE(CAUSE_WRONG_KEY))
 #define CAUSES_LOSS (CAUSE(CAUSE_PACKET_LOSS) | CAUSE(CAUSE_MTU))
 #define CAUSES_LINK (CAUSE(CAUSE_LINK_FAILURE) | CAUSE(CAUSE_LINK_FLAPS))
@@ -235,28 +234,23 @@ static bool is_refused_start(const struct incident_pair *pair)
 		fact->detail == STATEMENT_CANNOT_BIND);
 }
 
-/* What its summary says about the node that logged it; NULL: it does not begin with that node. */
-static const char *predicate_of(const struct log_timeline *timeline, const struct incident *incident)
+static uint64_t cited_kinds(const struct incident *incident)
 {
-	const char *who = timeline_label(timeline, incident->event->node);
+	uint64_t kinds = 0;
 
-	return strncmp(incident->summary, who, strlen(who)) == 0 ? incident->summary + strlen(who) : NULL;
+	EACH_EVIDENCE(incident, event)
+	kinds |= event->node == incident->event->node ? KIND(event->fact->kind) : 0;
+	return kinds;
 }
 
 static bool is_other_side(const struct incident_pair *pair)
 {
-	const char *one, *other;
+	const struct log_event *first = pair->whole->event;
 
-	if (!(CAUSE(pair->part->cause) & CAUSES_JOIN) || pair->whole->cause != pair->part->cause ||
-	    pair->whole->event > pair->event || pair->whole->event->node == pair->event->node ||
-	    !is_near(pair, ATTEMPT_MS))
-		return false;
-	one = predicate_of(pair->timeline, pair->whole);
-	other = predicate_of(pair->timeline, pair->part);
-	if (!one || !other || strncmp(one, other, strlen(other)) != 0)
-		return false;
-	one += strlen(other);
-	return !*one || strncmp(one, SAME_IN_OTHER_LOG, strlen(SAME_IN_OTHER_LOG)) == 0;
+	return CAUSE(pair->part->cause) & CAUSES_JOIN && pair->whole->cause == pair->part->cause &&
+	       first < pair->event && first->node != pair->event->node && is_near(pair, ATTEMPT_MS) &&
+	       first->fact->detail == pair->event->fact->detail &&
+	       cited_kinds(pair->whole) == cited_kinds(pair->part);
 }
 
 /* An old file lacks the nodes that were added since. */
@@ -367,7 +361,11 @@ static void extend_summary(const struct incident_pair *pair, const char *text)
 
 static void inherit_remedy(const struct incident_pair *pair)
 {
-	pair->whole->remedy = pair->whole->remedy ? pair->whole->remedy : pair->part->remedy;
+	pair->whole->has_running_peer |= pair->part->has_running_peer;
+	if (pair->whole->remedy)
+		return;
+	pair->whole->remedy = pair->part->remedy;
+	pair->whole->forces_quorum = pair->part->forces_quorum;
 }
 
 static void inherit_advice(const struct incident_pair *pair)
@@ -394,13 +392,12 @@ static void as_outcome(const struct incident_pair *pair)
 
 static void as_missing_quorum(const struct incident_pair *pair)
 {
-	if (strstr(pair->whole->summary, "quorum"))
+	if (pair->whole->cost_quorum || pair->whole->is_observation || pair->whole->names_quorum)
 		as_effect(pair);
 	else
 		extend_summary(pair, pair->part->summary);
-	/* Unreadable packets suggest a running peer, beside which fewer expected votes allow a split brain. */
-	if (!pair->whole->has_running_peer && pair->whole->cause != CAUSE_WRONG_KEY)
-		inherit_remedy(pair);
+	pair->whole->names_quorum = true;
+	inherit_remedy(pair);
 }
 
 static void as_quorum_policy(const struct incident_pair *pair)
@@ -451,9 +448,8 @@ static void as_lone_start(const struct incident_pair *pair)
 
 static void as_other_side(const struct incident_pair *pair)
 {
-	pair->whole->summary =
-		diagnosis_text(pair->diagnosis, "%s" SAME_IN_OTHER_LOG "%s shows the same", pair->whole->summary,
-			       timeline_label(pair->timeline, pair->event->node));
+	extend_summary(pair, diagnosis_text(pair->diagnosis, "the log of %s shows the same",
+					    timeline_label(pair->timeline, pair->event->node)));
 	pair->whole->has_running_peer = true;
 	incident_add_node(pair->diagnosis, pair->whole, pair->event->node);
 }

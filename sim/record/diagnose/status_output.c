@@ -18,29 +18,19 @@ static const char *or_key(const struct log_timeline *timeline)
 
 uint32_t status_of_other_partition(const struct log_timeline *timeline, uint32_t nodeid, uint32_t votes)
 {
-	uint32_t local = 0;
-
-	for (uint32_t i = 0; nodeid && i < timeline->count; i++) {
-		const struct fact *fact = timeline->events[i].fact;
-
-		if (fact->kind != FACT_STATUS)
-			continue;
-		local = fact->detail == STATUS_NODE_ID ? fact->nodeid : local;
-		if (local && local != nodeid &&
-		    (votes == 1 || (fact->detail == STATUS_TOTAL && fact->number != votes)))
-			return local;
-	}
+	for (const struct log_node *node = timeline->nodes; nodeid && node < timeline->nodes + timeline->node_count;
+	     node++)
+		if (node->has_status && node->nodeid != nodeid &&
+		    (votes == 1 || (node->total_votes && node->total_votes->number != votes)))
+			return node->nodeid;
 	return 0;
 }
 
 static bool have_status(const struct log_timeline *timeline, const struct ids *nodes)
 {
-	for (uint32_t i = 0; i < timeline->count; i++) {
-		const struct fact *fact = timeline->events[i].fact;
-
-		if (fact->kind == FACT_STATUS && fact->detail == STATUS_NODE_ID && ids_have(nodes, fact->nodeid))
+	for (uint32_t i = 0; i < nodes->count; i++)
+		if (timeline_node(timeline, nodes->list[i])->has_status)
 			return true;
-	}
 	return false;
 }
 
@@ -101,10 +91,10 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 		else if (!total) /* corosync refuses 0 expected votes */
 			incident->remedy = "Bring back nodes that have votes.";
 	}
-	if (peer) { /* beside which fewer expected votes would allow a split brain */
+	incident->forces_quorum = true;
+	incident->has_running_peer = peer;
+	if (peer)
 		incident->doubt = doubt_beside_running_peer(diagnosis, diagnosis_text(diagnosis, "node %u", peer));
-		incident->remedy = NULL;
-	}
 }
 
 static void explain_device_vote(struct diagnosis *diagnosis, struct log_event *line)
