@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 WHO = r"((?:n\d|nodes? \d|\(node \d\)|\d|,| and | )+?)"
 TIME = r"([\d.]+ (?:s|min|h))"
-LASTED = r"(?: for ((?:about|up to) [\d.]+ (?:s|min|h)))?"
+LASTED = r"(?: for (a moment|(?:about|up to) [\d.]+ (?:s|min|h)))?"
 RING = "was formed|Sync |Members"
 SLACK = 2
 EFFECTS = {"old-file": ("clean-stop",), "loss": ("network-outage", "link-failure"), "flaps": ("link-failure",)}
@@ -53,7 +53,7 @@ def ids(text: str | None) -> set[int]:
 
 def is_about(text: str, truth: float, tolerance: float = SLACK) -> bool:
     """Is this duration or upper bound right, apart from rounding?"""
-    *words, number, unit = text.split()
+    *words, number, unit = text.replace("a moment", "up to 2 s").split()
     scale = {"s": 1, "min": 60, "h": 3600}[unit]
     excess = float(number) * scale - truth
     return (-excess if "up" in words else abs(excess)) <= scale / 2 + tolerance

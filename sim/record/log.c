@@ -135,9 +135,12 @@ static void add_log_fact(struct log *log, const char *line, const struct log_ent
 /* A tool's output is that of the node that it names, whichever log it stands in. */
 static struct log_source *status_source(struct log *log, const struct fact *fact)
 {
-	struct log_source *source =
-		record_source(log->record, log->path, STATUS_HOST, fact->detail == STATUS_NODE_ID);
+	struct log_source *source = record_source(log->record, log->path, STATUS_HOST, false);
+	const bool has_only_version = source->count == 1 && source->facts[0].detail == STATUS_CONFIG_VERSION;
 
+	if (source->count &&
+	    (fact->detail == STATUS_CONFIG_VERSION || (fact->detail == STATUS_NODE_ID && !has_only_version)))
+		source = record_source(log->record, log->path, STATUS_HOST, true);
 	source->nodeid = fact->detail == STATUS_NODE_ID ? fact->nodeid : source->nodeid;
 	return source;
 }
@@ -298,7 +301,7 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 	log->record->truncated_lines += entry.is_truncated;
 	keep_last_line(log, line, &fact, number);
 	if (is_fact && !(log->scratch.is_lenient && log_entry_stamp(line, &entry, &stamp) &&
-			 log_tail_is_flood(&log->tail, fact.kind, stamp.ms)))
+			 log_tail_is_flood(&log->tail, &fact, stamp.ms)))
 		log_tail_add(&log->tail, line, number);
 	if (!fact.kind)
 		keep_dmesg_line(log, line, number);

@@ -91,8 +91,8 @@ static struct ids candidates_of(struct log_record *record, const struct log_sour
 			ids_add(record, &candidates, fact->list.list[j]);
 		/* A node that has lost nobody, and is alone or has all for new, may have just started and joined itself. */
 		keep_candidates(&candidates, fact,
-				booted || (!fact->left.count &&
-					   (fact->list.count == 1 || fact->list.count == fact->joined.count)));
+				(booted || !fact->left.count) &&
+					(fact->list.count == 1 || fact->list.count == fact->joined.count));
 		booted = false;
 		first = first ? first : fact;
 	}

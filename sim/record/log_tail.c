@@ -43,14 +43,16 @@ static bool may_flood(enum fact_kind kind)
 	       kind == FACT_BEST_LINK || kind == FACT_STATEMENT || kind == FACT_SIGN;
 }
 
-bool log_tail_is_flood(struct log_tail *tail, enum fact_kind kind, int64_t ms)
+bool log_tail_is_flood(struct log_tail *tail, const struct fact *fact, int64_t ms)
 {
-	if (!may_flood(kind))
+	struct message_rate *rate;
+
+	if (!may_flood(fact->kind))
 		return false;
-	if (tail->floods[kind].minute != ms / MINUTE_MS)
-		tail->floods[kind].count = 0;
-	tail->floods[kind].minute = ms / MINUTE_MS;
-	return ++tail->floods[kind].count > (kind == FACT_SIGN ? SIGNS_PER_MINUTE : FLOOD_PER_MINUTE);
+	rate = fact->detail ? &tail->by_detail[fact->detail] : &tail->by_kind[fact->kind];
+	if (rate->minute != ms / MINUTE_MS)
+		*rate = (struct message_rate){.minute = ms / MINUTE_MS};
+	return ++rate->count > (fact->kind == FACT_SIGN ? SIGNS_PER_MINUTE : FLOOD_PER_MINUTE);
 }
 
 const struct kept_line *log_tail_line(const struct log_tail *tail, uint32_t index)

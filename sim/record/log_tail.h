@@ -3,6 +3,7 @@
 #define SIM_RECORD_LOG_TAIL_H
 
 #include "sim/record/fact.h"
+#include "sim/record/statement.h"
 
 struct kept_line {
 	char *text;
@@ -14,16 +15,16 @@ struct log_tail {
 	uint32_t capacity, first, count;
 	size_t bytes;
 	uint64_t dropped; /* the earliest ones */
-	struct {
+	struct message_rate {
 		int64_t minute;
 		uint32_t count;
-	} floods[FACT_KIND_COUNT];
+	} by_kind[FACT_KIND_COUNT], by_detail[SIGN_END];
 };
 
 void log_tail_open(struct log_tail *tail, uint32_t capacity);
 void log_tail_add(struct log_tail *tail, const char *text, uint32_t number);
 /* Messages that come by the thousand say nothing new after the first few of each minute. */
-bool log_tail_is_flood(struct log_tail *tail, enum fact_kind kind, int64_t ms);
+bool log_tail_is_flood(struct log_tail *tail, const struct fact *fact, int64_t ms);
 const struct kept_line *log_tail_line(const struct log_tail *tail, uint32_t index);
 void log_tail_close(struct log_tail *tail);
 

@@ -47,6 +47,7 @@ enum statement {
 	STATEMENT_DRBD_SPLIT_BRAIN,
 	STATEMENT_DRBD_RESOLVED,
 	STATEMENT_REMOTE_LOST,
+	STATEMENT_HANA_NOT_IN_SYNC,
 	STATEMENT_STOP_FAILED,
 	STATEMENT_START_FAILED,
 	STATEMENT_PROMOTE_FAILED,
@@ -88,6 +89,7 @@ enum status_field {
 	STATUS_PEER,         /* other: whose links follow, with corosync-cfgtool -n */
 	STATUS_PEER_LINK_UP, /* number */
 	STATUS_PEER_LINK_DOWN,
+	STATUS_CONFIG_VERSION, /* number; it precedes the node's id */
 	STATUS_END
 };
 
@@ -126,6 +128,9 @@ enum sign {
 	SIGN_NO_LIVENESS, /* sbd no longer feeds the watchdog */
 	SIGN_OUT_OF_MEMORY,
 	SIGN_CONNECT_FAILED, /* of corosync-qdevice */
+	SIGN_SEGFAULT,
+	SIGN_STATEFUL_MERGE,
+	SIGN_SLOW_HA_LOOP,
 	SIGN_END
 };
 

@@ -22,6 +22,8 @@ enum symptom_source {
 	FROM_TOOL = 1024, /* the output of a status command */
 	FROM_QUORUM = 2048,
 	FROM_HA_AGENT = 4096, /* the HA manager logs the same about the locks of the nodes that it fences */
+	FROM_DLM = 8192,
+	FROM_HANA = 16384,
 };
 
 static const struct {
@@ -54,6 +56,8 @@ static const struct {
 	{"corosync-qdevice", FROM_QDEVICE},
 	{"corosync-qnetd", FROM_QDEVICE},
 	{"corosync", FROM_COROSYNC},
+	{"dlm_controld", FROM_DLM},
+	{"SAPHana", FROM_HANA},
 	{"NetworkManager", FROM_NETWORK_MANAGER},
 	{SYMPTOM_TOOL, FROM_TOOL},
 };
@@ -213,6 +217,7 @@ static const struct symptom_pattern {
 	{FROM_TOOL, FACT_STATUS, "^lrm %s (old timestamp - dead?", STATEMENT_HA_SILENT},
 	{FROM_TOOL, FACT_STATUS, "^lrm %s (maintenance mode", STATEMENT_HA_MAINTENANCE},
 	{FROM_TOOL, FACT_STATUS, "^Node %s: maintenance", STATEMENT_NODE_MAINTENANCE},
+	{FROM_TOOL, FACT_STATUS, "^Config Version: %n", STATUS_CONFIG_VERSION},
 	{FROM_TOOL, FACT_STATUS, "^Node ID: %i", STATUS_NODE_ID},
 	{FROM_TOOL, FACT_STATUS, "^Local node ID %i", STATUS_NODE_ID},
 	{FROM_TOOL, FACT_STATUS, "^%i * %s (local)", STATUS_LOCAL_NAME},
@@ -289,8 +294,9 @@ static const struct symptom_pattern {
 	{FROM_KERNEL, FACT_STALL, "detected stall", 0},
 	{FROM_KERNEL, FACT_STALL, "blocked for more than", 0},
 	{FROM_KERNEL, FACT_KILLED, "Killed process*(corosync)", SIGN_OUT_OF_MEMORY},
-	{FROM_KERNEL, FACT_KILLED, "corosync[*segfault", 0},
+	{FROM_KERNEL, FACT_KILLED, "corosync[*segfault", SIGN_SEGFAULT},
 	{FROM_SYSTEMD, FACT_KILLED, "corosync.service*timed out. Killing", SIGN_STOP_HANGS},
+	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited*/SEGV", SIGN_SEGFAULT},
 	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited, code=killed", 0},
 	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited, code=dumped", 0},
 	{FROM_SYSTEMD, FACT_ENDED, "corosync.service: Main process exited, code=exited", 0},
@@ -414,6 +420,10 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_SIGN, "received valid message from", SIGN_KDUMP},
 	{FROM_PACEMAKER, FACT_SIGN, "Delaying '*' action targeting", SIGN_FENCE_DELAY},
 	{FROM_PACEMAKER, FACT_SIGN, "High CPU load detected", SIGN_HIGH_LOAD},
+	{FROM_PROXMOX, FACT_SIGN, "loop take too long", SIGN_SLOW_HA_LOOP},
+	{FROM_DLM, FACT_SIGN, "stateful merge", SIGN_STATEFUL_MERGE},
+	{FROM_HANA, FACT_STATEMENT, "secondary with sync status FAILED", STATEMENT_HANA_NOT_IN_SYNC},
+	{FROM_TOOL, FACT_STATUS, "^hana_*_sync_state : SFAIL", STATEMENT_HANA_NOT_IN_SYNC},
 };
 
 static enum symptom_source source_of(const char *name)

@@ -31,7 +31,7 @@ CASES = {
     "symptoms far apart": (log("db1", RETRANSMITS[0], (1000, LATE), (2000, RETRANSMITS[0][1])), [("packet-loss", [], "likely"), ("token-loss", [], "guess")]),
     "the MTU and a few retransmits": (log("db1", (18, MTU), *RETRANSMITS[:2]), [("mtu", [2], "likely")]),
     "no qnetd for a moment at boot": (log("db1", *BOOTS_WITHOUT_SERVER), []),
-    "no qnetd since the boot": (log("db1", *BOOTS_WITHOUT_SERVER, *[(i, NO_SERVER) for i in range(10, 90, 8)]), [("quorum-device", [], "certain")]),
+    "no qnetd since the boot": (log("db1", *BOOTS_WITHOUT_SERVER, *[(i, NO_SERVER) for i in range(10, 90, 8)]), [("quorum-device", [1], "certain")]),
     "a card at a direct cable": (log("db1", CARD, *FENCES[:-2]), [("network-outage", [1], "likely")]),
     "a card that fails afterwards": (log("db3", *CUT_OFF[:3], (17, CARD[1]), *CUT_OFF[3:]), [("network-outage", [3], "likely")]),
     "a pause too short to drop a node": (log("db1", (12, PAUSE[0][1].replace("7000.", "2950.")), *FENCES[1:-2]), [("pause", [1], "guess")]),

@@ -32,7 +32,42 @@ def starts_alone(second: int, name: str) -> list[tuple[int, str]]:
     return [(second, START), (second, f"[TOTEM ] A new membership ({name}) was formed. Members joined: {nodeid}"), (second, f"[QUORUM] Members[1]: {nodeid}")]
 
 
+def pvecm_status(nodeid: int, version: int) -> str:
+    return f"root@db{nodeid}:~# pvecm status\nConfig Version: {version}\n" + VOTES.format(2, 2, "").replace("0x0000000a", str(nodeid))
+
+
+MERGE = "[TOTEM ] A new membership (10.3.0.4:68) was formed. Members joined: {}"
+
 CLAIMS = {
+    "both sides log one merge": (log("db1", (5, MERGE.format(2))) + log("db2", (4, START), (5, MERGE.format(1))),
+                                 ["db1 and db2 formed a ring", "db2 (node 2)"], ["alone", "Incident 1"]),
+    "two lone starts with one sequence number": (log("db1", (4, START), (5, MERGE.format(1))) + log("db2", (4, START), (5, MERGE.format(2).replace(".4:", ".5:"))),
+                                                 ["db2 (node 2) formed a ring alone"], []),
+    "a slot makes a disk unusable": (log("db1", (1, "sbd[6]: warning: servant_md: Found fencing message - aborting start-up."),
+                                         (1, "sbd[5]: warning: inquisitor_child: SBD: Not enough votes to proceed.")), ["its slot"], ["too few"]),
+    "a corosync that DLM removed": (log("db1", (10, "dlm_controld[7]: 88 daemon node 3 stateful merge"), *ring(18, "1.d", "1 2", " left: 3")) +
+                                    log("db3", *ring(9, "1.9", "1 2 3", " joined: 1 2"), (10, "[CFG   ] Killed by node 1: dlm_controld")),
+                                    ["at the request of a node", "stateful merge"], ["cleanly", "Incident 2"]),
+    "an outage too short to measure": (log("db1", down(11, 3), up(13, 3), (14, LATE), (300, TOKEN)), ["failed for a moment"], ["about 1 s"]),
+    "what corosync 2 logs at its start": (log("db1", *COROSYNC_2, (9, MERGE.format(2))), ['"Corosync Cluster Engine" means a restart'], ["starting up"]),
+    "fenced after a pause, and still running": (log("db1", *PAUSE, (21, ALLEGEDLY)), ["shows no restart"], ["SBD_DELAY_START", "uptime"]),
+    "fenced, and back too soon": (log("db1", (1, START), (21, ALLEGEDLY)), ["had just started", "SBD_DELAY_START"], ["another machine"]),
+    "status outputs with different files": (pvecm_status(1, 5) + pvecm_status(2, 4), ["db2 (node 2) has an older corosync.conf than db1", "no quorum"],
+                                            ["Incident 2", "pvecm expected"]),
+    "status outputs with the same file": (pvecm_status(1, 5) + pvecm_status(2, 5), ["db2 (node 2) has no quorum"], ["older", "Incident 2"]),
+    "one node's status at two times": (pvecm_status(1, 4) + pvecm_status(1, 5), ["no quorum"], ["older"]),
+    "a stall before the watchdog": (log("db1", (1, "pve-ha-lrm[8]: loop take too long (47 seconds)"),
+                                        (9, "kernel: INFO: task txg_sync:712 blocked for more than 120 seconds."),
+                                        (50, "watchdog-mux[4]: client watchdog expired")), ["held up", "suspect the stall"], ["whole log"]),
+    "a segmentation fault": (log("db1", (1, "systemd[1]: corosync.service: Main process exited, code=killed, status=11/SEGV")), ["segmentation fault"], []),
+    "HANA's secondary is behind": (log("db1", (1, "SAPHana(db)[7]: INFO: DEC: secondary with sync status FAILED ==> EXCLUDE")) +
+                                   "\n* hana_prd_sync_state   : SFAIL\n", ["does not promote"], ["Incident 2"]),
+    "no node after a failed start": (log("db1", (1, OLD_FAILURE), (1, "pacemaker-schedulerd[90]: info: Resource fs cannot run anywhere")),
+                                     ["failed to start", "finds no node"], ["Incident 2", "may be disabled"]),
+    "a flood of one sign hides no other": (log("db1", *[(i, "pmxcfs[5]: [status] crit: cpg_send_message failed: 6") for i in range(8)],
+                                               (9, "kernel: Out of memory: Kill process 5"), *PAUSE), ["ran out of memory"], []),
+    "pasted link status is not asked for": (log("db1", *starts_alone(1, "1.5")) + "\n" + LINKS.format(0, "disconnected", 1, "disconnected"),
+                                            ["tcpdump"], ["corosync-cfgtool -s"]),
     "a peer's status shows that it runs": (log("db4", *starts_alone(1, "4.5"), (90, ORDINARY)) +
                                            "root@db1:~# pvecm status\nNode ID: 0x00000001\nTotal votes: 3\n",
                                            ["running on node 1, so"], ["may be down"]),
@@ -49,7 +84,8 @@ CLAIMS = {
     "sbd finds no disk": (log("db1", (1, "sbd[6]: error: No devices were available at start-up within 120 seconds.")), ["too few of its disks"], []),
     "not a watchdog": (log("db1", (1, "sbd[6]: error: Seems as if '/dev/x' isn't a valid watchdog-device")), ["cannot open its watchdog"], []),
     "both sides paste their status": (NO_VOTES + "Node ID: 2\nExpected votes: 3\nTotal votes: 2\nLocal node ID 2\nLINK ID 0 udp\nnodeid: 1: disconnected\n",
-                                      ["running on node 2", "running on that node"], ["may be down", "may not be running", "pvecm expected"]),
+                                      ["running on node 2", "link 0 of node 2"], ["may be down", "may not be running", "pvecm expected", "Incident 2"]),
+    "a peer with status output runs": ("Node ID: 1\nTotal votes: 2\nLocal node ID 2\nLINK ID 0 udp\nnodeid: 1: disconnected\n", ["running on that node"], []),
     "two of one partition paste their status": ("".join(f"Node ID: {i}\nExpected votes: 5\nTotal votes: 2\nQuorum: 3 Activity blocked\n" for i in (1, 2)),
                                                 ["may be down"], ["running on"]),
     "a node in HA maintenance": (HA_STATUS.format("maintenance mode", "started"), ["db3 is in HA maintenance mode", "node-maintenance disable"], []),

@@ -103,7 +103,7 @@ void explain_by_silence(const struct departure *departure, struct incident *inci
 		incident->doubt =
 			diagnosis_text(diagnosis,
 				       "The log of %s would settle it: \"was not scheduled\" means a pause, "
-				       "\"starting up\" means a restart, and neither means the network.",
+				       "\"Corosync Cluster Engine\" means a restart, and neither means the network.",
 				       who);
 	} else if (node->last_ms <= departure->ring->ms && is_stopping_pacemaker(departure, node)) {
 		incident_conclude(diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,

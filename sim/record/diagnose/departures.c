@@ -18,6 +18,7 @@ static bool shows_failure(const struct departure *departure, int64_t change_ms)
 					  ring->ms - SLACK_MS};
 	const struct event_query rings = {KIND(FACT_RING), NULL, ring->ms - SLACK_MS, ring->ms + SLACK_MS};
 	const struct event_query fences = {KIND(FACT_FENCE_PLANNED), NULL, ring->ms, ring->ms + STOP_MS};
+	const struct event_query kills = {KIND(FACT_KILLED), NULL, ring->ms - change_ms - SLACK_MS, ring->ms};
 
 	if (!departure->is_complete && ring->fact->list.count == 1 && ring->fact->left.count > 1)
 		return true;
@@ -30,6 +31,10 @@ static bool shows_failure(const struct departure *departure, int64_t change_ms)
 	EACH_EVENT(departure->timeline, link, links)
 	if (ids_have(&ring->fact->left, link->fact->nodeid) &&
 	    !first_of(departure, KIND(FACT_RING) | KIND(FACT_LINK_UP), ring->node, link->ms, ring->ms - 1))
+		return true;
+	EACH_EVENT(departure->timeline, killed, kills)
+	if (ids_have(&ring->fact->left, killed->node->nodeid) &&
+	    !first_of(departure, KINDS_START, killed->node, killed->ms, ring->ms))
 		return true;
 	EACH_EVENT(departure->timeline, fence, fences)
 	if ((!fence_reason(fence) || fence_follows_departure(fence)) &&

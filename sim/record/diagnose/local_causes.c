@@ -14,6 +14,7 @@
 #define LOAD_CHECK_MS (30 * SECOND_MS) /* between two of Pacemaker's */
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
 #define HANG_REPORT_MS (10 * SECOND_MS) /* until the kernel notices that a card no longer sends */
+#define MEASURABLE_MS (2 * SECOND_MS)   /* knet's lines show each end of an outage only to about a second */
 #define NS_PER_MS 1000000
 
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event)
@@ -95,6 +96,8 @@ const char *describe_kill(const struct log_timeline *timeline, const struct log_
 		return "was killed by the kernel, which had run out of memory";
 	else if (event->fact->detail == SIGN_KILLED_BY_PEER)
 		return "exited at the request of a node, which dlm_controld or corosync-cfgtool -k sends";
+	else if (event->fact->detail == SIGN_SEGFAULT)
+		return "crashed with a segmentation fault";
 	else if (event->fact->detail == SIGN_STOP_HANGS)
 		return "did not stop in time, and was killed by systemd";
 	return "was killed, or crashed";
@@ -124,7 +127,14 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 		const char *text;
 	} circumstances[] = {
 		{FACT_BACKUP, 0, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, SYNC_MS, "A backup or snapshot began"},
-		{FACT_STALL, 0, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS), SYNC_MS, "The kernel reported a stall"},
+		{FACT_STALL, 0, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_WATCHDOG), SYNC_MS,
+		 "The kernel reported a stall"},
+		{FACT_SIGN, SIGN_SLOW_HA_LOOP, CAUSE(CAUSE_WATCHDOG), SYNC_MS,
+		 "An HA service reported that it had been held up"},
+		{FACT_SIGN, SIGN_STATEFUL_MERGE, CAUSE(CAUSE_CRASH) | CAUSE(CAUSE_FENCING) | CAUSE(CAUSE_UNKNOWN),
+		 SYNC_MS,
+		 "DLM does not take back a node that rejoins without a restart. dlm_controld reported such a "
+		 "stateful merge"},
 		{FACT_SIGN, SIGN_HIGH_LOAD, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
 		 LOAD_CHECK_MS, "Pacemaker reported a high load"},
 		{FACT_SIGN, SIGN_LOW_MEMORY, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
@@ -393,6 +403,8 @@ const char *measure_outage(struct diagnosis *diagnosis, struct incident *inciden
 	if (up || timeline->has_knet)
 		end_ms -= (times.pongs - 1) * period_ms;
 	incident->duration_ms = end_ms - begin_ms > period_ms ? end_ms - begin_ms : period_ms;
+	if (up && incident->duration_ms < MEASURABLE_MS)
+		return " for a moment";
 	/* A new ring may form long after the network is back. */
 	return diagnosis_text(diagnosis, " for %s %s", up ? "about" : "up to",
 			      timeline_duration(timeline, incident->duration_ms));

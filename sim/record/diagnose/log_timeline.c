@@ -134,6 +134,36 @@ static void complete_split_rings(struct log_record *record)
 				rings[i]->list = rings[k]->left;
 }
 
+/* The text up to the ring's id, which with corosync 2 has an address that no other field keeps. */
+static bool have_same_ring_id(const struct fact *one, const struct fact *other)
+{
+	return one->seq == other->seq && strncmp(one->words, other->words, strcspn(one->words, ")") + 1) == 0;
+}
+
+/* Each side of a merge logs the other side as joined, so together they name all members. */
+static void complete_merged_rings(struct log_record *record)
+{
+	struct fact *rings[SPLIT_RINGS_MAX];
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < record->count; i++)
+		for (uint32_t k = 0; k < record->sources[i].count && count < SPLIT_RINGS_MAX; k++)
+			if (record->sources[i].facts[k].seq && record->sources[i].facts[k].joined.count)
+				rings[count++] = &record->sources[i].facts[k];
+	for (uint32_t i = 0; i < count; i++)
+		for (uint32_t k = 0; k < count && !rings[i]->list.count; k++) {
+			struct ids all;
+
+			if (!have_same_ring_id(rings[i], rings[k]) ||
+			    ids_have(&rings[i]->joined, rings[k]->joined.list[0]))
+				continue;
+			all = ids_without(record, &rings[i]->joined, &rings[k]->joined);
+			for (uint32_t n = 0; n < rings[k]->joined.count; n++)
+				ids_add(record, &all, rings[k]->joined.list[n]);
+			rings[i]->list = all;
+		}
+}
+
 /* Timers that fire together and late show a pause, also if the line "was not scheduled" is missing. */
 static void infer_pauses(struct log_source *source)
 {
@@ -173,6 +203,7 @@ static void identify_sources(struct log_timeline *timeline)
 		known[i] = (struct known_node){timeline->conf->nodes[i].nodeid, name};
 		add_node(timeline, known[i].nodeid, name ? record_printable(record, name, strlen(name)) : NULL);
 	}
+	complete_merged_rings(record);
 	for (uint32_t i = 0; i < record->count; i++) {
 		qsort(record->sources[i].facts, record->sources[i].count, sizeof(struct fact), compare_facts);
 		rings_finish(record, &record->sources[i]);
@@ -214,8 +245,10 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	if (kind & (KINDS_LINK | KIND(FACT_BEST_LINK)) && fact->number >= timeline->link_count &&
 	    fact->number < NETWORK_LINKS_MAX)
 		timeline->link_count = fact->number + 1;
+	timeline->has_link_status |= fact->detail == STATUS_LINK || fact->detail == STATUS_PEER;
 	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
-	timeline->is_proxmox |= fact->is_from_proxmox || fact->detail == SIGN_NO_QUORUM;
+	timeline->is_proxmox |=
+		fact->is_from_proxmox || fact->detail == SIGN_NO_QUORUM || fact->detail == STATUS_CONFIG_VERSION;
 	timeline->has_sbd |= (kind & (KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_SBD_RESET))) != 0;
 	timeline->has_device |= fact->kind == FACT_DEVICE_LOST || fact->kind == FACT_HAS_DEVICE ||
 				fact->detail == STATUS_DEVICE_WITHOUT_VOTE ||
@@ -583,5 +616,6 @@ bool timeline_may_use_key(const struct log_timeline *timeline)
 
 const char *timeline_path_check(const struct log_timeline *timeline)
 {
-	return timeline_assumes_knet(timeline) ? "corosync-cfgtool -s" : "tcpdump udp port 5405";
+	return timeline_assumes_knet(timeline) && !timeline->has_link_status ? "corosync-cfgtool -s"
+									     : "tcpdump udp port 5405";
 }

@@ -42,6 +42,7 @@ struct log_timeline {
 	uint32_t token_ms, consensus_ms; /* in force */
 	bool is_token_assumed;           /* nothing states them */
 	bool is_corosync2, has_knet, is_proxmox, has_sbd, has_device;
+	bool has_link_status;  /* the output of corosync-cfgtool is among the logs */
 	bool lacks_times;      /* some lines have none */
 	bool has_uptimes;      /* all times count from the boot of their machine */
 	bool is_order_guessed; /* with that: of the lines of different hosts */
@@ -96,7 +97,7 @@ bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms
 bool timeline_assumes_knet(const struct log_timeline *timeline);
 /* False only if the configuration shows that there is no authkey. */
 bool timeline_may_use_key(const struct log_timeline *timeline);
-/* The command that shows which nodes are heard. Only knet keeps a state for each peer. */
+/* A command, not yet pasted, that shows which nodes are heard. Only knet keeps a state for each peer. */
 const char *timeline_path_check(const struct log_timeline *timeline);
 
 #endif

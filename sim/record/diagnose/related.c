@@ -220,6 +220,26 @@ static bool lacks_absent_peers(const struct incident_pair *pair)
 				       !ids_without(pair->timeline->record, peers, &pair->whole->nodes).count));
 }
 
+static bool is_old_file_in_status(const struct incident *incident)
+{
+	return incident->event->fact->detail == STATUS_CONFIG_VERSION;
+}
+
+/* Both are status output, and the part shows what a missing node or quorum entails. */
+static bool shows_same_split(const struct incident_pair *pair)
+{
+	const struct incident *whole = pair->whole, *part = pair->part;
+
+	if (!is_status(whole->event) || !is_status(pair->event) ||
+	    !(is_old_file_in_status(whole) || whole->event->fact->detail == STATUS_BLOCKED))
+		return false;
+	if (pair->event->fact->detail == STATUS_BLOCKED)
+		return is_old_file_in_status(whole) ||
+		       (whole->event < pair->event && whole->event->node != pair->event->node);
+	return pair->event->fact->detail == STATEMENT_NEEDS_QUORUM ||
+	       pair->event->fact->detail == STATEMENT_UNCLEAN || (part->peers.count && part->cause == CAUSE_UNKNOWN);
+}
+
 /* ---- joins ---- */
 
 static bool is_refused_start(const struct incident_pair *pair)
@@ -330,7 +350,7 @@ static bool repeats_statement(const struct incident_pair *pair)
 	const struct fact *logged = pair->whole->event->fact, *shown = pair->event->fact;
 
 	return is_status(pair->event) && pair->part->cause == CAUSE_RESOURCE && !is_status(pair->whole->event) &&
-	       names_same(pair) &&
+	       (names_same(pair) || (!logged->name && !shown->name)) &&
 	       (logged->detail == shown->detail ||
 		(logged->detail == STATEMENT_HA_NO_NODE && shown->detail == STATEMENT_HA_RECOVERY)) &&
 	       (!logged->place || !shown->place || strcmp(logged->place, shown->place) == 0);
@@ -350,6 +370,16 @@ static bool leads_to_error_state(const struct incident_pair *pair)
 	return pair->event->fact->detail == STATEMENT_HA_START_FAILED &&
 	       pair->whole->event->fact->detail == STATEMENT_HA_ERROR && !is_status(pair->whole->event) &&
 	       names_same(pair) && pair->whole->event > pair->event && is_near(pair, ATTEMPT_MS);
+}
+
+static bool leaves_no_node(const struct incident_pair *pair)
+{
+	const uint32_t failure = pair->whole->event->fact->detail;
+
+	return pair->event->fact->detail == STATEMENT_NOWHERE && names_same(pair) &&
+	       (failure == STATEMENT_START_FAILED || failure == STATEMENT_FAIL_COUNT ||
+		failure == STATEMENT_FATAL_FAILURE) &&
+	       (is_status(pair->whole->event) || pair->event->ms <= pair->whole->end_ms + NEAR_MS);
 }
 
 /* ---- how the whole shows the part ---- */
@@ -398,6 +428,15 @@ static void as_missing_quorum(const struct incident_pair *pair)
 		extend_summary(pair, pair->part->summary);
 	pair->whole->names_quorum = true;
 	inherit_remedy(pair);
+}
+
+static void as_same_split(const struct incident_pair *pair)
+{
+	if (pair->event->fact->detail == STATUS_BLOCKED)
+		extend_summary(pair, pair->part->summary);
+	else
+		as_effect(pair);
+	pair->whole->has_running_peer |= pair->part->has_running_peer;
 }
 
 static void as_quorum_policy(const struct incident_pair *pair)
@@ -481,6 +520,7 @@ static const struct relation {
 	{STATEMENT_HA_SILENT, is_still_absent, as_effect},
 	{STATEMENT_HA_SILENT, was_fenced, as_effect},
 	{STATEMENT_NONE, lacks_absent_peers, as_effect},
+	{STATEMENT_NONE, shows_same_split, as_same_split},
 	{STATEMENT_NONE, shows_same_link, as_effect},
 	{STATEMENT_NONE, is_lost_ping, as_effect},
 	{STATEMENT_NONE, is_slight_loss, as_effect},
@@ -488,6 +528,7 @@ static const struct relation {
 	{STATEMENT_NONE, repeats_statement, NULL},
 	{STATEMENT_NONE, repeats_loopback, NULL},
 	{STATEMENT_NONE, leads_to_error_state, as_effect},
+	{STATEMENT_NONE, leaves_no_node, as_effect},
 };
 
 static bool join(struct diagnosis *diagnosis, const struct relation *relation, struct incident *whole,

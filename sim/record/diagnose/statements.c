@@ -11,6 +11,8 @@
 #define OPERATION_MS (10 * MINUTE_MS) /* a failure bears the time at which its operation began */
 #define SHUTDOWN_MS (20 * MINUTE_MS)  /* Pacemaker's shutdown-escalation */
 #define START_MS (5 * MINUTE_MS)      /* until systemd gives up on a service */
+#define FENCING_MS (5 * MINUTE_MS)    /* from a request until it is confirmed */
+#define START_DELAYS "SBD_DELAY_START with sbd, or else a delay before corosync.service."
 #define EXPLORE_CIB "votesim explore corosync.conf --cib cib.xml"
 
 /* In a summary, @ is the name in the message, or else the node that logged it; # is the place in the message. */
@@ -114,8 +116,10 @@ static const struct explanation {
 				NULL,
 				"That is what SBD_STARTMODE=clean asks for. Run sbd -d DISK message LOCAL clear, and "
 				"start the cluster."},
-	[STATEMENT_SBD_FEW_DISKS] = {CAUSE_SBD, "sbd on @ did not start, because too few of its disks answered", NULL,
-				     "Check each disk of SBD_DEVICE with sbd -d DISK dump."},
+	[STATEMENT_SBD_FEW_DISKS] = {CAUSE_SBD, "sbd on @ did not start, because too few of its disks were usable",
+				     NULL,
+				     "Check each disk of SBD_DEVICE with sbd -d DISK dump list. A slot that still "
+				     "holds a fencing request also makes a disk unusable."},
 	[STATEMENT_SBD_SYNC_TIMEOUT] = {CAUSE_SBD,
 					"sbd on @ does not trust the quorum, because the quorum device's "
 					"sync_timeout exceeds the watchdog timeout",
@@ -130,8 +134,7 @@ static const struct explanation {
 		 "If the fenced node's uptime is short, it has rebooted and rejoined before "
 		 "the fencing was confirmed. If not, the device has cut off only its storage, has hit "
 		 "another machine, or has reported a success that was none.",
-		 "If it reboots that fast, delay the start of the cluster: SBD_DELAY_START with "
-		 "sbd, or else a delay before corosync.service."},
+		 "If it reboots that fast, delay the start of the cluster: " START_DELAYS},
 	[STATEMENT_NO_FENCE_DEVICE] =
 		{CAUSE_FENCING,
 		 "fencing is enabled, but no device can fence the node, so resources do not start "
@@ -196,6 +199,12 @@ static const struct explanation {
 				   "That node, its pacemaker-remoted, or the network to it (TCP port 3121) failed. "
 				   "Its journal would settle it.",
 				   NULL},
+	[STATEMENT_HANA_NOT_IN_SYNC] = {CAUSE_RESOURCE,
+					"SAP HANA's replication is marked as failed (SFAIL), and Pacemaker does not "
+					"promote a secondary in that state",
+					"That is normal while the secondary is down or catches up, as after a "
+					"takeover. systemReplicationStatus.py on the primary shows its state.",
+					NULL},
 	[STATEMENT_STOP_FAILED] =
 		{CAUSE_RESOURCE, "resource @ failed to stop on #",
 		 "By default, Pacemaker then fences the node; without fencing, the resource is blocked and "
@@ -365,6 +374,8 @@ static bool is_consequence(const struct log_timeline *timeline, const struct log
 		return comes_with(timeline, event, STATEMENT_NEEDS_QUORUM);
 	case STATEMENT_UNCLEAN:
 		return comes_with(timeline, event, STATEMENT_NO_DC);
+	case STATEMENT_SBD_FEW_DISKS:
+		return comes_with(timeline, event, STATEMENT_SBD_SLOT);
 	case STATEMENT_MONITOR_FAILED:
 		return comes_with(timeline, event, STATEMENT_REMOTE_LOST);
 	case STATEMENT_FAIL_COUNT:
@@ -427,6 +438,28 @@ static void note_probe(struct diagnosis *diagnosis, struct incident *incident)
 			  "gives the same message.";
 }
 
+/* The node's own log may show whether it had restarted. */
+static void note_own_start(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct log_event *event = incident->event;
+	struct event_query before = {KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT), event->node, event->ms - FENCING_MS,
+				     event->ms};
+	struct log_event *start = timeline_last(&diagnosis->timeline, before);
+
+	before.kinds = KINDS_PAUSE | KINDS_TOKEN;
+	if (start && !timeline_next(&diagnosis->timeline, start, before)) {
+		incident_cite(incident, start);
+		incident->doubt =
+			"It had just started, so it probably rebooted and rejoined before the fencing was confirmed.";
+		incident->remedy = "Delay the start of the cluster: " START_DELAYS;
+	} else if (timeline_last(&diagnosis->timeline, before)) {
+		incident->doubt = "Its log shows no restart since the trouble began. The device may cut off only its "
+				  "storage, act late, "
+				  "have hit another machine, or have reported a success that was none.";
+		incident->remedy = "Reboot that node, and test the device with stonith_admin --reboot NODE.";
+	}
+}
+
 /* Returns false unless the same run of the scheduler has stated why it cannot fence. */
 static bool add_to_missing_fencing(struct diagnosis *diagnosis, struct log_event *event)
 {
@@ -468,6 +501,8 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 			note_blocked_pacemaker(diagnosis, incident);
 		if (event->fact->detail == STATEMENT_RUNS_TWICE)
 			note_probe(diagnosis, incident);
+		if (event->fact->detail == STATEMENT_FENCED_ALIVE)
+			note_own_start(diagnosis, incident);
 	}
 	incident->end_ms = event->ms;
 	event->is_explained = true;

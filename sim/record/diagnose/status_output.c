@@ -191,10 +191,42 @@ static void add_line(struct diagnosis *diagnosis, struct tool_output *output, st
 		output->first_down[output->link] = line;
 }
 
+static void compare_config_versions(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct log_event *oldest = NULL, *newest = NULL;
+	struct incident *incident;
+
+	for (struct log_event *line = timeline->events; line < timeline->events + timeline->count; line++) {
+		if (line->fact->detail != STATUS_CONFIG_VERSION || !line->node->nodeid)
+			continue;
+		if (oldest && (line->node == oldest->node || line->node == newest->node))
+			return; /* outputs of different times */
+		oldest = !oldest || line->fact->number < oldest->fact->number ? line : oldest;
+		newest = !newest || line->fact->number > newest->fact->number ? line : newest;
+	}
+	if (oldest == newest)
+		return;
+	incident = incident_open(diagnosis, oldest);
+	incident_add_node(diagnosis, incident, oldest->node);
+	incident_cite(incident, oldest);
+	incident_cite(incident, newest);
+	incident_conclude(diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_LIKELY,
+			  "%s has an older corosync.conf than %s, with config_version %u instead of %u",
+			  timeline_label(timeline, oldest->node), timeline_label(timeline, newest->node),
+			  oldest->fact->number, newest->fact->number);
+	incident->doubt = "A node without contact gets no new file, so this can also be the result of an outage. "
+			  "Comparing /etc/corosync/corosync.conf of both would settle it.";
+	incident->remedy = "If addresses, links or nodes differ, copy the right file to /etc/corosync/corosync.conf "
+			   "on the other node, and restart corosync there.";
+	incident->has_running_peer = true;
+}
+
 void find_status_output(struct diagnosis *diagnosis)
 {
 	struct tool_output output = {0};
 
+	compare_config_versions(diagnosis);
 	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
 		if (diagnosis->timeline.events[i].fact->kind == FACT_STATUS)
 			add_line(diagnosis, &output, &diagnosis->timeline.events[i]);

@@ -3,6 +3,7 @@
 #include "sim/record/statement.h"
 
 #define WATCHDOG_MS (90 * SECOND_MS) /* Proxmox VE's takes 60 s; sbd's usually less */
+#define STALL_MS (3 * MINUTE_MS)     /* the kernel reports a blocked task every two minutes */
 #define REBOOT_MS (20 * MINUTE_MS)
 #define KINDS_WARNING (KIND(FACT_HA_LOCK_LOST) | KIND(FACT_SBD_UNHEALTHY))
 
@@ -26,6 +27,10 @@ static const char *doubt_without_loss(const struct log_timeline *timeline, struc
 		incident_cite(incident, change);
 		return "It had lost quorum shortly before. Quorum returned, but perhaps too late for the watchdog.";
 	}
+	if (timeline_first(timeline,
+			   (struct event_query){KIND(FACT_STALL), reset->node, reset->ms - STALL_MS, reset->ms}))
+		return "These logs show no loss of quorum just before it, so suspect the stall. Slow or failing "
+		       "storage is its usual cause.";
 	return "These logs show no loss of quorum just before it. corosync's whole log would show one.";
 }
 
