@@ -208,7 +208,7 @@ STATEMENTS: dict[str, Check] = {
     rf"Link (\d) to it had gone down {TIME} earlier, and these logs do not show .*":
         lambda c, link, _: any(f"link: {link} is down" in line.text for line in c.cited),
     r"With token: \d+ \(now (\d+)\).*": lambda c, now: int(now) == c.history.token_ms,
-    r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*": trivial,
+    r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*|With two_node.*": trivial,
     r"That token leaves little margin, .*": trivial,
     r"(?:The token was lost or late\. )?(?:After the last time, these|These|The) logs (?:show no|do not show) .*": trivial,
     r"It does so at every start.*|Retransmissions delay .*|knet continues with smaller packets": trivial,

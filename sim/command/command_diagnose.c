@@ -13,6 +13,7 @@
 #include "sim/record/diagnose/diagnosis_report.h"
 #include "sim/record/diagnose/log_directory.h"
 #include "sim/record/log.h"
+#include "sim/record/pasted_conf.h"
 #include "sim/report/words/verdicts.h"
 
 #define LINES_KEPT 60000u /* of all files together, which bounds the memory */
@@ -27,6 +28,7 @@ struct diagnose_command {
 	uint32_t operand_count;
 	char **operands;
 	struct log_directory found;
+	struct pasted_conf pasted;
 	struct scenario_set conf;
 	struct diagnosis diagnosis;
 	struct incident_notes remarks;
@@ -61,13 +63,38 @@ static bool is_directory(const char *path)
 	return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
 }
 
+static const struct scenario *read_pasted_conf(struct diagnose_command *command)
+{
+	const struct pasted_conf *pasted = &command->pasted;
+	const char *path =
+		pasted->path ? record_printable(&command->record, pasted->path, strlen(pasted->path)) : NULL;
+	const char *outcome = pasted->is_repeated
+				      ? "was not used, because there are several. votesim explore ONE --compare "
+					"OTHER shows how two differ"
+				      : "was not used, because it is incomplete. --conf FILE passes a whole one";
+	const struct scenario *conf = NULL;
+
+	if (!path)
+		return NULL;
+	if (pasted_conf_is_whole(pasted)) {
+		if (scenario_parse_conf(pasted->text, path, &command->conf, command->message,
+					sizeof command->message) == 0)
+			conf = command->conf.scenarios;
+		outcome = conf ? "was used, as the file of all nodes"
+			       : "cannot be used. Saved as a file, votesim check says why";
+	}
+	incident_note(&command->diagnosis, &command->remarks, "The corosync.conf from line %u of %s %s.",
+		      pasted->line, path, outcome);
+	return conf;
+}
+
 /* A file that was only found in a directory is no reason to refuse the logs. NULL: there is no usable one. */
 static const struct scenario *read_conf(struct diagnose_command *command)
 {
 	const char *path = command->conf_path ? command->conf_path : command->found.conf;
 
 	if (!path)
-		return NULL;
+		return read_pasted_conf(command);
 	if (scenario_read_conf_for(path, 0, &command->conf, command->message, sizeof command->message) == 0)
 		return command->conf.scenarios;
 	if (command->conf_path) {
@@ -206,6 +233,7 @@ int command_diagnose(int argc, char **argv)
 							  .variant = "",
 							  .message = command->message,
 							  .message_size = sizeof command->message},
+					      .pasted_conf = &command->pasted,
 					      .is_lenient = true};
 	if (!status && attempt(&command->record.reading, diagnose, command)) {
 		status = command->status;

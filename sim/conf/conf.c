@@ -803,7 +803,12 @@ void conf_read(struct reading *reading, const char *path, struct position at, st
 	struct conf *asked = take(reading, 1, sizeof *asked);
 
 	*asked = *conf;
-	conf_ask(reading, path, at, conf);
+	if (conf->given) {
+		conf_ask_text(reading, conf->given, strlen(conf->given), conf);
+		conf->path = path;
+	} else {
+		conf_ask(reading, path, at, conf);
+	}
 	if (conf_accept(reading, conf, asked))
 		return;
 	reading->path = path;

@@ -89,6 +89,7 @@ struct conf {
 	uint32_t versions;   /* who is asked; 0: COROSYNC_RELEASED */
 	struct totem totem;  /* what holds for keys that are not given */
 	bool test_algorithm; /* corosync-qdevice is started with -S net_test_algorithm_enabled=on */
+	const char *given;   /* the text of the file, which is then not opened; NULL: it is */
 	bool allows_paste;   /* a file that is refused only for how it was pasted is read as a cleaned copy */
 
 	/* Whoever refuses it, the earliest version first. Refused files have nodes, too, as far as they could be

@@ -68,6 +68,7 @@ enum fact_kind {
 	FACT_PROXMOX, /* number: 1 or 0, as its file system has gained or lost quorum */
 	FACT_CPG_STUCK,
 	FACT_TRUNCATED_RING, /* its line does not show who joined or left */
+	FACT_AGENT_ERROR,    /* reason; name: the resource, or NULL for a fence agent */
 	FACT_STATEMENT,      /* only its detail matters */
 	FACT_SIGN,           /* likewise */
 	FACT_CHANGE,         /* detail: an enum change */
@@ -96,9 +97,11 @@ struct fact {
 	uint32_t order;       /* for `diagnose`: among the facts of one time and file */
 	uint32_t detail;      /* an enum statement, status_field or sign; 0: none */
 	bool is_from_proxmox; /* one of its programs logged it */
-	const char *words;    /* what the line says, fit to be shown */
+	bool is_from_pacemaker;
+	const char *words; /* what the line says, fit to be shown */
 	const char *name;
-	const char *place; /* the node on which the resource `name` has failed */
+	const char *place;  /* the node on which the resource `name` has failed */
+	const char *reason; /* of a failure, as its agent gave it; NULL: the line has none */
 	struct log_time time;
 	uint32_t nodeid;
 	uint64_t seq;
@@ -128,6 +131,8 @@ struct log_record {
 	/* For `diagnose`: symptoms are read too; times may be missing, out of order, or in several formats. */
 	bool is_lenient;
 	uint32_t lines_per_file; /* with that: so many of the latest lines that matter are kept */
+	struct pasted_conf
+		*pasted_conf; /* with that: receives a corosync.conf among the lines; NULL: none is wanted */
 	uint64_t dropped_lines, truncated_lines;
 	struct unknown_lines {
 		const char *path; /* NULL: no file has many lines in an unknown format */

@@ -10,6 +10,7 @@
 #include "sim/record/log_entry.h"
 #include "sim/record/log_file.h"
 #include "sim/record/log_tail.h"
+#include "sim/record/pasted_conf.h"
 #include "sim/record/pasted_lines.h"
 #include "sim/record/statement.h"
 #include "sim/scenario/file_kind.h"
@@ -292,8 +293,11 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 	struct stamp stamp;
 	struct fact fact;
 	bool is_fact = log_entry_parse(&log->scratch, line, &entry, &fact);
+	struct pasted_conf *conf = log->record->pasted_conf;
 	size_t size;
 
+	if (conf && (entry.is_unknown || conf->depth) && pasted_conf_add(conf, log->path, line, number))
+		return;
 	if (entry.is_unknown && log->scratch.is_lenient && log_entry_heading(line, &size)) {
 		keep_heading(log, line, number);
 		return;

@@ -4,6 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/record/agent_errors.h"
+#include "sim/record/pasted_conf.h"
 #include "sim/record/says.h"
 #include "sim/record/symptoms.h"
 
@@ -211,7 +213,7 @@ bool log_entry_stands_alone(const char *line, const char *before)
 	struct log_entry entry;
 	size_t size;
 
-	return is_boot_mark(line) || dmesg_text(line) || log_entry_heading(line, &size) ||
+	return is_boot_mark(line) || dmesg_text(line) || log_entry_heading(line, &size) || pasted_conf_begins(line) ||
 	       (find_subsystem(line, &entry) && find_subsystem(before, &entry));
 }
 
@@ -252,6 +254,8 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 	} else if (record->is_lenient) {
 		parse_without_time(record, line, entry, fact);
 	}
+	if (record->is_lenient && !entry->tag && entry->text)
+		agent_error_parse(record, entry, fact);
 	return fact->kind != FACT_NONE;
 }
 

@@ -248,7 +248,7 @@ static const struct symptom_pattern {
 	{FROM_KNET | FROM_TOTEM, FACT_BAD_PACKET, "Digest does not match", 0},
 	{FROM_KNET, FACT_BAD_PACKET, "Unable to decrypt", 0},
 	{FROM_KNET, FACT_BAD_PACKET, "Incoming packet is too short", 0},
-	{FROM_KNET | FROM_TOTEM, FACT_REJECTED_PACKET, "Packet rejected from", 0},
+	{FROM_KNET | FROM_TOTEM, FACT_REJECTED_PACKET, "Packet rejected from %p", 0},
 	{FROM_TOTEM, FACT_BAD_PACKET, "has invalid digest", 0},
 	{FROM_TOTEM, FACT_BAD_PACKET, "has bad magic number", 0},
 	{FROM_TOTEM, FACT_BAD_PACKET, "Invalid packet data", 0},
@@ -534,6 +534,7 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 		*fact = match.fact;
 		fact->number |= fact->detail == SIGN_HAS_QUORUM;
 		fact->is_from_proxmox = from & FROM_PROXMOX && strcmp(source, "qemu-ga") != 0;
+		fact->is_from_pacemaker = from == FROM_PACEMAKER || fact->detail == STATEMENT_NEEDS_QUORUM;
 		fact->name = match.name.text ? record_printable(record, match.name.text, match.name.size) : NULL;
 		fact->place = match.place.text ? record_printable(record, match.place.text, match.place.size) : NULL;
 		return;

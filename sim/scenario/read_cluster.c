@@ -639,7 +639,8 @@ static struct node_listing expected_nodes(struct reader *reader, const struct co
 	return list;
 }
 
-void read_conf_cluster(struct reader *reader, const char *path, uint32_t versions, bool allows_paste)
+void read_conf_cluster(struct reader *reader, const char *path, const char *text, uint32_t versions,
+		       bool allows_paste)
 {
 	const struct position nowhere = {0, 0};
 	struct conf *conf = take(&reader->reading, 1, sizeof(*conf));
@@ -649,6 +650,7 @@ void read_conf_cluster(struct reader *reader, const char *path, uint32_t version
 	conf->totem = reader->scenario->totem;
 	conf->capacity = reader->scenario->capacity;
 	conf->versions = versions;
+	conf->given = text;
 	conf->allows_paste = allows_paste;
 	conf_read(&reader->reading, path, nowhere, conf);
 	reader->scenario->conf = conf;

@@ -107,7 +107,8 @@ uint32_t read_ring(struct reader *reader, const struct tree *tree, struct vq_rin
  * looked through for nodes that come later. */
 void read_cluster(struct reader *reader, const struct tree *cluster, const struct tree *steps);
 /* The same from a corosync.conf alone. */
-void read_conf_cluster(struct reader *reader, const char *path, uint32_t versions, bool allows_paste);
+void read_conf_cluster(struct reader *reader, const char *path, const char *text, uint32_t versions,
+		       bool allows_paste);
 /* Set in `totem` what the mapping gives; the rest stays. */
 void read_totem(struct reader *reader, const struct tree *tree, struct totem *totem);
 /* After the steps were read. `totem`: the top-level section, or NULL. */

@@ -650,6 +650,9 @@ int scenario_read_conf_for(const char *path, uint32_t versions, struct scenario_
 /* The same, but a file that is refused only for how it was pasted is read as a cleaned copy. */
 int scenario_read_pasted_conf(const char *path, uint32_t versions, struct scenario_set *set, char *message,
 			      size_t message_size);
+/* The same from memory. */
+int scenario_parse_conf(const char *text, const char *path, struct scenario_set *set, char *message,
+			size_t message_size);
 void scenario_free(struct scenario_set *set);
 
 #endif

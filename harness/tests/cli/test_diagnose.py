@@ -546,8 +546,8 @@ def test_a_single_line(program, tmp_path, line, summary):
     (log("db1", (30, "[MAIN  ] Corosync main process was not scheduled for 19000.0 ms (threshold is 8000.0000 ms).")), "With token: 15000 (now 10000", True),
     (log("db1", (1, FENCED.format(2).replace("for y", "for stonith_admin.44@db1"))), "An administrator", True),
     (log("db1", (1, FENCED.format(2))), "An administrator", False),
-    (VOTES.format(2, 2, ""), "With a quorum device", True),
-    (VOTES.format(3, 2, ""), "With a quorum device", False),
+    (VOTES.format(2, 2, ""), "a quorum device would", True),
+    (VOTES.format(3, 2, ""), "a quorum device would", False),
 ], ids=lambda value: value if isinstance(value, str) and "\n" not in value else "")
 def test_details(program, tmp_path, text, words, is_said):
     incidents = pasted(program, tmp_path, text)["incidents"]

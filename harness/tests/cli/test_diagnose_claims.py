@@ -38,10 +38,42 @@ def pvecm_status(nodeid: int, version: int) -> str:
 
 MERGE = "[TOTEM ] A new membership (10.3.0.4:68) was formed. Members joined: {}"
 
+START_FAILS = (9, "pacemaker-controld[92]: notice: Result of start operation for fs on db1: error")
+FENCING_FAILS = (9, "pacemaker-controld[92]: notice: Peer db2 was not terminated (reboot) by db1: Error")
+TWO_CONF = CONF.replace("node {\nname: vm3\nnodeid: 3\nring0_addr: 10.0.0.3\n}\n", "")
+ALONE = log("vm1", *stops("1", "2"), (19, NEEDS_QUORUM))
+
 CLAIMS = {
+    "an agent's last error": (log("db1", (7, "Filesystem(fs)[5]: ERROR: first"), (8, "Filesystem(fs)[5]: ERROR: No such device."),
+                                  (8, "IPaddr2(ip)[6]: ERROR: other"), START_FAILS), ['reported: "No such device".'], ["messages of the agent"]),
+    "another node's agent": (log("db2", (8, "Filesystem(fs)[5]: ERROR: other")) + log("db1", START_FAILS), ["messages of the agent"], ["reported:"]),
+    "an exit reason in the log": (log("db1", START_FAILS, (9, OLD_FAILURE.replace("(error)", "(error: Bad (label))"))), ['reported: "Bad (label)"'], []),
+    "an exit reason in the status": ("* fs_start_0 on db1 'error' (1): call=4, status='complete', exitreason='Couldn't mount', queued=0ms\n",
+                                     ["reported: \"Couldn't mount\""], []),
+    "an exit reason in a newer status": ("* fs start on db1 returned 'error' (No route) at Mon Apr  7 11:00:01 2026\n", ['reported: "No route"'], []),
+    "no exit reason": ("* fs_start_0 on db1 'error' (1): call=4, status=complete, exitreason='none',\n", ["messages of the agent"], ["reported:"]),
+    "a fence agent's error": (log("db1", (8, "pacemaker-fenced[91]: warning: fence_gce[9] stderr: [ 2026-04-07 11:00:08,101 ERROR: Forbidden ]"),
+                                  (8, "pacemaker-fenced[91]: warning: fence_gce[9] stderr: [ ERROR: Please use '-h' for usage ]"), FENCING_FAILS),
+                              ['A fence agent reported: "Forbidden"'], []),
+    "a fence agent's own line": (log("db1", (8, "fence_ipmilan: Connection timed out"), FENCING_FAILS), ['reported: "Connection timed out"'], []),
+    "the rejected address": (log("db1", REJECTED), ["rejects packets from 10.0.0.9:5405"], []),
+    "a pasted corosync.conf": (ALONE + TWO_CONF, ["vm2 (node 2)", "from line 7 of paste.txt was used", "With two_node: 1"], ["not understood", "if the"]),
+    "a quoted corosync.conf comes first": ("".join(f"> {line}\n" for line in TWO_CONF.splitlines()) + ALONE, ["vm2 (node 2)"], []),
+    "two_node is already set": (ALONE + TWO_CONF.replace("provider", "two_node: 1\nprovider"), ["was used"], ["With two_node"]),
+    "no two_node without Pacemaker": (log("vm1", *stops("1", "2")), ["With a quorum device"], ["two_node"]),
+    "two pasted files": (ALONE + TWO_CONF * 2, ["there are several"], ["vm2"]),
+    "a part of a file": (ALONE + "totem {\ntoken: 9000\n}\n", ["is incomplete"], ["not understood"]),
+    "a file that ends in a section": (TWO_CONF[:-6] + "\n" + ALONE, ["is incomplete", "lost quorum"], []),
+    "a file that corosync refuses": (ALONE + TWO_CONF.replace("version: 2", "version: 7"), ["cannot be used"], ["vm2"]),
+    "a file without node ids": (log("db1", *[(second, re.sub(r": (\d)$", r": 16777216\1", text)) for second, text in COROSYNC_2]) +
+                                "totem {\nversion: 2\ninterface {\nringnumber: 0\nbindnetaddr: 10.0.0.0\n}\n}\n"
+                                "quorum {\nprovider: corosync_votequorum\nexpected_votes: 2\n}\n",
+                                ["was used", "Of two nodes"], ["nodes 1"]),
+    "an address in another subnet": (log("vm3", *starts_alone(1, "3.5")) + CONF.replace("10.0.0.3", "10.0.1.3"), ["for vm3: 10.0.1.3 is the only"], []),
     "both sides log one merge": (log("db1", (5, MERGE.format(2))) + log("db2", (4, START), (5, MERGE.format(1))),
                                  ["db1 and db2 formed a ring", "db2 (node 2)"], ["alone", "Incident 1"]),
-    "two lone starts with one sequence number": (log("db1", (4, START), (5, MERGE.format(1))) + log("db2", (4, START), (5, MERGE.format(2).replace(".4:", ".5:"))),
+    "two lone starts with one sequence number": (log("db1", (4, START), (5, MERGE.format(1))) +
+                                                 log("db2", (4, START), (5, MERGE.format(2).replace(".4:", ".5:"))),
                                                  ["db2 (node 2) formed a ring alone"], []),
     "a slot makes a disk unusable": (log("db1", (1, "sbd[6]: warning: servant_md: Found fencing message - aborting start-up."),
                                          (1, "sbd[5]: warning: inquisitor_child: SBD: Not enough votes to proceed.")), ["its slot"], ["too few"]),

@@ -41,15 +41,14 @@ bool is_manual_fencing(const struct log_event *fence)
 	return KIND(fence->fact->kind) & KINDS_FENCE && strstr(fence->fact->words, " stonith_admin.");
 }
 
-#define BMC_REMEDY                                                                                                   \
-	"A BMC that loses power with its node cannot confirm the fencing, and needs a second level, such as sbd or " \
-	"a power switch."
+#define BMC_REMEDY \
+	"If the device is a BMC that lost power with its node, add a second level, such as sbd or a power switch."
 
 const char *fencing_remedy(const struct log_event *failure)
 {
 	if (strstr(failure->fact->words, "Timer expired") || strcasestr(failure->fact->words, "timed out"))
-		return "It timed out: stonith-timeout must exceed the time that the device needs, which for sbd is "
-		       "its msgwait. " BMC_REMEDY;
+		return "It timed out: check that the device answers, and that stonith-timeout exceeds the time that "
+		       "it needs, which for sbd is its msgwait. " BMC_REMEDY;
 	return "Check that stonith_admin --list NODE shows a device, and that the device works. " BMC_REMEDY;
 }
 

@@ -95,6 +95,13 @@ void incident_note(struct diagnosis *diagnosis, struct incident_notes *notes, co
 		notes->texts[notes->count++] = text;
 }
 
+void incident_add_doubt(struct diagnosis *diagnosis, struct incident *incident, const char *sentence)
+{
+	if (sentence)
+		incident->doubt =
+			incident->doubt ? diagnosis_text(diagnosis, "%s %s", incident->doubt, sentence) : sentence;
+}
+
 static bool may_hide_return(const struct log_timeline *timeline, const struct log_event *departure)
 {
 	return timeline_first(timeline, (struct event_query){KIND(FACT_TRUNCATED_RING), NULL,
@@ -236,11 +243,9 @@ static void doubt_guessed_order(struct diagnosis *diagnosis)
 	for (struct incident *incident = diagnosis->first; incident; incident = incident->next) {
 		if (incident->confidence == CONFIDENCE_CERTAIN)
 			incident->confidence = CONFIDENCE_LIKELY;
-		incident->doubt =
-			diagnosis_text(diagnosis,
-				       "%s%sThe times count from each host's boot, so the order of events between "
-				       "hosts is a guess. journalctl -o short-iso-precise would settle it.",
-				       incident->doubt ? incident->doubt : "", incident->doubt ? " " : "");
+		incident_add_doubt(diagnosis, incident,
+				   "The times count from each host's boot, so the order of events between hosts is a "
+				   "guess. journalctl -o short-iso-precise would settle it.");
 	}
 }
 
@@ -309,6 +314,8 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 				      "After the last time, these logs show no return.");
 		if (incident->forces_quorum && incident->has_running_peer)
 			incident->remedy = NULL;
+		note_agent_reason(diagnosis, incident);
+		note_nodelist(diagnosis, incident);
 		note_circumstances(diagnosis, incident);
 		note_recovery(diagnosis, incident);
 		note_own_restart(diagnosis, incident);

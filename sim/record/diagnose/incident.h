@@ -113,6 +113,7 @@ void incident_note(struct diagnosis *diagnosis, struct incident_notes *notes, co
 	__attribute__((format(printf, 3, 4)));
 /* That they left at its event, and were back at its end. */
 void incident_note_absence(struct diagnosis *diagnosis, struct incident *incident, const char *who);
+void incident_add_doubt(struct diagnosis *diagnosis, struct incident *incident, const char *sentence);
 const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
@@ -201,6 +202,15 @@ int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log
 
 /* That the node which saw others leave then restarted, as the loser of a fence race does. */
 void note_own_restart(struct diagnosis *diagnosis, struct incident *incident);
+
+/* ---- agent_reasons.c ---- */
+
+void note_agent_reason(struct diagnosis *diagnosis, struct incident *incident);
+
+/* ---- join_failures.c ---- */
+
+/* Notes what is suspect in the nodelist, if that can be the cause. */
+void note_nodelist(struct diagnosis *diagnosis, struct incident *incident);
 
 /* ---- recoveries.c ---- */
 

@@ -1,6 +1,7 @@
 /* Why a node does not start, does not join, or ends by itself. */
 #include <string.h>
 
+#include "sim/conf/conf.h"
 #include "sim/record/diagnose/incident.h"
 #include "sim/record/statement.h"
 
@@ -79,7 +80,8 @@ static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *e
 
 	if (event->fact->kind == FACT_REJECTED_PACKET) {
 		incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED, CONFIDENCE_CERTAIN,
-				  "%s rejects packets from an address that is not in its nodelist", who);
+				  "%s rejects packets from %s, an address that is not in its nodelist", who,
+				  event->fact->place);
 		incident->doubt =
 			"Either the nodes' files differ, a node sends from another address than its ring "
 			"address, or a removed node still runs. The corosync.conf of each node would settle it.";
@@ -236,6 +238,22 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	}
 	if (incident->confidence == CONFIDENCE_GUESS)
 		incident->doubt = diagnosis_text(diagnosis, "The log may just end too early. %s", incident->doubt);
+}
+
+void note_nodelist(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct conf *conf = diagnosis->timeline.conf ? diagnosis->timeline.conf->conf : NULL;
+	const uint32_t causes = CAUSE(CAUSE_NOT_JOINED) | CAUSE(CAUSE_NO_QUORUM);
+
+	if (!conf || !(CAUSE(incident->cause) & causes || incident->peers.count))
+		return;
+	for (const struct conf_remark *remark = conf->remark; remark < conf->remark + conf->remark_count; remark++)
+		for (uint32_t i = 0; remark->weighs && i < conf->node_count; i++)
+			if (remark->line == conf->node_lines[i] && conf->names[i])
+				incident_note(diagnosis, &incident->effects, "In corosync.conf, for %s: %s",
+					      record_printable(diagnosis->timeline.record, conf->names[i],
+							       strlen(conf->names[i])),
+					      remark->alone);
 }
 
 static void explain_exit(struct diagnosis *diagnosis, struct log_event *event)

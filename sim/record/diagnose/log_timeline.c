@@ -194,7 +194,9 @@ static bool names_node(const struct fact *fact)
 static void identify_sources(struct log_timeline *timeline)
 {
 	struct log_record *record = timeline->record;
-	uint32_t count = timeline->conf ? timeline->conf->node_count : 0;
+	const struct conf *file = timeline->conf ? timeline->conf->conf : NULL;
+	/* Without ids in the file, corosync 2 derives them from the addresses. */
+	uint32_t count = file && file->node_count && !file->ids_made_up ? timeline->conf->node_count : 0;
 	struct known_node *known = take(&record->reading, count, sizeof *known);
 
 	for (uint32_t i = 0; i < count; i++) {
@@ -246,6 +248,7 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	    fact->number < NETWORK_LINKS_MAX)
 		timeline->link_count = fact->number + 1;
 	timeline->has_link_status |= fact->detail == STATUS_LINK || fact->detail == STATUS_PEER;
+	timeline->has_pacemaker |= fact->is_from_pacemaker;
 	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
 	timeline->is_proxmox |=
 		fact->is_from_proxmox || fact->detail == SIGN_NO_QUORUM || fact->detail == STATUS_CONFIG_VERSION;
@@ -459,6 +462,8 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 		add_events(timeline, &record->sources[i]);
 	for (uint32_t i = 0; i < timeline->node_count; i++)
 		timeline->cluster_size += timeline->nodes[i].nodeid != 0;
+	if (conf && conf->node_count > timeline->cluster_size)
+		timeline->cluster_size = conf->node_count;
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
 	timeline_infer_timeouts(timeline);
 	timeline_align_clocks(timeline);

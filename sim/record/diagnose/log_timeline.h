@@ -15,10 +15,10 @@ struct log_node {
 	const char *alias; /* NULL, or a second name: the configuration, the host and Pacemaker need not agree */
 	const char *path;  /* of its first log; NULL: it has none */
 	int64_t first_ms, last_ms;
-	int64_t clock_ms; /* by which its times were corrected */
-	uint64_t kinds;   /* of the facts in its log, which show how that was filtered */
-	bool is_aligned;  /* its rings show how its clock relates to that of another log */
-	bool has_status;  /* the output of a status command shows its corosync running */
+	int64_t clock_ms;               /* by which its times were corrected */
+	uint64_t kinds;                 /* of the facts in its log, which show how that was filtered */
+	bool is_aligned;                /* its rings show how its clock relates to that of another log */
+	bool has_status;                /* the output of a status command shows its corosync running */
 	const struct fact *total_votes; /* the last line of such output with them; NULL: there is none */
 };
 
@@ -41,7 +41,7 @@ struct log_timeline {
 	uint32_t link_count;             /* as far as is known */
 	uint32_t token_ms, consensus_ms; /* in force */
 	bool is_token_assumed;           /* nothing states them */
-	bool is_corosync2, has_knet, is_proxmox, has_sbd, has_device;
+	bool is_corosync2, has_knet, is_proxmox, has_pacemaker, has_sbd, has_device;
 	bool has_link_status;  /* the output of corosync-cfgtool is among the logs */
 	bool lacks_times;      /* some lines have none */
 	bool has_uptimes;      /* all times count from the boot of their machine */

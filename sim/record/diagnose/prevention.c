@@ -22,8 +22,8 @@ struct what_if {
 	uint32_t victims; /* the highest nodes */
 	enum verb fault;  /* VERB_PAUSE, VERB_PARTITION, or VERB_LINK for one of two links */
 	int64_t duration_ms;
-	uint32_t token_ms; /* as in the file */
-	bool has_device;
+	uint32_t token_ms;  /* as in the file */
+	const char *quorum; /* more keys of the scenario's cluster; NULL: none */
 };
 
 struct what_if_result {
@@ -79,8 +79,7 @@ static char *scenario_text(const struct what_if *what_if)
 	FILE *to = text_open(&stream);
 
 	fprintf(to, "scenario: advice\ncluster: {nodes: %u%s%s}\n", nodes,
-		what_if->fault == VERB_LINK ? ", links: 2" : "",
-		what_if->has_device ? ", qnetd: true, quorum: {device: {model: net, votes: 1}}" : "");
+		what_if->fault == VERB_LINK ? ", links: 2" : "", what_if->quorum ? what_if->quorum : "");
 	write_totem(what_if, to);
 	fputs("steps:\n  - start: all\n  - wait: 15s\n", to);
 	if (what_if->fault == VERB_PAUSE) {
@@ -253,8 +252,8 @@ static bool has_one_vote_each(const struct scenario *conf)
 	return true;
 }
 
-/* Its one vote helps exactly half of the nodes. Nodes that had left earlier count as missing too. */
-static void advise_device(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+/* A device's one vote helps exactly half of the nodes. Nodes that had left earlier count as missing too. */
+static void advise_quorum(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
 {
 	const struct log_timeline *timeline = what_if.timeline;
 	bool is_down = incident->cause == CAUSE_CLEAN_STOP || incident->cause == CAUSE_CRASH;
@@ -265,7 +264,7 @@ static void advise_device(struct diagnosis *diagnosis, struct incident *incident
 		return;
 	what_if.fault = VERB_PARTITION;
 	what_if.duration_ms = LONG_OUTAGE_MS;
-	what_if.has_device = true;
+	what_if.quorum = ", qnetd: true, quorum: {device: {model: net, votes: 1}}";
 	if (keeps_quorum(&what_if))
 		incident_note(diagnosis, &incident->advice,
 			      "With a quorum device (corosync-qnetd on another machine), %s keeps quorum%s.",
@@ -273,6 +272,14 @@ static void advise_device(struct diagnosis *diagnosis, struct incident *incident
 			      timeline->conf ? ""
 					     : diagnosis_text(diagnosis, ", if the cluster has only %u nodes",
 							      timeline->cluster_size));
+	if (timeline->cluster_size != 2 || !timeline->has_pacemaker ||
+	    (timeline->conf && timeline->conf->conf->config.two_node))
+		return;
+	what_if.quorum = ", quorum: {two_node: true}";
+	if (keeps_quorum(&what_if))
+		incident_note(diagnosis, &incident->advice,
+			      "With two_node: 1, each of two nodes keeps quorum without the other. That is safe only "
+			      "with working fencing.");
 }
 
 static bool cites_sign(const struct incident *incident, enum sign sign)
@@ -326,5 +333,5 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 	if (incident->cause == CAUSE_NETWORK || incident->cause == CAUSE_TOKEN_LOSS)
 		advise_link(diagnosis, incident, what_if);
 	if (incident->cost_quorum)
-		advise_device(diagnosis, incident, what_if);
+		advise_quorum(diagnosis, incident, what_if);
 }

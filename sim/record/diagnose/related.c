@@ -400,10 +400,7 @@ static void inherit_remedy(const struct incident_pair *pair)
 
 static void inherit_advice(const struct incident_pair *pair)
 {
-	struct incident *whole = pair->whole;
-
-	whole->doubt = whole->doubt ? diagnosis_text(pair->diagnosis, "%s %s", whole->doubt, pair->part->doubt)
-				    : pair->part->doubt;
+	incident_add_doubt(pair->diagnosis, pair->whole, pair->part->doubt);
 	inherit_remedy(pair);
 }
 
@@ -459,8 +456,7 @@ static void as_reason(const struct incident_pair *pair)
 
 	whole->summary = diagnosis_text(pair->diagnosis, "%s; %s", pair->part->summary, whole->summary);
 	if (whole->confidence == CONFIDENCE_CERTAIN)
-		whole->doubt = "If Pacemaker's line gives no reason for the failed stop, the messages of the "
-			       "resource's agent usually do.";
+		whole->doubt = NULL;
 }
 
 static void as_missing_device(const struct incident_pair *pair)

@@ -5,7 +5,6 @@
 #include "sim/record/stamp.h"
 #include "sim/record/statement.h"
 
-#define AGENT_SHOWS_WHY "If Pacemaker's line gives no reason, the messages of the resource's agent usually do."
 #define EXIT_MS (10 * SECOND_MS)
 #define SAME_PROBLEM_MS (60 * MINUTE_MS)
 #define OPERATION_MS (10 * MINUTE_MS) /* a failure bears the time at which its operation began */
@@ -144,7 +143,7 @@ static const struct explanation {
 		{CAUSE_FENCING, "no device can fence the node that stonith_admin named", NULL,
 		 "Configure a fencing device for each node, and check its pcmk_host_map."},
 	[STATEMENT_FENCE_DEVICE_FAILED] = {CAUSE_FENCING, "an attempt to fence @ with device # failed",
-					   "The messages of its agent usually show why. This line alone does not "
+					   "This line alone does not "
 					   "show whether another attempt or device succeeded.",
 					   NULL},
 	[STATEMENT_FENCE_HISTORY] =
@@ -153,8 +152,7 @@ static const struct explanation {
 		 "messages of pacemaker-fenced at its time usually show why it failed.",
 		 NULL},
 	[STATEMENT_UNFENCING_FAILED] = {CAUSE_FENCING, "unfencing @ failed",
-					"Until it succeeds, resources that require unfencing do not start there. The "
-					"messages of the fence agent on that node usually show why.",
+					"Until it succeeds, resources that require unfencing do not start there.",
 					NULL},
 	[STATEMENT_FENCING_DISABLED] = {CAUSE_FENCING,
 					"fencing is disabled, so the resources of a lost node can run twice", NULL,
@@ -208,19 +206,17 @@ static const struct explanation {
 	[STATEMENT_STOP_FAILED] =
 		{CAUSE_RESOURCE, "resource @ failed to stop on #",
 		 "By default, Pacemaker then fences the node; without fencing, the resource is blocked and "
-		 "starts nowhere else. " AGENT_SHOWS_WHY,
+		 "starts nowhere else.",
 		 NULL},
-	[STATEMENT_START_FAILED] = {CAUSE_RESOURCE, "resource @ failed to start on #", AGENT_SHOWS_WHY,
+	[STATEMENT_START_FAILED] = {CAUSE_RESOURCE, "resource @ failed to start on #", NULL,
 				    "By default, Pacemaker does not try that node again until you run crm_resource "
 				    "--cleanup."},
-	[STATEMENT_PROMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be promoted on #", AGENT_SHOWS_WHY, NULL},
-	[STATEMENT_DEMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be demoted on #", AGENT_SHOWS_WHY, NULL},
-	[STATEMENT_MIGRATION_FAILED] = {CAUSE_RESOURCE, "the live migration of resource @ failed on #",
-					AGENT_SHOWS_WHY, NULL},
+	[STATEMENT_PROMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be promoted on #", NULL, NULL},
+	[STATEMENT_DEMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be demoted on #", NULL, NULL},
+	[STATEMENT_MIGRATION_FAILED] = {CAUSE_RESOURCE, "the live migration of resource @ failed on #", NULL, NULL},
 	[STATEMENT_MONITOR_FAILED] =
 		{CAUSE_RESOURCE, "the monitor of resource @ failed on #",
-		 AGENT_SHOWS_WHY
-		 " By default, Pacemaker restarts it on the "
+		 "By default, Pacemaker restarts it on the "
 		 "same node; on-fail, migration-threshold and errors such as \"not installed\" change that.",
 		 NULL},
 	[STATEMENT_PROBE_FAILED] =

@@ -77,14 +77,16 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 				  "%s has no quorum: it has %u of %u votes, and needs %u%s", who, total,
 				  output->expected->fact->number, quorum,
 				  output->device ? "; the quorum device gives no vote" : "");
-		incident->remedy =
-			diagnosis_text(diagnosis,
-				       "Bring the missing votes back. Only if the other nodes are certainly "
-				       "off, run corosync-quorumtool -e %u (pvecm expected %u).%s",
-				       total, total,
-				       2 * total == output->expected->fact->number && !diagnosis->timeline.has_device
-					       ? " With a quorum device, half of the nodes are enough."
-					       : "");
+		incident->remedy = diagnosis_text(
+			diagnosis,
+			"Bring the missing votes back. Only if the other nodes are certainly "
+			"off, run corosync-quorumtool -e %u (pvecm expected %u).%s",
+			total, total,
+			2 * total != output->expected->fact->number || diagnosis->timeline.has_device ? ""
+			: total == 1 && diagnosis->timeline.has_pacemaker
+				? " In future, a quorum device, or two_node: 1 with working fencing, would keep "
+				  "quorum with one of two nodes."
+				: " In future, a quorum device would keep quorum with half of the nodes.");
 		if (output->device) /* corosync keeps expecting its vote, whatever -e says */
 			incident->remedy = "Restore the connection to the quorum device's server, or bring the other "
 					   "nodes back.";
