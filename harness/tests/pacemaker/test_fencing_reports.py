@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -349,6 +350,16 @@ def test_a_cluster_that_runs_nothing_does_not_pass(program, tmp_path):
     (tmp_path / "cib.xml").write_text(cib({**UNFENCED, "symmetric-cluster": "false"}))
     done = explore(program, tmp_path, "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1")
     assert done.returncode == 1 and "NOT RUNNING: all resources" in done.stdout and "Findings" not in done.stdout, done.stdout
+
+
+@in_full
+def test_a_cluster_that_runs_only_a_ping_does_not_pass(program: str, tmp_path: Path) -> None:
+    ping = '<clone id="pings"><primitive id="ping" class="ocf" provider="pacemaker" type="ping"/></clone>'
+    allowed = '<constraints><rsc_location id="l" rsc="pings" node="north" score="0"/><rsc_location id="m" rsc="pings" node="south" score="0"/></constraints>'
+    (tmp_path / "corosync.conf").write_text(conf(TWO_NODE))
+    (tmp_path / "cib.xml").write_text(cib({**UNFENCED, "symmetric-cluster": "false"}, ping).replace("<constraints/>", allowed))
+    done = explore(program, tmp_path, "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1")
+    assert done.returncode == 1 and "NOT RUNNING: vip is down" in done.stdout, done.stdout
 
 
 @in_full

@@ -835,6 +835,17 @@ static void a_maximum_that_the_base_uses_up_is_no_random_delay(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
+static void a_ping_alone_is_no_running_service(void **unused)
+{
+	struct sample sample = {CRASH, .placements = {{WEB, B, S(10), END, false}}};
+
+	(void)unused;
+	expect(&sample, true, "No resource ran twice");
+	services[WEB].tests_connectivity = true;
+	expect(&sample, false, "No resource ran twice");
+	services[WEB].tests_connectivity = false;
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -886,6 +897,7 @@ int main(void)
 		cmocka_unit_test(no_change_is_said_to_be_tried_if_there_is_none),
 		cmocka_unit_test(repeated_failures_are_detected_at_once),
 		cmocka_unit_test(a_maximum_that_the_base_uses_up_is_no_random_delay),
+		cmocka_unit_test(a_ping_alone_is_no_running_service),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

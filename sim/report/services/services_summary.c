@@ -163,7 +163,7 @@ static void add_findings(struct summary_lines *lines)
 	struct outage_analysis *analysis = lines->analysis;
 
 	if (analysis->run_count > analysis->unfinished && analysis->group_count != 0 &&
-	    !has_problem(analysis, PROBLEM_MULTIPLE_ACTIVE))
+	    !analysis_nothing_runs(analysis) && !has_problem(analysis, PROBLEM_MULTIPLE_ACTIVE))
 		add_line(lines, false, "No resource ran twice in any of the runs.");
 	for (enum outage_problem problem = 0; problem < PROBLEM_COUNT; problem++) {
 		const struct outage_finding *finding = headline_finding(analysis, problem);

@@ -151,7 +151,7 @@ static inline bool analysis_all_ran(const struct outage_analysis *analysis)
 {
 	return analysis->idle.count == 0 && analysis->late.count == 0;
 }
-/* Whether no service ever ran, and not for lack of the remote nodes, which are not simulated. */
+/* Whether no service but ping or ethmonitor ever ran, and not for lack of the unsimulated remote nodes. */
 bool analysis_nothing_runs(const struct outage_analysis *analysis);
 /* Runs that could not be executed; if there are any, *reason is that of the first. */
 uint32_t analysis_count_errors(const struct outage_analysis *analysis, const char **reason);

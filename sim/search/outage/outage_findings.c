@@ -552,7 +552,12 @@ bool analysis_nothing_runs(const struct outage_analysis *analysis)
 {
 	const struct cib *cib = &analysis->outcome->cib;
 
-	return analysis->group_count == 0 && analysis->idle.count != 0 && cib_find_note(cib, "remote-node") == NULL &&
+	for (const struct outage_group *group = analysis->groups; group < analysis->groups + analysis->group_count;
+	     group++)
+		for (uint32_t i = 0; i < group->count; i++)
+			if (!analysis->outcome->services.services[group->services[i]].tests_connectivity)
+				return false;
+	return analysis->idle.count != 0 && cib_find_note(cib, "remote-node") == NULL &&
 	       cib_find_note(cib, "guest-node") == NULL;
 }
 
