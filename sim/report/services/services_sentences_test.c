@@ -270,8 +270,9 @@ static void a_bmc_loses_power_with_its_node(void **unused)
 	cib_set(&reading, device, "id", "fence");
 	cib_set(&reading, device, "class", "stonith");
 	cib_set(&reading, device, "type", "fence_idrac");
-	expect(&sample, true, "If a or b loses power, so does the BMC that fences it");
-	expect(&sample, true, "add a power switch or sbd");
+	expect(&sample, true, "If a or b loses power together with the BMC that fences it, fencing fails");
+	expect(&sample, true,
+	       "Its BMC cannot do that if it shares the node's power supply; then add a power switch or sbd");
 	cib_set(&reading, device, "type", "fence_azure_arm");
 	expect(&sample, false, "BMC");
 	arena_free(reading.arena.blocks);

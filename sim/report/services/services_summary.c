@@ -349,10 +349,11 @@ static void add_lost_bmc(struct summary_lines *lines)
 
 	if (nodes != 0)
 		add_line(lines, true,
-			 analysis_format(analysis,
-					 "If %s loses power, so does the BMC that fences it: fencing fails, and its "
-					 "resources are not recovered.",
-					 describe_nodes(analysis, nodes, "or")));
+			 analysis_format(
+				 analysis,
+				 "If %s loses power together with the BMC that fences it, fencing fails, and its "
+				 "resources are not recovered. The CIB does not show how a BMC is powered.",
+				 describe_nodes(analysis, nodes, "or")));
 }
 
 static void add_connectivity(struct summary_lines *lines)

@@ -298,8 +298,8 @@ static bool has_second_level(const struct cib *cib)
 static const char *describe_fallback(const struct outcome *outcome, uint32_t nodes)
 {
 	if (nodes_with_only_a_bmc(outcome) & nodes)
-		return "Its BMC cannot do that once the node has lost power, so add a power switch or sbd as a "
-		       "second fencing level.";
+		return "Its BMC cannot do that if it shares the node's power supply; then add a power switch or sbd "
+		       "as a second fencing level.";
 	return has_second_level(&outcome->cib)
 		       ? "Here the devices of all fencing levels fail to respond."
 		       : "An independent device as a second fencing level makes this less likely.";

@@ -91,7 +91,7 @@ const char *describe_random_delay(struct outage_analysis *analysis);
 const char *describe_fixed_delay(struct outage_analysis *analysis);
 /* Why no device can fence one of these nodes, or NULL. */
 const char *why_unfenced(const struct outcome *outcome, uint32_t nodes);
-/* The nodes that only their own BMC can fence, which loses power together with them. */
+/* The nodes that only their own BMC can fence, which may lose power together with them. */
 uint32_t nodes_with_only_a_bmc(const struct outcome *outcome);
 /* Sentences on why the nodes that remain after the finding's event have no quorum, and on the remedy. */
 const char *describe_missing_quorum(struct outage_analysis *analysis, const struct outage_finding *finding);
