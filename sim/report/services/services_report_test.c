@@ -165,6 +165,31 @@ static bool report_says(const struct outage_event *event, struct outcome_placeme
 	return report_has(&outcome, phrase);
 }
 
+static void a_finding_names_the_nodes_whose_crash_shows_it(void **unused)
+{
+	static const struct outage_event events[] = {{OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0},
+						     {OUTAGE_CRASH, BRAVO, OUTAGE_NONE, 0, 0}};
+	struct outcome_placement placement = {FS, ALFA, S(14), S(60), false};
+	struct outcome_downtime downtime = {FS, S(60), S(200), true};
+	struct outcome_run down = {.end_ns = S(200),
+				   .event_ns = crash_ns,
+				   .placement_count = 1,
+				   .placements = &placement,
+				   .downtime_count = 1,
+				   .downtimes = &downtime};
+	struct outcome_run up = {.end_ns = S(200), .event_ns = crash_ns};
+	struct outcome_sequence input[] = {{"alfa", 1, &events[0], "", 1, &down, OUTAGE_NONE},
+					   {"bravo", 1, &events[1], "", 1, &up, OUTAGE_NONE}};
+	struct outcome outcome = outcome_of(input, COUNT(input), false);
+
+	(void)unused;
+	assert_true(report_has(&outcome, "when alfa crashes,"));
+	input[1].runs = &down;
+	assert_true(report_has(&outcome, "when a node crashes,"));
+	outcome.nodes[outcome.node_count++] = "charlie.example.net";
+	assert_true(report_has(&outcome, "when alfa or bravo crashes,"));
+}
+
 static void failback_and_restart_in_place_are_explained(void **unused)
 {
 	static const struct outage_event fails = {OUTAGE_SERVICE_FAILS, OUTAGE_NONE, FS, 3, 0};
@@ -558,7 +583,7 @@ static void advice_for_a_pinned_service(void **unused)
 	analysis.findings[0].advice = 0;
 
 	lines = services_summary(&analysis, &count);
-	assert_non_null(strstr(lines[count - 1].text, "when a node crashes"));
+	assert_non_null(strstr(lines[count - 1].text, "when alfa crashes"));
 	analysis.finding_count = 0; /* as if the headline were about another failure */
 	lines = services_summary(&analysis, &count);
 	assert_string_equal(lines[count - 1].text, "A node crash can leave fs down.");
@@ -762,7 +787,7 @@ static void pairs_of_failures_have_findings(void **unused)
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(cell(&analysis, "no-fencing-crash", "web"), "STAYS DOWN");
 	assert_int_equal(analysis.finding_count, 2);
-	assert_string_equal(describe_cause(&analysis, &analysis.findings[0]), "fencing fails and a node crashes");
+	assert_string_equal(describe_cause(&analysis, &analysis.findings[0]), "fencing fails and 10.0.0.1 crashes");
 	assert_int_equal(analysis.findings[0].more, 1);
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).command,
 			    "stonith_admin --confirm 10.0.0.1");
@@ -1095,7 +1120,7 @@ static void a_crash_looping_pacemaker_is_reported(void **unused)
 	run.event_ns = crash_ns;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(services_summary(&analysis, &count)->text,
-			    "PACEMAKER DOES NOT SETTLE: when a node crashes "
+			    "PACEMAKER DOES NOT SETTLE: when alfa crashes "
 			    "and alfa is restarted, its fencer keeps exiting.");
 	analysis_free(&analysis);
 }
@@ -1193,6 +1218,7 @@ int main(void)
 		cmocka_unit_test(the_table_shows_downtime_overlap_and_outage),
 		cmocka_unit_test(a_recovery_on_the_rebooted_node_is_no_failover),
 		cmocka_unit_test(a_move_to_the_rebooted_node_is_no_missing_failover),
+		cmocka_unit_test(a_finding_names_the_nodes_whose_crash_shows_it),
 		cmocka_unit_test(failback_and_restart_in_place_are_explained),
 		cmocka_unit_test(a_move_from_a_healthy_node_is_explained),
 		cmocka_unit_test(rounding_hides_differences_between_versions),

@@ -296,7 +296,7 @@ static void only_the_clone_that_restarts_is_named(void **unused)
 						      {WEB, B, S(72), END, false}}};
 
 	(void)unused;
-	expect(&sample, true, "when a node crashes, web restarts on b, which is healthy.");
+	expect(&sample, true, "when a crashes, web restarts on b, which is healthy.");
 }
 
 static void the_downtime_of_a_crash_omits_nothing_silently(void **unused)

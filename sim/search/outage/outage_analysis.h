@@ -76,6 +76,8 @@ struct outage_finding {
 	uint32_t seen, of; /* it occurred in `seen` of that sequence's `of` runs */
 	uint32_t more;     /* other sequences with a result that this finding covers */
 	uint32_t counted;  /* the last of them */
+	uint32_t targets;  /* the nodes with which the causing event has exactly this result */
+	uint32_t alike;    /* the sequences that have it, and differ only in their nodes up to that event */
 	uint32_t nodes;    /* that were active at once, were fenced, or are otherwise involved */
 	uint64_t from_ns, until_ns;
 	bool persists;                       /* until the next event */
@@ -145,6 +147,10 @@ static inline bool finding_is_fixable(const struct outage_finding *finding)
 {
 	return !finding->unavoidable && finding->problem != PROBLEM_CLONE_RESTART;
 }
+/* Whether an event before the causing one hits a particular node. */
+bool finding_has_earlier_target(const struct outage_analysis *analysis, const struct outage_finding *finding);
+/* Whether it occurs whichever nodes its events hit. */
+bool finding_is_of_any_node(const struct outage_analysis *analysis, const struct outage_finding *finding);
 uint32_t analysis_count_fixable(const struct outage_analysis *analysis);
 /* Whether every service was up before the first failure. */
 static inline bool analysis_all_ran(const struct outage_analysis *analysis)

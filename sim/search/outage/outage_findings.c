@@ -2,6 +2,8 @@
 
 #include "sim/search/outage/outage_analysis.h"
 
+#include <string.h>
+
 #include "sim/cib/cib_values.h"
 #include "sim/cib/sbd_quorum.h"
 #include "sim/search/outage/outage_sequences.h"
@@ -461,6 +463,63 @@ static struct outage_finding *find_duplicate(const struct outage_analysis *analy
 	return NULL;
 }
 
+/* ---- the nodes on which a finding depends ---- */
+
+/* Does the sequence begin with the events that cause the finding, on whichever nodes? */
+static bool has_same_events(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
+			    const struct outage_finding *finding)
+{
+	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
+
+	for (uint32_t i = 0; i <= finding->event; i++)
+		if (i == sequence->event_count || sequence->events[i].kind != events[i].kind)
+			return false;
+	return true;
+}
+
+static bool has_same_result(const struct outage_analysis *analysis, const struct outage_finding *finding,
+			    const struct outage_finding *found)
+{
+	return found->problem == finding->problem && found->event == finding->event &&
+	       found->nodes == finding->nodes && found->persists == finding->persists &&
+	       found->outlasts == finding->outlasts && found->by_watchdog == finding->by_watchdog &&
+	       memcmp(found->services, finding->services,
+		      analysis->outcome->services.count * sizeof(*found->services)) == 0;
+}
+
+static void count_alike(const struct outage_analysis *analysis, struct outage_finding *finding,
+			const struct outage_finding *found)
+{
+	const struct outcome_sequence *sequence = &analysis->outcome->sequences[found->sequence];
+
+	if (!has_same_events(analysis, sequence, finding) || !has_same_result(analysis, finding, found))
+		return;
+	finding->alike++;
+	if (sequence->events[found->event].node != OUTAGE_NONE)
+		finding->targets |= 1u << sequence->events[found->event].node;
+}
+
+bool finding_has_earlier_target(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	for (uint32_t i = 0; i < finding->event; i++)
+		if (analysis->outcome->sequences[finding->sequence].events[i].node != OUTAGE_NONE)
+			return true;
+	return false;
+}
+
+bool finding_is_of_any_node(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const struct outcome *outcome = analysis->outcome;
+	uint32_t tried = 0;
+
+	if (!finding_has_earlier_target(analysis, finding))
+		return finding->targets == all_nodes(analysis);
+	for (uint32_t i = 0; i < outcome->sequence_count; i++)
+		tried += outcome->sequences[i].run_count != 0 &&
+			 has_same_events(analysis, &outcome->sequences[i], finding);
+	return finding->alike == tried;
+}
+
 /* ---- all sequences ---- */
 
 static void check_event(struct outage_analysis *analysis, enum outage_problem problem, uint32_t sequence,
@@ -491,11 +550,13 @@ static void check_event(struct outage_analysis *analysis, enum outage_problem pr
 		same->loses_writes = true;
 	if (same == NULL) {
 		found->seen = 1;
+		count_alike(analysis, found, found);
 		analysis->finding_count++;
 	} else if (same->sequence == sequence) {
 		same->seen += same->problem == problem && same->event == event && same->run != run;
 	} else if (same->problem == problem && same->counted != sequence) {
 		same->more++;
+		count_alike(analysis, same, found);
 		same->counted = sequence;
 	}
 }

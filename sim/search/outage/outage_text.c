@@ -319,22 +319,23 @@ const char *describe_outage_event(struct outage_analysis *analysis, const struct
 	return "";
 }
 
-/* Describes the kind of event, whichever node it hits. NULL if it has no effect alone. */
-static const char *event_in_general(struct outage_analysis *analysis, const struct outage_event *event)
+/* Describes the kind of event, with `node` for the node that it hits. NULL if it has no effect alone. */
+static const char *event_in_general(struct outage_analysis *analysis, const struct outage_event *event,
+				    const char *node)
 {
 	bool pair = analysis->outcome->node_count == 2;
 
 	switch (event->kind) {
 	case OUTAGE_CRASH:
-		return "a node crashes";
+		return analysis_format(analysis, "%s crashes", node);
 	case OUTAGE_SHUTDOWN:
-		return "a node is shut down";
+		return analysis_format(analysis, "%s is shut down", node);
 	case OUTAGE_STANDBY:
-		return "a node is put in standby";
+		return analysis_format(analysis, "%s is put in standby", node);
 	case OUTAGE_ISOLATE:
 	case OUTAGE_EVEN_SPLIT:
 		return pair                            ? "the network between the two nodes fails"
-		       : event->kind == OUTAGE_ISOLATE ? "a node is isolated"
+		       : event->kind == OUTAGE_ISOLATE ? analysis_format(analysis, "%s is isolated", node)
 						       : describe_halves(analysis);
 	case OUTAGE_BRIEF_SPLIT:
 		return pair ? "the network between the two nodes fails briefly" : "the network splits briefly";
@@ -356,13 +357,21 @@ static const char *event_in_general(struct outage_analysis *analysis, const stru
 const char *describe_cause(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
+	const bool is_general = finding_is_of_any_node(analysis, finding);
+	const uint32_t targets = finding_has_earlier_target(analysis, finding) ? 0 : finding->targets;
 	const char *text = "";
 
 	for (uint32_t i = 0; i <= finding->event; i++) {
-		const char *phrase = event_in_general(analysis, &events[i]);
+		const char *node = is_general || events[i].node == OUTAGE_NONE
+					   ? "a node"
+					   : describe_nodes(analysis, targets | 1u << events[i].node, "or");
+		const char *phrase = event_in_general(analysis, &events[i], node);
 
 		if (i > 0 && events[i].kind == OUTAGE_CRASH && events[i - 1].kind == OUTAGE_CRASH)
-			phrase = analysis->outcome->node_count == 2 ? "then the other" : "then another";
+			phrase = analysis_format(analysis, "then %s",
+						 analysis->outcome->node_count == 2 ? "the other"
+						 : is_general                       ? "another"
+										    : node);
 		if (phrase != NULL)
 			text = analysis_format(analysis, "%s%s%s", text,
 					       *text == '\0'               ? ""
