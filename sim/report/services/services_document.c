@@ -20,9 +20,8 @@ static void add_summary(struct outage_analysis *analysis, struct doc_node *doc, 
 		doc_paragraph(section, lines[i].bad ? DOC_BAD : DOC_PLAIN, "%s", lines[i].text);
 }
 
-/* XML does not show which tool its user has, so it gets the commands of both. */
-static void add_commands(struct outage_analysis *analysis, struct doc_node *item, uint32_t indent, const char *pcs,
-			 const char *crmsh)
+void services_add_commands(struct outage_analysis *analysis, struct doc_node *item, uint32_t indent, const char *pcs,
+			   const char *crmsh)
 {
 	bool differ = crmsh != NULL && strcmp(pcs, crmsh) != 0;
 
@@ -52,7 +51,7 @@ static void add_settings(struct outage_analysis *analysis, struct doc_node *doc,
 				note->line ? analysis_format(analysis, " (line %u)", note->line) : "",
 				escaped(analysis, note->text));
 		if (note->pcs != NULL)
-			add_commands(analysis, item, 2, note->pcs, note->crmsh);
+			services_add_commands(analysis, item, 2, note->pcs, note->crmsh);
 	}
 	if (warning != NULL)
 		doc_item(section, DOC_WARNING, "!", "%s: %s", escaped(analysis, analysis->outcome->conf_path),
@@ -136,10 +135,10 @@ static void add_advice(struct outage_analysis *analysis, struct doc_node *item, 
 {
 	doc_paragraph(item, DOC_PLAIN, "What to do: %s", advice->part_count ? ADVICE_HAS_PARTS : advice->text);
 	if (advice->part_count == 0 && advice->command != NULL)
-		add_commands(analysis, item, 1, advice->command, advice->crmsh);
+		services_add_commands(analysis, item, 1, advice->command, advice->crmsh);
 	for (uint32_t i = 0; i < advice->part_count; i++) {
 		doc_paragraph(item, DOC_PLAIN, "%s", advice->parts[i].text);
-		add_commands(analysis, item, 1, advice->parts[i].command, advice->parts[i].crmsh);
+		services_add_commands(analysis, item, 1, advice->parts[i].command, advice->parts[i].crmsh);
 	}
 }
 

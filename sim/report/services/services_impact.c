@@ -50,35 +50,10 @@ static const char **column_headings(struct outage_analysis *analysis)
 	return headings;
 }
 
-/* A sentence on a location constraint that outweighs stickiness, or "". One for another node would cancel it out. */
-static const char *describe_preference(struct outage_analysis *analysis, const struct outage_group *group)
-{
-	const struct cib *cib = &analysis->outcome->cib;
-	const struct cib_element *found = NULL;
-
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		for (uint32_t i = 0; cib_is(at, "rsc_location") && i < group->count; i++) {
-			const struct cib_service *service = &analysis->outcome->services.services[group->services[i]];
-
-			if (cib_number(cib_get(at, "score"), 0) < CIB_INFINITY ||
-			    (strcmp(cib_get(at, "rsc"), service->id) != 0 &&
-			     strcmp(cib_get(at, "rsc"), service->top) != 0))
-				continue;
-			if (found != NULL && strcmp(cib_get(found, "node"), cib_get(at, "node")) != 0)
-				return "";
-			found = found ? found : at;
-		}
-	return found == NULL ? ""
-			     : analysis_format(analysis,
-					       " No finite stickiness exceeds the INFINITY with which the constraint "
-					       "%s prefers %s.",
-					       cib_get(found, "id"), cib_get(found, "node"));
-}
-
 /* The table shows only the sum of the two outages. A promoted role also follows promotion scores. */
 static void add_failbacks(struct outage_analysis *analysis, struct doc_node *section)
 {
-	const char *names = "", *preference = "",
+	const char *names = "",
 		   *rule = " A resource stays where it is if its resource-stickiness exceeds its preference for the "
 			   "other node.";
 
@@ -90,16 +65,14 @@ static void add_failbacks(struct outage_analysis *analysis, struct doc_node *sec
 		if (failbacks == 0)
 			continue;
 		names = append_name(analysis, names, analysis->groups[group].name);
-		if (*preference == '\0')
-			preference = describe_preference(analysis, &analysis->groups[group]);
 		if (outage_group_has_promotable(analysis, &analysis->groups[group]))
 			rule = "";
 	}
 	if (*names)
 		doc_paragraph(
 			section, DOC_PLAIN,
-			"Moves back when the crashed node has rebooted: %s. The downtime includes both moves.%s%s",
-			names, rule, preference);
+			"Moves back when the crashed node has rebooted: %s. The downtime includes both moves.%s",
+			names, rule);
 }
 
 static bool leaves_healthy_node(const struct outage_analysis *analysis, uint32_t group)
@@ -386,6 +359,7 @@ void services_add_impact(struct outage_analysis *analysis, struct doc_node *doc,
 	add_dlm(analysis, doc->last);
 	add_failbacks(analysis, doc->last);
 	add_moves(analysis, doc->last);
+	services_add_failback_causes(analysis, doc->last);
 	add_restarts(analysis, doc->last);
 	add_threshold_moves(analysis, doc->last);
 	add_stays(analysis, doc->last, OUTAGE_SERVICE_FAILS,

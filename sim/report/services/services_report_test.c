@@ -198,19 +198,9 @@ static void failback_and_restart_in_place_are_explained(void **unused)
 	struct outcome_placement returns[] = {{FS, ALFA, S(14), S(60), false},
 					      {FS, BRAVO, S(70), S(100), false},
 					      {FS, ALFA, S(100), S(200), false}};
-	struct reading reading = {0};
-	struct cib_element *location = cib_add(&reading, &no_cib, "rsc_location", 0);
 
 	(void)unused;
 	assert_true(report_says(crash, returns, 3, "Moves back when the crashed node has rebooted: fs."));
-	assert_false(report_says(crash, returns, 3, "INFINITY"));
-	cib_set(&reading, location, "id", "home");
-	cib_set(&reading, location, "rsc", "fs");
-	cib_set(&reading, location, "node", "alfa");
-	cib_set(&reading, location, "score", "INFINITY");
-	assert_true(report_says(crash, returns, 3, "INFINITY with which the constraint home prefers alfa"));
-	cib_remove(location);
-	arena_free(reading.arena.blocks);
 	assert_false(report_says(crash, moves, 2, "Moves back"));
 	assert_false(report_says(crash, stays, 2, "Moves back"));
 	assert_true(report_says(&fails, stays, 2, "migration-threshold"));

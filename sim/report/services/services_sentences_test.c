@@ -847,6 +847,46 @@ static void a_ping_alone_is_no_running_service(void **unused)
 	services[WEB].tests_connectivity = false;
 }
 
+static void a_failback_comes_with_its_cause_and_a_command(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {CRASH, .is_unfenced = true,
+				.placements = {{IP, A, S(10), S(60), false},
+					       {IP, B, S(70), S(130), false},
+					       {IP, A, S(130), END, false}},
+				.downtimes = {{IP, S(60), S(71), false}, {IP, S(130), S(131), false}},
+				.power_offs = {{A, S(60), S(120), false, NONE, false}}};
+	struct cib_element *primitive = add_primitive(&reading, &sample, "ip"), *pair;
+	struct cib_element *location =
+		cib_add(&reading, cib_add(&reading, primitive->parent->parent, "constraints", 0), "rsc_location", 0);
+
+	(void)unused;
+	expect(&sample, true,
+	       "ip has no resource-stickiness. To set one: pcs resource meta ip resource-stickiness=100 crm resource "
+	       "meta ip set resource-stickiness 100");
+	cib_set(&reading, location, "id", "home");
+	cib_set(&reading, location, "rsc", "ip");
+	cib_set(&reading, location, "node", "a");
+	cib_set(&reading, location, "score", "INFINITY");
+	expect(&sample, true,
+	       "INFINITY with which the constraint home prefers a. To remove it: pcs constraint delete home crm "
+	       "configure delete home ip has no resource-stickiness.");
+	pair = cib_add(&reading, cib_add(&reading, primitive, "meta_attributes", 0), "nvpair", 0);
+	cib_set(&reading, pair, "name", "resource-stickiness");
+	cib_set(&reading, pair, "value", "100");
+	expect(&sample, false, "pcs resource meta");
+	cib_set(&reading, location, "score", "500");
+	expect(&sample, true,
+	       "The constraint home prefers a with a score of 500, and the resource-stickiness of ip is only 100. To "
+	       "raise it: pcs resource meta ip resource-stickiness=1000");
+	cib_set(&reading, location, "node", "b");
+	expect(&sample, false, "home");
+	cib_set(&reading, location, "node", "a");
+	cib_set(&reading, location, "score", "50");
+	expect(&sample, false, "home");
+	arena_free(reading.arena.blocks);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -899,6 +939,7 @@ int main(void)
 		cmocka_unit_test(repeated_failures_are_detected_at_once),
 		cmocka_unit_test(a_maximum_that_the_base_uses_up_is_no_random_delay),
 		cmocka_unit_test(a_ping_alone_is_no_running_service),
+		cmocka_unit_test(a_failback_comes_with_its_cause_and_a_command),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
