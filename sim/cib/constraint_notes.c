@@ -32,6 +32,60 @@ static bool has_promoted_colocation(const struct cib *cib, const struct cib_elem
 	return false;
 }
 
+/* Whether a constraint of this kind names the resource, on either side or in a set. */
+static bool is_in_constraint(const struct cib *cib, const char *kind, const struct cib_element *resource)
+{
+	static const char *const sides[] = {"id", "rsc", "with-rsc", "first", "then"};
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		for (size_t i = 0; i < sizeof(sides) / sizeof(*sides) && cib_is_within(at, kind); i++)
+			if (is_reference_to(cib, at, sides[i], resource))
+				return true;
+	return false;
+}
+
+static bool has_colocation(const struct cib *cib, const struct cib_element *resource)
+{
+	return is_in_constraint(cib, "rsc_colocation", resource);
+}
+
+/* The resource that a command names for this type of agent: a placeholder, unless there is only one candidate. */
+static const char *dependent_of_type(const struct cib *cib, const char *type, const char *kind_of_constraint)
+{
+	const struct cib_element *found = NULL;
+
+	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;) {
+		if (strncmp(cib_inherited(cib, at, "type"), type, strlen(type)) != 0)
+			continue;
+		if (cib_is_cloned(at) || (found != NULL && found != cib_outermost(at)))
+			return "RESOURCE";
+		found = cib_outermost(at);
+	}
+	return found == NULL || is_in_constraint(cib, kind_of_constraint, found) ? "RESOURCE" : cib_get(found, "id");
+}
+
+/* `role` is that of the primary, or "". */
+static void suggest_colocation(struct reading *reading, struct cib_note *note, const char *dependent,
+			       const char *primary, const char *role)
+{
+	dependent = cib_shell_word(reading, dependent);
+	primary = cib_shell_word(reading, primary);
+	note->pcs = take_format(reading, "pcs constraint colocation add %s with %s%s%s", dependent, role,
+				*role ? " " : "", primary);
+	note->crmsh = take_format(reading, "crm configure colocation %s-with-%s inf: %s %s%s%s", dependent, primary,
+				  dependent, primary, *role ? ":" : "", role);
+}
+
+static void suggest_order_after_promotion(struct reading *reading, struct cib_note *note, const char *dependent,
+					  const char *clone)
+{
+	dependent = cib_shell_word(reading, dependent);
+	clone = cib_shell_word(reading, clone);
+	note->pcs = take_format(reading, "pcs constraint order promote %s then start %s", clone, dependent);
+	note->crmsh = take_format(reading, "crm configure order %s-after-%s Mandatory: %s:promote %s:start",
+				  dependent, clone, clone, dependent);
+}
+
 /* What the constraints lack to keep a resource on the clone's promoted instance, or NULL. */
 static const char *missing_for_promoted(const struct cib *cib, const struct cib_element *clone)
 {
@@ -64,36 +118,26 @@ static void note_loose_drbd(struct reading *reading, struct cib *cib)
 			strcmp(cib_inherited(cib, at, "type"), "drbd") == 0 && cib_is_promotable(cib, at)
 				? missing_for_promoted(cib, clone)
 				: NULL;
+		struct cib_note *note;
 
-		if (missing != NULL)
-			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_DRBD, cib_get(clone, "id"),
-				 clone->line,
-				 "No resource is %s of %s. A file system on it fails to mount while DRBD is "
-				 "secondary.",
-				 missing, cib_get(clone, "id"));
+		if (missing == NULL)
+			continue;
+		note = cib_note(
+			reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_DRBD, cib_get(clone, "id"), clone->line,
+			"No resource is %s of %s. A file system on it fails to mount while DRBD is secondary.",
+			missing, cib_get(clone, "id"));
+		if (has_promoted_colocation(cib, clone))
+			suggest_order_after_promotion(reading, note,
+						      dependent_of_type(cib, "Filesystem", "rsc_order"), note->id);
+		else
+			suggest_colocation(reading, note, dependent_of_type(cib, "Filesystem", "rsc_colocation"),
+					   note->id, cib_promoted_role(cib));
 	}
 }
 
 static bool is_service_primitive(const struct cib *cib, const struct cib_element *element)
 {
 	return cib_is(element, "primitive") && cib_is_service(cib, element);
-}
-
-/* Whether a constraint of this kind names the resource, on either side or in a set. */
-static bool is_in_constraint(const struct cib *cib, const char *kind, const struct cib_element *resource)
-{
-	static const char *const sides[] = {"id", "rsc", "with-rsc", "first", "then"};
-
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		for (size_t i = 0; i < sizeof(sides) / sizeof(*sides) && cib_is_within(at, kind); i++)
-			if (is_reference_to(cib, at, sides[i], resource))
-				return true;
-	return false;
-}
-
-static bool has_colocation(const struct cib *cib, const struct cib_element *resource)
-{
-	return is_in_constraint(cib, "rsc_colocation", resource);
 }
 
 /* Whether it is a primitive or a group, and no fencing device. */
@@ -145,13 +189,16 @@ static const struct cib_element *find_loose_address(const struct cib *cib)
 static void note_loose_address(struct reading *reading, struct cib *cib)
 {
 	const struct cib_element *address = find_loose_address(cib), *other = cib_first_in(cib, "resources");
+	struct cib_note *note;
 
 	while (other != NULL && !(is_single(cib, other) && !has_only_addresses(cib, other)))
 		other = other->next;
-	if (address != NULL && other != NULL)
-		cib_note(reading, cib, CIB_CHANGED, "loose-address", cib_get(address, "id"), address->line,
-			 "No group or colocation keeps %s on the same node as another resource, such as %s.",
-			 cib_get(address, "id"), cib_get(other, "id"));
+	if (address == NULL || other == NULL)
+		return;
+	note = cib_note(reading, cib, CIB_CHANGED, "loose-address", cib_get(address, "id"), address->line,
+			"No group or colocation keeps %s on the same node as another resource, such as %s.",
+			cib_get(address, "id"), cib_get(other, "id"));
+	suggest_colocation(reading, note, note->id, cib_get(other, "id"), "");
 }
 
 /* An address is often expected to leave the node on which its cloned proxy has failed. */
@@ -162,12 +209,17 @@ static void note_loose_clones(struct reading *reading, struct cib *cib)
 	for (const struct cib_element *at = cib_first_in(cib, "resources"); at != NULL; at = at->next)
 		if (cib_is(at, "clone") && cib_child(at, "primitive") != NULL &&
 		    is_service_primitive(cib, cib_child(at, "primitive")) && !cib_has_promotable(cib, at) &&
-		    !may_be_followed(cib, at))
-			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE, cib_get(at, "id"), at->line,
-				 "No resource is colocated with %s, so an address may stay on a node where it has "
-				 "stopped.",
-				 cib_get(at, "id"))
-				->doubts_constraints = find_loose_address(cib) != NULL;
+		    !may_be_followed(cib, at)) {
+			struct cib_note *note = cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE,
+							 cib_get(at, "id"), at->line,
+							 "No resource is colocated with %s, so an address may stay "
+							 "on a node where it has stopped.",
+							 cib_get(at, "id"));
+
+			note->doubts_constraints = find_loose_address(cib) != NULL;
+			suggest_colocation(reading, note, dependent_of_type(cib, "IPaddr", "rsc_colocation"),
+					   note->id, "");
+		}
 }
 
 /* In the runs, an address may be on the primary's node by chance. */
@@ -178,11 +230,16 @@ static void note_loose_primaries(struct reading *reading, struct cib *cib)
 		return;
 	for (const struct cib_element *at = cib_first_in(cib, "resources"); at != NULL; at = at->next)
 		if (cib_has_promotable(cib, at) && cib_number(cib_meta(cib, at, "promoted-max"), 1) == 1 &&
-		    cib_number(cib_meta(cib, at, "master-max"), 1) == 1 && !has_promoted_colocation(cib, at))
-			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE, cib_get(at, "id"), at->line,
-				 "No resource is colocated with the promoted role of %s, so an address may run on a "
-				 "node where it is not promoted.",
-				 cib_get(at, "id"));
+		    cib_number(cib_meta(cib, at, "master-max"), 1) == 1 && !has_promoted_colocation(cib, at)) {
+			struct cib_note *note = cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE,
+							 cib_get(at, "id"), at->line,
+							 "No resource is colocated with the promoted role of %s, so "
+							 "an address may run on a node where it is not promoted.",
+							 cib_get(at, "id"));
+
+			suggest_colocation(reading, note, dependent_of_type(cib, "IPaddr", "rsc_colocation"),
+					   note->id, cib_promoted_role(cib));
+		}
 }
 
 /* A third node that only votes has no DRBD device, but a stub starts on any node. */
@@ -229,13 +286,16 @@ static void note_loose_order(struct reading *reading, struct cib *cib)
 	for (const struct cib_element *at = cib_first_in(cib, "constraints"); at != NULL; at = at->next) {
 		const struct cib_element *first = started_by(cib, at, "first", "first-action"),
 					 *then = started_by(cib, at, "then", "then-action");
+		struct cib_note *note;
 
 		if (first == NULL || then == NULL || first == then || strcmp(cib_get(at, "kind"), "Serialize") == 0 ||
 		    (has_colocation(cib, first) && has_colocation(cib, then)))
 			continue;
-		cib_note(reading, cib, CIB_CHANGED, "loose-order", cib_get(at, "then"), at->line,
-			 "The constraint %s orders %s after %s, but no colocation keeps them on the same node.",
-			 cib_get(at, "id"), cib_get(at, "then"), cib_get(at, "first"));
+		note = cib_note(
+			reading, cib, CIB_CHANGED, "loose-order", cib_get(at, "then"), at->line,
+			"The constraint %s orders %s after %s, but no colocation keeps them on the same node.",
+			cib_get(at, "id"), cib_get(at, "then"), cib_get(at, "first"));
+		suggest_colocation(reading, note, cib_get(then, "id"), cib_get(first, "id"), "");
 		return;
 	}
 }

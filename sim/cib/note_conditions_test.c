@@ -59,6 +59,16 @@ static const struct note_case cases[] = {
 	 .resources = WITH("a", "x", SET("utilization", "u", "cpu", "0")),
 	 .omits = "utilization"},
 	{.resources = WITH("a", "x", META("m", "container-attribute-target", "container")), .omits = "crash"},
+	/* commands for missing constraints */
+	{.resources = A_AND_B, .says = "pcs constraint colocation add a with b"},
+	{.resources = A_AND_B,
+	 .constraints = "<rsc_order id='o' first='a' then='b'/>",
+	 .says = "pcs constraint colocation add b with a"},
+	{.resources = IN("group", "g", A_AND_B) IN("clone", "ps", SINGLE("p", "x")),
+	 .says = "pcs constraint colocation add g with ps"},
+	{.resources = A_AND_B SINGLE("c", "IPaddr2") IN("clone", "ps", SINGLE("p", "x")),
+	 .says = "pcs constraint colocation add RESOURCE with ps"},
+	{.resources = DB SINGLE("fs", "Filesystem"), .says = "pcs constraint colocation add fs with Promoted dbs"},
 	/* operations */
 	{.properties = PROPERTY("o", "start-failure-is-fatal", "false"), .says = "tried again on the same node"},
 	{.resources = WITH("a", "x", MONITOR("m", "interval='PT1M'")), .omits = "No monitor"},

@@ -9,7 +9,7 @@ import pytest
 
 from harness.support import need
 from harness.tests.pacemaker.fencing_inputs import device, pairs
-from harness.tests.pacemaker.test_causes import DB, WEB, cluster, meta, primitive, printed
+from harness.tests.pacemaker.test_causes import DB, DRBD, PROXY, VIP_THEN_WEB, WEB, WITH_DB, cluster, meta, primitive, printed
 
 pytestmark = pytest.mark.full("pcs and crmsh")
 
@@ -38,6 +38,12 @@ CASES = [
     ("container-attribute-target", cluster(WEB.replace("/>", f'>{meta("m", {"container-attribute-target": "host"})}</primitive>'))),
     ("utilization", cluster(WEB.replace("/>", f'><utilization id="u">{pairs("u", {"cpu": "1"})}</utilization></primitive>'),
                             properties={"placement-strategy": "balanced"})),
+    ("loose-address", cluster(WEB)),
+    ("loose-order", cluster(WEB, VIP_THEN_WEB)),
+    ("loose-clone", cluster(PROXY)),
+    ("loose-clone", cluster(DB)),
+    ("loose-drbd", cluster(DRBD, WITH_DB)),
+    ("loose-drbd", cluster(DRBD, '<rsc_order id="ord" first="dbs" first-action="promote" then="fs" then-action="start"/>')),
 ]
 
 
@@ -45,7 +51,7 @@ CASES = [
 @pytest.mark.parametrize("code, text", CASES, ids=[code for code, _ in CASES])
 def test_the_command_removes_its_note(tmp_path: Path, code: str, text: str, tool: str) -> None:
     need(tool, "pcs" if tool == "pcs" else "crmsh")
-    pattern, path = rf"(?m)^setting {code} .*\n +(?P<pcs>.*)\n +(?P<crm>.*)", tmp_path / "cib.xml"
+    pattern, path = rf"(?m)^\S+ {code} .*\n +(?P<pcs>.*)\n +(?P<crm>.*)", tmp_path / "cib.xml"
     text = text.replace("<cib ", '<cib crm_feature_set="3.16.1" ')  # pcs needs it to apply a change
     notes = list(re.finditer(pattern, printed(tmp_path, "notes", text)))
     assert notes

@@ -111,9 +111,16 @@ static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
 			NULL);
 	if (analysis->idle.count)
 		doc_row(table, DOC_PLAIN, analysis->idle.name, describe_services(analysis, &analysis->idle), NULL);
-	for (uint32_t i = 0; i < cib->note_count; i++)
-		if (is_about_groups(&cib->notes[i]))
-			doc_paragraph(doc->last, DOC_PLAIN, "%s", escaped(analysis, cib->notes[i].text));
+	for (uint32_t i = 0; i < cib->note_count; i++) {
+		const struct cib_note *note = &cib->notes[i];
+
+		if (!is_about_groups(note))
+			continue;
+		doc_paragraph(doc->last, DOC_PLAIN, "%s%s", escaped(analysis, note->text),
+			      note->pcs ? " If that is not intended, add the constraint:" : "");
+		if (note->pcs != NULL)
+			services_add_commands(analysis, doc->last, 2, note->pcs, note->crmsh);
+	}
 }
 
 /* ---- findings ---- */

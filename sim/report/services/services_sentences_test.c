@@ -887,6 +887,20 @@ static void a_failback_comes_with_its_cause_and_a_command(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
+static void a_missing_colocation_comes_with_its_commands(void **unused)
+{
+	struct sample sample = {CRASH, .placements = {{IP, B, S(10), END, false}},
+				.note = {.kind = CIB_NOT_SIMULATED,
+					 .code = CIB_NOTE_LOOSE_CLONE,
+					 .id = "webs",
+					 .text = "Loose.",
+					 .pcs = "pcs add",
+					 .crmsh = "crm add"}};
+
+	(void)unused;
+	expect(&sample, true, "Loose. If that is not intended, add the constraint: pcs add crm add");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -940,6 +954,7 @@ int main(void)
 		cmocka_unit_test(a_maximum_that_the_base_uses_up_is_no_random_delay),
 		cmocka_unit_test(a_ping_alone_is_no_running_service),
 		cmocka_unit_test(a_failback_comes_with_its_cause_and_a_command),
+		cmocka_unit_test(a_missing_colocation_comes_with_its_commands),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
