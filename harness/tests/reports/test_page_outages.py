@@ -328,6 +328,14 @@ def test_a_comparison_shows_a_config_version_that_protects_nothing(program, tmp_
     assert re.search(expected, comparison) and "the older file, exits" not in comparison
 
 
+@pytest.mark.parametrize("software", ["proxmox", "none"])
+def test_a_comparison_gives_the_config_version_that_proxmox_asks_for(program: str, tmp_path: Path, software: str) -> None:
+    old = re.sub(r"config_version: \d+", "config_version: 7", pve(3))
+    (tmp_path / "b.conf").write_text(old.replace("secauth: on", "secauth: on\ntoken: 5000"))
+    comparison = words(explore(program, tmp_path, old, "--compare", "b.conf", "--for", software, *SHALLOW).stdout)
+    assert ("Proxmox VE requires that: set config_version: 8 in the new file" in comparison) == (software == "proxmox")
+
+
 def test_the_limit_with_a_short_consensus_is_that_of_the_worst_timing(program, tmp_path):
     report = words(explore(program, tmp_path, pve(4, totem="  token: 10000\n  consensus: 3600\n"), *SHALLOW).stdout)
     assert "network outage of up to 3.9 s" in report  # real daemons: from 3.9 s to more than 5.5 s, by where the token is

@@ -420,12 +420,18 @@ static bool compare_peers(struct pair *pair)
 static void warn_of_same_version(struct pair *pair)
 {
 	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
+	char *advice;
 
-	if (a && b && a->config_version && a->config_version == b->config_version)
-		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "A and B differ, but both have config_version: %llu, so corosync cannot tell which is "
-			 "older. Raise it with every change.",
-			 (unsigned long long)a->config_version);
+	if (!a || !b || !a->config_version || a->config_version != b->config_version)
+		return;
+	advice = text_format(
+		" Proxmox VE requires that: set config_version: %llu in the new file before you move it into place.",
+		(unsigned long long)a->config_version + 1);
+	doc_item(pair->doc->last, DOC_WARNING, "!",
+		 "A and B differ, but both have config_version: %llu, so corosync cannot tell which is older. Raise "
+		 "it with every change.%s",
+		 (unsigned long long)a->config_version, pair->pages[0]->software == SOFTWARE_PROXMOX ? advice : "");
+	free(advice);
 }
 
 static bool moves_address(const struct conf *a, const struct conf *b)
