@@ -211,7 +211,7 @@ static void tell_way(const struct scenario *scenario, const struct explore_findi
 {
 	for (uint32_t i = 0; i < finding->step_count; i++) {
 		printf("    %u. ", i + 1);
-		tell_event(scenario, &finding->steps[i], NAMES_BESIDE, stdout);
+		tell_event(scenario, finding->steps, i, NAMES_BESIDE, stdout);
 		putchar('\n');
 	}
 }

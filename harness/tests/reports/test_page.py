@@ -327,7 +327,7 @@ def test_ways_are_as_many_as_asked_for(program, desk, pages, most):
 def test_a_way_names_the_nodes_on_which_it_depends(pages, told):
     """Without node 1 the lowest node is 2, which breaks the tie: alone it costs the others their quorum."""
     title = "node 10.0.0.1 crashes, then the network splits 2 | 1 (node 10.0.0.2)"
-    example = "node 10.0.0.1 crashes, then the network splits: 10.0.0.1 10.0.0.2 | 10.0.0.3 10.0.0.4"
+    example = "node 10.0.0.1 crashes, then the network splits: 10.0.0.2 (10.0.0.1 is down) | 10.0.0.3 10.0.0.4"
     assert f" 3. {example} (likewise a clean stop)" in words(pages("four-ties").stdout)
     ways = [way for way in told("four-ties")["ways"] if way["title"] == title]
     assert [(way["like_choices_same"], way["like_choices_tried"]) for way in ways] == [(1, 3)]

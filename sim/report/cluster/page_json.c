@@ -279,7 +279,7 @@ static void put_steps(struct json *json, const struct page *page, const struct w
 	for (uint32_t i = 0; i < way->step_count; i++) {
 		struct text_stream stream;
 
-		tell_event(page->scenario, &way->steps[i], NAMES_BESIDE, text_open(&stream));
+		tell_event(page->scenario, way->steps, i, NAMES_BESIDE, text_open(&stream));
 		json_text(json, NULL, text_close(&stream));
 		free(stream.text);
 	}

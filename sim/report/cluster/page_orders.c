@@ -8,10 +8,10 @@
 #include "sim/search/explore/breach_story.h"
 #include "sim/report/cluster/page_words.h"
 
-static void print_order_step(const struct printer *printer, struct doc_node *item, const struct step *step,
+static void print_order_step(const struct printer *printer, struct doc_node *item, const struct step *steps,
 			     uint32_t i)
 {
-	char *text = printer_event(printer, step);
+	char *text = printer_event(printer, steps, i);
 
 	doc_numbered(item, DOC_PLAIN, i + 1, "%s", text);
 	free(text);
@@ -32,7 +32,7 @@ static void print_order_finding(const struct printer *printer, uint32_t number)
 		item = doc_numbered(printer->doc->last, DOC_BAD, number + 1,
 				    "DEFECT in corosync in some interleavings; rule: %s", says);
 	for (uint32_t i = 0; i < finding->step_count; i++)
-		print_order_step(printer, item, &finding->steps[i], i);
+		print_order_step(printer, item, finding->steps, i);
 	came = words_verdict(printer->page->scenario, &finding->verdict);
 	doc_item(item, DOC_PLAIN, "", "Result: %s", came);
 	free(came);

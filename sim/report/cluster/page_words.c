@@ -193,7 +193,7 @@ static void put_example(const struct scenario *scenario, const struct way *way, 
 {
 	for (uint32_t i = 0; i < way->step_count; i++) {
 		fputs(i ? ", then " : "", file);
-		tell_event(scenario, &way->steps[i], NAMES_INSTEAD, file);
+		tell_event(scenario, way->steps, i, NAMES_INSTEAD, file);
 	}
 }
 

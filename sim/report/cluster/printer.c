@@ -7,11 +7,11 @@
 #include "sim/base/shell_word.h"
 #include "sim/report/cluster/page_words.h"
 
-char *printer_event(const struct printer *printer, const struct step *step)
+char *printer_event(const struct printer *printer, const struct step *steps, uint32_t number)
 {
 	struct text_stream stream;
 
-	tell_event(printer->page->scenario, step, NAMES_INSTEAD, text_open(&stream));
+	tell_event(printer->page->scenario, steps, number, NAMES_INSTEAD, text_open(&stream));
 	return text_close(&stream);
 }
 
@@ -23,7 +23,7 @@ void printer_steps(const struct printer *printer, struct doc_node *item, const s
 		return;
 	example = doc_item(item, DOC_PLAIN, "", "Example:");
 	for (uint32_t i = 0; i < way->step_count; i++) {
-		char *text = printer_event(printer, &way->steps[i]);
+		char *text = printer_event(printer, way->steps, i);
 
 		doc_numbered(example, DOC_PLAIN, i + 1, "%s", text);
 		free(text);

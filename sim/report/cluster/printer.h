@@ -14,7 +14,7 @@ struct printer {
 /* "for example: 1. ...", of a way */
 void printer_steps(const struct printer *printer, struct doc_node *item, const struct way *way);
 /* The event of a step, in words. The caller frees it. */
-char *printer_event(const struct printer *printer, const struct step *step);
+char *printer_event(const struct printer *printer, const struct step *steps, uint32_t number);
 /* "... and 3 more"; of none: nothing. */
 void printer_untold(struct doc_node *parent, uint32_t count);
 

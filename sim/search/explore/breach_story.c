@@ -15,6 +15,7 @@ struct saying {
 	const struct scenario *scenario;
 	enum naming naming;
 	FILE *to;
+	const struct step *first; /* of the sequence */
 };
 
 /* The last node of a range of ids that begins with this one. */
@@ -44,16 +45,56 @@ void tell_nodes(const struct scenario *scenario, const struct index_list *nodes,
 	}
 }
 
+#define SERVER UINT32_MAX /* in place of a node */
+
+static bool is_hit(const struct step *step, uint32_t node)
+{
+	for (uint32_t i = 0; !step->server && i < step->nodes.count; i++)
+		if (step->nodes.index[i] == node)
+			return true;
+	return step->server && node == SERVER;
+}
+
+static bool is_down_at(const struct saying *saying, const struct step *step, uint32_t node)
+{
+	bool is_down = false;
+
+	for (const struct step *at = saying->first; at < step; at++)
+		if (is_hit(at, node) && (at->verb == VERB_CRASH || at->verb == VERB_STOP || at->verb == VERB_START))
+			is_down = at->verb != VERB_START;
+	return is_down;
+}
+
+/* Names the nodes of one side, and qnetd, that are down or that are up. Returns their number. */
+static uint32_t say_members(const struct saying *saying, const struct step *step, uint32_t side, bool down,
+			    const char *opening)
+{
+	const struct index_list *all = &step->groups[side];
+	uint32_t *index = allocate(all->count + 1, sizeof *index), count = 0;
+	bool has_server = step->server && step->server_group == side && is_down_at(saying, step, SERVER) == down;
+
+	for (uint32_t i = 0; i < all->count; i++)
+		if (is_down_at(saying, step, all->index[i]) == down)
+			index[count++] = all->index[i];
+	fputs(count || has_server ? opening : "", saying->to);
+	tell_nodes(saying->scenario, &(struct index_list){count, index}, saying->naming, saying->to);
+	if (has_server)
+		fputs(count ? " qnetd" : "qnetd", saying->to);
+	free(index);
+	return count + has_server;
+}
+
+/* The side of a node that is down matters once it starts again. */
 static void say_partition(const struct saying *saying, const struct step *step)
 {
 	fputs("the network splits: ", saying->to);
-	for (uint32_t i = 0; i < step->group_count; i++) {
-		bool has_server = step->server && step->server_group == i;
+	for (uint32_t side = 0; side < step->group_count; side++) {
+		uint32_t up = say_members(saying, step, side, false, "");
+		uint32_t down = say_members(saying, step, side, true, up ? " (" : "(");
 
-		fputs(i ? " | " : "", saying->to);
-		tell_nodes(saying->scenario, &step->groups[i], saying->naming, saying->to);
-		if (has_server)
-			fputs(step->groups[i].count ? " qnetd" : "qnetd", saying->to);
+		if (down != 0)
+			fputs(down == 1 ? " is down)" : " are down)", saying->to);
+		fputs(side + 1 < step->group_count ? " | " : "", saying->to);
 	}
 }
 
@@ -99,9 +140,11 @@ static void say_call(const struct saying *saying, const struct step *step)
 	put_node(saying->scenario, step->client, saying->naming, saying->to);
 }
 
-void tell_event(const struct scenario *scenario, const struct step *step, enum naming naming, FILE *file)
+void tell_event(const struct scenario *scenario, const struct step *steps, uint32_t number, enum naming naming,
+		FILE *file)
 {
-	const struct saying saying = {scenario, naming, file};
+	const struct saying saying = {scenario, naming, file, steps};
+	const struct step *step = &steps[number];
 
 	if (verb_is_call(step->verb)) {
 		say_call(&saying, step);

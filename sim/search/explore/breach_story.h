@@ -11,8 +11,9 @@
 
 /* "1 2 7", and of more than a few nodes "1-16 20" */
 void tell_nodes(const struct scenario *scenario, const struct index_list *nodes, enum naming naming, FILE *file);
-/* "node 3 crashes", "the network splits: 1 2 | 3", ... */
-void tell_event(const struct scenario *scenario, const struct step *step, enum naming naming, FILE *file);
+/* One event of a sequence that begins with all nodes up: "node 3 crashes", "the network splits: 1 | 2 (3 is down)" */
+void tell_event(const struct scenario *scenario, const struct step *steps, uint32_t number, enum naming naming,
+		FILE *file);
 /* "choices: {token: {all: 1}, order: {3: 2}}": how the choices of the way to a finding fall. */
 void tell_choices(const struct explore_finding *finding, FILE *file);
 /* "found-2-I1-hazard-H3": the name of a finding's scenario, and of its file. number: of the finding */
