@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 WHO = r"((?:n\d|nodes? \d|\(node \d\)|\d|,| and | )+?)"
 TIME = r"([\d.]+ (?:s|min|h))"
-LASTED = r"(?: for (a moment|(?:about|up to) [\d.]+ (?:s|min|h)))?"
+LASTED = r"(?: for ((?:about|up to) [\d.]+ (?:s|min|h)))?"
 RING = "was formed|Sync |Members"
 SLACK = 2
 EFFECTS = {"old-file": ("clean-stop",), "loss": ("network-outage", "link-failure"), "flaps": ("link-failure",)}
@@ -53,7 +53,7 @@ def ids(text: str | None) -> set[int]:
 
 def is_about(text: str, truth: float, tolerance: float = SLACK) -> bool:
     """Is this duration or upper bound right, apart from rounding?"""
-    *words, number, unit = text.replace("a moment", "up to 2 s").split()
+    *words, number, unit = text.split()
     scale = {"s": 1, "min": 60, "h": 3600}[unit]
     excess = float(number) * scale - truth
     return (-excess if "up" in words else abs(excess)) <= scale / 2 + tolerance
@@ -173,6 +173,7 @@ STATEMENTS: dict[str, Check] = {
     r"(?:These|After the last time, these) logs do not show that the link came up again": lambda c: not c.shows_link_again(),
     r"The token was (?:late|lost). These logs show no new ring": lambda c: not c.shown_after("Token|A processor", "was formed", c.history.timeout),
     rf"{WHO} (?:gained quorum|ran corosync) (?:{TIME} )?later": lambda c, who, _: ids(who) == {c.cited[-1].node},
+    rf"{WHO} was a member again later": lambda c, who: any(ring.members > ids(who) and ring.time > c.cited[0].time for ring in c.history.rings),
     rf"The two sides formed one ring again(?: {TIME} later)?": lambda c, duration: c.returned("", duration),
     rf"{WHO} lost quorum": lambda c, who: c.logged(who, "the non-primary"),
     rf"Quorum returned {TIME} later": lambda c, duration: c.returned("", duration),
@@ -184,11 +185,13 @@ STATEMENTS: dict[str, Check] = {
         lambda c, who, duration: c.kept_running(who) and (c.lasted(duration) or "network-outage" not in c.causes()),
     rf"the network split{LASTED}: {WHO} and (?:the other half|the other node|{WHO}) kept running, but lost each other":
         lambda c, duration, who, other: c.kept_running(f"{who} {other}") and c.lasted(duration),
-    rf"the network (?:of|between) .* failed{LASTED}": Context.lasted,
+    r"the network (?:of|between) .* failed briefly": lambda c: c.lasted(f"up to {3 * c.history.timeout} s"),
+    rf"The token was missing for at least {TIME}": lambda c, duration: any(
+        is_about(duration, int(found[1]) / 1000, 0) for line in c.excerpt if (found := re.search(r"received in (\d+)", line.text))),
     rf"corosync on {WHO} was stopped cleanly(?:, at the same moment)?": lambda c, who: c.logged(who, "Unloading all"),
     rf"{WHO} stopped answering, and (?:had restarted when it came back|started again later)": lambda c, who: c.logged(who, "starting up"),
     rf"{WHO} stood still: it logged nothing while it was away, and did not restart": lambda c, who: not c.logged(who, "starting up"),
-    rf"{WHO} has an old corosync.conf, with config_version (\d+) where another node has (\d+), so its corosync exited":
+    rf"{WHO} had an old corosync.conf, with config_version (\d+) where another node has (\d+), so its corosync exited":
         lambda c, who, own, other: c.logged(who, rf"\({other}\) is different .* \({own}\)"),
     rf"corosync on {WHO} exited, because another node has a higher config_version": lambda c, who: c.logged(who, "Received config version"),
     rf"{WHO} started, and its log shows (?:(?:neither another node nor quorum|no other node) after that|no ring with another node)":
@@ -210,11 +213,12 @@ STATEMENTS: dict[str, Check] = {
     r"With token: \d+ \(now (\d+)\).*": lambda c, now: int(now) == c.history.token_ms,
     r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*|With two_node.*": trivial,
     r"That token leaves little margin, .*": trivial,
+    rf"The token timeout is {TIME}": lambda c, duration: is_about(duration, c.history.timeout, 0),
     r"(?:The token was lost or late\. )?(?:After the last time, these|These|The) logs (?:show no|do not show) .*": trivial,
     r"It does so at every start.*|Retransmissions delay .*|knet continues with smaller packets": trivial,
     rf"{WHO} (?:stopped answering|did not answer for a while|crashed|left: it was|left cleanly|joined and left again).*": trivial,
     rf"{WHO} (?:lost contact with the others because|were each cut off|formed the same ring).*": trivial,
-    r"link \d .*|the links .*|the network (?:lost|was congested|dropped|.*kept losing).*|the token was .*|the path .*": trivial,
+    r"link \d .*|the links .*|the network (?:lost|kept dropping|was congested|dropped|.*kept losing).*|the token was .*|the path .*": trivial,
     rf"{WHO} (?:has no working link|may not have run its corosync|cannot form a ring).*": trivial,
 }
 

@@ -109,6 +109,13 @@ static bool is_boot_mark(const char *line)
 	return strncmp(line, "-- Boot ", 8) == 0 || strncmp(line, "-- Reboot --", 12) == 0;
 }
 
+/* "[...]", "... more of these ...", "<snip>" */
+static bool marks_omission(const char *line)
+{
+	line += strspn(line, "[(< ");
+	return strncmp(line, "..", 2) == 0 || strncmp(line, "\u2026", 3) == 0 || strncasecmp(line, "snip", 4) == 0;
+}
+
 /* What people paste between the lines of a log. */
 static void parse_without_time(struct log_record *record, const char *line, struct log_entry *entry,
 			       struct fact *fact)
@@ -122,7 +129,7 @@ static void parse_without_time(struct log_record *record, const char *line, stru
 		fact->kind = FACT_MACHINE_BOOT;
 	else
 		symptom_parse(record, SYMPTOM_TOOL, entry->text, fact);
-	entry->is_unknown = !fact->kind && strncmp(line, "-- ", 3) != 0;
+	entry->is_unknown = !fact->kind && strncmp(line, "-- ", 3) != 0 && !marks_omission(line);
 }
 
 bool log_entry_is_unit_status(const char *line)
@@ -191,7 +198,7 @@ static bool may_be_host(const char *word)
 const char *log_entry_heading(const char *line, size_t *size)
 {
 	const char *user = line + (*line == '['), *at = user + strspn(user, HOST_CHARACTERS);
-	const char *host = *at == '@' ? at + 1 : line + strspn(line, "-=#* "), *end;
+	const char *host = *at == '@' ? at + 1 : line + strspn(line, "-=#*> "), *end;
 
 	host += strncasecmp(host, "on ", 3) == 0 ? 3 : 0;
 	*size = strspn(host, HOST_CHARACTERS);
@@ -205,7 +212,7 @@ const char *log_entry_heading(const char *line, size_t *size)
 		return host; /* SUSE's prompt */
 	if (!may_be_host(host))
 		return NULL;
-	return (*end == ':' || host > line) && !end[strspn(end, ":-=#* ")] ? host : NULL;
+	return (*end == ':' || host > line) && !end[strspn(end, ":-=#*< ")] ? host : NULL;
 }
 
 bool log_entry_stands_alone(const char *line, const char *before)
@@ -213,8 +220,8 @@ bool log_entry_stands_alone(const char *line, const char *before)
 	struct log_entry entry;
 	size_t size;
 
-	return is_boot_mark(line) || dmesg_text(line) || log_entry_heading(line, &size) || pasted_conf_begins(line) ||
-	       (find_subsystem(line, &entry) && find_subsystem(before, &entry));
+	return is_boot_mark(line) || marks_omission(line) || dmesg_text(line) || log_entry_heading(line, &size) ||
+	       pasted_conf_begins(line) || (find_subsystem(line, &entry) && find_subsystem(before, &entry));
 }
 
 /* A pager ends a long line with ">", and systemctl status leaves out its middle. A list or number may then be partial. */

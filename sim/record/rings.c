@@ -129,6 +129,15 @@ static void take_told(struct log_record *record, struct log_source *source)
 	}
 }
 
+/* So lines are missing before this ring, such as those of a start. */
+static bool rejoins_without_leaving(const struct fact *ring, const struct ids *before)
+{
+	for (uint32_t i = 0; i < ring->joined.count; i++)
+		if (ids_have(before, ring->joined.list[i]) && !ids_have(&ring->left, ring->joined.list[i]))
+			return true;
+	return false;
+}
+
 /* What changed since the ring before; a node that boots was in none. */
 static void follow_forward(struct log_record *record, struct log_source *source)
 {
@@ -144,7 +153,7 @@ static void follow_forward(struct log_record *record, struct log_source *source)
 			known = &fact->list;
 		if (fact->kind != FACT_RING)
 			continue;
-		if (!fact->list.count && known)
+		if (!fact->list.count && known && !rejoins_without_leaving(fact, known))
 			fact->list = changed(record, known, &fact->left, &fact->joined);
 		known = fact->list.count ? &fact->list : NULL;
 	}

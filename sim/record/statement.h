@@ -70,6 +70,8 @@ enum statement {
 	STATEMENT_HA_START_FAILED,
 	STATEMENT_HA_NO_DISK,
 	STATEMENT_HA_ERROR,
+	STATEMENT_HA_MIGRATION_FAILED,
+	STATEMENT_HA_NO_WATCHDOG,
 	STATEMENT_COUNT
 };
 
@@ -90,6 +92,9 @@ enum status_field {
 	STATUS_PEER_LINK_UP, /* number */
 	STATUS_PEER_LINK_DOWN,
 	STATUS_CONFIG_VERSION, /* number; it precedes the node's id */
+	STATUS_RING,           /* number: its sequence number */
+	STATUS_MEMBER,         /* nodeid, name */
+	STATUS_OTHER,          /* which shows no trouble */
 	STATUS_END
 };
 
@@ -131,6 +136,10 @@ enum sign {
 	SIGN_SEGFAULT,
 	SIGN_STATEFUL_MERGE,
 	SIGN_SLOW_HA_LOOP,
+	SIGN_NO_ADDRESS, /* corosync misses its own */
+	SIGN_NETWORK_RESTART,
+	SIGN_LEASE_LOST,
+	SIGN_SBD_NEEDS_PEER,
 	SIGN_END
 };
 

@@ -1,6 +1,7 @@
 /* The wording is that of the programs' own messages, in the versions that distributions ship. */
 #include "sim/record/symptoms.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -64,7 +65,7 @@ static const struct {
 
 /*
  * The first pattern that occurs in a message counts. In a pattern, %i is a node id, %n and %o are fact.number and
- * fact.other, %s and %p are fact.name and fact.place, a blank is any number of blanks, * skips to the text that
+ * fact.other, %x is fact.number in hexadecimal, %s and %p are fact.name and fact.place, a blank is any number of blanks, * skips to the text that
  * follows it, and ^ is the start.
  */
 static const struct symptom_pattern {
@@ -226,6 +227,12 @@ static const struct symptom_pattern {
 	{FROM_TOOL, FACT_STATUS, "^Quorum: %n Activity blocked", STATUS_BLOCKED},
 	{FROM_TOOL, FACT_STATUS, "^Flags: *WaitForAll", STATUS_WAITS_FOR_ALL},
 	{FROM_TOOL, FACT_STATUS, "^%o 0 Qdevice", STATUS_DEVICE_WITHOUT_VOTE},
+	{FROM_TOOL, FACT_STATUS, "^%i %n *MW %s", STATUS_MEMBER},
+	{FROM_TOOL, FACT_STATUS, "^%i %n NR %s", STATUS_MEMBER},
+	{FROM_TOOL, FACT_STATUS, "^%i %n %s", STATUS_MEMBER},
+	{FROM_TOOL, FACT_STATUS, "^Ring ID: *.%x", STATUS_RING},
+	{FROM_TOOL, FACT_STATUS, "^Ring ID: */%n", STATUS_RING},
+	{FROM_TOOL, FACT_STATUS, "^Online: [", STATUS_OTHER},
 	{FROM_TOOL, FACT_STATUS, "^LINK ID %n", STATUS_LINK},
 	{FROM_TOOL, FACT_STATUS, "^nodeid: %o: disconnected", STATUS_DISCONNECTED},
 	{FROM_TOOL, FACT_STATUS, "^nodeid %o: disconnected", STATUS_DISCONNECTED},
@@ -261,7 +268,8 @@ static const struct symptom_pattern {
 	{FROM_TOTEM, FACT_PROCESS_PAUSE, "Process pause detected for %n", 0},
 	{FROM_TOTEM, FACT_LINK_DOWN, "ringid %n interface*FAULTY", 0},
 	{FROM_TOTEM, FACT_LINK_UP, "Automatically recovered ring %n", 0},
-	{FROM_TOTEM, FACT_NIC_DOWN, "The network interface is down", 0},
+	{FROM_TOTEM, FACT_NIC_DOWN, "The network interface is down", SIGN_NO_ADDRESS},
+	{FROM_TOTEM, FACT_NIC_DOWN, "are now bound to localhost", SIGN_NO_ADDRESS},
 	{FROM_COROSYNC, FACT_OLD_CONFIG, "Received config version (%n) is different than my config version (%o)", 0},
 	{FROM_COROSYNC, FACT_STATEMENT, "Received config ver", STATEMENT_OLD_CONFIG},
 	{FROM_COROSYNC, FACT_NO_RING, "Totem is unable to form a cluster", 0},
@@ -269,6 +277,8 @@ static const struct symptom_pattern {
 	{FROM_COROSYNC, FACT_BAD_CONFIG, "configuration error", 0},
 	{FROM_COROSYNC, FACT_BAD_CONFIG, "Cannot configure new interface definitions", 0},
 	{FROM_COROSYNC, FACT_BAD_CONFIG, "parser error", 0},
+	{FROM_COROSYNC, FACT_BAD_CONFIG, "Unable to reload config file", 0},
+	{FROM_TOTEM, FACT_BAD_CONFIG, "New config has different knet transport", 0},
 	{FROM_COROSYNC, FACT_BAD_CONFIG, "Can't read file", 0},
 	{FROM_COROSYNC, FACT_KILLED, "Killed by node", SIGN_KILLED_BY_PEER},
 	{FROM_COROSYNC, FACT_PEER_STOPPED, "Node %i was shut down by sysadmin", 0},
@@ -421,6 +431,19 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_SIGN, "Delaying '*' action targeting", SIGN_FENCE_DELAY},
 	{FROM_PACEMAKER, FACT_SIGN, "High CPU load detected", SIGN_HIGH_LOAD},
 	{FROM_PROXMOX, FACT_SIGN, "loop take too long", SIGN_SLOW_HA_LOOP},
+	{FROM_PROXMOX, FACT_SIGN, "starting task*:srvreload:networking:", SIGN_NETWORK_RESTART},
+	{FROM_SYSTEMD, FACT_SIGN, "Stopping Network Service", SIGN_NETWORK_RESTART},
+	{FROM_SYSTEMD, FACT_SIGN, "Stopping*Network Configuration", SIGN_NETWORK_RESTART},
+	{FROM_SYSTEMD, FACT_SIGN, "Stopping*Network initialization", SIGN_NETWORK_RESTART},
+	{FROM_SYSTEMD, FACT_SIGN, "Stopping*Raise network interfaces", SIGN_NETWORK_RESTART},
+	{FROM_SYSTEMD, FACT_SIGN, "DHCP lease lost", SIGN_LEASE_LOST},
+	{FROM_NETWORK_MANAGER, FACT_SIGN, "state changed bound -> expire", SIGN_LEASE_LOST},
+	{FROM_SBD, FACT_SIGN, "requires both nodes present", SIGN_SBD_NEEDS_PEER},
+	{FROM_HANA, FACT_STATEMENT, "_srHook_*=SFAIL", STATEMENT_HANA_NOT_IN_SYNC},
+	{FROM_PROXMOX, FACT_STATEMENT, "service '%s' - migration failed", STATEMENT_HA_MIGRATION_FAILED},
+	{FROM_PROXMOX, FACT_STATEMENT, "service %s not moved (migration error)", STATEMENT_HA_MIGRATION_FAILED},
+	{FROM_PROXMOX, FACT_STATEMENT, "watchdog open: ", STATEMENT_HA_NO_WATCHDOG},
+	{FROM_PROXMOX, FACT_STATEMENT, "unable to open watchdog socket", STATEMENT_HA_NO_WATCHDOG},
 	{FROM_DLM, FACT_SIGN, "stateful merge", SIGN_STATEFUL_MERGE},
 	{FROM_HANA, FACT_STATEMENT, "secondary with sync status FAILED", STATEMENT_HANA_NOT_IN_SYNC},
 	{FROM_TOOL, FACT_STATUS, "^hana_*_sync_state : SFAIL", STATEMENT_HANA_NOT_IN_SYNC},
@@ -464,11 +487,12 @@ static const char *match_field(const char *field, const char *text, struct sympt
 		name->size -= *field == 'p' && !next && word && text[word - 1] == ':';
 		return name->size && name->size <= NAME_MAX_BYTES ? text + name->size : NULL;
 	}
-	if (*text < '0' || *text > '9' || (value = strtoull(text, &end, text[1] == 'x' ? 16 : 10)) > UINT32_MAX)
+	if (!(*field == 'x' ? isxdigit((unsigned char)*text) : isdigit((unsigned char)*text)) ||
+	    (value = strtoull(text, &end, *field == 'x' || text[1] == 'x' ? 16 : 10)) > UINT32_MAX)
 		return NULL;
 	*(*field == 'i'   ? &match->fact.nodeid
-	  : *field == 'n' ? &match->fact.number
-			  : &match->fact.other) = (uint32_t)value;
+	  : *field == 'o' ? &match->fact.other
+			  : &match->fact.number) = (uint32_t)value;
 	return end;
 }
 
@@ -516,6 +540,13 @@ static bool is_other_interface(const char *text)
 	return false;
 }
 
+/* Such as the rest of a wrapped retransmit list. */
+static bool is_list_of_numbers(const char *text, const struct symptom_match *row)
+{
+	return !text[strspn(text, "0123456789abcdef ")] &&
+	       (row->fact.number > 9 || isdigit((unsigned char)*row->name.text));
+}
+
 void symptom_parse(struct log_record *record, const char *source, const char *text, struct fact *fact)
 {
 	enum symptom_source from = source_of(source);
@@ -529,7 +560,8 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 		match = (struct symptom_match){.fact = {.kind = from == FROM_TOOL ? FACT_STATUS : patterns[i].kind,
 							.detail = patterns[i].detail}};
 		(void)matches(patterns[i].pattern, text, &match);
-		if (match.fact.kind == FACT_NIC_DOWN && is_other_interface(text))
+		if ((match.fact.kind == FACT_NIC_DOWN && is_other_interface(text)) ||
+		    (match.fact.detail == STATUS_MEMBER && is_list_of_numbers(text, &match)))
 			return;
 		*fact = match.fact;
 		fact->number |= fact->detail == SIGN_HAS_QUORUM;

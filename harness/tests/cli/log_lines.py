@@ -67,7 +67,7 @@ def later(seconds: int, lines: list[tuple[int, str]]) -> list[tuple[int, str]]:
     return [(second + seconds, text) for second, text in lines]
 
 
-CONGESTED = [RETRANSMITS[0], (100, LATE), (200, RETRANSMITS[0][1]), *later(300, LOSES_3 + GETS_3), down(450, 2), up(452, 2)]
+CONGESTED = [RETRANSMITS[0], (100, LATE), (200, "[TOTEM ] Retransmit List: 1a4"), *later(300, LOSES_3 + GETS_3), down(450, 2), up(452, 2)]
 NO_FENCER = "pacemaker-fenced[91]: notice: Couldn't find anyone to fence (reboot) db2 using any device"
 DEVICE_RESULT = "pacemaker-fenced[91]: notice: Operation 'reboot' [771] targeting db2 using {} returned {}"
 OLD_FAILURE = "pacemaker-schedulerd[90]: warning: Unexpected result (error) was recorded for start of fs on db1 at Apr  7 11:00:01 2026"

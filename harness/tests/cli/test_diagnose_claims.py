@@ -43,7 +43,61 @@ FENCING_FAILS = (9, "pacemaker-controld[92]: notice: Peer db2 was not terminated
 TWO_CONF = CONF.replace("node {\nname: vm3\nnodeid: 3\nring0_addr: 10.0.0.3\n}\n", "")
 ALONE = log("vm1", *stops("1", "2"), (19, NEEDS_QUORUM))
 
+
+def members_status(ring_id: str, quorum: str, *nodes: int) -> str:
+    rows = "".join(f"0x0000000{node}   1 10.0.0.{node}\n" for node in nodes)
+    return f"\nNode ID: 0x00000001\nRing ID: {ring_id}\nExpected votes: 3\nTotal votes: {len(nodes)}\nQuorum: {quorum}\n{rows}"
+
+
+SAME_LIST = "[TOTEM ] Retransmit List: 1a 1b"
+LOSES_ALL = [down(11, 2), down(11, 3), (14, TOKEN), *ring(18, "1.d", "1", " left: 2 3", "2 3"), (18, NO_QUORUM)]
+
 CLAIMS = {
+    "back with only some of the others": (log("db3", *CUT_OFF, *ring(40, "2.11", "2 3", " joined: 2")), ["one ring again"], ["met again"]),
+    "a restart without its lines": (log("db2", *ring(1, "1.9", "1 2", " joined: 1"), (90, "[TOTEM ] A new membership (2.e) was formed. Members joined: 2")),
+                                    [], ["11:01:30 node 1"]),
+    "back, by another log": (log("db3", *OLD_FILE) + log("db1", *ring(600, "1.21", "1 2 3", " joined: 3")), ["a member again"], ["To repair"]),
+    "back, and gone at once": (log("db3", *OLD_FILE) + log("db1", *ring(600, "1.21", "1 2 3", " joined: 3"), *ring(601, "1.25", "1 2", " left: 3")),
+                               ["To repair"], ["a member again"]),
+    "back with a new file, by the status": (log("db3", *OLD_FILE) + members_status("1.21", "2", 1, 2, 3), ["a member again"], ["To repair"]),
+    "back, by the status": (log("db1", *LOSES_3) + members_status("1.11", "2", 1, 2, 3), ["status output shows a return"], ["no return"]),
+    "status from before it left": (log("db1", *LOSES_3) + members_status("1.9", "2", 1, 2, 3), ["no return"], []),
+    "both sides are back, by the status": (log("db1", *LOSES_ALL) + members_status("1/17", "2", 1, 2, 3), ["a later ring with quorum"], ["met again"]),
+    "status from during the outage": (log("db1", *LOSES_ALL, *ring(90, "1.11", "1 2 3", " joined: 2 3")) + members_status("1.d", "2 Activity blocked", 1),
+                                      ["status output of that time"], ["Incident 2", "pvecm expected"]),
+    "status before and after": (members_status("1.d", "2 Activity blocked", 1) + members_status("1.11", "2", 1, 2), ["in a later ring"], ["pvecm expected"]),
+    "the names of the members": (log("db1", *LOSES_3) + "\nNode ID: 1\n1 1 A,V,NMW db1 (local)\n2 1 NR db2\n3 1 db3\n", ["db2", "db3 (node 3)"], ["NMW"]),
+    "a wrapped list is no status": (log("db1", *LOSES_3) + "\n31 32 33\n", [], ["status commands"]),
+    "a start whose end is in another log": (log("db1", *starts_alone(1, "1.5")) + log("db2", *ring(30, "1.9", "1 2", " joined: 1")), [], ["Incident 1"]),
+    "a log that ended long before": (log("db1", *ring(1, "1.9", "1 2 3", " joined: 2 3")) + log("db3", *later(600, CUT_OFF)) +
+                                     log("db2", *later(601, LOSES_3)), ["db3 (node 3) kept running"], ["crashed"]),
+    "the link status of a peer that is alone": (log("db2", *starts_alone(1, "2.5")) + "\n" + LINKS.format(0, "disconnected", 1, "disconnected"),
+                                                ["link 0 of node 1"], ["Incident 2"]),
+    "the same list after a cut": (log("db1", (10, SAME_LIST)) + "[... thousands more ...]\n" + log("db1", (200, SAME_LIST)),
+                                  ["the same messages"], ["harmless", "Incident 2"]),
+    "the same list in another ring": (log("db1", (10, SAME_LIST), *ring(100, "1.d", "1 2 3", " joined: 3"), (200, SAME_LIST)), [], ["the same messages"]),
+    "giving up just before the ring": (log("db1", (10, SAME_LIST), (200, SAME_LIST), *ring(203, "1.d", "1", " left: 2", "2")) +
+                                       log("db2", *ring(1, "1.9", "1 2", " joined: 1"), (201, "[TOTEM ] FAILED TO RECEIVE")),
+                                       ["gave up on a message and left"], ["harmless", "Incident 2"]),
+    "a long token timeout": (log("db1", (14, TOKEN.replace("3650", "20000")), *SAME_RING[1:]), ["timeout is 20 s"], ["a few seconds"]),
+    "an address that is gone": (log("db1", *COROSYNC_2, (3, "crmd[9]: notice: Node db2 state is now lost")) +
+                                log("db2", (0, "systemd-networkd[3]: ens3: DHCP lease lost"), (1, "[TOTEM ] The network interface is down.")),
+                                ["db2 (node 2)", "DHCP lease was lost", "its address missing"], ["its cable", "With token"]),
+    "a reload of the network": (log("db3", (9, "pvedaemon[3]: <root@pam> starting task UPID:db3:1:2:3:srvreload:networking:root@pam:"), *CUT_OFF),
+                                ["network service was reloaded"], []),
+    "corosync is stopped below HA": (log("db1", (1, SIGNAL), (50, "watchdog-mux[4]: client watchdog expired")),
+                                     ["had been stopped", "Stop pve-ha-lrm"], ["whole log"]),
+    "a restart is no trouble, but is shown": (log("db1", (1, SIGNAL), (5, START), *ring(6, "1.9", "1 2", " joined: 2")), ["asked to stop"], []),
+    "a guest does not migrate": (log("db1", (1, "pve-ha-lrm[8]: service vm:105 not moved (migration error)")), ["could not migrate vm:105"], []),
+    "HA without a watchdog": (log("db1", (1, "watchdog-mux[4]: watchdog open: No such file or directory")), ["cannot open a watchdog"], []),
+    "one TLS failure": (log("db1", (1, "corosync-qdevice[8]: Unhandled error when reading from server. Disconnecting from server"),
+                            (1, "corosync-qdevice[8]: SSL peer cannot verify your certificate.")), ["TLS"], ["Incident 2"]),
+    "sbd misses the peer": (log("db1", (1, "sbd[60]: warning: set_servant_health: Connected to corosync but requires both nodes present"), *NO_LIVENESS),
+                            ["either the peer or its disks"], []),
+    "a reload of a broken file": (log("db1", (1, "[CFG   ] Unable to reload config file: Missing closing brace")), ["refused its configuration"], []),
+    "the headings of tail": ("==> db1 <==\nApr 07 11:00:01 " + TOKEN + "\n", ["db1 gave up"], []),
+    "rings within one second": (log("db1", *ring(4, "1.d", "1 2", " joined: 2")) + log("db2", *ring(4, "2.9", "2", " joined: 2")),
+                                ["alone Apr 07 11:00:04 db1 and db2"], []),
     "an agent's last error": (log("db1", (7, "Filesystem(fs)[5]: ERROR: first"), (8, "Filesystem(fs)[5]: ERROR: No such device."),
                                   (8, "IPaddr2(ip)[6]: ERROR: other"), START_FAILS), ['reported: "No such device".'], ["messages of the agent"]),
     "another node's agent": (log("db2", (8, "Filesystem(fs)[5]: ERROR: other")) + log("db1", START_FAILS), ["messages of the agent"], ["reported:"]),
@@ -80,7 +134,7 @@ CLAIMS = {
     "a corosync that DLM removed": (log("db1", (10, "dlm_controld[7]: 88 daemon node 3 stateful merge"), *ring(18, "1.d", "1 2", " left: 3")) +
                                     log("db3", *ring(9, "1.9", "1 2 3", " joined: 1 2"), (10, "[CFG   ] Killed by node 1: dlm_controld")),
                                     ["at the request of a node", "stateful merge"], ["cleanly", "Incident 2"]),
-    "an outage too short to measure": (log("db1", down(11, 3), up(13, 3), (14, LATE), (300, TOKEN)), ["failed for a moment"], ["about 1 s"]),
+    "an outage too short to measure": (log("db1", down(11, 3), up(13, 3), (14, LATE), (300, TOKEN)), ["failed briefly", "at least 2.7 s"], ["about"]),
     "what corosync 2 logs at its start": (log("db1", *COROSYNC_2, (9, MERGE.format(2))), ['"Corosync Cluster Engine" means a restart'], ["starting up"]),
     "fenced after a pause, and still running": (log("db1", *PAUSE, (21, ALLEGEDLY)), ["shows no restart"], ["SBD_DELAY_START", "uptime"]),
     "fenced, and back too soon": (log("db1", (1, START), (21, ALLEGEDLY)), ["had just started", "SBD_DELAY_START"], ["another machine"]),
@@ -345,7 +399,7 @@ CLAIMS |= {
     "a fencing times out": (log("db1", (1, "stonith-ng[9]: error: Operation reboot of db2 by db1 for crmd.2: Timer expired")), ["msgwait"], ["--list"]),
     "a reset follows the last message": (log("pve3", *CUT_OFF, PVE_LOSS) + "-- Reboot --\n", ["2. after Apr 07 11:00:18: pve3"], []),
     "an old file on a host without an id": (log("db3", OLD_FILE[-1]) + log("db1", *ring(4, "1.d", "1 2 3", " joined: 3"), *ring(4, "1.11", "1 2", " left: 3")),
-                                            ["db3 (node 3) has an old"], ["Incident 2"]),
+                                            ["db3 (node 3) had an old"], ["Incident 2"]),
     "an old file was replaced": (log("db3", *OLD_FILE, (600, START), (603, QUORUM)), ["gained quorum"], ["To repair"]),
     "a faulty ring has its own port": ("status = Marking ringid 1 interface 10.0.0.1 FAULTY\n", ["mcastport"], ["5405"]),
     "only the kernel's lines of the lost node": (log("db1", *LOSES_3, (18, PLANS.format(3))) + log("db3", (10, "kernel: e1000e: Detected Hardware Unit Hang:")),
@@ -439,7 +493,7 @@ CLAIMS |= {
     "corosync is stopped under HA": (log("pve1", (18, "[SERV  ] Unloading all Corosync service engines."), PVE_LOSS,
                                          (22, "pve-ha-lrm[9]: lost lock 'ha_agent_pve1_lock"), (200, BOOT)), ["reset itself"], []),
     "two old files at once": (log("db4", OLD_FILE[-1]) + log("db1", *ring(4, "1.d", "1 2 4", " left: 5"), *ring(5, "1.11", "1 2", " left: 4")),
-                              ["db4 has an old"], ["db4 (node 5)"]),
+                              ["db4 had an old"], ["db4 (node 5)"]),
     "corosync-cfgtool -n": ("nodeid: 2 reachable\n LINK: 0 udp (a->b) enabled connected mtu: 1397\n LINK: 1 udp (c->d) enabled mtu: 469\n",
                             ["link 1 of this node to node 2 is down; another link works"], []),
     "udpu has no multicast": (log("db1", (1, "[TOTEM ] adding new UDPU member {10.1.1.2}"), *COROSYNC_2, *later(99, RETRANSMITS)),

@@ -44,6 +44,7 @@ static inline uint32_t own_side_id(const struct departure *departure)
 
 struct log_event *find_start(const struct departure *departure, const struct log_node *node, int64_t to_ms);
 struct log_event *find_sign_of_life(const struct departure *departure, const struct log_node *node);
+struct log_event *find_other_side(const struct departure *departure, const struct log_node *node);
 /* Each concludes the incident; those that return false have not. back: the ring with the node again, or NULL. */
 bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node);
 void explain_departure(const struct departure *departure, struct incident *incident, struct log_node *node,

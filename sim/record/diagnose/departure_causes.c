@@ -29,15 +29,15 @@ struct log_event *find_sign_of_life(const struct departure *departure, const str
 		       : NULL;
 }
 
-/* A log without a known id can show the node as a member of the other side of a split. */
-static struct log_event *find_other_side(const struct departure *departure, const struct log_node *node)
+/* Any log can show the node as a member of the other side of a split. */
+struct log_event *find_other_side(const struct departure *departure, const struct log_node *node)
 {
 	const struct event_query rings = {KIND(FACT_RING), NULL, departure->begin_ms + 1,
 					  departure->ring->ms + departure->timeline->consensus_ms};
 
 	EACH_EVENT(departure->timeline, ring, rings)
-	if (!ring->node->nodeid && ids_have(&ring->fact->list, node->nodeid) &&
-	    !ids_have(&ring->fact->joined, node->nodeid) && ids_have(&ring->fact->left, own_side_id(departure)) &&
+	if (ids_have(&ring->fact->list, node->nodeid) && !ids_have(&ring->fact->joined, node->nodeid) &&
+	    ids_have(&ring->fact->left, own_side_id(departure)) &&
 	    !ids_have(&ring->fact->list, own_side_id(departure)))
 		return ring;
 	return NULL;

@@ -156,7 +156,11 @@ static bool is_even_split(const struct departure *departure, const struct incide
 static void note_separation(const struct departure *departure, struct incident *incident,
 			    const struct log_event *back)
 {
-	if (!back)
+	if (!back && status_shows_return(departure->timeline, &incident->nodes, departure->ring) &&
+	    status_shows_return(departure->timeline, &departure->ring->fact->left, departure->ring))
+		incident_note(departure->diagnosis, &incident->effects,
+			      "The status output shows a later ring with quorum.");
+	else if (!back)
 		incident_note(departure->diagnosis, &incident->effects,
 			      "These logs do not show that the two sides met again.");
 	else if (back == departure->ring || departure->timeline->lacks_times)

@@ -197,11 +197,22 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 	explain_absence(departure, incident, node);
 }
 
+/* One of the others may stay away for a reason of its own. */
+static struct log_event *find_return_of_any(const struct departure *departure)
+{
+	const struct ids *left = &departure->ring->fact->left;
+	struct log_event *back = NULL;
+
+	for (uint32_t i = 0; !back && i < left->count; i++)
+		back = find_return(departure, left->list[i]);
+	return back;
+}
+
 static void explain_own_side(const struct departure *departure)
 {
 	const struct ids *left = &departure->ring->fact->left;
 	struct log_node *node = departure->ring->node;
-	struct log_event *back = find_return(departure, left->list[0]);
+	struct log_event *back = find_return_of_any(departure);
 	struct incident *incident = open_departure(departure, back);
 	const struct event_query rings = {KIND(FACT_RING), NULL, departure->begin_ms,
 					  departure->ring->ms + departure->timeline->consensus_ms};
@@ -233,6 +244,7 @@ static bool shows_own_failure(const struct departure *departure, const struct lo
 	int64_t begin_ms = departure->begin_ms;
 
 	return node->first_ms < begin_ms && !find_sign_of_life(departure, node) &&
+	       !find_other_side(departure, node) &&
 	       (find_start(departure, node, NO_TIME) || node->last_ms <= departure->ring->ms ||
 		first_of(departure, KINDS_PAUSE, node, begin_ms, NO_TIME));
 }

@@ -88,19 +88,30 @@ static bool names_cause(const struct incident *incident)
 	return incident->cause != CAUSE_UNKNOWN && !incident->is_observation;
 }
 
+static void add_no_trouble(struct doc_node *section, const struct log_timeline *timeline)
+{
+	const struct log_event *stop =
+		timeline_last(timeline, (struct event_query){KIND(FACT_STOPPING), NULL, -NO_TIME, NO_TIME});
+
+	doc_paragraph(
+		section, DOC_PLAIN,
+		"These logs show no trouble that votesim knows, such as a crash, a fencing, or a lost token or "
+		"link.%s "
+		"If something did go wrong, pass the whole journal of each node for that time.%s",
+		stop ? " They show that corosync was asked to stop, as by a command, a shutdown or a package upgrade."
+		     : "",
+		timeline->is_proxmox
+			? ""
+			: " If Pacemaker's resources do not move, use votesim explore corosync.conf --cib cib.xml.");
+}
+
 static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *first)
 {
 	struct doc_node *section = doc_section(doc, NULL, "In short");
 	uint32_t number = 1;
 
 	if (!first)
-		doc_paragraph(
-			section, DOC_PLAIN,
-			"These logs show no trouble that votesim knows, such as a node that leaves or a lost token "
-			"or link. "
-			"If something did go wrong, pass the whole journal of each node for that time. If "
-			"Pacemaker's "
-			"resources do not move, use votesim explore corosync.conf --cib cib.xml.");
+		add_no_trouble(section, &diagnosis->timeline);
 	if (first != diagnosis->first)
 		doc_paragraph(section, DOC_PLAIN, "These are the last %u of %u incidents; --format json has all.",
 			      INCIDENTS_SHOWN_MAX, diagnosis->count);

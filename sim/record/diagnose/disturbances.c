@@ -124,10 +124,13 @@ static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incid
 		return true;
 	}
 
-	incident_conclude(
-		diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "the network %s failed%s",
-		name_ends(diagnosis, incident, &ends),
-		measure_outage(diagnosis, incident, incident->end_ms == NO_TIME ? up->ms : incident->end_ms));
+	/* The error of an estimate would be as large as such a short outage. */
+	(void)measure_outage(diagnosis, incident, incident->end_ms == NO_TIME ? up->ms : incident->end_ms);
+	incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "the network %s failed briefly",
+			  name_ends(diagnosis, incident, &ends));
+	if (incident->event->fact->kind == FACT_SILENCE)
+		incident_note(diagnosis, &incident->effects, "The token was missing for at least %s.",
+			      timeline_duration(timeline, incident->event->fact->number));
 	if (card)
 		note_card_failure(incident, card);
 	else
@@ -208,10 +211,10 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 		explain_repeated_rings(diagnosis, incident, last, rings);
 	} else {
 		incident_conclude(diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
-				  is_bare ? "the same ring formed again: for a few seconds the network failed, or a "
-					    "node was paused, restarted or tried to join"
-				  : is_same ? "the token was lost, and the same ring formed again: for a few seconds "
-					      "the network failed, or a node was paused or restarted"
+				  is_bare   ? "the same ring formed again: the network failed for a while, or a "
+					      "node was paused, restarted or tried to join"
+				  : is_same ? "the token was lost, and the same ring formed again: "
+					      "the network failed for a while, or a node was paused or restarted"
 				  : lost ? "the token was lost: the network failed, or a node was paused or crashed"
 					 : "the token was late: the network was slow or failed, or a node was paused "
 					   "or crashed");
@@ -238,6 +241,9 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	if (!ring) /* it comes later after a long silence, and may be only in a paused node's log */
 		ring = timeline_first(timeline, (struct event_query){later.kinds, NULL, event->ms + 1, until_ms});
 	incident_cite(incident, ring);
+	if (is_same && lost && lost->fact->number && incident->cause == CAUSE_TOKEN_LOSS)
+		incident_note(diagnosis, &incident->effects, "The token timeout is %s.",
+			      timeline_duration(timeline, lost->fact->number));
 	if (!is_bare)
 		incident_note(diagnosis, &incident->effects, "The token was %s%s.", lost || is_same ? "lost" : "late",
 			      is_same ? ", and a ring with the same members formed"
@@ -447,17 +453,25 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 			has_other_link ? "" : ", or a peer that stalls or restarts,");
 }
 
+/* An excerpt may leave out thousands of equal lines. */
+static struct log_event *next_retransmit(const struct log_timeline *timeline, const struct log_event *last)
+{
+	struct log_event *next = timeline_next(
+		timeline, last, (struct event_query){KIND(FACT_RETRANSMIT), NULL, last->ms, last->ms + SAME_LIST_MS});
+
+	return next && (next->ms - last->ms <= RETRANSMIT_GAP_MS || is_same_retransmit(last, next)) ? next : NULL;
+}
+
 static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct log_event *last = first;
 	struct incident *incident, probe = {.begin_ms = first->ms};
 
-	for (struct log_event *next = first; next; last = next, last->is_explained = true,
-			      next = timeline_next(timeline, last,
-						   (struct event_query){KIND(FACT_RETRANSMIT), NULL, last->ms,
-									last->ms + RETRANSMIT_GAP_MS}))
-		;
+	for (struct log_event *next = first; next; next = next_retransmit(timeline, last)) {
+		last = next;
+		last->is_explained = true;
+	}
 	if (!explain_by_bad_path(diagnosis, &probe, last->ms)) {
 		if (find_mtu_trouble(timeline, first->ms - RETRANSMIT_GAP_MS, last->ms + RETRANSMIT_GAP_MS))
 			return; /* which accounts for them */

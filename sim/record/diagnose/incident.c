@@ -112,7 +112,10 @@ void incident_note_absence(struct diagnosis *diagnosis, struct incident *inciden
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
-	if (incident->end_ms == NO_TIME)
+	if (incident->end_ms == NO_TIME && status_shows_return(timeline, &incident->nodes, incident->event))
+		incident_note(diagnosis, &incident->effects,
+			      "%s left the membership. The status output shows a return.", who);
+	else if (incident->end_ms == NO_TIME)
 		incident_note(diagnosis, &incident->effects, "%s left the membership%s.", who,
 			      may_hide_return(timeline, incident->event) ? "" : ", and these logs show no return");
 	else if (incident->end_ms == incident->event->ms)
@@ -309,7 +312,8 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 	find_fragments(diagnosis);
 	sort_incidents(diagnosis);
 	for (struct incident *incident = diagnosis->first; incident; incident = incident->next) {
-		if (incident->is_last_open && !may_hide_return(&diagnosis->timeline, incident->last))
+		if (incident->is_last_open && !may_hide_return(&diagnosis->timeline, incident->last) &&
+		    !status_shows_return(&diagnosis->timeline, &incident->nodes, incident->last))
 			incident_note(diagnosis, &incident->effects,
 				      "After the last time, these logs show no return.");
 		if (incident->forces_quorum && incident->has_running_peer)

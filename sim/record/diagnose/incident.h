@@ -9,7 +9,8 @@
 #define LINK_EVENTS_MAX 64u                    /* that are searched for the state of a link */
 #define PROXMOX_CHANGE_MAX_MS (45 * SECOND_MS) /* token and consensus; its watchdog allows 60 s without quorum */
 #define LINK_BIT(event) (1u << ((event)->fact->number & 31))
-#define RECENT_INCIDENTS 64u /* that a finder looks back at */
+#define SAME_LIST_MS (60 * MINUTE_MS) /* that is searched for the same retransmit list */
+#define RECENT_INCIDENTS 64u          /* that a finder looks back at */
 
 /* incident_cause_names[] has their names in JSON. */
 enum incident_cause {
@@ -60,6 +61,7 @@ struct incident {
 	struct ids nodes;       /* those that it happened to, as far as their ids are known */
 	uint32_t link;          /* that status output shows as down */
 	struct ids peers;       /* at its other end */
+	uint64_t status_seq;    /* of the ring that status output shows without quorum; 0: not known */
 	int64_t duration_ms;    /* of a pause or an outage; 0: not known */
 	bool was_dropped;       /* from the membership */
 	bool cost_quorum;       /* of the nodes that remained */
@@ -186,6 +188,8 @@ bool stays_down(const struct log_timeline *timeline, const struct log_event *dow
 /* knet warns of the MTU, or lowers it. */
 bool is_mtu_trouble(const struct log_event *event);
 struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);
+/* The same messages of the same ring are still missing. */
+bool is_same_retransmit(const struct log_event *one, const struct log_event *other);
 /* MTU trouble or lost packets. */
 bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
 /* Cites and returns what the node's kernel said about its network card; NULL: nothing. */
@@ -214,6 +218,10 @@ void note_nodelist(struct diagnosis *diagnosis, struct incident *incident);
 
 /* ---- recoveries.c ---- */
 
+/* Status output shows all of them in a quorate ring that is later than this one. */
+bool status_shows_return(const struct log_timeline *timeline, const struct ids *nodes, const struct log_event *ring);
+/* The first ring of another log from that time on in which the node is a member, and stays one; NULL: there is none. */
+struct log_event *find_later_membership(const struct log_timeline *timeline, const struct log_node *node, int64_t ms);
 void note_recovery(struct diagnosis *diagnosis, struct incident *incident);
 
 /* ---- prevention.c ---- */

@@ -27,7 +27,7 @@ static void explain_old_config(struct diagnosis *diagnosis, struct log_event *ev
 
 	incident->was_dropped = true;
 	incident_conclude(diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
-			  "%s has an old corosync.conf, with config_version %u where another node has %u, so its "
+			  "%s had an old corosync.conf, with config_version %u where another node has %u, so its "
 			  "corosync exited",
 			  who, event->fact->other, event->fact->number);
 	incident_note(diagnosis, &incident->effects,
@@ -197,7 +197,8 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 										   : link;
 		fence = !fence && fact->kind == FACT_FENCE_PLANNED ? event : fence;
 	}
-	if (!ring)
+	if (!ring || find_later_membership(timeline, node, ring->ms) ||
+	    (ring->fact->seq && node->quorate_seq > ring->fact->seq))
 		return;
 	incident = open_for_node(diagnosis, ring, 0);
 	incident_cite(incident, boot);
@@ -240,6 +241,14 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 		incident->doubt = diagnosis_text(diagnosis, "The log may just end too early. %s", incident->doubt);
 }
 
+/* What the simulator assumes instead does not concern a log. */
+static int size_without_assumption(const char *remark)
+{
+	const char *assumption = strstr(remark, " votesim assumes");
+
+	return (int)(assumption ? (size_t)(assumption - remark) : strlen(remark));
+}
+
 void note_nodelist(struct diagnosis *diagnosis, struct incident *incident)
 {
 	const struct conf *conf = diagnosis->timeline.conf ? diagnosis->timeline.conf->conf : NULL;
@@ -250,10 +259,10 @@ void note_nodelist(struct diagnosis *diagnosis, struct incident *incident)
 	for (const struct conf_remark *remark = conf->remark; remark < conf->remark + conf->remark_count; remark++)
 		for (uint32_t i = 0; remark->weighs && i < conf->node_count; i++)
 			if (remark->line == conf->node_lines[i] && conf->names[i])
-				incident_note(diagnosis, &incident->effects, "In corosync.conf, for %s: %s",
+				incident_note(diagnosis, &incident->effects, "In corosync.conf, for %s: %.*s",
 					      record_printable(diagnosis->timeline.record, conf->names[i],
 							       strlen(conf->names[i])),
-					      remark->alone);
+					      size_without_assumption(remark->alone), remark->alone);
 }
 
 static void explain_exit(struct diagnosis *diagnosis, struct log_event *event)

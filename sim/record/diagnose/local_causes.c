@@ -14,7 +14,7 @@
 #define LOAD_CHECK_MS (30 * SECOND_MS) /* between two of Pacemaker's */
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
 #define HANG_REPORT_MS (10 * SECOND_MS) /* until the kernel notices that a card no longer sends */
-#define MEASURABLE_MS (2 * SECOND_MS)   /* knet's lines show each end of an outage only to about a second */
+#define STUCK_MS (10 * SECOND_MS)       /* a lossy path delivers a message much sooner */
 #define NS_PER_MS 1000000
 
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event)
@@ -144,6 +144,12 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 		 "froze a guest, as logged"},
 		{FACT_WAITING, 0, CAUSE(CAUSE_NO_QUORUM), 0,
 		 "Because of wait_for_all or two_node, corosync waited for all nodes"},
+		{FACT_SIGN, SIGN_NETWORK_RESTART, CAUSES_NETWORK | CAUSE(CAUSE_LINK_FAILURE), SYNC_MS,
+		 "The network service was reloaded or stopped"},
+		{FACT_SIGN, SIGN_LEASE_LOST, CAUSES_NETWORK | CAUSE(CAUSE_LINK_FAILURE), SYNC_MS,
+		 "A DHCP lease was lost"},
+		{FACT_SIGN, SIGN_SBD_NEEDS_PEER, CAUSE(CAUSE_WATCHDOG), SYNC_MS,
+		 "With two_node, sbd needs either the peer or its disks. It reported the peer missing"},
 		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, SYNC_MS, "A bridge reported a possible network loop"},
 		{FACT_SIGN, SIGN_STORAGE_PATH, CAUSE(CAUSE_SBD) | CAUSE(CAUSE_WATCHDOG) | CAUSE(CAUSE_RESOURCE),
 		 SYNC_MS, "The kernel reported a failed path to the storage"},
@@ -258,9 +264,29 @@ struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t 
 
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event)
 {
+	const struct event_query rings = {KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING), NULL, event->ms - SYNC_MS,
+					  event->ms + SYNC_MS};
+
 	return event->fact->kind == FACT_RETRANSMIT &&
-	       !timeline_first(timeline, (struct event_query){KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING), NULL,
-							      event->ms - SYNC_MS, event->ms + SYNC_MS});
+	       (event->fact->detail == SIGN_NEVER_RECEIVED || !timeline_first(timeline, rings));
+}
+
+bool is_same_retransmit(const struct log_event *one, const struct log_event *other)
+{
+	return !one->fact->detail && one->next_ring == other->next_ring &&
+	       strcmp(one->fact->words, other->fact->words) == 0;
+}
+
+static bool is_stuck(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct log_event *before =
+		timeline_last(timeline, (struct event_query){KIND(FACT_RETRANSMIT), event->node,
+							     event->ms - SAME_LIST_MS, event->ms - STUCK_MS});
+	const struct log_event *after =
+		timeline_first(timeline, (struct event_query){KIND(FACT_RETRANSMIT), event->node,
+							      event->ms + STUCK_MS, event->ms + SAME_LIST_MS});
+
+	return (before && is_same_retransmit(event, before)) || (after && is_same_retransmit(event, after));
 }
 
 /* udpu logs each peer. */
@@ -282,6 +308,7 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 					     ? conf_map_number(&timeline->conf->conf->map, "totem.netmtu", 0)
 					     : 0;
 	uint32_t count = 0;
+	bool has_stuck_list;
 
 	for (struct log_event *event = timeline_first(timeline, retransmits); event && count < RETRANSMITS_MIN;
 	     event = timeline_next(timeline, event, retransmits))
@@ -289,7 +316,8 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 			first = first ? first : event;
 			count += event->fact->detail == SIGN_NEVER_RECEIVED ? RETRANSMITS_MIN : 1;
 		}
-	if (count < RETRANSMITS_MIN)
+	has_stuck_list = first && is_stuck(timeline, first);
+	if (count < RETRANSMITS_MIN && !has_stuck_list)
 		return false;
 	incident_cite(incident, first);
 	incident_cite(incident, find_nearest(timeline, retransmits, SIGN_NEVER_RECEIVED, until_ms));
@@ -318,6 +346,12 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 		"A saturated link (backup, migration, storage), a bad cable, a node that is too slow, and a "
 		"path that drops only large packets all look like this. The counters of ip -s link, and "
 		"ping -M do -s SIZE between the nodes, would tell them apart.";
+	if (has_stuck_list) {
+		incident->summary = "the network kept dropping the same messages, although the token passed";
+		incident->doubt =
+			"A path that drops only large packets is a usual cause. Between the nodes, ping -M do -s "
+			"SIZE with the interface's MTU less 28 would show it.";
+	}
 	if (mtu_setting > STANDARD_MTU)
 		incident->doubt = diagnosis_text(
 			diagnosis, "With netmtu: %u, first check that every card and switch passes jumbo frames. %s",
@@ -357,6 +391,10 @@ void note_card_failure(struct incident *incident, const struct log_event *card)
 		incident->doubt =
 			"A command such as ifdown took the interface down. That also removes corosync's address, so "
 			"it is no test of a network failure: block the ports in the firewall instead.";
+	} else if (card->fact->detail == SIGN_NO_ADDRESS) {
+		incident->doubt =
+			"corosync found its address missing, or its interface down. ifdown, a restart of the network "
+			"service, an expired DHCP lease, and NetworkManager after a loss of the carrier all do that.";
 	} else if (card->fact->detail == SIGN_CARD_HANGS) {
 		incident->doubt = "The kernel reports a hang of the card, which usually points to its driver, "
 				  "firmware or offloading, rather than to the cable.";
@@ -403,8 +441,6 @@ const char *measure_outage(struct diagnosis *diagnosis, struct incident *inciden
 	if (up || timeline->has_knet)
 		end_ms -= (times.pongs - 1) * period_ms;
 	incident->duration_ms = end_ms - begin_ms > period_ms ? end_ms - begin_ms : period_ms;
-	if (up && incident->duration_ms < MEASURABLE_MS)
-		return " for a moment";
 	/* A new ring may form long after the network is back. */
 	return diagnosis_text(diagnosis, " for %s %s", up ? "about" : "up to",
 			      timeline_duration(timeline, incident->duration_ms));

@@ -184,11 +184,16 @@ static void infer_pauses(struct log_source *source)
 	}
 }
 
+static bool is_member_row(const struct fact *fact)
+{
+	return fact->nodeid && (fact->detail == STATUS_LOCAL_NAME || fact->detail == STATUS_MEMBER);
+}
+
 static bool names_node(const struct fact *fact)
 {
-	const bool is_local = fact->detail == STATUS_LOCAL_NAME || fact->detail == STATUS_NODE_ID;
+	const bool is_status = is_member_row(fact) || fact->detail == STATUS_NODE_ID;
 
-	return fact->nodeid && (fact->kind == FACT_PEER_LOST || (is_local && fact->name && !is_address(fact->name)));
+	return fact->nodeid && (fact->kind == FACT_PEER_LOST || (is_status && fact->name && !is_address(fact->name)));
 }
 
 static void identify_sources(struct log_timeline *timeline)
@@ -259,12 +264,32 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 				fact->detail == SIGN_DEVICE_START_FAILED;
 }
 
+/* The source is the output of one status command. */
+static void note_listed_members(struct log_timeline *timeline, const struct log_source *source)
+{
+	struct ids members = {0};
+	uint64_t seq = 0;
+
+	for (const struct fact *fact = source->facts; fact < source->facts + source->count; fact++) {
+		seq = fact->detail == STATUS_RING ? fact->number : fact->detail == STATUS_BLOCKED ? 0 : seq;
+		if (is_member_row(fact))
+			ids_add(timeline->record, &members, fact->nodeid);
+	}
+	for (uint32_t i = 0; i < members.count; i++) {
+		struct log_node *node = add_node(timeline, members.list[i], NULL);
+
+		node->quorate_seq = members.count > 1 && seq > node->quorate_seq ? seq : node->quorate_seq;
+	}
+}
+
 static void add_events(struct log_timeline *timeline, const struct log_source *source)
 {
 	bool is_status = strcmp(source->host, STATUS_HOST) == 0;
 	struct log_node *node = add_node(timeline, source->nodeid, *source->host && !is_status ? source->host : NULL);
 
 	node->path = node->path || is_status ? node->path : source->path;
+	if (is_status && source->nodeid)
+		note_listed_members(timeline, source);
 	for (uint32_t i = 0; i < source->count; i++) {
 		const struct fact *fact = &source->facts[i];
 
@@ -355,6 +380,9 @@ static void merge_nodes(struct log_timeline *timeline, struct log_node *into, st
 {
 	from->nodeid = into->nodeid;
 	from->alias = into->name;
+	from->has_status |= into->has_status;
+	from->total_votes = into->total_votes;
+	from->quorate_seq = into->quorate_seq;
 	*into = *from;
 	*from = (struct log_node){0};
 	for (uint32_t i = 0; i < timeline->count; i++)
@@ -393,6 +421,39 @@ static void identify_fenced_hosts(struct log_timeline *timeline)
 		if (host && !host->nodeid && host != ring->node &&
 		    (!timeline->is_proxmox || only_node_leaving(timeline, ring->ms, fence->ms) == left))
 			merge_nodes(timeline, left, host);
+	}
+}
+
+/* Pacemaker logs the name of each node that leaves a ring. NULL: it names none or several. */
+static const char *only_name_lost(const struct log_timeline *timeline, const struct log_event *ring)
+{
+	const struct event_query around = {KIND(FACT_PEER_LOST), ring->node, ring->ms - SECOND_MS,
+					   ring->ms + SECOND_MS};
+	const char *name = NULL;
+
+	EACH_EVENT(timeline, lost, around)
+	{
+		if (name && strcmp(name, lost->fact->name) != 0)
+			return NULL;
+		name = lost->fact->name;
+	}
+	return name;
+}
+
+static void identify_lost_hosts(struct log_timeline *timeline)
+{
+	for (const struct log_event *ring = timeline->events; ring < timeline->events + timeline->count; ring++) {
+		struct log_node *left =
+			ring->fact->left.count == 1 && !timeline->lacks_times
+				? only_node_leaving(timeline, ring->ms - 2 * SECOND_MS, ring->ms + 2 * SECOND_MS)
+				: NULL;
+		const char *name = is_unidentified(left) ? only_name_lost(timeline, ring) : NULL;
+		struct log_node *host = timeline_node_named(timeline, name);
+
+		if (host && !host->nodeid && host != ring->node)
+			merge_nodes(timeline, left, host);
+		else if (name && !host)
+			add_node(timeline, left->nodeid, name);
 	}
 }
 
@@ -470,6 +531,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
 	drop_duplicates(timeline);
 	link_rings(timeline);
+	identify_lost_hosts(timeline);
 	identify_fenced_hosts(timeline);
 	identify_ended_hosts(timeline);
 }

@@ -321,7 +321,8 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 	/* The simulator cuts paths. It does not remove an address, to which corosync reacts differently. */
 	if (!(is_timed || incident->cause == CAUSE_TOKEN_LOSS || incident->cost_quorum) ||
 	    (timeline->cluster_size < 2 && (incident->cause != CAUSE_PAUSE || timeline->conf)) ||
-	    timeline->cluster_size > TRIAL_NODES_MAX || cites_sign(incident, SIGN_TAKEN_DOWN))
+	    timeline->cluster_size > TRIAL_NODES_MAX || cites_sign(incident, SIGN_TAKEN_DOWN) ||
+	    cites_sign(incident, SIGN_NO_ADDRESS))
 		return;
 	what_if.token_ms = configured_token_ms(timeline);
 	as_it_was = simulate(&what_if);

@@ -40,6 +40,54 @@ static bool ends(const struct log_event *trouble, const struct log_event *event)
 	return event->fact->kind == FACT_RING || event->fact->number;
 }
 
+bool status_shows_return(const struct log_timeline *timeline, const struct ids *nodes, const struct log_event *ring)
+{
+	for (uint32_t i = 0; i < nodes->count; i++)
+		if (timeline_node(timeline, nodes->list[i])->quorate_seq <= ring->fact->seq)
+			return false;
+	return nodes->count && ring->fact->seq;
+}
+
+static bool leaves_again(const struct log_timeline *timeline, const struct log_event *ring, uint32_t nodeid)
+{
+	const struct event_query soon = {KIND(FACT_RING), ring->node, ring->ms, ring->ms + EXIT_MS};
+
+	EACH_EVENT(timeline, next, soon)
+	if (next > ring && ids_have(&next->fact->left, nodeid))
+		return true;
+	return false;
+}
+
+struct log_event *find_later_membership(const struct log_timeline *timeline, const struct log_node *node, int64_t ms)
+{
+	const struct event_query later = {KIND(FACT_RING), NULL, ms, NO_TIME};
+
+	EACH_EVENT(timeline, ring, later)
+	if (ring->node != node && node->nodeid && ring->fact->list.count != 1 &&
+	    (ids_have(&ring->fact->list, node->nodeid) || ids_have(&ring->fact->joined, node->nodeid)) &&
+	    !leaves_again(timeline, ring, node->nodeid))
+		return ring;
+	return NULL;
+}
+
+/* The node's own log may end with its exit. */
+static void note_later_membership(struct diagnosis *diagnosis, struct incident *incident,
+				  const struct log_event *trouble)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_event *before =
+		timeline_last(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, trouble->ms});
+	struct log_event *ring = find_later_membership(timeline, trouble->node, trouble->ms + EXIT_MS);
+
+	if (!ring && !(before && status_shows_return(timeline, &incident->nodes, before)))
+		return;
+	incident_cite(incident, ring);
+	incident_note(diagnosis, &incident->effects,
+		      ring ? "%s was a member again later." : "The status output shows %s as a member again.",
+		      timeline_label(timeline, trouble->node));
+	incident->remedy = NULL;
+}
+
 void note_recovery(struct diagnosis *diagnosis, struct incident *incident)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -61,4 +109,6 @@ void note_recovery(struct diagnosis *diagnosis, struct incident *incident)
 						       timeline_duration(timeline, event->ms - trouble->ms)));
 		return;
 	}
+	if (trouble->fact->kind == FACT_OLD_CONFIG)
+		note_later_membership(diagnosis, incident, trouble);
 }

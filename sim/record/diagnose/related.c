@@ -148,6 +148,13 @@ static bool still_lacks_device(const struct incident_pair *pair)
 	       pair->whole->cause == CAUSE_DEVICE_LOST && !is_status(pair->whole->event);
 }
 
+static bool follows_tls_failure(const struct incident_pair *pair)
+{
+	return pair->event->fact->kind == FACT_DEVICE_LOST &&
+	       pair->whole->event->fact->detail == STATEMENT_DEVICE_CERTIFICATE &&
+	       pair->whole->event->node == pair->event->node && is_near(pair, NEAR_MS);
+}
+
 static bool follows_quorum_loss(const struct incident_pair *pair)
 {
 	const struct log_event *event = pair->event;
@@ -203,6 +210,13 @@ static bool still_lacks_quorum(const struct incident_pair *pair)
 	return false;
 }
 
+/* The status output is from the time of an absence that has ended since. */
+static bool shows_past_ring(const struct incident_pair *pair)
+{
+	return pair->part->status_seq && pair->whole->was_dropped && pair->whole->end_ms != NO_TIME &&
+	       pair->whole->event->fact->seq == pair->part->status_seq;
+}
+
 static bool is_still_absent(const struct incident_pair *pair)
 {
 	const struct log_node *node = timeline_subject(pair->timeline, pair->event);
@@ -216,7 +230,7 @@ static bool lacks_absent_peers(const struct incident_pair *pair)
 	const struct ids *peers = &pair->part->peers;
 
 	return peers->count && pair->part->cause == CAUSE_UNKNOWN &&
-	       (leaves_alone(pair) || (is_lasting_absence(pair->whole) &&
+	       (leaves_alone(pair) || ((is_lasting_absence(pair->whole) || pair->whole->is_observation) &&
 				       !ids_without(pair->timeline->record, peers, &pair->whole->nodes).count));
 }
 
@@ -332,6 +346,14 @@ static bool is_lost_ping(const struct incident_pair *pair)
 	return is_during(pair, pair->event->ms);
 }
 
+/* Retransmissions that go on until a node leaves because of them. */
+static bool leads_to_departure(const struct incident_pair *pair)
+{
+	return pair->event->fact->kind == FACT_RETRANSMIT && pair->whole->was_dropped &&
+	       pair->part->cause == pair->whole->cause && pair->event < pair->whole->event &&
+	       pair->whole->begin_ms - pair->part->end_ms <= NEAR_MS;
+}
+
 static bool lowers_same_mtu(const struct incident_pair *pair)
 {
 	if (pair->event->fact->kind != FACT_PATH_MTU || pair->whole->cause != CAUSE_MTU)
@@ -408,6 +430,12 @@ static void as_effect(const struct incident_pair *pair)
 {
 	incident_note(pair->diagnosis, &pair->whole->effects,
 		      is_status(pair->event) ? "From the status output: %s." : "In addition, %s.",
+		      pair->part->summary);
+}
+
+static void as_past_status(const struct incident_pair *pair)
+{
+	incident_note(pair->diagnosis, &pair->whole->effects, "From the status output of that time: %s.",
 		      pair->part->summary);
 }
 
@@ -506,10 +534,12 @@ static const struct relation {
 	{STATEMENT_FENCED_ALIVE, is_notice_of_fencing, as_outcome},
 	{STATEMENT_SBD_DISK, precedes_reset, as_lost_disk},
 	{STATEMENT_NONE, lacks_fence_device, as_effect},
+	{STATEMENT_NONE, follows_tls_failure, NULL},
 	{STATEMENT_NONE, still_lacks_device, as_effect},
 	{STATEMENT_NONE, comes_from_old_file, as_effect},
 	{STATEMENT_NONE, is_refused_start, as_lone_start},
 	{STATEMENT_NONE, is_other_side, as_other_side},
+	{STATEMENT_NONE, shows_past_ring, as_past_status},
 	{STATEMENT_NONE, still_lacks_quorum, as_missing_quorum},
 	{STATEMENT_NONE, lacks_quorum_alone, as_missing_quorum},
 	{STATEMENT_UNCLEAN, leaves_alone, as_effect},
@@ -520,6 +550,7 @@ static const struct relation {
 	{STATEMENT_NONE, shows_same_link, as_effect},
 	{STATEMENT_NONE, is_lost_ping, as_effect},
 	{STATEMENT_NONE, is_slight_loss, as_effect},
+	{STATEMENT_NONE, leads_to_departure, NULL},
 	{STATEMENT_NONE, lowers_same_mtu, as_effect},
 	{STATEMENT_NONE, repeats_statement, NULL},
 	{STATEMENT_NONE, repeats_loopback, NULL},

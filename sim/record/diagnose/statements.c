@@ -277,6 +277,14 @@ static const struct explanation {
 				  "After a failover, that usually means that the disk exists only on the old node. "
 				  "pvesm list STORAGE on each node would settle it.",
 				  "If so, return the guest to that node. HA needs shared storage or replication."},
+	[STATEMENT_HA_MIGRATION_FAILED] =
+		{CAUSE_RESOURCE, "the HA manager could not migrate @, which stays on its node",
+		 "The log of the migration task states why, such as a local disk or device.", NULL},
+	[STATEMENT_HA_NO_WATCHDOG] = {CAUSE_WATCHDOG,
+				      "the HA services on @ cannot open a watchdog, and do not work without one",
+				      NULL,
+				      "Check WATCHDOG_MODULE in /etc/default/pve-ha-manager, and that no other "
+				      "program uses /dev/watchdog. Without that setting, softdog is used."},
 	[STATEMENT_HA_ERROR] =
 		{CAUSE_RESOURCE, "the HA manager put @ into the error state, in which it neither starts nor moves it",
 		 "The log of the task that failed to start or stop it shows why.",

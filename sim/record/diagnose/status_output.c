@@ -6,6 +6,7 @@
 
 struct tool_output {
 	struct log_event *expected, *total, *blocked, *waits, *device;
+	uint64_t seq;               /* of its ring; 0: not shown */
 	uint32_t local, link, peer; /* that the lines are about */
 	struct ids connected, disconnected[LINKS_MAX];
 	struct log_event *first_down[LINKS_MAX];
@@ -97,6 +98,14 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 	incident->has_running_peer = peer;
 	if (peer)
 		incident->doubt = doubt_beside_running_peer(diagnosis, diagnosis_text(diagnosis, "node %u", peer));
+	incident->status_seq = output->seq;
+	if (output->seq && output->blocked->node->quorate_seq > output->seq) {
+		incident_note(diagnosis, &incident->effects,
+			      "Other status output shows it in a later ring, with quorum.");
+		incident->doubt =
+			"The output does not show why the votes were missing. corosync's log of each node would.";
+		incident->remedy = NULL;
+	}
 }
 
 static void explain_device_vote(struct diagnosis *diagnosis, struct log_event *line)
@@ -179,6 +188,7 @@ static void add_line(struct diagnosis *diagnosis, struct tool_output *output, st
 		output->link = fact->number % LINKS_MAX;
 	output->local = fact->detail == STATUS_NODE_ID ? fact->nodeid : output->local;
 	output->peer = fact->detail == STATUS_PEER ? peer : output->peer;
+	output->seq = fact->detail == STATUS_RING ? fact->number : output->seq;
 	output->expected = fact->detail == STATUS_EXPECTED ? line : output->expected;
 	output->total = fact->detail == STATUS_TOTAL ? line : output->total;
 	output->blocked = fact->detail == STATUS_BLOCKED ? line : output->blocked;

@@ -105,8 +105,9 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 		return diagnosis_text(diagnosis, "%s booted", who);
 	case FACT_NIC_DOWN:
 		return diagnosis_text(diagnosis,
-				      fact->detail == SIGN_TAKEN_DOWN ? "%s took a network interface down"
-								      : "%s reported a failed network interface",
+				      fact->detail == SIGN_TAKEN_DOWN   ? "%s took a network interface down"
+				      : fact->detail == SIGN_NO_ADDRESS ? "%s lost its ring address or interface"
+									: "%s reported a failed network interface",
 				      who);
 	case FACT_RELOAD:
 		return "corosync.conf was reloaded";
@@ -118,6 +119,7 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 	case FACT_FENCED:
 		return diagnosis_text(diagnosis,
 				      fact->detail == STATEMENT_FENCED_ALIVE ? "%s was told that it had been fenced"
+				      : !fact->name                          ? "sbd on %s received a fencing request"
 									     : "%s was fenced",
 				      fact->name || !event->node->name ? target : event->node->name);
 	case FACT_FENCE_FAILED:
@@ -170,6 +172,18 @@ static bool is_in_entry(struct log_timeline_entry *entry, const struct log_event
 	       since_ms <= (KIND(fact->kind) & KINDS_LINK ? SECOND_MS : SAME_ENTRY_MS);
 }
 
+/* Logs with whole seconds leave the order of rings open, but their numbers do not. */
+static void add_entry(struct timeline_entries *entries, const struct log_event *event, const char *text)
+{
+	uint32_t at = entries->count;
+
+	for (uint32_t k = at; event->fact->seq && k-- > 0 && entries->count - k <= LOOKBACK &&
+			      entries->list[k].event->ms == event->ms;)
+		at = entries->list[k].event->fact->seq > event->fact->seq ? k : at;
+	memmove(&entries->list[at + 1], &entries->list[at], (entries->count++ - at) * sizeof *entries->list);
+	entries->list[at] = (struct log_timeline_entry){event, text, 0};
+}
+
 struct timeline_entries timeline_entries_of(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -183,7 +197,7 @@ struct timeline_entries timeline_entries_of(struct diagnosis *diagnosis)
 			if (is_in_entry(&entries.list[k], &timeline->events[i], text))
 				text = NULL;
 		if (text)
-			entries.list[entries.count++] = (struct log_timeline_entry){&timeline->events[i], text, 0};
+			add_entry(&entries, &timeline->events[i], text);
 	}
 	return entries;
 }

@@ -17,11 +17,24 @@ static struct log_event *find_quorum_loss(const struct log_timeline *timeline, c
 	return change && !change->fact->number ? change : NULL;
 }
 
-static const char *doubt_without_loss(const struct log_timeline *timeline, struct incident *incident,
+static const char *doubt_without_loss(struct diagnosis *diagnosis, struct incident *incident,
 				      const struct log_event *reset)
 {
+	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query changes = {KINDS_QUORUM, reset->node, reset->ms - WATCHDOG_MS, reset->ms};
+	struct log_event *last =
+		timeline_last(timeline, (struct event_query){KIND(FACT_STOPPING) | KIND(FACT_BOOT), reset->node,
+							     changes.from_ms, changes.to_ms});
 
+	if (last && last->fact->kind == FACT_STOPPING) {
+		incident_cite(incident, last);
+		incident->summary =
+			diagnosis_text(diagnosis, "%s, after its corosync had been stopped", incident->summary);
+		incident->remedy = timeline->is_proxmox
+					   ? "Stop pve-ha-lrm and pve-ha-crm before corosync or pve-cluster."
+					   : "Stop Pacemaker before corosync.";
+		return "If this was a shutdown of the machine, it may have hung.";
+	}
 	EACH_EVENT(timeline, change, changes)
 	if (!change->fact->number) {
 		incident_cite(incident, change);
@@ -120,7 +133,7 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			"log of its BMC, and the logs of the other nodes, would settle it.",
 			timeline->is_proxmox ? "crashed, or been reset by hand" : "crashed, or been fenced");
 	else if (!loss && !has_lost_disk)
-		incident->doubt = doubt_without_loss(timeline, incident, event);
+		incident->doubt = doubt_without_loss(diagnosis, incident, event);
 }
 
 /* A watchdog resets the machine within a minute or so. journalctl's mark of a boot has no time; the next line has. */
