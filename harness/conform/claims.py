@@ -212,13 +212,15 @@ STATEMENTS: dict[str, Check] = {
         lambda c, link, _: any(f"link: {link} is down" in line.text for line in c.cited),
     r"With token: \d+ \(now (\d+)\).*": lambda c, now: int(now) == c.history.token_ms,
     r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*|With two_node.*": trivial,
+    r"the same messages never arrived, .*": lambda c: any(
+        line.text == cited.text and abs(line.time - cited.time) > 9 for cited in c.cited for line in c.excerpt if "Retransmit" in line.text),
     r"That token leaves little margin, .*": trivial,
     rf"The token timeout is {TIME}": lambda c, duration: is_about(duration, c.history.timeout, 0),
     r"(?:The token was lost or late\. )?(?:After the last time, these|These|The) logs (?:show no|do not show) .*": trivial,
     r"It does so at every start.*|Retransmissions delay .*|knet continues with smaller packets": trivial,
     rf"{WHO} (?:stopped answering|did not answer for a while|crashed|left: it was|left cleanly|joined and left again).*": trivial,
     rf"{WHO} (?:lost contact with the others because|were each cut off|formed the same ring).*": trivial,
-    r"link \d .*|the links .*|the network (?:lost|kept dropping|was congested|dropped|.*kept losing).*|the token was .*|the path .*": trivial,
+    r"link \d .*|the links .*|the network (?:lost|was congested|dropped|.*kept losing).*|the token was .*|the path .*": trivial,
     rf"{WHO} (?:has no working link|may not have run its corosync|cannot form a ring).*": trivial,
 }
 

@@ -129,6 +129,19 @@ static void take_told(struct log_record *record, struct log_source *source)
 	}
 }
 
+/* Members that contradict the ring's own line show that a filtered log lacks rings. */
+static void infer_members(struct fact *ring, struct ids members)
+{
+	for (uint32_t i = 0; i < ring->left.count; i++)
+		if (ids_have(&members, ring->left.list[i]) && !ids_have(&ring->joined, ring->left.list[i]))
+			return;
+	for (uint32_t i = 0; i < ring->joined.count; i++)
+		if (!ids_have(&members, ring->joined.list[i]))
+			return;
+	if (!ring->nodeid || ids_have(&members, ring->nodeid))
+		ring->list = members;
+}
+
 /* So lines are missing before this ring, such as those of a start. */
 static bool rejoins_without_leaving(const struct fact *ring, const struct ids *before)
 {
@@ -154,7 +167,7 @@ static void follow_forward(struct log_record *record, struct log_source *source)
 		if (fact->kind != FACT_RING)
 			continue;
 		if (!fact->list.count && known && !rejoins_without_leaving(fact, known))
-			fact->list = changed(record, known, &fact->left, &fact->joined);
+			infer_members(fact, changed(record, known, &fact->left, &fact->joined));
 		known = fact->list.count ? &fact->list : NULL;
 	}
 }
@@ -172,7 +185,7 @@ static void follow_backward(struct log_record *record, struct log_source *source
 		if (fact->kind != FACT_RING)
 			continue;
 		if (!fact->list.count && next)
-			fact->list = changed(record, &next->list, &next->joined, &next->left);
+			infer_members(fact, changed(record, &next->list, &next->joined, &next->left));
 		next = fact->list.count ? fact : NULL;
 	}
 }

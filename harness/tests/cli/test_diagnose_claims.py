@@ -53,6 +53,9 @@ SAME_LIST = "[TOTEM ] Retransmit List: 1a 1b"
 LOSES_ALL = [down(11, 2), down(11, 3), (14, TOKEN), *ring(18, "1.d", "1", " left: 2 3", "2 3"), (18, NO_QUORUM)]
 
 CLAIMS = {
+    "one ring is installed late": (log("db1", *GETS_3, *later(100, SAME_RING)) + log("db2", *GETS_3, *later(104, SAME_RING)), [], ["Its clock"]),
+    "a filter has hidden a return": (log("db1", (1, "[TOTEM ] A new membership (1.d) was formed. Members left: 3"), *later(60, LOSES_3)),
+                                     [], ["node 3 formed"]),
     "back with only some of the others": (log("db3", *CUT_OFF, *ring(40, "2.11", "2 3", " joined: 2")), ["one ring again"], ["met again"]),
     "a restart without its lines": (log("db2", *ring(1, "1.9", "1 2", " joined: 1"), (90, "[TOTEM ] A new membership (2.e) was formed. Members joined: 2")),
                                     [], ["11:01:30 node 1"]),

@@ -347,10 +347,11 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 		"path that drops only large packets all look like this. The counters of ip -s link, and "
 		"ping -M do -s SIZE between the nodes, would tell them apart.";
 	if (has_stuck_list) {
-		incident->summary = "the network kept dropping the same messages, although the token passed";
+		incident->summary = "the same messages never arrived, although the token passed";
 		incident->doubt =
 			"A path that drops only large packets is a usual cause. Between the nodes, ping -M do -s "
-			"SIZE with the interface's MTU less 28 would show it.";
+			"SIZE with the interface's MTU less 28 would show it. corosync can also stay stuck like this "
+			"after a lossy link has recovered.";
 	}
 	if (mtu_setting > STANDARD_MTU)
 		incident->doubt = diagnosis_text(

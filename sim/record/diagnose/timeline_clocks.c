@@ -152,6 +152,12 @@ static const struct log_event *ring_elsewhere(const struct log_timeline *timelin
 	return nearest;
 }
 
+/* On a lossy path, one member may install a ring seconds after another. Other rings then show that the clocks agree. */
+static bool may_be_delay(const struct log_timeline *timeline, int64_t ms)
+{
+	return ms && llabs(ms) <= (int64_t)timeline->token_ms + timeline->consensus_ms;
+}
+
 static void find_clocks(struct log_timeline *timeline, struct log_node *reference, bool is_split)
 {
 	/* One side of a split may need another round of timeouts. */
@@ -164,14 +170,17 @@ static void find_clocks(struct log_timeline *timeline, struct log_node *referenc
 		struct log_node *node = event->node;
 		uint8_t *tried = &tries[node - timeline->nodes];
 
-		if (event->fact->kind != FACT_RING || node == reference || node->is_aligned || *tried == UINT8_MAX)
+		if (event->fact->kind != FACT_RING || node == reference || *tried == UINT8_MAX ||
+		    (node->is_aligned && (is_split || !may_be_delay(timeline, node->clock_ms))))
 			continue;
 		++*tried;
 		if (!(same = ring_elsewhere(timeline, event, reference, is_split)))
 			continue;
-		node->is_aligned = reference->is_aligned = true;
-		if (llabs(same->ms - event->ms) > tolerance_ms)
+		if (llabs(same->ms - event->ms) <= tolerance_ms)
+			node->clock_ms = 0;
+		else if (!node->is_aligned)
 			node->clock_ms = same->ms - event->ms;
+		node->is_aligned = reference->is_aligned = true;
 	}
 }
 
