@@ -55,10 +55,10 @@ LOSES_ALL = [down(11, 2), down(11, 3), (14, TOKEN), *ring(18, "1.d", "1", " left
 CLAIMS = {
     "one ring is installed late": (log("db1", *GETS_3, *later(100, SAME_RING)) + log("db2", *GETS_3, *later(104, SAME_RING)), [], ["Its clock"]),
     "a filter has hidden a return": (log("db1", (1, "[TOTEM ] A new membership (1.d) was formed. Members left: 3"), *later(60, LOSES_3)),
-                                     [], ["node 3 formed"]),
+                                     [], ["and 3 formed"]),
     "back with only some of the others": (log("db3", *CUT_OFF, *ring(40, "2.11", "2 3", " joined: 2")), ["one ring again"], ["met again"]),
     "a restart without its lines": (log("db2", *ring(1, "1.9", "1 2", " joined: 1"), (90, "[TOTEM ] A new membership (2.e) was formed. Members joined: 2")),
-                                    [], ["11:01:30 node 1"]),
+                                    [], ["11:01:30 node"]),
     "back, by another log": (log("db3", *OLD_FILE) + log("db1", *ring(600, "1.21", "1 2 3", " joined: 3")), ["a member again"], ["To repair"]),
     "back, and gone at once": (log("db3", *OLD_FILE) + log("db1", *ring(600, "1.21", "1 2 3", " joined: 3"), *ring(601, "1.25", "1 2", " left: 3")),
                                ["To repair"], ["a member again"]),
