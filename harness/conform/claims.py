@@ -173,6 +173,7 @@ STATEMENTS: dict[str, Check] = {
     r"(?:These|After the last time, these) logs do not show that the link came up again": lambda c: not c.shows_link_again(),
     r"The token was (?:late|lost). These logs show no new ring": lambda c: not c.shown_after("Token|A processor", "was formed", c.history.timeout),
     rf"{WHO} (?:gained quorum|ran corosync) (?:{TIME} )?later": lambda c, who, _: ids(who) == {c.cited[-1].node},
+    rf"{WHO} gained quorum only {TIME} after its start: .*": lambda c, who, duration: is_about(duration, c.cited[-1].time - c.cited[0].time),
     rf"{WHO} was a member again later": lambda c, who: any(ring.members > ids(who) and ring.time > c.cited[0].time for ring in c.history.rings),
     rf"The two sides formed one ring again(?: {TIME} later)?": lambda c, duration: c.returned("", duration),
     rf"{WHO} lost quorum": lambda c, who: c.logged(who, "the non-primary"),

@@ -148,7 +148,7 @@ bool log_entry_is_unit_status(const char *line)
 
 bool log_entry_is_prose(const char *line)
 {
-	size_t word = strspn(line, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'");
+	size_t word = strspn(line, "(abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'");
 
 	for (const char *colon = line; (colon = strchr(colon, ':')); colon++)
 		if (colon[1] >= '0' && colon[1] <= '9')

@@ -166,6 +166,8 @@ static void follow_forward(struct log_record *record, struct log_source *source)
 			known = &fact->list;
 		if (fact->kind != FACT_RING)
 			continue;
+		if (record->is_lenient && known == &nobody && fact->nodeid && fact->joined.count > 1)
+			known = NULL; /* corosync 3 first forms a ring alone, whose line is missing */
 		if (!fact->list.count && known && !rejoins_without_leaving(fact, known))
 			infer_members(fact, changed(record, known, &fact->left, &fact->joined));
 		known = fact->list.count ? &fact->list : NULL;

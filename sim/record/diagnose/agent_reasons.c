@@ -64,8 +64,11 @@ void note_agent_reason(struct diagnosis *diagnosis, struct incident *incident)
 	incident_cite(incident, error);
 	stated = stated ? stated : error;
 	if (stated)
-		incident_note(diagnosis, &incident->effects, "%s reported: \"%s\".",
-			      stated->fact->name ? "The resource's agent" : "A fence agent", stated->fact->reason);
+		incident_note(diagnosis, &incident->effects, "%s \"%s\".",
+			      stated->fact->place  ? "The exit reason is"
+			      : stated->fact->name ? "The resource's agent reported:"
+						   : "A fence agent reported:",
+			      stated->fact->reason);
 	else if (failure->fact->kind != FACT_FENCE_FAILED && failure->fact->detail != STATEMENT_PROBE_FAILED)
 		incident_add_doubt(diagnosis, incident,
 				   "The messages of the agent on that node usually show why it failed.");

@@ -14,24 +14,8 @@ struct link_ends {
 	const struct log_node *one,
 		*other; /* that all the failed links have in common; NULL: there is no such node */
 	struct log_event *first;
-	uint32_t links;               /* a bit for each link number */
-	const struct log_node *alias; /* may be an end of the first link under another name */
+	uint32_t links; /* a bit for each link number */
 };
-
-/* A host whose id is unknown is "node N" in its peer's log. That alone does not show a second failed link. */
-static bool may_be_first_link(struct link_ends *ends, const struct log_node *node, const struct log_node *peer)
-{
-	const struct log_node *alias = NULL;
-
-	if (!ends->one || !ends->other)
-		return false;
-	if (node == ends->other && !ends->one->nodeid)
-		alias = peer;
-	else if (peer == ends->one && !node->nodeid)
-		alias = node;
-	ends->alias = ends->alias ? ends->alias : alias;
-	return alias && alias == ends->alias;
-}
 
 static void add_failed_link(const struct log_timeline *timeline, struct link_ends *ends, struct log_event *down)
 {
@@ -40,8 +24,6 @@ static void add_failed_link(const struct log_timeline *timeline, struct link_end
 	if (!ends->first)
 		*ends = (struct link_ends){.one = down->node, .other = peer, .first = down};
 	ends->links |= down->fact->kind == FACT_UNREACHABLE ? UINT32_MAX : LINK_BIT(down);
-	if (may_be_first_link(ends, down->node, peer))
-		return;
 	if (ends->one != down->node && ends->one != peer)
 		ends->one = NULL;
 	if (ends->other != down->node && ends->other != peer)
@@ -331,6 +313,14 @@ static void follow_other_peer(struct link_history *history, struct log_event *ev
 	}
 }
 
+/* The first log has ended, and that of the other end continues. */
+static bool is_seen_later_by_peer(const struct log_event *first, const struct log_event *event)
+{
+	return event->ms > first->node->last_ms && event->fact->nodeid &&
+	       event->fact->nodeid == first->node->nodeid &&
+	       (!event->node->nodeid || event->node->nodeid == first->fact->nodeid);
+}
+
 static struct link_history follow_link(const struct log_timeline *timeline, struct log_event *first)
 {
 	struct link_history history = {0};
@@ -360,7 +350,8 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 		    (!is_down || (event->fact->nodeid && event->ms - history.last_down->ms > SLACK_MS))) {
 			history.failures++;
 			history.last_down = event;
-		} else if (is_first_pair && event->fact->kind == FACT_LINK_UP && is_down) {
+		} else if ((is_first_pair || is_seen_later_by_peer(first, event)) &&
+			   event->fact->kind == FACT_LINK_UP && is_down) {
 			history.last_up = event;
 			if (event->ms - history.last_down->ms > history.longest_ms)
 				history.longest_ms = event->ms - history.last_down->ms;
@@ -420,9 +411,11 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	incident_cite(incident, history.last_up);
 	conclude_link(diagnosis, incident, &history, has_other_link);
 	if (!timeline_has_departure(timeline, first->ms, end_ms))
-		incident_note(diagnosis, &incident->effects,
-			      has_other_link ? "Another link carried the traffic. These logs show no node leaving."
-					     : "These logs show no node leaving at that time.");
+		incident_note(
+			diagnosis, &incident->effects,
+			has_other_link
+				? "Another link carried the traffic. These logs show no node leaving at that time."
+				: "These logs show no node leaving at that time.");
 	else if (has_other_link)
 		incident_note(diagnosis, &incident->effects, "Another link carried the traffic.");
 	if (history.last_down > history.last_up && stays_down(timeline, history.last_down, NO_TIME))

@@ -9,6 +9,7 @@
 #define RESTART_MS (10 * MINUTE_MS)
 #define LOST_PEERS_MAX 32u
 #define NO_STOP "started corosync again, and these logs show no stop before that: it may have crashed or been fenced"
+#define IN_STANDBY "is in standby, so Pacemaker places no resources on it"
 #define WHOLE_JOURNAL "The whole journal of each node, from two minutes before, would show the cause."
 
 /* Its own corosync has ended, which its other programs log as a loss of quorum and of all peers. */
@@ -314,7 +315,7 @@ static bool explain_placement(struct diagnosis *diagnosis, struct log_event *eve
 
 	switch (fact->detail) {
 	case SIGN_STANDBY:
-		what = "is in standby, so Pacemaker places no resources on it";
+		what = IN_STANDBY;
 		break;
 	case SIGN_PENDING:
 		what = "is pending: its corosync is a member, but its Pacemaker has not joined, so it gets no "
@@ -353,6 +354,47 @@ static bool explain_placement(struct diagnosis *diagnosis, struct log_event *eve
 	return true;
 }
 
+static void explain_late_quorum(struct diagnosis *diagnosis, struct log_event *start)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const uint64_t kinds = KINDS_QUORUM | KIND(FACT_BOOT) | KIND(FACT_STOPPING);
+	struct log_event *gain =
+		timeline_next(timeline, start, (struct event_query){kinds, start->node, start->ms, NO_TIME});
+	struct log_event *ring =
+		gain ? timeline_last(timeline, (struct event_query){KIND(FACT_RING), start->node, start->ms,
+								    gain->ms - SAME_LOSS_MS})
+		     : NULL;
+	struct incident *incident;
+
+	if (!ring || !ring->fact->list.count || !(KIND(gain->fact->kind) & KINDS_QUORUM) || !gain->fact->number ||
+	    gain->ms - start->ms < AROUND_MS || timeline->lacks_times)
+		return;
+	incident = open_fragment(
+		diagnosis, start, CAUSE_NO_QUORUM, timeline_label(timeline, start->node),
+		diagnosis_text(diagnosis, "gained quorum only %s after its start: until then, its ring had just %s",
+			       timeline_duration(timeline, gain->ms - start->ms),
+			       timeline_labels(timeline, &ring->fact->list)));
+	incident_cite(incident, ring);
+	incident_cite(incident, gain);
+	incident->doubt = "The logs of the other nodes would show whether they were down or could not be reached.";
+}
+
+void note_standby(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const uint32_t detail = incident->event->fact->detail;
+	const struct event_query status = {KIND(FACT_STATUS), NULL, STATUS_MS, NO_TIME};
+
+	if (detail != STATEMENT_START_FAILED && detail != STATEMENT_PROMOTE_FAILED &&
+	    detail != STATEMENT_FAIL_COUNT && detail != STATEMENT_NOWHERE)
+		return;
+	EACH_EVENT(&diagnosis->timeline, line, status)
+	if (line->fact->detail == SIGN_STANDBY) {
+		incident_cite(incident, line);
+		incident_note(diagnosis, &incident->effects, "From the status output: %s " IN_STANDBY ".",
+			      line->fact->name);
+	}
+}
+
 void find_fragments(struct diagnosis *diagnosis)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -372,5 +414,7 @@ void find_fragments(struct diagnosis *diagnosis)
 			open_fragment(diagnosis, event,
 				      event->fact->kind == FACT_WAITING ? CAUSE_NO_QUORUM : CAUSE_UNKNOWN,
 				      timeline_label(timeline, event->node), what);
+		else if (!diagnosis->count && event->fact->kind == FACT_BOOT)
+			explain_late_quorum(diagnosis, event);
 	}
 }

@@ -104,8 +104,10 @@ void incident_add_doubt(struct diagnosis *diagnosis, struct incident *incident, 
 
 static bool may_hide_return(const struct log_timeline *timeline, const struct log_event *departure)
 {
-	return timeline_first(timeline, (struct event_query){KIND(FACT_TRUNCATED_RING), NULL,
-							     departure->ms + SECOND_MS, NO_TIME}) != NULL;
+	const struct event_query own = {KIND(FACT_TRUNCATED_RING), departure->node, departure->ms, NO_TIME};
+	const struct event_query any = {own.kinds, NULL, departure->ms + SECOND_MS, NO_TIME};
+
+	return timeline_next(timeline, departure, own) || timeline_first(timeline, any);
 }
 
 void incident_note_absence(struct diagnosis *diagnosis, struct incident *incident, const char *who)
@@ -323,6 +325,7 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 		note_circumstances(diagnosis, incident);
 		note_recovery(diagnosis, incident);
 		note_own_restart(diagnosis, incident);
+		note_standby(diagnosis, incident);
 		note_manual_fencing(diagnosis, incident);
 		find_prevention(diagnosis, incident);
 	}

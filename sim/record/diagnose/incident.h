@@ -74,6 +74,7 @@ struct incident {
 	enum fact_kind fencing; /* the last thing known of that, if it followed; or FACT_NONE */
 	bool is_plain_stop;     /* a clean stop without fencing, whose absence join_clean_stops() notes */
 	bool is_slight;         /* a few retransmissions, which healthy clusters log too */
+	bool is_lone_start;     /* its node started, and met no other */
 	bool is_observation;    /* its summary names no cause */
 	bool has_running_peer;  /* of a node that does not join or has no quorum */
 	bool forces_quorum;     /* its remedy does, which beside a running peer would allow a split brain */
@@ -206,6 +207,8 @@ int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log
 
 /* That the node which saw others leave then restarted, as the loser of a fence race does. */
 void note_own_restart(struct diagnosis *diagnosis, struct incident *incident);
+/* The nodes to which a resource that has failed cannot move. */
+void note_standby(struct diagnosis *diagnosis, struct incident *incident);
 
 /* ---- agent_reasons.c ---- */
 

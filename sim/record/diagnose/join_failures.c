@@ -184,8 +184,9 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 
 		if (event < boot || fact->kind == FACT_STATUS)
 			continue;
-		if ((fact->kind == FACT_RING && fact->list.count > 1) || fact->detail == STATEMENT_LOOPBACK ||
-		    fact->detail == STATEMENT_OTHER_VERSION || (fact->kind == FACT_QUORATE && fact->number) ||
+		if ((fact->kind == FACT_RING && (fact->list.count > 1 || fact->joined.count > 1)) ||
+		    fact->detail == STATEMENT_LOOPBACK || fact->detail == STATEMENT_OTHER_VERSION ||
+		    (fact->kind == FACT_QUORATE && fact->number) ||
 		    KIND(fact->kind) & (KIND(FACT_STOPPING) | KIND(FACT_ENDED) | KIND(FACT_BAD_PACKET) |
 					KIND(FACT_NO_RING) | KIND(FACT_TRUNCATED_RING)))
 			return;
@@ -213,7 +214,8 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 			  waiting ? "; because of wait_for_all or two_node, it waits until it has seen all nodes"
 				  : "");
 
-	incident->is_observation = true;
+	incident->is_lone_start = true;
+	incident->is_observation = !waiting;
 	peer = find_running_peer(timeline, ring);
 	peer_with_status = status_of_other_partition(timeline, node->nodeid, 1);
 	incident->has_running_peer = peer || peer_with_status || link;
@@ -231,10 +233,10 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 				  "may differ. "
 				  "ping -M do -s SIZE, and the corosync.conf and log of each node, would settle it.";
 	} else if (was_cut_off(diagnosis, boot)) {
-		incident->doubt = diagnosis_text(
-			diagnosis,
-			"The network outage from before its start probably still lasts. %s would settle it.",
-			timeline_path_check(timeline));
+		incident->doubt = diagnosis_text(diagnosis,
+						 "The network outage from before its start may still last, or the "
+						 "other side may be off. %s would settle it.",
+						 timeline_path_check(timeline));
 		incident->has_running_peer = true;
 	}
 	if (incident->confidence == CONFIDENCE_GUESS)

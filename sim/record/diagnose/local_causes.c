@@ -150,6 +150,16 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 		 "A DHCP lease was lost"},
 		{FACT_SIGN, SIGN_SBD_NEEDS_PEER, CAUSE(CAUSE_WATCHDOG), SYNC_MS,
 		 "With two_node, sbd needs either the peer or its disks. It reported the peer missing"},
+		{FACT_SIGN, SIGN_FIREWALL_COMMAND, CAUSES_NETWORK | CAUSE(CAUSE_LINK_FAILURE), SYNC_MS,
+		 "A firewall command that blocks packets was run"},
+		{FACT_SIGN, SIGN_MIGRATION, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, SYNC_MS,
+		 "The migration of a guest began"},
+		{FACT_SIGN, SIGN_SELF_FENCING, CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_FENCING),
+		 LOAD_CHECK_MS,
+		 "With diskless sbd, a node without quorum resets itself through its watchdog. Pacemaker waited for "
+		 "such a reset"},
+		{FACT_SIGN, SIGN_HARDWARE_ERROR, CAUSE(CAUSE_CRASH) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_WATCHDOG),
+		 CONTEXT_MS, "The kernel reported a hardware error"},
 		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, SYNC_MS, "A bridge reported a possible network loop"},
 		{FACT_SIGN, SIGN_STORAGE_PATH, CAUSE(CAUSE_SBD) | CAUSE(CAUSE_WATCHDOG) | CAUSE(CAUSE_RESOURCE),
 		 SYNC_MS, "The kernel reported a failed path to the storage"},
@@ -439,7 +449,7 @@ const char *measure_outage(struct diagnosis *diagnosis, struct incident *inciden
 	    (timeline->is_token_assumed &&
 	     !timeline_first(timeline, (struct event_query){KINDS_TOKEN, NULL, begin_ms, until_ms})))
 		return "";
-	if (up || timeline->has_knet)
+	if (up)
 		end_ms -= (times.pongs - 1) * period_ms;
 	incident->duration_ms = end_ms - begin_ms > period_ms ? end_ms - begin_ms : period_ms;
 	/* A new ring may form long after the network is back. */

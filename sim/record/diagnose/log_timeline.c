@@ -116,6 +116,20 @@ static void add_listed_nodes(struct log_timeline *timeline, const struct ids *id
 		add_node(timeline, ids->list[i], NULL);
 }
 
+/* The text up to the ring's id, which with corosync 2 has an address that no other field keeps. */
+static bool have_same_ring_id(const struct fact *one, const struct fact *other)
+{
+	return one->seq == other->seq && strncmp(one->words, other->words, strcspn(one->words, ")") + 1) == 0;
+}
+
+static bool have_lost_each_other(const struct fact *one, const struct fact *other)
+{
+	if (!one->seq || one->seq != other->seq || have_same_ring_id(one, other))
+		return false;
+	return one->other == 2 ? one->left.list[0] != other->left.list[0]
+			       : one->left.list[0] == other->nodeid && other->left.list[0] == one->nodeid;
+}
+
 /* Two rings that have each lost only the other's representative have one member each, even if no line lists them. */
 static void complete_split_rings(struct log_record *record)
 {
@@ -128,16 +142,8 @@ static void complete_split_rings(struct log_record *record)
 				rings[count++] = &record->sources[i].facts[k];
 	for (uint32_t i = 0; i < count; i++)
 		for (uint32_t k = 0; k < count; k++)
-			if (!rings[i]->list.count && rings[i]->seq == rings[k]->seq &&
-			    rings[i]->nodeid != rings[k]->nodeid && rings[i]->left.list[0] == rings[k]->nodeid &&
-			    rings[k]->left.list[0] == rings[i]->nodeid)
+			if (!rings[i]->list.count && have_lost_each_other(rings[i], rings[k]))
 				rings[i]->list = rings[k]->left;
-}
-
-/* The text up to the ring's id, which with corosync 2 has an address that no other field keeps. */
-static bool have_same_ring_id(const struct fact *one, const struct fact *other)
-{
-	return one->seq == other->seq && strncmp(one->words, other->words, strcspn(one->words, ")") + 1) == 0;
 }
 
 /* Each side of a merge logs the other side as joined, so together they name all members. */
@@ -196,6 +202,14 @@ static bool names_node(const struct fact *fact)
 	return fact->nodeid && (fact->kind == FACT_PEER_LOST || (is_status && fact->name && !is_address(fact->name)));
 }
 
+/* Members that were derived from the start of a log lack its node, if the line of its first ring is missing. */
+static void add_own_id(struct log_record *record, struct log_source *source)
+{
+	for (struct fact *ring = source->facts; source->nodeid && ring < source->facts + source->count; ring++)
+		if (ring->kind == FACT_RING && ring->list.count && !ids_have(&ring->list, source->nodeid))
+			ids_add(record, &ring->list, source->nodeid);
+}
+
 static void identify_sources(struct log_timeline *timeline)
 {
 	struct log_record *record = timeline->record;
@@ -218,6 +232,8 @@ static void identify_sources(struct log_timeline *timeline)
 	}
 	complete_split_rings(record);
 	sources_identify(record, known, count);
+	for (uint32_t i = 0; i < record->count; i++)
+		add_own_id(record, &record->sources[i]);
 	for (uint32_t i = 0; i < record->count; i++)
 		for (uint32_t k = 0; k < record->sources[i].count; k++)
 			if (names_node(&record->sources[i].facts[k]))
@@ -457,6 +473,36 @@ static void identify_lost_hosts(struct log_timeline *timeline)
 	}
 }
 
+/* The only peer to which this node's links go down at that time; NULL: there is none, or there are several. */
+static struct log_node *only_peer_lost(const struct log_timeline *timeline, const struct log_node *node, int64_t ms)
+{
+	const struct event_query around = {KIND(FACT_LINK_DOWN), node, ms - timeline->token_ms,
+					   ms + timeline->token_ms};
+	uint32_t nodeid = 0;
+
+	EACH_EVENT(timeline, down, around)
+	{
+		if (nodeid && nodeid != down->fact->nodeid)
+			return NULL;
+		nodeid = down->fact->nodeid;
+	}
+	return timeline_node(timeline, nodeid);
+}
+
+/* Both ends of a link log its failure. */
+static void identify_link_ends(struct log_timeline *timeline)
+{
+	for (const struct log_event *down = timeline->events; down < timeline->events + timeline->count; down++) {
+		const struct log_node *peer = down->fact->kind == FACT_LINK_DOWN && !down->node->nodeid
+						      ? only_peer_lost(timeline, down->node, down->ms)
+						      : NULL;
+		struct log_node *own = peer && peer->path ? only_peer_lost(timeline, peer, down->ms) : NULL;
+
+		if (is_unidentified(own))
+			merge_nodes(timeline, own, down->node);
+	}
+}
+
 /* When the others form their ring after this last message of a host; NO_TIME: it is no such message. */
 static int64_t expected_ring_ms(const struct log_timeline *timeline, const struct log_event *end)
 {
@@ -534,6 +580,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	identify_lost_hosts(timeline);
 	identify_fenced_hosts(timeline);
 	identify_ended_hosts(timeline);
+	identify_link_ends(timeline);
 }
 
 /* ---- words ---- */

@@ -8,6 +8,7 @@
 #define SECOND_MS INT64_C(1000)
 #define MINUTE_MS (60 * SECOND_MS)
 #define NO_TIME INT64_MAX
+#define STATUS_MS (INT64_C(1) << 52) /* a tool's output comes after all logs */
 
 struct log_node {
 	uint32_t nodeid;   /* 0: the logs do not show it */

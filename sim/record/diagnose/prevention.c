@@ -331,7 +331,8 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 	/* A card that hangs does so again, for any length of time. */
 	if (is_timed && !cites_sign(incident, SIGN_CARD_HANGS))
 		advise_timeouts(diagnosis, incident, what_if, as_it_was);
-	if (incident->cause == CAUSE_NETWORK || incident->cause == CAUSE_TOKEN_LOSS)
+	if ((incident->cause == CAUSE_NETWORK || incident->cause == CAUSE_TOKEN_LOSS) &&
+	    !cites_sign(incident, SIGN_FIREWALL_COMMAND) && !cites_sign(incident, SIGN_NETWORK_RESTART))
 		advise_link(diagnosis, incident, what_if);
 	if (incident->cost_quorum)
 		advise_quorum(diagnosis, incident, what_if);

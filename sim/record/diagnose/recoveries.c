@@ -20,6 +20,8 @@ static struct recovery recovery_from(const struct incident *incident)
 		return (struct recovery){KIND(FACT_SBD_HEALTHY), 0, "passed that check of sbd again"};
 	if (fact->kind == FACT_HA_LOCK_LOST && incident->cause != CAUSE_WATCHDOG)
 		return (struct recovery){KIND(FACT_CHANGE), 0, "fed its watchdog again"};
+	if (incident->cause == CAUSE_NO_QUORUM && fact->kind == FACT_BOOT)
+		return (struct recovery){0};
 	if (incident->cause == CAUSE_NO_QUORUM || fact->kind == FACT_OLD_CONFIG || fact->detail == STATEMENT_LOOPBACK)
 		return (struct recovery){KINDS_QUORUM | KIND(FACT_CHANGE), EXIT_MS, "gained quorum"};
 	if ((incident->cause == CAUSE_BAD_CONFIG && fact->detail != STATEMENT_RELOAD_REFUSED &&
@@ -88,6 +90,23 @@ static void note_later_membership(struct diagnosis *diagnosis, struct incident *
 	incident->remedy = NULL;
 }
 
+static void note_later_join(struct diagnosis *diagnosis, struct incident *incident, const struct log_event *trouble)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_event *last =
+		timeline_last(timeline, (struct event_query){KIND(trouble->fact->kind), NULL, trouble->ms, NO_TIME});
+	const struct event_query later = {KIND(FACT_RING), NULL, last ? last->ms + 1 : NO_TIME, NO_TIME};
+
+	EACH_EVENT(timeline, ring, later)
+	if (ring->fact->joined.count && ring->fact->list.count > 1) {
+		incident_cite(incident, ring);
+		incident_note(diagnosis, &incident->effects,
+			      "After the last such message, %s formed a ring, so this may have been repaired.",
+			      timeline_labels(timeline, &ring->fact->list));
+		return;
+	}
+}
+
 void note_recovery(struct diagnosis *diagnosis, struct incident *incident)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -111,4 +130,6 @@ void note_recovery(struct diagnosis *diagnosis, struct incident *incident)
 	}
 	if (trouble->fact->kind == FACT_OLD_CONFIG)
 		note_later_membership(diagnosis, incident, trouble);
+	else if (trouble->fact->kind == FACT_BAD_PACKET || trouble->fact->kind == FACT_REJECTED_PACKET)
+		note_later_join(diagnosis, incident, trouble);
 }

@@ -230,7 +230,7 @@ static bool lacks_absent_peers(const struct incident_pair *pair)
 	const struct ids *peers = &pair->part->peers;
 
 	return peers->count && pair->part->cause == CAUSE_UNKNOWN &&
-	       (leaves_alone(pair) || ((is_lasting_absence(pair->whole) || pair->whole->is_observation) &&
+	       (leaves_alone(pair) || ((is_lasting_absence(pair->whole) || pair->whole->is_lone_start) &&
 				       !ids_without(pair->timeline->record, peers, &pair->whole->nodes).count));
 }
 
@@ -261,8 +261,7 @@ static bool is_refused_start(const struct incident_pair *pair)
 	const struct log_event *refusal = pair->whole->event;
 	const struct fact *fact = refusal->fact;
 
-	return pair->part->is_observation && refusal->ms >= pair->part->evidence[0]->ms &&
-	       is_near(pair, ATTEMPT_MS) &&
+	return pair->part->is_lone_start && refusal->ms >= pair->part->evidence[0]->ms && is_near(pair, ATTEMPT_MS) &&
 	       (fact->kind == FACT_REJECTED_PACKET || fact->kind == FACT_BAD_PACKET ||
 		fact->detail == STATEMENT_FIREWALL || fact->detail == STATEMENT_SEND_DENIED ||
 		fact->detail == STATEMENT_CANNOT_BIND);
@@ -287,6 +286,11 @@ static bool is_other_side(const struct incident_pair *pair)
 	       cited_kinds(pair->whole) == cited_kinds(pair->part);
 }
 
+static bool is_other_refusal(const struct incident_pair *pair)
+{
+	return !pair->part->is_lone_start && is_other_side(pair);
+}
+
 /* An old file lacks the nodes that were added since. */
 static bool comes_from_old_file(const struct incident_pair *pair)
 {
@@ -303,8 +307,18 @@ static bool shows_same_link(const struct incident_pair *pair)
 
 	return is_status(pair->event) && part->cause == CAUSE_LINK_FAILURE && CAUSE(whole->cause) & CAUSES_LINK &&
 	       down->fact->kind == FACT_LINK_DOWN && down->fact->number == part->link &&
-	       may_be_same(down->node, pair->event->node) &&
-	       (!part->peers.count || ids_have(&part->peers, down->fact->nodeid));
+	       ((may_be_same(down->node, pair->event->node) &&
+		 (!part->peers.count || ids_have(&part->peers, down->fact->nodeid))) ||
+		(pair->event->node->nodeid == down->fact->nodeid && ids_have(&part->peers, down->node->nodeid)));
+}
+
+static bool shows_other_end(const struct incident_pair *pair)
+{
+	const struct incident *whole = pair->whole, *part = pair->part;
+
+	return whole->cause == part->cause && whole->link == part->link && whole->peers.count >= part->peers.count &&
+	       ids_have(&whole->peers, pair->event->node->nodeid) &&
+	       ids_have(&part->peers, whole->event->node->nodeid);
 }
 
 /* Within a minute of the lines that show the whole, apart from those of a later return or boot. */
@@ -387,11 +401,13 @@ static bool repeats_loopback(const struct incident_pair *pair)
 	       may_be_same(logged->node, pair->event->node);
 }
 
-static bool leads_to_error_state(const struct incident_pair *pair)
+static bool leads_to_ha_reaction(const struct incident_pair *pair)
 {
-	return pair->event->fact->detail == STATEMENT_HA_START_FAILED &&
-	       pair->whole->event->fact->detail == STATEMENT_HA_ERROR && !is_status(pair->whole->event) &&
-	       names_same(pair) && pair->whole->event > pair->event && is_near(pair, ATTEMPT_MS);
+	const uint32_t part = pair->event->fact->detail, whole = pair->whole->event->fact->detail;
+
+	return (part == STATEMENT_HA_NO_STORAGE || (part == STATEMENT_HA_START_FAILED && names_same(pair))) &&
+	       (whole == STATEMENT_HA_ERROR || whole == STATEMENT_HA_RELOCATED) && !is_status(pair->whole->event) &&
+	       pair->whole->event > pair->event && is_near(pair, ATTEMPT_MS);
 }
 
 static bool leaves_no_node(const struct incident_pair *pair)
@@ -447,7 +463,7 @@ static void as_outcome(const struct incident_pair *pair)
 
 static void as_missing_quorum(const struct incident_pair *pair)
 {
-	if (pair->whole->cost_quorum || pair->whole->is_observation || pair->whole->names_quorum)
+	if (pair->whole->cost_quorum || pair->whole->is_lone_start || pair->whole->names_quorum)
 		as_effect(pair);
 	else
 		extend_summary(pair, pair->part->summary);
@@ -537,6 +553,7 @@ static const struct relation {
 	{STATEMENT_NONE, follows_tls_failure, NULL},
 	{STATEMENT_NONE, still_lacks_device, as_effect},
 	{STATEMENT_NONE, comes_from_old_file, as_effect},
+	{STATEMENT_NONE, is_other_refusal, as_other_side},
 	{STATEMENT_NONE, is_refused_start, as_lone_start},
 	{STATEMENT_NONE, is_other_side, as_other_side},
 	{STATEMENT_NONE, shows_past_ring, as_past_status},
@@ -548,13 +565,14 @@ static const struct relation {
 	{STATEMENT_NONE, lacks_absent_peers, as_effect},
 	{STATEMENT_NONE, shows_same_split, as_same_split},
 	{STATEMENT_NONE, shows_same_link, as_effect},
+	{STATEMENT_NONE, shows_other_end, as_effect},
 	{STATEMENT_NONE, is_lost_ping, as_effect},
 	{STATEMENT_NONE, is_slight_loss, as_effect},
 	{STATEMENT_NONE, leads_to_departure, NULL},
 	{STATEMENT_NONE, lowers_same_mtu, as_effect},
 	{STATEMENT_NONE, repeats_statement, NULL},
 	{STATEMENT_NONE, repeats_loopback, NULL},
-	{STATEMENT_NONE, leads_to_error_state, as_effect},
+	{STATEMENT_NONE, leads_to_ha_reaction, as_effect},
 	{STATEMENT_NONE, leaves_no_node, as_effect},
 };
 

@@ -91,11 +91,12 @@ static const struct explanation {
 		 NULL, "Add the output of uname -n with the node's address to /etc/hosts, and restart pve-cluster."},
 	[STATEMENT_DEVICE_CERTIFICATE] =
 		{CAUSE_DEVICE_LOST,
-		 "a connection of the quorum device fails on @: its TLS certificates are missing or not accepted",
+		 "a connection of the quorum device fails on @: its TLS certificates are missing, expired or not "
+		 "accepted",
 		 NULL,
 		 "Set them up again, with pcs quorum device add, crm cluster init qdevice or "
 		 "pvecm qdevice setup."},
-	[STATEMENT_SBD_DISK] = {CAUSE_SBD, "sbd on @ could not read its disk in time",
+	[STATEMENT_SBD_DISK] = {CAUSE_SBD, "sbd on @ could not read a disk, or not in time",
 				"Without most of its disks, sbd resets the node as soon as it also lacks quorum "
 				"(with two_node, its peer), or at "
 				"once if SBD_PACEMAKER is off. The cause is usually the storage, or the path to it.",
@@ -128,8 +129,8 @@ static const struct explanation {
 		 NULL, "Set it to twice SBD_WATCHDOG_TIMEOUT."},
 	[STATEMENT_FENCED_ALIVE] =
 		{CAUSE_FENCING,
-		 "@ was running when it was reported as fenced, so its Pacemaker stopped or "
-		 "reset it",
+		 "@ was running when it was reported as fenced, to which Pacemaker reacts by shutting down, or by "
+		 "resetting the node",
 		 "If the fenced node's uptime is short, it has rebooted and rejoined before "
 		 "the fencing was confirmed. If not, the device has cut off only its storage, has hit "
 		 "another machine, or has reported a success that was none.",
@@ -285,6 +286,11 @@ static const struct explanation {
 				      NULL,
 				      "Check WATCHDOG_MODULE in /etc/default/pve-ha-manager, and that no other "
 				      "program uses /dev/watchdog. Without that setting, softdog is used."},
+	[STATEMENT_HA_RELOCATED] = {CAUSE_RESOURCE,
+				    "the HA manager could not start @ on #, and went on to another node",
+				    "The log of the start task on the first node shows why.", NULL},
+	[STATEMENT_HA_NO_STORAGE] = {CAUSE_RESOURCE, "an HA task failed, because the storage @ was not online",
+				     "pvesm status on that node shows whether it is back.", NULL},
 	[STATEMENT_HA_ERROR] =
 		{CAUSE_RESOURCE, "the HA manager put @ into the error state, in which it neither starts nor moves it",
 		 "The log of the task that failed to start or stop it shows why.",
@@ -507,6 +513,12 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 			note_probe(diagnosis, incident);
 		if (event->fact->detail == STATEMENT_FENCED_ALIVE)
 			note_own_start(diagnosis, incident);
+	}
+	if (event->fact->detail == STATEMENT_SBD_DISK && strstr(event->fact->words, "surviving on pacemaker")) {
+		incident_cite(incident, event);
+		incident_note(diagnosis, &incident->effects,
+			      "Without its disks, sbd kept the node running for as long as Pacemaker reported it as "
+			      "healthy.");
 	}
 	incident->end_ms = event->ms;
 	event->is_explained = true;

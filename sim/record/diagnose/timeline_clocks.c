@@ -10,7 +10,6 @@
 #define BOOT_MS (10 * MINUTE_MS) /* until a machine that boots logs about its cluster */
 #define DAY_MS (86400 * SECOND_MS)
 #define UPTIME_RINGS_MAX 16u
-#define STATUS_MS (INT64_C(1) << 52) /* a tool's output comes after all logs */
 
 /* The time within a leap year, as stamp_read() returns it for a date without a year. */
 static int64_t without_year(int64_t ms)

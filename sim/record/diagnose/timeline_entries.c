@@ -77,6 +77,16 @@ static bool ends_failure(const struct log_timeline *timeline, const struct log_e
 	return up->is_explained && links_down_before(timeline, up) & LINK_BIT(up);
 }
 
+static bool follows_lost_lock(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct log_event *last =
+		timeline_last(timeline, (struct event_query){KIND(FACT_HA_LOCK_LOST) | KIND(FACT_MACHINE_BOOT) |
+								     KIND(FACT_WATCHDOG_EXPIRED),
+							     event->node, event->ms - MINUTE_MS, event->ms});
+
+	return last && last->fact->kind == FACT_HA_LOCK_LOST;
+}
+
 /* NULL: the event is not worth an entry. */
 static const char *describe(struct diagnosis *diagnosis, const struct log_event *event)
 {
@@ -109,6 +119,10 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 				      : fact->detail == SIGN_NO_ADDRESS ? "%s lost its ring address or interface"
 									: "%s reported a failed network interface",
 				      who);
+	case FACT_CHANGE:
+		return fact->detail == CHANGE_WATCHDOG_FED && follows_lost_lock(&diagnosis->timeline, event)
+			       ? diagnosis_text(diagnosis, "%s fed its HA watchdog again", who)
+			       : NULL;
 	case FACT_RELOAD:
 		return "corosync.conf was reloaded";
 	case FACT_FENCE_PLANNED:
