@@ -209,7 +209,7 @@ STATEMENTS: dict[str, Check] = {
     r"The token was (?:late|lost), and a new ring formed": lambda c: bool(c.cited_rings),
     r"Nodes dropped out of the membership": lambda c: any(ring.left for ring in c.rings),
     r"Another link carried the traffic.*": lambda c: any(fault.kind in ("link", "flaps", "loss") for fault in c.faults),
-    rf"Link (\d) to it had gone down {TIME} earlier, and these logs do not show .*":
+    rf"Link (\d) to .* had gone down {TIME} earlier, and these logs do not show .*":
         lambda c, link, _: any(f"link: {link} is down" in line.text for line in c.cited),
     r"With token: \d+ \(now (\d+)\).*": lambda c, now: int(now) == c.history.token_ms,
     r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*|With two_node.*": trivial,

@@ -5,39 +5,39 @@
 #define FENCE_AGENT "fence_"
 #define LEVEL "ERROR: "
 
-struct span {
+struct substring {
 	const char *text; /* NULL: there is none */
 	size_t size;
 };
 
 /* A line may be cut before `close`. */
-static struct span between(const char *text, const char *open, const char *close)
+static struct substring between(const char *text, const char *open, const char *close)
 {
 	const char *begin = strstr(text, open), *end;
 
 	if (!begin)
-		return (struct span){0};
+		return (struct substring){0};
 	begin += strlen(open);
 	end = *close ? strstr(begin, close) : NULL;
-	return (struct span){begin, end ? (size_t)(end - begin) : strlen(begin)};
+	return (struct substring){begin, end ? (size_t)(end - begin) : strlen(begin)};
 }
 
-static struct span exit_reason(const char *text)
+static struct substring exit_reason(const char *text)
 {
-	const struct span result = between(text, "Unexpected result (", ") was recorded");
+	const struct substring result = between(text, "Unexpected result (", ") was recorded");
 	const char *colon = result.text ? memchr(result.text, ':', result.size) : NULL;
-	struct span reason = between(text, "exitreason='", "',");
+	struct substring reason = between(text, "exitreason='", "',");
 
 	if (colon && colon[1] == ' ')
-		return (struct span){colon + 2, result.size - (size_t)(colon + 2 - result.text)};
+		return (struct substring){colon + 2, result.size - (size_t)(colon + 2 - result.text)};
 	if (!reason.text && strstr(text, " returned '"))
 		reason = between(text, "' (", ") at ");
 	reason.size -= reason.size && reason.text[reason.size - 1] == '\'' && !reason.text[reason.size];
-	return reason.size == strlen("none") && memcmp(reason.text, "none", reason.size) == 0 ? (struct span){0}
+	return reason.size == strlen("none") && memcmp(reason.text, "none", reason.size) == 0 ? (struct substring){0}
 											      : reason;
 }
 
-static bool is_fence_error(struct span message)
+static bool is_fence_error(struct substring message)
 {
 	static const char *const signs[] = {"ERROR", "Error", "Failed", "Unable", "imed out"};
 
@@ -49,28 +49,28 @@ static bool is_fence_error(struct span message)
 	return false;
 }
 
-static struct span fence_error(const struct log_entry *entry)
+static struct substring fence_error(const struct log_entry *entry)
 {
-	struct span message = {entry->text, strlen(entry->text)};
+	struct substring message = {entry->text, strlen(entry->text)};
 	const char *level;
 
 	if (!strstr(entry->source, FENCE_AGENT)) {
 		if ((!strstr(entry->source, "fenced") && !strstr(entry->source, "stonith")) ||
 		    !strstr(entry->text, FENCE_AGENT))
-			return (struct span){0};
+			return (struct substring){0};
 		message = between(entry->text, "stderr: [ ", " ]");
 		message = message.text ? message : between(entry->text, "error output [ ", " ]");
 	}
 	if (!message.text || !is_fence_error(message))
-		return (struct span){0};
+		return (struct substring){0};
 	level = memmem(message.text, message.size, LEVEL, strlen(LEVEL)); /* which follows a time */
 	level = level ? level + strlen(LEVEL) : message.text;
-	return (struct span){level, message.size - (size_t)(level - message.text)};
+	return (struct substring){level, message.size - (size_t)(level - message.text)};
 }
 
 void agent_error_parse(struct log_record *record, const struct log_entry *entry, struct fact *fact)
 {
-	struct span reason = {0}, resource = {0};
+	struct substring reason = {0}, resource = {0};
 
 	if (fact->kind) {
 		reason = fact->place ? exit_reason(entry->text) : reason;

@@ -244,7 +244,7 @@ static void keep_heading(struct log *log, const char *line, uint32_t number)
 }
 
 /* A heading, or the line before a boot mark. A plain word above all the lines is more likely a title than a host. */
-static void note_other_line(struct log *log, const char *line)
+static void note_other_line(struct log *log, const char *line, const struct log_entry *entry)
 {
 	struct stamp stamp;
 	size_t size;
@@ -256,6 +256,12 @@ static void note_other_line(struct log *log, const char *line)
 	}
 	if (!stamp_read(line, strlen(line), &stamp))
 		return;
+	host = log_entry_host(log->record, line, &stamp, entry);
+	if (*host && (log->heading || (log->host && strcmp(host, log->host) != 0))) {
+		log->heading = NULL;
+		log->host = host;
+		log->ms = time_of(log, &stamp);
+	}
 	log->ran_ms = time_of(log, &stamp) - log->ms;
 	log->time = record_printable(log->record, line + stamp.start, stamp.size - stamp.start);
 }
@@ -338,7 +344,7 @@ static void add_kept_lines(void *ctx)
 		struct fact fact;
 
 		if (!log_entry_parse(record, line->text, &entry, &fact)) {
-			note_other_line(log, line->text);
+			note_other_line(log, line->text, &entry);
 			continue;
 		}
 		fact.path = log->path;

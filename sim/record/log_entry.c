@@ -25,7 +25,8 @@ static bool find_subsystem(const char *line, struct log_entry *entry)
 			continue;
 		memcpy(entry->source, open + 1, size);
 		entry->source[size] = '\0';
-		if (!says_subsystem(entry->source) && strcmp(entry->source, "CMAP") != 0)
+		if (!says_subsystem(entry->source) && strcmp(entry->source, "CMAP") != 0 &&
+		    strcmp(entry->source, "QB") != 0)
 			continue;
 		entry->tag = open;
 		entry->text = close + 1 + strspn(close + 1, " ");
@@ -150,6 +151,8 @@ bool log_entry_is_prose(const char *line)
 {
 	size_t word = strspn(line, "(abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'");
 
+	if (strncmp(line, "Subject: ", 9) == 0 || line[strspn(line, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_")] == '=')
+		return true;
 	for (const char *colon = line; (colon = strchr(colon, ':')); colon++)
 		if (colon[1] >= '0' && colon[1] <= '9')
 			return false;

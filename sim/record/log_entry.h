@@ -22,7 +22,7 @@ bool log_entry_stands_alone(const char *line, const char *before);
 const char *log_entry_heading(const char *line, size_t *size);
 /* A line of the header of systemctl status. */
 bool log_entry_is_unit_status(const char *line);
-/* Words without the name of a program or device before them, as in a post. */
+/* Words without the name of a program or device before them, as in a post; or a setting. */
 bool log_entry_is_prose(const char *line);
 /* The message, if the line is one of dmesg that can show a cause; else NULL. */
 const char *log_entry_dmesg_symptom(struct log_record *record, const char *line);

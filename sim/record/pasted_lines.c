@@ -46,6 +46,16 @@ static size_t markup_size(const char *text)
 	return 0;
 }
 
+static void drop_closing_markup(char *text)
+{
+	static const char *const marks[] = {"[/code]", "[/quote]", "[/icode]", "</code>", "</pre>", "```"};
+	size_t size = strlen(text);
+
+	for (size_t i = 0; size && strchr("]>`", text[size - 1]) && i < sizeof marks / sizeof *marks; i++)
+		if (size >= strlen(marks[i]) && strcasecmp(text + size - strlen(marks[i]), marks[i]) == 0)
+			text[size -= strlen(marks[i])] = '\0';
+}
+
 void pasted_lines_flush(struct pasted_lines *lines)
 {
 	if (lines->held_size)
@@ -84,6 +94,7 @@ void pasted_lines_add(struct pasted_lines *lines, char *line)
 
 	lines->count += lines->count < UINT32_MAX;
 	clean(line);
+	drop_closing_markup(line);
 	while ((size = markup_size(text)))
 		text += size;
 	if (journal_entry_parse(text, &lines->json)) {

@@ -151,6 +151,13 @@ static bool rejoins_without_leaving(const struct fact *ring, const struct ids *b
 	return false;
 }
 
+/* Then it is not the first ring after a start, which corosync 3 forms alone. */
+static bool has_met_others(const struct log_source *source, const struct fact *ring)
+{
+	return (ring->nodeid && ring->joined.count > 1) ||
+	       (ring + 1 < source->facts + source->count && ring[1].kind == FACT_OLD_CONFIG);
+}
+
 /* What changed since the ring before; a node that boots was in none. */
 static void follow_forward(struct log_record *record, struct log_source *source)
 {
@@ -166,8 +173,8 @@ static void follow_forward(struct log_record *record, struct log_source *source)
 			known = &fact->list;
 		if (fact->kind != FACT_RING)
 			continue;
-		if (record->is_lenient && known == &nobody && fact->nodeid && fact->joined.count > 1)
-			known = NULL; /* corosync 3 first forms a ring alone, whose line is missing */
+		if (record->is_lenient && known == &nobody && has_met_others(source, fact))
+			known = NULL;
 		if (!fact->list.count && known && !rejoins_without_leaving(fact, known))
 			infer_members(fact, changed(record, known, &fact->left, &fact->joined));
 		known = fact->list.count ? &fact->list : NULL;

@@ -37,6 +37,7 @@ static const struct {
 	{"MAIN", FROM_COROSYNC},
 	{"SERV", FROM_COROSYNC},
 	{"CMAP", FROM_COROSYNC},
+	{"QB", FROM_COROSYNC},
 	{"CFG", FROM_COROSYNC},
 	{"VOTEQ", FROM_COROSYNC},
 	{"QUORUM", FROM_QUORUM},
@@ -355,6 +356,7 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Client stonith_admin.*wants to fence (*) '%s'", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Client stonith_admin.*wants to fence (*) %s", 0},
 	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s state is now lost | nodeid=%i", 0},
+	{FROM_PACEMAKER, FACT_PEER_LOST, "Purged 1 peer with id=%i and/or uname=%s", 0},
 	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s[%i] - state is now lost", 0},
 	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s state is now lost", 0},
 	{FROM_PACEMAKER, FACT_FENCE_FAILED,
@@ -466,6 +468,9 @@ static const struct symptom_pattern {
 	{FROM_PROXMOX, FACT_SIGN, "starting task*:qmigrate:", SIGN_MIGRATION},
 	{FROM_PROXMOX, FACT_STATEMENT, "starting service %s on node '%p' failed, relocating", STATEMENT_HA_RELOCATED},
 	{FROM_HA_AGENT, FACT_STATEMENT, "storage '%s' is not online", STATEMENT_HA_NO_STORAGE},
+	{FROM_SYSTEMD, FACT_SIGN, "Reloading firewalld", SIGN_FIREWALL_COMMAND},
+	{FROM_KERNEL, FACT_SIGN, ": port %n(*) entered disabled state", SIGN_PORT_DISABLED},
+	{FROM_COROSYNC, FACT_STATEMENT, "/dev/shm/*No space left on device", STATEMENT_SHM_FULL},
 	{FROM_DLM, FACT_SIGN, "stateful merge", SIGN_STATEFUL_MERGE},
 	{FROM_HANA, FACT_STATEMENT, "secondary with sync status FAILED", STATEMENT_HANA_NOT_IN_SYNC},
 	{FROM_TOOL, FACT_STATUS, "^hana_*_sync_state : SFAIL", STATEMENT_HANA_NOT_IN_SYNC},
@@ -582,7 +587,8 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 		match = (struct symptom_match){.fact = {.kind = from == FROM_TOOL ? FACT_STATUS : patterns[i].kind,
 							.detail = patterns[i].detail}};
 		(void)matches(patterns[i].pattern, text, &match);
-		if ((match.fact.kind == FACT_NIC_DOWN && is_other_interface(text)) ||
+		if (((match.fact.kind == FACT_NIC_DOWN || match.fact.detail == SIGN_PORT_DISABLED) &&
+		     is_other_interface(text)) ||
 		    (match.fact.detail == STATUS_MEMBER && is_list_of_numbers(text, &match)))
 			return;
 		*fact = match.fact;

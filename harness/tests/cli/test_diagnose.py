@@ -429,7 +429,7 @@ def test_advice_near_the_limit_says_so(program, tmp_path, pause_ms, is_close):
 def test_a_link_that_had_failed_earlier(program, tmp_path, repair):
     text = log("db1", down(1, 2, 1), *repair, *[(second + 600, line) for second, line in FENCES])
     effects = " ".join(pasted(program, tmp_path, text)["incidents"][-1]["effects"])
-    assert ("Link 1 to it had gone down 10 min earlier" in effects) == (not repair)
+    assert ("Link 1 to db2 (node 2) had gone down 10 min earlier" in effects) == (not repair)
 
 
 def test_other_advice(program, tmp_path):
@@ -520,7 +520,8 @@ def test_fencing_is_an_effect(program, tmp_path):
     ("pengine[9]: error: ENABLE STONITH TO KEEP YOUR RESOURCES SAFE", "fencing is disabled"),
     ("pacemaker-schedulerd[9]: warning: Node db2 is unclean but cannot be fenced", "has to fence db2, but cannot"),
     ("pacemaker-fenced[9]: error: Operation 'reboot' targeting db2 on db1 for x: Generic Pacemaker error", "fencing db2 failed"),
-    ("pengine[9]: warning: Processing failed promote of disk:1 on db2: unknown error", "resource disk:1 could not be promoted on db2$"),
+    ("pengine[9]: warning: Processing failed promote of disk:1 on db2: unknown error",
+     "resource disk:1 could not be promoted on db2, at that time or earlier$"),
     ("crmd[9]: error: Result of stop operation for ip on db2: Timed Out", "resource ip failed to stop on db2$"),
     ("pengine[9]: warning: Forcing ip away from db2 after 3 failures", "resource ip is banned from db2,"),
     ("x\n  * ip_start_0 on db2 'error' (1): call=7", "resource ip failed to start on db2$"),

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from harness.tests.cli.log_lines import (ALLEGEDLY, BOOT, CARD, CONF, COROSYNC_2, CUT_OFF, DEVICE_RESULT, FENCED, FENCES, GETS_3, LATE, LINKS, LOSES_3,
-                                         NEEDS_QUORUM, NO_FENCER, NO_LINK, NO_QUORUM, NO_SERVER, OLD_FAILURE, OLD_FILE, PAUSE, PLANS, QUORUM, REJECTED,
+                                         MTU, NEEDS_QUORUM, NO_FENCER, NO_LINK, NO_QUORUM, NO_SERVER, OLD_FAILURE, OLD_FILE, PAUSE, PLANS, QUORUM, REJECTED,
                                          RETRANSMITS, SAME_RING, SBD_DISK, START, STOPS_2, STOPS_3, TOKEN, VOTES, down, half, later, log, report, ring,
                                          stops, up)
 
@@ -53,6 +53,24 @@ SAME_LIST = "[TOTEM ] Retransmit List: 1a 1b"
 LOSES_ALL = [down(11, 2), down(11, 3), (14, TOKEN), *ring(18, "1.d", "1", " left: 2 3", "2 3"), (18, NO_QUORUM)]
 
 CLAIMS = {
+    "one node loses a link to all": (log("db1", down(9, 2, 1)) + log("db2", down(9, 1, 1), down(9, 3, 1)) + log("db3", down(9, 2, 1)),
+                                     ["link 1 of db2 (node 2)"], []),
+    "two nodes lose a third": (log("db1", down(9, 3, 1)) + log("db2", down(9, 3, 1)), ["link 1 of node 3"], ["db1 (node"]),
+    "Pacemaker names both that left": (log("db1", *ring(18, "1.d", "1 2 3", " left: 4 5", "4 5"),
+                                           *[(18, f"pacemaker-based[9]: notice: Purged 1 peer with id={i} and/or uname=db{i} from the cache") for i in (4, 5)]),
+                                       ["db4 and db5 stopped"], []),
+    "an old file, without the first ring": (log("db2", (1, START), (4, "[TOTEM ] A new membership (1.d) was formed. Members joined: 1"), OLD_FILE[-1]),
+                                            ["db2 had an old"], ["alone", "Incident 2"]),
+    "a boot mark after another host's line": ("db1:\n" + log("db1", *LOSES_3) + log("db3", (9, ORDINARY)) + "-- Reboot --\n", ["db3 booted"], ["db1 booted"]),
+    "tags on the lines of the content": (ALONE + "[CODE]" + TWO_CONF.rstrip() + "[/CODE]\n", ["was used"], []),
+    "a bridge loses its card": (log("db3", (10, "kernel: vmbr0: port 1(enx0a) entered disabled state"), *CUT_OFF), ["its own network interface"], []),
+    "a bridge loses a guest": (log("db3", (10, "kernel: vmbr0: port 4(tap100i0) entered disabled state"), *CUT_OFF), [], ["its own network interface"]),
+    "a failure without its time": (log("db1", (1, "pengine[9]: warning: Processing failed start of fs on db1: unknown error")), ["or earlier"], []),
+    "shared memory is full": (log("db1", (1, "[QB    ] couldn't allocate file /dev/shm/qb-1-data: No space left on device (28)")), ["/dev/shm full"], []),
+    "the last link fails with the own card": (log("db1", down(1, 2, 1), *later(600, [CARD, *FENCES])), ["Link 1 to node 2 had gone down"], []),
+    "retransmissions minutes before the MTU": (log("db1", *RETRANSMITS, (300, MTU)), ["drops packets of the size"], ["Incident 2"]),
+    "a watchdog on a host without an id": (log("db3", (0, "watchdog-mux[4]: client watchdog expired")) + "-- Reboot --\n" + log("db1", *LOSES_3),
+                                           ["db3 (node 3) reset"], ["Incident 2"]),
     "a truncated ring in the same second": (log("db1", *LOSES_3, (18, "[TOTEM ] A new membership (1.11) was formed. Members joined>")), [], ["no return"]),
     "the other end sees the link return": (log("db1", *GETS_3, down(30, 2, 1)) + log("db2", down(30, 1, 1), up(150, 1, 1)) + "Node ID: 1\n1 1 db1 (local)\n",
                                            ["for 2 min", "db2 (node 2)"], ["came up again"]),
@@ -63,7 +81,7 @@ CLAIMS = {
                                       ["db3 formed a ring that nodes 1 and 2 joined"], ["Incident 1"]),
     "two nodes reject a third": (log("db1", REJECTED) + log("db2", REJECTED) + log("db3", *starts_alone(1, "3.5")), ["shows the same; db3"], []),
     "a test with the firewall": (log("db3", (9, "sudo[3]: admin : USER=root ; COMMAND=/bin/firewall-cmd --panic-on"), *CUT_OFF),
-                                 ["A firewall command"], ["second link"]),
+                                 ["The firewall was changed"], ["second link"]),
     "fenced by its own watchdog": (log("db1", *LOSES_3, (19, "pacemaker-fenced[91]: notice: Waiting 10s for db3 to self-fence (reboot)")),
                                    ["diskless sbd"], []),
     "a hardware error at the boot": (log("db1", *LOSES_3) + log("db3", (200, BOOT), (200, "kernel: mce: [Hardware Error]: Machine check")),

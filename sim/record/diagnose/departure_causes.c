@@ -50,10 +50,12 @@ static struct log_event *find_end(const struct departure *departure, const struc
 	struct log_event *end =
 		timeline_last(departure->timeline, (struct event_query){kinds, node, departure->begin_ms - within_ms,
 									departure->ring->ms + SLACK_MS});
-	const struct log_event *start =
-		end ? first_of(departure, KINDS_START, node, end->ms + 1, departure->begin_ms) : NULL;
+	const struct event_query starts = {KINDS_START, node, end ? end->ms + 1 : NO_TIME, departure->begin_ms};
 
-	return start ? NULL : end;
+	EACH_EVENT(departure->timeline, start, starts)
+	if (!start->fact->time.after) /* journalctl's mark of a boot has only the time of the line before it */
+		return NULL;
+	return end;
 }
 
 /* sbd had stopped feeding the watchdog when the node fell silent. */

@@ -220,9 +220,9 @@ void note_dead_link(const struct departure *departure, struct incident *incident
 		    stays_down(timeline, event, departure->ring->ms)) {
 			incident_cite(incident, event);
 			incident_note(departure->diagnosis, &incident->effects,
-				      "Link %u to it had gone down %s earlier, and these logs do not show that it "
+				      "Link %u to %s had gone down %s earlier, and these logs do not show that it "
 				      "came up again.",
-				      event->fact->number,
+				      event->fact->number, label(departure, node),
 				      timeline_duration(timeline, departure->begin_ms - event->ms));
 			return;
 		}

@@ -30,7 +30,8 @@ static void blame_card(const struct departure *departure, struct incident *incid
 	}
 	incident->summary = diagnosis_text(departure->diagnosis, "%s after its own network %s", incident->summary,
 					   hangs ? "card had stopped sending" : "interface went down");
-	if (!card->fact->detail && !has_both_sides && departure->timeline->cluster_size == 2) {
+	if ((!card->fact->detail || card->fact->detail == SIGN_PORT_DISABLED) && !has_both_sides &&
+	    departure->timeline->cluster_size == 2) {
 		incident->confidence = CONFIDENCE_LIKELY;
 		incident->doubt = "If a cable connects the two nodes directly, the other node may instead have lost "
 				  "power or been reset. Its log would settle it.";

@@ -232,6 +232,8 @@ static void explain_own_side(const struct departure *departure)
 		if (!explain_by_shared_network(departure, incident, rings))
 			explain_by_network(departure, incident, node, other_side);
 	}
+	if (incident->cause == CAUSE_NETWORK && left->count == 1)
+		note_dead_link(departure, incident, timeline_node(departure->timeline, left->list[0]));
 	note_quorum(departure, incident);
 	add_outcome(departure, incident, node, note_fencing(departure, incident, node, departure->begin_ms));
 	add_peer_fencing(departure, incident, timeline_node(departure->timeline, left->list[0]));

@@ -145,8 +145,6 @@ static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first
 				  "a fence race: %s and %s each decided to fence the other",
 				  timeline_label(timeline, first->node), timeline_label(timeline, other->node));
 		add_power_buttons(diagnosis, incident, first, other);
-		incident_note(diagnosis, &incident->effects,
-			      "Without a fencing delay for one of them, both can go down.");
 		incident->remedy = diagnosis_text(
 			diagnosis,
 			"Give one node a head start (pcmk_delay_base or priority-fencing-delay)%s. "
@@ -157,6 +155,9 @@ static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first
 			incident->remedy = NULL;
 			incident->doubt = "A delay is configured. It settles the race if it applies to only one "
 					  "node, and is longer than a fencing takes.";
+		} else {
+			incident_note(diagnosis, &incident->effects,
+				      "Without a fencing delay for one of them, both can go down.");
 		}
 		timeline_explain(timeline,
 				 (struct event_query){KIND(FACT_FENCE_PLANNED), NULL, query.from_ms, query.to_ms});

@@ -188,7 +188,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 		    fact->detail == STATEMENT_LOOPBACK || fact->detail == STATEMENT_OTHER_VERSION ||
 		    (fact->kind == FACT_QUORATE && fact->number) ||
 		    KIND(fact->kind) & (KIND(FACT_STOPPING) | KIND(FACT_ENDED) | KIND(FACT_BAD_PACKET) |
-					KIND(FACT_NO_RING) | KIND(FACT_TRUNCATED_RING)))
+					KIND(FACT_NO_RING) | KIND(FACT_TRUNCATED_RING) | KIND(FACT_OLD_CONFIG)))
 			return;
 		ring = !ring && fact->kind == FACT_RING ? event : ring;
 		waiting = fact->kind == FACT_WAITING ? event : waiting;

@@ -151,13 +151,13 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 		{FACT_SIGN, SIGN_SBD_NEEDS_PEER, CAUSE(CAUSE_WATCHDOG), SYNC_MS,
 		 "With two_node, sbd needs either the peer or its disks. It reported the peer missing"},
 		{FACT_SIGN, SIGN_FIREWALL_COMMAND, CAUSES_NETWORK | CAUSE(CAUSE_LINK_FAILURE), SYNC_MS,
-		 "A firewall command that blocks packets was run"},
+		 "The firewall was changed or reloaded"},
 		{FACT_SIGN, SIGN_MIGRATION, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, SYNC_MS,
 		 "The migration of a guest began"},
 		{FACT_SIGN, SIGN_SELF_FENCING, CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_FENCING),
 		 LOAD_CHECK_MS,
-		 "With diskless sbd, a node without quorum resets itself through its watchdog. Pacemaker waited for "
-		 "such a reset"},
+		 "With diskless sbd, a node without quorum resets itself through its watchdog. Pacemaker's wait for "
+		 "that was logged"},
 		{FACT_SIGN, SIGN_HARDWARE_ERROR, CAUSE(CAUSE_CRASH) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_WATCHDOG),
 		 CONTEXT_MS, "The kernel reported a hardware error"},
 		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, SYNC_MS, "A bridge reported a possible network loop"},
@@ -169,13 +169,15 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 
 	end_ms = end_ms > incident->event->ms || incident->repeats ? end_ms : incident->event->ms;
 	for (size_t i = 0; !incident->is_old && i < sizeof circumstances / sizeof *circumstances; i++) {
-		const struct event_query query = {KIND(circumstances[i].kind), NULL, incident->begin_ms - CONTEXT_MS,
-						  end_ms + circumstances[i].delay_ms};
-		struct log_event *event =
-			circumstances[i].causes & CAUSE(incident->cause)
-				? find_nearest(timeline, query, circumstances[i].detail, incident->begin_ms)
-				: NULL;
+		struct event_query query = {KIND(circumstances[i].kind), incident->event->node,
+					    incident->begin_ms - CONTEXT_MS, end_ms + circumstances[i].delay_ms};
+		struct log_event *event;
 
+		if (!(circumstances[i].causes & CAUSE(incident->cause)))
+			continue;
+		event = find_nearest(timeline, query, circumstances[i].detail, incident->begin_ms);
+		query.node = NULL;
+		event = event ? event : find_nearest(timeline, query, circumstances[i].detail, incident->begin_ms);
 		if (!event || (event->fact->kind == FACT_WAITING && !incident->is_statement))
 			continue;
 		incident_cite(incident, event);
@@ -392,6 +394,9 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 	const struct event_query later = {KIND(FACT_NIC_DOWN), node, until_ms, incident->begin_ms + HANG_REPORT_MS};
 
 	card = card ? card : find_nearest(&diagnosis->timeline, later, SIGN_CARD_HANGS, until_ms);
+	card = card ? card
+		    : timeline_first_sign(&diagnosis->timeline, SIGN_PORT_DISABLED, node,
+					  incident->begin_ms - 2 * SECOND_MS, incident->begin_ms + 2 * SECOND_MS);
 	incident_cite(incident, card);
 	return card;
 }

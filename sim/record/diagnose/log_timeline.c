@@ -17,6 +17,8 @@
 #define PROMPT_WARNING_MAX_MS 3000u /* of those that can come in the same second as the token timeout */
 #define SAME_SIGN_MS (5 * MINUTE_MS)
 #define LABELS_MAX 6u
+#define LINK_TRIES_MAX 256u
+#define WATCHDOG_MS (10 * SECOND_MS) /* from the expiry that Proxmox VE logs until the reset */
 #define SPLIT_RINGS_MAX 256u
 
 _Static_assert(FACT_KIND_COUNT <= 64, "a query has a bit for each kind");
@@ -473,32 +475,34 @@ static void identify_lost_hosts(struct log_timeline *timeline)
 	}
 }
 
-/* The only peer to which this node's links go down at that time; NULL: there is none, or there are several. */
-static struct log_node *only_peer_lost(const struct log_timeline *timeline, const struct log_node *node, int64_t ms)
+/* Both ends of a link log its failure. NULL: the others do not name exactly one node that this host does not name. */
+static struct log_node *own_end_of(const struct log_timeline *timeline, const struct log_event *down)
 {
-	const struct event_query around = {KIND(FACT_LINK_DOWN), node, ms - timeline->token_ms,
-					   ms + timeline->token_ms};
-	uint32_t nodeid = 0;
+	const struct event_query around = {KIND(FACT_LINK_DOWN), NULL, down->ms - timeline->token_ms,
+					   down->ms + timeline->token_ms};
+	struct ids own = {0}, others = {0};
 
-	EACH_EVENT(timeline, down, around)
-	{
-		if (nodeid && nodeid != down->fact->nodeid)
+	EACH_EVENT(timeline, event, around)
+	if (event->fact->nodeid && event->fact->number == down->fact->number)
+		ids_add(timeline->record, event->node == down->node ? &own : &others, event->fact->nodeid);
+	for (uint32_t i = 0; i < own.count; i++)
+		if (ids_have(&others, own.list[i]))
 			return NULL;
-		nodeid = down->fact->nodeid;
-	}
-	return timeline_node(timeline, nodeid);
+	return others.count == 1 ? timeline_node(timeline, others.list[0]) : NULL;
 }
 
-/* Both ends of a link log its failure. */
 static void identify_link_ends(struct log_timeline *timeline)
 {
-	for (const struct log_event *down = timeline->events; down < timeline->events + timeline->count; down++) {
-		const struct log_node *peer = down->fact->kind == FACT_LINK_DOWN && !down->node->nodeid
-						      ? only_peer_lost(timeline, down->node, down->ms)
-						      : NULL;
-		struct log_node *own = peer && peer->path ? only_peer_lost(timeline, peer, down->ms) : NULL;
+	uint32_t tries = 0;
 
-		if (is_unidentified(own))
+	for (const struct log_event *down = timeline->events;
+	     down < timeline->events + timeline->count && tries < LINK_TRIES_MAX; down++) {
+		struct log_node *own;
+
+		if (down->fact->kind != FACT_LINK_DOWN || down->node->nodeid)
+			continue;
+		tries++;
+		if (is_unidentified(own = own_end_of(timeline, down)))
 			merge_nodes(timeline, own, down->node);
 	}
 }
@@ -513,6 +517,8 @@ static int64_t expected_ring_ms(const struct log_timeline *timeline, const struc
 	if (KIND(end->fact->kind) & silent_ends || end->fact->detail == SIGN_NO_LIVENESS ||
 	    end->fact->detail == SIGN_NEVER_RECEIVED)
 		return end->ms + timeline->token_ms + timeline->consensus_ms;
+	if (end->fact->kind == FACT_WATCHDOG_EXPIRED)
+		return end->ms + WATCHDOG_MS + timeline->token_ms + timeline->consensus_ms;
 	return NO_TIME;
 }
 

@@ -236,9 +236,11 @@ static void advise_link(struct diagnosis *diagnosis, struct incident *incident, 
 	what_if.fault = VERB_LINK;
 	if (what_if.timeline->link_count == 1 && what_if.timeline->has_knet && keeps_node(&what_if))
 		incident_note(diagnosis, &incident->advice,
-			      "%sith a second link (ring1_addr) through another card and switch, all nodes stay "
-			      "members when the first one fails.",
-			      incident->confidence == CONFIDENCE_GUESS ? "Only if it was the network: w" : "W");
+			      "%sith a second link (ring1_addr) through another card and switch, %s when the first "
+			      "one fails.",
+			      incident->confidence == CONFIDENCE_GUESS ? "Only if it was the network: w" : "W",
+			      incident->was_dropped ? "all nodes stay members"
+						    : "the cluster continues over the other");
 }
 
 /* The trial gives each node one vote, as ffsplit requires. */

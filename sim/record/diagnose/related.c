@@ -368,6 +368,13 @@ static bool leads_to_departure(const struct incident_pair *pair)
 	       pair->whole->begin_ms - pair->part->end_ms <= NEAR_MS;
 }
 
+static bool follows_from_mtu(const struct incident_pair *pair)
+{
+	return pair->event->fact->kind == FACT_RETRANSMIT && pair->part->cause == CAUSE_PACKET_LOSS &&
+	       !pair->part->was_dropped && pair->whole->cause == CAUSE_MTU && !pair->timeline->lacks_times &&
+	       is_near(pair, ATTEMPT_MS);
+}
+
 static bool lowers_same_mtu(const struct incident_pair *pair)
 {
 	if (pair->event->fact->kind != FACT_PATH_MTU || pair->whole->cause != CAUSE_MTU)
@@ -569,6 +576,7 @@ static const struct relation {
 	{STATEMENT_NONE, is_lost_ping, as_effect},
 	{STATEMENT_NONE, is_slight_loss, as_effect},
 	{STATEMENT_NONE, leads_to_departure, NULL},
+	{STATEMENT_NONE, follows_from_mtu, as_effect},
 	{STATEMENT_NONE, lowers_same_mtu, as_effect},
 	{STATEMENT_NONE, repeats_statement, NULL},
 	{STATEMENT_NONE, repeats_loopback, NULL},

@@ -43,6 +43,9 @@ static const struct explanation {
 			       "In an unprivileged container, knet may not enlarge its socket buffers or lock "
 			       "memory. With debug: on, knet logs which step failed.",
 			       NULL},
+	[STATEMENT_SHM_FULL] = {CAUSE_CRASH,
+				"corosync on @ found /dev/shm full, which refuses its clients and can crash it", NULL,
+				"Free space in /dev/shm, or enlarge it."},
 	[STATEMENT_ALREADY_RUNNING] = {CAUSE_BAD_CONFIG,
 				       "corosync on @ did not start, because another corosync is running there",
 				       "That is harmless if systemctl status corosync shows the service running. "
@@ -311,6 +314,12 @@ static const char *date_of_old_failure(struct diagnosis *diagnosis, const struct
 	return diagnosis_text(diagnosis, "%.*s", (int)failure.size, at + 4);
 }
 
+/* Older schedulers repeat it without its time. A failed stop does not last, because its node is fenced. */
+static bool may_be_older(const struct fact *fact)
+{
+	return fact->detail != STATEMENT_STOP_FAILED && strstr(fact->words, "Processing failed ");
+}
+
 static const char *summary_of(struct diagnosis *diagnosis, const struct log_event *event)
 {
 	const struct fact *fact = event->fact;
@@ -499,10 +508,13 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 		incident = incident_open(diagnosis, event);
 		incident_cite(incident, event);
 		incident_conclude(diagnosis, incident, explanation->cause, CONFIDENCE_CERTAIN, "%s%s%s", summary,
-				  date ? ", at " : "", date ? date : "");
+				  date                        ? ", at "
+				  : may_be_older(event->fact) ? ", at that time or earlier"
+							      : "",
+				  date ? date : "");
 		incident->is_statement = true;
 		incident->is_old = date != NULL;
-		if (date)
+		if (date || may_be_older(event->fact))
 			incident_note(diagnosis, &incident->effects,
 				      "Pacemaker logs a failure again until it is cleaned up.");
 		incident->doubt = explanation->doubt;
