@@ -502,7 +502,7 @@ def failover_row(c: Cluster, label: str, time: str) -> bool:
 
 def loss_item(c: Cluster, text: str, example: Nodes) -> bool:
     """The item also stands for the other sets with these votes and the named nodes, as far as they lose quorum."""
-    title, _, back = text.partition("Quorum returns when")
+    title, _, back = text.partition("Quorum returns")
     like = [down for down in c.sets(len(example)) if set(named(title)) <= set(down)
             and sorted(c.votes([node]) for node in down) == sorted(c.votes([node]) for node in example)]
     if "tie-breaker" in title:

@@ -196,10 +196,12 @@ static int report_starved(void)
 	return EXIT_USAGE;
 }
 
-static void print_comparison(const struct page *a, const struct page *b, const struct page_look *look)
+static void print_comparison(struct page *a, struct page *b, const struct page_look *look)
 {
-	struct doc_node *doc = page_compare(a, b, look);
+	struct doc_node *doc;
 
+	page_exchange_ways(a, b);
+	doc = page_compare(a, b, look);
 	doc_write_text(doc, wants_colour(1), stdout);
 	doc_free(doc);
 }

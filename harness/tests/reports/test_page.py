@@ -678,6 +678,30 @@ def test_a_comparison_calls_nothing_the_same_that_differs(program, tmp_path):
     assert "A: partition of 1 with node 10.0.0.1\n    B: partition of 1 with node 10.0.0.2\n" in section(page, "Quorate partition after")
 
 
+def test_a_sequence_that_only_one_search_reaches_is_no_difference(program, tmp_path):
+    """The search with a device is less deep."""
+    (tmp_path / "device.conf").write_text(conf(6, device=True))
+    page = explore(program, tmp_path, conf(6), "--compare", "device.conf").stdout
+    assert "lose quorum while the qnetd of B is down" not in page
+    assert "With A: - the network splits 3 | 3." in words(section(page, "Failure sequences that lose quorum"))
+
+
+def test_no_single_setting_is_blamed_for_defects_with_different_causes(program, tmp_path):
+    page = explore(program, tmp_path, conf(4, last_man_standing=1, wait_for_all=1)).stdout
+    others, split = (words(section(page, heading)) for heading in ("Other rule violations", "Split brain"))
+    assert "Each of these sequences depends on one of wait_for_all" in others and "Removing just one of these settings does not prevent them all" in others
+    assert "depends on last_man_standing" in split and "Without that setting, the same failures do not have this effect" in split
+
+
+@pytest.mark.parametrize("text, back", [
+    (conf(3, two_node=1, expected_votes=2), "when any 2 of these nodes have restarted"),
+    (conf(3, two_node=1), "when all of these nodes have restarted"),
+    (conf([1, 1, 2], two_node=1, expected_votes=3), "at the latest when all of these nodes have restarted"),
+], ids=["two", "all", "depends"])
+def test_quorum_returns_with_as_many_nodes_as_it_needs(program, tmp_path, text, back):
+    assert f"Quorum returns {back}." in words(explore(program, tmp_path, text).stdout)
+
+
 def test_where_a_setting_stands_is_no_difference(program, tmp_path):
     (tmp_path / "b.conf").write_text("# one line more\n" + conf(2, two_node=1))
     page = explore(program, tmp_path, conf(2, two_node=1), "--compare", "b.conf").stdout

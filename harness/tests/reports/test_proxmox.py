@@ -198,6 +198,7 @@ def test_expected_votes_undo_wait_for_all(program, tmp_path):
     short = in_short(explore(program, tmp_path, text))
     wait, expected = (f"{key}: 1 (line {line_in(text, key)})" for key in ("wait_for_all", "expected_votes"))
     assert short.startswith(f"{wait} IS INEFFECTIVE because of {expected}. A node that starts alone is quorate immediately")
+    assert "As few as 2 nodes that start together can be" in in_short(explore(program, tmp_path, conf(3, expected_votes=2, wait_for_all=1)))
     assert "IS INEFFECTIVE" not in in_short(explore(program, tmp_path, conf(2, expected_votes=2, wait_for_all=1)))
 
 

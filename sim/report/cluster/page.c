@@ -159,6 +159,27 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 	guide_make(&page->guide, page);
 }
 
+static void adopt_ways(struct page *page, const struct page *other, bool unserved)
+{
+	const struct probe_service service = {&page->device.conf, unserved};
+
+	ways_adopt(unserved && page->served ? &page->unserved.ways : &page->answer.ways,
+		   unserved && other->served ? &other->unserved.ways : &other->answer.ways, page->scenario,
+		   &page->classes, page->served ? &service : NULL);
+}
+
+void page_exchange_ways(struct page *a, struct page *b)
+{
+	if (a->refusal || b->refusal || !a->settings.starts_quorate || !b->settings.starts_quorate ||
+	    a->scenario->node_count != b->scenario->node_count)
+		return;
+	/* A cluster without a device is compared with both answers of the other, and passes ways between them. */
+	for (uint32_t round = 0; round < (a->served || b->served ? 3 : 1); round++) {
+		adopt_ways(a, b, round == 1);
+		adopt_ways(b, a, round == 1);
+	}
+}
+
 void page_free(struct page *page)
 {
 	free(page->refusal);

@@ -53,6 +53,8 @@ struct page {
 /* scenario: its cluster, totem and network count; it and path must outlive the page. */
 void page_make_for(struct page *page, const struct scenario *scenario, const char *path, enum software software,
 		   const struct explore_options *options);
+/* Before a comparison: two searches differ in depth, so each page tries the ways that only the other has found. */
+void page_exchange_ways(struct page *a, struct page *b);
 void page_free(struct page *page);
 /* Does some node never join? The results are those of the cluster in which it does. */
 bool page_has_islands(const struct page *page);

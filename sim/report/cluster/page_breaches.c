@@ -74,14 +74,18 @@ static const char *protection(const struct page *page)
 static void print_defect(const struct printer *printer, uint32_t rule, const char *advice)
 {
 	char *needs = needs_says(&printer->answer->ways, printer->page->scenario, rule);
+	const uint32_t common = needs_in_common(&printer->answer->ways, rule);
+	const char *without =
+		!common ? " Removing just one of these settings does not prevent them all"
+		: common & (common - 1)
+			? " Without any one of these settings, the same failures do not have this effect"
+			: " Without that setting, the same failures do not have this effect";
 
 	doc_item(printer->doc->last, DOC_PLAIN, "",
 		 "corosync 3.1.7 behaves this way, contrary to its documentation.%s%s%s",
-		 *needs ? " It happens only with " : "", needs, *needs ? "." : "");
-	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s%s", advice,
-		 *needs ? " Without that setting, the same failures do not have this effect; --compare shows what "
-			  "else would change."
-			: "");
+		 *needs ? " Each of these sequences depends on " : "", needs, *needs ? "." : "");
+	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s%s%s", advice, *needs ? without : "",
+		 *needs ? "; --compare shows what else would change." : "");
 	free(needs);
 }
 

@@ -353,9 +353,15 @@ static void put_wait_undone(const struct page *page, struct doc_node *section)
 	if (!settings_wait_undone(&page->settings, page->scenario) || boot->best >= page->scenario->node_count)
 		return;
 	text = cause_expand(page->scenario, "@wait_for_all IS INEFFECTIVE because of @expected_votes.");
-	doc_paragraph(section, DOC_BAD, "%s %s immediately, regardless of the other nodes.", text,
-		      boot->always == 1 ? "A node that starts alone is quorate"
-					: "Some nodes that start without the others are quorate");
+	if (boot->best > 1)
+		doc_paragraph(
+			section, DOC_BAD,
+			"%s As few as %u nodes that start together can be quorate immediately, without the others.",
+			text, boot->best);
+	else
+		doc_paragraph(section, DOC_BAD,
+			      "%s %s that starts alone is quorate immediately, regardless of the other nodes.", text,
+			      boot->always == 1 ? "A node" : "A node with enough votes");
 	free(text);
 	text = cause_expand(page->scenario, "Remove @expected_votes; corosync calculates it from the nodelist.");
 	doc_item(section, DOC_ADVICE, "", "What to do: %s", text);

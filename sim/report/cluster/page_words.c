@@ -372,6 +372,7 @@ static bool is_unserved(const struct page *page, const struct way *way)
 
 char *words_back(const struct page *page, const struct way *way)
 {
+	const char *when = way->back_maybe_fewer ? "at the latest when" : "when";
 	char *node, *text;
 
 	switch (way->back) {
@@ -390,9 +391,17 @@ char *words_back(const struct page *page, const struct way *way)
 		free(node);
 		return text;
 	case BACK_START_ALL:
-		return text_format("Quorum returns when all of these nodes have restarted.");
+		if (way->back_count)
+			return text_format("Quorum returns %s any %u of these nodes have restarted.", when,
+					   way->back_count);
+		return text_format("Quorum returns %s all of these nodes have restarted.", when);
 	case BACK_BOTH:
-		return text_format("Quorum returns when the network has healed and all nodes are up.");
+		if (way->back_count)
+			return text_format(
+				"Quorum returns %s the network has healed and any %u of the nodes that are "
+				"down %s restarted.",
+				when, way->back_count, way->back_count == 1 ? "has" : "have");
+		return text_format("Quorum returns %s the network has healed and all nodes are up.", when);
 	default:
 		return text_format("REMAINS INQUORATE after the network has healed and all nodes are up, "
 				   "until %san administrator intervenes.",

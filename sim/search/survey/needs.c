@@ -177,9 +177,19 @@ static void put_needs(const struct scenario *scenario, uint32_t needs, const cha
 	}
 }
 
+uint32_t needs_in_common(const struct ways *ways, uint32_t rule)
+{
+	uint32_t all = UINT32_MAX;
+
+	for (uint32_t i = 0; i < ways->count; i++)
+		if (ways->ways[i].defect && ways->ways[i].rule == rule)
+			all &= ways->ways[i].needs;
+	return all;
+}
+
 char *needs_says(const struct ways *ways, const struct scenario *scenario, uint32_t rule)
 {
-	uint32_t all = UINT32_MAX, any = 0;
+	uint32_t all = needs_in_common(ways, rule), any = 0;
 	bool each = true;
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
@@ -187,7 +197,6 @@ char *needs_says(const struct ways *ways, const struct scenario *scenario, uint3
 	for (uint32_t i = 0; i < ways->count; i++) {
 		if (!ways->ways[i].defect || ways->ways[i].rule != rule)
 			continue;
-		all &= ways->ways[i].needs;
 		any |= ways->ways[i].needs;
 		each = each && ways->ways[i].needs;
 	}

@@ -329,12 +329,11 @@ static bool join_two_parts(struct way_finder *finder, struct failure_path *path,
 	return false;
 }
 
-static void lessen(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
+static bool lessen_once(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
 {
-	while (drop_a_step(finder, path, goal) || crash_instead(finder, path, goal) ||
+	return drop_a_step(finder, path, goal) || crash_instead(finder, path, goal) ||
 	       crash_at_once(finder, path, goal) || drop_a_node(finder, path, goal) ||
-	       join_two_parts(finder, path, goal))
-		;
+	       join_two_parts(finder, path, goal);
 }
 
 /* ---- what is to be said of a way ---- */
@@ -500,6 +499,32 @@ static bool helps(struct way_finder *finder, const struct probe_mark *lost, bool
 	return quorate;
 }
 
+/* All of them help. How many are needed? These runs do not use up the budget for ways. */
+static void count_needed(struct way_finder *finder, const struct probe_mark *lost, const uint32_t *down,
+			 uint32_t count, struct way *way)
+{
+	uint32_t some[SURVIVE_ALL_NODES], fewest = count, most_in_vain = 0;
+	const uint64_t tried = finder->ways->tried;
+
+	way->back_maybe_fewer = count > SURVIVE_ALL_NODES;
+	if (way->back_maybe_fewer)
+		return;
+	for (uint32_t set = 1; set + 1 < 1u << count; set++) {
+		uint32_t size = 0;
+
+		for (uint32_t i = 0; i < count; i++)
+			if (set >> i & 1)
+				some[size++] = down[i];
+		if (helps(finder, lost, way->back == BACK_BOTH, some, size))
+			fewest = size < fewest ? size : fewest;
+		else
+			most_in_vain = size > most_in_vain ? size : most_in_vain;
+	}
+	way->back_count = most_in_vain + 1 < count ? most_in_vain + 1 : 0;
+	way->back_maybe_fewer = fewest <= most_in_vain;
+	finder->ways->tried = tried;
+}
+
 static void find_back(struct way_finder *finder, const struct probe_mark *lost, struct way *way)
 {
 	const struct explore_node *nodes = probe_nodes(finder->probe);
@@ -523,6 +548,8 @@ static void find_back(struct way_finder *finder, const struct probe_mark *lost, 
 		way->back = BACK_START_ALL;
 	else if (way->back == BACK_NEVER && helps(finder, lost, true, down, count))
 		way->back = BACK_BOTH;
+	if (way->back == BACK_START_ALL || way->back == BACK_BOTH)
+		count_needed(finder, lost, down, count, way);
 	free(down);
 }
 
@@ -725,7 +752,8 @@ static void lessen_all(struct way_finder *finder)
 			ALWAYS(survive_late_loss_ns(finder->scenario) > 0); /* later than a way can wait */
 			continue;
 		}
-		lessen(finder, &candidate->path, &candidate->goal);
+		while (lessen_once(finder, &candidate->path, &candidate->goal))
+			;
 		candidate->signature = signature_of(finder, &candidate->path);
 		for (uint32_t k = 0; k < i && !known; k++)
 			known = finder->candidates[k].signature == candidate->signature &&
@@ -894,6 +922,52 @@ void ways_find(struct ways *ways, const struct scenario *scenario, const struct 
 	lessen_all(&finder);
 	sort_ways(ways);
 	end_ways(&finder);
+}
+
+static bool has_title(const struct ways *ways, const struct way *like)
+{
+	for (uint32_t i = 0; i < ways->count; i++) {
+		const struct way *way = &ways->ways[i];
+
+		if (way->rule == like->rule && way->hazard == like->hazard && way->defect == like->defect &&
+		    strcmp(way->title, like->title) == 0)
+			return true;
+	}
+	return false;
+}
+
+void ways_adopt(struct ways *ways, const struct ways *others, const struct scenario *scenario,
+		const struct classes *classes, const struct probe_service *service)
+{
+	const uint32_t n = scenario->node_count;
+	struct way_finder finder = {.ways = ways,
+				    .scenario = scenario,
+				    .classes = classes,
+				    .probe = probe_create_with_device(scenario, service, ways_steps_max(n)),
+				    .served = service != NULL,
+				    .n = n};
+	const bool is_quorate = probe_quorate(finder.probe) > 0;
+	struct candidate candidate = {0};
+
+	path_make(&finder.trial, n, ways_steps_max(n));
+	path_make(&candidate.path, n, ways_steps_max(n));
+	for (uint32_t i = 0; i < others->count && is_quorate; i++) {
+		const struct way *way = &others->ways[i];
+
+		if (has_title(ways, way))
+			continue;
+		candidate.goal = way->rule == WAY_RULE_LOSS ? the_loss : violation_key_of(&way->verdict);
+		candidate.path.count = 0;
+		for (uint32_t k = 0; k < way->step_count; k++)
+			path_append(&candidate.path, &way->steps[k]);
+		if (steps_to(&finder, &candidate.path, &candidate.goal) == way->step_count &&
+		    !lessen_once(&finder, &candidate.path, &candidate.goal))
+			add_way(&finder, &candidate);
+	}
+	sort_ways(ways);
+	path_free(&candidate.path);
+	path_free(&finder.trial);
+	probe_destroy(finder.probe);
 }
 
 void ways_free(struct ways *ways)

@@ -42,6 +42,8 @@ struct way {
 	enum way_back back;
 	uint32_t back_node; /* BACK_START_SOME: index */
 	bool back_node_only;
+	uint32_t back_count;   /* BACK_START_ALL, BACK_BOTH: any so many of the nodes are enough; 0: all */
+	bool back_maybe_fewer; /* with the right nodes, fewer may be enough */
 	uint32_t script_count;
 	struct step *script; /* the same with what quorum devices do, for a scenario; NULL: there are none; owned */
 	struct verdict verdict; /* not of a loss */
@@ -66,6 +68,9 @@ struct ways {
 void ways_find(struct ways *ways, const struct scenario *scenario, const struct classes *classes,
 	       const struct survive *survive, struct probe *probe, const struct probe_service *service,
 	       const struct explore_options *options);
+/* Adds those ways of another cluster with as many nodes that are minimal ways of this one too. */
+void ways_adopt(struct ways *ways, const struct ways *others, const struct scenario *scenario,
+		const struct classes *classes, const struct probe_service *service);
 void ways_free(struct ways *ways);
 uint32_t ways_steps_max(uint32_t node_count);
 
