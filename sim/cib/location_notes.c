@@ -220,19 +220,43 @@ static void note_common_failure(struct reading *reading, struct cib *cib, const 
 	}
 }
 
+/* A constraint that tests whether the attribute is defined, if nothing in the CIB uses its value; or NULL. */
+static const struct cib_element *find_presence_test(const struct cib *cib, const char *attribute)
+{
+	const struct cib_element *constraint = cib_first_in(cib, "constraints");
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_names_attribute(at, attribute) && strstr(cib_get(at, "operation"), "defined") == NULL)
+			return NULL;
+	while (constraint != NULL && !cib_tests_attribute(constraint, attribute))
+		constraint = constraint->next;
+	return constraint;
+}
+
 static void note_measurement(struct reading *reading, struct cib *cib, const struct cib_element *primitive)
 {
 	const char *attribute = cib_attribute_of(reading, cib, primitive), *id = cib_get(primitive, "id");
 	const char *type = cib_inherited(cib, primitive, "type");
 	bool can_fail = cib_pair(cib, primitive, "instance_attributes", "failure_score") != NULL;
+	const struct cib_element *presence;
 
 	if (attribute == NULL || strcmp(type, "attribute") == 0)
 		return;
+	presence = !can_fail && *attribute != '#' && cib_tests_connectivity(cib, primitive)
+			   ? find_presence_test(cib, attribute)
+			   : NULL;
 	if (!can_fail && *attribute != '#' /* node health */ && !cib_tests_attribute(cib->root, attribute))
 		cib_note(reading, cib, CIB_SETTING, "unused-measurement", id, primitive->line,
 			 "%s sets the node attribute %s, but no rule tests it, so a change of its value moves "
 			 "nothing.%s",
 			 id, attribute, describe_other_attribute(reading, cib));
+	else if (presence != NULL)
+		cib_note(
+			reading, cib, CIB_SETTING, "unused-measurement", id, presence->line,
+			"The constraint %s tests only whether %s is defined. Without connectivity, %s sets it to 0, "
+			"which is still defined, so nothing moves. Test the value too, as in: rule -inf: not_defined "
+			"%s or %s lte 0",
+			cib_get(presence, "id"), attribute, id, attribute, attribute);
 	else if (!cib_can_disconnect(cib, primitive))
 		cib_note(reading, cib, CIB_NOT_SIMULATED, "measurement", id, primitive->line,
 			 "No run fails only what %s checks, such as a gateway or an interface.", id);

@@ -103,12 +103,17 @@ bool cib_is_temporary(const struct cib *cib, const struct cib_element *element)
 
 /* ---- node attributes ---- */
 
+bool cib_names_attribute(const struct cib_element *element, const char *name)
+{
+	return strcmp(cib_get(element, "attribute"), name) == 0 ||
+	       strcmp(cib_get(element, "score-attribute"), name) == 0 ||
+	       strcmp(cib_get(element, "node-attribute"), name) == 0;
+}
+
 bool cib_tests_attribute(const struct cib_element *within, const char *name)
 {
 	for (const struct cib_element *at = within; at != NULL; at = cib_walk(at, within))
-		if (strcmp(cib_get(at, "attribute"), name) == 0 ||
-		    strcmp(cib_get(at, "score-attribute"), name) == 0 ||
-		    strcmp(cib_get(at, "node-attribute"), name) == 0)
+		if (cib_names_attribute(at, name))
 			return true;
 	return false;
 }

@@ -37,6 +37,8 @@ bool cib_is_stop_or_demote(const char *action);
 
 /* Whether the id is that of the resource, of its template, or of a tag that lists it. */
 bool cib_stands_for(const struct cib *cib, const char *id, const struct cib_element *resource);
+/* Whether this very rule, expression or colocation uses the node attribute. */
+bool cib_names_attribute(const struct cib_element *element, const char *name);
 /* Whether a rule or colocation within the element uses the node attribute. */
 bool cib_tests_attribute(const struct cib_element *within, const char *name);
 

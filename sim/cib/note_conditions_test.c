@@ -132,6 +132,10 @@ static const struct note_case cases[] = {
 	 .constraints = UNLESS_PING("-INFINITY"),
 	 .says = "constraint l would then stop a everywhere"},
 	{.resources = A_AND_B PING, .constraints = UNLESS_PING("-100"), .omits = "everywhere"},
+	{.resources = A_AND_B PING,
+	 .constraints = "<rsc_location id='d' rsc='a'><rule id='dr' score='-INFINITY'><expression id='de' "
+			"attribute='pingd' operation='not_defined'/></rule></rsc_location>" UNLESS_PING("-INFINITY"),
+	 .omits = "only whether"},
 	{.resources = A_AND_B,
 	 .says = "(doubt) No group or colocation keeps a on the same node as another resource, such as b."},
 	{.resources = IN("group", "g", A_AND_B) SINGLE("c", "x"), .omits = "(doubt)"},

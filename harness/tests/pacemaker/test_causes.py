@@ -158,6 +158,7 @@ NOTES = {
     "node-as-port": (cluster(devices=device("pdu", "fence_apc", pcmk_host_map="n.example:NORTH;south:2")), "the node name north is only on the right"),
     "untested-ping": (cluster(PING), "ping sets the node attribute pingd, but no rule tests it"),
     "other-attribute": (cluster(PING, rule("vip", 'attribute="gateway" operation="defined"')), "moves nothing. The constraint loc tests gateway"),
+    "ping-only-defined": (cluster(PING, rule("vip", 'attribute="pingd" operation="not_defined"')), "The constraint loc tests only whether pingd is defined"),
     "unmonitored-ping": (cluster(UNMONITORED_PING, NO_PING), "No run fails only what ping checks"),
     "uncloned-ping": (cluster(primitive("ping", "pacemaker:ping"), NO_PING), "No run fails only what ping checks"),
     "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "set stonith-watchdog-timeout"),
