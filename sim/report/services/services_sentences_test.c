@@ -760,6 +760,24 @@ static void a_doubt_about_the_constraints_is_in_the_summary(void **unused)
 	expect(&sample, true, "Check the constraints: Loose.");
 }
 
+static void a_frozen_partition_explains_resources_that_run_twice(void **unused)
+{
+	struct reading reading = {0};
+	struct sample sample = {TWICE(IP), .nodes = 3, .is_unfenced = true,
+				.root = cib_add(&reading, NULL, "cib", 0)};
+	struct cib_element *configuration = cib_add(&reading, sample.root, "configuration", 0);
+
+	(void)unused;
+	expect(&sample, false, "freeze");
+	cib_set_pair(&reading, cib_add(&reading, configuration, "crm_config", 0), "cluster_property_set",
+		     "no-quorum-policy", "freeze");
+	expect(&sample, true, "With no-quorum-policy=freeze, a partition without quorum keeps its resources");
+	sample.nodes = 2;
+	sample.pair_quorum = PAIR_TWO_NODE;
+	expect(&sample, false, "freeze");
+	arena_free(reading.arena.blocks);
+}
+
 static void the_quorum_policy_suits_the_cluster(void **unused)
 {
 	struct sample sample = {TWICE(IP), .note = {.code = "no-quorum-policy", .id = "", .text = ""}};
@@ -946,6 +964,7 @@ int main(void)
 		cmocka_unit_test(a_promotable_clone_is_promoted_twice_or_not_at_all),
 		cmocka_unit_test(a_user_of_crmsh_gets_no_pcs_commands),
 		cmocka_unit_test(a_doubt_about_the_constraints_is_in_the_summary),
+		cmocka_unit_test(a_frozen_partition_explains_resources_that_run_twice),
 		cmocka_unit_test(the_quorum_policy_suits_the_cluster),
 		cmocka_unit_test(a_downtime_that_ends_with_the_split_needs_no_manual_recovery),
 		cmocka_unit_test(what_never_ran_is_not_restored),

@@ -21,6 +21,15 @@ static void advise_requires(struct outage_analysis *analysis, const struct outag
 	}
 }
 
+/* A sentence on why quorum did not stop the resources, or "". */
+static const char *describe_freeze(const struct outcome *outcome, const struct outage_event *event)
+{
+	if (!outage_is_split(event->kind) || (outcome->node_count == 2 && outcome->pair_quorum == PAIR_TWO_NODE) ||
+	    strcmp(cib_property_value(&outcome->cib, "no-quorum-policy"), "freeze") != 0)
+		return "";
+	return "With no-quorum-policy=freeze, a partition without quorum keeps its resources running. ";
+}
+
 static void advise_multiple_active(struct outage_analysis *analysis, const struct outage_finding *finding,
 				   struct advice_list *candidates)
 {
@@ -33,7 +42,7 @@ static void advise_multiple_active(struct outage_analysis *analysis, const struc
 	}
 	if (!analysis->outcome->fences)
 		add_advice(candidates,
-			   with_fencing(analysis, "",
+			   with_fencing(analysis, describe_freeze(analysis->outcome, event),
 					"each partition makes sure that the other is off before it starts anything"));
 	if (has_note(analysis, "no-quorum-policy"))
 		add_advice(
