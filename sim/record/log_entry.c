@@ -10,6 +10,7 @@
 #include "sim/record/symptoms.h"
 
 #define SUBSYSTEM_MAX 7u
+#define NEW_RING "A new membership"
 #define HEADER_WORDS_MAX 7u
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_."
 
@@ -236,7 +237,9 @@ static bool is_truncated(const char *text, const struct fact *fact)
 	if (fact->kind == FACT_RING || fact->kind == FACT_ENDED || fact->list.count || fact->left.count ||
 	    fact->joined.count)
 		return has_mark || strstr(text, "...") || strstr(text, "\u2026");
-	return has_mark && (!fact->kind || isdigit((unsigned char)text[size - 2]));
+	if (!fact->kind)
+		return has_mark || strstr(text, NEW_RING);
+	return has_mark && isdigit((unsigned char)text[size - 2]);
 }
 
 bool log_entry_parse(struct log_record *record, const char *line, struct log_entry *entry, struct fact *fact)
@@ -253,7 +256,9 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 			says(record, entry->source, entry->text, fact);
 		entry->is_truncated = record->is_lenient && is_truncated(entry->text, fact);
 		if (entry->is_truncated)
-			*fact = (struct fact){.kind = fact->kind == FACT_RING ? FACT_TRUNCATED_RING : FACT_NONE};
+			*fact = (struct fact){.kind = fact->kind == FACT_RING || strstr(entry->text, NEW_RING)
+							      ? FACT_TRUNCATED_RING
+							      : FACT_NONE};
 	} else if (stamp_read(line, strlen(line), &stamp)) {
 		if (!find_program(next_word(line + stamp.size), HEADER_WORDS_MAX, entry))
 			entry->is_unknown = !strchr(line + stamp.size, '['); /* else another subsystem of corosync */

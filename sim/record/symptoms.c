@@ -336,7 +336,8 @@ static const struct symptom_pattern {
 	{FROM_SYSTEMD, FACT_SIGN, "Power key pressed", SIGN_POWER_KEY},
 	{FROM_SYSTEMD, FACT_NIC_DOWN, ": Lost carrier", 0},
 	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> *'user-requested'", SIGN_TAKEN_DOWN},
-	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> ", 0},
+	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> *'carrier", 0},
+	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> ", SIGN_NO_ADDRESS},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Unfencing of %s by*failed", STATEMENT_UNFENCING_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "error: Operation 'on' targeting %s ", STATEMENT_UNFENCING_FAILED},
 	/* Unfencing, which precedes every start of a node that is fenced from its storage, is logged in the same words. */
@@ -454,6 +455,7 @@ static const struct symptom_pattern {
 	{FROM_SYSTEMD, FACT_SIGN, "Stopping*Raise network interfaces", SIGN_NETWORK_RESTART},
 	{FROM_SYSTEMD, FACT_SIGN, "DHCP lease lost", SIGN_LEASE_LOST},
 	{FROM_NETWORK_MANAGER, FACT_SIGN, "state changed bound -> expire", SIGN_LEASE_LOST},
+	{FROM_KERNEL, FACT_SIGN, "nfs: server*not responding", SIGN_STORAGE_PATH},
 	{FROM_SBD, FACT_SIGN, "requires both nodes present", SIGN_SBD_NEEDS_PEER},
 	{FROM_HANA, FACT_STATEMENT, "_srHook_*=SFAIL", STATEMENT_HANA_NOT_IN_SYNC},
 	{FROM_PROXMOX, FACT_STATEMENT, "service '%s' - migration failed", STATEMENT_HA_MIGRATION_FAILED},

@@ -24,6 +24,18 @@ static bool has_lost_requester(const struct departure *departure, const struct l
 	return false;
 }
 
+static void note_sbd_warning(const struct departure *departure, struct incident *incident,
+			     const struct log_node *node, int64_t fenced_ms)
+{
+	struct log_event *warning =
+		find_last_sbd_warning(departure->timeline, node, departure->begin_ms + SLACK_MS, fenced_ms);
+
+	incident_cite(incident, warning);
+	if (warning)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "Its own sbd had stopped feeding the watchdog, which may have reset it first.");
+}
+
 /* Returns the last thing known of its fencing, or FACT_NONE. */
 enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
 			    int64_t from_ms)
@@ -84,6 +96,8 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 				? "Fencing %s failed. Until it succeeds, its services cannot start elsewhere."
 				: "Fencing %s failed. While it was away, its services could not start elsewhere.",
 			label(departure, node));
+	if (last && last->fact->kind == FACT_FENCED && last->fact->name)
+		note_sbd_warning(departure, incident, node, last->ms);
 	incident->fencing = last ? last->fact->kind : incident->fencing;
 	if (last && last->fact->kind == FACT_FENCE_FAILED)
 		incident->remedy = fencing_remedy(last);

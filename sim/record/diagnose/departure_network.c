@@ -2,30 +2,17 @@
 #include "sim/record/diagnose/departure.h"
 #include "sim/record/statement.h"
 
-/* A card also loses its link when the machine at the other end of a direct cable goes down. */
-static struct log_event *find_other_card(const struct departure *departure, const struct log_event *card)
-{
-	const struct event_query around = {KIND(FACT_NIC_DOWN), NULL, card->ms - SLACK_MS, card->ms + SLACK_MS};
-
-	EACH_EVENT(departure->timeline, other, around)
-	if (other->node != card->node && !other->fact->detail)
-		return other;
-	return NULL;
-}
-
 static void blame_card(const struct departure *departure, struct incident *incident, const struct log_event *card,
 		       bool has_both_sides)
 {
 	const bool hangs = card->fact->detail == SIGN_CARD_HANGS;
-	struct log_event *other_card = card->fact->detail ? NULL : find_other_card(departure, card);
+	struct log_event *other_card = find_other_card(departure->timeline, card);
 
 	if (other_card) {
-		incident_cite(incident, other_card);
 		incident->summary = diagnosis_text(
 			departure->diagnosis, "%s after network interfaces of both %s and %s went down",
 			incident->summary, label(departure, card->node), label(departure, other_card->node));
-		incident->doubt =
-			"That points to a cable that connects them directly, or to a switch that they share.";
+		note_card_failure(departure->timeline, incident, card);
 		return;
 	}
 	incident->summary = diagnosis_text(departure->diagnosis, "%s after its own network %s", incident->summary,
@@ -36,7 +23,7 @@ static void blame_card(const struct departure *departure, struct incident *incid
 		incident->doubt = "If a cable connects the two nodes directly, the other node may instead have lost "
 				  "power or been reset. Its log would settle it.";
 	} else {
-		note_card_failure(incident, card);
+		note_card_failure(departure->timeline, incident, card);
 	}
 }
 

@@ -6,6 +6,7 @@
 #define LINK_GAP_MS (6 * 60 * MINUTE_MS) /* failures of a link that are further apart are separate incidents */
 #define REPEATED_RINGS_MIN 4u
 #define RETRANSMIT_GAP_MS MINUTE_MS
+#define LONG_TOKEN_MS (30 * SECOND_MS) /* which clouds recommend, and corosync 2 does not log */
 #define MTU_GAP_MS (10 * MINUTE_MS)
 
 /* ---- whose links ---- */
@@ -114,7 +115,10 @@ static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incid
 		incident_note(diagnosis, &incident->effects, "The token was missing for at least %s.",
 			      timeline_duration(timeline, incident->event->fact->number));
 	if (card)
-		note_card_failure(incident, card);
+		note_card_failure(timeline, incident, card);
+	else if (timeline_has_all_logs(timeline, ends.first->ms))
+		incident->doubt =
+			"The logs do not show which part of the network failed. The switch's log and ip -s link may.";
 	else
 		incident->doubt = "A node that is paused, overloaded or restarted looks the same to the others. The "
 				  "logs of all nodes, with the kernel's messages, would settle it.";
@@ -164,9 +168,9 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	struct log_event *lost =
 		timeline_first(timeline, (struct event_query){KIND(FACT_TOKEN) | KIND(FACT_LOST), NULL, event->ms,
 							      event->ms + timeline->token_ms});
-	const struct event_query later = {KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING),
-					  lost ? lost->node : event->node, event->ms,
-					  event->ms + (lost ? 2 : 1) * change_ms};
+	const struct event_query later = {
+		KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING), lost ? lost->node : event->node, event->ms,
+		event->ms + (lost ? 2 : 1) * change_ms + (lost && timeline->is_token_assumed ? LONG_TOKEN_MS : 0)};
 	struct log_event *ring = event->fact->kind == FACT_RING ? event : timeline_next(timeline, event, later);
 	bool is_same = ring && is_same_ring_again(ring), is_bare = ring == event && !lost;
 	uint32_t rings = 0;
@@ -186,7 +190,7 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 		incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY,
 				  "the token was lost after a network interface of %s had failed",
 				  timeline_label(timeline, card->node));
-		note_card_failure(incident, card);
+		note_card_failure(timeline, incident, card);
 		incident->doubt = diagnosis_text(
 			diagnosis, "That is the cause only if corosync uses this interface. %s", incident->doubt);
 	} else if (rings >= REPEATED_RINGS_MIN) {
@@ -208,9 +212,12 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 				"or something else failed",
 				lost ? "lost" : "late");
 		incident->doubt = diagnosis_text(
-			diagnosis,
-			"The logs of the other nodes for that minute may settle it: a paused node logs \"was not "
-			"scheduled\". %s",
+			diagnosis, "%s %s",
+			timeline_has_all_logs(timeline, event->ms)
+				? "A paused node usually logs \"was not scheduled\", and these logs have no such "
+				  "line."
+				: "The logs of the other nodes for that minute may settle it: a paused node logs "
+				  "\"was not scheduled\".",
 			timeline_assumes_knet(timeline)
 				? "A network failure usually shows as \"link: N is down\" or in the kernel's "
 				  "messages."
@@ -432,7 +439,7 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 				      : "%s reported a failed interface at that time.",
 			      timeline_label(timeline, card->node));
 	if (card)
-		note_card_failure(incident, card);
+		note_card_failure(timeline, incident, card);
 	else if (is_rrp)
 		incident->doubt = "A slow or saturated ring, or one with a silent peer, is marked faulty too. The "
 				  "kernel's messages and ip -s "

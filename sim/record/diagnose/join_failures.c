@@ -35,8 +35,9 @@ static void explain_old_config(struct diagnosis *diagnosis, struct log_event *ev
 	incident->remedy = diagnosis_text(
 		diagnosis,
 		"Copy /etc/corosync/corosync.conf from a node with version %u to %s, and start corosync there. If "
-		"only one node has that version, first check that its file is the right one.",
-		event->fact->number, who);
+		"only one node has that version, first check that its file is the right one.%s",
+		event->fact->number, who,
+		diagnosis->timeline.is_proxmox ? " /etc/pve/corosync.conf must have that version too." : "");
 	timeline_explain(&diagnosis->timeline,
 			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
 }

@@ -161,8 +161,9 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 		{FACT_SIGN, SIGN_HARDWARE_ERROR, CAUSE(CAUSE_CRASH) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_WATCHDOG),
 		 CONTEXT_MS, "The kernel reported a hardware error"},
 		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, SYNC_MS, "A bridge reported a possible network loop"},
-		{FACT_SIGN, SIGN_STORAGE_PATH, CAUSE(CAUSE_SBD) | CAUSE(CAUSE_WATCHDOG) | CAUSE(CAUSE_RESOURCE),
-		 SYNC_MS, "The kernel reported a failed path to the storage"},
+		{FACT_SIGN, SIGN_STORAGE_PATH,
+		 CAUSE(CAUSE_SBD) | CAUSE(CAUSE_WATCHDOG) | CAUSE(CAUSE_RESOURCE) | CAUSE(CAUSE_NETWORK), SYNC_MS,
+		 "The kernel reported a failed path to the storage"},
 	};
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	int64_t end_ms = incident->begin_ms + incident->duration_ms;
@@ -401,16 +402,36 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 	return card;
 }
 
-void note_card_failure(struct incident *incident, const struct log_event *card)
+/* A card also loses its link when the machine at the other end of a direct cable goes down. */
+struct log_event *find_other_card(const struct log_timeline *timeline, const struct log_event *card)
 {
-	if (card->fact->detail == SIGN_TAKEN_DOWN) {
+	const struct event_query around = {KIND(FACT_NIC_DOWN), NULL, card->ms - SYNC_MS, card->ms + SYNC_MS};
+
+	EACH_EVENT(timeline, other, around)
+	if (other->node != card->node && !other->fact->detail && !card->fact->detail)
+		return other;
+	return NULL;
+}
+
+void note_card_failure(const struct log_timeline *timeline, struct incident *incident, const struct log_event *card)
+{
+	struct log_event *other = find_other_card(timeline, card);
+
+	incident_cite(incident, other);
+	if (other) {
+		incident->doubt = "That interfaces of two nodes went down together points to a cable that connects "
+				  "them directly, or to a switch that they share.";
+	} else if (card->fact->detail == SIGN_TAKEN_DOWN) {
 		incident->doubt =
 			"A command such as ifdown took the interface down. That also removes corosync's address, so "
 			"it is no test of a network failure: block the ports in the firewall instead.";
 	} else if (card->fact->detail == SIGN_NO_ADDRESS) {
 		incident->doubt =
-			"corosync found its address missing, or its interface down. ifdown, a restart of the network "
+			"The interface lost its address, or was taken down. ifdown, a restart of the network "
 			"service, an expired DHCP lease, and NetworkManager after a loss of the carrier all do that.";
+	} else if (card->fact->detail == SIGN_PORT_DISABLED) {
+		incident->doubt = "A bridge disables a port whose interface loses its carrier, is removed, or is "
+				  "reconfigured. With STP, the port then stays blocked for twice the forward delay.";
 	} else if (card->fact->detail == SIGN_CARD_HANGS) {
 		incident->doubt = "The kernel reports a hang of the card, which usually points to its driver, "
 				  "firmware or offloading, rather than to the cable.";
@@ -432,7 +453,8 @@ static bool has_restart(const struct log_timeline *timeline, const struct incide
 	{
 		const struct log_node *node = timeline_subject(timeline, start);
 
-		if (node && ids_have(&incident->nodes, node->nodeid))
+		if (!node || ids_have(&incident->nodes, node->nodeid) ||
+		    ids_have(&incident->event->fact->left, node->nodeid))
 			return true;
 	}
 	return false;
@@ -457,7 +479,7 @@ const char *measure_outage(struct diagnosis *diagnosis, struct incident *inciden
 	if (up)
 		end_ms -= (times.pongs - 1) * period_ms;
 	incident->duration_ms = end_ms - begin_ms > period_ms ? end_ms - begin_ms : period_ms;
-	/* A new ring may form long after the network is back. */
+	incident->may_be_shorter = !up; /* a new ring may form long after the network is back */
 	return diagnosis_text(diagnosis, " for %s %s", up ? "about" : "up to",
 			      timeline_duration(timeline, incident->duration_ms));
 }

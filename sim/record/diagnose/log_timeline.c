@@ -475,20 +475,28 @@ static void identify_lost_hosts(struct log_timeline *timeline)
 	}
 }
 
-/* Both ends of a link log its failure. NULL: the others do not name exactly one node that this host does not name. */
-static struct log_node *own_end_of(const struct log_timeline *timeline, const struct log_event *down)
+/* Both ends of a link log its failure. 0: the others do not name exactly one node, or this host names it too. */
+static uint32_t own_end_of(const struct log_timeline *timeline, const struct log_event *down)
 {
-	const struct event_query around = {KIND(FACT_LINK_DOWN), NULL, down->ms - timeline->token_ms,
-					   down->ms + timeline->token_ms};
-	struct ids own = {0}, others = {0};
+	const struct event_query around = {KIND(FACT_LINK_DOWN), NULL, down->ms - MINUTE_MS, down->ms + MINUTE_MS};
+	const struct event_query own = {KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), down->node, -NO_TIME, NO_TIME};
+	uint32_t nodeid = 0;
+	bool is_simultaneous = false;
 
 	EACH_EVENT(timeline, event, around)
-	if (event->fact->nodeid && event->fact->number == down->fact->number)
-		ids_add(timeline->record, event->node == down->node ? &own : &others, event->fact->nodeid);
-	for (uint32_t i = 0; i < own.count; i++)
-		if (ids_have(&others, own.list[i]))
-			return NULL;
-	return others.count == 1 ? timeline_node(timeline, others.list[0]) : NULL;
+	{
+		if (event->node == down->node)
+			continue;
+		if (nodeid && nodeid != event->fact->nodeid)
+			return 0;
+		nodeid = event->fact->nodeid;
+		is_simultaneous |= event->fact->number == down->fact->number &&
+				   llabs(event->ms - down->ms) <= timeline->token_ms;
+	}
+	EACH_EVENT(timeline, event, own)
+	if (event->fact->nodeid == nodeid)
+		return 0;
+	return is_simultaneous ? nodeid : 0;
 }
 
 static void identify_link_ends(struct log_timeline *timeline)
@@ -502,7 +510,7 @@ static void identify_link_ends(struct log_timeline *timeline)
 		if (down->fact->kind != FACT_LINK_DOWN || down->node->nodeid)
 			continue;
 		tries++;
-		if (is_unidentified(own = own_end_of(timeline, down)))
+		if (is_unidentified(own = timeline_node(timeline, own_end_of(timeline, down))))
 			merge_nodes(timeline, own, down->node);
 	}
 }
@@ -720,6 +728,15 @@ bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms
 	if (ring->fact->left.count)
 		return true;
 	return false;
+}
+
+bool timeline_has_all_logs(const struct log_timeline *timeline, int64_t ms)
+{
+	uint32_t count = 0;
+
+	for (const struct log_node *node = timeline->nodes; node < timeline->nodes + timeline->node_count; node++)
+		count += node->path && node->first_ms <= ms + MINUTE_MS && node->last_ms >= ms;
+	return count > 1 && count >= timeline->cluster_size;
 }
 
 bool timeline_assumes_knet(const struct log_timeline *timeline)

@@ -95,6 +95,8 @@ void timeline_explain(const struct log_timeline *timeline, struct event_query qu
 
 /* Does a node leave a ring in this period? */
 bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);
+/* Each node that is known has a log of that time. */
+bool timeline_has_all_logs(const struct log_timeline *timeline, int64_t ms);
 /* Logs of corosync 3 without a word of knet may just be filtered, and knet is its default. */
 bool timeline_assumes_knet(const struct log_timeline *timeline);
 /* False only if the configuration shows that there is no authkey. */

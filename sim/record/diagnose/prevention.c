@@ -191,8 +191,8 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 			      timeline_duration(timeline, (int64_t)timeline->token_ms + timeline->consensus_ms),
 			      timeline->has_sbd || timeline->has_device
 				      ? " The timeouts of sbd and of a quorum device must grow with it."
-			      : detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS
-				      ? " That is too long for the HA watchdog of Proxmox VE."
+			      : detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS && !timeline->has_pacemaker
+				      ? " If this is Proxmox VE, that is too long for its HA watchdog."
 				      : "");
 		if (timeline->conf && conf_map_number(&timeline->conf->conf->map, "totem.consensus", 0))
 			incident_note(
@@ -206,7 +206,7 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 			incident_note(diagnosis, &incident->advice, "%s", HEARTBEAT_RELOAD_WARNING);
 		return;
 	}
-	if (incident->was_dropped && passes == keeps_node)
+	if (incident->was_dropped && passes == keeps_node && !incident->may_be_shorter)
 		incident_note(diagnosis, &incident->advice,
 			      "A longer timeout is no remedy: even with token: %u %s of %s drops the node%s.",
 			      tried_ms, fault, duration,

@@ -576,7 +576,7 @@ static const struct relation {
 	{STATEMENT_NONE, is_lost_ping, as_effect},
 	{STATEMENT_NONE, is_slight_loss, as_effect},
 	{STATEMENT_NONE, leads_to_departure, NULL},
-	{STATEMENT_NONE, follows_from_mtu, as_effect},
+	{STATEMENT_NONE, follows_from_mtu, NULL},
 	{STATEMENT_NONE, lowers_same_mtu, as_effect},
 	{STATEMENT_NONE, repeats_statement, NULL},
 	{STATEMENT_NONE, repeats_loopback, NULL},

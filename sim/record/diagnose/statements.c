@@ -373,8 +373,8 @@ static bool is_same_name(const char *one, const char *other)
 /* In the same run of the scheduler or in status output, and about the same resource and node if it names any. */
 static bool comes_with(const struct log_timeline *timeline, const struct log_event *event, enum statement statement)
 {
-	const struct event_query run = {KIND(event->fact->kind), event->node, event->ms - SECOND_MS,
-					event->ms + SECOND_MS};
+	const struct event_query run = {KIND(event->fact->kind) | KIND(FACT_STATEMENT), event->node,
+					event->ms - SECOND_MS, event->ms + SECOND_MS};
 
 	EACH_EVENT(timeline, other, run)
 	if (other->fact->detail == statement && is_same_name(other->fact->name, event->fact->name) &&
@@ -393,6 +393,7 @@ static bool is_consequence(const struct log_timeline *timeline, const struct log
 		return comes_with(timeline, event, STATEMENT_NEEDS_QUORUM);
 	case STATEMENT_UNCLEAN:
 		return comes_with(timeline, event, STATEMENT_NO_DC);
+	case STATEMENT_SBD_DISK:
 	case STATEMENT_SBD_FEW_DISKS:
 		return comes_with(timeline, event, STATEMENT_SBD_SLOT);
 	case STATEMENT_MONITOR_FAILED:

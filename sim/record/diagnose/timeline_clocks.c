@@ -9,6 +9,7 @@
 #define SPLIT_TOLERANCE_MS (10 * SECOND_MS)
 #define BOOT_MS (10 * MINUTE_MS) /* until a machine that boots logs about its cluster */
 #define DAY_MS (86400 * SECOND_MS)
+#define QUOTED_LINES_MAX 8u
 #define UPTIME_RINGS_MAX 16u
 
 /* The time within a leap year, as stamp_read() returns it for a date without a year. */
@@ -61,6 +62,31 @@ static void use_uptimes(struct log_timeline *timeline)
 			if (source->facts[k].time.is_uptime)
 				source->facts[k].time.text = "";
 	}
+}
+
+static bool has_timed_twin(const struct log_record *record, const struct fact *fact)
+{
+	for (const struct log_source *source = record->sources; source < record->sources + record->count; source++)
+		for (const struct fact *other = source->facts; other < source->facts + source->count; other++)
+			if (*other->time.text && other->kind == fact->kind && strcmp(other->words, fact->words) == 0)
+				return true;
+	return false;
+}
+
+/* A post may quote a few messages without their times, above the log that has them. */
+static void drop_quotations(struct log_record *record)
+{
+	struct log_source *first = record->sources;
+
+	for (uint32_t i = 0; i < QUOTED_LINES_MAX && first->count && !*first->facts->time.text &&
+			     has_timed_twin(record, first->facts);
+	     i++) {
+		first->facts++;
+		first->count--;
+		first->room--;
+	}
+	if (!first->count)
+		memmove(first, first + 1, --record->count * sizeof *first);
 }
 
 /* journalctl -r prints the newest line first, also among those of one second. */
@@ -253,6 +279,8 @@ static void align_uptimes(struct log_timeline *timeline)
 
 void timeline_unify_times(struct log_timeline *timeline)
 {
+	if (timeline->record->count)
+		drop_quotations(timeline->record);
 	use_uptimes(timeline);
 	for (uint32_t i = 0; i < timeline->record->count; i++)
 		restore_order(&timeline->record->sources[i]);
