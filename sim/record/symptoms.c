@@ -26,6 +26,7 @@ enum symptom_source {
 	FROM_DLM = 8192,
 	FROM_HANA = 16384,
 	FROM_SUDO = 32768,
+	FROM_WATCHDOG = 65536, /* the daemon of that name */
 };
 
 static const struct {
@@ -51,6 +52,7 @@ static const struct {
 	{"fence_kdump", FROM_PACEMAKER},
 	{"sbd", FROM_SBD},
 	{"watchdog-mux", FROM_PROXMOX},
+	{"watchdog", FROM_WATCHDOG},
 	{"pve-ha-lrm", FROM_PROXMOX | FROM_HA_AGENT},
 	{"pve", FROM_PROXMOX},
 	{"pmxcfs", FROM_PROXMOX},
@@ -275,6 +277,7 @@ static const struct symptom_pattern {
 	{FROM_TOTEM, FACT_BAD_PACKET, "has bad magic number", 0},
 	{FROM_TOTEM, FACT_BAD_PACKET, "Invalid packet data", 0},
 	/* These show a start in a log that was filtered by subsystem. */
+	{FROM_TOTEM, FACT_BOOT, "Initializing transport (UDP/IP Unicast", SIGN_UNICAST},
 	{FROM_TOTEM, FACT_BOOT, "Initializing transport (", 0},
 	{FROM_QUORUM, FACT_BOOT, "Using quorum provider", 0},
 	{FROM_TOTEM, FACT_TRUNCATED_RING, "A processor joined or left the membership", 0}, /* corosync 1 */
@@ -473,6 +476,15 @@ static const struct symptom_pattern {
 	{FROM_SYSTEMD, FACT_SIGN, "Reloading firewalld", SIGN_FIREWALL_COMMAND},
 	{FROM_KERNEL, FACT_SIGN, ": port %n(*) entered disabled state", SIGN_PORT_DISABLED},
 	{FROM_COROSYNC, FACT_STATEMENT, "/dev/shm/*No space left on device", STATEMENT_SHM_FULL},
+	{FROM_SYSTEMD, FACT_SIGN, "Started firewalld", SIGN_FIREWALL_COMMAND},
+	{FROM_KERNEL, FACT_SIGN, "reservation conflict", SIGN_RESERVATION_LOST},
+	{FROM_WATCHDOG, FACT_SIGN, "fence_*_check*returned", SIGN_SCSI_WATCHDOG},
+	{FROM_KERNEL, FACT_SIGN, "hv_netvsc*VF unregistering", SIGN_HOST_MAINTENANCE},
+	{FROM_KERNEL, FACT_SIGN, "hv_netvsc*Data path switched from VF", SIGN_HOST_MAINTENANCE},
+	{FROM_KERNEL, FACT_SIGN, "Need access to UpToDate data", SIGN_DRBD_OUTDATED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "request from node %s because feature set*is incompatible",
+	 STATEMENT_FEATURE_SET},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Local feature set*is incompatible", STATEMENT_FEATURE_SET},
 	{FROM_DLM, FACT_SIGN, "stateful merge", SIGN_STATEFUL_MERGE},
 	{FROM_HANA, FACT_STATEMENT, "secondary with sync status FAILED", STATEMENT_HANA_NOT_IN_SYNC},
 	{FROM_TOOL, FACT_STATUS, "^hana_*_sync_state : SFAIL", STATEMENT_HANA_NOT_IN_SYNC},

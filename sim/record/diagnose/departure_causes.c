@@ -88,6 +88,8 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 		EACH_EVENT(departure->timeline, killed,
 			   ((struct event_query){KIND(FACT_KILLED), node, end->ms - SLACK_MS, end->ms}))
 		incident_cite(incident, killed);
+		timeline_explain(departure->timeline,
+				 (struct event_query){KIND(FACT_ENDED), node, end->ms, end->ms + SLACK_MS});
 	} else if ((end = find_end(departure, node, KIND(FACT_ENDED), SLACK_MS))) {
 		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN,
 				  "corosync on %s exited with an error", label(departure, node));

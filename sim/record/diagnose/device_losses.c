@@ -55,8 +55,10 @@ static void explain_device(struct diagnosis *diagnosis, struct log_event *event)
 		incident->doubt = "corosync-qdevice tries again, and logs no success. corosync-qdevice-tool -s shows "
 				  "whether it is connected.";
 	}
-	timeline_explain(timeline, (struct event_query){KIND(FACT_DEVICE_LOST), event->node, event->ms,
-							event->ms + 10 * MINUTE_MS});
+	for (; event; event = timeline_next(timeline, event,
+					    (struct event_query){KIND(FACT_DEVICE_LOST), event->node, event->ms,
+								 event->ms + 10 * MINUTE_MS}))
+		event->is_explained = true;
 }
 
 void find_device_losses(struct diagnosis *diagnosis)

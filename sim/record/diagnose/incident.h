@@ -177,8 +177,6 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 		      int64_t until_ms);
 /* "was killed, or crashed", or more exactly if the kernel says why. */
 const char *describe_kill(const struct log_timeline *timeline, const struct log_event *killed);
-/* What else happened at that time and can contribute to this cause, such as a backup. */
-void note_circumstances(struct diagnosis *diagnosis, struct incident *incident);
 void note_quorum_losses(struct diagnosis *diagnosis, struct incident *incident, int64_t from_ms, int64_t to_ms);
 /* Not one of those that are normal while a new ring starts. */
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event);
@@ -212,6 +210,10 @@ int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log
 void note_own_restart(struct diagnosis *diagnosis, struct incident *incident);
 /* The nodes to which a resource that has failed cannot move. */
 void note_standby(struct diagnosis *diagnosis, struct incident *incident);
+
+/* ---- circumstances.c ---- */
+
+void note_circumstances(struct diagnosis *diagnosis, struct incident *incident);
 
 /* ---- agent_reasons.c ---- */
 

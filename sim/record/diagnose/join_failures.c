@@ -40,6 +40,13 @@ static void explain_old_config(struct diagnosis *diagnosis, struct log_event *ev
 		diagnosis->timeline.is_proxmox ? " /etc/pve/corosync.conf must have that version too." : "");
 	timeline_explain(&diagnosis->timeline,
 			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
+	if (event->fact->other <= event->fact->number)
+		return;
+	incident->summary = diagnosis_text(
+		diagnosis, "corosync on %s exited, because it has config_version %u where another node runs with %u",
+		who, event->fact->other, event->fact->number);
+	incident->remedy = "Give all nodes the right corosync.conf, run corosync-cfgtool -R on a running one, and "
+			   "start corosync.";
 }
 
 static void explain_bad_config(struct diagnosis *diagnosis, struct log_event *event)

@@ -7,11 +7,9 @@
 #include "sim/record/diagnose/incident.h"
 #include "sim/record/statement.h"
 
-#define CONTEXT_MS (10 * MINUTE_MS) /* in which a backup or a stall may belong to an incident */
 #define RETRANSMITS_MIN 3u
 #define STANDARD_MTU 1500u
 #define SYNC_MS (2 * SECOND_MS)
-#define LOAD_CHECK_MS (30 * SECOND_MS) /* between two of Pacemaker's */
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
 #define HANG_REPORT_MS (10 * SECOND_MS) /* until the kernel notices that a card no longer sends */
 #define STUCK_MS (10 * SECOND_MS)       /* a lossy path delivers a message much sooner */
@@ -95,96 +93,13 @@ const char *describe_kill(const struct log_timeline *timeline, const struct log_
 	if (event->fact->detail == SIGN_OUT_OF_MEMORY)
 		return "was killed by the kernel, which had run out of memory";
 	else if (event->fact->detail == SIGN_KILLED_BY_PEER)
-		return "exited at the request of a node, which dlm_controld or corosync-cfgtool -k sends";
+		return "exited at the request of a node, which dlm_controld, pvecm delnode or corosync-cfgtool -k "
+		       "sends";
 	else if (event->fact->detail == SIGN_SEGFAULT)
 		return "crashed with a segmentation fault";
 	else if (event->fact->detail == SIGN_STOP_HANGS)
 		return "did not stop in time, and was killed by systemd";
 	return "was killed, or crashed";
-}
-
-#define CAUSES_NETWORK                                                                                         \
-	(CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_PACKET_LOSS) | CAUSE(CAUSE_LINK_FLAPS) | CAUSE(CAUSE_TOKEN_LOSS) | \
-	 CAUSE(CAUSE_UNKNOWN))
-
-static struct log_event *find_nearest(const struct log_timeline *timeline, struct event_query query, uint32_t detail,
-				      int64_t ms)
-{
-	struct log_event *nearest = NULL;
-
-	EACH_EVENT(timeline, event, query)
-	if (event->fact->detail == detail && (!nearest || llabs(event->ms - ms) < llabs(nearest->ms - ms)))
-		nearest = event;
-	return nearest;
-}
-
-void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
-{
-	static const struct {
-		enum fact_kind kind;
-		uint32_t detail, causes;
-		int64_t delay_ms; /* with which it may be logged */
-		const char *text;
-	} circumstances[] = {
-		{FACT_BACKUP, 0, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, SYNC_MS, "A backup or snapshot began"},
-		{FACT_STALL, 0, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_WATCHDOG), SYNC_MS,
-		 "The kernel reported a stall"},
-		{FACT_SIGN, SIGN_SLOW_HA_LOOP, CAUSE(CAUSE_WATCHDOG), SYNC_MS,
-		 "An HA service reported that it had been held up"},
-		{FACT_SIGN, SIGN_STATEFUL_MERGE, CAUSE(CAUSE_CRASH) | CAUSE(CAUSE_FENCING) | CAUSE(CAUSE_UNKNOWN),
-		 SYNC_MS,
-		 "DLM does not take back a node that rejoins without a restart. dlm_controld reported such a "
-		 "stateful merge"},
-		{FACT_SIGN, SIGN_HIGH_LOAD, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
-		 LOAD_CHECK_MS, "Pacemaker reported a high load"},
-		{FACT_SIGN, SIGN_LOW_MEMORY, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
-		 SYNC_MS, "The kernel ran out of memory"},
-		{FACT_SIGN, SIGN_GUEST_FROZEN, CAUSE(CAUSE_CLEAN_STOP), 0,
-		 "Frozen guests wait for their node; with shutdown_policy=migrate they move instead. The HA manager "
-		 "froze a guest, as logged"},
-		{FACT_WAITING, 0, CAUSE(CAUSE_NO_QUORUM), 0,
-		 "Because of wait_for_all or two_node, corosync waited for all nodes"},
-		{FACT_SIGN, SIGN_NETWORK_RESTART, CAUSES_NETWORK | CAUSE(CAUSE_LINK_FAILURE), SYNC_MS,
-		 "The network service was reloaded or stopped"},
-		{FACT_SIGN, SIGN_LEASE_LOST, CAUSES_NETWORK | CAUSE(CAUSE_LINK_FAILURE), SYNC_MS,
-		 "A DHCP lease was lost"},
-		{FACT_SIGN, SIGN_SBD_NEEDS_PEER, CAUSE(CAUSE_WATCHDOG), SYNC_MS,
-		 "With two_node, sbd needs either the peer or its disks. It reported the peer missing"},
-		{FACT_SIGN, SIGN_FIREWALL_COMMAND, CAUSES_NETWORK | CAUSE(CAUSE_LINK_FAILURE), SYNC_MS,
-		 "The firewall was changed or reloaded"},
-		{FACT_SIGN, SIGN_MIGRATION, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, SYNC_MS,
-		 "The migration of a guest began"},
-		{FACT_SIGN, SIGN_SELF_FENCING, CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_FENCING),
-		 LOAD_CHECK_MS,
-		 "With diskless sbd, a node without quorum resets itself through its watchdog. Pacemaker's wait for "
-		 "that was logged"},
-		{FACT_SIGN, SIGN_HARDWARE_ERROR, CAUSE(CAUSE_CRASH) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_WATCHDOG),
-		 CONTEXT_MS, "The kernel reported a hardware error"},
-		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, SYNC_MS, "A bridge reported a possible network loop"},
-		{FACT_SIGN, SIGN_STORAGE_PATH,
-		 CAUSE(CAUSE_SBD) | CAUSE(CAUSE_WATCHDOG) | CAUSE(CAUSE_RESOURCE) | CAUSE(CAUSE_NETWORK), SYNC_MS,
-		 "The kernel reported a failed path to the storage"},
-	};
-	const struct log_timeline *timeline = &diagnosis->timeline;
-	int64_t end_ms = incident->begin_ms + incident->duration_ms;
-
-	end_ms = end_ms > incident->event->ms || incident->repeats ? end_ms : incident->event->ms;
-	for (size_t i = 0; !incident->is_old && i < sizeof circumstances / sizeof *circumstances; i++) {
-		struct event_query query = {KIND(circumstances[i].kind), incident->event->node,
-					    incident->begin_ms - CONTEXT_MS, end_ms + circumstances[i].delay_ms};
-		struct log_event *event;
-
-		if (!(circumstances[i].causes & CAUSE(incident->cause)))
-			continue;
-		event = find_nearest(timeline, query, circumstances[i].detail, incident->begin_ms);
-		query.node = NULL;
-		event = event ? event : find_nearest(timeline, query, circumstances[i].detail, incident->begin_ms);
-		if (!event || (event->fact->kind == FACT_WAITING && !incident->is_statement))
-			continue;
-		incident_cite(incident, event);
-		incident_note(diagnosis, &incident->effects, "%s on %s around that time.", circumstances[i].text,
-			      timeline_label(timeline, event->node));
-	}
 }
 
 void note_quorum_losses(struct diagnosis *diagnosis, struct incident *incident, int64_t from_ms, int64_t to_ms)
@@ -246,7 +161,9 @@ bool is_peer_absent(const struct log_timeline *timeline, const struct log_event 
 	     earlier = timeline_next(timeline, earlier, before)) {
 		const struct fact *fact = earlier->fact;
 
-		if (fact->kind != FACT_RING)
+		if (fact->kind == FACT_RING && !peer && timeline->cluster_size == 2) /* corosync 2 names no peer */
+			is_absent = fact->joined.count ? false : is_absent || fact->left.count > fact->failed.count;
+		else if (fact->kind != FACT_RING)
 			is_absent = fact->nodeid == peer ? fact->kind == FACT_UNREACHABLE : is_absent;
 		else if (ids_have(&fact->joined, peer))
 			is_absent = false;
@@ -305,7 +222,9 @@ static bool is_stuck(const struct log_timeline *timeline, const struct log_event
 /* udpu logs each peer. */
 static bool may_use_multicast(const struct log_timeline *timeline, const struct log_node *node)
 {
-	if (timeline->conf && strcmp(conf_map_text(&timeline->conf->conf->map, "totem.transport", "udp"), "udp") != 0)
+	if (timeline->has_unicast ||
+	    (timeline->conf &&
+	     strcmp(conf_map_text(&timeline->conf->conf->map, "totem.transport", "udp"), "udp") != 0))
 		return false;
 	return timeline->is_corosync2 ? !(node->kinds & KIND(FACT_PEER)) : !timeline->has_knet;
 }
@@ -333,7 +252,7 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 	if (count < RETRANSMITS_MIN && !has_stuck_list)
 		return false;
 	incident_cite(incident, first);
-	incident_cite(incident, find_nearest(timeline, retransmits, SIGN_NEVER_RECEIVED, until_ms));
+	incident_cite(incident, timeline_nearest(timeline, retransmits, SIGN_NEVER_RECEIVED, until_ms));
 	incident_cite(incident, mtu);
 	timeline_explain(timeline, retransmits);
 	if (mtu) {
@@ -394,7 +313,7 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 		(struct event_query){KIND(FACT_NIC_DOWN), node, incident->begin_ms - 5 * SECOND_MS, until_ms});
 	const struct event_query later = {KIND(FACT_NIC_DOWN), node, until_ms, incident->begin_ms + HANG_REPORT_MS};
 
-	card = card ? card : find_nearest(&diagnosis->timeline, later, SIGN_CARD_HANGS, until_ms);
+	card = card ? card : timeline_nearest(&diagnosis->timeline, later, SIGN_CARD_HANGS, until_ms);
 	card = card ? card
 		    : timeline_first_sign(&diagnosis->timeline, SIGN_PORT_DISABLED, node,
 					  incident->begin_ms - 2 * SECOND_MS, incident->begin_ms + 2 * SECOND_MS);

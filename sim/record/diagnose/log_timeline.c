@@ -272,6 +272,7 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 		timeline->link_count = fact->number + 1;
 	timeline->has_link_status |= fact->detail == STATUS_LINK || fact->detail == STATUS_PEER;
 	timeline->has_pacemaker |= fact->is_from_pacemaker;
+	timeline->has_unicast |= fact->detail == SIGN_UNICAST;
 	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
 	timeline->is_proxmox |=
 		fact->is_from_proxmox || fact->detail == SIGN_NO_QUORUM || fact->detail == STATUS_CONFIG_VERSION;
@@ -442,8 +443,26 @@ static void identify_fenced_hosts(struct log_timeline *timeline)
 	}
 }
 
-/* Pacemaker logs the name of each node that leaves a ring. NULL: it names none or several. */
-static const char *only_name_lost(const struct log_timeline *timeline, const struct log_event *ring)
+/* NULL: none or several of the nodes that leave this ring are without a name. */
+static struct log_node *only_unnamed_leaving(const struct log_timeline *timeline, const struct log_event *ring)
+{
+	const struct event_query around = {KIND(FACT_RING), ring->node, ring->ms - 2 * SECOND_MS,
+					   ring->ms + 2 * SECOND_MS};
+	struct log_node *found = NULL;
+
+	EACH_EVENT(timeline, other, around)
+	for (uint32_t i = 0; i < other->fact->left.count; i++) {
+		struct log_node *node = timeline_node(timeline, other->fact->left.list[i]);
+
+		if (is_unidentified(node) && found && found != node)
+			return NULL;
+		found = is_unidentified(node) ? node : found;
+	}
+	return found;
+}
+
+/* Pacemaker logs the name of each node that leaves a ring. NULL: it names none or several whose id is unknown. */
+static const char *only_new_name_lost(const struct log_timeline *timeline, const struct log_event *ring)
 {
 	const struct event_query around = {KIND(FACT_PEER_LOST), ring->node, ring->ms - SECOND_MS,
 					   ring->ms + SECOND_MS};
@@ -451,6 +470,10 @@ static const char *only_name_lost(const struct log_timeline *timeline, const str
 
 	EACH_EVENT(timeline, lost, around)
 	{
+		const struct log_node *node = timeline_node_named(timeline, lost->fact->name);
+
+		if (node && node->nodeid)
+			continue;
 		if (name && strcmp(name, lost->fact->name) != 0)
 			return NULL;
 		name = lost->fact->name;
@@ -461,14 +484,13 @@ static const char *only_name_lost(const struct log_timeline *timeline, const str
 static void identify_lost_hosts(struct log_timeline *timeline)
 {
 	for (const struct log_event *ring = timeline->events; ring < timeline->events + timeline->count; ring++) {
-		struct log_node *left =
-			ring->fact->left.count == 1 && !timeline->lacks_times
-				? only_node_leaving(timeline, ring->ms - 2 * SECOND_MS, ring->ms + 2 * SECOND_MS)
-				: NULL;
-		const char *name = is_unidentified(left) ? only_name_lost(timeline, ring) : NULL;
+		struct log_node *left = ring->fact->left.count && !timeline->lacks_times
+						? only_unnamed_leaving(timeline, ring)
+						: NULL;
+		const char *name = left ? only_new_name_lost(timeline, ring) : NULL;
 		struct log_node *host = timeline_node_named(timeline, name);
 
-		if (host && !host->nodeid && host != ring->node)
+		if (host && host != ring->node)
 			merge_nodes(timeline, left, host);
 		else if (name && !host)
 			add_node(timeline, left->nodeid, name);
@@ -712,6 +734,17 @@ struct log_event *timeline_first_sign(const struct log_timeline *timeline, uint3
 	if (event->fact->detail == sign)
 		return event;
 	return NULL;
+}
+
+struct log_event *timeline_nearest(const struct log_timeline *timeline, struct event_query query, uint32_t detail,
+				   int64_t ms)
+{
+	struct log_event *nearest = NULL;
+
+	EACH_EVENT(timeline, event, query)
+	if (event->fact->detail == detail && (!nearest || llabs(event->ms - ms) < llabs(nearest->ms - ms)))
+		nearest = event;
+	return nearest;
 }
 
 void timeline_explain(const struct log_timeline *timeline, struct event_query query)

@@ -43,7 +43,7 @@ struct log_timeline {
 	uint32_t link_count;             /* as far as is known */
 	uint32_t token_ms, consensus_ms; /* in force */
 	bool is_token_assumed;           /* nothing states them */
-	bool is_corosync2, has_knet, is_proxmox, has_pacemaker, has_sbd, has_device;
+	bool is_corosync2, has_knet, has_unicast, is_proxmox, has_pacemaker, has_sbd, has_device;
 	bool has_link_status;  /* the output of corosync-cfgtool is among the logs */
 	bool lacks_times;      /* some lines have none */
 	bool has_uptimes;      /* all times count from the boot of their machine */
@@ -87,6 +87,9 @@ struct log_event *timeline_next(const struct log_timeline *timeline, const struc
 				struct event_query query);
 struct log_event *timeline_first_sign(const struct log_timeline *timeline, uint32_t sign, const struct log_node *node,
 				      int64_t from_ms, int64_t to_ms);
+/* Of the events with this detail, that which is nearest to `ms`. */
+struct log_event *timeline_nearest(const struct log_timeline *timeline, struct event_query query, uint32_t detail,
+				   int64_t ms);
 void timeline_explain(const struct log_timeline *timeline, struct event_query query);
 
 #define EACH_EVENT(timeline, event, query)                                     \

@@ -213,11 +213,19 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 			      timeline->is_proxmox ? ", and the HA watchdog allows no more" : "");
 }
 
+static bool has_outlasted_reboot(const struct incident *outage)
+{
+	for (const struct incident *later = outage->next; later && outage->end_ms == NO_TIME; later = later->next)
+		if (later->cause == CAUSE_FENCE_LOOP || later->is_lone_start)
+			return true;
+	return false;
+}
+
 /* Fencing hides how long an outage lasted. With the short default of corosync 2, a few seconds are enough. */
 static void advise_for_short_outage(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
 {
 	what_if.duration_ms = SHORT_OUTAGE_MS;
-	if (keeps_node(&what_if))
+	if (has_outlasted_reboot(incident) || keeps_node(&what_if))
 		return;
 	advise_token(diagnosis, incident, what_if, keeps_node);
 	incident_note(diagnosis, &incident->advice, "These logs do not show whether this outage was that short.");

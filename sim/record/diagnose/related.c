@@ -230,8 +230,11 @@ static bool lacks_absent_peers(const struct incident_pair *pair)
 	const struct ids *peers = &pair->part->peers;
 
 	return peers->count && pair->part->cause == CAUSE_UNKNOWN &&
-	       (leaves_alone(pair) || ((is_lasting_absence(pair->whole) || pair->whole->is_lone_start) &&
-				       !ids_without(pair->timeline->record, peers, &pair->whole->nodes).count));
+	       (leaves_alone(pair) ||
+		(is_lasting_absence(pair->whole) && pair->whole->cause == CAUSE_NETWORK &&
+		 ids_have(&pair->whole->nodes, pair->event->node->nodeid)) ||
+		((is_lasting_absence(pair->whole) || pair->whole->is_lone_start) &&
+		 !ids_without(pair->timeline->record, peers, &pair->whole->nodes).count));
 }
 
 static bool is_old_file_in_status(const struct incident *incident)

@@ -161,11 +161,11 @@ static const struct explanation {
 	[STATEMENT_FENCING_DISABLED] = {CAUSE_FENCING,
 					"fencing is disabled, so the resources of a lost node can run twice", NULL,
 					"Configure a fencing device for each node, and set stonith-enabled=true."},
-	[STATEMENT_CANNOT_FENCE] =
-		{CAUSE_FENCING, "Pacemaker has to fence @, but cannot",
-		 "Fencing may be disabled or have no working device, or the partition may lack quorum. "
-		 "crm_verify -LV and corosync-quorumtool -s would settle it.",
-		 NULL},
+	[STATEMENT_CANNOT_FENCE] = {CAUSE_FENCING, "Pacemaker has to fence @, but cannot",
+				    "Fencing may be disabled or have no working device, the cluster may be in "
+				    "maintenance mode, or the partition may lack quorum. "
+				    "crm_verify -LV and corosync-quorumtool -s would settle it.",
+				    NULL},
 	[STATEMENT_UNCLEAN] = {CAUSE_FENCING,
 			       "Pacemaker shows @ as UNCLEAN: until it joins or is fenced, no resource that it may "
 			       "run starts elsewhere",
@@ -178,6 +178,10 @@ static const struct explanation {
 			     "That is normal for about 20 s after its start (dc-deadtime). If it lasts, "
 			     "corosync-quorumtool -s and the messages of pacemaker-controld would show why.",
 			     NULL},
+	[STATEMENT_FEATURE_SET] =
+		{CAUSE_NOT_JOINED,
+		 "Pacemaker on @ cannot join, because its version is incompatible with that of the DC", NULL,
+		 "Upgrade the older node. Once a newer one is the DC, older ones cannot rejoin."},
 	[STATEMENT_NEEDS_QUORUM] = {CAUSE_NO_QUORUM,
 				    "the partition of @ has no quorum, so by default Pacemaker neither fences nor "
 				    "starts resources there",
