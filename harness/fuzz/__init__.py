@@ -18,13 +18,14 @@ import tempfile
 from harness.support import BUILD, ROOT, make
 
 # What a fuzzer starts from, by a part of its name: the folder of files that are valid input to it.
-SEEDS = {"scenario": "scenarios", "fmt": "scenarios", "record": "harness/logs"}
+SEEDS = {"scenario": "scenarios", "fmt": "scenarios", "record": "harness/logs", "diagnose": "harness/logs"}
 CORPUS = "harness/corpus"
 CORPUS_BYTES_MAX = 32 * 1024  # of one fuzzer
 INPUT_BYTES_MAX = 768  # of one file
 LIMITS = ["-timeout=10", "-rss_limit_mb=2048"]
 # Inputs of a run that is to come out the same on every machine: some seconds' worth of each.
-INPUTS = {"fuzz_client": 50_000, "fuzz_conf": 5_000, "fuzz_deliver": 5_000, "fuzz_fmt": 500, "fuzz_record": 1_000, "fuzz_services": 100}
+INPUTS = {"fuzz_client": 50_000, "fuzz_conf": 5_000, "fuzz_deliver": 5_000, "fuzz_diagnose": 1_000, "fuzz_fmt": 500, "fuzz_record": 1_000,
+          "fuzz_services": 100}
 INPUTS_ELSE = 2_000
 
 
@@ -113,8 +114,9 @@ def make_corpus(source: str) -> None:
             raise RuntimeError(merged.stderr[-4000:])
         shutil.rmtree(kept)
         os.makedirs(kept)
-        for path in files_below(chosen):
-            if not os.path.basename(path).startswith("seed-"):
+        room = CORPUS_BYTES_MAX
+        for path in sorted(files_below(chosen), key=os.path.getsize):
+            if not os.path.basename(path).startswith("seed-") and (room := room - os.path.getsize(path)) >= 0:
                 shutil.copy(path, kept)
 
 
