@@ -168,7 +168,7 @@ ENTRIES: dict[str, Check] = claims.ENTRIES | {
 OWN_STATEMENTS: dict[str, Check] = {
     rf"{WHO} stopped answering: (?:it|they) crashed, hung or (?:was|were) cut off": ClusterContext.was_away,
     rf"{WHO} stopped answering, and was fenced: either .*": ClusterContext.was_fenced,
-    rf"(?:then )?(?:it|that node|{WHO}) was fenced": ClusterContext.was_fenced,
+    rf"(?:then )?(?:it|that node|{WHO}) was fenced(?:, but that was confirmed only after its return)?": ClusterContext.was_fenced,
     rf"{WHO} was fenced while it was still a member": ClusterContext.was_fenced_as_member,
     rf"{HOST} was to be fenced(?:; the logs do not show the result)?": lambda c, who: c.was_decided(who) or c.was_injected("manual-fencing", who),
     rf"{HOST} left after the cluster had decided to fence it": lambda c, who: c.was_decided(who) and not c.history.is_away(min(ids(who)), c.first),

@@ -224,8 +224,10 @@ bool log_entry_stands_alone(const char *line, const char *before)
 	struct log_entry entry;
 	size_t size;
 
-	return is_boot_mark(line) || marks_omission(line) || dmesg_text(line) || log_entry_heading(line, &size) ||
-	       pasted_conf_begins(line) || (find_subsystem(line, &entry) && find_subsystem(before, &entry));
+	return is_boot_mark(line) || strcmp(line, "Cluster information") == 0 ||
+	       strcmp(line, "Quorum information") == 0 || marks_omission(line) || dmesg_text(line) ||
+	       log_entry_heading(line, &size) || pasted_conf_begins(line) ||
+	       (find_subsystem(line, &entry) && find_subsystem(before, &entry));
 }
 
 /* A pager ends a long line with ">", and systemctl status leaves out its middle. A list or number may then be partial. */

@@ -87,6 +87,7 @@ static const struct symptom_pattern {
 	{FROM_COROSYNC, FACT_STATEMENT, "failed to find the local node", STATEMENT_NOT_IN_NODELIST},
 	{FROM_COROSYNC, FACT_STATEMENT, "nodelist or quorum.expected_votes must be configured", STATEMENT_NO_VOTES},
 	{FROM_COROSYNC, FACT_STATEMENT, "failed to parse node address '%s'", STATEMENT_BAD_ADDRESS},
+	{FROM_COROSYNC, FACT_STATEMENT, "^parse error in config: No interfaces defined", STATEMENT_NO_INTERFACES},
 	{FROM_COROSYNC, FACT_STATEMENT, "Can't open logfile", STATEMENT_NO_LOG_FILE},
 	{FROM_COROSYNC, FACT_STATEMENT, "Another Corosync instance is already running", STATEMENT_ALREADY_RUNNING},
 	{FROM_TOTEM, FACT_STATEMENT, "knet_handle_new failed:", STATEMENT_NO_KNET},

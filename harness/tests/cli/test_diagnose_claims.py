@@ -53,6 +53,19 @@ SAME_LIST = "[TOTEM ] Retransmit List: 1a 1b"
 LOSES_ALL = [down(11, 2), down(11, 3), (14, TOKEN), *ring(18, "1.d", "1", " left: 2 3", "2 3"), (18, NO_QUORUM)]
 
 CLAIMS = {
+    "no address at boot": (log("db1", (1, "[MAIN  ] parse error in config: No interfaces defined")), ["not ready yet"], ["votesim check"]),
+    "sbd tries to reopen its disk": (log("db1", SBD_DISK, (20, "sbd[61]: error: open_device: Opening device /dev/sdb failed.")), [], ["Incident 2"]),
+    "the card of a faulty ring": (log("db1", (17, "[TOTEM ] Marking ringid 1 interface 10.0.1.1 FAULTY")) +
+                                  log("db2", CARD, (17, "[TOTEM ] Marking ringid 1 interface 10.0.1.2 FAULTY")), ["link 1 of db2"], []),
+    "a reset ends the outage": (log("db3", *CUT_OFF, (70, "watchdog-mux[4]: client watchdog expired")) + log("db1", *LOSES_3, *later(150, GETS_3)),
+                                ["was cut off"], ["for about"]),
+    "status output is no wrapped line": (log("db1", (10, SAME_LIST), (30, SAME_LIST)) + "Cluster information\nConfig Version: 3\n",
+                                         ["the same messages"], ["omping"]),
+    "two rings on loopback": ("".join(log(f"db{i}", (i * 4, MERGE.format(i).replace("10.3.0.4", "127.0.1.1")), (i * 4, f"[QUORUM] Members[1]: {i}"))
+                                      for i in (1, 2)), ["alone"], ["db1 and db2 formed", "Its clock"]),
+    "a tie breaker disables two_node": (ALONE + TWO_CONF.replace("provider", "auto_tie_breaker: 1\nprovider"), ["tie-breaking node", "must be removed"], []),
+    "back before the fencing is confirmed": (log("db1", *LOSES_3, (19, PLANS.format(3)), *ring(60, "1.12", "1 2 3", " joined: 3"), (90, FENCED.format(3))),
+                                             ["confirmed only after its return"], []),
     "the higher version exits": (log("db3", (4, OLD_FILE[-1][1].replace("(9)", "(13)"))), ["config_version 13 where"], ["an old", "Copy"]),
     "a ring of corosync 2 fails with its peer's reboot": (log("db1", (3, COROSYNC_2[1][1]), (3, COROSYNC_2[3][1]),
                                                               (20, "[TOTEM ] Marking ringid 1 interface 10.0.1.1 FAULTY")), [], ["Another link"]),

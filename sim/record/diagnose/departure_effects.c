@@ -244,11 +244,23 @@ void note_dead_link(const struct departure *departure, struct incident *incident
 	}
 }
 
+static bool is_confirmed_late(const struct incident *incident)
+{
+	for (uint32_t i = 0; i < incident->evidence_count; i++)
+		if (incident->evidence[i]->fact->kind == FACT_FENCED)
+			return incident->evidence[i]->ms > incident->end_ms && incident->cause == CAUSE_CRASH;
+	return false;
+}
+
 static const char *fencing_outcome(const struct departure *departure, const struct incident *incident,
 				   enum fact_kind fencing, const char *who)
 {
 	if (fencing == FACT_FENCED)
-		return diagnosis_text(departure->diagnosis, "then %s was fenced", who);
+		return diagnosis_text(departure->diagnosis,
+				      is_confirmed_late(incident)
+					      ? "%s was fenced, but that was confirmed only after its return"
+					      : "then %s was fenced",
+				      who);
 	if (fencing == FACT_FENCE_FAILED)
 		return diagnosis_text(departure->diagnosis, "fencing %s failed%s", who,
 				      incident->end_ms == NO_TIME ? ", which keeps its resources from moving" : "");

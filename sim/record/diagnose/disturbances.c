@@ -7,6 +7,7 @@
 #define REPEATED_RINGS_MIN 4u
 #define RETRANSMIT_GAP_MS MINUTE_MS
 #define LONG_TOKEN_MS (30 * SECOND_MS) /* which clouds recommend, and corosync 2 does not log */
+#define RRP_DELAY_MS (10 * SECOND_MS)  /* until corosync 2 has counted enough problems */
 #define MTU_GAP_MS (10 * MINUTE_MS)
 
 /* ---- whose links ---- */
@@ -401,9 +402,9 @@ static void conclude_link(struct diagnosis *diagnosis, struct incident *incident
 static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
-	const struct link_history history = follow_link(timeline, first);
+	struct link_history history = follow_link(timeline, first);
 	struct incident *incident = incident_open(diagnosis, first);
-	const struct log_event *card = cite_network_card(diagnosis, incident, NULL, first->ms + SLACK_MS);
+	const struct log_event *card;
 	bool is_rrp = !first->fact->nodeid;
 	const int64_t change_ms = (int64_t)timeline->token_ms + timeline->consensus_ms + SLACK_MS;
 	const int64_t end_ms =
@@ -413,6 +414,10 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 		!history.was_last && (is_rrp ? !timeline_has_departure(timeline, first->ms, first->ms + change_ms)
 					     : timeline->link_count > 1);
 
+	incident->begin_ms -= is_rrp ? RRP_DELAY_MS : 0;
+	card = cite_network_card(diagnosis, incident, NULL, first->ms + SLACK_MS);
+	if (is_rrp && card && !find_other_card(timeline, card))
+		history.ends.one = card->node;
 	incident_cite(incident, first);
 	incident_cite(incident, history.last_down);
 	incident_cite(incident, history.last_up);

@@ -365,8 +365,9 @@ void note_card_failure(const struct log_timeline *timeline, struct incident *inc
 /* The time that a node took to restart is no part of an outage. */
 static bool has_restart(const struct log_timeline *timeline, const struct incident *incident, int64_t until_ms)
 {
-	const struct event_query starts = {KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT) | KIND(FACT_FENCED), NULL,
-					   incident->event->ms, until_ms};
+	const struct event_query starts = {KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT) | KIND(FACT_FENCED) |
+						   KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET),
+					   NULL, incident->event->ms, until_ms};
 
 	EACH_EVENT(timeline, start, starts)
 	{

@@ -118,10 +118,11 @@ static void add_listed_nodes(struct log_timeline *timeline, const struct ids *id
 		add_node(timeline, ids->list[i], NULL);
 }
 
-/* The text up to the ring's id, which with corosync 2 has an address that no other field keeps. */
+/* The text up to the ring's id, which with corosync 2 has an address that no other field keeps. Loopback is no id. */
 static bool have_same_ring_id(const struct fact *one, const struct fact *other)
 {
-	return one->seq == other->seq && strncmp(one->words, other->words, strcspn(one->words, ")") + 1) == 0;
+	return one->seq == other->seq && !strstr(one->words, "(127.") &&
+	       strncmp(one->words, other->words, strcspn(one->words, ")") + 1) == 0;
 }
 
 static bool have_lost_each_other(const struct fact *one, const struct fact *other)
@@ -272,7 +273,8 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 		timeline->link_count = fact->number + 1;
 	timeline->has_link_status |= fact->detail == STATUS_LINK || fact->detail == STATUS_PEER;
 	timeline->has_pacemaker |= fact->is_from_pacemaker;
-	timeline->has_unicast |= fact->detail == SIGN_UNICAST;
+	timeline->has_unicast |=
+		fact->detail == SIGN_UNICAST || fact->detail == STATUS_CONFIG_VERSION || fact->detail == STATUS_PEER;
 	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
 	timeline->is_proxmox |=
 		fact->is_from_proxmox || fact->detail == SIGN_NO_QUORUM || fact->detail == STATUS_CONFIG_VERSION;

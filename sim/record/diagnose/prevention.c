@@ -210,7 +210,7 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 		incident_note(diagnosis, &incident->advice,
 			      "A longer timeout is no remedy: even with token: %u %s of %s drops the node%s.",
 			      tried_ms, fault, duration,
-			      timeline->is_proxmox ? ", and the HA watchdog allows no more" : "");
+			      timeline->is_proxmox ? ", and with HA, its watchdog allows no more" : "");
 }
 
 static bool has_outlasted_reboot(const struct incident *outage)
@@ -272,6 +272,13 @@ static void advise_quorum(struct diagnosis *diagnosis, struct incident *incident
 	if (timeline->has_device || 2 * what_if.victims != timeline->cluster_size ||
 	    !has_one_vote_each(timeline->conf))
 		return;
+	if (timeline->conf && timeline->conf->conf->config.auto_tie_breaker) {
+		incident_note(diagnosis, &incident->effects,
+			      "With auto_tie_breaker, only the half with the tie-breaking node, by default the "
+			      "lowest id, has quorum.");
+		incident_note(diagnosis, &incident->advice,
+			      "The following replaces auto_tie_breaker, which must be removed.");
+	}
 	what_if.fault = VERB_PARTITION;
 	what_if.duration_ms = LONG_OUTAGE_MS;
 	what_if.quorum = ", qnetd: true, quorum: {device: {model: net, votes: 1}}";

@@ -70,6 +70,15 @@ static bool precedes_reset(const struct incident_pair *pair)
 	return false;
 }
 
+static bool reopens_lost_disk(const struct incident_pair *pair)
+{
+	const struct incident *whole = pair->whole;
+
+	return pair->event->fact->detail == STATEMENT_SBD_NO_DISK &&
+	       whole->event->fact->detail == STATEMENT_SBD_DISK && whole->event->node == pair->event->node &&
+	       whole->event < pair->event && pair->event->ms <= whole->end_ms + NEAR_MS;
+}
+
 /* Pacemaker fences a node on which a stop has failed, and names the resource in its reason. */
 static bool is_reason_of_fencing(const struct incident_pair *pair)
 {
@@ -310,7 +319,8 @@ static bool shows_same_link(const struct incident_pair *pair)
 
 	return is_status(pair->event) && part->cause == CAUSE_LINK_FAILURE && CAUSE(whole->cause) & CAUSES_LINK &&
 	       down->fact->kind == FACT_LINK_DOWN && down->fact->number == part->link &&
-	       ((may_be_same(down->node, pair->event->node) &&
+	       (!down->fact->nodeid ||
+		(may_be_same(down->node, pair->event->node) &&
 		 (!part->peers.count || ids_have(&part->peers, down->fact->nodeid))) ||
 		(pair->event->node->nodeid == down->fact->nodeid && ids_have(&part->peers, down->node->nodeid)));
 }
@@ -558,6 +568,7 @@ static const struct relation {
 	{STATEMENT_STOP_FAILED, precedes_silence, as_likely_reason},
 	{STATEMENT_NO_DEVICE_FOR_REQUEST, answers_request, as_missing_device},
 	{STATEMENT_FENCED_ALIVE, is_notice_of_fencing, as_outcome},
+	{STATEMENT_NONE, reopens_lost_disk, NULL},
 	{STATEMENT_SBD_DISK, precedes_reset, as_lost_disk},
 	{STATEMENT_NONE, lacks_fence_device, as_effect},
 	{STATEMENT_NONE, follows_tls_failure, NULL},

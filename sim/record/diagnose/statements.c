@@ -34,6 +34,11 @@ static const struct explanation {
 		 NULL,
 		 "If corosync.conf has a nodelist, compare ip address with what this node's ring0_addr resolves to. "
 		 "Otherwise, add one."},
+	[STATEMENT_NO_INTERFACES] = {CAUSE_BAD_CONFIG,
+				     "corosync on @ did not start: it found no ring address of its own",
+				     "If a later start works, the network or name resolution was not ready yet.",
+				     "Compare ip address with what this node's ring0_addr resolves to. If only the "
+				     "boot fails, make corosync.service wait for that address."},
 	[STATEMENT_BAD_ADDRESS] =
 		{CAUSE_BAD_CONFIG, "corosync refused its configuration: it cannot resolve the ring address @", NULL,
 		 "Write an IP address in corosync.conf, or add the name to /etc/hosts on every node."},
