@@ -17,9 +17,6 @@
 #define PROMPT_WARNING_MAX_MS 3000u /* of those that can come in the same second as the token timeout */
 #define SAME_SIGN_MS (5 * MINUTE_MS)
 #define LABELS_MAX 6u
-#define LINK_TRIES_MAX 256u
-#define WATCHDOG_MS (10 * SECOND_MS) /* from the expiry that Proxmox VE logs until the reset */
-#define SPLIT_RINGS_MAX 256u
 
 _Static_assert(FACT_KIND_COUNT <= 64, "a query has a bit for each kind");
 
@@ -89,7 +86,7 @@ bool timeline_has_host_name(const struct log_node *node)
 	return node->name && !is_address(node->name);
 }
 
-static struct log_node *add_node(struct log_timeline *timeline, uint32_t nodeid, const char *name)
+struct log_node *timeline_add_node(struct log_timeline *timeline, uint32_t nodeid, const char *name)
 {
 	struct log_node *node = timeline_node(timeline, nodeid), *named = timeline_node_named(timeline, name);
 
@@ -115,62 +112,7 @@ static struct log_node *add_node(struct log_timeline *timeline, uint32_t nodeid,
 static void add_listed_nodes(struct log_timeline *timeline, const struct ids *ids)
 {
 	for (uint32_t i = 0; i < ids->count; i++)
-		add_node(timeline, ids->list[i], NULL);
-}
-
-/* The text up to the ring's id, which with corosync 2 has an address that no other field keeps. Loopback is no id. */
-static bool have_same_ring_id(const struct fact *one, const struct fact *other)
-{
-	return one->seq == other->seq && !strstr(one->words, "(127.") &&
-	       strncmp(one->words, other->words, strcspn(one->words, ")") + 1) == 0;
-}
-
-static bool have_lost_each_other(const struct fact *one, const struct fact *other)
-{
-	if (!one->seq || one->seq != other->seq || have_same_ring_id(one, other))
-		return false;
-	return one->other == 2 ? one->left.list[0] != other->left.list[0]
-			       : one->left.list[0] == other->nodeid && other->left.list[0] == one->nodeid;
-}
-
-/* Two rings that have each lost only the other's representative have one member each, even if no line lists them. */
-static void complete_split_rings(struct log_record *record)
-{
-	struct fact *rings[SPLIT_RINGS_MAX];
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < record->count; i++)
-		for (uint32_t k = 0; k < record->sources[i].count && count < SPLIT_RINGS_MAX; k++)
-			if (record->sources[i].facts[k].left.count == 1)
-				rings[count++] = &record->sources[i].facts[k];
-	for (uint32_t i = 0; i < count; i++)
-		for (uint32_t k = 0; k < count; k++)
-			if (!rings[i]->list.count && have_lost_each_other(rings[i], rings[k]))
-				rings[i]->list = rings[k]->left;
-}
-
-/* Each side of a merge logs the other side as joined, so together they name all members. */
-static void complete_merged_rings(struct log_record *record)
-{
-	struct fact *rings[SPLIT_RINGS_MAX];
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < record->count; i++)
-		for (uint32_t k = 0; k < record->sources[i].count && count < SPLIT_RINGS_MAX; k++)
-			if (record->sources[i].facts[k].seq && record->sources[i].facts[k].joined.count)
-				rings[count++] = &record->sources[i].facts[k];
-	for (uint32_t i = 0; i < count; i++)
-		for (uint32_t k = 0; k < count && !rings[i]->list.count; k++) {
-			struct ids all;
-
-			if (!have_same_ring_id(rings[i], rings[k]) ||
-			    ids_have(&rings[i]->joined, rings[k]->joined.list[0]))
-				continue;
-			all = ids_without(record, &rings[i]->joined, &rings[k]->joined);
-			for (uint32_t n = 0; n < rings[k]->joined.count; n++)
-				ids_add(record, &all, rings[k]->joined.list[n]);
-			rings[i]->list = all;
-		}
+		timeline_add_node(timeline, ids->list[i], NULL);
 }
 
 /* Timers that fire together and late show a pause, also if the line "was not scheduled" is missing. */
@@ -225,23 +167,24 @@ static void identify_sources(struct log_timeline *timeline)
 		const char *name = timeline->conf->nodes[i].name;
 
 		known[i] = (struct known_node){timeline->conf->nodes[i].nodeid, name};
-		add_node(timeline, known[i].nodeid, name ? record_printable(record, name, strlen(name)) : NULL);
+		timeline_add_node(timeline, known[i].nodeid,
+				  name ? record_printable(record, name, strlen(name)) : NULL);
 	}
-	complete_merged_rings(record);
+	timeline_complete_merged_rings(record);
 	for (uint32_t i = 0; i < record->count; i++) {
 		qsort(record->sources[i].facts, record->sources[i].count, sizeof(struct fact), compare_facts);
 		rings_finish(record, &record->sources[i]);
 		infer_pauses(&record->sources[i]);
 	}
-	complete_split_rings(record);
+	timeline_complete_split_rings(record);
 	sources_identify(record, known, count);
 	for (uint32_t i = 0; i < record->count; i++)
 		add_own_id(record, &record->sources[i]);
 	for (uint32_t i = 0; i < record->count; i++)
 		for (uint32_t k = 0; k < record->sources[i].count; k++)
 			if (names_node(&record->sources[i].facts[k]))
-				add_node(timeline, record->sources[i].facts[k].nodeid,
-					 record->sources[i].facts[k].name);
+				timeline_add_node(timeline, record->sources[i].facts[k].nodeid,
+						  record->sources[i].facts[k].name);
 }
 
 /* ---- events ---- */
@@ -260,14 +203,14 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	add_listed_nodes(timeline, &fact->left);
 	add_listed_nodes(timeline, &fact->joined);
 	if (fact->kind == FACT_RING && fact->nodeid)
-		add_node(timeline, fact->nodeid, NULL);
+		timeline_add_node(timeline, fact->nodeid, NULL);
 	if (kind & (KINDS_LINK | KIND(FACT_PEER) | KINDS_MTU | KIND(FACT_UNREACHABLE) | KIND(FACT_BEST_LINK)) &&
 	    fact->nodeid) {
-		add_node(timeline, fact->nodeid, NULL);
+		timeline_add_node(timeline, fact->nodeid, NULL);
 		timeline->has_knet = true;
 	}
 	if ((fact->detail == STATUS_DISCONNECTED || fact->detail == STATUS_PEER) && fact->other)
-		add_node(timeline, fact->other, NULL);
+		timeline_add_node(timeline, fact->other, NULL);
 	if (kind & (KINDS_LINK | KIND(FACT_BEST_LINK)) && fact->number >= timeline->link_count &&
 	    fact->number < NETWORK_LINKS_MAX)
 		timeline->link_count = fact->number + 1;
@@ -297,7 +240,7 @@ static void note_listed_members(struct log_timeline *timeline, const struct log_
 			ids_add(timeline->record, &members, fact->nodeid);
 	}
 	for (uint32_t i = 0; i < members.count; i++) {
-		struct log_node *node = add_node(timeline, members.list[i], NULL);
+		struct log_node *node = timeline_add_node(timeline, members.list[i], NULL);
 
 		node->quorate_seq = members.count > 1 && seq > node->quorate_seq ? seq : node->quorate_seq;
 	}
@@ -306,7 +249,8 @@ static void note_listed_members(struct log_timeline *timeline, const struct log_
 static void add_events(struct log_timeline *timeline, const struct log_source *source)
 {
 	bool is_status = strcmp(source->host, STATUS_HOST) == 0;
-	struct log_node *node = add_node(timeline, source->nodeid, *source->host && !is_status ? source->host : NULL);
+	struct log_node *node =
+		timeline_add_node(timeline, source->nodeid, *source->host && !is_status ? source->host : NULL);
 
 	node->path = node->path || is_status ? node->path : source->path;
 	if (is_status && source->nodeid)
@@ -392,194 +336,6 @@ static void drop_duplicates(struct log_timeline *timeline)
 	timeline->count = kept;
 }
 
-static bool is_unidentified(const struct log_node *node)
-{
-	return node && !node->path && !timeline_has_host_name(node);
-}
-
-static void merge_nodes(struct log_timeline *timeline, struct log_node *into, struct log_node *from)
-{
-	from->nodeid = into->nodeid;
-	from->alias = into->name;
-	from->has_status |= into->has_status;
-	from->total_votes = into->total_votes;
-	from->quorate_seq = into->quorate_seq;
-	*into = *from;
-	*from = (struct log_node){0};
-	for (uint32_t i = 0; i < timeline->count; i++)
-		if (timeline->events[i].node == from)
-			timeline->events[i].node = into;
-}
-
-/* NULL: none or several leave a ring in this period. */
-static struct log_node *only_node_leaving(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
-{
-	const struct event_query rings = {KIND(FACT_RING), NULL, from_ms, to_ms};
-	uint32_t nodeid = 0;
-
-	EACH_EVENT(timeline, ring, rings)
-	for (uint32_t i = 0; i < ring->fact->left.count; i++) {
-		if (nodeid && nodeid != ring->fact->left.list[i])
-			return NULL;
-		nodeid = ring->fact->left.list[i];
-	}
-	return timeline_node(timeline, nodeid);
-}
-
-/* A host whose log does not show its id is the node that left a ring alone when that host was fenced. */
-static void identify_fenced_hosts(struct log_timeline *timeline)
-{
-	for (uint32_t i = 0; i < timeline->count; i++) {
-		const struct log_event *ring = &timeline->events[i];
-		const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
-						  ring->ms - MINUTE_MS,
-						  ring->ms + (timeline->is_proxmox ? 2 : 1) * MINUTE_MS};
-		struct log_node *left =
-			ring->fact->left.count == 1 ? timeline_node(timeline, ring->fact->left.list[0]) : NULL;
-		const struct log_event *fence = is_unidentified(left) ? timeline_first(timeline, query) : NULL;
-		struct log_node *host = fence ? timeline_node_named(timeline, fence->fact->name) : NULL;
-
-		if (host && !host->nodeid && host != ring->node &&
-		    (!timeline->is_proxmox || only_node_leaving(timeline, ring->ms, fence->ms) == left))
-			merge_nodes(timeline, left, host);
-	}
-}
-
-/* NULL: none or several of the nodes that leave this ring are without a name. */
-static struct log_node *only_unnamed_leaving(const struct log_timeline *timeline, const struct log_event *ring)
-{
-	const struct event_query around = {KIND(FACT_RING), ring->node, ring->ms - 2 * SECOND_MS,
-					   ring->ms + 2 * SECOND_MS};
-	struct log_node *found = NULL;
-
-	EACH_EVENT(timeline, other, around)
-	for (uint32_t i = 0; i < other->fact->left.count; i++) {
-		struct log_node *node = timeline_node(timeline, other->fact->left.list[i]);
-
-		if (is_unidentified(node) && found && found != node)
-			return NULL;
-		found = is_unidentified(node) ? node : found;
-	}
-	return found;
-}
-
-/* Pacemaker logs the name of each node that leaves a ring. NULL: it names none or several whose id is unknown. */
-static const char *only_new_name_lost(const struct log_timeline *timeline, const struct log_event *ring)
-{
-	const struct event_query around = {KIND(FACT_PEER_LOST), ring->node, ring->ms - SECOND_MS,
-					   ring->ms + SECOND_MS};
-	const char *name = NULL;
-
-	EACH_EVENT(timeline, lost, around)
-	{
-		const struct log_node *node = timeline_node_named(timeline, lost->fact->name);
-
-		if (node && node->nodeid)
-			continue;
-		if (name && strcmp(name, lost->fact->name) != 0)
-			return NULL;
-		name = lost->fact->name;
-	}
-	return name;
-}
-
-static void identify_lost_hosts(struct log_timeline *timeline)
-{
-	for (const struct log_event *ring = timeline->events; ring < timeline->events + timeline->count; ring++) {
-		struct log_node *left = ring->fact->left.count && !timeline->lacks_times
-						? only_unnamed_leaving(timeline, ring)
-						: NULL;
-		const char *name = left ? only_new_name_lost(timeline, ring) : NULL;
-		struct log_node *host = timeline_node_named(timeline, name);
-
-		if (host && host != ring->node)
-			merge_nodes(timeline, left, host);
-		else if (name && !host)
-			add_node(timeline, left->nodeid, name);
-	}
-}
-
-/* Both ends of a link log its failure. 0: the others do not name exactly one node, or this host names it too. */
-static uint32_t own_end_of(const struct log_timeline *timeline, const struct log_event *down)
-{
-	const struct event_query around = {KIND(FACT_LINK_DOWN), NULL, down->ms - MINUTE_MS, down->ms + MINUTE_MS};
-	const struct event_query own = {KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), down->node, -NO_TIME, NO_TIME};
-	uint32_t nodeid = 0;
-	bool is_simultaneous = false;
-
-	EACH_EVENT(timeline, event, around)
-	{
-		if (event->node == down->node)
-			continue;
-		if (nodeid && nodeid != event->fact->nodeid)
-			return 0;
-		nodeid = event->fact->nodeid;
-		is_simultaneous |= event->fact->number == down->fact->number &&
-				   llabs(event->ms - down->ms) <= timeline->token_ms;
-	}
-	EACH_EVENT(timeline, event, own)
-	if (event->fact->nodeid == nodeid)
-		return 0;
-	return is_simultaneous ? nodeid : 0;
-}
-
-static void identify_link_ends(struct log_timeline *timeline)
-{
-	uint32_t tries = 0;
-
-	for (const struct log_event *down = timeline->events;
-	     down < timeline->events + timeline->count && tries < LINK_TRIES_MAX; down++) {
-		struct log_node *own;
-
-		if (down->fact->kind != FACT_LINK_DOWN || down->node->nodeid)
-			continue;
-		tries++;
-		if (is_unidentified(own = timeline_node(timeline, own_end_of(timeline, down))))
-			merge_nodes(timeline, own, down->node);
-	}
-}
-
-/* When the others form their ring after this last message of a host; NO_TIME: it is no such message. */
-static int64_t expected_ring_ms(const struct log_timeline *timeline, const struct log_event *end)
-{
-	const uint64_t silent_ends = KIND(FACT_KILLED) | KIND(FACT_SBD_RESET);
-
-	if (KIND(end->fact->kind) & (KIND(FACT_OLD_CONFIG) | KIND(FACT_STOPPING)))
-		return end->ms;
-	if (KIND(end->fact->kind) & silent_ends || end->fact->detail == SIGN_NO_LIVENESS ||
-	    end->fact->detail == SIGN_NEVER_RECEIVED)
-		return end->ms + timeline->token_ms + timeline->consensus_ms;
-	if (end->fact->kind == FACT_WATCHDOG_EXPIRED)
-		return end->ms + WATCHDOG_MS + timeline->token_ms + timeline->consensus_ms;
-	return NO_TIME;
-}
-
-/* No other host without an id ends at that time, and this one does not log the ring itself. */
-static bool is_only_end(const struct log_timeline *timeline, const struct log_event *end, int64_t ring_ms)
-{
-	const struct event_query around = {KINDS_ALL, NULL, end->ms - MINUTE_MS, ring_ms + CLOCK_TOLERANCE_MS};
-
-	EACH_EVENT(timeline, event, around)
-	if (event->node == end->node ? event->ms >= ring_ms - CLOCK_TOLERANCE_MS && event->fact->left.count
-				     : !event->node->nodeid && expected_ring_ms(timeline, event) != NO_TIME)
-		return false;
-	return true;
-}
-
-/* Likewise, it is the node that left when the corosync of that host ended. */
-static void identify_ended_hosts(struct log_timeline *timeline)
-{
-	for (const struct log_event *end = timeline->events; end < timeline->events + timeline->count; end++) {
-		const int64_t ms = end->node->nodeid ? NO_TIME : expected_ring_ms(timeline, end);
-		struct log_node *left =
-			ms == NO_TIME ? NULL
-				      : only_node_leaving(timeline, ms - CLOCK_TOLERANCE_MS, ms + CLOCK_TOLERANCE_MS);
-
-		if (is_unidentified(left) && (end->fact->kind == FACT_OLD_CONFIG || is_only_end(timeline, end, ms)))
-			merge_nodes(timeline, left, end->node);
-	}
-}
-
 static void link_rings(struct log_timeline *timeline)
 {
 	for (uint32_t i = timeline->count; i-- > 1;)
@@ -615,10 +371,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
 	drop_duplicates(timeline);
 	link_rings(timeline);
-	identify_lost_hosts(timeline);
-	identify_fenced_hosts(timeline);
-	identify_ended_hosts(timeline);
-	identify_link_ends(timeline);
+	timeline_identify_hosts(timeline);
 }
 
 /* ---- words ---- */

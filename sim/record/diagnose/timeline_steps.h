@@ -11,5 +11,11 @@ void timeline_unify_times(struct log_timeline *timeline);
 /* Shifts the events of each node to the clock of one. They must be sorted before, and again afterwards. */
 void timeline_align_clocks(struct log_timeline *timeline);
 void timeline_infer_timeouts(struct log_timeline *timeline);
+void timeline_complete_merged_rings(struct log_record *record); /* before rings_finish() */
+void timeline_complete_split_rings(struct log_record *record);  /* after it */
+void timeline_identify_hosts(struct log_timeline *timeline);
+
+/* Returns the node with this id or name, which is added if there is none. */
+struct log_node *timeline_add_node(struct log_timeline *timeline, uint32_t nodeid, const char *name);
 
 #endif
