@@ -292,11 +292,12 @@ static void add_updates(struct guide *guide, const struct cluster *cluster)
 		text = text_format("Reboot ONE node at a time%s. Before the next, check that it has rejoined:",
 				   *while_served(cluster) ? ", and only while the QDevice is up" : "");
 	else
-		text = text_format("While one node reboots, the %s quorum. Remove the guests there from HA first, "
-				   "and wait until ha-manager status shows that node's lrm as idle: its watchdog "
-				   "stays armed for about 10 minutes more, and would reset it after a minute without "
-				   "quorum. To check both, run:",
-				   who_loses(cluster));
+		text = text_format(
+			"While one node reboots, the %s quorum. First remove the guests on each remaining node from "
+			"HA, and wait until ha-manager status shows that node's lrm as idle: its watchdog "
+			"stays armed for about 10 minutes more, and would reset it after a minute without "
+			"quorum. To check both, run:",
+			who_loses(cluster));
 	row = guide_add(guide, "updates", "updates", text);
 	if (!cluster->spare)
 		guide_command(row, text_format("ha-manager status"));

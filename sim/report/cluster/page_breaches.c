@@ -82,7 +82,7 @@ static void print_defect(const struct printer *printer, uint32_t rule, const cha
 			: " Without that setting, the same failures do not have this effect";
 
 	doc_item(printer->doc->last, DOC_PLAIN, "",
-		 "corosync 3.1.7 behaves this way, contrary to its documentation.%s%s%s",
+		 "corosync 3.1.7 can behave this way, contrary to its documentation.%s%s%s",
 		 *needs ? " Each of these sequences depends on " : "", needs, *needs ? "." : "");
 	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s%s%s", advice, *needs ? without : "",
 		 *needs ? "; --compare shows what else would change." : "");
