@@ -178,13 +178,14 @@ STATEMENTS: dict[str, Check] = {
     rf"The two sides formed one ring again(?: {TIME} later)?": lambda c, duration: c.returned("", duration),
     rf"{WHO} lost quorum": lambda c, who: c.logged(who, "the non-primary"),
     rf"Quorum returned {TIME} later": lambda c, duration: c.returned("", duration),
-    r"(?:the rest|half of the nodes) had too few votes for quorum": lambda c: c.cost_quorum(),
+    r"the rest had too few votes for quorum|half of the votes were too few for quorum": lambda c: c.cost_quorum(),
     rf"{WHO} was paused: its corosync was not scheduled for {TIME}": lambda c, who, duration: not c.kept_running(who) and c.lasted(duration),
     rf"{WHO} kept running, but (?:was|were) cut off from the other (nodes?){LASTED}":
         lambda c, who, others, duration: c.kept_running(who) and (others == "nodes" or c.history.size == len(ids(who)) + 1) and c.lasted(duration),
     rf"{WHO} kept running, but lost contact with the other nodes{LASTED}: either (?:it was|they were) cut off, or the others all failed at once":
         lambda c, who, duration: c.kept_running(who) and (c.lasted(duration) or "network-outage" not in c.causes()),
-    rf"the network split{LASTED}: {WHO} and (?:the other half|the other node|{WHO}) kept running, but lost each other":
+    rf"the network split into halves{LASTED}: {WHO} kept running, but lost the others": lambda c, duration, who: c.kept_running(who) and c.lasted(duration),
+    rf"the network split{LASTED}: {WHO} and (?:the other node|{WHO}) kept running, but lost each other":
         lambda c, duration, who, other: c.kept_running(f"{who} {other}") and c.lasted(duration),
     r"the network (?:of|between) .* failed briefly": lambda c: c.lasted(f"up to {3 * c.history.timeout} s"),
     rf"The token was missing for at least {TIME}": lambda c, duration: any(

@@ -102,6 +102,7 @@ static const struct symptom_pattern {
 	{FROM_TOTEM, FACT_STATEMENT, "bad magic number (probably sent by Corosync", STATEMENT_OTHER_VERSION},
 	{FROM_TOTEM, FACT_STATEMENT, "bad magic number (probably sent by unencrypted Kronosnet",
 	 STATEMENT_OTHER_VERSION},
+	{FROM_TOTEM, FACT_STATEMENT, "Unsupported incoming packet (probably", STATEMENT_OTHER_VERSION},
 	{FROM_TOTEM, FACT_STATEMENT, "has unsupported version", STATEMENT_OTHER_VERSION},
 	{FROM_PROXMOX, FACT_STATEMENT, "local corosync.conf is newer", STATEMENT_LOCAL_CONF_NEWER},
 	{FROM_PROXMOX, FACT_STATEMENT, "Unable to resolve node name", STATEMENT_UNRESOLVED_HOST},
@@ -250,6 +251,7 @@ static const struct symptom_pattern {
 	{FROM_TOOL, FACT_STATUS, "^Ring ID: *.%x", STATUS_RING},
 	{FROM_TOOL, FACT_STATUS, "^Ring ID: */%n", STATUS_RING},
 	{FROM_TOOL, FACT_STATUS, "^master %s (", STATUS_OTHER},
+	{FROM_TOOL, FACT_STATUS, "^%n %s clear", STATUS_OTHER}, /* sbd list */
 	{FROM_TOOL, FACT_STATUS, "^Online: [", STATUS_OTHER},
 	{FROM_TOOL, FACT_STATUS, "^LINK ID %n", STATUS_LINK},
 	{FROM_TOOL, FACT_STATUS, "^nodeid: %o: disconnected", STATUS_DISCONNECTED},

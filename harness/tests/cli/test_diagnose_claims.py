@@ -53,6 +53,9 @@ SAME_LIST = "[TOTEM ] Retransmit List: 1a 1b"
 LOSES_ALL = [down(11, 2), down(11, 3), (14, TOKEN), *ring(18, "1.d", "1", " left: 2 3", "2 3"), (18, NO_QUORUM)]
 
 CLAIMS = {
+    "corosync 2 hears corosync 3": (log("db1", (1, "[TOTEM ] Unsupported incoming packet (probably Corosync 3.x+). Rejecting")),
+                                    ["major version"], ["authkey"]),
+    "the slots of sbd": (log("db1", SBD_DISK) + "\n0 db1 clear\n1 db2 reset db1\n", [], ["not understood"]),
     "no address at boot": (log("db1", (1, "[MAIN  ] parse error in config: No interfaces defined")), ["not ready yet"], ["votesim check"]),
     "sbd tries to reopen its disk": (log("db1", SBD_DISK, (20, "sbd[61]: error: open_device: Opening device /dev/sdb failed.")), [], ["Incident 2"]),
     "the card of a faulty ring": (log("db1", (17, "[TOTEM ] Marking ringid 1 interface 10.0.1.1 FAULTY")) +
@@ -311,7 +314,7 @@ CLAIMS = {
     "a spare instance of a clone": (log("db1", (1, "pengine[9]: info: Resource dlm:1 cannot run anywhere")), ["instance of a clone"], []),
     "clearing a ban can move": ("cli-ban-ip-on-db1\n", ["may then move"], []),
     "a log without an id loses quorum": (log("db1", *half("1 2", "3 4")), ["db1 lost quorum.", "too few votes", "With a quorum device"], []),
-    "both halves lack an id": (log("db1", *half("1 2", "3 4")) + log("db3", *half("3 4", "1 2")), ["the network split: "], ["Incident 2", "the rest had"]),
+    "both halves lack an id": (log("db1", *half("1 2", "3 4")) + log("db3", *half("3 4", "1 2")), ["split into halves"], ["Incident 2", "the rest had"]),
     "majority and minority lack an id": (log("db4", *half("4 5", "1 2 3")) + log("db1", *half("1 2 3", "4 5")[:-1]), ["the logs show it"], ["Incident 2"]),
     "a device does not help one of four": (log("db1", *stops("1", "2 3 4")), ["too few votes"], ["With a quorum device"]),
     "three of four lose quorum": (log("db1", *stops("1 2 3", "4")), ["too few votes"], ["With a quorum device"]),

@@ -316,7 +316,7 @@ void add_outcome(const struct departure *departure, struct incident *incident, c
 	lacks_device |= !lost->is_explained && !ids_have(&incident->nodes, lost->node->nodeid);
 	if (!outcome && incident->cost_quorum)
 		outcome = lacks_device ? "without the quorum device's vote, the rest lost quorum"
-			  : is_even_split(departure, incident) ? "half of the nodes had too few votes for quorum"
+			  : is_even_split(departure, incident) ? "half of the votes were too few for quorum"
 							       : "the rest had too few votes for quorum";
 	if (outcome)
 		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);

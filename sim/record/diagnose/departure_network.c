@@ -86,12 +86,14 @@ void explain_by_network(const struct departure *departure, struct incident *inci
 		blame_card(departure, incident, card, has_both_sides);
 		return;
 	}
-	if (has_both_sides && is_half)
+	if (has_both_sides && is_half && incident->nodes.count > 1)
+		incident->summary = diagnosis_text(
+			diagnosis, "the network split into halves%s: %s kept running, but lost the others", duration,
+			who);
+	else if (has_both_sides && is_half)
 		incident->summary = diagnosis_text(
 			diagnosis, "the network split%s: %s and %s kept running, but lost each other", duration, who,
-			incident->nodes.count > 1       ? "the other half"
-			: node != departure->ring->node ? label(departure, departure->ring->node)
-							: "the other node");
+			node != departure->ring->node ? label(departure, departure->ring->node) : "the other node");
 	incident->is_one_sided = !has_both_sides;
 	if (!has_both_sides) {
 		incident->summary = diagnosis_text(diagnosis,

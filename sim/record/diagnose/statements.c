@@ -40,7 +40,8 @@ static const struct explanation {
 				     "Compare ip address with what this node's ring0_addr resolves to. If only the "
 				     "boot fails, make corosync.service wait for that address."},
 	[STATEMENT_BAD_ADDRESS] =
-		{CAUSE_BAD_CONFIG, "corosync refused its configuration: it cannot resolve the ring address @", NULL,
+		{CAUSE_BAD_CONFIG, "corosync refused its configuration: it cannot resolve the ring address @",
+		 "If that happens only at boot, the network or name resolution was not ready yet.",
 		 "Write an IP address in corosync.conf, or add the name to /etc/hosts on every node."},
 	[STATEMENT_NO_LOG_FILE] = {CAUSE_BAD_CONFIG, "corosync on @ did not start: it cannot open its log file", NULL,
 				   "Create the directory of logfile, or correct that path in corosync.conf."},
@@ -482,7 +483,8 @@ static void note_own_start(struct diagnosis *diagnosis, struct incident *inciden
 			"It had just started, so it probably rebooted and rejoined before the fencing was confirmed.";
 		incident->remedy = "Delay the start of the cluster: " START_DELAYS;
 	} else if (timeline_last(&diagnosis->timeline, before)) {
-		incident->doubt = "Its log shows no restart since the trouble began. The device may cut off only its "
+		incident->doubt = "The fenced node's log shows no restart since the trouble began. The fencing "
+				  "device may cut off only its "
 				  "storage, act late, "
 				  "have hit another machine, or have reported a success that was none.";
 		incident->remedy = "Reboot that node, and test the device with stonith_admin --reboot NODE.";
