@@ -168,6 +168,7 @@ ENTRIES: dict[str, Check] = claims.ENTRIES | {
 OWN_STATEMENTS: dict[str, Check] = {
     rf"{WHO} stopped answering: (?:it|they) crashed, hung or (?:was|were) cut off": ClusterContext.was_away,
     rf"{WHO} stopped answering, and was fenced: either .*": ClusterContext.was_fenced,
+    r"Fencing failed at first, and succeeded only .*": lambda c: any(re.search("not terminated|rror|expired|find anyone", line.text) for line in c.cited),
     rf"(?:then )?(?:it|that node|{WHO}) was fenced(?:, but that was confirmed only after its return)?": ClusterContext.was_fenced,
     rf"{WHO} was fenced while it was still a member": ClusterContext.was_fenced_as_member,
     rf"{HOST} was to be fenced(?:; the logs do not show the result)?": lambda c, who: c.was_decided(who) or c.was_injected("manual-fencing", who),

@@ -152,7 +152,9 @@ bool log_entry_is_prose(const char *line)
 {
 	size_t word = strspn(line, "(abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'");
 
-	if (strncmp(line, "Subject: ", 9) == 0 || line[strspn(line, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_")] == '=')
+	if (strncmp(line, "Subject: ", 9) == 0 ||
+	    (*line && !strchr(line, '[') && strchr(":?", line[strlen(line) - 1])) ||
+	    line[strspn(line, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_")] == '=')
 		return true;
 	for (const char *colon = line; (colon = strchr(colon, ':')); colon++)
 		if (colon[1] >= '0' && colon[1] <= '9')

@@ -478,6 +478,7 @@ static const struct symptom_pattern {
 	{FROM_HA_AGENT, FACT_STATEMENT, "storage '%s' is not online", STATEMENT_HA_NO_STORAGE},
 	{FROM_SYSTEMD, FACT_SIGN, "Reloading firewalld", SIGN_FIREWALL_COMMAND},
 	{FROM_KERNEL, FACT_SIGN, ": port %n(*) entered disabled state", SIGN_PORT_DISABLED},
+	{FROM_KERNEL, FACT_SIGN, ": port %n(*) entered blocking state", SIGN_PORT_DISABLED},
 	{FROM_COROSYNC, FACT_STATEMENT, "/dev/shm/*No space left on device", STATEMENT_SHM_FULL},
 	{FROM_SYSTEMD, FACT_SIGN, "Started firewalld", SIGN_FIREWALL_COMMAND},
 	{FROM_KERNEL, FACT_SIGN, "reservation conflict", SIGN_RESERVATION_LOST},

@@ -53,6 +53,18 @@ SAME_LIST = "[TOTEM ] Retransmit List: 1a 1b"
 LOSES_ALL = [down(11, 2), down(11, 3), (14, TOKEN), *ring(18, "1.d", "1", " left: 2 3", "2 3"), (18, NO_QUORUM)]
 
 CLAIMS = {
+    "a node gives up, and the other logs end": (log("db1", *ring(1, "1.9", "1 2 3", " joined: 2 3"), (10, SAME_LIST), (40, SAME_LIST)) +
+                                                log("db3", (50, "[TOTEM ] FAILED TO RECEIVE"), *ring(55, "3.d", "3", " left: 1 2", "1 2")),
+                                                ["db3 (node 3) lost contact"], ["crashed"]),
+    "one node is upgraded": (log("db1", *COROSYNC_2, (60, "[TOTEM ] Invalid packet data")) + log("db2", *starts_alone(59, "2.5")),
+                             ["both corosync 2 and 3", "and of corosync 3"], ["sha256sum"]),
+    "STP blocks the port": (log("db3", (10, "kernel: vmbr0: port 1(eno1) entered blocking state"), *CUT_OFF), ["With STP"], []),
+    "no quorum without the outdated node": (log("db3", *OLD_FILE) + "\n" + NO_VOTES, ["no quorum"], ["Incident 2", "pvecm expected"]),
+    "corosync is stopped, and quorum is lost": (log("db1", (1, SIGNAL), (2, PVE_LOSS[1]), (50, "watchdog-mux[4]: client watchdog expired")),
+                                                ["Stop pve-ha-lrm"], []),
+    "fencing succeeds late": (log("db1", *FENCES[:-1], *later(20, [FENCING_FAILS]), (400, FENCED.format(2))), ["succeeded only 6 min later"], []),
+    "the rest is in standby": (log("db1", *STOPS_2) + "\n* Node db3: standby\n", ["db3 is in standby"], []),
+    "headings and questions are prose": ("/var/log/messages from db1:\n(db1, 10:15) why?\n" + log("db1", *SAME_RING), [], ["not understood"]),
     "corosync 2 hears corosync 3": (log("db1", (1, "[TOTEM ] Unsupported incoming packet (probably Corosync 3.x+). Rejecting")),
                                     ["major version"], ["authkey"]),
     "the slots of sbd": (log("db1", SBD_DISK) + "\n0 db1 clear\n1 db2 reset db1\n", [], ["not understood"]),

@@ -42,7 +42,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 {
 	struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED), NULL,
 				    from_ms, departure->ring->ms + FENCE_MS};
-	const struct log_event *last = NULL;
+	const struct log_event *last = NULL, *failure = NULL;
 	struct log_event *power_key;
 	bool is_manual = false;
 	bool was_decided_before = false; /* while the node was a member */
@@ -71,6 +71,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 			     fence->fact->kind == FACT_FENCE_PLANNED))
 			continue;
 		last = fence;
+		failure = !failure && fence->fact->kind == FACT_FENCE_FAILED ? fence : failure;
 		incident_cite(incident, fence);
 	}
 	if (last && last->fact->kind == FACT_FENCE_FAILED && last->node != node &&
@@ -96,6 +97,12 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 				? "Fencing %s failed. Until it succeeds, its services cannot start elsewhere."
 				: "Fencing %s failed. While it was away, its services could not start elsewhere.",
 			label(departure, node));
+	if (failure && last->fact->kind == FACT_FENCED && last->ms - failure->ms > MINUTE_MS &&
+	    incident->end_ms >= last->ms)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "Fencing failed at first, and succeeded only %s later. Until then, its services could "
+			      "not start elsewhere.",
+			      timeline_duration(departure->timeline, last->ms - failure->ms));
 	if (last && last->fact->kind == FACT_FENCED && last->fact->name)
 		note_sbd_warning(departure, incident, node, last->ms);
 	incident->fencing = last ? last->fact->kind : incident->fencing;

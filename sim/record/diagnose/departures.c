@@ -1,5 +1,6 @@
 /* Makes an incident of each departure, however many rings and logs show it. */
 #include "sim/record/diagnose/departure.h"
+#include "sim/record/statement.h"
 
 #define RINGS_MAX 2000u /* that are searched for a return */
 
@@ -251,6 +252,14 @@ static bool shows_own_failure(const struct departure *departure, const struct lo
 		first_of(departure, KINDS_PAUSE, node, begin_ms, NO_TIME));
 }
 
+static bool has_given_up(const struct departure *departure)
+{
+	const struct event_query before = {KIND(FACT_RETRANSMIT), departure->ring->node,
+					   departure->begin_ms - SLACK_MS, departure->ring->ms};
+
+	return timeline_nearest(departure->timeline, before, SIGN_NEVER_RECEIVED, departure->ring->ms) != NULL;
+}
+
 /* One node that loses all others is more likely the one in trouble than they all are, unless their logs say otherwise. */
 static bool is_own_side_in_trouble(const struct departure *departure)
 {
@@ -263,9 +272,9 @@ static bool is_own_side_in_trouble(const struct departure *departure)
 		return false;
 	if (pause && pause->fact->kind == FACT_PROCESS_PAUSE && pause->fact->number < departure->timeline->token_ms)
 		pause = first_of(departure, KIND(FACT_NOT_SCHEDULED), ring->node, departure->begin_ms, ring->ms);
-	if (stayed == 1 &&
-	    (pause || first_of(departure, KIND(FACT_NIC_DOWN), ring->node, departure->begin_ms - 5 * SECOND_MS,
-			       departure->begin_ms + departure->timeline->token_ms)))
+	if (stayed == 1 && (pause || (ring->fact->left.count > 1 && has_given_up(departure)) ||
+			    first_of(departure, KIND(FACT_NIC_DOWN), ring->node, departure->begin_ms - 5 * SECOND_MS,
+				     departure->begin_ms + departure->timeline->token_ms)))
 		return true;
 	for (uint32_t i = 0; i < ring->fact->left.count; i++)
 		if (shows_own_failure(departure, timeline_node(departure->timeline, ring->fact->left.list[i])))

@@ -230,7 +230,8 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 			 has_unknown_id ? "No log could be matched to %s." : "No log of %s was recognized.",
 			 timeline_labels(timeline, &without_log));
 	if (timeline->is_corosync2)
-		doc_item(section, DOC_PLAIN, "-", "These are logs of corosync 2.");
+		doc_item(section, DOC_PLAIN, "-", "These are logs of corosync 2%s.",
+			 timeline->has_corosync3 ? " and of corosync 3" : "");
 	if (timeline->has_uptimes)
 		doc_item(section, DOC_WARNING, "-",
 			 "Times count from each boot, so a duration across a reboot is too short.");

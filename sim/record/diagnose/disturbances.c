@@ -392,7 +392,8 @@ static void conclude_link(struct diagnosis *diagnosis, struct incident *incident
 				  ends, has_other_link || !is_long ? "flaps: it " : "", history->failures,
 				  is_timed ? ", for up to " : "", is_timed ? longest : "");
 	else
-		incident_conclude(diagnosis, incident, cause, confidence, "link %u %s went down%s%s", link, ends,
+		incident_conclude(diagnosis, incident, cause, confidence, "link %u %s %s%s%s", link, ends,
+				  incident->event->fact->nodeid ? "went down" : "was marked faulty",
 				  is_timed ? " for " : "", is_timed ? longest : "");
 	if (!has_other_link && is_long)
 		incident->doubt = "The network may have failed, or the other node may have been stopped or paused, "

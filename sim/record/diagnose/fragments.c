@@ -384,8 +384,8 @@ void note_standby(struct diagnosis *diagnosis, struct incident *incident)
 	const uint32_t detail = incident->event->fact->detail;
 	const struct event_query status = {KIND(FACT_STATUS), NULL, STATUS_MS, NO_TIME};
 
-	if (detail != STATEMENT_START_FAILED && detail != STATEMENT_PROMOTE_FAILED &&
-	    detail != STATEMENT_FAIL_COUNT && detail != STATEMENT_NOWHERE)
+	if (incident->cause != CAUSE_CLEAN_STOP && detail != STATEMENT_START_FAILED &&
+	    detail != STATEMENT_PROMOTE_FAILED && detail != STATEMENT_FAIL_COUNT && detail != STATEMENT_NOWHERE)
 		return;
 	EACH_EVENT(&diagnosis->timeline, line, status)
 	if (line->fact->detail == SIGN_STANDBY) {

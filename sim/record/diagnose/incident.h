@@ -208,7 +208,7 @@ int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log
 
 /* That the node which saw others leave then restarted, as the loser of a fence race does. */
 void note_own_restart(struct diagnosis *diagnosis, struct incident *incident);
-/* The nodes to which a resource that has failed cannot move. */
+/* The nodes to which resources cannot move. */
 void note_standby(struct diagnosis *diagnosis, struct incident *incident);
 
 /* ---- circumstances.c ---- */

@@ -106,6 +106,9 @@ static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *e
 		is_kept_out(&diagnosis->timeline, event)
 			? "The line does not show what differs. "
 			: "The sender may also belong to another cluster, or be a port scanner, which is harmless. ");
+	if (diagnosis->timeline.is_corosync2 && diagnosis->timeline.has_corosync3)
+		incident->doubt = "These logs are of both corosync 2 and 3, which cannot form one cluster. corosync "
+				  "-v on each node would confirm that.";
 }
 
 static void explain_no_ring(struct diagnosis *diagnosis, struct log_event *event)

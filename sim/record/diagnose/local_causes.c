@@ -350,7 +350,8 @@ void note_card_failure(const struct log_timeline *timeline, struct incident *inc
 			"service, an expired DHCP lease, and NetworkManager after a loss of the carrier all do that.";
 	} else if (card->fact->detail == SIGN_PORT_DISABLED) {
 		incident->doubt = "A bridge disables a port whose interface loses its carrier, is removed, or is "
-				  "reconfigured. With STP, the port then stays blocked for twice the forward delay.";
+				  "reconfigured. With STP, it also blocks one after a change of the topology, and "
+				  "resumes only after twice the forward delay.";
 	} else if (card->fact->detail == SIGN_CARD_HANGS) {
 		incident->doubt = "The kernel reports a hang of the card, which usually points to its driver, "
 				  "firmware or offloading, rather than to the cable.";

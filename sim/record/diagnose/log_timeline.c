@@ -218,6 +218,7 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	timeline->has_pacemaker |= fact->is_from_pacemaker;
 	timeline->has_unicast |=
 		fact->detail == SIGN_UNICAST || fact->detail == STATUS_CONFIG_VERSION || fact->detail == STATUS_PEER;
+	timeline->has_corosync3 |= fact->kind == FACT_RING && fact->seq && fact->other != 2;
 	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
 	timeline->is_proxmox |=
 		fact->is_from_proxmox || fact->detail == SIGN_NO_QUORUM || fact->detail == STATUS_CONFIG_VERSION;

@@ -39,11 +39,12 @@ struct log_timeline {
 	uint32_t count, node_count;
 	struct log_event *events;
 	struct log_node *nodes;
-	uint32_t cluster_size;           /* the nodes of the configuration, or as the logs imply */
-	uint32_t link_count;             /* as far as is known */
-	uint32_t token_ms, consensus_ms; /* in force */
-	bool is_token_assumed;           /* nothing states them */
-	bool is_corosync2, has_knet, has_unicast, is_proxmox, has_pacemaker, has_sbd, has_device;
+	uint32_t cluster_size;            /* the nodes of the configuration, or as the logs imply */
+	uint32_t link_count;              /* as far as is known */
+	uint32_t token_ms, consensus_ms;  /* in force */
+	bool is_token_assumed;            /* nothing states them */
+	bool is_corosync2, has_corosync3; /* both: during an upgrade */
+	bool has_knet, has_unicast, is_proxmox, has_pacemaker, has_sbd, has_device;
 	bool has_link_status;  /* the output of corosync-cfgtool is among the logs */
 	bool lacks_times;      /* some lines have none */
 	bool has_uptimes;      /* all times count from the boot of their machine */

@@ -219,6 +219,11 @@ static bool still_lacks_quorum(const struct incident_pair *pair)
 	return false;
 }
 
+static bool lacks_outdated_node(const struct incident_pair *pair)
+{
+	return pair->event->fact->detail == STATUS_BLOCKED && pair->whole->event->fact->kind == FACT_OLD_CONFIG;
+}
+
 /* The status output is from the time of an absence that has ended since. */
 static bool shows_past_ring(const struct incident_pair *pair)
 {
@@ -579,6 +584,7 @@ static const struct relation {
 	{STATEMENT_NONE, is_other_side, as_other_side},
 	{STATEMENT_NONE, shows_past_ring, as_past_status},
 	{STATEMENT_NONE, still_lacks_quorum, as_missing_quorum},
+	{STATEMENT_NONE, lacks_outdated_node, as_effect},
 	{STATEMENT_NONE, lacks_quorum_alone, as_missing_quorum},
 	{STATEMENT_UNCLEAN, leaves_alone, as_effect},
 	{STATEMENT_HA_SILENT, is_still_absent, as_effect},

@@ -17,24 +17,11 @@ static struct log_event *find_quorum_loss(const struct log_timeline *timeline, c
 	return change && !change->fact->number ? change : NULL;
 }
 
-static const char *doubt_without_loss(struct diagnosis *diagnosis, struct incident *incident,
+static const char *doubt_without_loss(const struct log_timeline *timeline, struct incident *incident,
 				      const struct log_event *reset)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query changes = {KINDS_QUORUM, reset->node, reset->ms - WATCHDOG_MS, reset->ms};
-	struct log_event *last =
-		timeline_last(timeline, (struct event_query){KIND(FACT_STOPPING) | KIND(FACT_BOOT), reset->node,
-							     changes.from_ms, changes.to_ms});
 
-	if (last && last->fact->kind == FACT_STOPPING) {
-		incident_cite(incident, last);
-		incident->summary =
-			diagnosis_text(diagnosis, "%s, after its corosync had been stopped", incident->summary);
-		incident->remedy = timeline->is_proxmox
-					   ? "Stop pve-ha-lrm and pve-ha-crm before corosync or pve-cluster."
-					   : "Stop Pacemaker before corosync.";
-		return "If this was a shutdown of the machine, it may have hung.";
-	}
 	EACH_EVENT(timeline, change, changes)
 	if (!change->fact->number) {
 		incident_cite(incident, change);
@@ -45,6 +32,24 @@ static const char *doubt_without_loss(struct diagnosis *diagnosis, struct incide
 		return "These logs show no loss of quorum just before it, so suspect the stall. Slow or failing "
 		       "storage is its usual cause.";
 	return "These logs show no loss of quorum just before it. corosync's whole log would show one.";
+}
+
+/* Returns false unless its corosync had been stopped shortly before. */
+static bool note_stop(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query before = {KIND(FACT_STOPPING) | KIND(FACT_BOOT), incident->event->node,
+					   incident->event->ms - WATCHDOG_MS, incident->event->ms};
+	struct log_event *last = timeline_last(timeline, before);
+
+	if (!last || last->fact->kind != FACT_STOPPING)
+		return false;
+	incident_cite(incident, last);
+	incident->summary = diagnosis_text(diagnosis, "%s, after its corosync had been stopped", incident->summary);
+	incident->doubt = "If this was a shutdown of the machine, it may have hung.";
+	incident->remedy = timeline->is_proxmox ? "Stop pve-ha-lrm and pve-ha-crm before corosync or pve-cluster."
+						: "Stop Pacemaker before corosync.";
+	return true;
 }
 
 static void note_device_wait(struct diagnosis *diagnosis, struct incident *incident)
@@ -132,8 +137,8 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			"A watchdog's last message rarely reaches the disk. The node may instead have %s. The event "
 			"log of its BMC, and the logs of the other nodes, would settle it.",
 			timeline->is_proxmox ? "crashed, or been reset by hand" : "crashed, or been fenced");
-	else if (!loss && !has_lost_disk)
-		incident->doubt = doubt_without_loss(diagnosis, incident, event);
+	else if (!has_lost_disk && !note_stop(diagnosis, incident) && !loss)
+		incident->doubt = doubt_without_loss(timeline, incident, event);
 }
 
 /* A watchdog resets the machine within a minute or so. journalctl's mark of a boot has no time; the next line has. */
