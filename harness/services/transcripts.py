@@ -102,6 +102,7 @@ class ServedCluster:
     def __init__(self, program: str, shim: str, text: str):
         """`program` is serve_ipc, `shim` the result of build_shim(). Raises ValueError with its output if it does not start."""
         self.shim = shim
+        self.clients: list[subprocess.Popen] = []
         self.directory = tempfile.TemporaryDirectory(prefix="votesim-served-")
         path = os.path.join(self.directory.name, "served.yaml")
         with open(path, "w", encoding="utf-8") as file:
@@ -135,8 +136,9 @@ class ServedCluster:
         enter = ["nsenter", "--target", str(self.server.pid), "--net"]
         if os.geteuid() != 0:
             enter += ["--user", "--preserve-credentials"]
-        return subprocess.Popen([*enter, "env", *(f"{key}={value}" for key, value in environment.items()), *command], stdin=subprocess.PIPE,
-                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.clients.append(subprocess.Popen([*enter, "env", *(f"{key}={value}" for key, value in environment.items()), *command],
+                                             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True))
+        return self.clients[-1]
 
     def run(self, node: int, command: list[str], text: str = "", capture: str = "") -> tuple[int, list[str]]:
         """Run a program to completion. Returns its exit status and output."""
@@ -152,6 +154,9 @@ class ServedCluster:
             except subprocess.TimeoutExpired:
                 self.server.kill()
         self.server.communicate()
+        for client in self.clients:
+            with contextlib.suppress(BrokenPipeError), client:
+                client.kill()
         self.directory.cleanup()
 
 
