@@ -53,6 +53,7 @@ SAME_LIST = "[TOTEM ] Retransmit List: 1a 1b"
 LOSES_ALL = [down(11, 2), down(11, 3), (14, TOKEN), *ring(18, "1.d", "1", " left: 2 3", "2 3"), (18, NO_QUORUM)]
 
 CLAIMS = {
+    "the other end's log is cut": (log("db1", down(9, 3), (20, MTU.replace("host 2", "host 1"))) + log("db3", down(9, 2)), [], ["db1 (node 2)"]),
     "a node gives up, and the other logs end": (log("db1", *ring(1, "1.9", "1 2 3", " joined: 2 3"), (10, SAME_LIST), (40, SAME_LIST)) +
                                                 log("db3", (50, "[TOTEM ] FAILED TO RECEIVE"), *ring(55, "3.d", "3", " left: 1 2", "1 2")),
                                                 ["db3 (node 3) lost contact"], ["crashed"]),
@@ -138,7 +139,7 @@ CLAIMS = {
                                            ["db3 (node 3) reset"], ["Incident 2"]),
     "a truncated ring in the same second": (log("db1", *LOSES_3, (18, "[TOTEM ] A new membership (1.11) was formed. Members joined>")), [], ["no return"]),
     "the other end sees the link return": (log("db1", *GETS_3, down(30, 2, 1)) + log("db2", down(30, 1, 1), up(150, 1, 1)) + "Node ID: 1\n1 1 db1 (local)\n",
-                                           ["for 2 min", "db2 (node 2)"], ["came up again"]),
+                                           ["for 2 min"], ["came up again"]),
     "both sides of corosync 2 lose each other": (log("db1", *COROSYNC_2[:3]) +
                                                  log("db2", *[(second, text.replace(".1:", ".2:").replace(": 2", ": 1")) for second, text in COROSYNC_2[:3]]),
                                                  ["the network split"], ["Incident 2"]),

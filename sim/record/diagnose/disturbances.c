@@ -118,8 +118,8 @@ static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incid
 	if (card)
 		note_card_failure(timeline, incident, card);
 	else if (timeline_has_all_logs(timeline, ends.first->ms))
-		incident->doubt =
-			"The logs do not show which part of the network failed. The switch's log and ip -s link may.";
+		incident->doubt = "No log here reports a pause, but a short one, or a filter, can hide it. "
+				  "Otherwise, the switch's log and ip -s link may show which part failed.";
 	else
 		incident->doubt = "A node that is paused, overloaded or restarted looks the same to the others. The "
 				  "logs of all nodes, with the kernel's messages, would settle it.";

@@ -121,6 +121,7 @@ static uint32_t own_end_of(const struct log_timeline *timeline, const struct log
 	const struct event_query around = {KIND(FACT_LINK_DOWN), NULL, down->ms - MINUTE_MS, down->ms + MINUTE_MS};
 	const struct event_query own = {KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), down->node, -NO_TIME, NO_TIME};
 	uint32_t nodeid = 0;
+	struct ids peers = {0};
 	bool is_simultaneous = false;
 
 	EACH_EVENT(timeline, event, around)
@@ -136,7 +137,10 @@ static uint32_t own_end_of(const struct log_timeline *timeline, const struct log
 	EACH_EVENT(timeline, event, own)
 	if (event->fact->nodeid == nodeid)
 		return 0;
-	return is_simultaneous ? nodeid : 0;
+	else if (event->fact->nodeid)
+		ids_add(timeline->record, &peers, event->fact->nodeid);
+	/* The other log may be cut, so this one must leave no choice. */
+	return is_simultaneous && peers.count + 1 >= timeline->cluster_size ? nodeid : 0;
 }
 
 static void identify_link_ends(struct log_timeline *timeline)
