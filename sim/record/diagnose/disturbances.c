@@ -118,7 +118,7 @@ static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incid
 	if (card)
 		note_card_failure(timeline, incident, card);
 	else if (timeline_has_all_logs(timeline, ends.first->ms))
-		incident->doubt = "No log here reports a pause, but a short one, or a filter, can hide it. "
+		incident->doubt = "No log here reports a pause or a restart, but an excerpt can hide either. "
 				  "Otherwise, the switch's log and ip -s link may show which part failed.";
 	else
 		incident->doubt = "A node that is paused, overloaded or restarted looks the same to the others. The "
