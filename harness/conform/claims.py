@@ -184,7 +184,8 @@ STATEMENTS: dict[str, Check] = {
         lambda c, who, others, duration: c.kept_running(who) and (others == "nodes" or c.history.size == len(ids(who)) + 1) and c.lasted(duration),
     rf"{WHO} kept running, but lost contact with the other nodes{LASTED}: either (?:it was|they were) cut off, or the others all failed at once":
         lambda c, who, duration: c.kept_running(who) and (c.lasted(duration) or "network-outage" not in c.causes()),
-    rf"the network split into halves{LASTED}: {WHO} kept running, but lost the others": lambda c, duration, who: c.kept_running(who) and c.lasted(duration),
+    rf"the network split into halves{LASTED}: {WHO} kept running, but were cut off from the others":
+        lambda c, duration, who: c.kept_running(who) and c.lasted(duration),
     rf"the network split{LASTED}: {WHO} and (?:the other node|{WHO}) kept running, but lost each other":
         lambda c, duration, who, other: c.kept_running(f"{who} {other}") and c.lasted(duration),
     r"the network (?:of|between) .* failed briefly": lambda c: c.lasted(f"up to {3 * c.history.timeout} s"),

@@ -88,8 +88,9 @@ void explain_by_network(const struct departure *departure, struct incident *inci
 	}
 	if (has_both_sides && is_half && incident->nodes.count > 1)
 		incident->summary = diagnosis_text(
-			diagnosis, "the network split into halves%s: %s kept running, but lost the others", duration,
-			who);
+			diagnosis,
+			"the network split into halves%s: %s kept running, but were cut off from the others",
+			duration, who);
 	else if (has_both_sides && is_half)
 		incident->summary = diagnosis_text(
 			diagnosis, "the network split%s: %s and %s kept running, but lost each other", duration, who,
