@@ -51,15 +51,17 @@ static bool is_fence_error(struct substring message)
 
 static struct substring fence_error(const struct log_entry *entry)
 {
-	struct substring message = {entry->text, strlen(entry->text)};
+	struct substring message;
 	const char *level;
 
-	if (!strstr(entry->source, FENCE_AGENT)) {
-		if ((!strstr(entry->source, "fenced") && !strstr(entry->source, "stonith")) ||
-		    !strstr(entry->text, FENCE_AGENT))
-			return (struct substring){0};
+	if (strstr(entry->source, FENCE_AGENT)) {
+		message = (struct substring){entry->text, strlen(entry->text)};
+	} else if ((strstr(entry->source, "fenced") || strstr(entry->source, "stonith")) &&
+		   strstr(entry->text, FENCE_AGENT)) {
 		message = between(entry->text, "stderr: [ ", " ]");
 		message = message.text ? message : between(entry->text, "error output [ ", " ]");
+	} else {
+		return (struct substring){0};
 	}
 	if (!message.text || !is_fence_error(message))
 		return (struct substring){0};

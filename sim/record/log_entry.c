@@ -260,9 +260,8 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 			says(record, entry->source, entry->text, fact);
 		entry->is_truncated = record->is_lenient && is_truncated(entry->text, fact);
 		if (entry->is_truncated)
-			*fact = (struct fact){.kind = fact->kind == FACT_RING || strstr(entry->text, NEW_RING)
-							      ? FACT_TRUNCATED_RING
-							      : FACT_NONE};
+			*fact = (struct fact){.kind = strstr(entry->text, NEW_RING) ? FACT_TRUNCATED_RING
+										    : FACT_NONE};
 	} else if (stamp_read(line, strlen(line), &stamp)) {
 		if (!find_program(next_word(line + stamp.size), HEADER_WORDS_MAX, entry))
 			entry->is_unknown = !strchr(line + stamp.size, '['); /* else another subsystem of corosync */

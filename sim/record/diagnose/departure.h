@@ -69,6 +69,8 @@ bool explain_by_shared_network(const struct departure *departure, struct inciden
 bool is_fence_of(const struct departure *departure, const struct log_event *fence, const struct log_node *node);
 enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
 			    int64_t from_ms);
+/* The first line of its evidence about a completed fencing; NULL: there is none. */
+const struct log_event *cited_fencing(const struct incident *incident);
 void note_quorum(const struct departure *departure, struct incident *incident);
 void note_absence(const struct departure *departure, struct incident *incident, const struct log_node *node,
 		  const struct log_event *back);

@@ -251,12 +251,19 @@ void note_dead_link(const struct departure *departure, struct incident *incident
 	}
 }
 
-static bool is_confirmed_late(const struct incident *incident)
+const struct log_event *cited_fencing(const struct incident *incident)
 {
 	for (uint32_t i = 0; i < incident->evidence_count; i++)
 		if (incident->evidence[i]->fact->kind == FACT_FENCED)
-			return incident->evidence[i]->ms > incident->end_ms && incident->cause == CAUSE_CRASH;
-	return false;
+			return incident->evidence[i];
+	return NULL;
+}
+
+static bool is_confirmed_late(const struct incident *incident)
+{
+	const struct log_event *fence = cited_fencing(incident);
+
+	return fence && fence->ms > incident->end_ms && incident->cause == CAUSE_CRASH;
 }
 
 static const char *fencing_outcome(const struct departure *departure, const struct incident *incident,

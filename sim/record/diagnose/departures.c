@@ -285,14 +285,6 @@ static bool is_own_side_in_trouble(const struct departure *departure)
 		(quorum && !quorum->fact->number));
 }
 
-static const struct log_event *cited_fencing(const struct incident *incident)
-{
-	for (uint32_t i = 0; i < incident->evidence_count; i++)
-		if (incident->evidence[i]->fact->kind == FACT_FENCED)
-			return incident->evidence[i];
-	return NULL;
-}
-
 /* A node that came back while its fencing was under way leaves again. That is no new failure. */
 static bool continue_fencing(const struct departure *departure, const struct log_node *node)
 {

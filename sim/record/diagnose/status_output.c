@@ -231,7 +231,6 @@ static void compare_config_versions(struct diagnosis *diagnosis)
 			  "Comparing /etc/corosync/corosync.conf of both would settle it.";
 	incident->remedy = "If addresses, links or nodes differ, copy the right file to /etc/corosync/corosync.conf "
 			   "on the other node, and restart corosync there.";
-	incident->has_running_peer = true;
 }
 
 void find_status_output(struct diagnosis *diagnosis)

@@ -5,6 +5,28 @@
 
 #define RINGS_MAX 256u
 
+static bool has_lost_one(const struct fact *fact)
+{
+	return fact->left.count == 1;
+}
+
+static bool has_gained_members(const struct fact *fact)
+{
+	return fact->seq && fact->joined.count;
+}
+
+static uint32_t collect_rings(struct log_record *record, bool (*is_wanted)(const struct fact *),
+			      struct fact *rings[RINGS_MAX])
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < record->count; i++)
+		for (uint32_t k = 0; k < record->sources[i].count && count < RINGS_MAX; k++)
+			if (is_wanted(&record->sources[i].facts[k]))
+				rings[count++] = &record->sources[i].facts[k];
+	return count;
+}
+
 /* The text up to the ring's id, which with corosync 2 has an address that no other field keeps. Loopback is no id. */
 static bool have_same_ring_id(const struct fact *one, const struct fact *other)
 {
@@ -24,12 +46,8 @@ static bool have_lost_each_other(const struct fact *one, const struct fact *othe
 void timeline_complete_split_rings(struct log_record *record)
 {
 	struct fact *rings[RINGS_MAX];
-	uint32_t count = 0;
+	const uint32_t count = collect_rings(record, has_lost_one, rings);
 
-	for (uint32_t i = 0; i < record->count; i++)
-		for (uint32_t k = 0; k < record->sources[i].count && count < RINGS_MAX; k++)
-			if (record->sources[i].facts[k].left.count == 1)
-				rings[count++] = &record->sources[i].facts[k];
 	for (uint32_t i = 0; i < count; i++)
 		for (uint32_t k = 0; k < count; k++)
 			if (!rings[i]->list.count && have_lost_each_other(rings[i], rings[k]))
@@ -40,12 +58,8 @@ void timeline_complete_split_rings(struct log_record *record)
 void timeline_complete_merged_rings(struct log_record *record)
 {
 	struct fact *rings[RINGS_MAX];
-	uint32_t count = 0;
+	const uint32_t count = collect_rings(record, has_gained_members, rings);
 
-	for (uint32_t i = 0; i < record->count; i++)
-		for (uint32_t k = 0; k < record->sources[i].count && count < RINGS_MAX; k++)
-			if (record->sources[i].facts[k].seq && record->sources[i].facts[k].joined.count)
-				rings[count++] = &record->sources[i].facts[k];
 	for (uint32_t i = 0; i < count; i++)
 		for (uint32_t k = 0; k < count && !rings[i]->list.count; k++) {
 			struct ids all;

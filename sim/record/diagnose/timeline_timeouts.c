@@ -5,7 +5,6 @@
 #include "sim/record/diagnose/timeline_steps.h"
 
 #define UNSEEN_NODES_MAX 8u
-#define COROSYNC2_TOKEN_MS 1000u
 
 /* By default, corosync warns when three quarters of the token timeout have passed; after a pause, it does so later. */
 static bool infer_token_from_warning(struct log_timeline *timeline)
