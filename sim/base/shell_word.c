@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 
 const char *program_called = "votesim";
 
@@ -48,6 +49,15 @@ void put_shell_word(FILE *file, const char *word)
 	for (; *word; word++)
 		fputs(*word == '\'' ? "'\\''" : (char[]){*word, 0}, file);
 	fputc('\'', file);
+}
+
+char *shell_word_copy(const char *word)
+{
+	struct text_stream stream;
+
+	put_shell_word(text_open(&stream), word);
+	text_close(&stream);
+	return stream.text;
 }
 
 void put_votesim(FILE *file, const char *command)

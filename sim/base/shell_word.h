@@ -6,6 +6,8 @@
 
 /* One word of a command: quoted when it has to be. */
 void put_shell_word(FILE *file, const char *word);
+/* The same as a string, which the caller frees. */
+char *shell_word_copy(const char *word);
 
 /* votesim as it was called, so that what is told to be typed works: "votesim", "./votesim". */
 extern const char *program_called;

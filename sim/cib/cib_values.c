@@ -360,14 +360,10 @@ const char *cib_value(const struct cib *cib, const struct cib_element *element, 
 
 const char *cib_shell_word(struct reading *reading, const char *name)
 {
-	struct text_stream stream;
-	FILE *out = text_open(&stream);
-	const char *copy;
+	char *quoted = shell_word_copy(name);
+	const char *copy = take_text(reading, quoted, strlen(quoted));
 
-	put_shell_word(out, name);
-	text_close(&stream);
-	copy = take_text(reading, stream.text, stream.size);
-	free(stream.text);
+	free(quoted);
 	return copy;
 }
 

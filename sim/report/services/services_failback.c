@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "sim/base/shell_word.h"
-#include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 #include "sim/report/services/services_report.h"
 
@@ -13,11 +12,10 @@
 
 static const char *shell_word(struct outage_analysis *analysis, const char *word)
 {
-	struct text_stream stream;
+	char *quoted = shell_word_copy(word);
 
-	put_shell_word(text_open(&stream), word);
-	word = analysis_format(analysis, "%s", text_close(&stream));
-	free(stream.text);
+	word = analysis_format(analysis, "%s", quoted);
+	free(quoted);
 	return word;
 }
 
