@@ -146,17 +146,19 @@ static bool note_once_more(struct conf_file *file, uint32_t line, const char *te
 	return false;
 }
 
-static void note(struct conf_file *file, uint32_t line, bool weighs, const char *format, va_list arguments)
+static void note(struct conf_file *file, uint32_t line, bool weighs, const char *assumption, const char *format,
+		 va_list arguments)
 {
 	struct conf *conf = file->conf;
 	char words[512];
-	const char *text;
+	const char *finding, *text;
 	uint32_t at;
 
 	if (!conf_notes(file))
 		return;
 	(void)vsnprintf(words, sizeof(words), format, arguments);
-	text = shown_words(file->reading, words);
+	finding = shown_words(file->reading, words);
+	text = assumption ? take_format(file->reading, "%s votesim assumes %s.", finding, assumption) : finding;
 	if (note_once_more(file, line, text))
 		return;
 	/* In the order of the file; what is about the whole stands last. */
@@ -166,7 +168,7 @@ static void note(struct conf_file *file, uint32_t line, bool weighs, const char 
 		conf->remark[at] = conf->remark[at - 1];
 		conf->remarks[at] = conf->remarks[at - 1];
 	}
-	conf->remark[at] = (struct conf_remark){line, text, text, weighs};
+	conf->remark[at] = (struct conf_remark){line, text, text, finding, weighs};
 	conf->remarks[at] = line == 0 ? text : take_format(file->reading, "Line %u: %s", line, text);
 }
 
@@ -175,7 +177,7 @@ void conf_note(struct conf_file *file, uint32_t line, const char *format, ...)
 	va_list arguments;
 
 	va_start(arguments, format);
-	note(file, line, false, format, arguments);
+	note(file, line, false, NULL, format, arguments);
 	va_end(arguments);
 }
 
@@ -184,7 +186,16 @@ void conf_warn(struct conf_file *file, uint32_t line, const char *format, ...)
 	va_list arguments;
 
 	va_start(arguments, format);
-	note(file, line, true, format, arguments);
+	note(file, line, true, NULL, format, arguments);
+	va_end(arguments);
+}
+
+void conf_warn_assuming(struct conf_file *file, uint32_t line, const char *assumption, const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	note(file, line, true, assumption, format, arguments);
 	va_end(arguments);
 }
 

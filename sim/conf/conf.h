@@ -36,8 +36,9 @@ struct conf_refusal {
 struct conf_remark {   /* what is accepted and likely not meant */
 	uint32_t line; /* 0: the whole file */
 	const char *text;
-	const char *alone; /* the text without other lines of which the same is true */
-	bool weighs;       /* the cluster is another one than the file seems to say: said first */
+	const char *alone;   /* the text without other lines of which the same is true */
+	const char *finding; /* that, without what the simulator assumes instead */
+	bool weighs;         /* the cluster is another one than the file seems to say: said first */
 };
 
 enum conf_maker { /* the program that wrote the file, as its form tells */

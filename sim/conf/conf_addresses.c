@@ -114,10 +114,9 @@ static const char *check_address(struct conf_file *file, const char *const *addr
 	}
 	if (has_placeholder(file, link)) {
 		if (node == 0)
-			conf_warn(file, place->line,
-				  "All nodes have the same ring%u_addr, so it seems to be masked. votesim assumes "
-				  "that each has its own; otherwise they cannot use that link.",
-				  link);
+			conf_warn_assuming(file, place->line,
+					   "that each has its own; otherwise they cannot use that link",
+					   "All nodes have the same ring%u_addr, so it seems to be masked.", link);
 		return NULL;
 	}
 	for (uint32_t other = 0; other < node; other++) {
@@ -202,18 +201,19 @@ static void check_outsider(struct conf_file *file, const char *const *addresses,
 		const uint32_t swapped = swapped_link(file, node, link);
 
 		if (is_outsider && swapped == CONF_LINKS)
-			conf_warn(
-				file, file->places[node].line,
+			conf_warn_assuming(
+				file, file->places[node].line, "that a route or a wider netmask connects them",
 				"%s is the only ring%u_addr outside the /%u subnet of the others. If that is a typo, "
-				"this node %s. votesim assumes that a route or a wider netmask connects them.",
+				"this node %s.",
 				addresses[node], link, strchr(addresses[node ? 0 : 1], ':') ? 64 : 24,
 				file->conf->link_count > 1 ? "cannot use that link" : "never joins");
 		else if (swapped < link && (is_outsider || (file->place_count == 2 && node == 1)))
-			conf_warn(file, file->places[node].line,
-				  "This node's ring%u_addr and ring%u_addr seem to be SWAPPED: each is in the subnet "
-				  "that the rest of the cluster uses for the other link. Without a route between "
-				  "the subnets, it can use neither link. votesim assumes that both work.",
-				  swapped, link);
+			conf_warn_assuming(
+				file, file->places[node].line, "that both work",
+				"This node's ring%u_addr and ring%u_addr seem to be SWAPPED: each is in the subnet "
+				"that the rest of the cluster uses for the other link. Without a route between "
+				"the subnets, it can use neither link.",
+				swapped, link);
 	}
 }
 
@@ -245,9 +245,10 @@ static void check_server(struct conf_file *file)
 		return;
 	}
 	if (is_loopback(host->text)) {
-		conf_warn(file, host->line,
-			  "qnetd's host is a loopback address, so each node asks its own qnetd, and every partition "
-			  "can get a vote. votesim assumes one qnetd outside the cluster: run it there.");
+		conf_warn_assuming(
+			file, host->line, "one qnetd outside the cluster: run it there",
+			"qnetd's host is a loopback address, so each node asks its own qnetd, and every partition "
+			"can get a vote.");
 		return;
 	}
 	for (uint32_t node = 0; node < file->place_count; node++)

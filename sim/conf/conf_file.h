@@ -52,6 +52,9 @@ bool conf_notes(const struct conf_file *file); /* false: what is noted is not ke
 void conf_note(struct conf_file *file, uint32_t line, const char *format, ...) __attribute__((format(printf, 3, 4)));
 /* The same of what makes the cluster another one than the file seems to say. */
 void conf_warn(struct conf_file *file, uint32_t line, const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* The warning ends with "votesim assumes ASSUMPTION." */
+void conf_warn_assuming(struct conf_file *file, uint32_t line, const char *assumption, const char *format, ...)
+	__attribute__((format(printf, 4, 5)));
 /* From that line on. */
 void conf_drop_notes(struct conf_file *file, uint32_t line);
 

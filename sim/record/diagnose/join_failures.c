@@ -24,29 +24,33 @@ static void explain_old_config(struct diagnosis *diagnosis, struct log_event *ev
 {
 	struct incident *incident = open_for_node(diagnosis, event, 0);
 	const char *who = timeline_label(&diagnosis->timeline, event->node);
+	const uint32_t own = event->fact->other, theirs = event->fact->number;
 
 	incident->was_dropped = true;
+	incident_note(diagnosis, &incident->effects,
+		      "It does so at every start with that file, as soon as it meets the other nodes.");
+	timeline_explain(&diagnosis->timeline,
+			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
+	if (own > theirs) {
+		incident_conclude(
+			diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
+			"corosync on %s exited, because it has config_version %u where another node runs with %u",
+			who, own, theirs);
+		incident->remedy =
+			"Give all nodes the right corosync.conf, run corosync-cfgtool -R on a running one, "
+			"and start corosync.";
+		return;
+	}
 	incident_conclude(diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
 			  "%s had an old corosync.conf, with config_version %u where another node has %u, so its "
 			  "corosync exited",
-			  who, event->fact->other, event->fact->number);
-	incident_note(diagnosis, &incident->effects,
-		      "It does so at every start with that file, as soon as it meets the other nodes.");
+			  who, own, theirs);
 	incident->remedy = diagnosis_text(
 		diagnosis,
 		"Copy /etc/corosync/corosync.conf from a node with version %u to %s, and start corosync there. If "
 		"only one node has that version, first check that its file is the right one.%s",
-		event->fact->number, who,
+		theirs, who,
 		diagnosis->timeline.is_proxmox ? " /etc/pve/corosync.conf must have that version too." : "");
-	timeline_explain(&diagnosis->timeline,
-			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
-	if (event->fact->other <= event->fact->number)
-		return;
-	incident->summary = diagnosis_text(
-		diagnosis, "corosync on %s exited, because it has config_version %u where another node runs with %u",
-		who, event->fact->other, event->fact->number);
-	incident->remedy = "Give all nodes the right corosync.conf, run corosync-cfgtool -R on a running one, and "
-			   "start corosync.";
 }
 
 static void explain_bad_config(struct diagnosis *diagnosis, struct log_event *event)
@@ -254,14 +258,6 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 		incident->doubt = diagnosis_text(diagnosis, "The log may just end too early. %s", incident->doubt);
 }
 
-/* What the simulator assumes instead does not concern a log. */
-static int size_without_assumption(const char *remark)
-{
-	const char *assumption = strstr(remark, " votesim assumes");
-
-	return (int)(assumption ? (size_t)(assumption - remark) : strlen(remark));
-}
-
 void note_nodelist(struct diagnosis *diagnosis, struct incident *incident)
 {
 	const struct conf *conf = diagnosis->timeline.conf ? diagnosis->timeline.conf->conf : NULL;
@@ -272,10 +268,10 @@ void note_nodelist(struct diagnosis *diagnosis, struct incident *incident)
 	for (const struct conf_remark *remark = conf->remark; remark < conf->remark + conf->remark_count; remark++)
 		for (uint32_t i = 0; remark->weighs && i < conf->node_count; i++)
 			if (remark->line == conf->node_lines[i] && conf->names[i])
-				incident_note(diagnosis, &incident->effects, "In corosync.conf, for %s: %.*s",
+				incident_note(diagnosis, &incident->effects, "In corosync.conf, for %s: %s",
 					      record_printable(diagnosis->timeline.record, conf->names[i],
 							       strlen(conf->names[i])),
-					      size_without_assumption(remark->alone), remark->alone);
+					      remark->finding);
 }
 
 static void explain_exit(struct diagnosis *diagnosis, struct log_event *event)
