@@ -35,21 +35,23 @@ static const char *doubt_without_loss(const struct log_timeline *timeline, struc
 }
 
 /* Returns false unless its corosync had been stopped shortly before. */
-static bool note_stop(struct diagnosis *diagnosis, struct incident *incident)
+static struct log_event *find_stop_before(const struct log_timeline *timeline, const struct log_event *event)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
-	const struct event_query before = {KIND(FACT_STOPPING) | KIND(FACT_BOOT), incident->event->node,
-					   incident->event->ms - WATCHDOG_MS, incident->event->ms};
+	const struct event_query before = {KIND(FACT_STOPPING) | KIND(FACT_BOOT), event->node,
+					   event->ms - WATCHDOG_MS, event->ms};
 	struct log_event *last = timeline_last(timeline, before);
 
-	if (!last || last->fact->kind != FACT_STOPPING)
-		return false;
-	incident_cite(incident, last);
+	return last && last->fact->kind == FACT_STOPPING ? last : NULL;
+}
+
+static void note_stop(struct diagnosis *diagnosis, struct incident *incident, struct log_event *stop)
+{
+	incident_cite(incident, stop);
 	incident->summary = diagnosis_text(diagnosis, "%s, after its corosync had been stopped", incident->summary);
 	incident->doubt = "If this was a shutdown of the machine, it may have hung.";
-	incident->remedy = timeline->is_proxmox ? "Stop pve-ha-lrm and pve-ha-crm before corosync or pve-cluster."
-						: "Stop Pacemaker before corosync.";
-	return true;
+	incident->remedy = diagnosis->timeline.is_proxmox
+				   ? "Stop pve-ha-lrm and pve-ha-crm before corosync or pve-cluster."
+				   : "Stop Pacemaker before corosync.";
 }
 
 static void note_device_wait(struct diagnosis *diagnosis, struct incident *incident)
@@ -91,6 +93,7 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct log_event *loss = find_quorum_loss(timeline, event->node, last_line->ms);
+	struct log_event *stop = find_stop_before(timeline, last_line);
 	struct incident *incident = incident_open(diagnosis, last_line);
 	const struct event_query warnings = {KINDS_WARNING, event->node, last_line->ms - WATCHDOG_MS, last_line->ms};
 	bool has_lost_disk = false, is_unconfirmed = event->fact->kind == FACT_SBD_UNHEALTHY;
@@ -137,7 +140,9 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			"A watchdog's last message rarely reaches the disk. The node may instead have %s. The event "
 			"log of its BMC, and the logs of the other nodes, would settle it.",
 			timeline->is_proxmox ? "crashed, or been reset by hand" : "crashed, or been fenced");
-	else if (!has_lost_disk && !note_stop(diagnosis, incident) && !loss)
+	else if (!has_lost_disk && stop)
+		note_stop(diagnosis, incident, stop);
+	else if (!has_lost_disk && !loss)
 		incident->doubt = doubt_without_loss(timeline, incident, event);
 }
 
