@@ -131,8 +131,8 @@ void find_fence_races(struct diagnosis *diagnosis);     /* fencing.c */
 void find_refused_nodes(struct diagnosis *diagnosis);   /* join_failures.c */
 void find_unstable_paths(struct diagnosis *diagnosis);  /* unstable_paths.c */
 void find_departures(struct diagnosis *diagnosis);      /* departures.c */
-void find_token_losses(struct diagnosis *diagnosis);    /* disturbances.c */
-void find_link_trouble(struct diagnosis *diagnosis);    /* disturbances.c */
+void find_token_losses(struct diagnosis *diagnosis);    /* token_losses.c */
+void find_link_trouble(struct diagnosis *diagnosis);    /* link_trouble.c */
 void find_fencings(struct diagnosis *diagnosis);        /* fencing.c */
 void find_watchdog_resets(struct diagnosis *diagnosis); /* watchdogs.c */
 void find_device_losses(struct diagnosis *diagnosis);   /* device_losses.c */
