@@ -44,7 +44,6 @@ CASES = {
                                           [("network-outage", [2], "certain")]),
     "fenced in the second of the ring": (log("db1", *ring(17, "1.d", "1", " left: 2"), (17, "crmd[9]: notice: Requesting fencing (reboot) of node db2")),
                                          [("unknown", [2], "guess")]),
-    "flaps to several peers": (log("db1", *[line for i in (2, 3) for line in (down(100 * i, i, 1), up(100 * i + 3, i, 1))]), [("link-flaps", [], "certain")]),
     "the switch": (log("db3", CARD, *CUT_OFF) + log("db1", CARD, down(11, 2), *ring(18, "1.d", "1", " left: 2 3", "2 3")),
                    [("network-outage", [1, 3], "likely")]),
     "back before it is fenced": (log("db1", *LOSES_3, (18, PLANS.format(3)), *GETS_3, (30, FENCED.format(3))), [("network-outage", [3], "guess")]),

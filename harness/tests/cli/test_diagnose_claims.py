@@ -584,7 +584,7 @@ CLAIMS |= {
     "a shutdown without quorum": (log("pve1", PVE_LOSS, (40, "systemd[1]: Reached target poweroff.target - System Power Off."), (300, BOOT)), [], ["watchdog"]),
     "a logout is no shutdown": (log("pve1", PVE_LOSS, (40, "systemd[812]: Reached target Shutdown."), (300, BOOT)), ["reset itself"], []),
     "one token stays away": (log("db1", *[(s, LATE.replace("2737", f"{s}000")) for s in (61, 72, 83)]), ["token was late"], ["3 times"]),
-    "the longest failure is to another peer": (log("db1", down(1, 2, 1), up(4, 2, 1), down(100, 3, 1), up(130, 3, 1)), ["for up to 30 s"], []),
+    "the longest failure is to another peer": (log("db1", down(1, 2, 1), down(1, 3, 1), up(4, 2, 1), up(31, 3, 1)), ["for 30 s"], []),
     "a shortened line about the version": (log("db1", (1, "[CMAP  ] Received config version (21) is diff...xiting")), ["higher config_version"], []),
     "corosync-qdevice does not start": (log("db1", (1, "systemd[1]: Failed to start Corosync Qdevice daemon.")), ["start corosync-qdevice"], []),
     "the HA manager fences after a minute": (log("pve1", *LOSES_3, (80, "pve-ha-crm[9]: node 'pve3': state changed from 'unknown' => 'fence'"))

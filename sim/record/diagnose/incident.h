@@ -153,6 +153,9 @@ void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t c
 /* statements.c: the Pacemaker that logged it was shutting down, and then has no node for its resources. */
 bool is_during_shutdown(const struct log_timeline *timeline, const struct log_event *event);
 
+/* link_failures.c: adds the incident that begins with this failed link. */
+void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first);
+
 /* ---- fencing.c ---- */
 
 /* Why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
