@@ -112,6 +112,12 @@ class Context:
         link = re.findall(r"host: \d link: \d is (?=down)", " ".join(line.text for line in self.cited))[-1]
         return self.shown_after("is down", link)
 
+    def ends_with_link_down(self, who: str | None, peer: str) -> bool:
+        """Is the excerpt's last line about the first cited link number, from that node to the peer, a failure?"""
+        first = next(line for line in self.cited if "is down" in line.text)
+        link = f"host: {peer} link: {re.findall(r'link: ([0-9])', first.text)[0]} is "
+        return "is down" in [line.text for line in self.excerpt if line.node in (ids(who) or {first.node}) and link in line.text][-1]
+
     def left(self, who: str) -> bool:
         """Has another node formed a ring without each of them?"""
         return all(any(node in ring.left for ring in self.rings) for node in ids(who))
@@ -171,6 +177,7 @@ STATEMENTS: dict[str, Check] = {
         lambda c, who: c.left(who) and not c.shown_after(RING, f"Members joined:[ 0-9]* {min(ids(who))}[ 0-9]*$", c.end - c.cited[-1].time),
     rf"{WHO} left the membership": Context.left,
     r"(?:These|After the last time, these) logs do not show that the link came up again": lambda c: not c.shows_link_again(),
+    rf"These logs do not show that the link (?:from {WHO} )?to node (\d) came up again": Context.ends_with_link_down,
     r"The token was (?:late|lost). These logs show no new ring": lambda c: not c.shown_after("Token|A processor", "was formed", c.history.timeout),
     rf"{WHO} (?:gained quorum|ran corosync) (?:{TIME} )?later": lambda c, who, _: ids(who) == {c.cited[-1].node},
     rf"{WHO} gained quorum only {TIME} after its start: .*": lambda c, who, duration: is_about(duration, c.cited[-1].time - c.cited[0].time),

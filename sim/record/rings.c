@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #define FIRST_RING_SEQ_MAX 5u
+#define LONG_CONSENSUS_MS 120000
 #define SAME_RING_MS 1000
 #define SAME_START_MS 10000
 #define NEARBY_FACTS 16u
@@ -199,11 +200,17 @@ static void follow_backward(struct log_record *record, struct log_source *source
 	}
 }
 
+/* An excerpt may lack the ring that the lost token led to. That takes up to two consensus timeouts. */
+static bool follows_loss(const struct fact *lost, const struct fact *ring)
+{
+	return ring->ms - lost->ms <= (lost->number ? 3 * (int64_t)lost->number : LONG_CONSENSUS_MS);
+}
+
 /* A node that stops says so, and the token is not lost. Logs that people have filtered may lack the line that names who went
  * without a word. */
-static void take_lost(struct log_source *source)
+static void take_lost(const struct log_record *record, struct log_source *source)
 {
-	bool lost = false;
+	const struct fact *lost = NULL;
 
 	for (uint32_t i = 0; i < source->count; i++)
 		if (source->facts[i].kind == FACT_FAILED)
@@ -211,10 +218,12 @@ static void take_lost(struct log_source *source)
 	for (uint32_t i = 0; i < source->count; i++) {
 		struct fact *fact = &source->facts[i];
 
-		if (fact->kind == FACT_RING && lost)
+		if (fact->kind == FACT_RING && lost && (!record->is_lenient || follows_loss(lost, fact)))
 			fact->failed = fact->left;
-		lost = fact->kind == FACT_LOST || fact->kind == FACT_TOKEN ||
-		       (lost && fact->kind != FACT_RING && fact->kind != FACT_BOOT);
+		if (fact->kind == FACT_LOST || fact->kind == FACT_TOKEN)
+			lost = fact;
+		else if (fact->kind == FACT_RING || fact->kind == FACT_BOOT)
+			lost = NULL;
 	}
 }
 
@@ -284,7 +293,7 @@ void rings_finish(struct log_record *record, struct log_source *source)
 		infer_missing_rings(record, source);
 	}
 	take_told(record, source);
-	take_lost(source);
+	take_lost(record, source);
 	follow_forward(record, source);
 	follow_backward(record, source);
 	name_representatives(source);

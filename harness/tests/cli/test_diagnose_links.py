@@ -1,15 +1,19 @@
-"""Which node `votesim diagnose` blames when one link number fails several times."""
+"""Which node `votesim diagnose` blames, given the links that went down."""
 
 from pathlib import Path
 
 import pytest
 
-from harness.tests.cli.log_lines import down, log, report, up
+from harness.tests.cli.log_lines import NO_LINK, PAUSE, START, TOKEN, down, log, report, ring, up
 
 
 def fails(second, *peers, seconds=3):
     return [*(down(second, peer, 1) for peer in peers), *(up(second + seconds, peer, 1) for peer in peers)]
 
+
+TRANSIENT = ring(18, "1.49", "1 2 3", " joined: 2 3 left: 2 3 4", "2 3 4")
+ALONE = {host: [down(11, peer) for peer in (1, 2, 3) if peer != host] + [(14, TOKEN), *ring(18, f"{host}.d", str(host), f" left: {left}", left)]
+         for host, left in ((2, "1 3"), (3, "1 2"))}
 
 CASES = {
     "two peers at different times": (log("db1", *fails(1, 2), *fails(100, 3, seconds=30)),
@@ -24,6 +28,21 @@ CASES = {
                                        ["link 1 went down 4 times, between db1 and different nodes (the cause is likely)"], ["link 1 of", "Incident 2"]),
     "two nodes, in the logs of two others": ("".join(log(host, *fails(1, 3), *fails(100, 4)) for host in ("db1", "db2")),
                                              ["link 1 of node 3 went down for 3 s", "link 1 of node 4 went down for 3 s"], ["several nodes"]),
+    "one of several peers stays down": (log("db1", down(1, 2, 1), *fails(100, 3), *fails(200, 4)),
+                                        ["the link from db1 to node 2 came up again"], ["the link came up again"]),
+    "healthy nodes meet again while one leaves": (log("db1", down(11, 4), (14, TOKEN), *TRANSIENT),
+                                                  ["node 4 stopped answering"], ["lost contact", "Incident 2"]),
+    "all links go down, and one node stays away": (log("db1", down(11, 2), down(11, 3), down(11, 4), (14, TOKEN), *TRANSIENT), ["lost contact"], []),
+    "a pause, and one node stays away": (log("db1", down(11, 4), *PAUSE[:2], *TRANSIENT), ["was paused", "dropped out of the membership"], []),
+    "nodes that were each alone return one by one": (log("db2", *ALONE[2], *ring(19, "1.11", "1 2", " joined: 1"), *ring(48, "1.15", "1 2 3", " joined: 3"))
+                                                     + log("db3", *ALONE[3]), ["each cut off", "rejoined 30 s later"], []),
+    "a stop long after a lost token": (log("db1", (1, TOKEN), (600, "[TOTEM ] A new membership (1.15) was formed. Members left: 3")),
+                                       ["node 3 left: it was stopped"], ["stopped answering"]),
+    "a link returns in the second of a stop": (log("db1", (1, NO_LINK), up(4, 2), ring(4, "1.1a", "", " joined: 2")[1], ring(4, "1.1e", "", " left: 2")[1])
+                                               + log("db2", (1, START), ring(1, "2.16", "", " joined: 2")[1]), ["old corosync.conf"], ["crashed"]),
+    "a short absence without a line": (log("db1", (14, TOKEN), *ring(18, "1.d", "1 2 3", " joined: 2 left: 2", "2"))
+                                       + log("db2", *ring(1, "2.5", "2", " joined: 2"), (19, "[MAIN  ] Completed service synchronization")),
+                                       ["did not answer for a while"], ["stood still"]),
 }
 
 

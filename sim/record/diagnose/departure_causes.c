@@ -70,6 +70,16 @@ static struct log_event *find_fatal_warning(const struct departure *departure, c
 		       : NULL;
 }
 
+/* A stop long after the token was lost is a reaction to that, unless the ring formed as the node stopped. */
+static bool is_cause_of_departure(const struct departure *departure, const struct log_event *stop)
+{
+	const struct log_event *ring = departure->ring;
+
+	return departure->is_clean || stop->ms < departure->begin_ms + departure->timeline->token_ms ||
+	       (!ring->fact->failed.count && stop->fact->kind != FACT_SHUTDOWN && stop->ms <= ring->ms &&
+		stop->ms >= ring->ms - SECOND_MS);
+}
+
 static bool explain_by_own_end(const struct departure *departure, struct incident *incident,
 			       const struct log_node *node)
 {
@@ -95,7 +105,7 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 				  "corosync on %s exited with an error", label(departure, node));
 	} else if ((end = find_end(departure, node, KIND(FACT_STOPPING) | KIND(FACT_STOPPED) | KIND(FACT_SHUTDOWN),
 				   STOP_MS)) &&
-		   (departure->is_clean || end->ms < departure->begin_ms + departure->timeline->token_ms)) {
+		   is_cause_of_departure(departure, end)) {
 		incident_conclude(diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_CERTAIN,
 				  departure->is_clean ? "corosync on %s was stopped cleanly"
 				  : !ids_have(&departure->ring->fact->failed, node->nodeid)

@@ -23,12 +23,11 @@ static bool covers_time_before(const struct departure *departure, const struct l
 /* Its log covers the absence, is not filtered, and has nothing until shortly before the return. */
 static bool was_silent(const struct departure *departure, const struct log_node *node, const struct log_event *back)
 {
-	const struct log_timeline *timeline = departure->timeline;
+	const int64_t from_ms = departure->begin_ms + SECOND_MS;
+	const int64_t to_ms = back->ms - departure->timeline->token_ms - departure->timeline->consensus_ms;
 
-	return node->first_ms < departure->begin_ms && node->last_ms >= back->ms - SLACK_MS &&
-	       node->kinds & KIND(FACT_SYNCED) &&
-	       !first_of(departure, KINDS_ALL, node, departure->begin_ms + SECOND_MS,
-			 back->ms - timeline->token_ms - timeline->consensus_ms);
+	return from_ms < to_ms && node->first_ms < departure->begin_ms && node->last_ms >= back->ms - SLACK_MS &&
+	       node->kinds & KIND(FACT_SYNCED) && !first_of(departure, KINDS_ALL, node, from_ms, to_ms);
 }
 
 static bool is_stopping_pacemaker(const struct departure *departure, const struct log_node *node)

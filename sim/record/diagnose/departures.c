@@ -31,7 +31,7 @@ static bool shows_failure(const struct departure *departure, int64_t change_ms)
 		return true;
 	EACH_EVENT(departure->timeline, link, links)
 	if (ids_have(&ring->fact->left, link->fact->nodeid) &&
-	    !first_of(departure, KIND(FACT_RING) | KIND(FACT_LINK_UP), ring->node, link->ms, ring->ms - 1))
+	    first_of(departure, KIND(FACT_RING) | KIND(FACT_LINK_UP), ring->node, link->ms, ring->ms) == ring)
 		return true;
 	EACH_EVENT(departure->timeline, killed, kills)
 	if (ids_have(&ring->fact->left, killed->node->nodeid) &&
@@ -209,6 +209,23 @@ static struct log_event *find_return_of_any(const struct departure *departure)
 	return back;
 }
 
+/* Nodes that were each alone can return one by one. */
+static struct log_event *extend_to_last_return(const struct departure *departure, struct incident *incident,
+					       struct log_event *back)
+{
+	for (uint32_t i = 0; back && i < incident->nodes.count; i++) {
+		const uint32_t nodeid = incident->nodes.list[i];
+		struct log_event *own =
+			ids_have(&departure->ring->fact->left, nodeid) ? find_return(departure, nodeid) : NULL;
+
+		if (own && own > back) {
+			back = own;
+			incident->end_ms = own->ms;
+		}
+	}
+	return back;
+}
+
 static void explain_own_side(const struct departure *departure)
 {
 	const struct ids *left = &departure->ring->fact->left;
@@ -230,7 +247,9 @@ static void explain_own_side(const struct departure *departure)
 			incident_add_node(departure->diagnosis, incident,
 					  timeline_node(departure->timeline, departure->stayed.list[i]));
 		incident_add_node(departure->diagnosis, incident, node);
-		if (!explain_by_shared_network(departure, incident, rings))
+		if (explain_by_shared_network(departure, incident, rings))
+			back = extend_to_last_return(departure, incident, back);
+		else
 			explain_by_network(departure, incident, node, other_side);
 	}
 	if (incident->cause == CAUSE_NETWORK && left->count == 1)

@@ -17,7 +17,7 @@ struct link_failure {
 struct link_history { /* of one link number */
 	struct link_ends ends;
 	uint32_t failures;  /* as the first node that logged one saw them */
-	uint32_t bursts; /* in that node's log: failures to any peer, of which those close in time count once */
+	uint32_t bursts;    /* in that node's log: failures to any peer, of which those close in time count once */
 	int64_t own_ms;     /* when that node last logged one */
 	int64_t longest_ms; /* until it was up again */
 	struct log_event *last_down, *last_up;
@@ -234,6 +234,26 @@ static void conclude_link(struct diagnosis *diagnosis, struct incident *incident
 				  "or have crashed. The lines with TOTEM, and the other node's log, would settle it.";
 }
 
+static void note_lasting_failure(struct diagnosis *diagnosis, struct incident *incident,
+				 const struct link_history *history)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const bool is_first_down =
+		history->last_down > history->last_up && stays_down(timeline, history->last_down, NO_TIME);
+	const struct log_event *down = is_first_down ? history->last_down : history->other_down;
+
+	if (is_first_down && !history->is_scattered)
+		incident_note(diagnosis, &incident->effects, "%s logs do not show that the link came up again.",
+			      history->last_up ? "After the last time, these" : "These");
+	else if (down && stays_down(timeline, down, NO_TIME) && history->is_scattered)
+		incident_note(diagnosis, &incident->effects,
+			      "These logs do not show that the link from %s to node %u came up again.",
+			      timeline_label(timeline, down->node), down->fact->nodeid);
+	else if (down && stays_down(timeline, down, NO_TIME))
+		incident_note(diagnosis, &incident->effects,
+			      "These logs do not show that the link to node %u came up again.", down->fact->nodeid);
+}
+
 void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -268,13 +288,7 @@ void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first)
 				: "These logs show no node leaving at that time.");
 	else if (has_other_link)
 		incident_note(diagnosis, &incident->effects, "Another link carried the traffic.");
-	if (history.last_down > history.last_up && stays_down(timeline, history.last_down, NO_TIME))
-		incident_note(diagnosis, &incident->effects, "%s logs do not show that the link came up again.",
-			      history.last_up ? "After the last time, these" : "These");
-	else if (history.other_down && stays_down(timeline, history.other_down, NO_TIME))
-		incident_note(diagnosis, &incident->effects,
-			      "These logs do not show that the link to node %u came up again.",
-			      history.other_down->fact->nodeid);
+	note_lasting_failure(diagnosis, incident, &history);
 	if (card)
 		incident_note(diagnosis, &incident->effects,
 			      card->fact->detail == SIGN_TAKEN_DOWN

@@ -174,6 +174,7 @@ static void identify_sources(struct log_timeline *timeline)
 	for (uint32_t i = 0; i < record->count; i++) {
 		qsort(record->sources[i].facts, record->sources[i].count, sizeof(struct fact), compare_facts);
 		rings_finish(record, &record->sources[i]);
+		timeline_drop_transient_changes(record, &record->sources[i]);
 		infer_pauses(&record->sources[i]);
 	}
 	timeline_complete_split_rings(record);

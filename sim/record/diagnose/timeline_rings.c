@@ -1,9 +1,10 @@
-/* The members of rings that no line lists, from what two logs say about them. */
+/* What a ring's own line does not show: members that two logs together name, and changes that were only transient. */
 #include <string.h>
 
 #include "sim/record/diagnose/timeline_steps.h"
 
 #define RINGS_MAX 256u
+#define BURST_MS (10 * SECOND_MS)
 
 static bool has_lost_one(const struct fact *fact)
 {
@@ -72,4 +73,46 @@ void timeline_complete_merged_rings(struct log_record *record)
 				ids_add(record, &all, rings[k]->joined.list[n]);
 			rings[i]->list = all;
 		}
+}
+
+static bool has_any(const struct ids *ids, const struct ids *wanted)
+{
+	for (uint32_t i = 0; i < wanted->count; i++)
+		if (ids_have(ids, wanted->list[i]))
+			return true;
+	return false;
+}
+
+/*
+ * While a ring forms without a failed node, healthy ones can end up in different intermediate rings. They then log each
+ * other as both left and joined. If only the links to the failed node went down, they did not lose each other.
+ */
+void timeline_drop_transient_changes(struct log_record *record, struct log_source *source)
+{
+	struct ids down = {0}; /* the peers whose links went down in the last burst since the last ring */
+	int64_t down_ms = 0;
+	bool was_paused = false;
+
+	for (struct fact *fact = source->facts; fact < source->facts + source->count; fact++) {
+		if (fact->kind == FACT_LINK_DOWN && fact->nodeid) {
+			down = fact->ms - down_ms > BURST_MS ? (struct ids){0} : down;
+			down_ms = fact->ms;
+			ids_add(record, &down, fact->nodeid);
+		}
+		was_paused |= fact->kind == FACT_NOT_SCHEDULED || fact->kind == FACT_PROCESS_PAUSE;
+		if (fact->kind != FACT_RING)
+			continue;
+		if (fact->left.count > 1 && fact->joined.count && !was_paused) {
+			const struct ids gone = ids_without(record, &fact->left, &fact->joined);
+			const struct ids transient = ids_without(record, &fact->left, &gone);
+
+			if (has_any(&down, &gone) && !has_any(&down, &transient)) {
+				fact->left = gone;
+				fact->joined = ids_without(record, &fact->joined, &transient);
+				fact->failed = ids_without(record, &fact->failed, &transient);
+			}
+		}
+		down = (struct ids){0};
+		was_paused = false;
+	}
 }
