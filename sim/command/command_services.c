@@ -383,6 +383,7 @@ int command_services(const struct services_command *command, const struct scenar
 		output.saved = output.is_resumed && output.with ? output.with : &output.now;
 		if (!now.stopped)
 			try_advice(command, plan, output.with ? output.with : &output.now);
+		now.stopped |= *command->stop != 0; /* also during the second search, or the trials of the advice */
 		status = write_outputs(command, &output);
 		analysis_free(&output.now);
 		free(output.changes);

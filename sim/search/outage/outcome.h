@@ -172,7 +172,7 @@ struct outcome {
 	uint32_t extra_wait_s;        /* for slow operations, long timeouts and fencing delays */
 	uint32_t change_count;        /* the changes that were applied, from the plan */
 	const char *const *changes;
-	bool stopped;        /* interrupted before all sequences were run */
+	bool stopped;        /* interrupted before all sequences, or what follows them, were run */
 	bool is_brief;       /* the plan asked for it, and the CIB has temporary states */
 	const char *started; /* name of the sequence that started last, or NULL */
 	struct arena memory; /* owns all of the above */
