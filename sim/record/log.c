@@ -281,9 +281,15 @@ static bool is_register_dump(const char *line)
 	return value && strcmp(value + 1 + strspn(value + 1, "0123456789abcdef"), ">") == 0;
 }
 
+static bool is_typed_command(const char *line)
+{
+	return (*line == '#' || *line == '$') && line[1] == ' ' && line[2] >= 'a' && line[2] <= 'z';
+}
+
 static void count_unknown_line(struct log *log, const char *line, const struct log_entry *entry, uint32_t number)
 {
-	bool is_unknown = entry->is_unknown && !log_entry_is_unit_status(line) && !is_register_dump(line);
+	bool is_unknown = entry->is_unknown && !log_entry_is_unit_status(line) && !is_register_dump(line) &&
+			  !is_typed_command(line);
 	struct stamp stamp;
 
 	log->has_times = log->has_times || (!entry->is_unknown && stamp_read(line, strlen(line), &stamp));

@@ -148,6 +148,7 @@ enum sign {
 	SIGN_FIREWALL_COMMAND,
 	SIGN_SELF_FENCING, /* Pacemaker waits for it */
 	SIGN_HARDWARE_ERROR,
+	SIGN_CRON_BACKUP,
 	SIGN_MIGRATION,
 	SIGN_PORT_DISABLED, /* of a bridge, as at every boot too */
 	SIGN_UNICAST,

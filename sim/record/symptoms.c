@@ -27,6 +27,7 @@ enum symptom_source {
 	FROM_HANA = 16384,
 	FROM_SUDO = 32768,
 	FROM_WATCHDOG = 65536, /* the daemon of that name */
+	FROM_CRON = 131072,
 };
 
 static const struct {
@@ -62,6 +63,7 @@ static const struct {
 	{"corosync-qnetd", FROM_QDEVICE},
 	{"corosync", FROM_COROSYNC},
 	{"sudo", FROM_SUDO},
+	{"CRON", FROM_CRON},
 	{"dlm_controld", FROM_DLM},
 	{"SAPHana", FROM_HANA},
 	{"NetworkManager", FROM_NETWORK_MANAGER},
@@ -468,6 +470,7 @@ static const struct symptom_pattern {
 	{FROM_PROXMOX, FACT_STATEMENT, "service %s not moved (migration error)", STATEMENT_HA_MIGRATION_FAILED},
 	{FROM_PROXMOX, FACT_STATEMENT, "watchdog open: ", STATEMENT_HA_NO_WATCHDOG},
 	{FROM_PROXMOX, FACT_STATEMENT, "unable to open watchdog socket", STATEMENT_HA_NO_WATCHDOG},
+	{FROM_CRON, FACT_SIGN, "CMD (*backup", SIGN_CRON_BACKUP},
 	{FROM_SUDO, FACT_SIGN, "COMMAND=*firewall-cmd --panic-on", SIGN_FIREWALL_COMMAND},
 	{FROM_SUDO, FACT_SIGN, "COMMAND=*iptables*DROP", SIGN_FIREWALL_COMMAND},
 	{FROM_SUDO, FACT_SIGN, "COMMAND=*iptables*REJECT", SIGN_FIREWALL_COMMAND},

@@ -517,7 +517,7 @@ def test_fencing_is_an_effect(program, tmp_path):
     ("pvescheduler[7]: jobs: cfs-lock 'file-jobs_cfg' error: no quorum!", "db1 has no quorum"),
     ("corosync-qnetd[4]: Disconnecting client (-12271): SSL peer cannot verify your certificate.", "TLS certificates"),
     ("pengine[9]: error: ENABLE STONITH TO KEEP YOUR RESOURCES SAFE", "fencing is disabled"),
-    ("pacemaker-schedulerd[9]: warning: Node db2 is unclean but cannot be fenced", "has to fence db2, but cannot"),
+    ("pacemaker-schedulerd[9]: warning: Node db2 is unclean but cannot be fenced", "Pacemaker cannot fence db2"),
     ("pacemaker-fenced[9]: error: Operation 'reboot' targeting db2 on db1 for x: Generic Pacemaker error", "fencing db2 failed"),
     ("pengine[9]: warning: Processing failed promote of disk:1 on db2: unknown error",
      "resource disk:1 could not be promoted on db2, at that time or earlier$"),

@@ -469,7 +469,7 @@ CLAIMS |= {
     "its own card decides": (log("db3", CARD, *CUT_OFF), ["but was cut off"], ["either"]),
     "no device, so no fencing": (log("db1", *[(second, SCHEDULER + "error: Resource start-up disabled since no STONITH resources have been defined")
                                               for second in (1, 90)], (90, SCHEDULER + "warning: Node db3 is unclean but cannot be fenced")),
-                                 ["has to fence db3, but cannot"], ["Incident 2", "may be disabled"]),
+                                 ["Pacemaker cannot fence db3"], ["Incident 2", "may be disabled"]),
     "sbd keeps Pacemaker from starting": (log("db1", NO_WATCHDOG, (91, BLOCKED)), ["watchdog, and Pacemaker did not start"], []),
     "Pacemaker does not start on another node": (log("db1", NO_WATCHDOG) + log("db2", (91, BLOCKED)), [], ["Pacemaker did not start"]),
     "a path to sbd's disk": (log("db1", (0, "kernel: device-mapper: multipath: 254:3: Failing path 8:48."), SBD_DISK),
@@ -726,6 +726,21 @@ CLAIMS |= {
     "status shows another link": (log("db1", down(1, 2, 1), up(9, 2, 1)) + LINKS.format(0, "disconnected", 1, "connected"), ["Incident 2"], []),
     "a retransmit and a short outage": (log("db1", RETRANSMITS[0], down(30, 2), up(32, 2)), ["In addition, the network lost a few"], ["Incident 2"]),
     "many retransmits and a short outage": (log("db1", *RETRANSMITS, down(30, 2), up(32, 2)), ["In addition, link 0"], ["Incident 2"]),
+    "a late token amid retransmits": (log("db1", *sorted([(190, LATE), *((i, f"[TOTEM ] Retransmit List: {i:x}") for i in range(20, 400, 4))])),
+                                      ["1. Apr 07 11:00:20: the network lost packets", "The token was late"], ["2 times", "Incident 2"]),
+    "a late token soon after retransmits begin": (log("db1", *sorted([(50, LATE), *((i, f"[TOTEM ] Retransmit List: {i:x}") for i in range(20, 400, 4))])),
+                                                  ["1. Apr 07 11:00:20: the network lost packets", "The token was late"], ["2 times", "Incident 2"]),
+    "load and a backup amid retransmits": (log("db1", (1, "CROND[17]: (root) CMD (/opt/backup.sh)"),
+                                               *((i, f"[TOTEM ] Retransmit List: {i:x}") for i in range(20, 200, 4)),
+                                               (200, "crmd[9]: notice: High CPU load detected: 14.2")), ["A cron job", "a high load"], []),
+    "a lost token with the short default": (log("db1", COROSYNC_2[0], (1, "[TOTEM ] A new membership (10.1.1.1:88) was formed. Members"),
+                                                (1, "[QUORUM] Members[2]: 1 2")), ["With token: 3000 (now 1000, presumably) an outage of 2 s passes"], []),
+    "a paused node takes the others for failed": (log("db3", *PAUSE, (21, "pacemaker-schedulerd[9]: warning: Node db1 is unclean but cannot be fenced")),
+                                                  ["its Pacemaker took db1 for failed"], ["Incident 2"]),
+    "a failure in status output has its date": ("Failed Resource Actions:\n  * fs_start_0 on db1 'error' (1): call=31, status='complete', exitreason='', "
+                                                "last-rc-change='2022-08-16 10:02:12 +02:00', queued=0ms\n", ["on db1, at 2022-08-16 10:02:12"], []),
+    "typed commands are no log lines": ("# systemctl status corosync\n# journalctl -u corosync\n$ sudo pcs status\n" + log("db1", *LOSES_3),
+                                        [], ["not understood"]),
     "a retransmit long before an outage": (log("db1", RETRANSMITS[0], down(300, 2), up(302, 2)), ["Incident 2"], []),
 }
 

@@ -13,6 +13,7 @@
 	 CAUSE(CAUSE_UNKNOWN))
 #define CAUSES_LINK (CAUSES_NETWORK | CAUSE(CAUSE_LINK_FAILURE))
 #define CAUSES_STALL (CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS))
+#define CAUSES_SLOW (CAUSES_STALL | CAUSE(CAUSE_PACKET_LOSS) | CAUSE(CAUSE_RESOURCE))
 #define CAUSES_FENCED (CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_FENCING))
 
 static const struct circumstance {
@@ -22,15 +23,15 @@ static const struct circumstance {
 	const char *text;            /* which the node that logged it follows */
 } circumstances[] = {
 	{FACT_BACKUP, 0, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, LASTING_MS, SLACK_MS, "A backup or snapshot began"},
+	{FACT_SIGN, SIGN_CRON_BACKUP, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, LASTING_MS, SLACK_MS,
+	 "A cron job whose command contains \"backup\" started"},
 	{FACT_SIGN, SIGN_MIGRATION, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, LASTING_MS, SLACK_MS,
 	 "The migration of a guest began"},
 	{FACT_STALL, 0, CAUSES_STALL | CAUSE(CAUSE_WATCHDOG), LASTING_MS, SLACK_MS, "The kernel reported a stall"},
 	{FACT_SIGN, SIGN_SLOW_HA_LOOP, CAUSE(CAUSE_WATCHDOG), LASTING_MS, SLACK_MS,
 	 "An HA service reported that it had been held up"},
-	{FACT_SIGN, SIGN_HIGH_LOAD, CAUSES_STALL | CAUSE(CAUSE_RESOURCE), LASTING_MS, LOAD_CHECK_MS,
-	 "Pacemaker reported a high load"},
-	{FACT_SIGN, SIGN_LOW_MEMORY, CAUSES_STALL | CAUSE(CAUSE_RESOURCE), LASTING_MS, SLACK_MS,
-	 "The kernel ran out of memory"},
+	{FACT_SIGN, SIGN_HIGH_LOAD, CAUSES_SLOW, LASTING_MS, LOAD_CHECK_MS, "Pacemaker reported a high load"},
+	{FACT_SIGN, SIGN_LOW_MEMORY, CAUSES_SLOW, LASTING_MS, SLACK_MS, "The kernel ran out of memory"},
 	{FACT_SIGN, SIGN_HARDWARE_ERROR, CAUSE(CAUSE_CRASH) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_WATCHDOG),
 	 LASTING_MS, LASTING_MS, "The kernel reported a hardware error"},
 
@@ -74,6 +75,8 @@ void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
 	int64_t end_ms = incident->begin_ms + incident->duration_ms;
 
 	end_ms = end_ms > incident->event->ms || incident->repeats ? end_ms : incident->event->ms;
+	if (incident->event->fact->kind == FACT_RETRANSMIT && !incident->repeats && incident->end_ms != NO_TIME)
+		end_ms = incident->end_ms;
 	for (size_t i = 0; !incident->is_old && i < sizeof circumstances / sizeof *circumstances; i++) {
 		const struct circumstance *circumstance = &circumstances[i];
 		struct event_query query = {KIND(circumstance->kind), incident->event->node,

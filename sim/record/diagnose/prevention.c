@@ -319,6 +319,17 @@ static void advise_timeouts(struct diagnosis *diagnosis, struct incident *incide
 		advise_for_short_outage(diagnosis, incident, what_if);
 }
 
+/* The same ring formed again, so whatever held the token up was over by then. Times may be rounded to seconds. */
+static void advise_for_lost_token(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+{
+	if (incident->end_ms == NO_TIME || what_if.timeline->lacks_times || !cites_lost_token(incident) ||
+	    timeline_has_departure(what_if.timeline, incident->begin_ms, incident->end_ms))
+		return;
+	what_if.duration_ms = (incident->end_ms - incident->begin_ms) / SECOND_MS * SECOND_MS + SECOND_MS;
+	if (what_if.duration_ms <= SHORT_OUTAGE_MS && !keeps_ring(&what_if))
+		advise_token(diagnosis, incident, what_if, keeps_ring);
+}
+
 void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -348,6 +359,8 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 	/* A card that hangs does so again, for any length of time. */
 	if (is_timed && !cites_sign(incident, SIGN_CARD_HANGS))
 		advise_timeouts(diagnosis, incident, what_if, as_it_was);
+	if (incident->cause == CAUSE_TOKEN_LOSS && what_if.token_ms < TOTEM_TOKEN_MS)
+		advise_for_lost_token(diagnosis, incident, what_if);
 	if ((incident->cause == CAUSE_NETWORK || incident->cause == CAUSE_TOKEN_LOSS) &&
 	    !cites_sign(incident, SIGN_FIREWALL_COMMAND) && !cites_sign(incident, SIGN_NETWORK_RESTART))
 		advise_link(diagnosis, incident, what_if);

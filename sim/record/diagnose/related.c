@@ -56,6 +56,14 @@ static bool is_notice_of_fencing(const struct incident_pair *pair)
 	return false;
 }
 
+/* To a node that continues after a pause, it is the others that have failed. */
+static bool follows_own_pause(const struct incident_pair *pair)
+{
+	return pair->whole->cause == CAUSE_PAUSE && pair->whole->was_dropped && pair->whole->end_ms != NO_TIME &&
+	       ids_have(&pair->whole->nodes, pair->event->node->nodeid) && pair->event->ms >= pair->whole->begin_ms &&
+	       pair->event->ms <= pair->whole->end_ms + ELECTION_MS;
+}
+
 static bool precedes_reset(const struct incident_pair *pair)
 {
 	const uint64_t kinds = KIND(FACT_SBD_RESET) | KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_MACHINE_BOOT);
@@ -386,6 +394,15 @@ static bool leads_to_departure(const struct incident_pair *pair)
 	       pair->whole->begin_ms - pair->part->end_ms <= NEAR_MS;
 }
 
+/* A late or lost token amid retransmissions is no second episode. */
+static bool interrupts_retransmits(const struct incident_pair *pair)
+{
+	return KIND(pair->event->fact->kind) & KINDS_TOKEN && CAUSE(pair->part->cause) & CAUSES_LOSS &&
+	       !pair->part->was_dropped && pair->whole->event->fact->kind == FACT_RETRANSMIT &&
+	       pair->whole->cause == pair->part->cause && !pair->whole->is_slight && !pair->timeline->lacks_times &&
+	       is_during(pair, pair->event->ms);
+}
+
 static bool follows_from_mtu(const struct incident_pair *pair)
 {
 	return pair->event->fact->kind == FACT_RETRANSMIT && pair->part->cause == CAUSE_PACKET_LOSS &&
@@ -472,6 +489,25 @@ static void as_effect(const struct incident_pair *pair)
 	incident_note(pair->diagnosis, &pair->whole->effects,
 		      is_status(pair->event) ? "From the status output: %s." : "In addition, %s.",
 		      pair->part->summary);
+}
+
+static void as_same_episode(const struct incident_pair *pair)
+{
+	struct incident *whole = pair->whole;
+
+	for (uint32_t i = 0; i < pair->part->effects.count; i++)
+		incident_note(pair->diagnosis, &whole->effects, "%s", pair->part->effects.texts[i]);
+	if (whole->evidence[0]->fact->kind == FACT_RETRANSMIT) {
+		whole->event = whole->evidence[0];
+		whole->begin_ms = whole->event->ms;
+	}
+}
+
+static void as_stale_view(const struct incident_pair *pair)
+{
+	incident_note(pair->diagnosis, &pair->whole->effects,
+		      "Afterwards, its Pacemaker took %s for failed, and could not fence it.",
+		      pair->event->fact->name);
 }
 
 static void as_past_status(const struct incident_pair *pair)
@@ -572,6 +608,7 @@ static const struct relation {
 	{STATEMENT_STOP_FAILED, is_reason_of_fencing, as_reason},
 	{STATEMENT_STOP_FAILED, precedes_silence, as_likely_reason},
 	{STATEMENT_NO_DEVICE_FOR_REQUEST, answers_request, as_missing_device},
+	{STATEMENT_CANNOT_FENCE, follows_own_pause, as_stale_view},
 	{STATEMENT_FENCED_ALIVE, is_notice_of_fencing, as_outcome},
 	{STATEMENT_NONE, reopens_lost_disk, NULL},
 	{STATEMENT_SBD_DISK, precedes_reset, as_lost_disk},
@@ -593,6 +630,7 @@ static const struct relation {
 	{STATEMENT_NONE, shows_same_split, as_same_split},
 	{STATEMENT_NONE, shows_same_link, as_effect},
 	{STATEMENT_NONE, shows_other_end, as_effect},
+	{STATEMENT_NONE, interrupts_retransmits, as_same_episode},
 	{STATEMENT_NONE, is_lost_ping, as_effect},
 	{STATEMENT_NONE, is_slight_loss, as_effect},
 	{STATEMENT_NONE, leads_to_departure, NULL},

@@ -40,7 +40,7 @@ static const struct explanation {
 				     "Compare ip address with what this node's ring0_addr resolves to. If only the "
 				     "boot fails, make corosync.service wait for that address."},
 	[STATEMENT_BAD_ADDRESS] =
-		{CAUSE_BAD_CONFIG, "corosync refused its configuration: it cannot resolve the ring address @",
+		{CAUSE_BAD_CONFIG, "corosync failed, because it cannot resolve the ring address @",
 		 "If that happens only at boot, the network or name resolution was not ready yet.",
 		 "Write an IP address in corosync.conf, or add the name to /etc/hosts on every node."},
 	[STATEMENT_NO_LOG_FILE] = {CAUSE_BAD_CONFIG, "corosync on @ did not start: it cannot open its log file", NULL,
@@ -167,7 +167,7 @@ static const struct explanation {
 	[STATEMENT_FENCING_DISABLED] = {CAUSE_FENCING,
 					"fencing is disabled, so the resources of a lost node can run twice", NULL,
 					"Configure a fencing device for each node, and set stonith-enabled=true."},
-	[STATEMENT_CANNOT_FENCE] = {CAUSE_FENCING, "Pacemaker has to fence @, but cannot",
+	[STATEMENT_CANNOT_FENCE] = {CAUSE_FENCING, "Pacemaker cannot fence @",
 				    "Fencing may be disabled or have no working device, the cluster may be in "
 				    "maintenance mode, or the partition may lack quorum. "
 				    "crm_verify -LV and corosync-quorumtool -s would settle it.",
@@ -310,18 +310,33 @@ static const struct explanation {
 		 "Run ha-manager set SERVICE --state disabled, fix the cause, and set the state to started."},
 };
 
+/* In the scheduler's message, or in the failed actions of old and new status output. NULL: it has none. */
+static const char *find_failure_time(const char *words)
+{
+	static const char *const marks[][2] = {
+		{" was recorded for ", " at "}, {"last-rc-change=", "'"}, {" returned '", " at "}};
+
+	for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+		const char *at = strstr(words, marks[i][0]);
+
+		if (at && (at = strstr(at, marks[i][1])))
+			return at + strlen(marks[i][1]);
+	}
+	return NULL;
+}
+
 /* The scheduler repeats a failure until it is cleaned up. Returns its time if that is not the line's, or NULL. */
 static const char *date_of_old_failure(struct diagnosis *diagnosis, const struct fact *fact)
 {
-	const char *at = strstr(fact->words, " was recorded for ");
+	const char *at = find_failure_time(fact->words);
 	struct stamp failure, line;
 
-	if (!at || !(at = strstr(at, " at ")) || !stamp_read(at + 4, strlen(at + 4), &failure))
+	if (!at || !stamp_read(at, strlen(at), &failure))
 		return NULL;
 	if (fact->time.text && stamp_read(fact->time.text, strlen(fact->time.text), &line) &&
 	    stamps_are_near(&failure, &line, OPERATION_MS))
 		return NULL;
-	return diagnosis_text(diagnosis, "%.*s", (int)failure.size, at + 4);
+	return diagnosis_text(diagnosis, "%.*s", (int)failure.size, at);
 }
 
 /* Older schedulers repeat it without its time. A failed stop does not last, because its node is fenced. */
@@ -528,7 +543,9 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 		incident->is_old = date != NULL;
 		if (date || may_be_older(event->fact))
 			incident_note(diagnosis, &incident->effects,
-				      "Pacemaker logs a failure again until it is cleaned up.");
+				      event->fact->kind == FACT_STATUS
+					      ? "Pacemaker shows a failure until it is cleaned up."
+					      : "Pacemaker logs a failure again until it is cleaned up.");
 		incident->doubt = explanation->doubt;
 		incident->remedy = explanation->remedy;
 		if (explanation->cause == CAUSE_SBD || explanation->cause == CAUSE_BAD_CONFIG)

@@ -81,7 +81,8 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 		incident->remedy = diagnosis_text(
 			diagnosis,
 			"Bring the missing votes back. Only if the other nodes are certainly "
-			"off, run corosync-quorumtool -e %u (pvecm expected %u).%s",
+			"off, run corosync-quorumtool -e %u (pvecm expected %u). A node that is gone for good must "
+			"be removed from the cluster.%s",
 			total, total,
 			2 * total != output->expected->fact->number || diagnosis->timeline.has_device ? ""
 			: total == 1 && diagnosis->timeline.has_pacemaker
