@@ -44,7 +44,7 @@ enum fact_kind {
 	FACT_REJECTED_PACKET, /* from an address that is not in the nodelist */
 	FACT_RETRANSMIT,
 	FACT_PROCESS_PAUSE, /* number: ms */
-	FACT_OLD_CONFIG,    /* number, other: the cluster's config_version, and the node's */
+	FACT_OLD_CONFIG,    /* number, other: the cluster's config_version, and the node's; both 0 in a cut line */
 	FACT_BAD_CONFIG,
 	FACT_NO_RING, /* not even with itself alone */
 	FACT_KILLED,

@@ -152,7 +152,7 @@ bool log_entry_is_prose(const char *line)
 {
 	size_t word = strspn(line, "(abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'");
 
-	if (strncmp(line, "Subject: ", 9) == 0 ||
+	if (strncmp(line, "Subject: ", 9) == 0 || (word && !line[strspn(line, HOST_CHARACTERS)]) ||
 	    (*line && !strchr(line, '[') && strchr(":?", line[strlen(line) - 1])) ||
 	    line[strspn(line, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_")] == '=')
 		return true;

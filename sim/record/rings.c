@@ -5,6 +5,7 @@
 #include "sim/record/rings.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define FIRST_RING_SEQ_MAX 5u
 #define LONG_CONSENSUS_MS 120000
@@ -152,9 +153,29 @@ static bool rejoins_without_leaving(const struct fact *ring, const struct ids *b
 	return false;
 }
 
-/* Then it is not the first ring after a start, which corosync 3 forms alone. */
-static bool has_met_others(const struct log_source *source, const struct fact *ring)
+/* corosync 2: another log's last ring before this one has the same representative, and has lost a different node. */
+static bool is_ring_of_other_log(const struct log_record *record, const struct log_source *source,
+				 const struct fact *ring)
 {
+	for (const struct log_source *other = record->sources; other < record->sources + record->count; other++) {
+		const struct fact *last = NULL;
+
+		for (uint32_t i = 0; other != source && i < other->count && other->facts[i].ms < ring->ms; i++)
+			last = other->facts[i].kind == FACT_RING ? &other->facts[i] : last;
+		if (last && last->seq < ring->seq && last->left.count && strcmp(other->host, source->host) != 0 &&
+		    !ids_have(&last->left, ring->joined.list[0]) &&
+		    strncmp(last->words, ring->words, strcspn(ring->words, ":") + 1) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Then it is not the first ring after a start, which corosync 3 forms alone. */
+static bool has_met_others(const struct log_record *record, const struct log_source *source, const struct fact *ring,
+			   bool is_first)
+{
+	if (is_first && ring->other == 2 && ring->joined.count == 1 && is_ring_of_other_log(record, source, ring))
+		return true;
 	return (ring->nodeid && ring->joined.count > 1) ||
 	       (ring + 1 < source->facts + source->count && ring[1].kind == FACT_OLD_CONFIG);
 }
@@ -164,6 +185,7 @@ static void follow_forward(struct log_record *record, struct log_source *source)
 {
 	static const struct ids nobody;
 	const struct ids *known = NULL;
+	uint32_t rings = 0;
 
 	for (uint32_t i = 0; i < source->count; i++) {
 		struct fact *fact = &source->facts[i];
@@ -174,8 +196,9 @@ static void follow_forward(struct log_record *record, struct log_source *source)
 			known = &fact->list;
 		if (fact->kind != FACT_RING)
 			continue;
-		if (record->is_lenient && known == &nobody && has_met_others(source, fact))
+		if (record->is_lenient && known == &nobody && has_met_others(record, source, fact, !rings))
 			known = NULL;
+		rings++;
 		if (!fact->list.count && known && !rejoins_without_leaving(fact, known))
 			infer_members(fact, changed(record, known, &fact->left, &fact->joined));
 		known = fact->list.count ? &fact->list : NULL;

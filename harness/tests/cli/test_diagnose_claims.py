@@ -473,7 +473,7 @@ CLAIMS |= {
     "sbd keeps Pacemaker from starting": (log("db1", NO_WATCHDOG, (91, BLOCKED)), ["watchdog, and Pacemaker did not start"], []),
     "Pacemaker does not start on another node": (log("db1", NO_WATCHDOG) + log("db2", (91, BLOCKED)), [], ["Pacemaker did not start"]),
     "a path to sbd's disk": (log("db1", (0, "kernel: device-mapper: multipath: 254:3: Failing path 8:48."), SBD_DISK),
-                             ["a failed path to the storage"], ["would show why"]),
+                             ["trouble with the storage"], ["would show why"]),
     "sbd lacks its disks": (log("db1", (1, "sbd[6]: error: SBD: Not enough votes to proceed. Aborting start-up.")), ["too few of its disks"], []),
     "sbd distrusts the device": (log("db1", (1, "sbd[6]: warning: Connected to corosync but quorum using qdevice is distrusted for SBD as "
                                                 "qdevice-sync_timeout (30s) > watchdog-timeout (5s).")), ["does not trust the quorum"], []),
@@ -741,6 +741,8 @@ CLAIMS |= {
                                                 "last-rc-change='2022-08-16 10:02:12 +02:00', queued=0ms\n", ["on db1, at 2022-08-16 10:02:12"], []),
     "typed commands are no log lines": ("# systemctl status corosync\n# journalctl -u corosync\n$ sudo pcs status\n" + log("db1", *LOSES_3),
                                         [], ["not understood"]),
+    "a failed request of unknown origin": (log("db1", (1, "pacemaker-fenced[9]: notice: Couldn't find anyone to fence (reboot) db2 using any device")),
+                                           ["fencing db2 failed"], ["from moving"]),
     "a retransmit long before an outage": (log("db1", RETRANSMITS[0], down(300, 2), up(302, 2)), ["Incident 2"], []),
 }
 

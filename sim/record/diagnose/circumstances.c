@@ -30,6 +30,8 @@ static const struct circumstance {
 	{FACT_STALL, 0, CAUSES_STALL | CAUSE(CAUSE_WATCHDOG), LASTING_MS, SLACK_MS, "The kernel reported a stall"},
 	{FACT_SIGN, SIGN_SLOW_HA_LOOP, CAUSE(CAUSE_WATCHDOG), LASTING_MS, SLACK_MS,
 	 "An HA service reported that it had been held up"},
+	{FACT_SIGN, SIGN_CPG_FAILS, CAUSE(CAUSE_WATCHDOG), MINUTE_MS, SLACK_MS,
+	 "The HA services wait for pmxcfs, which failed to send its messages"},
 	{FACT_SIGN, SIGN_HIGH_LOAD, CAUSES_SLOW, LASTING_MS, LOAD_CHECK_MS, "Pacemaker reported a high load"},
 	{FACT_SIGN, SIGN_LOW_MEMORY, CAUSES_SLOW, LASTING_MS, SLACK_MS, "The kernel ran out of memory"},
 	{FACT_SIGN, SIGN_HARDWARE_ERROR, CAUSE(CAUSE_CRASH) | CAUSE(CAUSE_UNKNOWN) | CAUSE(CAUSE_WATCHDOG),
@@ -46,7 +48,7 @@ static const struct circumstance {
 
 	{FACT_SIGN, SIGN_STORAGE_PATH,
 	 CAUSE(CAUSE_SBD) | CAUSE(CAUSE_WATCHDOG) | CAUSE(CAUSE_RESOURCE) | CAUSE(CAUSE_NETWORK), LASTING_MS,
-	 SLACK_MS, "The kernel reported a failed path to the storage"},
+	 SLACK_MS, "The kernel reported trouble with the storage"},
 	{FACT_SIGN, SIGN_DRBD_OUTDATED, CAUSE(CAUSE_RESOURCE), MINUTE_MS, SLACK_MS,
 	 "For lack of up-to-date data, DRBD refused to become primary"},
 	{FACT_SIGN, SIGN_RESERVATION_LOST, CAUSES_FENCED, 0, FENCING_MS,

@@ -349,13 +349,13 @@ static bool explain_by_pacemaker_stop(const struct departure *departure, struct 
 						       ? timeline_node_named(departure->timeline, stop->fact->name)
 						       : NULL;
 
-		if (stop->fact->detail != CHANGE_PEER_STOPS || stop->is_explained ||
-		    (named ? named != node : timeline_has_host_name(node)))
+		if (stop->fact->detail != CHANGE_PEER_STOPS || stop->is_explained || named == departure->ring->node ||
+		    (named && named->nodeid ? named != node : timeline_has_host_name(node)))
 			continue;
 		incident_cite(incident, stop);
 		incident_conclude(departure->diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_LIKELY,
 				  "%s left after Pacemaker had begun to shut %s down", label(departure, node),
-				  named ? "it" : stop->fact->name);
+				  named == node ? "it" : stop->fact->name);
 		incident->doubt = "The log of that node would show whether its corosync stopped cleanly.";
 		return true;
 	}

@@ -36,6 +36,13 @@ static void note_sbd_warning(const struct departure *departure, struct incident 
 			      "Its own sbd had stopped feeding the watchdog, which may have reset it first.");
 }
 
+/* The victim's sbd logs the command at once, and Pacemaker the result only after msgwait. */
+static bool confirms_sbd_reset(const struct log_event *last, const struct log_event *fence)
+{
+	return last->fact->kind == FACT_FENCED && !last->fact->name && fence->fact->kind == FACT_FENCED &&
+	       fence->fact->name && fence->ms - last->ms <= RESET_MS;
+}
+
 /* Returns the last thing known of its fencing, or FACT_NONE. */
 enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
 			    int64_t from_ms)
@@ -53,7 +60,8 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		bool continues =
 			last && ((last->fact->kind == FACT_FENCE_PLANNED &&
 				  !has_lost_requester(departure, last, fence->ms)) ||
-				 (last->fact->kind == fence->fact->kind && fence->ms - last->ms <= SLACK_MS));
+				 (last->fact->kind == fence->fact->kind && fence->ms - last->ms <= SLACK_MS) ||
+				 confirms_sbd_reset(last, fence));
 		bool is_late_failure = fence->fact->kind == FACT_FENCE_FAILED && !is_manual_fencing(fence) &&
 				       fence->ms - RESET_MS <= incident->end_ms;
 
@@ -135,6 +143,20 @@ static bool has_remained(const struct departure *departure, const struct inciden
 	       !(incident->nodes.count && ids_have(left, incident->nodes.list[0]) && ids_have(left, nodeid));
 }
 
+static void note_extra_votes(const struct departure *departure, struct incident *incident)
+{
+	const struct scenario *conf = departure->timeline->conf;
+	const struct vq_config *config = conf ? conf->nodes[0].config : NULL;
+
+	for (uint32_t i = 0; config && i < config->node_count; i++) {
+		const struct log_node *node = timeline_node(departure->timeline, config->nodes[i].nodeid);
+
+		if (node && config->nodes[i].votes > 1 && ids_have(&departure->ring->fact->left, node->nodeid))
+			incident_note(departure->diagnosis, &incident->effects, "In corosync.conf, %s has %u votes.",
+				      label(departure, node), config->nodes[i].votes);
+	}
+}
+
 void note_quorum(const struct departure *departure, struct incident *incident)
 {
 	const struct event_query query = {KIND(FACT_QUORATE), NULL, departure->ring->ms - SECOND_MS,
@@ -164,6 +186,8 @@ void note_quorum(const struct departure *departure, struct incident *incident)
 	if (lost.count)
 		incident_note(departure->diagnosis, &incident->effects, "%s lost quorum.",
 			      timeline_labels(departure->timeline, &lost));
+	if (incident->cost_quorum)
+		note_extra_votes(departure, incident);
 }
 
 /* Of two equal sides that both kept running, neither is the one that left. */

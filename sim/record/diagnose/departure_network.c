@@ -107,7 +107,7 @@ void explain_by_network(const struct departure *departure, struct incident *inci
 	} else {
 		incident->doubt =
 			diagnosis_text(diagnosis,
-				       "The logs do not show which part of the network failed%s. The kernel's "
+				       "corosync does not log which part of the network failed%s. The kernel's "
 				       "messages (journalctl -k) and the switch's log may.",
 				       is_half ? ", or on which side" : "");
 	}

@@ -72,6 +72,16 @@ static struct departure departure_at(struct diagnosis *diagnosis, struct log_eve
 	return departure;
 }
 
+/* Without a list of members, the node's own log can show that it met one that had stayed. */
+static bool has_both_sides(const struct departure *departure, const struct log_event *ring, uint32_t nodeid)
+{
+	const struct fact *fact = ring->fact;
+
+	if (fact->list.count)
+		return ids_have(&fact->list, nodeid) && ids_have(&fact->list, own_side_id(departure));
+	return ring->node->nodeid == nodeid && !ids_have(&departure->ring->fact->left, fact->joined.list[0]);
+}
+
 /* The first ring in which the two sides are together again. NULL also if the logs lack it, and show the node leave anew. */
 static struct log_event *find_return(const struct departure *departure, uint32_t nodeid)
 {
@@ -88,7 +98,7 @@ static struct log_event *find_return(const struct departure *departure, uint32_t
 		if (ring->node == departure->ring->node && ids_have(&fact->joined, nodeid))
 			return ring;
 		if (!elsewhere && fact->seq > departure->ring->fact->seq && fact->joined.count &&
-		    ids_have(&fact->list, nodeid) && ids_have(&fact->list, own_side_id(departure)))
+		    has_both_sides(departure, ring, nodeid))
 			elsewhere = ring;
 	}
 	return elsewhere;

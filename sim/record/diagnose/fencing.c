@@ -33,7 +33,7 @@ bool fence_follows_departure(const struct log_event *fence)
 	const char *reason = fence_reason(fence);
 
 	return reason && (strstr(reason, "no longer part") || strstr(reason, "has not been seen") ||
-			  strstr(reason, "un-expectedly down"));
+			  strstr(reason, "un-expectedly down") || strstr(reason, "thought to be active there"));
 }
 
 bool is_manual_fencing(const struct log_event *fence)
@@ -282,6 +282,15 @@ static bool follows_start(const struct log_timeline *timeline, const struct log_
 	       !timeline_first(timeline, (struct event_query){KIND(FACT_PEER_LOST), plan->node, start->ms, plan->ms});
 }
 
+/* The fencer logs some failures alike for the cluster's requests and for those by hand, on which no resource waits. */
+static bool may_be_by_hand(const struct incident *incident)
+{
+	for (uint32_t i = 0; i < incident->evidence_count; i++)
+		if (!strstr(incident->evidence[i]->fact->words, "find anyone to fence"))
+			return false;
+	return true;
+}
+
 static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -318,7 +327,7 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	incident_conclude(diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
 			  result == FACT_FENCED         ? "%s was fenced"
 			  : result != FACT_FENCE_FAILED ? "%s was to be fenced"
-			  : is_manual_fencing(first) || is_back || has_lost_race
+			  : is_manual_fencing(first) || is_back || has_lost_race || may_be_by_hand(incident)
 				  ? "fencing %s failed"
 				  : "fencing %s failed, which keeps its resources from moving",
 			  target);

@@ -31,6 +31,13 @@ static void explain_old_config(struct diagnosis *diagnosis, struct log_event *ev
 		      "It does so at every start with that file, as soon as it meets the other nodes.");
 	timeline_explain(&diagnosis->timeline,
 			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
+	if (!theirs) {
+		incident_conclude(diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
+				  "corosync on %s exited, because another node has a higher config_version", who);
+		incident->remedy =
+			"Compare /etc/corosync/corosync.conf on all nodes, copy the right one, and start corosync.";
+		return;
+	}
 	if (own > theirs) {
 		incident_conclude(
 			diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
@@ -182,6 +189,12 @@ static bool was_cut_off(const struct diagnosis *diagnosis, const struct log_even
 	return false;
 }
 
+static bool shows_other_member(const struct fact *ring, const struct log_node *node)
+{
+	return ring->list.count > 1 || ring->joined.count > 1 ||
+	       (ring->joined.count && node->nodeid && ring->joined.list[0] != node->nodeid && !ring->list.count);
+}
+
 /* Its last start, after which it met nobody and got no quorum. */
 static void check_last_start(struct diagnosis *diagnosis, struct log_node *node, struct log_event *boot)
 {
@@ -199,7 +212,7 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 
 		if (event < boot || fact->kind == FACT_STATUS)
 			continue;
-		if ((fact->kind == FACT_RING && (fact->list.count > 1 || fact->joined.count > 1)) ||
+		if ((fact->kind == FACT_RING && shows_other_member(fact, node)) ||
 		    fact->detail == STATEMENT_LOOPBACK || fact->detail == STATEMENT_OTHER_VERSION ||
 		    (fact->kind == FACT_QUORATE && fact->number) ||
 		    KIND(fact->kind) & (KIND(FACT_STOPPING) | KIND(FACT_ENDED) | KIND(FACT_BAD_PACKET) |

@@ -11,8 +11,9 @@
 #define STANDARD_MTU 1500u
 #define SYNC_MS (2 * SECOND_MS)
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
-#define HANG_REPORT_MS (10 * SECOND_MS) /* until the kernel notices that a card no longer sends */
-#define STUCK_MS (10 * SECOND_MS)       /* a lossy path delivers a message much sooner */
+#define ADDRESS_CHECK_MS (2 * SECOND_MS) /* corosync looks at its interface only after it has lost the token */
+#define HANG_REPORT_MS (10 * SECOND_MS)  /* until the kernel notices that a card no longer sends */
+#define STUCK_MS (10 * SECOND_MS)        /* a lossy path delivers a message much sooner */
 #define NS_PER_MS 1000000
 
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event)
@@ -312,8 +313,10 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 		&diagnosis->timeline,
 		(struct event_query){KIND(FACT_NIC_DOWN), node, incident->begin_ms - 5 * SECOND_MS, until_ms});
 	const struct event_query later = {KIND(FACT_NIC_DOWN), node, until_ms, incident->begin_ms + HANG_REPORT_MS};
+	const struct event_query next = {KIND(FACT_NIC_DOWN), node, until_ms, until_ms + ADDRESS_CHECK_MS};
 
 	card = card ? card : timeline_nearest(&diagnosis->timeline, later, SIGN_CARD_HANGS, until_ms);
+	card = card ? card : timeline_nearest(&diagnosis->timeline, next, SIGN_NO_ADDRESS, until_ms);
 	card = card ? card
 		    : timeline_first_sign(&diagnosis->timeline, SIGN_PORT_DISABLED, node,
 					  incident->begin_ms - 2 * SECOND_MS, incident->begin_ms + 2 * SECOND_MS);

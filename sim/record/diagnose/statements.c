@@ -86,9 +86,9 @@ static const struct explanation {
 		 NULL,
 		 "corosync 2 and 3 cannot form one cluster. Use the same version and transport on "
 		 "all nodes."},
-	[STATEMENT_OLD_CONFIG] =
-		{CAUSE_OLD_CONFIG, "corosync on @ exited, because another node has a higher config_version", NULL,
-		 "Compare /etc/corosync/corosync.conf on all nodes, copy the right one, and start corosync."},
+	[STATEMENT_PMXCFS_DISK_FULL] =
+		{CAUSE_RESOURCE, "pmxcfs on @ could not write its database: the disk is full", NULL,
+		 "Free space on the file system of /var/lib/pve-cluster, and restart pve-cluster."},
 	[STATEMENT_LOCAL_CONF_NEWER] =
 		{CAUSE_OLD_CONFIG,
 		 "on @, /etc/corosync/corosync.conf has a higher config_version than the file in "

@@ -88,7 +88,7 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 			: total == 1 && diagnosis->timeline.has_pacemaker
 				? " In future, a quorum device, or two_node: 1 with working fencing, would keep "
 				  "quorum with one of two nodes."
-				: " In future, a quorum device would keep quorum with half of the nodes.");
+				: " In future, a quorum device would keep quorum with half of the votes.");
 		if (output->device) /* corosync keeps expecting its vote, whatever -e says */
 			incident->remedy = "Restore the connection to the quorum device's server, or bring the other "
 					   "nodes back.";

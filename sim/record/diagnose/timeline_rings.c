@@ -6,9 +6,9 @@
 #define RINGS_MAX 256u
 #define BURST_MS (10 * SECOND_MS)
 
-static bool has_lost_one(const struct fact *fact)
+static bool has_lost_members(const struct fact *fact)
 {
-	return fact->left.count == 1;
+	return fact->left.count != 0;
 }
 
 static bool has_gained_members(const struct fact *fact)
@@ -35,19 +35,23 @@ static bool have_same_ring_id(const struct fact *one, const struct fact *other)
 	       strncmp(one->words, other->words, strcspn(one->words, ")") + 1) == 0;
 }
 
+/* `other` has lost a single node, and `one` is that node's side of the same split. */
 static bool have_lost_each_other(const struct fact *one, const struct fact *other)
 {
-	if (!one->seq || one->seq != other->seq || have_same_ring_id(one, other))
+	if (!one->seq || one->seq != other->seq || other->left.count != 1 || have_same_ring_id(one, other))
 		return false;
+	if (one->left.count > 1)
+		return !one->joined.count && one->left.count == other->list.count &&
+		       memcmp(one->left.list, other->list.list, one->left.count * sizeof *one->left.list) == 0;
 	return one->other == 2 ? one->left.list[0] != other->left.list[0]
 			       : one->left.list[0] == other->nodeid && other->left.list[0] == one->nodeid;
 }
 
-/* Two rings that have each lost only the other's representative have one member each, even if no line lists them. */
+/* A node that was split off alone is the only member of its ring, even if no line lists that. */
 void timeline_complete_split_rings(struct log_record *record)
 {
 	struct fact *rings[RINGS_MAX];
-	const uint32_t count = collect_rings(record, has_lost_one, rings);
+	const uint32_t count = collect_rings(record, has_lost_members, rings);
 
 	for (uint32_t i = 0; i < count; i++)
 		for (uint32_t k = 0; k < count; k++)

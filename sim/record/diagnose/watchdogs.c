@@ -34,7 +34,7 @@ static const char *doubt_without_loss(const struct log_timeline *timeline, struc
 	return "These logs show no loss of quorum just before it. corosync's whole log would show one.";
 }
 
-/* Returns false unless its corosync had been stopped shortly before. */
+/* NULL unless its corosync had been stopped shortly before. */
 static struct log_event *find_stop_before(const struct log_timeline *timeline, const struct log_event *event)
 {
 	const struct event_query before = {KIND(FACT_STOPPING) | KIND(FACT_BOOT), event->node,
