@@ -1,5 +1,6 @@
 #include "sim/record/pasted_lines.h"
 
+#include <ctype.h>
 #include <stdbool.h>
 #include <string.h>
 #include <strings.h>
@@ -7,9 +8,11 @@
 #include "sim/record/log_entry.h"
 #include "sim/record/stamp.h"
 
-/* Mail programs wrap at a column between these. */
+/* Mail programs wrap at a column between the first two, and editors and ticket systems at any up to the third. */
 #define WRAP_MIN 64u
-#define WRAP_MAX 84u
+#define MAIL_WRAP_MAX 84u
+#define WRAP_MAX 200u
+#define WRAPS_AS_PROOF 2u
 
 /* Removes colour sequences, and makes tabs and no-break spaces plain. */
 static void clean(char *line)
@@ -70,10 +73,41 @@ static bool has_time(const char *text, size_t size)
 	return stamp_read(text, size, &stamp);
 }
 
-/* A line was wrapped if the next word did not fit on it. */
-static bool continues(const struct pasted_lines *lines, const char *text, size_t size)
+static bool is_label(const char *text, size_t size)
 {
-	return size && lines->last_width + 1 + strcspn(text, " ") > WRAP_MIN &&
+	return size < WRAP_MIN && (text[size - 1] == ':' || strstr(text, "/var/log"));
+}
+
+/* A wide line may be whole, with a comment below it. Until other lines were wrapped, a new sentence is taken for that. */
+static bool may_continue_wide_line(const struct pasted_lines *lines, const char *text, size_t size)
+{
+	const char last = lines->held[lines->held_size - 1];
+
+	if (is_label(text, size))
+		return false;
+	if (lines->wide_wraps >= WRAPS_AS_PROOF)
+		return true;
+	if (isupper((unsigned char)text[0]) && !isupper((unsigned char)text[1]))
+		return last == ':' || last == ',' || strncmp(text, "Members ", 8) == 0 ||
+		       strcmp(text, "Exiting") == 0;
+	return last != '.' && (isalnum((unsigned char)*text) || strchr("('/{", *text));
+}
+
+/* A line was wrapped if the next word did not fit on it. */
+static bool may_be_wrapped(const struct pasted_lines *lines, const char *text, size_t size, size_t width)
+{
+	const size_t needed = lines->last_width + 1 + strcspn(text, " ");
+	const size_t column = width > lines->widest ? width : lines->widest;
+
+	if (lines->last_width <= MAIL_WRAP_MAX && width <= MAIL_WRAP_MAX && needed > WRAP_MIN)
+		return true;
+	return column > MAIL_WRAP_MAX && column <= WRAP_MAX && needed > column &&
+	       may_continue_wide_line(lines, text, size);
+}
+
+static bool continues(const struct pasted_lines *lines, const char *text, size_t size, size_t width)
+{
+	return size && lines->held_size && may_be_wrapped(lines, text, size, width) &&
 	       lines->held_size + size + 2 <= sizeof lines->held && !has_time(text, size) &&
 	       has_time(lines->held, lines->held_size) && !log_entry_stands_alone(text, lines->held);
 }
@@ -103,12 +137,15 @@ void pasted_lines_add(struct pasted_lines *lines, char *line)
 	}
 	size = strlen(text);
 	width = size + (size_t)(text - line);
-	if (lines->held_size && width <= WRAP_MAX && continues(lines, text, size)) {
+	if (continues(lines, text, size, width)) {
+		lines->wide_wraps += lines->wide_wraps < WRAPS_AS_PROOF && lines->widest > MAIL_WRAP_MAX;
 		if (lines->held[lines->held_size - 1] != ' ')
 			lines->held[lines->held_size++] = ' ';
 	} else {
 		pasted_lines_flush(lines);
 		lines->held_number = lines->count;
+		if (width > lines->widest && has_time(text, size))
+			lines->widest = width;
 	}
 	if (width > WRAP_MAX) {
 		lines->line(lines->ctx, text, lines->count);

@@ -14,6 +14,8 @@ struct pasted_lines {
 	char held[1024]; /* a message that the next line may continue */
 	uint32_t held_number;
 	size_t held_size, last_width; /* of its last part, with the quotation marks */
+	size_t widest;                /* of the lines with a time so far */
+	uint32_t wide_wraps;
 	struct journal_entry json;
 };
 
