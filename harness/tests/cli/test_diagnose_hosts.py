@@ -40,6 +40,22 @@ CASES = {
     "the host that Pacemaker stops has no id": (
         log("db1", (40, "pacemaker-controld[9]: notice: do_shutdown of peer db2 is complete"), formed(41, 1, 60, "left: 2")[0]) + log("db2", (900, LATE)),
         ["begun to shut db2 down"], []),
+    "two parts of a split, of which one lists its members": (
+        log("db1", (14, LOST), *formed(16, 1, 88, "left: 2 3"), (16, "[QUORUM] Members[1]: 1"))
+        + log("db2", *formed(16, 2, 88, "left: 1 3")),
+        ["db1 and db2 were each cut off from all others"], ["Incident 2"]),
+    "a virtual card hangs": (
+        log("db1", (14, LOST), *formed(16, 1, 88, "left: 2"), (16, "[QUORUM] Members[1]: 1"))
+        + log("db2", (13, "kernel: vmxnet3 0000:0b:00.0 ens192: tx hang"), (14, LOST), *formed(16, 2, 88, "left: 1"), (16, "[QUORUM] Members[1]: 2")),
+        ["its own network card had stopped sending"], []),
+    "only the attribute shows a shutdown": (
+        log("db1", (35, "pacemaker-attrd[9]: notice: Setting shutdown[db2]: (unset) -> 1775559635"), formed(41, 1, 60, "left: 2")[0]),
+        ["begun to shut db2 down"], []),
+    "Pacemaker gives its reason, and corosync no times": (
+        log("db1", (16, "pengine[9]: warning: Processing failed stop of fs on db2: unknown error"),
+            (16, "pengine[9]: warning: Cluster node db2 will be fenced: fs failed there"))
+        + "".join(f"[77] db1 corosyncnotice  {text}\n" for _, text in [(0, LOST), *formed(0, 1, 60, "left: 2")]) + log("db1", (31, FENCED.format(2))),
+        ['reason: "fs failed there"'], ["would confirm"]),
     "bare host names as headings": ("db1\n" + log("db1", (1, LATE)) + "\ndb2\n" + log("db2", (1, LATE)), [], ["not understood"]),
     "one host's disk is full": (log("db2", (1, "pmxcfs[5]: [database] crit: commit transaction failed: database or disk is full")), ["the disk is full"], []),
     "pmxcfs cannot send before a reset": (log("db2", (1, "pmxcfs[5]: [status] crit: cpg_send_message failed: 6"),

@@ -553,6 +553,16 @@ static void as_likely_reason(const struct incident_pair *pair)
 	incident_conclude(pair->diagnosis, pair->whole, CAUSE_FENCING, CONFIDENCE_LIKELY,
 			  "%s; then that node was fenced", pair->part->summary);
 	pair->whole->doubt = "The line \"will be fenced\" on Pacemaker's DC would confirm that this was the reason.";
+	for (uint32_t i = 0; i < pair->whole->evidence_count; i++) {
+		const struct log_event *fence = pair->whole->evidence[i];
+
+		if (fence_reason(fence) && !fence_follows_departure(fence)) {
+			pair->whole->summary = diagnosis_text(pair->diagnosis, "%s; Pacemaker's reason: \"%s\"",
+							      pair->whole->summary, fence_reason(fence));
+			pair->whole->doubt = NULL;
+			break;
+		}
+	}
 }
 
 static void as_reason(const struct incident_pair *pair)

@@ -35,28 +35,36 @@ static bool have_same_ring_id(const struct fact *one, const struct fact *other)
 	       strncmp(one->words, other->words, strcspn(one->words, ")") + 1) == 0;
 }
 
-/* `other` has lost a single node, and `one` is that node's side of the same split. */
+/* Each has lost a single node, which is the one that logged the other. */
 static bool have_lost_each_other(const struct fact *one, const struct fact *other)
 {
-	if (!one->seq || one->seq != other->seq || other->left.count != 1 || have_same_ring_id(one, other))
+	if (!one->seq || one->seq != other->seq || one->left.count != 1 || other->left.count != 1 ||
+	    have_same_ring_id(one, other))
 		return false;
-	if (one->left.count > 1)
-		return !one->joined.count && one->left.count == other->list.count &&
-		       memcmp(one->left.list, other->list.list, one->left.count * sizeof *one->left.list) == 0;
 	return one->other == 2 ? one->left.list[0] != other->left.list[0]
 			       : one->left.list[0] == other->nodeid && other->left.list[0] == one->nodeid;
 }
 
-/* A node that was split off alone is the only member of its ring, even if no line lists that. */
+/* The members of `one`, if `other` is another part of the same split and lists its own. */
+static struct ids other_part_of_split(struct log_record *record, const struct fact *one, const struct fact *other)
+{
+	if (!one->seq || one->seq != other->seq || one->joined.count || other->joined.count || !other->list.count ||
+	    have_same_ring_id(one, other) || ids_without(record, &other->list, &one->left).count)
+		return (struct ids){0};
+	return ids_without(record, &other->left, &one->left);
+}
+
+/* The parts of a split had the same members before it, so one that lists its members shows those of the others. */
 void timeline_complete_split_rings(struct log_record *record)
 {
 	struct fact *rings[RINGS_MAX];
 	const uint32_t count = collect_rings(record, has_lost_members, rings);
 
 	for (uint32_t i = 0; i < count; i++)
-		for (uint32_t k = 0; k < count; k++)
-			if (!rings[i]->list.count && have_lost_each_other(rings[i], rings[k]))
-				rings[i]->list = rings[k]->left;
+		for (uint32_t k = 0; k < count && !rings[i]->list.count; k++)
+			rings[i]->list = have_lost_each_other(rings[i], rings[k])
+						 ? rings[k]->left
+						 : other_part_of_split(record, rings[i], rings[k]);
 }
 
 /* Each side of a merge logs the other side as joined, so together they name all members. */
