@@ -382,9 +382,10 @@ static const char *read_log(struct log *log, char *text, size_t size)
 	log->scratch = (struct log_record){.reading = record->reading, .is_lenient = record->is_lenient};
 	log->scratch.reading.arena = (struct arena){0};
 	log_tail_open(&log->tail, record->is_lenient ? record->lines_per_file : LOG_MESSAGES_MAX);
-	log->lines = (struct pasted_lines){.ctx = log, .line = keep_line};
+	pasted_lines_open(&log->lines, keep_line, log);
 	why = text ? log_text_read(text, size, &reader) : log_file_read(log->path, &reader);
 	pasted_lines_flush(&log->lines);
+	record->truncated_lines += log->lines.cut_paragraphs;
 	note_unknown_lines(log);
 	arena_free(log->scratch.reading.arena.blocks);
 	is_added = why || attempt(&record->reading, add_kept_lines, log);

@@ -12,6 +12,7 @@
 #define SUBSYSTEM_MAX 7u
 #define NEW_RING "A new membership"
 #define HEADER_WORDS_MAX 7u
+#define STAMP_MAX 256u /* bytes, with the name of a file before it */
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_."
 
 /* "[TOTEM ] text": the first word in brackets that is one of corosync's. */
@@ -230,6 +231,49 @@ bool log_entry_stands_alone(const char *line, const char *before)
 	       strcmp(line, "Quorum information") == 0 || marks_omission(line) || dmesg_text(line) ||
 	       log_entry_heading(line, &size) || pasted_conf_begins(line) ||
 	       (find_subsystem(line, &entry) && find_subsystem(before, &entry));
+}
+
+/* "HOST PROGRAM[PID]: ", "HOST kernel: ", or "[PID] HOST PROGRAM" of a daemon's own log. */
+static bool names_sender(const char *word)
+{
+	const char *program = next_word(word);
+	const size_t size = strcspn(program, " ");
+
+	if (is_pid(word))
+		return isalpha((unsigned char)*program) && *next_word(program);
+	return isalpha((unsigned char)*word) && word[strspn(word, HOST_CHARACTERS)] == ' ' &&
+	       (isalpha((unsigned char)*program) || *program == '/') &&
+	       (program[size - 1] == ':' || is_pid(next_word(program)));
+}
+
+/* The word in which the time of day is, or one of the two before it. */
+static const char *find_header(const char *line, const char *clock)
+{
+	const char *word = clock;
+	struct stamp stamp;
+
+	for (unsigned i = 0; i < 3; i++) {
+		while (word > line && word[-1] == ' ')
+			word--;
+		while (word > line && word[-1] != ' ')
+			word--;
+		if (word > line && stamp_read(word, strnlen(word, STAMP_MAX), &stamp) && !stamp.start &&
+		    word + stamp.size > clock && word[stamp.size] == ' ')
+			return names_sender(next_word(word + stamp.size)) ? word : NULL;
+	}
+	return NULL;
+}
+
+const char *log_entry_next_message(const char *line)
+{
+	struct stamp stamp;
+	const char *from = line + (stamp_read(line, strnlen(line, STAMP_MAX), &stamp) ? stamp.size : 0), *header;
+
+	for (const char *colon = from; (colon = strchr(colon, ':')); colon++)
+		if (isdigit((unsigned char)colon[1]) && isdigit((unsigned char)colon[2]) && colon[3] == ':' &&
+		    (header = find_header(from, colon)))
+			return header;
+	return NULL;
 }
 
 /* A pager ends a long line with ">", and systemctl status leaves out its middle. A list or number may then be partial. */

@@ -18,6 +18,8 @@ struct log_entry {
 bool log_entry_parse(struct log_record *record, const char *line, struct log_entry *entry, struct fact *fact);
 /* A line without a time that cannot be the rest of the message `before`. */
 bool log_entry_stands_alone(const char *line, const char *before);
+/* The next header of a message within the line, behind a blank. NULL: there is none. */
+const char *log_entry_next_message(const char *line);
 /* The host that a heading such as "app1:" or a shell's prompt names, and its size. NULL: the line is neither. */
 const char *log_entry_heading(const char *line, size_t *size);
 /* A line of the header of systemctl status. */

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define LOG_LINE_MAX 8192u /* bytes; the rest of a line is ignored */
+#define LOG_LINE_MAX 65536u /* bytes; the rest of a line is ignored */
 
 struct log_file_reader {
 	void *ctx;

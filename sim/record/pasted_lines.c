@@ -3,9 +3,10 @@
 #include <ctype.h>
 #include <stdbool.h>
 #include <string.h>
-#include <strings.h>
 
 #include "sim/record/log_entry.h"
+#include "sim/record/log_file.h"
+#include "sim/record/pasted_markup.h"
 #include "sim/record/stamp.h"
 
 /* Mail programs wrap at a column between the first two, and editors and ticket systems at any up to the third. */
@@ -13,53 +14,9 @@
 #define MAIL_WRAP_MAX 84u
 #define WRAP_MAX 200u
 #define WRAPS_AS_PROOF 2u
+#define MESSAGE_MAX 8192u /* bytes; the rest is ignored */
 
-/* Removes colour sequences, and makes tabs and no-break spaces plain. */
-static void clean(char *line)
-{
-	char *to = strpbrk(line, "\t\x1b\xc2");
-
-	for (const char *from = to; from && *from;)
-		if (from[0] == '\x1b' && from[1] == '[' && from[2 + strspn(from + 2, "0123456789;:")] == 'm') {
-			from += 3 + strspn(from + 2, "0123456789;:");
-		} else if (from[0] == '\xc2' && from[1] == '\xa0') {
-			*to++ = ' ';
-			from += 2;
-		} else {
-			*to++ = *from == '\t' ? ' ' : *from;
-			from++;
-		}
-	if (to)
-		*to = '\0';
-}
-
-static size_t markup_size(const char *text)
-{
-	static const char *const marks[] = {"&gt;", "<pre>", "<code>", "[quote]", "[icode]"};
-
-	if (*text && strchr(" >|`\"", *text))
-		return 1;
-	if (*text != '[' && *text != '<' && *text != '&')
-		return 0;
-	if (strncasecmp(text, "[code", 5) == 0 && strchr(text, ']'))
-		return strcspn(text, "]") + 1;
-	for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
-		if (strncasecmp(text, marks[i], strlen(marks[i])) == 0)
-			return strlen(marks[i]);
-	return 0;
-}
-
-static void drop_closing_markup(char *text)
-{
-	static const char *const marks[] = {"[/code]", "[/quote]", "[/icode]", "</code>", "</pre>", "```"};
-	size_t size = strlen(text);
-
-	for (size_t i = 0; size && strchr("]>`", text[size - 1]) && i < sizeof marks / sizeof *marks; i++)
-		if (size >= strlen(marks[i]) && strcasecmp(text + size - strlen(marks[i]), marks[i]) == 0)
-			text[size -= strlen(marks[i])] = '\0';
-}
-
-void pasted_lines_flush(struct pasted_lines *lines)
+static void pass_held(struct pasted_lines *lines)
 {
 	if (lines->held_size)
 		lines->line(lines->ctx, lines->held, lines->held_number);
@@ -105,53 +62,125 @@ static bool may_be_wrapped(const struct pasted_lines *lines, const char *text, s
 	       may_continue_wide_line(lines, text, size);
 }
 
-static bool continues(const struct pasted_lines *lines, const char *text, size_t size, size_t width)
+/* Reflowed text breaks the header of a message too. */
+static bool completes_header(struct pasted_lines *lines, const char *text, size_t size)
 {
-	return size && lines->held_size && may_be_wrapped(lines, text, size, width) &&
-	       lines->held_size + size + 2 <= sizeof lines->held && !has_time(text, size) &&
-	       has_time(lines->held, lines->held_size) && !log_entry_stands_alone(text, lines->held);
+	const char *junction = lines->held + lines->held_size + 1, *next;
+	struct stamp stamp;
+
+	lines->held[lines->held_size] = ' ';
+	memcpy(lines->held + lines->held_size + 1, text, size + 1);
+	next = log_entry_next_message(lines->held);
+	lines->held[lines->held_size] = '\0';
+	if (!next || next == junction)
+		return false;
+	/* A word before the time is the end of a message, unless the lines are numbered or name their file. */
+	return next < junction || !stamp_read(text, size, &stamp) ||
+	       (next == junction + stamp.start && stamp_read(lines->held, lines->held_size, &stamp) && !stamp.start);
 }
 
-static void add_journal_entry(struct pasted_lines *lines)
+static bool continues(struct pasted_lines *lines, const char *text, size_t size, size_t width)
 {
-	pasted_lines_flush(lines);
+	return size && lines->held_size && may_be_wrapped(lines, text, size, width) &&
+	       lines->held_size + size + 2 <= sizeof lines->held &&
+	       (completes_header(lines, text, size) ||
+		(!has_time(text, size) && has_time(lines->held, lines->held_size) &&
+		 !log_entry_stands_alone(text, lines->held)));
+}
+
+/* A forum shows lines outside of code tags as one paragraph. Returns the last message, which is not passed on. */
+static char *pass_all_but_last(struct pasted_lines *lines, char *text, uint32_t number)
+{
+	for (const char *next; (next = log_entry_next_message(text)); text += next - text) {
+		text[next - text - 1] = '\0';
+		if (next - text > MESSAGE_MAX)
+			text[MESSAGE_MAX] = '\0';
+		lines->line(lines->ctx, pasted_markup_trim(text), number);
+	}
+	return text;
+}
+
+static void pass_wide_line(struct pasted_lines *lines, char *text, uint32_t number, bool is_cut)
+{
+	char *last = pass_all_but_last(lines, text, number);
+
+	if (is_cut && last != text) {
+		lines->cut_paragraphs++;
+		return;
+	}
+	if (strlen(last) > MESSAGE_MAX)
+		last[MESSAGE_MAX] = '\0';
+	lines->line(lines->ctx, last, number);
+}
+
+static void hold(struct pasted_lines *lines, const char *text, size_t size, uint32_t number)
+{
+	const char *last;
+
+	memcpy(lines->held + lines->held_size, text, size + 1);
+	lines->held_size += size;
+	last = pass_all_but_last(lines, lines->held, lines->held_number);
+	if (last == lines->held)
+		return;
+	lines->held_size -= (size_t)(last - lines->held);
+	lines->held_number = number;
+	memmove(lines->held, last, lines->held_size + 1);
+}
+
+static void add_journal_entry(struct pasted_lines *lines, uint32_t number)
+{
+	pass_held(lines);
 	if (lines->json.is_new_boot)
-		lines->line(lines->ctx, "-- Reboot --", lines->count);
-	clean(lines->json.line);
-	lines->line(lines->ctx, lines->json.line, lines->count);
+		lines->line(lines->ctx, "-- Reboot --", number);
+	pasted_markup_clean(lines->json.line);
+	lines->line(lines->ctx, lines->json.line, number);
+}
+
+static void add_line(void *ctx, char *line, uint32_t number)
+{
+	struct pasted_lines *lines = ctx;
+	const bool is_cut = strlen(line) >= LOG_LINE_MAX;
+	char *text = pasted_markup_trim(line);
+	const size_t width = strlen(line);
+	size_t size;
+
+	if (journal_entry_parse(text, &lines->json)) {
+		add_journal_entry(lines, number);
+		return;
+	}
+	pasted_markup_decode(text);
+	text = pasted_markup_trim(text);
+	size = strlen(text);
+	if (continues(lines, text, size, width)) {
+		lines->wide_wraps += lines->wide_wraps < WRAPS_AS_PROOF && lines->widest > MAIL_WRAP_MAX;
+		lines->held[lines->held_size++] = ' ';
+	} else {
+		pass_held(lines);
+		lines->held_number = number;
+		if (width > lines->widest && has_time(text, size))
+			lines->widest = width;
+	}
+	lines->last_width = width;
+	if (width > WRAP_MAX)
+		pass_wide_line(lines, text, number, is_cut);
+	else
+		hold(lines, text, size, number);
+}
+
+void pasted_lines_open(struct pasted_lines *lines, void (*line)(void *ctx, const char *line, uint32_t number),
+		       void *ctx)
+{
+	*lines = (struct pasted_lines){.ctx = ctx, .line = line, .rows = {.ctx = lines, .line = add_line}};
 }
 
 void pasted_lines_add(struct pasted_lines *lines, char *line)
 {
-	const char *text = line;
-	size_t size, width;
+	pasted_markup_clean(line);
+	terminal_rows_add(&lines->rows, line);
+}
 
-	lines->count += lines->count < UINT32_MAX;
-	clean(line);
-	drop_closing_markup(line);
-	while ((size = markup_size(text)))
-		text += size;
-	if (journal_entry_parse(text, &lines->json)) {
-		add_journal_entry(lines);
-		return;
-	}
-	size = strlen(text);
-	width = size + (size_t)(text - line);
-	if (continues(lines, text, size, width)) {
-		lines->wide_wraps += lines->wide_wraps < WRAPS_AS_PROOF && lines->widest > MAIL_WRAP_MAX;
-		if (lines->held[lines->held_size - 1] != ' ')
-			lines->held[lines->held_size++] = ' ';
-	} else {
-		pasted_lines_flush(lines);
-		lines->held_number = lines->count;
-		if (width > lines->widest && has_time(text, size))
-			lines->widest = width;
-	}
-	if (width > WRAP_MAX) {
-		lines->line(lines->ctx, text, lines->count);
-		return;
-	}
-	memcpy(lines->held + lines->held_size, text, size + 1);
-	lines->held_size += size;
-	lines->last_width = width;
+void pasted_lines_flush(struct pasted_lines *lines)
+{
+	terminal_rows_flush(&lines->rows);
+	pass_held(lines);
 }
