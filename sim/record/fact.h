@@ -55,6 +55,7 @@ enum fact_kind {
 	FACT_MACHINE_BOOT,
 	FACT_SHUTDOWN, /* of the machine */
 	FACT_NIC_DOWN,
+	FACT_NIC_UP,
 	FACT_STALL, /* of the kernel */
 	FACT_BACKUP,
 	FACT_FENCE_PLANNED, /* name: the target */

@@ -327,6 +327,11 @@ static const struct symptom_pattern {
 	{FROM_KERNEL, FACT_NIC_DOWN, "Reset adapter", 0},
 	{FROM_KERNEL, FACT_NIC_DOWN, "link status definitely down", 0},
 	{FROM_KERNEL, FACT_NIC_DOWN, "without any active interface", 0},
+	{FROM_KERNEL, FACT_NIC_UP, "Link is Up", 0},
+	{FROM_KERNEL, FACT_NIC_UP, "Link is up", 0},
+	{FROM_KERNEL, FACT_NIC_UP, ": Link up", 0},
+	{FROM_KERNEL, FACT_NIC_UP, ": link up", 0},
+	{FROM_KERNEL, FACT_NIC_UP, "link status definitely up", 0},
 	{FROM_KERNEL, FACT_STALL, "soft lockup", 0},
 	{FROM_KERNEL, FACT_STALL, "detected stall", 0},
 	{FROM_KERNEL, FACT_STALL, "blocked for more than", 0},
@@ -347,6 +352,7 @@ static const struct symptom_pattern {
 	{FROM_SYSTEMD, FACT_SHUTDOWN, "Syncing filesystems and block devices", 0},
 	{FROM_SYSTEMD, FACT_SIGN, "Power key pressed", SIGN_POWER_KEY},
 	{FROM_SYSTEMD, FACT_NIC_DOWN, ": Lost carrier", 0},
+	{FROM_SYSTEMD, FACT_NIC_UP, ": Gained carrier", 0},
 	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> *'user-requested'", SIGN_TAKEN_DOWN},
 	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> *'carrier", 0},
 	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> ", SIGN_NO_ADDRESS},
@@ -615,7 +621,8 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 		match = (struct symptom_match){.fact = {.kind = from == FROM_TOOL ? FACT_STATUS : patterns[i].kind,
 							.detail = patterns[i].detail}};
 		(void)matches(patterns[i].pattern, text, &match);
-		if (((match.fact.kind == FACT_NIC_DOWN || match.fact.detail == SIGN_PORT_DISABLED) &&
+		if (((match.fact.kind == FACT_NIC_DOWN || match.fact.kind == FACT_NIC_UP ||
+		      match.fact.detail == SIGN_PORT_DISABLED) &&
 		     is_other_interface(text)) ||
 		    (match.fact.detail == STATUS_MEMBER && is_list_of_numbers(text, &match)))
 			return;

@@ -322,6 +322,7 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 			incident->remedy = NULL;
 		note_agent_reason(diagnosis, incident);
 		note_nodelist(diagnosis, incident);
+		note_carrier_loss(diagnosis, incident);
 		note_circumstances(diagnosis, incident);
 		note_recovery(diagnosis, incident);
 		note_own_restart(diagnosis, incident);

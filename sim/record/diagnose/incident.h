@@ -63,6 +63,7 @@ struct incident {
 	struct ids peers;       /* at its other end */
 	uint64_t status_seq;    /* of the ring that status output shows without quorum; 0: not known */
 	int64_t duration_ms;    /* of a pause or an outage; 0: not known */
+	int64_t nic_down_ms;    /* a lower bound of an outage whose duration is not known; 0: none */
 	bool may_be_shorter;    /* that duration is only an upper bound */
 	bool was_dropped;       /* from the membership */
 	bool cost_quorum;       /* of the nodes that remained */
@@ -195,6 +196,13 @@ struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t 
 bool is_same_retransmit(const struct log_event *one, const struct log_event *other);
 /* MTU trouble or lost packets. */
 bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
+/* Sets its duration: from the first lost packet until the network was back. Returns " for about 5 s", or "". */
+const char *measure_outage(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
+/* When the token was last seen, from a message that it is missing. */
+int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event);
+
+/* ---- network_cards.c ---- */
+
 /* Cites and returns what the node's kernel said about its network card; NULL: nothing. */
 const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct incident *incident,
 					  const struct log_node *node, int64_t until_ms);
@@ -202,10 +210,8 @@ const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct in
 struct log_event *find_other_card(const struct log_timeline *timeline, const struct log_event *card);
 /* Sets what is still open about that card, and its repair. */
 void note_card_failure(const struct log_timeline *timeline, struct incident *incident, const struct log_event *card);
-/* Sets its duration: from the first lost packet until the network was back. Returns " for about 5 s", or "". */
-const char *measure_outage(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
-/* When the token was last seen, from a message that it is missing. */
-int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event);
+/* How long a cited interface was down, if corosync's lines do not show the length of the outage. */
+void note_carrier_loss(struct diagnosis *diagnosis, struct incident *incident);
 
 /* ---- fragments.c ---- */
 

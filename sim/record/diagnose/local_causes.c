@@ -11,9 +11,7 @@
 #define STANDARD_MTU 1500u
 #define SYNC_MS (2 * SECOND_MS)
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
-#define ADDRESS_CHECK_MS (2 * SECOND_MS) /* corosync looks at its interface only after it has lost the token */
-#define HANG_REPORT_MS (10 * SECOND_MS)  /* until the kernel notices that a card no longer sends */
-#define STUCK_MS (10 * SECOND_MS)        /* a lossy path delivers a message much sooner */
+#define STUCK_MS (10 * SECOND_MS) /* a lossy path delivers a message much sooner */
 #define NS_PER_MS 1000000
 
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event)
@@ -304,66 +302,6 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 						 "(IGMP snooping without a querier): omping tests it.",
 						 incident->doubt);
 	return true;
-}
-
-const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct incident *incident,
-					  const struct log_node *node, int64_t until_ms)
-{
-	struct log_event *card = timeline_first(
-		&diagnosis->timeline,
-		(struct event_query){KIND(FACT_NIC_DOWN), node, incident->begin_ms - 5 * SECOND_MS, until_ms});
-	const struct event_query later = {KIND(FACT_NIC_DOWN), node, until_ms, incident->begin_ms + HANG_REPORT_MS};
-	const struct event_query next = {KIND(FACT_NIC_DOWN), node, until_ms, until_ms + ADDRESS_CHECK_MS};
-
-	card = card ? card : timeline_nearest(&diagnosis->timeline, later, SIGN_CARD_HANGS, until_ms);
-	card = card ? card : timeline_nearest(&diagnosis->timeline, next, SIGN_NO_ADDRESS, until_ms);
-	card = card ? card
-		    : timeline_first_sign(&diagnosis->timeline, SIGN_PORT_DISABLED, node,
-					  incident->begin_ms - 2 * SECOND_MS, incident->begin_ms + 2 * SECOND_MS);
-	incident_cite(incident, card);
-	return card;
-}
-
-/* A card also loses its link when the machine at the other end of a direct cable goes down. */
-struct log_event *find_other_card(const struct log_timeline *timeline, const struct log_event *card)
-{
-	const struct event_query around = {KIND(FACT_NIC_DOWN), NULL, card->ms - SYNC_MS, card->ms + SYNC_MS};
-
-	EACH_EVENT(timeline, other, around)
-	if (other->node != card->node && !other->fact->detail && !card->fact->detail)
-		return other;
-	return NULL;
-}
-
-void note_card_failure(const struct log_timeline *timeline, struct incident *incident, const struct log_event *card)
-{
-	struct log_event *other = find_other_card(timeline, card);
-
-	incident_cite(incident, other);
-	if (other) {
-		incident->doubt = "That interfaces of two nodes went down together points to a cable that connects "
-				  "them directly, or to a switch that they share.";
-	} else if (card->fact->detail == SIGN_TAKEN_DOWN) {
-		incident->doubt =
-			"A command such as ifdown took the interface down. That also removes corosync's address, so "
-			"it is no test of a network failure: block the ports in the firewall instead.";
-	} else if (card->fact->detail == SIGN_NO_ADDRESS) {
-		incident->doubt =
-			"The interface lost its address, or was taken down. ifdown, a restart of the network "
-			"service, an expired DHCP lease, and NetworkManager after a loss of the carrier all do that.";
-	} else if (card->fact->detail == SIGN_PORT_DISABLED) {
-		incident->doubt = "A bridge disables a port whose interface loses its carrier, is removed, or is "
-				  "reconfigured. With STP, it also blocks one after a change of the topology, and "
-				  "resumes only after twice the forward delay.";
-	} else if (card->fact->detail == SIGN_CARD_HANGS) {
-		incident->doubt = "The kernel reports a hang of the card, which usually points to its driver, "
-				  "firmware or offloading, rather than to the cable.";
-		incident->remedy =
-			"Try another kernel or firmware, or turn offloading off (ethtool -K CARD tso off gso off).";
-	} else {
-		incident->doubt = "The card, its cable and the port at the other end all look the same from here. If "
-				  "other nodes lost their links too, suspect the switch.";
-	}
 }
 
 /* The time that a node took to restart is no part of an outage. */

@@ -231,6 +231,22 @@ static void advise_for_short_outage(struct diagnosis *diagnosis, struct incident
 	incident_note(diagnosis, &incident->advice, "These logs do not show whether this outage was that short.");
 }
 
+/* A longer loss of the carrier may include a reboot that the excerpt does not show. */
+static void advise_for_carrier_loss(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+{
+	const uint32_t before = incident->advice.count;
+
+	what_if.duration_ms = incident->nic_down_ms;
+	if (what_if.duration_ms > MINUTE_MS || keeps_node(&what_if))
+		return;
+	advise_token(diagnosis, incident, what_if, keeps_node);
+	if (incident->advice.count > before)
+		incident_note(diagnosis, &incident->advice,
+			      "The outage may have outlasted the %s for which the interface was down: a switch port "
+			      "with STP forwards only later.",
+			      timeline_duration(what_if.timeline, what_if.duration_ms));
+}
+
 static bool cites_lost_token(const struct incident *incident)
 {
 	for (uint32_t i = 0; i < incident->evidence_count; i++)
@@ -315,6 +331,8 @@ static void advise_timeouts(struct diagnosis *diagnosis, struct incident *incide
 		advise_token(diagnosis, incident, what_if, keeps_node);
 	else if (incident->cause == CAUSE_PAUSE && as_it_was.forms_ring && cites_lost_token(incident))
 		advise_token(diagnosis, incident, what_if, keeps_ring);
+	else if (incident->nic_down_ms)
+		advise_for_carrier_loss(diagnosis, incident, what_if);
 	else if (incident->cause == CAUSE_NETWORK && !incident->duration_ms && what_if.token_ms < TOTEM_TOKEN_MS)
 		advise_for_short_outage(diagnosis, incident, what_if);
 }
