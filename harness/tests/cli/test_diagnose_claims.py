@@ -53,6 +53,13 @@ SAME_LIST = "[TOTEM ] Retransmit List: 1a 1b"
 LOSES_ALL = [down(11, 2), down(11, 3), (14, TOKEN), *ring(18, "1.d", "1", " left: 2 3", "2 3"), (18, NO_QUORUM)]
 
 CLAIMS = {
+    "the end of a flood of retransmissions": (log("db1", *RETRANSMITS, (2000, SAME_LIST)), ["More retransmissions followed"], ["harmless"]),
+    "a few retransmissions before a flood": (log("db1", (1, SAME_LIST), *later(2000, RETRANSMITS)), ["harmless", "Incident 2"], ["followed"]),
+    "a late token, and the ring holds": (log("db1", (1, LATE), *later(600, SAME_RING)), ["paused or overloaded"], ["crashed"]),
+    "a late token in a log without rings": (log("db1", (1, LATE), (600, TOKEN)), ["slow or failed, or a node was paused or crashed"], []),
+    "a member is fenced": (log("db1", *STOP_FAILS, *LOSES_3, (20, FENCED.format(3))), ["Incident 1, Apr 07 11:00:02"], ["Incident 2"]),
+    "status output tells why quorum is missing": (log("db1", (1, NEEDS_QUORUM)) + "root@db1:~# corosync-quorumtool\n" + NO_VOTES,
+                                                  ["Pacemaker by default stops"], ["Incident 2", "which votes are missing"]),
     "the other end's log is cut": (log("db1", down(9, 3), (20, MTU.replace("host 2", "host 1"))) + log("db3", down(9, 2)), [], ["db1 (node 2)"]),
     "a node gives up, and the other logs end": (log("db1", *ring(1, "1.9", "1 2 3", " joined: 2 3"), (10, SAME_LIST), (40, SAME_LIST)) +
                                                 log("db3", (50, "[TOTEM ] FAILED TO RECEIVE"), *ring(55, "3.d", "3", " left: 1 2", "1 2")),

@@ -169,6 +169,7 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 		    !is_fence_of(departure, fence, node) || has_failed_harmlessly(departure, fence, node))
 			continue;
 		incident_cite(incident, fence);
+		incident->dated_by = is_late ? NULL : fence;
 		result = note_fencing(departure, incident, node, fence->ms);
 		has_failed = result == FACT_FENCE_FAILED;
 		incident_conclude(

@@ -227,6 +227,16 @@ static bool still_lacks_quorum(const struct incident_pair *pair)
 	return false;
 }
 
+/* Pacemaker only logs that quorum is missing; the status output of its node tells why. */
+static bool is_still_blocked(const struct incident_pair *pair)
+{
+	const struct incident *whole = pair->whole;
+	const struct log_event *quorum = last_of(pair, KINDS_QUORUM, pair->event->node);
+
+	return whole->event->fact->detail == STATUS_BLOCKED && whole->event->node == pair->event->node &&
+	       !(quorum && quorum > pair->event);
+}
+
 static bool lacks_outdated_node(const struct incident_pair *pair)
 {
 	return pair->event->fact->detail == STATUS_BLOCKED && pair->whole->event->fact->kind == FACT_OLD_CONFIG;
@@ -374,6 +384,17 @@ static bool is_slight_loss(const struct incident_pair *pair)
 	       !pair->whole->is_slight && is_during(pair, pair->event->ms) && is_during(pair, pair->part->end_ms);
 }
 
+/* An excerpt may keep only the first and the last lines of a flood, and the last are not harmless. */
+static bool continues_retransmits(const struct incident_pair *pair)
+{
+	const struct incident *whole = pair->whole;
+
+	return pair->part->is_slight && !pair->timeline->lacks_times && whole->cause == CAUSE_PACKET_LOSS &&
+	       !whole->is_slight && whole->event->fact->kind == FACT_RETRANSMIT &&
+	       whole->event->node == pair->event->node && whole->end_ms < pair->event->ms &&
+	       pair->event->ms - whole->end_ms <= SAME_LIST_MS;
+}
+
 /* A path that loses packets also loses knet's pings. */
 static bool is_lost_ping(const struct incident_pair *pair)
 {
@@ -501,6 +522,11 @@ static void as_same_episode(const struct incident_pair *pair)
 		whole->event = whole->evidence[0];
 		whole->begin_ms = whole->event->ms;
 	}
+}
+
+static void as_later_retransmits(const struct incident_pair *pair)
+{
+	incident_note(pair->diagnosis, &pair->whole->effects, "More retransmissions followed later.");
 }
 
 static void as_stale_view(const struct incident_pair *pair)
@@ -638,11 +664,13 @@ static const struct relation {
 	{STATEMENT_HA_SILENT, was_fenced, as_effect},
 	{STATEMENT_NONE, lacks_absent_peers, as_effect},
 	{STATEMENT_NONE, shows_same_split, as_same_split},
+	{STATEMENT_NEEDS_QUORUM, is_still_blocked, as_quorum_policy},
 	{STATEMENT_NONE, shows_same_link, as_effect},
 	{STATEMENT_NONE, shows_other_end, as_effect},
 	{STATEMENT_NONE, interrupts_retransmits, as_same_episode},
 	{STATEMENT_NONE, is_lost_ping, as_effect},
 	{STATEMENT_NONE, is_slight_loss, as_effect},
+	{STATEMENT_NONE, continues_retransmits, as_later_retransmits},
 	{STATEMENT_NONE, leads_to_departure, NULL},
 	{STATEMENT_NONE, follows_from_mtu, NULL},
 	{STATEMENT_NONE, lowers_same_mtu, as_effect},

@@ -117,6 +117,18 @@ static int64_t cite_lasting_silence(const struct log_timeline *timeline, struct 
 	return last ? last->ms : incident->event->ms;
 }
 
+/* The log shows rings and lost tokens, and goes on without either until long after the warning. */
+static bool has_arrived(const struct log_timeline *timeline, const struct log_event *warning, int64_t due_ms)
+{
+	const uint64_t losses = KIND(FACT_TOKEN) | KIND(FACT_LOST);
+	const struct log_event *next = timeline_next(
+		timeline, warning,
+		(struct event_query){losses | KIND(FACT_RING) | KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT),
+				     warning->node, warning->ms, NO_TIME});
+
+	return warning->node->kinds & KIND(FACT_RING) && next && KIND(next->fact->kind) & losses && next->ms > due_ms;
+}
+
 static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *event)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -153,14 +165,18 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	} else if (rings >= REPEATED_RINGS_MIN) {
 		explain_repeated_rings(diagnosis, incident, last, rings);
 	} else {
-		incident_conclude(diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
-				  is_bare   ? "the same ring formed again: the network failed for a while, or a "
-					      "node was paused, restarted or tried to join"
-				  : is_same ? "the token was lost, and the same ring formed again: "
-					      "the network failed for a while, or a node was paused or restarted"
-				  : lost ? "the token was lost: the network failed, or a node was paused or crashed"
-					 : "the token was late: the network was slow or failed, or a node was paused "
-					   "or crashed");
+		incident_conclude(
+			diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
+			is_bare   ? "the same ring formed again: the network failed for a while, or a "
+				    "node was paused, restarted or tried to join"
+			: is_same ? "the token was lost, and the same ring formed again: "
+				    "the network failed for a while, or a node was paused or restarted"
+			: lost    ? "the token was lost: the network failed, or a node was paused or crashed"
+			: has_arrived(timeline, event, later.to_ms)
+				? "the token was late: the network was slow or failed briefly, or a node was paused "
+				  "or overloaded"
+				: "the token was late: the network was slow or failed, or a node was paused "
+				  "or crashed");
 		if (!is_same && timeline_last(timeline, (struct event_query){KIND(FACT_FENCE_PLANNED), NULL,
 									     event->ms - MINUTE_MS, event->ms}))
 			incident->summary = diagnosis_text(
