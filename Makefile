@@ -138,7 +138,7 @@ $(call objects,$(TESTS) $(FAKES) $(TOOLS)): private OPT = $(TEST_OPT)
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
 # A checkpoint is valid only for the same simulation rules: a digest of every source that can change a run.
-NOT_RULES = cib command library programs/agent record report search/outage search/shrink search/survey search/swarm writing
+NOT_RULES = advice cib command library programs/agent record report search/outage search/shrink search/survey search/swarm writing
 RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(LIBRARY) $(sort $(shell find core sim -name '*.h')))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@
