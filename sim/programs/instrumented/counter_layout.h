@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#include "sim/programs/instrumented/elf_file.h"
+#include "sim/base/elf_file.h"
 
 #define GCC_MAJOR_MIN 9u
 #define LLVM_MAJOR_MIN 14u

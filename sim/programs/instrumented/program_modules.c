@@ -5,7 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/machine/node/program_lookup.h"
-#include "sim/programs/instrumented/elf_file.h"
+#include "sim/base/elf_file.h"
 #include "sim/programs/instrumented/host_tool.h"
 
 #define DYNAMIC_LINKER "/lib64/ld-linux-x86-64.so.2"

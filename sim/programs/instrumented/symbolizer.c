@@ -8,7 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
-#include "sim/programs/instrumented/elf_file.h"
+#include "sim/base/elf_file.h"
 #include "sim/programs/instrumented/host_tool.h"
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;

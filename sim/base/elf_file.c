@@ -1,4 +1,4 @@
-#include "sim/programs/instrumented/elf_file.h"
+#include "sim/base/elf_file.h"
 
 #include <fcntl.h>
 #include <string.h>
@@ -134,4 +134,21 @@ const char *elf_find_text(const struct elf_file *elf, const char *section_name, 
 	const char *found = bytes ? memmem(bytes, section->sh_size, text, strlen(text)) : NULL;
 
 	return found && memchr(found, '\0', section->sh_size - (size_t)(found - bytes)) ? found : NULL;
+}
+
+const char *elf_function_at(const struct elf_file *elf, uint64_t address)
+{
+	const Elf64_Shdr *table = elf_section(elf, ".symtab"), *names = elf_section(elf, ".strtab");
+	const char *symbols = elf_section_bytes(elf, table), *text = elf_section_bytes(elf, names);
+
+	for (size_t i = 0; symbols && text && i < table->sh_size / sizeof(Elf64_Sym); i++) {
+		Elf64_Sym symbol;
+
+		memcpy(&symbol, symbols + i * sizeof symbol, sizeof symbol);
+		if (ELF64_ST_TYPE(symbol.st_info) == STT_FUNC && address - symbol.st_value < symbol.st_size &&
+		    symbol.st_name < names->sh_size &&
+		    memchr(text + symbol.st_name, '\0', (size_t)(names->sh_size - symbol.st_name)))
+			return text + symbol.st_name;
+	}
+	return NULL;
 }

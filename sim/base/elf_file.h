@@ -1,6 +1,6 @@
 /* Reads an x86-64 executable or shared library. Every access is checked against the file's size. */
-#ifndef SIM_PROGRAMS_INSTRUMENTED_ELF_FILE_H
-#define SIM_PROGRAMS_INSTRUMENTED_ELF_FILE_H
+#ifndef SIM_BASE_ELF_FILE_H
+#define SIM_BASE_ELF_FILE_H
 
 #include <elf.h>
 #include <stdbool.h>
@@ -26,5 +26,7 @@ const char *elf_string_at(const struct elf_file *elf, uint64_t address);
 uint64_t elf_word_at(const struct elf_file *elf, uint64_t address);
 /* Where the section contains this text, which is followed by a NUL within the section; or NULL. */
 const char *elf_find_text(const struct elf_file *elf, const char *section_name, const char *text);
+/* The name of the function at this address, unless the file is stripped. */
+const char *elf_function_at(const struct elf_file *elf, uint64_t address);
 
 #endif
