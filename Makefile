@@ -134,6 +134,8 @@ $(BUILD)/%.o: %.c $(BUILD)/flags
 
 $(call objects,$(filter $(HOT:%=%/%),$(LIBRARY))): private OPT := $(HOT_OPT)
 $(call objects,$(TESTS) $(FAKES) $(TOOLS)): private OPT = $(TEST_OPT)
+# This code runs on a stack of its own, and is abandoned when a real core crashes: a sanitizer cannot follow that.
+$(call objects,$(filter sim/world/real_core/guest_% %/real_core.c %/real_core_build.c,$(LIBRARY))): private override CPPFLAGS += -fno-sanitize=all
 # Users link the core library with any compiler, so it needs object code as well as LTO bytecode.
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 

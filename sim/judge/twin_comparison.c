@@ -376,6 +376,18 @@ static __attribute__((noinline)) void compare_with_twin(const struct judge *judg
 			   &judge->seen->reply->info);
 }
 
+/* An abort that is not due is reported once, when the node goes down, with its place. */
+static void compare_abort(const struct judge *judge, struct twins *twins)
+{
+	struct twin_act told;
+	const struct twin_act *due = twins->node == judge->seen->node ? next_due(judge, twins, &told) : NULL;
+
+	if (due && due->kind == TWIN_ABORTS)
+		compare_with_twin(judge, twins);
+	else
+		twins->beside[judge->seen->node].awake = 0;
+}
+
 /* ---- what both are told ---- */
 
 static void start_twin(const struct judge *judge, struct twin *twin)
@@ -534,6 +546,8 @@ static void check_start(const struct judge *judge, const struct twins *twins)
 {
 	uint32_t refusal = judge->seen->kind == OBSERVE_NODE_UP ? VQ_ACCEPTED : (uint32_t)judge->seen->number;
 
+	if (judge->seen->kind == OBSERVE_NODE_REFUSED && !refusal) /* for a reason that the model does not know */
+		refusal = VQ_REFUSAL_COUNT;
 	judge_exercise(judge, RULE_CONFIGURATION);
 	if (twins->beside[judge->seen->node].awake && twins->refusal != refusal)
 		tell_start(judge, refusal);
@@ -594,8 +608,10 @@ void twins_observe(const struct judge *judge)
 	case OBSERVE_CORE_ANSWER:
 	case OBSERVE_CORE_UNSENT:
 	case OBSERVE_CORE_PROCESSED:
-	case OBSERVE_CORE_ABORT:
 		compare_with_twin(judge, twins);
+		break;
+	case OBSERVE_CORE_ABORT:
+		compare_abort(judge, twins);
 		break;
 	case OBSERVE_NODE_UP:
 	case OBSERVE_NODE_REFUSED:

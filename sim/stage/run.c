@@ -311,6 +311,7 @@ static void open_stage(struct run *run, const struct run_options *options)
 		.report = keep_verdict,
 		.ctx = run,
 		.observers = observers,
+		.core = options->core,
 		.outside = open_programs(run, options),
 	};
 	const enum observer_sees sees = options->trace_all || options->hash_events ? SEES_MESSAGES : SEES_CLUSTER;

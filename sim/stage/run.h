@@ -39,6 +39,7 @@ struct run_options {
 	const atomic_int *stop;              /* the run is interrupted when this is not 0; NULL: never */
 	bool ends_at_storm;                  /* a violation of no-storm ends the run: the rest would take minutes */
 	bool label;                          /* name the scenario in each line of the trace */
+	struct real_core_build *core;        /* as in stage_plan */
 	const struct run_programs *programs; /* NULL: no program is started */
 	const void *program_settings;
 	const struct inputs *inputs; /* what they did once: instead of starting any */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/stage/core_choice.h"
 
 static void add_judge(struct stage *stage, check_report *report, void *ctx)
 {
@@ -30,10 +31,22 @@ static bool needs_checker(const struct scenario *scenario)
 	return false;
 }
 
+/* Commands leave out the scenarios that need the built-in core before they get here. */
+static struct real_core_build *core_for(const struct stage_plan *plan)
+{
+	struct real_core_build *core = plan->core ? plan->core : core_default();
+
+	if (!core || plan->scenario->daemons)
+		return NULL;
+	NEVER(core_obstacle(plan->scenario, &(struct position){0}));
+	return core;
+}
+
 void stage_open(struct stage *stage, const struct stage_plan *plan)
 {
 	stage->scenario = plan->scenario;
-	stage->world = world_create(plan->scenario, plan->choice, plan->seed);
+	stage->core = core_for(plan);
+	stage->world = world_create(plan->scenario, plan->choice, plan->seed, stage->core);
 	if (plan->steady)
 		world_steady(stage->world);
 	if (plan->outside.next)

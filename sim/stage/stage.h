@@ -16,14 +16,16 @@ struct stage_plan {
 	void *ctx;
 	const struct observer *observers; /* told of each thing before the judge is */
 	uint32_t observer_count;
-	struct outside outside; /* real programs, or what they did once; next is NULL: none */
-	bool steady;            /* world_steady() */
+	struct outside outside;       /* real programs, or what they did once; next is NULL: none */
+	struct real_core_build *core; /* NULL: core_default() */
+	bool steady;                  /* world_steady() */
 };
 
 struct stage {
 	const struct scenario *scenario;
 	struct world *world;
-	struct check *check; /* NULL: nobody judges */
+	struct real_core_build *core; /* that the nodes run; NULL: the built-in one, or real daemons */
+	struct check *check;          /* NULL: nobody judges */
 	size_t check_bytes;
 	struct judge judge;
 };

@@ -2,17 +2,13 @@
  * The way between a node's core and the world: every call into a core, and all that a core does in return.
  * Both are told to observers that see SEES_CORE, so that what stands beside a node can be told exactly the same.
  */
+#include <string.h>
+
+#include "sim/world/core_ops.h"
 #include "sim/world/participant.h"
 
-struct core_here { /* the ctx of a core's host */
-	struct world *world;
-	uint32_t node;
-};
-
 /* Declares what every call into a core needs. */
-#define ENTER(world, node)                      \
-	struct vq *core = core_of(world, node); \
-	struct core_here here = {world, node}
+#define ENTER(world, node) struct core_here here = {world, node}
 
 static void show(struct world *world, struct observation *observation)
 {
@@ -131,8 +127,9 @@ static void host_abort(void *ctx, const char *why)
 {
 	const struct core_here *here = ctx;
 
-	(void)why;
-	tell_node(here->world, OBSERVE_CORE_ABORT, here->node, 0);
+	tell_of_core(
+		here->world,
+		(struct observation){.kind = OBSERVE_CORE_ABORT, .node = here->node, .client = NONE, .text = why});
 	daemon_abort(here->world, here->node);
 }
 
@@ -158,7 +155,7 @@ static void tell_participants(struct world *world, uint32_t node)
 		participants_core(world, node);
 }
 
-enum vq_refusal core_start(struct world *world, uint32_t node, const struct vq_config *config)
+const char *core_start(struct world *world, uint32_t node, const struct vq_config *config)
 {
 	uint32_t stored = node_of(world, node)->stored_barrier;
 	ENTER(world, node);
@@ -168,8 +165,15 @@ enum vq_refusal core_start(struct world *world, uint32_t node, const struct vq_c
 						 .client = NONE,
 						 .number = stored,
 						 .config = config});
-	return vq_start(core, &world->limits, world->scenario->nodes[node].nodeid, config, stored, &world->host,
-			&here);
+	return world->core_ops->start(&here, config);
+}
+
+enum vq_refusal core_refusal_named(const char *text)
+{
+	for (enum vq_refusal refusal = VQ_ACCEPTED + 1; refusal < VQ_REFUSAL_COUNT; refusal++)
+		if (strcmp(vq_refusal_message(refusal), text) == 0)
+			return refusal;
+	return VQ_ACCEPTED;
 }
 
 void core_leave(struct world *world, uint32_t node)
@@ -177,25 +181,32 @@ void core_leave(struct world *world, uint32_t node)
 	ENTER(world, node);
 
 	tell_node(world, OBSERVE_CORE_LEAVE, node, 0);
-	vq_leave(core, &world->host, &here);
+	world->core_ops->leave(&here);
 }
 
-void core_reload(struct world *world, uint32_t node, const struct vq_config *config)
+static void reload(struct world *world, uint32_t node, const struct vq_config *config, bool cancels)
 {
 	ENTER(world, node);
 
 	tell_of_core(world, (struct observation){
 				    .kind = OBSERVE_CORE_RELOAD, .node = node, .client = NONE, .config = config});
-	vq_reload(core, &world->host, &here, config);
+	world->core_ops->reload(&here, config, cancels);
 	tell_participants(world, node);
 }
 
-void core_cancel_wait_for_all(struct world *world, uint32_t node)
+void core_reload(struct world *world, uint32_t node, const struct vq_config *config)
+{
+	reload(world, node, config, false);
+}
+
+/* The key is set back to 0 before anything is sent, and that change is read as a reload. */
+void core_cancel_wait_for_all(struct world *world, uint32_t node, const struct vq_config *config)
 {
 	ENTER(world, node);
 
+	reload(world, node, config, true);
 	tell_node(world, OBSERVE_CORE_CANCEL_WFA, node, 0);
-	vq_cancel_wait_for_all(core, &world->host, &here);
+	world->core_ops->cancel_wait_for_all(&here);
 }
 
 void core_timer(struct world *world, uint32_t node, enum vq_timer timer)
@@ -204,7 +215,7 @@ void core_timer(struct world *world, uint32_t node, enum vq_timer timer)
 
 	if (world->sees >= SEES_MESSAGES)
 		observe_node(world, OBSERVE_TIMER, node, timer, NULL);
-	vq_timer_fired(core, &world->host, &here, timer);
+	world->core_ops->timer_fired(&here, timer);
 	tell_participants(world, node);
 }
 
@@ -221,7 +232,7 @@ void core_ring(struct world *world, uint32_t node, struct vq_ring_id id, const u
 	ENTER(world, node);
 
 	observe(world, &observation);
-	vq_sync_init(core, &world->host, &here, id, ids, count);
+	world->core_ops->sync_init(&here, id, ids, count);
 }
 
 void core_turn(struct world *world, uint32_t node)
@@ -229,7 +240,7 @@ void core_turn(struct world *world, uint32_t node)
 	ENTER(world, node);
 
 	tell_node(world, OBSERVE_CORE_TURN, node, 0);
-	vq_sync_process(core, &world->host, &here);
+	world->core_ops->sync_process(&here);
 }
 
 void core_activate(struct world *world, uint32_t node)
@@ -243,7 +254,7 @@ void core_activate(struct world *world, uint32_t node)
 	ENTER(world, node);
 
 	observe(world, &observation);
-	vq_sync_activate(core, &world->host, &here);
+	world->core_ops->sync_activate(&here);
 }
 
 bool core_deliver(struct world *world, uint32_t node, const struct message *message)
@@ -265,7 +276,7 @@ bool core_deliver(struct world *world, uint32_t node, const struct message *mess
 
 		observe(world, &observation);
 	}
-	is_known = vq_deliver(core, &world->host, &here, sender, message + 1, message->size);
+	is_known = world->core_ops->deliver(&here, sender, message + 1, message->size);
 	tell_participants(world, node);
 	return is_known;
 }
@@ -275,7 +286,7 @@ void core_open(struct world *world, uint32_t node, uint32_t connection)
 	tell_of_core(world, (struct observation){.kind = OBSERVE_CORE_OPEN,
 						 .node = node,
 						 .client = application_at(world, node, connection)});
-	vq_connection_open(core_of(world, node), connection);
+	world->core_ops->open(&(struct core_here){world, node}, connection);
 }
 
 void core_close(struct world *world, uint32_t node, uint32_t connection)
@@ -283,7 +294,7 @@ void core_close(struct world *world, uint32_t node, uint32_t connection)
 	tell_of_core(world, (struct observation){.kind = OBSERVE_CORE_CLOSE,
 						 .node = node,
 						 .client = application_at(world, node, connection)});
-	vq_connection_close(core_of(world, node), connection);
+	world->core_ops->close(&(struct core_here){world, node}, connection);
 }
 
 int core_request(struct world *world, uint32_t node, uint32_t connection, const struct vq_request *request,
@@ -300,7 +311,7 @@ int core_request(struct world *world, uint32_t node, uint32_t connection, const 
 	ENTER(world, node);
 
 	show(world, &observation);
-	error = vq_request(core, &world->host, &here, connection, request, reply);
+	error = world->core_ops->request(&here, connection, request, reply);
 	tell_participants(world, node);
 	observation.kind = OBSERVE_CORE_ANSWER;
 	observation.number = (uint64_t)error;

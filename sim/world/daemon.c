@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/config_version.h"
+#include "sim/world/core_ops.h"
 #include "sim/world/daemon_ops.h"
 #include "sim/world/join_checks.h"
 #include "sim/world/knet_links.h"
@@ -86,7 +87,7 @@ void daemon_synced(struct world *world, uint32_t node)
 static void tell_held(struct world *world, uint32_t node)
 {
 	struct node_state *state = node_of(world, node);
-	bool held = state->up && vq_sync_held(core_of(world, node));
+	bool held = state->up && world->core_ops->holds_sync(world, node);
 
 	if (held == state->held)
 		return;
@@ -155,20 +156,20 @@ static bool is_file_refused(struct world *world, uint32_t node)
 
 static void simulated_start(struct world *world, uint32_t node)
 {
-	enum vq_refusal refusal;
+	const char *refusal;
 
 	if (is_file_refused(world, node))
 		return;
 	boot(world, node);
 	refusal = core_start(world, node, daemon_config(world, node));
-	if (refusal != VQ_ACCEPTED) {
+	if (refusal) {
 		ring_forget_node(world, node);
 		node_of(world, node)->up = 0;
-		tell_refused(world, node, refusal, vq_refusal_message(refusal));
+		tell_refused(world, node, core_refusal_named(refusal), refusal);
 		return;
 	}
 	daemon_tell_config(world, OBSERVE_NODE_UP, node, daemon_config(world, node));
-	vq_connection_open(core_of(world, node), world->limits.connections - 1);
+	world->core_ops->open(&(struct core_here){world, node}, world->limits.connections - 1);
 	membership_changed(world);
 	participants_hear(world, NODE_BOOTS, node);
 }
@@ -244,7 +245,8 @@ void daemon_ended(struct world *world, uint32_t node, const char *words)
 void daemon_aborted(struct world *world, uint32_t node, uint32_t boots)
 {
 	if (node_of(world, node)->up && node_of(world, node)->boots == boots)
-		go_down(world, node, DOWN_ABORT, STAYS, false, NULL);
+		go_down(world, node, DOWN_ABORT, STAYS, false,
+			world->core_ops->fault ? world->core_ops->fault(world, node) : NULL);
 }
 
 void daemon_stop(struct world *world, uint32_t node, bool wipe)
@@ -573,6 +575,8 @@ void daemon_deliver(struct world *world, uint32_t node, const struct message *me
 		if (++state->barriers_early < members)
 			break;
 		participants_sync(world, SYNC_TURN, node);
+		if (world->core_ops->quorum_sync)
+			world->core_ops->quorum_sync(&(struct core_here){world, node});
 		take_turn(world, node);
 		break;
 	case MESSAGE_BARRIER:
@@ -595,7 +599,7 @@ int daemon_request(struct world *world, uint32_t node, uint32_t connection, cons
 
 static int simulated_getinfo(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info)
 {
-	return node_of(world, node)->up ? (int)vq_info(core_of(world, node), nodeid, info) : VQ_ERR_LIBRARY;
+	return node_of(world, node)->up ? world->core_ops->info(world, node, nodeid, info) : VQ_ERR_LIBRARY;
 }
 
 static bool simulated_shares_ring(const struct world *world, uint32_t node, uint32_t other)

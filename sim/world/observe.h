@@ -87,7 +87,7 @@ enum observation_kind {
 	OBSERVE_CORE_PROCESSED,    /* node: its part of the sync is done */
 	OBSERVE_CORE_TIMER_START,  /* node; number: enum vq_timer; context: milliseconds */
 	OBSERVE_CORE_TIMER_CANCEL, /* node; number: enum vq_timer; it need not run */
-	OBSERVE_CORE_ABORT,        /* node: its daemon's assertion fails */
+	OBSERVE_CORE_ABORT,        /* node; text: how its daemon's assertion, or its code, fails */
 	OBSERVE_KIND_COUNT
 };
 

@@ -1,7 +1,8 @@
-/* The scenario's libquorum clients: the quorum service's replies and notifications. */
+/* The scenario's libquorum clients: the quorum service's replies and notifications. A real core has its own. */
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/core_ops.h"
 #include "sim/world/quorum_service.h"
 
 static const struct scenario_client *scenario_client(const struct world *world, uint32_t client)
@@ -115,14 +116,21 @@ void quorum_clients_primary(struct world *world, uint32_t node)
 
 /* ---- requests ---- */
 
+#define CONNECTION_OF(world, client) \
+	&(struct core_here){world, scenario_client(world, client)->node}, client_of(world, client)->connection
+
 void quorum_client_open(struct world *world, uint32_t client)
 {
 	*quorum_client_of(world, client) = (struct quorum_client){.is_open = 1};
+	if (world->core_ops->quorum_open)
+		world->core_ops->quorum_open(CONNECTION_OF(world, client), scenario_client(world, client)->model);
 }
 
 void quorum_client_close(struct world *world, uint32_t client)
 {
 	*quorum_client_of(world, client) = (struct quorum_client){0};
+	if (world->core_ops->quorum_close)
+		world->core_ops->quorum_close(CONNECTION_OF(world, client));
 }
 
 static int start_tracking(struct world *world, uint32_t client, uint32_t flags)
@@ -148,7 +156,9 @@ void quorum_client_request(struct world *world, uint32_t client, const struct vq
 			   struct vq_reply *reply)
 {
 	reply->error = VQ_OK;
-	if (request->op == VQ_OP_TRACKSTART)
+	if (world->core_ops->quorum_request)
+		world->core_ops->quorum_request(CONNECTION_OF(world, client), request, reply);
+	else if (request->op == VQ_OP_TRACKSTART)
 		reply->error = start_tracking(world, client, request->flags);
 	else if (request->op == VQ_OP_TRACKSTOP)
 		quorum_client_of(world, client)->track_order = 0;

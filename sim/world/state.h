@@ -297,6 +297,8 @@ struct world {
 	size_t block_size; /* of its memory: state.size at least */
 	const struct scenario *scenario;
 	const struct daemon_ops *daemon_ops; /* simulated or real corosync */
+	const struct core_ops *core_ops;     /* the built-in votequorum or corosync's own */
+	struct real_cores *real_cores;       /* NULL with the built-in one */
 	struct choice choice;
 	bool draws_chance; /* choice_draws_chance() */
 	struct observer observers[OBSERVERS_MAX];
@@ -556,10 +558,14 @@ void ring_deliver(struct world *world, const struct event *event);
 
 /* ---- core_host.c: every call into a node's core ---- */
 extern const struct vq_host core_host; /* but for its scratch */
-enum vq_refusal core_start(struct world *world, uint32_t node, const struct vq_config *config);
+/* Returns NULL, or why the core refuses the configuration. */
+const char *core_start(struct world *world, uint32_t node, const struct vq_config *config);
+/* VQ_ACCEPTED: the built-in core has no such refusal. */
+enum vq_refusal core_refusal_named(const char *text);
 void core_leave(struct world *world, uint32_t node);
 void core_reload(struct world *world, uint32_t node, const struct vq_config *config);
-void core_cancel_wait_for_all(struct world *world, uint32_t node);
+/* It first rereads `config`. */
+void core_cancel_wait_for_all(struct world *world, uint32_t node, const struct vq_config *config);
 void core_timer(struct world *world, uint32_t node, enum vq_timer timer);
 void core_ring(struct world *world, uint32_t node, struct vq_ring_id id, const uint32_t *ids, uint32_t count);
 void core_turn(struct world *world, uint32_t node);

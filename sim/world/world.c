@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/core_ops.h"
 #include "sim/world/knet_links.h"
 #include "sim/world/lossy.h"
 #include "sim/world/real/playback.h"
@@ -213,7 +214,22 @@ static void take_lists(struct world *world)
 	world->pace = world->chosen + n + 1;
 }
 
-struct world *world_create(const struct scenario *scenario, struct choice choice, uint64_t seed)
+static void choose_core(struct world *world, struct real_core_build *build)
+{
+	struct needs more;
+
+	world->core_ops = &builtin_core_ops;
+	if (!build)
+		return;
+	more = real_cores_attach(world, build);
+	world->for_call.events += more.events;
+	world->for_call.pool_bytes += more.pool_bytes;
+	world->for_event.events += more.events;
+	world->for_event.pool_bytes += more.pool_bytes;
+}
+
+struct world *world_create(const struct scenario *scenario, struct choice choice, uint64_t seed,
+			   struct real_core_build *build)
 {
 	struct world *world = allocate(1, sizeof *world);
 	size_t n = scenario->node_count;
@@ -231,7 +247,9 @@ struct world *world_create(const struct scenario *scenario, struct choice choice
 	world->core_size = vq_size(&world->limits);
 	world->library_size = vq_client_size(1);
 	world->note_size_max = sizeof(struct note) + (n + 1) * sizeof(struct vq_entry);
+	world->entries = allocate(n + 1, sizeof *world->entries);
 	measure_needs(world);
+	choose_core(world, build);
 	lay_out(world);
 	world->uniform = !world->links_at && !scenario->network.jitter_ns && !scenario->network.loss_ppm;
 	init_block(world, seed);
@@ -239,7 +257,6 @@ struct world *world_create(const struct scenario *scenario, struct choice choice
 	for (uint32_t i = 0; i < world->client_count; i++)
 		vq_client_init(library_of(world, i), 1, scenario->quirks_off);
 	world->times = allocate(n, sizeof *world->times);
-	world->entries = allocate(n + 1, sizeof *world->entries);
 	world->host = core_host;
 	world->host.scratch = world->entries;
 	take_lists(world);
@@ -250,6 +267,8 @@ void world_destroy(struct world *world)
 {
 	if (!world)
 		return;
+	if (world->core_ops->free)
+		world->core_ops->free(world);
 	free(world->block);
 	free(world->lost);
 	free(world->clients_at_node);
@@ -675,10 +694,12 @@ struct world_view world_view(const struct world *world)
 				   view_settled, view_has_programs, view_way};
 }
 
-/* A snapshot has only what the block holds: the fixed part, the queue, and what is used of the pool. */
+/* A snapshot has only what the block holds: the fixed part, the queue, and what is used of the pool.
+ * Real cores add their memory. */
 size_t world_bytes(const struct world *world)
 {
-	return world->fixed_size + queue_packed_bytes(queue_of(world)) + (size_t)state_of(world)->pool.used * UNIT;
+	return world->fixed_size + queue_packed_bytes(queue_of(world)) + (size_t)state_of(world)->pool.used * UNIT +
+	       (world->core_ops->save ? world->core_ops->save(world, NULL) : 0);
 }
 
 void world_save(const struct world *world, void *snapshot)
@@ -688,7 +709,9 @@ void world_save(const struct world *world, void *snapshot)
 	memcpy(at, world->block, world->fixed_size);
 	queue_pack(queue_of(world), at += world->fixed_size);
 	at += queue_packed_bytes(queue_of(world));
-	memcpy(at, pool_at(world, 0), (size_t)state_of(world)->pool.used * UNIT);
+	at = mempcpy(at, pool_at(world, 0), (size_t)state_of(world)->pool.used * UNIT);
+	if (world->core_ops->save)
+		(void)world->core_ops->save(world, at);
 }
 
 void world_restore(struct world *world, const void *snapshot, size_t bytes)
@@ -706,7 +729,10 @@ void world_restore(struct world *world, const void *snapshot, size_t bytes)
 	queue_unpack(queue_of(world), at += world->fixed_size);
 	at += queue_packed_bytes(queue_of(world));
 	memcpy(pool_at(world, 0), at, (size_t)saved->pool.used * UNIT);
-	ALWAYS(at + (size_t)saved->pool.used * UNIT == (const uint8_t *)snapshot + bytes);
+	at += (size_t)saved->pool.used * UNIT;
+	if (world->core_ops->restore)
+		at += world->core_ops->restore(world, at);
+	ALWAYS(at == (const uint8_t *)snapshot + bytes);
 	world->is_reach_known = false;
 	world->sleep.until_ns = 0;
 }

@@ -19,10 +19,13 @@
 #include "sim/scenario/scenario.h"
 
 struct world;
+struct real_core_build;
 
 /* A world at virtual time 0 with every node down. The scenario must outlive it.
- * seed starts the random streams (also those of jitter and loss in a plain run). */
-struct world *world_create(const struct scenario *scenario, struct choice choice, uint64_t seed);
+ * seed starts the random streams (also those of jitter and loss in a plain run).
+ * build: the corosync whose votequorum the nodes run (real_core/real_core.h); NULL: the built-in core. */
+struct world *world_create(const struct scenario *scenario, struct choice choice, uint64_t seed,
+			   struct real_core_build *build);
 void world_destroy(struct world *world);
 
 /* At most 4. Observers are called in the order they were added. */
@@ -80,7 +83,7 @@ uint64_t world_events(const struct world *world);
 const char *world_stuck(const struct world *world);
 struct world_view world_view(const struct world *world);
 
-/* Snapshots. world_bytes(): of a snapshot now; it grows when more is under way. */
+/* Snapshots; with real cores, only for the world that they were taken of. world_bytes(): of a snapshot now; it grows when more is under way. */
 size_t world_bytes(const struct world *world);
 void world_save(const struct world *world, void *snapshot);
 void world_restore(struct world *world, const void *snapshot, size_t bytes);

@@ -100,8 +100,8 @@ static void a_snapshot_goes_on_in_the_same_way(void **state)
 	(void)state;
 	play_read(&play, busy);
 	for (uint32_t count = 0; count < 900; count += 7) {
-		struct recorder *one = record(play.scenario, world_create(play.scenario, choice_seeded, count));
-		struct recorder *other = record(play.scenario, world_create(play.scenario, choice_seeded, 99));
+		struct recorder *one = record(play.scenario, world_create(play.scenario, choice_seeded, count, NULL));
+		struct recorder *other = record(play.scenario, world_create(play.scenario, choice_seeded, 99, NULL));
 		size_t bytes;
 		void *snapshot;
 
@@ -142,8 +142,9 @@ static void halting_changes_nothing(void **state)
 	(void)state;
 	play_read(&play, busy);
 	for (uint32_t seed = 0; seed < 50; seed++) {
-		struct recorder *one = record(play.scenario, world_create(play.scenario, choice_seeded, seed));
-		struct recorder *other = record(play.scenario, world_create(play.scenario, choice_seeded, seed));
+		struct recorder *one = record(play.scenario, world_create(play.scenario, choice_seeded, seed, NULL));
+		struct recorder *other =
+			record(play.scenario, world_create(play.scenario, choice_seeded, seed, NULL));
 
 		world_halt(other->world, true);
 		assert_true(count_advances(one->world) < count_advances(other->world));
@@ -186,10 +187,10 @@ static void equal_worlds_are_equal_bytes(void **state)
 		uint32_t compared = 0;
 
 		mallopt(M_PERTURB, 0x11);
-		one = world_create(play.scenario, choice_seeded, seed);
+		one = world_create(play.scenario, choice_seeded, seed, NULL);
 		between = malloc(12345);
 		mallopt(M_PERTURB, 0x22);
-		other = world_create(play.scenario, choice_seeded, seed);
+		other = world_create(play.scenario, choice_seeded, seed, NULL);
 		do {
 			same_bytes(one, other);
 			compared++;
@@ -214,7 +215,7 @@ static void forks(void **state)
 
 	(void)state;
 	play_read(&play, busy);
-	one = record(play.scenario, world_create(play.scenario, choice_seeded, 1));
+	one = record(play.scenario, world_create(play.scenario, choice_seeded, 1, NULL));
 	advance(one->world, 200);
 	bytes = world_bytes(one->world);
 	snapshot = malloc(bytes);
@@ -420,7 +421,7 @@ static void runs_to_its_end(struct choice choice)
 	struct world *world;
 
 	play_read(&play, big);
-	world = world_create(play.scenario, choice, 1);
+	world = world_create(play.scenario, choice, 1, NULL);
 	advance(world, UINT32_MAX);
 	assert_null(world_stuck(world));
 	assert_int_equal(world_step(world) + 1, play.scenario->step_count);
@@ -495,7 +496,7 @@ static void nothing_to_do(void **state)
 	none = *play.scenario;
 	none.step_count = 0;
 	none.steps = NULL;
-	world = world_create(&none, choice_plain, 0);
+	world = world_create(&none, choice_plain, 0, NULL);
 	trace_init(&trace, &none, true, true, false);
 	world_observe(world, (struct observer){.ctx = &trace, .observe = trace_observe});
 	world_hash(world, hash);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/core_ops.h"
 
 #define NAME "Qdevice"
 
@@ -486,7 +487,7 @@ static const char *find_votes_refusal(const struct world *world, uint32_t node, 
 	for (uint32_t i = 0; i < world->node_count; i++) {
 		uint32_t nodeid = world->scenario->nodes[i].nodeid;
 
-		if (vq_info(core_of(world, node), nodeid, &info) != VQ_OK ||
+		if (world->core_ops->info(world, node, nodeid, &info) != VQ_OK ||
 		    (info.node_votes == 1 && info.qdevice_votes == 1))
 			continue;
 		(void)snprintf(words, CONF_WORDS_MAX,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/core_ops.h"
 #include "sim/world/qnetd/qnetd_rules.h"
 #include "sim/world/qnetd/qdevice.h"
 
@@ -97,7 +98,7 @@ static bool is_counted(const struct world *world, uint32_t node)
 	uint32_t wanted = VQ_INFO_QDEVICE_ALIVE | (device->holds == QNETD_ACK ? VQ_INFO_QDEVICE_CAST_VOTE : 0u);
 	struct vq_info info;
 
-	if (device->holds == QNETD_NONE || device->barred || vq_info(core_of(world, node), 0, &info) != VQ_OK)
+	if (device->holds == QNETD_NONE || device->barred || world->core_ops->info(world, node, 0, &info) != VQ_OK)
 		return true;
 	return (info.flags & (VQ_INFO_QDEVICE_ALIVE | VQ_INFO_QDEVICE_CAST_VOTE)) == wanted;
 }
@@ -111,8 +112,8 @@ static bool device_rests(const struct world *world, uint32_t node)
 	if (!state->up || state->paused)
 		return true;
 	if (device->paused)
-		return state->timers[VQ_TIMER_DEVICE].due_ns == NEVER_NS && !vq_sync_held(core_of(world, node));
-	if (device_timer_runs(world, node, DEVICE_BEGIN) || vq_sync_held(core_of(world, node)) ||
+		return state->timers[VQ_TIMER_DEVICE].due_ns == NEVER_NS && !world->core_ops->holds_sync(world, node);
+	if (device_timer_runs(world, node, DEVICE_BEGIN) || world->core_ops->holds_sync(world, node) ||
 	    (!casts && state->timers[VQ_TIMER_DEVICE].due_ns != NEVER_NS)) /* the vote runs out */
 		return false;
 	if (device->phase != DEVICE_RUNS)

@@ -119,7 +119,5 @@ void cmap_reread_quorum(struct world *world, uint32_t node, const char *key)
 	daemon_tell_config(world, OBSERVE_RELOADED, node, &config);
 	if (cancels)
 		observe_node(world, OBSERVE_CANCEL_WFA, node, 0, NULL);
-	core_reload(world, node, &config);
-	if (cancels)
-		core_cancel_wait_for_all(world, node);
+	(cancels ? core_cancel_wait_for_all : core_reload)(world, node, &config);
 }

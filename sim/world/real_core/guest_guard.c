@@ -1,0 +1,221 @@
+#include "sim/world/real_core/guest_guard.h"
+
+#include <pthread.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/world/real_core/guest_cpu.h"
+
+#define GAP_BYTES (1u << 20) /* inaccessible, at both ends: a large frame must not step over it */
+#define STACK_BYTES (2u << 20)
+#define SIGNAL_STACK_BYTES (128u << 10)
+#define MAPPING_BYTES (SIGNAL_STACK_BYTES + 2 * GAP_BYTES + STACK_BYTES)
+/* A sound call takes microseconds. Each tick starts the next, so a stalled virtual machine counts as one. */
+#define TICK_NS 100000000
+#define TICKS_MAX 5
+
+struct guard_thread {
+	void *volatile return_stack; /* NULL outside a call */
+	volatile sig_atomic_t ticks, is_ticking, ending;
+	struct guard_crash crash;
+	char *mapping; /* the signal stack, a gap, the stack, a gap */
+	timer_t timer; /* of this thread's CPU time */
+	bool has_timer, has_signal_stack;
+};
+
+static const int signals[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALRM};
+#define SIGNAL_COUNT (sizeof signals / sizeof *signals)
+static struct sigaction previous[SIGNAL_COUNT];
+static pthread_mutex_t install_lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_key_t thread_key;
+static _Thread_local struct guard_thread *this_thread __attribute__((tls_model("initial-exec")));
+
+/* ---- signals ---- */
+
+static void start_tick(struct guard_thread *thread)
+{
+	thread->is_ticking = true;
+	(void)timer_settime(thread->timer, 0, &(struct itimerspec){.it_value.tv_nsec = TICK_NS}, NULL);
+}
+
+static void pass_on(int signal, siginfo_t *info, void *context)
+{
+	const struct sigaction *action = previous;
+
+	while (signals[action - previous] != signal)
+		action++;
+	if (action->sa_handler == SIG_DFL || action->sa_handler == SIG_IGN) {
+		(void)sigaction(signal, action, NULL);
+		(void)raise(signal);
+	} else if (action->sa_flags & SA_SIGINFO) {
+		action->sa_sigaction(signal, info, context);
+	} else {
+		action->sa_handler(signal);
+	}
+}
+
+static void escape_after_signal(struct guard_thread *thread, enum guard_ending ending, void *context)
+{
+	thread->ending = ending;
+	thread->crash.instruction = guest_cpu_escape_after_signal(context, thread->return_stack);
+	thread->return_stack = NULL;
+}
+
+static void on_tick(struct guard_thread *thread, void *context)
+{
+	thread->is_ticking = false;
+	if (!thread->return_stack)
+		return;
+	if (++thread->ticks < TICKS_MAX)
+		start_tick(thread);
+	else
+		escape_after_signal(thread, GUARD_ENDLESS, context);
+}
+
+static void on_signal(int signal, siginfo_t *info, void *context)
+{
+	struct guard_thread *thread = this_thread;
+
+	if (signal == SIGVTALRM && info->si_code == SI_TIMER && info->si_value.sival_ptr == &thread_key) {
+		if (thread)
+			on_tick(thread, context);
+	} else if (signal != SIGVTALRM && thread && thread->return_stack) {
+		const uintptr_t address = (uintptr_t)info->si_addr;
+		const bool is_overflow = address - (uintptr_t)thread->mapping - SIGNAL_STACK_BYTES < GAP_BYTES;
+
+		thread->crash = (struct guard_crash){.signal = signal, .address = address};
+		escape_after_signal(thread, is_overflow ? GUARD_STACK_OVERFLOW : GUARD_CRASHED, context);
+	} else {
+		pass_on(signal, info, context);
+	}
+}
+
+/* cmocka replaces the handlers for each test, and puts them back without their flags. */
+void guard_install(void)
+{
+	const struct sigaction own = {.sa_sigaction = on_signal, .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_RESTART};
+	struct sigaction found;
+
+	if (sigaction(SIGSEGV, NULL, &found) == 0 && found.sa_sigaction == on_signal && found.sa_flags & SA_ONSTACK)
+		return;
+	pthread_mutex_lock(&install_lock);
+	for (size_t i = 0; i < SIGNAL_COUNT; i++)
+		if (sigaction(signals[i], &own, &found) == 0 && found.sa_sigaction != on_signal)
+			previous[i] = found;
+	pthread_mutex_unlock(&install_lock);
+}
+
+/* ---- threads ---- */
+
+static void end_thread(void *own)
+{
+	struct guard_thread *thread = own;
+
+	this_thread = NULL;
+	if (thread->has_timer)
+		(void)timer_delete(thread->timer);
+	if (thread->has_signal_stack)
+		(void)sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
+	munmap(thread->mapping, MAPPING_BYTES);
+	free(thread);
+}
+
+/* A child process inherits no timer. */
+static void after_fork(void)
+{
+	if (!this_thread)
+		return;
+	this_thread->has_timer = false;
+	this_thread->is_ticking = false;
+}
+
+static void prepare_threads(void)
+{
+	ALWAYS(pthread_key_create(&thread_key, end_thread) == 0);
+	ALWAYS(pthread_atfork(NULL, NULL, after_fork) == 0);
+}
+
+static char *stack_of(const struct guard_thread *thread)
+{
+	return thread->mapping + SIGNAL_STACK_BYTES + GAP_BYTES;
+}
+
+static struct guard_thread *begin_thread(void)
+{
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
+	struct guard_thread *thread = allocate(1, sizeof *thread);
+	stack_t found;
+
+	pthread_once(&once, prepare_threads);
+	thread->mapping = mmap(NULL, MAPPING_BYTES, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+	ALWAYS_GETS(thread->mapping != MAP_FAILED);
+	ALWAYS_GETS(mprotect(thread->mapping, SIGNAL_STACK_BYTES, PROT_READ | PROT_WRITE) == 0);
+	ALWAYS_GETS(mprotect(stack_of(thread), STACK_BYTES, PROT_READ | PROT_WRITE) == 0);
+	thread->has_signal_stack =
+		sigaltstack(NULL, &found) == 0 && found.ss_flags & SS_DISABLE &&
+		sigaltstack(&(stack_t){.ss_sp = thread->mapping, .ss_size = SIGNAL_STACK_BYTES}, NULL) == 0;
+	pthread_setspecific(thread_key, thread);
+	return this_thread = thread;
+}
+
+static void create_timer(struct guard_thread *thread)
+{
+	struct sigevent event = {
+		.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = SIGVTALRM, .sigev_value.sival_ptr = &thread_key};
+	sigset_t own;
+
+	sigemptyset(&own);
+	for (size_t i = 0; i < SIGNAL_COUNT; i++)
+		sigaddset(&own, signals[i]);
+	pthread_sigmask(SIG_UNBLOCK, &own, NULL);
+	event._sigev_un._tid = (pid_t)syscall(SYS_gettid);
+	ALWAYS_GETS(timer_create(CLOCK_THREAD_CPUTIME_ID, &event, &thread->timer) == 0);
+	thread->has_timer = true;
+}
+
+/* ---- calls ---- */
+
+struct guard_entry {
+	void (*function)(void *);
+	void *argument;
+};
+
+/* The timer is checked only now: a tick just before the call would have stopped it. */
+static void enter(void *own)
+{
+	const struct guard_entry *entry = own;
+
+	if (!this_thread->is_ticking)
+		start_tick(this_thread);
+	entry->function(entry->argument);
+	this_thread->return_stack = NULL;
+}
+
+enum guard_ending guard_call(void (*function)(void *), void *argument, struct guard_crash *crash)
+{
+	struct guard_thread *thread = this_thread ? this_thread : begin_thread();
+
+	NEVER(thread->return_stack);
+	if (!thread->has_timer)
+		create_timer(thread);
+	thread->ticks = 0;
+	if (guest_cpu_call(enter, &(struct guard_entry){function, argument}, stack_of(thread) + STACK_BYTES,
+			   (void **)(uintptr_t)&thread->return_stack))
+		return GUARD_RETURNED;
+	*crash = thread->crash;
+	return (enum guard_ending)thread->ending;
+}
+
+void guard_stop(enum guard_ending ending)
+{
+	void *return_stack = this_thread->return_stack;
+
+	this_thread->return_stack = NULL;
+	this_thread->ending = ending;
+	guest_cpu_escape(return_stack);
+	__builtin_unreachable();
+}

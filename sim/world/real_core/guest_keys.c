@@ -1,0 +1,116 @@
+#include "sim/world/real_core/guest_keys.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/conf/conf_values.h"
+#include "sim/world/real_core/guest.h"
+#include "sim/world/real_core/guest_map.h"
+
+#define NODE_PREFIX "nodelist.node."
+#define OWN_POSITION "nodelist.local_node_pos"
+#define RELOADING "config.totemconfig_reload_in_progress"
+#define NODE_KEY_MAX 64u
+
+enum cmap_type { CMAP_U8 = 2, CMAP_I32 = 5, CMAP_U32 = 6, CMAP_STRING = 11 }; /* <corosync/cmap.h> */
+
+struct guest_cmap_item { /* the guest frees it */
+	char *key;
+	int type;
+	size_t size;
+	char value[];
+};
+
+/* As in corosync, setting a key to its value notifies nobody. */
+static void set_key(const char *key, enum cmap_type type, const void *value, size_t size)
+{
+	struct guest_cmap_item *item = guest_map_get(running_guest->state.cmap, key);
+
+	if (item && item->type == (int)type && item->size == size && memcmp(item->value, value, size) == 0)
+		return;
+	item = guest_malloc(sizeof *item + size);
+	*item = (struct guest_cmap_item){guest_strdup(key), type, size};
+	memcpy(item->value, value, size);
+	guest_map_put(running_guest->state.cmap, item->key, item);
+}
+
+static void set_u8(const char *key, uint32_t value)
+{
+	set_key(key, CMAP_U8, &(uint8_t){(uint8_t)value}, 1);
+}
+
+static void set_u32(const char *key, uint32_t value)
+{
+	set_key(key, CMAP_U32, &value, sizeof value);
+}
+
+static void set_string(const char *key, const char *value)
+{
+	set_key(key, CMAP_STRING, value, strlen(value) + 1);
+}
+
+static void write_quorum(const struct vq_config *config)
+{
+	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++) {
+		if (!conf_is_set(config, key) || (key->kind == CONF_TEXT && !conf_text(key, config)))
+			(void)guest_map_remove(running_guest->state.cmap, key->path);
+		else if (key->kind == CONF_TEXT)
+			set_string(key->path, conf_text(key, config));
+		else if (key->most == UINT8_MAX)
+			set_u8(key->path, conf_number(key, config));
+		else
+			set_u32(key->path, conf_number(key, config));
+	}
+}
+
+/* votequorum counts the nodes by their addresses, but reads none. */
+static void write_nodelist(const struct vq_config *config)
+{
+	for (uint32_t i = 0; i < config->node_count; i++) {
+		char key[NODE_KEY_MAX];
+		char *name = key + snprintf(key, sizeof key, NODE_PREFIX "%u.", i);
+
+		strcpy(name, "nodeid");
+		set_u32(key, config->nodes[i].nodeid);
+		strcpy(name, "ring0_addr");
+		set_string(key, "node");
+		strcpy(name, "quorum_votes");
+		if (config->nodes[i].votes != 1)
+			set_u32(key, config->nodes[i].votes);
+		if (config->nodes[i].nodeid == running_guest->state.nodeid)
+			set_u32(OWN_POSITION, i);
+	}
+}
+
+void guest_keys_write(const struct vq_config *config)
+{
+	write_quorum(config);
+	write_nodelist(config);
+}
+
+static void replace_keys(const struct vq_config *config)
+{
+	struct guest_map_iterator *iterator = guest_map_iterate_prefix(running_guest->state.cmap, "nodelist.");
+	void *item;
+
+	for (const char *key; (key = guest_map_next(iterator, &item));)
+		(void)guest_map_remove(running_guest->state.cmap, key);
+	guest_map_iterator_free(iterator);
+	guest_keys_write(config);
+}
+
+void guest_keys_reload(const struct vq_config *config)
+{
+	set_u8(RELOADING, 1);
+	replace_keys(config);
+	set_key("config.reload_status", CMAP_I32, &(int32_t){VQ_OK}, sizeof(int32_t));
+	set_u8(RELOADING, 0);
+}
+
+void guest_keys_cancel_wait_for_all(const struct vq_config *config)
+{
+	guest_map_mute(running_guest->state.cmap, true);
+	replace_keys(config);
+	guest_map_mute(running_guest->state.cmap, false);
+	set_u8("quorum.cancel_wait_for_all", 1);
+}

@@ -1,0 +1,100 @@
+/* One guarded call into a guest, and the description of its fault. Addresses are given as offsets in the file. */
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/world/real_core/guest.h"
+#include "sim/world/real_core/guest_guard.h"
+
+_Thread_local struct real_core *running_guest;
+
+void guest_fail(const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	(void)vsnprintf(running_guest->stop_reason, sizeof running_guest->stop_reason, format, arguments);
+	va_end(arguments);
+	guard_stop(GUARD_STOPPED);
+}
+
+void guest_finish(void)
+{
+	running_guest->call.is_finished = true;
+	guard_stop(GUARD_STOPPED);
+}
+
+__attribute__((format(printf, 2, 3))) static void append(struct real_core *guest, const char *format, ...)
+{
+	const size_t used = strlen(guest->state.fault);
+	va_list arguments;
+
+	va_start(arguments, format);
+	(void)vsnprintf(guest->state.fault + used, sizeof guest->state.fault - used, format, arguments);
+	va_end(arguments);
+}
+
+static void describe_crash(struct real_core *guest, const struct guard_crash *crash)
+{
+	const struct real_core_build *build = guest->build;
+	const uintptr_t denied = crash->address - (uintptr_t)build->denied;
+	const uint64_t offset = crash->instruction - (uintptr_t)guest->image;
+	const char *function = elf_function_at(&build->elf, offset);
+
+	if (denied < build->symbol_count)
+		append(guest, "it uses %s(), which --real-core does not provide",
+		       guest_symbol_name(build, (uint32_t)denied));
+	else if (denied < build->symbol_count + GUEST_DAEMON_SLOTS)
+		append(guest, "it calls function %u of the daemon's table, which --real-core does not provide",
+		       (uint32_t)denied - build->symbol_count);
+	else if (offset < build->image_bytes)
+		append(guest, "SIG%s at corosync+0x%" PRIx64 "%s%s", sigabbrev_np(crash->signal), offset,
+		       function ? " in " : "", function ? function : "");
+	else
+		append(guest, "SIG%s in a function that it called", sigabbrev_np(crash->signal));
+}
+
+/* Log calls name their place, even in a stripped executable. */
+static void describe_place(struct real_core *guest)
+{
+	const struct elf_file *elf = &guest->build->elf;
+	const char *function = elf_string_at(elf, (uintptr_t)guest->state.place.function - (uintptr_t)guest->image);
+	const char *file = elf_string_at(elf, (uintptr_t)guest->state.place.file - (uintptr_t)guest->image);
+
+	if (guest->call.log_calls && function && file)
+		append(guest, ", after %s:%u (%s)", basename(file), guest->state.place.line, function);
+}
+
+static void describe_fault(struct real_core *guest, enum guard_ending ending, const struct guard_crash *crash,
+			   const char *input)
+{
+	if (ending == GUARD_STOPPED)
+		append(guest, "%s", guest->stop_reason);
+	else if (ending == GUARD_ENDLESS)
+		append(guest, "it hangs in an endless loop");
+	else if (ending == GUARD_STACK_OVERFLOW)
+		append(guest, "stack overflow");
+	else
+		describe_crash(guest, crash);
+	describe_place(guest);
+	append(guest, ", on %s", input);
+}
+
+bool guest_run(struct real_core *guest, void (*function)(void *), void *argument, const char *input)
+{
+	struct guard_crash crash;
+	enum guard_ending ending;
+
+	guest->call.log_calls = guest->call.message_bytes = 0;
+	guest->call.is_quiet = guest->call.is_finished = false;
+	memset(guest->call.counts, 0, sizeof guest->call.counts);
+	running_guest = guest;
+	ending = guard_call(function, argument, &crash);
+	running_guest = NULL;
+	if (ending == GUARD_RETURNED || guest->call.is_finished)
+		return true;
+	describe_fault(guest, ending, &crash, input);
+	return false;
+}
