@@ -10,10 +10,12 @@
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
+#include "sim/command/real_core_option.h"
 #include "sim/command/real_corosync.h"
 #include "sim/conf/conf.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/machine/node/program_lookup.h"
+#include "sim/stage/core_choice.h"
 
 struct campaign_inputs {
 	const char *path;     /* NULL: random clusters */
@@ -43,6 +45,8 @@ static int parse_inputs(struct campaign_inputs *inputs, int count, char *const *
 		    take_corosync(&(struct option_given){.option = OPTION_COROSYNC, .text = value + 1},
 				  &inputs->versions))
 			return EXIT_USAGE;
+		if (is_option(words[i], "--real-core") && real_core_option_parse(value ? value + 1 : NULL))
+			return EXIT_USAGE;
 		if (!is_option(words[i], "--real"))
 			continue;
 		inputs->corosync = real_corosync_find(value ? value + 1 : NULL);
@@ -67,6 +71,8 @@ static void print_builds(struct json *json, const struct campaign_inputs *inputs
 	json_open(json, "builds", '{');
 	if (realpath("/proc/self/exe", self))
 		json_text(json, "votesim", self);
+	if (core_default())
+		json_text(json, "corosync", real_core_path(core_default()));
 	if (inputs->corosync)
 		print_program_path(json, "corosync", inputs->corosync);
 	if (inputs->corosync && scenario && scenario_is_served(scenario)) {

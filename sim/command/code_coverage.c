@@ -8,9 +8,11 @@
 #include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
+#include "sim/programs/instrumented/counter_layout.h"
 #include "sim/programs/instrumented/program_modules.h"
 #include "sim/report/code/compiler_tools.h"
 #include "sim/report/code/source_formats.h"
+#include "sim/stage/core_choice.h"
 
 #define WHY_SIZE (PATH_MAX + 256)
 #define NOT_INSTRUMENTED                                                                               \
@@ -84,6 +86,65 @@ static int check_directory_name(const char *directory)
 	return 0;
 }
 
+static int begin_counting(struct code_coverage *coverage)
+{
+	if (coverage->is_open)
+		return 0;
+	if (output_folder(coverage->directory) != 0)
+		return EXIT_USAGE;
+	coverage->counters = CODE_COUNTERS_EMPTY;
+	coverage->is_open = true;
+	return 0;
+}
+
+static bool count_in_core(struct code_coverage *coverage, const struct counter_layout *layout)
+{
+	coverage->core = module_counters_new(real_core_path(core_default()), layout->counter_count);
+	coverage->core_ranges = allocate(layout->range_count, sizeof *coverage->core_ranges);
+	for (uint32_t i = 0; i < layout->range_count; i++)
+		coverage->core_ranges[i] =
+			(struct real_core_counter_range){layout->ranges[i].address, layout->ranges[i].count};
+	return real_core_count(core_default(), (struct real_core_counters){coverage->core_ranges, layout->range_count,
+									   coverage->core->values});
+}
+
+/* A core that is not instrumented is reported at the end. */
+static int open_core(struct code_coverage *coverage)
+{
+	const char *path = real_core_path(core_default());
+	struct counter_layout layout;
+	char why[WHY_SIZE];
+	bool is_counted;
+
+	if (!compiler_tools_check(path, why, sizeof why))
+		return module_error(path, why);
+	if (!counter_layout_open(&layout, path))
+		return begin_counting(coverage);
+	is_counted = count_in_core(coverage, &layout);
+	counter_layout_close(&layout);
+	return is_counted ? begin_counting(coverage) : module_error(path, "its counters lie outside its data");
+}
+
+int code_coverage_open_core(struct code_coverage *coverage)
+{
+	int status;
+
+	if (!coverage->directory || !core_default())
+		return code_coverage_refuse(coverage);
+	status = check_directory_name(coverage->directory);
+	if (status == 0)
+		status = open_core(coverage);
+	return status || coverage->core ? status : code_coverage_require(coverage);
+}
+
+void code_coverage_collect_core(struct code_coverage *coverage, struct code_counters *to)
+{
+	if (!coverage->core)
+		return;
+	code_counters_add(to, coverage->core);
+	memset(coverage->core->values, 0, coverage->core->count * sizeof *coverage->core->values);
+}
+
 int code_coverage_open(struct code_coverage *coverage, struct live_settings *live, const struct scenario *const *runs,
 		       uint32_t count)
 {
@@ -97,6 +158,8 @@ int code_coverage_open(struct code_coverage *coverage, struct live_settings *liv
 	for (uint32_t i = 0; i < count && !with_programs; i++)
 		if (scenario_has_programs(runs[i]))
 			with_programs = runs[i];
+	if (core_default() && open_core(coverage) != 0)
+		return EXIT_USAGE;
 	if (!with_programs)
 		return coverage->is_optional ? 0 : code_coverage_refuse(coverage);
 	if (!engine_will_intercept(live_time_mode(with_programs, live))) {
@@ -108,11 +171,9 @@ int code_coverage_open(struct code_coverage *coverage, struct live_settings *liv
 	}
 	status = check_tools(runs, count);
 	if (status == 0)
-		status = output_folder(coverage->directory);
+		status = begin_counting(coverage);
 	if (status)
 		return status;
-	coverage->counters = CODE_COUNTERS_EMPTY;
-	coverage->is_open = true;
 	live->counters = &coverage->counters;
 	return 0;
 }
@@ -121,13 +182,14 @@ int code_coverage_refuse(const struct code_coverage *coverage)
 {
 	if (!coverage->directory)
 		return 0;
-	return usage_error("--coverage measures the code of real programs here, and needs --real or a scenario with "
+	return usage_error("--coverage measures the code of real programs here, and needs --real, --real-core or a "
+			   "scenario with "
 			   "programs; for what scenarios cover, use votesim run --coverage");
 }
 
 int code_coverage_require(const struct code_coverage *coverage)
 {
-	if (!coverage->is_open || coverage->is_optional || coverage->counters.module_count)
+	if (!coverage->is_open || coverage->is_optional || coverage->counters.module_count || coverage->core)
 		return 0;
 	fputs("votesim: --coverage: " NOT_INSTRUMENTED "\n", stderr);
 	return EXIT_USAGE;
@@ -219,6 +281,12 @@ void code_coverage_close(struct code_coverage *coverage, FILE *to)
 	}
 	source_coverage_free(&coverage->sources);
 	code_counters_free(&coverage->counters);
+	if (coverage->core)
+		(void)real_core_count(core_default(), (struct real_core_counters){0});
+	free(coverage->core);
+	free(coverage->core_ranges);
+	coverage->core = NULL;
+	coverage->core_ranges = NULL;
 	coverage->is_open = false;
 }
 

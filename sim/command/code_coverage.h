@@ -18,13 +18,19 @@ struct code_coverage {
 	bool is_optional;      /* the command has other coverage to report, so it does without instrumented code */
 	bool is_open;
 	struct code_counters counters;
+	struct module_counters *core; /* what the real core has counted since it was last collected; owned */
+	struct real_core_counter_range *core_ranges;
 	struct source_coverage sources; /* set by code_coverage_write() */
 };
 
 /* Before the runs: checks that the needed tools exist, and makes the runs collect their counters. */
 int code_coverage_open(struct code_coverage *coverage, struct live_settings *live, const struct scenario *const *runs,
 		       uint32_t count);
-/* For a command that runs no real program: fails if --coverage was given. */
+/* The same for a command that runs no real program, but may run an instrumented --real-core. */
+int code_coverage_open_core(struct code_coverage *coverage);
+/* When no run is in progress: adds what that core has counted. */
+void code_coverage_collect_core(struct code_coverage *coverage, struct code_counters *to);
+/* For a command that runs no real code: fails if --coverage was given. */
 int code_coverage_refuse(const struct code_coverage *coverage);
 /* Fails if no instrumented code has run so far: a search asks this after its first run. */
 int code_coverage_require(const struct code_coverage *coverage);

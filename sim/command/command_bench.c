@@ -11,6 +11,7 @@
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
 #include "sim/base/ensure.h"
+#include "sim/command/real_core_option.h"
 #include "sim/stage/run.h"
 
 struct bench {
@@ -174,7 +175,9 @@ int command_bench(int argc, char **argv)
 			"usage: votesim bench changes [--nodes 2..4096] [--changes 1..1000000] [--no-checks]");
 	make_cluster(&bench);
 	make_steps(&bench);
-	status = measure_bench(&bench) ? EXIT_HELD : EXIT_FAILED;
+	status = real_core_option_require(&bench.scenario);
+	if (status == 0 && !measure_bench(&bench))
+		status = EXIT_FAILED;
 	free_bench(&bench);
 	return status;
 }

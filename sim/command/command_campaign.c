@@ -16,6 +16,7 @@
 #include "sim/command/campaign_inputs.h"
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
+#include "sim/stage/core_choice.h"
 
 #define NS_PER_SECOND 1000000000u
 
@@ -177,6 +178,8 @@ static int check_and_start(struct campaign *campaign, int argc, char **argv)
 		return status;
 	if (!campaign->has_limit)
 		return usage_error("campaign requires a limit: --runs N, or a time such as --for 8h");
+	if (core_default())
+		add_option(&campaign->swarm, "real-core", core_default_argument());
 	for (int i = optind; i < argc; i++)
 		add_option(&campaign->own, "input", argv[i]);
 	return start(campaign);

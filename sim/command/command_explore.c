@@ -14,11 +14,13 @@
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
+#include "sim/command/real_core_option.h"
 #include "sim/command/real_corosync.h"
 #include "sim/command/report_directory.h"
 #include "sim/command/search_messages.h"
 #include "sim/base/printable.h"
 #include "sim/base/ensure.h"
+#include "sim/report/words/core_words.h"
 #include "sim/search/explore/events.h"
 #include "sim/search/explore/explore.h"
 #include "sim/search/explore/served_search.h"
@@ -30,6 +32,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/base/shell_word.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/stage/core_choice.h"
 
 #define DEPTH_DEFAULT 4u
 #define TIMED_STATES_MAX 20000u
@@ -171,8 +174,9 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		return command->programs.corosync ? 0 : EXIT_USAGE;
 	case OPTION_PROGRAMS:
 	case OPTION_SHARE:
-	case OPTION_CODE_COVERAGE:
 		command->needs_real = option_table[given->option].name;
+		/* fallthrough */
+	case OPTION_CODE_COVERAGE:
 		return parse_program_option(&command->programs, given);
 	case OPTION_EXPLORE_STEP:
 		command->step = given->text;
@@ -353,13 +357,34 @@ static void put_way(const void *finding, FILE *to)
 	tell_scenario(written->scenario, written->finding, written->number, to);
 }
 
+static void print_run_command(const void *unused, FILE *to)
+{
+	(void)unused;
+	fputs("run", to);
+	core_print_option(to);
+	fputc(' ', to);
+}
+
+static void print_core(FILE *to)
+{
+	real_core_option_print(to);
+	if (core_default())
+		fputs("Each event that is counted was run and checked on it. Sequences that leave the built-in core "
+		      "in\n"
+		      "the same state were continued only once.\n",
+		      to);
+}
+
 static int write_one(const struct explore_command *command, const struct scenario *scenario,
 		     const struct explore_finding *finding, uint32_t number)
 {
-	char name[TELL_NAME];
+	char name[TELL_NAME], *run = print_to_string(print_run_command, NULL);
+	int status;
 
 	tell_name(&finding->verdict, number, name);
-	return save_finding(command->folder, name, "run ", put_way, &(struct written_way){scenario, finding, number});
+	status = save_finding(command->folder, name, run, put_way, &(struct written_way){scenario, finding, number});
+	free(run);
+	return status;
 }
 
 static int tell_exploration(const struct explore_command *command, const struct scenario *scenario,
@@ -370,6 +395,7 @@ static int tell_exploration(const struct explore_command *command, const struct 
 	if ((exploration->stopped || exploration->full) && !*exploration->not_kept)
 		tell_stopped(command, exploration);
 	tell_covered(command, exploration);
+	print_core(stdout);
 	for (uint32_t i = 0; i < exploration->finding_count; i++) {
 		tell_finding(scenario, &exploration->findings[i], i + 1);
 		print_known_id("   ", &command->known, &exploration->findings[i].verdict);
@@ -531,7 +557,9 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 	if (status)
 		return status;
 	warn_about_programs(&other.scenarios[0]);
-	status = command_page(&page, scenario, &other.scenarios[0]);
+	status = real_core_option_require(&other.scenarios[0]);
+	if (status == 0)
+		status = command_page(&page, scenario, &other.scenarios[0]);
 	status = status_of_paste(&other.scenarios[0], status_of_paste(scenario, status));
 	scenario_free(&other);
 	return status;
@@ -649,8 +677,11 @@ int command_explore(int argc, char **argv)
 	struct scenario_set set;
 	int status = parse_explore(&command, argc, argv);
 
-	if (status == 0 && (!command.programs.corosync || services_asked(&command.services)))
-		status = code_coverage_refuse(&command.programs.coverage);
+	if (status == 0 && services_asked(&command.services))
+		status = core_default() ? usage_error("explore --cib does not work with --real-core")
+					: code_coverage_refuse(&command.programs.coverage);
+	else if (status == 0 && !command.programs.corosync)
+		status = code_coverage_open_core(&command.programs.coverage);
 	if (status == 0 && services_asked(&command.services))
 		return explore_services(&command);
 	if (status == 0)
@@ -685,6 +716,8 @@ int command_explore(int argc, char **argv)
 		interrupt_is_looked_at(false);
 	}
 	status = check_node_count(&command, &set.scenarios[0]);
+	if (status == 0)
+		status = real_core_option_require(&set.scenarios[0]);
 	if (status == 0 && command.format == FORMAT_LIST)
 		status = cluster_file_starts(command.path, &set.scenarios[0]);
 	if (status == 0 && command.format == FORMAT_LIST)
@@ -694,6 +727,11 @@ int command_explore(int argc, char **argv)
 	if (status == 0)
 		status = command.format == FORMAT_LIST ? list_scenario(&command, &set.scenarios[0])
 						       : tell_page(&command, &set.scenarios[0]);
+	if (command.format != FORMAT_LIST && status != EXIT_USAGE)
+		print_core(command.format == FORMAT_JSON ? stderr : stdout);
+	code_coverage_collect_core(&command.programs.coverage, &command.programs.coverage.counters);
+	status = code_coverage_finish(&command.programs.coverage, status,
+				      command.format == FORMAT_JSON ? stderr : stdout);
 	if (command.folder && status != EXIT_USAGE)
 		output_tell_older(command.folder, "found-");
 	scenario_free(&set);

@@ -8,6 +8,7 @@
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
 #include "sim/command/program_options.h"
+#include "sim/command/real_core_option.h"
 #include "sim/command/real_corosync.h"
 #include "sim/base/ensure.h"
 #include "sim/record/replay/prompt.h"
@@ -15,6 +16,7 @@
 #include "sim/record/replay/show.h"
 #include "sim/base/printable.h"
 #include "sim/stage/collect.h"
+#include "sim/stage/core_choice.h"
 #include "sim/stage/recorded_run.h"
 #include "sim/report/words/verdicts.h"
 
@@ -136,6 +138,11 @@ static int run_session(const struct replay_command *command, const struct scenar
 	struct prompt prompt;
 	int status;
 
+	real_core_option_print(stderr);
+	if (core_default())
+		fputs("Its memory cannot be read: a node's inner state is that of a built-in core with the same "
+		      "inputs.\n",
+		      stderr);
 	replay_open(&replay, scenario, &command->options, REPLAY_MEMORY_MAX);
 	session_init(&session, &replay, stdout, command->json);
 	if (command->command_count) {
@@ -171,6 +178,8 @@ static int replay_recorded(struct replay_command *command, const char *path)
 	struct recorded_run run;
 	int status;
 
+	if (core_default())
+		return usage_error("%s is a recording: use --real-core with the scenario", path);
 	if (read_recording(path, &run, &command->options) != 0)
 		return EXIT_USAGE;
 	status = run_session(command, &run.set.scenarios[0]);
@@ -197,6 +206,8 @@ int command_replay(int argc, char **argv)
 			status = too_many(&collection, argv[optind]);
 		else if (command.programs.corosync)
 			status = real_corosync_use_for_all(&collection, command.programs.corosync, argv + optind, 1);
+		if (status == 0)
+			status = real_core_option_require(collection.runs[0]);
 		if (status == 0)
 			status = run_session(&command, collection.runs[0]);
 		collection_free(&collection);

@@ -8,6 +8,7 @@
 #include "sim/command/commands.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
+#include "sim/command/real_core_option.h"
 #include "sim/judge/rules.h"
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
@@ -241,8 +242,11 @@ static int shrink_run(struct shrink_command *command, struct collection *collect
 
 	if (status == 0 && command->programs.corosync)
 		status = real_corosync_use_for_all(collection, command->programs.corosync, paths, 1);
+	if (status == 0)
+		status = real_core_option_require(collection->runs[0]);
 	if (status)
 		return status;
+	real_core_option_print(stderr);
 	if (scenario_has_programs(collection->runs[0]))
 		return shrink_by_real_runs(command, collection->runs[0]);
 	return shrink_scenario(command, collection->runs[0]);

@@ -16,6 +16,7 @@
 #include "sim/command/options.h"
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
+#include "sim/command/real_core_option.h"
 #include "sim/command/real_corosync.h"
 #include "sim/command/real_search.h"
 #include "sim/command/search_messages.h"
@@ -266,6 +267,7 @@ static void run_and_count(struct swarm_command *command, struct swarm *swarm)
 	live->counters = all ? &swarm->counters : NULL;
 	swarm_run(&command->options, swarm);
 	live->counters = all;
+	code_coverage_collect_core(&command->programs.coverage, &swarm->counters);
 }
 
 /* target: NULL for a simulated cluster. */
@@ -287,7 +289,7 @@ static int search(struct swarm_command *command, struct inject_target *target)
 		status = swarm_read_findings(command->findings_in, identity, &swarm);
 	if (!status)
 		status = target ? prepare_programs(command, target, &warnings)
-				: code_coverage_refuse(&command->programs.coverage);
+				: code_coverage_open_core(&command->programs.coverage);
 	options->earlier = command->learns ? &earlier.discoveries : NULL;
 	if (!status && !command->findings_in) {
 		run_and_count(command, &swarm);
@@ -366,8 +368,9 @@ static int search_cluster(struct swarm_command *command)
 
 	if (status)
 		return status;
-	if (scenario_has_programs(&set.scenarios[0])) {
-		status = search_programs(command, &set.scenarios[0]);
+	status = real_core_option_require(&set.scenarios[0]);
+	if (status || scenario_has_programs(&set.scenarios[0])) {
+		status = status ? status : search_programs(command, &set.scenarios[0]);
 		scenario_free(&set);
 		return status;
 	}

@@ -11,7 +11,7 @@
  *
  * value    NOTHING, TEXT("FILE"), NUMBER("N", min, max), THREADS or ONE_OF("this|that").
  *          MAYBE_TEXT("FILE") and MAYBE_NUMBER("N", min, max) are optional values, given as --name=VALUE.
- * release  the release that added the option: 1 to 3, or 4 for the next. An ambiguous abbreviation resolves to the
+ * release  the release that added the option: 1 to 4, or 5 for the next. An ambiguous abbreviation resolves to the
  *          oldest option, so new options do not break existing command lines.
  */
 #ifndef COMMAND
@@ -116,6 +116,8 @@ OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN,
 OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN,
 	"fail if coverage is lower; kinds: flags, rules, errors, failures, configuration, history, pairs, ...")
 TITLE(REAL, RUN, "Real corosync and real programs:")
+OPTION(REAL_CORE, "real-core", 0, MAYBE_TEXT("PROGRAM"), 5, RUN | REPLAY | SHRINK | EXPLORE | SWARM | CAMPAIGN | BENCH,
+	"run corosync's own votequorum on every simulated node, under all rules: the installed one, or your own build")
 OPTION(REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, RUN | EXEC | REPLAY,
 	"run the real corosync on every node, in virtual time: the installed one, or your own build")
 OPTION(SWARM_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SWARM,

@@ -12,6 +12,7 @@
 #include "sim/command/cores.h"
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
+#include "sim/command/real_core_option.h"
 #include "sim/conf/conf.h"
 #include "sim/judge/known_ids.h"
 #include "sim/base/nearest_word.h"
@@ -250,6 +251,7 @@ int take_options(enum command command, int argc, char **argv, take_option *use, 
 	struct option list[OPTIONS_MAX + 1] = {{0}};
 	char letters[3 * OPTIONS_MAX];
 	int found, status = 0;
+	bool has_daemons = false;
 
 	list_for_getopt(command, list, letters);
 	opterr = 0;
@@ -257,8 +259,11 @@ int take_options(enum command command, int argc, char **argv, take_option *use, 
 		struct option_given given = {0};
 
 		status = find_option(command, argc, argv, found, &given);
-		if (status == 0)
+		if (status == 0 && given.option == OPTION_REAL_CORE) /* it holds for the whole process */
+			status = real_core_option_parse(given.text);
+		else if (status == 0)
 			status = take_value(&given, use, ctx);
+		has_daemons = has_daemons || (status == 0 && strcmp(option_table[given.option].name, "real") == 0);
 	}
-	return status;
+	return status == 0 && has_daemons ? real_core_option_exclude() : status;
 }

@@ -4,12 +4,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/command/commands.h"
 #include "sim/command/corosync_features.h"
+#include "sim/command/left_out.h"
 #include "sim/scenario/write_conf.h"
+#include "sim/stage/corosync_path.h"
 #include "sim/base/ensure.h"
 #include "sim/machine/node/program_lookup.h"
 #include "sim/conf/conf.h"
@@ -21,44 +22,10 @@
 static char programs[2][PATH_MAX];
 static uint32_t program_count;
 
-static const char *absolute_path(const char *path)
-{
-	char *resolved = programs[program_count % 2];
-
-	if (access(path, X_OK) != 0 || !realpath(path, resolved))
-		return NULL;
-	program_count++;
-	return resolved;
-}
-
-/* The directory is an unpacked package, an installation, or a built source tree. */
-static const char *find_in_directory(const char *directory)
-{
-	static const char *const subdirectories[] = {"usr/sbin", "usr/local/sbin", "sbin", "exec", "."};
-	const char *found = NULL;
-
-	for (size_t i = 0; i < sizeof subdirectories / sizeof *subdirectories && !found; i++) {
-		char *path;
-
-		if (asprintf(&path, "%s/%s/corosync", directory, subdirectories[i]) < 0)
-			memory_out();
-		found = absolute_path(path);
-		free(path);
-	}
-	return found;
-}
-
-static bool is_directory(const char *path)
-{
-	struct stat status;
-
-	return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
-}
-
 const char *real_corosync_find(const char *given)
 {
-	char path[PATH_MAX];
-	const char *found;
+	char path[PATH_MAX], *found = programs[program_count % 2];
+	const char *problem;
 
 	if (!given && program_lookup("corosync", X_OK, path))
 		return "corosync";
@@ -68,14 +35,14 @@ const char *real_corosync_find(const char *given)
 		      stderr);
 		return NULL;
 	}
-	found = is_directory(given) ? find_in_directory(given) : absolute_path(given);
-	if (found)
+	problem = corosync_path_find(given, found);
+	if (!problem) {
+		program_count++;
 		return found;
+	}
 	fputs("votesim: ", stderr);
 	put_printable(stderr, given);
-	fputs(is_directory(given) ? ": no corosync found in this directory: specify the path of the executable\n"
-				  : ": not an executable file\n",
-	      stderr);
+	fprintf(stderr, ": %s\n", problem);
 	return NULL;
 }
 
@@ -192,101 +159,26 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 	return find_transport_obstacle(scenario, at);
 }
 
-static bool is_named(const struct scenario *scenario, char *const *paths, int path_count)
+static const struct backend_limits limits = {"--real", "real daemons cannot perform", find_obstacle};
+
+static void use_daemons(struct scenario *scenario, const char *program)
 {
-	for (int i = 0; i < path_count; i++)
-		if (strcmp(scenario->path, paths[i]) == 0)
-			return true;
-	return false;
-}
-
-static void print_obstacle(const struct scenario *scenario, struct position at, const char *reason)
-{
-	put_printable(stderr, scenario->path);
-	fprintf(stderr, ":%u:%u: not with --real: ", at.line, at.column);
-	put_printable(stderr, reason);
-	fputc('\n', stderr);
-}
-
-/* All runs of a matrix have the same reason, which is printed once. */
-static bool repeats_previous(const struct scenario *const *skipped, uint32_t count, const struct scenario *scenario)
-{
-	return count && strcmp(skipped[count - 1]->path, scenario->path) == 0 &&
-	       skipped[count - 1]->at.line == scenario->at.line;
-}
-
-static bool has_run_of(const struct collection *collection, const char *path)
-{
-	for (uint32_t i = 0; i < collection->run_count; i++)
-		if (strcmp(collection->runs[i]->path, path) == 0)
-			return true;
-	return false;
-}
-
-/* Prints the reasons for files that the command line names. False: one of those files has no run left. */
-static bool report_skipped(const struct collection *collection, const struct scenario *const *skipped, uint32_t count,
-			   char *const *paths, int path_count)
-{
-	bool are_all_named = true, all_files_have_runs = true;
-
-	for (uint32_t i = 0; i < count; i++) {
-		struct position at;
-		const char *reason = find_obstacle(skipped[i], &at);
-
-		if (!is_named(skipped[i], paths, path_count)) {
-			are_all_named = false;
-			continue;
-		}
-		all_files_have_runs = all_files_have_runs && has_run_of(collection, skipped[i]->path);
-		if (!repeats_previous(skipped, i, skipped[i]))
-			print_obstacle(skipped[i], at, reason);
-	}
-	if (count && all_files_have_runs)
-		fprintf(stderr, "votesim: skipped %u run%s that real daemons cannot perform%s\n", count,
-			count == 1 ? "" : "s", are_all_named ? "" : "; pass a file by name to see the reason");
-	return all_files_have_runs;
+	scenario->daemons = program;
+	scenario->daemon_features = corosync_features(program);
 }
 
 int real_corosync_use_for_all(struct collection *collection, const char *program, char *const *paths, int path_count)
 {
-	uint32_t kept = 0, total = collection->run_count;
-	const struct scenario **skipped = allocate(total + 1, sizeof *skipped);
-	bool all_files_have_runs;
-
 	for (uint32_t i = 0; i < collection->set_count; i++)
-		for (uint32_t k = 0; k < collection->sets[i].count; k++) {
-			collection->sets[i].scenarios[k].daemons = program;
-			collection->sets[i].scenarios[k].daemon_features = corosync_features(program);
-		}
-	for (uint32_t i = 0; i < total; i++) {
-		struct position at;
-		const char *obstacle = find_obstacle(collection->runs[i], &at);
-
-		if (!obstacle) {
-			collection->runs[kept++] = collection->runs[i];
-			continue;
-		}
-		skipped[i - kept] = collection->runs[i];
-		collection_skip(collection, collection->runs[i], obstacle);
-	}
-	collection->run_count = kept;
-	all_files_have_runs = report_skipped(collection, skipped, total - kept, paths, path_count);
-	free(skipped);
-	return all_files_have_runs ? 0 : EXIT_USAGE;
+		for (uint32_t k = 0; k < collection->sets[i].count; k++)
+			use_daemons(&collection->sets[i].scenarios[k], program);
+	return left_out_select(&limits, collection, paths, path_count);
 }
 
 int real_corosync_use(struct scenario *scenario, const char *program)
 {
-	struct position at;
-	const char *reason;
-
-	scenario->daemons = program;
-	scenario->daemon_features = corosync_features(program);
-	reason = find_obstacle(scenario, &at);
-	if (!reason)
-		return 0;
-	print_obstacle(scenario, at, reason);
-	return EXIT_USAGE;
+	use_daemons(scenario, program);
+	return left_out_require(&limits, scenario);
 }
 
 int real_corosync_scenario(const char *conf, const char *steps, struct scenario_set *set)

@@ -14,6 +14,7 @@
 #include "sim/conf/conf.h"
 #include "sim/machine/node/program_lookup.h"
 #include "sim/scenario/write_scenario.h"
+#include "sim/stage/core_choice.h"
 
 struct swarm_inputs {
 	const struct swarm_options *options;
@@ -84,6 +85,8 @@ static void write_inputs(const void *ctx, FILE *to)
 	const struct scenario *scenario = inputs->scenario;
 
 	fprintf(to, "%" PRIu64 "\n", inputs->options->seed);
+	if (core_default())
+		fprintf(to, "core %" PRIx64 "\n", real_core_digest(core_default()));
 	if (scenario)
 		write_without_paths(scenario, to);
 	if (!scenario || !scenario_has_programs(scenario) || draw->real)

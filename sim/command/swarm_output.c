@@ -13,9 +13,11 @@
 #include "sim/base/text_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
+#include "sim/command/real_core_option.h"
 #include "sim/command/search_messages.h"
 #include "sim/conf/conf.h"
 #include "sim/judge/rules.h"
+#include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/search/swarm/findings_file.h"
 #include "sim/judge/sanitizer_rules.h"
@@ -164,6 +166,8 @@ static void print_command(const void *ctx, FILE *to)
 	}
 	if (options->target)
 		print_run_options(to, options->target->scenario, &command->programs);
+	else
+		core_print_option(to);
 	fputs(" --seed ", to);
 	put_shell_word(to, options->seed_text);
 	run_name_text(&reported->result->finding.run, name);
@@ -192,6 +196,8 @@ static void print_run_command(const void *ctx, FILE *to)
 	fputs("run", to);
 	if (command->options.target)
 		print_run_options(to, command->options.target->scenario, &command->programs);
+	else
+		core_print_option(to);
 	fputc(' ', to);
 }
 
@@ -294,6 +300,8 @@ static void report_json(const struct swarm_command *command, const struct swarm 
 
 	json_open(&json, NULL, '{');
 	write_totals(&json, swarm);
+	if (!command->programs.corosync)
+		core_write_json(&json);
 	json_open(&json, "findings", '[');
 	for (uint32_t i = 0; i < count; i++) {
 		if (command->options.workload->shrink)
@@ -414,6 +422,7 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	int status = 0;
 
 	print_summary(options, swarm, results, count);
+	real_core_option_print(stdout);
 	print_incomplete(swarm);
 	print_warnings(warnings);
 	if (is_simulated_range)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/base/text.h"
+#include "sim/report/words/core_words.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/base/shell_word.h"
 #include "sim/report/cluster/page_words.h"
@@ -41,7 +42,9 @@ void printer_command(struct doc_node *item, const char *path)
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 
-	put_votesim(to, "run ");
+	put_votesim(to, "run");
+	core_print_option(to);
+	fputc(' ', to);
 	put_shell_word(to, path);
 	doc_command(item, 0, text_close(&stream));
 	free(stream.text);

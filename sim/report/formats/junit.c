@@ -12,6 +12,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/xml_text.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/report/words/core_words.h"
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 
@@ -252,6 +253,9 @@ static uint32_t put_suite(FILE *file, const struct results *results, uint32_t fi
 	while (end < results->count && strcmp(results->runs[end].scenario->path, path) == 0)
 		results_count(&tally, &results->runs[end++]);
 	put_suite_head(file, path, tally.runs, tally.failed, 0, virtual_ms(&results->runs[first], end - first));
+	if (results_have_core(results))
+		fprintf(file, "    <properties><property name=\"core\" value=\"%s\"/></properties>\n",
+			core_description());
 	for (uint32_t i = first; i < end; i++)
 		put_case(file, &results->runs[i]);
 	fputs("  </testsuite>\n", file);

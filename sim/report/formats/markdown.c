@@ -11,6 +11,7 @@
 #include "sim/report/formats/report.h"
 #include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/report/words/core_words.h"
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 
@@ -322,6 +323,8 @@ static void put_headline(FILE *file, const struct results *results)
 	if (results->unrun_count)
 		fprintf(file, "; %u not run", results->unrun_count);
 	fputs("\n\n", file);
+	if (results_have_core(results))
+		fprintf(file, "Core: %s.\n\n", core_description());
 }
 
 void report_markdown(FILE *file, const struct results *results)

@@ -126,3 +126,8 @@ void results_theme(const struct scenario *scenario, char *theme, size_t size)
 		start--;
 	snprintf(theme, size, "%.*s", end ? (int)(end - start) : 0, end ? start : "");
 }
+
+bool results_have_core(const struct results *results)
+{
+	return results->count && !results->mistaken && !results->runs[0].scenario->daemons;
+}

@@ -38,5 +38,7 @@ const char *verdict_id(const struct run_result *result, const struct verdict *ve
 const char *run_end_id(const struct run_result *result);
 /* The theme of a scenario: the folder that it lies in ("" for none). size: of the text, with its end. */
 void results_theme(const struct scenario *scenario, char *theme, size_t size);
+/* Did simulated daemons run, which have a core? */
+bool results_have_core(const struct results *results);
 
 #endif

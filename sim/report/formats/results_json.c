@@ -7,6 +7,7 @@
 #include "sim/base/json_text.h"
 #include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
 
 static const char *kind_name(const struct run_result *result, const struct verdict *verdict)
@@ -189,6 +190,8 @@ void put_results(struct json *json, const struct results *results, put_json_text
 {
 	json_open(json, NULL, '{');
 	json_number(json, "format", 2); /* reports/results.schema.json */
+	if (results_have_core(results))
+		core_write_json(json);
 	put_summary(json, results);
 	json_open(json, "runs", '[');
 	for (uint32_t i = 0; i < results->count; i++)

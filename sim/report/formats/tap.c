@@ -9,6 +9,7 @@
 #include "sim/report/formats/report.h"
 #include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
 
 static void put_harmless(FILE *file, const char *text)
@@ -144,6 +145,8 @@ static void put_run(FILE *file, const struct run_result *result, uint32_t number
 void report_tap(FILE *file, const struct results *results)
 {
 	fprintf(file, "TAP version 13\n1..%u\n", results->count + results->unrun_count);
+	if (results_have_core(results))
+		fprintf(file, "# core: %s\n", core_description());
 	for (uint32_t i = 0; i < results->count; i++)
 		put_run(file, &results->runs[i], i + 1);
 	for (uint32_t i = 0; i < results->unrun_count; i++) {

@@ -15,9 +15,11 @@
 #include "sim/judge/rules.h"
 #include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/report/words/core_words.h"
 #include "sim/report/words/observations.h"
 #include "sim/base/shell_word.h"
 #include "sim/stage/collect.h"
+#include "sim/stage/core_choice.h"
 
 #define RED "\033[31m"
 #define GREEN "\033[32m"
@@ -139,6 +141,7 @@ void put_program_options(FILE *file, const struct scenario *scenario)
 			put_shell_word(file, scenario->daemons);
 		}
 	}
+	core_print_option(file);
 	if (scenario->program_count || scenario->pacemaker)
 		fputs(" --programs", file);
 }
@@ -497,5 +500,7 @@ void verdicts_end(struct verdicts *verdicts)
 	}
 	if (verdicts->not_run)
 		fprintf(out, "; %u not run", verdicts->not_run);
+	if (core_default())
+		fprintf(out, "; on %s", core_description());
 	fputc('\n', out);
 }

@@ -32,7 +32,8 @@ from votesim_shard import Finished, Job, Scratch, one_line
 
 SHRINK_SECONDS = 2.0, 4.0  # after a signal: until shrinking is asked to end, and until it is killed
 TRIAL_COVERAGE = re.compile(r"^(The search was guided by code coverage|code coverage$).*", re.M | re.S)  # of one run: misleading
-PATH_OPTIONS = "--real=", "--share="
+BUILD_OPTIONS = "--real=", "--real-core="  # a build is identified by its digest, not by its path
+PATH_OPTIONS = *BUILD_OPTIONS, "--share="
 
 
 class SwarmFailed(Exception):
@@ -77,7 +78,7 @@ class Campaign:
         generations = Generations(findings)
         self.generations = generations if generations.all else None
         self.expected = Expected(self.version, search_identity(findings), {label: self.inputs.digests[label] for label in self.inputs.builds})
-        portable_options = ["--real" if word.startswith("--real=") else word for word in options.swarm  # a build is identified by its digest
+        portable_options = [word.partition("=")[0] if word.startswith(BUILD_OPTIONS) else word for word in options.swarm
                             if not word.startswith("--known=")]  # it changes only the report
         self.progress = Progress(options.output, options.program, State(self.version, portable_options, self.inputs.digests), self.inputs.difference)
 

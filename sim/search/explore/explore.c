@@ -17,6 +17,7 @@
 #include "sim/search/explore/crew.h"
 #include "sim/search/explore/version.h"
 #include "sim/base/xxhash.h"
+#include "sim/stage/core_choice.h"
 
 #define STATES_MOST INT32_MAX
 #define BYTES_BESIDE (4ull << 20) /* of the program, and as much again for each walker */
@@ -248,6 +249,7 @@ static void find_subject(struct failure_search *search, const struct scenario *s
 		options->interleavings ? explore_interleaver_bytes(options) : 0,
 		options->transitions_max,
 		check_rule_count,
+		core_default() ? real_core_digest(core_default()) : 0,
 	};
 	XXH128_hash_t digest = XXH3_128bits(words, sizeof words);
 

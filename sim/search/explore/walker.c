@@ -575,7 +575,7 @@ struct walker *walker_create(const struct scenario *scenario, const struct explo
 	walker->outcomes = allocate(events->count, sizeof *walker->outcomes);
 	if (options->visit)
 		walker->seen = allocate(events->count * nodes, sizeof *walker->seen);
-	if (!options->exact && !options->run_all && !walker->symmetry && !walker->interleaver)
+	if (!options->exact && !options->run_all && !walker->stage.core && !walker->symmetry && !walker->interleaver)
 		walker->shortcuts =
 			shortcuts_create(scenario, events, walker->requests, walker_changes_bytes(options));
 	return walker;
