@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/input_files.h"
 #include "sim/base/text_file.h"
 #include "sim/base/utf16.h"
 
@@ -92,6 +93,7 @@ char *file_read_bytes(const char *path, size_t most, bool regular, size_t *size,
 
 	if (fd < 0)
 		return NULL;
+	input_files_add(path);
 	*why = "out of memory";
 	for (;; room *= 2) {
 		more = realloc(text, room + 1);

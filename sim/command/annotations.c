@@ -3,9 +3,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/command/clash.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
+#include "sim/command/overwrite.h"
 
 static bool looks_like_input(const char *word)
 {
@@ -29,32 +29,21 @@ static const char *github_path(const struct annotations *annotations)
 
 int annotations_option(struct annotations *annotations, const struct option_given *given)
 {
+	const char *path = given->text ? given->text : github_path(annotations);
+
+	if (looks_like_input(path))
+		return usage_error("--%s expects a file for its report, not '%s', which looks like an input",
+				   option_table[given->option].name, path);
+	overwrite_note_option(given->option, path);
 	annotations->paths[given->option == OPTION_LINT_GITHUB ? ANNOTATIONS_GITHUB : ANNOTATIONS_GITLAB] =
-		output_path(given->text ? given->text : github_path(annotations));
+		output_path(path);
 	return 0;
-}
-
-static int refuse_overwriting(const struct annotations *annotations)
-{
-	const struct named_output outputs[ANNOTATION_FORMATS] = {
-		{"--github", annotations->paths[ANNOTATIONS_GITHUB]},
-		{"--gitlab", annotations->paths[ANNOTATIONS_GITLAB]}};
-	const struct collection inputs = {.files = annotations->argv + optind,
-					  .file_count = (uint32_t)(annotations->argc - optind)};
-
-	for (size_t i = 0; i < ANNOTATION_FORMATS; i++)
-		if (outputs[i].path && looks_like_input(outputs[i].path))
-			return usage_error("%s expects a file for its report, not '%s', which looks like an input",
-					   outputs[i].option, outputs[i].path);
-	return refuse_clash(outputs, ANNOTATION_FORMATS, &inputs);
 }
 
 int annotations_open(struct annotations *annotations, bool json)
 {
-	const int status = refuse_overwriting(annotations);
-
 	annotations->messages = stdout;
-	for (size_t i = 0; i < ANNOTATION_FORMATS && status == 0; i++) {
+	for (size_t i = 0; i < ANNOTATION_FORMATS; i++) {
 		const char *path = annotations->paths[i];
 
 		if (!path)
@@ -72,7 +61,7 @@ int annotations_open(struct annotations *annotations, bool json)
 		annotations->files[i] = stdout;
 		annotations->messages = stderr;
 	}
-	return status;
+	return 0;
 }
 
 int annotations_close(struct annotations *annotations, int status)

@@ -13,6 +13,7 @@
 #include "sim/scenario/file_kind.h"
 #include "sim/base/printable.h"
 #include "sim/stage/findings.h"
+#include "sim/stage/referenced_files.h"
 
 #define MESSAGE_MAX 2048u
 
@@ -58,6 +59,8 @@ static int read_into(const char *path, uint32_t versions, bool allows_paste, str
 		scenario_free(set);
 		status = -1;
 	}
+	for (uint32_t i = 0; status == 0 && i < set->count; i++)
+		referenced_files_add(&set->scenarios[i]);
 	return status;
 }
 

@@ -12,6 +12,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/stage/collect.h"
+#include "sim/stage/referenced_files.h"
 #include "sim/report/terminal/table.h"
 #include "sim/base/shell_word.h"
 #include "sim/report/words/verdicts.h"
@@ -113,6 +114,7 @@ static int add_program(const struct exec_command *command, const struct scenario
 				   step_number(from, from->step_count - 1, last));
 	program.node = on_server ? SERVER_INDEX : (uint32_t)node;
 	scenario_add_program(from, &program, to);
+	referenced_files_add(to);
 	if (command->waits)
 		scenario_await_added(to, WAIT_LIMIT_NS);
 	return 0;

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/command/clash.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/command_page.h"
 #include "sim/command/command_services.h"
@@ -607,8 +606,6 @@ static int check_options(struct explore_command *command)
 		return usage_error("explore --interleavings does not work with --symmetry or --compare");
 	if (command->options.resume_path && command->format != FORMAT_LIST)
 		return usage_error("explore --resume works only with --format list");
-	if (command->stats_path && same_file(command->stats_path, command->path))
-		return usage_error("--stats would overwrite %s, which is an input", command->path);
 	if (command->options.admin && command->format != FORMAT_LIST)
 		return usage_error("explore --admin works only with --format list");
 	return 0;

@@ -88,19 +88,13 @@ static bool is_input(const struct fmt_file *file)
 
 static int put_laid_out(const struct fmt_file *file)
 {
-	FILE *to;
-
 	if (is_input(file)) {
 		fwrite(file->formatted, 1, file->formatted_size, stdout);
 		return EXIT_HELD;
 	}
 	if (!layout_differs(file))
 		return EXIT_HELD;
-	to = output_open(file->path);
-	if (!to)
-		return cannot_write(file->path);
-	fwrite(file->formatted, 1, file->formatted_size, to);
-	if (output_close(to, file->path) != 0)
+	if (output_replace(file->path, file->formatted, file->formatted_size, NULL) != 0)
 		return EXIT_USAGE;
 	fputs("formatted ", stdout);
 	put_printable(stdout, file->path);

@@ -2,15 +2,18 @@
  * votesim shrink: what is the least that still shows this?
  */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "sim/command/clash.h"
 #include "sim/command/commands.h"
+#include "sim/command/file_content.h"
+#include "sim/command/finding_files.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/real_core_option.h"
 #include "sim/judge/rules.h"
 #include "sim/command/output.h"
+#include "sim/command/overwrite.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
 #include "sim/command/absolute_scenario.h"
@@ -32,7 +35,7 @@ struct shrink_command {
 	const char *only, *output;
 	const char *rule; /* NULL: any */
 	struct search_finding target;
-	bool has_target;
+	bool has_target, force;
 	struct program_options programs;
 };
 
@@ -68,6 +71,9 @@ static int take_shrink_option(void *ctx, const struct option_given *given)
 	case OPTION_OUTPUT:
 		command->output = given->text;
 		return 0;
+	case OPTION_FORCE:
+		command->force = true;
+		return 0;
 	default:
 		return parse_program_option(&command->programs, given);
 	}
@@ -79,8 +85,6 @@ static int parse_shrink(struct shrink_command *command, int argc, char **argv)
 
 	if (status == 0 && optind + 1 != argc)
 		return usage_error("shrink expects one scenario file");
-	if (status == 0 && command->output && same_file(command->output, argv[optind]))
-		return usage_error("--output would overwrite %s, which is an input", argv[optind]);
 	return status;
 }
 
@@ -135,23 +139,41 @@ static void look_for_target(struct shrink_command *command, const struct scenari
 	}
 }
 
-static void put_shrunk(const struct shrunk *shrunk, FILE *to)
+static void put_shrunk(const void *ctx, FILE *to)
 {
+	const struct shrunk *shrunk = ctx;
+
 	story_write(&shrunk->set.scenarios[0], &shrunk->found, to);
 }
 
-/* What cannot be written to its file is not lost. */
-static int put_where_wanted(const char *path, const struct shrunk *shrunk)
+/* It replaces what an earlier shrink wrote, but no other scenario: `shrink -o *.yaml` is a slip. */
+static int write_file(const struct shrink_command *command, const char *text)
 {
-	FILE *to = path && strcmp(path, "-") != 0 ? output_open(path) : stdout;
-	int status = to ? 0 : cannot_write(path);
+	const char *path = command->output, *refusal;
 
-	if (to)
-		put_shrunk(shrunk, to);
-	if (to && to != stdout)
-		status = output_close(to, path);
-	if (status)
-		put_shrunk(shrunk, stdout);
+	if (output_parent(path) != 0)
+		return cannot_write(path);
+	refusal = overwrite_refusal(path);
+	if (refusal)
+		return usage_error("--output %s", refusal);
+	if (!command->force && file_content_of(path) == CONTENT_SCENARIO && finding_file_would_lose(path, text))
+		return usage_error("--output would overwrite %s, a scenario that shrink did not write or that was "
+				   "edited: name another file, or add --force",
+				   path);
+	return finding_file_write(path, text);
+}
+
+/* What cannot be written to its file is not lost. */
+static int write_scenario(const struct shrink_command *command, void (*print)(const void *ctx, FILE *to),
+			  const void *ctx)
+{
+	const bool has_file = command->output && strcmp(command->output, "-") != 0;
+	char *text = print_to_string(print, ctx);
+	const int status = has_file ? write_file(command, text) : 0;
+
+	if (!has_file || status)
+		fputs(text, stdout);
+	free(text);
 	return status;
 }
 
@@ -191,22 +213,19 @@ static int shrink_scenario(struct shrink_command *command, const struct scenario
 		shrunk.set.scenarios[0].step_count, shrunk.set.scenarios[0].step_count == 1 ? "" : "s",
 		scenario->node_count, scenario->step_count, (unsigned long long)shrunk.tests,
 		shrunk.minimal ? "" : "; a smaller one may exist");
-	status = put_where_wanted(command->output, &shrunk);
+	status = write_scenario(command, put_shrunk, &shrunk);
 	shrunk_free(&shrunk);
 	return status;
 }
 
-static int put_real(const char *path, const struct shrunk_real *shrunk)
+static void put_real(const void *ctx, FILE *to)
 {
-	FILE *to = path && strcmp(path, "-") != 0 ? output_open(path) : stdout;
+	const struct shrunk_real *shrunk = ctx;
 	struct absolute_scenario rooted;
 
-	if (!to)
-		return cannot_write(path);
 	absolute_scenario_init(&shrunk->scenario, &rooted);
 	(void)scenario_write(&rooted.scenario, &(struct write_notes){.names_conf = true}, to);
 	absolute_scenario_free(&rooted);
-	return to == stdout ? 0 : output_close(to, path);
 }
 
 static int shrink_by_real_runs(struct shrink_command *command, const struct scenario *scenario)
@@ -221,7 +240,7 @@ static int shrink_by_real_runs(struct shrink_command *command, const struct scen
 		fprintf(stderr, "shrunk to %u step%s from %u in %u runs%s\n", shrunk.scenario.step_count,
 			shrunk.scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk.runs,
 			atomic_load(command->options.stop) ? "; interrupted: a smaller one may exist" : "");
-		status = put_real(command->output, &shrunk);
+		status = write_scenario(command, put_real, &shrunk);
 	} else if (atomic_load(command->options.stop)) {
 		status = search_error(scenario, "interrupted before the scenario was shrunk");
 	} else if (shrunk.error) {

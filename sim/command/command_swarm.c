@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "sim/command/absolute_scenario.h"
-#include "sim/command/clash.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/edge_guidance.h"
@@ -162,9 +161,6 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 	if (command->learns && (command->options.only || command->findings_in))
 		return usage_error("swarm --learn needs a range of runs: omit %s",
 				   command->options.only ? "--run" : "--tell");
-	if (command->findings_out && ((command->path && same_file(command->findings_out, command->path)) ||
-				      (command->cib && same_file(command->findings_out, command->cib))))
-		return usage_error("--findings would overwrite %s, which is an input", command->findings_out);
 	if (command->directory && (command->json || command->findings_out))
 		return usage_error("swarm --output works only with the text report: JSON includes the scenarios, and "
 				   "--findings writes no report");

@@ -33,7 +33,7 @@ int command_bench(int argc, char **argv);
 
 /* "votesim: WHAT" and how to get help, on standard error; EXIT_USAGE. */
 int usage_error(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* "cannot write PATH", with errno's words; EXIT_USAGE. */
+/* "cannot write PATH", with errno's words or why output_open() has refused it; EXIT_USAGE. */
 int cannot_write(const char *path);
 /* Write a scenario that was made to a file ("-", NULL: to standard output), over one that is there only with force.
  * EXIT_HELD or EXIT_USAGE. */

@@ -8,11 +8,9 @@
 #include <sys/xattr.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/input_files.h"
 #include "sim/base/printable.h"
-#include "sim/base/text_file.h"
-#include "sim/base/whole_file.h"
 #include "sim/base/xxhash.h"
-#include "sim/command/commands.h"
 #include "sim/command/output.h"
 
 #define ATTRIBUTE "user.votesim.digest"
@@ -24,35 +22,46 @@ static void digest_of(const char *text, size_t size, char digest[DIGEST_SIZE])
 	(void)snprintf(digest, DIGEST_SIZE, "%016" PRIx64, (uint64_t)XXH3_64bits(text, size));
 }
 
-static bool is_unchanged_output(const char *path, const char *content, size_t size)
-{
-	char stored[DIGEST_SIZE] = "", digest[DIGEST_SIZE];
+enum existing_file { EXISTING_NONE, EXISTING_OUTPUT /* unchanged */, EXISTING_EQUAL, EXISTING_OTHER };
 
+/* It does not use file_read(), which would make the file an input. */
+static enum existing_file compare_existing(const char *path, const char *text)
+{
+	char stored[DIGEST_SIZE] = "", digest[DIGEST_SIZE], *content;
+	enum existing_file existing = EXISTING_OTHER;
+	struct stat status;
+	size_t size;
+	FILE *file;
+
+	if (stat(path, &status) != 0 || !S_ISREG(status.st_mode)) /* nothing is replaced */
+		return EXISTING_NONE;
+	file = status.st_size <= FILE_BYTES_MAX ? fopen(path, "re") : NULL;
+	if (!file)
+		return EXISTING_OTHER;
+	content = allocate((size_t)status.st_size + 1, 1);
+	size = fread(content, 1, (size_t)status.st_size, file);
+	(void)fclose(file);
 	digest_of(content, size, digest);
-	return getxattr(path, ATTRIBUTE, stored, sizeof stored - 1) > 0 && strcmp(stored, digest) == 0;
+	if (getxattr(path, ATTRIBUTE, stored, sizeof stored - 1) > 0 && strcmp(stored, digest) == 0 &&
+	    !input_files_find(path))
+		existing = EXISTING_OUTPUT;
+	else if (size == strlen(text) && memcmp(content, text, size) == 0)
+		existing = EXISTING_EQUAL;
+	free(content);
+	return existing;
+}
+
+bool finding_file_would_lose(const char *path, const char *text)
+{
+	return compare_existing(path, text) == EXISTING_OTHER;
 }
 
 bool finding_file_conflicts(const char *path, const char *text)
 {
 	struct stat file;
-	const char *why;
-	size_t size;
-	char *content;
-	bool conflicts;
 
-	if (lstat(path, &file) != 0)
-		return false;
-	if (S_ISLNK(file.st_mode)) /* it may lead out of the directory */
-		return true;
-	if (!S_ISREG(file.st_mode)) /* nothing is replaced: writing reports the error */
-		return false;
-	content = file_read_bytes(path, FILE_BYTES_MAX, false, &size, &why);
-	if (!content)
-		return true;
-	conflicts = (size != strlen(text) || memcmp(content, text, size) != 0) &&
-		    !is_unchanged_output(path, content, size);
-	free(content);
-	return conflicts;
+	/* A link may lead out of the directory. */
+	return (lstat(path, &file) == 0 && S_ISLNK(file.st_mode)) || finding_file_would_lose(path, text);
 }
 
 static char *numbered_path(const char *directory, const char *name, uint32_t number)
@@ -77,9 +86,9 @@ char *finding_file_path(const char *directory, const char *name, const char *tex
 		if (number == 1) {
 			fputs("votesim: warning: ", stderr);
 			put_printable(stderr, path);
-			fputs(" was changed or was not written by votesim: it is kept, and the new file gets another "
-			      "name\n",
+			fputs(input_files_find(path) ? " is an input" : " was changed or was not written by votesim",
 			      stderr);
+			fputs(": it is kept, and the new file gets another name\n", stderr);
 		}
 		free(path);
 		path = numbered_path(directory, name, ++number);
@@ -87,15 +96,13 @@ char *finding_file_path(const char *directory, const char *name, const char *tex
 	return path;
 }
 
+/* A user's file that happens to be equal gets no digest, which would allow the next search to replace it. */
 int finding_file_write(const char *path, const char *text)
 {
-	FILE *file = output_open(path);
 	char digest[DIGEST_SIZE];
+	const struct output_attribute attribute = {ATTRIBUTE, digest};
 
-	if (!file)
-		return cannot_write(path);
-	fputs(text, file);
 	digest_of(text, strlen(text), digest);
-	whole_file_set_attribute(file, ATTRIBUTE, digest);
-	return output_close(file, path);
+	return output_replace(path, text, strlen(text),
+			      compare_existing(path, text) == EXISTING_EQUAL ? NULL : &attribute);
 }

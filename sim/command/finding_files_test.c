@@ -11,9 +11,9 @@
 #include "sim/command/commands.h"
 
 /* Replaces the function in main.c: nothing is written here. */
-int cannot_write(const char *path)
+int usage_error(const char *format, ...)
 {
-	fail_msg("cannot write %s", path);
+	fail_msg("%s", format);
 	return EXIT_USAGE;
 }
 

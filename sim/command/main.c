@@ -42,16 +42,6 @@ int usage_error(const char *format, ...)
 	return EXIT_USAGE;
 }
 
-int cannot_write(const char *path)
-{
-	const char *why = strerror(errno);
-
-	fputs("votesim: cannot write ", stderr);
-	put_printable(stderr, strcmp(path, "-") == 0 ? "to standard output" : path);
-	fprintf(stderr, ": %s\n", why);
-	return EXIT_USAGE;
-}
-
 int take_seed(const char *text, struct run_options *options)
 {
 	if (seed_is_list(text))

@@ -181,7 +181,7 @@ OPTION(DIAGNOSE_CONF, "conf", 0, TEXT("FILE"), 4, DIAGNOSE, "the cluster's coros
 OPTION(DIAGNOSE_FORMAT, "format", 0, ONE_OF("text|json"), 4, DIAGNOSE, "print the diagnosis as text, or as JSON")
 OPTION(NAME, "name", 0, TEXT("NAME"), 1, NEW | RECORD, "the name of the scenario")
 OPTION(OUTPUT, "output", 'o', TEXT("FILE"), 1, NEW | RECORD | SHRINK, "write the scenario to this file")
-OPTION(FORCE, "force", 0, NOTHING, 1, NEW | RECORD, "overwrite an existing file")
+OPTION(FORCE, "force", 0, NOTHING, 1, NEW | RECORD | SHRINK, "overwrite an existing scenario")
 TITLE(CELLS, NEW, "To fill a coverage gap (the coverage report shows the full command):")
 ALIAS(BEHAVIOR, "behavior", TEXT("NAME"), 4, NEW)
 OPTION(BEHAVIOUR, "behaviour", 0, TEXT("NAME"), 4, NEW, "exercise this documented behaviour of the tracking flags")

@@ -10,6 +10,7 @@
 
 #include "sim/command/commands.h"
 #include "sim/command/cores.h"
+#include "sim/command/overwrite.h"
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
 #include "sim/command/real_core_option.h"
@@ -164,6 +165,44 @@ static int read_word(struct option_given *given)
 	return is < count ? 0 : EXIT_USAGE;
 }
 
+static bool takes_path(const struct option_value *value)
+{
+	return strstr(value->name, "FILE") || strcmp(value->name, "DIR") == 0;
+}
+
+static bool is_option_name(enum command command, const char *word)
+{
+	if (word[0] != '-' || !word[1])
+		return false;
+	for (uint32_t i = 0; i < OPTION_COUNT; i++) {
+		const struct option_row *row = &option_table[i];
+
+		if (has_option(command, i) &&
+		    (word[1] == '-' ? strncmp(row->name, word + 2, strcspn(word + 2, "=")) == 0
+				    : word[1] == row->letter && !word[2]))
+			return true;
+	}
+	return false;
+}
+
+/* `--junit $UNSET --strict` must not write a file of that name, and run without --strict. */
+static int check_not_option(enum command command, const struct option_given *given, bool is_own_word)
+{
+	const struct option_row *row = &option_table[given->option];
+	const char *text = given->text;
+
+	if (takes_path(&row->value) && text[0] == '-' && text[1])
+		return usage_error(
+			"--%s requires a value, and '%s' looks like an option; for a path of that name, write "
+			"./%s",
+			row->name, text, text);
+	if (is_own_word && is_option_name(command, text))
+		return usage_error(
+			"--%s requires a value, and '%s' is an option; for a value of that name, write --%s=%s",
+			row->name, text, row->name, text);
+	return 0;
+}
+
 static int take_value(struct option_given *given, take_option *use, void *ctx)
 {
 	const struct option_value *value = &option_table[given->option].value;
@@ -174,6 +213,7 @@ static int take_value(struct option_given *given, take_option *use, void *ctx)
 	else if (given->text && value->one_of)
 		status = read_word(given);
 	given->option += option_table[given->option].is_alias;
+	overwrite_note_option(given->option, given->text);
 	return status ? status : use(ctx, given);
 }
 
@@ -259,11 +299,15 @@ int take_options(enum command command, int argc, char **argv, take_option *use, 
 		struct option_given given = {0};
 
 		status = find_option(command, argc, argv, found, &given);
+		if (status == 0 && given.text)
+			status = check_not_option(command, &given, given.text == argv[optind - 1]);
 		if (status == 0 && given.option == OPTION_REAL_CORE) /* it holds for the whole process */
 			status = real_core_option_parse(given.text);
 		else if (status == 0)
 			status = take_value(&given, use, ctx);
 		has_daemons = has_daemons || (status == 0 && strcmp(option_table[given.option].name, "real") == 0);
 	}
-	return status == 0 && has_daemons ? real_core_option_exclude() : status;
+	if (status == 0 && has_daemons)
+		status = real_core_option_exclude();
+	return status ? status : overwrite_check_options(argv + optind, argc - optind);
 }

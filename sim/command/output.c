@@ -16,13 +16,16 @@
 
 #include "sim/command/commands.h"
 #include "sim/command/interrupt.h"
+#include "sim/command/overwrite.h"
 #include "sim/base/ensure.h"
+#include "sim/base/input_files.h"
 #include "sim/base/log_guard.h"
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
 #include "sim/base/whole_file.h"
 
 static FILE *unguarded_stdout, *unguarded_stderr, *guarded[2];
+static const char *refusal; /* why the last file was refused, until that is printed */
 
 const char *output_path(const char *path)
 {
@@ -48,9 +51,42 @@ int output_parent(const char *path)
 	return whole_folder_make(parent);
 }
 
+static bool is_refused(const char *path)
+{
+	refusal = overwrite_refusal(path);
+	errno = EEXIST;
+	return refusal != NULL;
+}
+
+int cannot_write(const char *path)
+{
+	const char *why = refusal ? refusal : strerror(errno);
+
+	fputs("votesim: cannot write ", stderr);
+	put_printable(stderr, strcmp(path, "-") == 0 ? "to standard output" : path);
+	fputs(refusal ? ": that " : ": ", stderr);
+	put_printable(stderr, why);
+	fputc('\n', stderr);
+	refusal = NULL;
+	return EXIT_USAGE;
+}
+
+/* The directories come first: until `new` exists, new/../a.yaml leads nowhere. */
 FILE *output_open(const char *path)
 {
-	return output_parent(path) == 0 ? whole_file_open(path) : NULL;
+	return output_parent(path) == 0 && !is_refused(path) ? whole_file_open(path) : NULL;
+}
+
+int output_replace(const char *path, const char *text, size_t size, const struct output_attribute *attribute)
+{
+	FILE *file = output_parent(path) == 0 ? whole_file_open(path) : NULL;
+
+	if (!file)
+		return cannot_write(path);
+	fwrite(text, 1, size, file);
+	if (attribute)
+		whole_file_set_attribute(file, attribute->name, attribute->value);
+	return whole_file_close(file) == 0 ? 0 : cannot_write(path);
 }
 
 /* What failed before the last flush has left no errno: one more newline, to what is broken already, asks again. */
@@ -76,6 +112,8 @@ int output_close(FILE *file, const char *path)
 {
 	if (file == stdout)
 		return flush_standard();
+	if (is_refused(path)) /* the command may have read it since it was opened */
+		whole_file_fail(file, errno);
 	return whole_file_close(file) == 0 ? 0 : cannot_write(path);
 }
 
@@ -139,6 +177,7 @@ int output_end(int status)
 		status = EXIT_USAGE;
 	if (status >= EXIT_USAGE)
 		whole_folders_undo();
+	input_files_end();
 	stdout = unguarded_stdout;
 	stderr = unguarded_stderr;
 	(void)fclose(guarded[0]);
@@ -163,6 +202,7 @@ void output_begin(void)
 	for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; stream++)
 		if (fcntl(stream, F_GETFD) < 0) /* what is opened takes its number, and fails when it is used */
 			(void)open("/dev/null", stream == STDIN_FILENO ? O_WRONLY : O_RDONLY);
+	input_files_begin();
 	(void)signal(SIGXFSZ, SIG_IGN); /* a file that gets too large is an error as others are */
 	guarded[0] = log_guard_open(STDOUT_FILENO, isatty(STDOUT_FILENO) ? _IOLBF : _IOFBF);
 	guarded[1] = log_guard_open(STDERR_FILENO, _IONBF);

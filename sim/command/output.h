@@ -11,8 +11,13 @@
 const char *output_path(const char *path);
 /* Creates the missing directories above a file; they are removed if the command fails. 0, or -1 with errno. */
 int output_parent(const char *path);
-/* Calls output_parent() first. NULL: errno says why. */
+/* Calls output_parent() first, and refuses what overwrite.h protects. NULL: cannot_write() says why. */
 FILE *output_open(const char *path);
+/* Writes a whole file without asking overwrite.h: for fmt, and finding_files.h. 0, or EXIT_USAGE after a message. */
+struct output_attribute {
+	const char *name, *value;
+};
+int output_replace(const char *path, const char *text, size_t size, const struct output_attribute *attribute);
 /* Of output_open(), or stdout. 0, or cannot_write() what came of it. */
 int output_close(FILE *file, const char *path);
 /* The same, after `write` has written it. When memory runs out in that only this file is lost. */

@@ -14,6 +14,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/stage/findings.h"
+#include "sim/stage/referenced_files.h"
 #include "sim/stage/selection.h"
 
 #define MESSAGE_ROOM 2048u
@@ -143,6 +144,7 @@ static void read_file(struct collection *collection, const char *path)
 	}
 	collection->set_count++;
 	for (uint32_t i = 0; i < set->count; i++) {
+		referenced_files_add(&set->scenarios[i]);
 		collection->runs = doubled(collection->runs, collection->run_count, sizeof *collection->runs);
 		collection->runs[collection->run_count++] = &set->scenarios[i];
 	}

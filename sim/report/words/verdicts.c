@@ -173,7 +173,7 @@ void put_run_command(FILE *file, const struct run_result *result)
 	title_without_seed(result, title, sizeof title);
 	put_votesim(file, "run ");
 	put_shell_word(file, result->scenario->path);
-	fputs(" --only ", file);
+	fputs(*title == '-' ? " --only=" : " --only ", file);
 	put_shell_word(file, title);
 	if (!result->plain)
 		fprintf(file, " --seed %llu", (unsigned long long)result->seed);

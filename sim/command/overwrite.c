@@ -1,0 +1,143 @@
+#include "sim/command/overwrite.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/input_files.h"
+#include "sim/command/commands.h"
+#include "sim/command/file_content.h"
+#include "sim/command/output.h"
+
+/* An option without a row is just as safe, but is refused only when its file is opened. */
+static const struct {
+	enum option_id option;
+	enum file_content content; /* that it writes, and so may replace */
+	const char *name;          /* of the file in the option's directory; NULL: the option names the file */
+} outputs[] = {
+	{OPTION_TRACE, CONTENT_OTHER, NULL},
+	{OPTION_JUNIT, CONTENT_OTHER, NULL},
+	{OPTION_JSON, CONTENT_OTHER, NULL},
+	{OPTION_TAP, CONTENT_OTHER, NULL},
+	{OPTION_MARKDOWN, CONTENT_OTHER, NULL},
+	{OPTION_GITHUB, CONTENT_OTHER, NULL},
+	{OPTION_GITLAB, CONTENT_OTHER, NULL},
+	{OPTION_LINT_GITHUB, CONTENT_OTHER, NULL},
+	{OPTION_LINT_GITLAB, CONTENT_OTHER, NULL},
+	{OPTION_STATS, CONTENT_OTHER, NULL},
+	{OPTION_RECORDING, CONTENT_RECORDING, NULL},
+	{OPTION_FINDINGS, CONTENT_FINDINGS, NULL},
+	{OPTION_RESUME, CONTENT_CHECKPOINT, NULL},
+	{OPTION_OUTPUT, CONTENT_SCENARIO, NULL}, /* its commands ask for --force */
+	{OPTION_REPORT, CONTENT_OTHER, "index.html"},
+	{OPTION_COVERAGE, CONTENT_OTHER, "coverage.html"},
+	{OPTION_COVERAGE, CONTENT_OTHER, "coverage.json"},
+};
+#define OUTPUT_COUNT (sizeof outputs / sizeof *outputs)
+
+/* Read by commands that open their output only after the work. */
+static const enum option_id inputs[] = {OPTION_LEARN, OPTION_TELL, OPTION_AROUND_CIB, OPTION_CONF};
+
+static const char *values[OPTION_COUNT]; /* the last one given */
+
+void overwrite_note_option(enum option_id option, const char *value)
+{
+	values[option] = value;
+	for (size_t i = 0; value && i < sizeof inputs / sizeof *inputs; i++)
+		if (inputs[i] == option)
+			input_files_add(value);
+}
+
+/* False: this output was not asked for, or goes to standard output. */
+static bool path_of(size_t output, char path[PATH_MAX])
+{
+	const char *value = values[outputs[output].option], *name = outputs[output].name;
+
+	return value && *value && strcmp(output_path(value), "-") != 0 &&
+	       snprintf(path, PATH_MAX, "%s%s%s", value, name ? "/" : "", name ? name : "") < PATH_MAX;
+}
+
+static enum file_content content_written_to(const char *path)
+{
+	char claimed[PATH_MAX];
+
+	for (size_t i = 0; i < OUTPUT_COUNT; i++)
+		if (path_of(i, claimed) && strcmp(claimed, path) == 0)
+			return outputs[i].content;
+	return CONTENT_OTHER;
+}
+
+/* As in `--junit /dev/stderr 2>>job.log`: the shell has opened the file, and nothing in it is replaced. */
+static bool is_standard_stream(const char *path)
+{
+	struct stat file, stream;
+
+	for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd++)
+		if (stat(path, &file) == 0 && fstat(fd, &stream) == 0 && file.st_dev == stream.st_dev &&
+		    file.st_ino == stream.st_ino)
+			return true;
+	return false;
+}
+
+const char *overwrite_refusal(const char *path)
+{
+	static char reason[PATH_MAX + 128];
+	const char *input = input_files_find(path);
+	enum file_content content;
+
+	if (input) {
+		(void)snprintf(reason, sizeof reason, "would overwrite %s, which is an input: name another file",
+			       input);
+		return reason;
+	}
+	content = is_standard_stream(path) ? CONTENT_OTHER : file_content_of(path);
+	if (content == CONTENT_OTHER || content == content_written_to(path))
+		return NULL;
+	(void)snprintf(reason, sizeof reason,
+		       "would overwrite %s, which looks like %s: name another file, or remove that one first", path,
+		       file_content_name(content));
+	return reason;
+}
+
+static const char *name_of(size_t output)
+{
+	return option_table[outputs[output].option].name;
+}
+
+/* Devices and pipes may be named twice. */
+static bool is_same_output(const char *path, const char *other)
+{
+	return is_same_file(path, other) || (strcmp(path, other) == 0 && access(path, F_OK) != 0);
+}
+
+static int check_output(size_t output, const char *path)
+{
+	char other[PATH_MAX];
+	const char *reason;
+
+	for (size_t i = 0; i < output; i++)
+		if (path_of(i, other) && is_same_output(path, other))
+			return usage_error("--%s and --%s would both write %s", name_of(i), name_of(output), path);
+	reason = overwrite_refusal(path);
+	return reason ? usage_error("--%s %s", name_of(output), reason) : 0;
+}
+
+int overwrite_check_options(char *const *operands, int count)
+{
+	char path[PATH_MAX];
+	int status = 0;
+
+	for (int i = 0; i < count; i++) {
+		const char *equals = strchr(operands[i], '='); /* ID=LOG */
+
+		input_files_add(operands[i]);
+		if (equals)
+			input_files_add(equals + 1);
+	}
+	for (size_t i = 0; i < OUTPUT_COUNT && status == 0; i++)
+		if (path_of(i, path))
+			status = check_output(i, path);
+	return status;
+}

@@ -1,0 +1,21 @@
+/*
+ * Decides, for all commands, whether an output may replace an existing file. It may not if the command reads that
+ * file (sim/base/input_files.h), or if the file is of a kind that commands read (file_content.h) and the output is of
+ * another kind. `run --junit *.yaml` would otherwise cost the first scenario.
+ *
+ * take_options() asks for the outputs on the command line, before any work is done. output_open() and output_close()
+ * ask for every file.
+ */
+#ifndef SIM_COMMAND_OVERWRITE_H
+#define SIM_COMMAND_OVERWRITE_H
+
+#include "sim/command/options.h"
+
+/* Notes the files that an option reads or writes, if any. `value` must stay valid. */
+void overwrite_note_option(enum option_id option, const char *value);
+/* Checks the outputs that were noted against the operands and each other. 0, or EXIT_USAGE after a message. */
+int overwrite_check_options(char *const *operands, int count);
+/* Why the file must not be replaced, valid until the next call; NULL: it may be. */
+const char *overwrite_refusal(const char *path);
+
+#endif
