@@ -21,6 +21,8 @@ struct build_comparison {
 	struct run_result pending; /* the first build's result, until the second build's arrives */
 	bool has_pending;
 	uint32_t same, reordered, differ, errors;
+	uint32_t both_fail;     /* runs with a failure that both builds have */
+	uint32_t with_warning;  /* or with a hazard */
 	uint32_t beyond_margin; /* runs in which the time of an event differs too much */
 	char *first_error;      /* owned */
 	bool has_unexecuted;
@@ -108,6 +110,32 @@ static void print_own_failures(const char *program, const struct run_result *res
 		printf("  only with %s: %s\n", program, result->stuck);
 }
 
+static bool fails_in_both(const struct verdict *verdict, const struct run_result *other)
+{
+	return verdict_fails(verdict) && has_same_verdict(other, verdict);
+}
+
+static bool has_common_failure(const struct run_result *result, const struct run_result *other)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (fails_in_both(&result->verdicts[i], other))
+			return true;
+	return false;
+}
+
+static void print_common_failures(const struct run_result *result, const struct run_result *other)
+{
+	puts("  with both builds");
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (fails_in_both(&result->verdicts[i], other))
+			print_verdict(result, &result->verdicts[i]);
+}
+
+static bool has_warning(const struct run_result *result)
+{
+	return result->warnings || result->hazards;
+}
+
 /* NULL: the run can be compared. A daemon that only one build refuses to start is a difference. */
 static char *comparison_error(const struct run_result *result, const struct run_result *other)
 {
@@ -193,14 +221,19 @@ static void compare_results(struct build_comparison *comparison, const struct ru
 	struct timing_difference timing = run_timing_compare(one, other);
 	bool is_beyond = timing.gap_ns > comparison->against->margin_ns;
 	bool is_same = strcmp(one->hash, other->hash) == 0 && !is_beyond;
+	bool both_fail = has_common_failure(one, other);
 
+	comparison->both_fail += both_fail;
+	comparison->with_warning += !one->strict && (has_warning(one) || has_warning(other));
 	comparison->same += is_same && !differ;
 	comparison->reordered += !is_same && !differ;
 	comparison->differ += differ;
 	comparison->beyond_margin += is_beyond;
-	if (!differ && !is_beyond)
+	if (!differ && !is_beyond && !both_fail)
 		return;
-	print_heading(differ ? "DIFFERS" : "TIMING", one->scenario);
+	print_heading(differ ? "DIFFERS" : both_fail ? "FAILED" : "TIMING", one->scenario);
+	if (both_fail)
+		print_common_failures(one, other);
 	if (differ) {
 		print_own_failures(comparison->against->one, one, other);
 		print_own_failures(comparison->against->other, other, one);
@@ -279,8 +312,15 @@ static int report_comparison(const struct build_comparison *comparison, uint32_t
 	if (compared)
 		printf("%u run%s with timing that differs by more than the margin of %s\n", comparison->beyond_margin,
 		       comparison->beyond_margin == 1 ? "" : "s", margin);
+	if (comparison->with_warning)
+		printf("%u run%s with a warning or a hazard: run without --against to see them\n",
+		       comparison->with_warning, comparison->with_warning == 1 ? "" : "s");
+	if (comparison->both_fail)
+		printf("%u run%s failed with both builds\n", comparison->both_fail,
+		       comparison->both_fail == 1 ? "" : "s");
 	if (count && compared == count)
-		return comparison->differ || comparison->beyond_margin ? EXIT_FAILED : EXIT_HELD;
+		return comparison->differ || comparison->both_fail || comparison->beyond_margin ? EXIT_FAILED
+												: EXIT_HELD;
 	if (count)
 		printf("INCOMPLETE: %u of %u runs were not compared.\n", count - compared, count);
 	fputs("votesim: ", stderr);

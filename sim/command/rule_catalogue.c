@@ -40,6 +40,7 @@ static const struct id_description warnings[] = {
 	{"program-failed", "A real program exited with an error, and no step expects its status."},
 	{"program-killed", "A real program was killed by a signal, and no step expects that."},
 	{"program-running", "A real program was still running at the end, and no step expects anything of it."},
+	{"program-not-started", "No step starts a program that the scenario declares."},
 	{"no-node-started", "Every node refused its configuration."},
 	{"refused-syscall", "A real program made a system call that a virtual node does not support."},
 	{"preempted", "A real program computed for so long that the run may not be reproducible."},

@@ -1,5 +1,7 @@
 /* Counts the expectations that a run checked, and suggests a tracker if the run had no callbacks. */
+#include "sim/conf/totem_options.h"
 #include "sim/judge/judge.h"
+#include "sim/judge/warn_expectations.h"
 
 /* ---- what an `expect` compares ---- */
 
@@ -27,11 +29,20 @@ static uint32_t count_callback_patterns(const struct expectation *expect)
 	return count;
 }
 
+static uint32_t count_output_patterns(const struct expectation *expect)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < expect->output_count; i++)
+		count += expect->outputs[i].count != 0;
+	return count;
+}
+
 uint32_t check_compares(const struct expectation *expect)
 {
 	return expect->quorate_count + expect->members_count + expect->refused_count + expect->log_count +
 	       expect->has_split_brain + count_info_patterns(expect) + count_callback_patterns(expect) +
-	       check_compares_reply(&expect->reply) + expect->output_count + expect->exit_count +
+	       check_compares_reply(&expect->reply) + count_output_patterns(expect) + expect->exit_count +
 	       expect->resource_count + expect->never_twice_count + expect->never_stale_count + expect->away_count +
 	       (expect->always ? condition_count(expect->always) : 0);
 }
@@ -89,10 +100,51 @@ static void suggest_tracker(const struct judge *judge)
 	judge_note(judge, VERDICT_UNHEARD, node != NOBODY ? step : judge->seen->step, "", came);
 }
 
+/* ---- what the run did not check ---- */
+
+#define SIMULATED_OPTIONS                                                                                            \
+	(1u << TOTEM_CONFIG_VERSION | 1u << TOTEM_LINK_MODE | 1u << TOTEM_PING_INTERVAL | 1u << TOTEM_PING_TIMEOUT | \
+	 1u << TOTEM_PONG_COUNT)
+#define KEY_OPTIONS (1u << TOTEM_CRYPTO_CIPHER | 1u << TOTEM_CRYPTO_HASH) /* they keep out a node with another key */
+
+static void note_ignored_options(const struct judge *judge)
+{
+	const struct scenario *scenario = judge->scenario;
+	uint32_t ignored = scenario->totem.given_options;
+	char came[512] = "";
+
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		ignored |= scenario->steps[i].totem ? scenario->steps[i].totem->given_options : 0;
+	ignored &= ~(SIMULATED_OPTIONS | (scenario->has_islands ? KEY_OPTIONS : 0));
+	if (!ignored)
+		return;
+	for (uint32_t i = 0; i < TOTEM_OPTION_COUNT; i++)
+		if (ignored >> i & 1)
+			say(came, "%s%s", *came ? ", " : "only real daemons (votesim run --real) use ",
+			    totem_option_keys[i].name);
+	judge_note(judge, VERDICT_REMARK, judge->seen->step, "", came);
+}
+
+static void warn_of_weakness(void *ctx, const struct weakness *weakness)
+{
+	const struct judge *judge = ctx;
+	struct verdict verdict;
+
+	if (!judge_warning(judge, &verdict, weakness->kind, weakness->at))
+		return;
+	verdict.step = weakness->step;
+	say_text(verdict.came, weakness->what);
+	warning_report(judge, &verdict, weakness->fix);
+}
+
 void checked_run_end(const struct judge *judge)
 {
 	const struct check *check = judge->check;
 
+	if (judge->warns) /* only now does an open scenario have all its steps */
+		weaknesses_find(judge->scenario, warn_of_weakness, (void *)(uintptr_t)judge);
+	if (judge->warns && !judge->scenario->daemons)
+		note_ignored_options(judge);
 	if (judge->scenario->workload.is_on && !judge->scenario->daemons)
 		judge_note(judge, VERDICT_REMARK, judge->seen->step, "",
 			   "the workload was not run: it needs real daemons; use votesim run --real");

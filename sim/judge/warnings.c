@@ -28,6 +28,9 @@ const char *warning_id(enum warning_kind warning)
 		[WARNING_MISALIGNED] = "misaligned",
 		[WARNING_REFUSED_SYSCALL] = "refused-syscall",
 		[WARNING_PREEMPTED] = "preempted",
+		[WARNING_EMPTY_EXPECTATION] = "empty-expectation",
+		[WARNING_CANNOT_FAIL] = "cannot-fail",
+		[WARNING_PROGRAM_NOT_STARTED] = "program-not-started",
 	};
 
 	return ids[warning];

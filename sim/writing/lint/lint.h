@@ -11,8 +11,6 @@ enum lint_check {
 	LINT_NO_DESCRIPTION,
 	LINT_NAME_TWICE,
 	LINT_EXPECTS_NOTHING,
-	LINT_EMPTY_EXPECTATION,
-	LINT_CANNOT_FAIL,
 	LINT_REPEATED,
 	LINT_UNREAD_TRACKER,
 	LINT_UNUSED_CLIENT,
@@ -23,6 +21,12 @@ enum lint_check {
 	LINT_OF_RUN, /* the first of the warnings that `run` prints too, in the order of enum warning_kind */
 	LINT_CHECK_COUNT = LINT_OF_RUN + WARNING_COUNT - 1
 };
+
+static inline enum lint_check lint_check_of(enum warning_kind warning)
+{
+	return (enum lint_check)(LINT_OF_RUN + warning - 1);
+}
+
 /* "no-description", ...: stable */
 const char *lint_id(enum lint_check check);
 

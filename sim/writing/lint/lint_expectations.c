@@ -3,39 +3,8 @@
  */
 #include <string.h>
 
+#include "sim/judge/warn_expectations.h"
 #include "sim/writing/lint/lint.h"
-
-/* ---- that compare nothing ---- */
-
-static void empty_parts(struct lint *lint, const struct scenario *scenario, const struct expectation *expect)
-{
-	char id[NODE_ROOM];
-
-	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		if (expect->callbacks[i].subsequence && !expect->callbacks[i].count)
-			lint_add(lint, LINT_EMPTY_EXPECTATION, expect->callbacks[i].at,
-				 "use callbacks to expect none, or list the callbacks",
-				 "callbacks_include of %s is empty, so it always passes",
-				 scenario->clients[expect->callbacks[i].client].name);
-	for (uint32_t i = 0; i < expect->info_count; i++)
-		if (!expect->info[i].given)
-			lint_add(lint, LINT_EMPTY_EXPECTATION, expect->info[i].at, "list the fields to compare",
-				 "info of node %s has no fields", node_called(scenario, expect->info[i].node, id));
-	if (expect->reply.at.line && !check_compares_reply(&expect->reply))
-		lint_add(lint, LINT_EMPTY_EXPECTATION, expect->reply.at, "specify the error, for example CS_OK",
-			 "reply specifies neither an error nor a field");
-}
-
-/* ---- that cannot fail ---- */
-
-static void cannot_fail(struct lint *lint, const struct scenario *scenario, const struct expectation *expect)
-{
-	if (expect->has_split_brain && !expect->split_brain && scenario->node_count == 1)
-		lint_add(lint, LINT_CANNOT_FAIL, expect->split_brain_at, "remove it",
-			 "a single node cannot have a split brain");
-}
-
-/* ---- that were met a moment ago ---- */
 
 /* Nothing that this step does can change quorum, members, or what getinfo answers. */
 static bool only_looks(const struct step *step)
@@ -110,40 +79,16 @@ static void repeated(struct lint *lint, const struct scenario *scenario, uint32_
 	}
 }
 
-static void lint_always(struct lint *lint, const struct scenario *scenario, const struct expectation *always)
+static void add_weakness(void *lint, const struct weakness *weakness)
 {
-	if (!always)
-		return;
-	empty_parts(lint, scenario, always);
-	cannot_fail(lint, scenario, always);
+	lint_add(lint, lint_check_of(weakness->kind), weakness->at, weakness->fix, "%s", weakness->what);
 }
 
-/* The top-level one begins when the first step ends. */
-static void lint_top_always(struct lint *lint, const struct scenario *scenario)
-{
-	const struct expectation *always = scenario->steps[0].always_after;
-
-	lint_always(lint, scenario, always);
-	if (always && scenario->step_count == 1)
-		lint_add(lint, LINT_CANNOT_FAIL, always->at, "add the steps during which it must hold",
-			 "always applies from the end of the first step, but there is no other step");
-}
-
+/* The run reports the weaknesses too, but only if it can be simulated to its end. */
 void lint_expectations(struct lint *lint, const struct scenario *scenario)
 {
-	lint_top_always(lint, scenario);
-	for (uint32_t i = 0; i < scenario->step_count; i++) {
-		const struct expectation *expect = &scenario->steps[i].expect;
-
-		if (!expect->at.line)
-			continue;
-		empty_parts(lint, scenario, expect);
-		if (!check_compares(expect) && !expect->callbacks_count && !expect->info_count &&
-		    !expect->reply.at.line)
-			lint_add(lint, LINT_EMPTY_EXPECTATION, expect->at, "add an expectation, or remove it",
-				 "expect has nothing to compare");
-		cannot_fail(lint, scenario, expect);
-		lint_always(lint, scenario, expect->always);
-		repeated(lint, scenario, i);
-	}
+	weaknesses_find(scenario, add_weakness, lint);
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (scenario->steps[i].expect.at.line)
+			repeated(lint, scenario, i);
 }

@@ -17,8 +17,7 @@ static void add_warning(struct lint *lint, const struct scenario *scenario, cons
 {
 	struct verdict_words words = verdict_words(scenario, verdict);
 
-	lint_add(lint, (enum lint_check)(LINT_OF_RUN + verdict->warning - 1), verdict->at, words.why, "%s",
-		 words.came);
+	lint_add(lint, lint_check_of(verdict->warning), verdict->at, words.why, "%s", words.came);
 	verdict_words_free(&words);
 }
 

@@ -1,0 +1,194 @@
+#include "sim/judge/warn_expectations.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "sim/judge/judge.h"
+
+#define REFUSALS_CHECKED 32u /* of one step: the bits of check.refused_bits */
+
+struct finder {
+	const struct scenario *scenario;
+	weakness_report *report;
+	void *ctx;
+	uint32_t step;
+};
+
+__attribute__((format(printf, 5, 6))) static void found(const struct finder *finder, enum warning_kind kind,
+							struct position at, const char *fix, const char *format, ...)
+{
+	char what[400];
+	va_list arguments;
+
+	va_start(arguments, format);
+	(void)vsnprintf(what, sizeof what, format, arguments);
+	va_end(arguments);
+	finder->report(finder->ctx, &(struct weakness){kind, finder->step, at, what, fix});
+}
+
+static bool is_repetition(const struct step *step)
+{
+	for (const struct round *round = step->round; round; round = round->of->outer)
+		if (round->number > 1)
+			return true;
+	return false;
+}
+
+/* ---- expectations that compare nothing ---- */
+
+static void find_empty_parts(const struct finder *finder, const struct expectation *expect)
+{
+	const struct scenario *scenario = finder->scenario;
+	char id[NODE_ROOM];
+
+	for (uint32_t i = 0; i < expect->callbacks_count; i++)
+		if (expect->callbacks[i].subsequence && !expect->callbacks[i].count)
+			found(finder, WARNING_EMPTY_EXPECTATION, expect->callbacks[i].at,
+			      "use callbacks to expect none, or list the callbacks",
+			      "callbacks_include of %s is empty, so it always passes",
+			      scenario->clients[expect->callbacks[i].client].name);
+	for (uint32_t i = 0; i < expect->info_count; i++)
+		if (!expect->info[i].given)
+			found(finder, WARNING_EMPTY_EXPECTATION, expect->info[i].at, "list the fields to compare",
+			      "info of node %s has no fields", node_called(scenario, expect->info[i].node, id));
+	for (uint32_t i = 0; i < expect->output_count; i++)
+		if (!expect->outputs[i].count)
+			found(finder, WARNING_EMPTY_EXPECTATION, expect->outputs[i].at,
+			      "list the lines that must be printed, or remove it",
+			      "an empty output passes whatever is printed");
+	if (expect->reply.at.line && !check_compares_reply(&expect->reply))
+		found(finder, WARNING_EMPTY_EXPECTATION, expect->reply.at, "specify the error, for example CS_OK",
+		      "reply specifies neither an error nor a field");
+}
+
+static bool has_no_part(const struct expectation *expect)
+{
+	return !check_compares(expect) && !expect->callbacks_count && !expect->info_count && !expect->output_count &&
+	       !expect->reply.at.line && !expect->always;
+}
+
+static void find_in_expectation(const struct finder *finder, const struct expectation *expect)
+{
+	if (!expect || !expect->at.line)
+		return;
+	if (has_no_part(expect))
+		found(finder, WARNING_EMPTY_EXPECTATION, expect->at, "add an expectation, or remove it",
+		      "expect has nothing to compare");
+	find_empty_parts(finder, expect);
+	if (expect->has_split_brain && !expect->split_brain && finder->scenario->node_count == 1)
+		found(finder, WARNING_CANNOT_FAIL, expect->split_brain_at, "remove it",
+		      "a single node cannot have a split brain");
+	if (expect->refused_count > REFUSALS_CHECKED)
+		found(finder, WARNING_CANNOT_FAIL, expect->refused[REFUSALS_CHECKED].at,
+		      "start the other nodes in another step", "refused checks only the first %u nodes of a step",
+		      REFUSALS_CHECKED);
+	find_in_expectation(finder, expect->always);
+}
+
+/* The top-level `always` begins when the first step ends. */
+static void find_in_top_always(const struct finder *finder)
+{
+	const struct expectation *always = finder->scenario->steps[0].always_after;
+
+	find_in_expectation(finder, always);
+	if (always && finder->scenario->step_count == 1)
+		found(finder, WARNING_CANNOT_FAIL, always->at, "add the steps during which it must hold",
+		      "always applies from the end of the first step, but there is no other step");
+}
+
+/* ---- "no callbacks", of a client that does not dispatch ---- */
+
+static bool is_call(const struct step *step, enum verb verb, uint32_t client)
+{
+	return step->verb == verb && step->client == client;
+}
+
+/* The first step after the client's last dispatch, and after the bare `expect` steps that check it. */
+static uint32_t first_step_without_dispatch(const struct scenario *scenario, uint32_t client)
+{
+	uint32_t first = 0;
+
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
+		if (!is_call(&scenario->steps[i], VERB_DISPATCH, client))
+			continue;
+		if (scenario->steps[i].dispatch_type != VQ_DISPATCH_ALL &&
+		    scenario->steps[i].dispatch_type != VQ_DISPATCH_ONE_NONBLOCKING)
+			return scenario->step_count; /* it may still be waiting in any later step */
+		first = i + 1;
+	}
+	while (is_bare_expect(scenario, first))
+		first++;
+	return first;
+}
+
+/* Only while it tracks: warn_clients.c reports a missing connection. */
+static void find_undispatched(struct finder *finder, uint32_t number)
+{
+	const struct scenario *scenario = finder->scenario;
+	const struct scenario_client *client = &scenario->clients[number];
+	const uint32_t first = first_step_without_dispatch(scenario, number);
+	bool tracks = false;
+
+	for (finder->step = 0; finder->step < scenario->step_count; finder->step++) {
+		const struct step *step = &scenario->steps[finder->step];
+
+		tracks = (tracks && !is_call(step, VERB_FINALIZE, number)) || is_call(step, VERB_TRACKSTART, number);
+		if (first && finder->step >= first && client->in_callback == VERB_FINALIZE)
+			return;
+		for (uint32_t i = 0; tracks && finder->step >= first && i < step->expect.callbacks_count; i++) {
+			const struct callbacks_expected *expected = &step->expect.callbacks[i];
+
+			if (expected->client != number || expected->subsequence || expected->count)
+				continue;
+			found(finder, WARNING_CANNOT_FAIL, expected->at,
+			      "add a dispatch step for this client, and expect its callbacks there",
+			      "the empty list of callbacks cannot fail: client %s has 'dispatch: manual', and %s",
+			      client->name, first ? "does not dispatch again" : "never dispatches");
+			return;
+		}
+	}
+}
+
+/* ---- programs that never start ---- */
+
+static bool starts_program(const struct step *step, const struct scenario_program *program, uint32_t number)
+{
+	if (step->verb == VERB_RUN)
+		return step->program == number;
+	return program->boots && (step->verb == VERB_START || step->verb == VERB_RESTART) &&
+	       (program->node == SERVER_INDEX || index_list_has(&step->nodes, program->node));
+}
+
+static void find_unstarted_program(const struct finder *finder, uint32_t number)
+{
+	const struct scenario *scenario = finder->scenario;
+	const struct scenario_program *program = &scenario->programs[number];
+	char fix[200];
+
+	if (!program->name || program->trigger != PROGRAM_BY_STEP)
+		return;
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (starts_program(&scenario->steps[i], program, number))
+			return;
+	(void)snprintf(fix, sizeof fix, "add the step 'run: %.64s', or give the program 'boot: true'", program->name);
+	found(finder, WARNING_PROGRAM_NOT_STARTED, program->at,
+	      program->boots ? "start that node, or remove the program" : fix,
+	      "program %s never runs: no step starts %s", program->name, program->boots ? "its node" : "it");
+}
+
+void weaknesses_find(const struct scenario *scenario, weakness_report *report, void *ctx)
+{
+	struct finder finder = {scenario, report, ctx, UINT32_MAX};
+
+	if (!scenario->step_count)
+		return;
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		find_unstarted_program(&finder, i);
+	find_in_top_always(&finder);
+	for (finder.step = 0; finder.step < scenario->step_count; finder.step++)
+		if (scenario->steps[finder.step].expect.at.line && !is_repetition(&scenario->steps[finder.step]))
+			find_in_expectation(&finder, &scenario->steps[finder.step].expect);
+	for (uint32_t i = 0; i < scenario->client_count; i++)
+		if (!scenario->clients[i].real && scenario->clients[i].manual)
+			find_undispatched(&finder, i);
+}
