@@ -195,7 +195,7 @@ def test_a_longer_timeout_leaves_the_other_options(program, tmp_path):
     # Pacemaker does not run with that device.
     (tmp_path / "cib.xml").write_text(CIB.replace('<primitive id="fence" class="stonith" type="fence_watchdog"/>\n', ""))
     (tmp_path / "corosync.conf").write_text(CONF)
-    (tmp_path / "durations").write_text("ip stop 9\n")
+    (tmp_path / "durations").write_text("ip stop 9\n", encoding="utf-8-sig")
     done = votesim(program, "explore", "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1", "--durations", "durations",
                    cwd=tmp_path, timeout=500)
     command, = [command for command in suggested(done.stdout) if "timeout=" in command]

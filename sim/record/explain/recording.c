@@ -9,6 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
+#include "sim/base/printable.h"
 #include "sim/base/text_file.h"
 #include "sim/scenario/yaml_tree.h"
 
@@ -375,7 +376,7 @@ static bool is_blank(const struct recording_reader *reader)
 
 static bool read_lines(struct recording_reader *reader)
 {
-	const char *at = reader->text, *end = reader->text + reader->size;
+	const char *at = reader->text + utf8_mark(reader->text, reader->size), *end = reader->text + reader->size;
 
 	while (at < end && !reader->reading.failed) {
 		const char *newline = memchr(at, '\n', (size_t)(end - at));

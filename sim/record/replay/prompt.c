@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/printable.h"
 #include "sim/record/replay/session.h"
 
 static void *library;
@@ -90,5 +91,7 @@ const char *prompt_line(struct prompt *prompt, const char *text)
 	}
 	free(prompt->line);
 	prompt->line = NULL;
-	return getline(&prompt->line, &room, stdin) < 0 ? NULL : prompt->line;
+	if (getline(&prompt->line, &room, stdin) < 0)
+		return NULL;
+	return prompt->line + utf8_mark(prompt->line, strlen(prompt->line));
 }

@@ -651,6 +651,13 @@ static void see_libquorum(struct coverage_watch *watch, const struct observation
 	}
 }
 
+/* corosync-qdevice is a client that the user did not write. */
+static bool is_call_of_device(const struct coverage_watch *watch, const struct observation *seen)
+{
+	return (seen->kind == OBSERVE_CALL || seen->kind == OBSERVE_REPLY) &&
+	       watch->scenario->clients[seen->client].qdevice;
+}
+
 static void coverage_observe(void *ctx, const struct world_view *view, const struct observation *seen)
 {
 	struct coverage_watch *watch = ctx;
@@ -660,7 +667,11 @@ static void coverage_observe(void *ctx, const struct world_view *view, const str
 		see_libquorum(watch, seen);
 		return;
 	}
-
+	if (is_call_of_device(watch, seen)) {
+		if (seen->kind == OBSERVE_REPLY && watch->nodes[seen->node].trackers)
+			look_at_client(watch, view, seen->node); /* the user's trackers see what it changes */
+		return;
+	}
 	switch (seen->kind) {
 	case OBSERVE_STEP_BEGIN:
 		step_begins(watch, seen);

@@ -48,7 +48,7 @@ static const struct {
 #define CLIENT_EVENTS (sizeof client_events / sizeof *client_events)
 
 struct client_coverage {
-	bool any, events[COVERAGE_EVENT_COUNT];
+	bool any, uses_libquorum, events[COVERAGE_EVENT_COUNT];
 	uint32_t flags, feature; /* of the first covered tracker */
 };
 
@@ -68,6 +68,9 @@ static struct client_coverage collect_client_coverage(const struct coverage_tota
 		}
 		clients.any = clients.events[place[1]] = true;
 	}
+	table = coverage_table(COVERAGE_LIBQUORUM);
+	for (uint32_t cell = table->first; cell < table->first + table->count; cell++)
+		clients.uses_libquorum |= total->cells[cell].count != 0;
 	return clients;
 }
 
@@ -85,7 +88,9 @@ static uint32_t print_events(FILE *to, const struct client_coverage *clients, bo
 
 static void print_clients(FILE *to, const struct client_coverage *clients)
 {
-	if (!clients->any)
+	if (!clients->any && clients->uses_libquorum)
+		fputs("  only clients of libquorum ran: the table 'libquorum' counts what they saw\n", to);
+	else if (!clients->any)
 		fputs("  no client was subscribed: 'trackstart' in a step subscribes one\n", to);
 	else if (print_events(to, clients, true, "  your clients saw: "))
 		print_events(to, clients, false, "    not yet: ");

@@ -5,7 +5,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "sim/base/printable.h"
 #include "sim/base/text_file.h"
 
 /* "87.5" or "87" as 875 or 870; -1: it is no such number from 0 to 100. */
@@ -65,16 +67,19 @@ static bool strip(char *line)
 
 static int read_lines(struct coverage_minimum *minimum, const char *path, char *text, char *message, size_t size)
 {
-	uint32_t number = 0;
+	uint32_t number = 0, thresholds = 0;
 	char wrong[512], *next;
 
 	for (char *line = text; line; line = next) {
 		number++;
-		next = strchr(line, '\n');
+		next = strpbrk(line, "\r\n");
+		if (next && next[0] == '\r' && next[1] == '\n')
+			next++;
 		if (next)
 			*next++ = '\0';
 		if (!strip(line))
 			continue;
+		thresholds++;
 		if (!strchr(line, '='))
 			snprintf(wrong, sizeof wrong, "expected KIND=PERCENT, not '%s'", line);
 		else if (read_one(minimum, line, wrong, sizeof wrong) == 0)
@@ -82,23 +87,29 @@ static int read_lines(struct coverage_minimum *minimum, const char *path, char *
 		snprintf(message, size, "%s:%u: %s", path, number, wrong);
 		return -1;
 	}
-	return 0;
+	if (thresholds)
+		return 0;
+	snprintf(message, size, "%s contains no threshold: write a line KIND=PERCENT, such as flags=80", path);
+	return -1;
 }
 
 int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, char *message, size_t size)
 {
-	const char *why;
-	size_t read;
-	char *copy = strchr(text, '=') ? strdup(text) : file_read(text, 1u << 20, false, &read, &why);
-	int status;
+	const bool is_file = !strchr(text, '=') || access(text, F_OK) == 0;
+	const char *why = "out of memory";
+	size_t length = 0;
+	char *copy = is_file ? file_read(text, 1u << 20, false, &length, &why) : strdup(text);
+	int status = -1;
 
-	if (!copy) {
-		snprintf(message, size,
-			 "--coverage-min expects KIND=PERCENT or a file of such lines: cannot read '%s'", text);
-		return -1;
-	}
-	status = strchr(text, '=') ? read_one(minimum, copy, message, size)
-				   : read_lines(minimum, text, copy, message, size);
+	if (!copy)
+		snprintf(message, size, "expected KIND=PERCENT or a file of such lines: cannot read '%s': %s", text,
+			 why);
+	else if (!is_file)
+		status = read_one(minimum, copy, message, size);
+	else if (strlen(copy) < length)
+		snprintf(message, size, "%s contains NUL bytes: save it as UTF-8", text);
+	else
+		status = read_lines(minimum, text, copy + utf8_mark(copy, length), message, size);
 	free(copy);
 	return status;
 }

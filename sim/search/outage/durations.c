@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/base/printable.h"
 #include "sim/base/text_file.h"
 
 #define BYTES_MAX (512u << 20)
@@ -150,9 +151,10 @@ struct durations_file {
 static void parse_file(void *ctx)
 {
 	const struct durations_file *file = ctx;
+	char *text = file->text + utf8_mark(file->text, strlen(file->text));
 
-	if (!parse_log(file->reading, file->outcome, file->text))
-		parse_lines(file->reading, file->outcome, file->text);
+	if (!parse_log(file->reading, file->outcome, text))
+		parse_lines(file->reading, file->outcome, text);
 }
 
 /* ---- timeouts ---- */
