@@ -11,6 +11,7 @@
 #include "sim/base/amount.h"
 #include "sim/base/nearest_word.h"
 #include "sim/scenario/node_groups.h"
+#include "sim/scenario/not_a_node.h"
 
 #define DIGITS "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -141,6 +142,7 @@ void reject_unknown_node(struct reader *reader, const struct tree *tree, const c
 	if (is_group(reader, tree) || strcmp(tree->text, "all") == 0)
 		mistake(&reader->reading, tree->at, "%s: %s stands for several nodes: name a single node here", key,
 			shown);
+	reject_client_or_program(reader, tree, key);
 	suggestion = strncmp(what, "all", 3) == 0 ? nearest_typo(tree->text, all, 1) : NULL;
 	if (suggestion == NULL)
 		suggestion = suggest_name(reader, tree->text);
