@@ -22,12 +22,24 @@ static void ignore_verdict(void *ctx, const struct verdict *verdict)
 	(void)verdict;
 }
 
-/* A step with `within` ends when the checker says so: without one it would be another run. */
+static bool has_info(const struct expectation *always)
+{
+	return always && always->info_count;
+}
+
+/*
+ * A step with `within` ends when the checker says so, and real daemons are polled while it samples their getinfo:
+ * without a checker it would be another run.
+ */
 static bool needs_checker(const struct scenario *scenario)
 {
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].expect.within_at.line)
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
+		const struct step *step = &scenario->steps[i];
+
+		if (step->expect.within_at.line ||
+		    (scenario->daemons && (has_info(step->always_after) || has_info(step->expect.always))))
 			return true;
+	}
 	return false;
 }
 
