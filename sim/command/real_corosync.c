@@ -139,8 +139,8 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 	    !(program_lookup("corosync-qdevice", X_OK, path) && program_lookup("corosync-qnetd", X_OK, path)))
 		return "real quorum devices need the packages corosync-qdevice and corosync-qnetd";
 	if (links_libquorum(scenario))
-		return "libquorum clients are only simulated: run a program that links libquorum with votesim exec "
-		       "--real";
+		return "libquorum clients are only simulated: remove 'library: quorum', or run a program that links "
+		       "libquorum with votesim exec --real";
 	if (counts_dropped_notifications(scenario))
 		return "the real library does not show how many notifications it has dropped for NULL callbacks: "
 		       "remove 'dispatched', or run without --real";

@@ -17,11 +17,13 @@ LARGE = "\n".join(["totem {", " version: 2", "}", "nodelist {",
                    *(f" node {{\n  ring0_addr: 10.0.{i // 250}.{i % 250 + 1}\n  nodeid: {i}\n }}" for i in range(1, 385)),
                    "}", "quorum {", " provider: corosync_votequorum", "}", ""])
 MANY = ", ".join(map(str, range(64)))
+REFUSAL_CPU_S = 2
 
 
-def refused(done: subprocess.CompletedProcess, began: float) -> str:
+def refused(program, directory, *arguments: str) -> str:
+    """Beyond the limit of CPU time the kernel kills votesim, which then has no status 2."""
+    done = votesim(program, *arguments, cwd=directory, preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (REFUSAL_CPU_S, REFUSAL_CPU_S)))
     assert (done.returncode, done.stdout) == (2, "") and done.stderr.count("\n") == 1
-    assert time.monotonic() - began < 5
     return done.stderr
 
 
@@ -31,7 +33,7 @@ def test_a_matrix_of_a_million_steps(program, tmp_path, command):
     steps = "  - crash: 3\n  - start: 3\n" * 122
     (tmp_path / "m.yaml").write_text(f"scenario: m\nmatrix: {{a: [{MANY}], b: [{MANY}]}}\ncluster: {{nodes: 3}}\nsteps:\n  - start: all\n"
                                      f"  - wait: ${{a}}ms\n  - wait: ${{b}}ms\n{steps}")
-    message = refused(votesim(program, command, "m.yaml", cwd=tmp_path), time.monotonic())
+    message = refused(program, tmp_path, command, "m.yaml")
     assert message.startswith("m.yaml:1:1: too large: 4096 runs of 247 steps exceed the limit of 380000 steps per file; ")
 
 
@@ -51,7 +53,7 @@ def test_a_cib_of_many_resources(program, tmp_path):
     (tmp_path / "cib.xml").write_text(f'<cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes/><resources>{resources}</resources>'
                                       "<constraints/></configuration></cib>")
     (tmp_path / "corosync.conf").write_text(conf(2, two_node=1))
-    message = refused(votesim(program, "explore", "corosync.conf", "--cib", "cib.xml", cwd=tmp_path), time.monotonic())
+    message = refused(program, tmp_path, "explore", "corosync.conf", "--cib", "cib.xml")
     assert message == "cib.xml: this CIB has 30000 resources, and at most 1000 can be simulated: remove some similar ones\n"
 
 

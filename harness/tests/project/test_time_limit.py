@@ -1,5 +1,7 @@
 """A test that hangs fails, and the others continue."""
 
+import os
+import signal
 import subprocess
 import sys
 
@@ -25,5 +27,5 @@ def test_background_processes_are_found():
     with subprocess.Popen(["sh", "-c", "sleep 600 & echo $!; wait"], stdout=subprocess.PIPE, text=True) as process:
         sleep_pid = int(process.stdout.readline())
         found = descendants(process.pid)
-        subprocess.run(["kill", str(sleep_pid)], check=True)
+        os.kill(sleep_pid, signal.SIGTERM)
     assert found == [sleep_pid]
