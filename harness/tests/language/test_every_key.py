@@ -14,10 +14,11 @@ import pytest
 from harness.generate.language import language
 from harness.support import ROOT, votesim
 
-# Options of `run`, and what a backend needs beyond votesim. The first two are the simulated cluster.
+# Options of `run`, and what the backend needs beyond votesim. A new backend is a row.
 BACKENDS = {
     "simulator": ([], None),
     "programs": (["--programs"], "Pacemaker"),
+    "real core": (["--real-core"], "corosync"),
     "real": (["--programs", "--real"], "Pacemaker"),
 }
 
@@ -70,7 +71,7 @@ BESIDE = {
 # Where an example does not describe a scenario that can pass.
 VALUES = {"scenario.findings": [], "scenario.matrix": {"nodes": [3]}, "scenario.requires": {"dash": "sh"},
           "program.user": "nobody", "run.user": "nobody", "run.command": "true", "link.loss": "1%",
-          "step.link": {"between": [[1, 2], [3]], "up": False}}
+          "step.link": {"between": [[1, 2], [3]], "up": False}, "step.getquorate": {"node": 1, "library": "quorum"}}
 # Abstract mappings are tried as part of one that extends them.
 TRIED_AS = {"client_keys": "trackstart", "call_keys": "trackstart", "info_keys": "info"}
 
