@@ -19,6 +19,7 @@
 #define LINES_KEPT 60000u /* of all files together, which bounds the memory */
 #define TERMINAL_ENTRIES_MAX 60u
 #define HTML_ENTRIES_MAX 1000u
+#define REMARK(command, ...) notes_add(&(command)->remarks, diagnosis_text(&(command)->diagnosis, __VA_ARGS__))
 
 struct diagnose_command {
 	struct log_record record;
@@ -83,8 +84,7 @@ static const struct scenario *read_pasted_conf(struct diagnose_command *command)
 		outcome = conf ? "was used, as the file of all nodes"
 			       : "cannot be used. Saved as a file, votesim check says why";
 	}
-	incident_note(&command->diagnosis, &command->remarks, "The corosync.conf from line %u of %s %s.",
-		      pasted->line, path, outcome);
+	REMARK(command, "The corosync.conf from line %u of %s %s.", pasted->line, path, outcome);
 	return conf;
 }
 
@@ -101,9 +101,8 @@ static const struct scenario *read_conf(struct diagnose_command *command)
 		command->record.reading.failed = true;
 		mistake_follows(&command->record.reading);
 	}
-	incident_note(&command->diagnosis, &command->remarks,
-		      "%s cannot be used, and was ignored; votesim check says why.",
-		      record_printable(&command->record, path, strlen(path)));
+	REMARK(command, "%s cannot be used, and was ignored; votesim check says why.",
+	       record_printable(&command->record, path, strlen(path)));
 	return NULL;
 }
 
@@ -139,33 +138,31 @@ static void read_logs(struct diagnose_command *command)
 			example = command->found.logs[i];
 	}
 	if (example)
-		incident_note(&command->diagnosis, &command->remarks,
-			      "%u of the logs could not be read, such as %s; pass it by name to see why.", unreadable,
-			      record_printable(record, example, strlen(example)));
+		REMARK(command, "%u of the logs could not be read, such as %s; pass it by name to see why.",
+		       unreadable, record_printable(record, example, strlen(example)));
 	if (record->unknown.path)
-		incident_note(&command->diagnosis, &command->remarks,
-			      "%u of the %u lines of %s were not understood, such as line %u, and may show another "
-			      "cause. If they are from the journal, use journalctl -o short-iso-precise.",
-			      record->unknown.count, record->unknown.total,
-			      record_printable(record, record->unknown.path, strlen(record->unknown.path)),
-			      record->unknown.first);
+		REMARK(command,
+		       "%u of the %u lines of %s were not understood, such as line %u, and may show another "
+		       "cause. If they are from the journal, use journalctl -o short-iso-precise.",
+		       record->unknown.count, record->unknown.total,
+		       record_printable(record, record->unknown.path, strlen(record->unknown.path)),
+		       record->unknown.first);
 	if (record->truncated_lines)
-		incident_note(&command->diagnosis, &command->remarks,
-			      "Truncated lines of corosync (%llu) were not used, and may show another cause. "
-			      "journalctl --no-pager prints whole lines.",
-			      (unsigned long long)record->truncated_lines);
+		REMARK(command,
+		       "Truncated lines of corosync (%llu) were not used, and may show another cause. "
+		       "journalctl --no-pager prints whole lines.",
+		       (unsigned long long)record->truncated_lines);
 	if (record->dmesg.path)
-		incident_note(&command->diagnosis, &command->remarks,
-			      "Line %u of %s, from dmesg, may show a cause: \"%s\". It was not used, because dmesg "
-			      "prints no host and no reliable time. journalctl -k -o short-iso-precise prints both.",
-			      record->dmesg.number,
-			      record_printable(record, record->dmesg.path, strlen(record->dmesg.path)),
-			      record_printable(record, record->dmesg.text, strlen(record->dmesg.text)));
+		REMARK(command,
+		       "Line %u of %s, from dmesg, may show a cause: \"%s\". It was not used, because dmesg "
+		       "prints no host and no reliable time. journalctl -k -o short-iso-precise prints both.",
+		       record->dmesg.number, record_printable(record, record->dmesg.path, strlen(record->dmesg.path)),
+		       record_printable(record, record->dmesg.text, strlen(record->dmesg.text)));
 	if (record->dropped_lines)
-		incident_note(&command->diagnosis, &command->remarks,
-			      "The earliest %llu messages about the cluster were left out. For that time, pass a "
-			      "part of the log (journalctl --until).",
-			      (unsigned long long)record->dropped_lines);
+		REMARK(command,
+		       "The earliest %llu messages about the cluster were left out. For that time, pass a "
+		       "part of the log (journalctl --until).",
+		       (unsigned long long)record->dropped_lines);
 }
 
 static void write_html(void *ctx)

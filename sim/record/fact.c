@@ -43,6 +43,17 @@ bool ids_have(const struct ids *ids, uint32_t id)
 	return false;
 }
 
+bool ids_equal(const struct ids *one, const struct ids *other)
+{
+	return one->count == other->count &&
+	       (!one->count || memcmp(one->list, other->list, one->count * sizeof *one->list) == 0);
+}
+
+bool is_same_name(const char *one, const char *other)
+{
+	return one && other ? strcmp(one, other) == 0 : one == other;
+}
+
 void ids_add(struct log_record *record, struct ids *ids, uint32_t id)
 {
 	uint32_t at = ids->count;

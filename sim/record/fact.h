@@ -148,7 +148,10 @@ struct log_record {
 
 /* A copy in the record's memory that is fit to be shown, and not too long. */
 const char *record_printable(struct log_record *record, const char *text, size_t size);
+/* Either may be NULL. */
+bool is_same_name(const char *one, const char *other);
 bool ids_have(const struct ids *ids, uint32_t id);
+bool ids_equal(const struct ids *one, const struct ids *other);
 /* Sorted in, once. */
 void ids_add(struct log_record *record, struct ids *ids, uint32_t id);
 struct ids ids_without(struct log_record *record, const struct ids *from, const struct ids *less);

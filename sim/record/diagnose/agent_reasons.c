@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "sim/record/diagnose/incident.h"
-#include "sim/record/statement.h"
 
 #define BEFORE_MS (2 * MINUTE_MS) /* from an agent's error until Pacemaker logs the result */
 #define AFTER_MS (2 * SECOND_MS)
@@ -45,7 +44,7 @@ static struct log_event *find_error(const struct log_timeline *timeline, const s
 	return found;
 }
 
-void note_agent_reason(struct diagnosis *diagnosis, struct incident *incident)
+void note_agent_reason(struct incident *incident)
 {
 	const struct log_event *failure = NULL, *stated = NULL;
 	struct log_event *error;
@@ -60,16 +59,15 @@ void note_agent_reason(struct diagnosis *diagnosis, struct incident *incident)
 	}
 	if (!failure)
 		return;
-	error = stated || incident->is_old ? NULL : find_error(&diagnosis->timeline, failure);
+	error = stated || incident_has(incident, NOTE_OLD_FAILURE) ? NULL : find_error(incident->timeline, failure);
 	incident_cite(incident, error);
 	stated = stated ? stated : error;
 	if (stated)
-		incident_note(diagnosis, &incident->effects, "%s \"%s\".",
-			      stated->fact->place  ? "The exit reason is"
-			      : stated->fact->name ? "The resource's agent reported:"
-						   : "A fence agent reported:",
-			      stated->fact->reason);
+		CLAIM(incident,
+		      stated->fact->place  ? NOTE_EXIT_REASON
+		      : stated->fact->name ? NOTE_AGENT_ERROR
+					   : NOTE_FENCE_AGENT_ERROR,
+		      .name = stated->fact->reason);
 	else if (failure->fact->kind != FACT_FENCE_FAILED && failure->fact->detail != STATEMENT_PROBE_FAILED)
-		incident_add_doubt(diagnosis, incident,
-				   "The messages of the agent on that node usually show why it failed.");
+		CLAIM(incident, NOTE_SEE_AGENT);
 }

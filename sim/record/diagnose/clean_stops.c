@@ -10,15 +10,12 @@ static bool belongs_to(const struct incident *whole, const struct incident *part
 	       (part->end_ms == NO_TIME) == (whole->end_ms == NO_TIME);
 }
 
-static void absorb_stop(struct diagnosis *diagnosis, struct incident *whole, const struct incident *part)
+static void absorb_stop(struct incident *whole, const struct incident *part)
 {
-	struct log_event *events = diagnosis->timeline.events;
-
-	ids_add(diagnosis->timeline.record, &whole->nodes, part->nodes.list[0]);
-	for (uint32_t i = 0; i < part->evidence_count; i++)
-		incident_cite(whole, &events[part->evidence[i] - events]);
-	for (uint32_t i = 0; i < part->effects.count; i++)
-		incident_note(diagnosis, &whole->effects, "%s", part->effects.texts[i]);
+	ids_add(whole->timeline->record, &whole->nodes, part->nodes.list[0]);
+	EACH_EVIDENCE(part, event)
+	incident_cite(whole, event);
+	CLAIM(whole, NOTE_SAME_EPISODE, .part = part);
 	whole->confidence = part->confidence < whole->confidence ? part->confidence : whole->confidence;
 	whole->end_ms = part->end_ms > whole->end_ms ? part->end_ms : whole->end_ms;
 	/* Those that remain after the last of them decide. */
@@ -28,21 +25,7 @@ static void absorb_stop(struct diagnosis *diagnosis, struct incident *whole, con
 	}
 }
 
-static void conclude_stops(struct diagnosis *diagnosis, struct incident *whole)
-{
-	const struct log_timeline *timeline = &diagnosis->timeline;
-	const char *who = timeline_labels(timeline, &whole->nodes);
-
-	incident_conclude(diagnosis, whole, CAUSE_CLEAN_STOP, whole->confidence,
-			  "corosync on %s was stopped cleanly, at the same moment%s", who,
-			  whole->cost_quorum ? "; the rest had too few votes for quorum" : "");
-	if (whole->confidence != CONFIDENCE_CERTAIN)
-		whole->doubt =
-			"This rests on the absence of \"Failed to receive the leave message\", which an excerpt "
-			"may have left out. The logs of these nodes would settle it.";
-}
-
-void join_clean_stops(struct diagnosis *diagnosis, struct incident **all, uint32_t count)
+void join_clean_stops(struct incident **all, uint32_t count)
 {
 	for (uint32_t i = 0; i < count; i++) {
 		struct incident *whole = all[i];
@@ -52,11 +35,11 @@ void join_clean_stops(struct diagnosis *diagnosis, struct incident **all, uint32
 		for (uint32_t k = i + 1; k < count && k <= i + RECENT_INCIDENTS; k++) {
 			if (!all[k] || !belongs_to(whole, all[k]))
 				continue;
-			absorb_stop(diagnosis, whole, all[k]);
+			absorb_stop(whole, all[k]);
 			all[k] = NULL;
 		}
 		if (whole->nodes.count > 1)
-			conclude_stops(diagnosis, whole);
-		incident_note_absence(diagnosis, whole, timeline_labels(&diagnosis->timeline, &whole->nodes));
+			CLAIM(whole, NOTE_STOPPED_TOGETHER, .nodes = whole->nodes, .n = whole->cost_quorum);
+		incident_note_absence(whole, NULL);
 	}
 }

@@ -3,7 +3,6 @@
 
 #define GAP_MS (5 * MINUTE_MS)
 #define SYMPTOMS_MIN 3u
-#define KINDS_OWN_STORY (KIND(FACT_NIC_DOWN) | KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED))
 
 static int64_t last_evidence_ms(const struct incident *incident)
 {
@@ -13,9 +12,8 @@ static int64_t last_evidence_ms(const struct incident *incident)
 /* A failed card, a fencing, and a node that stayed away remain incidents of their own. */
 static bool is_symptom(const struct incident *incident)
 {
-	for (uint32_t i = 0; i < incident->evidence_count; i++)
-		if (KIND(incident->evidence[i]->fact->kind) & KINDS_OWN_STORY)
-			return false;
+	if (incident_cited(incident, KIND(FACT_NIC_DOWN) | KINDS_FENCE, 0))
+		return false;
 	if (incident->was_dropped &&
 	    (incident->end_ms == NO_TIME || incident->end_ms - incident->begin_ms > MINUTE_MS))
 		return false;
@@ -61,35 +59,35 @@ static bool is_congestion(struct incident *const *all, const struct congestion *
 	return losses && others && losses + others >= SYMPTOMS_MIN;
 }
 
-static void take_over(struct diagnosis *diagnosis, struct incident *whole, const struct incident *part)
+static void take_over(struct incident *whole, const struct incident *part)
 {
-	incident_cite(whole, &diagnosis->timeline.events[part->event - diagnosis->timeline.events]);
+	incident_cite(whole, &whole->timeline->events[part->event - whole->timeline->events]);
 	if (!part->was_dropped)
 		return;
 	whole->was_dropped = true;
 	for (uint32_t i = 0; i < part->nodes.count; i++)
-		ids_add(diagnosis->timeline.record, &whole->nodes, part->nodes.list[i]);
+		ids_add(whole->timeline->record, &whole->nodes, part->nodes.list[i]);
 	whole->end_ms = part->end_ms > whole->end_ms ? part->end_ms : whole->end_ms;
 }
 
 /* The retransmissions that led to a lost token began before it. */
 static int64_t first_symptom_ms(const struct log_timeline *timeline, const struct log_event *event)
 {
-	const struct log_event *retransmit = timeline_first(
-		timeline, (struct event_query){KIND(FACT_RETRANSMIT), NULL, event->ms - MINUTE_MS, event->ms});
+	const struct log_event *retransmit =
+		first_event(timeline, KIND(FACT_RETRANSMIT), NULL, event->ms - MINUTE_MS, event->ms);
 
 	return (retransmit ? retransmit : event)->ms;
 }
 
 static void join_symptoms(struct diagnosis *diagnosis, struct incident **all, const struct congestion *congestion)
 {
-	struct incident whole = {.end_ms = congestion->end_ms}, *first = NULL;
+	struct incident whole = {.timeline = &diagnosis->timeline, .end_ms = congestion->end_ms}, *first = NULL;
 	uint32_t count = 0;
 
 	for (uint32_t i = congestion->first; i <= congestion->last; i++) {
 		if (!is_part(congestion, all[i]))
 			continue;
-		take_over(diagnosis, &whole, all[i]);
+		take_over(&whole, all[i]);
 		if (count++)
 			all[i] = NULL;
 		else
@@ -98,25 +96,14 @@ static void join_symptoms(struct diagnosis *diagnosis, struct incident **all, co
 	if (!first)
 		return;
 	whole.event = first->event;
+	whole.number = first->number;
 	whole.begin_ms = first->begin_ms;
-	incident_conclude(diagnosis, &whole, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
-			  "the network was congested or kept losing packets: %u disturbances in %s%s", count,
-			  timeline_duration(&diagnosis->timeline,
-					    congestion->end_ms - first_symptom_ms(&diagnosis->timeline, whole.event)),
-			  whole.was_dropped ? ", in which nodes dropped out" : "");
-	if (whole.nodes.count)
-		incident_note(diagnosis, &whole.effects,
-			      "%s dropped out of the membership at least once, and rejoined.",
-			      timeline_labels(&diagnosis->timeline, &whole.nodes));
-	note_quorum_losses(diagnosis, &whole, whole.begin_ms, whole.end_ms);
+	CLAIM(&whole, VARIANT_CONGESTION, .nodes = whole.nodes, .n = count,
+	      .ms = congestion->end_ms - first_symptom_ms(whole.timeline, whole.event));
+	note_quorum_losses(&whole, whole.begin_ms, whole.end_ms);
 	if (!whole.was_dropped &&
 	    !timeline_has_departure(&diagnosis->timeline, whole.begin_ms, whole.end_ms + GAP_MS))
-		incident_note(diagnosis, &whole.effects,
-			      "The logs show no node leaving the membership in that time.");
-	whole.doubt =
-		"A saturated link (backup, migration, storage), a bad cable or port, and an overloaded node all "
-		"look like this. The traffic graphs, ip -s link and the other nodes' logs would tell them apart.";
-	whole.remedy = "If corosync shares its network with other traffic, give it a link of its own.";
+		CLAIM(&whole, NOTE_NOBODY_LEFT_MEANWHILE);
 	*first = whole;
 }
 

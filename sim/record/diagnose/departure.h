@@ -7,8 +7,6 @@
 #define STOP_MS (30 * SECOND_MS)  /* from the start of a clean stop to the ring without the node */
 #define RESET_MS (2 * MINUTE_MS)  /* from the decision to reset a node until it is gone */
 #define FENCE_MS (10 * MINUTE_MS) /* from the ring until fencing has ended */
-#define SLACK_MS (2 * SECOND_MS)
-#define KINDS_START (KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT))
 
 struct departure {
 	struct diagnosis *diagnosis;
@@ -24,12 +22,7 @@ struct departure {
 static inline struct log_event *first_of(const struct departure *departure, uint64_t kinds,
 					 const struct log_node *node, int64_t from_ms, int64_t to_ms)
 {
-	return timeline_first(departure->timeline, (struct event_query){kinds, node, from_ms, to_ms});
-}
-
-static inline const char *label(const struct departure *departure, const struct log_node *node)
-{
-	return timeline_label(departure->timeline, node);
+	return first_event(departure->timeline, kinds, node, from_ms, to_ms);
 }
 
 /* If the observer's id is not known, that of a node which stayed with it stands for its side. */
@@ -69,8 +62,7 @@ bool explain_by_shared_network(const struct departure *departure, struct inciden
 bool is_fence_of(const struct departure *departure, const struct log_event *fence, const struct log_node *node);
 enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
 			    int64_t from_ms);
-/* The first line of its evidence about a completed fencing; NULL: there is none. */
-const struct log_event *cited_fencing(const struct incident *incident);
+
 void note_quorum(const struct departure *departure, struct incident *incident);
 void note_absence(const struct departure *departure, struct incident *incident, const struct log_node *node,
 		  const struct log_event *back);

@@ -1,6 +1,5 @@
 /* Why a node left the membership. A ring shows who left; only a node's own log can show why. */
 #include "sim/record/diagnose/departure.h"
-#include "sim/record/statement.h"
 
 #define KINDS_ALIVE (KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_LINK_DOWN))
 #define SBD_WARNING_MS (10 * SECOND_MS) /* the last ones may not reach the disk */
@@ -47,9 +46,8 @@ struct log_event *find_other_side(const struct departure *departure, const struc
 static struct log_event *find_end(const struct departure *departure, const struct log_node *node, uint64_t kinds,
 				  int64_t within_ms)
 {
-	struct log_event *end =
-		timeline_last(departure->timeline, (struct event_query){kinds, node, departure->begin_ms - within_ms,
-									departure->ring->ms + SLACK_MS});
+	struct log_event *end = last_event(departure->timeline, kinds, node, departure->begin_ms - within_ms,
+					   departure->ring->ms + SLACK_MS);
 	const struct event_query starts = {KINDS_START, node, end ? end->ms + 1 : NO_TIME, departure->begin_ms};
 
 	EACH_EVENT(departure->timeline, start, starts)
@@ -61,8 +59,8 @@ static struct log_event *find_end(const struct departure *departure, const struc
 /* sbd had stopped feeding the watchdog when the node fell silent. */
 static struct log_event *find_fatal_warning(const struct departure *departure, const struct log_node *node)
 {
-	struct log_event *last = find_last_sbd_warning(departure->timeline, node,
-						       departure->begin_ms - SBD_WARNING_MS, departure->ring->ms);
+	struct log_event *last = node_state(departure->timeline, STATE_SBD_NOT_FEEDING, node,
+					    departure->begin_ms - SBD_WARNING_MS, departure->ring->ms);
 
 	return last && last->ms <= departure->begin_ms + SLACK_MS && !departure->is_clean &&
 			       !find_sign_of_life(departure, node)
@@ -83,43 +81,33 @@ static bool is_cause_of_departure(const struct departure *departure, const struc
 static bool explain_by_own_end(const struct departure *departure, struct incident *incident,
 			       const struct log_node *node)
 {
-	struct diagnosis *diagnosis = departure->diagnosis;
 	struct log_event *end;
 
 	if ((end = find_end(departure, node, KINDS_RESET, RESET_MS)) && !find_sign_of_life(departure, node)) {
-		incident_conclude(diagnosis, incident, CAUSE_WATCHDOG, CONFIDENCE_CERTAIN,
-				  "%s reset itself through %s", label(departure, node),
-				  end->fact->kind == FACT_SBD_RESET ? "sbd" : "its watchdog");
+		CLAIM(incident, end->fact->kind == FACT_SBD_RESET ? VARIANT_LEFT_BY_SBD : VARIANT_LEFT_BY_WATCHDOG,
+		      .node = node);
 	} else if ((end = find_end(departure, node, KIND(FACT_KILLED), SLACK_MS)) &&
 		   end->ms < departure->begin_ms + departure->timeline->token_ms) {
-		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN, "corosync on %s %s",
-				  label(departure, node), describe_kill(departure->timeline, end));
+		conclude_kill(incident, end);
 		/* The kernel and systemd both log it. */
 		EACH_EVENT(departure->timeline, killed,
 			   ((struct event_query){KIND(FACT_KILLED), node, end->ms - SLACK_MS, end->ms}))
 		incident_cite(incident, killed);
-		timeline_explain(departure->timeline,
-				 (struct event_query){KIND(FACT_ENDED), node, end->ms, end->ms + SLACK_MS});
+		explain_events(departure->timeline, KIND(FACT_ENDED), node, end->ms, end->ms + SLACK_MS);
 	} else if ((end = find_end(departure, node, KIND(FACT_ENDED), SLACK_MS))) {
-		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN,
-				  "corosync on %s exited with an error", label(departure, node));
+		CLAIM(incident, VARIANT_EXITED, .node = node);
 	} else if ((end = find_end(departure, node, KIND(FACT_STOPPING) | KIND(FACT_STOPPED) | KIND(FACT_SHUTDOWN),
 				   STOP_MS)) &&
 		   is_cause_of_departure(departure, end)) {
-		incident_conclude(diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_CERTAIN,
-				  departure->is_clean ? "corosync on %s was stopped cleanly"
-				  : !ids_have(&departure->ring->fact->failed, node->nodeid)
-					  ? "corosync on %s was stopped"
-				  : end->fact->kind == FACT_SHUTDOWN
-					  ? "%s was shutting down, and fell silent without a leave message"
-					  : "corosync on %s was stopped, and its leave message did not arrive",
-				  label(departure, node));
+		CLAIM(incident,
+		      departure->is_clean                                       ? VARIANT_STOPPED_CLEANLY
+		      : !ids_have(&departure->ring->fact->failed, node->nodeid) ? VARIANT_STOPPED
+		      : end->fact->kind == FACT_SHUTDOWN                        ? VARIANT_SILENT_IN_SHUTDOWN
+										: VARIANT_LEAVE_MESSAGE_LOST,
+		      .node = node);
 	} else if ((end = find_fatal_warning(departure, node))) {
-		incident_conclude(diagnosis, incident, CAUSE_WATCHDOG, CONFIDENCE_LIKELY,
-				  "%s reset itself through sbd", label(departure, node));
+		CLAIM(incident, VARIANT_LEFT_AFTER_SBD_WARNING, .node = node);
 		incident_cite(incident, find_start(departure, node, NO_TIME));
-		incident->doubt = "sbd had stopped feeding the watchdog when the node fell silent. The node may "
-				  "also have hung; the event log of its BMC would settle it.";
 	} else {
 		return false;
 	}
@@ -156,7 +144,7 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 		const char *reason = fence_reason(fence);
 		enum fact_kind result;
 		/* Other nodes than the requester log only the result, which corosync holds back until the new ring. */
-		bool is_late = fence->ms > departure->ring->ms - SLACK_MS, has_failed;
+		bool is_late = fence->ms > departure->ring->ms - SLACK_MS;
 
 		/* A device reports its success after the node fell silent, but nobody reacts by hand that fast. */
 		if (fence->ms > departure->begin_ms + SECOND_MS && !is_manual_fencing(fence))
@@ -171,28 +159,18 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 		incident_cite(incident, fence);
 		incident->dated_by = is_late ? NULL : fence;
 		result = note_fencing(departure, incident, node, fence->ms);
-		has_failed = result == FACT_FENCE_FAILED;
-		incident_conclude(
-			departure->diagnosis, incident, CAUSE_FENCING,
-			has_failed ? CONFIDENCE_GUESS
-			: is_late  ? CONFIDENCE_LIKELY
-				   : CONFIDENCE_CERTAIN,
-			has_failed ? "%s left after an attempt to fence it, which was reported as failed%s"
-			: result == FACT_FENCED    ? "%s was fenced while it was still a member%s"
-			: is_manual_fencing(fence) ? "%s left after a request to fence it%s"
-						   : "%s left after the cluster had decided to fence it%s",
-			label(departure, node),
-			reason ? diagnosis_text(departure->diagnosis, "; Pacemaker's reason: \"%s\"", reason) : "");
-		incident->doubt = reason ? NULL
-					 : "The scheduler's messages on the node that was Pacemaker's DC give the "
-					   "reason, such as a resource that failed to stop.";
-		if (is_late)
-			incident->doubt = "It may have failed just before the request. The log of the node that "
-					  "requested the fencing would settle it.";
-		if (has_failed)
-			incident->doubt =
-				"The device may have acted all the same, or the node may have failed or been "
-				"reset by hand. The event log of its BMC or hypervisor would settle it.";
+		CLAIM(incident,
+		      result == FACT_FENCE_FAILED ? VARIANT_LEFT_AFTER_FAILED_FENCING
+		      : result == FACT_FENCED     ? VARIANT_FENCED_AS_MEMBER
+		      : is_manual_fencing(fence)  ? VARIANT_LEFT_AFTER_REQUEST
+						  : VARIANT_LEFT_AFTER_DECISION,
+		      .node = node);
+		if (reason)
+			CLAIM(incident, NOTE_FENCE_REASON, .name = reason);
+		if (result != FACT_FENCE_FAILED && (is_late || !reason))
+			CLAIM(incident, is_late ? NOTE_MAY_HAVE_FAILED_FIRST : NOTE_REASON_ON_DC);
+		if (result != FACT_FENCE_FAILED && is_late)
+			incident->confidence = CONFIDENCE_LIKELY;
 		return true;
 	}
 	return false;
@@ -227,8 +205,7 @@ static bool explain_by_nameless_pause(const struct departure *departure, struct 
 
 	EACH_EVENT(departure->timeline, pause, query)
 	if (!node->path && departure->ring->fact->left.count == 1 && !pause->node->nodeid &&
-	    pause->node != departure->ring->node &&
-	    explain_by_pause(departure->diagnosis, incident, pause->node, departure->ring->ms)) {
+	    pause->node != departure->ring->node && explain_by_pause(incident, pause->node, departure->ring->ms)) {
 		incident->confidence = CONFIDENCE_LIKELY;
 		return true;
 	}
@@ -249,10 +226,7 @@ static bool explain_by_kdump(const struct departure *departure, struct incident 
 		if (event->fact->detail != SIGN_KDUMP)
 			continue;
 		incident_cite(incident, event);
-		incident_conclude(departure->diagnosis, incident, CAUSE_CRASH, CONFIDENCE_LIKELY,
-				  "%s crashed: its crash kernel reported to fence_kdump", label(departure, node));
-		incident->doubt = "The dump on that node, by default in /var/crash, shows why. A watchdog or sbd can "
-				  "cause one too.";
+		CLAIM(incident, VARIANT_KDUMP, .node = node);
 		return true;
 	}
 	return false;
@@ -285,16 +259,9 @@ static bool explain_by_lost_race(const struct departure *departure, struct incid
 	plan = first_of(departure, KIND(FACT_FENCE_PLANNED), ring->node, ring->ms, fence->ms);
 	has_raced = plan && !is_fence_of(departure, plan, ring->node);
 	incident_cite(incident, fence);
-	incident_add_node(departure->diagnosis, incident, ring->node);
-	incident_conclude(departure->diagnosis, incident, has_raced ? CAUSE_FENCE_RACE : CAUSE_FENCING,
-			  CONFIDENCE_LIKELY, "%s and %s lost each other while both were running, and %s %s",
-			  label(departure, ring->node), label(departure, node), label(departure, ring->node),
-			  fence->fact->kind == FACT_SIGN
-				  ? "had its power button pressed, as by the other's fencing device"
-			  : has_raced ? "lost the fence race"
-				      : "was fenced");
-	incident->is_own_fencing = true;
-	incident->doubt = "The network failed, or a node was paused. The other node's log would settle it.";
+	incident_add_node(incident, ring->node);
+	CLAIM(incident, has_raced ? VARIANT_LOST_RACE : VARIANT_FENCED_BY_PEER, .node = ring->node, .peer = node,
+	      .n = fence->fact->kind == FACT_SIGN);
 	return true;
 }
 
@@ -305,20 +272,10 @@ static bool explain_by_earlier_loss(const struct departure *departure, struct in
 	const struct log_event *last = find_end(departure, node, KIND(FACT_RETRANSMIT), SLACK_MS);
 	const bool gave_up = last && last->fact->detail == SIGN_NEVER_RECEIVED;
 
-	if ((node->path && !gave_up) ||
-	    !explain_by_bad_path(departure->diagnosis, incident, gave_up ? last->ms : departure->begin_ms))
+	if ((node->path && !gave_up) || !explain_by_bad_path(incident, gave_up ? last->ms : departure->begin_ms))
 		return false;
-	if (gave_up) {
-		incident->summary = diagnosis_text(departure->diagnosis, "%s gave up on a message and left, after %s",
-						   label(departure, node), incident->summary);
-		return true;
-	}
-	incident->confidence = CONFIDENCE_GUESS;
-	incident->summary = diagnosis_text(departure->diagnosis, "%s stopped answering after %s",
-					   timeline_labels(departure->timeline, &incident->nodes), incident->summary);
-	incident->doubt = diagnosis_text(departure->diagnosis,
-					 "%s The log of %s would show whether it crashed or hung instead.",
-					 incident->doubt, label(departure, node));
+	CLAIM(incident, gave_up ? NOTE_GAVE_UP : NOTE_SILENT_AFTER_LOSS, .node = node, .nodes = incident->nodes);
+	incident->confidence = gave_up ? incident->confidence : CONFIDENCE_GUESS;
 	return true;
 }
 
@@ -331,8 +288,7 @@ static void add_companions(const struct departure *departure, struct incident *i
 	for (uint32_t i = 0; ring && i < ring->fact->list.count; i++)
 		if (ids_have(&departure->ring->fact->left, ring->fact->list.list[i]) &&
 		    !ids_have(&ring->fact->joined, ring->fact->list.list[i]))
-			incident_add_node(departure->diagnosis, incident,
-					  timeline_node(departure->timeline, ring->fact->list.list[i]));
+			incident_add_node(incident, timeline_node(departure->timeline, ring->fact->list.list[i]));
 }
 
 /* Pacemaker names the node, and corosync only its id: an unnamed node is taken for the one that was named. */
@@ -354,10 +310,8 @@ static bool explain_by_pacemaker_stop(const struct departure *departure, struct 
 		    (named && named->nodeid ? named != node : timeline_has_host_name(node)))
 			continue;
 		incident_cite(incident, stop);
-		incident_conclude(departure->diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_LIKELY,
-				  "%s left after Pacemaker had begun to shut %s down", label(departure, node),
-				  named == node ? "it" : stop->fact->name);
-		incident->doubt = "The log of that node would show whether its corosync stopped cleanly.";
+		CLAIM(incident, VARIANT_LEFT_AFTER_PACEMAKER_STOP, .node = node,
+		      .name = named == node ? NULL : stop->fact->name);
 		return true;
 	}
 	return false;
@@ -369,34 +323,19 @@ void explain_departure(const struct departure *departure, struct incident *incid
 	struct log_event *notice = find_stop_notice(departure, node), *sign;
 
 	if (explain_by_own_end(departure, incident, node) ||
-	    (!departure->is_clean && explain_by_pause(departure->diagnosis, incident, node, departure->ring->ms))) {
+	    (!departure->is_clean && explain_by_pause(incident, node, departure->ring->ms))) {
 		/* its own log shows the cause */
 	} else if (notice) {
 		incident_cite(incident, notice);
-		incident_conclude(departure->diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_CERTAIN,
-				  "corosync on %s was stopped cleanly", label(departure, node));
+		CLAIM(incident, VARIANT_STOPPED_CLEANLY, .node = node);
 	} else if (departure->is_clean && has_just_joined(departure, node)) {
-		incident_conclude(departure->diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_GUESS,
-				  "%s joined and left again at once, as a node with an old corosync.conf does",
-				  label(departure, node));
-		incident->doubt = "A lossy network can do that too. Its log would settle it: look for \"Received "
-				  "config version\".";
+		CLAIM(incident, VARIANT_JOINED_AND_LEFT, .node = node);
 	} else if (!departure->is_complete && explain_by_pacemaker_stop(departure, incident, node)) {
 		/* concluded */
 	} else if (departure->is_clean && !departure->is_complete) {
-		incident_conclude(departure->diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
-				  "%s left: it was stopped, crashed, hung or was cut off",
-				  timeline_labels(departure->timeline, &incident->nodes));
-		incident->doubt = "This excerpt cannot tell which. In corosync's whole log, \"Failed to receive the "
-				  "leave message\" follows the new membership unless the node was stopped.";
+		CLAIM(incident, VARIANT_LEFT_IN_EXCERPT, .nodes = incident->nodes);
 	} else if (departure->is_clean && back != departure->ring) {
-		incident_conclude(departure->diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_LIKELY,
-				  "%s left cleanly: its corosync was stopped", label(departure, node));
-		incident->doubt =
-			diagnosis_text(departure->diagnosis,
-				       "This rests on the absence of \"Failed to receive the leave message\", which "
-				       "an excerpt may have left out. The log of %s would settle it.",
-				       label(departure, node));
+		CLAIM(incident, VARIANT_LEFT_CLEANLY, .node = node);
 	} else if ((sign = find_sign_of_life(departure, node)) || (sign = find_other_side(departure, node))) {
 		add_companions(departure, incident, sign->node);
 		incident_cite(incident, sign);

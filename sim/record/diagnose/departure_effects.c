@@ -1,6 +1,5 @@
 /* What followed when a node left: fencing, the loss of quorum, and its return. */
 #include "sim/record/diagnose/departure.h"
-#include "sim/record/statement.h"
 
 #define DEVICE_MS (2 * MINUTE_MS) /* a device that has not complained for so long may be connected again */
 
@@ -24,18 +23,6 @@ static bool has_lost_requester(const struct departure *departure, const struct l
 	return false;
 }
 
-static void note_sbd_warning(const struct departure *departure, struct incident *incident,
-			     const struct log_node *node, int64_t fenced_ms)
-{
-	struct log_event *warning =
-		find_last_sbd_warning(departure->timeline, node, departure->begin_ms + SLACK_MS, fenced_ms);
-
-	incident_cite(incident, warning);
-	if (warning)
-		incident_note(departure->diagnosis, &incident->effects,
-			      "Its own sbd had stopped feeding the watchdog, which may have reset it first.");
-}
-
 /* The victim's sbd logs the command at once, and Pacemaker the result only after msgwait. */
 static bool confirms_sbd_reset(const struct log_event *last, const struct log_event *fence)
 {
@@ -47,8 +34,7 @@ static bool confirms_sbd_reset(const struct log_event *last, const struct log_ev
 enum fact_kind note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node,
 			    int64_t from_ms)
 {
-	struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED), NULL,
-				    from_ms, departure->ring->ms + FENCE_MS};
+	struct event_query query = {KINDS_FENCE, NULL, from_ms, departure->ring->ms + FENCE_MS};
 	const struct log_event *last = NULL, *failure = NULL;
 	struct log_event *power_key;
 	bool is_manual = false;
@@ -82,41 +68,34 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		failure = !failure && fence->fact->kind == FACT_FENCE_FAILED ? fence : failure;
 		incident_cite(incident, fence);
 	}
-	if (last && last->fact->kind == FACT_FENCE_FAILED && last->node != node &&
-	    departure->timeline->cluster_size == 2 && is_failure_of_loser(departure->timeline, last)) {
-		incident_note(departure->diagnosis, &incident->effects, "Fencing %s failed.", label(departure, node));
+	if (!last)
 		return FACT_NONE;
+	if (last->fact->kind == FACT_FENCE_PLANNED) {
+		power_key =
+			timeline_first_sign(departure->timeline, SIGN_POWER_KEY, node, last->ms, last->ms + RESET_MS);
+		CLAIM(incident, incident_cite(incident, power_key) ? NOTE_POWER_KEY_FENCING : NOTE_FENCING_OPEN,
+		      .node = node);
+	} else if (last->fact->kind == FACT_FENCED) {
+		CLAIM(incident, NOTE_FENCED, .node = node);
+		if (failure && last->ms - failure->ms > MINUTE_MS && incident->end_ms >= last->ms)
+			CLAIM(incident, NOTE_FENCED_LATE, .ms = last->ms - failure->ms);
+		if (last->fact->name &&
+		    incident_cite(incident, node_state(departure->timeline, STATE_SBD_NOT_FEEDING, node,
+						       departure->begin_ms + SLACK_MS, last->ms)))
+			CLAIM(incident, NOTE_SBD_FIRST);
+	} else if (last->node != node && departure->timeline->cluster_size == 2 &&
+		   is_failure_of_loser(departure->timeline, last)) {
+		CLAIM(incident, NOTE_FENCING_FAILED, .node = node);
+		return FACT_NONE;
+	} else {
+		CLAIM(incident,
+		      is_manual && was_decided_before ? NOTE_FENCING_FAILED
+		      : incident->end_ms == NO_TIME   ? NOTE_FENCING_BLOCKS
+						      : NOTE_FENCING_BLOCKED,
+		      .node = node);
+		note_fencing_remedy(incident, last);
 	}
-	power_key = last && last->fact->kind == FACT_FENCE_PLANNED
-			    ? timeline_first_sign(departure->timeline, SIGN_POWER_KEY, node, last->ms,
-						  last->ms + RESET_MS)
-			    : NULL;
-	incident_cite(incident, power_key);
-	if (last)
-		incident_note(
-			departure->diagnosis, &incident->effects,
-			last->fact->kind == FACT_FENCED ? "%s was fenced."
-			: power_key ? "%s was to be fenced, and then had its power button pressed, as by a fencing "
-				      "device."
-			: last->fact->kind != FACT_FENCE_FAILED
-				? "%s was to be fenced; the logs do not show the result."
-			: is_manual && was_decided_before ? "Fencing %s failed."
-			: incident->end_ms == NO_TIME
-				? "Fencing %s failed. Until it succeeds, its services cannot start elsewhere."
-				: "Fencing %s failed. While it was away, its services could not start elsewhere.",
-			label(departure, node));
-	if (failure && last->fact->kind == FACT_FENCED && last->ms - failure->ms > MINUTE_MS &&
-	    incident->end_ms >= last->ms)
-		incident_note(departure->diagnosis, &incident->effects,
-			      "Fencing failed at first, and succeeded only %s later. Until then, its services could "
-			      "not start elsewhere.",
-			      timeline_duration(departure->timeline, last->ms - failure->ms));
-	if (last && last->fact->kind == FACT_FENCED && last->fact->name)
-		note_sbd_warning(departure, incident, node, last->ms);
-	incident->fencing = last ? last->fact->kind : incident->fencing;
-	if (last && last->fact->kind == FACT_FENCE_FAILED)
-		incident->remedy = fencing_remedy(last);
-	return last ? last->fact->kind : FACT_NONE;
+	return incident->fencing = last->fact->kind;
 }
 
 /* More nodes left a ring of its own afterwards, so that this departure was not the one that cost it quorum. */
@@ -152,8 +131,7 @@ static void note_extra_votes(const struct departure *departure, struct incident 
 		const struct log_node *node = timeline_node(departure->timeline, config->nodes[i].nodeid);
 
 		if (node && config->nodes[i].votes > 1 && ids_have(&departure->ring->fact->left, node->nodeid))
-			incident_note(departure->diagnosis, &incident->effects, "In corosync.conf, %s has %u votes.",
-				      label(departure, node), config->nodes[i].votes);
+			CLAIM(incident, NOTE_EXTRA_VOTES, .node = node, .n = config->nodes[i].votes);
 	}
 }
 
@@ -173,8 +151,7 @@ void note_quorum(const struct departure *departure, struct incident *incident)
 		if (!lost.count)
 			incident_cite(incident, change);
 		if (!change->node->nodeid && (change->node == observer || change->node->name))
-			incident_note(departure->diagnosis, &incident->effects, "%s lost quorum.",
-				      change->node->name ? change->node->name : "This node");
+			CLAIM(incident, NOTE_LOST_QUORUM, .name = change->node->name);
 		if (!change->node->nodeid) {
 			incident->cost_quorum |= change->node == observer && own_side_id(departure) &&
 						 !ids_have(&incident->nodes, own_side_id(departure));
@@ -184,17 +161,21 @@ void note_quorum(const struct departure *departure, struct incident *incident)
 		incident->cost_quorum |= has_remained(departure, incident, change->node->nodeid);
 	}
 	if (lost.count)
-		incident_note(departure->diagnosis, &incident->effects, "%s lost quorum.",
-			      timeline_labels(departure->timeline, &lost));
+		CLAIM(incident, NOTE_LOST_QUORUM, .nodes = lost);
 	if (incident->cost_quorum)
 		note_extra_votes(departure, incident);
+}
+
+static bool is_own_fencing(const struct incident *incident)
+{
+	return incident->variant == VARIANT_LOST_RACE || incident->variant == VARIANT_FENCED_BY_PEER;
 }
 
 /* Of two equal sides that both kept running, neither is the one that left. */
 static bool is_even_split(const struct departure *departure, const struct incident *incident)
 {
 	return 2 * departure->ring->fact->left.count == departure->timeline->cluster_size &&
-	       (incident->is_own_fencing ||
+	       (is_own_fencing(incident) ||
 		(incident->cause == CAUSE_NETWORK && incident->confidence != CONFIDENCE_GUESS));
 }
 
@@ -203,29 +184,21 @@ static void note_separation(const struct departure *departure, struct incident *
 {
 	if (!back && status_shows_return(departure->timeline, &incident->nodes, departure->ring) &&
 	    status_shows_return(departure->timeline, &departure->ring->fact->left, departure->ring))
-		incident_note(departure->diagnosis, &incident->effects,
-			      "The status output shows a later ring with quorum.");
+		CLAIM(incident, NOTE_LATER_RING_IN_STATUS);
 	else if (!back)
-		incident_note(departure->diagnosis, &incident->effects,
-			      "These logs do not show that the two sides met again.");
-	else if (back == departure->ring || departure->timeline->lacks_times)
-		incident_note(departure->diagnosis, &incident->effects, "The two sides formed one ring again.");
+		CLAIM(incident, NOTE_STILL_APART);
 	else
-		incident_note(departure->diagnosis, &incident->effects,
-			      "The two sides formed one ring again %s later.",
-			      timeline_duration(departure->timeline, back->ms - departure->ring->ms));
+		CLAIM(incident, NOTE_ONE_RING_AGAIN,
+		      .ms = back == departure->ring ? NO_TIME : back->ms - departure->ring->ms);
 }
 
 void note_absence(const struct departure *departure, struct incident *incident, const struct log_node *node,
 		  const struct log_event *back)
 {
-	if (is_even_split(departure, incident) || incident->is_one_sided)
+	if (is_even_split(departure, incident) || incident->variant == VARIANT_LOST_ALL_OTHERS)
 		note_separation(departure, incident, back);
 	else if (!incident->is_plain_stop)
-		incident_note_absence(departure->diagnosis, incident,
-				      incident->nodes.count < 2
-					      ? label(departure, node)
-					      : timeline_labels(departure->timeline, &incident->nodes));
+		incident_note_absence(incident, node);
 }
 
 /* What the other logs say about the same absence is no incident of its own. */
@@ -236,10 +209,10 @@ void explain_absence(const struct departure *departure, const struct incident *i
 	const struct event_query links = {KINDS_LINK, NULL, departure->begin_ms - SLACK_MS,
 					  end_ms == NO_TIME ? end_ms : end_ms + timeline->token_ms};
 
-	timeline_explain(timeline, (struct event_query){KINDS_TOKEN | KIND(FACT_RETRANSMIT), NULL,
-							departure->begin_ms, departure->ring->ms + SECOND_MS});
-	timeline_explain(timeline, (struct event_query){KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_PROCESS_PAUSE),
-							node, departure->begin_ms, end_ms});
+	explain_events(timeline, KINDS_TOKEN | KIND(FACT_RETRANSMIT), NULL, departure->begin_ms,
+		       departure->ring->ms + SECOND_MS);
+	explain_events(timeline, KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_PROCESS_PAUSE), node, departure->begin_ms,
+		       end_ms);
 	EACH_EVENT(timeline, link, links)
 	link->is_explained |= link->node == node || ids_have(&incident->nodes, link->node->nodeid) ||
 			      ids_have(&incident->nodes, link->fact->nodeid);
@@ -264,77 +237,37 @@ void note_dead_link(const struct departure *departure, struct incident *incident
 		if (event->fact->kind == FACT_LINK_DOWN && seen && event->ms < departure->begin_ms - MINUTE_MS &&
 		    stays_down(timeline, event, departure->ring->ms)) {
 			incident_cite(incident, event);
-			incident_note(departure->diagnosis, &incident->effects,
-				      "Link %u to %s had gone down %s earlier, and these logs do not show that it "
-				      "came up again.",
-				      event->fact->number, label(departure, node),
-				      timeline_duration(timeline, departure->begin_ms - event->ms));
+			CLAIM(incident, NOTE_DEAD_LINK, .node = node, .n = event->fact->number,
+			      .ms = departure->begin_ms - event->ms);
 			return;
 		}
 		seen |= link;
 	}
 }
 
-const struct log_event *cited_fencing(const struct incident *incident)
+/* node: NULL if the summary names no other. Returns false if the fencing has no known result. */
+static bool add_fencing_outcome(struct incident *incident, enum fact_kind fencing, const struct log_node *node)
 {
-	for (uint32_t i = 0; i < incident->evidence_count; i++)
-		if (incident->evidence[i]->fact->kind == FACT_FENCED)
-			return incident->evidence[i];
-	return NULL;
-}
+	const struct log_event *fence = incident_cited(incident, KIND(FACT_FENCED), 0);
+	const bool is_late = fence && fence->ms > incident->end_ms && incident->cause == CAUSE_CRASH;
 
-static bool is_confirmed_late(const struct incident *incident)
-{
-	const struct log_event *fence = cited_fencing(incident);
-
-	return fence && fence->ms > incident->end_ms && incident->cause == CAUSE_CRASH;
-}
-
-static const char *fencing_outcome(const struct departure *departure, const struct incident *incident,
-				   enum fact_kind fencing, const char *who)
-{
 	if (fencing == FACT_FENCED)
-		return diagnosis_text(departure->diagnosis,
-				      is_confirmed_late(incident)
-					      ? "%s was fenced, but that was confirmed only after its return"
-					      : "then %s was fenced",
-				      who);
-	if (fencing == FACT_FENCE_FAILED)
-		return diagnosis_text(departure->diagnosis, "fencing %s failed%s", who,
-				      incident->end_ms == NO_TIME ? ", which keeps its resources from moving" : "");
-	return NULL;
+		CLAIM(incident, is_late ? NOTE_THEN_CONFIRMED_LATE : NOTE_THEN_FENCED, .node = node);
+	else if (fencing == FACT_FENCE_FAILED)
+		CLAIM(incident, incident->end_ms == NO_TIME ? NOTE_THEN_BLOCKED : NOTE_THEN_NOT_FENCED, .node = node);
+	return fencing == FACT_FENCED || fencing == FACT_FENCE_FAILED;
 }
 
 /* Of two nodes, either can be fenced, whichever had the fault. */
 void add_peer_fencing(const struct departure *departure, struct incident *incident, struct log_node *peer)
 {
 	enum fact_kind fencing;
-	const char *outcome;
 
 	if (departure->timeline->cluster_size != 2 || !is_even_split(departure, incident))
 		return;
 	fencing = note_fencing(departure, incident, peer, departure->begin_ms);
-	outcome = fencing_outcome(departure, incident, fencing, label(departure, peer));
-	if (outcome && !incident->is_own_fencing)
-		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
-}
-
-/* Nodes that left together are fenced one by one. */
-static void add_companion_fencing(const struct departure *departure, struct incident *incident,
-				  const struct log_node *node)
-{
-	for (uint32_t i = 0; i < incident->nodes.count && departure->timeline->cluster_size > 2; i++) {
-		struct log_node *other = timeline_node(departure->timeline, incident->nodes.list[i]);
-		const char *outcome =
-			other == node ? NULL
-				      : fencing_outcome(departure, incident,
-							note_fencing(departure, incident, other, departure->begin_ms),
-							label(departure, other));
-
-		if (outcome)
-			incident->summary =
-				diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
-	}
+	if (!is_own_fencing(incident))
+		add_fencing_outcome(incident, fencing, peer);
 }
 
 /* What the administrator has noticed belongs into the summary. */
@@ -343,20 +276,23 @@ void add_outcome(const struct departure *departure, struct incident *incident, c
 {
 	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - DEVICE_MS,
 					   departure->ring->ms + STOP_MS};
+	const bool is_split = is_even_split(departure, incident);
+	const bool names_others =
+		is_split || incident->variant == VARIANT_LOST_ALL_OTHERS || incident->nodes.count > 1;
 	bool lacks_device = false;
-	const char *outcome = fencing_outcome(departure, incident, fencing,
-					      is_even_split(departure, incident) || incident->is_one_sided ||
-							      incident->nodes.count > 1
-						      ? label(departure, node)
-						      : "it");
 
 	EACH_EVENT(departure->timeline, lost, device)
 	lacks_device |= !lost->is_explained && !ids_have(&incident->nodes, lost->node->nodeid);
-	if (!outcome && incident->cost_quorum)
-		outcome = lacks_device ? "without the quorum device's vote, the rest lost quorum"
-			  : is_even_split(departure, incident) ? "half of the votes were too few for quorum"
-							       : "the rest had too few votes for quorum";
-	if (outcome)
-		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
-	add_companion_fencing(departure, incident, node);
+	if (!add_fencing_outcome(incident, fencing, names_others ? node : NULL) && incident->cost_quorum)
+		CLAIM(incident, lacks_device ? NOTE_THEN_NO_DEVICE_VOTE
+				: is_split   ? NOTE_THEN_HALF_TOO_FEW
+					     : NOTE_THEN_TOO_FEW);
+	/* Nodes that left together are fenced one by one. */
+	for (uint32_t i = 0; i < incident->nodes.count && departure->timeline->cluster_size > 2; i++) {
+		struct log_node *other = timeline_node(departure->timeline, incident->nodes.list[i]);
+
+		if (other != node)
+			add_fencing_outcome(incident, note_fencing(departure, incident, other, departure->begin_ms),
+					    other);
+	}
 }

@@ -1,42 +1,33 @@
 /* Nodes that kept running and lost each other, and the network cards that can be the cause. */
 #include "sim/record/diagnose/departure.h"
-#include "sim/record/statement.h"
 
 static void blame_card(const struct departure *departure, struct incident *incident, const struct log_event *card,
 		       bool has_both_sides)
 {
-	const bool hangs = card->fact->detail == SIGN_CARD_HANGS;
-	struct log_event *other_card = find_other_card(departure->timeline, card);
+	const struct log_event *other_card = find_other_card(departure->timeline, card);
 
-	if (other_card) {
-		incident->summary = diagnosis_text(
-			departure->diagnosis, "%s after network interfaces of both %s and %s went down",
-			incident->summary, label(departure, card->node), label(departure, other_card->node));
-		note_card_failure(departure->timeline, incident, card);
-		return;
-	}
-	incident->summary = diagnosis_text(departure->diagnosis, "%s after its own network %s", incident->summary,
-					   hangs ? "card had stopped sending" : "interface went down");
-	if ((!card->fact->detail || card->fact->detail == SIGN_PORT_DISABLED) && !has_both_sides &&
+	if (other_card)
+		CLAIM(incident, NOTE_AFTER_BOTH_CARDS, .node = card->node, .peer = other_card->node);
+	else
+		CLAIM(incident, card->fact->detail == SIGN_CARD_HANGS ? NOTE_AFTER_CARD_HANG : NOTE_AFTER_CARD_DOWN);
+	if (!other_card && (!card->fact->detail || card->fact->detail == SIGN_PORT_DISABLED) && !has_both_sides &&
 	    departure->timeline->cluster_size == 2) {
 		incident->confidence = CONFIDENCE_LIKELY;
-		incident->doubt = "If a cable connects the two nodes directly, the other node may instead have lost "
-				  "power or been reset. Its log would settle it.";
+		CLAIM(incident, NOTE_DIRECT_CABLE);
 	} else {
-		note_card_failure(departure->timeline, incident, card);
+		note_card_failure(incident, card);
 	}
 }
 
 /* An excerpt of the node's log may have only the kernel's lines. */
 bool explain_by_own_card(const struct departure *departure, struct incident *incident, const struct log_node *node)
 {
-	const struct log_event *card = cite_network_card(departure->diagnosis, incident, node,
-							 departure->begin_ms + departure->timeline->token_ms);
+	const struct log_event *card =
+		cite_network_card(incident, node, departure->begin_ms + departure->timeline->token_ms);
 
 	if (!card)
 		return false;
-	incident_conclude(departure->diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "%s stopped answering",
-			  label(departure, node));
+	CLAIM(incident, VARIANT_SILENT_AFTER_CARD, .node = node);
 	blame_card(departure, incident, card, true);
 	return true;
 }
@@ -59,62 +50,28 @@ static bool was_running(const struct departure *departure, const struct log_node
 void explain_by_network(const struct departure *departure, struct incident *incident, const struct log_node *node,
 			const struct log_event *other_side)
 {
-	struct diagnosis *diagnosis = departure->diagnosis;
 	const struct log_timeline *timeline = departure->timeline;
-	const char *who =
-		incident->nodes.count ? timeline_labels(timeline, &incident->nodes) : label(departure, node);
-	const struct log_event *card =
-		cite_network_card(diagnosis, incident, node, departure->begin_ms + timeline->token_ms);
-	const char *duration;
-	bool has_both_sides = other_side != NULL, is_running = was_running(departure, node, other_side);
-	bool has_card = card != NULL, is_half = 2 * incident->nodes.count == timeline->cluster_size;
+	const struct log_event *card = cite_network_card(incident, node, departure->begin_ms + timeline->token_ms);
+	const bool is_running = was_running(departure, node, other_side);
+	enum claim_id variant = other_side || card ? VARIANT_CUT_OFF : VARIANT_LOST_ALL_OTHERS;
 
-	if (!has_card && explain_by_bad_path(diagnosis, incident, departure->begin_ms + timeline->token_ms)) {
-		incident->summary = diagnosis_text(diagnosis, "%s lost contact with the others because %s", who,
-						   incident->summary);
+	if (!card && explain_by_bad_path(incident, departure->begin_ms + timeline->token_ms)) {
+		CLAIM(incident, NOTE_LOST_CONTACT, .node = node, .nodes = incident->nodes);
 		return;
 	}
-	duration = measure_outage(diagnosis, incident, incident->end_ms);
+	measure_outage(incident, incident->end_ms);
 	incident_cite(incident, first_of(departure, KIND(FACT_LINK_DOWN), node, departure->begin_ms - SECOND_MS,
 					 departure->ring->ms));
-	incident_conclude(diagnosis, incident, CAUSE_NETWORK,
-			  has_card || (has_both_sides && is_running) ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY,
-			  "%s kept running, but %s cut off from the other %s%s", who,
-			  incident->nodes.count > 1 ? "were" : "was",
-			  timeline->cluster_size - incident->nodes.count > 1 ? "nodes" : "node", duration);
-	if (has_card) {
-		blame_card(departure, incident, card, has_both_sides);
-		return;
-	}
-	if (has_both_sides && is_half && incident->nodes.count > 1)
-		incident->summary = diagnosis_text(
-			diagnosis,
-			"the network split into halves%s: %s kept running, but were cut off from the others",
-			duration, who);
-	else if (has_both_sides && is_half)
-		incident->summary = diagnosis_text(
-			diagnosis, "the network split%s: %s and %s kept running, but lost each other", duration, who,
-			node != departure->ring->node ? label(departure, departure->ring->node) : "the other node");
-	incident->is_one_sided = !has_both_sides;
-	if (!has_both_sides) {
-		incident->summary = diagnosis_text(diagnosis,
-						   "%s kept running, but lost contact with the other nodes%s: either "
-						   "%s cut off, or the others all "
-						   "failed at once",
-						   who, duration, incident->nodes.count > 1 ? "they were" : "it was");
-		incident->doubt =
-			"A failure of the network is the more common. The log of any other node would settle it.";
-	} else {
-		incident->doubt =
-			diagnosis_text(diagnosis,
-				       "corosync does not log which part of the network failed%s. The kernel's "
-				       "messages (journalctl -k) and the switch's log may.",
-				       is_half ? ", or on which side" : "");
-	}
-	if (!is_running)
-		incident->doubt = diagnosis_text(
-			diagnosis, "%s This excerpt would not show a pause or a restart; the whole log would.",
-			incident->doubt);
+	if (!card && other_side && 2 * incident->nodes.count == timeline->cluster_size)
+		variant = incident->nodes.count > 1 ? VARIANT_SPLIT_IN_HALVES : VARIANT_SPLIT_OF_TWO;
+	CLAIM(incident, variant, .node = node, .nodes = incident->nodes,
+	      .peer = node != departure->ring->node ? departure->ring->node : NULL);
+	if (card || (other_side && is_running))
+		incident->confidence = CONFIDENCE_CERTAIN;
+	if (card)
+		blame_card(departure, incident, card, other_side != NULL);
+	else if (!is_running)
+		CLAIM(incident, NOTE_MAY_HIDE_PAUSE);
 }
 
 /* Of three or more nodes, several that are each alone have lost what they share. */
@@ -125,17 +82,13 @@ bool explain_by_shared_network(const struct departure *departure, struct inciden
 	EACH_EVENT(departure->timeline, ring, rings)
 	if (own->fact->left.count > 1 && own->fact->list.count == 1 && ring->node != own->node &&
 	    ring->fact->list.count == 1 && ring->fact->left.count > 1) {
-		incident_add_node(departure->diagnosis, incident, ring->node);
+		incident_add_node(incident, ring->node);
 		incident_cite(incident, ring);
 	}
 	if (incident->nodes.count < 2 || departure->stayed.count > 1)
 		return false;
-	card = cite_network_card(departure->diagnosis, incident, NULL, own->ms);
-	(void)measure_outage(departure->diagnosis, incident, incident->end_ms);
-	incident_conclude(departure->diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY,
-			  "%s were each cut off from all others at once: a switch or network that they share failed",
-			  timeline_labels(departure->timeline, &incident->nodes));
-	incident->doubt = card ? "The switch's log would show whether it restarted or shut its ports down."
-			       : "A loop or a broadcast storm looks the same. The switch's log would settle it.";
+	card = cite_network_card(incident, NULL, own->ms);
+	measure_outage(incident, incident->end_ms);
+	CLAIM(incident, VARIANT_SHARED_NETWORK, .nodes = incident->nodes, .n = card != NULL);
 	return true;
 }

@@ -1,6 +1,5 @@
 /* Makes an incident of each departure, however many rings and logs show it. */
 #include "sim/record/diagnose/departure.h"
-#include "sim/record/statement.h"
 
 #define RINGS_MAX 2000u /* that are searched for a return */
 
@@ -48,16 +47,14 @@ static bool is_complete(const struct log_timeline *timeline, const struct log_ev
 {
 	const uint64_t kinds = ring->node->kinds & KIND(FACT_FAILED) ? KINDS_ALL : KIND(FACT_SYNCED);
 
-	return ring->fact->seq &&
-	       timeline_next(timeline, ring, (struct event_query){kinds, ring->node, ring->ms, NO_TIME});
+	return ring->fact->seq && next_event(timeline, ring, kinds, ring->node, NO_TIME);
 }
 
 static struct departure departure_at(struct diagnosis *diagnosis, struct log_event *ring)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	int64_t change_ms = (int64_t)timeline->token_ms + timeline->consensus_ms;
-	const struct log_event *before =
-		timeline_last(timeline, (struct event_query){KIND(FACT_RING), ring->node, -NO_TIME, ring->ms - 1});
+	const struct log_event *before = last_event(timeline, KIND(FACT_RING), ring->node, -NO_TIME, ring->ms - 1);
 	int64_t from_ms = ring->ms - 2 * change_ms - SLACK_MS;
 	struct departure departure = {.diagnosis = diagnosis, .timeline = timeline, .ring = ring};
 	const struct fact *fact = ring->fact;
@@ -120,29 +117,26 @@ static bool was_back_since(const struct departure *departure, const struct incid
 
 static bool is_covered(const struct departure *departure, uint32_t nodeid)
 {
-	const struct incident *incident = departure->diagnosis->latest;
-
-	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next)
-		if (incident->was_dropped && ids_have(&incident->nodes, nodeid) &&
-		    incident->begin_ms <= departure->ring->ms + SLACK_MS &&
-		    departure->ring->ms <= (incident->end_ms == NO_TIME ? incident->event->ms + STOP_MS
-									: incident->end_ms + SECOND_MS) &&
-		    (incident->end_ms == NO_TIME || departure->begin_ms < incident->end_ms - SECOND_MS ||
-		     departure->is_clean) &&
-		    !was_back_since(departure, incident, nodeid))
-			return true;
+	EACH_RECENT(departure->diagnosis, incident)
+	if (incident->was_dropped && ids_have(&incident->nodes, nodeid) &&
+	    incident->begin_ms <= departure->ring->ms + SLACK_MS &&
+	    departure->ring->ms <=
+		    (incident->end_ms == NO_TIME ? incident->event->ms + STOP_MS : incident->end_ms + SECOND_MS) &&
+	    (incident->end_ms == NO_TIME || departure->begin_ms < incident->end_ms - SECOND_MS ||
+	     departure->is_clean) &&
+	    !was_back_since(departure, incident, nodeid))
+		return true;
 	return false;
 }
 
 static struct incident *open_departure(const struct departure *departure, const struct log_event *back)
 {
-	struct incident *incident = incident_open(departure->diagnosis, departure->ring);
+	struct incident *incident = incident_open_at(departure->diagnosis, departure->ring);
 
 	incident->begin_ms = departure->begin_ms;
 	incident->end_ms = back ? back->ms : NO_TIME;
 	incident->was_dropped = true;
 	incident_cite(incident, departure->token);
-	incident_cite(incident, departure->ring);
 	return incident;
 }
 
@@ -157,21 +151,17 @@ static void add_silent_companions(const struct departure *departure, struct inci
 
 		if (!other->path && ids_have(failed, other->nodeid) == ids_have(failed, node->nodeid) &&
 		    find_return(departure, other->nodeid) == back && !is_covered(departure, other->nodeid))
-			incident_add_node(departure->diagnosis, incident, other);
+			incident_add_node(incident, other);
 	}
 }
 
 /* Other nodes than the DC log only the result of a fencing, which corosync holds back until the new ring. */
 static bool may_follow_fencing(const struct departure *departure, const struct incident *incident)
 {
-	for (uint32_t i = 0; i < incident->evidence_count; i++) {
-		const struct log_event *fence = incident->evidence[i];
+	const struct log_event *fence = incident_cited(incident, KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), 0);
 
-		if (fence->fact->kind == FACT_FENCE_PLANNED || fence->fact->kind == FACT_FENCED)
-			return fence->fact->kind == FACT_FENCED && fence->ms <= departure->ring->ms + SECOND_MS &&
-			       !fence->fact->is_from_proxmox;
-	}
-	return false;
+	return fence && fence->fact->kind == FACT_FENCED && fence->ms <= departure->ring->ms + SECOND_MS &&
+	       !fence->fact->is_from_proxmox;
 }
 
 static void explain_other_node(const struct departure *departure, struct log_node *node)
@@ -180,7 +170,7 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 	struct incident *incident = open_departure(departure, back);
 	enum fact_kind fencing = FACT_NONE;
 
-	incident_add_node(departure->diagnosis, incident, node);
+	incident_add_node(incident, node);
 	add_silent_companions(departure, incident, node, back);
 	note_quorum(departure, incident);
 	if (!explain_by_fencing(departure, incident, node)) {
@@ -194,12 +184,7 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 		note_dead_link(departure, incident, node);
 	if (incident->cause == CAUSE_UNKNOWN && incident->nodes.count == 1 &&
 	    may_follow_fencing(departure, incident)) {
-		incident_conclude(departure->diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
-				  "%s stopped answering, and was fenced: either it crashed, hung or was cut off, or "
-				  "the fencing came first",
-				  label(departure, node));
-		incident->doubt = "The line \"will be fenced\" on Pacemaker's DC gives the reason, such as a "
-				  "resource that failed to stop.";
+		CLAIM(incident, VARIANT_SILENT_OR_FENCED, .node = node);
 		fencing = FACT_NONE;
 	}
 	add_outcome(departure, incident, node, fencing);
@@ -252,11 +237,10 @@ static void explain_own_side(const struct departure *departure)
 		incident_cite(incident, ring);
 		break;
 	}
-	if (!explain_by_pause(departure->diagnosis, incident, node, departure->ring->ms)) {
+	if (!explain_by_pause(incident, node, departure->ring->ms)) {
 		for (uint32_t i = 0; i < departure->stayed.count; i++)
-			incident_add_node(departure->diagnosis, incident,
-					  timeline_node(departure->timeline, departure->stayed.list[i]));
-		incident_add_node(departure->diagnosis, incident, node);
+			incident_add_node(incident, timeline_node(departure->timeline, departure->stayed.list[i]));
+		incident_add_node(incident, node);
 		if (explain_by_shared_network(departure, incident, rings))
 			back = extend_to_last_return(departure, incident, back);
 		else
@@ -317,10 +301,9 @@ static bool is_own_side_in_trouble(const struct departure *departure)
 /* A node that came back while its fencing was under way leaves again. That is no new failure. */
 static bool continue_fencing(const struct departure *departure, const struct log_node *node)
 {
-	struct incident *incident = departure->diagnosis->latest;
-
-	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next) {
-		const struct log_event *fence = cited_fencing(incident);
+	EACH_RECENT(departure->diagnosis, incident)
+	{
+		const struct log_event *fence = incident_cited(incident, KIND(FACT_FENCED), 0);
 		const struct log_event *back;
 
 		if (!incident->was_dropped || !fence || !is_fence_of(departure, fence, node) ||
@@ -329,8 +312,7 @@ static bool continue_fencing(const struct departure *departure, const struct log
 			continue;
 		back = find_return(departure, node->nodeid);
 		incident_cite(incident, departure->ring);
-		incident_note(departure->diagnosis, &incident->effects,
-			      "Its fencing continued although it was back, and it left again.");
+		CLAIM(incident, NOTE_FENCING_CONTINUED);
 		incident->end_ms = back ? back->ms : NO_TIME;
 		explain_absence(departure, incident, node);
 		return true;
@@ -355,8 +337,7 @@ static void explain_ring(struct diagnosis *diagnosis, struct log_event *ring)
 		}
 	}
 	ring->is_explained = true;
-	timeline_explain(&diagnosis->timeline,
-			 (struct event_query){KINDS_TOKEN, ring->node, departure.begin_ms, ring->ms});
+	explain_events(&diagnosis->timeline, KINDS_TOKEN, ring->node, departure.begin_ms, ring->ms);
 }
 
 void find_departures(struct diagnosis *diagnosis)

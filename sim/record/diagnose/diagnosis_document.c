@@ -85,13 +85,13 @@ static const char *shown_of(const struct incident *incident)
 
 static bool names_cause(const struct incident *incident)
 {
-	return incident->cause != CAUSE_UNKNOWN && !incident->is_observation;
+	return incident->cause != CAUSE_UNKNOWN &&
+	       (incident->variant != VARIANT_LONE_START || incident_has(incident, NOTE_WAITS_FOR_ALL));
 }
 
 static void add_no_trouble(struct doc_node *section, const struct log_timeline *timeline)
 {
-	const struct log_event *stop =
-		timeline_last(timeline, (struct event_query){KIND(FACT_STOPPING), NULL, -NO_TIME, NO_TIME});
+	const struct log_event *stop = last_event(timeline, KIND(FACT_STOPPING), NULL, -NO_TIME, NO_TIME);
 
 	doc_paragraph(
 		section, DOC_PLAIN,
@@ -117,8 +117,8 @@ static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const
 			      INCIDENTS_SHOWN_MAX, diagnosis->count);
 	for (const struct incident *incident = first; incident; incident = incident->next)
 		doc_numbered(section, style_of(incident), number++, "%s: %s%s%s.", period_of(diagnosis, incident),
-			     incident->summary,
-			     incident->repeats && !incident->is_statement
+			     incident_text(incident).summary,
+			     incident->repeats && !is_stated(incident)
 				     ? diagnosis_text(diagnosis, " (the %s of %u such incidents)", shown_of(incident),
 						      incident->repeats + 1)
 				     : "",
@@ -146,7 +146,9 @@ static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, stru
 		const struct log_timeline_entry *entry = &entries.list[i];
 
 		doc_row(doc_table(section, width, 0, 0), DOC_PLAIN, time_of_event(diagnosis, entry->event),
-			entry->repeats ? diagnosis_text(diagnosis, "%s (repeatedly)", entry->text) : entry->text,
+			diagnosis_text(diagnosis, "%s%s",
+				       claim_text(&diagnosis->timeline, &entry->claim, entry->template),
+				       entry->repeats ? " (repeatedly)" : ""),
 			NULL);
 	}
 }
@@ -169,30 +171,30 @@ static void add_evidence(struct doc_node *section, struct diagnosis *diagnosis, 
 static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *incident,
 			 uint32_t number)
 {
+	const struct incident_text text = incident_text(incident);
 	struct doc_node *section =
 		doc_section(doc, NULL, "Incident %u, %s", number, time_of_incident(diagnosis, incident));
 
 	doc_paragraph(section, style_of(incident), "Cause (%s): %s.",
-		      names_cause(incident) ? confidence_words[incident->confidence] : "not known",
-		      incident->summary);
+		      names_cause(incident) ? confidence_words[incident->confidence] : "not known", text.summary);
 	/* Pacemaker and status commands repeat an old failure, so messages are no count of events. */
-	if (incident->repeats && incident->is_statement)
+	if (incident->repeats && is_stated(incident))
 		doc_paragraph(section, DOC_PLAIN, "It is reported again, last at %s.",
 			      time_of_event(diagnosis, incident->last));
 	else if (incident->repeats)
 		doc_paragraph(section, DOC_PLAIN, "This happened %u times, last at %s. The %s is shown.",
 			      incident->repeats + 1, time_of_event(diagnosis, incident->last), shown_of(incident));
-	for (uint32_t i = 0; i < incident->effects.count; i++)
-		doc_item(section, DOC_PLAIN, "-", "%s", incident->effects.texts[i]);
+	for (uint32_t i = 0; i < text.effects.count; i++)
+		doc_item(section, DOC_PLAIN, "-", "%s", text.effects.texts[i]);
 	add_evidence(section, diagnosis, incident);
-	if (incident->doubt)
-		doc_paragraph(section, DOC_PLAIN, "Still open: %s", incident->doubt);
-	if (incident->remedy)
-		doc_paragraph(section, DOC_ADVICE, "To repair it: %s", incident->remedy);
-	if (incident->advice.count)
+	if (text.doubt)
+		doc_paragraph(section, DOC_PLAIN, "Still open: %s", text.doubt);
+	if (text.remedy)
+		doc_paragraph(section, DOC_ADVICE, "To repair it: %s", text.remedy);
+	if (text.prevention.count)
 		doc_paragraph(section, DOC_BOLD, "What would have prevented it (simulated)");
-	for (uint32_t i = 0; i < incident->advice.count; i++)
-		doc_item(section, DOC_PLAIN, "-", "%s", incident->advice.texts[i]);
+	for (uint32_t i = 0; i < text.prevention.count; i++)
+		doc_item(section, DOC_PLAIN, "-", "%s", text.prevention.texts[i]);
 }
 
 static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident_notes *remarks)

@@ -22,6 +22,8 @@ static void write_line(struct json *json, const struct log_event *event, const c
 
 static void write_incident(struct json *json, const struct incident *incident)
 {
+	const struct incident_text text = incident_text(incident);
+
 	json_open(json, NULL, '{');
 	json_text(json, "time", *incident->event->fact->time.text ? incident->event->fact->time.text : NULL);
 	json_text(json, "cause", incident_cause_names[incident->cause]);
@@ -34,15 +36,15 @@ static void write_incident(struct json *json, const struct incident *incident)
 	json_number(json, "count", incident->repeats + 1);
 	if (incident->duration_ms)
 		json_number(json, "duration_ms", (uint64_t)incident->duration_ms);
-	json_text(json, "summary", incident->summary);
-	write_texts(json, "effects", &incident->effects);
+	json_text(json, "summary", text.summary);
+	write_texts(json, "effects", &text.effects);
 	json_open(json, "evidence", '[');
 	for (uint32_t i = 0; i < incident->evidence_count; i++)
 		write_line(json, incident->evidence[i], incident->evidence[i]->fact->words);
 	json_close(json, ']');
-	json_text(json, "open", incident->doubt);
-	json_text(json, "repair", incident->remedy);
-	write_texts(json, "prevention", &incident->advice);
+	json_text(json, "open", text.doubt);
+	json_text(json, "repair", text.remedy);
+	write_texts(json, "prevention", &text.prevention);
 	json_close(json, '}');
 }
 
@@ -59,7 +61,8 @@ void diagnosis_write_json(struct diagnosis *diagnosis, const struct incident_not
 	json_close(&json, ']');
 	json_open(&json, "timeline", '[');
 	for (uint32_t i = 0; i < entries.count; i++)
-		write_line(&json, entries.list[i].event, entries.list[i].text);
+		write_line(&json, entries.list[i].event,
+			   claim_text(&diagnosis->timeline, &entries.list[i].claim, entries.list[i].template));
 	json_close(&json, ']');
 	write_texts(&json, "remarks", remarks);
 	json_close(&json, '}');

@@ -7,7 +7,8 @@
 
 struct log_timeline_entry {
 	const struct log_event *event; /* the first that it stands for */
-	const char *text;
+	const char *template;
+	struct claim claim;
 	uint32_t repeats;
 };
 

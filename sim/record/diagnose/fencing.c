@@ -3,14 +3,12 @@
 
 #include "sim/conf/conf.h"
 #include "sim/record/diagnose/incident.h"
-#include "sim/record/statement.h"
 
 #define SAME_FENCE_MS (30 * SECOND_MS) /* several daemons on several nodes log each fencing */
 #define ATTEMPT_MS (5 * MINUTE_MS)
 #define LOOP_GAP_MS (20 * MINUTE_MS)
 #define LOOP_FENCES_MIN 3u
 #define RACE_MS (2 * MINUTE_MS) /* from the failed attempt of the loser until it is fenced */
-#define KINDS_FENCE (KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED))
 
 static const char *target_of(const struct log_timeline *timeline, const struct log_event *fence)
 {
@@ -41,32 +39,22 @@ bool is_manual_fencing(const struct log_event *fence)
 	return KIND(fence->fact->kind) & KINDS_FENCE && strstr(fence->fact->words, " stonith_admin.");
 }
 
-#define BMC_REMEDY \
-	"If the device is a BMC that lost power with its node, add a second level, such as sbd or a power switch."
-
-const char *fencing_remedy(const struct log_event *failure)
+void note_fencing_remedy(struct incident *incident, const struct log_event *failure)
 {
-	if (strstr(failure->fact->words, "Timer expired") || strcasestr(failure->fact->words, "timed out"))
-		return "It timed out: check that the device answers, and that stonith-timeout exceeds the time that "
-		       "it needs, which for sbd is its msgwait. " BMC_REMEDY;
-	return "Check that stonith_admin --list NODE shows a device, and that the device works. " BMC_REMEDY;
+	const bool has_timed_out =
+		strcasestr(failure->fact->words, "timer expired") || strcasestr(failure->fact->words, "timed out");
+
+	CLAIM(incident, has_timed_out ? NOTE_FENCING_TIMED_OUT : NOTE_CHECK_FENCE_DEVICE);
 }
 
-void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident)
+void note_manual_fencing(struct incident *incident)
 {
-	for (uint32_t i = 0; i < incident->evidence_count; i++) {
-		const struct log_event *fence = incident->evidence[i];
-
-		if (!is_manual_fencing(fence))
-			continue;
-		incident_note(
-			diagnosis, &incident->effects,
-			strstr(fence->fact->words, " by a human ")
-				? "No device confirmed the fencing: an administrator declared the node to be off."
-				: "An administrator or a script requested the fencing, with stonith_admin or "
-				  "pcs stonith fence.");
+	EACH_EVIDENCE(incident, fence)
+	if (is_manual_fencing(fence)) {
+		CLAIM(incident,
+		      strstr(fence->fact->words, " by a human ") ? NOTE_DECLARED_OFF : NOTE_REQUESTED_BY_HAND);
 		if (incident->cause == CAUSE_FENCING && incident->confidence == CONFIDENCE_CERTAIN)
-			incident->doubt = NULL;
+			CLAIM(incident, NOTE_NO_DOUBT);
 		return;
 	}
 }
@@ -104,10 +92,9 @@ static bool is_overtaken(const struct log_timeline *timeline, const struct log_e
 	return has_met;
 }
 
-static void add_power_buttons(struct diagnosis *diagnosis, struct incident *incident, const struct log_event *first,
-			      const struct log_event *other)
+static void add_power_buttons(struct incident *incident, const struct log_event *first, const struct log_event *other)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 	struct log_event *one =
 		timeline_first_sign(timeline, SIGN_POWER_KEY, first->node, other->ms, other->ms + RACE_MS);
 	struct log_event *two =
@@ -116,10 +103,7 @@ static void add_power_buttons(struct diagnosis *diagnosis, struct incident *inci
 	incident_cite(incident, one);
 	incident_cite(incident, two);
 	if (one || two)
-		incident->summary = diagnosis_text(
-			diagnosis, "%s; then the power button of %s was pressed, as by a fencing device",
-			incident->summary,
-			one && two ? "each" : timeline_label(timeline, one ? one->node : two->node));
+		CLAIM(incident, NOTE_POWER_KEYS, .node = one && two ? NULL : one ? one->node : two->node);
 }
 
 static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first)
@@ -130,37 +114,23 @@ static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first
 	EACH_EVENT(timeline, other, query)
 	{
 		struct incident *incident;
-		struct log_event *delay;
 
 		if (other->node == first->node || !is_target(timeline, first, other->node) ||
 		    !is_target(timeline, other, first->node) || other->fact->kind != FACT_FENCE_PLANNED ||
 		    is_overtaken(timeline, other))
 			continue;
 		incident = incident_open(diagnosis, first);
-		incident_add_node(diagnosis, incident, first->node);
-		incident_add_node(diagnosis, incident, other->node);
+		incident_add_node(incident, first->node);
+		incident_add_node(incident, other->node);
 		incident_cite(incident, first);
 		incident_cite(incident, other);
-		incident_conclude(diagnosis, incident, CAUSE_FENCE_RACE, CONFIDENCE_CERTAIN,
-				  "a fence race: %s and %s each decided to fence the other",
-				  timeline_label(timeline, first->node), timeline_label(timeline, other->node));
-		add_power_buttons(diagnosis, incident, first, other);
-		incident->remedy = diagnosis_text(
-			diagnosis,
-			"Give one node a head start (pcmk_delay_base or priority-fencing-delay)%s. "
-			"votesim explore corosync.conf --cib cib.xml --try 'delay NODE=15' simulates the delay.",
-			timeline->has_device ? "" : ", or add a quorum device");
-		if ((delay = timeline_first_sign(timeline, SIGN_FENCE_DELAY, NULL, query.from_ms, query.to_ms))) {
-			incident_cite(incident, delay);
-			incident->remedy = NULL;
-			incident->doubt = "A delay is configured. It settles the race if it applies to only one "
-					  "node, and is longer than a fencing takes.";
-		} else {
-			incident_note(diagnosis, &incident->effects,
-				      "Without a fencing delay for one of them, both can go down.");
-		}
-		timeline_explain(timeline,
-				 (struct event_query){KIND(FACT_FENCE_PLANNED), NULL, query.from_ms, query.to_ms});
+		CLAIM(incident, VARIANT_FENCE_RACE, .node = first->node, .peer = other->node);
+		add_power_buttons(incident, first, other);
+		CLAIM(incident, incident_cite(incident, timeline_first_sign(timeline, SIGN_FENCE_DELAY, NULL,
+									    query.from_ms, query.to_ms))
+					? NOTE_FENCE_DELAY
+					: NOTE_NO_FENCE_DELAY);
+		explain_events(timeline, KIND(FACT_FENCE_PLANNED), NULL, query.from_ms, query.to_ms);
 		return;
 	}
 }
@@ -215,9 +185,7 @@ static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log
 	uint32_t count = 1;
 	bool has_repeat = false;
 
-	while ((seen = timeline_next(
-			timeline, seen,
-			(struct event_query){KIND(FACT_FENCED), NULL, seen->ms, seen->ms + LOOP_GAP_MS}))) {
+	while ((seen = next_event(timeline, seen, KIND(FACT_FENCED), NULL, seen->ms + LOOP_GAP_MS))) {
 		if (seen->ms - last->ms <= SAME_FENCE_MS || !may_loop(seen))
 			continue;
 		has_repeat |= strcmp(target_of(timeline, seen), target_of(timeline, first)) == 0;
@@ -230,23 +198,12 @@ static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log
 	incident = incident_open(diagnosis, first);
 	for (uint32_t i = 0; i < LOOP_FENCES_MIN && i < count; i++) {
 		incident_cite(incident, fences[i]);
-		incident_add_node(diagnosis, incident, timeline_node_named(timeline, target_of(timeline, fences[i])));
+		incident_add_node(incident, timeline_node_named(timeline, target_of(timeline, fences[i])));
 	}
-	timeline_explain(timeline, (struct event_query){KINDS_FENCE, NULL, first->ms - SAME_FENCE_MS,
-							last->ms + SAME_FENCE_MS});
-	incident_conclude(diagnosis, incident, CAUSE_FENCE_LOOP, CONFIDENCE_LIKELY,
-			  "a fence loop: nodes were fenced %u times in %s", count,
-			  timeline_duration(timeline, last->ms - first->ms));
+	explain_events(timeline, KINDS_FENCE, NULL, first->ms - SAME_FENCE_MS, last->ms + SAME_FENCE_MS);
+	CLAIM(incident, VARIANT_FENCE_LOOP, .n = count, .ms = last->ms - first->ms);
 	if (is_quorate_alone_at_boot(timeline->conf))
-		incident_note(
-			diagnosis, &incident->effects,
-			"With two_node: 1 and wait_for_all: 0, a node that boots has quorum alone, and fences a "
-			"peer that it cannot see.");
-	incident->doubt =
-		"It happens when a node that has rebooted gets quorum alone, or fails in the same way again. "
-		"votesim explore corosync.conf --cib cib.xml shows whether the configuration allows that.";
-	incident->remedy = "Keep the cluster software from starting at boot until the cause is repaired. With two "
-			   "nodes, leave wait_for_all on, and do not set no-quorum-policy=ignore.";
+		CLAIM(incident, NOTE_QUORATE_AT_BOOT);
 	return last;
 }
 
@@ -274,12 +231,12 @@ static bool has_rejoined(const struct log_timeline *timeline, const char *name, 
 /* The node that planned it has lost no peer since it started. */
 static bool follows_start(const struct log_timeline *timeline, const struct log_event *plan)
 {
-	const struct log_event *start = timeline_last(
-		timeline, (struct event_query){KIND(FACT_BOOT), plan->node, plan->ms - ATTEMPT_MS, plan->ms});
+	const struct log_event *start =
+		last_event(timeline, KIND(FACT_BOOT), plan->node, plan->ms - ATTEMPT_MS, plan->ms);
 
 	return start && plan->fact->kind == FACT_FENCE_PLANNED && !plan->fact->is_from_proxmox &&
 	       !is_target(timeline, plan, plan->node) && !timeline_has_departure(timeline, start->ms, plan->ms) &&
-	       !timeline_first(timeline, (struct event_query){KIND(FACT_PEER_LOST), plan->node, start->ms, plan->ms});
+	       !first_event(timeline, KIND(FACT_PEER_LOST), plan->node, start->ms, plan->ms);
 }
 
 /* The fencer logs some failures alike for the cluster's requests and for those by hand, on which no resource waits. */
@@ -296,13 +253,13 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query query = {KINDS_FENCE, NULL, first->ms, first->ms + ATTEMPT_MS};
 	const char *target = target_of(timeline, first);
-	struct incident *incident = incident_open(diagnosis, first);
+	struct incident *incident = incident_open_at(diagnosis, first);
 	enum fact_kind result = FACT_FENCE_PLANNED;
+	const struct log_event *last = NULL;
 	const char *reason = NULL;
-	bool is_back, is_for_resource = false, has_lost_race = false;
+	bool is_back, is_for_resource = false;
 	struct event_query departures = {KIND(FACT_PEER_LOST), NULL, first->ms, first->ms};
 
-	incident_cite(incident, first);
 	EACH_EVENT(timeline, fence, query)
 	{
 		if (strcmp(target_of(timeline, fence), target) != 0)
@@ -318,39 +275,32 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 		if (fence->fact->kind == FACT_FENCE_PLANNED || result == FACT_FENCED || result == fence->fact->kind)
 			continue;
 		result = fence->fact->kind;
-		has_lost_race = is_failure_of_loser(timeline, fence);
-		incident->remedy = result == FACT_FENCE_FAILED ? fencing_remedy(fence) : NULL;
+
+		last = fence;
 		incident_cite(incident, fence);
 	}
 	is_back = !is_for_resource && has_rejoined(timeline, target, first->ms);
-	incident_add_node(diagnosis, incident, timeline_node_named(timeline, target));
-	incident_conclude(diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
-			  result == FACT_FENCED         ? "%s was fenced"
-			  : result != FACT_FENCE_FAILED ? "%s was to be fenced"
-			  : is_manual_fencing(first) || is_back || has_lost_race || may_be_by_hand(incident)
-				  ? "fencing %s failed"
-				  : "fencing %s failed, which keeps its resources from moving",
-			  target);
+	incident_add_node(incident, timeline_node_named(timeline, target));
+	CLAIM(incident,
+	      !last                   ? VARIANT_TO_BE_FENCED
+	      : result == FACT_FENCED ? VARIANT_FENCED
+	      : is_manual_fencing(first) || is_back || is_failure_of_loser(timeline, last) || may_be_by_hand(incident)
+		      ? VARIANT_FENCING_FAILED
+		      : VARIANT_FENCING_BLOCKS,
+	      .name = target);
+	if (last && result == FACT_FENCE_FAILED)
+		note_fencing_remedy(incident, last);
 	if (reason)
-		incident->summary =
-			diagnosis_text(diagnosis, "%s; Pacemaker's reason: \"%s\"", incident->summary, reason);
-	timeline_explain(timeline,
-			 (struct event_query){KIND(FACT_PEER_LOST), NULL, first->ms - SAME_FENCE_MS, first->ms});
+		CLAIM(incident, NOTE_FENCE_REASON, .name = reason);
+	explain_events(timeline, KIND(FACT_PEER_LOST), NULL, first->ms - SAME_FENCE_MS, first->ms);
 	EACH_EVENT(timeline, lost, departures)
 	lost->is_explained |= result == FACT_FENCED && strcmp(lost->fact->name, target) == 0;
 	incident->fencing = result == FACT_FENCE_FAILED ? result : FACT_NONE;
-	incident->doubt =
-		(!reason || strstr(reason, "has not been seen")) && follows_start(timeline, first)
-			? "The node that decided this had just started. Pacemaker then fences the nodes that it has "
-			  "not seen (startup-fencing), which may be down or unreachable. Any other reason would be "
-			  "in a line \"will be fenced\"."
-		: is_for_resource ? "The journal of that node, and that of Pacemaker's DC, would show what led to it."
-		: reason ? "The journal of that node, and corosync's log of that minute, would show what led to it."
-		: timeline->is_proxmox
-			? "The HA manager does that when a node has been out of the membership for a minute. The "
-			  "journal of that node would show why it left."
-			: "The line \"will be fenced\" on Pacemaker's DC gives the reason; corosync's log of that "
-			  "minute shows whether the node had left.";
+	CLAIM(incident, (!reason || strstr(reason, "has not been seen")) && follows_start(timeline, first)
+				? NOTE_STARTUP_FENCING
+			: is_for_resource ? NOTE_FENCED_FOR_RESOURCE
+			: reason          ? NOTE_FENCED_FOR_ABSENCE
+					  : NOTE_NO_FENCE_REASON);
 }
 
 void find_fencings(struct diagnosis *diagnosis)

@@ -45,7 +45,7 @@ static void diagnose(void *context)
 	log_parse(&input->record, "fuzz.log", 0, text, input->size);
 	diagnosis_make(&input->diagnosis, &input->record, parse_conf(input));
 	for (const struct incident *incident = input->diagnosis.first; incident; incident = incident->next)
-		ALWAYS(incident->summary && incident->evidence_count);
+		ALWAYS(incident_text(incident).summary && incident->evidence_count);
 	diagnosis_write_json(&input->diagnosis, &remarks, input->to);
 	doc = diagnosis_document(&input->diagnosis, &remarks, ENTRIES_MAX);
 	doc_write_text(doc, false, input->to);

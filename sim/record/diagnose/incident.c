@@ -37,69 +37,76 @@ const char *const incident_cause_names[CAUSE_COUNT] = {
 
 const char *const confidence_names[] = {"guess", "likely", "certain"};
 
-static __attribute__((format(printf, 2, 0))) const char *format_text(struct diagnosis *diagnosis, const char *format,
-								     va_list arguments)
-{
-	char text[TEXT_MAX];
-
-	(void)vsnprintf(text, sizeof text, format, arguments);
-	return take_text(&diagnosis->timeline.record->reading, text, strlen(text));
-}
-
 const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
 {
-	const char *text;
+	char text[TEXT_MAX];
 	va_list arguments;
 
 	va_start(arguments, format);
-	text = format_text(diagnosis, format, arguments);
+	(void)vsnprintf(text, sizeof text, format, arguments);
 	va_end(arguments);
-	return text;
+	return take_text(&diagnosis->timeline.record->reading, text, strlen(text));
 }
 
 struct incident *incident_open(struct diagnosis *diagnosis, const struct log_event *event)
 {
 	struct incident *incident = take(&diagnosis->timeline.record->reading, 1, sizeof *incident);
 
-	*incident = (struct incident){
-		.next = diagnosis->latest, .event = event, .begin_ms = event->ms, .end_ms = NO_TIME};
+	*incident = (struct incident){.timeline = &diagnosis->timeline,
+				      .next = diagnosis->latest,
+				      .event = event,
+				      .number = ++diagnosis->count,
+				      .begin_ms = event->ms,
+				      .end_ms = NO_TIME};
 	diagnosis->latest = incident;
-	diagnosis->count++;
 	return incident;
 }
 
-void incident_conclude(struct diagnosis *diagnosis, struct incident *incident, enum incident_cause cause,
-		       enum confidence confidence, const char *format, ...)
+struct incident *incident_open_at(struct diagnosis *diagnosis, struct log_event *event)
 {
-	va_list arguments;
+	struct incident *incident = incident_open(diagnosis, event);
 
-	incident->cause = cause;
-	incident->confidence = confidence;
-	va_start(arguments, format);
-	incident->summary = format_text(diagnosis, format, arguments);
-	va_end(arguments);
+	incident_cite(incident, event);
+	return incident;
 }
 
-void incident_note(struct diagnosis *diagnosis, struct incident_notes *notes, const char *format, ...)
+void incident_claim(struct incident *incident, const struct claim *claim)
 {
-	const char *text;
-	va_list arguments;
+	struct log_record *record = incident->timeline->record;
+	const struct claim_row *row = &claim_rows[claim->id];
+	struct claim **at = &incident->claims;
 
-	va_start(arguments, format);
-	text = format_text(diagnosis, format, arguments);
-	va_end(arguments);
-	for (uint32_t i = 0; i < notes->count; i++)
-		if (strcmp(notes->texts[i], text) == 0)
+	for (; *at; at = &(*at)->next)
+		if (claims_agree(*at, claim, NULL))
 			return;
-	if (notes->count < INCIDENT_NOTES_MAX)
-		notes->texts[notes->count++] = text;
+	*at = memcpy(take(&record->reading, 1, sizeof *claim), claim, sizeof *claim);
+	(*at)->nodes = ids_without(record, &claim->nodes, &(struct ids){0});
+	if (!row->is_variant)
+		return;
+	incident->variant = claim->id;
+	incident->cause = row->cause;
+	incident->confidence = row->confidence;
 }
 
-void incident_add_doubt(struct diagnosis *diagnosis, struct incident *incident, const char *sentence)
+bool incident_has(const struct incident *incident, uint32_t claim)
 {
-	if (sentence)
-		incident->doubt =
-			incident->doubt ? diagnosis_text(diagnosis, "%s %s", incident->doubt, sentence) : sentence;
+	const struct claim *own = incident->claims;
+
+	while (own && own->id != claim)
+		own = own->next;
+	return own != NULL;
+}
+
+bool incidents_agree(const struct incident *one, const struct incident *other)
+{
+	for (const struct claim *a = one->claims, *b = other->claims;; a = a->next, b = b->next) {
+		while (a && !claim_rows[a->id].summary)
+			a = a->next;
+		while (b && !claim_rows[b->id].summary)
+			b = b->next;
+		if (!a || !b || !claims_agree(a, b, claim_rows[a->id].summary))
+			return !a && !b;
+	}
 }
 
 static bool may_hide_return(const struct log_timeline *timeline, const struct log_event *departure)
@@ -110,67 +117,69 @@ static bool may_hide_return(const struct log_timeline *timeline, const struct lo
 	return timeline_next(timeline, departure, own) || timeline_first(timeline, any);
 }
 
-void incident_note_absence(struct diagnosis *diagnosis, struct incident *incident, const char *who)
+void incident_note_absence(struct incident *incident, const struct log_node *node)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
+	struct claim claim = {.id = NOTE_REJOINED, .node = node, .nodes = incident->nodes};
 
-	if (incident->end_ms == NO_TIME && status_shows_return(timeline, &incident->nodes, incident->event))
-		incident_note(diagnosis, &incident->effects,
-			      "%s left the membership. The status output shows a return.", who);
-	else if (incident->end_ms == NO_TIME)
-		incident_note(diagnosis, &incident->effects, "%s left the membership%s.", who,
-			      may_hide_return(timeline, incident->event) ? "" : ", and these logs show no return");
+	if (node && claim.nodes.count < 2)
+		claim.nodes = (struct ids){0};
+	if (incident->end_ms == NO_TIME)
+		claim.id = status_shows_return(timeline, &incident->nodes, incident->event) ? NOTE_RETURN_IN_STATUS
+			   : may_hide_return(timeline, incident->event)                     ? NOTE_LEFT
+											    : NOTE_NO_RETURN;
 	else if (incident->end_ms == incident->event->ms)
-		incident_note(diagnosis, &incident->effects, "%s dropped out of the membership, and rejoined.", who);
-	else if (timeline->lacks_times)
-		incident_note(diagnosis, &incident->effects, "%s left the membership, and rejoined later.", who);
-	else
-		incident_note(diagnosis, &incident->effects, "%s left the membership, and %srejoined %s later.", who,
-			      incident->is_plain_stop && incident->nodes.count > 1 ? "the last of them " : "",
-			      timeline_duration(timeline, incident->end_ms - incident->event->ms));
+		claim.id = NOTE_REJOINED_AT_ONCE;
+	else if (incident->is_plain_stop && incident->nodes.count > 1)
+		claim.id = NOTE_LAST_REJOINED;
+	claim.ms = incident->end_ms == NO_TIME ? NO_TIME : incident->end_ms - incident->event->ms;
+	incident_claim(incident, &claim);
 }
 
-void incident_cite(struct incident *incident, struct log_event *event)
+struct log_event *incident_cite(struct incident *incident, struct log_event *event)
 {
-	uint32_t at = incident->evidence_count;
+	const uint32_t count = incident->evidence_count;
+	const size_t size = sizeof(struct log_event *);
+	uint32_t at = count;
 
 	if (!event)
-		return;
+		return NULL;
 	event->is_explained = true;
-	for (uint32_t i = 0; i < at; i++)
-		if (incident->evidence[i] == event)
-			return;
-	if (at == INCIDENT_EVIDENCE_MAX)
-		return;
-	for (; at && incident->evidence[at - 1] > event; at--)
-		incident->evidence[at] = incident->evidence[at - 1];
-	incident->evidence[at] = event;
-	incident->evidence_count++;
+	while (at && incident->evidence[at - 1] > event)
+		at--;
+	if (at && incident->evidence[at - 1] == event)
+		return event;
+	if (!(count & (count - 1))) { /* the capacity is the next power of two */
+		struct log_event **grown =
+			take(&incident->timeline->record->reading, count ? 2 * (size_t)count : 1, size);
+
+		incident->evidence = count ? memcpy(grown, incident->evidence, count * size) : grown;
+	}
+	memmove(&incident->evidence[at + 1], &incident->evidence[at], (incident->evidence_count++ - at) * size);
+	return incident->evidence[at] = event;
 }
 
-void incident_add_node(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node)
+struct log_event *incident_cited(const struct incident *incident, uint64_t kinds, uint32_t detail)
+{
+	EACH_EVIDENCE(incident, event)
+	if (KIND(event->fact->kind) & kinds || (detail && event->fact->detail == detail))
+		return event;
+	return NULL;
+}
+
+void incident_add_node(struct incident *incident, const struct log_node *node)
 {
 	if (node && node->nodeid)
-		ids_add(diagnosis->timeline.record, &incident->nodes, node->nodeid);
+		ids_add(incident->timeline->record, &incident->nodes, node->nodeid);
 }
-
-struct found_incident {
-	struct incident *incident;
-	uint32_t number; /* in the order found */
-};
 
 static int compare_incidents(const void *one, const void *other)
 {
-	const struct found_incident *a = one, *b = other;
+	const struct incident *a = *(struct incident *const *)one, *b = *(struct incident *const *)other;
 
-	if (a->incident->event != b->incident->event)
-		return a->incident->event < b->incident->event ? -1 : 1;
+	if (a->event != b->event)
+		return a->event < b->event ? -1 : 1;
 	return a->number < b->number ? -1 : 1;
-}
-
-static bool is_link_event(const struct log_event *event)
-{
-	return event->fact->kind == FACT_LINK_DOWN;
 }
 
 /* Its summary differs from one time to the next only in durations and counts. */
@@ -183,7 +192,7 @@ static bool has_figures(const struct incident *incident)
 
 static bool is_alike(const struct incident *one, const struct incident *other)
 {
-	if (is_link_event(one->event) && is_link_event(other->event) &&
+	if (one->event->fact->kind == FACT_LINK_DOWN && other->event->fact->kind == FACT_LINK_DOWN &&
 	    one->event->fact->number != other->event->fact->number)
 		return false;
 	return one->cause == other->cause && one->confidence == other->confidence &&
@@ -191,8 +200,9 @@ static bool is_alike(const struct incident *one, const struct incident *other)
 	       one->fencing == other->fencing && one->has_status == other->has_status &&
 	       one->nodes.count == other->nodes.count &&
 	       (one->nodes.count && has_figures(one)
-			? memcmp(one->nodes.list, other->nodes.list, one->nodes.count * sizeof(uint32_t)) == 0
-			: strcmp(one->summary, other->summary) == 0);
+			? ids_equal(&one->nodes, &other->nodes)
+			: incidents_agree(one, other) &&
+				  (!has_figures(one) || one->duration_ms == other->duration_ms));
 }
 
 /* Of incidents that are alike, the longest stands for all: advice that covers it covers the others. */
@@ -222,36 +232,22 @@ static void add_in_order(struct diagnosis *diagnosis, struct incident *incident)
 
 static void sort_incidents(struct diagnosis *diagnosis)
 {
-	uint32_t count = diagnosis->count, number = count;
-	struct found_incident *all = take(&diagnosis->timeline.record->reading, count, sizeof *all);
+	const uint32_t count = diagnosis->count;
 	struct incident **sorted = take(&diagnosis->timeline.record->reading, count, sizeof(struct incident *));
 
-	for (struct incident *incident = diagnosis->latest; incident; incident = incident->next, number--) {
+	for (struct incident *incident = diagnosis->latest; incident; incident = incident->next) {
 		incident->event = incident->dated_by ? incident->dated_by : incident->event;
-		all[number - 1] = (struct found_incident){incident, number};
+		sorted[incident->number - 1] = incident;
 	}
-	qsort(all, count, sizeof *all, compare_incidents);
+	qsort(sorted, count, sizeof(struct incident *), compare_incidents);
 	diagnosis->count = 0;
 	diagnosis->latest = NULL;
-	for (uint32_t i = 0; i < count; i++)
-		sorted[i] = all[i].incident;
 	join_congestion(diagnosis, sorted, count);
-	join_clean_stops(diagnosis, sorted, count);
-	join_related(diagnosis, sorted, count);
+	join_clean_stops(sorted, count);
+	join_related(sorted, count);
 	for (uint32_t i = 0; i < count; i++)
 		if (sorted[i])
 			add_in_order(diagnosis, sorted[i]);
-}
-
-static void doubt_guessed_order(struct diagnosis *diagnosis)
-{
-	for (struct incident *incident = diagnosis->first; incident; incident = incident->next) {
-		if (incident->confidence == CONFIDENCE_CERTAIN)
-			incident->confidence = CONFIDENCE_LIKELY;
-		incident_add_doubt(diagnosis, incident,
-				   "The times count from each host's boot, so the order of events between hosts is a "
-				   "guess. journalctl -o short-iso-precise would settle it.");
-	}
 }
 
 /* Between its events and those of the nearest other log. NO_TIME: there is no other. */
@@ -284,12 +280,13 @@ void note_distant_log(struct diagnosis *diagnosis, struct incident_notes *remark
 
 		if (ms < DISTANT_MS || ms == NO_TIME)
 			continue;
-		incident_note(
-			diagnosis, remarks,
-			"The messages of %s are %s away from those of any other host. If its clock or time zone "
-			"differs, one event is shown as several incidents. journalctl -o short-iso-precise prints "
-			"the zone.",
-			timeline_label(timeline, node), timeline_duration(timeline, ms));
+		notes_add(remarks, diagnosis_text(diagnosis,
+						  "The messages of %s are %s away from those of any other host. If "
+						  "its clock or time zone "
+						  "differs, one event is shown as several incidents. journalctl -o "
+						  "short-iso-precise prints "
+						  "the zone.",
+						  timeline_label(timeline, node), timeline_duration(timeline, ms)));
 		return;
 	}
 }
@@ -316,20 +313,20 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 	for (struct incident *incident = diagnosis->first; incident; incident = incident->next) {
 		if (incident->is_last_open && !may_hide_return(&diagnosis->timeline, incident->last) &&
 		    !status_shows_return(&diagnosis->timeline, &incident->nodes, incident->last))
-			incident_note(diagnosis, &incident->effects,
-				      "After the last time, these logs show no return.");
-		if (incident->forces_quorum && incident->has_running_peer)
-			incident->remedy = NULL;
-		note_agent_reason(diagnosis, incident);
-		note_nodelist(diagnosis, incident);
-		note_carrier_loss(diagnosis, incident);
-		note_circumstances(diagnosis, incident);
-		note_recovery(diagnosis, incident);
-		note_own_restart(diagnosis, incident);
-		note_standby(diagnosis, incident);
-		note_manual_fencing(diagnosis, incident);
-		find_prevention(diagnosis, incident);
+			CLAIM(incident, NOTE_LAST_TIME_OPEN);
+		note_agent_reason(incident);
+		note_nodelist(incident);
+		note_carrier_loss(incident);
+		note_circumstances(incident);
+		note_recovery(incident);
+		note_own_restart(incident);
+		note_standby(incident);
+		note_manual_fencing(incident);
+		find_prevention(incident);
+		if (diagnosis->timeline.is_order_guessed) {
+			incident->confidence =
+				incident->confidence == CONFIDENCE_GUESS ? CONFIDENCE_GUESS : CONFIDENCE_LIKELY;
+			CLAIM(incident, NOTE_ORDER_GUESSED);
+		}
 	}
-	if (diagnosis->timeline.is_order_guessed)
-		doubt_guessed_order(diagnosis);
 }

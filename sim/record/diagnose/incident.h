@@ -2,60 +2,23 @@
 #ifndef SIM_RECORD_DIAGNOSE_INCIDENT_H
 #define SIM_RECORD_DIAGNOSE_INCIDENT_H
 
-#include "sim/record/diagnose/log_timeline.h"
+#include "sim/record/diagnose/claim.h"
 
-#define INCIDENT_EVIDENCE_MAX 8u
-#define INCIDENT_NOTES_MAX 10u
 #define LINK_EVENTS_MAX 64u                    /* that are searched for the state of a link */
 #define PROXMOX_CHANGE_MAX_MS (45 * SECOND_MS) /* token and consensus; its watchdog allows 60 s without quorum */
 #define LINK_BIT(event) (1u << ((event)->fact->number & 31))
 #define SAME_LIST_MS (60 * MINUTE_MS) /* that is searched for the same retransmit list */
 #define RECENT_INCIDENTS 64u          /* that a finder looks back at */
 
-/* incident_cause_names[] has their names in JSON. */
-enum incident_cause {
-	CAUSE_UNKNOWN,
-	CAUSE_CLEAN_STOP,
-	CAUSE_CRASH, /* of the machine or the daemon */
-	CAUSE_PAUSE,
-	CAUSE_NETWORK, /* all links of some nodes */
-	CAUSE_ONE_WAY,
-	CAUSE_PACKET_LOSS,
-	CAUSE_MTU,
-	CAUSE_LINK_FAILURE, /* of one link among several */
-	CAUSE_LINK_FLAPS,
-	CAUSE_TOKEN_LOSS,
-	CAUSE_OLD_CONFIG,
-	CAUSE_BAD_CONFIG,
-	CAUSE_WRONG_KEY,
-	CAUSE_NOT_JOINED,
-	CAUSE_FENCING,
-	CAUSE_FENCE_RACE,
-	CAUSE_FENCE_LOOP,
-	CAUSE_WATCHDOG,
-	CAUSE_SBD,
-	CAUSE_DEVICE_LOST,
-	CAUSE_NO_QUORUM,
-	CAUSE_RUNS_TWICE,
-	CAUSE_RESOURCE,
-	CAUSE_COUNT
-};
-#define CAUSE(cause) (1u << (cause))
-extern const char *const incident_cause_names[CAUSE_COUNT];
-
-enum confidence { CONFIDENCE_GUESS, CONFIDENCE_LIKELY, CONFIDENCE_CERTAIN };
-extern const char *const confidence_names[];
-
-struct incident_notes {
-	uint32_t count;
-	const char *texts[INCIDENT_NOTES_MAX];
-};
-
 struct incident {
+	const struct log_timeline *timeline;
 	struct incident *next;            /* in order of time */
 	const struct log_event *event;    /* whose time is shown */
 	const struct log_event *dated_by; /* takes its place once all incidents are found; NULL: none does */
+	uint32_t number;                  /* in the order found */
 	int64_t begin_ms, end_ms;         /* end_ms: NO_TIME if the logs do not show it */
+	struct claim *claims;             /* in the order made */
+	uint32_t variant;                 /* the id of the last claim that names a cause */
 	enum incident_cause cause;
 	enum confidence confidence;
 	struct ids nodes;       /* those that it happened to, as far as their ids are known */
@@ -68,27 +31,13 @@ struct incident {
 	bool was_dropped;       /* from the membership */
 	bool cost_quorum;       /* of the nodes that remained */
 	uint32_t remaining;     /* with that: how many they are */
-	bool is_statement;      /* it rests on one message, which states the problem */
-	bool is_old;            /* that message repeats a failure of another time */
 	bool is_after_event;    /* which is only the last message before it */
-	bool is_one_sided;      /* only the side that lost the others has a log, so they may have failed instead */
-	bool is_own_fencing;    /* the peer that left then fenced the node that saw it leave */
 	enum fact_kind fencing; /* the last thing known of that, if it followed; or FACT_NONE */
 	bool is_plain_stop;     /* a clean stop without fencing, whose absence join_clean_stops() notes */
-	bool is_slight;         /* a few retransmissions, which healthy clusters log too */
-	bool is_lone_start;     /* its node started, and met no other */
-	bool is_observation;    /* its summary names no cause */
 	bool has_running_peer;  /* of a node that does not join or has no quorum */
-	bool forces_quorum;     /* its remedy does, which beside a running peer would allow a split brain */
 	bool has_status;        /* status output shows it too, so no earlier incident stands for it */
-	bool names_sbd_disk;    /* in its summary */
-	bool names_quorum;      /* likewise, that it is missing, from an incident that has become part of it */
-	const char *summary;    /* one sentence: who, what and why */
-	const char *doubt;      /* what else it can have been, and which log would settle it; NULL: nothing */
-	const char *remedy;     /* what has to be done; NULL: nothing */
-	struct incident_notes effects, advice; /* the advice has been simulated */
 	uint32_t evidence_count;
-	const struct log_event *evidence[INCIDENT_EVIDENCE_MAX];
+	struct log_event **evidence;  /* in order of time */
 	uint32_t repeats;             /* later incidents with the same cause and nodes, which this one stands for */
 	const struct log_event *last; /* the event of the last of them */
 	bool is_last_open;            /* a node left then, and the logs show no return */
@@ -109,16 +58,30 @@ void note_distant_log(struct diagnosis *diagnosis, struct incident_notes *remark
 /* ---- for the files that find incidents ---- */
 
 struct incident *incident_open(struct diagnosis *diagnosis, const struct log_event *event);
-void incident_conclude(struct diagnosis *diagnosis, struct incident *incident, enum incident_cause cause,
-		       enum confidence confidence, const char *format, ...) __attribute__((format(printf, 5, 6)));
-/* Also marks the event as explained. NULL is ignored. */
-void incident_cite(struct incident *incident, struct log_event *event);
-void incident_add_node(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node);
-void incident_note(struct diagnosis *diagnosis, struct incident_notes *notes, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
-/* That they left at its event, and were back at its end. */
-void incident_note_absence(struct diagnosis *diagnosis, struct incident *incident, const char *who);
-void incident_add_doubt(struct diagnosis *diagnosis, struct incident *incident, const char *sentence);
+/* Also cites the event. */
+struct incident *incident_open_at(struct diagnosis *diagnosis, struct log_event *event);
+/* Adds a copy, unless it has that claim. A variant also sets the cause and the confidence. */
+void incident_claim(struct incident *incident, const struct claim *claim);
+#define CLAIM(incident, ...) incident_claim(incident, &(struct claim){.id = __VA_ARGS__})
+bool incident_has(const struct incident *incident, uint32_t claim);
+/* Their summaries make the same claims. */
+bool incidents_agree(const struct incident *one, const struct incident *other);
+#define is_stated(incident) ((incident)->variant < STATEMENT_COUNT) /* by one message */
+/* Returns the event, and marks it as explained. NULL is ignored. */
+struct log_event *incident_cite(struct incident *incident, struct log_event *event);
+/* Its first evidence of one of these kinds, or else with this detail; NULL: there is none. */
+struct log_event *incident_cited(const struct incident *incident, uint64_t kinds, uint32_t detail);
+void incident_add_node(struct incident *incident, const struct log_node *node);
+/* That its nodes, or else this one, left at its event, and were back at its end. */
+void incident_note_absence(struct incident *incident, const struct log_node *node);
+
+#define EACH_EVIDENCE(incident, event)                                   \
+	for (struct log_event *const *at = (incident)->evidence, *event; \
+	     at && at < (incident)->evidence + (incident)->evidence_count && (event = *at); at++)
+#define EACH_RECENT(diagnosis, each)                      \
+	for (struct incident *each = (diagnosis)->latest; \
+	     each && each->number + RECENT_INCIDENTS > (diagnosis)->count; each = each->next)
+
 const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
@@ -143,16 +106,9 @@ void find_fragments(struct diagnosis *diagnosis);       /* fragments.c */
 /* congestion.c. all: in order of time; those that become part of another are set to NULL. */
 void join_congestion(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
 /* clean_stops.c: likewise. */
-void join_clean_stops(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
+void join_clean_stops(struct incident **all, uint32_t count);
 /* related.c: likewise, and skips those that are NULL. */
-void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
-
-#define WAIT_FOR_ALL_REMEDY                                                                               \
-	"Start or reconnect the other nodes. Only if they are certainly off, run pcs quorum unblock, or " \
-	"corosync-cmapctl -s quorum.cancel_wait_for_all u8 1."
-
-/* statements.c: the Pacemaker that logged it was shutting down, and then has no node for its resources. */
-bool is_during_shutdown(const struct log_timeline *timeline, const struct log_event *event);
+void join_related(struct incident **all, uint32_t count);
 
 /* link_failures.c: adds the incident that begins with this failed link. */
 void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first);
@@ -161,27 +117,20 @@ void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first);
 
 /* Why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
 const char *fence_reason(const struct log_event *fence);
-const char *fencing_remedy(const struct log_event *failure);
+void note_fencing_remedy(struct incident *incident, const struct log_event *failure);
 bool is_manual_fencing(const struct log_event *fence);
-void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident);
+void note_manual_fencing(struct incident *incident);
 /* The reason is that the node had left. */
 bool fence_follows_departure(const struct log_event *fence);
 /* The node that could not fence was fenced itself, so its attempt holds nothing up. */
 bool is_failure_of_loser(const struct log_timeline *timeline, const struct log_event *failure);
 
-/* ---- watchdogs.c ---- */
-
-/* That sbd no longer feeds the watchdog; NULL also if it has recovered since. */
-struct log_event *find_last_sbd_warning(const struct log_timeline *timeline, const struct log_node *node,
-					int64_t from_ms, int64_t to_ms);
-
 /* ---- local_causes.c: each concludes the incident if the logs show that cause between its begin_ms and until_ms ---- */
 
-bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
-		      int64_t until_ms);
-/* "was killed, or crashed", or more exactly if the kernel says why. */
-const char *describe_kill(const struct log_timeline *timeline, const struct log_event *killed);
-void note_quorum_losses(struct diagnosis *diagnosis, struct incident *incident, int64_t from_ms, int64_t to_ms);
+bool explain_by_pause(struct incident *incident, const struct log_node *node, int64_t until_ms);
+/* How corosync was killed, as exactly as the kernel or systemd says. */
+void conclude_kill(struct incident *incident, const struct log_event *killed);
+void note_quorum_losses(struct incident *incident, int64_t from_ms, int64_t to_ms);
 /* Not one of those that are normal while a new ring starts. */
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event);
 /* The peer that the event is about has stopped, or else no link to it works. */
@@ -195,43 +144,42 @@ struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t 
 /* The same messages of the same ring are still missing. */
 bool is_same_retransmit(const struct log_event *one, const struct log_event *other);
 /* MTU trouble or lost packets. */
-bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
-/* Sets its duration: from the first lost packet until the network was back. Returns " for about 5 s", or "". */
-const char *measure_outage(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
+bool explain_by_bad_path(struct incident *incident, int64_t until_ms);
+/* Sets its duration: from the first lost packet until the network was back. */
+void measure_outage(struct incident *incident, int64_t until_ms);
 /* When the token was last seen, from a message that it is missing. */
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event);
 
 /* ---- network_cards.c ---- */
 
 /* Cites and returns what the node's kernel said about its network card; NULL: nothing. */
-const struct log_event *cite_network_card(struct diagnosis *diagnosis, struct incident *incident,
-					  const struct log_node *node, int64_t until_ms);
+const struct log_event *cite_network_card(struct incident *incident, const struct log_node *node, int64_t until_ms);
 /* That of another node which lost its link at the same time; NULL: there is none. */
 struct log_event *find_other_card(const struct log_timeline *timeline, const struct log_event *card);
 /* Sets what is still open about that card, and its repair. */
-void note_card_failure(const struct log_timeline *timeline, struct incident *incident, const struct log_event *card);
+void note_card_failure(struct incident *incident, const struct log_event *card);
 /* How long a cited interface was down, if corosync's lines do not show the length of the outage. */
-void note_carrier_loss(struct diagnosis *diagnosis, struct incident *incident);
+void note_carrier_loss(struct incident *incident);
 
 /* ---- fragments.c ---- */
 
 /* That the node which saw others leave then restarted, as the loser of a fence race does. */
-void note_own_restart(struct diagnosis *diagnosis, struct incident *incident);
+void note_own_restart(struct incident *incident);
 /* The nodes to which resources cannot move. */
-void note_standby(struct diagnosis *diagnosis, struct incident *incident);
+void note_standby(struct incident *incident);
 
 /* ---- circumstances.c ---- */
 
-void note_circumstances(struct diagnosis *diagnosis, struct incident *incident);
+void note_circumstances(struct incident *incident);
 
 /* ---- agent_reasons.c ---- */
 
-void note_agent_reason(struct diagnosis *diagnosis, struct incident *incident);
+void note_agent_reason(struct incident *incident);
 
 /* ---- join_failures.c ---- */
 
 /* Notes what is suspect in the nodelist, if that can be the cause. */
-void note_nodelist(struct diagnosis *diagnosis, struct incident *incident);
+void note_nodelist(struct incident *incident);
 
 /* ---- recoveries.c ---- */
 
@@ -239,11 +187,11 @@ void note_nodelist(struct diagnosis *diagnosis, struct incident *incident);
 bool status_shows_return(const struct log_timeline *timeline, const struct ids *nodes, const struct log_event *ring);
 /* The first ring of another log from that time on in which the node is a member, and stays one; NULL: there is none. */
 struct log_event *find_later_membership(const struct log_timeline *timeline, const struct log_node *node, int64_t ms);
-void note_recovery(struct diagnosis *diagnosis, struct incident *incident);
+void note_recovery(struct incident *incident);
 
 /* ---- prevention.c ---- */
 
 /* Simulates the incident with other settings, and notes those that help. */
-void find_prevention(struct diagnosis *diagnosis, struct incident *incident);
+void find_prevention(struct incident *incident);
 
 #endif

@@ -3,85 +3,50 @@
 
 #include "sim/conf/conf.h"
 #include "sim/record/diagnose/incident.h"
-#include "sim/record/statement.h"
 
-#define EXIT_MS (10 * SECOND_MS)
 #define RUN_MS (60 * MINUTE_MS) /* messages of one kind within this time are one incident */
 #define JOIN_MS (20 * SECOND_MS)
 
 static struct incident *open_for_node(struct diagnosis *diagnosis, struct log_event *event, int64_t within_ms)
 {
-	struct incident *incident = incident_open(diagnosis, event);
+	struct incident *incident = incident_open_at(diagnosis, event);
 
-	incident_add_node(diagnosis, incident, event->node);
-	incident_cite(incident, event);
-	timeline_explain(&diagnosis->timeline, (struct event_query){KIND(event->fact->kind), event->node, event->ms,
-								    event->ms + within_ms});
+	incident_add_node(incident, event->node);
+	explain_events(&diagnosis->timeline, KIND(event->fact->kind), event->node, event->ms, event->ms + within_ms);
 	return incident;
 }
 
 static void explain_old_config(struct diagnosis *diagnosis, struct log_event *event)
 {
 	struct incident *incident = open_for_node(diagnosis, event, 0);
-	const char *who = timeline_label(&diagnosis->timeline, event->node);
 	const uint32_t own = event->fact->other, theirs = event->fact->number;
 
 	incident->was_dropped = true;
-	incident_note(diagnosis, &incident->effects,
-		      "It does so at every start with that file, as soon as it meets the other nodes.");
-	timeline_explain(&diagnosis->timeline,
-			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
-	if (!theirs) {
-		incident_conclude(diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
-				  "corosync on %s exited, because another node has a higher config_version", who);
-		incident->remedy =
-			"Compare /etc/corosync/corosync.conf on all nodes, copy the right one, and start corosync.";
-		return;
-	}
-	if (own > theirs) {
-		incident_conclude(
-			diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
-			"corosync on %s exited, because it has config_version %u where another node runs with %u",
-			who, own, theirs);
-		incident->remedy =
-			"Give all nodes the right corosync.conf, run corosync-cfgtool -R on a running one, "
-			"and start corosync.";
-		return;
-	}
-	incident_conclude(diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
-			  "%s had an old corosync.conf, with config_version %u where another node has %u, so its "
-			  "corosync exited",
-			  who, own, theirs);
-	incident->remedy = diagnosis_text(
-		diagnosis,
-		"Copy /etc/corosync/corosync.conf from a node with version %u to %s, and start corosync there. If "
-		"only one node has that version, first check that its file is the right one.%s",
-		theirs, who,
-		diagnosis->timeline.is_proxmox ? " /etc/pve/corosync.conf must have that version too." : "");
+	CLAIM(incident,
+	      !theirs        ? VARIANT_OTHER_CONFIG
+	      : own > theirs ? VARIANT_NEWER_CONFIG
+			     : VARIANT_OLDER_CONFIG,
+	      .node = event->node, .n = own, .m = theirs);
+	CLAIM(incident, NOTE_AT_EVERY_START);
+	explain_events(incident->timeline, KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS);
 }
 
 static void explain_bad_config(struct diagnosis *diagnosis, struct log_event *event)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct incident *incident = open_for_node(diagnosis, event, EXIT_MS);
-	struct log_event *end = timeline_first(
-		timeline, (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
+	struct log_event *end = first_event(timeline, KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS);
 
 	incident_cite(incident, end);
-	incident_conclude(diagnosis, incident, CAUSE_BAD_CONFIG, CONFIDENCE_CERTAIN,
-			  "corosync on %s refused its configuration%s: \"%s\"", timeline_label(timeline, event->node),
-			  end ? ", and exited" : "", event->fact->words);
-	timeline_explain(timeline,
-			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
-	incident->remedy = "votesim check corosync.conf usually names the line, and what to write instead.";
+	CLAIM(incident, VARIANT_CONFIG_REFUSED, .node = event->node, .name = event->fact->words, .n = end != NULL);
+	explain_events(timeline, KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS);
 }
 
 /* It is alone, or another node that is not in its ring cannot read packets either. A scan reaches members too. */
 static bool is_kept_out(const struct log_timeline *timeline, const struct log_event *event)
 {
 	const struct event_query around = {KIND(FACT_BAD_PACKET), NULL, event->ms - JOIN_MS, event->ms + JOIN_MS};
-	const struct log_event *ring =
-		timeline_last(timeline, (struct event_query){KIND(FACT_RING), event->node, -NO_TIME, around.to_ms});
+	const struct log_event *ring = last_event(timeline, KIND(FACT_RING), event->node, -NO_TIME, around.to_ms);
 
 	if (ring && ring->fact->list.count == 1)
 		return true;
@@ -95,43 +60,17 @@ static bool is_kept_out(const struct log_timeline *timeline, const struct log_ev
 static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *event)
 {
 	struct incident *incident = open_for_node(diagnosis, event, RUN_MS);
-	const char *who = timeline_label(&diagnosis->timeline, event->node);
 
 	if (event->fact->kind == FACT_REJECTED_PACKET) {
-		incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED, CONFIDENCE_CERTAIN,
-				  "%s rejects packets from %s, an address that is not in its nodelist", who,
-				  event->fact->place);
-		incident->doubt =
-			"Either the nodes' files differ, a node sends from another address than its ring "
-			"address, or a removed node still runs. The corosync.conf of each node would settle it.";
+		CLAIM(incident, VARIANT_PACKETS_REJECTED, .node = event->node, .place = event->fact->place);
 		return;
 	}
-	incident_conclude(
-		diagnosis, incident, CAUSE_WRONG_KEY, CONFIDENCE_LIKELY,
-		"%s receives packets that it cannot decrypt or parse, as from a sender with another authkey, "
-		"cipher, transport or major version",
-		who);
 	incident->has_running_peer = true;
-	incident->doubt = diagnosis_text(
-		diagnosis, "%ssha256sum /etc/corosync/authkey and the totem section on each node would settle it.",
-		is_kept_out(&diagnosis->timeline, event)
-			? "The line does not show what differs. "
-			: "The sender may also belong to another cluster, or be a port scanner, which is harmless. ");
-	if (diagnosis->timeline.is_corosync2 && diagnosis->timeline.has_corosync3)
-		incident->doubt = "These logs are of both corosync 2 and 3, which cannot form one cluster. corosync "
-				  "-v on each node would confirm that.";
-}
-
-static void explain_no_ring(struct diagnosis *diagnosis, struct log_event *event)
-{
-	struct incident *incident = open_for_node(diagnosis, event, RUN_MS);
-
-	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED, CONFIDENCE_LIKELY,
-			  "%s cannot form a ring: some of corosync's packets never arrive",
-			  timeline_label(&diagnosis->timeline, event->node));
-	incident->doubt =
-		"A firewall on this node or on one that it hears, or blocked multicast, is the usual cause. "
-		"tcpdump udp port 5405 on both ends would settle it.";
+	CLAIM(incident, VARIANT_PACKETS_UNREADABLE, .node = event->node);
+	CLAIM(incident,
+	      diagnosis->timeline.is_corosync2 && diagnosis->timeline.has_corosync3 ? NOTE_TWO_VERSIONS
+										    : NOTE_COMPARE_KEYS,
+	      .n = is_kept_out(&diagnosis->timeline, event));
 }
 
 void find_refused_nodes(struct diagnosis *diagnosis)
@@ -147,7 +86,7 @@ void find_refused_nodes(struct diagnosis *diagnosis)
 		else if (kind == FACT_BAD_PACKET || kind == FACT_REJECTED_PACKET)
 			explain_bad_packets(diagnosis, event);
 		else if (kind == FACT_NO_RING)
-			explain_no_ring(diagnosis, event);
+			CLAIM(open_for_node(diagnosis, event, RUN_MS), VARIANT_NO_RING, .node = event->node);
 	}
 }
 
@@ -156,9 +95,9 @@ static const struct log_node *find_running_peer(const struct log_timeline *timel
 {
 	for (uint32_t i = 0; i < timeline->node_count; i++) {
 		const struct log_node *other = &timeline->nodes[i];
-		const struct log_event *last = timeline_last(
-			timeline, (struct event_query){KIND(FACT_RING) | KIND(FACT_STOPPING) | KIND(FACT_ENDED),
-						       other, ring->ms - RUN_MS, ring->ms + RUN_MS});
+		const struct log_event *last =
+			last_event(timeline, KIND(FACT_RING) | KIND(FACT_STOPPING) | KIND(FACT_ENDED), other,
+				   ring->ms - RUN_MS, ring->ms + RUN_MS);
 
 		if (other != ring->node && last && last->fact->kind == FACT_RING)
 			return other;
@@ -166,26 +105,13 @@ static const struct log_node *find_running_peer(const struct log_timeline *timel
 	return NULL;
 }
 
-static const char *state_of_peers(struct diagnosis *diagnosis, const struct log_node *peer, uint32_t peer_with_status)
-{
-	if (peer)
-		return diagnosis_text(diagnosis, "%s seems to be running, so",
-				      timeline_label(&diagnosis->timeline, peer));
-	return peer_with_status ? diagnosis_text(diagnosis, "The status output shows corosync running on node %u, so",
-						 peer_with_status)
-				: "The others may be down, or";
-}
-
 /* The logs show no end of an outage that had cut it off before. */
 static bool was_cut_off(const struct diagnosis *diagnosis, const struct log_event *boot)
 {
-	const struct incident *incident = diagnosis->latest;
-
-	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next)
-		if (incident->cause == CAUSE_NETWORK && incident->end_ms == NO_TIME &&
-		    incident->event->ms < boot->ms &&
-		    (ids_have(&incident->nodes, boot->node->nodeid) || diagnosis->timeline.cluster_size == 2))
-			return true;
+	EACH_RECENT(diagnosis, incident)
+	if (incident->cause == CAUSE_NETWORK && incident->end_ms == NO_TIME && incident->event->ms < boot->ms &&
+	    (ids_have(&incident->nodes, boot->node->nodeid) || diagnosis->timeline.cluster_size == 2))
+		return true;
 	return false;
 }
 
@@ -233,47 +159,25 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	incident_cite(incident, boot);
 	incident_cite(incident, waiting);
 	incident_cite(incident, fence);
-	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED,
-			  node->last_ms > boot->ms + JOIN_MS || waiting ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS,
-			  "%s started, and its log shows %s after that%s", timeline_label(timeline, node),
-			  link    ? "a working link, but no ring with another node"
-			  : fence ? "no other node"
-				  : "neither another node nor quorum",
-			  waiting ? "; because of wait_for_all or two_node, it waits until it has seen all nodes"
-				  : "");
-
-	incident->is_lone_start = true;
-	incident->is_observation = !waiting;
+	CLAIM(incident, VARIANT_LONE_START, .node = node);
+	CLAIM(incident, incident_cite(incident, link) ? NOTE_LINK_BUT_NO_RING : NOTE_MET_NOBODY, .n = fence != NULL);
+	if (waiting)
+		CLAIM(incident, NOTE_WAITS_FOR_ALL);
 	peer = find_running_peer(timeline, ring);
 	peer_with_status = status_of_other_partition(timeline, node->nodeid, 1);
-	incident->has_running_peer = peer || peer_with_status || link;
-	incident->remedy = waiting ? WAIT_FOR_ALL_REMEDY : NULL;
-	incident->forces_quorum = waiting;
-	incident->doubt = diagnosis_text(diagnosis,
-					 "%s %sa wrong address or a firewall may be in the way. %s and the "
-					 "corosync.conf and log of each node would settle it.",
-					 state_of_peers(diagnosis, peer, peer_with_status),
-					 timeline_may_use_key(timeline) ? "another authkey, " : "",
-					 timeline_path_check(timeline));
-	if (link) {
-		incident_cite(incident, link);
-		incident->doubt = "Small packets reach that peer. The path may drop large ones, or the nodes' files "
-				  "may differ. "
-				  "ping -M do -s SIZE, and the corosync.conf and log of each node, would settle it.";
-	} else if (was_cut_off(diagnosis, boot)) {
-		incident->doubt = diagnosis_text(diagnosis,
-						 "The network outage from before its start may still last, or the "
-						 "other side may be off. %s would settle it.",
-						 timeline_path_check(timeline));
-		incident->has_running_peer = true;
+	incident->has_running_peer = peer || peer_with_status || link || was_cut_off(diagnosis, boot);
+	if (!link)
+		CLAIM(incident, was_cut_off(diagnosis, boot) ? NOTE_OUTAGE_MAY_LAST : NOTE_SOMETHING_IN_THE_WAY,
+		      .peer = peer, .n = peer_with_status);
+	if (node->last_ms <= boot->ms + JOIN_MS && !waiting) {
+		incident->confidence = CONFIDENCE_GUESS;
+		CLAIM(incident, NOTE_LOG_MAY_END_EARLY);
 	}
-	if (incident->confidence == CONFIDENCE_GUESS)
-		incident->doubt = diagnosis_text(diagnosis, "The log may just end too early. %s", incident->doubt);
 }
 
-void note_nodelist(struct diagnosis *diagnosis, struct incident *incident)
+void note_nodelist(struct incident *incident)
 {
-	const struct conf *conf = diagnosis->timeline.conf ? diagnosis->timeline.conf->conf : NULL;
+	const struct conf *conf = incident->timeline->conf ? incident->timeline->conf->conf : NULL;
 	const uint32_t causes = CAUSE(CAUSE_NOT_JOINED) | CAUSE(CAUSE_NO_QUORUM);
 
 	if (!conf || !(CAUSE(incident->cause) & causes || incident->peers.count))
@@ -281,25 +185,22 @@ void note_nodelist(struct diagnosis *diagnosis, struct incident *incident)
 	for (const struct conf_remark *remark = conf->remark; remark < conf->remark + conf->remark_count; remark++)
 		for (uint32_t i = 0; remark->weighs && i < conf->node_count; i++)
 			if (remark->line == conf->node_lines[i] && conf->names[i])
-				incident_note(diagnosis, &incident->effects, "In corosync.conf, for %s: %s",
-					      record_printable(diagnosis->timeline.record, conf->names[i],
-							       strlen(conf->names[i])),
-					      remark->finding);
+				CLAIM(incident, NOTE_NODELIST,
+				      .place = record_printable(incident->timeline->record, conf->names[i],
+								strlen(conf->names[i])),
+				      .name = remark->finding);
 }
 
 static void explain_exit(struct diagnosis *diagnosis, struct log_event *event)
 {
 	struct incident *incident = open_for_node(diagnosis, event, EXIT_MS);
 
-	incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN, "corosync on %s %s",
-			  timeline_label(&diagnosis->timeline, event->node),
-			  event->fact->kind == FACT_KILLED ? describe_kill(&diagnosis->timeline, event)
-							   : "exited with an error");
-	if (event->fact->kind == FACT_ENDED)
-		incident->doubt = "votesim does not recognize a reason in these logs. corosync's last lines before "
-				  "the exit usually state it; corosync -f prints them.";
-	timeline_explain(&diagnosis->timeline, (struct event_query){KIND(FACT_KILLED) | KIND(FACT_ENDED), event->node,
-								    event->ms, event->ms + EXIT_MS});
+	if (event->fact->kind == FACT_KILLED)
+		conclude_kill(incident, event);
+	else
+		CLAIM(incident, VARIANT_EXITED_UNEXPLAINED, .node = event->node);
+	explain_events(&diagnosis->timeline, KIND(FACT_KILLED) | KIND(FACT_ENDED), event->node, event->ms,
+		       event->ms + EXIT_MS);
 }
 
 void find_lonely_nodes(struct diagnosis *diagnosis)

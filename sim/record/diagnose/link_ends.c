@@ -13,17 +13,11 @@ void add_failed_link(const struct log_timeline *timeline, struct link_ends *ends
 		ends->other = NULL;
 }
 
-const char *name_ends(struct diagnosis *diagnosis, struct incident *incident, const struct link_ends *ends)
+void claim_for_ends(struct incident *incident, const struct link_ends *ends, struct claim claim)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
-
-	incident_add_node(diagnosis, incident, ends->one);
-	incident_add_node(diagnosis, incident, ends->other);
-	if (ends->one && ends->other)
-		return diagnosis_text(diagnosis, "between %s and %s", timeline_label(timeline, ends->one),
-				      timeline_label(timeline, ends->other));
-	if (ends->one || ends->other)
-		return diagnosis_text(diagnosis, "of %s",
-				      timeline_label(timeline, ends->one ? ends->one : ends->other));
-	return "of several nodes";
+	incident_add_node(incident, ends->one);
+	incident_add_node(incident, ends->other);
+	claim.node = ends->one ? ends->one : ends->other;
+	claim.peer = ends->one ? ends->other : NULL;
+	incident_claim(incident, &claim);
 }

@@ -11,7 +11,7 @@ struct link_ends {
 };
 
 void add_failed_link(const struct log_timeline *timeline, struct link_ends *ends, struct log_event *down);
-/* "between alfa and bravo", "of alfa" or "of several nodes"; the incident gets those nodes. */
-const char *name_ends(struct diagnosis *diagnosis, struct incident *incident, const struct link_ends *ends);
+/* Makes the claim with the ends as its node and peer. The incident gets those nodes. */
+void claim_for_ends(struct incident *incident, const struct link_ends *ends, struct claim claim);
 
 #endif

@@ -1,8 +1,6 @@
 /* A link that fails, once or again and again, without breaking the ring. */
 #include "sim/record/diagnose/link_ends.h"
-#include "sim/record/statement.h"
 
-#define SLACK_MS (2 * SECOND_MS)
 #define LINK_GAP_MS (6 * 60 * MINUTE_MS) /* failures of a link that are further apart are separate incidents */
 #define RRP_DELAY_MS (10 * SECOND_MS)    /* until corosync 2 has counted enough problems */
 #define SCATTERED_PLACES 3u              /* with failures at so many, their network is the common factor */
@@ -72,8 +70,7 @@ static bool is_failure_of_link(const struct log_timeline *timeline, const struct
 
 static struct log_event *next_link_event(const struct log_timeline *timeline, const struct log_event *event)
 {
-	return timeline_next(timeline, event,
-			     (struct event_query){KINDS_LINK, NULL, event->ms, event->ms + LINK_GAP_MS});
+	return next_event(timeline, event, KINDS_LINK, NULL, event->ms + LINK_GAP_MS);
 }
 
 static struct link_failure read_failure(const struct log_timeline *timeline, struct log_event *first)
@@ -188,77 +185,62 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 }
 
 /* A log is at one end of all its links, so that node is named without blame. */
-static void conclude_scattered(struct diagnosis *diagnosis, struct incident *incident,
-			       const struct link_history *history)
+static void conclude_scattered(struct incident *incident, const struct link_history *history)
 {
 	const struct log_node *common = history->ends.one ? history->ends.one : history->ends.other;
 
 	incident_cite(incident, history->latest);
-	incident_conclude(diagnosis, incident, CAUSE_LINK_FLAPS, CONFIDENCE_LIKELY,
-			  "link %u went down %u times, between %s%s", incident->event->fact->number,
-			  history->failures,
-			  common ? timeline_label(&diagnosis->timeline, common) : "different nodes",
-			  common ? " and different nodes" : "");
-	incident_add_node(diagnosis, incident, common);
+	CLAIM(incident, VARIANT_LINKS_FLAP, .node = common, .n = incident->event->fact->number,
+	      .m = history->failures);
+	incident_add_node(incident, common);
 }
 
 /* Unless another link worked, the lines of knet do not tell a failed link from a failed peer. */
-static void conclude_link(struct diagnosis *diagnosis, struct incident *incident, const struct link_history *history,
-			  bool has_other_link)
+static void conclude_link(struct incident *incident, const struct link_history *history, bool has_other_link)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
-	const char *ends = name_ends(diagnosis, incident, &history->ends),
-		   *longest = timeline_duration(timeline, history->longest_ms);
-	uint32_t link = incident->event->fact->number;
-	bool is_down = history->last_down > history->last_up, is_timed = !is_down && !timeline->lacks_times;
-	bool is_long = is_down || history->other_down ||
-		       history->longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms;
-	enum incident_cause cause = history->was_last && is_long ? CAUSE_UNKNOWN
-				    : history->failures > 1      ? CAUSE_LINK_FLAPS
-				    : has_other_link || is_long  ? CAUSE_LINK_FAILURE
-								 : CAUSE_NETWORK;
-	enum confidence confidence = has_other_link           ? CONFIDENCE_CERTAIN
-				     : cause == CAUSE_UNKNOWN ? CONFIDENCE_GUESS
-							      : CONFIDENCE_LIKELY;
+	const struct log_timeline *timeline = incident->timeline;
+	const bool is_down = history->last_down > history->last_up;
+	const bool is_long = is_down || history->other_down ||
+			     history->longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms;
+	struct claim claim = {.id = incident->event->fact->nodeid ? VARIANT_LINK_DOWN : VARIANT_RING_FAULTY,
+			      .n = incident->event->fact->number,
+			      .m = history->failures,
+			      .ms = is_down ? NO_TIME : history->longest_ms};
 
 	if (history->failures > 1)
-		incident_conclude(diagnosis, incident, cause, confidence, "link %u %s %swent down %u times%s%s", link,
-				  ends, has_other_link || !is_long ? "flaps: it " : "", history->failures,
-				  is_timed ? ", for up to " : "", is_timed ? longest : "");
-	else
-		incident_conclude(diagnosis, incident, cause, confidence, "link %u %s %s%s%s", link, ends,
-				  incident->event->fact->nodeid ? "went down" : "was marked faulty",
-				  is_timed ? " for " : "", is_timed ? longest : "");
+		claim.id = has_other_link || !is_long ? VARIANT_LINK_FLAPS : VARIANT_LINK_DOWN_OFTEN;
+	claim_for_ends(incident, &history->ends, claim);
+	if (history->was_last && is_long) {
+		incident->cause = CAUSE_UNKNOWN;
+		incident->confidence = CONFIDENCE_GUESS;
+	} else if (has_other_link) {
+		incident->confidence = CONFIDENCE_CERTAIN;
+	} else if (history->failures <= 1 && !is_long) {
+		incident->cause = CAUSE_NETWORK;
+	}
 	if (!has_other_link && is_long)
-		incident->doubt = "The network may have failed, or the other node may have been stopped or paused, "
-				  "or have crashed. The lines with TOTEM, and the other node's log, would settle it.";
+		CLAIM(incident, NOTE_LINK_OR_PEER);
 }
 
-static void note_lasting_failure(struct diagnosis *diagnosis, struct incident *incident,
-				 const struct link_history *history)
+static void note_lasting_failure(struct incident *incident, const struct link_history *history)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 	const bool is_first_down =
 		history->last_down > history->last_up && stays_down(timeline, history->last_down, NO_TIME);
 	const struct log_event *down = is_first_down ? history->last_down : history->other_down;
 
 	if (is_first_down && !history->is_scattered)
-		incident_note(diagnosis, &incident->effects, "%s logs do not show that the link came up again.",
-			      history->last_up ? "After the last time, these" : "These");
-	else if (down && stays_down(timeline, down, NO_TIME) && history->is_scattered)
-		incident_note(diagnosis, &incident->effects,
-			      "These logs do not show that the link from %s to node %u came up again.",
-			      timeline_label(timeline, down->node), down->fact->nodeid);
+		CLAIM(incident, history->last_up ? NOTE_LINK_DOWN_AT_LAST : NOTE_LINK_STAYS_DOWN);
 	else if (down && stays_down(timeline, down, NO_TIME))
-		incident_note(diagnosis, &incident->effects,
-			      "These logs do not show that the link to node %u came up again.", down->fact->nodeid);
+		CLAIM(incident, NOTE_OTHER_LINK_STAYS_DOWN, .node = history->is_scattered ? down->node : NULL,
+		      .n = down->fact->nodeid);
 }
 
 void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct link_history history = follow_link(timeline, first);
-	struct incident *incident = incident_open(diagnosis, first);
+	struct incident *incident = incident_open_at(diagnosis, first);
 	const struct log_event *card;
 	bool is_rrp = !first->fact->nodeid;
 	const int64_t change_ms = (int64_t)timeline->token_ms + timeline->consensus_ms + SLACK_MS;
@@ -270,42 +252,26 @@ void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first)
 					     : timeline->link_count > 1);
 
 	incident->begin_ms -= is_rrp ? RRP_DELAY_MS : 0;
-	card = cite_network_card(diagnosis, incident, NULL, first->ms + SLACK_MS);
+	card = cite_network_card(incident, NULL, first->ms + SLACK_MS);
 	if (is_rrp && card && !find_other_card(timeline, card))
 		history.ends.one = card->node;
-	incident_cite(incident, first);
+
 	incident_cite(incident, history.last_down);
 	incident_cite(incident, history.last_up);
 	if (history.is_scattered)
-		conclude_scattered(diagnosis, incident, &history);
+		conclude_scattered(incident, &history);
 	else
-		conclude_link(diagnosis, incident, &history, has_other_link);
+		conclude_link(incident, &history, has_other_link);
 	if (!timeline_has_departure(timeline, first->ms, end_ms))
-		incident_note(
-			diagnosis, &incident->effects,
-			has_other_link
-				? "Another link carried the traffic. These logs show no node leaving at that time."
-				: "These logs show no node leaving at that time.");
+		CLAIM(incident, has_other_link ? NOTE_OTHER_LINK_KEPT_ALL : NOTE_NOBODY_LEFT);
 	else if (has_other_link)
-		incident_note(diagnosis, &incident->effects, "Another link carried the traffic.");
-	note_lasting_failure(diagnosis, incident, &history);
-	if (card)
-		incident_note(diagnosis, &incident->effects,
-			      card->fact->detail == SIGN_TAKEN_DOWN
-				      ? "A command such as ifdown took an interface of %s down at that time."
-				      : "%s reported a failed interface at that time.",
-			      timeline_label(timeline, card->node));
-	if (card)
-		note_card_failure(timeline, incident, card);
-	else if (is_rrp)
-		incident->doubt = "A slow or saturated ring, or one with a silent peer, is marked faulty too. The "
-				  "kernel's messages and ip -s "
-				  "link would tell that from a broken one.";
-	else if (!incident->doubt)
-		incident->doubt = diagnosis_text(
-			diagnosis,
-			"By default, one lost ping can take a link down, so a saturated link%s "
-			"looks like a broken one. "
-			"The kernel's messages, ip -s link and the switch's port counters would tell them apart.",
-			has_other_link ? "" : ", or a peer that stalls or restarts,");
+		CLAIM(incident, NOTE_OTHER_LINK);
+	note_lasting_failure(incident, &history);
+	if (card) {
+		CLAIM(incident, card->fact->detail == SIGN_TAKEN_DOWN ? NOTE_TAKEN_DOWN_THEN : NOTE_CARD_FAILED_THEN,
+		      .node = card->node);
+		note_card_failure(incident, card);
+	} else if (is_rrp || !incident_has(incident, NOTE_LINK_OR_PEER)) {
+		CLAIM(incident, is_rrp ? NOTE_SLOW_RING : NOTE_LOST_PING, .n = !has_other_link);
+	}
 }

@@ -7,8 +7,7 @@
 /* An excerpt may leave out thousands of equal lines. */
 static struct log_event *next_retransmit(const struct log_timeline *timeline, const struct log_event *last)
 {
-	struct log_event *next = timeline_next(
-		timeline, last, (struct event_query){KIND(FACT_RETRANSMIT), NULL, last->ms, last->ms + SAME_LIST_MS});
+	struct log_event *next = next_event(timeline, last, KIND(FACT_RETRANSMIT), NULL, last->ms + SAME_LIST_MS);
 
 	return next && (next->ms - last->ms <= RETRANSMIT_GAP_MS || is_same_retransmit(last, next)) ? next : NULL;
 }
@@ -17,66 +16,43 @@ static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *f
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct log_event *last = first;
-	struct incident *incident, probe = {.begin_ms = first->ms};
+	struct incident *incident = incident_open(diagnosis, first);
 
 	for (struct log_event *next = first; next; next = next_retransmit(timeline, last)) {
 		last = next;
 		last->is_explained = true;
 	}
-	if (!explain_by_bad_path(diagnosis, &probe, last->ms)) {
-		if (find_mtu_trouble(timeline, first->ms - RETRANSMIT_GAP_MS, last->ms + RETRANSMIT_GAP_MS))
-			return; /* which accounts for them */
-		incident_cite(&probe, first);
-		incident_conclude(diagnosis, &probe, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
-				  "the network lost a few packets, which corosync sent again");
-		probe.is_slight = true;
-		probe.doubt = "A node that is briefly too busy looks the same. By themselves, a few such lines are "
-			      "harmless.";
+	if (explain_by_bad_path(incident, last->ms)) {
+		CLAIM(incident, NOTE_RETRANSMITS_DELAY);
+	} else if (find_mtu_trouble(timeline, first->ms - RETRANSMIT_GAP_MS, last->ms + RETRANSMIT_GAP_MS)) {
+		diagnosis->latest = incident->next; /* that accounts for them */
+		diagnosis->count--;
+	} else {
+		incident_cite(incident, first);
+		CLAIM(incident, VARIANT_FEW_PACKETS_LOST);
 	}
-	incident = incident_open(diagnosis, first);
-	probe.next = incident->next;
-	probe.event = first;
-	probe.end_ms = last->ms;
-	*incident = probe;
-	incident_cite(incident, last);
-	if (!incident->is_slight)
-		incident_note(diagnosis, &incident->effects, "Retransmissions delay everything that uses corosync%s.",
-			      timeline->is_proxmox ? ", such as /etc/pve" : "");
+	incident->end_ms = incident_cite(incident, last)->ms;
 }
 
 static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)
 {
-	struct incident *incident = incident_open(diagnosis, event);
+	struct incident *incident = incident_open_at(diagnosis, event);
 	struct link_ends ends = {0};
 	bool has_warning = false;
 
 	add_failed_link(&diagnosis->timeline, &ends, event);
-	incident_cite(incident, event);
+
 	for (struct log_event *next = event, *last = event; next;
-	     next = timeline_next(&diagnosis->timeline, next,
-				  (struct event_query){KINDS_MTU, event->node, next->ms, last->ms + MTU_GAP_MS}))
+	     next = next_event(&diagnosis->timeline, next, KINDS_MTU, event->node, last->ms + MTU_GAP_MS))
 		if (is_mtu_trouble(next) && next->fact->nodeid == event->fact->nodeid) {
 			next->is_explained = true;
 			has_warning |= next->fact->kind == FACT_MTU_TROUBLE;
 			last = next;
 		}
-	if (!has_warning) {
-		incident_conclude(
-			diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
-			"the path %s carries only smaller packets than before: knet lowered its MTU from %u to %u",
-			name_ends(diagnosis, incident, &ends), event->fact->other, event->fact->number);
-		incident->doubt =
-			"That is normal if the MTU of an interface was lowered. Otherwise the path drops large "
-			"packets, or lost knet's probes. ip link and ping -M do -s SIZE would settle it.";
-		return;
-	}
-	incident_conclude(diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
-			  "the path %s drops packets of the size that the interfaces allow",
-			  name_ends(diagnosis, incident, &ends));
-	incident_note(diagnosis, &incident->effects, "knet continues with smaller packets.");
-	incident->doubt = "Packet loss, or a peer that is stopped during knet's probing, gives the same message. "
-			  "ping -M do -s SIZE would settle it.";
-	incident->remedy = "Give all interfaces and switches on the path the same MTU.";
+	claim_for_ends(incident, &ends,
+		       (struct claim){.id = has_warning ? VARIANT_MTU_TOO_SMALL : VARIANT_MTU_LOWERED,
+				      .n = event->fact->other,
+				      .m = event->fact->number});
 }
 
 void find_link_trouble(struct diagnosis *diagnosis)

@@ -5,7 +5,6 @@
 #include "sim/conf/conf.h"
 #include "sim/conf/knet_settings.h"
 #include "sim/record/diagnose/incident.h"
-#include "sim/record/statement.h"
 
 #define RETRANSMITS_MIN 3u
 #define STANDARD_MTU 1500u
@@ -22,8 +21,8 @@ int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log
 /* corosync measures from its last check, which may have been well before the pause; the token is a closer bound. */
 static int64_t pause_duration_ms(const struct log_timeline *timeline, const struct log_event *pause)
 {
-	const struct log_event *silence = timeline_first(
-		timeline, (struct event_query){KIND(FACT_SILENCE), pause->node, pause->ms - 100, pause->ms + 100});
+	const struct log_event *silence =
+		first_event(timeline, KIND(FACT_SILENCE), pause->node, pause->ms - 100, pause->ms + 100);
 
 	return silence && silence->fact->number < pause->fact->number ? silence->fact->number : pause->fact->number;
 }
@@ -53,57 +52,50 @@ static void explain_links_to(const struct log_timeline *timeline, const struct l
 		link->node == pause->node || link->fact->nodeid == pause->node->nodeid || !pause->node->nodeid;
 }
 
-bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
-		      int64_t until_ms)
+bool explain_by_pause(struct incident *incident, const struct log_node *node, int64_t until_ms)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 	struct log_event *pause = find_pause(timeline, node, incident->begin_ms, until_ms);
 
 	if (!pause || (pause->fact->kind == FACT_PROCESS_PAUSE && pause->fact->number < timeline->token_ms))
 		return false;
 	incident->duration_ms = pause_duration_ms(timeline, pause);
-	incident_add_node(diagnosis, incident, pause->node);
+	incident_add_node(incident, pause->node);
 	incident_cite(incident, pause);
-	incident_conclude(diagnosis, incident, CAUSE_PAUSE,
-			  pause->fact->kind == FACT_NOT_SCHEDULED ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY,
-			  "%s was paused: its corosync was not scheduled for %s",
-			  timeline_label(timeline, pause->node), timeline_duration(timeline, incident->duration_ms));
-	timeline_explain(timeline, (struct event_query){KINDS_PAUSE | KINDS_TOKEN, pause->node, pause->ms - SECOND_MS,
-							pause->ms + timeline->token_ms});
+	CLAIM(incident, VARIANT_PAUSED, .node = pause->node, .ms = incident->duration_ms);
+	if (pause->fact->kind != FACT_NOT_SCHEDULED)
+		incident->confidence = CONFIDENCE_LIKELY;
+	explain_events(timeline, KINDS_PAUSE | KINDS_TOKEN, pause->node, pause->ms - SECOND_MS,
+		       pause->ms + timeline->token_ms);
 	explain_links_to(timeline, pause, incident->begin_ms);
-	incident->doubt =
-		"corosync does not log why. Usual causes are a snapshot, backup or migration of a virtual "
-		"machine, an overloaded hypervisor, and swapping. The hypervisor's task log or sar may show it.";
+
 	if (incident->was_dropped && !timeline->is_token_assumed && pause->fact->number < timeline->token_ms) {
 		incident->confidence = CONFIDENCE_GUESS;
-		incident->doubt =
-			"This pause is shorter than the token timeout, and drops no node by itself. More pauses "
-			"followed, or the network or another node failed too. The logs of all nodes would settle it.";
+		CLAIM(incident, NOTE_PAUSE_TOO_SHORT);
 	}
 	return true;
 }
 
-const char *describe_kill(const struct log_timeline *timeline, const struct log_event *killed)
+void conclude_kill(struct incident *incident, const struct log_event *killed)
 {
 	const struct event_query query = {KIND(FACT_KILLED), killed->node, killed->ms - SYNC_MS,
 					  killed->ms + SYNC_MS};
+	uint32_t sign = 0;
 
-	EACH_EVENT(timeline, event, query)
-	if (event->fact->detail == SIGN_OUT_OF_MEMORY)
-		return "was killed by the kernel, which had run out of memory";
-	else if (event->fact->detail == SIGN_KILLED_BY_PEER)
-		return "exited at the request of a node, which dlm_controld, pvecm delnode or corosync-cfgtool -k "
-		       "sends";
-	else if (event->fact->detail == SIGN_SEGFAULT)
-		return "crashed with a segmentation fault";
-	else if (event->fact->detail == SIGN_STOP_HANGS)
-		return "did not stop in time, and was killed by systemd";
-	return "was killed, or crashed";
+	EACH_EVENT(incident->timeline, event, query)
+	sign = sign ? sign : event->fact->detail;
+	CLAIM(incident,
+	      sign == SIGN_OUT_OF_MEMORY    ? VARIANT_OUT_OF_MEMORY
+	      : sign == SIGN_KILLED_BY_PEER ? VARIANT_KILLED_BY_PEER
+	      : sign == SIGN_SEGFAULT       ? VARIANT_SEGFAULT
+	      : sign == SIGN_STOP_HANGS     ? VARIANT_STOP_HANGS
+					    : VARIANT_KILLED,
+	      .node = killed->node);
 }
 
-void note_quorum_losses(struct diagnosis *diagnosis, struct incident *incident, int64_t from_ms, int64_t to_ms)
+void note_quorum_losses(struct incident *incident, int64_t from_ms, int64_t to_ms)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 	const struct event_query changes = {KIND(FACT_QUORATE), NULL, from_ms, to_ms};
 	struct ids lost = {0};
 
@@ -111,10 +103,9 @@ void note_quorum_losses(struct diagnosis *diagnosis, struct incident *incident, 
 	if (!change->fact->number && change->node->nodeid)
 		ids_add(timeline->record, &lost, change->node->nodeid);
 	else if (!change->fact->number)
-		incident_note(diagnosis, &incident->effects, "%s lost quorum.",
-			      timeline_label(timeline, change->node));
+		CLAIM(incident, NOTE_LOST_QUORUM, .node = change->node);
 	if (lost.count)
-		incident_note(diagnosis, &incident->effects, "%s lost quorum.", timeline_labels(timeline, &lost));
+		CLAIM(incident, NOTE_LOST_QUORUM, .nodes = lost);
 }
 
 uint32_t links_down_before(const struct log_timeline *timeline, const struct log_event *event)
@@ -208,12 +199,10 @@ bool is_same_retransmit(const struct log_event *one, const struct log_event *oth
 
 static bool is_stuck(const struct log_timeline *timeline, const struct log_event *event)
 {
-	const struct log_event *before =
-		timeline_last(timeline, (struct event_query){KIND(FACT_RETRANSMIT), event->node,
-							     event->ms - SAME_LIST_MS, event->ms - STUCK_MS});
-	const struct log_event *after =
-		timeline_first(timeline, (struct event_query){KIND(FACT_RETRANSMIT), event->node,
-							      event->ms + STUCK_MS, event->ms + SAME_LIST_MS});
+	const struct log_event *before = last_event(timeline, KIND(FACT_RETRANSMIT), event->node,
+						    event->ms - SAME_LIST_MS, event->ms - STUCK_MS);
+	const struct log_event *after = first_event(timeline, KIND(FACT_RETRANSMIT), event->node,
+						    event->ms + STUCK_MS, event->ms + SAME_LIST_MS);
 
 	return (before && is_same_retransmit(event, before)) || (after && is_same_retransmit(event, after));
 }
@@ -228,9 +217,9 @@ static bool may_use_multicast(const struct log_timeline *timeline, const struct 
 	return timeline->is_corosync2 ? !(node->kinds & KIND(FACT_PEER)) : !timeline->has_knet;
 }
 
-bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
+bool explain_by_bad_path(struct incident *incident, int64_t until_ms)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 	const struct event_query retransmits = {KIND(FACT_RETRANSMIT), NULL, incident->begin_ms - MINUTE_MS,
 						until_ms};
 	struct log_event *mtu = find_mtu_trouble(timeline, retransmits.from_ms, until_ms + MINUTE_MS);
@@ -255,52 +244,17 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 	incident_cite(incident, mtu);
 	timeline_explain(timeline, retransmits);
 	if (mtu) {
-		const struct log_node *peer = timeline_node(timeline, mtu->fact->nodeid);
-
-		timeline_explain(timeline,
-				 (struct event_query){KINDS_MTU, NULL, retransmits.from_ms, until_ms + MINUTE_MS});
-		incident_conclude(diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
-				  "the network dropped large packets: the MTU of the path from %s to %s is smaller "
-				  "than that of the interfaces",
-				  timeline_label(timeline, mtu->node),
-				  peer ? timeline_label(timeline, peer)
-				       : diagnosis_text(diagnosis, "node %u", mtu->fact->nodeid));
-		incident->doubt =
-			"Heavy packet loss gives the same messages. Between the nodes, ping -M do -s SIZE with "
-			"the interface's MTU less 28 would settle it.";
-		incident->remedy = "Give all interfaces and switches on the path the same MTU.";
+		explain_events(timeline, KINDS_MTU, NULL, retransmits.from_ms, until_ms + MINUTE_MS);
+		CLAIM(incident, VARIANT_LARGE_PACKETS_LOST, .node = mtu->node,
+		      .peer = timeline_node(timeline, mtu->fact->nodeid), .n = mtu->fact->nodeid);
 		return true;
 	}
-	incident_conclude(diagnosis, incident, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
-			  "the network lost packets, which corosync had to send again");
-	incident->doubt =
-		"A saturated link (backup, migration, storage), a bad cable, a node that is too slow, and a "
-		"path that drops only large packets all look like this. The counters of ip -s link, and "
-		"ping -M do -s SIZE between the nodes, would tell them apart.";
-	if (has_stuck_list) {
-		incident->summary = "the same messages never arrived, although the token passed";
-		incident->doubt =
-			"A path that drops only large packets is a usual cause. Between the nodes, ping -M do -s "
-			"SIZE with the interface's MTU less 28 would show it. corosync can also stay stuck like this "
-			"after a lossy link has recovered.";
-	}
+	CLAIM(incident, has_stuck_list ? VARIANT_MESSAGES_STUCK : VARIANT_PACKETS_LOST);
 	if (mtu_setting > STANDARD_MTU)
-		incident->doubt = diagnosis_text(
-			diagnosis, "With netmtu: %u, first check that every card and switch passes jumbo frames. %s",
-			mtu_setting, incident->doubt);
-	if (!may_use_multicast(timeline, first->node))
-		return true;
-	if (timeline->is_corosync2)
-		incident->doubt = diagnosis_text(
-			diagnosis,
-			"With multicast, the default of corosync 2, first suspect a switch that drops it (IGMP "
-			"snooping without a querier): omping tests that, and transport: udpu avoids it. %s",
-			incident->doubt);
-	else if (!timeline_last(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, until_ms}))
-		incident->doubt = diagnosis_text(diagnosis,
-						 "%s If this is corosync 2 with multicast, a switch may drop that "
-						 "(IGMP snooping without a querier): omping tests it.",
-						 incident->doubt);
+		CLAIM(incident, NOTE_JUMBO_FRAMES, .n = mtu_setting);
+	if (may_use_multicast(timeline, first->node) &&
+	    (timeline->is_corosync2 || !last_event(timeline, KIND(FACT_RING), NULL, -NO_TIME, until_ms)))
+		CLAIM(incident, timeline->is_corosync2 ? NOTE_MULTICAST : NOTE_MAY_BE_MULTICAST);
 	return true;
 }
 
@@ -322,26 +276,22 @@ static bool has_restart(const struct log_timeline *timeline, const struct incide
 	return false;
 }
 
-const char *measure_outage(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
+void measure_outage(struct incident *incident, int64_t until_ms)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 	const struct knet_settings defaults =
 		knet_settings_of_file(timeline->conf ? &timeline->conf->conf->map : NULL, 0);
 	const struct knet_times times = knet_times(&defaults, timeline->token_ms);
 	const int64_t begin_ms = incident->begin_ms;
-	const struct log_event *up =
-		timeline_first(timeline, (struct event_query){KIND(FACT_LINK_UP), NULL, begin_ms, until_ms});
+	const struct log_event *up = first_event(timeline, KIND(FACT_LINK_UP), NULL, begin_ms, until_ms);
 	int64_t end_ms = up ? up->ms : until_ms, period_ms = (int64_t)times.period_ns / NS_PER_MS;
 
 	/* Without a line about the token, only its timeout shows when the outage began. */
 	if (until_ms == NO_TIME || timeline->lacks_times || has_restart(timeline, incident, end_ms) ||
-	    (timeline->is_token_assumed &&
-	     !timeline_first(timeline, (struct event_query){KINDS_TOKEN, NULL, begin_ms, until_ms})))
-		return "";
+	    (timeline->is_token_assumed && !first_event(timeline, KINDS_TOKEN, NULL, begin_ms, until_ms)))
+		return;
 	if (up)
 		end_ms -= (times.pongs - 1) * period_ms;
 	incident->duration_ms = end_ms - begin_ms > period_ms ? end_ms - begin_ms : period_ms;
 	incident->may_be_shorter = !up; /* a new ring may form long after the network is back */
-	return diagnosis_text(diagnosis, " for %s %s", up ? "about" : "up to",
-			      timeline_duration(timeline, incident->duration_ms));
 }

@@ -7,7 +7,6 @@
 #include "sim/record/diagnose/timeline_steps.h"
 #include "sim/record/log_nodes.h"
 #include "sim/record/rings.h"
-#include "sim/record/statement.h"
 #include "sim/scenario/network_address.h"
 
 #define NODES_MAX 4096u
@@ -374,6 +373,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	drop_duplicates(timeline);
 	link_rings(timeline);
 	timeline_identify_hosts(timeline);
+	timeline_find_states(timeline);
 }
 
 /* ---- words ---- */
@@ -539,10 +539,4 @@ bool timeline_may_use_key(const struct log_timeline *timeline)
 	const struct conf *conf = timeline->conf ? timeline->conf->conf : NULL;
 
 	return !conf || conf_uses_key(conf, timeline->is_corosync2 || conf->is_corosync2);
-}
-
-const char *timeline_path_check(const struct log_timeline *timeline)
-{
-	return timeline_assumes_knet(timeline) && !timeline->has_link_status ? "corosync-cfgtool -s"
-									     : "tcpdump udp port 5405";
 }

@@ -3,10 +3,13 @@
 #define SIM_RECORD_DIAGNOSE_LOG_TIMELINE_H
 
 #include "sim/record/fact.h"
+#include "sim/record/statement.h"
 #include "sim/scenario/scenario.h"
 
 #define SECOND_MS INT64_C(1000)
 #define MINUTE_MS (60 * SECOND_MS)
+#define SLACK_MS (2 * SECOND_MS) /* between the lines that different programs or hosts log about one event */
+#define EXIT_MS (10 * SECOND_MS) /* from an error until corosync has exited */
 #define NO_TIME INT64_MAX
 #define STATUS_MS (INT64_C(1) << 52) /* a tool's output comes after all logs */
 
@@ -33,12 +36,29 @@ struct log_event {
 	bool is_explained;           /* it belongs to an incident */
 };
 
+enum node_state {
+	STATE_NO_QUORUM,
+	STATE_STOPPING, /* corosync */
+	STATE_PACEMAKER_STOPPING,
+	STATE_WAITS_FOR_DEVICE,
+	STATE_WATCHDOG_WARNED,
+	STATE_SBD_NOT_FEEDING,
+	STATE_HA_LOCK_LOST,
+	STATE_COUNT
+};
+
+struct state_changes {
+	uint32_t count;
+	struct log_event **list; /* by node, and then by time */
+};
+
 struct log_timeline {
 	struct log_record *record;
 	const struct scenario *conf; /* NULL: none was given */
 	uint32_t count, node_count;
 	struct log_event *events;
 	struct log_node *nodes;
+	struct state_changes states[STATE_COUNT];
 	uint32_t cluster_size;            /* the nodes of the configuration, or as the logs imply */
 	uint32_t link_count;              /* as far as is known */
 	uint32_t token_ms, consensus_ms;  /* in force */
@@ -73,6 +93,9 @@ const char *timeline_duration(const struct log_timeline *timeline, int64_t ms);
 #define KINDS_PAUSE (KIND(FACT_NOT_SCHEDULED) | KIND(FACT_PROCESS_PAUSE))
 #define KINDS_MTU (KIND(FACT_MTU_TROUBLE) | KIND(FACT_PATH_MTU))
 #define KINDS_QUORUM (KIND(FACT_PROXMOX) | KIND(FACT_QUORATE))
+#define KINDS_START (KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT))
+#define KINDS_FENCE (KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED))
+#define KINDS_WATCHDOG_WARNING (KIND(FACT_HA_LOCK_LOST) | KIND(FACT_SBD_UNHEALTHY))
 #define KINDS_ALL UINT64_MAX
 
 struct event_query {
@@ -92,6 +115,19 @@ struct log_event *timeline_first_sign(const struct log_timeline *timeline, uint3
 struct log_event *timeline_nearest(const struct log_timeline *timeline, struct event_query query, uint32_t detail,
 				   int64_t ms);
 void timeline_explain(const struct log_timeline *timeline, struct event_query query);
+/* The same, with the fields of the query as arguments. */
+#define first_event(timeline, ...) timeline_first(timeline, (struct event_query){__VA_ARGS__})
+#define last_event(timeline, ...) timeline_last(timeline, (struct event_query){__VA_ARGS__})
+#define explain_events(timeline, ...) timeline_explain(timeline, (struct event_query){__VA_ARGS__})
+#define next_event(timeline, after, kinds, node, to_ms) \
+	timeline_next(timeline, after, (struct event_query){kinds, node, (after)->ms, to_ms})
+
+/* The latest event from `from_ms` on that shows the node in that state. NULL: there is none, or it had ended by `to_ms`. */
+struct log_event *node_state(const struct log_timeline *timeline, enum node_state state, const struct log_node *node,
+			     int64_t from_ms, int64_t to_ms);
+/* Pacemaker forces a blocked shutdown after 20 minutes. */
+#define is_pacemaker_stopping(timeline, node, ms) \
+	node_state(timeline, STATE_PACEMAKER_STOPPING, node, (ms)-30 * MINUTE_MS, ms)
 
 #define EACH_EVENT(timeline, event, query)                                     \
 	for (struct log_event *event = timeline_first(timeline, query); event; \
@@ -105,7 +141,5 @@ bool timeline_has_all_logs(const struct log_timeline *timeline, int64_t ms);
 bool timeline_assumes_knet(const struct log_timeline *timeline);
 /* False only if the configuration shows that there is no authkey. */
 bool timeline_may_use_key(const struct log_timeline *timeline);
-/* A command, not yet pasted, that shows which nodes are heard. Only knet keeps a state for each peer. */
-const char *timeline_path_check(const struct log_timeline *timeline);
 
 #endif

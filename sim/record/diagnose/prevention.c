@@ -8,7 +8,6 @@
 #include "sim/conf/knet_settings.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/record/diagnose/incident.h"
-#include "sim/record/statement.h"
 #include "sim/stage/stage.h"
 
 #define TRIAL_NODES_MAX 64u
@@ -162,15 +161,11 @@ static int64_t detection_ms(const struct log_timeline *timeline, uint32_t token_
 	return (int64_t)token_in_force_ms(timeline, token_ms) * 11 / 5;
 }
 
-static void advise_token(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if,
-			 bool (*passes)(const struct what_if *))
+static void advise_token(struct incident *incident, struct what_if what_if, bool (*passes)(const struct what_if *))
 {
 	static const uint32_t tokens_ms[] = {3000, 5000, 10000, 15000, 20000, 30000};
 	const struct log_timeline *timeline = what_if.timeline;
-	const char *fault = what_if.fault == VERB_PAUSE ? "this pause"
-			    : incident->duration_ms     ? "this outage"
-							: "an outage",
-		   *duration = timeline_duration(timeline, what_if.duration_ms);
+
 	uint32_t current_ms = what_if.token_ms, tried_ms = current_ms;
 
 	for (size_t i = 0; i < sizeof tokens_ms / sizeof *tokens_ms; i++) {
@@ -182,89 +177,59 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 		what_if.token_ms = tried_ms = tokens_ms[i];
 		if (!passes(&what_if))
 			continue;
-		incident_note(diagnosis, &incident->advice,
-			      "With token: %u (now %u%s) %s of %s passes. A node that has really failed is then "
-			      "noticed after %s instead of %s.%s",
-			      tried_ms, current_ms,
-			      timeline->is_token_assumed || timeline->cluster_size < 2 ? ", presumably" : "", fault,
-			      duration, timeline_duration(timeline, detection_ms(timeline, tried_ms)),
-			      timeline_duration(timeline, (int64_t)timeline->token_ms + timeline->consensus_ms),
-			      timeline->has_sbd || timeline->has_device
-				      ? " The timeouts of sbd and of a quorum device must grow with it."
-			      : detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS && !timeline->has_pacemaker
-				      ? " If this is Proxmox VE, that is too long for its HA watchdog."
-				      : "");
+		CLAIM(incident,
+		      timeline->has_sbd || timeline->has_device ? NOTE_LONGER_TOKEN_AND_TIMEOUTS
+		      : detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS && !timeline->has_pacemaker
+			      ? NOTE_LONGER_TOKEN_UNLESS_PROXMOX
+			      : NOTE_LONGER_TOKEN,
+		      .n = tried_ms, .m = current_ms, .ms = what_if.duration_ms,
+		      .other_ms = detection_ms(timeline, tried_ms));
 		if (timeline->conf && conf_map_number(&timeline->conf->conf->map, "totem.consensus", 0))
-			incident_note(
-				diagnosis, &incident->advice,
-				"That assumes that consensus is removed from the file, so that it grows with token.");
+			CLAIM(incident, NOTE_REMOVE_CONSENSUS);
 		if (passes == keeps_node && !has_margin(what_if))
-			incident_note(diagnosis, &incident->advice,
-				      "That token leaves little margin, so a real cluster may need a longer one.");
+			CLAIM(incident, NOTE_LITTLE_MARGIN);
 		if (timeline->conf && unsimulated_has_heartbeats(&timeline->conf->conf->map, &timeline->conf->totem,
 								 timeline->conf->nodelist_count))
-			incident_note(diagnosis, &incident->advice, "%s", HEARTBEAT_RELOAD_WARNING);
+			CLAIM(incident, NOTE_HEARTBEATS);
 		return;
 	}
 	if (incident->was_dropped && passes == keeps_node && !incident->may_be_shorter)
-		incident_note(diagnosis, &incident->advice,
-			      "A longer timeout is no remedy: even with token: %u %s of %s drops the node%s.",
-			      tried_ms, fault, duration,
-			      timeline->is_proxmox ? ", and with HA, its watchdog allows no more" : "");
+		CLAIM(incident, NOTE_NO_TOKEN_HELPS, .n = tried_ms, .ms = what_if.duration_ms);
 }
 
 static bool has_outlasted_reboot(const struct incident *outage)
 {
 	for (const struct incident *later = outage->next; later && outage->end_ms == NO_TIME; later = later->next)
-		if (later->cause == CAUSE_FENCE_LOOP || later->is_lone_start)
+		if (later->cause == CAUSE_FENCE_LOOP || later->variant == VARIANT_LONE_START)
 			return true;
 	return false;
 }
 
 /* Fencing hides how long an outage lasted. With the short default of corosync 2, a few seconds are enough. */
-static void advise_for_short_outage(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+static void advise_for_short_outage(struct incident *incident, struct what_if what_if)
 {
 	what_if.duration_ms = SHORT_OUTAGE_MS;
 	if (has_outlasted_reboot(incident) || keeps_node(&what_if))
 		return;
-	advise_token(diagnosis, incident, what_if, keeps_node);
-	incident_note(diagnosis, &incident->advice, "These logs do not show whether this outage was that short.");
+	advise_token(incident, what_if, keeps_node);
+	CLAIM(incident, NOTE_MAY_HAVE_BEEN_LONGER);
 }
 
 /* A longer loss of the carrier may include a reboot that the excerpt does not show. */
-static void advise_for_carrier_loss(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+static void advise_for_carrier_loss(struct incident *incident, struct what_if what_if)
 {
-	const uint32_t before = incident->advice.count;
-
 	what_if.duration_ms = incident->nic_down_ms;
 	if (what_if.duration_ms > MINUTE_MS || keeps_node(&what_if))
 		return;
-	advise_token(diagnosis, incident, what_if, keeps_node);
-	if (incident->advice.count > before)
-		incident_note(diagnosis, &incident->advice,
-			      "The outage may have outlasted the %s for which the interface was down: a switch port "
-			      "with STP forwards only later.",
-			      timeline_duration(what_if.timeline, what_if.duration_ms));
+	advise_token(incident, what_if, keeps_node);
+	CLAIM(incident, NOTE_MAY_OUTLAST_CARRIER, .ms = what_if.duration_ms);
 }
 
-static bool cites_lost_token(const struct incident *incident)
-{
-	for (uint32_t i = 0; i < incident->evidence_count; i++)
-		if (KIND(incident->evidence[i]->fact->kind) & (KIND(FACT_TOKEN) | KIND(FACT_LOST)))
-			return true;
-	return false;
-}
-
-static void advise_link(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+static void advise_link(struct incident *incident, struct what_if what_if)
 {
 	what_if.fault = VERB_LINK;
 	if (what_if.timeline->link_count == 1 && what_if.timeline->has_knet && keeps_node(&what_if))
-		incident_note(diagnosis, &incident->advice,
-			      "%sith a second link (ring1_addr) through another card and switch, %s when the first "
-			      "one fails.",
-			      incident->confidence == CONFIDENCE_GUESS ? "Only if it was the network: w" : "W",
-			      incident->was_dropped ? "all nodes stay members"
-						    : "the cluster continues over the other");
+		CLAIM(incident, NOTE_SECOND_LINK);
 }
 
 /* The trial gives each node one vote, as ffsplit requires. */
@@ -279,7 +244,7 @@ static bool has_one_vote_each(const struct scenario *conf)
 }
 
 /* A device's one vote helps exactly half of the nodes. Nodes that had left earlier count as missing too. */
-static void advise_quorum(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+static void advise_quorum(struct incident *incident, struct what_if what_if)
 {
 	const struct log_timeline *timeline = what_if.timeline;
 	bool is_down = incident->cause == CAUSE_CLEAN_STOP || incident->cause == CAUSE_CRASH;
@@ -288,69 +253,50 @@ static void advise_quorum(struct diagnosis *diagnosis, struct incident *incident
 	if (timeline->has_device || 2 * what_if.victims != timeline->cluster_size ||
 	    !has_one_vote_each(timeline->conf))
 		return;
-	if (timeline->conf && timeline->conf->conf->config.auto_tie_breaker) {
-		incident_note(diagnosis, &incident->effects,
-			      "With auto_tie_breaker, only the half with the tie-breaking node, by default the "
-			      "lowest id, has quorum.");
-		incident_note(diagnosis, &incident->advice,
-			      "The following replaces auto_tie_breaker, which must be removed.");
-	}
+	if (timeline->conf && timeline->conf->conf->config.auto_tie_breaker)
+		CLAIM(incident, NOTE_TIE_BREAKER);
 	what_if.fault = VERB_PARTITION;
 	what_if.duration_ms = LONG_OUTAGE_MS;
 	what_if.quorum = ", qnetd: true, quorum: {device: {model: net, votes: 1}}";
 	if (keeps_quorum(&what_if))
-		incident_note(diagnosis, &incident->advice,
-			      "With a quorum device (corosync-qnetd on another machine), %s keeps quorum%s.",
-			      is_down ? "the rest" : "one side",
-			      timeline->conf ? ""
-					     : diagnosis_text(diagnosis, ", if the cluster has only %u nodes",
-							      timeline->cluster_size));
+		CLAIM(incident, NOTE_QUORUM_DEVICE, .n = is_down, .m = timeline->cluster_size);
 	if (timeline->cluster_size != 2 || !timeline->has_pacemaker ||
 	    (timeline->conf && timeline->conf->conf->config.two_node))
 		return;
 	what_if.quorum = ", quorum: {two_node: true}";
 	if (keeps_quorum(&what_if))
-		incident_note(diagnosis, &incident->advice,
-			      "With two_node: 1, each of two nodes keeps quorum without the other. That is safe only "
-			      "with working fencing.");
-}
-
-static bool cites_sign(const struct incident *incident, enum sign sign)
-{
-	for (uint32_t i = 0; i < incident->evidence_count; i++)
-		if (incident->evidence[i]->fact->detail == sign)
-			return true;
-	return false;
+		CLAIM(incident, NOTE_TWO_NODE);
 }
 
 /* as_it_was: the run with the present timeouts. */
-static void advise_timeouts(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if,
-			    struct what_if_result as_it_was)
+static void advise_timeouts(struct incident *incident, struct what_if what_if, struct what_if_result as_it_was)
 {
 	if (incident->duration_ms && as_it_was.drops_node)
-		advise_token(diagnosis, incident, what_if, keeps_node);
-	else if (incident->cause == CAUSE_PAUSE && as_it_was.forms_ring && cites_lost_token(incident))
-		advise_token(diagnosis, incident, what_if, keeps_ring);
+		advise_token(incident, what_if, keeps_node);
+	else if (incident->cause == CAUSE_PAUSE && as_it_was.forms_ring &&
+		 incident_cited(incident, KIND(FACT_TOKEN) | KIND(FACT_LOST), 0))
+		advise_token(incident, what_if, keeps_ring);
 	else if (incident->nic_down_ms)
-		advise_for_carrier_loss(diagnosis, incident, what_if);
+		advise_for_carrier_loss(incident, what_if);
 	else if (incident->cause == CAUSE_NETWORK && !incident->duration_ms && what_if.token_ms < TOTEM_TOKEN_MS)
-		advise_for_short_outage(diagnosis, incident, what_if);
+		advise_for_short_outage(incident, what_if);
 }
 
 /* The same ring formed again, so whatever held the token up was over by then. Times may be rounded to seconds. */
-static void advise_for_lost_token(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+static void advise_for_lost_token(struct incident *incident, struct what_if what_if)
 {
-	if (incident->end_ms == NO_TIME || what_if.timeline->lacks_times || !cites_lost_token(incident) ||
+	if (incident->end_ms == NO_TIME || what_if.timeline->lacks_times ||
+	    !incident_cited(incident, KIND(FACT_TOKEN) | KIND(FACT_LOST), 0) ||
 	    timeline_has_departure(what_if.timeline, incident->begin_ms, incident->end_ms))
 		return;
 	what_if.duration_ms = (incident->end_ms - incident->begin_ms) / SECOND_MS * SECOND_MS + SECOND_MS;
 	if (what_if.duration_ms <= SHORT_OUTAGE_MS && !keeps_ring(&what_if))
-		advise_token(diagnosis, incident, what_if, keeps_ring);
+		advise_token(incident, what_if, keeps_ring);
 }
 
-void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
+void find_prevention(struct incident *incident)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 	struct what_if what_if = {
 		.timeline = timeline,
 		.victims = incident->nodes.count && incident->nodes.count < timeline->cluster_size
@@ -367,21 +313,21 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 	/* The simulator cuts paths. It does not remove an address, to which corosync reacts differently. */
 	if (!(is_timed || incident->cause == CAUSE_TOKEN_LOSS || incident->cost_quorum) ||
 	    (timeline->cluster_size < 2 && (incident->cause != CAUSE_PAUSE || timeline->conf)) ||
-	    timeline->cluster_size > TRIAL_NODES_MAX || cites_sign(incident, SIGN_TAKEN_DOWN) ||
-	    cites_sign(incident, SIGN_NO_ADDRESS))
+	    timeline->cluster_size > TRIAL_NODES_MAX || incident_cited(incident, 0, SIGN_TAKEN_DOWN) ||
+	    incident_cited(incident, 0, SIGN_NO_ADDRESS))
 		return;
 	what_if.token_ms = configured_token_ms(timeline);
 	as_it_was = simulate(&what_if);
 	if (!as_it_was.has_run)
 		return;
 	/* A card that hangs does so again, for any length of time. */
-	if (is_timed && !cites_sign(incident, SIGN_CARD_HANGS))
-		advise_timeouts(diagnosis, incident, what_if, as_it_was);
+	if (is_timed && !incident_cited(incident, 0, SIGN_CARD_HANGS))
+		advise_timeouts(incident, what_if, as_it_was);
 	if (incident->cause == CAUSE_TOKEN_LOSS && what_if.token_ms < TOTEM_TOKEN_MS)
-		advise_for_lost_token(diagnosis, incident, what_if);
+		advise_for_lost_token(incident, what_if);
 	if ((incident->cause == CAUSE_NETWORK || incident->cause == CAUSE_TOKEN_LOSS) &&
-	    !cites_sign(incident, SIGN_FIREWALL_COMMAND) && !cites_sign(incident, SIGN_NETWORK_RESTART))
-		advise_link(diagnosis, incident, what_if);
+	    !incident_cited(incident, 0, SIGN_FIREWALL_COMMAND) && !incident_cited(incident, 0, SIGN_NETWORK_RESTART))
+		advise_link(incident, what_if);
 	if (incident->cost_quorum)
-		advise_quorum(diagnosis, incident, what_if);
+		advise_quorum(incident, what_if);
 }

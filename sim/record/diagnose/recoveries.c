@@ -2,14 +2,11 @@
 #include <string.h>
 
 #include "sim/record/diagnose/incident.h"
-#include "sim/record/statement.h"
-
-#define EXIT_MS (10 * SECOND_MS) /* a corosync that exits may still log a ring or quorum */
 
 struct recovery {
 	uint64_t kinds; /* 0: no line shows one */
 	int64_t after_ms;
-	const char *text;
+	enum claim_id claim;
 };
 
 static struct recovery recovery_from(const struct incident *incident)
@@ -17,17 +14,17 @@ static struct recovery recovery_from(const struct incident *incident)
 	const struct fact *fact = incident->event->fact;
 
 	if (fact->kind == FACT_SBD_UNHEALTHY && incident->cause != CAUSE_WATCHDOG)
-		return (struct recovery){KIND(FACT_SBD_HEALTHY), 0, "passed that check of sbd again"};
+		return (struct recovery){KIND(FACT_SBD_HEALTHY), 0, NOTE_SBD_HEALTHY};
 	if (fact->kind == FACT_HA_LOCK_LOST && incident->cause != CAUSE_WATCHDOG)
-		return (struct recovery){KIND(FACT_CHANGE), 0, "fed its watchdog again"};
+		return (struct recovery){KIND(FACT_CHANGE), 0, NOTE_WATCHDOG_FED};
 	if (incident->cause == CAUSE_NO_QUORUM && fact->kind == FACT_BOOT)
 		return (struct recovery){0};
 	if (incident->cause == CAUSE_NO_QUORUM || fact->kind == FACT_OLD_CONFIG || fact->detail == STATEMENT_LOOPBACK)
-		return (struct recovery){KINDS_QUORUM | KIND(FACT_CHANGE), EXIT_MS, "gained quorum"};
+		return (struct recovery){KINDS_QUORUM | KIND(FACT_CHANGE), EXIT_MS, NOTE_QUORUM_GAINED};
 	if ((incident->cause == CAUSE_BAD_CONFIG && fact->detail != STATEMENT_RELOAD_REFUSED &&
 	     fact->detail != STATEMENT_NEEDS_RESTART) ||
 	    (incident->cause == CAUSE_CRASH && !incident->was_dropped))
-		return (struct recovery){KIND(FACT_RING), 0, "ran corosync"};
+		return (struct recovery){KIND(FACT_RING), 0, NOTE_COROSYNC_RAN};
 	return (struct recovery){0};
 }
 
@@ -73,63 +70,51 @@ struct log_event *find_later_membership(const struct log_timeline *timeline, con
 }
 
 /* The node's own log may end with its exit. */
-static void note_later_membership(struct diagnosis *diagnosis, struct incident *incident,
-				  const struct log_event *trouble)
+static void note_later_membership(struct incident *incident, const struct log_event *trouble)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
-	const struct log_event *before =
-		timeline_last(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, trouble->ms});
+	const struct log_timeline *timeline = incident->timeline;
+	const struct log_event *before = last_event(timeline, KIND(FACT_RING), NULL, -NO_TIME, trouble->ms);
 	struct log_event *ring = find_later_membership(timeline, trouble->node, trouble->ms + EXIT_MS);
 
 	if (!ring && !(before && status_shows_return(timeline, &incident->nodes, before)))
 		return;
 	incident_cite(incident, ring);
-	incident_note(diagnosis, &incident->effects,
-		      ring ? "%s was a member again later." : "The status output shows %s as a member again.",
-		      timeline_label(timeline, trouble->node));
-	incident->remedy = NULL;
+	CLAIM(incident, ring ? NOTE_MEMBER_AGAIN : NOTE_MEMBER_IN_STATUS, .node = trouble->node);
 }
 
-static void note_later_join(struct diagnosis *diagnosis, struct incident *incident, const struct log_event *trouble)
+static void note_later_join(struct incident *incident, const struct log_event *trouble)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
-	const struct log_event *last =
-		timeline_last(timeline, (struct event_query){KIND(trouble->fact->kind), NULL, trouble->ms, NO_TIME});
+	const struct log_timeline *timeline = incident->timeline;
+	const struct log_event *last = last_event(timeline, KIND(trouble->fact->kind), NULL, trouble->ms, NO_TIME);
 	const struct event_query later = {KIND(FACT_RING), NULL, last ? last->ms + 1 : NO_TIME, NO_TIME};
 
 	EACH_EVENT(timeline, ring, later)
 	if (ring->fact->joined.count && ring->fact->list.count > 1) {
 		incident_cite(incident, ring);
-		incident_note(diagnosis, &incident->effects,
-			      "After the last such message, %s formed a ring, so this may have been repaired.",
-			      timeline_labels(timeline, &ring->fact->list));
+		CLAIM(incident, NOTE_RING_AFTERWARDS, .nodes = ring->fact->list);
 		return;
 	}
 }
 
-void note_recovery(struct diagnosis *diagnosis, struct incident *incident)
+void note_recovery(struct incident *incident)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 	const struct log_event *trouble = incident->repeats ? incident->last : incident->event;
 	const struct recovery recovery = recovery_from(incident);
-	int64_t last_ms = incident->is_statement && incident->end_ms > trouble->ms ? incident->end_ms : trouble->ms;
+	int64_t last_ms = is_stated(incident) && incident->end_ms > trouble->ms ? incident->end_ms : trouble->ms;
 	const struct event_query later = {recovery.kinds, trouble->node, last_ms + recovery.after_ms, NO_TIME};
 
 	EACH_EVENT(timeline, event, later)
 	if (event > trouble && ends(trouble, event)) {
 		incident_cite(incident, event);
 		if (trouble->fact->kind == FACT_OLD_CONFIG)
-			incident->remedy = NULL;
-		incident_note(diagnosis, &incident->effects, "%s %s %slater.", timeline_label(timeline, event->node),
-			      recovery.text,
-			      timeline->lacks_times || incident->repeats
-				      ? ""
-				      : diagnosis_text(diagnosis, "%s ",
-						       timeline_duration(timeline, event->ms - trouble->ms)));
+			CLAIM(incident, NOTE_NO_REMEDY);
+		CLAIM(incident, recovery.claim, .node = event->node,
+		      .ms = incident->repeats ? NO_TIME : event->ms - trouble->ms);
 		return;
 	}
 	if (trouble->fact->kind == FACT_OLD_CONFIG)
-		note_later_membership(diagnosis, incident, trouble);
+		note_later_membership(incident, trouble);
 	else if (trouble->fact->kind == FACT_BAD_PACKET || trouble->fact->kind == FACT_REJECTED_PACKET)
-		note_later_join(diagnosis, incident, trouble);
+		note_later_join(incident, trouble);
 }

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "sim/record/diagnose/incident.h"
-#include "sim/record/statement.h"
 
 #define SAME_FENCE_MS (30 * SECOND_MS)
 #define ELECTION_MS (30 * SECOND_MS) /* until a new DC has run the scheduler */
@@ -17,12 +16,7 @@
 #define CAUSES_LOSS (CAUSE(CAUSE_PACKET_LOSS) | CAUSE(CAUSE_MTU))
 #define CAUSES_LINK (CAUSE(CAUSE_LINK_FAILURE) | CAUSE(CAUSE_LINK_FLAPS))
 
-#define EACH_EVIDENCE(incident, event)                                         \
-	for (const struct log_event *const *at = (incident)->evidence, *event; \
-	     at < (incident)->evidence + (incident)->evidence_count && (event = *at); at++)
-
 struct incident_pair {
-	struct diagnosis *diagnosis;
 	const struct log_timeline *timeline;
 	struct incident *whole;
 	const struct incident *part;
@@ -76,15 +70,6 @@ static bool precedes_reset(const struct incident_pair *pair)
 	if (KIND(event->fact->kind) & kinds && event->node == pair->event->node)
 		return true;
 	return false;
-}
-
-static bool reopens_lost_disk(const struct incident_pair *pair)
-{
-	const struct incident *whole = pair->whole;
-
-	return pair->event->fact->detail == STATEMENT_SBD_NO_DISK &&
-	       whole->event->fact->detail == STATEMENT_SBD_DISK && whole->event->node == pair->event->node &&
-	       whole->event < pair->event && pair->event->ms <= whole->end_ms + NEAR_MS;
 }
 
 /* Pacemaker fences a node on which a stop has failed, and names the resource in its reason. */
@@ -151,26 +136,7 @@ static bool shows_failed_fencing(const struct incident_pair *pair)
 	return failure && (is_status(pair->event) || llabs(failure->ms - pair->event->ms) <= SAME_FENCE_MS);
 }
 
-static bool lacks_fence_device(const struct incident_pair *pair)
-{
-	return pair->whole->is_statement && pair->whole->event->fact->detail == STATEMENT_NO_FENCE_DEVICE &&
-	       pair->part->is_statement && pair->event->fact->detail == STATEMENT_UNCLEAN;
-}
-
 /* ---- quorum, and nodes that are missing ---- */
-
-static bool still_lacks_device(const struct incident_pair *pair)
-{
-	return pair->part->cause == CAUSE_DEVICE_LOST && is_status(pair->event) &&
-	       pair->whole->cause == CAUSE_DEVICE_LOST && !is_status(pair->whole->event);
-}
-
-static bool follows_tls_failure(const struct incident_pair *pair)
-{
-	return pair->event->fact->kind == FACT_DEVICE_LOST &&
-	       pair->whole->event->fact->detail == STATEMENT_DEVICE_CERTIFICATE &&
-	       pair->whole->event->node == pair->event->node && is_near(pair, NEAR_MS);
-}
 
 static bool follows_quorum_loss(const struct incident_pair *pair)
 {
@@ -186,7 +152,7 @@ static bool follows_quorum_loss(const struct incident_pair *pair)
 
 static const struct log_event *last_of(const struct incident_pair *pair, uint64_t kinds, const struct log_node *node)
 {
-	return timeline_last(pair->timeline, (struct event_query){kinds, node, -NO_TIME, NO_TIME});
+	return last_event(pair->timeline, kinds, node, -NO_TIME, NO_TIME);
 }
 
 static bool is_lasting_absence(const struct incident *incident)
@@ -212,7 +178,7 @@ static bool leaves_alone(const struct incident_pair *pair)
 
 static bool lacks_quorum_alone(const struct incident_pair *pair)
 {
-	return pair->part->cause == CAUSE_NO_QUORUM && (is_status(pair->event) || pair->part->is_statement) &&
+	return pair->part->cause == CAUSE_NO_QUORUM && (is_status(pair->event) || is_stated(pair->part)) &&
 	       leaves_alone(pair);
 }
 
@@ -235,11 +201,6 @@ static bool is_still_blocked(const struct incident_pair *pair)
 
 	return whole->event->fact->detail == STATUS_BLOCKED && whole->event->node == pair->event->node &&
 	       !(quorum && quorum > pair->event);
-}
-
-static bool lacks_outdated_node(const struct incident_pair *pair)
-{
-	return pair->event->fact->detail == STATUS_BLOCKED && pair->whole->event->fact->kind == FACT_OLD_CONFIG;
 }
 
 /* The status output is from the time of an absence that has ended since. */
@@ -265,13 +226,8 @@ static bool lacks_absent_peers(const struct incident_pair *pair)
 	       (leaves_alone(pair) ||
 		(is_lasting_absence(pair->whole) && pair->whole->cause == CAUSE_NETWORK &&
 		 ids_have(&pair->whole->nodes, pair->event->node->nodeid)) ||
-		((is_lasting_absence(pair->whole) || pair->whole->is_lone_start) &&
+		((is_lasting_absence(pair->whole) || pair->whole->variant == VARIANT_LONE_START) &&
 		 !ids_without(pair->timeline->record, peers, &pair->whole->nodes).count));
-}
-
-static bool is_old_file_in_status(const struct incident *incident)
-{
-	return incident->event->fact->detail == STATUS_CONFIG_VERSION;
 }
 
 /* Both are status output, and the part shows what a missing node or quorum entails. */
@@ -280,10 +236,10 @@ static bool shows_same_split(const struct incident_pair *pair)
 	const struct incident *whole = pair->whole, *part = pair->part;
 
 	if (!is_status(whole->event) || !is_status(pair->event) ||
-	    !(is_old_file_in_status(whole) || whole->event->fact->detail == STATUS_BLOCKED))
+	    !(whole->variant == VARIANT_OLDER_CONFIG_IN_STATUS || whole->event->fact->detail == STATUS_BLOCKED))
 		return false;
 	if (pair->event->fact->detail == STATUS_BLOCKED)
-		return is_old_file_in_status(whole) ||
+		return whole->variant == VARIANT_OLDER_CONFIG_IN_STATUS ||
 		       (whole->event < pair->event && whole->event->node != pair->event->node);
 	return pair->event->fact->detail == STATEMENT_NEEDS_QUORUM ||
 	       pair->event->fact->detail == STATEMENT_UNCLEAN || (part->peers.count && part->cause == CAUSE_UNKNOWN);
@@ -293,13 +249,7 @@ static bool shows_same_split(const struct incident_pair *pair)
 
 static bool is_refused_start(const struct incident_pair *pair)
 {
-	const struct log_event *refusal = pair->whole->event;
-	const struct fact *fact = refusal->fact;
-
-	return pair->part->is_lone_start && refusal->ms >= pair->part->evidence[0]->ms && is_near(pair, ATTEMPT_MS) &&
-	       (fact->kind == FACT_REJECTED_PACKET || fact->kind == FACT_BAD_PACKET ||
-		fact->detail == STATEMENT_FIREWALL || fact->detail == STATEMENT_SEND_DENIED ||
-		fact->detail == STATEMENT_CANNOT_BIND);
+	return pair->whole->event->ms >= pair->part->evidence[0]->ms && is_near(pair, ATTEMPT_MS);
 }
 
 static uint64_t cited_kinds(const struct incident *incident)
@@ -319,18 +269,6 @@ static bool is_other_side(const struct incident_pair *pair)
 	       first < pair->event && first->node != pair->event->node && is_near(pair, ATTEMPT_MS) &&
 	       first->fact->detail == pair->event->fact->detail &&
 	       cited_kinds(pair->whole) == cited_kinds(pair->part);
-}
-
-static bool is_other_refusal(const struct incident_pair *pair)
-{
-	return !pair->part->is_lone_start && is_other_side(pair);
-}
-
-/* An old file lacks the nodes that were added since. */
-static bool comes_from_old_file(const struct incident_pair *pair)
-{
-	return pair->event->fact->kind == FACT_REJECTED_PACKET && pair->whole->cause == CAUSE_OLD_CONFIG &&
-	       pair->whole->event->node == pair->event->node && is_near(pair, NEAR_MS);
 }
 
 /* ---- the network ---- */
@@ -380,8 +318,9 @@ static bool is_slight_loss(const struct incident_pair *pair)
 	const uint32_t causes =
 		CAUSES_LINK | CAUSES_LOSS | CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_PAUSE);
 
-	return pair->part->is_slight && !pair->timeline->lacks_times && CAUSE(pair->whole->cause) & causes &&
-	       !pair->whole->is_slight && is_during(pair, pair->event->ms) && is_during(pair, pair->part->end_ms);
+	return !pair->timeline->lacks_times && CAUSE(pair->whole->cause) & causes &&
+	       pair->whole->variant != VARIANT_FEW_PACKETS_LOST && is_during(pair, pair->event->ms) &&
+	       is_during(pair, pair->part->end_ms);
 }
 
 /* An excerpt may keep only the first and the last lines of a flood, and the last are not harmless. */
@@ -389,8 +328,8 @@ static bool continues_retransmits(const struct incident_pair *pair)
 {
 	const struct incident *whole = pair->whole;
 
-	return pair->part->is_slight && !pair->timeline->lacks_times && whole->cause == CAUSE_PACKET_LOSS &&
-	       !whole->is_slight && whole->event->fact->kind == FACT_RETRANSMIT &&
+	return !pair->timeline->lacks_times && whole->cause == CAUSE_PACKET_LOSS &&
+	       whole->variant != VARIANT_FEW_PACKETS_LOST && whole->event->fact->kind == FACT_RETRANSMIT &&
 	       whole->event->node == pair->event->node && whole->end_ms < pair->event->ms &&
 	       pair->event->ms - whole->end_ms <= SAME_LIST_MS;
 }
@@ -399,12 +338,10 @@ static bool continues_retransmits(const struct incident_pair *pair)
 static bool is_lost_ping(const struct incident_pair *pair)
 {
 	if (pair->part->cause != CAUSE_NETWORK || pair->event->fact->kind != FACT_LINK_DOWN ||
-	    pair->timeline->lacks_times || pair->whole->cause != CAUSE_PACKET_LOSS || pair->whole->is_slight)
+	    pair->timeline->lacks_times || pair->whole->cause != CAUSE_PACKET_LOSS ||
+	    pair->whole->variant == VARIANT_FEW_PACKETS_LOST)
 		return false;
-	EACH_EVIDENCE(pair->part, event)
-	if (event->fact->kind == FACT_NIC_DOWN)
-		return false;
-	return is_during(pair, pair->event->ms);
+	return !incident_cited(pair->part, KIND(FACT_NIC_DOWN), 0) && is_during(pair, pair->event->ms);
 }
 
 /* Retransmissions that go on until a node leaves because of them. */
@@ -420,8 +357,8 @@ static bool interrupts_retransmits(const struct incident_pair *pair)
 {
 	return KIND(pair->event->fact->kind) & KINDS_TOKEN && CAUSE(pair->part->cause) & CAUSES_LOSS &&
 	       !pair->part->was_dropped && pair->whole->event->fact->kind == FACT_RETRANSMIT &&
-	       pair->whole->cause == pair->part->cause && !pair->whole->is_slight && !pair->timeline->lacks_times &&
-	       is_during(pair, pair->event->ms);
+	       pair->whole->cause == pair->part->cause && pair->whole->variant != VARIANT_FEW_PACKETS_LOST &&
+	       !pair->timeline->lacks_times && is_during(pair, pair->event->ms);
 }
 
 static bool follows_from_mtu(const struct incident_pair *pair)
@@ -455,264 +392,194 @@ static bool repeats_statement(const struct incident_pair *pair)
 	       (!logged->place || !shown->place || strcmp(logged->place, shown->place) == 0);
 }
 
-static bool repeats_loopback(const struct incident_pair *pair)
-{
-	const struct log_event *logged = pair->whole->event;
-
-	return is_status(pair->event) && pair->event->fact->detail == STATEMENT_LOOPBACK && !is_status(logged) &&
-	       logged->fact->kind == FACT_STATEMENT && logged->fact->detail == STATEMENT_LOOPBACK &&
-	       may_be_same(logged->node, pair->event->node);
-}
-
-static bool leads_to_ha_reaction(const struct incident_pair *pair)
-{
-	const uint32_t part = pair->event->fact->detail, whole = pair->whole->event->fact->detail;
-
-	return (part == STATEMENT_HA_NO_STORAGE || (part == STATEMENT_HA_START_FAILED && names_same(pair))) &&
-	       (whole == STATEMENT_HA_ERROR || whole == STATEMENT_HA_RELOCATED) && !is_status(pair->whole->event) &&
-	       pair->whole->event > pair->event && is_near(pair, ATTEMPT_MS);
-}
-
 static bool leaves_no_node(const struct incident_pair *pair)
 {
-	const uint32_t failure = pair->whole->event->fact->detail;
-
-	return pair->event->fact->detail == STATEMENT_NOWHERE && names_same(pair) &&
-	       (failure == STATEMENT_START_FAILED || failure == STATEMENT_FAIL_COUNT ||
-		failure == STATEMENT_FATAL_FAILURE) &&
+	return names_same(pair) &&
 	       (is_status(pair->whole->event) || pair->event->ms <= pair->whole->end_ms + NEAR_MS);
 }
 
-/* ---- how the whole shows the part ---- */
-
-static void extend_summary(const struct incident_pair *pair, const char *text)
-{
-	pair->whole->summary = diagnosis_text(pair->diagnosis, "%s; %s", pair->whole->summary, text);
-}
-
-static void inherit_remedy(const struct incident_pair *pair)
-{
-	pair->whole->has_running_peer |= pair->part->has_running_peer;
-	if (pair->whole->remedy)
-		return;
-	pair->whole->remedy = pair->part->remedy;
-	pair->whole->forces_quorum = pair->part->forces_quorum;
-}
-
-static void inherit_advice(const struct incident_pair *pair)
-{
-	incident_add_doubt(pair->diagnosis, pair->whole, pair->part->doubt);
-	inherit_remedy(pair);
-}
-
-static void as_effect(const struct incident_pair *pair)
-{
-	incident_note(pair->diagnosis, &pair->whole->effects,
-		      is_status(pair->event) ? "From the status output: %s." : "In addition, %s.",
-		      pair->part->summary);
-}
+/* ---- how the whole shows the part, where one claim does not suffice ---- */
 
 static void as_same_episode(const struct incident_pair *pair)
 {
 	struct incident *whole = pair->whole;
 
-	for (uint32_t i = 0; i < pair->part->effects.count; i++)
-		incident_note(pair->diagnosis, &whole->effects, "%s", pair->part->effects.texts[i]);
 	if (whole->evidence[0]->fact->kind == FACT_RETRANSMIT) {
 		whole->event = whole->evidence[0];
 		whole->begin_ms = whole->event->ms;
 	}
 }
 
-static void as_later_retransmits(const struct incident_pair *pair)
-{
-	incident_note(pair->diagnosis, &pair->whole->effects, "More retransmissions followed later.");
-}
-
-static void as_stale_view(const struct incident_pair *pair)
-{
-	incident_note(pair->diagnosis, &pair->whole->effects,
-		      "Afterwards, its Pacemaker took %s for failed, and could not fence it.",
-		      pair->event->fact->name);
-}
-
-static void as_past_status(const struct incident_pair *pair)
-{
-	incident_note(pair->diagnosis, &pair->whole->effects, "From the status output of that time: %s.",
-		      pair->part->summary);
-}
-
-static void as_outcome(const struct incident_pair *pair)
-{
-	extend_summary(pair, pair->part->summary);
-	inherit_advice(pair);
-}
-
 static void as_missing_quorum(const struct incident_pair *pair)
 {
-	if (pair->whole->cost_quorum || pair->whole->is_lone_start || pair->whole->names_quorum)
-		as_effect(pair);
-	else
-		extend_summary(pair, pair->part->summary);
-	pair->whole->names_quorum = true;
-	inherit_remedy(pair);
+	struct incident *whole = pair->whole;
+	const bool is_known = whole->cost_quorum || whole->variant == VARIANT_LONE_START ||
+			      incident_has(whole, NOTE_PART_AS_OUTCOME);
+
+	CLAIM(whole, is_known ? NOTE_PART_AS_EFFECT : NOTE_PART_AS_OUTCOME, .part = pair->part);
 }
 
 static void as_same_split(const struct incident_pair *pair)
 {
-	if (pair->event->fact->detail == STATUS_BLOCKED)
-		extend_summary(pair, pair->part->summary);
-	else
-		as_effect(pair);
-	pair->whole->has_running_peer |= pair->part->has_running_peer;
-}
-
-static void as_quorum_policy(const struct incident_pair *pair)
-{
-	incident_note(
-		pair->diagnosis, &pair->whole->effects,
-		"Without quorum, Pacemaker by default stops the resources in its partition, and fences no node.");
+	CLAIM(pair->whole, pair->event->fact->detail == STATUS_BLOCKED ? NOTE_PART_AS_OUTCOME : NOTE_PART_AS_EFFECT,
+	      .part = pair->part);
 }
 
 static void as_likely_reason(const struct incident_pair *pair)
 {
-	incident_conclude(pair->diagnosis, pair->whole, CAUSE_FENCING, CONFIDENCE_LIKELY,
-			  "%s; then that node was fenced", pair->part->summary);
-	pair->whole->doubt = "The line \"will be fenced\" on Pacemaker's DC would confirm that this was the reason.";
-	for (uint32_t i = 0; i < pair->whole->evidence_count; i++) {
-		const struct log_event *fence = pair->whole->evidence[i];
-
-		if (fence_reason(fence) && !fence_follows_departure(fence)) {
-			pair->whole->summary = diagnosis_text(pair->diagnosis, "%s; Pacemaker's reason: \"%s\"",
-							      pair->whole->summary, fence_reason(fence));
-			pair->whole->doubt = NULL;
-			break;
-		}
+	EACH_EVIDENCE(pair->whole, fence)
+	if (fence_reason(fence) && !fence_follows_departure(fence)) {
+		CLAIM(pair->whole, NOTE_FENCE_REASON, .name = fence_reason(fence));
+		CLAIM(pair->whole, NOTE_NO_DOUBT);
+		return;
 	}
-}
-
-static void as_reason(const struct incident_pair *pair)
-{
-	struct incident *whole = pair->whole;
-
-	whole->summary = diagnosis_text(pair->diagnosis, "%s; %s", pair->part->summary, whole->summary);
-	if (whole->confidence == CONFIDENCE_CERTAIN)
-		whole->doubt = NULL;
-}
-
-static void as_missing_device(const struct incident_pair *pair)
-{
-	extend_summary(pair, "no device can fence it");
-	pair->whole->remedy = pair->part->remedy;
 }
 
 static void as_lost_disk(const struct incident_pair *pair)
 {
-	if (!pair->whole->names_sbd_disk)
-		extend_summary(pair, "before that, sbd could not read its disk");
-	pair->whole->names_sbd_disk = true;
-	inherit_advice(pair);
+	if (!incident_has(pair->whole, NOTE_RESET_FOR_DISK))
+		CLAIM(pair->whole, NOTE_DISK_BEFORE_RESET);
 }
 
 static void as_lone_start(const struct incident_pair *pair)
 {
-	extend_summary(pair,
-		       diagnosis_text(pair->diagnosis, "%s started, and its log shows no ring with another node",
-				      timeline_label(pair->timeline, pair->event->node)));
 	pair->whole->has_running_peer |= pair->whole->event->node != pair->event->node;
 }
 
 static void as_other_side(const struct incident_pair *pair)
 {
-	extend_summary(pair, diagnosis_text(pair->diagnosis, "the log of %s shows the same",
-					    timeline_label(pair->timeline, pair->event->node)));
 	pair->whole->has_running_peer = true;
-	incident_add_node(pair->diagnosis, pair->whole, pair->event->node);
+	incident_add_node(pair->whole, pair->event->node);
 }
 
-/* In this order. A part belongs to the first incident for which a relation holds. */
+enum { SAME_NODE = 1, SAME_NAME = 2, FROM_STATUS = 4 /* the part is, and the whole is not */ };
+
+#define VARIANTS_MAX 6u
+#define DEVICE_LOSSES VARIANT_DEVICE_LOST, VARIANT_DEVICE_UNREACHABLE
+#define OLD_FILES VARIANT_OTHER_CONFIG, VARIANT_NEWER_CONFIG, VARIANT_OLDER_CONFIG
+#define REFUSALS                                                                                         \
+	VARIANT_PACKETS_REJECTED, VARIANT_PACKETS_UNREADABLE, STATEMENT_FIREWALL, STATEMENT_SEND_DENIED, \
+		STATEMENT_CANNOT_BIND
+#define HA_REACTIONS STATEMENT_HA_ERROR, STATEMENT_HA_RELOCATED
+
+/* In this order. A part belongs to the first incident for which all that a row states holds. */
 static const struct relation {
-	enum statement
-		statement; /* that the part is, while the whole is none; STATEMENT_NONE: `holds` alone decides */
+	uint32_t parts[VARIANTS_MAX]; /* their variants; none: any */
 	bool (*holds)(const struct incident_pair *pair);
-	void (*show)(const struct incident_pair *pair); /* NULL: only as evidence */
+	enum claim_id claim; /* that the whole gains; 0: the part is only evidence */
+	void (*show)(const struct incident_pair *pair);
+	uint32_t wholes[VARIANTS_MAX]; /* none: any, but no statement if the part must be one */
+	unsigned flags;
+	int64_t before_ms, after_ms; /* the whole, in which the part begins; both 0: at any time */
 } relations[] = {
-	{STATEMENT_NEEDS_QUORUM, follows_quorum_loss, as_quorum_policy},
-	{STATEMENT_UNCLEAN, shows_failed_fencing, NULL},
-	{STATEMENT_FENCE_HISTORY, shows_failed_fencing, NULL},
-	{STATEMENT_FENCE_DEVICE_FAILED, shows_failed_fencing, as_effect},
-	{STATEMENT_STOP_FAILED, is_reason_of_fencing, as_reason},
-	{STATEMENT_STOP_FAILED, precedes_silence, as_likely_reason},
-	{STATEMENT_NO_DEVICE_FOR_REQUEST, answers_request, as_missing_device},
-	{STATEMENT_CANNOT_FENCE, follows_own_pause, as_stale_view},
-	{STATEMENT_FENCED_ALIVE, is_notice_of_fencing, as_outcome},
-	{STATEMENT_NONE, reopens_lost_disk, NULL},
-	{STATEMENT_SBD_DISK, precedes_reset, as_lost_disk},
-	{STATEMENT_NONE, lacks_fence_device, as_effect},
-	{STATEMENT_NONE, follows_tls_failure, NULL},
-	{STATEMENT_NONE, still_lacks_device, as_effect},
-	{STATEMENT_NONE, comes_from_old_file, as_effect},
-	{STATEMENT_NONE, is_other_refusal, as_other_side},
-	{STATEMENT_NONE, is_refused_start, as_lone_start},
-	{STATEMENT_NONE, is_other_side, as_other_side},
-	{STATEMENT_NONE, shows_past_ring, as_past_status},
-	{STATEMENT_NONE, still_lacks_quorum, as_missing_quorum},
-	{STATEMENT_NONE, lacks_outdated_node, as_effect},
-	{STATEMENT_NONE, lacks_quorum_alone, as_missing_quorum},
-	{STATEMENT_UNCLEAN, leaves_alone, as_effect},
-	{STATEMENT_HA_SILENT, is_still_absent, as_effect},
-	{STATEMENT_HA_SILENT, was_fenced, as_effect},
-	{STATEMENT_NONE, lacks_absent_peers, as_effect},
-	{STATEMENT_NONE, shows_same_split, as_same_split},
-	{STATEMENT_NEEDS_QUORUM, is_still_blocked, as_quorum_policy},
-	{STATEMENT_NONE, shows_same_link, as_effect},
-	{STATEMENT_NONE, shows_other_end, as_effect},
-	{STATEMENT_NONE, interrupts_retransmits, as_same_episode},
-	{STATEMENT_NONE, is_lost_ping, as_effect},
-	{STATEMENT_NONE, is_slight_loss, as_effect},
-	{STATEMENT_NONE, continues_retransmits, as_later_retransmits},
-	{STATEMENT_NONE, leads_to_departure, NULL},
-	{STATEMENT_NONE, follows_from_mtu, NULL},
-	{STATEMENT_NONE, lowers_same_mtu, as_effect},
-	{STATEMENT_NONE, repeats_statement, NULL},
-	{STATEMENT_NONE, repeats_loopback, NULL},
-	{STATEMENT_NONE, leads_to_ha_reaction, as_effect},
-	{STATEMENT_NONE, leaves_no_node, as_effect},
+	{{STATEMENT_NEEDS_QUORUM}, follows_quorum_loss, .claim = NOTE_QUORUM_POLICY},
+	{{STATEMENT_UNCLEAN, STATEMENT_FENCE_HISTORY}, .holds = shows_failed_fencing},
+	{{STATEMENT_FENCE_DEVICE_FAILED}, shows_failed_fencing, .claim = NOTE_PART_AS_EFFECT},
+	{{STATEMENT_STOP_FAILED}, is_reason_of_fencing, .claim = NOTE_PART_AS_REASON},
+	{{STATEMENT_STOP_FAILED}, precedes_silence, VARIANT_FENCED_FOR_PART, .show = as_likely_reason},
+	{{STATEMENT_NO_DEVICE_FOR_REQUEST}, answers_request, .claim = NOTE_NO_DEVICE_FOR_IT},
+	{{STATEMENT_CANNOT_FENCE}, follows_own_pause, .claim = NOTE_STALE_VIEW},
+	{{STATEMENT_FENCED_ALIVE}, is_notice_of_fencing, .claim = NOTE_PART_WITH_ADVICE},
+	{{STATEMENT_SBD_NO_DISK}, .wholes = {STATEMENT_SBD_DISK}, SAME_NODE, 0, NEAR_MS},
+	{{STATEMENT_SBD_DISK}, precedes_reset, NOTE_ADVICE_OF_PART, .show = as_lost_disk},
+	{{STATEMENT_UNCLEAN}, .claim = NOTE_PART_AS_EFFECT, .wholes = {STATEMENT_NO_FENCE_DEVICE}},
+	{{DEVICE_LOSSES}, .wholes = {STATEMENT_DEVICE_CERTIFICATE}, SAME_NODE, NEAR_MS, NEAR_MS},
+	{{VARIANT_DEVICE_WITHOUT_VOTE},
+	 .claim = NOTE_PART_AS_EFFECT,
+	 .wholes = {DEVICE_LOSSES, STATEMENT_DEVICE_CERTIFICATE},
+	 FROM_STATUS},
+	{{VARIANT_PACKETS_REJECTED},
+	 .claim = NOTE_PART_AS_EFFECT,
+	 .wholes = {OLD_FILES, STATEMENT_LOCAL_CONF_NEWER},
+	 SAME_NODE,
+	 NEAR_MS,
+	 NEAR_MS},
+	{{REFUSALS}, is_other_side, NOTE_SAME_IN_OTHER_LOG, as_other_side, .wholes = {REFUSALS}},
+	{{VARIANT_LONE_START}, is_refused_start, NOTE_LONE_START, as_lone_start, .wholes = {REFUSALS}},
+	{{0}, is_other_side, NOTE_SAME_IN_OTHER_LOG, .show = as_other_side},
+	{{0}, shows_past_ring, .claim = NOTE_PART_AS_PAST_STATUS},
+	{{0}, still_lacks_quorum, NOTE_REMEDY_OF_PART, .show = as_missing_quorum},
+	{{VARIANT_TOO_FEW_VOTES, VARIANT_BLOCKED_WITH_VOTES, VARIANT_BLOCKED_BY_WAIT_FOR_ALL},
+	 .claim = NOTE_PART_AS_EFFECT,
+	 .wholes = {OLD_FILES}},
+	{{0}, lacks_quorum_alone, NOTE_REMEDY_OF_PART, .show = as_missing_quorum},
+	{{STATEMENT_UNCLEAN}, leaves_alone, .claim = NOTE_PART_AS_EFFECT},
+	{{STATEMENT_HA_SILENT}, is_still_absent, .claim = NOTE_PART_AS_EFFECT},
+	{{STATEMENT_HA_SILENT}, was_fenced, .claim = NOTE_PART_AS_EFFECT},
+	{{0}, lacks_absent_peers, .claim = NOTE_PART_AS_EFFECT},
+	{{0}, shows_same_split, .show = as_same_split},
+	{{STATEMENT_NEEDS_QUORUM}, is_still_blocked, .claim = NOTE_QUORUM_POLICY},
+	{{0}, shows_same_link, .claim = NOTE_PART_AS_EFFECT},
+	{{0}, shows_other_end, .claim = NOTE_PART_AS_EFFECT},
+	{{0}, interrupts_retransmits, NOTE_SAME_EPISODE, .show = as_same_episode},
+	{{0}, is_lost_ping, .claim = NOTE_PART_AS_EFFECT},
+	{{VARIANT_FEW_PACKETS_LOST}, is_slight_loss, .claim = NOTE_PART_AS_EFFECT},
+	{{VARIANT_FEW_PACKETS_LOST}, continues_retransmits, .claim = NOTE_LATER_RETRANSMITS},
+	{{0}, .holds = leads_to_departure},
+	{{0}, .holds = follows_from_mtu},
+	{{0}, lowers_same_mtu, .claim = NOTE_PART_AS_EFFECT},
+	{{0}, .holds = repeats_statement},
+	{{STATEMENT_LOOPBACK}, .wholes = {STATEMENT_LOOPBACK}, SAME_NODE | FROM_STATUS},
+	{{STATEMENT_HA_NO_STORAGE}, .claim = NOTE_PART_AS_EFFECT, .wholes = {HA_REACTIONS}, 0, ATTEMPT_MS},
+	{{STATEMENT_HA_START_FAILED}, .claim = NOTE_PART_AS_EFFECT, .wholes = {HA_REACTIONS}, SAME_NAME, ATTEMPT_MS},
+	{{STATEMENT_NOWHERE},
+	 leaves_no_node,
+	 NOTE_PART_AS_EFFECT,
+	 .wholes = {STATEMENT_START_FAILED, STATEMENT_FAIL_COUNT, STATEMENT_FATAL_FAILURE}},
 };
 
-static bool join(struct diagnosis *diagnosis, const struct relation *relation, struct incident *whole,
-		 const struct incident *part)
+static bool is_among(const uint32_t variants[VARIANTS_MAX], const struct incident *incident)
 {
-	const struct incident_pair pair = {diagnosis, &diagnosis->timeline, whole, part, part->event};
-	struct log_event *events = diagnosis->timeline.events;
+	for (uint32_t i = 0; i < VARIANTS_MAX; i++)
+		if (variants[i] == incident->variant)
+			return true;
+	return !*variants;
+}
 
-	if (whole == part || (relation->statement && whole->is_statement) || !relation->holds(&pair))
+static bool is_related(const struct relation *relation, const struct incident_pair *pair)
+{
+	const struct incident *whole = pair->whole;
+	const struct log_event *event = pair->event;
+	const int64_t end_ms = is_stated(whole) ? whole->end_ms : whole->event->ms;
+
+	return whole != pair->part && is_among(relation->wholes, whole) &&
+	       (*relation->wholes || !*relation->parts || !is_stated(pair->part) || !is_stated(whole)) &&
+	       (!(relation->flags & SAME_NODE) || (is_status(event) ? may_be_same(whole->event->node, event->node)
+								    : whole->event->node == event->node)) &&
+	       (!(relation->flags & SAME_NAME) || names_same(pair)) &&
+	       (!(relation->flags & FROM_STATUS) || (is_status(event) && !is_status(whole->event))) &&
+	       (!(relation->before_ms || relation->after_ms) ||
+		(event->ms >= whole->event->ms - relation->before_ms && event->ms <= end_ms + relation->after_ms)) &&
+	       (!relation->holds || relation->holds(pair));
+}
+
+static bool join(const struct relation *relation, struct incident *whole, const struct incident *part)
+{
+	const struct incident_pair pair = {whole->timeline, whole, part, part->event};
+
+	if (!is_related(relation, &pair))
 		return false;
-	incident_cite(whole, &events[part->event - events]);
+	incident_cite(whole, &pair.timeline->events[part->event - pair.timeline->events]);
 	EACH_EVIDENCE(part, event)
-	incident_cite(whole, &events[event - events]);
+	incident_cite(whole, event);
 	whole->has_status |= is_status(part->event);
+	whole->has_running_peer |= part->has_running_peer;
+	if (relation->claim)
+		CLAIM(whole, relation->claim, .part = part, .node = part->event->node,
+		      .name = part->event->fact->name);
 	if (relation->show)
 		relation->show(&pair);
 	return true;
 }
 
-static void apply(struct diagnosis *diagnosis, const struct relation *relation, struct incident **all, uint32_t count)
+void join_related(struct incident **all, uint32_t count)
 {
-	for (uint32_t i = 0; i < count; i++) {
-		uint32_t first = i > RECENT_INCIDENTS ? i - RECENT_INCIDENTS : 0;
+	for (const struct relation *row = relations; row < relations + sizeof relations / sizeof *row; row++)
+		for (uint32_t i = 0; i < count; i++) {
+			uint32_t k = i > RECENT_INCIDENTS ? i - RECENT_INCIDENTS : 0;
 
-		if (!all[i] || (relation->statement &&
-				!(all[i]->is_statement && all[i]->event->fact->detail == relation->statement)))
-			continue;
-		for (uint32_t k = first; all[i] && k < count && k <= i + RECENT_INCIDENTS; k++)
-			if (all[k] && join(diagnosis, relation, all[k], all[i]))
-				all[i] = NULL;
-	}
-}
-
-void join_related(struct diagnosis *diagnosis, struct incident **all, uint32_t count)
-{
-	for (size_t i = 0; i < sizeof relations / sizeof *relations; i++)
-		apply(diagnosis, &relations[i], all, count);
+			for (; all[i] && is_among(row->parts, all[i]) && k < count && k <= i + RECENT_INCIDENTS; k++)
+				if (all[k] && join(row, all[k], all[i]))
+					all[i] = NULL;
+		}
 }

@@ -1,6 +1,5 @@
 /* What pasted output of corosync-quorumtool, pvecm status and corosync-cfgtool shows: a state, but not its cause. */
 #include "sim/record/diagnose/incident.h"
-#include "sim/record/statement.h"
 
 #define LINKS_MAX 8u
 
@@ -11,11 +10,6 @@ struct tool_output {
 	struct ids connected, disconnected[LINKS_MAX];
 	struct log_event *first_down[LINKS_MAX];
 };
-
-static const char *or_key(const struct log_timeline *timeline)
-{
-	return timeline_may_use_key(timeline) ? ", another authkey" : "";
-}
 
 uint32_t status_of_other_partition(const struct log_timeline *timeline, uint32_t nodeid, uint32_t votes)
 {
@@ -35,119 +29,56 @@ static bool have_status(const struct log_timeline *timeline, const struct ids *n
 	return false;
 }
 
-static const char *doubt_beside_running_peer(struct diagnosis *diagnosis, const char *peer)
-{
-	return diagnosis_text(diagnosis,
-			      "The status output shows corosync running on %s, so the network, a firewall%s or a "
-			      "wrong address may be in the way. "
-			      "Check UDP port 5405 between the nodes, and compare their corosync.conf.",
-			      peer, or_key(&diagnosis->timeline));
-}
-
 static void explain_votes(struct diagnosis *diagnosis, const struct tool_output *output)
 {
 	uint32_t quorum = output->blocked->fact->number, total = output->total->fact->number;
-	const char *who = timeline_label(&diagnosis->timeline, output->blocked->node);
+
 	const uint32_t peer = status_of_other_partition(&diagnosis->timeline, output->local, total);
 	struct incident *incident = incident_open(diagnosis, output->blocked);
 
-	incident_add_node(diagnosis, incident, output->blocked->node);
+	incident_add_node(incident, output->blocked->node);
 	incident_cite(incident, output->expected);
 	incident_cite(incident, output->total);
 	incident_cite(incident, output->blocked);
 	incident_cite(incident, output->device);
-	incident->doubt = diagnosis_text(
-		diagnosis,
-		"This output does not show why the other nodes are missing: they may be down, or be cut "
-		"off by the network, a firewall%s or a wrong address. corosync's log of each node would settle it.",
-		or_key(&diagnosis->timeline));
-	if (total >= quorum && output->waits) {
-		incident_cite(incident, output->waits);
-		incident_conclude(
-			diagnosis, incident, CAUSE_NO_QUORUM, CONFIDENCE_CERTAIN,
-			"%s has no quorum because of wait_for_all, which two_node turns on: since its start, "
-			"it has not seen all nodes",
-			who);
-		incident->remedy = WAIT_FOR_ALL_REMEDY;
-	} else if (total >= quorum) {
-		incident_conclude(diagnosis, incident, CAUSE_NO_QUORUM, CONFIDENCE_GUESS,
-				  "%s has enough votes but no quorum: a tie breaker or wait_for_all may withhold it",
-				  who);
+	if (total >= quorum) {
+		CLAIM(incident,
+		      incident_cite(incident, output->waits) ? VARIANT_BLOCKED_BY_WAIT_FOR_ALL
+							     : VARIANT_BLOCKED_WITH_VOTES,
+		      .node = output->blocked->node);
 	} else {
-		incident_conclude(diagnosis, incident, CAUSE_NO_QUORUM, CONFIDENCE_CERTAIN,
-				  "%s has no quorum: it has %u of %u votes, and needs %u%s", who, total,
-				  output->expected->fact->number, quorum,
-				  output->device ? "; the quorum device gives no vote" : "");
-		incident->remedy = diagnosis_text(
-			diagnosis,
-			"Bring the missing votes back. Only if the other nodes are certainly "
-			"off, run corosync-quorumtool -e %u (pvecm expected %u). A node that is gone for good must "
-			"be removed from the cluster.%s",
-			total, total,
-			2 * total != output->expected->fact->number || diagnosis->timeline.has_device ? ""
-			: total == 1 && diagnosis->timeline.has_pacemaker
-				? " In future, a quorum device, or two_node: 1 with working fencing, would keep "
-				  "quorum with one of two nodes."
-				: " In future, a quorum device would keep quorum with half of the votes.");
-		if (output->device) /* corosync keeps expecting its vote, whatever -e says */
-			incident->remedy = "Restore the connection to the quorum device's server, or bring the other "
-					   "nodes back.";
-		else if (!total) /* corosync refuses 0 expected votes */
-			incident->remedy = "Bring back nodes that have votes.";
+		CLAIM(incident, VARIANT_TOO_FEW_VOTES, .node = output->blocked->node, .n = total,
+		      .m = output->expected->fact->number, .k = quorum);
+		/* corosync keeps expecting a device's vote, whatever -e says, and refuses 0 expected votes. */
+		CLAIM(incident,
+		      output->device ? NOTE_NO_DEVICE_VOTE
+		      : total        ? NOTE_BRING_VOTES_BACK
+				     : NOTE_NO_VOTES,
+		      .n = total);
+		if (!output->device && total && 2 * total == output->expected->fact->number &&
+		    !diagnosis->timeline.has_device)
+			CLAIM(incident, NOTE_HALF_OF_VOTES, .n = total == 1 && diagnosis->timeline.has_pacemaker);
 	}
-	incident->forces_quorum = true;
 	incident->has_running_peer = peer;
-	if (peer)
-		incident->doubt = doubt_beside_running_peer(diagnosis, diagnosis_text(diagnosis, "node %u", peer));
 	incident->status_seq = output->seq;
-	if (output->seq && output->blocked->node->quorate_seq > output->seq) {
-		incident_note(diagnosis, &incident->effects,
-			      "Other status output shows it in a later ring, with quorum.");
-		incident->doubt =
-			"The output does not show why the votes were missing. corosync's log of each node would.";
-		incident->remedy = NULL;
-	}
-}
-
-static void explain_device_vote(struct diagnosis *diagnosis, struct log_event *line)
-{
-	struct incident *incident = incident_open(diagnosis, line);
-
-	incident_cite(incident, line);
-	incident_conclude(diagnosis, incident, CAUSE_DEVICE_LOST, CONFIDENCE_CERTAIN,
-			  "the quorum device gives no vote");
-	incident->doubt = "corosync-qdevice may not be running, or not reach its server on TCP port 5403. "
-			  "corosync-qdevice-tool -s and its log would settle it.";
+	CLAIM(incident, peer ? NOTE_PEER_RUNS : NOTE_OTHERS_MISSING, .n = peer);
+	if (output->seq && output->blocked->node->quorate_seq > output->seq)
+		CLAIM(incident, NOTE_QUORATE_IN_LATER_STATUS);
 }
 
 static void explain_disconnected(struct diagnosis *diagnosis, struct log_event *line, uint32_t link,
 				 const struct ids *peers, bool has_other_link)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
-	struct incident *incident = incident_open(diagnosis, line);
+	struct incident *incident = incident_open_at(diagnosis, line);
 
 	incident->link = link;
 	incident->peers = *peers;
-	incident_cite(incident, line);
-	incident_conclude(diagnosis, incident, has_other_link ? CAUSE_LINK_FAILURE : CAUSE_UNKNOWN,
-			  has_other_link ? CONFIDENCE_CERTAIN : CONFIDENCE_GUESS, "link %u of %s%s%s is down%s", link,
-			  timeline_label(timeline, line->node), peers->count ? " to " : "",
-			  peers->count ? timeline_labels(timeline, peers) : "",
-			  has_other_link && peers->count ? "; another link works" : "");
-	incident->doubt = line->fact->detail == STATUS_FAULTY
-				  ? "Check that ring's addresses, cable and switch port, and its mcastport in the "
-				    "firewall. A slow or saturated ring is marked faulty too."
-			  : has_other_link
-				  ? "Check that link's addresses, cable and switch port, and UDP port 5405 plus "
-				    "the link's number in the firewall."
-			  : have_status(timeline, peers)
-				  ? doubt_beside_running_peer(diagnosis,
-							      peers->count > 1 ? "at least one of them" : "that node")
-				  : diagnosis_text(diagnosis,
-						   "corosync may not be running there, or a firewall%s or a wrong "
-						   "address is in the way. "
-						   "That node's log would settle it.",
-						   or_key(timeline));
+	CLAIM(incident, has_other_link ? VARIANT_ONE_LINK_DISCONNECTED : VARIANT_PEERS_DISCONNECTED,
+	      .node = line->node, .nodes = *peers, .n = link);
+	if (line->fact->detail == STATUS_FAULTY)
+		CLAIM(incident, NOTE_CHECK_RING);
+	else if (!has_other_link && have_status(incident->timeline, peers))
+		CLAIM(incident, NOTE_PEER_RUNS, .nodes = *peers);
 }
 
 static void explain_link_state(struct diagnosis *diagnosis, const struct tool_output *output, uint32_t link)
@@ -167,7 +98,7 @@ static void finish_output(struct diagnosis *diagnosis, struct tool_output *outpu
 	if (output->expected && output->total && output->blocked)
 		explain_votes(diagnosis, output);
 	else if (output->device)
-		explain_device_vote(diagnosis, output->device);
+		CLAIM(incident_open_at(diagnosis, output->device), VARIANT_DEVICE_WITHOUT_VOTE);
 	for (uint32_t link = 0; link < LINKS_MAX; link++)
 		if (output->first_down[link])
 			explain_link_state(diagnosis, output, link);
@@ -221,17 +152,11 @@ static void compare_config_versions(struct diagnosis *diagnosis)
 	if (oldest == newest)
 		return;
 	incident = incident_open(diagnosis, oldest);
-	incident_add_node(diagnosis, incident, oldest->node);
+	incident_add_node(incident, oldest->node);
 	incident_cite(incident, oldest);
 	incident_cite(incident, newest);
-	incident_conclude(diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_LIKELY,
-			  "%s has an older corosync.conf than %s, with config_version %u instead of %u",
-			  timeline_label(timeline, oldest->node), timeline_label(timeline, newest->node),
-			  oldest->fact->number, newest->fact->number);
-	incident->doubt = "A node without contact gets no new file, so this can also be the result of an outage. "
-			  "Comparing /etc/corosync/corosync.conf of both would settle it.";
-	incident->remedy = "If addresses, links or nodes differ, copy the right file to /etc/corosync/corosync.conf "
-			   "on the other node, and restart corosync there.";
+	CLAIM(incident, VARIANT_OLDER_CONFIG_IN_STATUS, .node = oldest->node, .peer = newest->node,
+	      .n = oldest->fact->number, .m = newest->fact->number);
 }
 
 void find_status_output(struct diagnosis *diagnosis)

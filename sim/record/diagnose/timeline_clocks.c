@@ -215,8 +215,7 @@ static void find_clocks(struct log_timeline *timeline, struct log_node *referenc
  */
 static void align_clocks(struct log_timeline *timeline)
 {
-	const struct log_event *first =
-		timeline_first(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, NO_TIME});
+	const struct log_event *first = first_event(timeline, KIND(FACT_RING), NULL, -NO_TIME, NO_TIME);
 
 	if (!first || timeline->lacks_times)
 		return;

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "sim/record/diagnose/timeline_steps.h"
-#include "sim/record/statement.h"
 
 #define LINK_TRIES_MAX 256u
 #define WATCHDOG_MS (10 * SECOND_MS) /* from the expiry that Proxmox VE logs until the reset */

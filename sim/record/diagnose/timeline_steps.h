@@ -15,6 +15,7 @@ void timeline_complete_merged_rings(struct log_record *record); /* before rings_
 void timeline_complete_split_rings(struct log_record *record);  /* after it */
 void timeline_drop_transient_changes(struct log_record *record, struct log_source *source); /* after it */
 void timeline_identify_hosts(struct log_timeline *timeline);
+void timeline_find_states(struct log_timeline *timeline);
 
 /* Returns the node with this id or name, which is added if there is none. */
 struct log_node *timeline_add_node(struct log_timeline *timeline, uint32_t nodeid, const char *name);

@@ -15,8 +15,7 @@ static bool infer_token_from_warning(struct log_timeline *timeline)
 		const struct log_event *event = &timeline->events[i];
 
 		if (event->fact->kind == FACT_SILENCE && event->fact->number < least_ms &&
-		    !timeline_first(timeline, (struct event_query){KINDS_PAUSE, event->node, event->ms - SECOND_MS,
-								   event->ms + SECOND_MS}))
+		    !first_event(timeline, KINDS_PAUSE, event->node, event->ms - SECOND_MS, event->ms + SECOND_MS))
 			least_ms = event->fact->number;
 	}
 	if (least_ms < SECOND_MS / 2 || least_ms > MINUTE_MS)

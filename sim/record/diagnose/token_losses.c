@@ -1,8 +1,6 @@
 /* Lost tokens and short pauses that the membership survived. */
 #include "sim/record/diagnose/link_ends.h"
-#include "sim/record/statement.h"
 
-#define SLACK_MS (2 * SECOND_MS)
 #define REPEATED_RINGS_MIN 4u
 #define LONG_TOKEN_MS (30 * SECOND_MS) /* which clouds recommend, and corosync 2 does not log */
 
@@ -18,8 +16,7 @@ static struct log_event *follow_rings(const struct log_timeline *timeline, struc
 	struct log_event *next;
 
 	for (*count = 1;; ++*count, ring = next) {
-		next = timeline_next(timeline, ring,
-				     (struct event_query){KIND(FACT_RING), ring->node, ring->ms, ring->ms + gap_ms});
+		next = next_event(timeline, ring, KIND(FACT_RING), ring->node, ring->ms + gap_ms);
 		if (!next || !is_same_ring_again(next))
 			return ring;
 	}
@@ -37,67 +34,39 @@ static bool is_link_change(const struct log_timeline *timeline, int64_t begin_ms
 	return ends.first && timeline->link_count > 1 && !(ends.links & (ends.links - 1));
 }
 
-static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
+static bool explain_by_links(struct incident *incident, int64_t until_ms)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 	const struct event_query downs = {KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), NULL,
 					  incident->begin_ms - SECOND_MS, until_ms};
 	struct link_ends ends = {0};
-	const struct log_event *card = cite_network_card(diagnosis, incident, NULL, until_ms), *up;
-	const bool has_card = card != NULL;
+	const struct log_event *card = cite_network_card(incident, NULL, until_ms), *up;
 
 	EACH_EVENT(timeline, down, downs)
 	add_failed_link(timeline, &ends, down);
 	if (!ends.first || is_link_change(timeline, incident->begin_ms, until_ms))
 		return false;
 	incident_cite(incident, ends.first);
-	up = timeline_first(timeline, (struct event_query){KIND(FACT_LINK_UP), ends.first->node, ends.first->ms,
-							   until_ms + timeline->consensus_ms});
+	up = first_event(timeline, KIND(FACT_LINK_UP), ends.first->node, ends.first->ms,
+			 until_ms + timeline->consensus_ms);
 	if (incident->end_ms == NO_TIME && !up) {
-		incident_conclude(diagnosis, incident, has_card ? CAUSE_NETWORK : CAUSE_UNKNOWN,
-				  has_card ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS, "the links %s went down: %s",
-				  name_ends(diagnosis, incident, &ends),
-				  has_card ? "a network interface had failed"
-					   : "the network failed, or the other side crashed or hung");
-		incident->doubt = "The logs of both sides, with the kernel's messages, would settle it.";
+		claim_for_ends(incident, &ends,
+			       (struct claim){.id = card ? VARIANT_LINKS_DOWN_AFTER_CARD : VARIANT_LINKS_DOWN});
 		timeline_explain(timeline, downs);
 		return true;
 	}
 
 	/* The error of an estimate would be as large as such a short outage. */
-	(void)measure_outage(diagnosis, incident, incident->end_ms == NO_TIME ? up->ms : incident->end_ms);
-	incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "the network %s failed briefly",
-			  name_ends(diagnosis, incident, &ends));
+	measure_outage(incident, incident->end_ms == NO_TIME ? up->ms : incident->end_ms);
+	claim_for_ends(incident, &ends, (struct claim){.id = VARIANT_BRIEF_OUTAGE});
 	if (incident->event->fact->kind == FACT_SILENCE)
-		incident_note(diagnosis, &incident->effects, "The token was missing for at least %s.",
-			      timeline_duration(timeline, incident->event->fact->number));
+		CLAIM(incident, NOTE_TOKEN_MISSING, .ms = incident->event->fact->number);
 	if (card)
-		note_card_failure(timeline, incident, card);
+		note_card_failure(incident, card);
 	else if (timeline_has_all_logs(timeline, ends.first->ms))
-		incident->doubt = "No log here reports a pause or a restart, but an excerpt can hide either. "
-				  "Otherwise, the switch's log and ip -s link may show which part failed.";
-	else
-		incident->doubt = "A node that is paused, overloaded or restarted looks the same to the others. The "
-				  "logs of all nodes, with the kernel's messages, would settle it.";
-	timeline_explain(timeline,
-			 (struct event_query){KINDS_LINK, NULL, downs.from_ms, until_ms + timeline->token_ms});
+		CLAIM(incident, NOTE_NO_PAUSE_LOGGED);
+	explain_events(timeline, KINDS_LINK, NULL, downs.from_ms, until_ms + timeline->token_ms);
 	return true;
-}
-
-static void explain_repeated_rings(struct diagnosis *diagnosis, struct incident *incident,
-				   const struct log_event *last, uint32_t count)
-{
-	incident_add_node(diagnosis, incident, last->node);
-	incident_conclude(
-		diagnosis, incident, CAUSE_ONE_WAY, CONFIDENCE_GUESS,
-		"%s formed the same ring %u times in a row: some node hears another, but is not heard by it",
-		timeline_label(&diagnosis->timeline, last->node), count);
-	incident->doubt = diagnosis_text(
-		diagnosis,
-		"A firewall that filters one direction, a wrong route, a node that is missing from some "
-		"nodelists, or one with a very lossy path does this; that node need not be a member. "
-		"%s on every node would show which.",
-		timeline_path_check(&diagnosis->timeline));
 }
 
 /* corosync repeats its warning for as long as the same token is missing. Returns the time of the last one. */
@@ -121,10 +90,9 @@ static int64_t cite_lasting_silence(const struct log_timeline *timeline, struct 
 static bool has_arrived(const struct log_timeline *timeline, const struct log_event *warning, int64_t due_ms)
 {
 	const uint64_t losses = KIND(FACT_TOKEN) | KIND(FACT_LOST);
-	const struct log_event *next = timeline_next(
-		timeline, warning,
-		(struct event_query){losses | KIND(FACT_RING) | KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT),
-				     warning->node, warning->ms, NO_TIME});
+	const struct log_event *next =
+		next_event(timeline, warning, losses | KIND(FACT_RING) | KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT),
+			   warning->node, NO_TIME);
 
 	return warning->node->kinds & KIND(FACT_RING) && next && KIND(next->fact->kind) & losses && next->ms > due_ms;
 }
@@ -134,9 +102,8 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct incident *incident = incident_open(diagnosis, event);
 	int64_t change_ms = (int64_t)timeline->token_ms + timeline->consensus_ms, until_ms;
-	struct log_event *lost =
-		timeline_first(timeline, (struct event_query){KIND(FACT_TOKEN) | KIND(FACT_LOST), NULL, event->ms,
-							      event->ms + timeline->token_ms});
+	struct log_event *lost = first_event(timeline, KIND(FACT_TOKEN) | KIND(FACT_LOST), NULL, event->ms,
+					     event->ms + timeline->token_ms);
 	const struct event_query later = {
 		KIND(FACT_RING) | KIND(FACT_TRUNCATED_RING), lost ? lost->node : event->node, event->ms,
 		event->ms + (lost ? 2 : 1) * change_ms + (lost && timeline->is_token_assumed ? LONG_TOKEN_MS : 0)};
@@ -151,74 +118,48 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 	incident->end_ms = ring && ring->fact->kind == FACT_RING ? ring->ms : NO_TIME;
 	until_ms = last ? last->ms : event->ms + timeline->token_ms;
 	incident_cite(incident, lost ? lost : event);
-	if (explain_by_pause(diagnosis, incident, NULL, until_ms) ||
-	    explain_by_bad_path(diagnosis, incident, until_ms) || explain_by_links(diagnosis, incident, until_ms)) {
+	if (explain_by_pause(incident, NULL, until_ms) || explain_by_bad_path(incident, until_ms) ||
+	    explain_by_links(incident, until_ms)) {
 		/* concluded */
-	} else if (is_same && rings < REPEATED_RINGS_MIN &&
-		   (card = cite_network_card(diagnosis, incident, NULL, event->ms))) {
-		incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY,
-				  "the token was lost after a network interface of %s had failed",
-				  timeline_label(timeline, card->node));
-		note_card_failure(timeline, incident, card);
-		incident->doubt = diagnosis_text(
-			diagnosis, "That is the cause only if corosync uses this interface. %s", incident->doubt);
+	} else if (is_same && rings < REPEATED_RINGS_MIN && (card = cite_network_card(incident, NULL, event->ms))) {
+		CLAIM(incident, VARIANT_TOKEN_LOST_AFTER_CARD, .node = card->node);
+		note_card_failure(incident, card);
+		CLAIM(incident, NOTE_IF_CARD_IS_USED);
 	} else if (rings >= REPEATED_RINGS_MIN) {
-		explain_repeated_rings(diagnosis, incident, last, rings);
+		incident_add_node(incident, last->node);
+		CLAIM(incident, VARIANT_REPEATED_RINGS, .node = last->node, .n = rings);
 	} else {
-		incident_conclude(
-			diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
-			is_bare   ? "the same ring formed again: the network failed for a while, or a "
-				    "node was paused, restarted or tried to join"
-			: is_same ? "the token was lost, and the same ring formed again: "
-				    "the network failed for a while, or a node was paused or restarted"
-			: lost    ? "the token was lost: the network failed, or a node was paused or crashed"
-			: has_arrived(timeline, event, later.to_ms)
-				? "the token was late: the network was slow or failed briefly, or a node was paused "
-				  "or overloaded"
-				: "the token was late: the network was slow or failed, or a node was paused "
-				  "or crashed");
-		if (!is_same && timeline_last(timeline, (struct event_query){KIND(FACT_FENCE_PLANNED), NULL,
-									     event->ms - MINUTE_MS, event->ms}))
-			incident->summary = diagnosis_text(
-				diagnosis,
-				"the token was %s after a request to fence a node: that node was fenced, "
-				"or something else failed",
-				lost ? "lost" : "late");
-		incident->doubt = diagnosis_text(
-			diagnosis, "%s %s",
-			timeline_has_all_logs(timeline, event->ms)
-				? "A paused node usually logs \"was not scheduled\", and these logs have no such "
-				  "line."
-				: "The logs of the other nodes for that minute may settle it: a paused node logs "
-				  "\"was not scheduled\".",
-			timeline_assumes_knet(timeline)
-				? "A network failure usually shows as \"link: N is down\" or in the kernel's "
-				  "messages."
-				: "Without knet, a short network failure often leaves no message: check the "
-				  "switch's counters and, with multicast, run omping.");
+		CLAIM(incident, is_bare                                     ? VARIANT_SAME_RING
+				: is_same                                   ? VARIANT_TOKEN_LOST_SAME_RING
+				: lost                                      ? VARIANT_TOKEN_LOST
+				: has_arrived(timeline, event, later.to_ms) ? VARIANT_TOKEN_ARRIVED_LATE
+									    : VARIANT_TOKEN_LATE);
+		if (!is_same &&
+		    last_event(timeline, KIND(FACT_FENCE_PLANNED), NULL, event->ms - MINUTE_MS, event->ms))
+			CLAIM(incident, VARIANT_TOKEN_AFTER_FENCING, .n = lost != NULL);
+		CLAIM(incident, NOTE_PAUSE_OR_NETWORK, .n = timeline_has_all_logs(timeline, event->ms));
 	}
-	timeline_explain(timeline,
-			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
+	explain_events(timeline, KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS);
 	until_ms = cite_lasting_silence(timeline, incident) + (later.to_ms - later.from_ms) + incident->duration_ms;
 	if (!ring) /* it comes later after a long silence, and may be only in a paused node's log */
-		ring = timeline_first(timeline, (struct event_query){later.kinds, NULL, event->ms + 1, until_ms});
+		ring = first_event(timeline, later.kinds, NULL, event->ms + 1, until_ms);
 	incident_cite(incident, ring);
 	if (is_same && lost && lost->fact->number && incident->cause == CAUSE_TOKEN_LOSS)
-		incident_note(diagnosis, &incident->effects, "The token timeout is %s.",
-			      timeline_duration(timeline, lost->fact->number));
+		CLAIM(incident, NOTE_TOKEN_TIMEOUT, .ms = lost->fact->number);
 	if (!is_bare)
-		incident_note(diagnosis, &incident->effects, "The token was %s%s.", lost || is_same ? "lost" : "late",
-			      is_same ? ", and a ring with the same members formed"
-			      : ring  ? ", and a new ring formed"
-				      : ". These logs show no new ring");
+		CLAIM(incident,
+		      is_same ? NOTE_SAME_MEMBERS
+		      : ring  ? NOTE_NEW_RING
+			      : NOTE_NO_NEW_RING,
+		      .n = lost != NULL);
 }
 
 /* The ring formed again because a node started, whose token the others did not miss. */
 static bool follows_a_change(const struct log_timeline *timeline, const struct log_event *ring)
 {
-	const struct log_event *before = timeline_last(
-		timeline, (struct event_query){KIND(FACT_RING) | KIND(FACT_BOOT) | KIND(FACT_RELOAD), NULL,
-					       ring->ms - timeline->token_ms - timeline->consensus_ms, ring->ms - 1});
+	const struct log_event *before =
+		last_event(timeline, KIND(FACT_RING) | KIND(FACT_BOOT) | KIND(FACT_RELOAD), NULL,
+			   ring->ms - timeline->token_ms - timeline->consensus_ms, ring->ms - 1);
 	uint32_t rings;
 
 	(void)follow_rings(timeline, &timeline->events[ring - timeline->events], &rings);
@@ -247,8 +188,8 @@ void find_token_losses(struct diagnosis *diagnosis)
 			continue;
 		incident = incident_open(diagnosis, event);
 		incident->begin_ms = event->ms - event->fact->number;
-		(void)explain_by_pause(diagnosis, incident, event->node, event->ms);
+		(void)explain_by_pause(incident, event->node, event->ms);
 		if (!timeline_has_departure(timeline, incident->begin_ms, event->ms + SLACK_MS))
-			incident_note(diagnosis, &incident->effects, "These logs show no node leaving at that time.");
+			CLAIM(incident, NOTE_NOBODY_LEFT);
 	}
 }

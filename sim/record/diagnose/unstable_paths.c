@@ -29,9 +29,8 @@ static struct unstable_period follow_failures(const struct log_timeline *timelin
 		failures[event->node - timeline->nodes]++;
 		if (peer)
 			failures[peer - timeline->nodes]++;
-		event = timeline_next(timeline, event,
-				      (struct event_query){KIND(FACT_LINK_DOWN) | KINDS_OTHER_CAUSE, NULL, event->ms,
-							   event->ms + GAP_MS});
+		event = next_event(timeline, event, KIND(FACT_LINK_DOWN) | KINDS_OTHER_CAUSE, NULL,
+				   event->ms + GAP_MS);
 	}
 	return period;
 }
@@ -84,17 +83,16 @@ static bool has_one_sided_failure(const struct log_timeline *timeline, const str
 
 		if (peer && peer->kinds & KIND(FACT_LINK_DOWN) && peer->first_ms < down->ms &&
 		    peer->last_ms > down->ms &&
-		    !timeline_first(timeline, (struct event_query){KIND(FACT_LINK_DOWN), peer,
-								   down->ms - timeline->token_ms / 2,
-								   down->ms + timeline->token_ms / 2}))
+		    !first_event(timeline, KIND(FACT_LINK_DOWN), peer, down->ms - timeline->token_ms / 2,
+				 down->ms + timeline->token_ms / 2))
 			return true;
 	}
 	return false;
 }
 
-static void note_effects(struct diagnosis *diagnosis, struct incident *incident, struct event_query query)
+static void note_effects(struct incident *incident, struct event_query query)
 {
-	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct log_timeline *timeline = incident->timeline;
 
 	query.kinds = KIND(FACT_RING);
 	EACH_EVENT(timeline, event, query)
@@ -103,10 +101,8 @@ static void note_effects(struct diagnosis *diagnosis, struct incident *incident,
 			incident_cite(incident, event);
 		incident->was_dropped |= event->fact->left.count != 0;
 	}
-	incident_note(diagnosis, &incident->effects,
-		      incident->was_dropped ? "Nodes dropped out of the membership."
-					    : "The token was lost or late. These logs show no node leaving.");
-	note_quorum_losses(diagnosis, incident, query.from_ms, query.to_ms);
+	CLAIM(incident, NOTE_UNSTABLE_MEMBERS);
+	note_quorum_losses(incident, query.from_ms, query.to_ms);
 }
 
 static void explain_period(struct diagnosis *diagnosis, const struct unstable_period *period)
@@ -121,26 +117,19 @@ static void explain_period(struct diagnosis *diagnosis, const struct unstable_pe
 
 	if (!token || count < FAILURES_MIN || (uint32_t)__builtin_popcount(period->links) < timeline->link_count)
 		return;
-	if (timeline_first(timeline, (struct event_query){KINDS_OTHER_CAUSE, NULL, query.from_ms, query.to_ms}) ||
+	if (first_event(timeline, KINDS_OTHER_CAUSE, NULL, query.from_ms, query.to_ms) ||
 	    !(shows_packet_loss(timeline, query) || has_one_sided_failure(timeline, period)))
 		return;
 	incident = incident_open(diagnosis, period->first);
-	incident_add_node(diagnosis, incident, worst);
+	incident_add_node(incident, worst);
 	for (uint32_t i = 0; !worst && i < timeline->node_count; i++)
-		incident_add_node(diagnosis, incident, period->failures[i] ? &timeline->nodes[i] : NULL);
+		incident_add_node(incident, period->failures[i] ? &timeline->nodes[i] : NULL);
 	incident_cite(incident, period->first);
 	incident_cite(incident, token);
 	incident_cite(incident, period->last);
-	(void)cite_network_card(diagnosis, incident, NULL, query.to_ms);
-	incident_conclude(diagnosis, incident, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
-			  "the network %s%s kept losing packets: links went down %u times in %s",
-			  worst ? "of " : "between the nodes", worst ? timeline_label(timeline, worst) : "", count,
-			  timeline_duration(timeline, period->last->ms - period->first->ms));
-	incident->doubt =
-		"A saturated link (backup, migration, storage), a bad cable or port, a flapping bond, and a node "
-		"that stalls again and again all look "
-		"like this. The kernel's messages, ip -s link and the switch's port counters would tell them apart.";
-	note_effects(diagnosis, incident, query);
+	(void)cite_network_card(incident, NULL, query.to_ms);
+	CLAIM(incident, VARIANT_UNSTABLE_PATH, .node = worst, .n = count, .ms = period->last->ms - period->first->ms);
+	note_effects(incident, query);
 	query.kinds = KINDS_SYMPTOM;
 	timeline_explain(timeline, query);
 	query.kinds = KINDS_MTU;

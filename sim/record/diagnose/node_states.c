@@ -1,0 +1,71 @@
+/* The intervals in which each node was in a state, computed once from the events that begin and end them. */
+#include <stdlib.h>
+
+#include "sim/record/diagnose/timeline_steps.h"
+
+/* An event of one of these kinds, or with this detail. */
+struct state_edge {
+	uint64_t kinds;
+	uint32_t detail;
+};
+
+static const struct {
+	struct state_edge begins, ends;
+} states[STATE_COUNT] = {
+	[STATE_NO_QUORUM] = {{KINDS_QUORUM, 0}, {KINDS_QUORUM, 0}},
+	[STATE_STOPPING] = {{KIND(FACT_STOPPING), 0}, {KIND(FACT_BOOT), 0}},
+	[STATE_PACEMAKER_STOPPING] = {{0, CHANGE_PACEMAKER_STOPS}, {KIND(FACT_BOOT), CHANGE_PACEMAKER_STARTS}},
+	[STATE_WAITS_FOR_DEVICE] = {{KIND(FACT_HAS_DEVICE), 0}, {KIND(FACT_SYNCED) | KIND(FACT_MEMBERS), 0}},
+	[STATE_WATCHDOG_WARNED] = {{KINDS_WATCHDOG_WARNING, 0}, {KIND(FACT_SBD_HEALTHY), CHANGE_WATCHDOG_FED}},
+	[STATE_SBD_NOT_FEEDING] = {{0, SIGN_NO_LIVENESS}, {KIND(FACT_SBD_HEALTHY), 0}},
+	[STATE_HA_LOCK_LOST] = {{KIND(FACT_HA_LOCK_LOST), 0},
+				{KIND(FACT_MACHINE_BOOT) | KIND(FACT_WATCHDOG_EXPIRED), 0}},
+};
+
+static bool is_edge(const struct state_edge *edge, const struct fact *fact)
+{
+	return KIND(fact->kind) & edge->kinds || (edge->detail && fact->detail == edge->detail);
+}
+
+static bool begins(enum node_state state, const struct fact *fact)
+{
+	return is_edge(&states[state].begins, fact) && !(state == STATE_NO_QUORUM && fact->number);
+}
+
+static int compare_changes(const void *one, const void *other)
+{
+	const struct log_event *a = *(struct log_event *const *)one, *b = *(struct log_event *const *)other;
+
+	return a->node != b->node ? (a->node < b->node ? -1 : 1) : (a > b) - (a < b);
+}
+
+void timeline_find_states(struct log_timeline *timeline)
+{
+	for (enum node_state state = 0; state < STATE_COUNT; state++) {
+		struct state_changes *changes = &timeline->states[state];
+
+		changes->list = take(&timeline->record->reading, timeline->count, sizeof(struct log_event *));
+		for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+			if (is_edge(&states[state].begins, event->fact) || is_edge(&states[state].ends, event->fact))
+				changes->list[changes->count++] = event;
+		qsort(changes->list, changes->count, sizeof(struct log_event *), compare_changes);
+	}
+}
+
+struct log_event *node_state(const struct log_timeline *timeline, enum node_state state, const struct log_node *node,
+			     int64_t from_ms, int64_t to_ms)
+{
+	struct log_event *const *list = timeline->states[state].list, *last;
+	uint32_t low = 0, high = timeline->states[state].count;
+
+	while (low < high) {
+		const uint32_t middle = low + (high - low) / 2;
+
+		if (list[middle]->node < node || (list[middle]->node == node && list[middle]->ms <= to_ms))
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	last = low ? list[low - 1] : NULL;
+	return last && last->node == node && last->ms >= from_ms && begins(state, last->fact) ? last : NULL;
+}
