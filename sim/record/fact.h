@@ -111,7 +111,8 @@ struct fact {
 	struct ids failed; /* ring: those of left that went without a word */
 };
 
-#define STATUS_HOST " " /* of the source that holds a tool's output; no line can name it */
+#define PROXMOX_COEFFICIENT_MS 125u /* the token_coefficient of clusters created since March 2026 */
+#define STATUS_HOST " "             /* of the source that holds a tool's output; no line can name it */
 
 /* One daemon's machine: its facts in the order in which they were said. */
 struct log_source {

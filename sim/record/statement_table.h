@@ -12,15 +12,15 @@ STATEMENT(NO_CONF, BAD_CONFIG, "corosync on {who} did not start: it cannot read 
 	.remedy = "If it belongs to one, copy /etc/corosync/corosync.conf from another node.")
 STATEMENT(NOT_IN_NODELIST, BAD_CONFIG, "corosync on {who} did not start: it does not find itself in the nodelist",
 	.doubt = "Its address may have changed, or have been set up only after corosync started.",
-	.remedy = "Compare uname -n and ip address with name and ring0_addr in corosync.conf.")
+	.remedy = "Compare " QUERY_HOST_NAME " and " QUERY_ADDRESSES " with name and ring0_addr in corosync.conf.")
 STATEMENT(NO_VOTES, BAD_CONFIG,
 	"corosync on {who} did not start: it has no expected_votes, and no nodelist in which it finds itself",
-	.remedy = "If corosync.conf has a nodelist, compare ip address with what this node's ring0_addr resolves to. "
-	"Otherwise, add one.")
+	.remedy = "If corosync.conf has a nodelist, compare " QUERY_ADDRESSES " with what this node's ring0_addr "
+	"resolves to. Otherwise, add one.")
 STATEMENT(NO_INTERFACES, BAD_CONFIG, "corosync on {who} did not start: it found no ring address of its own",
 	.doubt = "If a later start works, the network or name resolution was not ready yet.",
-	.remedy = "Compare ip address with what this node's ring0_addr resolves to. If only the boot fails, make "
-	"corosync.service wait for that address.")
+	.remedy = "Compare " QUERY_ADDRESSES " with what this node's ring0_addr resolves to. If only the boot fails, "
+	"make corosync.service wait for that address.")
 STATEMENT(BAD_ADDRESS, BAD_CONFIG, "corosync failed, because it cannot resolve the ring address {who}",
 	.doubt = "If that happens only at boot, the network or name resolution was not ready yet.",
 	.remedy = "Write an IP address in corosync.conf, or add the name to /etc/hosts on every node.")
@@ -32,13 +32,13 @@ STATEMENT(NO_KNET, BAD_CONFIG, "corosync on {who} did not start: it cannot set u
 STATEMENT(SHM_FULL, CRASH, "corosync on {who} found /dev/shm full, which refuses its clients and can crash it",
 	.remedy = "Free space in /dev/shm, or enlarge it.")
 STATEMENT(ALREADY_RUNNING, BAD_CONFIG, "corosync on {who} did not start, because another corosync is running there",
-	.doubt = "That is harmless if systemctl status corosync shows the service running. Stopping the corosync of "
+	.doubt = "That is harmless if " QUERY_COROSYNC_SERVICE " shows the service running. Stopping the corosync of "
 	"a member can get it fenced.")
 STATEMENT(START_TIMED_OUT, NOT_JOINED, "corosync on {who} did not finish its start within systemd's timeout",
-	.doubt = "corosync -f shows where it waits, such as for a name to resolve.")
+	.doubt = "It may wait for a name to resolve. {advice}", .advice = {ADVICE_COROSYNC_IN_FOREGROUND})
 STATEMENT(CANNOT_BIND, NOT_JOINED, "corosync on {who} cannot bind to its ring address",
 	.doubt = "The address may be missing on this node, or another corosync may use the port.",
-	.remedy = "Compare ip address and ss -ulpn with this node's entry in corosync.conf.")
+	.remedy = "Compare " QUERY_ADDRESSES " and " QUERY_UDP_PORTS " with this node's entry in corosync.conf.")
 STATEMENT(RELOAD_REFUSED, BAD_CONFIG,
 	"corosync on {who} did not apply the new file: a reload cannot change the address of a link",
 	.remedy = "With knet, add the new addresses as another link, and then remove the old one. Otherwise, stop HA "
@@ -47,8 +47,8 @@ STATEMENT(NEEDS_RESTART, BAD_CONFIG,
 	"a reload did not apply the new value of {who}, which corosync reads only at its start")
 STATEMENT(LOOPBACK, NOT_JOINED, "corosync on {who} uses a loopback address, which no other node can reach",
 	.doubt = "Usually /etc/hosts resolves the node's name to it. corosync 2 also falls back to it when its "
-	"interface is down.",
-	.remedy = "If the name is the cause, write the card's address as ring0_addr. Then restart corosync.")
+	"interface is down.", .remedy = "If the name is the cause, write the card's address as ring0_addr. That "
+	"takes a restart of corosync. {advice}", .advice = {ADVICE_RESTART_COROSYNC})
 STATEMENT(FIREWALL, NOT_JOINED, "the firewall on {who} drops packets to corosync's port",
 	.doubt = "That is harmless if the packets do not come from a node of the cluster.",
 	.remedy = "Allow UDP ports 5405 to 5412 between the nodes.")
@@ -60,36 +60,39 @@ STATEMENT(OTHER_VERSION, NOT_JOINED,
 STATEMENT(PMXCFS_DISK_FULL, RESOURCE, "pmxcfs on {who} could not write its database: the disk is full",
 	.remedy = "Free space on the file system of /var/lib/pve-cluster, and restart pve-cluster.")
 STATEMENT(LOCAL_CONF_NEWER, OLD_CONFIG, "on {who}, /etc/corosync/corosync.conf has a higher config_version than the "
-	"file in /etc/pve, which is therefore not applied",
-	.remedy = "Give /etc/pve/corosync.conf a config_version above that of every node's file.")
+	"file in /etc/pve, which is therefore not applied", .remedy = "Decide which file is right. "
+	"/etc/pve/corosync.conf needs that content, and a config_version above that of every node's file. {advice}",
+	.advice = {ADVICE_PROXMOX_EDIT})
 STATEMENT(UNRESOLVED_HOST, BAD_CONFIG,
 	"pve-cluster on {who} did not start: the host name does not resolve to an address other than loopback",
-	.remedy = "Add the output of uname -n with the node's address to /etc/hosts, and restart pve-cluster.")
+	.remedy = "Add the output of " QUERY_HOST_NAME " with the node's address to /etc/hosts, and start "
+	"pve-cluster.")
 STATEMENT(DEVICE_CERTIFICATE, DEVICE_LOST,
 	"a connection of the quorum device fails on {who}: its TLS certificates are missing, expired or not accepted",
-	.remedy = "Set them up again, with pcs quorum device add, crm cluster init qdevice or pvecm qdevice setup.")
+	.remedy = "{advice}", .advice = {ADVICE_RENEW_CERTIFICATES})
 STATEMENT(SBD_DISK, SBD, "sbd on {who} could not read a disk, or not in time",
 	.doubt = "Without most of its disks, sbd resets the node as soon as it also lacks quorum (with two_node, its "
 	"peer), or at once if SBD_PACEMAKER is off. The cause is usually the storage, or the path to it.")
 STATEMENT(SBD_NO_WATCHDOG, SBD, "sbd on {who} cannot open its watchdog",
-	.remedy = "sbd query-watchdog lists the devices. If there is none, load a driver. Only one program at a time "
+	.remedy = QUERY_WATCHDOGS " lists the devices. If there is none, load a driver. Only one program at a time "
 	"can use each.")
 STATEMENT(SBD_NO_DISK, SBD, "sbd on {who} cannot open a disk",
-	.doubt = "The path in SBD_DEVICE may be wrong, or iSCSI or multipath had not set the disk up. sbd -d DISK "
-	"dump tests it.")
+	.doubt = "The path in SBD_DEVICE may be wrong, or iSCSI or multipath had not set the disk up. "
+	QUERY_SBD_HEADER " tests it.")
 STATEMENT(SBD_NO_HEADER, SBD, "a disk of sbd on {who} has no sbd header",
 	.doubt = "SBD_DEVICE may name the wrong disk, or the disk was never initialized, or was overwritten.")
 STATEMENT(SBD_SLOT, SBD, "sbd on {who} did not start, because its slot still holds the request that fenced it",
-	.remedy = "That is what SBD_STARTMODE=clean asks for. Run sbd -d DISK message LOCAL clear, and start the "
-	"cluster.")
+	.remedy = "That is what SBD_STARTMODE=clean asks for. {advice} Then start the cluster there.",
+	.advice = {ADVICE_SBD_CLEAR_SLOT})
 STATEMENT(SBD_FEW_DISKS, SBD, "sbd on {who} did not start, because too few of its disks were usable",
-	.remedy = "Check each disk of SBD_DEVICE with sbd -d DISK dump list. A slot that still holds a fencing "
-	"request also makes a disk unusable.")
+	.remedy = "Check each disk of SBD_DEVICE with " QUERY_SBD_HEADER ", and then with " QUERY_SBD_SLOTS ". A "
+	"slot that still holds a fencing request also makes a disk unusable.")
 STATEMENT(SBD_SYNC_TIMEOUT, SBD, "sbd on {who} does not trust the quorum, because the quorum device's sync_timeout "
-	"exceeds the watchdog timeout", .remedy = "Set the watchdog timeout of sbd above the device's sync_timeout.")
+	"exceeds the watchdog timeout", .remedy = "The watchdog timeout, SECONDS below, must exceed the device's "
+	"sync_timeout. {advice} {other_advice}", .advice = {ADVICE_SBD_TIMEOUT, ADVICE_SBD_DISK_TIMEOUT})
 STATEMENT(SBD_SHORT_WAIT, SBD,
 	"Pacemaker on {who} refuses a stonith-watchdog-timeout that is too short for sbd's watchdog",
-	.remedy = "Set it to twice SBD_WATCHDOG_TIMEOUT.")
+	.remedy = "{advice}", .advice = {ADVICE_SBD_WAIT})
 STATEMENT(FENCED_ALIVE, FENCING, "{who} was running when it was reported as fenced, to which Pacemaker reacts by "
 	"shutting down, or by resetting the node", .doubt = "If the fenced node's uptime is short, it has rebooted "
 	"and rejoined before the fencing was confirmed. If not, the device has cut off only its storage, has hit "
@@ -103,29 +106,29 @@ STATEMENT(NO_DEVICE_FOR_REQUEST, FENCING, "no device can fence the node that sto
 STATEMENT(FENCE_DEVICE_FAILED, FENCING, "an attempt to fence {who} with device {place} failed",
 	.doubt = "This line alone does not show whether another attempt or device succeeded.")
 STATEMENT(FENCE_HISTORY, FENCING, "the fencing history lists a failed attempt to fence {who}",
-	.doubt = "An entry stays after the trouble has ended, until stonith_admin --history '*' --cleanup. The "
-	"messages of pacemaker-fenced at its time usually show why it failed.")
+	.doubt = "An entry stays after the trouble has ended. The messages of pacemaker-fenced at its time usually "
+	"show why it failed.", .remedy = "{advice}", .advice = {ADVICE_CLEAR_FENCE_HISTORY})
 STATEMENT(UNFENCING_FAILED, FENCING, "unfencing {who} failed",
 	.doubt = "Until it succeeds, resources that require unfencing do not start there.")
 STATEMENT(FENCING_DISABLED, FENCING, "fencing is disabled, so the resources of a lost node can run twice",
-	.remedy = "Configure a fencing device for each node, and set stonith-enabled=true.")
+	.remedy = "{advice}", .advice = {ADVICE_ENABLE_FENCING})
 STATEMENT(CANNOT_FENCE, FENCING, "Pacemaker cannot fence {who}",
 	.doubt = "Fencing may be disabled or have no working device, the cluster may be in maintenance mode, or the "
-	"partition may lack quorum. crm_verify -LV and corosync-quorumtool -s would settle it.")
+	"partition may lack quorum. " QUERY_CIB_ERRORS " and " QUERY_QUORUM " would settle it.")
 STATEMENT(UNCLEAN, FENCING,
 	"Pacemaker shows {who} as UNCLEAN: until it joins or is fenced, no resource that it may run starts elsewhere",
 	.doubt = "The node was lost, or has not been seen since Pacemaker started. Fencing may be under way, have "
-	"failed, have no device, or wait for quorum. stonith_admin --history '*' and the messages of "
-	"pacemaker-fenced would settle it.")
+	"failed, have no device, or wait for quorum. " QUERY_FENCE_HISTORY " and the messages of pacemaker-fenced "
+	"would settle it.")
 STATEMENT(NO_DC, UNKNOWN, "Pacemaker has no DC, so it starts nothing, and may show running nodes as UNCLEAN",
-	.doubt = "That is normal for about 20 s after its start (dc-deadtime). If it lasts, corosync-quorumtool -s "
-	"and the messages of pacemaker-controld would show why.")
+	.doubt = "That is normal for about 20 s after its start (dc-deadtime). If it lasts, " QUERY_QUORUM " and the "
+	"messages of pacemaker-controld would show why.")
 STATEMENT(FEATURE_SET, NOT_JOINED,
 	"Pacemaker on {who} cannot join, because its version is incompatible with that of the DC",
 	.remedy = "Upgrade the older node. Once a newer one is the DC, older ones cannot rejoin.")
 STATEMENT(NEEDS_QUORUM, NO_QUORUM,
 	"the partition of {who} has no quorum, so by default Pacemaker neither fences nor starts resources there",
-	.doubt = "corosync-quorumtool -s shows which votes are missing.")
+	.doubt = QUERY_QUORUM " shows which votes are missing.")
 STATEMENT(RUNS_TWICE, RUNS_TWICE, "Pacemaker found that resource {who} is or may be active on several nodes at once",
 	.doubt = "That follows a network split without working fencing, or a start outside of the cluster, as by "
 	"systemd at boot. A failed probe or live migration gives the same message. " EXPLORE_CIB " shows whether a "
@@ -149,7 +152,8 @@ STATEMENT(STOP_FAILED, RESOURCE, "resource {who} failed to stop on {place}",
 	.doubt = "By default, Pacemaker then fences the node; without fencing, the resource is blocked and starts "
 	"nowhere else.")
 STATEMENT(START_FAILED, RESOURCE, "resource {who} failed to start on {place}",
-	.remedy = "By default, Pacemaker does not try that node again until you run crm_resource --cleanup.")
+	.remedy = "By default, Pacemaker does not try that node again until the failure is cleaned up. {advice}",
+	.advice = {ADVICE_CLEAN_UP})
 STATEMENT(PROMOTE_FAILED, RESOURCE, "resource {who} could not be promoted on {place}")
 STATEMENT(DEMOTE_FAILED, RESOURCE, "resource {who} could not be demoted on {place}")
 STATEMENT(MIGRATION_FAILED, RESOURCE, "the live migration of resource {who} failed on {place}")
@@ -161,24 +165,24 @@ STATEMENT(PROBE_FAILED, RESOURCE, "the probe of resource {who} failed on {place}
 	"missing there on purpose, a ban with resource-discovery=never avoids the probe.")
 STATEMENT(FATAL_FAILURE, RESOURCE,
 	"resource {who} starts on no node, because its agent reported a fatal error, such as \"not configured\"",
-	.remedy = "Correct its parameters, and run crm_resource --cleanup.")
+	.remedy = "Its parameters are probably wrong. {advice}", .advice = {ADVICE_CLEAN_UP})
 STATEMENT(FAIL_COUNT, RESOURCE, "resource {who} is banned from {place}, because it has failed there",
-	.remedy = "Fix the failure, and run crm_resource --cleanup. With failure-timeout, the ban expires.")
+	.remedy = "The ban lasts until a cleanup, or until failure-timeout. {advice}", .advice = {ADVICE_CLEAN_UP})
 STATEMENT(NOWHERE, RESOURCE, "Pacemaker finds no node for resource {who}",
 	.doubt = "It may be disabled, banned, or tied to a resource that is stopped. For an instance of a clone, "
-	"that is normal while a node is away. crm_simulate -Ls shows the scores.")
+	"that is normal while a node is away. " QUERY_SCORES " shows the scores.")
 STATEMENT(MOVE_CONSTRAINT, RESOURCE, "a constraint that a move or ban has left restricts where a resource runs",
-	.remedy = "crm_resource --clear -r RESOURCE removes it. The resource may then move.")
+	.remedy = "Remove the constraint if it is no longer wanted. {advice}", .advice = {ADVICE_CLEAR_MOVE})
 STATEMENT(MAINTENANCE, RESOURCE,
 	"the cluster is in maintenance mode, or stop-all-resources is set, so Pacemaker starts and moves nothing")
 STATEMENT(NODE_MAINTENANCE, RESOURCE,
 	"{who} is in maintenance, so Pacemaker does not monitor, restart or move its resources")
 STATEMENT(HA_NO_NODE, RESOURCE, "the HA manager found no node on which to recover {who}",
-	.doubt = "A restricted HA group or a strict affinity rule may allow no node that is online. ha-manager "
-	"config and ha-manager status would settle it.")
+	.doubt = "A restricted HA group or a strict affinity rule may allow no node that is online. " QUERY_HA_CONFIG " and "
+	"" QUERY_HA_STATUS " would settle it.")
 STATEMENT(HA_RECOVERY, RESOURCE, "{who} waits for the HA manager to find a node on which to recover it",
 	.doubt = "If that lasts, a restricted HA group or a strict affinity rule may allow no node that is online. "
-	"ha-manager config would settle it.")
+	QUERY_HA_CONFIG " would settle it.")
 STATEMENT(HA_FENCE, RESOURCE, "{who} does not move until the HA manager has fenced {place}",
 	.doubt = "That takes about two minutes, and needs quorum. If it lasts, the messages of pve-ha-crm may show "
 	"why.")
@@ -186,23 +190,23 @@ STATEMENT(HA_FROZEN, RESOURCE, "{who} is frozen, so the HA manager does not move
 	.doubt = "That is normal while that node reboots, or its pve-ha-lrm is stopped or updated.")
 STATEMENT(HA_SILENT, UNKNOWN, "the HA service of {who} has not reported for some time",
 	.doubt = "That node may be down or without quorum, its pve-ha-lrm may be stopped, or its clock may be wrong. "
-	"pvecm status and its journal would settle it.")
+	"" QUERY_PROXMOX_QUORUM " and its journal would settle it.")
 STATEMENT(HA_MAINTENANCE, RESOURCE, "{who} is in HA maintenance mode, so the HA manager keeps guests off it",
-	.remedy = "If the maintenance is over, run ha-manager crm-command node-maintenance disable NODE.")
+	.remedy = "{advice}", .advice = {ADVICE_PROXMOX_END_MAINTENANCE})
 STATEMENT(HA_START_FAILED, RESOURCE, "the HA manager could not start {who}",
 	.doubt = "The lines of pve-ha-lrm just before usually show why.")
 STATEMENT(HA_NO_DISK, RESOURCE, "the volume {who} was not found on the node that was to start its guest",
-	.doubt = "After a failover, that usually means that the disk exists only on the old node. pvesm list STORAGE "
+	.doubt = "After a failover, that usually means that the disk exists only on the old node. " QUERY_VOLUMES " "
 	"on each node would settle it.",
 	.remedy = "If so, return the guest to that node. HA needs shared storage or replication.")
 STATEMENT(HA_ERROR, RESOURCE,
 	"the HA manager put {who} into the error state, in which it neither starts nor moves it",
-	.doubt = "The log of the task that failed to start or stop it shows why.",
-	.remedy = "Run ha-manager set SERVICE --state disabled, fix the cause, and set the state to started.")
+	.doubt = "The log of the task that failed to start or stop it shows why.", .remedy = "{advice}",
+	.advice = {ADVICE_PROXMOX_CLEAR_ERROR})
 STATEMENT(HA_RELOCATED, RESOURCE, "the HA manager could not start {who} on {place}, and went on to another node",
 	.doubt = "The log of the start task on the first node shows why.")
 STATEMENT(HA_NO_STORAGE, RESOURCE, "an HA task failed, because the storage {who} was not online",
-	.doubt = "pvesm status on that node shows whether it is back.")
+	.doubt = QUERY_STORAGES " on that node shows whether it is back.")
 STATEMENT(HA_MIGRATION_FAILED, RESOURCE, "the HA manager could not migrate {who}, which stays on its node",
 	.doubt = "The log of the migration task states why, such as a local disk or device.")
 STATEMENT(HA_NO_WATCHDOG, WATCHDOG, "the HA services on {who} cannot open a watchdog, and do not work without one",

@@ -2,6 +2,7 @@
 #ifndef SIM_RECORD_DIAGNOSE_CLAIM_H
 #define SIM_RECORD_DIAGNOSE_CLAIM_H
 
+#include "sim/advice/advice.h"
 #include "sim/record/diagnose/log_timeline.h"
 
 #define NOTES_MAX 10u
@@ -67,8 +68,9 @@ extern const struct claim_row {
 	enum incident_cause cause;
 	enum confidence confidence;
 	const char *summary, *doubt, *remedy, *effect, *prevention;
-	bool forces_quorum;    /* its remedy does, which beside a running peer would allow a split brain */
-	bool has_part_effects; /* the effects of the claim's part are listed too */
+	enum advice_id advice[2]; /* for {advice} and {other_advice} */
+	bool forces_quorum;       /* its remedy does, which beside a running peer would allow a split brain */
+	bool has_part_effects;    /* the effects of the claim's part are listed too */
 } claim_rows[CLAIM_COUNT];
 
 struct incident_notes {

@@ -1,11 +1,12 @@
 /* Renders the claims of an incident from the templates of claim_table.h. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/record/diagnose/incident.h"
 
-#define TEXT_MAX 2048u
+#define TEXT_MAX 4096u
 
 const struct claim_row claim_rows[CLAIM_COUNT] = {
 #define STATEMENT(id, why, ...) \
@@ -68,6 +69,26 @@ static bool condition_holds(const struct rendering *r, const char *field)
 	return conditions[i].holds;
 }
 
+/* Logs that show neither Pacemaker nor Proxmox VE get the advice for both. */
+static const char *advice_text(const struct rendering *r, uint32_t index, bool is_whole)
+{
+	struct reading *reading = &r->timeline->record->reading;
+	const char *name = r->claim->name, *votes = take_format(reading, "%u", r->claim->n), *text;
+	const struct advice usual = ADVICE(claim_rows[r->claim->id].advice[index], "VOTES", votes, "NODE", name,
+					   "RESOURCE", name, "SERVICE", name);
+	const struct advice proxmox = advice_on_proxmox(usual), *own = r->timeline->is_proxmox ? &proxmox : &usual;
+	char *first = is_whole ? advice_paragraph(own, ADVICE_PCS_OR_CRMSH) : advice_precondition(own);
+	char *second = is_whole && own->id != proxmox.id && !r->timeline->has_pacemaker
+			       ? advice_paragraph(&proxmox, ADVICE_PCS)
+			       : NULL;
+
+	text = take_format(reading, second ? "%s On Proxmox VE instead: %s" : "%s%s", first ? first : "",
+			   second ? second : "");
+	free(first);
+	free(second);
+	return text;
+}
+
 /* NULL: the claim lacks that argument, or the condition does not hold. */
 static const char *field_text(const struct rendering *r, const char *field)
 {
@@ -99,8 +120,9 @@ static const char *field_text(const struct rendering *r, const char *field)
 	if (is_field(field, "place"))
 		return claim->place;
 	if (is_field(field, "path_check"))
-		return timeline_assumes_knet(timeline) && !timeline->has_link_status ? "corosync-cfgtool -s"
-										     : "tcpdump udp port 5405";
+		return timeline_assumes_knet(timeline) && !timeline->has_link_status ? QUERY_LINKS : QUERY_PACKETS;
+	if (is_field(field, "advice") || is_field(field, "other_advice") || is_field(field, "precondition"))
+		return advice_text(r, is_field(field, "other_advice"), !is_field(field, "precondition"));
 	if (is_field(field, "part"))
 		return render_column(claim->part, r->whole, r->column);
 	ALWAYS(is_field(field, "before"));

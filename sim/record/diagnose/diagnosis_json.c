@@ -1,4 +1,6 @@
 /* The format is described in reports/manual/diagnose.md. */
+#include <ctype.h>
+
 #include "sim/base/json_text.h"
 #include "sim/record/diagnose/diagnosis_report.h"
 
@@ -20,6 +22,17 @@ static void write_line(struct json *json, const struct log_event *event, const c
 	json_close(json, '}');
 }
 
+/* NO_AUTHKEY is "no-authkey". */
+static void write_claim_name(struct json *json, const char *key, uint32_t claim)
+{
+	const char *name = claim_rows[claim].name;
+	char text[64] = "";
+
+	for (size_t i = 0; name[i] && i + 1 < sizeof text; i++)
+		text[i] = name[i] == '_' ? '-' : (char)tolower(name[i]);
+	json_text(json, key, text);
+}
+
 static void write_incident(struct json *json, const struct incident *incident)
 {
 	const struct incident_text text = incident_text(incident);
@@ -27,6 +40,11 @@ static void write_incident(struct json *json, const struct incident *incident)
 	json_open(json, NULL, '{');
 	json_text(json, "time", *incident->event->fact->time.text ? incident->event->fact->time.text : NULL);
 	json_text(json, "cause", incident_cause_names[incident->cause]);
+	write_claim_name(json, "variant", incident->variant);
+	json_open(json, "claims", '[');
+	for (const struct claim *claim = incident->claims; claim; claim = claim->next)
+		write_claim_name(json, NULL, claim->id);
+	json_close(json, ']');
 	json_text(json, "confidence", confidence_names[incident->confidence]);
 	json_open(json, "nodes", '[');
 	for (uint32_t i = 0; i < incident->nodes.count; i++)

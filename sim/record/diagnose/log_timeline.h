@@ -62,6 +62,7 @@ struct log_timeline {
 	uint32_t cluster_size;            /* the nodes of the configuration, or as the logs imply */
 	uint32_t link_count;              /* as far as is known */
 	uint32_t token_ms, consensus_ms;  /* in force */
+	uint32_t coefficient_ms;          /* token_coefficient */
 	bool is_token_assumed;            /* nothing states them */
 	bool is_corosync2, has_corosync3; /* both: during an upgrade */
 	bool has_knet, has_unicast, is_proxmox, has_pacemaker, has_sbd, has_device;

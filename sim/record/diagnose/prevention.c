@@ -37,14 +37,9 @@ static uint32_t trial_size(const struct log_timeline *timeline)
 	return timeline->cluster_size > 2 ? timeline->cluster_size : 2;
 }
 
-static uint32_t coefficient_ms(const struct log_timeline *timeline)
-{
-	return timeline->conf ? timeline->conf->totem.token_coefficient_ms : TOTEM_TOKEN_COEFFICIENT_MS;
-}
-
 static uint32_t token_in_force_ms(const struct log_timeline *timeline, uint32_t token_ms)
 {
-	return token_ms + (trial_size(timeline) - 2) * coefficient_ms(timeline);
+	return token_ms + (trial_size(timeline) - 2) * timeline->coefficient_ms;
 }
 
 /* The value of `token` that gives the timeout in force. */
@@ -61,7 +56,7 @@ static void write_totem(const struct what_if *what_if, FILE *to)
 	const struct knet_settings knet =
 		knet_settings_of_file(timeline->conf ? &timeline->conf->conf->map : NULL, 0);
 
-	fprintf(to, "totem: {token: %ums, token_coefficient: %ums", what_if->token_ms, coefficient_ms(timeline));
+	fprintf(to, "totem: {token: %ums, token_coefficient: %ums", what_if->token_ms, timeline->coefficient_ms);
 	if (what_if->token_ms == configured_token_ms(timeline))
 		fprintf(to, ", consensus: %ums", timeline->consensus_ms);
 	if (timeline_assumes_knet(timeline))
@@ -178,19 +173,22 @@ static void advise_token(struct incident *incident, struct what_if what_if, bool
 		if (!passes(&what_if))
 			continue;
 		CLAIM(incident,
-		      timeline->has_sbd || timeline->has_device ? NOTE_LONGER_TOKEN_AND_TIMEOUTS
-		      : detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS && !timeline->has_pacemaker
+		      detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS && !timeline->has_pacemaker
 			      ? NOTE_LONGER_TOKEN_UNLESS_PROXMOX
 			      : NOTE_LONGER_TOKEN,
 		      .n = tried_ms, .m = current_ms, .ms = what_if.duration_ms,
 		      .other_ms = detection_ms(timeline, tried_ms));
 		if (timeline->conf && conf_map_number(&timeline->conf->conf->map, "totem.consensus", 0))
 			CLAIM(incident, NOTE_REMOVE_CONSENSUS);
+		if (!timeline->conf && timeline->coefficient_ms != TOTEM_TOKEN_COEFFICIENT_MS)
+			CLAIM(incident, NOTE_COEFFICIENT, .n = timeline->coefficient_ms);
 		if (passes == keeps_node && !has_margin(what_if))
 			CLAIM(incident, NOTE_LITTLE_MARGIN);
 		if (timeline->conf && unsimulated_has_heartbeats(&timeline->conf->conf->map, &timeline->conf->totem,
 								 timeline->conf->nodelist_count))
 			CLAIM(incident, NOTE_HEARTBEATS);
+		else
+			CLAIM(incident, NOTE_RAISE_TOKEN);
 		return;
 	}
 	if (incident->was_dropped && passes == keeps_node && !incident->may_be_shorter)

@@ -5,11 +5,12 @@
 #include "sim/record/diagnose/timeline_steps.h"
 
 #define UNSEEN_NODES_MAX 8u
+#define TIMER_ERROR_MS 2u
 
 /* By default, corosync warns when three quarters of the token timeout have passed; after a pause, it does so later. */
 static bool infer_token_from_warning(struct log_timeline *timeline)
 {
-	uint32_t least_ms = UINT32_MAX;
+	uint32_t least_ms = UINT32_MAX, token_ms;
 
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		const struct log_event *event = &timeline->events[i];
@@ -20,7 +21,10 @@ static bool infer_token_from_warning(struct log_timeline *timeline)
 	}
 	if (least_ms < SECOND_MS / 2 || least_ms > MINUTE_MS)
 		return false;
-	timeline->token_ms = (least_ms * 4 / 3 + 25) / 50 * 50;
+	token_ms = least_ms * 4 / 3 + TIMER_ERROR_MS;
+	timeline->token_ms = token_ms % PROXMOX_COEFFICIENT_MS <= 2 * TIMER_ERROR_MS
+				     ? token_ms - token_ms % PROXMOX_COEFFICIENT_MS
+				     : (token_ms + 25) / 50 * 50;
 	timeline->consensus_ms = timeline->token_ms * 6 / 5;
 	return true;
 }
@@ -29,7 +33,8 @@ static bool infer_token_from_warning(struct log_timeline *timeline)
 static void infer_token_from_consensus(struct log_timeline *timeline)
 {
 	int64_t least_ms = NO_TIME, token_ms;
-	int64_t added_ms = timeline->cluster_size > 2 ? (timeline->cluster_size - 2) * TOTEM_TOKEN_COEFFICIENT_MS : 0;
+	int64_t added_ms =
+		timeline->cluster_size > 2 ? (timeline->cluster_size - 2) * (int64_t)timeline->coefficient_ms : 0;
 
 	for (uint32_t i = 0; i < timeline->count && !timeline->lacks_times; i++) {
 		const struct log_event *lost = &timeline->events[i], *ring;
@@ -71,6 +76,7 @@ static void find_timeouts(struct log_timeline *timeline)
 	struct totem_times times;
 
 	totem.token_ms = timeline->is_corosync2 && !has_token ? COROSYNC2_TOKEN_MS : totem.token_ms;
+	timeline->coefficient_ms = totem.token_coefficient_ms;
 	times = totem_times(&totem, timeline->cluster_size);
 	timeline->token_ms = (uint32_t)times.token_ms;
 	timeline->consensus_ms = (uint32_t)times.consensus_ms;
@@ -91,23 +97,26 @@ static void find_timeouts(struct log_timeline *timeline)
 }
 
 /* Each node beyond two lengthens the timeout, so an odd one shows nodes that an excerpt does not name. */
-static void count_unseen_nodes(struct log_timeline *timeline)
+static bool fits_coefficient(struct log_timeline *timeline, uint32_t coefficient_ms)
 {
-	uint32_t seen = timeline->cluster_size > 2 ? timeline->cluster_size : 2;
+	const uint32_t seen = timeline->cluster_size > 2 ? timeline->cluster_size : 2;
 
-	for (uint32_t size = seen; !timeline->conf && size <= seen + UNSEEN_NODES_MAX; size++) {
-		int64_t token_ms = timeline->token_ms - (size - 2) * (int64_t)TOTEM_TOKEN_COEFFICIENT_MS;
+	for (uint32_t size = seen; size <= seen + UNSEEN_NODES_MAX; size++) {
+		const int64_t token_ms = timeline->token_ms - (size - 2) * (int64_t)coefficient_ms;
 
 		if (token_ms >= SECOND_MS && token_ms % (size == seen ? SECOND_MS / 2 : SECOND_MS) == 0) {
 			timeline->cluster_size = size > seen ? size : timeline->cluster_size;
-			return;
+			timeline->coefficient_ms = coefficient_ms;
+			return true;
 		}
 	}
-	timeline->is_token_assumed |= !timeline->conf;
+	return false;
 }
 
 void timeline_infer_timeouts(struct log_timeline *timeline)
 {
 	find_timeouts(timeline);
-	count_unseen_nodes(timeline);
+	if (!timeline->conf && !fits_coefficient(timeline, TOTEM_TOKEN_COEFFICIENT_MS) &&
+	    !fits_coefficient(timeline, PROXMOX_COEFFICIENT_MS))
+		timeline->is_token_assumed = true;
 }
