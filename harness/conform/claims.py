@@ -162,7 +162,8 @@ ENTRIES: dict[str, Check] = {
     rf"{WHO} formed a ring": lambda c, who: ids(who) <= c.cited_rings[0].members,
     rf"{WHO} formed the same ring again": lambda c, who: ids(who) <= c.cited_rings[0].members and not c.cited_rings[0].left | c.cited_rings[0].joined,
     rf"{WHO} saw link (\d) to {WHO} (?:go|come) (down|up)":
-        lambda c, who, link, peer, state: ids(who) != ids(peer) and c.logged(who, f"host: {min(ids(peer))} link: {link} is {state}"),
+        lambda c, who, link, peer, state: ids(who) != ids(peer) and c.logged(
+            who, f"host: {min(ids(peer))} link: {link} is {state}" + f"|link {link} because host {min(ids(peer))} joined" * (state == "up")),
     rf"{WHO} lost quorum": lambda c, who: c.logged(who, "the non-primary"),
     rf"{WHO} gained quorum": lambda c, who: c.logged(who, "the primary"),
     rf"{WHO} continued after a pause": lambda c, who: not c.kept_running(who),

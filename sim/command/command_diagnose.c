@@ -17,8 +17,6 @@
 #include "sim/report/words/verdicts.h"
 
 #define LINES_KEPT 60000u /* of all files together, which bounds the memory */
-#define TERMINAL_ENTRIES_MAX 60u
-#define HTML_ENTRIES_MAX 1000u
 #define REMARK(command, ...) notes_add(&(command)->remarks, diagnosis_text(&(command)->diagnosis, __VA_ARGS__))
 
 struct diagnose_command {
@@ -179,7 +177,7 @@ static int write_report(struct diagnose_command *command)
 
 	if (status)
 		return status;
-	command->doc = diagnosis_document(&command->diagnosis, &command->remarks, HTML_ENTRIES_MAX);
+	command->doc = diagnosis_document(&command->diagnosis, &command->remarks, true);
 	command->file = output_open(path);
 	status = command->file ? output_write(command->file, path, write_html, command) : cannot_write(path);
 	doc_free(command->doc);
@@ -197,7 +195,7 @@ static void diagnose(void *ctx)
 	command->diagnosis.timeline.record = record;
 	read_logs(command);
 	record->reading.path = command->operand_count == 1 ? command->operands[0] : "the logs";
-	if (!record->count)
+	if (!record->count && !record->warnings)
 		mistake(&record->reading, (struct position){0},
 			"%s no messages about a cluster that votesim recognizes; on each node, journalctl -o "
 			"short-iso-precise "
@@ -212,7 +210,7 @@ static void diagnose(void *ctx)
 		diagnosis_write_json(&command->diagnosis, &command->remarks, stdout);
 		return;
 	}
-	command->doc = diagnosis_document(&command->diagnosis, &command->remarks, TERMINAL_ENTRIES_MAX);
+	command->doc = diagnosis_document(&command->diagnosis, &command->remarks, false);
 	doc_write_text(command->doc, wants_colour(1), stdout);
 	doc_free(command->doc);
 }

@@ -124,6 +124,17 @@ struct log_source {
 	int64_t shift_ms; /* its clock was set back by so much, as at the end of summer time, or by a boot */
 };
 
+/* A warning or error of a cluster daemon that no pattern explains, with its repeats. */
+struct log_warning {
+	struct fact fact; /* of no kind */
+	const char *host; /* NULL: the line names none */
+	bool is_error;
+	uint64_t shape; /* equal for messages that differ only in numbers */
+	uint32_t count;
+	int64_t span_ms;          /* until the last repeat */
+	struct log_warning *next; /* the one that was read before */
+};
+
 struct log_record {
 	struct reading reading; /* memory, and where a mistake leaves to */
 	uint32_t count, room;
@@ -134,7 +145,9 @@ struct log_record {
 	bool is_lenient;
 	uint32_t lines_per_file; /* with that: so many of the latest lines that matter are kept */
 	struct pasted_conf
-		*pasted_conf; /* with that: receives a corosync.conf among the lines; NULL: none is wanted */
+		*pasted_conf;         /* with that: receives a corosync.conf among the lines; NULL: none is wanted */
+	struct log_warning *warnings; /* with that: the last one */
+	uint32_t warning_count;
 	uint64_t dropped_lines, truncated_lines;
 	struct unknown_lines {
 		const char *path; /* NULL: no file has many lines in an unknown format */

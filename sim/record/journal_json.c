@@ -61,7 +61,7 @@ static bool copy_field(const char *object, const char *key, char *to, size_t siz
 
 bool journal_entry_parse(const char *text, struct journal_entry *entry)
 {
-	char digits[24], program[64], host[sizeof entry->host], boot_id[sizeof entry->boot_id];
+	char digits[24], priority[4], program[64], host[sizeof entry->host], boot_id[sizeof entry->boot_id];
 	unsigned long long us;
 	struct tm date;
 	time_t seconds;
@@ -79,13 +79,19 @@ bool journal_entry_parse(const char *text, struct journal_entry *entry)
 	if (!copy_field(text, "\"SYSLOG_IDENTIFIER\"", program, sizeof program) &&
 	    !copy_field(text, "\"_COMM\"", program, sizeof program))
 		strcpy(program, "unknown");
+	(void)copy_field(text, "\"PRIORITY\"", priority, sizeof priority);
 	entry->is_new_boot =
 		*boot_id && *entry->boot_id && strcmp(host, entry->host) == 0 && strcmp(boot_id, entry->boot_id) != 0;
 	strcpy(entry->host, host);
 	strcpy(entry->boot_id, boot_id);
 	size = (size_t)snprintf(entry->line, sizeof entry->line,
-				"%04d-%02d-%02dT%02d:%02d:%02d.%06lluZ %s %s: ", date.tm_year + 1900, date.tm_mon + 1,
-				date.tm_mday, date.tm_hour, date.tm_min, date.tm_sec, us % 1000000, host, program);
+				"%04d-%02d-%02dT%02d:%02d:%02d.%06lluZ %s %s%s: ", date.tm_year + 1900,
+				date.tm_mon + 1, date.tm_mday, date.tm_hour, date.tm_min, date.tm_sec, us % 1000000,
+				host,
+				*priority == '4'               ? "<warning> "
+				: *priority && *priority < '4' ? "<err> "
+							       : "",
+				program);
 	(void)copy_field(text, "\"MESSAGE\"", entry->line + size, sizeof entry->line - size);
 	return true;
 }

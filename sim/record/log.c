@@ -13,6 +13,7 @@
 #include "sim/record/pasted_conf.h"
 #include "sim/record/pasted_lines.h"
 #include "sim/record/statement.h"
+#include "sim/record/warning_lines.h"
 #include "sim/scenario/file_kind.h"
 #include "sim/base/printable.h"
 
@@ -21,6 +22,7 @@
 #define SCRATCH_MAX (1u << 20)
 #define UNKNOWN_LINES_MIN 2u
 #define UNKNOWN_PERCENT_MIN 10u
+#define WARNINGS_PER_FILE 4096u
 #define STAMP_LINE_MAX 128u
 #define HOUR_MS 3600000ll
 #define TIMES "that of corosync with 'timestamp: on', or of journalctl -u corosync -o short-iso-precise"
@@ -38,6 +40,7 @@ struct log {
 	struct unknown_lines unknown, unknown_without_prose;
 	struct pasted_lines lines;
 	struct log_tail tail;
+	struct log_tail warnings;  /* apart, so that they push no known message out */
 	struct log_record scratch; /* for the lists of lines that are only tried */
 	const char *host;          /* of the line before */
 	int64_t ms;                /* likewise */
@@ -163,6 +166,15 @@ static void adopt_boot_mark(struct log *log, const char *host, const struct fact
 	last->facts[0].time.after = after;
 }
 
+static struct log_time time_as_written(struct log_record *record, const char *line, const struct stamp *stamp)
+{
+	return (struct log_time){.text = record_printable(record, line + stamp->start, stamp->size - stamp->start),
+				 .zone_ms = stamp->zone_ms,
+				 .has_year = stamp->has_year,
+				 .has_zone = stamp->has_zone,
+				 .is_uptime = stamp->is_uptime};
+}
+
 /* A line without a time belongs to the host of the line before, unless it names one. */
 static void add_pasted_fact(struct log *log, const char *line, const struct log_entry *entry, struct fact *fact)
 {
@@ -178,11 +190,7 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 		host = log->heading;
 	log->ms = fact->ms = has_time ? time_of(log, &stamp) : log->ms + 1;
 	log->host = has_time || *host || !log->host ? host : log->host;
-	fact->time = (struct log_time){.text = record_printable(record, line + stamp.start, stamp.size - stamp.start),
-				       .zone_ms = stamp.zone_ms,
-				       .has_year = stamp.has_year,
-				       .has_zone = stamp.has_zone,
-				       .is_uptime = stamp.is_uptime};
+	fact->time = time_as_written(record, line, &stamp);
 	if (!has_time && fact->kind == FACT_MACHINE_BOOT) {
 		fact->time.after = log->time;
 		fact->time.ran_ms = log->ran_ms;
@@ -202,6 +210,48 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 	source->given_nodeid = log->nodeid;
 	source_add(record, source, fact);
 	log->any = true;
+}
+
+static void add_warning(struct log *log, const struct kept_line *line)
+{
+	struct log_record *record = log->record;
+	struct log_warning *warning = take(&record->reading, 1, sizeof *warning);
+	struct stamp stamp = {0};
+	struct log_entry entry;
+	struct fact fact;
+	const char *host, *words;
+	bool has_time;
+
+	(void)log_entry_parse(record, line->text, &entry, &fact);
+	(void)warning_parse(line->text, &entry, &fact, warning);
+	has_time = log_entry_stamp(line->text, &entry, &stamp);
+	host = log_entry_host(record, line->text, &stamp, &entry);
+	words = entry.tag ? entry.tag : take_format(&record->reading, "%s: %s", entry.source, warning->fact.words);
+	warning->fact = (struct fact){.ms = has_time ? time_of(log, &stamp) : log->ms,
+				      .path = log->path,
+				      .line = line->number,
+				      .words = record_printable(record, words, strlen(words)),
+				      .time = time_as_written(record, line->text, &stamp)};
+	warning->host = *host ? host : log->heading;
+	warning->count = line->repeats + 1;
+	warning->span_ms = line->last_ms - line->first_ms;
+	warning->next = record->warnings;
+	record->warnings = warning;
+	record->warning_count++;
+}
+
+static void keep_warning(struct log *log, const char *line, const struct log_entry *entry, const struct fact *fact,
+			 uint32_t number)
+{
+	struct log_warning warning;
+	struct stamp stamp = {0};
+
+	if (!warning_parse(line, entry, fact, &warning))
+		return;
+	(void)log_entry_stamp(line, entry, &stamp);
+	for (const char *host = log_entry_host(&log->scratch, line, &stamp, entry); *host; host++)
+		warning.shape = warning.shape * 31 + (unsigned char)*host;
+	log_tail_fold(&log->warnings, line, number, warning.shape, stamp.ms);
 }
 
 static const char *check_start(void *ctx, const char *text, size_t size)
@@ -321,6 +371,8 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 		log_tail_add(&log->tail, line, number);
 	if (!fact.kind)
 		keep_dmesg_line(log, line, number);
+	if (log->scratch.is_lenient)
+		keep_warning(log, line, &entry, &fact, number);
 	log->has_status |= fact.kind == FACT_STATUS;
 	if (*line)
 		count_unknown_line(log, line, &entry, number);
@@ -339,16 +391,20 @@ static void add_kept_lines(void *ctx)
 {
 	struct log *log = ctx;
 	struct log_record *record = log->record;
+	uint32_t warnings = 0;
 
 	if (log->tail.dropped && !record->is_lenient)
 		mistake(&record->reading, (struct position){0},
 			"has more than %u messages about the cluster: pass a part of it", LOG_MESSAGES_MAX);
-	record->dropped_lines += log->tail.dropped;
+	record->dropped_lines += log->tail.dropped + log->warnings.dropped;
 	for (uint32_t i = 0; i < log->tail.count; i++) {
 		const struct kept_line *line = log_tail_line(&log->tail, i);
 		struct log_entry entry;
 		struct fact fact;
 
+		while (warnings < log->warnings.count &&
+		       log_tail_line(&log->warnings, warnings)->number < line->number)
+			add_warning(log, log_tail_line(&log->warnings, warnings++));
 		if (!log_entry_parse(record, line->text, &entry, &fact)) {
 			note_other_line(log, line->text, &entry);
 			continue;
@@ -357,6 +413,8 @@ static void add_kept_lines(void *ctx)
 		fact.line = log->line = line->number;
 		(record->is_lenient ? add_pasted_fact : add_log_fact)(log, line->text, &entry, &fact);
 	}
+	while (warnings < log->warnings.count)
+		add_warning(log, log_tail_line(&log->warnings, warnings++));
 }
 
 /* Most lines of a tool's output say nothing, and are not missed. */
@@ -382,6 +440,7 @@ static const char *read_log(struct log *log, char *text, size_t size)
 	log->scratch = (struct log_record){.reading = record->reading, .is_lenient = record->is_lenient};
 	log->scratch.reading.arena = (struct arena){0};
 	log_tail_open(&log->tail, record->is_lenient ? record->lines_per_file : LOG_MESSAGES_MAX);
+	log_tail_open(&log->warnings, WARNINGS_PER_FILE);
 	pasted_lines_open(&log->lines, keep_line, log);
 	why = text ? log_text_read(text, size, &reader) : log_file_read(log->path, &reader);
 	pasted_lines_flush(&log->lines);
@@ -390,6 +449,7 @@ static const char *read_log(struct log *log, char *text, size_t size)
 	arena_free(log->scratch.reading.arena.blocks);
 	is_added = why || attempt(&record->reading, add_kept_lines, log);
 	log_tail_close(&log->tail);
+	log_tail_close(&log->warnings);
 	if (!is_added)
 		mistake_follows(&record->reading);
 	return why;

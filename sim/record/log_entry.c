@@ -28,7 +28,7 @@ static bool find_subsystem(const char *line, struct log_entry *entry)
 		memcpy(entry->source, open + 1, size);
 		entry->source[size] = '\0';
 		if (!says_subsystem(entry->source) && strcmp(entry->source, "CMAP") != 0 &&
-		    strcmp(entry->source, "QB") != 0)
+		    strcmp(entry->source, "QB") != 0 && strcmp(entry->source, "CPG") != 0)
 			continue;
 		entry->tag = open;
 		entry->text = close + 1 + strspn(close + 1, " ");

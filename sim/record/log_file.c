@@ -56,12 +56,24 @@ static const char *why_not_a_log(const char *text, size_t size)
 	return NULL;
 }
 
+/* A crash leaves NULs where the last lines were lost. Each run becomes one blank. Returns the new size. */
+static size_t skip_nuls(char *text, size_t size)
+{
+	char *to = memchr(text, '\0', size);
+
+	for (const char *from = to; to && from < text + size; from++)
+		if (*from)
+			*to++ = *from;
+		else if (to > text && to[-1] != ' ' && to[-1] != '\n')
+			*to++ = ' ';
+	return to ? (size_t)(to - text) : size;
+}
+
 static void pass_line(char *line, size_t size, const struct log_file_reader *reader)
 {
 	size = size < LOG_LINE_MAX ? size : LOG_LINE_MAX;
 	size -= size && line[size - 1] == '\r';
-	for (char *at = line; (at = memchr(at, '\0', size - (size_t)(at - line)));)
-		*at = '?';
+
 	line[size] = '\0';
 	reader->line(reader->ctx, line);
 }
@@ -91,6 +103,7 @@ const char *log_text_read(char *text, size_t size, const struct log_file_reader 
 
 	if (why)
 		return why;
+	size = skip_nuls(text, size);
 	rest = pass_lines(text + mark, size - mark, reader);
 	if (rest)
 		pass_line(text + size - rest, rest, reader);
@@ -145,7 +158,10 @@ static const char *read_blocks(int fd, char *block, const struct log_file_reader
 	if ((why = check_start(block, size, reader)))
 		return why;
 	for (start = utf8_mark(block, size); got > 0; start = 0) {
-		size_t rest = pass_lines(block + start, size - start, reader);
+		size_t rest;
+
+		size = skip_nuls(block, size);
+		rest = pass_lines(block + start, size - start, reader);
 
 		memmove(block, block + size - rest, rest);
 		size = rest < LOG_LINE_MAX ? rest : LOG_LINE_MAX;

@@ -11,7 +11,7 @@ struct log_file_reader {
 	void *ctx;
 	/* Called once, with the first block. A result other than NULL ends the reading, and is the error. */
 	const char *(*check)(void *ctx, const char *text, size_t size);
-	/* The line has no line end, may be changed, and is NUL-terminated; its own NULs have become '?'. */
+	/* The line has no line end, may be changed, and is NUL-terminated; its own NULs are skipped. */
 	void (*line)(void *ctx, char *line);
 };
 

@@ -8,6 +8,8 @@
 #define FLOOD_PER_MINUTE 40u
 #define SIGNS_PER_MINUTE 4u
 #define MINUTE_MS 60000
+#define FOLD_LOOKBACK 64u
+#define FOLD_GAP_MS (5 * MINUTE_MS)
 #define MEAN_LINE_MAX_BYTES 256u
 
 void log_tail_open(struct log_tail *tail, uint32_t capacity)
@@ -31,8 +33,26 @@ void log_tail_add(struct log_tail *tail, const char *text, uint32_t number)
 	for (; tail->count == tail->capacity || tail->bytes > (size_t)tail->capacity * MEAN_LINE_MAX_BYTES;
 	     tail->dropped++)
 		drop_first(tail);
-	tail->lines[(tail->first + tail->count++) % tail->capacity] = (struct kept_line){copy, number};
+	tail->lines[(tail->first + tail->count++) % tail->capacity] =
+		(struct kept_line){.text = copy, .number = number};
 	tail->bytes += size;
+}
+
+void log_tail_fold(struct log_tail *tail, const char *text, uint32_t number, uint64_t key, int64_t ms)
+{
+	struct kept_line *line;
+
+	for (uint32_t i = tail->count; i-- > 0 && tail->count - i <= FOLD_LOOKBACK;) {
+		line = &tail->lines[(tail->first + i) % tail->capacity];
+		if (line->key == key && llabs(ms - line->last_ms) <= FOLD_GAP_MS) {
+			line->repeats++;
+			line->last_ms = ms;
+			return;
+		}
+	}
+	log_tail_add(tail, text, number);
+	line = &tail->lines[(tail->first + tail->count - 1) % tail->capacity];
+	*line = (struct kept_line){line->text, number, 0, key, ms, ms};
 }
 
 static bool may_flood(enum fact_kind kind)

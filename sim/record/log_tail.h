@@ -8,6 +8,9 @@
 struct kept_line {
 	char *text;
 	uint32_t number;
+	uint32_t repeats; /* of a warning, as are the following */
+	uint64_t key;
+	int64_t first_ms, last_ms;
 };
 
 struct log_tail {
@@ -23,6 +26,8 @@ struct log_tail {
 
 void log_tail_open(struct log_tail *tail, uint32_t capacity);
 void log_tail_add(struct log_tail *tail, const char *text, uint32_t number);
+/* Counts the line as a repeat if one with the same key came shortly before. */
+void log_tail_fold(struct log_tail *tail, const char *text, uint32_t number, uint64_t key, int64_t ms);
 /* Messages that come by the thousand say nothing new after the first few of each minute. */
 bool log_tail_is_flood(struct log_tail *tail, const struct fact *fact, int64_t ms);
 const struct kept_line *log_tail_line(const struct log_tail *tail, uint32_t index);

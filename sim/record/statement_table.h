@@ -24,13 +24,9 @@ STATEMENT(NO_INTERFACES, BAD_CONFIG, "corosync on {who} did not start: it found 
 STATEMENT(BAD_ADDRESS, BAD_CONFIG, "corosync failed, because it cannot resolve the ring address {who}",
 	.doubt = "If that happens only at boot, the network or name resolution was not ready yet.",
 	.remedy = "Write an IP address in corosync.conf, or add the name to /etc/hosts on every node.")
-STATEMENT(NO_LOG_FILE, BAD_CONFIG, "corosync on {who} did not start: it cannot open its log file",
-	.remedy = "Create the directory of logfile, or correct that path in corosync.conf.")
 STATEMENT(NO_KNET, BAD_CONFIG, "corosync on {who} did not start: it cannot set up knet",
 	.doubt = "In an unprivileged container, knet may not enlarge its socket buffers or lock memory. With debug: "
 	"on, knet logs which step failed.")
-STATEMENT(SHM_FULL, CRASH, "corosync on {who} found /dev/shm full, which refuses its clients and can crash it",
-	.remedy = "Free space in /dev/shm, or enlarge it.")
 STATEMENT(ALREADY_RUNNING, BAD_CONFIG, "corosync on {who} did not start, because another corosync is running there",
 	.doubt = "That is harmless if " QUERY_COROSYNC_SERVICE " shows the service running. Stopping the corosync of "
 	"a member can get it fenced.")
@@ -43,6 +39,10 @@ STATEMENT(RELOAD_REFUSED, BAD_CONFIG,
 	"corosync on {who} did not apply the new file: a reload cannot change the address of a link",
 	.remedy = "With knet, add the new addresses as another link, and then remove the old one. Otherwise, stop HA "
 	"or Pacemaker on all nodes before you restart corosync.")
+STATEMENT(RELOAD_INVALID, BAD_CONFIG,
+	"corosync on {who} refused a reload, because the new corosync.conf is not valid",
+	.doubt = "It keeps running with the old settings, but would not start with this file.",
+	.remedy = "votesim check corosync.conf usually names the line, and what to write instead.")
 STATEMENT(NEEDS_RESTART, BAD_CONFIG,
 	"a reload did not apply the new value of {who}, which corosync reads only at its start")
 STATEMENT(LOOPBACK, NOT_JOINED, "corosync on {who} uses a loopback address, which no other node can reach",
@@ -57,8 +57,6 @@ STATEMENT(SEND_DENIED, NOT_JOINED, "the firewall on {who} drops packets that its
 STATEMENT(OTHER_VERSION, NOT_JOINED,
 	"{who} receives packets of another major version of corosync, or of another transport",
 	.remedy = "corosync 2 and 3 cannot form one cluster. Use the same version and transport on all nodes.")
-STATEMENT(PMXCFS_DISK_FULL, RESOURCE, "pmxcfs on {who} could not write its database: the disk is full",
-	.remedy = "Free space on the file system of /var/lib/pve-cluster, and restart pve-cluster.")
 STATEMENT(LOCAL_CONF_NEWER, OLD_CONFIG, "on {who}, /etc/corosync/corosync.conf has a higher config_version than the "
 	"file in /etc/pve, which is therefore not applied", .remedy = "Decide which file is right. "
 	"/etc/pve/corosync.conf needs that content, and a config_version above that of every node's file. {advice}",
@@ -93,6 +91,10 @@ STATEMENT(SBD_SYNC_TIMEOUT, SBD, "sbd on {who} does not trust the quorum, becaus
 STATEMENT(SBD_SHORT_WAIT, SBD,
 	"Pacemaker on {who} refuses a stonith-watchdog-timeout that is too short for sbd's watchdog",
 	.remedy = "{advice}", .advice = {ADVICE_SBD_WAIT})
+STATEMENT(SBD_NOT_ACTIVE, SBD,
+	"Pacemaker on {who} exits, because stonith-watchdog-timeout is set but sbd does not run there",
+	.doubt = "The sbd service may not be enabled on that node, or may have failed to start. Its messages would "
+	"settle it.")
 STATEMENT(FENCED_ALIVE, FENCING, "{who} was running when it was reported as fenced, to which Pacemaker reacts by "
 	"shutting down, or by resetting the node", .doubt = "If the fenced node's uptime is short, it has rebooted "
 	"and rejoined before the fencing was confirmed. If not, the device has cut off only its storage, has hit "
@@ -205,8 +207,6 @@ STATEMENT(HA_ERROR, RESOURCE,
 	.advice = {ADVICE_PROXMOX_CLEAR_ERROR})
 STATEMENT(HA_RELOCATED, RESOURCE, "the HA manager could not start {who} on {place}, and went on to another node",
 	.doubt = "The log of the start task on the first node shows why.")
-STATEMENT(HA_NO_STORAGE, RESOURCE, "an HA task failed, because the storage {who} was not online",
-	.doubt = QUERY_STORAGES " on that node shows whether it is back.")
 STATEMENT(HA_MIGRATION_FAILED, RESOURCE, "the HA manager could not migrate {who}, which stays on its node",
 	.doubt = "The log of the migration task states why, such as a local disk or device.")
 STATEMENT(HA_NO_WATCHDOG, WATCHDOG, "the HA services on {who} cannot open a watchdog, and do not work without one",

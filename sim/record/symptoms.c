@@ -4,10 +4,13 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "sim/record/statement.h"
 
 #define NAME_MAX_BYTES 64u
+#define SEARCHED_BYTES 1024u /* of a message, for the keyword of a pattern */
+#define PATTERN_COUNT (sizeof patterns / sizeof *patterns)
 
 enum symptom_source {
 	FROM_KNET = 1,
@@ -28,6 +31,7 @@ enum symptom_source {
 	FROM_SUDO = 32768,
 	FROM_WATCHDOG = 65536, /* the daemon of that name */
 	FROM_CRON = 131072,
+	FROM_CLUSTER = 262144, /* a daemon of the cluster that the other bits do not mark as one */
 };
 
 static const struct {
@@ -52,16 +56,24 @@ static const struct {
 	{"stonith", FROM_PACEMAKER},
 	{"fence_kdump", FROM_PACEMAKER},
 	{"sbd", FROM_SBD},
-	{"watchdog-mux", FROM_PROXMOX},
+	{"watchdog-mux", FROM_PROXMOX | FROM_CLUSTER},
 	{"watchdog", FROM_WATCHDOG},
 	{"pve-ha-lrm", FROM_PROXMOX | FROM_HA_AGENT},
+	{"pve-ha-crm", FROM_PROXMOX | FROM_CLUSTER},
 	{"pve", FROM_PROXMOX},
-	{"pmxcfs", FROM_PROXMOX},
+	{"pmxcfs", FROM_PROXMOX | FROM_CLUSTER},
 	{"vzdump", FROM_PROXMOX},
 	{"qemu-ga", FROM_PROXMOX},
 	{"corosync-qdevice", FROM_QDEVICE},
 	{"corosync-qnetd", FROM_QDEVICE},
 	{"corosync", FROM_COROSYNC},
+	{"lrmd", FROM_CLUSTER},
+	{"attrd", FROM_CLUSTER},
+	{"cib", FROM_CLUSTER},
+	{"fence_", FROM_CLUSTER},
+	{"booth", FROM_CLUSTER},
+	{"lvmlockd", FROM_CLUSTER},
+	{"clvmd", FROM_CLUSTER},
 	{"sudo", FROM_SUDO},
 	{"CRON", FROM_CRON},
 	{"dlm_controld", FROM_DLM},
@@ -71,9 +83,10 @@ static const struct {
 };
 
 /*
- * The first pattern that occurs in a message counts. In a pattern, %i is a node id, %n and %o are fact.number and
- * fact.other, %x is fact.number in hexadecimal, %s and %p are fact.name and fact.place, a blank is any number of blanks, * skips to the text that
- * follows it, and ^ is the start.
+ * The first pattern that occurs in a message counts, whatever the case. In a pattern, %i is a node id, %n and %o are
+ * fact.number and fact.other, %x is fact.number in hexadecimal, %s and %p are fact.name and fact.place, %a is the
+ * action of a resource, which sets fact.detail, and %f the result of one that failed. A blank is any number of blanks,
+ * * skips to the text that follows it, ^ is the start and $ the end.
  */
 static const struct symptom_pattern {
 	enum symptom_source source;
@@ -90,7 +103,6 @@ static const struct symptom_pattern {
 	{FROM_COROSYNC, FACT_STATEMENT, "nodelist or quorum.expected_votes must be configured", STATEMENT_NO_VOTES},
 	{FROM_COROSYNC, FACT_STATEMENT, "failed to parse node address '%s'", STATEMENT_BAD_ADDRESS},
 	{FROM_COROSYNC, FACT_STATEMENT, "^parse error in config: No interfaces defined", STATEMENT_NO_INTERFACES},
-	{FROM_COROSYNC, FACT_STATEMENT, "Can't open logfile", STATEMENT_NO_LOG_FILE},
 	{FROM_COROSYNC, FACT_STATEMENT, "Another Corosync instance is already running", STATEMENT_ALREADY_RUNNING},
 	{FROM_TOTEM, FACT_STATEMENT, "knet_handle_new failed:", STATEMENT_NO_KNET},
 	{FROM_TOTEM, FACT_STATEMENT, "cast) failed (non-critical): Operation not permitted", STATEMENT_SEND_DENIED},
@@ -107,8 +119,6 @@ static const struct symptom_pattern {
 	{FROM_TOTEM, FACT_STATEMENT, "Unsupported incoming packet (probably", STATEMENT_OTHER_VERSION},
 	{FROM_TOTEM, FACT_STATEMENT, "has unsupported version", STATEMENT_OTHER_VERSION},
 	{FROM_PROXMOX, FACT_STATEMENT, "local corosync.conf is newer", STATEMENT_LOCAL_CONF_NEWER},
-	{FROM_PROXMOX, FACT_STATEMENT, "commit transaction failed: database or disk is full",
-	 STATEMENT_PMXCFS_DISK_FULL},
 	{FROM_PROXMOX, FACT_STATEMENT, "Unable to resolve node name", STATEMENT_UNRESOLVED_HOST},
 	{FROM_PROXMOX, FACT_STATEMENT, "Unable to get local IP address", STATEMENT_UNRESOLVED_HOST},
 	{FROM_QDEVICE, FACT_STATEMENT, "Can't open NSS DB", STATEMENT_DEVICE_CERTIFICATE},
@@ -116,13 +126,14 @@ static const struct symptom_pattern {
 	{FROM_QDEVICE, FACT_STATEMENT, "certificate verification failure", STATEMENT_DEVICE_CERTIFICATE},
 	{FROM_QDEVICE, FACT_STATEMENT, "certificate issuer", STATEMENT_DEVICE_CERTIFICATE},
 	{FROM_QDEVICE, FACT_STATEMENT, "certificate has an invalid signature", STATEMENT_DEVICE_CERTIFICATE},
-	{FROM_QDEVICE, FACT_STATEMENT, "ertificate has expired", STATEMENT_DEVICE_CERTIFICATE},
+	{FROM_QDEVICE, FACT_STATEMENT, "certificate has expired", STATEMENT_DEVICE_CERTIFICATE},
 	{FROM_SBD, FACT_SBD_UNHEALTHY, "Majority of devices lost", STATEMENT_SBD_DISK},
 	{FROM_SBD, FACT_SBD_UNHEALTHY, "Servant /dev/*is outdated", STATEMENT_SBD_DISK},
 	{FROM_SBD, FACT_SBD_UNHEALTHY, "Unable to read header", STATEMENT_SBD_DISK},
 	{FROM_SBD, FACT_SBD_UNHEALTHY, "Failed to read header from", STATEMENT_SBD_DISK},
 	{FROM_SBD, FACT_SBD_UNHEALTHY, "slot read failed", STATEMENT_SBD_DISK},
 	{FROM_SBD, FACT_SBD_UNHEALTHY, "mbox read failed", STATEMENT_SBD_DISK},
+	{FROM_COROSYNC, FACT_STATEMENT, "Configuration is not valid", STATEMENT_RELOAD_INVALID},
 	{FROM_COROSYNC, FACT_STATEMENT, "To reconfigure an interface it must be deleted", STATEMENT_RELOAD_REFUSED},
 	{FROM_COROSYNC, FACT_STATEMENT, "Modified entry '%s'*cannot be changed at run-time", STATEMENT_NEEDS_RESTART},
 	{FROM_TOTEM, FACT_STATEMENT, "new config has different address", STATEMENT_RELOAD_REFUSED},
@@ -137,20 +148,19 @@ static const struct symptom_pattern {
 	{FROM_KERNEL, FACT_STATEMENT, "DROP*PROTO=UDP*DPT=5405 ", STATEMENT_FIREWALL},
 	{FROM_SBD, FACT_STATEMENT, "Cannot open watchdog device", STATEMENT_SBD_NO_WATCHDOG},
 	{FROM_SBD, FACT_STATEMENT, "isn't a valid watchdog-device", STATEMENT_SBD_NO_WATCHDOG},
+	{FROM_PACEMAKER, FACT_STATEMENT, "but SBD not active", STATEMENT_SBD_NOT_ACTIVE},
 	{FROM_PACEMAKER, FACT_STATEMENT, "watchdog-timeout*too short", STATEMENT_SBD_SHORT_WAIT},
 	{FROM_PACEMAKER, FACT_FENCED, "We were allegedly just fenced", STATEMENT_FENCED_ALIVE},
-	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "no STONITH resources have been defined",
+	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "disabled since no *resources have been defined",
 	 STATEMENT_NO_FENCE_DEVICE},
-	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "stonith devices and stonith-enabled is not false",
-	 STATEMENT_NO_FENCE_DEVICE},
+	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "devices and *-enabled is not false", STATEMENT_NO_FENCE_DEVICE},
 	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "No devices found in cluster to fence",
 	 STATEMENT_NO_FENCE_DEVICE},
 	{FROM_PACEMAKER, FACT_STATEMENT, "by <no-one> for stonith_admin.*No such device",
 	 STATEMENT_NO_DEVICE_FOR_REQUEST},
 	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "by <no-one>*No such device", STATEMENT_NO_FENCE_DEVICE},
-	{FROM_PACEMAKER, FACT_STATEMENT, "ENABLE STONITH TO KEEP YOUR RESOURCES SAFE", STATEMENT_FENCING_DISABLED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "TO KEEP YOUR RESOURCES SAFE", STATEMENT_FENCING_DISABLED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Node %s is unclean but cannot be fenced", STATEMENT_CANNOT_FENCE},
-	{FROM_PACEMAKER, FACT_STATEMENT, "node %s is unclean but cannot be fenced", STATEMENT_CANNOT_FENCE},
 	{FROM_TOOL, FACT_STATUS, "^reboot of %s failed: ", STATEMENT_FENCE_HISTORY},
 	{FROM_TOOL, FACT_STATUS, "^Current DC: NONE", STATEMENT_NO_DC},
 	{FROM_TOOL, FACT_STATUS, "Node %s: UNCLEAN (offline)", STATEMENT_UNCLEAN},
@@ -160,68 +170,35 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_STATEMENT, "Cannot fence unclean nodes until quorum", STATEMENT_NEEDS_QUORUM},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Unclean nodes will not be fenced until quorum", STATEMENT_NEEDS_QUORUM},
 	{FROM_TOOL, FACT_STATUS, "partition WITHOUT quorum", STATEMENT_NEEDS_QUORUM},
-	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s is active on %n nodes", STATEMENT_RUNS_TWICE},
-	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s might be active on %n nodes", STATEMENT_RUNS_TWICE},
-	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s (*) is active on %n nodes", STATEMENT_RUNS_TWICE},
+	{FROM_PACEMAKER, FACT_STATEMENT, "resource %s is active on %n nodes", STATEMENT_RUNS_TWICE},
+	{FROM_PACEMAKER, FACT_STATEMENT, "resource %s might be active on %n nodes", STATEMENT_RUNS_TWICE},
+	{FROM_PACEMAKER, FACT_STATEMENT, "resource %s (*) is active on %n nodes", STATEMENT_RUNS_TWICE},
 	{FROM_KERNEL, FACT_STATEMENT, "Split-Brain detected*ally solved", STATEMENT_DRBD_RESOLVED},
 	{FROM_KERNEL, FACT_STATEMENT, "Split-Brain detected", STATEMENT_DRBD_SPLIT_BRAIN},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Lost connection to Pacemaker Remote node %s", STATEMENT_REMOTE_LOST},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Unexpected disconnect on remote-node %s", STATEMENT_REMOTE_LOST},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for stop of %s on %p", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed stop of %s on %p", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op stop for %s on %p", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on %p: error", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on %p: 1 (", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on %p: Timed Out", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for %a of %s on %p", 0},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed %a of %s on %p", 0},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op %a for %s on %p", 0},
+	/* A probe may find the software missing where the resource never runs. The scheduler logs it if that matters. */
+	{FROM_PACEMAKER, FACT_NONE, "Result of probe operation", 0},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of %a operation for %s on %p: %f", 0},
+	{FROM_TOOL, FACT_STATUS, "^%s %a on %p returned '", 0},
+	{FROM_TOOL, FACT_STATUS, "^%s %a on %p could not be executed", 0},
 	/* The only trace of it on the nodes that are neither the DC nor the one where it failed. */
-	{FROM_PACEMAKER, FACT_STATEMENT, "Setting fail-count-%s#stop_0[%p]: *-> INFINITY", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for start of %s on %p", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed start of %s on %p", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op start for %s on %p", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: error", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: 1 (", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: Timed Out", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: *not installed",
-	 STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: *not configured",
-	 STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Setting fail-count-%s#stop_0[%p]*-> INFINITY", STATEMENT_STOP_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: *not running",
 	 STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of promote operation for %s on %p: *error",
-	 STATEMENT_PROMOTE_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of promote operation for %s on %p: Timed Out",
-	 STATEMENT_PROMOTE_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for promote of %s on %p", STATEMENT_PROMOTE_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed promote of %s on %p", STATEMENT_PROMOTE_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op promote for %s on %p", STATEMENT_PROMOTE_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s_promote_%n on %p *call=", STATEMENT_PROMOTE_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s promote on %p returned '", STATEMENT_PROMOTE_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for demote of %s on %p", STATEMENT_DEMOTE_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed demote of %s on %p", STATEMENT_DEMOTE_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s start on %p could not be executed", STATEMENT_START_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s stop on %p could not be executed", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for migrate_*of %s on %p", STATEMENT_MIGRATION_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed migrate_*of %s on %p", STATEMENT_MIGRATION_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for monitor of %s on %p", STATEMENT_MONITOR_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed monitor of %s on %p", STATEMENT_MONITOR_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op monitor for %s on %p", STATEMENT_MONITOR_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of monitor operation for %s on %p: error", STATEMENT_MONITOR_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of monitor operation for %s on %p: Timed Out",
-	 STATEMENT_MONITOR_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s_stop_%n on %p *call=", STATEMENT_STOP_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s stop on %p returned '", STATEMENT_STOP_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s_start_%n on %p *call=", STATEMENT_START_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s start on %p returned '", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for probe of %s on %p", STATEMENT_PROBE_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed probe of %s on %p", STATEMENT_PROBE_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s_monitor_0 on %p *call=", STATEMENT_PROBE_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s probe on %p returned '", STATEMENT_PROBE_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s *-interval monitor on %p returned '", STATEMENT_MONITOR_FAILED},
 	{FROM_TOOL, FACT_STATUS, "^%s_monitor_%n on %p *call=", STATEMENT_MONITOR_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Preventing %s from re*starting anywhere", STATEMENT_FATAL_FAILURE},
 	{FROM_PACEMAKER, FACT_STATEMENT, "Forcing %s away from %p", STATEMENT_FAIL_COUNT},
 	{FROM_PACEMAKER, FACT_STATEMENT, ": %s cannot run on %p *migration threshold", STATEMENT_FAIL_COUNT},
-	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s cannot run anywhere", STATEMENT_NOWHERE},
+	{FROM_PACEMAKER, FACT_STATEMENT, "resource %s cannot run anywhere", STATEMENT_NOWHERE},
 	{FROM_TOOL, FACT_STATUS, "cli-ban-", STATEMENT_MOVE_CONSTRAINT},
 	{FROM_TOOL, FACT_STATUS, "cli-prefer-", STATEMENT_MOVE_CONSTRAINT},
 	{FROM_TOOL, FACT_STATUS, "Resource management is DISABLED", STATEMENT_MAINTENANCE},
@@ -289,7 +266,7 @@ static const struct symptom_pattern {
 	{FROM_QUORUM, FACT_BOOT, "Using quorum provider", 0},
 	{FROM_TOTEM, FACT_TRUNCATED_RING, "A processor joined or left the membership", 0}, /* corosync 1 */
 	{FROM_TOTEM, FACT_RETRANSMIT, "Retransmit List:", 0},
-	{FROM_TOTEM, FACT_RETRANSMIT, "FAILED TO RECEIVE", SIGN_NEVER_RECEIVED},
+	{FROM_TOTEM, FACT_RETRANSMIT, "FAILED TO RECEIVE$", SIGN_NEVER_RECEIVED},
 	{FROM_TOTEM, FACT_PROCESS_PAUSE, "Process pause detected for %n", 0},
 	{FROM_TOTEM, FACT_LINK_DOWN, "ringid %n interface*FAULTY", 0},
 	{FROM_TOTEM, FACT_LINK_UP, "Automatically recovered ring %n", 0},
@@ -314,11 +291,9 @@ static const struct symptom_pattern {
 	{FROM_QDEVICE, FACT_DEVICE_LOST, "Server closed connection", 0},
 	{FROM_QDEVICE, FACT_DEVICE_LOST, "Can't connect to qnetd", SIGN_CONNECT_FAILED},
 	{FROM_QDEVICE, FACT_DEVICE_LOST, "Connect timeout", SIGN_CONNECT_FAILED},
-	{FROM_KERNEL, FACT_MACHINE_BOOT, "Linux version ", 0},
+	{FROM_KERNEL, FACT_MACHINE_BOOT, "Linux version %n.", 0},
 	{FROM_KERNEL, FACT_NIC_DOWN, "Link is Down", 0},
-	{FROM_KERNEL, FACT_NIC_DOWN, "Link is down", 0},
 	{FROM_KERNEL, FACT_NIC_DOWN, ": Link down", 0},
-	{FROM_KERNEL, FACT_NIC_DOWN, ": link down", 0},
 	{FROM_KERNEL, FACT_NIC_DOWN, "Unit Hang", SIGN_CARD_HANGS},
 	{FROM_KERNEL, FACT_NIC_DOWN, ": carrier off", 0},
 	{FROM_KERNEL, FACT_NIC_DOWN, "NETDEV WATCHDOG", SIGN_CARD_HANGS},
@@ -328,9 +303,7 @@ static const struct symptom_pattern {
 	{FROM_KERNEL, FACT_NIC_DOWN, "link status definitely down", 0},
 	{FROM_KERNEL, FACT_NIC_DOWN, "without any active interface", 0},
 	{FROM_KERNEL, FACT_NIC_UP, "Link is Up", 0},
-	{FROM_KERNEL, FACT_NIC_UP, "Link is up", 0},
 	{FROM_KERNEL, FACT_NIC_UP, ": Link up", 0},
-	{FROM_KERNEL, FACT_NIC_UP, ": link up", 0},
 	{FROM_KERNEL, FACT_NIC_UP, "link status definitely up", 0},
 	{FROM_KERNEL, FACT_STALL, "soft lockup", 0},
 	{FROM_KERNEL, FACT_STALL, "detected stall", 0},
@@ -349,6 +322,8 @@ static const struct symptom_pattern {
 	{FROM_SYSTEMD, FACT_SHUTDOWN, "The system will power off now", 0},
 	{FROM_SYSTEMD, FACT_SHUTDOWN, "Reached target*Reboot", 0},
 	{FROM_SYSTEMD, FACT_SHUTDOWN, "Reached target*Power*Off", 0},
+	{FROM_SYSTEMD, FACT_SHUTDOWN, "Stopping*Restore /run/initramfs on shutdown", 0},
+	{FROM_SYSTEMD, FACT_SHUTDOWN, "Stopped target*Multi-User System", 0},
 	{FROM_SYSTEMD, FACT_SHUTDOWN, "Syncing filesystems and block devices", 0},
 	{FROM_SYSTEMD, FACT_SIGN, "Power key pressed", SIGN_POWER_KEY},
 	{FROM_SYSTEMD, FACT_NIC_DOWN, ": Lost carrier", 0},
@@ -366,7 +341,7 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_STATEMENT, "Operation '*targeting %s using %p could not be executed",
 	 STATEMENT_FENCE_DEVICE_FAILED},
 	{FROM_PACEMAKER, FACT_STATEMENT, "for host '%s' with device '%p' returned: -", STATEMENT_FENCE_DEVICE_FAILED},
-	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "ode %s will be fenced", 0},
+	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "node %s will be fenced", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Scheduling Node %s for STONITH", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Scheduling node %s for fencing", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Requesting fencing (*) of node %s", 0},
@@ -375,7 +350,7 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Client stonith_admin.*wants to fence (*) '%s'", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Client stonith_admin.*wants to fence (*) %s", 0},
 	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s state is now lost | nodeid=%i", 0},
-	{FROM_PACEMAKER, FACT_PEER_LOST, "Purged 1 peer with id=%i and/or uname=%s", 0},
+	{FROM_PACEMAKER, FACT_PEER_LOST, "Purged 1 peer with *id=%i and/or *name=%s", 0},
 	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s[%i] - state is now lost", 0},
 	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s state is now lost", 0},
 	{FROM_PACEMAKER, FACT_FENCE_FAILED,
@@ -408,6 +383,7 @@ static const struct symptom_pattern {
 	{FROM_SBD, FACT_SBD_HEALTHY, "Servant *is healthy", 0},
 	{FROM_SBD, FACT_SBD_HEALTHY, "health check: OK", 0},
 	{FROM_SBD, FACT_SBD_RESET, "Rebooting system", 0},
+	{FROM_PROXMOX, FACT_WATCHDOG_EXPIRED, "did not stop watchdog", SIGN_HA_CLIENT_DIED},
 	{FROM_PROXMOX, FACT_WATCHDOG_EXPIRED, "watchdog expired", 0},
 	{FROM_HA_AGENT, FACT_HA_LOCK_LOST, "lost lock 'ha_agent", 0},
 	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "watchdog is about to expire", SIGN_WATCHDOG_WARNS},
@@ -428,7 +404,8 @@ static const struct symptom_pattern {
 	{FROM_PROXMOX | FROM_TOOL, FACT_SIGN, "error: no quorum!", SIGN_NO_QUORUM},
 	{FROM_PROXMOX | FROM_TOOL, FACT_SIGN, "cluster not ready - no quorum", SIGN_NO_QUORUM},
 	{FROM_TOOL, FACT_STATUS, "^quorum No quorum on node", SIGN_NO_QUORUM},
-	{FROM_PROXMOX, FACT_SIGN, "quorum_initialize failed", SIGN_NO_COROSYNC},
+	{FROM_PROXMOX, FACT_SIGN, "_initialize failed", SIGN_NO_COROSYNC},
+	{FROM_PROXMOX, FACT_SIGN, "can't initialize service", SIGN_NO_COROSYNC},
 	{FROM_PACEMAKER, FACT_SIGN, "Connection to the CPG API failed", SIGN_NO_COROSYNC},
 	{FROM_PACEMAKER, FACT_SIGN, "Lost connection to cluster layer", SIGN_NO_COROSYNC},
 	{FROM_TOOL, FACT_STATUS, "Cannot initialize CMAP service", SIGN_NO_COROSYNC},
@@ -446,10 +423,11 @@ static const struct symptom_pattern {
 	 SIGN_PUT_IN_STANDBY},
 	{FROM_PACEMAKER, FACT_SIGN, "++ *<rsc_location id=\"cli-ban-*rsc=\"%s\"*node=\"%p\"", SIGN_BANNED},
 	{FROM_PACEMAKER, FACT_CHANGE, "Starting Pacemaker %n.", CHANGE_PACEMAKER_STARTS},
+	{FROM_PACEMAKER, FACT_CHANGE, "Shutdown complete", CHANGE_PACEMAKER_STOPPED},
 	{FROM_PACEMAKER, FACT_CHANGE, "Shutting down Pacemaker", CHANGE_PACEMAKER_STOPS},
 	{FROM_PACEMAKER, FACT_CHANGE, "Scheduling shutdown of node %s", CHANGE_PEER_STOPS},
 	{FROM_PACEMAKER, FACT_CHANGE, "Scheduling Node %s for shutdown", CHANGE_PEER_STOPS},
-	{FROM_PACEMAKER, FACT_CHANGE, "Setting shutdown[%s]: (unset) -> %n", CHANGE_PEER_STOPS},
+	{FROM_PACEMAKER, FACT_CHANGE, "Setting shutdown[%s]*(unset) -> %n", CHANGE_PEER_STOPS},
 	{FROM_PACEMAKER, FACT_CHANGE, "do_shutdown of peer %s is complete", CHANGE_PEER_STOPS},
 	{FROM_PACEMAKER, FACT_CHANGE, "(%s_monitor_0 on %p): expected 'not running' but got 'ok'",
 	 CHANGE_FOUND_RUNNING},
@@ -459,6 +437,7 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_CHANGE, "Node %s state is now member", CHANGE_PEER_IS_MEMBER},
 	{FROM_SYSTEMD, FACT_SIGN, "Dependency failed for Pacemaker", SIGN_PACEMAKER_BLOCKED},
 	{FROM_SYSTEMD, FACT_SIGN, "Dependency failed for pacemaker.service", SIGN_PACEMAKER_BLOCKED},
+	{FROM_KERNEL, FACT_NONE, "cgroup out of memory", 0},
 	{FROM_KERNEL, FACT_SIGN, "Out of memory: Kill", SIGN_LOW_MEMORY},
 	{FROM_KERNEL, FACT_SIGN, "multipath: *Failing path", SIGN_STORAGE_PATH},
 	{FROM_KERNEL, FACT_SIGN, "connection%n:*detected conn error", SIGN_STORAGE_PATH},
@@ -466,7 +445,7 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_SIGN, "received valid message from", SIGN_KDUMP},
 	{FROM_PACEMAKER, FACT_SIGN, "Delaying '*' action targeting", SIGN_FENCE_DELAY},
 	{FROM_PACEMAKER, FACT_SIGN, "High CPU load detected", SIGN_HIGH_LOAD},
-	{FROM_PROXMOX, FACT_SIGN, "loop take too long", SIGN_SLOW_HA_LOOP},
+	{FROM_PROXMOX, FACT_SIGN, "loop t*too long", SIGN_SLOW_HA_LOOP},
 	{FROM_PROXMOX, FACT_SIGN, "starting task*:srvreload:networking:", SIGN_NETWORK_RESTART},
 	{FROM_SYSTEMD, FACT_SIGN, "Stopping Network Service", SIGN_NETWORK_RESTART},
 	{FROM_SYSTEMD, FACT_SIGN, "Stopping*Network Configuration", SIGN_NETWORK_RESTART},
@@ -489,11 +468,9 @@ static const struct symptom_pattern {
 	{FROM_KERNEL, FACT_SIGN, "[Hardware Error]", SIGN_HARDWARE_ERROR},
 	{FROM_PROXMOX, FACT_SIGN, "starting task*:qmigrate:", SIGN_MIGRATION},
 	{FROM_PROXMOX, FACT_STATEMENT, "starting service %s on node '%p' failed, relocating", STATEMENT_HA_RELOCATED},
-	{FROM_HA_AGENT, FACT_STATEMENT, "storage '%s' is not online", STATEMENT_HA_NO_STORAGE},
 	{FROM_SYSTEMD, FACT_SIGN, "Reloading firewalld", SIGN_FIREWALL_COMMAND},
 	{FROM_KERNEL, FACT_SIGN, ": port %n(*) entered disabled state", SIGN_PORT_DISABLED},
 	{FROM_KERNEL, FACT_SIGN, ": port %n(*) entered blocking state", SIGN_PORT_DISABLED},
-	{FROM_COROSYNC, FACT_STATEMENT, "/dev/shm/*No space left on device", STATEMENT_SHM_FULL},
 	{FROM_SYSTEMD, FACT_SIGN, "IPv4 firewall with iptables", SIGN_FIREWALL_COMMAND},
 	{FROM_SYSTEMD, FACT_SIGN, "Started firewalld", SIGN_FIREWALL_COMMAND},
 	{FROM_KERNEL, FACT_SIGN, "reservation conflict", SIGN_RESERVATION_LOST},
@@ -523,6 +500,12 @@ bool symptom_source_is_known(const char *source)
 	return source_of(source) != 0;
 }
 
+bool symptom_source_is_cluster(const char *source)
+{
+	return source_of(source) &
+	       (FROM_COROSYNC | FROM_PACEMAKER | FROM_SBD | FROM_QDEVICE | FROM_HA_AGENT | FROM_DLM | FROM_CLUSTER);
+}
+
 struct symptom_match {
 	struct fact fact;
 	struct matched_name {
@@ -533,12 +516,42 @@ struct symptom_match {
 
 /* Each of these returns the text behind the match, or NULL. */
 
+static const char *match_action(const char *text, struct symptom_match *match)
+{
+	/* In the order of enum statement. */
+	static const char *const actions[] = {"stop ",    "start ",   "promote ", "demote ",
+					      "migrate_", "monitor ", "probe "};
+
+	for (uint32_t i = 0; i < sizeof actions / sizeof *actions; i++)
+		if (strncmp(text, actions[i], strlen(actions[i])) == 0) {
+			match->fact.detail = STATEMENT_STOP_FAILED + i;
+			return text + strcspn(text, " ");
+		}
+	return NULL;
+}
+
+/* Older versions write "1 (unknown error)". */
+static const char *match_failure(const char *text)
+{
+	static const char *const results[] = {"error",          "unknown error",   "timed out",     "invalid param",
+					      "unimplemented",  "insufficient",    "not installed", "not configured",
+					      "master (failed", "promoted (failed"};
+
+	text += strspn(text, "0123456789 (");
+	for (size_t i = 0; i < sizeof results / sizeof *results; i++)
+		if (strncasecmp(text, results[i], strlen(results[i])) == 0)
+			return text;
+	return NULL;
+}
+
 /* `field` is the rest of the pattern. A name ends with its word, or where the pattern continues within that word. */
 static const char *match_field(const char *field, const char *text, struct symptom_match *match)
 {
 	unsigned long long value;
 	char *end;
 
+	if (*field == 'a' || *field == 'f')
+		return *field == 'a' ? match_action(text, match) : match_failure(text);
 	if (*field == 's' || *field == 'p') {
 		struct matched_name *name = *field == 's' ? &match->name : &match->place;
 		size_t word = strcspn(text, " \t'"), literal = strcspn(field + 1, "%* ");
@@ -563,20 +576,23 @@ static const char *match_here(const char *pattern, const char *text, struct symp
 	for (; text && *pattern && *pattern != '*'; pattern++)
 		if (*pattern == '%')
 			text = match_field(++pattern, text, match);
+		else if (*pattern == '$')
+			text = *text ? NULL : text;
 		else if (*pattern == ' ')
 			text = strspn(text, " \t") ? text + strspn(text, " \t") : NULL;
 		else
-			text = *pattern == *text ? text + 1 : NULL;
+			text = tolower((unsigned char)*pattern) == tolower((unsigned char)*text) ? text + 1 : NULL;
 	return text;
 }
 
 static const char *match_anywhere(const char *pattern, const char *text, struct symptom_match *match)
 {
+	const char first[] = {(char)tolower((unsigned char)*pattern), (char)toupper((unsigned char)*pattern), 0};
 	const char *after = NULL;
 
 	if (*pattern == '^')
 		return match_here(pattern + 1, text, match);
-	for (; !after && (text = strchr(text, *pattern)); text++)
+	for (; !after && (text = strpbrk(text, first)); text++)
 		after = match_here(pattern, text, match);
 	return after;
 }
@@ -591,8 +607,8 @@ static bool matches(const char *pattern, const char *text, struct symptom_match 
 /* The interfaces of guests and containers go down whenever one stops, and Fibre Channel carries no ring. */
 static bool is_other_interface(const char *text)
 {
-	static const char *const names[] = {"veth",   "vnet%n", "tap%n", "fwln%n",  "fwpr%n",  "docker%n",
-					    "cali%n", "lxc%n",  "cni%n", "virbr%n", "qla2xxx", "lpfc"};
+	static const char *const names[] = {"veth",  "vnet%n", "tap%n",   "fwln%n",  "fwpr%n", "docker%n", "cali%n",
+					    "lxc%n", "cni%n",  "virbr%n", "qla2xxx", "lpfc",   "pciehp"};
 	struct symptom_match match;
 
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
@@ -608,15 +624,38 @@ static bool is_list_of_numbers(const char *text, const struct symptom_match *row
 	       (row->fact.number > 9 || isdigit((unsigned char)*row->name.text));
 }
 
+/* The longest word of a pattern, in lower case. Most messages lack it, which is quicker to find than a mismatch. */
+static const char *keyword_of(size_t index)
+{
+	static char keywords[PATTERN_COUNT][32];
+	char *keyword = keywords[index];
+
+	for (const char *at = *keyword ? "" : patterns[index].pattern; *at;) {
+		const size_t size = strcspn(at, "%* ^$");
+
+		if (size > strlen(keyword))
+			for (size_t i = 0; i < size && i + 1 < sizeof *keywords; i++)
+				keyword[i] = (char)tolower((unsigned char)at[i]);
+		at += size ? size : *at == '%' ? 2 : 1;
+	}
+	return keyword;
+}
+
 void symptom_parse(struct log_record *record, const char *source, const char *text, struct fact *fact)
 {
 	enum symptom_source from = source_of(source);
+	char lower[SEARCHED_BYTES + 1];
+	size_t size = 0;
 
-	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
+	for (; text[size] && size < SEARCHED_BYTES; size++)
+		lower[size] = (char)(text[size] >= 'A' && text[size] <= 'Z' ? text[size] + 'a' - 'A' : text[size]);
+	lower[size] = '\0';
+	for (size_t i = 0; i < PATTERN_COUNT; i++) {
 		struct symptom_match match;
 
 		/* Nearly all lines match nothing, so the fact is only set up for one that does. */
-		if (!(patterns[i].source & from) || !matches(patterns[i].pattern, text, &match))
+		if (!(patterns[i].source & from) || !strstr(lower, keyword_of(i)) ||
+		    !matches(patterns[i].pattern, text, &match))
 			continue;
 		match = (struct symptom_match){.fact = {.kind = from == FROM_TOOL ? FACT_STATUS : patterns[i].kind,
 							.detail = patterns[i].detail}};

@@ -8,6 +8,8 @@
 
 /* Can a message of this program, or of this subsystem of corosync, be a symptom? */
 bool symptom_source_is_known(const char *source);
+/* Is the program a daemon of the cluster? */
+bool symptom_source_is_cluster(const char *source);
 /* Fills in the fact if the message is one. Its name is in the record's memory. */
 void symptom_parse(struct log_record *record, const char *source, const char *text, struct fact *fact);
 

@@ -59,7 +59,7 @@ void note_circumstances(struct incident *incident)
 	const struct log_timeline *timeline = incident->timeline;
 	int64_t end_ms = incident->begin_ms + incident->duration_ms;
 
-	end_ms = end_ms > incident->event->ms || incident->repeats ? end_ms : incident->event->ms;
+	end_ms = end_ms > incident->event->ms ? end_ms : incident->event->ms;
 	if (incident->event->fact->kind == FACT_RETRANSMIT && !incident->repeats && incident->end_ms != NO_TIME)
 		end_ms = incident->end_ms;
 	for (size_t i = 0;

@@ -250,6 +250,9 @@ NOTE(CARD_HANGS, .doubt = "The kernel reports a hang of the card, which usually 
 	"offloading, rather than to the cable.",
 	.remedy = "Another kernel or firmware may help, and so may turning offloading off. {advice}",
 	.advice = {ADVICE_DISABLE_OFFLOADING})
+/* n: it hangs. */
+VARIANT(CARD_FAILED_FIRST, NETWORK, LIKELY, "a network card of {node} [stopped sending{?n}|went down]; then {before}",
+	.remedy = "")
 /* n: it fails again. */
 NOTE(CARD_BACK, .effect = "The interface of {who} was up again after {time}[, but the node soon reported another "
 	"failure of an interface{?n}].")
@@ -393,6 +396,9 @@ VARIANT(HA_RESET, WATCHDOG, CERTAIN, "{who} reset itself through the HA watchdog
 	"that long].")
 VARIANT(REBOOT_WITHOUT_QUORUM, WATCHDOG, GUESS,
 	"{who} lost quorum and then rebooted: a watchdog reset it, or it was fenced")
+VARIANT(HA_CLIENT_DIED, WATCHDOG, CERTAIN, "{who} reset itself through the HA watchdog of Proxmox VE, because an HA "
+	"service had ended without closing that",
+	.doubt = "The messages of pve-ha-lrm and pve-ha-crm just before may show why it crashed or was killed.")
 NOTE(RESET_FOR_QUORUM, .summary = "{before}, because it had lost quorum")
 NOTE(RESET_FOR_DISK, .summary = "{before}, because sbd could not read its disk")
 NOTE(RESET_AFTER_STOP, .summary = "{before}, after its corosync had been stopped",
@@ -576,6 +582,11 @@ VARIANT(CPG_FAILS, UNKNOWN, GUESS, "{node} could not send through corosync, so w
 VARIANT(DEVICE_NOT_STARTED, UNKNOWN, GUESS, "{node} failed to start corosync-qdevice", .doubt = WHOLE_JOURNAL)
 VARIANT(COROSYNC_NOT_STARTED, UNKNOWN, GUESS, "{node} failed to start corosync", .doubt = WHOLE_JOURNAL)
 VARIANT(RESTARTED, UNKNOWN, GUESS, "{node} " NO_STOP, .doubt = WHOLE_JOURNAL)
+VARIANT(UNKNOWN_MESSAGE, UNKNOWN, GUESS,
+	"{node} logged a warning or error that votesim does not know[, {n} times{?n}]: \"{name}\"",
+	.doubt = "Such a line may be harmless, or state the cause. The whole journal of each node, from two minutes "
+	"before, may show more.")
+VARIANT(CARD_HANG, NETWORK, CERTAIN, "a network card of {node} stopped sending", .doubt = WHOLE_JOURNAL)
 VARIANT(WAITING, NO_QUORUM, CERTAIN,
 	"{node} has no quorum: because of wait_for_all or two_node, it waits until it has seen all nodes",
 	.doubt = WHOLE_JOURNAL)
@@ -641,6 +652,9 @@ NOTE(PART_AS_EFFECT, .effect = "[From the status output:{?status}|In addition,] 
 NOTE(PART_AS_PAST_STATUS, .effect = "From the status output of that time: {part}.")
 NOTE(PART_AS_OUTCOME, .summary = "{before}; {part}")
 NOTE(PART_AS_REASON, .summary = "{part}; {before}", .doubt = "[{?certain}|{before}]")
+NOTE(NO_NODE_MEANWHILE, .effect = "Meanwhile, Pacemaker found no node for some resources, or kept them off a node "
+	"where they had failed.")
+NOTE(PART_AS_PRELUDE, .effect = "Before that, {part}.")
 NOTE(REMEDY_OF_PART, .remedy = "[{before}|{part}]")
 NOTE(ADVICE_OF_PART, .doubt = "[{before} {part}|{before}|{part}]", .remedy = "[{before}|{part}]")
 NOTE(PART_WITH_ADVICE, .summary = "{before}; {part}", .doubt = "[{before} {part}|{before}|{part}]",

@@ -69,7 +69,7 @@ static bool condition_holds(const struct rendering *r, const char *field)
 	return conditions[i].holds;
 }
 
-/* Logs that show neither Pacemaker nor Proxmox VE get the advice for both. */
+/* Logs that show neither Pacemaker nor Proxmox VE get the repair for both. */
 static const char *advice_text(const struct rendering *r, uint32_t index, bool is_whole)
 {
 	struct reading *reading = &r->timeline->record->reading;
@@ -78,7 +78,7 @@ static const char *advice_text(const struct rendering *r, uint32_t index, bool i
 					   "RESOURCE", name, "SERVICE", name);
 	const struct advice proxmox = advice_on_proxmox(usual), *own = r->timeline->is_proxmox ? &proxmox : &usual;
 	char *first = is_whole ? advice_paragraph(own, ADVICE_PCS_OR_CRMSH) : advice_precondition(own);
-	char *second = is_whole && own->id != proxmox.id && !r->timeline->has_pacemaker
+	char *second = r->column == COLUMN_REMEDY && is_whole && own->id != proxmox.id && !r->timeline->has_pacemaker
 			       ? advice_paragraph(&proxmox, ADVICE_PCS)
 			       : NULL;
 

@@ -4,7 +4,13 @@
 #include "sim/record/diagnose/diagnosis_report.h"
 #include "sim/record/stamp.h"
 
-#define INCIDENTS_SHOWN_MAX 30u
+#define SUMMARY_LINES 18u   /* of 80 columns: with its heading and its last remarks, it fits one screen */
+#define LINE_CHARACTERS 68u /* that such a line holds on average */
+#define INCIDENTS_LISTED_MAX 30u
+#define EVIDENCE_SHOWN_MAX 10u
+#define QUOTES_SHOWN_MAX 5u
+#define ENTRIES_SHOWN_MAX 60u
+#define LONG_FACTOR 16u        /* by which a report for a browser shows more lines */
 #define SHORT_TIMELINE_MAX 20u /* a longer one follows the incidents, which it would push out of sight */
 
 static const char *const confidence_words[] = {
@@ -48,19 +54,9 @@ static const char *plain_path(struct diagnosis *diagnosis, const char *path)
 
 static enum doc_style style_of(const struct incident *incident)
 {
-	switch (incident->cause) {
-	case CAUSE_CLEAN_STOP:
-		return incident->cost_quorum ? DOC_BAD : DOC_PLAIN;
-	case CAUSE_FENCING:
-	case CAUSE_FENCE_RACE:
-	case CAUSE_FENCE_LOOP:
-	case CAUSE_WATCHDOG:
-	case CAUSE_NO_QUORUM:
-	case CAUSE_RUNS_TWICE:
+	if (severity_of(incident) <= SEVERITY_OUTAGE)
 		return DOC_BAD;
-	default:
-		return incident->was_dropped ? DOC_BAD : DOC_WARNING;
-	}
+	return incident->cause == CAUSE_CLEAN_STOP ? DOC_PLAIN : DOC_WARNING;
 }
 
 static bool has_time(const struct log_event *event)
@@ -70,11 +66,10 @@ static bool has_time(const struct log_event *event)
 
 static const char *period_of(struct diagnosis *diagnosis, const struct incident *incident)
 {
-	const char *first = time_of_incident(diagnosis, incident);
-
-	return incident->repeats && has_time(incident->event) == has_time(incident->last)
-		       ? diagnosis_text(diagnosis, "%s to %s", first, time_of_event(diagnosis, incident->last))
-		       : first;
+	if (!incident->repeats || has_time(incident->first) != has_time(incident->last))
+		return time_of_incident(diagnosis, incident);
+	return diagnosis_text(diagnosis, "%s%s to %s", incident->is_after_event ? "after " : "",
+			      time_of_event(diagnosis, incident->first), time_of_event(diagnosis, incident->last));
 }
 
 /* Which of several incidents stands for all. */
@@ -105,27 +100,63 @@ static void add_no_trouble(struct doc_node *section, const struct log_timeline *
 			: " If Pacemaker's resources do not move, use votesim explore corosync.conf --cib cib.xml.");
 }
 
-static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *first)
+static const char *headline_of(struct diagnosis *diagnosis, const struct incident *incident)
+{
+	const bool is_counted = incident->repeats && !is_stated(incident);
+	const bool is_graded = incident->confidence != CONFIDENCE_CERTAIN && names_cause(incident);
+
+	return diagnosis_text(
+		diagnosis, "%s: %s%s%s.", period_of(diagnosis, incident), incident_text(incident).summary,
+		is_counted ? diagnosis_text(diagnosis, " (the %s of %u such incidents)", shown_of(incident),
+					    incident->repeats + 1)
+			   : "",
+		is_graded ? diagnosis_text(diagnosis, " (the cause is %s)", confidence_words[incident->confidence])
+			  : "");
+}
+
+/* By severity, and then by time. Of many incidents, the latest are the most likely to be asked about. */
+static const struct incident **rank_incidents(struct diagnosis *diagnosis)
+{
+	const struct incident **all = take(&diagnosis->timeline.record->reading, 2 * (size_t)diagnosis->count,
+					   sizeof(struct incident *)),
+			      **by_time = all + diagnosis->count;
+	const bool is_latest_first = diagnosis->count > SUMMARY_LINES / 2;
+	uint32_t count = 0;
+
+	for (const struct incident *incident = diagnosis->first; incident; incident = incident->next, count++)
+		by_time[is_latest_first ? diagnosis->count - 1 - count : count] = incident;
+	count = 0;
+	for (enum severity severity = SEVERITY_RESET; severity <= SEVERITY_MINOR; severity++)
+		for (uint32_t i = 0; i < diagnosis->count; i++)
+			if (severity_of(by_time[i]) == severity)
+				all[count++] = by_time[i];
+	return all;
+}
+
+/* Returns how many incidents it lists. */
+static uint32_t add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident **ranked)
 {
 	struct doc_node *section = doc_section(doc, NULL, "In short");
-	uint32_t number = 1;
+	uint32_t count = 0;
 
-	if (!first)
+	for (size_t lines = 0; count < diagnosis->count; count++) {
+		const char *headline = headline_of(diagnosis, ranked[count]);
+
+		lines += strlen(headline) / LINE_CHARACTERS + 1;
+		if (count && lines > SUMMARY_LINES)
+			break;
+		doc_numbered(section, style_of(ranked[count]), count + 1, "%s", headline);
+	}
+	if (!count)
 		add_no_trouble(section, &diagnosis->timeline);
-	if (first != diagnosis->first)
-		doc_paragraph(section, DOC_PLAIN, "These are the last %u of %u incidents; --format json has all.",
-			      INCIDENTS_SHOWN_MAX, diagnosis->count);
-	for (const struct incident *incident = first; incident; incident = incident->next)
-		doc_numbered(section, style_of(incident), number++, "%s: %s%s%s.", period_of(diagnosis, incident),
-			     incident_text(incident).summary,
-			     incident->repeats && !is_stated(incident)
-				     ? diagnosis_text(diagnosis, " (the %s of %u such incidents)", shown_of(incident),
-						      incident->repeats + 1)
-				     : "",
-			     incident->confidence == CONFIDENCE_CERTAIN || !names_cause(incident)
-				     ? ""
-				     : diagnosis_text(diagnosis, " (the cause is %s)",
-						      confidence_words[incident->confidence]));
+	if (count < diagnosis->count)
+		doc_paragraph(section, DOC_PLAIN,
+			      "These are the most serious of %u incidents; the others are listed below.",
+			      diagnosis->count);
+	if (diagnosis->quotes.count)
+		doc_paragraph(section, DOC_WARNING,
+			      "The logs also have warnings or errors that votesim does not know; see below.");
+	return count;
 }
 
 static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, struct timeline_entries entries,
@@ -153,23 +184,51 @@ static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, stru
 	}
 }
 
-static void add_evidence(struct doc_node *section, struct diagnosis *diagnosis, const struct incident *incident)
+static void add_line(struct doc_node *section, struct diagnosis *diagnosis, const struct log_event *event,
+		     uint32_t count)
 {
-	doc_paragraph(section, DOC_BOLD, "Evidence");
-	for (uint32_t i = 0; i < incident->evidence_count; i++) {
-		const struct log_event *event = incident->evidence[i];
-		const struct fact *fact = event->fact;
+	const struct fact *fact = event->fact;
 
-		doc_command(section, 0,
-			    diagnosis_text(diagnosis, "%s:%u: %s%s%s%s%s", plain_path(diagnosis, fact->path),
-					   fact->line, fact->time.text, *fact->time.text ? " " : "",
-					   event->node->name ? event->node->name : "", event->node->name ? ": " : "",
-					   fact->words));
+	doc_command(section, 0,
+		    diagnosis_text(diagnosis, "%s:%u: %s%s%s%s%s%s", plain_path(diagnosis, fact->path), fact->line,
+				   fact->time.text, *fact->time.text ? " " : "",
+				   event->node->name ? event->node->name : "", event->node->name ? ": " : "",
+				   fact->words, count > 1 ? diagnosis_text(diagnosis, " (%u times)", count) : ""));
+}
+
+static void add_omission(struct doc_node *section, uint32_t count, uint32_t shown)
+{
+	if (count > shown)
+		doc_paragraph(section, DOC_PLAIN, "... and %u more; --format json has all.", count - shown);
+}
+
+/* Of many lines, the first of each kind is shown. */
+static void add_evidence(struct doc_node *section, struct diagnosis *diagnosis, const struct incident *incident,
+			 uint32_t max)
+{
+	uint32_t shown = 0;
+
+	doc_paragraph(section, DOC_BOLD, "Evidence");
+	EACH_EVIDENCE(incident, event)
+	if (incident->evidence_count <= max ||
+	    (shown < max && event == incident_cited(incident, event->fact->detail ? 0 : KIND(event->fact->kind),
+						    event->fact->detail))) {
+		add_line(section, diagnosis, event, 1);
+		shown++;
 	}
+	add_omission(section, incident->evidence_count, shown);
+}
+
+static void add_quotes(struct doc_node *section, struct diagnosis *diagnosis, const struct quotes *quotes,
+		       uint32_t max)
+{
+	for (uint32_t i = 0; i < quotes->count && i < max; i++)
+		add_line(section, diagnosis, &quotes->list[i].event, quotes->list[i].count);
+	add_omission(section, quotes->count, max);
 }
 
 static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *incident,
-			 uint32_t number)
+			 uint32_t number, uint32_t factor)
 {
 	const struct incident_text text = incident_text(incident);
 	struct doc_node *section =
@@ -186,7 +245,10 @@ static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, cons
 			      incident->repeats + 1, time_of_event(diagnosis, incident->last), shown_of(incident));
 	for (uint32_t i = 0; i < text.effects.count; i++)
 		doc_item(section, DOC_PLAIN, "-", "%s", text.effects.texts[i]);
-	add_evidence(section, diagnosis, incident);
+	add_evidence(section, diagnosis, incident, factor * EVIDENCE_SHOWN_MAX);
+	if (incident->quotes.count)
+		doc_paragraph(section, DOC_BOLD, "Other warnings and errors of that time");
+	add_quotes(section, diagnosis, &incident->quotes, factor * QUOTES_SHOWN_MAX);
 	if (text.doubt)
 		doc_paragraph(section, DOC_PLAIN, "Still open: %s", text.doubt);
 	if (text.remedy)
@@ -204,17 +266,16 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 	struct ids without_log = {0};
 	bool has_unknown_id = false;
 
-	for (uint32_t i = 0; i < timeline->node_count; i++) {
-		const struct log_node *node = &timeline->nodes[i];
-
+	for (uint32_t i = 0; i < timeline->node_count; i++)
+		if (!timeline->nodes[i].path && timeline->nodes[i].nodeid)
+			ids_add(timeline->record, &without_log, timeline->nodes[i].nodeid);
+	for (const struct log_node *node = timeline->nodes; node < timeline->nodes + timeline->node_count; node++) {
 		has_unknown_id |= node->path && !node->nodeid;
-		if (!node->path && node->nodeid)
-			ids_add(timeline->record, &without_log, node->nodeid);
-		else if (node->path)
+		if (node->path)
 			doc_item(section, DOC_PLAIN, "-", "The log of %s, in %s.%s%s",
 				 node->name || node->nodeid ? timeline_label(timeline, node) : "an unnamed node",
 				 plain_path(diagnosis, node->path),
-				 node->nodeid ? ""
+				 node->nodeid || !without_log.count ? ""
 				 : timeline->conf
 					 ? " Neither it nor corosync.conf shows its node id: write ID=LOG."
 					 : " It does not show its node id: pass --conf FILE, or write ID=LOG.",
@@ -231,6 +292,8 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 		doc_item(section, DOC_PLAIN, "-",
 			 has_unknown_id ? "No log could be matched to %s." : "No log of %s was recognized.",
 			 timeline_labels(timeline, &without_log));
+	if (timeline->record->warnings && !timeline->count)
+		doc_item(section, DOC_PLAIN, "-", "Only messages that votesim does not know.");
 	if (timeline->is_corosync2)
 		doc_item(section, DOC_PLAIN, "-", "These are logs of corosync 2%s.",
 			 timeline->has_corosync3 ? " and of corosync 3" : "");
@@ -243,23 +306,35 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 		doc_item(section, DOC_WARNING, "-", "%s", remarks->texts[i]);
 }
 
-struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct incident_notes *remarks,
-				    uint32_t entries_max)
+static void add_other_incidents(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident **ranked,
+				uint32_t first, uint32_t max)
+{
+	struct doc_node *section = doc_section(doc, NULL, "Other incidents");
+
+	for (uint32_t i = first; i < diagnosis->count && i < max; i++)
+		doc_numbered(section, style_of(ranked[i]), i + 1, "%s", headline_of(diagnosis, ranked[i]));
+	add_omission(section, diagnosis->count, max);
+}
+
+struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct incident_notes *remarks, bool is_long)
 {
 	struct doc_node *doc = doc_create("%s", "");
 	const struct timeline_entries entries = timeline_entries_of(diagnosis);
-	const struct incident *first = diagnosis->first;
-	uint32_t number = 1;
+	const struct incident **ranked = rank_incidents(diagnosis);
+	const uint32_t factor = is_long ? LONG_FACTOR : 1, summarized = add_summary(doc, diagnosis, ranked);
+	const uint32_t detailed = is_long ? INCIDENTS_LISTED_MAX : summarized;
 
-	for (uint32_t count = diagnosis->count; count > INCIDENTS_SHOWN_MAX; count--)
-		first = first->next;
-	add_summary(doc, diagnosis, first);
 	if (entries.count <= SHORT_TIMELINE_MAX)
-		add_timeline(doc, diagnosis, entries, entries_max);
-	for (const struct incident *incident = first; incident; incident = incident->next)
-		add_incident(doc, diagnosis, incident, number++);
+		add_timeline(doc, diagnosis, entries, entries.count);
+	for (uint32_t i = 0; i < diagnosis->count && i < detailed; i++)
+		add_incident(doc, diagnosis, ranked[i], i + 1, factor);
+	if (detailed < diagnosis->count)
+		add_other_incidents(doc, diagnosis, ranked, detailed, factor * INCIDENTS_LISTED_MAX);
+	if (diagnosis->quotes.count)
+		add_quotes(doc_section(doc, NULL, "Warnings and errors that votesim does not know"), diagnosis,
+			   &diagnosis->quotes, 2 * factor * QUOTES_SHOWN_MAX);
 	if (entries.count > SHORT_TIMELINE_MAX)
-		add_timeline(doc, diagnosis, entries, entries_max);
+		add_timeline(doc, diagnosis, entries, factor * ENTRIES_SHOWN_MAX);
 	add_input(doc, diagnosis, remarks);
 	return doc;
 }

@@ -12,14 +12,29 @@ static void write_texts(struct json *json, const char *key, const struct inciden
 	json_close(json, ']');
 }
 
-static void write_line(struct json *json, const struct log_event *event, const char *text)
+static void write_time(struct json *json, const char *key, const struct log_event *event)
+{
+	json_text(json, key, *event->fact->time.text ? event->fact->time.text : NULL);
+}
+
+static void write_line(struct json *json, const struct log_event *event, const char *text, uint32_t count)
 {
 	json_open(json, NULL, '{');
 	json_text(json, "file", event->fact->path);
 	json_number(json, "line", event->fact->line);
-	json_text(json, "time", *event->fact->time.text ? event->fact->time.text : NULL);
+	write_time(json, "time", event);
 	json_text(json, "text", text);
+	if (count)
+		json_number(json, "count", count);
 	json_close(json, '}');
+}
+
+static void write_quotes(struct json *json, const struct quotes *quotes)
+{
+	json_open(json, "quotes", '[');
+	for (uint32_t i = 0; i < quotes->count; i++)
+		write_line(json, &quotes->list[i].event, quotes->list[i].event.fact->words, quotes->list[i].count);
+	json_close(json, ']');
 }
 
 /* NO_AUTHKEY is "no-authkey". */
@@ -35,10 +50,12 @@ static void write_claim_name(struct json *json, const char *key, uint32_t claim)
 
 static void write_incident(struct json *json, const struct incident *incident)
 {
+	static const char *const severities[] = {"reset", "outage", "fault", "minor"};
 	const struct incident_text text = incident_text(incident);
 
 	json_open(json, NULL, '{');
-	json_text(json, "time", *incident->event->fact->time.text ? incident->event->fact->time.text : NULL);
+	write_time(json, "time", incident->event);
+	json_text(json, "severity", severities[severity_of(incident)]);
 	json_text(json, "cause", incident_cause_names[incident->cause]);
 	write_claim_name(json, "variant", incident->variant);
 	json_open(json, "claims", '[');
@@ -52,14 +69,19 @@ static void write_incident(struct json *json, const struct incident *incident)
 	json_close(json, ']');
 	json_bool(json, "dropped", incident->was_dropped);
 	json_number(json, "count", incident->repeats + 1);
+	if (incident->repeats) {
+		write_time(json, "first_time", incident->first);
+		write_time(json, "last_time", incident->last);
+	}
 	if (incident->duration_ms)
 		json_number(json, "duration_ms", (uint64_t)incident->duration_ms);
 	json_text(json, "summary", text.summary);
 	write_texts(json, "effects", &text.effects);
 	json_open(json, "evidence", '[');
 	for (uint32_t i = 0; i < incident->evidence_count; i++)
-		write_line(json, incident->evidence[i], incident->evidence[i]->fact->words);
+		write_line(json, incident->evidence[i], incident->evidence[i]->fact->words, 0);
 	json_close(json, ']');
+	write_quotes(json, &incident->quotes);
 	json_text(json, "open", text.doubt);
 	json_text(json, "repair", text.remedy);
 	write_texts(json, "prevention", &text.prevention);
@@ -77,10 +99,11 @@ void diagnosis_write_json(struct diagnosis *diagnosis, const struct incident_not
 	for (const struct incident *incident = diagnosis->first; incident; incident = incident->next)
 		write_incident(&json, incident);
 	json_close(&json, ']');
+	write_quotes(&json, &diagnosis->quotes);
 	json_open(&json, "timeline", '[');
 	for (uint32_t i = 0; i < entries.count; i++)
 		write_line(&json, entries.list[i].event,
-			   claim_text(&diagnosis->timeline, &entries.list[i].claim, entries.list[i].template));
+			   claim_text(&diagnosis->timeline, &entries.list[i].claim, entries.list[i].template), 0);
 	json_close(&json, ']');
 	write_texts(&json, "remarks", remarks);
 	json_close(&json, '}');

@@ -20,9 +20,8 @@ struct timeline_entries {
 /* timeline_entries.c: the events in words; what several logs say of the same thing is one entry. */
 struct timeline_entries timeline_entries_of(struct diagnosis *diagnosis);
 
-/* remarks: about the input. Only the last `entries_max` entries of the timeline are shown. */
-struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct incident_notes *remarks,
-				    uint32_t entries_max);
+/* remarks: about the input. is_long: for a browser, with more details and a longer timeline than for a terminal. */
+struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct incident_notes *remarks, bool is_long);
 void diagnosis_write_html(const struct doc_node *doc, FILE *to);
 void diagnosis_write_json(struct diagnosis *diagnosis, const struct incident_notes *remarks, FILE *to);
 

@@ -220,7 +220,8 @@ static bool keeps_waiting(const struct log_timeline *timeline, const struct log_
 
 static bool keeps_running(const struct log_timeline *timeline, const struct log_event *event)
 {
-	return !first_event(timeline, KIND(FACT_STOPPING), event->node, event->ms, event->ms + SAME_LOSS_MS);
+	return !first_event(timeline, KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN), event->node, event->ms,
+			    event->ms + SAME_LOSS_MS);
 }
 
 static bool keeps_pacemaker(const struct log_timeline *timeline, const struct log_event *event)
@@ -244,6 +245,7 @@ static const struct weak_sign {
 	{FACT_STALL, 0, VARIANT_KERNEL_STALL, NULL},
 	{FACT_PROCESS_PAUSE, 0, VARIANT_PROCESS_PAUSE, NULL},
 	{FACT_CPG_STUCK, 0, VARIANT_CPG_RETRIES, NULL},
+	{FACT_NIC_DOWN, SIGN_CARD_HANGS, VARIANT_CARD_HANG, NULL},
 	{FACT_SIGN, SIGN_POWER_KEY, VARIANT_POWER_KEY, NULL},
 	{FACT_SIGN, SIGN_NO_QUORUM, VARIANT_PVE_READ_ONLY, has_lasted},
 	{FACT_SIGN, SIGN_NO_COROSYNC, VARIANT_NO_COROSYNC, has_lasted},

@@ -9,7 +9,6 @@
 #include "sim/record/pasted_conf.h"
 
 #define LINES_KEPT 2000u
-#define ENTRIES_MAX 60u
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -47,7 +46,7 @@ static void diagnose(void *context)
 	for (const struct incident *incident = input->diagnosis.first; incident; incident = incident->next)
 		ALWAYS(incident_text(incident).summary && incident->evidence_count);
 	diagnosis_write_json(&input->diagnosis, &remarks, input->to);
-	doc = diagnosis_document(&input->diagnosis, &remarks, ENTRIES_MAX);
+	doc = diagnosis_document(&input->diagnosis, &remarks, true);
 	doc_write_text(doc, false, input->to);
 	diagnosis_write_html(doc, input->to);
 	doc_free(doc);

@@ -199,35 +199,34 @@ static bool is_alike(const struct incident *one, const struct incident *other)
 	       one->was_dropped == other->was_dropped && one->cost_quorum == other->cost_quorum &&
 	       one->fencing == other->fencing && one->has_status == other->has_status &&
 	       one->nodes.count == other->nodes.count &&
-	       (one->nodes.count && has_figures(one)
-			? ids_equal(&one->nodes, &other->nodes)
-			: incidents_agree(one, other) &&
-				  (!has_figures(one) || one->duration_ms == other->duration_ms));
+	       (one->nodes.count && has_figures(one) ? ids_equal(&one->nodes, &other->nodes)
+						     : incidents_agree(one, other));
 }
 
 /* Of incidents that are alike, the longest stands for all: advice that covers it covers the others. */
 static void add_in_order(struct diagnosis *diagnosis, struct incident *incident)
 {
-	struct incident **at = &diagnosis->first;
+	struct incident **at = &diagnosis->first, *earlier;
 
 	while (*at && !is_alike(*at, incident))
 		at = &(*at)->next;
-	incident->next = NULL;
-	if (!*at) {
+	earlier = *at;
+	incident->next = earlier ? earlier->next : NULL;
+	incident->first = earlier ? earlier->first : incident->event;
+	EACH_EVIDENCE(incident, event)
+	event->incident = incident;
+	if (!earlier) {
 		*at = incident;
 		diagnosis->count++;
 		return;
 	}
-	(*at)->repeats++;
+	if (incident->duration_ms > earlier->duration_ms)
+		*at = earlier->shown_by = incident;
+	else
+		incident->shown_by = earlier;
+	(*at)->repeats = earlier->repeats + 1;
 	(*at)->last = incident->event;
 	(*at)->is_last_open = incident->was_dropped && incident->end_ms == NO_TIME;
-	if (incident->duration_ms <= (*at)->duration_ms)
-		return;
-	incident->next = (*at)->next;
-	incident->repeats = (*at)->repeats;
-	incident->last = incident->event;
-	incident->event = (*at)->event;
-	*at = incident;
 }
 
 static void sort_incidents(struct diagnosis *diagnosis)
@@ -323,10 +322,14 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 		note_standby(incident);
 		note_manual_fencing(incident);
 		find_prevention(incident);
+		blame_own_card(incident);
 		if (diagnosis->timeline.is_order_guessed) {
 			incident->confidence =
 				incident->confidence == CONFIDENCE_GUESS ? CONFIDENCE_GUESS : CONFIDENCE_LIKELY;
 			CLAIM(incident, NOTE_ORDER_GUESSED);
 		}
+		EACH_EVIDENCE(incident, event)
+		event->incident = incident;
 	}
+	find_quotes(diagnosis);
 }

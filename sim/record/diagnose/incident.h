@@ -10,6 +10,23 @@
 #define SAME_LIST_MS (60 * MINUTE_MS) /* that is searched for the same retransmit list */
 #define RECENT_INCIDENTS 64u          /* that a finder looks back at */
 
+/* A warning or error that votesim does not know. */
+struct quote {
+	struct log_event event;
+	const struct log_warning *warning;
+	struct incident *incident; /* NULL: it stands on its own */
+	uint32_t count, number;    /* of its repeats; in the order read */
+	bool is_late;              /* it follows that incident */
+};
+
+struct quotes {
+	uint32_t count;
+	const struct quote *list; /* those that may name the cause come first */
+};
+
+/* The report lists incidents in this order. */
+enum severity { SEVERITY_RESET, SEVERITY_OUTAGE, SEVERITY_FAULT, SEVERITY_MINOR };
+
 struct incident {
 	const struct log_timeline *timeline;
 	struct incident *next;            /* in order of time */
@@ -37,20 +54,25 @@ struct incident {
 	bool has_running_peer;  /* of a node that does not join or has no quorum */
 	bool has_status;        /* status output shows it too, so no earlier incident stands for it */
 	uint32_t evidence_count;
-	struct log_event **evidence;  /* in order of time */
-	uint32_t repeats;             /* later incidents with the same cause and nodes, which this one stands for */
-	const struct log_event *last; /* the event of the last of them */
-	bool is_last_open;            /* a node left then, and the logs show no return */
+	struct log_event **evidence; /* in order of time */
+	struct quotes quotes;
+	struct incident *shown_by; /* one that is alike, and stands for it; NULL: none */
+	uint32_t repeats;          /* other incidents with the same cause and nodes, which this one stands for */
+	const struct log_event *first, *last; /* with those: the events of the first and the last of all */
+	bool is_last_open;                    /* a node left then, and the logs show no return */
 };
 
 struct diagnosis {
 	struct log_timeline timeline;
 	uint32_t count;
 	struct incident *first, *latest; /* latest: the one that was added last */
+	struct quotes quotes;            /* that are near no incident */
 };
 
 /* Finds all incidents in what `record` has read. Mistakes leave to its reading. conf: NULL if there is none. */
 void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, const struct scenario *conf);
+
+enum severity severity_of(const struct incident *incident); /* precedence.c */
 
 /* Warns of a log that nothing relates to the others in time. */
 void note_distant_log(struct diagnosis *diagnosis, struct incident_notes *remarks);
@@ -75,9 +97,9 @@ void incident_add_node(struct incident *incident, const struct log_node *node);
 /* That its nodes, or else this one, left at its event, and were back at its end. */
 void incident_note_absence(struct incident *incident, const struct log_node *node);
 
-#define EACH_EVIDENCE(incident, event)                                   \
-	for (struct log_event *const *at = (incident)->evidence, *event; \
-	     at && at < (incident)->evidence + (incident)->evidence_count && (event = *at); at++)
+#define EACH_EVIDENCE(incident, event)                                      \
+	for (struct log_event *const *cited = (incident)->evidence, *event; \
+	     cited && cited < (incident)->evidence + (incident)->evidence_count && (event = *cited); cited++)
 #define EACH_RECENT(diagnosis, each)                      \
 	for (struct incident *each = (diagnosis)->latest; \
 	     each && each->number + RECENT_INCIDENTS > (diagnosis)->count; each = each->next)
@@ -103,12 +125,18 @@ void find_device_losses(struct diagnosis *diagnosis);   /* device_losses.c */
 void find_lonely_nodes(struct diagnosis *diagnosis);    /* join_failures.c */
 void find_fragments(struct diagnosis *diagnosis);       /* fragments.c */
 
+/* quotes.c: once the incidents are final. Without any, the warnings are one. */
+void find_quotes(struct diagnosis *diagnosis);
+
 /* congestion.c. all: in order of time; those that become part of another are set to NULL. */
 void join_congestion(struct diagnosis *diagnosis, struct incident **all, uint32_t count);
 /* clean_stops.c: likewise. */
 void join_clean_stops(struct incident **all, uint32_t count);
 /* related.c: likewise, and skips those that are NULL. */
 void join_related(struct incident **all, uint32_t count);
+
+/* precedence.c: a failed card of the node is the cause of what it reports about others. */
+void blame_own_card(struct incident *incident);
 
 /* link_failures.c: adds the incident that begins with this failed link. */
 void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first);

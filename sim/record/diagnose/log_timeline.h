@@ -33,6 +33,7 @@ struct log_event {
 	int64_t ms;
 	int64_t repeated_ms;         /* for so long, the same sign followed */
 	struct log_event *next_ring; /* in any log; NULL: there is none */
+	struct incident *incident;   /* that cites it, once all are found */
 	bool is_explained;           /* it belongs to an incident */
 };
 
@@ -40,10 +41,12 @@ enum node_state {
 	STATE_NO_QUORUM,
 	STATE_STOPPING, /* corosync */
 	STATE_PACEMAKER_STOPPING,
+	STATE_PACEMAKER_STOPPED,
 	STATE_WAITS_FOR_DEVICE,
 	STATE_WATCHDOG_WARNED,
 	STATE_SBD_NOT_FEEDING,
 	STATE_HA_LOCK_LOST,
+	STATE_CARD_DOWN,
 	STATE_COUNT
 };
 

@@ -22,7 +22,7 @@ static struct recovery recovery_from(const struct incident *incident)
 	if (incident->cause == CAUSE_NO_QUORUM || fact->kind == FACT_OLD_CONFIG || fact->detail == STATEMENT_LOOPBACK)
 		return (struct recovery){KINDS_QUORUM | KIND(FACT_CHANGE), EXIT_MS, NOTE_QUORUM_GAINED};
 	if ((incident->cause == CAUSE_BAD_CONFIG && fact->detail != STATEMENT_RELOAD_REFUSED &&
-	     fact->detail != STATEMENT_NEEDS_RESTART) ||
+	     fact->detail != STATEMENT_RELOAD_INVALID && fact->detail != STATEMENT_NEEDS_RESTART) ||
 	    (incident->cause == CAUSE_CRASH && !incident->was_dropped))
 		return (struct recovery){KIND(FACT_RING), 0, NOTE_COROSYNC_RAN};
 	return (struct recovery){0};

@@ -398,6 +398,46 @@ static bool leaves_no_node(const struct incident_pair *pair)
 	       (is_status(pair->whole->event) || pair->event->ms <= pair->whole->end_ms + NEAR_MS);
 }
 
+static bool is_later(const struct incident_pair *pair)
+{
+	return pair->event > pair->whole->event;
+}
+
+/* Pacemaker stops a resource that has failed, and fences the node if that fails too. */
+static bool leads_to_fencing(const struct incident_pair *pair)
+{
+	const struct log_event *stop = incident_cited(pair->whole, 0, STATEMENT_STOP_FAILED);
+
+	return stop && is_same_name(stop->fact->name, pair->event->fact->name) &&
+	       is_same_name(stop->fact->place, pair->event->fact->place) &&
+	       !incident_has(pair->part, NOTE_OLD_FAILURE) && stop > pair->event &&
+	       stop->ms - pair->event->ms <= ATTEMPT_MS;
+}
+
+static bool is_within(const struct incident_pair *pair)
+{
+	const struct incident *whole = pair->whole;
+	const int64_t end_ms = whole->end_ms == NO_TIME ? whole->event->ms + ATTEMPT_MS : whole->end_ms + ELECTION_MS;
+
+	return pair->event->ms >= whole->begin_ms - SLACK_MS && pair->event->ms <= end_ms;
+}
+
+/* A node that is cut off or paused reports that it cannot reach others. */
+static bool is_remote_symptom(const struct incident_pair *pair)
+{
+	const struct incident *whole = pair->whole;
+
+	return (whole->cause == CAUSE_NETWORK || whole->cause == CAUSE_PAUSE) &&
+	       whole->confidence != CONFIDENCE_GUESS && is_within(pair) &&
+	       (ids_have(&whole->nodes, pair->event->node->nodeid) ||
+		(!whole->nodes.count && whole->event->node == pair->event->node));
+}
+
+static bool follows_outage(const struct incident_pair *pair)
+{
+	return (pair->whole->was_dropped || incident_cited(pair->whole, KINDS_FENCE, 0)) && is_within(pair);
+}
+
 /* ---- how the whole shows the part, where one claim does not suffice ---- */
 
 static void as_same_episode(const struct incident_pair *pair)
@@ -520,12 +560,34 @@ static const struct relation {
 	{{0}, lowers_same_mtu, .claim = NOTE_PART_AS_EFFECT},
 	{{0}, .holds = repeats_statement},
 	{{STATEMENT_LOOPBACK}, .wholes = {STATEMENT_LOOPBACK}, SAME_NODE | FROM_STATUS},
-	{{STATEMENT_HA_NO_STORAGE}, .claim = NOTE_PART_AS_EFFECT, .wholes = {HA_REACTIONS}, 0, ATTEMPT_MS},
+
 	{{STATEMENT_HA_START_FAILED}, .claim = NOTE_PART_AS_EFFECT, .wholes = {HA_REACTIONS}, SAME_NAME, ATTEMPT_MS},
 	{{STATEMENT_NOWHERE},
 	 leaves_no_node,
 	 NOTE_PART_AS_EFFECT,
 	 .wholes = {STATEMENT_START_FAILED, STATEMENT_FAIL_COUNT, STATEMENT_FATAL_FAILURE}},
+	/* Consequences go under their cause. */
+	{{STATEMENT_MONITOR_FAILED, STATEMENT_START_FAILED, STATEMENT_PROMOTE_FAILED, STATEMENT_DEMOTE_FAILED},
+	 leads_to_fencing,
+	 .claim = NOTE_PART_AS_PRELUDE},
+	{{DEVICE_LOSSES, STATEMENT_REMOTE_LOST, STATEMENT_NEEDS_QUORUM, STATEMENT_CANNOT_FENCE},
+	 is_remote_symptom,
+	 .claim = NOTE_PART_AS_EFFECT},
+	{{STATEMENT_FAIL_COUNT},
+	 .claim = NOTE_PART_WITH_ADVICE,
+	 .wholes = {STATEMENT_MONITOR_FAILED, STATEMENT_START_FAILED, STATEMENT_PROMOTE_FAILED},
+	 SAME_NAME,
+	 SLACK_MS,
+	 NEAR_MS},
+	{{STATEMENT_NOWHERE, STATEMENT_FAIL_COUNT}, follows_outage, .claim = NOTE_NO_NODE_MEANWHILE},
+	{{STATEMENT_NOWHERE},
+	 .claim = NOTE_NO_NODE_MEANWHILE,
+	 .wholes = {STATEMENT_START_FAILED, STATEMENT_STOP_FAILED, STATEMENT_FAIL_COUNT, STATEMENT_FATAL_FAILURE,
+		    STATEMENT_NEEDS_QUORUM, STATEMENT_NO_FENCE_DEVICE},
+	 0,
+	 SLACK_MS,
+	 NEAR_MS},
+	{{STATEMENT_NOWHERE}, is_later, NOTE_PART_AS_EFFECT, .wholes = {STATEMENT_NOWHERE}, 0, 0, NEAR_MS},
 };
 
 static bool is_among(const uint32_t variants[VARIANTS_MAX], const struct incident *incident)

@@ -137,6 +137,11 @@ static void unify_times(struct log_timeline *timeline)
 			else if (!all_have_year && fact->time.has_year)
 				fact->ms = without_year(fact->ms);
 		}
+	for (struct log_warning *warning = record->warnings; warning; warning = warning->next) {
+		warning->fact.ms += all_have_zone ? 0 : warning->fact.time.zone_ms;
+		if (!all_have_year && warning->fact.time.has_year)
+			warning->fact.ms = without_year(warning->fact.ms);
+	}
 }
 
 typedef bool ring_relation(const struct log_event *one, const struct log_event *other);

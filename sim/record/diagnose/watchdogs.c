@@ -65,6 +65,7 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 	      .node = event->node, .n = loss != NULL);
 	incident->confidence = confidence;
 	incident->is_after_event = event != last_line;
+
 	if (loss ? confidence != CONFIDENCE_GUESS : has_lost_disk)
 		CLAIM(incident, loss ? NOTE_RESET_FOR_QUORUM : NOTE_RESET_FOR_DISK);
 	if (incident->variant == VARIANT_HA_RESET && !loss)
@@ -122,7 +123,8 @@ static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 	const uint64_t explanations = (last && loses_lock_after_stop(timeline, last) ? 0 : KIND(FACT_STOPPING)) |
 				      KIND(FACT_SHUTDOWN) | KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET);
 
-	if (!last || !boots_soon(timeline, last, boot) || has_outlived(timeline, last) ||
+	if (!last || !boots_soon(timeline, last, boot) || state_before(timeline, STATE_PACEMAKER_STOPPED, last) ||
+	    has_outlived(timeline, last) ||
 	    !(state_before(timeline, STATE_NO_QUORUM, last) || state_before(timeline, STATE_WATCHDOG_WARNED, last)) ||
 	    first_event(timeline, explanations, boot->node, last->ms - WATCHDOG_MS, boot->ms) ||
 	    (!timeline->is_proxmox &&
@@ -136,7 +138,8 @@ static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 /* The log of a node that sbd resets ends with its warnings. If a boot or a reset follows, that is the better evidence. */
 static bool ends_log(const struct log_timeline *timeline, const struct log_event *warning)
 {
-	const uint64_t kinds = KIND(FACT_SBD_RESET) | KIND(FACT_MACHINE_BOOT) | KIND(FACT_BOOT) | KIND(FACT_STOPPING);
+	const uint64_t kinds = KIND(FACT_SBD_RESET) | KIND(FACT_MACHINE_BOOT) | KIND(FACT_BOOT) |
+			       KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN);
 
 	return warning->node->last_ms <= warning->ms + WATCHDOG_MS &&
 	       warning == node_state(timeline, STATE_SBD_NOT_FEEDING, warning->node, warning->ms, NO_TIME) &&
@@ -150,11 +153,15 @@ void find_watchdog_resets(struct diagnosis *diagnosis)
 	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++) {
 		const enum fact_kind kind = event->is_explained ? FACT_NONE : event->fact->kind;
 
-		if (kind == FACT_WATCHDOG_EXPIRED || kind == FACT_SBD_RESET)
+		if (kind == FACT_WATCHDOG_EXPIRED && event->fact->detail == SIGN_HA_CLIENT_DIED) {
+			CLAIM(incident_open_at(diagnosis, event), VARIANT_HA_CLIENT_DIED, .node = event->node);
+			incident_add_node(diagnosis->latest, event->node);
+		} else if (kind == FACT_WATCHDOG_EXPIRED || kind == FACT_SBD_RESET) {
 			explain_watchdog(diagnosis, event, event, CONFIDENCE_CERTAIN);
-		else if (kind == FACT_SBD_UNHEALTHY && ends_log(timeline, event))
+		} else if (kind == FACT_SBD_UNHEALTHY && ends_log(timeline, event)) {
 			explain_watchdog(diagnosis, event, event, CONFIDENCE_LIKELY);
-		else if (kind == FACT_MACHINE_BOOT)
+		} else if (kind == FACT_MACHINE_BOOT) {
 			check_boot(diagnosis, event);
+		}
 	}
 }
