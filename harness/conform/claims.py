@@ -225,6 +225,8 @@ STATEMENTS: dict[str, Check] = {
     r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*|With two_node.*": trivial,
     r"the same messages never arrived, .*": lambda c: any(
         line.text == cited.text and abs(line.time - cited.time) > 9 for cited in c.cited for line in c.excerpt if "Retransmit" in line.text),
+    rf'{WHO} logged a warning or error that votesim does not know(?:, \d+ times)?: "(?:pacemaker\S* )?(.*?)(?:\.\.\.)?"':
+        lambda c, who, text: c.logged(who, re.escape(text)),
     r"That token leaves little margin, .*|To change token: .*": trivial,
     rf"The token timeout is {TIME}": lambda c, duration: is_about(duration, c.history.timeout, 0),
     r"(?:The token was lost or late\. )?(?:After the last time, these|These|The) logs (?:show no|do not show) .*": trivial,
@@ -263,7 +265,8 @@ def false_claims(checks: Checks, history: History, excerpt: list[Line], diagnosi
         errors += check_sentence(checks.entries, checks.context(history, excerpt, [excerpt[entry["line"] - 1]]), entry["text"])
     for incident in diagnosis["incidents"]:
         context = checks.context(history, excerpt, [excerpt[line["line"] - 1] for line in incident["evidence"]])
-        sentences = incident["summary"].split("; ") + [effect.removeprefix("In addition, ") for effect in incident["effects"]] + incident["prevention"]
+        effects = [re.sub("^(In addition|Before that), ", "", effect) for effect in incident["effects"]]
+        sentences = incident["summary"].split("; ") + effects + incident["prevention"]
         if incident["cause"] not in {*context.causes(), *checks.stated}:
             cause = sentences.pop(0)
             if incident["confidence"] == "certain" or not any(re.search(ALTERNATIVES[one], f"{cause} {incident['open']}") for one in context.causes()):

@@ -209,6 +209,7 @@ OWN_STATEMENTS: dict[str, Check] = {
     r"Pacemaker finds no node for resource database|database was to be stopped, because Pacemaker found no node for it": ClusterContext.is_stopped,
     r"Pacemaker finds no node for resource (?:ipmi|kdump)|(?:ipmi|kdump) was to be stopped, because Pacemaker found no node for it":
         lambda c: any(fault.kind in (*OUTAGES, "standby") for fault in c.history.faults),
+    r"Meanwhile, Pacemaker found no node .*": lambda c: any(re.search("cannot run (anywhere|on)", line.text) for line in c.cited),
     r"Pacemaker found that resource (?:ipmi|kdump) is or may be active .*": lambda c: any(fault.kind in OUTAGES for fault in c.history.faults),
     r"(n\d) left the cluster after its Pacemaker had been shut down": lambda c, who: c.has_line("Shutting down Pacemaker", c.begin, c.last, who),
     r"(n\d) left the cluster": ClusterContext.has_left,

@@ -350,7 +350,7 @@ OUT_OF_MEMORY = [(5, "kernel: Out of memory: Killed process 77 (corosync)"), (5,
     ([CARD, down(11, 2, 1), up(40, 2, 1)], "db1 reported a failed interface at that time", True),
     (OUT_OF_MEMORY, "run out of memory", True),
     (OUT_OF_MEMORY[1:], "run out of memory", False),
-    (WAITS, "Only if they are certainly off, run pcs quorum unblock", True),
+    (WAITS, "can run twice. Run `pcs quorum unblock`", True),
     ([*ring(1, "1.9", "1 2 3", " joined: 1 2 3"), *CUT_OFF], "db1 (node 3) kept running", True),
 ])
 def test_it_says_what_the_lines_show(program: str, tmp_path: Path, lines: list[tuple[int, str]], words: str, is_said: bool) -> None:
@@ -507,7 +507,7 @@ def test_fencing_is_an_effect(program, tmp_path):
 
 @pytest.mark.parametrize("line, summary", [
     ("[MAIN  ] failed to parse node address 'db1-ring'", "cannot resolve the ring address db1-ring"),
-    ("corosync[7]: parse error in config: Can't open logfile '/var/log/x/y' for reason: No such file", "cannot open its log file"),
+    ("corosync[7]: parse error in config: Can't open logfile '/var/log/x/y' for reason: No such file", "refused its configuration.*open logfile"),
     ("[TOTEM ] knet_handle_new failed: File name too long (36)", "cannot set up knet"),
     ("[MAIN  ] Another Corosync instance is already running.", "another corosync is running"),
     ("[TOTEM ] sendmsg(ucast) failed (non-critical): Operation not permitted (1)", "the firewall on db1"),
