@@ -373,7 +373,8 @@ wild:  ## compare real daemons and the simulator on random scenarios; WILD=optio
 # ---- installing -----------------------------------------------------------------
 # GNU directory variables: make install prefix=/usr DESTDIR=/tmp/stage
 
-prefix = /usr/local
+PREFIX ?= /usr/local
+prefix = $(PREFIX)
 exec_prefix = $(prefix)
 bindir = $(exec_prefix)/bin
 libdir = $(exec_prefix)/lib
@@ -394,7 +395,7 @@ INSTALL = install -p
 OBJCOPY = objcopy
 to = $(DESTDIR)$(strip $1)
 
-install: release  ## install the program, library, documentation and scenarios; prefix, DESTDIR
+install: release  ## install the program, library, documentation and scenarios; prefix (or PREFIX), DESTDIR
 	$(quiet)$(INSTALL) -D $(RELEASE)/votesim $(call to, $(bindir)/votesim)
 	$(quiet)$(INSTALL) -D $(RELEASE)/votesim-agent $(call to, $(libexecdir)/votesim/votesim-agent)
 	$(quiet)$(INSTALL) -d $(call to, $(libexecdir)/votesim/campaign)

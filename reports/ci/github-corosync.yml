@@ -68,11 +68,13 @@ jobs:
         env:
           COVERAGE: ${{ matrix.build == 'coverage' && '--coverage votesim-out/search-coverage' || '' }}
         run: |
+          # shellcheck disable=SC2086 # KNOWN and COVERAGE are lists of options
           votesim swarm -j auto --real=. --runs "$RUNS" --seed "$GITHUB_SHA" $KNOWN $COVERAGE -o votesim-out/found
       # A node rejoins; each node is crashed once after each packet that it sends during the rejoin.
       - name: search for a crash point that breaks the cluster
         if: ${{ !cancelled() && steps.library.outcome != 'skipped' && matrix.build == 'plain' }}
         run: |
+          # shellcheck disable=SC2086
           votesim explore -j auto --real=. --step 6 $KNOWN -o votesim-out/found "$SCENARIOS/partitions/minority-loses-quorum.yaml"
       # In a pull request the previous commit is the target branch.
       - name: build the previous commit

@@ -135,3 +135,9 @@ def test_a_terminal_gets_a_counter(tmp_path):
 def test_build_errors_are_shown_and_fail_the_build(tmp_path):
     done = progress(tmp_path, "THEN=echo a.c:1: error >&2; false")
     assert done.returncode == 2 and "a.c:1: error" in done.stderr and done.stdout.endswith(" failed\n")
+
+
+def test_the_prefix_may_be_written_in_capitals():
+    def commands(*variables):
+        return subprocess.run(["make", "-n", "uninstall", *variables], cwd=ROOT, env=WITHOUT_MAKEFLAGS, capture_output=True, text=True, check=True).stdout
+    assert "/opt/x/bin/votesim" in commands("PREFIX=/opt/x") == commands("prefix=/opt/x")
