@@ -254,28 +254,32 @@ static enum vq_refusal check_device_and_features(const struct config_reader *r)
 	return refusal;
 }
 
+/* At a reload, each check that fails is logged. */
 static enum vq_refusal check_device_votes(struct config_reader *r)
 {
-	const struct vq_config *config = r->config;
+	const uint32_t expected = r->config->expected_votes;
+	const uint32_t votes = r->device_votes_open ? VOTES_NOT_GIVEN : r->device_votes;
+	/* The daemon looks at the sum: votes of 2 and 0 will do. */
+	const bool uneven = r->nodelist_votes != r->nodes;
+	enum vq_refusal refusal = VQ_ACCEPTED;
 
 	if (!r->device)
 		return VQ_ACCEPTED;
-	if (r->device_votes_open) {
-		/* Not known, so what was known stays; only a reload comes past here. */
+	if (r->device_votes_open && expected)
+		refusal = fail_config(r, VQ_REFUSED_DEVICE_VOTES_MISSING);
+	if (refusal == VQ_ACCEPTED && r->device_votes_open && uneven)
+		refusal = fail_config(r, VQ_REFUSED_DEVICE_VOTES_UNEVEN);
+	/* The difference is a signed number to the daemon. */
+	if (refusal == VQ_ACCEPTED && votes && expected && (int32_t)(expected - votes) < 2)
+		refusal = fail_config(r, VQ_REFUSED_DEVICE_VOTES_TOO_HIGH);
+	if (r->device_votes_open && (expected || uneven)) {
+		/* Not known, so what was known stays. */
 		r->device_votes = r->call->vq->device_votes;
-		if (config->expected_votes)
-			return fail_config(r, VQ_REFUSED_DEVICE_VOTES_MISSING);
-		/* The daemon looks at the sum: votes of 2 and 0 will do. */
-		if (r->nodelist_votes != r->nodes)
-			return fail_config(r, VQ_REFUSED_DEVICE_VOTES_UNEVEN);
+	} else if (r->device_votes_open) {
 		r->device_votes = r->nodes - 1;
 		r->nodelist_votes += r->device_votes;
-		return VQ_ACCEPTED;
 	}
-	/* The difference is a signed number to the daemon. */
-	if (r->device_votes && config->expected_votes && (int32_t)(config->expected_votes - r->device_votes) < 2)
-		return fail_config(r, VQ_REFUSED_DEVICE_VOTES_TOO_HIGH);
-	return VQ_ACCEPTED;
+	return refusal;
 }
 
 /* ---- taking over ----------------------------------------------------------- */

@@ -149,6 +149,7 @@ static enum vq_refusal check_device(struct twin *twin, struct twin_acts *acts, c
 {
 	enum vq_refusal refusal = VQ_ACCEPTED;
 	bool votes_given = has_device_votes(config), expected_given = config->expected_votes != 0;
+	uint32_t compared = votes_given ? config->device_votes : NOT_GIVEN;
 
 	if (twin->last_man)
 		refuse_twin(twin, acts, &refusal, VQ_REFUSED_DEVICE_AND_LAST_MAN, starting);
@@ -156,17 +157,14 @@ static enum vq_refusal check_device(struct twin *twin, struct twin_acts *acts, c
 		refuse_twin(twin, acts, &refusal, VQ_REFUSED_DEVICE_AND_TIE_BREAKER, starting);
 	if (twin->downscale)
 		refuse_twin(twin, acts, &refusal, VQ_REFUSED_DEVICE_AND_DOWNSCALE, starting);
-	if (!votes_given && expected_given) {
+	if (!votes_given && expected_given)
 		refuse_twin(twin, acts, &refusal, VQ_REFUSED_DEVICE_VOTES_MISSING, starting);
-		return refusal;
-	}
-	if (!votes_given && listed->votes != listed->nodes) {
+	if (!votes_given && listed->votes != listed->nodes)
 		refuse_twin(twin, acts, &refusal, VQ_REFUSED_DEVICE_VOTES_UNEVEN, starting);
-		return refusal;
-	}
-	if (votes_given && config->device_votes && expected_given &&
-	    (int32_t)(config->expected_votes - config->device_votes) < 2)
+	if (compared && expected_given && (int32_t)(config->expected_votes - compared) < 2)
 		refuse_twin(twin, acts, &refusal, VQ_REFUSED_DEVICE_VOTES_TOO_HIGH, starting);
+	if (!votes_given && (expected_given || listed->votes != listed->nodes))
+		return refusal;
 	twin->device_votes = votes_given ? config->device_votes : listed->nodes - 1;
 	*added = votes_given ? 0 : listed->nodes - 1;
 	return refusal;
