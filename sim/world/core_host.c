@@ -199,6 +199,17 @@ void core_reload(struct world *world, uint32_t node, const struct vq_config *con
 	reload(world, node, config, false);
 }
 
+void core_failed_reload(struct world *world, uint32_t node, bool was_parsed)
+{
+	ENTER(world, node);
+
+	if (world->core_ops->failed_reload) {
+		tell_node(world, OBSERVE_CORE_FAILED_RELOAD, node, 0);
+		world->core_ops->failed_reload(&here, was_parsed);
+	}
+	participants_core(world, node);
+}
+
 /* The key is set back to 0 before anything is sent, and that change is read as a reload. */
 void core_cancel_wait_for_all(struct world *world, uint32_t node, const struct vq_config *config)
 {

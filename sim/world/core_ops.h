@@ -38,6 +38,8 @@ struct core_ops {
 	void (*quorum_close)(struct core_here *here, uint32_t connection);
 	void (*quorum_request)(struct core_here *here, uint32_t connection, const struct vq_request *request,
 			       struct vq_reply *reply);
+	/* A reload has begun, and failed: in the parser, which leaves it unfinished, or after it. */
+	void (*failed_reload)(struct core_here *here, bool was_parsed);
 	/* How and where a core that has aborted did so. */
 	const char *(*fault)(const struct world *world, uint32_t node);
 	/* What the cores keep outside the block. Both return its size; a NULL snapshot only measures. */

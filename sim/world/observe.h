@@ -73,14 +73,15 @@ enum observation_kind {
 	 * follows each, before anybody's core is told anything else. OBSERVE_RING, _ACTIVATED, _DELIVERED
 	 * and _TIMER come just before the core is told of them, too.
 	 */
-	OBSERVE_CORE_START,      /* node; config; number: tracked expected votes on its disk */
-	OBSERVE_CORE_TURN,       /* node: its turn in the sync */
-	OBSERVE_CORE_LEAVE,      /* node: it is to stop */
-	OBSERVE_CORE_RELOAD,     /* node; config */
-	OBSERVE_CORE_CANCEL_WFA, /* node */
-	OBSERVE_CORE_OPEN,       /* node, client: a connection */
-	OBSERVE_CORE_CLOSE,      /* node, client */
-	OBSERVE_CORE_REQUEST,    /* node, client; request; number: 1: totem's queue is full while it is served */
+	OBSERVE_CORE_START,         /* node; config; number: tracked expected votes on its disk */
+	OBSERVE_CORE_TURN,          /* node: its turn in the sync */
+	OBSERVE_CORE_LEAVE,         /* node: it is to stop */
+	OBSERVE_CORE_RELOAD,        /* node; config */
+	OBSERVE_CORE_FAILED_RELOAD, /* node: only a real core learns of it, and must ignore it */
+	OBSERVE_CORE_CANCEL_WFA,    /* node */
+	OBSERVE_CORE_OPEN,          /* node, client: a connection */
+	OBSERVE_CORE_CLOSE,         /* node, client */
+	OBSERVE_CORE_REQUEST,       /* node, client; request; number: 1: totem's queue is full while it is served */
 	/* what it does, besides OBSERVE_SENT, _QUEUED, _PRIMARY, _NOTICE and _STORED */
 	OBSERVE_CORE_ANSWER,       /* node, client; number: VQ_OK: reply has it; VQ_PENDING: it comes later */
 	OBSERVE_CORE_UNSENT,       /* node; data, size: a message that found the queue full */

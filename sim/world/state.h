@@ -564,6 +564,7 @@ const char *core_start(struct world *world, uint32_t node, const struct vq_confi
 enum vq_refusal core_refusal_named(const char *text);
 void core_leave(struct world *world, uint32_t node);
 void core_reload(struct world *world, uint32_t node, const struct vq_config *config);
+void core_failed_reload(struct world *world, uint32_t node, bool was_parsed);
 /* It first rereads `config`. */
 void core_cancel_wait_for_all(struct world *world, uint32_t node, const struct vq_config *config);
 void core_timer(struct world *world, uint32_t node, enum vq_timer timer);

@@ -14,6 +14,7 @@
 #define GUEST_HEAP_BYTES (4u << 20)
 #define GUEST_HEAP_CLASSES 32u
 #define GUEST_DAEMON_SLOTS 64u
+#define GUEST_LOG_LINES_MAX 64u /* warnings in one call */
 #define GUEST_TEXT_MAX 400u
 
 /* ---- corosync's tables, the same from 3.1.7 to the development branch ---- */

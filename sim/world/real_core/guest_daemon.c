@@ -32,7 +32,9 @@ void *guest_output(enum guest_output_kind kind, uint32_t target, uint32_t value,
 	struct real_core *guest = running_guest;
 	struct guest_output *output = (void *)(guest->outputs + guest->outputs_used);
 	const size_t bytes = guest_output_bytes(size);
-	const uint32_t most = REAL_CORE_OUTPUTS_MAX * (kind == OUTPUT_EVENT ? guest->limits.connections + 1 : 1);
+	const uint32_t most = kind == OUTPUT_LOG ? GUEST_LOG_LINES_MAX
+						 : REAL_CORE_OUTPUTS_MAX *
+							   (kind == OUTPUT_EVENT ? guest->limits.connections + 1 : 1);
 
 	if (++guest->call.counts[kind] > most || bytes > guest->outputs_capacity - guest->outputs_used)
 		guest_fail("it produces more than %u %s at once", most, names[kind]);

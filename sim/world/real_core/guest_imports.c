@@ -337,6 +337,11 @@ static int error_of_result(int result)
 	return result >= 0 ? VQ_OK : vq_error_from_errno(-result);
 }
 
+static const char *errno_text(void)
+{
+	return "system error";
+}
+
 static const char *error_text(int error)
 {
 	return vq_error_name(error) ? vq_error_name(error) : "UNKNOWN";
@@ -344,23 +349,23 @@ static const char *error_text(int error)
 
 /* ---- the list ---- */
 
-typedef void any_function(void);
-#define AS(name, function)                       \
-	{                                        \
-		name, (any_function *)(function) \
-	}
+static void *const no_stream;
+
+/* clang-format off */
+#define AS(name, function) {name, (const void *)(function)}
+/* clang-format on */
 #define SAME(function) AS(#function, function)
 
 static const struct {
 	const char *name; /* with a final '*', a prefix */
-	any_function *function;
+	const void *address;
 } imports[] = {
 	/* clang-format off */
 	SAME(memchr), SAME(memcmp), SAME(memcpy), SAME(memmove), SAME(memset), AS("bcmp", memcmp),
 	SAME(strcmp), SAME(strncmp), SAME(strcasecmp), SAME(strncasecmp), SAME(strlen), SAME(strnlen),
 	SAME(strcpy), SAME(strncpy), SAME(stpcpy), SAME(strcat), SAME(strncat),
 	SAME(strchr), SAME(strrchr), SAME(strstr), SAME(strspn), SAME(strcspn), SAME(strtok_r), SAME(strsep),
-	SAME(strtol), SAME(strtoul), SAME(strtoll), SAME(strtoull), SAME(atoi), SAME(abs),
+	SAME(strtol), SAME(strtoul), SAME(strtoll), SAME(strtoull), SAME(atoi), SAME(abs), SAME(qsort),
 	AS("__isoc23_strtol", strtol), AS("__isoc23_strtoul", strtoul),
 	AS("__isoc23_strtoll", strtoll), AS("__isoc23_strtoull", strtoull),
 	SAME(sscanf), AS("__isoc99_sscanf", sscanf), AS("__isoc23_sscanf", sscanf),
@@ -368,7 +373,8 @@ static const struct {
 	SAME(__ctype_b_loc), SAME(__ctype_tolower_loc), SAME(__ctype_toupper_loc), SAME(__errno_location),
 
 	AS("malloc", guest_malloc), AS("calloc", guest_calloc), AS("realloc", guest_realloc),
-	AS("free", guest_free), AS("strdup", guest_strdup),
+	AS("free", guest_free), AS("strdup", guest_strdup), AS("strerror", errno_text),
+	AS("qb_strerror_r", errno_text),
 
 	AS("__snprintf_chk", snprintf_checked), AS("__sprintf_chk", sprintf_checked),
 	AS("__memcpy_chk", memmove_checked), AS("__memmove_chk", memmove_checked), AS("__memset_chk", memset_checked),
@@ -379,7 +385,7 @@ static const struct {
 	AS("exit", exit_process), AS("abort", abort_process), AS("__assert_fail", fail_assertion),
 	AS("__stack_chk_fail", fail_stack_check), AS("pthread_mutex_*", succeed),
 	/* the runtimes of coverage builds */
-	AS("__cxa_atexit", succeed), AS("getpid", succeed),
+	AS("__cxa_atexit", succeed), AS("getpid", succeed), AS("setenv", succeed), AS("mkdir", succeed),
 
 	AS("fopen", open_stream), AS("fopen64", open_stream), AS("feof", is_at_end), AS("fclose", guest_finish),
 	AS("fgets", read_line), AS("__fgets_chk", read_line_checked),
@@ -390,6 +396,8 @@ static const struct {
 
 	AS("printf", print), AS("__printf_chk", print_checked), AS("puts", print_line),
 	AS("fprintf", succeed), AS("__fprintf_chk", succeed), AS("syslog", succeed), AS("__syslog_chk", succeed),
+	AS("fputs", succeed), AS("fwrite", succeed), AS("fflush", succeed), AS("perror", succeed),
+	AS("stdout", &no_stream), AS("stderr", &no_stream),
 	AS("qb_log_callsite_get", log_site), AS("qb_log_callsite_get2", log_site_with_id),
 	AS("qb_log_real_", log_line), AS("qb_log_*", succeed),
 
@@ -398,7 +406,7 @@ static const struct {
 	AS("qb_map_iter_create", guest_map_iterate), AS("qb_map_pref_iter_create", guest_map_iterate_prefix),
 	AS("qb_map_iter_next", guest_map_next), AS("qb_map_iter_free", guest_map_iterator_free),
 	AS("qb_map_notify_add", guest_map_track), AS("qb_map_notify_del_2", guest_map_untrack),
-	AS("qb_ipcs_create", any_object), AS("qb_ipcs_poll_handlers_set", succeed), AS("qb_ipcs_run", succeed),
+	AS("qb_ipcs_create", any_object), AS("qb_ipcs_*", succeed), AS("qb_map_destroy", succeed),
 	AS("qb_to_cs_error", error_of_result), AS("cs_strerror", error_text),
 	/* clang-format on */
 };
@@ -409,7 +417,7 @@ void *guest_import(const char *name)
 		const size_t length = strcspn(imports[i].name, "*");
 
 		if (strncmp(name, imports[i].name, length) == 0 && (imports[i].name[length] || !name[length]))
-			return (void *)(uintptr_t)imports[i].function;
+			return (void *)(uintptr_t)imports[i].address;
 	}
 	return NULL;
 }

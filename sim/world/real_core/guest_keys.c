@@ -88,6 +88,39 @@ void guest_keys_write(const struct vq_config *config)
 	write_nodelist(config);
 }
 
+struct exported_key { /* followed by its value and its name */
+	uint32_t type, value_size, size;
+};
+
+void guest_keys_export(void *keys)
+{
+	struct guest_map_iterator *iterator = guest_map_iterate_prefix(running_guest->state.cmap, "quorum.");
+	struct real_core_keys *to = keys;
+
+	for (void *found; guest_map_next(iterator, &found);) {
+		const struct guest_cmap_item *item = found;
+		struct exported_key *key = (void *)(to->bytes + to->size);
+		const size_t size = (sizeof *key + item->size + strlen(item->key) + 8) / 8 * 8;
+
+		if (size > sizeof to->bytes - to->size)
+			return;
+		*key = (struct exported_key){(uint32_t)item->type, (uint32_t)item->size, (uint32_t)size};
+		strcpy(mempcpy(key + 1, item->value, item->size), item->key);
+		to->size += size;
+		to->count++;
+	}
+}
+
+void guest_keys_import(const struct real_core_keys *keys)
+{
+	for (size_t at = 0; at < keys->size;) {
+		const struct exported_key *key = (const void *)(keys->bytes + at);
+
+		set_key((const char *)(key + 1) + key->value_size, key->type, key + 1, key->value_size);
+		at += key->size;
+	}
+}
+
 static void replace_keys(const struct vq_config *config)
 {
 	struct guest_map_iterator *iterator = guest_map_iterate_prefix(running_guest->state.cmap, "nodelist.");
@@ -99,12 +132,24 @@ static void replace_keys(const struct vq_config *config)
 	guest_keys_write(config);
 }
 
+static void end_reload(int32_t status)
+{
+	set_key("config.reload_status", CMAP_I32, &status, sizeof status);
+	set_u8(RELOADING, 0);
+}
+
+void guest_keys_fail_reload(bool was_parsed)
+{
+	set_u8(RELOADING, 1);
+	if (was_parsed)
+		end_reload(VQ_ERR_INVALID_PARAM);
+}
+
 void guest_keys_reload(const struct vq_config *config)
 {
 	set_u8(RELOADING, 1);
 	replace_keys(config);
-	set_key("config.reload_status", CMAP_I32, &(int32_t){VQ_OK}, sizeof(int32_t));
-	set_u8(RELOADING, 0);
+	end_reload(VQ_OK);
 }
 
 void guest_keys_cancel_wait_for_all(const struct vq_config *config)

@@ -2,12 +2,17 @@
 #ifndef SIM_WORLD_REAL_CORE_GUEST_KEYS_H
 #define SIM_WORLD_REAL_CORE_GUEST_KEYS_H
 
-#include "core/votequorum.h"
+#include "sim/world/real_core/real_core.h"
 
 /* Before votequorum starts. */
 void guest_keys_write(const struct vq_config *config);
+/* `keys` is a struct real_core_keys, which receives those under quorum. */
+void guest_keys_export(void *keys);
+void guest_keys_import(const struct real_core_keys *keys);
 /* As `corosync-cfgtool -R`. */
 void guest_keys_reload(const struct vq_config *config);
+/* A file that does not parse leaves the reload unfinished. */
+void guest_keys_fail_reload(bool was_parsed);
 /* As `corosync-cmapctl -s quorum.cancel_wait_for_all u8 1`, on a node whose keys are those of `config`. */
 void guest_keys_cancel_wait_for_all(const struct vq_config *config);
 

@@ -43,8 +43,8 @@ static const struct guest_output *output_at(const struct real_core *guest, size_
 /* Returns the bytes of the outputs that it has used. */
 static size_t hand_over_log(const struct real_core_call *call, size_t begin, size_t end)
 {
-	const char *lines[REAL_CORE_OUTPUTS_MAX] = {""};
-	size_t ends[REAL_CORE_OUTPUTS_MAX];
+	const char *lines[GUEST_LOG_LINES_MAX] = {""};
+	size_t ends[GUEST_LOG_LINES_MAX];
 	enum vq_notice notice;
 	uint32_t count = 0;
 
@@ -260,6 +260,8 @@ static void run_start(struct real_core *guest, const struct guest_input *input)
 
 	guest->state.connections = guest_calloc(primary_connection(guest) + 1, sizeof(void *));
 	guest_keys_write(input->config);
+	if (input->bytes)
+		guest_keys_import(input->bytes);
 	refusal = guest_service(guest, REAL_CORE_QUORUM)->init(guest->build->daemon_table);
 	(void)snprintf(guest->refusal, sizeof guest->refusal, "%s", refusal ? refusal : "");
 	if (refusal)
@@ -271,7 +273,7 @@ static void run_start(struct real_core *guest, const struct guest_input *input)
 }
 
 const char *real_core_start(const struct real_core_call *call, uint32_t nodeid, const struct vq_config *config,
-			    uint32_t stored_votes)
+			    const struct real_core_keys *more_keys, uint32_t stored_votes)
 {
 	struct real_core *guest = call->core;
 
@@ -280,7 +282,7 @@ const char *real_core_start(const struct real_core_call *call, uint32_t nodeid, 
 	guest->state.stored_votes = stored_votes;
 	guest->state.has_stored_votes = stored_votes != 0;
 	*guest->refusal = '\0';
-	give(call, &(struct guest_input){"its start", run_start, .config = config});
+	give(call, &(struct guest_input){"its start", run_start, .config = config, .bytes = more_keys});
 	report_first_primary(call);
 	return *guest->refusal ? guest->refusal : NULL;
 }
@@ -307,6 +309,17 @@ void real_core_reload(const struct real_core_call *call, const struct vq_config 
 {
 	give(call, &(struct guest_input){cancels ? "cancel_wait_for_all" : "a reload", run_reload, .cancels = cancels,
 					 .config = config});
+}
+
+static void run_failed_reload(struct real_core *guest, const struct guest_input *input)
+{
+	(void)guest;
+	guest_keys_fail_reload(input->number);
+}
+
+void real_core_failed_reload(const struct real_core_call *call, bool was_parsed)
+{
+	give(call, &(struct guest_input){"a failed reload", run_failed_reload, .number = was_parsed});
 }
 
 void real_core_cancel_wait_for_all(const struct real_core_call *call)

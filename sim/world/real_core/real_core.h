@@ -23,6 +23,14 @@ const char *real_core_version(const struct real_core_build *build);
 /* Of the executable. */
 uint64_t real_core_digest(const struct real_core_build *build);
 
+struct real_core_keys { /* entries of a cmap */
+	uint32_t count;
+	size_t size;
+	_Alignas(8) unsigned char bytes[4096];
+};
+/* The keys under quorum. that the build's own parser makes of this text, each with its type. */
+void real_core_parse_keys(struct real_core_build *build, const char *text, struct real_core_keys *keys);
+
 struct real_core_counter_range { /* of 64-bit counters */
 	uint64_t address;
 	uint32_t count;
@@ -56,12 +64,14 @@ struct real_core_call {
 	bool is_queue_full;
 };
 
-/* Returns NULL, or votequorum's reason for refusing the configuration, which is valid until the next call. */
+/* Returns NULL, or votequorum's reason for refusing the configuration, which is valid until the next call.
+ * `more_keys` are those that `config` has no field for; may be NULL. */
 const char *real_core_start(const struct real_core_call *call, uint32_t nodeid, const struct vq_config *config,
-			    uint32_t stored_votes);
+			    const struct real_core_keys *more_keys, uint32_t stored_votes);
 void real_core_leave(const struct real_core_call *call);
 /* With `cancels`, it rereads its keys because wait_for_all is cancelled; real_core_cancel_wait_for_all() follows. */
 void real_core_reload(const struct real_core_call *call, const struct vq_config *config, bool cancels);
+void real_core_failed_reload(const struct real_core_call *call, bool was_parsed);
 void real_core_cancel_wait_for_all(const struct real_core_call *call);
 void real_core_timer_fired(const struct real_core_call *call, enum vq_timer timer);
 void real_core_deliver(const struct real_core_call *call, uint32_t sender, const void *message, size_t size);

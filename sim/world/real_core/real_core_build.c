@@ -9,6 +9,7 @@
 #include "sim/world/real_core/guest.h"
 #include "sim/world/real_core/guest_cpu.h"
 #include "sim/world/real_core/guest_guard.h"
+#include "sim/world/real_core/guest_keys.h"
 
 #define BOOT_FILE "quorum {\nprovider: corosync_votequorum\n}\n"
 
@@ -17,10 +18,13 @@
 static void run_main(void *own)
 {
 	struct real_core *guest = own;
+	const char *file = guest->call.file;
 	char name[] = "corosync", *arguments[] = {name, NULL};
 
 	guest->call.is_quiet = true;
+	guest->call.file = NULL; /* a coverage runtime opens files of its own */
 	guest_image_construct(guest);
+	guest->call.file = file;
 	guest_fail("it exits with status %d", guest->call.main(1, arguments, arguments + 1));
 }
 
@@ -47,8 +51,8 @@ static void reserve_outputs(struct real_core *guest, const struct vq_limits *lim
 	guest->limits = *limits;
 }
 
-/* Runs main() until corosync has printed its version, or has parsed its file. NULL: errno says why. */
-static struct real_core *boot_guest(struct real_core_build *build, bool wants_version)
+/* Runs main() until corosync has parsed the file, or without one has printed its version. NULL: errno says why. */
+static struct real_core *boot_guest(struct real_core_build *build, const char *file)
 {
 	struct real_core *guest = allocate(1, sizeof *guest);
 
@@ -61,8 +65,7 @@ static struct real_core *boot_guest(struct real_core_build *build, bool wants_ve
 		return NULL;
 	}
 	reserve_outputs(guest, &(struct vq_limits){.nodes = 1});
-	guest->call = (struct guest_activity){
-		.option = wants_version ? 'v' : -1, .file = BOOT_FILE, .is_version_wanted = wants_version};
+	guest->call = (struct guest_activity){.option = file ? -1 : 'v', .file = file, .is_version_wanted = !file};
 	if (guest_run(guest, guest_image_enter, guest, "its start"))
 		(void)guest_run(guest, run_main, guest, "its start");
 	guest->call = (struct guest_activity){0};
@@ -71,7 +74,7 @@ static struct real_core *boot_guest(struct real_core_build *build, bool wants_ve
 
 static struct real_core *create_guest(struct real_core_build *build)
 {
-	struct real_core *guest = boot_guest(build, false);
+	struct real_core *guest = boot_guest(build, BOOT_FILE);
 
 	ALWAYS_GETS(guest != NULL);
 	guest_collect_counters(guest, false); /* the number of boots depends on the number of threads */
@@ -79,6 +82,18 @@ static struct real_core *create_guest(struct real_core_build *build)
 	guest->booted.bytes = allocate(1, guest->booted.size);
 	(void)real_core_save(guest, guest->booted.bytes);
 	return guest;
+}
+
+void real_core_parse_keys(struct real_core_build *build, const char *text, struct real_core_keys *keys)
+{
+	struct real_core *guest = boot_guest(build, text);
+
+	ALWAYS_GETS(guest != NULL);
+	keys->count = 0;
+	keys->size = 0;
+	if (!*guest->state.fault)
+		(void)guest_run(guest, guest_keys_export, keys, "its start");
+	destroy_guest(guest);
 }
 
 struct real_core *real_core_acquire(struct real_core_build *build, const struct vq_limits *limits)
@@ -170,7 +185,7 @@ static void read_version(struct real_core_build *build, const char *line)
 
 static bool try_boot(struct real_core_build *build, bool wants_version, char error[REAL_CORE_ERROR_MAX])
 {
-	struct real_core *guest = boot_guest(build, wants_version);
+	struct real_core *guest = boot_guest(build, wants_version ? NULL : BOOT_FILE);
 
 	*error = '\0';
 	if (!guest) {

@@ -7,6 +7,8 @@
 #include <stdio.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/conf/conf_keys.h"
 #include "sim/world/core_ops.h"
 #include "sim/world/real_core/real_core.h"
 
@@ -21,6 +23,8 @@ struct real_cores {
 	struct real_core **cores; /* by node; NULL until it first starts */
 	struct real_core_node *nodes;
 	struct vq_host shadow_host;
+	struct real_core_keys *new_keys; /* NULL: there are none */
+	bool are_new_keys_refused;
 };
 
 /* ---- hosts ---- */
@@ -122,13 +126,15 @@ static const char *start(struct core_here *here, const struct vq_config *config)
 	const uint32_t nodeid = world->scenario->nodes[here->node].nodeid;
 	struct real_core_call call;
 
+	if (own->are_new_keys_refused)
+		return "its parser refuses a key of the quorum section";
 	if (!own->cores[here->node])
 		own->cores[here->node] = real_core_acquire(own->build, &world->limits);
 	own->nodes[here->node] = (struct real_core_node){.generation = ring_of(world, node->ring)->generation};
 	call = call_of(here);
 	(void)vq_start(core_of(world, here->node), &world->limits, nodeid, config, node->stored_barrier,
 		       &own->shadow_host, here);
-	return real_core_start(&call, nodeid, config, node->stored_barrier);
+	return real_core_start(&call, nodeid, config, own->new_keys, node->stored_barrier);
 }
 
 static void leave(struct core_here *here)
@@ -145,6 +151,13 @@ static void reload(struct core_here *here, const struct vq_config *config, bool 
 
 	vq_reload(SHADOW(here), config);
 	real_core_reload(&call, config, cancels);
+}
+
+static void failed_reload(struct core_here *here, bool was_parsed)
+{
+	const struct real_core_call call = call_of(here);
+
+	real_core_failed_reload(&call, was_parsed);
 }
 
 static void cancel_wait_for_all(struct core_here *here)
@@ -331,6 +344,7 @@ static void release(struct world *world)
 	for (uint32_t node = world->node_count; node-- > 0;)
 		if (own->cores[node])
 			real_core_release(own->cores[node]);
+	free(own->new_keys);
 	free(own->cores);
 	free(own->nodes);
 	free(own);
@@ -355,11 +369,38 @@ static const struct core_ops real_core_ops = {
 	.quorum_open = quorum_open,
 	.quorum_close = quorum_close,
 	.quorum_request = quorum_request,
+	.failed_reload = failed_reload,
 	.fault = fault,
 	.save = save,
 	.restore = restore,
 	.free = release,
 };
+
+/* A changed votequorum may have options that votesim does not know. Only the build's own parser knows their types. */
+static void parse_new_keys(struct real_cores *own, const struct conf_map *map)
+{
+	static const char section[] = "quorum.";
+	struct text_stream text;
+	FILE *to = text_open(&text);
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < map->room; i++) {
+		const char *path = map->slots[i].path;
+
+		if (!path || strncmp(path, section, strlen(section)) != 0 || strchr(path + strlen(section), '.') ||
+		    conf_key_at(path))
+			continue;
+		fprintf(to, "quorum {\n%s: %s\n}\n", path + strlen(section), map->slots[i].text);
+		count++;
+	}
+	(void)text_close(&text);
+	if (count) {
+		own->new_keys = allocate(1, sizeof *own->new_keys);
+		real_core_parse_keys(own->build, text.text, own->new_keys);
+		own->are_new_keys_refused = own->new_keys->count < count;
+	}
+	free(text.text);
+}
 
 struct needs real_cores_attach(struct world *world, struct real_core_build *build)
 {
@@ -369,11 +410,13 @@ struct needs real_cores_attach(struct world *world, struct real_core_build *buil
 
 	ALWAYS(world->node_count <= VQ_PROCESSORS_MAX);
 	*own = (struct real_cores){world, build, allocate(world->node_count, sizeof(struct real_core *)),
-				   allocate(world->node_count, sizeof *own->nodes), silent_host};
+				   allocate(world->node_count, sizeof *own->nodes), .shadow_host = silent_host};
 	own->shadow_host.scratch = world->entries;
 	world->real_cores = own;
 	world->core_ops = &real_core_ops;
 	real_core_guard();
+	if (world->scenario->conf)
+		parse_new_keys(own, &world->scenario->conf->map);
 	/* the pool rounds up to a power of two */
 	return (struct needs){4 * REAL_CORE_OUTPUTS_MAX, 2 * (notifications * world->note_size_max + messages)};
 }
