@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "sim/judge/flag_rules.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 #include "sim/judge/sanitizer_rules.h"
@@ -113,6 +114,13 @@ void check_init(struct check *check, const struct scenario *scenario)
 	*check = head;
 	twins_init(&judge);
 	stale_init(&judge);
+}
+
+void check_use_real_core(struct check *check)
+{
+	check->has_real_core = 1;
+	check->has_onlookers = 1;
+	check->input.caller = NOBODY;
 }
 
 uint64_t check_exercised(const struct check *check, uint32_t rule)
@@ -536,6 +544,8 @@ static __attribute__((noinline)) void observe_cluster(const struct judge *judge)
 {
 	enum observation_kind kind = judge->seen->kind;
 
+	if (judge->check->has_real_core)
+		flag_rules_observe(judge);
 	twins_observe(judge);
 	if (kind == OBSERVE_CORE_ANSWER)
 		replies_answer(judge);

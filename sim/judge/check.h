@@ -87,6 +87,8 @@ struct check;
 bool check_fits(const struct check *check, const struct scenario *scenario, uint32_t first);
 size_t check_size(const struct scenario *scenario);
 void check_init(struct check *check, const struct scenario *scenario);
+/* After that, for corosync's own votequorum: the flag rules and the invariants go on when it differs from the model. */
+void check_use_real_core(struct check *check);
 
 /* Each verdict is handed to it at once; when the same rule breaks again for the same node and client it is counted, not
  * told again. */

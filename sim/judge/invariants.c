@@ -241,8 +241,9 @@ void invariants_settled(const struct judge *judge)
 	if (!judge->view || !judge->view->getinfo ||
 	    (check->rested == check->activity && check->rested_ns == judge->seen->time_ns))
 		return;
-	for (i = 0; i < check->node_count && !check->sees_messages; i++)
-		real_model_refresh(judge, i);
+	for (i = 0; i < check->node_count && (!check->sees_messages || check->has_real_core); i++)
+		if (!check->sees_messages || twins_follow(judge, i))
+			real_model_refresh(judge, i);
 	for (i = 0; i < check->node_count; i++)
 		if (judge_stands(judge, i)) {
 			if (check->sees_messages)

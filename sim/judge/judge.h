@@ -61,7 +61,26 @@ struct asked { /* a call that awaits its answer */
 	uint32_t reserved;
 };
 
+struct flag_state { /* of a client, for flag_rules.c */
+	uint64_t context;
+	uint8_t received[VQ_EXPECTED_VOTES + 1]; /* by kind, since the current input */
+	uint8_t is_tracking;
+	uint8_t reserved[3];
+};
+
+struct core_input {       /* the last one that any core has had, for flag_rules.c */
+	uint64_t context; /* of a trackstart */
+	uint32_t kind;    /* enum observation_kind */
+	uint32_t node;
+	uint32_t caller;                    /* of a trackstart, or NOBODY */
+	uint8_t due[VQ_EXPECTED_VOTES + 1]; /* notifications that each tracker must get, by kind */
+	uint8_t snapshot_due;               /* notifications that the caller must still get */
+	uint8_t has_aborted;
+	uint8_t reserved[6];
+};
+
 struct seen_client {
+	struct flag_state flags;
 	uint64_t own_context; /* context_set */
 	uint64_t queued_chain, taken_chain;
 	struct asked asked;
@@ -129,7 +148,8 @@ struct check {
 	uint16_t sees_exact_log : 1;     /* a node's log has only votequorum's notices, so they can be counted */
 	uint16_t sees_ring_attempts : 1; /* no new ring means that no node is trying to form one */
 	uint16_t sees_only_refusals : 1; /* a daemon that does not start has refused its configuration */
-	uint16_t reserved : 12;
+	uint16_t has_real_core : 1;      /* it may differ from the reference model on purpose */
+	uint16_t reserved : 11;
 	uint32_t twins_at;  /* what twin_comparison.c keeps */
 	uint32_t groups_at; /* what real_daemon_rules.c keeps; 0: daemons are simulated */
 	uint32_t real_at;   /* what real_checks.c keeps; 0: daemons are simulated */
@@ -175,6 +195,7 @@ struct check {
 	uint32_t server_algorithm; /* enum qnetd_algorithm: what its devices have asked for */
 	uint32_t server_news;      /* what the server of quorum devices has heard that bears on its votes */
 	struct answer_seen answer;
+	struct core_input input;
 	char refused_text[160];
 	uint32_t exercised[RULE_COUNT];
 };

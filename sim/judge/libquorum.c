@@ -13,7 +13,8 @@ struct libquorum_client { /* followed by a node set, the members in its last nod
 	uint8_t has_baseline; /* it has had a nodelist that later changes are relative to */
 	uint8_t has_quorate;  /* it has had a quorum notification */
 	uint8_t quorate;
-	uint8_t reserved[4];
+	uint8_t awaits_quorum; /* votequorum has reported, and it has not been notified yet */
+	uint8_t reserved[3];
 };
 
 /* ---- state ---- */
@@ -148,6 +149,7 @@ static void check_quorum_notification(const struct judge *judge, struct libquoru
 		correct = correct && index != NOBODY && set_has(reported_ring(node), index);
 	}
 	client->has_quorate = 1;
+	client->awaits_quorum = 0;
 	client->quorate = notification->quorate != 0;
 	if ((correct && notification->count == members) ||
 	    !judge_breach(judge, &verdict, RULE_LIBQUORUM_QUORATE, judge->seen->node, judge->seen->client))
@@ -164,6 +166,30 @@ static void record_quorate(const struct judge *judge)
 
 	node->quorate = judge->seen->number != 0;
 	memcpy(reported_ring(node), judge_ring(judge, judge->seen->node), judge->check->words * 8);
+	for (uint32_t i = 0; i < judge->check->client_count; i++)
+		if (judge->scenario->clients[i].node == judge->seen->node)
+			client_state(judge, i)->awaits_quorum = client_state(judge, i)->tracks;
+}
+
+static void forget_clients(const struct judge *judge)
+{
+	for (uint32_t i = 0; i < judge->check->client_count; i++)
+		if (judge->scenario->clients[i].node == judge->seen->node)
+			*client_state(judge, i) = (struct libquorum_client){0};
+}
+
+/* A finalized connection is still notified while a dispatch waits on it. */
+static void check_is_subscribed(const struct judge *judge, const struct libquorum_client *client)
+{
+	const struct seen_client *seen = judge_client(judge, judge->seen->client);
+	struct verdict verdict;
+
+	if (client->tracks || seen->asked.verb == VERB_TRACKSTART || seen->lingers ||
+	    !judge_breach(judge, &verdict, RULE_I10, judge->seen->node, judge->seen->client))
+		return;
+	say(verdict.expected, "no notification: the client is not tracking");
+	say_notification(verdict.came, judge, judge->seen->client, judge->seen->notification);
+	judge_tell(judge, &verdict);
 }
 
 /* Once the cluster has settled, every tracker must have the current quorum state. */
@@ -173,6 +199,9 @@ static void check_settled_trackers(const struct judge *judge)
 		const struct libquorum_client *client = client_state(judge, i);
 		uint32_t node = judge->scenario->clients[i].node;
 
+		if (client->tracks && client->awaits_quorum)
+			judge_say(judge, RULE_EVERY_TRACKER, node, i, "the tracker gets a quorum notification",
+				  "it does not");
 		if (!is_of_libquorum(judge, i) || !client->tracks || !client->has_quorate ||
 		    !judge_node(judge, node)->up || judge_node(judge, node)->in_sync)
 			continue;
@@ -221,11 +250,15 @@ void libquorum_observe(const struct judge *judge)
 
 	if (seen->kind == OBSERVE_PRIMARY)
 		record_quorate(judge);
+	else if (seen->kind == OBSERVE_NODE_DOWN)
+		forget_clients(judge);
 	else if (seen->kind == OBSERVE_STEP_END && seen->number == 1)
 		check_settled_trackers(judge);
 	if (!is_of_libquorum(judge, seen->client))
 		return;
 	client = client_state(judge, seen->client);
+	if (seen->kind == OBSERVE_QUEUED)
+		check_is_subscribed(judge, client);
 	if (seen->kind == OBSERVE_QUEUED && seen->notification->kind == VQ_NODELIST)
 		check_nodelist(judge, client);
 	else if (seen->kind == OBSERVE_QUEUED)

@@ -13,7 +13,8 @@
 
 struct beside { /* a node */
 	uint8_t awake;
-	uint8_t timers; /* that run for its core, 1 << enum vq_timer */
+	uint8_t follows; /* it has differed from a real core, whose state it now copies */
+	uint8_t timers;  /* that run for its core, 1 << enum vq_timer */
 };
 
 struct twins {
@@ -42,7 +43,20 @@ struct twin *twin_beside(const struct judge *judge, uint32_t node)
 
 bool twins_agree(const struct judge *judge, uint32_t node)
 {
-	return all(judge)->beside[node].awake;
+	return all(judge)->beside[node].awake || all(judge)->beside[node].follows;
+}
+
+void twins_diverge(const struct judge *judge, uint32_t node)
+{
+	struct beside *beside = &all(judge)->beside[node];
+
+	beside->follows |= beside->awake && judge->check->has_real_core;
+	beside->awake = 0;
+}
+
+bool twins_follow(const struct judge *judge, uint32_t node)
+{
+	return all(judge)->beside[node].follows;
 }
 
 void twins_wake(const struct judge *judge, uint32_t node, bool awake)
@@ -78,7 +92,7 @@ static bool twin_differs(const struct judge *judge, struct verdict *verdict, enu
 {
 	struct twins *twins = all(judge);
 
-	twins->beside[twins->node].awake = 0;
+	twins_diverge(judge, twins->node);
 	return judge_breach(judge, verdict, rule, twins->node, NOBODY);
 }
 
@@ -394,8 +408,7 @@ static void start_twin(const struct judge *judge, struct twin *twin)
 {
 	struct twins *twins = all(judge);
 
-	twins->beside[twins->node].awake = 1;
-	twins->beside[twins->node].timers = 0;
+	twins->beside[twins->node] = (struct beside){.awake = 1};
 	twins->refusal = twin_start(twin, &twins->due, judge->seen->config, (uint32_t)judge->seen->number);
 }
 
@@ -496,6 +509,14 @@ static inline struct twin *next_twin(const struct judge *judge, struct twins *tw
 	return twin_beside(judge, judge->seen->node);
 }
 
+/* The invariants' hazards depend on these. */
+static bool is_administrative(const struct observation *seen)
+{
+	return seen->kind == OBSERVE_CORE_RELOAD ||
+	       (seen->kind == OBSERVE_CORE_REQUEST &&
+		(seen->request->op == VQ_OP_SETEXPECTED || seen->request->op == VQ_OP_SETVOTES));
+}
+
 /* What a node's core is told, or is about to be. */
 static __attribute__((noinline)) void tell_twin(const struct judge *judge, struct twins *twins)
 {
@@ -504,7 +525,7 @@ static __attribute__((noinline)) void tell_twin(const struct judge *judge, struc
 
 	if (seen->kind == OBSERVE_CORE_START)
 		start_twin(judge, twin);
-	else if (twins->beside[seen->node].awake)
+	else if (twins->beside[seen->node].awake || (twins->beside[seen->node].follows && is_administrative(seen)))
 		tell_difference(judge, twin);
 	twins->timers = twin->timers;
 }
@@ -583,6 +604,7 @@ void twins_observe(const struct judge *judge)
 	case OBSERVE_CORE_TURN:
 	case OBSERVE_CORE_LEAVE:
 	case OBSERVE_CORE_RELOAD:
+	case OBSERVE_CORE_FAILED_RELOAD:
 	case OBSERVE_CORE_CANCEL_WFA:
 	case OBSERVE_CORE_CLOSE:
 	case OBSERVE_CORE_REQUEST:

@@ -8,8 +8,11 @@
 size_t twins_size(const struct scenario *scenario);
 void twins_init(const struct judge *judge);
 void twins_observe(const struct judge *judge);
-/* Have a node and its twin been the same so far, since the node started? */
+/* Have a node and its twin been the same so far, since the node started, or does the twin follow it? */
 bool twins_agree(const struct judge *judge, uint32_t node);
+/* The node has differed. If its core is real, the twin follows it from now on: real_model_refresh() copies its state. */
+void twins_diverge(const struct judge *judge, uint32_t node);
+bool twins_follow(const struct judge *judge, uint32_t node);
 /* The twin of a node, as it was when both last agreed. */
 const struct twin *twins_look(const struct judge *judge, uint32_t node);
 struct twin *twin_beside(const struct judge *judge, uint32_t node);

@@ -11,6 +11,8 @@ static void add_judge(struct stage *stage, check_report *report, void *ctx)
 	stage->check_bytes = check_size(stage->scenario);
 	stage->check = reallocate(NULL, 1, stage->check_bytes);
 	check_init(stage->check, stage->scenario);
+	if (stage->core)
+		check_use_real_core(stage->check);
 	stage->judge =
 		(struct judge){.check = stage->check, .scenario = stage->scenario, .report = report, .ctx = ctx};
 	stage_observe(stage, check_observe(&stage->judge));
