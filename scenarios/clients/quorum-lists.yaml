@@ -60,3 +60,21 @@ steps:
   - finalize: {node: 1, client: a}
   - getquorate: {node: 1, client: a}
     expect: {reply: BAD_HANDLE}
+---
+scenario: quorum-lists-of-five-nodes
+description: Both models of libquorum list all members of a larger ring. Two nodes that restart unnoticed have both left and joined, and a node that is left alone has not left. After trackstop no callback comes.
+tags: [clients, libquorum, tracking, crash, partition]
+cluster: {nodes: 5}
+steps:
+  - start: all
+  - trackstart: {node: 1, client: old, library: quorum, model: 0}
+    expect: {callbacks: {old: [quorum: {quorate: true, members: [1, 2, 3, 4, 5]}]}}
+  - trackstart: {node: 1, client: new, library: quorum, model: 1}
+    expect: {callbacks: {new: [nodelist, quorum: {quorate: true, members: [1, 2, 3, 4, 5]}]}}
+  - trackstop: old
+  - crash: [4, 5]
+  - start: {nodes: [4, 5], together: true}
+    after: 100ms
+    expect: {callbacks: {old: []}, callbacks_include: {new: [nodelist: {members: [1, 2, 3, 4, 5], joined: [4, 5], left: [4, 5]}]}}
+  - isolate: 1
+    expect: {callbacks: {old: [], new: [nodelist: {members: [1], joined: [], left: [2, 3, 4, 5]}, quorum: {quorate: false, members: [1]}]}}
