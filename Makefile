@@ -249,11 +249,13 @@ include harness/make/builds.mk
 
 # ---- targets for users --------------------------------------------------------
 
-run:  ## install missing dependencies, build, run the scenario library
+run:  ## install missing dependencies, build, run the scenario library on the built-in core and on corosync's own
 	@harness/setup.sh run
 	+@$(BUILD_QUIETLY) all
-	@echo "Running the scenario library..."
+	@echo "Running the scenario library on the built-in core..."
 	@./votesim run -q -j $(JOBS) scenarios/
+	@harness/make/get_corosync.sh ./votesim build/corosync || exit 0; \
+		echo "Running it on corosync's own votequorum..."; ./votesim run -q -j $(JOBS) --real-core scenarios/
 	@echo "votesim works. Next, explore failures of your cluster:  ./votesim explore corosync.conf"
 	@echo "               Generate scenarios for it:              ./votesim new corosync.conf"
 	@echo "               Learn to write your own:                reports/manual/guide.md"
@@ -340,6 +342,11 @@ mutants-all:  ## mutation testing with systematically generated mutants (slow)
 	@harness/setup.sh run test clang libclang
 	+@$(BUILD_QUIETLY) test-programs
 	$(PYTHON) -m harness.systematic --rules --write
+
+mutants-real-core:  ## faulty builds of corosync's votequorum, against the library and swarm; MUTANTS=options (slow)
+	@harness/setup.sh run test corosync
+	+@$(BUILD_QUIETLY) all
+	$(PYTHON) -m harness.faulty_builds.real_core $(MUTANTS)
 
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
 	@harness/setup.sh run $(if $(CONFORM),corosync,live)
@@ -458,7 +465,7 @@ help:  ## print this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile harness/make/*.mk | expand -t 20
 
 FORCE:
-.PHONY: all library release run test test-gate test-all systems install uninstall deb lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all conform conform-live truth conf-verdicts wild clean help \
+.PHONY: all library release run test test-gate test-all systems install uninstall deb lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all mutants-real-core conform conform-live truth conf-verdicts wild clean help \
 	unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 

@@ -28,7 +28,7 @@ packages_of() {
 	coverage) echo gcovr lcov ;;
 	format) echo clang-format ;;
 	lint) echo flake8 mypy clang-tidy clang-format libvotequorum-dev ;;
-	bench) echo spin libvotequorum-dev pacemaker linux-perf ;;
+	bench) echo corosync corosync-vqsim spin libvotequorum-dev pacemaker linux-perf ;;
 	deb) echo build-essential debhelper lintian ;;
 	report) echo chromium fonts-dejavu-core && packages_of npm ;;
 	screenshots) echo pngquant ;;

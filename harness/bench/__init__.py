@@ -27,7 +27,7 @@ import tempfile
 import time
 
 from harness import spin
-from harness.bench import large_journal, python_sessions, release_ratio
+from harness.bench import large_journal, python_sessions, real_core, release_ratio
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -48,7 +48,7 @@ steps:
   - wait: 60s
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
-PARTS = ["changes", "queue", "start_up", "library", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "idle_ratio", "stacks", "pages", "diagnose"]
+PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "idle_ratio", "stacks", "pages", "diagnose"]
 LONG = ["learning_real"]  # an hour or more: only when it is named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -140,6 +140,11 @@ def start_up(times: int) -> list[dict]:
 def library(times: int) -> list[dict]:
     """The whole scenario library."""
     return [row("the scenario library", f"{wall_s([PROGRAM, 'run', 'scenarios/'], times) * 1e3:.0f} ms", "", [PROGRAM, "run", "scenarios/"], 0)]
+
+
+def cores(times: int) -> list[dict]:
+    """--real-core beside corosync-vqsim and the built-in core, and that beside the last release's."""
+    return [row(*figure) for figure in real_core.figures(os.path.join(ROOT, PROGRAM), times)]
 
 
 def split(nodes: int) -> str:

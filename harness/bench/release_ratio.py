@@ -15,17 +15,17 @@ BASELINE = "da89496a"
 
 
 @functools.cache
-def baseline_program() -> str | None:
-    """The optimized votesim of BASELINE, or $VOTESIM_BASELINE. None: this copy lacks the commit. Raises CalledProcessError."""
+def baseline_program(release: str = BASELINE) -> str | None:
+    """The optimized votesim of a release, or $VOTESIM_BASELINE. None: this copy lacks the commit. Raises CalledProcessError."""
     if given := os.environ.get("VOTESIM_BASELINE"):
         return os.path.abspath(given)
-    commit = subprocess.run(["git", "rev-parse", "--verify", BASELINE + "^{commit}"], cwd=ROOT, capture_output=True, text=True, check=False).stdout.strip()
+    commit = subprocess.run(["git", "rev-parse", "--verify", release + "^{commit}"], cwd=ROOT, capture_output=True, text=True, check=False).stdout.strip()
     if not commit:
         return None
     directory = os.path.join(BUILD, "revisions", commit)
     if not os.path.isdir(directory):
         revisions.unpack(commit, directory)
-    subprocess.run(["make", f"-j{os.cpu_count()}", "all"], cwd=directory, capture_output=True, text=True, check=True)
+    subprocess.run(["make", f"-j{os.cpu_count()}", "CONFIG=release", "all"], cwd=directory, capture_output=True, text=True, check=True)
     return os.path.join(directory, "votesim")
 
 

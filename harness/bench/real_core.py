@@ -1,0 +1,70 @@
+"""The speed of --real-core. Each ratio compares measurements that alternate, so that both see the same load of the host."""
+
+import json
+import os
+import resource
+import statistics
+import subprocess
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+
+from harness.bench import release_ratio
+from harness.live.cluster import Configuration
+from harness.support import ROOT, WITH_PROGRAMS, scenario_files
+from harness.vqsim import ground
+
+LAST_RELEASE = "692dd24e"
+LARGEST = "scenarios/partitions/big-clusters.yaml"
+VQSIM_CHANGES = 100
+START = "scenario: start\ncluster: {nodes: 384}\nsteps: [{start: {nodes: all, together: true}, expect: {quorate: true}}]\n"
+
+
+def cpu_seconds(*command: str) -> float:
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    subprocess.run(command, cwd=ROOT, capture_output=True, check=True)
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def changes_per_second(program: str, *options: str) -> float:
+    return float(json.loads(subprocess.run([program, "bench", "changes", *options], capture_output=True, check=True).stdout)["changes_per_second"])
+
+
+def vqsim_changes_per_second() -> float:
+    """With `sync on`, its prompt returns when all nodes have reported the new ring."""
+    if reason := ground.why_unavailable():
+        raise ValueError(reason)
+    with ground.Vqsim(Configuration([{"id": node} for node in (1, 2, 3)], []), all_up=True) as vqsim:
+        vqsim.command("sync on")
+        begin = time.perf_counter()
+        for change in range(VQSIM_CHANGES):
+            vqsim.command("join 0 1" if change % 2 else "split 1:3")
+        return VQSIM_CHANGES / (time.perf_counter() - begin)
+
+
+def side_by_side(one: Callable[[], float], other: Callable[[], float], times: int) -> tuple[float, float]:
+    pairs = [(one(), other()) for _ in range(times)]
+    return statistics.median(first for first, _ in pairs), statistics.median(second for _, second in pairs)
+
+
+def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str], float]]:
+    """What, measured, target, command, value."""
+    name = os.path.relpath(program, ROOT)
+    real, vqsim = side_by_side(lambda: changes_per_second(program, "--real-core"), vqsim_changes_per_second, times)
+    yield ("real core: changes of 3 nodes", f"{real:,.0f} /s, {real / vqsim:.0f} times vqsim's {vqsim:.0f} /s", ">= 400 times",
+           [name, "bench", "changes", "--real-core"], real / vqsim)
+    smaller = sorted({os.path.dirname(path) for path in scenario_files() if not path.startswith(WITH_PROGRAMS)} - {os.path.dirname(LARGEST)})
+    smaller += [path for path in scenario_files() if os.path.dirname(path) == os.path.dirname(LARGEST) and "nodes-than" not in path and path != LARGEST]
+    for what, paths in (("the library", ["scenarios"]), ("the library without big-clusters.yaml", smaller)):
+        real, built_in = side_by_side(lambda: cpu_seconds(program, "run", "--real-core", *paths), lambda: cpu_seconds(program, "run", *paths), times)
+        yield (f"real core: {what}", f"CPU {real:.2f} s, {real / built_in:.1f} times the built-in core's", "<= 5 times",
+               [name, "run", "--real-core", "scenarios/"], real / built_in)
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        file.write(START)
+        file.flush()
+        seconds = statistics.median(cpu_seconds(program, "run", "--real-core", file.name) for _ in range(times))
+    yield "real core: 384 nodes start", f"CPU {seconds:.2f} s", "<= 3 s", [name, "run", "--real-core", "start.yaml"], seconds
+    if released := release_ratio.baseline_program(LAST_RELEASE):
+        now, before = side_by_side(lambda: changes_per_second(program), lambda: changes_per_second(released), times)
+        yield "built-in core: time of a change", f"{before / now:.3f} times {LAST_RELEASE}'s", "<= 1.03 times", [name, "bench", "changes"], before / now
