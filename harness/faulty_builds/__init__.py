@@ -18,7 +18,7 @@ UNDEFINED_INSTRUCTION = b"\x0f\x0b"
 class Jump:
     address: int
     offset: int  # in the file
-    function: str  # that the nearest log call names; an inlined function keeps its own name
+    function: str  # that its first log call names; "?" if it has none
 
     def __str__(self) -> str:
         return f"{self.address:#x} {self.function}"
@@ -81,12 +81,10 @@ class Executable:
 
     def jumps(self, source: str) -> list[Jump]:
         """The conditional jumps in the code of a source file, such as "votequorum.c"."""
-        found = []
+        found: list[Jump] = []
         for function in self._functions_of(source):
-            names = [each for each in function if re.fullmatch(r"[a-z]+(_[a-z0-9]+)+", each.text)]
-            for jump in filter(Instruction.is_conditional_jump, function):
-                nearest = min(names, key=lambda name: abs(name.address - jump.address), default=None)
-                found.append(Jump(jump.address, self._offset(jump.address), nearest.text if nearest else "?"))
+            name = next((each.text for each in function if re.fullmatch(r"[a-z]+(_[a-z0-9]+)+", each.text)), "?")
+            found += [Jump(jump.address, self._offset(jump.address), name) for jump in function if jump.is_conditional_jump()]
         return found
 
     def write(self, path: str, offset: int, code: bytes) -> None:
