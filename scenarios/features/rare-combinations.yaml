@@ -16,6 +16,24 @@ steps:
     after: 100ms
     expect: {callbacks: {tracker: [expected_votes: {expected_votes: 4}]}}
 ---
+scenario: setexpected-passes-over-a-dead-node
+description: The record of a node that is no member keeps its expected votes.
+tags: [features, setexpected, setvotes-before-agreement]
+cluster: {nodes: 4}
+steps:
+  - start: all
+  - crash: 1
+  - pause: [3, 4]
+  - setexpected: {node: 2, client: admin, votes: 5}
+    settle: false
+    expect: {reply: OK}
+  - getinfo: {node: 2, client: admin, of: 1}
+    settle: false
+    expect: {reply: {error: OK, node_expected_votes: 4}}
+  - getinfo: {node: 2, client: admin, of: 3}
+    settle: false
+    expect: {reply: {error: OK, node_expected_votes: 5}}
+---
 scenario: tie-breaker-passes-over-a-dead-node
 description: When the lowest node is gone, the next one breaks ties. A half without it is inquorate.
 tags: [features, auto_tie_breaker, partition]
@@ -41,6 +59,8 @@ steps:
     expect: {quorate: {4: false}}
   - qdevice_master_wins: {client: device, name: disk}
     expect: {quorate: {4: true}, callbacks: {tracker: [quorum: {quorate: true}]}}
+  - qdevice_poll: {client: device, name: disk, cast_vote: false}
+    expect: {quorate: {4: false}, callbacks: {tracker: [quorum: {quorate: false}]}}
 ---
 scenario: last-man-standing-ends-within-its-window
 description: A node gets a second vote while the window of last_man_standing runs. That turns the feature off, and expected votes do not fall when the window is over.

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/input_files.h"
 #include "sim/stage/corosync_path.h"
 
 struct loaded_core {
@@ -16,7 +17,7 @@ static struct loaded_core *loaded;
 static struct real_core_build *default_build;
 static const char *default_argument;
 
-static bool is_same_file(const struct stat *a, const struct stat *b)
+static bool is_unchanged(const struct stat *a, const struct stat *b)
 {
 	return a->st_dev == b->st_dev && a->st_ino == b->st_ino && a->st_size == b->st_size &&
 	       a->st_mtim.tv_sec == b->st_mtim.tv_sec && a->st_mtim.tv_nsec == b->st_mtim.tv_nsec;
@@ -28,7 +29,7 @@ static struct real_core_build *load_once(const char *path, char error[REAL_CORE_
 
 	if (stat(path, &found.file) == 0)
 		for (const struct loaded_core *core = loaded; core; core = core->next)
-			if (is_same_file(&core->file, &found.file))
+			if (is_unchanged(&core->file, &found.file))
 				return core->build;
 	found.build = real_core_open(path, error);
 	if (found.build)
@@ -51,6 +52,7 @@ struct real_core_build *core_load(const char *given, char error[CORE_ERROR_MAX])
 	}
 	if (!problem) {
 		corosync_path_unwrap(path);
+		input_files_add(path);
 		pthread_mutex_lock(&lock);
 		build = load_once(path, reason);
 		pthread_mutex_unlock(&lock);

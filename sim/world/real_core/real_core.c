@@ -122,12 +122,23 @@ static void hand_over(const struct real_core_call *call, const struct guest_inpu
 
 /* ---- one input ---- */
 
+/* An uninitialised variable shows, and does not depend on the previous call. */
+static __attribute__((noinline)) void poison_stack(void)
+{
+	unsigned char bytes[4096];
+
+	memset(bytes, 0xa5, sizeof bytes);
+	__asm__ volatile("" : : "r"(bytes) : "memory");
+}
+
 /* The daemon asks at each token whether votequorum's part of the sync is done. Here it asks after each input. */
 static void run_input(void *own)
 {
 	const struct guest_input *input = own;
 	struct real_core *guest = running_guest;
 
+	if (!input->is_message) /* a large cluster has millions */
+		poison_stack();
 	input->run(guest, input);
 	if (!guest->state.is_sync_working || (votequorum(guest)->sync_work() != 0 && !guest->state.is_sync_waived))
 		return;
