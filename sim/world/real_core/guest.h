@@ -183,7 +183,7 @@ struct real_core {
 	size_t outputs_used, outputs_capacity;
 };
 
-extern _Thread_local struct real_core *running_guest __attribute__((tls_model("initial-exec")));
+extern _Thread_local struct real_core *running_guest;
 
 static inline const struct guest_service *guest_service(const struct real_core *guest, enum real_core_service service)
 {

@@ -32,7 +32,7 @@ static const int signals[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALR
 static struct sigaction previous[SIGNAL_COUNT];
 static pthread_mutex_t install_lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_key_t thread_key;
-static _Thread_local struct guard_thread *this_thread __attribute__((tls_model("initial-exec")));
+static _Thread_local struct guard_thread *this_thread;
 
 /* ---- signals ---- */
 
