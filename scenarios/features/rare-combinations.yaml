@@ -74,3 +74,20 @@ steps:
     expect: {callbacks_include: {tracker: [expected_votes: {expected_votes: 5}]}}
   - wait: 20s
     expect: {callbacks: {tracker: []}, info: {1: {total_votes: 4, highest_expected: 5, flags: [QUORATE, WAIT_FOR_ALL]}}}
+---
+scenario: last-man-standing-with-a-quorum-that-wraps
+description: A quorum of 256 is stored as 0, so the first ring has more members than it needs. No window starts, and expected votes stay.
+tags: [features, last_man_standing, auto_tie_breaker, timers]
+cluster: {nodes: 2, quorum: {expected_votes: 510, last_man_standing: 1, auto_tie_breaker: 1}}
+steps:
+  - start: 1
+  - wait: 20s
+    expect: {info: {1: {highest_expected: 510, quorum: 0}}}
+---
+scenario: a-device-with-an-empty-model-is-no-device
+description: It has no vote, and two_node stays in force.
+tags: [features, qdevice, two_node]
+cluster: {nodes: 2, quorum: {two_node: 1, device: {model: ""}}}
+steps:
+  - start: all
+    expect: {info: {1: {highest_expected: 2, quorum: 1, flags: [TWONODE, QUORATE, WAIT_FOR_ALL]}}}
