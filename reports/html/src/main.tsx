@@ -74,7 +74,7 @@ function App() {
     return () => removeEventListener("keydown", onKey);
   });
 
-  const { summary } = data.results;
+  const { core, summary } = data.results;
   const skipped = data.results.not_run ?? [];
   const many = results.length > 1;
   const fileErrors = results.filter(fileErrorOf).length;
@@ -85,7 +85,7 @@ function App() {
       <header class="top">
         <p class="brand"><a href="#overview">votesim</a></p>
         <p class={`headline ${summary.failed || !summary.runs ? "failed" : "held"}`}><span aria-hidden="true">{summary.failed || !summary.runs ? "✗" : "✓"} </span>{headline}</p>
-        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run: ${[...new Set(skipped.map((run) => run.reason))].join("; ")}`, summary.vacuous && `${summary.vacuous} without expectations`, `${summary.callbacks.toLocaleString("en")} callbacks checked`].filter(Boolean).join(" · ")}</p>
+        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run: ${[...new Set(skipped.map((run) => run.reason))].join("; ")}`, summary.vacuous && `${summary.vacuous} without expectations`, `${summary.callbacks.toLocaleString("en")} callbacks checked`, core && `on ${core.kind === "real" ? "the real votequorum" : "the built-in model"} of corosync ${core.version}`].filter(Boolean).join(" · ")}</p>
         <span class="buttons">
           <button onClick={toggleScheme} aria-label="dark or light">◐</button>
           <button onClick={() => help.current?.showModal()} aria-label="keys">?</button>
