@@ -57,6 +57,11 @@ jobs:
           ./autogen.sh
           ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var CFLAGS="$FLAGS" LDFLAGS="$FLAGS"
           make -j "$(nproc)"
+      # If a change to votequorum is intended, add --known reference-model (reports/manual/real-core.md).
+      - name: check votequorum under all rules
+        if: matrix.build != 'sanitizers'
+        run: |
+          votesim run -j auto -q --real-core=. --junit votesim-out/votequorum.xml "$SCENARIOS"
       # Scenarios that real daemons cannot perform are skipped. A sanitizer's report fails its run.
       - name: run the scenario library
         id: library

@@ -12,7 +12,7 @@ jobs:
       - uses: actions/checkout@v4
       - name: install the dependencies of votesim
         run: |
-          apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev
+          apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev corosync
       - name: restore votesim from the cache
         id: cache
         uses: actions/cache/restore@v4
@@ -36,6 +36,8 @@ jobs:
       # The coverage report suggests a command for each gap. With --coverage-min flags=100, the job also fails if coverage is too low.
       - name: run the scenarios
         run: votesim run -j auto -q --strict --junit votesim.xml --markdown votesim.md --github - --report votesim-report --coverage votesim-coverage scenarios/
+      - name: run them on corosync's own votequorum # needs x86-64
+        run: votesim run -j auto -q --real-core --junit votesim-real-core.xml --github - scenarios/
       - name: show the summary
         if: always()
         run: cat votesim.md >> "$GITHUB_STEP_SUMMARY"
@@ -45,5 +47,6 @@ jobs:
           name: votesim
           path: |
             votesim.xml
+            votesim-real-core.xml
             votesim-report
             votesim-coverage

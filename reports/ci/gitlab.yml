@@ -8,7 +8,7 @@ votesim:
     paths: [.votesim]
     when: always # a failing scenario must not cost the build
   before_script:
-    - apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev
+    - apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev corosync
     - |
       if [ ! -e .votesim/complete ]; then
         git clone -q "$VOTESIM_REPOSITORY" /tmp/votesim && git -C /tmp/votesim checkout -q "$VOTESIM_VERSION" || exit
@@ -19,9 +19,11 @@ votesim:
   script:
     # The coverage report suggests a command for each gap. With --coverage-min flags=100, the job also fails if coverage is too low.
     - votesim run -j auto -q --strict --junit votesim.xml --gitlab votesim-quality.json --report votesim-report --coverage votesim-coverage scenarios/
+    # The same on corosync's own votequorum, which needs x86-64.
+    - votesim run -j auto -q --real-core --junit votesim-real-core.xml scenarios/
   artifacts:
     when: always
-    paths: [votesim-report, votesim-coverage]
+    paths: [votesim-report, votesim-coverage, votesim-real-core.xml]
     reports:
       junit: votesim.xml
       codequality: votesim-quality.json

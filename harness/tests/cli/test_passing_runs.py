@@ -169,7 +169,8 @@ def test_the_sample_jobs_for_ci_do_what_they_say(program, tmp_path, path, what, 
     (tmp_path / "bin").mkdir()
     shutil.copy(program, tmp_path / "bin/votesim")
     environment = os.environ | {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}"}
-    command, = commands_of(path)
+    command, on_real_core = commands_of(path)
+    assert "--real-core" in on_real_core
     done = subprocess.run(["sh", "-c", command], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == status, what + done.stdout + done.stderr
     written = {entry.name for entry in tmp_path.iterdir()} - {"scenarios", "bin"}

@@ -11,6 +11,7 @@ import pytest
 
 from harness.faulty_builds import Executable
 from harness.support import ROOT, votesim
+from harness.systems import commands
 
 COROSYNC = "/usr/sbin/corosync"
 pytestmark = pytest.mark.skipif(not os.path.exists(COROSYNC) or os.uname().machine != "x86_64", reason="corosync for x86-64 is not installed")
@@ -115,6 +116,25 @@ def test_what_needs_the_built_in_core_is_left_out(program, split, tmp_path):
     for command in ("run", "explore", "swarm", "shrink", "replay"):
         done = votesim(program, command, "--real-core", str(tmp_path / "documented.yaml"))
         assert done.returncode == 2 and "not with --real-core: 'quirks' and 'profile'" in done.stderr, command
+
+
+@pytest.mark.parametrize("job", ["github.yml", "gitlab.yml", "github-corosync.yml"])
+def test_the_sample_jobs_run_it(program, split, tmp_path, job):
+    for directory in ("exec", "scenarios", "bin"):
+        (tmp_path / directory).mkdir()
+    shutil.copy(COROSYNC, tmp_path / "exec")
+    shutil.move(split, tmp_path / "scenarios")
+    (tmp_path / "bin/votesim").symlink_to(program)
+    command, = (each for each in commands(job) if "--real-core" in each)
+    subprocess.run(["sh", "-ec", command], cwd=tmp_path, env=os.environ | {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}", "SCENARIOS": "scenarios"}, check=True)
+    report, = tmp_path.glob("**/*.xml")
+    assert "the real votequorum" in report.read_text()
+
+
+def test_no_report_replaces_the_executable(program, split, tmp_path):
+    build = shutil.copy(COROSYNC, tmp_path)
+    assert votesim(program, "run", f"--real-core={build}", "--junit", build, split).returncode == 2
+    assert os.path.getsize(build) == os.path.getsize(COROSYNC)
 
 
 def test_it_excludes_real_daemons(program, split):
