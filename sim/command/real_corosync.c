@@ -90,7 +90,7 @@ static const char *find_transport_obstacle(const struct scenario *scenario, stru
 		return "this corosync enforces encryption, which udpu lacks: write 'transport: knet', or configure "
 		       "it with "
 		       "--enable-unencrypted";
-	if (conf_transport(scenario) != TRANSPORT_KNET)
+	if (scenario_transport(scenario) != TRANSPORT_KNET)
 		return NULL;
 	if (!scenario->conf && scenario->nodes[scenario->node_count - 1].nodeid > UINT16_MAX)
 		return "knet allows no node id above 65535: use lower ids, or udpu";

@@ -17,13 +17,16 @@ static uint32_t link_number(const struct conf_map *map, uint32_t link, const cha
 
 struct knet_settings knet_settings_of_file(const struct conf_map *map, uint32_t link)
 {
+	uint32_t priority;
+
 	if (!map)
 		return (struct knet_settings){.pong_count = DEFAULT_PONG_COUNT, .priority = DEFAULT_PRIORITY};
+	priority = link_number(map, link, "knet_link_priority", 0);
 	return (struct knet_settings){
 		.interval_ms = link_number(map, link, "knet_ping_interval", 0),
 		.timeout_ms = link_number(map, link, "knet_ping_timeout", 0),
 		.pong_count = link_number(map, link, "knet_pong_count", DEFAULT_PONG_COUNT),
-		.priority = link_number(map, link, "knet_link_priority", DEFAULT_PRIORITY),
+		.priority = priority ? priority : DEFAULT_PRIORITY, /* corosync takes 0 for unset */
 		.sends_on_all = strcmp(conf_map_text(map, "totem.link_mode", ""), "active") == 0,
 	};
 }

@@ -737,7 +737,7 @@ mappings:
         read: text
         description: The transport. A reload cannot change it. On a build of corosync that enforces encryption, knet gets aes256 and sha256.
         examples: [knet]
-        default: that of the corosync_conf; else in the simulator udpu; with real daemons udpu, if the build has it and no other key needs knet; in searches knet
+        default: that of the corosync_conf; else udpu, unless several links, another key or the build of corosync need knet; in searches of real daemons knet
       config_version:
         value: number
         description: The version of the file. Each reload that changes the file raises it by one, unless it sets another. A node that starts with an older file exits when it meets the others.

@@ -44,6 +44,18 @@ void read_totem(struct reader *reader, const struct tree *tree, struct totem *to
 	}
 }
 
+enum totem_transport scenario_transport(const struct scenario *scenario)
+{
+	if (scenario->totem.no_heartbeats)
+		return TRANSPORT_UDPU;
+	if (scenario->conf || scenario->totem.transport || scenario->link_count > 1 ||
+	    (scenario->totem.given_options && totem_needs_knet(&scenario->totem)))
+		return TRANSPORT_KNET;
+	/* udpu has no encryption */
+	return scenario->daemon_features & (DAEMON_WITHOUT_UDPU | DAEMON_ENFORCES_ENCRYPTION) ? TRANSPORT_KNET
+											      : TRANSPORT_UDPU;
+}
+
 /* The checker takes a path for open as long as one of the cluster's links is. */
 static void check_removed_links(struct reader *reader)
 {

@@ -567,12 +567,14 @@ struct scenario {
 
 /* Do devices vote by themselves in it? */
 bool scenario_is_served(const struct scenario *scenario);
-/* Does its corosync.conf have knet? Knet gives up a path on which one direction fails: its heartbeats are not answered. What a
- * scenario without such a file makes of a cut was recorded with udpu. */
+/*
+ * The transport of its daemons, simulated or real; never TRANSPORT_UNNAMED. A corosync.conf's udp counts as udpu. If
+ * nothing asks for knet and the build has udpu, it is udpu.
+ */
+enum totem_transport scenario_transport(const struct scenario *scenario);
 static inline bool scenario_has_knet(const struct scenario *scenario)
 {
-	return (scenario->conf || scenario->totem.transport || scenario->link_count > 1) &&
-	       !scenario->totem.no_heartbeats;
+	return scenario_transport(scenario) == TRANSPORT_KNET;
 }
 /* The same scenario with one real program more; both outlive `to`, which scenario_free_added() ends. */
 void scenario_add_program(const struct scenario *from, const struct scenario_program *program, struct scenario *to);

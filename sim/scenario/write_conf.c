@@ -76,17 +76,6 @@ static void write_timeouts(struct conf_writer *writer, const struct totem *totem
 		write_unless_default(writer, key->path, conf_number(key, totem), conf_number(key, base));
 }
 
-enum totem_transport conf_transport(const struct scenario *scenario)
-{
-	if (scenario->totem.no_heartbeats)
-		return TRANSPORT_UDPU;
-	if (scenario_has_knet(scenario) || totem_needs_knet(&scenario->totem) ||
-	    scenario->daemon_features & DAEMON_WITHOUT_UDPU)
-		return TRANSPORT_KNET;
-	/* udpu has no encryption */
-	return scenario->daemon_features & DAEMON_ENFORCES_ENCRYPTION ? TRANSPORT_KNET : TRANSPORT_UDPU;
-}
-
 /* These come last, so that they replace what the user's file says. */
 static void write_node_keys(struct conf_writer *writer, const struct scenario *scenario, uint32_t node,
 			    uint32_t reload)
@@ -245,7 +234,7 @@ static void write_overrides(struct conf_writer *writer, const struct scenario *s
 char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload, size_t *size)
 {
 	const struct corosync_conf conf = scenario_conf(scenario, node, reload);
-	bool has_udpu = scenario->daemons ? conf_transport(scenario) == TRANSPORT_UDPU
+	bool has_udpu = scenario->daemons ? scenario_transport(scenario) == TRANSPORT_UDPU
 					  : scenario->totem.transport == TRANSPORT_UDPU;
 	const uint32_t file_links = reload ? scenario->steps[reload - 1].file_links : 0;
 	struct conf_writer writer = {.links = file_links ? file_links : network_links(scenario)};

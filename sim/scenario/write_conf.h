@@ -10,12 +10,6 @@
 #define CONF_SERVER "qnetd"
 
 /*
- * The transport of the scenario's real daemons; a corosync.conf's udp counts as udpu. If nothing asks for knet and the
- * build has udpu, it is udpu: that is faster, and the simulated network is calibrated against it.
- */
-enum totem_transport conf_transport(const struct scenario *scenario);
-
-/*
  * Returns a node's corosync.conf, which the caller frees. `reload` is as for scenario_conf(). A file supplied by the
  * user is returned verbatim until a reload changes it, followed by what the scenario's `totem` overrides.
  */

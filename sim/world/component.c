@@ -138,7 +138,8 @@ BY_WORDS bool token_gets_round(const struct world *world, uint32_t words, const 
 			return false;
 		count++;
 	}
-	return !(ring_of(world, slot)->flags & RING_FIRST) && ring_of(world, slot)->member_count == count;
+	return !(ring_of(world, slot)->flags & (RING_FIRST | RING_REFORM)) &&
+	       ring_of(world, slot)->member_count == count;
 }
 
 BY_WORDS void put_together(struct world *world, uint32_t words, const uint64_t *set, enum pace pace)
@@ -219,10 +220,16 @@ BY_WORDS uint64_t count_lost(const struct world *world, uint32_t words, const ui
 	return lost_ppm;
 }
 
-/* Who calls the others first, as they hear it. Cuts that last are told by the lowest node. */
+/*
+ * Who calls the others first, as they hear it. A lowest node that reaches all sends a commit token, and the first node that
+ * misses it gives up its predecessor. Otherwise several time out together, and the lowest is assumed to win.
+ */
 BY_WORDS uint32_t find_caller(const struct world *world, uint32_t words, const uint64_t *part)
 {
-	uint32_t gap = world->lossy ? find_gap(world, words, part) : set_next(words, part, 0), caller = gap;
+	const uint32_t lowest = set_next(words, part, 0);
+	const bool commits = !set_lacks_any(words, met_by(world, words, lowest), part);
+	uint32_t gap = world->lossy || (commits && world->links_at) ? find_gap(world, words, part) : lowest,
+		 caller = gap;
 	uint64_t least =
 		world->lossy && world->links_at ? count_lost(world, words, part, gap) : 0; /* else all lose alike */
 
@@ -270,75 +277,48 @@ BY_WORDS void find_cliques(struct world *world, uint32_t words, const uint64_t *
 
 /* ---- cuts that cannot be foretold ---- */
 
-/* The nodes of a set, ascending, in world->list. */
-static uint32_t list_nodes(const struct world *world, uint32_t words, const uint64_t *set)
+/* Does some node reach two that do not reach each other? */
+static bool is_intransitive(const struct world *world, uint32_t words, const uint64_t *part)
 {
-	uint32_t count = 0;
-
-	EACH_IN(words, set, node)
-	world->list[count++] = node;
-	return count;
+	EACH_IN(words, part, node)
+	for (uint32_t other = 0; other < node; other++)
+		if (set_has(met_by(world, words, node), other) &&
+		    !set_equals(words, met_by(world, words, node), met_by(world, words, other)))
+			return true;
+	return false;
 }
 
-/* Its token goes round all of world->list, ascending. */
-static bool path_carries(const struct world *world, uint32_t count)
+static enum cut_outcome outcome_in(const struct world *world, uint32_t words, const uint64_t *part)
 {
-	for (uint32_t i = 0; i < count; i++)
-		if (link_cut(world, world->list[i], world->list[(i + 1) % count]))
-			return false;
-	return true;
+	uint32_t unheard;
+
+	find_hearing(world, words, part, true);
+	if (!is_intransitive(world, words, part) || token_gets_round(world, words, part))
+		return CUT_PREDICTABLE;
+	unheard = find_unheard(world, words, part);
+	if (unheard == SEVERAL)
+		return CUT_UNPREDICTABLE;
+	return unheard == set_next(words, part, 0) ? CUT_PREDICTABLE : CUT_ONE_WAY;
 }
 
-/* All that is cut among them comes from one node. */
-static bool has_one_sender(const struct world *world, uint32_t count)
+enum cut_outcome find_cut_outcome(struct world *world)
 {
-	uint32_t sender = NONE;
-
-	for (uint32_t i = 0; i < count; i++)
-		for (uint32_t k = 0; k < count; k++) {
-			if (i == k || !link_cut(world, world->list[i], world->list[k]) || sender == i)
-				continue;
-			if (sender != NONE)
-				return false;
-			sender = i;
-		}
-	return true;
-}
-
-/* Each reaches all of its part, and is cut off from all others in both directions: as good as a partition. */
-static bool splits_cleanly(const struct world *world, uint32_t count)
-{
-	const uint32_t *list = world->list;
-	uint32_t *part = world->list + world->node_count; /* by place in the list: the first of its part */
-
-	for (uint32_t i = 0; i < count; i++)
-		for (part[i] = 0; part[i] < i && link_cut(world, list[part[i]], list[i]);)
-			part[i]++;
-	for (uint32_t i = 0; i < count; i++)
-		for (uint32_t k = 0; k < count; k++)
-			if (i != k && link_cut(world, list[i], list[k]) != (part[i] != part[k]))
-				return false;
-	return true;
-}
-
-bool is_cut_unforeseen(struct world *world)
-{
+	enum cut_outcome worst = CUT_PREDICTABLE;
 	uint32_t words = set_words(world);
 	const uint64_t *part;
 	uint64_t *left;
 
 	if (!world->links_at)
-		return false;
+		return CUT_PREDICTABLE;
 	reach_update(world);
 	left = reach_scratch(world, words, SET_ACTIVE);
 	(void)find_active(world, words, left);
 	while ((part = take_partition(world, words, left)) != NULL) {
-		uint32_t count = list_nodes(world, words, part);
+		enum cut_outcome outcome = outcome_in(world, words, part);
 
-		if (!path_carries(world, count) && !has_one_sender(world, count) && !splits_cleanly(world, count))
-			return true;
+		worst = outcome > worst ? outcome : worst;
 	}
-	return false;
+	return worst;
 }
 
 /* ---- all ---- */

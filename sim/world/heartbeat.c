@@ -14,7 +14,6 @@
 
 #define CHECK_NS (KNET_CHECK_MS * SCENARIO_MS)
 #define SECOND_NS (1000 * SCENARIO_MS)
-#define BACKOFF_MAX 10u
 #define LOSS_PPM_MAX 650000u /* measured with udpu: rings hold at 50 %, and not at 70 % */
 
 /* ---- paths ---- */
@@ -52,7 +51,7 @@ static const struct knet_times *times_of(const struct world *world, const struct
 {
 	struct lossy *lossy = world->lossy;
 	uint32_t file = node_of(world, path->node)->running_config;
-	uint64_t token_ms = daemon_times(world, path->node).token_ms;
+	uint64_t token_ms = knet_timers_token_ms(world, path->node);
 
 	if (lossy->times_token_ms != token_ms || lossy->times_file != file) {
 		lossy->times = knet_times_of(world, path->node, 0);
@@ -117,7 +116,7 @@ static void set_down(struct world *world, const struct heartbeat_path *path, boo
 static bool is_overdue(const struct world *world, const struct heartbeat *beat, uint64_t timeout_ns)
 {
 	uint64_t now_ns = state_of(world)->now_ns, seconds = (now_ns - beat->down_ns) / SECOND_NS;
-	uint64_t backoff = beat->down_ns && seconds < BACKOFF_MAX ? BACKOFF_MAX - seconds : 1;
+	uint64_t backoff = beat->down_ns && seconds < KNET_BACKOFF_MAX ? KNET_BACKOFF_MAX - seconds : 1;
 
 	return now_ns > beat->pong_ns + backoff * timeout_ns;
 }
@@ -215,7 +214,7 @@ static void watch_link(struct world *world, const struct heartbeat_path *path)
 {
 	struct heartbeat *beat = heartbeat_on(world, path);
 
-	if (!daemon_watches_links(world, path->node)) {
+	if (!world->knet) {
 		mark_down(world, path, path->loss_there_ppm > LOSS_PPM_MAX);
 		return;
 	}

@@ -4,12 +4,19 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/network_address.h"
+#include "sim/world/link_notes.h"
 #include "sim/world/network.h"
+
+#define SECOND_NS (1000 * SCENARIO_MS)
+#define BACKOFF_NS ((KNET_BACKOFF_MAX - 1) * SECOND_NS)
+/* Steps take longer on real daemons, so their backoff may be over this much sooner. */
+#define BACKOFF_ERROR_NS (3 * SECOND_NS)
 
 struct knet_link {
 	uint64_t silent_ns;  /* since when it carries no packets; NEVER_NS: it does */
 	uint64_t up_ns;      /* from when knet considers it up; NEVER_NS: a daemon has not started */
 	uint64_t latency_ns; /* set by a step for this link alone; 0: none */
+	uint64_t steady_ns;  /* the end of its backoff since it last went down */
 };
 
 struct knet_pair {
@@ -23,8 +30,10 @@ enum knet_presence { KNET_ABSENT, KNET_PAUSED, KNET_ACTIVE };
 
 struct knet_node {
 	uint64_t resumed_ns;
-	uint32_t presence;  /* enum knet_presence, at the last update */
-	uint32_t is_frozen; /* its socket has not queued the others' pings */
+	uint64_t steady_ns;       /* the end of its links' backoff since it started or resumed */
+	uint64_t timers_token_ms; /* see knet_links_reload(); 0: it has had no reload */
+	uint32_t presence;        /* enum knet_presence, at the last update */
+	uint32_t is_frozen;       /* its socket has not queued the others' pings */
 };
 
 struct knet_state {
@@ -56,19 +65,47 @@ static struct knet_pair *pair_of(const struct world *world, uint32_t node, uint3
 					    (high * (high - 1) / 2 + low) * world->knet->pair_size);
 }
 
+static struct knet_settings settings_in(const struct world *world, uint32_t node, uint32_t file, uint32_t link)
+{
+	return knet_settings_with(world->knet->settings[link], scenario_conf(world->scenario, node, file).totem);
+}
+
 static struct knet_settings settings_of(const struct world *world, uint32_t node, uint32_t link)
 {
-	const struct totem *totem = scenario_conf(world->scenario, node, node_of(world, node)->running_config).totem;
+	return settings_in(world, node, node_of(world, node)->running_config, link);
+}
 
-	return knet_settings_with(world->knet ? world->knet->settings[link] : knet_settings_of_file(NULL, link),
-				  totem);
+uint64_t knet_timers_token_ms(const struct world *world, uint32_t node)
+{
+	uint64_t token_ms = knet_state(world)->nodes[node].timers_token_ms;
+
+	return token_ms ? token_ms : daemon_times(world, node).token_ms;
 }
 
 struct knet_times knet_times_of(const struct world *world, uint32_t node, uint32_t link)
 {
 	struct knet_settings settings = settings_of(world, node, link);
 
-	return knet_times(&settings, daemon_times(world, node).token_ms);
+	return knet_times(&settings, knet_timers_token_ms(world, node));
+}
+
+/* Up to 3.1.10, corosync derives the ping timers of a reloaded file from the token timeout of the previous one. */
+void knet_links_reload(struct world *world, uint32_t node, uint32_t reload)
+{
+	const struct corosync_conf conf = scenario_conf(world->scenario, node, reload);
+	const struct totem_times totem = totem_times(conf.totem, conf.config->node_count);
+	const uint64_t token_ms = daemon_times(world, node).token_ms;
+	struct timer_change changes[NETWORK_LINKS_MAX];
+
+	for (uint32_t link = 0; link < world->knet->link_count; link++) {
+		const struct knet_settings settings = settings_in(world, node, reload, link);
+
+		changes[link] = (struct timer_change){.before = knet_times_of(world, node, link),
+						      .after = knet_times(&settings, token_ms),
+						      .intended = knet_times(&settings, totem.token_ms)};
+	}
+	knet_state(world)->nodes[node].timers_token_ms = token_ms;
+	link_notes_on_reload(world, changes, world->knet->link_count, &totem);
 }
 
 /* Each end has its own settings, and the slower one decides. */
@@ -76,7 +113,8 @@ static struct knet_times pair_times(const struct world *world, uint32_t node, ui
 {
 	struct knet_times own = knet_times_of(world, node, link), theirs;
 
-	if (node_of(world, node)->running_config == node_of(world, other)->running_config)
+	if (node_of(world, node)->running_config == node_of(world, other)->running_config &&
+	    knet_state(world)->nodes[node].timers_token_ms == knet_state(world)->nodes[other].timers_token_ms)
 		return own;
 	theirs = knet_times_of(world, other, link);
 	return own.period_ns * own.pongs >= theirs.period_ns * theirs.pongs ? own : theirs;
@@ -203,14 +241,49 @@ static uint64_t allow_for_token_hold(const struct world *world, uint32_t node, c
 	return up_ns + hold_ns - rest_ns - (link->silent_ns - broken_ns);
 }
 
+/* By how much the backoff that ends at steady_ns delays a timeout that would expire at due_ns. */
+static uint64_t backoff_delay_ns(uint64_t due_ns, uint64_t steady_ns, uint64_t timeout_ns)
+{
+	uint64_t delay_ns = NEVER_NS;
+
+	if (steady_ns <= due_ns)
+		return 0;
+	for (uint64_t extra = 0; extra <= KNET_BACKOFF_MAX && extra * SECOND_NS <= steady_ns - due_ns; extra++)
+		delay_ns = sooner(delay_ns, later_of(extra * timeout_ns, steady_ns - due_ns - extra * SECOND_NS));
+	return delay_ns;
+}
+
+/* When both ends have marked a silent link down, at the latest. */
+static uint64_t detected_ns(const struct world *world, uint32_t node, uint32_t other, uint32_t number)
+{
+	const struct knet_link *link = &pair_of(world, node, other)->links[number];
+	const struct knet_node *nodes = knet_state(world)->nodes;
+	const struct knet_times times = pair_times(world, node, other, number);
+	const uint64_t due_ns = link->silent_ns + times.detect_ns;
+	const uint64_t steady_ns = later_of(link->steady_ns, later_of(nodes[node].steady_ns, nodes[other].steady_ns));
+
+	return due_ns + backoff_delay_ns(due_ns, steady_ns, times.timeout_ns);
+}
+
+/* When one end may have marked it down. */
+static uint64_t suspected_ns(const struct knet_link *link, const struct knet_times *times)
+{
+	const uint64_t due_ns = link->silent_ns + times->down_ns;
+
+	return due_ns + backoff_delay_ns(due_ns + BACKOFF_ERROR_NS, link->steady_ns, times->timeout_ns);
+}
+
 static void link_returns(struct world *world, uint32_t node, uint32_t other, uint32_t number)
 {
 	struct knet_link *link = &pair_of(world, node, other)->links[number];
 	struct knet_times times = pair_times(world, node, other, number);
 	uint64_t now_ns = state_of(world)->now_ns;
 	uint32_t periods = times.pongs - (has_just_resumed(world, node) || has_just_resumed(world, other));
+	uint64_t down_ns = suspected_ns(link, &times);
 
-	if (link->up_ns > link->silent_ns || now_ns - link->silent_ns >= times.down_ns)
+	if (link->up_ns != NEVER_NS && now_ns >= down_ns)
+		link->steady_ns = sooner(now_ns, down_ns + times.period_ns) + BACKOFF_NS;
+	if (link->up_ns > link->silent_ns || now_ns >= down_ns)
 		link->up_ns = now_ns + periods * times.period_ns;
 	if (link->up_ns > now_ns && node_of(world, node)->ring == node_of(world, other)->ring)
 		link->up_ns = allow_for_token_hold(world, node, link, link->up_ns);
@@ -232,8 +305,10 @@ static bool update_link(struct world *world, uint32_t node, uint32_t other, uint
 	if (!carries(world, node, other, number)) {
 		if (link->silent_ns == NEVER_NS)
 			link->silent_ns = state_of(world)->now_ns;
-		if (!node_of(world, node)->up || !node_of(world, other)->up)
+		if (!node_of(world, node)->up || !node_of(world, other)->up) {
 			link->up_ns = NEVER_NS;
+			link->steady_ns = 0;
+		}
 		return false;
 	}
 	if (link->silent_ns == NEVER_NS)
@@ -276,7 +351,7 @@ static struct link_use find_link_in_use(const struct world *world, uint32_t node
 		if (link->silent_ns != NEVER_NS) {
 			if (link->up_ns > link->silent_ns)
 				continue;
-			change_ns = link->silent_ns + pair_times(world, node, other, number).detect_ns;
+			change_ns = detected_ns(world, node, other, number);
 			use.is_failing |= change_ns > now_ns && !use.is_usable && !sends_on_all;
 		} else if (link->up_ns <= now_ns && !use.is_failing) {
 			if (!use.is_usable || (sends_on_all && link->latency_ns < use.latency_ns))
@@ -287,6 +362,22 @@ static struct link_use find_link_in_use(const struct world *world, uint32_t node
 			use.change_ns = change_ns;
 	}
 	return use;
+}
+
+bool knet_links_fail_over_late(const struct world *world)
+{
+	for (uint32_t node = 1; node < world->node_count; node++)
+		for (uint32_t other = 0; other < node; other++) {
+			struct link_use use;
+
+			if (!knet_links_block(world, node, other))
+				continue;
+			use = find_link_in_use(world, node, other);
+			if (use.is_failing && use.change_ns - state_of(world)->now_ns >=
+						      daemon_times(world, node).token_ms * SCENARIO_MS)
+				return true;
+		}
+	return false;
 }
 
 static bool has_left(const struct world *world, uint32_t node)
@@ -360,21 +451,45 @@ static uint64_t update_pairs(struct world *world)
 	return due_ns;
 }
 
+/* The nodes of the first step skip the wait for their links, in which the backoff of real ones runs. */
+static uint64_t backoff_ends_ns(const struct world *world, uint32_t node)
+{
+	uint64_t skipped_ns = 0;
+
+	if (world->knet->link_count == 1) /* only a failover waits for it */
+		return 0;
+	if (is_first_boot(world, node, node)) {
+		const struct knet_times times = knet_times_of(world, node, 0);
+
+		skipped_ns = sooner((times.pongs - 1) * times.period_ns, BACKOFF_NS);
+	}
+	return state_of(world)->now_ns + BACKOFF_NS - skipped_ns;
+}
+
+static void update_presence(struct world *world, uint32_t index)
+{
+	struct knet_node *node = &knet_state(world)->nodes[index];
+	const enum knet_presence presence = presence_of(world, index);
+
+	if (node->presence == KNET_PAUSED) {
+		node->resumed_ns = presence == KNET_ACTIVE ? state_of(world)->now_ns : 0;
+		node->is_frozen = 0;
+	}
+	if (presence == KNET_ABSENT)
+		node->timers_token_ms = 0;
+	node->steady_ns = presence == KNET_ACTIVE ? backoff_ends_ns(world, index) : 0;
+	node->presence = presence;
+}
+
 void knet_links_update(struct world *world)
 {
 	uint64_t due_ns = update_pairs(world), now_ns = state_of(world)->now_ns;
 	struct knet_state *state = knet_state(world);
 
 	state->network_has_changed = 0;
-	for (uint32_t i = 0; i < world->node_count; i++) {
-		struct knet_node *node = &state->nodes[i];
-
-		if (!has_changed(world, i))
-			continue;
-		if (node->presence == KNET_PAUSED)
-			*node = (struct knet_node){.resumed_ns = node_active(world, i) ? now_ns : 0};
-		node->presence = presence_of(world, i);
-	}
+	for (uint32_t i = 0; i < world->node_count; i++)
+		if (has_changed(world, i))
+			update_presence(world, i);
 	if (state->due_ns <= now_ns)
 		state->due_ns = NEVER_NS;
 	if (due_ns >= state->due_ns)
@@ -421,6 +536,11 @@ static void knet_begin(struct world *world)
 				pair_of(world, node, other)->links[i].up_ns = NEVER_NS;
 }
 
+static uint64_t remaining_ns(const struct world *world, uint64_t time_ns)
+{
+	return time_ns > state_of(world)->now_ns ? time_ns - state_of(world)->now_ns : 0;
+}
+
 /* Times count from now, and only as far as they can still matter. */
 static void hash_pair(const struct world *world, XXH3_state_t *hash, uint32_t node, uint32_t other)
 {
@@ -429,12 +549,11 @@ static void hash_pair(const struct world *world, XXH3_state_t *hash, uint32_t no
 
 	for (uint32_t i = 0; i < world->knet->link_count; i++) {
 		const struct knet_link *link = &pair->links[i];
-		uint64_t values[] = {pair->is_blocked, link->latency_ns, 0, 0};
+		uint64_t values[] = {pair->is_blocked, link->latency_ns, 0, 0, remaining_ns(world, link->steady_ns)};
 
 		if (link->silent_ns == NEVER_NS)
-			values[2] = link->up_ns > now_ns ? link->up_ns - now_ns : 0;
-		else if (link->up_ns <= link->silent_ns &&
-			 now_ns - link->silent_ns < pair_times(world, node, other, i).detect_ns)
+			values[2] = remaining_ns(world, link->up_ns);
+		else if (link->up_ns <= link->silent_ns && now_ns < detected_ns(world, node, other, i))
 			values[3] = 1 + now_ns - link->silent_ns;
 		XXH3_128bits_update(hash, values, sizeof values);
 	}
@@ -442,9 +561,15 @@ static void hash_pair(const struct world *world, XXH3_state_t *hash, uint32_t no
 
 static void knet_hash(const struct world *world, XXH3_state_t *hash)
 {
-	for (uint32_t node = 1; node < world->node_count; node++)
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		const struct knet_node *state = &knet_state(world)->nodes[node];
+		const uint64_t values[] = {knet_timers_token_ms(world, node),
+					   world->links_at ? remaining_ns(world, state->steady_ns) : 0};
+
+		XXH3_128bits_update(hash, values, sizeof values);
 		for (uint32_t other = 0; other < node; other++)
 			hash_pair(world, hash, node, other);
+	}
 }
 
 static void knet_step(struct world *world, const struct step *step)

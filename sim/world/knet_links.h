@@ -14,6 +14,9 @@
 #include "sim/conf/knet_settings.h"
 #include "sim/world/participant.h"
 
+/* When a link is set up or goes down, its timeout is this many times as long, and shrinks by one multiple each second. */
+#define KNET_BACKOFF_MAX 10u
+
 struct knet_contact {      /* between two daemons */
 	uint64_t ended_ns; /* when it last did; 0: never */
 	bool ended_by_leave;
@@ -22,17 +25,22 @@ struct knet_contact {      /* between two daemons */
 
 /* Does the network connect the two, while knet has yet to find that out? */
 bool knet_links_await(const struct world *world, uint32_t node, uint32_t other);
-/* As the node's daemon has read them. */
-struct knet_times knet_times_of(const struct world *world, uint32_t node, uint32_t link);
 
 /* The following functions require world->knet. */
 
+/* The token timeout from which the node's ping timers are derived. */
+uint64_t knet_timers_token_ms(const struct world *world, uint32_t node);
+struct knet_times knet_times_of(const struct world *world, uint32_t node, uint32_t link);
+/* Call before the node's daemon takes the file of this reload. */
+void knet_links_reload(struct world *world, uint32_t node, uint32_t reload);
 /* Call after a node has become active or inactive, before asking who reaches whom. */
 void knet_links_update(struct world *world);
 /* Does knet pass nothing between the two, even if the network does? */
 bool knet_links_block(const struct world *world, uint32_t node, uint32_t other);
 /* Is that so for any two nodes? */
 bool knet_links_block_any(const struct world *world);
+/* Will totem give up its token before knet has replaced a link that has just failed? */
+bool knet_links_fail_over_late(const struct world *world);
 /* The latency that a step has given the link in use; 0: none has. */
 uint64_t knet_links_latency_ns(const struct world *world, uint32_t node, uint32_t other);
 /* From when all nodes of the component have a link to each other. */

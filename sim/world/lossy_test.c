@@ -69,7 +69,7 @@ static struct samples run_lossy(uint32_t nodes, const char *totem, const char *n
 	char text[512];
 
 	(void)snprintf(text, sizeof text,
-		       "scenario: t\ncluster: {nodes: %u}\ntotem: {%s}\nnetwork: {%s}\nsteps:\n"
+		       "scenario: t\ncluster: {nodes: %u}\ntotem: {transport: knet, %s}\nnetwork: {%s}\nsteps:\n"
 		       "  - start: all\n%s%s  - wait: %us\n",
 		       nodes, totem, network, link[0] ? "  - link: " : "", link, SAMPLES);
 	play_read(&play, text);
@@ -175,7 +175,7 @@ static void the_token_is_slow(void **state)
 	assert_true(samples.quorate > samples.all * 9 / 10);
 }
 
-/* Without heartbeats a ring breaks only when its token is lost several times in a row. */
+/* udpu is the default. Without heartbeats a ring breaks only when its token is lost several times in a row. */
 static void udpu_tolerates_more_loss(void **state)
 {
 	struct samples samples = {0};
@@ -184,7 +184,6 @@ static void udpu_tolerates_more_loss(void **state)
 	(void)state;
 	play_read(&play, CLUSTER(3) "totem: {token: 1s, token_coefficient: 0ms}\nnetwork: {loss: 20%}\n" STEPS STEP(
 				 "start: all") STEP("wait: 1500s"));
-	((struct scenario *)(uintptr_t)play.scenario)->totem.no_heartbeats = 1;
 	sample_run(play.scenario, 0, &samples);
 	scenario_free(&play.set);
 	assert_int_equal(samples.quorate, samples.all);
@@ -201,10 +200,9 @@ static void steps_end(void **state)
 	struct play play;
 
 	(void)state;
-	play_run(&play,
-		 "scenario: t\nseed: 3\ncluster: {nodes: 3}\ntotem: {token: 1s}\nnetwork: {loss: 5%}\n" STEPS STEP(
-			 "start: all") STEP("partition: [[1, 2], [3]]") STEP("heal: all") STEP("wait: 10s")
-			 STEP("wait: 10s") STEP("wait: 10s"));
+	play_run(&play, "scenario: t\nseed: 3\ncluster: {nodes: 3}\ntotem: {transport: knet, token: 1s}\nnetwork: "
+			"{loss: 5%}\n" STEPS STEP("start: all") STEP("partition: [[1, 2], [3]]") STEP("heal: all")
+				STEP("wait: 10s") STEP("wait: 10s") STEP("wait: 10s"));
 	assert_null(world_stuck(play.world));
 	assert_string_equal(play_ring(&play, 2, play_number(&play, OBSERVE_RING, 2) - 1), "123");
 	for (uint32_t step = 4; step < 6; step++)
@@ -229,7 +227,7 @@ static void links_come_back(void **state)
 	(void)state;
 	for (uint64_t seed = 0; seed < 20; seed++) {
 		play_open(&play,
-			  CLUSTER(2) "totem: {token: 1s}\n" STEPS STEP("start: all")
+			  CLUSTER(2) "totem: {transport: knet, token: 1s}\n" STEPS STEP("start: all")
 				  STEP("link: {between: [[1], [2]], loss: 90%}") STEP("wait: 3200ms")
 					  STEP("heal: all") STEP("pause: 2") STEP("resume: 2") STEP("wait: 5s"),
 			  choice_plain, seed, true);
@@ -252,7 +250,8 @@ static void a_run_continues_from_a_snapshot(void **state)
 
 	(void)state;
 	play_open(&play,
-		  CLUSTER(3) "totem: {token: 1s}\nnetwork: {loss: 15%}\n" STEPS STEP("start: all") STEP("wait: 60s"),
+		  CLUSTER(3) "totem: {transport: knet, token: 1s}\nnetwork: {loss: 15%}\n" STEPS STEP("start: all")
+			  STEP("wait: 60s"),
 		  choice_seeded, 7, true);
 	play_until_step(&play, 1);
 	while (world_now_ns(play.world) < 30 * SECOND_NS)

@@ -47,15 +47,19 @@ static bool link_carries(const struct world *world, uint32_t from, uint32_t to)
 	return !world->links_at || link_is_open(link_of(world, from, to));
 }
 
-/* Real daemons bring a transport of their own. */
-static bool has_heartbeats(const struct world *world)
-{
-	return scenario_has_knet(world->scenario) && world->daemon_ops->simulates_totem;
-}
-
+/* A link of knet needs both directions for its pings. Real daemons find a path that is cut one way by themselves. */
 static bool carries_totem(const struct world *world, uint32_t from, uint32_t to)
 {
-	return link_carries(world, from, to) && (!has_heartbeats(world) || link_carries(world, to, from));
+	const struct link *there, *back;
+
+	if (!world->links_at)
+		return true;
+	there = link_of(world, from, to);
+	back = link_of(world, to, from);
+	if (!link_is_open(there) || (world->knet && !link_is_open(back)))
+		return false;
+	return !there->down_links ||
+	       (uint32_t)(there->down_links | back->down_links) != (1u << network_links(world->scenario)) - 1;
 }
 
 bool link_cut(const struct world *world, uint32_t from, uint32_t to)

@@ -192,8 +192,8 @@ static void heavy_loss_only_delays(void **state)
 	struct play play;
 
 	(void)state;
-	play_run(&play, CLUSTER(2) TOGETHER STEP("link: {from: 1, to: 2, loss: 0.999999}")
-				STEP("setexpected: {node: 1, votes: 2}"));
+	play_run(&play, CLUSTER(2) "totem: {transport: knet}\n" TOGETHER STEP(
+				"link: {from: 1, to: 2, loss: 0.999999}") STEP("setexpected: {node: 1, votes: 2}"));
 	assert_null(world_stuck(play.world));
 	assert_in_range(spread(&play, 0), 30 * SCENARIO_MS, 40 * SCENARIO_MS); /* 30 resends, each a token round */
 	assert_int_equal(play_number(&play, OBSERVE_RING, 0), 2);
@@ -235,11 +235,13 @@ static void what_is_known_of_the_network_is_so(void **state)
 		struct play play;
 
 		play_open(&play,
-			  CLUSTER(4) "network: {loss: 0.1}\n" TOGETHER STEP("wait: 60s") STEP("partition: [[1, 2]]")
-				  STEP("link: {from: 1, to: 2, up: false}") STEP("link: {from: 3, to: 4, loss: 1.0}")
-					  STEP("heal: all") STEP("pause: 1") STEP("reload: {nodes: 3, on: [2, 3]}")
-						  STEP("resume: 1") STEP("crash: 2") STEP("start: 2")
-							  STEP("partition: [[1, 2], [2, 3]]") STEP("wait: 60s"),
+			  CLUSTER(4) "totem: {transport: knet}\nnetwork: {loss: 0.1}\n" TOGETHER STEP("wait: 60s")
+				  STEP("partition: [[1, 2]]") STEP("link: {from: 1, to: 2, up: false}")
+					  STEP("link: {from: 3, to: 4, loss: 1.0}") STEP("heal: all") STEP("pause: 1")
+						  STEP("reload: {nodes: 3, on: [2, 3]}") STEP("resume: 1")
+							  STEP("crash: 2") STEP("start: 2")
+								  STEP("partition: [[1, 2], [2, 3]]")
+									  STEP("wait: 60s"),
 			  choice_seeded, seed, false);
 		while (stage_advance(&play.stage)) {
 			assert_network_is_known(play.world);

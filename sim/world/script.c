@@ -14,8 +14,9 @@
 
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
-#include "sim/conf/knet_settings.h"
 #include "sim/conf/unsimulated.h"
+#include "sim/world/knet_links.h"
+#include "sim/world/link_notes.h"
 #include "sim/world/lossy.h"
 #include "sim/world/real/playback.h"
 
@@ -392,6 +393,18 @@ static bool has_waited(struct world *world)
 					     state_of(world)->stuck == STUCK_NOT && is_restless(world));
 }
 
+/*
+ * Real daemons seem settled while a failed link has yet to be noticed, so a late failover breaks their ring in the `wait`
+ * that follows. A step that expects something still waits for the outcome.
+ */
+static bool leaves_failover_to_wait(const struct world *world, uint32_t index)
+{
+	const struct step *step = step_of(world, index);
+
+	return step->verb == VERB_WAIT && index > 0 && step[-1].link_has_number && !step[-1].expect.at.line &&
+	       world->knet && knet_links_fail_over_late(world);
+}
+
 /* May a step begin, whatever goes before it? One whose moment has passed may at once. */
 static bool is_due(struct world *world, uint32_t index)
 {
@@ -408,7 +421,7 @@ static bool is_due(struct world *world, uint32_t index)
 	}
 	if (world->daemon_ops->may_begin_step && !world->daemon_ops->may_begin_step(world, index))
 		return false;
-	return !step_of(world, index)->settle || has_waited(world);
+	return !step_of(world, index)->settle || has_waited(world) || leaves_failover_to_wait(world, index);
 }
 
 /* Is the step under way done, so that the next may begin? */
@@ -439,12 +452,6 @@ static bool is_first_start(const struct world *world, uint32_t index)
 		if (step_of(world, i)->verb == VERB_START)
 			return false;
 	return true;
-}
-
-/* Those that change who is there, or who hears whom. */
-static bool changes_members(enum verb verb)
-{
-	return (verb >= VERB_START && verb <= VERB_LINK) || verb == VERB_RESTART;
 }
 
 /* corosync takes such a file, and counts no votes. */
@@ -501,29 +508,6 @@ static __attribute__((noinline)) void warn_of_configuration(struct world *world)
 		remark(world, "corosync 3 does not start without a nodelist");
 }
 
-/* The scenario names no transport, and this step ends an outage that only udpu bridges. */
-static bool depends_on_transport(struct world *world, uint32_t index)
-{
-	const struct scenario *scenario = world->scenario;
-	const struct step *step = step_of(world, index);
-	const bool is_pause = step->verb == VERB_RESUME;
-	struct knet_settings settings;
-	struct totem_times times;
-	struct knet_times knet;
-	uint64_t limit_ns;
-
-	if (!step->after_ns || index == 0 || (!is_pause && step->verb != VERB_HEAL) ||
-	    step_of(world, index - 1)->verb != (is_pause ? VERB_PAUSE : VERB_PARTITION) || scenario->conf ||
-	    scenario->totem.transport || scenario_has_knet(scenario))
-		return false;
-	settings = knet_settings_of_file(NULL, 0);
-	times = daemon_times(world, 0);
-	knet = knet_times(&settings, times.token_ms);
-	limit_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS;
-	return step->after_ns < limit_ns && step->after_ns >= knet.down_ns &&
-	       step->after_ns + (knet.pongs - is_pause) * knet.period_ns + times.hold_ms * SCENARIO_MS > limit_ns;
-}
-
 void script_warn_of_limits(struct world *world, uint32_t index)
 {
 	if (step_of(world, index)->packet)
@@ -532,13 +516,7 @@ void script_warn_of_limits(struct world *world, uint32_t index)
 		       "to crash it after a packet");
 	if (is_first_start(world, index) && !world->scenario->refusal)
 		warn_of_configuration(world);
-	if (depends_on_transport(world, index))
-		remark(world, "this run simulates udpu; with knet, corosync's default, an outage this long can drop "
-			      "the node: choose with 'totem: {transport: knet}' or 'udpu'");
-	if (changes_members(step_of(world, index)->verb) && is_cut_unforeseen(world))
-		remark(world,
-		       "the outcome of this cut is unpredictable: real nodes keep forming different rings until it "
-		       "is healed; in the simulation, nodes that reach each other stay together");
+	link_notes_on_step(world, index);
 }
 
 static void end_run(struct world *world)

@@ -498,8 +498,13 @@ void token_begins(struct world *world, uint32_t ring);
 enum pace { PACE_NONE, PACE_CONSENSUS, PACE_CONSENSUS_AND_TOKEN };
 /* Who can make a ring with whom, into world->component, and world->pace of each component. */
 void find_components(struct world *world);
-/* Are nodes cut from each other in a way of which totem makes something else each time? */
-bool is_cut_unforeseen(struct world *world);
+enum cut_outcome {
+	CUT_PREDICTABLE,
+	CUT_ONE_WAY,       /* one node forms rings alone, and the others may or may not notice */
+	CUT_UNPREDICTABLE, /* some node reaches two others that do not reach each other */
+};
+/* Of the least predictable partition. */
+enum cut_outcome find_cut_outcome(struct world *world);
 
 /* ---- membership.c ---- */
 /* Who is up, or who reaches whom, has changed. */
@@ -616,8 +621,6 @@ const struct vq_config *daemon_config(const struct world *world, uint32_t node);
 struct totem_times daemon_times(const struct world *world, uint32_t node);
 /* The largest sum of a node's token and consensus timeouts. */
 uint64_t longest_change_ms(const struct world *world);
-/* Does its transport ask whether the others are there? */
-bool daemon_watches_links(const struct world *world, uint32_t node);
 /* Are they the same at all nodes that are up? */
 bool daemons_agree_on_times(const struct world *world);
 /* Is `other` on the nodelist that the node's daemon has read? */

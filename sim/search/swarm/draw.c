@@ -302,7 +302,7 @@ static void draw_event(struct draw *draw)
 static bool fails_one_way(const struct draw *draw)
 {
 	if (draw->options->real) /* with udpu it is a known defect */
-		return conf_transport(&draw->drawn.scenario) == TRANSPORT_KNET;
+		return scenario_transport(&draw->drawn.scenario) == TRANSPORT_KNET;
 	return !draw->options->base || !scenario_has_knet(draw->options->base);
 }
 

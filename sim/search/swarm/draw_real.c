@@ -14,7 +14,7 @@ static uint32_t node_count(const struct draw *draw)
 
 static bool has_knet(const struct draw *draw)
 {
-	return conf_transport(&draw->drawn.scenario) == TRANSPORT_KNET;
+	return scenario_transport(&draw->drawn.scenario) == TRANSPORT_KNET;
 }
 
 /* The lowest node more often than others: it is the ring's representative. */

@@ -80,7 +80,7 @@ static uint32_t kind_count(const struct scenario *scenario, uint32_t before)
 		return INJECT_PARTITION;
 	if (!scenario->daemons || has_link_step(scenario, before))
 		return INJECT_SIMULATED_COUNT;
-	return conf_transport(scenario) == TRANSPORT_KNET ? INJECT_REAL_COUNT : INJECT_ONE_WAY;
+	return scenario_transport(scenario) == TRANSPORT_KNET ? INJECT_REAL_COUNT : INJECT_ONE_WAY;
 }
 
 static struct inject_fault draw_fault(const struct scenario *scenario, uint32_t before, uint64_t *random)
@@ -315,7 +315,7 @@ static void avoid_quick_restart(struct inject_builder *builder, const struct inj
 	const struct scenario *scenario = builder->scenario;
 	const uint64_t token_ns = totem_times(&scenario->totem, scenario->node_count).token_ms * SCENARIO_MS;
 
-	if (scenario->daemons && conf_transport(scenario) == TRANSPORT_KNET && fault->kind != INJECT_PAUSE &&
+	if (scenario->daemons && scenario_transport(scenario) == TRANSPORT_KNET && fault->kind != INJECT_PAUSE &&
 	    fault->duration_ns && fault->duration_ns < token_ns)
 		add_step(builder, VERB_WAIT)->wait_ns = token_ns;
 }

@@ -293,7 +293,7 @@ static bool links_may_be_down(const struct world *world)
 {
 	uint64_t loss_ns = cluster_of(world)->loss_ns;
 
-	return loss_ns && conf_transport(world->scenario) == TRANSPORT_KNET &&
+	return loss_ns && scenario_transport(world->scenario) == TRANSPORT_KNET &&
 	       state_of(world)->now_ns >= loss_ns + daemon_times(world, 0).token_ms / 4 * SCENARIO_MS;
 }
 

@@ -1,0 +1,181 @@
+#include "sim/world/link_notes.h"
+
+#include "sim/world/knet_links.h"
+#include "sim/world/qnetd/qdevice.h"
+
+static void note(struct world *world, const char *text)
+{
+	observe_node(world, OBSERVE_REMARK, NONE, 0, text);
+}
+
+/* ---- outages ---- */
+
+static bool cuts_all_links(const struct step *step)
+{
+	return step->verb == VERB_PARTITION ||
+	       (step->verb == VERB_LINK && step->link_has_up && !step->link_up && !step->link_has_number);
+}
+
+static bool ends_outage(const struct step *step, const struct step *previous)
+{
+	if (!step->after_ns)
+		return false;
+	if (step->verb == VERB_RESUME)
+		return previous->verb == VERB_PAUSE;
+	return cuts_all_links(previous) &&
+	       (step->verb == VERB_HEAL || (step->verb == VERB_LINK && step->link_has_up && step->link_up));
+}
+
+/* The longest outage that a node survives if its links need so many pongs afterwards. */
+static uint64_t outage_limit_ns(const struct totem_times *times, const struct knet_times *knet, uint32_t pongs)
+{
+	const uint64_t change_ns = (times->token_ms + times->consensus_ms) * SCENARIO_MS;
+	const uint64_t delay_ns = pongs * knet->period_ns + times->hold_ms * SCENARIO_MS;
+
+	return later_of(change_ns > delay_ns ? change_ns - delay_ns : 0, knet->down_ns);
+}
+
+static void note_outage(struct world *world, const struct step *step)
+{
+	const struct scenario *scenario = world->scenario;
+	const struct totem_times times = daemon_times(world, 0);
+	const struct knet_settings defaults = knet_settings_of_file(NULL, 0);
+	const struct knet_times knet =
+		world->knet ? knet_times_of(world, 0, 0) : knet_times(&defaults, times.token_ms);
+	const uint32_t saved = step->verb == VERB_RESUME; /* a resumed daemon pings at once */
+	const uint64_t outage_ns = step->after_ns, limit_ns = outage_limit_ns(&times, &knet, knet.pongs - saved);
+
+	if (outage_ns >= (times.token_ms + times.consensus_ms) * SCENARIO_MS)
+		return;
+	if (!scenario_has_knet(scenario) && !scenario->conf && !scenario->totem.transport && outage_ns > limit_ns)
+		note(world, "this run simulates udpu; with knet, corosync's default, an outage this long can drop "
+			    "the node: choose with 'totem: {transport: knet}' or 'udpu'");
+	if (!world->knet)
+		return;
+	if (outage_ns > limit_ns / 100 * KNET_SAFE_PERCENT &&
+	    outage_ns < limit_ns + knet.period_ns + times.hold_ms * SCENARIO_MS)
+		note(world,
+		     "votesim cannot tell who stays a member through an outage this close to the limit: knet's "
+		     "links return one by one, and even a node that was not cut off can be dropped for a moment");
+	else if (outage_ns > limit_ns && outage_ns <= outage_limit_ns(&times, &knet, 1 - saved))
+		note(world, "this run simulates knet 1.25; from knet 1.27 on, links return sooner, and the node may "
+			    "stay a member through an outage this long");
+}
+
+/* ---- cuts ---- */
+
+static bool changes_members(enum verb verb)
+{
+	return (verb >= VERB_START && verb <= VERB_LINK) || verb == VERB_RESTART;
+}
+
+static void note_cut(struct world *world)
+{
+	switch (find_cut_outcome(world)) {
+	case CUT_PREDICTABLE:
+		break;
+	case CUT_ONE_WAY:
+		note(world, "votesim cannot tell whether the other nodes notice this one-way cut: real ones may form "
+			    "rings without the sender, while the simulated ones keep their members and quorum");
+		break;
+	case CUT_UNPREDICTABLE:
+		note(world,
+		     "the outcome of this cut is unpredictable, so votesim cannot tell who keeps quorum: real nodes "
+		     "keep forming different rings until it is healed; in the simulation, nodes that reach each "
+		     "other stay together");
+		break;
+	}
+}
+
+/* Does a cut keep some node from ever reaching a lasting ring? */
+static bool rings_keep_forming(struct world *world)
+{
+	find_components(world);
+	for (uint32_t node = 0; node < world->node_count; node++)
+		if (node_active(world, node) &&
+		    (world->component[node] == NONE || world->pace[world->component[node]] != PACE_NONE))
+			return true;
+	return false;
+}
+
+/* ---- the quorum server ---- */
+
+static bool brings_server_back(const struct step *step)
+{
+	return step->server && (step->verb == VERB_START || step->verb == VERB_RESTART || step->verb == VERB_RESUME ||
+				(step->verb == VERB_LINK && step->link_has_up && step->link_up));
+}
+
+static bool is_served(const struct world *world, uint32_t node)
+{
+	return node_active(world, node) && device_of(world, node)->way >= WAY_OPEN;
+}
+
+/* lms leaves its vote with the partition that has asked first. ffsplit does so only among equals. */
+static bool partitions_race_for_vote(const struct world *world)
+{
+	uint32_t winner = 0;
+
+	while (winner < world->node_count &&
+	       !(is_served(world, winner) && device_of(world, winner)->holds == QNETD_ACK))
+		winner++;
+	for (uint32_t node = 0; winner < world->node_count && node < world->node_count; node++) {
+		const uint32_t ring = node_of(world, node)->ring, winning = node_of(world, winner)->ring;
+
+		if (is_served(world, node) && ring != winning &&
+		    (device_of(world, node)->algorithm != QNETD_FFSPLIT ||
+		     ring_of(world, ring)->member_count == ring_of(world, winning)->member_count))
+			return true;
+	}
+	return false;
+}
+
+void link_notes_on_step(struct world *world, uint32_t index)
+{
+	const struct step *step = &world->scenario->steps[index];
+
+	if (index > 0 && ends_outage(step, step - 1))
+		note_outage(world, step);
+	if (world->links_at && changes_members(step->verb))
+		note_cut(world);
+	if (world->links_at && step->verb == VERB_RELOAD && rings_keep_forming(world))
+		note(world,
+		     "votesim cannot tell which nodes take this reload: a cut makes rings form again and again, "
+		     "and real daemons refuse it meanwhile");
+	if (brings_server_back(step) && participant_own(world, &quorum_devices) && partitions_race_for_vote(world))
+		note(world,
+		     "votesim cannot tell which partition gets the vote: that depends on whose devices are the "
+		     "first to reach qnetd again");
+}
+
+/* ---- reloads ---- */
+
+/* Whether a working link goes down depends on when it was last pinged, which is not simulated. */
+static bool may_lose_token(const struct timer_change *link, const struct totem_times *totem)
+{
+	return (link->before.period_ns > link->after.timeout_ns || link->after.period_ns > link->before.timeout_ns) &&
+	       link->after.pongs * link->after.period_ns >= totem->token_ms * SCENARIO_MS;
+}
+
+static bool fails_over_late(const struct timer_change *link, const struct totem_times *totem)
+{
+	return link->after.detect_ns > link->intended.detect_ns &&
+	       link->after.detect_ns >= totem->token_ms * SCENARIO_MS;
+}
+
+void link_notes_on_reload(struct world *world, const struct timer_change *links, uint32_t link_count,
+			  const struct totem_times *totem)
+{
+	bool all_may_fail = true, is_late = false;
+
+	for (uint32_t i = 0; i < link_count; i++) {
+		all_may_fail &= may_lose_token(&links[i], totem);
+		is_late |= link_count > 1 && fails_over_late(&links[i], totem);
+	}
+	if (all_may_fail)
+		note(world, "this reload changes knet's ping timers so much that working links can go down for "
+			    "longer than the token timeout: votesim cannot tell whether they do, and keeps them up");
+	if (is_late)
+		note(world, "knet's ping timers still follow the previous token timeout, as in corosync up to "
+			    "3.1.10, so the failure of one link can break the ring: reload once more");
+}

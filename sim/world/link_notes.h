@@ -1,0 +1,19 @@
+/* Notes on outages, cuts and reloads after which real daemons may behave differently from the simulated ones. */
+#ifndef SIM_WORLD_LINK_NOTES_H
+#define SIM_WORLD_LINK_NOTES_H
+
+#include "sim/conf/knet_settings.h"
+#include "sim/world/state.h"
+
+struct timer_change { /* of one link, by a reload */
+	struct knet_times before, after;
+	struct knet_times intended; /* what a restart with the new file would give */
+};
+
+/* Call at the end of the step. */
+void link_notes_on_step(struct world *world, uint32_t index);
+/* totem: the timeouts of the new file. */
+void link_notes_on_reload(struct world *world, const struct timer_change *links, uint32_t link_count,
+			  const struct totem_times *totem);
+
+#endif
