@@ -79,7 +79,7 @@ struct server_client { /* of a node */
 	uint32_t wait;        /* of lms, qnetd_timer(): an event is under way */
 	uint64_t answer_ring; /* the vote that it was given or refused last, and for which ring */
 	uint32_t answer;      /* enum qnetd_answer */
-	uint32_t reserved;
+	uint32_t place;       /* how many open connections are older */
 };
 
 struct server_state {

@@ -114,6 +114,15 @@ bool server_takes(const struct world *world, uint32_t node)
 	return qnetd_takes(qnetd_of(world), &rules);
 }
 
+static uint32_t count_clients(const struct world *world)
+{
+	uint32_t count = 0;
+
+	for (uint32_t node = 0; node < world->node_count; node++)
+		count += client_at(world, node)->connection != 0;
+	return count;
+}
+
 static void accept_qdevice(struct world *world, uint32_t node, const struct server_parcel *hello)
 {
 	struct server_client *client = client_at(world, node);
@@ -123,7 +132,8 @@ static void accept_qdevice(struct world *world, uint32_t node, const struct serv
 		tell_qdevice(world, node, PARCEL_REFUSED, hello->connection);
 		return;
 	}
-	*client = (struct server_client){.heard_ns = state_of(world)->now_ns, .connection = hello->connection};
+	*client = (struct server_client){
+		.heard_ns = state_of(world)->now_ns, .connection = hello->connection, .place = count_clients(world)};
 	qnetd_accept(qnetd_of(world), node, hello->ring, &rules);
 	device_expect(world, state_of(world)->now_ns + silence_ns(world, node), DEVICE_SERVER_DROPS, node,
 		      hello->connection, 0);
@@ -132,6 +142,8 @@ static void accept_qdevice(struct world *world, uint32_t node, const struct serv
 
 static void lose_qdevice(struct world *world, uint32_t node)
 {
+	for (uint32_t other = 0; other < world->node_count; other++)
+		client_at(world, other)->place -= client_at(world, other)->place > client_at(world, node)->place;
 	memset(client_at(world, node), 0, sizeof(struct server_client));
 	qnetd_lose(qnetd_of(world), node);
 	speak(world, node);

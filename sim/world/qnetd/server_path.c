@@ -222,6 +222,40 @@ static void find_again(struct world *world, struct parcels *parcels)
 		parcel_at(world, reference)->lost = 0;
 }
 
+static bool is_vote(const struct server_parcel *parcel)
+{
+	return parcel->kind == PARCEL_SAYING && parcel->answer == QNETD_ACK && !parcel->lost;
+}
+
+static bool has_vote_due(const struct world *world, uint32_t node)
+{
+	const struct parcels *parcels = parcels_of(world, node, FROM_SERVER);
+
+	for (uint32_t at = parcels->moves ? parcels->first : 0; at; at = parcel_at(world, at)->next) {
+		const struct server_parcel *parcel = parcel_at(world, at);
+
+		if (parcel->lost || parcel->arrival_ns > state_of(world)->now_ns)
+			break;
+		if (is_vote(parcel))
+			return true;
+	}
+	return false;
+}
+
+/*
+ * The server sends its vote to the oldest connection first. The order matters: the first node to become quorate imposes
+ * its expected votes on the others, and those of a node that has just started may be lower.
+ */
+static bool must_wait_for_older(const struct world *world, uint32_t node)
+{
+	const struct server_client *clients = server_of(world)->clients;
+
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (clients[other].place < clients[node].place && has_vote_due(world, other))
+			return true;
+	return false;
+}
+
 void path_arrive(struct world *world, uint32_t node, uint32_t direction, uint32_t event)
 {
 	enum server_direction way = (enum server_direction)direction;
@@ -239,6 +273,10 @@ void path_arrive(struct world *world, uint32_t node, uint32_t direction, uint32_
 	}
 	if (!is_read(world, node, way))
 		return;
+	if (is_vote(first) && must_wait_for_older(world, node)) {
+		expect_first(world, node, way);
+		return;
+	}
 	parcel = *first;
 	copy_members(world, members, members_of(first));
 	drop_first(world, parcels);
