@@ -220,8 +220,19 @@ static void devices_step(struct world *world, const struct step *step)
 			step_on_device(world, step, step->nodes.index[i]);
 }
 
+/* Another partition gets the vote of a silent device only when the server has dropped it. */
+static void await_drop(struct world *world, uint32_t node)
+{
+	for (uint32_t other = 0; device_at(world, node)->vote == QNETD_ACK && other < world->node_count; other++)
+		if (device_at(world, other)->is_connected && device_at(world, other)->vote == QNETD_NACK)
+			device_at(world, node)->unsettled_until_ns =
+				state_of(world)->now_ns + 2 * device_times(world, node).heartbeat_ns;
+}
+
 static void devices_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
+	if (event == NODE_PAUSES || event == NODE_LOSES_POWER)
+		await_drop(world, node);
 	if (event == NODE_BOOTS || event == NODE_DIES || event == NODE_LOSES_POWER)
 		forget_process(world, node);
 	if (event == NODE_BOOTS)
