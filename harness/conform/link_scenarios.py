@@ -1,0 +1,193 @@
+"""Draws the random scenarios of harness.conform.links. A seed always gives the same one."""
+
+import random
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any
+
+Step = dict[str, Any]
+CONF = "corosync.conf"
+DEVICE_TIMES = {"timeout": 2000, "sync_timeout": 6000}
+TOKENS_MS = (1000, 1000, 1500, 3000)
+
+
+@dataclass
+class Draw:
+    """A scenario while it is drawn."""
+    chance: random.Random
+    nodes: list[int]
+    links: int
+    totem: dict[str, Any]
+    quorum: dict[str, Any]
+    steps: list[Step] = field(default_factory=list)
+    down: set[int] = field(default_factory=set)
+    paused: set[int] = field(default_factory=set)
+    cuts: list[Step] = field(default_factory=list)
+    server_is_down: bool = False
+    longest_token_ms: int = 0
+
+    def running(self) -> list[int]:
+        """The nodes that are up and not paused."""
+        return [node for node in self.nodes if node not in self.down | self.paused]
+
+    def sides(self) -> tuple[list[int], list[int]]:
+        """Two disjoint sets of nodes: mostly all nodes, else a single pair."""
+        nodes = self.chance.sample(self.nodes, len(self.nodes))
+        if self.chance.random() < 0.25:
+            return nodes[:1], nodes[1:2]
+        count = self.chance.randrange(1, len(nodes))
+        return sorted(nodes[:count]), sorted(nodes[count:])
+
+    def token_ms(self) -> int:
+        """The longest effective token timeout so far."""
+        self.longest_token_ms = max(self.longest_token_ms, self.totem["token"] + 650 * (len(self.nodes) - 2))
+        return self.longest_token_ms
+
+
+def cut_link(draw: Draw) -> list[Step]:
+    """One link or all, in one direction or both."""
+    one, other = draw.sides()
+    cut: Step = {"from": one, "to": other} if draw.chance.random() < 0.5 else {"between": [one, other]}
+    if draw.links > 1 and draw.chance.random() < 0.85:
+        cut["number"] = draw.chance.randrange(draw.links)
+    draw.cuts.append(cut)
+    return [{"link": {**cut, "up": False}}]
+
+
+def restore_link(draw: Draw) -> list[Step]:
+    """Undoes one cut."""
+    return [{"link": {**draw.cuts.pop(draw.chance.randrange(len(draw.cuts))), "up": True}}] if draw.cuts else []
+
+
+def slow_link(draw: Draw) -> list[Step]:
+    """A latency that the timeouts tolerate."""
+    change: Step = {"between": list(draw.sides()), "latency": f"{draw.chance.choice((1, 5, 20))}ms"}
+    return [{"link": {**change, "number": draw.chance.randrange(draw.links)} if draw.links > 1 else change}]
+
+
+def isolate(draw: Draw) -> list[Step]:
+    """A partition."""
+    return [{"isolate": draw.sides()[0]}]
+
+
+def heal(draw: Draw) -> list[Step]:
+    """Undoes all faults of the network."""
+    draw.cuts.clear()
+    return [{"heal": "all"}]
+
+
+def short_outage(draw: Draw) -> list[Step]:
+    """A cut or a pause that ends before the cluster has settled."""
+    node, after = draw.chance.choice(draw.running()), f"{draw.chance.randrange(100, 3 * draw.token_ms())}ms"
+    if draw.chance.random() < 0.5:
+        return [{"pause": node}, {"resume": node, "after": after}]
+    return [{"isolate": node}, {**heal(draw)[0], "after": after}]
+
+
+def pause(draw: Draw) -> list[Step]:
+    """Pauses a node, or resumes the paused one."""
+    if draw.paused:
+        return [{"resume": draw.paused.pop()}]
+    node = draw.chance.choice(draw.running())
+    draw.paused.add(node)
+    return [{"pause": node}]
+
+
+def power(draw: Draw) -> list[Step]:
+    """Takes a node down, or starts the one that is down."""
+    if draw.down and draw.chance.random() < 0.7:
+        return [{"start": draw.down.pop()}]
+    node, verb = draw.chance.choice(draw.running()), draw.chance.choice(("crash", "stop", "restart"))
+    if verb != "restart":
+        draw.down.add(node)
+    return [{verb: node}]
+
+
+def reload(draw: Draw) -> list[Step]:
+    """Another token timeout, pong count or votes, or the same file again."""
+    kind = draw.chance.choice(("token", "token", "token", "pongs", "votes", "same"))
+    if kind == "token":
+        draw.totem = {**draw.totem, "token": draw.chance.choice((1000, 2000, 3000, 6000))}
+    elif kind == "pongs" and (draw.links > 1 or draw.totem.get("transport") == "knet"):
+        draw.totem = {**draw.totem, "knet_pong_count": draw.chance.randint(1, 4)}
+    elif kind == "votes" and not draw.quorum:
+        return [{"reload": {"nodes": [{"nodeid": node, "quorum_votes": draw.chance.choice((1, 1, 2))} for node in draw.nodes]}}]
+    return [{"reload": {"totem": draw.totem}}]
+
+
+def disturb_device(draw: Draw) -> list[Step]:
+    """A fault of the quorum server, or of a node's path to it."""
+    if "device" not in draw.quorum:
+        return []
+    if draw.server_is_down or draw.chance.random() < 0.5:
+        draw.server_is_down = not draw.server_is_down
+        return [{draw.chance.choice(("crash", "stop")) if draw.server_is_down else "start": "qnetd"}]
+    draw.cuts.append({"between": [[draw.chance.choice(draw.nodes)], ["qnetd"]]})
+    return [{"link": {**draw.cuts[-1], "up": False}}]
+
+
+FAULTS: dict[Callable[[Draw], list[Step]], int] = {
+    cut_link: 10, restore_link: 4, slow_link: 1, isolate: 1, heal: 2, short_outage: 2, pause: 3, power: 3, reload: 3, disturb_device: 4}
+
+
+def draw_quorum(chance: random.Random, count: int) -> dict[str, Any]:
+    """The quorum section."""
+    if chance.random() < 0.25:
+        algorithm = chance.choice(("ffsplit", "ffsplit", "lms"))
+        return {"device": {"model": "net", "votes": 1 if algorithm == "ffsplit" else count - 1, **DEVICE_TIMES,
+                           "net": {"host": "qnetd", "algorithm": algorithm}}}
+    return chance.choice(({}, {}, {}, {"two_node" if count == 2 else "wait_for_all": 1}))
+
+
+def draw_cluster(chance: random.Random) -> Draw:
+    """A cluster that has not started yet."""
+    count, links = chance.choice((2, 3, 3, 3, 4)), chance.choice((1, 1, 2, 2, 2, 3))
+    totem: dict[str, Any] = {"token": chance.choice(TOKENS_MS)}
+    transport = chance.choice(("knet", "knet", "udpu", None) if links == 1 else ("knet", None))
+    if transport:
+        totem["transport"] = transport
+    if links > 1 and chance.random() < 0.25:
+        totem["link_mode"] = chance.choice(("active", "rr"))
+    if transport == "knet" and chance.random() < 0.2:
+        totem["knet_pong_count"] = chance.choice((1, 3))
+    if transport == "knet" and chance.random() < 0.1:
+        totem.update(knet_ping_interval=200, knet_ping_timeout=chance.choice((600, 1000)))
+    return Draw(chance, list(range(1, count + 1)), links, totem, draw_quorum(chance, count))
+
+
+def section(name: str, keys: dict[str, Any], inner: str = "") -> str:
+    """A section of a corosync.conf."""
+    lines = "".join(section(key, value) if isinstance(value, dict) else f"{key}: {value}\n" for key, value in keys.items())
+    return f"{name} {{\n{lines}{inner}}}\n"
+
+
+def conf_with_priorities(draw: Draw) -> str:
+    """Only a corosync.conf can give links a priority."""
+    interfaces = "".join(section("interface", {"linknumber": link, "knet_link_priority": draw.chance.randrange(4)}) for link in range(draw.links))
+    nodes = "".join(section("node", {"nodeid": node, **{f"ring{link}_addr": f"10.{link}.0.{node}" for link in range(draw.links)}, "name": f"n{node}"})
+                    for node in draw.nodes)
+    return (section("totem", {"version": 2, "cluster_name": "links"}, interfaces) + section("nodelist", {}, nodes) +
+            section("quorum", {"provider": "corosync_votequorum", **draw.quorum}))
+
+
+def draw_scenario(seed: int) -> tuple[dict[str, Any], str]:
+    """The scenario, and the text of its corosync.conf if it has one."""
+    chance = random.Random(seed)
+    draw = draw_cluster(chance)
+    scenario = {"scenario": f"links-{seed}", "totem": draw.totem, "steps": draw.steps}
+    conf = conf_with_priorities(draw) if draw.links > 1 and chance.random() < 0.25 else ""
+    conf = conf.replace("host: qnetd\n", "host: qnetd\ntls: off\n")  # making certificates takes seconds
+    scenario["cluster"] = {"corosync_conf": CONF} if conf else {
+        "nodes": len(draw.nodes), "links": draw.links, "quorum": draw.quorum, "qnetd": "device" in draw.quorum}
+    draw.steps.append({"start": {"nodes": "all", "together": chance.random() < 0.5}})
+    faults = chance.randint(3, 6)
+    while faults and draw.running():
+        if "wait" not in draw.steps[-1] and chance.random() < 0.6:
+            draw.steps.append({"wait": f"{max(12000, 5 * draw.token_ms()) + chance.randrange(1000)}ms"})
+        steps: list[Step] = []
+        while not steps:
+            steps = chance.choices(list(FAULTS), list(FAULTS.values()))[0](draw)
+        draw.steps.extend(steps)
+        faults -= 1
+    draw.steps.append({"wait": f"{max(12000, 5 * draw.token_ms())}ms"})
+    return scenario, conf
