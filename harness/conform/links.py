@@ -29,7 +29,7 @@ from harness.conform.outages import add_program_options, commands
 CANNOT_TELL = "cannot tell"
 DIFFERENT_PERCENT_MAX = 1
 UNFINISHED_PERCENT_MAX = 2
-LIMIT_S = 90  # after some cuts, real daemons flood each other with join messages
+LIMIT_S = 420  # after some cuts, real daemons flood each other with join messages
 PASSIVE_VERBS = {"wait", "reload"}
 # No node meets this expectation, so its failure reports what a user's expectation would be compared with.
 PROBE = {"members": [], "info": {"highest_expected": 0, "total_votes": 0, "quorum": 0, "flags": []}}

@@ -139,14 +139,13 @@ def choices(why: str) -> str:
 
 
 def markdown(results: list[dict], found: dict, note: str = "") -> str:
-    """The part of a page between its marks: versions, table, a note, and what is neither the same nor skipped."""
+    """The part of a page between its marks: versions, table, a note, and the runs that `explain` could not reproduce."""
     def listed(head, kind, text):
         chosen = [result for result in results if kind(result)]
         return [f"### {head}", "", *(f"- `{result['path'].removeprefix('scenarios/')}` {result['title']}: {text(result)}" for result in chosen), ""] if chosen else []
     rows = counts(results)
     lines = [", ".join(f"{key} {value}" for key, value in found.items()) + ".", "",
              *("| " + " | ".join(row) + " |" for row in [rows[0], ["---"] * len(rows[0]), *rows[1:]]), "", *([note, ""] if note else [])]
-    lines += listed("Explained runs", lambda r: r["verdict"] == "explained", lambda r: choices(r["why"]))
     lines += listed("Settled runs: intermediate rings differ, but every settled state is the same", lambda r: r["verdict"] == "settled",
                     lambda r: r["why"].splitlines()[0])
     lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: " ".join(r["why"].split()))
@@ -159,8 +158,19 @@ def markdown(results: list[dict], found: dict, note: str = "") -> str:
     return "\n".join(lines)
 
 
+def write_explained(path: str, results: list[dict]) -> None:
+    """The explained runs with their choices, as tab-separated values. Without any, there is no file."""
+    rows = [f"{result['path'].removeprefix('scenarios/')}\t{result['title']}\t{choices(result['why'])}\n"
+            for result in results if result["verdict"] == "explained"]
+    if rows:
+        with open(path, "w", encoding="utf-8") as file:
+            file.writelines(["file\trun\tchoices\n", *rows])
+    elif os.path.exists(path):
+        os.remove(path)
+
+
 def write_page(path: str, results: list[dict], found: dict, note: str = "") -> None:
-    """Put the results between the marks of a page of the docs. Raises ValueError when it has none."""
+    """Put the results between the marks of PAGE.md, and the explained runs into PAGE-explained.tsv. Raises ValueError without marks."""
     with open(path, encoding="utf-8") as file:
         text = file.read()
     if text.count(BEGIN) != 1 or text.count(END) != 1:
@@ -168,6 +178,7 @@ def write_page(path: str, results: list[dict], found: dict, note: str = "") -> N
     head, _, rest = text.partition(BEGIN)
     with open(path, "w", encoding="utf-8") as file:
         file.write(f"{head}{BEGIN}\n{markdown(results, found, note)}\n{END}{rest.partition(END)[2]}")
+    write_explained(f"{path.removesuffix('.md')}-explained.tsv", results)
 
 
 def tell_all(options, suite: str, came: list[dict], found: dict, note: str = "") -> int:

@@ -8,7 +8,7 @@
  * node which some still hear, they never agree: either that node forms rings alone,
  * again and again, or, if it is the lowest, the others do; the rest are told nothing
  * until it is mended. Nodes that others hear and that hear nobody are clean apart.
- * Anything else totem does in another way each time; here it divides into those that
+ * Anything else is a race in totem (find_cut_outcome()); here it divides into those that
  * all hear each other.
  */
 #include <string.h>
