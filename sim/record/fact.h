@@ -33,7 +33,7 @@ enum fact_kind {
 	FACT_STOPPING,
 	FACT_STOPPED,
 	FACT_ENDED, /* with an error, words */
-	/* symptoms.c; `record` reads only FACT_FENCED of these */
+	/* `record` reads only FACT_FENCED of these */
 	FACT_LINK_DOWN,       /* nodeid: the peer, or 0 with corosync 2; number: the link */
 	FACT_LINK_UP,         /* the same */
 	FACT_UNREACHABLE,     /* nodeid: the peer, to which no link works */
@@ -69,7 +69,6 @@ enum fact_kind {
 	FACT_PROXMOX, /* number: 1 or 0, as its file system has gained or lost quorum */
 	FACT_CPG_STUCK,
 	FACT_TRUNCATED_RING, /* its line does not show who joined or left */
-	FACT_AGENT_ERROR,    /* reason; name: the resource, or NULL for a fence agent */
 	FACT_STATEMENT,      /* only its detail matters */
 	FACT_SIGN,           /* likewise */
 	FACT_CHANGE,         /* detail: an enum change */
@@ -101,8 +100,7 @@ struct fact {
 	bool is_from_pacemaker;
 	const char *words; /* what the line says, fit to be shown */
 	const char *name;
-	const char *place;  /* the node on which the resource `name` has failed */
-	const char *reason; /* of a failure, as its agent gave it; NULL: the line has none */
+	const char *place; /* the node on which the resource `name` has failed */
 	struct log_time time;
 	uint32_t nodeid;
 	uint64_t seq;
@@ -129,7 +127,8 @@ struct log_warning {
 	struct fact fact; /* of no kind */
 	const char *host; /* NULL: the line names none */
 	bool is_error;
-	uint64_t shape; /* equal for messages that differ only in numbers */
+	bool is_aftermath; /* it follows any departure, and so says nothing beside an incident */
+	uint64_t shape;    /* equal for messages that differ only in numbers */
 	uint32_t count;
 	int64_t span_ms;          /* until the last repeat */
 	struct log_warning *next; /* the one that was read before */

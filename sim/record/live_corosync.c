@@ -115,12 +115,10 @@ static void on_nodelist(uint64_t handle, uint64_t context, struct told_ring told
 	ring->nodeid = told.nodeid;
 	ring->seq = told.seq;
 	ring->list = members;
-	for (uint32_t i = 0; session.any && i < members.count; i++)
-		if (!ids_have(&before, members.list[i]))
-			ids_add(session.record, &ring->joined, members.list[i]);
-	for (uint32_t i = 0; session.any && i < before.count; i++)
-		if (!ids_have(&members, before.list[i]))
-			ids_add(session.record, &ring->left, before.list[i]);
+	if (session.any) {
+		ring->joined = ids_without(session.record, &members, &before);
+		ring->left = ids_without(session.record, &before, &members);
+	}
 	session.left = ring->left;
 	session.members = members;
 	session.any = true;

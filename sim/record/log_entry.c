@@ -4,9 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/record/agent_errors.h"
 #include "sim/record/pasted_conf.h"
-#include "sim/record/says.h"
 #include "sim/record/symptoms.h"
 
 #define SUBSYSTEM_MAX 7u
@@ -27,8 +25,7 @@ static bool find_subsystem(const char *line, struct log_entry *entry)
 			continue;
 		memcpy(entry->source, open + 1, size);
 		entry->source[size] = '\0';
-		if (!says_subsystem(entry->source) && strcmp(entry->source, "CMAP") != 0 &&
-		    strcmp(entry->source, "QB") != 0 && strcmp(entry->source, "CPG") != 0)
+		if (!symptom_source_is_subsystem(entry->source))
 			continue;
 		entry->tag = open;
 		entry->text = close + 1 + strspn(close + 1, " ");
@@ -298,10 +295,9 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 	*entry = (struct log_entry){0};
 	if (find_subsystem(line, entry)) {
 		symptom_parse(record, entry->source, entry->text, fact);
-		if (!record->is_lenient) /* the step quotes the line, which tells why the node stops */
-			*fact = (struct fact){.kind = fact->kind == FACT_OLD_CONFIG ? FACT_STOPPING : FACT_NONE};
-		if (!fact->kind && says_subsystem(entry->source))
-			says(record, entry->source, entry->text, fact);
+		if (!record->is_lenient &&
+		    fact->kind == FACT_OLD_CONFIG) /* the step quotes the line, with the reason */
+			*fact = (struct fact){.kind = FACT_STOPPING};
 		entry->is_truncated = record->is_lenient && is_truncated(entry->text, fact);
 		if (entry->is_truncated)
 			*fact = (struct fact){.kind = strstr(entry->text, NEW_RING) ? FACT_TRUNCATED_RING
@@ -316,8 +312,7 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 	} else if (record->is_lenient) {
 		parse_without_time(record, line, entry, fact);
 	}
-	if (record->is_lenient && !entry->tag && entry->text)
-		agent_error_parse(record, entry, fact);
+
 	return fact->kind != FACT_NONE;
 }
 

@@ -60,8 +60,7 @@ static bool may_flood(enum fact_kind kind)
 	return kind == FACT_RETRANSMIT || kind == FACT_BAD_PACKET || kind == FACT_REJECTED_PACKET ||
 	       kind == FACT_PEER || kind == FACT_WAITING || kind == FACT_VOTES || kind == FACT_PROCESS_PAUSE ||
 	       kind == FACT_NIC_DOWN || kind == FACT_NIC_UP || kind == FACT_STALL || kind == FACT_SBD_UNHEALTHY ||
-	       kind == FACT_CPG_STUCK || kind == FACT_BEST_LINK || kind == FACT_AGENT_ERROR ||
-	       kind == FACT_STATEMENT || kind == FACT_SIGN;
+	       kind == FACT_CPG_STUCK || kind == FACT_BEST_LINK || kind == FACT_STATEMENT || kind == FACT_SIGN;
 }
 
 bool log_tail_is_flood(struct log_tail *tail, const struct fact *fact, int64_t ms)

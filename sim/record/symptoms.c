@@ -2,14 +2,11 @@
 #include "sim/record/symptoms.h"
 
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
+#include "sim/record/pattern.h"
 #include "sim/record/statement.h"
 
-#define NAME_MAX_BYTES 64u
-#define SEARCHED_BYTES 1024u /* of a message, for the keyword of a pattern */
 #define PATTERN_COUNT (sizeof patterns / sizeof *patterns)
 
 enum symptom_source {
@@ -32,6 +29,7 @@ enum symptom_source {
 	FROM_WATCHDOG = 65536, /* the daemon of that name */
 	FROM_CRON = 131072,
 	FROM_CLUSTER = 262144, /* a daemon of the cluster that the other bits do not mark as one */
+	FOR_RECORD = 524288,   /* no source: of corosync's messages, `record` reads only those with this bit */
 };
 
 static const struct {
@@ -44,6 +42,7 @@ static const struct {
 	{"SERV", FROM_COROSYNC},
 	{"CMAP", FROM_COROSYNC},
 	{"QB", FROM_COROSYNC},
+	{"CPG", FROM_COROSYNC},
 	{"CFG", FROM_COROSYNC},
 	{"VOTEQ", FROM_COROSYNC},
 	{"QUORUM", FROM_QUORUM},
@@ -70,7 +69,7 @@ static const struct {
 	{"lrmd", FROM_CLUSTER},
 	{"attrd", FROM_CLUSTER},
 	{"cib", FROM_CLUSTER},
-	{"fence_", FROM_CLUSTER},
+
 	{"booth", FROM_CLUSTER},
 	{"lvmlockd", FROM_CLUSTER},
 	{"clvmd", FROM_CLUSTER},
@@ -82,12 +81,7 @@ static const struct {
 	{SYMPTOM_TOOL, FROM_TOOL},
 };
 
-/*
- * The first pattern that occurs in a message counts, whatever the case. In a pattern, %i is a node id, %n and %o are
- * fact.number and fact.other, %x is fact.number in hexadecimal, %s and %p are fact.name and fact.place, %a is the
- * action of a resource, which sets fact.detail, and %f the result of one that failed. A blank is any number of blanks,
- * * skips to the text that follows it, ^ is the start and $ the end.
- */
+/* The first pattern that occurs in a message counts. pattern.h has their syntax. */
 static const struct symptom_pattern {
 	enum symptom_source source;
 	enum fact_kind kind;
@@ -272,8 +266,9 @@ static const struct symptom_pattern {
 	{FROM_TOTEM, FACT_LINK_UP, "Automatically recovered ring %n", 0},
 	{FROM_TOTEM, FACT_NIC_DOWN, "The network interface is down", SIGN_NO_ADDRESS},
 	{FROM_TOTEM, FACT_NIC_DOWN, "are now bound to localhost", SIGN_NO_ADDRESS},
-	{FROM_COROSYNC, FACT_OLD_CONFIG, "Received config version (%n) is different than my config version (%o)", 0},
-	{FROM_COROSYNC, FACT_OLD_CONFIG, "Received config ver", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_OLD_CONFIG,
+	 "Received config version (%n) is different than my config version (%o)", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_OLD_CONFIG, "Received config ver", 0},
 	{FROM_COROSYNC, FACT_NO_RING, "Totem is unable to form a cluster", 0},
 	{FROM_COROSYNC, FACT_BAD_CONFIG, "parse error in config", 0},
 	{FROM_COROSYNC, FACT_BAD_CONFIG, "configuration error", 0},
@@ -485,6 +480,36 @@ static const struct symptom_pattern {
 	{FROM_HANA, FACT_STATEMENT, "secondary with sync status SFAIL", STATEMENT_HANA_NOT_IN_SYNC},
 	{FROM_HANA, FACT_STATEMENT, "secondary with sync status FAILED", STATEMENT_HANA_NOT_IN_SYNC},
 	{FROM_TOOL, FACT_STATUS, "^hana_*_sync_state : SFAIL", STATEMENT_HANA_NOT_IN_SYNC},
+	{FROM_QUORUM, FACT_SYNC_MEMBERS, "Sync joined[%n]:%j", 0},
+	{FROM_QUORUM, FACT_SYNC_MEMBERS, "Sync left[%n]:%g", 0},
+	{FROM_TOTEM | FOR_RECORD, FACT_RING, "A new membership (%r", 0},
+	{FROM_TOTEM | FOR_RECORD, FACT_FAILED, "Failed to receive the leave message. failed:%l", 0},
+	{FROM_TOTEM | FOR_RECORD, FACT_SILENCE, "Token has not been received in %n", 0},
+	{FROM_TOTEM | FOR_RECORD, FACT_TOKEN, "token timed out (%n*waiting %o", 0},
+	{FROM_TOTEM | FOR_RECORD, FACT_LOST, "A processor failed, forming new configuration", 0},
+	{FROM_TOTEM | FOR_RECORD, FACT_OWN_ID, "Created or loaded sequence id %h", 0},
+	{FROM_TOTEM | FOR_RECORD, FACT_ADDRESS, "The network interface [%w", 0},
+	{FROM_TOTEM | FOR_RECORD, FACT_ADDRESS, "local addr: %w", 0},
+	{FROM_TOTEM | FOR_RECORD, FACT_PEER, "new UDPU member {%w", 0},
+	{FROM_KNET | FOR_RECORD, FACT_PEER, "host: host: %i", 0},
+	{FROM_QUORUM | FOR_RECORD, FACT_SYNC_MEMBERS, "Sync members[%n]:%l", 0},
+	{FROM_QUORUM | FOR_RECORD, FACT_MEMBERS, "Members[%n]:%l", 0},
+	{FROM_QUORUM | FOR_RECORD, FACT_QUORATE, "within the primary component", SIGN_HAS_QUORUM},
+	{FROM_QUORUM | FOR_RECORD, FACT_QUORATE, "within the non-primary component", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_WAITING,
+	 "Waiting for all cluster members. Current votes: %n*expected_votes: %o", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_VOTES, "node %i state=1, votes=%n, expected=%o", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_BOOT, "Corosync Cluster Engine*starting up", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_BOOT, "Corosync Cluster Engine*started and ready", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_SYNCED, "Completed service synchronization", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_NOT_SCHEDULED, "was not scheduled* for %n*threshold is %o* ms)", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_NOT_SCHEDULED, "was not scheduled* for %n", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_STOPPING, "Node was shut down by", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_STOPPING, "Unloading all Corosync service engines", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_STOPPED, "Corosync Cluster Engine exiting normally", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_STOPPED, "exiting with status 0 ", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_ENDED, "Corosync Cluster Engine exiting", 0},
+	{FROM_COROSYNC | FOR_RECORD, FACT_RELOAD, "Config reload requested by node %i", 0},
 };
 
 static enum symptom_source source_of(const char *name)
@@ -500,108 +525,18 @@ bool symptom_source_is_known(const char *source)
 	return source_of(source) != 0;
 }
 
+bool symptom_source_is_subsystem(const char *source)
+{
+	for (size_t i = 0; sources[i].source != FROM_KERNEL; i++) /* corosync's come first */
+		if (strcmp(source, sources[i].prefix) == 0)
+			return true;
+	return false;
+}
+
 bool symptom_source_is_cluster(const char *source)
 {
 	return source_of(source) &
 	       (FROM_COROSYNC | FROM_PACEMAKER | FROM_SBD | FROM_QDEVICE | FROM_HA_AGENT | FROM_DLM | FROM_CLUSTER);
-}
-
-struct symptom_match {
-	struct fact fact;
-	struct matched_name {
-		const char *text;
-		size_t size;
-	} name, place;
-};
-
-/* Each of these returns the text behind the match, or NULL. */
-
-static const char *match_action(const char *text, struct symptom_match *match)
-{
-	/* In the order of enum statement. */
-	static const char *const actions[] = {"stop ",    "start ",   "promote ", "demote ",
-					      "migrate_", "monitor ", "probe "};
-
-	for (uint32_t i = 0; i < sizeof actions / sizeof *actions; i++)
-		if (strncmp(text, actions[i], strlen(actions[i])) == 0) {
-			match->fact.detail = STATEMENT_STOP_FAILED + i;
-			return text + strcspn(text, " ");
-		}
-	return NULL;
-}
-
-/* Older versions write "1 (unknown error)". */
-static const char *match_failure(const char *text)
-{
-	static const char *const results[] = {"error",          "unknown error",   "timed out",     "invalid param",
-					      "unimplemented",  "insufficient",    "not installed", "not configured",
-					      "master (failed", "promoted (failed"};
-
-	text += strspn(text, "0123456789 (");
-	for (size_t i = 0; i < sizeof results / sizeof *results; i++)
-		if (strncasecmp(text, results[i], strlen(results[i])) == 0)
-			return text;
-	return NULL;
-}
-
-/* `field` is the rest of the pattern. A name ends with its word, or where the pattern continues within that word. */
-static const char *match_field(const char *field, const char *text, struct symptom_match *match)
-{
-	unsigned long long value;
-	char *end;
-
-	if (*field == 'a' || *field == 'f')
-		return *field == 'a' ? match_action(text, match) : match_failure(text);
-	if (*field == 's' || *field == 'p') {
-		struct matched_name *name = *field == 's' ? &match->name : &match->place;
-		size_t word = strcspn(text, " \t'"), literal = strcspn(field + 1, "%* ");
-		const char *next = literal ? memmem(text, word, field + 1, literal) : NULL;
-
-		*name = (struct matched_name){text, next ? (size_t)(next - text) : word};
-		name->size -= *field == 'p' && !next && word && text[word - 1] == ':';
-		return name->size && name->size <= NAME_MAX_BYTES ? text + name->size : NULL;
-	}
-	if (!(*field == 'x' ? isxdigit((unsigned char)*text) : isdigit((unsigned char)*text)) ||
-	    (value = strtoull(text, &end, *field == 'x' || text[1] == 'x' ? 16 : 10)) > UINT32_MAX)
-		return NULL;
-	*(*field == 'i'   ? &match->fact.nodeid
-	  : *field == 'o' ? &match->fact.other
-			  : &match->fact.number) = (uint32_t)value;
-	return end;
-}
-
-/* `pattern` up to its next * or its end, at exactly this place. */
-static const char *match_here(const char *pattern, const char *text, struct symptom_match *match)
-{
-	for (; text && *pattern && *pattern != '*'; pattern++)
-		if (*pattern == '%')
-			text = match_field(++pattern, text, match);
-		else if (*pattern == '$')
-			text = *text ? NULL : text;
-		else if (*pattern == ' ')
-			text = strspn(text, " \t") ? text + strspn(text, " \t") : NULL;
-		else
-			text = tolower((unsigned char)*pattern) == tolower((unsigned char)*text) ? text + 1 : NULL;
-	return text;
-}
-
-static const char *match_anywhere(const char *pattern, const char *text, struct symptom_match *match)
-{
-	const char first[] = {(char)tolower((unsigned char)*pattern), (char)toupper((unsigned char)*pattern), 0};
-	const char *after = NULL;
-
-	if (*pattern == '^')
-		return match_here(pattern + 1, text, match);
-	for (; !after && (text = strpbrk(text, first)); text++)
-		after = match_here(pattern, text, match);
-	return after;
-}
-
-static bool matches(const char *pattern, const char *text, struct symptom_match *match)
-{
-	while ((text = match_anywhere(pattern, text, match)) && (pattern = strchr(pattern, '*')))
-		pattern++;
-	return text != NULL;
 }
 
 /* The interfaces of guests and containers go down whenever one stops, and Fibre Channel carries no ring. */
@@ -609,68 +544,54 @@ static bool is_other_interface(const char *text)
 {
 	static const char *const names[] = {"veth",  "vnet%n", "tap%n",   "fwln%n",  "fwpr%n", "docker%n", "cali%n",
 					    "lxc%n", "cni%n",  "virbr%n", "qla2xxx", "lpfc",   "pciehp"};
-	struct symptom_match match;
+	struct fact fact;
 
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-		if (matches(names[i], text, &match))
+		if (pattern_matches(names[i], text, NULL, &fact))
 			return true;
 	return false;
 }
 
-/* Such as the rest of a wrapped retransmit list. */
-static bool is_list_of_numbers(const char *text, const struct symptom_match *row)
+static bool is_false_match(const char *text, const struct fact *fact)
 {
-	return !text[strspn(text, "0123456789abcdef ")] &&
-	       (row->fact.number > 9 || isdigit((unsigned char)*row->name.text));
-}
-
-/* The longest word of a pattern, in lower case. Most messages lack it, which is quicker to find than a mismatch. */
-static const char *keyword_of(size_t index)
-{
-	static char keywords[PATTERN_COUNT][32];
-	char *keyword = keywords[index];
-
-	for (const char *at = *keyword ? "" : patterns[index].pattern; *at;) {
-		const size_t size = strcspn(at, "%* ^$");
-
-		if (size > strlen(keyword))
-			for (size_t i = 0; i < size && i + 1 < sizeof *keywords; i++)
-				keyword[i] = (char)tolower((unsigned char)at[i]);
-		at += size ? size : *at == '%' ? 2 : 1;
-	}
-	return keyword;
+	if (fact->kind == FACT_NIC_DOWN || fact->kind == FACT_NIC_UP || fact->detail == SIGN_PORT_DISABLED)
+		return is_other_interface(text);
+	if (fact->detail == STATUS_MEMBER) /* such as the rest of a wrapped retransmit list */
+		return !text[strspn(text, "0123456789abcdef ")] &&
+		       (fact->number > 9 || isdigit((unsigned char)*fact->name));
+	return (fact->kind == FACT_OWN_ID || fact->kind == FACT_VOTES || fact->kind == FACT_PEER) && !fact->nodeid &&
+	       !fact->words;
 }
 
 void symptom_parse(struct log_record *record, const char *source, const char *text, struct fact *fact)
 {
-	enum symptom_source from = source_of(source);
-	char lower[SEARCHED_BYTES + 1];
-	size_t size = 0;
+	static struct signature signatures[PATTERN_COUNT];
+	static bool has_signatures;
+	const struct signature signature = signature_of_text(text);
+	const enum symptom_source from = source_of(source);
+	const bool is_for_record =
+		!record->is_lenient && from & (FROM_KNET | FROM_TOTEM | FROM_COROSYNC | FROM_QUORUM);
+	struct fact match;
 
-	for (; text[size] && size < SEARCHED_BYTES; size++)
-		lower[size] = (char)(text[size] >= 'A' && text[size] <= 'Z' ? text[size] + 'a' - 'A' : text[size]);
-	lower[size] = '\0';
+	for (size_t i = 0; !has_signatures && i < PATTERN_COUNT; i++)
+		signatures[i] = signature_of_pattern(patterns[i].pattern);
+	has_signatures = true;
 	for (size_t i = 0; i < PATTERN_COUNT; i++) {
-		struct symptom_match match;
+		if (!(patterns[i].source & from) || (is_for_record && !(patterns[i].source & FOR_RECORD)))
+			continue;
 
 		/* Nearly all lines match nothing, so the fact is only set up for one that does. */
-		if (!(patterns[i].source & from) || !strstr(lower, keyword_of(i)) ||
-		    !matches(patterns[i].pattern, text, &match))
+		if (!signature_has(&signature, &signatures[i]) ||
+		    !pattern_matches(patterns[i].pattern, text, NULL, &match))
 			continue;
-		match = (struct symptom_match){.fact = {.kind = from == FROM_TOOL ? FACT_STATUS : patterns[i].kind,
-							.detail = patterns[i].detail}};
-		(void)matches(patterns[i].pattern, text, &match);
-		if (((match.fact.kind == FACT_NIC_DOWN || match.fact.kind == FACT_NIC_UP ||
-		      match.fact.detail == SIGN_PORT_DISABLED) &&
-		     is_other_interface(text)) ||
-		    (match.fact.detail == STATUS_MEMBER && is_list_of_numbers(text, &match)))
-			return;
-		*fact = match.fact;
-		fact->number |= fact->detail == SIGN_HAS_QUORUM;
-		fact->is_from_proxmox = from & FROM_PROXMOX && strcmp(source, "qemu-ga") != 0;
-		fact->is_from_pacemaker = from == FROM_PACEMAKER || fact->detail == STATEMENT_NEEDS_QUORUM;
-		fact->name = match.name.text ? record_printable(record, match.name.text, match.name.size) : NULL;
-		fact->place = match.place.text ? record_printable(record, match.place.text, match.place.size) : NULL;
+		match = (struct fact){.kind = from == FROM_TOOL ? FACT_STATUS : patterns[i].kind,
+				      .detail = patterns[i].detail};
+		(void)pattern_matches(patterns[i].pattern, text, record, &match);
+		match.number |= match.detail == SIGN_HAS_QUORUM;
+		match.is_from_proxmox = from & FROM_PROXMOX && strcmp(source, "qemu-ga") != 0;
+		match.is_from_pacemaker = from == FROM_PACEMAKER || match.detail == STATEMENT_NEEDS_QUORUM;
+		if (!is_false_match(text, &match))
+			*fact = match;
 		return;
 	}
 }

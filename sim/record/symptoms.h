@@ -1,4 +1,4 @@
-/* The messages that show why a cluster had trouble: of corosync, the kernel, systemd, Pacemaker, sbd and Proxmox VE. */
+/* The messages that votesim knows: of corosync, the kernel, systemd, Pacemaker, sbd and Proxmox VE. */
 #ifndef SIM_RECORD_SYMPTOMS_H
 #define SIM_RECORD_SYMPTOMS_H
 
@@ -8,6 +8,7 @@
 
 /* Can a message of this program, or of this subsystem of corosync, be a symptom? */
 bool symptom_source_is_known(const char *source);
+bool symptom_source_is_subsystem(const char *source); /* of corosync */
 /* Is the program a daemon of the cluster? */
 bool symptom_source_is_cluster(const char *source);
 /* Fills in the fact if the message is one. Its name is in the record's memory. */

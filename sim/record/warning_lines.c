@@ -30,9 +30,12 @@ static const char *const *const agent_output = LIST("error output [", ":stderr [
 
 /* What a healthy cluster logs at every start, and lines that only continue another. */
 static const char *const *const routine =
-	LIST("[WD ", "RLIMIT_MEMLOCK", "downlist left_list", "pmtud: This can be caused", "No on-disk digest",
-	     "Input I_DC_TIMEOUT", "Input I_ELECTION_DC", "warning: No quorum", "Blind faith",
-	     "Calculated transition", "Either configure some", "NOTE: Clusters with shared data");
+	LIST("[WD ", "RLIMIT_MEMLOCK", "has no active", "downlist left_list", "pmtud: This can be caused",
+	     "No on-disk digest", "Input I_DC_TIMEOUT", "Input I_ELECTION_DC", "warning: No quorum", "Blind faith",
+	     "Calculated transition", "Please use '-h'", "stderr: [  ]", "Either configure some",
+	     "NOTE: Clusters with shared data");
+
+static const char *const *const aftermath = LIST("Quorum lost", "was not expected", " is unclean", " is unrunnable");
 
 static bool contains_any(const char *text, const char *const *parts)
 {
@@ -95,7 +98,7 @@ static uint64_t shape_of(const char *message)
 /* These facts count only beside an incident. Those left out here are normal during a boot, which `diagnose` checks. */
 static bool may_stay_unexplained(const struct fact *fact)
 {
-	return fact->kind == FACT_NONE || fact->kind == FACT_AGENT_ERROR || fact->kind == FACT_CHANGE ||
+	return fact->kind == FACT_NONE || fact->kind == FACT_CHANGE ||
 	       (fact->kind == FACT_SIGN && fact->detail != SIGN_NO_QUORUM && fact->detail != SIGN_NO_COROSYNC &&
 		fact->detail != SIGN_CPG_FAILS);
 }
@@ -106,7 +109,7 @@ static bool is_from_cluster(const struct log_entry *entry)
 		return strstr(entry->text, "drbd") || strstr(entry->text, "dlm: ") || strstr(entry->text, "fs2: ") ||
 		       strstr(entry->text, "o2net: ");
 	/* A resource agent is AGENT(RESOURCE); systemd's helpers have no name before the parenthesis. */
-	return entry->tag || symptom_source_is_cluster(entry->source) ||
+	return entry->tag || symptom_source_is_cluster(entry->source) || strstr(entry->source, "fence_") ||
 	       (isalpha((unsigned char)*entry->source) && strchr(entry->source, '(') &&
 		(strstr(entry->text, "ERROR: ") || strstr(entry->text, "WARNING: ")));
 }
@@ -117,15 +120,17 @@ bool warning_parse(const char *line, const struct log_entry *entry, const struct
 	const char *message = entry->tag ? entry->tag : entry->text;
 	enum level level;
 
-	if (!message || entry->is_truncated || !may_stay_unexplained(fact) || !is_from_cluster(entry))
+	if (!message || !may_stay_unexplained(fact) || !is_from_cluster(entry))
 		return false;
 	level = find_level(line, &message);
-	if (level == LEVEL_NOT_SHOWN && fact->kind != FACT_AGENT_ERROR && !contains_any(message, trouble_words))
+	if (level == LEVEL_NOT_SHOWN && !contains_any(message, trouble_words))
 		return false;
 	if ((level == LEVEL_LOW && !(strchr(message, '[') && contains_any(message, agent_output))) ||
 	    contains_any(message, routine))
 		return false;
-	*warning = (struct log_warning){
-		.fact.words = message, .is_error = level == LEVEL_ERROR, .shape = shape_of(message)};
+	*warning = (struct log_warning){.fact.words = message,
+					.is_error = level == LEVEL_ERROR,
+					.is_aftermath = contains_any(message, aftermath),
+					.shape = shape_of(message)};
 	return true;
 }

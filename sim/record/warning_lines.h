@@ -4,7 +4,7 @@
 
 #include "sim/record/log_entry.h"
 
-/* False: the line is none, or healthy clusters log it too. Sets is_error, shape, and fact.words within the line. */
+/* False: the line is none, or healthy clusters log it too. fact.words of the warning points into the line. */
 bool warning_parse(const char *line, const struct log_entry *entry, const struct fact *fact,
 		   struct log_warning *warning);
 

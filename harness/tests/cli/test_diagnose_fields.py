@@ -52,6 +52,7 @@ def commands(text):
     "Apr 07 11:00:01 db1 Filesystem(fs)[7]: ERROR: something new",
     "Apr 07 11:00:01 db1 kernel: drbd r0: something new failed",
     "sbd[7]: warning: something new",
+    "Apr 07 11:00:01 db1 corosync[7]:   [KNET  ] Unable to do something that a pager has cu>",
     '{"__REALTIME_TIMESTAMP":"1775559601000000","_HOSTNAME":"db1","SYSLOG_IDENTIFIER":"corosync","PRIORITY":"3","MESSAGE":"  [MAIN  ] something new"}',
 ])
 def test_an_unknown_error_is_neither_refused_nor_no_trouble(diagnose, line):

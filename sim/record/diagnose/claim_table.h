@@ -29,7 +29,6 @@ NOTE(NOT_RESTARTED, .doubt = "The fenced node's log shows no restart since the t
 	"cut off only its storage, act late, have hit another machine, or have reported a success that was none.",
 	.remedy = "That node needs a reboot, and its fencing device a test. {advice}",
 	.advice = {ADVICE_TEST_FENCING})
-NOTE(CANNOT_FENCE, .effect = "Pacemaker cannot fence {name}.")
 /* n: it is from status output. */
 NOTE(OLD_FAILURE, .summary = "{before}, at {name}",
 	.effect = "Pacemaker [shows a failure{?n}|logs a failure again] until it is cleaned up.")
@@ -38,8 +37,6 @@ NOTE(UNDATED_FAILURE, .summary = "{before}, at that time or earlier",
 NOTE(SURVIVES_ON_PACEMAKER,
 	.effect = "Without its disks, sbd kept the node running for as long as Pacemaker reported it as healthy.")
 NOTE(EXIT_REASON, .effect = "The exit reason is \"{name}\".")
-NOTE(AGENT_ERROR, .effect = "The resource's agent reported: \"{name}\".")
-NOTE(FENCE_AGENT_ERROR, .effect = "A fence agent reported: \"{name}\".")
 NOTE(SEE_AGENT, .doubt = "[{before} ]The messages of the agent on that node usually show why it failed.")
 
 /* ---- departures ---- */

@@ -14,7 +14,7 @@ static void absorb_stop(struct incident *whole, const struct incident *part)
 {
 	ids_add(whole->timeline->record, &whole->nodes, part->nodes.list[0]);
 	EACH_EVIDENCE(part, event)
-	incident_cite(whole, event);
+		incident_cite(whole, event);
 	CLAIM(whole, NOTE_SAME_EPISODE, .part = part);
 	whole->confidence = part->confidence < whole->confidence ? part->confidence : whole->confidence;
 	whole->end_ms = part->end_ms > whole->end_ms ? part->end_ms : whole->end_ms;

@@ -19,11 +19,7 @@ struct departure {
 	bool is_complete; /* "Failed to receive the leave message" would be there: the log is not cut or filtered */
 };
 
-static inline struct log_event *first_of(const struct departure *departure, uint64_t kinds,
-					 const struct log_node *node, int64_t from_ms, int64_t to_ms)
-{
-	return first_event(departure->timeline, kinds, node, from_ms, to_ms);
-}
+#define first_of(departure, ...) first_event((departure)->timeline, __VA_ARGS__)
 
 /* If the observer's id is not known, that of a node which stayed with it stands for its side. */
 static inline uint32_t own_side_id(const struct departure *departure)

@@ -31,14 +31,12 @@ struct log_event *find_sign_of_life(const struct departure *departure, const str
 /* Any log can show the node as a member of the other side of a split. */
 struct log_event *find_other_side(const struct departure *departure, const struct log_node *node)
 {
-	const struct event_query rings = {KIND(FACT_RING), NULL, departure->begin_ms + 1,
-					  departure->ring->ms + departure->timeline->consensus_ms};
-
-	EACH_EVENT(departure->timeline, ring, rings)
-	if (ids_have(&ring->fact->list, node->nodeid) && !ids_have(&ring->fact->joined, node->nodeid) &&
-	    ids_have(&ring->fact->left, own_side_id(departure)) &&
-	    !ids_have(&ring->fact->list, own_side_id(departure)))
-		return ring;
+	EACH_EVENT(departure->timeline, ring, KIND(FACT_RING), NULL, departure->begin_ms + 1,
+		   departure->ring->ms + departure->timeline->consensus_ms)
+		if (ids_have(&ring->fact->list, node->nodeid) && !ids_have(&ring->fact->joined, node->nodeid) &&
+		    ids_have(&ring->fact->left, own_side_id(departure)) &&
+		    !ids_have(&ring->fact->list, own_side_id(departure)))
+			return ring;
 	return NULL;
 }
 
@@ -48,11 +46,11 @@ static struct log_event *find_end(const struct departure *departure, const struc
 {
 	struct log_event *end = last_event(departure->timeline, kinds, node, departure->begin_ms - within_ms,
 					   departure->ring->ms + SLACK_MS);
-	const struct event_query starts = {KINDS_START, node, end ? end->ms + 1 : NO_TIME, departure->begin_ms};
 
-	EACH_EVENT(departure->timeline, start, starts)
-	if (!start->fact->time.after) /* journalctl's mark of a boot has only the time of the line before it */
-		return NULL;
+	EACH_EVENT(departure->timeline, start, KINDS_START, node, end ? end->ms + 1 : NO_TIME, departure->begin_ms)
+		if (!start->fact->time
+			     .after) /* journalctl's mark of a boot has only the time of the line before it */
+			return NULL;
 	return end;
 }
 
@@ -90,9 +88,8 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 		   end->ms < departure->begin_ms + departure->timeline->token_ms) {
 		conclude_kill(incident, end);
 		/* The kernel and systemd both log it. */
-		EACH_EVENT(departure->timeline, killed,
-			   ((struct event_query){KIND(FACT_KILLED), node, end->ms - SLACK_MS, end->ms}))
-		incident_cite(incident, killed);
+		EACH_EVENT(departure->timeline, killed, KIND(FACT_KILLED), node, end->ms - SLACK_MS, end->ms)
+			incident_cite(incident, killed);
 		explain_events(departure->timeline, KIND(FACT_ENDED), node, end->ms, end->ms + SLACK_MS);
 	} else if ((end = find_end(departure, node, KIND(FACT_ENDED), SLACK_MS))) {
 		CLAIM(incident, VARIANT_EXITED, .node = node);
@@ -123,12 +120,11 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 static bool has_failed_harmlessly(const struct departure *departure, const struct log_event *request,
 				  const struct log_node *node)
 {
-	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED),
-					  NULL, request->ms, departure->begin_ms};
 	const struct log_event *last = request;
 
-	EACH_EVENT(departure->timeline, fence, query)
-	last = is_fence_of(departure, fence, node) ? fence : last;
+	EACH_EVENT(departure->timeline, fence, KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED),
+		   NULL, request->ms, departure->begin_ms)
+		last = is_fence_of(departure, fence, node) ? fence : last;
 	return last->fact->kind == FACT_FENCE_FAILED &&
 	       (last->fact->detail || find_sign_of_life(departure, node) ||
 		first_of(departure, KINDS_PAUSE, node, departure->begin_ms, departure->ring->ms + FENCE_MS));
@@ -136,11 +132,8 @@ static bool has_failed_harmlessly(const struct departure *departure, const struc
 
 bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node)
 {
-	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
-					  departure->begin_ms - RESET_MS, departure->ring->ms + SLACK_MS};
-
-	EACH_EVENT(departure->timeline, fence, query)
-	{
+	EACH_EVENT(departure->timeline, fence, KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
+		   departure->begin_ms - RESET_MS, departure->ring->ms + SLACK_MS) {
 		const char *reason = fence_reason(fence);
 		enum fact_kind result;
 		/* Other nodes than the requester log only the result, which corosync holds back until the new ring. */
@@ -178,12 +171,10 @@ bool explain_by_fencing(const struct departure *departure, struct incident *inci
 
 static struct log_event *find_stop_notice(const struct departure *departure, const struct log_node *node)
 {
-	const struct event_query query = {KIND(FACT_PEER_STOPPED), NULL, departure->begin_ms - STOP_MS,
-					  departure->ring->ms};
-
-	EACH_EVENT(departure->timeline, notice, query)
-	if (notice->fact->nodeid == node->nodeid)
-		return notice;
+	EACH_EVENT(departure->timeline, notice, KIND(FACT_PEER_STOPPED), NULL, departure->begin_ms - STOP_MS,
+		   departure->ring->ms)
+		if (notice->fact->nodeid == node->nodeid)
+			return notice;
 	return NULL;
 }
 
@@ -200,15 +191,14 @@ static bool has_just_joined(const struct departure *departure, const struct log_
 static bool explain_by_nameless_pause(const struct departure *departure, struct incident *incident,
 				      struct log_node *node)
 {
-	const struct event_query query = {KIND(FACT_NOT_SCHEDULED), NULL, departure->begin_ms,
-					  departure->ring->ms + FENCE_MS};
-
-	EACH_EVENT(departure->timeline, pause, query)
-	if (!node->path && departure->ring->fact->left.count == 1 && !pause->node->nodeid &&
-	    pause->node != departure->ring->node && explain_by_pause(incident, pause->node, departure->ring->ms)) {
-		incident->confidence = CONFIDENCE_LIKELY;
-		return true;
-	}
+	EACH_EVENT(departure->timeline, pause, KIND(FACT_NOT_SCHEDULED), NULL, departure->begin_ms,
+		   departure->ring->ms + FENCE_MS)
+		if (!node->path && departure->ring->fact->left.count == 1 && !pause->node->nodeid &&
+		    pause->node != departure->ring->node &&
+		    explain_by_pause(incident, pause->node, departure->ring->ms)) {
+			incident->confidence = CONFIDENCE_LIKELY;
+			return true;
+		}
 	return false;
 }
 
@@ -216,11 +206,8 @@ static bool explain_by_nameless_pause(const struct departure *departure, struct 
 static bool explain_by_kdump(const struct departure *departure, struct incident *incident,
 			     const struct log_node *node)
 {
-	const struct event_query later = {KIND(FACT_SIGN) | KIND(FACT_RING), NULL, departure->ring->ms + SLACK_MS,
-					  departure->ring->ms + FENCE_MS};
-
-	EACH_EVENT(departure->timeline, event, later)
-	{
+	EACH_EVENT(departure->timeline, event, KIND(FACT_SIGN) | KIND(FACT_RING), NULL,
+		   departure->ring->ms + SLACK_MS, departure->ring->ms + FENCE_MS) {
 		if (event->fact->kind == FACT_RING || departure->ring->fact->left.count > 1)
 			break;
 		if (event->fact->detail != SIGN_KDUMP)
@@ -238,9 +225,9 @@ static struct log_event *find_own_fencing(const struct departure *departure)
 	const struct log_event *ring = departure->ring;
 	const struct event_query query = {KIND(FACT_FENCED), ring->node, ring->ms, ring->ms + STOP_MS};
 
-	EACH_EVENT(departure->timeline, fence, query)
-	if (is_fence_of(departure, fence, ring->node))
-		return fence;
+	EACH_MATCH(departure->timeline, fence, query)
+		if (is_fence_of(departure, fence, ring->node))
+			return fence;
 	return first_of(departure, KIND(FACT_FENCE_PLANNED), ring->node, ring->ms, query.to_ms)
 		       ? timeline_first_sign(departure->timeline, SIGN_POWER_KEY, ring->node, ring->ms, query.to_ms)
 		       : NULL;
@@ -295,13 +282,10 @@ static void add_companions(const struct departure *departure, struct incident *i
 static bool explain_by_pacemaker_stop(const struct departure *departure, struct incident *incident,
 				      const struct log_node *node)
 {
-	const struct event_query query = {KIND(FACT_CHANGE), NULL, departure->ring->ms - STOP_MS,
-					  departure->ring->ms};
-
 	if (!departure->is_clean || departure->ring->fact->left.count != 1)
 		return false;
-	EACH_EVENT(departure->timeline, stop, query)
-	{
+	EACH_EVENT(departure->timeline, stop, KIND(FACT_CHANGE), NULL, departure->ring->ms - STOP_MS,
+		   departure->ring->ms) {
 		const struct log_node *named = stop->fact->detail == CHANGE_PEER_STOPS
 						       ? timeline_node_named(departure->timeline, stop->fact->name)
 						       : NULL;

@@ -15,11 +15,10 @@ bool is_fence_of(const struct departure *departure, const struct log_event *fenc
 /* A request ends with the node that made it, such as the loser of a fence race. */
 static bool has_lost_requester(const struct departure *departure, const struct log_event *plan, int64_t until_ms)
 {
-	const struct event_query since = {KINDS_START | KIND(FACT_FENCED), NULL, plan->ms, until_ms};
-
-	EACH_EVENT(departure->timeline, event, since)
-	if (event->fact->kind == FACT_FENCED ? is_fence_of(departure, event, plan->node) : event->node == plan->node)
-		return true;
+	EACH_EVENT(departure->timeline, event, KINDS_START | KIND(FACT_FENCED), NULL, plan->ms, until_ms)
+		if (event->fact->kind == FACT_FENCED ? is_fence_of(departure, event, plan->node)
+						     : event->node == plan->node)
+			return true;
 	return false;
 }
 
@@ -40,8 +39,7 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 	bool is_manual = false;
 	bool was_decided_before = false; /* while the node was a member */
 
-	EACH_EVENT(departure->timeline, fence, query)
-	{
+	EACH_MATCH(departure->timeline, fence, query) {
 		/* A fencing that has been decided continues, even if the node comes back. */
 		bool continues =
 			last && ((last->fact->kind == FACT_FENCE_PLANNED &&
@@ -102,14 +100,13 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 static bool follows_other_departure(const struct departure *departure, const struct log_event *loss)
 {
 	const struct ids *left = &departure->ring->fact->left;
-	const struct event_query rings = {KIND(FACT_RING), loss->node, departure->ring->ms, loss->ms};
 
-	EACH_EVENT(departure->timeline, ring, rings)
-	for (uint32_t i = 0; ring > departure->ring && ring < loss && i < ring->fact->left.count; i++)
-		if (!ids_have(left, ring->fact->left.list[i]) &&
-		    ids_have(&departure->ring->fact->list,
-			     ring->node->nodeid ? ring->node->nodeid : ring->fact->nodeid))
-			return true;
+	EACH_EVENT(departure->timeline, ring, KIND(FACT_RING), loss->node, departure->ring->ms, loss->ms)
+		for (uint32_t i = 0; ring > departure->ring && ring < loss && i < ring->fact->left.count; i++)
+			if (!ids_have(left, ring->fact->left.list[i]) &&
+			    ids_have(&departure->ring->fact->list,
+				     ring->node->nodeid ? ring->node->nodeid : ring->fact->nodeid))
+				return true;
 	return false;
 }
 
@@ -137,14 +134,12 @@ static void note_extra_votes(const struct departure *departure, struct incident 
 
 void note_quorum(const struct departure *departure, struct incident *incident)
 {
-	const struct event_query query = {KIND(FACT_QUORATE), NULL, departure->ring->ms - SECOND_MS,
-					  departure->ring->ms + 30 * SECOND_MS};
 	const struct log_node *observer = departure->ring->node;
 	struct ids lost = {0};
 
 	incident->remaining = departure->ring->fact->list.count;
-	EACH_EVENT(departure->timeline, change, query)
-	{
+	EACH_EVENT(departure->timeline, change, KIND(FACT_QUORATE), NULL, departure->ring->ms - SECOND_MS,
+		   departure->ring->ms + 30 * SECOND_MS) {
 		if (change->fact->number || change->ms > incident->end_ms ||
 		    follows_other_departure(departure, change))
 			continue;
@@ -206,16 +201,15 @@ void explain_absence(const struct departure *departure, const struct incident *i
 {
 	const struct log_timeline *timeline = departure->timeline;
 	int64_t end_ms = incident->end_ms == NO_TIME ? NO_TIME : incident->end_ms + SLACK_MS;
-	const struct event_query links = {KINDS_LINK, NULL, departure->begin_ms - SLACK_MS,
-					  end_ms == NO_TIME ? end_ms : end_ms + timeline->token_ms};
 
 	explain_events(timeline, KINDS_TOKEN | KIND(FACT_RETRANSMIT), NULL, departure->begin_ms,
 		       departure->ring->ms + SECOND_MS);
 	explain_events(timeline, KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_PROCESS_PAUSE), node, departure->begin_ms,
 		       end_ms);
-	EACH_EVENT(timeline, link, links)
-	link->is_explained |= link->node == node || ids_have(&incident->nodes, link->node->nodeid) ||
-			      ids_have(&incident->nodes, link->fact->nodeid);
+	EACH_EVENT(timeline, link, KINDS_LINK, NULL, departure->begin_ms - SLACK_MS,
+		   end_ms == NO_TIME ? end_ms : end_ms + timeline->token_ms)
+		link->is_explained |= link->node == node || ids_have(&incident->nodes, link->node->nodeid) ||
+				      ids_have(&incident->nodes, link->fact->nodeid);
 }
 
 /* A link to the node that had failed long before, so that the cluster had less redundancy than it seemed. */
@@ -274,15 +268,14 @@ void add_peer_fencing(const struct departure *departure, struct incident *incide
 void add_outcome(const struct departure *departure, struct incident *incident, const struct log_node *node,
 		 enum fact_kind fencing)
 {
-	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - DEVICE_MS,
-					   departure->ring->ms + STOP_MS};
 	const bool is_split = is_even_split(departure, incident);
 	const bool names_others =
 		is_split || incident->variant == VARIANT_LOST_ALL_OTHERS || incident->nodes.count > 1;
 	bool lacks_device = false;
 
-	EACH_EVENT(departure->timeline, lost, device)
-	lacks_device |= !lost->is_explained && !ids_have(&incident->nodes, lost->node->nodeid);
+	EACH_EVENT(departure->timeline, lost, KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - DEVICE_MS,
+		   departure->ring->ms + STOP_MS)
+		lacks_device |= !lost->is_explained && !ids_have(&incident->nodes, lost->node->nodeid);
 	if (!add_fencing_outcome(incident, fencing, names_others ? node : NULL) && incident->cost_quorum)
 		CLAIM(incident, lacks_device ? NOTE_THEN_NO_DEVICE_VOTE
 				: is_split   ? NOTE_THEN_HALF_TOO_FEW

@@ -79,12 +79,12 @@ bool explain_by_shared_network(const struct departure *departure, struct inciden
 {
 	const struct log_event *own = departure->ring, *card;
 
-	EACH_EVENT(departure->timeline, ring, rings)
-	if (own->fact->left.count > 1 && own->fact->list.count == 1 && ring->node != own->node &&
-	    ring->fact->list.count == 1 && ring->fact->left.count > 1) {
-		incident_add_node(incident, ring->node);
-		incident_cite(incident, ring);
-	}
+	EACH_MATCH(departure->timeline, ring, rings)
+		if (own->fact->left.count > 1 && own->fact->list.count == 1 && ring->node != own->node &&
+		    ring->fact->list.count == 1 && ring->fact->left.count > 1) {
+			incident_add_node(incident, ring->node);
+			incident_cite(incident, ring);
+		}
 	if (incident->nodes.count < 2 || departure->stayed.count > 1)
 		return false;
 	card = cite_network_card(incident, NULL, own->ms);

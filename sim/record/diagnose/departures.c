@@ -14,32 +14,29 @@ static bool may_have_left(const struct departure *departure, const struct log_no
 static bool shows_failure(const struct departure *departure, int64_t change_ms)
 {
 	const struct log_event *ring = departure->ring;
-	const struct event_query links = {KIND(FACT_UNREACHABLE), ring->node, ring->ms - 2 * change_ms,
-					  ring->ms - SLACK_MS};
-	const struct event_query rings = {KIND(FACT_RING), NULL, ring->ms - SLACK_MS, ring->ms + SLACK_MS};
-	const struct event_query fences = {KIND(FACT_FENCE_PLANNED), NULL, ring->ms, ring->ms + STOP_MS};
-	const struct event_query kills = {KIND(FACT_KILLED), NULL, ring->ms - change_ms - SLACK_MS, ring->ms};
 
 	if (!departure->is_complete && ring->fact->list.count == 1 && ring->fact->left.count > 1)
 		return true;
 	if (ids_have(&ring->fact->joined, ring->fact->left.list[0]) &&
 	    first_of(departure, KIND(FACT_NOT_SCHEDULED), ring->node, ring->ms - change_ms, ring->ms))
 		return true;
-	EACH_EVENT(departure->timeline, other, rings)
-	if (!departure->is_complete && ids_have(&ring->fact->left, other->node->nodeid) && other->fact->left.count)
-		return true;
-	EACH_EVENT(departure->timeline, link, links)
-	if (ids_have(&ring->fact->left, link->fact->nodeid) &&
-	    first_of(departure, KIND(FACT_RING) | KIND(FACT_LINK_UP), ring->node, link->ms, ring->ms) == ring)
-		return true;
-	EACH_EVENT(departure->timeline, killed, kills)
-	if (ids_have(&ring->fact->left, killed->node->nodeid) &&
-	    !first_of(departure, KINDS_START, killed->node, killed->ms, ring->ms))
-		return true;
-	EACH_EVENT(departure->timeline, fence, fences)
-	if ((!fence_reason(fence) || fence_follows_departure(fence)) &&
-	    may_have_left(departure, timeline_subject(departure->timeline, fence)))
-		return true;
+	EACH_EVENT(departure->timeline, other, KIND(FACT_RING), NULL, ring->ms - SLACK_MS, ring->ms + SLACK_MS)
+		if (!departure->is_complete && ids_have(&ring->fact->left, other->node->nodeid) &&
+		    other->fact->left.count)
+			return true;
+	EACH_EVENT(departure->timeline, link, KIND(FACT_UNREACHABLE), ring->node, ring->ms - 2 * change_ms,
+		   ring->ms - SLACK_MS)
+		if (ids_have(&ring->fact->left, link->fact->nodeid) &&
+		    first_of(departure, KIND(FACT_RING) | KIND(FACT_LINK_UP), ring->node, link->ms, ring->ms) == ring)
+			return true;
+	EACH_EVENT(departure->timeline, killed, KIND(FACT_KILLED), NULL, ring->ms - change_ms - SLACK_MS, ring->ms)
+		if (ids_have(&ring->fact->left, killed->node->nodeid) &&
+		    !first_of(departure, KINDS_START, killed->node, killed->ms, ring->ms))
+			return true;
+	EACH_EVENT(departure->timeline, fence, KIND(FACT_FENCE_PLANNED), NULL, ring->ms, ring->ms + STOP_MS)
+		if ((!fence_reason(fence) || fence_follows_departure(fence)) &&
+		    may_have_left(departure, timeline_subject(departure->timeline, fence)))
+			return true;
 	return false;
 }
 
@@ -104,28 +101,26 @@ static struct log_event *find_return(const struct departure *departure, uint32_t
 /* One log needs no allowance for clocks: a node that it shows back, and then leaving, has left twice. */
 static bool was_back_since(const struct departure *departure, const struct incident *incident, uint32_t nodeid)
 {
-	const struct event_query query = {KIND(FACT_RING), departure->ring->node, incident->event->ms,
-					  departure->ring->ms};
-
 	if (!departure->is_clean || incident->event->node != departure->ring->node)
 		return false;
-	EACH_EVENT(departure->timeline, ring, query)
-	if (ring > incident->event && ring < departure->ring && ids_have(&ring->fact->joined, nodeid))
-		return true;
+	EACH_EVENT(departure->timeline, ring, KIND(FACT_RING), departure->ring->node, incident->event->ms,
+		   departure->ring->ms)
+		if (ring > incident->event && ring < departure->ring && ids_have(&ring->fact->joined, nodeid))
+			return true;
 	return false;
 }
 
 static bool is_covered(const struct departure *departure, uint32_t nodeid)
 {
 	EACH_RECENT(departure->diagnosis, incident)
-	if (incident->was_dropped && ids_have(&incident->nodes, nodeid) &&
-	    incident->begin_ms <= departure->ring->ms + SLACK_MS &&
-	    departure->ring->ms <=
-		    (incident->end_ms == NO_TIME ? incident->event->ms + STOP_MS : incident->end_ms + SECOND_MS) &&
-	    (incident->end_ms == NO_TIME || departure->begin_ms < incident->end_ms - SECOND_MS ||
-	     departure->is_clean) &&
-	    !was_back_since(departure, incident, nodeid))
-		return true;
+		if (incident->was_dropped && ids_have(&incident->nodes, nodeid) &&
+		    incident->begin_ms <= departure->ring->ms + SLACK_MS &&
+		    departure->ring->ms <= (incident->end_ms == NO_TIME ? incident->event->ms + STOP_MS
+									: incident->end_ms + SECOND_MS) &&
+		    (incident->end_ms == NO_TIME || departure->begin_ms < incident->end_ms - SECOND_MS ||
+		     departure->is_clean) &&
+		    !was_back_since(departure, incident, nodeid))
+			return true;
 	return false;
 }
 
@@ -231,12 +226,12 @@ static void explain_own_side(const struct departure *departure)
 					  departure->ring->ms + departure->timeline->consensus_ms};
 	const struct log_event *other_side = NULL;
 
-	EACH_EVENT(departure->timeline, ring, rings)
-	if (ring->node != node && ids_have(&ring->fact->left, own_side_id(departure))) {
-		other_side = ring;
-		incident_cite(incident, ring);
-		break;
-	}
+	EACH_MATCH(departure->timeline, ring, rings)
+		if (ring->node != node && ids_have(&ring->fact->left, own_side_id(departure))) {
+			other_side = ring;
+			incident_cite(incident, ring);
+			break;
+		}
 	if (!explain_by_pause(incident, node, departure->ring->ms)) {
 		for (uint32_t i = 0; i < departure->stayed.count; i++)
 			incident_add_node(incident, timeline_node(departure->timeline, departure->stayed.list[i]));
@@ -301,8 +296,7 @@ static bool is_own_side_in_trouble(const struct departure *departure)
 /* A node that came back while its fencing was under way leaves again. That is no new failure. */
 static bool continue_fencing(const struct departure *departure, const struct log_node *node)
 {
-	EACH_RECENT(departure->diagnosis, incident)
-	{
+	EACH_RECENT(departure->diagnosis, incident) {
 		const struct log_event *fence = incident_cited(incident, KIND(FACT_FENCED), 0);
 		const struct log_event *back;
 

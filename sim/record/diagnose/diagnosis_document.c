@@ -210,12 +210,13 @@ static void add_evidence(struct doc_node *section, struct diagnosis *diagnosis, 
 
 	doc_paragraph(section, DOC_BOLD, "Evidence");
 	EACH_EVIDENCE(incident, event)
-	if (incident->evidence_count <= max ||
-	    (shown < max && event == incident_cited(incident, event->fact->detail ? 0 : KIND(event->fact->kind),
-						    event->fact->detail))) {
-		add_line(section, diagnosis, event, 1);
-		shown++;
-	}
+		if (incident->evidence_count <= max ||
+		    (shown < max &&
+		     event == incident_cited(incident, event->fact->detail ? 0 : KIND(event->fact->kind),
+					     event->fact->detail))) {
+			add_line(section, diagnosis, event, 1);
+			shown++;
+		}
 	add_omission(section, incident->evidence_count, shown);
 }
 

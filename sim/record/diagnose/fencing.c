@@ -50,13 +50,13 @@ void note_fencing_remedy(struct incident *incident, const struct log_event *fail
 void note_manual_fencing(struct incident *incident)
 {
 	EACH_EVIDENCE(incident, fence)
-	if (is_manual_fencing(fence)) {
-		CLAIM(incident,
-		      strstr(fence->fact->words, " by a human ") ? NOTE_DECLARED_OFF : NOTE_REQUESTED_BY_HAND);
-		if (incident->cause == CAUSE_FENCING && incident->confidence == CONFIDENCE_CERTAIN)
-			CLAIM(incident, NOTE_NO_DOUBT);
-		return;
-	}
+		if (is_manual_fencing(fence)) {
+			CLAIM(incident, strstr(fence->fact->words, " by a human ") ? NOTE_DECLARED_OFF
+										   : NOTE_REQUESTED_BY_HAND);
+			if (incident->cause == CAUSE_FENCING && incident->confidence == CONFIDENCE_CERTAIN)
+				CLAIM(incident, NOTE_NO_DOUBT);
+			return;
+		}
 }
 
 static bool is_target(const struct log_timeline *timeline, const struct log_event *fence, const struct log_node *node)
@@ -66,24 +66,19 @@ static bool is_target(const struct log_timeline *timeline, const struct log_even
 
 bool is_failure_of_loser(const struct log_timeline *timeline, const struct log_event *failure)
 {
-	const struct event_query around = {KIND(FACT_FENCED), NULL, failure->ms - SAME_FENCE_MS,
-					   failure->ms + RACE_MS};
-
-	EACH_EVENT(timeline, fence, around)
-	if (timeline_subject(timeline, fence) == failure->node)
-		return true;
+	EACH_EVENT(timeline, fence, KIND(FACT_FENCED), NULL, failure->ms - SAME_FENCE_MS, failure->ms + RACE_MS)
+		if (timeline_subject(timeline, fence) == failure->node)
+			return true;
 	return false;
 }
 
 /* A DC that returns from a pause plans to fence the others, and then meets their DC before it has acted. */
 static bool is_overtaken(const struct log_timeline *timeline, const struct log_event *plan)
 {
-	const struct event_query later = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_CHANGE), plan->node, plan->ms,
-					  plan->ms + SECOND_MS};
 	bool has_met = false;
 
-	EACH_EVENT(timeline, event, later)
-	{
+	EACH_EVENT(timeline, event, KIND(FACT_FENCE_PLANNED) | KIND(FACT_CHANGE), plan->node, plan->ms,
+		   plan->ms + SECOND_MS) {
 		if (event->fact->kind == FACT_FENCE_PLANNED &&
 		    (strstr(event->fact->words, "Requesting ") || is_manual_fencing(event)))
 			return false;
@@ -111,8 +106,7 @@ static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query query = {KINDS_FENCE, NULL, first->ms, first->ms + SAME_FENCE_MS};
 
-	EACH_EVENT(timeline, other, query)
-	{
+	EACH_MATCH(timeline, other, query) {
 		struct incident *incident;
 
 		if (other->node == first->node || !is_target(timeline, first, other->node) ||
@@ -210,12 +204,10 @@ static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log
 /* Another node saw it return, or it saw another. An attempt may fail minutes after that. */
 static bool has_rejoined(const struct log_timeline *timeline, const char *name, int64_t ms)
 {
-	const struct event_query around = {KIND(FACT_CHANGE), NULL, ms - ATTEMPT_MS, ms + LOOP_GAP_MS};
 	const struct log_node *node = timeline_node_named(timeline, name);
 	bool is_back = false;
 
-	EACH_EVENT(timeline, event, around)
-	{
+	EACH_EVENT(timeline, event, KIND(FACT_CHANGE), NULL, ms - ATTEMPT_MS, ms + LOOP_GAP_MS) {
 		const struct event_query before = {KIND(FACT_PEER_LOST), event->node, ms - LOOP_GAP_MS, event->ms};
 		const struct event_query since = {KIND(FACT_PEER_LOST), event->node, event->ms + SECOND_MS, ms};
 
@@ -251,7 +243,6 @@ static bool may_be_by_hand(const struct incident *incident)
 static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
-	const struct event_query query = {KINDS_FENCE, NULL, first->ms, first->ms + ATTEMPT_MS};
 	const char *target = target_of(timeline, first);
 	struct incident *incident = incident_open_at(diagnosis, first);
 	enum fact_kind result = FACT_FENCE_PLANNED;
@@ -260,8 +251,7 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	bool is_back, is_for_resource = false;
 	struct event_query departures = {KIND(FACT_PEER_LOST), NULL, first->ms, first->ms};
 
-	EACH_EVENT(timeline, fence, query)
-	{
+	EACH_EVENT(timeline, fence, KINDS_FENCE, NULL, first->ms, first->ms + ATTEMPT_MS) {
 		if (strcmp(target_of(timeline, fence), target) != 0)
 			continue;
 		if (result == FACT_FENCED && fence->ms > departures.to_ms)
@@ -293,8 +283,8 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	if (reason)
 		CLAIM(incident, NOTE_FENCE_REASON, .name = reason);
 	explain_events(timeline, KIND(FACT_PEER_LOST), NULL, first->ms - SAME_FENCE_MS, first->ms);
-	EACH_EVENT(timeline, lost, departures)
-	lost->is_explained |= result == FACT_FENCED && strcmp(lost->fact->name, target) == 0;
+	EACH_MATCH(timeline, lost, departures)
+		lost->is_explained |= result == FACT_FENCED && strcmp(lost->fact->name, target) == 0;
 	incident->fencing = result == FACT_FENCE_FAILED ? result : FACT_NONE;
 	CLAIM(incident, (!reason || strstr(reason, "has not been seen")) && follows_start(timeline, first)
 				? NOTE_STARTUP_FENCING

@@ -18,11 +18,9 @@ static bool has_ended(const struct log_timeline *timeline, const struct log_even
 
 static struct log_event *find_quorum_gain(const struct log_timeline *timeline, const struct log_event *after)
 {
-	const struct event_query later = {KINDS_QUORUM, after->node, after->ms, NO_TIME};
-
-	EACH_EVENT(timeline, change, later)
-	if (change > after && change->fact->number)
-		return change;
+	EACH_EVENT(timeline, change, KINDS_QUORUM, after->node, after->ms, NO_TIME)
+		if (change > after && change->fact->number)
+			return change;
 	return NULL;
 }
 
@@ -45,12 +43,10 @@ static void explain_quorum_loss(struct diagnosis *diagnosis, struct log_event *l
 /* The names of the peers that its node lost at that time, as a list. Returns how many they are. */
 static uint32_t list_lost_peers(struct diagnosis *diagnosis, const struct log_event *loss, const char **list)
 {
-	const struct event_query query = {KIND(FACT_PEER_LOST), loss->node, loss->ms, loss->ms + SECOND_MS};
 	const char *names[LOST_PEERS_MAX];
 	uint32_t count = 0;
 
-	EACH_EVENT(&diagnosis->timeline, event, query)
-	{
+	EACH_EVENT(&diagnosis->timeline, event, KIND(FACT_PEER_LOST), loss->node, loss->ms, loss->ms + SECOND_MS) {
 		uint32_t i = 0;
 
 		while (i < count && strcmp(names[i], event->fact->name) != 0)
@@ -71,22 +67,18 @@ static uint32_t list_lost_peers(struct diagnosis *diagnosis, const struct log_ev
 /* So it looks to a node that returns from a pause. */
 static bool is_back_at_once(const struct log_timeline *timeline, const struct log_event *loss)
 {
-	const struct event_query later = {KIND(FACT_CHANGE), loss->node, loss->ms, loss->ms + SECOND_MS};
-
-	EACH_EVENT(timeline, change, later)
-	if (change > loss && change->fact->detail == CHANGE_PEER_IS_MEMBER &&
-	    strcmp(change->fact->name, loss->fact->name) == 0)
-		return true;
+	EACH_EVENT(timeline, change, KIND(FACT_CHANGE), loss->node, loss->ms, loss->ms + SECOND_MS)
+		if (change > loss && change->fact->detail == CHANGE_PEER_IS_MEMBER &&
+		    strcmp(change->fact->name, loss->fact->name) == 0)
+			return true;
 	return false;
 }
 
 static struct log_event *find_peer_stop(const struct log_timeline *timeline, const struct log_event *loss)
 {
-	const struct event_query around = {KIND(FACT_CHANGE), NULL, loss->ms - SAME_LOSS_MS, loss->ms + SECOND_MS};
-
-	EACH_EVENT(timeline, change, around)
-	if (change->fact->detail == CHANGE_PEER_STOPS && strcmp(change->fact->name, loss->fact->name) == 0)
-		return change;
+	EACH_EVENT(timeline, change, KIND(FACT_CHANGE), NULL, loss->ms - SAME_LOSS_MS, loss->ms + SECOND_MS)
+		if (change->fact->detail == CHANGE_PEER_STOPS && strcmp(change->fact->name, loss->fact->name) == 0)
+			return change;
 	return NULL;
 }
 
@@ -100,8 +92,7 @@ static void explain_lost_peers(struct diagnosis *diagnosis, struct log_event *fi
 	const char *peers, *others;
 	uint32_t fewest = list_lost_peers(diagnosis, first, &peers);
 
-	EACH_EVENT(timeline, loss, query)
-	{
+	EACH_MATCH(timeline, loss, query) {
 		bool is_first_of_log = fewest > 1 && loss == first_event(timeline, query.kinds, loss->node,
 									 query.from_ms, query.to_ms);
 		uint32_t count = is_first_of_log ? list_lost_peers(diagnosis, loss, &others) : fewest;
@@ -173,13 +164,11 @@ static bool is_restart_explained(const struct log_timeline *timeline, const stru
 {
 	const uint64_t ends =
 		KIND(FACT_KILLED) | KIND(FACT_SBD_RESET) | KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_OLD_CONFIG);
-	const struct event_query since = {ends | KIND(FACT_FENCED) | KIND(FACT_MACHINE_BOOT), NULL, from->ms,
-					  start->ms};
 
-	EACH_EVENT(timeline, event, since)
-	if (timeline_subject(timeline, event) == start->node &&
-	    (event->fact->kind != FACT_MACHINE_BOOT || event->is_explained))
-		return true;
+	EACH_EVENT(timeline, event, ends | KIND(FACT_FENCED) | KIND(FACT_MACHINE_BOOT), NULL, from->ms, start->ms)
+		if (timeline_subject(timeline, event) == start->node &&
+		    (event->fact->kind != FACT_MACHINE_BOOT || event->is_explained))
+			return true;
 	return false;
 }
 
@@ -205,11 +194,9 @@ static bool is_unannounced_boot(const struct log_timeline *timeline, const struc
 
 static bool stays_unreachable(const struct log_timeline *timeline, const struct log_event *event)
 {
-	const struct event_query later = {KIND(FACT_LINK_UP) | KIND(FACT_RING), event->node, event->ms, NO_TIME};
-
-	EACH_EVENT(timeline, next, later)
-	if (next->fact->kind == FACT_LINK_UP || ids_have(&next->fact->list, event->fact->nodeid))
-		return false;
+	EACH_EVENT(timeline, next, KIND(FACT_LINK_UP) | KIND(FACT_RING), event->node, event->ms, NO_TIME)
+		if (next->fact->kind == FACT_LINK_UP || ids_have(&next->fact->list, event->fact->nodeid))
+			return false;
 	return true;
 }
 
@@ -296,16 +283,15 @@ static void explain_late_quorum(struct diagnosis *diagnosis, struct log_event *s
 void note_standby(struct incident *incident)
 {
 	const uint32_t detail = incident->event->fact->detail;
-	const struct event_query status = {KIND(FACT_STATUS), NULL, STATUS_MS, NO_TIME};
 
 	if (incident->cause != CAUSE_CLEAN_STOP && detail != STATEMENT_START_FAILED &&
 	    detail != STATEMENT_PROMOTE_FAILED && detail != STATEMENT_FAIL_COUNT && detail != STATEMENT_NOWHERE)
 		return;
-	EACH_EVENT(incident->timeline, line, status)
-	if (line->fact->detail == SIGN_STANDBY) {
-		incident_cite(incident, line);
-		CLAIM(incident, NOTE_STANDBY_IN_STATUS, .name = line->fact->name);
-	}
+	EACH_EVENT(incident->timeline, line, KIND(FACT_STATUS), NULL, STATUS_MS, NO_TIME)
+		if (line->fact->detail == SIGN_STANDBY) {
+			incident_cite(incident, line);
+			CLAIM(incident, NOTE_STANDBY_IN_STATUS, .name = line->fact->name);
+		}
 }
 
 void find_fragments(struct diagnosis *diagnosis)

@@ -1,11 +1,8 @@
 #include "sim/record/diagnose/incident.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define TEXT_MAX 1024u
 #define DISTANT_MS (10 * MINUTE_MS)
 
 const char *const incident_cause_names[CAUSE_COUNT] = {
@@ -36,17 +33,6 @@ const char *const incident_cause_names[CAUSE_COUNT] = {
 };
 
 const char *const confidence_names[] = {"guess", "likely", "certain"};
-
-const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
-{
-	char text[TEXT_MAX];
-	va_list arguments;
-
-	va_start(arguments, format);
-	(void)vsnprintf(text, sizeof text, format, arguments);
-	va_end(arguments);
-	return take_text(&diagnosis->timeline.record->reading, text, strlen(text));
-}
 
 struct incident *incident_open(struct diagnosis *diagnosis, const struct log_event *event)
 {
@@ -162,8 +148,8 @@ struct log_event *incident_cite(struct incident *incident, struct log_event *eve
 struct log_event *incident_cited(const struct incident *incident, uint64_t kinds, uint32_t detail)
 {
 	EACH_EVIDENCE(incident, event)
-	if (KIND(event->fact->kind) & kinds || (detail && event->fact->detail == detail))
-		return event;
+		if (KIND(event->fact->kind) & kinds || (detail && event->fact->detail == detail))
+			return event;
 	return NULL;
 }
 
@@ -214,7 +200,7 @@ static void add_in_order(struct diagnosis *diagnosis, struct incident *incident)
 	incident->next = earlier ? earlier->next : NULL;
 	incident->first = earlier ? earlier->first : incident->event;
 	EACH_EVIDENCE(incident, event)
-	event->incident = incident;
+		event->incident = incident;
 	if (!earlier) {
 		*at = incident;
 		diagnosis->count++;
@@ -329,7 +315,7 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 			CLAIM(incident, NOTE_ORDER_GUESSED);
 		}
 		EACH_EVIDENCE(incident, event)
-		event->incident = incident;
+			event->incident = incident;
 	}
 	find_quotes(diagnosis);
 }

@@ -104,8 +104,7 @@ void incident_note_absence(struct incident *incident, const struct log_node *nod
 	for (struct incident *each = (diagnosis)->latest; \
 	     each && each->number + RECENT_INCIDENTS > (diagnosis)->count; each = each->next)
 
-const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
+#define diagnosis_text(diagnosis, ...) take_format(&(diagnosis)->timeline.record->reading, __VA_ARGS__)
 
 /* Each adds incidents for the events that are not explained yet, and is called in this order. */
 void excuse_device_starts(struct diagnosis *diagnosis); /* device_losses.c; adds none */
@@ -142,7 +141,6 @@ void blame_own_card(struct incident *incident);
 void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first);
 
 /* ---- fencing.c ---- */
-
 /* Why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
 const char *fence_reason(const struct log_event *fence);
 void note_fencing_remedy(struct incident *incident, const struct log_event *failure);
@@ -154,7 +152,6 @@ bool fence_follows_departure(const struct log_event *fence);
 bool is_failure_of_loser(const struct log_timeline *timeline, const struct log_event *failure);
 
 /* ---- local_causes.c: each concludes the incident if the logs show that cause between its begin_ms and until_ms ---- */
-
 bool explain_by_pause(struct incident *incident, const struct log_node *node, int64_t until_ms);
 /* How corosync was killed, as exactly as the kernel or systemd says. */
 void conclude_kill(struct incident *incident, const struct log_event *killed);
@@ -179,7 +176,6 @@ void measure_outage(struct incident *incident, int64_t until_ms);
 int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event);
 
 /* ---- network_cards.c ---- */
-
 /* Cites and returns what the node's kernel said about its network card; NULL: nothing. */
 const struct log_event *cite_network_card(struct incident *incident, const struct log_node *node, int64_t until_ms);
 /* That of another node which lost its link at the same time; NULL: there is none. */
@@ -190,36 +186,24 @@ void note_card_failure(struct incident *incident, const struct log_event *card);
 void note_carrier_loss(struct incident *incident);
 
 /* ---- fragments.c ---- */
-
 /* That the node which saw others leave then restarted, as the loser of a fence race does. */
 void note_own_restart(struct incident *incident);
 /* The nodes to which resources cannot move. */
 void note_standby(struct incident *incident);
-
-/* ---- circumstances.c ---- */
-
-void note_circumstances(struct incident *incident);
-
-/* ---- agent_reasons.c ---- */
-
-void note_agent_reason(struct incident *incident);
-
-/* ---- join_failures.c ---- */
-
-/* Notes what is suspect in the nodelist, if that can be the cause. */
+void note_circumstances(struct incident *incident); /* circumstances.c */
+/* agent_reasons.c: false if the line has none. */
+bool note_exit_reason(struct incident *incident, struct log_event *failure);
+void note_agent_reason(struct incident *incident); /* agent_reasons.c */
+/* join_failures.c: notes what is suspect in the nodelist, if that can be the cause. */
 void note_nodelist(struct incident *incident);
 
 /* ---- recoveries.c ---- */
-
 /* Status output shows all of them in a quorate ring that is later than this one. */
 bool status_shows_return(const struct log_timeline *timeline, const struct ids *nodes, const struct log_event *ring);
 /* The first ring of another log from that time on in which the node is a member, and stays one; NULL: there is none. */
 struct log_event *find_later_membership(const struct log_timeline *timeline, const struct log_node *node, int64_t ms);
 void note_recovery(struct incident *incident);
-
-/* ---- prevention.c ---- */
-
-/* Simulates the incident with other settings, and notes those that help. */
+/* prevention.c: simulates the incident with other settings, and notes those that help. */
 void find_prevention(struct incident *incident);
 
 #endif

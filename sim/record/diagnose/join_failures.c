@@ -50,10 +50,10 @@ static bool is_kept_out(const struct log_timeline *timeline, const struct log_ev
 
 	if (ring && ring->fact->list.count == 1)
 		return true;
-	EACH_EVENT(timeline, other, around)
-	if (other->node != event->node && (!ring || (ring->fact->list.count && other->node->nodeid &&
-						     !ids_have(&ring->fact->list, other->node->nodeid))))
-		return true;
+	EACH_MATCH(timeline, other, around)
+		if (other->node != event->node && (!ring || (ring->fact->list.count && other->node->nodeid &&
+							     !ids_have(&ring->fact->list, other->node->nodeid))))
+			return true;
 	return false;
 }
 
@@ -109,9 +109,10 @@ static const struct log_node *find_running_peer(const struct log_timeline *timel
 static bool was_cut_off(const struct diagnosis *diagnosis, const struct log_event *boot)
 {
 	EACH_RECENT(diagnosis, incident)
-	if (incident->cause == CAUSE_NETWORK && incident->end_ms == NO_TIME && incident->event->ms < boot->ms &&
-	    (ids_have(&incident->nodes, boot->node->nodeid) || diagnosis->timeline.cluster_size == 2))
-		return true;
+		if (incident->cause == CAUSE_NETWORK && incident->end_ms == NO_TIME &&
+		    incident->event->ms < boot->ms &&
+		    (ids_have(&incident->nodes, boot->node->nodeid) || diagnosis->timeline.cluster_size == 2))
+			return true;
 	return false;
 }
 
@@ -125,15 +126,13 @@ static bool shows_other_member(const struct fact *ring, const struct log_node *n
 static void check_last_start(struct diagnosis *diagnosis, struct log_node *node, struct log_event *boot)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
-	const struct event_query after = {KINDS_ALL, node, boot->ms, NO_TIME};
 	struct log_event *ring = NULL, *waiting = NULL, *link = NULL;
 	struct log_event *fence = NULL; /* so it may have quorum after all */
 	const struct log_node *peer;
 	uint32_t peer_with_status;
 	struct incident *incident;
 
-	EACH_EVENT(timeline, event, after)
-	{
+	EACH_EVENT(timeline, event, KINDS_ALL, node, boot->ms, NO_TIME) {
 		const struct fact *fact = event->fact;
 
 		if (event < boot || fact->kind == FACT_STATUS)

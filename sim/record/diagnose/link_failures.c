@@ -27,17 +27,15 @@ struct link_history { /* of one link number */
 
 static bool was_last_link(const struct log_timeline *timeline, const struct log_event *down)
 {
-	const struct event_query query = {KIND(FACT_UNREACHABLE), down->node, down->ms, down->ms + SECOND_MS};
-	const struct event_query others = {KINDS_LINK, down->node, down->ms - SLACK_MS, down->ms + SLACK_MS};
 	uint32_t links = links_down_before(timeline, down);
 
-	EACH_EVENT(timeline, event, query)
-	if (event->fact->nodeid == down->fact->nodeid)
-		return true;
+	EACH_EVENT(timeline, event, KIND(FACT_UNREACHABLE), down->node, down->ms, down->ms + SECOND_MS)
+		if (event->fact->nodeid == down->fact->nodeid)
+			return true;
 	/* An excerpt may lack "has no active links". */
-	EACH_EVENT(timeline, event, others)
-	if (event->fact->kind == FACT_LINK_DOWN && event->fact->nodeid == down->fact->nodeid)
-		links |= LINK_BIT(event);
+	EACH_EVENT(timeline, event, KINDS_LINK, down->node, down->ms - SLACK_MS, down->ms + SLACK_MS)
+		if (event->fact->kind == FACT_LINK_DOWN && event->fact->nodeid == down->fact->nodeid)
+			links |= LINK_BIT(event);
 	return timeline->link_count > 1 && (uint32_t)__builtin_popcount(links) >= timeline->link_count;
 }
 

@@ -1,5 +1,4 @@
 /* Causes that several kinds of incident have in common. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/conf/conf.h"
@@ -30,26 +29,23 @@ static int64_t pause_duration_ms(const struct log_timeline *timeline, const stru
 static struct log_event *find_pause(const struct log_timeline *timeline, const struct log_node *node,
 				    int64_t begin_ms, int64_t until_ms)
 {
-	const struct event_query query = {KINDS_PAUSE, node, begin_ms, until_ms + PAUSE_MAX_MS};
 	struct log_event *found = NULL;
 
 	/* "Process pause detected" also comes without a pause, when rings form in quick succession. */
-	EACH_EVENT(timeline, pause, query)
-	if (pause->ms - pause->fact->number <= begin_ms + timeline->token_ms / 2 + SECOND_MS &&
-	    (!found || (found->fact->kind == pause->fact->kind ? pause->fact->number > found->fact->number
-							       : pause->fact->kind == FACT_NOT_SCHEDULED)))
-		found = pause;
+	EACH_EVENT(timeline, pause, KINDS_PAUSE, node, begin_ms, until_ms + PAUSE_MAX_MS)
+		if (pause->ms - pause->fact->number <= begin_ms + timeline->token_ms / 2 + SECOND_MS &&
+		    (!found || (found->fact->kind == pause->fact->kind ? pause->fact->number > found->fact->number
+								       : pause->fact->kind == FACT_NOT_SCHEDULED)))
+			found = pause;
 	return found;
 }
 
 /* The others take their links to a paused node down. */
 static void explain_links_to(const struct log_timeline *timeline, const struct log_event *pause, int64_t begin_ms)
 {
-	const struct event_query links = {KINDS_LINK, NULL, begin_ms, pause->ms + timeline->token_ms};
-
-	EACH_EVENT(timeline, link, links)
-	link->is_explained |=
-		link->node == pause->node || link->fact->nodeid == pause->node->nodeid || !pause->node->nodeid;
+	EACH_EVENT(timeline, link, KINDS_LINK, NULL, begin_ms, pause->ms + timeline->token_ms)
+		link->is_explained |= link->node == pause->node || link->fact->nodeid == pause->node->nodeid ||
+				      !pause->node->nodeid;
 }
 
 bool explain_by_pause(struct incident *incident, const struct log_node *node, int64_t until_ms)
@@ -78,12 +74,11 @@ bool explain_by_pause(struct incident *incident, const struct log_node *node, in
 
 void conclude_kill(struct incident *incident, const struct log_event *killed)
 {
-	const struct event_query query = {KIND(FACT_KILLED), killed->node, killed->ms - SYNC_MS,
-					  killed->ms + SYNC_MS};
 	uint32_t sign = 0;
 
-	EACH_EVENT(incident->timeline, event, query)
-	sign = sign ? sign : event->fact->detail;
+	EACH_EVENT(incident->timeline, event, KIND(FACT_KILLED), killed->node, killed->ms - SYNC_MS,
+		   killed->ms + SYNC_MS)
+		sign = sign ? sign : event->fact->detail;
 	CLAIM(incident,
 	      sign == SIGN_OUT_OF_MEMORY    ? VARIANT_OUT_OF_MEMORY
 	      : sign == SIGN_KILLED_BY_PEER ? VARIANT_KILLED_BY_PEER
@@ -96,14 +91,13 @@ void conclude_kill(struct incident *incident, const struct log_event *killed)
 void note_quorum_losses(struct incident *incident, int64_t from_ms, int64_t to_ms)
 {
 	const struct log_timeline *timeline = incident->timeline;
-	const struct event_query changes = {KIND(FACT_QUORATE), NULL, from_ms, to_ms};
 	struct ids lost = {0};
 
-	EACH_EVENT(timeline, change, changes)
-	if (!change->fact->number && change->node->nodeid)
-		ids_add(timeline->record, &lost, change->node->nodeid);
-	else if (!change->fact->number)
-		CLAIM(incident, NOTE_LOST_QUORUM, .node = change->node);
+	EACH_EVENT(timeline, change, KIND(FACT_QUORATE), NULL, from_ms, to_ms)
+		if (!change->fact->number && change->node->nodeid)
+			ids_add(timeline->record, &lost, change->node->nodeid);
+		else if (!change->fact->number)
+			CLAIM(incident, NOTE_LOST_QUORUM, .node = change->node);
 	if (lost.count)
 		CLAIM(incident, NOTE_LOST_QUORUM, .nodes = lost);
 }
@@ -130,12 +124,11 @@ uint32_t links_down_before(const struct log_timeline *timeline, const struct log
 /* Later lines of the link may belong to another incident. With knet, one that fails again has been up. */
 bool stays_down(const struct log_timeline *timeline, const struct log_event *down, int64_t until_ms)
 {
-	const struct event_query later = {KINDS_LINK, down->node, down->ms, until_ms};
-
-	EACH_EVENT(timeline, event, later)
-	if (event > down && event->fact->nodeid == down->fact->nodeid && event->fact->number == down->fact->number &&
-	    (event->fact->kind == FACT_LINK_UP || event->fact->nodeid))
-		return false;
+	EACH_EVENT(timeline, event, KINDS_LINK, down->node, down->ms, until_ms)
+		if (event > down && event->fact->nodeid == down->fact->nodeid &&
+		    event->fact->number == down->fact->number &&
+		    (event->fact->kind == FACT_LINK_UP || event->fact->nodeid))
+			return false;
 	return true;
 }
 
@@ -174,11 +167,9 @@ bool is_mtu_trouble(const struct log_event *event)
 
 struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
 {
-	const struct event_query query = {KINDS_MTU, NULL, from_ms, to_ms};
-
-	EACH_EVENT(timeline, event, query)
-	if (is_mtu_trouble(event))
-		return event;
+	EACH_EVENT(timeline, event, KINDS_MTU, NULL, from_ms, to_ms)
+		if (is_mtu_trouble(event))
+			return event;
 	return NULL;
 }
 
@@ -261,12 +252,10 @@ bool explain_by_bad_path(struct incident *incident, int64_t until_ms)
 /* The time that a node took to restart is no part of an outage. */
 static bool has_restart(const struct log_timeline *timeline, const struct incident *incident, int64_t until_ms)
 {
-	const struct event_query starts = {KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT) | KIND(FACT_FENCED) |
-						   KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET),
-					   NULL, incident->event->ms, until_ms};
-
-	EACH_EVENT(timeline, start, starts)
-	{
+	EACH_EVENT(timeline, start,
+		   KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT) | KIND(FACT_FENCED) | KIND(FACT_WATCHDOG_EXPIRED) |
+			   KIND(FACT_SBD_RESET),
+		   NULL, incident->event->ms, until_ms) {
 		const struct log_node *node = timeline_subject(timeline, start);
 
 		if (!node || ids_have(&incident->nodes, node->nodeid) ||

@@ -485,11 +485,9 @@ struct log_event *timeline_last(const struct log_timeline *timeline, struct even
 struct log_event *timeline_first_sign(const struct log_timeline *timeline, uint32_t sign, const struct log_node *node,
 				      int64_t from_ms, int64_t to_ms)
 {
-	const struct event_query signs = {KIND(FACT_SIGN), node, from_ms, to_ms};
-
-	EACH_EVENT(timeline, event, signs)
-	if (event->fact->detail == sign)
-		return event;
+	EACH_EVENT(timeline, event, KIND(FACT_SIGN), node, from_ms, to_ms)
+		if (event->fact->detail == sign)
+			return event;
 	return NULL;
 }
 
@@ -498,25 +496,23 @@ struct log_event *timeline_nearest(const struct log_timeline *timeline, struct e
 {
 	struct log_event *nearest = NULL;
 
-	EACH_EVENT(timeline, event, query)
-	if (event->fact->detail == detail && (!nearest || llabs(event->ms - ms) < llabs(nearest->ms - ms)))
-		nearest = event;
+	EACH_MATCH(timeline, event, query)
+		if (event->fact->detail == detail && (!nearest || llabs(event->ms - ms) < llabs(nearest->ms - ms)))
+			nearest = event;
 	return nearest;
 }
 
 void timeline_explain(const struct log_timeline *timeline, struct event_query query)
 {
-	EACH_EVENT(timeline, event, query)
-	event->is_explained = true;
+	EACH_MATCH(timeline, event, query)
+		event->is_explained = true;
 }
 
 bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
 {
-	const struct event_query query = {KIND(FACT_RING), NULL, from_ms, to_ms};
-
-	EACH_EVENT(timeline, ring, query)
-	if (ring->fact->left.count)
-		return true;
+	EACH_EVENT(timeline, ring, KIND(FACT_RING), NULL, from_ms, to_ms)
+		if (ring->fact->left.count)
+			return true;
 	return false;
 }
 

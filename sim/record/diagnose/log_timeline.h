@@ -133,9 +133,10 @@ struct log_event *node_state(const struct log_timeline *timeline, enum node_stat
 #define is_pacemaker_stopping(timeline, node, ms) \
 	node_state(timeline, STATE_PACEMAKER_STOPPING, node, (ms)-30 * MINUTE_MS, ms)
 
-#define EACH_EVENT(timeline, event, query)                                     \
+#define EACH_MATCH(timeline, event, query)                                     \
 	for (struct log_event *event = timeline_first(timeline, query); event; \
 	     event = timeline_next(timeline, event, query))
+#define EACH_EVENT(timeline, event, ...) EACH_MATCH(timeline, event, ((struct event_query){__VA_ARGS__}))
 
 /* Does a node leave a ring in this period? */
 bool timeline_has_departure(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);

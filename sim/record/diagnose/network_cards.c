@@ -27,11 +27,9 @@ const struct log_event *cite_network_card(struct incident *incident, const struc
 /* A card also loses its link when the machine at the other end of a direct cable goes down. */
 struct log_event *find_other_card(const struct log_timeline *timeline, const struct log_event *card)
 {
-	const struct event_query around = {KIND(FACT_NIC_DOWN), NULL, card->ms - TOGETHER_MS, card->ms + TOGETHER_MS};
-
-	EACH_EVENT(timeline, other, around)
-	if (other->node != card->node && !other->fact->detail && !card->fact->detail)
-		return other;
+	EACH_EVENT(timeline, other, KIND(FACT_NIC_DOWN), NULL, card->ms - TOGETHER_MS, card->ms + TOGETHER_MS)
+		if (other->node != card->node && !other->fact->detail && !card->fact->detail)
+			return other;
 	return NULL;
 }
 
@@ -70,8 +68,7 @@ static struct log_event *find_carrier_return(const struct log_timeline *timeline
 						  KIND(FACT_SBD_RESET),
 					  NULL, down->ms, down->ms + CARRIER_LOSS_MAX_MS};
 
-	EACH_EVENT(timeline, event, later)
-	{
+	EACH_MATCH(timeline, event, later) {
 		const struct log_node *node = timeline_subject(timeline, event);
 
 		if (event < down || (node && node != down->node))

@@ -25,10 +25,12 @@ struct what_if {
 	const char *quorum; /* more keys of the scenario's cluster; NULL: none */
 };
 
+enum kept { KEPT_RING, KEPT_NODE, KEPT_QUORUM, KEPT_COUNT };
+
 struct what_if_result {
 	uint32_t nodes;
-	bool has_run;                              /* false: the timeouts of a log are none that corosync accepts */
-	bool forms_ring, drops_node, loses_quorum; /* as node 1 sees it */
+	bool has_run;           /* false: the timeouts of a log are none that corosync accepts */
+	bool loses[KEPT_COUNT]; /* as node 1 sees it */
 };
 
 /* An excerpt may name no node. The smallest cluster has the shortest timeouts, so advice for it holds for any. */
@@ -97,9 +99,9 @@ static void watch_first_node(void *ctx, const struct world_view *view, const str
 	(void)view;
 	if (observation->node != 0 || observation->step < FAULT_STEP)
 		return;
-	result->forms_ring |= observation->kind == OBSERVE_RING;
-	result->drops_node |= observation->kind == OBSERVE_RING && observation->count < result->nodes;
-	result->loses_quorum |= observation->kind == OBSERVE_PRIMARY && !observation->number;
+	result->loses[KEPT_RING] |= observation->kind == OBSERVE_RING;
+	result->loses[KEPT_NODE] |= observation->kind == OBSERVE_RING && observation->count < result->nodes;
+	result->loses[KEPT_QUORUM] |= observation->kind == OBSERVE_PRIMARY && !observation->number;
 }
 
 static struct what_if_result simulate(const struct what_if *what_if)
@@ -124,31 +126,17 @@ static struct what_if_result simulate(const struct what_if *what_if)
 	return result;
 }
 
-static bool keeps_node(const struct what_if *what_if)
+static bool keeps(enum kept kept, const struct what_if *what_if)
 {
 	const struct what_if_result result = simulate(what_if);
 
-	return result.has_run && !result.drops_node;
-}
-
-static bool keeps_ring(const struct what_if *what_if)
-{
-	const struct what_if_result result = simulate(what_if);
-
-	return result.has_run && !result.forms_ring;
-}
-
-static bool keeps_quorum(const struct what_if *what_if)
-{
-	const struct what_if_result result = simulate(what_if);
-
-	return result.has_run && !result.loses_quorum;
+	return result.has_run && !result.loses[kept];
 }
 
 static bool has_margin(struct what_if what_if)
 {
 	what_if.duration_ms = what_if.duration_ms * 100 / KNET_SAFE_PERCENT;
-	return keeps_node(&what_if);
+	return keeps(KEPT_NODE, &what_if);
 }
 
 static int64_t detection_ms(const struct log_timeline *timeline, uint32_t token_ms)
@@ -156,7 +144,7 @@ static int64_t detection_ms(const struct log_timeline *timeline, uint32_t token_
 	return (int64_t)token_in_force_ms(timeline, token_ms) * 11 / 5;
 }
 
-static void advise_token(struct incident *incident, struct what_if what_if, bool (*passes)(const struct what_if *))
+static void advise_token(struct incident *incident, struct what_if what_if, enum kept kept)
 {
 	static const uint32_t tokens_ms[] = {3000, 5000, 10000, 15000, 20000, 30000};
 	const struct log_timeline *timeline = what_if.timeline;
@@ -167,10 +155,10 @@ static void advise_token(struct incident *incident, struct what_if what_if, bool
 		if (tokens_ms[i] <= current_ms ||
 		    (timeline->is_proxmox && detection_ms(timeline, tokens_ms[i]) > PROXMOX_CHANGE_MAX_MS))
 			continue;
-		if (passes == keeps_ring && tokens_ms[i] > RING_TOKEN_FACTOR_MAX * what_if.duration_ms)
+		if (kept == KEPT_RING && tokens_ms[i] > RING_TOKEN_FACTOR_MAX * what_if.duration_ms)
 			return;
 		what_if.token_ms = tried_ms = tokens_ms[i];
-		if (!passes(&what_if))
+		if (!keeps(kept, &what_if))
 			continue;
 		CLAIM(incident,
 		      detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS && !timeline->has_pacemaker
@@ -182,7 +170,7 @@ static void advise_token(struct incident *incident, struct what_if what_if, bool
 			CLAIM(incident, NOTE_REMOVE_CONSENSUS);
 		if (!timeline->conf && timeline->coefficient_ms != TOTEM_TOKEN_COEFFICIENT_MS)
 			CLAIM(incident, NOTE_COEFFICIENT, .n = timeline->coefficient_ms);
-		if (passes == keeps_node && !has_margin(what_if))
+		if (kept == KEPT_NODE && !has_margin(what_if))
 			CLAIM(incident, NOTE_LITTLE_MARGIN);
 		if (timeline->conf && unsimulated_has_heartbeats(&timeline->conf->conf->map, &timeline->conf->totem,
 								 timeline->conf->nodelist_count))
@@ -191,7 +179,7 @@ static void advise_token(struct incident *incident, struct what_if what_if, bool
 			CLAIM(incident, NOTE_RAISE_TOKEN);
 		return;
 	}
-	if (incident->was_dropped && passes == keeps_node && !incident->may_be_shorter)
+	if (incident->was_dropped && kept == KEPT_NODE && !incident->may_be_shorter)
 		CLAIM(incident, NOTE_NO_TOKEN_HELPS, .n = tried_ms, .ms = what_if.duration_ms);
 }
 
@@ -207,9 +195,9 @@ static bool has_outlasted_reboot(const struct incident *outage)
 static void advise_for_short_outage(struct incident *incident, struct what_if what_if)
 {
 	what_if.duration_ms = SHORT_OUTAGE_MS;
-	if (has_outlasted_reboot(incident) || keeps_node(&what_if))
+	if (has_outlasted_reboot(incident) || keeps(KEPT_NODE, &what_if))
 		return;
-	advise_token(incident, what_if, keeps_node);
+	advise_token(incident, what_if, KEPT_NODE);
 	CLAIM(incident, NOTE_MAY_HAVE_BEEN_LONGER);
 }
 
@@ -217,16 +205,16 @@ static void advise_for_short_outage(struct incident *incident, struct what_if wh
 static void advise_for_carrier_loss(struct incident *incident, struct what_if what_if)
 {
 	what_if.duration_ms = incident->nic_down_ms;
-	if (what_if.duration_ms > MINUTE_MS || keeps_node(&what_if))
+	if (what_if.duration_ms > MINUTE_MS || keeps(KEPT_NODE, &what_if))
 		return;
-	advise_token(incident, what_if, keeps_node);
+	advise_token(incident, what_if, KEPT_NODE);
 	CLAIM(incident, NOTE_MAY_OUTLAST_CARRIER, .ms = what_if.duration_ms);
 }
 
 static void advise_link(struct incident *incident, struct what_if what_if)
 {
 	what_if.fault = VERB_LINK;
-	if (what_if.timeline->link_count == 1 && what_if.timeline->has_knet && keeps_node(&what_if))
+	if (what_if.timeline->link_count == 1 && what_if.timeline->has_knet && keeps(KEPT_NODE, &what_if))
 		CLAIM(incident, NOTE_SECOND_LINK);
 }
 
@@ -256,24 +244,24 @@ static void advise_quorum(struct incident *incident, struct what_if what_if)
 	what_if.fault = VERB_PARTITION;
 	what_if.duration_ms = LONG_OUTAGE_MS;
 	what_if.quorum = ", qnetd: true, quorum: {device: {model: net, votes: 1}}";
-	if (keeps_quorum(&what_if))
+	if (keeps(KEPT_QUORUM, &what_if))
 		CLAIM(incident, NOTE_QUORUM_DEVICE, .n = is_down, .m = timeline->cluster_size);
 	if (timeline->cluster_size != 2 || !timeline->has_pacemaker ||
 	    (timeline->conf && timeline->conf->conf->config.two_node))
 		return;
 	what_if.quorum = ", quorum: {two_node: true}";
-	if (keeps_quorum(&what_if))
+	if (keeps(KEPT_QUORUM, &what_if))
 		CLAIM(incident, NOTE_TWO_NODE);
 }
 
 /* as_it_was: the run with the present timeouts. */
 static void advise_timeouts(struct incident *incident, struct what_if what_if, struct what_if_result as_it_was)
 {
-	if (incident->duration_ms && as_it_was.drops_node)
-		advise_token(incident, what_if, keeps_node);
-	else if (incident->cause == CAUSE_PAUSE && as_it_was.forms_ring &&
+	if (incident->duration_ms && as_it_was.loses[KEPT_NODE])
+		advise_token(incident, what_if, KEPT_NODE);
+	else if (incident->cause == CAUSE_PAUSE && as_it_was.loses[KEPT_RING] &&
 		 incident_cited(incident, KIND(FACT_TOKEN) | KIND(FACT_LOST), 0))
-		advise_token(incident, what_if, keeps_ring);
+		advise_token(incident, what_if, KEPT_RING);
 	else if (incident->nic_down_ms)
 		advise_for_carrier_loss(incident, what_if);
 	else if (incident->cause == CAUSE_NETWORK && !incident->duration_ms && what_if.token_ms < TOTEM_TOKEN_MS)
@@ -288,8 +276,8 @@ static void advise_for_lost_token(struct incident *incident, struct what_if what
 	    timeline_has_departure(what_if.timeline, incident->begin_ms, incident->end_ms))
 		return;
 	what_if.duration_ms = (incident->end_ms - incident->begin_ms) / SECOND_MS * SECOND_MS + SECOND_MS;
-	if (what_if.duration_ms <= SHORT_OUTAGE_MS && !keeps_ring(&what_if))
-		advise_token(incident, what_if, keeps_ring);
+	if (what_if.duration_ms <= SHORT_OUTAGE_MS && !keeps(KEPT_RING, &what_if))
+		advise_token(incident, what_if, KEPT_RING);
 }
 
 void find_prevention(struct incident *incident)

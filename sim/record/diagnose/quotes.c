@@ -25,11 +25,9 @@ static struct log_node *host_of(const struct log_timeline *timeline, const struc
 
 static bool is_cited(const struct log_timeline *timeline, const struct log_event *line)
 {
-	const struct event_query same = {KINDS_ALL, line->node, line->ms - SECOND_MS, line->ms + SECOND_MS};
-
-	EACH_EVENT(timeline, event, same)
-	if (event->incident && event->fact->line == line->fact->line && event->fact->path == line->fact->path)
-		return true;
+	EACH_EVENT(timeline, event, KINDS_ALL, line->node, line->ms - SECOND_MS, line->ms + SECOND_MS)
+		if (event->incident && event->fact->line == line->fact->line && event->fact->path == line->fact->path)
+			return true;
 	return false;
 }
 
@@ -37,13 +35,12 @@ static bool is_cited(const struct log_timeline *timeline, const struct log_event
 static void find_incident(const struct log_timeline *timeline, struct quote *quote)
 {
 	const int64_t ms = quote->event.ms, span_ms = quote->warning->span_ms;
-	const struct event_query around = {KINDS_ALL, NULL, ms - NEAR_MS,
-					   ms + NEAR_MS + (span_ms < CHRONIC_MS ? span_ms : 0)};
 	const struct log_event *before = NULL, *after = NULL;
 
-	EACH_EVENT(timeline, event, around)
-	if (event->incident && !after)
-		*(event->ms < ms ? &before : &after) = event;
+	EACH_EVENT(timeline, event, KINDS_ALL, NULL, ms - NEAR_MS,
+		   ms + NEAR_MS + (span_ms < CHRONIC_MS ? span_ms : 0))
+		if (event->incident && !after)
+			*(event->ms < ms ? &before : &after) = event;
 	if (before && (!after || (ms - before->ms <= SAME_MOMENT_MS && ms - before->ms < after->ms - ms)))
 		after = before;
 	for (quote->incident = after ? after->incident : NULL; quote->incident && quote->incident->shown_by;)
@@ -118,8 +115,8 @@ void find_quotes(struct diagnosis *diagnosis)
 					    .warning = warning,
 					    .count = warning->count,
 					    .number = timeline->record->warning_count - count};
-		if (!is_cited(timeline, &all[count].event))
-			find_incident(timeline, &all[count++]);
+		find_incident(timeline, &all[count]);
+		count += !(all[count].incident && (warning->is_aftermath || is_cited(timeline, &all[count].event)));
 	}
 	count = fold_repeats(all, count);
 	qsort(all, count, sizeof *all, compare_by_weight);

@@ -49,23 +49,19 @@ bool status_shows_return(const struct log_timeline *timeline, const struct ids *
 
 static bool leaves_again(const struct log_timeline *timeline, const struct log_event *ring, uint32_t nodeid)
 {
-	const struct event_query soon = {KIND(FACT_RING), ring->node, ring->ms, ring->ms + EXIT_MS};
-
-	EACH_EVENT(timeline, next, soon)
-	if (next > ring && ids_have(&next->fact->left, nodeid))
-		return true;
+	EACH_EVENT(timeline, next, KIND(FACT_RING), ring->node, ring->ms, ring->ms + EXIT_MS)
+		if (next > ring && ids_have(&next->fact->left, nodeid))
+			return true;
 	return false;
 }
 
 struct log_event *find_later_membership(const struct log_timeline *timeline, const struct log_node *node, int64_t ms)
 {
-	const struct event_query later = {KIND(FACT_RING), NULL, ms, NO_TIME};
-
-	EACH_EVENT(timeline, ring, later)
-	if (ring->node != node && node->nodeid && ring->fact->list.count != 1 &&
-	    (ids_have(&ring->fact->list, node->nodeid) || ids_have(&ring->fact->joined, node->nodeid)) &&
-	    !leaves_again(timeline, ring, node->nodeid))
-		return ring;
+	EACH_EVENT(timeline, ring, KIND(FACT_RING), NULL, ms, NO_TIME)
+		if (ring->node != node && node->nodeid && ring->fact->list.count != 1 &&
+		    (ids_have(&ring->fact->list, node->nodeid) || ids_have(&ring->fact->joined, node->nodeid)) &&
+		    !leaves_again(timeline, ring, node->nodeid))
+			return ring;
 	return NULL;
 }
 
@@ -86,14 +82,13 @@ static void note_later_join(struct incident *incident, const struct log_event *t
 {
 	const struct log_timeline *timeline = incident->timeline;
 	const struct log_event *last = last_event(timeline, KIND(trouble->fact->kind), NULL, trouble->ms, NO_TIME);
-	const struct event_query later = {KIND(FACT_RING), NULL, last ? last->ms + 1 : NO_TIME, NO_TIME};
 
-	EACH_EVENT(timeline, ring, later)
-	if (ring->fact->joined.count && ring->fact->list.count > 1) {
-		incident_cite(incident, ring);
-		CLAIM(incident, NOTE_RING_AFTERWARDS, .nodes = ring->fact->list);
-		return;
-	}
+	EACH_EVENT(timeline, ring, KIND(FACT_RING), NULL, last ? last->ms + 1 : NO_TIME, NO_TIME)
+		if (ring->fact->joined.count && ring->fact->list.count > 1) {
+			incident_cite(incident, ring);
+			CLAIM(incident, NOTE_RING_AFTERWARDS, .nodes = ring->fact->list);
+			return;
+		}
 }
 
 void note_recovery(struct incident *incident)
@@ -102,17 +97,16 @@ void note_recovery(struct incident *incident)
 	const struct log_event *trouble = incident->repeats ? incident->last : incident->event;
 	const struct recovery recovery = recovery_from(incident);
 	int64_t last_ms = is_stated(incident) && incident->end_ms > trouble->ms ? incident->end_ms : trouble->ms;
-	const struct event_query later = {recovery.kinds, trouble->node, last_ms + recovery.after_ms, NO_TIME};
 
-	EACH_EVENT(timeline, event, later)
-	if (event > trouble && ends(trouble, event)) {
-		incident_cite(incident, event);
-		if (trouble->fact->kind == FACT_OLD_CONFIG)
-			CLAIM(incident, NOTE_NO_REMEDY);
-		CLAIM(incident, recovery.claim, .node = event->node,
-		      .ms = incident->repeats ? NO_TIME : event->ms - trouble->ms);
-		return;
-	}
+	EACH_EVENT(timeline, event, recovery.kinds, trouble->node, last_ms + recovery.after_ms, NO_TIME)
+		if (event > trouble && ends(trouble, event)) {
+			incident_cite(incident, event);
+			if (trouble->fact->kind == FACT_OLD_CONFIG)
+				CLAIM(incident, NOTE_NO_REMEDY);
+			CLAIM(incident, recovery.claim, .node = event->node,
+			      .ms = incident->repeats ? NO_TIME : event->ms - trouble->ms);
+			return;
+		}
 	if (trouble->fact->kind == FACT_OLD_CONFIG)
 		note_later_membership(incident, trouble);
 	else if (trouble->fact->kind == FACT_BAD_PACKET || trouble->fact->kind == FACT_REJECTED_PACKET)

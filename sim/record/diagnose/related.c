@@ -44,9 +44,9 @@ static bool is_near(const struct incident_pair *pair, int64_t within_ms)
 static bool is_notice_of_fencing(const struct incident_pair *pair)
 {
 	EACH_EVIDENCE(pair->whole, fence)
-	if (fence->fact->kind == FACT_FENCED && llabs(fence->ms - pair->event->ms) <= SAME_FENCE_MS &&
-	    timeline_subject(pair->timeline, fence) == pair->event->node)
-		return true;
+		if (fence->fact->kind == FACT_FENCED && llabs(fence->ms - pair->event->ms) <= SAME_FENCE_MS &&
+		    timeline_subject(pair->timeline, fence) == pair->event->node)
+			return true;
 	return false;
 }
 
@@ -67,8 +67,8 @@ static bool precedes_reset(const struct incident_pair *pair)
 	    whole->event->ms > pair->part->end_ms + RESET_MS)
 		return false;
 	EACH_EVIDENCE(whole, event)
-	if (KIND(event->fact->kind) & kinds && event->node == pair->event->node)
-		return true;
+		if (KIND(event->fact->kind) & kinds && event->node == pair->event->node)
+			return true;
 	return false;
 }
 
@@ -77,8 +77,7 @@ static bool is_reason_of_fencing(const struct incident_pair *pair)
 {
 	const struct log_event *stop = pair->event;
 
-	EACH_EVIDENCE(pair->whole, fence)
-	{
+	EACH_EVIDENCE(pair->whole, fence) {
 		const char *reason = pair->whole->cause == CAUSE_FENCING ? fence_reason(fence) : NULL;
 
 		if (reason && fence->fact->name && llabs(fence->ms - stop->ms) <= SAME_FENCE_MS &&
@@ -96,22 +95,17 @@ static bool names_same(const struct incident_pair *pair)
 	return one && other && strcmp(one, other) == 0;
 }
 
-static bool was_fenced(const struct incident_pair *pair)
+static bool has_same_place(const struct incident_pair *pair)
 {
-	return pair->whole->cause == CAUSE_FENCING && names_same(pair);
-}
-
-static bool answers_request(const struct incident_pair *pair)
-{
-	return was_fenced(pair) && is_near(pair, SAME_FENCE_MS);
+	return is_same_name(pair->whole->event->fact->place, pair->event->fact->place);
 }
 
 static const struct log_event *find_fencing(const struct incident *incident, enum fact_kind result,
 					    const char *target)
 {
 	EACH_EVIDENCE(incident, fence)
-	if (fence->fact->kind == result && fence->fact->name && strcmp(fence->fact->name, target) == 0)
-		return fence;
+		if (fence->fact->kind == result && fence->fact->name && strcmp(fence->fact->name, target) == 0)
+			return fence;
 	return NULL;
 }
 
@@ -143,10 +137,10 @@ static bool follows_quorum_loss(const struct incident_pair *pair)
 	const struct log_event *event = pair->event;
 
 	EACH_EVIDENCE(pair->whole, loss)
-	if (pair->whole->was_dropped && !is_status(event) && loss->fact->kind == FACT_QUORATE &&
-	    !loss->fact->number && loss->node == event->node && loss->ms <= event->ms &&
-	    event->ms - loss->ms <= ELECTION_MS)
-		return true;
+		if (pair->whole->was_dropped && !is_status(event) && loss->fact->kind == FACT_QUORATE &&
+		    !loss->fact->number && loss->node == event->node && loss->ms <= event->ms &&
+		    event->ms - loss->ms <= ELECTION_MS)
+			return true;
 	return false;
 }
 
@@ -167,12 +161,12 @@ static bool leaves_alone(const struct incident_pair *pair)
 	    !(is_status(pair->event) || (pair->event->ms >= pair->whole->event->ms && is_near(pair, ATTEMPT_MS))))
 		return false;
 	EACH_EVIDENCE(pair->whole, event)
-	if (may_be_same(event->node, pair->event->node)) {
-		const struct log_event *ring = last_of(pair, KIND(FACT_RING), event->node);
-		const struct log_event *quorum = last_of(pair, KINDS_QUORUM, event->node);
+		if (may_be_same(event->node, pair->event->node)) {
+			const struct log_event *ring = last_of(pair, KIND(FACT_RING), event->node);
+			const struct log_event *quorum = last_of(pair, KINDS_QUORUM, event->node);
 
-		return (!ring || ring->fact->list.count == 1) && !(quorum && quorum->fact->number);
-	}
+			return (!ring || ring->fact->list.count == 1) && !(quorum && quorum->fact->number);
+		}
 	return false;
 }
 
@@ -187,9 +181,9 @@ static bool still_lacks_quorum(const struct incident_pair *pair)
 	if (pair->part->cause != CAUSE_NO_QUORUM || !is_status(pair->event) || !is_lasting_absence(pair->whole))
 		return false;
 	EACH_EVIDENCE(pair->whole, loss)
-	if (loss->fact->kind == FACT_QUORATE && may_be_same(loss->node, pair->event->node) &&
-	    loss == last_of(pair, KIND(FACT_QUORATE), loss->node))
-		return !loss->fact->number;
+		if (loss->fact->kind == FACT_QUORATE && may_be_same(loss->node, pair->event->node) &&
+		    loss == last_of(pair, KIND(FACT_QUORATE), loss->node))
+			return !loss->fact->number;
 	return false;
 }
 
@@ -257,7 +251,7 @@ static uint64_t cited_kinds(const struct incident *incident)
 	uint64_t kinds = 0;
 
 	EACH_EVIDENCE(incident, event)
-	kinds |= event->node == incident->event->node ? KIND(event->fact->kind) : 0;
+		kinds |= event->node == incident->event->node ? KIND(event->fact->kind) : 0;
 	return kinds;
 }
 
@@ -305,8 +299,8 @@ static bool is_during(const struct incident_pair *pair, int64_t ms)
 	if (first->fact->kind == FACT_RETRANSMIT && ms >= first->ms && ms <= pair->whole->end_ms)
 		return true;
 	EACH_EVIDENCE(pair->whole, event)
-	if (KIND(event->fact->kind) & kinds && llabs(event->ms - ms) <= NEAR_MS)
-		return true;
+		if (KIND(event->fact->kind) & kinds && llabs(event->ms - ms) <= NEAR_MS)
+			return true;
 	/* It cites only the first and the last failure. */
 	return pair->whole->cause == CAUSE_LINK_FLAPS && ms >= first->ms &&
 	       ms <= pair->whole->evidence[pair->whole->evidence_count - 1]->ms &&
@@ -352,6 +346,11 @@ static bool leads_to_departure(const struct incident_pair *pair)
 	       pair->whole->begin_ms - pair->part->end_ms <= NEAR_MS;
 }
 
+static bool is_only_retransmits(const struct incident_pair *pair)
+{
+	return pair->event->fact->kind == FACT_RETRANSMIT && !pair->part->was_dropped && !pair->timeline->lacks_times;
+}
+
 /* A late or lost token amid retransmissions is no second episode. */
 static bool interrupts_retransmits(const struct incident_pair *pair)
 {
@@ -361,21 +360,15 @@ static bool interrupts_retransmits(const struct incident_pair *pair)
 	       !pair->timeline->lacks_times && is_during(pair, pair->event->ms);
 }
 
-static bool follows_from_mtu(const struct incident_pair *pair)
-{
-	return pair->event->fact->kind == FACT_RETRANSMIT && pair->part->cause == CAUSE_PACKET_LOSS &&
-	       !pair->part->was_dropped && pair->whole->cause == CAUSE_MTU && !pair->timeline->lacks_times &&
-	       is_near(pair, ATTEMPT_MS);
-}
-
 static bool lowers_same_mtu(const struct incident_pair *pair)
 {
 	if (pair->event->fact->kind != FACT_PATH_MTU || pair->whole->cause != CAUSE_MTU)
 		return false;
 	EACH_EVIDENCE(pair->whole, event)
-	if (event->fact->kind == FACT_MTU_TROUBLE && event->node == pair->event->node &&
-	    event->fact->nodeid == pair->event->fact->nodeid && llabs(event->ms - pair->event->ms) <= ATTEMPT_MS)
-		return true;
+		if (event->fact->kind == FACT_MTU_TROUBLE && event->node == pair->event->node &&
+		    event->fact->nodeid == pair->event->fact->nodeid &&
+		    llabs(event->ms - pair->event->ms) <= ATTEMPT_MS)
+			return true;
 	return false;
 }
 
@@ -390,17 +383,6 @@ static bool repeats_statement(const struct incident_pair *pair)
 	       (logged->detail == shown->detail ||
 		(logged->detail == STATEMENT_HA_NO_NODE && shown->detail == STATEMENT_HA_RECOVERY)) &&
 	       (!logged->place || !shown->place || strcmp(logged->place, shown->place) == 0);
-}
-
-static bool leaves_no_node(const struct incident_pair *pair)
-{
-	return names_same(pair) &&
-	       (is_status(pair->whole->event) || pair->event->ms <= pair->whole->end_ms + NEAR_MS);
-}
-
-static bool is_later(const struct incident_pair *pair)
-{
-	return pair->event > pair->whole->event;
 }
 
 /* Pacemaker stops a resource that has failed, and fences the node if that fails too. */
@@ -468,11 +450,11 @@ static void as_same_split(const struct incident_pair *pair)
 static void as_likely_reason(const struct incident_pair *pair)
 {
 	EACH_EVIDENCE(pair->whole, fence)
-	if (fence_reason(fence) && !fence_follows_departure(fence)) {
-		CLAIM(pair->whole, NOTE_FENCE_REASON, .name = fence_reason(fence));
-		CLAIM(pair->whole, NOTE_NO_DOUBT);
-		return;
-	}
+		if (fence_reason(fence) && !fence_follows_departure(fence)) {
+			CLAIM(pair->whole, NOTE_FENCE_REASON, .name = fence_reason(fence));
+			CLAIM(pair->whole, NOTE_NO_DOUBT);
+			return;
+		}
 }
 
 static void as_lost_disk(const struct incident_pair *pair)
@@ -492,7 +474,7 @@ static void as_other_side(const struct incident_pair *pair)
 	incident_add_node(pair->whole, pair->event->node);
 }
 
-enum { SAME_NODE = 1, SAME_NAME = 2, FROM_STATUS = 4 /* the part is, and the whole is not */ };
+enum { SAME_NODE = 1, SAME_NAME = 2, LATER = 4, FROM_STATUS = 8 /* the part is, and the whole is not */ };
 
 #define VARIANTS_MAX 6u
 #define DEVICE_LOSSES VARIANT_DEVICE_LOST, VARIANT_DEVICE_UNREACHABLE
@@ -511,14 +493,41 @@ static const struct relation {
 	uint32_t wholes[VARIANTS_MAX]; /* none: any, but no statement if the part must be one */
 	unsigned flags;
 	int64_t before_ms, after_ms; /* the whole, in which the part begins; both 0: at any time */
+	uint32_t causes;             /* of the whole; 0: any */
 } relations[] = {
+	{{STATEMENT_CANNOT_FENCE}, .wholes = {STATEMENT_NEEDS_QUORUM}, SAME_NODE, SECOND_MS, SECOND_MS},
+	{{STATEMENT_CANNOT_FENCE},
+	 .claim = NOTE_PART_AS_EFFECT,
+	 .wholes = {STATEMENT_NO_FENCE_DEVICE},
+	 0,
+	 0,
+	 SECOND_MS},
+	{{STATEMENT_UNCLEAN}, .wholes = {STATEMENT_NO_DC}, SAME_NODE},
+	{{STATEMENT_SBD_DISK, STATEMENT_SBD_FEW_DISKS},
+	 .wholes = {STATEMENT_SBD_SLOT},
+	 SAME_NODE,
+	 SECOND_MS,
+	 SECOND_MS},
+	{{STATEMENT_MONITOR_FAILED}, .wholes = {STATEMENT_REMOTE_LOST}, SAME_NAME, SECOND_MS, SECOND_MS},
+	{{STATEMENT_FAIL_COUNT},
+	 has_same_place,
+	 .wholes = {STATEMENT_STOP_FAILED, STATEMENT_START_FAILED},
+	 SAME_NAME,
+	 SECOND_MS,
+	 SECOND_MS},
 	{{STATEMENT_NEEDS_QUORUM}, follows_quorum_loss, .claim = NOTE_QUORUM_POLICY},
 	{{STATEMENT_UNCLEAN, STATEMENT_FENCE_HISTORY}, .holds = shows_failed_fencing},
 	{{STATEMENT_FENCE_DEVICE_FAILED}, shows_failed_fencing, .claim = NOTE_PART_AS_EFFECT},
 	{{STATEMENT_STOP_FAILED}, is_reason_of_fencing, .claim = NOTE_PART_AS_REASON},
 	{{STATEMENT_STOP_FAILED}, precedes_silence, VARIANT_FENCED_FOR_PART, .show = as_likely_reason},
-	{{STATEMENT_NO_DEVICE_FOR_REQUEST}, answers_request, .claim = NOTE_NO_DEVICE_FOR_IT},
+	{{STATEMENT_NO_DEVICE_FOR_REQUEST},
+	 .claim = NOTE_NO_DEVICE_FOR_IT,
+	 .flags = SAME_NAME,
+	 SAME_FENCE_MS,
+	 SAME_FENCE_MS,
+	 CAUSE(CAUSE_FENCING)},
 	{{STATEMENT_CANNOT_FENCE}, follows_own_pause, .claim = NOTE_STALE_VIEW},
+	{{STATEMENT_CANNOT_FENCE}, follows_quorum_loss, .claim = NOTE_QUORUM_POLICY},
 	{{STATEMENT_FENCED_ALIVE}, is_notice_of_fencing, .claim = NOTE_PART_WITH_ADVICE},
 	{{STATEMENT_SBD_NO_DISK}, .wholes = {STATEMENT_SBD_DISK}, SAME_NODE, 0, NEAR_MS},
 	{{STATEMENT_SBD_DISK}, precedes_reset, NOTE_ADVICE_OF_PART, .show = as_lost_disk},
@@ -545,7 +554,7 @@ static const struct relation {
 	{{0}, lacks_quorum_alone, NOTE_REMEDY_OF_PART, .show = as_missing_quorum},
 	{{STATEMENT_UNCLEAN}, leaves_alone, .claim = NOTE_PART_AS_EFFECT},
 	{{STATEMENT_HA_SILENT}, is_still_absent, .claim = NOTE_PART_AS_EFFECT},
-	{{STATEMENT_HA_SILENT}, was_fenced, .claim = NOTE_PART_AS_EFFECT},
+	{{STATEMENT_HA_SILENT}, .claim = NOTE_PART_AS_EFFECT, .flags = SAME_NAME, .causes = CAUSE(CAUSE_FENCING)},
 	{{0}, lacks_absent_peers, .claim = NOTE_PART_AS_EFFECT},
 	{{0}, shows_same_split, .show = as_same_split},
 	{{STATEMENT_NEEDS_QUORUM}, is_still_blocked, .claim = NOTE_QUORUM_POLICY},
@@ -556,16 +565,22 @@ static const struct relation {
 	{{VARIANT_FEW_PACKETS_LOST}, is_slight_loss, .claim = NOTE_PART_AS_EFFECT},
 	{{VARIANT_FEW_PACKETS_LOST}, continues_retransmits, .claim = NOTE_LATER_RETRANSMITS},
 	{{0}, .holds = leads_to_departure},
-	{{0}, .holds = follows_from_mtu},
+	{{VARIANT_PACKETS_LOST, VARIANT_MESSAGES_STUCK, VARIANT_FEW_PACKETS_LOST},
+	 .holds = is_only_retransmits,
+	 .before_ms = ATTEMPT_MS,
+	 ATTEMPT_MS,
+	 CAUSE(CAUSE_MTU)},
 	{{0}, lowers_same_mtu, .claim = NOTE_PART_AS_EFFECT},
 	{{0}, .holds = repeats_statement},
 	{{STATEMENT_LOOPBACK}, .wholes = {STATEMENT_LOOPBACK}, SAME_NODE | FROM_STATUS},
 
 	{{STATEMENT_HA_START_FAILED}, .claim = NOTE_PART_AS_EFFECT, .wholes = {HA_REACTIONS}, SAME_NAME, ATTEMPT_MS},
 	{{STATEMENT_NOWHERE},
-	 leaves_no_node,
-	 NOTE_PART_AS_EFFECT,
-	 .wholes = {STATEMENT_START_FAILED, STATEMENT_FAIL_COUNT, STATEMENT_FATAL_FAILURE}},
+	 .claim = NOTE_PART_AS_EFFECT,
+	 .wholes = {STATEMENT_START_FAILED, STATEMENT_FAIL_COUNT, STATEMENT_FATAL_FAILURE},
+	 SAME_NAME,
+	 STATUS_MS,
+	 NEAR_MS},
 	/* Consequences go under their cause. */
 	{{STATEMENT_MONITOR_FAILED, STATEMENT_START_FAILED, STATEMENT_PROMOTE_FAILED, STATEMENT_DEMOTE_FAILED},
 	 leads_to_fencing,
@@ -587,7 +602,7 @@ static const struct relation {
 	 0,
 	 SLACK_MS,
 	 NEAR_MS},
-	{{STATEMENT_NOWHERE}, is_later, NOTE_PART_AS_EFFECT, .wholes = {STATEMENT_NOWHERE}, 0, 0, NEAR_MS},
+	{{STATEMENT_NOWHERE}, .claim = NOTE_PART_AS_EFFECT, .wholes = {STATEMENT_NOWHERE}, LATER, 0, NEAR_MS},
 };
 
 static bool is_among(const uint32_t variants[VARIANTS_MAX], const struct incident *incident)
@@ -609,6 +624,8 @@ static bool is_related(const struct relation *relation, const struct incident_pa
 	       (!(relation->flags & SAME_NODE) || (is_status(event) ? may_be_same(whole->event->node, event->node)
 								    : whole->event->node == event->node)) &&
 	       (!(relation->flags & SAME_NAME) || names_same(pair)) &&
+	       (!(relation->flags & LATER) || event > whole->event) &&
+	       (!relation->causes || relation->causes & CAUSE(whole->cause)) &&
 	       (!(relation->flags & FROM_STATUS) || (is_status(event) && !is_status(whole->event))) &&
 	       (!(relation->before_ms || relation->after_ms) ||
 		(event->ms >= whole->event->ms - relation->before_ms && event->ms <= end_ms + relation->after_ms)) &&
@@ -623,7 +640,7 @@ static bool join(const struct relation *relation, struct incident *whole, const 
 		return false;
 	incident_cite(whole, &pair.timeline->events[part->event - pair.timeline->events]);
 	EACH_EVIDENCE(part, event)
-	incident_cite(whole, event);
+		incident_cite(whole, event);
 	whole->has_status |= is_status(part->event);
 	whole->has_running_peer |= part->has_running_peer;
 	if (relation->claim)

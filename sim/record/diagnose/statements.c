@@ -45,60 +45,17 @@ static bool may_be_older(const struct fact *fact)
 	return fact->detail != STATEMENT_STOP_FAILED && strstr(fact->words, "Processing failed ");
 }
 
-static bool is_statement(const struct log_event *event)
+/* Pacemaker often starts a moment before the cluster has quorum, and finds no node while it shuts down. */
+static bool is_normal(const struct log_timeline *timeline, const struct log_event *event)
 {
-	return event->fact->detail && event->fact->detail < STATEMENT_COUNT;
-}
-
-/* Pacemaker often starts a moment before the cluster has quorum. */
-static bool has_passed(const struct log_timeline *timeline, const struct log_event *event)
-{
-	const struct event_query later = {KIND(FACT_QUORATE) | KIND(FACT_CHANGE), event->node, event->ms,
-					  event->ms + MINUTE_MS};
-
 	if (event->fact->detail != STATEMENT_NEEDS_QUORUM)
-		return false;
-	EACH_EVENT(timeline, change, later)
-	if (change->fact->kind == FACT_QUORATE || change->fact->detail == CHANGE_QUORUM_ACQUIRED)
-		return change->fact->kind == FACT_CHANGE || change->fact->number;
+		return event->fact->detail == STATEMENT_NOWHERE &&
+		       is_pacemaker_stopping(timeline, event->node, event->ms);
+	EACH_EVENT(timeline, change, KIND(FACT_QUORATE) | KIND(FACT_CHANGE), event->node, event->ms,
+		   event->ms + MINUTE_MS)
+		if (change->fact->kind == FACT_QUORATE || change->fact->detail == CHANGE_QUORUM_ACQUIRED)
+			return change->fact->kind == FACT_CHANGE || change->fact->number;
 	return false;
-}
-
-/* In the same run of the scheduler or in status output, and about the same resource and node if it names any. */
-static bool comes_with(const struct log_timeline *timeline, const struct log_event *event, enum statement statement)
-{
-	const struct event_query run = {KIND(event->fact->kind) | KIND(FACT_STATEMENT), event->node,
-					event->ms - SECOND_MS, event->ms + SECOND_MS};
-
-	EACH_EVENT(timeline, other, run)
-	if (other->fact->detail == statement &&
-	    (!other->fact->name || is_same_name(other->fact->name, event->fact->name)) &&
-	    (!other->fact->place || is_same_name(other->fact->place, event->fact->place)))
-		return true;
-	return false;
-}
-
-/* It only follows from what another line states. */
-static bool is_consequence(const struct log_timeline *timeline, const struct log_event *event)
-{
-	switch (event->fact->detail) {
-	case STATEMENT_NOWHERE:
-		return is_pacemaker_stopping(timeline, event->node, event->ms);
-	case STATEMENT_CANNOT_FENCE:
-		return comes_with(timeline, event, STATEMENT_NEEDS_QUORUM);
-	case STATEMENT_UNCLEAN:
-		return comes_with(timeline, event, STATEMENT_NO_DC);
-	case STATEMENT_SBD_DISK:
-	case STATEMENT_SBD_FEW_DISKS:
-		return comes_with(timeline, event, STATEMENT_SBD_SLOT);
-	case STATEMENT_MONITOR_FAILED:
-		return comes_with(timeline, event, STATEMENT_REMOTE_LOST);
-	case STATEMENT_FAIL_COUNT:
-		return comes_with(timeline, event, STATEMENT_STOP_FAILED) ||
-		       comes_with(timeline, event, STATEMENT_START_FAILED);
-	default:
-		return false;
-	}
 }
 
 /* Pacemaker repeats a failure whenever it schedules. */
@@ -106,10 +63,10 @@ static struct incident *find_same_problem(const struct diagnosis *diagnosis, con
 					  const struct claim *claim, const char *date)
 {
 	EACH_RECENT(diagnosis, incident)
-	if (claims_agree(incident->claims, claim, claim_rows[claim->id].summary) &&
-	    ((date && strstr(incident->event->fact->words, date)) ||
-	     (!incident_has(incident, NOTE_OLD_FAILURE) && event->ms - incident->end_ms <= SAME_PROBLEM_MS)))
-		return incident;
+		if (claims_agree(incident->claims, claim, claim_rows[claim->id].summary) &&
+		    ((date && strstr(incident->event->fact->words, date)) ||
+		     (!incident_has(incident, NOTE_OLD_FAILURE) && event->ms - incident->end_ms <= SAME_PROBLEM_MS)))
+			return incident;
 	return NULL;
 }
 
@@ -126,15 +83,15 @@ static void note_blocked_pacemaker(struct incident *incident)
 static void note_probe(struct incident *incident)
 {
 	const struct log_event *event = incident->event;
-	const struct event_query before = {KIND(FACT_CHANGE), NULL, event->ms - MINUTE_MS, event->ms};
 	struct log_event *found = NULL;
 
-	EACH_EVENT(incident->timeline, probe, before)
-	if (probe->fact->detail == CHANGE_FOUND_RUNNING && strcmp(probe->fact->name, event->fact->name) == 0) {
-		if (found && strcmp(found->fact->place, probe->fact->place) != 0)
-			return;
-		found = probe;
-	}
+	EACH_EVENT(incident->timeline, probe, KIND(FACT_CHANGE), NULL, event->ms - MINUTE_MS, event->ms)
+		if (probe->fact->detail == CHANGE_FOUND_RUNNING &&
+		    strcmp(probe->fact->name, event->fact->name) == 0) {
+			if (found && strcmp(found->fact->place, probe->fact->place) != 0)
+				return;
+			found = probe;
+		}
 	if (incident_cite(incident, found))
 		CLAIM(incident, NOTE_FOUND_BY_PROBE, .place = found->fact->place);
 }
@@ -156,18 +113,6 @@ static void note_own_start(struct incident *incident)
 	}
 }
 
-/* Returns false unless the same run of the scheduler has stated why it cannot fence. */
-static bool add_to_missing_fencing(struct diagnosis *diagnosis, struct log_event *event)
-{
-	EACH_RECENT(diagnosis, incident)
-	if (incident->variant == STATEMENT_NO_FENCE_DEVICE && event->ms - incident->end_ms <= SECOND_MS) {
-		incident_cite(incident, event);
-		CLAIM(incident, NOTE_CANNOT_FENCE, .name = event->fact->name);
-		return true;
-	}
-	return false;
-}
-
 static void explain_statement(struct diagnosis *diagnosis, struct log_event *event)
 {
 	const struct fact *fact = event->fact;
@@ -176,8 +121,6 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 	const char *date = date_of_old_failure(diagnosis, fact);
 	struct incident *incident = find_same_problem(diagnosis, event, &claim, date);
 
-	if (claim.id == STATEMENT_CANNOT_FENCE && add_to_missing_fencing(diagnosis, event))
-		return;
 	if (!incident) {
 		incident = incident_open_at(diagnosis, event);
 		incident_claim(incident, &claim);
@@ -195,6 +138,8 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 		incident_cite(incident, event);
 		CLAIM(incident, NOTE_SURVIVES_ON_PACEMAKER);
 	}
+	if (fact->place && !incident_has(incident, NOTE_EXIT_REASON)) /* which only some of the lines have */
+		(void)note_exit_reason(incident, event);
 	incident->end_ms = event->ms;
 	event->is_explained = true;
 	if (incident->cause == CAUSE_BAD_CONFIG || claim.id == STATEMENT_CANNOT_BIND)
@@ -204,9 +149,9 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 
 void find_statements(struct diagnosis *diagnosis)
 {
-	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
-		if (is_statement(&diagnosis->timeline.events[i]) &&
-		    !has_passed(&diagnosis->timeline, &diagnosis->timeline.events[i]) &&
-		    !is_consequence(&diagnosis->timeline, &diagnosis->timeline.events[i]))
-			explain_statement(diagnosis, &diagnosis->timeline.events[i]);
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+		if (event->fact->detail && event->fact->detail < STATEMENT_COUNT && !is_normal(timeline, event))
+			explain_statement(diagnosis, event);
 }

@@ -172,13 +172,12 @@ static bool is_split_without_pause(const struct log_timeline *timeline, const st
 static const struct log_event *ring_elsewhere(const struct log_timeline *timeline, const struct log_event *ring,
 					      const struct log_node *reference, bool is_split)
 {
-	const struct event_query query = {KIND(FACT_RING), reference, ring->ms - DAY_MS, ring->ms + DAY_MS};
 	const struct log_event *nearest = NULL;
 
-	EACH_EVENT(timeline, other, query)
-	if ((is_split ? is_split_without_pause(timeline, other, ring) : is_same_ring(other, ring)) &&
-	    (!nearest || llabs(other->ms - ring->ms) < llabs(nearest->ms - ring->ms)))
-		nearest = other;
+	EACH_EVENT(timeline, other, KIND(FACT_RING), reference, ring->ms - DAY_MS, ring->ms + DAY_MS)
+		if ((is_split ? is_split_without_pause(timeline, other, ring) : is_same_ring(other, ring)) &&
+		    (!nearest || llabs(other->ms - ring->ms) < llabs(nearest->ms - ring->ms)))
+			nearest = other;
 	return nearest;
 }
 

@@ -29,15 +29,14 @@ static void merge_nodes(struct log_timeline *timeline, struct log_node *into, st
 /* NULL: none or several leave a ring in this period. */
 static struct log_node *only_node_leaving(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
 {
-	const struct event_query rings = {KIND(FACT_RING), NULL, from_ms, to_ms};
 	uint32_t nodeid = 0;
 
-	EACH_EVENT(timeline, ring, rings)
-	for (uint32_t i = 0; i < ring->fact->left.count; i++) {
-		if (nodeid && nodeid != ring->fact->left.list[i])
-			return NULL;
-		nodeid = ring->fact->left.list[i];
-	}
+	EACH_EVENT(timeline, ring, KIND(FACT_RING), NULL, from_ms, to_ms)
+		for (uint32_t i = 0; i < ring->fact->left.count; i++) {
+			if (nodeid && nodeid != ring->fact->left.list[i])
+				return NULL;
+			nodeid = ring->fact->left.list[i];
+		}
 	return timeline_node(timeline, nodeid);
 }
 
@@ -63,30 +62,25 @@ static void identify_fenced_hosts(struct log_timeline *timeline)
 /* NULL: none or several of the nodes that leave this ring are without a name. */
 static struct log_node *only_unnamed_leaving(const struct log_timeline *timeline, const struct log_event *ring)
 {
-	const struct event_query around = {KIND(FACT_RING), ring->node, ring->ms - 2 * SECOND_MS,
-					   ring->ms + 2 * SECOND_MS};
 	struct log_node *found = NULL;
 
-	EACH_EVENT(timeline, other, around)
-	for (uint32_t i = 0; i < other->fact->left.count; i++) {
-		struct log_node *node = timeline_node(timeline, other->fact->left.list[i]);
+	EACH_EVENT(timeline, other, KIND(FACT_RING), ring->node, ring->ms - 2 * SECOND_MS, ring->ms + 2 * SECOND_MS)
+		for (uint32_t i = 0; i < other->fact->left.count; i++) {
+			struct log_node *node = timeline_node(timeline, other->fact->left.list[i]);
 
-		if (is_unidentified(node) && found && found != node)
-			return NULL;
-		found = is_unidentified(node) ? node : found;
-	}
+			if (is_unidentified(node) && found && found != node)
+				return NULL;
+			found = is_unidentified(node) ? node : found;
+		}
 	return found;
 }
 
 /* Pacemaker logs the name of each node that leaves a ring. NULL: it names none or several whose id is unknown. */
 static const char *only_new_name_lost(const struct log_timeline *timeline, const struct log_event *ring)
 {
-	const struct event_query around = {KIND(FACT_PEER_LOST), ring->node, ring->ms - SECOND_MS,
-					   ring->ms + SECOND_MS};
 	const char *name = NULL;
 
-	EACH_EVENT(timeline, lost, around)
-	{
+	EACH_EVENT(timeline, lost, KIND(FACT_PEER_LOST), ring->node, ring->ms - SECOND_MS, ring->ms + SECOND_MS) {
 		const struct log_node *node = timeline_node_named(timeline, lost->fact->name);
 
 		if (node && node->nodeid)
@@ -117,14 +111,11 @@ static void identify_lost_hosts(struct log_timeline *timeline)
 /* Both ends of a link log its failure. 0: the others do not name exactly one node, or this host names it too. */
 static uint32_t own_end_of(const struct log_timeline *timeline, const struct log_event *down)
 {
-	const struct event_query around = {KIND(FACT_LINK_DOWN), NULL, down->ms - MINUTE_MS, down->ms + MINUTE_MS};
-	const struct event_query own = {KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), down->node, -NO_TIME, NO_TIME};
 	uint32_t nodeid = 0;
 	struct ids peers = {0};
 	bool is_simultaneous = false;
 
-	EACH_EVENT(timeline, event, around)
-	{
+	EACH_EVENT(timeline, event, KIND(FACT_LINK_DOWN), NULL, down->ms - MINUTE_MS, down->ms + MINUTE_MS) {
 		if (event->node == down->node)
 			continue;
 		if (nodeid && nodeid != event->fact->nodeid)
@@ -133,11 +124,11 @@ static uint32_t own_end_of(const struct log_timeline *timeline, const struct log
 		is_simultaneous |= event->fact->number == down->fact->number &&
 				   llabs(event->ms - down->ms) <= timeline->token_ms;
 	}
-	EACH_EVENT(timeline, event, own)
-	if (event->fact->nodeid == nodeid)
-		return 0;
-	else if (event->fact->nodeid)
-		ids_add(timeline->record, &peers, event->fact->nodeid);
+	EACH_EVENT(timeline, event, KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), down->node, -NO_TIME, NO_TIME)
+		if (event->fact->nodeid == nodeid)
+			return 0;
+		else if (event->fact->nodeid)
+			ids_add(timeline->record, &peers, event->fact->nodeid);
 	/* The other log may be cut, so this one must leave no choice. */
 	return is_simultaneous && peers.count + 1 >= timeline->cluster_size ? nodeid : 0;
 }
@@ -176,12 +167,10 @@ static int64_t expected_ring_ms(const struct log_timeline *timeline, const struc
 /* No other host without an id ends at that time, and this one does not log the ring itself. */
 static bool is_only_end(const struct log_timeline *timeline, const struct log_event *end, int64_t ring_ms)
 {
-	const struct event_query around = {KINDS_ALL, NULL, end->ms - MINUTE_MS, ring_ms + CLOCK_TOLERANCE_MS};
-
-	EACH_EVENT(timeline, event, around)
-	if (event->node == end->node ? event->ms >= ring_ms - CLOCK_TOLERANCE_MS && event->fact->left.count
-				     : !event->node->nodeid && expected_ring_ms(timeline, event) != NO_TIME)
-		return false;
+	EACH_EVENT(timeline, event, KINDS_ALL, NULL, end->ms - MINUTE_MS, ring_ms + CLOCK_TOLERANCE_MS)
+		if (event->node == end->node ? event->ms >= ring_ms - CLOCK_TOLERANCE_MS && event->fact->left.count
+					     : !event->node->nodeid && expected_ring_ms(timeline, event) != NO_TIME)
+			return false;
 	return true;
 }
 

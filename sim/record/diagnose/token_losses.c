@@ -25,12 +25,11 @@ static struct log_event *follow_rings(const struct log_timeline *timeline, struc
 /* One link of several has failed, and knet has changed to another. */
 static bool is_link_change(const struct log_timeline *timeline, int64_t begin_ms, int64_t until_ms)
 {
-	const struct event_query downs = {KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), NULL, begin_ms - SECOND_MS,
-					  until_ms};
 	struct link_ends ends = {0};
 
-	EACH_EVENT(timeline, down, downs)
-	add_failed_link(timeline, &ends, down);
+	EACH_EVENT(timeline, down, KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), NULL, begin_ms - SECOND_MS,
+		   until_ms)
+		add_failed_link(timeline, &ends, down);
 	return ends.first && timeline->link_count > 1 && !(ends.links & (ends.links - 1));
 }
 
@@ -42,8 +41,8 @@ static bool explain_by_links(struct incident *incident, int64_t until_ms)
 	struct link_ends ends = {0};
 	const struct log_event *card = cite_network_card(incident, NULL, until_ms), *up;
 
-	EACH_EVENT(timeline, down, downs)
-	add_failed_link(timeline, &ends, down);
+	EACH_MATCH(timeline, down, downs)
+		add_failed_link(timeline, &ends, down);
 	if (!ends.first || is_link_change(timeline, incident->begin_ms, until_ms))
 		return false;
 	incident_cite(incident, ends.first);
@@ -72,11 +71,9 @@ static bool explain_by_links(struct incident *incident, int64_t until_ms)
 /* corosync repeats its warning for as long as the same token is missing. Returns the time of the last one. */
 static int64_t cite_lasting_silence(const struct log_timeline *timeline, struct incident *incident)
 {
-	const struct event_query later = {KIND(FACT_SILENCE), incident->event->node, incident->event->ms, NO_TIME};
 	struct log_event *last = NULL;
 
-	EACH_EVENT(timeline, warning, later)
-	{
+	EACH_EVENT(timeline, warning, KIND(FACT_SILENCE), incident->event->node, incident->event->ms, NO_TIME) {
 		if (token_last_seen_ms(timeline, warning) > incident->begin_ms + SLACK_MS)
 			break;
 		last = warning->is_explained ? last : warning;

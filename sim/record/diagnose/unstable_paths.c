@@ -66,19 +66,16 @@ static const struct log_node *find_worst_node(const struct log_timeline *timelin
 static bool shows_packet_loss(const struct log_timeline *timeline, struct event_query query)
 {
 	query.kinds = KINDS_MTU | KIND(FACT_RETRANSMIT);
-	EACH_EVENT(timeline, event, query)
-	if (event->fact->kind == FACT_MTU_TROUBLE || is_real_retransmit(timeline, event))
-		return true;
+	EACH_MATCH(timeline, event, query)
+		if (event->fact->kind == FACT_MTU_TROUBLE || is_real_retransmit(timeline, event))
+			return true;
 	return false;
 }
 
 /* An outage takes a link down at both ends; a lost ping only at one. */
 static bool has_one_sided_failure(const struct log_timeline *timeline, const struct unstable_period *period)
 {
-	const struct event_query downs = {KIND(FACT_LINK_DOWN), NULL, period->first->ms, period->last->ms};
-
-	EACH_EVENT(timeline, down, downs)
-	{
+	EACH_EVENT(timeline, down, KIND(FACT_LINK_DOWN), NULL, period->first->ms, period->last->ms) {
 		const struct log_node *peer = timeline_node(timeline, down->fact->nodeid);
 
 		if (peer && peer->kinds & KIND(FACT_LINK_DOWN) && peer->first_ms < down->ms &&
@@ -95,8 +92,7 @@ static void note_effects(struct incident *incident, struct event_query query)
 	const struct log_timeline *timeline = incident->timeline;
 
 	query.kinds = KIND(FACT_RING);
-	EACH_EVENT(timeline, event, query)
-	{
+	EACH_MATCH(timeline, event, query) {
 		if (event->fact->left.count && !incident->was_dropped)
 			incident_cite(incident, event);
 		incident->was_dropped |= event->fact->left.count != 0;

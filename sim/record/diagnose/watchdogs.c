@@ -14,13 +14,11 @@ static struct log_event *state_before(const struct log_timeline *timeline, enum 
 
 static enum claim_id doubt_without_loss(struct incident *incident, const struct log_event *reset)
 {
-	const struct event_query changes = {KINDS_QUORUM, reset->node, reset->ms - WATCHDOG_MS, reset->ms};
-
-	EACH_EVENT(incident->timeline, change, changes)
-	if (!change->fact->number) {
-		incident_cite(incident, change);
-		return NOTE_QUORUM_TOO_LATE;
-	}
+	EACH_EVENT(incident->timeline, change, KINDS_QUORUM, reset->node, reset->ms - WATCHDOG_MS, reset->ms)
+		if (!change->fact->number) {
+			incident_cite(incident, change);
+			return NOTE_QUORUM_TOO_LATE;
+		}
 	return first_event(incident->timeline, KIND(FACT_STALL), reset->node, reset->ms - STALL_MS, reset->ms)
 		       ? NOTE_SUSPECT_STALL
 		       : NOTE_NO_QUORUM_LOSS;
@@ -97,11 +95,10 @@ static bool boots_soon(const struct log_timeline *timeline, const struct log_eve
 static bool has_outlived(const struct log_timeline *timeline, const struct log_event *last)
 {
 	const struct log_event *mark = next_event(timeline, last, KIND(FACT_MACHINE_BOOT), last->node, NO_TIME);
-	const struct event_query signs = {KIND(FACT_SIGN), last->node, last->ms - WATCHDOG_MS, last->ms};
 
-	EACH_EVENT(timeline, sign, signs)
-	if (sign->fact->detail == SIGN_NO_QUORUM && sign->repeated_ms > WATCHDOG_MS)
-		return true;
+	EACH_EVENT(timeline, sign, KIND(FACT_SIGN), last->node, last->ms - WATCHDOG_MS, last->ms)
+		if (sign->fact->detail == SIGN_NO_QUORUM && sign->repeated_ms > WATCHDOG_MS)
+			return true;
 	return mark && mark->fact->time.after && mark->fact->time.ran_ms > WATCHDOG_MS;
 }
 
