@@ -74,7 +74,8 @@ class ClusterContext(Context):
 
     def targets(self, who: str | None) -> set[int]:
         """The nodes that the text names; for "it", those that the cited lines about fencing name."""
-        return ids(who) or {int(node) for line in self.cited for node in re.findall(r"(?:targeting|Peer|fence \(\w+\)|[Nn]ode) n(\d)", line.text)}
+        lines = [line for line in self.cited if "unclean but cannot be fenced" not in line.text]  # the view of the side without quorum
+        return ids(who) or {int(node) for line in lines for node in re.findall(r"(?:targeting|Peer|fence \(\w+\)|[Nn]ode) n(\d)", line.text)}
 
     def fencings(self, node: int) -> list[float]:
         """When a device cut its power, around the cited lines."""
