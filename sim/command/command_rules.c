@@ -17,7 +17,7 @@
 
 static void print_field(const char *label, const char *text, unsigned indent)
 {
-	if (text)
+	if (text && *text)
 		print_wrapped(stdout, text, (size_t)printf("  %-*s ", (int)indent - 3, label), indent, COLUMNS);
 }
 
@@ -41,6 +41,11 @@ static void print_details(const struct catalogue_entry *entry)
 	print_field("source", entry->source, DETAIL_INDENT);
 	print_field("group", entry->group, DETAIL_INDENT);
 	print_field("checked", entry->checked, DETAIL_INDENT);
+	print_field("rules", entry->rules, DETAIL_INDENT);
+	print_field("when", entry->condition, DETAIL_INDENT);
+	print_field("reason", entry->reason, DETAIL_INDENT);
+	print_field("expires", entry->expiry, DETAIL_INDENT);
+	print_field("up to", entry->last_version, DETAIL_INDENT);
 	print_field("effect", entry->effect, DETAIL_INDENT);
 }
 
@@ -56,6 +61,13 @@ static void print_json(const struct catalogue_entry *entry)
 	json_text(&json, "source", entry->source);
 	json_text(&json, "checked", entry->checked);
 	json_text(&json, "effect", entry->effect);
+	if (*entry->rules) {
+		json_text(&json, "rules", entry->rules);
+		json_text(&json, "condition", entry->condition);
+		json_text(&json, "reason", entry->reason);
+		json_text(&json, "expiry", entry->expiry);
+		json_text(&json, "last_version", *entry->last_version ? entry->last_version : NULL);
+	}
 	json_close(&json, '}');
 	putchar('\n');
 }

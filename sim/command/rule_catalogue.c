@@ -45,6 +45,7 @@ static const struct id_description warnings[] = {
 	{"refused-syscall", "A real program made a system call that a virtual node does not support."},
 	{"preempted", "A real program computed for so long that the run may not be reproducible."},
 	{"misaligned", "UBSan reports misaligned accesses in the real corosync."},
+	{"waived-violation", "A real daemon violated a rule, and a waiver gives a possible cause."},
 	{"no-description", "The scenario has no description."},
 	{"name-twice", "Two of the given scenarios have the same name."},
 	{"expects-nothing", "No step has an expectation, and the scenario lists no findings."},
@@ -125,19 +126,60 @@ static void add_hazards(struct rule_catalogue *catalogue)
 	}
 }
 
+static void list_rule(struct catalogue_entry *entry, enum rule_number rule)
+{
+	const size_t used = strlen(entry->rules);
+
+	(void)snprintf(entry->rules + used, sizeof entry->rules - used, "%s%s", used ? ", " : "",
+		       check_rules[rule].id);
+}
+
 static void add_defects(struct rule_catalogue *catalogue)
 {
-	for (uint32_t i = 1; i < corosync_defect_count; i++)
-		add_entry(
-			catalogue, corosync_defects[i].id,
-			(struct catalogue_entry){
-				.kind = "defect",
-				.group = "Known defects of corosync",
-				.description = corosync_defects[i].description,
-				.source = "reports/manual/defects.md",
-				.effect =
-					"It violates a rule, and so fails the run. Searches accept it with --known.",
-			});
+	for (uint32_t i = 1; i < corosync_defect_count; i++) {
+		const struct corosync_defect *defect = &corosync_defects[i];
+		const uint32_t version = defect->last_version;
+		struct catalogue_entry entry = {
+			.kind = "defect",
+			.group = "Known defects of corosync",
+			.description = defect->description,
+			.source = "reports/manual/defects.md",
+			.effect = "It violates a rule, and so fails the run. Searches accept it with --known.",
+			.condition = defect->condition,
+			.expiry = defect->expiry,
+		};
+
+		for (const enum rule_number *rule = defect->rules; *rule != RULE_COUNT; rule++)
+			list_rule(&entry, *rule);
+		if (version)
+			(void)snprintf(entry.last_version, sizeof entry.last_version, "%u.%u.%u",
+				       version / RELEASE_NUMBER(1, 0, 0),
+				       version % RELEASE_NUMBER(1, 0, 0) / RELEASE_NUMBER(0, 1, 0),
+				       version % RELEASE_NUMBER(0, 1, 0) / RELEASE_NUMBER(0, 0, 1));
+		add_entry(catalogue, defect->id, entry);
+	}
+}
+
+static void add_waivers(struct rule_catalogue *catalogue)
+{
+	for (const struct waiver *waiver = check_waivers; waiver < check_waivers + check_waiver_count; waiver++) {
+		const bool skips = waiver->effect == WAIVER_SKIPS;
+		struct catalogue_entry entry = {
+			.kind = "waiver",
+			.group = skips ? "Waivers that skip a check (--real)" : "Waivers of a violation (--real)",
+			.description = waiver->condition,
+			.effect = skips ? "The check is not made. Results count it as waived."
+					: "A violation is a warning, and fails --strict unless this id is among the "
+					  "scenario's tags.",
+			.expiry = waiver->expiry,
+			.reason = waiver->reason,
+		};
+
+		for (enum rule_number rule = RULE_I1; rule < RULE_COUNT; rule++)
+			if (waiver_covers_rule(waiver, rule))
+				list_rule(&entry, rule);
+		add_entry(catalogue, waiver->id, entry);
+	}
 }
 
 static void add_warning(struct rule_catalogue *catalogue, enum lint_check check)
@@ -164,6 +206,7 @@ void rule_catalogue_init(struct rule_catalogue *catalogue)
 	add_rules(catalogue);
 	add_hazards(catalogue);
 	add_defects(catalogue);
+	add_waivers(catalogue);
 	for (uint32_t i = 0; i < LINT_CHECK_COUNT; i++) /* those of run first */
 		add_warning(catalogue, (enum lint_check)((LINT_OF_RUN + i) % LINT_CHECK_COUNT));
 	for (size_t i = 0; i < sizeof failures / sizeof *failures; i++)

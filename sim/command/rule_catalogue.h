@@ -5,16 +5,20 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define CATALOGUE_MAX 192u
+#define CATALOGUE_MAX 256u
 
 struct catalogue_entry {
 	char id[32];
-	const char *kind; /* "rule", "hazard", "warning" or "failure" */
+	const char *kind; /* "rule", "hazard", "defect", "waiver", "warning" or "failure" */
 	const char *group;
 	const char *description;
 	const char *source;  /* NULL: it is votesim's own */
 	const char *checked; /* when; NULL unless it is a rule */
 	const char *effect;  /* on the result of a run */
+	/* Of a waiver or a known defect. */
+	char rules[256];
+	const char *condition, *expiry, *reason;
+	char last_version[16]; /* "": no fix is known */
 };
 
 struct rule_catalogue {

@@ -1,33 +1,24 @@
 /* The rule `answered` for corosync-cfgtool -H and -k. That a granted shutdown takes effect is up to `leave-at-once`. */
 #include "sim/judge/real_checks.h"
 
-#include "sim/judge/workload/workload_checks.h"
+#include "sim/judge/exemptions.h"
 
 bool is_cfg_request(const struct observation *seen)
 {
 	return seen->kind == OBSERVE_ADMIN_CALL && (seen->verb == VERB_STOP || seen->verb == VERB_KILL);
 }
 
-bool shutdown_may_be_queued(const struct judge *judge)
-{
-	for (uint32_t node = 0; judge->check->workload_at && node < judge->check->node_count; node++)
-		if (real_check_node(judge, node)->has_granted_shutdown &&
-		    workload_node(judge, node)->stop_met_backlog)
-			return true;
-	return false;
-}
-
-static bool is_excused(const struct judge *judge)
+static bool may_be_refused(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
-	const bool has_cfg_clients = judge->scenario->workload.is_on || real_checks(judge)->ran_program;
 
 	if (seen->number == VQ_ERR_TRY_AGAIN || seen->number == VQ_ERR_LIBRARY)
 		return true;
 	if (seen->verb == VERB_KILL) /* the target may have left the ring */
-		return !real_cluster_is_steady(judge);
+		return check_is_waived(judge, CHECK_KILL_REPLY);
 	/* Another request may be pending, and only one that is not forced can be vetoed. */
-	return has_cfg_clients && (seen->number == VQ_ERR_EXIST || (seen->number == VQ_ERR_BUSY && !seen->context));
+	return (seen->number == VQ_ERR_EXIST || (seen->number == VQ_ERR_BUSY && !seen->context)) &&
+	       check_is_waived(judge, CHECK_SHUTDOWN_REPLY);
 }
 
 static void check_result(const struct judge *judge)
@@ -36,9 +27,10 @@ static void check_result(const struct judge *judge)
 	struct verdict verdict;
 
 	judge_exercise(judge, RULE_ANSWERED);
-	if (seen->number == VQ_OK || is_excused(judge) ||
+	if (seen->number == VQ_OK || may_be_refused(judge) ||
 	    !judge_breach(judge, &verdict, RULE_ANSWERED, seen->node, NOBODY))
 		return;
+	verdict.check = seen->verb == VERB_KILL ? CHECK_KILL_REPLY : CHECK_SHUTDOWN_REPLY;
 	say(verdict.expected, "%s returns OK",
 	    seen->verb == VERB_KILL ? "corosync_cfg_kill_node for a member of the ring"
 	    : seen->context         ? "a forced corosync_cfg_try_shutdown"
@@ -65,15 +57,15 @@ void cfg_requests_observe(const struct judge *judge)
 
 void cfg_requests_settled(const struct judge *judge)
 {
-	if (!real_cluster_is_steady(judge) || workload_has_backlog(judge))
-		return;
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
 		struct verdict verdict;
 
 		/* After a change, the request may have been delivered on a ring without its target. */
 		if (real_check_node(judge, node)->killed_ns <= real_checks(judge)->clock.change_ns ||
+		    check_is_waived(judge, CHECK_KILL_EXIT) ||
 		    !judge_breach(judge, &verdict, RULE_ANSWERED, node, NOBODY))
 			continue;
+		verdict.check = CHECK_KILL_EXIT;
 		say(verdict.expected, "node " NODE_ID " exits after corosync_cfg_kill_node has returned OK",
 		    judge_id(judge, node));
 		say(verdict.came, "its daemon is still running");

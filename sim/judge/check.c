@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/judge/flag_rules.h"
+#include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 #include "sim/judge/sanitizer_rules.h"
@@ -246,14 +247,14 @@ static void ring_ids_grow(const struct judge *judge, const struct seen_node *nod
 		judge_tell(judge, &verdict);
 	}
 	if (!seen->count || seen->nodes[0] != seen->ring.nodeid) {
-		judge_say(judge, RULE_I8, seen->node, NOBODY, "a ring is named after its lowest member",
-			  "another node id");
+		judge_say_variant(judge, RULE_I8, 1, seen->node, NOBODY, "a ring is named after its lowest member",
+				  "another node id");
 		return;
 	}
 	if (lowest != NOBODY && lowest != seen->node && ring_equal(judge_node(judge, lowest)->ring, seen->ring) &&
 	    judge_node(judge, lowest)->ring_digest != node->ring_digest)
-		judge_say(judge, RULE_I8, seen->node, NOBODY, "a ring has the same members at every node",
-			  "other members than at the node that it is named after");
+		judge_say_variant(judge, RULE_I8, 2, seen->node, NOBODY, "a ring has the same members at every node",
+				  "other members than at the node that it is named after");
 }
 
 static void check_ring(const struct judge *judge)
@@ -395,12 +396,11 @@ static void check_settled(struct judge judge)
 	judge.at_rest = true;
 	if (judge.check->real_at)
 		real_checks_settled(&judge);
-	if (!real_cluster_is_disturbed(&judge)) {
-		grammar_settled(&judge);
+	grammar_settled(&judge);
+	if (!check_is_waived(&judge, CHECK_INVARIANTS))
 		invariants_settled(&judge);
-		if (judge.check->groups_at)
-			real_daemons_settled(&judge);
-	}
+	if (judge.check->groups_at)
+		real_daemons_settled(&judge);
 	for (i = 0; i < judge.check->node_count; i++)
 		judge_node(&judge, i)->out = 0;
 }

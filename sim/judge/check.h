@@ -8,6 +8,7 @@
 #ifndef SIM_JUDGE_CHECK_H
 #define SIM_JUDGE_CHECK_H
 
+#include "sim/judge/waivers.h"
 #include "sim/judge/warnings.h"
 #include "sim/world/observe.h"
 
@@ -25,9 +26,20 @@ extern const uint32_t check_rule_count;
 /* The index of the rule with this id; check_rule_count: there is none. */
 uint32_t check_rule_find(const char *id);
 
+/* Versions of corosync compare as numbers. A build from git after a release has that release's number plus 1. */
+#define RELEASE_NUMBER(major, minor, patch) ((major)*1000000u + (minor)*10000u + (patch)*10u)
+
+struct verdict;
+
 /* A defect of corosync that reports/manual/defects.md describes. Its id differs from all rule ids. */
 struct corosync_defect {
 	const char *id, *description;
+	const enum rule_number *rules; /* that it violates: a RULE_LIST() */
+	bool (*explains)(const struct judge *judge, struct verdict *violation);
+	const char *condition; /* what explains() tests */
+	const char *expiry;    /* NULL: it tests only the present state */
+	uint32_t last_version; /* that has the defect; 0: no fix is known */
+	bool is_simulated;     /* the simulated daemons have it too */
 };
 /* A verdict names one by index; the first entry is empty. */
 extern const struct corosync_defect corosync_defects[];
@@ -56,6 +68,11 @@ struct verdict {
 	uint32_t client;  /* UINT32_MAX: none */
 	uint32_t warning; /* enum warning_kind */
 	uint32_t defect;  /* index into corosync_defects of the one that explains it; 0: none does */
+	/* With the rule and the defect, these two identify a finding. */
+	uint32_t check;    /* enum real_check */
+	uint32_t variant;  /* which failure mode, as the rule's own code numbers them */
+	uint32_t pair[2];  /* two nodes that contradict each other; UINT32_MAX: none */
+	uint32_t told_bit; /* 1 + the bit that suppresses repeats of it; 0: none does */
 	uint64_t time_ns;
 	struct position at; /* in the scenario's file: the expectation, else the step */
 	char expected[512]; /* in words; several lines allowed */
@@ -112,6 +129,8 @@ struct observer check_observe(struct judge *judge);
 
 /* How often a rule was put to the test in this run (coverage; "sometimes" rules). */
 uint64_t check_exercised(const struct check *check, uint32_t rule);
+/* How often a row of check_waivers was applied in this run. */
+uint32_t check_waived(const struct check *check, uint32_t waiver);
 /* Callbacks delivered to trackers so far, and things compared with what the scenario expects. */
 uint64_t check_callbacks(const struct check *check);
 uint64_t check_expectations(const struct check *check);

@@ -1,5 +1,7 @@
-#include "sim/judge/defect_causes.h"
-
+/*
+ * The known defects of corosync (reports/manual/defects.md), and how each is recognized. A function returns whether
+ * its defect explains the violation, and then writes one sentence to the verdict's `why`.
+ */
 #include <stdio.h>
 #include <string.h>
 
@@ -9,72 +11,20 @@
 
 #define KNOWN "a known defect of corosync (defects.md)"
 
-enum defect_number {
-	DEFECT_ONE_WAY = 1,
-	DEFECT_TIE_BREAKERS,
-	DEFECT_LAST_MAN,
-	DEFECT_WAIT_FOR_ALL,
-	DEFECT_UNKNOWN_SENDER,
-	DEFECT_WAITS_WHILE_QUORATE,
-	DEFECT_GHOST,
-	DEFECT_JOIN_STORM,
-	DEFECT_FALSE_PAUSE,
-	DEFECT_KNET_RESTART,
-	DEFECT_SET_VOTES,
-	DEFECT_LAST_MAN_ALONE,
-	DEFECT_DOWNSCALE_MISSED,
-	DEFECT_CIPHER_RELOAD,
-	DEFECT_EARLY_RELEASE,
-	DEFECT_SLOWER_PINGS,
-	DEFECT_SPLIT_SYNC,
-	DEFECT_SHORT_RECOVERY,
-	DEFECT_COUNT
-};
-
-const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
-	{"", ""},
-	[DEFECT_ONE_WAY] = {"udpu-one-way", "With udpu, a node stays quorate after a one-way link failure."},
-	[DEFECT_TIE_BREAKERS] = {"atb-two-tie-breakers", "With auto_tie_breaker, nodes use different tie breakers."},
-	[DEFECT_LAST_MAN] = {"lms-lowered-votes",
-			     "With last_man_standing, a node takes lowered expected votes to another partition."},
-	[DEFECT_WAIT_FOR_ALL] = {"wfa-disagreement", "With wait_for_all, only some members of a ring wait."},
-	[DEFECT_UNKNOWN_SENDER] = {"qdevice-unknown-sender",
-				   "A daemon aborts on a quorum device message from a node that it does not know."},
-	[DEFECT_WAITS_WHILE_QUORATE] = {"wfa-abort", "A quorate daemon aborts when wait_for_all is activated."},
-	[DEFECT_GHOST] = {"cpg-ghost", "A process stays in its group if its node is lost during a sync."},
-	[DEFECT_JOIN_STORM] = {"join-storm", "Nodes answer each other's join messages without a pause."},
-	[DEFECT_FALSE_PAUSE] = {"false-pause",
-				"A daemon that was not paused detects a pause, and drops join messages."},
-	[DEFECT_KNET_RESTART] = {"knet-quick-restart",
-				 "With knet, a daemon that restarts just after it has joined is not heard."},
-	[DEFECT_SET_VOTES] =
-		{"votes-disagreement",
-		 "After an administrator has changed votes, members of a new ring expect different votes."},
-	[DEFECT_LAST_MAN_ALONE] = {"lms-disagreement",
-				   "With last_man_standing, only some members of a ring lower their expected votes."},
-	[DEFECT_DOWNSCALE_MISSED] = {"downscale-missed",
-				     "allow_downscale misses the stop of a daemon while messages are under way."},
-	[DEFECT_CIPHER_RELOAD] = {"cipher-reload", "A reload switches to a new cipher before all nodes have got it."},
-	[DEFECT_EARLY_RELEASE] =
-		{"early-release",
-		 "A retransmitted token makes a node free messages that another member still lacks."},
-	[DEFECT_SLOWER_PINGS] = {"knet-slower-pings", "A reload that slows knet's pings takes working links down."},
-	[DEFECT_SPLIT_SYNC] =
-		{"split-sync",
-		 "Messages are lost, and a sync hangs, after only some members have ended the previous one."},
-	[DEFECT_SHORT_RECOVERY] = {"short-recovery",
-				   "After an interrupted recovery, the next one ends although messages are missing."},
-};
-
-const uint32_t corosync_defect_count = DEFECT_COUNT;
-
-uint32_t corosync_defect_find(const char *id)
+static bool blame(struct verdict *verdict, const char *cause)
 {
-	uint32_t defect = DEFECT_COUNT - 1;
+	(void)snprintf(verdict->why, sizeof verdict->why, "%s: " KNOWN, cause);
+	return true;
+}
 
-	while (defect && strcmp(corosync_defects[defect].id, id) != 0)
-		defect--;
-	return defect;
+typedef bool pair_test(const struct judge *judge, uint32_t one, uint32_t other, struct verdict *verdict);
+
+static bool holds_for_pair(const struct judge *judge, pair_test *test, struct verdict *verdict)
+{
+	const uint32_t *pair = verdict->pair;
+
+	return pair[0] != NOBODY &&
+	       (test(judge, pair[0], pair[1], verdict) || test(judge, pair[1], pair[0], verdict));
 }
 
 /* ---- one-way link failures ---- */
@@ -89,7 +39,7 @@ static bool is_cut_one_way(const struct judge *judge, uint32_t from, uint32_t to
 }
 
 /* `left` still believes that it shares a ring with `other`, which has formed a ring without it. */
-static bool explain_one_way_cut(const struct judge *judge, uint32_t left, uint32_t other, struct verdict *verdict)
+static bool is_left_behind(const struct judge *judge, uint32_t left, uint32_t other, struct verdict *verdict)
 {
 	const uint64_t *ring = judge_ring(judge, left);
 
@@ -106,13 +56,26 @@ static bool explain_one_way_cut(const struct judge *judge, uint32_t left, uint32
 				       " never learns of the ring that forms without it, and stays quorate: " KNOWN
 				       " with transport udpu, not with knet",
 				       judge_id(judge, to), judge_id(judge, from), judge_id(judge, left));
-			verdict->defect = DEFECT_ONE_WAY;
 			return true;
 		}
 	return false;
 }
 
-/* ---- settings ---- */
+static bool one_way_cut(const struct judge *judge, struct verdict *verdict)
+{
+	return holds_for_pair(judge, is_left_behind, verdict);
+}
+
+/* ---- votequorum ---- */
+
+/*
+ * After an administrator has changed votes, that may be the cause, so no setting is blamed. A search of real daemons has no
+ * other way to tell a known defect, so there the daemons' figures decide.
+ */
+static bool may_blame_settings(const struct judge *judge, const struct verdict *verdict)
+{
+	return verdict->pair[0] != NOBODY && (!judge->check->administered || judge->check->real_at);
+}
 
 static bool is_quorate_by_tie_breaker(const struct judge *judge, uint32_t node)
 {
@@ -121,32 +84,14 @@ static bool is_quorate_by_tie_breaker(const struct judge *judge, uint32_t node)
 	return model->quorate && model->tie != TWIN_TIE_NONE && twin_total_votes(model) < model->quorum;
 }
 
-static bool explain_two_tie_breakers(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
-{
-	if (!is_quorate_by_tie_breaker(judge, a) || !is_quorate_by_tie_breaker(judge, b))
-		return false;
-	(void)snprintf(verdict->why, sizeof verdict->why,
-		       "auto_tie_breaker: each partition uses a different tie-breaker node: " KNOWN);
-	verdict->defect = DEFECT_TIE_BREAKERS;
-	return true;
-}
-
-static bool explain_lowered_votes(const struct judge *judge, uint32_t node, struct verdict *verdict)
+static bool has_lowered_votes(const struct judge *judge, uint32_t node)
 {
 	const struct twin *model = twins_look(judge, node);
-	uint32_t expected = twin_own(model)->expected_votes;
 
-	if (!model->last_man || expected >= judge_node(judge, node)->file.expected_votes)
-		return false;
-	(void)snprintf(verdict->why, sizeof verdict->why,
-		       "last_man_standing has lowered expected votes to %u at node " NODE_ID
-		       ", where %u are enough now: " KNOWN,
-		       expected, judge_id(judge, node), model->quorum);
-	verdict->defect = DEFECT_LAST_MAN;
-	return true;
+	return model->last_man && twin_own(model)->expected_votes < judge_node(judge, node)->file.expected_votes;
 }
 
-static bool explain_wait_for_all(const struct judge *judge, uint32_t waits, uint32_t other, struct verdict *verdict)
+static bool waits_alone(const struct judge *judge, uint32_t waits, uint32_t other, struct verdict *verdict)
 {
 	if (!twins_look(judge, waits)->waits_for_all || twins_look(judge, other)->waits_for_all)
 		return false;
@@ -154,12 +99,48 @@ static bool explain_wait_for_all(const struct judge *judge, uint32_t waits, uint
 		       "wait_for_all: node " NODE_ID " waits until it sees all nodes, node " NODE_ID
 		       " does not: " KNOWN,
 		       judge_id(judge, waits), judge_id(judge, other));
-	verdict->defect = DEFECT_WAIT_FOR_ALL;
 	return true;
 }
 
-static bool explain_different_tie_breakers(const struct judge *judge, uint32_t quorate, uint32_t other,
-					   struct verdict *verdict)
+static bool wait_for_all_differs(const struct judge *judge, struct verdict *verdict)
+{
+	return may_blame_settings(judge, verdict) && holds_for_pair(judge, waits_alone, verdict);
+}
+
+static bool quorums_differ(const struct judge *judge, const struct verdict *verdict)
+{
+	const struct twin *one = twins_look(judge, verdict->pair[0]), *other = twins_look(judge, verdict->pair[1]);
+
+	return one->quorum != other->quorum && twin_total_votes(one) == twin_total_votes(other);
+}
+
+/* In a reload each node applies its own new votes first, so some count a total that neither file has, and keep it. */
+static bool votes_were_changed(const struct judge *judge, struct verdict *verdict)
+{
+	const struct vote_history *history = &real_checks(judge)->vote_history;
+	const bool has_moved_votes = history->reload_gave_votes && history->reload_took_votes;
+	const struct twin *one, *other;
+
+	if (verdict->rule == RULE_I7)
+		return has_moved_votes &&
+		       blame(verdict, "a reload has moved votes between nodes, and left expected votes too high");
+	if (verdict->pair[0] == NOBODY)
+		return false;
+	one = twins_look(judge, verdict->pair[0]);
+	other = twins_look(judge, verdict->pair[1]);
+	if (has_moved_votes && twin_total_votes(one) == twin_total_votes(other) &&
+	    (one->quorum != other->quorum || twin_own(one)->expected_votes != twin_own(other)->expected_votes))
+		return blame(
+			verdict,
+			"a reload has moved votes between nodes, and the two have kept different expected votes");
+	return history->has_ring_since_change && quorums_differ(judge, verdict) &&
+	       !is_quorate_by_tie_breaker(judge, verdict->pair[0]) &&
+	       !is_quorate_by_tie_breaker(judge, verdict->pair[1]) &&
+	       blame(verdict, "an administrator has changed votes, and the two have kept different expected votes");
+}
+
+static bool sees_other_tie_breaker(const struct judge *judge, uint32_t quorate, uint32_t other,
+				   struct verdict *verdict)
 {
 	if (!is_quorate_by_tie_breaker(judge, quorate))
 		return false;
@@ -167,186 +148,91 @@ static bool explain_different_tie_breakers(const struct judge *judge, uint32_t q
 		       "auto_tie_breaker: node " NODE_ID " sees its tie-breaker node, but node " NODE_ID
 		       " uses a different one: " KNOWN,
 		       judge_id(judge, quorate), judge_id(judge, other));
-	verdict->defect = DEFECT_TIE_BREAKERS;
 	return true;
-}
-
-/* ---- entry points ---- */
-
-static void blame(struct verdict *verdict, enum defect_number defect, const char *cause)
-{
-	(void)snprintf(verdict->why, sizeof verdict->why, "%s: " KNOWN, cause);
-	verdict->defect = defect;
-}
-
-/*
- * After an administrator has changed votes, that may be the cause, so no setting is blamed. A search of real daemons has no
- * other way to tell a known defect, so there the daemons' figures decide.
- */
-static bool may_blame_settings(const struct judge *judge)
-{
-	return !judge->check->administered || judge->check->real_at;
-}
-
-static void explain_different_quorums(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
-{
-	const struct twin *one = twins_look(judge, a), *other = twins_look(judge, b);
-	const uint32_t quorate = one->quorate ? a : b;
-
-	if (!judge->check->real_at || one->quorum == other->quorum ||
-	    twin_total_votes(one) != twin_total_votes(other))
-		return;
-	if (real_checks(judge)->has_ring_since_votes)
-		blame(verdict, DEFECT_SET_VOTES,
-		      "an administrator has changed votes, and the two have kept different expected votes");
-	else if (one->last_man && !judge->check->administered &&
-		 twin_own(twins_look(judge, quorate))->expected_votes <
-			 judge_node(judge, quorate)->file.expected_votes)
-		blame(verdict, DEFECT_LAST_MAN_ALONE,
-		      "last_man_standing has lowered expected votes on only one of them");
-}
-
-/* Each node applies its own new votes first, so some count a total that neither file has, and keep it. */
-static bool has_reload_moved_votes(const struct judge *judge)
-{
-	return judge->check->real_at && real_checks(judge)->reload_gave_votes &&
-	       real_checks(judge)->reload_took_votes;
-}
-
-static bool explain_moved_votes(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
-{
-	const struct twin *one = twins_look(judge, a), *other = twins_look(judge, b);
-
-	if (!has_reload_moved_votes(judge) || twin_total_votes(one) != twin_total_votes(other) ||
-	    (one->quorum == other->quorum && twin_own(one)->expected_votes == twin_own(other)->expected_votes))
-		return false;
-	blame(verdict, DEFECT_SET_VOTES,
-	      "a reload has moved votes between nodes, and the two have kept different expected votes");
-	return true;
-}
-
-void why_majority_lacks_quorum(const struct judge *judge, struct verdict *verdict)
-{
-	if (has_reload_moved_votes(judge))
-		blame(verdict, DEFECT_SET_VOTES,
-		      "a reload has moved votes between nodes, and left expected votes too high");
 }
 
 /* Among an odd number of nodes, a minority takes itself for a half if a node was missing from its previous ring. */
-void why_minority_breaks_tie(const struct judge *judge, uint32_t node, struct verdict *verdict)
+static bool minority_breaks_tie(const struct judge *judge, uint32_t node, struct verdict *verdict)
 {
 	const uint32_t expected = twin_own(twins_look(judge, node))->expected_votes;
 
-	if (judge->check->real_at && is_quorate_by_tie_breaker(judge, node) && expected % 2 &&
-	    (uint32_t)__builtin_popcountll(real_check_node(judge, node)->previous_members) < expected)
-		blame(verdict, DEFECT_TIE_BREAKERS,
-		      "auto_tie_breaker: a minority has broken a tie, because its previous ring lacked a node");
+	return judge->check->real_at && is_quorate_by_tie_breaker(judge, node) && expected % 2 &&
+	       (uint32_t)__builtin_popcountll(real_check_node(judge, node)->previous_members) < expected &&
+	       blame(verdict,
+		     "auto_tie_breaker: a minority has broken a tie, because its previous ring lacked a node");
 }
 
-void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
+static bool tie_breakers_differ(const struct judge *judge, struct verdict *verdict)
 {
-	if (explain_one_way_cut(judge, a, b, verdict) || explain_one_way_cut(judge, b, a, verdict) ||
-	    !may_blame_settings(judge))
-		return;
-	if (explain_two_tie_breakers(judge, a, b, verdict) || explain_lowered_votes(judge, a, verdict) ||
-	    explain_lowered_votes(judge, b, verdict))
-		return;
-	why_minority_breaks_tie(judge, a, verdict);
-	why_minority_breaks_tie(judge, b, verdict);
-}
+	const uint32_t a = verdict->pair[0], b = verdict->pair[1];
 
-void why_members_disagree(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
-{
-	if (!may_blame_settings(judge) || explain_wait_for_all(judge, a, b, verdict) ||
-	    explain_wait_for_all(judge, b, a, verdict) || explain_moved_votes(judge, a, b, verdict) ||
-	    explain_different_tie_breakers(judge, a, b, verdict) ||
-	    explain_different_tie_breakers(judge, b, a, verdict))
-		return;
-	explain_different_quorums(judge, a, b, verdict);
-}
-
-void why_aborted(const char *message, struct verdict *verdict)
-{
-	static const struct {
-		const char *assertion, *cause;
-		enum defect_number defect;
-	} known[] = {
-		{"sender_node != NULL", "it received a quorum device message from a node that it did not know yet",
-		 DEFECT_UNKNOWN_SENDER},
-		{"!cluster_is_quorate", "wait_for_all was activated while it was quorate",
-		 DEFECT_WAITS_WHILE_QUORATE},
-	};
-
-	for (uint32_t i = 0; message && i < sizeof known / sizeof *known; i++)
-		if (strstr(message, known[i].assertion))
-			blame(verdict, known[i].defect, known[i].cause);
-}
-
-/* The ghost is an extra process, of a node outside the ring, at a node whose sync was interrupted. */
-void why_group_differs(const struct judge *judge, uint32_t node, const uint64_t *group, struct verdict *verdict)
-{
-	uint64_t members = ring_members(judge, node);
-	bool was_interrupted = false;
-
-	for (uint32_t member = 0; member < judge->check->node_count; member++)
-		was_interrupted |= members & node_bit(member) && real_check_node(judge, member)->aborted_sync;
-	if (was_interrupted && !(members & ~*group))
-		blame(verdict, DEFECT_GHOST, "a new ring has interrupted the sync with a node that was lost");
-}
-
-/* The next sync applies the process list of the interrupted one, also if its sender has restarted since. */
-void why_process_returned(const struct judge *judge, uint32_t node, struct verdict *verdict)
-{
-	if (real_check_node(judge, node)->aborted_sync)
-		blame(verdict, DEFECT_GHOST, "a new ring has interrupted the sync with a node that has restarted");
-}
-
-void why_not_recovered(struct verdict *verdict)
-{
-	blame(verdict, DEFECT_EARLY_RELEASE,
-	      "a retransmitted token has freed the message while one member was cut off, and its sender has left");
-}
-
-static bool may_follow_lost_frames(const struct judge *judge, uint32_t rule)
-{
-	switch (rule) {
-	case RULE_CPG_FIFO:
-	case RULE_CPG_DELIVERY:
-	case RULE_CPG_VIRTUAL_SYNCHRONY:
-		return true;
-	case RULE_SYNC_ENDS:
-	case RULE_ONE_RING:
-	case RULE_RING_IN_TIME:
-	case RULE_LEAVE_AT_ONCE:
-	case RULE_ANSWERED:
-	case RULE_CALL_COMPLETES:
-	case RULE_PROCESS_GROUP:
-		return some_sync_has_not_ended(judge);
-	default:
+	if (verdict->rule == RULE_I3)
+		return minority_breaks_tie(judge, verdict->node, verdict);
+	if (!may_blame_settings(judge, verdict))
 		return false;
+	if (verdict->rule == RULE_I2)
+		return holds_for_pair(judge, sees_other_tie_breaker, verdict);
+	if (is_quorate_by_tie_breaker(judge, a) && is_quorate_by_tie_breaker(judge, b))
+		return blame(verdict, "auto_tie_breaker: each partition uses a different tie-breaker node");
+	return !has_lowered_votes(judge, a) && !has_lowered_votes(judge, b) &&
+	       (minority_breaks_tie(judge, a, verdict) || minority_breaks_tie(judge, b, verdict));
+}
+
+static bool last_man_changes_sides(const struct judge *judge, struct verdict *verdict)
+{
+	for (uint32_t i = 0; i < 2 && may_blame_settings(judge, verdict); i++) {
+		const struct twin *model = twins_look(judge, verdict->pair[i]);
+
+		if (!has_lowered_votes(judge, verdict->pair[i]))
+			continue;
+		(void)snprintf(verdict->why, sizeof verdict->why,
+			       "last_man_standing has lowered expected votes to %u at node " NODE_ID
+			       ", where %u are enough now: " KNOWN,
+			       twin_own(model)->expected_votes, judge_id(judge, verdict->pair[i]), model->quorum);
+		return true;
 	}
+	return false;
 }
 
-void why_frames_are_dropped(const struct judge *judge, struct verdict *verdict)
+static bool last_man_lowers_alone(const struct judge *judge, struct verdict *verdict)
 {
-	if (!judge->check->real_at || verdict->defect || !may_follow_lost_frames(judge, verdict->rule))
-		return;
-	if (real_checks(judge)->has_split_sync)
-		blame(verdict, DEFECT_SPLIT_SYNC,
-		      "a ring has broken when only some of its members had ended their sync");
-	else if (real_checks(judge)->has_short_recovery)
-		blame(verdict, DEFECT_SHORT_RECOVERY,
-		      "a recovery has followed an interrupted one, and has not waited for lost packets");
+	const uint32_t *pair = verdict->pair;
+
+	return pair[0] != NOBODY && quorums_differ(judge, verdict) && !real_checks(judge)->vote_history.has_changed &&
+	       has_lowered_votes(judge, twins_look(judge, pair[0])->quorate ? pair[0] : pair[1]) &&
+	       blame(verdict, "last_man_standing has lowered expected votes on only one of them");
 }
 
-static void blame_false_pause(struct verdict *verdict)
+static bool stop_overtakes_message(const struct judge *judge, struct verdict *verdict)
 {
-	blame(verdict, DEFECT_FALSE_PAUSE,
-	      "a daemon that was not paused has logged 'Process pause detected', and dropped join messages");
+	for (uint32_t node = 0; judge->check->workload_at && node < judge->check->node_count; node++)
+		if (!judge_node(judge, node)->up && workload_node(judge, node)->stopped_with_backlog)
+			return blame(verdict, "the daemon has exited while messages were under way");
+	return false;
 }
 
-/* A join storm takes old join messages, which a node reads after a pause, or which the network has delayed; or lost ones. */
-void why_storm(const struct judge *judge, bool drops_joins, struct verdict *verdict)
+/* The observation has the daemon's last output. */
+static bool has_failed_assertion(const struct judge *judge, const char *assertion)
+{
+	return judge->seen->text && strstr(judge->seen->text, assertion);
+}
+
+static bool sender_is_unknown(const struct judge *judge, struct verdict *verdict)
+{
+	return has_failed_assertion(judge, "sender_node != NULL") &&
+	       blame(verdict, "it received a quorum device message from a node that it did not know yet");
+}
+
+static bool waits_while_quorate(const struct judge *judge, struct verdict *verdict)
+{
+	return has_failed_assertion(judge, "!cluster_is_quorate") &&
+	       blame(verdict, "wait_for_all was activated while it was quorate");
+}
+
+/* ---- membership ---- */
+
+/* It takes old join messages, which a node reads after a pause, or which the network has delayed; or lost ones. */
+static bool joins_storm(const struct judge *judge, struct verdict *verdict)
 {
 	const struct ring_clock *clock = &real_checks(judge)->clock;
 	uint64_t old_packets_ns = clock->late_ns;
@@ -356,53 +242,199 @@ void why_storm(const struct judge *judge, bool drops_joins, struct verdict *verd
 			old_packets_ns = real_check_node(judge, node)->resumed_ns;
 	if (old_packets_ns && clock->change == CHANGE_MIXED &&
 	    judge->seen->time_ns <= old_packets_ns + ring_clock_limit_ns(judge))
-		blame(verdict, DEFECT_JOIN_STORM, "a node has received old join messages while a ring was forming");
-	else if (drops_joins)
-		blame_false_pause(verdict);
-	else if (clock->ordered_ns == NEVER_NS && faults_explain_token_loss(judge))
-		blame(verdict, DEFECT_JOIN_STORM, "join messages were lost while a ring was forming");
+		return blame(verdict, "a node has received old join messages while a ring was forming");
+	return !daemon_drops_joins(judge) && clock->ordered_ns == NEVER_NS && faults_explain_token_loss(judge) &&
+	       blame(verdict, "join messages were lost while a ring was forming");
 }
 
-void why_cipher_differs(const struct judge *judge, struct verdict *verdict)
-{
-	if (real_checks(judge)->reload_met_faults)
-		blame(verdict, DEFECT_CIPHER_RELOAD,
-		      "a fault, jitter or a backlog has delayed the reload at one node, and the others did not wait");
-}
-
-void why_not_downscaled(const struct judge *judge, struct verdict *verdict)
-{
-	for (uint32_t node = 0; judge->check->workload_at && node < judge->check->node_count; node++)
-		if (!judge_node(judge, node)->up && workload_node(judge, node)->stopped_with_backlog)
-			blame(verdict, DEFECT_DOWNSCALE_MISSED,
-			      "the daemon has exited while messages were under way");
-}
-
-static bool have_slower_pings_cut_links(const struct judge *judge)
+static bool pause_is_false(const struct judge *judge, struct verdict *verdict)
 {
 	const struct ring_clock *clock = &real_checks(judge)->clock;
-	const uint64_t slowed_ns = real_checks(judge)->pings_slowed_ns;
-	const struct ring_timeouts *timeouts = &clock->longest;
 
-	return slowed_ns && clock->reload_cut_ns >= slowed_ns &&
-	       judge->seen->time_ns <= slowed_ns + timeouts->link_up_ns + timeouts->token_ns + timeouts->consensus_ns;
+	return (verdict->rule == RULE_NO_STORM
+			? daemon_drops_joins(judge)
+			: clock->false_pause_ns && clock->false_pause_ns >= clock->change_ns) &&
+	       blame(verdict,
+		     "a daemon that was not paused has logged 'Process pause detected', and dropped join messages");
 }
 
-void why_packets_are_missing(const struct judge *judge, struct verdict *verdict)
+static bool restart_is_unheard(const struct judge *judge, struct verdict *verdict)
 {
-	if (have_slower_pings_cut_links(judge))
-		blame(verdict, DEFECT_SLOWER_PINGS, "a reload has slowed knet's pings, and taken its links down");
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (real_check_node(judge, node)->unaware_peers & real_check_node(judge, node)->reach)
-			blame(verdict, DEFECT_KNET_RESTART,
-			      "a daemon has restarted just after it joined, and before knet took its links down");
+			return blame(
+				verdict,
+				"a daemon has restarted just after it joined, and before knet took its links down");
+	return false;
 }
 
-void why_ring_is_late(const struct judge *judge, struct verdict *verdict)
+/* reload_ns: when a reload changed a ping timer; 0: none has. */
+static bool reload_has_cut_links(const struct judge *judge, uint64_t reload_ns)
 {
 	const struct ring_clock *clock = &real_checks(judge)->clock;
+	const struct ring_timeouts *timeouts = &clock->longest;
 
-	why_packets_are_missing(judge, verdict);
-	if (clock->false_pause_ns && clock->false_pause_ns >= clock->change_ns)
-		blame_false_pause(verdict);
+	return reload_ns && clock->reload_cut_ns >= reload_ns &&
+	       judge->seen->time_ns <= reload_ns + timeouts->link_up_ns + timeouts->token_ns + timeouts->consensus_ns;
+}
+
+static bool pings_were_slowed(const struct judge *judge, struct verdict *verdict)
+{
+	return reload_has_cut_links(judge, real_checks(judge)->pings_slowed_ns) &&
+	       blame(verdict, "a reload has slowed knet's pings, and taken its links down");
+}
+
+static bool ping_timeout_was_cut(const struct judge *judge, struct verdict *verdict)
+{
+	return reload_has_cut_links(judge, real_checks(judge)->ping_timeout_cut_ns) &&
+	       blame(verdict, "a reload has shortened knet's ping timeout, and taken its links down");
+}
+
+static bool cipher_changes_early(const struct judge *judge, struct verdict *verdict)
+{
+	return verdict->check == CHECK_CIPHER && real_checks(judge)->reload_met_faults &&
+	       blame(verdict,
+		     "a fault, jitter or a backlog has delayed the reload at one node, and the others did not wait");
+}
+
+/* ---- messages and process groups ---- */
+
+/* The next sync applies the process lists that an interrupted one has left, also of a node that is gone or has restarted. */
+static bool has_ghost(const struct judge *judge, const struct verdict *verdict, enum ghost_cause cause)
+{
+	const uint64_t nodes = verdict->variant == GROUP_HAS_STALE_PROCESS      ? ring_members(judge, verdict->node)
+			       : verdict->variant == GROUP_HAS_RETURNED_PROCESS ? node_bit(verdict->node)
+										: 0;
+
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (nodes & node_bit(node) && real_check_node(judge, node)->ghost_causes & cause)
+			return true;
+	return false;
+}
+
+static bool sync_leaves_ghost(const struct judge *judge, struct verdict *verdict)
+{
+	return has_ghost(judge, verdict, GHOST_OF_SYNC) &&
+	       blame(verdict, verdict->variant == GROUP_HAS_STALE_PROCESS
+				      ? "a new ring has interrupted the sync with a node that was lost"
+				      : "a new ring has interrupted the sync with a node that has restarted");
+}
+
+static bool old_list_leaves_ghost(const struct judge *judge, struct verdict *verdict)
+{
+	return has_ghost(judge, verdict, GHOST_OF_OLD_LIST) &&
+	       blame(verdict, "two syncs in a row were interrupted, and a process list of the first may have been "
+			      "delivered in the second");
+}
+
+static bool message_is_freed_early(const struct judge *judge, struct verdict *verdict)
+{
+	(void)judge;
+	return verdict->variant == MISSED_WHILE_CUT_OFF &&
+	       blame(verdict, "a retransmitted token has freed the message while one member was cut off, and its "
+			      "sender has left");
+}
+
+/* The frames of any service may be missing: those of a process group, or those that end the next sync. */
+static bool may_follow_lost_frames(const struct judge *judge, uint32_t rule)
+{
+	return rule == RULE_CPG_FIFO || rule == RULE_CPG_DELIVERY || rule == RULE_CPG_VIRTUAL_SYNCHRONY ||
+	       some_sync_has_not_ended(judge);
+}
+
+static bool sync_was_split(const struct judge *judge, struct verdict *verdict)
+{
+	return real_checks(judge)->has_split_sync && may_follow_lost_frames(judge, verdict->rule) &&
+	       blame(verdict, "a ring has broken when only some of its members had ended their sync");
+}
+
+static bool recovery_was_short(const struct judge *judge, struct verdict *verdict)
+{
+	return real_checks(judge)->has_short_recovery && may_follow_lost_frames(judge, verdict->rule) &&
+	       blame(verdict, "a recovery has followed an interrupted one, and has not waited for lost packets");
+}
+
+/* ---- the table ---- */
+
+#define LATE_RING RULE_RING_IN_TIME, RULE_LEAVE_AT_ONCE, RULE_ONE_RING
+#define LOST_FRAMES                                                                                             \
+	RULE_CPG_FIFO, RULE_CPG_DELIVERY, RULE_CPG_VIRTUAL_SYNCHRONY, LATE_RING, RULE_SYNC_ENDS, RULE_ANSWERED, \
+		RULE_CALL_COMPLETES, RULE_PROCESS_GROUP
+
+/* The first that explains a violation is named. */
+const struct corosync_defect corosync_defects[] = {
+	{.id = ""},
+	{"udpu-one-way", "With udpu, a node stays quorate after a one-way link failure.", RULE_LIST(RULE_I1),
+	 one_way_cut, .condition = "A ring has a one-way path, and a member has formed another ring.",
+	 .is_simulated = true},
+	{"wfa-disagreement", "With wait_for_all, only some members of a ring wait.", RULE_LIST(RULE_I2),
+	 wait_for_all_differs, .condition = "Only one of the two nodes waits for all.", .is_simulated = true},
+	{"votes-disagreement",
+	 "After an administrator has changed votes, members of a new ring expect different votes.",
+	 RULE_LIST(RULE_I2, RULE_I7), votes_were_changed,
+	 .condition = "Votes were changed before this ring, or moved by a reload.",
+	 "all nodes are together, with the figures of their files"},
+	{"atb-two-tie-breakers", "With auto_tie_breaker, nodes use different tie breakers.",
+	 RULE_LIST(RULE_I1, RULE_I2, RULE_I3), tie_breakers_differ,
+	 .condition = "A node is quorate by its tie breaker alone.", .is_simulated = true},
+	{"lms-lowered-votes", "With last_man_standing, a node takes lowered expected votes to another partition.",
+	 RULE_LIST(RULE_I1), last_man_changes_sides, .condition = "One side expects fewer votes than its file.",
+	 .is_simulated = true},
+	{"lms-disagreement", "With last_man_standing, only some members of a ring lower their expected votes.",
+	 RULE_LIST(RULE_I2), last_man_lowers_alone, .condition = "The quorate member has lowered its quorum."},
+	{"downscale-missed", "allow_downscale misses the stop of a daemon while messages are under way.",
+	 RULE_LIST(RULE_DOWNSCALE), stop_overtakes_message, .condition = "The daemon stopped during a backlog.",
+	 "it starts again"},
+	{"qdevice-unknown-sender", "A daemon aborts on a quorum device message from a node that it does not know.",
+	 RULE_LIST(RULE_NO_ABORT), sender_is_unknown, .condition = "The assertion 'sender_node != NULL' fails.",
+	 .is_simulated = true},
+	{"wfa-abort", "A quorate daemon aborts when wait_for_all is activated.", RULE_LIST(RULE_NO_ABORT),
+	 waits_while_quorate, .condition = "The assertion '!cluster_is_quorate' fails.", .is_simulated = true},
+	{"join-storm", "Nodes answer each other's join messages without a pause.", RULE_LIST(RULE_NO_STORM),
+	 joins_storm, .condition = "Join messages were old or lost while a ring formed.",
+	 "the limit for overlapping changes"},
+	{"false-pause", "A daemon that was not paused detects a pause, and drops join messages.",
+	 RULE_LIST(LATE_RING, RULE_NO_STORM), pause_is_false, .condition = "It logs 'Process pause detected'.",
+	 "the next change; for a storm, 2 s"},
+	{"knet-quick-restart", "With knet, a daemon that restarts just after it has joined is not heard.",
+	 RULE_LIST(LATE_RING, RULE_RING_HAS_CAUSE), restart_is_unheard,
+	 .condition = "It exited within two ping intervals of its first link.", "its peers take its links down"},
+	{"knet-slower-pings", "A reload that slows knet's pings takes working links down.",
+	 RULE_LIST(LATE_RING, RULE_RING_HAS_CAUSE), pings_were_slowed,
+	 .condition = "A link went down just after the ping interval rose.", "the links are up, and a round"},
+	{"knet-shorter-timeout", "A reload that shortens knet's ping timeout takes working links down.",
+	 RULE_LIST(LATE_RING, RULE_RING_HAS_CAUSE), ping_timeout_was_cut,
+	 .condition = "A link went down just after the ping timeout fell.", "the links are up, and a round"},
+	{"cipher-reload", "A reload switches to a new cipher before all nodes have got it.", RULE_LIST(RULE_SETTINGS),
+	 cipher_changes_early,
+	 .condition = "A node cannot decrypt after a reload that met a fault, jitter or a backlog.",
+	 "the next reload"},
+	{"cpg-ghost", "A process stays in its group if its node is lost during a sync.",
+	 RULE_LIST(RULE_PROCESS_GROUP), sync_leaves_ghost, .condition = "A new ring interrupted a sync.",
+	 "all nodes have formed a ring without an interruption", RELEASE_NUMBER(3, 1, 10)},
+	{"cpg-old-list", "A process stays in its group if its node is lost after two interrupted syncs.",
+	 RULE_LIST(RULE_PROCESS_GROUP), old_list_leaves_ghost,
+	 .condition = "A new ring interrupted a sync to which a peer had come from an interrupted one.",
+	 "all nodes have formed a ring without an interruption"},
+	{"early-release", "A retransmitted token makes a node free messages that another member still lacks.",
+	 RULE_LIST(RULE_CPG_VIRTUAL_SYNCHRONY), message_is_freed_early,
+	 .condition = "The receiver was cut off, and the sender resent the token and left."},
+	{"split-sync", "Messages are lost, and a sync hangs, after only some members have ended the previous one.",
+	 RULE_LIST(LOST_FRAMES), sync_was_split,
+	 .condition = "Two nodes left a ring together whose sync only one had ended.",
+	 "a ring follows complete syncs, without a backlog"},
+	{"short-recovery", "After an interrupted recovery, the next one ends although messages are missing.",
+	 RULE_LIST(LOST_FRAMES), recovery_was_short, .condition = "A ring id was skipped amid retransmissions.",
+	 "a ring follows complete syncs, without a backlog"},
+};
+
+const uint32_t corosync_defect_count = sizeof corosync_defects / sizeof *corosync_defects;
+
+uint32_t corosync_defect_find(const char *id)
+{
+	uint32_t defect = corosync_defect_count - 1;
+
+	while (defect && strcmp(corosync_defects[defect].id, id) != 0)
+		defect--;
+	return defect;
 }

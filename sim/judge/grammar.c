@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#include "sim/judge/real_checks.h"
+#include "sim/judge/exemptions.h"
 
 static uint64_t digest_of_entries(const struct vq_notification *n)
 {
@@ -132,6 +132,7 @@ static void dispatch_miscounted(const struct judge *judge, const char *expected)
 
 	if (!judge_breach(judge, &verdict, RULE_DISPATCH_COUNT, judge->seen->node, judge->seen->client))
 		return;
+	verdict.variant = client->dispatch_type << 8 | (uint8_t)judge->seen->number;
 	say_text(verdict.expected, expected);
 	say(verdict.came, "%s, %u notifications were dispatched, %u reported, %u remain queued",
 	    say_error((int)judge->seen->number), client->dispatch_taken, judge->seen->count,
@@ -312,10 +313,10 @@ void grammar_taken(const struct judge *judge)
 	uint32_t wanted = (judge->scenario->clients[seen->client].callbacks >> seen->notification->kind) & 1;
 
 	if ((client->handle != HANDLE_OPEN && !(client->lingers && !client->dispatch_taken)) || client->dead) {
-		judge_say(judge, RULE_I10, seen->node, seen->client,
-			  client->lingers ? "one notification at most is delivered after the handle is gone"
-					  : "nothing is delivered after the handle is gone",
-			  "a notification was delivered");
+		judge_say_variant(judge, RULE_I10, 1u + client->lingers, seen->node, seen->client,
+				  client->lingers ? "one notification at most is delivered after the handle is gone"
+						  : "nothing is delivered after the handle is gone",
+				  "a notification was delivered");
 		return;
 	}
 	judge_exercise(judge, RULE_IN_DISPATCH);
@@ -325,9 +326,9 @@ void grammar_taken(const struct judge *judge)
 			  "a callback was called outside it");
 	judge_exercise(judge, RULE_NULL_CALLBACK);
 	if ((seen->kind == OBSERVE_CALLBACK) != wanted)
-		judge_say(judge, RULE_NULL_CALLBACK, seen->node, seen->client,
-			  wanted ? "the application's callback is called" : "a NULL callback is not called",
-			  wanted ? "the notification was consumed" : "the callback was called");
+		judge_say_variant(judge, RULE_NULL_CALLBACK, wanted, seen->node, seen->client,
+				  wanted ? "the application's callback is called" : "a NULL callback is not called",
+				  wanted ? "the notification was consumed" : "the callback was called");
 	client->dispatch_taken++;
 	take_from_queue(judge, client, digest_of(seen->notification));
 }
@@ -385,9 +386,9 @@ void grammar_settled(const struct judge *judge)
 {
 	uint32_t i;
 
-	if (!messages_may_be_late(judge))
+	if (!check_is_waived(judge, CHECK_PENDING_CALLS))
 		calls_are_answered(judge);
-	if (sync_may_be_interrupted(judge))
+	if (check_is_waived(judge, CHECK_SETTLED_RINGS))
 		return;
 	for (i = 0; i < judge->check->node_count; i++) {
 		const struct seen_node *node = judge_node(judge, i);

@@ -176,12 +176,12 @@ uint32_t hazard_of_withheld(const struct judge *judge, uint32_t number)
 
 /* ---- in words ---- */
 
-void hazard_tell(const struct judge *judge, struct verdict *verdict, uint32_t number)
+bool hazard_tell(const struct judge *judge, struct verdict *verdict, uint32_t number)
 {
 	if (number) {
 		verdict->kind = VERDICT_HAZARD;
 		verdict->hazard = number;
 		say(verdict->came, " (hazard H%u: %s)", number, check_hazards[number].says);
 	}
-	judge_tell(judge, verdict);
+	return judge_tell(judge, verdict);
 }

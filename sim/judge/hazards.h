@@ -13,7 +13,7 @@ uint32_t hazard_of_disagreement(const struct judge *judge, uint32_t a, uint32_t 
 uint32_t hazard_of_tie(const struct judge *judge, uint32_t number);
 uint32_t hazard_of_withheld(const struct judge *judge, uint32_t number);
 /* Tell a breach as that hazard; 0: as what it is. */
-void hazard_tell(const struct judge *judge, struct verdict *verdict, uint32_t number);
+bool hazard_tell(const struct judge *judge, struct verdict *verdict, uint32_t number);
 
 /* All votes that are configured, the device's included, or what expected_votes says when that is more. */
 uint64_t votes_configured(const struct judge *judge);

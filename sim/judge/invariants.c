@@ -2,9 +2,7 @@
  * The whole cluster at rest: every node against its twin, and all of them against
  * each other.
  */
-#include "sim/judge/defect_causes.h"
 #include "sim/judge/hazards.h"
-#include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 
 #include <string.h>
@@ -58,7 +56,8 @@ static bool quorum_wraps(const struct judge *judge, uint32_t number)
 	return quirk_on(judge, VQ_QUIRK_QUORUM_8_BIT) && full > UINT8_MAX && full > votes;
 }
 
-static void two_quorate(const struct judge *judge, uint32_t a, uint32_t b)
+/* False: it was waived. */
+static bool two_quorate(const struct judge *judge, uint32_t a, uint32_t b)
 {
 	uint32_t number = hazard_of_split(judge, a, b);
 	struct verdict verdict;
@@ -66,7 +65,10 @@ static void two_quorate(const struct judge *judge, uint32_t a, uint32_t b)
 	if (split_is_wanted(judge))
 		judge->check->split_wanted = 1;
 	if (!judge_breach(judge, &verdict, RULE_I1, NOBODY, NOBODY))
-		return;
+		return true;
+	verdict.check = CHECK_TWO_QUORATE;
+	verdict.pair[0] = a;
+	verdict.pair[1] = b;
 	say(verdict.expected, "at most one quorate component");
 	say(verdict.came, "node " NODE_ID ", with members ", judge_id(judge, a));
 	say_set(verdict.came, judge, judge_ring(judge, a));
@@ -75,14 +77,13 @@ static void two_quorate(const struct judge *judge, uint32_t a, uint32_t b)
 	say(verdict.came, ", are both quorate");
 	if (!number && (quorum_wraps(judge, a) || quorum_wraps(judge, b))) {
 		verdict.kind = VERDICT_HAZARD; /* of no number: a quirk that can be switched off */
+		verdict.variant = 1;
 		say(verdict.came, " (quirk quorum-8-bit)");
 	} else if (!number && judge->check->split_wanted) {
 		verdict.kind = VERDICT_HAZARD; /* of no number: the scenario itself says that it is so */
 		say(verdict.came, " (as the scenario expects)");
 	}
-	if (!number)
-		why_two_quorate(judge, a, b, &verdict);
-	hazard_tell(judge, &verdict, number);
+	return hazard_tell(judge, &verdict, number);
 }
 
 static void at_most_one(const struct judge *judge)
@@ -95,10 +96,8 @@ static void at_most_one(const struct judge *judge)
 			continue;
 		if (first == NOBODY)
 			first = i;
-		else if (!judge_same_ring(judge, first, i) && !one_ring_may_be_outdated(judge, first, i)) {
-			two_quorate(judge, first, i);
+		else if (!judge_same_ring(judge, first, i) && two_quorate(judge, first, i))
 			return;
-		}
 	}
 	judge->check->split_wanted = 0;
 }
@@ -126,6 +125,8 @@ static void disagree(const struct judge *judge, uint32_t a, uint32_t b)
 
 	if (!judge_breach(judge, &verdict, RULE_I2, b, NOBODY))
 		return;
+	verdict.pair[0] = a;
+	verdict.pair[1] = b;
 	say(verdict.expected, "nodes " NODE_ID " and " NODE_ID ", members of one ring, agree on quorate",
 	    judge_id(judge, a), judge_id(judge, b));
 	say(verdict.came, "node " NODE_ID " is %squorate, node " NODE_ID " is %squorate", judge_id(judge, a),
@@ -134,8 +135,6 @@ static void disagree(const struct judge *judge, uint32_t a, uint32_t b)
 		verdict.kind = VERDICT_HAZARD; /* of no number: the scenario itself says that it is so */
 		say(verdict.came, " (as the scenario expects)");
 	}
-	if (!number)
-		why_members_disagree(judge, a, b, &verdict);
 	hazard_tell(judge, &verdict, number);
 }
 
@@ -165,7 +164,7 @@ static void tie_is_safe(const struct judge *judge, uint32_t number)
 {
 	const struct twin *twin = twins_look(judge, number);
 	uint64_t outside = 0;
-	uint32_t quorum = UINT32_MAX, hazard;
+	uint32_t quorum = UINT32_MAX;
 	bool awake = !twin->wait_for_all;
 	struct verdict verdict;
 	uint32_t i;
@@ -185,10 +184,7 @@ static void tie_is_safe(const struct judge *judge, uint32_t number)
 	say(verdict.expected, "no tie to break: %llu votes are outside, and quorum there is %u",
 	    (unsigned long long)outside, quorum);
 	say(verdict.came, "quorate with %u vote%s", twin_total_votes(twin), twin_total_votes(twin) == 1 ? "" : "s");
-	hazard = hazard_of_tie(judge, number);
-	if (!hazard)
-		why_minority_breaks_tie(judge, number, &verdict);
-	hazard_tell(judge, &verdict, hazard);
+	hazard_tell(judge, &verdict, hazard_of_tie(judge, number));
 }
 
 /* all: the votes configured; 0: nobody has asked yet. */
@@ -210,7 +206,6 @@ static void majority_is_quorate(const struct judge *judge, uint32_t number, uint
 	say(verdict.expected, "quorate: %u of %llu votes are here, and nothing may withhold it", votes,
 	    (unsigned long long)*all);
 	say(verdict.came, "not quorate, quorum %u", twin->quorum);
-	why_majority_lacks_quorum(judge, &verdict);
 	hazard_tell(judge, &verdict, hazard_of_withheld(judge, number));
 }
 
@@ -228,7 +223,9 @@ void invariants_aborted(const struct judge *judge)
 		say_text(verdict.came, why);
 	else
 		say(verdict.came, "it aborted%s%s", why ? ": " : "", why ? why : "");
-	why_aborted(why, &verdict);
+	for (const char *at = why; at && *at; at++) /* each assertion is a defect of its own */
+		if (*at < '0' || *at > '9')
+			verdict.variant = 31 * verdict.variant + (unsigned char)*at;
 	judge_tell(judge, &verdict);
 }
 

@@ -295,14 +295,22 @@ bool judge_breach(const struct judge *judge, struct verdict *verdict, enum rule_
 void judge_begin_breach(const struct judge *judge, struct verdict *verdict, enum rule_number rule, uint32_t node);
 void judge_expectation(const struct judge *judge, struct verdict *verdict, struct position at, uint32_t node,
 		       uint32_t client);
-/* It is done with then. */
-void judge_tell(const struct judge *judge, struct verdict *verdict);
+/* Applies waivers and known defects, and reports the verdict. False: it was waived. */
+bool judge_tell(const struct judge *judge, struct verdict *verdict);
 /* The id of a node in the words of a verdict: judge_tell() takes the mark before it out, and notes its place. */
 #define NODE_MARK '\016'
 #define NODE_ID "\016%u"
 /* A breach in two fixed sentences. */
 void judge_say(const struct judge *judge, enum rule_number rule, uint32_t node, uint32_t client, const char *expected,
 	       const char *came);
+/* The same for a rule that has several failure modes. */
+void judge_say_variant(const struct judge *judge, enum rule_number rule, uint32_t variant, uint32_t node,
+		       uint32_t client, const char *expected, const char *came);
+/* The variant of a call that returned one error code instead of another. */
+static inline uint32_t variant_of_errors(int expected, int got)
+{
+	return 1u << 16 | (uint32_t)(uint8_t)expected << 8 | (uint8_t)got;
+}
 void judge_note(const struct judge *judge, enum verdict_kind kind, uint32_t step, const char *expected,
 		const char *came);
 /* What the world remarks; of the same words again and again only the first. */

@@ -48,5 +48,5 @@ const char *known_id_of(const struct verdict *verdict)
 
 bool verdict_is_in_every_corosync(const struct verdict *verdict)
 {
-	return verdict->defect && verdict->defect != corosync_defect_find("cpg-ghost");
+	return verdict->defect && !corosync_defects[verdict->defect].last_version;
 }

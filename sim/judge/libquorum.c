@@ -207,9 +207,9 @@ static void check_settled_trackers(const struct judge *judge)
 			continue;
 		judge_exercise(judge, RULE_LIBQUORUM_QUORATE);
 		if (client->quorate != node_state(judge, node)->quorate)
-			judge_say(judge, RULE_LIBQUORUM_QUORATE, node, i,
-				  "a tracker is notified whenever quorate changes",
-				  "its last notification is out of date");
+			judge_say_variant(judge, RULE_LIBQUORUM_QUORATE, 1, node, i,
+					  "a tracker is notified whenever quorate changes",
+					  "its last notification is out of date");
 	}
 }
 
@@ -231,8 +231,8 @@ static void check_reply(const struct judge *judge, struct libquorum_client *clie
 	if (seen->verb == VERB_TRACKSTART && client->tracks)
 		expected = VQ_ERR_EXIST;
 	if (error != expected)
-		judge_say(judge, RULE_LIBQUORUM_REPLY, seen->node, seen->client, say_error(expected),
-			  say_error(error));
+		judge_say_variant(judge, RULE_LIBQUORUM_REPLY, variant_of_errors(expected, error), seen->node,
+				  seen->client, say_error(expected), say_error(error));
 	else if (seen->verb == VERB_GETQUORATE && quorate != node_state(judge, seen->node)->quorate)
 		judge_say(judge, RULE_LIBQUORUM_REPLY, seen->node, seen->client, "votequorum's latest quorum state",
 			  quorate ? "quorate" : "not quorate");

@@ -23,6 +23,7 @@ struct node_settings {
 	uint32_t due[SETTING_COUNT];      /* as its file has them */
 	uint32_t reported, checked;       /* bits by setting */
 	uint32_t pong_count;
+	uint32_t previous_token_ms; /* of the file before its last reload; 0: the ping timers do not depend on it */
 	uint8_t uses_knet;
 	uint8_t file_is_known; /* it has certainly read the file that the world assumes */
 	uint8_t was_in_doubt;  /* that was not so at some time since its start */
@@ -44,8 +45,24 @@ struct node_votes {
 /* A daemon's last two rings, from its log. */
 struct ring_transition {
 	struct vq_ring_id from, to;
+	uint64_t from_ns; /* when it installed `from` */
+	uint64_t from_members, to_members;
+	uint64_t joined, left;   /* with `to` */
 	uint32_t had_ended_sync; /* of `from` */
-	uint32_t reserved;
+	uint32_t peer_left_sync; /* another member has come to `to` from a sync that it had not ended */
+};
+
+/* What administrators have done to votes since the figures last were those of the files. */
+struct vote_history {
+	uint8_t has_changed; /* votes or expected votes */
+	uint8_t has_ring_since_change;
+	uint8_t reload_gave_votes, reload_took_votes; /* to or from some node */
+};
+
+/* Why a daemon may keep the processes of a node that is gone: a ring has interrupted its sync, and ... */
+enum ghost_cause {
+	GHOST_OF_SYNC = 1,     /* it may have had the process lists of that sync */
+	GHOST_OF_OLD_LIST = 2, /* a member may have sent its list for an earlier one */
 };
 
 struct real_check_node {
@@ -55,6 +72,7 @@ struct real_check_node {
 	uint64_t reach;            /* the nodes that it exchanges packets with, itself included; 0: it does not run */
 	uint64_t previous_members; /* of the ring before its current one */
 	uint64_t logged_seq;       /* of the last ring in its log */
+	uint64_t sync_began_ns;    /* when it logged that ring */
 	uint64_t resumed_ns;       /* 0: it has not been paused */
 	uint64_t exit_ns;          /* of its last daemon */
 	uint64_t killed_ns;        /* when a request to kill its daemon was accepted; 0: none was */
@@ -69,6 +87,8 @@ struct real_check_node {
 	uint8_t group_double;   /* 1 + a node with two processes in its view of the monitors' group; 0: none */
 	uint8_t was_alone;      /* its daemon's first ring had no other member */
 	uint8_t has_granted_shutdown;
+	uint8_t ghost_causes; /* enum ghost_cause bits */
+	uint8_t reserved[7];
 };
 
 #define TRACKER_CONTEXTS 8u
@@ -153,8 +173,13 @@ struct real_checks {
 	} rings[RINGS_KEPT]; /* the latest */
 	uint64_t reload_ns, votes_checked_ns;
 	uint64_t pings_slowed_ns;      /* when a reload last raised knet's ping interval; 0: never */
+	uint64_t ping_timeout_cut_ns;  /* when one last lowered knet's ping timeout; 0: never */
 	uint64_t retransmit_ns;        /* when a daemon last logged a retransmit list; 0: never */
 	uint64_t retransmits_until_ns; /* a storm that is reported before then may consist of retransmissions */
+	uint64_t warned_rules[WAIVERS_MAX][(RULE_COUNT + 63) / 64]; /* by waiver */
+	uint32_t waived[WAIVERS_MAX];                               /* checks, by waiver */
+	uint32_t version; /* the highest RELEASE_NUMBER() that a daemon has logged; 0: none has */
+	struct vote_history vote_history;
 	uint32_t ring_count;
 	uint32_t configured_votes;  /* of all nodes at the start */
 	uint8_t has_settings;       /* daemons report settings and packet faults; older recordings have neither */
@@ -166,12 +191,11 @@ struct real_checks {
 	uint8_t votes_raced; /* such a change, or a device, has overlapped with other messages: any order is possible */
 	uint8_t is_stale_noted;
 	uint8_t has_set_votes;        /* a setvotes has succeeded */
-	uint8_t has_ring_since_votes; /* a ring has formed after an administrator changed votes */
+	uint8_t saw_device;           /* getinfo has shown a registered quorum device */
 	uint8_t reload_is_everywhere; /* the last one was for all nodes */
 	uint8_t reload_met_faults;    /* a node has failed to decrypt a packet, and may have got that reload late */
-	uint8_t reload_gave_votes, reload_took_votes; /* to or from some node */
-	uint8_t has_split_sync;     /* two nodes have left a ring together whose sync only one had ended */
-	uint8_t has_short_recovery; /* a recovery has followed an interrupted one, and has lost packets */
+	uint8_t has_split_sync;       /* two nodes have left a ring together whose sync only one had ended */
+	uint8_t has_short_recovery;   /* a recovery has followed an interrupted one, and has lost packets */
 	struct real_check_node nodes[];
 	/* a struct tracker_window for each client follows */
 };
@@ -211,35 +235,30 @@ bool had_fault_within(const struct judge *judge, uint64_t span_ns);
 bool had_recent_fault(const struct judge *judge);
 /* Can the recent packet faults have cost the token? */
 bool faults_explain_token_loss(const struct judge *judge);
-bool device_may_hold_sync(const struct judge *judge);
+bool cluster_has_device(const struct judge *judge);
 /* The network is sound, each ring is as the network has it, and no packet was lost lately: messages are delivered. */
 bool real_cluster_is_steady(const struct judge *judge);
 /* Packets were lost lately, and the ring may be breaking or resending them without a sign. */
 bool messages_may_be_late(const struct judge *judge);
-/* Paths are uneven, and one of the two may still be trying to form its next ring. */
-bool one_ring_may_be_outdated(const struct judge *judge, uint32_t a, uint32_t b);
-/* The network is too slow, or has just lost packets while rings form, or votes are queued: nothing need have settled. */
-bool real_cluster_is_disturbed(const struct judge *judge);
+/* With udpu, a path that works in one direction keeps a node on its old ring for good. */
+bool has_lasting_one_way_path(const struct judge *judge);
+bool rings_form_amid_faults(const struct judge *judge);
 
 /* ---- knet_restarts.c: which nodes have missed that a daemon has restarted ---- */
 void knet_restarts_observe(const struct judge *judge);
 
-/* ---- ring_transitions.c: whether a new ring has lost frames through a known defect ---- */
-/* Call before the node's `logs_sync` is set. */
+/* ---- ring_transitions.c: restart-is-seen; whether a new ring has lost frames through a known defect ---- */
+/* For a ring in the log. Call before the node's `logs_sync` and `sync_began_ns` are set. */
 void ring_transitions_new_ring(const struct judge *judge, struct vq_ring_id ring);
 bool some_sync_has_not_ended(const struct judge *judge);
 
 /* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, no-spin, I8 ---- */
 void ring_rules_observe(const struct judge *judge);
 void ring_rules_settled(const struct judge *judge);
-/* On paths that do not form separate partitions, a new ring may interrupt a sync at any moment. */
-bool sync_may_be_interrupted(const struct judge *judge);
 /* Does the node form ring after ring without finishing a sync? Then votequorum's answers are stale. */
 bool rings_keep_forming(const struct judge *judge, uint32_t node);
 
 /* ---- cfg_requests.c: a shutdown or a kill through libcfg ---- */
-/* A granted shutdown is a message to the ring, which waits behind those of the workload. */
-bool shutdown_may_be_queued(const struct judge *judge);
 bool is_cfg_request(const struct observation *seen);
 void cfg_requests_observe(const struct judge *judge);
 void cfg_requests_settled(const struct judge *judge);
@@ -247,6 +266,14 @@ void cfg_requests_settled(const struct judge *judge);
 /* ---- settings_rules.c: settings-in-force ---- */
 void settings_rules_observe(const struct judge *judge);
 void settings_rules_settled(const struct judge *judge);
+/* Are knet's derived ping timers those of the token that the node had before its last reload? */
+bool ping_timers_follow_previous_token(const struct node_settings *settings);
+
+/* ---- real_daemon_rules.c: no-storm, process-group ---- */
+/* Variants of process-group that an interrupted sync can explain. */
+enum { GROUP_HAS_STALE_PROCESS = 1, GROUP_HAS_RETURNED_PROCESS };
+/* A daemon logs 'Process pause detected' for each join message that it drops. */
+bool daemon_drops_joins(const struct judge *judge);
 
 /* ---- vote_rules.c: what getinfo returns ---- */
 void vote_rules_observe(const struct judge *judge);

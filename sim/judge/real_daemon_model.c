@@ -20,13 +20,16 @@ static void reload_model(const struct judge *judge, struct twin *model)
 {
 	uint32_t votes = twin_own(model)->votes, expected_votes = twin_own(model)->expected_votes;
 	uint32_t wanted = judge_file(judge->seen->config, model->nodeid).expected_votes;
+	struct vote_history *history = &real_checks(judge)->vote_history;
 	struct twin_acts ignored = {0};
 
 	twin_reload(model, &ignored, judge->seen->config);
 	judge->check->administered |= twin_own(model)->expected_votes != expected_votes;
 	judge->check->lowered |= wanted && wanted < expected_votes;
-	real_checks(judge)->reload_gave_votes |= twin_own(model)->votes > votes;
-	real_checks(judge)->reload_took_votes |= twin_own(model)->votes < votes;
+	history->has_changed |=
+		twin_own(model)->expected_votes != expected_votes || (wanted && wanted < expected_votes);
+	history->reload_gave_votes |= twin_own(model)->votes > votes;
+	history->reload_took_votes |= twin_own(model)->votes < votes;
 }
 
 /* Records a successful setvotes or setexpected. */
@@ -38,6 +41,7 @@ static void note_votes_set(const struct judge *judge, const struct twin *model)
 	if (judge->seen->number != VQ_OK || (verb != VERB_SETEXPECTED && verb != VERB_SETVOTES))
 		return;
 	judge->check->administered = 1;
+	real_checks(judge)->vote_history.has_changed = 1;
 	real_checks(judge)->has_set_votes |= verb == VERB_SETVOTES;
 	judge->check->lowered |= verb == VERB_SETEXPECTED && step && step->verb == verb &&
 				 step->request.votes < twin_own(model)->expected_votes;
@@ -61,7 +65,8 @@ void real_model_observe(const struct judge *judge)
 		note_votes_set(judge, twin_beside(judge, seen->node));
 		break;
 	case OBSERVE_RING:
-		real_checks(judge)->has_ring_since_votes |= judge->check->administered || judge->check->lowered;
+		real_checks(judge)->vote_history.has_ring_since_change |=
+			real_checks(judge)->vote_history.has_changed;
 		break;
 	case OBSERVE_NODE_DOWN:
 	case OBSERVE_NODE_REFUSED:

@@ -1,7 +1,7 @@
 /*
  * Rules that only real daemons can violate: no packet storms, and, once settled, consistent process groups.
  */
-#include "sim/judge/defect_causes.h"
+#include "sim/judge/exemptions.h"
 
 #include <string.h>
 
@@ -21,24 +21,27 @@ static uint64_t *group_of(const struct judge *judge, uint32_t node)
 	       (size_t)node * judge->check->words;
 }
 
+bool daemon_drops_joins(const struct judge *judge)
+{
+	const uint64_t false_pause_ns = real_checks(judge)->clock.false_pause_ns;
+
+	return false_pause_ns && judge->seen->time_ns < false_pause_ns + STORM_REPORT_NS;
+}
+
 static void report_storm(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
-	const uint64_t false_pause_ns = real_checks(judge)->clock.false_pause_ns;
-	/* A daemon logs that for each join message that it drops, so the packets are not the workload's. */
-	const bool drops_joins = false_pause_ns && seen->time_ns < false_pause_ns + STORM_REPORT_NS;
 	struct verdict verdict;
 
 	judge_exercise(judge, RULE_NO_STORM);
-	if (!drops_joins && (seen->time_ns < real_checks(judge)->retransmits_until_ns ||
-			     workload_explains_packets(judge, seen->node, seen->number - seen->context)))
+	if ((!daemon_drops_joins(judge) &&
+	     workload_explains_packets(judge, seen->node, seen->number - seen->context)) ||
+	    !judge_breach(judge, &verdict, RULE_NO_STORM, seen->node, NOBODY))
 		return;
-	if (!judge_breach(judge, &verdict, RULE_NO_STORM, seen->node, NOBODY))
-		return;
+	verdict.check = CHECK_STORM;
 	say(verdict.expected, "node " NODE_ID " sends at most %llu packets in a second",
 	    judge->scenario->nodes[seen->node].nodeid, (unsigned long long)seen->context);
 	say(verdict.came, "it has sent %llu", (unsigned long long)seen->number);
-	why_storm(judge, drops_joins, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -98,11 +101,12 @@ static void check_group_matches_ring(const struct judge *judge, uint32_t node)
 	if (doubled) {
 		say(verdict.came, "two processes on node " NODE_ID, judge_id(judge, doubled - 1));
 		if (real_check_node(judge, doubled - 1)->exit_ns)
-			why_process_returned(judge, node, &verdict);
+			verdict.variant = GROUP_HAS_RETURNED_PROCESS;
 	} else {
 		say(verdict.came, "processes on ");
 		say_set(verdict.came, judge, group);
-		why_group_differs(judge, node, group, &verdict);
+		if (!(*ring & ~*group))
+			verdict.variant = GROUP_HAS_STALE_PROCESS;
 	}
 	judge_tell(judge, &verdict);
 }
@@ -114,14 +118,28 @@ static bool is_on_a_ring(const struct judge *judge, uint32_t node)
 	return seen->up && !seen->paused && seen->rings;
 }
 
+/* An uninterrupted sync of all nodes replaces every process list. */
+static void forget_ghosts(const struct judge *judge)
+{
+	const uint32_t count = judge->check->node_count;
+
+	for (uint32_t node = 0; node < count; node++)
+		if ((uint32_t)__builtin_popcountll(ring_members(judge, node)) != count ||
+		    !real_check_node(judge, node)->transition.had_ended_sync)
+			return;
+	for (uint32_t node = 0; node < count && real_cluster_is_steady(judge); node++)
+		real_check_node(judge, node)->ghost_causes = 0;
+}
+
 void real_daemons_settled(const struct judge *judge)
 {
-	/* A join that was queued behind a sync may still await its retransmission. */
-	if (messages_may_be_late(judge) && had_fault_within(judge, real_checks(judge)->clock.longest.retransmit_ns))
+	if (check_is_waived(judge, CHECK_MONITOR_GROUP))
 		return;
-	for (uint32_t i = 0; i < judge->check->node_count; i++) {
-		if (!is_on_a_ring(judge, i))
-			continue;
-		check_group_matches_ring(judge, i);
-	}
+	for (uint32_t i = 0; i < judge->check->node_count; i++)
+		if (is_on_a_ring(judge, i))
+			check_group_matches_ring(judge, i);
+	forget_ghosts(judge);
+	if (real_cluster_is_steady(judge) &&
+	    judge->seen->time_ns > real_checks(judge)->retransmit_ns + STORM_REPORT_NS)
+		workload_forget_lost_frames(judge);
 }

@@ -21,6 +21,7 @@ static void demand(const struct judge *judge, enum rule_number rule, int must)
 	if ((int)judge->seen->number == must ||
 	    !judge_breach(judge, &verdict, rule, judge->seen->node, judge->seen->client))
 		return;
+	verdict.variant = variant_of_errors(must, (int)judge->seen->number);
 	say_text(verdict.expected, say_error(must));
 	say_text(verdict.came, say_error((int)judge->seen->number));
 	judge_tell(judge, &verdict);
@@ -176,8 +177,9 @@ static bool connection_decides(const struct judge *judge, struct seen_client *cl
 		return true;
 	}
 	if (error == VQ_ERR_LIBRARY || error == VQ_ERR_BAD_HANDLE)
-		judge_say(judge, RULE_HANDLE, judge->seen->node, judge->seen->client,
-			  "an answer: the handle is open and the daemon runs", say_error(error));
+		judge_say_variant(judge, RULE_HANDLE, variant_of_errors(VQ_OK, error), judge->seen->node,
+				  judge->seen->client, "an answer: the handle is open and the daemon runs",
+				  say_error(error));
 	return false;
 }
 

@@ -425,12 +425,12 @@ static void note_log(const struct judge *judge)
 
 /* ---- order ---- */
 
-bool device_may_hold_sync(const struct judge *judge)
+bool cluster_has_device(const struct judge *judge)
 {
 	for (uint32_t i = 0; i <= judge->check->step && i < judge->scenario->step_count; i++)
 		if (judge->scenario->steps[i].verb == VERB_QDEVICE_REGISTER)
 			return true;
-	return scenario_has_server(judge->scenario) || real_checks(judge)->ran_program;
+	return scenario_has_server(judge->scenario) || real_checks(judge)->saw_device;
 }
 
 uint32_t ring_clock_straggler(const struct judge *judge)
@@ -540,12 +540,11 @@ bool real_cluster_is_steady(const struct judge *judge)
 
 bool messages_may_be_late(const struct judge *judge)
 {
-	return judge->check->real_at && judge->seen->time_ns < clock_of(judge)->stable_ns &&
+	return judge->seen->time_ns < clock_of(judge)->stable_ns &&
 	       had_fault_within(judge, round_ns(&clock_of(judge)->longest));
 }
 
-/* With udpu, a path that works in one direction keeps a node on its old ring for good. */
-static bool has_lasting_one_way_path(const struct judge *judge)
+bool has_lasting_one_way_path(const struct judge *judge)
 {
 	const struct world_view *view = judge->view;
 
@@ -558,20 +557,9 @@ static bool has_lasting_one_way_path(const struct judge *judge)
 	return false;
 }
 
-bool one_ring_may_be_outdated(const struct judge *judge, uint32_t a, uint32_t b)
+bool rings_form_amid_faults(const struct judge *judge)
 {
-	return judge->check->real_at && real_checks(judge)->has_settings &&
-	       clock_of(judge)->network == NETWORK_UNEVEN && ring_members(judge, a) & ring_members(judge, b) &&
-	       judge->seen->time_ns <= clock_of(judge)->change_ns + ring_clock_limit_ns(judge) &&
-	       !has_lasting_one_way_path(judge);
-}
-
-bool real_cluster_is_disturbed(const struct judge *judge)
-{
-	const struct ring_clock *clock = judge->check->real_at ? clock_of(judge) : NULL;
-
-	return clock && real_checks(judge)->has_settings &&
-	       (clock->network == NETWORK_SLOW || votes_may_be_queued(judge) ||
-		((clock->ordered_ns == NEVER_NS || has_unreported_ring(judge)) &&
-		 had_fault_within(judge, ring_clock_limit_ns(judge))));
+	return real_checks(judge)->has_settings &&
+	       (clock_of(judge)->ordered_ns == NEVER_NS || has_unreported_ring(judge)) &&
+	       had_fault_within(judge, ring_clock_limit_ns(judge));
 }

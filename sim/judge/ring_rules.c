@@ -1,14 +1,14 @@
 /* When the rings of real daemons form, and what they are called. ring_clock.c has the limits. */
 #include <string.h>
 
-#include "sim/judge/defect_causes.h"
+#include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
 #include "sim/world/real/workload_protocol.h"
 
 #define IDLE_SPIN_MS 250u
 #define INPUT_SPIN_MS 5000u /* flow control leaves requests unread while the queue of the ring is full */
 
-static bool rules_apply(const struct judge *judge)
+static bool has_sound_network(const struct judge *judge)
 {
 	return real_checks(judge)->has_settings && real_checks(judge)->clock.network == NETWORK_SOUND;
 }
@@ -20,17 +20,8 @@ static uint64_t since_change_ms(const struct judge *judge, uint64_t time_ns)
 
 /* ---- ring-in-time, leave-at-once ---- */
 
-/* A monitor that has just started reports nothing until a held sync has ended. */
-static bool sync_may_be_held(const struct judge *judge)
-{
-	for (uint32_t node = 0; node < judge->check->node_count; node++)
-		if (real_check_node(judge, node)->reach &&
-		    (judge_node(judge, node)->in_sync || real_check_node(judge, node)->logs_sync))
-			return device_may_hold_sync(judge);
-	return false;
-}
-
-static void report_straggler(const struct judge *judge, enum rule_number rule, uint32_t node)
+/* False: it was waived. */
+static bool report_straggler(const struct judge *judge, enum rule_number rule, uint32_t node)
 {
 	static const char *const changes[] = {
 		[CHANGE_LEAVE] = "a clean stop",
@@ -42,8 +33,10 @@ static void report_straggler(const struct judge *judge, enum rule_number rule, u
 	struct verdict verdict;
 
 	if (!judge_breach(judge, &verdict, rule, NOBODY, NOBODY))
-		return;
+		return true;
 	verdict.node = node;
+	verdict.check = CHECK_SYNC_DEADLINE;
+	verdict.variant = seen->in_sync;
 	say(verdict.expected, "at most ");
 	say_seconds(verdict.expected, ring_clock_limit_ns(judge) / SCENARIO_MS);
 	say(verdict.expected, " after %s, node " NODE_ID " has finished the sync of a ring with members ",
@@ -54,8 +47,7 @@ static void report_straggler(const struct judge *judge, enum rule_number rule, u
 	say(verdict.came,
 	    seen->in_sync ? " it is still in the sync of a ring with members " : " its members are still ");
 	say_set(verdict.came, judge, judge_ring(judge, node));
-	why_ring_is_late(judge, &verdict);
-	judge_tell(judge, &verdict);
+	return judge_tell(judge, &verdict);
 }
 
 static void check_deadline(const struct judge *judge)
@@ -64,20 +56,19 @@ static void check_deadline(const struct judge *judge)
 	enum rule_number rule = clock->change == CHANGE_LEAVE ? RULE_LEAVE_AT_ONCE : RULE_RING_IN_TIME;
 	uint32_t straggler;
 
-	if (clock->ordered_ns != NEVER_NS || clock->is_reported || !clock->longest.token_ns || !rules_apply(judge))
+	if (clock->ordered_ns != NEVER_NS || clock->is_reported || !clock->longest.token_ns)
 		return;
-	if (judge->seen->kind == OBSERVE_ACTIVATED)
+	if (judge->seen->kind == OBSERVE_ACTIVATED && has_sound_network(judge))
 		judge_exercise(judge, rule);
 	if (judge->seen->time_ns <= clock->change_ns + ring_clock_limit_ns(judge))
 		return;
-	if (sync_may_be_held(judge) || shutdown_may_be_queued(judge)) {
-		ring_clock_change(judge, CHANGE_MIXED);
-		return;
-	}
-	straggler = ring_clock_straggler(judge);
-	if (straggler != NOBODY)
-		report_straggler(judge, rule, straggler);
 	clock->is_reported = 1;
+	if (check_is_waived(judge, CHECK_RING_DEADLINE))
+		return;
+	straggler = ring_clock_straggler(judge);
+	if (check_is_waived(judge, CHECK_SYNC_DEADLINE) ||
+	    (straggler != NOBODY && !report_straggler(judge, rule, straggler)))
+		ring_clock_change(judge, CHANGE_MIXED);
 }
 
 /* ---- ring-has-cause ---- */
@@ -113,6 +104,8 @@ static void report_needless_ring(const struct judge *judge, bool is_early)
 	if (!judge_breach(judge, &verdict, RULE_RING_HAS_CAUSE, NOBODY, NOBODY))
 		return;
 	verdict.node = judge->seen->node;
+	verdict.check = CHECK_RING_CAUSE;
+	verdict.variant = is_early;
 	say(verdict.expected, "node " NODE_ID " keeps its ring", judge_id(judge, verdict.node));
 	if (is_early) {
 		say(verdict.expected, " for at least ");
@@ -124,7 +117,6 @@ static void report_needless_ring(const struct judge *judge, bool is_early)
 	say_seconds(verdict.came, since_change_ms(judge, judge->seen->time_ns));
 	say(verdict.came, " after the last change it forms a new ring with members ");
 	say_set(verdict.came, judge, &members);
-	why_packets_are_missing(judge, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -137,8 +129,7 @@ static void check_cause(const struct judge *judge)
 	if (!real_check_node(judge, judge->seen->node)->reach || change_is_under_way(judge) ||
 	    (!is_early && clock->ordered_ns == NEVER_NS))
 		return;
-	if ((is_early || now_ns >= clock->stable_ns) && rules_apply(judge) && !real_checks(judge)->ran_program &&
-	    !faults_explain_token_loss(judge))
+	if ((is_early || now_ns >= clock->stable_ns) && !check_is_waived(judge, CHECK_RING_CAUSE))
 		report_needless_ring(judge, is_early);
 	ring_clock_change(judge, CHANGE_MIXED);
 }
@@ -151,7 +142,7 @@ static void check_spin(const struct judge *judge)
 	uint64_t limit_ms = seen->context ? INPUT_SPIN_MS : IDLE_SPIN_MS;
 	struct verdict verdict;
 
-	if (seen->number < limit_ms || !real_cluster_is_steady(judge) ||
+	if (seen->number < limit_ms || check_is_waived(judge, CHECK_SPIN) ||
 	    seen->time_ns < real_checks(judge)->clock.ordered_ns + limit_ms * SCENARIO_MS ||
 	    seen->time_ns < real_checks(judge)->clock.last_fault_ns + limit_ms * SCENARIO_MS ||
 	    !judge_breach(judge, &verdict, RULE_NO_SPIN, seen->node, NOBODY))
@@ -176,9 +167,10 @@ static void check_id_is_unique(const struct judge *judge)
 	for (uint32_t i = 0; i < checks->ring_count && i < RINGS_KEPT; i++) {
 		if (!ring_equal(checks->rings[i].id, seen->ring))
 			continue;
-		if (checks->rings[i].members == members || !checks->has_settings ||
+		if (checks->rings[i].members == members || check_is_waived(judge, CHECK_RING_ID_REUSE) ||
 		    !judge_breach(judge, &verdict, RULE_I8, seen->node, NOBODY))
 			return;
+		verdict.check = CHECK_RING_ID_REUSE;
 		say(verdict.expected, "ring %u.%llu keeps its members ", seen->ring.nodeid,
 		    (unsigned long long)seen->ring.seq);
 		say_set(verdict.expected, judge, &checks->rings[i].members);
@@ -202,8 +194,9 @@ static void check_logged_ring(const struct judge *judge)
 		node->logs_sync = 0;
 	if (!workload_log_has_ring(judge->seen->text, &nodeid, &seq))
 		return;
-	if (seq <= node->logged_seq && real_checks(judge)->has_settings && !real_checks(judge)->ran_program &&
+	if (seq <= node->logged_seq && !check_is_waived(judge, CHECK_RING_ID_ORDER) &&
 	    judge_breach(judge, &verdict, RULE_I8, judge->seen->node, NOBODY)) {
+		verdict.check = CHECK_RING_ID_ORDER;
 		say(verdict.expected, "a ring sequence above %llu", (unsigned long long)node->logged_seq);
 		say(verdict.came, "it logs a ring with sequence %u", seq);
 		judge_tell(judge, &verdict);
@@ -212,6 +205,7 @@ static void check_logged_ring(const struct judge *judge)
 	node->logged_seq = seq;
 	node->aborted_sync |= node->logs_sync;
 	node->logs_sync = 1;
+	node->sync_began_ns = judge->seen->time_ns;
 	if (real_checks(judge)->has_settings)
 		inert_effect(judge, EFFECT_RING);
 }
@@ -220,6 +214,7 @@ static void forget_daemon(const struct judge *judge, uint32_t node)
 {
 	real_check_node(judge, node)->exit_ns = judge->seen->time_ns;
 	real_check_node(judge, node)->logs_sync = real_check_node(judge, node)->aborted_sync = 0;
+	real_check_node(judge, node)->ghost_causes = 0;
 	real_check_node(judge, node)->transition = (struct ring_transition){0};
 	if (!judge_node(judge, node)->wiped)
 		return;
@@ -288,7 +283,6 @@ static void check_same_ring(const struct judge *judge, uint32_t one, uint32_t ot
 	say(verdict.came, "they are on rings %u.%llu and %u.%llu", judge_node(judge, one)->ring.nodeid,
 	    (unsigned long long)judge_node(judge, one)->ring.seq, judge_node(judge, other)->ring.nodeid,
 	    (unsigned long long)judge_node(judge, other)->ring.seq);
-	why_ring_is_late(judge, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -299,15 +293,10 @@ static bool is_on_a_ring(const struct judge *judge, uint32_t node)
 	return seen->up && !seen->paused && seen->rings;
 }
 
-bool sync_may_be_interrupted(const struct judge *judge)
-{
-	return judge->check->real_at && real_checks(judge)->has_settings &&
-	       real_checks(judge)->clock.network != NETWORK_SOUND;
-}
-
 bool rings_keep_forming(const struct judge *judge, uint32_t node)
 {
-	return sync_may_be_interrupted(judge) && real_check_node(judge, node)->logs_sync &&
+	return judge->check->real_at && real_checks(judge)->has_settings &&
+	       real_checks(judge)->clock.network != NETWORK_SOUND && real_check_node(judge, node)->logs_sync &&
 	       real_check_node(judge, node)->aborted_sync;
 }
 
@@ -320,7 +309,7 @@ static void note_unsettled_rings(const struct judge *judge)
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (rings_keep_forming(judge, node))
 			note = "rings keep forming without finishing their sync, so votequorum's answers are stale";
-	if (real_cluster_is_disturbed(judge))
+	if (rings_form_amid_faults(judge))
 		note = "packets are lost while rings form, so rings and quorum are not checked at the end of this "
 		       "step";
 	if (votes_may_be_queued(judge))
@@ -339,13 +328,12 @@ void ring_rules_settled(const struct judge *judge)
 {
 	const struct real_checks *checks = real_checks(judge);
 
-	if (rules_apply(judge) && judge->seen->time_ns >= checks->clock.stable_ns) {
+	if (has_sound_network(judge) && judge->seen->time_ns >= checks->clock.stable_ns) {
 		judge_exercise(judge, RULE_NO_SPIN);
-		if (!checks->ran_program)
-			judge_exercise(judge, RULE_RING_HAS_CAUSE);
+		judge_exercise(judge, RULE_RING_HAS_CAUSE);
 	}
 	note_unsettled_rings(judge);
-	if (real_cluster_is_disturbed(judge) || sync_may_be_interrupted(judge))
+	if (check_is_waived(judge, CHECK_SETTLED_RINGS))
 		return;
 	for (uint32_t i = 0; i < judge->check->node_count; i++)
 		for (uint32_t k = i + 1; k < judge->check->node_count && is_on_a_ring(judge, i); k++)

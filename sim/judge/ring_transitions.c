@@ -1,5 +1,11 @@
 /*
- * Follows the conditions of two known defects, after which messages are lost and a sync may never end.
+ * Follows each daemon from ring to ring, by its log. That shows whether it has noticed a peer's restart, and the
+ * conditions of known defects.
+ *
+ * cpg-old-list:
+ *   1. A ring breaks while a member has its process list queued.
+ *   2. That member sends it on the next ring, before cpg's turn in the sync.
+ *   3. This ring breaks too. The receivers apply the list in their next sync, also if its sender is gone.
  *
  * split-sync:
  *   1. A ring breaks when only some of its members have ended their sync.
@@ -10,6 +16,9 @@
  *   1. A recovery waits for retransmissions, and loses its token. Its ring id is never installed.
  *   2. The next recovery ends at once, although a member has not received its messages.
  */
+#include <stdlib.h>
+#include <string.h>
+
 #include "sim/judge/real_checks.h"
 #include "sim/judge/workload/workload_checks.h"
 
@@ -56,16 +65,73 @@ static bool may_follow_short_recovery(const struct judge *judge, const struct ri
 	       judge->seen->time_ns <= checks->retransmit_ns + 2 * timeouts->token_ns + timeouts->consensus_ns;
 }
 
+/* The nodes after `label` in "... Members joined: 2 3 left: 2". */
+static uint64_t logged_nodes(const struct judge *judge, const char *label)
+{
+	char *at = strstr(judge->seen->text, label);
+	uint64_t nodes = 0;
+
+	for (at = at ? at + strlen(label) : NULL; at && at[0] == ' ' && at[1] >= '0' && at[1] <= '9';)
+		nodes |= nodeid_bit(judge, (uint32_t)strtoul(at, &at, 10));
+	return nodes;
+}
+
+static void check_restart_is_seen(const struct judge *judge, uint32_t node, uint32_t peer)
+{
+	const struct ring_transition *own = &real_check_node(judge, node)->transition;
+	const struct real_check_node *other = real_check_node(judge, peer);
+	struct verdict verdict;
+
+	/* After a wiped disk, the peer's own first ring can have the id of the common one. */
+	if (!(own->from_members & node_bit(peer)) || other->exit_ns <= own->from_ns ||
+	    !ring_equal(other->transition.to, own->to) || ring_equal(other->transition.from, own->from))
+		return;
+	judge_exercise(judge, RULE_RESTART_IS_SEEN);
+	if (own->joined & own->left & node_bit(peer) ||
+	    !judge_breach(judge, &verdict, RULE_RESTART_IS_SEEN, node, NOBODY))
+		return;
+	say(verdict.expected,
+	    "node " NODE_ID " logs that node " NODE_ID " has left and joined, because it has restarted",
+	    judge_id(judge, node), judge_id(judge, peer));
+	say(verdict.came, "it has passed from ");
+	say_ring_id(verdict.came, own->from);
+	say(verdict.came, " to ");
+	say_ring_id(verdict.came, own->to);
+	say(verdict.came, " without that");
+	judge_tell(judge, &verdict);
+}
+
+static void note_unfinished_sync(struct ring_transition *own, const struct ring_transition *peer)
+{
+	own->peer_left_sync |= ring_equal(own->to, peer->to) && !peer->had_ended_sync;
+}
+
 void ring_transitions_new_ring(const struct judge *judge, struct vq_ring_id ring)
 {
 	struct real_checks *checks = real_checks(judge);
-	struct ring_transition *own = &real_check_node(judge, judge->seen->node)->transition;
+	struct real_check_node *node = real_check_node(judge, judge->seen->node);
+	struct ring_transition *own = &node->transition;
 
 	if (!some_sync_has_not_ended(judge) && !workload_has_backlog(judge))
 		checks->has_split_sync = checks->has_short_recovery = 0;
+	if (node->logs_sync)
+		node->ghost_causes |= own->peer_left_sync ? GHOST_OF_OLD_LIST : GHOST_OF_SYNC;
+	own->peer_left_sync = 0;
 	own->from = own->to;
 	own->to = ring;
-	own->had_ended_sync = !real_check_node(judge, judge->seen->node)->logs_sync;
+	own->from_ns = node->sync_began_ns;
+	own->joined = logged_nodes(judge, " joined:");
+	own->left = logged_nodes(judge, " left:");
+	own->from_members = own->to_members;
+	own->to_members = (own->from_members & ~own->left) | own->joined;
+	own->had_ended_sync = !node->logs_sync;
 	checks->has_split_sync |= splits_sync(judge, own);
 	checks->has_short_recovery |= may_follow_short_recovery(judge, own);
+	for (uint32_t peer = 0; peer < judge->check->node_count; peer++)
+		if (peer != judge->seen->node) { /* either may be the first to log the ring */
+			check_restart_is_seen(judge, judge->seen->node, peer);
+			check_restart_is_seen(judge, peer, judge->seen->node);
+			note_unfinished_sync(own, &real_check_node(judge, peer)->transition);
+			note_unfinished_sync(&real_check_node(judge, peer)->transition, own);
+		}
 }

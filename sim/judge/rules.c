@@ -256,6 +256,10 @@ const struct rule check_rules[] = {
 		 "node until the token and consensus timeouts have expired.",
 		 "corosync.conf(5): token, until a token loss is declared; "
 		 "token_retransmits_before_loss_const, retransmits before forming a new configuration"},
+	[RULE_RESTART_IS_SEEN] =
+		{"restart-is-seen", RULE_ALWAYS,
+		 "A daemon that restarts between two rings is seen to leave and to join, however quickly it is back.",
+		 "observed: corosync 3.1.7 logs such a node both as joined and as left"},
 	[RULE_SETTINGS] = {"settings-in-force", RULE_EVENTUALLY,
 			   "After a start or a reload, a daemon's settings are those of its corosync.conf, with the "
 			   "documented defaults and derived values.",
@@ -296,6 +300,8 @@ const struct rule check_rules[] = {
 		 "Each confchg fits the view before it: who leaves was a member, who joins was not, the reasons are "
 		 "true, and the processes of a node that was away leave and join again.",
 		 "cpg_model_initialize(3): reason is an integer code indicating why the node joined/left the group"},
+	[RULE_ONE_TOKEN] = {"one-token", RULE_ALWAYS, "A ring has one token: each recovery starts at most one.",
+			    "cmap_keys(7): stats.srp.orf_token_tx, stats.srp.recovery_entered"},
 	[RULE_TRACKING] = {"tracking", RULE_ALWAYS,
 			   "The workload's trackers of libvotequorum and libquorum get the callbacks that their "
 			   "flags promise, with the ring's members, and no others.",

@@ -2,6 +2,8 @@
 #ifndef SIM_JUDGE_RULES_H
 #define SIM_JUDGE_RULES_H
 
+#include <stdbool.h>
+
 enum rule_number {
 	/* over the whole cluster: hazards.md's invariants */
 	RULE_I1,
@@ -76,6 +78,7 @@ enum rule_number {
 	RULE_RING_IN_TIME,
 	RULE_LEAVE_AT_ONCE,
 	RULE_RING_HAS_CAUSE,
+	RULE_RESTART_IS_SEEN,
 	RULE_SETTINGS,
 	RULE_NO_SPIN,
 	RULE_NO_STORM,
@@ -89,11 +92,21 @@ enum rule_number {
 	RULE_CPG_AGREED_ORDER,
 	RULE_CPG_VIRTUAL_SYNCHRONY,
 	RULE_CPG_CONFCHG,
+	RULE_ONE_TOKEN,
 	RULE_TRACKING,
 	RULE_CALL_RESULT,
 	RULE_CALL_COMPLETES,
 	RULE_COUNT
 };
+
+#define RULE_LIST(...) ((const enum rule_number[]){__VA_ARGS__, RULE_COUNT})
+
+static inline bool rule_is_listed(const enum rule_number *list, enum rule_number rule)
+{
+	while (*list != RULE_COUNT && *list != rule)
+		list++;
+	return *list != RULE_COUNT;
+}
 
 /* Why a breach is no defect. Numbers 1 to 12 are what manual pages warn of, the others settings that ask for it. */
 enum hazard_number {

@@ -4,7 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
-#include "sim/judge/defect_causes.h"
+#include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 #include "sim/judge/workload/workload_checks.h"
@@ -79,13 +79,23 @@ static void parse_settings(void *ctx)
 	settings->pong_count = conf_map_number(&map, "totem.interface.0.knet_pong_count", 0);
 	if (!settings->pong_count)
 		settings->pong_count = DEFAULT_PONG_COUNT;
-	/* Versions differ in which token the derived ping timers follow after a reload. */
-	if (!settings->uses_knet || (settings->has_reloaded && !due[SETTING_PING_TIMEOUT]))
+	if (!settings->uses_knet)
 		settings->checked &= ~PINGS;
+	if (due[SETTING_PING_TIMEOUT])
+		settings->previous_token_ms = 0;
 	if (!due[SETTING_PING_TIMEOUT])
 		due[SETTING_PING_TIMEOUT] = due[SETTING_TOKEN] / settings->pong_count;
 	if (!due[SETTING_PING_INTERVAL])
 		due[SETTING_PING_INTERVAL] = due[SETTING_TOKEN] / (2 * settings->pong_count);
+}
+
+bool ping_timers_follow_previous_token(const struct node_settings *settings)
+{
+	const uint32_t timeout_ms = settings->previous_token_ms / settings->pong_count;
+	const uint32_t interval_ms = settings->in_force[SETTING_PING_INTERVAL];
+
+	return settings->in_force[SETTING_PING_TIMEOUT] == timeout_ms &&
+	       (interval_ms == timeout_ms / 2 || interval_ms == settings->due[SETTING_PING_INTERVAL]);
 }
 
 static void read_settings(const struct judge *judge, struct node_settings *settings)
@@ -151,13 +161,14 @@ static void check_admin_reply(const struct judge *judge)
 	const struct observation *seen = judge->seen;
 	struct verdict verdict;
 
-	if (seen->number == VQ_PENDING || !real_checks(judge)->has_settings)
+	if (seen->number == VQ_PENDING || check_is_waived(judge, CHECK_ADMIN_REPLY))
 		return;
 	judge_exercise(judge, RULE_ANSWERED);
 	if (seen->number == VQ_OK)
 		return;
-	if (seen->number != VQ_ERR_LIBRARY && seen->number != VQ_ERR_TRY_AGAIN && !real_checks(judge)->ran_program &&
+	if (seen->number != VQ_ERR_LIBRARY && seen->number != VQ_ERR_TRY_AGAIN &&
 	    judge_breach(judge, &verdict, RULE_ANSWERED, seen->node, NOBODY)) {
+		verdict.check = CHECK_ADMIN_REPLY;
 		say(verdict.expected, "%s returns OK", verb_name(seen->verb));
 		say_text(verdict.came, say_error((int)seen->number));
 		judge_tell(judge, &verdict);
@@ -174,6 +185,9 @@ static void note_setting(const struct judge *judge, struct node_settings *settin
 	if (setting == SETTING_PING_INTERVAL && settings->has_reloaded &&
 	    judge->seen->number > settings->in_force[setting])
 		real_checks(judge)->pings_slowed_ns = judge->seen->time_ns;
+	if (setting == SETTING_PING_TIMEOUT && settings->has_reloaded &&
+	    judge->seen->number < settings->in_force[setting])
+		real_checks(judge)->ping_timeout_cut_ns = judge->seen->time_ns;
 	settings->in_force[setting] = (uint32_t)judge->seen->number;
 	settings->reported |= 1u << setting;
 	real_checks(judge)->has_settings = 1;
@@ -187,11 +201,11 @@ static void report_old_cipher(const struct judge *judge, uint64_t duration_ns)
 
 	if (!judge_breach(judge, &verdict, RULE_SETTINGS, judge->seen->node, NOBODY))
 		return;
+	verdict.check = CHECK_CIPHER;
 	say(verdict.expected, "after a reload, node " NODE_ID " uses the same cipher as the others",
 	    judge_id(judge, judge->seen->node));
 	say(verdict.came, "it has been unable to decrypt their packets for ");
 	say_seconds(verdict.came, duration_ns / SCENARIO_MS);
-	why_cipher_differs(judge, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -202,7 +216,7 @@ static void note_undecrypted_packet(const struct judge *judge)
 	struct real_check_node *node = real_check_node(judge, judge->seen->node);
 	const uint64_t now_ns = judge->seen->time_ns, token_ns = checks->clock.longest.token_ns;
 
-	if (!checks->reload_is_everywhere || checks->ran_program)
+	if (!checks->reload_is_everywhere)
 		return;
 	if (!node->last_undecrypted_ns || now_ns > node->last_undecrypted_ns + token_ns)
 		node->first_undecrypted_ns = now_ns;
@@ -260,6 +274,8 @@ static void check_outdated_node_is_alone(const struct judge *judge, uint32_t nod
 	    !judge_breach(judge, &verdict, RULE_SETTINGS, NOBODY, NOBODY))
 		return;
 	verdict.node = node;
+	verdict.check = CHECK_NODE_SETTINGS;
+	verdict.variant = SETTING_COUNT;
 	say(verdict.expected, "node " NODE_ID " exits, because the others have a higher config_version",
 	    judge_id(judge, node));
 	say(verdict.came, "it stays in their ring");
@@ -284,6 +300,7 @@ void settings_rules_observe(const struct judge *judge)
 		memcpy(settings->in_force, settings->due, sizeof settings->in_force);
 	} else if (seen->kind == OBSERVE_RELOADED) {
 		settings->has_reloaded = 1;
+		settings->previous_token_ms = settings->due[SETTING_TOKEN];
 		settings->file_is_known = real_checks(judge)->reload_is_safe;
 		read_settings(judge, settings);
 	} else if (seen->kind == OBSERVE_SETTING) {
@@ -312,9 +329,13 @@ static void check_setting(const struct judge *judge, uint32_t node, enum daemon_
 
 	judge_exercise(judge, RULE_SETTINGS);
 	if (in_force == due || (DERIVED & 1u << setting && (in_force + 1 == due || in_force == due + 1)) ||
+	    (PINGS & 1u << setting && settings->previous_token_ms &&
+	     subject_is_waived(judge, (struct check_subject){.check = CHECK_PING_TIMERS, .node = node})) ||
 	    !judge_breach(judge, &verdict, RULE_SETTINGS, NOBODY, NOBODY))
 		return;
 	verdict.node = node;
+	verdict.check = CHECK_NODE_SETTINGS;
+	verdict.variant = setting;
 	say(verdict.expected, "after a %s, %s is %u at node " NODE_ID ", as its corosync.conf implies",
 	    settings->has_reloaded ? "reload" : "start", daemon_setting_key(setting), due, judge_id(judge, node));
 	say(verdict.came, "it is %u", in_force);
@@ -323,13 +344,14 @@ static void check_setting(const struct judge *judge, uint32_t node, enum daemon_
 
 void settings_rules_settled(const struct judge *judge)
 {
-	if (!real_cluster_is_steady(judge))
+	if (check_is_waived(judge, CHECK_SETTINGS))
 		return;
 	real_checks(judge)->reload_is_pending = 0;
-	for (uint32_t node = 0; node < judge->check->node_count && !real_checks(judge)->ran_program; node++) {
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
 		struct node_settings *settings = &real_check_node(judge, node)->settings;
 
-		if (!real_check_node(judge, node)->reach || !settings->file_is_known)
+		if (!real_check_node(judge, node)->reach ||
+		    subject_is_waived(judge, (struct check_subject){.check = CHECK_NODE_SETTINGS, .node = node}))
 			continue;
 		check_outdated_node_is_alone(judge, node);
 		settings->due[SETTING_TWO_NODE] = twins_look(judge, node)->two_node;

@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
 
 static bool wants(const struct judge *judge, uint32_t client, enum vq_notification_kind kind)
@@ -41,7 +42,8 @@ static void check_reply(const struct judge *judge, enum rule_number rule, int du
 
 	judge_exercise(judge, rule);
 	if ((int)seen->number != due)
-		judge_say(judge, rule, seen->node, seen->client, say_error(due), say_error((int)seen->number));
+		judge_say_variant(judge, rule, variant_of_errors(due, (int)seen->number), seen->node, seen->client,
+				  say_error(due), say_error((int)seen->number));
 }
 
 static void note_trackstart(const struct judge *judge, struct tracker_window *window)
@@ -222,7 +224,10 @@ static void check_latest(const struct judge *judge, uint32_t client, const struc
 
 static void check_window(const struct judge *judge, uint32_t client, struct tracker_window *window)
 {
-	for (uint32_t i = 0; i < window->tally_count && !window->is_incomplete; i++) {
+	const bool is_waived =
+		subject_is_waived(judge, (struct check_subject){.check = CHECK_CALLBACK_COUNTS, .client = client});
+
+	for (uint32_t i = 0; i < window->tally_count && !is_waived; i++) {
 		const struct context_tally *tally = &window->tallies[i];
 
 		if (tally->snapshots || !tally->was_tracked || !window->is_counted)
@@ -243,12 +248,13 @@ static void check_window(const struct judge *judge, uint32_t client, struct trac
 
 void tracker_rules_settled(const struct judge *judge)
 {
-	for (uint32_t i = 0; i < judge->check->client_count && real_cluster_is_steady(judge); i++) {
+	for (uint32_t i = 0; i < judge->check->client_count; i++) {
 		const struct scenario_client *client = &judge->scenario->clients[i];
 		struct tracker_window *window = tracker_window(judge, i);
 
 		if (window->is_open && real_check_node(judge, client->node)->reach &&
-		    judge_client(judge, i)->asked.verb == VERB_NONE && (!client->manual || window->is_drained))
+		    judge_client(judge, i)->asked.verb == VERB_NONE && (!client->manual || window->is_drained) &&
+		    !check_is_waived(judge, CHECK_TRACKERS))
 			check_window(judge, i, window);
 	}
 }

@@ -96,15 +96,23 @@ static bool twin_differs(const struct judge *judge, struct verdict *verdict, enu
 	return judge_breach(judge, verdict, rule, twins->node, NOBODY);
 }
 
-static void differ(const struct judge *judge, enum rule_number rule, const char *expected, const char *came)
+static void differ(const struct judge *judge, enum rule_number rule, uint32_t variant, const char *expected,
+		   const char *came)
 {
 	struct verdict verdict;
 
 	if (!twin_differs(judge, &verdict, rule))
 		return;
+	verdict.variant = variant;
 	say_text(verdict.expected, expected);
 	say_text(verdict.came, came);
 	judge_tell(judge, &verdict);
+}
+
+/* The kind of an act and of its message, notification or notice, in 15 bits; 0: there is no act. */
+static uint32_t variant_of_act(const struct twin_act *act)
+{
+	return act ? (1u + act->kind) << 8 | (uint8_t)act->number : 0;
 }
 
 /* ---- what is due ---- */
@@ -150,7 +158,7 @@ static void tell_timers(const struct judge *judge, uint32_t runs, uint32_t due)
 
 	say(expected, "%s %s", twins_say_timer(timer), due >> timer & 1 ? "runs" : "does not run");
 	say(came, "it %s", runs >> timer & 1 ? "runs" : "does not run");
-	differ(judge, twins_rule_of_timer(timer), expected, came);
+	differ(judge, twins_rule_of_timer(timer), 1 + 2 * timer + (runs >> timer & 1), expected, came);
 }
 
 /* Of an act that should have come, or of one that should not. */
@@ -169,7 +177,7 @@ static void tell_missing(const struct judge *judge, const struct twin_act *act)
 	char expected[512] = "it ";
 
 	twins_say_act(expected, judge, act);
-	differ(judge, rule_of(judge, act, NULL), expected, "it does not");
+	differ(judge, rule_of(judge, act, NULL), variant_of_act(act) << 16, expected, "it does not");
 }
 
 /* The node has answered what it was told last, and not with all that was due. */
@@ -341,7 +349,7 @@ static void tell_act(const struct judge *judge, const struct twin_act *due, stru
 	twins_say_act(got, judge, &came);
 	if (came.kind == TWIN_TELLS)
 		say_notification(got, judge, judge->seen->client, judge->seen->notification);
-	differ(judge, rule, expected, got);
+	differ(judge, rule, variant_of_act(due) << 16 | variant_of_act(&came), expected, got);
 }
 
 /* Field by field: a structure that was just written is in no hurry to be read as a whole. */
@@ -560,7 +568,7 @@ static void tell_start(const struct judge *judge, uint32_t refusal)
 
 	say_text(expected, twins->refusal ? vq_refusal_message((enum vq_refusal)twins->refusal) : "it starts");
 	say_text(came, refusal ? judge->seen->text : "it starts");
-	differ(judge, RULE_CONFIGURATION, expected, came);
+	differ(judge, RULE_CONFIGURATION, (uint32_t)twins->refusal << 8 | refusal, expected, came);
 }
 
 static void check_start(const struct judge *judge, const struct twins *twins)
@@ -665,5 +673,6 @@ void twins_ask(const struct judge *judge, uint32_t node, uint32_t of)
 	if (error == VQ_OK)
 		check_info(judge, twin, nodeid, &info);
 	else
-		differ(judge, RULE_GETINFO, "getinfo succeeds for a known node", say_error(error));
+		differ(judge, RULE_GETINFO, variant_of_errors(VQ_OK, error), "getinfo succeeds for a known node",
+		       say_error(error));
 }

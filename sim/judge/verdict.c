@@ -1,7 +1,7 @@
 /* Verdicts: their words, and who has been told what already. */
 #include "sim/judge/judge.h"
 #include "sim/conf/conf.h"
-#include "sim/judge/defect_causes.h"
+#include "sim/judge/exemptions.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -193,39 +193,38 @@ static void begin_verdict(const struct judge *judge, struct verdict *verdict, en
 	verdict->rule = rule;
 	verdict->step = judge->seen->step;
 	verdict->node = NOBODY;
-	verdict->client = NOBODY;
+	verdict->client = verdict->pair[0] = verdict->pair[1] = NOBODY;
 	verdict->time_ns = judge->seen->time_ns;
 	verdict->at = place_of_step(judge, verdict->step);
 }
 
-/* One bit for each rule and node, client or (neither) the whole cluster. */
-static bool first_time(const struct judge *judge, enum rule_number rule, uint32_t node, uint32_t client)
+static uint64_t *told_bits(const struct judge *judge)
 {
-	struct check *check = judge->check;
-	uint64_t *told = (uint64_t *)(void *)((char *)check + check->told_at);
-	uint32_t places = check->node_count + check->client_count + 1;
-	uint32_t bit = (uint32_t)rule * places;
+	return (uint64_t *)(void *)((char *)judge->check + judge->check->told_at);
+}
 
-	if (client != NOBODY)
-		bit += check->node_count + client;
-	else if (node != NOBODY)
-		bit += node;
-	else
-		bit += places - 1;
-	if (set_has(told, bit))
-		return false;
-	set_add(told, bit);
-	return true;
+/* One bit for each rule and node, client or (neither) the whole cluster. */
+static uint32_t told_bit(const struct check *check, enum rule_number rule, uint32_t node, uint32_t client)
+{
+	const uint32_t places = check->node_count + check->client_count + 1;
+
+	return (uint32_t)rule * places + (client != NOBODY ? check->node_count + client
+					  : node != NOBODY ? node
+							   : places - 1);
 }
 
 bool judge_breach(const struct judge *judge, struct verdict *verdict, enum rule_number rule, uint32_t node,
 		  uint32_t client)
 {
-	if (!first_time(judge, rule, node, client))
+	const uint32_t bit = told_bit(judge->check, rule, node, client);
+
+	if (set_has(told_bits(judge), bit))
 		return false;
+	set_add(told_bits(judge), bit);
 	begin_verdict(judge, verdict, VERDICT_BREACH, rule);
 	verdict->node = node;
 	verdict->client = client;
+	verdict->told_bit = 1 + bit;
 	return true;
 }
 
@@ -261,27 +260,51 @@ static void take_marks_out(char *text, uint8_t *ids)
 	}
 }
 
-void judge_tell(const struct judge *judge, struct verdict *verdict)
+static bool violation_is_waived(const struct judge *judge, struct verdict *verdict)
 {
-	if (!judge->report)
-		return;
-	why_frames_are_dropped(judge, verdict);
-	take_marks_out(verdict->expected, verdict->expected_ids);
-	take_marks_out(verdict->came, verdict->came_ids);
-	take_marks_out(verdict->why, verdict->why_ids);
-	judge->report(judge->ctx, verdict);
+	const struct check_subject subject = {.check = (enum real_check)verdict->check,
+					      .node = verdict->pair[0] != NOBODY ? verdict->pair[0] : verdict->node,
+					      .other = verdict->pair[1]};
+	const uint32_t bit = verdict->told_bit - 1;
+
+	if (!exemptions_apply(judge, &subject, verdict))
+		return false;
+	if (verdict->told_bit) /* it must not hide a later violation that is not waived */
+		told_bits(judge)[bit / 64] &= ~(UINT64_C(1) << bit % 64);
+	return true;
 }
 
-void judge_say(const struct judge *judge, enum rule_number rule, uint32_t node, uint32_t client, const char *expected,
-	       const char *came)
+bool judge_tell(const struct judge *judge, struct verdict *verdict)
+{
+	const bool is_waived = (verdict->kind == VERDICT_BREACH || verdict->kind == VERDICT_HAZARD) &&
+			       violation_is_waived(judge, verdict);
+
+	if (judge->report && verdict->kind) {
+		take_marks_out(verdict->expected, verdict->expected_ids);
+		take_marks_out(verdict->came, verdict->came_ids);
+		take_marks_out(verdict->why, verdict->why_ids);
+		judge->report(judge->ctx, verdict);
+	}
+	return !is_waived;
+}
+
+void judge_say_variant(const struct judge *judge, enum rule_number rule, uint32_t variant, uint32_t node,
+		       uint32_t client, const char *expected, const char *came)
 {
 	struct verdict verdict;
 
 	if (!judge_breach(judge, &verdict, rule, node, client))
 		return;
+	verdict.variant = variant;
 	say_text(verdict.expected, expected);
 	say_text(verdict.came, came);
 	judge_tell(judge, &verdict);
+}
+
+void judge_say(const struct judge *judge, enum rule_number rule, uint32_t node, uint32_t client, const char *expected,
+	       const char *came)
+{
+	judge_say_variant(judge, rule, 0, node, client, expected, came);
 }
 
 static void tell_note(const struct judge *judge, enum verdict_kind kind, uint32_t step, uint64_t time_ns,

@@ -2,7 +2,7 @@
  * What getinfo returns on real daemons once they have settled. The order of their messages is unknown, so the figures are
  * checked against each other, against the configuration, and across single changes whose result no order affects.
  */
-#include "sim/judge/defect_causes.h"
+#include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 #include "sim/judge/workload/workload_checks.h"
@@ -21,8 +21,9 @@ struct figures {
 	const struct twin *model;      /* for its configuration */
 	const struct node_votes *last; /* at the previous check */
 	bool quorate;
-	bool is_plain;    /* no device and no administrator has ever changed votes, and all files agree */
-	bool is_one_step; /* one ring has followed the last check, at which all nodes were together and quorate */
+	bool has_exact_votes; /* their checks are not waived */
+	bool is_plain;        /* no device and no administrator has ever changed votes, and all files agree */
+	bool is_one_step;     /* one ring has followed the last check, at which all nodes were together and quorate */
 };
 
 static void demand(const struct figures *figures, enum rule_number rule, const char *what, uint32_t due, uint32_t got,
@@ -35,12 +36,24 @@ static void demand(const struct figures *figures, enum rule_number rule, const c
 	if (got == due || !judge_breach(judge, &verdict, rule, NOBODY, NOBODY))
 		return;
 	verdict.node = figures->node;
+	verdict.check = CHECK_FIGURES;
 	say(verdict.expected, "%s %u at node " NODE_ID ": %s", what, due, judge_id(judge, figures->node), reason);
 	say(verdict.came, "%s %u, with total votes %u, expected votes %u and members ", what, got,
 	    figures->info.total_votes, figures->info.node_expected_votes);
 	say_set(verdict.came, judge, &figures->members);
-	if (rule == RULE_DOWNSCALE)
-		why_not_downscaled(judge, &verdict);
+	judge_tell(judge, &verdict);
+}
+
+static void report_figure(const struct judge *judge, enum rule_number rule, uint32_t node, uint32_t client,
+			  const char *expected, const char *got)
+{
+	struct verdict verdict;
+
+	if (!judge_breach(judge, &verdict, rule, node, client))
+		return;
+	verdict.check = CHECK_FIGURES;
+	say_text(verdict.expected, expected);
+	say_text(verdict.came, got);
 	judge_tell(judge, &verdict);
 }
 
@@ -71,17 +84,18 @@ static void check_members(const struct figures *figures)
 		highest = larger(highest, seen.node_expected_votes);
 		if (!(figures->members & node_bit(other)))
 			count += judge->check->node_count;
-		else if (!real_checks(judge)->votes_raced && get_info(judge, other, other, &own))
+		else if (figures->has_exact_votes && get_info(judge, other, other, &own))
 			demand(figures, RULE_I2, "a member's votes", own.node_votes, seen.node_votes,
 			       "that member has so many");
 	}
 	if (count != figures->member_count)
-		judge_say(judge, RULE_NODE_STATES, figures->node, NOBODY,
-			  "getinfo reports the members of the ring as members", "it reports other nodes as members");
+		report_figure(judge, RULE_NODE_STATES, figures->node, NOBODY,
+			      "getinfo reports the members of the ring as members",
+			      "it reports other nodes as members");
 	demand(figures, RULE_GETINFO, "total votes", sum, figures->info.total_votes, "the sum over the members");
 	demand(figures, RULE_GETINFO, "highest expected votes", highest, figures->info.highest_expected,
 	       "the maximum over the members");
-	if (figures->last->knows_votes && !real_checks(judge)->votes_raced)
+	if (figures->last->knows_votes && figures->has_exact_votes)
 		demand(figures, RULE_VOTES, "votes", figures->last->due_votes, figures->info.node_votes,
 		       "as configured or set");
 }
@@ -151,7 +165,7 @@ static void check_expected_votes(const struct figures *figures)
 	uint32_t got = figures->info.node_expected_votes, total = figures->info.total_votes;
 	uint32_t configured = judge_node(figures->judge, figures->node)->file.expected_votes;
 
-	if (got < total && !real_checks(figures->judge)->votes_raced && !model->last_man && !model->downscale)
+	if (got < total && figures->has_exact_votes && !model->last_man && !model->downscale)
 		demand(figures, RULE_EXPECTED_VOTES, "expected votes", total, got, "they rise to the votes present");
 	if (figures->last->due_expected_votes && !model->last_man && !model->tracking)
 		demand(figures, RULE_EXPECTED_VOTES, "expected votes",
@@ -179,8 +193,7 @@ static void check_quorum(const struct figures *figures)
 
 	if (info->flags & VQ_INFO_TWONODE && figures->member_count + casts <= 2)
 		demand(figures, RULE_TWO_NODE, "quorum", 1, info->quorum, "two_node is set");
-	else if (majority <= UINT8_MAX && !real_checks(figures->judge)->votes_raced &&
-		 (is_exact || info->quorum < majority))
+	else if (majority <= UINT8_MAX && figures->has_exact_votes && (is_exact || info->quorum < majority))
 		demand(figures, RULE_I4, "quorum", majority, info->quorum, "a majority of the expected votes");
 }
 
@@ -211,14 +224,6 @@ static void check_tie(const struct figures *figures)
 		       "the half with the tie breaker is quorate");
 }
 
-static bool device_may_win(const struct judge *judge)
-{
-	for (uint32_t i = 0; i < judge->scenario->step_count; i++)
-		if (judge->scenario->steps[i].verb == VERB_QDEVICE_MASTER_WINS)
-			return true;
-	return scenario_has_server(judge->scenario);
-}
-
 static void check_quorate(const struct figures *figures)
 {
 	const struct vq_info *info = &figures->info;
@@ -226,7 +231,7 @@ static void check_quorate(const struct figures *figures)
 
 	demand(figures, RULE_I5, "quorate", judge_node(figures->judge, figures->node)->quorate, figures->quorate,
 	       "as in its last quorum notification");
-	if (device_may_win(figures->judge))
+	if (check_is_waived(figures->judge, CHECK_QUORATE))
 		return;
 	if (!suffices && info->flags & VQ_INFO_AUTO_TIE_BREAKER && info->total_votes == info->node_expected_votes / 2)
 		check_tie(figures);
@@ -256,7 +261,7 @@ static bool files_agree(const struct judge *judge)
 	return scenario->nodelist_count == scenario->node_count;
 }
 
-static void check_node(const struct judge *judge, uint32_t node, bool is_plain)
+static void check_node(const struct judge *judge, uint32_t node, bool is_plain, bool has_exact_votes)
 {
 	struct node_votes *last = &real_check_node(judge, node)->votes;
 	const struct seen_node *seen = judge_node(judge, node);
@@ -268,6 +273,7 @@ static void check_node(const struct judge *judge, uint32_t node, bool is_plain)
 		.model = twins_look(judge, node),
 		.last = last,
 		.is_plain = is_plain,
+		.has_exact_votes = has_exact_votes,
 	};
 
 	if (!get_info(judge, node, node, &figures.info))
@@ -276,7 +282,7 @@ static void check_node(const struct judge *judge, uint32_t node, bool is_plain)
 	figures.is_one_step = is_plain && last->quorum && seen->rings == last->rings + 1 &&
 			      figures.members != all_nodes(judge) && !real_check_node(judge, node)->aborted_sync;
 	check_members(&figures);
-	if (!real_check_node(judge, node)->settings.was_in_doubt)
+	if (!subject_is_waived(judge, (struct check_subject){.check = CHECK_OPTION_FLAGS, .node = node}))
 		check_flags(&figures);
 	check_expected_votes(&figures);
 	check_quorum(&figures);
@@ -298,16 +304,45 @@ bool votes_may_be_queued(const struct judge *judge)
 	       (workload_has_backlog(judge) || judge->seen->time_ns < real_checks(judge)->clock.links_up_ns);
 }
 
+/* With expected_votes_tracking, a value on a disk may come back at any restart. */
+static bool figures_are_those_of_files(const struct judge *judge)
+{
+	struct vq_info info;
+
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		const struct seen_file *file = &judge_node(judge, node)->file;
+
+		if (ring_members(judge, node) != all_nodes(judge) || twins_look(judge, node)->tracking ||
+		    !get_info(judge, node, node, &info) || info.node_votes != file->votes ||
+		    info.highest_expected != file->expected_votes || info.total_votes != file->expected_votes ||
+		    info.node_expected_votes != file->expected_votes || info.quorum != file->expected_votes / 2 + 1)
+			return false;
+	}
+	return true;
+}
+
+/* A program may have registered one. */
+static bool getinfo_shows_device(const struct judge *judge)
+{
+	struct vq_info info;
+
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (get_info(judge, node, node, &info) && info.flags & VQ_INFO_QDEVICE_REGISTERED)
+			return true;
+	return false;
+}
+
 void vote_rules_settled(const struct judge *judge)
 {
 	struct real_checks *checks = real_checks(judge);
-	bool is_plain;
+	bool is_plain, has_exact_votes;
 
-	if (!checks->has_settings || checks->ran_program || !real_cluster_is_steady(judge) ||
-	    votes_may_be_queued(judge))
+	checks->saw_device |= getinfo_shows_device(judge);
+	if (check_is_waived(judge, CHECK_FIGURES))
 		return;
-	checks->votes_raced |= device_may_hold_sync(judge);
-	is_plain = !checks->vote_changes && !checks->votes_raced && files_agree(judge);
+	checks->votes_raced |= cluster_has_device(judge);
+	has_exact_votes = !check_is_waived(judge, CHECK_EXACT_VOTES);
+	is_plain = !checks->vote_changes && has_exact_votes && files_agree(judge);
 	checks->configured_votes = 0;
 	for (uint32_t node = 0; is_plain && node < judge->check->node_count; node++) {
 		checks->configured_votes += judge->scenario->nodes[0].config->nodes[node].votes;
@@ -315,7 +350,9 @@ void vote_rules_settled(const struct judge *judge)
 	}
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (real_check_node(judge, node)->reach && twins_agree(judge, node))
-			check_node(judge, node, is_plain);
+			check_node(judge, node, is_plain, has_exact_votes);
+	if (figures_are_those_of_files(judge))
+		checks->vote_history = (struct vote_history){0};
 	checks->votes_are_changing = 0;
 	checks->votes_checked_ns = judge->seen->time_ns;
 }
@@ -387,8 +424,8 @@ static void check_setexpected_reply(const struct judge *judge)
 	bool is_refused;
 
 	if (!step || step->verb != VERB_SETEXPECTED || !votes || votes > UINT8_MAX ||
-	    real_checks(judge)->votes_raced || !real_checks(judge)->has_settings ||
-	    (seen->number != VQ_OK && seen->number != VQ_ERR_INVALID_PARAM))
+	    (seen->number != VQ_OK && seen->number != VQ_ERR_INVALID_PARAM) ||
+	    check_is_waived(judge, CHECK_EXACT_VOTES))
 		return;
 	if (last->flags & VQ_INFO_TWONODE || !real_check_node(judge, seen->node)->reach)
 		return;
@@ -396,8 +433,8 @@ static void check_setexpected_reply(const struct judge *judge)
 		votes < last->total_votes || (last->flags & VQ_INFO_QUORATE && votes / 2 + 1 > last->total_votes);
 	judge_exercise(judge, RULE_SETEXPECTED);
 	if (is_refused != (seen->number != VQ_OK))
-		judge_say(judge, RULE_SETEXPECTED, seen->node, seen->client, is_refused ? "INVALID_PARAM" : "OK",
-			  say_error((int)seen->number));
+		report_figure(judge, RULE_SETEXPECTED, seen->node, seen->client, is_refused ? "INVALID_PARAM" : "OK",
+			      say_error((int)seen->number));
 }
 
 /* Otherwise the members' files differ, and the order of their messages decides. */

@@ -223,6 +223,8 @@ static void fill_in(struct run *run)
 	result->exercised = allocate(check_rule_count, sizeof *result->exercised);
 	for (uint32_t i = 0; i < check_rule_count; i++)
 		result->exercised[i] = check_exercised(run->stage.check, i);
+	for (uint32_t i = 0; i < check_waiver_count; i++)
+		result->waived[i] = check_waived(run->stage.check, i);
 }
 
 /* A seed on the command line goes before the choices that the scenario makes itself. */

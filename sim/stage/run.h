@@ -85,9 +85,10 @@ struct run_result {
 	char events_hash[33]; /* of all events; "": not computed */
 	char *trace;          /* owned; NULL unless kept */
 	size_t trace_size;
-	uint64_t *exercised;     /* per rule; owned */
-	struct inputs inputs;    /* of the programs that were started; owned */
-	struct code_edges edges; /* empty unless the programs are instrumented, and their counters were read */
+	uint64_t *exercised;          /* per rule; owned */
+	uint32_t waived[WAIVERS_MAX]; /* checks, by row of check_waivers */
+	struct inputs inputs;         /* of the programs that were started; owned */
+	struct code_edges edges;      /* empty unless the programs are instrumented, and their counters were read */
 	struct run_left {
 		const struct watcher *watcher;
 		void *what; /* owned */

@@ -77,9 +77,12 @@ struct process_past process_past(const struct judge *judge, uint32_t nodeid, uin
 	return past;
 }
 
-bool may_be_misinformed(const struct judge *judge, uint32_t node, uint32_t nodeid, uint32_t pid, uint32_t group)
+bool process_is_waived(const struct judge *judge, uint32_t node, uint32_t nodeid, uint32_t pid, uint32_t group)
 {
-	return process_past(judge, nodeid, pid, group).misinformed & node_bit(node);
+	return subject_is_waived(
+		judge,
+		(struct check_subject){
+			.check = CHECK_PROCESS_EVENTS, .node = node, .nodeid = nodeid, .pid = pid, .group = group});
 }
 
 /* ---- what a connection reports of itself ---- */

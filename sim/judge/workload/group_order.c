@@ -14,7 +14,6 @@
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
-#include "sim/judge/defect_causes.h"
 
 /* One side of a comparison. */
 struct segment_reader {
@@ -232,7 +231,7 @@ static void report_missed(const struct judge *judge, const struct segment_reader
 	say_reader(verdict.came, judge, lacks);
 	say(verdict.came, " did not");
 	if (was_released_early(judge, has, lacks))
-		why_not_recovered(&verdict);
+		verdict.variant = MISSED_WHILE_CUT_OFF;
 	workload_report_violation(judge, &verdict);
 }
 
@@ -291,9 +290,12 @@ static bool skip_excused(const struct judge *judge, struct segment_reader *has, 
 		return false;
 	/* Without a header it may be the twin of an event that was skipped on the other side. */
 	is_excused =
-		(lacks->discarded | (event->client ? 0 : has->discarded)) & nodeid_bit(judge, event->nodeid) ||
-		may_be_misinformed(judge, has->segment->node, event->nodeid, event->pid, has->segment->group) ||
-		may_be_misinformed(judge, lacks->segment->node, event->nodeid, event->pid, has->segment->group) ||
+		subject_is_waived(judge, (struct check_subject){.check = CHECK_FIRST_MESSAGES,
+								.nodeid = event->nodeid,
+								.discarded = lacks->discarded |
+									     (event->client ? 0 : has->discarded)}) ||
+		process_is_waived(judge, has->segment->node, event->nodeid, event->pid, has->segment->group) ||
+		process_is_waived(judge, lacks->segment->node, event->nodeid, event->pid, has->segment->group) ||
 		(event->size > WORKLOAD_ATOMIC_BYTES && !has_heard_from(lacks, event)) ||
 		/* the next sync removes processes that ended while their node was away */
 		(event->reason == CPG_PROCDOWN && event->is_late && path != PATH_SHARED);

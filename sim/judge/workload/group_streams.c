@@ -68,15 +68,18 @@ void group_streams_deliver(const struct judge *judge, struct group_receiver *rec
 			   const struct workload_report *report)
 {
 	struct view_member *sender = view_find(receiver, report->from_nodeid, report->from_pid);
-	const bool is_excused =
-		may_be_misinformed(judge, judge->seen->node, report->from_nodeid, report->from_pid, receiver->group);
+	const bool is_surprise =
+		!sender || (report->client && sender->client && sender->client != report->client) ||
+		(report->client && !sender->client && sender->knows_seq && report->seq != sender->seq + 1);
+	const bool is_excused = is_surprise && process_is_waived(judge, judge->seen->node, report->from_nodeid,
+								 report->from_pid, receiver->group);
 
 	judge_exercise(judge, RULE_CPG_INTEGRITY);
 	if (report->kind == WORKLOAD_CORRUPT || (!sender && !is_excused)) {
 		report_integrity(judge, receiver, report);
 		return;
 	}
-	if (sender && is_excused && report->client && sender->client != report->client)
+	if (sender && is_excused)
 		sender->knows_seq = 0; /* the receiver may have missed that it left and joined again */
 	if (sender)
 		check_sequence(judge, receiver, sender, report);
@@ -98,7 +101,7 @@ static const struct connection_record *followed_record(const struct judge *judge
 	const bool is_self = sender->nodeid == judge_id(judge, node) && sender->pid == receiver->pid;
 
 	if (!sender->knows_seq || sender->may_have_gap ||
-	    may_be_misinformed(judge, node, sender->nodeid, sender->pid, receiver->group))
+	    process_is_waived(judge, node, sender->nodeid, sender->pid, receiver->group))
 		return NULL;
 	return record_find(judge, sender->nodeid, is_self ? receiver->client : sender->client);
 }

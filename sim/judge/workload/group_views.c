@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "sim/judge/defect_causes.h"
-
 void say_process(char text[512], uint32_t nodeid, uint32_t pid)
 {
 	say(text, "process " NODE_ID "/%u", nodeid, pid);
@@ -100,7 +98,7 @@ static void remove_member(const struct judge *judge, struct group_receiver *rece
 
 	if (!member) {
 		if (left->reason == CPG_NODEDOWN ||
-		    !may_be_misinformed(judge, judge->seen->node, left->nodeid, left->pid, receiver->group))
+		    !process_is_waived(judge, judge->seen->node, left->nodeid, left->pid, receiver->group))
 			report_confchg(judge, receiver, "a process that leaves was a member of the previous view",
 				       "leaves", left, ", but it was not a member");
 		return;
@@ -164,6 +162,18 @@ static void check_member_list(const struct judge *judge, struct group_receiver *
 			       &members->entries[0], ", and a member is listed twice");
 }
 
+/* The processes that a sync removes from a group come in one confchg, and so do those that it adds. */
+static void check_sync_confchg(const struct judge *judge, struct group_receiver *receiver, const char *action,
+			       const struct workload_list *list, uint32_t reason)
+{
+	if (!list->count || list->entries[0].reason != reason)
+		return;
+	if (receiver->has_ring && receiver->sync_reasons >> reason & 1)
+		report_confchg(judge, receiver, "the nodes that leave or join with one ring come in one confchg",
+			       action, &list->entries[0], ", after another such confchg in the same sync");
+	receiver->sync_reasons |= (uint8_t)(1u << reason);
+}
+
 static void first_confchg(const struct judge *judge, struct group_receiver *receiver,
 			  const struct workload_report *report)
 {
@@ -207,6 +217,8 @@ static void handle_confchg(const struct judge *judge, struct group_receiver *rec
 	for (uint32_t i = 0; i < report->joined.count; i++)
 		add_member(judge, receiver, &report->joined.entries[i]);
 	check_member_list(judge, receiver, &report->members);
+	check_sync_confchg(judge, receiver, "leaves", &report->left, CPG_NODEDOWN);
+	check_sync_confchg(judge, receiver, "joins", &report->joined, CPG_NODEUP);
 	if (is_listed(&report->left, judge_id(judge, judge->seen->node), receiver->pid))
 		stop_receiving(judge, receiver);
 }
@@ -226,17 +238,16 @@ static void say_ghost(struct verdict *verdict, const struct judge *judge, uint32
 static void report_ghost(const struct judge *judge, uint32_t node, const struct group_receiver *receiver,
 			 const struct view_member *ghost, const char *problem)
 {
-	const uint64_t nodes = ring_members(judge, node) | nodeid_bit(judge, ghost->nodeid);
 	struct verdict verdict;
 
 	if (!workload_violation(judge, &verdict, RULE_PROCESS_GROUP, node))
 		return;
 	say_ghost(&verdict, judge, node, receiver, ghost, problem);
 	/* No sync explains a process of a member that has ended after the last one. */
-	if (nodes != ring_members(judge, node) ||
+	if (nodeid_bit(judge, ghost->nodeid) & ~ring_members(judge, node) ||
 	    process_past(judge, ghost->nodeid, ghost->pid, receiver->group).gone_ns <=
 		    workload_node(judge, node)->change_ns)
-		why_group_differs(judge, node, &nodes, &verdict);
+		verdict.variant = GROUP_HAS_STALE_PROCESS;
 	workload_report_violation(judge, &verdict);
 }
 
@@ -253,7 +264,7 @@ static void check_not_returned(const struct judge *judge, const struct group_rec
 		return;
 	say_ghost(&verdict, judge, judge->seen->node, receiver, member,
 		  "although it ended before its node restarted");
-	why_process_returned(judge, judge->seen->node, &verdict);
+	verdict.variant = GROUP_HAS_RETURNED_PROCESS;
 	workload_report_violation(judge, &verdict);
 }
 
@@ -290,20 +301,12 @@ static bool allow_gap(const struct judge *judge, struct group_receiver *receiver
 	return has_any;
 }
 
-/*
- * cpg compares a ring only with totem's previous one. If a sync is aborted, it can miss that a node was away:
- *
- *   1. Node 1 is paused, and node 2 forms ring B alone.
- *   2. Node 1 resumes. Both install ring C, but a new ring interrupts its sync.
- *   3. Both pass from C to D together, so node 1's clients never hear that node 2 was away.
- *
- * So NODEDOWN is required only if the receiver's daemon installed no ring in between.
- */
 static void check_transition(const struct judge *judge, struct group_receiver *receiver, struct vq_ring_id ring,
 			     uint64_t members)
 {
 	const uint32_t node = judge->seen->node;
-	const bool is_direct = ring_history_is_direct(judge, node, receiver->ring, ring);
+	const struct check_subject subject = {
+		.check = CHECK_NODE_WAS_AWAY, .node = node, .from = receiver->ring, .to = ring};
 
 	for (uint32_t other = 0; other < judge->check->node_count; other++) {
 		const bool went_down = receiver->went_down & node_bit(other);
@@ -316,7 +319,7 @@ static void check_transition(const struct judge *judge, struct group_receiver *r
 			report_transition(judge, receiver, other, ring, false);
 		if (path == PATH_SHARED)
 			continue;
-		if (allow_gap(judge, receiver, other) && path == PATH_APART && is_direct)
+		if (allow_gap(judge, receiver, other) && path == PATH_APART && !subject_is_waived(judge, subject))
 			report_transition(judge, receiver, other, ring, true);
 	}
 }
@@ -342,7 +345,7 @@ static void handle_ring(const struct judge *judge, struct group_receiver *receiv
 		segment_close(judge, receiver, SEGMENT_AT_RING, ring);
 	}
 	receiver->ring = ring;
-	receiver->went_down = 0;
+	receiver->went_down = receiver->sync_reasons = 0;
 	for (uint32_t i = 0; i < receiver->member_count; i++)
 		receiver->members[i].has_come_up = 0;
 	receiver->has_ring = receiver->has_view;
@@ -409,12 +412,12 @@ static void check_final_view(const struct judge *judge, uint32_t node, struct gr
 	for (const struct view_member *member = receiver->members;
 	     member < receiver->members + receiver->member_count; member++) {
 		const struct process_past past = process_past(judge, member->nodeid, member->pid, receiver->group);
-		const bool is_excused = past.misinformed & node_bit(node) &&
-					judge_node(judge, node)->ring.seq <= past.ghost_until_seq;
 
 		if (!(ring_members(judge, node) & nodeid_bit(judge, member->nodeid)))
 			report_ghost(judge, node, receiver, member, "on a node that is not a member of the ring");
-		else if (!past.is_connected && !is_excused && (past.is_complete || past.has_ended))
+		else if (!past.is_connected && (past.is_complete || past.has_ended) &&
+			 (judge_node(judge, node)->ring.seq > past.ghost_until_seq ||
+			  !process_is_waived(judge, node, member->nodeid, member->pid, receiver->group)))
 			report_ghost(judge, node, receiver, member, "although its connection has ended");
 	}
 	for (uint32_t other = 0; other < judge->check->node_count; other++)
@@ -424,7 +427,7 @@ static void check_final_view(const struct judge *judge, uint32_t node, struct gr
 			if (ring_members(judge, node) & node_bit(other) && peer->client &&
 			    peer->group == receiver->group &&
 			    !view_find(receiver, judge_id(judge, other), peer->pid) &&
-			    !may_be_misinformed(judge, node, judge_id(judge, other), peer->pid, peer->group))
+			    !process_is_waived(judge, node, judge_id(judge, other), peer->pid, peer->group))
 				report_missing(judge, node, receiver, judge_id(judge, other), peer->pid);
 		}
 }

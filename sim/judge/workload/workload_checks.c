@@ -64,12 +64,11 @@ static bool may_still_be_sending(const struct judge *judge, uint32_t node, uint3
 	       (loss_ppm || rotations * real_checks(judge)->clock.longest.rotation_ns > WORKLOAD_QUIET_NS);
 }
 
-bool workload_node_is_stable(const struct judge *judge, uint32_t node)
+bool workload_node_is_quiet(const struct judge *judge, uint32_t node)
 {
 	uint32_t loss_ppm = 0;
 
-	if (!workload_node(judge, node)->is_running || workload_checks(judge)->drops_by_size ||
-	    !real_cluster_is_steady(judge))
+	if (!workload_node(judge, node)->is_running || workload_checks(judge)->drops_by_size)
 		return false;
 	for (uint32_t member = 0; member < judge->check->node_count; member++) {
 		const struct seen_node *seen = judge_node(judge, member);
@@ -77,7 +76,6 @@ bool workload_node_is_stable(const struct judge *judge, uint32_t node)
 		if (member != node && !(ring_members(judge, node) & node_bit(member)))
 			continue;
 		if (!seen->up || seen->paused || seen->in_sync || workload_node(judge, member)->is_stopping ||
-
 		    workload_node(judge, member)->ring_ns + 2 * WORKLOAD_AUDIT_NS > judge->seen->time_ns)
 			return false;
 		if (worst_loss_ppm(judge, member) > loss_ppm)
@@ -89,14 +87,33 @@ bool workload_node_is_stable(const struct judge *judge, uint32_t node)
 	return loss_ppm <= TOLERATED_LOSS_PPM;
 }
 
-/* A frame is retransmitted with every token if it is too large for a path, or has too many fragments to survive it. */
+static bool end_is_waived(const struct judge *judge)
+{
+	return subject_is_waived(judge,
+				 (struct check_subject){.check = CHECK_WORKLOAD_END, .node = judge->seen->node});
+}
+
 bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets)
 {
 	return judge->check->workload_at &&
+	       packets <= (SHORT_FRAMES + workload_node(judge, node)->sent_bytes / SMALLEST_FRAME_BYTES) *
+				  judge->check->node_count;
+}
+
+/* A frame is retransmitted with every token if it is too large for a path, or has too many fragments to survive it. */
+bool workload_loses_frames(const struct judge *judge)
+{
+	return judge->check->workload_at &&
 	       (workload_checks(judge)->has_dropped_by_size ||
-		(workload_checks(judge)->has_lost_frames && real_checks(judge)->clock.ordered_ns != NEVER_NS) ||
-		packets <= (SHORT_FRAMES + workload_node(judge, node)->sent_bytes / SMALLEST_FRAME_BYTES) *
-				   judge->check->node_count);
+		(workload_checks(judge)->has_lost_frames && real_checks(judge)->clock.ordered_ns != NEVER_NS));
+}
+
+void workload_forget_lost_frames(const struct judge *judge)
+{
+	if (!judge->check->workload_at || workload_has_backlog(judge))
+		return;
+	workload_checks(judge)->has_dropped_by_size = workload_checks(judge)->drops_by_size;
+	workload_checks(judge)->has_lost_frames = 0;
 }
 
 bool workload_has_lost_frames(const struct judge *judge)
@@ -221,13 +238,26 @@ static void report_blocked(const struct judge *judge, const struct workload_repo
 {
 	struct verdict verdict;
 
-	if (!workload_node_is_stable(judge, judge->seen->node) ||
-	    !workload_violation(judge, &verdict, RULE_CALL_COMPLETES, judge->seen->node))
+	if (end_is_waived(judge) || !workload_violation(judge, &verdict, RULE_CALL_COMPLETES, judge->seen->node))
 		return;
 	say(verdict.expected, "%s completes once the ring is stable", report->call);
 	say_caller(verdict.came, judge, report);
 	say(verdict.came, " is still waiting for it, or getting CS_ERR_TRY_AGAIN, on ");
 	say_ring_id(verdict.came, judge_node(judge, judge->seen->node)->ring);
+	workload_report_violation(judge, &verdict);
+}
+
+/* The representative starts the token when the commit token returns, which it may do more than once. */
+static void check_tokens(const struct judge *judge, const struct workload_report *report)
+{
+	struct verdict verdict;
+
+	judge_exercise(judge, RULE_ONE_TOKEN);
+	if (report->seq <= report->size || !workload_violation(judge, &verdict, RULE_ONE_TOKEN, judge->seen->node))
+		return;
+	say(verdict.expected, "node " NODE_ID " starts at most one token in each recovery",
+	    judge_id(judge, judge->seen->node));
+	say(verdict.came, "it has started %u tokens in %u recoveries", report->seq, report->size);
 	workload_report_violation(judge, &verdict);
 }
 
@@ -280,8 +310,11 @@ static void check_node_report(const struct judge *judge, const struct workload_r
 	case WORKLOAD_BLOCKED:
 		report_blocked(judge, report);
 		break;
+	case WORKLOAD_TOKENS:
+		check_tokens(judge, report);
+		break;
 	case WORKLOAD_AUDITED:
-		if (!workload_node_is_stable(judge, judge->seen->node))
+		if (end_is_waived(judge))
 			break;
 		workload_node(judge, judge->seen->node)->is_audited = 1;
 		judge_exercise(judge, RULE_CALL_COMPLETES);

@@ -2,6 +2,7 @@
 #ifndef SIM_JUDGE_WORKLOAD_WORKLOAD_CHECKS_H
 #define SIM_JUDGE_WORKLOAD_WORKLOAD_CHECKS_H
 
+#include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
 #include "sim/world/real/workload_protocol.h"
 
@@ -68,8 +69,9 @@ struct group_receiver {
 	uint32_t client; /* 0: the slot is free, or its events no longer count */
 	uint32_t pid, group;
 	uint8_t has_view;
-	uint8_t has_ring; /* it has had a ring callback since it joined */
-	uint8_t reserved[2];
+	uint8_t has_ring;     /* it has had a ring callback since it joined */
+	uint8_t sync_reasons; /* of the confchgs since that callback, as bits: NODEDOWN and NODEUP */
+	uint8_t reserved;
 	uint32_t segment; /* 1 + the number of the open one; 0: none */
 	uint32_t member_count;
 	struct vq_ring_id ring;
@@ -174,8 +176,8 @@ void workload_defer_violation(const struct judge *judge, struct verdict *verdict
 uint64_t nodeid_bit(const struct judge *judge, uint32_t nodeid);
 uint64_t listed_nodes(const struct judge *judge, const struct workload_list *list);
 void say_ring_id(char text[512], struct vq_ring_id ring);
-/* Has the node been able to deliver messages and answer calls for long? */
-bool workload_node_is_stable(const struct judge *judge, uint32_t node);
+/* Has the node's ring been able to deliver the workload's messages and answer its calls for long? */
+bool workload_node_is_quiet(const struct judge *judge, uint32_t node);
 
 static inline struct vq_ring_id reported_ring(const struct workload_report *report)
 {
@@ -187,6 +189,10 @@ bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_
 
 /* Has a path lost many packets while messages were queued? Also without a workload. */
 bool workload_has_lost_frames(const struct judge *judge);
+/* May frames be retransmitted with every token for that reason, or for their size? Also without a workload. */
+bool workload_loses_frames(const struct judge *judge);
+/* The cluster is steady, and retransmissions have ended. Also without a workload. */
+void workload_forget_lost_frames(const struct judge *judge);
 
 /* Does a running node have messages queued? Also without a workload. */
 bool workload_has_backlog(const struct judge *judge);
@@ -223,8 +229,8 @@ uint64_t connections_new_ring(const struct judge *judge, struct vq_ring_id ring)
 /* NULL if it is not known. */
 const struct connection_record *record_find(const struct judge *judge, uint32_t nodeid, uint32_t client);
 struct process_past process_past(const struct judge *judge, uint32_t nodeid, uint32_t pid, uint32_t group);
-/* Do the rules make an exception for what `node` is told about this process? */
-bool may_be_misinformed(const struct judge *judge, uint32_t node, uint32_t nodeid, uint32_t pid, uint32_t group);
+/* Are the checks of what `node` is told about this process waived? Ask only where it matters: it is counted. */
+bool process_is_waived(const struct judge *judge, uint32_t node, uint32_t nodeid, uint32_t pid, uint32_t group);
 
 /* ---- group_views.c: cpg-confchg, and process-group ---- */
 void group_views_report(const struct judge *judge, const struct workload_report *report);
@@ -243,6 +249,8 @@ void group_streams_member_leaves(const struct judge *judge, const struct group_r
 void group_streams_end(const struct judge *judge, uint32_t node, const struct group_receiver *receiver);
 
 /* ---- group_order.c: cpg-agreed-order, cpg-virtual-synchrony ---- */
+/* The variant of cpg-virtual-synchrony that a retransmitted token can explain. */
+enum { MISSED_WHILE_CUT_OFF = 1 };
 /* For the receiver's current ring. */
 void segment_open(const struct judge *judge, struct group_receiver *receiver, bool has_start);
 void segment_add(const struct judge *judge, struct group_receiver *receiver, struct group_event event);

@@ -96,6 +96,15 @@ static void put_exercised(struct json *json, const struct run_result *result)
 	json_close(json, '}');
 }
 
+static void put_waived(struct json *json, const struct run_result *result)
+{
+	json_open(json, "waived", '{');
+	for (uint32_t i = 0; i < check_waiver_count; i++)
+		if (result->waived[i])
+			json_number(json, check_waivers[i].id, result->waived[i]);
+	json_close(json, '}');
+}
+
 static void put_run(struct json *json, const struct run_result *result, put_json_text *put)
 {
 	const struct scenario *scenario = result->scenario;
@@ -139,6 +148,8 @@ static void put_run(struct json *json, const struct run_result *result, put_json
 		put_verdict(json, result, &result->verdicts[i], put);
 	json_close(json, ']');
 	put_exercised(json, result);
+	if (result->scenario->daemons)
+		put_waived(json, result);
 	json_close(json, '}');
 }
 

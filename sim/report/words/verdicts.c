@@ -385,6 +385,8 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 	verdicts->vacuous += result->vacuous;
 	verdicts->callbacks += result->callbacks;
 	verdicts->expectations += result->expectations;
+	for (uint32_t i = 0; i < check_waiver_count; i++)
+		verdicts->waived[i] += result->waived[i];
 	if (result->failures)
 		remember_failed(verdicts, result);
 	else if (result->unheard)
@@ -438,6 +440,20 @@ static void put_unheard(struct verdicts *verdicts)
 	verdicts->mend_unheard = NULL;
 }
 
+static void put_waived(const struct verdicts *verdicts)
+{
+	const char *before = "waived checks: ";
+
+	for (uint32_t i = 0; i < check_waiver_count && !verdicts->quiet; i++)
+		if (verdicts->waived[i]) {
+			fprintf(verdicts->out, "%s%llu %s", before, (unsigned long long)verdicts->waived[i],
+				check_waivers[i].id);
+			before = ", ";
+		}
+	if (*before == ',')
+		fputs("; 'votesim rules ID' explains each\n", verdicts->out);
+}
+
 void verdicts_print_one(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict)
 {
 	if (is_shown(verdicts, verdict))
@@ -452,8 +468,10 @@ void verdicts_print_stuck(struct verdicts *verdicts, const struct run_result *re
 void verdicts_end(struct verdicts *verdicts)
 {
 	FILE *out = verdicts->out;
+	uint64_t waived = 0;
 
 	put_unheard(verdicts);
+	put_waived(verdicts);
 	put_failed(verdicts);
 	put_count(out, verdicts->runs, "run of ", "runs of ");
 	put_count(out, verdicts->files, "file: ", "files: ");
@@ -473,6 +491,12 @@ void verdicts_end(struct verdicts *verdicts)
 		put_count(out, verdicts->callbacks, "callback checked", "callbacks checked");
 	else
 		put_count(out, verdicts->expectations, "expectation checked", "expectations checked");
+	for (uint32_t i = 0; i < check_waiver_count; i++)
+		waived += verdicts->waived[i];
+	if (waived) {
+		fputs("; ", out);
+		put_count(out, waived, "check waived", "checks waived");
+	}
 	if (verdicts->with_finding) {
 		fputs("; ", out);
 		put_count(out, verdicts->with_finding, "run shows a known finding", "runs show a known finding");

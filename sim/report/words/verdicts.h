@@ -19,6 +19,7 @@ struct verdicts {
 	uint32_t files, runs, held, failed, with_finding, with_hazard, with_warning, with_remark, inert, vacuous;
 	uint32_t not_run; /* set by the caller */
 	uint64_t callbacks, expectations;
+	uint64_t waived[WAIVERS_MAX];  /* checks, by row of check_waivers */
 	uint32_t unheard;              /* runs without a callback, though something was checked */
 	char *mend_unheard;            /* what would change that, for the first of them; owned until verdicts_end */
 	bool limits_told;              /* what the machine does not allow programs: once */

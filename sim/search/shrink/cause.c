@@ -29,60 +29,11 @@
 
 enum fate_how { FATE_NEVER_STARTED, FATE_RUNS, FATE_PAUSED, FATE_STOPPED, FATE_CRASHED, FATE_ABORTED, FATE_REFUSED };
 
-/* ---- words ---- */
-
-static bool is_letter(char c)
-{
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
-static uint32_t next_word(const char **text, const char **word)
-{
-	while (**text && !is_letter(**text))
-		++*text;
-	*word = *text;
-	while (is_letter(**text))
-		++*text;
-	return (uint32_t)(*text - *word);
-}
-
-/* Is every word of a one of b's? */
-static bool words_among(const char *a, const char *b)
-{
-	const char *word, *other;
-	uint32_t size, length;
-
-	while ((size = next_word(&a, &word)) > 0) {
-		const char *rest = b;
-
-		do
-			length = next_word(&rest, &other);
-		while (length && (length != size || memcmp(word, other, size) != 0));
-		if (!length)
-			return false;
-	}
-	return true;
-}
-
-static bool same_words(const char *a, const char *b)
-{
-	const char *at = a, *beside = b, *word, *other;
-	uint32_t size, length;
-
-	do { /* nearly always they are the same in the same order */
-		size = next_word(&at, &word);
-		length = next_word(&beside, &other);
-	} while (size && size == length && memcmp(word, other, size) == 0);
-	return (!size && !length) || (words_among(a, b) && words_among(b, a));
-}
+/* ---- identity ---- */
 
 bool cause_alike(const struct search_finding *a, const struct search_finding *b)
 {
-	if (!finding_same(a, b))
-		return false;
-	if (a->kind != FINDING_VIOLATION && a->kind != FINDING_HAZARD && a->kind != FINDING_UNSETTLED)
-		return true;
-	return same_words(a->verdict.expected, b->verdict.expected) && same_words(a->verdict.came, b->verdict.came);
+	return finding_same(a, b) && a->verdict.check == b->verdict.check && a->verdict.variant == b->verdict.variant;
 }
 
 /* Skips a ring's id and a time, which every step before changes, and a context that nobody asked for. */

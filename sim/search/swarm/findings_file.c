@@ -25,7 +25,7 @@
 #define FIRST_WORD "findings"
 #define GENERATION "generation"
 #define LAST_LINE "end"
-#define NUMBERS 16u
+#define NUMBERS 17u
 #define LONG_NUMBERS 2u
 #define TEXTS 8u
 
@@ -46,7 +46,7 @@ static struct finding_fields fields_of(struct swarm_finding *finding)
 	return (struct finding_fields){
 		{&finding->features, &what->kind, &what->rule, &what->hazard, &what->why, &what->refusal,
 		 &verdict->kind, &verdict->rule, &verdict->hazard, &verdict->step, &verdict->node, &verdict->client,
-		 &verdict->at.line, &verdict->at.column, &verdict->defect},
+		 &verdict->at.line, &verdict->at.column, &verdict->defect, &verdict->check, &verdict->variant},
 		{&finding->runs, &verdict->time_ns},
 		{{verdict->expected, sizeof verdict->expected},
 		 {verdict->came, sizeof verdict->came},
@@ -206,7 +206,8 @@ static bool parse_finding(char *line, struct swarm *swarm)
 	for (uint32_t i = 0; i < TEXTS; i++)
 		if (!next_bytes(&line, &fields.texts[i]))
 			return false;
-	if (line || (finding.found.rule != UINT32_MAX && finding.found.rule >= check_rule_count))
+	if (line || (finding.found.rule != UINT32_MAX && finding.found.rule >= check_rule_count) ||
+	    finding.found.verdict.defect >= corosync_defect_count)
 		return false;
 	swarm_add(swarm, &finding);
 	return true;
