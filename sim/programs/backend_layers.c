@@ -249,7 +249,12 @@ static bool send_to_real(struct backend *backend, const struct outgoing *outgoin
 
 static bool collect_real(struct backend *backend, bool has_activity)
 {
-	return has_activity && daemons_collect(backend->daemons);
+	return (has_activity && daemons_collect(backend->daemons)) || daemons_exceed_budget(backend->daemons);
+}
+
+static uint64_t next_real_ns(const struct backend *backend)
+{
+	return daemons_next_ns(backend->daemons);
 }
 
 const struct layer_ops real_corosync_layer = {
@@ -261,6 +266,7 @@ const struct layer_ops real_corosync_layer = {
 	.step_begins = real_step_begins,
 	.send = send_to_real,
 	.collect = collect_real,
+	.next_ns = next_real_ns,
 };
 
 /* ---- Pacemaker ---- */

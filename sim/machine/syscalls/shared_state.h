@@ -202,6 +202,7 @@ struct shared {
 	uint64_t futex_orders;
 	uint64_t calls; /* system calls since votesim last advanced the clock */
 	uint64_t calls_before_turn;
+	uint64_t total_calls;                  /* since the start of the run */
 	uint32_t random_streams;               /* handed out so far, one per process */
 	uint32_t wakeups[SHARED_NODES];        /* counts events that may unblock a thread of the node */
 	uint32_t pipe_wakeups[SHARED_NODES];   /* those that may unblock a pipe's reader */

@@ -48,6 +48,7 @@ void spin_count_call(void)
 	struct thread_data *data = thread_data();
 
 	shared->calls++;
+	shared->total_calls++;
 	data->calls_since_poll++;
 	if (add_unpaid_call(data) > FREE_CALLS) {
 		do /* signals and exits wake it, and may follow each other for ever */

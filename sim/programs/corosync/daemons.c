@@ -14,10 +14,12 @@
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/conf/conf.h"
+#include "sim/programs/corosync/call_budget.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
 #include "sim/programs/corosync/workload_processes.h"
 #include "sim/machine/embedded_file.h"
+#include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/turns.h"
 
 EMBED_FILE(daemon_client, DAEMON_CLIENT_FILE)
@@ -51,6 +53,7 @@ struct daemons {
 	struct devices *devices; /* NULL: there is no quorum server */
 	struct client_process *clients;
 	struct workload_processes *workload;
+	struct call_budget budget;
 };
 
 /* ---- starting ---- */
@@ -67,6 +70,7 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 		return NULL;
 	}
 	daemon_build_find(&daemons->build, &daemons->plan);
+	daemons->budget = call_budget_of(plan->scenario);
 	daemons->devices = devices_open(&daemons->build);
 	daemons->workload = workload_processes_open(&daemons->build);
 	daemons->daemons = allocate(plan->scenario->node_count, sizeof *daemons->daemons);
@@ -533,6 +537,26 @@ bool daemons_collect(struct daemons *daemons)
 			collect_client(daemons, &daemons->clients[i], daemons->plan.scenario->clients[i].node, i) ||
 			has_input;
 	return workload_processes_collect(daemons->workload) || has_input;
+}
+
+bool daemons_exceed_budget(struct daemons *daemons)
+{
+	static const char why[] = "the daemons or their clients keep making system calls without a pause, so the run "
+				  "was given up";
+	const struct daemons_plan *plan = &daemons->plan;
+
+	if (!call_budget_runs_out(&daemons->budget, turns_shared_state(plan->engine)->total_calls,
+				  engine_now_ns(plan->engine)))
+		return false;
+	plan->on_input(
+		plan->ctx,
+		&(struct incoming){.kind = IN_LOST, .lost_reason = LOST_STUCK, .data = why, .size = sizeof why - 1});
+	return true;
+}
+
+uint64_t daemons_next_ns(const struct daemons *daemons)
+{
+	return call_budget_next_ns(&daemons->budget, engine_now_ns(daemons->plan.engine));
 }
 
 void daemons_report_fault(struct daemons *daemons, uint32_t node, enum packet_fate fate)

@@ -40,6 +40,10 @@ void daemons_step_begins(struct daemons *daemons, const struct step *step);
 void daemons_kill(struct daemons *daemons, uint32_t node);
 /* Turns the output and the exits of the processes into inputs. Returns whether there were any. */
 bool daemons_collect(struct daemons *daemons);
+/* Gives the run up, once, if it has used up its budget of system calls (call_budget.h). */
+bool daemons_exceed_budget(struct daemons *daemons);
+/* When to call that next; UINT64_MAX: never. */
+uint64_t daemons_next_ns(const struct daemons *daemons);
 
 /* The node has sent `packets` within a second, which is more than `limit`. */
 void daemons_report_storm(struct daemons *daemons, uint32_t node, uint32_t packets, uint32_t limit);

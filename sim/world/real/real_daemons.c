@@ -36,6 +36,8 @@
 	"it looks for its files outside /etc and /var: build it with ./configure --prefix=/usr " \
 	"--sysconfdir=/etc --localstatedir=/var"
 
+#define NO_ANSWER_TEXT "a daemon has answered no call for 120 s, on paths that carry no stable ring"
+
 enum settle_phase { UNSETTLED, QUERYING, SETTLED };
 enum armed_crash { NOT_ARMED, ARMED_BY_PACKET, ARMED_BY_REQUEST /* of corosync-cfgtool -k */ };
 enum real_event { CHECK_SETTLED, SNAPSHOT_DONE, QUERY_TIMEOUT };
@@ -57,6 +59,8 @@ struct real_cluster {
 	uint32_t was_unsettled;      /* just before change_ns */
 	uint32_t lost_while_forming; /* a node or link was lost before the cluster had settled */
 	uint32_t snapshot_is_pending;
+	uint32_t is_refresh; /* the last query only repeats one whose answers had become old */
+	uint32_t reserved;
 	uint32_t sends_message; /* the last step that acts makes a daemon send a message to its ring */
 };
 
@@ -385,9 +389,22 @@ static bool take_snapshot(struct world *world)
 	return false;
 }
 
+static void give_up(struct world *world, const char *why)
+{
+	if (state_of(world)->stuck != STUCK_NOT)
+		return;
+	free(world->lost);
+	world->lost = text_copy(why);
+	state_of(world)->stuck = STUCK_LOST;
+}
+
 static void report_hung_daemons(struct world *world)
 {
-	for (uint32_t node = 0; has_clean_partitions(world) && node < world->node_count; node++)
+	if (!has_clean_partitions(world)) {
+		give_up(world, NO_ANSWER_TEXT);
+		return;
+	}
+	for (uint32_t node = 0; node < world->node_count; node++)
 		if (real_node(world, node)->is_queried && can_answer(world, node))
 			daemon_ended(world, node, HANG_TEXT);
 }
@@ -399,7 +416,7 @@ static void check_settled(struct world *world)
 	bool devices_are_done =
 		real_devices_have_settled(world) || now_ns >= activity_ns + real_devices_slowest_ns(world);
 
-	cluster_of(world)->check_is_queued = 0;
+	cluster_of(world)->check_is_queued = cluster_of(world)->is_refresh = 0;
 	/*
 	 * If a node is lost while a ring forms, the others may be on a ring with it that they have not reported. They then seem to
 	 * have the expected ring until they miss the token, so only the timeout can decide.
@@ -582,8 +599,11 @@ static void handle_query_done(struct world *world, uint32_t node, uint32_t round
 			cluster->recorded_round = round;
 	}
 	real_node(world, node)->is_queried = 0;
-	if (is_awaited && cluster->phase == QUERYING && --cluster->unanswered == 0)
-		cluster->phase = SETTLED;
+	if (!is_awaited || cluster->phase != QUERYING || --cluster->unanswered)
+		return;
+	cluster->phase = SETTLED;
+	if (cluster->is_refresh) /* a daemon that always answers slowly would otherwise be queried for ever */
+		cluster->query_ns = state_of(world)->now_ns;
 }
 
 /* Frames that are too large for a path are retransmitted without end, but only until the scenario heals it. */
@@ -603,11 +623,8 @@ static void count_storm(struct world *world, const struct real_message *message)
 	if (all_have_expected_rings(world) || has_limited_mtu(world) || !has_clean_partitions(world))
 		return;
 	cluster_of(world)->storm_packets += message->packets - message->packet_limit;
-	if (cluster_of(world)->storm_packets <= STORM_PACKETS_MAX || state_of(world)->stuck != STUCK_NOT)
-		return;
-	free(world->lost);
-	world->lost = text_copy(REAL_STORM_TEXT);
-	state_of(world)->stuck = STUCK_LOST;
+	if (cluster_of(world)->storm_packets > STORM_PACKETS_MAX)
+		give_up(world, REAL_STORM_TEXT);
 }
 
 static void monitor_receive(struct world *world, uint32_t node, const struct real_message *message)
@@ -819,8 +836,10 @@ static uint32_t real_device_file(const struct world *world, uint32_t node)
 
 static bool real_has_settled(struct world *world)
 {
-	if (world_at_rest(world) && state_of(world)->now_ns > cluster_of(world)->query_ns + FRESH_NS)
+	if (world_at_rest(world) && state_of(world)->now_ns > cluster_of(world)->query_ns + FRESH_NS) {
+		cluster_of(world)->is_refresh = 1;
 		send_final_queries(world);
+	}
 	return world_at_rest(world);
 }
 

@@ -1,0 +1,32 @@
+#include "sim/programs/corosync/call_budget.h"
+
+/* More than a token that never rests causes. A thread that never blocks makes 1,000 calls in a millisecond. */
+#define CALLS_PER_MS 400u
+#define EXCESS_PER_NODE 500000u
+#define CHECK_PERIOD_NS (250 * SCENARIO_MS)
+
+struct call_budget call_budget_of(const struct scenario *scenario)
+{
+	if (scenario->program_count || scenario->pacemaker)
+		return (struct call_budget){0};
+	return (struct call_budget){.excess_max = (uint64_t)EXCESS_PER_NODE * (scenario->node_count + 1)};
+}
+
+bool call_budget_runs_out(struct call_budget *budget, uint64_t calls, uint64_t now_ns)
+{
+	const uint64_t allowed = (now_ns / SCENARIO_MS - budget->time_ns / SCENARIO_MS) * CALLS_PER_MS;
+
+	budget->excess += calls - budget->calls;
+	budget->excess -= allowed < budget->excess ? allowed : budget->excess;
+	budget->calls = calls;
+	budget->time_ns = now_ns;
+	if (!budget->excess_max || budget->excess <= budget->excess_max)
+		return false;
+	budget->excess_max = 0;
+	return true;
+}
+
+uint64_t call_budget_next_ns(const struct call_budget *budget, uint64_t now_ns)
+{
+	return budget->excess_max ? (now_ns / CHECK_PERIOD_NS + 1) * CHECK_PERIOD_NS : UINT64_MAX;
+}

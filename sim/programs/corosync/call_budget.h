@@ -1,0 +1,22 @@
+/*
+ * Limits the system calls of a run with real daemons, so that a faulty build cannot keep it busy for hours. The limit
+ * counts calls and virtual time, and is the same on a slow and on a fast machine.
+ */
+#ifndef SIM_PROGRAMS_COROSYNC_CALL_BUDGET_H
+#define SIM_PROGRAMS_COROSYNC_CALL_BUDGET_H
+
+#include "sim/scenario/scenario.h"
+
+struct call_budget {
+	uint64_t excess, excess_max; /* calls beyond the allowed rate; excess_max 0: there is no limit */
+	uint64_t calls, time_ns;     /* at the last check */
+};
+
+/* A scenario with programs of its own has no limit: their calls count too, and may be real work. */
+struct call_budget call_budget_of(const struct scenario *scenario);
+/* `calls`: of all processes, since the start of the run. True only once. */
+bool call_budget_runs_out(struct call_budget *budget, uint64_t calls, uint64_t now_ns);
+/* When it should be checked next; UINT64_MAX: never. */
+uint64_t call_budget_next_ns(const struct call_budget *budget, uint64_t now_ns);
+
+#endif
