@@ -75,7 +75,7 @@ static void print_builds(struct json *json, const struct campaign_inputs *inputs
 		json_text(json, "corosync", real_core_path(core_default()));
 	if (inputs->corosync)
 		print_program_path(json, "corosync", inputs->corosync);
-	if (inputs->corosync && scenario && scenario_is_served(scenario)) {
+	if (inputs->corosync && (!scenario || scenario_is_served(scenario))) { /* random clusters have them too */
 		print_program_path(json, "corosync-qdevice", "corosync-qdevice");
 		print_program_path(json, "corosync-qnetd", "corosync-qnetd");
 	}

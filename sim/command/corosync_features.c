@@ -1,11 +1,14 @@
 #include "sim/command/corosync_features.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/conf/totem_options.h"
+#include "sim/machine/node/program_lookup.h"
 #include "sim/programs/backend.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/live_run.h"
@@ -56,6 +59,13 @@ static uint32_t run_probe(const struct scenario *scenario)
 	return features;
 }
 
+static bool has_quorum_server(void)
+{
+	char path[PATH_MAX];
+
+	return program_lookup("corosync-qdevice", X_OK, path) && program_lookup("corosync-qnetd", X_OK, path);
+}
+
 static uint32_t ask_program(const char *program)
 {
 	struct daemon_build *build = allocate(1, sizeof *build);
@@ -78,7 +88,7 @@ static uint32_t ask_program(const char *program)
 	command.arguments = *build->loader ? loaded : plain;
 	command.variables = variables;
 	set.scenarios->programs = &command;
-	features = run_probe(set.scenarios);
+	features = run_probe(set.scenarios) | (has_quorum_server() ? DAEMON_HAS_QNETD : 0);
 	scenario_free(&set);
 	free(build);
 	return features;

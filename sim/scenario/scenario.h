@@ -506,6 +506,7 @@ struct choice_made {     /* a free choice that does not fall to the lowest */
 enum daemon_feature { /* of a build of corosync */
 		      DAEMON_WITHOUT_UDPU = 1,
 		      DAEMON_ENFORCES_ENCRYPTION = 2,
+		      DAEMON_HAS_QNETD = 4, /* corosync-qdevice and corosync-qnetd are installed */
 };
 
 struct scenario {

@@ -437,6 +437,7 @@ static void end_all_faults(struct draw *draw)
 							     draw->drawn.scenario.node_count);
 
 		draw_recovery(draw);
+		draw_served_end(draw);
 		draw_step(draw, VERB_WAIT)->wait_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS;
 		return;
 	}

@@ -17,6 +17,7 @@ static const enum verb calls[] = {
 };
 
 #define CALLS ((uint32_t)(sizeof calls / sizeof *calls))
+#define DEVICE_CALLS (0x1fu << (CALLS - 5)) /* the last five */
 
 static void draw_manners(struct draw *draw, struct scenario_client *client)
 {
@@ -135,7 +136,7 @@ static struct step *call_of(struct draw *draw, uint32_t client, enum verb verb)
 /* A device is registered before all else, and votes. */
 static void begin_to_use(struct draw *draw, uint32_t client)
 {
-	if (plays_device(draw, client) && draw_one_in(draw, 2)) {
+	if (plays_device(draw, client) && (draw_one_in(draw, 2) || (draw->options->real && client == 0))) {
 		call_of(draw, client, VERB_QDEVICE_REGISTER);
 		if (draw->options->real && draw_one_in(draw, 2)) /* so few runs would hardly ever make these calls */
 			call_of(draw, client, draw_one_in(draw, 3) ? VERB_QDEVICE_UPDATE : VERB_QDEVICE_MASTER_WINS);
@@ -149,11 +150,15 @@ void draw_clients(struct draw *draw)
 	struct scenario *scenario = &draw->drawn.scenario;
 	uint32_t count = draw_below(draw, CLIENTS_MAX + 1), devices = scenario->device ? scenario->node_count : 0;
 
+	if (draw->options->real && !devices && draw->file && draw->file->device_model && !count)
+		count = 1;
 	draw->callers = count;
 	draw->clients = draw_take(draw, count + devices, sizeof *draw->clients);
 	draw->used_client = draw_take(draw, count, sizeof *draw->used_client);
 	draw->calls = draw_bits(draw);
 	draw->calls &= draw_bits(draw);
+	if (draw->options->real && count && draw->file && draw->file->device_model)
+		draw->calls |= draw_bits(draw) & DEVICE_CALLS;
 	draw->any_calls = draw_one_in(draw, 32);
 	scenario->clients = draw->clients;
 	scenario->client_count = count + devices;

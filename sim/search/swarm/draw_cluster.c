@@ -151,7 +151,7 @@ static void add_anything(struct draw *draw, struct vq_config *config)
 		config->expected_votes = config->given & VQ_KEY_EXPECTED_VOTES ? draw_number(draw) : 0;
 }
 
-/* A real daemon that refuses its file is an error of the run. A real server would take most of the CPU time. */
+/* A real daemon that refuses its file is an error of the run. */
 static void suit_real_daemons(struct draw *draw, struct vq_config *config)
 {
 	if (config->auto_tie_breaker && config->last_man_standing) {
@@ -162,8 +162,21 @@ static void suit_real_daemons(struct draw *draw, struct vq_config *config)
 		config->given |= VQ_KEY_TWO_NODE;
 		config->two_node = 1;
 	}
-	if (!takes_device(config) || !draw_one_in(draw, 4))
+}
+
+/* Mostly a client imitates the device: a run with corosync-qdevice and its server costs several others. */
+static void add_real_device(struct draw *draw, struct vq_config *config, struct vq_config_node *nodes)
+{
+	for (uint32_t i = 0; i < config->node_count; i++)
+		nodes[i].votes = 1;
+	if (draw_one_in(draw, 4)) {
+		config->given |= VQ_KEY_WAIT_FOR_ALL;
+		config->wait_for_all = 1;
+	}
+	if (draw_one_in(draw, 6) && draw->drawn.scenario.daemon_features & DAEMON_HAS_QNETD) {
+		draw_server(draw, config);
 		return;
+	}
 	config->given |= VQ_KEY_DEVICE_MODEL | VQ_KEY_DEVICE_VOTES | VQ_KEY_DEVICE_SYNC_TIMEOUT;
 	config->device_model = "net";
 	config->device_votes = 1 + draw_below(draw, config->node_count - 1);
@@ -174,9 +187,14 @@ static const struct vq_config *draw_config(struct draw *draw)
 {
 	struct vq_config *config = draw_take(draw, 1, sizeof *config);
 	uint32_t features = draw_below(draw, 4);
+	struct vq_config_node *nodes;
 
 	config->node_count = draw->drawn.scenario.node_count;
-	config->nodes = draw_votes(draw, config->node_count);
+	config->nodes = nodes = draw_votes(draw, config->node_count);
+	if (draw->options->real && config->node_count > 1 && draw_one_in(draw, 5)) {
+		add_real_device(draw, config, nodes);
+		return config;
+	}
 	for (uint32_t i = 0; i < features; i++)
 		add_feature(draw, config);
 	if (draw->options->wild && draw_one_in(draw, 2)) {

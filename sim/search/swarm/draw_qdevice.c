@@ -1,4 +1,4 @@
-/* Random settings and faults for simulated corosync-qdevice, its qnetd server, and the links between them. */
+/* Random settings and faults for corosync-qdevice, its qnetd server, and the links between them. */
 #include <stdio.h>
 
 #include "sim/search/shrink/device_settings.h"
@@ -87,7 +87,7 @@ void draw_server(struct draw *draw, struct vq_config *config)
 		config->given |= VQ_KEY_DEVICE_VOTES;
 		config->device_votes = 1;
 	}
-	if (draw_one_in(draw, 2)) {
+	if (draw_one_in(draw, 2) || draw->options->real) {
 		config->given |= VQ_KEY_DEVICE_TIMEOUT | VQ_KEY_DEVICE_SYNC_TIMEOUT;
 		config->device_timeout_ms = 2500;
 		config->device_sync_timeout_ms = 7500;

@@ -227,17 +227,34 @@ static void lose_packets(struct draw *draw)
 		heal_after(draw, draw_duration_ns(draw));
 }
 
-/* The token passes, but large messages do not. */
-static void lose_large_packets(struct draw *draw)
+/* The token passes, but large messages do not. knet adapts to a path that carries 576 bytes, but to none with less. */
+static void limit_packet_size(struct draw *draw, uint32_t node)
 {
-	static const uint32_t mtus[] = {576, 1000, 1280, 1400};
+	static const uint32_t mtus[] = {576, 1000, 1280, 1400}, knet_mtus[] = {440, 440, 520, 1000};
 	struct step *step = draw_step(draw, VERB_LINK);
 
-	set_apart(draw, step, draw_node(draw));
+	set_apart(draw, step, node);
 	step->both_ways = draw_one_in(draw, 2);
 	step->link_has_mtu = true;
-	step->link_mtu = mtus[draw_below(draw, 4)];
+	step->link_mtu = (has_knet(draw) ? knet_mtus : mtus)[draw_below(draw, 4)];
+}
+
+static void lose_large_packets(struct draw *draw)
+{
+	limit_packet_size(draw, draw_node(draw));
 	heal_after(draw, draw_duration_ns(draw));
+}
+
+/* The next ring has to recover the fragments that one member lacks, or do without them. */
+static void crash_amid_lost_fragments(struct draw *draw)
+{
+	const uint32_t receiver = draw_node(draw);
+	const uint32_t node = draw_one_in(draw, 4) ? receiver : draw_other_node(draw, receiver);
+
+	limit_packet_size(draw, receiver);
+	(void)on_node(draw, step_after(draw, VERB_CRASH, SCENARIO_MS << draw_below(draw, 8)), node);
+	heal_after(draw, token_ns(draw) / 4 * draw_below(draw, 4));
+	(void)on_node(draw, settled_step(draw, VERB_START), node);
 }
 
 static void lose_one_link(struct draw *draw)
@@ -411,7 +428,7 @@ static const struct {
 	{crash_during_rejoin, 7, false}, {crash_during_leave, 1, false},     {restart_unnoticed, 2, false},
 	{stop_and_start, 3, false},      {pause_and_resume, 2, false},       {lose_packets, 2, false},
 	{lose_large_packets, 2, false},  {lose_one_link, 1, false},          {reload_settings, 4, true},
-	{remove_and_add_node, 1, true},  {administer_without_node, 3, true},
+	{remove_and_add_node, 1, true},  {administer_without_node, 3, true}, {crash_amid_lost_fragments, 2, false},
 };
 
 #define EPISODE_COUNT ((uint32_t)(sizeof episodes / sizeof *episodes))

@@ -85,6 +85,31 @@ static void each_feature_is_in_some_runs_and_not_in_all(void **state)
 	assert_true(counts[0] > counts[1]);
 }
 
+static void one_run_in_five_has_a_quorum_device_and_some_a_real_one(void **state)
+{
+	static const char *const words[] = {"model: net", "qnetd: true", "qdevice_register", NULL};
+	uint32_t counts[3] = {0}, without_server[3] = {0};
+
+	(void)state;
+	count_words(DAEMON_HAS_QNETD, words, counts);
+	assert_in_range(counts[0], RUNS / 6, RUNS / 4);
+	assert_in_range(counts[1], RUNS / 60, RUNS / 15);
+	assert_true(counts[1] + counts[2] >= counts[0]);
+	count_words(0, words, without_server);
+	assert_int_equal(without_server[1], 0);
+}
+
+static void knet_gets_paths_that_carry_only_the_token(void **state)
+{
+	static const char *const words[] = {"mtu: 440", "fail_recv_const", NULL};
+	uint32_t counts[2] = {0};
+
+	(void)state;
+	count_words(DAEMON_WITHOUT_UDPU, words, counts);
+	assert_in_range(counts[0], RUNS / 10, RUNS / 2);
+	assert_in_range(counts[1], RUNS / 5, RUNS / 2);
+}
+
 static bool has_other_cipher(const struct totem *one, const struct totem *other)
 {
 	return one->options[TOTEM_CRYPTO_CIPHER] != other->options[TOTEM_CRYPTO_CIPHER];
@@ -232,6 +257,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_feature_is_in_some_runs_and_not_in_all),
+		cmocka_unit_test(one_run_in_five_has_a_quorum_device_and_some_a_real_one),
+		cmocka_unit_test(knet_gets_paths_that_carry_only_the_token),
 		cmocka_unit_test(a_default_search_draws_rare_combinations),
 		cmocka_unit_test(a_node_that_starts_with_an_old_file_then_gets_the_new_one),
 		cmocka_unit_test(nothing_is_drawn_that_the_build_lacks),

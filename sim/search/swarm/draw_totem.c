@@ -109,7 +109,7 @@ void draw_totem(struct draw *draw)
 	draw_timeouts(draw, &scenario->totem);
 	if (draw_one_in(draw, 2))
 		draw_tunables(draw, &scenario->totem, 5);
-	if (uses_udpu && draw_one_in(draw, 4)) /* knet would adapt to a path that loses large packets */
+	if (draw_one_in(draw, 4))
 		totem_set_option(&scenario->totem, TOTEM_FAIL_RECV, 50);
 	if (draw_one_in(draw, 6))
 		totem_set_option(&scenario->totem, TOTEM_NETMTU, draw_listed(draw, (uint32_t[4]){1200, 1400, 8982}));
