@@ -62,7 +62,8 @@ jobs:
         if: matrix.build != 'sanitizers'
         run: |
           votesim run -j auto -q --real-core=. --junit votesim-out/votequorum.xml "$SCENARIOS"
-      # Scenarios that real daemons cannot perform are skipped. A sanitizer's report fails its run.
+      # Runs that real daemons cannot perform, or that need udpu on a build without it, are left out.
+      # A sanitizer's report fails its run.
       - name: run the scenario library
         id: library
         run: |

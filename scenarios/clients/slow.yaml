@@ -2,7 +2,7 @@ scenario: client-slow
 description: A client that takes two seconds to wake up gets all pending callbacks at once, in order. getinfo is more current than its queue.
 tags: [clients, queue]
 cluster: {nodes: 3}
-totem: {token: 200ms, token_coefficient: 0ms}
+totem: {transport: udpu, token: 200ms, token_coefficient: 0ms} # knet cannot ping often enough for this token
 steps:
   - start: all
   - trackstart: {node: 1, client: slow, slow: 2s, flags: [CHANGES_ONLY], context: 1}
@@ -21,7 +21,7 @@ scenario: client-slow-sees-the-past
 description: Two changes that occur while a slow client sleeps are delivered together and in order, the outdated membership first.
 tags: [clients, queue]
 cluster: {nodes: 3}
-totem: {token: 200ms, token_coefficient: 0ms}
+totem: {transport: udpu, token: 200ms, token_coefficient: 0ms} # knet cannot ping often enough for this token
 steps:
   - start: all
   - trackstart: {node: 1, client: slow, slow: 5s, flags: [CHANGES_ONLY], context: 1}

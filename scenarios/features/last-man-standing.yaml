@@ -129,6 +129,7 @@ tags: [features, last-man-standing, timing, unchecked-callbacks]
 cluster:
   nodes: 8
   quorum: {last_man_standing: 1, last_man_standing_window: 20000} # example configuration 2
+totem: {transport: udpu} # the waits are timed for udpu
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}

@@ -64,6 +64,7 @@ tags: [partitions, link, finding]
 findings: [I1]
 cluster:
   nodes: 4
+totem: {transport: udpu} # knet takes such a link down in both directions
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}

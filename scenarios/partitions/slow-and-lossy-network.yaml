@@ -10,6 +10,7 @@ seed: "${seed}"
 network: {latency: 5ms, jitter: 20ms, loss: "${loss}"}
 cluster:
   nodes: 5
+totem: {transport: udpu} # with knet, lost pings also take links down
 steps:
   - start: all
     expect: {quorate: {all: true}, members: {all: [1, 2, 3, 4, 5]}}

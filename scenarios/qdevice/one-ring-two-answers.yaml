@@ -13,6 +13,7 @@ scenario: served-one-waits-for-all
 description: Confirmed on real daemons. The last node is quorate through its device's votes. A node that rejoins waits for all nodes, and stays inquorate on the same ring (hazard H16).
 tags: [qdevice, qnetd, lms, wait_for_all, I2, H16]
 cluster: {nodes: 3, qnetd: true, quorum: {wait_for_all: 1, device: {model: net, net: {algorithm: lms}}}}
+totem: {transport: udpu} # with knet, the other node may be the quorate one
 steps:
   - start: all
   - stop: 1

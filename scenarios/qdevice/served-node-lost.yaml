@@ -58,7 +58,7 @@ scenario: served-power-loss-of-the-tie-breaker
 description: With 2nodelms, the tie breaker decides before qnetd has noticed that the tie breaker node itself lost power. The other node is denied the vote and not reconsidered, so no node is quorate until the first returns.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: 2nodelms}}}}
-totem: {token: 1000, token_coefficient: 0}
+totem: {transport: udpu, token: 1000, token_coefficient: 0} # with knet, the device's vote returns later
 steps:
   - start: all
   - crash: 1

@@ -4,6 +4,7 @@ description: |
   It stays quorate forever, as in live-node-taken-off.yaml.
 tags: [reload, two-node, hazard]
 cluster: {nodes: 3}
+totem: {transport: udpu} # with knet, the removed node behaves differently
 steps:
   - start: all
   - trackstart: {node: 3, client: a}
@@ -18,6 +19,7 @@ tags: [reload, two-node, hazard]
 matrix:
   "on": [[1, 2, 3], [3, 1, 2]]
 cluster: {nodes: 3, quorum: {expected_votes: 3}}
+totem: {transport: udpu} # with knet, the removed node behaves differently
 steps:
   - start: all
   - trackstart: {node: 3, client: a}
@@ -30,6 +32,7 @@ scenario: reload-taken-off-hears-itself
 description: The removed node gets the token directly from the node that requested the reload, so it receives its own message. It then expects the votes that it still counts.
 tags: [reload, two-node, hazard]
 cluster: {nodes: 3, quorum: {expected_votes: 3}}
+totem: {transport: udpu} # with knet, the removed node behaves differently
 steps:
   - start: all
   - trackstart: {node: 3, client: a, flags: [CHANGES_ONLY]}

@@ -167,11 +167,34 @@ static void use_daemons(struct scenario *scenario, const char *program)
 	scenario->daemon_features = corosync_features(program);
 }
 
+/* What is left out only with this build is named, also in a directory. */
+static void name_files_that_need_udpu(const struct collection *collection)
+{
+	const char *last_path = NULL;
+
+	for (uint32_t i = 0; i < collection->run_count; i++) {
+		const struct scenario *scenario = collection->runs[i];
+
+		if (scenario->totem.transport != TRANSPORT_UDPU || scenario->simulated_only ||
+		    !(scenario->daemon_features & (DAEMON_WITHOUT_UDPU | DAEMON_ENFORCES_ENCRYPTION)) ||
+		    (last_path && strcmp(last_path, scenario->path) == 0))
+			continue;
+		if (!last_path)
+			fputs("votesim: this corosync has only knet, so the runs that need udpu are left out of:\n",
+			      stderr);
+		fputs("  ", stderr);
+		put_printable(stderr, last_path = scenario->path);
+		fputc('\n', stderr);
+	}
+}
+
 int real_corosync_use_for_all(struct collection *collection, const char *program, char *const *paths, int path_count)
 {
 	for (uint32_t i = 0; i < collection->set_count; i++)
 		for (uint32_t k = 0; k < collection->sets[i].count; k++)
 			use_daemons(&collection->sets[i].scenarios[k], program);
+	if (path_count != 1 || !collection->run_count || strcmp(paths[0], collection->runs[0]->path) != 0)
+		name_files_that_need_udpu(collection);
 	return left_out_select(&limits, collection, paths, path_count);
 }
 

@@ -9,6 +9,8 @@ import pytest
 
 from harness.support import ROOT, need, votesim
 from harness.tests.real.test_real import COROSYNC, wrapped_build
+from harness.tests.search.test_real_search import STRICT_BUILD
+from harness.tests.search.test_search_evidence import script
 
 pytestmark = pytest.mark.needs("corosync")
 
@@ -229,10 +231,13 @@ def test_a_simulated_only_scenario_gives_its_reason(program, tmp_path):
 
 @pytest.mark.full
 @pytest.mark.parametrize("directory", ["clients", "errors", "features", "flags", "hazards", "partitions", "qdevice", "recipes", "regressions", "reload"])
-def test_the_library_passes_with_real_daemons(program, directory):
+@pytest.mark.parametrize("transports", ["with udpu", "knet alone"])
+def test_the_library_passes_with_real_daemons(program, tmp_path, directory, transports):
     if directory in ("qdevice", "recipes"):
         need(shutil.which("corosync-qnetd") or "corosync-qnetd", "corosync-qnetd")
-    done = votesim(program, "run", "-q", "--real", f"scenarios/{directory}", cwd=ROOT, timeout=900)
+    script(tmp_path / "strict", STRICT_BUILD)
+    build = f"--real={tmp_path}/strict" if transports == "knet alone" else "--real"
+    done = votesim(program, "run", "-q", build, f"scenarios/{directory}", cwd=ROOT, timeout=900)
     assert done.returncode == 0 and "all passed" in done.stdout, done.stdout + done.stderr
 
 

@@ -65,6 +65,15 @@ def test_udpu_on_a_build_without_it_is_one_error(program, tmp_path):
 
 
 @real
+def test_files_that_need_udpu_are_named_before_a_directory_is_run(program, tmp_path):
+    script(tmp_path / "strict", STRICT_BUILD)
+    write(tmp_path, ["start: all"], "cluster: {nodes: 1}")
+    (tmp_path / "udpu.yaml").write_text("scenario: u\ncluster: {nodes: 1}\ntotem: {transport: udpu}\nsteps: [start: all]\n")
+    done = votesim(program, "run", "--real=strict", ".", cwd=tmp_path)
+    assert done.returncode == 0 and re.match(r"votesim: this corosync has only knet.*\n  \S*udpu.yaml\n", done.stderr) and "1 not run" in done.stdout
+
+
+@real
 def test_a_reload_raises_the_version_of_the_file(program, tmp_path):
     write(tmp_path, ["start: all", "reload: {totem: {token: 1s}}", expect_in_conf("config_version: 4")], "cluster: {nodes: 1}\ntotem: {config_version: 3}")
     run_real(program, tmp_path, "--real", "--programs")
