@@ -1,0 +1,28 @@
+"""The tool that measures the search on faulty builds."""
+
+import pytest
+
+from harness import sensitivity
+from harness.faulty_builds import Executable
+from harness.support import need
+from harness.tests.real.test_real import COROSYNC
+from harness.tests.search.test_search_evidence import script
+
+pytestmark = pytest.mark.needs("corosync")
+
+
+def test_the_sample_is_fixed_by_its_seed_and_balanced():
+    need(COROSYNC or "corosync", "corosync")
+    executable = Executable(COROSYNC)
+    faults = sensitivity.sample(executable, 1, 120)
+    assert len(set(faults)) == 120 and all(sum(fault.source == source for fault in faults) == 24 for source in sensitivity.SOURCES)
+    assert sensitivity.sample(executable, 1, 7) == faults[:7] != sensitivity.sample(executable, 2, 7)
+
+
+@pytest.mark.full
+def test_builds_are_classified(program, tmp_path):
+    need(COROSYNC or "corosync", "corosync")
+    search = sensitivity.Search(program, COROSYNC, "knet", tmp_path, 1)
+    script(tmp_path / "dies", f'(sleep 2; kill -s KILL $$) &\nexec {COROSYNC} "$@"')
+    outcomes = [search.classify(build)[0] for build in (COROSYNC, "/bin/false", str(tmp_path / "dies"))]
+    assert outcomes == [sensitivity.UNCHANGED, sensitivity.NO_START, sensitivity.DETECTED]
