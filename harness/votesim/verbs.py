@@ -94,6 +94,14 @@ class Verbs(abc.ABC):
     def resume(self, *nodes: Nodes, **keys: Any) -> None:
         self._on_nodes("resume", nodes, keys)
 
+    def disk(self, node: Nodes, **keys: Any) -> None:
+        """Makes a disk slow, full or failing, until heal(). The simulated corosync does not notice."""
+        self._on_nodes("disk", (node,), keys, key="node")
+
+    def clock(self, node: Nodes, **keys: Any) -> None:
+        """clock(2, drift="5%") makes the node's timers run faster; jump= sets its time of day."""
+        self._on_nodes("clock", (node,), keys, key="node")
+
     # ---- network ----
 
     def partition(self, *groups: Nodes | Iterable[Nodes], **keys: Any) -> None:

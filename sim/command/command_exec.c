@@ -213,6 +213,8 @@ static int run_one(struct exec_command *command, const struct collection *collec
 		status = real_corosync_use((struct scenario *)(uintptr_t)collection->runs[0],
 					   command->programs.corosync);
 	if (status == 0)
+		status = apply_preempt_option(&command->programs, (struct scenario *)(uintptr_t)collection->runs[0]);
+	if (status == 0)
 		status = check_user(command->user);
 	if (status == 0)
 		status = add_program(command, collection->runs[0], &scenario);

@@ -230,9 +230,17 @@ static void put_real(const void *ctx, FILE *to)
 
 static int shrink_by_real_runs(struct shrink_command *command, const struct scenario *scenario)
 {
+	struct scenario seeded = *scenario;
 	struct shrunk_real shrunk;
 	int status;
 
+	if (command->options.has_seed) { /* the result has to fail without --seed */
+		seeded.has_seed = true;
+		seeded.has_choices = command->options.has_seed = false;
+		seeded.choice_count = 0;
+		seeded.seed = command->options.seed;
+		scenario = &seeded;
+	}
 	enable_programs(&command->programs, &command->options);
 	command->options.stop = interrupt_stops();
 	if (shrink_real(scenario, &command->options, command->rule ? check_rule_find(command->rule) : UINT32_MAX,

@@ -340,6 +340,8 @@ static int search_programs(struct swarm_command *command, struct scenario *scena
 	if (!command->options.only && !command->runs_given)
 		command->options.count = command->options.draw.real ? REAL_RUNS_DEFAULT : PROGRAM_RUNS_DEFAULT;
 	status = check_programs(command, scenario);
+	if (status == 0)
+		status = apply_preempt_option(&command->programs, scenario);
 	if (status)
 		return status;
 	enable_programs(&command->programs, &target.options);

@@ -140,6 +140,8 @@ OPTION(TIME, "time", 0, TEXT("still|running"), 2, RUN | EXEC | REPLAY | SHRINK |
 	"whether virtual time stops (still, the default) or advances (running) while real programs compute")
 OPTION(SPEED, "speed", 0, TEXT("N"), 2, RUN | EXEC | REPLAY | SHRINK | SWARM | CAMPAIGN,
 	"move virtual time at N times real time, to watch a run or use interactive programs")
+OPTION(PREEMPT, "preempt", 0, NOTHING, 5, RUN | EXEC | REPLAY | SHRINK | SWARM,
+	"let the seed switch the threads and processes of real programs at any system call, to find races")
 OPTION(RECORDING, "record", 0, TEXT("FILE"), 3, RUN | EXEC,
 	"record everything that the real programs do, for votesim replay FILE")
 OPTION(KEEP, "keep", 0, TEXT("DIR"), 3, RUN | EXEC,

@@ -67,6 +67,9 @@ int parse_program_option(struct program_options *options, const struct option_gi
 	case OPTION_AROUND_PROGRAMS:
 		options->live.programs_allowed = true;
 		return 0;
+	case OPTION_PREEMPT:
+		options->preempts = true;
+		return 0;
 	case OPTION_RECORDING:
 		options->record = given->text;
 		return 0;
@@ -190,11 +193,40 @@ int check_users(const struct scenario *const *runs, uint32_t count)
 	return 0;
 }
 
+int apply_preempt_option(const struct program_options *options, struct scenario *scenario)
+{
+	if (!options->preempts)
+		return 0;
+	if (options->live.has_time && options->live.time == TIME_MODE_RUNNING)
+		return usage_error(
+			"--preempt cannot be combined with --time running, where the host schedules threads");
+	scenario->preemption = PREEMPT_BY_OPTION;
+	return 0;
+}
+
+static int preempt_all(const struct program_options *options, struct collection *collection)
+{
+	bool has_programs = options->corosync != NULL;
+
+	for (uint32_t i = 0; i < collection->run_count; i++)
+		has_programs |= scenario_has_programs(collection->runs[i]);
+	if (!has_programs)
+		return usage_error(
+			"--preempt requires a run with real programs, or --real: other runs have no threads");
+	for (uint32_t i = 0; i < collection->set_count; i++)
+		for (uint32_t k = 0; k < collection->sets[i].count; k++)
+			if (apply_preempt_option(options, &collection->sets[i].scenarios[k]) != 0)
+				return EXIT_USAGE;
+	return 0;
+}
+
 int refuse_programs(const struct program_options *options, struct collection *collection, char *const *paths,
 		    int path_count)
 {
 	uint32_t kept = 0, total = collection->run_count;
 
+	if (options->preempts && preempt_all(options, collection) != 0)
+		return EXIT_USAGE;
 	if (options->live.programs_allowed)
 		return check_users(collection->runs, total);
 	for (uint32_t i = 0; i < total; i++) {

@@ -18,6 +18,7 @@
 struct program_options {      /* initialize with PROGRAM_OPTIONS_NONE */
 	const char *corosync; /* --real: path of the daemon; NULL: the simulated corosync */
 	struct live_settings live;
+	bool preempts;      /* --preempt */
 	const char *record; /* --record: path; NULL: not given */
 	FILE *recording;
 	struct live_keep keep;
@@ -38,6 +39,8 @@ int parse_program_option(struct program_options *options, const struct option_gi
  */
 int refuse_programs(const struct program_options *options, struct collection *collection, char *const *paths,
 		    int path_count);
+/* refuse_programs() does this for all runs of its collection. */
+int apply_preempt_option(const struct program_options *options, struct scenario *scenario);
 /* Checks that the users that programs run as exist. */
 int check_users(const struct scenario *const *runs, uint32_t count);
 int check_user(const char *name); /* for --user; NULL: not given */

@@ -382,7 +382,7 @@ static void step_begin(const struct judge *judge)
 	grammar_step(judge, step);
 	if (step->verb == VERB_FAULT)
 		judge_client(judge, step->client)->fault_step = 1 + check->step;
-	if ((step->verb == VERB_STOP || step->verb == VERB_CRASH) && step->wipe)
+	if ((step->verb == VERB_STOP || step->verb == VERB_CRASH) && step_loses_ring_id(judge->scenario, step))
 		wipe_disks(judge, step);
 }
 
@@ -515,6 +515,8 @@ static void observe_others(const struct judge *judge)
 		inert_server(judge);
 		qnetd_rules_observe(judge);
 	}
+	if (kind == OBSERVE_FENCED && judge->seen->number != POWER_ON && judge->scenario->unsynced > UNSYNCED_KEPT)
+		wipe_disks(judge, &(struct step){.nodes = {1, &(uint32_t){judge->seen->node}}}); /* of its ring id */
 	if (kind == OBSERVE_LOG)
 		sanitizer_rules_observe(judge);
 	if (kind >= OBSERVE_PROGRAM_STARTED && kind <= OBSERVE_LOG) {

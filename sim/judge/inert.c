@@ -130,13 +130,13 @@ static bool some_node_is_down(const struct judge *judge)
 	return false;
 }
 
-/* Delays and losses of single paths end with a heal, too. */
+/* Delays and losses of single paths end with a heal, too, as do the faults of disks. */
 static bool heals_a_link(const struct judge *judge, const struct step *step)
 {
 	if (step->verb != VERB_HEAL)
 		return false;
 	for (uint32_t i = judge->check->step; i-- > 0 && judge->scenario->steps[i].verb != VERB_HEAL;)
-		if (judge->scenario->steps[i].verb == VERB_LINK)
+		if (judge->scenario->steps[i].verb == VERB_LINK || judge->scenario->steps[i].verb == VERB_DISK)
 			return true;
 	return false;
 }

@@ -133,6 +133,16 @@ static bool nodelists_change(const struct scenario *scenario)
 	return false;
 }
 
+/* For its timeouts only: as they last on a clock whose millisecond takes so long. */
+static struct node_settings scaled(const struct node_settings *settings, uint64_t millisecond_ns)
+{
+	struct node_settings result = *settings;
+
+	for (size_t i = 0; i < sizeof result.in_force / sizeof *result.in_force; i++)
+		result.in_force[i] = (uint32_t)(result.in_force[i] * millisecond_ns / SCENARIO_MS);
+	return result;
+}
+
 static enum network_state assess_network(const struct judge *judge)
 {
 	struct ring_clock *clock = clock_of(judge);
@@ -144,15 +154,17 @@ static enum network_state assess_network(const struct judge *judge)
 	clock->shortest_token_ns = clock->shortest_consensus_ns = NEVER_NS;
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
 		const struct node_settings *settings = &real_check_node(judge, node)->settings;
+		const struct node_settings slow = scaled(settings, longest_with_drift(judge->scenario, SCENARIO_MS));
+		const struct node_settings fast = scaled(settings, shortest_with_drift(judge->scenario, SCENARIO_MS));
 
 		if (!real_check_node(judge, node)->reach || !settings->in_force[SETTING_TOKEN])
 			continue;
-		add_timeouts(&current, settings);
-		add_timeouts(&clock->longest, settings);
-		if (setting_ns(settings, SETTING_TOKEN) < clock->shortest_token_ns)
-			clock->shortest_token_ns = setting_ns(settings, SETTING_TOKEN);
-		if (setting_ns(settings, SETTING_CONSENSUS) < clock->shortest_consensus_ns)
-			clock->shortest_consensus_ns = setting_ns(settings, SETTING_CONSENSUS);
+		add_timeouts(&current, &slow);
+		add_timeouts(&clock->longest, &slow);
+		if (setting_ns(&fast, SETTING_TOKEN) < clock->shortest_token_ns)
+			clock->shortest_token_ns = setting_ns(&fast, SETTING_TOKEN);
+		if (setting_ns(&fast, SETTING_CONSENSUS) < clock->shortest_consensus_ns)
+			clock->shortest_consensus_ns = setting_ns(&fast, SETTING_CONSENSUS);
 		is_even = is_even && (settings->file_is_known || !nodelists_change(judge->scenario));
 	}
 	current.rotation_ns = hop_ns * judge->check->node_count;

@@ -226,7 +226,7 @@ static void forget_wiped_disks(const struct judge *judge)
 {
 	const struct step *step = judge_step(judge, judge->seen->step);
 
-	for (uint32_t i = 0; step && step->wipe && i < step->nodes.count; i++) {
+	for (uint32_t i = 0; step && step_loses_ring_id(judge->scenario, step) && i < step->nodes.count; i++) {
 		real_check_node(judge, step->nodes.index[i])->logged_seq = 0;
 		real_checks(judge)->ring_count = 0;
 	}

@@ -135,10 +135,10 @@ static void check_last_man(const struct figures *figures)
 	    last->expected_votes != figures->judge->check->node_count || figures->model->downscale ||
 	    figures->model->tracking || figures->member_count < last->quorum)
 		return;
-	if (elapsed_ns + TIMER_MARGIN_NS < window_ns)
+	if (elapsed_ns + TIMER_MARGIN_NS < shortest_with_drift(figures->judge->scenario, window_ns))
 		demand(figures, RULE_LAST_MAN, "expected votes", last->expected_votes,
 		       figures->info.node_expected_votes, "last_man_standing_window has not expired");
-	else if (elapsed_ns > window_ns + TIMER_MARGIN_NS)
+	else if (elapsed_ns > longest_with_drift(figures->judge->scenario, window_ns) + TIMER_MARGIN_NS)
 		demand(figures, RULE_LAST_MAN, "expected votes", figures->member_count,
 		       figures->info.node_expected_votes, "last_man_standing_window has expired");
 }

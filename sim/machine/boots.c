@@ -1,4 +1,5 @@
 #include "sim/machine/boots.h"
+#include "sim/machine/syscalls/node_clock.h"
 
 #define BOOT_NS 10000000000ull         /* the uptime at which a rebooted node starts programs */
 #define UPTIME_SPREAD_NS 500000000u    /* at most this is added */
@@ -20,7 +21,7 @@ static void begin_boot(struct shared *shared, uint32_t node, uint64_t uptime_ns)
 
 	boot->count++;
 	uptime_ns += draw(shared, node, DRAW_UPTIME) % UPTIME_SPREAD_NS;
-	boot->monotonic_ns = (int64_t)uptime_ns - (int64_t)atomic_load(&shared->now_ns);
+	boot->monotonic_ns = (int64_t)uptime_ns - (int64_t)node_time_ns(boot, atomic_load(&shared->now_ns));
 	boot->id[0] = draw(shared, node, DRAW_ID_LOW);
 	boot->id[1] = draw(shared, node, DRAW_ID_HIGH);
 }
@@ -45,4 +46,18 @@ void boots_set_power(struct shared *shared, uint32_t node, bool has_power)
 	if (has_power && shared->boots[node].is_off)
 		begin_boot(shared, node, BOOT_NS);
 	shared->boots[node].is_off = !has_power;
+}
+
+void boots_set_rate(struct shared *shared, uint32_t node, uint32_t rate_ppm)
+{
+	struct shared_boot *boot = &shared->boots[node];
+	const struct shared_boot old = *boot;
+	uint64_t *watchdog_ns = &shared->power.nodes[node].watchdog_ns;
+
+	boot->rate_since_ns = atomic_load(&shared->now_ns);
+	boot->rate_since_node_ns = node_time_ns(&old, boot->rate_since_ns);
+	boot->rate_ppm = rate_ppm;
+	if (*watchdog_ns > boot->rate_since_ns)
+		*watchdog_ns = virtual_time_ns(boot, node_time_ns(&old, *watchdog_ns));
+	recheck_deadlines(shared, node);
 }

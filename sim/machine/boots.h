@@ -10,5 +10,7 @@
 void boots_init(struct shared *shared);
 /* A node that gets power after it had lost it starts a new boot. */
 void boots_set_power(struct shared *shared, uint32_t node, bool has_power);
+/* From now on its clocks, and its watchdog, count so many microseconds in a second of virtual time. */
+void boots_set_rate(struct shared *shared, uint32_t node, uint32_t rate_ppm);
 
 #endif

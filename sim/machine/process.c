@@ -45,6 +45,12 @@ void process_prepare_parent(bool intercepts_calls)
 	(void)setrlimit(RLIMIT_NOFILE, &raised);
 }
 
+void process_clear_environment(void)
+{
+	ALWAYS_GETS(clearenv() == 0 && setenv("PATH", "/usr/local/bin:/usr/bin:/bin", 1) == 0 &&
+		    setenv("HOME", "/root", 1) == 0);
+}
+
 /* ---- in the child ---- */
 
 struct child_setup {

@@ -33,6 +33,8 @@
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/stalls.h"
 #include "sim/machine/stopped_processes.h"
+#include "sim/machine/syscalls/node_clock.h"
+#include "sim/machine/syscalls/preemption.h"
 #include "sim/machine/syscalls/runnable.h"
 #include "sim/machine/tsc_matching.h"
 
@@ -67,6 +69,8 @@ struct turns {
 	void (*collect_packets)(void *ctx); /* NULL: there is no network */
 	void (*serve_call)(void *ctx);
 	void *network;
+	void (*serve_disk)(void *ctx); /* NULL: the scenario has no disk faults */
+	void *disks;
 	bool has_preempted; /* a thread that lost its turn may still be computing */
 	struct cpu_pinning pinning;
 	uint64_t paced_ns, paced_real_ns; /* pace() has reached this virtual time, which was due at this real time */
@@ -347,9 +351,10 @@ struct process_spin turns_process_spin(const struct engine *engine, pid_t pid)
 
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		const struct shared_thread *thread = &shared->threads[i];
-		uint64_t duration_ns = now_ns(engine) - thread->spin_since_ns;
+		const uint64_t node_ns = node_time_ns(&shared->boots[thread->node % SHARED_NODES], now_ns(engine));
+		const uint64_t duration_ns = node_ns - thread->spin_since_ns;
 
-		if (belongs_to(thread, pid) && thread->spin && now_ns(engine) <= thread->spin_until_ns &&
+		if (belongs_to(thread, pid) && thread->spin && node_ns <= thread->spin_until_ns &&
 		    duration_ns > longest.duration_ns)
 			longest = (struct process_spin){duration_ns, thread->spin == SPIN_ON_INPUT};
 	}
@@ -455,6 +460,15 @@ static void serve_network_call(struct turns *turns)
 	(void)syscall(SYS_futex, &call->is_pending, FUTEX_WAKE, 1, NULL, NULL, 0);
 }
 
+static void serve_disk_request(struct turns *turns)
+{
+	_Atomic uint32_t *is_pending = &turns->shared->disks.is_pending;
+
+	turns->serve_disk(turns->disks);
+	atomic_store(is_pending, 0);
+	(void)syscall(SYS_futex, is_pending, FUTEX_WAKE, 1, NULL, NULL, 0);
+}
+
 /* False: the thread has used up its CPU time and still runs, or votesim was interrupted. */
 static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thread, uint64_t poll_ns)
 {
@@ -473,6 +487,8 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 		}
 		if (atomic_load(&shared->network.call.is_pending))
 			serve_network_call(turns);
+		if (turns->serve_disk && atomic_load(&shared->disks.is_pending))
+			serve_disk_request(turns);
 		if (engine_is_interrupted())
 			return false;
 		if (wait_for_doorbell(shared, doorbell, poll_ns) || !host_pid_of(shared, thread))
@@ -506,6 +522,28 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 	}
 }
 
+/* With --preempt: any runnable thread that is not held back, or else the one whose hold ends first. */
+static struct shared_thread *draw_thread(struct shared *shared)
+{
+	struct shared_preemption *preemption = &shared->preemption;
+	struct shared_thread *drawn = NULL;
+	uint64_t first_point = UINT64_MAX;
+	uint32_t ties = 0;
+
+	for (struct shared_thread *thread = shared->threads; thread < shared->threads + shared->slots_used;
+	     thread++) {
+		const uint64_t point = thread->held_until_point > preemption->points ? thread->held_until_point : 0;
+
+		if (point > first_point || !is_runnable(shared, thread))
+			continue;
+		ties = point < first_point ? 1 : ties + 1;
+		first_point = point;
+		if (ties == 1 || preemption_draw(preemption, ties) == 0)
+			drawn = thread;
+	}
+	return drawn;
+}
+
 /* NULL: all threads are blocked. */
 static struct shared_thread *prepare_next_turn(struct turns *turns)
 {
@@ -516,7 +554,9 @@ static struct shared_thread *prepare_next_turn(struct turns *turns)
 
 	if (!runnable.count)
 		return NULL;
-	if (runnable.count > 1) {
+	if (runnable.count > 1 && shared->preemption.budget_bits) {
+		thread = draw_thread(shared);
+	} else if (runnable.count > 1) {
 		shared->handoff.default_choices -= shared->handoff.default_choices > 0;
 		choice = turns->plan.choose_thread(turns->plan.ctx, runnable.count);
 	}
@@ -700,6 +740,15 @@ struct shared *turns_attach_network(struct engine *engine, void (*collect)(void 
 	turns->serve_call = serve;
 	turns->network = ctx;
 	return turns->shared;
+}
+
+void turns_attach_disks(struct engine *engine, void (*serve)(void *ctx), void *ctx)
+{
+	struct turns *turns = turns_of(engine);
+
+	turns->serve_disk = serve;
+	turns->disks = ctx;
+	turns->shared->disks.is_used = 1;
 }
 
 /* Programs register themselves, so other children of votesim do not matter. */

@@ -12,6 +12,8 @@ struct shared *turns_shared_state(const struct engine *engine);
 /* collect() is called after each turn; serve() for each network call of the running thread. */
 struct shared *turns_attach_network(struct engine *engine, void (*collect)(void *ctx), void (*serve)(void *ctx),
 				    void *ctx);
+/* serve() is called for each request in shared.disks. */
+void turns_attach_disks(struct engine *engine, void (*serve)(void *ctx), void *ctx);
 /* As engine_wake_node(), but only for the threads that may be waiting for a socket with this mark_bit(). */
 void turns_wake_port(struct engine *engine, uint32_t node, uint64_t bit);
 

@@ -7,6 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/machine/boots.h"
+#include "sim/machine/disk/disks.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/self_reset.h"
 #include "sim/machine/turns.h"
@@ -157,11 +158,10 @@ static bool is_frozen(const struct backend *backend, uint32_t node)
 
 static void freeze_machine(struct backend *backend, uint32_t node)
 {
-	if (!backend->engine->intercepts_calls) {
-		backend_fail(backend, LOST_ERROR,
-			     turns_unavailable() ? "freeze requires system call interception, which this host lacks"
-						 : "freeze requires system call interception: use --time still or "
-						   "--speed instead of --time running");
+	char why[BACKEND_ERROR_SIZE];
+
+	if (!backend_has_interception(backend, "freeze", why, sizeof why)) {
+		backend_fail(backend, LOST_ERROR, why);
 		return;
 	}
 	if (node >= POWER_NODES)
@@ -212,6 +212,10 @@ static void handle_node_event(struct backend *backend, enum node_news event, uin
 			boots_set_power(turns_shared_state(backend->engine), node, event == NODE_BOOTS);
 	}
 	backend->layers[0]->node_event(backend, event, node);
+	if (backend->disks && event == NODE_BOOTS)
+		disks_node_boots(backend->disks, node);
+	if (backend->disks && event == NODE_LOSES_POWER)
+		backend_lose_unsynced(backend, node);
 	if (event == NODE_LOSES_POWER)
 		self_reset_clear(backend->engine->power, node);
 	/* After the power loss, or programs could still react to the lost connection. */
@@ -239,6 +243,7 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 	bool is_running = power_on(backend, node, why, sizeof why) &&
 			  process_start(&program->process, &backend->machines[node], &plan, &status, why, sizeof why);
 
+	backend_reseed_preemption(backend, index);
 	program->node = node;
 	program->held_signals = 0;
 	for (uint32_t i = 0; i < 2 && is_running && !plan.inherits_stdio; i++)
@@ -301,6 +306,7 @@ static void observe_world(void *ctx, const struct world_view *view, const struct
 	if (observation->kind == OBSERVE_STEP_BEGIN && observation->step < backend->scenario->step_count) {
 		step = &backend->scenario->steps[observation->step];
 		node_files_on_step(step);
+		backend_apply_faults(backend, step);
 	}
 	for (uint32_t i = 0; i < backend->layer_count; i++) {
 		if (step && backend->layers[i]->step_begins)
@@ -417,6 +423,8 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 						   .namespace_error = plan->namespace_error},
 			 why, why_size))
 		return NULL;
+	if (scenario->has_clean_environment)
+		process_clear_environment();
 	backend = allocate(1, sizeof *backend);
 	*backend = (struct backend){.scenario = scenario, .cluster = cluster, .plan = *plan};
 	for (uint32_t i = 0; i < CHOOSE_KIND_COUNT; i++)
@@ -430,6 +438,7 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 		backend->programs[i] = (struct backend_program){
 			.backend = backend, .process = NO_PROCESS, .node = scenario->programs[i].node};
 	if (prepare_instrumentation(backend, why, why_size) && open_engine(backend, why, why_size) &&
+	    backend_open_faults(backend, why, why_size) &&
 	    open_layer(backend, scenario->daemons ? &real_corosync_layer : &simulated_corosync_layer, why,
 		       why_size) &&
 	    (!scenario->pacemaker || open_layer(backend, &pacemaker_layer, why, why_size)))
@@ -468,6 +477,7 @@ void backend_close(struct backend *backend)
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		backend->layers[i]->close(backend);
 	network_close(backend->network);
+	disks_close(backend->disks);
 	sanitizer_logs_close(backend->sanitizers);
 	counter_reader_close(backend->counters);
 	backend_free_inputs(backend);

@@ -41,6 +41,7 @@ struct backend_program {
 	struct process process;
 	uint32_t node;
 	uint64_t output_bytes;
+	uint32_t starts;       /* counted only with --preempt */
 	uint64_t held_signals; /* bit N: signal N was sent while its node was frozen */
 };
 
@@ -51,6 +52,7 @@ struct backend {
 	uint64_t streams[CHOOSE_KIND_COUNT];
 	struct engine *engine;
 	struct node_network *network; /* NULL with the preload engine */
+	struct disks *disks;          /* NULL: the scenario has no disk faults */
 	struct world_view view;       /* zero until the first observation */
 	struct machine *machines;     /* by node; booted only where something runs */
 	bool *has_power;              /* by node */
@@ -91,6 +93,15 @@ void backend_emit_line(void *program, uint32_t stream, const char *line, size_t 
 /* Emits the output and the exits of the scenario's programs. True: there were any. */
 bool backend_collect_programs(struct backend *backend);
 void backend_signal_programs(struct backend *backend, int number);
+
+/* backend_faults.c */
+/* False: `why` explains that `who` cannot work on this engine. */
+bool backend_has_interception(const struct backend *backend, const char *who, char *why, size_t why_size);
+bool backend_open_faults(struct backend *backend, char *why, size_t why_size);
+void backend_apply_faults(struct backend *backend, const struct step *step);
+/* With backend.disks, after a power loss has ended the node's processes. */
+void backend_lose_unsynced(struct backend *backend, uint32_t node);
+void backend_reseed_preemption(struct backend *backend, uint32_t index);
 
 /* backend_warnings.c */
 void backend_warn_of_refusals(struct backend *backend);

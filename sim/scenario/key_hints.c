@@ -252,7 +252,8 @@ static const struct vocabulary *arguments_of(enum verb verb)
 		[VERB_START] = &words_start,     [VERB_STOP] = &words_stop, [VERB_CRASH] = &words_crash,
 		[VERB_RESTART] = &words_restart, [VERB_LINK] = &words_link, [VERB_RELOAD] = &words_reload,
 		[VERB_FAULT] = &words_fault,     [VERB_KILL] = &words_kill, [VERB_INJECT] = &words_inject,
-		[VERB_RUN] = &words_run,         [VERB_FAIL] = &words_fail,
+		[VERB_RUN] = &words_run,         [VERB_FAIL] = &words_fail, [VERB_DISK] = &words_disk,
+		[VERB_CLOCK] = &words_clock,
 	};
 
 	return verb_is_call(verb) ? words_call(verb) : words[verb];

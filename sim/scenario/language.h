@@ -20,6 +20,8 @@ VOCABULARY(words_scenario, "the scenario",
 	{"matrix", WORD_OTHER, OPTIONAL},
 	{"seed", WORD_OTHER, OPTIONAL},
 	{"choices", WORD_OTHER, OPTIONAL},
+	{"preempt", WORD_BOOL, OPTIONAL},
+	{"inherit_env", WORD_BOOL, OPTIONAL},
 	{"cluster", WORD_OTHER, REQUIRED},
 	{"totem", WORD_OTHER, OPTIONAL},
 	{"network", WORD_OTHER, OPTIONAL},
@@ -37,6 +39,7 @@ VOCABULARY(words_cluster, "cluster",
 	{"quorum", WORD_OTHER, OPTIONAL},
 	{"links", WORD_OTHER, OPTIONAL},
 	{"corosync_conf", WORD_TEXT, OPTIONAL},
+	{"unsynced", WORD_OTHER, OPTIONAL},
 	{"stored_expected_votes", WORD_OTHER, OPTIONAL},
 	{"overrides", WORD_OTHER, OPTIONAL},
 	{"qnetd", WORD_BOOL, OPTIONAL},
@@ -164,6 +167,8 @@ VOCABULARY(words_step, "a step",
 	[FIRST_VERB + VERB_PAUSE] = {"pause", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_RESUME] = {"resume", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_FREEZE] = {"freeze", WORD_OTHER, OPTIONAL},
+	[FIRST_VERB + VERB_DISK] = {"disk", WORD_OTHER, OPTIONAL},
+	[FIRST_VERB + VERB_CLOCK] = {"clock", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_PARTITION] = {"partition", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_HEAL] = {"heal", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_LINK] = {"link", WORD_OTHER, OPTIONAL},
@@ -212,8 +217,18 @@ VOCABULARY(words_crash, "crash",
 	{"node", WORD_NODES, OPTIONAL},
 	{"nodes", WORD_NODES, OPTIONAL},
 	{"wipe", WORD_BOOL, OPTIONAL},
+	{"unsynced", WORD_OTHER, OPTIONAL},
 	{"packet", WORD_OTHER, OPTIONAL},
 	{"from_new_ring", WORD_BOOL, OPTIONAL});
+VOCABULARY(words_disk, "disk",
+	{"node", WORD_NODES, REQUIRED},
+	{"slow", WORD_DURATION, OPTIONAL},
+	{"full", WORD_BOOL, OPTIONAL},
+	{"error", WORD_OTHER, OPTIONAL});
+VOCABULARY(words_clock, "clock",
+	{"node", WORD_NODES, REQUIRED},
+	{"jump", WORD_OTHER, OPTIONAL},
+	{"drift", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_restart, "restart",
 	{"node", WORD_NODES, OPTIONAL},
 	{"nodes", WORD_NODES, OPTIONAL},
@@ -569,6 +584,8 @@ static const struct alias aliases[] = {
 	{&words_repeat, "count", "times"},
 	{&words_start, "node", "nodes"},
 	{&words_stop, "node", "nodes"},
+	{&words_disk, "nodes", "node"},
+	{&words_clock, "nodes", "node"},
 	{&words_expect, "result", "reply"},
 	{&words_expect, "error", "reply"},
 	{&words_setexpected, "expected_votes", "votes"},
@@ -592,6 +609,8 @@ static const struct alias aliases[] = {
 	{"start", &words_start}, \
 	{"stop", &words_stop}, \
 	{"crash", &words_crash}, \
+	{"disk", &words_disk}, \
+	{"clock", &words_clock}, \
 	{"restart", &words_restart}, \
 	{"link", &words_link}, \
 	{"reload", &words_reload}, \

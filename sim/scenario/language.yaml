@@ -55,6 +55,14 @@ types:
     label: milliseconds
     description: A duration in whole milliseconds; a bare number is milliseconds, as in corosync.conf.
     json: {type: [integer, string], minimum: 0, maximum: 4294967295, pattern: '^[0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h)$|${}'}
+  offset:
+    label: signed duration
+    description: A duration, which may be negative.
+    json: {type: string, pattern: '^[-+]?[0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h)$|${}'}
+  drift:
+    label: signed percentage
+    description: A percentage from -90% to 100%.
+    json: {type: [integer, string], minimum: 0, maximum: 0, pattern: '^[-+]?[0-9]+(\.[0-9]+)?%$|${}'}
   ratio:
     description: A percentage, or a number from 0 to 1.
     json: {type: [number, string], minimum: 0, maximum: 1, pattern: '^[0-9]+(\.[0-9]+)?%$|${}'}
@@ -244,6 +252,16 @@ mappings:
           Pin the order of events, choice by choice, see
           .Sx INTERLEAVINGS .
         default: none
+      preempt:
+        value: boolean
+        description: "true: the seed may switch the threads and processes of real programs at any system call, as with --preempt. false: `votesim swarm` does not try that."
+        examples: [true]
+        default: off, except in some runs of `votesim swarm`
+      inherit_env:
+        value: boolean
+        description: "false: real programs do not inherit the environment variables of votesim, so a run is the same from any terminal."
+        examples: [false]
+        default: "true"
       cluster:
         value: cluster
         required: true
@@ -388,6 +406,11 @@ mappings:
           A relative path is resolved from the directory of the scenario file.
           votesim reads the nodelist, the quorum section, and the totem timeouts listed below.
           If corosync rejects the file, the nodes exit at startup with corosync's error message.
+      unsynced:
+        value: "'lost' | 'some' | 'kept'"
+        description: What every power loss, fencing included, does to changes that were not flushed to disk. `some` follows the seed.
+        examples: [lost]
+        default: kept; `votesim swarm` tries all three
       stored_expected_votes:
         value: "{node: 1..4294967295}"
         description: "By node: the value that `expected_votes_tracking` finds on disk at the first start, as if the cluster had run before."
@@ -1082,8 +1105,8 @@ mappings:
       crash:
         group: Nodes
         value: crash
-        description: Cut the power. Data on disk is kept.
-        examples: [3, {node: 2, packet: 77}]
+        description: Cut the power. Data on disk is kept, unless `unsynced` or `wipe` discards it.
+        examples: [3, {node: 2, unsynced: lost}, {node: 2, packet: 77}]
         manual: |
           Cut the power.
           As a mapping:
@@ -1153,6 +1176,16 @@ mappings:
           and a
           .Cm run
           on it fails.
+      disk:
+        group: Nodes
+        value: disk
+        description: Make a node's disk slow, full or failing, until `heal`. It affects real programs and real daemons.
+        examples: [{node: 2, slow: 5s}, {node: 2, full: true}, {node: 2, error: EIO}]
+      clock:
+        group: Nodes
+        value: clock
+        description: Make a node's time of day jump, or all its clocks drift. Both outlast a reboot and a `heal`.
+        examples: [{node: 2, jump: -30s}, {node: 2, drift: 5%}]
       partition:
         aliases: [split]
         group: Network
@@ -1176,7 +1209,7 @@ mappings:
       heal:
         group: Network
         value: "'all' | null"
-        description: "Restore the network: every path gets the settings of `network` again. A bare `heal` is equivalent."
+        description: "Restore the network: every path gets the settings of `network` again. It also ends all `disk` faults. A bare `heal` is equivalent."
         examples: [all, null]
       link:
         group: Network
@@ -1481,6 +1514,11 @@ mappings:
         description: Also erase the data on the node's disk.
         examples: [true]
         default: "false"
+      unsynced:
+        value: "'lost' | 'some' | 'kept'"
+        description: What happens to changes that were not flushed to disk, such as corosync's ring id. `some` follows the seed.
+        examples: [lost]
+        default: as in `cluster`
       packet:
         value: 1..1000000
         description: Crash after the node's corosync has sent this many packets since the step started. Only real daemons (`--real`) send packets.
@@ -1491,6 +1529,52 @@ mappings:
         description: Count `packet` from the moment at which the node logs its next ring, which is when the sync begins. A daemon's first ring does not count.
         examples: [true]
         default: "false"
+
+  disk:
+    title: disk
+    description: A fault of a node's disk. Keys that are omitted stay as they are.
+    rules: {anyOf: [{required: [slow]}, {required: [full]}, {required: [error]}]}
+    keys:
+      node:
+        aliases: [nodes]
+        value: nodes
+        required: true
+        description: One or more nodes.
+        examples: [2]
+      slow:
+        value: duration
+        description: How long each flush takes. 0s ends that.
+        examples: [5s]
+      full:
+        value: boolean
+        description: Files cannot grow, and directories cannot be created (ENOSPC).
+        examples: [true]
+      error:
+        value: "'EIO' | 'EROFS' | 'none'"
+        description: "`EIO`: flushes fail. `EROFS`: every change fails, as after the kernel has remounted the disk read-only."
+        examples: [EIO]
+
+  clock:
+    title: clock
+    description: A fault of a node's clock.
+    rules: {anyOf: [{required: [jump]}, {required: [drift]}]}
+    keys:
+      node:
+        aliases: [nodes]
+        value: nodes
+        required: true
+        description: One or more nodes.
+        examples: [2]
+      jump:
+        value: offset
+        read: other
+        description: Sets the time of day forward, or back if negative. Monotonic clocks do not change, so corosync does not notice.
+        examples: [-30s]
+      drift:
+        value: drift
+        read: other
+        description: All clocks and timers of the node run that much faster, or slower if negative. 0% ends that.
+        examples: [5%]
 
   restart:
     title: restart

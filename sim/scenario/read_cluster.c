@@ -11,6 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
 #include "sim/scenario/advice.h"
+#include "sim/scenario/machine_keys.h"
 #include "sim/scenario/network_address.h"
 #include "sim/scenario/read_device.h"
 #include "sim/scenario/read_quorum.h"
@@ -605,6 +606,7 @@ void read_cluster(struct reader *reader, const struct tree *cluster, const struc
 	if (field(&fields, "links") != NULL)
 		scenario->link_count =
 			(uint32_t)read_number(reader, field(&fields, "links")->tree, "links", 1, NETWORK_LINKS_MAX);
+	scenario->unsynced = read_unsynced(reader, &fields);
 	if (field(&fields, "profile") != NULL)
 		read_profile(reader, field(&fields, "profile"), &scenario->quirks_off);
 	if (field(&fields, "quirks") != NULL)

@@ -4,6 +4,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
 #include "sim/scenario/advice.h"
+#include "sim/scenario/machine_keys.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/read_inject.h"
 #include "sim/scenario/read_network.h"
@@ -114,6 +115,7 @@ static void read_crash(struct reader *reader, const struct tree *value, struct s
 			"crash: name the node exactly once, as in {node: 2, packet: 77}");
 	step->nodes = node != NULL ? node->nodes : nodes->nodes;
 	step->wipe = field(&fields, "wipe") != NULL && field(&fields, "wipe")->number != 0;
+	step->unsynced = read_unsynced(reader, &fields);
 	step->packet = packet != NULL ? (uint32_t)read_number(reader, packet->tree, "packet", 1, PACKETS_MAX) : 0;
 	step->from_new_ring = from_new_ring != NULL && from_new_ring->number != 0;
 	if (step->from_new_ring && packet == NULL)
@@ -361,6 +363,8 @@ void read_verb(struct reader *reader, const struct tree *value, struct step *ste
 		[VERB_RUN] = read_run_step,
 		[VERB_SIGNAL] = read_signal,
 		[VERB_RESTART] = read_restart,
+		[VERB_DISK] = read_disk,
+		[VERB_CLOCK] = read_clock,
 		[VERB_FAIL] = read_fail_step,
 		[VERB_FREEZE] = read_freeze,
 	};

@@ -15,6 +15,7 @@
 
 #include "core/votequorum.h"
 #include "sim/conf/totem.h"
+#include "sim/scenario/machine_faults.h"
 #include "sim/scenario/program.h"
 #include "sim/scenario/workload.h"
 
@@ -99,6 +100,8 @@ enum verb {
 	VERB_RUN,
 	VERB_SIGNAL,
 	VERB_RESTART,
+	VERB_DISK,
+	VERB_CLOCK,
 	VERB_FAIL,   /* in files only: read as the command that does it */
 	VERB_FREEZE, /* in files only: read as VERB_PAUSE with `freezes` */
 	VERB_COUNT
@@ -413,6 +416,10 @@ struct step {
 	uint32_t program; /* run, signal: whose index */
 	int signal;
 
+	enum unsynced unsynced; /* crash */
+	struct disk_fault disk;
+	struct clock_fault clock;
+
 	struct expectation expect;
 	/* The top-level `always`, kept in the first step: it holds from the end of that step on, and a search that
 	 * replaces the steps must not inherit it. NULL: none. */
@@ -556,6 +563,9 @@ struct scenario {
 	const char *daemons;
 	uint32_t daemon_features; /* mask of enum daemon_feature */
 	uint32_t link_count;      /* `links`; 0: not given. See network_links(). */
+	enum unsynced unsynced;   /* of each power loss */
+	enum preemption preemption;
+	bool has_clean_environment; /* programs do not inherit votesim's */
 	struct network network;
 	struct scenario_workload workload; /* runs only with `daemons` */
 	bool has_seed;

@@ -44,14 +44,14 @@ struct alias { /* another spelling of a key */
 	const char *name, *key;
 };
 
-#define WORDS_MAX 48u /* in one vocabulary */
+#define WORDS_MAX 56u /* in one vocabulary */
 
 extern const struct vocabulary words_scenario, words_cluster, words_node, words_quorum, words_device, words_net,
 	words_heuristics, words_totem, words_network, words_choices, words_repeat, words_start, words_stop,
 	words_crash, words_restart, words_link, words_reload, words_program, words_run, words_fail, words_pacemaker,
 	words_away, words_fault, words_kill, words_inject, words_expect, words_always, words_info, words_reply,
 	words_nodelist_callback, words_quorum_callback, words_expected_votes_callback, words_ring, words_outcome,
-	words_workload, words_overrides;
+	words_workload, words_disk, words_clock, words_overrides;
 
 /* The keys of a step: verbs and what modifies them. */
 extern const struct vocabulary words_step;

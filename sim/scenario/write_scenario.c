@@ -13,6 +13,7 @@
 #include "sim/conf/conf_values.h"
 #include "sim/conf/knet_settings.h"
 #include "sim/conf/totem_options.h"
+#include "sim/scenario/machine_keys.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_expect.h"
 #include "sim/scenario/workload_key.h"
@@ -527,8 +528,11 @@ static void write_head(struct scenario_writer *writing)
 	}
 	if (scenario->has_seed)
 		fprintf(to, "seed: %llu\n", (unsigned long long)scenario->seed);
+	write_machine_settings(scenario, to);
 	write_choices(writing);
 	write_cluster(writing);
+	if (scenario->unsynced)
+		fprintf(to, "  unsynced: %s\n", unsynced_names[scenario->unsynced]);
 	write_totem_line(writing);
 	write_network(writing);
 	write_workload(&writing->yaml, &scenario->workload);

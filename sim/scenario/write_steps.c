@@ -1,6 +1,7 @@
 /* Writes single steps as YAML: the verb, its arguments and the timing. */
 #include <string.h>
 
+#include "sim/scenario/machine_keys.h"
 #include "sim/scenario/read_inject.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_expect.h"
@@ -51,12 +52,14 @@ static void write_machines(struct scenario_writer *writer, const struct step *st
 		yaml_close(&writer->yaml, '}');
 		return;
 	}
-	if (!step->together && !step->wipe && !step->has_down && !step->packet && !step->via) {
+	if (!step->together && !step->wipe && !step->has_down && !step->packet && !step->via && !step->unsynced &&
+	    step->verb != VERB_DISK && step->verb != VERB_CLOCK) {
 		write_step_nodes(writer, step, step_verb_name(step));
 		return;
 	}
 	yaml_open(&writer->yaml, verb_name(step->verb), '{');
 	write_step_nodes(writer, step, "nodes");
+	write_machine_fault(&writer->yaml, step);
 	if (step->packet)
 		yaml_number(&writer->yaml, "packet", step->packet);
 	if (step->from_new_ring)
@@ -332,6 +335,8 @@ static void write_verb(struct scenario_writer *writer, const struct step *step)
 	case VERB_STOP:
 	case VERB_CRASH:
 	case VERB_RESTART:
+	case VERB_DISK:
+	case VERB_CLOCK:
 		write_machines(writer, step);
 		break;
 	case VERB_RUN:

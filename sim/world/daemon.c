@@ -7,6 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/config_version.h"
 #include "sim/world/core_ops.h"
+#include "sim/world/clock_drift.h"
 #include "sim/world/daemon_ops.h"
 #include "sim/world/join_checks.h"
 #include "sim/world/knet_links.h"
@@ -34,7 +35,7 @@ void daemon_timer_start(struct world *world, uint32_t node, enum vq_timer timer,
 {
 	struct node_timer *state = &node_of(world, node)->timers[timer];
 
-	state->due_ns = state_of(world)->now_ns + delay_ms * SCENARIO_MS;
+	state->due_ns = state_of(world)->now_ns + drifted(world, node, delay_ms * SCENARIO_MS);
 	state->generation++;
 	push_timer(world, node, timer);
 }
@@ -223,6 +224,8 @@ void daemon_crash(struct world *world, uint32_t node, const struct step *step)
 		go_down(world, node, DOWN_CRASH, STAYS, !step->process, NULL);
 	if (step->wipe)
 		wipe_disk(world, node);
+	else if (step_loses_ring_id(world->scenario, step))
+		node_of(world, node)->ring_seq = 0;
 }
 
 void daemon_abort(struct world *world, uint32_t node)

@@ -48,7 +48,7 @@ static void list_rings(struct world *world, uint32_t component, struct component
 		if (world->component[node] != component)
 			continue;
 		size++;
-		one_file &= state->running_config == file;
+		one_file &= state->running_config == file && !state->drift_ppm;
 		has_met |= state->met_ns != NEVER_NS;
 		if (state->ring == ring || world->chosen[state->ring])
 			continue;
@@ -95,7 +95,7 @@ static uint32_t count_here(const struct world *world, uint32_t ring, uint32_t co
 
 struct shortest { /* of nodes that may have read different files */
 	struct totem_times times;
-	uint32_t read; /* the file looked at last; NONE: none yet */
+	uint32_t read; /* the file looked at last; NONE: none yet; NONE - 1: its node's clock drifts */
 };
 
 static void add_file(const struct world *world, uint32_t node, struct shortest *shortest)
@@ -103,7 +103,7 @@ static void add_file(const struct world *world, uint32_t node, struct shortest *
 	struct totem_times times = daemon_times(world, node), *least = &shortest->times;
 	bool is_first = shortest->read == NONE;
 
-	shortest->read = node_of(world, node)->running_config;
+	shortest->read = node_of(world, node)->drift_ppm ? NONE - 1 : node_of(world, node)->running_config;
 	if (is_first) {
 		*least = times;
 		return;
@@ -116,7 +116,7 @@ static void add_file(const struct world *world, uint32_t node, struct shortest *
 
 static inline void add_times(const struct world *world, uint32_t node, struct shortest *shortest)
 {
-	if (node_of(world, node)->running_config != shortest->read)
+	if (node_of(world, node)->running_config != shortest->read || node_of(world, node)->drift_ppm)
 		add_file(world, node, shortest);
 }
 

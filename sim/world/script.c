@@ -5,6 +5,7 @@
  * when the next one is about to begin.
  */
 #include "sim/scenario/config_version.h"
+#include "sim/world/clock_drift.h"
 #include "sim/world/join_checks.h"
 #include "sim/world/daemon_ops.h"
 
@@ -212,7 +213,11 @@ void script_act(struct world *world, uint32_t index, const struct step *step)
 	case VERB_HEURISTICS:
 	case VERB_RUN:
 	case VERB_SIGNAL:
+	case VERB_DISK:
 		return; /* whose program it is has done it */
+	case VERB_CLOCK:
+		clock_step(world, step);
+		return;
 	case VERB_RELOAD:
 		reload_as_told(world, index);
 		if (step->refused == RELOAD_TAKEN)
@@ -514,6 +519,9 @@ void script_warn_of_limits(struct world *world, uint32_t index)
 		remark(world,
 		       "simulated daemons send no packets, so the node crashes immediately; use votesim run --real "
 		       "to crash it after a packet");
+	if (step_of(world, index)->verb == VERB_DISK && !scenario_has_programs(world->scenario))
+		remark(world,
+		       "the simulated corosync does not notice a slow, full or failing disk; use votesim run --real");
 	if (is_first_start(world, index) && !world->scenario->refusal)
 		warn_of_configuration(world);
 	link_notes_on_step(world, index);

@@ -97,6 +97,7 @@ struct node_state {
 	uint8_t map;            /* enum map_flag */
 	uint8_t checks_version; /* its file has a config_version, and it has had no ring with others yet */
 	uint16_t keys_lost;     /* enum vq_key: the daemon has read them, but they are gone from its map */
+	int32_t drift_ppm;      /* of its clock */
 	struct node_timer timers[VQ_TIMER_COUNT];
 };
 

@@ -8,6 +8,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/machine/network/ip_socket.h"
+#include "sim/machine/syscalls/node_clock.h"
 
 #define PAYLOAD_MAX 65507u /* IPv6 allows 20 bytes more */
 #define ICMP_QUOTE_MAX 520u
@@ -226,7 +227,8 @@ static void add_fields(const struct ip_socket *socket, const struct network_pack
 static void add_timestamp(const struct node_network *network, const struct ip_socket *socket,
 			  struct received_header *header)
 {
-	int64_t ns = network->shared->boots[socket->node].realtime_ns + (int64_t)network_now_ns(network);
+	int64_t ns = network->shared->boots[socket->node].realtime_ns +
+		     (int64_t)node_time_ns(&network->shared->boots[socket->node], network_now_ns(network));
 	int64_t time[2] = {ns / (int64_t)SECOND_NS, ns % (int64_t)SECOND_NS};
 
 	if (socket_option(socket, SOL_SOCKET, SO_TIMESTAMPNS, 0)) {

@@ -102,6 +102,23 @@ void node_private_path(uint32_t node, const char *path, char buffer[NODE_PATH_MA
 	store_path(node, "apart", path, buffer);
 }
 
+/* votesim follows the logs in private directories, so they must not shrink. */
+bool node_mount_is_disk(uint32_t node, const char *line)
+{
+	char store[NODE_PATH_MAX], root[NODE_PATH_MAX] = "", upper[NODE_PATH_MAX + 16];
+
+	store_path(node, "disk", "", store);
+	(void)snprintf(upper, sizeof upper, ",upperdir=%s/", store);
+	if (strstr(line, " - overlay votesim "))
+		return strstr(line, upper) != NULL;
+	if (!strstr(line, " - tmpfs votesim ") || sscanf(line, "%*s %*s %*s %4095s", root) != 1)
+		return false;
+	if (path_is_within(root, store + strlen(SHM)))
+		return true;
+	store_path(node, "apart", "/var/lib", store);
+	return path_is_within(root, store + strlen(SHM));
+}
+
 /* Creates the directories of a freshly booted system. */
 static bool create_memory_store(uint32_t node)
 {

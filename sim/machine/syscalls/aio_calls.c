@@ -8,6 +8,7 @@
 
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/descriptors.h"
+#include "sim/machine/syscalls/disk_calls.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/user_memory.h"
@@ -40,12 +41,27 @@ static long submit_one(const struct completion_ring *ring, struct iocb *const *e
 	return result;
 }
 
+/* The disk's errors fail the submission, not the request. */
+static long submit_to_disk(const struct completion_ring *ring, struct iocb *const *entry)
+{
+	long result;
+
+	if (!shared->disks.is_used || !can_read(entry, sizeof(struct iocb *)) || !can_read(*entry, sizeof **entry))
+		return submit_one(ring, entry);
+	result = disk_before_aio(*entry);
+	if (result == 0)
+		result = submit_one(ring, entry);
+	if (result == 1)
+		(void)disk_after_aio(*entry);
+	return result;
+}
+
 SYSCALL_HANDLER(sys_io_submit)
 {
 	long result = K(io_submit, args[0], args[1] < 0 ? args[1] : 0, 0), submitted = 0;
 
 	while (result >= 0 && submitted < args[1] &&
-	       (result = submit_one((const void *)args[0], (struct iocb *const *)args[2] + submitted)) == 1)
+	       (result = submit_to_disk((const void *)args[0], (struct iocb *const *)args[2] + submitted)) == 1)
 		submitted++;
 	wake_image();
 	return submitted ? submitted : result;

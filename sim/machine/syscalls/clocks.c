@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/capability.h>
 #include <linux/sched.h>
 #include <sys/timex.h>
 
@@ -18,7 +19,7 @@
 #define CLOCK_READ_NS 1000u
 #define PAUSE_NS 50000u /* when it must yield: two such threads would otherwise alternate on every read */
 #define COARSE_RESOLUTION_NS (4 * MILLISECOND_NS)
-#define NO_CLOCK_CHANGES "clock jumps are not simulated"
+#define LATEST_SETTING_S 8277292036 /* TIME_SETTOD_SEC_MAX */
 
 /* ---- time namespaces ---- */
 
@@ -76,8 +77,7 @@ uint64_t clock_base_ns(long clock)
 {
 	const struct shared_boot *boot = &shared->boots[node];
 
-	if (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI ||
-	    clock == CLOCK_REALTIME_ALARM)
+	if (is_time_of_day(clock))
 		return (uint64_t)boot->realtime_ns;
 	return (uint64_t)boot->monotonic_ns +
 	       namespace_offsets_ns[clock == CLOCK_BOOTTIME || clock == CLOCK_BOOTTIME_ALARM];
@@ -89,6 +89,8 @@ uint64_t deadline_ns(long clock, const struct __kernel_timespec *time)
 
 	if (ns == SHARED_NEVER)
 		return SHARED_NEVER;
+	if (is_time_of_day(clock))
+		return TIME_OF_DAY_DEADLINE | ns;
 	return ns > shown_ns ? after_ns(ns - shown_ns) : now_ns();
 }
 
@@ -127,13 +129,13 @@ uint64_t real_now_ns(void)
 
 static void count_clock_read(void)
 {
-	uint32_t reads = ++thread_data()->engine_add_output_pipe;
+	uint32_t reads = ++thread_data()->clock_reads;
 	uint64_t mask, step_ns;
 	bool is_first;
 
 	if (reads <= FREE_CLOCK_READS)
 		return;
-	is_first = after_ns(CLOCK_READ_NS) < shared->next_ns && after_ns(CLOCK_READ_NS) < next_timer_ns();
+	is_first = virtual_now_ns() + CLOCK_READ_NS < shared->next_ns && after_ns(CLOCK_READ_NS) < next_timer_ns();
 	if (is_first && reads < CLOCK_READS_PER_TURN && cpu_time_to_next_timer_ns() > CLOCK_READ_NS) {
 		atomic_fetch_add(&shared->now_ns, CLOCK_READ_NS);
 		charge_cpu_time(CLOCK_READ_NS, 0);
@@ -144,7 +146,7 @@ static void count_clock_read(void)
 	yield_turn(after_ns(step_ns), WAIT_TIME, "for time to pass");
 	charge_cpu_time(step_ns, 0);
 	if (is_first) /* the wait goes on */
-		thread_data()->engine_add_output_pipe = FREE_CLOCK_READS;
+		thread_data()->clock_reads = FREE_CLOCK_READS;
 	restore_signals(mask);
 }
 
@@ -223,13 +225,49 @@ SYSCALL_HANDLER(sys_time)
 	return args[0] && !can_write((void *)args[0], sizeof(time_t)) ? -EFAULT : handle_time((void *)args[0]);
 }
 
-/* ---- setting: valid requests are refused, as for a process without CAP_SYS_TIME ---- */
+/* ---- setting ---- */
+
+static bool may_set_clock(void)
+{
+	struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
+	struct __user_cap_data_struct capabilities[_LINUX_CAPABILITY_U32S_3] = {0};
+
+	return K(capget, &header, capabilities) == 0 && capabilities[0].effective & 1u << CAP_SYS_TIME;
+}
+
+/* As in the kernel, the time of day cannot be less than the uptime. */
+static long set_time_of_day(const struct __kernel_timespec *time)
+{
+	if (time->tv_sec < 0 || time->tv_sec >= LATEST_SETTING_S)
+		return -EINVAL;
+	if (!may_set_clock())
+		return -EPERM;
+	if (timespec_to_ns(time) < uptime_ns())
+		return -EINVAL;
+	jump_time_of_day(shared, node, (int64_t)(timespec_to_ns(time) - clock_base_ns(CLOCK_REALTIME) - now_ns()));
+	if (has_expired_timer())
+		fire_timers();
+	return 0;
+}
+
+/* ADJ_SETOFFSET, with which NTP daemons step the clock. */
+static long step_time_of_day(const struct timex *request)
+{
+	const uint64_t unit_ns = request->modes & ADJ_NANO ? 1 : 1000, fraction = (uint64_t)request->time.tv_usec;
+	struct __kernel_timespec time;
+
+	if (fraction >= SECOND_NS / unit_ns || request->time.tv_sec >= LATEST_SETTING_S)
+		return -EINVAL;
+	time = timespec_from_ns(clock_base_ns(CLOCK_REALTIME) + now_ns() + fraction * unit_ns);
+	time.tv_sec += request->time.tv_sec;
+	return set_time_of_day(&time);
+}
 
 SYSCALL_HANDLER(sys_clock_settime)
 {
 	long error = (clockid_t)args[0] == CLOCK_REALTIME ? check_timespec((void *)args[1]) : -EINVAL;
 
-	return error ? error : refuse_because(-EPERM, "clock_settime()", NO_CLOCK_CHANGES);
+	return error ? error : set_time_of_day((void *)args[1]);
 }
 
 SYSCALL_HANDLER(sys_settimeofday)
@@ -242,15 +280,18 @@ SYSCALL_HANDLER(sys_settimeofday)
 		return -EINVAL;
 	if (args[1] && !can_read((void *)args[1], sizeof(struct timezone)))
 		return -EFAULT;
-	return refuse_because(-EPERM, "settimeofday()", NO_CLOCK_CHANGES);
+	if (!time)
+		return may_set_clock() ? 0 : -EPERM;
+	return set_time_of_day(&(struct __kernel_timespec){time->tv_sec, time->tv_usec * 1000});
 }
 
-/* A node's clock is synchronized and needs no correction. */
+/* A node's clock claims to be synchronized. */
 SYSCALL_HANDLER(sys_adjtimex)
 {
 	const unsigned adjtime_bit = ADJ_OFFSET_SINGLESHOT & ~ADJ_OFFSET;
 	clockid_t clock = number == SYS_adjtimex ? CLOCK_REALTIME : (clockid_t)args[0];
 	struct timex *state = (void *)args[number != SYS_adjtimex];
+	long error;
 
 	if (!can_write(state, sizeof *state))
 		return -EFAULT;
@@ -258,8 +299,11 @@ SYSCALL_HANDLER(sys_adjtimex)
 		return is_wall_clock(clock) || check_cpu_clock(clock) == 0 ? -EOPNOTSUPP : -EINVAL;
 	if (state->modes & adjtime_bit && !(state->modes & ADJ_OFFSET))
 		return -EINVAL;
-	if (state->modes && state->modes != ADJ_OFFSET_SS_READ)
-		return refuse_because(-EPERM, "adjtimex()", NO_CLOCK_CHANGES);
+	if (state->modes & ~(unsigned)(ADJ_SETOFFSET | ADJ_NANO | ADJ_MICRO) && state->modes != ADJ_OFFSET_SS_READ)
+		return refuse_because(-EPERM, "adjtimex()", "a program can step its node's clock, but not slew it");
+	error = state->modes & ADJ_SETOFFSET ? step_time_of_day(state) : 0;
+	if (error)
+		return error;
 	*state = (struct timex){.modes = state->modes,
 				.status = STA_PLL,
 				.constant = 2,

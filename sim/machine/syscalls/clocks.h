@@ -29,7 +29,7 @@ static inline struct timeval timeval_from_ns(uint64_t ns)
 
 static inline uint64_t remaining_ns(uint64_t until_ns)
 {
-	return until_ns > now_ns() ? until_ns - now_ns() : 0;
+	return due_ns(until_ns) > now_ns() ? due_ns(until_ns) - now_ns() : 0;
 }
 
 /* Checks a time that the program has passed. Returns 0, -EFAULT or -EINVAL. */
@@ -40,9 +40,9 @@ long absolute_deadline(long clock, const struct __kernel_timespec *timeout, uint
 
 /* Is it one of the clocks that follow virtual time, as opposed to CPU time? */
 bool is_wall_clock(clockid_t clock);
-/* What such a clock shows at virtual time 0, modulo 2^64. */
+/* What such a clock shows at node time 0, modulo 2^64. */
 uint64_t clock_base_ns(long clock);
-/* The virtual time at which `clock` shows `time`. */
+/* The deadline at which `clock` shows `time`: see due_ns(). */
 uint64_t deadline_ns(long clock, const struct __kernel_timespec *time);
 /* In a new process, or after exec(): it may be in a new time namespace. */
 void load_clock_offsets(void);

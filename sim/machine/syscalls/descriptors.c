@@ -1,5 +1,6 @@
 #include "sim/machine/syscalls/descriptors.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/stat.h>
@@ -18,7 +19,7 @@
 static struct descriptor_info {
 	uint64_t device, inode;
 	uint32_t mark;
-	uint8_t kind;
+	uint8_t kind, place;
 	bool is_open, is_socket, lacks_nowait;
 } cache[CACHED_FDS];
 long cached_fds = CACHED_FDS;
@@ -114,6 +115,17 @@ void descriptor_set_lacks_nowait(long fd)
 		cache[fd].lacks_nowait = true;
 }
 
+enum descriptor_place descriptor_place(long fd)
+{
+	return (enum descriptor_place)lookup_descriptor(fd).place;
+}
+
+void descriptor_set_place(long fd, enum descriptor_place place)
+{
+	if (is_cached(fd))
+		cache[fd].place = (uint8_t)place;
+}
+
 void invalidate_descriptor(long fd)
 {
 	if (thread_data()->spawned)
@@ -170,10 +182,18 @@ SYSCALL_HANDLER(sys_change_content)
 	return result;
 }
 
-/* A node's files are in memory. For anything else the kernel has an error. */
+/* Only checks the arguments: a node's files are in memory, and the host's disk is not the node's to flush. */
 SYSCALL_HANDLER(sys_flush)
 {
-	return descriptor_kind((int)args[0]) == DESCRIPTOR_FILE ? 0 : pass_to_kernel(context, number, args);
+	const long fd = (int)args[0], flags = K(fcntl, fd, F_GETFL);
+	const long range_flags = SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER;
+
+	if (flags < 0 || flags & O_PATH)
+		return -EBADF;
+	if (number == SYS_sync_file_range) /* without these flags it writes nothing */
+		return K(sync_file_range, fd, args[1], args[2], args[3] & ~range_flags);
+	return number == SYS_syncfs || descriptor_kind(fd) == DESCRIPTOR_FILE ? 0
+									      : pass_to_kernel(context, number, args);
 }
 
 /* chmod(2) and the like, which inotify reports. */

@@ -18,6 +18,8 @@ enum descriptor_kind {
 	DESCRIPTOR_OOM_SCORE, /* /proc/PID/oom_score_adj, open for writing */
 };
 
+enum descriptor_place { PLACE_UNKNOWN, PLACE_DISK, PLACE_ELSEWHERE }; /* of its file: see disk_calls.c */
+
 #define CACHED_FDS 4096
 extern long cached_fds; /* CACHED_FDS, or 0 */
 
@@ -37,6 +39,8 @@ bool is_socket_descriptor(long fd);  /* to votesim or not */
 /* Its file has refused RWF_NOWAIT. */
 bool descriptor_lacks_nowait(long fd);
 void descriptor_set_lacks_nowait(long fd);
+enum descriptor_place descriptor_place(long fd);
+void descriptor_set_place(long fd, enum descriptor_place place);
 
 bool is_ready(long fd, short events);
 bool is_nonblocking(long fd);

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 
 #include "sim/machine/syscalls/descriptors.h"
+#include "sim/machine/syscalls/disk_calls.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
@@ -54,7 +55,7 @@ long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 	if (shared->is_unisolated && (result = host_guard_check(number, args)))
 		return result;
 	record_usage(number, args);
-	result = route(context, number, args);
+	result = shared->disks.is_used ? disk_call(route, context, number, args) : route(context, number, args);
 	spin_count_result(result);
 	return counter_files_after_call(number, args, result);
 }
@@ -67,7 +68,7 @@ long pass_to_kernel(ucontext_t *context, long number, const long args[6])
 	return kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
 }
 
-/* For priorities, because votesim schedules, and for flushes, because the files are in memory. */
+/* For priorities, because votesim schedules, and for sync(), because the files are in memory. */
 long sys_do_nothing(ucontext_t *context, long number, const long args[6])
 {
 	(void)context, (void)number, (void)args;

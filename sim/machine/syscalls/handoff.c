@@ -35,7 +35,8 @@ void handoff_note_call(void)
 
 static bool scheduler_has_work(void)
 {
-	if (shared->sender || shared->network.outbox_used || shared->has_stops || shared->has_killed)
+	if (shared->sender || shared->network.outbox_used || shared->has_stops || shared->has_killed ||
+	    shared->preemption.budget_bits)
 		return true;
 	return !my_slot()->host_pid || thread_data()->spawned;
 }

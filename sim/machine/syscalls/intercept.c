@@ -24,6 +24,7 @@
 #include "sim/machine/syscalls/handoff.h"
 #include "sim/machine/syscalls/hardware.h"
 #include "sim/machine/syscalls/lazy_zero.h"
+#include "sim/machine/syscalls/preemption.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/seccomp_filter.h"
 #include "sim/machine/syscalls/signals.h"
@@ -97,9 +98,13 @@ void handle_call(ucontext_t *context)
 		yield_turn(now_ns(), WAIT_TIME, "for its turn");
 	}
 	spin_count_call();
+	if (shared->preemption.budget_bits)
+		preemption_point();
 	charge_cpu_time(CALL_CPU_NS, CALL_CPU_NS);
 	registers[REG_RAX] = dispatch_syscall(context, (int)registers[REG_RAX], args);
 	handoff_note_call();
+	if (shared->preemption.budget_bits && registers[REG_RAX] != -EINTR)
+		preemption_point();
 	if (my_slot()->may_stop) { /* stop now; the kernel would stop the process while it holds the turn */
 		my_slot()->may_stop = 0;
 		(void)pending_signal();

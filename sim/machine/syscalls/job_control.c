@@ -103,7 +103,7 @@ static void release_turn(void)
 {
 	struct shared_thread *thread = my_slot();
 
-	thread->until_ns = now_ns();
+	thread->until_ns = virtual_now_ns();
 	thread->kind = WAIT_TIME;
 	text_append(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, "for its turn");
 	end_turn(THREAD_BLOCKED);

@@ -46,7 +46,8 @@ static int watchdog_timeout_s(void)
 
 static void feed_watchdog(void)
 {
-	node_power_state()->watchdog_ns = after_ns((uint64_t)watchdog_timeout_s() * SECOND_NS);
+	node_power_state()->watchdog_ns =
+		virtual_time_ns(&shared->boots[node], after_ns((uint64_t)watchdog_timeout_s() * SECOND_NS));
 }
 
 long handle_watchdog_ioctl(unsigned request, void *argument)

@@ -145,7 +145,7 @@ static char state_of(const struct proc_text *text, char in_kernel)
 		return in_kernel;
 	if (!thread)
 		return 'S';
-	if (atomic_load(&thread->state) != THREAD_BLOCKED || thread->until_ns <= now_ns() ||
+	if (atomic_load(&thread->state) != THREAD_BLOCKED || thread->until_ns <= virtual_now_ns() ||
 	    (thread->spin && thread->spin_until_ns > now_ns()))
 		return 'R';
 	return (thread->kind == WAIT_FUTEX || thread->kind == WAIT_SHARED_FUTEX) && thread->is_woken ? 'R' : 'S';

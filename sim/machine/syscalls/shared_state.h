@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/syscalls/disk_protocol.h"
 #include "sim/machine/syscalls/network_calls.h"
 
 #define SHARED_LIBRARY "turns.so"
@@ -75,12 +76,12 @@ struct cpu_time { /* virtual: see cpu_time.h */
 
 struct shared_thread {
 	_Atomic uint32_t state;
-	_Atomic uint32_t has_turn; /* a futex */
-	_Atomic uint32_t alive;    /* the kernel clears it when the thread exits */
-	uint32_t node, pid, tid;   /* pid and tid in the node's namespace */
-	uint32_t host_pid;         /* pid in votesim's namespace */
-	uint32_t kind;             /* enum wait_kind */
-	uint64_t until_ns;
+	_Atomic uint32_t has_turn;             /* a futex */
+	_Atomic uint32_t alive;                /* the kernel clears it when the thread exits */
+	uint32_t node, pid, tid;               /* pid and tid in the node's namespace */
+	uint32_t host_pid;                     /* pid in votesim's namespace */
+	uint32_t kind;                         /* enum wait_kind */
+	uint64_t until_ns;                     /* in virtual time; the other times here are node times */
 	uint64_t spin_since_ns, spin_until_ns; /* its last spin, and the end of that spin's last delay */
 	uint32_t spin;                         /* enum spin_kind */
 	uint32_t seen_wakeups;                 /* the node's wake-up count when the thread last checked */
@@ -114,6 +115,7 @@ struct shared_thread {
 	uint64_t clear_tid; /* the program's CLONE_CHILD_CLEARTID address */
 	uint64_t blocked;   /* signal mask while it waits, and across exec() */
 	uint64_t started_ns;
+	uint64_t held_until_point;          /* see preemption.h */
 	int16_t oom_score, least_oom_score; /* see oom_score.c */
 	uint32_t excluded_cpus;             /* the complement of its affinity mask */
 	uint32_t call, call_argument;       /* its latest system call, and the first argument */
@@ -134,6 +136,8 @@ static inline int is_process_or_descendant(const struct shared_thread *thread, u
 
 enum timer_kind { TIMER_INTERVAL, TIMER_POSIX, TIMER_DESCRIPTOR };
 
+enum timer_flag { TIMER_IS_ABSOLUTE = 1, TIMER_CANCELS_ON_SET = 2, TIMER_IS_CANCELLED = 4 };
+
 struct shared_timer {              /* see timers.h */
 	uint32_t pid, node;        /* pid 0: the slot is free */
 	uint32_t kind;             /* enum timer_kind */
@@ -141,11 +145,12 @@ struct shared_timer {              /* see timers.h */
 	uint32_t serial;           /* of a timerfd's open file; else 0 */
 	uint32_t may_be_in_flight; /* in a socket: its state is still needed when the slot is free */
 	int32_t clock;
+	uint32_t flags;          /* enum timer_flag */
 	int32_t signal, overrun; /* signal 0: none */
 	uint32_t tid;            /* 0: the whole process */
 	uint64_t value;
 	uint64_t until_ns, interval_ns; /* on its clock */
-	uint64_t quiet_until_ns;        /* in virtual time: it wakes no thread before */
+	uint64_t quiet_until_ns;        /* in node time: it wakes no thread before */
 	uint64_t count;                 /* expirations; for a timerfd, the unread ones */
 };
 
@@ -160,7 +165,9 @@ struct shared_file { /* a virtual timestamp: see file_times.c */
 };
 
 struct shared_boot {                       /* see ../boots.h */
-	int64_t realtime_ns, monotonic_ns; /* what these clocks would show at virtual time 0 */
+	int64_t realtime_ns, monotonic_ns; /* what these clocks would show at node time 0 (node_clock.h) */
+	uint64_t rate_since_ns, rate_since_node_ns;
+	uint32_t rate_ppm; /* of node time, since then; 0: it has never drifted */
 	uint64_t id[2];
 	uint64_t last_tsc;
 	uint32_t count, is_off;
@@ -179,6 +186,12 @@ struct shared_handoff {           /* see handoff.h */
 	uint64_t clock_limit_ns;  /* threads may move the clock to earlier times */
 };
 
+struct shared_preemption {    /* see preemption.h */
+	uint32_t budget_bits; /* 0: threads are not preempted */
+	uint64_t points;      /* that all threads have passed */
+	uint64_t random;
+};
+
 struct shared {
 	_Atomic uint32_t doorbell;         /* a futex: incremented when a turn ends */
 	_Atomic uint32_t scheduler_sleeps; /* on the doorbell */
@@ -189,6 +202,7 @@ struct shared {
 	uint32_t next_slot;    /* where the round-robin search starts */
 	uint32_t has_killed;   /* a thread other than the running one may be in THREAD_PROCESS_EXITING */
 	struct shared_handoff handoff;
+	struct shared_preemption preemption;
 	uint64_t seed;
 	uint64_t real_start_ns; /* files with later timestamps were changed during the run */
 	uint32_t slots_used;    /* slots from this index on were never used */
@@ -224,6 +238,7 @@ struct shared {
 	char prefix[64];    /* of socket names, before the node index; "" with namespaces */
 	uint32_t has_stops; /* votesim must wait for a stop or continue before the next turn */
 	uint32_t sender;    /* not 0: a TCP socket may have been written to or closed */
+	struct shared_disks disks;
 	struct shared_boot boots[SHARED_NODES];
 	uint32_t refusal_count;
 	struct shared_refusal refusals[SHARED_REFUSALS];

@@ -121,14 +121,18 @@ static void replace_bytes(const struct stream_call *call, const void *bytes, siz
 	}
 }
 
-static void finish_anonymous_read(const struct stream_call *call)
+static long finish_anonymous_read(const struct stream_call *call, long result)
 {
 	struct shared_timer *timer = find_timer(TIMER_DESCRIPTOR, call->fd);
+	const uint64_t expirations = timer ? pop_expirations(timer) : 0;
 
+	if (timer && !expirations)
+		return -ECANCELED;
 	if (timer)
-		replace_bytes(call, &(uint64_t){pop_expirations(timer)}, sizeof(uint64_t));
+		replace_bytes(call, &expirations, sizeof expirations);
 	else if (shared->usage[node].fills_eventfds)
 		wake_writers();
+	return result;
 }
 
 /* A terminal is shared with the host, so its flags are left alone. */
@@ -161,7 +165,7 @@ SYSCALL_HANDLER(sys_read)
 		return socket_read(context, number, call.fd, call.iov, call.count);
 	result = kind == DESCRIPTOR_OTHER ? read_device(&call) : await_call(&call);
 	if (result > 0 && kind == DESCRIPTOR_ANON_INODE)
-		finish_anonymous_read(&call);
+		result = finish_anonymous_read(&call, result);
 	else if (result > 0 && (kind == DESCRIPTOR_PIPE || kind == DESCRIPTOR_OTHER))
 		wake_writers();
 	return result == -EINTR ? restart_or_eintr(context, number) : result;

@@ -44,8 +44,7 @@ static uint64_t hash_state(const mcontext_t *machine)
 /* Changes with each system call and each read of a clock. Loops that make those are slowed down elsewhere. */
 static uint64_t count_activity(void)
 {
-	return my_slot()->thread_time.user_ns + my_slot()->thread_time.system_ns +
-	       thread_data()->engine_add_output_pipe;
+	return my_slot()->thread_time.user_ns + my_slot()->thread_time.system_ns + thread_data()->clock_reads;
 }
 
 /* A loop may have two states, because it can load two variables into one register. */

@@ -38,10 +38,12 @@ static long swap_setting(struct shared_timer *timer, const long args[6])
 	const struct __kernel_itimerspec *setting = (const void *)args[2];
 	bool has_expired = args[1] & TIMER_ABSTIME && is_wall_clock((clockid_t)timer->clock) &&
 			   timespec_to_ns(&setting->it_value) &&
-			   deadline_ns(timer->clock, &setting->it_value) <= now_ns();
+			   !remaining_ns(deadline_ns(timer->clock, &setting->it_value));
+	const bool cancels = timer->kind == TIMER_DESCRIPTOR && args[1] & TFD_TIMER_CANCEL_ON_SET;
 	long result;
 
-	set_timer(timer, args[1] & TIMER_ABSTIME, setting);
+	set_timer(timer, args[1] & TIMER_ABSTIME ? TIMER_IS_ABSOLUTE | (cancels ? TIMER_CANCELS_ON_SET : 0) : 0,
+		  setting);
 	result = args[3] ? copy_to_program((void *)args[3], &old, sizeof old) : 0;
 	if (has_expired)
 		spin_count_expired_timer();
@@ -80,7 +82,7 @@ static long set_itimer(int which, const struct itimerval *value)
 	if (!timer)
 		return refuse_timer(-EAGAIN, "setitimer()");
 	timer->signal = signals[which];
-	set_timer(timer, false, &setting);
+	set_timer(timer, 0, &setting);
 	if (timer->until_ns == SHARED_NEVER)
 		timer->pid = 0;
 	return 0;
@@ -179,7 +181,7 @@ SYSCALL_HANDLER(sys_timer_delete)
 
 	if (!timer)
 		return -EINVAL;
-	set_timer(timer, false, &(struct __kernel_itimerspec){0});
+	set_timer(timer, 0, &(struct __kernel_itimerspec){0});
 	timer->pid = 0;
 	return K(timer_delete, args[0]);
 }
@@ -203,7 +205,6 @@ static long find_timerfd(int fd, struct shared_timer **timer)
 	return *timer ? 0 : K(timerfd_gettime, fd, 0) == -EBADF ? -EBADF : -EINVAL;
 }
 
-/* Nothing sets a node's clock, so TFD_TIMER_CANCEL_ON_SET never cancels. */
 SYSCALL_HANDLER(sys_timerfd_settime)
 {
 	struct shared_timer *timer = NULL;

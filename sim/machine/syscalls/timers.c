@@ -110,6 +110,7 @@ static void copy_state(struct shared_timer *to, const struct shared_timer *from)
 	to->until_ns = from->until_ns;
 	to->interval_ns = from->interval_ns;
 	to->count = from->count;
+	to->flags = from->flags;
 }
 
 /* Updates the other entries of the open file. Their owners must then recompute their deadlines. */
@@ -193,11 +194,13 @@ static uint64_t advance(struct shared_timer *timer)
 
 uint64_t pop_expirations(struct shared_timer *timer)
 {
-	uint64_t count = timer->count + advance(timer);
+	const uint64_t count = timer->count + advance(timer);
+	const bool is_cancelled = timer->flags & TIMER_IS_CANCELLED;
 
 	timer->count = 0;
+	timer->flags &= ~(uint32_t)TIMER_IS_CANCELLED;
 	publish(timer);
-	return count ? count : 1;
+	return is_cancelled ? 0 : count ? count : 1;
 }
 
 static int32_t capped(uint64_t overrun)
@@ -256,11 +259,17 @@ static bool is_fired_by_caller(const struct shared_timer *timer)
 	return !timer->tid || timer->tid == my_slot()->tid || counts_cpu_time(timer);
 }
 
+/* A timerfd that a jump of the clock has cancelled becomes readable. */
+static bool has_new_cancellation(const struct shared_timer *timer)
+{
+	return timer->flags & TIMER_IS_CANCELLED && !timer->count;
+}
+
 void fire_timers(void)
 {
 	FOR_EACH_OWN_TIMER(timer)
 	{
-		uint64_t expirations = is_fired_by_caller(timer) ? advance(timer) : 0;
+		uint64_t expirations = is_fired_by_caller(timer) ? advance(timer) + has_new_cancellation(timer) : 0;
 
 		if (!expirations)
 			continue;
@@ -297,7 +306,7 @@ bool has_expired_timer(void)
 {
 	FOR_EACH_OWN_TIMER(timer)
 	{
-		if (can_wake_caller(timer) && !time_left_ns(timer))
+		if ((can_wake_caller(timer) && !time_left_ns(timer)) || has_new_cancellation(timer))
 			return true;
 	}
 	return false;
@@ -309,15 +318,15 @@ uint64_t next_timer_ns(void)
 
 	FOR_EACH_OWN_TIMER(timer)
 	{
-		uint64_t due_ns;
+		uint64_t wake_ns;
 
 		if (!can_wake_caller(timer))
 			continue;
-		due_ns = after_ns(time_left_ns(timer));
-		if (due_ns < timer->quiet_until_ns)
-			due_ns = timer->quiet_until_ns;
-		if (due_ns < next_ns)
-			next_ns = due_ns;
+		wake_ns = after_ns(time_left_ns(timer));
+		if (wake_ns < timer->quiet_until_ns)
+			wake_ns = timer->quiet_until_ns;
+		if (wake_ns < next_ns)
+			next_ns = wake_ns;
 	}
 	return next_ns;
 }
@@ -357,12 +366,15 @@ static uint64_t bounded_ns(const struct __kernel_timespec *time)
 	return timespec_to_ns(time) < FAR_NS ? timespec_to_ns(time) : FAR_NS;
 }
 
-void set_timer(struct shared_timer *timer, bool is_absolute, const struct __kernel_itimerspec *setting)
+void set_timer(struct shared_timer *timer, uint32_t flags, const struct __kernel_itimerspec *setting)
 {
 	uint64_t value_ns = bounded_ns(&setting->it_value);
 
 	timer->interval_ns = value_ns || timer->kind == TIMER_DESCRIPTOR ? bounded_ns(&setting->it_interval) : 0;
-	timer->until_ns = !value_ns ? SHARED_NEVER : is_absolute ? value_ns : timer_now_ns(timer) + value_ns;
+	timer->until_ns = !value_ns                   ? SHARED_NEVER
+			  : flags & TIMER_IS_ABSOLUTE ? value_ns
+						      : timer_now_ns(timer) + value_ns;
+	timer->flags = flags;
 	timer->quiet_until_ns = 0;
 	timer->overrun = 0;
 	if (timer->kind == TIMER_DESCRIPTOR) {

@@ -18,11 +18,11 @@
 struct shared_timer *find_timer(enum timer_kind kind, long id);
 /* It is disarmed. NULL: all slots are in use. */
 struct shared_timer *alloc_timer(enum timer_kind kind, long id, clockid_t clock);
-/* A value of zero disarms it. */
-void set_timer(struct shared_timer *timer, bool is_absolute, const struct __kernel_itimerspec *setting);
+/* A value of zero disarms it. flags: enum timer_flag. */
+void set_timer(struct shared_timer *timer, uint32_t flags, const struct __kernel_itimerspec *setting);
 struct __kernel_itimerspec timer_setting(const struct shared_timer *timer);
 
-/* The virtual time at which fire_timers() must run next. */
+/* The node time at which fire_timers() must run next. */
 uint64_t next_timer_ns(void);
 /* Also one that only counts overruns, and so wakes no thread. */
 bool has_expired_timer(void);
@@ -46,7 +46,7 @@ void adopt_timerfd(long fd);
 void keep_sent_timerfd(long fd);
 /* After descriptors were closed or replaced. */
 void drop_closed_timerfds(void);
-/* After a read of the timerfd: the expirations since the last one. */
+/* After a read of the timerfd: the expirations since the last one; 0: the clock was set, which cancels it. */
 uint64_t pop_expirations(struct shared_timer *timer);
 
 #endif

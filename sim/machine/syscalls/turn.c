@@ -166,7 +166,8 @@ void acquire_turn(void)
 	while (!atomic_load(&thread->has_turn))
 		K(futex, &thread->has_turn, FUTEX_WAIT, 0);
 	atomic_store(&thread->has_turn, 0);
-	thread_data()->calls = thread_data()->engine_add_output_pipe = 0;
+	thread->held_until_point = 0;
+	thread_data()->calls = thread_data()->clock_reads = thread_data()->points_left = 0;
 	if (thread->cpu != atomic_load(&shared->cpu))
 		follow_cpu_pinning(thread);
 	if (shared->exited_threads[node])
@@ -180,7 +181,8 @@ void yield_turn(uint64_t until_ns, enum wait_kind kind, const char *reason)
 	struct shared_thread *thread = my_slot();
 	uint64_t timer_ns = next_timer_ns();
 
-	thread->until_ns = timer_ns < until_ns ? timer_ns : until_ns;
+	until_ns = due_ns(until_ns);
+	thread->until_ns = virtual_time_ns(&shared->boots[node], timer_ns < until_ns ? timer_ns : until_ns);
 	thread->kind = kind;
 	thread->blocked = thread_data()->blocked;
 	text_append(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, reason);

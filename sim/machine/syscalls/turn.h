@@ -9,11 +9,12 @@
 #include <ucontext.h>
 
 #include "sim/machine/syscalls/kernel.h"
-#include "sim/machine/syscalls/shared_state.h"
+#include "sim/machine/syscalls/node_clock.h"
 
 #define SECOND_NS 1000000000ull
 #define MILLISECOND_NS 1000000ull
 #define ALL_BITS 0xffffffffu
+#define TIME_OF_DAY_DEADLINE (1ull << 63) /* a flag: the deadline is a time of day, not a node time */
 
 struct loop_samples { /* see tight_loops.c */
 	uint64_t address, states[2], count;
@@ -25,12 +26,12 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	struct thread_data *self;
 	uint64_t handler_mask; /* for eintr_with_mask() */
 	struct shared_thread *thread;
-	struct shared_thread *spawned;          /* a posix_spawn() child that runs in this thread's memory and turn */
-	char *stack;                            /* top of the library's stack: the program's may be small */
-	uint64_t blocked;                       /* the program's signal mask */
-	uint32_t calls, engine_add_output_pipe; /* in this turn */
-	uint32_t retries;                       /* consecutive calls that failed with EAGAIN */
-	uint32_t expired_timers;                /* set to a time in the past, all at expired_timer_ns */
+	struct shared_thread *spawned; /* a posix_spawn() child that runs in this thread's memory and turn */
+	char *stack;                   /* top of the library's stack: the program's may be small */
+	uint64_t blocked;              /* the program's signal mask */
+	uint32_t calls, clock_reads;   /* in this turn */
+	uint32_t retries;              /* consecutive calls that failed with EAGAIN */
+	uint32_t expired_timers;       /* set to a time in the past, all at expired_timer_ns */
 	uint64_t expired_timer_ns;
 	uint32_t empty_polls; /* consecutive polls with a zero timeout and no event */
 	uint32_t ready_polls; /* consecutive polls with an event, and no other call between them */
@@ -41,6 +42,7 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	uint32_t cpu_reads;       /* consecutive reads of CPU time; the following are of the last one */
 	uint64_t cpu_read_ns, cpu_read_system_ns;
 	struct loop_samples samples;
+	uint32_t points_left; /* in this turn; 0: not drawn yet. See preemption.h. */
 	uint32_t rounds_down; /* it busy-polled after a timeout: see epoll_deadline_ns() */
 };
 
@@ -60,9 +62,16 @@ static inline struct shared_thread *my_slot(void)
 	return thread_data()->thread;
 }
 
-static inline uint64_t now_ns(void)
+/* For the members of the shared state that votesim reads, such as shared_thread.until_ns. */
+static inline uint64_t virtual_now_ns(void)
 {
 	return atomic_load_explicit(&shared->now_ns, memory_order_relaxed);
+}
+
+/* Node time (node_clock.h), in which this library computes all deadlines. */
+static inline uint64_t now_ns(void)
+{
+	return node_time_ns(&shared->boots[node], virtual_now_ns());
 }
 
 /* Since the node booted. */
@@ -74,7 +83,19 @@ static inline uint64_t uptime_ns(void)
 /* The deadline `ns` from now; SHARED_NEVER if that would overflow. */
 static inline uint64_t after_ns(uint64_t ns)
 {
-	return ns > SHARED_NEVER / 2 ? SHARED_NEVER : now_ns() + ns;
+	return ns >= TIME_OF_DAY_DEADLINE - now_ns() ? SHARED_NEVER : now_ns() + ns;
+}
+
+/* The node time at which a deadline is due, unless the time of day jumps before. */
+static inline uint64_t due_ns(uint64_t until_ns)
+{
+	uint64_t shown_ns;
+
+	if (until_ns < TIME_OF_DAY_DEADLINE || until_ns == SHARED_NEVER)
+		return until_ns;
+	until_ns -= TIME_OF_DAY_DEADLINE;
+	shown_ns = (uint64_t)shared->boots[node].realtime_ns + now_ns();
+	return until_ns > shown_ns ? after_ns(until_ns - shown_ns) : now_ns();
 }
 
 /* Wakes every thread of the node that waits for I/O. */
@@ -152,7 +173,7 @@ static inline enum wait_kind signal_wait_kind(void)
 		uint64_t until_ = (until);                \
 		enum wait_result result_ = WAIT_READY;    \
 		while (!(condition)) {                    \
-			if (now_ns() >= until_) {         \
+			if (now_ns() >= due_ns(until_)) { \
 				result_ = WAIT_TIMEOUT;   \
 				break;                    \
 			}                                 \

@@ -263,7 +263,7 @@ static bool is_sibling_woken_by_io(const struct shared_thread *thread)
 {
 	return thread->epoll && thread->pid == my_slot()->pid && thread->node == node &&
 	       atomic_load(&thread->state) == THREAD_BLOCKED && !thread->must_recheck &&
-	       thread->until_ns > now_ns() &&
+	       thread->until_ns > virtual_now_ns() &&
 	       (thread->may_have_input || thread->seen_wakeups != wakeups_for(shared, thread));
 }
 

@@ -7,6 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/report/words/facts.h"
+#include "sim/scenario/machine_keys.h"
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/world/outside.h"
@@ -170,6 +171,7 @@ void wording_step(const struct scenario *scenario, uint32_t index, FILE *to)
 			put_nodes(scenario, &step->fails, to);
 		}
 		fputs(step->together ? " together" : step->wipe ? " wipe" : "", to);
+		print_machine_fault(step, to);
 		if (step->via)
 			fprintf(to, " via %s", stop_method_names[step->via]);
 		if (step->has_killer) {

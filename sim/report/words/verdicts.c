@@ -144,6 +144,8 @@ void put_program_options(FILE *file, const struct scenario *scenario)
 	core_print_option(file);
 	if (scenario->program_count || scenario->pacemaker)
 		fputs(" --programs", file);
+	if (scenario->preemption == PREEMPT_BY_OPTION)
+		fputs(" --preempt", file);
 }
 
 /* As --only knows the run: without what --seeds added to its variant. */

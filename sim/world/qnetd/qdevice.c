@@ -8,6 +8,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/core_ops.h"
+#include "sim/world/clock_drift.h"
 
 #define NAME "Qdevice"
 
@@ -66,7 +67,7 @@ static void start_timer(struct world *world, uint32_t node, enum device_timer ti
 	struct device_state *device = device_of(world, node);
 
 	stop_timer(world, node, timer);
-	device->due_ns[timer] = state_of(world)->now_ns + after_ns;
+	device->due_ns[timer] = state_of(world)->now_ns + drifted(world, node, after_ns);
 	device_expect(world, device->due_ns[timer], DEVICE_TIMER, node, timer, device->generation[timer]);
 }
 

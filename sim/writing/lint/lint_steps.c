@@ -54,7 +54,7 @@ void lint_steps(struct lint *lint, const struct scenario *scenario)
 	for (uint32_t i = 0; i < scenario->step_count; i++) {
 		const struct step *step = &scenario->steps[i];
 
-		links = links || step->verb == VERB_LINK || step->server ||
+		links = links || step->verb == VERB_LINK || step->verb == VERB_DISK || step->server ||
 			groups_overlap(step, scenario->node_count);
 		if (!links && (step->verb == VERB_PARTITION || step->verb == VERB_HEAL))
 			network_step(lint, step, &now, &next);

@@ -1,0 +1,35 @@
+/* One node's disk: the files that its programs have changed since they were flushed, and its journal. */
+#ifndef SIM_MACHINE_DISK_NODE_DISK_H
+#define SIM_MACHINE_DISK_NODE_DISK_H
+
+#include <sys/types.h>
+
+#include "sim/machine/disk/journal.h"
+#include "sim/machine/syscalls/disk_protocol.h"
+
+struct node_disk { /* starts as zero, but for `node` and `files_max` */
+	uint32_t node;
+	size_t files_max;         /* each takes a descriptor */
+	struct disk_file **files; /* in the order of their first change */
+	size_t file_count, sweep_at;
+	void *by_inode; /* a tsearch(3) tree of them */
+	struct journal journal;
+	struct metadata_change announced; /* the change that DISK_FINISH will complete */
+	bool has_announced;
+	struct known_mount *mounts;
+	size_t mount_count;
+	bool was_written_back; /* because it had more than files_max unflushed files */
+	int error;             /* the errno with which tracking has failed; 0: none */
+};
+
+/* Serves a request of this process; init_pid is that of its node. Returns whether the file is on the disk. */
+bool node_disk_serve(struct node_disk *disk, const struct disk_request *request, pid_t pid, pid_t init_pid);
+/*
+ * After the node's processes have ended: discards what they have not flushed; with `random`, some of it. Returns a
+ * description of the loss, which the caller frees; NULL: errno.
+ */
+char *node_disk_lose(struct node_disk *disk, uint64_t *random);
+/* Everything is durable as it is. Releases the node's mounts. */
+void node_disk_forget(struct node_disk *disk);
+
+#endif

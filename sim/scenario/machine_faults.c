@@ -1,0 +1,55 @@
+#include "sim/scenario/machine_faults.h"
+
+#include "sim/scenario/scenario.h"
+
+const char *const unsynced_names[UNSYNCED_COUNT] = {
+	[UNSYNCED_KEPT] = "kept", [UNSYNCED_SOME] = "some", [UNSYNCED_LOST] = "lost"};
+const char *const disk_error_names[DISK_ERROR_COUNT] = {
+	[DISK_WORKS] = "none", [DISK_EIO] = "EIO", [DISK_EROFS] = "EROFS"};
+
+enum unsynced unsynced_of(const struct scenario *scenario, const struct step *step)
+{
+	if (step && step->unsynced)
+		return step->unsynced;
+	return scenario->unsynced ? scenario->unsynced : UNSYNCED_KEPT;
+}
+
+bool step_loses_ring_id(const struct scenario *scenario, const struct step *step)
+{
+	return step->wipe ||
+	       (step->verb == VERB_CRASH && !step->process && unsynced_of(scenario, step) != UNSYNCED_KEPT);
+}
+
+bool scenario_has_disk_faults(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (scenario->steps[i].verb == VERB_DISK || scenario->steps[i].unsynced > UNSYNCED_KEPT)
+			return true;
+	return scenario->unsynced > UNSYNCED_KEPT;
+}
+
+bool scenario_preempts(const struct scenario *scenario)
+{
+	return scenario->preemption >= PREEMPT_ON;
+}
+
+/* sign 1: the highest; -1: the lowest. */
+static int32_t extreme_drift_ppm(const struct scenario *scenario, int32_t sign)
+{
+	int32_t extreme_ppm = 0;
+
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (sign * scenario->steps[i].clock.drift_ppm > sign * extreme_ppm)
+			extreme_ppm = scenario->steps[i].clock.drift_ppm;
+	return extreme_ppm;
+}
+
+uint64_t shortest_with_drift(const struct scenario *scenario, uint64_t duration)
+{
+	return duration_with_drift(duration, extreme_drift_ppm(scenario, 1));
+}
+
+uint64_t longest_with_drift(const struct scenario *scenario, uint64_t duration)
+{
+	return duration_with_drift(duration, extreme_drift_ppm(scenario, -1));
+}

@@ -1,0 +1,70 @@
+/* Faults of a node's machine: its disk, its clock, and the scheduling of its threads. */
+#ifndef SIM_SCENARIO_MACHINE_FAULTS_H
+#define SIM_SCENARIO_MACHINE_FAULTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* What a power loss does to the changes that were not flushed to disk. */
+enum unsynced {
+	UNSYNCED_NOT_GIVEN, /* a step follows its cluster; a cluster keeps them, except in a search */
+	UNSYNCED_KEPT,
+	UNSYNCED_SOME,
+	UNSYNCED_LOST,
+	UNSYNCED_COUNT
+};
+
+enum disk_error { DISK_WORKS, DISK_EIO, DISK_EROFS, DISK_ERROR_COUNT };
+
+struct disk_fault { /* a `disk` step changes only what it has */
+	bool has_slow, has_full, has_error;
+	bool is_full;
+	enum disk_error error;
+	uint64_t slow_ns; /* of each flush */
+};
+
+#define CLOCK_RATE_ONE_PPM 1000000
+#define DRIFT_MIN_PPM (-900000)
+
+struct clock_fault {
+	int64_t jump_ns; /* of the time of day */
+	bool has_drift;
+	int32_t drift_ppm;
+};
+
+/* The virtual time that passes while a clock with this drift counts a duration, in any unit; rounded up. */
+static inline uint64_t duration_with_drift(uint64_t duration, int32_t drift_ppm)
+{
+	const uint64_t rate_ppm = (uint32_t)(CLOCK_RATE_ONE_PPM + drift_ppm);
+
+	if (!drift_ppm)
+		return duration;
+	return duration / rate_ppm * CLOCK_RATE_ONE_PPM +
+	       (duration % rate_ppm * CLOCK_RATE_ONE_PPM + rate_ppm - 1) / rate_ppm;
+}
+
+enum preemption {
+	PREEMPT_NOT_GIVEN, /* off, except in a search */
+	PREEMPT_OFF,
+	PREEMPT_ON,
+	PREEMPT_BY_OPTION, /* --preempt */
+};
+
+struct scenario;
+struct step;
+
+extern const char *const unsynced_names[UNSYNCED_COUNT];
+extern const char *const disk_error_names[DISK_ERROR_COUNT];
+
+/* For the power loss of a `crash` step; NULL: for any other, such as fencing. Never UNSYNCED_NOT_GIVEN. */
+enum unsynced unsynced_of(const struct scenario *scenario, const struct step *step);
+/* Does a step wipe the disk, or lose the ring id, which corosync stores without a flush? */
+bool step_loses_ring_id(const struct scenario *scenario, const struct step *step);
+/* Can it lose unsynced changes, or has it a `disk` step? */
+bool scenario_has_disk_faults(const struct scenario *scenario);
+bool scenario_preempts(const struct scenario *scenario);
+/* The bounds of the virtual time in which a node counts this duration, with any drift of the scenario or none. */
+uint64_t shortest_with_drift(const struct scenario *scenario, uint64_t duration);
+uint64_t longest_with_drift(const struct scenario *scenario, uint64_t duration);
+
+#endif
