@@ -48,7 +48,7 @@ steps:
   - wait: 60s
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
-PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "idle_ratio", "stacks", "pages", "diagnose"]
+PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "idle_ratio", "stacks", "disks", "pages", "diagnose"]
 LONG = ["learning_real"]  # an hour or more: only when it is named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -250,6 +250,23 @@ def stacks(times: int) -> list[dict]:
             rows.append(row(name, f"{virtual_s / seconds:.1f} times real time: {seconds:.3g} s for {virtual_s:.0f} s of virtual time",
                             "> 5 times" if name.startswith("postgresql") else "", [PROGRAM, "run", "--programs", path], virtual_s / seconds))
     return rows
+
+
+def disks(times: int) -> list[dict]:
+    """What the tracking of unsynced writes costs: the PostgreSQL example beside a copy whose power loss keeps everything."""
+    with tempfile.TemporaryDirectory() as folder:
+        shutil.copytree(os.path.join(ROOT, "scenarios/stacks/postgresql"), folder, dirs_exist_ok=True)
+        with open(f"{folder}/fsync-on.yaml", encoding="utf-8") as tracked, open(f"{folder}/kept.yaml", "w", encoding="utf-8") as kept:
+            kept.write(tracked.read().replace("unsynced: lost", "unsynced: kept"))
+        command = [os.path.join(ROOT, PROGRAM), "run", "--programs"]
+        tried = subprocess.run([*command, "kept.yaml"], cwd=folder, capture_output=True, text=True, check=False)
+        if tried.returncode:
+            print(f"disks: not measured: {tried.stderr.strip()}", file=sys.stderr)
+            return []
+        ratio = statistics.median(release_ratio.wall_seconds([*command, "fsync-on.yaml"], folder) /
+                                  release_ratio.wall_seconds([*command, "kept.yaml"], folder) for _ in range(times))
+    return [row("PostgreSQL with unsynced writes tracked", f"{ratio:.2f} times as long as without", "< 1.5 times",
+                [PROGRAM, "run", "--programs", "scenarios/stacks/postgresql/fsync-on.yaml"], ratio)]
 
 
 def pages(times: int) -> list[dict]:

@@ -5,10 +5,12 @@
 
 #include "sim/base/amount.h"
 #include "sim/judge/judge.h"
+#include "sim/world/log_flags.h"
 #include "sim/world/observe.h"
 
 #define LINES_KEPT 4u
 #define LINE_BYTES 200u
+#define WAITS_BYTES 280u
 
 enum seen_phase { NOT_STARTED, RUNNING, EXITED };
 
@@ -18,23 +20,17 @@ struct seen_program {
 	uint32_t step; /* 1 + the step in which it last started; 0: none */
 	uint32_t node;
 	uint64_t started_ns;
-	uint32_t signal;     /* the last signal that a step sent it; 0: none */
-	uint32_t lost_power; /* its node lost power while it was running */
-	uint32_t is_frozen;  /* its node is */
-	uint32_t reserved;
-};
-
-struct seen_line { /* quoted when an expectation fails */
-	uint32_t program;
-	char text[LINE_BYTES];
+	uint32_t signal;                   /* the last signal that a step sent it; 0: none */
+	uint32_t lost_power;               /* its node lost power while it was running */
+	uint32_t is_frozen;                /* its node is */
+	uint32_t lines;                    /* since the step started */
+	char last[LINES_KEPT][LINE_BYTES]; /* quoted when an expectation fails */
+	char waits[WAITS_BYTES];           /* where it is blocked, if it is overdue */
 };
 
 struct programs {
-	uint32_t lines;        /* printed by all programs since the step started */
 	uint32_t first_output; /* index of the current step's first `output` among all steps' */
 	uint32_t is_over;      /* the last step has ended: programs are being killed */
-	uint32_t reserved;
-	struct seen_line last[LINES_KEPT];
 };
 
 /* ---- state ---- */
@@ -132,16 +128,14 @@ static uint32_t step_for_output(const struct judge *judge, uint32_t program)
 
 static void record_line(const struct judge *judge)
 {
-	struct programs *programs = programs_of(judge);
-	struct seen_line *kept = &programs->last[programs->lines++ % LINES_KEPT];
 	uint32_t program = (uint32_t)judge->seen->context;
+	char *kept = program_of(judge, program)->last[program_of(judge, program)->lines++ % LINES_KEPT];
 	const bool in_step = judge->check->in_step && judge_step(judge, judge->check->step);
 	const uint32_t number = in_step ? step_for_output(judge, program) : NOBODY;
 	const struct step *step = judge_step(judge, number);
 
-	memset(kept, 0, sizeof *kept);
-	kept->program = program;
-	memcpy(kept->text, judge->seen->text, strnlen(judge->seen->text, LINE_BYTES - 1));
+	memset(kept, 0, LINE_BYTES);
+	memcpy(kept, judge->seen->text, strnlen(judge->seen->text, LINE_BYTES - 1));
 	for (uint32_t i = 0; step && i < step->expect.output_count; i++) {
 		const struct output_pattern *output = &step->expect.outputs[i];
 		uint32_t *matched = matched_of(judge, number, i);
@@ -169,19 +163,19 @@ static uint32_t node_of(const struct judge *judge, uint32_t program)
 
 static void append_last_lines(char text[512], const struct judge *judge, uint32_t program)
 {
-	const struct programs *programs = programs_of(judge);
-	uint32_t first = programs->lines > LINES_KEPT ? programs->lines - LINES_KEPT : 0, printed = 0;
+	const struct seen_program *seen = program_of(judge, program);
+	const uint32_t first = seen->lines > LINES_KEPT ? seen->lines - LINES_KEPT : 0;
 
-	for (uint32_t i = first; i < programs->lines; i++) {
-		const struct seen_line *line = &programs->last[i % LINES_KEPT];
-
-		if (line->program != program)
-			continue;
-		say(text, "%s\"%s\"", printed ? ", " : "its last lines: ", line->text);
-		printed++;
-	}
-	if (!printed)
+	for (uint32_t i = first; i < seen->lines; i++)
+		say(text, "%s\"%s\"", i > first ? ", " : "its last lines: ", seen->last[i % LINES_KEPT]);
+	if (!seen->lines)
 		say(text, program_of(judge, program)->phase == NOT_STARTED ? "it was not started" : "no line");
+}
+
+static void append_waits(char text[512], const struct seen_program *program)
+{
+	if (program->phase == RUNNING && *program->waits)
+		say(text, ": %s", program->waits);
 }
 
 static void check_output(const struct judge *judge, uint32_t number, const struct output_pattern *output)
@@ -225,6 +219,7 @@ static void check_exit(const struct judge *judge, const struct exit_pattern *pat
 		say(verdict.came, "exit status %u", program->status);
 	else
 		say(verdict.came, program->phase == RUNNING ? "it is still running" : "it was not started");
+	append_waits(verdict.came, program);
 	if (program->phase == EXITED) {
 		say(verdict.came, "; ");
 		append_last_lines(verdict.came, judge, pattern->program);
@@ -367,7 +362,9 @@ static bool check_timeout(const struct judge *judge, uint32_t number)
 	verdict.step = seen->step - 1;
 	append_program_name(verdict.expected, judge, number);
 	say(verdict.expected, " exits within its timeout, %s of virtual time", limit);
-	say(verdict.came, "it is still running, so the run ends here; ");
+	say(verdict.came, "it is still running, so the run ends here");
+	append_waits(verdict.came, seen);
+	say(verdict.came, "; ");
 	append_last_lines(verdict.came, judge, number);
 	(void)snprintf(verdict.why, sizeof verdict.why,
 		       "'command' waits for the program to end: use 'programs' for one that keeps running; if it "
@@ -548,8 +545,10 @@ void programs_begin(const struct judge *judge)
 		programs_of(judge)->first_output += step[-1].expect.output_count;
 	if (number && (defers_output_to_wait(judge, number - 1) || is_bare_expect(judge->scenario, number)))
 		return;
-	programs_of(judge)->lines = 0;
-	memset(programs_of(judge)->last, 0, sizeof programs_of(judge)->last);
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		program_of(judge, i)->lines = 0;
+		*program_of(judge, i)->waits = '\0';
+	}
 }
 
 void programs_observe(const struct judge *judge)
@@ -570,7 +569,9 @@ void programs_observe(const struct judge *judge)
 		record_line(judge);
 		break;
 	case OBSERVE_LOG:
-		if (judge->seen->context != LOG_FROZEN && judge->seen->context != LOG_THAWED)
+		if (judge->seen->number == LOG_WAITS && program < judge->scenario->program_count)
+			(void)snprintf(program_of(judge, program)->waits, WAITS_BYTES, "%s", judge->seen->text);
+		if (judge->seen->number || (judge->seen->context != LOG_FROZEN && judge->seen->context != LOG_THAWED))
 			break;
 		set_frozen(judge, judge->seen->node, judge->seen->context == LOG_FROZEN);
 		inert_effect(judge, judge->seen->context == LOG_FROZEN ? EFFECT_PAUSED : EFFECT_RESUMED);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/judge/judge.h"
+#include "sim/judge/operation_failures.h"
 
 #define RESOURCES_MAX 128u /* tracked resources */
 #define NAME_MAX_BYTES 64u
@@ -22,6 +23,7 @@ struct seen_resource { /* followed by one node set for each enum resource_set */
 	uint8_t was_available;
 	uint8_t downtime_reported; /* an earlier step reported the current downtime */
 	uint8_t reserved[6];
+	struct operation_failure failure; /* the last */
 };
 
 enum resource_set { ON, RUNNING, PROMOTED, PRIMARY, SET_COUNT }; /* the bits of enum resource_is */
@@ -203,6 +205,13 @@ void resources_observe(const struct judge *judge)
 		if (resource)
 			apply_operation(judge, resource);
 	}
+	if (judge->seen->kind == OBSERVE_LOG && is_operation_line(judge->seen->text)) {
+		EACH_RESOURCE(judge, i)
+		{
+			operation_failure_update(&resource_of(judge, i)->failure, resource_of(judge, i)->name,
+						 judge->seen->text);
+		}
+	}
 	if (judge->seen->kind != OBSERVE_POWER_LOST)
 		return;
 	EACH_RESOURCE(judge, i)
@@ -277,6 +286,7 @@ bool resource_is_placed(const struct judge *judge, const struct resource_pattern
 
 void resource_report(const struct judge *judge, const struct resource_pattern *pattern)
 {
+	const struct seen_resource *resource = find_resource(judge, pattern->name);
 	const uint64_t *runs = nodes_running(judge, pattern->name);
 	struct verdict verdict;
 
@@ -290,6 +300,10 @@ void resource_report(const struct judge *judge, const struct resource_pattern *p
 	say(verdict.came, "%s runs on ", pattern->name);
 	if (runs)
 		append_nodes(verdict.came, judge, runs);
+	if (resource && *resource->failure.result)
+		say(verdict.came, "; its %s", resource->failure.result);
+	if (resource && *resource->failure.output)
+		say(verdict.came, "; the agent's last output: \"%s\"", resource->failure.output);
 	judge_tell(judge, &verdict);
 }
 

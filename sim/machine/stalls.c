@@ -17,7 +17,7 @@
 	"'%s' has left the simulation: it did not load votesim's library, so it would use the host's clock; its " \
 	"dynamic linker must honour LD_PRELOAD"
 
-static const char *syscall_name(uint32_t number)
+const char *syscall_name(uint32_t number)
 {
 	static const char *const names[] = {
 #define PASSED(row, name) [row] = #name,

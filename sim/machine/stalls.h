@@ -32,6 +32,7 @@ void stall_check_exit(struct stall_watch *watch, pid_t pid, uint64_t waited_ns);
 /* Call when a process has exited before the library started in it. */
 void stall_check_early_exit(pid_t pid);
 
+const char *syscall_name(uint32_t number);
 /* The command name of a process; "" if it is gone. Returns `name`. */
 const char *process_name(pid_t pid, char name[STALL_NAME_SIZE]);
 /* As in /proc/PID/stat; 0 if the process is gone. */

@@ -244,6 +244,8 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 			  process_start(&program->process, &backend->machines[node], &plan, &status, why, sizeof why);
 
 	backend_reseed_preemption(backend, index);
+	if (!spec->name)
+		program->overdue_ns = engine_now_ns(backend->engine) + command_timeout_ns(spec);
 	program->node = node;
 	program->held_signals = 0;
 	for (uint32_t i = 0; i < 2 && is_running && !plan.inherits_stdio; i++)
@@ -307,6 +309,7 @@ static void observe_world(void *ctx, const struct world_view *view, const struct
 		step = &backend->scenario->steps[observation->step];
 		node_files_on_step(step);
 		backend_apply_faults(backend, step);
+		backend_expect_exits(backend, step);
 	}
 	for (uint32_t i = 0; i < backend->layer_count; i++) {
 		if (step && backend->layers[i]->step_begins)

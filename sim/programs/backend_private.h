@@ -41,6 +41,7 @@ struct backend_program {
 	struct process process;
 	uint32_t node;
 	uint64_t output_bytes;
+	uint64_t overdue_ns;   /* if it still runs then, its waits are reported; 0: never */
 	uint32_t starts;       /* counted only with --preempt */
 	uint64_t held_signals; /* bit N: signal N was sent while its node was frozen */
 };
@@ -106,5 +107,9 @@ void backend_reseed_preemption(struct backend *backend, uint32_t index);
 /* backend_warnings.c */
 void backend_warn_of_refusals(struct backend *backend);
 void backend_warn_of_preemption(struct backend *backend, pid_t pid);
+/* Notes when the programs are overdue whose exit the step waits for. */
+void backend_expect_exits(struct backend *backend, const struct step *step);
+/* Emits where overdue programs are blocked. False: there are none. */
+bool backend_report_overdue(struct backend *backend);
 
 #endif

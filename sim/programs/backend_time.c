@@ -275,7 +275,8 @@ bool backend_next(struct backend *backend, uint64_t until_ns, struct incoming *i
 				backend_fail(backend, LOST_STUCK, engine_abort_reason());
 			else
 				backend_fail(backend, LOST_INTERRUPTED, "votesim was interrupted");
-		} else if (!(backend->engine->clock_runs ? advance_running : advance_still)(backend, until_ns)) {
+		} else if (!(backend->engine->clock_runs ? advance_running : advance_still)(backend, until_ns) &&
+			   !backend_report_overdue(backend)) {
 			if (until_ns != UINT64_MAX)
 				backend->last_input_ns = until_ns;
 			return false;

@@ -1,4 +1,4 @@
-/* Warns of what a virtual node has refused to do, and of programs that lost their turn. */
+/* Warns of what a virtual node has refused to do, of programs that lost their turn, and of those that are stuck. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,8 +7,10 @@
 #include "sim/base/text.h"
 #include "sim/machine/stalls.h"
 #include "sim/machine/turns.h"
+#include "sim/machine/waits.h"
 #include "sim/programs/backend_private.h"
 #include "sim/stage/node_warnings.h"
+#include "sim/world/log_flags.h"
 
 /* Frees `text`. */
 static void emit_warning(struct backend *backend, uint32_t node, enum warning_kind kind, char *text)
@@ -56,4 +58,43 @@ void backend_warn_of_preemption(struct backend *backend, pid_t pid)
 		     text_format("'%s' computed for so long that the scenario continued without waiting for it, so "
 				 "the next run may differ",
 				 *process_name(pid, name) ? name : "a program"));
+}
+
+void backend_expect_exits(struct backend *backend, const struct step *step)
+{
+	const uint64_t limit_ns = step->expect.within_ns > step->wait_ns ? step->expect.within_ns : step->wait_ns;
+
+	for (uint32_t i = 0; limit_ns && i < step->expect.exit_count; i++) {
+		const struct exit_pattern *exit = &step->expect.exits[i];
+
+		if (exit->status != STATUS_RUNNING && backend->scenario->programs[exit->program].name)
+			backend->programs[exit->program].overdue_ns = engine_now_ns(backend->engine) + limit_ns;
+	}
+}
+
+bool backend_report_overdue(struct backend *backend)
+{
+	bool found = false;
+
+	for (uint32_t i = 0; backend->engine->intercepts_calls && i < backend->scenario->program_count; i++) {
+		struct backend_program *program = &backend->programs[i];
+		char *line;
+
+		if (!program->overdue_ns || program->overdue_ns > engine_now_ns(backend->engine))
+			continue;
+		program->overdue_ns = 0;
+		if (!program->process.pid)
+			continue;
+		line = describe_waits(turns_shared_state(backend->engine), program->process.pid);
+		if (*line)
+			backend_emit(backend, &(struct incoming){.kind = IN_LOG,
+								 .node = program->node,
+								 .program = i,
+								 .is_notable = LOG_WAITS,
+								 .data = line,
+								 .size = strlen(line)});
+		found |= *line != '\0';
+		free(line);
+	}
+	return found;
 }

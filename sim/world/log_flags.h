@@ -13,6 +13,7 @@ enum log_flag {
 	LOG_OF_COROSYNC = 8, /* it is about a real daemon or its libraries, not about a program of the scenario */
 	LOG_REPEATED = 16,   /* an earlier report of the run has the same place */
 	LOG_MISALIGNED = 32, /* a place in corosync at which UBSan reports a misaligned access; once in a run */
+	LOG_WAITS = 64,      /* where the input's `program` is blocked, although it should have exited by now */
 };
 
 #define LOG_PART_SEPARATOR " | "

@@ -65,13 +65,12 @@ def test_every_kind_of_exec_stays_inside(program, tmp_path, linking):
     assert (done.stdout, done.returncode) == (f"uid 0 euid 0 gid 0 egid 0 secure 0 {NOW}\n" * 5, 126), done.stderr
 
 
-def test_an_ordinary_user_is_told_why_a_program_cannot_change_its_user(user):
+def test_a_program_can_change_its_user_whoever_starts_votesim(user):
     directory, call = user
-    done = call("exec", write_scenario(directory, 1), "--node", "1", "--", "setpriv", "--reuid=1", "id", "-u")
-    if os.stat(directory).st_uid == 0:
-        assert (done.stdout, done.stderr) == ("1\n", "")
-    else:
-        assert done.returncode != 0 and "only if root starts votesim" in " ".join(done.stderr.split())
+    script = "install -d -o 1 -g 1 /run/own && setpriv --reuid=1 --regid=1 --clear-groups sh -c 'id -u; id -g; stat -c %u /run/own; ! setpriv --reuid=2 true'"
+    done = call("exec", write_scenario(directory, 1), "--node", "1", "--", "sh", "-c", script)
+    assert (done.stdout, done.returncode) == ("1\n1\n1\n", 0), done.stderr
+    assert "refused-syscall" not in done.stderr
 
 
 @pytest.mark.parametrize("number, error, call", [(101, "EPERM", "ptrace()"), (999, "ENOSYS", "system call 999"),

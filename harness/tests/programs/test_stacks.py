@@ -26,7 +26,7 @@ def modification_times():
 def test_setup_installs_what_the_examples_require(program):
     runs = [json.loads(line) for line in votesim(program, "check", "--json", str(STACKS)).stdout.splitlines()]
     required = {package for run in runs for package in run["requires"]}
-    assert len(runs) == len(EXAMPLES) == 5
+    assert len(runs) == len(EXAMPLES) == 7
     assert required - {"python3"} <= set(pathlib.Path(ROOT, "harness", "setup.sh").read_text().split())
 
 

@@ -1,6 +1,6 @@
-# `write` inserts rows at the floating address, and logs those that are acknowledged. `check` looks for the logged rows.
+# `write` inserts rows at host $2 or else the floating address, and logs those that are acknowledged. `check` looks for the logged rows.
 acknowledged=/var/lib/acknowledged # on this node's disk, which survives fencing
-database='host=10.0.0.100 user=postgres connect_timeout=2 tcp_user_timeout=5000 keepalives_idle=2 keepalives_interval=1'
+database="host=${2:-10.0.0.100} user=postgres connect_timeout=2 tcp_user_timeout=5000 keepalives_idle=2 keepalives_interval=1"
 
 case $1 in
 write)

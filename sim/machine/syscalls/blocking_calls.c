@@ -12,6 +12,7 @@
 #include "sim/machine/syscalls/cpu_time.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/job_control.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/spin.h"
@@ -284,6 +285,7 @@ SYSCALL_HANDLER(sys_nanosleep)
 		error = check_timespec(time);
 	if (error)
 		return error;
+	warn_of_vfork();
 	left_ns = !is_wall_clock(clock)
 			  ? sleep_on_cpu_clock(clock, timespec_to_ns(time), is_absolute)
 			  : sleep_until(is_absolute ? deadline_ns(clock, time) : after_ns(timespec_to_ns(time)));

@@ -8,6 +8,7 @@
 
 #include "sim/machine/syscalls/cpu_time.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/timers.h"
@@ -227,20 +228,12 @@ SYSCALL_HANDLER(sys_time)
 
 /* ---- setting ---- */
 
-static bool may_set_clock(void)
-{
-	struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
-	struct __user_cap_data_struct capabilities[_LINUX_CAPABILITY_U32S_3] = {0};
-
-	return K(capget, &header, capabilities) == 0 && capabilities[0].effective & 1u << CAP_SYS_TIME;
-}
-
 /* As in the kernel, the time of day cannot be less than the uptime. */
 static long set_time_of_day(const struct __kernel_timespec *time)
 {
 	if (time->tv_sec < 0 || time->tv_sec >= LATEST_SETTING_S)
 		return -EINVAL;
-	if (!may_set_clock())
+	if (!has_capability(CAP_SYS_TIME))
 		return -EPERM;
 	if (timespec_to_ns(time) < uptime_ns())
 		return -EINVAL;
@@ -281,7 +274,7 @@ SYSCALL_HANDLER(sys_settimeofday)
 	if (args[1] && !can_read((void *)args[1], sizeof(struct timezone)))
 		return -EFAULT;
 	if (!time)
-		return may_set_clock() ? 0 : -EPERM;
+		return has_capability(CAP_SYS_TIME) ? 0 : -EPERM;
 	return set_time_of_day(&(struct __kernel_timespec){time->tv_sec, time->tv_usec * 1000});
 }
 

@@ -68,7 +68,7 @@ long pass_to_kernel(ucontext_t *context, long number, const long args[6])
 	return kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
 }
 
-/* For priorities, because votesim schedules, and for sync(), because the files are in memory. */
+/* For mlockall() and sync(): a node does not swap, and its files are in memory. */
 long sys_do_nothing(ucontext_t *context, long number, const long args[6])
 {
 	(void)context, (void)number, (void)args;
@@ -117,6 +117,7 @@ long sys_change_path(ucontext_t *context, long number, const long args[6])
 	if (result == 0)
 		record_path_change(number, args);
 	wake_file_watchers();
+	spin_count_name_change();
 	return result;
 }
 

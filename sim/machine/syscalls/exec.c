@@ -269,18 +269,3 @@ long sys_exec(ucontext_t *context, long number, const long args[6])
 		lists = large_lists(count);
 	return lists ? exec_program(&request, lists) : -ENOMEM;
 }
-
-/* ---- ids ---- */
-
-/* When an ordinary user starts votesim, the node's user namespace can map only that user's ids. */
-long sys_set_ids(ucontext_t *context, long number, const long args[6])
-{
-	const bool is_user = number == SYS_setuid || number == SYS_setreuid || number == SYS_setresuid;
-	const long result = pass_to_kernel(context, number, args);
-
-	if (result != -EINVAL || ((number == SYS_setuid || number == SYS_setgid) && (int)args[0] == -1))
-		return result;
-	return refuse_because(result, is_user ? "setuid()" : "setgid()",
-			      "a program can change its user only if root starts votesim; `user` in a scenario "
-			      "always works");
-}

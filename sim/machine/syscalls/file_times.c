@@ -48,6 +48,13 @@ void file_changed(uint64_t device, uint64_t inode)
 	find_file(device, inode, true)->changed_ns = clock_base_ns(CLOCK_REALTIME) + now_ns();
 }
 
+uint64_t file_change_ns(uint64_t device, uint64_t inode)
+{
+	const struct shared_file *file = find_file(device, inode, false);
+
+	return file ? file->changed_ns : VIRTUAL_EPOCH_NS;
+}
+
 static void record_change(long dirfd, const char *path)
 {
 	struct kernel_stat status;

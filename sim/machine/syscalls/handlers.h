@@ -23,6 +23,17 @@ const char *find_variable(char **envp, const char *name);
 /* ---- processes.c ---- */
 /* The caller's pid in votesim's pid namespace; 0: unknown. */
 uint32_t read_host_pid(void);
+/* When the caller is about to sleep or exit. */
+void warn_of_vfork(void);
+
+/* ---- user_ids.c ---- */
+
+bool has_capability(unsigned capability);
+
+/* ---- ipc_times.c ---- */
+
+/* Records or replaces the timestamps of a System V call. Returns `result`. */
+long ipc_times_after_call(long number, const long args[6], long result);
 
 /* ---- proc_views.c ---- */
 /* After open(2): if `fd` is a file of proc_text.h, replaces it with the node's version. */
@@ -30,6 +41,8 @@ void proc_view_opened(long fd, const char *path, long flags);
 
 /* ---- file_times.c ---- */
 void file_changed(uint64_t device, uint64_t inode);
+/* The time of day of its last change, or else the start of the run. */
+uint64_t file_change_ns(uint64_t device, uint64_t inode);
 /* Records a change of the file and of its parent directory. */
 void path_changed(long dirfd, const char *path);
 

@@ -68,23 +68,6 @@ long sys_sched_getaffinity(ucontext_t *context, long number, const long args[6])
 	return sizeof *mask;
 }
 
-/* Programs really run under SCHED_BATCH (see ../turns.c), but see the default policy, 0. */
-SYSCALL_HANDLER(sys_sched_getscheduler)
-{
-	long result = K(sched_getscheduler, args[0]);
-
-	return result < 0 ? result : 0;
-}
-
-SYSCALL_HANDLER(sys_sched_getattr)
-{
-	long result = pass_to_kernel(context, number, args);
-
-	if (result == 0)
-		((uint32_t *)args[1])[1] = 0; /* sched_policy */
-	return result;
-}
-
 /* Only the mask changes: votesim decides where threads really run. */
 long sys_sched_setaffinity(ucontext_t *context, long number, const long args[6])
 {
@@ -103,14 +86,6 @@ long sys_sched_setaffinity(ucontext_t *context, long number, const long args[6])
 	if (thread)
 		thread->excluded_cpus = ALL_CPUS & ~*mask;
 	return 0;
-}
-
-/* The kernel would answer with the nice value of votesim. */
-long sys_getpriority(ucontext_t *context, long number, const long args[6])
-{
-	const long result = pass_to_kernel(context, number, args), nice_0 = 20;
-
-	return result < 0 ? result : nice_0;
 }
 
 long sys_getcpu(ucontext_t *context, long number, const long args[6])

@@ -4,6 +4,7 @@
 
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/job_control.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/user_memory.h"
@@ -71,7 +72,7 @@ SYSCALL_HANDLER(sys_semop)
 	}
 	if (result == 0)
 		wake_node();
-	return result;
+	return ipc_times_after_call(number, args, result);
 }
 
 SYSCALL_HANDLER(sys_semctl)
@@ -81,7 +82,7 @@ SYSCALL_HANDLER(sys_semctl)
 
 	if (result < 0 || (command != GETNCNT && command != GETZCNT)) {
 		wake_node();
-		return result;
+		return ipc_times_after_call(number, args, result);
 	}
 	for (uint32_t i = 0; i < shared->slots_used; i++) { /* the kernel knows of no waiters */
 		const struct shared_thread *thread = &shared->threads[i];
@@ -117,13 +118,13 @@ SYSCALL_HANDLER(sys_message)
 	}
 	if (result >= 0)
 		wake_node();
-	return result;
+	return ipc_times_after_call(number, args, result);
 }
 
 SYSCALL_HANDLER(sys_msgctl)
 {
 	wake_node();
-	return pass_to_kernel(context, number, args);
+	return ipc_times_after_call(number, args, pass_to_kernel(context, number, args));
 }
 
 SYSCALL_HANDLER(sys_mq_message)

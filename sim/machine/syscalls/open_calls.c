@@ -7,8 +7,10 @@
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
+#include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/user_memory.h"
 #include "sim/machine/syscalls/wakeups.h"
 
@@ -131,6 +133,8 @@ static long open_path(const struct open_call *call)
 	/* the kernel has validated the pointer, so the path is safe to read */
 	if ((fd == -ENOENT || fd == -EROFS) && !call->how.resolve && power_file_path(call->path) != call->path)
 		return K(openat, AT_FDCWD, power_file_path(call->path), flags, call->how.mode);
+	if (fd == -ENOENT && text_equals(call->path, "/dev/fuse"))
+		return refuse_because(fd, "open(/dev/fuse)", "a node cannot mount FUSE file systems");
 	if (fd == -EAGAIN)
 		wake_node(); /* the holder of a lease was notified */
 	if (fd < 0)
@@ -172,5 +176,7 @@ SYSCALL_HANDLER(sys_open)
 	fd = open_path(&call);
 	if (fd >= 0)
 		show_to_fifo_openers(fd);
+	if (fd >= 0 && call.how.flags & O_CREAT)
+		spin_count_name_change();
 	return fd == -EINTR ? restart_or_eintr(context, number) : fd;
 }

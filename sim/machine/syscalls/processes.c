@@ -196,6 +196,7 @@ static long clone_process(greg_t *registers, const long args[6])
 	}
 	attach_slot(thread);
 	thread_data()->blocked = blocked;
+	thread_data()->is_vfork_child = (args[0] & CLONE_VFORK) != 0;
 	my_slot()->pid = my_slot()->tid = (uint32_t)K(getpid);
 	my_slot()->host_pid = read_host_pid();
 	acquire_turn();
@@ -209,6 +210,15 @@ static long clone_process(greg_t *registers, const long args[6])
 	return 0;
 }
 
+/* Shells and Python report a failed exec() by a write, and do not depend on the difference. */
+void warn_of_vfork(void)
+{
+	if (thread_data()->is_vfork_child)
+		(void)refuse_because(
+			0, "vfork(), and the child sleeps or exits before exec()",
+			"it acts as fork(), so the parent neither waits for the child nor sees its memory");
+}
+
 /* Threads are identified by their pid on the node, which another pid namespace would make ambiguous. */
 long sys_unshare(ucontext_t *context, long number, const long args[6])
 {
@@ -219,7 +229,7 @@ long sys_unshare(ucontext_t *context, long number, const long args[6])
 
 long handle_clone(ucontext_t *context, long number, const long args[6])
 {
-	static const long fork[6] = {SIGCHLD};
+	static const long fork[6] = {SIGCHLD}, vfork[6] = {SIGCHLD | CLONE_VM | CLONE_VFORK};
 	greg_t *registers = context->uc_mcontext.gregs;
 	const bool shares_memory = args[0] & CLONE_VM && args[1];
 
@@ -227,7 +237,7 @@ long handle_clone(ucontext_t *context, long number, const long args[6])
 		return refuse(-EPERM, "clone(CLONE_NEWPID)");
 	wake_node();
 	if (number != SYS_clone)
-		return clone_process(registers, fork);
+		return clone_process(registers, number == SYS_vfork ? vfork : fork);
 	if (args[0] & CLONE_THREAD)
 		return clone_thread(registers, args);
 	if (shares_memory && args[0] & CLONE_VFORK)
@@ -262,6 +272,7 @@ long sys_exit(ucontext_t *context, long number, const long args[6])
 		for (;;)
 			kernel_call(number, status, 0, 0, 0, 0, 0);
 	}
+	warn_of_vfork();
 	wake_node();
 	end_turn(number == SYS_exit && !is_last_thread() ? THREAD_EXITING : THREAD_PROCESS_EXITING);
 	for (;;)

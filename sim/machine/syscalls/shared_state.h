@@ -74,6 +74,11 @@ struct cpu_time { /* virtual: see cpu_time.h */
 	uint64_t user_ns, system_ns;
 };
 
+struct thread_priority { /* see priorities.c */
+	int8_t nice;
+	uint8_t policy, level, resets_on_fork;
+};
+
 struct shared_thread {
 	_Atomic uint32_t state;
 	_Atomic uint32_t has_turn;             /* a futex */
@@ -117,11 +122,12 @@ struct shared_thread {
 	uint64_t started_ns;
 	uint64_t held_until_point;          /* see preemption.h */
 	int16_t oom_score, least_oom_score; /* see oom_score.c */
-	uint32_t excluded_cpus;             /* the complement of its affinity mask */
-	uint32_t call, call_argument;       /* its latest system call, and the first argument */
-	uint32_t spawned_slot;              /* 1 + the slot of the posix_spawn() child that it waits for */
-	_Atomic uint32_t is_loading;        /* a futex: from exec() until this library starts in the new program */
-	char wait_reason[24];               /* completes "NAME waits ..." */
+	struct thread_priority priority;
+	uint32_t excluded_cpus;       /* the complement of its affinity mask */
+	uint32_t call, call_argument; /* its latest system call, and the first argument */
+	uint32_t spawned_slot;        /* 1 + the slot of the posix_spawn() child that it waits for */
+	_Atomic uint32_t is_loading;  /* a futex: from exec() until this library starts in the new program */
+	char wait_reason[24];         /* completes "NAME waits ..." */
 };
 
 static inline int waits_for_input(const struct shared_thread *thread)

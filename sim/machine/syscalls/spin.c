@@ -13,6 +13,10 @@
 #define FREE_RETRIES 1024u
 #define RETRIES_PER_DELAY 64u
 #define FREE_EXPIRED_TIMERS 16u
+/* Creating, renaming or removing a file costs the host far more than other calls. */
+#define FREE_NAME_CHANGES 20000ull
+#define NAME_CHANGE_NS 200000ull
+#define NAME_CHANGES_PER_DELAY 10u
 #define POLL_DELAY_NS 50000u
 #define DELAY_MAX_NS (10 * MILLISECOND_NS)
 /* A delay is at least this fraction of the spin so far. Many calls may be real work, so their delay grows slowly. */
@@ -60,6 +64,17 @@ void spin_count_call(void)
 		yield_turn(shared->calls > FREE_CALLS ? after_ns(CALLS_PER_TURN * CALL_NS) : now_ns(), WAIT_TIME,
 			   "for its turn");
 	}
+}
+
+void spin_count_name_change(void)
+{
+	struct thread_data *data = thread_data();
+
+	if (data->name_changes_paid_ns < now_ns())
+		data->name_changes_paid_ns = now_ns();
+	data->name_changes_paid_ns += NAME_CHANGE_NS;
+	if (data->name_changes_paid_ns - now_ns() > FREE_NAME_CHANGES * NAME_CHANGE_NS)
+		delay(SPIN_IDLE, NAME_CHANGES_PER_DELAY * NAME_CHANGE_NS, CALL_DELAY_DIVISOR, WAIT_TIME);
 }
 
 /* A loop of non-blocking calls, such as PostgreSQL's WAL sender makes at the end of a timeline. */

@@ -11,6 +11,8 @@
 void spin_count_call(void);
 /* After each intercepted system call. May yield the turn. */
 void spin_count_result(long result);
+/* After a call that may create, rename or remove a file. May yield the turn. */
+void spin_count_name_change(void);
 /* After a timer was set to a time that has already come. May yield the turn. */
 void spin_count_expired_timer(void);
 /* After poll, select or epoll_wait with this result. True: the caller must now call spin_delay_poll(). */

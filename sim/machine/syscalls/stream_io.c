@@ -243,6 +243,7 @@ SYSCALL_HANDLER(sys_write)
 	enum descriptor_kind kind = descriptor_kind(call.fd);
 	long result;
 
+	thread_data()->is_vfork_child = 0;
 	if (kind == DESCRIPTOR_FILE || has_offset(number, args))
 		return sys_change_content(context, number, args);
 	if (is_socket_descriptor(call.fd))

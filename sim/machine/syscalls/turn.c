@@ -48,6 +48,8 @@ struct shared_thread *alloc_thread_slot(uint32_t pid)
 		thread->excluded_cpus = has_slot ? my_slot()->excluded_cpus : 0;
 		thread->oom_score = has_slot ? my_slot()->oom_score : 0;
 		thread->least_oom_score = has_slot ? my_slot()->least_oom_score : 0;
+		if (has_slot && !my_slot()->priority.resets_on_fork)
+			thread->priority = my_slot()->priority;
 		thread->started_ns = now_ns();
 		if (shared->slots_used <= i)
 			shared->slots_used = i + 1;

@@ -37,6 +37,8 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	uint32_t ready_polls; /* consecutive polls with an event, and no other call between them */
 	uint32_t calls_since_poll, unpaid_calls;
 	uint64_t last_call_ns;
+	uint64_t name_changes_paid_ns; /* when virtual time will have paid for its changes of directories */
+	uint32_t is_vfork_child;       /* and has not written anything */
 	uint32_t last_wait_timed_out;
 	uint32_t futex_operation; /* if its latest call is futex() */
 	uint32_t cpu_reads;       /* consecutive reads of CPU time; the following are of the last one */

@@ -7,6 +7,7 @@
 #include <sys/mman.h>
 
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/handlers.h"
 
 #define CACHED_PAGES 128u
 
@@ -168,5 +169,7 @@ SYSCALL_HANDLER(sys_change_mapping)
 		forget_pages(0, UINT64_MAX);
 	else if (number != SYS_mmap || args[3] & MAP_FIXED)
 		forget_pages((uint64_t)args[0], (uint64_t)args[1]);
-	return kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
+	if (number == SYS_shmat || number == SYS_shmdt)
+		return ipc_times_after_call(number, args, pass_to_kernel(context, number, args));
+	return pass_to_kernel(context, number, args);
 }

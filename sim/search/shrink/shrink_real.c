@@ -188,12 +188,35 @@ static bool edit_request(struct draft *draft, uint32_t step)
 	return true;
 }
 
+static bool edit_unsynced(struct draft *draft, uint32_t step)
+{
+	if (step >= draft->scenario.step_count || !draft->steps[step].unsynced)
+		return false;
+	draft->steps[step].unsynced = UNSYNCED_NOT_GIVEN;
+	return true;
+}
+
+static bool edit_preemption(struct draft *draft, uint32_t n)
+{
+	const bool preempts = scenario_preempts(&draft->scenario);
+
+	(void)n;
+	draft->scenario.preemption = PREEMPT_NOT_GIVEN;
+	return preempts;
+}
+
+static bool remove_preemption(void *ctx)
+{
+	return try_edits(ctx, edit_preemption, 1);
+}
+
 static bool simplify_steps(void *ctx)
 {
 	uint32_t count = ((struct real_shrinking *)ctx)->shrunk->scenario.step_count;
 	bool any = try_edits(ctx, edit_expectation, count);
 
 	any |= try_edits(ctx, edit_request, count);
+	any |= try_edits(ctx, edit_unsynced, count);
 	return try_edits(ctx, edit_timing, count) || any;
 }
 
@@ -257,8 +280,9 @@ static bool simplify_settings(void *ctx)
 void shrink_real_finding(const struct scenario *scenario, const struct run_options *options,
 			 const struct search_finding *finding, uint32_t runs_max, struct shrunk_real *shrunk)
 {
-	static shrink_pass *const once[] = {remove_later_steps, remove_earlier_steps, simplify_workload, remove_steps,
-					    remove_choices,     simplify_settings,    simplify_steps,    NULL};
+	static shrink_pass *const once[] = {remove_preemption, remove_later_steps, remove_earlier_steps,
+					    simplify_workload, remove_steps,       remove_choices,
+					    simplify_settings, simplify_steps,     NULL};
 	struct real_shrinking shrinking = {.shrinker = {still_fails, &shrinking, 0, runs_max, options->stop},
 					   .options = options,
 					   .shrunk = shrunk};

@@ -515,6 +515,7 @@ static const struct drawn *draw_story(struct draw *draw)
 	draw->apart = draw->reloaded = draw->server_is_down = draw->server_is_paused = false;
 	draw->served_faults = 0;
 	if (draw->options->real) {
+		scenario->preemption = draw->options->real->preemption;
 		scenario->daemons = draw->options->real->daemons;
 		scenario->daemon_features = draw->options->real->daemon_features;
 	}

@@ -62,6 +62,10 @@ void draw_stop_method(const struct draw *draw, struct step *step)
 {
 	if (draw->options->real && step->verb == VERB_STOP)
 		step->via = (enum stop_method)draw_peek_below(draw, STOP_METHOD_COUNT);
+	if (draw->options->real && step->verb == VERB_CRASH && step->wipe && draw_peek_below(draw, 3)) {
+		step->wipe = false; /* a power loss can cost the ring id, too */
+		step->unsynced = draw_peek_below(draw, 3) == 1 ? UNSYNCED_LOST : UNSYNCED_SOME;
+	}
 }
 
 /* Turns some crashes into corosync-cfgtool -k. The next step has to wait until the cluster has settled. */
@@ -464,6 +468,23 @@ static bool draw_episode_for_feature(struct draw *draw)
 	return true;
 }
 
+/* Before about one episode in twelve. For the others it consumes no random number. */
+static void draw_machine_faults(struct draw *draw)
+{
+	const uint32_t drawn = draw_peek_below(draw, 64 * node_count(draw)), kind = drawn / node_count(draw);
+	const int32_t sign = kind % 2 ? 1 : -1;
+	struct step *step;
+
+	if (kind == 4)
+		draw->drawn.scenario.preemption = PREEMPT_ON;
+	if (kind >= 4)
+		return;
+	step = settled_step(draw, VERB_CLOCK);
+	draw_one_node(draw, step, drawn % node_count(draw));
+	step->clock = kind < 2 ? (struct clock_fault){.jump_ns = sign * (int64_t)(3600000 * SCENARIO_MS)}
+			       : (struct clock_fault){.has_drift = true, .drift_ppm = sign * 20000};
+}
+
 /* The rules on time have tight limits only for a change that nothing earlier can still disturb. */
 static void wait_until_stable(struct draw *draw)
 {
@@ -489,6 +510,7 @@ bool draw_episode(struct draw *draw)
 		left -= weight;
 	}
 	draw_recovery(draw);
+	draw_machine_faults(draw);
 	if (episodes[i].draw == stop_and_start ? !draw_one_in(draw, 4) : draw_one_in(draw, 3)) {
 		wait_until_stable(draw);
 		draw->hurry = 0;

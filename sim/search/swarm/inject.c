@@ -7,6 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/startup.h"
 #include "sim/search/shrink/shrink.h"
+#include "sim/search/swarm/inject_machine.h"
 
 #define NONDETERMINISTIC_TRIES 3u /* runs of each candidate while shrinking */
 
@@ -265,6 +266,7 @@ void inject_run_baseline(struct inject_target *target, struct run_result *result
 	run_scenario(target->scenario, &options, result);
 	observer = run_left(result, &watcher);
 	target->baseline = observer ? observer->recorded : (struct inject_baseline){0};
+	target->has_machine_faults = !result->limits && !result->may_differ;
 }
 
 void inject_baseline_free(struct inject_baseline *baseline)
@@ -351,7 +353,7 @@ static bool try_without_faults(void *ctx, uint32_t first, uint32_t count)
 
 	plan.count -= count;
 	memmove(&plan.faults[first], &plan.faults[first + count], (plan.count - first) * sizeof *plan.faults);
-	return (plan.count + plan.choice_count > 0 || plan.workload.is_on) && try_plan(ctx, &plan);
+	return (plan.count + plan.choice_count > 0 || plan.workload.is_on || plan.seed) && try_plan(ctx, &plan);
 }
 
 static bool try_without_choices(void *ctx, uint32_t first, uint32_t count)
@@ -400,9 +402,22 @@ static bool simplify_faults(void *ctx)
 	return any;
 }
 
+static bool simplify_machine_faults(void *ctx)
+{
+	bool any = false;
+
+	for (uint32_t n = 0; n < MACHINE_SIMPLIFICATIONS; n++) {
+		struct inject_plan simpler = *((struct plan_shrinking *)ctx)->plan;
+
+		any |= inject_simplify_machine(&simpler, n) && try_plan(ctx, &simpler);
+	}
+	return any;
+}
+
 void inject_shrink(const struct inject_target *target, struct inject_plan *plan, struct search_finding *finding)
 {
-	static shrink_pass *const passes[] = {remove_workload, remove_faults_and_choices, simplify_faults, NULL};
+	static shrink_pass *const passes[] = {remove_workload, simplify_machine_faults, remove_faults_and_choices,
+					      simplify_faults, NULL};
 	struct plan_shrinking shrinking = {
 		{.still_fails = still_fails, .ctx = &shrinking, .runs_max = UINT64_MAX, .stop = target->options.stop},
 		target,

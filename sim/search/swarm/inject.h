@@ -26,6 +26,12 @@ enum inject_kind {
 	INJECT_MTU,
 	INJECT_ONE_WAY,
 	INJECT_REAL_COUNT,
+	/* see inject_machine.h */
+	INJECT_JUMP = INJECT_REAL_COUNT,
+	INJECT_LASTING_JUMP,
+	INJECT_DRIFT,
+	INJECT_SLOW_DISK,
+	INJECT_CRASH_IN_FLUSH,
 };
 
 struct inject_fault {
@@ -36,6 +42,8 @@ struct inject_fault {
 	uint64_t duration_ns; /* 0: until the cluster has settled */
 	uint32_t
 		packet; /* real daemons only: while it rejoins, a node crashes after sending this packet; 0: no crash */
+	enum unsynced unsynced; /* of a crash */
+	int64_t amount;         /* a jump or the time of a flush, in ns; a drift, in ppm */
 };
 
 /* Everything that one run injects. */
@@ -46,6 +54,8 @@ struct inject_plan {
 	uint32_t choice_count;
 	struct choice_made choices[INJECT_CHOICES_MAX];
 	struct scenario_workload workload; /* off: the scenario's own applies */
+	bool preempts;
+	uint64_t seed; /* 0: the scenario's own applies */
 };
 
 struct inject_resource {
@@ -67,8 +77,9 @@ struct inject_target {
 	const struct scenario *absolute; /* the same with absolute paths, for writing to another directory */
 	struct run_options options;
 	struct inject_baseline baseline;
-	bool adds_workload;    /* most runs get the built-in workload of real daemons */
-	bool is_deterministic; /* false: two runs of the same plan may differ */
+	bool adds_workload;      /* most runs get the built-in workload of real daemons */
+	bool is_deterministic;   /* false: two runs of the same plan may differ */
+	bool has_machine_faults; /* the host and the options allow those of inject_machine.h */
 };
 
 /* The scenario with the steps of a plan inserted. */

@@ -7,6 +7,7 @@
 #include "sim/scenario/write_conf.h"
 #include "sim/search/swarm/draw.h"
 #include "sim/search/swarm/inject.h"
+#include "sim/search/swarm/inject_machine.h"
 #include "sim/world/rng.h"
 
 #define STEPS_PER_FAULT 6u /* a wait, start, end, and two crashes and a restart during the rejoin */
@@ -143,7 +144,7 @@ static void draw_random_plan(const struct scenario *scenario, uint64_t seed, uin
 	uint64_t random = rng_stream(seed, (uint32_t)run);
 	uint32_t wanted = 1 + random_below(&random, INJECT_RANDOM_FAULTS_MAX), slots = 0;
 
-	plan->count = plan->choice_count = 0;
+	*plan = (struct inject_plan){0};
 	if (run % 2 && !scenario->has_seed &&
 	    !scenario->has_choices) /* even runs keep the scenario's own scheduling */
 		draw_turns(rng_stream(seed + 1, (uint32_t)run), plan);
@@ -182,6 +183,8 @@ void inject_draw(const struct inject_target *target, uint64_t seed, const struct
 		 struct inject_plan *plan)
 {
 	draw_random_plan(target->scenario, seed, run->parts[0].run, plan);
+	if (target->has_machine_faults)
+		inject_draw_machine(target->scenario, rng_stream(seed + 7, (uint32_t)run->parts[0].run), plan);
 	for (uint32_t i = 1; i < run->count; i++)
 		branch_off(target->scenario, seed, run->parts[i - 1].until, run->parts[i].run, plan);
 	plan->workload = (struct scenario_workload){0};
@@ -320,6 +323,19 @@ static void avoid_quick_restart(struct inject_builder *builder, const struct inj
 		add_step(builder, VERB_WAIT)->wait_ns = token_ns;
 }
 
+static void add_machine_fault(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	struct step steps[MACHINE_STEPS_MAX];
+	const uint32_t count = inject_machine_steps(fault, steps);
+
+	for (uint32_t i = 0; i < count; i++) {
+		steps[i].nodes = list_of(fault->nodes);
+		*add_step(builder, steps[i].verb) = steps[i];
+	}
+	if (fault->kind == INJECT_CRASH_IN_FLUSH)
+		add_restarts(builder, fault, fault->nodes);
+}
+
 static void add_fault(struct inject_builder *builder, const struct inject_fault *fault)
 {
 	static const enum verb verbs[] = {
@@ -330,6 +346,10 @@ static void add_fault(struct inject_builder *builder, const struct inject_fault 
 	};
 	struct step *step;
 
+	if (fault->kind >= INJECT_JUMP) {
+		add_machine_fault(builder, fault);
+		return;
+	}
 	if (fault->kind >= INJECT_LOSS) {
 		add_link_fault(builder, fault);
 		return;
@@ -344,6 +364,7 @@ static void add_fault(struct inject_builder *builder, const struct inject_fault 
 	step = add_step(builder, verbs[fault->kind]);
 	step->nodes = list_of(fault->nodes);
 	step->process = fault->kind == INJECT_KILL;
+	step->unsynced = fault->unsynced;
 	step = add_step(builder, fault->kind == INJECT_PAUSE ? VERB_RESUME : VERB_START);
 	step->nodes = list_of(fault->nodes);
 	set_duration(step, fault);
@@ -394,6 +415,7 @@ void inject_scenario_build(const struct scenario *scenario, const struct inject_
 		built->scenario.workload = plan->workload;
 	built->scenario.programs = renumber_program_steps(&builder);
 	free(builder.new_index);
+	inject_apply_schedule(plan, &built->scenario);
 	if (!plan->choice_count)
 		return;
 	built->scenario.has_choices = true;
