@@ -4,6 +4,9 @@
  */
 #define START_DELAYS "SBD_DELAY_START with sbd, or else a delay before corosync.service."
 #define EXPLORE_CIB "votesim explore corosync.conf --cib cib.xml"
+#ifndef STATEMENT
+#define STATEMENT(...)
+#endif
 /* clang-format off */
 STATEMENT(NO_AUTHKEY, BAD_CONFIG, "corosync on {who} did not start: it cannot read its authkey",
 	.remedy = "Copy /etc/corosync/authkey from another node, with owner root and mode 0400.")

@@ -14,6 +14,10 @@
  * {?name}                            a condition of claim_text.c, which prints nothing
  * [one|other]                        the first alternative whose arguments exist and whose conditions hold, or nothing
  */
+#ifndef VARIANT
+#define VARIANT(...)
+#define NOTE(...)
+#endif
 /* clang-format off */
 
 /* ---- statements ---- */

@@ -18,17 +18,18 @@ const struct claim_row claim_rows[CLAIM_COUNT] = {
 #include "sim/record/diagnose/claim_table.h"
 };
 
-enum column { COLUMN_SUMMARY, COLUMN_DOUBT, COLUMN_REMEDY };
+enum claim_column { COLUMN_SUMMARY, COLUMN_DOUBT, COLUMN_REMEDY };
 
 struct rendering {
 	const struct log_timeline *timeline;
 	const struct incident *incident, *whole; /* whole: the one that is reported; `incident` may be a part of it */
 	const struct claim *claim;
-	enum column column;
+	enum claim_column column;
 	const char *before;
 };
 
-static const char *render_column(const struct incident *incident, const struct incident *whole, enum column column);
+static const char *render_column(const struct incident *incident, const struct incident *whole,
+				 enum claim_column column);
 
 static bool is_field(const char *field, const char *name)
 {
@@ -159,7 +160,8 @@ static const char *expand(const struct rendering *r, const char *template)
 	return size ? take_text(&r->timeline->record->reading, text, size) : NULL;
 }
 
-static const char *render_column(const struct incident *incident, const struct incident *whole, enum column column)
+static const char *render_column(const struct incident *incident, const struct incident *whole,
+				 enum claim_column column)
 {
 	struct rendering r = {incident->timeline, incident, whole, incident->claims, column, NULL};
 

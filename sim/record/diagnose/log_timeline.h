@@ -37,7 +37,7 @@ struct log_event {
 	bool is_explained;           /* it belongs to an incident */
 };
 
-enum node_state {
+enum logged_state {
 	STATE_NO_QUORUM,
 	STATE_STOPPING, /* corosync */
 	STATE_PACEMAKER_STOPPING,
@@ -127,8 +127,8 @@ void timeline_explain(const struct log_timeline *timeline, struct event_query qu
 	timeline_next(timeline, after, (struct event_query){kinds, node, (after)->ms, to_ms})
 
 /* The latest event from `from_ms` on that shows the node in that state. NULL: there is none, or it had ended by `to_ms`. */
-struct log_event *node_state(const struct log_timeline *timeline, enum node_state state, const struct log_node *node,
-			     int64_t from_ms, int64_t to_ms);
+struct log_event *node_state(const struct log_timeline *timeline, enum logged_state state,
+			     const struct log_node *node, int64_t from_ms, int64_t to_ms);
 /* Pacemaker forces a blocked shutdown after 20 minutes. */
 #define is_pacemaker_stopping(timeline, node, ms) \
 	node_state(timeline, STATE_PACEMAKER_STOPPING, node, (ms)-30 * MINUTE_MS, ms)

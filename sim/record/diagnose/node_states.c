@@ -29,7 +29,7 @@ static bool is_edge(const struct state_edge *edge, const struct fact *fact)
 	return KIND(fact->kind) & edge->kinds || (edge->detail && fact->detail == edge->detail);
 }
 
-static bool begins(enum node_state state, const struct fact *fact)
+static bool begins(enum logged_state state, const struct fact *fact)
 {
 	return is_edge(&states[state].begins, fact) && !(state == STATE_NO_QUORUM && fact->number);
 }
@@ -43,7 +43,7 @@ static int compare_changes(const void *one, const void *other)
 
 void timeline_find_states(struct log_timeline *timeline)
 {
-	for (enum node_state state = 0; state < STATE_COUNT; state++) {
+	for (enum logged_state state = 0; state < STATE_COUNT; state++) {
 		struct state_changes *changes = &timeline->states[state];
 
 		changes->list = take(&timeline->record->reading, timeline->count, sizeof(struct log_event *));
@@ -54,8 +54,8 @@ void timeline_find_states(struct log_timeline *timeline)
 	}
 }
 
-struct log_event *node_state(const struct log_timeline *timeline, enum node_state state, const struct log_node *node,
-			     int64_t from_ms, int64_t to_ms)
+struct log_event *node_state(const struct log_timeline *timeline, enum logged_state state,
+			     const struct log_node *node, int64_t from_ms, int64_t to_ms)
 {
 	struct log_event *const *list = timeline->states[state].list, *last;
 	uint32_t low = 0, high = timeline->states[state].count;

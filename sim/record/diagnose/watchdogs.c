@@ -6,7 +6,7 @@
 #define REBOOT_MS (20 * MINUTE_MS)
 
 /* The state held so shortly before the event that a watchdog can have reacted to it. */
-static struct log_event *state_before(const struct log_timeline *timeline, enum node_state state,
+static struct log_event *state_before(const struct log_timeline *timeline, enum logged_state state,
 				      const struct log_event *event)
 {
 	return node_state(timeline, state, event->node, event->ms - WATCHDOG_MS, event->ms);
