@@ -30,7 +30,9 @@ void log_tail_add(struct log_tail *tail, const char *text, uint32_t number)
 	size_t size = strlen(text);
 	char *copy = memcpy(allocate(1, size + 1), text, size);
 
-	for (; tail->count == tail->capacity || tail->bytes > (size_t)tail->capacity * MEAN_LINE_MAX_BYTES;
+	ALWAYS(tail->capacity > 0);
+	for (; tail->count &&
+	       (tail->count == tail->capacity || tail->bytes > (size_t)tail->capacity * MEAN_LINE_MAX_BYTES);
 	     tail->dropped++)
 		drop_first(tail);
 	tail->lines[(tail->first + tail->count++) % tail->capacity] =
