@@ -52,6 +52,13 @@ PASSING = {
         "steps: [start: {nodes: all, together: true}, link: {from: 2, to: 1, up: false}]\n"),
 }
 KNOWN = {
+    "knet-shorter-timeout": (
+        "cluster: {nodes: 2}\n" + KNET + ", knet_pong_count: 1}\nsteps:\n  - start: {nodes: all, together: true}\n  - wait: 11400ms\n"
+        "  - reload: {totem: {token: 1s, knet_pong_count: 10, knet_ping_interval: 100ms, knet_ping_timeout: 300ms}}\n  - wait: 5s\n"),
+    "cpg-old-list": (
+        "cluster: {nodes: 3}\ntotem: {token: 1s, token_coefficient: 0ms}\nnetwork: {latency: 10ms}\n"
+        "steps:\n  - partition: [[1, 2], [3]]\n  - start: {nodes: [2, 3], together: true}\n  - start: 1\n"
+        "  - {partition: [[1], [2, 3]], after: 335ms}\n  - {crash: {node: 2, packet: 6, from_new_ring: true}, after: 0s}\n"),
     "knet-slower-pings": (
         "cluster: {nodes: 3}\ntotem: {transport: knet, token: 600ms, consensus: 2470ms}\n"
         "workload: {seed: 832088, messages: 5, clients: 0, calls: 0, max_size: 1000}\n"
