@@ -98,6 +98,8 @@ def power(draw: Draw) -> list[Step]:
     if draw.down and draw.chance.random() < 0.7:
         return [{"start": draw.down.pop()}]
     node, verb = draw.chance.choice(draw.running()), draw.chance.choice(("crash", "stop", "restart"))
+    if len(draw.down) + 1 == len(draw.nodes):  # with no node up, there is nothing to compare
+        verb = "restart"
     if verb != "restart":
         draw.down.add(node)
     return [{verb: node}]

@@ -124,14 +124,18 @@ def noted_steps(steps: list[dict[str, Any]], simulated: list[StepEnd]) -> list[b
     """For each step, whether a note covers it."""
     noted: list[bool] = []
     for step, end in zip(steps, simulated):
+        if "after" in step:  # it ends the outage that the previous step began
+            noted[-1] |= end["cannot_tell"]
         noted.append(end["cannot_tell"] or (bool(PASSIVE_VERBS & step.keys()) and noted[-1]))
     return noted
 
 
-def compare_states(simulated: list[StepEnd], real: list[StepEnd], noted: list[bool]) -> Iterator[Difference]:
-    """The differences at the ends of steps."""
+def compare_states(steps: list[dict[str, Any]], simulated: list[StepEnd], real: list[StepEnd], noted: list[bool]) -> Iterator[Difference]:
+    """The differences at the ends of steps. A paused node only repeats what was compared before its pause."""
+    paused: set[str] = set()
     for step, (ours, theirs) in enumerate(zip(simulated, real)):
-        for node in sorted(ours["states"].keys() | theirs["states"].keys()):
+        paused = (paused | {str(steps[step].get("pause"))}) - {str(steps[step].get("resume"))}
+        for node in sorted((ours["states"].keys() | theirs["states"].keys()) - paused):
             state, real_state = ours["states"].get(node, "down;"), theirs["states"].get(node, "down;")
             if state != real_state:
                 yield Difference(step, f"node {node}: simulated {state} real {real_state}",
@@ -177,7 +181,7 @@ def check(seed: int, programs: tuple[list[str], list[str]], store: Store) -> Res
     if not simulated:
         raise ValueError(f"seed {seed}: the simulated run did not reach its end")
     noted = noted_steps(scenario["steps"], simulated)
-    differences = [*compare_states(simulated, real, noted), *compare_losses(scenario["steps"], simulated, real, noted)] if real else []
+    differences = [found for compare in (compare_states, compare_losses) if real for found in compare(scenario["steps"], simulated, real, noted)]
     return Result(seed, differences, any(noted), bool(real))
 
 

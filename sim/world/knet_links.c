@@ -57,6 +57,11 @@ static struct knet_state *knet_state(const struct world *world)
 	return (struct knet_state *)(void *)(world->block + world->knet->state_at);
 }
 
+static uint64_t remaining_ns(const struct world *world, uint64_t time_ns)
+{
+	return time_ns > state_of(world)->now_ns ? time_ns - state_of(world)->now_ns : 0;
+}
+
 static struct knet_pair *pair_of(const struct world *world, uint32_t node, uint32_t other)
 {
 	size_t low = node < other ? node : other, high = node < other ? other : node;
@@ -364,8 +369,10 @@ static struct link_use find_link_in_use(const struct world *world, uint32_t node
 	return use;
 }
 
-bool knet_links_fail_over_late(const struct world *world)
+uint64_t knet_links_failover_ns(const struct world *world)
 {
+	uint64_t longest_ns = 0;
+
 	for (uint32_t node = 1; node < world->node_count; node++)
 		for (uint32_t other = 0; other < node; other++) {
 			struct link_use use;
@@ -373,11 +380,10 @@ bool knet_links_fail_over_late(const struct world *world)
 			if (!knet_links_block(world, node, other))
 				continue;
 			use = find_link_in_use(world, node, other);
-			if (use.is_failing && use.change_ns - state_of(world)->now_ns >=
-						      daemon_times(world, node).token_ms * SCENARIO_MS)
-				return true;
+			if (use.is_failing)
+				longest_ns = later_of(longest_ns, remaining_ns(world, use.change_ns));
 		}
-	return false;
+	return longest_ns;
 }
 
 static bool has_left(const struct world *world, uint32_t node)
@@ -536,11 +542,6 @@ static void knet_begin(struct world *world)
 				pair_of(world, node, other)->links[i].up_ns = NEVER_NS;
 }
 
-static uint64_t remaining_ns(const struct world *world, uint64_t time_ns)
-{
-	return time_ns > state_of(world)->now_ns ? time_ns - state_of(world)->now_ns : 0;
-}
-
 /* Times count from now, and only as far as they can still matter. */
 static void hash_pair(const struct world *world, XXH3_state_t *hash, uint32_t node, uint32_t other)
 {
@@ -610,6 +611,8 @@ static void knet_network(struct world *world, const struct step *step)
 		for (uint32_t other = 0; other < node; other++)
 			set_latency(&change, node, other);
 	knet_links_update(world);
+	if (step && step->link_has_number)
+		link_notes_on_failover(world, knet_links_failover_ns(world));
 }
 
 static void knet_event(struct world *world, struct event event)

@@ -39,8 +39,8 @@ void knet_links_update(struct world *world);
 bool knet_links_block(const struct world *world, uint32_t node, uint32_t other);
 /* Is that so for any two nodes? */
 bool knet_links_block_any(const struct world *world);
-/* Will totem give up its token before knet has replaced a link that has just failed? */
-bool knet_links_fail_over_late(const struct world *world);
+/* How long until knet has replaced every link in use that has failed; 0: none has. */
+uint64_t knet_links_failover_ns(const struct world *world);
 /* The latency that a step has given the link in use; 0: none has. */
 uint64_t knet_links_latency_ns(const struct world *world, uint32_t node, uint32_t other);
 /* From when all nodes of the component have a link to each other. */

@@ -44,22 +44,34 @@ static void note_outage(struct world *world, const struct step *step)
 		world->knet ? knet_times_of(world, 0, 0) : knet_times(&defaults, times.token_ms);
 	const uint32_t saved = step->verb == VERB_RESUME; /* a resumed daemon pings at once */
 	const uint64_t outage_ns = step->after_ns, limit_ns = outage_limit_ns(&times, &knet, knet.pongs - saved);
+	const uint64_t change_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS,
+		       hold_ns = times.hold_ms * SCENARIO_MS;
 
-	if (outage_ns >= (times.token_ms + times.consensus_ms) * SCENARIO_MS)
+	if (outage_ns >= change_ns)
 		return;
 	if (!scenario_has_knet(scenario) && !scenario->conf && !scenario->totem.transport && outage_ns > limit_ns)
 		note(world, "this run simulates udpu; with knet, corosync's default, an outage this long can drop "
 			    "the node: choose with 'totem: {transport: knet}' or 'udpu'");
 	if (!world->knet)
 		return;
-	if (outage_ns > limit_ns / 100 * KNET_SAFE_PERCENT &&
-	    outage_ns < limit_ns + knet.period_ns + times.hold_ms * SCENARIO_MS)
+	if ((outage_ns > limit_ns / 100 * KNET_SAFE_PERCENT && outage_ns < limit_ns + knet.period_ns + hold_ns) ||
+	    outage_ns + hold_ns >= change_ns)
 		note(world,
 		     "votesim cannot tell who stays a member through an outage this close to the limit: knet's "
 		     "links return one by one, and even a node that was not cut off can be dropped for a moment");
 	else if (outage_ns > limit_ns && outage_ns <= outage_limit_ns(&times, &knet, 1 - saved))
 		note(world, "this run simulates knet 1.25; from knet 1.27 on, links return sooner, and the node may "
 			    "stay a member through an outage this long");
+}
+
+void link_notes_on_failover(struct world *world, uint64_t failover_ns)
+{
+	const struct totem_times times = daemon_times(world, 0);
+
+	if (world->node_count > 2 &&
+	    failover_ns > (times.token_ms + times.consensus_ms) * SCENARIO_MS / 100 * KNET_SAFE_PERCENT)
+		note(world, "knet notices this failure late, each node at another time: votesim cannot tell which "
+			    "nodes are dropped until all use the next link");
 }
 
 /* ---- cuts ---- */
@@ -98,6 +110,17 @@ static bool rings_keep_forming(struct world *world)
 	return false;
 }
 
+void link_notes_before_step(struct world *world, const struct step *step)
+{
+	if (!changes_members(step->verb) || step->verb == VERB_HEAL || (step->link_has_up && step->link_up))
+		return;
+	if (find_cut_outcome(world) != CUT_PREDICTABLE)
+		note_cut(world);
+	else if (rings_keep_forming(world))
+		note(world, "this step begins while a cut makes real rings form again and again: votesim cannot tell "
+			    "which ones it interrupts, and who loses quorum on the way");
+}
+
 /* ---- the quorum server ---- */
 
 static bool brings_server_back(const struct step *step)
@@ -130,6 +153,28 @@ static bool partitions_race_for_vote(const struct world *world)
 	return false;
 }
 
+/* After a one-way cut, the two sides report their rings at different times. */
+static bool may_interrupt_lms_vote(const struct world *world, const struct step *step)
+{
+	return step->verb == VERB_LINK && step->link_has_up && !step->link_up && !step->both_ways && !step->server &&
+	       device_of(world, 0)->algorithm == QNETD_LMS && partitions_race_for_vote(world);
+}
+
+static void note_devices(struct world *world, const struct step *step)
+{
+	if (world->links_at && changes_members(step->verb) && rings_keep_forming(world))
+		note(world,
+		     "this cut makes rings form again and again, and each asks qnetd anew: votesim cannot tell "
+		     "who has the vote at any moment");
+	else if (may_interrupt_lms_vote(world, step))
+		note(world, "votesim cannot tell whether the partition that gets the vote of lms after this one-way "
+			    "cut loses quorum for a moment first");
+	if (brings_server_back(step) && partitions_race_for_vote(world))
+		note(world,
+		     "votesim cannot tell which partition gets the vote: that depends on whose devices are the "
+		     "first to reach qnetd again");
+}
+
 void link_notes_on_step(struct world *world, uint32_t index)
 {
 	const struct step *step = &world->scenario->steps[index];
@@ -142,10 +187,8 @@ void link_notes_on_step(struct world *world, uint32_t index)
 		note(world,
 		     "votesim cannot tell which nodes take this reload: a cut makes rings form again and again, "
 		     "and real daemons refuse it meanwhile");
-	if (brings_server_back(step) && participant_own(world, &quorum_devices) && partitions_race_for_vote(world))
-		note(world,
-		     "votesim cannot tell which partition gets the vote: that depends on whose devices are the "
-		     "first to reach qnetd again");
+	if (world->server_links_at && participant_own(world, &quorum_devices))
+		note_devices(world, step);
 }
 
 /* ---- reloads ---- */

@@ -309,6 +309,8 @@ static void begin_step(struct world *world)
 	script->began_ns = state_of(world)->now_ns;
 	script->until_ns = script->began_ns;
 	tell_step(world, OBSERVE_STEP_BEGIN);
+	if (world->links_at && world->daemon_ops->simulates_totem)
+		link_notes_before_step(world, step);
 	act_step(world, script->step);
 	if (step->verb == VERB_WAIT)
 		script_wait_until(world, state_of(world)->script.began_ns + step->wait_ns);
@@ -407,7 +409,7 @@ static bool leaves_failover_to_wait(const struct world *world, uint32_t index)
 	const struct step *step = step_of(world, index);
 
 	return step->verb == VERB_WAIT && index > 0 && step[-1].link_has_number && !step[-1].expect.at.line &&
-	       world->knet && knet_links_fail_over_late(world);
+	       world->knet && knet_links_failover_ns(world) >= daemon_times(world, 0).token_ms * SCENARIO_MS;
 }
 
 /* May a step begin, whatever goes before it? One whose moment has passed may at once. */

@@ -59,7 +59,7 @@ def test_ping_timers_follow_the_token_before_the_reload(program, tmp_path, optio
     steps = f"{{wait: 10s}}, {steps}, {{wait: 20s}}, {LINK_0_FAILS}, {STAYS}"
     result, _ = run(program, tmp_path, TWO_LINKS, "token: 15s", steps, *options)
     assert any(verdict["kind"] == "expectation" for verdict in result["verdicts"]) == is_dropped
-    assert options or "reload once more" in notes(result)
+    assert options or ("reload once more" in notes(result) and ("which nodes are dropped" in notes(result)) == is_dropped)
 
 
 @pytest.mark.parametrize("options", BACKENDS)
@@ -108,9 +108,11 @@ def test_the_node_that_misses_the_commit_token_gives_up_its_predecessor(program,
     ("transport: udpu", "{link: {from: 2, to: 3, up: false}}", True),
     ("transport: udpu", "{link: {from: 1, to: 2, up: false}}", False),
     ("transport: udpu", "{link: {from: 1, to: 3, up: false}}", False),
-    ("transport: udpu", "{link: {from: 1, to: 3, up: false}}, {pause: 2}, {resume: 2, after: 4s}", False),
+    ("transport: knet", "{isolate: 3}, {heal: all, after: 7900ms}", True),
     ("transport: udpu", "{link: {from: 3, to: 2, up: false}}, {pause: 1}, {resume: 1, after: 4s}", True),
     ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {reload: {nodes: 3}}", True),
+    ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {isolate: 2}", True),
+    ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {heal: all}", False),
     ("transport: knet", "{isolate: 3}, {heal: all, after: 4500ms}", True),
     ("transport: knet", "{isolate: 3}, {heal: all, after: 3s}", False),
     ("transport: knet, token: 1500ms, token_coefficient: 0, knet_pong_count: 1",
@@ -127,6 +129,14 @@ def test_partitions_race_for_a_server_that_returns(program, tmp_path, algorithm,
     others = "[2, 3, 4]" if alone == "1" else "[3, 4]"
     steps = f"{{stop: qnetd}}, {{link: {{between: [{alone}, {others}], up: false}}}}, {{start: qnetd}}"
     assert (links.CANNOT_TELL in notes(run(program, tmp_path, cluster, "token: 1s", steps)[0])) == cannot_tell
+
+
+@pytest.mark.parametrize("transport, cut, text", [
+    ("knet", "from: [2, 3], to: 1", "for a moment"), ("udpu", "from: [2, 3], to: 1", "asks qnetd anew"), ("knet", "between: [[1], [2, 3]]", None)])
+def test_a_one_way_cut_can_interrupt_the_vote(program, tmp_path, transport, cut, text):
+    cluster = "{nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 2, net: {algorithm: lms}}}}"
+    found = notes(run(program, tmp_path, cluster, f"transport: {transport}", f"{{link: {{{cut}, up: false}}}}")[0])
+    assert text in found if text else links.CANNOT_TELL not in found
 
 
 @pytest.mark.parametrize("options", BACKENDS)
@@ -151,7 +161,7 @@ def test_a_note_covers_only_the_steps_until_the_next_fault():
     steps = [{"start": "all"}, {"link": {}}, {"wait": "1s"}, {"heal": "all"}]
     simulated = [step_end(), step_end(cannot_tell=True), step_end(), step_end()]
     real = [step_end(), *[step_end("members 1;")] * 3]
-    found = links.compare_states(simulated, real, links.noted_steps(steps, simulated))
+    found = links.compare_states(steps, simulated, real, links.noted_steps(steps, simulated))
     assert [(each.step, each.keeps_quorum, each.is_noted) for each in found] == [(1, True, True), (2, True, True), (3, True, False)]
 
 
