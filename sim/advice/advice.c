@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 
+#include "sim/base/json_text.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 
@@ -49,7 +50,7 @@ static char *fill(const struct advice *advice, const char *text, bool is_command
 	to = text_open(&stream);
 	for (const char *open; (open = strchr(text, '{')) != NULL;) {
 		const char *name = open + 1;
-		const size_t size = strcspn(name, "}");
+		const size_t size = strcspn(name, "=}"), whole = strcspn(name, "}");
 		const char *value = find_value(advice, name, size);
 		const bool is_word = isupper((unsigned char)*name);
 
@@ -60,7 +61,9 @@ static char *fill(const struct advice *advice, const char *text, bool is_command
 			fputs(value, to);
 		else if (is_word)
 			fwrite(name, 1, size, to);
-		text = name + size + 1;
+		else if (whole > size)
+			fwrite(name + size + 1, 1, whole - size - 1, to);
+		text = name + whole + 1;
 	}
 	fputs(text, to);
 	return text_close(&stream);
@@ -85,11 +88,30 @@ char *advice_step_command(const struct advice *advice, uint32_t step, enum advic
 
 char *advice_caveat(const struct advice *advice)
 {
-	const struct advice_row *row = &advice_table[advice->id];
+	const bool is_tested = advice_table[advice->id].is_tested;
+	char *versions = fill(advice, advice_table[advice->id].versions, false), *text;
 
-	if (row->versions)
-		return text_format("Applies to %s.%s", row->versions, row->is_tested ? "" : " Not tested.");
-	return row->is_tested ? NULL : text_format("Not tested.");
+	if (!versions)
+		return is_tested ? NULL : text_format("Not tested.");
+	text = text_format("Applies to %s.%s", versions, is_tested ? "" : " Not tested.");
+	free(versions);
+	return text;
+}
+
+char *advice_commands(const struct advice *advice, enum advice_tools tools)
+{
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+	uint32_t count = 0;
+
+	for (uint32_t step = 0; step < advice_step_count(advice->id); step++) {
+		char *command = advice_step_command(advice, step, tools);
+
+		if (command && *command)
+			fprintf(to, "%s%s", count++ ? " && " : "", command);
+		free(command);
+	}
+	return text_close(&stream);
 }
 
 static void write_step(const struct advice *advice, uint32_t step, enum advice_tools tools, FILE *to)
@@ -126,4 +148,35 @@ char *advice_paragraph(const struct advice *advice, enum advice_tools tools)
 	free(precondition);
 	free(caveat);
 	return text_close(&stream);
+}
+
+static void write_and_free(struct json *json, const char *key, char *text)
+{
+	json_text(json, key, text);
+	free(text);
+}
+
+void advice_write_json(struct json *json, const char *key, const struct advice *advice)
+{
+	const struct advice_row *row = &advice_table[advice->id];
+
+	if (advice->id == ADVICE_NONE) {
+		json_text(json, key, NULL);
+		return;
+	}
+	json_open(json, key, '{');
+	json_text(json, "id", row->name);
+	write_and_free(json, "precondition", advice_precondition(advice));
+	json_open(json, "steps", '[');
+	for (uint32_t step = 0; step < advice_step_count(advice->id); step++) {
+		json_open(json, NULL, '{');
+		write_and_free(json, "text", advice_step_text(advice, step));
+		write_and_free(json, "command", advice_step_command(advice, step, ADVICE_PCS));
+		write_and_free(json, "crmsh", advice_step_command(advice, step, ADVICE_CRMSH));
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+	write_and_free(json, "versions", fill(advice, row->versions, false));
+	json_bool(json, "tested", row->is_tested);
+	json_close(json, '}');
 }

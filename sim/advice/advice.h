@@ -8,13 +8,15 @@
 
 #include "sim/advice/advice_table.h"
 
+struct json;
+
 #define ADVICE_STEPS_MAX 5u
 #define ADVICE_ARGUMENTS_MAX 6u
 
 /*
  * Texts and commands may contain placeholders. {NODE}, in upper case, is one word: it is quoted in a command, and
  * without an argument it is printed as NODE, for the user to replace. {options}, in lower case, is inserted as it
- * is, and is empty without an argument.
+ * is, and is empty without an argument, unless it has a default: {prefix=stonith}.
  */
 struct advice_step {
 	const char *text;    /* without final punctuation; NULL: the sentence before the advice introduces it */
@@ -56,7 +58,12 @@ char *advice_step_text(const struct advice *advice, uint32_t step);
 char *advice_step_command(const struct advice *advice, uint32_t step, enum advice_tools tools);
 /* "Applies to ... . Not tested." */
 char *advice_caveat(const struct advice *advice);
+/* All its commands as one shell line. */
+char *advice_commands(const struct advice *advice, enum advice_tools tools);
 /* The precondition, the steps with their commands in backquotes, and the caveat. */
 char *advice_paragraph(const struct advice *advice, enum advice_tools tools);
+
+/* The whole row as an object; null for ADVICE_NONE. */
+void advice_write_json(struct json *json, const char *key, const struct advice *advice);
 
 #endif

@@ -57,7 +57,7 @@ struct doc_node *doc_table(struct doc_node *parent, uint32_t first, uint32_t sec
 /* The list of cells ends with NULL. Spaces at the start of the label indent the row. */
 struct doc_node *doc_row(struct doc_node *table, enum doc_style style, const char *label, ...)
 	__attribute__((sentinel));
-/* One more cell. Its children may be commands and figures. */
+/* One more cell. Its children may be paragraphs, commands and figures. */
 struct doc_node *doc_cell(struct doc_node *row, enum doc_style style, const char *text);
 
 /* Figures appear only in HTML: trusted markup, or a function that writes it on demand. */

@@ -120,15 +120,19 @@ static void write_cells(struct text_cell *cells, uint32_t count, FILE *to)
 	}
 }
 
-/* Commands go below their cell; all of them move to the left margin if one would not fit. */
-static void write_cell_commands(const struct doc_node *cell, uint32_t start, FILE *to)
+/* They go below their cell. All commands move to the left margin if one would not fit. */
+static void write_cell_children(const struct doc_node *cell, uint32_t start, FILE *to)
 {
+	uint32_t margin = start;
+
 	for (const struct doc_node *node = cell->first; node; node = node->next)
 		if (node->kind == DOC_COMMAND && start + node->indent + doc_width(node->text) > DOC_COLUMNS)
-			start = 0;
+			margin = 0;
 	for (const struct doc_node *node = cell->first; node; node = node->next)
 		if (node->kind == DOC_COMMAND)
-			fprintf(to, "%*s%s\n", (int)(start + node->indent), "", node->text);
+			fprintf(to, "%*s%s\n", (int)(margin + node->indent), "", node->text);
+		else if (node->kind == DOC_PARAGRAPH)
+			write_wrapped(node, start, start, false, to);
 }
 
 static void write_fixed_table(const struct doc_node *table, FILE *to)
@@ -145,7 +149,7 @@ static void write_fixed_table(const struct doc_node *table, FILE *to)
 		}
 		cells[count++] = (struct text_cell){cell->text, start, DOC_COLUMNS - start, false};
 		write_cells(cells, count, to);
-		write_cell_commands(cell, start, to);
+		write_cell_children(cell, start, to);
 	}
 }
 
