@@ -436,7 +436,7 @@ static void note_encryption(struct conf_file *file)
 	    conf_map_get(map, "totem.crypto_cipher") == NULL && conf_map_get(map, "totem.crypto_hash") == NULL)
 		conf_note(file, 0,
 			  "This version encrypts by default: it does not start without the same "
-			  "/etc/corosync/authkey on every node (create it with corosync-keygen).");
+			  "/etc/corosync/authkey on every node (see corosync-keygen(8)).");
 }
 
 /* Without votequorum nothing else of the file counts here. A slip of the pen has its own note. */
@@ -750,6 +750,23 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 	conf->path = take_format(reading, "%s", path);
 }
 
+uint32_t conf_starting_versions(const struct conf *conf)
+{
+	uint32_t versions = conf->versions ? conf->versions : COROSYNC_RELEASED;
+
+	for (uint32_t i = 0; i < conf->refusal_count; i++)
+		versions &= ~conf->refusals[i].versions;
+	return versions;
+}
+
+bool conf_is_usable(const struct conf *conf)
+{
+	for (uint32_t i = 0; i < conf->refusal_count; i++)
+		if (!conf->refusals[i].depends_on_knet)
+			return false;
+	return conf_starting_versions(conf) != 0;
+}
+
 /* "corosync refuses this file: WORDS (INSTEAD)" */
 static const char *refusal_message(struct reading *reading, const struct conf *conf)
 {
@@ -796,7 +813,7 @@ static bool accept_paste(struct reading *reading, struct conf *conf, const struc
 	conf_ask_text(reading, text, strlen(text), copy);
 	accept_corosync2(copy, asked->versions);
 	/* Cleaning also drops what follows a NUL, which is no trace of a paste. */
-	if (copy->refusal_count > 0 || line == 0 || conf->has_nul)
+	if (!conf_is_usable(copy) || line == 0 || conf->has_nul)
 		return false;
 	copy->paste_refusal = take_format(reading, "%s:%u: %s", conf->path, line, refusal_message(reading, conf));
 	*conf = *copy;
@@ -806,7 +823,7 @@ static bool accept_paste(struct reading *reading, struct conf *conf, const struc
 bool conf_accept(struct reading *reading, struct conf *conf, const struct conf *asked)
 {
 	accept_corosync2(conf, asked->versions);
-	return conf->refusal_count == 0 || (asked->allows_paste && accept_paste(reading, conf, asked));
+	return conf_is_usable(conf) || (asked->allows_paste && accept_paste(reading, conf, asked));
 }
 
 void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf)

@@ -25,12 +25,13 @@ uint32_t corosync_by_name(const char *name);
 const char *corosync_names(uint32_t versions);
 
 struct conf_refusal {
-	uint32_t versions;   /* that refuse it so; of those asked */
-	uint32_t line;       /* that is to blame; 0: the whole file */
-	const char *words;   /* corosync's own, but for what it says nothing of or what was not heard */
-	const char *logged;  /* the line of its log: "error   [MAIN  ] parse error in config: WORDS" */
-	const char *instead; /* what to write instead; NULL: its words say that */
-	bool at_start;       /* `corosync -t` takes the file, and the daemon ends a moment later */
+	uint32_t versions;    /* that refuse it so; of those asked */
+	uint32_t line;        /* that is to blame; 0: the whole file */
+	const char *words;    /* corosync's own, but for what it says nothing of or what was not heard */
+	const char *logged;   /* the line of its log: "error   [MAIN  ] parse error in config: WORDS" */
+	const char *instead;  /* what to write instead; NULL: its words say that */
+	bool at_start;        /* `corosync -t` takes the file, and the daemon ends a moment later */
+	bool depends_on_knet; /* with an older libknet, these versions start too */
 };
 
 struct conf_remark {   /* what is accepted and likely not meant */
@@ -162,6 +163,10 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf);
 /* conf_ask() of text in memory. */
 void conf_ask_text(struct reading *reading, const char *text, size_t size, struct conf *conf);
+/* Those of the versions asked that start with the file. */
+uint32_t conf_starting_versions(const struct conf *conf);
+/* Some version starts with it, and so do the others unless their libknet is too new. */
+bool conf_is_usable(const struct conf *conf);
 /* Replaces a refused `conf` with its reading as corosync 2, or with its cleaned copy. False: it stays refused.
  * asked: `conf` as the caller gave it. */
 bool conf_accept(struct reading *reading, struct conf *conf, const struct conf *asked);

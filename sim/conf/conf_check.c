@@ -15,10 +15,12 @@
 #include "sim/conf/conf_file.h"
 #include "sim/conf/conf_keys.h"
 #include "sim/conf/conf_times.h"
+#include "sim/conf/knet_settings.h"
 
 #define KEY_MIN_BYTES 127u
 #define NETMTU_MIN 92u
 #define KNET_NODEID_MAX 65535u
+#define PING_TIMEOUT_MIN_MS 200u /* since knet 1.27 */
 
 struct conf_check {
 	struct conf_file *file;
@@ -327,7 +329,7 @@ static bool check_crypto(struct conf_check *check)
 	if ((encrypts || signs) && key != NULL && checked_value(check, "totem.keyfile") == NULL &&
 	    strlen(key->text) < KEY_MIN_BYTES)
 		conf_refuse(check->file, CONF_MAIN, key->line,
-			    "remove the line, and create a key file with corosync-keygen", "key is too short");
+			    "remove the line, and create a key file with corosync-keygen(8)", "key is too short");
 	return encrypts || signs;
 }
 
@@ -713,6 +715,32 @@ static void check_cluster(struct conf_check *check, bool crypto)
 
 /* ---- what `corosync -t` does not look at, and a start does ---- */
 
+/* Not observed. corosync 3.1.7 ignores knet's error. */
+static void check_ping_timeout(struct conf_check *check, uint32_t link)
+{
+	const struct conf_map *map = &check->file->map;
+	const struct knet_settings settings = knet_settings_of_file(map, link);
+	const uint32_t token_ms = conf_map_number(map, "totem.token", 0);
+	const struct totem totem = {
+		.token_ms = token_ms ? token_ms : TOTEM_TOKEN_MS,
+		.token_coefficient_ms = conf_map_number(map, "totem.token_coefficient", TOTEM_TOKEN_COEFFICIENT_MS)};
+	const uint64_t timeout_ms =
+		knet_times(&settings, totem_times(&totem, conf_counted(check->file)).token_ms).timeout_ns / 1000000;
+	const struct conf_value *cause =
+		of_link(check, link, settings.timeout_ms ? "knet_ping_timeout" : "knet_pong_count");
+
+	if (timeout_ms >= PING_TIMEOUT_MIN_MS || check->file->refusal.words != NULL)
+		return;
+	conf_refuse(check->file, CONF_NOBODY, line_of(cause ? cause : checked_value(check, "totem.token")),
+		    settings.timeout_ms
+			    ? "raise knet_ping_timeout to at least 200"
+			    : "raise token or lower knet_pong_count: the default ping timeout is their quotient",
+		    "link %u has a ping timeout of %u ms, and knet 1.27 and later refuse less than %u ms, which ends "
+		    "the start of corosync 3.1.8 and later",
+		    link, (unsigned)timeout_ms, PING_TIMEOUT_MIN_MS);
+	check->file->refusal.depends_on_knet = true;
+}
+
 static void check_start(struct conf_check *check)
 {
 	static const char *const ends[] = {"max", "min", "", NULL};
@@ -737,6 +765,9 @@ static void check_start(struct conf_check *check)
 	if (provider != NULL && strcmp(provider->text, "corosync_votequorum") != 0)
 		conf_refuse(check->file, CONF_QUORUM, provider->line, "write 'provider: corosync_votequorum'",
 			    "Quorum provider: %s failed to initialize.", provider->text);
+	for (uint32_t link = 0; link < CONF_LINKS; link++)
+		if (check->links >> link & 1 && is_knet(check) && check->file->version > COROSYNC_3_1_7)
+			check_ping_timeout(check, link);
 	check->file->refusal.at_start = check->file->refusal.words != NULL;
 }
 

@@ -20,7 +20,7 @@ static void ask(void *context)
 
 	conf_ask_text(&input->reading, input->text, input->size, &input->conf);
 	if (conf_accept(&input->reading, &input->conf, &asked))
-		ALWAYS(input->conf.refusal_count == 0);
+		ALWAYS(conf_is_usable(&input->conf));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

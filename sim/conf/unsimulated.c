@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/advice/advice_table.h"
 #include "sim/base/ensure.h"
 #include "sim/conf/conf_file.h"
 #include "sim/conf/knet_settings.h"
@@ -121,7 +122,7 @@ static void find_jumbo_frames(const struct unsimulated_cluster *cluster, struct 
 		add(found, mtu, false,
 		    "%s: %u needs jumbo frames on the whole path, which votesim assumes. If a switch lacks them, "
 		    "small packets pass and large ones are lost: corosync logs \"Retransmit List\", and the "
-		    "cluster stalls. Test each path with ping -4 -M do -s %u, or remove the line.",
+		    "cluster stalls. Test each path with " QUERY_JUMBO_FRAMES " %u, or remove the line.",
 		    totem_option_keys[option].name, mtu.value, mtu.value - 28);
 }
 
