@@ -631,6 +631,10 @@ static struct node_listing expected_nodes(struct reader *reader, const struct co
 	uint32_t votes = conf_map_number(&conf->map, "quorum.votes", 1);
 	struct node_listing list = {conf->config.expected_votes / (votes ? votes : 1), NULL};
 
+	if (list.count == 0 && !conf->has_quorum)
+		mistake(&reader->reading, (struct position){conf->provider_line, 0},
+			"quorum.provider is missing, so corosync counts no votes and the cluster has no quorum: add "
+			"'provider: corosync_votequorum' to the quorum section, and a nodelist or expected_votes");
 	if (list.count == 0 || list.count > reader->scenario->capacity)
 		mistake(&reader->reading, (struct position){0, 0},
 			"this file of corosync 2 has no nodelist, which corosync 3 requires, and its "

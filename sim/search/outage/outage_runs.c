@@ -15,9 +15,9 @@
 #include "sim/search/outage/reaction_delays.h"
 #include "sim/search/outage/service_record.h"
 #include "sim/search/outage/outage_sequences.h"
+#include "sim/search/outage/simulated_conf.h"
 #include "sim/programs/live_run.h"
 #include "sim/conf/conf.h"
-#include "sim/base/text_file.h"
 #include "sim/base/parallel.h"
 
 #define JOBS_MAX 64u
@@ -100,54 +100,6 @@ static enum lone_node lone_node_of(const struct vq_config *config)
 	return two_node ? LONE_QUORATE : LONE_INQUORATE;
 }
 
-/* The node whose section begins in this line, or -1. The file's order is not the cluster's, which is by id. */
-static int node_at_line(const struct scenario *cluster, uint32_t line)
-{
-	for (uint32_t i = 0; cluster->conf && i < cluster->conf->node_count; i++)
-		if (cluster->conf->node_lines[i] == line)
-			return scenario_node_index(cluster, cluster->conf->nodes[i].nodeid);
-	return -1;
-}
-
-static uint32_t wait_for_all_line(const struct conf *conf)
-{
-	return conf->key_lines[__builtin_ctz(VQ_KEY_WAIT_FOR_ALL)];
-}
-
-/* The user's corosync.conf, with node names added from the CIB, and wait_for_all turned on if `waits`. */
-static const char *rewrite_conf(struct reading *reading, const struct scenario *cluster, const struct cib_node *nodes,
-				bool waits)
-{
-	const char *why, *line, *text;
-	size_t size;
-	char *file;
-
-	if (strcmp(cluster->path, "-") == 0)
-		mistake(reading, (struct position){0, 0},
-			"--cib requires corosync.conf as a file, not on standard input");
-	file = file_read(cluster->path, 1u << 20, true, &size, &why);
-
-	if (!file)
-		mistake(reading, (struct position){0, 0}, "%s", why);
-	text = "";
-	line = take_text(reading, file, size);
-	free(file);
-	for (uint32_t number = 1; *line; number++) {
-		size_t length = strcspn(line, "\n");
-		int i = node_at_line(cluster, number);
-
-		if (!waits || number != wait_for_all_line(cluster->conf))
-			text = take_format(reading, "%s%.*s\n", text, (int)length, line);
-		if (i >= 0 && nodes[i].name &&
-		    (!cluster->nodes[i].name || strcmp(nodes[i].name, cluster->nodes[i].name) != 0))
-			text = take_format(reading, "%s        name: %s\n", text, nodes[i].name);
-		if (waits && number == cluster->conf->provider_line)
-			text = take_format(reading, "%s    wait_for_all: 1\n", text);
-		line += length + (line[length] == '\n');
-	}
-	return text;
-}
-
 static void prepare(void *ctx)
 {
 	struct outage_setup *setup = ctx;
@@ -157,11 +109,10 @@ static void prepare(void *ctx)
 	struct cib_node nodes[OUTAGE_NODES_MAX];
 	bool resumes = false, waits = false;
 
-	for (uint32_t i = 0; i < cluster->node_count; i++)
-		nodes[i] = (struct cib_node){cluster->nodes[i].nodeid, cluster->nodes[i].name};
 	cib_read(reading, setup->plan->cib_path, &outcome->cib);
+	outcome->node_count = simulated_nodes(reading, cluster, &outcome->cib, nodes);
 	if (setup->plan->change_count)
-		cib_drop_former_nodes(reading, &outcome->cib, nodes, cluster->node_count);
+		cib_drop_former_nodes(reading, &outcome->cib, nodes, outcome->node_count);
 	for (uint32_t i = 0; i < setup->plan->change_count; i++)
 		if (strcmp(setup->plan->changes[i], CIB_RESUME) == 0)
 			resumes = true;
@@ -169,7 +120,7 @@ static void prepare(void *ctx)
 			waits = true;
 		else
 			cib_apply_change(reading, &outcome->cib, setup->plan->changes[i]);
-	cib_rewrite(reading, &outcome->cib, nodes, cluster->node_count);
+	cib_rewrite(reading, &outcome->cib, nodes, outcome->node_count);
 	cib_note_sbd_quorum(reading, &outcome->cib, cluster->nodes[0].config);
 	outcome->lone_node = waits ? LONE_WAITS : lone_node_of(cluster->nodes[0].config);
 	outcome->pair_quorum = pair_quorum_of(cluster->nodes[0].config);
@@ -179,14 +130,15 @@ static void prepare(void *ctx)
 		cib_clear_temporary_state(&outcome->cib);
 	else
 		cib_defer_temporary_state(&outcome->cib);
-	cib_services(reading, &outcome->cib, cluster->node_count, &outcome->services);
-	cib_explain_services(reading, &outcome->cib, nodes, cluster->node_count, &outcome->services);
-	outcome->node_count = cluster->node_count;
-	for (uint32_t i = 0; i < cluster->node_count; i++)
+	cib_services(reading, &outcome->cib, outcome->node_count, &outcome->services);
+	cib_explain_services(reading, &outcome->cib, nodes, outcome->node_count, &outcome->services);
+	outcome->conf_text = simulated_conf(reading, cluster, &outcome->cib, nodes, outcome->node_count, waits);
+	for (uint32_t i = 0; i < outcome->node_count; i++) {
 		outcome->nodes[i] = nodes[i].name ? nodes[i].name : take_format(reading, "node%u", nodes[i].id);
+		outcome->node_ids[i] = nodes[i].id;
+	}
 	outcome->fences = can_fence(&outcome->cib);
 	outcome->cib_text = serialize_cib(reading, &outcome->cib);
-	outcome->conf_text = rewrite_conf(reading, cluster, nodes, waits);
 	durations_read(reading, outcome, setup->plan->durations);
 	outcome->extra_wait_s = durations_extra_s(outcome) + reaction_extra_s(outcome, cluster);
 }

@@ -50,7 +50,7 @@ __attribute__((format(printf, 2, 3))) static void write_step(struct sequence_wri
 
 static uint32_t id_of(const struct sequence_writer *writer, uint32_t node)
 {
-	return writer->generator->plan->cluster->nodes[node].nodeid;
+	return writer->generator->outcome->node_ids[node];
 }
 
 /* Separates the nodes in the mask from the others. */

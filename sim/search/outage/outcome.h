@@ -154,6 +154,7 @@ struct outcome {
 	const char *conf_path, *cib_path;
 	uint32_t node_count;
 	const char *nodes[OUTAGE_NODES_MAX]; /* their names */
+	uint32_t node_ids[OUTAGE_NODES_MAX]; /* in the scenarios */
 	struct cib cib;                      /* with its notes and the result of crm_verify */
 	struct cib_services services;        /* those with the same `together` form one group of the report */
 	bool fences;                         /* fencing is enabled and a device is configured */
