@@ -5,12 +5,14 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/cib/cib_values.h"
 #include "sim/search/outage/outcome.h"
 #include "sim/base/yaml_text.h"
 
 #define SEQUENCES_MAX 512u
 #define UNTIL_REBOOT 999u /* a failure count that outlasts the run */
 #define MONITOR_MAX_S 3600u
+#define RESTART_S 10u     /* of a resource whose operations take the default time */
 #define FENCE_LOOP_S 240u /* a split that is long enough for several rounds of fencing and rebooting */
 #define GROUPS_MAX 6u     /* groups in which a service is made to fail; more add time but little information */
 #define CLONES_MAX 3u     /* clones of which an instance is made to fail */
@@ -20,7 +22,7 @@ struct sequence_generator {
 	struct outcome *outcome;
 	const struct outage_plan *plan;
 	struct sequence_script *scripts;
-	uint32_t runs; /* planned so far */
+	uint64_t cost_ms; /* of the runs planned so far */
 };
 
 static const char *copy_text(struct outcome *outcome, const char *text)
@@ -103,13 +105,31 @@ static uint32_t device_delay_s(const struct scenario *cluster)
 	return timeout_s < 150 ? timeout_s : 150;
 }
 
-/* Each failure is detected by the next monitor operation. */
+/* How long a monitor's first run can lag behind the start of its resource. */
+static uint32_t first_monitor_s(const struct cib *cib)
+{
+	uint32_t most_ms = 0;
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
+		const char *name = cib_get(at, "name");
+		uint32_t ms = cib_time_ms(cib_get(at, strcmp(name, "start-delay") == 0 ? "value" : "start-delay"));
+
+		if (cib_has(at, "interval-origin") || strcmp(name, "interval-origin") == 0)
+			return MONITOR_MAX_S;
+		most_ms = ms > most_ms ? ms : most_ms;
+	}
+	return most_ms / 1000;
+}
+
+/* The next monitor operation detects the first failure; the one that follows each restart detects the others. */
 static uint32_t detection_delay_s(const struct outcome *outcome, const struct outage_event *event)
 {
 	uint32_t interval_s = outcome->services.services[event->service].monitor_ms / 1000;
+	uint32_t again_s = RESTART_S + outcome->extra_wait_s + first_monitor_s(&outcome->cib);
 
-	return (event->times ? event->times : 1) * (interval_s < MONITOR_MAX_S ? interval_s : MONITOR_MAX_S) +
-	       (uint32_t)SEQUENCE_MONITOR_SLACK_S;
+	interval_s = interval_s < MONITOR_MAX_S ? interval_s : MONITOR_MAX_S;
+	again_s = again_s < interval_s ? again_s : interval_s;
+	return interval_s + (event->times ? event->times - 1 : 0) * again_s + (uint32_t)SEQUENCE_MONITOR_SLACK_S;
 }
 
 /* Can a fenced node that reboots during a split fence the others in turn? */
@@ -306,15 +326,29 @@ uint32_t sequences_run_ms(const struct outcome *outcome)
 	return outcome->node_count * (1600 + 180 * outcome->services.count);
 }
 
-/* A sequence with a race counts once per seed. */
-static bool within_budget(const struct sequence_generator *generator, bool has_race)
+#define USUAL_WAITS_S 180u /* of the runs that sequences_run_ms() describes */
+#define START_COST_S 90u   /* starting the cluster costs as much as this long a wait */
+
+/* Long monitor intervals and fencing delays make runs longer. A sequence with a race counts once per seed. */
+static uint64_t sequence_cost_ms(const struct sequence_generator *generator, const struct outage_event *events,
+				 uint32_t count, bool has_race)
+{
+	uint64_t waits_s = 0;
+
+	for (uint32_t i = 0; i < count; i++)
+		waits_s += wait_after_s(generator, &events[i]);
+	waits_s = waits_s > USUAL_WAITS_S ? waits_s : USUAL_WAITS_S;
+	return (START_COST_S + waits_s) * sequences_run_ms(generator->outcome) / (START_COST_S + USUAL_WAITS_S) *
+	       (has_race ? generator->plan->seeds : 1);
+}
+
+static bool within_budget(const struct sequence_generator *generator, uint64_t cost_ms)
 {
 	const struct outcome *outcome = generator->outcome;
-	uint32_t runs = generator->runs + (has_race ? generator->plan->seeds : 1);
 
 	return !generator->plan->is_quick ||
 	       outcome->sequence_count < (outcome->is_brief ? BRIEF_SEQUENCES_MIN : SEQUENCES_MIN) ||
-	       runs * sequences_run_ms(outcome) < (outcome->is_brief ? BRIEF_BUDGET_MS : BUDGET_MS);
+	       generator->cost_ms + cost_ms < (outcome->is_brief ? BRIEF_BUDGET_MS : BUDGET_MS);
 }
 
 /* Returns the sequence's index, or OUTAGE_NONE if it is over budget. `first`: see struct sequence_script. */
@@ -328,14 +362,16 @@ __attribute__((format(printf, 5, 6))) static uint32_t add(struct sequence_genera
 	char name[1024];
 	va_list values;
 	bool has_race = false;
+	uint64_t cost_ms;
 
 	for (uint32_t i = 0; i < count; i++)
 		has_race |= is_race(outcome, events[i].kind);
-	if (outcome->sequence_count == SEQUENCES_MAX || !within_budget(generator, has_race)) {
+	cost_ms = sequence_cost_ms(generator, events, count, has_race);
+	if (outcome->sequence_count == SEQUENCES_MAX || !within_budget(generator, cost_ms)) {
 		outcome->omitted++;
 		return OUTAGE_NONE;
 	}
-	generator->runs += has_race ? generator->plan->seeds : 1;
+	generator->cost_ms += cost_ms;
 	va_start(values, format);
 	vsnprintf(name, sizeof name, format, values);
 	va_end(values);

@@ -45,6 +45,7 @@ static void sequences_are_scenarios(void **state)
 	char message[1024];
 	struct outcome outcome = {.node_count = 3,
 				  .nodes = {"alfa", "bravo", "charlie"},
+				  .node_ids = {1, 2, 3},
 				  .services = {.count = 2, .colocation_count = 2, .services = services},
 				  .fences = true};
 	struct outage_plan plan = {.events = 2, .seeds = 1};
@@ -75,6 +76,7 @@ static void quick_mode_omits_rare_failures(void **state)
 	struct cib_service many[40] = {{.id = "ip", .kind = CIB_SINGLE, .instances_max = 1}};
 	struct outcome all = {.node_count = 3,
 			      .nodes = {"alfa", "bravo", "charlie"},
+			      .node_ids = {1, 2, 3},
 			      .services = {.count = 40, .colocation_count = 1, .services = many},
 			      .fences = true};
 	struct outcome quick = all;
@@ -100,10 +102,51 @@ static void quick_mode_omits_rare_failures(void **state)
 	outcome_free(&quick);
 }
 
+/* The number of sequences in quick mode, and the wait after "ip" has failed three times. */
+static uint32_t count_quick(uint32_t monitor_s, uint32_t extra_wait_s, const char *wait)
+{
+	struct cib_service service = {
+		.id = "ip", .kind = CIB_SINGLE, .instances_max = 1, .monitor_ms = monitor_s * 1000};
+	struct outcome outcome = {.node_count = 3,
+				  .nodes = {"alfa", "bravo", "charlie"},
+				  .node_ids = {1, 2, 3},
+				  .services = {.count = 1, .colocation_count = 1, .services = &service},
+				  .extra_wait_s = extra_wait_s,
+				  .fences = true};
+	struct outage_plan plan = {.events = 2, .seeds = 3, .is_quick = true};
+	struct scenario_set nodes;
+	char message[1024];
+	uint32_t count;
+
+	assert_int_equal(scenario_parse(cluster, strlen(cluster), "t.yaml", &nodes, message, sizeof message), 0);
+	plan.cluster = nodes.scenarios;
+	(void)sequences_generate(&outcome, &plan);
+	assert_string_equal(outcome.sequences[8].name, "ip-fails-3-times");
+	assert_non_null(strstr(outcome.sequences[8].scenario, wait));
+	count = outcome.sequence_count;
+	scenario_free(&nodes);
+	outcome_free(&outcome);
+	return count;
+}
+
+static void only_the_first_failure_waits_for_the_monitor_interval(void **state)
+{
+	(void)state;
+	(void)count_quick(120, 0, "wait: 290s");
+}
+
+static void long_waits_count_against_the_budget(void **state)
+{
+	(void)state;
+	assert_true(count_quick(10, 90, "wait: 270s") < count_quick(10, 0, "wait: 180s"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {cmocka_unit_test(sequences_are_scenarios),
-					   cmocka_unit_test(quick_mode_omits_rare_failures)};
+					   cmocka_unit_test(quick_mode_omits_rare_failures),
+					   cmocka_unit_test(only_the_first_failure_waits_for_the_monitor_interval),
+					   cmocka_unit_test(long_waits_count_against_the_budget)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
