@@ -68,22 +68,16 @@ static const char *dependent_of_type(const struct cib *cib, const char *type, co
 static void suggest_colocation(struct reading *reading, struct cib_note *note, const char *dependent,
 			       const char *primary, const char *role)
 {
-	dependent = cib_shell_word(reading, dependent);
-	primary = cib_shell_word(reading, primary);
-	note->pcs = take_format(reading, "pcs constraint colocation add %s with %s%s%s", dependent, role,
-				*role ? " " : "", primary);
-	note->crmsh = take_format(reading, "crm configure colocation %s-with-%s inf: %s %s%s%s", dependent, primary,
-				  dependent, primary, *role ? ":" : "", role);
+	cib_advise(reading, note,
+		   ADVICE(ADVICE_COLOCATE, "RESOURCE", dependent, "PRIMARY", primary, "role",
+			  *role ? take_format(reading, "%s ", role) : NULL, "suffix",
+			  *role ? take_format(reading, ":%s", role) : NULL));
 }
 
 static void suggest_order_after_promotion(struct reading *reading, struct cib_note *note, const char *dependent,
 					  const char *clone)
 {
-	dependent = cib_shell_word(reading, dependent);
-	clone = cib_shell_word(reading, clone);
-	note->pcs = take_format(reading, "pcs constraint order promote %s then start %s", clone, dependent);
-	note->crmsh = take_format(reading, "crm configure order %s-after-%s Mandatory: %s:promote %s:start",
-				  dependent, clone, clone, dependent);
+	cib_advise(reading, note, ADVICE(ADVICE_ORDER_AFTER_PROMOTION, "RESOURCE", dependent, "CLONE", clone));
 }
 
 /* What the constraints lack to keep a resource on the clone's promoted instance, or NULL. */

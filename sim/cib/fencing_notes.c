@@ -326,7 +326,7 @@ bool cib_is_fabric(const char *type)
 static void note_power_cycle(struct reading *reading, struct cib *cib, const struct cib_element *device)
 {
 	const struct cib_element *method = cib_pair(cib, device, "instance_attributes", "method");
-	const char *id = cib_get(device, "id"), *shell_name = cib_shell_word(reading, id);
+	const char *id = cib_get(device, "id");
 	struct cib_note *note;
 
 	if (method == NULL || strcasecmp(cib_get(method, "value"), "cycle") != 0)
@@ -335,8 +335,8 @@ static void note_power_cycle(struct reading *reading, struct cib *cib, const str
 			"%s has method=cycle, which can report success before the node is off, so services can run "
 			"twice. The simulation assumes that the node is off in time. Use method=onoff:",
 			id);
-	note->pcs = take_format(reading, "pcs stonith update %s method=onoff", shell_name);
-	note->crmsh = take_format(reading, "crm resource param %s set method onoff", shell_name);
+	cib_advise(reading, note,
+		   ADVICE(ADVICE_SET_DEVICE_PARAMETER, "DEVICE", id, "NAME", "method", "VALUE", "onoff"));
 }
 
 /* A management controller switches its own server, whichever node Pacemaker names. */
@@ -362,7 +362,7 @@ static bool may_be_used_for(const struct cib *cib, const struct cib_element *dev
 
 static void note_unknown_targets(struct reading *reading, struct cib *cib, const struct cib_element *device)
 {
-	const char *id = cib_get(device, "id"), *shell_name = cib_shell_word(reading, id);
+	const char *id = cib_get(device, "id");
 	bool has_check = cib_pair(cib, device, "instance_attributes", "pcmk_host_check") != NULL;
 	struct cib_note *note;
 	uint32_t targets = 0;
@@ -378,14 +378,9 @@ static void note_unknown_targets(struct reading *reading, struct cib *cib, const
 	note = cib_note(
 		reading, cib, CIB_SETTING, "device-nodes", id, device->line,
 		"%s controls one server, but has no pcmk_host_list that Pacemaker checks, so it may be used for "
-		"another node. The simulation assumes that the right node goes down. Name the node:",
+		"another node. The simulation assumes that the right node goes down. Name the node.",
 		id);
-	note->pcs = take_format(reading, "pcs stonith update %s pcmk_host_list=NODE%s", shell_name,
-				has_check ? " pcmk_host_check=static-list" : "");
-	note->crmsh = take_format(reading, "crm resource param %s set pcmk_host_list NODE", shell_name);
-	if (has_check)
-		note->crmsh = take_format(reading, "%s && crm resource param %s set pcmk_host_check static-list",
-					  note->crmsh, shell_name);
+	cib_advise(reading, note, ADVICE(ADVICE_NAME_TARGET, "DEVICE", id));
 }
 
 static void note_unmapped_node(struct reading *reading, struct cib *cib, const struct cib_element *device)
@@ -432,7 +427,7 @@ static void note_watchdog_devices(struct reading *reading, struct cib *cib, bool
 {
 	for (const struct cib_element *device = next_device(cib, cib->root); device;
 	     device = next_device(cib, device)) {
-		const char *id = cib_get(device, "id"), *shell_name = cib_shell_word(reading, id);
+		const char *id = cib_get(device, "id");
 		struct cib_note *note;
 
 		if (strcmp(cib_inherited(cib, device, "type"), "fence_watchdog") != 0 ||
@@ -444,8 +439,7 @@ static void note_watchdog_devices(struct reading *reading, struct cib *cib, bool
 				"stonith-watchdog-timeout. With that property set, watchdog fencing needs "
 				"no device. For a report without it, use --try 'without %s'",
 				id, id);
-		note->pcs = take_format(reading, "pcs stonith delete %s", shell_name);
-		note->crmsh = take_format(reading, "crm configure delete %s", shell_name);
+		cib_advise(reading, note, ADVICE(ADVICE_DELETE_DEVICE, "DEVICE", id));
 	}
 }
 
@@ -487,8 +481,7 @@ static void note_idle_priority_delay(struct reading *reading, struct cib *cib)
 	note = cib_note(reading, cib, CIB_SETTING, "priority-fencing-delay", "", delay->line,
 			"This delay has no effect, because no resource has a priority. To favor the node that runs "
 			"a resource:");
-	note->pcs = "pcs resource meta RESOURCE priority=10";
-	note->crmsh = "crm resource meta RESOURCE set priority 10";
+	cib_advise(reading, note, ADVICE(ADVICE_SET_META, "NAME", "priority", "VALUE", "10"));
 }
 
 void cib_note_fencing(struct reading *reading, struct cib *cib)

@@ -201,7 +201,8 @@ static const struct note_case cases[] = {
 	{.resources = A_AND_B,
 	 .constraints = "<rsc_ticket id='t' rsc='a' ticket='k'/>",
 	 .status = "<tickets><ticket_state id='k' granted='false'/></tickets>",
-	 .says = "Only if no other site holds the ticket, run: crm_ticket --ticket k --grant"},
+	 .says = "no other site holds the ticket; otherwise resources run at both. If booth manages it, grant it "
+		 "with booth instead. crm_ticket --ticket k --grant"},
 };
 
 static const struct note_case *current;
@@ -221,8 +222,10 @@ static const char *describe(struct fake_cib *fake)
 	cib_explain_services(reading, &fake->cib, fake->nodes, 2, &services);
 	text = take_format(reading, "colocations: %u", services.colocation_count);
 	for (const struct cib_note *note = fake->cib.notes; note < fake->cib.notes + fake->cib.note_count; note++)
-		text = take_format(reading, "%s\n%s%s %s %s", text, note->doubts_constraints ? "(doubt) " : "",
-				   note->text, or_empty(note->pcs), or_empty(note->set_command));
+		text = take_format(reading, "%s\n%s%s %s%s%s %s", text, note->doubts_constraints ? "(doubt) " : "",
+				   note->text, or_empty(advice_table[note->advice.id].precondition),
+				   advice_table[note->advice.id].precondition ? " " : "", or_empty(note->pcs),
+				   or_empty(note->set_command));
 	for (uint32_t i = 0; i < services.count; i++)
 		text = take_format(reading, "%s\n%s %s", text, or_empty(services.services[i].confinement),
 				   or_empty(services.services[i].dependency));

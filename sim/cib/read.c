@@ -115,7 +115,7 @@ void cib_read(struct reading *reading, const char *path, struct cib *cib)
 		mistake_follows(reading);
 	if (cib_child(cib->root, "configuration") == NULL)
 		mistake(reading, (struct position){cib->root->line, 0},
-			"this CIB has no <configuration>; save it again with cibadmin --query > cib.xml");
+			"this CIB has no <configuration>; save it again with " QUERY_SAVE_CIB);
 	check_resource_count(reading, cib);
 	cib->has_new_names = cib_use_old_fencing_names(reading, cib->root);
 	extract_status(reading, cib);

@@ -34,12 +34,10 @@ static void note_ticket(struct reading *reading, struct cib *cib, struct cib_ele
 		return;
 	}
 	note = cib_note(reading, cib, CIB_SETTING, "ticket", ticket, constraint->line,
-			"Ticket %s was %s when the file was saved: what depends on it is not started or promoted. "
-			"Only if no other site holds the ticket, run:",
+			"Ticket %s was %s when the file was saved: what depends on it is not started or promoted.",
 			ticket, granted ? "in standby" : "not granted");
 	note->temporary = constraint;
-	note->pcs = note->crmsh = take_format(reading, "crm_ticket --ticket %s %s", cib_shell_word(reading, ticket),
-					      granted ? "--activate" : "--grant --force");
+	cib_advise(reading, note, ADVICE(granted ? ADVICE_ACTIVATE_TICKET : ADVICE_GRANT_TICKET, "TICKET", ticket));
 }
 
 /* Several constraints may name one ticket. */

@@ -18,7 +18,10 @@ uint32_t sbd_excessive_sync_timeout_s(const struct vq_config *config, uint32_t w
 /* Adds the notes CIB_NOTE_SBD_* to a rewritten CIB. */
 void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct vq_config *config);
 
+#define SBD_MARGIN_S 5u /* of the suggested watchdog timeout over sync_timeout */
+
 #define CIB_NOTE_SBD_MSGWAIT "sbd-msgwait"
+#define CIB_NOTE_SBD_DISKLESS "sbd-watchdog-timeout"
 #define CIB_NOTE_SBD_TWO_NODE "sbd-two-node"
 #define CIB_NOTE_SBD_SYNC_TIMEOUT "sbd-sync-timeout"
 

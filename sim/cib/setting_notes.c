@@ -13,7 +13,7 @@ struct setting_row {
 	const char *name;
 	bool (*matches)(const char *value);
 	const char *text;        /* "@" stands for the resource or node */
-	const char *pcs, *crmsh; /* the fix; NULL: a temporary state, which may be intended */
+	enum advice_id fix;      /* ADVICE_NONE: a temporary state, which may be intended */
 	const char *set_command; /* sets that state on a running cluster; NULL: it applies from the start */
 };
 
@@ -34,39 +34,38 @@ static bool is_unpromoted(const char *value)
 
 static const struct setting_row rows[] = {
 	{IN_CLUSTER, "stonith-enabled", cib_is_false,
-	 "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. Once "
-	 "fencing devices are configured and tested, run:",
-	 "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true", NULL},
+	 "Unreachable nodes are not fenced, so nothing ensures that their services have stopped.",
+	 ADVICE_ENABLE_FENCING, NULL},
 	{IN_CLUSTER, "no-quorum-policy", is_ignore,
 	 "An inquorate partition keeps running its services: only fencing prevents them from running twice.",
-	 "pcs property set no-quorum-policy=stop", "crm configure property no-quorum-policy=stop", NULL},
+	 ADVICE_QUORUM_POLICY, NULL},
 	{IN_CLUSTER, "startup-fencing", cib_is_false,
 	 "A node that starts alone does not fence the unseen nodes first, although they may be running the same "
 	 "services.",
-	 "pcs property set startup-fencing=true", "crm configure property startup-fencing=true", NULL},
+	 ADVICE_STARTUP_FENCING, NULL},
 	{IN_CLUSTER, "enable-startup-probes", cib_is_false,
 	 "Pacemaker does not detect resources that are already running, and may start them a second time.",
-	 "pcs property set enable-startup-probes=true", "crm configure property enable-startup-probes=true", NULL},
+	 ADVICE_SET_PROPERTY, NULL},
 	{IN_CLUSTER, "start-failure-is-fatal", cib_is_false,
 	 "A resource that fails to start is tried again on the same node, until its failures there reach its "
 	 "migration-threshold (default: 1000000). To move it after the first failed start:",
-	 "pcs property set start-failure-is-fatal=true", "crm configure property start-failure-is-fatal=true", NULL},
+	 ADVICE_SET_PROPERTY, NULL},
 	{IN_CLUSTER, "symmetric-cluster", cib_is_false,
 	 "A resource runs only on nodes that a location constraint allows; without a constraint it does not run.",
-	 "pcs constraint location RESOURCE prefers NODE=0", "crm configure location NAME RESOURCE 0: NODE", NULL},
+	 ADVICE_ALLOW_NODE, NULL},
 	{IN_CLUSTER, "maintenance-mode", cib_is_true,
-	 "Pacemaker does not start, stop or move any resource, even after a failure.", NULL, NULL,
+	 "Pacemaker does not start, stop or move any resource, even after a failure.", ADVICE_NONE,
 	 "crm_attribute --type crm_config --name maintenance-mode --update true"},
-	{IN_CLUSTER, "stop-all-resources", cib_is_true, "All resources are stopped.", NULL, NULL, NULL},
-	{IN_RESOURCE, "is-managed", cib_is_false, "Pacemaker does not start, stop or move @.", NULL, NULL,
+	{IN_CLUSTER, "stop-all-resources", cib_is_true, "All resources are stopped.", ADVICE_NONE, NULL},
+	{IN_RESOURCE, "is-managed", cib_is_false, "Pacemaker does not start, stop or move @.", ADVICE_NONE,
 	 "crm_resource --resource @ --meta --set-parameter is-managed --parameter-value false"},
-	{IN_RESOURCE, "maintenance", cib_is_true, "Pacemaker does not manage or monitor @.", NULL, NULL,
+	{IN_RESOURCE, "maintenance", cib_is_true, "Pacemaker does not manage or monitor @.", ADVICE_NONE,
 	 "crm_resource --resource @ --meta --set-parameter maintenance --parameter-value true"},
-	{IN_RESOURCE, "target-role", is_stopped, "Pacemaker does not run @.", NULL, NULL, NULL},
-	{IN_RESOURCE, "target-role", is_unpromoted, "Pacemaker does not promote @.", NULL, NULL, NULL},
-	{IN_NODE, "standby", cib_is_true, "Node @ runs no resources.", NULL, NULL, NULL},
-	{IN_NODE, "maintenance", cib_is_true, "Pacemaker does not start, stop or move resources on node @.", NULL,
-	 NULL, "crm_attribute --node @ --name maintenance --update true"},
+	{IN_RESOURCE, "target-role", is_stopped, "Pacemaker does not run @.", ADVICE_NONE, NULL},
+	{IN_RESOURCE, "target-role", is_unpromoted, "Pacemaker does not promote @.", ADVICE_NONE, NULL},
+	{IN_NODE, "standby", cib_is_true, "Node @ runs no resources.", ADVICE_NONE, NULL},
+	{IN_NODE, "maintenance", cib_is_true, "Pacemaker does not start, stop or move resources on node @.",
+	 ADVICE_NONE, "crm_attribute --node @ --name maintenance --update true"},
 };
 
 #define NAMED_MAX 3u
@@ -148,9 +147,12 @@ static struct cib_note *note_row(struct reading *reading, struct cib *cib, const
 					 substitute(reading, row->text, subject));
 
 	note->spelling = cib_user_spelling(reading, cib, row->name);
-	note->pcs = cib_user_spelling(reading, cib, row->pcs);
-	note->crmsh = cib_user_spelling(reading, cib, row->crmsh);
-	note->temporary = row->pcs == NULL ? pair : NULL;
+	if (row->fix == ADVICE_SET_PROPERTY)
+		cib_advise(reading, note, ADVICE(row->fix, "NAME", row->name, "VALUE", "true"));
+	else if (row->fix != ADVICE_NONE)
+		cib_advise(reading, note, ADVICE(row->fix, "prefix", cib->has_new_names ? "fencing" : NULL));
+	else
+		note->temporary = pair;
 	if (row->set_command != NULL)
 		note->set_command = substitute(reading, row->set_command, cib_shell_word(reading, id));
 	return note;
@@ -159,13 +161,12 @@ static struct cib_note *note_row(struct reading *reading, struct cib *cib, const
 /* Without quorum DLM cannot stop cleanly, and one of two nodes needs help to have quorum at all. */
 static void adapt_quorum_policy(struct reading *reading, const struct cib *cib, struct cib_note *note)
 {
-	if (cib_find_type(cib, "controld", false) != NULL) {
-		note->pcs = "pcs property set no-quorum-policy=freeze";
-		note->crmsh = "crm configure property no-quorum-policy=freeze";
-	}
+	const char *policy = cib_find_type(cib, "controld", false) != NULL ? "freeze" : "stop";
+
+	cib_advise(reading, note, ADVICE(ADVICE_QUORUM_POLICY, "VALUE", policy));
 	if (cib_node_count(cib) == 2)
-		note->text =
-			take_format(reading, "%s If corosync.conf has two_node or a quorum device, run:", note->text);
+		note->text = take_format(
+			reading, "%s Change that only if corosync.conf has two_node or a quorum device.", note->text);
 }
 
 static void note_property(struct reading *reading, struct cib *cib, const struct setting_row *row,
@@ -256,7 +257,7 @@ static void note_pair(struct reading *reading, struct cib *cib, struct cib_eleme
 /* Outside a bundle, the scheduler of Pacemaker 2.1.5 aborts when it looks up a node attribute for the resource. */
 static void note_bundle_attribute(struct reading *reading, struct cib *cib, const struct cib_element *pair)
 {
-	const char *resource = cib_get(pair->parent->parent, "id"), *shell_name = cib_shell_word(reading, resource);
+	const char *resource = cib_get(pair->parent->parent, "id");
 	struct cib_note *note;
 
 	if (strcmp(cib_get(pair, "name"), "container-attribute-target") != 0 || cib_is_within(pair, "bundle") ||
@@ -266,8 +267,7 @@ static void note_bundle_attribute(struct reading *reading, struct cib *cib, cons
 			"This setting can crash Pacemaker's scheduler because %s is not in a bundle. The simulation "
 			"ignores it.",
 			resource);
-	note->pcs = take_format(reading, "pcs resource meta %s container-attribute-target=", shell_name);
-	note->crmsh = take_format(reading, "crm resource meta %s delete container-attribute-target", shell_name);
+	cib_advise(reading, note, ADVICE(ADVICE_DELETE_META, "RESOURCE", resource, "NAME", note->code));
 }
 
 /* The node named by a rule such as "#uname eq alfa", or "". */
@@ -297,7 +297,7 @@ static void note_drbd_constraint(struct reading *reading, struct cib *cib, struc
 		return;
 	cib_note(reading, cib, CIB_SETTING, "drbd-fence", id, constraint->line,
 		 "DRBD added %s when it lost its peer, so that outdated data is not promoted. If it outlasts the "
-		 "resync, check DRBD's unfence handler. Remove it only when drbdadm status shows every disk as "
+		 "resync, check DRBD's unfence handler. Remove it only when " QUERY_DRBD " shows every disk as "
 		 "UpToDate.",
 		 id)
 		->temporary = constraint;
@@ -329,7 +329,7 @@ static const char *describe_cli_constraint(struct reading *reading, const struct
 /* The constraints that "move" and "ban" leave behind. */
 static void note_cli_constraint(struct reading *reading, struct cib *cib, struct cib_element *constraint)
 {
-	const char *id = cib_get(constraint, "id"), *resource = cib_shell_word(reading, cib_get(constraint, "rsc"));
+	const char *id = cib_get(constraint, "id"), *resource = cib_get(constraint, "rsc");
 	const char *node = cib_has(constraint, "node") ? cib_get(constraint, "node") : node_of_rule(constraint);
 	bool prefers = strncmp(id, "cli-prefer-", 11) == 0,
 	     bans = strncmp(id, "cli-ban-", 8) == 0 || strncmp(id, "cli-standby-", 12) == 0;
@@ -340,13 +340,10 @@ static void note_cli_constraint(struct reading *reading, struct cib *cib, struct
 	note = cib_note(reading, cib, CIB_SETTING, prefers ? "cli-prefer" : "cli-ban", id, constraint->line,
 			"Left behind by a %s\"move\": %s.", prefers ? "" : "\"ban\" or ",
 			describe_cli_constraint(reading, constraint, *node != '\0' ? node : "a node"));
-	if (strncmp(id, "cli-standby-", 12) == 0) { /* of Pacemaker 1.1; "clear" no longer knows it */
-		note->pcs = take_format(reading, "pcs constraint delete %s", cib_shell_word(reading, id));
-		note->crmsh = take_format(reading, "crm configure delete %s", cib_shell_word(reading, id));
-	} else {
-		note->pcs = take_format(reading, "pcs resource clear %s", resource);
-		note->crmsh = take_format(reading, "crm resource clear %s", resource);
-	}
+	if (strncmp(id, "cli-standby-", 12) == 0) /* of Pacemaker 1.1; "clear" no longer knows it */
+		cib_advise(reading, note, ADVICE(ADVICE_DELETE_CONSTRAINT, "ID", id));
+	else
+		cib_advise(reading, note, ADVICE(ADVICE_CLEAR_MOVE, "RESOURCE", resource));
 	note->temporary = constraint;
 }
 
@@ -365,7 +362,7 @@ static void note_symmetrical_order(struct reading *reading, struct cib *cib, con
 {
 	const char *id = cib_get(order, "id"), *kind = cib_get(order, "kind"), *first = cib_get(order, "first"),
 		   *then = cib_get(order, "then"), *first_action = cib_get(order, "first-action"),
-		   *then_action = cib_get(order, "then-action"), *shell_name = cib_shell_word(reading, id);
+		   *then_action = cib_get(order, "then-action");
 	struct cib_note *note;
 
 	first_action = *first_action == '\0' ? "start" : first_action;
@@ -375,28 +372,19 @@ static void note_symmetrical_order(struct reading *reading, struct cib *cib, con
 	    cib_is_stop_or_demote(first_action) == cib_is_stop_or_demote(then_action) ||
 	    strcmp(kind, "Serialize") == 0 || cib_is_false(cib_get(order, "symmetrical")))
 		return;
-	first = cib_shell_word(reading, first);
-	then = cib_shell_word(reading, then);
 	note = cib_note(reading, cib, CIB_SETTING, "two-way-order", id, order->line,
 			"%s is symmetrical, so it also applies in reverse: %s %s, then %s %s. "
 			"This can deadlock Pacemaker, which then moves nothing.",
-			id, inverse_of(then_action), cib_get(order, "then"), inverse_of(first_action),
-			cib_get(order, "first"));
-	note->pcs = take_format(reading,
-				"pcs constraint delete %s && pcs constraint order %s %s then %s %s "
-				"kind=%s symmetrical=false id=%s",
-				shell_name, first_action, first, then_action, then, kind, shell_name);
-	note->crmsh = take_format(reading,
-				  "crm configure delete %s && crm configure order %s %s: %s:%s %s:%s "
-				  "symmetrical=false",
-				  shell_name, shell_name, kind, first, first_action, then, then_action);
+			id, inverse_of(then_action), then, inverse_of(first_action), first);
+	cib_advise(reading, note,
+		   ADVICE(ADVICE_ONE_WAY_ORDER, "ID", id, "KIND", kind, "FIRST", first, "FIRST_ACTION", first_action,
+			  "THEN", then, "THEN_ACTION", then_action));
 }
 
 static void note_node_without(struct reading *reading, struct cib *cib, const struct cib_element *primitive,
 			      const struct cib_element *requirement, const char *node)
 {
 	const char *name = cib_get(requirement, "name"), *resource = cib_get(primitive, "id");
-	const char *shell_name = cib_shell_word(reading, node);
 	struct cib_note *note =
 		cib_note(reading, cib, CIB_SETTING, "utilization", resource, requirement->line,
 			 "%s never runs on %s, which has no utilization attribute %s.", resource, node, name);
@@ -404,8 +392,7 @@ static void note_node_without(struct reading *reading, struct cib *cib, const st
 	note->node = node;
 	note->resource = resource;
 	note->obstacle = take_format(reading, "%s has no utilization attribute %s", node, name);
-	note->pcs = take_format(reading, "pcs node utilization %s %s=NUMBER", shell_name, name);
-	note->crmsh = take_format(reading, "crm node utilization %s set %s NUMBER", shell_name, name);
+	cib_advise(reading, note, ADVICE(ADVICE_SET_UTILIZATION, "NODE", node, "NAME", name));
 }
 
 /* A resource never runs on a node that lacks a utilization attribute which the resource requires. */
@@ -429,7 +416,7 @@ static void note_missing_utilization(struct reading *reading, struct cib *cib, c
 struct cib_new_monitor cib_suggest_monitor(struct reading *reading, const struct cib *cib,
 					   const struct cib_element *primitive)
 {
-	const char *shell_name = cib_shell_word(reading, cib_get(primitive, "id")), *force = "";
+	const char *force = "", *options;
 	bool promoted = cib_is_promotable(cib, primitive);
 	uint32_t seconds = promoted ? 9 : 10;
 
@@ -443,20 +430,18 @@ struct cib_new_monitor cib_suggest_monitor(struct reading *reading, const struct
 			op = NULL; /* check the new interval from the start */
 		}
 	}
-	return (struct cib_new_monitor){
-		.interval_s = seconds,
-		.is_second = cib_has_disabled_monitor(cib, primitive),
-		.pcs = take_format(reading, "pcs resource op add %s monitor interval=%us%s%s%s", shell_name, seconds,
-				   promoted ? " role=" : "", promoted ? cib_promoted_role(cib) : "", force),
-		.crmsh = take_format(reading, "crm configure monitor %s%s %us", shell_name, promoted ? ":Master" : "",
-				     seconds)};
+	options = promoted ? take_format(reading, " role=%s%s", cib_promoted_role(cib), force) : force;
+	return (struct cib_new_monitor){.interval_s = seconds,
+					.is_second = cib_has_disabled_monitor(cib, primitive),
+					.advice = ADVICE(ADVICE_ADD_MONITOR, "RESOURCE", cib_get(primitive, "id"),
+							 "SECONDS", take_format(reading, "%u", seconds), "options",
+							 options, "role", promoted ? ":Master" : NULL)};
 }
 
 /* One note covers all resources, because many CIBs have no monitors at all. */
 static void note_missing_monitors(struct reading *reading, struct cib *cib, bool promoted)
 {
 	struct name_list list = {0};
-	struct cib_new_monitor monitor;
 	struct cib_note *note;
 	const char *lack = promoted ? take_format(reading, "with role=%s, so a failure of the promoted instance goes",
 						  cib_promoted_role(cib))
@@ -470,10 +455,8 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 		return;
 	note = cib_note(reading, cib, CIB_SETTING, promoted ? "no-monitor-of-primary" : "no-monitor",
 			cib_get(list.first, "id"), list.first->line, "No monitor %s undetected: %s.%s", lack,
-			describe_names(reading, &list), list.count > 1 ? " For the first:" : "");
-	monitor = cib_suggest_monitor(reading, cib, list.first);
-	note->pcs = monitor.pcs;
-	note->crmsh = monitor.crmsh;
+			describe_names(reading, &list), list.count > 1 ? " The command is for the first." : "");
+	cib_advise(reading, note, cib_suggest_monitor(reading, cib, list.first).advice);
 }
 
 static void note_disabled_monitors(struct reading *reading, struct cib *cib)

@@ -87,12 +87,11 @@ static void missing_promoted_monitor_is_noted(void **state)
 static void check_options(struct fake_cib *fake)
 {
 	expect(&fake->cib, "stonith-enabled", 3,
-	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. Once "
-	       "fencing devices are configured and tested, run:",
+	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped.",
 	       "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true");
 	expect(&fake->cib, "no-quorum-policy", 4,
 	       "An inquorate partition keeps running its services: only fencing prevents them from running twice. "
-	       "If corosync.conf has two_node or a quorum device, run:",
+	       "Change that only if corosync.conf has two_node or a quorum device.",
 	       "pcs property set no-quorum-policy=stop", "crm configure property no-quorum-policy=stop");
 	assert_int_equal(fake->cib.note_count, 2);
 }
@@ -112,8 +111,7 @@ static void check_new_names(struct fake_cib *fake)
 	char *text = fake_cib_written(&fake->cib);
 
 	expect(&fake->cib, "stonith-enabled", 4,
-	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped. Once "
-	       "fencing devices are configured and tested, run:",
+	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped.",
 	       "pcs property set fencing-enabled=true", "crm configure property fencing-enabled=true");
 	assert_string_equal(fake_cib_note(&fake->cib, "stonith-enabled")->spelling, "fencing-enabled");
 	assert_non_null(strstr(text, "id=\"p2\" name=\"stonith-enabled\" value=\"false\""));

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#define SAVE "on a cluster node, run cibadmin --query > cib.xml"
+#define SAVE "on a cluster node, run " QUERY_SAVE_CIB
 
 struct format_signature {
 	const char *prefix; /* of a line, after any indentation */
@@ -29,18 +29,18 @@ static const struct format_signature signatures[] = {
 	{"<crm_config", "a CIB fragment", SAVE},
 	{"totem {", "a corosync.conf", SAVE},
 	{"totem{", "a corosync.conf", SAVE},
-	{"Corosync Nodes:", "the output of 'pcs config'", "pcs cluster cib cib.xml"},
-	{"Pacemaker Nodes:", "the output of 'pcs config'", "pcs cluster cib cib.xml"},
-	{"Stonith Devices:", "the output of 'pcs config'", "pcs cluster cib cib.xml"},
-	{"Location Constraints:", "the output of 'pcs config'", "pcs cluster cib cib.xml"},
-	{"pcs ", "pcs commands", "pcs cluster cib cib.xml"},
+	{"Corosync Nodes:", "the output of 'pcs config'", QUERY_SAVE_CIB_PCS},
+	{"Pacemaker Nodes:", "the output of 'pcs config'", QUERY_SAVE_CIB_PCS},
+	{"Stonith Devices:", "the output of 'pcs config'", QUERY_SAVE_CIB_PCS},
+	{"Location Constraints:", "the output of 'pcs config'", QUERY_SAVE_CIB_PCS},
+	{"pcs ", "pcs commands", QUERY_SAVE_CIB_PCS},
 	{"Cluster Summary:", "the output of crm_mon", SAVE},
 	{"Full List of Resources:", "the output of crm_mon", SAVE},
 	{"Full list of resources:", "the output of crm_mon", SAVE},
 	{"Last updated:", "the output of crm_mon", SAVE},
-	{"primitive ", "crmsh syntax", "crm configure save xml cib.xml"},
-	{"property ", "crmsh syntax", "crm configure save xml cib.xml"},
-	{"node ", "crmsh syntax", "crm configure save xml cib.xml"},
+	{"primitive ", "crmsh syntax", QUERY_SAVE_CIB_CRMSH},
+	{"property ", "crmsh syntax", QUERY_SAVE_CIB_CRMSH},
+	{"node ", "crmsh syntax", QUERY_SAVE_CIB_CRMSH},
 };
 
 static bool starts_with(const char *text, const char *end, const char *prefix)

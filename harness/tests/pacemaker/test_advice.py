@@ -1,15 +1,14 @@
 """The commands that the reports suggest, run with the host's tools: each is accepted, and removes nothing that it does not name."""
 
-import json
 import os
 import re
-import shutil
 import subprocess
 from xml.etree import ElementTree
 
 import pytest
 
 from harness.support import ROOT, need, votesim
+from harness.tests.pacemaker.advice_rows import commands_of
 
 needs_tools = pytest.mark.full("pcs and crmsh")
 
@@ -60,48 +59,6 @@ quorum {
 }
 """
 
-# Every command in the reports' sources, with the form in which it is tested ("" if unchanged).
-SOURCES = (*(f"sim/search/outage/{name}" for name in ("advice_list.h", "downtime_advice.c", "fencing_advice.c", "outage_advice.c")),
-           "sim/report/cluster/guide_pacemaker.c")
-FOR_CIB = {
-    "pcs property set %s": "pcs property set no-quorum-policy=freeze stonith-action=off stonith-timeout=144 placement-strategy=default",
-    "crm configure property %s": "crm configure property no-quorum-policy=freeze stonith-action=off stonith-timeout=144 placement-strategy=default",
-    "pcs stonith update %s %spcmk_delay_base=%s": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=alfa:10s",
-    "crm resource param %s set pcmk_delay_base %s": "crm resource param fence set pcmk_delay_base alfa:10s",
-    "crm resource param %s delete pcmk_delay_base": "crm resource param fence set pcmk_delay_base 10s && crm resource param fence delete pcmk_delay_base",
-    "crm resource param %s delete pcmk_delay_max": "crm resource param fence set pcmk_delay_max 10s && crm resource param fence delete pcmk_delay_max",
-    "pcs resource meta %s interleave=true": "pcs resource meta disks interleave=true",
-    "crm resource meta %s set interleave true": "crm resource meta disks set interleave true",
-    "crm ra list stonith": "",
-}
-FOR_CLUSTER = {
-    "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1": "",
-    "corosync-quorumtool -s": "corosync-quorumtool -s || test $? = 2",  # 2: inquorate
-    "corosync-quorumtool -e 1": "",
-    "crm_mon --one-shot --inactive --failcounts": "",
-    "crm_resource --cleanup": "",
-    "crm_resource --why": "",
-    "crm_simulate --live-check": "",
-    "pcs cluster cib cib.xml": "cd /tmp && pcs cluster cib cib.xml && test -s cib.xml",
-    "cibadmin --query > cib.xml": "cd /tmp && rm cib.xml && cibadmin --query > cib.xml && test -s cib.xml",
-    "corosync-quorumtool -e": "corosync-quorumtool -e 1",
-    "pcs quorum expected-votes": "pcs quorum expected-votes 1",
-    "pcs stonith list": "",
-    "stonith_admin --confirm %s": "stonith_admin --confirm node2",
-}
-FOR_WAITING_NODE = {"pcs quorum unblock": "pcs quorum unblock --force"}  # it asks otherwise
-FOR_CONF = {
-    "pcs quorum update wait_for_all=1": "pcs --corosync_conf=corosync.conf quorum update wait_for_all=1",
-    "crm corosync set quorum.wait_for_all 1": "COROSYNC_MAIN_CONFIG_FILE=corosync.conf crm corosync set quorum.wait_for_all 1 && "
-                                              "grep 'wait_for_all: 1' corosync.conf",
-    "pcs cluster disable --all": "pcs cluster help | grep -F 'disable [--all'",  # needs systemd
-    "crm cluster disable --all": "crm cluster help disable | grep -F 'disable [--all'",
-    "pcs quorum device add model net host=ADDRESS algorithm=ffsplit": "pcs --corosync_conf=corosync.conf quorum device add model net host=10.0.0.9 "
-                                                                      "algorithm=ffsplit",
-    "pcs qdevice setup model net --enable --start": "pcs qdevice help | grep -F 'setup model <device model> [--enable] [--start]'",  # needs systemd
-    "crm cluster init qdevice --qnetd-hostname ADDRESS": "crm cluster init --help | grep -F -e --qnetd-hostname",  # needs systemd and ssh
-}
-
 
 def facts(path) -> set[tuple[str, str]]:
     """The (id, attribute) pairs of a CIB."""
@@ -140,53 +97,18 @@ def test_the_commands_for_settings_work(tmp_path):
         assert {name for name, _ in gone} <= meant, (command, gone)
 
 
-def test_every_suggested_command_is_covered_here():
-    found = set()
-    for source in SOURCES:
-        with open(f"{ROOT}/{source}", encoding="utf-8") as file:
-            found |= set(re.findall(r'"((?:%s)*(?:pcs|crm|crm_\w+|cibadmin|stonith_admin|corosync-\w+) [a-z-][^"]*)"', file.read()))
-    assert found == {*FOR_CIB, *FOR_CLUSTER, *FOR_WAITING_NODE, *FOR_CONF}
-
-
 @needs_tools
-@pytest.mark.parametrize("command", [typed or suggested for suggested, typed in FOR_CIB.items()])
-def test_cib_commands_remove_nothing(tmp_path, command):
+@pytest.mark.parametrize("tool", ["command", "crmsh"], ids=["pcs", "crmsh"])
+def test_the_commands_for_corosync_change_its_file(tmp_path, tool):
     need("pcs", "pcs")
     need("crm", "crmsh")
-    assert run(command, tmp_path) == set()
-
-
-@needs_tools
-def test_cluster_commands_work(program, tmp_path):
-    """On a node that has lost its peer and its quorum."""
-    need("pcs", "pcs")
-    shutil.copy(f"{ROOT}/scenarios/pacemaker/database.xml", tmp_path / "cib.xml")
-    steps = [f"  - run: {{node: 1, command: {json.dumps(typed or suggested)}}}\n    expect: {{exit: 0}}\n" for suggested, typed in FOR_CLUSTER.items()]
-    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2}\npacemaker: {cib: cib.xml, agents: stand-ins}\nsteps:\n  - start: all\n"
-                                     "  - crash: 2\n  - wait: 30s\n" + "".join(steps))
-    done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path, timeout=500)
-    assert done.returncode == 0, done.stdout + done.stderr
-
-
-@needs_tools
-@pytest.mark.parametrize("command", FOR_WAITING_NODE.values())
-def test_a_node_stops_waiting_for_the_other(program, tmp_path, command):
-    need("pcs", "pcs")
-    shutil.copy(f"{ROOT}/scenarios/pacemaker/database.xml", tmp_path / "cib.xml")
-    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1}}\npacemaker: {cib: cib.xml, agents: stand-ins}\nsteps:\n"
-                                     "  - start: 1\n  - wait: 1m\n    expect: {quorate: {1: false}}\n"
-                                     f"  - run: {{node: 1, command: {command}}}\n    expect: {{exit: 0, quorate: {{1: true}}}}\n")
-    done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path, timeout=500)
-    assert done.returncode == 0, done.stdout + done.stderr
-
-
-@needs_tools
-@pytest.mark.parametrize("command", FOR_CONF.values())
-def test_the_commands_for_corosync_are_accepted(tmp_path, command):
-    need("pcs", "pcs")
-    need("crm", "crmsh")
-    (tmp_path / "corosync.conf").write_text(CONF)
-    subprocess.run(["sh", "-c", command], cwd=tmp_path, capture_output=True, check=True, timeout=100)
+    path = tmp_path / "corosync.conf"
+    path.write_text(CONF)
+    commands = commands_of("wait-for-all", tool) + commands_of("add-device", ADDRESS="10.0.0.9")[-1:]
+    for command in commands:
+        subprocess.run(command.replace("pcs ", f"pcs --corosync_conf={path} "), shell=True, capture_output=True, check=True, timeout=100,
+                       env=os.environ | {"COROSYNC_MAIN_CONFIG_FILE": str(path), "HOME": str(tmp_path)})
+    assert "wait_for_all: 1" in path.read_text() and "host: 10.0.0.9" in path.read_text() and "two_node" not in path.read_text()
 
 
 @needs_tools

@@ -37,6 +37,7 @@ static struct cib_note notes[] = {
 	 .id = "",
 	 .line = 8,
 	 .text = "Nothing ensures that an unreachable node is off.",
+	 .advice = {ADVICE_ENABLE_FENCING, {"prefix", "fencing"}},
 	 .pcs = "pcs property set fencing-enabled=true",
 	 .crmsh = "crm configure property fencing-enabled=true"},
 	{.kind = CIB_NOT_SIMULATED,

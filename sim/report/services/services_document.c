@@ -1,6 +1,7 @@
 /* The report on a CIB's resources as a document, and the comparison for --try. */
 #include <string.h>
 
+#include "sim/report/document/document_advice.h"
 #include "sim/report/services/services_report.h"
 
 #define GROUP_NAME_MAX 24u /* columns */
@@ -20,15 +21,27 @@ static void add_summary(struct outage_analysis *analysis, struct doc_node *doc, 
 		doc_paragraph(section, lines[i].bad ? DOC_BAD : DOC_PLAIN, "%s", lines[i].text);
 }
 
-void services_add_commands(struct outage_analysis *analysis, struct doc_node *item, uint32_t indent, const char *pcs,
-			   const char *crmsh)
+static enum advice_tools tools_of(const struct outage_analysis *analysis)
 {
-	bool differ = crmsh != NULL && strcmp(pcs, crmsh) != 0;
+	return analysis->outcome->cib.is_crmsh ? ADVICE_CRMSH : ADVICE_PCS_OR_CRMSH;
+}
 
-	if (!differ || !analysis->outcome->cib.is_crmsh)
-		doc_command(item, indent, escaped(analysis, pcs));
+void services_add_advice(const struct outage_analysis *analysis, struct doc_node *item, struct advice advice)
+{
+	if (advice.id != ADVICE_NONE)
+		doc_advice(item, 2, &advice, tools_of(analysis));
+}
+
+static void add_commands(struct outage_analysis *analysis, struct doc_node *item, const struct outage_advice *advice)
+{
+	bool differ = advice->crmsh != NULL && strcmp(advice->command, advice->crmsh) != 0;
+
+	doc_precondition(item, &advice->row);
+	if (!differ || tools_of(analysis) & ADVICE_PCS)
+		doc_command(item, 1, escaped(analysis, advice->command));
 	if (differ)
-		doc_command(item, indent, escaped(analysis, crmsh));
+		doc_command(item, 1, escaped(analysis, advice->crmsh));
+	doc_caveat(item, &advice->row);
 }
 
 /* ---- the configuration ---- */
@@ -50,8 +63,7 @@ static void add_settings(struct outage_analysis *analysis, struct doc_node *doc,
 				escaped(analysis, note->spelling ? note->spelling : note->code),
 				note->line ? analysis_format(analysis, " (line %u)", note->line) : "",
 				escaped(analysis, note->text));
-		if (note->pcs != NULL)
-			services_add_commands(analysis, item, 2, note->pcs, note->crmsh);
+		services_add_advice(analysis, item, note->advice);
 	}
 	if (warning != NULL)
 		doc_item(section, DOC_WARNING, "!", "%s: %s", escaped(analysis, analysis->outcome->conf_path),
@@ -117,9 +129,8 @@ static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
 		if (!is_about_groups(note))
 			continue;
 		doc_paragraph(doc->last, DOC_PLAIN, "%s%s", escaped(analysis, note->text),
-			      note->pcs ? " If that is not intended, add the constraint:" : "");
-		if (note->pcs != NULL)
-			services_add_commands(analysis, doc->last, 2, note->pcs, note->crmsh);
+			      note->advice.id ? " If that is not intended, add the constraint." : "");
+		services_add_advice(analysis, doc->last, note->advice);
 	}
 }
 
@@ -142,10 +153,10 @@ static void add_advice(struct outage_analysis *analysis, struct doc_node *item, 
 {
 	doc_paragraph(item, DOC_PLAIN, "What to do: %s", advice->part_count ? ADVICE_HAS_PARTS : advice->text);
 	if (advice->part_count == 0 && advice->command != NULL)
-		services_add_commands(analysis, item, 1, advice->command, advice->crmsh);
+		add_commands(analysis, item, advice);
 	for (uint32_t i = 0; i < advice->part_count; i++) {
 		doc_paragraph(item, DOC_PLAIN, "%s", advice->parts[i].text);
-		services_add_commands(analysis, item, 1, advice->parts[i].command, advice->parts[i].crmsh);
+		add_commands(analysis, item, &advice->parts[i]);
 	}
 }
 
@@ -257,7 +268,7 @@ static void add_limitations(struct outage_analysis *analysis, struct doc_node *d
 	if (!cib->has_status)
 		doc_paragraph(section, DOC_PLAIN,
 			      "The file has no status section, so a fail count that keeps a resource off a node "
-			      "is not seen. cibadmin --query includes it.");
+			      "is not seen. " QUERY_CIB " includes it.");
 	for (uint32_t i = 0; i < cib->note_count; i++) {
 		if (cib->notes[i].kind == CIB_SETTING || is_about_groups(&cib->notes[i]))
 			continue;

@@ -2,22 +2,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/shell_word.h"
 #include "sim/cib/cib_values.h"
 #include "sim/report/services/services_report.h"
 
 #define STICKINESS "resource-stickiness"
 #define USUAL_STICKINESS 100
 #define UNKNOWN_STICKINESS (-1)
-
-static const char *shell_word(struct outage_analysis *analysis, const char *word)
-{
-	char *quoted = shell_word_copy(word);
-
-	word = analysis_format(analysis, "%s", quoted);
-	free(quoted);
-	return word;
-}
 
 /* Fencing reboots a crashed node at once; without it, the return is a row of its own. */
 static bool moves_back(const struct outage_analysis *analysis, uint32_t group)
@@ -102,24 +92,23 @@ static void add_stickiness_commands(struct outage_analysis *analysis, struct doc
 {
 	const struct cib *cib = &analysis->outcome->cib;
 	bool has_own = cib_pair(cib, cib_by_id(cib->root, service->id), "meta_attributes", STICKINESS) != NULL;
-	const char *id = shell_word(analysis, has_own ? service->id : service->top);
 
-	services_add_commands(analysis, section, 2,
-			      analysis_format(analysis, "pcs resource meta %s " STICKINESS "=%d", id, value),
-			      analysis_format(analysis, "crm resource meta %s set " STICKINESS " %d", id, value));
+	services_add_advice(analysis, section,
+			    ADVICE(ADVICE_SET_META, "RESOURCE", has_own ? service->id : service->top, "NAME",
+				   STICKINESS, "VALUE", analysis_format(analysis, "%d", value)));
 }
 
 static void add_absolute_preference(struct outage_analysis *analysis, struct doc_node *section,
 				    const struct cib_element *constraint)
 {
-	const char *id = shell_word(analysis, cib_get(constraint, "id"));
+	const char *id = cib_get(constraint, "id");
 
-	doc_paragraph(
-		section, DOC_PLAIN,
-		"No finite stickiness exceeds the INFINITY with which the constraint %s prefers %s. To remove it:",
-		id, analysis_format(analysis, "%s", cib_get(constraint, "node")));
-	services_add_commands(analysis, section, 2, analysis_format(analysis, "pcs constraint delete %s", id),
-			      analysis_format(analysis, "crm configure delete %s", id));
+	doc_paragraph(section, DOC_PLAIN,
+		      "No finite stickiness exceeds the INFINITY with which the constraint %s prefers %s. You can "
+		      "remove it.",
+		      analysis_format(analysis, "%s", id),
+		      analysis_format(analysis, "%s", cib_get(constraint, "node")));
+	services_add_advice(analysis, section, ADVICE(ADVICE_DELETE_CONSTRAINT, "ID", id));
 }
 
 static void add_cause(struct outage_analysis *analysis, struct doc_node *section, const struct outage_group *group)

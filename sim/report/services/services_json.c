@@ -40,6 +40,7 @@ static void write_notes(struct json *json, const char *key, const struct outage_
 			json_text(json, "called", note->spelling ? note->spelling : note->code);
 			json_text(json, "pcs", note->pcs);
 			json_text(json, "crmsh", note->crmsh);
+			advice_write_json(json, "procedure", &note->advice);
 			json_bool(json, "for_now", note->temporary != NULL);
 		}
 		json_close(json, '}');
@@ -181,6 +182,13 @@ static void write_finding(struct json *json, struct outage_analysis *analysis, c
 	json_text(json, "advice", advice.text);
 	json_text(json, "command", advice.command);
 	json_text(json, "crmsh", advice.crmsh ? advice.crmsh : advice.command);
+	json_open(json, "procedures", '[');
+	for (uint32_t i = 0; i < advice.part_count; i++)
+		if (advice.parts[i].row.id != ADVICE_NONE)
+			advice_write_json(json, NULL, &advice.parts[i].row);
+	if (advice.row.id != ADVICE_NONE)
+		advice_write_json(json, NULL, &advice.row);
+	json_close(json, ']');
 	if (finding->trial == ADVICE_HELPS)
 		json_bool(json, "helps", true);
 	else

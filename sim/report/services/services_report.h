@@ -17,9 +17,8 @@ struct doc_node *services_comparison(struct outage_analysis *now, struct outage_
 void services_add_impact(struct outage_analysis *analysis, struct doc_node *doc, const char *heading);
 /* For each group that moves back to a returning node: the settings behind that, and the commands that change them. */
 void services_add_failback_causes(struct outage_analysis *analysis, struct doc_node *section);
-/* XML does not show which tool its user has, so it gets the commands of both. */
-void services_add_commands(struct outage_analysis *analysis, struct doc_node *item, uint32_t indent, const char *pcs,
-			   const char *crmsh);
+/* With the commands of the tools that the user may have. ADVICE_NONE adds nothing. */
+void services_add_advice(const struct outage_analysis *analysis, struct doc_node *item, struct advice advice);
 /* The text of one cell. */
 const char *impact_text(struct outage_analysis *analysis, uint32_t row, uint32_t group);
 

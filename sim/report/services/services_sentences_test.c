@@ -645,13 +645,15 @@ static void devices_that_exist_need_only_be_enabled(void **unused)
 	struct sample sample = {
 		SPLIT, .is_unfenced = true, .placements = {{IP, A, S(10), END, false}, {IP, B, S(70), END, false}},
 		.overlaps = {{IP, 3, S(70), END, true}},
-		.note = {.code = "stonith-enabled", .id = "", .text = "", .pcs = "pcs enable", .crmsh = ""}};
+		.note = {.code = "stonith-enabled", .id = "", .text = "", .advice = {.id = ADVICE_ENABLE_FENCING}}};
 	struct cib_element *device = add_primitive(&reading, &sample, "fence");
 
 	(void)unused;
 	expect(&sample, true, "pcs stonith list");
 	cib_set(&reading, device, "class", "stonith");
-	expect(&sample, true, "Test the devices, then enable fencing: pcs enable");
+	expect(&sample, true,
+	       "in a split. Each node must have a fencing device that you have tested. pcs property set "
+	       "stonith-enabled=true");
 	expect(&sample, true, "--try 'property stonith-enabled=true' --try 'delay a=10'");
 	arena_free(reading.arena.blocks);
 }
@@ -739,9 +741,8 @@ static void a_promotable_clone_is_promoted_twice_or_not_at_all(void **unused)
 
 static void a_user_of_crmsh_gets_no_pcs_commands(void **unused)
 {
-	struct sample sample = {
-		TWICE(IP), .is_unfenced = true,
-		.note = {.code = "other", .id = "", .text = "", .pcs = "pcs fix", .crmsh = "crm fix"}};
+	struct sample sample = {TWICE(IP), .is_unfenced = true,
+				.note = {.code = "other", .id = "", .text = "", .advice = {.id = ADVICE_CLEAR_MOVE}}};
 
 	(void)unused;
 	expect(&sample, true, "agents: pcs stonith list crm ra list stonith");
@@ -789,7 +790,9 @@ static void the_quorum_policy_suits_the_cluster(void **unused)
 	sample.placements[2] = (struct outcome_placement){DNS, A, S(10), END, false};
 	sample.pair_quorum = PAIR_TWO_NODE;
 	services[DNS].agent = "ocf:pacemaker:controld";
-	expect(&sample, true, "freeze instead: pcs property set no-quorum-policy=freeze");
+	expect(&sample, true,
+	       "freeze instead. The cluster must have quorum now, or the new policy takes effect at once. pcs "
+	       "property set no-quorum-policy=freeze");
 	services[DNS].agent = "ocf:x:y";
 }
 
@@ -887,7 +890,8 @@ static void a_failback_comes_with_its_cause_and_a_command(void **unused)
 	cib_set(&reading, location, "node", "a");
 	cib_set(&reading, location, "score", "INFINITY");
 	expect(&sample, true,
-	       "INFINITY with which the constraint home prefers a. To remove it: pcs constraint delete home crm "
+	       "INFINITY with which the constraint home prefers a. You can remove it. Resources may start, restart "
+	       "or move at once. pcs constraint delete home crm "
 	       "configure delete home ip has no resource-stickiness.");
 	pair = cib_add(&reading, cib_add(&reading, primitive, "meta_attributes", 0), "nvpair", 0);
 	cib_set(&reading, pair, "name", "resource-stickiness");
@@ -912,11 +916,12 @@ static void a_missing_colocation_comes_with_its_commands(void **unused)
 					 .code = CIB_NOTE_LOOSE_CLONE,
 					 .id = "webs",
 					 .text = "Loose.",
-					 .pcs = "pcs add",
-					 .crmsh = "crm add"}};
+					 .advice = {.id = ADVICE_COLOCATE}}};
 
 	(void)unused;
-	expect(&sample, true, "Loose. If that is not intended, add the constraint: pcs add crm add");
+	expect(&sample, true,
+	       "Loose. If that is not intended, add the constraint. Resources may start, restart or move at once. "
+	       "pcs constraint colocation add RESOURCE with PRIMARY crm configure colocation");
 }
 
 int main(void)

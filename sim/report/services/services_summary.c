@@ -239,16 +239,12 @@ static void add_crash(struct summary_lines *lines)
 	if (*down && !headline_is_of_crash(analysis))
 		add_line(lines, true, analysis_format(analysis, "A node crash can leave %s down.", down));
 	if (*stuck)
-		add_line(
-			lines, true,
-			analysis_format(
-				analysis,
-				"NO FAILOVER for %s: after a crash, no other node fully took over. The downtime "
-				"ended only because fencing rebooted the crashed node.%s",
-				stuck,
-				*reasons
-					? reasons
-					: " crm_simulate --live-check --show-scores shows which nodes are allowed."));
+		add_line(lines, true,
+			 analysis_format(
+				 analysis,
+				 "NO FAILOVER for %s: after a crash, no other node fully took over. The downtime "
+				 "ended only because fencing rebooted the crashed node.%s",
+				 stuck, *reasons ? reasons : " " QUERY_SCORES " shows which nodes are allowed."));
 	if (downtime.count)
 		add_line(lines, false,
 			 analysis_format(analysis,

@@ -20,38 +20,27 @@ static inline struct outage_advice text_only(const char *phrase)
 	return (struct outage_advice){.text = phrase};
 }
 
-/* Advice with an optional command and --try argument. */
-static inline struct outage_advice suggest(const char *phrase, const char *command, const char *change)
+/* With a command that only reads. */
+static inline struct outage_advice ask(const char *phrase, const char *query)
 {
-	return (struct outage_advice){.text = phrase, .command = command, .change = change};
+	return (struct outage_advice){.text = phrase, .command = query};
 }
 
-/* The same for a command that pcs and crmsh spell differently. */
-static inline struct outage_advice configure(const char *phrase, const char *pcs, const char *crmsh,
-					     const char *change)
-{
-	return (struct outage_advice){.text = phrase, .command = pcs, .crmsh = crmsh, .change = change};
-}
-
-static inline struct outage_advice set_property(struct outage_analysis *analysis, const char *phrase,
-						const char *assignment)
-{
-	return configure(phrase, analysis_format(analysis, "pcs property set %s", assignment),
-			 analysis_format(analysis, "crm configure property %s", assignment),
-			 analysis_format(analysis, "property %s", assignment));
-}
-
-/* Appends a command to a chain, which may be "". */
+/* Appends a command to a chain, which may be "" or NULL. */
 static inline const char *and_then(struct outage_analysis *analysis, const char *chain, const char *command)
 {
-	return analysis_format(analysis, "%s%s%s", chain, *chain ? " && " : "", command);
+	return analysis_format(analysis, "%s%s%s", chain ? chain : "", chain && *chain ? " && " : "", command);
 }
 
-/* A command that recovers from the failure once it has happened. */
-static inline struct outage_advice manual_recovery(const char *phrase, const char *command)
-{
-	return (struct outage_advice){.text = phrase, .command = command, .recovers = true};
-}
+/* ---- outage_advice.c ---- */
+
+/* Appends the row's commands. All rows of one advice must have the same precondition. */
+void append_commands(struct outage_analysis *analysis, struct outage_advice *advice, struct advice row);
+/* change: the equivalent argument of --try, or NULL. */
+struct outage_advice configure(struct outage_analysis *analysis, const char *phrase, struct advice row,
+			       const char *change);
+struct outage_advice set_property(struct outage_analysis *analysis, const char *phrase, enum advice_id id,
+				  const char *name, const char *value);
 
 static inline const struct outcome_run *run_of(const struct outage_analysis *analysis,
 					       const struct outage_finding *finding)

@@ -68,10 +68,9 @@ const char *quote_scheduler(struct outage_analysis *analysis, const struct outag
 
 struct outage_advice advise_unknown(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	return suggest(analysis_format(analysis,
-				       "votesim does not know the cause.%s On a surviving node, ask Pacemaker:",
-				       quote_scheduler(analysis, finding)),
-		       "crm_resource --why", NULL);
+	return ask(analysis_format(analysis, "votesim does not know the cause.%s On a surviving node, ask Pacemaker:",
+				   quote_scheduler(analysis, finding)),
+		   QUERY_WHY_STOPPED);
 }
 
 /* The nodes that have crashed or been isolated, up to and including the finding's event. */
@@ -86,28 +85,33 @@ static uint32_t hit_nodes(const struct outage_analysis *analysis, const struct o
 	return nodes;
 }
 
-/* The commands that confirm to Pacemaker that these nodes are off. */
-static const char *confirm(struct outage_analysis *analysis, uint32_t nodes)
+/* Advice that recovers from the failure once it has happened. Appends the commands that confirm that these nodes are off. */
+static struct outage_advice confirm(struct outage_analysis *analysis, struct outage_advice advice, uint32_t nodes)
 {
-	const char *text = "";
-
 	for (uint32_t node = 0; node < analysis->outcome->node_count; node++)
 		if (nodes >> node & 1)
-			text = and_then(analysis, text,
-					analysis_format(analysis, "stonith_admin --confirm %s",
-							analysis->outcome->nodes[node]));
-	return text;
+			append_commands(analysis, &advice,
+					ADVICE(ADVICE_CONFIRM_FENCING, "NODE", analysis->outcome->nodes[node]));
+	advice.recovers = true;
+	return advice;
+}
+
+/* recovers: the command alone is enough. */
+static struct outage_advice clean_up(struct outage_analysis *analysis, const char *phrase,
+				     const struct cib_service *service, bool recovers)
+{
+	struct outage_advice advice =
+		configure(analysis, phrase, ADVICE(ADVICE_CLEAN_UP, "RESOURCE", service->id), NULL);
+
+	advice.recovers = recovers;
+	return advice;
 }
 
 static struct outage_advice advise_one_back(struct outage_analysis *analysis, const struct outage_finding *finding,
 					    uint32_t node)
 {
-	static const char *const to_quorum[] = {[LONE_WAITS] = "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
-						[LONE_QUORATE] = "",
-						[LONE_ASKS_DEVICE] = "",
-						[LONE_INQUORATE] = "corosync-quorumtool -e 1"};
 	uint32_t others = ((1u << analysis->outcome->node_count) - 1) & ~(1u << node);
-	const char *command = finding->lacks_quorum ? to_quorum[analysis->outcome->lone_node] : "";
+	struct outage_advice advice = {0};
 
 	if (analysis->outcome->node_count > 2 && finding->lacks_quorum)
 		return text_only(
@@ -118,31 +122,30 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, co
 						  "One node out of %u has no quorum, so it starts nothing. Start "
 						  "more nodes, until they have more than half of the expected votes.",
 						  analysis->outcome->node_count));
-	if (analysis->outcome->fences)
-		command = and_then(analysis, command, confirm(analysis, others));
-	if (analysis->outcome->fences && analysis->outcome->node_count == 2 && !finding->lacks_quorum)
-		return manual_recovery(analysis_format(analysis,
-						       "%s waits until it has fenced the other node, and no device "
-						       "did so%s. Start the other node too. Only if you are "
-						       "sure that it is off, run this on %s:",
-						       analysis->nodes[node],
-						       nodes_with_only_a_bmc(analysis->outcome) & others
-							       ? "; a BMC without power cannot"
-							       : "",
-						       analysis->nodes[node]),
-				       command);
-	if (*command == '\0')
+	if (finding->lacks_quorum && analysis->outcome->lone_node == LONE_WAITS)
+		append_commands(analysis, &advice, ADVICE(ADVICE_END_WAIT));
+	else if (finding->lacks_quorum && analysis->outcome->lone_node == LONE_INQUORATE)
+		append_commands(analysis, &advice, ADVICE(ADVICE_EXPECTED_VOTES, "VOTES", "1"));
+	advice = confirm(analysis, advice, analysis->outcome->fences ? others : 0);
+	advice.command = advice.crmsh; /* which needs neither tool, and asks no question */
+	if (advice.command == NULL)
 		return advise_unknown(analysis, finding);
-	return manual_recovery(
-		analysis_format(
+	if (analysis->outcome->node_count == 2 && !finding->lacks_quorum)
+		advice.text = analysis_format(
 			analysis,
+			"%s waits until it has fenced the other node, and no device "
+			"did so%s. Start the other node too, or run the command below on %s.",
+			analysis->nodes[node],
+			nodes_with_only_a_bmc(analysis->outcome) & others ? "; a BMC without power cannot" : "",
+			analysis->nodes[node]);
+	else
+		advice.text = analysis_format(
+			analysis, "A node that boots alone %s, or run the command below on %s.",
 			analysis->outcome->node_count == 2
-				? "A node that boots alone has no quorum, so it waits for the other. "
-				  "Start the other node too. Only if you are sure that it is off, run this on %s:"
-				: "A node that boots alone cannot know whether the others are running, so it waits. "
-				  "Start them too. Only if you are sure that they are off, run this on %s:",
-			analysis->nodes[node]),
-		command);
+				? "has no quorum, so it waits for the other. Start the other node too"
+				: "cannot know whether the others are running, so it waits. Start them too",
+			analysis->nodes[node]);
+	return advice;
 }
 
 bool outage_reaches_threshold(const struct outcome *outcome, uint32_t service, uint32_t failures)
@@ -190,16 +193,17 @@ static struct outage_advice advise_placement(struct outage_analysis *analysis, c
 static struct outage_advice advise_monitor(struct outage_analysis *analysis, const struct cib_service *service)
 {
 	return configure(
+		analysis,
 		analysis_format(
 			analysis,
 			service->new_monitor.is_second ? "The failure goes undetected because the monitor of %s is "
-							 "disabled. Enable it, or add another:"
+							 "disabled. Enable it, or add another."
 			: service->kind == CIB_PROMOTABLE
 				? "The failure goes undetected because the promoted instance of %s has no "
-				  "monitor; a monitor without a role checks only unpromoted instances. Add one:"
-				: "The failure goes undetected because %s has no monitor. Add one:",
+				  "monitor; a monitor without a role checks only unpromoted instances. Add one."
+				: "The failure goes undetected because %s has no monitor. Add one.",
 			service->id),
-		service->new_monitor.pcs, service->new_monitor.crmsh,
+		service->new_monitor.advice,
 		analysis_format(analysis, "monitor %s=%u", service->id, service->new_monitor.interval_s));
 }
 
@@ -236,37 +240,40 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 	if (service->monitor_ms == 0)
 		return advise_monitor(analysis, service);
 	if (text_is_in(on_fail, without_restart))
-		return manual_recovery(analysis_format(analysis,
-						       "Pacemaker does not restart it because its monitor has "
-						       "on-fail=%s%s. After fixing the cause, run:",
-						       on_fail,
-						       line ? analysis_format(analysis, " (line %u)", line) : ""),
-				       "crm_resource --cleanup");
+		return clean_up(analysis,
+				analysis_format(analysis,
+						"Pacemaker does not restart it because its monitor has "
+						"on-fail=%s%s.",
+						on_fail, line ? analysis_format(analysis, " (line %u)", line) : ""),
+				service, true);
 	if (hangs && stop_has_on_fail(analysis->outcome, event->service, "ignore"))
 		return text_only(STOP_IS_IGNORED);
 	if (hangs && stop_has_on_fail(analysis->outcome, event->service, "block"))
-		return suggest("Its stop operation has on-fail=block, so Pacemaker neither fences the node nor "
-			       "starts the resource elsewhere. Stop the resource manually, then run:",
-			       "crm_resource --cleanup", NULL);
+		return clean_up(analysis,
+				"Its stop operation has on-fail=block, so Pacemaker neither fences the node nor "
+				"starts the resource elsewhere. Stop the resource manually.",
+				service, false);
 	if (!outage_hits_instance(event) && outage_reaches_threshold(analysis->outcome, event->service, event->times))
-		return manual_recovery(
+		return clean_up(
+			analysis,
 			analysis_format(
 				analysis,
 				"It has failed too often on one node (migration-threshold), and no other node "
-				"took over. %s After fixing the cause, run:",
+				"took over. %s",
 				why_none_took_over(analysis, event->service)),
-			"crm_resource --cleanup");
+			service, true);
 	if (!hangs || (fenced_nodes(analysis, finding) | confirmed_nodes(analysis, finding)) != 0)
 		return advise_placement(analysis, finding);
 	if (!analysis->outcome->fences)
 		return with_fencing(
 			analysis,
 			"A resource that fails to stop is not started elsewhere, until you stop it manually "
-			"and run crm_resource --cleanup. ",
+			"and clean up its failure. ",
 			"Pacemaker fences the node instead");
-	return suggest("A resource that fails to stop is not started elsewhere, and no device has fenced the node. "
-		       "Stop the resource manually, then run:",
-		       "crm_resource --cleanup", NULL);
+	return clean_up(analysis,
+			"A resource that fails to stop is not started elsewhere, and no device has fenced the node. "
+			"Stop the resource manually.",
+			service, false);
 }
 
 /* A temporary state that makes Pacemaker leave resources alone, or NULL. */
@@ -364,26 +371,29 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 	if (event->kind == OUTAGE_SERVICE_FAILS)
 		return advise_service_failure(analysis, finding, event);
 	if (analysis->outcome->fences && unfenced != NULL)
-		return manual_recovery(
-			analysis_format(analysis,
-					"Pacemaker waits until fencing confirms that the node is off, but no device "
-					"can fence it. %s If you are sure that the node is off, confirm it manually:",
-					unfenced),
-			confirm(analysis, hit));
+		return confirm(analysis,
+			       text_only(analysis_format(
+				       analysis,
+				       "Pacemaker waits until fencing confirms that the node is off, but no device "
+				       "can fence it. %s You can confirm it manually.",
+				       unfenced)),
+			       hit);
 	if (awaits_fencing && !has_silent_devices(events, finding->event))
-		return manual_recovery(
-			"Pacemaker waits until fencing confirms that the node is off, and no device did so. "
-			"Check the devices' timeouts, the fencing levels, and that the remaining nodes reach the "
-			"devices. If you are sure that the node is off, confirm it manually:",
-			confirm(analysis, hit));
+		return confirm(
+			analysis,
+			text_only(
+				"Pacemaker waits until fencing confirms that the node is off, and no device did so. "
+				"Check the devices' timeouts, the fencing levels, and that the remaining nodes reach "
+				"the "
+				"devices. You can confirm it manually."),
+			hit);
 	if (awaits_fencing)
-		return manual_recovery(
-			analysis_format(
-				analysis,
-				"Pacemaker waits until fencing confirms that the node is off. %s If you are sure "
-				"that the node is off, confirm it manually:",
-				describe_fallback(analysis->outcome, hit)),
-			confirm(analysis, hit));
+		return confirm(analysis,
+			       text_only(analysis_format(analysis,
+							 "Pacemaker waits until fencing confirms that the node is "
+							 "off. %s You can confirm it manually.",
+							 describe_fallback(analysis->outcome, hit))),
+			       hit);
 	return advise_placement(analysis, finding);
 }
 
@@ -397,11 +407,12 @@ static void advise_ordering(struct outage_analysis *analysis, const struct outag
 		if (strcmp(cib->notes[i].code, "two-way-order") == 0)
 			add_advice(candidates,
 				   guess(configure(
+					   analysis,
 					   analysis_format(analysis,
 							   "Pacemaker schedules the move but deadlocks, because the "
 							   "ordering constraint %s also applies in reverse.",
 							   cib->notes[i].id),
-					   cib->notes[i].pcs, cib->notes[i].crmsh,
+					   cib->notes[i].advice,
 					   analysis_format(analysis, "one-way %s", cib->notes[i].id))));
 }
 
@@ -440,9 +451,8 @@ static void advise_capacity(struct outage_analysis *analysis, const struct outag
 			   guess(set_property(analysis,
 					      "The remaining nodes lack the capacity for all resources. Increase "
 					      "their capacity or run fewer resources; priority decides which are "
-					      "placed first. Only if a node can in fact carry the extra load, make "
-					      "Pacemaker ignore utilization:",
-					      "placement-strategy=default")));
+					      "placed first. Or make Pacemaker ignore utilization.",
+					      ADVICE_IGNORE_UTILIZATION, "placement-strategy", "default")));
 }
 
 /* Pacemaker 2.1.5 gives up a fencing after 1.2 times stonith-timeout, even while it waits for a watchdog. */
@@ -465,17 +475,19 @@ static void advise_watchdog_wait(struct outage_analysis *analysis, const struct 
 					   "Fencing by watchdog takes %s-watchdog-timeout (%u s), but "
 					   "Pacemaker gives up earlier, because %s-timeout is %u s. Raise it:",
 					   name, wait_s, name, timeout_s),
-			   analysis_format(analysis, "%s-timeout=%u", name, enough_s))));
+			   ADVICE_SET_PROPERTY, analysis_format(analysis, "%s-timeout", name),
+			   analysis_format(analysis, "%u", enough_s))));
 }
 
 /* For a recovery command whose trial has failed: the reason for the command still holds. */
 static struct outage_advice with_too_little_capacity(struct outage_analysis *analysis, struct outage_advice recovery)
 {
-	return suggest(analysis_format(analysis,
-				       "The command below was not enough in the simulation; the remaining nodes may "
-				       "lack the capacity (utilization). %s",
-				       recovery.text),
-		       recovery.command, NULL);
+	recovery.text = analysis_format(analysis,
+					"The command below was not enough in the simulation; the remaining nodes may "
+					"lack the capacity (utilization). %s",
+					recovery.text);
+	recovery.recovers = false;
+	return recovery;
 }
 
 /* For a recovery command whose trial has failed: if fencing cannot work, another node would wait for it too. */
@@ -489,8 +501,9 @@ static struct outage_advice with_pinned_service(struct outage_analysis *analysis
 	    (!has_silent_devices(events, finding->event) &&
 	     why_unfenced(analysis->outcome, hit_nodes(analysis, finding)) == NULL))
 		return text_only(pinned);
-	return suggest(analysis_format(analysis, "%s That alone is not enough: %s", pinned, recovery.text),
-		       recovery.command, NULL);
+	recovery.text = analysis_format(analysis, "%s That alone is not enough: %s", pinned, recovery.text);
+	recovery.recovers = false;
+	return recovery;
 }
 
 void advise_downtime(struct outage_analysis *analysis, const struct outage_finding *finding,

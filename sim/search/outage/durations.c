@@ -173,7 +173,7 @@ static double seconds_of(const struct outcome *outcome, const struct cib_service
 	return DEFAULT_S;
 }
 
-/* `pcs resource update ... op` drops every option that is not repeated. */
+/* The options of the operation that the advice must repeat. */
 static const char *other_options(struct reading *reading, const struct cib_element *resource, const char *action)
 {
 	const char *options = "";
@@ -217,10 +217,10 @@ static void warn_of_timeouts(struct reading *reading, struct outcome *outcome, c
 					? " Stopping it while it runs then gets the node fenced, also for a standby "
 					  "or a move."
 					: "");
-		note->pcs = take_format(reading, "pcs resource update %s op %s timeout=%.0fs%s",
-					cib_shell_word(reading, service->id), actions[i], 2 * seconds,
-					other_options(reading, resource, actions[i]));
-		note->crmsh = take_format(reading, "crm configure edit %s", cib_shell_word(reading, service->id));
+		cib_advise(reading, note,
+			   ADVICE(ADVICE_SET_TIMEOUT, "RESOURCE", service->id, "ACTION", actions[i], "SECONDS",
+				  take_format(reading, "%.0f", 2 * seconds), "options",
+				  other_options(reading, resource, actions[i])));
 	}
 }
 

@@ -60,20 +60,20 @@ struct outage_advice with_fencing(struct outage_analysis *analysis, const char *
 	struct outage_advice advice;
 
 	if (!has_devices) {
-		advice = configure(
-			analysis_format(
-				analysis,
-				"%sConfigure fencing, so that %s.%s Choose one of the available fence agents:",
-				before, purpose, delay),
-			"pcs stonith list", "crm ra list stonith", "fencing");
+		advice = ask(analysis_format(
+				     analysis,
+				     "%sConfigure fencing, so that %s.%s Choose one of the available fence agents:",
+				     before, purpose, delay),
+			     QUERY_FENCE_AGENTS_PCS);
+		advice.crmsh = QUERY_FENCE_AGENTS_CRMSH;
+		advice.change = "fencing";
 		advice.needs_devices = true;
 		return advice;
 	}
-	advice = configure(analysis_format(analysis,
-					   "%sUse the fencing devices that the CIB has, so that %s.%s Test the "
-					   "devices, then enable fencing:",
+	advice = configure(analysis,
+			   analysis_format(analysis, "%sUse the fencing devices that the CIB has, so that %s.%s",
 					   before, purpose, delay),
-			   disabled->pcs, disabled->crmsh, "property stonith-enabled=true");
+			   disabled->advice, "property stonith-enabled=true");
 	if (needs_delay)
 		advice.also[0] = analysis_format(analysis, "delay %s=10", outcome->nodes[winner_of(analysis)]);
 	return advice;
@@ -100,25 +100,14 @@ static void set_delay(struct outage_analysis *analysis, struct outage_advice *ad
 		      const char *base)
 {
 	const struct cib *cib = &analysis->outcome->cib;
-	bool has_max = has_parameter(cib, device, "pcmk_delay_max");
 
-	if (*base == '\0' && !has_max && !has_parameter(cib, device, "pcmk_delay_base"))
-		return;
-	advice->command = and_then(analysis, advice->command,
-				   analysis_format(analysis, "pcs stonith update %s %spcmk_delay_base=%s", device,
-						   has_max ? "pcmk_delay_max= " : "", base));
-	if (has_max)
-		advice->crmsh =
-			and_then(analysis, advice->crmsh,
-				 analysis_format(analysis, "crm resource param %s delete pcmk_delay_max", device));
-	if (*base != '\0')
-		advice->crmsh = and_then(
-			analysis, advice->crmsh,
-			analysis_format(analysis, "crm resource param %s set pcmk_delay_base %s", device, base));
-	else if (has_parameter(cib, device, "pcmk_delay_base"))
-		advice->crmsh =
-			and_then(analysis, advice->crmsh,
-				 analysis_format(analysis, "crm resource param %s delete pcmk_delay_base", device));
+	if (has_parameter(cib, device, "pcmk_delay_max"))
+		append_commands(analysis, advice,
+				ADVICE(ADVICE_DELETE_DEVICE_PARAMETER, "DEVICE", device, "NAME", "pcmk_delay_max"));
+	if (*base != '\0' || has_parameter(cib, device, "pcmk_delay_base"))
+		append_commands(analysis, advice,
+				ADVICE(*base != '\0' ? ADVICE_SET_DEVICE_PARAMETER : ADVICE_DELETE_DEVICE_PARAMETER,
+				       "DEVICE", device, "NAME", "pcmk_delay_base", "VALUE", base));
 }
 
 /* Delays every device that can fence the winner, because Pacemaker may use any. Other delays would use up its head start. */
@@ -176,8 +165,7 @@ static struct outage_advice advise_delay(struct outage_analysis *analysis, uint3
 {
 	const struct outcome *outcome = analysis->outcome;
 	bool needs_device = lacks_delay_by_node(outcome, node);
-	struct outage_advice advice =
-		configure(NULL, "", "", analysis_format(analysis, "delay %s=10", outcome->nodes[node]));
+	struct outage_advice advice = {.change = analysis_format(analysis, "delay %s=10", outcome->nodes[node])};
 
 	if (needs_device)
 		advice.text =
@@ -200,17 +188,16 @@ static struct outage_advice advise_delay(struct outage_analysis *analysis, uint3
 	return advice;
 }
 
-static void advise_wait_for_all(const struct outage_analysis *analysis, struct advice_list *candidates)
+static void advise_wait_for_all(struct outage_analysis *analysis, struct advice_list *candidates)
 {
+	struct outage_advice advice = configure(analysis,
+						"With two_node and wait_for_all: 0, a rebooted node is quorate alone "
+						"and fences the other. Set wait_for_all: 1 in corosync.conf.",
+						ADVICE(ADVICE_WAIT_FOR_ALL), CIB_WAIT_FOR_ALL);
+
+	advice.needs_stopped_cluster = true;
 	if (analysis->outcome->lone_node == LONE_QUORATE)
-		add_advice(candidates, (struct outage_advice){
-					       .text = "With two_node and wait_for_all: 0, a rebooted node is "
-						       "quorate alone and fences the other. Set wait_for_all: 1 "
-						       "in corosync.conf on all nodes, while the cluster is stopped:",
-					       .command = "pcs quorum update wait_for_all=1",
-					       .crmsh = "crm corosync set quorum.wait_for_all 1",
-					       .change = CIB_WAIT_FOR_ALL,
-					       .needs_stopped_cluster = true});
+		add_advice(candidates, advice);
 }
 
 /* Two nodes that need each other for quorum cannot do without no-quorum-policy=ignore. */
@@ -253,17 +240,18 @@ void advise_fence_loop(struct outage_analysis *analysis, const struct outage_fin
 			   set_property(analysis,
 					"Keep a fenced node from rejoining by itself: do not start the cluster at "
 					"boot, or make fencing power the node off:",
-					"stonith-action=off"));
-		add_advice(candidates, configure("Do not start the cluster at boot, so that a fenced node stays out "
-						 "until the network is repaired:",
-						 "pcs cluster disable --all", "crm cluster disable --all", NULL));
+					ADVICE_SET_PROPERTY, "stonith-action", "off"));
+		add_advice(candidates, configure(analysis,
+						 "Do not start the cluster at boot, so that a fenced node stays out "
+						 "until the network is repaired.",
+						 ADVICE(ADVICE_NO_START_AT_BOOT), NULL));
 		return;
 	}
-	add_advice(candidates, suggest(analysis_format(analysis,
-						       "votesim does not know the cause.%s Keep the node out of the "
-						       "cluster until it is fixed. To see what fails:",
-						       quote_scheduler(analysis, finding)),
-				       "crm_mon --one-shot --inactive --failcounts", NULL));
+	add_advice(candidates, ask(analysis_format(analysis,
+						   "votesim does not know the cause.%s Keep the node out of the "
+						   "cluster until it is fixed. To see what fails:",
+						   quote_scheduler(analysis, finding)),
+				   QUERY_RESOURCES));
 }
 
 static bool has_only_a_bmc(const struct cib *cib, const char *node)

@@ -1,8 +1,36 @@
 /* Collects the candidates of advice for a finding, and selects one. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
 #include "sim/search/outage/advice_list.h"
+
+void append_commands(struct outage_analysis *analysis, struct outage_advice *advice, struct advice row)
+{
+	char *pcs = advice_commands(&row, ADVICE_PCS), *crmsh = advice_commands(&row, ADVICE_CRMSH);
+
+	advice->row = row;
+	advice->command = and_then(analysis, advice->command, pcs);
+	advice->crmsh = and_then(analysis, advice->crmsh, crmsh);
+	free(pcs);
+	free(crmsh);
+}
+
+struct outage_advice configure(struct outage_analysis *analysis, const char *phrase, struct advice row,
+			       const char *change)
+{
+	struct outage_advice advice = {.text = phrase, .change = change};
+
+	append_commands(analysis, &advice, row);
+	return advice;
+}
+
+struct outage_advice set_property(struct outage_analysis *analysis, const char *phrase, enum advice_id id,
+				  const char *name, const char *value)
+{
+	return configure(analysis, phrase, ADVICE(id, "NAME", name, "VALUE", value),
+			 analysis_format(analysis, "property %s=%s", name, value));
+}
 
 static void advise_requires(struct outage_analysis *analysis, const struct outage_finding *finding,
 			    struct advice_list *candidates)
@@ -67,7 +95,10 @@ static void advise_clone_restart(struct outage_analysis *analysis, const struct 
 				 struct advice_list *candidates)
 {
 	const struct cib *cib = &analysis->outcome->cib;
-	const char *pcs = "", *crmsh = "", *name = "";
+	struct outage_advice advice = {
+		.text = "Make each clone instance depend only on the instances on its own node:",
+		.change = "interleave"};
+	const char *name = "";
 
 	for (uint32_t group = 0; group < analysis->group_count; group++)
 		for (uint32_t i = 0;
@@ -80,17 +111,13 @@ static void advise_clone_restart(struct outage_analysis *analysis, const struct 
 			    cib_is_true(cib_value(cib, clone, "meta_attributes", "interleave")))
 				continue;
 			name = service->top;
-			pcs = and_then(analysis, pcs,
-				       analysis_format(analysis, "pcs resource meta %s interleave=true", name));
-			crmsh = and_then(analysis, crmsh,
-					 analysis_format(analysis, "crm resource meta %s set interleave true", name));
+			append_commands(
+				analysis, &advice,
+				ADVICE(ADVICE_SET_META, "RESOURCE", name, "NAME", "interleave", "VALUE", "true"));
 		}
-	if (*pcs != '\0')
-		add_advice(candidates,
-			   configure("Make each clone instance depend only on the instances on its own node:", pcs,
-				     crmsh, "interleave"));
-	add_advice(candidates,
-		   suggest("Ask Pacemaker what it would restart, and why:", "crm_simulate --live-check", NULL));
+	if (advice.command != NULL)
+		add_advice(candidates, advice);
+	add_advice(candidates, ask("Ask Pacemaker what it would restart, and why:", QUERY_NEXT_ACTIONS));
 }
 
 static void advise_stale_data(struct outage_analysis *analysis, const struct outage_finding *finding,

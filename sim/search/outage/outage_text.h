@@ -62,6 +62,7 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 #define ADVICE_HAS_PARTS "Several changes are needed."
 struct outage_advice {
 	const char *text;
+	struct advice row;            /* whose precondition and caveat apply; ADVICE_NONE: the command only reads */
 	const char *command;          /* shell command, or NULL */
 	const char *crmsh;            /* the same with crmsh, if `command` uses pcs; else NULL */
 	const char *change;           /* the equivalent argument of --try, or NULL */

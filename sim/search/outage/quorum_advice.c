@@ -22,6 +22,14 @@ static const char *describe_pair(enum pair_quorum rule)
 	}
 }
 
+/* For advice that offers a quorum device. */
+static const char *warn_of_sbd(struct outage_analysis *analysis, const char *text)
+{
+	return has_note(analysis, CIB_NOTE_SBD_DISKLESS)
+		       ? analysis_format(analysis, "%s %s", text, advice_table[ADVICE_ADD_DEVICE].precondition)
+		       : text;
+}
+
 const char *describe_missing_quorum(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outcome *outcome = analysis->outcome;
@@ -36,7 +44,7 @@ const char *describe_missing_quorum(struct outage_analysis *analysis, const stru
 		       "another node at a third site. Without one, auto_tie_breaker: 1 lets one fixed half continue.";
 	else if (outcome->surplus_votes == 0 && !finding->unavoidable)
 		text = "Too few votes remain for quorum, so nothing is started. Check each node's quorum_votes.";
-	return append_surplus_votes(analysis, text);
+	return warn_of_sbd(analysis, append_surplus_votes(analysis, text));
 }
 
 const char *append_surplus_votes(struct outage_analysis *analysis, const char *text)
@@ -62,14 +70,12 @@ struct outage_advice respect_quorum(struct outage_analysis *analysis, const char
 		if (outage_group_has_dlm(analysis, &analysis->groups[group]))
 			policy = "freeze";
 	return set_property(analysis,
-			    analysis_format(analysis, "%s Make inquorate nodes %s instead%s:", cause, policy,
+			    analysis_format(analysis, "%s Make inquorate nodes %s instead%s.", cause, policy,
 					    needs_both ? "; neither node can then take over from the other, unless "
 							 "you also set two_node: 1 or add a quorum device"
 						       : ""),
-			    analysis_format(analysis, "no-quorum-policy=%s", policy));
+			    ADVICE_QUORUM_POLICY, "no-quorum-policy", policy);
 }
-
-#define QUICK_DEVICE "a quorum device whose sync_timeout does not exceed SBD_WATCHDOG_TIMEOUT"
 
 /* Neither two_node nor a quorum device with its default timeout works with diskless sbd. */
 const char *describe_watchdog_reset(struct outage_analysis *analysis, const struct outage_finding *finding)
@@ -80,18 +86,18 @@ const char *describe_watchdog_reset(struct outage_analysis *analysis, const stru
 		[PAIR_NEEDS_BOTH] = "One node of two has no quorum",
 	};
 	const struct outcome *outcome = analysis->outcome;
+	const char *text;
 
 	if (cib_find_note(&outcome->cib, CIB_NOTE_SBD_TWO_NODE) != NULL)
-		return "With two_node, diskless sbd counts a lone node as without quorum and resets it. Replace "
-		       "two_node with " QUICK_DEVICE ", add a third node, or give sbd a shared disk.";
-	if (outcome->node_count == 2 && causes[outcome->pair_quorum] != NULL)
-		return analysis_format(
-			analysis,
-			"%s, and sbd resets a node that loses quorum. Add a third node, or change to " QUICK_DEVICE
-			".",
-			causes[outcome->pair_quorum]);
-	return analysis_format(analysis,
-			       "sbd resets a node that loses quorum. %s With diskless sbd, a quorum device's "
-			       "sync_timeout must not exceed SBD_WATCHDOG_TIMEOUT.",
-			       describe_missing_quorum(analysis, finding));
+		text = "With two_node, diskless sbd counts a lone node as without quorum and resets it. Replace "
+		       "two_node with a quorum device, add a third node, or give sbd a shared disk.";
+	else if (outcome->node_count == 2 && causes[outcome->pair_quorum] != NULL)
+		text = analysis_format(analysis,
+				       "%s, and sbd resets a node that loses quorum. Add a third node, or change to "
+				       "a quorum device.",
+				       causes[outcome->pair_quorum]);
+	else
+		return analysis_format(analysis, "sbd resets a node that loses quorum. %s",
+				       describe_missing_quorum(analysis, finding));
+	return warn_of_sbd(analysis, text);
 }
