@@ -82,9 +82,9 @@ def test_two_nodes_need_a_third_vote(program, tmp_path):
     report = explore(program, tmp_path, pve(2))
     assert in_short(report).startswith("Proxmox VE cluster with 2 nodes. IF ONE NODE IS DOWN, the other loses quorum: guests keep running but cannot be")
     text = words(section(report.stdout, "On Proxmox VE"))
-    for part in ["/etc/pve is read-only", "RESETS ITSELF after one minute without quorum", "cluster needs a third vote", "Raspberry Pi",
+    for part in ["/etc/pve is read-only", "RESETS ITSELF after 50 to 60 s without quorum", "cluster needs a third vote", "Raspberry Pi",
                  "apt install corosync-qnetd", "apt install corosync-qdevice", "pvecm qdevice setup ADDRESS", "pvecm expected 1", "pvecm status",
-                 "wait until both nodes are up", "set config_version: 8 in it"]:
+                 "wait until both nodes are up", "raise config_version to 8"]:
         assert part in text, part
 
 
@@ -132,7 +132,7 @@ def test_commands_are_aligned(program, tmp_path):
     """Even if one of them is too long for the column."""
     (tmp_path / "corosync.conf").write_text(pve(2))
     report = votesim(program, "explore", "--for", "pacemaker", "corosync.conf", cwd=tmp_path).stdout
-    assert re.search(r"\n( +)pcs qdevice setup .*\n\1pcs quorum device add ", report)
+    assert re.search(r"\n( +)pcs qdevice setup .*\n +On one node:\n\1pcs quorum device add ", report)
 
 
 def test_a_second_link_and_a_device_change_the_answers(program, tmp_path):

@@ -105,7 +105,7 @@ static void note_hazards(struct line_notes *notes, const struct page *page)
 		{HAZARD_EXPECTED_VOTES, "quorum.expected_votes"},
 		{HAZARD_UNEVEN_TIE, "quorum.auto_tie_breaker"},
 	};
-	const uint32_t simulated = page_split_brain(page).hazards, not_ruled_out = page_hazards_not_met(page);
+	const uint32_t simulated = page->conclusions.split_hazards, not_ruled_out = page->conclusions.open_hazards;
 
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
 		const uint32_t line = line_of(page->scenario->conf, causes[i].path);

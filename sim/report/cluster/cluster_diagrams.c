@@ -2,7 +2,6 @@
  * SVG diagrams: the nodes on their network, and which partition stays quorate after each failure. All coordinates are
  * integers, so that the output is identical on every host.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -29,15 +28,13 @@ struct diagram_canvas {
 #define PIPS_MAX 40u /* up to this many votes are drawn individually */
 
 /* The name up to its first dot, truncated if too long. */
-static char *short_name(const struct page *page, uint32_t node)
+static const char *short_name(const struct page *page, uint32_t node)
 {
-	char *full = words_one_node(page->scenario, node);
+	const char *full = page_keep(page, words_one_node(page->scenario, node));
 	size_t size = strspn(full, "0123456789.") == strlen(full) ? strlen(full) : strcspn(full, ".");
 	size_t fits = utf8_cut(full, size, NAME_MAX);
-	char *name = text_format("%.*s%s", (int)fits, full, fits < size ? "…" : "");
 
-	free(full);
-	return name;
+	return page_format(page, "%.*s%s", (int)fits, full, fits < size ? "…" : "");
 }
 
 struct diagram_point {
@@ -70,12 +67,13 @@ static void draw_wire(const struct diagram_canvas *canvas, uint32_t x, uint32_t 
 	fprintf(canvas->to, "<path class=\"wire\" d=\"M%u %uV%u\"/>", x, from, to);
 }
 
-static char *votes_below(const struct page *page, uint32_t node)
+static const char *votes_below(const struct page *page, uint32_t node)
 {
 	uint32_t votes = classes_votes(&page->classes, node);
 
-	return page->classes.equal_votes && !page->served ? text_format("%s", "")
-							  : text_format("%u vote%s", votes, votes == 1 ? "" : "s");
+	return page->classes.equal_votes && !page->served
+		       ? ""
+		       : page_format(page, "%u vote%s", votes, votes == 1 ? "" : "s");
 }
 
 /* One row above the network and one below; the quorum device comes last. Returns the height. */
@@ -88,17 +86,16 @@ static uint32_t draw_boxes(const struct diagram_canvas *canvas, uint32_t links)
 	for (uint32_t i = 0; i < all; i++) {
 		bool is_above = i < above, is_device = i == n;
 		uint32_t x = is_above ? column_x(i, above) : column_x(i - above, below);
-		char *name = is_device ? text_format(page->software == SOFTWARE_PROXMOX ? "QDevice" : "device")
-				       : short_name(page, i);
-		char *votes = is_device ? text_format("%u vote%s", page->settings.device_votes,
-						      page->settings.device_votes == 1 ? "" : "s")
-					: votes_below(page, i);
+		const char *name = !is_device                           ? short_name(page, i)
+				   : page->software == SOFTWARE_PROXMOX ? "QDevice"
+									: "device";
+		const char *votes = is_device ? page_format(canvas->page, "%u vote%s", page->settings.device_votes,
+							    page->settings.device_votes == 1 ? "" : "s")
+					      : votes_below(page, i);
 
 		draw_wire(canvas, x, is_above ? BOX_HEIGHT + 2 : bus, is_above ? bus + (links - 1) * 10 : second);
 		draw_box(canvas, (struct diagram_point){x, is_above ? 2 : second}, is_device ? "device" : "node",
 			 name, votes);
-		free(name);
-		free(votes);
 	}
 	for (uint32_t link = 0; link < links; link++)
 		fprintf(canvas->to, "<path class=\"bar\" d=\"M16 %uH%u\"/>", bus + link * 10, WIDTH - 16);
@@ -111,7 +108,7 @@ static uint32_t draw_squares(const struct diagram_canvas *canvas)
 
 	for (uint32_t node = 0; node < n; node++) {
 		uint32_t x = 20 + node % SQUARES * SQUARE, y = 2 + node / SQUARES * SQUARE;
-		char *name = words_one_node(canvas->page->scenario, node);
+		const char *name = page_keep(canvas->page, words_one_node(canvas->page->scenario, node));
 
 		fprintf(canvas->to, "<g><title>");
 		doc_html_text(name, 0, canvas->to);
@@ -120,7 +117,6 @@ static uint32_t draw_squares(const struct diagram_canvas *canvas)
 			"class=\"small\" "
 			"x=\"%u\" y=\"%u\" text-anchor=\"middle\">%u</text></g>",
 			x, y, x + 13, y + 17, node + 1);
-		free(name);
 	}
 	return rows * SQUARE + 2;
 }
@@ -158,9 +154,8 @@ void cluster_draw_topology(const void *ctx, FILE *to)
 		"network link%s%s; quorum is %u of %u votes\">",
 		WIDTH, height, WIDTH, height, n, links, links == 1 ? "" : "s",
 		page->served ? ", with a quorum device" : "", page->settings.quorum, page->settings.expected_votes);
-	fputs(text_close(&drawn), to);
+	fputs(page_keep(page, text_close(&drawn)), to);
 	fputs("</svg>\n</figure>\n", to);
-	free(drawn.text);
 }
 
 /* ---- which partition stays quorate ---- */
@@ -225,9 +220,8 @@ static void draw_partitions(const struct diagram_canvas *canvas, const struct dr
 	fputs("</svg>", canvas->to);
 }
 
-/* Frees both strings. */
 static void draw_case(const struct diagram_canvas *canvas, const struct drawn_partition *partitions, uint32_t count,
-		      char *title, char *caption)
+		      const char *title, const char *caption)
 {
 	fputs("<figure>", canvas->to);
 	draw_partitions(canvas, partitions, count);
@@ -236,8 +230,6 @@ static void draw_case(const struct diagram_canvas *canvas, const struct drawn_pa
 	fputs("</strong>", canvas->to);
 	doc_html_text(caption, 0, canvas->to);
 	fputs("</figcaption></figure>\n", canvas->to);
-	free(title);
-	free(caption);
 }
 
 /* ---- nodes that are down ---- */
@@ -247,16 +239,16 @@ static void draw_down(const struct diagram_canvas *canvas, uint32_t off, bool al
 	uint32_t n = canvas->page->scenario->node_count;
 	const struct drawn_partition partition = {n, off, always_quorate || sometimes ? QUORATE : INQUORATE};
 
-	draw_case(canvas, &partition, 1, text_format("%u of %u nodes down", off, n),
-		  text_format(always_quorate ? "the others"
-			      : sometimes    ? "the others, depending on which are down"
-					     : "none"));
+	draw_case(canvas, &partition, 1, page_format(canvas->page, "%u of %u nodes down", off, n),
+		  always_quorate ? "the others"
+		  : sometimes    ? "the others, depending on which are down"
+				 : "none");
 }
 
 static void draw_nodes_down(const struct diagram_canvas *canvas)
 {
-	const struct survive *survive = &canvas->page->answer.survive;
-	uint32_t always = survive_count(survive), best = survive->rows[SURVIVE_CRASH_AT_ONCE].best;
+	const uint32_t always = canvas->page->conclusions.tolerance.spare,
+		       best = canvas->page->conclusions.tolerance.best;
 	uint32_t n = canvas->page->scenario->node_count;
 
 	if (always > 1)
@@ -281,56 +273,40 @@ static enum drawn_state state_of(const struct survive_split *split, uint32_t ran
 	return split->wins[rank] ? QUORATE : INQUORATE;
 }
 
-/* Makes "3 | 2" non-breaking, in place. */
-static char *non_breaking(char *text)
+/* "3 | 2" with non-breaking spaces. */
+static const char *unbroken_parts(const struct page *page, const struct survive_split *split)
 {
-	for (char *c = text; *c; c++)
-		if (*c == ' ')
-			*c = *DOC_NBSP;
-	return text;
+	char *text = text_copy(words_parts(page, split));
+
+	for (char *space = text; (space = strchr(space, ' ')) != NULL;)
+		*space = *DOC_NBSP;
+	return page_keep(page, text);
 }
 
 /* Shortens "the 1 with node alpha" to "node alpha". */
-static char *caption_of(const struct page *page, const struct survive_split *split)
+static const char *caption_of(const struct page *page, const struct survive_split *split)
 {
 	static const char one[] = "partition of 1 with ";
-	char *caption = words_who(page, split);
+	const char *caption = words_who(page, split);
 
-	if (strncmp(caption, one, strlen(one)) == 0)
-		memmove(caption, caption + strlen(one), strlen(caption + strlen(one)) + 1);
-	return caption;
-}
-
-static bool same_caption(const struct page *page, const struct survive_split *a, const struct survive_split *b)
-{
-	char *one = caption_of(page, a), *other = caption_of(page, b);
-	bool equal = strcmp(one, other) == 0;
-
-	free(one);
-	free(other);
-	return equal;
+	return strncmp(caption, one, strlen(one)) == 0 ? caption + strlen(one) : caption;
 }
 
 static void draw_split(const struct diagram_canvas *canvas, const struct survive_split *split,
 		       const struct survive_split *last, const struct survive_split *alone)
 {
 	struct drawn_partition partitions[3];
-	char *from = non_breaking(words_parts(split)), *to = non_breaking(words_parts(last));
-	char *title = split == last ? text_format("split %s", from) : text_format("splits from %s to %s", from, to);
-	char *caption = split == last ? caption_of(canvas->page, split) : words_who_of_range(split);
+	const char *from = unbroken_parts(canvas->page, split), *to = unbroken_parts(canvas->page, last);
+	const char *title = split == last ? page_format(canvas->page, "split %s", from)
+					  : page_format(canvas->page, "splits from %s to %s", from, to);
+	const char *caption = split == last ? caption_of(canvas->page, split) : words_who_of_range(split);
 
 	for (uint32_t i = 0; i < split->part_count; i++)
 		partitions[i] = (struct drawn_partition){split->parts[i], 0, state_of(split, i)};
-	if (alone && !same_caption(canvas->page, split, alone)) {
-		char *served = caption, *other = caption_of(canvas->page, alone);
-
-		caption = text_format("%s; with qnetd down: %s", served, other);
-		free(served);
-		free(other);
-	}
+	if (alone && strcmp(caption_of(canvas->page, split), caption_of(canvas->page, alone)) != 0)
+		caption = page_format(canvas->page, "%s; with qnetd down: %s", caption,
+				      caption_of(canvas->page, alone));
 	draw_case(canvas, partitions, split->part_count, title, caption);
-	free(from);
-	free(to);
 }
 
 void cluster_draw_cases(const void *ctx, FILE *to)

@@ -1,11 +1,10 @@
 #include "sim/report/cluster/failover.h"
 
-#include <stdlib.h>
-
 #include "sim/base/text.h"
 
 #define AT_ONCE_NS (100 * SCENARIO_MS)
-#define PROXMOX_WATCHDOG_MS 60000u
+#define PROXMOX_TIMEOUT_MS 60000u
+#define PROXMOX_WATCHDOG_MS 50000u /* it is fed once in each round of 10 s */
 
 static uint64_t tenths_of(uint64_t ns)
 {
@@ -13,51 +12,45 @@ static uint64_t tenths_of(uint64_t ns)
 }
 
 /* "49.5 s" */
-static char *format_seconds(uint64_t ns)
+static const char *format_seconds(const struct page *page, uint64_t ns)
 {
 	uint64_t tenths = tenths_of(ns);
 
-	return tenths % 10
-		       ? text_format("%llu.%llu s", (unsigned long long)tenths / 10, (unsigned long long)tenths % 10)
-		       : text_format("%llu s", (unsigned long long)tenths / 10);
+	return tenths % 10 ? page_format(page, "%llu.%llu s", (unsigned long long)tenths / 10,
+					 (unsigned long long)tenths % 10)
+			   : page_format(page, "%llu s", (unsigned long long)tenths / 10);
 }
 
-static char *format_pause(uint64_t ns)
+static const char *format_pause(const struct page *page, uint64_t ns)
 {
-	char *time, *text;
-
 	if (ns < AT_ONCE_NS)
-		return text_format("no interruption");
-	time = format_seconds(ns);
-	text = text_format("up to %s", time);
-	free(time);
-	return text;
+		return "no interruption";
+	return page_format(page, "up to %s", format_seconds(page, ns));
 }
 
-char *failover_time(const struct page *page, enum fault fault, bool alone)
+const char *failover_time(const struct page *page, enum fault fault, bool alone)
 {
 	const struct fault_told *times = &(alone ? page->faults.alone : page->faults.served)[fault];
 	const char *stall = fault == FAULT_SPLIT ? "until it heals" : "until it returns";
-	char *pause, *text;
+	const char *pause;
 
 	if (!times->until_any.count)
-		return text_format("%s", stall);
-	pause = format_pause(times->until_any.most_ns);
-	text = times->can_stall
-		       ? text_format("%s, or %s", pause, stall)
-		       : text_format("%s%s", pause,
+		return stall;
+	pause = format_pause(page, times->until_any.most_ns);
+	return times->can_stall
+		       ? page_format(page, "%s, or %s", pause, stall)
+		       : page_format(page, "%s%s", pause,
 				     times->who == WHO_BOTH_PARTS || times->can_split ? ", then SPLIT BRAIN" : "");
-	free(pause);
-	return text;
 }
 
-char *failover_explanation(const struct page *page)
+const char *failover_explanation(const struct page *page)
 {
 	const struct scenario *scenario = page->scenario;
-	char *token = format_seconds(scenario_token_ms(scenario) * SCENARIO_MS);
-	char *consensus = format_seconds(scenario_consensus_ms(scenario) * SCENARIO_MS), *text;
+	const char *token = format_seconds(page, scenario_token_ms(scenario) * SCENARIO_MS);
+	const char *consensus = format_seconds(page, scenario_consensus_ms(scenario) * SCENARIO_MS);
 
-	text = text_format("A failure is detected after the token timeout (%s). The remaining nodes then form a new "
+	return page_format(page,
+			   "A failure is detected after the token timeout (%s). The remaining nodes then form a new "
 			   "membership within the consensus timeout (%s).%s%s",
 			   token, consensus,
 			   scenario->nodelist_count <= 2 || !scenario->totem.token_coefficient_ms ? ""
@@ -66,9 +59,6 @@ char *failover_explanation(const struct page *page)
 			   page->served ? " The quorum device's timers can add to that. Their moments are sampled, "
 					  "so a failover can take a little longer."
 					: "");
-	free(token);
-	free(consensus);
-	return text;
 }
 
 uint64_t failover_watchdog_ns(const struct page *page)
@@ -117,22 +107,22 @@ static uint64_t find_shorter(const struct page *page, struct totem *shorter)
 	return failover_ns;
 }
 
-static char *advise(const struct page *page)
+static const char *advise(const struct page *page)
 {
 	const struct totem *now = &page->scenario->totem;
 	struct text_stream stream;
 	struct totem shorter;
 	const uint64_t failover_ns = find_shorter(page, &shorter);
 	bool has_token, has_coefficient;
-	char *time;
+	const char *time;
 	FILE *to;
 
 	if (!failover_ns)
-		return text_format("Reduce token, token_coefficient and consensus in the totem section%s.",
+		return page_format(page, "Reduce token, token_coefficient and consensus in the totem section%s.",
 				   page->served ? ", and timeout and sync_timeout in the device section" : "");
 	has_token = shorter.token_ms != now->token_ms;
 	has_coefficient = shorter.token_coefficient_ms != now->token_coefficient_ms;
-	time = format_seconds(failover_ns);
+	time = format_seconds(page, failover_ns);
 	to = text_open(&stream);
 	if (has_token)
 		fprintf(to, "Lower token. With token: %u", shorter.token_ms);
@@ -142,8 +132,7 @@ static char *advise(const struct page *page)
 		fputs(has_token || has_coefficient ? " and without consensus" : "Without consensus", to);
 	fprintf(to, " in the totem section, failover takes %s%s.", time,
 		has_coefficient ? "; this requires low latency between all nodes" : "");
-	free(time);
-	return text_close(&stream);
+	return page_close(page, &stream);
 }
 
 bool failover_outlasts_watchdog(const struct page *page)
@@ -154,39 +143,39 @@ bool failover_outlasts_watchdog(const struct page *page)
 	       times->until_on.most_ns / SCENARIO_MS >= PROXMOX_WATCHDOG_MS;
 }
 
-const char *failover_resets(const struct page *page)
+bool failover_always_resets(const struct page *page)
 {
-	return page->served ? "CAN RESET" : "RESETS";
+	return !page->served &&
+	       page->faults.served[FAULT_POWER_LOSS].until_on.most_ns / SCENARIO_MS >= PROXMOX_TIMEOUT_MS;
 }
 
 void failover_warn(struct page *page)
 {
 	const struct fault_told *times = &page->faults.served[FAULT_POWER_LOSS];
-	char *pause, *again, *advice;
+	const char *pause, *again, *advice;
 
 	if (page->software != SOFTWARE_PROXMOX || times->who == WHO_NOBODY ||
 	    has_margin(page->scenario, times->until_on.most_ns))
 		return;
-	pause = format_seconds(times->until_on.most_ns);
-	again = format_seconds(scenario_consensus_ms(page->scenario) * SCENARIO_MS);
+	pause = format_seconds(page, times->until_on.most_ns);
+	again = format_seconds(page, scenario_consensus_ms(page->scenario) * SCENARIO_MS);
 	advice = advise(page);
 	if (failover_outlasts_watchdog(page))
 		settings_warn(&page->settings, page->scenario, "watchdog",
 			      "Failover after one crash takes up to %s, but the watchdog on nodes with HA guests "
-			      "expires after 60 s: ONE CRASH %s ALL OF THEM. %s",
-			      pause, failover_resets(page), advice);
-	else if (page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE].best < 2)
+			      "expires after 50 to 60 s: ONE CRASH %s ALL OF THEM. %s",
+			      pause, failover_always_resets(page) ? "RESETS" : "CAN RESET", advice);
+	else if (page->conclusions.tolerance.best < 2)
 		settings_warn(&page->settings, page->scenario, "watchdog",
 			      "Failover after one crash takes up to %s. The watchdog on nodes with HA guests expires "
-			      "after 60 s, so a further delay can reset all of them. %s",
+			      "after 50 to 60 s, so a further delay can reset all of them. %s",
 			      pause, advice);
 	else
-		settings_warn(&page->settings, page->scenario, "watchdog",
-			      "Failover after one crash takes up to %s, and a second crash during that time adds up "
-			      "to %s. The watchdog on nodes with HA guests expires after 60 s, so two crashes can "
-			      "reset all of them. %s",
-			      pause, again, advice);
-	free(pause);
-	free(again);
-	free(advice);
+		settings_warn(
+			&page->settings, page->scenario, "watchdog",
+			"Failover after one crash takes up to %s, and a second crash during that time adds up "
+			"to %s. The watchdog on nodes with HA guests expires after 50 to 60 s, so two crashes can "
+			"reset all of them. %s",
+			pause, again, advice);
+	page->settings.warnings[page->settings.warning_count - 1].advice = ADVICE_PROXMOX_CHANGE_TOKEN;
 }

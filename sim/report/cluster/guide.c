@@ -1,27 +1,18 @@
 #include "sim/report/cluster/guide.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/report/cluster/page.h"
 #include "sim/report/cluster/page_words.h"
 
-struct guide_row *guide_add(struct guide *guide, const char *id, const char *about, char *text)
+struct guide_row *guide_add(struct guide *guide, const char *id, const char *about, const char *text)
 {
 	ALWAYS(guide->count < GUIDE_ROWS_MAX);
 	guide->rows[guide->count] = (struct guide_row){.id = id, .about = about, .text = text};
 	return &guide->rows[guide->count++];
 }
 
-void guide_command(struct guide_row *row, char *command)
-{
-	ALWAYS(row->command_count < GUIDE_COMMANDS_MAX);
-	row->commands[row->command_count++] = command;
-}
-
-char *guide_before_device(const struct page *page)
+const char *guide_before_device(const struct page *page)
 {
 	const struct vq_config *config = page->scenario->nodes[0].config;
 	/* pcs removes two_node itself. */
@@ -47,76 +38,73 @@ char *guide_before_device(const struct page *page)
 				: "");
 	if (!words_one_vote_each(page))
 		fprintf(to, "%s give each node one vote. ", count ? "Also" : "First");
-	return text_close(&stream);
+	return page_close(page, &stream);
 }
 
-char *guide_remaining_votes(const struct page *page, const char *status_command)
-{
-	if (words_one_vote_each(page) && !page->served)
-		return NULL;
-	return text_format(" with the \"Total votes\" that %s shows%s", status_command,
-			   classes_has_voteless(&page->classes) ? ", which must be at least one" : "");
-}
-
-char *guide_expected_device(const struct page *page)
+static const char *expected_device(const struct page *page)
 {
 	const struct page_settings *settings = &page->settings;
-	const char *plural = settings->device_votes == 1 ? "" : "s";
+	const uint32_t votes = settings->device_votes;
+	const char *plural = votes == 1 ? "" : "s";
 
-	if (!settings->device_votes)
-		return text_format("%s", "");
-	if (settings->flags & VQ_INFO_WAIT_FOR_ALL || settings->device_votes + 1 >= settings->total_votes)
-		return text_format(
-			" corosync keeps expecting the device's vote%s, so this works only if the device votes.",
-			plural);
-	return text_format(
-		" corosync keeps expecting the device's vote%s, so this works only if the device votes, or the "
-		"remaining nodes have more than %u vote%s.",
-		plural, settings->device_votes, plural);
+	if (!votes)
+		return "";
+	return page_format(
+		page, " corosync keeps expecting the device's vote%s, so this works only if the device votes%s.",
+		plural,
+		settings->flags & VQ_INFO_WAIT_FOR_ALL || votes + 1 >= settings->total_votes
+			? ""
+			: page_format(page, ", or the remaining nodes have more than %u vote%s", votes, plural));
 }
 
-void guide_add_unblock(struct guide *guide, const struct page *page, const char *workload, const char *command)
+static struct advice for_software(const struct page *page, struct advice advice)
 {
-	const struct survive *survive = &page->answer.survive;
-	const uint32_t n = page->scenario->node_count, spare = survive_count(survive);
-	struct guide_row *row;
+	return page->software == SOFTWARE_PROXMOX ? advice_on_proxmox(advice) : advice;
+}
 
-	if (!(page->settings.flags & VQ_INFO_WAIT_FOR_ALL) || !spare ||
-	    survive->rows[SURVIVE_RETURN].always + spare <= n)
-		return;
-	if (n == 2)
-		row = guide_add(
-			guide, "alone", "only one node boots",
-			text_format("It waits for the other (wait_for_all). To end the wait, run this command on "
-				    "it. Do so only if the other node is definitely off; otherwise %s can run twice.",
-				    workload));
-	else
-		row = guide_add(
-			guide, "waiting", "not all nodes boot",
-			text_format("The others can keep waiting for them (wait_for_all). If at least %u of the %u "
-				    "nodes %s up%s, this command on one of them ends the wait. Run it only if the "
-				    "missing nodes are definitely off; otherwise %s can run twice.",
-				    n - spare, n, n - spare == 1 ? "is" : "are",
-				    page->served ? " and qnetd is reachable" : "", workload));
-	guide_command(row, text_format("%s", command));
+static void add_end_of_wait(struct guide *guide, const struct page *page)
+{
+	const uint32_t n = page->scenario->node_count, enough = n - page->conclusions.tolerance.spare;
+	struct guide_row *row =
+		n == 2 ? guide_add(guide, "alone", "only one node boots",
+				   "It waits for the other (wait_for_all). This command on it ends the wait.")
+		       : guide_add(guide, "waiting", "not all nodes boot",
+				   page_format(page,
+					       "The others can keep waiting for them (wait_for_all). If at least %u "
+					       "of the %u nodes %s up%s, this command on one of them ends the wait.",
+					       enough, n, enough == 1 ? "is" : "are",
+					       page->served ? " and qnetd is reachable" : ""));
+
+	row->advice[0] = for_software(page, ADVICE(ADVICE_END_WAIT));
+}
+
+void guide_add_recovery(struct guide *guide, const struct page *page)
+{
+	const uint32_t n = page->scenario->node_count, enough = n - page->conclusions.tolerance.spare;
+	const bool counts_nodes = words_one_vote_each(page) && !page->served;
+	const char *with = enough == 2 ? "" : " with the number of remaining nodes";
+
+	if (!counts_nodes)
+		with = page_format(page, " with the \"Total votes\" that %s shows%s",
+				   page->software == SOFTWARE_PROXMOX ? QUERY_PROXMOX_QUORUM : QUERY_QUORUM,
+				   classes_has_voteless(&page->classes) ? ", which must be at least one" : "");
+	if (page->conclusions.waits_at_boot)
+		add_end_of_wait(guide, page);
+	if (enough > 1)
+		guide_add(guide, "alone", n == 2 ? "other node is down" : "too few nodes left",
+			  page_format(page, "To continue without the other nodes, run this command%s.%s", with,
+				      expected_device(page)))
+			->advice[0] = for_software(page, ADVICE(ADVICE_EXPECTED_VOTES, "VOTES",
+								!counts_nodes ? NULL
+								: enough == 2 ? "1"
+									      : "NUMBER"));
 }
 
 void guide_make(struct guide *guide, const struct page *page)
 {
-	memset(guide, 0, sizeof *guide);
+	*guide = (struct guide){.tools = ADVICE_PCS};
 	if (page->software == SOFTWARE_PROXMOX)
 		guide_proxmox(guide, page);
 	else if (page->software == SOFTWARE_PACEMAKER)
 		guide_pacemaker(guide, page);
-}
-
-void guide_free(struct guide *guide)
-{
-	for (uint32_t i = 0; i < guide->count; i++) {
-		free(guide->rows[i].text);
-		for (uint32_t j = 0; j < guide->rows[i].command_count; j++)
-			free(guide->rows[i].commands[j]);
-	}
-	free(guide->lead);
-	memset(guide, 0, sizeof *guide);
 }

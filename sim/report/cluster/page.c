@@ -112,6 +112,7 @@ static void make_usual(struct page *page, const struct scenario *scenario, const
 	struct answer_asking unserved = {&page->unserved, page, {&page->device.conf, true}, NULL};
 
 	memset(page, 0, sizeof *page);
+	page->texts = allocate(1, sizeof *page->texts);
 	page->path = path;
 	page->shown_path = printable_copy(path);
 	page->scenario = scenario;
@@ -151,11 +152,12 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 	page->is_quorate_uncorrected = corrected && starts_quorate(page, scenario);
 	settings_describe(&page->settings, page->scenario, &page->classes, &page->device, &page->answer.survive,
 			  software);
+	if (page->settings.starts_quorate && options->interleavings)
+		orders_find(&page->orders, page->scenario, options);
+	page->conclusions = conclude(page);
 	if (!page->settings.starts_quorate)
 		return;
 	failover_warn(page);
-	if (options->interleavings)
-		orders_find(&page->orders, page->scenario, options);
 	guide_make(&page->guide, page);
 }
 
@@ -178,6 +180,8 @@ void page_exchange_ways(struct page *a, struct page *b)
 		adopt_ways(a, b, round == 1);
 		adopt_ways(b, a, round == 1);
 	}
+	a->conclusions = conclude(a);
+	b->conclusions = conclude(b);
 }
 
 void page_free(struct page *page)
@@ -188,10 +192,19 @@ void page_free(struct page *page)
 	answer_free(&page->answer);
 	answer_free(&page->unserved);
 	surprises_free(&page->surprises);
-	guide_free(&page->guide);
+	for (uint32_t i = 0; i < page->texts->count; i++)
+		free(page->texts->list[i]);
+	free(page->texts->list);
+	free(page->texts);
 	orders_free(&page->orders);
 	free(page->corrected);
 	memset(page, 0, sizeof *page);
+}
+
+const char *page_keep(const struct page *page, char *text)
+{
+	page->texts->list = doubled(page->texts->list, page->texts->count, sizeof *page->texts->list);
+	return page->texts->list[page->texts->count++] = text;
 }
 
 bool page_has_islands(const struct page *page)
@@ -259,59 +272,19 @@ const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *
 }
 
 /* Proxmox VE has no fencing but the loss of quorum. */
-char *page_advice(const struct page *page, uint32_t hazard)
+const char *page_advice(const struct page *page, uint32_t hazard)
 {
-	if (page->software == SOFTWARE_PROXMOX && hazard == HAZARD_TWO_NODE)
-		return cause_expand(
+	const char *advice = page_keep(page, hazard_advice(page->scenario, hazard));
+
+	if (hazard != HAZARD_TWO_NODE)
+		return advice;
+	if (page->software != SOFTWARE_PROXMOX)
+		return page_format(page, "%s %s", advice, advice_table[ADVICE_ADD_DEVICE].precondition);
+	return page_keep(
+		page,
+		cause_expand(
 			page->scenario,
-			"Remove @two_node, and give the cluster a third vote: a QDevice (see \"On Proxmox VE\").");
-	return hazard_advice(page->scenario, hazard);
-}
-
-static void note_split_brain(struct split_brain *found, uint32_t rule, uint32_t hazard, bool defect, uint32_t steps)
-{
-	if (rule != RULE_I1)
-		return;
-	if (!found->fewest_steps || steps < found->fewest_steps)
-		found->fewest_steps = steps;
-	if (defect)
-		found->defect = true;
-	else
-		found->hazards |= 1u << hazard;
-}
-
-static void note_ways(struct split_brain *found, const struct ways *ways)
-{
-	for (uint32_t i = 0; i < ways->count; i++)
-		note_split_brain(found, ways->ways[i].rule, ways->ways[i].hazard, ways->ways[i].defect,
-				 ways->ways[i].step_count);
-}
-
-struct split_brain page_split_brain(const struct page *page)
-{
-	const struct orders *orders = &page->orders;
-	struct split_brain found = {.defect = false};
-
-	note_ways(&found, &page->answer.ways);
-	note_ways(&found, &page->unserved.ways);
-	for (uint32_t i = 0; i < orders->count; i++) {
-		const struct explore_finding *finding = &orders->all.findings[orders->found[i]];
-
-		note_split_brain(&found, finding->verdict.rule, finding->verdict.hazard,
-				 finding->verdict.kind == VERDICT_BREACH, finding->step_count);
-	}
-	return found;
-}
-
-uint32_t page_hazards_not_met(const struct page *page)
-{
-	const struct ways *ways = &page->answer.ways;
-	uint32_t hazards = page->settings.hazards;
-
-	/* These need no event that the search lacks. */
-	if (ways->all_events && (ways->exploration.exhausted || ways->exploration.depth_done == EXPLORE_DEPTH_MAX))
-		hazards &= ~(1u << HAZARD_LAST_MAN | 1u << HAZARD_EXPECTED_VOTES);
-	return hazards & ~page_split_brain(page).hazards;
+			"Remove @two_node, and give the cluster a third vote: a QDevice (see \"On Proxmox VE\")."));
 }
 
 bool page_starved(const struct page *page)

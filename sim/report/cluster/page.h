@@ -7,11 +7,13 @@
 
 #include <stdio.h>
 
+#include "sim/base/text.h"
 #include "sim/search/survey/page_device.h"
 #include "sim/search/survey/device_benefit.h"
 #include "sim/search/survey/faults.h"
 #include "sim/search/survey/outage_limits.h"
-#include "sim/report/document/document.h"
+#include "sim/report/document/document_advice.h"
+#include "sim/report/cluster/conclusions.h"
 #include "sim/report/cluster/guide.h"
 #include "sim/search/survey/event_orders.h"
 #include "sim/report/cluster/page_settings.h"
@@ -26,9 +28,15 @@ struct page_answer { /* what failures do */
 	char **files; /* by way: the scenario written for it, or NULL; owned; NULL: none were written */
 };
 
+struct page_texts {
+	uint32_t count;
+	char **list;
+};
+
 struct page {
-	const char *path; /* of the configuration */
-	char *shown_path; /* the same as it may be shown; owned */
+	const char *path;         /* of the configuration */
+	char *shown_path;         /* the same as it may be shown; owned */
+	struct page_texts *texts; /* all that were formatted for it; owned */
 	const struct scenario *scenario;
 	struct scenario
 		*corrected; /* then `scenario`: a copy in which all nodes can join; owned; NULL: they can anyway */
@@ -46,8 +54,9 @@ struct page {
 	struct outage_limits limits;
 	struct surprises surprises; /* of a quorum device; empty unless served */
 	enum software software;     /* that runs on the cluster */
-	struct guide guide;         /* what that means to its owners */
-	struct orders orders;       /* empty unless options->interleavings asked for it */
+	struct conclusions conclusions;
+	struct guide guide;   /* what that means to its owners */
+	struct orders orders; /* empty unless options->interleavings asked for it */
 };
 
 /* scenario: its cluster, totem and network count; it and path must outlive the page. */
@@ -56,6 +65,10 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 /* Before a comparison: two searches differ in depth, so each page tries the ways that only the other has found. */
 void page_exchange_ways(struct page *a, struct page *b);
 void page_free(struct page *page);
+/* Every text of the report lives until page_free(). page_keep() takes ownership of `text`. */
+const char *page_keep(const struct page *page, char *text);
+#define page_close(page, stream) page_keep(page, text_close(stream))
+#define page_format(page, ...) page_keep(page, text_format(__VA_ARGS__))
 /* Does some node never join? The results are those of the cluster in which it does. */
 bool page_has_islands(const struct page *page);
 /* Ways that are not mere losses of quorum: defects, else hazards. */
@@ -65,18 +78,9 @@ bool page_is_split_brain_too(const struct page_answer *answer, const struct way 
 /* The first defect of that rule, but for those; NULL: there is none. unserved: it comes only while the quorum device's
  * server does not answer. */
 const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *unserved);
-/* What to do about a hazard where this software runs. The caller's to free(). */
-char *page_advice(const struct page *page, uint32_t hazard);
-struct split_brain {
-	bool defect;
-	uint32_t hazards;      /* bit 1u << number */
-	uint32_t fewest_steps; /* of those sequences; 0: there is none */
-};
+/* What to do about a hazard where this software runs. */
+const char *page_advice(const struct page *page, uint32_t hazard);
 
-/* The causes of the split brains that a simulated sequence shows. */
-struct split_brain page_split_brain(const struct page *page);
-/* Of settings.hazards those that no way shows. */
-uint32_t page_hazards_not_met(const struct page *page);
 /* By options->stop: it does not tell all. */
 bool page_stopped(const struct page *page);
 /* Was it so because memory ran out? */

@@ -1,8 +1,6 @@
 /* Rules that are broken: what must not be, what brings it, what to do. */
 #include "sim/report/cluster/printer.h"
 
-#include <stdlib.h>
-
 #include "sim/judge/rules.h"
 #include "sim/base/ensure.h"
 #include "sim/search/survey/causes.h"
@@ -14,7 +12,7 @@ static void print_breach(const struct printer *printer, uint32_t way_number, uin
 {
 	const struct page_answer *answer = printer->answer;
 	const struct way *way = &answer->ways.ways[way_number];
-	char *events = words_way(printer->page, way), *came;
+	const char *events = words_way(printer->page, way);
 	struct doc_node *item;
 
 	if (way->defect)
@@ -22,12 +20,9 @@ static void print_breach(const struct printer *printer, uint32_t way_number, uin
 	else
 		item = doc_numbered(printer->doc->last, DOC_WARNING, number, "hazard H%u: %s", way->hazard, events);
 	printer_steps(printer, item, way);
-	came = words_came(printer->page->scenario, way);
-	doc_item(item, DOC_PLAIN, "", "Result: %s", came);
+	doc_item(item, DOC_PLAIN, "", "Result: %s", words_came(printer->page, way));
 	if (answer->files && answer->files[way_number])
-		printer_command(item, answer->files[way_number]);
-	free(events);
-	free(came);
+		printer_command(printer->page, item, answer->files[way_number]);
 }
 
 /* Ways of one rule and hazard; most: at most so many, 0: all. Returns how many there are. */
@@ -55,12 +50,11 @@ static uint32_t print_breaches(const struct printer *printer, uint32_t rule, uin
 /* What brings it, and what to do. */
 static void print_hazard(const struct printer *printer, uint32_t hazard, const char *lead)
 {
-	char *says = hazard_says(printer->page->scenario, hazard), *advice = page_advice(printer->page, hazard);
+	const char *says = page_keep(printer->page, hazard_says(printer->page->scenario, hazard)),
+		   *advice = page_advice(printer->page, hazard);
 
 	doc_item(printer->doc->last, DOC_PLAIN, "", "H%u%s: %s", hazard, lead, says);
 	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s", advice);
-	free(says);
-	free(advice);
 }
 
 static const char *protection(const struct page *page)
@@ -73,7 +67,8 @@ static const char *protection(const struct page *page)
 /* What brings a defect, and what to do. */
 static void print_defect(const struct printer *printer, uint32_t rule, const char *advice)
 {
-	char *needs = needs_says(&printer->answer->ways, printer->page->scenario, rule);
+	const char *needs =
+		page_keep(printer->page, needs_says(&printer->answer->ways, printer->page->scenario, rule));
 	const uint32_t common = needs_in_common(&printer->answer->ways, rule);
 	const char *without =
 		!common ? " Removing just one of these settings does not prevent them all"
@@ -86,7 +81,6 @@ static void print_defect(const struct printer *printer, uint32_t rule, const cha
 		 *needs ? " Each of these sequences depends on " : "", needs, *needs ? "." : "");
 	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s%s%s", advice, *needs ? without : "",
 		 *needs ? "; --compare shows what else would change." : "");
-	free(needs);
 }
 
 static uint32_t print_split_brains(const struct printer *printer)
@@ -106,7 +100,7 @@ static uint32_t print_split_brains(const struct printer *printer)
 
 void page_put_split_brain(const struct printer *printer)
 {
-	uint32_t not_met = page_hazards_not_met(printer->page), all;
+	uint32_t not_met = printer->page->conclusions.open_hazards, all;
 
 	doc_section(printer->doc, NULL, "Split brain");
 	all = print_split_brains(printer);
@@ -134,7 +128,7 @@ void page_put_others(const struct printer *printer, const char *which)
 		if (print_breaches(printer, rule, 0, true, most))
 			print_defect(printer, rule,
 				     rule == RULE_I3 ? protection(printer->page)
-						     : "Check corosync-quorumtool -s on every node, not just one.");
+						     : "Check " QUERY_QUORUM " on every node, not just one.");
 		for (uint32_t hazard = 0; hazard <= HAZARD_MAX; hazard++)
 			if (print_breaches(printer, rule, hazard, false, most))
 				print_hazard(printer, hazard, "");

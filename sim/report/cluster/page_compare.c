@@ -4,7 +4,6 @@
  */
 #include "sim/report/cluster/page.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text.h"
@@ -40,8 +39,8 @@ static void compared_heading(struct pair *pair, const char *text)
 	doc_section(pair->doc, NULL, "%s%s", text, pair->which);
 }
 
-/* Adds a row if the two differ, or a line for each side if they are long. Frees both. Returns whether they differ. */
-static bool print_row(struct pair *pair, const char *label, char *a, char *b)
+/* Adds a row if the two differ, or a line for each side if they are long. Returns whether they differ. */
+static bool print_row(struct pair *pair, const char *label, const char *a, const char *b)
 {
 	bool differ = strcmp(a, b) != 0;
 
@@ -54,8 +53,6 @@ static bool print_row(struct pair *pair, const char *label, char *a, char *b)
 		doc_item(item, DOC_PLAIN, "B:", "%s", b);
 	}
 	pair->told |= differ;
-	free(a);
-	free(b);
 	return differ;
 }
 
@@ -67,12 +64,12 @@ static void say_same(struct pair *pair, bool differ)
 
 /* ---- settings ---- */
 
-static char *value_of(const struct page *page, const char *key)
+static const char *value_of(const struct page *page, const char *key)
 {
 	for (uint32_t i = 0; i < page->settings.setting_count; i++)
 		if (strcmp(page->settings.settings[i].key, key) == 0)
-			return text_format("%s", page->settings.settings[i].value);
-	return text_format("-");
+			return page->settings.settings[i].value;
+	return "-";
 }
 
 static bool has_setting(const struct page *page, const char *key)
@@ -83,31 +80,23 @@ static bool has_setting(const struct page *page, const char *key)
 	return false;
 }
 
-static char *number_text(uint32_t value)
+static const char *number_text(const struct page *page, uint32_t value)
 {
-	return text_format("%u", value);
-}
-
-static uint32_t window_ms(const struct page *page)
-{
-	const struct vq_config *config = page->scenario->nodes[0].config;
-
-	return config->given & VQ_KEY_LAST_MAN_STANDING_WINDOW ? config->last_man_standing_window_ms
-							       : VQ_LAST_MAN_STANDING_WINDOW_MS;
+	return page_format(page, "%u", value);
 }
 
 /* "1 1 3": by node */
-static char *votes_of(const struct page *page)
+static const char *votes_of(const struct page *page)
 {
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 
 	for (uint32_t node = 0; node < page->scenario->node_count; node++)
 		fprintf(to, "%s%u", node ? " " : "", classes_votes(&page->classes, node));
-	return text_close(&stream);
+	return page_close(page, &stream);
 }
 
-static char *nodes_of(const struct page *page)
+static const char *nodes_of(const struct page *page)
 {
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
@@ -116,7 +105,7 @@ static char *nodes_of(const struct page *page)
 		fputs(node ? " " : "", to);
 		put_node(page->scenario, node, NAMES_BESIDE, to);
 	}
-	return text_close(&stream);
+	return page_close(page, &stream);
 }
 
 static bool compare_nodes(struct pair *pair)
@@ -125,38 +114,36 @@ static bool compare_nodes(struct pair *pair)
 	bool differ;
 
 	if (a->scenario->node_count != b->scenario->node_count)
-		return print_row(pair, "nodes", number_text(a->scenario->node_count),
-				 number_text(b->scenario->node_count));
+		return print_row(pair, "nodes", number_text(a, a->scenario->node_count),
+				 number_text(b, b->scenario->node_count));
 	differ = print_row(pair, "nodes", nodes_of(a), nodes_of(b));
 	return print_row(pair, "votes per node", votes_of(a), votes_of(b)) || differ;
 }
 
-static char *device_setting(const struct page *page, enum vq_key key, uint32_t value, uint32_t usual)
+static const char *device_setting(const struct page *page, enum vq_key key)
 {
-	const struct vq_config *config = page->scenario->nodes[0].config;
-
-	return page->settings.device_votes ? number_text(config->given & (uint32_t)key ? value : usual)
-					   : text_format("-");
+	return page->settings.device_votes ? number_text(page, conf_effective(page->scenario->nodes[0].config, key))
+					   : "-";
 }
 
-static char *device_word(const struct page *page, const char *word)
+static const char *device_word(const struct page *page, const char *word)
 {
-	return text_format("%s", page->settings.device_votes ? word : "-");
+	return page->settings.device_votes ? word : "-";
 }
 
-static char *device_starts(const struct page *page)
+static const char *device_starts(const struct page *page)
 {
 	return device_word(page, page->device.refusal ? "NO" : "yes");
 }
 
-static char *device_connects(const struct page *page)
+static const char *device_connects(const struct page *page)
 {
 	return page->settings.device_votes
-		       ? number_text((uint32_t)device_connect_ms(page->scenario, &page->device.conf))
-		       : text_format("-");
+		       ? number_text(page, (uint32_t)device_connect_ms(page->scenario, &page->device.conf))
+		       : "-";
 }
 
-static char *device_host(const struct page *page)
+static const char *device_host(const struct page *page)
 {
 	const char *host = conf_device_setting(&page->device.conf, "net.host");
 
@@ -223,14 +210,11 @@ static bool compare_other_device_keys(struct pair *pair, const char *prefix)
 			const char *key = devices[side]->settings[i].key;
 			const char *one = conf_device_setting(devices[0], key),
 				   *other = conf_device_setting(devices[1], key);
-			char *label;
 
 			if (strncmp(key, prefix, strlen(prefix)) != 0 || text_is_in(key, have_rows) || (side && one))
 				continue;
-			label = text_format("device.%s", key);
-			differ |= print_row(pair, label, text_format("%s", one ? one : "-"),
-					    text_format("%s", other ? other : "-"));
-			free(label);
+			differ |= print_row(pair, page_format(pair->pages[0], "device.%s", key), one ? one : "-",
+					    other ? other : "-");
 		}
 	return differ;
 }
@@ -243,8 +227,8 @@ static bool compare_devices(struct pair *pair)
 
 	if (!a->settings.device_votes && !b->settings.device_votes)
 		return false;
-	read = print_row(pair, "device votes", number_text(a->settings.device_votes),
-			 number_text(b->settings.device_votes));
+	read = print_row(pair, "device votes", number_text(a, a->settings.device_votes),
+			 number_text(b, b->settings.device_votes));
 	differ = print_row(pair, "corosync-qdevice starts", device_starts(a), device_starts(b));
 	differ |= print_row(pair, "device.net.host", device_host(a), device_host(b));
 	alike = print_row(pair, "device.net.algorithm", device_word(a, a->device.conf.algorithm),
@@ -256,14 +240,10 @@ static bool compare_devices(struct pair *pair)
 			    device_word(b, b->device.rules.keep ? "on" : "off"));
 	read |= print_row(pair, "heuristics", device_word(a, a->device.conf.heuristics ? "run" : "off"),
 			  device_word(b, b->device.conf.heuristics ? "run" : "off"));
-	differ |= print_row(pair, "device.timeout, ms",
-			    device_setting(a, VQ_KEY_DEVICE_TIMEOUT, one->device_timeout_ms, VQ_DEVICE_TIMEOUT_MS),
-			    device_setting(b, VQ_KEY_DEVICE_TIMEOUT, other->device_timeout_ms, VQ_DEVICE_TIMEOUT_MS));
-	differ |= print_row(
-		pair, "device.sync_timeout, ms",
-		device_setting(a, VQ_KEY_DEVICE_SYNC_TIMEOUT, one->device_sync_timeout_ms, VQ_DEVICE_SYNC_TIMEOUT_MS),
-		device_setting(b, VQ_KEY_DEVICE_SYNC_TIMEOUT, other->device_sync_timeout_ms,
-			       VQ_DEVICE_SYNC_TIMEOUT_MS));
+	differ |= print_row(pair, "device.timeout, ms", device_setting(a, VQ_KEY_DEVICE_TIMEOUT),
+			    device_setting(b, VQ_KEY_DEVICE_TIMEOUT));
+	differ |= print_row(pair, "device.sync_timeout, ms", device_setting(a, VQ_KEY_DEVICE_SYNC_TIMEOUT),
+			    device_setting(b, VQ_KEY_DEVICE_SYNC_TIMEOUT));
 	differ |= print_row(pair, "device.net.connect_timeout, ms", device_connects(a), device_connects(b));
 	differ |= compare_other_device_keys(pair, "net.");
 	read |= compare_other_device_keys(pair, "heuristics.");
@@ -291,7 +271,7 @@ static bool compare_addresses(struct pair *pair, const struct conf *a, const str
 
 			snprintf(label, sizeof label, "ring%u_addr of node %u", link, nodeid);
 			if (one && other)
-				differ |= print_row(pair, label, text_format("%s", one), text_format("%s", other));
+				differ |= print_row(pair, label, one, other);
 		}
 	return differ;
 }
@@ -344,13 +324,12 @@ static bool compare_other_totem_keys(struct pair *pair)
 			continue;
 		/* totem.key is a secret. */
 		if (strcmp(key, "key") == 0)
-			differ |= print_row(pair, path, text_format(one ? "a key" : "-"),
-					    text_format(!other ? "-"
-							: one  ? "another key"
-							       : "a key"));
+			differ |= print_row(pair, path, one ? "a key" : "-",
+					    !other ? "-"
+					    : one  ? "another key"
+						   : "a key");
 		else
-			differ |= print_row(pair, path, text_format("%s", one ? one->text : "-"),
-					    text_format("%s", other ? other->text : "-"));
+			differ |= print_row(pair, path, one ? one->text : "-", other ? other->text : "-");
 	}
 	return differ;
 }
@@ -394,10 +373,11 @@ static bool compare_peers(struct pair *pair)
 	other_count = conf_peer_settings(b, other);
 	of_link = compare_addresses(pair, a, b);
 	for (uint32_t i = 0; i < count && i < other_count; i++)
-		if (print_row(pair, one[i].key, text_format("%s", one[i].value), text_format("%s", other[i].value)))
+		if (print_row(pair, one[i].key, one[i].value, other[i].value))
 			*(one[i].is_of_link ? &of_link : &of_cluster) = true;
-	of_version = print_row(pair, "config_version", text_format("%llu", (unsigned long long)a->config_version),
-			       text_format("%llu", (unsigned long long)b->config_version));
+	of_version = print_row(pair, "config_version",
+			       page_format(pair->pages[0], "%llu", (unsigned long long)a->config_version),
+			       page_format(pair->pages[0], "%llu", (unsigned long long)b->config_version));
 	of_cluster |= has_knet(pair, 0) != has_knet(pair, 1) && !conf_looks_like_corosync2(has_knet(pair, 0) ? a : b);
 	if (of_cluster)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
@@ -420,18 +400,18 @@ static bool compare_peers(struct pair *pair)
 static void warn_of_same_version(struct pair *pair)
 {
 	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
-	char *advice;
+	const char *advice;
 
 	if (!a || !b || !a->config_version || a->config_version != b->config_version)
 		return;
-	advice = text_format(
+	advice = page_format(
+		pair->pages[0],
 		" Proxmox VE requires that: set config_version: %llu in the new file before you move it into place.",
 		(unsigned long long)a->config_version + 1);
 	doc_item(pair->doc->last, DOC_WARNING, "!",
 		 "A and B differ, but both have config_version: %llu, so corosync cannot tell which is older. Raise "
 		 "it with every change.%s",
 		 (unsigned long long)a->config_version, pair->pages[0]->software == SOFTWARE_PROXMOX ? advice : "");
-	free(advice);
 }
 
 static bool moves_address(const struct conf *a, const struct conf *b)
@@ -469,21 +449,44 @@ static void warn_of_reload(struct pair *pair)
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++)
 		if (key->fixed && key_differs(key, a->nodes[0].config, b->nodes[0].config))
 			fprintf(to, "%s%s", count++ ? ", " : "", key->name);
-	text_close(&stream);
+	page_close(pair->pages[0], &stream);
 	if (count)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
 			 "A reload does not change %s: corosync must be restarted on all nodes.", stream.text);
-	free(stream.text);
 	if (a->conf && b->conf && has_knet(pair, 0) && has_knet(pair, 1) && moves_address(a->conf, b->conf))
 		doc_item(pair->doc->last, DOC_WARNING, "!",
 			 "corosync 3.1 refuses a reload that changes a node's address on an existing link. Restart "
 			 "it with the new file, or add the new addresses as another link.");
 }
 
-static char *provider_of(const struct page *page)
+static uint32_t sync_timeout_ms(const struct page *page)
 {
-	return text_format(page->scenario->conf && !page->scenario->conf->has_quorum ? "MISSING"
-										     : "corosync_votequorum");
+	return page->settings.device_votes
+		       ? conf_effective(page->scenario->nodes[0].config, VQ_KEY_DEVICE_SYNC_TIMEOUT)
+		       : 0;
+}
+
+static void warn_of_timeouts(struct pair *pair)
+{
+	const struct page *a = pair->pages[0], *b = pair->pages[1];
+	const uint64_t before_ms = scenario_token_ms(a->scenario), after_ms = scenario_token_ms(b->scenario);
+	const struct advice change = ADVICE(after_ms < before_ms ? ADVICE_LOWER_TOKEN : ADVICE_RAISE_TOKEN);
+	const struct advice advice = a->software == SOFTWARE_PROXMOX ? advice_on_proxmox(change) : change;
+
+	if (outages_have_heartbeats(a) && after_ms > before_ms)
+		doc_item(pair->doc->last, DOC_WARNING, "!", "%s", HEARTBEAT_RELOAD_WARNING);
+	else if (after_ms != before_ms && has_knet(pair, 0) && has_knet(pair, 1) &&
+		 a->scenario->node_count == b->scenario->node_count)
+		doc_advice(doc_item(pair->doc->last, DOC_WARNING, "!", "A change from A to B needs two reloads."), 2,
+			   &advice, ADVICE_PCS);
+	if (a->software != SOFTWARE_PROXMOX && sync_timeout_ms(b) > sync_timeout_ms(a))
+		doc_item(pair->doc->last, DOC_WARNING, "!", "Before a change from A to B: %s",
+			 advice_table[ADVICE_ADD_DEVICE].precondition);
+}
+
+static const char *provider_of(const struct page *page)
+{
+	return page->scenario->conf && !page->scenario->conf->has_quorum ? "MISSING" : "corosync_votequorum";
 }
 
 static void compare_settings(struct pair *pair)
@@ -494,11 +497,11 @@ static void compare_settings(struct pair *pair)
 	compared_heading(pair, "Effective settings");
 	differ = compare_nodes(pair);
 	differ |= print_row(pair, "quorum.provider", provider_of(a), provider_of(b));
-	differ |= print_row(pair, "total votes", number_text(a->settings.total_votes),
-			    number_text(b->settings.total_votes));
-	differ |= print_row(pair, "expected votes", number_text(a->settings.expected_votes),
-			    number_text(b->settings.expected_votes));
-	differ |= print_row(pair, "quorum", number_text(a->settings.quorum), number_text(b->settings.quorum));
+	differ |= print_row(pair, "total votes", number_text(a, a->settings.total_votes),
+			    number_text(b, b->settings.total_votes));
+	differ |= print_row(pair, "expected votes", number_text(a, a->settings.expected_votes),
+			    number_text(b, b->settings.expected_votes));
+	differ |= print_row(pair, "quorum", number_text(a, a->settings.quorum), number_text(b, b->settings.quorum));
 	for (uint32_t side = 0; side < 2; side++)
 		for (uint32_t i = 0; i < pair->pages[side]->settings.setting_count; i++) {
 			const char *key = pair->pages[side]->settings.settings[i].key;
@@ -507,15 +510,18 @@ static void compare_settings(struct pair *pair)
 				differ |= print_row(pair, key, value_of(a, key), value_of(b, key));
 		}
 	if (has_setting(a, "last_man_standing") && has_setting(b, "last_man_standing"))
-		differ |= print_row(pair, "last_man_standing_window, ms", number_text(window_ms(a)),
-				    number_text(window_ms(b)));
-	differ |= print_row(pair, "token, ms", number_text((uint32_t)scenario_token_ms(a->scenario)),
-			    number_text((uint32_t)scenario_token_ms(b->scenario)));
-	differ |= print_row(pair, "consensus, ms", number_text((uint32_t)scenario_consensus_ms(a->scenario)),
-			    number_text((uint32_t)scenario_consensus_ms(b->scenario)));
+		differ |= print_row(
+			pair, "last_man_standing_window, ms",
+			number_text(a, conf_effective(a->scenario->nodes[0].config, VQ_KEY_LAST_MAN_STANDING_WINDOW)),
+			number_text(b,
+				    conf_effective(b->scenario->nodes[0].config, VQ_KEY_LAST_MAN_STANDING_WINDOW)));
+	differ |= print_row(pair, "token, ms", number_text(a, (uint32_t)scenario_token_ms(a->scenario)),
+			    number_text(b, (uint32_t)scenario_token_ms(b->scenario)));
+	differ |= print_row(pair, "consensus, ms", number_text(a, (uint32_t)scenario_consensus_ms(a->scenario)),
+			    number_text(b, (uint32_t)scenario_consensus_ms(b->scenario)));
 	if (a->limits.is_known && b->limits.is_known)
-		differ |= print_row(pair, "links", number_text(a->limits.link_count),
-				    number_text(b->limits.link_count));
+		differ |= print_row(pair, "links", number_text(a, a->limits.link_count),
+				    number_text(b, b->limits.link_count));
 	differ |= compare_other_totem_keys(pair);
 	differ |= compare_devices(pair);
 	differ |= compare_peers(pair);
@@ -523,8 +529,7 @@ static void compare_settings(struct pair *pair)
 		warn_of_same_version(pair);
 		warn_of_reload(pair);
 	}
-	if (outages_have_heartbeats(a) && scenario_token_ms(b->scenario) > scenario_token_ms(a->scenario))
-		doc_item(pair->doc->last, DOC_WARNING, "!", "%s", HEARTBEAT_RELOAD_WARNING);
+	warn_of_timeouts(pair);
 	say_same(pair, differ);
 }
 
@@ -554,47 +559,45 @@ static void compare_warnings(struct pair *pair)
 		for (uint32_t i = 0; i < pair->pages[side]->settings.warning_count; i++) {
 			const char *says = pair->pages[side]->settings.warnings[i].says;
 
-			if (warns(pair->pages[1 - side], says))
-				continue;
-			doc_item(pair->doc->last, DOC_WARNING, side ? "B !" : "A !", "%s", says);
+			if (!warns(pair->pages[1 - side], says))
+				doc_advice(doc_item(pair->doc->last, DOC_WARNING, side ? "B !" : "A !", "%s", says),
+					   2, &ADVICE(pair->pages[side]->settings.warnings[i].advice), ADVICE_PCS);
 		}
 }
 
 /* ---- what they survive ---- */
 
-static char *survived(struct pair *pair, uint32_t side, enum survive_kind kind)
+static const char *survived(struct pair *pair, uint32_t side, enum survive_kind kind)
 {
 	const struct survive_row *row = &pair->answers[side]->survive.rows[kind];
-	char *always, *text;
+	const char *always;
 
 	if (!row->asked)
-		return text_format("not tested");
-	always = words_survived(row->always, pair->pages[side]->scenario->node_count);
-	text = row->best > row->always ? text_format("%s, best %u", always, row->best) : text_format("%s", always);
-	free(always);
-	return text;
+		return "not tested";
+	always = words_survived(pair->pages[0], row->always, pair->pages[side]->scenario->node_count);
+	return row->best > row->always ? page_format(pair->pages[0], "%s, best %u", always, row->best) : always;
 }
 
-static char *come_back(struct pair *pair, uint32_t side)
+static const char *come_back(struct pair *pair, uint32_t side)
 {
 	const struct survive_row *row = &pair->answers[side]->survive.rows[SURVIVE_RETURN];
 	uint32_t n = pair->pages[side]->scenario->node_count;
 
 	if (!row->asked)
-		return text_format("not tested");
+		return "not tested";
 	if (row->best > n)
-		return text_format("not even all");
+		return "not even all";
 	if (row->best == row->always)
-		return row->best == n ? text_format("all %u", n) : text_format("any %u", row->best);
-	return text_format("any %u, best %u", row->always, row->best);
+		return row->best == n ? page_format(pair->pages[0], "all %u", n)
+				      : page_format(pair->pages[0], "any %u", row->best);
+	return page_format(pair->pages[0], "any %u, best %u", row->always, row->best);
 }
 
-static char *rolling(struct pair *pair, uint32_t side)
+static const char *rolling(struct pair *pair, uint32_t side)
 {
 	if (!pair->pages[side]->settings.starts_quorate)
-		return text_format("never quorate");
-	return text_format(pair->answers[side]->survive.rolling_lost == UINT32_MAX ? "stays quorate"
-										   : "loses quorum");
+		return "never quorate";
+	return pair->answers[side]->survive.rolling_lost == UINT32_MAX ? "stays quorate" : "loses quorum";
 }
 
 static void compare_survives(struct pair *pair)
@@ -628,9 +631,9 @@ static const struct survive_split *split_like(const struct page_answer *answer, 
 	return survive_find_split(&answer->survive, split->parts, split->part_count);
 }
 
-static char *who_compared(const struct page *page, const struct survive_split *split)
+static const char *who_compared(const struct page *page, const struct survive_split *split)
 {
-	return split->split == split->tried ? text_format("SPLIT BRAIN") : words_who(page, split);
+	return split->split == split->tried ? "SPLIT BRAIN" : words_who(page, split);
 }
 
 /* Splits of these sizes that only one of them can have are not told, and are no sameness either. */
@@ -648,16 +651,14 @@ static void compare_splits(struct pair *pair)
 	compared_heading(pair, "Quorate partition after a network split");
 	for (uint32_t i = 0; i < one->split_count; i++) {
 		const struct survive_split *other = split_like(pair->answers[1], &one->splits[i]);
-		char *parts, *label;
+		const char *parts, *label;
 
 		if (!other)
 			continue;
-		parts = words_parts(&one->splits[i]);
-		label = text_format("%s%s", parts, counts_nodes ? "" : " votes");
+		parts = words_parts(pair->pages[0], &one->splits[i]);
+		label = page_format(pair->pages[0], "%s%s", parts, counts_nodes ? "" : " votes");
 		differ |= print_row(pair, label, who_compared(pair->pages[0], &one->splits[i]),
 				    who_compared(pair->pages[1], other));
-		free(parts);
-		free(label);
 	}
 	if (!differ && !pair->only_differences &&
 	    (both < one->split_count || both < pair->answers[1]->survive.split_count))
@@ -671,13 +672,12 @@ static void compare_splits(struct pair *pair)
 
 static bool compare_links_in_use(struct pair *pair)
 {
-	char *texts[] = {outages_link_in_use(pair->pages[0]), outages_link_in_use(pair->pages[1])};
+	const char *texts[] = {outages_link_in_use(pair->pages[0]), outages_link_in_use(pair->pages[1])};
 	const bool differ = strcmp(texts[0] ? texts[0] : "", texts[1] ? texts[1] : "") != 0;
 
 	for (uint32_t side = 0; side < 2; side++) {
 		if (differ && texts[side])
 			doc_paragraph(pair->doc->last, DOC_PLAIN, "%c: %s", "AB"[side], texts[side]);
-		free(texts[side]);
 	}
 	pair->told |= differ;
 	return differ;
@@ -691,14 +691,15 @@ static void compare_outages(struct pair *pair)
 	if (!a->limits.is_known || !b->limits.is_known)
 		return;
 	compared_heading(pair, "Outages, pauses and links");
-	differ = print_row(pair, "network outage that a node survives", outages_limit_text(a->limits.outage_ms),
-			   outages_limit_text(b->limits.outage_ms));
-	differ |= print_row(pair, "pause that a node survives", outages_limit_text(a->limits.pause_ms),
-			    outages_limit_text(b->limits.pause_ms));
+	differ = print_row(pair, "network outage that a node survives",
+			   outages_limit_text(pair->pages[0], a->limits.outage_ms),
+			   outages_limit_text(pair->pages[0], b->limits.outage_ms));
+	differ |=
+		print_row(pair, "pause that a node survives", outages_limit_text(pair->pages[0], a->limits.pause_ms),
+			  outages_limit_text(pair->pages[0], b->limits.pause_ms));
 	differ |= print_row(pair, "failover time after a crash", failover_time(a, FAULT_POWER_LOSS, false),
 			    failover_time(b, FAULT_POWER_LOSS, false));
-	differ |= print_row(pair, "one network fails", text_format("%s", outages_network_text(a)),
-			    text_format("%s", outages_network_text(b)));
+	differ |= print_row(pair, "one network fails", outages_network_text(a), outages_network_text(b));
 	if (outages_network_is_known(a) && outages_network_is_known(b) &&
 	    outages_survives_network(a) != outages_survives_network(b))
 		doc_paragraph(pair->doc->last, DOC_PLAIN, "Only %s survives the loss of a network.",
@@ -708,7 +709,7 @@ static void compare_outages(struct pair *pair)
 	outages_add_not_simulated(a, pair->doc->last);
 }
 
-static char *fault_of(const struct pair *pair, uint32_t side, enum fault fault)
+static const char *fault_of(const struct pair *pair, uint32_t side, enum fault fault)
 {
 	const struct page *page = pair->pages[side];
 
@@ -724,10 +725,9 @@ static void compare_faults(struct pair *pair)
 		return;
 	compared_heading(pair, "Nodes that are quorate after each failure");
 	for (enum fault fault = 0; fault < FAULT_COUNT; fault++) {
-		char *label = faults_label(faults_split_needs_names(b) ? b : a, fault);
+		const char *label = faults_label(faults_split_needs_names(b) ? b : a, fault);
 
 		differ |= print_row(pair, label, fault_of(pair, 0, fault), fault_of(pair, 1, fault));
-		free(label);
 	}
 	say_same(pair, differ);
 }
@@ -764,19 +764,17 @@ static bool is_of(const struct way *way, enum sort sort)
 }
 
 /* All that is told of it. */
-static char *says_way(const struct page *page, const struct way *way)
+static const char *says_way(const struct page *page, const struct way *way)
 {
-	char *events = words_way(page, way), *then, *text;
+	const char *events = words_way(page, way), *then, *text;
 
 	if (way->rule == WAY_RULE_LOSS) {
 		then = words_back(page, way);
-		text = text_format("%s. %s", events, then);
+		text = page_format(page, "%s. %s", events, then);
 	} else {
-		then = words_came(page->scenario, way);
-		text = text_format("%s. Result: %s", events, then);
+		then = words_came(page, way);
+		text = page_format(page, "%s. Result: %s", events, then);
 	}
-	free(events);
-	free(then);
 	return text;
 }
 
@@ -787,30 +785,25 @@ static bool has_way(struct pair *pair, uint32_t side, const struct way *way, con
 
 	for (uint32_t i = 0; i < ways->count && !has; i++) {
 		const struct way *other = &ways->ways[i];
-		char *text;
+		const char *text;
 
 		if (other->rule != way->rule || other->hazard != way->hazard || other->defect != way->defect)
 			continue;
 		text = says_way(pair->pages[side], other);
 		has = strcmp(text, says) == 0;
-		free(text);
 	}
 	return has;
 }
 
 static void print_way(struct doc_node *list, const struct page *page, const struct way *way, const char *says)
 {
-	char *brief;
-
 	if (way->rule == WAY_RULE_LOSS) {
 		doc_item(list, DOC_PLAIN, "-", "%s", says);
 	} else if (way->defect) {
 		doc_item(list, DOC_BAD, "-", "DEFECT in corosync: %s. %s.", says, words_broken(way->rule));
 	} else {
-		brief = hazard_brief(page->scenario, way->hazard);
-		doc_item(list, DOC_WARNING, "-", "hazard H%u, caused by %s: %s. %s.", way->hazard, brief, says,
-			 words_broken(way->rule));
-		free(brief);
+		doc_item(list, DOC_WARNING, "-", "hazard H%u, caused by %s: %s. %s.", way->hazard,
+			 page_keep(page, hazard_brief(page->scenario, way->hazard)), says, words_broken(way->rule));
 	}
 }
 
@@ -823,7 +816,7 @@ static bool print_only(struct pair *pair, uint32_t side, enum sort sort)
 
 	for (uint32_t i = 0; i < ways->count; i++) {
 		const struct way *way = &ways->ways[i];
-		char *says;
+		const char *says;
 
 		if (!is_of(way, sort))
 			continue;
@@ -836,7 +829,6 @@ static bool print_only(struct pair *pair, uint32_t side, enum sort sort)
 				told++;
 			}
 		}
-		free(says);
 	}
 	printer_untold(list, all - told);
 	pair->told |= all > 0;

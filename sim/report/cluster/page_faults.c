@@ -14,21 +14,20 @@ bool faults_split_needs_names(const struct page *page)
 	return (!page->classes.equal_votes || words_qnetd_is_on_node(page)) && page->scenario->node_count > 2;
 }
 
-static char *named_split(const struct page *page, const char *lead)
+static const char *named_split(const struct page *page, const char *lead)
 {
 	uint32_t count = faults_first_part(page->scenario->node_count), *nodes = allocate(count, sizeof *nodes);
-	char *names, *text;
+	const char *names, *text;
 
 	for (uint32_t node = 0; node < count; node++)
 		nodes[node] = node;
-	names = words_nodes(page->scenario, nodes, count);
-	text = text_format("%s%s %s split off", lead, names, count == 1 ? "is" : "are");
-	free(names);
+	names = words_nodes(page, nodes, count);
+	text = page_format(page, "%s%s %s split off", lead, names, count == 1 ? "is" : "are");
 	free(nodes);
 	return text;
 }
 
-char *faults_label(const struct page *page, enum fault fault)
+const char *faults_label(const struct page *page, enum fault fault)
 {
 	uint32_t node_count = page->scenario->node_count, first = faults_first_part(node_count);
 
@@ -36,38 +35,35 @@ char *faults_label(const struct page *page, enum fault fault)
 		return named_split(page, fault == FAULT_SPLIT ? "" : "boot while ");
 	switch (fault) {
 	case FAULT_POWER_LOSS:
-		return text_format("a node loses power");
+		return "a node loses power";
 	case FAULT_SPLIT:
-		return text_format("the network splits %u | %u", first, node_count - first);
+		return page_format(page, "the network splits %u | %u", first, node_count - first);
 	case FAULT_CUT_OFF:
-		return text_format("a node loses all network links");
+		return "a node loses all network links";
 	case FAULT_STOP:
-		return text_format("a node is stopped cleanly");
+		return "a node is stopped cleanly";
 	case FAULT_BOOT_APART:
-		return text_format("nodes boot while split %u | %u", first, node_count - first);
+		return page_format(page, "nodes boot while split %u | %u", first, node_count - first);
 	case FAULT_SERVER_ENDS:
-		return text_format("qnetd exits");
+		return "qnetd exits";
 	default:
-		return text_format("qnetd stops responding");
+		return "qnetd stops responding";
 	}
 }
 
-static char *says_part(const struct page *page, uint32_t first, uint32_t count)
+static const char *says_part(const struct page *page, uint32_t first, uint32_t count)
 {
 	uint32_t nodes[NAMED_MAX] = {0};
-	char *one, *text;
 
 	for (uint32_t i = 0; i < count && i < NAMED_MAX; i++)
 		nodes[i] = first + i;
 	if (count <= NAMED_MAX)
-		return words_nodes(page->scenario, nodes, count);
-	one = words_one_node(page->scenario, first);
-	text = text_format("partition of %u with node %s", count, one);
-	free(one);
-	return text;
+		return words_nodes(page, nodes, count);
+	return page_format(page, "partition of %u with node %s", count,
+			   page_keep(page, words_one_node(page->scenario, first)));
 }
 
-static char *says_who(const struct page *page, enum fault fault, enum who who)
+static const char *says_who(const struct page *page, enum fault fault, enum who who)
 {
 	uint32_t n = page->scenario->node_count, first = faults_first_part(n);
 
@@ -77,94 +73,72 @@ static char *says_who(const struct page *page, enum fault fault, enum who who)
 	case WHO_SECOND_PART:
 		return says_part(page, first, n - first);
 	case WHO_OTHERS:
-		return text_format("the others");
+		return "the others";
 	case WHO_SOME:
-		return text_format("one node of a partition");
+		return "one node of a partition";
 	case WHO_BOTH_PARTS:
-		return text_format("BOTH PARTITIONS");
+		return "BOTH PARTITIONS";
 	case WHO_BOOTS_FIRST:
-		return text_format("the partition that boots first");
+		return "the partition that boots first";
 	case WHO_DEPENDS:
-		return text_format(fault_hits_node(fault) ? "the others" : "varies");
+		return page_format(page, fault_hits_node(fault) ? "the others" : "varies");
 	default:
-		return text_format("none");
+		return "none";
 	}
 }
 
 #define AT_ONCE_NS (50 * SCENARIO_MS)
 
-static char *says_after(const struct span *span)
+static const char *says_after(const struct page *page, const struct span *span)
 {
-	char *time, *text;
-
 	if (span->most_ns < AT_ONCE_NS)
-		return text_format("immediately");
-	time = words_seconds(span->least_ns, span->most_ns);
-	text = text_format("after %s", time);
-	free(time);
-	return text;
+		return "immediately";
+	return page_format(page, "after %s", page_keep(page, words_seconds(span->least_ns, span->most_ns)));
 }
 
 /* Of a server that is lost while nothing else fails. */
-static char *says_server(const struct fault_told *told)
+static const char *says_server(const struct page *page, const struct fault_told *told)
 {
-	char *after, *text;
-
 	if (told->who == WHO_NOBODY)
-		return text_format("none");
+		return "none";
 	if (!told->until_off.count)
-		return text_format("all; the device's vote still counts");
-	after = says_after(&told->until_off);
-	text = text_format("all; the vote is lost %s", after);
-	free(after);
-	return text;
+		return "all; the device's vote still counts";
+	return page_format(page, "all; the vote is lost %s", says_after(page, &told->until_off));
 }
 
 /* ", but perhaps not when it is node alpha" */
-static char *says_exception(const struct page *page, enum fault fault, const struct fault_told *told)
+static const char *says_exception(const struct page *page, enum fault fault, const struct fault_told *told)
 {
-	char *node, *text;
-
 	if (told->who != WHO_DEPENDS || !fault_hits_node(fault))
-		return text_format("%s", "");
-	node = words_one_node(page->scenario, told->fatal);
-	text = text_format(", but possibly not if it is node %s", node);
-	free(node);
-	return text;
+		return "";
+	return page_format(page, ", but possibly not if it is node %s",
+			   page_keep(page, words_one_node(page->scenario, told->fatal)));
 }
 
-char *faults_says(const struct page *page, enum fault fault, bool alone)
+const char *faults_says(const struct page *page, enum fault fault, bool alone)
 {
 	const struct fault_told *told = &(alone ? page->faults.alone : page->faults.served)[fault];
-	char *who, *after, *exception, *text;
+	const char *who;
 
 	if (!told->asked)
-		return text_format("-");
+		return "-";
 	if (fault == FAULT_SERVER_ENDS || fault == FAULT_SERVER_SILENT)
-		return says_server(told);
+		return says_server(page, told);
 	who = says_who(page, fault, told->who);
 	if (!told->until_on.count)
 		return who;
-	after = says_after(&told->until_on);
-	exception = says_exception(page, fault, told);
-	text = text_format("%s %s%s%s", who, after, exception,
+	return page_format(page, "%s %s%s%s", who, says_after(page, &told->until_on),
+			   says_exception(page, fault, told),
 			   told->can_split ? "; THAT NODE CAN STAY QUORATE TOO" : "");
-	free(who);
-	free(after);
-	free(exception);
-	return text;
 }
 
 static void print_fault(const struct printer *printer, enum fault fault, bool alone)
 {
-	char *name = faults_label(printer->page, fault);
-	char *label = text_format("%s%s", alone ? "  " : "", name);
-	char *says = faults_says(printer->page, fault, alone);
+	const char *name = faults_label(printer->page, fault);
+	const char *label = page_format(printer->page, "%s%s", alone ? "  " : "", name);
+	const char *says = faults_says(printer->page, fault, alone);
 
 	doc_row(doc_table(printer->doc->last, LABEL_COLUMNS, 0, 0), DOC_PLAIN, label, says, NULL);
-	free(name);
-	free(label);
-	free(says);
 }
 
 static bool all_stop_alone(const struct faults *faults)

@@ -5,10 +5,10 @@
 #include "sim/report/cluster/page.h"
 
 /* "the network splits 1 | 2" */
-char *faults_label(const struct page *page, enum fault fault);
+const char *faults_label(const struct page *page, enum fault fault);
 /* One split is timed. With unequal votes, or qnetd on a node, others of its sizes can end differently. */
 bool faults_split_needs_names(const struct page *page);
 /* "the others after 4 to 12 s". alone: once the server has ended. */
-char *faults_says(const struct page *page, enum fault fault, bool alone);
+const char *faults_says(const struct page *page, enum fault fault, bool alone);
 
 #endif

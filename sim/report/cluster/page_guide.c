@@ -1,8 +1,6 @@
 /* Two sections that administrators look for first: the failover time, and the guide to the cluster's software. */
 #include "sim/report/cluster/printer.h"
 
-#include <stdlib.h>
-
 #include "sim/base/text.h"
 #include "sim/report/cluster/failover.h"
 #include "sim/report/cluster/page_faults.h"
@@ -32,7 +30,7 @@ static uint64_t scale_ns(const struct page *page)
 static void add_time(const struct page *page, struct doc_node *row, enum fault fault, bool alone)
 {
 	const struct fault_told *times = &(alone ? page->faults.alone : page->faults.served)[fault];
-	char *text = failover_time(page, fault, alone);
+	const char *text = failover_time(page, fault, alone);
 	struct doc_node *cell = doc_cell(row, DOC_PLAIN, text);
 
 	doc_markup(cell, "<span class=\"time\" aria-hidden=\"true\">");
@@ -45,7 +43,6 @@ static void add_time(const struct page *page, struct doc_node *row, enum fault f
 		doc_markup(cell, "<i class=\"limit\" style=\"left:%u%%\"></i>",
 			   (uint32_t)(100 * failover_watchdog_ns(page) / scale_ns(page)));
 	doc_markup(cell, "</span>");
-	free(text);
 }
 
 static void add_fault(const struct page *page, struct doc_node *table, enum fault fault, const char *label)
@@ -62,13 +59,13 @@ void page_add_failover(const struct printer *printer)
 	const struct page *page = printer->page;
 	uint32_t first = faults_first_part(page->scenario->node_count);
 	struct doc_node *section, *table;
-	char *split, *explanation;
+	const char *split, *explanation;
 
 	if (!page->faults.served[FAULT_POWER_LOSS].asked)
 		return;
-	split = faults_split_needs_names(page)
-			? faults_label(page, FAULT_SPLIT)
-			: text_format("the network splits %u | %u", page->scenario->node_count - first, first);
+	split = faults_split_needs_names(page) ? faults_label(page, FAULT_SPLIT)
+					       : page_format(printer->page, "the network splits %u | %u",
+							     page->scenario->node_count - first, first);
 	explanation = failover_explanation(page);
 	section = doc_section(printer->doc, NULL, "Failover time");
 	doc_paragraph(section, DOC_PLAIN,
@@ -81,12 +78,11 @@ void page_add_failover(const struct printer *printer)
 	add_fault(page, table, FAULT_SPLIT, split);
 	add_fault(page, table, FAULT_STOP, "a node is stopped cleanly");
 	if (failover_watchdog_ns(page))
-		doc_markup(section, "<p class=\"legend\">The red mark is at 60 s, when the watchdog resets nodes "
-				    "with HA guests.</p>");
+		doc_markup(section,
+			   "<p class=\"legend\">The red mark is at 50 s, after which the watchdog can reset nodes "
+			   "with HA guests.</p>");
 	if (page->faults.served[FAULT_POWER_LOSS].who != WHO_NOBODY)
 		doc_paragraph(section, DOC_PLAIN, "%s", explanation);
-	free(split);
-	free(explanation);
 }
 
 void page_add_guide(const struct printer *printer)
@@ -102,7 +98,9 @@ void page_add_guide(const struct printer *printer)
 			doc_row(doc_table(section, TOPIC_COLUMNS, 0, 0), DOC_PLAIN, row->about, row->text, NULL)
 				->last;
 
-		for (uint32_t j = 0; j < row->command_count; j++)
-			doc_command(cell, 4, row->commands[j]);
+		for (uint32_t j = 0; j < GUIDE_LIST_MAX && row->queries[j]; j++)
+			doc_command(cell, 4, row->queries[j]);
+		for (uint32_t j = 0; j < GUIDE_LIST_MAX && row->advice[j].id; j++)
+			doc_advice(cell, 4, &row->advice[j], guide->tools);
 	}
 }

@@ -4,8 +4,6 @@
 #include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page.h"
 
-#include <stdlib.h>
-
 #include "sim/base/text.h"
 #include "sim/judge/rules.h"
 #include "sim/search/survey/causes.h"
@@ -43,16 +41,11 @@ static void put_settings(struct json *json, const struct page_settings *settings
 		json_open(json, NULL, '{');
 		json_text(json, "id", settings->warnings[i].id);
 		json_text(json, "text", settings->warnings[i].says);
+		if (settings->warnings[i].advice)
+			advice_write_json(json, "procedure", &ADVICE(settings->warnings[i].advice));
 		json_close(json, '}');
 	}
 	json_close(json, ']');
-}
-
-/* Takes the text. */
-static void put_own(struct json *json, const char *key, char *text)
-{
-	json_text(json, key, text);
-	free(text);
 }
 
 static void put_hazard(struct json *json, const struct page *page, uint32_t hazard)
@@ -60,8 +53,8 @@ static void put_hazard(struct json *json, const struct page *page, uint32_t haza
 	json_number(json, "hazard", hazard);
 	if (!hazard)
 		return;
-	put_own(json, "cause", hazard_brief(page->scenario, hazard));
-	put_own(json, "advice", page_advice(page, hazard));
+	json_text(json, "cause", page_keep(page, hazard_brief(page->scenario, hazard)));
+	json_text(json, "advice", page_advice(page, hazard));
 }
 
 /* What the settings can bring, whether or not a way shows it. */
@@ -73,7 +66,7 @@ static void put_hazards(struct json *json, const struct page *page)
 			continue;
 		json_open(json, NULL, '{');
 		put_hazard(json, page, hazard);
-		put_own(json, "text", hazard_says(page->scenario, hazard));
+		json_text(json, "text", page_keep(page, hazard_says(page->scenario, hazard)));
 		json_close(json, '}');
 	}
 	json_close(json, ']');
@@ -101,7 +94,7 @@ static void put_start(struct json *json, const struct page *page)
 	if (conf && conf->is_corosync2)
 		put_objections(json, conf);
 	else if (conf)
-		json_text(json, "starts_with", corosync_names(conf->versions ? conf->versions : COROSYNC_RELEASED));
+		json_text(json, "starts_with", corosync_names(conf_starting_versions(conf)));
 	if (conf)
 		json_bool(json, "has_quorum", conf->has_quorum);
 	if (!page->settings.device_votes && !page->device.refusal)
@@ -126,6 +119,29 @@ static void put_totem(struct json *json, const struct scenario *scenario)
 	json_close(json, '}');
 }
 
+static void put_advice(struct json *json, const struct page *page, const struct guide_row *row)
+{
+	const enum advice_tools tools = page->guide.tools;
+	const char *text = row->text; /* with the preconditions, for programs that know only it and the commands */
+
+	json_open(json, "procedures", '[');
+	for (uint32_t i = 0; i < GUIDE_LIST_MAX && row->advice[i].id; i++) {
+		advice_write_json(json, NULL, &row->advice[i]);
+		text = page_format(page, "%s %s", text, page_keep(page, advice_precondition(&row->advice[i])));
+	}
+	json_close(json, ']');
+	json_text(json, "text", text);
+	json_open(json, "commands", '[');
+	for (uint32_t i = 0; i < GUIDE_LIST_MAX && row->queries[i]; i++)
+		json_text(json, NULL, row->queries[i]);
+	for (const struct advice *advice = row->advice; advice < row->advice + GUIDE_LIST_MAX; advice++)
+		for (uint32_t step = 0; step < advice_step_count(advice->id); step++)
+			if (advice_table[advice->id].steps[step].command &&
+			    !advice_skips_step(advice->id, step, tools))
+				json_text(json, NULL, page_keep(page, advice_step_command(advice, step, tools)));
+	json_close(json, ']');
+}
+
 static void put_guide(struct json *json, const struct page *page)
 {
 	json_text(json, "software", software_name(page->software));
@@ -136,11 +152,7 @@ static void put_guide(struct json *json, const struct page *page)
 		json_open(json, NULL, '{');
 		json_text(json, "id", row->id);
 		json_text(json, "about", row->about);
-		json_text(json, "text", row->text);
-		json_open(json, "commands", '[');
-		for (uint32_t j = 0; j < row->command_count; j++)
-			json_text(json, NULL, row->commands[j]);
-		json_close(json, ']');
+		put_advice(json, page, row);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
@@ -280,8 +292,7 @@ static void put_steps(struct json *json, const struct page *page, const struct w
 		struct text_stream stream;
 
 		tell_event(page->scenario, way->steps, i, NAMES_BESIDE, text_open(&stream));
-		json_text(json, NULL, text_close(&stream));
-		free(stream.text);
+		json_text(json, NULL, page_close(page, &stream));
 	}
 	json_close(json, ']');
 }
@@ -311,7 +322,7 @@ static void put_needs(struct json *json, uint32_t needs)
 static void put_way(struct json *json, const struct page *page, const struct way *way, const char *file)
 {
 	bool loss = way->rule == WAY_RULE_LOSS;
-	char *came = loss ? NULL : words_came(page->scenario, way);
+	const char *came = loss ? NULL : words_came(page, way);
 
 	json_open(json, NULL, '{');
 	json_text(json, "kind", loss ? "loss" : way->rule == RULE_I1 ? "split_brain" : "breach");
@@ -330,7 +341,6 @@ static void put_way(struct json *json, const struct page *page, const struct way
 		json_text(json, "scenario", file);
 	}
 	json_close(json, '}');
-	free(came);
 }
 
 static void put_orders(struct json *json, const struct page *page)

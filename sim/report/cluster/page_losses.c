@@ -1,7 +1,6 @@
 /* Ways to lose quorum. Those that have something in common are told as one. */
 #include "sim/report/cluster/printer.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -12,14 +11,12 @@
 
 static void print_loss(const struct printer *printer, const struct way *way, uint32_t number)
 {
-	char *events = words_way(printer->page, way), *back = words_back(printer->page, way);
+	const char *events = words_way(printer->page, way), *back = words_back(printer->page, way);
 	struct doc_node *item = doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s", events);
 
 	if (way->alike_same < way->alike || way->step_count > 1)
 		printer_steps(printer, item, way);
 	doc_item(item, way->back == BACK_NEVER ? DOC_BAD : DOC_PLAIN, "", "%s", back);
-	free(events);
-	free(back);
 }
 
 enum loss { LOSS_STUCK, LOSS_SPLIT, LOSS_OTHER, LOSS_NO_MAJORITY, LOSS_NONE }; /* as they are told */
@@ -85,9 +82,9 @@ static void print_lost_splits(const struct printer *printer, uint32_t number)
 	}
 	if (told < count)
 		fprintf(file, ", or %u more splits (see the table above)", count - told);
-	doc_item(doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s%s", begin, text_close(&stream)), DOC_PLAIN,
-		 "", "Quorum returns when the network heals.");
-	free(stream.text);
+	doc_item(doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s%s", begin,
+			      page_close(printer->page, &stream)),
+		 DOC_PLAIN, "", "Quorum returns when the network heals.");
 }
 
 /* Ways that have nothing in common but that a majority is missing. */

@@ -1,8 +1,6 @@
 /* What only some orders of messages and rings show. */
 #include "sim/report/cluster/printer.h"
 
-#include <stdlib.h>
-
 #include "sim/judge/rules.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/breach_story.h"
@@ -11,10 +9,9 @@
 static void print_order_step(const struct printer *printer, struct doc_node *item, const struct step *steps,
 			     uint32_t i)
 {
-	char *text = printer_event(printer, steps, i);
+	const char *text = printer_event(printer, steps, i);
 
 	doc_numbered(item, DOC_PLAIN, i + 1, "%s", text);
-	free(text);
 }
 
 static void print_order_finding(const struct printer *printer, uint32_t number)
@@ -23,7 +20,6 @@ static void print_order_finding(const struct printer *printer, uint32_t number)
 	const struct explore_finding *finding = &orders->all.findings[orders->found[number]];
 	struct doc_node *item;
 	const char *says = check_rules[finding->verdict.rule].says;
-	char *came;
 
 	if (finding->verdict.hazard)
 		item = doc_numbered(printer->doc->last, DOC_WARNING, number + 1,
@@ -33,11 +29,9 @@ static void print_order_finding(const struct printer *printer, uint32_t number)
 				    "DEFECT in corosync in some interleavings; rule: %s", says);
 	for (uint32_t i = 0; i < finding->step_count; i++)
 		print_order_step(printer, item, finding->steps, i);
-	came = words_verdict(printer->page->scenario, &finding->verdict);
-	doc_item(item, DOC_PLAIN, "", "Result: %s", came);
-	free(came);
+	doc_item(item, DOC_PLAIN, "", "Result: %s", words_verdict(printer->page, &finding->verdict));
 	if (orders->files)
-		printer_command(item, orders->files[number]);
+		printer_command(printer->page, item, orders->files[number]);
 }
 
 static void print_order_loss(const struct printer *printer)

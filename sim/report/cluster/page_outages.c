@@ -1,6 +1,5 @@
 #include "sim/report/cluster/page_outages.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/conf/knet_settings.h"
@@ -18,33 +17,27 @@ static const char *const not_simulated[] = {
 	"firewalls and name resolution", "another key or an older file on one node",
 };
 
-static char *seconds_text(const char *lead, uint64_t limit_ms)
+static const char *seconds_text(const struct page *page, const char *lead, uint64_t limit_ms)
 {
 	const unsigned long long tenths = limit_ms / 100;
 
 	if (!tenths)
-		return text_format("less than 0.1 s");
-	return tenths % 10 ? text_format("%s%llu.%llu s", lead, tenths / 10, tenths % 10)
-			   : text_format("%s%llu s", lead, tenths / 10);
+		return "less than 0.1 s";
+	return tenths % 10 ? page_format(page, "%s%llu.%llu s", lead, tenths / 10, tenths % 10)
+			   : page_format(page, "%s%llu s", lead, tenths / 10);
 }
 
-char *outages_limit_text(uint64_t limit_ms)
+const char *outages_limit_text(const struct page *page, uint64_t limit_ms)
 {
-	return seconds_text("up to ", limit_ms);
+	return seconds_text(page, "up to ", limit_ms);
 }
 
-static char *unlucky_timing_text(const struct outage_limits *limits)
+static const char *unlucky_timing_text(const struct page *page, const struct outage_limits *limits)
 {
-	char *outage, *pause, *text;
-
 	if (limits->safe_pause_ms == limits->pause_ms)
-		return text_format("%s", "");
-	outage = seconds_text("", limits->safe_outage_ms);
-	pause = seconds_text("", limits->safe_pause_ms);
-	text = text_format(" (with unlucky timing, %s and %s)", outage, pause);
-	free(outage);
-	free(pause);
-	return text;
+		return "";
+	return page_format(page, " (with unlucky timing, %s and %s)", seconds_text(page, "", limits->safe_outage_ms),
+			   seconds_text(page, "", limits->safe_pause_ms));
 }
 
 bool outages_survives_network(const struct page *page)
@@ -97,21 +90,15 @@ void outages_add_summary(const struct page *page, struct doc_node *section)
 	const uint64_t watchdog_ms = failover_watchdog_ns(page) / SCENARIO_MS;
 	/* The ring stands still for longer than the outage lasts. */
 	const uint64_t stall_ms = scenario_token_ms(page->scenario) + scenario_consensus_ms(page->scenario);
-	char *outage, *pause, *unlucky;
 
 	if (!page->limits.is_known)
 		return;
-	outage = outages_limit_text(page->limits.outage_ms);
-	pause = outages_limit_text(page->limits.pause_ms);
-	unlucky = unlucky_timing_text(&page->limits);
 	doc_paragraph(section, DOC_PLAIN,
-		      "A node stays a member through a network outage of %s, and a pause of %s%s%s.%s", outage, pause,
-		      unlucky,
+		      "A node stays a member through a network outage of %s, and a pause of %s%s%s.%s",
+		      outages_limit_text(page, page->limits.outage_ms),
+		      outages_limit_text(page, page->limits.pause_ms), unlucky_timing_text(page, &page->limits),
 		      watchdog_ms && stall_ms >= watchdog_ms ? ", unless its HA watchdog resets it first" : "",
 		      outages_survives_network(page) ? " The cluster survives the loss of one network." : "");
-	free(outage);
-	free(pause);
-	free(unlucky);
 }
 
 static const char *link_advice(const struct page *page)
@@ -139,16 +126,15 @@ static const char *link_advice(const struct page *page)
 	       "links; a second link does not help against a pause.";
 }
 
-static void add_limit(struct doc_node *table, const char *label, uint64_t limit_ms)
+static void add_limit(const struct page *page, struct doc_node *table, const char *label, uint64_t limit_ms)
 {
-	char *limit = outages_limit_text(limit_ms), *text = text_format("it stays a member for %s", limit);
+	const char *limit = outages_limit_text(page, limit_ms),
+		   *text = page_format(page, "it stays a member for %s", limit);
 
 	doc_row(table, DOC_PLAIN, label, text, NULL);
-	free(limit);
-	free(text);
 }
 
-char *outages_link_in_use(const struct page *page)
+const char *outages_link_in_use(const struct page *page)
 {
 	const struct scenario *scenario = page->scenario;
 	const struct conf_map *map = scenario->conf ? &scenario->conf->map : NULL;
@@ -173,9 +159,9 @@ char *outages_link_in_use(const struct page *page)
 		best_count += priority == best_priority;
 	}
 	if (strcmp(mode, "active") == 0 || strcmp(mode, "rr") == 0)
-		return text_format("Traffic uses all links %s (link_mode: %s), whatever their priority.",
+		return page_format(page, "Traffic uses all links %s (link_mode: %s), whatever their priority.",
 				   *mode == 'a' ? "at once" : "in turn", mode);
-	return text_format("Traffic uses link %u while it is up: it has the %s.", best,
+	return page_format(page, "Traffic uses link %u while it is up: it has the %s.", best,
 			   best_count > 1 ? "lowest number among the links with the highest knet_link_priority"
 					  : "highest knet_link_priority");
 }
@@ -200,19 +186,21 @@ bool outages_have_heartbeats(const struct page *page)
 void outages_add_section(const struct page *page, struct doc_node *doc)
 {
 	struct doc_node *section, *table;
-	char *link_in_use;
+	const char *link_in_use;
 
 	if (!page->limits.is_known)
 		return;
 	section = doc_section(doc, NULL, "Outages, pauses and links");
 	table = doc_table(section, FAULT_COLUMNS, 0, 0);
-	add_limit(table, "a node loses the network", page->limits.outage_ms);
-	add_limit(table, "a node is paused (VM snapshot, swapping)", page->limits.pause_ms);
+	add_limit(page, table, "a node loses the network", page->limits.outage_ms);
+	add_limit(page, table, "a node is paused (VM snapshot, swapping)", page->limits.pause_ms);
 	doc_row(table, DOC_PLAIN, "one network fails", outages_network_text(page), NULL);
 	doc_paragraph(section, DOC_PLAIN,
 		      "After a longer outage or pause the node can be dropped from the membership. Raising token%s "
-		      "extends both limits, and the failover time.%s",
+		      "extends both limits, and the failover time. %s%s",
 		      page->scenario->totem.consensus_ms ? " together with consensus" : "",
+		      page->software == SOFTWARE_PROXMOX ? "With HA guests, that must stay well below 50 s."
+							 : advice_table[ADVICE_RAISE_TOKEN].precondition,
 		      scenario_has_knet(page->scenario)
 			      ? " The limits include the time that knet needs to bring a "
 				"link up again. If its links return one by one, a real cluster "
@@ -228,7 +216,6 @@ void outages_add_section(const struct page *page, struct doc_node *doc)
 	link_in_use = outages_link_in_use(page);
 	if (link_in_use)
 		doc_paragraph(section, DOC_PLAIN, "%s", link_in_use);
-	free(link_in_use);
 }
 
 void outages_add_not_simulated(const struct page *page, struct doc_node *section)
@@ -241,10 +228,9 @@ void outages_add_not_simulated(const struct page *page, struct doc_node *section
 	to = text_open(&stream);
 	for (size_t i = 0; i < sizeof not_simulated / sizeof *not_simulated; i++)
 		fprintf(to, "%s%s", i ? "; " : "", not_simulated[i]);
-	text_close(&stream);
+	page_close(page, &stream);
 	doc_paragraph(section, DOC_PLAIN,
 		      "Not simulated: %s. votesim diagnose finds such causes in a cluster's logs.", stream.text);
-	free(stream.text);
 }
 
 static const char *result_of_joining(const struct page *page, uint32_t votes)
@@ -268,16 +254,12 @@ void outages_add_never_joining(const struct page *page, struct doc_node *section
 	if (!page_has_islands(page))
 		return;
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
-		char *name;
-
 		if (!scenario->nodes[node].island) {
 			votes += classes_votes(&page->classes, node);
 			continue;
 		}
-		name = words_one_node(scenario, node);
-		doc_paragraph(section, DOC_BAD, "%sNode %s NEVER JOINS the cluster: %s.", lead, name,
-			      island_reason(scenario, node));
-		free(name);
+		doc_paragraph(section, DOC_BAD, "%sNode %s NEVER JOINS the cluster: %s.", lead,
+			      page_keep(page, words_one_node(scenario, node)), island_reason(scenario, node));
 	}
 	doc_paragraph(
 		section, DOC_BAD,

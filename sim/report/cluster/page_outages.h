@@ -5,14 +5,14 @@
 #include "sim/base/json_text.h"
 #include "sim/report/cluster/page.h"
 
-/* "up to 4.2 s". The caller frees the result. */
-char *outages_limit_text(uint64_t limit_ms);
+/* "up to 4.2 s". */
+const char *outages_limit_text(const struct page *page, uint64_t limit_ms);
 /* What happens when one network fails: "no effect", "all nodes are cut off". */
 const char *outages_network_text(const struct page *page);
 /* Does the cluster keep all its members then? */
 bool outages_survives_network(const struct page *page);
 /* A sentence, which the caller frees. NULL: there is no choice of links. */
-char *outages_link_in_use(const struct page *page);
+const char *outages_link_in_use(const struct page *page);
 /* False: whether it survives is uncertain, or not simulated. */
 bool outages_network_is_known(const struct page *page);
 

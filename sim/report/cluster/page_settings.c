@@ -82,11 +82,6 @@ const struct warning *settings_warning(const struct page_settings *settings, con
 	return NULL;
 }
 
-bool settings_need_device(const struct page_settings *settings)
-{
-	return settings->device_votes && settings->total_votes < settings->quorum;
-}
-
 static void warn(struct settings_writer *writer, const char *id, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 static void warn(struct settings_writer *writer, const char *id, const char *format, ...)
@@ -321,6 +316,7 @@ bool settings_suit_two_node(const struct scenario *scenario, const struct classe
 static void warn_of_ties(struct settings_writer *writer)
 {
 	bool even = writer->settings->expected_votes % 2 == 0;
+	const bool may_run_sbd = writer->software != SOFTWARE_PROXMOX && classes_one_vote_each(writer->classes);
 
 	if (writer->settings->notices & 1u << VQ_NOTICE_TIE_BREAKER_OFF_ODD)
 		warn(writer, "tie-breaker-odd",
@@ -340,13 +336,14 @@ static void warn_of_ties(struct settings_writer *writer)
 	    !writer->settings->device_votes && can_split_evenly(writer))
 		warn(writer, "even-votes",
 		     "The cluster has an even number of votes (%u) and no tie breaker, so neither half is quorate "
-		     "after an even split. %s.%s",
+		     "after an even split. %s.%s%s%s",
 		     writer->settings->expected_votes,
 		     classes_one_vote_each(writer->classes) ? "Add a node or a quorum device"
 							    : "Use an odd number of votes",
 		     settings_suit_two_node(writer->scenario, writer->classes, writer->software)
 			     ? " If the nodes fence each other, two_node: 1 lets either continue alone."
-			     : "");
+			     : "",
+		     may_run_sbd ? " " : "", may_run_sbd ? advice_table[ADVICE_ADD_DEVICE].precondition : "");
 }
 
 static void warn_of_expected_votes(struct settings_writer *writer)

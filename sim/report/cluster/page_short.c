@@ -3,7 +3,6 @@
  */
 #include "sim/report/cluster/page_short.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/judge/rules.h"
@@ -14,73 +13,66 @@
 #include "sim/report/cluster/page_words.h"
 #include "sim/conf/conf.h"
 
-static bool only_one_matters(const struct page *page, const struct survive *survive)
-{
-	const struct survive_row *at_once = &survive->rows[SURVIVE_CRASH_AT_ONCE];
-
-	return survive->fatal_count == 1 && classes_votes(&page->classes, at_once->lost[0]) >= page->settings.quorum;
-}
-
 /* After "the cluster". */
-static char *says_survived(const struct page *page, const struct survive *survive)
+static const char *says_survived(const struct page *page, const struct tolerance *tolerance,
+				 const struct survive *survive)
 {
-	uint32_t n = page->scenario->node_count, count = survive_count(survive);
-	char *fatal, *spare, *text;
+	const uint32_t n = page->scenario->node_count, count = tolerance->spare;
+	const char *fatal;
 
-	if (n == 1)
-		return text_format("has only one node, and no quorum while that node is down");
-	if (count + 1 == n)
-		return text_format("stays quorate as long as one of its %u nodes is up", n);
-	if (count > 0)
-		return text_format("stays quorate if any %u of its %u nodes fail%s", count, n, count == 1 ? "s" : "");
-	if (!survive->fatal_count)
-		return text_format("can lose quorum if one node fails");
-	if (survive->fatal_count == n)
-		return text_format("loses quorum if %s node fails", n == 2 ? "either" : "any one");
-	fatal = words_one_of(page->scenario, survive, true);
-	spare = words_one_of(page->scenario, survive, false);
-	text = n > 2 && only_one_matters(page, survive)
-		       ? text_format("loses quorum if %s fails, but not if all other nodes fail", fatal)
-		       : text_format("loses quorum if %s fails, but not if only %s fails", fatal, spare);
-	free(fatal);
-	free(spare);
-	return text;
+	switch (tolerance->class) {
+	case TOLERANCE_SINGLE_NODE:
+		return "has only one node, and no quorum while that node is down";
+	case TOLERANCE_ALL_BUT_ONE:
+		return page_format(page, "stays quorate as long as one of its %u nodes is up", n);
+	case TOLERANCE_SOME:
+		return page_format(page, "stays quorate if any %u of its %u nodes fail%s", count, n,
+				   count == 1 ? "s" : "");
+	case TOLERANCE_UNCERTAIN:
+		return "can lose quorum if one node fails";
+	case TOLERANCE_NONE:
+		return page_format(page, "loses quorum if %s node fails", n == 2 ? "either" : "any one");
+	case TOLERANCE_UNEVEN:
+		break;
+	}
+	fatal = words_one_of(page, survive, true);
+	return n > 2 && survive->fatal_count == 1 &&
+			       classes_votes(&page->classes, survive->rows[SURVIVE_CRASH_AT_ONCE].lost[0]) >=
+				       page->settings.quorum
+		       ? page_format(page, "loses quorum if %s fails, but not if all other nodes fail", fatal)
+		       : page_format(page, "loses quorum if %s fails, but not if only %s fails", fatal,
+				     words_one_of(page, survive, false));
 }
 
 static void put_survived(struct doc_node *section, const struct page *page)
 {
-	char *text = says_survived(page, &page->answer.survive);
-	bool fragile = page->scenario->node_count > 1 && survive_count(&page->answer.survive) == 0;
+	const char *text = says_survived(page, &page->conclusions.tolerance, &page->answer.survive);
+	bool fragile = page->scenario->node_count > 1 && !page->conclusions.tolerance.spare;
 
 	doc_paragraph(section, fragile ? DOC_WARNING : DOC_PLAIN, "The cluster %s.", text);
-	free(text);
 	text = words_without_vote(page);
 	if (text && words_voteless_are_spare(page))
 		doc_paragraph(section, DOC_PLAIN, "Nodes without a vote may be off in addition: %s.", text);
-	free(text);
 	if (!page->served)
 		return;
 	if (faults_power_loss_races(&page->faults)) {
-		text = words_one_node(page->scenario, page->faults.served[FAULT_POWER_LOSS].fatal);
+		text = page_keep(page, words_one_node(page->scenario, page->faults.served[FAULT_POWER_LOSS].fatal));
 		doc_paragraph(section, DOC_WARNING,
 			      "However, if node %s loses power, the others can lose quorum too.", text);
-		free(text);
 	}
-	text = settings_need_device(&page->settings) ? text_format("HAS NO QUORUM, even with all nodes up")
-						     : says_survived(page, &page->unserved.survive);
+	text = page->conclusions.device == ROLE_REQUIRED
+		       ? "HAS NO QUORUM, even with all nodes up"
+		       : says_survived(page, &page->conclusions.unserved, &page->unserved.survive);
 	doc_paragraph(section, DOC_PLAIN, "While the quorum server (qnetd) is down or unreachable, the cluster %s.",
 		      text);
-	free(text);
 }
 
 /* A cluster that runs on with fewer nodes does not start with them. */
 static void put_wait_for_all(const struct page *page, struct doc_node *section)
 {
-	const struct survive *survive = &page->answer.survive;
 	uint32_t n = page->scenario->node_count;
 
-	if (page->settings.flags & VQ_INFO_WAIT_FOR_ALL && survive_count(survive) > 0 &&
-	    survive->rows[SURVIVE_RETURN].best == n)
+	if (page->conclusions.waits_at_boot && page->conclusions.tolerance.boot_best == n)
 		doc_paragraph(section, DOC_PLAIN, "After a power outage, quorum needs %s nodes (wait_for_all).",
 			      n == 2 ? "both" : "all");
 }
@@ -92,14 +84,11 @@ static void put_lost_split(struct doc_node *section, const struct page *page)
 
 	for (uint32_t i = 0; i < survive->split_count; i++) {
 		const struct survive_split *split = &survive->splits[i];
-		char *parts;
 
 		if (split->part_count != 2 || split->none < split->tried)
 			continue;
-		parts = words_parts(split);
-		doc_paragraph(section, DOC_WARNING, "If the network splits %s%s, no partition is quorate.", parts,
-			      words_one_vote_each(page) ? "" : " votes");
-		free(parts);
+		doc_paragraph(section, DOC_WARNING, "If the network splits %s%s, no partition is quorate.",
+			      words_parts(page, split), words_one_vote_each(page) ? "" : " votes");
 		return;
 	}
 }
@@ -108,43 +97,37 @@ static void put_won_tie(struct doc_node *section, const struct page *page)
 {
 	const struct survive_split *tie = survive_won_tie(&page->answer.survive);
 	const uint32_t node = tie ? words_deciding_node(page, tie, 0) : UINT32_MAX;
-	char *name;
 
 	if (node == UINT32_MAX || !(page->settings.flags & VQ_INFO_AUTO_TIE_BREAKER))
 		return;
-	name = words_one_node(page->scenario, node);
 	doc_paragraph(section, DOC_PLAIN,
 		      "If all nodes are up and the network splits %u | %u%s, only the half with node %s stays "
 		      "quorate (auto_tie_breaker).",
-		      tie->parts[0], tie->parts[1], words_one_vote_each(page) ? "" : " votes", name);
-	free(name);
+		      tie->parts[0], tie->parts[1], words_one_vote_each(page) ? "" : " votes",
+		      page_keep(page, words_one_node(page->scenario, node)));
 }
 
 /* ---- split brains ---- */
 
 void page_put_hazards(const struct page *page, struct doc_node *section, const char *lead)
 {
-	uint32_t hazards = page_hazards_not_met(page);
+	uint32_t hazards = page->conclusions.open_hazards;
 
 	for (uint32_t hazard = 1; hazard <= HAZARD_MAX; hazard++) {
-		char *brief;
-
 		if (!(hazards >> hazard & 1))
 			continue;
-		brief = hazard_brief(page->scenario, hazard);
 		doc_paragraph(section, DOC_WARNING,
 			      "%sA split brain is NOT RULED OUT with %s: this is a known hazard (H%u), but none of "
 			      "the sequences tested triggers it in this cluster.",
-			      lead, brief, hazard);
-		free(brief);
+			      lead, page_keep(page, hazard_brief(page->scenario, hazard)), hazard);
 	}
 }
 
 void page_put_no_split_brain(const struct page *page, struct doc_node *section, const char *lead)
 {
 	const struct exploration *exploration = &page->answer.ways.exploration;
-	bool is_in_doubt = page_hazards_not_met(page);
-	char *how_far = words_how_far(&page->answer.ways);
+	bool is_in_doubt = page->conclusions.open_hazards;
+	const char *how_far = words_how_far(page, &page->answer.ways);
 
 	if (exploration->stopped || exploration->dropped || !how_far)
 		doc_paragraph(section, DOC_BAD, "%sIt is NOT KNOWN whether a split brain is possible: %s.", lead,
@@ -155,48 +138,42 @@ void page_put_no_split_brain(const struct page *page, struct doc_node *section, 
 		doc_paragraph(section, is_in_doubt ? DOC_PLAIN : DOC_GOOD,
 			      "%sNo split brain (two partitions quorate at the same time) was found %s.", lead,
 			      how_far);
-	free(how_far);
 }
 
 /* "two_node: 1 (line 17), and a defect of corosync" */
-static char *says_causes(const struct page *page, const struct split_brain *found)
+static const char *says_causes(const struct page *page)
 {
-	char *text, *brief;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 	const char *between = "";
+	const char *brief;
 
-	ALWAYS_GETS(to != NULL);
 	for (uint32_t hazard = 0; hazard <= HAZARD_MAX; hazard++) {
-		if (!(found->hazards >> hazard & 1))
+		if (!(page->conclusions.split_hazards >> hazard & 1))
 			continue;
-		brief = hazard_brief(page->scenario, hazard);
+		brief = page_keep(page, hazard_brief(page->scenario, hazard));
 		fprintf(to, "%s%s", between, brief);
-		free(brief);
 		between = " and ";
 	}
-	if (found->defect) {
-		brief = needs_says(&page->answer.ways, page->scenario, RULE_I1);
+	if (page->conclusions.split_by_defect) {
+		brief = page_keep(page, needs_says(&page->answer.ways, page->scenario, RULE_I1));
 		fprintf(to, "%sa defect in corosync%s%s", between, *brief ? " with " : "", brief);
-		free(brief);
 	}
-	fclose(to);
-	return text;
+	return page_close(page, &stream);
 }
 
 /* What the settings can bring is told whether or not it came of the events that were tried. */
 static void put_split_brain(struct doc_node *section, const struct page *page)
 {
-	struct split_brain found = page_split_brain(page);
-	char *causes = says_causes(page, &found);
+	const char *causes = says_causes(page);
 
-	if (found.fewest_steps > 1)
+	if (page->conclusions.split_steps > 1)
 		doc_paragraph(
 			section, DOC_BAD,
 			"SPLIT BRAIN IS POSSIBLE, but not after any single failure that was tested: %u events in "
 			"a row can leave two partitions quorate at the same time. The cause is %s. See \"Split "
 			"brain\" below.",
-			found.fewest_steps, causes);
+			page->conclusions.split_steps, causes);
 	else if (*causes)
 		doc_paragraph(section, DOC_BAD,
 			      "SPLIT BRAIN IS POSSIBLE: two partitions can be quorate at the same time. The cause is "
@@ -205,7 +182,6 @@ static void put_split_brain(struct doc_node *section, const struct page *page)
 	page_put_hazards(page, section, "");
 	if (!*causes)
 		page_put_no_split_brain(page, section, "");
-	free(causes);
 }
 
 /* ---- what else makes the exit status 1 ---- */
@@ -215,14 +191,12 @@ static void put_other_defects(struct doc_node *section, const struct page *page)
 	for (uint32_t rule = 0; rule < check_rule_count; rule++) {
 		bool unserved = false;
 		const struct verdict *verdict = rule == RULE_I1 ? NULL : page_defect(page, rule, &unserved);
-		char *came;
 
 		if (!verdict)
 			continue;
-		came = words_verdict(page->scenario, verdict);
 		doc_paragraph(section, DOC_BAD, "%s%s, because of a defect in corosync: in one tested sequence, %s.",
-			      words_broken(rule), unserved ? " while the quorum device casts no vote" : "", came);
-		free(came);
+			      words_broken(rule), unserved ? " while the quorum device casts no vote" : "",
+			      words_verdict(page, verdict));
 	}
 }
 
@@ -255,59 +229,55 @@ static void put_corosync2(const struct conf *conf, struct doc_node *section)
 }
 
 /* The times differ only where the file leaves the token or the transport to the defaults. */
-static void put_times_of_corosync2(const struct scenario *scenario, struct doc_node *section)
+static void put_times_of_corosync2(const struct page *page, struct doc_node *section)
 {
-	struct totem totem = scenario->totem;
+	struct totem totem = page->scenario->totem;
 	struct totem_times times;
 	uint64_t limit_ns;
-	char *limit;
 
-	if (scenario_has_knet(scenario))
+	if (scenario_has_knet(page->scenario))
 		doc_paragraph(section, DOC_PLAIN,
 			      "It looks like a file of corosync 2, but this report describes corosync 3. corosync 2 "
 			      "has no knet, so the times differ. By default it uses multicast, which switches with "
 			      "IGMP snooping and no querier can stop after a few minutes.");
-	if (conf_map_get(&scenario->conf->map, "totem.token") != NULL)
+	if (conf_map_get(&page->scenario->conf->map, "totem.token") != NULL)
 		return;
 	totem.token_ms = COROSYNC2_TOKEN_MS;
-	times = totem_times(&totem, scenario->node_count);
+	times = totem_times(&totem, page->scenario->node_count);
 	limit_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS;
-	limit = words_seconds(limit_ns, limit_ns);
 	doc_paragraph(section, DOC_WARNING,
-		      "If the cluster runs corosync 2 or 3.0 (see corosync -v), THE TIMES BELOW ARE TOO LONG: its "
+		      "If the cluster runs corosync 2 or 3.0 (see " QUERY_COROSYNC_VERSION
+		      "), THE TIMES BELOW ARE TOO LONG: its "
 		      "default token is 1000, so a silent node is dropped after %s. To see those times, add "
 		      "token: 1000 to a copy of the file.",
-		      limit);
-	free(limit);
+		      page_keep(page, words_seconds(limit_ns, limit_ns)));
 }
 
 static void put_corosync(const struct page *page, struct doc_node *section)
 {
 	const struct conf *conf = page->scenario->conf;
-	uint32_t versions = conf->versions ? conf->versions : COROSYNC_RELEASED;
+	const uint32_t versions = conf_starting_versions(conf);
 
-	for (uint32_t i = 0; i < conf->refusal_count; i++)
-		versions &= ~conf->refusals[i].versions;
 	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with %s%s.", corosync_names(versions),
 		      versions & (versions - 1) ? "" : "s", conf->paste_refusal ? "the cleaned copy" : "this file",
 		      page->served ? ", and so does corosync-qdevice" : "");
 	if (conf_may_be_corosync2(conf) && page->limits.is_known)
-		put_times_of_corosync2(page->scenario, section);
+		put_times_of_corosync2(page, section);
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
-		doc_paragraph(section, DOC_BAD, "corosync %s DOES NOT START with this file: line %u: %s",
+		doc_paragraph(section, DOC_BAD, "corosync %s MAY NOT START with this file. Line %u: %s (%s).",
 			      corosync_names(conf->refusals[i].versions), conf->refusals[i].line,
-			      conf->refusals[i].words);
+			      conf->refusals[i].words, conf->refusals[i].instead);
 }
 
-static void put_device(const struct page_device *device, struct doc_node *section)
+static void put_device(const struct page *page, const struct page_device *device, struct doc_node *section)
 {
-	char *log = text_format(device->refusal_line ? "%s (line %u)" : "%s", device->refusal, device->refusal_line);
+	const char *log = page_format(page, device->refusal_line ? "%s (line %u)" : "%s", device->refusal,
+				      device->refusal_line);
 
 	doc_paragraph(section, DOC_BAD,
 		      "corosync-qdevice DOES NOT START with this file, so this report describes the cluster without "
 		      "the device's vote. corosync-qdevice logs:");
 	doc_command(section, 2, log);
-	free(log);
 	if (device->instead)
 		doc_item(section, DOC_ADVICE, "", "What to do: %s", device->instead);
 }
@@ -318,20 +288,16 @@ static void put_device(const struct page_device *device, struct doc_node *sectio
 static void put_no_quorum(const struct page *page, struct doc_node *section)
 {
 	const struct conf *conf = page->scenario->conf;
+	const char *hint = page_format(page, "; line %u may be meant to say that", conf->provider_line);
 
 	doc_paragraph(section, DOC_BAD,
 		      "THIS CLUSTER HAS NO QUORUM: quorum.provider is missing. corosync starts but does not count "
 		      "votes; corosync-quorumtool fails%s.",
 		      page->software == SOFTWARE_PROXMOX ? "" : ", and Pacemaker starts no resources");
-	if (conf->provider_line)
-		doc_item(section, DOC_ADVICE, "",
-			 "What to do: Add 'provider: corosync_votequorum' to the quorum section; line %u may be "
-			 "meant to say that. The rest of this report assumes that you have done so.",
-			 conf->provider_line);
-	else
-		doc_item(section, DOC_ADVICE, "",
-			 "What to do: Add 'provider: corosync_votequorum' to the quorum section. The rest of this "
-			 "report assumes that you have done so.");
+	doc_item(section, DOC_ADVICE, "",
+		 "What to do: Add 'provider: corosync_votequorum' to the quorum section%s. The rest of this report "
+		 "assumes that you have done so.",
+		 conf->provider_line ? hint : "");
 }
 
 /* The cluster is another one than its file seems to say. */
@@ -347,25 +313,26 @@ static void put_slips(const struct page *page, struct doc_node *section)
 /* expected_votes says how many votes all of them are. */
 static void put_wait_undone(const struct page *page, struct doc_node *section)
 {
-	const struct survive_row *boot = &page->answer.survive.rows[SURVIVE_RETURN];
-	char *text;
+	const struct tolerance *tolerance = &page->conclusions.tolerance;
+	const char *text;
 
-	if (!settings_wait_undone(&page->settings, page->scenario) || boot->best >= page->scenario->node_count)
+	if (!settings_wait_undone(&page->settings, page->scenario) ||
+	    tolerance->boot_best >= page->scenario->node_count)
 		return;
-	text = cause_expand(page->scenario, "@wait_for_all IS INEFFECTIVE because of @expected_votes.");
-	if (boot->best > 1)
+	text = page_keep(page,
+			 cause_expand(page->scenario, "@wait_for_all IS INEFFECTIVE because of @expected_votes."));
+	if (tolerance->boot_best > 1)
 		doc_paragraph(
 			section, DOC_BAD,
 			"%s As few as %u nodes that start together can be quorate immediately, without the others.",
-			text, boot->best);
+			text, tolerance->boot_best);
 	else
 		doc_paragraph(section, DOC_BAD,
 			      "%s %s that starts alone is quorate immediately, regardless of the other nodes.", text,
-			      boot->always == 1 ? "A node" : "A node with enough votes");
-	free(text);
-	text = cause_expand(page->scenario, "Remove @expected_votes; corosync calculates it from the nodelist.");
+			      tolerance->boot_any == 1 ? "A node" : "A node with enough votes");
+	text = page_keep(page, cause_expand(page->scenario,
+					    "Remove @expected_votes; corosync calculates it from the nodelist."));
 	doc_item(section, DOC_ADVICE, "", "What to do: %s", text);
-	free(text);
 }
 
 /* ---- what is of little use, or takes long ---- */
@@ -385,22 +352,20 @@ static void put_watchdog(const struct page *page, struct doc_node *section)
 {
 	const struct warning *warning = settings_warning(&page->settings, "watchdog");
 
-	if (warning)
-		doc_paragraph(section, DOC_WARNING, "%s", warning->says);
+	if (!warning)
+		return;
+	doc_paragraph(section, DOC_WARNING, "%s", warning->says);
+	doc_advice(section, 2, &ADVICE(warning->advice), ADVICE_PCS);
 }
 
 static void put_fence_loop(const struct page *page, struct doc_node *section)
 {
-	char *setting;
-
 	if (page->software == SOFTWARE_PROXMOX || !settings_warning(&page->settings, "two-node-wait"))
 		return;
-	setting = cause_setting(page->scenario, "wait_for_all");
 	doc_paragraph(section, DOC_BAD,
 		      "With Pacemaker, A FENCE LOOP IS POSSIBLE: because of %s, a fenced node that boots during a "
 		      "split is quorate, and fences in turn. Remove that line.",
-		      setting);
-	free(setting);
+		      page_keep(page, cause_setting(page->scenario, "wait_for_all")));
 }
 
 static void put_assumed_nodes(const struct page *page, struct doc_node *section)
@@ -417,10 +382,9 @@ static void put_assumed_nodes(const struct page *page, struct doc_node *section)
 
 static void put_never_quorate(const struct page *page, struct doc_node *section)
 {
-	char *lack = words_lack_of_votes(page);
+	const char *lack = words_lack_of_votes(page);
 
 	doc_paragraph(section, DOC_BAD, "The cluster is NEVER QUORATE: with all nodes up, it has %s.", lack);
-	free(lack);
 }
 
 void page_put_paste(const struct page *page, struct doc_node *section, const char *lead)
@@ -452,7 +416,7 @@ static void put_results(const struct page *page, struct doc_node *section)
 	else if (page->scenario->conf)
 		put_corosync(page, section);
 	if (page->device.refusal)
-		put_device(&page->device, section);
+		put_device(page, &page->device, section);
 	if (!page->settings.starts_quorate) {
 		put_never_quorate(page, section);
 		return;

@@ -1,8 +1,6 @@
 /* Tables: failures that it survives, splits and who goes on. */
 #include "sim/report/cluster/printer.h"
 
-#include <stdlib.h>
-
 #include "sim/report/cluster/page_words.h"
 
 #define FAILURE_COLUMNS 41u
@@ -20,14 +18,11 @@ static struct doc_node *table_of(const struct printer *printer)
 static void print_failure(const struct printer *printer, const char *label, const struct survive_row *row)
 {
 	const struct scenario *scenario = printer->page->scenario;
-	char *always = words_survived(row->always, scenario->node_count), *best, *lost;
+	const char *always = words_survived(printer->page, row->always, scenario->node_count), *best, *lost;
 
-	best = row->best == row->always ? text_format("same") : text_format("%u", row->best);
-	lost = row->lost_count ? words_names(scenario, row->lost, row->lost_count) : text_format("-");
+	best = row->best == row->always ? "same" : page_format(printer->page, "%u", row->best);
+	lost = row->lost_count ? words_names(printer->page, row->lost, row->lost_count) : "-";
 	doc_row(table_of(printer), DOC_PLAIN, label, always, best, lost, NULL);
-	free(always);
-	free(best);
-	free(lost);
 }
 
 static bool same_answer(const struct survive_row *a, const struct survive_row *b)
@@ -39,53 +34,52 @@ static bool same_answer(const struct survive_row *a, const struct survive_row *b
 static void print_in_turn(const struct printer *printer, const char *what, const struct survive_row *quick,
 			  const struct survive_row *with_time)
 {
-	char *label;
+	const char *label;
 
 	if (!quick->asked)
 		return;
 	if (same_answer(quick, with_time)) {
-		label = text_format("nodes %s one after another", what);
+		label = page_format(printer->page, "nodes %s one after another", what);
 		print_failure(printer, label, quick);
 	} else {
-		label = text_format("nodes %s in quick succession", what);
+		label = page_format(printer->page, "nodes %s in quick succession", what);
 		print_failure(printer, label, quick);
-		free(label);
-		label = text_format("nodes %s a minute apart", what);
+		label = page_format(printer->page, "nodes %s a minute apart", what);
 		print_failure(printer, label, with_time);
 	}
-	free(label);
 }
 
 static void print_rolling(const struct printer *printer, const struct survive *survive)
 {
 	bool keeps = survive->rolling_lost == UINT32_MAX;
-	char *node = keeps ? NULL : words_one_node(printer->page->scenario, survive->rolling_lost);
-	char *says = keeps ? text_format("stays quorate") : text_format("LOSES QUORUM when node %s is stopped", node);
+	const char *node =
+		keeps ? NULL
+		      : page_keep(printer->page, words_one_node(printer->page->scenario, survive->rolling_lost));
+	const char *says =
+		keeps ? "stays quorate" : page_format(printer->page, "LOSES QUORUM when node %s is stopped", node);
 
 	doc_row(table_of(printer), DOC_PLAIN, "rolling restart, one node at a time", says, NULL);
-	free(node);
-	free(says);
 }
 
-static char *return_of(const struct survive_row *row, uint32_t n)
+static const char *return_of(const struct page *page, const struct survive_row *row, uint32_t n)
 {
 	if (row->best > n)
-		return text_format("NO QUORUM even with all nodes up");
+		return "NO QUORUM even with all nodes up";
 	if (row->best == n)
-		return n == 2 ? text_format("both nodes") : text_format("all %u nodes", n);
+		return n == 2 ? "both nodes" : page_format(page, "all %u nodes", n);
 	if (row->best == row->always)
-		return text_format("any %u of the nodes", row->best);
+		return page_format(page, "any %u of the nodes", row->best);
 	if (row->always == n)
-		return text_format("%u or more nodes, depending on which", row->best);
-	return text_format("any %u of the nodes; %u in the best case", row->always, row->best);
+		return page_format(page, "%u or more nodes, depending on which", row->best);
+	return page_format(page, "any %u of the nodes; %u in the best case", row->always, row->best);
 }
 
 static void print_return(const struct printer *printer, const struct survive *survive)
 {
-	char *says = return_of(&survive->rows[SURVIVE_RETURN], printer->page->scenario->node_count);
+	const char *says =
+		return_of(printer->page, &survive->rows[SURVIVE_RETURN], printer->page->scenario->node_count);
 
 	doc_row(table_of(printer), DOC_PLAIN, "needed for quorum after a power outage", says, NULL);
-	free(says);
 }
 
 /* which: "", or of what quorum device. */
@@ -115,18 +109,14 @@ void page_put_survives(const struct printer *printer, const struct survive *surv
 static void print_split_range(const struct printer *printer, const struct survive_split *first,
 			      const struct survive_split *last)
 {
-	char *from = words_parts(first), *to = words_parts(last), *who = words_who(printer->page, first);
-	char *label = first == last ? text_format("%s", from) : text_format("%s  to  %s", from, to);
+	const char *from = words_parts(printer->page, first), *to = words_parts(printer->page, last),
+		   *who = words_who(printer->page, first);
+	const char *label = first == last ? from : page_format(printer->page, "%s  to  %s", from, to);
 
 	if (first != last) {
-		free(who);
 		who = words_who_of_range(first);
 	}
 	doc_row(table_of(printer), DOC_PLAIN, label, who, NULL);
-	free(from);
-	free(to);
-	free(who);
-	free(label);
 }
 
 void page_put_splits(const struct printer *printer, const struct survive *survive, const char *which)

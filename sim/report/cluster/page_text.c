@@ -3,7 +3,6 @@
  */
 #include "sim/report/cluster/printer.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text.h"
@@ -37,10 +36,9 @@ static void print_nodes(const struct printer *printer)
 		if (!printer->page->classes.equal_votes)
 			fprintf(file, " (%u vote%s)", votes, votes == 1 ? "" : "s");
 	}
-	text_close(&stream);
+	page_close(printer->page, &stream);
 	if (named)
 		doc_item(printer->doc->last, DOC_PLAIN, "", "nodes: %s", stream.text);
-	free(stream.text);
 }
 
 static void print_settings(const struct printer *printer)
@@ -63,11 +61,12 @@ static void print_read(const struct printer *printer)
 	const struct page *page = printer->page;
 	const struct page_settings *settings = &page->settings;
 	uint32_t n = page->scenario->node_count;
-	char *votes =
-		!page->classes.equal_votes ? text_format("%u votes", settings->total_votes)
-		: n == 1 ? text_format("%u vote%s", settings->total_votes, settings->total_votes == 1 ? "" : "s")
-		: page->classes.class[0].votes == 1 ? text_format("one vote each")
-						    : text_format("%u votes each", page->classes.class[0].votes);
+	const char *votes = !page->classes.equal_votes ? page_format(printer->page, "%u votes", settings->total_votes)
+			    : n == 1 ? page_format(printer->page, "%u vote%s", settings->total_votes,
+						   settings->total_votes == 1 ? "" : "s")
+			    : page->classes.class[0].votes == 1
+				    ? "one vote each"
+				    : page_format(printer->page, "%u votes each", page->classes.class[0].votes);
 
 	page_put_short(page, doc_section(printer->doc, "points summary", "Summary"));
 	doc_figure(printer->doc->last, cluster_draw_topology, page);
@@ -79,7 +78,6 @@ static void print_read(const struct printer *printer)
 	doc_section(printer->doc, NULL, "Configuration");
 	doc_paragraph(printer->doc->last, DOC_PLAIN, "%u node%s, %s; expected votes %u, quorum %u.", n,
 		      n == 1 ? "" : "s", votes, settings->expected_votes, settings->quorum);
-	free(votes);
 	print_nodes(printer);
 	print_settings(printer);
 }
@@ -108,7 +106,7 @@ static void print_unserved(const struct printer *printer)
 
 	page_put_survives(&other, &other.answer->survive, which);
 	page_put_splits(&other, &other.answer->survive, which);
-	if (!settings_need_device(&printer->page->settings))
+	if (printer->page->conclusions.device != ROLE_REQUIRED)
 		page_put_losses(&other, which);
 	page_put_split_brain_if_any(&other, which);
 	page_put_others(&other, which);
@@ -122,7 +120,7 @@ static void page_put_covered(const struct printer *printer)
 	const struct ways *ways = &page->answer.ways;
 	const struct exploration *exploration = &ways->exploration;
 	uint32_t n = page->scenario->node_count;
-	char *depth = words_depth(exploration);
+	const char *depth = words_depth(printer->page, exploration);
 
 	doc_section(printer->doc, NULL, "Scope of the analysis");
 	if (page_stopped(page))
@@ -169,7 +167,6 @@ static void page_put_covered(const struct printer *printer)
 		doc_paragraph(printer->doc->last, DOC_PLAIN,
 			      "The DEFECTS were found with a model of corosync 3.1.7. --output DIR saves each as a "
 			      "scenario, which can also be run against real daemons.");
-	free(depth);
 }
 
 /* ---- the page ---- */
@@ -201,12 +198,11 @@ struct doc_node *page_document(const struct page *page, const struct page_look *
 	print_read(&printer);
 	print_warnings(&printer);
 	if (!page->settings.starts_quorate) {
-		char *lack = words_lack_of_votes(page);
+		const char *lack = words_lack_of_votes(page);
 
 		doc_section(printer.doc, NULL, "NEVER QUORATE");
 		doc_paragraph(printer.doc->last, DOC_BAD, "With all nodes up and connected, the cluster has %s.",
 			      lack);
-		free(lack);
 		return printer.doc;
 	}
 	page_put_survives(&printer, &page->answer.survive, which);

@@ -21,7 +21,7 @@ static int by_index(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-char *words_names(const struct scenario *scenario, const uint32_t *nodes, uint32_t count)
+const char *words_names(const struct page *page, const uint32_t *nodes, uint32_t count)
 {
 	uint32_t *sorted = allocate(count, sizeof *sorted);
 	struct text_stream stream;
@@ -29,52 +29,48 @@ char *words_names(const struct scenario *scenario, const uint32_t *nodes, uint32
 
 	memcpy(sorted, nodes, count * sizeof *nodes);
 	qsort(sorted, count, sizeof *sorted, by_index);
-	tell_nodes(scenario, &(struct index_list){count, sorted}, NAMES_INSTEAD, file);
-	text_close(&stream);
+	tell_nodes(page->scenario, &(struct index_list){count, sorted}, NAMES_INSTEAD, file);
 	free(sorted);
-	return stream.text;
+	return page_close(page, &stream);
 }
 
-char *words_nodes(const struct scenario *scenario, const uint32_t *nodes, uint32_t count)
+const char *words_nodes(const struct page *page, const uint32_t *nodes, uint32_t count)
 {
-	char *names = words_names(scenario, nodes, count);
-	char *text = text_format("%s %s", count == 1 ? "node" : "nodes", names);
+	const char *names = words_names(page, nodes, count);
 
-	free(names);
-	return text;
+	return page_format(page, "%s %s", count == 1 ? "node" : "nodes", names);
 }
 
-char *words_one_of(const struct scenario *scenario, const struct survive *survive, bool is_fatal)
+const char *words_one_of(const struct page *page, const struct survive *survive, bool is_fatal)
 {
-	uint32_t *nodes = allocate(scenario->node_count, sizeof *nodes), count = 0;
-	char *names, *text;
+	uint32_t *nodes = allocate(page->scenario->node_count, sizeof *nodes), count = 0;
+	const char *names, *text;
 
-	for (uint32_t node = 0; node < scenario->node_count; node++)
+	for (uint32_t node = 0; node < page->scenario->node_count; node++)
 		if (survive->is_fatal[node] == is_fatal)
 			nodes[count++] = node;
-	names = words_nodes(scenario, nodes, count);
-	text = text_format("%s%s", count > 1 ? "one of " : "", names);
-	free(names);
+	names = words_nodes(page, nodes, count);
+	text = page_format(page, "%s%s", count > 1 ? "one of " : "", names);
 	free(nodes);
 	return text;
 }
 
-char *words_survived(uint32_t count, uint32_t node_count)
+const char *words_survived(const struct page *page, uint32_t count, uint32_t node_count)
 {
 	if (count == 0)
-		return text_format("none");
+		return "none";
 	if (count + 1 == node_count && count > 1)
-		return text_format("all but one");
-	return text_format("any %u of %u", count, node_count);
+		return "all but one";
+	return page_format(page, "any %u of %u", count, node_count);
 }
 
 /* ---- splits ---- */
 
-char *words_parts(const struct survive_split *split)
+const char *words_parts(const struct page *page, const struct survive_split *split)
 {
 	if (split->part_count == 2)
-		return text_format("%u | %u", split->parts[0], split->parts[1]);
-	return text_format("%u | %u | %u", split->parts[0], split->parts[1], split->parts[2]);
+		return page_format(page, "%u | %u", split->parts[0], split->parts[1]);
+	return page_format(page, "%u | %u | %u", split->parts[0], split->parts[1], split->parts[2]);
 }
 
 static bool is_tied(const struct survive_split *split, uint32_t rank)
@@ -114,7 +110,7 @@ static void put_share(uint32_t count, uint32_t tried, FILE *file)
 		fprintf(file, " (%u of %u)", count, tried);
 }
 
-char *words_who(const struct page *page, const struct survive_split *split)
+const char *words_who(const struct page *page, const struct survive_split *split)
 {
 	struct text_stream stream;
 	FILE *file = text_open(&stream);
@@ -137,16 +133,16 @@ char *words_who(const struct page *page, const struct survive_split *split)
 		fprintf(file, "%snone", between);
 		put_share(split->none, split->tried, file);
 	}
-	return text_close(&stream);
+	return page_close(page, &stream);
 }
 
-char *words_who_of_range(const struct survive_split *split)
+const char *words_who_of_range(const struct survive_split *split)
 {
 	if (split->none == split->tried)
-		return text_format("none");
+		return "none";
 	if (split->split == split->tried)
-		return text_format("MORE THAN ONE: split brain");
-	return text_format("the largest partition");
+		return "MORE THAN ONE: split brain";
+	return "the largest partition";
 }
 
 bool words_same_kind(const struct survive_split *a, const struct survive_split *b)
@@ -198,7 +194,7 @@ static void put_example(const struct scenario *scenario, const struct way *way, 
 }
 
 /* " (also ...; ...)", or "". */
-static char *format_variants(const struct page *page, const struct way *way)
+static const char *format_variants(const struct page *page, const struct way *way)
 {
 	struct text_stream stream;
 	FILE *file = text_open(&stream);
@@ -215,19 +211,13 @@ static char *format_variants(const struct page *page, const struct way *way)
 		fprintf(file, "; %s: %u of %u choices%s",
 			way->alike_known ? "also with some other nodes" : "only with some nodes", way->alike_same,
 			way->alike, way->alike_known ? "" : " tested");
-	text_close(&stream);
-	if (stream.text[0] == ';') { /* " (also ...; ...)" */
-		char *inner = stream.text;
-
-		stream.text = text_format(" (%s)", inner + 2);
-		free(inner);
-	}
-	return stream.text;
+	page_close(page, &stream);
+	return *stream.text ? page_format(page, " (%s)", stream.text + strlen("; ")) : "";
 }
 
-char *words_way(const struct page *page, const struct way *way)
+const char *words_way(const struct page *page, const struct way *way)
 {
-	char *variants = format_variants(page, way);
+	const char *variants = format_variants(page, way);
 	struct text_stream stream;
 	FILE *file = text_open(&stream);
 
@@ -236,8 +226,7 @@ char *words_way(const struct page *page, const struct way *way)
 	else
 		fputs(way->named, file);
 	fputs(variants, file);
-	free(variants);
-	return text_close(&stream);
+	return page_close(page, &stream);
 }
 
 static uint32_t members_of(const struct scenario *scenario, const struct way *way, uint32_t side, uint32_t *members)
@@ -285,18 +274,18 @@ static void put_named(const struct scenario *scenario, const char *text, FILE *f
 	fputs(text, file);
 }
 
-char *words_verdict(const struct scenario *scenario, const struct verdict *verdict)
+const char *words_verdict(const struct page *page, const struct verdict *verdict)
 {
 	struct text_stream stream;
 	FILE *file = text_open(&stream);
 
 	if (verdict->node != UINT32_MAX && strncmp(verdict->came, "node ", 5) != 0) {
 		fputs("node ", file);
-		put_node(scenario, verdict->node, NAMES_INSTEAD, file);
+		put_node(page->scenario, verdict->node, NAMES_INSTEAD, file);
 		fputs(verdict->rule == RULE_I3 ? " is " : ": ", file);
 	}
-	put_named(scenario, verdict->came, file);
-	text_close(&stream);
+	put_named(page->scenario, verdict->came, file);
+	page_close(page, &stream);
 	if (verdict->hazard && strstr(stream.text, " (hazard H")) /* the page has words of its own for that */
 		*strstr(stream.text, " (hazard H") = 0;
 	return stream.text;
@@ -318,47 +307,43 @@ const char *words_broken(uint32_t rule)
 	}
 }
 
-char *words_how_far(const struct ways *ways)
+const char *words_how_far(const struct page *page, const struct ways *ways)
 {
 	const struct exploration *exploration = &ways->exploration;
 	bool all = ways->all_events;
 	const char *tried = all ? "" : " that were tested (not exhaustive)";
 
 	if (exploration->exhausted)
-		return text_format("in %s of failures and recoveries%s", all ? "any sequence" : "the sequences",
+		return page_format(page, "in %s of failures and recoveries%s", all ? "any sequence" : "the sequences",
 				   tried);
 	if (exploration->depth_done == 0)
 		return NULL;
 	if (exploration->depth_done == 1)
-		return text_format("after %s%s", all ? "any single failure" : "the single failures", tried);
-	return text_format("in %s of up to %u failures and recoveries%s", all ? "any sequence" : "the sequences",
-			   exploration->depth_done, tried);
+		return page_format(page, "after %s%s", all ? "any single failure" : "the single failures", tried);
+	return page_format(page, "in %s of up to %u failures and recoveries%s",
+			   all ? "any sequence" : "the sequences", exploration->depth_done, tried);
 }
 
-char *words_came(const struct scenario *scenario, const struct way *way)
+const char *words_came(const struct page *page, const struct way *way)
 {
 	uint32_t *members;
-	char *text, *group;
-	size_t size;
+	struct text_stream stream;
 	FILE *file;
 
 	if (way->rule != RULE_I1)
-		return words_verdict(scenario, &way->verdict);
-	members = allocate(scenario->node_count, sizeof *members);
-	file = open_memstream(&text, &size);
-	ALWAYS_GETS(file != NULL);
+		return words_verdict(page, &way->verdict);
+	members = allocate(page->scenario->node_count, sizeof *members);
+	file = text_open(&stream);
 	for (uint32_t side = 1;; side++) {
-		uint32_t count = members_of(scenario, way, side, members);
+		uint32_t count = members_of(page->scenario, way, side, members);
 
 		if (count == 0)
 			break;
-		group = words_nodes(scenario, members, count);
-		fprintf(file, "%s%s %s quorate", side > 1 ? ", and " : "", group, count == 1 ? "is" : "are");
-		free(group);
+		fprintf(file, "%s%s %s quorate", side > 1 ? ", and " : "", words_nodes(page, members, count),
+			count == 1 ? "is" : "are");
 	}
-	fclose(file);
 	free(members);
-	return text;
+	return page_close(page, &stream);
 }
 
 /* Does it come while the quorum device's server does not answer? */
@@ -370,74 +355,76 @@ static bool is_unserved(const struct page *page, const struct way *way)
 	return false;
 }
 
-char *words_back(const struct page *page, const struct way *way)
+const char *words_back(const struct page *page, const struct way *way)
 {
 	const char *when = way->back_maybe_fewer ? "at the latest when" : "when";
-	char *node, *text;
+	const char *node, *text;
 
 	switch (way->back) {
 	case BACK_TIME:
-		return text_format("Quorum returns after a minute.");
+		return "Quorum returns after a minute.";
 	case BACK_HEAL:
-		return text_format("Quorum returns when the network heals.");
+		return "Quorum returns when the network heals.";
 	case BACK_START_ONE:
-		return text_format(count_nodes(way) == 1 ? "Quorum returns when the node restarts."
-							 : "Quorum returns when any one of these nodes restarts.");
+		return page_format(page, count_nodes(way) == 1
+						 ? "Quorum returns when the node restarts."
+						 : "Quorum returns when any one of these nodes restarts.");
 	case BACK_START_SOME:
-		node = words_one_node(page->scenario, way->back_node);
-		text = text_format("Quorum returns when node %s restarts; %s.", node,
+		node = page_keep(page, words_one_node(page->scenario, way->back_node));
+		text = page_format(page, "Quorum returns when node %s restarts; %s.", node,
 				   way->back_node_only ? "no other single node is enough"
 						       : "some other nodes are not enough");
-		free(node);
 		return text;
 	case BACK_START_ALL:
 		if (way->back_count)
-			return text_format("Quorum returns %s any %u of these nodes have restarted.", when,
+			return page_format(page, "Quorum returns %s any %u of these nodes have restarted.", when,
 					   way->back_count);
-		return text_format("Quorum returns %s all of these nodes have restarted.", when);
+		return page_format(page, "Quorum returns %s all of these nodes have restarted.", when);
 	case BACK_BOTH:
 		if (way->back_count)
-			return text_format(
+			return page_format(
+				page,
 				"Quorum returns %s the network has healed and any %u of the nodes that are "
 				"down %s restarted.",
 				when, way->back_count, way->back_count == 1 ? "has" : "have");
-		return text_format("Quorum returns %s the network has healed and all nodes are up.", when);
+		return page_format(page, "Quorum returns %s the network has healed and all nodes are up.", when);
 	default:
-		return text_format("REMAINS INQUORATE after the network has healed and all nodes are up, "
+		return page_format(page,
+				   "REMAINS INQUORATE after the network has healed and all nodes are up, "
 				   "until %san administrator intervenes.",
 				   is_unserved(page, way) ? "the quorum device votes again or " : "");
 	}
 }
 
-char *words_depth(const struct exploration *exploration)
+const char *words_depth(const struct page *page, const struct exploration *exploration)
 {
 	bool part = exploration->cut || exploration->stopped;
 
 	if (exploration->exhausted)
-		return text_format("all, of any length");
+		return "all, of any length";
 	if (part && exploration->depth_done == 0)
-		return text_format("some of length 1");
+		return "some of length 1";
 	if (part)
-		return text_format("all of up to %u event%s, and some of %u", exploration->depth_done,
+		return page_format(page, "all of up to %u event%s, and some of %u", exploration->depth_done,
 				   exploration->depth_done == 1 ? "" : "s", exploration->depth_done + 1);
-	return text_format("all of up to %u event%s", exploration->depth_done,
+	return page_format(page, "all of up to %u event%s", exploration->depth_done,
 			   exploration->depth_done == 1 ? "" : "s");
 }
 
-char *words_without_vote(const struct page *page)
+const char *words_without_vote(const struct page *page)
 {
 	uint32_t *nodes = allocate(page->scenario->node_count, sizeof *nodes), count = 0;
-	char *text;
+	const char *text;
 
 	for (uint32_t node = 0; node < page->scenario->node_count; node++)
 		if (classes_votes(&page->classes, node) == 0)
 			nodes[count++] = node;
-	text = count && count < page->scenario->node_count ? words_nodes(page->scenario, nodes, count) : NULL;
+	text = count && count < page->scenario->node_count ? words_nodes(page, nodes, count) : NULL;
 	free(nodes);
 	return text;
 }
 
-char *words_lack_of_votes(const struct page *page)
+const char *words_lack_of_votes(const struct page *page)
 {
 	const struct page_settings *settings = &page->settings;
 	const uint32_t with_device = settings->total_votes + (page->served ? settings->device_votes : 0);
@@ -446,7 +433,7 @@ char *words_lack_of_votes(const struct page *page)
 	/* If its votes would be enough, the device does not cast them. */
 	const uint32_t votes = with_device < needed ? with_device : settings->total_votes;
 
-	return text_format("%u vote%s%s, but %s %u", votes, votes == 1 ? "" : "s",
+	return page_format(page, "%u vote%s%s, but %s %u", votes, votes == 1 ? "" : "s",
 			   votes > settings->total_votes ? " including the device's" : "",
 			   waits ? "wait_for_all waits for" : "quorum is", needed);
 }

@@ -1,19 +1,17 @@
 #include "sim/report/cluster/printer.h"
 
-#include <stdlib.h>
-
 #include "sim/base/text.h"
 #include "sim/report/words/core_words.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/base/shell_word.h"
 #include "sim/report/cluster/page_words.h"
 
-char *printer_event(const struct printer *printer, const struct step *steps, uint32_t number)
+const char *printer_event(const struct printer *printer, const struct step *steps, uint32_t number)
 {
 	struct text_stream stream;
 
 	tell_event(printer->page->scenario, steps, number, NAMES_INSTEAD, text_open(&stream));
-	return text_close(&stream);
+	return page_close(printer->page, &stream);
 }
 
 void printer_steps(const struct printer *printer, struct doc_node *item, const struct way *way)
@@ -24,10 +22,9 @@ void printer_steps(const struct printer *printer, struct doc_node *item, const s
 		return;
 	example = doc_item(item, DOC_PLAIN, "", "Example:");
 	for (uint32_t i = 0; i < way->step_count; i++) {
-		char *text = printer_event(printer, way->steps, i);
+		const char *text = printer_event(printer, way->steps, i);
 
 		doc_numbered(example, DOC_PLAIN, i + 1, "%s", text);
-		free(text);
 	}
 }
 
@@ -37,7 +34,7 @@ void printer_untold(struct doc_node *parent, uint32_t count)
 		doc_paragraph(parent, DOC_PLAIN, "... and %u more (--ways 0 shows all)", count);
 }
 
-void printer_command(struct doc_node *item, const char *path)
+void printer_command(const struct page *page, struct doc_node *item, const char *path)
 {
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
@@ -46,6 +43,5 @@ void printer_command(struct doc_node *item, const char *path)
 	core_print_option(to);
 	fputc(' ', to);
 	put_shell_word(to, path);
-	doc_command(item, 0, text_close(&stream));
-	free(stream.text);
+	doc_command(item, 0, page_close(page, &stream));
 }

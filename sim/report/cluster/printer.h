@@ -13,8 +13,8 @@ struct printer {
 
 /* "for example: 1. ...", of a way */
 void printer_steps(const struct printer *printer, struct doc_node *item, const struct way *way);
-/* The event of a step, in words. The caller frees it. */
-char *printer_event(const struct printer *printer, const struct step *steps, uint32_t number);
+/* The event of a step, in words. */
+const char *printer_event(const struct printer *printer, const struct step *steps, uint32_t number);
 /* "... and 3 more"; of none: nothing. */
 void printer_untold(struct doc_node *parent, uint32_t count);
 
@@ -38,6 +38,6 @@ void page_put_others(const struct printer *printer, const char *which);
 /* page_orders.c */
 void page_put_orders(const struct printer *printer);
 /* The command that runs a scenario, on one line. */
-void printer_command(struct doc_node *item, const char *path);
+void printer_command(const struct page *page, struct doc_node *item, const char *path);
 
 #endif
