@@ -13,7 +13,7 @@ from typing import Any
 from harness.conf.cluster import SETTLE, Cluster, Config, Nodes, Step
 
 ROUNDING_S = 0.051
-WATCHDOG_S = 60
+WATCHDOG_S = 50
 DEVICE_SPREAD_S = 10
 SHUTDOWN_S = 0.25  # in which a stopping node still serves the ring
 
@@ -181,7 +181,7 @@ def a_third_vote_helps(c: Cluster) -> bool:
     return all(len(parts) <= 1 for one in advised for parts in one.winners(one.splits()))
 
 
-@claim(r"To end the wait, run this command on it")
+@claim(r"This command on it ends the wait")
 def unblocking_helps(c: Cluster) -> bool:
     boots: list[tuple[list[Step], Nodes]] = [([{"crash": c.machines(c.nodes)}, SETTLE, {"start": node}, SETTLE], (node,)) for node in c.nodes]
     return not any(c.quorate(boots)) and all(c.quorate([([*steps, {"cancel_wait_for_all": live[0]}], live) for steps, live in boots]))
@@ -255,9 +255,9 @@ def adding_a_device(c: Cluster, first: str | None) -> bool:
     return after.has_qnetd and all(len(parts) == 1 for parts in after.winners(after.splits(half, half))) and after.tolerates(1)
 
 
-@claim(r"To (?:continue without the other nodes|make it quorate alone), run this command([^.]*)\..*? twice\.( corosync keeps[^.]*\.)? p.*? (1|VOTES|NUMBER)")
+@claim(r"To continue without the other nodes, run this command([^.]*)\.( corosync keeps[^.]*\.)? Make sure[^.]*\. \S+ \S+ (1|VOTES|NUMBER)")
 def lowering_expected_votes(c: Cluster, how: str, limit: str | None, value: str) -> bool:
-    lost = [down for down, kept in zip(c.sets(), c.survives(c.sets())) if not kept and (c.config.software == "proxmox" or len(c.rest(down)) == 1)]
+    lost = [down for down, kept in zip(c.sets(), c.survives(c.sets())) if not kept]
     more_than = re.search(r"more than (\d+)", limit or "")
     fewest = int(more_than[1]) + 1 if more_than else 99 if limit else int("at least one" in how)
     runs: list[tuple[list[Step], Nodes]] = []
@@ -378,7 +378,7 @@ def watchdog_margin(c: Cluster, seconds: str | None, expires: str | None) -> boo
 @claim(r"((?:With token|Without consensus)[^.]*) in the totem section, failover takes (?:up to )?([\d.]+) s")
 def shorter_failover(c: Cluster, change: str, seconds: str) -> bool:
     advised = c.changed(c.config.without("consensus").with_totem(**dict(re.findall(r"(\w+): (\d+)", change))))
-    return is_limit(c, float(seconds), crash_stall(advised)) and "expires after 60 s" not in advised.text()
+    return is_limit(c, float(seconds), crash_stall(advised)) and "expires after" not in advised.text()
 
 
 # ---- advice ----

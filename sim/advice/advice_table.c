@@ -302,14 +302,13 @@ const struct advice_row advice_table[ADVICE_COUNT] = {
 					     "pve-ha-crm; otherwise nodes without quorum reset themselves.",
 					     {{NULL, "systemctl restart corosync"},
 					      {"When all nodes have quorum, start the HA services again"}}},
-	[ADVICE_PROXMOX_REBOOT_WITHOUT_QUORUM] = {"proxmox-reboot-without-quorum",
-						  "All nodes must be online when you begin.",
-						  {{"With HA guests, release the watchdogs", DISARM_HA},
-						   {UNTIL_DISARMED
-						    ". Reboot one node at a time, and check that it has rejoined",
-						    QUERY_PROXMOX_QUORUM},
-						   {"After the last", ARM_HA}},
-						  HAS_DISARM},
+	[ADVICE_PROXMOX_REBOOT_WITHOUT_QUORUM] =
+		{"proxmox-reboot-without-quorum",
+		 "All nodes must be online when you begin.",
+		 {{"With HA guests, release the watchdogs", DISARM_HA},
+		  {UNTIL_DISARMED ". After each reboot, check that the node has rejoined", QUERY_PROXMOX_QUORUM},
+		  {"After the last", ARM_HA}},
+		 HAS_DISARM},
 	/* pvecm kills the node's corosync before it writes the new file, which needs quorum. */
 	[ADVICE_PROXMOX_REMOVE_NODE] = {"proxmox-remove-node",
 					NODE_IS_EMPTY " All other nodes must be online.",

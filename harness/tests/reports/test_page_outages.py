@@ -257,7 +257,7 @@ def test_a_file_without_a_nodelist_needs_its_expected_votes(program, tmp_path):
 @pytest.mark.parametrize("nodes", [2, 4])
 def test_the_device_is_not_removed_while_a_node_is_offline(program, tmp_path, nodes):
     advice = guide(explore_json(program, tmp_path, with_server("10.0.0.9", nodes), *SHALLOW))["remove"]
-    assert "refuses that while a node is offline" in advice and advice.endswith("with quorum: pvecm delnode NAME")
+    assert re.search("All nodes must be online; if the node is gone already, keep the QDevice.*pvecm qdevice remove.*pvecm delnode", advice)
 
 
 @pytest.mark.parametrize("software, expected", [("none", "resets by sbd or another watchdog, depend on"), ("pacemaker", "Diskless sbd resets such a node")])
@@ -390,7 +390,8 @@ def test_nodes_without_a_vote_may_be_off(program, tmp_path):
 
 
 def test_the_watchdog_stays_armed_after_the_last_ha_guest(program, tmp_path):
-    assert re.search("idle.*10 minutes.*ha-manager status", guide(explore_json(program, tmp_path, pve(2), *SHALLOW))["updates"])
+    row, = (row for row in explore_json(program, tmp_path, pve(2), *SHALLOW)["guide"] if row["id"] == "updates")
+    assert "disarm-ha" in row["commands"][0] and re.search("10 minutes.*idle", row["procedures"][0]["versions"])
 
 
 def test_the_advice_for_a_long_token_satisfies_the_watchdog(program, tmp_path):
