@@ -109,7 +109,7 @@ def test_one_of_two_nodes_lacks_quorum_without_two_node(tools):
 @pytest.mark.parametrize("conf_text, count, name, advice", [
     (conf("auto_tie_breaker: 1"), 2, "crash-north", "With auto_tie_breaker, only one of the two nodes has quorum"),
     (conf("").replace("nodeid: 1", "nodeid: 1\nquorum_votes: 2"), 2, "crash-north", "The node with fewer quorum_votes"),
-    (conf("").replace("nodeid: 1", "nodeid: 1\nquorum_votes: 2"), 2, "power-loss-north-back", "on north: stonith_admin --confirm south"),
+    (conf("").replace("nodeid: 1", "nodeid: 1\nquorum_votes: 2"), 2, "power-loss-north-back", "on north. stonith_admin --confirm south"),
     (conf("expected_votes: 4", (1, 2, 3)), 3, "crash-north", "it counts 1 more vote than the nodes have"),
     (conf("", (1, 2, 3, 4)), 4, "split", "Neither partition has quorum"),
 ], ids=["tie-breaker", "unequal", "quorate-alone", "expected-votes", "halves"])
@@ -413,7 +413,7 @@ def test_a_run_records_the_fencing_that_pacemaker_confirms(tools, agent):
 def test_the_advice_for_a_disabled_monitor_avoids_its_interval(tools):
     monitor = '><operations><op id="m" name="monitor" interval="10s" enabled="false"/></operations></primitive>'
     output = sequence(tools, conf(TWO_NODE), cib(UNFENCED).replace('"IPaddr2"/>', '"IPaddr2"' + monitor), "vip-fails")
-    assert "Enable it, or add another: pcs resource op add vip monitor interval=11s --force\n" in output, output
+    assert "Enable it, or add another. pcs resource op add vip monitor interval=11s --force\n" in output, output
 
 
 @in_full
