@@ -1,4 +1,4 @@
-#include "sim/advice/advice.h"
+#include "sim/advice/advice_text.h"
 
 /* Rows and steps omit the members that they do not need. */
 #pragma GCC diagnostic ignored "-Wmissing-field-initializers"

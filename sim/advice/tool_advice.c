@@ -1,5 +1,5 @@
 /* Prints each row of the advice table as a line of JSON. Arguments are pairs of placeholder and value. */
-#include "sim/advice/advice.h"
+#include "sim/advice/advice_text.h"
 #include "sim/base/json_text.h"
 
 int main(int argc, char **argv)

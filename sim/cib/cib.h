@@ -7,7 +7,7 @@
 #ifndef SIM_CIB_CIB_H
 #define SIM_CIB_CIB_H
 
-#include "sim/advice/advice.h"
+#include "sim/advice/advice_text.h"
 #include "sim/cib/element.h"
 
 /* ---- notes for the user ---- */

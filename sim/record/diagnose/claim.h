@@ -2,7 +2,7 @@
 #ifndef SIM_RECORD_DIAGNOSE_CLAIM_H
 #define SIM_RECORD_DIAGNOSE_CLAIM_H
 
-#include "sim/advice/advice.h"
+#include "sim/advice/advice_text.h"
 #include "sim/record/diagnose/log_timeline.h"
 
 #define NOTES_MAX 10u

@@ -2,7 +2,7 @@
 #ifndef SIM_REPORT_CLUSTER_GUIDE_H
 #define SIM_REPORT_CLUSTER_GUIDE_H
 
-#include "sim/advice/advice.h"
+#include "sim/advice/advice_text.h"
 
 #define GUIDE_ROWS_MAX 12u
 #define GUIDE_LIST_MAX 2u

@@ -4,7 +4,7 @@
 #ifndef SIM_REPORT_CLUSTER_PAGE_SETTINGS_H
 #define SIM_REPORT_CLUSTER_PAGE_SETTINGS_H
 
-#include "sim/advice/advice.h"
+#include "sim/advice/advice_text.h"
 #include "sim/search/explore/classes.h"
 #include "sim/report/cluster/software.h"
 #include "sim/search/survey/survive.h"

@@ -1,7 +1,7 @@
 #ifndef SIM_REPORT_DOCUMENT_DOCUMENT_ADVICE_H
 #define SIM_REPORT_DOCUMENT_DOCUMENT_ADVICE_H
 
-#include "sim/advice/advice.h"
+#include "sim/advice/advice_text.h"
 #include "sim/report/document/document.h"
 
 /* Appends the precondition, the steps and the caveat. indent: of the commands. */

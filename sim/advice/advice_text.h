@@ -1,6 +1,6 @@
-/* Every command that votesim recommends, with its precondition and the versions that it holds for. */
-#ifndef SIM_ADVICE_ADVICE_H
-#define SIM_ADVICE_ADVICE_H
+/* The rows of the advice table, and their text with the placeholders filled in. */
+#ifndef SIM_ADVICE_ADVICE_TEXT_H
+#define SIM_ADVICE_ADVICE_TEXT_H
 
 #include <stdbool.h>
 #include <stddef.h>

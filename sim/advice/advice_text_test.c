@@ -1,4 +1,4 @@
-#include "sim/advice/advice.h"
+#include "sim/advice/advice_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

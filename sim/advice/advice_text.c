@@ -1,4 +1,4 @@
-#include "sim/advice/advice.h"
+#include "sim/advice/advice_text.h"
 
 #include <ctype.h>
 #include <stdlib.h>
