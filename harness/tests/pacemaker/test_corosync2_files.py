@@ -5,10 +5,11 @@ import subprocess
 import pytest
 
 from harness.support import votesim
+from harness.tests.pacemaker import test_outage
 from harness.tests.pacemaker.fencing_inputs import cib
-from harness.tests.pacemaker.test_outage import workspace  # noqa: F401
 
 needs_pacemaker = pytest.mark.full("Pacemaker")
+workspace = test_outage.workspace
 LARGE = (168633611, 168633610)
 
 

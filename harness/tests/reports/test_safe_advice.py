@@ -13,7 +13,7 @@ from .test_proxmox import QDEVICE, explore, explore_json, pve
 
 # ---- the table is the only source ----
 
-MODULES = ("conf", "cib", "search/outage", "search/survey", "report/cluster", "report/services", "command")
+MODULES = ("conf", "cib", "search/outage", "search/survey", "report/cluster", "report/services", "record", "command")
 COMMAND = re.compile(r"""(?<![\w/.-])(?<!-u\ )(?:
     pcs\ (?:cluster|constraint|node|property|qdevice|quorum|resource|stonith)\ [\w%]
   | crm\ (?:cluster|configure|corosync|node|ra|resource)\ [\w%]
@@ -26,6 +26,7 @@ NO_ADVICE = {
     "sim/cib/setting_notes.c": ("crm_attribute", "crm_config", "crm_resource"),  # run in the simulation, to set a temporary state
     "sim/cib/status_notes.c": ("attrd_updater", "crm_resource"),
     "sim/command/check_conf.c": ("corosync -t",),  # which misses some errors
+    "sim/record/diagnose/claim_table.h": ("pvecm delnode", "corosync-cfgtool -k", "pcs stonith f", "crm_resource --b"),  # named as causes
 }
 
 
