@@ -46,9 +46,11 @@ void print_known_id(const char *indent, const struct known_ids *known, const str
 {
 	const char *id = known_id_of(verdict);
 
-	if (id && known_ids_accept(known, verdict))
-		printf("%saccepted by --known %s\n", indent,
-		       known->rules[verdict->rule] ? check_rules[verdict->rule].id : id);
+	if (known_ids_accept(known, verdict))
+		printf("%saccepted by --known %s\n", indent, known_ids_reason(known, verdict));
+	else if (id && verdict_is_difference(verdict))
+		printf("%sto accept it: --known %s, or for all such differences --known " REFERENCE_MODEL_ID "\n",
+		       indent, id);
 	else if (id)
 		printf("%sto accept it: --known %s\n", indent, id);
 }

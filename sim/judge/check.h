@@ -88,6 +88,12 @@ void remark_ids(const char *words, uint8_t ids[512 / 8]);
 /* `came` of a failed `always` begins so; its times end at the first ": ". */
 #define VIOLATION_BEGINS "violated from "
 
+/* Has a core differed from the reference model? */
+static inline bool verdict_is_difference(const struct verdict *verdict)
+{
+	return verdict->check == CHECK_REFERENCE_MODEL;
+}
+
 /* Is this verdict why a run failed? */
 static inline bool verdict_fails(const struct verdict *verdict)
 {

@@ -295,6 +295,8 @@ bool judge_breach(const struct judge *judge, struct verdict *verdict, enum rule_
 void judge_begin_breach(const struct judge *judge, struct verdict *verdict, enum rule_number rule, uint32_t node);
 void judge_expectation(const struct judge *judge, struct verdict *verdict, struct position at, uint32_t node,
 		       uint32_t client);
+/* The next violation of that rule at that place is reported too. */
+void judge_allow_repeat(const struct judge *judge, const struct verdict *verdict);
 /* Applies waivers and known defects, and reports the verdict. False: it was waived. */
 bool judge_tell(const struct judge *judge, struct verdict *verdict);
 /* The id of a node in the words of a verdict: judge_tell() takes the mark before it out, and notes its place. */

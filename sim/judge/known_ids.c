@@ -1,6 +1,7 @@
 #include "sim/judge/known_ids.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
@@ -10,6 +11,7 @@ static const char *nearest_id(const char *id)
 	const char **ids = allocate(check_rule_count + corosync_defect_count, sizeof *ids), *nearest;
 	uint32_t count = 0;
 
+	ids[count++] = REFERENCE_MODEL_ID;
 	for (uint32_t i = 0; i < check_rule_count; i++)
 		ids[count++] = check_rules[i].id;
 	for (uint32_t i = 1; i < corosync_defect_count; i++)
@@ -24,6 +26,8 @@ bool known_ids_add(struct known_ids *known, const char *id, const char **nearest
 	uint32_t rule = check_rule_find(id), defect = corosync_defect_find(id);
 
 	ALWAYS(corosync_defect_count <= 64);
+	if (strcmp(id, REFERENCE_MODEL_ID) == 0)
+		return known->differences = true;
 	if (rule < check_rule_count)
 		known->rules[rule] = true;
 	else if (defect)
@@ -33,10 +37,20 @@ bool known_ids_add(struct known_ids *known, const char *id, const char **nearest
 	return rule < check_rule_count || defect;
 }
 
+const char *known_ids_reason(const struct known_ids *known, const struct verdict *verdict)
+{
+	if (!known || verdict->kind != VERDICT_BREACH)
+		return NULL;
+	if (known->rules[verdict->rule])
+		return check_rules[verdict->rule].id;
+	if (known->defects >> verdict->defect & 1)
+		return corosync_defects[verdict->defect].id;
+	return known->differences && verdict_is_difference(verdict) ? REFERENCE_MODEL_ID : NULL;
+}
+
 bool known_ids_accept(const struct known_ids *known, const struct verdict *verdict)
 {
-	return known && verdict->kind == VERDICT_BREACH &&
-	       (known->rules[verdict->rule] || known->defects >> verdict->defect & 1);
+	return known_ids_reason(known, verdict) != NULL;
 }
 
 const char *known_id_of(const struct verdict *verdict)

@@ -5,7 +5,10 @@
 #include "sim/judge/check.h"
 #include "sim/judge/rules.h"
 
+#define REFERENCE_MODEL_ID "reference-model" /* accepts every difference from it, under whichever rule */
+
 struct known_ids {
+	bool differences;
 	bool rules[RULE_COUNT];
 	uint64_t defects; /* a bit for each index into corosync_defects */
 };
@@ -14,6 +17,8 @@ struct known_ids {
 bool known_ids_add(struct known_ids *known, const char *id, const char **nearest);
 /* `known` may be NULL. */
 bool known_ids_accept(const struct known_ids *known, const struct verdict *verdict);
+/* The id by which `known` accepts the verdict. NULL: it does not. */
+const char *known_ids_reason(const struct known_ids *known, const struct verdict *verdict);
 /* The most specific id that accepts the verdict. NULL: it is not a violation of a rule. */
 const char *known_id_of(const struct verdict *verdict);
 /* Is the verdict explained by a defect that no version of corosync has fixed? */

@@ -93,7 +93,12 @@ static bool twin_differs(const struct judge *judge, struct verdict *verdict, enu
 	struct twins *twins = all(judge);
 
 	twins_diverge(judge, twins->node);
-	return judge_breach(judge, verdict, rule, twins->node, NOBODY);
+	if (!judge_breach(judge, verdict, rule, twins->node, NOBODY))
+		return false;
+	if (judge->check->has_real_core) /* --known may accept it, but not a later violation of a flag rule */
+		judge_allow_repeat(judge, verdict);
+	verdict->check = CHECK_REFERENCE_MODEL;
+	return true;
 }
 
 static void differ(const struct judge *judge, enum rule_number rule, uint32_t variant, const char *expected,

@@ -228,6 +228,14 @@ bool judge_breach(const struct judge *judge, struct verdict *verdict, enum rule_
 	return true;
 }
 
+void judge_allow_repeat(const struct judge *judge, const struct verdict *verdict)
+{
+	const uint32_t bit = verdict->told_bit - 1;
+
+	if (verdict->told_bit)
+		told_bits(judge)[bit / 64] &= ~(UINT64_C(1) << bit % 64);
+}
+
 void judge_begin_breach(const struct judge *judge, struct verdict *verdict, enum rule_number rule, uint32_t node)
 {
 	begin_verdict(judge, verdict, VERDICT_BREACH, rule);
@@ -265,12 +273,10 @@ static bool violation_is_waived(const struct judge *judge, struct verdict *verdi
 	const struct check_subject subject = {.check = (enum real_check)verdict->check,
 					      .node = verdict->pair[0] != NOBODY ? verdict->pair[0] : verdict->node,
 					      .other = verdict->pair[1]};
-	const uint32_t bit = verdict->told_bit - 1;
 
 	if (!exemptions_apply(judge, &subject, verdict))
 		return false;
-	if (verdict->told_bit) /* it must not hide a later violation that is not waived */
-		told_bits(judge)[bit / 64] &= ~(UINT64_C(1) << bit % 64);
+	judge_allow_repeat(judge, verdict); /* it must not hide a later violation that is not waived */
 	return true;
 }
 

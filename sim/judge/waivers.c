@@ -38,6 +38,7 @@ static const enum rule_number *const rules_of_check[CHECK_COUNT] = {
 					   RULE_CPG_VIRTUAL_SYNCHRONY, RULE_CPG_CONFCHG, RULE_PROCESS_GROUP),
 	[CHECK_FIRST_MESSAGES] = RULE_LIST(RULE_CPG_VIRTUAL_SYNCHRONY),
 	[CHECK_NODE_WAS_AWAY] = RULE_LIST(RULE_CPG_CONFCHG),
+	[CHECK_REFERENCE_MODEL] = RULE_LIST(RULE_COUNT),
 };
 
 bool waiver_covers_rule(const struct waiver *waiver, enum rule_number rule)

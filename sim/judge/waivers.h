@@ -45,6 +45,7 @@ enum real_check {
 	CHECK_PROCESS_EVENTS,
 	CHECK_FIRST_MESSAGES,
 	CHECK_NODE_WAS_AWAY,
+	CHECK_REFERENCE_MODEL, /* of simulated nodes; it has no waiver */
 	CHECK_COUNT
 };
 

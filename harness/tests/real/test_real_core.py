@@ -170,8 +170,12 @@ def faulty_build(program, executable, tmp_path, scenario, function, wanted):
     pytest.fail(f"no jump of {function} has that effect")
 
 
+def only_differs(run):
+    return {verdict["kind"] for verdict in run["verdicts"]} == {"finding"}
+
+
 def test_known_accepts_other_arithmetic_and_a_search_shrinks_it(program, executable, split, tmp_path):
-    build = faulty_build(program, executable, tmp_path, split, "calculate_quorum", lambda run: run["verdicts"] and not failures(run))
+    build = faulty_build(program, executable, tmp_path, split, "get_total_votes", only_differs)
     assert votesim(program, "run", f"--real-core={build}", split).returncode == 1
     search = json.loads(votesim(program, "swarm", f"--real-core={build}", "--known=reference-model", "--runs=20", "--format=json").stdout)
     assert min(each["steps"] for each in search["findings"] if each["known"]) <= 2
@@ -180,16 +184,16 @@ def test_known_accepts_other_arithmetic_and_a_search_shrinks_it(program, executa
 
 
 def test_known_keeps_the_invariants(program, executable, split, tmp_path):
-    faulty_build(program, executable, tmp_path, split, "calculate_quorum", lambda run: [verdict["rule"] for verdict in failures(run)] == ["I1"])
+    faulty_build(program, executable, tmp_path, split, "calculate_quorum", lambda run: [verdict.get("rule") for verdict in failures(run)] == ["I1"])
 
 
 @pytest.mark.parametrize("rule", ["snapshot", "trackstart-reply"])
 def test_known_keeps_the_flag_rules(program, executable, split, tmp_path, rule):
     """Also on a node that has already differed from the reference model."""
     (tmp_path / "first").mkdir()
-    changed = faulty_build(program, executable, tmp_path / "first", split, "calculate_quorum", lambda run: run["verdicts"] and not failures(run))
+    changed = faulty_build(program, executable, tmp_path / "first", split, "get_total_votes", only_differs)
     faulty_build(program, Executable(changed), tmp_path, split, "message_handler_req_lib_votequorum_trackstart",
-                 lambda run: rule in [verdict["rule"] for verdict in failures(run)])
+                 lambda run: rule in [verdict.get("rule") for verdict in failures(run)])
 
 
 def test_a_new_option_reaches_the_build_through_its_own_parser(program, executable, tmp_path):
@@ -242,7 +246,7 @@ def test_a_fault_fails_its_run_and_the_batch_continues(program, tmp_path, fault,
     (tmp_path / "marker").touch()
     (tmp_path / "s.yaml").write_text("scenario: s\nmatrix: {nodes: [2, 1]}\ncluster: {nodes: '${nodes}'}\nsteps: [start: all]\n")
     done = votesim(program, "run", "-j", "2", "--json", "-", f"--real-core={fake(tmp_path, f'-DFAULT={fault}')}", "s.yaml", cwd=tmp_path)
-    aborts = [[verdict["came"] for verdict in failures(run) if verdict["rule"] == "no-abort"] for run in json.loads(done.stdout)["runs"]]
+    aborts = [[verdict["came"] for verdict in failures(run) if verdict.get("rule") == "no-abort"] for run in json.loads(done.stdout)["runs"]]
     assert done.returncode == 1 and aborts[0] and re.search(pattern, aborts[0][0]) and not aborts[1]
     assert (tmp_path / "marker").exists()
 

@@ -51,7 +51,7 @@ bool finding_same_text(const char *a, const char *b)
 bool finding_same(const struct search_finding *a, const struct search_finding *b)
 {
 	if (a->kind != b->kind || a->rule != b->rule || a->hazard != b->hazard || a->why != b->why ||
-	    a->refusal != b->refusal)
+	    a->refusal != b->refusal || verdict_is_difference(&a->verdict) != verdict_is_difference(&b->verdict))
 		return false;
 	if (*a->subject || *b->subject)
 		return strcmp(a->subject, b->subject) == 0;

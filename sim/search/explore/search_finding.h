@@ -52,16 +52,17 @@ void finding_slug(const struct search_finding *finding, char name[FINDING_NAME_S
 
 struct violation_key {
 	uint32_t kind, rule, hazard;
+	uint32_t is_difference; /* --known may accept only one of the two */
 };
 
 static inline struct violation_key violation_key_of(const struct verdict *verdict)
 {
-	return (struct violation_key){verdict->kind, verdict->rule, verdict->hazard};
+	return (struct violation_key){verdict->kind, verdict->rule, verdict->hazard, verdict_is_difference(verdict)};
 }
 
 static inline bool violation_key_same(struct violation_key a, struct violation_key b)
 {
-	return a.kind == b.kind && a.rule == b.rule && a.hazard == b.hazard;
+	return a.kind == b.kind && a.rule == b.rule && a.hazard == b.hazard && a.is_difference == b.is_difference;
 }
 
 #endif

@@ -804,7 +804,7 @@ static void seed_split_brain(struct way_finder *finder, const struct step *step)
 	probe_restart(finder->probe);
 	probe_do(finder->probe, step);
 	for (uint32_t i = 0; i < 2 * (HAZARD_MAX + 1); i++) {
-		const struct violation_key goal = {i % 2 ? VERDICT_BREACH : VERDICT_HAZARD, RULE_I1, i / 2};
+		const struct violation_key goal = {i % 2 ? VERDICT_BREACH : VERDICT_HAZARD, RULE_I1, i / 2, false};
 
 		if (probe_verdict(finder->probe, goal))
 			seed_with(finder, step, &goal);
