@@ -109,6 +109,12 @@ def test_some_keeps_a_prefix_of_a_log_and_any_pages_of_a_table(program, tmp_path
     assert len({size for size, _ in results}) > 3 and any("on" in pages for _, pages in results)
 
 
+def test_a_power_loss_in_a_loop_that_never_blocks(program, tmp_path):
+    loop = python(PRELUDE + "while True: os.rename('f', 'h'); os.rename('h', 'f')")["run"]["command"]
+    steps = [SET_UP, {"run": "loop"}, {"wait": "5ms"}, *power_loss("lost"), SHOW]
+    assert run(program, tmp_path, steps, programs={"loop": {"node": 1, "run": loop}}, tags=["program-killed"]) == ["f=old g=other "]
+
+
 def test_a_slow_flush_takes_time_and_a_power_loss_can_interrupt_it(program, tmp_path):
     timed = python(PRELUDE + "start = time.time(); os.fsync(open_('f')); os.fsync(open_('/tmp/f')); print(round(time.time() - start))")
     steps = [SET_UP, {"disk": {"node": 1, "slow": "5s"}}, timed, {"run": "writer"}, {"wait": "4s", "expect": {"exit": {"writer": "running"}}},

@@ -24,6 +24,7 @@ struct known_mount {
 struct caller {
 	struct node_disk *disk;
 	pid_t pid, init_pid;
+	bool is_in_directory; /* it looks up a new name in a directory of the disk, which cannot be another mount */
 };
 
 /* Returns false. */
@@ -154,7 +155,7 @@ static struct disk_file *file_at(const struct caller *caller, int dirfd, const c
 		(void)fail(disk);
 		return NULL;
 	}
-	if (!is_on_disk(caller, fd)) {
+	if (!caller->is_in_directory && !is_on_disk(caller, fd)) {
 		close(fd);
 		return NULL;
 	}
@@ -344,11 +345,12 @@ static void announce(const struct caller *caller, const struct disk_request *req
 /* The file that has this name now has changed, too: a flush of it commits the entry. */
 static void note_new_name(const struct caller *caller, const struct journal_name *at, bool is_created)
 {
-	struct disk_file *file = file_named(caller, at);
+	struct disk_file *file = file_named(&(struct caller){caller->disk, caller->pid, caller->init_pid, true}, at);
 
 	if (!file)
 		return;
-	disk_file_rename(file);
+	if (!is_created)
+		disk_file_rename(file);
 	file->change_position = journal_end(&caller->disk->journal);
 	if (is_created && !file->layout_position && !file->disk_size) /* otherwise it got another link */
 		file->layout_position = file->change_position;
@@ -361,6 +363,7 @@ static void finish_change(const struct caller *caller)
 
 	journal_append(&disk->journal, &entry);
 	disk->announced = (struct metadata_change){0};
+	disk->has_announced = false;
 	if (entry.file) {
 		follow_copy(disk, entry.file);
 		entry.file->change_position = journal_end(&disk->journal);
@@ -393,12 +396,14 @@ static bool serve_file(const struct caller *caller, const struct disk_request *r
 		flush_file(disk, file, request->offset, request->size, request->flags);
 	else
 		announce(caller, request, file);
+	if (request->flags & DISK_IS_DONE && disk->has_announced)
+		finish_change(caller);
 	return true;
 }
 
 bool node_disk_serve(struct node_disk *disk, const struct disk_request *request, pid_t pid, pid_t init_pid)
 {
-	const struct caller caller = {disk, pid, init_pid};
+	const struct caller caller = {disk, pid, init_pid, false};
 
 	switch (request->kind) {
 	case DISK_LOCATE_MAPPING:

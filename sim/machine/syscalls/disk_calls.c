@@ -55,18 +55,32 @@ static bool report(enum disk_request_kind kind, long fd, uint64_t offset, uint64
 	return disks->is_on_disk;
 }
 
+static void report_descriptor(enum disk_request_kind kind, long fd, uint64_t offset, uint64_t size, uint32_t flags)
+{
+	descriptor_set_place(fd, report(kind, fd, offset, size, flags) ? PLACE_DISK : PLACE_ELSEWHERE);
+}
+
 static bool is_on_disk(long fd)
 {
-	enum descriptor_place place;
-
 	if (descriptor_kind(fd) != DESCRIPTOR_FILE)
 		return false;
-	place = descriptor_place(fd);
-	if (place == PLACE_UNKNOWN) {
-		place = report(DISK_LOCATE, fd, 0, 0, 0) ? PLACE_DISK : PLACE_ELSEWHERE;
-		descriptor_set_place(fd, place);
-	}
-	return place == PLACE_DISK;
+	if (descriptor_place(fd) != PLACE_UNKNOWN)
+		return descriptor_place(fd) == PLACE_DISK;
+	report_descriptor(DISK_LOCATE, fd, 0, 0, 0);
+	return shared->disks.is_on_disk;
+}
+
+static bool is_healthy(void)
+{
+	return !condition()->flush_ns && !condition()->is_full && !condition()->error;
+}
+
+/* Saves a request: on a healthy disk nothing depends on the answer, and votesim ignores other files. */
+static bool may_be_on_disk(long fd)
+{
+	if (!is_healthy())
+		return is_on_disk(fd);
+	return descriptor_kind(fd) == DESCRIPTOR_FILE && descriptor_place(fd) != PLACE_ELSEWHERE;
 }
 
 /* For a change that votesim cannot undo: as if the file system had committed its journal just then. */
@@ -118,7 +132,9 @@ static long flush_descriptor(const struct file_call *call, enum disk_request_kin
 {
 	const long result = make_call(call), fd = (int)call->args[0];
 
-	return result == 0 && is_on_disk(fd) ? flush(kind, fd, 0, DISK_WHOLE_FILE, flags) : result;
+	return result == 0 && (kind == DISK_SYNC ? is_on_disk(fd) : may_be_on_disk(fd))
+		       ? flush(kind, fd, 0, DISK_WHOLE_FILE, flags)
+		       : result;
 }
 
 static long flush_mapping(const struct file_call *call)
@@ -162,7 +178,7 @@ static long before_write(struct write *write, long flags)
 		return -EROFS;
 	if (condition()->is_full && (uint64_t)write->offset + write->size > (uint64_t)file.st_size)
 		return -ENOSPC;
-	report(DISK_WRITE, write->fd, (uint64_t)write->offset, write->size, 0);
+	report_descriptor(DISK_WRITE, write->fd, (uint64_t)write->offset, write->size, 0);
 	return 0;
 }
 
@@ -178,7 +194,7 @@ static long write_file(const struct file_call *call, struct write write)
 {
 	long flags, error, result;
 
-	if (!is_on_disk(write.fd))
+	if (!may_be_on_disk(write.fd))
 		return make_call(call);
 	flags = open_flags_of(&write);
 	error = before_write(&write, flags);
@@ -332,6 +348,24 @@ static long change_name(const struct file_call *call, enum disk_request_kind kin
 	return finish(call, was_on_disk, call->number == SYS_mkdir || call->number == SYS_mkdirat);
 }
 
+/* A creation destroys nothing, so one request after it is enough. */
+static long create_name(const struct file_call *call, long dirfd, long path)
+{
+	long result, fd;
+
+	if (!is_healthy())
+		return change_name(call, DISK_CREATE, dirfd, path);
+	result = make_call(call);
+	fd = result < 0 ? result : open_parent(dirfd, (const char *)path, shared->disks.request.name);
+	if (fd >= 0) {
+		report(DISK_CREATE, fd, 0, 0, DISK_IS_DONE);
+		K(close, fd);
+	} else if (result >= 0 && is_out_of_descriptors(fd)) {
+		report(DISK_COMMIT, -1, 0, 0, 0);
+	}
+	return result;
+}
+
 static long rename_file(const struct file_call *call, const long from[2], const long to[2], long flags)
 {
 	struct disk_request *request = &shared->disks.request;
@@ -363,7 +397,7 @@ static long open_file(const struct file_call *call, long dirfd, long path, long 
 			return make_call(call);
 		if (K(newfstatat, dirfd, path, &file, AT_SYMLINK_NOFOLLOW) == 0) /* it creates a link's target */
 			return commit_after(call);
-		return change_name(call, DISK_CREATE, dirfd, path);
+		return create_name(call, dirfd, path);
 	}
 	if (!S_ISREG(file.st_mode) || !((flags & O_TRUNC && file.st_size) || is_read_only_disk))
 		return make_call(call);
@@ -379,7 +413,7 @@ static long bind_socket(const struct file_call *call)
 	if (size <= path_at || size > sizeof *address || !can_read(address, size) || address->sun_family != AF_UNIX)
 		return make_call(call);
 	memcpy(path, address->sun_path, size - path_at);
-	return change_name(call, DISK_CREATE, AT_FDCWD, (long)path);
+	return create_name(call, AT_FDCWD, (long)path);
 }
 
 static long report_space(const struct file_call *call)
@@ -418,17 +452,17 @@ static long route_metadata(const struct file_call *call)
 				 can_read((void *)args[2], sizeof(long)) ? *(long *)args[2] : 0);
 	case SYS_mkdir:
 	case SYS_mknod:
-		return change_name(call, DISK_CREATE, AT_FDCWD, args[0]);
+		return create_name(call, AT_FDCWD, args[0]);
 	case SYS_mkdirat:
 	case SYS_mknodat:
-		return change_name(call, DISK_CREATE, args[0], args[1]);
+		return create_name(call, args[0], args[1]);
 	case SYS_link:
 	case SYS_symlink:
-		return change_name(call, DISK_CREATE, AT_FDCWD, args[1]);
+		return create_name(call, AT_FDCWD, args[1]);
 	case SYS_symlinkat:
-		return change_name(call, DISK_CREATE, args[1], args[2]);
+		return create_name(call, args[1], args[2]);
 	case SYS_linkat:
-		return change_name(call, DISK_CREATE, args[2], args[3]);
+		return create_name(call, args[2], args[3]);
 	case SYS_bind:
 		return bind_socket(call);
 	case SYS_unlink:

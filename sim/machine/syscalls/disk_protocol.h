@@ -19,7 +19,7 @@ enum disk_request_kind {
 	DISK_FLUSH_MAPPING,  /* offset, size: addresses; flags */
 	DISK_SYNC,           /* flags */
 	DISK_COMMIT,         /* after a change that cannot be undone */
-	/* Before a change of metadata. DISK_FINISH follows it. */
+	/* Before a change of metadata. DISK_FINISH follows it, unless it has the flag DISK_IS_DONE. */
 	DISK_CREATE,     /* fd, name: a directory, and the name in it */
 	DISK_REMOVE,     /* likewise */
 	DISK_RENAME,     /* likewise; to_fd, to_name, flags */
@@ -28,7 +28,7 @@ enum disk_request_kind {
 	DISK_FINISH,     /* flags */
 };
 
-enum disk_request_flag { DISK_FAILS = 1, DISK_DATA_ONLY = 2, DISK_EXCHANGES = 4 };
+enum disk_request_flag { DISK_FAILS = 1, DISK_DATA_ONLY = 2, DISK_EXCHANGES = 4, DISK_IS_DONE = 8 };
 
 struct disk_request {
 	uint32_t kind; /* enum disk_request_kind */

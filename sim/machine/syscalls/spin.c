@@ -73,8 +73,6 @@ void spin_count_name_change(void)
 	if (data->name_changes_paid_ns < now_ns())
 		data->name_changes_paid_ns = now_ns();
 	data->name_changes_paid_ns += NAME_CHANGE_NS;
-	if (data->name_changes_paid_ns - now_ns() > FREE_NAME_CHANGES * NAME_CHANGE_NS)
-		delay(SPIN_IDLE, NAME_CHANGES_PER_DELAY * NAME_CHANGE_NS, CALL_DELAY_DIVISOR, WAIT_TIME);
 }
 
 /* A loop of non-blocking calls, such as PostgreSQL's WAL sender makes at the end of a timeline. */
@@ -82,6 +80,8 @@ void spin_count_result(long result)
 {
 	struct thread_data *data = thread_data();
 
+	if (data->name_changes_paid_ns > now_ns() + FREE_NAME_CHANGES * NAME_CHANGE_NS)
+		delay(SPIN_IDLE, NAME_CHANGES_PER_DELAY * NAME_CHANGE_NS, CALL_DELAY_DIVISOR, WAIT_TIME);
 	data->retries = result == -EAGAIN ? data->retries + 1 : 0;
 	if (data->retries <= FREE_RETRIES)
 		return;

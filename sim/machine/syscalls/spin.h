@@ -11,7 +11,7 @@
 void spin_count_call(void);
 /* After each intercepted system call. May yield the turn. */
 void spin_count_result(long result);
-/* After a call that may create, rename or remove a file. May yield the turn. */
+/* After a call that may create, rename or remove a file. It must not yield: the disk has yet to learn the result. */
 void spin_count_name_change(void);
 /* After a timer was set to a time that has already come. May yield the turn. */
 void spin_count_expired_timer(void);
