@@ -69,6 +69,8 @@ def with_timing(recording: bytes, timing: dict[str, str]) -> bytes:
     assert head
     end = head.end() + int(head[1])
     scenario = recording[head.end():end]
+    if b"\nsetting " in recording:  # the daemons' settings are checked against `totem`
+        timing = {key: value for key, value in timing.items() if key != "totem"}
     for key, value in timing.items():
         if not re.search(rb"^%s:|corosync_conf:" % key.encode(), scenario, re.MULTILINE):
             scenario += f"{key}: {value}\n".encode()
