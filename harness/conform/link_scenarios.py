@@ -138,7 +138,8 @@ def draw_quorum(chance: random.Random, count: int) -> dict[str, Any]:
         algorithm = chance.choice(("ffsplit", "ffsplit", "lms"))
         return {"device": {"model": "net", "votes": 1 if algorithm == "ffsplit" else count - 1, **DEVICE_TIMES,
                            "net": {"host": "qnetd", "algorithm": algorithm}}}
-    return chance.choice(({}, {}, {}, {"two_node" if count == 2 else "wait_for_all": 1}))
+    sections: list[dict[str, Any]] = [{}, {}, {}, {"two_node" if count == 2 else "wait_for_all": 1}]
+    return chance.choice(sections)
 
 
 def draw_cluster(chance: random.Random) -> Draw:
@@ -176,7 +177,7 @@ def draw_scenario(seed: int) -> tuple[dict[str, Any], str]:
     """The scenario, and the text of its corosync.conf if it has one."""
     chance = random.Random(seed)
     draw = draw_cluster(chance)
-    scenario = {"scenario": f"links-{seed}", "totem": draw.totem, "steps": draw.steps}
+    scenario: dict[str, Any] = {"scenario": f"links-{seed}", "totem": draw.totem, "steps": draw.steps}
     conf = conf_with_priorities(draw) if draw.links > 1 and chance.random() < 0.25 else ""
     conf = conf.replace("host: qnetd\n", "host: qnetd\ntls: off\n")  # making certificates takes seconds
     scenario["cluster"] = {"corosync_conf": CONF} if conf else {

@@ -20,6 +20,7 @@ import sys
 import tempfile
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, TypedDict
 
@@ -229,7 +230,7 @@ def main() -> int:
     store, results = Store(options.store), []
     with ThreadPoolExecutor(options.j) as pool:
         try:
-            for result in pool.map(lambda seed: check(seed, programs, store), range(options.seed, options.seed + options.n)):
+            for result in pool.map(partial(check, programs=programs, store=store), range(options.seed, options.seed + options.n)):
                 report(result, options)
                 results.append(result)
         except ValueError as error:
