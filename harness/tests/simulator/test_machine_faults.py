@@ -9,7 +9,8 @@ from harness.support import missing, votesim
 
 
 def scenario(tmp_path, steps, cluster="{nodes: 3}"):
-    (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\ntotem: {{token: 3s}}\nsteps:\n  - start: all\n" + "".join(f"  - {step}\n" for step in steps))
+    (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\ntotem: {{token: 3s}}\nsteps:\n  - start: all\n" +
+                                     "".join(f"  - {step}\n" for step in steps))
 
 
 @pytest.fixture(params=[[], pytest.param(["--real"], marks=pytest.mark.needs("corosync"))], ids=["simulated", "real"])
@@ -40,7 +41,8 @@ def test_drift_scales_a_running_timer_of_votequorum(run):
 @pytest.mark.parametrize("unsynced, sequence", [("lost", 5), ("kept", 18)])
 def test_corosync_does_not_flush_its_ring_id(run, unsynced, sequence):
     run(["stop: 2", f"crash: {{node: 1, unsynced: {unsynced}}}", "start: 1",
-         f"{{trackstart: {{node: 1, client: app, flags: CURRENT}}, expect: {{callbacks: {{app: [nodelist: {{ring: [1, {sequence}]}}, quorum]}}}}}}"], "{nodes: 2}")
+         f"{{trackstart: {{node: 1, client: app, flags: CURRENT}}, expect: {{callbacks: {{app: [nodelist: {{ring: [1, {sequence}]}}, quorum]}}}}}}"],
+        "{nodes: 2}")
 
 
 def test_the_simulated_corosync_admits_that_it_has_no_disk(program, tmp_path):

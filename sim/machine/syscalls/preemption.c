@@ -3,10 +3,6 @@
 #include "sim/machine/syscalls/runnable.h"
 #include "sim/machine/syscalls/turn.h"
 
-/* Computing takes no virtual time, so without delays a thread could never be overtaken by a timer or a packet. */
-#define DELAY_ONE_IN 8u
-#define DELAY_UNIT_NS 1000u
-#define DELAY_BITS 10u
 #define HOLD_BITS 10u
 
 /* From 1 to 2^bits - 1; each length in bits is equally likely. */
@@ -21,20 +17,15 @@ void preemption_point(void)
 {
 	struct shared_preemption *preemption = &shared->preemption;
 	struct thread_data *data = thread_data();
-	uint64_t delay_ns = 0;
 
 	if (data->spawned) /* it runs in its parent's turn */
 		return;
 	preemption->points++;
 	if (!data->points_left)
 		data->points_left = draw_scale_free(preemption->budget_bits);
-	if (--data->points_left)
-		return;
-	if (preemption_draw(preemption, DELAY_ONE_IN) == 0)
-		delay_ns = (uint64_t)draw_scale_free(DELAY_BITS) * DELAY_UNIT_NS;
-	else if (!find_runnable(shared).count)
+	if (--data->points_left || !find_runnable(shared).count)
 		return;
 	my_slot()->held_until_point = preemption->points + draw_scale_free(HOLD_BITS);
-	yield_turn(after_ns(delay_ns), WAIT_TIME, "for its turn");
+	yield_turn(now_ns(), WAIT_TIME, "for its turn"); /* with a delay, a step would end before its output */
 	(void)pending_signal();
 }
