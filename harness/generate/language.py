@@ -29,7 +29,7 @@ READ = {"text": "TEXT", "title": "TEXT", "clientName": "TEXT", "deviceName": "TE
 
 
 # The keys of a step other than its verb. In the parser's table the verbs follow these, indexed by enum verb.
-MODIFIERS = ("name", "at", "after", "settle", "repeat")
+MODIFIERS = ("name", "at", "after", "settle", "during", "for", "repeat")
 
 
 def core_schema(node: yaml.Node) -> Any:
@@ -80,7 +80,7 @@ TABLES_HEAD = """\
 #define VOCABULARY(variable, title, ...) \\
 \tstatic const struct word variable##_list[] = {__VA_ARGS__}; \\
 \tconst struct vocabulary variable = {title, variable##_list, COUNT(variable##_list)}
-#define FIRST_VERB 5u /* index of the first verb among the keys of a step */
+#define FIRST_VERB 7u /* index of the first verb among the keys of a step */
 """
 
 
@@ -271,7 +271,7 @@ class Schema:
 
 def one_verb(keys: list[str], expect: list[str]) -> Json:
     """A step has exactly one verb or repeat, or else only `expect`."""
-    verbs = [{"required": [key]} for key in keys if key not in ("name", "at", "after", "settle", *expect)]
+    verbs = [{"required": [key]} for key in keys if key == "repeat" or key not in (*MODIFIERS, *expect)]
     alone = {"anyOf": [{"required": [key]} for key in expect], "not": {"anyOf": verbs}}
     return {"dependencies": {"at": {"not": {"required": ["after"]}}}, "oneOf": [*verbs, alone]}
 

@@ -61,6 +61,11 @@ static bool injects(const struct step *step)
 	return step->verb == VERB_INJECT;
 }
 
+static bool is_raw_request(const struct step *step)
+{
+	return step->verb == VERB_IPC;
+}
+
 static bool breaks_transport(const struct step *step)
 {
 	return step->verb == VERB_FAULT;
@@ -118,6 +123,7 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		const char *reason;
 	} steps[] = {
 		{injects, "real daemons cannot send injected messages: remove this step, or run without --real"},
+		{is_raw_request, "an ipc step is only simulated: remove this step, or run without --real"},
 		{breaks_transport,
 		 "faults cannot be injected into the real client library: kill or pause its corosync instead"},
 		{is_refused_reload,

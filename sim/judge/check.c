@@ -13,6 +13,7 @@
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 #include "sim/judge/sanitizer_rules.h"
+#include "sim/judge/injected_faults.h"
 
 /* ---- the block ---- */
 
@@ -317,7 +318,7 @@ static void fault(const struct judge *judge)
 {
 	struct seen_client *client = judge_client(judge, judge->seen->client);
 
-	client->fault_step = 0;
+	injected_faults_use(judge);
 	if (judge->seen->verb == VERB_DISPATCH)
 		client->dispatch_fault = (int32_t)judge->seen->number;
 	else
@@ -342,6 +343,7 @@ static void client_died(const struct judge *judge)
 	grammar_forget(client);
 	client->handle = HANDLE_NONE;
 	inert_effect(judge, EFFECT_DIED);
+	injected_faults_client_died(judge);
 }
 
 /* ---- steps ---- */
@@ -381,7 +383,7 @@ static void step_begin(const struct judge *judge)
 	}
 	grammar_step(judge, step);
 	if (step->verb == VERB_FAULT)
-		judge_client(judge, step->client)->fault_step = 1 + check->step;
+		injected_faults_add(judge, step);
 	if ((step->verb == VERB_STOP || step->verb == VERB_CRASH) && step_loses_ring_id(judge->scenario, step))
 		wipe_disks(judge, step);
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/judge/exemptions.h"
+#include "sim/judge/injected_faults.h"
 
 static uint64_t digest_of_entries(const struct vq_notification *n)
 {
@@ -85,19 +86,18 @@ static bool waits_inside(const struct judge *judge, const struct seen_client *cl
 }
 
 /* Will a dispatch that is called now end with an error of the transport? */
-static bool fault_ends_it(const struct judge *judge, const struct seen_client *client)
+static bool fault_ends_it(const struct judge *judge)
 {
-	const struct step *fault = client->fault_step ? judge_step(judge, client->fault_step - 1) : NULL;
+	const struct step *fault = injected_fault_for(judge, VERB_DISPATCH);
 
-	return fault && (fault->fault_call == VERB_NONE || fault->fault_call == VERB_DISPATCH) &&
-	       fault->fault_error != VQ_ERR_TRY_AGAIN && fault->fault_error != VQ_ERR_NO_RESOURCES;
+	return fault && fault->fault_error != VQ_ERR_TRY_AGAIN && fault->fault_error != VQ_ERR_NO_RESOURCES;
 }
 
 /* Of two dispatches that wait one goes on; beside one that answers at once the first waits still. */
 static void dispatch_begins(const struct judge *judge, struct seen_client *client, uint32_t node)
 {
 	uint32_t type = dispatch_type(judge);
-	bool at_once = !waits_for_one(type) || client->lingers || fault_ends_it(judge, client);
+	bool at_once = !waits_for_one(type) || client->lingers || fault_ends_it(judge);
 
 	if (client->dispatching && waits_for_one(client->dispatch_type) && at_once) {
 		if (waits_inside(judge, client, node))

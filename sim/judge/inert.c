@@ -2,6 +2,7 @@
  * Faults that changed nothing, such as the crash of a node that is down. They are no failure, but are told.
  */
 #include "sim/judge/blamed_step.h"
+#include "sim/judge/injected_faults.h"
 
 void inert_effect(const struct judge *judge, enum effect effect)
 {
@@ -158,6 +159,8 @@ void inert_end(const struct judge *judge)
 
 	if (want == EFFECT_RING && goes_on_in_next_step(judge))
 		return;
+	if (want != EFFECT_RING && judge_step(judge, check->step + 1) && step[1].during) /* its effect may follow */
+		return;
 	if (want == EFFECT_RING) {
 		if (!some_node_is_down(judge) && !(check->effects & EFFECT_RING) && !unnoticed_add(judge) &&
 		    !heals_a_link(judge, step))
@@ -171,14 +174,6 @@ void inert_end(const struct judge *judge)
 
 void inert_run_end(const struct judge *judge)
 {
-	struct check *check = judge->check;
-
 	unnoticed_run_end(judge);
-	for (uint32_t i = 0; i < check->client_count; i++) {
-		const struct seen_client *client = judge_client(judge, i);
-
-		if (client->fault_step)
-			judge_note(judge, VERDICT_INERT, client->fault_step - 1,
-				   "a library call that hits the injected fault", "no such call was made");
-	}
+	injected_faults_run_end(judge);
 }

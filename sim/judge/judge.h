@@ -11,6 +11,7 @@
 #include "sim/judge/check.h"
 #include "sim/judge/config_meaning.h"
 #include "sim/judge/rules.h"
+#include "sim/scenario/fault_queue.h"
 
 #define NOBODY UINT32_MAX
 #define NEVER_NS UINT64_MAX
@@ -91,13 +92,13 @@ struct seen_client {
 	uint32_t waiting_type; /* of a dispatch that waits while another is made; 0: none does */
 	int32_t fault;         /* the pending call met this; 0: none */
 	int32_t dispatch_fault;
-	uint32_t fault_step; /* 1 + the step whose fault no call has met yet */
-	uint8_t handle;      /* enum handle_phase */
-	uint8_t dispatching; /* inside votequorum_dispatch() */
-	uint8_t lost;        /* a notification's place in the stream is not known any more */
-	uint8_t dead;        /* the process */
-	uint8_t lingers;     /* finalized: a dispatch that waits has the connection still */
-	uint8_t given_up;    /* a call met LIBRARY: the next connection ends this one */
+	struct fault_queue faults; /* injected, and not used up */
+	uint8_t handle;            /* enum handle_phase */
+	uint8_t dispatching;       /* inside votequorum_dispatch() */
+	uint8_t lost;              /* a notification's place in the stream is not known any more */
+	uint8_t dead;              /* the process */
+	uint8_t lingers;           /* finalized: a dispatch that waits has the connection still */
+	uint8_t given_up;          /* a call met LIBRARY: the next connection ends this one */
 	uint8_t reserved[6];
 };
 

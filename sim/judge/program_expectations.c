@@ -540,7 +540,7 @@ void programs_begin(const struct judge *judge)
 	if (step->verb == VERB_CRASH && step->server)
 		lose_power(judge, NOBODY);
 	if (step->server && (step->freezes || step->verb == VERB_RESUME))
-		set_frozen(judge, NOBODY, step->freezes);
+		set_frozen(judge, NOBODY, step->freezes && !step->for_ns);
 	if (number)
 		programs_of(judge)->first_output += step[-1].expect.output_count;
 	if (number && (defers_output_to_wait(judge, number - 1) || is_bare_expect(judge->scenario, number)))

@@ -52,9 +52,9 @@ bool unnoticed_add(const struct judge *judge)
 {
 	struct check *check = judge->check;
 	struct quiet_faults *faults = &check->untold;
-	uint64_t now = connectivity_digest(judge);
+	uint64_t now = connectivity_digest(judge), for_ns = judge->scenario->steps[check->step].for_ns;
 
-	if (!changes_paths(judge, &judge->scenario->steps[check->step], now))
+	if (!for_ns && !changes_paths(judge, &judge->scenario->steps[check->step], now))
 		return false;
 	if (!faults->first)
 		*faults = (struct quiet_faults){.paths = check->paths,
@@ -62,7 +62,10 @@ bool unnoticed_add(const struct judge *judge)
 						.cut_ns = NEVER_NS,
 						.first = 1 + check->step};
 	faults->last = 1 + check->step;
-	if (faults->cut_ns == NEVER_NS) {
+	if (for_ns) {
+		faults->longest_ns = for_ns > faults->longest_ns ? for_ns : faults->longest_ns;
+		faults->cuts++;
+	} else if (faults->cut_ns == NEVER_NS) {
 		faults->cut_ns = check->began_ns;
 	} else if (now == faults->paths) {
 		if (check->began_ns - faults->cut_ns > faults->longest_ns)

@@ -21,6 +21,7 @@ const char *warning_id(enum warning_kind warning)
 		[WARNING_NO_CONNECTION] = "no-connection",
 		[WARNING_UNCHECKED_CALLBACKS] = "unchecked-callbacks",
 		[WARNING_LONG_CUT] = "long-cut",
+		[WARNING_UNUSED_FAULT] = "unused-fault",
 		[WARNING_PROGRAM_FAILED] = "program-failed",
 		[WARNING_PROGRAM_KILLED] = "program-killed",
 		[WARNING_PROGRAM_RUNNING] = "program-running",
@@ -173,7 +174,7 @@ static void check_cut(const struct judge *judge, const struct step *repair)
 	const uint64_t actual_ns = judge->seen->time_ns - judge->check->fault_began_ns;
 	uint64_t written_ns;
 	const struct step *fault = fault_before(judge->scenario->steps, repair, &written_ns);
-	const char *what = fault ? undone_fault(fault, repair) : NULL;
+	const char *what = fault && !fault->for_ns ? undone_fault(fault, repair) : NULL;
 	char written[DURATION_TEXT], fix[512] = "";
 	struct verdict verdict;
 

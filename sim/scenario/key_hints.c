@@ -155,7 +155,7 @@ static const struct {
 	 "give votes in the list of nodes, as in 'nodes: [{nodeid: 1, quorum_votes: 2}, 2, 3]'"},
 	{&words_node, "site zone rack datacenter group", "remove it, and " GROUPS},
 	{&words_node, "ring0addr ring1addr address addr ip", "remove it: simulated nodes need no address"},
-	{&words_step, "foreach for loop withitems each", NO_LOOPS},
+	{&words_step, "foreach loop withitems each", NO_LOOPS},
 	{&words_step, "steps times", "it belongs in a repeat: write 'repeat: {times: 3, steps: [...]}'"},
 	{&words_step, "duration", "remove it, and add a step '- wait: $v' after this one"},
 	{&words_step, "description comment title", "did you mean 'name'?"},
@@ -253,7 +253,7 @@ static const struct vocabulary *arguments_of(enum verb verb)
 		[VERB_RESTART] = &words_restart, [VERB_LINK] = &words_link, [VERB_RELOAD] = &words_reload,
 		[VERB_FAULT] = &words_fault,     [VERB_KILL] = &words_kill, [VERB_INJECT] = &words_inject,
 		[VERB_RUN] = &words_run,         [VERB_FAIL] = &words_fail, [VERB_DISK] = &words_disk,
-		[VERB_CLOCK] = &words_clock,
+		[VERB_CLOCK] = &words_clock,     [VERB_IPC] = &words_ipc,
 	};
 
 	return verb_is_call(verb) ? words_call(verb) : words[verb];

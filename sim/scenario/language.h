@@ -9,7 +9,7 @@
 #define VOCABULARY(variable, title, ...) \
 	static const struct word variable##_list[] = {__VA_ARGS__}; \
 	const struct vocabulary variable = {title, variable##_list, COUNT(variable##_list)}
-#define FIRST_VERB 5u /* index of the first verb among the keys of a step */
+#define FIRST_VERB 7u /* index of the first verb among the keys of a step */
 
 VOCABULARY(words_scenario, "the scenario",
 	{"scenario", WORD_TEXT, REQUIRED},
@@ -17,6 +17,7 @@ VOCABULARY(words_scenario, "the scenario",
 	{"tags", WORD_OTHER, OPTIONAL},
 	{"findings", WORD_OTHER, OPTIONAL},
 	{"simulated_only", WORD_TEXT, OPTIONAL},
+	{"strict", WORD_BOOL, OPTIONAL},
 	{"matrix", WORD_OTHER, OPTIONAL},
 	{"seed", WORD_OTHER, OPTIONAL},
 	{"choices", WORD_OTHER, OPTIONAL},
@@ -157,6 +158,8 @@ VOCABULARY(words_step, "a step",
 	{"at", WORD_DURATION, OPTIONAL},
 	{"after", WORD_DURATION, OPTIONAL},
 	{"settle", WORD_BOOL, OPTIONAL},
+	{"during", WORD_BOOL, OPTIONAL},
+	{"for", WORD_DURATION, OPTIONAL},
 	{"repeat", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_NONE] = {"expect", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_START] = {"start", WORD_OTHER, OPTIONAL},
@@ -185,6 +188,7 @@ VOCABULARY(words_step, "a step",
 	[FIRST_VERB + VERB_SIGNAL] = {"signal", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_FAIL] = {"fail", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_FAULT] = {"fault", WORD_OTHER, OPTIONAL},
+	[FIRST_VERB + VERB_IPC] = {"ipc", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_INJECT] = {"inject", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_INITIALIZE] = {"initialize", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_FINALIZE] = {"finalize", WORD_OTHER, OPTIONAL},
@@ -233,6 +237,15 @@ VOCABULARY(words_restart, "restart",
 	{"node", WORD_NODES, OPTIONAL},
 	{"nodes", WORD_NODES, OPTIONAL},
 	{"down", WORD_DURATION, OPTIONAL});
+VOCABULARY(words_outage, "pause or freeze",
+	{"nodes", WORD_OTHER, REQUIRED},
+	{"for", WORD_OTHER, OPTIONAL});
+VOCABULARY(words_isolate, "isolate",
+	{"nodes", WORD_OTHER, REQUIRED},
+	{"for", WORD_OTHER, OPTIONAL});
+VOCABULARY(words_partition, "partition",
+	{"groups", WORD_OTHER, REQUIRED},
+	{"for", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_link, "link",
 	{"from", WORD_NODES, OPTIONAL},
 	{"to", WORD_NODES, OPTIONAL},
@@ -259,6 +272,7 @@ VOCABULARY(words_fault, "fault",
 	{"library", WORD_TEXT, OPTIONAL},
 	{"model", WORD_NUMBER, OPTIONAL},
 	{"call", WORD_OTHER, OPTIONAL},
+	{"times", WORD_OTHER, OPTIONAL},
 	{"error", WORD_OTHER, REQUIRED});
 VOCABULARY(words_outcome, "a heuristics result",
 	{"says", WORD_OTHER, REQUIRED},
@@ -292,6 +306,12 @@ VOCABULARY(words_kill, "kill",
 	{"node", WORD_NODE, REQUIRED},
 	{"client", WORD_TEXT, OPTIONAL},
 	{"by", WORD_NODE, OPTIONAL});
+VOCABULARY(words_ipc, "ipc",
+	{"node", WORD_NODE, REQUIRED},
+	{"connection", WORD_OTHER, REQUIRED},
+	{"open", WORD_TEXT, OPTIONAL},
+	{"send", WORD_TEXT, OPTIONAL},
+	{"close", WORD_BOOL, OPTIONAL});
 VOCABULARY(words_inject, "inject",
 	{"node", WORD_NODE, REQUIRED},
 	{"kind", WORD_OTHER, REQUIRED},
@@ -586,6 +606,8 @@ static const struct alias aliases[] = {
 	{&words_stop, "node", "nodes"},
 	{&words_disk, "nodes", "node"},
 	{&words_clock, "nodes", "node"},
+	{&words_outage, "node", "nodes"},
+	{&words_isolate, "node", "nodes"},
 	{&words_expect, "result", "reply"},
 	{&words_expect, "error", "reply"},
 	{&words_setexpected, "expected_votes", "votes"},
@@ -612,6 +634,9 @@ static const struct alias aliases[] = {
 	{"disk", &words_disk}, \
 	{"clock", &words_clock}, \
 	{"restart", &words_restart}, \
+	{"outage", &words_outage}, \
+	{"isolate", &words_isolate}, \
+	{"partition", &words_partition}, \
 	{"link", &words_link}, \
 	{"reload", &words_reload}, \
 	{"fault", &words_fault}, \
@@ -622,6 +647,7 @@ static const struct alias aliases[] = {
 	{"pacemaker", &words_pacemaker}, \
 	{"away", &words_away}, \
 	{"kill", &words_kill}, \
+	{"ipc", &words_ipc}, \
 	{"inject", &words_inject}, \
 	{"expect", &words_expect}, \
 	{"always", &words_always}, \

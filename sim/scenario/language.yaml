@@ -223,6 +223,11 @@ mappings:
         description: Why the scenario does not apply to real daemons. `--real` skips it, and gives this reason.
         examples: [its waits end 100 ms before and after a timer]
         default: it runs on every backend
+      strict:
+        value: boolean
+        description: Fail on warnings and unexpected hazards, as with `--strict`. In a session of libvotesim, a rejected step fails too.
+        examples: [true]
+        default: "false"
       matrix:
         value: "{variable: [any] 1..4096} 1.."
         label: mapping
@@ -1072,6 +1077,26 @@ mappings:
           .Cm after :
           start the step once that time is reached and the cluster has settled.
         default: true, unless at or after is given
+      during:
+        value: boolean
+        description: "For a client's step: start it while a `start`, `restart`, `wait` or `for` before it is still in progress. That step continues."
+        examples: [false]
+        default: "false"
+      for:
+        value: duration
+        description: "With `pause`, `freeze`, `isolate` or `partition`: undo it after this time. It can also be a key of the verb."
+        examples: [2s]
+        manual: |
+          With
+          .Cm pause , freeze , isolate
+          or
+          .Cm partition :
+          undo it after this time.
+          The nodes resume, or the previous partition returns; then the cluster settles, and the step ends.
+          It can also be a key of the verb, as in
+          .Ql pause: {node: 3, for: 2s}
+          and
+          .Ql partition: {groups: [[1], [2, 3]], for: 2s} .
       expect:
         aliases: [assert, check]
         value: expect
@@ -1140,10 +1165,9 @@ mappings:
           .Ic corosync-cfgtool -k .
       pause:
         group: Nodes
-        value: machines
-        read: other
+        value: outage
         description: Suspend corosync, as with SIGSTOP. Other programs on the node keep running.
-        examples: [2]
+        examples: [2, {node: 3, for: 2s}]
         manual: |
           Suspend corosync, as with SIGSTOP, and let it continue.
           Calls to a paused corosync block.
@@ -1158,8 +1182,7 @@ mappings:
         listed_with: pause
       freeze:
         group: Nodes
-        value: machines
-        read: other
+        value: outage
         description: Suspend the whole machine, as during a VM snapshot, until `resume`. Its programs stand still, and it answers no packet.
         examples: [3]
         manual: |
@@ -1189,9 +1212,9 @@ mappings:
       partition:
         aliases: [split]
         group: Network
-        value: groups
+        value: partition
         description: Split the network. A node in two groups reaches both.
-        examples: [[[1, 2], [3]], [[1, 3], [2, 3]]]
+        examples: [[[1, 2], [3]], [[1, 3], [2, 3]], {groups: [[1], [2, 3]], for: 2s}]
         manual: |
           Split the network.
           A group is a list of nodes that reach each other and no other node.
@@ -1202,10 +1225,10 @@ mappings:
       isolate:
         group: Network
         short_for: partition
-        value: machine | machineList
+        value: isolate
         label: node or list of nodes
         description: A partition with these nodes on one side and all others on the other. Like any partition, it replaces the previous one.
-        examples: [3, [2, 3]]
+        examples: [3, [2, 3], {node: 3, for: 2s}]
       heal:
         group: Network
         value: "'all' | null"
@@ -1333,8 +1356,20 @@ mappings:
       fault:
         group: Client faults
         value: fault
-        description: Make the client's next matching library call fail with a transport error.
+        description: Make the client's next matching library call fail with a transport error. Faults queue, and one that is never used is a warning.
         examples: [{node: 1, client: a, call: getinfo, error: TRY_AGAIN}]
+        manual: |
+          Make the client's next matching library call fail with a transport error.
+          Faults queue, up to 32 for a client: a call gets the oldest one that matches.
+          Without
+          .Cm client ,
+          a fault applies to the node's clients with the default names client, client2, client3 and so on, of either library.
+          A fault that is never used is a warning.
+      ipc:
+        group: Client faults
+        value: ipc
+        description: Send a raw request to a simulated service. votesim-services saves each call of libcmap, libcfg and libcpg as such a step.
+        examples: [{node: 1, connection: 0, open: cmap}]
       inject:
         group: Client faults
         value: inject
@@ -1599,6 +1634,61 @@ mappings:
         examples: [2m]
         default: until the other nodes have settled
 
+  outage:
+    title: pause or freeze
+    description: Nodes to suspend, and for how long.
+    short: machines
+    keys:
+      nodes:
+        aliases: [node]
+        value: machines
+        read: other
+        required: true
+        description: The nodes.
+        examples: [3]
+      for:
+        value: duration
+        read: other
+        description: Resume them after this time.
+        examples: [2s]
+        default: until `resume`
+
+  isolate:
+    title: isolate
+    description: Nodes to cut off, and for how long.
+    short: machine | machineList
+    keys:
+      nodes:
+        aliases: [node]
+        value: machine | machineList
+        label: node or list of nodes
+        required: true
+        description: The nodes.
+        examples: [3]
+      for:
+        value: duration
+        read: other
+        description: Restore the previous partition after this time.
+        examples: [2s]
+        default: until `heal`
+
+  partition:
+    title: partition
+    description: A partition, and how long it lasts.
+    short: groups
+    keys:
+      groups:
+        value: groups
+        required: true
+        description: The groups.
+        examples: [[[1], [2, 3]]]
+      for:
+        value: duration
+        read: other
+        description: Restore the previous partition after this time.
+        examples: [2s]
+        default: until `heal`
+
   link:
     title: link
     description: Paths between nodes.
@@ -1814,6 +1904,12 @@ mappings:
         description: The library call that fails.
         examples: [getinfo]
         default: any
+      times:
+        value: 1..4294967295
+        label: number
+        description: How many calls fail.
+        examples: [3]
+        default: 1
       error:
         value: faultError
         required: true
@@ -1994,6 +2090,36 @@ mappings:
         value: id
         description: "Instead of `client`: another node, which kills the real daemon with `corosync-cfgtool -k`. In the simulator, if the two are not on one ring, or if the request is refused, the daemon is killed directly."
         examples: [2]
+
+  ipc:
+    title: ipc
+    description: Opens a connection to a service, sends a request on it, or closes it. Responses and events are not checked.
+    rules: {oneOf: [{required: [open]}, {required: [send]}, {required: [close]}]}
+    keys:
+      node:
+        value: id
+        required: true
+        description: The node.
+        examples: [1]
+      connection:
+        value: 0..4095
+        label: number
+        required: true
+        description: The number of the connection, unique in the cluster.
+        examples: [0]
+      open:
+        value: "'cmap' | 'cfg' | 'cpg'"
+        read: text
+        description: The service to connect to.
+        examples: [cmap]
+      send:
+        value: text
+        description: "A request with its header, in hexadecimal. (N) stands for N zero bytes."
+        examples: ["06(7)10(7)"]
+      close:
+        value: boolean
+        description: Close the connection.
+        examples: [true]
 
   inject:
     title: inject

@@ -131,8 +131,8 @@ static const struct mistake_row rows[] = {
 	 "3:1: unknown key in the scenario: 'stpes': did you mean 'steps'?"},
 	{MISTAKE("scenario: s\n" "foo: 1\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "2:1: unknown key in the scenario: 'foo': expected one of scenario, description, tags, "
-	 "findings, simulated_only, matrix, seed, choices, cluster, totem, network, requires, workload, programs, "
-	 "pacemaker, always and 1 more: see man votesim-scenario"},
+	 "findings, simulated_only, strict, matrix, seed, choices, cluster, totem, network, requires, workload, programs, "
+	 "pacemaker and 2 more: see man votesim-scenario"},
 	{MISTAKE("cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "1:1: the scenario: missing key 'scenario': add 'scenario: my-test'"},
 	{MISTAKE("scenario: s\n" "steps: [{start: all}]\n"),
@@ -304,7 +304,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - strat: all\n"),
 	 "4:5: unknown key in a step: 'strat': did you mean 'start'?"},
 	{MISTAKE(HEAD "  - frobnicate: all\n"),
-	 "4:5: unknown key in a step: 'frobnicate': expected one of name, at, after, settle, repeat, expect, start, stop, crash, pause, resume, partition, heal, link, reload, cancel_wait_for_all and 32 more: see man votesim-scenario"},
+	 "4:5: unknown key in a step: 'frobnicate': expected one of name, at, after, settle, during, for, repeat, expect, start, stop, crash, pause, resume, partition, heal, link and 35 more: see man votesim-scenario"},
 	{MISTAKE(HEAD "  - {start: 1, at: 1s, after: 1s}\n"),
 	 "4:31: 'at' and 'after' in one step: use only one of them"},
 	{MISTAKE(HEAD "  - wait: 5s\n" "  - {start: 1, at: 1s}\n"),
@@ -339,8 +339,8 @@ static const struct mistake_row rows[] = {
 	 "4:12: start: missing key 'nodes'"},
 	{MISTAKE(HEAD "  - crash: {nodes: 1, wipe: 1}\n"),
 	 "4:29: wipe: expected true or false, found the number 1"},
-	{MISTAKE(HEAD "  - pause: {nodes: 1}\n"),
-	 "4:12: pause: expected all, a node, or a list of nodes, found a mapping: write just 1"},
+	{MISTAKE(HEAD "  - resume: {nodes: 1}\n"),
+	 "4:13: resume: expected all, a node, or a list of nodes, found a mapping: write just 1"},
 	{MISTAKE(HEAD "  - partition: [1, 2]\n"),
 	 "4:16: partition: expected groups of nodes, as in [[1, 2], [3]]: write [[1, 2]]"},
 	{MISTAKE(HEAD "  - partition: 3\n"),
@@ -567,7 +567,7 @@ static const struct mistake_row rows[] = {
 	         "  - trackstart: {node: 1, client: a, flgs: 2}\n"),
 	 "5:38: unknown key in trackstart: 'flgs': did you mean 'flags'?"},
 	{MISTAKE(HEAD "  - \"st\\u001b[31m\\u202eart\": all\n"),
-	 "4:5: unknown key in a step: 'st\\x1b[31m\\xe2\\x80\\xaeart': expected one of name, at, after, settle, repeat, expect, start, stop, crash, pause, resume, partition, heal, link, reload, cancel_wait_for_all and 32 more: see man votesim-scenario"},
+	 "4:5: unknown key in a step: 'st\\x1b[31m\\xe2\\x80\\xaeart': expected one of name, at, after, settle, during, for, repeat, expect, start, stop, crash, pause, resume, partition, heal, link and 35 more: see man votesim-scenario"},
 	{MISTAKE(HEAD "  - {start: all, expect: {quorate: {x: true}}}\n"),
 	 "4:37: quorate: there is no node 'x': use an id; to name the nodes, write 'nodes: [alpha, beta]' under cluster"},
 	{MISTAKE(HEAD "  - start: 1\n" "    expect:\n"),
@@ -624,8 +624,8 @@ static const struct mistake_row rows[] = {
 	 "2:1: unknown key in the scenario: "
 	 "'yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy"
 	 "yyyyyyyyyyyyyyyyyyyyyyyyyyyyyy...': expected one of scenario, description, tags, "
-	 "findings, simulated_only, matrix, seed, choices, cluster, totem, network, requires, workload, programs, "
-	 "pacemaker, always and 1 more: see man votesim-scenario"},
+	 "findings, simulated_only, strict, matrix, seed, choices, cluster, totem, network, requires, workload, programs, "
+	 "pacemaker and 2 more: see man votesim-scenario"},
 	{MISTAKE("scenario: s\n" "seed: \"\"\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "2:7: seed: expected a number or a string, found the quoted string ''"},
 	{MISTAKE("scenario: \"\"\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),

@@ -80,11 +80,11 @@ static void check_library(struct reader *reader, const struct fields *fields, co
 
 	if (client->library != LIBRARY_QUORUM && model != NULL)
 		mistake(&reader->reading, model->tree->at, "model: only valid for clients with 'library: quorum'");
-	if (client->model > 1)
+	if (model != NULL && client->model > 1)
 		mistake(&reader->reading, model->tree->at, "model: libquorum supports only 0 and 1");
 	if (client->library == LIBRARY_QUORUM && client->in_callback != VERB_NONE &&
 	    client->in_callback != VERB_FINALIZE)
-		mistake(&reader->reading, inside->tree->at,
+		mistake(&reader->reading, inside != NULL ? inside->tree->at : fields->map->at,
 			"in_callback: a libquorum client supports only finalize and none");
 }
 
@@ -186,20 +186,41 @@ static void check_call(struct reader *reader, const struct fields *fields, enum 
 
 	if (call == VERB_NONE || library_has(client->library, call))
 		return;
+	if (fields->words == &words_fault && field(fields, "client") == NULL) /* another client may have it */
+		return;
 	mistake(&reader->reading, fields->map->at,
 		"%s: lib%s has no such function, and client %s uses that library%s", verb_name(call),
 		client_library_name(client->library), quoted(&reader->reading, client->name, strlen(client->name)),
 		is_quorum ? "" : ": use a client with 'library: quorum'");
 }
 
-/* Works on a copy of the clients, because a session restores the old array if the step has an error. */
-static void decide_dispatch(struct reader *reader, const struct field *dispatch, uint32_t index)
+/*
+ * Sets the options that the `fault` steps before a client's first call have left open. Works on a copy of the clients,
+ * because a session restores the old array if the step has an error.
+ */
+static void decide_options(struct reader *reader, const struct fields *fields, enum verb call, uint32_t index)
 {
 	struct scenario_client *clients = take(&reader->reading, reader->client_room, sizeof(*clients));
+	struct scenario_client *client = &clients[index], now;
+	const struct client_use *before = &reader->client_uses[index];
+	struct client_use use;
 
 	memcpy(clients, reader->clients, reader->scenario->client_count * sizeof(*clients));
-	clients[index].manual = dispatch != NULL && read_manual(reader, dispatch);
-	clients[index].awaits_first_call = false;
+	read_options(reader, fields, &now, &use);
+	read_library_options(reader, fields, call, &now, &use);
+	client->manual = now.manual;
+	if (!before->has_callbacks)
+		client->callbacks = now.callbacks;
+	if (!before->has_slow)
+		client->slow_ns = now.slow_ns;
+	if (!before->has_in_callback)
+		client->in_callback = now.in_callback;
+	if (!before->has_library && (use.has_library || call == VERB_GETQUORATE))
+		client->library = now.library;
+	if (!before->has_model)
+		client->model = now.model;
+	client->awaits_first_call = false;
+	check_library(reader, fields, client);
 	reader->scenario->clients = reader->clients = clients;
 }
 
@@ -215,7 +236,7 @@ uint32_t client_use(struct reader *reader, const struct fields *fields, enum ver
 			mistake(&reader->reading, fields->map->at,
 				"client: %s is the quorum device's own client, and steps cannot use it", name);
 		if (reader->clients[index].awaits_first_call && (!is_fault || field(fields, "dispatch") != NULL))
-			decide_dispatch(reader, field(fields, "dispatch"), index);
+			decide_options(reader, fields, call, index);
 		compare_options(reader, fields, call, index);
 		check_call(reader, fields, call, index);
 		return index;

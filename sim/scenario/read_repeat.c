@@ -64,6 +64,9 @@ static void flatten_repeat(struct flattening *flat, const struct tree *tree, con
 
 	reject_verbs(reader, tree);
 	fields_read(reader, &words_step, tree, &step);
+	if (field(&step, "for") != NULL || field(&step, "during") != NULL)
+		mistake(&reader->reading, tree->at,
+			"a repeat takes neither 'for' nor 'during': move it to a repeated step");
 	fields_read(reader, &words_repeat, value, &fields);
 	steps = field(&fields, "steps")->tree;
 	expect_list(reader, steps, "steps", "steps");

@@ -49,7 +49,8 @@ static void read_timing(struct reader *reader, const struct fields *fields, stru
 {
 	const struct field *at = field(fields, "at"), *after = field(fields, "after"),
 			   *settle = field(fields, "settle");
-	bool first = step == reader->scenario->steps;
+	const bool first = step == reader->scenario->steps;
+	const bool during = field(fields, "during") != NULL && field(fields, "during")->number;
 
 	if (at != NULL && after != NULL)
 		mistake(&reader->reading, after->tree->at, "'at' and 'after' in one step: use only one of them");
@@ -59,10 +60,9 @@ static void read_timing(struct reader *reader, const struct fields *fields, stru
 	step->after_ns = after != NULL ? after->number : 0;
 	/* who says when a step begins does not mean "once all is quiet" */
 	step->settle = settle != NULL ? settle->number != 0 : at == NULL && after == NULL;
-	if (!first && at != NULL && at->number < reader->earliest_ns)
+	if (!first && at != NULL && at->number < (during ? reader->began_ns : reader->earliest_ns))
 		mistake(&reader->reading, at->tree->at, "at: %s is earlier than the end of the previous steps",
 			at->tree->text);
-	reader->earliest_ns = at != NULL ? at->number : reader->earliest_ns + step->after_ns;
 }
 
 /* The first step of a repeat begins when that is to begin. */
@@ -168,6 +168,50 @@ static void refuse_steps(struct reader *reader, const struct tree *tree)
 	expect_list(reader, tree, "steps", "steps");
 }
 
+static void read_for(struct reader *reader, const struct field *duration, struct step *step)
+{
+	if (step->verb != VERB_PAUSE && step->verb != VERB_PARTITION)
+		mistake(&reader->reading, duration->tree->at,
+			"for: only pause, freeze, isolate and partition take it: undo this step with another one "
+			"that "
+			"has 'after'");
+	if (step->located != NULL)
+		mistake(&reader->reading, duration->tree->at,
+			"for: needs a node that is named: undo this step with another one that has 'after'");
+	if (duration->number == 0)
+		expected(reader, duration->tree, "for", "a duration above 0");
+	step->for_ns = duration->number;
+}
+
+static void read_during(struct reader *reader, const struct fields *fields, struct step *step)
+{
+	const struct position at = field(fields, "during")->tree->at;
+
+	if (!verb_is_call(step->verb) && step->verb != VERB_FAULT && step->verb != VERB_KILL &&
+	    step->verb != VERB_IPC)
+		mistake(&reader->reading, at,
+			"during: only a client's step takes it: use 'after' or 'settle: false'");
+	if (field(fields, "settle") != NULL && field(fields, "settle")->number)
+		mistake(&reader->reading, at, "'during' and 'settle: true' in one step: use only one of them");
+	step->during = true;
+	step->settle = false;
+}
+
+static uint64_t later(uint64_t one_ns, uint64_t other_ns)
+{
+	return one_ns > other_ns ? one_ns : other_ns;
+}
+
+/* Updates the lower bounds for the start and the end of the steps so far. */
+static void follow_time(struct reader *reader, const struct step *step)
+{
+	const uint64_t own_ns = step->has_at ? step->at_ns : reader->began_ns + step->after_ns;
+	const uint64_t takes_ns = step->wait_ns + step->for_ns + step->down_ns * (step->nodes.count + step->server);
+
+	reader->began_ns = later(own_ns, step->during ? reader->began_ns : reader->earliest_ns);
+	reader->earliest_ns = later(reader->earliest_ns, reader->began_ns + takes_ns);
+}
+
 static void read_step(void *context)
 {
 	const struct one *one = context;
@@ -200,7 +244,11 @@ static void read_step(void *context)
 	read_moment(one, &fields);
 	if (value != NULL)
 		read_verb(reader, value, step);
-	reader->earliest_ns += step->wait_ns + step->down_ns * (step->nodes.count + step->server);
+	if (field(&fields, "for") != NULL)
+		read_for(reader, field(&fields, "for"), step);
+	if (field(&fields, "during") != NULL && field(&fields, "during")->number)
+		read_during(reader, &fields, step);
+	follow_time(reader, step);
 	if (reader->earliest_ns > LONGEST_RUN_NS)
 		mistake(&reader->reading, one->tree->at, "the run exceeds 100 years of virtual time at this step");
 }

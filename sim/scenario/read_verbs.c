@@ -4,6 +4,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
 #include "sim/scenario/advice.h"
+#include "sim/scenario/ipc_step.h"
 #include "sim/scenario/machine_keys.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/read_inject.h"
@@ -322,6 +323,10 @@ static void read_fault(struct reader *reader, const struct tree *value, struct s
 		step->fault_call = read_fault_call(reader, field(&fields, "call")->tree);
 	step->client = client_use(reader, &fields, step->fault_call);
 	step->fault_error = read_fault_error(reader, field(&fields, "error")->tree);
+	step->fault_is_shared = field(&fields, "client") == NULL;
+	if (field(&fields, "times") != NULL)
+		step->fault_repeats =
+			(uint32_t)read_number(reader, field(&fields, "times")->tree, "times", 1, UINT32_MAX) - 1;
 }
 
 static void read_device_nodes(struct reader *reader, const struct tree *value, struct step *step)
@@ -354,6 +359,7 @@ void read_verb(struct reader *reader, const struct tree *value, struct step *ste
 		[VERB_FAULT] = read_fault,
 		[VERB_KILL] = read_kill,
 		[VERB_INJECT] = read_inject,
+		[VERB_IPC] = read_ipc,
 		[VERB_QDEVICE_START] = read_device_nodes,
 		[VERB_QDEVICE_STOP] = read_device_nodes,
 		[VERB_QDEVICE_KILL] = read_device_nodes,

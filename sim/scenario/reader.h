@@ -45,6 +45,7 @@ struct reader {
 	const struct tree *flat_trees; /* all steps, those of repeats once a round; else what stands there */
 	uint32_t flat_count;
 	const struct flat_step *flat;   /* the same (read_repeat.h) */
+	uint64_t began_ns;              /* the previous step cannot have begun before */
 	uint64_t earliest_ns;           /* the step being read cannot begin before */
 	bool takes_server;              /* qnetd may stand where a node does */
 	bool names_program_node;        /* where a program is to run */

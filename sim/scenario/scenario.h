@@ -89,6 +89,7 @@ enum verb {
 	VERB_GETQUORATE, /* libquorum's; the last call */
 	VERB_KILL,       /* the client process dies without a word: kill: {node, client} */
 	VERB_INJECT,     /* a node multicasts what no votequorum sends */
+	VERB_IPC,        /* a raw request to cmap, cfg or cpg */
 	/* corosync-qdevice at a node */
 	VERB_QDEVICE_START,
 	VERB_QDEVICE_STOP,
@@ -129,7 +130,7 @@ struct scenario_client {
 	bool qdevice;           /* corosync-qdevice: it calls by itself, and no step does */
 	bool real;              /* stands for a connection of a real program */
 	bool manual;            /* dispatches only when a step says so */
-	bool awaits_first_call; /* only `fault` steps have named it, so its first call may still set `dispatch` */
+	bool awaits_first_call; /* only `fault` steps have named it, so its first call may still set its options */
 	uint32_t callbacks;     /* bit 1u << enum vq_notification_kind; default all three */
 	uint64_t slow_ns;       /* waits this long before each wake-up's dispatch; 0: at once */
 	/* called from inside each nodelist and quorum callback: VERB_NONE, VERB_GETINFO (of the node itself),
@@ -311,6 +312,19 @@ static inline bool expectation_can_come_true(const struct expectation *expect)
 
 struct injected;
 
+enum ipc_action { IPC_OPEN, IPC_SEND, IPC_CLOSE };
+
+struct ipc_step {
+	enum ipc_action action;
+	uint32_t connection;
+	uint32_t service; /* IPC_OPEN: enum corosync_service */
+	uint32_t size;    /* IPC_SEND */
+	const unsigned char *request;
+};
+
+/* "cmap", "cfg" or "cpg" */
+const char *ipc_service_name(uint32_t service);
+
 #define SERVER_INDEX (UINT32_MAX - 1) /* of the quorum devices' server, where a node's could stand */
 
 enum refused_reload { /* a file that corosync refuses while it runs */
@@ -354,9 +368,11 @@ struct step {
 	const struct round *round;     /* that it happens in; NULL: none */
 	const struct repeated *closes; /* it does nothing, and has what is expected after this repeat; NULL: none */
 	bool settle;                   /* wait until the cluster has settled before the step begins */
+	bool during;                   /* it does not wait for a long step before it to complete */
 	bool has_at, has_after;
 	uint64_t at_ns;    /* since the start of the run */
 	uint64_t after_ns; /* since the begin of the step before */
+	uint64_t for_ns;   /* pause, partition: undone after this time; 0: it stays */
 
 	struct index_list nodes; /* start, stop, crash, restart, pause, resume, cancel_wait_for_all, reload (on) */
 	const struct located *located; /* the node meant is the one that has a resource; NULL: nodes says which */
@@ -408,8 +424,12 @@ struct step {
 	uint32_t dispatch_type;    /* dispatch: VQ_DISPATCH_* or any other number */
 	uint64_t context;          /* context_set */
 
-	enum verb fault_call; /* fault: the library function that meets it; VERB_NONE: any */
-	int fault_error;      /* enum vq_error */
+	enum verb fault_call;   /* fault: the library function that meets it; VERB_NONE: any */
+	int fault_error;        /* enum vq_error */
+	uint32_t fault_repeats; /* `times` - 1 */
+	bool fault_is_shared;   /* it names no client, so it also applies to client2, client3 and so on */
+
+	const struct ipc_step *ipc; /* on the node that nodes names */
 
 	const struct injected *injected; /* inject: by the node that nodes names */
 
@@ -541,6 +561,8 @@ struct scenario {
 	const struct scenario_client *clients;
 	uint32_t step_count;
 	const struct step *steps;
+	bool strict;  /* as with --strict */
+	bool has_ipc; /* some step is an `ipc` */
 	bool has_repeats;
 	bool has_islands; /* false: the nodes' `island` is ignored */
 	bool is_open;     /* more steps may be appended while it runs (open_scenario.h) */
@@ -599,7 +621,7 @@ bool scenario_has_programs(const struct scenario *scenario);
 bool scenario_has_server(const struct scenario *scenario);
 /* Do some of them run on the server of quorum devices? */
 bool scenario_has_server_programs(const struct scenario *scenario);
-/* Does votesim's own corosync serve them? */
+/* Does votesim's own corosync serve them, or `ipc` steps? */
 bool scenario_serves_programs(const struct scenario *scenario);
 static inline bool client_links_libquorum(const struct scenario *scenario, uint32_t client)
 {

@@ -97,13 +97,49 @@ static const struct tree *list_of(struct reader *reader, const struct tree *item
 /* The value of the `partition` that separates these nodes from all others. */
 static const struct tree *isolated(struct reader *reader, const struct tree *nodes)
 {
-	if (tree_is_null(nodes) || (nodes->kind == TREE_MAP && (tree_get(nodes, "node") || tree_get(nodes, "nodes"))))
+	if (tree_is_null(nodes))
 		mistake(&reader->reading, nodes->at, "isolate: takes the nodes directly, as in 'isolate: 3'");
 	if (nodes->kind == TREE_SCALAR && strcmp(nodes->text, "all") == 0)
 		mistake(&reader->reading, nodes->at,
 			"isolate: 'all' leaves nobody on the other side: to separate every node, write "
 			"'partition: [[1], [2], [3]]'");
 	return list_of(reader, nodes->kind == TREE_LIST ? nodes : list_of(reader, nodes));
+}
+
+/* `has` and `primary` select a node by its resource. */
+static bool is_long_form(const struct tree *value)
+{
+	return value->kind == TREE_MAP && !tree_get(value, "has") && !tree_get(value, "primary");
+}
+
+/* Rewrites `pause: {node: 3, for: 2s}` as `pause: 3` with `for: 2s` beside it. */
+static const struct tree *lift_duration(struct reader *reader, const struct tree *step)
+{
+	static const struct {
+		const char *verb, *main_key;
+		const struct vocabulary *words;
+	} forms[] = {
+		{"pause", "nodes", &words_outage},     {"freeze", "nodes", &words_outage},
+		{"isolate", "nodes", &words_isolate},  {"partition", "groups", &words_partition},
+		{"split", "groups", &words_partition},
+	};
+
+	for (size_t i = 0; step->kind == TREE_MAP && i < sizeof forms / sizeof *forms; i++) {
+		const struct tree *value = tree_get(step, forms[i].verb);
+		struct fields fields;
+
+		if (value == NULL || !is_long_form(value))
+			continue;
+		if (forms[i].words == &words_partition && !tree_get(value, "groups") && !tree_get(value, "for"))
+			continue; /* groups with names, which get a hint of their own */
+		fields_read(reader, forms[i].words, value, &fields);
+		if (field(&fields, "for") != NULL && tree_get(step, "for") != NULL)
+			mistake(&reader->reading, value->at, "'for' is given twice: remove one of them");
+		step = with_pair(reader, step, forms[i].verb, field(&fields, forms[i].main_key)->tree);
+		if (field(&fields, "for") != NULL)
+			step = with_pair(reader, step, "for", field(&fields, "for")->tree);
+	}
+	return step;
 }
 
 const struct tree *resolve_step(struct reader *reader, const struct tree *step)
@@ -116,6 +152,7 @@ const struct tree *resolve_step(struct reader *reader, const struct tree *step)
 		add_pair(map, step, new_scalar(reader, step->at, ""));
 		return map;
 	}
+	step = lift_duration(reader, step);
 	if (!has_alias(&words_step, step))
 		return step;
 	reject_second_verb(reader, step);

@@ -15,7 +15,7 @@ const struct tree *with_pair(struct reader *reader, const struct tree *map, cons
 
 /* Replaces each alias among the keys by the key that it stands for. Anything but a mapping is returned unchanged. */
 const struct tree *resolve_aliases(struct reader *reader, const struct vocabulary *words, const struct tree *map);
-/* The same for a step, which may also be a bare `heal`, or an `isolate`. */
+/* The same for a step, which may also be a bare `heal` or an `isolate`, or have `for` inside its verb. */
 const struct tree *resolve_step(struct reader *reader, const struct tree *step);
 
 #endif

@@ -526,6 +526,7 @@ static void write_head(struct scenario_writer *writing)
 		yaml_put_text(scenario->simulated_only, to);
 		fputc('\n', to);
 	}
+	fputs(scenario->strict ? "strict: true\n" : "", to);
 	if (scenario->has_seed)
 		fprintf(to, "seed: %llu\n", (unsigned long long)scenario->seed);
 	write_machine_settings(scenario, to);

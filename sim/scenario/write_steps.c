@@ -1,6 +1,7 @@
 /* Writes single steps as YAML: the verb, its arguments and the timing. */
 #include <string.h>
 
+#include "sim/scenario/ipc_step.h"
 #include "sim/scenario/machine_keys.h"
 #include "sim/scenario/read_inject.h"
 #include "sim/scenario/vocabulary.h"
@@ -179,7 +180,7 @@ static void write_client(struct scenario_writer *writer, const struct step *step
 	const struct step *before = writer->scenario->steps;
 
 	write_one_node(writer, "node", client->node);
-	if (strcmp(client->name, "client") != 0)
+	if (strcmp(client->name, "client") != 0 || (step->verb == VERB_FAULT && !step->fault_is_shared))
 		yaml_text(&writer->yaml, "client", client->name);
 	while (before < step && !(uses_client(before) && before->client == step->client))
 		before++;
@@ -279,6 +280,8 @@ static void write_fault(struct scenario_writer *writer, const struct step *step)
 		if (step->fault_call != VERB_NONE)
 			yaml_word(&writer->yaml, "call", verb_name(step->fault_call));
 		yaml_word(&writer->yaml, "error", vq_error_name(step->fault_error));
+		if (step->fault_repeats)
+			yaml_number(&writer->yaml, "times", step->fault_repeats + 1);
 	}
 	yaml_close(&writer->yaml, '}');
 }
@@ -295,8 +298,23 @@ static void write_on_located(struct scenario_writer *writer, const struct step *
 	yaml_close(&writer->yaml, ']');
 }
 
+static void write_temporary(struct scenario_writer *writer, const struct step *step)
+{
+	yaml_open(&writer->yaml, step_verb_name(step), '{');
+	if (step->verb == VERB_PARTITION)
+		write_groups(writer, step, "groups");
+	else
+		write_step_nodes(writer, step, "nodes");
+	yaml_duration(&writer->yaml, "for", step->for_ns);
+	yaml_close(&writer->yaml, '}');
+}
+
 static void write_verb(struct scenario_writer *writer, const struct step *step)
 {
+	if (step->for_ns) {
+		write_temporary(writer, step);
+		return;
+	}
 	if (step->located) {
 		write_on_located(writer, step);
 		return;
@@ -324,6 +342,12 @@ static void write_verb(struct scenario_writer *writer, const struct step *step)
 	case VERB_FAULT:
 	case VERB_KILL:
 		write_fault(writer, step);
+		break;
+	case VERB_IPC:
+		yaml_open(&writer->yaml, "ipc", '{');
+		write_one_node(writer, "node", step->nodes.index[0]);
+		write_ipc(&writer->yaml, step->ipc);
+		yaml_close(&writer->yaml, '}');
 		break;
 	case VERB_INJECT:
 		yaml_open(&writer->yaml, "inject", '{');
@@ -384,7 +408,10 @@ static void write_timing(struct scenario_writer *writer, const struct step *step
 		next_key(writer);
 		yaml_duration(&writer->yaml, "after", step->after_ns);
 	}
-	if (step->settle == timed) {
+	if (step->during && !step->settle) {
+		next_key(writer);
+		yaml_bool(&writer->yaml, "during", true);
+	} else if (step->settle == timed) {
 		next_key(writer);
 		yaml_bool(&writer->yaml, "settle", step->settle);
 	}

@@ -344,7 +344,8 @@ static void set_up(struct run *run, const struct run_options *options)
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->stop = options->stop;
 	run->ends_at_storm = options->ends_at_storm;
-	result->strict = options->strict;
+	/* A session applies `strict` at its end, when it knows all its steps. */
+	result->strict = options->strict || (scenario->strict && !scenario->is_open);
 	trace_init(&run->trace, scenario, options->trace, options->trace_all, options->label);
 	if (options->hash_events)
 		run->all_events = event_hash_new();

@@ -16,6 +16,8 @@
 #include "sim/base/ensure.h"
 #include "sim/world/quorum_service.h"
 #include "sim/world/participant.h"
+#include "sim/world/services/ipc_steps.h"
+#include "sim/world/stepping.h"
 
 #define WAKE_CHOICES 4u
 #define WAKE_STEP_NS 100000u
@@ -224,29 +226,36 @@ static int errno_of(int error)
 	}
 }
 
-/* Totem's full queue is no matter of the connection, and waits for a call that the daemon serves. */
-static bool spares(const struct client_here *here, int error)
+const struct step *world_pending_fault(const struct world *world, uint32_t client, enum verb call)
 {
-	bool paused = node_of(here->world, told_client_of(here->world, here->client)->node)->paused;
-	bool named = client_of(here->world, here->client)->fault_verb != VERB_NONE;
+	const struct fault_queue *own = &client_of(world, client)->faults,
+				 *shared = &client_of(world, fault_sharer(world->scenario, client))->faults;
+	const bool is_served = !node_of(world, told_client_of(world, client)->node)->paused;
 
-	return error == VQ_ERR_NO_RESOURCES &&
-	       (paused || (!named && (here->verb == VERB_INITIALIZE || here->verb == VERB_DISPATCH)));
+	if (!own->count && !shared->count)
+		return NULL;
+	return fault_for_call(world->scenario, (struct faulty_call){call, is_served, own, shared});
 }
 
 /* The errno of the fault that this call meets, 0: none. */
 static int meet_fault(struct client_here *here)
 {
-	struct client_state *state = client_of(here->world, here->client);
-	int error = (int)state->fault_error;
+	struct world *world = here->world;
+	const struct step *fault = world_pending_fault(world, here->client, here->verb);
+	uint32_t step;
 
-	if (!error || (state->fault_verb != VERB_NONE && state->fault_verb != (uint32_t)here->verb) ||
-	    spares(here, error))
+	if (!fault)
 		return 0;
-	state->fault_error = 0;
-	tell_of_client(here->world, OBSERVE_FAULT, here->client, here->verb, (uint64_t)error);
-	here->full = error == VQ_ERR_NO_RESOURCES;
-	return here->full ? 0 : errno_of(error);
+	step = (uint32_t)(fault - world->scenario->steps);
+	fault_queue_use(&client_of(world, fault->client)->faults, world->scenario, step);
+	observe(world, &(struct observation){.kind = OBSERVE_FAULT,
+					     .node = told_client_of(world, here->client)->node,
+					     .client = here->client,
+					     .verb = here->verb,
+					     .number = (uint64_t)fault->fault_error,
+					     .context = step});
+	here->full = fault->fault_error == VQ_ERR_NO_RESOURCES;
+	return here->full ? 0 : errno_of(fault->fault_error);
 }
 
 static int transport_connect(void *ctx, uint32_t *connection)
@@ -745,6 +754,7 @@ void application_die(struct world *world, uint32_t client)
 {
 	struct client_state *state = client_of(world, client);
 	uint32_t connection = state->connection, generation = state->generation + 1;
+	struct fault_queue faults = state->faults;
 
 	if (state->phase != CLIENT_FRESH && state->phase != CLIENT_FINALIZED && connected(world, client))
 		close_connection(world, client);
@@ -752,6 +762,8 @@ void application_die(struct world *world, uint32_t client)
 	memset(state, 0, sizeof *state);
 	state->connection = connection;
 	state->generation = generation;
+	fault_queue_drop_own(&faults, world->scenario);
+	state->faults = faults;
 	vq_client_init(library_of(world, client), 1, world->scenario->quirks_off);
 	tell_of_client(world, OBSERVE_CLIENT_DIED, client, VERB_KILL, 0);
 }
@@ -761,11 +773,12 @@ void application_step(struct world *world, uint32_t step_index)
 	const struct step *step = &world->scenario->steps[step_index];
 	struct client_state *state = client_of(world, step->client);
 
-	if (step->verb == VERB_KILL) {
+	if (step->verb == VERB_IPC) {
+		ipc_step_run(world, step);
+	} else if (step->verb == VERB_KILL) {
 		application_die(world, step->client);
 	} else if (step->verb == VERB_FAULT) {
-		state->fault_verb = step->fault_call;
-		state->fault_error = (uint32_t)step->fault_error;
+		(void)fault_queue_add(&state->faults, step_index); /* the checker warns if it is full */
 	} else if (step->verb == VERB_DISPATCH) {
 		make_dispatch(world, step_index, false);
 	} else if (!state->waiting_step && !make_call(world, step_index, false)) {

@@ -298,6 +298,12 @@ static bool reached(const struct world *world)
 	return state_of(world)->now_ns >= state_of(world)->script.until_ns;
 }
 
+/* The step whose parts are under way. */
+static const struct step *long_step(const struct world *world)
+{
+	return step_of(world, state_of(world)->script.step - state_of(world)->script.behind);
+}
+
 static void begin_step(struct world *world)
 {
 	struct script *script = &state_of(world)->script;
@@ -305,15 +311,17 @@ static void begin_step(struct world *world)
 
 	script->phase = SCRIPT_DURING;
 	script->arrival = 0;
-	script->part = 0;
 	script->began_ns = state_of(world)->now_ns;
-	script->until_ns = script->began_ns;
+	if (!script->behind) {
+		script->part = 0;
+		script->until_ns = script->began_ns;
+	}
 	tell_step(world, OBSERVE_STEP_BEGIN);
 	if (world->links_at && world->daemon_ops->simulates_totem)
 		link_notes_before_step(world, step);
 	act_step(world, script->step);
-	if (step->verb == VERB_WAIT)
-		script_wait_until(world, state_of(world)->script.began_ns + step->wait_ns);
+	if (step->verb == VERB_WAIT || step->for_ns)
+		script_wait_until(world, state_of(world)->script.began_ns + step->wait_ns + step->for_ns);
 	if (step->expect.within_at.line)
 		event_push(world, state_of(world)->now_ns + patience_ns(world), (struct event){.kind = EVENT_UNTIL});
 }
@@ -322,8 +330,10 @@ static void begin_step(struct world *world)
 static bool start_next(struct world *world)
 {
 	struct script *script = &state_of(world)->script;
-	const struct step *step = step_of(world, script->step);
+	const struct step *step = long_step(world);
 
+	if (step->for_ns)
+		return temporary_fault_undo(world, step);
 	if (step->verb == VERB_RESTART)
 		return restart_next(world, step);
 	if (step->verb != VERB_START || script->part == step->nodes.count)
@@ -343,11 +353,25 @@ static bool start_next(struct world *world)
 static bool started(const struct world *world)
 {
 	const struct script *script = &state_of(world)->script;
-	const struct step *step = step_of(world, script->step);
+	const struct step *step = long_step(world);
 
+	if (step->for_ns)
+		return script->part != 0;
 	if (step->verb == VERB_RESTART)
 		return restart_is_done(world, step);
 	return step->verb != VERB_START || script->part == step->nodes.count;
+}
+
+bool script_is_busy(const struct world *world)
+{
+	return !started(world) || !reached(world);
+}
+
+static bool is_followed_by_during(const struct world *world)
+{
+	const uint32_t next = state_of(world)->script.step + 1;
+
+	return next < world->scenario->step_count && step_of(world, next)->during;
 }
 
 /* The moment a step asks for: its own (at, after), or none. */
@@ -419,7 +443,7 @@ static bool is_due(struct world *world, uint32_t index)
 	uint64_t time_ns;
 
 	if (own_moment(world, index, &time_ns)) {
-		if (!script->arrival) {
+		if (script->arrival != 1) {
 			script->arrival = 1;
 			script_wait_until(world, time_ns);
 		}
@@ -431,13 +455,28 @@ static bool is_due(struct world *world, uint32_t index)
 	return !step_of(world, index)->settle || has_waited(world) || leaves_failover_to_wait(world, index);
 }
 
+/* The same for a step with `during`, while until_ns is taken. */
+static bool is_due_during(struct world *world, uint32_t index)
+{
+	struct script *script = &state_of(world)->script;
+	uint64_t time_ns;
+
+	if (!own_moment(world, index, &time_ns) || state_of(world)->now_ns >= time_ns)
+		return !world->daemon_ops->may_begin_step || world->daemon_ops->may_begin_step(world, index);
+	if (!script->arrival) {
+		script->arrival = 2;
+		event_push(world, time_ns, (struct event){.kind = EVENT_UNTIL});
+	}
+	return false;
+}
+
 /* Is the step under way done, so that the next may begin? */
 static bool may_go_on(struct world *world, bool awaits_within)
 {
 	uint32_t next = state_of(world)->script.step + 1;
 
-	if (!started(world) || !reached(world))
-		return false;
+	if (script_is_busy(world))
+		return is_followed_by_during(world) && is_due_during(world, next);
 	if (next == world->scenario->step_count)
 		return world->ending != ENDING_NEVER && !awaits_within && has_waited(world);
 	return !(awaits_within && step_of(world, next)->settle) && is_due(world, next);
@@ -545,6 +584,7 @@ static void end_step(struct world *world, bool is_last)
 	if (world->daemon_ops->warn_of_limits)
 		world->daemon_ops->warn_of_limits(world, script->step);
 	tell_step(world, OBSERVE_STEP_END);
+	script->behind = is_followed_by_during(world) && script_is_busy(world) ? script->behind + 1 : 0;
 	if (is_last) {
 		end_run(world);
 	} else {
@@ -569,7 +609,7 @@ static void fall_asleep(struct world *world)
 	const struct script *script = &state_of(world)->script;
 	uint64_t most_ns = rest_ns(world);
 
-	if (!world->daemon_ops->simulates_totem || !started(world))
+	if (!world->daemon_ops->simulates_totem || !started(world) || is_followed_by_during(world))
 		return;
 	if (world->lossy && world->lossy->calm_ns < most_ns)
 		most_ns = world->lossy->calm_ns;

@@ -12,6 +12,7 @@
 
 #include "core/votequorum.h"
 #include "sim/conf/conf.h"
+#include "sim/scenario/fault_queue.h"
 #include "sim/world/link.h"
 #include "sim/world/queue.h"
 #include "sim/world/rng.h"
@@ -190,8 +191,6 @@ struct client_state {
 	uint32_t reading;            /* note handed to the library */
 	uint32_t waiting_step;       /* 1 + step whose call has no answer yet, 0: none */
 	uint32_t dispatch_step;      /* the same for a dispatch that waits; other calls go on beside it */
-	uint32_t fault_verb;         /* the next such call meets fault_error; VERB_NONE: any call */
-	uint32_t fault_error;        /* enum vq_error; 0: no fault is set */
 	uint32_t registered_step;    /* 1 + step of the last qdevice_register */
 	struct vq_ring_id told_ring; /* of the last nodelist callback */
 	uint8_t wake;                /* an EVENT_WAKE is under way */
@@ -199,6 +198,7 @@ struct client_state {
 	uint8_t answered;
 	uint8_t untold; /* calls that wait for a connection, which nobody was told of: 1 waiting_step, 2 dispatch_step */
 	struct vq_reply answer;
+	struct fault_queue faults;
 };
 
 enum script_phase {
@@ -214,9 +214,10 @@ struct script {
 	uint64_t limit_ns; /* real programs may run until then before the script looks again; 0: no limit */
 	uint64_t poll_ns;  /* when real daemons are next asked for an `info` that is expected over time */
 	uint32_t step;
-	uint32_t part; /* of start: nodes booted so far; of restart: see restart.c */
-	uint32_t phase;
-	uint32_t arrival; /* the step's own moment (at, after) is awaited */
+	uint32_t part;   /* of start: nodes booted so far; of restart: see restart.c */
+	uint32_t behind; /* until_ns and part belong to the step so far back: those since have `during` */
+	uint16_t phase;
+	uint16_t arrival; /* the step's own moment (at, after) is awaited: 1 by until_ns, 2 beside it */
 };
 
 /* From then on the cluster should come to rest. */
@@ -672,6 +673,8 @@ void script_act(struct world *world, uint32_t index, const struct step *step);
 /* Has the cluster done all that came of the steps so far? */
 bool script_has_settled(struct world *world);
 void script_wait_until(struct world *world, uint64_t time_ns);
+/* Is a `start`, `restart`, `wait` or `for` still in progress? */
+bool script_is_busy(const struct world *world);
 /* For simulated daemons: warns where a real cluster may behave differently after this step. */
 void script_warn_of_limits(struct world *world, uint32_t index);
 /* For a step about the node that has a resource: none has. */
@@ -680,6 +683,10 @@ void script_found_nobody(struct world *world);
 /* ---- program_runs.c ---- */
 /* When the first of the commands of `run` steps that still run reaches its time limit; NEVER_NS: none runs. */
 uint64_t commands_limit_ns(const struct world *world);
+
+/* ---- temporary_faults.c ---- */
+/* For a step with `for`. True: its time is over, and it has just been undone. */
+bool temporary_fault_undo(struct world *world, const struct step *step);
 
 /* ---- restart.c ---- */
 /* True: a machine has gone down or come up. */

@@ -65,6 +65,8 @@ BESIDE = {
     "link": {"from": 1, "to": 2, "latency": "1ms"}, **dict.fromkeys(["link.between", "link.up", "link.number"], {"between": [[1, 2], [3]], "up": False}),
     "cluster.corosync_conf": {}, "cluster.nodelist": {"nodes": 3, "quorum": {"expected_votes": 3}}, "node": {"nodeid": 9},
     "step.name": {"crash": 3}, "step.at": {"crash": 3}, "step.after": {"crash": 3}, "step.settle": {"crash": 3},
+    "step.for": {"pause": 3}, "step.during": {"getinfo": {"node": 1}}, "ipc": {"node": 1, "connection": 0, "open": "cmap"},
+    **dict.fromkeys(["ipc.send", "ipc.close"], {"node": 1, "connection": 0}),
     "crash.from_new_ring": {"node": 2, "packet": 3}, "kill.by": {"node": 3}, "call_keys.model": {"node": 1, "library": "quorum"},
     "expect.within": {"quorate": {"1": True}}, "program.ready_after": {"node": 1, "run": ["./agent"], "boot": True}, "info.of": {"node_votes": 1},
 }

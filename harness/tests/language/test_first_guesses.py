@@ -76,7 +76,7 @@ CORRECTED = [
     (steps("{node: 3, type: poweroff}"), "write '- crash: 3'", "{node: 3, type: poweroff}", "crash: 3"),
     (steps("down: 3"), "did you mean 'crash'?", "down", "crash"),
     (steps("kill: {node: 3}"), "write 'kill: 3'", "{node: 3}", "3"),
-    (steps("pause: {node: 3}"), "write just 3", "{node: 3}", "3"),
+    (steps("resume: {node: 3}"), "write just 3", "{node: 3}", "3"),
     (steps("partition: {a: [1, 2], b: [3]}"), "list the groups without names", "{a: [1, 2], b: [3]}", "[[1, 2], [3]]"),
     (steps("trackstart: {client: app, flags: CHANGES}"), "give its node", "{client", "{node: 1, client"),
     (steps("wait: 5"), "write 5ms, 5s or 5m", "wait: 5", "wait: 5s"),

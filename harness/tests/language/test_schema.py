@@ -110,7 +110,7 @@ def test_the_schema_has_the_reader_s_types(schema, vocabulary):
             kinds = TYPES[word["type"]] + (("boolean", "switch") if (place, name) == ("quorum_callback", "quorate") else ())
             if name == "node" and "client" in words:  # the parser sees one node at a time
                 kinds = ("nodes",)
-            if name in ("dispatch", "in_callback", "library"):
+            if name in ("dispatch", "in_callback", "library", "open"):
                 continue
             assert said in kinds, f"{place}.{name}"
 
@@ -244,7 +244,7 @@ INVALID = [
     step("{repeat: {times: 2, steps: [heal]}, start: 1}"), step("repeat: {steps: [heal]}"), step("healed"), step("name: x"), step("strat: all"), step("{start: 1, stop: 2}"), step("{start: 1, at: 1s, after: 1s}"),
     step("wait: 5"), step("wait: 5sec"), step("wait: -5s"), step("wait: [5s]"), step("{start: 1, settle: no}"),
     step("start: 1 2"), step("start:"), step("start: [1, 1]"), step("start: {host: 1}"), step("start: {together: true}"),
-    step("crash: {nodes: 1, wipe: 1}"), step("pause: {nodes: 1}"), step("partition: [1, 2]"), step("heal: 1"),
+    step("crash: {nodes: 1, wipe: 1}"), step("resume: {nodes: 1}"), step("partition: [1, 2]"), step("heal: 1"),
     step("restart: {node: 1, nodes: [2]}"), step("restart: {down: 2m}"), step("restart: {node: 1, down: 2}"), step("restart:"),
     step("link: {from: 1, to: 2}"), step("link: {from: 1, up: false}"), step("link: {up: false}"), step("link: {from: 1, to: 2, between: [[1], [2]], up: false}"),
     step("link: {between: [[1, 2]], up: false}"), step("link: {between: 1, up: false}"), step("link: {between: [[1], [2]]}"), step("link: {from: 1, to: 2, loss: x}"),
@@ -399,7 +399,7 @@ def test_the_examples_are_read(schema, program, tmp_path):
             taken += is_read(program, tmp_path, {"scenario": "s", "cluster": {"nodes": nodes, "quorum": quorum}, "steps": [{"start": "all"}]})
     for name, part in mapping_of(schema, "step")["properties"].items():
         for example in part["examples"]:
-            step_of = {name: example} if name not in ("name", "at", "after", "settle") else {"wait": "1s", name: example}
+            step_of = {name: example} if name not in ("name", "at", "after", "settle", "during", "for") else {"pause": 1, name: example}
             before = [{"start": "all"}, {"trackstart": {"node": 1, "client": "a"}}]
             if name == "start" or name == "trackstart" or name == "initialize":
                 before = []

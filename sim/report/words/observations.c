@@ -181,6 +181,10 @@ void wording_step(const struct scenario *scenario, uint32_t index, FILE *to)
 		if (step->has_down)
 			fprintf(to, " down %s s", fact_seconds(step->down_ns, text));
 	}
+	if (step->for_ns)
+		fprintf(to, " for %s s", fact_seconds(step->for_ns, text));
+	if (step->fault_repeats)
+		fprintf(to, ", %u times", step->fault_repeats + 1);
 }
 
 void wording_step_number(const struct scenario *scenario, uint32_t step, FILE *to)

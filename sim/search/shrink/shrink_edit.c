@@ -571,7 +571,7 @@ static bool edit_moment(struct step *step, uint32_t n)
 			return false;
 		step->has_at = step->has_after = false;
 		step->at_ns = step->after_ns = 0;
-		step->settle = true;
+		step->settle = !step->during;
 		return true;
 	case 1:
 		return step->has_after && shorter(&step->after_ns, 0);
@@ -588,7 +588,7 @@ static bool edit_moment(struct step *step, uint32_t n)
 	case 7:
 		return step->has_after && step->after_ns > 1000000 && shorter(&step->after_ns, step->after_ns / 2);
 	default:
-		return timed && !step->settle && (step->settle = true);
+		return timed && !step->settle && !step->during && (step->settle = true);
 	}
 }
 
@@ -632,6 +632,12 @@ bool edit_step(struct draft *draft, uint32_t number, uint32_t n)
 		return edit_part_groups(draft, step);
 	case 24:
 		return edit_one_path(draft, step);
+	case 25:
+		return SET(step->for_ns, 0);
+	case 26:
+		return SET(step->fault_repeats, 0);
+	case 27:
+		return SET(step->during, false);
 	default:
 		return edit_cut(draft, step, n == 19 ? step->link_from : step->link_to);
 	}

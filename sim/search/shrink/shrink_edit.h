@@ -38,7 +38,7 @@ bool edit_client(struct draft *draft, uint32_t client, uint32_t n);
 #define EDIT_CONFIG_EVEN_VOTES 16u /* one vote each */
 #define EDIT_CONFIG_COUNT 18u
 bool edit_config(struct draft *draft, uint32_t node, uint32_t n);
-#define EDIT_STEP_COUNT 25u
+#define EDIT_STEP_COUNT 28u
 bool edit_step(struct draft *draft, uint32_t step, uint32_t n);
 /* One node less in a step's list, or two groups of a partition made one. */
 bool edit_step_part(struct draft *draft, uint32_t step, uint32_t part);

@@ -37,7 +37,8 @@ static void network_step(struct lint *lint, const struct step *step, struct spli
 		lint_add(lint, LINT_IDLE_STEP, step->at, "remove it, or partition the network first",
 			 step->verb == VERB_HEAL ? "heal: the network is not partitioned"
 						 : "partition: the network is already partitioned this way");
-	memcpy(now->group, next->group, size);
+	if (!step->for_ns)
+		memcpy(now->group, next->group, size);
 }
 
 static bool waits_for_nothing(const struct step *step)

@@ -135,7 +135,7 @@ static void faults_that_changed_nothing(void **state)
 	(void)state;
 	expect_told(HEAD TRACK QUORATE STEP("start: 1"), "8:5 inert-fault");
 	expect_told(HEAD TRACK QUORATE SPLIT STEP("{heal: all, after: 10ms}"), "");
-	expect_told(HEAD TRACK QUORATE STEP("fault: {node: 1, client: a, error: TRY_AGAIN}"), "8:5 inert-fault");
+	expect_told(HEAD TRACK QUORATE STEP("fault: {node: 1, client: a, error: TRY_AGAIN}"), "8:5 unused-fault");
 }
 
 static void what_two_variants_share(void **state)
