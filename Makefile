@@ -74,9 +74,10 @@ FUZZERS := $(foreach s,$(SOURCES),$(if $(filter fuzz_%,$(notdir $s)),$s))
 BENCHES := $(foreach s,$(SOURCES),$(if $(filter bench_%,$(notdir $s)),$s))
 FAKES   := $(foreach s,$(SOURCES),$(if $(filter fake_%,$(notdir $s)),$s))
 TOOLS   := $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
+COMPANION_SOURCES := $(filter sim/library/services/% sim/library/time/%,$(SOURCES))
 PRELOAD := $(filter sim/machine/preload/%,$(SOURCES))
 TURNS   := $(filter-out %/static_loader.c,$(filter sim/machine/syscalls/%,$(SOURCES)))
-LIBRARY := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/preloadable.c,$(PRELOAD)) \
+LIBRARY := $(filter-out $(COMPANION_SOURCES) $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/preloadable.c,$(PRELOAD)) \
 	$(filter-out %/static_program.c %/libc_free_text.c %/lazy_zero.c,$(TURNS)) %/static_loader.c sim/programs/corosync/daemon_client.c %/settings_reporter.c sim/command/main.c,$(SOURCES))
 CORE    := $(filter core/%,$(LIBRARY))
 API     := $(filter sim/library/%,$(LIBRARY))
@@ -457,7 +458,7 @@ deb:  ## build Debian packages in build/deb/
 	@harness/setup.sh run deb
 	$(PACKAGING)/make-deb $(VERSION) $(BUILD)/deb
 
-include harness/make/python.mk harness/make/coverage.mk
+include harness/make/companions.mk harness/make/python.mk harness/make/coverage.mk
 
 clean:  ## remove all build output
 	rm -rf build votesim

@@ -4,11 +4,13 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
 #include "core/votequorum.h"
 #include "sim/library/corosync_abi.h"
+#include "sim/library/thread_states.h"
 #include "sim/library/votesim.h"
 
 #define STEP(text) assert_int_equal(votesim_step(sim, text), VOTESIM_OK)
@@ -350,6 +352,189 @@ static void libquorum_reports_who_joined_and_left(void **state)
 	close_with(VOTESIM_OK);
 }
 
+static void faults_queue_repeat_and_reach_both_libraries(void **state)
+{
+	struct abi_info info;
+	uint64_t quorum;
+	int value;
+
+	(void)state;
+	connect_to("{strict: true, cluster: {nodes: 3}}", 1, 0);
+	STEP("fault: {node: 1, call: getinfo, error: TRY_AGAIN, times: 2}");
+	STEP("fault: {node: 1, call: initialize, error: ACCESS}");
+	STEP("fault: {node: 1, call: getquorate, error: INTERRUPT}");
+	STEP("fault: {node: 1, call: getinfo, error: NO_MEMORY}");
+	STEP("fault: {node: 1, call: fd_get, error: NO_MEMORY}");
+	assert_int_equal(quorum_initialize(&quorum, NULL, NULL), VQ_ERR_ACCESS);
+	OK(quorum_initialize(&quorum, NULL, NULL));
+	assert_int_equal(quorum_getquorate(quorum, &value), VQ_ERR_INTERRUPT);
+	assert_int_equal(quorum_fd_get(quorum, &value), VQ_ERR_NO_MEMORY);
+	assert_int_equal(votequorum_getinfo(handle, 0, &info), VQ_ERR_TRY_AGAIN);
+	assert_int_equal(votequorum_getinfo(handle, 0, &info), VQ_ERR_TRY_AGAIN);
+	assert_int_equal(votequorum_getinfo(handle, 0, &info), VQ_ERR_NO_MEMORY);
+	OK(votequorum_getinfo(handle, 0, &info));
+	OK(quorum_finalize(quorum));
+	close_with(VOTESIM_OK);
+}
+
+/* The errors that it gets meanwhile are no warnings. */
+static void a_fault_waits_for_a_client_that_reconnects(void **state)
+{
+	(void)state;
+	connect_to("{strict: true, cluster: {nodes: 3}}", 1, 0);
+	STEP("[kill: 1, fault: {node: 1, call: trackstart, error: TRY_AGAIN}]");
+	OK(votequorum_finalize(handle));
+	assert_int_equal(votequorum_initialize(&handle, NULL), VQ_ERR_LIBRARY);
+	STEP("start: 1");
+	OK(votequorum_initialize(&handle, NULL));
+	assert_int_equal(votequorum_trackstart(handle, 0, 0), VQ_ERR_TRY_AGAIN);
+	close_with(VOTESIM_OK);
+}
+
+static void a_strict_session_fails_on_a_rejected_step_or_a_warning(void **state)
+{
+	static const char *const cases[][2] = {
+		{"{crash: 2, expect: {qourate: {1: true}}}", "did you mean 'quorate'?"},
+		{"fault: {node: 1, call: getinfo, error: TRY_AGAIN}", "the fault was never used"},
+		{"fault: {node: 1, call: finalize, error: TRY_AGAIN}", "does not use the transport"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		connect_to("cluster: {nodes: 3}", 1, 0);
+		(void)votesim_step(sim, cases[i][0]);
+		close_with(VOTESIM_OK);
+		connect_to("{strict: true, cluster: {nodes: 3}}", 1, 0);
+		(void)votesim_step(sim, cases[i][0]);
+		close_with(VOTESIM_FAILED);
+		assert_non_null(strstr(votesim_error(NULL), cases[i][1]));
+	}
+}
+
+static uint64_t seconds_since(uint64_t start_ns)
+{
+	return (votesim_now_ns(sim) - start_ns) / SECOND_NS;
+}
+
+static void calls_happen_in_the_middle_of_a_long_step(void **state)
+{
+	static const char *const steps[] = {
+		"reboot: {node: 3, down: 2m}",
+		"pause: {node: 3, for: 2m}",
+		"[crash: 3, {start: 3, after: 2m}]",
+		"[crash: 3, wait: 112s, start: 3]",
+		"repeat: {times: 2, steps: [{crash: 3, after: 1s}, {heal: all, after: 59s}]}",
+	};
+	struct abi_info info;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+		uint64_t start_ns;
+
+		connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
+		start_ns = votesim_now_ns(sim);
+		assert_int_equal(votesim_begin(sim, steps[i]), VOTESIM_OK);
+		OK(votequorum_getinfo(handle, 0, &info));
+		assert_int_equal(info.total_votes, 3);
+		assert_int_equal(votesim_now_ns(sim), start_ns);
+		OK(votequorum_dispatch(handle, VQ_DISPATCH_ONE));
+		assert_calls("nodelist(1 1..2) ");
+		assert_in_range(seconds_since(start_ns), 0, 10);
+		STEP("start: all");
+		assert_in_range(seconds_since(start_ns), 120, 130);
+		close_with(VOTESIM_OK);
+	}
+}
+
+static void a_scheduled_step_starts_at_its_time(void **state)
+{
+	(void)state;
+	connect_to("cluster: {nodes: 3}", 1, 0);
+	assert_int_equal(votesim_begin(sim, "{crash: 3, at: 10s}"), VOTESIM_OK);
+	assert_int_equal(votesim_begin(sim, "{crash: 2, at: 5s}"), VOTESIM_INVALID);
+	assert_int_equal(votesim_begin(sim, "{crash: 2, after: 1s, expect: {quorate: {1: true}}}"), VOTESIM_OK);
+	assert_int_equal(votesim_advance(sim, 10 * SECOND_NS - 2 - votesim_now_ns(sim)), VOTESIM_OK);
+	assert_int_equal(votesim_quorate(sim, 3), 1);
+	assert_int_equal(votesim_advance(sim, 2), VOTESIM_OK);
+	assert_int_equal(votesim_quorate(sim, 3), 0);
+	assert_int_equal(votesim_quorate(sim, 2), 1);
+	close_with(VOTESIM_FAILED); /* the last step still runs */
+}
+
+static void a_null_pointer_fails_the_session(void **state)
+{
+	(void)state;
+	connect_to("cluster: {nodes: 3}", 1, 0);
+	assert_string_equal(votesim_trace(sim, NULL), "");
+	assert_int_equal(votesim_save(sim, NULL), VOTESIM_INVALID);
+	assert_int_equal(votequorum_initialize(NULL, NULL), VQ_ERR_INVALID_PARAM);
+	assert_int_equal(votequorum_fd_get(handle, NULL), VQ_ERR_INVALID_PARAM);
+	assert_int_equal(votequorum_context_get(handle, NULL), VQ_ERR_INVALID_PARAM);
+	assert_int_equal(votequorum_getinfo(handle, 0, NULL), VQ_ERR_INVALID_PARAM);
+	assert_error("votequorum_getinfo(): an argument is NULL");
+	close_with(VOTESIM_FAILED);
+}
+
+static void finalize_in_the_only_callback_ends_the_dispatch(void **state)
+{
+	(void)state;
+	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CURRENT);
+	in_callback = call_and_finalize;
+	OK(votequorum_dispatch(handle, VQ_DISPATCH_ONE));
+	assert_int_equal(votequorum_dispatch(handle, VQ_DISPATCH_ONE), VQ_ERR_BAD_HANDLE);
+	close_with(VOTESIM_OK);
+}
+
+static bool is_nobody(pid_t thread)
+{
+	return thread == 0;
+}
+
+static pthread_t start_blocked_dispatch(int *error)
+{
+	pthread_t thread;
+
+	assert_int_equal(pthread_create(&thread, NULL, dispatch_until_finalized, error), 0);
+	do /* valgrind lets threads sleep while they wait for their turn */
+		usleep(20000);
+	while (!other_threads_sleep(is_nobody));
+	return thread;
+}
+
+static void finalize_leaves_a_dispatch_blocked_until_the_next_event(void **state)
+{
+	pthread_t thread;
+	int error = 0;
+
+	(void)state;
+	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
+	thread = start_blocked_dispatch(&error);
+	OK(votequorum_finalize(handle));
+	assert_int_equal(votequorum_trackstop(handle), VQ_ERR_BAD_HANDLE);
+	STEP("crash: 2");
+	assert_int_equal(pthread_join(thread, NULL), 0);
+	assert_int_equal(error, VQ_ERR_BAD_HANDLE);
+	assert_calls("nodelist(1 1..3) ");
+	close_with(VOTESIM_OK);
+}
+
+static void a_blocked_dispatch_can_be_cancelled(void **state)
+{
+	pthread_t thread;
+	void *result;
+	int error;
+
+	(void)state;
+	connect_to("cluster: {nodes: 3}", 1, VQ_TRACK_CHANGES_ONLY);
+	thread = start_blocked_dispatch(&error);
+	assert_int_equal(pthread_cancel(thread), 0);
+	assert_int_equal(pthread_join(thread, &result), 0);
+	assert_ptr_equal(result, PTHREAD_CANCELED);
+	OK(votequorum_finalize(handle));
+	assert_non_null(strstr(votesim_scenario(sim), "finalize"));
+	close_with(VOTESIM_OK);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -366,6 +551,15 @@ int main(void)
 		cmocka_unit_test(a_handle_outlives_its_simulation),
 		cmocka_unit_test(a_quorum_device_votes),
 		cmocka_unit_test(libquorum_reports_who_joined_and_left),
+		cmocka_unit_test(faults_queue_repeat_and_reach_both_libraries),
+		cmocka_unit_test(a_fault_waits_for_a_client_that_reconnects),
+		cmocka_unit_test(a_strict_session_fails_on_a_rejected_step_or_a_warning),
+		cmocka_unit_test(calls_happen_in_the_middle_of_a_long_step),
+		cmocka_unit_test(a_scheduled_step_starts_at_its_time),
+		cmocka_unit_test(a_null_pointer_fails_the_session),
+		cmocka_unit_test(finalize_in_the_only_callback_ends_the_dispatch),
+		cmocka_unit_test(finalize_leaves_a_dispatch_blocked_until_the_next_event),
+		cmocka_unit_test(a_blocked_dispatch_can_be_cancelled),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,7 +1,12 @@
 /* libquorum's functions. */
-#include "sim/library/connection.h"
+#include "sim/library/client_calls.h"
 
 #define QUORUM_SET 1u /* a quorum provider is configured */
+
+static struct library_handle handle_of(uint64_t handle)
+{
+	return (struct library_handle){handle, API_QUORUM};
+}
 
 static uint32_t select_nodes(const struct vq_notification *event, uint32_t with, uint32_t without, uint32_t *ids)
 {
@@ -41,7 +46,7 @@ int quorum_model_initialize(uint64_t *handle, int model, const struct quorum_mod
 		all.v0 = data->v0;
 	else if (data)
 		all.v1 = data->v1;
-	error = connection_open(handle, &all);
+	error = client_open(handle, &all);
 	if (error == VQ_OK && quorum_type)
 		*quorum_type = QUORUM_SET;
 	return error == VQ_OK ? quorum_context_set(*handle, context) : error;
@@ -56,46 +61,46 @@ int quorum_initialize(uint64_t *handle, const struct quorum_callbacks_v0 *callba
 
 int quorum_finalize(uint64_t handle)
 {
-	return connection_close(handle, LIBRARY_QUORUM);
+	return votesim_private_finalize(handle_of(handle));
 }
 
 int quorum_fd_get(uint64_t handle, int *fd)
 {
-	return connection_fd(handle, LIBRARY_QUORUM, fd);
+	return votesim_private_fd_get(handle_of(handle), fd);
 }
 
 int quorum_dispatch(uint64_t handle, int type)
 {
-	return connection_dispatch(handle, LIBRARY_QUORUM, type);
+	return votesim_private_dispatch(handle_of(handle), type);
 }
 
 int quorum_getquorate(uint64_t handle, int *quorate)
 {
 	struct vq_info info;
-	const int error = quorate ? connection_call(handle, LIBRARY_QUORUM, VERB_GETQUORATE, &info, "%s", "")
-				  : VQ_ERR_INVALID_PARAM;
+	const int error = quorate ? client_call(handle_of(handle), VERB_GETQUORATE, &info, "%s", "")
+				  : votesim_private_null(handle_of(handle), "getquorate");
 
-	if (error == VQ_OK)
+	if (quorate && error == VQ_OK)
 		*quorate = (info.flags & VQ_INFO_QUORATE) != 0;
 	return error;
 }
 
 int quorum_trackstart(uint64_t handle, unsigned int flags)
 {
-	return connection_call(handle, LIBRARY_QUORUM, VERB_TRACKSTART, NULL, ", flags: %u", flags);
+	return client_call(handle_of(handle), VERB_TRACKSTART, NULL, ", flags: %u", flags);
 }
 
 int quorum_trackstop(uint64_t handle)
 {
-	return connection_call(handle, LIBRARY_QUORUM, VERB_TRACKSTOP, NULL, "%s", "");
+	return client_call(handle_of(handle), VERB_TRACKSTOP, NULL, "%s", "");
 }
 
 int quorum_context_get(uint64_t handle, void **context)
 {
-	return connection_get_context(handle, LIBRARY_QUORUM, context);
+	return votesim_private_context_get(handle_of(handle), context);
 }
 
 int quorum_context_set(uint64_t handle, void *context)
 {
-	return connection_set_context(handle, LIBRARY_QUORUM, context);
+	return votesim_private_context_set(handle_of(handle), context);
 }

@@ -67,6 +67,13 @@ static const char *const steps[] = {
 	"{heal: all, expect: {within: 10s, quorate: {%u: true}}}",
 	"{wait: 1s, expect: {always: {quorate: {%u: true}}}}",
 	"expect: {within: 1s, quorate: {%u: true}}",
+	"restart: {node: %u, down: 20s}",
+	"pause: {node: %u, for: 12s}",
+	"isolate: {node: %u, for: 3s}",
+	"[{crash: %u, after: 5s}, start: all, {stop: 1, after: 30s}]",
+	"{repeat: {times: 2, steps: [{kill: %u, after: 1s}, start: all]}, expect: {quorate: {1: true}}}",
+	"fault: {node: %u, error: TRY_AGAIN, times: 2}",
+	"{getinfo: {node: %u, client: app}, during: true}",
 	"crash: 99",
 	"[trackstart: {node: %u, client: other}, partiton: [[1]]]",
 };
@@ -76,6 +83,9 @@ static void call_library(struct votesim *sim, uint64_t *handle)
 	struct abi_info info;
 
 	switch (*handle ? below(9) : 9) {
+	case 6:
+		(void)votesim_advance(sim, (uint64_t)below(20000) * SCENARIO_MS);
+		break;
 	case 0:
 		assert_int_equal(votequorum_finalize(*handle), VQ_OK);
 		*handle = 0;
@@ -105,6 +115,8 @@ static void call_library(struct votesim *sim, uint64_t *handle)
 static void assert_file_agrees(struct votesim *sim, uint32_t seed)
 {
 	const int status = votesim_finish(sim);
+	/* Only when a scheduled step is due does it turn out that it would change the past. The file does not have it. */
+	const bool lacks_a_step = strstr(votesim_error(sim), "could not start: this step changes") != NULL;
 	const char *text = votesim_scenario(sim);
 	struct scenario_set set;
 	struct run_result result;
@@ -118,7 +130,7 @@ static void assert_file_agrees(struct votesim *sim, uint32_t seed)
 	trace = votesim_trace(sim, &size);
 	/* A file's later reload can turn an earlier violation into a hazard. */
 	if (size != result.trace_size || (size && memcmp(trace, result.trace, size) != 0) ||
-	    (result.failures ? status == 0 : status != 0 && !result.hazards)) {
+	    (result.failures ? status == 0 : status != 0 && !result.hazards && !lacks_a_step)) {
 		printf("%s\n%.*s\n%.*s", text, (int)size, trace, (int)result.trace_size, result.trace);
 		fail_msg("seed %u: the session has status %d, the file %u failures", seed, status, result.failures);
 	}
@@ -131,7 +143,7 @@ static void a_saved_session_gives_the_same_trace(void **state)
 	uint32_t counts[3] = {0};
 
 	(void)state;
-	for (uint32_t seed = 0; seed < 120; seed += one_in(8)) {
+	for (uint32_t seed = 0; seed < 210; seed += one_in(8)) {
 		struct votesim *sim = votesim_open_flags(clusters[seed % COUNT(clusters)], VOTESIM_QUIET);
 		uint64_t handles[HANDLES] = {0};
 		char step[256];
@@ -146,7 +158,7 @@ static void a_saved_session_gives_the_same_trace(void **state)
 			const char *format = steps[below(COUNT(steps))];
 
 			(void)snprintf(step, sizeof step, format, 1 + below(3));
-			counts[below(4) ? votesim_step(sim, step) : votesim_begin(sim, step)]++;
+			counts[below(seed % 2 ? 4 : 2) ? votesim_step(sim, step) : votesim_begin(sim, step)]++;
 		}
 		assert_file_agrees(sim, seed);
 		(void)votesim_close(sim);

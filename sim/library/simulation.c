@@ -4,35 +4,18 @@
 #include <errno.h>
 #include <stdarg.h>
 
+#include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/json_text.h"
 #include "sim/base/text.h"
+#include "sim/library/client_calls.h"
 #include "sim/library/connection.h"
-#include "sim/report/words/verdicts.h"
+#include "sim/library/session_end.h"
+#include "sim/library/waiting.h"
 
-#define REPRODUCE \
-	"save the session as " OPEN_SCENARIO_PATH " (votesim_save), then: votesim run -v " OPEN_SCENARIO_PATH
-
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static pthread_cond_t changed = PTHREAD_COND_INITIALIZER;
 static struct votesim *selected;
 static uint32_t selected_nodeid;
 static _Thread_local char thread_error[2 * OPEN_ERROR_MAX];
-
-void library_lock(void)
-{
-	pthread_mutex_lock(&lock);
-}
-
-void library_unlock(void)
-{
-	pthread_mutex_unlock(&lock);
-}
-
-void library_wait(void)
-{
-	pthread_cond_wait(&changed, &lock);
-}
 
 /* ---- errors and failures ---- */
 
@@ -55,73 +38,116 @@ void simulation_error(struct votesim *sim, const char *format, ...)
 		fprintf(stderr, "votesim: %s\n", sim->error);
 }
 
-/* The failures after the first `skipped`, or else the verdicts that are no failures. The caller frees the text. */
-static char *format_verdicts(const struct run_result *result, bool failures, uint32_t skipped)
+void simulation_fail(struct votesim *sim)
 {
-	struct verdicts printer = {.quiet = failures, .again = REPRODUCE};
-	struct text_stream stream;
+	if (!sim->misuse)
+		sim->misuse = text_copy(sim->error);
+	sim->has_failed = true;
+}
 
-	printer.out = printer.err = text_open(&stream);
-	for (uint32_t i = 0, seen = 0; i < result->verdict_count; i++)
-		if (verdict_fails(&result->verdicts[i]) == failures && seen++ >= skipped)
-			verdicts_print_one(&printer, result, &result->verdicts[i]);
-	if (failures && result->stuck)
-		verdicts_print_stuck(&printer, result);
-	text_close(&stream);
-	if (stream.size)
-		stream.text[stream.size - 1] = '\0';
-	return stream.text;
+/* After simulation_error() for bad input. */
+static int reject(struct votesim *sim)
+{
+	if (session_scenario(sim->session)->strict)
+		simulation_fail(sim);
+	return VOTESIM_INVALID;
+}
+
+static int reject_null(struct votesim *sim, const char *function)
+{
+	simulation_error(sim, "%s(): an argument is NULL", function);
+	return reject(sim);
 }
 
 /* After the session has advanced. Returns VOTESIM_FAILED if it has new failures. */
-static int publish(struct votesim *sim, bool was_stuck)
+static int publish(struct votesim *sim)
 {
 	const struct run_result *result = session_result(sim->session);
-	const bool is_new = result->failures > sim->failures_reported + was_stuck || (result->stuck && !was_stuck);
+	/* Being stuck counts among the failures only at the end. */
+	const uint32_t failures = result->failures - (sim->is_finished && result->stuck);
+	const bool is_new = failures > sim->failures_reported || (result->stuck && !sim->is_stuck_reported);
+	char *rejected = session_take_error(sim->session);
 
 	connections_update(sim);
-	pthread_cond_broadcast(&changed);
+	waiting_update(sim);
+	if (rejected) {
+		simulation_error(sim, "FAILED a scheduled step could not start: %s", rejected);
+		simulation_fail(sim);
+	}
 	if (is_new) {
-		char *text = format_verdicts(result, true, sim->failures_reported);
+		char *text = format_verdicts(result, SELECT_FAILURES, sim->failures_reported);
 
 		simulation_error(sim, "%s", *text ? text : "FAILED; too many failures to list");
 		free(text);
 		sim->has_failed = true;
 	}
-	sim->failures_reported = result->failures;
-	return is_new ? VOTESIM_FAILED : VOTESIM_OK;
+	sim->failures_reported = failures;
+	sim->is_stuck_reported = result->stuck != NULL;
+	if (!rejected)
+		return is_new ? VOTESIM_FAILED : VOTESIM_OK;
+	free(rejected);
+	return VOTESIM_FAILED;
 }
 
-int simulation_run(struct votesim *sim, const char *steps, enum session_until until)
+static int conclude(struct votesim *sim, bool is_valid, const char *error)
+{
+	const int status = publish(sim); /* scheduled steps may have run before one was rejected */
+
+	if (is_valid)
+		return status;
+	simulation_error(sim, "%s", error);
+	return reject(sim);
+}
+
+static int run(struct votesim *sim, const char *steps, enum session_until until)
 {
 	char error[OPEN_ERROR_MAX];
 
-	if (session_run(sim->session, steps ? steps : "", until, error))
-		return publish(sim, false);
-	simulation_error(sim, "%s", error);
-	return VOTESIM_INVALID;
+	return conclude(sim, session_run(sim->session, steps ? steps : "", until, error), error);
+}
+
+bool simulation_call(struct votesim *sim, const char *step)
+{
+	char error[OPEN_ERROR_MAX];
+
+	return conclude(sim, session_call(sim->session, step, error), error) != VOTESIM_INVALID;
 }
 
 bool simulation_wait(struct votesim *sim, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx)
 {
-	const bool was_stuck = session_result(sim->session)->stuck,
-		   is_done = session_wait(sim->session, deadline_ns, done, ctx);
+	const bool is_done = session_wait(sim->session, deadline_ns, done, ctx);
 
-	(void)publish(sim, was_stuck);
+	(void)publish(sim);
+	return is_done;
+}
+
+bool simulation_sleep(struct votesim *sim, uint64_t until_ns, bool (*done)(void *ctx), void *ctx)
+{
+	const bool is_done = session_sleep(sim->session, until_ns, done, ctx);
+
+	(void)publish(sim);
 	return is_done;
 }
 
 /* ---- opening and closing ---- */
 
+static void select_node(struct votesim *sim, uint32_t nodeid)
+{
+	selected = sim;
+	selected_nodeid = nodeid;
+	waiting_follow(sim);
+}
+
 static void destroy(struct votesim *sim)
 {
 	connections_detach(sim);
-	pthread_cond_broadcast(&changed);
+	waiting_detach(sim);
 	if (selected == sim)
 		selected = NULL;
 	if (sim->session)
 		session_close(sim->session);
 	free(sim->call.entries);
+	free(sim->misuse);
 	free(sim->error);
 	free(sim->returned);
 	free(sim);
@@ -137,17 +163,16 @@ struct votesim *votesim_open_flags(const char *scenario, unsigned int flags)
 	sim->flags = flags;
 	sim->owner = pthread_self();
 	sim->session = session_open(scenario ? scenario : "",
-				    (struct observer){.ctx = sim, .observe = connections_observe}, &steps, error);
+				    (struct observer){.ctx = sim, .observe = clients_observe}, &steps, error);
 	if (!sim->session)
 		set_thread_error(error, flags);
-	else if (steps && simulation_run(sim, steps, UNTIL_SETTLED) == VOTESIM_INVALID)
+	else if (steps && run(sim, steps, UNTIL_SETTLED) == VOTESIM_INVALID)
 		set_thread_error(sim->error, VOTESIM_QUIET);
 	if (thread_error[0]) {
 		destroy(sim);
 		sim = NULL;
 	} else {
-		selected = sim;
-		selected_nodeid = session_scenario(sim->session)->nodes[0].nodeid;
+		select_node(sim, session_scenario(sim->session)->nodes[0].nodeid);
 	}
 	library_unlock();
 	free(steps);
@@ -167,12 +192,6 @@ static bool enter(const struct votesim *sim)
 	return sim != NULL;
 }
 
-static int leave(int status)
-{
-	library_unlock();
-	return status;
-}
-
 static const char *leave_with(struct votesim *sim, char *text)
 {
 	free(sim->returned);
@@ -181,26 +200,49 @@ static const char *leave_with(struct votesim *sim, char *text)
 	return text;
 }
 
+static void report_warnings(struct votesim *sim)
+{
+	const bool strict = session_scenario(sim->session)->strict;
+	char *text =
+		sim->has_failed || (!strict && sim->flags & VOTESIM_QUIET) ? NULL : format_warnings(sim->session);
+
+	if (text && *text)
+		simulation_error(sim, "%s", text);
+	if (text && *text && strict)
+		simulation_fail(sim);
+	free(text);
+}
+
 static int finish(struct votesim *sim)
 {
-	const bool was_stuck = session_result(sim->session)->stuck;
-
-	if (session_world(sim->session) || !session_scenario(sim->session)->step_count) {
+	if (!sim->is_finished) {
 		session_finish(sim->session);
-		(void)publish(sim, was_stuck);
+		sim->is_finished = true;
+		(void)publish(sim);
+		report_warnings(sim);
 	}
 	if (!sim->has_failed)
 		return VOTESIM_OK;
-	if (session_result(sim->session)->failures) {
-		free(sim->error);
-		sim->error = format_verdicts(session_result(sim->session), true, 0);
-	}
+	free(sim->error);
+	sim->error = session_result(sim->session)->failures || !sim->misuse
+			     ? format_verdicts(session_result(sim->session), SELECT_FAILURES, 0)
+			     : text_copy(sim->misuse);
 	return VOTESIM_FAILED;
+}
+
+static int save_if_wanted(struct votesim *sim, int status)
+{
+	const char *directory = getenv("VOTESIM_SAVE");
+
+	if (!directory || !*directory || save_session_in(sim->session, directory))
+		return status;
+	simulation_error(sim, "VOTESIM_SAVE: cannot save the session in %s: %s", directory, strerror(errno));
+	return status == VOTESIM_OK ? VOTESIM_INVALID : status;
 }
 
 int votesim_finish(struct votesim *sim)
 {
-	return enter(sim) ? leave(finish(sim)) : VOTESIM_INVALID;
+	return enter(sim) ? library_unlock_with(finish(sim)) : VOTESIM_INVALID;
 }
 
 int votesim_close(struct votesim *sim)
@@ -209,17 +251,32 @@ int votesim_close(struct votesim *sim)
 
 	if (!enter(sim))
 		return VOTESIM_INVALID;
-	status = finish(sim);
+	status = save_if_wanted(sim, finish(sim));
 	set_thread_error(status ? sim->error : "", VOTESIM_QUIET);
 	destroy(sim);
-	return leave(status);
+	return library_unlock_with(status);
+}
+
+void votesim_discard(struct votesim *sim)
+{
+	if (!enter(sim))
+		return;
+	destroy(sim);
+	library_unlock();
 }
 
 /* ---- steps ---- */
 
 int votesim_step(struct votesim *sim, const char *step)
 {
-	return enter(sim) ? leave(simulation_run(sim, step, UNTIL_SETTLED)) : VOTESIM_INVALID;
+	int status;
+
+	if (!enter(sim))
+		return VOTESIM_INVALID;
+	waiting_yield(sim);
+	status = run(sim, step, UNTIL_SETTLED);
+	waiting_yield(sim);
+	return library_unlock_with(status);
 }
 
 int votesim_stepf(struct votesim *sim, const char *format, ...)
@@ -228,6 +285,8 @@ int votesim_stepf(struct votesim *sim, const char *format, ...)
 	char *step;
 	int status;
 
+	if (!format)
+		return votesim_step(sim, NULL);
 	va_start(arguments, format);
 	ALWAYS_GETS(vasprintf(&step, format, arguments) >= 0);
 	va_end(arguments);
@@ -238,7 +297,44 @@ int votesim_stepf(struct votesim *sim, const char *format, ...)
 
 int votesim_begin(struct votesim *sim, const char *step)
 {
-	return enter(sim) ? leave(simulation_run(sim, step, UNTIL_BEGUN)) : VOTESIM_INVALID;
+	char error[OPEN_ERROR_MAX];
+
+	if (!enter(sim))
+		return VOTESIM_INVALID;
+	waiting_yield(sim);
+	if (sim->flags & VOTESIM_NO_SCHEDULE)
+		return library_unlock_with(run(sim, step, UNTIL_BEGUN));
+	return library_unlock_with(conclude(sim, session_begin(sim->session, step ? step : "", error), error));
+}
+
+struct callback_watch {
+	struct votesim *sim;
+	size_t trace_size;
+};
+
+static bool has_news(void *ctx)
+{
+	const struct callback_watch *watch = ctx;
+	size_t size;
+
+	(void)session_trace(watch->sim->session, &size);
+	return size != watch->trace_size || connections_have_changed(watch->sim);
+}
+
+int votesim_advance(struct votesim *sim, uint64_t duration_ns)
+{
+	struct callback_watch watch = {.sim = sim};
+
+	if (!enter(sim))
+		return VOTESIM_INVALID;
+	if (sim->is_finished || duration_ns > DURATION_MAX_NS) {
+		simulation_error(sim,
+				 sim->is_finished ? "the run has ended" : "votesim_advance(): the limit is 365 days");
+		return library_unlock_with(reject(sim));
+	}
+	(void)session_trace(sim->session, &watch.trace_size);
+	(void)session_sleep(sim->session, session_now_ns(sim->session) + duration_ns, has_news, &watch);
+	return library_unlock_with(publish(sim));
 }
 
 /* ---- nodes ---- */
@@ -257,10 +353,9 @@ int votesim_on_node(struct votesim *sim, uint32_t nodeid)
 	if (!enter(sim))
 		return VOTESIM_INVALID;
 	if (node_index(sim, nodeid) < 0)
-		return leave(VOTESIM_INVALID);
-	selected = sim;
-	selected_nodeid = nodeid;
-	return leave(VOTESIM_OK);
+		return library_unlock_with(reject(sim));
+	select_node(sim, nodeid);
+	return library_unlock_with(VOTESIM_OK);
 }
 
 struct votesim *simulation_selected(uint32_t *nodeid)
@@ -288,7 +383,10 @@ int votesim_quorate(struct votesim *sim, uint32_t nodeid)
 	if (!enter(sim))
 		return -1;
 	node = node_index(sim, nodeid);
-	return leave(node < 0 ? -1 : peek_info(sim, (uint32_t)node, 0, &info) && info.flags & VQ_INFO_QUORATE);
+	if (node < 0)
+		(void)reject(sim);
+	return library_unlock_with(
+		node < 0 ? -1 : peek_info(sim, (uint32_t)node, 0, &info) && info.flags & VQ_INFO_QUORATE);
 }
 
 static void write_node(struct json *json, const struct votesim *sim, uint32_t node)
@@ -352,7 +450,9 @@ const char *votesim_error(struct votesim *sim)
 
 const char *votesim_notes(struct votesim *sim)
 {
-	return enter(sim) ? leave_with(sim, format_verdicts(session_result(sim->session), false, 0)) : "";
+	return enter(sim)
+		       ? leave_with(sim, format_verdicts(session_result(sim->session), SELECT_OTHER_THAN_FAILURES, 0))
+		       : "";
 }
 
 const char *votesim_scenario(struct votesim *sim)
@@ -362,27 +462,28 @@ const char *votesim_scenario(struct votesim *sim)
 
 int votesim_save(struct votesim *sim, const char *path)
 {
-	FILE *file;
-	bool is_written;
-
 	if (!enter(sim))
 		return VOTESIM_INVALID;
-	file = fopen(path, "we");
-	is_written = file && fputs(open_scenario_text(session_source(sim->session)), file) >= 0;
-	if (file && fclose(file) == 0 && is_written)
-		return leave(VOTESIM_OK);
+	if (!path)
+		return library_unlock_with(reject_null(sim, __func__));
+	if (save_session(sim->session, path))
+		return library_unlock_with(VOTESIM_OK);
 	simulation_error(sim, "%s: %s", path, strerror(errno));
-	return leave(VOTESIM_INVALID);
+	return library_unlock_with(reject(sim));
 }
 
 const char *votesim_trace(struct votesim *sim, size_t *size)
 {
-	const char *trace;
+	const char *trace = "";
 
-	*size = 0;
+	if (size)
+		*size = 0;
 	if (!enter(sim))
-		return "";
-	trace = session_trace(sim->session, size);
+		return trace;
+	if (size)
+		trace = session_trace(sim->session, size);
+	else
+		(void)reject_null(sim, __func__);
 	library_unlock();
 	return trace;
 }

@@ -4,17 +4,22 @@
 
 #include <pthread.h>
 
+#include "sim/library/library_lock.h"
 #include "sim/library/votesim.h"
 #include "sim/stage/api_session.h"
+
+/* Of one call. Periodic events, such as a quorum device's polls, would otherwise keep it waiting forever. */
+#define BLOCK_MAX_NS (3600000 * SCENARIO_MS)
 
 struct votesim {
 	struct api_session *session;
 	unsigned int flags;
-	pthread_t owner; /* the thread that opened it: only its blocking calls advance virtual time */
+	pthread_t owner; /* the thread that opened it */
 	uint32_t failures_reported;
-	bool has_failed;
+	bool is_stuck_reported, is_finished, has_failed;
+	char *misuse;           /* the first error of the test that fails the session, or NULL */
 	char *error, *returned; /* the strings that the caller may hold */
-	struct {                /* of the library call in progress */
+	struct {                /* of the libvotequorum or libquorum call in progress */
 		uint32_t client;
 		enum verb verb;
 		bool has_reply, has_callback;
@@ -25,17 +30,15 @@ struct votesim {
 	} call;
 };
 
-void library_lock(void);
-void library_unlock(void);
-/* Unlocks until another thread has changed a simulation. */
-void library_wait(void);
-
 /* Where new connections go; NULL, after printing an error, if no simulation is open. */
 struct votesim *simulation_selected(uint32_t *nodeid);
-/* session_run(), which also reports errors and failures, and updates the connections. Returns an enum votesim_status. */
-int simulation_run(struct votesim *sim, const char *steps, enum session_until until);
-/* The same for session_wait(). */
+/* session_call(), which also reports errors and failures, and updates the connections. False: the step was rejected. */
+bool simulation_call(struct votesim *sim, const char *step);
+/* The same for session_wait() and session_sleep(). */
 bool simulation_wait(struct votesim *sim, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx);
+bool simulation_sleep(struct votesim *sim, uint64_t until_ns, bool (*done)(void *ctx), void *ctx);
 __attribute__((format(printf, 2, 3))) void simulation_error(struct votesim *sim, const char *format, ...);
+/* The last error fails the session. */
+void simulation_fail(struct votesim *sim);
 
 #endif

@@ -5,9 +5,14 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/yaml_text.h"
-#include "sim/library/connection.h"
+#include "sim/library/client_calls.h"
 
 #define QUOTED_NAME_SIZE (4 * DEVICE_NAME_SIZE + 4)
+
+static struct library_handle handle_of(uint64_t handle)
+{
+	return (struct library_handle){handle, API_VOTEQUORUM};
+}
 
 static void deliver(const struct connection_callbacks *all, uint64_t handle, const struct vq_notification *event,
 		    uint32_t *lists)
@@ -34,32 +39,32 @@ int votequorum_initialize(uint64_t *handle, const struct votequorum_callbacks *c
 
 	if (callbacks)
 		all.votequorum = *callbacks;
-	return connection_open(handle, &all);
+	return client_open(handle, &all);
 }
 
 int votequorum_finalize(uint64_t handle)
 {
-	return connection_close(handle, LIBRARY_VOTEQUORUM);
+	return votesim_private_finalize(handle_of(handle));
 }
 
 int votequorum_dispatch(uint64_t handle, int type)
 {
-	return connection_dispatch(handle, LIBRARY_VOTEQUORUM, type);
+	return votesim_private_dispatch(handle_of(handle), type);
 }
 
 int votequorum_fd_get(uint64_t handle, int *fd)
 {
-	return connection_fd(handle, LIBRARY_VOTEQUORUM, fd);
+	return votesim_private_fd_get(handle_of(handle), fd);
 }
 
 int votequorum_context_get(uint64_t handle, void **context)
 {
-	return connection_get_context(handle, LIBRARY_VOTEQUORUM, context);
+	return votesim_private_context_get(handle_of(handle), context);
 }
 
 int votequorum_context_set(uint64_t handle, void *context)
 {
-	return connection_set_context(handle, LIBRARY_VOTEQUORUM, context);
+	return votesim_private_context_set(handle_of(handle), context);
 }
 
 int votequorum_getinfo(uint64_t handle, unsigned int nodeid, struct abi_info *info)
@@ -68,8 +73,8 @@ int votequorum_getinfo(uint64_t handle, unsigned int nodeid, struct abi_info *in
 	int error;
 
 	if (!info)
-		return VQ_ERR_INVALID_PARAM;
-	error = connection_call(handle, LIBRARY_VOTEQUORUM, VERB_GETINFO, &got, ", of: %u", nodeid);
+		return votesim_private_null(handle_of(handle), "getinfo");
+	error = client_call(handle_of(handle), VERB_GETINFO, &got, ", of: %u", nodeid);
 	if (error != VQ_OK)
 		return error;
 	*info = (struct abi_info){
@@ -81,12 +86,12 @@ int votequorum_getinfo(uint64_t handle, unsigned int nodeid, struct abi_info *in
 
 int votequorum_setexpected(uint64_t handle, unsigned int expected_votes)
 {
-	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_SETEXPECTED, NULL, ", votes: %u", expected_votes);
+	return client_call(handle_of(handle), VERB_SETEXPECTED, NULL, ", votes: %u", expected_votes);
 }
 
 int votequorum_setvotes(uint64_t handle, unsigned int nodeid, unsigned int votes)
 {
-	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_SETVOTES, NULL, ", of: %u, votes: %u", nodeid, votes);
+	return client_call(handle_of(handle), VERB_SETVOTES, NULL, ", of: %u, votes: %u", nodeid, votes);
 }
 
 int votequorum_trackstart(uint64_t handle, uint64_t context, unsigned int flags)
@@ -102,13 +107,13 @@ int votequorum_trackstart(uint64_t handle, uint64_t context, unsigned int flags)
 	char number[16];
 
 	(void)snprintf(number, sizeof number, "%u", flags);
-	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_TRACKSTART, NULL, ", flags: %s, context: %" PRIu64,
-			       flags < 8 ? names[flags] : number, context);
+	return client_call(handle_of(handle), VERB_TRACKSTART, NULL, ", flags: %s, context: %" PRIu64,
+			   flags < 8 ? names[flags] : number, context);
 }
 
 int votequorum_trackstop(uint64_t handle)
 {
-	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_TRACKSTOP, NULL, "%s", "");
+	return client_call(handle_of(handle), VERB_TRACKSTOP, NULL, "%s", "");
 }
 
 /* The library rejects a name that is missing or too long just as it rejects an empty one. */
@@ -126,39 +131,37 @@ int votequorum_qdevice_register(uint64_t handle, const char *name)
 {
 	char quoted[QUOTED_NAME_SIZE];
 
-	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_REGISTER, NULL, ", name: %s",
-			       quote(name, quoted));
+	return client_call(handle_of(handle), VERB_QDEVICE_REGISTER, NULL, ", name: %s", quote(name, quoted));
 }
 
 int votequorum_qdevice_unregister(uint64_t handle, const char *name)
 {
 	char quoted[QUOTED_NAME_SIZE];
 
-	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_UNREGISTER, NULL, ", name: %s",
-			       quote(name, quoted));
+	return client_call(handle_of(handle), VERB_QDEVICE_UNREGISTER, NULL, ", name: %s", quote(name, quoted));
 }
 
 int votequorum_qdevice_update(uint64_t handle, const char *old_name, const char *new_name)
 {
 	char old_quoted[QUOTED_NAME_SIZE], new_quoted[QUOTED_NAME_SIZE];
 
-	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_UPDATE, NULL, ", name: %s, new_name: %s",
-			       quote(old_name, old_quoted), quote(new_name, new_quoted));
+	return client_call(handle_of(handle), VERB_QDEVICE_UPDATE, NULL, ", name: %s, new_name: %s",
+			   quote(old_name, old_quoted), quote(new_name, new_quoted));
 }
 
 int votequorum_qdevice_poll(uint64_t handle, const char *name, unsigned int cast_vote, struct abi_ring_id ring)
 {
 	char quoted[QUOTED_NAME_SIZE];
 
-	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_POLL, NULL,
-			       ", name: %s, cast_vote: %s, ring: {nodeid: %u, seq: %" PRIu64 "}", quote(name, quoted),
-			       cast_vote ? "true" : "false", ring.nodeid, ring.seq);
+	return client_call(handle_of(handle), VERB_QDEVICE_POLL, NULL,
+			   ", name: %s, cast_vote: %s, ring: {nodeid: %u, seq: %" PRIu64 "}", quote(name, quoted),
+			   cast_vote ? "true" : "false", ring.nodeid, ring.seq);
 }
 
 int votequorum_qdevice_master_wins(uint64_t handle, const char *name, unsigned int allow)
 {
 	char quoted[QUOTED_NAME_SIZE];
 
-	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_MASTER_WINS, NULL, ", name: %s, allow: %s",
-			       quote(name, quoted), allow ? "true" : "false");
+	return client_call(handle_of(handle), VERB_QDEVICE_MASTER_WINS, NULL, ", name: %s, allow: %s",
+			   quote(name, quoted), allow ? "true" : "false");
 }

@@ -4,7 +4,7 @@
  * The library also exports the functions of libvotequorum and libquorum. Link it instead of those, and the code under test
  * talks to a simulated node, in one ordinary process and in virtual time. Between its calls, the test injects faults:
  *
- *     struct votesim *sim = votesim_open("cluster: {nodes: 3}");
+ *     struct votesim *sim = votesim_open("{strict: true, cluster: {nodes: 3}}");
  *     votesim_step(sim, "start: all");
  *     votesim_on_node(sim, 3);
  *     votequorum_initialize(&handle, &callbacks);
@@ -12,6 +12,9 @@
  *     votesim_step(sim, "partition: [[1, 2], [3]]");
  *     votequorum_dispatch(handle, CS_DISPATCH_ALL);
  *     assert_int_equal(votesim_close(sim), 0);
+ *
+ * Two optional libraries extend it: votesim-services has libcmap, libcfg and libcpg, and with votesim-time the sleeps, polls
+ * and clocks of the process follow virtual time.
  *
  * Steps are written as in a scenario file: see votesim-scenario(5). Errors and failures are printed to standard error.
  * All functions are thread-safe. A returned string is valid until the next call for the same simulation.
@@ -37,16 +40,19 @@ enum votesim_status {
 
 /*
  * Creates a simulation with every node down, and makes its first node the one that clients connect to. `scenario` is a
- * scenario in YAML, of which only `cluster` is required; any steps in it are run. Returns NULL on error.
+ * scenario in YAML, of which only `cluster` is required; any steps in it are run. With `strict: true`, a rejected step
+ * or a warning makes votesim_close() fail. Returns NULL on error.
  */
 struct votesim *votesim_open(const char *scenario);
 
-#define VOTESIM_QUIET 1u /* print nothing: the caller reads votesim_error() */
+#define VOTESIM_QUIET 1u       /* print nothing: the caller reads votesim_error() */
+#define VOTESIM_NO_SCHEDULE 2u /* votesim_begin() lets time pass until the last of its steps has started */
 struct votesim *votesim_open_flags(const char *scenario, unsigned int flags);
 
 /*
  * Runs the final checks, and frees the simulation. Returns VOTESIM_FAILED if any expectation or rule has failed since it was
- * opened. Handles that are still open then return CS_ERR_LIBRARY, as if their daemon had died.
+ * opened. Handles that are still open then return CS_ERR_LIBRARY, as if their daemon had died. If $VOTESIM_SAVE names a
+ * directory, the session is saved there as a scenario.
  */
 int votesim_close(struct votesim *sim);
 
@@ -61,8 +67,14 @@ int votesim_stepf(struct votesim *sim, const char *format, ...);
  * Starts a step, and returns before any virtual time has passed. Library calls then happen in the middle of the change, and
  * a blocking dispatch advances time to the next callback. The next step may use `after`, `at` or `settle: false`; by default
  * it waits for the cluster to settle. The `expect` of a begun step is checked when the next step or library call starts.
+ *
+ * A step with `after` or `at`, and the rest of a list, is scheduled: it starts when virtual time gets there. votesim_step()
+ * and votesim_close() first run what is still scheduled.
  */
 int votesim_begin(struct votesim *sim, const char *step);
+
+/* Lets virtual time pass, but returns early when a client has a new callback or reply, or has lost its daemon. */
+int votesim_advance(struct votesim *sim, uint64_t duration_ns);
 
 /* Later calls of votequorum_initialize() and quorum_initialize(), in any thread, connect to this node of this simulation. */
 int votesim_on_node(struct votesim *sim, uint32_t nodeid);
@@ -96,6 +108,9 @@ const char *votesim_nodes(struct votesim *sim);
 
 /* The final checks of votesim_close(), without freeing the simulation. No step can follow. */
 int votesim_finish(struct votesim *sim);
+
+/* Frees the simulation without checking or saving it. */
+void votesim_discard(struct votesim *sim);
 
 /* The hazards, warnings and notes that `votesim run` would print. Complete after votesim_finish(). */
 const char *votesim_notes(struct votesim *sim);

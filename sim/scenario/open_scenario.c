@@ -2,7 +2,6 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/base/yaml_text.h"
 #include "sim/scenario/read_repeat.h"
 #include "sim/scenario/tree_text.h"
 
@@ -44,80 +43,6 @@ static void append_text(struct open_scenario *open, const char *text)
 	open->size += size;
 	for (const char *at = text; (at = strchr(at, '\n')); at++)
 		open->lines++;
-}
-
-struct yaml_input {
-	struct reading *reading;
-	const char *text;
-	struct tree_stream *stream;
-	struct tree *tree;
-};
-
-static void read_only_document(void *context)
-{
-	struct yaml_input *document = context;
-	const struct tree *second;
-
-	document->stream = tree_open(document->reading, document->text, strlen(document->text));
-	document->tree = tree_next(document->stream);
-	if (!document->tree)
-		mistake(document->reading, (struct position){1, 1}, "the text is empty");
-	if ((second = tree_next(document->stream)))
-		mistake(document->reading, second->at, "a second YAML document: pass one at a time");
-}
-
-/* NULL on error. */
-static struct tree *parse_yaml(struct reading *reading, const char *text)
-{
-	struct yaml_input document = {reading, text, NULL, NULL};
-
-	(void)attempt(reading, read_only_document, &document);
-	if (document.stream)
-		tree_close(document.stream);
-	return reading->failed ? NULL : document.tree;
-}
-
-static struct reading new_reading(const char *path, char *error)
-{
-	return (struct reading){.path = path, .variant = "", .message = error, .message_size = OPEN_ERROR_MAX};
-}
-
-static void write_duration(FILE *to, const char *prefix, const char *key, uint64_t ns)
-{
-	fputs(prefix, to);
-	yaml_duration(&(struct yaml){.to = to}, key, ns);
-	fputc('\n', to);
-}
-
-static void write_step(FILE *to, const struct tree *step, const struct step_timing *timing)
-{
-	static const char *const timing_keys[] = {"at", "after", "settle", NULL}, *const no_keys[] = {NULL};
-
-	if (timing && timing->has_wait)
-		write_duration(to, "  - ", "wait", timing->wait_ns);
-	if (step->kind == TREE_MAP && step->count) {
-		tree_write_keys(to, step, "  - ", "    ", timing ? timing_keys : no_keys);
-	} else {
-		fputs("  - ", to);
-		tree_write(to, step);
-		fputs(timing ? ":\n" : "\n", to); /* a valid step: `heal` */
-	}
-	if (timing && timing->has_after)
-		write_duration(to, "    ", "after", timing->after_ns);
-	if (timing && timing->settle == timing->has_after)
-		fprintf(to, "    settle: %s\n", timing->settle ? "true" : "false");
-}
-
-/* As items of the list `steps`; the caller frees the text. */
-static char *format_steps(const struct tree *steps, const struct step_timing *timing)
-{
-	const bool is_list = steps->kind == TREE_LIST && steps->count;
-	struct text_stream stream;
-	FILE *to = text_open(&stream);
-
-	for (uint32_t i = 0; i < (is_list ? steps->count : 1); i++)
-		write_step(to, is_list ? steps->items[i] : steps, i ? NULL : timing);
-	return text_close(&stream);
 }
 
 static char *format_head(const struct tree *head)
@@ -217,8 +142,8 @@ static struct open_parser *parser_new(const char *text, char *error)
 	struct open_parser *parser = allocate(1, sizeof *parser);
 	struct parse_job job = {parser, NULL};
 
-	parser->reader.reading = new_reading(OPEN_SCENARIO_PATH, error);
-	job.tree = parse_yaml(&parser->reader.reading, text);
+	parser->reader.reading = step_text_reading(OPEN_SCENARIO_PATH, error);
+	job.tree = step_text_parse(&parser->reader.reading, text);
 	if (job.tree)
 		(void)attempt(&parser->reader.reading, read_head_and_steps, &job);
 	if (!parser->reader.reading.failed)
@@ -227,7 +152,7 @@ static struct open_parser *parser_new(const char *text, char *error)
 	return NULL;
 }
 
-/* format_steps() writes no aliases, so each value is visited once. */
+/* step_text_format() writes no aliases, so each value is visited once. */
 static void shift_lines(const struct tree *tree, uint32_t lines)
 {
 	((struct tree *)(uintptr_t)tree)->at.line += lines;
@@ -260,7 +185,7 @@ static bool parser_append(struct open_parser *parser, const char *steps, uint32_
 	struct parse_job job = {parser, NULL};
 
 	reading->message = error;
-	job.tree = parse_yaml(reading, steps);
+	job.tree = step_text_parse(reading, steps);
 	if (job.tree && attempt(reading, copy_node_state, &parser->reader)) {
 		shift_lines(job.tree, lines_before);
 		(void)attempt(reading, read_more_steps, &job);
@@ -339,9 +264,9 @@ static void quote_rejected(char *error, const char *steps)
 bool open_scenario_append(struct open_scenario *open, const char *steps, const struct step_timing *timing,
 			  char error[OPEN_ERROR_MAX])
 {
-	struct reading reading = new_reading("step", error);
-	const struct tree *tree = parse_yaml(&reading, steps);
-	char *text = tree ? format_steps(tree, timing) : NULL;
+	struct reading reading = step_text_reading("step", error);
+	const struct tree *tree = step_text_parse(&reading, steps);
+	char *text = tree ? step_text_format(tree, timing) : NULL;
 	const bool parses_all = tree && may_add_nodes(&open->parser->scenario, tree);
 	bool is_valid;
 
@@ -373,8 +298,8 @@ bool open_scenario_append(struct open_scenario *open, const char *steps, const s
 
 struct open_scenario *open_scenario_new(const char *text, char **steps, char error[OPEN_ERROR_MAX])
 {
-	struct reading reading = new_reading(OPEN_SCENARIO_PATH, error);
-	const struct tree *tree = parse_yaml(&reading, text);
+	struct reading reading = step_text_reading(OPEN_SCENARIO_PATH, error);
+	const struct tree *tree = step_text_parse(&reading, text);
 	struct open_scenario *open = allocate(1, sizeof *open);
 
 	*steps = NULL;
@@ -398,7 +323,7 @@ struct open_scenario *open_scenario_new(const char *text, char **steps, char err
 		}
 	}
 	if (open->parser && tree_get(tree, "steps") && !tree_is_null(tree_get(tree, "steps")))
-		*steps = format_steps(tree_get(tree, "steps"), NULL);
+		*steps = step_text_format(tree_get(tree, "steps"), NULL);
 	arena_free(reading.arena.blocks);
 	if (open->parser)
 		return open;

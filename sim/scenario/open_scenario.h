@@ -6,20 +6,11 @@
 #define SIM_SCENARIO_OPEN_SCENARIO_H
 
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/step_text.h"
 
 #define OPEN_SCENARIO_PATH "session.yaml"
-#define OPEN_ERROR_MAX 2048u
 
 struct open_scenario;
-
-/* Replaces the `at`, `after` and `settle` of the first of some steps. */
-struct step_timing {
-	bool has_wait; /* a `wait` step is inserted before it */
-	uint64_t wait_ns;
-	bool has_after;
-	uint64_t after_ns;
-	bool settle;
-};
 
 /* `text` needs only a `cluster`. Its steps, if any, are returned in *steps for the caller to append and free. NULL on error. */
 struct open_scenario *open_scenario_new(const char *text, char **steps, char error[OPEN_ERROR_MAX]);

@@ -1,6 +1,6 @@
 /*
  * A run that is driven step by step, by a test instead of a file. It is always equivalent to the scenario of its steps so far:
- * running session_text() gives the same trace.
+ * running its text gives the same trace.
  */
 #ifndef SIM_STAGE_API_SESSION_H
 #define SIM_STAGE_API_SESSION_H
@@ -20,12 +20,26 @@ struct api_session *session_open(const char *text, struct observer observer, cha
 				 char error[OPEN_ERROR_MAX]);
 void session_close(struct api_session *session);
 
-/* Runs one step or a list of steps. False: they were rejected, and nothing has changed. */
+/*
+ * Runs what is scheduled, then one step or a list of steps. A step with `during` is treated as a library
+ * call instead. False: the steps were rejected, and nothing has changed.
+ */
 bool session_run(struct api_session *session, const char *steps, enum session_until until,
 		 char error[OPEN_ERROR_MAX]);
-/* Advances virtual time until done() holds. False if no event is left, or after the deadline. */
+/* Starts those of the steps that are due, and schedules the others. */
+bool session_begin(struct api_session *session, const char *steps, char error[OPEN_ERROR_MAX]);
+/* Runs the step of a library call now, even in the middle of a change. */
+bool session_call(struct api_session *session, const char *step, char error[OPEN_ERROR_MAX]);
+/* Runs events and scheduled steps until done() holds. False if none is left before the deadline. */
 bool session_wait(struct api_session *session, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx);
-/* Ends the run, with its final checks. No step can follow. */
+/* The same, but the clock then runs on until that time. */
+bool session_sleep(struct api_session *session, uint64_t until_ns, bool (*done)(void *ctx), void *ctx);
+/* Why a scheduled step was rejected when it was due, or NULL. The caller frees it. */
+char *session_take_error(struct api_session *session);
+/* Passes on what the services have sent to the connections of `ipc` steps since the last call. */
+void session_take_outputs(struct api_session *session, void (*take)(void *ctx, const struct outgoing *output),
+			  void *ctx);
+/* Runs what is scheduled, and ends the run with its final checks. No step can follow. */
 void session_finish(struct api_session *session);
 
 uint64_t session_now_ns(const struct api_session *session);

@@ -1,4 +1,5 @@
 # `make check` runs the tests; `make coverage` also writes gcov's report for guard.c to coverage.html.
+# `make flag-coverage` reports which tracking flags the tests exercise, and fails below FLAGS_MIN percent.
 # Needs votesim, and Debian's libvotequorum-dev, libcmocka-dev, pkg-config and gcovr. STATIC=1 links libvotesim statically.
 CFLAGS = -g -Wall -Wextra --coverage
 VOTESIM_CFLAGS = $(shell pkg-config --cflags votesim)
@@ -7,6 +8,8 @@ VOTESIM_LIBS = $(if $(STATIC),$(VOTESIM_LIBDIR)/libvotesim.a -lyaml,$(shell pkg-
 CPPFLAGS = $(VOTESIM_CFLAGS)
 LDFLAGS = --coverage
 LDLIBS = $(VOTESIM_LIBS) -lcmocka
+FLAGS_MIN = 10
+VOTESIM = votesim
 
 check: test_guard
 	rm -f *.gcda
@@ -15,10 +18,15 @@ check: test_guard
 coverage: check
 	gcovr --filter guard.c --print-summary --html-details coverage.html
 
+flag-coverage: test_guard
+	rm -rf sessions
+	VOTESIM_SAVE=sessions ./test_guard
+	$(VOTESIM) run -q --coverage flags --coverage-min flags=$(FLAGS_MIN) sessions
+
 test_guard: test_guard.o guard.o
 test_guard.o guard.o: guard.h
 
 clean:
-	rm -f test_guard *.o *.gcda *.gcno coverage.*
+	rm -rf test_guard *.o *.gcda *.gcno coverage.* sessions flags
 
-.PHONY: check coverage clean
+.PHONY: check coverage flag-coverage clean

@@ -10,11 +10,11 @@
 
 static int start_cluster(void **state)
 {
-	*state = votesim_open("cluster: {nodes: 3}");
+	*state = votesim_open("{strict: true, cluster: {nodes: 3}}");
 	return votesim_step(*state, "start: all") || votesim_on_node(*state, 3);
 }
 
-/* Fails the test if a callback broke one of votequorum's rules. */
+/* Fails the test if a callback broke one of votequorum's rules, a step was rejected, or a fault was never used. */
 static int close_cluster(void **state)
 {
 	return votesim_close(*state);

@@ -19,7 +19,7 @@ def functions(*headers):
 
 
 def public_names():
-    return functions("sim/library/votesim.h", "sim/library/corosync_abi.h")
+    return functions("sim/library/votesim.h", "sim/library/corosync_abi.h", "sim/library/companions.h") | {"getsockopt"}
 
 
 def exported(library):
@@ -73,3 +73,12 @@ def test_the_example_fails_exactly_if_its_code_ignores_a_loss_of_quorum(headers,
     done = subprocess.run(["make", "check", *FLAGS], cwd=example, env={**os.environ, "MAKEFLAGS": ""}, capture_output=True, text=True)
     output = done.stdout + done.stderr
     assert (done.returncode != 0, "[  FAILED  ] stops_writing_in_a_minority" in output) == (ignores_loss_of_quorum,) * 2, output
+
+
+@pytest.mark.needs("corosync's headers")
+def test_one_command_gives_the_flag_coverage_of_the_example_and_applies_a_threshold(headers, program, tmp_path):
+    example = shutil.copytree(f"{ROOT}/harness/examples/cmocka", tmp_path / "example")
+    for minimum, passes in (([], True), (["FLAGS_MIN=90"], False)):
+        done = subprocess.run(["make", "flag-coverage", f"VOTESIM={os.path.abspath(program)}", *FLAGS, *minimum], cwd=example,
+                              env={**os.environ, "MAKEFLAGS": ""}, capture_output=True, text=True)
+        assert (done.returncode == 0) == passes and "3 runs of 3 files: all passed" in done.stdout, done.stdout + done.stderr

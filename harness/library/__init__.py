@@ -1,0 +1,1 @@
+"""Programs that test libvotesim-services and libvotesim-time."""

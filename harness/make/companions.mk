@@ -1,0 +1,31 @@
+# libvotesim-services and libvotesim-time. They are shared only: they must take precedence over the libraries of the code under test.
+
+COMPANIONS = services time
+companion_files = $(foreach name,$(COMPANIONS),$1/libvotesim-$(name).so $1/libvotesim-$(name).so.0)
+COMPANION_OBJECTS = $(patsubst %.c,$(BUILD)/pic/%.o,$(COMPANION_SOURCES))
+
+library: $(call companion_files,$(BUILD)/lib)
+$(COMPANION_OBJECTS): PIC_FLAGS = -std=c17 -g -Wconversion -fexceptions $(CPPFLAGS)
+$(BUILD)/lib/libvotesim-services.so.0: $(filter $(BUILD)/pic/sim/library/services/%,$(COMPANION_OBJECTS))
+$(BUILD)/lib/libvotesim-time.so.0: $(filter $(BUILD)/pic/sim/library/time/%,$(COMPANION_OBJECTS)) sim/library/time/versions.map
+$(BUILD)/lib/libvotesim-%.so.0: $(BUILD)/lib/$(SONAME)
+	$(call say,LINK)$(CC) $(LDFLAGS) -shared -Wl,-soname,$(@F),-z,now,-rpath,'$$ORIGIN' -o $@ \
+		$(patsubst %,-Wl$(comma)--version-script=%,$(filter %.map,$^)) $(filter %.o,$^) $<
+$(BUILD)/lib/libvotesim-%.so: $(BUILD)/lib/libvotesim-%.so.0
+	@ln -sf $(<F) $@
+
+install: install-companions
+install-companions: release
+	$(quiet)$(INSTALL) -d $(call to, $(pkgconfigdir))
+	$(quiet)for name in $(COMPANIONS:%=votesim-%); do \
+		$(INSTALL) -D -m 644 $(RELEASE)/lib/lib$$name.so.0 $(call to, $(libdir))/lib$$name.so.0 && \
+		ln -sf lib$$name.so.0 $(call to, $(libdir))/lib$$name.so && \
+		$(FILL_IN) $(PACKAGING)/$$name.pc.in > $(call to, $(pkgconfigdir))/$$name.pc || exit; \
+	done
+
+uninstall: uninstall-companions
+uninstall-companions:
+	$(quiet)rm -f $(call companion_files,$(call to, $(libdir))) $(COMPANIONS:%=$(call to, $(pkgconfigdir))/votesim-%.pc)
+
+.PHONY: install-companions uninstall-companions
+-include $(COMPANION_OBJECTS:.o=.d)

@@ -1,0 +1,100 @@
+#include "sim/library/session_end.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/base/xxhash.h"
+#include "sim/report/words/verdicts.h"
+
+#define REPRODUCE \
+	"save the session as " OPEN_SCENARIO_PATH " (votesim_save), then: votesim run -v " OPEN_SCENARIO_PATH
+
+static bool is_selected(const struct verdict *verdict, enum verdict_selection selection)
+{
+	return selection == SELECT_WARNINGS ? verdict->kind == VERDICT_WARNING
+					    : verdict_fails(verdict) == (selection == SELECT_FAILURES);
+}
+
+char *format_verdicts(const struct run_result *result, enum verdict_selection selection, uint32_t skipped)
+{
+	struct verdicts printer = {.quiet = selection == SELECT_FAILURES, .again = REPRODUCE};
+	struct text_stream stream;
+
+	printer.out = printer.err = text_open(&stream);
+	for (uint32_t i = 0, seen = 0; i < result->verdict_count; i++)
+		if (is_selected(&result->verdicts[i], selection) && seen++ >= skipped)
+			verdicts_print_one(&printer, result, &result->verdicts[i]);
+	if (selection == SELECT_FAILURES && result->stuck)
+		verdicts_print_stuck(&printer, result);
+	text_close(&stream);
+	if (stream.size)
+		stream.text[stream.size - 1] = '\0';
+	return stream.text;
+}
+
+/*
+ * While the session ran, it knew neither the errors that its calls would return nor the steps that would expect a hazard. Its
+ * text has both, so a run of that decides.
+ */
+char *format_warnings(struct api_session *session)
+{
+	const char *text = open_scenario_text(session_source(session));
+	const struct run_result *so_far = session_result(session);
+	const bool strict = session_scenario(session)->strict;
+	char message[OPEN_ERROR_MAX], *warnings;
+	struct scenario_set set;
+	struct run_result result;
+
+	if (!so_far->warnings && !(strict && so_far->hazards))
+		return NULL;
+	if (scenario_parse(text, strlen(text), OPEN_SCENARIO_PATH, &set, message, sizeof message) != 0)
+		return text_copy(message);
+	run_scenario(set.scenarios, &(struct run_options){0}, &result);
+	warnings = format_verdicts(&result, strict ? SELECT_FAILURES : SELECT_WARNINGS, 0);
+	run_result_free(&result);
+	scenario_free(&set);
+	return warnings;
+}
+
+bool save_session(struct api_session *session, const char *path)
+{
+	FILE *file = fopen(path, "we");
+	const bool is_written = file && fputs(open_scenario_text(session_source(session)), file) >= 0;
+
+	return file && fclose(file) == 0 && is_written;
+}
+
+/* An error shows when the file is opened. */
+static void make_parents(char *path)
+{
+	for (char *slash = path; (slash = strchr(slash + 1, '/'));) {
+		*slash = '\0';
+		(void)mkdir(path, 0777);
+		*slash = '/';
+	}
+}
+
+/* Tests that run in parallel may save the same session, hence the temporary file. */
+bool save_session_in(struct api_session *session, const char *directory)
+{
+	const char *text = open_scenario_text(session_source(session));
+	char *path = text_format("%s/session-%016" PRIx64 ".yaml", directory,
+				 (uint64_t)XXH3_128bits(text, strlen(text)).low64);
+	char *temporary = text_format("%s.%d", path, (int)getpid());
+	bool is_saved;
+	int error;
+
+	make_parents(path);
+	is_saved = save_session(session, temporary) && rename(temporary, path) == 0;
+	error = errno;
+	if (!is_saved)
+		(void)unlink(temporary);
+	free(temporary);
+	free(path);
+	errno = error;
+	return is_saved;
+}
