@@ -10,6 +10,7 @@ Steps and their keys are those of votesim-scenario(5). With pytest, use the fixt
 """
 
 from .client import Client as Client  # noqa: F401
+from .clock import VirtualTime as VirtualTime  # noqa: F401
 from .cluster import Cluster as Cluster  # noqa: F401
 from .constants import *  # noqa: F401, F403
 from .exceptions import CallError as CallError, CheckFailed as CheckFailed, InputError as InputError  # noqa: F401

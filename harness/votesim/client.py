@@ -115,7 +115,7 @@ class Client:
         return self._call("qdevice_master_wins", keys, name=name, allow=allow)
 
     def fault(self, error: int | str, call: str | None = None, **keys: Any) -> None:
-        """Makes the next call, or the next one of this name, fail with a transport error."""
+        """Makes the next call, or the next one of this name, fail with a transport error. Key: times."""
         self._call("fault", keys, error=error, call=call)
 
     def kill(self, **keys: Any) -> None:

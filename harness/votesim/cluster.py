@@ -3,15 +3,18 @@
 import collections
 import contextlib
 import dataclasses
+import datetime
+import functools
 import inspect
 import itertools
 import os
 import pathlib
 import re
+import threading
 import traceback
 import warnings
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any
+from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from . import program
 from .client import Client, Node
@@ -29,6 +32,10 @@ CLIENT_OPTIONS = ("dispatch", "callbacks", "slow", "in_callback", "library", "mo
 CALLS_WITH_VALUE = ("getinfo", "getquorate", "context_get")
 # A test has assertions of its own, and a generated one often has steps without effect.
 UNWANTED_NOTES = ("no callback", "no effect")
+TIMING_KEYS = ("at", "after", "settle", "during", "begin")
+HOUR_NS = 3600 * 10**9
+Parameters = ParamSpec("Parameters")
+Result = TypeVar("Result")
 
 
 @dataclasses.dataclass
@@ -38,7 +45,9 @@ class Defaults:
     seed: int | str | None = None
     real: program.Real = False
     strict: bool = False
+    on_open: Callable[["Cluster"], None] | None = None
     on_step: Callable[["Cluster"], None] | None = None
+    on_close: Callable[["Cluster"], None] | None = None
 
 
 defaults = Defaults()
@@ -51,8 +60,16 @@ def _warn(note: str) -> None:
     warnings.warn(note, VotesimWarning, stacklevel=1 + len(list(inside)))
 
 
+def _locked(method: Callable[Concatenate["Cluster", Parameters], Result]) -> Callable[Concatenate["Cluster", Parameters], Result]:
+    @functools.wraps(method)
+    def with_lock(self: "Cluster", /, *arguments: Parameters.args, **keys: Parameters.kwargs) -> Result:
+        with self._lock:
+            return method(self, *arguments, **keys)
+    return with_lock
+
+
 class Cluster(Verbs):
-    """A cluster in virtual time, with every node down. Use it as a context manager, or call close().
+    """A cluster in virtual time, with every node down. Use it as a context manager, or call close(). Threads may share it.
 
     Keywords are the keys under `cluster:` in a scenario (nodes, quorum, corosync_conf, ...), and the top-level keys scenario,
     description, tags, findings, choices, totem, network and always.
@@ -69,6 +86,8 @@ class Cluster(Verbs):
         self.strict = defaults.strict if strict is None else strict
         self.failures: list[str] = []  # the verdicts that were raised
         self.notes: list[str] = []  # the hazards and warnings that were issued
+        self._lock = threading.RLock()
+        self._calls_interject = False  # library calls happen at once, as in C, instead of waiting for the cluster to settle
         self._groups = keys.get("groups") or {}
         self._clients: dict[tuple[int, str], Client] = {}
         self._undelivered: collections.deque[tuple[Handler, Callback]] = collections.deque()
@@ -82,20 +101,43 @@ class Cluster(Verbs):
         head["cluster"] = {key: value for key, value in {"nodes": nodes, **keys}.items() if value is not None}
         text = flow({key: value for key, value in head.items() if value is not None})
         self._session = RealSession(text, self.real) if self.real else Session(text)
+        if defaults.on_open:
+            defaults.on_open(self)
 
     def __repr__(self) -> str:
         return f"<votesim.Cluster, {'real' if self.real else 'simulated'}{', closed' if self.closed else ''}>"
 
     # ---- steps ----
 
+    @_locked
     def step(self, step: str | Mapping[str, Any] | Iterable[Mapping[str, Any] | str], *, begin: bool = False) -> None:
         """Runs a step or a list of steps, given as YAML text or as Python values. A library call in it never raises CallError."""
         self._run(step if isinstance(step, str) else flow(step), begin)
         self._call_handlers()
 
     def begin(self, step: str | Mapping[str, Any]) -> None:
-        """Starts a step, and returns before any virtual time has passed. The next step may use after, at or settle=False."""
+        """Starts a step, and returns before any virtual time has passed. The next step may use after, at or settle=False.
+
+        A step with after or at, and the rest of a list, is scheduled: it starts when virtual time gets there.
+        """
         self.step(step, begin=True)
+
+    def advance(self, time: float | datetime.timedelta) -> None:
+        """Lets exactly this many seconds pass, settled or not. Scheduled steps start, and each on_callback runs at its time."""
+        end_ns = self.now_ns + round((time.total_seconds() if isinstance(time, datetime.timedelta) else time) * 10**9)
+        while (left_ns := end_ns - self.now_ns) > 0:
+            self._advance_to_event(left_ns)
+
+    @_locked
+    def _advance_to_event(self, limit_ns: int) -> None:
+        failures = self._open_session().advance(min(limit_ns, 24 * HOUR_NS))
+        self._is_checked = False
+        self._raise_new(failures)
+        before, self._calls_interject = self._calls_interject, True
+        try:
+            self._call_handlers()
+        finally:
+            self._calls_interject = before
 
     def expect(self, **expectations: Any) -> None:
         """Checks the keys of an `expect`: expect(quorate={3: False})."""
@@ -123,15 +165,18 @@ class Cluster(Verbs):
     def _run_verb(self, verb: str, value: object, keys: dict[str, Any]) -> None:
         if unknown := [key for key in keys if key not in STEP_KEYS]:
             raise InputError(f"{verb}() has no keyword {unknown[0]!r}: those of a step are {', '.join(STEP_KEYS)}")
-        timed = {key: duration(item) if key in ("at", "after") else item for key, item in keys.items() if key != "begin" and item is not None}
+        timed = {key.rstrip("_"): duration(item) if key in ("at", "after", "for", "for_") else item
+                 for key, item in keys.items() if key != "begin" and item is not None}
         self._run(flow({verb: value, **timed}), bool(keys.get("begin")))
 
+    @_locked
     def _verb(self, verb: str, value: object, keys: dict[str, Any]) -> None:
         self._run_verb(verb, value, keys)
         self._call_handlers()
 
     # ---- clients ----
 
+    @_locked
     def client(self, node: Node, name: str = "client") -> Client:
         """The client of this name, such as one that a raw step created. Its first call connects it."""
         self._read_events()
@@ -144,6 +189,7 @@ class Cluster(Verbs):
             self._clients[nodeid, name] = Client(self, nodeid, name)
         return self._clients[nodeid, name]
 
+    @_locked
     def _read_events(self) -> None:
         for event in [] if self.closed else self._session.new_events():
             if "callback" in event:
@@ -169,6 +215,7 @@ class Cluster(Verbs):
             finally:
                 self._in_handler = False
 
+    @_locked
     def _call(self, verb: str, node: Nodes, client: str | Client | None, keys: dict[str, Any], **arguments: Any) -> Any:
         nodeids = self._node_list(node)
         if isinstance(client, Client):
@@ -182,8 +229,12 @@ class Cluster(Verbs):
         arguments |= {key: keys.pop(key) for key in list(keys) if key not in STEP_KEYS}
         self._read_events()
         known = {nodeid: len(self._clients[nodeid, name]._replies) for nodeid in nodeids if (nodeid, name) in self._clients}
-        self._run_verb(verb, {"node": nodeids[0] if len(nodeids) == 1 else nodeids, "client": name, **arguments}, keys)
+        named = {} if verb == "fault" and client is None else {"client": name}  # without a name, it is for any default client
+        interjects = self._calls_interject and not any(key in keys for key in TIMING_KEYS)
+        self._run_verb(verb, {"node": nodeids[0] if len(nodeids) == 1 else nodeids, **named, **arguments}, keys | {"during": True} if interjects else keys)
         self._read_events()
+        if interjects and verb not in ("fault", "kill", "dispatch"):
+            self._await_replies(name, {nodeid: known.get(nodeid, 0) for nodeid in nodeids}, verb)
         results = []
         for nodeid in nodeids:
             target = self._client(nodeid, name)
@@ -193,6 +244,14 @@ class Cluster(Verbs):
             results.append(self._result(verb, target, target._replies[known.get(nodeid, 0):], keys.get("expect")))
         self._call_handlers()
         return results[0]
+
+    def _await_replies(self, name: str, known: dict[int, int], verb: str) -> None:
+        end_ns = self.now_ns + HOUR_NS
+        for nodeid, count in known.items():
+            replies = self._client(nodeid, name)._replies
+            while self.now_ns < end_ns and not any(reply.call == verb or reply.error != Error.OK for reply in replies[count:]):
+                self._raise_new(self._session.advance(end_ns - self.now_ns))
+                self._read_events()
 
     def _result(self, verb: str, client: Client, replies: list[Reply], expect: object) -> Any:
         # A call first connects its client. If that fails, the call itself is not made.
@@ -218,6 +277,7 @@ class Cluster(Verbs):
         names = itertools.chain(["client"], (f"client{number}" for number in itertools.count(2)))
         return next(name for name in names if all(is_free(self._clients.get((nodeid, name))) for nodeid in nodeids))
 
+    @_locked
     def _connect(self, verb: str, node: Nodes, client: str | Client | None, on_callback: Handler | None, keys: dict[str, Any], **arguments: Any) -> Any:
         is_one = isinstance(node, (int, str)) and node != "all" and node not in self._groups
         nodeids = self._node_list(node)
@@ -255,6 +315,7 @@ class Cluster(Verbs):
 
     # ---- state: reading it is no step, and takes no virtual time ----
 
+    @_locked
     def _node_id(self, node: Node) -> int:
         if isinstance(node, bool) or not isinstance(node, (int, str)):
             raise InputError(f"expected the id or the name of one node, not {node!r}")
@@ -276,21 +337,26 @@ class Cluster(Verbs):
         return sorted(nodeid for node in nodes for nodeid in self._node_list(node))
 
     @property
+    @_locked
     def nodes(self) -> list[int]:
         """The ids of all nodes, up or down."""
         return sorted(self._open_session().names())
 
+    @_locked
     def is_up(self, node: Node) -> bool:
         return bool(self._open_session().nodes()[self._node_id(node)]["up"])
 
+    @_locked
     def quorate(self, node: Node) -> bool:
         """False also if the node is down."""
         return self._open_session().quorate(self._node_id(node))
 
+    @_locked
     def members(self, node: Node) -> list[int]:
         """The sorted ids of the members that this node sees; empty if it is down."""
         return sorted(self._open_session().nodes()[self._node_id(node)]["members"])
 
+    @_locked
     def info(self, node: Node) -> Info:
         """What getinfo would return on this node. Raises CallError if the node is down."""
         event = self._open_session().info(self._node_id(node))
@@ -299,6 +365,7 @@ class Cluster(Verbs):
         return Info.from_event(event)
 
     @property
+    @_locked
     def now_ns(self) -> int:
         """Virtual time since the start."""
         return self._open_session().now_ns()
@@ -311,6 +378,7 @@ class Cluster(Verbs):
     # ---- saving ----
 
     @property
+    @_locked
     def scenario(self) -> str:
         """The steps so far as a scenario file. Available after close(), too."""
         return self._session.scenario() if self._final_scenario is None else self._final_scenario
@@ -336,14 +404,18 @@ class Cluster(Verbs):
         for note in self._check():
             _warn(note)
 
-    def _check(self) -> list[str]:
+    @_locked
+    def _check(self, calls_handlers: bool = True) -> list[str]:
         """Returns the new notes."""
         session = self._open_session()
         if self._is_checked:
             return []
-        self._is_checked = True
-        failures = session.finish()
-        self._read_events()
+        while not self._is_checked:  # a handler may run further steps
+            self._is_checked = True
+            failures = session.finish()
+            self._read_events()
+            if calls_handlers and not failures:
+                self._call_handlers()
         notes = list(filter(self._is_news, session.notes()))
         if self.strict and notes and not failures:
             failures = list(filter(self._is_news, run_scenario(self.scenario, [*program.real_options(self.real), "--strict"]).failures))
@@ -356,6 +428,7 @@ class Cluster(Verbs):
     def closed(self) -> bool:
         return self._final_scenario is not None
 
+    @_locked
     def close(self, check: bool = True) -> None:
         """Runs the final checks and frees the simulation. The scenario and the clients' callbacks remain available."""
         if self.closed:
@@ -367,7 +440,9 @@ class Cluster(Verbs):
             if not self.real:  # real daemons would need a run, which check() has made if it was wanted
                 self._read_events()
             self._final_scenario = self._session.scenario()
-            self._session.free()
+            self._session.close()
+            if defaults.on_close:
+                defaults.on_close(self)
 
     def __enter__(self) -> "Cluster":
         return self
@@ -379,5 +454,5 @@ class Cluster(Verbs):
             return
         with contextlib.suppress(VotesimError):
             if issubclass(exception_type, Exception):
-                self._check()
+                self._check(calls_handlers=False)
         self.close(check=False)

@@ -1,5 +1,6 @@
-"""The pytest plugin: options, the fixture votesim_cluster, failure reports, and the collection of scenario files."""
+"""The pytest plugin: options, the fixtures votesim_cluster and votesim_time, failure reports, and the collection of scenario files."""
 
+import contextlib
 import dataclasses
 import fnmatch
 import os
@@ -12,8 +13,10 @@ from typing import Any
 
 import pytest
 
+from .clock import VirtualTime
 from .cluster import Cluster, defaults
 from .exceptions import VotesimError, VotesimWarning, is_ours
+from .pytest_coverage import SuiteCoverage
 from .pytest_scenarios import ScenarioFile
 from .session import SCENARIO_FILE
 
@@ -21,6 +24,8 @@ __tracebackhide__ = is_ours
 REPORTED_CLUSTERS = 3  # a property-based test creates hundreds, and runs its smallest failing example last
 REPORTED_LINES = 60
 OWNED = pytest.StashKey[list[Cluster]]()  # created by the fixture
+CREATED = pytest.StashKey[list[Cluster]]()  # by the test itself
+CLOCK = pytest.StashKey[VirtualTime]()
 HAS_PASSED = pytest.StashKey[bool]()
 USED = pytest.StashKey[list[Cluster]]()  # to be reported, most recently used last
 
@@ -33,6 +38,9 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption("--votesim-programs", action="store_true", help="let scenario files start the programs that they name")
     group.addoption("--votesim-strict", action="store_true", help="fail a test on a warning, or on a hazard that it does not expect")
     group.addoption("--votesim-save", metavar="DIR", help="save the scenarios of failed tests in DIR (default: pytest's temporary directory)")
+    group.addoption("--votesim-coverage", metavar="DIR", help="write the flag coverage of all clusters and scenario files to DIR/coverage.html")
+    group.addoption("--votesim-coverage-min", metavar="KIND=PERCENT|FILE", action="append", default=[],
+                    help="with --votesim-coverage: fail if coverage is lower, as in flags=80")
     parser.addini("votesim_files", "glob patterns of the scenario files to collect", type="args", default=["test_*.yaml", "test_*.yml"])
 
 
@@ -48,6 +56,10 @@ def pytest_configure(config: pytest.Config) -> None:
         raise pytest.UsageError("--votesim-seed: expected a number or a non-empty text")
     if corosync and not os.path.exists(corosync):
         raise pytest.UsageError(f"--votesim-corosync: {corosync} does not exist")
+    if config.getoption("votesim_coverage"):
+        config.pluginmanager.register(SuiteCoverage(config))
+    elif config.getoption("votesim_coverage_min"):
+        raise pytest.UsageError("--votesim-coverage-min needs --votesim-coverage DIR")
 
 
 def pytest_report_header() -> list[str]:
@@ -81,6 +93,8 @@ def votesim_cluster(request: pytest.FixtureRequest) -> Iterator[Callable[..., Cl
 
     def create(*arguments: Any, **keys: Any) -> Cluster:
         clusters.append(Cluster(*arguments, **keys))
+        if CLOCK in request.node.stash:
+            request.node.stash[CLOCK].follow(clusters[-1])
         return clusters[-1]
 
     yield create
@@ -93,8 +107,54 @@ def votesim_cluster(request: pytest.FixtureRequest) -> Iterator[Callable[..., Cl
         clusters.clear()
 
 
+@pytest.fixture
+def votesim_time(request: pytest.FixtureRequest, votesim_cluster: Callable[..., Cluster]) -> Iterator[VirtualTime]:
+    """The sleeps and clocks of time and asyncio follow the latest cluster of votesim_cluster, or the one passed to follow()."""
+    clusters = request.node.stash[OWNED]
+    with VirtualTime(clusters[-1] if clusters else None) as clock:
+        request.node.stash[CLOCK] = clock
+        yield clock
+        del request.node.stash[CLOCK]
+
+
+@contextlib.contextmanager
+def _collecting(clusters: list[Cluster]) -> Iterator[None]:
+    """Collects the clusters that are created, so that those which nobody closes get their final checks all the same."""
+    def add(cluster: Cluster) -> None:
+        clusters[:] = [*(other for other in clusters if not other.closed), cluster]
+
+    previous, defaults.on_open = defaults.on_open, add
+    try:
+        yield
+    finally:
+        defaults.on_open = previous
+
+
+def _finish_unclosed(clusters: list[Cluster], item: pytest.Item | None) -> None:
+    """They stay open, since a later test may still use them."""
+    if item and item.stash.get(HAS_PASSED, True):
+        _check_all(clusters, item)
+        for cluster in clusters:
+            if defaults.on_close and not cluster.closed:
+                defaults.on_close(cluster)
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_fixture_setup(request: pytest.FixtureRequest) -> Iterator[None]:
+    clusters: list[Cluster] = []
+    # Added first, so that it runs after the fixture's own teardown.
+    request.addfinalizer(lambda: _finish_unclosed([each for each in clusters if each not in _owned(item)], item) if clusters else None)
+    item = getattr(request, "_pyfuncitem", None)
+    with _collecting(clusters):
+        yield
+
+
+def _owned(item: pytest.Item | None) -> list[Cluster]:
+    return item.stash.get(OWNED, []) if item else []
+
+
 def _note_use(item: pytest.Item, cluster: Cluster) -> None:
-    used = item.stash[USED]
+    used = item.stash.setdefault(USED, [])
     if not used or used[-1] is not cluster:
         # Clusters that are closed when the next one is used are earlier examples or rounds of the test.
         used[:] = [*(other for other in used if other is not cluster and not other.closed), cluster][-REPORTED_CLUSTERS:]
@@ -105,15 +165,18 @@ def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
     used: list[Cluster] = []
     item.stash[USED] = used
     previous, defaults.on_step = defaults.on_step, lambda cluster: _note_use(item, cluster)
-    yield
+    with _collecting(item.stash.setdefault(CREATED, [])):
+        yield
     defaults.on_step = previous
     used.clear()
+    item.stash[CREATED].clear()
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after pytest's own implementation has called the test, unless that raised an exception."""
-    _check_all(item.stash.get(OWNED, []), item)
+    _check_all(_owned(item), item)
+    _finish_unclosed([cluster for cluster in item.stash.get(CREATED, []) if cluster not in _owned(item)], item)
 
 
 def _save_directory(item: pytest.Item) -> pathlib.Path:
@@ -138,7 +201,7 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
     verdict = "no rule and no expectation has failed" if cluster._is_checked or not cluster.closed else "the final checks were not run"
     try:
         if not cluster.closed:
-            cluster._check()
+            cluster._check(calls_handlers=False)
     except VotesimError as error:
         verdict = str(error)
     lines = cluster.scenario.splitlines()

@@ -14,7 +14,7 @@ import tempfile
 from . import program
 from .exceptions import InputError, VotesimError, is_ours
 from .records import Event
-from .session import SCENARIO_FILE, Session
+from .session import NO_SCHEDULE, QUIET, SCENARIO_FILE, Session
 
 __tracebackhide__ = is_ours
 PROBE = "votesim-info"
@@ -53,6 +53,8 @@ def _without_time(events: list[Event]) -> list[Event]:
 
 
 class RealSession(Session):
+    _flags = QUIET | NO_SCHEDULE
+
     def __init__(self, scenario: str, real: program.Real) -> None:
         super().__init__(scenario)
         self._options = program.real_options(real)
@@ -79,6 +81,9 @@ class RealSession(Session):
         # A listed finding may still occur in a later step.
         lines = [number for number, line in enumerate(self.scenario().split("\n"), 1) if line.startswith("findings:")]
         return [failure for failure in self._run().failures if not any(f"{SCENARIO_FILE}:{number}:" in failure for number in lines)]
+
+    def advance(self, duration_ns: int) -> list[str]:
+        raise InputError("advance() and virtual time need a simulated cluster: with real daemons, use wait()")
 
     def finish(self) -> list[str]:
         super().finish()

@@ -19,7 +19,10 @@ class Ring(NamedTuple):
 
 @dataclasses.dataclass(frozen=True, repr=False)
 class Callback:
-    """One invocation of a callback. A field that this kind of callback does not have is None."""
+    """One invocation of a callback. A field that this kind of callback does not have is None.
+
+    members: in a quorum callback, the nodes whose state is MEMBER; nodes has the state of each. joined and left are libquorum's.
+    """
 
     kind: Literal["quorum", "nodelist", "expected_votes"]
     context: int | None = None

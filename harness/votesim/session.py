@@ -11,7 +11,7 @@ from .locate import library_path
 from .records import Event
 
 __tracebackhide__ = is_ours
-QUIET = 1
+QUIET, NO_SCHEDULE = 1, 2
 SCENARIO_FILE = "session.yaml"  # the file that positions in messages refer to
 
 
@@ -22,6 +22,7 @@ def _library() -> ctypes.CDLL:
         "open_flags": [pointer, text, ctypes.c_uint], "close": [status, pointer], "finish": [status, pointer],
         "step": [status, pointer, text], "begin": [status, pointer, text], "quorate": [status, pointer, ctypes.c_uint32],
         "now_ns": [ctypes.c_uint64, pointer], "error": [text, pointer], "scenario": [text, pointer], "nodes": [text, pointer],
+        "advance": [status, pointer, ctypes.c_uint64], "discard": [None, pointer],
         "notes": [text, pointer], "trace": [pointer, pointer, ctypes.POINTER(ctypes.c_size_t)],
     }
     try:
@@ -45,7 +46,12 @@ def _decode(text: bytes) -> str:
 
 
 class Session:
-    """Methods that run something return the verdicts of the failures. The caller removes those that it has seen before."""
+    """Methods that run something return the verdicts of the failures. The caller removes those that it has seen before.
+
+    It is not thread-safe: the next call frees the string that libvotesim has returned. Cluster has the lock.
+    """
+
+    _flags = QUIET
 
     def __init__(self, scenario: str) -> None:
         self._library = _library()
@@ -53,19 +59,26 @@ class Session:
         self._open(scenario)
 
     def _open(self, scenario: str) -> None:
-        self._handle = self._library.votesim_open_flags(_encode(scenario), QUIET)
-        if not self._handle:
-            raise InputError(self._error())
-        self.free = weakref.finalize(self, self._library.votesim_close, self._handle)
-        self._is_finished = False
+        handle = self._library.votesim_open_flags(_encode(scenario), self._flags)
+        if not handle:
+            raise InputError(_decode(self._library.votesim_error(None)))
+        discard = weakref.finalize(self, self._library.votesim_discard, handle)
+        discard.atexit = False  # a daemon thread may still use it
+        self._handle, self._discard, self._is_finished = handle, discard, False
 
     def _live(self) -> int:
         """The handle of a session that can continue. Runs are deterministic, so a replay undoes the final checks."""
         if self._is_finished:
-            scenario = self.scenario()
-            self.free()
-            self._open(scenario)
+            discard_old = self._discard
+            self._open(self.scenario())
+            discard_old()  # last, so that a KeyboardInterrupt never leaves a freed handle behind
         return int(self._handle)
+
+    def close(self) -> None:
+        """Frees the session, and saves it if $VOTESIM_SAVE says so."""
+        handle, self._handle = self._handle, None
+        if self._discard.detach() and self._library.votesim_close(handle) == program.INVALID:
+            raise InputError(self._error())
 
     def _error(self) -> str:
         return _decode(self._library.votesim_error(self._handle)).replace("(votesim_begin)", "(begin=True)")
@@ -78,6 +91,10 @@ class Session:
     def step(self, text: str, begin: bool) -> list[str]:
         function = self._library.votesim_begin if begin else self._library.votesim_step
         return self._failures(function(self._live(), _encode(text)))
+
+    def advance(self, duration_ns: int) -> list[str]:
+        """Returns early after a callback or a reply."""
+        return self._failures(self._library.votesim_advance(self._live(), duration_ns))
 
     def finish(self) -> list[str]:
         self._is_finished = True

@@ -1,7 +1,7 @@
 """A method for each verb of the scenario language. Cluster supplies the methods that run them.
 
-Every method takes the keys of its verb, and those of a step: expect, after, at, settle and name. With begin=True it returns
-before any virtual time has passed. A key that is a Python keyword gets a trailing underscore: from_.
+Every method takes the keys of its verb, and those of a step: expect, after, at, settle, during and name. With begin=True it returns
+before any virtual time has passed. A key that is a Python keyword gets a trailing underscore: from_, for_.
 """
 
 import abc
@@ -20,7 +20,7 @@ Nodes = Node | Iterable[Node]
 Several = list[int] | list[str] | tuple[Node, ...]
 Duration = str | float | datetime.timedelta
 Handler = Callable[[Callback], object]
-STEP_KEYS = ("name", "at", "after", "settle", "expect", "begin")
+STEP_KEYS = ("name", "at", "after", "settle", "during", "for_", "for", "expect", "begin")
 
 
 class Verbs(abc.ABC):
@@ -84,11 +84,11 @@ class Verbs(abc.ABC):
         self._on_nodes("kill", nodes, keys, key="node")
 
     def pause(self, *nodes: Nodes, **keys: Any) -> None:
-        """Suspends corosync, as with SIGSTOP."""
+        """Suspends corosync, as with SIGSTOP. Key: for_."""
         self._on_nodes("pause", nodes, keys)
 
     def freeze(self, *nodes: Nodes, **keys: Any) -> None:
-        """Suspends the whole machine until resume(), as during a VM snapshot."""
+        """Suspends the whole machine until resume(), as during a VM snapshot. Key: for_."""
         self._on_nodes("freeze", nodes, keys)
 
     def resume(self, *nodes: Nodes, **keys: Any) -> None:
@@ -105,14 +105,14 @@ class Verbs(abc.ABC):
     # ---- network ----
 
     def partition(self, *groups: Nodes | Iterable[Nodes], **keys: Any) -> None:
-        """Splits the network: partition([1, 2], [3]). Unlisted nodes form one more group."""
+        """Splits the network: partition([1, 2], [3]). Unlisted nodes form one more group. Key: for_."""
         listed: list[Any] = [group if isinstance(group, (int, str, Set)) else list(group) for group in groups]
         if len(listed) == 1 and isinstance(listed[0], list) and any(not isinstance(item, (int, str)) or item in self._groups for item in listed[0]):
             listed = listed[0]  # one list of groups, as in a file
         self._verb("partition", [[group] if isinstance(group, (int, str)) and group not in self._groups else group for group in listed], keys)
 
     def isolate(self, *nodes: Nodes, **keys: Any) -> None:
-        """Cuts a node off from all others."""
+        """Cuts a node off from all others. Key: for_."""
         self._on_nodes("isolate", nodes, keys)
 
     def heal(self, **keys: Any) -> None:
@@ -180,12 +180,16 @@ class Verbs(abc.ABC):
     # ---- faults ----
 
     def fault(self, node: Nodes, error: int | str, call: str | None = None, *, client: str | Client | None = None, **keys: Any) -> None:
-        """Makes a client's next call, or the next one of this name, fail with a transport error."""
-        self._call("fault", node, client, keys, error=error, call=call)
+        """Makes a client's next call, or the next one of this name, fail with a transport error. Key: times."""
+        self._call("fault", node, "libquorum" if client is None and call == "getquorate" else client, keys, error=error, call=call)
 
     def inject(self, node: Node, kind: str | int, *, name: str | None = None, **keys: Any) -> None:
         """Sends a message that no votequorum would send. `name` is that of a quorum device."""
         self._with_keys("inject", keys, node=node, kind=kind, name=name)
+
+    def ipc(self, node: Node, connection: int, **keys: Any) -> None:
+        """Sends a raw request to a simulated service. Keys: open, send, close."""
+        self._with_keys("ipc", keys, node=node, connection=connection)
 
     # ---- library calls that return a client; for several nodes, a dictionary of clients by node id ----
 

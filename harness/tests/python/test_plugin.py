@@ -104,6 +104,50 @@ def test_a_file_with_an_error_is_a_collection_error(tmp_path):
     assert re.search(r"ERROR collecting test_bad.yaml _+\ntest_bad.yaml:3:\d+: .*'start'", output) and "Traceback" not in output
 
 
+UNCHECKED = """
+import pytest, votesim
+
+def loses_quorum():
+    cluster = votesim.Cluster(nodes=3, always={"quorate": {1: True}})
+    cluster.start()
+    cluster.crash(2, 3)
+
+def test_never_closed():
+    loses_quorum()
+
+@pytest.fixture
+def forgotten():
+    loses_quorum()
+
+def test_fixture(forgotten):
+    pass
+
+def test_last_step_begun(votesim_cluster):
+    def on_callback(callback):
+        assert callback.quorate is not False
+    cluster = votesim_cluster(nodes=3)
+    cluster.start()
+    cluster.trackstart(1, on_callback=on_callback)
+    cluster.crash(2, 3, begin=True)
+"""
+
+
+def test_no_cluster_and_no_callback_escapes_the_checks(tmp_path):
+    (tmp_path / "test_unchecked.py").write_text(UNCHECKED)
+    assert outcomes(run_pytest(tmp_path)) == {"test_never_closed": "FAILED", "test_fixture": "ERROR", "test_last_step_begun": "FAILED"}
+
+
+def test_coverage_counts_the_clusters_and_runs_that_were_tests_and_applies_a_threshold(tmp_path):
+    (tmp_path / "test_api.py").write_text(TESTS)
+    (tmp_path / "test_runs.yaml").write_text(SCENARIOS)
+    command = [sys.executable, "-m", "pytest", "-p", "votesim.pytest_plugin", "-k", "hazard or two-node", "--votesim-coverage", "out"]
+    for minimum, status in (("flags=1", 0), ("flags=90", 1)):
+        done = subprocess.run([*command, "--votesim-coverage-min", minimum], cwd=tmp_path, env={**support.CLEAN, **ONLY_THIS_PLUGIN},
+                              capture_output=True, text=True)
+        assert done.returncode == status and "2 runs of 2 files: all passed" in done.stdout and "flag coverage: " in done.stdout, done.stdout
+    assert (tmp_path / "out/coverage.html").exists()
+
+
 def test_the_examples_of_the_manual_pass(tmp_path):
     examples = [text for language, _, text in blocks("reports/manual/pytest.md") if language == "python"]
     (tmp_path / "test_manual.py").write_text("\n".join(examples))
