@@ -32,10 +32,13 @@ uninstall-python:
 	$(quiet)rm -rf $(call to, $(pythondir)/votesim) $(call to, $(pythondir))/votesim-*.dist-info
 
 # For harness/setup.py: adds the library and the program to the package in the directory PACKAGE.
-python-bundle: release
-	$(quiet)$(INSTALL) -D -s $(RELEASE)/lib/$(SONAME) '$(PACKAGE)/bundled/lib/$(SONAME)'
-	$(quiet)$(INSTALL) -D -s $(RELEASE)/votesim '$(PACKAGE)/bundled/bin/votesim'
-	$(quiet)$(INSTALL) -D -s $(RELEASE)/votesim-agent '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'
+# Link-time optimization and debug information would take four times as long to build.
+BUNDLE = $(BUILD)/bundle
+python-bundle:
+	+@$(BUILD_QUIETLY) BUILD=$(BUNDLE) DEBUG= STRICT= $(addprefix $(BUNDLE)/,votesim votesim-agent lib/$(SONAME))
+	$(quiet)$(INSTALL) -D -s $(BUNDLE)/lib/$(SONAME) '$(PACKAGE)/bundled/lib/$(SONAME)'
+	$(quiet)$(INSTALL) -D -s $(BUNDLE)/votesim '$(PACKAGE)/bundled/bin/votesim'
+	$(quiet)$(INSTALL) -D -s $(BUNDLE)/votesim-agent '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'
 	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/libexec/votesim/campaign' sim/search/campaign/*.py sim/search/campaign/*.html
 	$(quiet)$(call write_locations,'$(PACKAGE)',bundled/lib,bundled/bin)
 
