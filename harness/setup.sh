@@ -27,7 +27,7 @@ packages_of() {
 	libclang) echo python3-clang ;;
 	coverage) echo gcovr lcov ;;
 	format) echo clang-format ;;
-	lint) echo flake8 mypy clang-tidy clang-format libvotequorum-dev ;;
+	lint) echo flake8 mypy clang-tidy clang-format libvotequorum-dev libquorum-dev libcmap-dev pacemaker-dev ;;
 	bench) echo corosync corosync-vqsim spin libvotequorum-dev pacemaker linux-perf ;;
 	deb) echo build-essential debhelper lintian ;;
 	report) echo chromium fonts-dejavu-core && packages_of npm ;;

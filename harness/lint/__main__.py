@@ -8,6 +8,7 @@ Exits with status 1 if there is any finding.
 
 import argparse
 import concurrent.futures
+import glob
 import os
 import subprocess
 import sys
@@ -20,6 +21,8 @@ C_FLAGS = ["-x", "c", "-std=c17", "-D_GNU_SOURCE", "-D_FILE_OFFSET_BITS=64", "-I
            '-DPRELOAD_LIBRARY_FILE=""', '-DTURNS_LIBRARY_FILE=""', '-DTURNS_HOST_FILE=""', '-DDAEMON_CLIENT_FILE=""',
            '-DWORKLOAD_PROGRAM_FILE=""',
            '-DRULES_DIGEST=""']  # normally defined by the Makefile
+# for examples/pacemaker
+C_FLAGS += [f"-isystem{path}" for path in ("/usr/include/pacemaker", "/usr/include/glib-2.0", *glob.glob("/usr/lib/*/glib-2.0/include"))]
 
 
 def is_test(path: str) -> bool:
