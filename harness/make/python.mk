@@ -32,7 +32,7 @@ uninstall-python:
 	$(quiet)rm -rf $(call to, $(pythondir)/votesim) $(call to, $(pythondir))/votesim-*.dist-info
 
 # For harness/setup.py: adds the library and the program to the package in the directory PACKAGE.
-# Link-time optimization and debug information would take four times as long to build.
+# Without link-time optimization and debug information, which take most of the time of a release build.
 BUNDLE = $(BUILD)/bundle
 python-bundle:
 	+@$(BUILD_QUIETLY) BUILD=$(BUNDLE) DEBUG= STRICT= $(addprefix $(BUNDLE)/,votesim votesim-agent lib/$(SONAME))

@@ -540,7 +540,7 @@ static bool goes_on(const struct reader *reader, const struct vocabulary *words,
 void fields_read(struct reader *reader, const struct vocabulary *words, const struct tree *map, struct fields *fields)
 {
 	ALWAYS(words->count <= WORDS_MAX);
-	memset(fields, 0, sizeof(*fields));
+	memset(fields->field, 0, words->count * sizeof(*fields->field));
 	fields->words = words;
 	fields->map = map = resolve_aliases(reader, words, map);
 	if (map->kind != TREE_MAP)

@@ -45,12 +45,17 @@ static const struct tree *find_verb(struct reader *reader, const struct tree *tr
 	return value;
 }
 
+static bool has_during(const struct fields *fields)
+{
+	return tree_get(fields->map, "during") != NULL && field(fields, "during")->number;
+}
+
 static void read_timing(struct reader *reader, const struct fields *fields, struct step *step)
 {
 	const struct field *at = field(fields, "at"), *after = field(fields, "after"),
 			   *settle = field(fields, "settle");
 	const bool first = step == reader->scenario->steps;
-	const bool during = field(fields, "during") != NULL && field(fields, "during")->number;
+	const bool during = has_during(fields);
 
 	if (at != NULL && after != NULL)
 		mistake(&reader->reading, after->tree->at, "'at' and 'after' in one step: use only one of them");
@@ -244,9 +249,9 @@ static void read_step(void *context)
 	read_moment(one, &fields);
 	if (value != NULL)
 		read_verb(reader, value, step);
-	if (field(&fields, "for") != NULL)
+	if (tree_get(one->tree, "for") != NULL)
 		read_for(reader, field(&fields, "for"), step);
-	if (field(&fields, "during") != NULL && field(&fields, "during")->number)
+	if (has_during(&fields))
 		read_during(reader, &fields, step);
 	follow_time(reader, step);
 	if (reader->earliest_ns > LONGEST_RUN_NS)
