@@ -44,6 +44,7 @@ class Defaults:
 
     seed: int | str | None = None
     real: program.Real = False
+    real_core: program.Real = dataclasses.field(default_factory=program.core_of_environment)
     strict: bool = False
     on_open: Callable[["Cluster"], None] | None = None
     on_step: Callable[["Cluster"], None] | None = None
@@ -76,13 +77,17 @@ class Cluster(Verbs):
 
     seed: selects another order of events.
     real: True runs the installed corosync on every node; a path runs that build.
+    real_core: the same for corosync's own votequorum alone, on simulated nodes.
     strict: a warning or an unexpected hazard fails the final checks.
     """
 
     def __init__(self, nodes: int | Iterable[Node | Mapping[str, Any]] | None = None, *, seed: int | str | None = None,
-                 real: program.Real | None = None, strict: bool | None = None, **keys: Any) -> None:
+                 real: program.Real | None = None, real_core: program.Real | None = None, strict: bool | None = None, **keys: Any) -> None:
         self.seed = defaults.seed if seed is None else seed
-        self.real = defaults.real if real is None else real
+        if real and real_core:
+            raise InputError("real runs whole daemons, and real_core only their votequorum: use one of them")
+        self.real = defaults.real if real is None and not real_core else real or False
+        self.real_core = False if self.real else defaults.real_core if real_core is None else real_core
         self.strict = defaults.strict if strict is None else strict
         self.failures: list[str] = []  # the verdicts that were raised
         self.notes: list[str] = []  # the hazards and warnings that were issued
@@ -100,7 +105,7 @@ class Cluster(Verbs):
             keys["corosync_conf"] = os.path.abspath(keys["corosync_conf"])
         head["cluster"] = {key: value for key, value in {"nodes": nodes, **keys}.items() if value is not None}
         text = flow({key: value for key, value in head.items() if value is not None})
-        self._session = RealSession(text, self.real) if self.real else Session(text)
+        self._session = RealSession(text, self.real) if self.real else Session(text, self.real_core)
         if defaults.on_open:
             defaults.on_open(self)
 
@@ -386,7 +391,7 @@ class Cluster(Verbs):
     def save(self, path: str | os.PathLike[str]) -> str:
         """Writes the scenario, and returns the command that reproduces the session from it."""
         pathlib.Path(path).write_text(self.scenario, encoding="utf-8")
-        return program.command_line(["run", *program.real_options(self.real), *["--strict"] * self.strict, "-v", os.fspath(path)])
+        return program.command_line(["run", *program.real_options(self.real, self.real_core), *["--strict"] * self.strict, "-v", os.fspath(path)])
 
     # ---- the end ----
 
@@ -418,7 +423,7 @@ class Cluster(Verbs):
                 self._call_handlers()
         notes = list(filter(self._is_news, session.notes()))
         if self.strict and notes and not failures:
-            failures = list(filter(self._is_news, run_scenario(self.scenario, [*program.real_options(self.real), "--strict"]).failures))
+            failures = list(filter(self._is_news, run_scenario(self.scenario, [*program.real_options(self.real, self.real_core), "--strict"]).failures))
         notes = [note for note in notes if note not in self.notes]
         self.notes += notes
         self._raise_new(failures)

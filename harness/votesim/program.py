@@ -36,10 +36,16 @@ def run(arguments: Sequence[str], cwd: str | os.PathLike[str]) -> "subprocess.Co
     return done
 
 
-def real_options(real: Real) -> list[str]:
-    if isinstance(real, bool):
-        return ["--real"] if real else []
-    return [f"--real={os.path.abspath(real)}"]
+def real_options(real: Real, real_core: Real = False) -> list[str]:
+    option, build = ("--real", real) if real else ("--real-core", real_core)
+    if isinstance(build, bool):
+        return [option] if build else []
+    return [f"{option}={os.path.abspath(build)}"]
+
+
+def core_of_environment() -> Real:
+    value = os.environ.get("VOTESIM_REAL_CORE", "")
+    return value == "1" if value in ("", "0", "1") else os.path.abspath(value)
 
 
 def split_verdicts(text: str) -> list[str]:

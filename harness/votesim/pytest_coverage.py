@@ -67,7 +67,7 @@ class SuiteCoverage:
         if self.is_worker or self.config.getoption("collectonly") or session.exitstatus not in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED):
             return
         options = [f"--coverage-min={minimum}" for minimum in self.config.getoption("votesim_coverage_min")]
-        options += program.real_options(defaults.real) + ["--programs"] * self.config.getoption("votesim_programs")
+        options += program.real_options(defaults.real, defaults.real_core) + ["--programs"] * self.config.getoption("votesim_programs")
         try:
             self.output = self._run(["run", "-q", f"--coverage={self.directory}", *options, *self._selection()])
         except VotesimError as error:

@@ -15,14 +15,15 @@ import pytest
 
 from .clock import VirtualTime
 from .cluster import Cluster, defaults
-from .exceptions import VotesimError, VotesimWarning, is_ours
+from .exceptions import InputError, VotesimError, VotesimWarning, is_ours
 from .pytest_coverage import SuiteCoverage
 from .pytest_scenarios import ScenarioFile
-from .session import SCENARIO_FILE
+from .session import SCENARIO_FILE, Session
 
 __tracebackhide__ = is_ours
 REPORTED_CLUSTERS = 3  # a property-based test creates hundreds, and runs its smallest failing example last
 REPORTED_LINES = 60
+REAL_CORE = "--votesim-real-core"
 OWNED = pytest.StashKey[list[Cluster]]()  # created by the fixture
 CREATED = pytest.StashKey[list[Cluster]]()  # by the test itself
 CLOCK = pytest.StashKey[VirtualTime]()
@@ -33,6 +34,7 @@ USED = pytest.StashKey[list[Cluster]]()  # to be reported, most recently used la
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("votesim", "corosync cluster simulation")
     group.addoption("--votesim-seed", metavar="SEED", help="use another order of events; a number, or text such as a commit id")
+    group.addoption(REAL_CORE, nargs="?", const="", metavar="=PATH", help="run corosync's own votequorum on the simulated nodes: the installed one, or this build")
     group.addoption("--votesim-real", action="store_true", help="run the installed corosync on every node, in virtual time")
     group.addoption("--votesim-corosync", metavar="PATH", help="like --votesim-real, with this build of corosync")
     group.addoption("--votesim-programs", action="store_true", help="let scenario files start the programs that they name")
@@ -42,6 +44,24 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption("--votesim-coverage-min", metavar="KIND=PERCENT|FILE", action="append", default=[],
                     help="with --votesim-coverage: fail if coverage is lower, as in flags=80")
     parser.addini("votesim_files", "glob patterns of the scenario files to collect", type="args", default=["test_*.yaml", "test_*.yml"])
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_load_initial_conftests(early_config: pytest.Config, parser: pytest.Parser, args: list[str]) -> None:
+    """Only `=` gives the option a value: the argument after it names tests."""
+    if REAL_CORE in args:
+        args[:] = [f"{REAL_CORE}=" if argument == REAL_CORE else argument for argument in args]
+        early_config.known_args_namespace.file_or_dir = parser.parse_known_args(args).file_or_dir
+
+
+def _choose_core(config: pytest.Config, build: str) -> None:
+    if defaults.real:
+        raise pytest.UsageError(f"--votesim-real runs whole daemons, and {REAL_CORE} only their votequorum: use one of them")
+    defaults.real_core = config.invocation_params.dir / build if build else True
+    try:
+        Session("cluster: {nodes: 1}", defaults.real_core).discard()
+    except VotesimError as error:
+        raise pytest.UsageError(f"{REAL_CORE}: {str(error).removeprefix('real core: ')}") from None
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -56,6 +76,8 @@ def pytest_configure(config: pytest.Config) -> None:
         raise pytest.UsageError("--votesim-seed: expected a number or a non-empty text")
     if corosync and not os.path.exists(corosync):
         raise pytest.UsageError(f"--votesim-corosync: {corosync} does not exist")
+    if config.getoption("votesim_real_core") is not None:
+        _choose_core(config, config.getoption("votesim_real_core"))
     if config.getoption("votesim_coverage"):
         config.pluginmanager.register(SuiteCoverage(config))
     elif config.getoption("votesim_coverage_min"):
@@ -63,7 +85,8 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_report_header() -> list[str]:
-    settings = [f"seed {defaults.seed}"] * (defaults.seed is not None) + ["real daemons"] * bool(defaults.real) + ["strict"] * defaults.strict
+    backend = ["real daemons"] if defaults.real else ["corosync's own votequorum"] * bool(defaults.real_core)
+    settings = [f"seed {defaults.seed}"] * (defaults.seed is not None) + backend + ["strict"] * defaults.strict
     return [f"votesim: {', '.join(settings)}"] if settings else []
 
 
@@ -92,7 +115,12 @@ def votesim_cluster(request: pytest.FixtureRequest) -> Iterator[Callable[..., Cl
     clusters: list[Cluster] = request.node.stash.setdefault(OWNED, [])
 
     def create(*arguments: Any, **keys: Any) -> Cluster:
-        clusters.append(Cluster(*arguments, **keys))
+        try:
+            clusters.append(Cluster(*arguments, **keys))
+        except InputError as error:
+            if "not with the real core" in str(error) and "real_core" not in keys and not defaults.strict:
+                pytest.skip(str(error))
+            raise
         if CLOCK in request.node.stash:
             request.node.stash[CLOCK].follow(clusters[-1])
         return clusters[-1]

@@ -57,7 +57,7 @@ class ScenarioRun(pytest.Item):
         self.line = run["line"]
 
     def _options(self) -> list[str]:
-        options = [f"--only={self.title}", *program.real_options(defaults.real)]
+        options = [f"--only={self.title}", *program.real_options(defaults.real, defaults.real_core)]
         if defaults.seed is not None:
             options.append(f"--seed={defaults.seed}")
         return options + ["--strict"] * defaults.strict + ["--programs"] * self.config.getoption("votesim_programs")
@@ -68,7 +68,7 @@ class ScenarioRun(pytest.Item):
         if done.returncode == program.FAILED:
             raise CheckFailed(message)
         if done.returncode == program.INVALID:
-            if "not with --real:" in message and not defaults.strict:
+            if re.search("not with --real(-core)?:", message) and not defaults.strict:
                 pytest.skip(message)
             raise InputError(message.replace("pass --programs", "pass --votesim-programs"))
         for note in program.notes(done):

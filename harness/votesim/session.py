@@ -3,6 +3,7 @@
 import ctypes
 import functools
 import json
+import os
 import weakref
 
 from . import program
@@ -19,7 +20,7 @@ SCENARIO_FILE = "session.yaml"  # the file that positions in messages refer to
 def _library() -> ctypes.CDLL:
     pointer, text, status = ctypes.c_void_p, ctypes.c_char_p, ctypes.c_int
     signatures: dict[str, list] = {
-        "open_flags": [pointer, text, ctypes.c_uint], "close": [status, pointer], "finish": [status, pointer],
+        "open_core": [pointer, text, ctypes.c_uint, text], "close": [status, pointer], "finish": [status, pointer],
         "step": [status, pointer, text], "begin": [status, pointer, text], "quorate": [status, pointer, ctypes.c_uint32],
         "now_ns": [ctypes.c_uint64, pointer], "error": [text, pointer], "scenario": [text, pointer], "nodes": [text, pointer],
         "advance": [status, pointer, ctypes.c_uint64], "discard": [None, pointer],
@@ -53,13 +54,14 @@ class Session:
 
     _flags = QUIET
 
-    def __init__(self, scenario: str) -> None:
+    def __init__(self, scenario: str, real_core: program.Real = False) -> None:
+        self._core = b"%d" % real_core if isinstance(real_core, bool) else os.fsencode(os.path.abspath(real_core))
         self._library = _library()
         self._trace_offset = 0
         self._open(scenario)
 
     def _open(self, scenario: str) -> None:
-        handle = self._library.votesim_open_flags(_encode(scenario), self._flags)
+        handle = self._library.votesim_open_core(_encode(scenario), self._flags, self._core)
         if not handle:
             raise InputError(_decode(self._library.votesim_error(None)))
         discard = weakref.finalize(self, self._library.votesim_discard, handle)
@@ -79,6 +81,11 @@ class Session:
         handle, self._handle = self._handle, None
         if self._discard.detach() and self._library.votesim_close(handle) == program.INVALID:
             raise InputError(self._error())
+
+    def discard(self) -> None:
+        """Frees the session without its final checks, and never saves it."""
+        self._handle = None
+        self._discard()
 
     def _error(self) -> str:
         return _decode(self._library.votesim_error(self._handle)).replace("(votesim_begin)", "(begin=True)")

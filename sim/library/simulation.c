@@ -12,6 +12,7 @@
 #include "sim/library/connection.h"
 #include "sim/library/session_end.h"
 #include "sim/library/waiting.h"
+#include "sim/stage/core_choice.h"
 
 static struct votesim *selected;
 static uint32_t selected_nodeid;
@@ -153,8 +154,24 @@ static void destroy(struct votesim *sim)
 	free(sim);
 }
 
-struct votesim *votesim_open_flags(const char *scenario, unsigned int flags)
+static bool choose_core(const char *choice, struct real_core_build **core, char error[OPEN_ERROR_MAX])
 {
+	const char *given = choice ? choice : getenv("VOTESIM_REAL_CORE");
+	char reason[CORE_ERROR_MAX];
+
+	*core = NULL;
+	if (!given || !*given || strcmp(given, "0") == 0)
+		return true;
+	*core = core_load(strcmp(given, "1") == 0 ? NULL : given, reason);
+	if (!*core)
+		(void)snprintf(error, OPEN_ERROR_MAX, "%s: %.*s", choice ? "real core" : "VOTESIM_REAL_CORE",
+			       (int)OPEN_ERROR_MAX - 32, reason);
+	return *core != NULL;
+}
+
+struct votesim *votesim_open_core(const char *scenario, unsigned int flags, const char *real_core)
+{
+	struct real_core_build *core;
 	struct votesim *sim = allocate(1, sizeof *sim);
 	char error[OPEN_ERROR_MAX], *steps = NULL;
 
@@ -162,8 +179,9 @@ struct votesim *votesim_open_flags(const char *scenario, unsigned int flags)
 	thread_error[0] = '\0';
 	sim->flags = flags;
 	sim->owner = pthread_self();
-	sim->session = session_open(scenario ? scenario : "",
-				    (struct observer){.ctx = sim, .observe = clients_observe}, &steps, error);
+	if (choose_core(real_core, &core, error))
+		sim->session = session_open(scenario ? scenario : "", core,
+					    (struct observer){.ctx = sim, .observe = clients_observe}, &steps, error);
 	if (!sim->session)
 		set_thread_error(error, flags);
 	else if (steps && run(sim, steps, UNTIL_SETTLED) == VOTESIM_INVALID)
@@ -177,6 +195,11 @@ struct votesim *votesim_open_flags(const char *scenario, unsigned int flags)
 	library_unlock();
 	free(steps);
 	return sim;
+}
+
+struct votesim *votesim_open_flags(const char *scenario, unsigned int flags)
+{
+	return votesim_open_core(scenario, flags, NULL);
 }
 
 struct votesim *votesim_open(const char *scenario)

@@ -50,6 +50,12 @@ struct votesim *votesim_open(const char *scenario);
 struct votesim *votesim_open_flags(const char *scenario, unsigned int flags);
 
 /*
+ * Chooses the votequorum that the nodes run. `real_core` is "1" for that of the installed corosync, the path of another
+ * build, or "0" for the built-in core. With NULL, as in the two functions above, $VOTESIM_REAL_CORE has that value.
+ */
+struct votesim *votesim_open_core(const char *scenario, unsigned int flags, const char *real_core);
+
+/*
  * Runs the final checks, and frees the simulation. Returns VOTESIM_FAILED if any expectation or rule has failed since it was
  * opened. Handles that are still open then return CS_ERR_LIBRARY, as if their daemon had died. If $VOTESIM_SAVE names a
  * directory, the session is saved there as a scenario.

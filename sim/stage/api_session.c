@@ -10,6 +10,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/scenario/step_schedule.h"
+#include "sim/stage/core_choice.h"
 #include "sim/world/stepping.h"
 
 #define NO_TIME UINT64_MAX
@@ -31,6 +32,7 @@ struct session_run {
 
 struct api_session {
 	struct open_scenario *source;
+	struct real_core_build *core;
 	struct observer observer;
 	struct session_run *current;
 	uint32_t first_new_step; /* events before its start were observed already, or belong to no call of the test */
@@ -90,7 +92,7 @@ static struct session_run *run_new(struct api_session *session, bool starts)
 	run->result.scenario = scenario;
 	trace_init(&run->trace, scenario, true, false, false);
 	if (starts) {
-		run->run = run_begin(scenario, &(struct run_options){0}, &run->result);
+		run->run = run_begin(scenario, &(struct run_options){.core = session->core}, &run->result);
 		stage_observe(run_stage(run->run), (struct observer){.ctx = run, .observe = observe});
 		world_open(world_of(run), (struct outside){.ctx = run, .send = keep_output});
 	}
@@ -109,6 +111,23 @@ static void run_free(struct session_run *run)
 		free((void *)(uintptr_t)run->outputs[--run->outputs_kept].data);
 	free(run->outputs);
 	free(run);
+}
+
+/* Between two calls, a test framework may have replaced the signal handlers. */
+static void guard_core(const struct api_session *session)
+{
+	if (session->core)
+		real_core_guard();
+}
+
+static bool suits_core(const struct real_core_build *core, const struct scenario *scenario, char *error)
+{
+	struct position at;
+	const char *obstacle = core ? core_obstacle(scenario, &at) : NULL;
+
+	if (obstacle)
+		(void)snprintf(error, OPEN_ERROR_MAX, "not with the real core: %s", obstacle);
+	return !obstacle;
 }
 
 static bool advance(struct session_run *run)
@@ -304,6 +323,11 @@ static bool run_now(struct api_session *session, const char *steps, enum session
 	if (!append(session, steps, error))
 		return false;
 	scenario = session_scenario(session);
+	if (!suits_core(session->core, scenario, error)) {
+		open_scenario_undo(session->source);
+		return false;
+	}
+	guard_core(session);
 	session->first_new_step = first;
 	if (until == UNTIL_SETTLED && are_interjected(scenario, first))
 		until = after_call;
@@ -491,6 +515,7 @@ bool session_wait(struct api_session *session, uint64_t deadline_ns, bool (*done
 		return true;
 	if (!enter_step(session))
 		return false;
+	guard_core(session);
 	while (!done(ctx) && advance_until(session, deadline_ns))
 		;
 	take_events_of_this_instant(session);
@@ -546,6 +571,7 @@ void session_finish(struct api_session *session)
 	session->is_finished = true;
 	if (!session->current->run)
 		return;
+	guard_core(session);
 	world_set_ending(world_of(session->current), ENDING_FINISH);
 	while (!session->current->result.stuck && advance(session->current))
 		;
@@ -553,15 +579,21 @@ void session_finish(struct api_session *session)
 	session->current->run = NULL;
 }
 
-struct api_session *session_open(const char *text, struct observer observer, char **steps, char error[OPEN_ERROR_MAX])
+struct api_session *session_open(const char *text, struct real_core_build *core, struct observer observer,
+				 char **steps, char error[OPEN_ERROR_MAX])
 {
 	struct open_scenario *source = open_scenario_new(text, steps, error);
 	struct api_session *session;
 
 	if (!source)
 		return NULL;
+	if (!suits_core(core, open_scenario_get(source), error)) {
+		open_scenario_free(source);
+		return NULL;
+	}
 	session = allocate(1, sizeof *session);
 	session->source = source;
+	session->core = core;
 	session->observer = observer;
 	session->current = run_new(session, false);
 	return session;

@@ -15,9 +15,9 @@ enum session_until {
 	UNTIL_BEGUN,   /* the last step stays in progress; the next one decides when it ends, as in a file */
 };
 
-/* `observer` sees each event once. For `text` and *steps, see open_scenario_new(). NULL on error. */
-struct api_session *session_open(const char *text, struct observer observer, char **steps,
-				 char error[OPEN_ERROR_MAX]);
+/* `observer` sees each event once. For `text` and *steps, see open_scenario_new(); `core` is as in stage_plan. NULL on error. */
+struct api_session *session_open(const char *text, struct real_core_build *core, struct observer observer,
+				 char **steps, char error[OPEN_ERROR_MAX]);
 void session_close(struct api_session *session);
 
 /*

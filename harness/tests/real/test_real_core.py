@@ -6,12 +6,14 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 
 import pytest
 
 from harness.faulty_builds import Executable
 from harness.support import ROOT, votesim
 from harness.systems import commands
+from harness.votesim import Cluster, InputError
 
 COROSYNC = "/usr/sbin/corosync"
 pytestmark = pytest.mark.skipif(not os.path.exists(COROSYNC) or os.uname().machine != "x86_64", reason="corosync for x86-64 is not installed")
@@ -296,3 +298,84 @@ def test_coverage_counts_the_lines_of_an_instrumented_build(program, tmp_path, c
     starts = counts[1 + lines.index("daemon_table = table;")]
     assert starts == 3 * (3 if "-j2" in command else 1) if command[0] == "run" else starts >= 2
     assert counts[1 + lines.index("abort();")] == 0
+
+
+# ---- libvotesim and pytest ----
+
+C_TEST = r"""
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <cmocka.h>
+#include <votesim.h>
+
+static int open_cluster(void **sim)
+{
+	*sim = votesim_open("{cluster: {nodes: 2}, steps: [start: 1]}");
+	return !*sim;
+}
+
+static void joins(void **sim)
+{
+	assert_int_equal(votesim_step(*sim, "start: 2"), VOTESIM_OK);
+	assert_int_equal(votesim_quorate(*sim, 1), 1);
+	assert_int_equal(votesim_close(*sim), VOTESIM_OK);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {cmocka_unit_test(joins)};
+
+	return cmocka_run_group_tests(tests, open_cluster, NULL);
+}
+"""
+
+
+def test_a_cmocka_test_runs_on_it_unchanged(program, tmp_path):
+    """cmocka replaces the signal handlers after the cluster has been opened."""
+    subprocess.run(["gcc", "-xc", "-", f"-I{ROOT}/build/include", f"-L{ROOT}/build/lib", f"-Wl,-rpath,{ROOT}/build/lib", "-lvotesim", "-lcmocka",
+                    "-o", tmp_path / "test"], input=C_TEST, text=True, check=True)
+    (tmp_path / "lonely").mkdir()
+    crashing = fake(tmp_path, "-DFAULT=*(volatile int *)8 = 1")
+    for core, status, text in (("0", 0, ""), ("1", 0, ""), (COROSYNC, 0, ""), (crashing, 1, "it aborted: SIGSEGV at corosync+"),
+                               (f"{tmp_path}/lonely", 1, "VOTESIM_REAL_CORE: ")):
+        done = subprocess.run([tmp_path / "test"], env=os.environ | {"VOTESIM_REAL_CORE": core}, capture_output=True, text=True, check=False)
+        assert done.returncode == status and text in done.stderr, core
+
+
+PYTHON_TESTS = """
+def test_split(votesim_cluster):
+    cluster = votesim_cluster(4)
+    cluster.start("all")
+    cluster.partition([[1, 2], [3, 4]])
+    assert not cluster.quorate(1)
+
+def test_documented(votesim_cluster):
+    votesim_cluster(2, profile="documented").start("all")
+"""
+
+
+def test_pytest_runs_on_it_unchanged(program, executable, split, tmp_path):
+    def run(*options):
+        return subprocess.run([sys.executable, "-m", "pytest", "-p", "votesim.pytest_plugin", *options, "chosen"], cwd=tmp_path, capture_output=True, text=True,
+                              env=os.environ | {"PYTHONPATH": f"{ROOT}/harness"}, check=False)
+
+    changed = faulty_build(program, executable, tmp_path, split, "get_total_votes", only_differs)
+    (tmp_path / "chosen").mkdir()
+    (tmp_path / "chosen/test_it.py").write_text(PYTHON_TESTS)
+    (tmp_path / "chosen/test_split.yaml").write_text(SPLIT)
+    (tmp_path / "test_other.py").write_text("def test_other(): assert False")
+    assert "2 passed, 1 skipped" in run("--votesim-real-core").stdout
+    output = run(f"--votesim-real-core={changed}").stdout
+    assert "2 failed, 1 skipped" in output and len(re.findall(f"reproduce .*--real-core={changed}", output)) >= 2
+    for options in (["--votesim-real-core=chosen"], ["--votesim-real", "--votesim-real-core"]):
+        assert run(*options).returncode == pytest.ExitCode.USAGE_ERROR
+
+
+def test_a_session_refuses_a_step_that_needs_the_built_in_core(program):
+    with Cluster(2, real_core=True) as cluster:
+        cluster.start("all")
+        with pytest.raises(InputError, match="not with the real core: 'inject'"):
+            cluster.step({"inject": {"node": 1, "kind": "nodeinfo", "about": 2, "votes": 7}})
+        cluster.crash(2)
+        assert not cluster.quorate(1) and "inject" not in cluster.scenario
