@@ -30,6 +30,8 @@ enum knet_presence { KNET_ABSENT, KNET_PAUSED, KNET_ACTIVE };
 
 struct knet_node {
 	uint64_t resumed_ns;
+	uint64_t joined_ns;       /* of its daemon's first contact; 0: it has had none */
+	uint64_t unnoticed_ns;    /* until then, peers would ignore a new daemon: the defect knet-quick-restart */
 	uint64_t steady_ns;       /* the end of its links' backoff since it started or resumed */
 	uint64_t timers_token_ms; /* see knet_links_reload(); 0: it has had no reload */
 	uint32_t presence;        /* enum knet_presence, at the last update */
@@ -399,6 +401,13 @@ static void note_contact(struct world *world, uint32_t node, uint32_t other, boo
 		contact->ended_ns = state_of(world)->now_ns;
 		contact->ended_by_leave = has_left(world, node) || has_left(world, other);
 	}
+	if (is_open && !contact->is_open) {
+		struct knet_node *nodes = knet_state(world)->nodes;
+
+		nodes[node].joined_ns = nodes[node].joined_ns ? nodes[node].joined_ns : state_of(world)->now_ns + 1;
+		nodes[other].joined_ns =
+			nodes[other].joined_ns ? nodes[other].joined_ns : state_of(world)->now_ns + 1;
+	}
 	contact->is_open = is_open;
 }
 
@@ -472,6 +481,23 @@ static uint64_t backoff_ends_ns(const struct world *world, uint32_t node)
 	return state_of(world)->now_ns + BACKOFF_NS - skipped_ns;
 }
 
+/* A daemon exits before its links' next heartbeat, and starts again before its peers have taken them down. */
+static void watch_quick_restart(struct world *world, uint32_t index, bool has_exited)
+{
+	struct knet_node *node = &knet_state(world)->nodes[index];
+	const uint64_t now_ns = state_of(world)->now_ns;
+
+	if (has_exited) {
+		const struct knet_times times = knet_times_of(world, index, 0);
+		const bool was_short = node->joined_ns && now_ns <= node->joined_ns + 2 * times.period_ns;
+
+		node->unnoticed_ns = was_short ? now_ns + times.detect_ns : 0;
+		node->joined_ns = 0;
+	} else if (now_ns < node->unnoticed_ns) {
+		link_notes_on_quick_restart(world);
+	}
+}
+
 static void update_presence(struct world *world, uint32_t index)
 {
 	struct knet_node *node = &knet_state(world)->nodes[index];
@@ -481,6 +507,8 @@ static void update_presence(struct world *world, uint32_t index)
 		node->resumed_ns = presence == KNET_ACTIVE ? state_of(world)->now_ns : 0;
 		node->is_frozen = 0;
 	}
+	if ((presence == KNET_ABSENT) != (node->presence == KNET_ABSENT))
+		watch_quick_restart(world, index, presence == KNET_ABSENT);
 	if (presence == KNET_ABSENT)
 		node->timers_token_ms = 0;
 	node->steady_ns = presence == KNET_ACTIVE ? backoff_ends_ns(world, index) : 0;

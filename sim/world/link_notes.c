@@ -68,10 +68,41 @@ void link_notes_on_failover(struct world *world, uint64_t failover_ns)
 {
 	const struct totem_times times = daemon_times(world, 0);
 
-	if (world->node_count > 2 &&
-	    failover_ns > (times.token_ms + times.consensus_ms) * SCENARIO_MS / 100 * KNET_SAFE_PERCENT)
+	if (world->node_count > 2 && failover_ns >= times.token_ms * SCENARIO_MS)
 		note(world, "knet notices this failure late, each node at another time: votesim cannot tell which "
 			    "nodes are dropped until all use the next link");
+}
+
+void link_notes_on_quick_restart(struct world *world)
+{
+	note(world,
+	     "this daemon restarts just after it has joined: votesim cannot tell whether real peers ignore it for 20 "
+	     "s or more, through the known defect knet-quick-restart; wait a few seconds before it stops");
+}
+
+static bool has_several_rings(const struct world *world)
+{
+	uint32_t ring = NONE;
+
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		if (!node_active(world, node))
+			continue;
+		if (ring != NONE && ring != node_of(world, node)->ring)
+			return true;
+		ring = node_of(world, node)->ring;
+	}
+	return false;
+}
+
+/* The simulated nodes wait for each other then. A real one may give up just before its links return. */
+static void note_outage_beside_partition(struct world *world, const struct step *step)
+{
+	const struct totem_times times = daemon_times(world, 0);
+
+	if (step->after_ns >= knet_times_of(world, 0, 0).down_ns &&
+	    step->after_ns < (times.token_ms + times.consensus_ms) * SCENARIO_MS && has_several_rings(world))
+		note(world, "this outage ends while partitions merge: votesim cannot tell who loses quorum for a "
+			    "moment first");
 }
 
 /* ---- cuts ---- */
@@ -110,9 +141,9 @@ static bool rings_keep_forming(struct world *world)
 	return false;
 }
 
-void link_notes_before_step(struct world *world, const struct step *step)
+static void note_earlier_cut(struct world *world, const struct step *step)
 {
-	if (!changes_members(step->verb) || step->verb == VERB_HEAL || (step->link_has_up && step->link_up))
+	if (step->verb == VERB_HEAL || (step->link_has_up && step->link_up))
 		return;
 	if (find_cut_outcome(world) != CUT_PREDICTABLE)
 		note_cut(world);
@@ -173,6 +204,22 @@ static void note_devices(struct world *world, const struct step *step)
 		note(world,
 		     "votesim cannot tell which partition gets the vote: that depends on whose devices are the "
 		     "first to reach qnetd again");
+}
+
+void link_notes_before_step(struct world *world, uint32_t index)
+{
+	const struct step *step = &world->scenario->steps[index];
+
+	if (!changes_members(step->verb))
+		return;
+	if (world->links_at)
+		note_earlier_cut(world, step);
+	if (world->knet && index > 0 && ends_outage(step, step - 1))
+		note_outage_beside_partition(world, step);
+	if (world->server_links_at && participant_own(world, &quorum_devices) && !step->server &&
+	    device_of(world, 0)->algorithm == QNETD_LMS && partitions_race_for_vote(world))
+		note(world, "lms compares a new ring with the old ones of devices that have not reported yet: "
+			    "votesim cannot tell which node is refused the vote for a moment");
 }
 
 void link_notes_on_step(struct world *world, uint32_t index)

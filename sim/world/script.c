@@ -317,8 +317,8 @@ static void begin_step(struct world *world)
 		script->until_ns = script->began_ns;
 	}
 	tell_step(world, OBSERVE_STEP_BEGIN);
-	if (world->links_at && world->daemon_ops->simulates_totem)
-		link_notes_before_step(world, step);
+	if (world->daemon_ops->simulates_totem)
+		link_notes_before_step(world, script->step);
 	act_step(world, script->step);
 	if (step->verb == VERB_WAIT || step->for_ns)
 		script_wait_until(world, state_of(world)->script.began_ns + step->wait_ns + step->for_ns);

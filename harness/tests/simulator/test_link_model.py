@@ -115,6 +115,10 @@ def test_the_node_that_misses_the_commit_token_gives_up_its_predecessor(program,
     ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {heal: all}", False),
     ("transport: knet", "{isolate: 3}, {heal: all, after: 4500ms}", True),
     ("transport: knet", "{isolate: 3}, {heal: all, after: 3s}", False),
+    ("transport: knet, token: 1s, knet_pong_count: 3", "{isolate: 2}, {isolate: 1}, {heal: all, after: 3250ms}", True),
+    ("transport: knet", "{restart: 1}", True),
+    ("transport: knet", "{wait: 5s}, {restart: 1}", False),
+    ("transport: knet", "{stop: 1}, {wait: 10s}, {start: 1}", False),
     ("transport: knet, token: 1500ms, token_coefficient: 0, knet_pong_count: 1",
      "{reload: {totem: {token: 1500ms, token_coefficient: 0, knet_pong_count: 3}}}", True),
     ("transport: knet", "{reload: {totem: {token: 5s}}}, {reload: {totem: {token: 5s}}}", False),
@@ -137,6 +141,12 @@ def test_a_one_way_cut_can_interrupt_the_vote(program, tmp_path, transport, cut,
     cluster = "{nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 2, net: {algorithm: lms}}}}"
     found = notes(run(program, tmp_path, cluster, f"transport: {transport}", f"{{link: {{{cut}, up: false}}}}")[0])
     assert text in found if text else links.CANNOT_TELL not in found
+
+
+@pytest.mark.parametrize("before, cannot_tell", [("{isolate: 2}", True), ("{crash: 2}", False)])
+def test_lms_can_refuse_a_new_ring_beside_another_partition(program, tmp_path, before, cannot_tell):
+    cluster = "{nodes: 4, qnetd: true, quorum: {device: {model: net, votes: 3, net: {algorithm: lms}}}}"
+    assert (links.CANNOT_TELL in notes(run(program, tmp_path, cluster, "token: 1s", f"{before}, {{stop: 1}}")[0])) == cannot_tell
 
 
 @pytest.mark.parametrize("options", BACKENDS)
