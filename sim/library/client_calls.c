@@ -9,7 +9,7 @@
 #define STEP_TEXT_MAX 4096u
 #define NO_CLIENT UINT32_MAX
 
-struct client_connection {
+struct client_handle {
 	struct library_connection base;
 	struct connection_callbacks callbacks;
 	char name[24];
@@ -20,14 +20,14 @@ static const struct connection_kind client_kind;
 
 /* ---- clients of the scenario ---- */
 
-static bool is_client_of(const struct scenario *scenario, uint32_t index, const struct client_connection *client)
+static bool is_client_of(const struct scenario *scenario, uint32_t index, const struct client_handle *client)
 {
 	return index < scenario->client_count &&
 	       scenario->nodes[scenario->clients[index].node].nodeid == client->base.nodeid &&
 	       strcmp(scenario->clients[index].name, client->name) == 0;
 }
 
-static uint32_t index_of(struct client_connection *client)
+static uint32_t index_of(struct client_handle *client)
 {
 	const struct scenario *scenario = session_scenario(client->base.sim->session);
 
@@ -49,12 +49,12 @@ static bool has_options(const struct scenario_client *named, const struct connec
 					: has_library && named->manual;
 }
 
-static bool is_name_free(struct client_connection *client)
+static bool is_name_free(struct client_handle *client)
 {
 	const struct votesim *sim = client->base.sim;
 	const struct world *world = session_world(sim->session);
 	const uint32_t index = index_of(client);
-	const struct client_connection *other;
+	const struct client_handle *other;
 
 	if (index == NO_CLIENT)
 		return true;
@@ -66,7 +66,7 @@ static bool is_name_free(struct client_connection *client)
 }
 
 /* The first handle on a node is "client", the default name in steps. Names are reused, as each new one costs a replay. */
-static void choose_name(struct client_connection *client)
+static void choose_name(struct client_handle *client)
 {
 	(void)snprintf(client->name, sizeof client->name, "client");
 	for (uint32_t number = 2; !is_name_free(client); number++)
@@ -103,7 +103,7 @@ static bool has_reply(void *sim)
 	return ((const struct votesim *)sim)->call.has_reply;
 }
 
-static bool run_step(const struct client_connection *client, enum verb verb, const char *keys)
+static bool run_step(const struct client_handle *client, enum verb verb, const char *keys)
 {
 	char step[STEP_TEXT_MAX];
 
@@ -112,7 +112,7 @@ static bool run_step(const struct client_connection *client, enum verb verb, con
 	return simulation_call(client->base.sim, step);
 }
 
-static int call(struct client_connection *client, enum verb verb, const char *keys)
+static int call(struct client_handle *client, enum verb verb, const char *keys)
 {
 	struct votesim *sim = client->base.sim;
 	uint32_t steps;
@@ -146,7 +146,7 @@ static int call(struct client_connection *client, enum verb verb, const char *ke
 
 int client_call(struct library_handle handle, enum verb verb, struct vq_info *info, const char *format, ...)
 {
-	struct client_connection *client;
+	struct client_handle *client;
 	char keys[STEP_TEXT_MAX - 128];
 	va_list arguments;
 	int error;
@@ -165,7 +165,7 @@ int client_call(struct library_handle handle, enum verb verb, struct vq_info *in
 int client_open(uint64_t *handle, const struct connection_callbacks *callbacks)
 {
 	const enum library_api api = callbacks->library == LIBRARY_QUORUM ? API_QUORUM : API_VOTEQUORUM;
-	struct client_connection *client;
+	struct client_handle *client;
 	int error;
 
 	if (!handle)
@@ -192,9 +192,9 @@ int client_open(uint64_t *handle, const struct connection_callbacks *callbacks)
 
 /* ---- struct connection_kind ---- */
 
-static struct client_connection *client_of(struct library_connection *connection)
+static struct client_handle *client_of(struct library_connection *connection)
 {
-	return (struct client_connection *)connection;
+	return (struct client_handle *)connection;
 }
 
 static struct connection_status status(struct library_connection *connection)

@@ -67,7 +67,7 @@ struct virtual_clock { /* called with the library locked */
 	uint64_t (*next_timer_ns)(void); /* TIME_NEVER: none is armed */
 };
 
-enum wait_result {
+enum companion_wait {
 	WAIT_READY,
 	WAIT_TIMED_OUT,
 	WAIT_INTERRUPTED, /* by a signal */
@@ -76,8 +76,8 @@ enum wait_result {
 
 void votesim_private_use_clock(const struct virtual_clock *clock);
 /* Waits until a descriptor is ready, or until the deadline. `signals` is as for ppoll(). */
-enum wait_result votesim_private_wait(const struct pollfd *fds, size_t count, uint64_t deadline_ns,
-				      const sigset_t *signals);
+enum companion_wait votesim_private_wait(const struct pollfd *fds, size_t count, uint64_t deadline_ns,
+					 const sigset_t *signals);
 
 #pragma GCC visibility pop
 

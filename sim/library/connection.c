@@ -261,7 +261,7 @@ static void on_cancel(void *connection)
 static bool await_event(struct library_connection *connection, uint64_t deadline_ns)
 {
 	struct wait_condition condition = {.is_ready = can_dispatch, .cancelled = on_cancel, .ctx = connection};
-	enum wait_result result = WAIT_READY;
+	enum companion_wait result = WAIT_READY;
 
 	while (!can_dispatch(connection) && result != WAIT_TIMED_OUT) {
 		const bool is_owner = pthread_equal(connection->sim->owner, pthread_self());

@@ -15,7 +15,7 @@ struct connection_status {
 	bool has_events;
 };
 
-/* What differs between the clients of the scenario (client_calls.c) and the connections of `ipc` steps (ipc_calls.c). */
+/* What differs between the clients of the scenario (client_calls.c) and the connections of `ipc` steps (service_calls.c). */
 struct connection_kind {
 	/* Only of a connection that is not broken. */
 	struct connection_status (*status)(struct library_connection *connection);

@@ -184,7 +184,7 @@ static bool block(struct waiter *self, bool looks_again)
 	return !is_interrupted;
 }
 
-static enum wait_result run_wait(struct waiter *self)
+static enum companion_wait run_wait(struct waiter *self)
 {
 	while (self->sim) {
 		const bool is_virtual = waiting_is_virtual(self->sim);
@@ -209,7 +209,7 @@ static enum wait_result run_wait(struct waiter *self)
 	return WAIT_NOT_VIRTUAL;
 }
 
-enum wait_result waiting_wait(struct votesim *sim, const struct wait_condition *condition)
+enum companion_wait waiting_wait(struct votesim *sim, const struct wait_condition *condition)
 {
 	struct waiter self = {
 		.next = waiters,
@@ -221,7 +221,7 @@ enum wait_result waiting_wait(struct votesim *sim, const struct wait_condition *
 		.wake_fd = -1,
 		.interval_ns = FIRST_INTERVAL_NS,
 	};
-	enum wait_result result;
+	enum companion_wait result;
 
 	for (size_t i = 0; i < condition->fd_count; i++)
 		self.fds[i] = self.fds[condition->fd_count + i] = condition->fds[i];
@@ -290,11 +290,11 @@ void votesim_private_use_clock(const struct virtual_clock *clock)
 	library_unlock();
 }
 
-enum wait_result votesim_private_wait(const struct pollfd *fds, size_t count, uint64_t deadline_ns,
-				      const sigset_t *signals)
+enum companion_wait votesim_private_wait(const struct pollfd *fds, size_t count, uint64_t deadline_ns,
+					 const sigset_t *signals)
 {
 	const struct wait_condition condition = {fds, count, deadline_ns, signals, NULL, NULL, NULL};
-	enum wait_result result = WAIT_NOT_VIRTUAL;
+	enum companion_wait result = WAIT_NOT_VIRTUAL;
 
 	if (library_is_entered())
 		return result;

@@ -19,7 +19,7 @@ struct wait_condition {
 };
 
 /* Unlocks the library while it blocks. Another thread may have closed `sim` afterwards. */
-enum wait_result waiting_wait(struct votesim *sim, const struct wait_condition *condition);
+enum companion_wait waiting_wait(struct votesim *sim, const struct wait_condition *condition);
 /* Does libvotesim-time follow this simulation? */
 bool waiting_is_virtual(const struct votesim *sim);
 /* If so, and in the simulation's own thread: waits until the other threads are blocked. No virtual time passes. */

@@ -627,6 +627,11 @@ const struct scenario *session_scenario(const struct api_session *session)
 	return open_scenario_get(session->source);
 }
 
+struct real_core_build *session_core(const struct api_session *session)
+{
+	return session->core;
+}
+
 const struct world *session_world(const struct api_session *session)
 {
 	return session->current->run ? world_of(session->current) : NULL;

@@ -46,6 +46,7 @@ uint64_t session_now_ns(const struct api_session *session);
 /* Is the last step still in progress? */
 bool session_in_step(const struct api_session *session);
 const struct scenario *session_scenario(const struct api_session *session);
+struct real_core_build *session_core(const struct api_session *session);
 /* NULL before the first step, and after session_finish(). */
 const struct world *session_world(const struct api_session *session);
 /* The verdicts so far, and `stuck`; the rest only after session_finish(). */

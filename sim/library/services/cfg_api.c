@@ -23,7 +23,7 @@ enum {
 
 typedef void shutdown_function(uint64_t handle, int flags);
 
-struct node_address {
+struct cfg_api_address {
 	int size;
 	char address[sizeof(struct sockaddr_in6)];
 };
@@ -128,11 +128,11 @@ int corosync_cfg_local_get(uint64_t handle, unsigned int *nodeid)
 	return error;
 }
 
-static struct node_address to_address(uint32_t family, const unsigned char *bytes)
+static struct cfg_api_address to_address(uint32_t family, const unsigned char *bytes)
 {
 	struct sockaddr_in v4 = {.sin_family = AF_INET};
 	struct sockaddr_in6 v6 = {.sin6_family = AF_INET6};
-	struct node_address address = {.size = family == AF_INET ? (int)sizeof v4 : (int)sizeof v6};
+	struct cfg_api_address address = {.size = family == AF_INET ? (int)sizeof v4 : (int)sizeof v6};
 
 	memcpy(&v4.sin_addr, bytes, sizeof v4.sin_addr);
 	memcpy(&v6.sin6_addr, bytes, sizeof v6.sin6_addr);
@@ -141,7 +141,7 @@ static struct node_address to_address(uint32_t family, const unsigned char *byte
 }
 
 int corosync_cfg_get_node_addrs(uint64_t handle, unsigned int nodeid, size_t capacity, int *count,
-				struct node_address *addresses)
+				struct cfg_api_address *addresses)
 {
 	unsigned char request[24] = {0}, response[32 + 16 * LINKS_MAX];
 	int error;

@@ -30,12 +30,12 @@ enum { ITERATE_NAMES = 1, ITERATE_ONE_GROUP, ITERATE_ALL };
 /* Stands for getpid() in requests, so that a saved session is the same in every run. */
 #define OWN_PID 1u
 
-struct group_name {
+struct cpg_api_name {
 	uint32_t length;
 	char value[GROUP_NAME_MAX];
 };
 
-struct group_member {
+struct cpg_api_member {
 	uint32_t nodeid, pid, reason;
 };
 
@@ -45,25 +45,25 @@ struct group_ring {
 };
 
 struct group_description {
-	struct group_name group;
+	struct cpg_api_name group;
 	uint32_t nodeid, pid;
 };
 
-typedef void message_function(uint64_t handle, const struct group_name *group, uint32_t nodeid, uint32_t pid,
+typedef void message_function(uint64_t handle, const struct cpg_api_name *group, uint32_t nodeid, uint32_t pid,
 			      void *message, size_t size);
-typedef void change_function(uint64_t handle, const struct group_name *group, const struct group_member *members,
-			     size_t member_count, const struct group_member *left, size_t left_count,
-			     const struct group_member *joined, size_t joined_count);
+typedef void change_function(uint64_t handle, const struct cpg_api_name *group, const struct cpg_api_member *members,
+			     size_t member_count, const struct cpg_api_member *left, size_t left_count,
+			     const struct cpg_api_member *joined, size_t joined_count);
 typedef void ring_function(uint64_t handle, struct group_ring ring, uint32_t count, const uint32_t *members);
 
-struct group_callbacks {
+struct cpg_api_callbacks {
 	message_function *on_message;
 	change_function *on_change;
 };
 
 struct group_model {
 	int model;
-	struct group_callbacks callbacks;
+	struct cpg_api_callbacks callbacks;
 	ring_function *on_ring;
 	unsigned int flags;
 };
@@ -80,25 +80,25 @@ static uint32_t read_pid(const unsigned char *bytes, size_t at)
 	return wire_u32(bytes, at) == OWN_PID ? (uint32_t)getpid() : wire_u32(bytes, at);
 }
 
-static struct group_name read_group(const unsigned char *bytes)
+static struct cpg_api_name read_group(const unsigned char *bytes)
 {
-	struct group_name group = {.length = wire_u32(bytes, 24)};
+	struct cpg_api_name group = {.length = wire_u32(bytes, 24)};
 
 	memcpy(group.value, bytes + 32, sizeof group.value);
 	return group;
 }
 
-static void read_members(const unsigned char *bytes, size_t count, struct group_member *members)
+static void read_members(const unsigned char *bytes, size_t count, struct cpg_api_member *members)
 {
 	for (size_t i = 0; i < count; i++, bytes += PROCESS_SIZE)
-		members[i] = (struct group_member){wire_u32(bytes, 0), read_pid(bytes, 8), wire_u32(bytes, 16)};
+		members[i] = (struct cpg_api_member){wire_u32(bytes, 0), read_pid(bytes, 8), wire_u32(bytes, 16)};
 }
 
 static void deliver_change(change_function *on_change, uint64_t handle, const unsigned char *event)
 {
 	const size_t count = wire_u32(event, 160), joined = wire_u32(event, 168), left = wire_u32(event, 176);
-	const struct group_name group = read_group(event);
-	struct group_member members[count + left + joined + 1];
+	const struct cpg_api_name group = read_group(event);
+	struct cpg_api_member members[count + left + joined + 1];
 
 	read_members(event + 184, count + left + joined, members);
 	on_change(handle, &group, members, count, members + count, left, members + count + left, joined);
@@ -110,7 +110,7 @@ static void deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsi
 
 	(void)size;
 	if (id == EVENT_MESSAGE && callbacks->functions[ON_MESSAGE]) {
-		const struct group_name group = read_group(event);
+		const struct cpg_api_name group = read_group(event);
 
 		((message_function *)callbacks->functions[ON_MESSAGE])(handle, &group, wire_u32(event, 168),
 								       read_pid(event, 176), event + 184,
@@ -143,7 +143,7 @@ int cpg_model_initialize(uint64_t *handle, int model, const struct group_model *
 	return error == VQ_OK ? votesim_private_context_set(handle_of(*handle), context) : error;
 }
 
-int cpg_initialize(uint64_t *handle, const struct group_callbacks *callbacks)
+int cpg_initialize(uint64_t *handle, const struct cpg_api_callbacks *callbacks)
 {
 	struct group_model data = {.model = MODEL_V1};
 
@@ -217,7 +217,7 @@ int cpg_local_get(uint64_t handle, unsigned int *nodeid)
 
 /* ---- groups ---- */
 
-static int put_group(uint64_t handle, const char *function, unsigned char *request, const struct group_name *group)
+static int put_group(uint64_t handle, const char *function, unsigned char *request, const struct cpg_api_name *group)
 {
 	if (!group)
 		return votesim_private_null(handle_of(handle), function);
@@ -228,7 +228,7 @@ static int put_group(uint64_t handle, const char *function, unsigned char *reque
 	return VQ_OK;
 }
 
-static int change_membership(uint64_t handle, uint32_t id, const char *function, const struct group_name *group)
+static int change_membership(uint64_t handle, uint32_t id, const char *function, const struct cpg_api_name *group)
 {
 	unsigned char request[168] = {0};
 	struct ipc_callbacks callbacks;
@@ -246,17 +246,17 @@ static int change_membership(uint64_t handle, uint32_t id, const char *function,
 		    .repeats_while_busy = true);
 }
 
-int cpg_join(uint64_t handle, const struct group_name *group)
+int cpg_join(uint64_t handle, const struct cpg_api_name *group)
 {
 	return change_membership(handle, JOIN, "join", group);
 }
 
-int cpg_leave(uint64_t handle, const struct group_name *group)
+int cpg_leave(uint64_t handle, const struct cpg_api_name *group)
 {
 	return change_membership(handle, LEAVE, "leave", group);
 }
 
-int cpg_membership_get(uint64_t handle, const struct group_name *group, struct group_member *members, int *count)
+int cpg_membership_get(uint64_t handle, const struct cpg_api_name *group, struct cpg_api_member *members, int *count)
 {
 	unsigned char request[152] = {0}, response[32 + MEMBERS_MAX * PROCESS_SIZE];
 	int error = members && count ? put_group(handle, "membership_get", request, group) : VQ_ERR_INVALID_PARAM;
@@ -336,7 +336,7 @@ int cpg_zcb_mcast_joined(uint64_t handle, int guarantee, void *message, size_t s
 
 /* ---- iterators: the connection's handle in the upper half, the service's number in the lower ---- */
 
-int cpg_iteration_initialize(uint64_t handle, int type, const struct group_name *group, uint64_t *iterator)
+int cpg_iteration_initialize(uint64_t handle, int type, const struct cpg_api_name *group, uint64_t *iterator)
 {
 	unsigned char request[160] = {0}, response[32];
 	int error = VQ_OK;

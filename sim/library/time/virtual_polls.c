@@ -29,7 +29,7 @@ struct descriptor_wait {
 static int wait_for(struct descriptor_wait *wait, const struct timespec *timeout)
 {
 	const int error = errno;
-	enum wait_result result = WAIT_READY;
+	enum companion_wait result = WAIT_READY;
 	uint64_t deadline_ns;
 	int count;
 

@@ -20,7 +20,7 @@ static uint64_t left_until_ns(uint64_t deadline_ns)
 static int sleep_on(clockid_t clock, int flags, const struct timespec *time, struct timespec *left)
 {
 	const int error = errno;
-	enum wait_result result;
+	enum companion_wait result;
 	struct timespec duration;
 	uint64_t deadline_ns;
 

@@ -14,7 +14,7 @@ struct ipc_event {
 	_Alignas(8) unsigned char bytes[];
 };
 
-struct ipc_connection {
+struct service_handle {
 	struct library_connection base;
 	struct ipc_callbacks callbacks;
 	uint32_t number; /* in steps */
@@ -28,19 +28,19 @@ struct ipc_connection {
 
 static const struct connection_kind ipc_kind;
 
-static struct ipc_connection *ipc_of(struct library_connection *connection)
+static struct service_handle *ipc_of(struct library_connection *connection)
 {
-	return (struct ipc_connection *)connection;
+	return (struct service_handle *)connection;
 }
 
-static uint32_t service_of(const struct ipc_connection *ipc)
+static uint32_t service_of(const struct service_handle *ipc)
 {
 	return SERVICE_CMAP + (uint32_t)(ipc->base.handle.api - API_CMAP);
 }
 
 /* ---- what the services send ---- */
 
-static void add_event(struct ipc_connection *ipc, const struct outgoing *output)
+static void add_event(struct service_handle *ipc, const struct outgoing *output)
 {
 	struct ipc_event *event = allocate(1, sizeof *event + output->size);
 
@@ -50,7 +50,7 @@ static void add_event(struct ipc_connection *ipc, const struct outgoing *output)
 	ipc->last = event;
 }
 
-static void add_response(struct ipc_connection *ipc, const struct outgoing *output)
+static void add_response(struct service_handle *ipc, const struct outgoing *output)
 {
 	const struct ipc_call *call = ipc->call;
 
@@ -64,7 +64,7 @@ static void add_response(struct ipc_connection *ipc, const struct outgoing *outp
 static void take_output(void *sim, const struct outgoing *output)
 {
 	const struct scenario *scenario = session_scenario(((struct votesim *)sim)->session);
-	struct ipc_connection *ipc;
+	struct service_handle *ipc;
 
 	for (size_t i = 0; (ipc = connection_each(sim, &ipc_kind, &i));) {
 		if (output->kind == OUT_HOLD && output->service == service_of(ipc) &&
@@ -96,7 +96,7 @@ static struct connection_status status(struct library_connection *connection)
 
 /* ---- calls ---- */
 
-static bool run_step(const struct ipc_connection *ipc, const char *action, const char *function, const char *subject)
+static bool run_step(const struct service_handle *ipc, const char *action, const char *function, const char *subject)
 {
 	struct text_stream step;
 	struct yaml yaml = {.to = text_open(&step)};
@@ -121,7 +121,7 @@ static bool is_over(void *connection)
 }
 
 /* Returns the error of the response, which is CS_ERR_LIBRARY if the daemon has gone first. */
-static int request(struct ipc_connection *ipc, const char *action, const char *function, const char *subject)
+static int request(struct service_handle *ipc, const char *action, const char *function, const char *subject)
 {
 	struct votesim *sim = ipc->base.sim;
 
@@ -143,7 +143,7 @@ static bool never(void *ctx)
 }
 
 /* The real library repeats at once. Here time has to pass in between. */
-static int request_until_not_busy(struct ipc_connection *ipc, const char *action, const struct ipc_call *call)
+static int request_until_not_busy(struct service_handle *ipc, const char *action, const struct ipc_call *call)
 {
 	struct votesim *sim = ipc->base.sim;
 
@@ -158,7 +158,7 @@ static int request_until_not_busy(struct ipc_connection *ipc, const char *action
 }
 
 /* A request without a response, which is cpg's multicast, does not wait for a daemon that takes none. */
-static int send_request(struct ipc_connection *ipc, const struct ipc_call *call)
+static int send_request(struct service_handle *ipc, const struct ipc_call *call)
 {
 	char *bytes = ipc_request_text(call->request, call->request_size),
 	     *action = text_format("send: \"%s\"", bytes);
@@ -179,7 +179,7 @@ static int send_request(struct ipc_connection *ipc, const struct ipc_call *call)
 
 int votesim_private_call(struct library_handle handle, const struct ipc_call *call)
 {
-	struct ipc_connection *ipc;
+	struct service_handle *ipc;
 
 	if (call->request_size > IPC_REQUEST_MAX)
 		return votesim_private_unsupported(handle, call->function, "a request above 4 MiB is not simulated");
@@ -194,7 +194,7 @@ int votesim_private_call(struct library_handle handle, const struct ipc_call *ca
 static uint32_t free_number(const struct votesim *sim)
 {
 	bool is_taken[CONNECTIONS_MAX + 1] = {false};
-	const struct ipc_connection *other;
+	const struct service_handle *other;
 	uint32_t number = 0;
 
 	for (size_t i = 0; (other = connection_each(sim, &ipc_kind, &i));)
@@ -210,7 +210,7 @@ static void ignore_output(void *ctx, const struct outgoing *output)
 	(void)output;
 }
 
-static int open_connection(struct ipc_connection *ipc)
+static int open_connection(struct service_handle *ipc)
 {
 	char action[32];
 
@@ -221,7 +221,7 @@ static int open_connection(struct ipc_connection *ipc)
 int votesim_private_connect(enum library_api api, const struct ipc_callbacks *callbacks, uint64_t *handle)
 {
 	struct library_handle added = {0, api};
-	struct ipc_connection *ipc;
+	struct service_handle *ipc;
 	int error;
 
 	if (!handle)
@@ -250,7 +250,7 @@ int votesim_private_connect(enum library_api api, const struct ipc_callbacks *ca
 
 int votesim_private_callbacks(struct library_handle handle, struct ipc_callbacks *callbacks)
 {
-	const struct ipc_connection *ipc;
+	const struct service_handle *ipc;
 
 	library_lock();
 	ipc = connection_find(handle);
@@ -263,7 +263,7 @@ int votesim_private_callbacks(struct library_handle handle, struct ipc_callbacks
 
 static int take_event(struct library_connection *connection, bool takes_one, bool *has_event)
 {
-	struct ipc_connection *ipc = ipc_of(connection);
+	struct service_handle *ipc = ipc_of(connection);
 
 	*has_event = ipc->first != NULL;
 	if (!ipc->first)
@@ -287,7 +287,7 @@ static void deliver(struct library_connection *connection)
 
 static void close_ipc(struct library_connection *connection)
 {
-	struct ipc_connection *ipc = ipc_of(connection);
+	struct service_handle *ipc = ipc_of(connection);
 
 	if (!connection->is_broken && !session_result(connection->sim->session)->stuck)
 		(void)run_step(ipc, "close: true", "finalize", NULL);
