@@ -77,7 +77,7 @@ steps:
 ---
 scenario: last-man-standing-with-a-quorum-that-wraps
 description: A quorum of 256 is stored as 0, so the first ring has more members than it needs. No window starts, and expected votes stay.
-tags: [features, last_man_standing, auto_tie_breaker, timers]
+tags: [features, last_man_standing, auto_tie_breaker, timers, setting]
 cluster: {nodes: 2, quorum: {expected_votes: 510, last_man_standing: 1, auto_tie_breaker: 1}}
 steps:
   - start: 1

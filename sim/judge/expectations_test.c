@@ -76,8 +76,8 @@ static const struct {
 	{SERVED "  - crash: qnetd\n  - crash: qnetd\n", VERDICT_INERT, "", "the server is not running"},
 	/* how much was checked */
 	{THREE, VERDICT_VACUOUS, "a step that expects something", "no step does"},
-	{THREE "  - initialize: {node: 1, client: a}\n    expect: {callbacks_include: {a: []}}\n", VERDICT_VACUOUS,
-	 "", "no step does"},
+	{THREE "  - initialize: {node: 1, client: a}\n    expect: {callbacks_include: {a: []}}\n", VERDICT_WARNING,
+	 "", "so it always passes"},
 	{THREE "  - crash: 3\n    expect: {quorate: {1: true}}\n", VERDICT_UNHEARD, "", "- trackstart: {node: 1}"},
 	{THREE "  - crash: 1\n    expect: {quorate: {2: true}}\n", VERDICT_UNHEARD, "", "- trackstart: {node: 2}"},
 	/* steps that changed nothing, and why */

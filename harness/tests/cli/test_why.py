@@ -132,7 +132,7 @@ def test_a_corosync_defect_is_explained(program, tmp_path, defect):
     (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps:\n" + "".join(f"  - {step}\n" for step in steps))
     votesim(program, "run", "-q", "--json", "r.json", "s.yaml", cwd=tmp_path)
     verdicts = json.loads((tmp_path / "r.json").read_text())["runs"][0]["verdicts"]
-    assert [verdict.get("why") for verdict in verdicts if verdict["rule"] == rule] == [why]
+    assert [verdict.get("why") for verdict in verdicts if verdict.get("rule") == rule] == [why]
 
 
 def test_searches_explain_their_findings(program, tmp_path):

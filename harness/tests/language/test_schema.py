@@ -406,7 +406,8 @@ def test_the_examples_are_read(schema, program, tmp_path):
             if name in ("expect", "assert", "check"):
                 before = before[:1]
             served_by = SERVED if name in ABOUT_DEVICES else {"nodes": 3}
-            taken += is_read(program, tmp_path, {"scenario": "s", "cluster": served_by, **PROGRAMS, "steps": [*before, step_of]})
+            programs = {} if name == "ipc" else PROGRAMS
+            taken += is_read(program, tmp_path, {"scenario": "s", "cluster": served_by, **programs, "steps": [*before, step_of]})
     for name, part in mapping_of(schema, "expect")["properties"].items():
         for example in part["examples"]:
             call = {"trackstart": {"node": 1, "client": "a"}}

@@ -88,7 +88,7 @@ def dependencies() -> list[tuple[str, str, str]]:
     listed = subprocess.run(["nm", "--portability", "--print-file-name", "--extern-only", *filter(lambda name: os.path.exists(f"{ROOT}/{name}"), objects)],
                             cwd=ROOT, capture_output=True, text=True, check=True).stdout
     symbols = [(objects[name], symbol, kind) for name, symbol, kind in re.findall(r"^(\S+): (\S+) (\w)", listed, re.M)]
-    defined_in = {symbol: path for path, symbol, kind in symbols if kind not in "Uw"}
+    defined_in = {symbol: path for path, symbol, kind in symbols if kind not in "UwW"}  # a weak definition interposes on libc
     linked = [(path, defined_in[symbol], symbol) for path, symbol, kind in symbols if kind in "Uw" and symbol in defined_in]
     assert len(linked) > 3000
     return found + linked

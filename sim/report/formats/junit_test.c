@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#define CORE "    <properties><property name=\"core\" value=\"the built-in model of corosync 3.1.7\"/></properties>\n"
 #define HEAD "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
 #define HASH "0123456789abcdef0123456789abcdef"
 
@@ -48,21 +49,21 @@ static void a_suite_for_each_file(void **state)
 	struct run_result results[] = {result_of(&one), result_of(&two), result_of(&three)};
 
 	(void)state;
-	assert_xml(
-		results, 3,
-		HEAD
-		"<testsuites name=\"votesim\" tests=\"3\" failures=\"0\" time=\"0.000\">\n"
-		"  <testsuite name=\"a.yaml\" tests=\"2\" failures=\"0\" errors=\"0\" skipped=\"0\" time=\"0.000\">\n"
-		"    <testcase classname=\"a\" name=\"one\" file=\"a.yaml\" time=\"0.000\">\n      "
-		"<system-out>trace " HASH "</system-out>\n"
-		"    </testcase>\n"
-		"    <testcase classname=\"a\" name=\"two [n=1]\" file=\"a.yaml\" time=\"0.000\">\n      "
-		"<system-out>trace " HASH "</system-out>\n"
-		"    </testcase>\n  </testsuite>\n"
-		"  <testsuite name=\"b.yaml\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"0\" time=\"0.000\">\n"
-		"    <testcase classname=\"b\" name=\"three\" file=\"b.yaml\" time=\"0.000\">\n      "
-		"<system-out>trace " HASH "</system-out>\n"
-		"    </testcase>\n  </testsuite>\n</testsuites>\n");
+	assert_xml(results, 3,
+		   HEAD "<testsuites name=\"votesim\" tests=\"3\" failures=\"0\" time=\"0.000\">\n"
+			"  <testsuite name=\"a.yaml\" tests=\"2\" failures=\"0\" errors=\"0\" skipped=\"0\" "
+			"time=\"0.000\">\n" CORE
+			"    <testcase classname=\"a\" name=\"one\" file=\"a.yaml\" time=\"0.000\">\n      "
+			"<system-out>trace " HASH "</system-out>\n"
+			"    </testcase>\n"
+			"    <testcase classname=\"a\" name=\"two [n=1]\" file=\"a.yaml\" time=\"0.000\">\n      "
+			"<system-out>trace " HASH "</system-out>\n"
+			"    </testcase>\n  </testsuite>\n"
+			"  <testsuite name=\"b.yaml\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"0\" "
+			"time=\"0.000\">\n" CORE
+			"    <testcase classname=\"b\" name=\"three\" file=\"b.yaml\" time=\"0.000\">\n      "
+			"<system-out>trace " HASH "</system-out>\n"
+			"    </testcase>\n  </testsuite>\n</testsuites>\n");
 }
 
 /* One element with all failures, and with all that XML would take amiss; hazards and notes are none. */
@@ -92,7 +93,7 @@ static void failures(void **state)
 	snprintf(expected, sizeof expected,
 		 HEAD "<testsuites name=\"votesim\" tests=\"1\" failures=\"1\" time=\"0.000\">\n"
 		      "  <testsuite name=\"&lt;&amp;&quot;&gt;.yaml\" tests=\"1\" failures=\"1\" errors=\"0\" "
-		      "skipped=\"0\" time=\"0.000\">\n"
+		      "skipped=\"0\" time=\"0.000\">\n" CORE
 		      "    <testcase classname=\"&lt;&amp;&quot;&gt;\" name=\"a\\x09b\\x0a'c'\" "
 		      "file=\"&lt;&amp;&quot;&gt;.yaml\" time=\"0.000\">\n"
 		      "      <failure type=\"expectation\" message=\"&lt;&amp;&quot;&gt;.yaml:3:4: expected a &lt; "
@@ -119,15 +120,14 @@ static void findings_are_told_beside_the_trace(void **state)
 	(void)state;
 	result.verdicts = &verdict;
 	result.verdict_count = result.findings = 1;
-	snprintf(
-		expected, sizeof expected,
-		HEAD
-		"<testsuites name=\"votesim\" tests=\"1\" failures=\"0\" time=\"0.000\">\n"
-		"  <testsuite name=\"a.yaml\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"0\" time=\"0.000\">\n"
-		"    <testcase classname=\"a\" name=\"one\" file=\"a.yaml\" time=\"0.000\">\n"
-		"      <system-out>trace " HASH "&#10;finding %s a.yaml:5:6: it &lt;is&gt; so</system-out>\n"
-		"    </testcase>\n  </testsuite>\n</testsuites>\n",
-		check_rules[0].id);
+	snprintf(expected, sizeof expected,
+		 HEAD "<testsuites name=\"votesim\" tests=\"1\" failures=\"0\" time=\"0.000\">\n"
+		      "  <testsuite name=\"a.yaml\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"0\" "
+		      "time=\"0.000\">\n" CORE
+		      "    <testcase classname=\"a\" name=\"one\" file=\"a.yaml\" time=\"0.000\">\n"
+		      "      <system-out>trace " HASH "&#10;finding %s a.yaml:5:6: it &lt;is&gt; so</system-out>\n"
+		      "    </testcase>\n  </testsuite>\n</testsuites>\n",
+		 check_rules[0].id);
 	assert_xml(&result, 1, expected);
 }
 
