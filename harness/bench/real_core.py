@@ -65,6 +65,6 @@ def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str]
         file.flush()
         seconds = statistics.median(cpu_seconds(program, "run", "--real-core", file.name) for _ in range(times))
     yield "real core: 384 nodes start", f"CPU {seconds:.2f} s", "<= 3 s", [name, "run", "--real-core", "start.yaml"], seconds
-    if released := release_ratio.baseline_program(LAST_RELEASE):
+    if released := release_ratio.baseline_program(LAST_RELEASE) or "":
         now, before = side_by_side(lambda: changes_per_second(program), lambda: changes_per_second(released), times)
         yield "built-in core: time of a change", f"{before / now:.3f} times {LAST_RELEASE}'s", "<= 1.03 times", [name, "bench", "changes"], before / now

@@ -34,7 +34,8 @@ USED = pytest.StashKey[list[Cluster]]()  # to be reported, most recently used la
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("votesim", "corosync cluster simulation")
     group.addoption("--votesim-seed", metavar="SEED", help="use another order of events; a number, or text such as a commit id")
-    group.addoption(REAL_CORE, nargs="?", const="", metavar="=PATH", help="run corosync's own votequorum on the simulated nodes: the installed one, or this build")
+    group.addoption(REAL_CORE, nargs="?", const="", metavar="=PATH",
+                    help="run corosync's own votequorum on the simulated nodes: the installed one, or this build")
     group.addoption("--votesim-real", action="store_true", help="run the installed corosync on every node, in virtual time")
     group.addoption("--votesim-corosync", metavar="PATH", help="like --votesim-real, with this build of corosync")
     group.addoption("--votesim-programs", action="store_true", help="let scenario files start the programs that they name")
@@ -160,7 +161,7 @@ def _collecting(clusters: list[Cluster]) -> Iterator[None]:
 
 def _finish_unclosed(clusters: list[Cluster], item: pytest.Item | None) -> None:
     """They stay open, since a later test may still use them."""
-    if item and item.stash.get(HAS_PASSED, True):
+    if item is not None and item.stash.get(HAS_PASSED, True):
         _check_all(clusters, item)
         for cluster in clusters:
             if defaults.on_close and not cluster.closed:
@@ -182,7 +183,7 @@ def _owned(item: pytest.Item | None) -> list[Cluster]:
 
 
 def _note_use(item: pytest.Item, cluster: Cluster) -> None:
-    used = item.stash.setdefault(USED, [])
+    used: list[Cluster] = item.stash.setdefault(USED, [])
     if not used or used[-1] is not cluster:
         # Clusters that are closed when the next one is used are earlier examples or rounds of the test.
         used[:] = [*(other for other in used if other is not cluster and not other.closed), cluster][-REPORTED_CLUSTERS:]

@@ -57,7 +57,8 @@ CASES = {
         + "".join(f"[77] db1 corosyncnotice  {text}\n" for _, text in [(0, LOST), *formed(0, 1, 60, "left: 2")]) + log("db1", (31, FENCED.format(2))),
         ['reason: "fs failed there"'], ["would confirm"]),
     "bare host names as headings": ("db1\n" + log("db1", (1, LATE)) + "\ndb2\n" + log("db2", (1, LATE)), [], ["not understood"]),
-    "one host's disk is full": (log("db2", (1, "pmxcfs[5]: [database] crit: commit transaction failed: database or disk is full")), ["does not know", "disk is full"], []),
+    "one host's disk is full": (log("db2", (1, "pmxcfs[5]: [database] crit: commit transaction failed: database or disk is full")),
+                                ["does not know", "disk is full"], []),
     "pmxcfs cannot send before a reset": (log("db2", (1, "pmxcfs[5]: [status] crit: cpg_send_message failed: 6"),
                                               (40, "watchdog-mux[4]: client watchdog expired")), ["The HA services wait for pmxcfs"], []),
 }

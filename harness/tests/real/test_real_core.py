@@ -128,7 +128,8 @@ def test_the_sample_jobs_run_it(program, split, tmp_path, job):
     shutil.move(split, tmp_path / "scenarios")
     (tmp_path / "bin/votesim").symlink_to(program)
     command, = (each for each in commands(job) if "--real-core" in each)
-    subprocess.run(["sh", "-ec", command], cwd=tmp_path, env=os.environ | {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}", "SCENARIOS": "scenarios"}, check=True)
+    environment = os.environ | {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}", "SCENARIOS": "scenarios"}
+    subprocess.run(["sh", "-ec", command], cwd=tmp_path, env=environment, check=True)
     report, = tmp_path.glob("**/*.xml")
     assert "the real votequorum" in report.read_text()
 
@@ -311,22 +312,22 @@ C_TEST = r"""
 
 static int open_cluster(void **sim)
 {
-	*sim = votesim_open("{cluster: {nodes: 2}, steps: [start: 1]}");
-	return !*sim;
+    *sim = votesim_open("{cluster: {nodes: 2}, steps: [start: 1]}");
+    return !*sim;
 }
 
 static void joins(void **sim)
 {
-	assert_int_equal(votesim_step(*sim, "start: 2"), VOTESIM_OK);
-	assert_int_equal(votesim_quorate(*sim, 1), 1);
-	assert_int_equal(votesim_close(*sim), VOTESIM_OK);
+    assert_int_equal(votesim_step(*sim, "start: 2"), VOTESIM_OK);
+    assert_int_equal(votesim_quorate(*sim, 1), 1);
+    assert_int_equal(votesim_close(*sim), VOTESIM_OK);
 }
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(joins)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(joins)};
 
-	return cmocka_run_group_tests(tests, open_cluster, NULL);
+    return cmocka_run_group_tests(tests, open_cluster, NULL);
 }
 """
 

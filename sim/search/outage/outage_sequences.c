@@ -149,7 +149,7 @@ static uint32_t wait_after_s(const struct sequence_generator *generator, const s
 							    [OUTAGE_STOP_FAILS] = 1,
 							    [OUTAGE_FENCING_SILENT] = 1};
 
-	if (waits_s[kind])
+	if (kind < OUTAGE_KIND_COUNT && waits_s[kind])
 		return waits_s[kind];
 	if ((kind == OUTAGE_ISOLATE || kind == OUTAGE_EVEN_SPLIT) && can_loop(generator->outcome))
 		wait_s = FENCE_LOOP_S;
