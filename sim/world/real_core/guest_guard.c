@@ -60,7 +60,7 @@ static void pass_on(int signal, siginfo_t *info, void *context)
 
 static void escape_after_signal(struct guard_thread *thread, enum guard_ending ending, void *context)
 {
-	thread->ending = ending;
+	thread->ending = (sig_atomic_t)ending;
 	thread->crash.instruction = guest_cpu_escape_after_signal(context, thread->return_stack);
 	thread->return_stack = NULL;
 }
@@ -215,7 +215,7 @@ void guard_stop(enum guard_ending ending)
 	void *return_stack = this_thread->return_stack;
 
 	this_thread->return_stack = NULL;
-	this_thread->ending = ending;
+	this_thread->ending = (sig_atomic_t)ending;
 	guest_cpu_escape(return_stack);
 	__builtin_unreachable();
 }

@@ -29,7 +29,7 @@ static void set_key(const char *key, enum cmap_type type, const void *value, siz
 	if (item && item->type == (int)type && item->size == size && memcmp(item->value, value, size) == 0)
 		return;
 	item = guest_malloc(sizeof *item + size);
-	*item = (struct guest_cmap_item){guest_strdup(key), type, size};
+	*item = (struct guest_cmap_item){guest_strdup(key), (int)type, size};
 	memcpy(item->value, value, size);
 	guest_map_put(running_guest->state.cmap, item->key, item);
 }
