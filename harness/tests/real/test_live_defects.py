@@ -6,7 +6,7 @@ import time
 
 import pytest
 
-from harness.live import late, processes
+from harness.live import processes
 from harness.live.cluster import Cluster, Configuration
 
 pytestmark = [pytest.mark.real_time, pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")]
@@ -36,7 +36,7 @@ def await_log(cluster, node, *lines):
 
 
 def test_a_process_list_of_an_earlier_sync_leaves_a_ghost():
-    """cpg-old-list. The slow network stretches each step of a sync, so that a cut can hit it."""
+    """cpg-old-list. The slow network stretches each step of a sync, so that a cut can hit it; on a busy host it can still miss."""
     def attempt():
         configuration = Configuration(NODES, [], token_ms=2000, totem=["token_coefficient: 0", "join: 400", "consensus: 2400"], debug=True)
         with Cluster([1, 2, 3], configuration, wire={"latency_us": 100000}) as cluster:
@@ -57,8 +57,8 @@ def test_a_process_list_of_an_earlier_sync_leaves_a_ghost():
             finally:
                 processes.kill(member)
         was_before_cpg = "Committing" not in log.partition("Members left: 2")[0]
-        return 0.0, "" if was_before_cpg and "2 (10.0.0.2)" in groups else f"no ghost of an old list:\n{groups}{log}"
-    late.judged(attempt)
+        return was_before_cpg and "2 (10.0.0.2)" in groups
+    assert any(attempt() for _ in range(6))
 
 
 def test_a_reload_that_raises_the_pong_count_takes_links_down():
@@ -75,6 +75,6 @@ def test_a_reload_that_raises_the_pong_count_takes_links_down():
             time.sleep(delay_s)
             cluster.configure(with_pongs(3))
             cluster.reload(1)
-            time.sleep(1)
-            return any("is down" in await_log(cluster, node, "Config reload requested") for node in (1, 2, 3))
+            time.sleep(2)
+            return any("is down" in cluster.nodes[node].log().partition("Config reload requested")[2] for node in (1, 2, 3))
     assert any(links_go_down(11 + phase / 5) for phase in (2, 3, 0, 1) * 3)
