@@ -263,6 +263,8 @@ class Schema:
             if name == "scenario" or name.endswith("_keys"):
                 continue
             short = self.value(mapping["short"]) if "short" in mapping else {"anyOf": []}
+            if mapping.get("short") == "groups":  # with its anyOf nested in another, the YAML language server shows no description
+                short = definitions["groups"]
             others = [part for part in short.get("anyOf", [short]) if part != reference("placeholder")]
             definitions[self.definition(name)] = {"$comment": mapping["description"], "anyOf": [*others, self.mapping(name), reference("placeholder")]}
         return {"$schema": "http://json-schema.org/draft-07/schema#", "title": "votesim scenario",
