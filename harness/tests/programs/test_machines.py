@@ -25,7 +25,8 @@ def write_scenario(directory: str, nodes: int, *steps: str) -> str:
 
 def run(node: int, command: str, *output: str) -> str:
     """A step that expects the command to print these lines and exit with status 0."""
-    return f"run: {{node: {node}, command: {json.dumps(command)}}}\n    expect: {{exit: 0, output: {json.dumps(output)}}}"
+    lines = f", output: {json.dumps(output)}" if output else ""
+    return f"run: {{node: {node}, command: {json.dumps(command)}}}\n    expect: {{exit: 0{lines}}}"
 
 
 def test_files_written_on_a_node_are_private_to_it(user):
