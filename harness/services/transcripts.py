@@ -76,6 +76,7 @@ def on_real_daemons(lines: list[str], client: list[str]) -> list[str]:
 SCENARIO = """\
 scenario: served
 description: Real programs talk to its nodes.
+tags: [program-not-started]  # the test starts them
 cluster: {{nodes: {nodes}}}
 totem: {{token: 600ms}}
 programs:
