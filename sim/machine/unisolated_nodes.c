@@ -15,9 +15,16 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/new_file.h"
 #include "sim/base/text.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/node/overlay_tree.h"
+
+#define EXEC_WAIT_MS 2000u
+#define REREADS 3u /* few, because a process may have unmapped its environment */
+
+/* Fields of /proc/PID/stat, numbered as in proc(5). */
+enum { STAT_STATE = 3, STAT_VSIZE = 23, STAT_START_CODE = 26, STAT_ENV_START = 50, STAT_ENV_END = 51 };
 
 static char directory[512];
 static pid_t run_pid, cleanup_pid; /* run_pid: the process that starts the programs */
@@ -48,21 +55,61 @@ const char *unisolated_node_prefix(uint32_t node, char *buffer, size_t size)
 
 /* ---- finding a node's processes ---- */
 
-static bool has_variable(pid_t pid, const char *prefix)
+/* The size of a process's environment by /proc/PID/stat. False: execve() has not set it up yet. */
+static bool find_environment_size(pid_t pid, unsigned long long *size)
+{
+	unsigned long long fields[STAT_ENV_END + 1] = {0};
+	char path[64], text[1024];
+	const char *at;
+
+	snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
+	read_file_once(path, text, sizeof text);
+	at = strrchr(text, ')');
+	for (uint32_t i = STAT_STATE; at && i <= STAT_ENV_END && (at = strchr(at + 1, ' ')); i++)
+		fields[i] = strtoull(at + 1, NULL, 10);
+	*size = fields[STAT_ENV_END] - fields[STAT_ENV_START];
+	return !fields[STAT_VSIZE] || fields[STAT_START_CODE];
+}
+
+enum search { FOUND, ABSENT, CUT_SHORT, IN_EXEC };
+
+static enum search search_environment(pid_t pid, const char *prefix)
 {
 	char path[64], *line = NULL;
+	unsigned long long size_read = 0, size;
 	size_t capacity = 0;
+	ssize_t length;
 	bool is_found = false;
 	FILE *file;
 
 	snprintf(path, sizeof path, "/proc/%d/environ", (int)pid);
 	file = fopen(path, "re");
-	while (file && !is_found && getdelim(&line, &capacity, '\0', file) > 0)
+	if (!file)
+		return ABSENT;
+	while (!is_found && (length = getdelim(&line, &capacity, '\0', file)) > 0) {
 		is_found = strncmp(line, prefix, strlen(prefix)) == 0;
+		size_read += (size_t)length;
+	}
 	free(line);
-	if (file)
-		fclose(file);
-	return is_found;
+	fclose(file);
+	if (is_found)
+		return FOUND;
+	if (!find_environment_size(pid, &size))
+		return IN_EXEC;
+	return size == size_read ? ABSENT : CUT_SHORT;
+}
+
+/* During execve(), the environment reads as empty or cut short. */
+static bool has_variable(pid_t pid, const char *prefix)
+{
+	enum search result = search_environment(pid, prefix);
+	uint32_t waits = 0, rereads = 0;
+
+	while ((result == IN_EXEC && waits++ < EXEC_WAIT_MS) || (result == CUT_SHORT && rereads++ < REREADS)) {
+		usleep(1000);
+		result = search_environment(pid, prefix);
+	}
+	return result == FOUND;
 }
 
 static uint32_t signal_all(const char *variable, int number)
@@ -89,8 +136,12 @@ void unisolated_kill(const char *prefix)
 
 	snprintf(variable, sizeof variable, ENV_SOCKET_PREFIX "=%s", prefix);
 	signal_all(variable, SIGSTOP);
-	while (signal_all(variable, SIGKILL))
-		usleep(1000);
+	/* One scan can miss a process that forks and exits meanwhile. */
+	for (uint32_t empty_scans = 0; empty_scans < 2;) {
+		empty_scans = signal_all(variable, SIGKILL) ? 0 : empty_scans + 1;
+		if (!empty_scans)
+			usleep(1000);
+	}
 }
 
 /* ---- the cleanup process ---- */

@@ -282,7 +282,7 @@ def test_a_killed_run_leaves_nothing_behind(clients, wrapper):
     existing = left_over()
     for _ in range(10):
         mark = uuid.uuid4().hex
-        command = f"(setsid sleep 1000 {mark} &); while {clients}/crowd; do sleep 0.001; done"
+        command = f"(setsid sh -c 'sleep 1000; :' {mark} &); while {clients}/crowd; do sleep 0.001; done"
         process = subprocess.Popen([*wrapper, BACKEND_DRIVER, "10000000", "--", "sh", "-c", command, "--", f"{clients}/crowd", mark], stdout=subprocess.DEVNULL,
                                    stderr=subprocess.DEVNULL, env={**os.environ, "MARK": mark})
         time.sleep(delays.uniform(0, 0.4))
@@ -292,6 +292,31 @@ def test_a_killed_run_leaves_nothing_behind(clients, wrapper):
         while (alive(mark) or left_over() - existing) and time.monotonic() < until:
             time.sleep(0.05)
         assert (alive(mark), left_over() - existing) == ([], set())
+
+
+def test_without_namespaces_a_process_inside_execve_is_killed_too(tmp_path):
+    """Its environment, which marks it as the node's, reads as empty then. It is started from outside, so that it never waits for its turn."""
+    again = tmp_path / "again"
+    again.write_text("#!/usr/bin/env\n")  # it executes itself for ever
+    again.chmod(0o755)
+    for _ in range(30):
+        run = subprocess.Popen([*FORBIDDEN, BACKEND_DRIVER, "10000000", "--", "sh", "-c", f"echo $VOTESIM_SOCKETS > {tmp_path}/prefix; while sleep 1; do :; done"],
+                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        while not (tmp_path / "prefix").exists() or not (prefix := (tmp_path / "prefix").read_text().strip()):
+            assert run.poll() is None
+            time.sleep(0.002)
+        (tmp_path / "prefix").unlink()
+        command = ["nsenter", "-U", "--preserve-credentials", f"-t{run.pid}", again, *["x"] * 100000]  # many arguments slow execve() down
+        with subprocess.Popen(command, env={**os.environ, "VOTESIM_SOCKETS": prefix}) as process:
+            while os.readlink(f"/proc/{process.pid}/ns/user") == os.readlink("/proc/self/ns/user"):
+                time.sleep(0.002)
+            time.sleep(0.05)
+            run.kill()
+            run.wait()
+            try:
+                assert process.wait(timeout=20) == -signal.SIGKILL
+            finally:
+                process.kill()
 
 
 def test_a_booting_node_dies_with_its_run(program, tmp_path):
