@@ -20,6 +20,7 @@
 #define VOTES_FD 100
 #define LOG_CALLS_MAX 1000000u /* in one call; ends a loop at the same place on every machine */
 #define LOG_LINE_MAX 512u
+#define MEMBER_TEXT_MAX sizeof " 4294967295"
 
 static long succeed(void)
 {
@@ -261,6 +262,19 @@ static void check_fits(size_t size, size_t capacity)
 		guest_fail("buffer overflow detected");
 }
 
+/* corosync lists the members for its log at each change, and vsnprintf() is slow. */
+static int print_member(char *to, unsigned nodeid)
+{
+	char text[MEMBER_TEXT_MAX], *first = text + sizeof text;
+
+	*--first = '\0';
+	do
+		*--first = (char)('0' + nodeid % 10);
+	while (nodeid /= 10);
+	*--first = ' ';
+	return (int)(stpcpy(to, first) - to);
+}
+
 static int snprintf_checked(char *to, size_t size, int flag, size_t capacity, const char *format, ...)
 {
 	va_list arguments;
@@ -269,7 +283,10 @@ static int snprintf_checked(char *to, size_t size, int flag, size_t capacity, co
 	(void)flag;
 	check_fits(size, capacity);
 	va_start(arguments, format);
-	length = vsnprintf(to, size, format, arguments);
+	if (size >= MEMBER_TEXT_MAX && strcmp(format, " %u") == 0)
+		length = print_member(to, va_arg(arguments, unsigned));
+	else
+		length = vsnprintf(to, size, format, arguments);
 	va_end(arguments);
 	return length;
 }
