@@ -22,7 +22,7 @@ packages_of() {
 		packages_of stacks
 		packages_of libclang && packages_of coverage && packages_of report && packages_of deb && packages_of systems ;;
 	stacks) echo redis-server redis-sentinel etcd-server mariadb-server galera-4 rsync iproute2 iputils-arping \
-		postgresql pacemaker pacemaker-cli-utils resource-agents resource-agents-paf ;;
+		postgresql pacemaker pacemaker-cli-utils resource-agents resource-agents-paf patroni python3-etcd ;;
 	clang) echo clang libclang-rt-dev llvm ;;
 	libclang) echo python3-clang ;;
 	coverage) echo gcovr lcov ;;

@@ -3,10 +3,12 @@
 import json
 import pathlib
 import re
+import subprocess
+import sys
 
 import pytest
 
-from harness.support import ROOT, missing, votesim
+from harness.support import ROOT, missing, need, votesim
 
 STACKS = pathlib.Path(ROOT, "scenarios", "stacks")
 EXAMPLES = sorted(str(path.relative_to(STACKS)) for path in STACKS.glob("*/*.yaml"))
@@ -26,7 +28,7 @@ def modification_times():
 def test_setup_installs_what_the_examples_require(program):
     runs = [json.loads(line) for line in votesim(program, "check", "--json", str(STACKS)).stdout.splitlines()]
     required = {package for run in runs for package in run["requires"]}
-    assert len(runs) == len(EXAMPLES) == 7
+    assert len(runs) == len(EXAMPLES) == 9
     assert required - {"python3"} <= set(pathlib.Path(ROOT, "harness", "setup.sh").read_text().split())
 
 
@@ -46,3 +48,32 @@ def test_swarm_finds_that_redis_loses_writes(program, tmp_path):
     assert done.returncode == 1 and re.search(r"writes acknowledged, \d+ lost", done.stdout), done.stdout + done.stderr
     saved = call(program, tmp_path, "run", "--programs", "findings")
     assert saved.returncode == 1 and re.search(r"writes acknowledged, \d+ lost", saved.stderr), saved.stdout + saved.stderr
+
+
+TAKES_THE_LOCK_BACK = """import os, subprocess, sys, time
+from patroni.dcs.etcd3 import Etcd3
+subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+subprocess.Popen(["etcd", "--data-dir", sys.argv[1]], stderr=subprocess.DEVNULL)
+old, new = (Etcd3({"name": name, "scope": "test", "ttl": 5, "retry_timeout": 30, "loop_wait": 1, "host": "127.0.0.1:2379"}) for name in ("old", "new"))
+
+def await_leader(name):
+    while getattr(new.get_cluster().leader, "name", None) != name:
+        time.sleep(0.1)
+
+assert old.attempt_to_acquire_leader()
+await_leader("old")
+await_leader(None)
+assert new.attempt_to_acquire_leader()
+await_leader("new")
+assert old.update_leader(None)
+await_leader("old")
+os._exit(0)
+"""
+
+
+@pytest.mark.full("databases")
+def test_patroni_takes_the_lock_back_without_virtual_nodes_too(tmp_path):
+    """What patroni/partition.yaml shows is Patroni's doing: in real time, its renewal of an expired lock replaces another node's."""
+    need("patroni", "patroni")
+    need("etcd", "etcd-server")
+    subprocess.run(["unshare", "-Urn", "--pid", "--kill-child", sys.executable, "-c", TAKES_THE_LOCK_BACK, tmp_path / "etcd"], check=True, timeout=120)
