@@ -56,7 +56,7 @@ def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str]
            [name, "bench", "changes", "--real-core"], real / vqsim)
     smaller = sorted({os.path.dirname(path) for path in scenario_files() if not path.startswith(WITH_PROGRAMS)} - {os.path.dirname(LARGEST)})
     smaller += [path for path in scenario_files() if os.path.dirname(path) == os.path.dirname(LARGEST) and "nodes-than" not in path and path != LARGEST]
-    for what, paths in (("the library", ["scenarios"]), ("the library without big-clusters.yaml", smaller)):
+    for what, paths in (("the library", ["scenarios"]), ("the library without its largest clusters", smaller)):
         real, built_in = side_by_side(lambda: cpu_seconds(program, "run", "--real-core", *paths), lambda: cpu_seconds(program, "run", *paths), times)
         yield (f"real core: {what}", f"CPU {real:.2f} s, {real / built_in:.1f} times the built-in core's", "<= 5 times",
                [name, "run", "--real-core", "scenarios/"], real / built_in)

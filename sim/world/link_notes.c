@@ -26,10 +26,15 @@ static bool ends_outage(const struct step *step, const struct step *previous)
 	       (step->verb == VERB_HEAL || (step->verb == VERB_LINK && step->link_has_up && step->link_up));
 }
 
+static uint64_t ring_change_ns(const struct totem_times *times)
+{
+	return (times->token_ms + times->consensus_ms) * SCENARIO_MS;
+}
+
 /* The longest outage that a node survives if its links need so many pongs afterwards. */
 static uint64_t outage_limit_ns(const struct totem_times *times, const struct knet_times *knet, uint32_t pongs)
 {
-	const uint64_t change_ns = (times->token_ms + times->consensus_ms) * SCENARIO_MS;
+	const uint64_t change_ns = ring_change_ns(times);
 	const uint64_t delay_ns = pongs * knet->period_ns + times->hold_ms * SCENARIO_MS;
 
 	return later_of(change_ns > delay_ns ? change_ns - delay_ns : 0, knet->down_ns);
@@ -44,8 +49,7 @@ static void note_outage(struct world *world, const struct step *step)
 		world->knet ? knet_times_of(world, 0, 0) : knet_times(&defaults, times.token_ms);
 	const uint32_t saved = step->verb == VERB_RESUME; /* a resumed daemon pings at once */
 	const uint64_t outage_ns = step->after_ns, limit_ns = outage_limit_ns(&times, &knet, knet.pongs - saved);
-	const uint64_t change_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS,
-		       hold_ns = times.hold_ms * SCENARIO_MS;
+	const uint64_t change_ns = ring_change_ns(&times), hold_ns = times.hold_ms * SCENARIO_MS;
 
 	if (outage_ns >= change_ns)
 		return;
@@ -99,8 +103,8 @@ static void note_outage_beside_partition(struct world *world, const struct step 
 {
 	const struct totem_times times = daemon_times(world, 0);
 
-	if (step->after_ns >= knet_times_of(world, 0, 0).down_ns &&
-	    step->after_ns < (times.token_ms + times.consensus_ms) * SCENARIO_MS && has_several_rings(world))
+	if (step->after_ns >= knet_times_of(world, 0, 0).down_ns && step->after_ns < ring_change_ns(&times) &&
+	    has_several_rings(world))
 		note(world, "this outage ends while partitions merge: votesim cannot tell who loses quorum for a "
 			    "moment first");
 }
@@ -112,9 +116,9 @@ static bool changes_members(enum verb verb)
 	return (verb >= VERB_START && verb <= VERB_LINK) || verb == VERB_RESTART;
 }
 
-static void note_cut(struct world *world)
+static void note_cut(struct world *world, enum cut_outcome outcome)
 {
-	switch (find_cut_outcome(world)) {
+	switch (outcome) {
 	case CUT_PREDICTABLE:
 		break;
 	case CUT_ONE_WAY:
@@ -143,11 +147,13 @@ static bool rings_keep_forming(struct world *world)
 
 static void note_earlier_cut(struct world *world, const struct step *step)
 {
+	enum cut_outcome outcome;
+
 	if (step->verb == VERB_HEAL || (step->link_has_up && step->link_up))
 		return;
-	if (find_cut_outcome(world) != CUT_PREDICTABLE)
-		note_cut(world);
-	else if (rings_keep_forming(world))
+	outcome = find_cut_outcome(world);
+	note_cut(world, outcome);
+	if (outcome == CUT_PREDICTABLE && rings_keep_forming(world))
 		note(world, "this step begins while a cut makes real rings form again and again: votesim cannot tell "
 			    "which ones it interrupts, and who loses quorum on the way");
 }
@@ -229,7 +235,7 @@ void link_notes_on_step(struct world *world, uint32_t index)
 	if (index > 0 && ends_outage(step, step - 1))
 		note_outage(world, step);
 	if (world->links_at && changes_members(step->verb))
-		note_cut(world);
+		note_cut(world, find_cut_outcome(world));
 	if (world->links_at && step->verb == VERB_RELOAD && rings_keep_forming(world))
 		note(world,
 		     "votesim cannot tell which nodes take this reload: a cut makes rings form again and again, "
