@@ -3,20 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/library/services/ipc_request.h"
-
-enum {
-	RING_STATUS,
-	KILL = 2,
-	SHUTDOWN,
-	REPLY_TO_SHUTDOWN,
-	ADDRESSES,
-	LOCAL,
-	RELOAD,
-	REOPEN_LOGS,
-	NODE_STATUS,
-	TRACKSTART,
-	TRACKSTOP
-};
+#include "sim/world/services/cfg_requests.h"
 
 #define LINKS_MAX 8u
 #define NODE_STATUS_SIZE 4176u /* struct corosync_cfg_node_status_v1, which the response contains as it is */

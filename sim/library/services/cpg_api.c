@@ -4,18 +4,8 @@
 #include <unistd.h>
 
 #include "sim/library/services/ipc_request.h"
+#include "sim/world/services/cpg_requests.h"
 
-enum {
-	JOIN,
-	LEAVE,
-	MULTICAST,
-	MEMBERSHIP_GET,
-	LOCAL_GET,
-	ITERATION_INITIALIZE,
-	ITERATION_NEXT,
-	ITERATION_FINALIZE,
-	MEMORY_MULTICAST = 11
-};
 enum { EVENT_CHANGE = 4, EVENT_MESSAGE = 5, EVENT_RING = 13 };
 enum { ON_MESSAGE, ON_CHANGE, ON_RING }; /* ipc_callbacks.functions */
 enum { ITERATE_NAMES = 1, ITERATE_ONE_GROUP, ITERATE_ALL };

@@ -6,24 +6,9 @@
 #include "sim/base/ensure.h"
 #include "sim/world/services/link_address.h"
 #include "sim/world/services/cmap_map.h"
+#include "sim/world/services/cfg_requests.h"
 #include "sim/world/services/wire.h"
 #include "sim/world/quorum_service.h"
-
-enum cfg_request_id {
-	RING_STATUS,
-	REENABLE, /* corosync 2 only */
-	KILL,
-	SHUTDOWN,
-	REPLY_TO_SHUTDOWN,
-	ADDRESSES,
-	LOCAL,
-	RELOAD,
-	REOPEN_LOGS,
-	NODE_STATUS,
-	TRACKSTART,
-	TRACKSTOP,
-	REQUEST_COUNT
-};
 
 static const uint32_t response_ids[REQUEST_COUNT] = {
 	[RING_STATUS] = 0,        [REENABLE] = 1,     [KILL] = 8,       [SHUTDOWN] = 9,

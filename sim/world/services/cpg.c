@@ -2,24 +2,8 @@
 #include "sim/world/services/cpg.h"
 
 #include "sim/world/services/cpg_memory.h"
+#include "sim/world/services/cpg_requests.h"
 #include "sim/world/services/wire.h"
-
-enum cpg_request_id {
-	JOIN,
-	LEAVE,
-	MULTICAST,
-	MEMBERSHIP_GET,
-	LOCAL_GET,
-	ITERATION_INITIALIZE,
-	ITERATION_NEXT,
-	ITERATION_FINALIZE,
-	FINALIZE,
-	MEMORY_ALLOC,
-	MEMORY_FREE,
-	MEMORY_MULTICAST,
-	FRAGMENT_MULTICAST,
-	REQUEST_COUNT
-};
 
 #define MEMBERS_MAX 384u /* capacity of the membership_get response */
 #define MULTICAST_HEADER 40u
