@@ -6,12 +6,27 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/base/xxhash.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/world/real_core/real_core.h"
 
-#define REPRODUCE \
-	"save the session as " OPEN_SCENARIO_PATH " (votesim_save), then: votesim run -v " OPEN_SCENARIO_PATH
+static char *reproduce_text(const struct real_core_build *core)
+{
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+
+	fputs("save the session as " OPEN_SCENARIO_PATH " (votesim_save), then: votesim run -v ", to);
+	if (core) {
+		fputs("--real-core=", to);
+		put_shell_word(to, real_core_path(core));
+		fputc(' ', to);
+	}
+	fputs(OPEN_SCENARIO_PATH, to);
+	text_close(&stream);
+	return stream.text;
+}
 
 static bool is_selected(const struct verdict *verdict, enum verdict_selection selection)
 {
@@ -19,9 +34,11 @@ static bool is_selected(const struct verdict *verdict, enum verdict_selection se
 					    : verdict_fails(verdict) == (selection == SELECT_FAILURES);
 }
 
-char *format_verdicts(const struct run_result *result, enum verdict_selection selection, uint32_t skipped)
+char *format_verdicts(const struct real_core_build *core, const struct run_result *result,
+		      enum verdict_selection selection, uint32_t skipped)
 {
-	struct verdicts printer = {.quiet = selection == SELECT_FAILURES, .again = REPRODUCE};
+	char *again = reproduce_text(core);
+	struct verdicts printer = {.quiet = selection == SELECT_FAILURES, .again = again};
 	struct text_stream stream;
 
 	printer.out = printer.err = text_open(&stream);
@@ -31,6 +48,7 @@ char *format_verdicts(const struct run_result *result, enum verdict_selection se
 	if (selection == SELECT_FAILURES && result->stuck)
 		verdicts_print_stuck(&printer, result);
 	text_close(&stream);
+	free(again);
 	if (stream.size)
 		stream.text[stream.size - 1] = '\0';
 	return stream.text;
@@ -54,7 +72,7 @@ char *format_warnings(struct api_session *session)
 	if (scenario_parse(text, strlen(text), OPEN_SCENARIO_PATH, &set, message, sizeof message) != 0)
 		return text_copy(message);
 	run_scenario(set.scenarios, &(struct run_options){.core = session_core(session)}, &result);
-	warnings = format_verdicts(&result, strict ? SELECT_FAILURES : SELECT_WARNINGS, 0);
+	warnings = format_verdicts(session_core(session), &result, strict ? SELECT_FAILURES : SELECT_WARNINGS, 0);
 	run_result_free(&result);
 	scenario_free(&set);
 	return warnings;

@@ -76,7 +76,8 @@ static int publish(struct votesim *sim)
 		simulation_fail(sim);
 	}
 	if (is_new) {
-		char *text = format_verdicts(result, SELECT_FAILURES, sim->failures_reported);
+		char *text =
+			format_verdicts(session_core(sim->session), result, SELECT_FAILURES, sim->failures_reported);
 
 		simulation_error(sim, "%s", *text ? text : "FAILED; too many failures to list");
 		free(text);
@@ -248,7 +249,8 @@ static int finish(struct votesim *sim)
 		return VOTESIM_OK;
 	free(sim->error);
 	sim->error = session_result(sim->session)->failures || !sim->misuse
-			     ? format_verdicts(session_result(sim->session), SELECT_FAILURES, 0)
+			     ? format_verdicts(session_core(sim->session), session_result(sim->session),
+					       SELECT_FAILURES, 0)
 			     : text_copy(sim->misuse);
 	return VOTESIM_FAILED;
 }
@@ -473,9 +475,9 @@ const char *votesim_error(struct votesim *sim)
 
 const char *votesim_notes(struct votesim *sim)
 {
-	return enter(sim)
-		       ? leave_with(sim, format_verdicts(session_result(sim->session), SELECT_OTHER_THAN_FAILURES, 0))
-		       : "";
+	return enter(sim) ? leave_with(sim, format_verdicts(session_core(sim->session), session_result(sim->session),
+							    SELECT_OTHER_THAN_FAILURES, 0))
+			  : "";
 }
 
 const char *votesim_scenario(struct votesim *sim)
