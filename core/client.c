@@ -213,7 +213,9 @@ int vq_context_set(struct vq_client *client, vq_handle_t handle, uint64_t contex
 /* What no daemon sends is not handed to an application. */
 static bool is_sane(const struct vq_notification *notification)
 {
-	if (notification->kind < VQ_NODELIST || notification->kind > VQ_EXPECTED_VOTES)
+	if (notification->kind < VQ_NODELIST || notification->kind > VQ_EXTRA_INFO)
+		return false;
+	if (notification->kind == VQ_EXTRA_INFO && !notification->count)
 		return false;
 	return notification->entries || !notification->count;
 }
@@ -457,4 +459,33 @@ int vq_qdevice_master_wins(struct vq_client *client, const struct vq_transport *
 	struct vq_request request = {.op = VQ_OP_QDEVICE_MASTER_WINS, .allow = allow};
 
 	return ask_device(&u, &request, name);
+}
+
+int vq_set_extra_info(struct vq_client *client, const struct vq_transport *transport, void *ctx, vq_handle_t handle,
+		      uint32_t size, const void *bytes)
+{
+	struct use u = use_handle(client, transport, ctx, handle);
+	struct vq_extra_info info = {.size = bytes ? size : 0, .bytes = bytes};
+	struct vq_extra_request request = {{.op = VQ_OP_SET_EXTRA_INFO}, &info};
+
+	if (u.slot && info.size > VQ_EXTRA_INFO_MAX)
+		return VQ_ERR_INVALID_PARAM;
+	return ask_daemon(&u, &request.head, NULL);
+}
+
+int vq_get_extra_info(struct vq_client *client, const struct vq_transport *transport, void *ctx, vq_handle_t handle,
+		      uint32_t nodeid, uint32_t *size, void *bytes)
+{
+	struct use u = use_handle(client, transport, ctx, handle);
+	struct vq_extra_info info = {.bytes = ""};
+	struct vq_extra_request request = {{.op = VQ_OP_GET_EXTRA_INFO, .nodeid = nodeid}, &info};
+	const int error = size && bytes ? ask_daemon(&u, &request.head, NULL) : VQ_ERR_INVALID_PARAM;
+
+	if (error != VQ_OK)
+		return error;
+	if (info.size > VQ_EXTRA_INFO_MAX)
+		return VQ_ERR_LIBRARY;
+	*size = info.size;
+	memcpy(bytes, info.bytes, info.size);
+	return VQ_OK;
 }

@@ -482,7 +482,7 @@ static void what_no_daemon_sends_is_an_error(void **state)
 	vq_handle_t handle = open_handle(world, UINT32_MAX);
 
 	queue(world, 0);
-	queue(world, VQ_EXPECTED_VOTES + 1);
+	queue(world, VQ_EXTRA_INFO + 1);
 	queue(world, UINT32_MAX);
 	queue(world, VQ_QUORUM);
 	world->queue[3].entries = NULL;

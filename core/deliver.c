@@ -146,7 +146,7 @@ bool vq_deliver(struct vq *vq, const struct vq_host *host, void *ctx, uint32_t s
 	struct call call = {vq, host, ctx};
 	struct vq_message message;
 
-	if (sender == VQ_DEVICE_NODEID || !vq_message_read(&message, bytes, size))
+	if (sender == VQ_DEVICE_NODEID || !vq_message_read_as(vq->limits.reserved, &message, bytes, size))
 		return false;
 	switch (message.kind) {
 	case VQ_MESSAGE_NODEINFO:
@@ -159,6 +159,10 @@ bool vq_deliver(struct vq *vq, const struct vq_host *host, void *ctx, uint32_t s
 		return true;
 	case VQ_MESSAGE_CANCEL_WAIT_FOR_ALL:
 		cancel_wait_for_all(&call);
+		return true;
+	case VQ_MESSAGE_EXTRA_INFO:
+		vqi_extra_deliver(
+			&call, (struct vq_extra_info){sender, message.votes, (const char *)bytes + VQ_MESSAGE_HEAD});
 		return true;
 	default:
 		vqi_device_deliver(&call, sender, &message);

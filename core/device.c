@@ -61,6 +61,8 @@ static enum vq_error unregister(const struct call *c, const char *name)
 	/* Quirk master-wins-stays: the flag goes, the setting is remembered. */
 	if (!quirk(vq, VQ_QUIRK_MASTER_WINS_STAYS))
 		vq->master_wins = 0;
+	if (is_next(vq))
+		vqi_extra_publish(c, 0, NULL);
 	vqi_send_nodeinfo(c);
 	vqi_send_device(c, VQ_MESSAGE_DEVICE_UNREGISTER, name, NULL);
 	vqi_sync_release(c);

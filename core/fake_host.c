@@ -16,7 +16,7 @@ static bool multicast(void *ctx, const void *message, size_t size)
 	ALWAYS(fake->sent_count < FAKE_QUEUE && size <= VQ_MESSAGE_MAX);
 	memcpy(sent->bytes, message, size);
 	sent->size = size;
-	ALWAYS(vq_message_read(&sent->message, sent->bytes, size));
+	ALWAYS(vq_message_read_as(fake->limits.reserved, &sent->message, sent->bytes, size));
 	fake->sent_count++;
 	return true;
 }

@@ -93,12 +93,17 @@ size_t vq_pack(struct vq *vq)
 	const struct listed *id = listed(vq);
 	const uint32_t *member = members(vq);
 	const char *name = device_name(vq);
+	const uint32_t extras = is_next(vq) ? vqi_extra_count(vq) : 0;
 	unsigned char *end = (unsigned char *)(others(vq) + vq->others);
 
 	end = move_down(end, tracker, vq->trackers * sizeof *tracker);
 	end = move_down(end, id, vq->listed * sizeof *id);
 	end = move_down(end, member, vq->members * sizeof *member);
 	end = move_down(end, name, *name ? strlen(name) : 0);
+	if (extras) {
+		*end++ = 0; /* ends the name */
+		end = move_down(end, extra_slots(vq), extras * sizeof(struct extra_slot));
+	}
 	return (size_t)(end - (unsigned char *)vq);
 }
 
@@ -158,6 +163,9 @@ void vq_rename(struct vq *vq, const uint32_t *from, const uint32_t *to, uint32_t
 		members(vq)[i] = renamed(members(vq)[i], from, to, count);
 	for (uint32_t i = 0; i < vq->listed; i++)
 		listed(vq)[i].nodeid = renamed(listed(vq)[i].nodeid, from, to, count);
+	for (uint32_t i = is_next(vq) ? vqi_extra_count(vq) : 0; i > 0; i--)
+		extra_slots(vq)[i - 1].entries[0].nodeid =
+			renamed(extra_slots(vq)[i - 1].entries[0].nodeid, from, to, count);
 	sort_others(vq);
 	sort_members(vq);
 }

@@ -26,7 +26,8 @@ enum {
 	FLAG_DEVICE_ALIVE = 32,
 	FLAG_DEVICE_CAST_VOTE = 64,
 	FLAG_DEVICE_MASTER_WINS = 128,
-	FLAG_ALL = 255,
+	FLAG_EXTRA_INFO = 256,
+	FLAG_ALL = 255, /* of 3.1.7 */
 	FLAG_DEVICE = 240,
 };
 
@@ -63,6 +64,11 @@ struct listed {
 	uint32_t nodeid;
 	uint16_t in_current;
 	uint16_t in_previous;
+};
+
+/* A node's extra information, as the entries of its notification: {node id, size}, then the bytes. */
+struct extra_slot {
+	struct vq_entry entries[1 + VQ_EXTRA_INFO_MAX / sizeof(struct vq_entry)];
 };
 
 struct vq {
@@ -145,6 +151,17 @@ static inline char *device_name(struct vq *vq)
 	return (char *)(void *)(members(vq) + vq->limits.nodes);
 }
 
+static inline bool is_next(const struct vq *vq)
+{
+	return vq->limits.reserved == VQ_VERSION_NEXT;
+}
+
+/* Only if is_next(): limits.nodes of them. Those in use come first, ascending by node id. */
+static inline struct extra_slot *extra_slots(struct vq *vq)
+{
+	return (struct extra_slot *)(void *)(device_name(vq) + VQ_NAME_MAX + 1);
+}
+
 static inline bool quirk(const struct vq *vq, enum vq_quirk which)
 {
 	return !(vq->limits.quirks_off >> which & 1u);
@@ -225,6 +242,7 @@ bool vqi_send_device_nodeinfo(const struct call *c);
 bool vqi_send_reconfigure(const struct call *c, enum vq_message_kind kind, uint32_t about, uint32_t value);
 /* new_name: NULL unless it is a rename. */
 bool vqi_send_device(const struct call *c, enum vq_message_kind kind, const char *name, const char *new_name);
+bool vqi_send_extra_info(const struct call *c, struct vq_extra_info info);
 
 /* ---- sync.c ---------------------------------------------------------------- */
 
@@ -236,6 +254,7 @@ void vqi_sync_release(const struct call *c);
 void vqi_notify_nodelist(const struct call *c);
 void vqi_notify_quorum(const struct call *c);
 void vqi_notify_expected_votes(const struct call *c);
+void vqi_notify_extra_info(const struct call *c, uint32_t nodeid);
 enum vq_error vqi_track_start(const struct call *c, uint32_t connection, uint64_t context, uint32_t flags);
 enum vq_error vqi_track_stop(struct vq *vq, uint32_t connection);
 
@@ -248,5 +267,18 @@ void vqi_device_deliver(const struct call *c, uint32_t sender, const struct vq_m
 void vqi_device_timer(const struct call *c);
 /* The connection is closed: its registration goes on, nobody awaits the answer. */
 void vqi_device_orphan(struct vq *vq, uint32_t connection);
+
+/* ---- extra_info.c: only if is_next() --------------------------------------- */
+
+/* Slots in use. */
+uint32_t vqi_extra_count(struct vq *vq);
+/* Its entries are in the instance or in the host's scratch. */
+struct vq_notification vqi_extra_notification(const struct call *c, uint32_t nodeid);
+enum vq_error vqi_extra_request(const struct call *c, const struct vq_request *request);
+/* Set this node's, and multicast it. */
+void vqi_extra_publish(const struct call *c, uint32_t size, const void *bytes);
+/* In a sync: multicast this node's again, if there is any. */
+void vqi_extra_repeat(const struct call *c);
+void vqi_extra_deliver(const struct call *c, struct vq_extra_info info);
 
 #endif

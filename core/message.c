@@ -4,7 +4,8 @@
  * Bytes never leave the process, so they are in native order, but they pass
  * through hosts that fuzz and mutate: whatever is not exactly what some
  * instance could have sent is refused here, and the rest of the core believes
- * what it reads. Only names, which are rare, make a message longer than its head.
+ * what it reads. Only names and extra information, which are rare, make a message
+ * longer than its head.
  */
 #include "internal.h"
 
@@ -14,6 +15,7 @@
 enum { HEAD_SIZE = 5 * sizeof(uint32_t) };
 _Static_assert(offsetof(struct vq_message, kind) == 0, "a message begins with its kind");
 _Static_assert(offsetof(struct vq_message, flags) == HEAD_SIZE - sizeof(uint32_t), "and has no gaps up to its flags");
+_Static_assert(HEAD_SIZE == VQ_MESSAGE_HEAD, "as the interface says");
 _Static_assert(HEAD_SIZE + 2 * VQ_NAME_MAX <= VQ_MESSAGE_MAX, "the largest message fits");
 
 /* ---- writing and sending --------------------------------------------------- */
@@ -81,6 +83,15 @@ bool vqi_send_device(const struct call *c, enum vq_message_kind kind, const char
 	return send_message(c, &message);
 }
 
+bool vqi_send_extra_info(const struct call *c, struct vq_extra_info info)
+{
+	struct vq_message message = {.kind = VQ_MESSAGE_EXTRA_INFO, .about = info.nodeid, .votes = info.size};
+	unsigned char bytes[HEAD_SIZE + VQ_EXTRA_INFO_MAX];
+
+	memcpy(bytes + vq_message_write(bytes, &message), info.bytes, info.size);
+	return c->host->multicast(c->ctx, bytes, HEAD_SIZE + info.size);
+}
+
 /* ---- reading --------------------------------------------------------------- */
 
 /* Take a name of 1 to 254 bytes and its NUL off the front; NULL: there is none. */
@@ -144,4 +155,26 @@ bool vq_message_read(struct vq_message *message, const void *bytes, size_t size)
 	if (message->kind >= VQ_MESSAGE_DEVICE_REGISTER && message->kind <= VQ_MESSAGE_DEVICE_RENAME)
 		return read_names(message, (const char *)bytes + HEAD_SIZE, size - HEAD_SIZE);
 	return size == HEAD_SIZE && head_is_sane(message);
+}
+
+/* What the next version sends and 3.1.7 does not. */
+static bool read_next(struct vq_message *message, const void *bytes, size_t size)
+{
+	if (size < HEAD_SIZE || size > HEAD_SIZE + VQ_EXTRA_INFO_MAX)
+		return false;
+	*message = (struct vq_message){0};
+	memcpy(message, bytes, HEAD_SIZE);
+	message->kind ^= MAGIC;
+	if (message->about == VQ_DEVICE_NODEID)
+		return false;
+	if (message->kind == VQ_MESSAGE_NODEINFO)
+		return size == HEAD_SIZE && !(message->flags & ~(uint32_t)(FLAG_ALL | FLAG_EXTRA_INFO));
+	return message->kind == VQ_MESSAGE_EXTRA_INFO && message->votes == size - HEAD_SIZE &&
+	       !message->expected_votes && !message->flags;
+}
+
+bool vq_message_read_as(uint32_t version, struct vq_message *message, const void *bytes, size_t size)
+{
+	return vq_message_read(message, bytes, size) ||
+	       (version == VQ_VERSION_NEXT && read_next(message, bytes, size));
 }

@@ -59,6 +59,7 @@ static const char *const kinds[] = {
 	[VQ_MESSAGE_DEVICE_REGISTER] = "device-register",
 	[VQ_MESSAGE_DEVICE_UNREGISTER] = "device-unregister",
 	[VQ_MESSAGE_DEVICE_RENAME] = "device-rename",
+	[VQ_MESSAGE_EXTRA_INFO] = "extra-info",
 };
 
 /* corosync's own words. */

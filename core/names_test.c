@@ -67,9 +67,9 @@ static void messages_notices_refusals_have_words(void **state)
 		assert_int_equal(vq_notice_message((enum vq_notice)i) != NULL, i != VQ_NOTICE_REASON);
 	assert_null(vq_notice_message(VQ_NOTICE_COUNT));
 	assert_null(vq_message_name(0));
-	for (uint32_t i = VQ_MESSAGE_NODEINFO; i <= VQ_MESSAGE_DEVICE_RENAME; i++)
+	for (uint32_t i = VQ_MESSAGE_NODEINFO; i <= VQ_MESSAGE_EXTRA_INFO; i++)
 		assert_non_null(vq_message_name(i));
-	assert_null(vq_message_name(VQ_MESSAGE_DEVICE_RENAME + 1));
+	assert_null(vq_message_name(VQ_MESSAGE_EXTRA_INFO + 1));
 	assert_string_equal(vq_message_name(VQ_MESSAGE_NODEINFO), "nodeinfo");
 }
 

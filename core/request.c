@@ -10,12 +10,13 @@
 _Static_assert(FLAG_DEVICE_REGISTERED << 2 == VQ_INFO_QDEVICE_REGISTERED &&
 		       FLAG_DEVICE_ALIVE << 2 == VQ_INFO_QDEVICE_ALIVE &&
 		       FLAG_DEVICE_CAST_VOTE << 2 == VQ_INFO_QDEVICE_CAST_VOTE &&
-		       FLAG_DEVICE_MASTER_WINS << 2 == VQ_INFO_QDEVICE_MASTER_WINS,
+		       FLAG_DEVICE_MASTER_WINS << 2 == VQ_INFO_QDEVICE_MASTER_WINS &&
+		       FLAG_EXTRA_INFO << 2 == VQ_INFO_QDEVICE_HAS_EXTRA_INFO,
 	       "told as they are kept");
 
 static uint32_t device_info_flags(const struct record *record)
 {
-	return (record->flags & (unsigned)FLAG_DEVICE) << 2;
+	return (record->flags & (unsigned)(FLAG_DEVICE | FLAG_EXTRA_INFO)) << 2;
 }
 
 static uint32_t node_info_flags(const struct vq *vq)
@@ -120,6 +121,9 @@ static enum vq_error serve_request(const struct call *c, uint32_t connection, co
 	case VQ_OP_QDEVICE_POLL:
 	case VQ_OP_QDEVICE_MASTER_WINS:
 		return vqi_device_request(c, connection, request);
+	case VQ_OP_SET_EXTRA_INFO:
+	case VQ_OP_GET_EXTRA_INFO:
+		return is_next(c->vq) ? vqi_extra_request(c, request) : VQ_ERR_INVALID_PARAM;
 	default:
 		return VQ_ERR_INVALID_PARAM;
 	}

@@ -15,6 +15,8 @@ size_t vq_size(const struct vq_limits *limits)
 	size = sizeof(struct vq) + (limits->nodes - 1) * sizeof(struct record) +
 	       limits->connections * sizeof(struct tracker) +
 	       limits->nodes * (sizeof(struct listed) + sizeof(uint32_t)) + VQ_NAME_MAX;
+	if (limits->reserved == VQ_VERSION_NEXT)
+		size += 1 + limits->nodes * sizeof(struct extra_slot);
 	return (size + 7) / 8 * 8;
 }
 

@@ -105,6 +105,8 @@ void vq_sync_process(struct vq *vq, const struct vq_host *host, void *ctx)
 
 	ALWAYS(vq->syncing);
 	vqi_send_nodeinfo(&call);
+	if (is_next(vq))
+		vqi_extra_repeat(&call);
 	vqi_send_device_nodeinfo(&call);
 	if (*device_name(vq))
 		vqi_send_device(&call, VQ_MESSAGE_DEVICE_REGISTER, device_name(vq), NULL);

@@ -96,6 +96,13 @@ void vqi_notify_expected_votes(const struct call *c)
 	tell_all(c, &notification);
 }
 
+void vqi_notify_extra_info(const struct call *c, uint32_t nodeid)
+{
+	struct vq_notification notification = vqi_extra_notification(c, nodeid);
+
+	tell_all(c, &notification);
+}
+
 /* ---- who listens ----------------------------------------------------------- */
 
 /* NULL when the connection does not track. */
@@ -110,6 +117,31 @@ static struct tracker *find_tracker(struct vq *vq, uint32_t connection)
 	return NULL;
 }
 
+static void tell_extra_info(const struct call *c, struct tracker to, const struct record *record)
+{
+	struct vq_notification notification;
+
+	if (!record_has(record, FLAG_EXTRA_INFO))
+		return;
+	notification = vqi_extra_notification(c, record->nodeid);
+	notification.context = to.context;
+	c->host->notify(c->ctx, to.connection, &notification);
+}
+
+/* In the order of notify_quorum(). */
+static void tell_all_extra_info(const struct call *c, struct tracker to)
+{
+	struct vq *vq = c->vq;
+	const bool own_is_last = quirk(vq, VQ_QUIRK_RECORD_ORDER);
+	uint32_t i = 0;
+
+	for (; i < vq->others && (own_is_last || key(vq, others(vq)[i].nodeid) < key(vq, vq->own.nodeid)); i++)
+		tell_extra_info(c, to, &others(vq)[i]);
+	tell_extra_info(c, to, &vq->own);
+	for (; i < vq->others; i++)
+		tell_extra_info(c, to, &others(vq)[i]);
+}
+
 static void tell_current(const struct call *c, uint32_t connection, uint64_t context)
 {
 	struct vq_notification notification = notify_nodelist(c);
@@ -119,6 +151,8 @@ static void tell_current(const struct call *c, uint32_t connection, uint64_t con
 	notification = notify_quorum(c);
 	notification.context = context;
 	c->host->notify(c->ctx, connection, &notification);
+	if (is_next(c->vq))
+		tell_all_extra_info(c, (struct tracker){context, connection, 0});
 }
 
 enum vq_error vqi_track_start(const struct call *c, uint32_t connection, uint64_t context, uint32_t flags)

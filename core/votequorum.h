@@ -35,6 +35,11 @@ extern "C" {
 #define VQ_PROCESSORS_MAX 384u /* of a corosync cluster; how many there are is the host's choice */
 #define VQ_MESSAGE_MAX 532u    /* bytes of the largest message; without a name it has 20 */
 
+/* Which corosync an instance behaves as. NEXT is its development branch: it adds a device's extra information. */
+enum vq_version { VQ_VERSION_3_1_7, VQ_VERSION_NEXT };
+#define VQ_EXTRA_INFO_MAX 4096u /* bytes */
+#define VQ_MESSAGE_HEAD 20u     /* bytes of a message before its names or its extra information */
+
 /* CS_TRACK_*: any 32-bit value is accepted by trackstart. */
 enum { VQ_TRACK_CURRENT = 1, VQ_TRACK_CHANGES = 2, VQ_TRACK_CHANGES_ONLY = 4 };
 
@@ -83,6 +88,7 @@ enum {
 	VQ_INFO_QDEVICE_ALIVE = 128,
 	VQ_INFO_QDEVICE_CAST_VOTE = 256,
 	VQ_INFO_QDEVICE_MASTER_WINS = 512,
+	VQ_INFO_QDEVICE_HAS_EXTRA_INFO = 1024,
 };
 
 struct vq_ring_id {
@@ -110,7 +116,7 @@ struct vq_entry {
 	uint32_t state; /* enum vq_node_state; 0 for the device (quirk device-state-zero) */
 };
 
-enum vq_notification_kind { VQ_NODELIST = 1, VQ_QUORUM = 2, VQ_EXPECTED_VOTES = 3 };
+enum vq_notification_kind { VQ_NODELIST = 1, VQ_QUORUM = 2, VQ_EXPECTED_VOTES = 3, VQ_EXTRA_INFO = 4 };
 
 /* A notification for one connection. entries is valid during the call only. */
 struct vq_notification {
@@ -122,6 +128,16 @@ struct vq_notification {
 	uint32_t count;
 	const struct vq_entry *entries;
 };
+
+/* What a node's quorum device has published. Size 0: nothing. */
+struct vq_extra_info {
+	uint32_t nodeid;
+	uint32_t size;
+	const void *bytes;
+};
+
+/* The content of a VQ_EXTRA_INFO notification. It is packed into the entries, so a host queues it like any other. */
+struct vq_extra_info vq_notification_extra_info(const struct vq_notification *notification);
 
 /* ---- requests: what the client half asks of the service half ------------- */
 
@@ -136,6 +152,8 @@ enum vq_op {
 	VQ_OP_QDEVICE_UPDATE,
 	VQ_OP_QDEVICE_POLL,
 	VQ_OP_QDEVICE_MASTER_WINS,
+	VQ_OP_SET_EXTRA_INFO, /* these two: see struct vq_extra_request */
+	VQ_OP_GET_EXTRA_INFO,
 };
 
 struct vq_request {
@@ -149,6 +167,13 @@ struct vq_request {
 	uint32_t allow;             /* qdevice_master_wins */
 	char name[VQ_NAME_MAX];     /* qdevice_*: NUL-terminated */
 	char new_name[VQ_NAME_MAX]; /* qdevice_update */
+};
+
+/* A request with VQ_OP_SET_EXTRA_INFO or VQ_OP_GET_EXTRA_INFO is always the head of this structure. */
+struct vq_extra_request {
+	struct vq_request head; /* nodeid: whose information to get */
+	/* set: the input. get: the output, when OK; its bytes are valid until the instance changes or moves. */
+	struct vq_extra_info *info;
 };
 
 struct vq_reply {
@@ -273,7 +298,7 @@ struct vq_limits {
 	uint32_t nodes;       /* records at most, this node included; 1 .. VQ_NODES_MAX */
 	uint32_t connections; /* connection numbers are 0 .. connections-1 */
 	uint32_t quirks_off;  /* bit 1u << enum vq_quirk: behave as the manual says */
-	uint32_t reserved;    /* zero */
+	uint32_t reserved;    /* enum vq_version, under its released name; NEXT needs 4 KiB more for each node */
 };
 
 enum vq_timer { VQ_TIMER_LAST_MAN_STANDING, VQ_TIMER_DEVICE, VQ_TIMER_COUNT };
@@ -350,6 +375,7 @@ enum vq_message_kind {
 	VQ_MESSAGE_DEVICE_REGISTER,
 	VQ_MESSAGE_DEVICE_UNREGISTER,
 	VQ_MESSAGE_DEVICE_RENAME,
+	VQ_MESSAGE_EXTRA_INFO, /* VQ_VERSION_NEXT: `votes` bytes follow the head, so it may exceed VQ_MESSAGE_MAX */
 };
 struct vq_message {
 	uint32_t kind;
@@ -357,14 +383,16 @@ struct vq_message {
 	uint32_t votes;          /* nodeinfo; the value of a reconfigure */
 	uint32_t expected_votes; /* nodeinfo */
 	uint32_t flags;          /* nodeinfo: 1 quorate, 2 leaving, 4 waits for all, 8 first, 16 device
-				    registered, 32 alive, 64 casts its vote, 128 master wins */
+				    registered, 32 alive, 64 casts its vote, 128 master wins, 256 has extra information */
 	const char *name;        /* device messages, into the bytes read; else NULL */
 	const char *new_name;    /* rename */
 };
 /* Returns how many of the bytes are used. name and new_name: NULL, or up to 254 bytes; nothing else is checked. */
 size_t vq_message_write(unsigned char bytes[VQ_MESSAGE_MAX], const struct vq_message *message);
-/* false: no vq sends such bytes. */
+/* false: no vq of version 3.1.7 sends such bytes. */
 bool vq_message_read(struct vq_message *message, const void *bytes, size_t size);
+/* The same for any enum vq_version. */
+bool vq_message_read_as(uint32_t version, struct vq_message *message, const void *bytes, size_t size);
 /* "nodeinfo" and so on; NULL for a number not above. */
 const char *vq_message_name(uint32_t kind);
 
@@ -544,6 +572,12 @@ int vq_qdevice_poll(struct vq_client *client, const struct vq_transport *transpo
 		    const char *name, uint32_t cast_vote, struct vq_ring_id ring);
 int vq_qdevice_master_wins(struct vq_client *client, const struct vq_transport *transport, void *ctx,
 			   vq_handle_t handle, const char *name, uint32_t allow);
+/* bytes NULL: size 0. A service of version 3.1.7 answers these two calls with INVALID_PARAM. */
+int vq_set_extra_info(struct vq_client *client, const struct vq_transport *transport, void *ctx, vq_handle_t handle,
+		      uint32_t size, const void *bytes);
+/* bytes: a buffer of VQ_EXTRA_INFO_MAX. Node id 0 is the device's own record, which never has any. */
+int vq_get_extra_info(struct vq_client *client, const struct vq_transport *transport, void *ctx, vq_handle_t handle,
+		      uint32_t nodeid, uint32_t *size, void *bytes);
 
 #ifdef __cplusplus
 }

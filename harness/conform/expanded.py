@@ -15,7 +15,7 @@ CALLS = {
     "dispatch": ["type"], "context_set": ["context"], "getinfo": ["of"], "setexpected": ["votes"], "setvotes": ["of", "votes"],
     "trackstart": ["context", "flags"], "qdevice_register": ["name"], "qdevice_unregister": ["name"],
     "qdevice_update": ["name", "new_name"], "qdevice_poll": ["name", "cast_vote", "ring"],
-    "qdevice_master_wins": ["name", "allow"], "fault": ["call", "error"],
+    "set_extra_info": [], "get_extra_info": ["of"], "qdevice_master_wins": ["name", "allow"], "fault": ["call", "error"],
 }
 DEVICE_TIMES = ("heuristics.timeout", "heuristics.sync_timeout", "heuristics.interval", "net.connect_timeout")
 
@@ -91,6 +91,7 @@ def _verb(run: dict, step: dict):
             value["slow"] = f"{client['slow_ns']}ns"
         value["in_callback"] = client.get("in_callback", "none")
         value.update({name: step[name] for name in CALLS.get(verb, [])})
+        value.update({"hex": step["hex"]} if "hex" in step else {})
         value.update({key: client[key] for key in ("library", "model") if key in client})
         if client.get("library") == "quorum" and verb == "trackstart":
             del value["context"]
@@ -154,6 +155,7 @@ def scenario(run: dict, began: list[int] | None = None) -> str:
         "scenario": run["scenario"],
         "cluster": {**_nodes(run, {node["nodeid"]: node["config"] for node in run["cluster"]["nodes"] if node["config"] and not node["later"]}),
                     **({"qnetd": True} if "qnetd" in run["cluster"] else {}),
+                    **({"corosync": run["cluster"]["corosync"]} if "corosync" in run["cluster"] else {}),
                     "capacity": run["cluster"]["capacity"], "quirks": {name: False for name in run["cluster"]["quirks_off"]},
                     "stored_expected_votes": stored},
         "totem": _totem(run["totem"]),

@@ -17,6 +17,10 @@ Flags = int | str | list[str]
 MaybeNone = Any
 
 
+def extra_info_keys(info: str | bytes) -> dict[str, str]:
+    return {"info": info} if isinstance(info, str) else {"hex": info.hex()} if info else {}
+
+
 class Client:
     """Get one from Cluster.trackstart(), Cluster.initialize() or Cluster.client().
 
@@ -113,6 +117,12 @@ class Client:
 
     def qdevice_master_wins(self, name: str, allow: bool = True, **keys: Any) -> Error | None:
         return self._call("qdevice_master_wins", keys, name=name, allow=allow)
+
+    def set_extra_info(self, info: str | bytes = b"", **keys: Any) -> Error | None:
+        return self._call("set_extra_info", keys, **extra_info_keys(info))
+
+    def get_extra_info(self, of: int | str, **keys: Any) -> bytes | MaybeNone:
+        return self._call("get_extra_info", keys, of=of)
 
     def fault(self, error: int | str, call: str | None = None, **keys: Any) -> None:
         """Makes the next call, or the next one of this name, fail with a transport error. Key: times."""

@@ -29,7 +29,7 @@ from .yaml_text import duration, flow
 __tracebackhide__ = is_ours
 SCENARIO_KEYS = ("scenario", "description", "tags", "findings", "choices", "totem", "network", "always")
 CLIENT_OPTIONS = ("dispatch", "callbacks", "slow", "in_callback", "library", "model")
-CALLS_WITH_VALUE = ("getinfo", "getquorate", "context_get")
+CALLS_WITH_VALUE = ("getinfo", "getquorate", "context_get", "get_extra_info")
 # A test has assertions of its own, and a generated one often has steps without effect.
 UNWANTED_NOTES = ("no callback", "no effect")
 TIMING_KEYS = ("at", "after", "settle", "during", "begin")

@@ -17,14 +17,20 @@ class Ring(NamedTuple):
     seq: int
 
 
+def extra_info_of(event: Event) -> bytes | None:
+    """The trace has one character for each byte."""
+    return event["info"].encode("latin-1") if "info" in event else None
+
+
 @dataclasses.dataclass(frozen=True, repr=False)
 class Callback:
     """One invocation of a callback. A field that this kind of callback does not have is None.
 
     members: in a quorum callback, the nodes whose state is MEMBER; nodes has the state of each. joined and left are libquorum's.
+    An extra_info callback has the publishing node and its info.
     """
 
-    kind: Literal["quorum", "nodelist", "expected_votes"]
+    kind: Literal["quorum", "nodelist", "expected_votes", "extra_info"]
     context: int | None = None
     quorate: bool | None = None
     members: list[int] | None = None
@@ -34,6 +40,8 @@ class Callback:
     joined: list[int] | None = None
     left: list[int] | None = None
     time_ns: int = dataclasses.field(default=0, compare=False)
+    node: int | None = None
+    info: bytes | None = None
 
     def __repr__(self) -> str:
         return "Callback(" + ", ".join(f"{name}={value!r}" for name, value in vars(self).items() if value is not None) + ")"
@@ -47,7 +55,7 @@ class Callback:
         if "ring" in event or "ring_seq" in event:
             ring = Ring(*event.get("ring", (0, event.get("ring_seq"))))
         return cls(event["callback"], event.get("context"), bool(event["quorate"]) if "quorate" in event else None, members, nodes, ring,
-                   event.get("expected_votes"), event.get("joined"), event.get("left"), event["t"])
+                   event.get("expected_votes"), event.get("joined"), event.get("left"), event["t"], event.get("of"), extra_info_of(event))
 
 
 class Callbacks(Sequence[Callback]):
@@ -115,15 +123,15 @@ class Info:
 
 @dataclasses.dataclass(frozen=True)
 class Reply:
-    """The result of one library call. `value` is set after a successful getinfo, getquorate or context_get."""
+    """The result of one library call. `value` is set after a successful getinfo, getquorate, context_get or get_extra_info."""
 
     call: str
     error: Error
-    value: Info | bool | int | None
+    value: Info | bool | int | bytes | None
     step: int
     time_ns: int
 
     @classmethod
     def from_event(cls, event: Event) -> "Reply":
         value = Info.from_event(event) if "node_id" in event else bool(event["quorate"]) if "quorate" in event else event.get("context")
-        return cls(event["reply"], Error(event["error"]), value, event["step"], event["t"])
+        return cls(event["reply"], Error(event["error"]), extra_info_of(event) if "info" in event else value, event["step"], event["t"])

@@ -9,7 +9,7 @@ import datetime
 from collections.abc import Callable, Iterable, Mapping, Set
 from typing import Any, Literal, overload
 
-from .client import Client, Flags, MaybeNone, Node
+from .client import Client, Flags, MaybeNone, Node, extra_info_keys
 from .constants import CS_DISPATCH_ALL, CS_TRACK_CHANGES, Error
 from .exceptions import InputError, is_ours
 from .records import Callback, Info
@@ -266,3 +266,11 @@ class Verbs(abc.ABC):
 
     def qdevice_master_wins(self, node: Nodes, name: str, allow: bool = True, *, client: str | Client | None = None, **keys: Any) -> Error | None:
         return self._call("qdevice_master_wins", node, client, keys, name=name, allow=allow)
+
+    def set_extra_info(self, node: Nodes, info: str | bytes = b"", *, client: str | Client | None = None, **keys: Any) -> Error | None:
+        """Needs corosync="next"."""
+        return self._call("set_extra_info", node, client, keys, **extra_info_keys(info))
+
+    def get_extra_info(self, node: Node, of: Node, *, client: str | Client | None = None, **keys: Any) -> bytes | MaybeNone:
+        """Needs corosync="next"."""
+        return self._call("get_extra_info", node, client, keys, of=of)

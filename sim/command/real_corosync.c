@@ -115,6 +115,11 @@ static bool counts_dropped_notifications(const struct scenario *scenario)
 	return false;
 }
 
+static bool uses_extra_info(const struct step *step)
+{
+	return verb_is_of_extra_info(step->verb);
+}
+
 /* Why the scenario cannot run, with its position in `at`; NULL if it can. */
 static const char *find_obstacle(const struct scenario *scenario, struct position *at)
 {
@@ -123,6 +128,7 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		const char *reason;
 	} steps[] = {
 		{injects, "real daemons cannot send injected messages: remove this step, or run without --real"},
+		{uses_extra_info, "extra information is only simulated: remove this step, or run without --real"},
 		{is_raw_request, "an ipc step is only simulated: remove this step, or run without --real"},
 		{breaks_transport,
 		 "faults cannot be injected into the real client library: kill or pause its corosync instead"},
@@ -137,6 +143,8 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		return scenario->simulated_only;
 	if (scenario->node_count > REAL_NODES_MAX)
 		return "at most 64 real daemons can run on one host: use fewer nodes, or run without --real";
+	if (scenario->version == VQ_VERSION_NEXT)
+		return "'corosync: next' is only simulated: remove it, or run without --real";
 	if (scenario->quirks_off)
 		return "the quirks of a real daemon cannot be turned off: remove 'quirks' and 'profile', or run "
 		       "without "

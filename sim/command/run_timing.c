@@ -60,8 +60,10 @@ static void keep_members(struct run_timing *timing, const struct observation *ob
 /* NULL: its time is not compared. */
 static char *describe_event(const struct run_timing *timing, const struct observation *observation)
 {
-	static const char *const callbacks[] = {
-		[VQ_NODELIST] = "a nodelist", [VQ_QUORUM] = "a quorum", [VQ_EXPECTED_VOTES] = "an expected-votes"};
+	static const char *const callbacks[] = {[VQ_NODELIST] = "a nodelist",
+						[VQ_QUORUM] = "a quorum",
+						[VQ_EXPECTED_VOTES] = "an expected-votes",
+						[VQ_EXTRA_INFO] = "an extra-info"};
 	const struct scenario *scenario = timing->scenario;
 	char id[NODE_ROOM];
 	const char *node =

@@ -478,7 +478,7 @@ static void tell_tracking(const struct judge *judge, const struct callback_strea
 		return;
 	if (just_now && !(flags & (VQ_TRACK_CURRENT | VQ_TRACK_CHANGES)))
 		tell(why, "%s tracks with CHANGES_ONLY, so it gets no callback until the next change", named->name);
-	else if (!just_now && kind != VQ_EXPECTED_VOTES && stream->rings == judge_node(judge, named->node)->rings)
+	else if (!just_now && kind < VQ_EXPECTED_VOTES && stream->rings == judge_node(judge, named->node)->rings)
 		tell(why, "node " NODE_ID " has formed no ring since this step began", judge_id(judge, named->node));
 }
 
@@ -507,8 +507,10 @@ void why_no_connection(const struct judge *judge, uint32_t client, char why[WHY_
 void why_no_callback(const struct judge *judge, const struct callbacks_expected *expected,
 		     const struct callback_stream *stream, char why[WHY_MAX])
 {
-	static const char *const names[] = {
-		[VQ_NODELIST] = "nodelist", [VQ_QUORUM] = "quorum", [VQ_EXPECTED_VOTES] = "expected_votes"};
+	static const char *const names[] = {[VQ_NODELIST] = "nodelist",
+					    [VQ_QUORUM] = "quorum",
+					    [VQ_EXPECTED_VOTES] = "expected_votes",
+					    [VQ_EXTRA_INFO] = "extra_info"};
 	uint32_t client = expected->client, kind = expected->patterns[stream->matched].kind;
 	const struct scenario_client *named = &judge->scenario->clients[client];
 	uint32_t tracked = last_step(judge, DOES(VERB_TRACKSTART), NOBODY, client);

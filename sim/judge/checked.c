@@ -7,7 +7,8 @@
 
 bool check_compares_reply(const struct reply_pattern *reply)
 {
-	return reply->error || reply->has_context || reply->has_dispatched || reply->has_quorate || reply->info.given;
+	return reply->error || reply->has_context || reply->has_dispatched || reply->has_quorate ||
+	       reply->info.given || reply->extra.bytes;
 }
 
 static uint32_t count_info_patterns(const struct expectation *expect)

@@ -9,6 +9,7 @@
 
 #include "sim/judge/blamed_step.h"
 #include "sim/conf/conf.h"
+#include "sim/scenario/extra_info_key.h"
 
 /* ---- callbacks against patterns ---- */
 
@@ -130,6 +131,11 @@ static uint32_t pattern_differs(const struct callback_pattern *pattern, const st
 
 	if (pattern->kind != came->kind)
 		return UINT32_MAX;
+	if ((pattern->given & PATTERN_EXTRA_NODE) && pattern->extra.nodeid != vq_notification_extra_info(came).nodeid)
+		bad |= PATTERN_EXTRA_NODE;
+	if ((pattern->given & PATTERN_EXTRA_BYTES) &&
+	    !extra_info_equal(pattern->extra, vq_notification_extra_info(came)))
+		bad |= PATTERN_EXTRA_BYTES;
 	if (pattern->context != came->context)
 		bad |= PATTERN_CONTEXT;
 	if (pattern->ring.nodeid != came->ring.nodeid)
@@ -261,10 +267,13 @@ static void say_entries(char text[512], const struct callback_pattern *pattern)
 
 static void say_pattern(char text[512], const struct callback_pattern *pattern)
 {
-	say(text, "%s",
-	    pattern->kind == VQ_NODELIST ? "nodelist"
-	    : pattern->kind == VQ_QUORUM ? "quorum"
-					 : "expected_votes");
+	static const char *const names[] = {[VQ_NODELIST] = "nodelist",
+					    [VQ_QUORUM] = "quorum",
+					    [VQ_EXPECTED_VOTES] = "expected_votes",
+					    [VQ_EXTRA_INFO] = "extra_info"};
+	char brief[EXTRA_INFO_BRIEF];
+
+	say(text, "%s", names[pattern->kind]);
 	if (pattern->given & PATTERN_CONTEXT)
 		say(text, " context %llu", (unsigned long long)pattern->context);
 	if (pattern->given & PATTERN_RING_NODEID)
@@ -280,6 +289,10 @@ static void say_pattern(char text[512], const struct callback_pattern *pattern)
 	if (pattern->given & PATTERN_EXPECTED_VOTES)
 		say(text, " expected_votes %u", pattern->expected_votes);
 	say_entries(text, pattern);
+	if (pattern->given & PATTERN_EXTRA_NODE)
+		say(text, " node " NODE_ID, pattern->extra.nodeid);
+	if (pattern->given & PATTERN_EXTRA_BYTES)
+		say(text, " info %s", extra_info_brief(pattern->extra, brief));
 	if (pattern->given & PATTERN_JOINED)
 		say_changes(text, "joined", pattern->joined, pattern->joined_count);
 	if (pattern->given & PATTERN_LEFT)
@@ -297,6 +310,8 @@ static void say_differences(char text[512], uint32_t bad)
 		     {PATTERN_MEMBERS, "members"},
 		     {PATTERN_JOINED, "joined"},
 		     {PATTERN_LEFT, "left"},
+		     {PATTERN_EXTRA_NODE, "node"},
+		     {PATTERN_EXTRA_BYTES, "info"},
 		     {PATTERN_QUORATE, "quorate"},
 		     {PATTERN_NODES, "nodes"},
 		     {PATTERN_NODES_ORDERED, "nodes or their order"},
@@ -343,7 +358,9 @@ static void say_stream(const struct judge *judge, char text[512], const struct c
 
 		say(text, "%s%u ", i ? "\n" : "", i + 1);
 		say_notification(text, judge, expected->client, &came);
-		if (seen->count > came.count)
+		if (seen->count > came.count && came.kind == VQ_EXTRA_INFO)
+			say(text, "...");
+		else if (seen->count > came.count)
 			say(text, " and %u more", seen->count - came.count);
 		if (i >= expected->count && !expected->subsequence)
 			say(text, "   <- not expected");
@@ -395,6 +412,7 @@ void expect_reply(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	const struct step *step = step_now(judge);
+	const struct vq_extra_info extra = {.size = (uint32_t)seen->size, .bytes = seen->data};
 	struct answer_seen *answer = &judge->check->answer;
 
 	if (!step || !step->expect.reply.at.line || answer->came || !answers_step(seen, step))
@@ -406,6 +424,9 @@ void expect_reply(const struct judge *judge)
 	answer->has_info = seen->reply && seen->number == VQ_OK;
 	if (answer->has_info)
 		answer->info = seen->reply->info;
+	answer->wrong_extra[0] = 0;
+	if (step->expect.reply.extra.bytes && !extra_info_equal(step->expect.reply.extra, extra))
+		extra_info_brief(extra, answer->wrong_extra);
 }
 
 static void say_reply_differences(const struct reply_pattern *pattern, const struct answer_seen *answer,
@@ -427,6 +448,12 @@ static void say_reply_differences(const struct reply_pattern *pattern, const str
 	    pattern->quorate != ((answer->info.flags & VQ_INFO_QUORATE) != 0)) {
 		say(verdict->expected, pattern->quorate ? " quorate" : " not quorate");
 		say(verdict->came, pattern->quorate ? " not quorate" : " quorate");
+	}
+	if (pattern->extra.bytes && (answer->wrong_extra[0] || answer->error != VQ_OK)) {
+		char brief[EXTRA_INFO_BRIEF];
+
+		say(verdict->expected, " info %s", extra_info_brief(pattern->extra, brief));
+		say(verdict->came, " %s", answer->error == VQ_OK ? answer->wrong_extra : say_error(answer->error));
 	}
 	if (pattern->info.given && answer->has_info) {
 		char expected[512] = "", came[512] = "";

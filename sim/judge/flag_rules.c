@@ -140,12 +140,29 @@ static void check_snapshot(const struct judge *judge, struct core_input *input)
 	check_content(judge, input->context, true);
 }
 
+/* The reference model decides which are due. */
+static void check_extra_info(const struct judge *judge, const struct core_input *input)
+{
+	const struct flag_state *tracker = &judge_client(judge, judge->seen->client)->flags;
+
+	if (judge->seen->client == input->caller && input->snapshot_due)
+		report_notification(judge, RULE_SNAPSHOT, "a nodelist and a quorum notification first");
+	else if (judge->seen->client == input->caller)
+		check_content(judge, input->context, true);
+	else if (!tracker->is_tracking)
+		report_notification(judge, RULE_I10, "no notification: the client is not tracking");
+	else
+		check_content(judge, tracker->context, false);
+}
+
 static void check_notification(const struct judge *judge, struct core_input *input)
 {
 	struct flag_state *tracker = &judge_client(judge, judge->seen->client)->flags;
 	const uint32_t kind = judge->seen->notification->kind;
 
-	if (judge->seen->client == input->caller) {
+	if (kind == VQ_EXTRA_INFO) {
+		check_extra_info(judge, input);
+	} else if (judge->seen->client == input->caller) {
 		check_snapshot(judge, input);
 	} else if (!tracker->is_tracking) {
 		report_notification(judge, RULE_I10, "no notification: the client is not tracking");

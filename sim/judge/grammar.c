@@ -28,6 +28,8 @@ static uint64_t digest_of(const struct vq_notification *n)
 		return digest_add(digest, digest_of_entries(n));
 	case VQ_QUORUM:
 		return digest_add(digest_add(digest, n->quorate), digest_of_entries(n));
+	case VQ_EXTRA_INFO:
+		return digest_add(digest, digest_of_entries(n));
 	default:
 		return digest_add(digest, n->expected_votes);
 	}

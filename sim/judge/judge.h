@@ -12,6 +12,7 @@
 #include "sim/judge/config_meaning.h"
 #include "sim/judge/rules.h"
 #include "sim/scenario/fault_queue.h"
+#include "sim/scenario/extra_info_key.h"
 
 #define NOBODY UINT32_MAX
 #define NEVER_NS UINT64_MAX
@@ -125,6 +126,7 @@ struct answer_seen { /* to the step's own call */
 	uint64_t context;
 	uint32_t came;
 	uint32_t has_info;
+	char wrong_extra[EXTRA_INFO_BRIEF]; /* the extra information, if it is not the expected one */
 };
 
 /* Network faults in a row that no ring has noticed. */

@@ -5,6 +5,8 @@
 
 static enum rule_number rule_of(enum verb verb)
 {
+	if (verb_is_of_extra_info(verb))
+		return RULE_EXTRA_INFO;
 	return verb == VERB_GETINFO       ? RULE_GETINFO
 	       : verb == VERB_SETEXPECTED ? RULE_SETEXPECTED
 	       : verb == VERB_SETVOTES    ? RULE_SETVOTES

@@ -141,6 +141,11 @@ const struct rule check_rules[] = {
 			       "The device's votes count at a node exactly while the device casts them there.",
 			       "votequorum_qdevice_poll(3): if cast_vote is 1 then the votes for the device are "
 			       "included in the quorum calculation"},
+	[RULE_EXTRA_INFO] =
+		{"extra-info", RULE_ALWAYS,
+		 "With corosync: next, a device's extra information reaches every tracker when it is set or "
+		 "cleared, at each new ring, and at the end of a snapshot.",
+		 "corosync's development branch: votequorum_set_qdevice_extra_info"},
 	[RULE_MASTER_WINS] =
 		{"master-wins", RULE_ALWAYS,
 		 "With master_wins a node is quorate exactly when a member has a device that votes and wins.",

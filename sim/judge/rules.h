@@ -39,6 +39,7 @@ enum rule_number {
 	RULE_NODE_ORDER,
 	RULE_DEVICE_LISTED,
 	RULE_EXPECTED_VOTES_TOLD,
+	RULE_EXTRA_INFO,
 	/* who must be quorate, by what decides */
 	RULE_MAJORITY,
 	RULE_TWO_NODE,

@@ -49,7 +49,8 @@ void twin_send_own(struct twin *twin, struct twin_acts *acts)
 {
 	const struct twin_record *own = twin_own(twin);
 
-	send_nodeinfo(twin, acts, twin->nodeid, own->votes, own->expected_votes, own->flags);
+	send_nodeinfo(twin, acts, twin->nodeid, own->votes, own->expected_votes,
+		      own->flags | twin_extra_flag(twin, twin->self));
 }
 
 void twin_send_device(struct twin *twin, struct twin_acts *acts)
@@ -140,6 +141,8 @@ void twin_turn(struct twin *twin, struct twin_acts *acts)
 	struct vq_message message = {.kind = VQ_MESSAGE_DEVICE_REGISTER, .name = twin->device_name};
 
 	twin_send_own(twin, acts);
+	if (twin->extras_at && twin_extra(twin, twin->self)->size)
+		twin_send_extra(twin, acts);
 	twin_send_device(twin, acts);
 	if (twin->device_name[0])
 		twin_send(twin, acts, &message);
@@ -210,6 +213,8 @@ enum vq_refusal twin_start(struct twin *twin, struct twin_acts *acts, const stru
 	for (uint32_t i = 0; i < twin->record_count; i++)
 		*twin_record(twin, i) = (struct twin_record){0};
 	memset(twin_tie_ranks(twin), 0, twin->record_count * sizeof(uint16_t));
+	if (twin->extras_at)
+		memset(twin_extra(twin, 0), 0, twin->record_count * sizeof(struct twin_extra));
 	twin->registering = TWIN_NOBODY;
 	twin->lowest = twin->highest = UINT32_MAX;
 	twin->tracked = stored_expected_votes;

@@ -21,6 +21,7 @@ enum {
 	TWIN_DEVICE_ALIVE = 32,
 	TWIN_DEVICE_CASTS = 64,
 	TWIN_DEVICE_WINS = 128,
+	TWIN_HAS_EXTRA = 256, /* kept in struct twin_extra */
 	TWIN_DEVICE = TWIN_DEVICE_REGISTERED | TWIN_DEVICE_ALIVE | TWIN_DEVICE_CASTS | TWIN_DEVICE_WINS,
 };
 
@@ -34,6 +35,11 @@ struct twin_record { /* what the node knows of one node; there is one for each t
 	uint8_t state; /* enum vq_node_state; 0: the node has not heard of it */
 	uint8_t flags;
 	uint8_t in_ring, in_ring_before;
+};
+
+struct twin_extra { /* what the node knows of one node's extra information */
+	uint32_t size, digest;
+	uint32_t flag; /* TWIN_HAS_EXTRA or 0 */
 };
 
 struct twin_tracker {
@@ -60,6 +66,8 @@ struct twin {
 	uint32_t record_count;
 	uint32_t own_at; /* its record of itself */
 	uint32_t quirks_off;
+	uint32_t extras_at; /* 0: its version has no extra information */
+	uint32_t unused;
 	/* what follows begins anew with each start */
 	uint32_t quorate;
 	uint32_t calculated; /* quorum is as last time, unless it may fall: nothing has changed since */
@@ -101,10 +109,11 @@ struct twin {
 /* ---- what it does in return ---- */
 
 enum twin_act_kind {
-	TWIN_SENDS = 1,    /* number: enum vq_message_kind; its fields, names as a digest */
-	TWIN_CANNOT_SEND,  /* the same, but the queue is full */
-	TWIN_TELLS,        /* number: enum vq_notification_kind; client, TWIN_NOBODY: all trackers, newest first; */
-			   /* value: quorate or expected votes; context, where a client is given */
+	TWIN_SENDS = 1,   /* number: enum vq_message_kind; its fields, names as a digest */
+	TWIN_CANNOT_SEND, /* the same, but the queue is full */
+	TWIN_TELLS,       /* number: enum vq_notification_kind; client, TWIN_NOBODY: all trackers, newest first; */
+			  /* value: quorate or expected votes; context, where a client is given */
+	/* VQ_EXTRA_INFO: about, 0: each node that has the flag; value: size; expected_votes: digest */
 	TWIN_PRIMARY,      /* value: quorate */
 	TWIN_LOGS,         /* number: enum vq_notice */
 	TWIN_STORES,       /* value: tracked expected votes */
@@ -208,6 +217,17 @@ static inline struct twin_tracker *twin_trackers(const struct twin *twin)
 	return (struct twin_tracker *)((uintptr_t)twin + twin->trackers_at);
 }
 
+/* Of the node with this index; only if extras_at is not 0. */
+static inline struct twin_extra *twin_extra(const struct twin *twin, uint32_t index)
+{
+	return (struct twin_extra *)((uintptr_t)twin + twin->extras_at) + index;
+}
+
+static inline uint32_t twin_extra_flag(const struct twin *twin, uint32_t index)
+{
+	return twin->extras_at ? twin_extra(twin, index)->flag : 0;
+}
+
 static inline bool twin_quirk(const struct twin *twin, enum vq_quirk quirk)
 {
 	return !((twin->quirks_off >> quirk) & 1);
@@ -281,6 +301,16 @@ bool twin_tie_breaker_holds(const struct twin *twin);
 /* twin_config.c: at a start, and at a reload */
 enum vq_refusal twin_read(struct twin *twin, struct twin_acts *acts, const struct vq_config *config, bool starting);
 void twin_say(struct twin_acts *acts, enum vq_notice notice);
+
+/* twin_extra.c: the model's VQ_MESSAGE_EXTRA_INFO has the digest of its bytes in expected_votes */
+uint32_t twin_digest_bytes(const void *bytes, size_t size);
+int twin_serve_extra(struct twin *twin, struct twin_acts *acts, const struct vq_request *request);
+void twin_send_extra(struct twin *twin, struct twin_acts *acts);
+void twin_hear_extra(struct twin *twin, struct twin_acts *acts, uint32_t sender, const struct vq_message *message);
+/* What get_extra_info returns for a node id that it accepts. */
+struct twin_extra twin_extra_of(const struct twin *twin, uint32_t nodeid);
+/* The notification of the node with this index. */
+struct twin_act twin_extra_act(const struct twin *twin, uint32_t index, uint32_t client, uint64_t context);
 
 /* twin.c: false: the queue is full */
 bool twin_send(struct twin *twin, struct twin_acts *acts, const struct vq_message *message);

@@ -122,6 +122,18 @@ static uint32_t variant_of_act(const struct twin_act *act)
 
 /* ---- what is due ---- */
 
+/* The end of a snapshot is one act for all nodes. trackers_told counts the nodes that are done. */
+static bool next_extra(struct twins *twins, const struct twin *twin, const struct twin_act *due,
+		       struct twin_act *told)
+{
+	while (twins->trackers_told < twin->known && !twin_extra_flag(twin, twin_list(twin)[twins->trackers_told]))
+		twins->trackers_told++;
+	if (twins->trackers_told == twin->known)
+		return false;
+	*told = twin_extra_act(twin, twin_list(twin)[twins->trackers_told], due->client, due->context);
+	return true;
+}
+
 /* The act that must come next; NULL: none is due. What all trackers are told is told to one of them, in `told`. */
 static const struct twin_act *next_due(const struct judge *judge, struct twins *twins, struct twin_act *told)
 {
@@ -129,6 +141,11 @@ static const struct twin_act *next_due(const struct judge *judge, struct twins *
 		const struct twin_act *due = &twins->due.all[twins->next];
 		const struct twin *twin;
 
+		if (due->kind == TWIN_TELLS && due->number == VQ_EXTRA_INFO && !due->about) {
+			if (next_extra(twins, twin_beside(judge, twins->node), due, told))
+				return told;
+			continue;
+		}
 		if (due->kind != TWIN_TELLS || due->client != TWIN_NOBODY)
 			return due;
 		twin = twin_beside(judge, twins->node);
@@ -210,12 +227,25 @@ static inline void settle_twins(const struct judge *judge, const struct twins *t
 
 /* ---- what the core does ---- */
 
+/* Reads a message as the reference model takes it. */
+static bool parse_message(const struct judge *judge, struct vq_message *message)
+{
+	const struct observation *seen = judge->seen;
+
+	if (!vq_message_read_as(judge->scenario->version, message, seen->data, seen->size))
+		return false;
+	if (message->kind == VQ_MESSAGE_EXTRA_INFO)
+		message->expected_votes =
+			twin_digest_bytes((const char *)seen->data + VQ_MESSAGE_HEAD, message->votes);
+	return true;
+}
+
 static struct twin_act seen_message(const struct judge *judge)
 {
 	enum twin_act_kind kind = judge->seen->kind == OBSERVE_CORE_UNSENT ? TWIN_CANNOT_SEND : TWIN_SENDS;
 	struct vq_message message = {0};
 
-	if (!vq_message_read(&message, judge->seen->data, judge->seen->size))
+	if (!parse_message(judge, &message))
 		return (struct twin_act){.kind = TWIN_SENDS};
 	return twin_message(&message, kind);
 }
@@ -223,14 +253,22 @@ static struct twin_act seen_message(const struct judge *judge)
 static struct twin_act seen_notification(const struct observation *seen)
 {
 	const struct vq_notification *notification = seen->notification;
-
-	return (struct twin_act){
+	struct twin_act act = {
 		.kind = TWIN_TELLS,
 		.number = (uint16_t)notification->kind,
 		.client = seen->client,
 		.value = notification->kind == VQ_QUORUM ? notification->quorate : notification->expected_votes,
 		.context = notification->context,
 	};
+
+	if (notification->kind == VQ_EXTRA_INFO) {
+		const struct vq_extra_info info = vq_notification_extra_info(notification);
+
+		act.about = info.nodeid;
+		act.value = info.size;
+		act.expected_votes = twin_digest_bytes(info.bytes, info.size);
+	}
+	return act;
 }
 
 static struct twin_act seen_answer(const struct observation *seen)
@@ -311,8 +349,9 @@ static void check_list(const struct judge *judge, const struct twin *twin, const
 {
 	const struct vq_notification *notification = judge->seen->notification;
 	bool right = notification->kind == VQ_NODELIST ? lists_ring(twin, notification)
-		     : notification->kind == VQ_QUORUM ? lists_known(twin, notification)
-						       : notification->count == 0;
+		     : notification->kind == VQ_QUORUM
+			     ? lists_known(twin, notification)
+			     : notification->kind == VQ_EXTRA_INFO || notification->count == 0;
 	struct verdict verdict;
 
 	if (right || !twin_differs(judge, &verdict, twins_rule_of_list(twin, notification)))
@@ -336,6 +375,18 @@ static void check_info(const struct judge *judge, const struct twin *twin, uint3
 	twins_say_info(verdict.expected, &info);
 	twins_say_info(verdict.came, came);
 	judge_tell(judge, &verdict);
+}
+
+static void check_extra(const struct judge *judge, const struct twin *twin)
+{
+	const struct vq_request *request = judge->seen->request;
+	const struct vq_extra_info *came = ((const struct vq_extra_request *)(const void *)request)->info;
+	const struct twin_extra due = twin_extra_of(twin, request->nodeid);
+	char brief[EXTRA_INFO_BRIEF];
+
+	if (due.size != came->size || due.digest != twin_digest_bytes(came->bytes, came->size))
+		differ(judge, RULE_EXTRA_INFO, 0, "the extra information that the node has received last",
+		       extra_info_brief(*came, brief));
 }
 
 /* due: NULL: nothing is. */
@@ -371,7 +422,7 @@ static void agree_on_news(const struct judge *judge, struct twins *twins, const 
 	enum twins_audience who = audience(twins);
 
 	twins_exercise_news(judge, due, who);
-	if (who == TWINS_SNAPSHOT)
+	if (who == TWINS_SNAPSHOT && due->number != VQ_EXTRA_INFO)
 		act_done(twins);
 	else
 		twins->trackers_told++;
@@ -401,6 +452,8 @@ static __attribute__((noinline)) void compare_with_twin(const struct judge *judg
 	if (came.kind == TWIN_ANSWERS && came.number == VQ_OP_GETINFO && came.value == VQ_OK)
 		check_info(judge, twin_beside(judge, twins->node), judge->seen->request->nodeid,
 			   &judge->seen->reply->info);
+	if (came.kind == TWIN_ANSWERS && came.number == VQ_OP_GET_EXTRA_INFO && came.value == VQ_OK)
+		check_extra(judge, twin_beside(judge, twins->node));
 }
 
 /* An abort that is not due is reported once, when the node goes down, with its place. */
@@ -492,10 +545,12 @@ static void tell_difference(const struct judge *judge, struct twin *twin)
 }
 
 /* Another message than the last one. False: no vq sends such bytes. */
-static __attribute__((noinline)) bool read_message(struct twins *twins, const struct observation *seen)
+static __attribute__((noinline)) bool read_message(const struct judge *judge, struct twins *twins)
 {
+	const struct observation *seen = judge->seen;
+
 	memset(twins->heard_bytes, 0, NAMELESS);
-	if (!vq_message_read(&twins->heard, seen->data, seen->size))
+	if (!parse_message(judge, &twins->heard))
 		return false;
 	if (seen->size == NAMELESS)
 		memcpy(twins->heard_bytes, seen->data, NAMELESS);
@@ -503,11 +558,12 @@ static __attribute__((noinline)) bool read_message(struct twins *twins, const st
 }
 
 /* Each member hears the same message, so it is read once; but one with a name is where its bytes are. */
-static void hear_message(struct twins *twins, struct twin *twin, const struct observation *seen)
+static void hear_message(const struct judge *judge, struct twins *twins, struct twin *twin)
 {
+	const struct observation *seen = judge->seen;
 	bool is_same = seen->size == NAMELESS && memcmp(seen->data, twins->heard_bytes, NAMELESS) == 0;
 
-	if (is_same || read_message(twins, seen))
+	if (is_same || read_message(judge, twins))
 		twin_deliver(twin, &twins->due, (uint32_t)seen->number, &twins->heard);
 	if (!is_same)
 		twins->heard.name = twins->heard.new_name = NULL;
@@ -550,7 +606,7 @@ static __attribute__((noinline)) void deliver_to_twin(const struct judge *judge,
 	struct twin *twin = next_twin(judge, twins);
 
 	if (twins->beside[seen->node].awake)
-		hear_message(twins, twin, seen);
+		hear_message(judge, twins, twin);
 	twins->timers = twin->timers;
 }
 

@@ -34,8 +34,18 @@ static struct vq_message present(const struct twin *twin, const struct vq_messag
 
 	now.votes = twin_own(twin)->votes;
 	now.expected_votes = twin_own(twin)->expected_votes;
-	now.flags = twin_own(twin)->flags | (message->flags & TWIN_LEAVING);
+	now.flags = twin_own(twin)->flags | (message->flags & TWIN_LEAVING) | twin_extra_flag(twin, twin->self);
 	return now;
+}
+
+/* The flag follows the nodeinfo, while the bytes stay. Returns whether it has changed. */
+static bool hear_extra_flag(struct twin *twin, const struct vq_message *message)
+{
+	struct twin_extra *extra = twin_extra(twin, twin_index(twin, message->about));
+	const uint32_t before = extra->flag;
+
+	extra->flag = message->flags & TWIN_HAS_EXTRA;
+	return extra->flag != before;
 }
 
 static void hear_of_node(struct twin *twin, struct twin_acts *acts, struct twin_record *record,
@@ -53,6 +63,8 @@ static void hear_of_node(struct twin *twin, struct twin_acts *acts, struct twin_
 	expected_votes = quorate || twin->tracking ? message->expected_votes : twin_own(twin)->expected_votes;
 	changed = record->state != state || record->votes != message->votes || record->flags != flags ||
 		  expected_before != expected_votes;
+	if (twin->extras_at)
+		changed |= hear_extra_flag(twin, message);
 	if (changed || believes)
 		twin_change(twin, record, message->votes, expected_votes, state, flags);
 	if (changed && is_own)
@@ -160,6 +172,9 @@ void twin_deliver(struct twin *twin, struct twin_acts *acts, uint32_t sender, co
 	case VQ_MESSAGE_DEVICE_UNREGISTER:
 		if (!twin->tally.registered)
 			memset(twin->device_name, 0, sizeof twin->device_name);
+		break;
+	case VQ_MESSAGE_EXTRA_INFO:
+		twin_hear_extra(twin, acts, sender, message);
 		break;
 	case VQ_MESSAGE_DEVICE_RENAME:
 		if (strcmp(twin->device_name, message->name) != 0)

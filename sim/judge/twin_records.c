@@ -26,9 +26,17 @@ static size_t ids_size(const struct scenario *scenario)
 	return (scenario->node_count * sizeof(uint32_t) + 7) & ~(size_t)7;
 }
 
+static size_t extras_size(const struct scenario *scenario)
+{
+	const size_t size = scenario->node_count * sizeof(struct twin_extra);
+
+	return scenario->version == VQ_VERSION_NEXT ? (size + 7) & ~(size_t)7 : 0;
+}
+
 size_t twin_bytes(const struct scenario *scenario)
 {
-	return scenario->node_count * (sizeof(struct twin) + row_size(scenario) + list_size(scenario)) +
+	return scenario->node_count *
+		       (sizeof(struct twin) + row_size(scenario) + list_size(scenario) + extras_size(scenario)) +
 	       ids_size(scenario) + scenario->client_count * sizeof(struct twin_tracker);
 }
 
@@ -37,7 +45,8 @@ void twin_init(struct twin *twins, const struct scenario *scenario)
 	uint32_t row = row_size(scenario);
 	size_t ids = scenario->node_count * sizeof(struct twin), records = ids + ids_size(scenario);
 	size_t lists = records + scenario->node_count * row;
-	size_t trackers = lists + scenario->node_count * list_size(scenario);
+	size_t extras = lists + scenario->node_count * list_size(scenario);
+	size_t trackers = extras + scenario->node_count * extras_size(scenario);
 
 	for (uint32_t i = 0; i < scenario->node_count; i++) {
 		struct twin *twin = twins + i;
@@ -53,6 +62,7 @@ void twin_init(struct twin *twins, const struct scenario *scenario)
 		twin->list_at = (uint32_t)(lists + i * list_size(scenario) - before);
 		twin->trackers_at = (uint32_t)(trackers - before);
 		twin->quirks_off = scenario->quirks_off;
+		twin->extras_at = extras_size(scenario) ? (uint32_t)(extras + i * extras_size(scenario) - before) : 0;
 		for (uint32_t k = 0; k < scenario->client_count; k++)
 			trackers += (scenario->clients[k].node == i) * sizeof(struct twin_tracker);
 		((uint32_t *)(void *)((char *)twins + ids))[i] = twin->nodeid;

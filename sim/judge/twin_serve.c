@@ -43,6 +43,8 @@ int twin_info(const struct twin *twin, uint32_t of, struct vq_info *info)
 	info->total_votes = twin->tally.votes + (record->flags & TWIN_DEVICE_CASTS ? twin->device_votes : 0);
 	info->quorum = twin->quorum;
 	info->flags = feature_flags(twin) | device_flags(record);
+	if (twin->extras_at && twin_extra_of(twin, info->node_id).flag)
+		info->flags |= VQ_INFO_QDEVICE_HAS_EXTRA_INFO;
 	info->qdevice_votes = twin->device_votes;
 	memcpy(info->qdevice_name, twin->device_name, sizeof info->qdevice_name);
 	return VQ_OK;
@@ -106,6 +108,9 @@ static void send_snapshot(const struct twin *twin, struct twin_acts *acts, uint3
 	act.number = VQ_QUORUM;
 	act.value = twin->quorate;
 	twin_does(acts, act);
+	act.number = VQ_EXTRA_INFO;
+	if (twin->extras_at)
+		twin_does(acts, act);
 }
 
 static int track_twin(struct twin *twin, struct twin_acts *acts, uint32_t client, uint64_t context, uint32_t flags)
@@ -178,6 +183,10 @@ static int unregister_device(struct twin *twin, struct twin_acts *acts, const ch
 	twin_set_flags(twin, TWIN_DEVICE, 0);
 	if (!twin_quirk(twin, VQ_QUIRK_MASTER_WINS_STAYS))
 		twin->device_may_win = 0;
+	if (twin->extras_at) {
+		*twin_extra(twin, twin->self) = (struct twin_extra){0};
+		twin_send_extra(twin, acts);
+	}
 	twin_send_own(twin, acts);
 	twin_send(twin, acts, &message);
 	twin_release(twin, acts);
@@ -255,6 +264,9 @@ static int serve_twin(struct twin *twin, struct twin_acts *acts, uint32_t client
 		return untrack(twin, client);
 	case VQ_OP_QDEVICE_REGISTER:
 		return register_device(twin, acts, client, request->name);
+	case VQ_OP_SET_EXTRA_INFO:
+	case VQ_OP_GET_EXTRA_INFO:
+		return twin_serve_extra(twin, acts, request);
 	default:
 		return serve_device(twin, acts, request);
 	}

@@ -14,6 +14,9 @@ static enum rule_number rule_of_answer(uint32_t op)
 		return RULE_TRACKSTART_REPLY;
 	case VQ_OP_TRACKSTOP:
 		return RULE_TRACKSTOP_REPLY;
+	case VQ_OP_SET_EXTRA_INFO:
+	case VQ_OP_GET_EXTRA_INFO:
+		return RULE_EXTRA_INFO;
 	default:
 		return RULE_QDEVICE;
 	}
@@ -103,6 +106,8 @@ static enum rule_number rule_of_message(const struct twin *twin, const struct tw
 		return RULE_WAIT_FOR_ALL;
 	if (flags & TWIN_LEAVING)
 		return RULE_DOWNSCALE;
+	if (flags & TWIN_HAS_EXTRA)
+		return RULE_EXTRA_INFO;
 	if (flags & TWIN_DEVICE_WINS)
 		return RULE_MASTER_WINS;
 	return flags & TWIN_DEVICE ? RULE_DEVICE_VOTES : RULE_MESSAGES;
@@ -126,6 +131,8 @@ enum rule_number twins_rule_of_info(const struct twin *twin, const struct vq_inf
 		return twin->downscale ? RULE_DOWNSCALE : RULE_I4;
 	if (flags & VQ_INFO_QUORATE)
 		return (enum rule_number)twin->decided_by;
+	if (flags & VQ_INFO_QDEVICE_HAS_EXTRA_INFO)
+		return RULE_EXTRA_INFO;
 	return flags && flags < VQ_INFO_QDEVICE_REGISTERED ? RULE_CONFIGURATION : RULE_GETINFO;
 }
 
@@ -157,11 +164,21 @@ static enum rule_number rule_of_act(const struct twin *twin, const struct twin_a
 	return RULE_MESSAGES;
 }
 
+static bool is_extra_info(const struct twin_act *act)
+{
+	if (act && act->kind == TWIN_TELLS)
+		return act->number == VQ_EXTRA_INFO;
+	return act && (act->kind == TWIN_SENDS || act->kind == TWIN_CANNOT_SEND) &&
+	       act->number == VQ_MESSAGE_EXTRA_INFO;
+}
+
 enum rule_number twins_rule(const struct twin *twin, const struct twin_act *due, const struct twin_act *came,
 			    enum twins_audience audience)
 {
 	bool same_kind = due && came && due->kind == came->kind;
 
+	if (is_extra_info(due) || is_extra_info(came))
+		return RULE_EXTRA_INFO;
 	if (same_kind && due->kind == TWIN_TELLS)
 		return rule_of_news(due, came, audience);
 	if (same_kind && due->kind == TWIN_SENDS && due->number == came->number)
@@ -191,8 +208,8 @@ void twins_exercise_news(const struct judge *judge, const struct twin_act *act, 
 	judge_exercise(judge, by_audience[audience]);
 	if (audience != TWINS_SNAPSHOT)
 		judge_exercise(judge, RULE_EVERY_TRACKER);
-	if (act->number == VQ_EXPECTED_VOTES) {
-		judge_exercise(judge, RULE_EXPECTED_VOTES_TOLD);
+	if (act->number >= VQ_EXPECTED_VOTES) {
+		judge_exercise(judge, act->number == VQ_EXTRA_INFO ? RULE_EXTRA_INFO : RULE_EXPECTED_VOTES_TOLD);
 		return;
 	}
 	judge_exercise(judge, RULE_I9);

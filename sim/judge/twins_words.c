@@ -14,6 +14,8 @@ static const char *say_op(uint32_t op)
 		[VQ_OP_QDEVICE_UPDATE] = "qdevice_update",
 		[VQ_OP_QDEVICE_POLL] = "qdevice_poll",
 		[VQ_OP_QDEVICE_MASTER_WINS] = "qdevice_master_wins",
+		[VQ_OP_SET_EXTRA_INFO] = "set_extra_info",
+		[VQ_OP_GET_EXTRA_INFO] = "get_extra_info",
 	};
 
 	return names[op];
@@ -30,9 +32,15 @@ static void say_voter(char text[512], const struct twin_act *act)
 
 static void say_message(char text[512], const struct twin_act *act)
 {
-	static const char *const flags[] = {
-		"quorate",           "leaving",      "waits for all",         "first",
-		"device registered", "device alive", "device casts its vote", "device wins"};
+	static const char *const flags[] = {"quorate",
+					    "leaving",
+					    "waits for all",
+					    "first",
+					    "device registered",
+					    "device alive",
+					    "device casts its vote",
+					    "device wins",
+					    "has extra information"};
 
 	const char *name = vq_message_name(act->number);
 
@@ -43,7 +51,9 @@ static void say_message(char text[512], const struct twin_act *act)
 		say(text, ", expected votes %u", act->expected_votes);
 	if (act->number == VQ_MESSAGE_EXPECTED_VOTES)
 		say(text, " %u", act->value);
-	for (uint32_t i = 0; i < 8; i++)
+	if (act->number == VQ_MESSAGE_EXTRA_INFO)
+		say(text, " of %u bytes", act->value);
+	for (uint32_t i = 0; i < sizeof flags / sizeof *flags; i++)
 		if ((act->flags >> i) & 1)
 			say(text, ", %s", flags[i]);
 }
@@ -90,6 +100,11 @@ void twins_say_act(char text[512], const struct judge *judge, const struct twin_
 
 void twins_say_listed(char text[512], const struct twin *twin, const struct twin_act *act)
 {
+	if (act->number == VQ_EXTRA_INFO) {
+		say(text, "extra_info context %llu node " NODE_ID " with the %u bytes that it has published",
+		    (unsigned long long)act->context, act->about, act->value);
+		return;
+	}
 	say(text, "%s context %llu", act->number == VQ_NODELIST ? "nodelist" : "quorum",
 	    (unsigned long long)act->context);
 	if (act->number == VQ_NODELIST) {

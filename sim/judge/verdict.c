@@ -2,6 +2,7 @@
 #include "sim/judge/judge.h"
 #include "sim/conf/conf.h"
 #include "sim/judge/exemptions.h"
+#include "sim/scenario/extra_info_key.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -140,6 +141,7 @@ static void say_libquorum(char text[512], const struct vq_notification *n)
 
 void say_notification(char text[512], const struct judge *judge, uint32_t client, const struct vq_notification *n)
 {
+	char brief[EXTRA_INFO_BRIEF];
 	uint32_t i;
 
 	if (is_of_libquorum(judge, client)) {
@@ -161,6 +163,10 @@ void say_notification(char text[512], const struct judge *judge, uint32_t client
 	case VQ_EXPECTED_VOTES:
 		say(text, "expected_votes context %llu expected_votes %u", (unsigned long long)n->context,
 		    n->expected_votes);
+		break;
+	case VQ_EXTRA_INFO:
+		say(text, "extra_info context %llu node " NODE_ID " info %s", (unsigned long long)n->context,
+		    vq_notification_extra_info(n).nodeid, extra_info_brief(vq_notification_extra_info(n), brief));
 		break;
 	default:
 		say(text, "a notification of unknown kind %u", n->kind);

@@ -180,6 +180,8 @@ static void describe_unchecked(const struct judge *judge, const struct listener 
 		say(came, i ? ", " : ": ");
 		if (callback->kind == VQ_QUORUM)
 			say(came, "quorum (quorate %u)", callback->quorate);
+		else if (callback->kind == VQ_EXTRA_INFO)
+			say(came, "extra_info");
 		else
 			say(came, callback->kind == VQ_NODELIST ? "nodelist" : "expected_votes");
 		if (i + 1 == named || callback[1].step != callback->step)

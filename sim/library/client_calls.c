@@ -6,7 +6,7 @@
 #include "sim/library/connection.h"
 #include "sim/world/stepping.h"
 
-#define STEP_TEXT_MAX 4096u
+#define STEP_TEXT_MAX (2 * VQ_EXTRA_INFO_MAX + 512)
 #define NO_CLIENT UINT32_MAX
 
 struct client_handle {
@@ -39,11 +39,12 @@ static uint32_t index_of(struct client_handle *client)
 	return client->index;
 }
 
-static bool has_options(const struct scenario_client *named, const struct connection_callbacks *callbacks)
+static bool has_options(const struct scenario *scenario, uint32_t index, const struct connection_callbacks *callbacks)
 {
+	const struct scenario_client *named = &scenario->clients[index];
 	const bool has_library = named->library == callbacks->library && named->model == callbacks->model;
 
-	if (named->callbacks != CLIENT_ALL_CALLBACKS || named->in_callback != VERB_NONE)
+	if (named->callbacks != scenario_callbacks(scenario) || named->in_callback != VERB_NONE)
 		return false;
 	return named->awaits_first_call ? has_library || named->library == LIBRARY_VOTEQUORUM
 					: has_library && named->manual;
@@ -61,7 +62,7 @@ static bool is_name_free(struct client_handle *client)
 	for (size_t i = 0; (other = connection_each(sim, &client_kind, &i));)
 		if (other->index == index)
 			return false;
-	return has_options(&session_scenario(sim->session)->clients[index], &client->callbacks) &&
+	return has_options(session_scenario(sim->session), index, &client->callbacks) &&
 	       !(world && world_client(world, index).has_handle);
 }
 
@@ -88,6 +89,9 @@ void clients_observe(void *ctx, const struct world_view *view, const struct obse
 		sim->call.error = (int)observation->number;
 		if (observation->reply)
 			sim->call.info = observation->reply->info;
+		sim->call.extra_size = (uint32_t)observation->size;
+		if (observation->size)
+			memcpy(sim->call.extra, observation->data, observation->size);
 	} else if (observation->kind == OBSERVE_CALLBACK) {
 		sim->call.has_callback = true;
 		sim->call.callback = *notification;
@@ -159,6 +163,23 @@ int client_call(struct library_handle handle, enum verb verb, struct vq_info *in
 	error = client ? call(client, verb, keys) : VQ_ERR_BAD_HANDLE;
 	if (error == VQ_OK && info)
 		*info = client->base.sim->call.info;
+	return library_unlock_with(error);
+}
+
+int client_get_extra_info(struct library_handle handle, uint32_t nodeid, uint32_t *size, void *bytes)
+{
+	struct client_handle *client;
+	char keys[32];
+	int error;
+
+	(void)snprintf(keys, sizeof keys, ", of: %u", nodeid);
+	library_lock();
+	client = connection_find(handle);
+	error = client ? call(client, VERB_GET_EXTRA_INFO, keys) : VQ_ERR_BAD_HANDLE;
+	if (error == VQ_OK) {
+		*size = client->base.sim->call.extra_size;
+		memcpy(bytes, client->base.sim->call.extra, *size);
+	}
 	return library_unlock_with(error);
 }
 

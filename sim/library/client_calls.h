@@ -13,7 +13,7 @@ struct connection_callbacks {
 	enum client_library library;
 	uint32_t model; /* of libquorum */
 	union {
-		struct votequorum_callbacks votequorum;
+		struct votequorum_model_data votequorum;
 		struct quorum_callbacks_v0 v0;
 		struct quorum_callbacks_v1 v1;
 	};
@@ -26,6 +26,8 @@ int client_open(uint64_t *handle, const struct connection_callbacks *callbacks);
 /* The format gives the step's keys after `node` and `client`, each with a leading ", ". `info` may be NULL. */
 __attribute__((format(printf, 4, 5))) int client_call(struct library_handle handle, enum verb verb,
 						      struct vq_info *info, const char *format, ...);
+/* `bytes` has space for VQ_EXTRA_INFO_MAX. */
+int client_get_extra_info(struct library_handle handle, uint32_t nodeid, uint32_t *size, void *bytes);
 
 /* The session's observer. */
 void clients_observe(void *sim, const struct world_view *view, const struct observation *observation);

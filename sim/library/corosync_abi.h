@@ -31,6 +31,13 @@ struct votequorum_callbacks {
 			 uint32_t *members);
 };
 
+/* The next corosync's votequorum_model_v1_data_t. */
+struct votequorum_model_data {
+	int model;
+	struct votequorum_callbacks callbacks;
+	void (*extra_info)(uint64_t handle, uint64_t context, uint32_t nodeid, uint32_t size, void *bytes);
+};
+
 struct quorum_callbacks_v0 {
 	void (*quorum)(uint64_t handle, uint32_t quorate, uint64_t ring_seq, uint32_t count, uint32_t *members);
 };
@@ -66,6 +73,9 @@ int votequorum_qdevice_unregister(uint64_t handle, const char *name);
 int votequorum_qdevice_update(uint64_t handle, const char *old_name, const char *new_name);
 int votequorum_qdevice_poll(uint64_t handle, const char *name, unsigned int cast_vote, struct abi_ring_id ring);
 int votequorum_qdevice_master_wins(uint64_t handle, const char *name, unsigned int allow);
+int votequorum_model_initialize(uint64_t *handle, const struct votequorum_model_data *data);
+int votequorum_set_qdevice_extra_info(uint64_t handle, uint32_t size, const void *bytes);
+int votequorum_get_qdevice_extra_info(uint64_t handle, unsigned int nodeid, uint32_t *size, void *bytes);
 
 int quorum_initialize(uint64_t *handle, const struct quorum_callbacks_v0 *callbacks, uint32_t *quorum_type);
 int quorum_model_initialize(uint64_t *handle, int model, const struct quorum_model_data *data, uint32_t *quorum_type,

@@ -25,6 +25,8 @@ struct votesim {
 		bool has_reply, has_callback;
 		int error;
 		struct vq_info info;
+		uint32_t extra_size;
+		unsigned char extra[VQ_EXTRA_INFO_MAX];
 		struct vq_notification callback;
 		struct vq_entry *entries;
 	} call;

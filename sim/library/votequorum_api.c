@@ -6,6 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/yaml_text.h"
 #include "sim/library/client_calls.h"
+#include "sim/scenario/extra_info_key.h"
 
 #define QUOTED_NAME_SIZE (4 * DEVICE_NAME_SIZE + 4)
 
@@ -14,10 +15,20 @@ static struct library_handle handle_of(uint64_t handle)
 	return (struct library_handle){handle, API_VOTEQUORUM};
 }
 
+/* The callback's pointer is not const, so it gets a copy. */
+static void deliver_extra_info(const struct votequorum_model_data *data, uint64_t handle,
+			       const struct vq_notification *event)
+{
+	const struct vq_extra_info info = vq_notification_extra_info(event);
+	unsigned char bytes[VQ_EXTRA_INFO_MAX] = {0};
+
+	data->extra_info(handle, event->context, info.nodeid, info.size, memcpy(bytes, info.bytes, info.size));
+}
+
 static void deliver(const struct connection_callbacks *all, uint64_t handle, const struct vq_notification *event,
 		    uint32_t *lists)
 {
-	const struct votequorum_callbacks *callbacks = &all->votequorum;
+	const struct votequorum_callbacks *callbacks = &all->votequorum.callbacks;
 	struct abi_node nodes[event->count + 1];
 
 	for (uint32_t i = 0; i < event->count; i++) {
@@ -31,6 +42,8 @@ static void deliver(const struct connection_callbacks *all, uint64_t handle, con
 				    event->count, lists);
 	else if (event->kind == VQ_EXPECTED_VOTES && callbacks->expected_votes)
 		callbacks->expected_votes(handle, event->context, event->expected_votes);
+	else if (event->kind == VQ_EXTRA_INFO && all->votequorum.extra_info)
+		deliver_extra_info(&all->votequorum, handle, event);
 }
 
 int votequorum_initialize(uint64_t *handle, const struct votequorum_callbacks *callbacks)
@@ -38,7 +51,17 @@ int votequorum_initialize(uint64_t *handle, const struct votequorum_callbacks *c
 	struct connection_callbacks all = {.library = LIBRARY_VOTEQUORUM, .deliver = deliver};
 
 	if (callbacks)
-		all.votequorum = *callbacks;
+		all.votequorum.callbacks = *callbacks;
+	return client_open(handle, &all);
+}
+
+/* As in corosync, the model number is not checked. */
+int votequorum_model_initialize(uint64_t *handle, const struct votequorum_model_data *data)
+{
+	struct connection_callbacks all = {.library = LIBRARY_VOTEQUORUM, .deliver = deliver};
+
+	if (data)
+		all.votequorum = *data;
 	return client_open(handle, &all);
 }
 
@@ -164,4 +187,25 @@ int votequorum_qdevice_master_wins(uint64_t handle, const char *name, unsigned i
 
 	return client_call(handle_of(handle), VERB_QDEVICE_MASTER_WINS, NULL, ", name: %s, allow: %s",
 			   quote(name, quoted), allow ? "true" : "false");
+}
+
+int votequorum_set_qdevice_extra_info(uint64_t handle, uint32_t size, const void *bytes)
+{
+	/* The real library rejects a size that is too large without reading the bytes. */
+	static const unsigned char too_large[VQ_EXTRA_INFO_MAX + 1];
+	struct vq_extra_info info = {.size = bytes ? size : 0, .bytes = bytes};
+	char keys[2 * sizeof too_large + 32] = "";
+	struct yaml yaml = {fmemopen(keys, sizeof keys, "w"), true};
+
+	ALWAYS_GETS(yaml.to != NULL);
+	if (info.size > VQ_EXTRA_INFO_MAX)
+		info = (struct vq_extra_info){.size = sizeof too_large, .bytes = too_large};
+	write_extra_info(&yaml, info);
+	ALWAYS(fclose(yaml.to) == 0);
+	return client_call(handle_of(handle), VERB_SET_EXTRA_INFO, NULL, "%s", keys);
+}
+
+int votequorum_get_qdevice_extra_info(uint64_t handle, unsigned int nodeid, uint32_t *size, void *bytes)
+{
+	return size && bytes ? client_get_extra_info(handle_of(handle), nodeid, size, bytes) : VQ_ERR_INVALID_PARAM;
 }

@@ -36,6 +36,7 @@ VOCABULARY(words_cluster, "cluster",
 	{"nodes", WORD_OTHER, OPTIONAL},
 	{"groups", WORD_OTHER, OPTIONAL},
 	{"capacity", WORD_OTHER, OPTIONAL},
+	{"corosync", WORD_OTHER, OPTIONAL},
 	{"nodelist", WORD_BOOL, OPTIONAL},
 	{"quorum", WORD_OTHER, OPTIONAL},
 	{"links", WORD_OTHER, OPTIONAL},
@@ -206,7 +207,9 @@ VOCABULARY(words_step, "a step",
 	[FIRST_VERB + VERB_QDEVICE_UNREGISTER] = {"qdevice_unregister", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_QDEVICE_UPDATE] = {"qdevice_update", WORD_OTHER, OPTIONAL},
 	[FIRST_VERB + VERB_QDEVICE_POLL] = {"qdevice_poll", WORD_OTHER, OPTIONAL},
-	[FIRST_VERB + VERB_QDEVICE_MASTER_WINS] = {"qdevice_master_wins", WORD_OTHER, OPTIONAL});
+	[FIRST_VERB + VERB_QDEVICE_MASTER_WINS] = {"qdevice_master_wins", WORD_OTHER, OPTIONAL},
+	[FIRST_VERB + VERB_SET_EXTRA_INFO] = {"set_extra_info", WORD_OTHER, OPTIONAL},
+	[FIRST_VERB + VERB_GET_EXTRA_INFO] = {"get_extra_info", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_repeat, "repeat",
 	{"times", WORD_OTHER, REQUIRED},
 	{"steps", WORD_OTHER, REQUIRED});
@@ -373,7 +376,9 @@ VOCABULARY(words_reply, "reply",
 	{"error", WORD_OTHER, OPTIONAL},
 	{"context", WORD_NUMBER64, OPTIONAL},
 	{"dispatched", WORD_NUMBER, OPTIONAL},
-	{"quorate", WORD_SWITCH, OPTIONAL});
+	{"quorate", WORD_SWITCH, OPTIONAL},
+	{"info", WORD_TEXT, OPTIONAL},
+	{"hex", WORD_TEXT, OPTIONAL});
 VOCABULARY(words_ring, "ring",
 	{"nodeid", WORD_NODEID, OPTIONAL},
 	{"seq", WORD_NUMBER64, OPTIONAL});
@@ -392,6 +397,11 @@ VOCABULARY(words_quorum_callback, "quorum",
 VOCABULARY(words_expected_votes_callback, "expected_votes",
 	{"context", WORD_NUMBER64, OPTIONAL},
 	{"expected_votes", WORD_NUMBER, OPTIONAL});
+VOCABULARY(words_extra_info_callback, "extra_info",
+	{"context", WORD_NUMBER64, OPTIONAL},
+	{"node", WORD_NODEID, OPTIONAL},
+	{"info", WORD_TEXT, OPTIONAL},
+	{"hex", WORD_TEXT, OPTIONAL});
 VOCABULARY(words_initialize, "initialize",
 	{"node", WORD_NODE, REQUIRED},
 	{"client", WORD_TEXT, OPTIONAL},
@@ -553,6 +563,27 @@ VOCABULARY(words_qdevice_master_wins, "qdevice_master_wins",
 	{"model", WORD_NUMBER, OPTIONAL},
 	{"name", WORD_TEXT, REQUIRED},
 	{"allow", WORD_SWITCH, OPTIONAL});
+VOCABULARY(words_set_extra_info, "set_extra_info",
+	{"node", WORD_NODE, REQUIRED},
+	{"client", WORD_TEXT, OPTIONAL},
+	{"dispatch", WORD_TEXT, OPTIONAL},
+	{"callbacks", WORD_OTHER, OPTIONAL},
+	{"slow", WORD_DURATION, OPTIONAL},
+	{"in_callback", WORD_TEXT, OPTIONAL},
+	{"library", WORD_TEXT, OPTIONAL},
+	{"model", WORD_NUMBER, OPTIONAL},
+	{"info", WORD_TEXT, OPTIONAL},
+	{"hex", WORD_TEXT, OPTIONAL});
+VOCABULARY(words_get_extra_info, "get_extra_info",
+	{"node", WORD_NODE, REQUIRED},
+	{"client", WORD_TEXT, OPTIONAL},
+	{"dispatch", WORD_TEXT, OPTIONAL},
+	{"callbacks", WORD_OTHER, OPTIONAL},
+	{"slow", WORD_DURATION, OPTIONAL},
+	{"in_callback", WORD_TEXT, OPTIONAL},
+	{"library", WORD_TEXT, OPTIONAL},
+	{"model", WORD_NUMBER, OPTIONAL},
+	{"of", WORD_NODEID, REQUIRED});
 VOCABULARY(words_getquorate, "getquorate",
 	{"node", WORD_NODE, REQUIRED},
 	{"client", WORD_TEXT, OPTIONAL},
@@ -580,6 +611,8 @@ static const struct vocabulary *const words_of_calls[] = {
 	&words_qdevice_update,
 	&words_qdevice_poll,
 	&words_qdevice_master_wins,
+	&words_set_extra_info,
+	&words_get_extra_info,
 	&words_getquorate,
 };
 
@@ -656,6 +689,7 @@ static const struct alias aliases[] = {
 	{"ring", &words_ring}, \
 	{"nodelist_callback", &words_nodelist_callback}, \
 	{"quorum_callback", &words_quorum_callback}, \
-	{"expected_votes_callback", &words_expected_votes_callback}
+	{"expected_votes_callback", &words_expected_votes_callback}, \
+	{"extra_info_callback", &words_extra_info_callback}
 
 #endif

@@ -374,6 +374,11 @@ mappings:
           With more nodes all rules still apply, but there is no real cluster to compare with.
           The run time of a membership change grows with the cube of the node count: with 1000 nodes it takes seconds.
         default: 384, as in corosync
+      corosync:
+        value: "'3.1.7' | 'next'"
+        description: The version of votequorum. `next` is corosync's development branch, which adds a device's extra information.
+        examples: [next]
+        default: 3.1.7
       nodelist:
         value: boolean
         description: "false: corosync.conf has no nodelist, and quorum.expected_votes gives the number of votes. corosync 3 does not start with such a file, and the run reports that."
@@ -1467,6 +1472,16 @@ mappings:
         value: qdevice_master_wins
         description: "votequorum_qdevice_master_wins: turn master_wins on or off."
         examples: [{node: 1, client: q, name: qdevice, allow: 1}]
+      set_extra_info:
+        group: Quorum device calls
+        value: set_extra_info
+        description: "votequorum_set_qdevice_extra_info: publish up to 4096 bytes to all nodes. Needs `corosync: next`."
+        examples: [{node: 1, client: q, info: hello}]
+      get_extra_info:
+        group: Quorum device calls
+        value: get_extra_info
+        description: "votequorum_get_qdevice_extra_info: read what a node has published. Needs `corosync: next`."
+        examples: [{node: 1, client: q, of: 1}]
 
   repeat:
     title: repeat
@@ -1847,11 +1862,11 @@ mappings:
         examples: [manual]
         default: auto
       callbacks:
-        value: "['nodelist' | 'quorum' | 'expected_votes']"
-        label: list of nodelist, quorum, expected_votes
+        value: "['nodelist' | 'quorum' | 'expected_votes' | 'extra_info']"
+        label: list of nodelist, quorum, expected_votes, extra_info
         description: "First use only: the callbacks that the client registers. The others are NULL."
         examples: [[quorum, nodelist]]
-        default: all three
+        default: all
       slow:
         value: duration
         description: "First use only: how long the client waits before each dispatch."
@@ -1899,7 +1914,7 @@ mappings:
     extends: call_keys
     keys:
       call:
-        value: "'any' | 'initialize' | 'finalize' | 'dispatch' | 'fd_get' | 'context_get' | 'context_set' | 'getinfo' | 'setexpected' | 'setvotes' | 'trackstart' | 'trackstop' | 'qdevice_register' | 'qdevice_unregister' | 'qdevice_update' | 'qdevice_poll' | 'qdevice_master_wins' | 'getquorate'"
+        value: "'any' | 'initialize' | 'finalize' | 'dispatch' | 'fd_get' | 'context_get' | 'context_set' | 'getinfo' | 'setexpected' | 'setvotes' | 'trackstart' | 'trackstop' | 'qdevice_register' | 'qdevice_unregister' | 'qdevice_update' | 'qdevice_poll' | 'qdevice_master_wins' | 'set_extra_info' | 'get_extra_info' | 'getquorate'"
         label: a library call | any
         description: The library call that fails.
         examples: [getinfo]
@@ -2379,7 +2394,7 @@ mappings:
         description: The exact set of flags.
         examples: [[QUORATE]]
         manual: |
-          The exact set of flags, from TWONODE, QUORATE, WAIT_FOR_ALL, LAST_MAN_STANDING, AUTO_TIE_BREAKER, ALLOW_DOWNSCALE, QDEVICE_REGISTERED, QDEVICE_ALIVE, QDEVICE_CAST_VOTE and QDEVICE_MASTER_WINS.
+          The exact set of flags, from TWONODE, QUORATE, WAIT_FOR_ALL, LAST_MAN_STANDING, AUTO_TIE_BREAKER, ALLOW_DOWNSCALE, QDEVICE_REGISTERED, QDEVICE_ALIVE, QDEVICE_CAST_VOTE, QDEVICE_MASTER_WINS and QDEVICE_HAS_EXTRA_INFO.
       qdevice_votes:
         value: number
         description: The votes of that node's quorum device.
@@ -2422,6 +2437,14 @@ mappings:
         value: switch
         description: "For getquorate: the result."
         examples: [true]
+      info:
+        value: text
+        description: "For get_extra_info: the information, as text."
+        examples: [hello]
+      hex:
+        value: text
+        description: "Instead of `info`: any bytes, as two hexadecimal digits each."
+        examples: [00ff]
 
   ring:
     title: ring
@@ -2521,6 +2544,27 @@ mappings:
         value: number
         description: The expected votes passed to the callback.
         examples: [4]
+
+  extra_info_callback:
+    title: extra_info
+    description: "An extra_info callback. Needs `corosync: next`."
+    keys:
+      context:
+        value: number64
+        description: The context passed to the callback.
+        examples: [42]
+      node:
+        value: nodeid
+        description: The node whose device has published the information.
+        examples: [1]
+      info:
+        value: text
+        description: "The information, as text. Empty: there is none any more."
+        examples: [hello]
+      hex:
+        value: text
+        description: "Instead of `info`: any bytes, as two hexadecimal digits each."
+        examples: [00ff]
 
 # The library calls, in the order of enum verb.
 calls:
@@ -2710,6 +2754,31 @@ calls:
         examples: [1]
         default: "1"
 
+  set_extra_info:
+    title: set_extra_info
+    description: votequorum_set_qdevice_extra_info.
+    extends: call_keys
+    keys:
+      info:
+        value: text
+        description: "The information, as text. If it is empty or omitted, the call clears it."
+        examples: [hello]
+      hex:
+        value: text
+        description: "Instead of `info`: any bytes, as two hexadecimal digits each."
+        examples: [00ff]
+
+  get_extra_info:
+    title: get_extra_info
+    description: votequorum_get_qdevice_extra_info.
+    extends: call_keys
+    keys:
+      of:
+        value: nodeid
+        required: true
+        description: The node to ask about. 0 is the device's own record, which never has any information.
+        examples: [1]
+
   getquorate:
     title: getquorate
     description: quorum_getquorate.
@@ -2720,7 +2789,7 @@ calls:
 parts:
   callback:
     description: A callback, and the fields to compare.
-    short: "'nodelist' | 'quorum' | 'expected_votes'"
+    short: "'nodelist' | 'quorum' | 'expected_votes' | 'extra_info'"
     rules: {minProperties: 1, maxProperties: 1}
     keys:
       nodelist:
@@ -2735,6 +2804,10 @@ parts:
         value: expected_votes_callback | null
         description: An expected_votes callback. Omitted fields are not compared.
         examples: [{expected_votes: 3}]
+      extra_info:
+        value: extra_info_callback | null
+        description: An extra_info callback. Omitted fields are not compared.
+        examples: [{node: 1, info: hello}]
 
   whole_ring:
     description: A ring id with both fields.

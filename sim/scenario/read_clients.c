@@ -99,7 +99,8 @@ static void read_options(struct reader *reader, const struct fields *fields, str
 	use->has_slow = slow != NULL;
 	use->has_in_callback = in_callback != NULL;
 	client->manual = dispatch != NULL && read_manual(reader, dispatch);
-	client->callbacks = callbacks != NULL ? read_callbacks(reader, callbacks->tree) : CLIENT_ALL_CALLBACKS;
+	client->callbacks =
+		callbacks != NULL ? read_callbacks(reader, callbacks->tree) : scenario_callbacks(reader->scenario);
 	client->slow_ns = slow != NULL ? slow->number : 0;
 	client->in_callback = in_callback != NULL ? read_in_callback(reader, in_callback) : VERB_NONE;
 }

@@ -592,6 +592,16 @@ static void set_up(struct reader *reader, struct file_change *change, const stru
 	}
 }
 
+static uint32_t read_version(struct reader *reader, const struct field *given)
+{
+	static const char *const names[] = {[VQ_VERSION_3_1_7] = "3.1.7", [VQ_VERSION_NEXT] = "next"};
+
+	for (uint32_t version = 0; version <= VQ_VERSION_NEXT; version++)
+		if (given == NULL || strcmp(read_text(reader, given->tree, "corosync"), names[version]) == 0)
+			return version;
+	mistake_word(&reader->reading, given->tree->at, "corosync version", given->tree->text, names, 2);
+}
+
 void read_cluster(struct reader *reader, const struct tree *cluster, const struct tree *steps)
 {
 	struct scenario *scenario = reader->scenario;
@@ -607,6 +617,7 @@ void read_cluster(struct reader *reader, const struct tree *cluster, const struc
 		scenario->link_count =
 			(uint32_t)read_number(reader, field(&fields, "links")->tree, "links", 1, NETWORK_LINKS_MAX);
 	scenario->unsynced = read_unsynced(reader, &fields);
+	scenario->version = read_version(reader, field(&fields, "corosync"));
 	if (field(&fields, "profile") != NULL)
 		read_profile(reader, field(&fields, "profile"), &scenario->quirks_off);
 	if (field(&fields, "quirks") != NULL)

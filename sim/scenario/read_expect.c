@@ -10,6 +10,7 @@
 #include "sim/scenario/node_groups.h"
 #include "sim/scenario/read_repeat.h"
 #include "sim/scenario/short_forms.h"
+#include "sim/scenario/extra_info_key.h"
 
 #define NODES_SHOWN 16u
 
@@ -351,6 +352,13 @@ static void read_callback_fields(struct reader *reader, const struct fields *fie
 		pattern->given |= PATTERN_EXPECTED_VOTES;
 		pattern->expected_votes = (uint32_t)votes->number;
 	}
+	pattern->extra = read_extra_info(reader, fields);
+	if (pattern->extra.bytes != NULL)
+		pattern->given |= PATTERN_EXTRA_BYTES;
+	if (field(fields, "node") != NULL) {
+		pattern->given |= PATTERN_EXTRA_NODE;
+		pattern->extra.nodeid = (uint32_t)field(fields, "node")->number;
+	}
 	if (field(fields, "ring") != NULL)
 		pattern->given |= read_ring(reader, field(fields, "ring")->tree, &pattern->ring);
 	if (field(fields, "members") != NULL)
@@ -369,6 +377,7 @@ static void read_pattern(struct reader *reader, const struct tree *tree, const s
 		[VQ_NODELIST] = &words_nodelist_callback,
 		[VQ_QUORUM] = &words_quorum_callback,
 		[VQ_EXPECTED_VOTES] = &words_expected_votes_callback,
+		[VQ_EXTRA_INFO] = &words_extra_info_callback,
 	};
 	const struct tree *kind = tree, *value = NULL;
 	struct fields fields;
@@ -390,9 +399,13 @@ static void read_pattern(struct reader *reader, const struct tree *tree, const s
 		(void)read_name(reader, &as_text, "callbacks", &names_callbacks);
 	}
 	if (client->library == LIBRARY_QUORUM &&
-	    (pattern->kind == VQ_EXPECTED_VOTES || (pattern->kind == VQ_NODELIST && client->model == 0)))
+	    (pattern->kind >= VQ_EXPECTED_VOTES || (pattern->kind == VQ_NODELIST && client->model == 0)))
 		mistake(&reader->reading, kind->at, "callbacks: libquorum has no %s callback%s", kind->text,
 			pattern->kind == VQ_NODELIST ? " in model 0: create the client with 'model: 1'" : "");
+	if (!(scenario_callbacks(reader->scenario) & 1u << pattern->kind))
+		mistake(&reader->reading, kind->at,
+			"callbacks: corosync 3.1.7 has no %s callback: add 'corosync: next' to the cluster",
+			kind->text);
 	if (value == NULL || tree_is_null(value))
 		return;
 	fields_read(reader, words[pattern->kind], value, &fields);
@@ -518,6 +531,11 @@ static void read_reply_fields(struct reader *reader, const struct fields *fields
 		refuse_field(reader, dispatched, "dispatched", verb);
 	if (verb != VERB_GETQUORATE)
 		refuse_field(reader, quorate, "quorate", verb);
+	if (verb != VERB_GET_EXTRA_INFO) {
+		refuse_field(reader, field(fields, "info"), "info", verb);
+		refuse_field(reader, field(fields, "hex"), "hex", verb);
+	}
+	reply->extra = read_extra_info(reader, fields);
 	reply->has_quorate = quorate != NULL;
 	reply->quorate = quorate != NULL && quorate->number != 0;
 	reply->has_context = context != NULL;
@@ -686,7 +704,7 @@ static void reject_spread_effects(struct reader *reader, const struct fields *fi
 	static const char *const keys[] = {"callbacks", "callbacks_include", "log", "output"};
 
 	if (verb != VERB_SETEXPECTED && verb != VERB_SETVOTES &&
-	    (verb < VERB_QDEVICE_REGISTER || verb > VERB_QDEVICE_MASTER_WINS))
+	    (verb < VERB_QDEVICE_REGISTER || verb > VERB_SET_EXTRA_INFO))
 		return;
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		if (field(fields, keys[i]) != NULL)

@@ -59,11 +59,11 @@ static void put_bytes(struct reader *reader, const struct tree *value, struct in
 }
 
 /* By its bytes, and by who speaks of whom: a node of itself and of its device. */
-static bool could_be_sent(const struct injected *injected, uint32_t sender)
+static bool could_be_sent(const struct injected *injected, uint32_t version, uint32_t sender)
 {
 	struct vq_message read;
 
-	return vq_message_read(&read, injected->bytes, injected->size) &&
+	return vq_message_read_as(version, &read, injected->bytes, injected->size) &&
 	       (read.kind != VQ_MESSAGE_NODEINFO || read.about == VQ_DEVICE_NODEID || read.about == sender);
 }
 
@@ -88,7 +88,7 @@ void read_inject(struct reader *reader, const struct tree *value, struct step *s
 	injected->more = name_of(reader, &fields, "more", INJECTED_MORE_MAX);
 	injected->cut = number_of(&fields, "cut");
 	put_bytes(reader, value, injected);
-	if (could_be_sent(injected, reader->nodes[step->nodes.index[0]].nodeid))
+	if (could_be_sent(injected, reader->scenario->version, reader->nodes[step->nodes.index[0]].nodeid))
 		mistake(&reader->reading, value->at,
 			"inject: node %s could send this message: inject is only for messages that no node would "
 			"send",
@@ -110,7 +110,7 @@ void write_injected(struct yaml *yaml, const struct injected *injected)
 		const char *key, *value;
 	} texts[] = {{"name", message->name}, {"new_name", message->new_name}, {"more", injected->more}};
 
-	if (vq_message_name(message->kind) != NULL)
+	if (message->kind >= VQ_MESSAGE_NODEINFO && message->kind <= VQ_MESSAGE_DEVICE_RENAME)
 		yaml_word(yaml, "kind", vq_message_name(message->kind));
 	else
 		yaml_number(yaml, "kind", message->kind);

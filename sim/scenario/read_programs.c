@@ -615,7 +615,7 @@ static const struct scenario_client *with_real_clients(const struct scenario *fr
 			return clients;
 	for (uint32_t i = 0; i < PROGRAM_CLIENTS_PER_NODE && node != SERVER_INDEX; i++)
 		clients[(*count)++] = (struct scenario_client){
-			.name = "program", .node = node, .real = true, .callbacks = CLIENT_ALL_CALLBACKS};
+			.name = "program", .node = node, .real = true, .callbacks = scenario_callbacks(from)};
 	return clients;
 }
 

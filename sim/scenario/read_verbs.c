@@ -13,6 +13,7 @@
 #include "sim/scenario/read_programs.h"
 #include "sim/scenario/read_qnetd.h"
 #include "sim/scenario/node_groups.h"
+#include "sim/scenario/extra_info_key.h"
 
 /* ---- machines -------------------------------------------------------------------- */
 
@@ -172,9 +173,8 @@ static void read_wait(struct reader *reader, const struct tree *value, struct st
 
 static uint32_t request_of(enum verb verb)
 {
-	return verb >= VERB_GETINFO && verb <= VERB_QDEVICE_MASTER_WINS
-		       ? (uint32_t)verb - VERB_GETINFO + VQ_OP_GETINFO
-		       : 0;
+	return verb >= VERB_GETINFO && verb <= VERB_GET_EXTRA_INFO ? (uint32_t)verb - VERB_GETINFO + VQ_OP_GETINFO
+								   : 0;
 }
 
 static void copy_name(struct reader *reader, const struct field *name, char to[VQ_NAME_MAX])
@@ -227,6 +227,7 @@ static void read_call(struct reader *reader, const struct tree *value, struct st
 	copy_name(reader, field(&fields, "name"), request->name);
 	copy_name(reader, field(&fields, "new_name"), request->new_name);
 	read_poll_ring(reader, field(&fields, "ring"), step);
+	step->extra = read_extra_info(reader, &fields);
 	context = field(&fields, "context");
 	if (context != NULL && step->verb == VERB_TRACKSTART &&
 	    reader->clients[step->client].library == LIBRARY_QUORUM)

@@ -86,6 +86,8 @@ enum verb {
 	VERB_QDEVICE_UPDATE,
 	VERB_QDEVICE_POLL,
 	VERB_QDEVICE_MASTER_WINS,
+	VERB_SET_EXTRA_INFO,
+	VERB_GET_EXTRA_INFO,
 	VERB_GETQUORATE, /* libquorum's; the last call */
 	VERB_KILL,       /* the client process dies without a word: kill: {node, client} */
 	VERB_INJECT,     /* a node multicasts what no votequorum sends */
@@ -114,13 +116,18 @@ static inline bool verb_is_call(enum verb verb)
 	return verb >= VERB_INITIALIZE && verb <= VERB_GETQUORATE;
 }
 
+static inline bool verb_is_of_extra_info(enum verb verb)
+{
+	return verb == VERB_SET_EXTRA_INFO || verb == VERB_GET_EXTRA_INFO;
+}
+
 /* What a client links, and asks. */
 enum client_library { LIBRARY_VOTEQUORUM, LIBRARY_QUORUM };
 const char *client_library_name(enum client_library library);
 /* Has it this function? */
 bool library_has(enum client_library library, enum verb call);
 
-#define CLIENT_ALL_CALLBACKS (1u << VQ_NODELIST | 1u << VQ_QUORUM | 1u << VQ_EXPECTED_VOTES)
+#define CLIENT_ALL_CALLBACKS (1u << VQ_NODELIST | 1u << VQ_QUORUM | 1u << VQ_EXPECTED_VOTES) /* of 3.1.7 */
 
 struct scenario_client {
 	const char *name;
@@ -131,7 +138,7 @@ struct scenario_client {
 	bool real;              /* stands for a connection of a real program */
 	bool manual;            /* dispatches only when a step says so */
 	bool awaits_first_call; /* only `fault` steps have named it, so its first call may still set its options */
-	uint32_t callbacks;     /* bit 1u << enum vq_notification_kind; default all three */
+	uint32_t callbacks;     /* bit 1u << enum vq_notification_kind; default: scenario_callbacks() */
 	uint64_t slow_ns;       /* waits this long before each wake-up's dispatch; 0: at once */
 	/* called from inside each nodelist and quorum callback: VERB_NONE, VERB_GETINFO (of the node itself),
 	 * VERB_QDEVICE_POLL (name of the last register, ring of the last nodelist), VERB_FINALIZE, VERB_TRACKSTOP */
@@ -150,6 +157,8 @@ enum pattern_field {
 	PATTERN_EXPECTED_VOTES = 1 << 7,
 	PATTERN_JOINED = 1 << 8, /* of libquorum's nodelist */
 	PATTERN_LEFT = 1 << 9,
+	PATTERN_EXTRA_NODE = 1 << 10,
+	PATTERN_EXTRA_BYTES = 1 << 11,
 };
 
 struct callback_pattern {
@@ -164,6 +173,7 @@ struct callback_pattern {
 	const struct vq_entry *entries; /* nodeids (and states) */
 	uint32_t joined_count, left_count;
 	const uint32_t *joined, *left; /* nodeids, ascending */
+	struct vq_extra_info extra;
 };
 
 struct callbacks_expected {
@@ -220,7 +230,8 @@ struct reply_pattern {
 	uint32_t dispatched;
 	bool has_quorate; /* getquorate */
 	bool quorate;
-	struct info_pattern info; /* getinfo */
+	struct info_pattern info;   /* getinfo */
+	struct vq_extra_info extra; /* get_extra_info; bytes NULL: not compared */
 };
 
 struct refused_pattern {
@@ -417,12 +428,13 @@ struct step {
 
 	uint64_t wait_ns;
 
-	uint32_t client;           /* library calls, fault, kill */
-	struct vq_request request; /* library calls that reach the daemon; ring: see ring_stale */
-	bool ring_stale;           /* qdevice_poll: the ring before the current one */
-	bool ring_given;           /* qdevice_poll: request.ring is to be used as it is */
-	uint32_t dispatch_type;    /* dispatch: VQ_DISPATCH_* or any other number */
-	uint64_t context;          /* context_set */
+	uint32_t client;            /* library calls, fault, kill */
+	struct vq_request request;  /* library calls that reach the daemon; ring: see ring_stale */
+	bool ring_stale;            /* qdevice_poll: the ring before the current one */
+	bool ring_given;            /* qdevice_poll: request.ring is to be used as it is */
+	uint32_t dispatch_type;     /* dispatch: VQ_DISPATCH_* or any other number */
+	uint64_t context;           /* context_set */
+	struct vq_extra_info extra; /* set_extra_info */
 
 	enum verb fault_call;   /* fault: the library function that meets it; VERB_NONE: any */
 	int fault_error;        /* enum vq_error */
@@ -567,6 +579,7 @@ struct scenario {
 	bool has_islands; /* false: the nodes' `island` is ignored */
 	bool is_open;     /* more steps may be appended while it runs (open_scenario.h) */
 	uint32_t quirks_off;
+	uint32_t version;    /* enum vq_version */
 	struct totem totem;  /* of the files at the start */
 	const char *refusal; /* why corosync takes none of them, in its own words; NULL: it does */
 	/* What corosync-qdevice reads of the files (conf.h), when one runs on each node and asks a server; NULL: none does. */
@@ -598,6 +611,11 @@ struct scenario {
 	bool primary_only;                 /* reserved; false */
 };
 
+/* All callbacks that its version of libvotequorum has. */
+static inline uint32_t scenario_callbacks(const struct scenario *scenario)
+{
+	return CLIENT_ALL_CALLBACKS | (scenario->version == VQ_VERSION_NEXT ? 1u << VQ_EXTRA_INFO : 0);
+}
 /* Do devices vote by themselves in it? */
 bool scenario_is_served(const struct scenario *scenario);
 /*

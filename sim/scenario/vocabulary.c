@@ -88,7 +88,8 @@ NAMES(names_info_flags, "flag", "VOTEQUORUM_INFO_",
       {"QDEVICE_REGISTERED", VQ_INFO_QDEVICE_REGISTERED},
       {"QDEVICE_ALIVE", VQ_INFO_QDEVICE_ALIVE},
       {"QDEVICE_CAST_VOTE", VQ_INFO_QDEVICE_CAST_VOTE},
-      {"QDEVICE_MASTER_WINS", VQ_INFO_QDEVICE_MASTER_WINS});
+      {"QDEVICE_MASTER_WINS", VQ_INFO_QDEVICE_MASTER_WINS},
+      {"QDEVICE_HAS_EXTRA_INFO", VQ_INFO_QDEVICE_HAS_EXTRA_INFO});
 
 const char *info_flag_name(uint32_t flag)
 {
@@ -119,7 +120,8 @@ const char *refused_reload_name(enum refused_reload refused)
 NAMES(names_callbacks, "callback", "",
       {"nodelist", VQ_NODELIST},
       {"quorum", VQ_QUORUM},
-      {"expected_votes", VQ_EXPECTED_VOTES});
+      {"expected_votes", VQ_EXPECTED_VOTES},
+      {"extra_info", VQ_EXTRA_INFO});
 
 /* clang-format on */
 

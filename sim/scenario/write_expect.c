@@ -5,6 +5,7 @@
 
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_programs.h"
+#include "sim/scenario/extra_info_key.h"
 
 /* NULL: it is part of an `all` that has been written. */
 static const char *truth_key(const struct scenario *scenario, const struct node_truth *truth, bool *has_all,
@@ -161,6 +162,9 @@ static void write_pattern(struct yaml *yaml, const struct scenario *scenario, co
 	if (pattern->given & PATTERN_EXPECTED_VOTES)
 		yaml_number(yaml, "expected_votes", pattern->expected_votes);
 	write_entries(yaml, scenario, pattern);
+	if (pattern->given & PATTERN_EXTRA_NODE)
+		yaml_number(yaml, "node", pattern->extra.nodeid);
+	write_extra_info(yaml, pattern->extra);
 	if (pattern->given & PATTERN_JOINED)
 		write_changes(yaml, scenario, "joined", pattern->joined, pattern->joined_count);
 	if (pattern->given & PATTERN_LEFT)
@@ -213,6 +217,7 @@ static void write_reply(struct yaml *yaml, const struct reply_pattern *reply)
 	if (reply->has_quorate)
 		yaml_bool(yaml, "quorate", reply->quorate);
 	write_info_fields(yaml, &reply->info);
+	write_extra_info(yaml, reply->extra);
 	yaml_close(yaml, '}');
 }
 

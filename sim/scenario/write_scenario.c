@@ -356,6 +356,8 @@ static void write_cluster(struct scenario_writer *writing)
 		config[i] = scenario->nodes[i].later.line ? NULL : scenario->nodes[i].config;
 	files = files_of(writing, config, NULL);
 	fputs("cluster:\n  ", to);
+	if (scenario->version == VQ_VERSION_NEXT)
+		fputs("corosync: next\n  ", to);
 	writing->yaml.comma = false;
 	if (writing->conf_path) {
 		yaml_text(&writing->yaml, "corosync_conf", writing->conf_path);

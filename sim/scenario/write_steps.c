@@ -8,6 +8,7 @@
 #include "sim/scenario/write_expect.h"
 #include "sim/scenario/write_programs.h"
 #include "sim/scenario/writer.h"
+#include "sim/scenario/extra_info_key.h"
 
 void write_ids(struct scenario_writer *writer, const char *key, const struct index_list *nodes, bool server)
 {
@@ -149,7 +150,7 @@ static void write_options(struct scenario_writer *writer, const struct scenario_
 		yaml_number(&writer->yaml, "model", client->model);
 	if (client->manual)
 		yaml_word(&writer->yaml, "dispatch", "manual");
-	if (client->callbacks != CLIENT_ALL_CALLBACKS) {
+	if (client->callbacks != scenario_callbacks(writer->scenario)) {
 		yaml_open(&writer->yaml, "callbacks", '[');
 		for (uint32_t i = 0; i < names_callbacks.count; i++)
 			if (client->callbacks >> names_callbacks.list[i].value & 1u)
@@ -269,6 +270,7 @@ static void write_call(struct scenario_writer *writer, const struct step *step)
 		else
 			write_argument(writer, step, &words->words[i]);
 	}
+	write_extra_info(&writer->yaml, step->extra);
 	yaml_close(&writer->yaml, '}');
 }
 

@@ -85,12 +85,18 @@ const char *core_obstacle(const struct scenario *scenario, struct position *at)
 	if (scenario->quirks_off &
 	    ~(1u << VQ_QUIRK_DISPATCH_OUTLIVES_FINALIZE)) /* that one is the client library's */
 		return "'quirks' and 'profile' change only the built-in core: remove them, or run on that core";
+	if (scenario->version == VQ_VERSION_NEXT)
+		return "'corosync: next' is only simulated: remove it, or run on the built-in core";
 	if (scenario->node_count > VQ_PROCESSORS_MAX)
 		return "corosync has at most 384 nodes: use fewer, or run on the built-in core";
 	for (uint32_t i = 0; i < scenario->step_count; i++) {
-		if (scenario->steps[i].verb != VERB_INJECT)
+		const enum verb verb = scenario->steps[i].verb;
+
+		if (verb != VERB_INJECT && !verb_is_of_extra_info(verb))
 			continue;
 		*at = scenario->steps[i].at;
+		if (verb != VERB_INJECT)
+			return "extra information is only simulated: remove this step, or run on the built-in core";
 		return "'inject' tests the built-in core's own message format: remove this step, or run on that core";
 	}
 	return NULL;

@@ -62,10 +62,18 @@ static uint32_t hashed_kind(enum observation_kind kind)
 	return kind < OBSERVE_SENT ? kind : kind - OBSERVE_SENT + RELEASED_SENT_KIND;
 }
 
+/* Likewise, the verbs of extra information stand in the middle of the released ones. */
+static uint32_t hashed_verb(enum verb verb)
+{
+	if (verb < VERB_SET_EXTRA_INFO)
+		return verb;
+	return verb > VERB_GET_EXTRA_INFO ? verb - 2u : verb + 0x100u;
+}
+
 void event_hash_add(struct event_hash *hash, const struct observation *observation)
 {
 	hash_word(hash, observation->time_ns);
-	hash_pair(hash, hashed_kind(observation->kind) << 16 | observation->verb, observation->step);
+	hash_pair(hash, hashed_kind(observation->kind) << 16 | hashed_verb(observation->verb), observation->step);
 	hash_pair(hash, observation->node, observation->client);
 	hash_word(hash, observation->number);
 	hash_pair(hash, observation->ring.nodeid, (uint32_t)observation->size);

@@ -11,7 +11,8 @@
 #include "sim/world/outside.h"
 
 #define PENDING_ROOM 65536u
-#define LINE_ROOM 16384u /* of a line without its lists: three texts, each byte escaped, and a client's name */
+/* Of a line without its lists: three texts or extra information, each byte escaped, and a client's name. */
+#define LINE_ROOM (6 * VQ_EXTRA_INFO_MAX + 8192u)
 
 struct trace_line {
 	char *at;
@@ -178,6 +179,16 @@ static void put_libquorum(struct trace_line *line, const struct vq_notification 
 	put_some(line, "left", notification, ENTRY_LEFT, 0);
 }
 
+static void put_extra_info(struct trace_line *line, const unsigned char *bytes, size_t size)
+{
+	put_field(line, "size", size);
+	put_key(line, "info");
+	*line->at++ = '"';
+	for (size_t i = 0; i < size; i++)
+		put_escaped(line, bytes[i]);
+	*line->at++ = '"';
+}
+
 static void put_notification(struct trace_line *line, const char *key, const struct trace *trace,
 			     const struct observation *observation)
 {
@@ -186,6 +197,7 @@ static void put_notification(struct trace_line *line, const char *key, const str
 		[VQ_NODELIST] = "nodelist",
 		[VQ_QUORUM] = "quorum",
 		[VQ_EXPECTED_VOTES] = "expected_votes",
+		[VQ_EXTRA_INFO] = "extra_info",
 	};
 
 	put_string_field(line, key, names[notification->kind]);
@@ -200,6 +212,11 @@ static void put_notification(struct trace_line *line, const char *key, const str
 	} else if (notification->kind == VQ_QUORUM) {
 		put_field(line, "quorate", notification->quorate);
 		put_nodes(line, notification);
+	} else if (notification->kind == VQ_EXTRA_INFO) {
+		const struct vq_extra_info info = vq_notification_extra_info(notification);
+
+		put_field(line, "of", info.nodeid);
+		put_extra_info(line, info.bytes, info.size);
 	} else {
 		put_field(line, "expected_votes", notification->expected_votes);
 	}
@@ -228,6 +245,8 @@ static void put_reply(struct trace_line *line, const struct observation *observa
 		put_field(line, "quorate", (observation->reply->info.flags & VQ_INFO_QUORATE) != 0);
 	else if (observation->reply)
 		put_info(line, &observation->reply->info);
+	if (observation->verb == VERB_GET_EXTRA_INFO)
+		put_extra_info(line, observation->data, observation->size);
 	if (observation->verb == VERB_CONTEXT_GET)
 		put_field(line, "context", observation->context);
 }

@@ -393,7 +393,7 @@ static void transport_callback(void *ctx, vq_handle_t handle, const struct vq_no
 	if (owner)
 		owner->told(here->world, here->client, notification);
 	inside = told_client_of(here->world, here->client)->in_callback;
-	if (inside != VERB_NONE && notification->kind != VQ_EXPECTED_VOTES)
+	if (inside != VERB_NONE && notification->kind < VQ_EXPECTED_VOTES)
 		call_inside(here, inside);
 }
 
@@ -413,6 +413,8 @@ struct result { /* of a library function */
 	uint32_t dispatched;
 	uint64_t context;
 	struct vq_reply *reply; /* getinfo's; NULL: it is another */
+	unsigned char *extra;   /* get_extra_info's */
+	uint32_t extra_size;
 };
 
 enum called_by { BY_STEP, BY_ITSELF, BY_CALLBACK }; /* what made a call */
@@ -452,6 +454,8 @@ static void tell_reply(struct world *world, uint32_t client, enum verb verb, con
 		.reply = result->reply,
 		.context = result->context,
 		.count = result->dispatched,
+		.data = result->extra,
+		.size = result->extra_size,
 		.automatic = by == BY_ITSELF,
 		.inside = by == BY_CALLBACK,
 	};
@@ -591,6 +595,11 @@ static int library_call(struct client_here *here, const struct step *step, struc
 		return vq_trackstart(library, &transport, here, handle, request->context, request->flags);
 	case VERB_TRACKSTOP:
 		return vq_trackstop(library, &transport, here, handle);
+	case VERB_SET_EXTRA_INFO:
+		return vq_set_extra_info(library, &transport, here, handle, step->extra.size, step->extra.bytes);
+	case VERB_GET_EXTRA_INFO:
+		return vq_get_extra_info(library, &transport, here, handle, request->nodeid, &result->extra_size,
+					 result->extra);
 	default:
 		return device_call(here, step, handle);
 	}
@@ -620,7 +629,10 @@ static int finish_call(struct client_here *here, const struct step *step, enum c
 {
 	struct result result = {.error = VQ_OK};
 	struct vq_reply reply;
+	unsigned char extra[step->verb == VERB_GET_EXTRA_INFO ? VQ_EXTRA_INFO_MAX : 1];
 
+	if (step->verb == VERB_GET_EXTRA_INFO)
+		result.extra = extra;
 	if (step->verb == VERB_GETINFO || step->verb == VERB_GETQUORATE)
 		result.reply = memset(&reply, 0, sizeof reply);
 	result.error = library_call(here, step, &result);

@@ -35,6 +35,7 @@ enum observation_kind {
 	OBSERVE_CALL,     /* verb, request (NULL for calls that do not reach the daemon); context of context_set */
 	OBSERVE_FAULT,    /* verb: the call that met number (enum vq_error) from the transport; context: its step */
 	OBSERVE_REPLY,    /* verb, number: error; reply for getinfo; context for context_get; count: dispatched;
+			   * data, size for get_extra_info;
 			   * automatic: of a dispatch that the client did by itself, told by OBSERVE_CALL likewise */
 	OBSERVE_QUEUED,   /* notification appended to the connection's queue; always told: the judge needs it */
 	OBSERVE_CALLBACK, /* notification handed to the application */

@@ -108,6 +108,9 @@ static void measure_needs(struct world *world)
 {
 	size_t notes = (size_t)world->clients_per_node_max * 6 * 2 * world->note_size_max;
 
+	/* Extra information: a notification for each tracker, or for each node in a snapshot, and the messages. */
+	if (world->scenario->version == VQ_VERSION_NEXT)
+		notes += ((size_t)world->clients_per_node_max * 6 + world->node_count + 4) * 4 * VQ_EXTRA_INFO_MAX;
 	world->for_event = (struct needs){4 * world->node_count + 2 * world->client_count + 32,
 					  notes + 4096 + 64 * world->node_count};
 	world->for_call = (struct needs){world->clients_per_node_max + 64, notes + 4096};
@@ -244,6 +247,7 @@ struct world *world_create(const struct scenario *scenario, struct choice choice
 	world->clients_per_node_max = connections_max(scenario);
 	world->limits.connections = world->clients_per_node_max + 1; /* the last is the observers' own */
 	world->limits.quirks_off = scenario->quirks_off;
+	world->limits.reserved = scenario->version;
 	world->core_size = vq_size(&world->limits);
 	world->library_size = vq_client_size(1);
 	world->note_size_max = sizeof(struct note) + (n + 1) * sizeof(struct vq_entry);

@@ -43,6 +43,10 @@ CONTEXTS = {
     "qnetd": {"cluster": {"nodes": 3, "qnetd": True, "quorum": {"device": DEVICE | {"heuristics": {"mode": "on", "exec_a": "true"}}}}},
     "own device": {"cluster": {"nodes": 3, "quorum": {"device": DEVICE}},
                    "steps": [*START, {"qdevice_register": {"node": 1, "client": "q", "name": "qdevice"}}]},
+    "extra info": {"cluster": {"nodes": 3, "corosync": "next", "quorum": {"device": DEVICE}},
+                   "steps": [*START, TRACK, {"qdevice_register": {"node": 1, "client": "q", "name": "qdevice"}},
+                             {"set_extra_info": {"node": 1, "client": "q", "info": "hello"}}]},
+    "get_extra_info": {"cluster": {"nodes": 3, "corosync": "next"}, "steps": [*START, {"get_extra_info": {"node": 1, "of": 1}}]},
     "nothing started": {"steps": []},
     "paused": {"steps": [*START, {"pause": 2}]},
     "getinfo": {"steps": [*START, {"getinfo": {"node": 1}}]},
@@ -59,6 +63,7 @@ MEANINGFUL_IN = {
     "resume": "paused", "trackstop": "tracker",
     "start": "nothing started", "expect.log": "nothing started",
     **dict.fromkeys(["qdevice_poll", "qdevice_update", "qdevice_unregister", "qdevice_master_wins"], "own device"),
+    **dict.fromkeys(["set_extra_info", "get_extra_info"], "extra info"),
 }
 # The other fields of a mapping, where neither its required keys nor an example of the whole mapping will do.
 BESIDE = {

@@ -24,7 +24,7 @@ SCHEMA = os.path.join(ROOT, "scenarios", "schema.json")
 
 # Which definition describes which mapping of the reader; "" is the top.
 PLACES = {"scenario": "", "stop": "stop", "nodelist_callback": "nodelistCallback", "quorum_callback": "quorumCallback",
-          "expected_votes_callback": "expectedVotesCallback"}
+          "expected_votes_callback": "expectedVotesCallback", "extra_info_callback": "extraInfoCallback"}
 
 # How the schema says what the reader's types mean; keys that may be said in another way.
 TYPES = {"text": ("text", "clientName", "deviceName", "userName", "nodeName"), "bool": ("boolean",), "switch": ("switch",), "number": ("number",),

@@ -64,7 +64,7 @@ def test_arrows_point_one_way():
             known = ("sim/judge/", "sim/world/observe.h", "sim/scenario/scenario.h", "sim/conf/conf.h", "core/votequorum.h", "sim/base/ensure.h",
                      "sim/base/amount.h", "sim/base/nearest_word.h", "sim/scenario/choice_kind.h", "sim/scenario/write_conf.h",
                      "sim/conf/totem_options.h",
-                     "sim/scenario/fault_queue.h",
+                     "sim/scenario/fault_queue.h", "sim/scenario/extra_info_key.h",
                      # the formats of what real daemons and their clients report
                      "sim/world/log_flags.h", "sim/world/real/daemon_settings.h", "sim/world/real/workload_protocol.h")
             assert [name for name in includes(path) if "/" in name and not name.startswith(known)] == [], path

@@ -8,9 +8,10 @@ import subprocess
 
 import pytest
 
-from harness.support import BUILD, ROOT, missing
+from harness.support import BUILD, ROOT, missing, need
 
 FLAGS = [f"VOTESIM_CFLAGS=-I{BUILD}/include", f"VOTESIM_LIBS=-L{BUILD}/lib -lvotesim -Wl,-rpath,{BUILD}/lib"]
+NEXT_FUNCTIONS = {"votequorum_model_initialize", "votequorum_set_qdevice_extra_info", "votequorum_get_qdevice_extra_info"}
 
 
 def functions(*headers):
@@ -43,7 +44,7 @@ def test_only_the_public_names_are_exported(name):
 
 @pytest.mark.needs("corosync's headers")
 def test_every_function_of_corosyncs_headers_exists(headers):
-    assert functions(*headers) == functions("sim/library/corosync_abi.h")
+    assert functions(*headers) | NEXT_FUNCTIONS == functions("sim/library/corosync_abi.h")
 
 
 @pytest.mark.needs("corosync's headers")
@@ -82,3 +83,16 @@ def test_one_command_gives_the_flag_coverage_of_the_example_and_applies_a_thresh
         done = subprocess.run(["make", "flag-coverage", f"VOTESIM={os.path.abspath(program)}", *FLAGS, *minimum], cwd=example,
                               env={**os.environ, "MAKEFLAGS": ""}, capture_output=True, text=True)
         assert (done.returncode == 0) == passes and "3 runs of 3 files: all passed" in done.stdout, done.stdout + done.stderr
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.parametrize("real_core", ["0", "1"])
+def test_the_command_that_reproduces_a_failure_names_the_core(tmp_path: pathlib.Path, real_core: str) -> None:
+    need("corosync", "corosync")
+    source = '''#include <votesim.h>
+int main(void) { return !votesim_close(votesim_open("{cluster: {nodes: 3}, steps: [{start: 1, expect: {quorate: {1: true}}}]}")); }'''
+    subprocess.run(["cc", "-x", "c", "-", f"-I{BUILD}/include", f"-L{BUILD}/lib", "-lvotesim", f"-Wl,-rpath,{BUILD}/lib", "-o", tmp_path / "test"],
+                   input=source, text=True, check=True)
+    done = subprocess.run([tmp_path / "test"], env=os.environ | {"VOTESIM_REAL_CORE": real_core}, capture_output=True, text=True)
+    options = re.search(r"then: votesim run -v (.*)", done.stderr)[1]
+    assert options.startswith("--real-core=/") == (real_core == "1")

@@ -225,7 +225,8 @@ static void tell_message(void *ctx, const struct look_message *message)
 	facts_number(facts, "from", id_of(teller, message->sender));
 	facts_number(facts, "order", message->number);
 	facts_number(facts, "not_delivered_to", message->left);
-	if (message->barrier || message->of_programs || !vq_message_read(&read, message->bytes, message->size)) {
+	if (message->barrier || message->of_programs ||
+	    !vq_message_read_as(teller->scenario->version, &read, message->bytes, message->size)) {
 		facts_text(facts, "kind", message->barrier ? "barrier" : message->of_programs ? "cpg" : "unknown");
 		facts_end(facts);
 		return;
@@ -292,8 +293,10 @@ static void tell_members(const struct moment_teller *teller, const struct vq_ent
 
 static void tell_notification(void *ctx, const struct vq_notification *notification)
 {
-	static const char *const kinds[] = {
-		[VQ_NODELIST] = "nodelist", [VQ_QUORUM] = "quorum", [VQ_EXPECTED_VOTES] = "expected_votes"};
+	static const char *const kinds[] = {[VQ_NODELIST] = "nodelist",
+					    [VQ_QUORUM] = "quorum",
+					    [VQ_EXPECTED_VOTES] = "expected_votes",
+					    [VQ_EXTRA_INFO] = "extra_info"};
 	struct moment_teller *teller = ctx;
 	struct told_facts *facts = teller->facts;
 
@@ -310,6 +313,9 @@ static void tell_notification(void *ctx, const struct vq_notification *notificat
 	} else if (notification->kind == VQ_QUORUM) {
 		facts_bool(facts, "quorate", notification->quorate != 0);
 		tell_entries(facts, notification->entries, notification->count);
+	} else if (notification->kind == VQ_EXTRA_INFO) {
+		facts_number(facts, "nodeid", vq_notification_extra_info(notification).nodeid);
+		facts_number(facts, "size", vq_notification_extra_info(notification).size);
 	} else {
 		facts_number(facts, "expected_votes", notification->expected_votes);
 	}

@@ -64,8 +64,10 @@ static void hear_notification(struct told *told, uint32_t client, const struct v
 	struct vq_entry *list = members_of(told, client);
 	size_t bytes = notification->count * sizeof *list;
 
-	ALWAYS(notification->count <= told->entries);
 	heard->callbacks++;
+	if (notification->kind == VQ_EXTRA_INFO)
+		return;
+	ALWAYS(notification->count <= told->entries);
 	if (notification->kind == VQ_NODELIST) {
 		heard->has_nodelist = true;
 		heard->ring = notification->ring;

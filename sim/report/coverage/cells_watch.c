@@ -5,6 +5,7 @@
 
 #include "sim/report/coverage/cells.h"
 #include "sim/report/coverage/cells_words.h"
+#include "sim/report/coverage/flag_behaviours.h"
 #include "sim/report/coverage/flag_observer.h"
 #include "sim/base/ensure.h"
 #include "sim/judge/judge.h"
@@ -58,7 +59,8 @@ static void *begin_coverage(const struct scenario *scenario, const void *setting
 	watch->words = (scenario->node_count + 63) / 64;
 	watch->nodes = allocate(scenario->node_count, sizeof *watch->nodes);
 	watch->clients = allocate(scenario->client_count, sizeof *watch->clients);
-	watch->cells = allocate(coverage_cell_count(), sizeof *watch->cells);
+	_Static_assert(COVERAGE_BEHAVIOURS == COVERAGE_KIND_COUNT - 1, "next_behaviours[] continue the last table");
+	watch->cells = allocate(coverage_cell_count() + NEXT_BEHAVIOUR_COUNT, sizeof *watch->cells);
 	watch->flags = flag_observer_new(scenario, watch->cells + coverage_table(COVERAGE_BEHAVIOURS)->first);
 	for (uint32_t i = 0; i < scenario->node_count; i++) {
 		watch->nodes[i].members = allocate(watch->words, sizeof(uint64_t));
@@ -667,6 +669,8 @@ static void coverage_observe(void *ctx, const struct world_view *view, const str
 		see_libquorum(watch, seen);
 		return;
 	}
+	if (verb_is_of_extra_info(seen->verb)) /* the table of calls is that of 3.1.7 */
+		return;
 	if (is_call_of_device(watch, seen)) {
 		if (seen->kind == OBSERVE_REPLY && watch->nodes[seen->node].trackers)
 			look_at_client(watch, view, seen->node); /* the user's trackers see what it changes */

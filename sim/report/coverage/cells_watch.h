@@ -9,7 +9,8 @@
 
 #include "sim/stage/watcher.h"
 
-/* Leaves how often each cell of the tables was filled, of rules and history none: uint32_t by cell. */
+/* Leaves how often each cell of the tables was filled, of rules and history none: uint32_t by cell.
+ * The counts of next_behaviours[] follow the last cell. */
 extern const struct watcher coverage_watcher;
 
 #endif

@@ -115,7 +115,29 @@ const struct flag_behaviour flag_behaviours[] = {
 };
 _Static_assert(sizeof flag_behaviours / sizeof *flag_behaviours == FLAG_BEHAVIOUR_COUNT, "the count is up to date");
 
-struct flag_group flag_group_at(uint32_t first)
+#define NEXT "corosync's development branch"
+
+const struct flag_behaviour next_behaviours[] = {
+	{"current-extra-info-snapshot", CURRENT, OUTCOME_EXTRA_SNAPSHOT,
+	 "CURRENT ends its snapshot with the extra information of each node that has any.", NEXT},
+	{"current-no-extra-info", CURRENT, OUTCOME_NO_EXTRA,
+	 "CURRENT delivers nothing when extra information is set or cleared.", NEXT},
+	{"changes-extra-info-snapshot", CHANGES, OUTCOME_EXTRA_SNAPSHOT,
+	 "CHANGES ends its snapshot with the extra information of each node that has any.", NEXT},
+	{"changes-extra-info-set", CHANGES, OUTCOME_EXTRA_SET,
+	 "CHANGES delivers extra information that a device publishes.", NEXT},
+	{"changes-extra-info-cleared", CHANGES, OUTCOME_EXTRA_CLEARED,
+	 "CHANGES delivers size 0 when extra information is cleared.", NEXT},
+	{"changes-only-no-extra-info-snapshot", CHANGES_ONLY, OUTCOME_NO_EXTRA_SNAPSHOT,
+	 "CHANGES_ONLY does not deliver existing extra information at trackstart.", NEXT},
+	{"changes-only-extra-info-set", CHANGES_ONLY, OUTCOME_EXTRA_SET,
+	 "CHANGES_ONLY delivers extra information that a device publishes.", NEXT},
+	{"changes-only-extra-info-cleared", CHANGES_ONLY, OUTCOME_EXTRA_CLEARED,
+	 "CHANGES_ONLY delivers size 0 when extra information is cleared.", NEXT},
+};
+_Static_assert(sizeof next_behaviours / sizeof *next_behaviours == NEXT_BEHAVIOUR_COUNT, "the count is up to date");
+
+const char *flag_value_name(uint32_t flags)
 {
 	static const char *const names[] = {
 		[0] = "no flag",
@@ -127,11 +149,17 @@ struct flag_group flag_group_at(uint32_t first)
 		[CHANGES | CHANGES_ONLY] = "CHANGES|CHANGES_ONLY",
 		[CURRENT | CHANGES | CHANGES_ONLY] = "all three flags",
 	};
+
+	return names[flags];
+}
+
+struct flag_group flag_group_at(uint32_t first)
+{
 	struct flag_group group = {.first = first};
 
 	for (uint32_t i = first; i < FLAG_BEHAVIOUR_COUNT && flag_behaviours[i].flags == flag_behaviours[first].flags;
 	     i++) {
-		group.name = names[flag_behaviours[i].flags];
+		group.name = flag_value_name(flag_behaviours[i].flags);
 		group.count++;
 	}
 	return group;

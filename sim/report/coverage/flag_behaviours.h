@@ -25,6 +25,11 @@ enum flag_outcome {
 	OUTCOME_STOPPED,
 	OUTCOME_STOP_REFUSED,
 	OUTCOME_RESUMED,
+	OUTCOME_EXTRA_SNAPSHOT,
+	OUTCOME_NO_EXTRA_SNAPSHOT,
+	OUTCOME_EXTRA_SET,
+	OUTCOME_EXTRA_CLEARED,
+	OUTCOME_NO_EXTRA,
 	OUTCOME_COUNT
 };
 
@@ -37,6 +42,12 @@ struct flag_behaviour {
 
 #define FLAG_BEHAVIOUR_COUNT 43u
 extern const struct flag_behaviour flag_behaviours[];
+/* Those that only the next corosync has. They are counted apart, so that 3.1.7 can still be covered in full. */
+#define NEXT_BEHAVIOUR_COUNT 8u
+extern const struct flag_behaviour next_behaviours[];
+
+/* "CURRENT|CHANGES" */
+const char *flag_value_name(uint32_t flags);
 
 /* The consecutive behaviours of one value of the flags. */
 struct flag_group {

@@ -43,6 +43,8 @@ struct flag_interval {
 	uint32_t expected_votes;
 	uint64_t ring_seq;
 	bool awaits_quorum, wrong_context;
+	uint32_t publishers_before; /* nodes with extra information */
+	uint32_t extra_outcomes;    /* that its extra_info notifications show */
 };
 
 enum flag_subscription { SUBSCRIPTION_NONE, SUBSCRIPTION_STARTED, SUBSCRIPTION_STOPPED };
@@ -107,7 +109,35 @@ static uint32_t expected_votes_at(const struct flag_observer *observer, uint32_t
 	return info.node_expected_votes;
 }
 
+/* How many nodes have extra information, as the client's node knows. */
+static uint32_t publishers_at(const struct flag_observer *observer, uint32_t index)
+{
+	const struct scenario *scenario = observer->scenario;
+	const struct world_view *view = observer->view;
+	struct vq_info info;
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; scenario->version == VQ_VERSION_NEXT && i < scenario->node_count; i++)
+		count += view->getinfo(view->world, scenario->clients[index].node, scenario->nodes[i].nodeid,
+				       &info) == VQ_OK &&
+			 info.flags & VQ_INFO_QDEVICE_HAS_EXTRA_INFO;
+	return count;
+}
+
 /* ---- outcomes ---- */
+
+static uint32_t extra_info_outcomes(const struct flag_observer *observer, uint32_t index)
+{
+	const struct flag_client *client = &observer->clients[index];
+	const struct flag_interval *interval = &client->interval;
+
+	if (client->subscription != SUBSCRIPTION_STARTED || !has_callback(observer, index, VQ_EXTRA_INFO))
+		return 0;
+	if (interval->extra_outcomes)
+		return interval->extra_outcomes;
+	return WHEN(interval->accepted && interval->publishers_before, OUTCOME_NO_EXTRA_SNAPSHOT) |
+	       WHEN(publishers_at(observer, index) != interval->publishers_before, OUTCOME_NO_EXTRA);
+}
 
 static uint32_t trackstart_outcomes(const struct flag_observer *observer, uint32_t index)
 {
@@ -169,13 +199,18 @@ static uint32_t silent_outcomes(const struct flag_observer *observer, uint32_t i
 	return client->subscription == SUBSCRIPTION_STOPPED ? WHEN(outcomes, OUTCOME_STOPPED) : outcomes;
 }
 
+static bool is_pending(const struct flag_client *client, uint32_t flags, const struct flag_behaviour *behaviour)
+{
+	return behaviour->flags == flags && client->pending[flags] >> behaviour->outcome & 1;
+}
+
 static void credit_pending(struct flag_observer *observer, struct flag_client *client)
 {
 	for (uint32_t flags = 0; flags < FLAG_VALUES && !client->queued; flags++) {
 		for (uint32_t i = 0; client->pending[flags] && i < FLAG_BEHAVIOUR_COUNT; i++)
-			if (flag_behaviours[i].flags == flags &&
-			    client->pending[flags] >> flag_behaviours[i].outcome & 1)
-				observer->counts[i]++;
+			observer->counts[i] += is_pending(client, flags, &flag_behaviours[i]);
+		for (uint32_t i = 0; client->pending[flags] && i < NEXT_BEHAVIOUR_COUNT; i++)
+			observer->counts[FLAG_BEHAVIOUR_COUNT + i] += is_pending(client, flags, &next_behaviours[i]);
 		client->pending[flags] = 0;
 	}
 }
@@ -187,6 +222,7 @@ static void begin_interval(struct flag_observer *observer, uint32_t index)
 	observer->clients[index].interval = (struct flag_interval){
 		.before = *node_of_client(observer, index),
 		.expected_votes_before = expected_votes_at(observer, index),
+		.publishers_before = publishers_at(observer, index),
 	};
 }
 
@@ -198,6 +234,7 @@ static void end_interval(struct flag_observer *observer, uint32_t index)
 	bool tracks = client->subscription == SUBSCRIPTION_STARTED && TRACKS(client->flags);
 
 	client->pending[client->flags] |= trackstart_outcomes(observer, index) |
+					  extra_info_outcomes(observer, index) |
 					  (tracks ? tracking_outcomes(observer, index, new_expected_votes)
 						  : silent_outcomes(observer, index, new_expected_votes));
 	credit_pending(observer, client);
@@ -315,6 +352,14 @@ static void observe_queued(struct flag_client *client, const struct vq_notificat
 {
 	struct flag_interval *interval = &client->interval;
 
+	if (notification->kind == VQ_EXTRA_INFO) {
+		const bool is_set = vq_notification_extra_info(notification).size != 0;
+		const bool is_snapshot = client->in_call && interval->call == VERB_TRACKSTART;
+
+		interval->extra_outcomes |= WHEN(is_snapshot, OUTCOME_EXTRA_SNAPSHOT) |
+					    WHEN(!is_snapshot, is_set ? OUTCOME_EXTRA_SET : OUTCOME_EXTRA_CLEARED);
+		return;
+	}
 	if (continues_snapshot(interval, notification)) {
 		interval->snapshot++;
 		return;

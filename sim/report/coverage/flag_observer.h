@@ -6,7 +6,7 @@
 
 struct flag_observer;
 
-/* counts: one for each of flag_behaviours[]. It and the scenario outlive the observer. */
+/* counts: one for each of flag_behaviours[], then of next_behaviours[]. It and the scenario outlive the observer. */
 struct flag_observer *flag_observer_new(const struct scenario *scenario, uint32_t *counts);
 void flag_observer_free(struct flag_observer *observer);
 void flag_observe(struct flag_observer *observer, const struct world_view *view, const struct observation *seen);

@@ -45,6 +45,19 @@ static void print_first_gap(FILE *to, const struct coverage_total *total)
 	}
 }
 
+static void print_next(FILE *to, const struct coverage_total *total)
+{
+	uint32_t exercised = 0;
+
+	for (uint32_t i = 0; i < NEXT_BEHAVIOUR_COUNT; i++)
+		exercised += total->next_counts[i] != 0;
+	fprintf(to, "flag coverage of corosync next: %u of %u further behaviours exercised\n", exercised,
+		NEXT_BEHAVIOUR_COUNT);
+	for (uint32_t i = 0; i < NEXT_BEHAVIOUR_COUNT; i++)
+		if (!total->next_counts[i])
+			fprintf(to, "  missing: %s\n", next_behaviours[i].description);
+}
+
 void flag_report_print(FILE *to, const struct coverage_total *total)
 {
 	struct coverage_share share = coverage_share(total, COVERAGE_BEHAVIOURS);
@@ -56,19 +69,31 @@ void flag_report_print(FILE *to, const struct coverage_total *total)
 	     group = flag_group_at(group.first + group.count))
 		print_group(to, total, group);
 	print_first_gap(to, total);
+	if (total->has_next)
+		print_next(to, total);
+}
+
+static void write_behaviour(struct json *json, const struct flag_behaviour *behaviour, uint64_t count)
+{
+	json_open(json, NULL, '{');
+	json_text(json, "name", behaviour->name);
+	json_text(json, "flags", flag_value_name(behaviour->flags));
+	json_text(json, "description", behaviour->description);
+	json_text(json, "source", behaviour->source);
+	json_number(json, "count", count);
+	json_close(json, '}');
 }
 
 void flag_report_json(struct json *json, const struct coverage_total *total)
 {
 	json_open(json, "behaviours", '[');
-	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++) {
-		json_open(json, NULL, '{');
-		json_text(json, "name", flag_behaviours[i].name);
-		json_text(json, "flags", flag_group_at(i).name);
-		json_text(json, "description", flag_behaviours[i].description);
-		json_text(json, "source", flag_behaviours[i].source);
-		json_number(json, "count", times_exercised(total, i));
-		json_close(json, '}');
-	}
+	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++)
+		write_behaviour(json, &flag_behaviours[i], times_exercised(total, i));
+	json_close(json, ']');
+	if (!total->has_next)
+		return;
+	json_open(json, "next_behaviours", '[');
+	for (uint32_t i = 0; i < NEXT_BEHAVIOUR_COUNT; i++)
+		write_behaviour(json, &next_behaviours[i], total->next_counts[i]);
 	json_close(json, ']');
 }

@@ -91,6 +91,9 @@ void coverage_total_add(struct coverage_total *total, const struct run_result *r
 	for (uint32_t i = 0; i < coverage_cell_count(); i++)
 		if (is_checked || coverage_kind_of(i) != COVERAGE_BEHAVIOURS)
 			add_cell(total, i, cells[i]);
+	total->has_next |= result->scenario->version == VQ_VERSION_NEXT;
+	for (uint32_t i = 0; is_checked && i < NEXT_BEHAVIOUR_COUNT; i++)
+		total->next_counts[i] += cells[coverage_cell_count() + i];
 	for (uint32_t i = 0; result->exercised && i < coverage_table(COVERAGE_RULES)->count; i++)
 		add_cell(total, coverage_table(COVERAGE_RULES)->first + i, result->exercised[i]);
 	if (!result->failures) { /* one that fails shows nothing of its row */

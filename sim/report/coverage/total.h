@@ -6,6 +6,7 @@
 #define SIM_REPORT_COVERAGE_TOTAL_H
 
 #include "sim/report/coverage/cells.h"
+#include "sim/report/coverage/flag_behaviours.h"
 #include "sim/stage/run.h"
 
 struct coverage_source { /* a scenario, all runs of its matrix */
@@ -21,7 +22,9 @@ struct coverage_total {
 		uint64_t count;
 		uint32_t *sources; /* ascending; owned */
 		uint32_t source_count;
-	} * cells; /* owned */
+	} * cells;     /* owned */
+	bool has_next; /* some run had `corosync: next` */
+	uint64_t next_counts[NEXT_BEHAVIOUR_COUNT];
 };
 
 /* What thresholds are for: each table, and the pairs of the tracking table's axes. */

@@ -11,6 +11,7 @@
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/world/outside.h"
+#include "sim/scenario/extra_info_key.h"
 
 #define ROW_MIN 3u /* so many in a row, as delivered, are told by the first and the last */
 
@@ -284,6 +285,14 @@ static void put_some(const struct scenario *scenario, const struct vq_notificati
 
 void wording_notification(const struct scenario *scenario, const struct vq_notification *notification, FILE *to)
 {
+	if (notification->kind == VQ_EXTRA_INFO) {
+		const struct vq_extra_info info = vq_notification_extra_info(notification);
+		char id[NODE_ROOM], brief[EXTRA_INFO_BRIEF];
+
+		fprintf(to, "extra information of node %s: %s", nodeid_called(scenario, info.nodeid, id),
+			extra_info_brief(info, brief));
+		return;
+	}
 	if (notification->kind == VQ_EXPECTED_VOTES) {
 		fprintf(to, "expected votes %u", notification->expected_votes);
 		return;
@@ -312,7 +321,8 @@ static void put_message(const struct scenario *scenario, const struct observatio
 	char id[NODE_ROOM];
 	struct vq_message message;
 
-	if (!observation->size || !vq_message_read(&message, observation->data, observation->size)) {
+	if (!observation->size ||
+	    !vq_message_read_as(scenario->version, &message, observation->data, observation->size)) {
 		fputs("the sync's barrier", to);
 		return;
 	}
@@ -327,6 +337,8 @@ static void put_message(const struct scenario *scenario, const struct observatio
 		fprintf(to, " %u", message.votes);
 	else if (message.kind == VQ_MESSAGE_NODE_VOTES)
 		fprintf(to, " of %s: %u", nodeid_called(scenario, message.about, id), message.votes);
+	else if (message.kind == VQ_MESSAGE_EXTRA_INFO)
+		fprintf(to, " of %u bytes", message.votes);
 	else if (message.name) {
 		fputc(' ', to);
 		put_printable(to, message.name);

@@ -465,7 +465,7 @@ bool edit_client(struct draft *draft, uint32_t client, uint32_t n)
 	case 0:
 		return SET(edited->manual, false);
 	case 1:
-		return SET(edited->callbacks, CLIENT_ALL_CALLBACKS);
+		return SET(edited->callbacks, edited->callbacks | CLIENT_ALL_CALLBACKS);
 	case 2:
 		return SET(edited->slow_ns, 0);
 	default:

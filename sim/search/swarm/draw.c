@@ -464,6 +464,7 @@ static void take_base(struct draw *draw, const struct scenario *base)
 	scenario->nodes = base->nodes;
 	scenario->nodelist_count = base->nodelist_count;
 	scenario->quirks_off = base->quirks_off;
+	scenario->version = base->version;
 	scenario->totem = base->totem;
 	scenario->refusal = base->refusal;
 	scenario->network = base->network;

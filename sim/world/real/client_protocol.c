@@ -84,6 +84,8 @@ static const char *const function_names[] = {
 	[VERB_QDEVICE_UPDATE] = "qdevice_update",
 	[VERB_QDEVICE_POLL] = "qdevice_poll",
 	[VERB_QDEVICE_MASTER_WINS] = "qdevice_master_wins",
+	[VERB_SET_EXTRA_INFO] = "set_extra_info",
+	[VERB_GET_EXTRA_INFO] = "get_extra_info",
 	[VERB_GETQUORATE] = "getquorate",
 };
 

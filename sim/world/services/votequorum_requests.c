@@ -15,14 +15,18 @@ enum { /* response and event ids */
        EVENT_QUORUM = 3,
        EVENT_EXPECTED_VOTES = 4,
        EVENT_NODELIST = 5,
+       RESPONSE_EXTRA_INFO = 6,
+       EVENT_EXTRA_INFO = 7,
 };
 
-#define REQUESTS 10          /* ids are enum vq_op - 1 */
+#define REQUESTS 12          /* ids are enum vq_op - 1 */
 #define INFO_BYTES 320u      /* size of the getinfo response */
 #define INFO_USED_BYTES 291u /* struct vq_info without its padding */
 #define QUORUM_BYTES 48u     /* event sizes, without their lists */
 #define NODELIST_BYTES 56u
 #define EXPECTED_BYTES 40u
+#define EXTRA_EVENT_BYTES 48u
+#define EXTRA_RESPONSE_BYTES 32u
 
 /* ---- observations ---- */
 
@@ -163,13 +167,59 @@ static void respond(struct world *world, uint32_t connection, enum verb verb, co
 	connection_respond(world, connection, bytes, sizeof bytes);
 }
 
+static void respond_extra_info(struct world *world, uint32_t connection, int error, struct vq_extra_info info)
+{
+	unsigned char bytes[EXTRA_RESPONSE_BYTES + VQ_EXTRA_INFO_MAX] = {0};
+	const uint32_t client = connection_of(world, connection)->client;
+
+	wire_set_header(bytes, RESPONSE_EXTRA_INFO, EXTRA_RESPONSE_BYTES + info.size, error);
+	wire_set_u32(bytes, 24, info.size);
+	memcpy(bytes + 28, info.bytes, info.size);
+	observe(world, &(struct observation){.kind = OBSERVE_REPLY,
+					     .node = world->scenario->clients[client].node,
+					     .client = client,
+					     .verb = VERB_GET_EXTRA_INFO,
+					     .number = (uint64_t)error,
+					     .data = bytes + 28,
+					     .size = info.size});
+	connection_respond(world, connection, bytes, EXTRA_RESPONSE_BYTES + info.size);
+}
+
+static void serve_extra_info(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
+{
+	const uint32_t client = connection_of(world, connection)->client;
+	struct vq_extra_info info = {.bytes = ""};
+	struct vq_extra_request request = {{.op = wire_u32(bytes, 0) + 1}, &info};
+	const bool is_set = request.head.op == VQ_OP_SET_EXTRA_INFO;
+	struct vq_reply reply = {0};
+
+	if (world->scenario->version != VQ_VERSION_NEXT || size < 20 || (is_set && wire_u32(bytes, 16) > size - 20)) {
+		connection_respond_status(world, connection, RESPONSE_STATUS, VQ_ERR_INVALID_PARAM);
+		return;
+	}
+	if (is_set)
+		info = (struct vq_extra_info){.size = wire_u32(bytes, 16), .bytes = bytes + 20};
+	else
+		request.head.nodeid = wire_u32(bytes, 16);
+	observe_call(world, client, verb_of(request.head.op), &request.head);
+	ALWAYS(daemon_request(world, connection_of(world, connection)->node, client_of(world, client)->connection,
+			      &request.head, &reply) == VQ_OK);
+	if (is_set)
+		respond(world, connection, VERB_SET_EXTRA_INFO, &reply);
+	else
+		respond_extra_info(world, connection, reply.error, info);
+}
+
 static void votequorum_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
 {
 	uint32_t node = connection_of(world, connection)->node, client = connection_of(world, connection)->client;
 	struct vq_request request = {0};
 	struct vq_reply reply = {0};
 
-	(void)size;
+	if (verb_is_of_extra_info(verb_of(wire_u32(bytes, 0) + 1))) {
+		serve_extra_info(world, connection, bytes, size);
+		return;
+	}
 	read_request(bytes, &request);
 	observe_call(world, client, verb_of(request.op), &request);
 	if (daemon_request(world, node, client_of(world, client)->connection, &request, &reply) == VQ_OK)
@@ -226,6 +276,19 @@ static void send_expected_votes(struct world *world, uint32_t connection, const 
 	connection_send_event(world, connection, bytes, sizeof bytes);
 }
 
+static void send_extra_info(struct world *world, uint32_t connection, const struct vq_notification *notification)
+{
+	const struct vq_extra_info info = vq_notification_extra_info(notification);
+	unsigned char bytes[EXTRA_EVENT_BYTES + VQ_EXTRA_INFO_MAX] = {0};
+
+	wire_set_header(bytes, EVENT_EXTRA_INFO, EXTRA_EVENT_BYTES + info.size, VQ_OK);
+	wire_set_u64(bytes, 24, notification->context);
+	wire_set_u32(bytes, 32, info.nodeid);
+	wire_set_u32(bytes, 40, info.size);
+	memcpy(bytes + EXTRA_EVENT_BYTES, info.bytes, info.size);
+	connection_send_event(world, connection, bytes, EXTRA_EVENT_BYTES + info.size);
+}
+
 void votequorum_notify(struct world *world, uint32_t client, const struct vq_notification *notification)
 {
 	uint32_t connection = connection_of_client(world, client);
@@ -235,6 +298,8 @@ void votequorum_notify(struct world *world, uint32_t client, const struct vq_not
 		send_quorum(world, connection, notification);
 	else if (notification->kind == VQ_NODELIST)
 		send_nodelist(world, connection, notification);
+	else if (notification->kind == VQ_EXTRA_INFO)
+		send_extra_info(world, connection, notification);
 	else
 		send_expected_votes(world, connection, notification);
 	observe_notification(world, client, OBSERVE_CALLBACK, notification);
