@@ -13,7 +13,9 @@ import time
 import pytest
 import yaml
 
+from harness.compare import revisions
 from harness.support import BUILD, ROOT, votesim
+from harness.tests.simulator.test_c_companions import EXAMPLES, OWN_FAKES, need_header
 from harness.tests.simulator.test_c_library import exported, public_names
 
 pytestmark = [pytest.mark.full("an installation"), pytest.mark.builds("build-release")]
@@ -162,6 +164,43 @@ def test_the_cmocka_example_builds_by_cmake(stage, tmp_path, target):
         done = subprocess.run(command, cwd=directory, capture_output=True, text=True)
         assert done.returncode == 0, done.stdout + done.stderr
     assert "100% tests passed" in done.stdout
+
+
+@pytest.mark.parametrize("name, source, right, wrong", EXAMPLES, ids=[row[0] for row in EXAMPLES])
+def test_an_installed_example_passes_as_an_ordinary_user_and_fails_if_it_ignores_a_loss_of_quorum(
+        stage: pathlib.Path, tmp_path: pathlib.Path, name: str, source: str, right: str, wrong: str) -> None:
+    need("pkg-config")
+    need_header("corosync/cmap.h", "libcmap-dev libquorum-dev")
+    need_header("pacemaker/crm/cluster.h", "pacemaker-dev")
+    directory = shutil.copytree(stage / "opt/votesim/share/doc/votesim/examples" / name, tmp_path / "example")
+    for file in (stage / "opt/votesim/lib/pkgconfig").iterdir():
+        (tmp_path / file.name).write_text(file.read_text().replace("=/opt/", f"={stage}/opt/"))
+    # Only its owner can enter pytest's directory, so the libraries are found through the working directory.
+    (directory / "lib").mkdir()
+    for library in (stage / "opt/votesim/lib").glob("*.so.0"):
+        shutil.copy(library, directory / "lib")
+    environment = {**os.environ, "PKG_CONFIG_PATH": str(tmp_path), "MAKEFLAGS": "", "LD_LIBRARY_PATH": "/proc/self/cwd/lib"}
+    user = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"] * (os.getuid() == 0)
+
+    def check() -> subprocess.CompletedProcess:
+        subprocess.run(["make", "-B", f"test_{source}"], cwd=directory, env=environment, check=True)
+        return subprocess.run([*user, f"./test_{source}"], cwd=directory, env=environment, capture_output=True, text=True, timeout=60)
+
+    done = check()
+    assert done.returncode == 0 and "[  PASSED  ]" in done.stderr, done.stdout + done.stderr
+    (directory / f"{source}.c").write_text((directory / f"{source}.c").read_text().replace(right, wrong))
+    assert "1 FAILED TEST(S)" in check().stderr
+
+
+def test_a_program_with_a_fake_cmap_for_the_last_release_works_with_the_installed_library(stage: pathlib.Path, tmp_path: pathlib.Path) -> None:
+    old, lib = revisions.build_revision("692dd24e"), stage / "opt/votesim/lib"
+    make("-C", old, "build/lib/libvotesim.so")
+    (tmp_path / "test.c").write_text(OWN_FAKES)
+    for command in (["cc", "-c", "test.c", f"-I{old}/sim/library"],
+                    ["cc", "test.o", f"-L{old}/build/lib", "-lvotesim", "-o", "shared"],
+                    ["cc", "test.o", lib / "libvotesim.a", "-lyaml", "-o", "static"],
+                    ["./shared"], ["./static"]):
+        subprocess.run(command, cwd=tmp_path, env={**os.environ, "LD_LIBRARY_PATH": str(lib)}, check=True)
 
 
 @pytest.mark.parametrize("name", ["libvotesim.so", "libvotesim.a"])

@@ -17,6 +17,8 @@ from harness.tests.simulator.test_c_library import exported
 
 LIBRARIES = [f"-L{BUILD}/lib", "-Wl,--no-as-needed", "-lvotesim-services", "-lvotesim-time", "-lvotesim", f"-Wl,-rpath,{BUILD}/lib"]
 YEAR_S = 365 * 24 * 3600
+# The directory, the code under test, and the edit that makes it ignore a loss of quorum.
+EXAMPLES = [("libqb", "writer", "is_quorate = quorate", "is_quorate |= quorate"), ("pacemaker", "controller", "may_manage = quorate", "may_manage |= quorate")]
 OWN_FAKES = """
 #include <sys/socket.h>
 #include <votesim.h>
@@ -90,8 +92,7 @@ def test_libfaketime_sets_the_date_and_virtual_time_goes_on_from_it(time_calls):
 
 
 @pytest.mark.needs("corosync's and Pacemaker's headers")
-@pytest.mark.parametrize("name, source, right, wrong", [("libqb", "writer", "is_quorate = quorate", "is_quorate |= quorate"),
-                                                        ("pacemaker", "controller", "may_manage = quorate", "may_manage |= quorate")])
+@pytest.mark.parametrize("name, source, right, wrong", EXAMPLES)
 def test_an_example_passes_as_an_ordinary_user_and_fails_if_it_ignores_a_loss_of_quorum(tmp_path, name, source, right, wrong):
     need_header("corosync/cmap.h", "libcmap-dev libquorum-dev")
     need_header("pacemaker/crm/cluster.h", "pacemaker-dev")
