@@ -274,7 +274,7 @@ void client_add_real(struct reader *reader, uint32_t node, uint32_t number, stru
 		.name = take_format(&reader->reading, "program %u", number),
 		.node = node,
 		.real = true,
-		.callbacks = CLIENT_ALL_CALLBACKS,
+		.callbacks = scenario_callbacks(reader->scenario),
 	};
 	reader->client_uses[index] = (struct client_use){.line = at.line};
 	reader->scenario->client_count++;

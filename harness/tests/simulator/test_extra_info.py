@@ -7,6 +7,7 @@ import subprocess
 
 import pytest
 
+from harness import mutants
 from harness.support import BUILD, ROOT, missing, need, votesim
 from harness.votesim import CS_TRACK_CHANGES_ONLY, Cluster
 
@@ -33,35 +34,35 @@ static uint32_t calls, got_node, got_size;
 
 static void on_extra_info(uint64_t handle, uint64_t context, uint32_t nodeid, uint32_t size, void *bytes)
 {
-	assert(handle && context == 7);
-	calls++, got_node = nodeid, got_size = size;
-	memcpy(got, bytes, size);
+    assert(handle && context == 7);
+    calls++, got_node = nodeid, got_size = size;
+    memcpy(got, bytes, size);
 }
 
 int main(void)
 {
-	struct votesim *sim = votesim_open(CLUSTER);
-	uint64_t device, app;
+    struct votesim *sim = votesim_open(CLUSTER);
+    uint64_t device, app;
 
-	for (unsigned i = 0; i < sizeof sent; i++)
-		sent[i] = i * 7;
-	votesim_step(sim, "start: all");
-	assert(votequorum_model_initialize(&device, NULL) == VQ_OK);
-	assert(votequorum_qdevice_register(device, "disk") == VQ_OK);
-	assert(votequorum_set_qdevice_extra_info(device, 4097, sent) == VQ_ERR_INVALID_PARAM);
-	assert(votequorum_set_qdevice_extra_info(device, 4096, sent) == VQ_OK);
-	assert(votequorum_model_initialize(&app, &(struct votequorum_model_data){1, .extra_info = on_extra_info}) == VQ_OK);
-	votesim_step(sim, "wait: 1s");
-	assert(votequorum_trackstart(app, 7, VQ_TRACK_CHANGES) == VQ_OK);
-	assert(votequorum_dispatch(app, VQ_DISPATCH_ALL) == VQ_OK);
-	assert(calls == 1 && got_node == 1 && got_size == 4096 && memcmp(got, sent, 4096) == 0);
-	memset(got, 0, sizeof got), got_size = 0;
-	assert(votequorum_get_qdevice_extra_info(0, 1, NULL, got) == VQ_ERR_INVALID_PARAM);
-	assert(votequorum_get_qdevice_extra_info(app, 1, &got_size, got) == VQ_OK);
-	assert(got_size == 4096 && memcmp(got, sent, 4096) == 0);
-	assert(votequorum_set_qdevice_extra_info(device, 5, NULL) == VQ_OK);
-	assert(votequorum_dispatch(app, VQ_DISPATCH_ONE) == VQ_OK && calls == 2 && got_size == 0);
-	return votesim_close(sim);
+    for (unsigned i = 0; i < sizeof sent; i++)
+        sent[i] = i * 7;
+    votesim_step(sim, "start: all");
+    assert(votequorum_model_initialize(&device, NULL) == VQ_OK);
+    assert(votequorum_qdevice_register(device, "disk") == VQ_OK);
+    assert(votequorum_set_qdevice_extra_info(device, 4097, sent) == VQ_ERR_INVALID_PARAM);
+    assert(votequorum_set_qdevice_extra_info(device, 4096, sent) == VQ_OK);
+    assert(votequorum_model_initialize(&app, &(struct votequorum_model_data){1, .extra_info = on_extra_info}) == VQ_OK);
+    votesim_step(sim, "wait: 1s");
+    assert(votequorum_trackstart(app, 7, VQ_TRACK_CHANGES) == VQ_OK);
+    assert(votequorum_dispatch(app, VQ_DISPATCH_ALL) == VQ_OK);
+    assert(calls == 1 && got_node == 1 && got_size == 4096 && memcmp(got, sent, 4096) == 0);
+    memset(got, 0, sizeof got), got_size = 0;
+    assert(votequorum_get_qdevice_extra_info(0, 1, NULL, got) == VQ_ERR_INVALID_PARAM);
+    assert(votequorum_get_qdevice_extra_info(app, 1, &got_size, got) == VQ_OK);
+    assert(got_size == 4096 && memcmp(got, sent, 4096) == 0);
+    assert(votequorum_set_qdevice_extra_info(device, 5, NULL) == VQ_OK);
+    assert(votequorum_dispatch(app, VQ_DISPATCH_ONE) == VQ_OK && calls == 2 && got_size == 0);
+    return votesim_close(sim);
 }
 """
 # The released libvotequorum does not have the calls, so this program sends their requests through libqb.
@@ -77,23 +78,23 @@ static uint32_t in[2048];
 
 static uint32_t ask(uint32_t id, uint32_t size, uint32_t first, const char *text, uint32_t text_at)
 {
-	uint32_t out[128] = {[0] = id, [2] = size, [4] = first};
+    uint32_t out[128] = {[0] = id, [2] = size, [4] = first};
 
-	strcpy((char *)out + text_at, text);
-	assert(qb_ipcc_send(service, out, size) == size && qb_ipcc_recv(service, in, sizeof in, -1) > 0);
-	return in[4];
+    strcpy((char *)out + text_at, text);
+    assert(qb_ipcc_send(service, out, size) == size && qb_ipcc_recv(service, in, sizeof in, -1) > 0);
+    return in[4];
 }
 
 int main(void)
 {
-	assert((service = qb_ipcc_connect("votequorum", 1 << 20)));
-	assert(ask(5, 272, 0, "disk", 16) == 1);
-	assert(ask(3, 32, 7, "\4", 24) == 1);
-	assert(ask(10, 24 + 5, 5, "hello", 20) == 1);
-	assert(qb_ipcc_event_recv(service, in, sizeof in, -1) == 48 + 5);
-	printf("event %u context %u node %u: %.*s\n", in[0], in[6], in[8], in[10], (char *)in + 48);
-	assert(ask(11, 24, 1, "", 24) == 1);
-	printf("response %u of %u bytes: %.*s\n", in[0], in[2], in[6], (char *)in + 28);
+    assert((service = qb_ipcc_connect("votequorum", 1 << 20)));
+    assert(ask(5, 272, 0, "disk", 16) == 1);
+    assert(ask(3, 32, 7, "\4", 24) == 1);
+    assert(ask(10, 24 + 5, 5, "hello", 20) == 1);
+    assert(qb_ipcc_event_recv(service, in, sizeof in, -1) == 48 + 5);
+    printf("event %u context %u node %u: %.*s\n", in[0], in[6], in[8], in[10], (char *)in + 48);
+    assert(ask(11, 24, 1, "", 24) == 1);
+    printf("response %u of %u bytes: %.*s\n", in[0], in[2], in[6], (char *)in + 28);
 }
 """
 
@@ -168,3 +169,11 @@ steps:
     expect: {{exit: 0, output: ["event 7 context 7 node 1: hello", "response 6 of 37 bytes: hello"]}}
 """, "--programs")
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.full("mutants of the core")
+@pytest.mark.parametrize("name", [name for name in mutants.names() if name.startswith("extra-info-")])
+def test_the_rule_catches_a_core_that_omits_a_callback(tmp_path: pathlib.Path, name: str) -> None:
+    steps = "  - trackstart: {node: 1, client: late, context: 7}\n  - stop: 2\n"
+    done = run_text(f"{mutants.build(name)}/votesim", tmp_path, PUBLISHED + steps)
+    assert done.returncode == 1 and "rule      extra-info" in done.stderr
