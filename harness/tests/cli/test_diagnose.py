@@ -683,4 +683,5 @@ def test_statements_about_a_running_pacemaker_are_true(program: str) -> None:
 
 def test_the_return_is_found_behind_many_other_lines(program: str, tmp_path: Path) -> None:
     flaps = [line for second in range(100, 3100, 2) for line in (down(second, 2, 1), up(second + 1, 2, 1))]
-    assert "rejoined 53 min later" in report(program, tmp_path, log("db1", *LOSES_3, *flaps, *later(3200, GETS_3)))
+    text = report(program, tmp_path, log("db1", *LOSES_3, *flaps, *later(3200, GETS_3)))
+    assert "rejoined 53 min later" in text and "it was cut off or paused" in text

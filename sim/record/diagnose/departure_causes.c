@@ -127,7 +127,8 @@ static bool has_failed_harmlessly(const struct departure *departure, const struc
 		last = is_fence_of(departure, fence, node) ? fence : last;
 	return last->fact->kind == FACT_FENCE_FAILED &&
 	       (last->fact->detail || find_sign_of_life(departure, node) ||
-		first_of(departure, KINDS_PAUSE, node, departure->begin_ms, departure->ring->ms + FENCE_MS));
+		node_state(departure->timeline, STATE_PAUSED, node, departure->begin_ms,
+			   departure->ring->ms + FENCE_MS));
 }
 
 bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node)

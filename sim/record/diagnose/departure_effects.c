@@ -229,7 +229,7 @@ void note_dead_link(const struct departure *departure, struct incident *incident
 		if (event->fact->nodeid != node->nodeid || seen & link)
 			continue;
 		if (event->fact->kind == FACT_LINK_DOWN && seen && event->ms < departure->begin_ms - MINUTE_MS &&
-		    stays_down(timeline, event, departure->ring->ms)) {
+		    stays_down(event, departure->ring->ms)) {
 			incident_cite(incident, event);
 			CLAIM(incident, NOTE_DEAD_LINK, .node = node, .n = event->fact->number,
 			      .ms = departure->begin_ms - event->ms);

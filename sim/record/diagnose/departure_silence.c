@@ -7,7 +7,7 @@
 static uint64_t sequence_gap(const struct departure *departure, const struct log_event *back)
 {
 	const struct log_event *before =
-		last_event(departure->timeline, KIND(FACT_RING), back->node, -NO_TIME, back->ms - 1);
+		node_state(departure->timeline, STATE_MEMBER, back->node, -NO_TIME, back->ms - 1);
 
 	return before && before->fact->seq && back->fact->seq ? back->fact->seq - before->fact->seq : 0;
 }
@@ -24,7 +24,7 @@ static bool was_silent(const struct departure *departure, const struct log_node 
 	const int64_t from_ms = departure->begin_ms + SECOND_MS;
 	const int64_t to_ms = back->ms - departure->timeline->token_ms - departure->timeline->consensus_ms;
 
-	return from_ms < to_ms && node->first_ms < departure->begin_ms && node->last_ms >= back->ms - SLACK_MS &&
+	return from_ms < to_ms && log_covers(node, departure->begin_ms, back->ms - SLACK_MS) &&
 	       node->kinds & KIND(FACT_SYNCED) && !first_of(departure, KINDS_ALL, node, from_ms, to_ms);
 }
 

@@ -51,7 +51,7 @@ static struct departure departure_at(struct diagnosis *diagnosis, struct log_eve
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	int64_t change_ms = (int64_t)timeline->token_ms + timeline->consensus_ms;
-	const struct log_event *before = last_event(timeline, KIND(FACT_RING), ring->node, -NO_TIME, ring->ms - 1);
+	const struct log_event *before = node_state(timeline, STATE_MEMBER, ring->node, -NO_TIME, ring->ms - 1);
 	int64_t from_ms = ring->ms - 2 * change_ms - SLACK_MS;
 	struct departure departure = {.diagnosis = diagnosis, .timeline = timeline, .ring = ring};
 	const struct fact *fact = ring->fact;
@@ -257,7 +257,7 @@ static bool shows_own_failure(const struct departure *departure, const struct lo
 	return node->first_ms < begin_ms && !find_sign_of_life(departure, node) &&
 	       !find_other_side(departure, node) &&
 	       (find_start(departure, node, NO_TIME) || node->last_ms <= departure->ring->ms ||
-		first_of(departure, KINDS_PAUSE, node, begin_ms, NO_TIME));
+		node_state(departure->timeline, STATE_PAUSED, node, begin_ms, NO_TIME));
 }
 
 static bool has_given_up(const struct departure *departure)

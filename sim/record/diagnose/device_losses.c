@@ -7,7 +7,7 @@
 static bool is_early_attempt(const struct log_timeline *timeline, const struct log_event *event)
 {
 	const struct log_event *start =
-		last_event(timeline, KIND(FACT_BOOT), event->node, event->ms - DEVICE_START_MS, event->ms);
+		node_state(timeline, STATE_RUNNING, event->node, event->ms - DEVICE_START_MS, event->ms);
 
 	return start && !timeline->lacks_times && event->fact->detail == SIGN_CONNECT_FAILED &&
 	       !first_event(timeline, KIND(FACT_DEVICE_LOST), event->node, start->ms + DEVICE_START_MS + 1,

@@ -224,7 +224,7 @@ static bool has_rejoined(const struct log_timeline *timeline, const char *name, 
 static bool follows_start(const struct log_timeline *timeline, const struct log_event *plan)
 {
 	const struct log_event *start =
-		last_event(timeline, KIND(FACT_BOOT), plan->node, plan->ms - ATTEMPT_MS, plan->ms);
+		node_state(timeline, STATE_RUNNING, plan->node, plan->ms - ATTEMPT_MS, plan->ms);
 
 	return start && plan->fact->kind == FACT_FENCE_PLANNED && !plan->fact->is_from_proxmox &&
 	       !is_target(timeline, plan, plan->node) && !timeline_has_departure(timeline, start->ms, plan->ms) &&

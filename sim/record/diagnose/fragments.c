@@ -267,7 +267,7 @@ static void explain_late_quorum(struct diagnosis *diagnosis, struct log_event *s
 	const uint64_t kinds = KINDS_QUORUM | KIND(FACT_BOOT) | KIND(FACT_STOPPING);
 	struct log_event *gain = next_event(timeline, start, kinds, start->node, NO_TIME);
 	struct log_event *ring =
-		gain ? last_event(timeline, KIND(FACT_RING), start->node, start->ms, gain->ms - SAME_LOSS_MS) : NULL;
+		gain ? node_state(timeline, STATE_MEMBER, start->node, start->ms, gain->ms - SAME_LOSS_MS) : NULL;
 	struct incident *incident;
 
 	if (!ring || !ring->fact->list.count || !(KIND(gain->fact->kind) & KINDS_QUORUM) || !gain->fact->number ||

@@ -6,9 +6,8 @@
 
 #define LINK_EVENTS_MAX 64u                    /* that are searched for the state of a link */
 #define PROXMOX_CHANGE_MAX_MS (45 * SECOND_MS) /* token and consensus; its watchdog allows 60 s without quorum */
-#define LINK_BIT(event) (1u << ((event)->fact->number & 31))
-#define SAME_LIST_MS (60 * MINUTE_MS) /* that is searched for the same retransmit list */
-#define RECENT_INCIDENTS 64u          /* that a finder looks back at */
+#define SAME_LIST_MS (60 * MINUTE_MS)          /* that is searched for the same retransmit list */
+#define RECENT_INCIDENTS 64u                   /* that a finder looks back at */
 
 /* A warning or error that votesim does not know. */
 struct quote {
@@ -160,9 +159,6 @@ void note_quorum_losses(struct incident *incident, int64_t from_ms, int64_t to_m
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event);
 /* The peer that the event is about has stopped, or else no link to it works. */
 bool is_peer_absent(const struct log_timeline *timeline, const struct log_event *event, bool only_stopped);
-/* A bit for each link to the same peer that was down at that time. */
-uint32_t links_down_before(const struct log_timeline *timeline, const struct log_event *event);
-bool stays_down(const struct log_timeline *timeline, const struct log_event *down, int64_t until_ms);
 /* knet warns of the MTU, or lowers it. */
 bool is_mtu_trouble(const struct log_event *event);
 struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms);

@@ -46,7 +46,7 @@ static void explain_bad_config(struct diagnosis *diagnosis, struct log_event *ev
 static bool is_kept_out(const struct log_timeline *timeline, const struct log_event *event)
 {
 	const struct event_query around = {KIND(FACT_BAD_PACKET), NULL, event->ms - JOIN_MS, event->ms + JOIN_MS};
-	const struct log_event *ring = last_event(timeline, KIND(FACT_RING), event->node, -NO_TIME, around.to_ms);
+	const struct log_event *ring = node_state(timeline, STATE_MEMBER, event->node, -NO_TIME, around.to_ms);
 
 	if (ring && ring->fact->list.count == 1)
 		return true;
@@ -95,11 +95,9 @@ static const struct log_node *find_running_peer(const struct log_timeline *timel
 {
 	for (uint32_t i = 0; i < timeline->node_count; i++) {
 		const struct log_node *other = &timeline->nodes[i];
-		const struct log_event *last =
-			last_event(timeline, KIND(FACT_RING) | KIND(FACT_STOPPING) | KIND(FACT_ENDED), other,
-				   ring->ms - RUN_MS, ring->ms + RUN_MS);
 
-		if (other != ring->node && last && last->fact->kind == FACT_RING)
+		if (other != ring->node &&
+		    node_state(timeline, STATE_MEMBER, other, ring->ms - RUN_MS, ring->ms + RUN_MS))
 			return other;
 	}
 	return NULL;

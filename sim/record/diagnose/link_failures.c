@@ -27,7 +27,7 @@ struct link_history { /* of one link number */
 
 static bool was_last_link(const struct log_timeline *timeline, const struct log_event *down)
 {
-	uint32_t links = links_down_before(timeline, down);
+	uint32_t links = down->links_down;
 
 	EACH_EVENT(timeline, event, KIND(FACT_UNREACHABLE), down->node, down->ms, down->ms + SECOND_MS)
 		if (event->fact->nodeid == down->fact->nodeid)
@@ -222,14 +222,12 @@ static void conclude_link(struct incident *incident, const struct link_history *
 
 static void note_lasting_failure(struct incident *incident, const struct link_history *history)
 {
-	const struct log_timeline *timeline = incident->timeline;
-	const bool is_first_down =
-		history->last_down > history->last_up && stays_down(timeline, history->last_down, NO_TIME);
+	const bool is_first_down = history->last_down > history->last_up && stays_down(history->last_down, NO_TIME);
 	const struct log_event *down = is_first_down ? history->last_down : history->other_down;
 
 	if (is_first_down && !history->is_scattered)
 		CLAIM(incident, history->last_up ? NOTE_LINK_DOWN_AT_LAST : NOTE_LINK_STAYS_DOWN);
-	else if (down && stays_down(timeline, down, NO_TIME))
+	else if (down && stays_down(down, NO_TIME))
 		CLAIM(incident, NOTE_OTHER_LINK_STAYS_DOWN, .node = history->is_scattered ? down->node : NULL,
 		      .n = down->fact->nodeid);
 }

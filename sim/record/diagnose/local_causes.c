@@ -102,36 +102,6 @@ void note_quorum_losses(struct incident *incident, int64_t from_ms, int64_t to_m
 		CLAIM(incident, NOTE_LOST_QUORUM, .nodes = lost);
 }
 
-uint32_t links_down_before(const struct log_timeline *timeline, const struct log_event *event)
-{
-	const struct log_event *earlier = event;
-	uint32_t seen = 0, links = 0;
-
-	for (uint32_t i = 0; i < LINK_EVENTS_MAX && earlier-- > timeline->events; i++) {
-		uint32_t link = LINK_BIT(earlier);
-
-		if (earlier->node == event->node && earlier->fact->kind == FACT_BOOT)
-			break;
-		if (earlier->node != event->node || !(KIND(earlier->fact->kind) & KINDS_LINK) ||
-		    earlier->fact->nodeid != event->fact->nodeid)
-			continue;
-		links |= earlier->fact->kind == FACT_LINK_DOWN ? link & ~seen : 0;
-		seen |= link;
-	}
-	return links;
-}
-
-/* Later lines of the link may belong to another incident. With knet, one that fails again has been up. */
-bool stays_down(const struct log_timeline *timeline, const struct log_event *down, int64_t until_ms)
-{
-	EACH_EVENT(timeline, event, KINDS_LINK, down->node, down->ms, until_ms)
-		if (event > down && event->fact->nodeid == down->fact->nodeid &&
-		    event->fact->number == down->fact->number &&
-		    (event->fact->kind == FACT_LINK_UP || event->fact->nodeid))
-			return false;
-	return true;
-}
-
 bool is_peer_absent(const struct log_timeline *timeline, const struct log_event *event, bool only_stopped)
 {
 	const struct event_query before = {KIND(FACT_RING) | KIND(FACT_LINK_UP) |

@@ -521,7 +521,7 @@ bool timeline_has_all_logs(const struct log_timeline *timeline, int64_t ms)
 	uint32_t count = 0;
 
 	for (const struct log_node *node = timeline->nodes; node < timeline->nodes + timeline->node_count; node++)
-		count += node->path && node->first_ms <= ms + MINUTE_MS && node->last_ms >= ms;
+		count += node->path && log_covers(node, ms + MINUTE_MS + 1, ms);
 	return count > 1 && count >= timeline->cluster_size;
 }
 

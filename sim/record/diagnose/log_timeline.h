@@ -33,11 +33,16 @@ struct log_event {
 	int64_t ms;
 	int64_t repeated_ms;         /* for so long, the same sign followed */
 	struct log_event *next_ring; /* in any log; NULL: there is none */
-	struct incident *incident;   /* that cites it, once all are found */
-	bool is_explained;           /* it belongs to an incident */
+	struct log_event *link_end;  /* of a failed link: the line that shows it has been up again; NULL: none */
+	uint32_t links_down;       /* of a line about a link: a bit for each link to that peer that was down before */
+	struct incident *incident; /* that cites it, once all are found */
+	bool is_explained;         /* it belongs to an incident */
 };
 
 enum logged_state {
+	STATE_RUNNING, /* corosync, since its start */
+	STATE_MEMBER,  /* of its latest ring */
+	STATE_PAUSED,  /* logged when it has ended */
 	STATE_NO_QUORUM,
 	STATE_STOPPING, /* corosync */
 	STATE_PACEMAKER_STOPPING,
@@ -100,6 +105,7 @@ const char *timeline_duration(const struct log_timeline *timeline, int64_t ms);
 #define KINDS_START (KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT))
 #define KINDS_FENCE (KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED))
 #define KINDS_WATCHDOG_WARNING (KIND(FACT_HA_LOCK_LOST) | KIND(FACT_SBD_UNHEALTHY))
+#define LINK_BIT(event) (1u << ((event)->fact->number & 31))
 #define KINDS_ALL UINT64_MAX
 
 struct event_query {
@@ -129,6 +135,10 @@ void timeline_explain(const struct log_timeline *timeline, struct event_query qu
 /* The latest event from `from_ms` on that shows the node in that state. NULL: there is none, or it had ended by `to_ms`. */
 struct log_event *node_state(const struct log_timeline *timeline, enum logged_state state,
 			     const struct log_node *node, int64_t from_ms, int64_t to_ms);
+/* Later lines of the link may belong to another incident. */
+bool stays_down(const struct log_event *down, int64_t until_ms);
+/* Its log begins before `from_ms`, and lasts until `to_ms`. */
+bool log_covers(const struct log_node *node, int64_t from_ms, int64_t to_ms);
 /* Pacemaker forces a blocked shutdown after 20 minutes. */
 #define is_pacemaker_stopping(timeline, node, ms) \
 	node_state(timeline, STATE_PACEMAKER_STOPPING, node, (ms)-30 * MINUTE_MS, ms)

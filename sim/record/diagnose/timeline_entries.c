@@ -19,7 +19,8 @@ static bool is_only_boot(const struct log_timeline *timeline, const struct log_e
 
 static bool ends_failure(const struct log_timeline *timeline, const struct log_event *up)
 {
-	return up->is_explained && links_down_before(timeline, up) & LINK_BIT(up);
+	(void)timeline;
+	return up->is_explained && up->links_down & LINK_BIT(up);
 }
 
 static bool follows_lost_lock(const struct log_timeline *timeline, const struct log_event *event)

@@ -78,8 +78,7 @@ static bool has_one_sided_failure(const struct log_timeline *timeline, const str
 	EACH_EVENT(timeline, down, KIND(FACT_LINK_DOWN), NULL, period->first->ms, period->last->ms) {
 		const struct log_node *peer = timeline_node(timeline, down->fact->nodeid);
 
-		if (peer && peer->kinds & KIND(FACT_LINK_DOWN) && peer->first_ms < down->ms &&
-		    peer->last_ms > down->ms &&
+		if (peer && peer->kinds & KIND(FACT_LINK_DOWN) && log_covers(peer, down->ms, down->ms + 1) &&
 		    !first_event(timeline, KIND(FACT_LINK_DOWN), peer, down->ms - timeline->token_ms / 2,
 				 down->ms + timeline->token_ms / 2))
 			return true;
