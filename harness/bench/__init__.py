@@ -25,6 +25,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 
 from harness import spin
 from harness.bench import large_journal, python_sessions, real_core, release_ratio
@@ -120,7 +121,12 @@ def sessions(times: int) -> list[dict]:
     os.environ["VOTESIM_LIBRARY"] = f"{RELEASE}/lib/libvotesim.so.0"
     python, module = python_sessions.measure(), ["python3", "-m", "harness.bench.python_sessions"]
     python_ms, python_ratio = 1000 * python["three-node test"], python["10,000 steps"] / python["1,000 steps"]
-    return [row("three-node test from C", f"{test_ms:.2f} ms", "< 1 ms", command, test_ms),
+    compared = []
+    if released := release_ratio.baseline_program(release_ratio.LAST_RELEASE):
+        old = [release_ratio.built_beside(released, "build/bench_session")]
+        ratio = release_ratio.paired_ratio(lambda: median_of(command, "test_ms", 1), lambda: median_of(old, "test_ms", 1), 4 * times)
+        compared = [row(f"three-node test against {release_ratio.LAST_RELEASE}", f"{ratio:.3f} times", "<= 1.05 times", command, ratio)]
+    return [row("three-node test from C", f"{test_ms:.2f} ms", "< 1 ms", command, test_ms), *compared,
             row("10,000 steps against 1,000, from C", f"{long_s / short_s:.1f} times, {long_s:.2f} s", "10 times", command, long_s / short_s),
             row("three-node test from Python", f"{python_ms:.2f} ms", "< 5 ms", module, python_ms),
             row("10,000 steps against 1,000, from Python", f"{python_ratio:.1f} times, {python['10,000 steps']:.2f} s", "10 times", module, python_ratio)]
@@ -253,20 +259,30 @@ def stacks(times: int) -> list[dict]:
 
 
 def disks(times: int) -> list[dict]:
-    """What the tracking of unsynced writes costs: the PostgreSQL example beside a copy whose power loss keeps everything."""
+    """What the tracking of unsynced writes costs: the PostgreSQL example beside a copy whose power loss keeps everything.
+
+    And what the machine faults cost a run that has none: that copy beside the last release.
+    """
     with tempfile.TemporaryDirectory() as folder:
         shutil.copytree(os.path.join(ROOT, "scenarios/stacks/postgresql"), folder, dirs_exist_ok=True)
         with open(f"{folder}/fsync-on.yaml", encoding="utf-8") as tracked, open(f"{folder}/kept.yaml", "w", encoding="utf-8") as kept:
-            kept.write(tracked.read().replace("unsynced: lost", "unsynced: kept"))
+            kept.write(tracked.read().replace("{node: 1, unsynced: lost}", "1"))
         command = [os.path.join(ROOT, PROGRAM), "run", "--programs"]
         tried = subprocess.run([*command, "kept.yaml"], cwd=folder, capture_output=True, text=True, check=False)
         if tried.returncode:
             print(f"disks: not measured: {tried.stderr.strip()}", file=sys.stderr)
             return []
-        ratio = statistics.median(release_ratio.wall_seconds([*command, "fsync-on.yaml"], folder) /
-                                  release_ratio.wall_seconds([*command, "kept.yaml"], folder) for _ in range(times))
-    return [row("PostgreSQL with unsynced writes tracked", f"{ratio:.2f} times as long as without", "< 1.5 times",
-                [PROGRAM, "run", "--programs", "scenarios/stacks/postgresql/fsync-on.yaml"], ratio)]
+
+        def seconds(program: str, name: str) -> Callable[[], float]:
+            return lambda: release_ratio.wall_seconds([program, *command[1:], name], folder)
+
+        shown = [PROGRAM, "run", "--programs", "scenarios/stacks/postgresql/fsync-on.yaml"]
+        ratio = release_ratio.paired_ratio(seconds(command[0], "fsync-on.yaml"), seconds(command[0], "kept.yaml"), times)
+        rows = [row("PostgreSQL with unsynced writes tracked", f"{ratio:.2f} times as long as without", "< 1.5 times", shown, ratio)]
+        if released := release_ratio.baseline_program(release_ratio.LAST_RELEASE):
+            ratio = release_ratio.paired_ratio(seconds(command[0], "kept.yaml"), seconds(released, "kept.yaml"), 4 * times)
+            rows.append(row("PostgreSQL without machine faults", f"{ratio:.3f} times {release_ratio.LAST_RELEASE}'s", "<= 1.03 times", shown, ratio))
+    return rows
 
 
 def pages(times: int) -> list[dict]:

@@ -2,7 +2,6 @@
 
 import json
 import os
-import resource
 import statistics
 import subprocess
 import tempfile
@@ -10,21 +9,18 @@ import time
 from collections.abc import Callable, Iterator
 
 from harness.bench import release_ratio
+from harness.bench.release_ratio import LAST_RELEASE
 from harness.live.cluster import Configuration
 from harness.support import ROOT, WITH_PROGRAMS, scenario_files
 from harness.vqsim import ground
 
-LAST_RELEASE = "692dd24e"
 LARGEST = "scenarios/partitions/big-clusters.yaml"
 VQSIM_CHANGES = 100
 START = "scenario: start\ncluster: {nodes: 384}\nsteps: [{start: {nodes: all, together: true}, expect: {quorate: true}}]\n"
 
 
 def cpu_seconds(*command: str) -> float:
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    subprocess.run(command, cwd=ROOT, capture_output=True, check=True)
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+    return release_ratio.cpu_seconds(list(command), ROOT)
 
 
 def changes_per_second(program: str, *options: str) -> float:
@@ -66,5 +62,5 @@ def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str]
         seconds = statistics.median(cpu_seconds(program, "run", "--real-core", file.name) for _ in range(times))
     yield "real core: 384 nodes start", f"CPU {seconds:.2f} s", "<= 3 s", [name, "run", "--real-core", "start.yaml"], seconds
     if released := release_ratio.baseline_program(LAST_RELEASE) or "":
-        now, before = side_by_side(lambda: changes_per_second(program), lambda: changes_per_second(released), times)
-        yield "built-in core: time of a change", f"{before / now:.3f} times {LAST_RELEASE}'s", "<= 1.03 times", [name, "bench", "changes"], before / now
+        ratio = release_ratio.paired_ratio(lambda: 1 / changes_per_second(program), lambda: 1 / changes_per_second(released), 4 * times)
+        yield "built-in core: time of a change", f"{ratio:.3f} times {LAST_RELEASE}'s", "<= 1.03 times", [name, "bench", "changes"], ratio

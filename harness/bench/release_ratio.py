@@ -12,6 +12,7 @@ from harness.compare import revisions
 from harness.support import BUILD, ROOT
 
 BASELINE = "da89496a"
+LAST_RELEASE = "692dd24e"
 
 
 @functools.cache
@@ -27,6 +28,22 @@ def baseline_program(release: str = BASELINE) -> str | None:
         revisions.unpack(commit, directory)
     subprocess.run(["make", f"-j{os.cpu_count()}", "CONFIG=release", "all"], cwd=directory, capture_output=True, text=True, check=True)
     return os.path.join(directory, "votesim")
+
+
+def built_beside(program: str, target: str) -> str:
+    """Builds another optimized program in the tree of a release's votesim. Raises CalledProcessError."""
+    directory = os.path.dirname(program)
+    subprocess.run(["make", f"-j{os.cpu_count()}", "CONFIG=release", target], cwd=directory, capture_output=True, check=True)
+    return os.path.join(directory, target)
+
+
+def paired_ratio(new: Callable[[], float], old: Callable[[], float], times: int) -> float:
+    """The median of new / old over adjacent measurements, each going first in turn. That resolves a few percent on a host whose speed varies."""
+    ratios = []
+    for turn in range(times):
+        first, second = (new(), old()) if turn % 2 else (old(), new())
+        ratios.append(first / second if turn % 2 else second / first)
+    return statistics.median(ratios)
 
 
 def cpu_seconds(command: list[str], directory: str) -> float:
