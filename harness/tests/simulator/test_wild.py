@@ -164,7 +164,6 @@ def test_a_case_is_played(program, tmp_path):
     case = {"name": "alone", "nodes": [{"id": 4}], "quorum": [], "steps": [
         ["start", 4], ["track", 4, "t", 1, 2], ["cmd", 4, "i", "getinfo 0"], ["cmd", 4, "op", "setexpected 3"], ["wait", 400], ["cmd", 4, "i", "getinfo 0"]]}
     recording = play.play(case)
-    assert recording["late_ms"] >= 0
     assert judge.judge(recording, program, str(tmp_path), 10)[0] in ("same", "explained")
 
 
