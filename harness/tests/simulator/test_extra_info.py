@@ -138,6 +138,13 @@ def test_flag_coverage_counts_only_the_behaviours_that_were_exercised(program: s
     assert [behaviour["name"] for behaviour in behaviours if behaviour["count"]] == ["changes-extra-info-set"]
 
 
+def test_the_rule_lowers_no_coverage_figure_of_the_default_version(program: str, tmp_path: pathlib.Path) -> None:
+    for version, impossible in (("next", 0), ("3.1.7", 1)):
+        run_text(program, tmp_path, f"scenario: s\ncluster: {{nodes: 1, corosync: {version}}}\nsteps: [start: all]\n", "--coverage", version)
+        rules, = (table for table in json.loads((tmp_path / version / "coverage.json").read_text())["tables"] if table["name"] == "rules")
+        assert rules["never"] == len(rules["impossible"]) == impossible
+
+
 def test_libvotesim_carries_any_bytes_and_the_saved_session_passes(program: str, tmp_path: pathlib.Path) -> None:
     test = compile_c(C_TEST, tmp_path / "test", f'-DCLUSTER="{CLUSTER}"', f"-L{BUILD}/lib", "-lvotesim", f"-Wl,-rpath,{BUILD}/lib")
     subprocess.run([test], env=os.environ | {"VOTESIM_SAVE": str(tmp_path / "saved")}, check=True)

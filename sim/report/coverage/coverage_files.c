@@ -149,13 +149,14 @@ static void put_filled(struct json *json, const struct coverage_total *total, co
 	json_close(json, ']');
 }
 
-static void put_nevers(struct json *json, enum coverage_kind kind)
+static void put_nevers(struct json *json, const struct coverage_total *total, enum coverage_kind kind)
 {
 	json_open(json, "impossible", '[');
-	for (uint32_t i = 0; i < coverage_never_count; i++) {
-		const struct coverage_never *never = &coverage_nevers[i];
+	for (uint32_t i = 0; i <= coverage_never_count; i++) {
+		const struct coverage_never *never =
+			i < coverage_never_count ? &coverage_nevers[i] : coverage_other_version(total);
 
-		if (never->kind != kind)
+		if (!never || never->kind != kind)
 			continue;
 		json_open(json, NULL, '{');
 		put_place(json, coverage_table(kind), never->place);
@@ -194,7 +195,7 @@ void coverage_write_json(FILE *to, const struct coverage_total *total, const str
 		json_text(&json, "command", commands[kind]);
 		put_axes(&json, table);
 		put_filled(&json, total, table);
-		put_nevers(&json, (enum coverage_kind)kind);
+		put_nevers(&json, total, (enum coverage_kind)kind);
 		json_close(&json, '}');
 	}
 	json_close(&json, ']');
@@ -228,7 +229,7 @@ static void tell_holes(FILE *to, const struct coverage_total *total, enum covera
 	if (share.all - share.never - share.filled > most)
 		return;
 	for (uint32_t cell = table->first; cell < table->first + table->count; cell++) {
-		if (total->cells[cell].count || coverage_never(cell))
+		if (total->cells[cell].count || coverage_is_impossible(total, cell))
 			continue;
 		told++;
 		coverage_place(cell, place);

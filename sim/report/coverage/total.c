@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/judge/rules.h"
 #include "sim/report/coverage/cells_watch.h"
 #include "sim/base/ensure.h"
 
@@ -106,6 +107,22 @@ void coverage_total_add(struct coverage_total *total, const struct run_result *r
 
 /* ---- shares ---- */
 
+const struct coverage_never *coverage_other_version(const struct coverage_total *total)
+{
+	static const struct coverage_never extra_info = {
+		COVERAGE_RULES, {RULE_EXTRA_INFO}, "no scenario has 'corosync: next'", "reports/manual/flags.md"};
+
+	return total->has_next || total->cells[coverage_cell(extra_info.kind, extra_info.place)].count ? NULL
+												       : &extra_info;
+}
+
+bool coverage_is_impossible(const struct coverage_total *total, uint32_t cell)
+{
+	const struct coverage_never *other = coverage_other_version(total);
+
+	return coverage_never(cell) || (other && cell == coverage_cell(other->kind, other->place));
+}
+
 static struct coverage_share share_of_table(const struct coverage_total *total, enum coverage_kind kind)
 {
 	const struct coverage_table *table = coverage_table(kind);
@@ -114,7 +131,7 @@ static struct coverage_share share_of_table(const struct coverage_total *total, 
 	for (uint32_t i = table->first; i < table->first + table->count; i++) {
 		if (total->cells[i].count)
 			share.filled++;
-		else if (coverage_never(i))
+		else if (coverage_is_impossible(total, i))
 			share.never++;
 	}
 	return share;

@@ -27,6 +27,10 @@ struct coverage_total {
 	uint64_t next_counts[NEXT_BEHAVIOUR_COUNT];
 };
 
+/* The rule that needs `corosync: next`. It lowers no figure of those who do not use that version. NULL: it counts. */
+const struct coverage_never *coverage_other_version(const struct coverage_total *total);
+bool coverage_is_impossible(const struct coverage_total *total, uint32_t cell);
+
 /* What thresholds are for: each table, and the pairs of the tracking table's axes. */
 enum { COVERAGE_PAIRS = COVERAGE_KIND_COUNT, COVERAGE_MEASURES };
 extern const char *const coverage_measures[COVERAGE_MEASURES]; /* their names */
