@@ -300,8 +300,8 @@ def test_without_namespaces_a_process_inside_execve_is_killed_too(tmp_path):
     again.write_text("#!/usr/bin/env\n")  # it executes itself for ever
     again.chmod(0o755)
     for _ in range(30):
-        run = subprocess.Popen([*FORBIDDEN, BACKEND_DRIVER, "10000000", "--", "sh", "-c", f"echo $VOTESIM_SOCKETS > {tmp_path}/prefix; while sleep 1; do :; done"],
-                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        script = f"echo $VOTESIM_SOCKETS > {tmp_path}/prefix; while sleep 1; do :; done"
+        run = subprocess.Popen([*FORBIDDEN, BACKEND_DRIVER, "10000000", "--", "sh", "-c", script], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         while not (tmp_path / "prefix").exists() or not (prefix := (tmp_path / "prefix").read_text().strip()):
             assert run.poll() is None
             time.sleep(0.002)
