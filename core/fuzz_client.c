@@ -157,8 +157,8 @@ static int receive(void *ctx, uint32_t connection, struct vq_notification *notif
 	notification->kind = take8(world) % 8;
 	notification->count = take8(world) % 5;
 	notification->entries = take8(world) & 1 ? entries : NULL;
-	world->insane = notification->kind < VQ_NODELIST || notification->kind > VQ_EXPECTED_VOTES ||
-			(notification->count && !notification->entries);
+	world->insane = notification->kind < VQ_NODELIST || notification->kind > VQ_EXTRA_INFO ||
+			(notification->count ? !notification->entries : notification->kind == VQ_EXTRA_INFO);
 	if (result(world) == 0 && !world->size)
 		world->result = EAGAIN; /* the end */
 	if (world->result)
@@ -189,7 +189,7 @@ static void told(void *ctx, vq_handle_t handle, const struct vq_notification *no
 		alive |= (world->alive[i] || world->lingers[i]) && world->handles[i] == handle &&
 			 world->masks[i] >> notification->kind & 1;
 	ALWAYS(alive);
-	ALWAYS(notification->kind >= VQ_NODELIST && notification->kind <= VQ_EXPECTED_VOTES);
+	ALWAYS(notification->kind >= VQ_NODELIST && notification->kind <= VQ_EXTRA_INFO);
 	ALWAYS(notification->entries || !notification->count);
 	if (world->depth < DEPTH)
 		act(world);
