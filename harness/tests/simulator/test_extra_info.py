@@ -145,6 +145,12 @@ def test_the_rule_lowers_no_coverage_figure_of_the_default_version(program: str,
         assert rules["never"] == len(rules["impossible"]) == impossible
 
 
+def test_new_writes_a_scenario_for_the_rule(program: str, tmp_path: pathlib.Path) -> None:
+    made = votesim(program, "new", "--rule", "extra-info")
+    assert made.returncode == 0 and "set_extra_info" in made.stdout, made.stderr
+    assert run_text(program, tmp_path, made.stdout, "--strict").returncode == 0
+
+
 def test_libvotesim_carries_any_bytes_and_the_saved_session_passes(program: str, tmp_path: pathlib.Path) -> None:
     test = compile_c(C_TEST, tmp_path / "test", f'-DCLUSTER="{CLUSTER}"', f"-L{BUILD}/lib", "-lvotesim", f"-Wl,-rpath,{BUILD}/lib")
     subprocess.run([test], env=os.environ | {"VOTESIM_SAVE": str(tmp_path / "saved")}, check=True)

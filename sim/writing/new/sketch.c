@@ -82,6 +82,10 @@ static void put_notification(FILE *to, const struct vq_notification *notificatio
 	char key[16];
 
 	fputs("          - ", to);
+	if (notification->kind == VQ_EXTRA_INFO) {
+		fprintf(to, "extra_info: {node: %u}\n", vq_notification_extra_info(notification).nodeid);
+		return;
+	}
 	if (notification->kind == VQ_EXPECTED_VOTES)
 		fputs("expected_votes: ", to);
 	else
@@ -311,6 +315,11 @@ static void put_head(const struct sketch *sketch, const struct sketch_plan *plan
 	fprintf(to, "description: \"%s\"\n", plan->description);
 	sketch_put_findings(result, to);
 	fprintf(to, "cluster:\n  nodes: %s\n", plan->nodes);
+	for (uint32_t i = 0; i < plan->count; i++)
+		if (strstr(plan->steps[i].text, "set_extra_info:")) {
+			fputs("  corosync: next # its development branch\n", to);
+			break;
+		}
 	if (plan->quorum[0])
 		fprintf(to, "  quorum: {%s} # same keys and defaults as corosync.conf\n", plan->quorum);
 	if (plan->has_server)
