@@ -118,6 +118,7 @@ def test_the_job_for_corosync(program, tmp_path):
     (tmp_path / "scenarios/partitions/minority-loses-quorum.yaml").write_text(ALONE, encoding="utf-8")
     environment = os.environ | job["env"] | {"PATH": f"{tmp_path}:{os.environ['PATH']}", "SCENARIOS": f"{tmp_path}/scenarios", "RUNS": "1",
                                              "GITHUB_SHA": "0", "COVERAGE": "--coverage votesim-out/search-coverage"}
+    environment["KNOWN"] += " --known cpg-ghost"  # the job's development branch has the fix; this tree is a copy of a release
     for command, output in ((library, "probe.c\n"), (search, "guided by code coverage"),
                             (explore.replace("--step 6", "--step 0 --coverage explored"), "probe.c\n"), (compare, "1 identical")):
         done = subprocess.run(["sh", "-ec", command], cwd=tree, env=environment, capture_output=True, text=True, check=False)
