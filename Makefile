@@ -10,6 +10,15 @@ AR = ar
 PYTHON = /usr/bin/python3
 BUILD = build
 JOBS := $(shell nproc)
+# MACHINE=0 leaves out the virtual nodes, on which real programs run.
+MACHINE = 1
+ifneq ($(words $(MACHINE)) $(filter 0 1,$(MACHINE)),1 $(MACHINE))
+$(error MACHINE expects 0 or 1, not '$(MACHINE)')
+endif
+HAS_MACHINE = $(filter 1,$(MACHINE))
+ifneq ($(if $(HAS_MACHINE),,$(filter test%,$(MAKECMDGOALS))),)
+$(error the tests need virtual nodes: leave out MACHINE=0, or check this build with `make run MACHINE=0`)
+endif
 
 # Searches spend their time in these directories.
 HOT = core sim/world sim/judge sim/stage
@@ -62,23 +71,27 @@ BUILD_QUIETLY = $(if $(V),,harness/make/progress.sh) $(MAKE) $(PARALLEL)
 # ---- sources ------------------------------------------------------------------
 # NAME_test.c is a cmocka test, serve_NAME.c a server for tests, tool_NAME.c a helper
 # for the Python tests, fuzz_NAME.c a libFuzzer target, bench_NAME.c a benchmark,
-# fake_NAME.c test support; the rest is the library. The stub agent is a separate
-# program that needs only libc.
+# fake_NAME.c test support; the rest is the library, except for NODE_CODE.
 
-AGENT   := $(sort $(wildcard sim/programs/agent/*.c))
-WORKLOAD := $(sort $(wildcard sim/programs/load/*.c))
-SOURCES := $(filter-out $(AGENT) $(WORKLOAD),$(sort $(shell find core sim -name '*.c')))
+# What runs on virtual nodes, as a program or inside one. A subdirectory common/ is also linked into votesim.
+NODE_CODE = sim/machine/loader sim/machine/preload sim/machine/syscalls sim/programs/agent sim/programs/load sim/programs/monitor
+COMPANION_CODE = sim/library/services sim/library/time
+sources_in = $(sort $(wildcard $(1:%=%/*.c)))
+ALL_SOURCES := $(sort $(shell find core sim -name '*.c'))
+SOURCES := $(filter-out $(call sources_in,$(NODE_CODE) $(COMPANION_CODE)),$(ALL_SOURCES))
+AGENT   := $(call sources_in,sim/programs/agent)
 TESTS   := $(filter %_test.c,$(SOURCES))
 SERVERS := $(foreach s,$(SOURCES),$(if $(filter serve_%,$(notdir $s)),$s))
 FUZZERS := $(foreach s,$(SOURCES),$(if $(filter fuzz_%,$(notdir $s)),$s))
 BENCHES := $(foreach s,$(SOURCES),$(if $(filter bench_%,$(notdir $s)),$s))
 FAKES   := $(foreach s,$(SOURCES),$(if $(filter fake_%,$(notdir $s)),$s))
 TOOLS   := $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
-COMPANION_SOURCES := $(filter sim/library/services/% sim/library/time/%,$(SOURCES))
-PRELOAD := $(filter sim/machine/preload/%,$(SOURCES))
-TURNS   := $(filter-out %/static_loader.c,$(filter sim/machine/syscalls/%,$(SOURCES)))
-LIBRARY := $(filter-out $(COMPANION_SOURCES) $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/preloadable.c,$(PRELOAD)) \
-	$(filter-out %/static_program.c %/libc_free_text.c %/lazy_zero.c,$(TURNS)) %/static_loader.c sim/programs/corosync/daemon_client.c %/settings_reporter.c sim/command/main.c,$(SOURCES))
+PRELOAD := $(call sources_in,sim/machine/preload sim/machine/preload/common)
+TURNS   := $(call sources_in,sim/machine/syscalls sim/machine/syscalls/common)
+PRODUCT := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) sim/command/main.c,$(SOURCES))
+WITH_MACHINE    := $(filter-out sim/no_machine/%,$(PRODUCT))
+WITHOUT_MACHINE := $(filter-out sim/machine/% sim/programs/%,$(PRODUCT))
+LIBRARY := $(if $(HAS_MACHINE),$(WITH_MACHINE),$(WITHOUT_MACHINE))
 CORE    := $(filter core/%,$(LIBRARY))
 API     := $(filter sim/library/%,$(LIBRARY))
 SIM     := $(filter-out $(API),$(filter sim/%,$(LIBRARY)))
@@ -93,7 +106,7 @@ LIBRARIES = $(BUILD)/libsim.a $(BUILD)/libvotequorum_core.a
 
 # ---- building -----------------------------------------------------------------
 
-all: $(PROGRAM) $(BUILD)/votesim-agent $(BUILD)/include/votequorum-core/votequorum.h library  ## build ./votesim and libvotesim
+all: $(PROGRAM) $(if $(HAS_MACHINE),$(BUILD)/votesim-agent) $(BUILD)/include/votequorum-core/votequorum.h library  ## build ./votesim and libvotesim; MACHINE=0: without virtual nodes
 
 # The header has the same include path in the build tree as when installed.
 $(BUILD)/include/votequorum-core/votequorum.h: core/votequorum.h
@@ -142,7 +155,7 @@ $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-obje
 
 # A checkpoint is valid only for the same simulation rules: a digest of every source that can change a run.
 NOT_RULES = advice cib command library programs/agent record report search/outage search/shrink search/survey search/swarm writing
-RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(LIBRARY) $(sort $(shell find core sim -name '*.h')))
+RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(WITH_MACHINE) $(sort $(shell find core sim -name '*.h')))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@
 KNOW_RULES = $(BUILD)/sim/search/explore/version.o $(BUILD)/sim/stage/recorded_run.o
@@ -174,22 +187,21 @@ $(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu17 -ffreestanding -fn
 	$(if $(findstring clang,$(CC)),,-fno-tree-loop-distribute-patterns)
 $(BUILD)/turns.so: $(TURNS_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(if $(ON_X86_64),$(CC) $(TURNS_LDFLAGS) -o $@ $(TURNS_OBJECTS),: > $@)
-$(BUILD)/turns-host: sim/machine/syscalls/static_loader.c $(BUILD)/flags
+$(BUILD)/turns-host: sim/machine/loader/static_loader.c $(BUILD)/flags
 	$(call say,LINK)$(CC) -O2 -Wall -Wextra $(STRICT) -o $@ $<
 $(BUILD)/sim/machine/turns.o: $(BUILD)/turns.so $(BUILD)/turns-host
 $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE='"$(BUILD)/turns.so"' \
 	-DTURNS_HOST_FILE='"$(BUILD)/turns-host"'
 
 # The client that runs next to each real corosync, as an ordinary program.
-$(BUILD)/daemon-client: sim/programs/corosync/daemon_client.c $(wildcard sim/world/real/client_protocol.[ch]) \
-		$(wildcard sim/programs/corosync/settings_reporter.[ch]) sim/world/real/daemon_settings.h \
+$(BUILD)/daemon-client: $(sort $(wildcard sim/programs/monitor/*.[ch] sim/world/real/client_protocol.[ch])) sim/world/real/daemon_settings.h \
 		core/votequorum.h sim/scenario/scenario.h $(BUILD)/flags
 	$(call say,LINK)$(CC) -std=gnu17 -O2 -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
 # The built-in workload of real daemons, likewise.
-$(BUILD)/workload: $(WORKLOAD) $(wildcard sim/programs/load/*.h sim/world/real/workload_protocol.[ch]) \
+$(BUILD)/workload: $(sort $(wildcard sim/programs/load/*.[ch] sim/world/real/workload_protocol.[ch])) \
 		core/votequorum.h sim/scenario/workload.h sim/world/rng.h $(BUILD)/flags
 	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -ldl
 $(BUILD)/sim/programs/corosync/workload_processes.o: $(BUILD)/workload
@@ -227,13 +239,14 @@ $(FUZZ_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
 # The comparison is made while this file is read, so that `make -n` and `make -q` know what is up to date.
 STAMP_flags := $(strip $(filter-out -Werror,$(COMPILE)) $(HOT_OPT) $(HOT) $(TEST_OPT) $(LDFLAGS) $(wildcard /usr/include/qb/qbipcs.h))
 STAMP_members := $(strip $(LIBRARY) $(FAKES) $(PRELOAD) $(TURNS))
-ifneq ($(STAMP_flags),$(shell cat $(BUILD)/flags 2>/dev/null))
-$(BUILD)/flags: FORCE
+STAMPS = flags members
+define check_stamp
+ifneq ($$(STAMP_$1),$$(shell cat $(BUILD)/$1 2>/dev/null))
+$(BUILD)/$1: FORCE
 endif
-ifneq ($(STAMP_members),$(shell cat $(BUILD)/members 2>/dev/null))
-$(BUILD)/members: FORCE
-endif
-$(BUILD)/flags $(BUILD)/members:
+endef
+$(foreach stamp,$(STAMPS),$(eval $(call check_stamp,$(stamp))))
+$(STAMPS:%=$(BUILD)/%):
 	@mkdir -p $(@D)
 	@printf '%s\n' '$(subst ','\'',$(STAMP_$(@F)))' > $@
 
@@ -291,7 +304,7 @@ lint:  ## check new files: flake8, mypy, clang-tidy, clang-format
 
 check-format:  ## check the formatting of all C files with clang-format
 	@harness/setup.sh format
-	clang-format --dry-run --Werror $(SOURCES) $(AGENT) $(WORKLOAD) $(sort $(shell find core sim -name '*.h') $(wildcard harness/live/*.[ch]))
+	clang-format --dry-run --Werror $(ALL_SOURCES) $(sort $(shell find core sim -name '*.h') $(wildcard harness/live/*.[ch]))
 
 REPORT = reports/html
 report-template:  ## rebuild the HTML report template with npm
@@ -406,7 +419,7 @@ to = $(DESTDIR)$(strip $1)
 
 install: release  ## install the program, library, documentation and scenarios; prefix (or PREFIX), DESTDIR
 	$(quiet)$(INSTALL) -D $(RELEASE)/votesim $(call to, $(bindir)/votesim)
-	$(quiet)$(INSTALL) -D $(RELEASE)/votesim-agent $(call to, $(libexecdir)/votesim/votesim-agent)
+	$(if $(HAS_MACHINE),$(quiet)$(INSTALL) -D $(RELEASE)/votesim-agent $(call to, $(libexecdir)/votesim/votesim-agent))
 	$(quiet)$(INSTALL) -d $(call to, $(libexecdir)/votesim/campaign)
 	$(quiet)$(INSTALL) -m 644 sim/search/campaign/*.py sim/search/campaign/*.html $(call to, $(libexecdir)/votesim/campaign)
 	$(quiet)$(INSTALL) -D -m 644 $(RELEASE)/libvotequorum_core.a $(call to, $(libdir)/libvotequorum_core.a)

@@ -1,8 +1,9 @@
 # The other configurations that tests run. Each is built in its own directory, before pytest starts.
 # A test names the one that it runs with `@pytest.mark.builds("build-NAME")`.
 
+CROSS_BUILDS = build-i386 build-s390x build-arm64
 GATE_BUILDS = test-programs build-sanitized
-ALL_BUILDS = $(GATE_BUILDS) build-release build-clang build-i386 build-s390x
+ALL_BUILDS = $(GATE_BUILDS) build-release build-clang $(CROSS_BUILDS)
 
 MAKE_OTHER = $(MAKE) --no-print-directory
 # Warnings matter only in the builds that users get; other compilers and options give different ones.
@@ -25,11 +26,13 @@ build-bench:
 build-clang:
 	+@$(MAKE_OTHER) BUILD=$(BUILD)/clang CC=clang OPT=-O3 CFLAGS='$(NO_WARNINGS)' $(BUILD)/clang/votesim
 
-# i386: 32-bit size_t, different padding, no optimisation. s390x: big-endian; a misaligned access traps.
+# i386: 32-bit size_t, different padding, no optimisation. s390x: big-endian; a misaligned access traps;
+# without virtual nodes. arm64: optimized as users build it.
 i386_FLAGS = CC=i686-linux-gnu-gcc OPT='-O0 -funsigned-char'
-s390x_FLAGS = CC=s390x-linux-gnu-gcc OPT='-O1 -fsanitize=alignment -fsanitize-undefined-trap-on-error'
+s390x_FLAGS = CC=s390x-linux-gnu-gcc OPT='-O1 -fsanitize=alignment -fsanitize-undefined-trap-on-error' MACHINE=0
+arm64_FLAGS = CC=aarch64-linux-gnu-gcc
 # A static link warns about each glibc function that loads libraries, so standard error is shown only after a failure.
-build-i386 build-s390x: build-%: $(BUILD)/apt/%/libyaml.a
+$(CROSS_BUILDS): build-%: $(BUILD)/apt/%/libyaml.a
 	+@$(MAKE_OTHER) BUILD=$(BUILD)/$* $($*_FLAGS) CFLAGS='$(NO_WARNINGS)' CPPFLAGS=-I$(<D)/usr/include LDFLAGS=-static LDLIBS=$< \
 		$(BUILD)/$*/votesim 2>$(BUILD)/$*.log || { cat $(BUILD)/$*.log >&2; false; }
 $(BUILD)/apt/%/libyaml.a:
@@ -46,4 +49,9 @@ $(BUILD)/without-libxml2.o: private XML_FLAGS =
 $(BUILD)/without-libxml2.o: sim/cib/xml.c $(BUILD)/sim/cib/xml.o
 	$(call say,CC)$(COMPILE) -c -o $@ $<
 
-.PHONY: build-sanitized build-fuzzers build-release build-bench build-clang build-i386 build-s390x
+# What MACHINE=0 builds, from the objects that are already there. Without archives, every symbol must be defined.
+test-programs: $(BUILD)/votesim-without-machine
+$(BUILD)/votesim-without-machine: $(BUILD)/sim/command/main.o $(call objects,$(filter-out $(API),$(WITHOUT_MACHINE))) $(BUILD)/members
+	$(call say,LINK)$(LINK) -o $@ $(filter %.o,$^) $(LDLIBS)
+
+.PHONY: build-sanitized build-fuzzers build-release build-bench build-clang $(CROSS_BUILDS)

@@ -14,7 +14,7 @@
 #include "sim/command/real_corosync.h"
 #include "sim/conf/conf.h"
 #include "sim/programs/corosync/daemon_process.h"
-#include "sim/machine/node/program_lookup.h"
+#include "sim/base/program_lookup.h"
 #include "sim/stage/core_choice.h"
 
 struct campaign_inputs {

@@ -8,8 +8,8 @@
 #include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
-#include "sim/programs/instrumented/counter_layout.h"
-#include "sim/programs/instrumented/program_modules.h"
+#include "sim/counters/counter_layout.h"
+#include "sim/counters/program_modules.h"
 #include "sim/report/code/compiler_tools.h"
 #include "sim/report/code/source_formats.h"
 #include "sim/stage/core_choice.h"
@@ -162,7 +162,7 @@ int code_coverage_open(struct code_coverage *coverage, struct live_settings *liv
 		return EXIT_USAGE;
 	if (!with_programs)
 		return coverage->is_optional ? 0 : code_coverage_refuse(coverage);
-	if (!engine_will_intercept(live_time_mode(with_programs, live))) {
+	if (!live_will_intercept(with_programs, live)) {
 		fputs("votesim: --coverage: the code of real programs is measured only with system call "
 		      "interception, "
 		      "and not with --time running\n",

@@ -93,12 +93,15 @@ static bool run_check(const struct feature_check *check)
 {
 	const struct live_settings settings = {.foreground_program = BACKEND_NO_PROGRAM};
 	const struct run_options options = {.programs = &live_programs, .program_settings = &settings};
-	const char *corosync = check->real ? real_corosync_find(NULL) : NULL;
+	const char *corosync;
 	struct run_result result;
 	struct scenario_set set;
 	char message[1024];
 	bool works;
 
+	if (live_programs_left_out())
+		return print_status(check->feature, false, live_programs_left_out());
+	corosync = check->real ? real_corosync_find(NULL) : NULL;
 	if (check->real && !corosync)
 		return print_status(check->feature, false, "corosync is not installed: apt-get install corosync");
 	ALWAYS_GETS(scenario_parse(check->scenario, strlen(check->scenario), "doctor", &set, message,

@@ -8,7 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/conf/totem_options.h"
-#include "sim/machine/node/program_lookup.h"
+#include "sim/base/program_lookup.h"
 #include "sim/programs/backend.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/live_run.h"

@@ -17,6 +17,7 @@
 #include "sim/conf/conf.h"
 #include "sim/judge/known_ids.h"
 #include "sim/base/nearest_word.h"
+#include "sim/programs/live_run.h"
 
 /* ---- which option is meant ---- */
 
@@ -286,11 +287,26 @@ static int find_option(enum command command, int argc, char **argv, int found, s
 	return 0;
 }
 
+/* ---- what a build without virtual nodes refuses ---- */
+
+static int check_built(const char *dashes, const char *name)
+{
+	static const char *const need_nodes[] = {"exec", "real", "programs", "cib"};
+
+	for (size_t i = 0; live_programs_left_out() && i < sizeof need_nodes / sizeof *need_nodes; i++) {
+		if (strcmp(name, need_nodes[i]) != 0)
+			continue;
+		fprintf(stderr, "votesim: %s%s: %s\n", dashes, name, live_programs_left_out());
+		return EXIT_USAGE;
+	}
+	return 0;
+}
+
 int take_options(enum command command, int argc, char **argv, take_option *use, void *ctx)
 {
 	struct option list[OPTIONS_MAX + 1] = {{0}};
 	char letters[3 * OPTIONS_MAX];
-	int found, status = 0;
+	int found, status = check_built("", command_table[command].name);
 	bool has_daemons = false;
 
 	list_for_getopt(command, list, letters);
@@ -299,6 +315,8 @@ int take_options(enum command command, int argc, char **argv, take_option *use, 
 		struct option_given given = {0};
 
 		status = find_option(command, argc, argv, found, &given);
+		if (status == 0)
+			status = check_built("--", option_table[given.option].name);
 		if (status == 0 && given.text)
 			status = check_not_option(command, &given, given.text == argv[optind - 1]);
 		if (status == 0 && given.option == OPTION_REAL_CORE) /* it holds for the whole process */

@@ -11,9 +11,7 @@
 #include "sim/command/real_corosync.h"
 #include "sim/base/ensure.h"
 #include "sim/cib/pacemaker_install.h"
-#include "sim/machine/node/program_lookup.h"
-#include "sim/machine/node/keep_files.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/base/program_lookup.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/users.h"
 #include "sim/base/printable.h"
@@ -108,11 +106,12 @@ static bool is_on_command_line(const struct scenario *scenario, char *const *pat
 
 static void print_refusal(const struct scenario *scenario)
 {
+	const char *left_out = live_programs_left_out();
+
 	put_printable(stderr, scenario->path);
-	fprintf(stderr,
-		":%u:%u: this scenario starts programs on your machine: review it, then pass --programs to allow "
-		"them\n",
-		first_program_position(scenario).line, first_program_position(scenario).column);
+	fprintf(stderr, ":%u:%u: this scenario starts programs%s%s\n", first_program_position(scenario).line,
+		first_program_position(scenario).column, left_out ? ", but " : " on your machine: ",
+		left_out ? left_out : "review it, then pass --programs to allow them");
 }
 
 /* The caller has printed the location. */
@@ -243,8 +242,9 @@ int refuse_programs(const struct program_options *options, struct collection *co
 	}
 	collection->run_count = kept;
 	if (kept < total)
-		fprintf(stderr, "votesim: skipped %u run%s with real programs: pass --programs to allow them\n",
-			total - kept, total - kept == 1 ? "" : "s");
+		fprintf(stderr, "votesim: skipped %u run%s with real programs: %s\n", total - kept,
+			total - kept == 1 ? "" : "s",
+			live_programs_left_out() ? live_programs_left_out() : "pass --programs to allow them");
 	return 0;
 }
 
@@ -297,22 +297,15 @@ int write_recording(struct program_options *options, const struct run_result *re
 /* Prints an error and returns true if the node's directory under --keep already exists. */
 static bool report_if_exists(const struct live_keep *keep, const struct scenario *scenario, uint32_t node)
 {
-	char name[NODE_NAME_SIZE], *run = live_run_name(scenario), *path;
-	char *directory = keep_file_name(name_of_node(scenario, node, name));
-	bool exists;
+	char *path = live_keep_path(keep, scenario, node);
+	const bool exists = access(path, F_OK) == 0;
 
-	if (asprintf(&path, "%s%s%s/%s", keep->directory, keep->has_run_directories ? "/" : "",
-		     keep->has_run_directories ? run : "", directory) < 0)
-		memory_out();
-	exists = access(path, F_OK) == 0;
 	if (exists) {
 		fputs("votesim: --keep: ", stderr);
 		put_printable(stderr, path);
 		fputs(" already exists, and this run's files would be mixed with it: use a new directory\n", stderr);
 	}
 	free(path);
-	free(run);
-	free(directory);
 	return exists;
 }
 

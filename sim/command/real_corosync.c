@@ -12,7 +12,7 @@
 #include "sim/scenario/write_conf.h"
 #include "sim/stage/corosync_path.h"
 #include "sim/base/ensure.h"
-#include "sim/machine/node/program_lookup.h"
+#include "sim/base/program_lookup.h"
 #include "sim/conf/conf.h"
 #include "sim/base/printable.h"
 #include "sim/base/yaml_text.h"

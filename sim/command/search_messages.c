@@ -11,7 +11,7 @@
 #include "sim/command/absolute_scenario.h"
 #include "sim/conf/conf.h"
 #include "sim/cib/cib.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/report/words/verdicts.h"
 

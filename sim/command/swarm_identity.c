@@ -12,7 +12,7 @@
 #include "sim/command/absolute_scenario.h"
 #include "sim/command/search_messages.h"
 #include "sim/conf/conf.h"
-#include "sim/machine/node/program_lookup.h"
+#include "sim/base/program_lookup.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/stage/core_choice.h"
 

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/embedded_file.h"
+#include "sim/base/embedded_file.h"
 #include "sim/machine/engine.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/preload_tasks.h"

@@ -18,13 +18,13 @@
 
 #include "sim/base/ensure.h"
 #include "sim/machine/node/shared_directories.h"
-#include "sim/machine/node/program_lookup.h"
+#include "sim/base/program_lookup.h"
 #include "sim/machine/node/users.h"
 #include "sim/machine/unisolated_nodes.h"
-#include "sim/machine/preload/preloadable.h"
+#include "sim/machine/preload/common/preloadable.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/shared_state.h"
-#include "sim/machine/syscalls/static_program.h"
+#include "sim/machine/syscalls/common/static_program.h"
 #include "sim/machine/runtime_options.h"
 
 static bool uses_interception;

@@ -28,7 +28,7 @@
 #include "sim/base/new_file.h"
 #include "sim/machine/boots.h"
 #include "sim/machine/cpu_pinning.h"
-#include "sim/machine/embedded_file.h"
+#include "sim/base/embedded_file.h"
 #include "sim/machine/host_pids.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/stalls.h"

@@ -8,7 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/machine/boots.h"
 #include "sim/machine/disk/disks.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 #include "sim/machine/self_reset.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/backend_private.h"

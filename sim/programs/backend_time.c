@@ -8,7 +8,7 @@
 #include "sim/machine/node/kernel_files.h"
 #include "sim/machine/self_reset.h"
 #include "sim/programs/backend_private.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 
 #define RUNAWAY_STEP_NS 1000000ull
 

@@ -19,6 +19,7 @@
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/orphans.h"
 #include "sim/programs/instrumented/sanitizer_report.h"
+#include "sim/scenario/node_name.h"
 
 #define POLL_MS 50
 /* After an interrupt, how long the child may take to respond, and to copy the nodes' files. */
@@ -42,6 +43,26 @@ struct live_message { /* from the child to the parent; followed by incoming.size
 	uint64_t query;
 	struct incoming incoming; /* for other types than LIVE_INPUT, only the size of a text */
 };
+
+/* "name [variant]", made safe as a directory name. The caller frees it. */
+static char *live_run_name(const struct scenario *scenario)
+{
+	char *name, *file;
+
+	name = text_format("%s%s%s%s", scenario->name, *scenario->variant ? " [" : "", scenario->variant,
+			   *scenario->variant ? "]" : "");
+	file = keep_file_name(name);
+	free(name);
+	return file;
+}
+
+/* The mode that was asked for. The default is still time, or running time for Pacemaker on the preload engine. */
+static enum time_mode live_time_mode(const struct scenario *scenario, const struct live_settings *settings)
+{
+	if (settings->has_time)
+		return settings->time;
+	return scenario->pacemaker && !engine_will_intercept(TIME_MODE_STILL) ? TIME_MODE_RUNNING : TIME_MODE_STILL;
+}
 
 /* ---- the child, which runs the programs ---- */
 
@@ -469,22 +490,26 @@ static bool is_deterministic(const struct scenario *scenario, const struct run_o
 	return live_time_mode(scenario, options->program_settings) == TIME_MODE_STILL;
 }
 
-char *live_run_name(const struct scenario *scenario)
-{
-	char *name, *file;
-
-	name = text_format("%s%s%s%s", scenario->name, *scenario->variant ? " [" : "", scenario->variant,
-			   *scenario->variant ? "]" : "");
-	file = keep_file_name(name);
-	free(name);
-	return file;
-}
-
 const struct run_programs live_programs = {.open = open_live, .close = close_live, .repeats = is_deterministic};
 
-enum time_mode live_time_mode(const struct scenario *scenario, const struct live_settings *settings)
+const char *live_programs_left_out(void)
 {
-	if (settings->has_time)
-		return settings->time;
-	return scenario->pacemaker && !engine_will_intercept(TIME_MODE_STILL) ? TIME_MODE_RUNNING : TIME_MODE_STILL;
+	return NULL;
+}
+
+char *live_keep_path(const struct live_keep *keep, const struct scenario *scenario, uint32_t node)
+{
+	char name[NODE_NAME_SIZE], *run = live_run_name(scenario);
+	char *directory = keep_file_name(name_of_node(scenario, node, name));
+	char *path = keep->has_run_directories ? text_format("%s/%s/%s", keep->directory, run, directory)
+					       : text_format("%s/%s", keep->directory, directory);
+
+	free(run);
+	free(directory);
+	return path;
+}
+
+bool live_will_intercept(const struct scenario *scenario, const struct live_settings *settings)
+{
+	return engine_will_intercept(live_time_mode(scenario, settings));
 }

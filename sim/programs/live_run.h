@@ -17,7 +17,7 @@ struct live_keep { /* --keep; shared by all runs, which record the first failure
 };
 
 struct live_settings {
-	bool has_time; /* false: the default of live_time_mode() */
+	bool has_time; /* false: the scenario's default */
 	enum time_mode time;
 	uint32_t speed;
 	bool programs_allowed;          /* --programs was given, so programs may write to the user's directories */
@@ -29,10 +29,13 @@ struct live_settings {
 /* run_options.program_settings must point to a struct live_settings. */
 extern const struct run_programs live_programs;
 
-/* "name [variant]", made safe as a directory name. The caller frees it. */
-char *live_run_name(const struct scenario *scenario);
+/* Why this build cannot start programs; NULL: it can. */
+const char *live_programs_left_out(void);
 
-/* The mode that was asked for. The default is still time, or running time for Pacemaker on the preload engine. */
-enum time_mode live_time_mode(const struct scenario *scenario, const struct live_settings *settings);
+/* Where --keep puts the files of this node. The caller frees it. */
+char *live_keep_path(const struct live_keep *keep, const struct scenario *scenario, uint32_t node);
+
+/* Will the system call engine run this scenario? */
+bool live_will_intercept(const struct scenario *scenario, const struct live_settings *settings);
 
 #endif

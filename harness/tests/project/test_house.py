@@ -84,7 +84,7 @@ def dependencies() -> list[tuple[str, str, str]]:
     """(file, file that it uses, how) for every include and every linked symbol in sim/."""
     product = list(filter(is_product, sources("sim")))
     found = [(path, name, "#include") for path in product for name in includes(path) if name.startswith("sim/")]
-    objects = {f"build/{path[:-2]}.o": path for path in product if path.endswith(".c") and not path.startswith("sim/programs/agent/")}
+    objects = {f"build/{path[:-2]}.o": path for path in product if path.endswith(".c") and not path.startswith(("sim/programs/agent/", "sim/no_machine/"))}
     listed = subprocess.run(["nm", "--portability", "--print-file-name", "--extern-only", *filter(lambda name: os.path.exists(f"{ROOT}/{name}"), objects)],
                             cwd=ROOT, capture_output=True, text=True, check=True).stdout
     symbols = [(objects[name], symbol, kind) for name, symbol, kind in re.findall(r"^(\S+): (\S+) (\w)", listed, re.M)]

@@ -81,9 +81,9 @@ def is_native(program: str) -> bool:
 
 
 @pytest.mark.full("other machines")
-@pytest.mark.parametrize("architecture", [pytest.param(name, marks=pytest.mark.builds(f"build-{name}")) for name in ("i386", "s390x")])
+@pytest.mark.parametrize("architecture", [pytest.param(name, marks=pytest.mark.builds(f"build-{name}")) for name in ("i386", "s390x", "arm64")])
 def test_other_machines(architecture, corpus, reference):
-    program, emulator = f"{BUILD}/{architecture}/votesim", f"qemu-{architecture}"
+    program, emulator = f"{BUILD}/{architecture}/votesim", "qemu-" + architecture.replace("arm64", "aarch64")
     need(emulator, "qemu-user")
     assert run([program] if is_native(program) else [emulator, program], corpus) == reference
 

@@ -7,7 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/machine/disk/node_disk.h"
 #include "sim/machine/host_pids.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 #include "sim/machine/syscalls/node_clock.h"
 #include "sim/machine/turns.h"
 #include "sim/world/rng.h"

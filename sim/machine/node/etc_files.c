@@ -12,7 +12,7 @@
 #include "sim/conf/conf.h"
 #include "sim/machine/node/device_conf.h"
 #include "sim/machine/node/keep_files.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 #include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/syscalls/shared_state.h"
 #include "sim/scenario/network_address.h"

@@ -19,7 +19,7 @@
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node/kernel_files.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 #include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/preload/shared_page.h"

@@ -15,7 +15,7 @@
 
 #include "sim/base/text.h"
 #include "sim/machine/preload/preload_thread.h"
-#include "sim/machine/preload/preloadable.h"
+#include "sim/machine/preload/common/preloadable.h"
 
 #define ARGUMENTS_MAX 1024 /* for execl() and its variants */
 

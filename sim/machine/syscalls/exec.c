@@ -8,7 +8,7 @@
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/refusals.h"
-#include "sim/machine/syscalls/static_program.h"
+#include "sim/machine/syscalls/common/static_program.h"
 #include "sim/machine/syscalls/tsc.h"
 #include "sim/machine/syscalls/user_memory.h"
 

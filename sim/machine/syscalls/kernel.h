@@ -36,7 +36,7 @@ static inline long kernel_call(long number, long a, long b, long c, long d, long
 void *memcpy(void *restrict to, const void *restrict from, size_t size);
 void *memset(void *to, int byte, size_t size);
 int memcmp(const void *a, const void *b, size_t size);
-/* libc_free_text.c */
+/* common/libc_free_text.c */
 size_t text_length(const char *text);
 bool text_equals(const char *a, const char *b);
 bool text_has_prefix(const char *text, const char *prefix);

@@ -18,7 +18,7 @@
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
 #include "sim/programs/corosync/workload_processes.h"
-#include "sim/machine/embedded_file.h"
+#include "sim/base/embedded_file.h"
 #include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/turns.h"
 

@@ -19,7 +19,7 @@
 #include "sim/base/new_file.h"
 #include "sim/base/text.h"
 #include "sim/machine/node/node_files.h"
-#include "sim/machine/syscalls/lazy_zero.h"
+#include "sim/machine/syscalls/common/lazy_zero.h"
 #include "sim/world/services/cpg_memory.h"
 #include "sim/world/services/wire.h"
 

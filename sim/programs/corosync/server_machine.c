@@ -6,7 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/machine/node/etc_files.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 #include "sim/scenario/network_address.h"
 
 static struct scenario *copy_with_server(const struct scenario *scenario, uint32_t server)

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/embedded_file.h"
+#include "sim/base/embedded_file.h"
 #include "sim/world/real/workload_protocol.h"
 
 EMBED_FILE(workload_program, WORKLOAD_PROGRAM_FILE)

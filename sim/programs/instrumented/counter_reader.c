@@ -11,7 +11,7 @@
 #include "sim/base/xxhash.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/syscalls/counter_files.h"
-#include "sim/programs/instrumented/counter_layout.h"
+#include "sim/counters/counter_layout.h"
 
 struct mapped_counters { /* one process's copy of a module's data */
 	const char *data;

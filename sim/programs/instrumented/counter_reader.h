@@ -2,7 +2,7 @@
 #ifndef SIM_PROGRAMS_INSTRUMENTED_COUNTER_READER_H
 #define SIM_PROGRAMS_INSTRUMENTED_COUNTER_READER_H
 
-#include "sim/programs/instrumented/code_counters.h"
+#include "sim/counters/code_counters.h"
 #include "sim/stage/code_edges.h"
 
 struct counter_reader;

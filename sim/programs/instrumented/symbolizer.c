@@ -9,7 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/base/text_set.h"
 #include "sim/base/elf_file.h"
-#include "sim/programs/instrumented/host_tool.h"
+#include "sim/counters/host_tool.h"
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct texts questions;

@@ -10,7 +10,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/programs/agent/agent_protocol.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 
 #define SBD_LOOP_NS 1000000000ull /* sbd reads its slot on the disk this often */
 #define FIELDS_MAX 8u

@@ -6,7 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/cib/sbd_quorum.h"
 #include "sim/judge/data_copies.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 
 enum quorum { QUORUM_UNKNOWN, QUORUM_YES, QUORUM_NO };
 

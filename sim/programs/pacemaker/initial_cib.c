@@ -8,7 +8,7 @@
 #include "sim/cib/what_if.h"
 #include "sim/cib/element.h"
 #include "sim/base/ensure.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 #include "sim/base/text_file.h"
 
 #define BYTES_MAX (64u << 20)

@@ -12,7 +12,7 @@
 #include "sim/base/text.h"
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/cib/pacemaker_install.h"
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 #include "sim/programs/pacemaker/initial_cib.h"
 #include "sim/programs/pacemaker/cluster_facts.h"
 #include "sim/programs/pacemaker/pacemaker_files.h"

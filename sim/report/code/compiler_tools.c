@@ -5,8 +5,8 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/programs/instrumented/counter_layout.h"
-#include "sim/programs/instrumented/host_tool.h"
+#include "sim/counters/counter_layout.h"
+#include "sim/counters/host_tool.h"
 
 struct module_reading {
 	const char *path, *scratch;

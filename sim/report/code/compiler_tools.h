@@ -2,7 +2,7 @@
 #ifndef SIM_REPORT_CODE_COMPILER_TOOLS_H
 #define SIM_REPORT_CODE_COMPILER_TOOLS_H
 
-#include "sim/programs/instrumented/code_counters.h"
+#include "sim/counters/code_counters.h"
 #include "sim/report/code/source_coverage.h"
 
 /* False: the module is instrumented, but cannot be reported; `why` says what to install or to change. */

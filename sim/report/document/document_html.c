@@ -4,7 +4,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/xml_text.h"
-#include "sim/machine/embedded_file.h"
+#include "sim/base/embedded_file.h"
 
 EMBED_FILE(document_frame, "reports/document.html")
 

@@ -6,7 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/cib/what_if.h"
-#include "sim/machine/embedded_file.h"
+#include "sim/base/embedded_file.h"
 #include "sim/report/formats/html.h"
 #include "sim/report/services/services_report.h"
 

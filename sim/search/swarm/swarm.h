@@ -9,7 +9,7 @@
 
 #include <stdatomic.h>
 
-#include "sim/programs/instrumented/code_counters.h"
+#include "sim/counters/code_counters.h"
 #include "sim/judge/known_ids.h"
 #include "sim/search/shrink/shrink_real.h"
 #include "sim/search/shrink/shrink_simulated.h"

@@ -1,5 +1,5 @@
 /*
- * The scenario's clients in a real cluster. Each is a process (sim/programs/corosync/daemon_client.c): steps become commands
+ * The scenario's clients in a real cluster. Each is a process (sim/programs/monitor/daemon_client.c): steps become commands
  * to it, and its messages become observations.
  */
 #include "sim/world/real/real_daemons.h"

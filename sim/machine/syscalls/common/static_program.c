@@ -1,4 +1,4 @@
-#include "sim/machine/syscalls/static_program.h"
+#include "sim/machine/syscalls/common/static_program.h"
 
 #include <elf.h>
 #include <errno.h>

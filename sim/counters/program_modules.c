@@ -1,12 +1,12 @@
-#include "sim/programs/instrumented/program_modules.h"
+#include "sim/counters/program_modules.h"
 
 #include <stdlib.h>
 #include <unistd.h>
 
 #include "sim/base/text.h"
-#include "sim/machine/node/program_lookup.h"
+#include "sim/base/program_lookup.h"
 #include "sim/base/elf_file.h"
-#include "sim/programs/instrumented/host_tool.h"
+#include "sim/counters/host_tool.h"
 
 #define DYNAMIC_LINKER "/lib64/ld-linux-x86-64.so.2"
 

@@ -1,4 +1,4 @@
-#include "sim/programs/instrumented/code_counters.h"
+#include "sim/counters/code_counters.h"
 
 #include "sim/base/ensure.h"
 

@@ -1,4 +1,4 @@
-#include "sim/machine/node/node_name.h"
+#include "sim/scenario/node_name.h"
 
 #include <stdio.h>
 

@@ -4,8 +4,8 @@
  * Most of libknet's 32 MB table of descriptors shares a few pages.
  * votesim installs this too, for the ring buffers of the simulated corosync.
  */
-#ifndef SIM_MACHINE_SYSCALLS_LAZY_ZERO_H
-#define SIM_MACHINE_SYSCALLS_LAZY_ZERO_H
+#ifndef SIM_MACHINE_SYSCALLS_COMMON_LAZY_ZERO_H
+#define SIM_MACHINE_SYSCALLS_COMMON_LAZY_ZERO_H
 
 /* After those libraries were loaded. Does nothing in other programs, or where a sanitizer checks memset(). */
 void lazy_zero_install(void);

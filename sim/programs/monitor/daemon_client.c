@@ -17,7 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "sim/programs/corosync/settings_reporter.h"
+#include "sim/programs/monitor/settings_reporter.h"
 #include "sim/world/real/client_protocol.h"
 
 #define INPUT_BYTES 16384

@@ -2,8 +2,8 @@
  * Finds a program in PATH, and explains why exec() failed. The explanation goes to the program's stderr, so its
  * wording is part of the trace and its hash.
  */
-#ifndef SIM_MACHINE_NODE_PROGRAM_LOOKUP_H
-#define SIM_MACHINE_NODE_PROGRAM_LOOKUP_H
+#ifndef SIM_BASE_PROGRAM_LOOKUP_H
+#define SIM_BASE_PROGRAM_LOOKUP_H
 
 #include <limits.h>
 #include <stdbool.h>

@@ -1,6 +1,6 @@
 /* Runs the compilers' tools on the host: gcov, llvm-cov, addr2line. */
-#ifndef SIM_PROGRAMS_INSTRUMENTED_HOST_TOOL_H
-#define SIM_PROGRAMS_INSTRUMENTED_HOST_TOOL_H
+#ifndef SIM_COUNTERS_HOST_TOOL_H
+#define SIM_COUNTERS_HOST_TOOL_H
 
 #include <limits.h>
 #include <stdbool.h>

@@ -1,6 +1,6 @@
 /* Embeds a file in the votesim binary as the bytes from `name` to `name_end`. */
-#ifndef SIM_MACHINE_EMBEDDED_FILE_H
-#define SIM_MACHINE_EMBEDDED_FILE_H
+#ifndef SIM_BASE_EMBEDDED_FILE_H
+#define SIM_BASE_EMBEDDED_FILE_H
 
 #define EMBED_FILE(name, path)                           \
 	__asm__(".pushsection .rodata\n"                 \

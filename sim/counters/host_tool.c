@@ -1,4 +1,4 @@
-#include "sim/programs/instrumented/host_tool.h"
+#include "sim/counters/host_tool.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -11,7 +11,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/machine/node/program_lookup.h"
+#include "sim/base/program_lookup.h"
 #include "sim/machine/tsc_matching.h"
 
 bool host_tool_find(const char *variable, const char *name, uint32_t major, char path[PATH_MAX])

@@ -1,6 +1,6 @@
 /* The executable and the shared libraries that a command will load, as far as that is known without running it. */
-#ifndef SIM_PROGRAMS_INSTRUMENTED_PROGRAM_MODULES_H
-#define SIM_PROGRAMS_INSTRUMENTED_PROGRAM_MODULES_H
+#ifndef SIM_COUNTERS_PROGRAM_MODULES_H
+#define SIM_COUNTERS_PROGRAM_MODULES_H
 
 #include "sim/base/text_set.h"
 

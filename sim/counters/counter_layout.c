@@ -1,4 +1,4 @@
-#include "sim/programs/instrumented/counter_layout.h"
+#include "sim/counters/counter_layout.h"
 
 #include <stdlib.h>
 #include <string.h>

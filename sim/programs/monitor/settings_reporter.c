@@ -1,4 +1,4 @@
-#include "sim/programs/corosync/settings_reporter.h"
+#include "sim/programs/monitor/settings_reporter.h"
 
 #include <dlfcn.h>
 #include <pthread.h>

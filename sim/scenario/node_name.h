@@ -1,6 +1,6 @@
 /* The host names of virtual nodes. */
-#ifndef SIM_MACHINE_NODE_NODE_NAME_H
-#define SIM_MACHINE_NODE_NODE_NAME_H
+#ifndef SIM_SCENARIO_NODE_NAME_H
+#define SIM_SCENARIO_NODE_NAME_H
 
 #include "sim/scenario/scenario.h"
 

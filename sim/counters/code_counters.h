@@ -1,6 +1,6 @@
 /* The coverage counters of real programs, summed over all processes and runs. */
-#ifndef SIM_PROGRAMS_INSTRUMENTED_CODE_COUNTERS_H
-#define SIM_PROGRAMS_INSTRUMENTED_CODE_COUNTERS_H
+#ifndef SIM_COUNTERS_CODE_COUNTERS_H
+#define SIM_COUNTERS_CODE_COUNTERS_H
 
 #include <limits.h>
 #include <pthread.h>

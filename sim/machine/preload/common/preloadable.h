@@ -2,8 +2,8 @@
  * Does LD_PRELOAD work for a program? It does not for static, setuid or foreign ones. Linked into both votesim and
  * the library.
  */
-#ifndef SIM_MACHINE_PRELOAD_PRELOADABLE_H
-#define SIM_MACHINE_PRELOAD_PRELOADABLE_H
+#ifndef SIM_MACHINE_PRELOAD_COMMON_PRELOADABLE_H
+#define SIM_MACHINE_PRELOAD_COMMON_PRELOADABLE_H
 
 #include <stdbool.h>
 

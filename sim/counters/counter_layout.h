@@ -2,8 +2,8 @@
  * Where an instrumented module (an executable or a shared library) keeps its coverage counters, and how to write them
  * in the formats that its compiler's tools read. The counters of a module are numbered in the order of `ranges`.
  */
-#ifndef SIM_PROGRAMS_INSTRUMENTED_COUNTER_LAYOUT_H
-#define SIM_PROGRAMS_INSTRUMENTED_COUNTER_LAYOUT_H
+#ifndef SIM_COUNTERS_COUNTER_LAYOUT_H
+#define SIM_COUNTERS_COUNTER_LAYOUT_H
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "sim/machine/syscalls/lazy_zero.h"
+#include "sim/machine/syscalls/common/lazy_zero.h"
 
 #include <sys/mman.h>
 

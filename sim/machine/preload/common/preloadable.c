@@ -1,4 +1,4 @@
-#include "sim/machine/preload/preloadable.h"
+#include "sim/machine/preload/common/preloadable.h"
 
 #include <elf.h>
 #include <fcntl.h>

@@ -3,8 +3,8 @@
  * (static_loader.c); this library's constructor then maps the static program into that process and jumps to its entry
  * point.
  */
-#ifndef SIM_MACHINE_SYSCALLS_STATIC_PROGRAM_H
-#define SIM_MACHINE_SYSCALLS_STATIC_PROGRAM_H
+#ifndef SIM_MACHINE_SYSCALLS_COMMON_STATIC_PROGRAM_H
+#define SIM_MACHINE_SYSCALLS_COMMON_STATIC_PROGRAM_H
 
 #include <linux/limits.h>
 

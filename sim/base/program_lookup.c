@@ -1,4 +1,4 @@
-#include "sim/machine/node/program_lookup.h"
+#include "sim/base/program_lookup.h"
 
 #include <elf.h>
 #include <errno.h>

@@ -1,0 +1,78 @@
+/* Replaces sim/machine and sim/programs in `make MACHINE=0`: all that the other modules use of them. */
+#include <stdio.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/machine/node/shared_directories.h"
+#include "sim/machine/node/users.h"
+#include "sim/machine/tsc_matching.h"
+#include "sim/machine/turns.h"
+#include "sim/programs/corosync/daemon_process.h"
+#include "sim/programs/live_run.h"
+
+const char *live_programs_left_out(void)
+{
+	return "this votesim was built with MACHINE=0, so it has no virtual nodes: build it again without that";
+}
+
+static void *open_nothing(const struct scenario *scenario, const struct run_options *options, struct inputs *inputs,
+			  struct outside *outside, char *why, size_t why_size)
+{
+	(void)scenario, (void)options, (void)inputs, (void)outside;
+	(void)fail_with(why, why_size, "%s", live_programs_left_out());
+	return NULL;
+}
+
+const struct run_programs live_programs = {.open = open_nothing};
+
+const char *turns_unavailable(void)
+{
+	return live_programs_left_out();
+}
+
+const char *shared_directories_add(const char *directory)
+{
+	(void)directory;
+	return live_programs_left_out();
+}
+
+const char *shared_directories_given(uint32_t index)
+{
+	(void)index;
+	return NULL;
+}
+
+/* ---- for runs that are about to start: open_nothing() then refuses them ---- */
+
+bool live_will_intercept(const struct scenario *scenario, const struct live_settings *settings)
+{
+	(void)scenario, (void)settings;
+	return false;
+}
+
+char *live_keep_path(const struct live_keep *keep, const struct scenario *scenario, uint32_t node)
+{
+	(void)scenario, (void)node;
+	return text_copy(keep->directory);
+}
+
+bool node_user_exists(const char *name)
+{
+	(void)name;
+	return true;
+}
+
+char *node_user_suggestion(const char *name)
+{
+	(void)name;
+	return NULL;
+}
+
+void daemon_build_find(struct daemon_build *build, const struct daemons_plan *plan)
+{
+	build->plan = plan;
+}
+
+void tsc_stop_matching(void)
+{
+}
