@@ -20,6 +20,10 @@ ifneq ($(if $(HAS_MACHINE),,$(filter test%,$(MAKECMDGOALS))),)
 $(error the tests need virtual nodes: leave out MACHINE=0, or check this build with `make run MACHINE=0`)
 endif
 
+include harness/make/release.mk
+# make-deb sets this for its copy of the tree.
+FULL_VERSION := $(or $(VOTESIM_FULL_VERSION),$(shell harness/make/version.sh $(VERSION)))
+
 # Searches spend their time in these directories.
 HOT = core sim/world sim/judge sim/stage
 ifeq ($(CONFIG),release)
@@ -114,6 +118,9 @@ $(BUILD)/include/votequorum-core/votequorum.h: core/votequorum.h
 
 $(PROGRAM): $(BUILD)/sim/command/main.o $(LIBRARIES)
 	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
+
+$(BUILD)/sim/command/main.o: $(BUILD)/version
+$(BUILD)/sim/command/main.o: private override CPPFLAGS += -DVERSION='"$(FULL_VERSION)"'
 
 # libvotesim, for unit tests. Both forms export only the names of exports.map.
 SONAME = libvotesim.so.0
@@ -239,7 +246,8 @@ $(FUZZ_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
 # The comparison is made while this file is read, so that `make -n` and `make -q` know what is up to date.
 STAMP_flags := $(strip $(filter-out -Werror,$(COMPILE)) $(HOT_OPT) $(HOT) $(TEST_OPT) $(LDFLAGS) $(wildcard /usr/include/qb/qbipcs.h))
 STAMP_members := $(strip $(LIBRARY) $(FAKES) $(PRELOAD) $(TURNS))
-STAMPS = flags members
+STAMP_version := $(FULL_VERSION)
+STAMPS = flags members version
 define check_stamp
 ifneq ($$(STAMP_$1),$$(shell cat $(BUILD)/$1 2>/dev/null))
 $(BUILD)/$1: FORCE
@@ -410,7 +418,6 @@ zshdir = $(datadir)/zsh/site-functions
 pkgconfigdir = $(libdir)/pkgconfig
 cmakedir = $(libdir)/cmake
 PACKAGES = votequorum-core votesim
-VERSION = $(shell sed -n 's/^\#define VERSION "\(.*\)"/\1/p' sim/command/main.c)
 PACKAGING = harness/packaging
 INSTALL = install -p
 # Only the compiler that wrote LTO sections can link them, so they are stripped from the installed library.
@@ -452,7 +459,7 @@ install: release  ## install the program, library, documentation and scenarios; 
 	done
 	@# The dynamic linker finds libraries in /usr/local/lib only through its cache.
 	@if [ -z "$(DESTDIR)" ] && [ "$$(id -u)" = 0 ]; then PATH=$$PATH:/sbin ldconfig || true; fi
-	@echo "votesim $(VERSION) is installed in $(call to, $(prefix))"
+	@echo "votesim $(FULL_VERSION) is installed in $(call to, $(prefix))"
 SCENARIOS = $(sort $(shell find scenarios -type f ! -name '*.md'))
 EXAMPLES = $(sort $(shell cd harness && find examples -type f ! -path '*/__pycache__/*' ! -path '*/.*'))
 FILL_IN = sed -e 's|@PREFIX@|$(prefix)|; s|@LIBDIR@|$(libdir)|; s|@INCLUDEDIR@|$(includedir)|; s|@VERSION@|$(VERSION)|' \
@@ -469,7 +476,7 @@ uninstall:  ## remove the installed files
 
 deb:  ## build Debian packages in build/deb/
 	@harness/setup.sh run deb
-	$(PACKAGING)/make-deb $(VERSION) $(BUILD)/deb
+	$(PACKAGING)/make-deb $(FULL_VERSION) $(BUILD)/deb
 
 include harness/make/companions.mk harness/make/python.mk harness/make/coverage.mk
 

@@ -6,8 +6,8 @@ SITE_DIRECTORY = import site, sys; \
 pythondir = $(eval pythondir := $$(or $$(shell $$(PYTHON) -c '$$(SITE_DIRECTORY)' '$$(prefix)' 2>/dev/null),$$(prefix)/lib/python3/dist-packages))$(pythondir)
 
 # $1: the directory that contains the package. Without a RECORD file, pip does not uninstall what it did not install.
-write_dist_info = rm -rf $1/votesim-*.dist-info && install -d $1/votesim-$(VERSION).dist-info && cd $1/votesim-$(VERSION).dist-info && \
-	printf 'Metadata-Version: 2.1\nName: votesim\nVersion: %s\n' $(VERSION) > METADATA && \
+write_dist_info = rm -rf $1/votesim-*.dist-info && install -d $1/votesim-$(FULL_VERSION).dist-info && cd $1/votesim-$(FULL_VERSION).dist-info && \
+	printf 'Metadata-Version: 2.1\nName: votesim\nVersion: %s\n' $(FULL_VERSION) > METADATA && \
 	printf '[pytest11]\nvotesim = votesim.pytest_entry\n' > entry_points.txt && chmod 644 METADATA entry_points.txt
 # $1: the package's directory. $2, $3: the directories of the library and of the program, relative to it. See locate.py.
 write_locations = printf 'library=%s\nprogram=%s\n' $2/$(SONAME) $3/votesim > $1/locations.cfg && chmod 644 $1/locations.cfg
@@ -43,6 +43,6 @@ python-bundle:
 	$(quiet)$(call write_locations,'$(PACKAGE)',bundled/lib,bundled/bin)
 
 python-version:
-	@echo $(VERSION)
+	@echo $(FULL_VERSION)
 
 .PHONY: install-python uninstall-python python-bundle python-version

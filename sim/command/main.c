@@ -22,8 +22,6 @@
 #include "sim/stage/run.h"
 #include "sim/base/shell_word.h"
 
-#define VERSION "0.2.0"
-
 static const char *asked; /* the command; NULL: none yet */
 
 int usage_error(const char *format, ...)

@@ -85,7 +85,7 @@ def built(tmp_path_factory) -> str:
             (objects / source).parent.mkdir(parents=True, exist_ok=True)
     for directory in ("lib", "python/votesim"):
         (build / directory).mkdir(parents=True)
-    subprocess.run(["make", f"BUILD={build}", f"{build}/flags", f"{build}/members", f"{build}/include/votequorum-core/votequorum.h"],
+    subprocess.run(["make", f"BUILD={build}", f"{build}/flags", f"{build}/members", f"{build}/version", f"{build}/include/votequorum-core/votequorum.h"],
                    cwd=ROOT, capture_output=True, check=True, env=WITHOUT_MAKEFLAGS)
     subprocess.run(["make", "--touch", f"BUILD={build}"], cwd=ROOT, capture_output=True, check=True, env=WITHOUT_MAKEFLAGS)
     return f"BUILD={build}"

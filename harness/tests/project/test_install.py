@@ -209,10 +209,13 @@ def test_the_installed_library_exports_only_public_names(stage, name):
 
 
 def test_one_version_is_everywhere_and_none_that_was_released(stage, program):
-    version = votesim(program, "--version").stdout.split()[1]
+    full_version = votesim(program, "--version").stdout.split()[1]
+    version = full_version.partition("+")[0]
     lib = stage / "opt/votesim/lib"
     assert f"\nVersion: {version}\n" in (lib / "pkgconfig/votequorum-core.pc").read_text()
     assert f'set(PACKAGE_VERSION "{version}")' in (lib / "cmake/votequorum-core/votequorum-core-config-version.cmake").read_text()
+    assert [path.name for path in lib.rglob("votesim-*.dist-info")] == [f"votesim-{full_version}.dist-info"]
+    assert subprocess.run(["pkg-config", "--atleast-version=0.2.0", lib / "pkgconfig/votesim.pc"]).returncode == 0
     assert version not in os.listdir(f"{ROOT}/harness/headers")
 
 
