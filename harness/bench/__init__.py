@@ -124,7 +124,7 @@ def sessions(times: int) -> list[dict]:
     compared = []
     if released := release_ratio.baseline_program(release_ratio.LAST_RELEASE):
         old = [release_ratio.built_beside(released, "build/bench_session")]
-        ratio = release_ratio.paired_ratio(lambda: median_of(command, "test_ms", 1), lambda: median_of(old, "test_ms", 1), 4 * times)
+        _, ratio = release_ratio.side_by_side(lambda: median_of(command, "test_ms", 1), lambda: median_of(old, "test_ms", 1), 4 * times)
         compared = [row(f"three-node test against {release_ratio.LAST_RELEASE}", f"{ratio:.3f} times", "<= 1.05 times", command, ratio)]
     return [row("three-node test from C", f"{test_ms:.2f} ms", "< 1 ms", command, test_ms), *compared,
             row("10,000 steps against 1,000, from C", f"{long_s / short_s:.1f} times, {long_s:.2f} s", "10 times", command, long_s / short_s),
@@ -277,10 +277,10 @@ def disks(times: int) -> list[dict]:
             return lambda: release_ratio.wall_seconds([program, *command[1:], name], folder)
 
         shown = [PROGRAM, "run", "--programs", "scenarios/stacks/postgresql/fsync-on.yaml"]
-        ratio = release_ratio.paired_ratio(seconds(command[0], "fsync-on.yaml"), seconds(command[0], "kept.yaml"), times)
+        _, ratio = release_ratio.side_by_side(seconds(command[0], "fsync-on.yaml"), seconds(command[0], "kept.yaml"), times)
         rows = [row("PostgreSQL with unsynced writes tracked", f"{ratio:.2f} times as long as without", "< 1.5 times", shown, ratio)]
         if released := release_ratio.baseline_program(release_ratio.LAST_RELEASE):
-            ratio = release_ratio.paired_ratio(seconds(command[0], "kept.yaml"), seconds(released, "kept.yaml"), 4 * times)
+            _, ratio = release_ratio.side_by_side(seconds(command[0], "kept.yaml"), seconds(released, "kept.yaml"), 4 * times)
             rows.append(row("PostgreSQL without machine faults", f"{ratio:.3f} times {release_ratio.LAST_RELEASE}'s", "<= 1.03 times", shown, ratio))
     return rows
 

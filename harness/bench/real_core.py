@@ -6,10 +6,10 @@ import statistics
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 
 from harness.bench import release_ratio
-from harness.bench.release_ratio import LAST_RELEASE
+from harness.bench.release_ratio import LAST_RELEASE, side_by_side
 from harness.live.cluster import Configuration
 from harness.support import ROOT, WITH_PROGRAMS, scenario_files
 from harness.vqsim import ground
@@ -39,28 +39,23 @@ def vqsim_changes_per_second() -> float:
         return VQSIM_CHANGES / (time.perf_counter() - begin)
 
 
-def side_by_side(one: Callable[[], float], other: Callable[[], float], times: int) -> tuple[float, float]:
-    pairs = [(one(), other()) for _ in range(times)]
-    return statistics.median(first for first, _ in pairs), statistics.median(second for _, second in pairs)
-
-
 def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str], float]]:
     """What, measured, target, command, value."""
     name = os.path.relpath(program, ROOT)
-    real, vqsim = side_by_side(lambda: changes_per_second(program, "--real-core"), vqsim_changes_per_second, times)
-    yield ("real core: changes of 3 nodes", f"{real:,.0f} /s, {real / vqsim:.0f} times vqsim's {vqsim:.0f} /s", ">= 400 times",
-           [name, "bench", "changes", "--real-core"], real / vqsim)
+    real, ratio = side_by_side(lambda: changes_per_second(program, "--real-core"), vqsim_changes_per_second, times)
+    yield ("real core: changes of 3 nodes", f"{real:,.0f} /s, {ratio:.0f} times vqsim's", ">= 400 times",
+           [name, "bench", "changes", "--real-core"], ratio)
     smaller = sorted({os.path.dirname(path) for path in scenario_files() if not path.startswith(WITH_PROGRAMS)} - {os.path.dirname(LARGEST)})
     smaller += [path for path in scenario_files() if os.path.dirname(path) == os.path.dirname(LARGEST) and "nodes-than" not in path and path != LARGEST]
     for what, paths in (("the library", ["scenarios"]), ("the library without its largest clusters", smaller)):
-        real, built_in = side_by_side(lambda: cpu_seconds(program, "run", "--real-core", *paths), lambda: cpu_seconds(program, "run", *paths), times)
-        yield (f"real core: {what}", f"CPU {real:.2f} s, {real / built_in:.1f} times the built-in core's", "<= 5 times",
-               [name, "run", "--real-core", "scenarios/"], real / built_in)
+        real, ratio = side_by_side(lambda: cpu_seconds(program, "run", "--real-core", *paths), lambda: cpu_seconds(program, "run", *paths), times)
+        yield (f"real core: {what}", f"CPU {real:.2f} s, {ratio:.1f} times the built-in core's", "<= 5 times",
+               [name, "run", "--real-core", "scenarios/"], ratio)
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(START)
         file.flush()
         seconds = statistics.median(cpu_seconds(program, "run", "--real-core", file.name) for _ in range(times))
     yield "real core: 384 nodes start", f"CPU {seconds:.2f} s", "<= 3 s", [name, "run", "--real-core", "start.yaml"], seconds
     if released := release_ratio.baseline_program(LAST_RELEASE) or "":
-        ratio = release_ratio.paired_ratio(lambda: 1 / changes_per_second(program), lambda: 1 / changes_per_second(released), 4 * times)
+        _, ratio = side_by_side(lambda: 1 / changes_per_second(program), lambda: 1 / changes_per_second(released), 4 * times)
         yield "built-in core: time of a change", f"{ratio:.3f} times {LAST_RELEASE}'s", "<= 1.03 times", [name, "bench", "changes"], ratio

@@ -37,13 +37,13 @@ def built_beside(program: str, target: str) -> str:
     return os.path.join(directory, target)
 
 
-def paired_ratio(new: Callable[[], float], old: Callable[[], float], times: int) -> float:
-    """The median of new / old over adjacent measurements, each going first in turn. That resolves a few percent on a host whose speed varies."""
-    ratios = []
-    for turn in range(times):
-        first, second = (new(), old()) if turn % 2 else (old(), new())
-        ratios.append(first / second if turn % 2 else second / first)
-    return statistics.median(ratios)
+def side_by_side(one: Callable[[], float], other: Callable[[], float], times: int) -> tuple[float, float]:
+    """The median of `one`, and the median of one / other over adjacent measurements, each going first in turn.
+
+    That resolves a few percent on a host whose speed varies.
+    """
+    pairs = [(one(), other()) if turn % 2 else (other(), one())[::-1] for turn in range(times)]
+    return statistics.median(first for first, _ in pairs), statistics.median(first / second for first, second in pairs)
 
 
 def cpu_seconds(command: list[str], directory: str) -> float:
@@ -68,10 +68,9 @@ def wall_seconds(command: list[str], directory: str) -> float:
 
 
 def compare(measure: Callable[[list[str], str], float], program: str, arguments: list[str], directory: str, times: int) -> tuple[float, str]:
-    """The median seconds of `program`, and their ratio to the baseline's in words. The two alternate, so that both see the same host load."""
+    """The median seconds of `program`, and their ratio to the baseline's in words."""
     baseline = baseline_program()
     if not baseline:
         return statistics.median(measure([program, *arguments], directory) for _ in range(times)), f"not compared: no commit {BASELINE} here"
-    pairs = [[measure([each, *arguments], directory) for each in (baseline, program)] for _ in range(times)]
-    old_s, new_s = (statistics.median(column) for column in zip(*pairs))
-    return new_s, f"{new_s / old_s:.2f} times {BASELINE}'s"
+    seconds, ratio = side_by_side(lambda: measure([program, *arguments], directory), lambda: measure([baseline, *arguments], directory), times)
+    return seconds, f"{ratio:.2f} times {BASELINE}'s"
