@@ -14,11 +14,12 @@
 #define HAS_ONE_THREAD false
 #endif
 
+#include "sim/base/proc_stat.h"
+
 /* A thread that has ended counts, too. */
 static bool sleeps(DIR *tasks, pid_t thread)
 {
 	char text[128];
-	const char *name_end;
 	ssize_t size;
 	int fd;
 
@@ -29,8 +30,7 @@ static bool sleeps(DIR *tasks, pid_t thread)
 	size = read(fd, text, sizeof text - 1);
 	close(fd);
 	text[size > 0 ? size : 0] = '\0';
-	name_end = strrchr(text, ')');
-	return name_end && name_end[1] && (name_end[2] == 'S' || name_end[2] == 'Z');
+	return proc_stat_state(text) == 'S' || proc_stat_state(text) == 'Z';
 }
 
 /* The number of threads that were asked about; -1 if one of them is awake. */

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/proc_stat.h"
 
 /* ---- listing threads ---- */
 
@@ -243,16 +244,16 @@ enum task_state { TASK_RUNNING, TASK_BLOCKED, TASK_EXITED };
 static enum task_state state_from_stat(struct task *task)
 {
 	char text[512];
-	const char *name_end;
 
-	if (read_proc(task, PROC_STAT, text, sizeof text) <= 0 || !(name_end = strrchr(text, ')')))
+	if (read_proc(task, PROC_STAT, text, sizeof text) <= 0)
 		return TASK_EXITED;
-	switch (name_end[2]) {
+	switch (proc_stat_state(text)) {
 	case 'S':
 	case 'T':
 	case 't':
 		return TASK_BLOCKED;
 	case 'Z':
+	case '\0':
 		return TASK_EXITED;
 	default:
 		return TASK_RUNNING;

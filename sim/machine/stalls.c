@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "sim/base/new_file.h"
+#include "sim/base/proc_stat.h"
 #include "sim/machine/engine.h"
 
 #define STALL_NS 3000000000ull
@@ -53,9 +54,8 @@ const char *process_name(pid_t pid, char name[STALL_NAME_SIZE])
 static char task_state(pid_t pid, const char *task)
 {
 	char text[128];
-	const char *name_end = strrchr(read_proc_file(pid, task, "stat", text, sizeof text), ')');
 
-	return name_end && name_end[1] ? name_end[2] : '\0';
+	return proc_stat_state(read_proc_file(pid, task, "stat", text, sizeof text));
 }
 
 char process_state(pid_t pid)

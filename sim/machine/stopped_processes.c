@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "sim/base/new_file.h"
+#include "sim/base/proc_stat.h"
 
 #define POLL_NS 20000
 #define POLLS_MAX 100000u /* two seconds */
@@ -31,15 +32,15 @@ static bool all_threads_are(uint32_t pid, bool stopped)
 	snprintf(path, sizeof path, "/proc/%u/task", pid);
 	threads = opendir(path);
 	while (threads && matches && (entry = readdir(threads))) {
-		const char *state;
+		char state;
 
 		if (entry->d_name[0] == '.')
 			continue;
 		read_task_file(pid, entry->d_name, "stat", text, sizeof text);
-		state = strrchr(text, ')');
-		if (!state || strchr("ZX", state[2]))
+		state = proc_stat_state(text);
+		if (!state || strchr("ZX", state))
 			continue;
-		matches = stopped ? state[2] == 'T' : state[2] == 'S';
+		matches = stopped ? state == 'T' : state == 'S';
 		/*
 		 * A barrier: this read returns only when the thread is off the CPU, and so has notified its parent.
 		 */

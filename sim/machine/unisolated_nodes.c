@@ -16,15 +16,13 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/base/proc_stat.h"
 #include "sim/base/text.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/node/overlay_tree.h"
 
 #define EXEC_WAIT_MS 2000u
 #define REREADS 3u /* few, because a process may have unmapped its environment */
-
-/* Fields of /proc/PID/stat, numbered as in proc(5). */
-enum { STAT_STATE = 3, STAT_VSIZE = 23, STAT_START_CODE = 26, STAT_ENV_START = 50, STAT_ENV_END = 51 };
 
 static char directory[512];
 static pid_t run_pid, cleanup_pid; /* run_pid: the process that starts the programs */
@@ -55,20 +53,20 @@ const char *unisolated_node_prefix(uint32_t node, char *buffer, size_t size)
 
 /* ---- finding a node's processes ---- */
 
+static unsigned long long stat_number(const char *text, enum proc_stat_field field)
+{
+	return strtoull(proc_stat_field(text, field), NULL, 10);
+}
+
 /* The size of a process's environment by /proc/PID/stat. False: execve() has not set it up yet. */
 static bool find_environment_size(pid_t pid, unsigned long long *size)
 {
-	unsigned long long fields[STAT_ENV_END + 1] = {0};
 	char path[64], text[1024];
-	const char *at;
 
 	snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
 	read_file_once(path, text, sizeof text);
-	at = strrchr(text, ')');
-	for (uint32_t i = STAT_STATE; at && i <= STAT_ENV_END && (at = strchr(at + 1, ' ')); i++)
-		fields[i] = strtoull(at + 1, NULL, 10);
-	*size = fields[STAT_ENV_END] - fields[STAT_ENV_START];
-	return !fields[STAT_VSIZE] || fields[STAT_START_CODE];
+	*size = stat_number(text, STAT_ENV_END) - stat_number(text, STAT_ENV_START);
+	return !stat_number(text, STAT_VSIZE) || stat_number(text, STAT_START_CODE);
 }
 
 enum search { FOUND, ABSENT, CUT_SHORT, IN_EXEC };
