@@ -200,7 +200,7 @@ mappings:
       tags:
         value: "[text] | text"
         label: list of words
-        description: Free-form tags. A tag that is the id of a `votesim lint` warning suppresses that warning.
+        description: Words for --tag. The id of a warning suppresses that warning.
         examples: [[partition]]
         default: none
       findings:
@@ -231,7 +231,7 @@ mappings:
       matrix:
         value: "{variable: [any] 1..4096} 1.."
         label: mapping
-        description: Runs the scenario once for each combination of these values. `${name}` is replaced by the value anywhere in the scenario.
+        description: Runs the scenario once for each combination of these values. `${name}` stands for the value.
         examples: [{nodes: [3, 4], two_node: [0, 1]}]
         manual: |
           Run the scenario several times, with different values: see
@@ -248,10 +248,10 @@ mappings:
           The
           .Fl -seed
           option overrides this key.
-        default: no seed, which gives the default order
+        default: the most common order
       choices:
         value: choices
-        description: Pins the order of events, choice by choice. Written by `votesim swarm` and `votesim explore`.
+        description: Pins the order of events, choice by choice.
         examples: [{order: {3: 1}}]
         manual: |
           Pin the order of events, choice by choice, see
@@ -359,7 +359,7 @@ mappings:
       groups:
         value: "{name: machineList}"
         label: mapping of names to lists of nodes
-        description: "Names for lists of nodes, such as sites. A group's name is accepted wherever a list of nodes is, inside such a list, and as a key of a mapping by node, where a node's own entry takes precedence."
+        description: "Names for lists of nodes, such as sites. They are accepted as lists, in lists and as keys, where a node's own entry takes precedence."
         examples: [{fra: [1, 2], ams: [3]}]
         default: none
       capacity:
@@ -381,7 +381,7 @@ mappings:
         default: 3.1.7
       nodelist:
         value: boolean
-        description: "false: corosync.conf has no nodelist, and quorum.expected_votes gives the number of votes. corosync 3 does not start with such a file, and the run reports that."
+        description: "false: corosync.conf has only quorum.expected_votes. corosync 3 refuses such a file."
         examples: [false]
         manual: |
           .Ql false :
@@ -737,17 +737,17 @@ mappings:
         default: 650ms
       consensus:
         value: millis
-        description: "The consensus timeout: the time from the loss of the token until the remaining nodes form a new ring."
+        description: "The time from the loss of the token to the new ring."
         examples: [1200ms]
         default: 1.2 times the effective token timeout
       join:
         value: millis
-        description: "The join timeout: the time from a start or a clean stop to the new ring."
+        description: "The time from a start or a clean stop to the new ring."
         examples: [50ms]
         default: 50ms
       merge:
         value: millis
-        description: "The merge timeout: the time from the healing of the network to a merged ring."
+        description: "The time from the healing of the network to a merged ring."
         examples: [200ms]
         default: 200ms
       token_retransmits_before_loss_const:
@@ -926,7 +926,7 @@ mappings:
         default: 0
       loss:
         value: ratio
-        description: The fraction of packets that are lost. Totem retransmits lost packets, but rings break at random, as in real clusters.
+        description: The fraction of packets that are lost. Loss breaks rings at random, as in real clusters.
         examples: [1%, 0.01]
         default: 0
 
@@ -1056,7 +1056,7 @@ mappings:
         examples: [node 3 is cut off]
       at:
         value: duration
-        description: Start at this virtual time, counted from the start of the run, whether or not the cluster has settled.
+        description: Start this long after the run started, whether or not the cluster has settled.
         examples: [10s]
         manual: |
           Start the step at this virtual time, counted from the start of the run, whether or not the cluster has settled.
@@ -1782,7 +1782,7 @@ mappings:
         default: no change
       on:
         value: nodes
-        description: The nodes that get the new file and read it. The command runs on the first one. With a `config_version`, the others keep their old file.
+        description: The nodes that read the new file. With a `config_version`, the others keep their old one.
         examples: [[1]]
         manual: |
           The nodes that read the new file.
@@ -1810,7 +1810,7 @@ mappings:
         default: no change
       refused:
         value: "'parse' | 'totem'"
-        description: "corosync rejects the new file: `parse` for a syntax error, `totem` for a timeout out of range. Running nodes keep their settings, and no node starts with this file. See votesim-scenario(5) for the side effects."
+        description: "corosync rejects the new file: `parse` for a syntax error, `totem` for a timeout out of range. Running nodes keep their settings, and no node starts with it."
         examples: [parse]
         manual: |
           corosync rejects this file, because of a syntax error
@@ -1835,12 +1835,12 @@ mappings:
         value: nodes
         read: node
         implied: true
-        description: "The node that the client runs on. With `all`, a list or a group, the step is repeated for one client on each node, in ascending order of ids, and `reply` applies to each."
+        description: "The client's node. With several, a client on each makes the call, in ascending order of ids, and `reply` applies to each."
         examples: [1, all]
-        default: every node on which an earlier step created this client
+        default: every node that has this client
       client:
         value: clientName
-        description: "The name of a connection to that node. The first use opens the connection. Later calls without arguments can be written with the name alone: `trackstop: app`."
+        description: "The name of a connection, which its first use opens. A later call without arguments needs only the name: `trackstop: app`."
         examples: [a]
         manual: |
           The name of the client, 1 to 64 bytes without @.
@@ -1967,7 +1967,7 @@ mappings:
         value: machine
         read: node
         required: true
-        description: The node that the program runs on, or `qnetd` (the quorum server).
+        description: The machine that the program runs on.
         examples: [1, qnetd]
       run:
         value: command
@@ -2010,7 +2010,7 @@ mappings:
         value: machine
         read: other
         required: true
-        description: The node that the command runs on, or `qnetd` (the quorum server).
+        description: The machine that the command runs on.
         examples: [1, qnetd]
       command:
         value: command
@@ -2282,13 +2282,13 @@ mappings:
       never_twice:
         value: "[text] | {name: 1..4096}"
         label: list of resources
-        description: "Resources that must never run on two nodes at once during the step. Clones may run, and promotable resources be promoted, on as many nodes as the CIB allows. A mapping such as `{service: 1}` sets the limit regardless of the CIB."
+        description: "Resources that must never run on two nodes at once during the step. Clones may run, and promotable resources be promoted, on as many nodes as the CIB allows. A mapping sets the limit instead."
         examples: [[service], {service: 1}]
         group: Real programs
       never_stale:
         value: "[text]"
         label: list of resources
-        description: Promotable resources that must be promoted only on a node with the newest data, throughout the step. The data of all other nodes counts, whether they are up or down.
+        description: Promotable resources that must be promoted only on a node with the newest data, counting nodes that are down.
         examples: [[database]]
         group: Real programs
         manual: |
@@ -2308,7 +2308,7 @@ mappings:
       always:
         value: always
         label: mapping
-        description: Conditions that must hold throughout the step, or throughout all steps of a `repeat`. A failure reports when the violation started and how long it lasted.
+        description: Conditions that must hold throughout the step, or all steps of a `repeat`.
         examples: [{quorate: {1: true}}]
         manual: |
           Conditions that must hold throughout the step, or throughout all steps of a
@@ -2411,7 +2411,7 @@ mappings:
     keys:
       of:
         value: nodeid
-        description: The node to ask about; this is an argument, not a field of the result.
+        description: The node to ask about; an argument, not a result.
         examples: [2]
         default: 0, the node itself
 
@@ -2668,7 +2668,7 @@ calls:
         default: "0"
       flags:
         value: trackFlags
-        description: CURRENT, CHANGES and CHANGES_ONLY, as a list or joined as in C; or a 32-bit number.
+        description: CURRENT, CHANGES and CHANGES_ONLY, alone or combined.
         examples: [[CURRENT, CHANGES], CS_TRACK_CURRENT | CS_TRACK_CHANGES, 2]
         default: CHANGES
 
