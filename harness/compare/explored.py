@@ -1,4 +1,4 @@
-"""The findings of `votesim explore` in common configurations, as a Markdown table (reports/results/explored.md).
+"""The findings of `votesim explore` in common configurations, as tab-separated values (reports/results/explored.tsv).
 
 usage: python3 -m harness.compare.explored [--interleavings] [VOTESIM]
 
@@ -85,10 +85,9 @@ def row(program: str, name: str, nodes, quorum: str, depth: int) -> str:
     output, stats = explore(program, nodes, quorum, depth)
     found = findings(output)
     worst = next((one for one in found if one[1].startswith(TWO_QUORATE)), found[0] if found else None)
-    told = "none" if not worst else f"{worst[0]}: {worst[2]} → {worst[3]}".replace("|", "\\|")
+    told = "none" if not worst else f"{worst[0]}: {worst[2]} → {worst[3]}"
     events = "any" if stats["exhausted"] else stats["depth"]
-    return (f"| {name} | {events} | {stats['transitions']:,} | {stats['states']:,} | {stats['cpu_seconds']:.2f} s "
-            f"| {told} |")
+    return f"{name}\t{events}\t{stats['transitions']}\t{stats['states']}\t{stats['cpu_seconds']:.2f}\t{told}"
 
 
 def size(nodes) -> int:
@@ -112,11 +111,10 @@ def row_interleaved(program: str, name: str, nodes, quorum: str) -> str:
         for path in re.findall(r"votesim run (\S+)", output):
             if not shows_it(program, path, re.search(r"found-\d+-(.*)\.yaml", path).group(1)):
                 raise RuntimeError(f"{name}: {path} does not reproduce the finding")
-    told = "; and ".join(f"{kind}: {way} → {outcome}" for kind, _, way, outcome in new).replace("|", "\\|") or "none"
+    told = "; and ".join(f"{kind}: {way} → {outcome}" for kind, _, way, outcome in new) or "none"
     complete = "all" if stats["departures"] < 0 else f"all with up to {stats['departures']}"
     events = "any" if stats["exhausted"] else stats["depth"]
-    return (f"| {name} | {events} | {complete} | {stats['runs']:,} | {stats['states']:,} | "
-            f"{stats['cpu_seconds']:.1f} s | {told} |")
+    return f"{name}\t{events}\t{complete}\t{stats['runs']}\t{stats['states']}\t{stats['cpu_seconds']:.1f}\t{told}"
 
 
 def main() -> None:
@@ -125,13 +123,11 @@ def main() -> None:
     programs = [argument for argument in sys.argv[1:] if argument != "--interleavings"]
     program = programs[0] if programs else "./votesim"
     if interleavings:
-        print("| configuration | depth | deviations from the default order | runs | states | time | additional findings |")
-        print("| --- | --- | --- | --- | --- | --- | --- |")
+        print("configuration\tdepth\tdeviations from the default order\truns\tstates\tseconds\tadditional findings")
         for name, nodes, quorum, _ in CONFIGURATIONS:
             print(row_interleaved(program, name, nodes, quorum), flush=True)
         return
-    print("| configuration | depth | faults tried | states | time | shortest counterexample |")
-    print("| --- | --- | --- | --- | --- | --- |")
+    print("configuration\tdepth\tfaults tried\tstates\tseconds\tshortest counterexample")
     for configuration in CONFIGURATIONS:
         print(row(program, *configuration), flush=True)
 

@@ -44,7 +44,7 @@ SWARM_SEEDS = ["1", "2", "3"]
 SWARM_RUNS = "20000"
 BENCH_PARTS = ["changes", "queue", "start_up", "library", "random_runs", "engine"]
 NAMES_SHOWN = 3  # documents named per shared difference
-TIME = re.compile(r"\| [\d.]+ s \|")
+TIME = re.compile(r"\t\d+\.\d+(?=\t)")
 
 
 class RevisionError(Exception):
@@ -115,7 +115,7 @@ def findings(tree: str, base: str) -> list[str]:
 
 def explored(tree: str, base: str) -> list[str]:
     """The table of harness/compare/explored.py, without the times, which vary."""
-    return [TIME.sub("|", line) for line in run([sys.executable, "-m", "harness.compare.explored", f"{tree}/votesim"], ROOT).stdout.splitlines()]
+    return [TIME.sub("", line) for line in run([sys.executable, "-m", "harness.compare.explored", f"{tree}/votesim"], ROOT).stdout.splitlines()]
 
 
 def recordings(tree: str, _: str) -> list[str]:

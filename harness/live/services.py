@@ -10,6 +10,8 @@ Races make outcomes vary. votesim runs N seeds (3), and up to 12 if none matches
 with any outcome counts, and the report lists them all. -j is the number of real clusters in parallel (16). --keep saves the daemons' logs and
 the results in DIR, and reuses the results that are already there. The daemons run in private namespaces and exit with this program. Needs root.
 
+-o PAGE.md writes the summary to that file, and the outcomes of each step to PAGE-steps.tsv. Without it, both are printed.
+
 Exit status: 0; 1 if a step differs or a scenario could not be run; 2 if a scenario is invalid or the daemons cannot run on this host.
 """
 
@@ -19,6 +21,7 @@ import json
 import os
 import subprocess
 import sys
+from pathlib import Path
 from typing import Any
 
 from ..support import ROOT, make
@@ -26,7 +29,7 @@ from . import cleanup, processes
 from .pacemakers import NodeSetup, Pacemakers, why_unavailable
 from .pool import Pool
 from .services_read import Binaries, InputError, Case, read_all, full_name
-from .services_report import Result, render_report, evaluate
+from .services_report import Result, evaluate, render_report, render_steps
 
 MODULE = "harness.live.services"
 SEEDS, SEEDS_MAX = 3, 12
@@ -183,12 +186,12 @@ def main() -> int:
         return 2
     finally:
         processes.remove_folder(directory)
-    text = render_report(results, versions())
     if options.output:
-        with open(options.output, "w", encoding="utf-8") as file:
-            file.write(text)
+        steps = Path(options.output.removesuffix(".md") + "-steps.tsv")
+        steps.write_text(render_steps(results), encoding="utf-8")
+        Path(options.output).write_text(render_report(results, versions(), steps.name), encoding="utf-8")
     else:
-        print(text, end="")
+        print(render_report(results, versions()), render_steps(results), sep="\n", end="")
     return 1 if failed or any(result.differing_rows() for result in results) else 0
 
 

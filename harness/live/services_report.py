@@ -1,13 +1,14 @@
-"""Evaluates resource traces of votesim and of real daemons, and renders their comparison as Markdown."""
+"""Evaluates resource traces of votesim and of real daemons, and renders their comparison:
+a summary in Markdown, and the steps as tab-separated values.
+"""
 
-import re
 import time
 from typing import Any, NamedTuple
 
 from harness.conform import cibs
 from .services_read import Case
 
-OR = "<br>*or*<br>"
+OR = " OR "
 Step = dict[str, Any]
 ORDINALS = ("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth", "eleventh", "twelfth")
 
@@ -126,7 +127,7 @@ def _describe_command(command: list[str]) -> str:
     if command[:2] == ["votesim-agent", "forget"]:
         return "fencing devices respond again"
     words = command[2] if command[:2] == ["/bin/sh", "-c"] else " ".join(command)
-    return f"`{words}`".replace("|", "\\|")  # a bar would end the cell
+    return f"`{' '.join(words.split())}`"  # a tab or a newline would end the cell
 
 
 def _describe_nodes(step: Step, names: dict[int, str]) -> str:
@@ -180,14 +181,14 @@ def titles(case: Case) -> list[str]:
 
 
 def _describe_row(row: Row) -> str:
-    """For example: db on alfa*, bravo<br>ip on alfa"""
+    """For example: db on alfa*, bravo; ip on alfa"""
     together: dict[str, list[str]] = {}
     for resource, (nodes, promoted) in sorted(row.places.items()):
-        together.setdefault(", ".join(node + "\\*" * (node in promoted) for node in sorted(nodes)), []).append(resource)
+        together.setdefault(", ".join(node + "*" * (node in promoted) for node in sorted(nodes)), []).append(resource)
     lines = [f"{', '.join(resources)} on {nodes}" for nodes, resources in together.items()] or ["nothing runs"]
-    lines += [f"**multiple-active**: {', '.join(sorted(row.twice))}"] if row.twice else []
-    lines += [f"**fenced**: {', '.join(row.fenced)}"] if row.fenced else []
-    return "<br>".join(lines)
+    lines += [f"multiple-active: {', '.join(sorted(row.twice))}"] if row.twice else []
+    lines += [f"fenced: {', '.join(row.fenced)}"] if row.fenced else []
+    return "; ".join(lines)
 
 
 def _outcomes(runs: list[Run], number: int) -> list[str]:
@@ -204,23 +205,22 @@ def _cells(result: Result, number: int) -> str:
     simulated, cells = _outcomes(result.votesim, number), []
     for real in _outcomes(result.daemons, number):
         same = "the same" + (f" as the {ORDINALS[simulated.index(real)]}" if real in simulated and len(simulated) > 1 else "")
-        cells.append(same if real in simulated else f"*different*:<br>{real}")
-    return " | ".join([OR.join(simulated), OR.join(cells), _downtime(result.votesim, number), _downtime(result.daemons, number)])
+        cells.append(same if real in simulated else f"different: {real}")
+    return "\t".join([OR.join(simulated), OR.join(cells), _downtime(result.votesim, number), _downtime(result.daemons, number)])
 
 
-def _section(result: Result) -> list[str]:
-    lines = ["", f"## {result.case.name}", "", *([result.case.credit, ""] if result.case.credit else []),
-             "| step | votesim | real daemons | downtime: votesim | real |", "|---|---|---|---|---|"]
-    lines += [f"| {title} | {_cells(result, number)} |" for number, title in enumerate(titles(result.case))]
-    return lines + [f"\nProblem in the real run: {complaint}" for complaint in result.complaints]
+def render_steps(results: list[Result]) -> str:
+    """The outcomes of each step, as tab-separated values."""
+    lines = ["scenario\tstep\tvotesim\treal daemons\tdowntime: votesim\tdowntime: real"]
+    lines += [f"{result.case.name}\t{title}\t{_cells(result, number)}" for result in results for number, title in enumerate(titles(result.case))]
+    return "\n".join(lines) + "\n"
 
 
-def render_report(results: list[Result], versions: str) -> str:
-    """The report in Markdown. `versions` names the daemons' versions."""
+def render_report(results: list[Result], versions: str, steps_file: str = "") -> str:
+    """The summary in Markdown. `versions` names the daemons' versions, and `steps_file` the file with render_steps()."""
     steps, differing = sum(len(titles(result.case)) for result in results), sum(len(result.differing_rows()) for result in results)
     sometimes = sum(len(result.sometimes_differing_rows()) for result in results)
     partly = f" ({sometimes} of them in only one of two real runs)" if sometimes else ""
-    public = ["Public configurations were retyped with neutral names; each section names its source.", ""]
     lines = ["# Resources and fencing on real Pacemaker clusters", "",
              f"Measured results of {time.strftime('%Y-%m-%d')}. To reproduce them: `python3 -m harness.live.services SCENARIO... -o PAGE` (needs root).", "",
              f"Each scenario ran in votesim and on real daemons ({versions}), with the same CIB. "
@@ -231,16 +231,18 @@ def render_report(results: list[Result], versions: str) -> str:
              "- Races make outcomes vary, on real clusters and in votesim. votesim therefore runs a scenario with several seeds, at most twelve, until it "
              "matches the real run. If no seed matches, the real run is repeated once. All outcomes are listed, and a match with any of them counts.",
              "- *Downtime* is the longest time for which a resource was not running, or not promoted, on any node before it recovered. It is not compared.", "",
-             *(public if any(result.case.credit for result in results) else []),
              "| scenario | steps | same outcome | runs: votesim | real | multiple-active: votesim | real | nodes fenced: votesim | real |",
              "|---|---|---|---|---|---|---|---|---|"]
     for result in results:
         steps, name = len(titles(result.case)), result.case.name
         cells = [cell(runs) for cell in (_runs, _twice, _fenced) for runs in (result.votesim, result.daemons)]
-        anchor = re.sub(r"[^a-z0-9 -]", "", name.lower()).replace(" ", "-")
-        lines.append(f"| [{name}](#{anchor}) | {steps} | {steps - len(result.differing_rows())} | {' | '.join(cells)} |")
+        lines.append(f"| {name} | {steps} | {steps - len(result.differing_rows())} | {' | '.join(cells)} |")
+    if steps_file:
+        lines += ["", f"[{steps_file}]({steps_file}) has the outcomes and the downtime of each step."]
     for result in results:
-        lines += _section(result)
+        lines += [f"\nProblem in the real run of {result.case.name}: {complaint}" for complaint in result.complaints]
+    if sources := [f"- {result.case.name}: {result.case.credit}" for result in results if result.case.credit]:
+        lines += ["", "## Sources", "", "Public configurations were retyped with neutral names.", "", *sources]
     return "\n".join(lines) + "\n"
 
 

@@ -10,7 +10,7 @@ After a change to the checker, the scenarios or the fuzzers, use --again survivo
 --again all to start over.
 
 harness/mutants/survivors.txt gives the reason why each survivor is not killed. The exit status is 1 if a survivor is
-missing from that file, or a listed mutant is killed. --write writes reports/results/mutants.md.
+missing from that file, or a listed mutant is killed. --write writes mutants.md and mutants-survivors.tsv in reports/results.
 """
 
 import argparse
@@ -28,7 +28,7 @@ def main() -> int:
     parser.add_argument("-k", "--only", default="", help="test only mutants whose name contains this text")
     parser.add_argument("--rules", action="store_true", help="keep testing a mutant until a rule kills it")
     parser.add_argument("--again", choices=["survivors", "all"], help="discard the stored outcomes of these mutants")
-    parser.add_argument("--write", action="store_true", help="write reports/results/mutants.md")
+    parser.add_argument("--write", action="store_true", help="write mutants.md and mutants-survivors.tsv in reports/results")
     options = parser.parse_args()
     walks = points.walk()
     mutants = [mutant for walk in walks for mutant in walk.mutants]

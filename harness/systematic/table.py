@@ -18,6 +18,7 @@ from . import points, results
 
 REASONS = os.path.join(ROOT, "harness", "mutants", "survivors.txt")
 TABLE = os.path.join(ROOT, "reports", "results", "mutants.md")
+SURVIVORS = os.path.join(ROOT, "reports", "results", "mutants-survivors.tsv")
 VERDICTS = ("equivalent", "unobservable", "gap")
 SAME = ("equivalent", "The compiler generates identical code (gcc -O2).")
 INTRODUCTION = """\
@@ -157,20 +158,18 @@ def _rules(mutants: list[points.Mutant], store: results.Store) -> list[str]:
     return text
 
 
-def _living(mutants: list[points.Mutant], store: results.Store, why: dict) -> list[str]:
-    text = ["## Surviving mutants", ""]
+def survivors(mutants: list[points.Mutant], store: results.Store, why: dict) -> str:
+    """The tested mutants that survive, as tab-separated values, grouped by verdict and reason."""
+    rows = [["verdict", "file", "line", "function", "change", "killed by a C test", "reason"]]
     groups: dict[tuple[str, str], list] = {}
     for mutant in mutants:
-        said = verdict(mutant, store, why)
-        if said[0] != "killed":
-            groups.setdefault(said, []).append(mutant)
+        if mutant.name in store.found:
+            groups.setdefault(verdict(mutant, store, why), []).append(mutant)
     for kind in (*reversed(VERDICTS), "open"):
         for (word, reason), group in groups.items():
             if word == kind:
-                text += [f"**{word}**: {reason}", ""]
-                text += [f"- {m.file}:{m.line} `{m.function}`: {m.change}" + (" (a C test kills it)" if store.tests_kill(m) else "") for m in group]
-                text.append("")
-    return text
+                rows += [[word, m.file, str(m.line), m.function, m.change, "yes" if store.tests_kill(m) else "no", reason] for m in group]
+    return "".join("\t".join(" ".join(cell.split()) for cell in row) + "\n" for row in rows)
 
 
 def markdown(mutants: list[points.Mutant], store: results.Store, why: dict) -> str:
@@ -182,10 +181,13 @@ def markdown(mutants: list[points.Mutant], store: results.Store, why: dict) -> s
     text += ["## By file", "", *_by("file", _group(known, lambda mutant: mutant.file), store, why)]
     text += ["## By operator", "", *_by("operator", _group(known, lambda mutant: mutant.operator), store, why)]
     text += ["## By the first test stage that kills the mutant", "", *_grid(["stage: cause", "mutants"], [list(pair) for pair in first.most_common()])]
-    return "\n".join([*text, *_rules(known, store), *_living(known, store, why)]).rstrip() + "\n"
+    listing = "[mutants-survivors.tsv](mutants-survivors.tsv) lists each surviving mutant with its verdict and the reason."
+    return "\n".join([*text, *_rules(known, store), "## Surviving mutants", "", listing]) + "\n"
 
 
 def write(mutants: list[points.Mutant], store: results.Store, why: dict) -> None:
-    """Write the page to reports/results/mutants.md."""
+    """Write the page to reports/results/mutants.md, and the survivors beside it."""
     with open(TABLE, "w", encoding="utf-8") as file:
         file.write(markdown(mutants, store, why))
+    with open(SURVIVORS, "w", encoding="utf-8") as file:
+        file.write(survivors(mutants, store, why))

@@ -2,7 +2,7 @@
 
 from harness.live.pacemakers import NodeSetup
 from harness.live.services_read import Case
-from harness.live.services_report import Result, evaluate, render_report, titles
+from harness.live.services_report import Result, evaluate, render_report, render_steps, titles
 from harness.live.stub_agents import IDLE, PRIMARY, SECONDARY, ReplicatedData
 
 NAMES = {1: "alfa", 2: "bravo"}
@@ -49,18 +49,20 @@ def test_a_difference_is_reported():
     case = Case("split", {"steps": STEPS}, NodeSetup(NAMES, "", ""))
     assert Result(case, [real], [once], []).differing_rows() == [1, 2]
     assert Result(case, [real], [once, real], []).differing_rows() == Result(case, [real, once], [once], []).differing_rows() == []
-    text = render_report([Result(case, [real], [once], [])], "corosync 3")
-    assert "| the network splits: alfa / bravo (8 s) | db on alfa | *different*:<br>db on alfa, bravo<br>**multiple-active**: db |" in text
-    assert "**1 of 3 steps had the same outcome**.\n" in text and "| start all nodes | db on alfa | the same |" in text
+    text = render_report([Result(case, [real], [once], [])], "corosync 3", "page-steps.tsv")
+    steps = render_steps([Result(case, [real], [once], [])])
+    assert "split\tthe network splits: alfa / bravo (8 s)\tdb on alfa\tdifferent: db on alfa, bravo; multiple-active: db\t" in steps
+    assert "**1 of 3 steps had the same outcome**.\n" in text and "split\tstart all nodes\tdb on alfa\tthe same\t" in steps
+    assert "](page-steps.tsv)" in text
     assert "**3 of 3 steps had the same outcome** (2 of them in only one of two real runs)." \
         in render_report([Result(case, [real, once], [once], [])], "corosync 3")
-    assert "the same as the second" in render_report([Result(case, [real], [once, real], [])], "corosync 3")
+    assert "the same as the second" in render_steps([Result(case, [real], [once, real], [])])
 
 
 def test_a_command_stays_in_its_cell():
-    case = Case("look", {"steps": [{"verb": "run", "settle": True, "program": 0}], "programs": [{"run": ["/bin/sh", "-c", "crm_mon -1 | grep db"]}]},
+    case = Case("look", {"steps": [{"verb": "run", "settle": True, "program": 0}], "programs": [{"run": ["/bin/sh", "-c", "crm_mon -1 |\n\tgrep db"]}]},
                 NodeSetup(NAMES, "", ""))
-    assert titles(case) == ["`crm_mon -1 \\| grep db`"]
+    assert titles(case) == ["`crm_mon -1 | grep db`"]
 
 
 def test_a_node_that_missed_writes_has_older_data():
