@@ -23,21 +23,21 @@ SECTIONS = [
     ("quorum", "quorum", "The corosync.conf section, with the keys and defaults of votequorum(5)."),
     ("device", "device", "`quorum.device` of corosync.conf."),
     ("net", "net", "`quorum.device.net` of corosync.conf."),
-    ("heuristics", "heuristics", "`quorum.device.heuristics` of corosync.conf, with any number of `exec_NAME` commands."),
+    ("heuristics", "heuristics", "`quorum.device.heuristics` of corosync.conf."),
     ("Heuristics result", "outcome", "For the `heuristics` step."),
     ("totem", "totem", "The corosync.conf section."),
     ("Real program", "program", "Under `programs`, by name."),
     ("pacemaker", "pacemaker", ""),
     ("network", "network", ""),
-    ("workload", "workload", "The [built-in workload](workload.md) of real daemons."),
-    ("choices", "choices", "Written by `votesim swarm` and `votesim explore` to reproduce one order of events. Each key maps the number of a choice, counted from 0, or `all` to its outcome."),
+    ("workload", "workload", "[workload.md](workload.md) describes this mapping."),
+    ("choices", "choices", "Written by `votesim swarm` and `votesim explore` to reproduce one order of events. Each key maps the number of a choice, counted from 0, or `all` to its outcome; see votesim-scenario(5)."),
 ]
 
 COMMON = ("node", "client", "dispatch", "callbacks", "slow", "in_callback", "library", "model")
 # The groups of verbs that are library functions.
 CALLS = ("Connections", "Queries and votes", "Tracking", "Quorum device calls")
-# Mappings that tools write, or that test votesim itself: their keys are only named.
-NAMED_ONLY = ("choices", "ipc", "inject")
+# Mappings that tools write, that test votesim itself, or that have a page of their own: their keys are only named.
+NAMED_ONLY = ("choices", "ipc", "inject", "workload")
 # Keys of totem that are only named, since they mean what corosync.conf(5) says. That of the hash has a default of its own.
 PASSED_ON = re.compile(r"Real daemons (with knet )?only\. (?!.*`corosync_conf`)")
 
@@ -141,7 +141,7 @@ class Reference:
         described = mapping["properties"][key]
         required = mapping.get("required", []) + [rule["oneOf"][0]["required"][0] for rule in mapping.get("allOf", []) if "oneOf" in rule]
         kind = self.kind(described)
-        words = re.sub(r" Default: (false|no change)\.", "", described["description"], flags=re.I)
+        words = re.sub(r" Default: (false|no change|no Pacemaker|it runs on every backend)\.", "", described["description"], flags=re.I)
         nested = [example for example in described.get("examples", []) if isinstance(example, dict)]
         if nested and not re.fullmatch(r"\[[^]]*\]\(#[^)]*\)|`\{.*", kind):  # otherwise the value shows the form, or links to it
             words += f" `{key}: {flow(nested[0])}`"
@@ -164,7 +164,7 @@ class Reference:
     def section(self, name: str) -> list[str]:
         keys = self.keys(name)
         if name in NAMED_ONLY:
-            return [f"votesim-scenario(5) describes {listed(keys)}.", ""]
+            return [f"The keys are {listed(keys)}.", ""]
         passed_on = [key for key in keys if name == "totem" and PASSED_ON.match(keys[key]["description"])]
         inherited = [key for key in keys if name == "reply" and keys[key] == self.keys("info").get(key)]
         lines = self.table(name, [key for key in keys if key not in passed_on + inherited])

@@ -307,7 +307,7 @@ mappings:
       programs:
         value: "{name: program}"
         label: mapping of names to programs
-        description: Real programs, by name. votesim starts them only with --programs.
+        description: Real programs, which start only with --programs.
         examples: [{agent: {node: 3, run: ["./agent", "--verbose"]}}]
         manual: |
           Real programs that steps start on the nodes, see
@@ -315,7 +315,7 @@ mappings:
         default: none
       pacemaker:
         value: pacemaker
-        description: Runs Pacemaker on every node. votesim starts it only with --programs.
+        description: Pacemaker on every node, which starts only with --programs.
         examples: [{cib: cib.xml, fencing: votesim}]
         manual: |
           Run Pacemaker on every node, see
@@ -447,7 +447,7 @@ mappings:
       quirks:
         value: "{quirk: boolean}"
         label: mapping of names to bool
-        description: Enables or disables individual differences between corosync and its manual. votesim-scenario(5) lists them.
+        description: Turns single deviations of corosync from its manual on or off; see votesim-scenario(5).
         examples: [{record-order: false}]
         manual: |
           Quirks are differences between corosync and its manual.
@@ -460,7 +460,7 @@ mappings:
       profile:
         value: "'daemon' | 'documented'"
         read: text
-        description: "`daemon`: behave like corosync 3.1.7, with all quirks enabled. `documented`: behave as its manual describes, with all quirks disabled."
+        description: "`daemon` enables all quirks, as in corosync 3.1.7. `documented` disables them."
         examples: [documented]
         default: daemon
 
@@ -635,7 +635,7 @@ mappings:
     keys:
       host:
         value: text
-        description: The address of the quorum server. Optional, and has no effect on the simulation.
+        description: The address of the quorum server. It has no effect on the simulation.
         examples: [qnetd]
         manual: |
           These are validated, but have no effect on the simulation.
@@ -752,7 +752,7 @@ mappings:
         default: 200ms
       token_retransmits_before_loss_const:
         value: number
-        description: How many times the token is retransmitted before it counts as lost. The token timeout is divided accordingly.
+        description: How many times the token is retransmitted within the token timeout.
         examples: [10]
         default: 4
       token_retransmit:
@@ -1835,7 +1835,7 @@ mappings:
         value: nodes
         read: node
         implied: true
-        description: "The client's node. With several, a client on each makes the call, in ascending order of ids, and `reply` applies to each."
+        description: "The client's node. With `all`, a list or a group, a client on each makes the call, in ascending order of ids, and `reply` applies to each."
         examples: [1, all]
         default: every node that has this client
       client:
@@ -1967,7 +1967,7 @@ mappings:
         value: machine
         read: node
         required: true
-        description: The machine that the program runs on.
+        description: The node that the program runs on, or `qnetd`.
         examples: [1, qnetd]
       run:
         value: command
@@ -2010,7 +2010,7 @@ mappings:
         value: machine
         read: other
         required: true
-        description: The machine that the command runs on.
+        description: The node that the command runs on, or `qnetd`.
         examples: [1, qnetd]
       command:
         value: command
@@ -2282,7 +2282,7 @@ mappings:
       never_twice:
         value: "[text] | {name: 1..4096}"
         label: list of resources
-        description: "Resources that must never run on two nodes at once during the step. Clones may run, and promotable resources be promoted, on as many nodes as the CIB allows. A mapping sets the limit instead."
+        description: "Resources that must never run on two nodes at once during the step. Clones may run, and promotable resources be promoted, on as many nodes as the CIB allows. A mapping such as `{service: 1}` sets the limit instead."
         examples: [[service], {service: 1}]
         group: Real programs
       never_stale:
@@ -2668,7 +2668,7 @@ calls:
         default: "0"
       flags:
         value: trackFlags
-        description: CURRENT, CHANGES and CHANGES_ONLY, alone or combined.
+        description: CURRENT, CHANGES and CHANGES_ONLY, as a list or joined as in C; or a 32-bit number.
         examples: [[CURRENT, CHANGES], CS_TRACK_CURRENT | CS_TRACK_CHANGES, 2]
         default: CHANGES
 
