@@ -1,14 +1,11 @@
 /* Converts the output of `crm configure show` to XML with crmsh, which works on a file and needs no cluster. */
-#include <errno.h>
-#include <fcntl.h>
 #include <ftw.h>
-#include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/subprocess.h"
 #include "sim/base/text.h"
 #include "sim/base/text_file.h"
 #include "sim/cib/cib.h"
@@ -109,30 +106,20 @@ static bool write_text(const char *path, const char *text)
 }
 
 /* Its messages are discarded: they may quote passwords. Returns NULL, or why it failed. */
-static const char *run_crm(char *home, char *temporary, char *cib_file, char *input)
+static const char *run_crm(const char *home, const char *temporary, const char *cib_file, const char *input)
 {
-	char path[] = "PATH=/usr/sbin:/usr/bin:/sbin:/bin", locale[] = "LC_ALL=C.UTF-8";
-	char *const environment[] = {path, locale, home, temporary, cib_file, NULL};
-	const char *arguments[] = {"crm", "--force", "configure", "load", "replace", input, NULL};
-	char *const *argv = (char *const *)(uintptr_t)arguments;
-	posix_spawn_file_actions_t files;
-	int error, status;
+	const char *const environment[] = {
+		"PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8", home, temporary, cib_file, NULL};
+	const char *const arguments[] = {"crm", "--force", "configure", "load", "replace", input, NULL};
+	const struct subprocess crm = {.arguments = arguments,
+				       .environment = environment,
+				       .streams = {SUBPROCESS_DEV_NULL, SUBPROCESS_DEV_NULL, SUBPROCESS_DEV_NULL},
+				       .may_be_in_sbin = true};
 	pid_t child;
 
-	if (posix_spawn_file_actions_init(&files) != 0)
-		memory_out();
-	for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++)
-		if (posix_spawn_file_actions_addopen(&files, fd, "/dev/null", O_RDWR, 0) != 0)
-			memory_out();
-	error = posix_spawnp(&child, "crm", &files, NULL, argv, environment);
-	if (error != 0) /* an ordinary user's PATH may lack /usr/sbin */
-		error = posix_spawn(&child, "/usr/sbin/crm", &files, NULL, argv, environment);
-	(void)posix_spawn_file_actions_destroy(&files);
-	if (error != 0)
+	if (subprocess_start(&crm, &child) != 0)
 		return "crm is not installed to convert it (apt-get install crmsh)";
-	while (waitpid(child, &status, 0) < 0)
-		ALWAYS(errno == EINTR);
-	return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? NULL : "crm on this host cannot convert it";
+	return subprocess_wait(child) == 0 ? NULL : "crm on this host cannot convert it";
 }
 
 static int remove_entry(const char *path, const struct stat *info, int kind, struct FTW *position)

@@ -3,7 +3,6 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -13,6 +12,7 @@
 
 #include "sim/cib/pacemaker_install.h"
 #include "sim/base/ensure.h"
+#include "sim/base/subprocess.h"
 
 #define OUTPUT_MAX 65536u
 #define CPU_MAX_S 10 /* processor time, so that the host's load does not matter */
@@ -56,26 +56,14 @@ static bool spawn_tool(struct verify_run *run, const char *const tool[], pid_t *
 	const char *environment[3 + PACEMAKER_ENV_MAX + 1] = {"LC_ALL=C", "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
 							      "CIB_file=/proc/self/fd/0"};
 	const char *argv[PACEMAKER_ARGV_MAX];
-	char *const *arguments = (char *const *)(uintptr_t)argv, *const * variables;
-	char path[64];
-	posix_spawn_file_actions_t files;
-	int error;
+	const struct subprocess process = {.arguments = argv,
+					   .environment = environment,
+					   .streams = {run->input_fd, run->output_fd, run->output_fd},
+					   .may_be_in_sbin = true};
 
-	if (posix_spawn_file_actions_init(&files) != 0 ||
-	    posix_spawn_file_actions_adddup2(&files, run->input_fd, STDIN_FILENO) != 0 ||
-	    posix_spawn_file_actions_adddup2(&files, run->output_fd, STDOUT_FILENO) != 0 ||
-	    posix_spawn_file_actions_adddup2(&files, run->output_fd, STDERR_FILENO) != 0)
-		memory_out();
 	pacemaker_tool_argv(tool, argv);
 	pacemaker_tool_env(environment + 3);
-	variables = (char *const *)(uintptr_t)environment;
-	error = posix_spawnp(child, arguments[0], &files, NULL, arguments, variables);
-	if (error != 0) { /* an ordinary user's PATH may lack /usr/sbin */
-		(void)snprintf(path, sizeof path, "/usr/sbin/%s", arguments[0]);
-		error = posix_spawn(child, path, &files, NULL, arguments, variables);
-	}
-	(void)posix_spawn_file_actions_destroy(&files);
-	return error == 0;
+	return subprocess_start(&process, child) == 0;
 }
 
 /*
@@ -85,14 +73,10 @@ static bool spawn_tool(struct verify_run *run, const char *const tool[], pid_t *
 static bool cibadmin_accepts(struct verify_run *run)
 {
 	static const char *const arguments[] = {"cibadmin", "--query", NULL};
-	int status;
 	pid_t child;
 
-	if (lseek(run->input_fd, 0, SEEK_SET) != 0 || !spawn_tool(run, arguments, &child))
-		return false;
-	while (waitpid(child, &status, 0) < 0)
-		ALWAYS(errno == EINTR);
-	return WIFEXITED(status) && WEXITSTATUS(status) == 0;
+	return lseek(run->input_fd, 0, SEEK_SET) == 0 && spawn_tool(run, arguments, &child) &&
+	       subprocess_wait(child) == 0;
 }
 
 /* Some constraints take the scheduler exponential time. At the limit, the kernel kills the process. */

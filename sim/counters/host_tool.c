@@ -1,15 +1,12 @@
 #include "sim/counters/host_tool.h"
 
 #include <ctype.h>
-#include <errno.h>
-#include <fcntl.h>
-#include <spawn.h>
 #include <stdlib.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/subprocess.h"
 #include "sim/base/text.h"
 #include "sim/base/program_lookup.h"
 #include "sim/machine/tsc_matching.h"
@@ -56,20 +53,15 @@ static char *read_and_close(int fd)
 /* The output goes to files in memory: runs that other threads fork meanwhile would keep a pipe open. */
 char *host_tool_run(const char *const *arguments, char *why, size_t why_size)
 {
-	int out = memfd_create("output", MFD_CLOEXEC), err = memfd_create("errors", MFD_CLOEXEC), status = -1, error;
-	posix_spawn_file_actions_t actions;
+	int out = memfd_create("output", MFD_CLOEXEC), err = memfd_create("errors", MFD_CLOEXEC), status, error;
+	const struct subprocess tool = {.arguments = arguments, .streams = {SUBPROCESS_DEV_NULL, out, err}};
 	char *output, *errors;
 	pid_t pid;
 
-	ALWAYS_GETS(out >= 0 && err >= 0 && posix_spawn_file_actions_init(&actions) == 0);
-	posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-	posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
-	posix_spawn_file_actions_adddup2(&actions, err, STDERR_FILENO);
+	ALWAYS_GETS(out >= 0 && err >= 0);
 	tsc_stop_matching();
-	error = posix_spawn(&pid, arguments[0], &actions, NULL, (char *const *)(uintptr_t)arguments, environ);
-	posix_spawn_file_actions_destroy(&actions);
-	while (!error && waitpid(pid, &status, 0) < 0 && errno == EINTR)
-		;
+	error = subprocess_start(&tool, &pid);
+	status = error ? -1 : subprocess_wait(pid);
 	output = read_and_close(out);
 	errors = read_and_close(err);
 	if (status != 0) {

@@ -2,15 +2,14 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/subprocess.h"
 #include "sim/base/text_file.h"
 #include "sim/base/utf16.h"
 #include "sim/record/journal_json.h"
@@ -178,23 +177,18 @@ static const char *read_blocks(int fd, char *block, const struct log_file_reader
 static const char *read_unpacked(int fd, const struct compression *compression, char *block,
 				 const struct log_file_reader *reader)
 {
-	char *const arguments[] = {(char *)(uintptr_t)compression->program, (char[]){"-dc"}, NULL};
-	posix_spawn_file_actions_t actions;
-	int ends[2], status = 1, error;
+	const char *const arguments[] = {compression->program, "-dc", NULL};
+	int ends[2], status, error;
 	const char *why;
 	pid_t child;
 
-	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0 && posix_spawn_file_actions_init(&actions) == 0);
-	ALWAYS_GETS(posix_spawn_file_actions_adddup2(&actions, fd, 0) == 0 &&
-		    posix_spawn_file_actions_adddup2(&actions, ends[1], 1) == 0 &&
-		    posix_spawn_file_actions_addopen(&actions, 2, "/dev/null", O_WRONLY, 0) == 0);
-	error = posix_spawnp(&child, compression->program, &actions, NULL, arguments, environ);
-	posix_spawn_file_actions_destroy(&actions);
+	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
+	error = subprocess_start(
+		&(struct subprocess){.arguments = arguments, .streams = {fd, ends[1], SUBPROCESS_DEV_NULL}}, &child);
 	close(ends[1]);
 	why = error ? compression->advice : read_blocks(ends[0], block, reader);
 	close(ends[0]);
-	while (!error && waitpid(child, &status, 0) < 0 && errno == EINTR)
-		;
+	status = error ? -1 : subprocess_wait(child);
 	return why || status == 0 ? why : "is compressed, and damaged or incomplete";
 }
 

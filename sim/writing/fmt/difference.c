@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +12,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/subprocess.h"
 
 static int in_memory(const char *bytes, size_t size)
 {
@@ -52,18 +52,15 @@ static void put_lines(int from)
 }
 
 /* diff as a child that writes into a pipe, whose end to read from is `from`. */
-static int begin_diff(char *const *arguments, pid_t *child, int *from)
+static int begin_diff(const char *const *arguments, pid_t *child, int *from)
 {
-	extern char **environ;
-	posix_spawn_file_actions_t actions;
 	int ends[2], why;
 
 	if (pipe2(ends, O_CLOEXEC) != 0)
 		return errno;
-	ALWAYS_GETS(posix_spawn_file_actions_init(&actions) == 0 &&
-		    posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO) == 0);
-	why = posix_spawnp(child, "diff", &actions, NULL, arguments, environ);
-	posix_spawn_file_actions_destroy(&actions);
+	why = subprocess_start(&(struct subprocess){.arguments = arguments,
+						    .streams = {SUBPROCESS_INHERIT, ends[1], SUBPROCESS_INHERIT}},
+			       child);
 	(void)close(ends[1]);
 	if (why)
 		(void)close(ends[0]);
@@ -81,15 +78,15 @@ static int run_diff(const char *path, int before, int after)
 		    asprintf(&files[1], "/proc/self/fd/%d", after) > 0);
 	labels[0] = printable_copy(path);
 	ALWAYS_GETS(asprintf(&labels[1], "%s (formatted)", labels[0]) > 0);
-	char *const arguments[] = {"diff",    "-u", "--label", labels[0], "--label",
-				   labels[1], "--", files[0],  files[1],  NULL};
+	const char *const arguments[] = {"diff",    "-u", "--label", labels[0], "--label",
+					 labels[1], "--", files[0],  files[1],  NULL};
 
 	why = begin_diff(arguments, &child, &from);
 	if (why == 0) {
 		put_lines(from);
-		MAYBE(waitpid(child, &status, 0) == child);
+		status = subprocess_wait(child);
 	}
-	if (why == 0 && (!WIFEXITED(status) || WEXITSTATUS(status) > 1))
+	if (why == 0 && status != -1 && (!WIFEXITED(status) || WEXITSTATUS(status) > 1))
 		why = EIO;
 	for (int i = 0; i < 2; i++) {
 		free(files[i]);
