@@ -25,6 +25,8 @@ extern const struct rule check_rules[];
 extern const uint32_t check_rule_count;
 /* The index of the rule with this id; check_rule_count: there is none. */
 uint32_t check_rule_find(const char *id);
+/* The first version of corosync in which the rule can be exercised. */
+enum vq_version check_rule_version(uint32_t rule);
 
 /* Versions of corosync compare as numbers. A build from git after a release has that release's number plus 1. */
 #define RELEASE_NUMBER(major, minor, patch) ((major)*1000000u + (minor)*10000u + (patch)*10u)

@@ -359,6 +359,13 @@ const struct hazard check_hazards[HAZARD_COUNT] = {
 			       MAN_5 "up to 50% - 1 node, assuming each node has 1 vote"},
 };
 
+enum vq_version check_rule_version(uint32_t rule)
+{
+	static const enum vq_version versions[RULE_COUNT] = {[RULE_EXTRA_INFO] = VQ_VERSION_NEXT};
+
+	return versions[rule];
+}
+
 uint32_t check_rule_find(const char *id)
 {
 	uint32_t rule = 0;

@@ -149,20 +149,28 @@ static void put_filled(struct json *json, const struct coverage_total *total, co
 	json_close(json, ']');
 }
 
+static void put_never(struct json *json, const struct coverage_never *never)
+{
+	json_open(json, NULL, '{');
+	put_place(json, coverage_table(never->kind), never->place);
+	json_text(json, "why", never->why);
+	json_text(json, "source", never->source);
+	json_close(json, '}');
+}
+
 static void put_nevers(struct json *json, const struct coverage_total *total, enum coverage_kind kind)
 {
-	json_open(json, "impossible", '[');
-	for (uint32_t i = 0; i <= coverage_never_count; i++) {
-		const struct coverage_never *never =
-			i < coverage_never_count ? &coverage_nevers[i] : coverage_other_version(total);
+	struct coverage_never of_version = {
+		COVERAGE_RULES, {0}, "no scenario has 'corosync: next'", "reports/manual/flags.md"};
 
-		if (!never || never->kind != kind)
-			continue;
-		json_open(json, NULL, '{');
-		put_place(json, coverage_table(kind), never->place);
-		json_text(json, "why", never->why);
-		json_text(json, "source", never->source);
-		json_close(json, '}');
+	json_open(json, "impossible", '[');
+	for (uint32_t i = 0; i < coverage_never_count; i++)
+		if (coverage_nevers[i].kind == kind)
+			put_never(json, &coverage_nevers[i]);
+	for (uint32_t rule = 0; kind == COVERAGE_RULES && rule < check_rule_count; rule++) {
+		of_version.place[0] = rule;
+		if (coverage_needs_other_version(total, coverage_cell(kind, of_version.place)))
+			put_never(json, &of_version);
 	}
 	json_close(json, ']');
 }

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "sim/judge/rules.h"
 #include "sim/report/coverage/cells_watch.h"
 #include "sim/base/ensure.h"
 
@@ -107,20 +106,15 @@ void coverage_total_add(struct coverage_total *total, const struct run_result *r
 
 /* ---- shares ---- */
 
-const struct coverage_never *coverage_other_version(const struct coverage_total *total)
+bool coverage_needs_other_version(const struct coverage_total *total, uint32_t cell)
 {
-	static const struct coverage_never extra_info = {
-		COVERAGE_RULES, {RULE_EXTRA_INFO}, "no scenario has 'corosync: next'", "reports/manual/flags.md"};
-
-	return total->has_next || total->cells[coverage_cell(extra_info.kind, extra_info.place)].count ? NULL
-												       : &extra_info;
+	return !total->has_next && !total->cells[cell].count && coverage_kind_of(cell) == COVERAGE_RULES &&
+	       check_rule_version(cell - coverage_table(COVERAGE_RULES)->first) == VQ_VERSION_NEXT;
 }
 
 bool coverage_is_impossible(const struct coverage_total *total, uint32_t cell)
 {
-	const struct coverage_never *other = coverage_other_version(total);
-
-	return coverage_never(cell) || (other && cell == coverage_cell(other->kind, other->place));
+	return coverage_never(cell) || coverage_needs_other_version(total, cell);
 }
 
 static struct coverage_share share_of_table(const struct coverage_total *total, enum coverage_kind kind)

@@ -27,8 +27,8 @@ struct coverage_total {
 	uint64_t next_counts[NEXT_BEHAVIOUR_COUNT];
 };
 
-/* The rule that needs `corosync: next`. It lowers no figure of those who do not use that version. NULL: it counts. */
-const struct coverage_never *coverage_other_version(const struct coverage_total *total);
+/* A rule that needs `corosync: next` lowers no figure of those who do not use that version. */
+bool coverage_needs_other_version(const struct coverage_total *total, uint32_t cell);
 bool coverage_is_impossible(const struct coverage_total *total, uint32_t cell);
 
 /* What thresholds are for: each table, and the pairs of the tracking table's axes. */

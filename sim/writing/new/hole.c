@@ -766,6 +766,8 @@ void hole_plan(struct sketch_plan *plan, const struct sketch *sketch)
 	default:
 		plan_check(plan, place);
 	}
+	if (coverage_kind_of(sketch->hole) == COVERAGE_RULES)
+		plan->version = check_rule_version(sketch->hole - coverage_table(COVERAGE_RULES)->first);
 	if (coverage_kind_of(sketch->hole) == COVERAGE_HISTORY)
 		snprintf(plan->description, sizeof plan->description, "Regression %u from corosync's history: %s.",
 			 sketch->hole - coverage_table(COVERAGE_HISTORY)->first + 1,

@@ -315,11 +315,8 @@ static void put_head(const struct sketch *sketch, const struct sketch_plan *plan
 	fprintf(to, "description: \"%s\"\n", plan->description);
 	sketch_put_findings(result, to);
 	fprintf(to, "cluster:\n  nodes: %s\n", plan->nodes);
-	for (uint32_t i = 0; i < plan->count; i++)
-		if (strstr(plan->steps[i].text, "set_extra_info:")) {
-			fputs("  corosync: next # its development branch\n", to);
-			break;
-		}
+	if (plan->version == VQ_VERSION_NEXT)
+		fputs("  corosync: next # its development branch\n", to);
 	if (plan->quorum[0])
 		fprintf(to, "  quorum: {%s} # same keys and defaults as corosync.conf\n", plan->quorum);
 	if (plan->has_server)

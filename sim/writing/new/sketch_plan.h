@@ -17,9 +17,10 @@ struct sketch_plan {
 	uint32_t count;
 	struct plan_step steps[PLAN_STEPS_MAX];
 	char description[512];
-	char nodes[128];      /* "3" */
-	char quorum[256];     /* "two_node: 1"; "": nothing */
-	bool has_server;      /* its device votes by itself */
+	char nodes[128];  /* "3" */
+	char quorum[256]; /* "two_node: 1"; "": nothing */
+	bool has_server;  /* its device votes by itself */
+	enum vq_version version;
 	uint32_t client_from; /* the step that opens the watcher's connection */
 };
 
