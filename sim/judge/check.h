@@ -61,6 +61,27 @@ enum verdict_kind {
 	VERDICT_WARNING, /* `came` has what happened, `why` what to write instead; a failure only with --strict */
 };
 
+enum expectation_kind {
+	EXPECTED_OTHER,
+	EXPECTED_QUORATE,
+	EXPECTED_INQUORATE,
+	EXPECTED_MEMBERS,
+	EXPECTED_INFO,
+	EXPECTED_SPLIT_BRAIN,
+	EXPECTED_CALLBACKS,
+	EXPECTED_REPLY,
+	EXPECTED_REFUSAL,
+	EXPECTED_LOG,
+	EXPECTED_IN_TIME,
+	EXPECTED_OUTPUT,
+	EXPECTED_EXIT,
+	EXPECTED_PROGRAM_START,
+	EXPECTED_PLACEMENT,
+	EXPECTED_NEVER_TWICE,
+	EXPECTED_DOWNTIME,
+	EXPECTED_NEVER_STALE,
+};
+
 struct verdict {
 	uint32_t kind;
 	uint32_t rule;   /* index into check_rules; UINT32_MAX for expectations */
@@ -71,10 +92,14 @@ struct verdict {
 	uint32_t warning; /* enum warning_kind */
 	uint32_t defect;  /* index into corosync_defects of the one that explains it; 0: none does */
 	/* With the rule and the defect, these two identify a finding. */
-	uint32_t check;    /* enum real_check */
-	uint32_t variant;  /* which failure mode, as the rule's own code numbers them */
-	uint32_t pair[2];  /* two nodes that contradict each other; UINT32_MAX: none */
-	uint32_t told_bit; /* 1 + the bit that suppresses repeats of it; 0: none does */
+	uint32_t check;       /* enum real_check */
+	uint32_t variant;     /* which failure mode, as the rule's own code numbers them */
+	uint32_t pair[2];     /* two nodes that contradict each other; UINT32_MAX: none */
+	uint32_t told_bit;    /* 1 + the bit that suppresses repeats of it; 0: none does */
+	uint32_t expectation; /* enum expectation_kind */
+	/* A digest of a failed expectation's variant, and of the expected and observed values. It omits what any
+	 * earlier step changes: ring ids, times, and contexts that were not asked for. */
+	uint64_t values;
 	uint64_t time_ns;
 	struct position at; /* in the scenario's file: the expectation, else the step */
 	char expected[512]; /* in words; several lines allowed */
@@ -86,9 +111,6 @@ struct verdict {
 
 /* The same places in words of the world, which stand in the trace, too: ids behind the word "node". */
 void remark_ids(const char *words, uint8_t ids[512 / 8]);
-
-/* `came` of a failed `always` begins so; its times end at the first ": ". */
-#define VIOLATION_BEGINS "violated from "
 
 /* Has a core differed from the reference model? */
 static inline bool verdict_is_difference(const struct verdict *verdict)

@@ -6,6 +6,7 @@
 
 #include "sim/judge/blamed_step.h"
 #include "sim/judge/real_checks.h"
+#include "sim/judge/twin.h"
 
 #define RINGS_COMPARED 16u
 
@@ -59,8 +60,17 @@ static bool info_field_same(const struct vq_info *a, const struct vq_info *b, en
 	return info_field_number(a, field) == info_field_number(b, field);
 }
 
-bool info_differences(const struct info_pattern *pattern, const struct vq_info *came, char expected[512],
-		      char got[512])
+static void identify_info_field(struct verdict *verdict, const struct vq_info *info, enum info_field field)
+{
+	if (field != INFO_QDEVICE_NAME)
+		verdict_add_value(verdict, info_field_number(info, field));
+	else
+		verdict_add_value(verdict,
+				  twin_digest_bytes(info->qdevice_name, strnlen(info->qdevice_name, VQ_NAME_MAX)));
+}
+
+bool info_differences(struct verdict *verdict, const struct info_pattern *pattern, const struct vq_info *came,
+		      char expected[512], char got[512])
 {
 	enum info_field field;
 	bool any = false;
@@ -68,6 +78,11 @@ bool info_differences(const struct info_pattern *pattern, const struct vq_info *
 	for (field = 0; field < INFO_FIELD_COUNT; field++) {
 		if (!((pattern->given >> field) & 1) || info_field_same(&pattern->info, came, field))
 			continue;
+		verdict_add_mode(verdict, field);
+		if (field == INFO_FLAGS)
+			verdict_add_mode(verdict, came->flags);
+		identify_info_field(verdict, &pattern->info, field);
+		identify_info_field(verdict, came, field);
 		append_info_field(expected, &pattern->info, field);
 		append_info_field(got, came, field);
 		any = true;
@@ -95,9 +110,12 @@ static void info_report(const struct judge *judge, const struct info_pattern *pa
 	struct vq_info info;
 	int error = getinfo(judge, pattern->node, pattern->of, &info);
 
+	judge_expectation(judge, &verdict, EXPECTED_INFO, pattern->at, pattern->node, NOBODY);
+	verdict_add_mode(&verdict, (uint32_t)error);
+	verdict_add_value(&verdict, nodeid);
+	verdict_add_value(&verdict, pattern->of ? pattern->of : nodeid);
 	if (error == VQ_OK)
-		(void)info_differences(pattern, &info, expected, came);
-	judge_expectation(judge, &verdict, pattern->at, pattern->node, NOBODY);
+		(void)info_differences(&verdict, pattern, &info, expected, came);
 	say(verdict.expected, "getinfo of " NODE_ID " at node " NODE_ID ": %s", pattern->of ? pattern->of : nodeid,
 	    nodeid, *expected ? expected : "an answer");
 	say_text(verdict.came, error == VQ_OK ? came : say_error(error));
@@ -127,6 +145,8 @@ static bool quorate_holds(const struct judge *judge, const struct node_truth *tr
 	return is_quorate(judge, truth->node) == truth->quorate;
 }
 
+enum quorate_mode { QUORATE_AS_NOTIFIED, QUORATE_NO_DAEMON, QUORATE_NODE_DOWN, QUORATE_STALE, QUORATE_BY_VOTES };
+
 static void quorate_report(const struct judge *judge, const struct node_truth *truth)
 {
 	bool is_up = judge_node(judge, truth->node)->up;
@@ -134,20 +154,29 @@ static void quorate_report(const struct judge *judge, const struct node_truth *t
 	struct vq_info info;
 	int error = getinfo(judge, truth->node, 0, &info);
 
-	judge_expectation(judge, &verdict, truth->at, truth->node, NOBODY);
+	judge_expectation(judge, &verdict, truth->quorate ? EXPECTED_QUORATE : EXPECTED_INQUORATE, truth->at,
+			  truth->node, NOBODY);
+	verdict_add_value(&verdict, judge_id(judge, truth->node));
 	say(verdict.expected, "node " NODE_ID " is %squorate", judge_id(judge, truth->node),
 	    truth->quorate ? "" : "not ");
 	if (is_up && uses_notifications(judge)) {
+		verdict_add_mode(&verdict, QUORATE_AS_NOTIFIED);
 		say(verdict.came, "it is %squorate", truth->quorate ? "not " : "");
 	} else if (error != VQ_OK) {
+		verdict_add_mode(&verdict, is_up ? QUORATE_NO_DAEMON : QUORATE_NODE_DOWN);
+		verdict_add_mode(&verdict, (uint32_t)error);
 		say(verdict.came, "it does not respond (%s): %s", say_error(error),
 		    is_up ? "its daemon is not running" : "it is down");
 		why_quorate(judge, truth->node, NULL, verdict.why);
 	} else if (rings_keep_forming(judge, truth->node)) {
+		verdict_add_mode(&verdict, QUORATE_STALE);
 		say(verdict.came, "it still reports that it is %squorate", truth->quorate ? "not " : "");
 		strcpy(verdict.why, "this answer is stale: rings keep forming, and none finishes the sync in which "
 				    "votequorum would recalculate");
 	} else {
+		verdict_add_mode(&verdict, QUORATE_BY_VOTES);
+		verdict_add_value(&verdict, info.total_votes);
+		verdict_add_value(&verdict, info.quorum);
 		say(verdict.came, "it is %squorate: %u %s present, quorum is %u", truth->quorate ? "not " : "",
 		    info.total_votes, info.total_votes == 1 ? "vote" : "votes", info.quorum);
 		why_quorate(judge, truth->node, &info, verdict.why);
@@ -182,14 +211,19 @@ static void members_report(const struct judge *judge, const struct node_truth *t
 {
 	char expected[512] = "", came[512] = "";
 	struct verdict verdict;
-	uint32_t next = 0, missing = NOBODY;
+	uint32_t next = 0, missing = NOBODY, member_count = 0;
 
+	judge_expectation(judge, &verdict, EXPECTED_MEMBERS, truth->at, truth->node, NOBODY);
+	verdict_add_value(&verdict, judge_id(judge, truth->node));
 	for (uint32_t i = 0; i < judge->scenario->node_count; i++) {
 		uint32_t nodeid = judge_id(judge, i);
 		bool wanted = next < truth->count && truth->members[next] == nodeid;
 		bool is_member = has_member(judge, truth->node, i);
 
 		next += wanted;
+		member_count += is_member;
+		if (wanted || is_member)
+			verdict_add_value(&verdict, (uint64_t)nodeid << 2 | (uint64_t)wanted << 1 | is_member);
 		if (wanted && !is_member && missing == NOBODY)
 			missing = i;
 		if (wanted)
@@ -197,7 +231,7 @@ static void members_report(const struct judge *judge, const struct node_truth *t
 		if (is_member)
 			say(came, " " NODE_ID, nodeid);
 	}
-	judge_expectation(judge, &verdict, truth->at, truth->node, NOBODY);
+	verdict_add_mode(&verdict, member_count);
 	say(verdict.expected, "members at node " NODE_ID ":%s", judge_id(judge, truth->node),
 	    *expected ? expected : " none");
 	say_text(verdict.came, *came ? came + 1 : "none");
@@ -250,21 +284,37 @@ static enum truth split_brain_truth(const struct judge *judge, const struct expe
 	return find_split(judge, pair) == expect->split_brain ? IS_TRUE : IS_FALSE;
 }
 
+static void identify_partition(const struct judge *judge, struct verdict *verdict, uint32_t node)
+{
+	uint32_t member_count = 0;
+
+	verdict_add_value(verdict, judge_id(judge, node));
+	for (uint32_t i = 0; i < judge->scenario->node_count; i++)
+		if (set_has(judge_ring(judge, node), i)) {
+			verdict_add_value(verdict, judge_id(judge, i));
+			member_count++;
+		}
+	verdict_add_mode(verdict, member_count);
+}
+
 static void split_brain_report(const struct judge *judge, const struct expectation *expect)
 {
 	struct verdict verdict;
 	uint32_t pair[2];
 
-	judge_expectation(judge, &verdict, expect->split_brain_at, NOBODY, NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_SPLIT_BRAIN, expect->split_brain_at, NOBODY, NOBODY);
 	say(verdict.expected,
 	    expect->split_brain ? "two components that are both quorate" : "at most one quorate component");
 	if (find_split(judge, pair)) {
+		identify_partition(judge, &verdict, pair[0]);
+		identify_partition(judge, &verdict, pair[1]);
 		say(verdict.came, "node " NODE_ID " (members ", judge_id(judge, pair[0]));
 		say_set(verdict.came, judge, judge_ring(judge, pair[0]));
 		say(verdict.came, ") and node " NODE_ID " (members ", judge_id(judge, pair[1]));
 		say_set(verdict.came, judge, judge_ring(judge, pair[1]));
 		say(verdict.came, ") are both quorate");
 	} else {
+		verdict_add_mode(&verdict, pair[0] == NOBODY);
 		say(verdict.came,
 		    pair[0] == NOBODY ? "no node is quorate" : "the quorate nodes are members of one ring");
 	}

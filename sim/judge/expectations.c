@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/judge/blamed_step.h"
+#include "sim/judge/twin.h"
 #include "sim/conf/conf.h"
 #include "sim/scenario/extra_info_key.h"
 
@@ -344,28 +345,84 @@ static struct vq_notification notification_of(const struct seen_callback *seen, 
 	return notification;
 }
 
-static void say_stream(const struct judge *judge, char text[512], const struct callbacks_expected *expected,
-		       struct callback_stream *stream)
+static void identify_extra_info(struct verdict *verdict, struct vq_extra_info extra)
 {
+	verdict_add_value(verdict, extra.nodeid);
+	verdict_add_value(verdict, twin_digest_bytes(extra.bytes, extra.size));
+}
+
+static void identify_pattern(struct verdict *verdict, const struct callback_pattern *pattern)
+{
+	const uint64_t values[] = {pattern->kind,        pattern->given,        pattern->context,
+				   pattern->ring.nodeid, pattern->ring.seq,     pattern->quorate,
+				   pattern->count,       pattern->joined_count, pattern->expected_votes};
+
+	for (size_t i = 0; i < sizeof values / sizeof *values; i++)
+		verdict_add_value(verdict, values[i]);
+	for (uint32_t i = 0; i < pattern->count; i++)
+		verdict_add_value(verdict, (uint64_t)pattern->entries[i].nodeid << 32 | pattern->entries[i].state);
+	for (uint32_t i = 0; i < pattern->joined_count; i++)
+		verdict_add_value(verdict, pattern->joined[i]);
+	for (uint32_t i = 0; i < pattern->left_count; i++)
+		verdict_add_value(verdict, pattern->left[i]);
+	identify_extra_info(verdict, pattern->extra);
+}
+
+static void identify_callback(struct verdict *verdict, const struct vq_notification *came, bool with_context)
+{
+	verdict_add_mode(verdict, came->kind);
+	if (with_context)
+		verdict_add_value(verdict, came->context);
+	if (came->kind == VQ_EXTRA_INFO) {
+		identify_extra_info(verdict, vq_notification_extra_info(came));
+		return;
+	}
+	if (came->kind == VQ_EXPECTED_VOTES) {
+		verdict_add_value(verdict, came->expected_votes);
+		return;
+	}
+	if (came->kind == VQ_QUORUM)
+		verdict_add_value(verdict, came->quorate);
+	for (uint32_t i = 0; i < came->count; i++) {
+		verdict_add_mode(verdict, came->entries[i].state);
+		verdict_add_value(verdict, came->entries[i].nodeid);
+	}
+}
+
+static void describe_stream(const struct judge *judge, struct verdict *verdict,
+			    const struct callbacks_expected *expected, struct callback_stream *stream)
+{
+	char *text = verdict->came;
+	bool asks_context = false;
 	uint32_t kept = stream->came < judge->check->seen_callbacks ? stream->came : judge->check->seen_callbacks;
 	uint32_t i;
 
+	for (i = 0; i < expected->count; i++)
+		asks_context |= (expected->patterns[i].given & PATTERN_CONTEXT) != 0;
+	verdict_add_mode(verdict, kept);
+	verdict_add_value(verdict, stream->came);
 	if (!stream->came)
 		say(text, "none");
 	for (i = 0; i < kept; i++) {
 		struct seen_callback *seen = seen_of(judge, stream, i);
 		struct vq_notification came = notification_of(seen, judge->check->seen_entries);
 
+		identify_callback(verdict, &came, asks_context);
+		verdict_add_value(verdict, seen->count);
 		say(text, "%s%u ", i ? "\n" : "", i + 1);
 		say_notification(text, judge, expected->client, &came);
 		if (seen->count > came.count && came.kind == VQ_EXTRA_INFO)
 			say(text, "...");
 		else if (seen->count > came.count)
 			say(text, " and %u more", seen->count - came.count);
-		if (i >= expected->count && !expected->subsequence)
+		if (i >= expected->count && !expected->subsequence) {
 			say(text, "   <- not expected");
-		else if (!expected->subsequence && seen->count == came.count)
-			say_differences(text, pattern_differs(&expected->patterns[i], &came));
+		} else if (!expected->subsequence && seen->count == came.count) {
+			const uint32_t differences = pattern_differs(&expected->patterns[i], &came);
+
+			verdict_add_mode(verdict, differences);
+			say_differences(text, differences);
+		}
 	}
 	if (stream->came > kept)
 		say(text, "\nand %u more", stream->came - kept);
@@ -379,20 +436,23 @@ static void callbacks_end(const struct judge *judge, uint32_t number, const stru
 
 	if (stream_holds(expected, stream))
 		return;
-	judge_expectation(judge, &verdict,
+	judge_expectation(judge, &verdict, EXPECTED_CALLBACKS,
 			  stream->matched < expected->count ? expected->patterns[stream->matched].at : expected->at,
 			  judge->scenario->clients[expected->client].node, expected->client);
+	verdict_add_text(&verdict, judge->scenario->clients[expected->client].name);
+	verdict_add_value(&verdict, expected->subsequence ? 1 + stream->matched : 0);
 	say(verdict.expected, "callbacks of %s%s:", judge->scenario->clients[expected->client].name,
 	    expected->subsequence ? ", among others in this order" : "");
 	if (!expected->count)
 		say(verdict.expected, " none");
 	for (i = 0; i < expected->count; i++) {
 		say(verdict.expected, "\n%u ", i + 1);
+		identify_pattern(&verdict, &expected->patterns[i]);
 		say_pattern(verdict.expected, &expected->patterns[i]);
 		if (expected->subsequence && i == stream->matched)
 			say(verdict.expected, "   <- missing");
 	}
-	say_stream(judge, verdict.came, expected, stream);
+	describe_stream(judge, &verdict, expected, stream);
 	if (stream->matched < expected->count)
 		why_no_callback(judge, expected, stream, verdict.why);
 	judge_tell(judge, &verdict);
@@ -429,40 +489,57 @@ void expect_reply(const struct judge *judge)
 		extra_info_brief(extra, answer->wrong_extra);
 }
 
+enum reply_mode { REPLY_NONE, REPLY_ERROR, REPLY_CONTEXT, REPLY_DISPATCHED, REPLY_QUORATE, REPLY_EXTRA, REPLY_INFO };
+
+static void identify_reply(struct verdict *verdict, enum reply_mode mode, uint64_t expected, uint64_t observed)
+{
+	verdict_add_mode(verdict, mode);
+	verdict_add_value(verdict, expected);
+	verdict_add_value(verdict, observed);
+}
+
 static void say_reply_differences(const struct reply_pattern *pattern, const struct answer_seen *answer,
 				  struct verdict *verdict)
 {
+	verdict_add_mode(verdict, (uint32_t)answer->error);
 	if (pattern->error && pattern->error != answer->error) {
+		identify_reply(verdict, REPLY_ERROR, (uint32_t)pattern->error, (uint32_t)answer->error);
 		say(verdict->expected, " %s", say_error(pattern->error));
 		say_text(verdict->came, say_error(answer->error));
 	}
 	if (pattern->has_context && pattern->context != answer->context) {
+		identify_reply(verdict, REPLY_CONTEXT, pattern->context, answer->context);
 		say(verdict->expected, " context %llu", (unsigned long long)pattern->context);
 		say(verdict->came, " context %llu", (unsigned long long)answer->context);
 	}
 	if (pattern->has_dispatched && pattern->dispatched != answer->count) {
+		identify_reply(verdict, REPLY_DISPATCHED, pattern->dispatched, answer->count);
 		say(verdict->expected, " %u dispatched", pattern->dispatched);
 		say(verdict->came, " %u dispatched", answer->count);
 	}
 	if (pattern->has_quorate && answer->has_info &&
 	    pattern->quorate != ((answer->info.flags & VQ_INFO_QUORATE) != 0)) {
+		identify_reply(verdict, REPLY_QUORATE, pattern->quorate, !pattern->quorate);
 		say(verdict->expected, pattern->quorate ? " quorate" : " not quorate");
 		say(verdict->came, pattern->quorate ? " not quorate" : " quorate");
 	}
 	if (pattern->extra.bytes && (answer->wrong_extra[0] || answer->error != VQ_OK)) {
 		char brief[EXTRA_INFO_BRIEF];
 
+		identify_reply(verdict, REPLY_EXTRA, twin_digest_bytes(pattern->extra.bytes, pattern->extra.size),
+			       twin_digest_bytes(answer->wrong_extra, strlen(answer->wrong_extra)));
 		say(verdict->expected, " info %s", extra_info_brief(pattern->extra, brief));
 		say(verdict->came, " %s", answer->error == VQ_OK ? answer->wrong_extra : say_error(answer->error));
 	}
 	if (pattern->info.given && answer->has_info) {
 		char expected[512] = "", came[512] = "";
 
-		if (info_differences(&pattern->info, &answer->info, expected, came)) {
+		if (info_differences(verdict, &pattern->info, &answer->info, expected, came)) {
 			say(verdict->expected, " %s", expected);
 			say(verdict->came, " %s", came);
 		}
 	} else if (pattern->info.given && answer->error != VQ_OK) {
+		verdict_add_mode(verdict, REPLY_INFO);
 		say(verdict->expected, " its fields");
 		say(verdict->came, " %s", say_error(answer->error));
 	}
@@ -475,6 +552,7 @@ static bool reply_holds(const struct judge *judge, const struct reply_pattern *p
 	if (!pattern->at.line || !judge->check->answer.came)
 		return !pattern->at.line;
 	*verdict.expected = *verdict.came = 0;
+	verdict.values = verdict.variant = 0;
 	say_reply_differences(pattern, &judge->check->answer, &verdict);
 	return !*verdict.came;
 }
@@ -487,12 +565,14 @@ static void reply_end(const struct judge *judge, const struct step *step)
 
 	if (!pattern->at.line)
 		return;
-	judge_expectation(judge, &verdict, pattern->at, judge->scenario->clients[step->client].node, step->client);
+	judge_expectation(judge, &verdict, EXPECTED_REPLY, pattern->at, judge->scenario->clients[step->client].node,
+			  step->client);
 	if (answer->came) {
 		say_reply_differences(pattern, answer, &verdict);
 		if (!*verdict.came)
 			return;
 	} else {
+		identify_reply(&verdict, REPLY_NONE, (uint32_t)pattern->error, 0);
 		say(verdict.expected, " %s", pattern->error ? say_error(pattern->error) : "any");
 		say(verdict.came, "no reply arrived");
 	}
@@ -541,7 +621,11 @@ static void refused_end(const struct judge *judge, uint32_t number, const struct
 
 	if (number >= 32 || (check->refused_bits >> number) & 1)
 		return;
-	judge_expectation(judge, &verdict, pattern->at, pattern->node, NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_REFUSAL, pattern->at, pattern->node, NOBODY);
+	verdict_add_value(&verdict, judge_id(judge, pattern->node));
+	verdict_add_text(&verdict, pattern->message);
+	verdict_add_text(&verdict, check->refused_came == 1 + pattern->node ? check->refused_text : "");
+	verdict_add_mode(&verdict, judge_node(judge, pattern->node)->up);
 	say(verdict.expected, "node " NODE_ID " refuses to start: %s", judge->scenario->nodes[pattern->node].nodeid,
 	    pattern->message);
 	if (check->refused_came == 1 + pattern->node)
@@ -669,6 +753,15 @@ static bool log_is_right(const struct judge *judge, const struct log_pattern *pa
 	return node->logged == pattern->count;
 }
 
+static void identify_log(struct verdict *verdict, const struct log_pattern *pattern, const struct seen_node *node)
+{
+	for (uint32_t i = 0; i < pattern->count; i++)
+		verdict_add_text(verdict, pattern->lines[i]);
+	verdict_add_mode(verdict, node->logged);
+	for (uint32_t i = 0; i < node->logged && i < LOG_LINES_MAX; i++)
+		verdict_add_mode(verdict, node->log[i]);
+}
+
 static void log_end(const struct judge *judge, const struct log_pattern *pattern)
 {
 	const struct seen_node *node = judge_node(judge, pattern->node);
@@ -676,7 +769,10 @@ static void log_end(const struct judge *judge, const struct log_pattern *pattern
 
 	if (log_is_right(judge, pattern))
 		return;
-	judge_expectation(judge, &verdict, pattern->at, pattern->node, NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_LOG, pattern->at, pattern->node, NOBODY);
+	verdict_add_value(&verdict, judge_id(judge, pattern->node));
+	verdict_add_mode(&verdict, judge->check->sees_exact_log ? 0 : node->found);
+	identify_log(&verdict, pattern, node);
 	say(verdict.expected, "node " NODE_ID " logs", judge->scenario->nodes[pattern->node].nodeid);
 	for (uint32_t i = 0; i < pattern->count; i++)
 		say(verdict.expected, "%s %s", i ? ";" : ":", pattern->lines[i]);

@@ -296,8 +296,13 @@ bool judge_breach(const struct judge *judge, struct verdict *verdict, enum rule_
 		  uint32_t client);
 /* The same for a check that decides by itself what to report. */
 void judge_begin_breach(const struct judge *judge, struct verdict *verdict, enum rule_number rule, uint32_t node);
-void judge_expectation(const struct judge *judge, struct verdict *verdict, struct position at, uint32_t node,
-		       uint32_t client);
+void judge_expectation(const struct judge *judge, struct verdict *verdict, enum expectation_kind kind,
+		       struct position at, uint32_t node, uint32_t client);
+/* These identify a failed expectation. A mode is how it failed, whatever the size of the cluster; it changes `variant`
+ * and `values`. A value changes only `values`. Of a text, such as a program's output, the digits are values. */
+void verdict_add_mode(struct verdict *verdict, uint64_t mode);
+void verdict_add_value(struct verdict *verdict, uint64_t value);
+void verdict_add_text(struct verdict *verdict, const char *text);
 /* The next violation of that rule at that place is reported too. */
 void judge_allow_repeat(const struct judge *judge, const struct verdict *verdict);
 /* Applies waivers and known defects, and reports the verdict. False: it was waived. */
@@ -355,9 +360,9 @@ uint32_t condition_count(const struct expectation *expect);
 enum truth condition_truth(const struct judge *judge, const struct expectation *expect, uint32_t number);
 /* Reports one that is false. */
 void condition_report(const struct judge *judge, const struct expectation *expect, uint32_t number);
-/* The fields that were given and differ, on both sides; false: none. */
-bool info_differences(const struct info_pattern *pattern, const struct vq_info *came, char expected[512],
-		      char got[512]);
+/* The fields that were given and differ, on both sides; they also identify the verdict. False: there are none. */
+bool info_differences(struct verdict *verdict, const struct info_pattern *pattern, const struct vq_info *came,
+		      char expected[512], char got[512]);
 
 /* ---- over_time.c: always, within ---- */
 size_t timed_size(const struct scenario *scenario);

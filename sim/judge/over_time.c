@@ -11,6 +11,7 @@
 
 enum { WATCH_RUN, WATCH_STEP, WATCH_REPEAT /* the outermost */ };
 enum watch_phase { WATCH_IDLE, WATCH_HOLDS, WATCH_VIOLATED, WATCH_RECOVERED };
+enum timed_mode { UNDER_ALWAYS, NEVER_TRUE_WITHIN, FALSE_AGAIN_WITHIN };
 
 struct always_watch {
 	struct verdict verdict; /* of the first violation, as it was at its first moment */
@@ -272,7 +273,7 @@ static void report_violation(const struct judge *judge, struct always_watch *wat
 {
 	struct verdict *verdict = &watch->verdict;
 	const bool lasts = watch->phase == WATCH_VIOLATED;
-	char when[512] = VIOLATION_BEGINS;
+	char when[512] = "violated from ";
 
 	append_time(when, verdict->time_ns);
 	say(when, " on, for ");
@@ -282,6 +283,7 @@ static void report_violation(const struct judge *judge, struct always_watch *wat
 	if (watch->repeats)
 		say(when, ", and %u more time%s later", watch->repeats, watch->repeats == 1 ? "" : "s");
 	say(when, ": ");
+	verdict_add_mode(verdict, UNDER_ALWAYS);
 	prepend(verdict->came, verdict->came_ids, when);
 	prepend(verdict->expected, verdict->expected_ids, "always: ");
 	if (judge->report)
@@ -328,6 +330,7 @@ void always_run_end(const struct judge *judge)
 struct missed_within {
 	const struct judge *judge;
 	const char *limit;
+	uint64_t limit_ns;
 	uint32_t count;
 };
 
@@ -338,6 +341,8 @@ static void report_never_true(void *ctx, const struct verdict *given)
 	struct verdict verdict = *given;
 	char prefix[512] = "";
 
+	verdict_add_mode(&verdict, timed_of(judge)->was_true ? FALSE_AGAIN_WITHIN : NEVER_TRUE_WITHIN);
+	verdict_add_value(&verdict, missed->limit_ns);
 	say(prefix, "it %s true; after ", timed_of(judge)->was_true ? "did not stay" : "never became");
 	append_time(prefix, judge->seen->time_ns - timed_of(judge)->within_from_ns);
 	say(prefix, strchr(verdict.came, '\n') ? ":\n" : ": ");
@@ -354,7 +359,7 @@ void within_end(const struct judge *judge, const struct step *step)
 	const uint64_t took_ns =
 		(timed->true_ns == NEVER_NS ? judge->seen->time_ns : timed->true_ns) - timed->within_from_ns;
 	char duration[DURATION_TEXT], limit[512] = "";
-	struct missed_within missed = {judge, limit, 0};
+	struct missed_within missed = {judge, limit, step->expect.within_ns, 0};
 	struct judge wrapped = *judge;
 	struct verdict verdict;
 
@@ -365,7 +370,8 @@ void within_end(const struct judge *judge, const struct step *step)
 	expect_report(&wrapped, step);
 	if (missed.count || took_ns <= step->expect.within_ns)
 		return;
-	judge_expectation(judge, &verdict, step->expect.within_at, NOBODY, NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_IN_TIME, step->expect.within_at, NOBODY, NOBODY);
+	verdict_add_value(&verdict, step->expect.within_ns);
 	say(verdict.expected, "%sthe step's expectations become true", limit);
 	say(verdict.came, "it took ");
 	append_time(verdict.came, took_ns);

@@ -161,21 +161,26 @@ static uint32_t node_of(const struct judge *judge, uint32_t program)
 	return declared->located || declared->node == SERVER_INDEX ? NOBODY : declared->node;
 }
 
-static void append_last_lines(char text[512], const struct judge *judge, uint32_t program)
+static void append_last_lines(struct verdict *verdict, const struct judge *judge, uint32_t program)
 {
 	const struct seen_program *seen = program_of(judge, program);
 	const uint32_t first = seen->lines > LINES_KEPT ? seen->lines - LINES_KEPT : 0;
 
-	for (uint32_t i = first; i < seen->lines; i++)
-		say(text, "%s\"%s\"", i > first ? ", " : "its last lines: ", seen->last[i % LINES_KEPT]);
+	verdict_add_mode(verdict, !seen->lines && seen->phase == NOT_STARTED);
+	for (uint32_t i = first; i < seen->lines; i++) {
+		verdict_add_text(verdict, seen->last[i % LINES_KEPT]);
+		say(verdict->came, "%s\"%s\"", i > first ? ", " : "its last lines: ", seen->last[i % LINES_KEPT]);
+	}
 	if (!seen->lines)
-		say(text, program_of(judge, program)->phase == NOT_STARTED ? "it was not started" : "no line");
+		say(verdict->came, seen->phase == NOT_STARTED ? "it was not started" : "no line");
 }
 
-static void append_waits(char text[512], const struct seen_program *program)
+static void append_waits(struct verdict *verdict, const struct seen_program *program)
 {
-	if (program->phase == RUNNING && *program->waits)
-		say(text, ": %s", program->waits);
+	if (program->phase != RUNNING || !*program->waits)
+		return;
+	verdict_add_text(verdict, program->waits);
+	say(verdict->came, ": %s", program->waits);
 }
 
 static void check_output(const struct judge *judge, uint32_t number, const struct output_pattern *output)
@@ -185,12 +190,12 @@ static void check_output(const struct judge *judge, uint32_t number, const struc
 
 	if (matched == output->count)
 		return;
-	judge_expectation(judge, &verdict, output->at, node_of(judge, output->program), NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_OUTPUT, output->at, node_of(judge, output->program), NOBODY);
 	say(verdict.expected, "%s prints a line with \"%s\"", name_of(judge, output->program),
 	    output->lines[matched]);
 	if (matched)
 		say(verdict.expected, " after one with \"%s\"", output->lines[matched - 1]);
-	append_last_lines(verdict.came, judge, output->program);
+	append_last_lines(&verdict, judge, output->program);
 	judge_tell(judge, &verdict);
 }
 
@@ -210,7 +215,8 @@ static void check_exit(const struct judge *judge, const struct exit_pattern *pat
 
 	if (exit_holds(judge, pattern))
 		return;
-	judge_expectation(judge, &verdict, pattern->at, node_of(judge, pattern->program), NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_EXIT, pattern->at, node_of(judge, pattern->program), NOBODY);
+	verdict_add_mode(&verdict, program->phase);
 	say(verdict.expected, "%s %s", name_of(judge, pattern->program),
 	    pattern->status == STATUS_RUNNING ? "is still running" : "ends");
 	if (pattern->status < STATUS_ANY)
@@ -219,10 +225,10 @@ static void check_exit(const struct judge *judge, const struct exit_pattern *pat
 		say(verdict.came, "exit status %u", program->status);
 	else
 		say(verdict.came, program->phase == RUNNING ? "it is still running" : "it was not started");
-	append_waits(verdict.came, program);
+	append_waits(&verdict, program);
 	if (program->phase == EXITED) {
 		say(verdict.came, "; ");
-		append_last_lines(verdict.came, judge, pattern->program);
+		append_last_lines(&verdict, judge, pattern->program);
 	}
 	judge_tell(judge, &verdict);
 }
@@ -265,11 +271,12 @@ static void report_exec_failure(const struct judge *judge, uint32_t program)
 	uint32_t status = program_of(judge, program)->status;
 	struct verdict verdict;
 
-	judge_expectation(judge, &verdict, judge->scenario->programs[program].at, judge->seen->node, NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_PROGRAM_START, judge->scenario->programs[program].at,
+			  judge->seen->node, NOBODY);
 	say(verdict.expected, "%s does not exit with %u, which means that %s", name_of(judge, program), status,
 	    exec_failure_reason(status));
 	say(verdict.came, "exit status %u; ", status);
-	append_last_lines(verdict.came, judge, program);
+	append_last_lines(&verdict, judge, program);
 	judge_tell(judge, &verdict);
 }
 
@@ -283,7 +290,8 @@ static void check_started(const struct judge *judge, const struct step *step)
 	if (!judge->view->has_programs(judge->view->world) || program->phase == RUNNING ||
 	    program->step == 1 + judge->check->step)
 		return;
-	judge_expectation(judge, &verdict, step->at, node_of(judge, step->program), NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_PROGRAM_START, step->at, node_of(judge, step->program), NOBODY);
+	verdict_add_mode(&verdict, program->is_frozen);
 	say(verdict.expected, "%s starts", name_of(judge, step->program));
 	if (declared->located)
 		say(verdict.came,
@@ -310,7 +318,8 @@ void programs_run_end(const struct judge *judge)
 		if (program->trigger != PROGRAM_WITH_NODE || program_of(judge, i)->phase != NOT_STARTED)
 			continue;
 		nodeid = judge->scenario->nodes[program->node].nodeid;
-		judge_expectation(judge, &verdict, program->at, program->node, NOBODY);
+		judge_expectation(judge, &verdict, EXPECTED_PROGRAM_START, program->at, program->node, NOBODY);
+		verdict_add_mode(&verdict, judge_node(judge, program->node)->boot != 0);
 		say(verdict.expected, "%s starts when node " NODE_ID " is ready", name_of(judge, i), nodeid);
 		if (judge_node(judge, program->node)->boot)
 			say(verdict.came, "corosync never ran on node " NODE_ID ", so the program did not start",
@@ -358,14 +367,14 @@ static bool check_timeout(const struct judge *judge, uint32_t number)
 	    judge->seen->time_ns < seen->started_ns + command_timeout_ns(program))
 		return false;
 	duration_text(command_timeout_ns(program), limit);
-	judge_expectation(judge, &verdict, program->at, seen->node, NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_IN_TIME, program->at, seen->node, NOBODY);
 	verdict.step = seen->step - 1;
 	append_program_name(verdict.expected, judge, number);
 	say(verdict.expected, " exits within its timeout, %s of virtual time", limit);
 	say(verdict.came, "it is still running, so the run ends here");
-	append_waits(verdict.came, seen);
+	append_waits(&verdict, seen);
 	say(verdict.came, "; ");
-	append_last_lines(verdict.came, judge, number);
+	append_last_lines(&verdict, judge, number);
 	(void)snprintf(verdict.why, sizeof verdict.why,
 		       "'command' waits for the program to end: use 'programs' for one that keeps running; if it "
 		       "only needs longer, write 'run: {node: ..., command: ..., timeout: 2h}'");

@@ -290,7 +290,10 @@ void resource_report(const struct judge *judge, const struct resource_pattern *p
 	const uint64_t *runs = nodes_running(judge, pattern->name);
 	struct verdict verdict;
 
-	judge_expectation(judge, &verdict, pattern->at, NOBODY, NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_PLACEMENT, pattern->at, NOBODY, NOBODY);
+	verdict_add_mode(&verdict, runs ? count_nodes(runs, judge->check->words, (uint32_t[2]){0}) : 0);
+	verdict_add_text(&verdict, resource ? resource->failure.result : "");
+	verdict_add_text(&verdict, resource ? resource->failure.output : "");
 	say(verdict.expected, "%s runs on ", pattern->name);
 	for (uint32_t i = 0; i < pattern->nodes.count; i++)
 		say(verdict.expected, "%s" NODE_ID, i ? ", " : "",
@@ -314,7 +317,8 @@ static void report_twice(const struct judge *judge, const struct resource_patter
 	bool is_many = spread->count > 2;
 	struct verdict verdict;
 
-	judge_expectation(judge, &verdict, pattern->at, NOBODY, NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_NEVER_TWICE, pattern->at, NOBODY, NOBODY);
+	verdict_add_mode(&verdict, is_many);
 	say(verdict.expected, "%s %s on ", pattern->name, is_promoted ? "is promoted" : "runs");
 	if (pattern->most > 1)
 		say(verdict.expected, "%u nodes at most", pattern->most);
@@ -357,7 +361,9 @@ static void check_downtime(const struct judge *judge, const struct away_pattern 
 	if (resource->downtime_ns <= pattern->max_ns)
 		return;
 	resource->downtime_reported = resource->down_since_ns != 0;
-	judge_expectation(judge, &verdict, pattern->at, NOBODY, NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_DOWNTIME, pattern->at, NOBODY, NOBODY);
+	verdict_add_text(&verdict, resource->name);
+	verdict_add_mode(&verdict, resource->down_since_ns != 0);
 	say(verdict.expected, "%s is away for %.3f s at most", resource->name, (double)pattern->max_ns / 1e9);
 	say(verdict.came, "%s was away for %.3f s%s", resource->name, (double)resource->downtime_ns / 1e9,
 	    resource->down_since_ns ? " when the step ended, and is not back" : "");

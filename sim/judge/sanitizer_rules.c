@@ -36,9 +36,7 @@ static void check_report_line(const struct judge *judge)
 	if (seen->number & LOG_REPEATED)
 		return;
 	/* judge_breach() would allow one for each node, but each place is a defect of its own. */
-	judge_expectation(judge, &verdict, (struct position){0}, seen->node, NOBODY);
-	verdict.kind = VERDICT_BREACH;
-	verdict.rule = rule;
+	judge_begin_breach(judge, &verdict, rule, seen->node);
 	say(verdict.expected, "no report from %s", is_ubsan ? "UBSan" : "AddressSanitizer");
 	describe_report(&verdict, seen->text);
 	judge_tell(judge, &verdict);

@@ -68,7 +68,7 @@ void stale_end(const struct judge *judge, const struct expectation *expect)
 		data = lapse_of(judge, number);
 		if (!lapse_take(data))
 			continue;
-		judge_expectation(judge, &verdict, pattern->at, NOBODY, NOBODY);
+		judge_expectation(judge, &verdict, EXPECTED_NEVER_STALE, pattern->at, NOBODY, NOBODY);
 		say(verdict.expected, "%s is promoted only on a node with the newest data", pattern->name);
 		say(verdict.came, "on node " NODE_ID " with older data than node " NODE_ID " has, from %.3f s on",
 		    nodes[data->nodes[0]].nodeid, nodes[data->nodes[1]].nodeid, (double)data->from_ns / 1e9);

@@ -248,14 +248,38 @@ void judge_begin_breach(const struct judge *judge, struct verdict *verdict, enum
 	verdict->node = node;
 }
 
-void judge_expectation(const struct judge *judge, struct verdict *verdict, struct position at, uint32_t node,
-		       uint32_t client)
+void judge_expectation(const struct judge *judge, struct verdict *verdict, enum expectation_kind kind,
+		       struct position at, uint32_t node, uint32_t client)
 {
 	begin_verdict(judge, verdict, VERDICT_EXPECTATION, UINT32_MAX);
+	verdict->expectation = kind;
+	verdict->values = digest_add(0, kind);
+	verdict->variant = (uint32_t)verdict->values;
 	verdict->node = node;
 	verdict->client = client;
 	if (at.line)
 		verdict->at = at;
+}
+
+void verdict_add_value(struct verdict *verdict, uint64_t value)
+{
+	verdict->values = digest_add(verdict->values, value);
+}
+
+void verdict_add_mode(struct verdict *verdict, uint64_t mode)
+{
+	verdict->variant = (uint32_t)digest_add(verdict->variant, mode);
+	verdict_add_value(verdict, mode);
+}
+
+void verdict_add_text(struct verdict *verdict, const char *text)
+{
+	for (; *text; text++)
+		if (*text >= '0' && *text <= '9')
+			verdict_add_value(verdict, (unsigned char)*text);
+		else
+			verdict_add_mode(verdict, (unsigned char)*text);
+	verdict_add_mode(verdict, 0);
 }
 
 static void take_marks_out(char *text, uint8_t *ids)

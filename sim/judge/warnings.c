@@ -62,7 +62,7 @@ bool judge_warning(const struct judge *judge, struct verdict *verdict, enum warn
 {
 	if (!judge->warns || has_tag(judge->scenario, warning_id(kind)) || !is_new(judge->check, kind, at))
 		return false;
-	judge_expectation(judge, verdict, at, NOBODY, NOBODY);
+	judge_expectation(judge, verdict, EXPECTED_OTHER, at, NOBODY, NOBODY);
 	verdict->kind = VERDICT_WARNING;
 	verdict->warning = kind;
 	return true;

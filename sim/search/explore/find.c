@@ -23,12 +23,11 @@ static bool wants_quorum(const struct finding_run *run, const struct verdict *ve
 {
 	const struct expectation *expect;
 
-	if (verdict->step >= run->scenario->step_count)
+	if (verdict->expectation != EXPECTED_QUORATE || verdict->step >= run->scenario->step_count)
 		return false;
 	expect = &run->scenario->steps[verdict->step].expect;
 	for (uint32_t i = 0; i < expect->quorate_count; i++)
-		if (expect->quorate[i].node == verdict->node && expect->quorate[i].quorate &&
-		    strstr(verdict->expected, " is quorate"))
+		if (expect->quorate[i].node == verdict->node && expect->quorate[i].quorate)
 			return true;
 	return false;
 }
@@ -54,6 +53,7 @@ static void take_verdict(void *ctx, const struct verdict *verdict)
 		if (run->breached)
 			return;
 		found.kind = FINDING_NO_QUORUM;
+		found.verdict.variant = 0; /* `why` is its failure mode */
 		found.why = why_not_quorate(run->scenario, &view, verdict->node, run->refusals, &found.refusal,
 					    found.reason);
 		if (found.why == WHY_REFUSED && run->refusals[verdict->node])

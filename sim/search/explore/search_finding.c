@@ -36,16 +36,12 @@ struct search_finding finding_of_verdict(const struct verdict *verdict)
 	return finding;
 }
 
-bool finding_same_text(const char *a, const char *b)
+bool finding_fails_alike(const struct search_finding *a, const struct search_finding *b)
 {
-	for (;; a++, b++) {
-		a += strspn(a, "0123456789");
-		b += strspn(b, "0123456789");
-		if (*a != *b)
-			return false;
-		if (*a == 0)
-			return true;
-	}
+	/* With --strict, warnings and hazards fail as expectations do. */
+	return a->kind != FINDING_EXPECTATION ||
+	       (a->verdict.variant == b->verdict.variant && a->verdict.warning == b->verdict.warning &&
+		a->verdict.hazard == b->verdict.hazard);
 }
 
 bool finding_same(const struct search_finding *a, const struct search_finding *b)
@@ -55,8 +51,7 @@ bool finding_same(const struct search_finding *a, const struct search_finding *b
 		return false;
 	if (*a->subject || *b->subject)
 		return strcmp(a->subject, b->subject) == 0;
-	return a->kind != FINDING_EXPECTATION || (finding_same_text(a->verdict.expected, b->verdict.expected) &&
-						  finding_same_text(a->verdict.came, b->verdict.came));
+	return finding_fails_alike(a, b);
 }
 
 bool finding_is_defect(const struct search_finding *finding)

@@ -27,15 +27,15 @@ struct search_finding {
 	uint32_t refusal; /* of WHY_REFUSED: enum vq_refusal */
 	struct verdict verdict;
 	char reason[WHY_TEXT]; /* `why` as text */
-	char subject[80]; /* identifies it in place of its text: a position, a program or a resource; may be "" */
+	char subject[80]; /* identifies it in place of its variant: a position, a program or a resource; may be "" */
 };
 
 /* For a failure of a run with real programs. The subject of an expectation is its position in the scenario file. */
 struct search_finding finding_of_verdict(const struct verdict *verdict);
-/* Are they the same finding? Numbers in the text of expectations are ignored. */
+/* Are they the same finding? The values of expectations are ignored. */
 bool finding_same(const struct search_finding *a, const struct search_finding *b);
-/* Compares two strings, ignoring digits. */
-bool finding_same_text(const char *a, const char *b);
+/* For two findings of one kind. False only for expectations that have different failure modes. */
+bool finding_fails_alike(const struct search_finding *a, const struct search_finding *b);
 /* True unless the manual, the configuration or a client's call explains it. */
 bool finding_is_defect(const struct search_finding *finding);
 /* "hazard H3 (documented in the manual), violated rule: At most ...", "DEFECT, violated rule: ...". */

@@ -11,11 +11,11 @@
 
 #include "sim/judge/rules.h"
 
-static struct search_finding expectation(const char *expected, const char *observed)
+static struct search_finding expectation(uint32_t variant, uint64_t values, const char *observed)
 {
-	struct search_finding finding = {.kind = FINDING_EXPECTATION, .rule = UINT32_MAX};
+	struct search_finding finding = {
+		.kind = FINDING_EXPECTATION, .rule = UINT32_MAX, .verdict = {.variant = variant, .values = values}};
 
-	strcpy(finding.verdict.expected, expected);
 	strcpy(finding.verdict.came, observed);
 	return finding;
 }
@@ -46,20 +46,20 @@ static void findings_have_names_and_titles(void **state)
 		     "DEFECT: The cluster did not settle");
 }
 
-static void numbers_in_expectations_do_not_count(void **state)
+static void expectations_differ_by_their_variant(void **state)
 {
-	const struct search_finding one = expectation("node 1 is quorate", "2 votes of 4"),
-				    other = expectation("node 13 is quorate", "1 votes of 3"),
-				    another = expectation("node 1 is not quorate", "2 votes of 4");
+	const struct search_finding one = expectation(1, 10, "2 votes of 4"),
+				    other = expectation(1, 11, "one vote is too few"),
+				    another = expectation(2, 10, "2 votes of 4");
 
 	(void)state;
 	assert_true(finding_same(&one, &other));
 	assert_false(finding_same(&one, &another));
 }
 
-static void a_subject_takes_precedence_over_text(void **state)
+static void a_subject_takes_precedence_over_the_variant(void **state)
 {
-	struct search_finding one = expectation("a", "b"), other = expectation("c", "d");
+	struct search_finding one = expectation(1, 10, "a"), other = expectation(2, 11, "b");
 
 	(void)state;
 	strcpy(one.subject, "line 8, column 5");
@@ -89,8 +89,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(findings_have_names_and_titles),
-		cmocka_unit_test(numbers_in_expectations_do_not_count),
-		cmocka_unit_test(a_subject_takes_precedence_over_text),
+		cmocka_unit_test(expectations_differ_by_their_variant),
+		cmocka_unit_test(a_subject_takes_precedence_over_the_variant),
 		cmocka_unit_test(hazards_differ_from_violations),
 	};
 

@@ -36,53 +36,12 @@ bool cause_alike(const struct search_finding *a, const struct search_finding *b)
 	return finding_same(a, b) && a->verdict.check == b->verdict.check && a->verdict.variant == b->verdict.variant;
 }
 
-/* Skips a ring's id and a time, which every step before changes, and a context that nobody asked for. */
-static const char *skip_number(const char *text, const char *begin, bool contexts)
-{
-	static const char ring[] = "ring ", context[] = "context ";
-	size_t size = (size_t)(text - begin), digits = strspn(text, "0123456789.");
-
-	if (size >= strlen(ring) && memcmp(text - strlen(ring), ring, strlen(ring)) == 0)
-		return text + strspn(text, "0123456789.");
-	if (strncmp(text + digits, " s", 2) == 0 && memchr(text, '.', digits))
-		return text + digits;
-	if (!contexts && size >= strlen(context) && memcmp(text - strlen(context), context, strlen(context)) == 0)
-		return text + strspn(text, "0123456789");
-	return text;
-}
-
-/* How long a violation of `always` lasts depends on the steps after it. */
-static const char *after_times(const char *came)
-{
-	const char *end = strncmp(came, VIOLATION_BEGINS, strlen(VIOLATION_BEGINS)) == 0 ? strstr(came, ": ") : NULL;
-
-	return end ? end : came;
-}
-
-/* Word for word, number for number. */
-static bool same_letters(const struct verdict *a, const struct verdict *b)
-{
-	bool contexts = strstr(a->expected, "context ") != NULL;
-	const char *one = after_times(a->came), *other = after_times(b->came);
-
-	if (strcmp(a->expected, b->expected) != 0)
-		return false;
-	for (;; one++, other++) {
-		one = skip_number(one, a->came, contexts);
-		other = skip_number(other, b->came, contexts);
-		if (*one != *other)
-			return false;
-		if (*one == 0)
-			return true;
-	}
-}
-
 static bool is_told(const void *ctx, const struct search_finding *found)
 {
 	const struct cause *wanted = ctx;
 
 	return cause_alike(found, &wanted->found) &&
-	       (!wanted->person || same_letters(&found->verdict, &wanted->found.verdict));
+	       (!wanted->person || found->verdict.values == wanted->found.verdict.values);
 }
 
 bool cause_told(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct cause *wanted,

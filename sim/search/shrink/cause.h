@@ -2,10 +2,10 @@
  * When do two runs show the same thing, and for the same reason?
  *
  * A breach is the same when the same rule is broken in the same way, whoever it is that
- * breaks it. What a person expected is the same when it is expected and missed word for
- * word, and came about the same way: everybody who is still in the scenario has fared as
- * before. So a node that had crashed has run and crashed, and was not left out at the
- * start; a client that had lost its daemon had one; votes are short of the same sum, in
+ * breaks it. What a person expected is the same when the same values are expected and
+ * observed, and it came about the same way: everybody who is still in the scenario has
+ * fared as before. So a node that had crashed has run and crashed, and was not left out at
+ * the start; a client that had lost its daemon had one; votes are short of the same sum, in
  * spite of the same features; and what was not logged or told was not so in the same
  * cluster, after the same time.
  */
@@ -40,7 +40,7 @@ bool cause_alike(const struct search_finding *a, const struct search_finding *b)
 /* `found` in this run, which it is found in. person: see above; a breach never is. */
 void cause_read(const struct scenario *scenario, struct choice choice, uint64_t seed,
 		const struct search_finding *found, bool person, struct cause *cause);
-/* Does this run show, by its words, what `wanted` is? found: as it showed here. */
+/* Does this run show, by its fields, what `wanted` is? found: as it showed here. */
 bool cause_told(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct cause *wanted,
 		struct search_finding *found);
 /* Has everybody that is left fared as before? `left` may have fewer nodes, or other ids for the same. */

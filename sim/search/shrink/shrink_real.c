@@ -54,8 +54,7 @@ static bool shows_finding(const struct real_shrinking *shrinking, const struct s
 	run_scenario(scenario, shrinking->options, &result);
 	/* The signal of an interrupt may also have hit the programs. */
 	shows = !(shrinking->shrinker.stop && atomic_load(shrinking->shrinker.stop)) &&
-		run_shows_finding(&result, target, found) &&
-		(found->kind != FINDING_EXPECTATION || finding_same_text(found->verdict.came, target->verdict.came));
+		run_shows_finding(&result, target, found) && finding_fails_alike(found, target);
 	run_result_free(&result);
 	return shows;
 }

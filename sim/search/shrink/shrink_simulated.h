@@ -23,7 +23,7 @@ struct shrunk {
 struct shrink_options {
 	const char *name;        /* of the scenario that is left */
 	const char *description; /* likewise */
-	bool person;             /* wrote what was expected, so that its words and its story stay: see cause.h */
+	bool person;             /* wrote what was expected, so that its values and its story stay: see cause.h */
 	uint64_t tests_max;
 	const atomic_int *stop; /* may be NULL; once it is not 0 what is there is small enough */
 };

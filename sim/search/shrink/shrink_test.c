@@ -67,6 +67,62 @@ static void expectations_shrink_to_the_one_that_fails(void **state)
 		       "  - {getinfo: {node: 1, client: a}, expect: {reply: {total_votes: 3, quorum: 9}}}\n");
 }
 
+static struct search_finding failure_of(const char *steps)
+{
+	char text[512];
+	struct scenario_set set;
+	struct search_finding found;
+
+	snprintf(text, sizeof text, "scenario: s\ncluster: {nodes: 3}\nsteps:\n- start: all\n%s", steps);
+	parse(text, &set);
+	found = first_found(&set.scenarios[0]);
+	assert_true(found.kind == FINDING_EXPECTATION || found.kind == FINDING_NO_QUORUM);
+	scenario_free(&set);
+	return found;
+}
+
+static bool have_same_values(const char *steps, const char *other_steps)
+{
+	return failure_of(steps).verdict.values == failure_of(other_steps).verdict.values;
+}
+
+#define TRACK(context) "- trackstart: {node: 1, client: a, context: " #context "}\n"
+#define STOP(node, callbacks) "- {stop: " #node ", expect: {callbacks: {a: " callbacks "}}}\n"
+#define ALWAYS_QUORATE "- {stop: [2, 3], expect: {always: {quorate: {1: true}}}}\n"
+
+static void values_omit_rings_times_and_unasked_contexts(void **state)
+{
+	(void)state;
+	assert_true(have_same_values(TRACK(1) STOP(3, "[]"), "- restart: 2\n" TRACK(2) STOP(3, "[]")));
+	assert_true(have_same_values(ALWAYS_QUORATE, "- wait: 1m\n" ALWAYS_QUORATE));
+	assert_false(have_same_values(TRACK(1) STOP(3, "[]"), TRACK(1) STOP(2, "[]")));
+	assert_false(have_same_values(TRACK(1) STOP(3, "[nodelist: {context: 7}]"),
+				      TRACK(2) STOP(3, "[nodelist: {context: 7}]")));
+	assert_false(have_same_values("- {stop: [2, 3], expect: {quorate: {1: true}}}\n", ALWAYS_QUORATE));
+	assert_false(have_same_values("- {stop: 2, expect: {members: {1: [1]}}}\n",
+				      "- {stop: 3, expect: {members: {1: [1]}}}\n"));
+	assert_false(have_same_values("- {getinfo: {node: 1}, expect: {reply: {quorum: 8}}}\n",
+				      "- {getinfo: {node: 1}, expect: {reply: {quorum: 9}}}\n"));
+}
+
+static void the_text_of_a_failure_does_not_identify_it(void **state)
+{
+	struct scenario_set set;
+	struct cause cause;
+	struct search_finding found;
+
+	(void)state;
+	parse("scenario: s\ncluster: {nodes: 3}\nsteps:\n- {start: all, expect: {members: {1: [1]}}}\n", &set);
+	found = first_found(&set.scenarios[0]);
+	cause_read(&set.scenarios[0], choice_plain, 0, &found, true, &cause);
+	strcpy(cause.found.verdict.expected, "reworded");
+	strcpy(cause.found.verdict.came, "reworded too");
+	assert_true(cause_told(&set.scenarios[0], choice_plain, 0, &cause, &found));
+	cause.found.verdict.values++;
+	assert_false(cause_told(&set.scenarios[0], choice_plain, 0, &cause, &found));
+	scenario_free(&set);
+}
+
 /* Holds in the plain run: all come together at once. With a seed some come earlier. */
 static void choices_that_matter_are_written_down(void **state)
 {
@@ -424,6 +480,8 @@ int main(void)
 		cmocka_unit_test(a_server_is_left_out_with_all_that_is_about_it),
 		cmocka_unit_test(what_does_not_matter_is_left_out),
 		cmocka_unit_test(expectations_shrink_to_the_one_that_fails),
+		cmocka_unit_test(values_omit_rings_times_and_unasked_contexts),
+		cmocka_unit_test(the_text_of_a_failure_does_not_identify_it),
 		cmocka_unit_test(choices_that_matter_are_written_down),
 		cmocka_unit_test(a_story_is_one_that_daemons_play),
 		cmocka_unit_test(who_is_stopped_tries_no_more),
