@@ -565,14 +565,25 @@ static __attribute__((noinline)) void observe_cluster(const struct judge *judge)
 		real_checks_after(judge);
 }
 
+static __attribute__((noinline)) void observe_log(struct judge *judge)
+{
+	const struct daemon_log_line logged = daemon_log_parse(judge->seen->text);
+
+	judge->logged = &logged;
+	observe_cluster(judge);
+	judge->logged = NULL;
+}
+
 static void judge_observation(void *ctx, const struct world_view *view, const struct observation *observation)
 {
 	struct judge *judge = ctx;
 
 	judge->view = view;
 	judge->seen = observation;
-	if (observation->kind < OBSERVE_SENT || observation->kind == OBSERVE_CORE_ANSWER ||
-	    judge->check->has_onlookers)
+	if (observation->kind == OBSERVE_LOG)
+		observe_log(judge);
+	else if (observation->kind < OBSERVE_SENT || observation->kind == OBSERVE_CORE_ANSWER ||
+		 judge->check->has_onlookers)
 		observe_cluster(judge);
 	else
 		twins_observe(judge);

@@ -129,6 +129,7 @@ static inline bool verdict_fails(const struct verdict *verdict)
 bool hazard_is_expected(const struct scenario *scenario, const struct verdict *verdict);
 
 struct check;
+struct daemon_log_line;
 
 /* Is the block laid out for the steps from `first` on, which were added after check_init()? */
 bool check_fits(const struct check *check, const struct scenario *scenario, uint32_t first);
@@ -150,9 +151,10 @@ struct judge {
 	/* the observation under judgement: the judge's own */
 	const struct world_view *view;
 	const struct observation *seen;
-	bool at_rest;     /* the whole cluster is judged: who is out has been asked */
-	bool is_sampling; /* between two events, for `always` and `within` */
-	bool warns;       /* report VERDICT_WARNING; searches leave it off */
+	const struct daemon_log_line *logged; /* only while `seen` is an OBSERVE_LOG */
+	bool at_rest;                         /* the whole cluster is judged: who is out has been asked */
+	bool is_sampling;                     /* between two events, for `always` and `within` */
+	bool warns;                           /* report VERDICT_WARNING; searches leave it off */
 };
 /* The observer through whom it sees the run; the judge stays where it is. */
 struct observer check_observe(struct judge *judge);

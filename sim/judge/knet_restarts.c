@@ -5,8 +5,6 @@
  *   2. It starts again before a peer has taken its links down.
  *   3. That peer ignores the new daemon for a while, although their link is up.
  */
-#include <stdlib.h>
-#include <string.h>
 
 #include "sim/judge/real_checks.h"
 
@@ -25,18 +23,16 @@ static void note_exit(const struct judge *judge, uint32_t node)
 }
 
 /* A daemon that starts also logs that its peers have no active links. */
-static void note_log(const struct judge *judge, uint32_t node, const char *line)
+static void note_log(const struct judge *judge, uint32_t node)
 {
-	static const char host[] = "[KNET  ] host: host: ";
 	struct real_check_node *state = real_check_node(judge, node);
-	const char *id = strstr(line, host);
 	uint32_t peer;
 
-	if (!state->link_up_ns && strstr(line, "[KNET  ] rx: host: ") && strstr(line, " is up"))
+	if (!state->link_up_ns && judge->logged->kind == DAEMON_LOG_LINK_UP)
 		state->link_up_ns = judge->seen->time_ns;
-	if (!id || !strstr(id, " has no active links"))
+	if (judge->logged->kind != DAEMON_LOG_NO_ACTIVE_LINKS)
 		return;
-	peer = judge_index(judge, (uint32_t)strtoul(id + sizeof host - 1, NULL, 10));
+	peer = judge_index(judge, judge->logged->peer);
 	if (peer != NOBODY)
 		real_check_node(judge, peer)->unaware_peers &= ~node_bit(node);
 }
@@ -50,5 +46,5 @@ void knet_restarts_observe(const struct judge *judge)
 	if (seen->kind == OBSERVE_NODE_DOWN)
 		note_exit(judge, seen->node);
 	else if (seen->kind == OBSERVE_LOG)
-		note_log(judge, seen->node, seen->text);
+		note_log(judge, seen->node);
 }

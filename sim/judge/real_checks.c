@@ -1,27 +1,16 @@
 #include "sim/judge/real_checks.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 size_t real_checks_size(const struct scenario *scenario)
 {
 	return sizeof(struct real_checks) + scenario->node_count * sizeof(struct real_check_node) +
 	       scenario->client_count * sizeof(struct tracker_window);
 }
 
-/* "3.1.10", or from git "3.1.10.45-2ab885ab". Some packages log no version. */
 static void note_version(const struct judge *judge)
 {
-	static const char name[] = "Corosync Cluster Engine";
-	char *at = strstr(judge->seen->text, name);
-	uint32_t parts[4] = {0}, version;
+	const uint32_t *parts = judge->logged->version;
+	const uint32_t version = RELEASE_NUMBER(parts[0], parts[1], parts[2]) + (parts[3] != 0);
 
-	if (!at || !strstr(at, " starting up"))
-		return;
-	at += strlen(name);
-	for (uint32_t i = 0; i < 4 && *at == (i ? '.' : ' '); i++)
-		parts[i] = (uint32_t)strtoul(at + 1, &at, 10);
-	version = RELEASE_NUMBER(parts[0], parts[1], parts[2]) + (parts[3] != 0);
 	if (version > real_checks(judge)->version)
 		real_checks(judge)->version = version;
 }

@@ -4,6 +4,7 @@
 
 #include "sim/judge/judge.h"
 #include "sim/scenario/choice_kind.h"
+#include "sim/world/real/daemon_log.h"
 #include "sim/world/real/daemon_settings.h"
 
 /* There are at most 64 real daemons, so a set of nodes is one word. */

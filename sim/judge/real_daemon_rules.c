@@ -48,7 +48,7 @@ static void report_storm(const struct judge *judge)
 /* If the token passes but a path is cut or loses most large frames, the same messages are sent with every rotation. */
 static void note_retransmissions(const struct judge *judge)
 {
-	if (!strstr(judge->seen->text, "Retransmit List"))
+	if (judge->logged->kind != DAEMON_LOG_RETRANSMIT)
 		return;
 	real_checks(judge)->retransmit_ns = judge->seen->time_ns;
 	if (real_checks(judge)->clock.network == NETWORK_UNEVEN || workload_has_lost_frames(judge))

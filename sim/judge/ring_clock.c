@@ -419,8 +419,7 @@ static void note_log(const struct judge *judge)
 {
 	const struct real_check_node *state = real_check_node(judge, judge->seen->node);
 	struct ring_clock *clock = clock_of(judge);
-	const char *line = judge->seen->text;
-	const bool is_link_down = strstr(line, "[KNET  ] link: ") && strstr(line, " is down");
+	const bool is_link_down = judge->logged->kind == DAEMON_LOG_LINK_DOWN;
 
 	if (is_link_down && (had_recent_fault(judge) || had_recent_outage(judge)))
 		ring_clock_change(judge, CHANGE_MIXED);
@@ -430,7 +429,7 @@ static void note_log(const struct judge *judge)
 		clock->reload_cut_ns = judge->seen->time_ns;
 		expect_links_up(judge);
 	}
-	if (strstr(line, "Process pause detected") &&
+	if (judge->logged->kind == DAEMON_LOG_PROCESS_PAUSE &&
 	    (!state->resumed_ns || judge->seen->time_ns > state->resumed_ns + clock->longest.token_ns))
 		clock->false_pause_ns = judge->seen->time_ns;
 }

@@ -1,9 +1,7 @@
 /* When the rings of real daemons form, and what they are called. ring_clock.c has the limits. */
-#include <string.h>
 
 #include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
-#include "sim/world/real/workload_protocol.h"
 
 #define IDLE_SPIN_MS 250u
 #define INPUT_SPIN_MS 5000u /* flow control leaves requests unread while the queue of the ring is full */
@@ -187,12 +185,12 @@ static void check_id_is_unique(const struct judge *judge)
 static void check_logged_ring(const struct judge *judge)
 {
 	struct real_check_node *node = real_check_node(judge, judge->seen->node);
-	uint32_t nodeid, seq;
+	const uint32_t seq = (uint32_t)judge->logged->ring.seq;
 	struct verdict verdict;
 
-	if (strstr(judge->seen->text, "Completed service synchronization"))
+	if (judge->logged->kind == DAEMON_LOG_SYNC_COMPLETED)
 		node->logs_sync = 0;
-	if (!workload_log_has_ring(judge->seen->text, &nodeid, &seq))
+	if (!judge->logged->has_ring_id)
 		return;
 	if (seq <= node->logged_seq && !check_is_waived(judge, CHECK_RING_ID_ORDER) &&
 	    judge_breach(judge, &verdict, RULE_I8, judge->seen->node, NOBODY)) {
@@ -201,7 +199,7 @@ static void check_logged_ring(const struct judge *judge)
 		say(verdict.came, "it logs a ring with sequence %u", seq);
 		judge_tell(judge, &verdict);
 	}
-	ring_transitions_new_ring(judge, (struct vq_ring_id){.nodeid = nodeid, .seq = seq});
+	ring_transitions_new_ring(judge, judge->logged->ring);
 	node->logged_seq = seq;
 	node->aborted_sync |= node->logs_sync;
 	node->logs_sync = 1;

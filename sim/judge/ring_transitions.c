@@ -16,8 +16,6 @@
  *   1. A recovery waits for retransmissions, and loses its token. Its ring id is never installed.
  *   2. The next recovery ends at once, although a member has not received its messages.
  */
-#include <stdlib.h>
-#include <string.h>
 
 #include "sim/judge/real_checks.h"
 #include "sim/judge/workload/workload_checks.h"
@@ -65,14 +63,12 @@ static bool may_follow_short_recovery(const struct judge *judge, const struct ri
 	       judge->seen->time_ns <= checks->retransmit_ns + 2 * timeouts->token_ns + timeouts->consensus_ns;
 }
 
-/* The nodes after `label` in "... Members joined: 2 3 left: 2". */
-static uint64_t logged_nodes(const struct judge *judge, const char *label)
+static uint64_t logged_nodes(const struct judge *judge, const char *list)
 {
-	char *at = strstr(judge->seen->text, label);
 	uint64_t nodes = 0;
 
-	for (at = at ? at + strlen(label) : NULL; at && at[0] == ' ' && at[1] >= '0' && at[1] <= '9';)
-		nodes |= nodeid_bit(judge, (uint32_t)strtoul(at, &at, 10));
+	for (uint32_t nodeid; daemon_log_next_id(&list, &nodeid);)
+		nodes |= nodeid_bit(judge, nodeid);
 	return nodes;
 }
 
@@ -120,8 +116,8 @@ void ring_transitions_new_ring(const struct judge *judge, struct vq_ring_id ring
 	own->from = own->to;
 	own->to = ring;
 	own->from_ns = node->sync_began_ns;
-	own->joined = logged_nodes(judge, " joined:");
-	own->left = logged_nodes(judge, " left:");
+	own->joined = logged_nodes(judge, judge->logged->joined);
+	own->left = logged_nodes(judge, judge->logged->left);
 	own->from_members = own->to_members;
 	own->to_members = (own->from_members & ~own->left) | own->joined;
 	own->had_ended_sync = !node->logs_sync;

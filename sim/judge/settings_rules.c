@@ -14,7 +14,6 @@
 #define DERIVED (BIT(RETRANSMIT) | BIT(HOLD) | BIT(CONSENSUS)) /* with floating point numbers */
 #define PINGS (BIT(PING_INTERVAL) | BIT(PING_TIMEOUT))
 #define DEFAULT_PONG_COUNT 2u
-#define JOINED "was formed. Members joined: "
 
 /* ---- what a file means, after corosync.conf(5) ---- */
 
@@ -257,10 +256,10 @@ static bool starts_outdated(const struct judge *judge, const struct node_setting
 /* corosync.conf(5) promises the exit only on the way from a single-node membership, which a start may skip. */
 static void note_first_ring(const struct judge *judge)
 {
-	const char *joined = strstr(judge->seen->text, JOINED);
-	char *end;
+	const char *joined = judge->logged->joined;
+	uint32_t nodeid;
 
-	if (joined && strtoul(joined + strlen(JOINED), &end, 10) == judge_id(judge, judge->seen->node) && *end != ' ')
+	if (daemon_log_next_id(&joined, &nodeid) && nodeid == judge_id(judge, judge->seen->node) && *joined != ' ')
 		real_check_node(judge, judge->seen->node)->was_alone = 1;
 }
 
@@ -305,7 +304,7 @@ void settings_rules_observe(const struct judge *judge)
 		read_settings(judge, settings);
 	} else if (seen->kind == OBSERVE_SETTING) {
 		note_setting(judge, settings);
-	} else if (seen->kind == OBSERVE_LOG && strstr(seen->text, "[KNET  ] rx: Unable to decrypt")) {
+	} else if (seen->kind == OBSERVE_LOG && judge->logged->kind == DAEMON_LOG_UNDECRYPTED) {
 		note_undecrypted_packet(judge);
 	} else if (seen->kind == OBSERVE_LOG) {
 		note_first_ring(judge);

@@ -4,8 +4,6 @@
  */
 #include "sim/judge/workload/workload_checks.h"
 
-#include <string.h>
-
 const struct logged_ring *ring_history_at(const struct judge *judge, uint32_t node, uint32_t age)
 {
 	const struct workload_check_node *own = workload_node(judge, node);
@@ -45,10 +43,9 @@ void ring_history_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	struct workload_check_node *own = workload_node(judge, seen->node);
-	uint32_t nodeid, seq;
 
-	if (seen->kind == OBSERVE_LOG && workload_log_has_ring(seen->text, &nodeid, &seq))
-		add_ring(judge, seen->node, (struct vq_ring_id){.nodeid = nodeid, .seq = seq});
+	if (seen->kind == OBSERVE_LOG && judge->logged->has_ring_id)
+		add_ring(judge, seen->node, judge->logged->ring);
 	if (seen->kind == OBSERVE_NODE_DOWN)
 		own->exits++;
 	if (seen->kind == OBSERVE_RING)
@@ -56,7 +53,7 @@ void ring_history_observe(const struct judge *judge)
 	if (seen->kind == OBSERVE_RING || seen->kind == OBSERVE_ACTIVATED || seen->kind == OBSERVE_PRIMARY)
 		own->change_ns = seen->time_ns;
 	/* A monitor that connects during a sync takes its snapshot for the end of that sync, so the log decides. */
-	if (seen->kind == OBSERVE_LOG && own->ring_count && strstr(seen->text, "Completed service synchronization")) {
+	if (seen->kind == OBSERVE_LOG && own->ring_count && judge->logged->kind == DAEMON_LOG_SYNC_COMPLETED) {
 		own->rings[(own->ring_count - 1) % HISTORY_RINGS].is_activated = 1;
 		own->change_ns = seen->time_ns;
 	}

@@ -14,6 +14,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/conf/conf.h"
+#include "sim/world/real/daemon_log.h"
 #include "sim/programs/corosync/call_budget.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
@@ -434,9 +435,10 @@ static void note_error(struct daemon *daemon, const char *line, size_t size)
 
 static void note_ring(struct daemons *daemons, uint32_t node, const char *line, size_t size)
 {
-	static const char formed[] = "[TOTEM ] A new membership (";
+	char text[REAL_TEXT_MAX];
 
-	if (!memmem(line, size, formed, sizeof formed - 1))
+	snprintf(text, sizeof text, "%.*s", (int)size, line);
+	if (daemon_log_parse(text).kind != DAEMON_LOG_NEW_RING)
 		return;
 	if (daemons->daemons[node].has_ring)
 		daemons->plan.on_new_ring(daemons->plan.ctx, node);

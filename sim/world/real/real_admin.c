@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/real/daemon_log.h"
 #include "sim/world/real/real_daemons.h"
 
 #define EFFECT_NS (1 * SCENARIO_MS) /* for a daemon's immediate reaction to an operation */
@@ -212,7 +213,7 @@ static void admin_input(struct world *world, const struct incoming *input)
 	notice = find_notice(line);
 	if (notice)
 		observe_node(world, OBSERVE_NOTICE, input->node, notice, vq_notice_message(notice));
-	if (strstr(line, "Config reload requested"))
+	if (daemon_log_parse(line).kind == DAEMON_LOG_RELOAD)
 		clear_pending_reload(world, input->node);
 	free(line);
 }

@@ -18,6 +18,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/daemon_ops.h"
+#include "sim/world/real/daemon_log.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/real/workload_protocol.h"
 #include "sim/world/rng.h"
@@ -243,13 +244,13 @@ static void workload_sync(struct world *world, enum sync_news phase, uint32_t no
 /* Only the log shows these moments: no client is notified until the sync is well under way. */
 static void handle_log(struct world *world, uint32_t node, const char *line)
 {
-	uint32_t nodeid, seq;
+	const struct daemon_log_line logged = daemon_log_parse(line);
 
-	if (workload_log_has_ring(line, &nodeid, &seq)) {
+	if (logged.has_ring_id) {
 		workload_of(world)->nodes[node].logs_rings = 1;
 		workload_of(world)->report_ns = state_of(world)->now_ns;
 		cue_for_ring(world, node, CUE_NEW_RING);
-	} else if (strstr(line, "A processor failed")) {
+	} else if (logged.kind == DAEMON_LOG_TOKEN_LOST) {
 		cue_for_ring(world, node, CUE_TOKEN_LOST);
 	}
 }

@@ -2,7 +2,6 @@
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 static const char *const kind_names[WORKLOAD_KIND_COUNT] = {
@@ -164,19 +163,4 @@ void workload_report_parse(struct workload_report *report, const char *line)
 			return;
 	if (kind < WORKLOAD_KIND_COUNT && !*line && report->slot < WORKLOAD_SLOTS)
 		report->kind = (enum workload_report_kind)kind;
-}
-
-bool workload_log_has_ring(const char *line, uint32_t *nodeid, uint32_t *seq)
-{
-	static const char before[] = "A new membership (";
-	const char *at = strstr(line, before);
-	char *end;
-
-	if (!at)
-		return false;
-	*nodeid = (uint32_t)strtoul(at + sizeof before - 1, &end, 16);
-	if (*end != '.')
-		return false;
-	*seq = (uint32_t)strtoul(end + 1, &end, 16);
-	return *end == ')';
 }

@@ -111,7 +111,4 @@ void workload_report_parse(struct workload_report *report, const char *line);
 /* Returns the length of the line, which has no newline. */
 size_t workload_report_format(const struct workload_report *report, char line[WORKLOAD_LINE_MAX]);
 
-/* Is this the line that corosync logs when totem installs a ring? */
-bool workload_log_has_ring(const char *line, uint32_t *nodeid, uint32_t *seq);
-
 #endif

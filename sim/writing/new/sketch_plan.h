@@ -2,6 +2,7 @@
 #ifndef SIM_WRITING_NEW_SKETCH_PLAN_H
 #define SIM_WRITING_NEW_SKETCH_PLAN_H
 
+#include "core/votequorum.h"
 #include "sim/writing/new/sketch.h"
 
 #define PLAN_STEPS_MAX (3 + 3 * SKETCH_FAULTS_MAX)

@@ -1,0 +1,38 @@
+/* The lines of a real daemon's log that the world, the checker or the backend react to. */
+#ifndef SIM_WORLD_REAL_DAEMON_LOG_H
+#define SIM_WORLD_REAL_DAEMON_LOG_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/votequorum.h"
+
+enum daemon_log_kind {
+	DAEMON_LOG_OTHER,
+	DAEMON_LOG_STARTING,
+	DAEMON_LOG_NEW_RING,
+	DAEMON_LOG_SYNC_COMPLETED,
+	DAEMON_LOG_TOKEN_LOST,
+	DAEMON_LOG_RETRANSMIT,
+	DAEMON_LOG_PROCESS_PAUSE,
+	DAEMON_LOG_RELOAD,
+	DAEMON_LOG_LINK_UP,
+	DAEMON_LOG_LINK_DOWN,
+	DAEMON_LOG_NO_ACTIVE_LINKS,
+	DAEMON_LOG_UNDECRYPTED,
+};
+
+struct daemon_log_line {
+	enum daemon_log_kind kind;
+	uint32_t version[4]; /* STARTING: "3.1.10", or from git "3.1.10.45-2ab885ab". Some packages log none. */
+	uint32_t peer;       /* NO_ACTIVE_LINKS: its node id */
+	bool has_ring_id;    /* NEW_RING, except in corosync 2, which logs an address */
+	struct vq_ring_id ring;
+	const char *joined, *left; /* NEW_RING: lists for daemon_log_next_id(); they point into the line */
+};
+
+struct daemon_log_line daemon_log_parse(const char *line);
+/* Takes the next node id from a list. False: there is none. */
+bool daemon_log_next_id(const char **list, uint32_t *nodeid);
+
+#endif
