@@ -208,7 +208,6 @@ static int read_earlier(const struct swarm_command *command, uint64_t identity, 
 /* Runs the scenario without injected faults. Unless it starts and passes, runs with faults prove nothing. */
 static int run_baseline(const struct swarm_command *command, struct inject_target *target, char **warnings)
 {
-	struct verdicts verdicts;
 	struct run_result result;
 	char *error;
 	int status = 0;
@@ -223,10 +222,7 @@ static int run_baseline(const struct swarm_command *command, struct inject_targe
 	} else if (error) {
 		status = search_error(target->scenario, error);
 	} else if (result.failures) {
-		verdicts_init(&verdicts, true);
-		fputs("votesim: the scenario fails without any injected fault:\n", stderr);
-		verdicts_add(&verdicts, &result);
-		status = EXIT_FAILED;
+		status = swarm_report_baseline(command, &result);
 	} else if (command->cib && !startup_has_resources(&result)) {
 		status = search_error(target->scenario,
 				      "Pacemaker starts no resource of this CIB, even without faults: "

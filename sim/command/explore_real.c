@@ -136,7 +136,6 @@ static void print_summary(const struct packet_search *search)
 static int report_search(const struct explore_real *command, const struct packet_search *search)
 {
 	const struct scenario *scenario = search->scenario;
-	struct verdicts verdicts;
 	char *warnings;
 	bool fails = false;
 	int status = 0;
@@ -164,9 +163,7 @@ static int report_search(const struct explore_real *command, const struct packet
 		fails |= !known_ids_accept(command->known, &search->findings[i].verdict);
 	if (!fails && search->baseline.failures) {
 		fails = true;
-		verdicts_init(&verdicts, true);
-		fputs("votesim: the scenario fails without any injected fault:\n", stderr);
-		verdicts_add(&verdicts, &search->baseline);
+		print_baseline_failure(&search->baseline);
 	}
 	return fails ? EXIT_FAILED : EXIT_HELD;
 }

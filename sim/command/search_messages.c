@@ -6,6 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
+#include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/finding_files.h"
 #include "sim/command/absolute_scenario.h"
@@ -23,6 +24,17 @@ int search_error(const struct scenario *scenario, const char *reason)
 	put_printable(stderr, reason);
 	fputc('\n', stderr);
 	return EXIT_USAGE;
+}
+
+void print_baseline_failure(const struct run_result *baseline)
+{
+	struct verdicts verdicts;
+
+	verdicts_init(&verdicts, true);
+	if (!is_scenario_path(baseline->scenario->path)) /* votesim has written the scenario, so no file has it */
+		verdicts.again = "the same command";
+	fputs("votesim: the scenario fails without any injected fault:\n", stderr);
+	verdicts_add(&verdicts, baseline);
 }
 
 void print_run_options(FILE *to, const struct scenario *scenario, const struct program_options *programs)

@@ -7,6 +7,8 @@
 
 /* Prints "votesim: PATH: REASON" on stderr, in one line. Returns EXIT_USAGE. */
 int search_error(const struct scenario *scenario, const char *reason);
+/* Reports on stderr that the run without injected faults has failed. */
+void print_baseline_failure(const struct run_result *baseline);
 /* Prints the options that are needed to run this scenario as the search did, each after a space. */
 void print_run_options(FILE *to, const struct scenario *scenario, const struct program_options *programs);
 /* A line, after `indent`, that says which id accepts this finding, or has. Nothing if none can. */

@@ -17,6 +17,7 @@
 #include "sim/command/search_messages.h"
 #include "sim/conf/conf.h"
 #include "sim/judge/rules.h"
+#include "sim/report/formats/notes.h"
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/search/swarm/findings_file.h"
@@ -476,6 +477,31 @@ static char *set_aside_inherent(struct swarm_result *results, uint32_t *count, c
 	*count = kept;
 	text_close(&stream);
 	return stream.text;
+}
+
+int swarm_report_baseline(const struct swarm_command *command, const struct run_result *baseline)
+{
+	const struct verdict failure = first_failure(baseline);
+	struct json json = {.to = stdout};
+
+	print_baseline_failure(baseline);
+	if (!command->json)
+		return EXIT_FAILED;
+	json_open(&json, NULL, '{');
+	json_number(&json, "runs", 0);
+	json_bool(&json, "complete", false);
+	json_number(&json, "runs_not_executed", command->options.count);
+	json_open(&json, "baseline_failure", '{');
+	json_text(&json, "expected", failure.expected);
+	json_text(&json, "came", failure.came);
+	json_close(&json, '}');
+	for (const char *const *key = (const char *const[]){"errors", "findings", "warnings", NULL}; *key; key++) {
+		json_open(&json, *key, '[');
+		json_close(&json, ']');
+	}
+	json_close(&json, '}');
+	putchar('\n');
+	return EXIT_FAILED;
 }
 
 int swarm_report(const struct swarm_command *command, struct swarm *swarm, const char *given_warnings)

@@ -27,6 +27,8 @@ int swarm_merge_findings(const char *from, const char *to, const char *coverage)
 
 /* Groups, shrinks and prints the findings. Each of the warnings ends with a newline. Returns the exit status. */
 int swarm_report(const struct swarm_command *command, struct swarm *swarm, const char *warnings);
+/* The report of a search that ends because its run without faults has failed. Returns the exit status. */
+int swarm_report_baseline(const struct swarm_command *command, const struct run_result *baseline);
 /* The exit status: `status` if all runs were executed, else EXIT_USAGE, with the reason on stderr. stop: may be NULL. */
 int swarm_status(const struct swarm *swarm, int status, const atomic_int *stop);
 

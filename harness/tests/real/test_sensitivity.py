@@ -1,10 +1,12 @@
 """The tool that measures the search on faulty builds."""
 
+import json
+
 import pytest
 
 from harness import sensitivity
 from harness.faulty_builds import Executable
-from harness.support import need
+from harness.support import need, votesim
 from harness.tests.real.test_real import COROSYNC
 from harness.tests.search.test_search_evidence import script
 
@@ -26,3 +28,12 @@ def test_builds_are_classified(program, tmp_path):
     script(tmp_path / "dies", f'(sleep 2; kill -s KILL $$) &\nexec {COROSYNC} "$@"')
     outcomes = [search.classify(build)[0] for build in (COROSYNC, "/bin/false", str(tmp_path / "dies"))]
     assert outcomes == [sensitivity.UNCHANGED, sensitivity.NO_START, sensitivity.DETECTED]
+
+
+def test_a_build_that_fails_without_faults_gets_a_json_report(program, tmp_path):
+    need(COROSYNC or "corosync", "corosync")
+    script(tmp_path / "dies", f'[ "$1" = -v ] || (sleep 1; kill -s KILL $$) &\nexec {COROSYNC} "$@"')
+    done = votesim(program, "swarm", "--real=./dies", "--runs", "3", "--format", "json", cwd=tmp_path)
+    report = json.loads(done.stdout)
+    assert (done.returncode, report["complete"], report["runs_not_executed"]) == (1, False, 3)
+    assert report["baseline_failure"]["came"] and "reproduce the same command\n" in done.stderr
