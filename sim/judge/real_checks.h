@@ -89,7 +89,8 @@ struct real_check_node {
 	uint8_t was_alone;      /* its daemon's first ring had no other member */
 	uint8_t has_granted_shutdown;
 	uint8_t ghost_causes; /* enum ghost_cause bits */
-	uint8_t reserved[7];
+	uint8_t has_exited;   /* and no new daemon has logged its start */
+	uint8_t reserved[6];
 };
 
 #define TRACKER_CONTEXTS 8u

@@ -466,10 +466,13 @@ static uint64_t aftermath_ns(const struct judge *judge)
 
 	if (clock->change != CHANGE_MIXED)
 		return FORMING_ROTATIONS * timeouts->rotation_ns + timeouts->join_ns;
-	/* The last packets of a node that is gone make the others wait a consensus timeout for its join message. */
+	/*
+	 * The last packets of a node that is gone make the others wait a consensus timeout for its join message. If they
+	 * name another node that is gone, that one is given up first.
+	 */
 	if (clock->late_ns > clock->change_ns ||
 	    (clock->lost_ns && judge->seen->time_ns < clock->lost_ns + timeouts->consensus_ns))
-		return link_ns + round_ns(timeouts);
+		return link_ns + later(round_ns(timeouts), 2 * timeouts->consensus_ns + forming_ns(timeouts));
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (real_check_node(judge, node)->reach && !real_check_node(judge, node)->has_new_ring)
 			return link_ns + round_ns(timeouts); /* it may have lost the token without a sign */

@@ -190,6 +190,8 @@ static void check_logged_ring(const struct judge *judge)
 
 	if (judge->logged->kind == DAEMON_LOG_SYNC_COMPLETED)
 		node->logs_sync = 0;
+	if (judge->logged->kind == DAEMON_LOG_STARTING)
+		node->has_exited = 0;
 	if (!judge->logged->has_ring_id)
 		return;
 	if (seq <= node->logged_seq && !check_is_waived(judge, CHECK_RING_ID_ORDER) &&
@@ -199,8 +201,10 @@ static void check_logged_ring(const struct judge *judge)
 		say(verdict.came, "it logs a ring with sequence %u", seq);
 		judge_tell(judge, &verdict);
 	}
-	ring_transitions_new_ring(judge, judge->logged->ring);
 	node->logged_seq = seq;
+	if (node->has_exited) /* a daemon that shuts down closes its clients first, and may still join a ring */
+		return;
+	ring_transitions_new_ring(judge, judge->logged->ring);
 	node->aborted_sync |= node->logs_sync;
 	node->logs_sync = 1;
 	node->sync_began_ns = judge->seen->time_ns;
@@ -211,6 +215,7 @@ static void check_logged_ring(const struct judge *judge)
 static void forget_daemon(const struct judge *judge, uint32_t node)
 {
 	real_check_node(judge, node)->exit_ns = judge->seen->time_ns;
+	real_check_node(judge, node)->has_exited = 1;
 	real_check_node(judge, node)->logs_sync = real_check_node(judge, node)->aborted_sync = 0;
 	real_check_node(judge, node)->ghost_causes = 0;
 	real_check_node(judge, node)->transition = (struct ring_transition){0};
@@ -245,6 +250,8 @@ void ring_rules_observe(const struct judge *judge)
 		real_check_node(judge, seen->node)->previous_members = ring_members(judge, seen->node);
 	} else if (seen->kind == OBSERVE_LOG) {
 		check_logged_ring(judge);
+	} else if (seen->kind == OBSERVE_NODE_UP) {
+		real_check_node(judge, seen->node)->has_exited = 0;
 	} else if (seen->kind == OBSERVE_SPIN) {
 		check_spin(judge);
 	} else if (seen->kind == OBSERVE_NODE_DOWN || seen->kind == OBSERVE_NODE_REFUSED) {

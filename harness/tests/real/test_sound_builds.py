@@ -50,6 +50,24 @@ PASSING = {
         "cluster: {nodes: 3}\n" + KNET + ", token_coefficient: 100ms, cancel_token_hold_on_retransmit: yes, knet_mtu: 1500}\n"
         "workload: {seed: 536578, clients: 0, calls: 0, max_size: 200000}\n"
         "steps: [start: {nodes: all, together: true}, link: {from: 2, to: 1, up: false}]\n"),
+    "a ring forms while the final answers are under way": (
+        "seed: 62730\nchoices: {}\ncluster: {nodes: 3}\nnetwork: {jitter: 200us}\n"
+        "totem: {transport: knet, token: 1500ms, token_coefficient: 0s, seqno_unchanged_const: 10, send_join: 20ms}\n"
+        "steps: [start: {nodes: all, together: true}, reload: {quorum: {}, nodes: [1, 2, 3]}, link: {from: 1, to: 3, up: false}]\n"),
+    "the last join message of a node names another that is gone": (
+        "cluster: {nodes: 3}\ntotem: {transport: udpu}\n"
+        "steps: [start: {nodes: all, together: true}, crash: 2, crash: 1, {start: 2, after: 0s}, {crash: 3, after: 200244us}]\n"),
+    "a daemon joins a ring while it shuts down": (
+        "seed: 926572\npreempt: true\ncluster: {nodes: 3, quorum: {device: {model: net, votes: 2, sync_timeout: 1500ms}}}\n"
+        "totem: {transport: udpu, token: 1500ms, join: 100ms, config_version: 1}\nnetwork: {jitter: 200us}\n"
+        "workload: {seed: 449126, messages: 8, clients: 2}\nsteps:\n  - start: {nodes: all, together: true}\n"
+        "  - qdevice_register: {node: 2, client: a, in_callback: getinfo, name: device}\n"
+        "  - qdevice_poll: {node: 2, client: a, name: other, ring: stale}\n"
+        "  - {qdevice_register: {node: 3, client: b, name: device}, after: 50760us}\n"
+        "  - {qdevice_poll: {node: 3, client: b, name: device, cast_vote: 0}, after: 200912us}\n"
+        "  - {qdevice_poll: {node: 2, client: c, name: device}, after: 50792us}\n"
+        "  - {trackstart: {node: 3, client: d, context: 15, flags: [CURRENT]}, after: 200796us}\n"
+        "  - wait: 9460ms\n  - stop: {nodes: 1, via: force}\n  - {stop: 2, after: 3ms}\n"),
 }
 KNOWN = {
     "knet-shorter-timeout": (

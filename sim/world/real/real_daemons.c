@@ -59,9 +59,9 @@ struct real_cluster {
 	uint32_t was_unsettled;      /* just before change_ns */
 	uint32_t lost_while_forming; /* a node or link was lost before the cluster had settled */
 	uint32_t snapshot_is_pending;
-	uint32_t is_refresh; /* the last query only repeats one whose answers had become old */
-	uint32_t reserved;
-	uint32_t sends_message; /* the last step that acts makes a daemon send a message to its ring */
+	uint32_t is_refresh;          /* the last query only repeats one whose answers had become old */
+	uint32_t changed_since_query; /* a sync has ended, so the answers may be from before it */
+	uint32_t sends_message;       /* the last step that acts makes a daemon send a message to its ring */
 };
 
 struct real_node {
@@ -341,7 +341,7 @@ static void send_queries(struct world *world)
 {
 	const struct real_command query = {.kind = REAL_CMD_QUERY, .round = ++cluster_of(world)->round};
 
-	cluster_of(world)->unanswered = 0;
+	cluster_of(world)->unanswered = cluster_of(world)->changed_since_query = 0;
 	cluster_of(world)->query_ns = state_of(world)->now_ns;
 	for (uint32_t node = 0; node < world->node_count; node++) {
 		if (!can_answer(world, node) || has_recorded_answer(world, node))
@@ -566,6 +566,7 @@ static void handle_quorum(struct world *world, uint32_t node, bool quorate)
 {
 	if (real_node(world, node)->in_sync) {
 		real_node(world, node)->in_sync = 0;
+		cluster_of(world)->changed_since_query = 1;
 		observe(world, &(struct observation){.kind = OBSERVE_ACTIVATED,
 						     .node = node,
 						     .client = NONE,
@@ -836,7 +837,11 @@ static uint32_t real_device_file(const struct world *world, uint32_t node)
 
 static bool real_has_settled(struct world *world)
 {
-	if (world_at_rest(world) && state_of(world)->now_ns > cluster_of(world)->query_ns + FRESH_NS) {
+	const struct real_cluster *cluster = cluster_of(world);
+	const bool is_old = state_of(world)->now_ns > cluster->query_ns + FRESH_NS;
+
+	/* Once only: rings may never stop changing. */
+	if (world_at_rest(world) && (is_old || (cluster->changed_since_query && !cluster->is_refresh))) {
 		cluster_of(world)->is_refresh = 1;
 		send_final_queries(world);
 	}
