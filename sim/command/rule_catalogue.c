@@ -45,6 +45,7 @@ static const struct id_description warnings[] = {
 	{"no-node-started", "Every node refused its configuration."},
 	{"refused-syscall", "A real program made a system call that a virtual node does not support."},
 	{"preempted", "A real program computed for so long that the run may not be reproducible."},
+	{"shared-data", "A node that has written only to shared directories loses its unsynced writes."},
 	{"misaligned", "UBSan reports misaligned accesses in the real corosync."},
 	{"waived-violation", "A real daemon violated a rule, and a waiver gives a possible cause."},
 	{"no-description", "The scenario has no description."},

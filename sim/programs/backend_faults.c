@@ -70,6 +70,7 @@ void backend_lose_unsynced(struct backend *backend, uint32_t node)
 {
 	char *line;
 
+	backend_warn_of_shared_data(backend, node);
 	if (!disks_lose_power(backend->disks, node, &line))
 		backend_fail(backend, LOST_ERROR, line);
 	else if (line && node < backend->cluster->node_count)

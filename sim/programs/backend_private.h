@@ -107,6 +107,7 @@ void backend_reseed_preemption(struct backend *backend, uint32_t index);
 /* backend_warnings.c */
 void backend_warn_of_refusals(struct backend *backend);
 void backend_warn_of_preemption(struct backend *backend, pid_t pid);
+void backend_warn_of_shared_data(struct backend *backend, uint32_t node);
 /* Notes when the programs are overdue whose exit the step waits for. */
 void backend_expect_exits(struct backend *backend, const struct step *step);
 /* Emits where overdue programs are blocked. False: there are none. */

@@ -1,10 +1,11 @@
-/* Warns of what a virtual node has refused to do, of programs that lost their turn, and of those that are stuck. */
+/* Warns of what a virtual node has refused to do, of faults that missed, of programs that lost their turn or are stuck. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/machine/disk/disks.h"
 #include "sim/machine/stalls.h"
 #include "sim/machine/turns.h"
 #include "sim/machine/waits.h"
@@ -58,6 +59,17 @@ void backend_warn_of_preemption(struct backend *backend, pid_t pid)
 		     text_format("'%s' computed for so long that the scenario continued without waiting for it, so "
 				 "the next run may differ",
 				 *process_name(pid, name) ? name : "a program"));
+}
+
+void backend_warn_of_shared_data(struct backend *backend, uint32_t node)
+{
+	const char *path = disks_only_shared_write(backend->disks, node);
+
+	if (path)
+		emit_warning(backend, node, WARNING_SHARED_DATA,
+			     text_format("the power loss can discard no write: the node has written only to shared "
+					 "directories, such as to the file '%s'",
+					 strrchr(path, '/') + 1));
 }
 
 void backend_expect_exits(struct backend *backend, const struct step *step)

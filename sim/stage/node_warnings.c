@@ -11,6 +11,7 @@ static const struct {
 } warnings[] = {
 	{WARNING_REFUSED_SYSCALL, "if the program copes with that, add the tag refused-syscall"},
 	{WARNING_PREEMPTED, "give the program less to compute at a time, or add the tag preempted"},
+	{WARNING_SHARED_DATA, "keep the data under test in /var/lib or the like, or add the tag shared-data"},
 };
 
 char *node_warning_line(enum warning_kind kind, const char *text)

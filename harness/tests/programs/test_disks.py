@@ -159,3 +159,16 @@ def test_disk_faults_are_refused_where_they_cannot_work(program, tmp_path):
     write_scenario(tmp_path, [SET_UP, *power_loss("lost")])
     done = votesim(program, "run", "--programs", "--time", "running", "s.yaml", cwd=tmp_path)
     assert done.returncode == 2 and "a disk fault requires system call interception" in done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("writes, unsynced, tags, warns", [
+    ("echo x > data", "lost", [], True),
+    ("echo x > data", "kept", [], False),
+    ("echo x > data", "lost", ["shared-data"], False),
+    ("echo x > acknowledged; echo x > /var/lib/data", "lost", [], False),
+    ("echo x > /tmp/data", "lost", [], False),
+])
+def test_data_in_a_shared_directory_is_a_warning(program, tmp_path, writes, unsynced, tags, warns):
+    write_scenario(tmp_path, [command(writes), *power_loss(unsynced)], tags=tags)
+    done = votesim(program, "run", "--programs", "--strict", "s.yaml", cwd=tmp_path)
+    assert (done.returncode, "[shared-data]" in done.stderr) == (int(warns), warns), done.stderr

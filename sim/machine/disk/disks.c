@@ -118,6 +118,13 @@ void disks_node_boots(struct disks *disks, uint32_t node)
 	disks->nodes[node].unsynced = unsynced_of(disks->scenario, NULL);
 }
 
+const char *disks_only_shared_write(const struct disks *disks, uint32_t node)
+{
+	const struct disk_state *state = &disks->nodes[node];
+
+	return state->unsynced == UNSYNCED_KEPT || state->disk.has_own_write ? NULL : state->disk.shared_write;
+}
+
 bool disks_lose_power(struct disks *disks, uint32_t node, char **line)
 {
 	struct disk_state *state = &disks->nodes[node];

@@ -9,6 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/node_files.h"
 #include "sim/world/rng.h"
 
@@ -378,6 +379,15 @@ static void finish_change(const struct caller *caller)
 
 /* ---- requests ---- */
 
+static void note_shared_write(const struct caller *caller, int fd)
+{
+	char link[PROC_PATH_SIZE], path[PATH_MAX] = "";
+
+	(void)snprintf(link, sizeof link, "/proc/%d/fd/%d", (int)caller->pid, fd);
+	if (readlink(link, path, sizeof path - 1) > 0 && shared_directories_contain(path))
+		caller->disk->shared_write = text_copy(path);
+}
+
 static bool serve_file(const struct caller *caller, const struct disk_request *request)
 {
 	struct node_disk *disk = caller->disk;
@@ -385,6 +395,11 @@ static bool serve_file(const struct caller *caller, const struct disk_request *r
 
 	limit_files(disk);
 	file = file_of_caller(caller, request->fd);
+	if (request->kind == DISK_WRITE || request->kind == DISK_MAP) {
+		disk->has_own_write |= file != NULL;
+		if (!disk->has_own_write && !disk->shared_write)
+			note_shared_write(caller, request->fd);
+	}
 	if (!file || request->kind == DISK_LOCATE)
 		return file != NULL;
 	if (request->kind == DISK_WRITE)
@@ -514,5 +529,6 @@ void node_disk_forget(struct node_disk *disk)
 	free(disk->journal.entries);
 	free(disk->files);
 	free(disk->mounts);
+	free(disk->shared_write);
 	*disk = (struct node_disk){.node = disk->node, .files_max = disk->files_max};
 }

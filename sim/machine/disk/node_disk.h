@@ -18,6 +18,8 @@ struct node_disk { /* starts as zero, but for `node` and `files_max` */
 	bool has_announced;
 	struct known_mount *mounts;
 	size_t mount_count;
+	char *shared_write;    /* the first file in a shared directory that was written; owned; NULL: none */
+	bool has_own_write;    /* to a file on this disk */
 	bool was_written_back; /* because it had more than files_max unflushed files */
 	int error;             /* the errno with which tracking has failed; 0: none */
 };

@@ -81,6 +81,14 @@ static void add_shared(const char *path, enum sharing sharing)
 	directories.all[directories.count++] = (struct shared_directory){.path = text_copy(path), .sharing = sharing};
 }
 
+bool shared_directories_contain(const char *path)
+{
+	for (uint32_t i = 0; i < directories.count; i++)
+		if (directories.all[i].sharing == SHARING_WRITABLE && path_is_within(path, directories.all[i].path))
+			return true;
+	return false;
+}
+
 static void add_start_directory(const char *directory, bool programs_allowed)
 {
 	char path[PATH_MAX];

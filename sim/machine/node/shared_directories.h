@@ -14,6 +14,8 @@ const char *shared_directories_given(uint32_t index);
 /* Called in the host's namespaces. Programs' working directories are shared only with --programs. */
 void shared_directories_collect(const struct scenario *scenario, const char *scenario_directory,
 				bool programs_allowed);
+/* Do writes to this absolute path reach the host? */
+bool shared_directories_contain(const char *path);
 /*
  * Called in the run's namespaces: the first opens the directories before the run's /dev/shm can hide one; the second
  * then bind-mounts them below `staging`. False: errno.
