@@ -117,9 +117,10 @@ static long resolve_path(long dirfd, const char *path, char *to)
 	if (fd < 0)
 		return fd;
 	text_append_number(link + text_length(link), link + sizeof link, (uint64_t)fd);
-	size = K(readlink, link, to, PATH_MAX - 1);
+	size = K(readlinkat, AT_FDCWD, link, to, PATH_MAX - 1);
 	to[size > 0 ? size : 0] = '\0';
-	if (size > 0 && K(access, to, F_OK) != 0) { /* a memfd, or deleted: the loader inherits the descriptor */
+	if (size > 0 &&
+	    K(faccessat, AT_FDCWD, to, F_OK) != 0) { /* a memfd, or deleted: the loader inherits the descriptor */
 		K(fcntl, fd, F_SETFD, 0);
 		return text_append(to, to + PATH_MAX, link) - to;
 	}
