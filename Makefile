@@ -355,7 +355,7 @@ compare:  ## compare the behavior of the working tree with BASE=REV; COMPARE=par
 	@harness/setup.sh run test
 	$(PYTHON) -m harness.compare.revisions $(BASE) $(COMPARE)
 
-mutants:  ## mutation testing with hand-written mutants of the core
+mutants:  ## mutation testing with a fixed list of mutants of the core
 	@harness/setup.sh run test
 	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutants

@@ -17,7 +17,7 @@ recorded    the scenarios written by votesim record
 shrunk      the scenarios written by votesim shrink
 reported    the library's results in each format of votesim run, and its warnings from votesim lint
 mapped      cmap and corosync.conf, as seen by programs on a virtual node
-mutants     which rules, expectations, recordings and tests kill each hand-written mutant (takes minutes)
+mutants     which rules, expectations, recordings and tests kill each listed mutant (takes minutes)
 speed       the medians of make bench and their ratio; the revisions alternate, so that both see the same host load
 
 Exit status: 0 if all parts are identical (speed is only reported), 1 if any differs, 2 if a revision does not exist or does not build.

@@ -2,7 +2,7 @@
 
 usage: python3 -m harness.generate.manual [--check]
 
-The description under a heading is written by hand; a new option starts with its --help text. --check writes nothing, and exits with
+The description under a heading is not generated; a new option starts with its --help text. --check writes nothing, and exits with
 status 1 if the page is out of date.
 """
 

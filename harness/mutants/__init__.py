@@ -1,4 +1,4 @@
-"""Mutation testing with hand-written bugs in the core and the simulated qnetd.
+"""Mutation testing with a fixed list of bugs in the core and the simulated qnetd.
 
 usage: python3 -m harness.mutants [-k NAME] [-j N] [--markdown FILE]
 

@@ -20,7 +20,7 @@ def test_a_stored_recording_opens_and_passes(program, name):
 
 
 def test_a_resource_that_runs_twice_is_reported(program, tmp_path):
-    """The hand-written recording, but with an expectation that forbids the database on two nodes."""
+    """The made-up recording, but with an expectation that forbids the database on two nodes."""
     with open(os.path.join(STORED, "runs-twice.recording"), encoding="utf-8") as file:
         text = file.read()
     expected = "expect: {resources: {database: [1, 2]}}"

@@ -1,4 +1,4 @@
-"""votesim shrink on hand-written scenarios: the result is smaller, and fails for the same reason."""
+"""votesim shrink on scenarios as users write them: the result is smaller, and fails for the same reason."""
 
 import json
 import re

@@ -1,5 +1,5 @@
 /*
- * Hand-written outcomes for tests of the report: two nodes without fencing, whose services run twice; and the same
+ * Made-up outcomes for tests of the report: two nodes without fencing, whose services run twice; and the same
  * nodes with fencing, where they fence each other in one of two runs.
  */
 #ifndef SIM_REPORT_SERVICES_FAKE_OUTCOMES_H

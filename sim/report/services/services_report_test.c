@@ -1,4 +1,4 @@
-/* Analysis, advice and saved scenarios for hand-written outcomes. */
+/* Analysis, advice and saved scenarios for made-up outcomes. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /*
- * For the Python tests: prints the report on hand-written outcomes, without running anything.
+ * For the Python tests: prints the report on made-up outcomes, without running anything.
  *
  * usage: tool_services page|fenced|compare|json|html
  */
