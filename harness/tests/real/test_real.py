@@ -359,6 +359,13 @@ steps:
     expect: {info: {1: {total_votes: 4}, 3: {total_votes: 4}}}
   - kill: qnetd
     expect: {info: {1: {total_votes: 3}}}
+  - start: qnetd
+  - wait: 30s
+    expect: {info: {1: {total_votes: 4}}}
+  - crash: qnetd
+  - start: qnetd
+  - wait: 30s
+    expect: {info: {1: {total_votes: 4}}}
 """)
     assert "all passed" in output and "remark" not in output
 

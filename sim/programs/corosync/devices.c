@@ -84,7 +84,7 @@ static void write_heuristics_files(const struct devices *devices, uint32_t node)
 
 /*
  * Creates the certificates on the server's machine, as the manual pages describe. The host's own may be unreadable
- * for the user, so a tmpfs hides them.
+ * for the user, so a tmpfs hides them. A server that restarts keeps them, because the devices trust no others.
  */
 static const char server_script[] =
 	"umask 022\n"
@@ -92,6 +92,10 @@ static const char server_script[] =
 	"	mkdir -p /etc/corosync/$of\n"
 	"	mount -t tmpfs votesim /etc/corosync/$of\n"
 	"done\n"
+	"if [ -d \"$2.server\" ]; then\n"
+	"	cp -R \"$2.server\"/. /etc/corosync/qnetd\n"
+	"	exec corosync-qnetd -f -s on\n"
+	"fi\n"
 	"{\n"
 	"	corosync-qnetd-certutil -i -G\n"
 	"	corosync-qdevice-net-certutil -i -c /etc/corosync/qnetd/nssdb/qnetd-cacert.crt\n"
@@ -101,6 +105,7 @@ static const char server_script[] =
 	"	corosync-qdevice-net-certutil -M -c \"/etc/corosync/qnetd/nssdb/cluster-$1.crt\"\n"
 	"} >/dev/null\n"
 	"cp -R /etc/corosync/qdevice \"$2\"\n"
+	"cp -R /etc/corosync/qnetd \"$2.server\"\n"
 	"exec corosync-qnetd -f -s on\n",
 		  device_script[] = "mkdir -p /etc/corosync/qdevice\n"
 				    "mount -t tmpfs votesim /etc/corosync/qdevice\n"
