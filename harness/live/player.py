@@ -89,9 +89,23 @@ def why_not(scenario: dict) -> str | None:
         return devices.why_unavailable()
     if why_not_compared(scenario):
         return why_not_compared(scenario)
+    if cluster.get("corosync") == "next":
+        return "corosync: next needs the development branch"
+    for step in steps:
+        if unplayed := unplayed_key(step):
+            return f"'{unplayed}': the real-time backend does not have it"
     if not all(config["nodelist"] for config in configs):
         return "corosync 3 does not start without a nodelist (No valid name found for local host)"
     return None
+
+
+def unplayed_key(step: dict) -> str | None:
+    verb = step["verb"]
+    if verb not in (*CALLS, "expect") and not device_steps.is_for_devices(step) and not hasattr(Player, "_do_" + verb):
+        return verb
+    if verb == "fault" and step.get("times", 1) != 1:
+        return "times"
+    return next((key.removesuffix("_ns") for key in ("for_ns", "during", "unsynced") if key in step), None)
 
 
 def why_not_compared(scenario: dict) -> str | None:

@@ -100,6 +100,20 @@ steps:
         assert (player.why_not(expanded.read(program, [str(path)])[0]) is None) == (played != text)
 
 
+@pytest.mark.parametrize("key, step", [
+    ("for", "pause: {node: 1, for: 5s}"),
+    ("during", "{getinfo: {node: 1}, during: true}"),
+    ("unsynced", "crash: {node: 1, unsynced: lost}"),
+    ("clock", "clock: {node: 1, drift: 5%}"),
+    ("disk", "disk: {node: 1, full: true}"),
+    ("times", "fault: {node: 1, client: a, call: getinfo, error: TRY_AGAIN, times: 2}"),
+])
+def test_what_the_player_lacks_is_refused_by_name(program, tmp_path, key, step):
+    path = tmp_path / "s.yaml"
+    path.write_text(f"scenario: s\ncluster: {{nodes: 2}}\nsteps:\n  - start: all\n  - wait: 1s\n  - {step}\n", encoding="utf-8")
+    assert player.why_not(expanded.read(program, [str(path)])[0]).startswith(f"'{key}'")
+
+
 def test_the_merge_of_eight_is_explained(program, tmp_path):
     """The recording that was open longest (reports/results/conformance.md)."""
     run = next(run for run in expanded.read(program, ["scenarios/features/auto-tie-breaker.yaml"])
