@@ -104,7 +104,7 @@ KNOWN = {
         "seed: 24\ncluster: {nodes: 5}\nnetwork: {jitter: 200us}\n"
         "totem: {transport: knet, token: 600ms, token_coefficient: 100ms, crypto_cipher: aes256, crypto_hash: sha512}\n"
         "steps:\n  - start: {nodes: all, together: true}\n"
-        "  - reload: {totem: {token: 600ms, token_coefficient: 100ms, crypto_cipher: aes128, crypto_hash: sha512}}\n  - wait: 2s\n"),
+        "  - reload: {totem: {token: 600ms, token_coefficient: 100ms, crypto_cipher: aes128, crypto_hash: sha256}}\n  - wait: 2s\n"),
     "downscale-missed": (
         "cluster: {nodes: [15842, 41662], quorum: {allow_downscale: 1}}\nnetwork: {latency: 4ms}\n"
         + KNET + ", token_coefficient: 100ms, netmtu: 1200}\nworkload: {seed: 958865, messages: 2, calls: 0, max_size: 20000}\n"

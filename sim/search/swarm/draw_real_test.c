@@ -115,6 +115,30 @@ static bool has_other_cipher(const struct totem *one, const struct totem *other)
 	return one->options[TOTEM_CRYPTO_CIPHER] != other->options[TOTEM_CRYPTO_CIPHER];
 }
 
+static void a_new_cipher_comes_with_a_new_hash(void **state)
+{
+	const struct scenario daemons = {.daemons = "corosync"};
+	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
+	struct draw *draw = draw_open(&options);
+
+	(void)state;
+	for (uint64_t run = 0; run < RUNS; run++) {
+		const struct run_name name = run_name_random(run);
+		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
+		const struct totem *before = &scenario->totem;
+
+		for (uint32_t i = 0; i < scenario->step_count; i++) {
+			const struct totem *after = scenario->steps[i].totem ? scenario->steps[i].totem : before;
+
+			if (has_other_cipher(before, after))
+				assert_int_not_equal(before->options[TOTEM_CRYPTO_HASH],
+						     after->options[TOTEM_CRYPTO_HASH]);
+			before = after;
+		}
+	}
+	draw_close(draw);
+}
+
 /* Each of these needs two or three rare choices to coincide. */
 static void a_default_search_draws_rare_combinations(void **state)
 {
@@ -259,6 +283,7 @@ int main(void)
 		cmocka_unit_test(each_feature_is_in_some_runs_and_not_in_all),
 		cmocka_unit_test(one_run_in_five_has_a_quorum_device_and_some_a_real_one),
 		cmocka_unit_test(knet_gets_paths_that_carry_only_the_token),
+		cmocka_unit_test(a_new_cipher_comes_with_a_new_hash),
 		cmocka_unit_test(a_default_search_draws_rare_combinations),
 		cmocka_unit_test(a_node_that_starts_with_an_old_file_then_gets_the_new_one),
 		cmocka_unit_test(nothing_is_drawn_that_the_build_lacks),

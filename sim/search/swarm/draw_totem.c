@@ -157,7 +157,11 @@ const struct totem *draw_other_cipher(struct draw *draw, const struct totem *bef
 {
 	struct totem *totem = reloaded_copy(draw, before);
 
-	draw_cipher(draw, totem);
+	/* With the old hash, a packet would be decrypted with the wrong cipher, to bytes that depend on the host. */
+	do
+		draw_cipher(draw, totem);
+	while (totem->options[TOTEM_CRYPTO_HASH] == before->options[TOTEM_CRYPTO_HASH] &&
+	       totem->options[TOTEM_CRYPTO_CIPHER] != before->options[TOTEM_CRYPTO_CIPHER]);
 	return totem;
 }
 
