@@ -73,7 +73,8 @@ def test_the_installed_program_runs_the_installed_scenarios(stage):
 
 def test_installing_says_one_line(tmp_path):
     """So it has nothing to build either."""
-    assert re.fullmatch(rf"votesim [\d.]+ is installed in {tmp_path}/usr/local\n", make("install", f"DESTDIR={tmp_path}"))
+    said = make("install", f"DESTDIR={tmp_path}")
+    assert said == f"{votesim(str(tmp_path / 'usr/local/bin/votesim'), '--version').stdout.strip()} is installed in {tmp_path}/usr/local\n"
 
 
 def sections(path) -> list[str]:

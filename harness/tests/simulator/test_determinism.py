@@ -22,6 +22,7 @@ from harness.truth import to_scenario as truth_to_scenario
 from harness.support import BUILD, ROOT, lock, missing, need
 
 FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"
+NO_MACHINE = b"this votesim was built with MACHINE=0, so it has no virtual nodes: build it again without that"
 RUNS = {"plain": [], "seeded": ["--seed", "7"]}
 
 
@@ -47,6 +48,7 @@ def run(command: list[str], corpus: list[str], environment: dict | None = None, 
             with open(f"{directory}/json", encoding="utf-8") as file:
                 events = [one["events_hash"] for one in json.load(file)["runs"]]
         told = done.stderr.replace(os.fsencode(command[-1]), b"votesim")  # a run is told to be made again by the program as it was called
+        told = told.replace(NO_MACHINE, b"pass --programs to allow them")
         results[kind] = (done.returncode, hashlib.sha256(done.stdout).hexdigest(), len(done.stdout), told, events)
     return results
 
