@@ -76,13 +76,19 @@ static void draw_tunables(struct draw *draw, struct totem *totem, uint32_t one_i
 	}
 }
 
+static void draw_hash(struct draw *draw, struct totem *totem)
+{
+	static const char *const hashes[] = {"sha1", "sha256", "sha512"};
+
+	totem_set_word(totem, TOTEM_CRYPTO_HASH, hashes[draw_below(draw, 3)]);
+}
+
 static void draw_cipher(struct draw *draw, struct totem *totem)
 {
-	static const char *const ciphers[] = {"aes128", "aes192", "aes256"}, *const hashes[] = {"sha1", "sha256",
-												"sha512"};
+	static const char *const ciphers[] = {"aes128", "aes192", "aes256"};
 
 	totem_set_word(totem, TOTEM_CRYPTO_CIPHER, ciphers[draw_below(draw, 3)]);
-	totem_set_word(totem, TOTEM_CRYPTO_HASH, hashes[draw_below(draw, 3)]);
+	draw_hash(draw, totem);
 }
 
 static void draw_knet(struct draw *draw, struct scenario *scenario)
@@ -157,11 +163,11 @@ const struct totem *draw_other_cipher(struct draw *draw, const struct totem *bef
 {
 	struct totem *totem = reloaded_copy(draw, before);
 
+	draw_cipher(draw, totem);
 	/* With the old hash, a packet would be decrypted with the wrong cipher, to bytes that depend on the host. */
-	do
-		draw_cipher(draw, totem);
 	while (totem->options[TOTEM_CRYPTO_HASH] == before->options[TOTEM_CRYPTO_HASH] &&
-	       totem->options[TOTEM_CRYPTO_CIPHER] != before->options[TOTEM_CRYPTO_CIPHER]);
+	       totem->options[TOTEM_CRYPTO_CIPHER] != before->options[TOTEM_CRYPTO_CIPHER])
+		draw_hash(draw, totem);
 	return totem;
 }
 
