@@ -69,7 +69,7 @@ def wall_seconds(command: list[str], directory: str) -> float:
 
 def compare(measure: Callable[[list[str], str], float], program: str, arguments: list[str], directory: str, times: int) -> tuple[float, str]:
     """The median seconds of `program`, and their ratio to the baseline's in words."""
-    baseline = baseline_program()
+    baseline = baseline_program() or ""
     if not baseline:
         return statistics.median(measure([program, *arguments], directory) for _ in range(times)), f"not compared: no commit {BASELINE} here"
     seconds, ratio = side_by_side(lambda: measure([program, *arguments], directory), lambda: measure([baseline, *arguments], directory), times)
