@@ -52,6 +52,13 @@ static void hash_notification(struct event_hash *hash, const struct vq_notificat
 	hash_word(hash, notification->context);
 	hash_word(hash,
 		  notification->kind == VQ_EXPECTED_VOTES ? notification->expected_votes : notification->quorate);
+	if (notification->kind == VQ_EXTRA_INFO) { /* read as numbers, its bytes would depend on the byte order */
+		const struct vq_extra_info extra = vq_notification_extra_info(notification);
+
+		hash_word(hash, extra.nodeid);
+		hash_word(hash, XXH3_64bits(extra.bytes, extra.size));
+		return;
+	}
 	for (uint32_t i = 0; i < notification->count; i++)
 		hash_pair(hash, notification->entries[i].nodeid, notification->entries[i].state);
 }
