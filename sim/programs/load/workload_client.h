@@ -3,30 +3,10 @@
 #define SIM_PROGRAMS_LOAD_WORKLOAD_CLIENT_H
 
 #include "sim/programs/load/corosync_libraries.h"
+#include "sim/world/real/workload_mix.h"
 
 #define MICROSECOND_NS 1000ull
 #define MILLISECOND_NS 1000000ull
-
-enum size_class {
-	SIZE_TINY,   /* no room for a header, including 0 */
-	SIZE_SMALL,  /* many fit in one frame */
-	SIZE_FRAME,  /* around the end of the first or second frame */
-	SIZE_FRAMES, /* a few frames */
-	SIZE_LARGE,  /* more than one token rotation can carry */
-	SIZE_CLASSES
-};
-
-/* What the seed selects, the same on all nodes. Chances are in percent. */
-struct workload_mix {
-	uint32_t size_weights[SIZE_CLASSES];
-	uint32_t longest_burst;
-	uint32_t huge_cue; /* at this cue two nodes send messages that libcpg fragments; 0: never */
-	uint32_t groups;
-	uint32_t second_member, slow_reader, zero_copy, scatter, reply_to_change;
-	uint32_t churn;        /* of the visitor, at each cue */
-	uint32_t caller;       /* that a node runs the client of the other libraries */
-	uint32_t uses_library; /* that this client uses a particular one */
-};
 
 /* Shared by all processes of a node. */
 struct workload_board {

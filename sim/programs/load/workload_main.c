@@ -24,35 +24,6 @@ static struct {
 
 static bool has_second_member, has_caller;
 
-/* ---- the mix ---- */
-
-/* Each run leaves out some of what the workload can do, so that the rest happens often enough to collide. */
-static uint32_t sometimes(uint32_t percent_of_runs, uint32_t value)
-{
-	return chance(percent_of_runs) ? value : 0;
-}
-
-static void draw_mix(struct workload_mix *mix, const struct scenario_workload *settings)
-{
-	self.random = rng_stream(settings->seed, 0);
-	mix->size_weights[SIZE_TINY] = sometimes(50, 10);
-	mix->size_weights[SIZE_SMALL] = 1 + sometimes(60, 30);
-	mix->size_weights[SIZE_FRAME] = sometimes(60, 15);
-	mix->size_weights[SIZE_FRAMES] = sometimes(70, 15);
-	mix->size_weights[SIZE_LARGE] = sometimes(45, 6);
-	mix->longest_burst = settings->messages << draw(4);
-	mix->huge_cue = sometimes(10 + 5 * settings->messages, draw_between(1, 3));
-	mix->groups = draw_between(1, 3);
-	mix->second_member = sometimes(50, 60);
-	mix->slow_reader = sometimes(25, 35);
-	mix->zero_copy = sometimes(25, 15);
-	mix->scatter = sometimes(50, 50);
-	mix->reply_to_change = sometimes(50, 60);
-	mix->churn = settings->clients * draw_between(3, 10);
-	mix->caller = settings->calls * 15;
-	mix->uses_library = 25 + 7 * settings->calls;
-}
-
 /* ---- the client of libvotequorum, libquorum, libcmap and libcfg ---- */
 
 enum called_library { CALLS_CMAP = TRACKER_COUNT, CALLS_STATS, CALLS_CFG, CALLED_LIBRARIES };
@@ -169,7 +140,7 @@ static bool should_start(uint32_t slot, enum workload_cue cue)
 static void begin_workload(const struct workload_command *command)
 {
 	self.start = *command;
-	draw_mix(&self.mix, &command->settings);
+	self.mix = workload_mix_of(&command->settings);
 	self.random = rng_stream(rng_stream(command->settings.seed, command->nodeid), command->boot);
 	self.board->connections = 0;
 	has_second_member = chance(self.mix.second_member);
