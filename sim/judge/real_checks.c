@@ -24,6 +24,7 @@ void real_checks_before(const struct judge *judge)
 	knet_restarts_observe(judge);
 	cfg_requests_observe(judge);
 	settings_rules_observe(judge);
+	log_rules_observe(judge);
 	vote_rules_observe(judge);
 	tracker_rules_observe(judge);
 }

@@ -186,6 +186,7 @@ struct real_checks {
 	uint32_t configured_votes;  /* of all nodes at the start */
 	uint8_t has_settings;       /* daemons report settings and packet faults; older recordings have neither */
 	uint8_t ran_program;        /* a user's program may have reconfigured a daemon */
+	uint8_t has_had_fault;      /* or any other step but a start, a wait or a call */
 	uint8_t reload_is_pending;  /* the cluster has not settled since a reload */
 	uint8_t reload_is_safe;     /* the rings were as the world assumes when it began */
 	uint8_t vote_changes;       /* steps that set votes or reload, up to 2 */
@@ -266,6 +267,7 @@ void cfg_requests_observe(const struct judge *judge);
 void cfg_requests_settled(const struct judge *judge);
 
 /* ---- settings_rules.c: settings-in-force ---- */
+void log_rules_observe(const struct judge *judge);
 void settings_rules_observe(const struct judge *judge);
 void settings_rules_settled(const struct judge *judge);
 /* Are knet's derived ping timers those of the token that the node had before its last reload? */

@@ -3,6 +3,7 @@
 #include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
 
+#define FAST_NETWORK_NS (10 * SCENARIO_MS)
 #define IDLE_SPIN_MS 250u
 #define INPUT_SPIN_MS 5000u /* flow control leaves requests unread while the queue of the ring is full */
 
@@ -67,6 +68,29 @@ static void check_deadline(const struct judge *judge)
 	if (check_is_waived(judge, CHECK_SYNC_DEADLINE) ||
 	    (straggler != NOBODY && !report_straggler(judge, rule, straggler)))
 		ring_clock_change(judge, CHANGE_MIXED);
+}
+
+/* The deadline follows from the settings that the daemons report, so it cannot expire if none ever answers. */
+static void check_some_daemon_serves(const struct judge *judge)
+{
+	uint32_t waiting = NOBODY;
+	struct verdict verdict;
+
+	if (real_checks(judge)->has_had_fault || judge->scenario->network.latency_ns > FAST_NETWORK_NS)
+		return;
+	for (uint32_t node = judge->check->node_count; node-- > 0;) {
+		if (judge_node(judge, node)->up)
+			return;
+		if (real_check_node(judge, node)->reach)
+			waiting = node;
+	}
+	if (waiting == NOBODY || !judge_breach(judge, &verdict, RULE_RING_IN_TIME, waiting, NOBODY))
+		return;
+	say(verdict.expected, "node " NODE_ID " forms its first ring and serves clients", judge_id(judge, waiting));
+	say(verdict.came, "after ");
+	say_seconds(verdict.came, since_change_ms(judge, judge->seen->time_ns));
+	say(verdict.came, " its daemon is running, but no daemon accepts a connection");
+	judge_tell(judge, &verdict);
 }
 
 /* ---- ring-has-cause ---- */
@@ -331,6 +355,7 @@ static void note_unsettled_rings(const struct judge *judge)
 
 void ring_rules_settled(const struct judge *judge)
 {
+	check_some_daemon_serves(judge);
 	const struct real_checks *checks = real_checks(judge);
 
 	if (has_sound_network(judge) && judge->seen->time_ns >= checks->clock.stable_ns) {

@@ -83,6 +83,7 @@ enum rule_number {
 	RULE_SETTINGS,
 	RULE_NO_SPIN,
 	RULE_NO_STORM,
+	RULE_NO_LOGGED_ERROR,
 	/* of sanitizers in any real program */
 	RULE_ASAN,
 	RULE_UBSAN,

@@ -21,6 +21,7 @@ static const enum rule_number *const rules_of_check[CHECK_COUNT] = {
 	[CHECK_NODE_SETTINGS] = RULE_LIST(RULE_SETTINGS),
 	[CHECK_PING_TIMERS] = RULE_LIST(RULE_SETTINGS),
 	[CHECK_CIPHER] = RULE_LIST(RULE_SETTINGS),
+	[CHECK_FIXED_KEYS] = RULE_LIST(RULE_SETTINGS),
 	[CHECK_ADMIN_REPLY] = RULE_LIST(RULE_ANSWERED),
 	[CHECK_SHUTDOWN_REPLY] = RULE_LIST(RULE_ANSWERED),
 	[CHECK_KILL_REPLY] = RULE_LIST(RULE_ANSWERED),
@@ -309,8 +310,8 @@ const struct waiver check_waivers[] = {
 	 "A node was away, and the sync of its return was aborted.", "the next ring",
 	 "cpg compares only with totem's previous ring."},
 	{"program-ran", WAIVER_WARNS,
-	 OF(SYNC_DEADLINE) | OF(RING_CAUSE) | OF(RING_ID_ORDER) | OF(NODE_SETTINGS) | OF(CIPHER) | OF(ADMIN_REPLY) |
-		 OF(FIGURES),
+	 OF(SYNC_DEADLINE) | OF(RING_CAUSE) | OF(RING_ID_ORDER) | OF(NODE_SETTINGS) | OF(CIPHER) | OF(FIXED_KEYS) |
+		 OF(ADMIN_REPLY) | OF(FIGURES),
 	 program_has_run, "One of the scenario's programs has started.", "the end of the run",
 	 "It may have reconfigured corosync."},
 	{"outdated-ring", WAIVER_WARNS, OF(TWO_QUORATE), ring_is_outdated,

@@ -140,6 +140,13 @@ static void observe_daemons(struct run *run, const struct observation *observati
 	snprintf(run->daemons.refusal, sizeof run->daemons.refusal, "%s", observation->text);
 }
 
+/* A refusal without a reason is a stop before the daemon served clients. If it hung, the run has failed already. */
+static bool no_daemon_started(const struct run *run)
+{
+	return run->daemons.any_refused_unexpectedly && !run->daemons.any_started &&
+	       (*run->daemons.refusal || !run->result->failures);
+}
+
 static enum lost_reason reason_of_loss(const struct inputs *inputs)
 {
 	for (uint32_t i = inputs ? inputs->count : 0; i-- > 0;)
@@ -186,8 +193,9 @@ static void note_end(struct run *run)
 	} else if (result->interrupted) {
 		describe_interruption(run, text, sizeof text);
 		result->stuck = text;
-	} else if (!result->not_executed && run->daemons.any_refused_unexpectedly && !run->daemons.any_started) {
-		snprintf(text, sizeof text, "no corosync daemon started: %s", run->daemons.refusal);
+	} else if (!result->not_executed && no_daemon_started(run)) {
+		snprintf(text, sizeof text, "no corosync daemon started: %s",
+			 *run->daemons.refusal ? run->daemons.refusal : "a step stopped it first");
 		result->stuck = text;
 		result->stuck_step = UINT32_MAX;
 		result->not_executed = true;

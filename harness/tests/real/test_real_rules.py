@@ -15,6 +15,7 @@ from harness.tests.search.test_search_evidence import script
 pytestmark = pytest.mark.needs("corosync")
 
 HEAD = "scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s, token_coefficient: 0ms}\nsteps:\n  - start: all\n"
+TOGETHER = HEAD.replace("start: all", "start: {nodes: all, together: true}")
 SHIM = """#define _GNU_SOURCE
 #include <dlfcn.h>
 #include <signal.h>
@@ -54,7 +55,9 @@ ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
         while (floods++ < 20000)
             sendto(fd, "", 1, 0, &(struct sockaddr){AF_INET, {0, 9, 10, 0, 0, 3}}, sizeof(struct sockaddr));
     }
-    return is("mute") && message->msg_name && is_between(4, 6) ? (ssize_t)message->msg_iov->iov_len : NEXT(sendmsg)(fd, message, flags);
+    if (is("logs") && is_between(4, 6) && !floods++)
+        fprintf(stderr, "Jan 01 00:00:04.000 %s\\n", getenv("LINE"));
+    return message->msg_name && (is("never-sends") || (is("mute") && is_between(4, 6))) ? (ssize_t)message->msg_iov->iov_len : NEXT(sendmsg)(fd, message, flags);
 }
 int epoll_wait(int fd, struct epoll_event *events, int count, int timeout)
 {
@@ -97,6 +100,32 @@ def test_a_build_with_wrong_timing(program, tmp_path, corosync, shim, fault, ste
     build = wrapped_build(tmp_path, corosync, f"export FAULT={fault} LD_PRELOAD={shim}")
     done = run(program, tmp_path, f"{HEAD}  - {step}\n", f"--real={build}")
     assert (done.returncode, broken_rules(done)) == (1, {rule}) and words in " ".join(done.stderr.split()), done.stderr
+
+
+@pytest.mark.parametrize("steps", ["wait: 1s", "stop: 1"])
+def test_daemons_that_never_serve_clients_fail_the_run(program, tmp_path, corosync, shim, steps):
+    build = wrapped_build(tmp_path, corosync, f"export FAULT=never-sends LD_PRELOAD={shim}")
+    done = run(program, tmp_path, f"{TOGETHER}  - {steps}\n", f"--real={build}")
+    assert (done.returncode, broken_rules(done)) == (1, {"ring-in-time"}) and "no daemon accepts a connection" in done.stderr, done.stderr
+
+
+NETMTU_MODIFIED = "notice  [CFG   ] Modified entry 'totem.netmtu' in corosync.conf cannot be changed at run-time"
+
+
+@pytest.mark.parametrize("line, step, rules", [
+    ("error   [TOTEM ] no timer", "wait: 0s", {"no-logged-error"}),
+    ("error   [SYNC  ] no timer", "wait: 0s", {"no-logged-error"}),
+    ("error   [TOTEM ] no timer", "stop: 3", set()),
+    ("warning [TOTEM ] no timer", "wait: 0s", set()),
+    ("error   [WD    ] no watchdog", "wait: 0s", set()),
+    ("error   [CPG   ] *** 0x1 can't mcast to group  state:0, error:12", "wait: 0s", set()),
+    (NETMTU_MODIFIED, "reload: {totem: {token: 1100ms, token_coefficient: 0ms}}", {"settings-in-force"}),
+    (NETMTU_MODIFIED.replace("netmtu", "token"), "reload: {totem: {token: 1100ms, token_coefficient: 0ms}}", set()),
+])
+def test_a_build_that_complains_without_a_reason(program, tmp_path, corosync, shim, line, step, rules):
+    build = wrapped_build(tmp_path, corosync, f'export FAULT=logs LINE="{line}" LD_PRELOAD={shim}')
+    done = run(program, tmp_path, f"{TOGETHER}  - {step}\n  - wait: 6s\n", f"--real={build}")
+    assert (done.returncode, broken_rules(done)) == (bool(rules), rules), done.stderr
 
 
 def test_a_build_that_forgets_its_ring_id(program, tmp_path, corosync):

@@ -18,6 +18,12 @@ static const struct {
 	{DAEMON_LOG_LINK_DOWN, "[KNET  ] link: ", " is down"},
 	{DAEMON_LOG_NO_ACTIVE_LINKS, "[KNET  ] host: host: ", " has no active links"},
 	{DAEMON_LOG_UNDECRYPTED, "[KNET  ] rx: Unable to decrypt", ""},
+	{DAEMON_LOG_FIXED_KEY, "[CFG   ] Modified entry '", " cannot be changed at run-time"},
+	{DAEMON_LOG_OUTSIDER, "[CPG   ] ", " can't mcast to group "},
+	{DAEMON_LOG_PROTOCOL_ERROR, " error   ", "[TOTEM ] "},
+	{DAEMON_LOG_PROTOCOL_ERROR, " error   ", "[CPG   ] "},
+	{DAEMON_LOG_PROTOCOL_ERROR, " error   ", "[SYNC  ] "},
+	{DAEMON_LOG_PROTOCOL_ERROR, " error   ", "[CFG   ] "},
 };
 
 static uint32_t read_number(const char **at, int base)
@@ -72,6 +78,8 @@ struct daemon_log_line daemon_log_parse(const char *line)
 		parse_ring(&parsed, rest);
 	else if (parsed.kind == DAEMON_LOG_NO_ACTIVE_LINKS)
 		parsed.peer = read_number(&rest, 10);
+	else if (parsed.kind == DAEMON_LOG_FIXED_KEY || parsed.kind == DAEMON_LOG_PROTOCOL_ERROR)
+		parsed.detail = rest;
 	return parsed;
 }
 

@@ -20,6 +20,9 @@ enum daemon_log_kind {
 	DAEMON_LOG_LINK_DOWN,
 	DAEMON_LOG_NO_ACTIVE_LINKS,
 	DAEMON_LOG_UNDECRYPTED,
+	DAEMON_LOG_FIXED_KEY,      /* a reload has modified a key that needs a restart */
+	DAEMON_LOG_OUTSIDER,       /* a client has sent to a group without joining it */
+	DAEMON_LOG_PROTOCOL_ERROR, /* any other error of totem, cpg, sync or cfg */
 };
 
 struct daemon_log_line {
@@ -28,6 +31,7 @@ struct daemon_log_line {
 	uint32_t peer;       /* NO_ACTIVE_LINKS: its node id */
 	bool has_ring_id;    /* NEW_RING, except in corosync 2, which logs an address */
 	struct vq_ring_id ring;
+	const char *detail;        /* FIXED_KEY: the line from the key on; PROTOCOL_ERROR: from the subsystem on */
 	const char *joined, *left; /* NEW_RING: lists for daemon_log_next_id(); they point into the line */
 };
 
