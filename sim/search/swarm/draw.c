@@ -503,7 +503,10 @@ static void draw_events(struct draw *draw, uint32_t count)
 			count = begin_part(draw, draw->run->parts[++part].run, done);
 		if (!goes_on(draw) || (done >= count && !(draw->run && part + 1 < draw->run->count)))
 			break;
-		draw_event(draw);
+		if (!done && focus_has_episode(draw))
+			draw_focus_episode(draw);
+		else
+			draw_event(draw);
 	}
 	draw->drawn.event_count = done;
 }
@@ -515,6 +518,7 @@ static const struct drawn *draw_story(struct draw *draw)
 
 	draw->apart = draw->reloaded = draw->server_is_down = draw->server_is_paused = false;
 	draw->served_faults = 0;
+	draw->focus = draw->options->real && draw->run ? focus_of_run(draw->run->parts[0].run) : FOCUS_NONE;
 	if (draw->options->real) {
 		scenario->preemption = draw->options->real->preemption;
 		scenario->daemons = draw->options->real->daemons;
@@ -531,6 +535,7 @@ static const struct drawn *draw_story(struct draw *draw)
 	events = 1 + draw_below(draw, draw->options->events_max);
 	if (draw->options->real && events <= draw->options->events_max / 2) /* so that the boot pays off */
 		events += draw->options->events_max / 4;
+	events += focus_has_episode(draw) && events < draw->options->events_max;
 	draw->up = draw_take(draw, scenario->node_count, sizeof *draw->up);
 	draw->paused = draw_take(draw, scenario->node_count, sizeof *draw->paused);
 	draw->fails = draw_take(draw, scenario->node_count, sizeof *draw->fails);

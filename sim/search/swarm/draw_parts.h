@@ -5,6 +5,18 @@
 #include "sim/search/swarm/draw.h"
 #include "sim/world/rng.h"
 
+/* What a run with real daemons is certain to include. */
+enum run_focus {
+	FOCUS_NONE,
+	FOCUS_KILL,
+	FOCUS_CIPHER,
+	FOCUS_LINK,
+	FOCUS_NODELIST,
+	FOCUS_CALLS,
+	FOCUS_MESSAGES,
+	FOCUS_COUNT
+};
+
 struct draw {
 	const struct draw_options *options;
 	const struct run_name *run; /* that is drawn; NULL: out of bytes */
@@ -30,6 +42,7 @@ struct draw {
 	bool server_is_down, server_is_paused;
 	bool *fails; /* by node: its heuristics */
 	/* for real daemons */
+	enum run_focus focus;
 	uint32_t episodes;            /* bits by number in draw_real.c's list: which this run uses */
 	struct scenario_node *nodes;  /* the scenario's, writable; NULL with a base */
 	const struct vq_config *file; /* since the last reload */
@@ -81,6 +94,10 @@ const struct totem *draw_newer_version(struct draw *draw, const struct totem *be
 void draw_real_traits(struct draw *draw);
 
 /* draw_real.c: events for real daemons */
+enum run_focus focus_of_run(uint64_t run);
+/* False also if the cluster or the options rule it out. */
+bool focus_has_episode(const struct draw *draw);
+void draw_focus_episode(struct draw *draw);
 void draw_episode_traits(struct draw *draw);
 /* For a step that stops a node. */
 void draw_stop_method(const struct draw *draw, struct step *step);

@@ -7,6 +7,8 @@
 #include "sim/scenario/write_conf.h"
 #include "sim/search/swarm/draw_parts.h"
 
+#define SLOW_PATH_NS (2 * SCENARIO_MS)
+
 static uint32_t node_count(const struct draw *draw)
 {
 	return draw->drawn.scenario.node_count;
@@ -68,15 +70,19 @@ void draw_stop_method(const struct draw *draw, struct step *step)
 	}
 }
 
-/* Turns some crashes into corosync-cfgtool -k. The next step has to wait until the cluster has settled. */
+/* Turns a crash into corosync-cfgtool -k. The next step has to wait until the cluster has settled. */
+static void set_killer(struct step *step, uint32_t killer)
+{
+	step->process = step->has_killer = true;
+	step->killer = killer;
+}
+
 static void draw_killer(const struct draw *draw, struct step *step)
 {
 	const uint32_t others = node_count(draw) - 1, drawn = draw_peek_below(draw, 2 * others);
 
-	if (step->verb != VERB_CRASH || draw->options->no_administrator || drawn >= others)
-		return;
-	step->process = step->has_killer = true;
-	step->killer = (step->nodes.index[0] + 1 + drawn) % node_count(draw);
+	if (step->verb == VERB_CRASH && !draw->options->no_administrator && drawn < others)
+		set_killer(step, (step->nodes.index[0] + 1 + drawn) % node_count(draw));
 }
 
 static struct step *on_node(struct draw *draw, struct step *step, uint32_t node)
@@ -207,6 +213,14 @@ static void stop_and_start(struct draw *draw)
 	(void)on_node(draw, settled_step(draw, VERB_START), node);
 }
 
+static void kill_and_start(struct draw *draw)
+{
+	const uint32_t node = draw_node(draw), killer = draw_other_node(draw, node);
+
+	set_killer(on_node(draw, settled_step(draw, VERB_CRASH), node), killer);
+	(void)on_node(draw, settled_step(draw, VERB_START), node);
+}
+
 static void pause_and_resume(struct draw *draw)
 {
 	uint32_t node = draw_node(draw);
@@ -241,6 +255,9 @@ static void limit_packet_size(struct draw *draw, uint32_t node)
 	step->both_ways = draw_one_in(draw, 2);
 	step->link_has_mtu = true;
 	step->link_mtu = (has_knet(draw) ? knet_mtus : mtus)[draw_below(draw, 4)];
+	/* The token never rests while a frame is missing, and each rotation costs CPU time. */
+	step->link_has_latency = draw->drawn.scenario.network.latency_ns < SLOW_PATH_NS;
+	step->link_latency_ns = step->link_has_latency ? SLOW_PATH_NS : 0;
 }
 
 static void lose_large_packets(struct draw *draw)
@@ -519,4 +536,34 @@ bool draw_episode(struct draw *draw)
 		episodes[i].draw(draw);
 	draw->hurry = hurry;
 	return true;
+}
+
+/* ---- the focus ---- */
+
+/* Left to chance, each would be missing from many short searches. */
+enum run_focus focus_of_run(uint64_t run)
+{
+	static const enum run_focus turns[] = {FOCUS_NONE, FOCUS_KILL,     FOCUS_CALLS, FOCUS_CIPHER,   FOCUS_NONE,
+					       FOCUS_LINK, FOCUS_MESSAGES, FOCUS_NONE,  FOCUS_NODELIST, FOCUS_NONE};
+
+	return turns[run % (sizeof turns / sizeof *turns)];
+}
+
+static void (*const focus_episodes[FOCUS_COUNT])(struct draw *draw) = {
+	[FOCUS_KILL] = kill_and_start,
+	[FOCUS_CIPHER] = change_cipher,
+	[FOCUS_LINK] = remove_and_add_link,
+	[FOCUS_NODELIST] = remove_and_add_node,
+};
+
+bool focus_has_episode(const struct draw *draw)
+{
+	return focus_episodes[draw->focus] && node_count(draw) > 1 && !draw->options->no_administrator &&
+	       (!draw->options->base || draw->focus == FOCUS_KILL);
+}
+
+void draw_focus_episode(struct draw *draw)
+{
+	draw_recovery(draw);
+	focus_episodes[draw->focus](draw);
 }

@@ -11,6 +11,7 @@
 #include "sim/scenario/config_version.h"
 #include "sim/search/shrink/fake_found.h"
 #include "sim/search/swarm/swarm.h"
+#include "sim/world/real/workload_mix.h"
 
 #define RUNS 300u
 
@@ -148,7 +149,7 @@ static void a_default_search_draws_rare_combinations(void **state)
 	uint32_t new_ciphers = 0, failed_receives = 0, degraded_changes = 0, lone_stops = 0;
 
 	(void)state;
-	for (uint64_t run = 0; run < RUNS; run++) {
+	for (uint64_t run = 0; run < 10 * RUNS; run++) {
 		const struct run_name name = run_name_random(run);
 		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
 
@@ -163,10 +164,42 @@ static void a_default_search_draws_rare_combinations(void **state)
 		}
 	}
 	draw_close(draw);
-	assert_in_range(new_ciphers, 15, RUNS);
-	assert_in_range(failed_receives, 15, RUNS);
-	assert_in_range(degraded_changes, 15, RUNS);
-	assert_in_range(lone_stops, 60, RUNS);
+	assert_in_range(new_ciphers, 150, 10 * RUNS);
+	assert_in_range(failed_receives, 150, 10 * RUNS);
+	assert_in_range(degraded_changes, 150, 10 * RUNS);
+	assert_in_range(lone_stops, 600, 10 * RUNS);
+}
+
+static void any_ten_runs_include_each_focus(void **state)
+{
+	const struct scenario daemons = {.daemons = "corosync"};
+	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
+	struct draw *draw = draw_open(&options);
+	enum { KILL, NEW_HASH, FEWER_LINKS, MANY_CALLS, FRAGMENTS, FEATURES };
+	uint64_t runs_without[FEATURES] = {0};
+
+	(void)state;
+	for (uint64_t run = 0; run < RUNS; run++) {
+		const struct run_name name = run_name_random(run);
+		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
+		const struct workload_mix mix = workload_mix_of(&scenario->workload);
+		bool has[FEATURES] = {[MANY_CALLS] = scenario->workload.calls >= 8,
+				      [FRAGMENTS] =
+					      scenario->workload.max_size > 1000000 && mix.huge_cue && mix.zero_copy};
+
+		for (const struct step *step = scenario->steps; step < scenario->steps + scenario->step_count;
+		     step++) {
+			has[KILL] |= step->has_killer;
+			has[FEWER_LINKS] |= step->file_links == 1;
+			has[NEW_HASH] |= step->totem && step->totem->options[TOTEM_CRYPTO_HASH] !=
+								scenario->totem.options[TOTEM_CRYPTO_HASH];
+		}
+		for (uint32_t i = 0; i < FEATURES; i++) {
+			runs_without[i] = has[i] ? 0 : runs_without[i] + 1;
+			assert_in_range(runs_without[i], 0, 9);
+		}
+	}
+	draw_close(draw);
 }
 
 static void a_node_that_starts_with_an_old_file_then_gets_the_new_one(void **state)
@@ -285,6 +318,7 @@ int main(void)
 		cmocka_unit_test(knet_gets_paths_that_carry_only_the_token),
 		cmocka_unit_test(a_new_cipher_comes_with_a_new_hash),
 		cmocka_unit_test(a_default_search_draws_rare_combinations),
+		cmocka_unit_test(any_ten_runs_include_each_focus),
 		cmocka_unit_test(a_node_that_starts_with_an_old_file_then_gets_the_new_one),
 		cmocka_unit_test(nothing_is_drawn_that_the_build_lacks),
 		cmocka_unit_test(a_branch_keeps_the_first_faults),

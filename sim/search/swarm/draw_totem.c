@@ -3,8 +3,11 @@
 #include "sim/conf/totem_options.h"
 #include "sim/scenario/write_conf.h"
 #include "sim/search/swarm/draw_parts.h"
+#include "sim/world/real/workload_mix.h"
+#include "sim/world/real/workload_protocol.h"
 
 #define JITTER_NS 200000u /* equal delays would keep the daemons in step */
+#define MANY_CALLS 8u
 
 /* Options that a reload may set, change and remove. A list of values ends at a 0 that is not the first. */
 static const struct {
@@ -93,12 +96,12 @@ static void draw_cipher(struct draw *draw, struct totem *totem)
 
 static void draw_knet(struct draw *draw, struct scenario *scenario)
 {
-	if (draw_one_in(draw, 4)) {
+	if (draw_one_in(draw, 4) || draw->focus == FOCUS_CIPHER) {
 		draw_cipher(draw, &scenario->totem);
 		if (scenario->daemon_features & DAEMON_HAS_OPENSSL && draw_one_in(draw, 2))
 			totem_set_word(&scenario->totem, TOTEM_CRYPTO_MODEL, "openssl");
 	}
-	if (draw_one_in(draw, 5)) {
+	if (draw_one_in(draw, 5) || draw->focus == FOCUS_LINK) {
 		scenario->link_count = 2;
 		if (draw_one_in(draw, 2))
 			totem_set_word(&scenario->totem, TOTEM_LINK_MODE, draw_one_in(draw, 2) ? "active" : "rr");
@@ -109,7 +112,7 @@ void draw_totem(struct draw *draw)
 {
 	struct scenario *scenario = &draw->drawn.scenario;
 	bool has_udpu = !(scenario->daemon_features & (DAEMON_WITHOUT_UDPU | DAEMON_ENFORCES_ENCRYPTION));
-	bool uses_udpu = draw_one_in(draw, 3) && has_udpu;
+	bool uses_udpu = draw_one_in(draw, 3) && has_udpu && draw->focus != FOCUS_CIPHER && draw->focus != FOCUS_LINK;
 
 	totem_set_transport(&scenario->totem, uses_udpu ? TRANSPORT_UDPU : TRANSPORT_KNET);
 	draw_timeouts(draw, &scenario->totem);
@@ -165,8 +168,7 @@ const struct totem *draw_other_cipher(struct draw *draw, const struct totem *bef
 
 	draw_cipher(draw, totem);
 	/* With the old hash, a packet would be decrypted with the wrong cipher, to bytes that depend on the host. */
-	while (totem->options[TOTEM_CRYPTO_HASH] == before->options[TOTEM_CRYPTO_HASH] &&
-	       totem->options[TOTEM_CRYPTO_CIPHER] != before->options[TOTEM_CRYPTO_CIPHER])
+	while (totem->options[TOTEM_CRYPTO_HASH] == before->options[TOTEM_CRYPTO_HASH])
 		draw_hash(draw, totem);
 	return totem;
 }
@@ -180,6 +182,21 @@ const struct totem *draw_newer_version(struct draw *draw, const struct totem *be
 	return totem;
 }
 
+static bool has_all_ways_to_send(const struct scenario_workload *workload)
+{
+	const struct workload_mix mix = workload_mix_of(workload);
+
+	return mix.huge_cue && mix.zero_copy && mix.scatter;
+}
+
+static bool suits_focus(const struct scenario_workload *workload, enum run_focus focus)
+{
+	if (focus == FOCUS_CALLS)
+		return workload->calls >= MANY_CALLS;
+	return focus != FOCUS_MESSAGES ||
+	       (workload->messages && workload->max_size > WORKLOAD_ATOMIC_BYTES && has_all_ways_to_send(workload));
+}
+
 void draw_real_traits(struct draw *draw)
 {
 	struct scenario *scenario = &draw->drawn.scenario;
@@ -190,13 +207,15 @@ void draw_real_traits(struct draw *draw)
 	scenario->has_choices = !draw_one_in(draw, 4);
 	if (!scenario->network.jitter_ns && !draw_one_in(draw, 4))
 		scenario->network.jitter_ns = JITTER_NS;
-	scenario->workload = draw_workload(rng_next(&draw->random));
+	do
+		scenario->workload = draw_workload(rng_next(&draw->random));
+	while (!suits_focus(&scenario->workload, draw->focus));
 }
 
 struct scenario_workload draw_workload(uint64_t random)
 {
 	static const uint32_t sizes[] = {1000, 20000, 200000, 2500000, 2500000},
-			      intensities[] = {0, 1, 1, 2, 3, 3, 5, 8};
+			      intensities[] = {0, 1, 1, 2, 3, 3, 5, MANY_CALLS};
 	struct scenario_workload workload = {.is_on = true, .has_seed = true};
 
 	if (rng_below(&random, 4) == 0)
