@@ -293,14 +293,27 @@ static void write_result(struct json *json, const struct swarm_command *command,
 	json_close(json, '}');
 }
 
+static void write_baseline_failure(struct json *json, const struct run_result *baseline)
+{
+	const struct verdict failure = first_failure(baseline);
+
+	json_open(json, "baseline_failure", '{');
+	json_text(json, "expected", failure.expected);
+	json_text(json, "came", failure.came);
+	json_close(json, '}');
+}
+
+/* failed_baseline: NULL unless the run without faults has failed. */
 static void report_json(const struct swarm_command *command, const struct swarm *swarm, struct swarm_result *results,
-			uint32_t count, const char *warnings)
+			uint32_t count, const char *warnings, const struct run_result *failed_baseline)
 {
 	struct json json = {.to = stdout};
 	char *lines = text_copy(warnings);
 
 	json_open(&json, NULL, '{');
 	write_totals(&json, swarm);
+	if (failed_baseline)
+		write_baseline_failure(&json, failed_baseline);
 	if (!command->programs.corosync)
 		core_write_json(&json);
 	json_open(&json, "findings", '[');
@@ -481,26 +494,11 @@ static char *set_aside_inherent(struct swarm_result *results, uint32_t *count, c
 
 int swarm_report_baseline(const struct swarm_command *command, const struct run_result *baseline)
 {
-	const struct verdict failure = first_failure(baseline);
-	struct json json = {.to = stdout};
+	struct run_range all = {command->options.first, command->options.first + command->options.count};
 
 	print_baseline_failure(baseline);
-	if (!command->json)
-		return EXIT_FAILED;
-	json_open(&json, NULL, '{');
-	json_number(&json, "runs", 0);
-	json_bool(&json, "complete", false);
-	json_number(&json, "runs_not_executed", command->options.count);
-	json_open(&json, "baseline_failure", '{');
-	json_text(&json, "expected", failure.expected);
-	json_text(&json, "came", failure.came);
-	json_close(&json, '}');
-	for (const char *const *key = (const char *const[]){"errors", "findings", "warnings", NULL}; *key; key++) {
-		json_open(&json, *key, '[');
-		json_close(&json, ']');
-	}
-	json_close(&json, '}');
-	putchar('\n');
+	if (command->json)
+		report_json(command, &(struct swarm){.wanted = {1, 1, &all}}, NULL, 0, "", baseline);
 	return EXIT_FAILED;
 }
 
@@ -517,7 +515,7 @@ int swarm_report(const struct swarm_command *command, struct swarm *swarm, const
 		has_defects |= results[i].is_defect;
 	}
 	if (command->json)
-		report_json(command, swarm, results, count, warnings);
+		report_json(command, swarm, results, count, warnings, NULL);
 	else
 		status = report_text(command, swarm, results, count, warnings);
 	for (uint32_t i = 0; i < count; i++)
