@@ -167,14 +167,17 @@ static struct disk_file *file_at(const struct caller *caller, int dirfd, const c
 	return file;
 }
 
+static const char *descriptor_link(const struct caller *caller, int fd, char link[PROC_PATH_SIZE])
+{
+	(void)snprintf(link, PROC_PATH_SIZE, "/proc/%d/fd/%d", (int)caller->pid, fd);
+	return link;
+}
+
 static struct disk_file *file_of_caller(const struct caller *caller, int fd)
 {
-	char path[PROC_PATH_SIZE];
+	char link[PROC_PATH_SIZE];
 
-	(void)snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)caller->pid, fd);
-	if (fd < 0)
-		return NULL;
-	return file_at(caller, AT_FDCWD, path, 0);
+	return fd < 0 ? NULL : file_at(caller, AT_FDCWD, descriptor_link(caller, fd, link), 0);
 }
 
 static struct disk_file *file_named(const struct caller *caller, const struct journal_name *at)
@@ -383,8 +386,8 @@ static void note_shared_write(const struct caller *caller, int fd)
 {
 	char link[PROC_PATH_SIZE], path[PATH_MAX] = "";
 
-	(void)snprintf(link, sizeof link, "/proc/%d/fd/%d", (int)caller->pid, fd);
-	if (readlink(link, path, sizeof path - 1) > 0 && shared_directories_contain(path))
+	if (readlink(descriptor_link(caller, fd, link), path, sizeof path - 1) > 0 &&
+	    shared_directories_contain(path))
 		caller->disk->shared_write = text_copy(path);
 }
 
