@@ -28,7 +28,7 @@ import time
 from collections.abc import Callable
 
 from harness import spin
-from harness.bench import large_journal, python_sessions, real_core, release_ratio
+from harness.bench import large_journal, python_sessions, real_core, real_search, release_ratio
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -50,7 +50,7 @@ steps:
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "idle_ratio", "stacks", "disks", "pages", "diagnose"]
-LONG = ["learning_real"]  # an hour or more: only when it is named
+LONG = ["learning_real", "real_runs"]  # about an hour each: only when they are named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
 VQSIM_CHANGES_PER_S = {3: 94, 32: 45}
@@ -151,6 +151,11 @@ def library(times: int) -> list[dict]:
 def cores(times: int) -> list[dict]:
     """--real-core beside corosync-vqsim and the built-in core, and that beside the last release's."""
     return [row(*figure) for figure in real_core.figures(os.path.join(ROOT, PROGRAM), times)]
+
+
+def real_runs(times: int) -> list[dict]:
+    """Searches of real daemons beside the last release's."""
+    return [row(*figure) for figure in real_search.figures(os.path.join(ROOT, PROGRAM), 2 * times)]
 
 
 def split(nodes: int) -> str:
