@@ -23,7 +23,9 @@ static int has(const char *fault)
 }
 int epoll_wait(int fd, struct epoll_event *events, int count, int timeout)
 {
-    while (has("busy"))
+    char host[64] = "";
+    gethostname(host, sizeof host);
+    while (has("busy") || (has("one-busy") && strchr(host, '1')))
         for (int i = 0; i < 10000; i++)
             getppid();
     while (has("mute"))
@@ -42,6 +44,7 @@ SCENARIO = "scenario: s\ncluster: {nodes: 2}\ntotem: {token: 1s}\nsteps:\n  - st
 
 @pytest.mark.parametrize("fault, step, status, words", [
     ("busy", "wait: 1h", 1, "keep making system calls without a pause"),
+    ("one-busy", "wait: 1h", 1, "keep making system calls without a pause"),
     ("mute", "{link: {from: 1, to: 2, up: false}, after: 0s}", 1, "has answered no call for 120 s"),
     ("slow", "{wait: 1s, expect: {quorate: true}}", 0, "all passed"),
 ])

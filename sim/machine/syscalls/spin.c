@@ -47,6 +47,13 @@ static uint32_t add_unpaid_call(struct thread_data *data)
 	return ++data->unpaid_calls;
 }
 
+/* A long delay stands for more calls than the thread has made. A limit on the run's calls must count them. */
+static void count_skipped_calls(uint64_t delay_ns)
+{
+	if (delay_ns / CALL_NS > CALLS_PER_TURN)
+		shared->total_calls += delay_ns / CALL_NS - CALLS_PER_TURN;
+}
+
 void spin_count_call(void)
 {
 	struct thread_data *data = thread_data();
@@ -58,6 +65,7 @@ void spin_count_call(void)
 		do /* signals and exits wake it, and may follow each other for ever */
 			delay(SPIN_IDLE, CALLS_PER_TURN * CALL_NS, CALL_DELAY_DIVISOR, WAIT_TIME);
 		while (now_ns() == data->last_call_ns);
+		count_skipped_calls(now_ns() - data->last_call_ns);
 		data->unpaid_calls = FREE_CALLS - CALLS_PER_TURN;
 		data->last_call_ns = now_ns();
 	} else if (++data->calls > CALLS_PER_TURN) {
