@@ -27,7 +27,9 @@
 #include "sim/machine/syscalls/common/static_program.h"
 #include "sim/machine/runtime_options.h"
 
-static bool uses_interception;
+#define PADDED_ENVIRONMENT_BYTES 32768u
+
+static bool uses_interception, pads_environment;
 static struct rlimit original_file_limit; /* zero: it was not changed */
 
 void process_prepare_parent(bool intercepts_calls)
@@ -49,6 +51,11 @@ void process_clear_environment(void)
 {
 	ALWAYS_GETS(clearenv() == 0 && setenv("PATH", "/usr/local/bin:/usr/bin:/bin", 1) == 0 &&
 		    setenv("HOME", "/root", 1) == 0);
+}
+
+void process_pad_environments(void)
+{
+	pads_environment = true;
 }
 
 /* ---- in the child ---- */
@@ -90,6 +97,23 @@ static void reset_signals(void)
 	sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
+/* Its size decides where the stack begins, and libc's mkstemp() makes more or fewer calls depending on that address. */
+static void pad_environment(void)
+{
+	static char padding[PADDED_ENVIRONMENT_BYTES];
+	size_t count = 0, size = 0;
+
+	setenv("VOTESIM_PADDING", "", 1);
+	while (environ[count])
+		count++;
+	if (count % 2) /* the strings and their pointers are aligned separately, to 16 bytes */
+		setenv("VOTESIM_PADDING_2", "", 1);
+	for (char **variable = environ; *variable; variable++)
+		size += strlen(*variable) + 1 + sizeof *variable;
+	memset(padding, '.', -size % sizeof padding);
+	setenv("VOTESIM_PADDING", padding, 1);
+}
+
 static void set_environment(const struct process_plan *plan, const struct machine *machine)
 {
 	const char *old_preload, *prefix;
@@ -112,6 +136,8 @@ static void set_environment(const struct process_plan *plan, const struct machin
 		setenv(ENV_SOCKET_PREFIX, prefix, 1);
 	if (!plan->inherits_stdio)
 		setenv("PYTHONUNBUFFERED", "1", 0);
+	if (pads_environment)
+		pad_environment();
 }
 
 /*

@@ -48,6 +48,8 @@ typedef void process_line_fn(void *ctx, uint32_t stream, const char *line, size_
 void process_prepare_parent(bool intercepts_calls);
 /* Processes then inherit only a fixed PATH and HOME from the caller. */
 void process_clear_environment(void);
+/* Gives the environments of later processes a fixed size. */
+void process_pad_environments(void);
 /* On failure, `why` and *status are what a shell would report. */
 bool process_start(struct process *process, const struct machine *machine, const struct process_plan *plan,
 		   int *status, char *why, size_t why_size);

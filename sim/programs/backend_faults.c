@@ -37,6 +37,7 @@ bool backend_open_faults(struct backend *backend, char *why, size_t why_size)
 		if (!backend_has_interception(backend, "preempt", why, why_size))
 			return false;
 		preemption_seed(&turns_shared_state(backend->engine)->preemption, backend->plan.seed);
+		process_pad_environments(); /* one call more would change the whole schedule */
 	}
 	if (!scenario_has_disk_faults(scenario))
 		return true;

@@ -1,5 +1,6 @@
 """--preempt: the seed switches threads and processes at system calls."""
 
+import os
 import re
 import shlex
 
@@ -76,3 +77,11 @@ def test_it_is_refused_where_it_would_do_nothing(program, tmp_path, steps, optio
     write_scenario(tmp_path, steps)
     done = votesim(program, "run", "--programs", "--preempt", *options, "s.yaml", cwd=tmp_path)
     assert done.returncode == 2 and error in done.stderr
+
+
+def test_the_size_of_the_environment_does_not_move_the_stack(program, tmp_path):
+    compile_c(tmp_path, "stack", '#include <stdio.h>\nint main(int count) { printf("%p\\n", (void *)&count); }')
+    write_scenario(tmp_path, [command(["./stack"])])
+    traces = {votesim(program, "run", "--programs", "--preempt", "--trace", "-", "s.yaml", cwd=tmp_path, env={**os.environ, **more}).stdout
+              for more in ({}, {"A": "x" * 41}, {"A": "x", "B": "x" * 2000})}
+    assert len(traces) == 1 and "0x7f" in traces.pop()
