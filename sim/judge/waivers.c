@@ -145,6 +145,11 @@ CONDITION(kill_is_queued)
 	return workload_has_backlog(judge);
 }
 
+CONDITION(frames_are_blocked)
+{
+	return judge->check->workload_at && workload_checks(judge)->drops_by_size && workload_has_backlog(judge);
+}
+
 CONDITION(has_cfg_clients)
 {
 	return judge->scenario->workload.is_on || real_checks(judge)->ran_program;
@@ -279,6 +284,9 @@ const struct waiver check_waivers[] = {
 	{"queued-kill", WAIVER_SKIPS, OF(KILL_EXIT), kill_is_queued,
 	 "A kill was accepted, and the workload has a backlog.", "the backlog is delivered",
 	 "It waits behind those messages."},
+	{"queued-join", WAIVER_SKIPS, OF(MONITOR_GROUP), frames_are_blocked,
+	 "A path drops large packets, and the workload has a backlog.", "the path is healed",
+	 "A join may wait behind those messages."},
 	{"shutdown-veto", WAIVER_SKIPS, OF(SHUTDOWN_REPLY), has_cfg_clients,
 	 "A shutdown is refused while the workload or a program runs.", "the end of the run",
 	 "They may veto it, or have one pending."},

@@ -8,11 +8,49 @@ from harness.tests.real.test_real import COROSYNC
 pytestmark = pytest.mark.needs("corosync")
 
 KNET = "totem: {transport: knet, token: 1s"
+FAILS_TO_RECEIVE = (
+    "preempt: true\n"
+    "cluster:\n"
+    "  nodes: 3\n"
+    "  quorum: {device: {model: net, votes: 2, sync_timeout: 500ms}}\n"
+    "totem: {transport: udpu, token: 1s, token_coefficient: 100ms, netmtu: 1400}\n"
+    "network: {latency: 1ms, jitter: 200us}\n"
+    "workload: {seed: 308376, messages: 8, clients: 2, calls: 8}\n"
+    "steps:\n"
+    "  - start: {nodes: all, together: true}\n"
+    "  - qdevice_register: {node: 3, client: a, name: device}\n"
+    "  - {qdevice_master_wins: {node: 3, client: a, name: device}, after: 50992us}\n"
+    "  - {qdevice_poll: {node: 3, client: a, name: device}, after: 824us}\n"
+    "  - reload: {quorum: {device: {model: net, votes: 2, sync_timeout: 500ms}}, nodes: [1, 2, 3], "
+    "totem: {transport: udpu, token: 1s, token_coefficient: 100ms, netmtu: 1400, fail_recv_const: 200, "
+    "cancel_token_hold_on_retransmit: yes}}\n"
+    "  - {freeze: 1, after: 50244us}\n"
+    "  - resume: 1\n"
+    "  - partition: [[1, 3], [2]]\n"
+    "  - heal: all\n"
+    "  - {crash: {nodes: 2, packet: 7, from_new_ring: true}, after: 0s}\n"
+    "  - start: 2\n"
+    "  - wait: 4840ms\n"
+    "  - link: {from: [1, 2], to: [3], mtu: 1000, latency: 2ms}\n")
 PASSING = {
     "a link goes down just after an outage": (
         "cluster: {nodes: 2}\n" + KNET + ", token_retransmits_before_loss_const: 10}\n"
         "workload: {seed: 466311, clients: 0, calls: 0, max_size: 1000}\n"
         "steps: [start: 2, start: 1, partition: [[1], [2]], heal: all]\n"),
+    "a join waits behind frames that cannot pass": (
+        "seed: 39530\n"
+        "choices: {}\n"
+        "cluster:\n"
+        "  nodes: [1, 2, 4, 5]\n"
+        "totem: {transport: udpu, token_coefficient: 100ms}\n"
+        "network: {jitter: 256us, loss: 12.8%}\n"
+        "workload: {seed: 575020, messages: 2, clients: 1, calls: 0}\n"
+        "steps:\n"
+        "  - start: {nodes: all, together: true}\n"
+        "  - {wait: 14520ms, after: 2500ms}\n"
+        "  - {link: {from: [2, 4, 5], to: [1], mtu: 1000, latency: 2ms}, after: 2500ms}\n"),
+    "the last query waits for a sync": "seed: 39893\n" + FAILS_TO_RECEIVE,
+    "a ring's last messages come before the next one is logged": "seed: 3\n" + FAILS_TO_RECEIVE + "  - {heal: all, after: 1500ms}\n",
     "a trackstop in the midst of a sync": (
         "cluster: {nodes: 2}\n" + KNET + "}\n"
         "steps: [start: all, trackstart: {node: 2, client: a, in_callback: trackstop, flags: [CHANGES_ONLY]}, stop: 1]\n"),

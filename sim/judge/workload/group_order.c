@@ -99,6 +99,22 @@ static const struct group_event *stored_event(const struct workload_checks *chec
 		       : NULL;
 }
 
+/* A daemon delivers the last messages of a ring just before it logs the next one. */
+void segments_note_new_ring(const struct judge *judge, uint32_t node)
+{
+	struct workload_checks *checks = workload_checks(judge);
+
+	for (const struct group_segment *segment = checks->segments; segment < checks->segments + SEGMENTS_KEPT;
+	     segment++) {
+		uint32_t number = segment->node == node && segment->end == SEGMENT_OPEN ? segment->last : 0;
+
+		for (const struct group_event *event;
+		     (event = stored_event(checks, number)) && event->time_ns + REPORT_LAG_NS >= judge->seen->time_ns;
+		     number = event->previous)
+			checks->events[event - checks->events].is_late = 1;
+	}
+}
+
 /* The caller frees `events`. */
 static struct segment_reader read_segment(const struct judge *judge, const struct group_segment *segment)
 {

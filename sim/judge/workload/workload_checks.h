@@ -6,6 +6,7 @@
 #include "sim/judge/real_checks.h"
 #include "sim/world/real/workload_protocol.h"
 
+#define REPORT_LAG_NS SCENARIO_MS /* by which a daemon's log and the reports of its clients may be apart */
 #define HISTORY_RINGS 64u
 #define RECORDS_PER_NODE 48u
 #define SEGMENTS_KEPT 256u
@@ -255,6 +256,7 @@ enum { MISSED_WHILE_CUT_OFF = 1 };
 void segment_open(const struct judge *judge, struct group_receiver *receiver, bool has_start);
 void segment_add(const struct judge *judge, struct group_receiver *receiver, struct group_event event);
 /* Compares it with the closed segments of the other receivers. */
+void segments_note_new_ring(const struct judge *judge, uint32_t node);
 void segment_close(const struct judge *judge, struct group_receiver *receiver, enum segment_end end,
 		   struct vq_ring_id next_ring);
 /* The node's ring ids start again. */

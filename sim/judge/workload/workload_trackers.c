@@ -189,7 +189,9 @@ static void check_final_state(const struct judge *judge, const struct workload_r
 	const struct workload_tracker_state *tracker = tracker_of(judge, report);
 	const struct seen_node *node = judge_node(judge, judge->seen->node);
 
-	if (!node->up || node->in_sync || ring_history_may_be_in_sync(judge, judge->seen->node))
+	/* A query that has waited for a sync returns before the callbacks of that sync are dispatched. */
+	if (!node->up || node->in_sync || ring_history_may_be_in_sync(judge, judge->seen->node) ||
+	    judge->seen->time_ns <= workload_node(judge, judge->seen->node)->change_ns + REPORT_LAG_NS)
 		return;
 	check_none_missed(judge, report, UINT64_MAX);
 	if (tracker->has_quorate && tracker->quorate != (report->flags != 0))
