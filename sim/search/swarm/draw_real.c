@@ -8,6 +8,7 @@
 #include "sim/search/swarm/draw_parts.h"
 
 #define SLOW_PATH_NS (2 * SCENARIO_MS)
+#define PREEMPTED_MESSAGES_MAX 2u /* with more, a preempted run costs as much as ten others */
 
 static uint32_t node_count(const struct draw *draw)
 {
@@ -492,7 +493,7 @@ static void draw_machine_faults(struct draw *draw)
 	const int32_t sign = kind % 2 ? 1 : -1;
 	struct step *step;
 
-	if (kind == 4)
+	if (kind == 4 && draw->drawn.scenario.workload.messages <= PREEMPTED_MESSAGES_MAX)
 		draw->drawn.scenario.preemption = PREEMPT_ON;
 	if (kind >= 4)
 		return;

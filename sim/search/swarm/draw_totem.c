@@ -8,6 +8,8 @@
 
 #define JITTER_NS 200000u /* equal delays would keep the daemons in step */
 #define MANY_CALLS 8u
+#define HEAVY_LOSS_PPM 20000u
+#define SMALL_MESSAGE_BYTES 1000u
 
 /* Options that a reload may set, change and remove. A list of values ends at a 0 that is not the first. */
 static const struct {
@@ -210,11 +212,14 @@ void draw_real_traits(struct draw *draw)
 	do
 		scenario->workload = draw_workload(rng_next(&draw->random));
 	while (!suits_focus(&scenario->workload, draw->focus));
+	/* A frame of many fragments hardly ever survives, so the run would consist of retransmissions. */
+	if (scenario->network.loss_ppm > HEAVY_LOSS_PPM && scenario->workload.is_on)
+		scenario->workload.max_size = SMALL_MESSAGE_BYTES;
 }
 
 struct scenario_workload draw_workload(uint64_t random)
 {
-	static const uint32_t sizes[] = {1000, 20000, 200000, 2500000, 2500000},
+	static const uint32_t sizes[] = {SMALL_MESSAGE_BYTES, 20000, 200000, 2500000, 2500000},
 			      intensities[] = {0, 1, 1, 2, 3, 3, 5, MANY_CALLS};
 	struct scenario_workload workload = {.is_on = true, .has_seed = true};
 
