@@ -57,7 +57,9 @@ ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
     }
     if (is("logs") && is_between(4, 6) && !floods++)
         fprintf(stderr, "Jan 01 00:00:04.000 %s\\n", getenv("LINE"));
-    return message->msg_name && (is("never-sends") || (is("mute") && is_between(4, 6))) ? (ssize_t)message->msg_iov->iov_len : NEXT(sendmsg)(fd, message, flags);
+    if (message->msg_name && (is("never-sends") || (is("mute") && is_between(4, 6))))
+        return (ssize_t)message->msg_iov->iov_len;
+    return NEXT(sendmsg)(fd, message, flags);
 }
 int epoll_wait(int fd, struct epoll_event *events, int count, int timeout)
 {
