@@ -266,8 +266,10 @@ bool is_cfg_request(const struct observation *seen);
 void cfg_requests_observe(const struct judge *judge);
 void cfg_requests_settled(const struct judge *judge);
 
-/* ---- settings_rules.c: settings-in-force ---- */
+/* ---- log_rules.c: no-logged-error, and the objections of a reload ---- */
 void log_rules_observe(const struct judge *judge);
+
+/* ---- settings_rules.c: settings-in-force ---- */
 void settings_rules_observe(const struct judge *judge);
 void settings_rules_settled(const struct judge *judge);
 /* Are knet's derived ping timers those of the token that the node had before its last reload? */

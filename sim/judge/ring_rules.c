@@ -355,9 +355,9 @@ static void note_unsettled_rings(const struct judge *judge)
 
 void ring_rules_settled(const struct judge *judge)
 {
-	check_some_daemon_serves(judge);
 	const struct real_checks *checks = real_checks(judge);
 
+	check_some_daemon_serves(judge);
 	if (has_sound_network(judge) && judge->seen->time_ns >= checks->clock.stable_ns) {
 		judge_exercise(judge, RULE_NO_SPIN);
 		judge_exercise(judge, RULE_RING_HAS_CAUSE);

@@ -97,7 +97,7 @@ static void reset_signals(void)
 	sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
-/* Its size decides where the stack begins, and libc's mkstemp() makes more or fewer calls depending on that address. */
+/* Its size decides where the stack begins, and the calls that a program makes can depend on that address. */
 static void pad_environment(void)
 {
 	static char padding[PADDED_ENVIRONMENT_BYTES];

@@ -255,8 +255,8 @@ enum { MISSED_WHILE_CUT_OFF = 1 };
 /* For the receiver's current ring. */
 void segment_open(const struct judge *judge, struct group_receiver *receiver, bool has_start);
 void segment_add(const struct judge *judge, struct group_receiver *receiver, struct group_event event);
-/* Compares it with the closed segments of the other receivers. */
 void segments_note_new_ring(const struct judge *judge, uint32_t node);
+/* Compares it with the closed segments of the other receivers. */
 void segment_close(const struct judge *judge, struct group_receiver *receiver, enum segment_end end,
 		   struct vq_ring_id next_ring);
 /* The node's ring ids start again. */
