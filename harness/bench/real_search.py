@@ -1,13 +1,13 @@
 """`votesim swarm --real` on the installed corosync: its cost beside the last release, and what it reports on a sound build."""
 
 import json
-import subprocess
 import tempfile
 from collections import Counter
 from collections.abc import Iterator
 
 from harness.bench import release_ratio
 from harness.bench.release_ratio import LAST_RELEASE
+from harness.sensitivity import known_ids
 
 FIRST_SEED = 9101
 RUNS = 100
@@ -15,14 +15,12 @@ RUNS = 100
 
 def search(program: str, seed: int) -> tuple[float, Counter[str]]:
     """The CPU seconds, and the number of runs by finding. Raises CalledProcessError, ValueError."""
-    catalogue = [json.loads(line) for line in subprocess.run([program, "rules", "--json"], capture_output=True, check=True).stdout.splitlines()]
-    accept_all = [f"--known={entry['id']}" for entry in catalogue if entry["kind"] == "rule"]  # so that nothing is shrunk
+    accept_all, defects = known_ids(program)
     command = [program, "swarm", "--real", "--runs", str(RUNS), "--seed", str(seed), "--format", "json", *accept_all]
     with tempfile.TemporaryDirectory() as directory:
         seconds = release_ratio.cpu_seconds(["sh", "-c", '"$@" > report.json; [ $? -le 1 ]', "sh", *command], directory)
         with open(f"{directory}/report.json", encoding="utf-8") as file:
             findings = json.load(file)["findings"]
-    defects = {entry["id"] for entry in catalogue if entry["kind"] == "defect"}
     runs: Counter[str] = Counter()
     for finding in findings:
         name = finding.get("id") or "unfinished"

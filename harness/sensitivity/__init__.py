@@ -50,14 +50,19 @@ def sample(executable: Executable, seed: int, count: int) -> list[Fault]:
     return [faults[turn] for turn in range(count) for faults in shuffled if turn < len(faults)][:count]
 
 
+def known_ids(votesim: str) -> tuple[list[str], set[str]]:
+    """The options that accept every rule, so that nothing is shrunk; and the ids of the known defects."""
+    catalogue = [json.loads(line) for line in subprocess.run([votesim, "rules", "--json"], capture_output=True, check=True).stdout.splitlines()]
+    return ([f"--known={entry['id']}" for entry in catalogue if entry["kind"] == "rule"],
+            {entry["id"] for entry in catalogue if entry["kind"] == "defect"})
+
+
 class Search:
     """The same few runs for each build, on one kind of build: with udpu, or with knet alone."""
 
     def __init__(self, votesim: str, original: str, kind: str, directory: Path, runs: int) -> None:
         self.votesim, self.original, self.kind, self.directory, self.runs = votesim, original, kind, directory, runs
-        catalogue = [json.loads(line) for line in self._votesim("rules", "--json").stdout.splitlines()]
-        self.accept_all = [f"--known={entry['id']}" for entry in catalogue if entry["kind"] == "rule"]  # so that nothing is shrunk
-        self.known_defects = {entry["id"] for entry in catalogue if entry["kind"] == "defect"}
+        self.accept_all, self.known_defects = known_ids(votesim)
         (directory / "probe.yaml").write_text(PROBE, encoding="utf-8")
         self._select(original)
         self.original_events = self._probe()["events_hash"]
