@@ -77,6 +77,8 @@ static void say_nodes(const struct judge *judge, const struct step *step, char c
 		why_silent_before(judge, node, why);
 	if (*why)
 		say_text(came, why);
+	else if (step->verb == VERB_START && judge->check->real_at && !judge_node(judge, node)->up)
+		say(came, "node " NODE_ID " does not accept connections", judge->scenario->nodes[node].nodeid);
 	else if (step->verb == VERB_START)
 		say(came, "node " NODE_ID " is already running", judge->scenario->nodes[node].nodeid);
 	else

@@ -70,20 +70,28 @@ static void check_deadline(const struct judge *judge)
 		ring_clock_change(judge, CHANGE_MIXED);
 }
 
+/* The first running daemon, if none of them serves clients. Otherwise NOBODY. */
+static uint32_t first_of_unready_daemons(const struct judge *judge)
+{
+	uint32_t waiting = NOBODY;
+
+	for (uint32_t node = judge->check->node_count; node-- > 0;) {
+		if (judge_node(judge, node)->up)
+			return NOBODY;
+		if (real_check_node(judge, node)->reach)
+			waiting = node;
+	}
+	return waiting;
+}
+
 /* The deadline follows from the settings that the daemons report, so it cannot expire if none ever answers. */
 static void check_some_daemon_serves(const struct judge *judge)
 {
-	uint32_t waiting = NOBODY;
+	uint32_t waiting = first_of_unready_daemons(judge);
 	struct verdict verdict;
 
 	if (real_checks(judge)->has_had_fault || judge->scenario->network.latency_ns > FAST_NETWORK_NS)
 		return;
-	for (uint32_t node = judge->check->node_count; node-- > 0;) {
-		if (judge_node(judge, node)->up)
-			return;
-		if (real_check_node(judge, node)->reach)
-			waiting = node;
-	}
 	if (waiting == NOBODY || !judge_breach(judge, &verdict, RULE_RING_IN_TIME, waiting, NOBODY))
 		return;
 	say(verdict.expected, "node " NODE_ID " forms its first ring and serves clients", judge_id(judge, waiting));
@@ -347,6 +355,8 @@ static void note_unsettled_rings(const struct judge *judge)
 	if (checks->has_settings && checks->clock.network == NETWORK_SLOW)
 		note = "the token cannot safely rotate within the timeouts of these nodes and paths, so rings and "
 		       "quorum are not checked";
+	if (!checks->has_settings && first_of_unready_daemons(judge) != NOBODY)
+		note = "no daemon has accepted a connection yet, so rings and quorum are not checked";
 	if (!note || checks->is_stale_noted)
 		return;
 	checks->is_stale_noted = 1;

@@ -109,6 +109,13 @@ def test_daemons_that_never_serve_clients_fail_the_run(program, tmp_path, corosy
     build = wrapped_build(tmp_path, corosync, f"export FAULT=never-sends LD_PRELOAD={shim}")
     done = run(program, tmp_path, f"{TOGETHER}  - {steps}\n", f"--real={build}")
     assert (done.returncode, broken_rules(done)) == (1, {"ring-in-time"}) and "no daemon accepts a connection" in done.stderr, done.stderr
+    assert "already running" not in done.stderr
+
+
+def test_daemons_that_never_serve_clients_after_a_fault_are_reported(program, tmp_path, corosync, shim):
+    build = wrapped_build(tmp_path, corosync, f"export FAULT=never-sends LD_PRELOAD={shim}")
+    done = run(program, tmp_path, TOGETHER.replace("steps:\n", "steps:\n  - partition: [[1], [2, 3]]\n"), f"--real={build}")
+    assert "no daemon has accepted a connection yet, so rings and quorum are not checked" in " ".join(done.stdout.split()), done.stdout
 
 
 NETMTU_MODIFIED = "notice  [CFG   ] Modified entry 'totem.netmtu' in corosync.conf cannot be changed at run-time"
