@@ -49,4 +49,10 @@ static inline uint64_t rng_below(uint64_t *state, uint64_t n)
 	return x % n;
 }
 
+/* Evenly from least .. most. */
+static inline uint32_t rng_between(uint64_t *state, uint32_t least, uint32_t most)
+{
+	return least + (uint32_t)rng_below(state, (uint64_t)most - least + 1);
+}
+
 #endif

@@ -29,7 +29,7 @@ uint32_t draw(uint32_t count)
 
 uint32_t draw_between(uint32_t least, uint32_t most)
 {
-	return least + draw(most - least + 1);
+	return rng_between(&self.random, least, most);
 }
 
 bool chance(uint32_t percent)

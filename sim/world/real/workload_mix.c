@@ -2,11 +2,6 @@
 
 #include "sim/world/rng.h"
 
-static uint32_t between(uint64_t *random, uint32_t least, uint32_t most)
-{
-	return least + (uint32_t)rng_below(random, most - least + 1);
-}
-
 /* Each run leaves out some of what the workload can do, so that the rest happens often enough to collide. */
 static uint32_t sometimes(uint64_t *random, uint32_t percent_of_runs, uint32_t value)
 {
@@ -23,15 +18,15 @@ struct workload_mix workload_mix_of(const struct scenario_workload *settings)
 	mix.size_weights[SIZE_FRAME] = sometimes(&random, 60, 15);
 	mix.size_weights[SIZE_FRAMES] = sometimes(&random, 70, 15);
 	mix.size_weights[SIZE_LARGE] = sometimes(&random, 45, 6);
-	mix.longest_burst = settings->messages << between(&random, 0, 3);
-	mix.huge_cue = sometimes(&random, 10 + 5 * settings->messages, between(&random, 1, 3));
-	mix.groups = between(&random, 1, 3);
+	mix.longest_burst = settings->messages << rng_between(&random, 0, 3);
+	mix.huge_cue = sometimes(&random, 10 + 5 * settings->messages, rng_between(&random, 1, 3));
+	mix.groups = rng_between(&random, 1, 3);
 	mix.second_member = sometimes(&random, 50, 60);
 	mix.slow_reader = sometimes(&random, 25, 35);
 	mix.zero_copy = sometimes(&random, 25, 15);
 	mix.scatter = sometimes(&random, 50, 50);
 	mix.reply_to_change = sometimes(&random, 50, 60);
-	mix.churn = settings->clients * between(&random, 3, 10);
+	mix.churn = settings->clients * rng_between(&random, 3, 10);
 	mix.caller = settings->calls * 15;
 	mix.uses_library = 25 + 7 * settings->calls;
 	return mix;
