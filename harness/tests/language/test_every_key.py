@@ -16,10 +16,10 @@ from harness.support import ROOT, votesim
 
 # Options of `run`, and what the backend needs beyond votesim. A new backend is a row.
 BACKENDS = {
-    "simulator": ([], None),
-    "programs": (["--programs"], "Pacemaker"),
-    "real core": (["--real-core"], "corosync"),
-    "real": (["--programs", "--real"], "Pacemaker"),
+    "simulator": ([], []),
+    "programs": (["--programs"], [pytest.mark.full("Pacemaker, for each key")]),
+    "real core": (["--real-core"], [pytest.mark.needs("corosync")]),
+    "real": (["--programs", "--real"], [pytest.mark.full("Pacemaker, for each key")]),
 }
 
 LANGUAGE = language()
@@ -224,7 +224,7 @@ def problem(name, scenario, options, run, simulated):
     return None if failures(run) == expected else messages or "it passes, unlike in the simulator"
 
 
-@pytest.mark.parametrize("backend", [pytest.param(name, marks=[pytest.mark.needs(needs)] if needs else []) for name, (_, needs) in BACKENDS.items()])
+@pytest.mark.parametrize("backend", [pytest.param(name, marks=marks) for name, (_, marks) in BACKENDS.items()])
 def test_each_key_works_or_is_refused_by_name(directory, results_of, backend):
     results = results_of(backend)
     options = BACKENDS[backend][0]

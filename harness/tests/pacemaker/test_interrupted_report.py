@@ -10,7 +10,7 @@ import pytest
 
 from harness.conform.cibs import corosync_conf
 
-pytestmark = pytest.mark.needs("Pacemaker")
+pytestmark = pytest.mark.full("long searches with Pacemaker")
 
 UNFENCED = """<cib crm_feature_set="3.16.2" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
 <crm_config><cluster_property_set id="options"><nvpair id="off" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>

@@ -53,7 +53,7 @@ def write_cib(directory, change=lambda text: text):
         (directory / "cib.xml").write_text(change(file.read()))
 
 
-@pytest.mark.parametrize("time_mode", ["running", "still"])
+@pytest.mark.parametrize("time_mode", ["running", pytest.param("still", marks=pytest.mark.full("the examples again"))])
 def test_the_examples_pass(program, time_mode):
     done = votesim(program, "run", "--programs", "--time", time_mode, EXAMPLES, timeout=500)
     assert done.returncode == 0, done.stdout + done.stderr
@@ -87,6 +87,7 @@ def test_verbose_output_shows_the_dc_and_fencing(program):
         assert expected in " ".join(done.stdout.split()), done.stdout
 
 
+@pytest.mark.full("a long search")
 def test_a_campaign_finds_the_service_that_runs_twice(program, tmp_path):
     """A two-node partition without fencing. The CIB is in another directory, and must be copied with the campaign."""
     (tmp_path / "its cib").mkdir()
@@ -112,6 +113,7 @@ STAYS_OFF = """\
 """
 
 
+@pytest.mark.full("a long search")
 def test_a_service_that_does_not_come_back_is_found(program, tmp_path):
     """Its only allowed node is fenced with "off"."""
     (tmp_path / "cib.xml").write_text(STAYS_OFF)

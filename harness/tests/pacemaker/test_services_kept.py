@@ -8,7 +8,7 @@ import pytest
 from harness.conform.cibs import corosync_conf
 from harness.support import missing, votesim
 
-pytestmark = pytest.mark.needs("Pacemaker")
+pytestmark = pytest.mark.full("long searches with Pacemaker")
 
 OPTIONS = '<nvpair id="on" name="stonith-enabled" value="true"/>'
 CIB = f"""<cib crm_feature_set="3.16.2" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>

@@ -377,6 +377,7 @@ def test_the_search_after_each_packet_ends_with_a_count(program, tmp_path):
     assert done.returncode == 0 and packets == runs and int(runs) > 5
 
 
+@pytest.mark.full("a long search")
 def test_a_learning_search_finds_the_same_at_once_in_parts_and_as_a_campaign(program, tmp_path):
     """From run 20 on, runs branch off earlier ones. Each has a name that is enough to reproduce it."""
     search = ("swarm", "--real", "--seed", "3", "--nodes", "2", "--events", "2", "-j", "2")

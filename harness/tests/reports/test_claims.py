@@ -8,6 +8,8 @@ import pytest
 from harness.conf.claims import check, compare
 from harness.conf.cluster import Cluster, Config, random_config, random_pair
 
+pytestmark = pytest.mark.needs("time")
+
 TIE_BREAKER, LAST_MAN, WAIT = "auto_tie_breaker: 1", "last_man_standing: 1", "wait_for_all: 1"
 # With each file, a claim that its report must have: a reworded sentence would otherwise go unchecked.
 CONFIGS = {

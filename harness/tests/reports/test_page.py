@@ -19,6 +19,8 @@ import pytest
 from harness.tests.schemas import strict
 from harness.support import BUILD, votesim
 
+pytestmark = pytest.mark.needs("time")
+
 COLUMNS = 80
 
 
@@ -62,8 +64,8 @@ DEFECTS = {"four-wait", "four-ties", "five-last", "four-last-alone", "seven", "t
 
 
 def by_tier(names) -> list:
-    """The searches of the largest clusters take seconds each. The first tier has the page of sixteen nodes."""
-    return [pytest.param(name, marks=[pytest.mark.needs("time")] * (name in LARGE - {"sixteen"})) for name in names]
+    """The searches of the largest clusters take seconds each. The gate has the page of sixteen nodes."""
+    return [pytest.param(name, marks=[pytest.mark.full("a long search")] * (name in LARGE - {"sixteen"})) for name in names]
 
 
 def line_of(name: str, key: str) -> str:
@@ -139,7 +141,7 @@ def test_a_page_is_the_same_again(program, desk, pages):
     assert explored_whole(program, desk, "four-ties").stdout == first
 
 
-@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.needs("time")] * (name in LARGE)) for name in CONFS])
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("a long search")] * (name in LARGE)) for name in CONFS])
 def test_json_is_as_its_schema_says(told, name):
     jsonschema.validate(told(name), strict("page"))
 
@@ -738,7 +740,7 @@ def test_colours_on_terminals_only(program, desk, surroundings, colours):
     assert (b"\033[" in done.stdout) == colours
 
 
-@pytest.mark.needs("time")
+@pytest.mark.full("a long search")
 def test_what_other_orders_add(program, tmp_path):
     """Four nodes with last_man_standing and auto_tie_breaker: some orders show a tie that is none (I3)."""
     path = tmp_path / "corosync.conf"

@@ -127,7 +127,7 @@ def test_threads_change_no_byte(program, library, tmp_path):
         assert (tmp_path / "1" / name).read_bytes() == (tmp_path / "5" / name).read_bytes()
 
 
-@pytest.mark.needs("time")
+@pytest.mark.full("a long search")
 def test_every_hole_of_the_small_tables_and_a_sample_of_the_large_one_can_be_filled(program, small, tmp_path):
     """The command is run as it is told, what it writes is run, and fills the hole that it is for."""
     _, data, _ = small

@@ -90,7 +90,7 @@ def explored(program, tmp_path_factory):
     return directory, done
 
 
-@pytest.mark.needs("Pacemaker")
+@pytest.mark.full("a long search with Pacemaker")
 def test_two_nodes_without_fencing(explored):
     report = json.loads(explored[1].stdout)
     jsonschema.Draft202012Validator(strict("services")).validate(report)
@@ -102,7 +102,7 @@ def test_two_nodes_without_fencing(explored):
     assert {row["id"] for row in report["failures"]} >= {"crash", "split", "power-loss-alfa-back", "service-fails", "service-fails-3-times"}
 
 
-@pytest.mark.needs("Pacemaker")
+@pytest.mark.full("a long search with Pacemaker")
 def test_saved_findings_fail_until_they_are_fixed(explored, program, tmp_path):
     """The same scenarios pass once fencing is configured."""
     directory = shutil.copytree(explored[0] / "out", tmp_path / "out")
@@ -122,7 +122,7 @@ def test_saved_findings_fail_until_they_are_fixed(explored, program, tmp_path):
     assert run.returncode == 0, run.stderr
 
 
-@pytest.mark.needs("Pacemaker")
+@pytest.mark.full("a long search with Pacemaker")
 def test_no_password_is_written(explored):
     directory, done = explored
     assert PASSWORD in (directory / "cib.xml").read_text()

@@ -20,6 +20,7 @@ def test_the_corpus_passes(source):
     assert done.stderr.count("Executed ") == len(files)
 
 
+@pytest.mark.full("the gate replays the corpus")
 @pytest.mark.parametrize("source", fuzz.fuzzers())
 def test_fuzzing_finds_nothing(source):
     inputs = fuzz.INPUTS.get(fuzz.name_of(source), fuzz.INPUTS_ELSE)
