@@ -46,6 +46,8 @@ def why_not(run: dict) -> str | None:
         return f"more than {NODES_MAX} nodes"
     if run["cluster"]["quirks_off"]:
         return "quirks are turned off"
+    if "qnetd" in run["cluster"]:
+        return "no quorum device that registers and polls"
     if run["network"]["loss_ppm"] or run["network"]["jitter_ns"]:
         return "no clock, so no timed steps or packet loss"
     if any(config["quorum"] != configs[0]["quorum"] for config in configs) or not configs[0]["nodelist"]:
@@ -67,6 +69,8 @@ def step_not(run: dict, number: int) -> str | None:
         return next((why for why, verbs in MISSING.items() if verb in verbs), f"no {verb} step")
     if verb in PLAYED and ("at_ns" in step or "after_ns" in step or not step["settle"]):
         return "no clock, so no timed steps or packet loss"
+    if verb == "partition" and sum(map(len, step["groups"])) > len(set().union(*step["groups"])):
+        return "a node cannot be in two partitions"
     if verb in ("stop", "crash") and len(step["nodes"]) > 1 and quorum.get("auto_tie_breaker"):
         return "auto_tie_breaker: simultaneous failures occur one by one, which changes the tie breaker"
     if verb == "stop" and quorum.get("allow_downscale"):

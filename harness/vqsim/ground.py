@@ -23,7 +23,7 @@ ANSWER_TIMEOUT_S = 10.0
 SETTLE_TIMEOUT_S = 10.0
 PAUSE_S = 0.05
 ALIKE = 3  # on a busy machine a node may believe what it did for a while after it knows of the others
-STATUS = re.compile(r"^(\d+):(\d+): q=(\d) ring=\[(\d+)\.([0-9a-f]+)\] nodes=\[([\d ]*)\]$", re.MULTILINE)
+STATUS = re.compile(r"^(\d+):(\d+): q=(\d) ring=\[([0-9a-f]+)\.([0-9a-f]+)\] nodes=\[([\d ]*)\]$", re.MULTILINE)
 
 
 class VqsimError(RuntimeError):
@@ -140,7 +140,7 @@ class Vqsim:
 
     def state(self) -> dict[int, tuple]:
         """By node that is up: (quorate, members, ring), as `show` tells it."""
-        return {int(node): (quorate == "1", sorted(map(int, nodes.split())), (int(ring), int(seq, 16)))
+        return {int(node): (quorate == "1", sorted(map(int, nodes.split())), (int(ring, 16), int(seq, 16)))
                 for _, node, quorate, ring, seq, nodes in STATUS.findall(self.command("show"))}
 
     def settle(self) -> dict[int, tuple]:

@@ -28,7 +28,7 @@ def test_no_process_outlives_it():
 
 
 @pytest.mark.parametrize("path", ["partitions/minority-loses-quorum", "partitions/even-split", "partitions/three-way-split",
-                                  "partitions/cascade-of-crashes"])
+                                  "partitions/cascade-of-crashes", "features/numbers-near-2-to-the-32"])
 def test_it_is_as_in_the_simulator(program, path):
     runs = [run for run in expanded.read(program, [f"scenarios/{path}.yaml"]) if compare.playable(run) == (run, "")]
     assert runs, "nothing that corosync-vqsim can play"
@@ -40,6 +40,12 @@ def test_what_it_cannot_play_is_told(program):
     for run in expanded.read(program, ["scenarios/reload"]):
         part, why = compare.playable(run)
         assert why and (part is None or len(part["steps"]) < len(run["steps"]))
+
+
+@pytest.mark.parametrize("path, words", [("recipes/quorum-server", "no quorum device"), ("recipes/two-sites-and-an-arbiter", "two partitions")])
+def test_qnetd_and_overlapping_partitions_are_skipped(program, path, words):
+    part, why = compare.playable(expanded.read(program, [f"scenarios/{path}.yaml"])[0])
+    assert part is None and words in why
 
 
 def test_a_run_is_played_up_to_the_first_step_that_it_does_not_have(program, tmp_path):
