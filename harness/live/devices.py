@@ -18,6 +18,7 @@ from .wire import WHOLE, Wire
 DEVICE, SERVER = "corosync-qdevice", "corosync-qnetd"
 NETWORK = 1
 STOP_TIMEOUT_S = 20
+RESTART_NS, START_LIMIT, START_INTERVAL_NS = 10**8, 5, 10**10  # systemd's defaults
 HEURISTICS_FAIL_FILE = "/etc/corosync/heuristics_fail"  # a node's heuristics fail while this file exists
 LOG = "/var/lib/corosync/{}.log"
 TEST_ALGORITHM = ["-S", "net_test_algorithm_enabled=on"]
@@ -42,12 +43,17 @@ def device_section(device: Step, settings: dict[str, str]) -> Step:
     return merged
 
 
-def quorum_section(quorum: Step, settings: dict[str, str], nodes: int) -> Step:
-    """The quorum section for a cluster of `nodes` machines, with the local server's address and heuristics that follow set_heuristics()."""
+def quorum_section(config: Step, common: dict[str, str], nodes: int) -> Step:
+    """One node's quorum section in a cluster of `nodes` machines, with the local server's address and heuristics that follow set_heuristics().
+
+    `common` has the device settings of the nodes that have none of their own. A node that names another host keeps it, and so finds no server.
+    """
+    quorum, settings = config["quorum"], config.get("qnetd", common)
     if "device" not in quorum:  # removed by a reload
         return quorum
     device = device_section(quorum["device"], settings)
-    device["net"] = {**device.get("net", {}), "host": address(nodes, NETWORK), "tls": "off"}
+    host = settings.get("net.host") if settings.get("net.host") != common.get("net.host") else None
+    device["net"] = {**device.get("net", {}), "host": host or address(nodes, NETWORK), "tls": "off"}
     if "heuristics" in device:
         device["heuristics"] = {key: f"/usr/bin/test ! -e {HEURISTICS_FAIL_FILE}" if key.startswith("exec_") else value
                                 for key, value in device["heuristics"].items()}
@@ -62,6 +68,8 @@ class Devices:
         self.cluster = cluster
         self.options = TEST_ALGORITHM if settings.get("net.algorithm") == "test" else []
         self.running: dict[int, subprocess.Popen] = {}
+        self.failed_ns: dict[subprocess.Popen, int] = {}
+        self.restarts_ns: dict[int, list[int]] = {}  # by node
         self.server_process: subprocess.Popen | None = None
         self.with_server = set(cluster.nodes)  # nodes in the server's partition
         self.cut: set[int] = set()             # nodes whose link to the server is cut
@@ -101,6 +109,17 @@ class Devices:
         """Starts a node's device. Its corosync must be ready."""
         self.stop([nodeid], signal.SIGKILL)
         self.running[nodeid] = self._spawn(self.cluster.nodes[nodeid], DEVICE, *self.options)
+
+    def restart_failed(self, now_ns: int) -> None:
+        """Restarts each device that has exited with an error, up to the start limit, as systemd does."""
+        for nodeid, device in list(self.running.items()):
+            if not device.poll() or now_ns < self.failed_ns.setdefault(device, now_ns) + RESTART_NS:
+                continue
+            del self.running[nodeid]
+            recent = [time_ns for time_ns in self.restarts_ns.get(nodeid, []) if now_ns - time_ns < START_INTERVAL_NS]
+            if len(recent) < START_LIMIT:
+                self.restarts_ns[nodeid] = [*recent, now_ns]
+                self.start(nodeid)
 
     def stop(self, ids: list[int], signum: signal.Signals) -> None:
         """Sends SIGTERM or SIGKILL to these nodes' devices and waits for them. After SIGTERM, a device on a paused node is not waited for: it exits

@@ -83,6 +83,8 @@ def why_not(scenario: dict) -> str | None:
         return "messages that no daemon sends"
     if any("links" in step for step in steps):
         return "a reload of links: the real-time backend has only one"
+    if any(step["verb"] == "link" and "groups" in step for step in steps):
+        return "a link step for several paths: the real-time backend changes one at a time"
     if any(client.get("library") == "quorum" for client in scenario["clients"]):
         return "libquorum clients: the real-time backend has only libvotequorum clients"
     if "qnetd" in cluster and devices.why_unavailable():
@@ -259,8 +261,13 @@ class Player(Ground):
 
     def _configuration(self, config, refused=None):
         if self.settings is not None:
-            config = {**config, "quorum": devices.quorum_section(config["quorum"], self.settings, len(self.scenario["cluster"]["nodes"]))}
+            config = {**config, "quorum": devices.quorum_section(config, self.settings, len(self.scenario["cluster"]["nodes"]))}
         return configuration(config, self.totem, refused)
+
+    def _pump(self, timeout_s):
+        super()._pump(timeout_s)
+        if self.devices:
+            self.devices.restart_failed(self._now_ns())
 
     # The network
 
