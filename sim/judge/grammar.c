@@ -372,8 +372,10 @@ static void calls_are_answered(const struct judge *judge)
 		uint32_t number = judge->scenario->clients[i].node;
 		const struct seen_node *node = judge_node(judge, number);
 
-		if (client->handle != HANDLE_OPEN || client->asked.verb == VERB_NONE ||
-		    (is_of_libquorum(judge, i) && node->in_sync)) /* the quorum service answers after it */
+		if (client->handle != HANDLE_OPEN || client->asked.verb == VERB_NONE)
+			continue;
+		/* The quorum service answers after a sync, and so does a registration whose message was still queued. */
+		if (node->in_sync && (is_of_libquorum(judge, i) || client->asked.verb == VERB_QDEVICE_REGISTER))
 			continue;
 		judge_exercise(judge, RULE_ANSWERED);
 		if (node->up && !judge_is_out(judge, number) && client->boot == node->boot &&

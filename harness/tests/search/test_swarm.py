@@ -270,3 +270,19 @@ def test_what_holds_is_not_shrunk(program, tmp_path):
     result = votesim(program, "shrink", "large.yaml", cwd=tmp_path)
     assert result.returncode == 1 and result.stdout == ""
     assert "large.yaml: large: the run passes: there is nothing to shrink" in result.stderr
+
+
+def test_a_registration_may_wait_for_a_sync_that_a_device_holds(program, tmp_path):
+    (tmp_path / "s.yaml").write_text("""\
+scenario: s
+cluster: {nodes: 2}
+steps:
+  - start: 2
+  - qdevice_register: {node: 2, client: b, name: device}
+  - qdevice_poll: {node: 2, client: b, name: device}
+  - start: 1
+  - {qdevice_register: {node: 1, client: a, name: device}, after: 250ms}
+""")
+    done = votesim(program, "run", "--trace", "-", "s.yaml", cwd=tmp_path)
+    assert done.returncode == 0, done.stderr
+    assert re.findall(r'"client":"(\w)","reply":"qdevice_register"', done.stdout) == ["b"]
