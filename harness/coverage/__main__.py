@@ -28,10 +28,12 @@ THRESHOLDS = {"core": (98.0, 90.0), "sim": (92.0, 0.0)}
 NOT_MEASURED = [r".*_test\.c", r".*/fake_.*", r".*/testing\.h", r".*/fuzz_.*", r".*/bench_.*"]
 # Of the tests in harness/ those that bring the measured votesim to lines that nothing else here brings it to. The others
 # build a votesim of their own, need none, or run for minutes over what C tests run through.
-MEASURED = ["cli", "fmt", "lint", "new", "output", "page", "readme", "record", "replay", "reports", "semantic", "swarm", "table", "truth"]
+MEASURED = ["cli", "fmt", "lint", "new", "output", "page", "readme", "record", "replay", "reports", "semantic", "swarm", "table", "truth",
+            "cib", "conf", "diagnose*", "evidence", "first_guesses", "formats", "overwrite", "page_outages", "safe_advice", "shrink", "why"]
 SMALL = ["clients", "errors", "features", "flags", "qdevice", "reload"]
 # Of those the ones that search large clusters, or run the library again, through lines that smaller ones run through, too.
-NOT_AGAIN = " and ".join(f"not {word}" for word in ("thirty", "sixteen", "seven", "takes_seconds", "jobs_change_nothing", "threads_change_no_byte"))
+NOT_AGAIN = " and ".join(f"not {word}" for word in ("thirty", "sixteen", "seven", "takes_seconds", "jobs_change_nothing", "threads_change_no_byte",
+                                                    "test_statements_about", "faults_of_real_daemons"))
 JOBS = os.cpu_count() or 1
 SLOWEST_FIRST = ["swarm_test", "world_test", "explore_test"]
 
@@ -68,7 +70,8 @@ def run_everything() -> None:
     build = os.path.relpath(FOLDER, ROOT)
     make("test-programs", BUILD=build, OPT="-O0", CFLAGS="-g1 -w",
          LDFLAGS="--coverage", CPPFLAGS="--coverage -fprofile-update=atomic")  # runs have threads
-    for path in glob.glob(f"{FOLDER}/**/*.gcda", recursive=True):
+    # That object is a second compilation of xml.c, with other lines for its functions. gcovr cannot merge the two.
+    for path in glob.glob(f"{FOLDER}/**/*.gcda", recursive=True) + glob.glob(f"{FOLDER}/without-libxml2.gcno"):
         os.unlink(path)
     program = f"{build}/votesim"
     with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:  # gcov locks its files
