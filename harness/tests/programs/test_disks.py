@@ -116,7 +116,7 @@ def test_a_power_loss_in_a_loop_that_never_blocks(program, tmp_path):
 
 
 def test_a_slow_flush_takes_time_and_a_power_loss_can_interrupt_it(program, tmp_path):
-    timed = python(PRELUDE + "start = time.time(); os.fsync(open_('f')); os.fsync(open_('/tmp/f')); print(round(time.time() - start))")
+    timed = python(PRELUDE + "start = time.time(); os.fsync(open_('f')); os.fsync(open_('/tmp/off-disk')); print(round(time.time() - start))")
     steps = [SET_UP, {"disk": {"node": 1, "slow": "5s"}}, timed, {"run": "writer"}, {"wait": "4s", "expect": {"exit": {"writer": "running"}}},
              *power_loss("lost"), SHOW, timed, {"heal": "all"}, timed]
     programs = {"writer": {"node": 1, "run": "echo new > /var/lib/t/f; sync /var/lib/t/f"}}
@@ -132,7 +132,7 @@ def attempt(call):
     except OSError as error:
         return errno.errorcode[error.errno]
 print(*map(attempt, [lambda: os.write(open_('f'), b'new'), lambda: os.write(open_('g', os.O_APPEND), b'!'), lambda: os.fsync(open_('f')),
-                     lambda: os.mkdir('d') or os.rmdir('d'), lambda: os.write(open_('/tmp/f', os.O_SYNC), b'!')]), os.statvfs('.').f_bavail > 0)
+                     lambda: os.mkdir('d') or os.rmdir('d'), lambda: os.write(open_('/tmp/off-disk', os.O_SYNC), b'!')]), os.statvfs('.').f_bavail > 0)
 """
 
 
