@@ -186,7 +186,7 @@ def markdown(mutants: list[points.Mutant], store: results.Store, why: dict) -> s
 
 
 def write(mutants: list[points.Mutant], store: results.Store, why: dict) -> None:
-    """Write the page to reports/results/mutants.md, and the survivors beside it."""
+    """Write the page to TABLE, and the survivors beside it."""
     with open(TABLE, "w", encoding="utf-8") as file:
         file.write(markdown(mutants, store, why))
     with open(SURVIVORS, "w", encoding="utf-8") as file:
