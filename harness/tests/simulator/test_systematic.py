@@ -143,7 +143,7 @@ def test_survivors_need_a_reason_and_reasons_a_survivor(snippet, tmp_path):
     assert table.mistakes([alive], store, {alive.name: ("equivalent", "because")}) == []
 
 
-def test_survivors_are_listed_in_a_data_file(snippet, tmp_path):
+def test_survivors_are_listed_in_a_data_file(snippet, tmp_path, monkeypatch):
     store = results.Store(str(tmp_path / "results.jsonl"), {"f.c": "key"})
     alive, killed, unseen = snippet.mutants[:3]
     store.found = {alive.name: {"library 1": judges.Outcome()}, killed.name: {"library 1": judges.Outcome(rules=["I1"])}}
@@ -151,8 +151,10 @@ def test_survivors_are_listed_in_a_data_file(snippet, tmp_path):
     head, *rows = table.survivors([alive, killed, unseen], store, why).splitlines()
     assert [row.split("\t") for row in rows] == [["gap", "f.c", str(alive.line), "f", alive.change, "no", "no scenario has it"]]
     assert "(mutants-survivors.tsv)" in table.markdown([alive, killed, unseen], store, why)
-    with open(table.SURVIVORS, encoding="utf-8") as file:
-        assert file.readline() == head + "\n"
+    monkeypatch.setattr(table, "TABLE", tmp_path / "page.md")
+    monkeypatch.setattr(table, "SURVIVORS", tmp_path / "survivors.tsv")
+    table.write([alive, killed, unseen], store, why)
+    assert (tmp_path / "survivors.tsv").read_text().splitlines() == [head, *rows]
 
 
 def test_results_go_on_where_they_stopped_unless_the_core_changed(snippet, tmp_path):
