@@ -17,7 +17,7 @@ import time
 from harness.conform import expanded, results as telling
 from harness.live import cleanup, processes
 from harness.live.cluster import Configuration
-from harness.live.player import quorum_lines
+from harness.live.player import have_common_nodes, quorum_lines
 from harness.support import ROOT, make
 
 from . import ground
@@ -25,10 +25,10 @@ from . import ground
 ONLY_LOOK = {"trackstart", "trackstop", "getinfo", "dispatch", "context_set", "context_get", "fd_get", "initialize", "finalize", "kill", "fault"}
 PLAYED = {"start", "stop", "crash", "partition", "heal", "expect", "wait"}
 CHANGES = PLAYED - {"expect", "wait"}
+NO_DEVICE = "no quorum device that registers and polls"
 # What no command of it does.
 MISSING = {
-    "no quorum device that registers and polls": {"qdevice_register", "qdevice_unregister", "qdevice_update", "qdevice_poll",
-                                                         "qdevice_master_wins"},
+    NO_DEVICE: {"qdevice_register", "qdevice_unregister", "qdevice_update", "qdevice_poll", "qdevice_master_wins"},
     "no configuration reload": {"reload"},
     "no library calls that change votes": {"setexpected", "setvotes"},
     "no pause or resume": {"pause", "freeze", "resume"},
@@ -47,7 +47,7 @@ def why_not(run: dict) -> str | None:
     if run["cluster"]["quirks_off"]:
         return "quirks are turned off"
     if "qnetd" in run["cluster"]:
-        return "no quorum device that registers and polls"
+        return NO_DEVICE
     if run["network"]["loss_ppm"] or run["network"]["jitter_ns"]:
         return "no clock, so no timed steps or packet loss"
     if any(config["quorum"] != configs[0]["quorum"] for config in configs) or not configs[0]["nodelist"]:
@@ -69,7 +69,7 @@ def step_not(run: dict, number: int) -> str | None:
         return next((why for why, verbs in MISSING.items() if verb in verbs), f"no {verb} step")
     if verb in PLAYED and ("at_ns" in step or "after_ns" in step or not step["settle"]):
         return "no clock, so no timed steps or packet loss"
-    if verb == "partition" and sum(map(len, step["groups"])) > len(set().union(*step["groups"])):
+    if verb == "partition" and have_common_nodes(step["groups"]):
         return "a node cannot be in two partitions"
     if verb in ("stop", "crash") and len(step["nodes"]) > 1 and quorum.get("auto_tie_breaker"):
         return "auto_tie_breaker: simultaneous failures occur one by one, which changes the tie breaker"
