@@ -339,6 +339,26 @@ def test_real_devices_that_fail_are_restarted(program):
 
 
 @pytest.mark.needs("corosync-qnetd")
+@pytest.mark.parametrize("times, pause", [(", timeout: 2000, sync_timeout: 6000", "6608ms"), ("", "30s")])
+def test_a_step_waits_for_the_poll_that_restores_a_vote(run, times, pause):
+    """The device gets its vote during the sync, and a message from before the sync takes it away again."""
+    need("corosync-qnetd", "corosync-qnetd")
+    output = run(f"""scenario: vote-overwritten
+totem: {{transport: knet}}
+cluster: {{nodes: 2, qnetd: true, quorum: {{device: {{model: net, votes: 1{times}}}}}}}
+steps:
+  - start: all
+  - stop: 1
+  - wait: 15s
+  - pause: 2
+  - resume: 2
+    after: {pause}
+    expect: {{quorate: {{2: true}}, info: {{2: {{total_votes: 2}}}}}}
+""")
+    assert "all passed" in output
+
+
+@pytest.mark.needs("corosync-qnetd")
 def test_real_devices_use_tls(run, tmp_path):
     """With `tls: required` the device rejects a server without a certificate."""
     need("corosync-qnetd", "corosync-qnetd")

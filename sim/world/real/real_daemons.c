@@ -11,6 +11,7 @@
 #include "sim/scenario/write_conf.h"
 #include "sim/world/daemon_ops.h"
 #include "sim/world/network.h"
+#include "sim/world/qnetd/qdevice.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/real/real_workload.h"
 
@@ -588,6 +589,26 @@ static void handle_node_info(struct world *world, uint32_t node, const struct re
 		*last_info(world, node, (uint32_t)other) = (struct vq_reply){message->error, message->info};
 }
 
+/* An older message of a daemon can overwrite the vote that its device has cast. The next poll restores it. */
+static void await_polls(struct world *world)
+{
+	struct real_cluster *cluster = cluster_of(world);
+
+	for (uint32_t node = 0; node < world->node_count && !has_timed_out(world); node++) {
+		uint64_t due_ns;
+
+		if (!can_answer(world, node) ||
+		    !real_device_vote_differs(world, node, &last_info(world, node, node)->info))
+			continue;
+		due_ns = cluster->activity_ns + device_times(world, node).cast_ns + QUIET_NS;
+		if (state_of(world)->now_ns >= due_ns)
+			continue;
+		cluster->phase = UNSETTLED;
+		if (!cluster->check_is_queued)
+			schedule_check(world, due_ns);
+	}
+}
+
 static void handle_query_done(struct world *world, uint32_t node, uint32_t round)
 {
 	struct real_cluster *cluster = cluster_of(world);
@@ -605,6 +626,7 @@ static void handle_query_done(struct world *world, uint32_t node, uint32_t round
 	cluster->phase = SETTLED;
 	if (cluster->is_refresh) /* a daemon that always answers slowly would otherwise be queried for ever */
 		cluster->query_ns = state_of(world)->now_ns;
+	await_polls(world);
 }
 
 /* Frames that are too large for a path are retransmitted without end, but only until the scenario heals it. */

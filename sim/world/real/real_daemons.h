@@ -36,6 +36,8 @@ uint64_t real_clients_slowest_ns(const struct world *world);
 void real_device_receive(struct world *world, uint32_t node, const struct real_message *message);
 /* Has every device noticed what has happened? */
 bool real_devices_have_settled(const struct world *world);
+/* Does the node's device cast another vote than its daemon's answer to getinfo shows? */
+bool real_device_vote_differs(const struct world *world, uint32_t node, const struct vq_info *info);
 /* The longest that devices and their server stay silent before one of them acts; 0: there are none. */
 uint64_t real_devices_slowest_ns(const struct world *world);
 

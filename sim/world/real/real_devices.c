@@ -327,6 +327,14 @@ bool real_devices_have_settled(const struct world *world)
 	return true;
 }
 
+bool real_device_vote_differs(const struct world *world, uint32_t node, const struct vq_info *info)
+{
+	const struct node_device *device = has_devices(world) ? device_at(world, node) : NULL;
+
+	return device && !device->paused && device->vote != QNETD_NONE &&
+	       (device->vote == QNETD_ACK) != ((info->flags & VQ_INFO_QDEVICE_CAST_VOTE) != 0);
+}
+
 uint64_t real_devices_slowest_ns(const struct world *world)
 {
 	uint64_t slowest_ns = 0;
