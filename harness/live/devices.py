@@ -8,6 +8,8 @@ import os
 import shutil
 import signal
 import subprocess
+import time
+from collections.abc import Callable
 from typing import Any
 
 from . import processes
@@ -63,13 +65,14 @@ def quorum_section(config: Step, common: dict[str, str], nodes: int) -> Step:
 class Devices:
     """A cluster's quorum devices, their server, and the links between them."""
 
-    def __init__(self, cluster: Cluster, settings: dict[str, str], wired: bool = False):
+    def __init__(self, cluster: Cluster, settings: dict[str, str], wired: bool = False, clock_ns: Callable[[], int] = time.monotonic_ns):
         """Starts the server, but no device. Close it before `cluster`. set_direction() needs `wired`. Raises NetworkError."""
         self.cluster = cluster
+        self.clock_ns = clock_ns
         self.options = TEST_ALGORITHM if settings.get("net.algorithm") == "test" else []
         self.running: dict[int, subprocess.Popen] = {}
         self.failed_ns: dict[subprocess.Popen, int] = {}
-        self.restarts_ns: dict[int, list[int]] = {}  # by node
+        self.starts: dict[int, tuple[int, int]] = {}  # by node: when the start limit's interval began, and the starts in it
         self.server_process: subprocess.Popen | None = None
         self.with_server = set(cluster.nodes)  # nodes in the server's partition
         self.cut: set[int] = set()             # nodes whose link to the server is cut
@@ -106,20 +109,27 @@ class Devices:
     # Devices
 
     def start(self, nodeid: int) -> None:
-        """Starts a node's device. Its corosync must be ready."""
+        """Starts a node's device, and resets its start limit. Its corosync must be ready."""
         self.stop([nodeid], signal.SIGKILL)
+        self.starts[nodeid] = self.clock_ns(), 1
+        self._spawn_device(nodeid)
+
+    def _spawn_device(self, nodeid: int) -> None:
         self.running[nodeid] = self._spawn(self.cluster.nodes[nodeid], DEVICE, *self.options)
 
-    def restart_failed(self, now_ns: int) -> None:
-        """Restarts each device that has exited with an error, up to the start limit, as systemd does."""
+    def restart_failed(self) -> None:
+        """Restarts each device that has exited with an error, up to systemd's start limit, as in sim/world/qnetd/device_starts.h."""
+        now_ns = self.clock_ns()
         for nodeid, device in list(self.running.items()):
             if not device.poll() or now_ns < self.failed_ns.setdefault(device, now_ns) + RESTART_NS:
                 continue
             del self.running[nodeid]
-            recent = [time_ns for time_ns in self.restarts_ns.get(nodeid, []) if now_ns - time_ns < START_INTERVAL_NS]
-            if len(recent) < START_LIMIT:
-                self.restarts_ns[nodeid] = [*recent, now_ns]
-                self.start(nodeid)
+            first_ns, count = self.starts[nodeid]
+            if now_ns > first_ns + START_INTERVAL_NS:
+                first_ns, count = now_ns, 0
+            if count < START_LIMIT:
+                self.starts[nodeid] = first_ns, count + 1
+                self._spawn_device(nodeid)
 
     def stop(self, ids: list[int], signum: signal.Signals) -> None:
         """Sends SIGTERM or SIGKILL to these nodes' devices and waits for them. After SIGTERM, a device on a paused node is not waited for: it exits
@@ -189,7 +199,9 @@ class Devices:
 
     def reaches(self, nodeid: int) -> bool:
         """Whether this node's device can reach a running server."""
-        return self.server_process is not None and nodeid in self.with_server - self.cut and 0 not in self.off
+        with open(self.cluster.nodes[nodeid].path("/etc/corosync/corosync.conf"), encoding="utf-8") as conf:
+            names_server = f"host: {address(self.server.index, NETWORK)}\n" in conf.read()
+        return names_server and self.server_process is not None and nodeid in self.with_server - self.cut and 0 not in self.off
 
     def heal(self) -> None:
         """Reconnects every node that has power to the server."""

@@ -253,7 +253,7 @@ class Player(Ground):
 
     def _add_devices(self, section):
         try:
-            self.devices = Devices(self.cluster, self.settings, device_steps.needs_wire(self.scenario["steps"]))
+            self.devices = Devices(self.cluster, self.settings, device_steps.needs_wire(self.scenario["steps"]), self._now_ns)
         except NetworkError:
             self.close()
             raise
@@ -267,7 +267,7 @@ class Player(Ground):
     def _pump(self, timeout_s):
         super()._pump(timeout_s)
         if self.devices:
-            self.devices.restart_failed(self._now_ns())
+            self.devices.restart_failed()
 
     # The network
 
