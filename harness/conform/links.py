@@ -5,7 +5,8 @@ usage: python3 -m harness.conform.links [-n COUNT] [--seed FIRST] [--store FILE]
 Each seed gives one scenario. At the end of every settled step, each running node must have the same members, votes and flags on both.
 A node that the simulator keeps quorate from one wait to the end of the next must not lose quorum on real daemons, even for a moment,
 unless it rejoins after a pause.
-A note that the simulator cannot tell covers its step, and the following ones that change no node and no link.
+A note that the simulator cannot tell covers its step, and the following ones that change no node and no link. Two doubts last longer:
+about a reload of votes, to the end of the run; about quorum with wait_for_all, until all nodes are on one ring.
 --store FILE keeps the results of real daemons, and reuses those that it has. Delete it when corosync or `--real` has changed.
 --write DIR saves the scenarios that differ. -v also lists those that a note covers.
 Exit status: 0; 1 if more than 1 % differ without a note, or if in one of those the simulator keeps a quorum that real daemons lose;
@@ -124,10 +125,16 @@ def observe(command: list[str], scenario: dict[str, Any], conf: str) -> list[Ste
 def noted_steps(steps: list[dict[str, Any]], simulated: list[StepEnd]) -> list[bool]:
     """For each step, whether a note covers it."""
     noted: list[bool] = []
+    everyone = f"members {' '.join(sorted(simulated[0]['states']))};"
+    votes_are_unknown = may_wait_for_all = False
     for step, end in zip(steps, simulated):
+        states = end["states"].values()
         if "after" in step:  # it ends the outage that the previous step began
             noted[-1] |= end["cannot_tell"]
-        noted.append(end["cannot_tell"] or (bool(PASSIVE_VERBS & step.keys()) and noted[-1]))
+        votes_are_unknown |= end["cannot_tell"] and "nodes" in step.get("reload", {})
+        may_wait_for_all &= not (states and all(state.startswith(everyone) for state in states))
+        may_wait_for_all |= end["cannot_tell"] and any("WAIT_FOR_ALL" in state for state in states)
+        noted.append(end["cannot_tell"] or votes_are_unknown or may_wait_for_all or (bool(PASSIVE_VERBS & step.keys()) and noted[-1]))
     return noted
 
 

@@ -1,5 +1,6 @@
 #include "sim/world/link_notes.h"
 
+#include "sim/world/core_ops.h"
 #include "sim/world/knet_links.h"
 #include "sim/world/qnetd/qdevice.h"
 
@@ -107,6 +108,45 @@ static void note_outage_beside_partition(struct world *world, const struct step 
 	    has_several_rings(world))
 		note(world, "this outage ends while partitions merge: votesim cannot tell who loses quorum for a "
 			    "moment first");
+}
+
+/* ---- wait_for_all ---- */
+
+static bool ends_long_pause(struct world *world, const struct step *step, bool is_outage_end)
+{
+	const uint64_t pause_ns = step->verb == VERB_PAUSE ? step->for_ns : is_outage_end ? step->after_ns : NEVER_NS;
+
+	return (step->verb == VERB_PAUSE || step->verb == VERB_RESUME) &&
+	       pause_ns >= daemon_times(world, 0).token_ms * SCENARIO_MS;
+}
+
+/* Nodes that have lost quorum wait for all. One that has kept it through its pause ends their wait. */
+static bool quorum_depends_on_resumed(struct world *world, const struct index_list *resumed, uint32_t node)
+{
+	const uint32_t slot = node_of(world, node)->ring;
+	struct vq_info ring, other;
+	uint32_t votes = 0;
+
+	if (!node_active(world, node) || ring_of(world, slot)->member_count == 1 ||
+	    ring_of(world, slot)->member_count == world->node_count ||
+	    world->core_ops->info(world, node, 0, &ring) != VQ_OK || !(ring.flags & VQ_INFO_WAIT_FOR_ALL))
+		return false;
+	for (uint32_t i = 0; i < resumed->count; i++)
+		if (node_of(world, resumed->index[i])->ring == slot &&
+		    world->core_ops->info(world, resumed->index[i], 0, &other) == VQ_OK)
+			votes += other.node_votes;
+	return ring.total_votes >= ring.quorum && ring.total_votes - votes < ring.quorum;
+}
+
+static void note_resumed(struct world *world, const struct step *step)
+{
+	for (uint32_t i = 0; i < step->nodes.count; i++)
+		if (quorum_depends_on_resumed(world, &step->nodes, step->nodes.index[i])) {
+			note(world,
+			     "votesim cannot tell whether the resumed node first forms a ring alone: if it does, "
+			     "wait_for_all withholds quorum until all nodes are back");
+			return;
+		}
 }
 
 /* ---- cuts ---- */
@@ -231,12 +271,20 @@ void link_notes_before_step(struct world *world, uint32_t index)
 void link_notes_on_step(struct world *world, uint32_t index)
 {
 	const struct step *step = &world->scenario->steps[index];
+	const bool is_outage_end = index > 0 && ends_outage(step, step - 1);
 
-	if (index > 0 && ends_outage(step, step - 1))
+	if (is_outage_end)
 		note_outage(world, step);
+	if (ends_long_pause(world, step, is_outage_end))
+		note_resumed(world, step);
 	if (world->links_at && changes_members(step->verb))
 		note_cut(world, find_cut_outcome(world));
-	if (world->links_at && step->verb == VERB_RELOAD && rings_keep_forming(world))
+	if (world->links_at && is_outage_end && rings_keep_forming(world))
+		note(world,
+		     "after this outage a ring has to form across a cut: votesim cannot tell whether real nodes "
+		     "complete one, or keep their old members");
+	if (world->links_at && step->verb == VERB_RELOAD &&
+	    (find_cut_outcome(world) == CUT_UNPREDICTABLE || rings_keep_forming(world)))
 		note(world,
 		     "votesim cannot tell which nodes take this reload: a cut makes rings form again and again, "
 		     "and real daemons refuse it meanwhile");

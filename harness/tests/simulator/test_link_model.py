@@ -111,6 +111,7 @@ def test_the_node_that_misses_the_commit_token_gives_up_its_predecessor(program,
     ("transport: knet", "{isolate: 3}, {heal: all, after: 7900ms}", True),
     ("transport: udpu", "{link: {from: 3, to: 2, up: false}}, {pause: 1}, {resume: 1, after: 4s}", True),
     ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {reload: {nodes: 3}}", True),
+    ("transport: udpu", "{link: {from: 1, to: 3, up: false}}, {pause: 3}, {resume: 3, after: 5s}", True),
     ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {isolate: 2}", True),
     ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {heal: all}", False),
     ("transport: knet", "{isolate: 3}, {heal: all, after: 4500ms}", True),
@@ -125,6 +126,25 @@ def test_the_node_that_misses_the_commit_token_gives_up_its_predecessor(program,
 ])
 def test_the_run_says_what_it_cannot_tell(program, tmp_path, totem, steps, cannot_tell):
     assert (links.CANNOT_TELL in notes(run(program, tmp_path, "{nodes: 3}", totem, steps)[0])) == cannot_tell
+
+
+def test_a_reload_during_an_unpredictable_cut_has_a_note(program, tmp_path):
+    result, _ = run(program, tmp_path, "{nodes: 3}", "transport: knet", "{link: {between: [[1], [2]], up: false}}, {reload: {nodes: 3}}")
+    assert "cannot tell which nodes take this reload" in notes(result)
+
+
+@pytest.mark.parametrize("nodes, wait_for_all, steps, has_note", [
+    (4, 1, "{crash: 1}, {pause: 3}, {resume: 3}", True),
+    (4, 1, "{crash: 1}, {pause: 3, for: 20s}", True),
+    (5, 1, "{crash: 1}, {pause: [3, 4]}, {resume: [3, 4]}", True),
+    (4, 1, "{crash: 1}, {pause: 3}, {resume: 3, after: 500ms}", False),
+    (4, 1, "{pause: [2, 3]}, {resume: [2, 3]}", False),
+    (5, 1, "{crash: 1}, {pause: 3}, {resume: 3}", False),
+    (4, 0, "{crash: 1}, {pause: 3}, {resume: 3}", False),
+])
+def test_wait_for_all_can_outlast_a_pause(program, tmp_path, nodes, wait_for_all, steps, has_note):
+    result, _ = run(program, tmp_path, f"{{nodes: {nodes}, quorum: {{wait_for_all: {wait_for_all}}}}}", "token: 1s", steps)
+    assert ("cannot tell whether the resumed node" in notes(result)) == has_note
 
 
 @pytest.mark.parametrize("algorithm, votes, alone, cannot_tell", [("lms", 3, "1", True), ("ffsplit", 1, "1", False), ("ffsplit", 1, "[1, 2]", True)])
@@ -173,6 +193,16 @@ def test_a_note_covers_only_the_steps_until_the_next_fault():
     real = [step_end(), *[step_end("members 1;")] * 3]
     found = links.compare_states(steps, simulated, real, links.noted_steps(steps, simulated))
     assert [(each.step, each.keeps_quorum, each.is_noted) for each in found] == [(1, True, True), (2, True, True), (3, True, False)]
+
+
+@pytest.mark.parametrize("step, flags, expected", [
+    ({"reload": {"nodes": []}}, "", [False, True, True, True]),
+    ({"reload": {"totem": {}}}, "", [False, True, False, False]),
+    ({"link": {}}, "WAIT_FOR_ALL", [False, True, True, False])])
+def test_a_note_lasts_as_long_as_its_doubt(step, flags, expected):
+    together, apart = f"members 1; flags {flags};", f"members 2; flags {flags};"
+    simulated = [step_end(together), step_end(apart, cannot_tell=True), step_end(apart), step_end(together)]
+    assert links.noted_steps([{"start": "all"}, step, {"pause": 1}, {"heal": "all"}], simulated) == expected
 
 
 def test_a_short_loss_of_quorum_is_a_difference():
