@@ -198,6 +198,39 @@ static void note_earlier_cut(struct world *world, const struct step *step)
 			    "which ones it interrupts, and who loses quorum on the way");
 }
 
+/* Is it cut off from a member of its ring, and connected to a node that it did not reach? */
+static bool changes_sides(const struct world *world, const struct index_list *group, uint32_t node)
+{
+	const struct node_state *own = node_of(world, node);
+	uint32_t staying = 0;
+	bool meets_others = false;
+
+	for (uint32_t i = 0; i < group->count; i++) {
+		const struct node_state *other = node_of(world, group->index[i]);
+
+		staying += other->ring == own->ring;
+		meets_others |= node_active(world, group->index[i]) && other->group != own->group;
+	}
+	return meets_others && staying < ring_of(world, own->ring)->here;
+}
+
+static void note_changed_sides(struct world *world, const struct step *step)
+{
+	struct vq_info info;
+
+	for (uint32_t i = 0; i < step->group_count; i++)
+		for (uint32_t k = 0; k < step->groups[i].count; k++) {
+			const uint32_t node = step->groups[i].index[k];
+
+			if (!node_active(world, node) || !changes_sides(world, &step->groups[i], node) ||
+			    world->core_ops->info(world, node, 0, &info) != VQ_OK || !(info.flags & VQ_INFO_QUORATE))
+				continue;
+			note(world, "a quorate node changes sides while knet's links come up: votesim cannot tell "
+				    "whether it first forms a ring alone, and loses quorum");
+			return;
+		}
+}
+
 /* ---- the quorum server ---- */
 
 static bool brings_server_back(const struct step *step)
@@ -262,6 +295,8 @@ void link_notes_before_step(struct world *world, uint32_t index)
 		note_earlier_cut(world, step);
 	if (world->knet && index > 0 && ends_outage(step, step - 1))
 		note_outage_beside_partition(world, step);
+	if (world->knet && step->verb == VERB_PARTITION)
+		note_changed_sides(world, step);
 	if (world->server_links_at && participant_own(world, &quorum_devices) && !step->server &&
 	    device_of(world, 0)->algorithm == QNETD_LMS && partitions_race_for_vote(world))
 		note(world, "lms compares a new ring with the old ones of devices that have not reported yet: "
