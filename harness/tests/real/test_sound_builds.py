@@ -51,6 +51,38 @@ PASSING = {
         "  - {link: {from: [2, 4, 5], to: [1], mtu: 1000, latency: 2ms}, after: 2500ms}\n"),
     "the last query waits for a sync": "seed: 39893\n" + FAILS_TO_RECEIVE,
     "a ring's last messages come before the next one is logged": "seed: 3\n" + FAILS_TO_RECEIVE + "  - {heal: all, after: 1500ms}\n",
+    "a registration waits for a lost token": (
+        "seed: 433721\n"
+        "cluster:\n"
+        "  nodes: 3\n"
+        "totem: {transport: udpu, join: 30ms, merge: 100ms, hold: 150ms, token_retransmits_before_loss_const: 6}\n"
+        "network: {latency: 500us}\n"
+        "steps:\n"
+        "  - start: {nodes: all, together: true}\n"
+        "  - qdevice_register: {node: 3, client: a, name: device}\n"),
+    "a process reconnects, and ends with a message half sent": (
+        "seed: 238837\n"
+        "choices: {}\n"
+        "cluster:\n"
+        "  nodes: 3\n"
+        "  quorum: {wait_for_all: 1, device: {model: net, votes: 1, sync_timeout: 2s}}\n"
+        "totem: {transport: udpu, token: 1s, token_coefficient: 100ms, join: 100ms}\n"
+        "network: {latency: 4ms, jitter: 200us}\n"
+        "workload: {seed: 642073, messages: 1, clients: 8, calls: 1}\n"
+        "steps:\n"
+        "  - start: {nodes: all, together: true}\n"
+        "  - qdevice_register: {node: 1, client: a, name: device}\n"
+        "  - qdevice_poll: {node: 1, client: a, name: device, cast_vote: 0, ring: stale}\n"
+        "  - trackstart: {node: 3, client: b, context: 99, flags: [CURRENT, CHANGES, CHANGES_ONLY]}\n"
+        "  - reload: {quorum: {wait_for_all: 1, device: {model: net, votes: 1, sync_timeout: 2s}}, nodes: [1, 2, 3], totem: {transport: udpu, "
+        "token_coefficient: 100ms, max_messages: 3, fail_recv_const: 50, max_network_delay: 30ms}}\n"
+        "  - qdevice_register: {node: 3, client: b, name: device}\n"
+        "  - stop: {nodes: 3, via: shutdown}\n"
+        "  - start: 3\n"
+        "  - crash: 1\n"
+        "  - start: 1\n"
+        "  - {crash: {nodes: 1, packet: 11, from_new_ring: true}, after: 0s}\n"
+        "  - start: 1\n"),
     "a trackstop in the midst of a sync": (
         "cluster: {nodes: 2}\n" + KNET + "}\n"
         "steps: [start: all, trackstart: {node: 2, client: a, in_callback: trackstop, flags: [CHANGES_ONLY]}, stop: 1]\n"),

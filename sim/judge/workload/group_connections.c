@@ -189,6 +189,9 @@ void connections_note_event(const struct judge *judge, struct group_receiver *re
 			record->delivered = sender_view->seq;
 		if (event->reason <= CPG_JOIN || !record->is_ending)
 			continue;
+		/* A slow receiver reports the end of the process's previous connection only now. */
+		if (sender_view && sender_view->client && sender_view->client != record->client)
+			continue;
 		record->end_is_seen = 1;
 		if (ring && !record->may_join_late)
 			record->ghost_until_seq = ring->id.seq;

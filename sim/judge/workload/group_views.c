@@ -105,13 +105,13 @@ static void remove_member(const struct judge *judge, struct group_receiver *rece
 	}
 	check_leave_reason(judge, receiver, left);
 	group_streams_member_leaves(judge, receiver, member, left->reason);
-	*member = receiver->members[--receiver->member_count];
 	if (left->reason == CPG_NODEDOWN)
 		receiver->went_down |= nodeid_bit(judge, left->nodeid);
 	else
 		segment_add(judge, receiver,
 			    (struct group_event){
 				    .nodeid = left->nodeid, .pid = left->pid, .reason = (uint8_t)left->reason});
+	*member = receiver->members[--receiver->member_count];
 }
 
 static void append_member(struct group_receiver *receiver, const struct workload_address *address, bool sees_all)

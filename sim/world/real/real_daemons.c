@@ -770,7 +770,8 @@ static void daemons_step(struct world *world, const struct step *step)
 	if (step->verb == VERB_NONE || step->verb == VERB_WAIT)
 		return;
 	cluster_of(world)->sends_message = step->verb == VERB_SETEXPECTED || step->verb == VERB_SETVOTES ||
-					   step->verb == VERB_RELOAD || step->verb == VERB_CANCEL_WAIT_FOR_ALL;
+					   step->verb == VERB_RELOAD || step->verb == VERB_CANCEL_WAIT_FOR_ALL ||
+					   (step->verb >= VERB_QDEVICE_REGISTER && step->verb <= VERB_SET_EXTRA_INFO);
 	note_change(world, false);
 }
 
