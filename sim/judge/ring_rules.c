@@ -2,6 +2,7 @@
 
 #include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
+#include "sim/judge/workload/workload_checks.h"
 
 #define FAST_NETWORK_NS (10 * SCENARIO_MS)
 #define IDLE_SPIN_MS 250u
@@ -169,7 +170,8 @@ static void check_cause(const struct judge *judge)
 static void check_spin(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
-	uint64_t limit_ms = seen->context ? INPUT_SPIN_MS : IDLE_SPIN_MS;
+	uint64_t limit_ms =
+		seen->context ? INPUT_SPIN_MS + workload_sending_ns(judge, seen->node) / SCENARIO_MS : IDLE_SPIN_MS;
 	struct verdict verdict;
 
 	if (seen->number < limit_ms || check_is_waived(judge, CHECK_SPIN) ||

@@ -83,6 +83,17 @@ PASSING = {
         "  - start: 1\n"
         "  - {crash: {nodes: 1, packet: 11, from_new_ring: true}, after: 0s}\n"
         "  - start: 1\n"),
+    "flow control lasts as long as a slow ring sends": (
+        "cluster:\n"
+        "  nodes: 3\n"
+        "  quorum: {wait_for_all: 1}\n"
+        "totem: {transport: udpu, token: 1s, token_coefficient: 0s, max_messages: 1}\n"
+        "network: {latency: 2ms}\n"
+        "workload: {seed: 808191, calls: 0}\n"
+        "steps:\n"
+        "  - start: {nodes: all, together: true}\n"
+        "  - stop: {nodes: 1, via: shutdown}\n"
+        "  - start: 1\n"),
     "a trackstop in the midst of a sync": (
         "cluster: {nodes: 2}\n" + KNET + "}\n"
         "steps: [start: all, trackstart: {node: 2, client: a, in_callback: trackstop, flags: [CHANGES_ONLY]}, stop: 1]\n"),

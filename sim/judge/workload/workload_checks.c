@@ -100,6 +100,16 @@ bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_
 				  judge->check->node_count;
 }
 
+uint64_t workload_sending_ns(const struct judge *judge, uint32_t node)
+{
+	const uint64_t frames_per_rotation = real_check_node(judge, node)->settings.in_force[SETTING_MAX_MESSAGES];
+
+	if (!judge->check->workload_at || !frames_per_rotation || !connections_have_backlog(judge, node))
+		return 0;
+	return workload_node(judge, node)->sent_bytes / FRAME_BYTES / frames_per_rotation *
+	       real_checks(judge)->clock.longest.rotation_ns;
+}
+
 /* A frame is retransmitted with every token if it is too large for a path, or has too many fragments to survive it. */
 bool workload_loses_frames(const struct judge *judge)
 {

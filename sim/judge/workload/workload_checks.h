@@ -197,6 +197,8 @@ void workload_forget_lost_frames(const struct judge *judge);
 
 /* Does a running node have messages queued? Also without a workload. */
 bool workload_has_backlog(const struct judge *judge);
+/* The longest that the ring can take to send what the node's workload has queued. */
+uint64_t workload_sending_ns(const struct judge *judge, uint32_t node);
 
 /* ---- ring_history.c ---- */
 void ring_history_observe(const struct judge *judge);
