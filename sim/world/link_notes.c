@@ -233,6 +233,9 @@ static void note_changed_sides(struct world *world, const struct step *step)
 
 /* ---- the quorum server ---- */
 
+static const char LMS_RACE[] = "lms compares a new ring with the old ones of devices that have not reported yet: "
+			       "votesim cannot tell which node is refused the vote for a moment";
+
 static bool brings_server_back(const struct step *step)
 {
 	return step->server && (step->verb == VERB_START || step->verb == VERB_RESTART || step->verb == VERB_RESUME ||
@@ -270,6 +273,25 @@ static bool may_interrupt_lms_vote(const struct world *world, const struct step 
 	       device_of(world, 0)->algorithm == QNETD_LMS && partitions_race_for_vote(world);
 }
 
+/* With knet, a starting node is on a ring alone for long enough that its device reports it. */
+static bool joins_holder_of_lms_vote(struct world *world, const struct step *step)
+{
+	struct vq_info info;
+
+	if (!world->knet || (step->verb != VERB_START && step->verb != VERB_RESTART))
+		return false;
+	for (uint32_t i = 0; i < step->nodes.count; i++) {
+		const uint32_t node = step->nodes.index[i];
+
+		if (is_served(world, node) && device_of(world, node)->algorithm == QNETD_LMS &&
+		    ring_of(world, node_of(world, node)->ring)->member_count > 1 &&
+		    world->core_ops->info(world, node, 0, &info) == VQ_OK && info.flags & VQ_INFO_QDEVICE_CAST_VOTE &&
+		    info.total_votes >= info.quorum && info.total_votes - info.qdevice_votes < info.quorum)
+			return true;
+	}
+	return false;
+}
+
 static void note_devices(struct world *world, const struct step *step)
 {
 	if (world->links_at && changes_members(step->verb) && rings_keep_forming(world))
@@ -279,6 +301,8 @@ static void note_devices(struct world *world, const struct step *step)
 	else if (may_interrupt_lms_vote(world, step))
 		note(world, "votesim cannot tell whether the partition that gets the vote of lms after this one-way "
 			    "cut loses quorum for a moment first");
+	else if (joins_holder_of_lms_vote(world, step))
+		note(world, LMS_RACE);
 	if (brings_server_back(step) && partitions_race_for_vote(world))
 		note(world,
 		     "votesim cannot tell which partition gets the vote: that depends on whose devices are the "
@@ -299,8 +323,7 @@ void link_notes_before_step(struct world *world, uint32_t index)
 		note_changed_sides(world, step);
 	if (world->server_links_at && participant_own(world, &quorum_devices) && !step->server &&
 	    device_of(world, 0)->algorithm == QNETD_LMS && partitions_race_for_vote(world))
-		note(world, "lms compares a new ring with the old ones of devices that have not reported yet: "
-			    "votesim cannot tell which node is refused the vote for a moment");
+		note(world, LMS_RACE);
 }
 
 void link_notes_on_step(struct world *world, uint32_t index)

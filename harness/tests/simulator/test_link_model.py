@@ -172,6 +172,21 @@ def test_lms_can_refuse_a_new_ring_beside_another_partition(program, tmp_path, b
     assert (links.CANNOT_TELL in notes(run(program, tmp_path, cluster, "token: 1s", f"{before}, {{stop: 1}}")[0])) == cannot_tell
 
 
+@pytest.mark.parametrize("transport, steps, has_note", [("knet", "{stop: 1}, ", True), ("knet", "", False), ("udpu", "{stop: 1}, ", False)])
+def test_lms_can_refuse_the_node_that_another_joins(program, tmp_path, transport, steps, has_note):
+    cluster = "{nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 2, net: {algorithm: lms}}}}"
+    result, _ = run(program, tmp_path, cluster, f"transport: {transport}", steps + "{wait: 10s}, {restart: 2}")
+    assert ("lms compares a new ring" in notes(result)) == has_note
+
+
+@pytest.mark.parametrize("options", BACKENDS)
+def test_a_reload_lasts_until_it_has_passed_a_link_that_was_just_cut(program, tmp_path, options):
+    steps = ("{wait: 12s}, {link: {from: [1, 3], to: 2, number: 1, up: false}}, "
+             "{reload: {nodes: [{nodeid: 1, quorum_votes: 2}, 2, {nodeid: 3, quorum_votes: 2}]}, expect: {info: {all: {total_votes: 5}}}}")
+    result, _ = run(program, tmp_path, TWO_LINKS, "token: 1s, link_mode: rr", steps, *options)
+    assert not result["failed"], result["verdicts"]
+
+
 @pytest.mark.parametrize("options", BACKENDS)
 def test_a_step_lasts_until_the_vote_of_a_silent_node_has_moved(program, tmp_path, options):
     cluster = "{nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}}"

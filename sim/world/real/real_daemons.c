@@ -47,7 +47,7 @@ struct real_cluster {
 	uint64_t change_ns;          /* of the last fault, start or other step that acts */
 	uint64_t activity_ns;        /* of the last change or message */
 	uint64_t loss_ns;            /* 1 + the time of the first loss since the cluster last settled; 0: none */
-	uint64_t fault_ns;           /* of the last packet fault; 0: none */
+	uint64_t fault_ns;           /* of the last packet fault, or cut of a single link; 0: none */
 	uint64_t changed_nodes;      /* as bits, since the cluster last settled; all for a change of the network */
 	uint64_t storm_packets;      /* above the limit, while rings were forming */
 	uint64_t query_ns;           /* of the last query */
@@ -777,6 +777,9 @@ static void daemons_step(struct world *world, const struct step *step)
 
 static void daemons_network(struct world *world, const struct step *step)
 {
+	/* knet goes on sending over the link until it notices. */
+	if (step && step->verb == VERB_LINK && step->link_has_number && step->link_has_up && !step->link_up)
+		cluster_of(world)->fault_ns = state_of(world)->now_ns;
 	cluster_of(world)->changed_nodes = UINT64_MAX;
 	note_change(world, step && step->verb != VERB_HEAL);
 }
