@@ -334,7 +334,7 @@ report-screenshots:  ## regenerate the HTML report's screenshots; review them be
 	pngquant --force --ext .png --nofs 48 $(REPORT)/screenshots/*.png
 
 coverage:  ## measure line, branch and scenario coverage: build/coverage/
-	@harness/setup.sh run test coverage
+	@harness/setup.sh run test test-gate coverage
 	$(PYTHON) -m harness.coverage
 
 fuzz:  ## run each fuzzer for FUZZ_SECONDS

@@ -9,7 +9,7 @@ import subprocess
 import warnings
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-BUILD = os.path.join(ROOT, "build")
+BUILD = os.environ.get("VOTESIM_BUILD", os.path.join(ROOT, "build"))  # `make coverage` tests its own
 BACKEND_DRIVER = os.path.join(BUILD, "backend-driver")
 # In the environment: everything is built, as in a test run.
 BUILT = "VOTESIM_BUILT"

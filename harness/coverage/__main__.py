@@ -1,9 +1,9 @@
-"""Line and branch coverage of core/ and sim/, from everything that runs in `make test` with votesim or a C test.
+"""Line and branch coverage of core/ and sim/, from the tests of `make test` and `make test-gate`.
 
 usage: python3 -m harness.coverage
 
 Builds with gcc --coverage in build/coverage/, runs the C tests, the scenario library (plain, seeded, traced), and the
-tests of the command line and of the recordings with that build. Then gcovr writes build/coverage/html/index.html and
+other tests with that build. Then gcovr writes build/coverage/html/index.html and
 build/coverage/summary.txt, lcov the tracefile build/coverage/votesim.info. Exit status 1 below a threshold. Assertions
 are no branches: that one of them is never taken is their point. build/coverage/semantic has what the scenario library
 covers of votequorum's behaviour, held against reports/coverage.minimum; build/coverage/index.html leads to both.
@@ -19,19 +19,17 @@ import sys
 import time
 
 from harness.coverage import ASSERTIONS
-from harness.support import BUILD, ROOT, make
+from harness.support import BUILD, BUILT, ROOT, make
 
 FOLDER = os.path.join(BUILD, "coverage")
 TRACEFILE = os.path.join(FOLDER, "votesim.info")
 # Folder: at least so many per cent of lines, of branches (0: not asked).
 THRESHOLDS = {"core": (98.0, 90.0), "sim": (92.0, 0.0)}
 NOT_MEASURED = [r".*_test\.c", r".*/fake_.*", r".*/testing\.h", r".*/fuzz_.*", r".*/bench_.*"]
-# Of the tests in harness/ those that bring the measured votesim to lines that nothing else here brings it to. The others
-# build a votesim of their own, need none, or run for minutes over what C tests run through.
-MEASURED = ["cli", "fmt", "lint", "new", "output", "page", "readme", "record", "replay", "reports", "semantic", "swarm", "table", "truth",
-            "cib", "conf", "diagnose*", "evidence", "first_guesses", "formats", "overwrite", "page_outages", "safe_advice", "shrink", "why"]
+# The first two tiers, without the tests of the source tree and those that run another build.
+PYTEST = ["-m", "not full and not builds", "--ignore=harness/tests/project", "--ignore=harness/tests/simulator/test_units.py", "harness/tests"]
 SMALL = ["clients", "errors", "features", "flags", "qdevice", "reload"]
-# Of those the ones that search large clusters, or run the library again, through lines that smaller ones run through, too.
+# Tests that search large clusters, or run the library again, through lines that smaller ones run through, too.
 NOT_AGAIN = " and ".join(f"not {word}" for word in ("thirty", "sixteen", "seven", "takes_seconds", "jobs_change_nothing", "threads_change_no_byte",
                                                     "test_statements_about", "faults_of_real_daemons"))
 JOBS = os.cpu_count() or 1
@@ -51,15 +49,20 @@ def commands(program: str) -> list[list[str]]:
               [program, "run", "--trace-all", "--trace", "/dev/null", *(f"scenarios/{name}" for name in SMALL)],
               [program, "check", "scenarios/"], [program, "check", "--json", "scenarios/"],
               [program, "bench", "changes", "--nodes", "3", "--changes", "20"]]
-    tests += [[sys.executable, "-m", "pytest", "-k", NOT_AGAIN, *glob.glob(f"{ROOT}/harness/tests/*/test_{name}.py")] for name in MEASURED]
     return tests
+
+
+def environment(program: str) -> dict[str, str]:
+    """What makes the tests use the measured build."""
+    return {**os.environ, "VOTESIM": os.path.join(ROOT, program), "VOTESIM_BUILD": FOLDER, "VOTESIM_LIBRARY": f"{FOLDER}/lib/libvotesim.so.0",
+            BUILT: "1", "TESTS_BRIEF": "1"}
 
 
 def run(command: list[str], program: str) -> None:
     """Run one of them. What fails is named, and does not stop the rest: `make test` judges."""
     begun = time.monotonic()
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, errors="replace", timeout=1800,
-                          env={**os.environ, "VOTESIM": os.path.join(ROOT, program), "TESTS_BRIEF": "1"}, stdin=subprocess.DEVNULL)
+                          env=environment(program), stdin=subprocess.DEVNULL)
     if os.environ.get("V"):
         print(f"{time.monotonic() - begun:7.1f} s  {' '.join(command)}", file=sys.stderr)
     if done.returncode and "--seed" not in command:  # with a seed not all that is expected of the plain run comes
@@ -68,15 +71,20 @@ def run(command: list[str], program: str) -> None:
 
 def run_everything() -> None:
     build = os.path.relpath(FOLDER, ROOT)
+    make("test-programs")  # some tests name files of the default build
     make("test-programs", BUILD=build, OPT="-O0", CFLAGS="-g1 -w",
          LDFLAGS="--coverage", CPPFLAGS="--coverage -fprofile-update=atomic")  # runs have threads
-    # That object is a second compilation of xml.c, with other lines for its functions. gcovr cannot merge the two.
-    for path in glob.glob(f"{FOLDER}/**/*.gcda", recursive=True) + glob.glob(f"{FOLDER}/without-libxml2.gcno"):
+    for path in glob.glob(f"{FOLDER}/**/*.gcda", recursive=True):
         os.unlink(path)
     program = f"{build}/votesim"
     with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:  # gcov locks its files
         for _ in pool.map(lambda command: run(command, program), commands(program)):
             pass
+    with open(f"{FOLDER}/tests.log", "w", encoding="utf-8") as log:
+        done = subprocess.run([sys.executable, "-m", "pytest", "-n", str(JOBS), "--dist", "loadgroup", "-k", NOT_AGAIN, *PYTEST],
+                              cwd=ROOT, env=environment(program), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+    if done.returncode:
+        print(f"some tests fail with the measured build: {build}/tests.log", file=sys.stderr)
 
 
 def measure() -> list[dict]:

@@ -43,11 +43,11 @@ test-programs: $(BUILD)/prelinked.o
 $(BUILD)/prelinked.o: $(BUILD)/sim/command/main.o $(LIBRARIES)
 	$(call say,LINK)$(CC) -r -nostdlib -Wl,--strip-debug -o $@ $^
 
-# Checks that the code compiles on a host without libxml2's headers.
+# Checks that the code compiles on a host without libxml2's headers. gcovr cannot merge two compilations of a file.
 test-programs: $(BUILD)/without-libxml2.o
 $(BUILD)/without-libxml2.o: private XML_FLAGS =
 $(BUILD)/without-libxml2.o: sim/cib/xml.c $(BUILD)/sim/cib/xml.o
-	$(call say,CC)$(COMPILE) -c -o $@ $<
+	$(call say,CC)$(filter-out --coverage,$(COMPILE)) -c -o $@ $<
 
 # What MACHINE=0 builds, from the objects that are already there. Without archives, every symbol must be defined.
 test-programs: $(BUILD)/votesim-without-machine
