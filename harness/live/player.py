@@ -191,7 +191,8 @@ def configuration(config: dict, totem: dict, refused: str | None = None) -> Conf
     """A node's corosync.conf; `refused`: by what, one of BROKEN."""
     nodes = [{"id": node["nodeid"], "votes": node["quorum_votes"]} for node in config["nodelist"]]
     broken = [BROKEN[refused]] if refused else []
-    return Configuration(nodes, quorum_lines(config["quorum"]), token_ms=totem["token_ms"], totem=[*totem_lines(totem), *broken])
+    return Configuration(nodes, quorum_lines(config["quorum"]), token_ms=totem["token_ms"], totem=[*totem_lines(totem), *broken],
+                         transport=totem.get("transport", "udpu"))
 
 
 def word(value) -> str:
