@@ -27,7 +27,7 @@ static bool holds_for_pair(const struct judge *judge, pair_test *test, struct ve
 	       (test(judge, pair[0], pair[1], verdict) || test(judge, pair[1], pair[0], verdict));
 }
 
-/* ---- one-way link failures ---- */
+/* ---- link failures between some nodes ---- */
 
 /* Is the link down from `from` to `to`, but up in the other direction? */
 static bool is_cut_one_way(const struct judge *judge, uint32_t from, uint32_t to)
@@ -64,6 +64,18 @@ static bool is_left_behind(const struct judge *judge, uint32_t left, uint32_t ot
 static bool one_way_cut(const struct judge *judge, struct verdict *verdict)
 {
 	return holds_for_pair(judge, is_left_behind, verdict);
+}
+
+static bool misses_split(const struct judge *judge, uint32_t stale, uint32_t other, struct verdict *verdict)
+{
+	return rings_keep_forming(judge, stale) && set_has(judge_ring(judge, stale), other) &&
+	       !set_has(judge_ring(judge, other), stale) &&
+	       blame(verdict, "a new ring interrupts each sync, so votequorum never learns of the split");
+}
+
+static bool syncs_never_end(const struct judge *judge, struct verdict *verdict)
+{
+	return holds_for_pair(judge, misses_split, verdict);
 }
 
 /* ---- votequorum ---- */
@@ -426,6 +438,10 @@ const struct corosync_defect corosync_defects[] = {
 	{"short-recovery", "After an interrupted recovery, the next one ends although messages are missing.",
 	 RULE_LIST(LOST_FRAMES), recovery_was_short, .condition = "A ring id was skipped amid retransmissions.",
 	 "a ring follows complete syncs, without a backlog"},
+	{"stale-quorum", "After a link failure between two nodes, a minority stays quorate.", RULE_LIST(RULE_I1),
+	 syncs_never_end,
+	 .condition = "On uneven paths, one node's syncs are interrupted, and the other has left it.",
+	 "one of its syncs ends"},
 };
 
 const uint32_t corosync_defect_count = sizeof corosync_defects / sizeof *corosync_defects;

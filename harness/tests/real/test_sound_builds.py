@@ -151,6 +151,9 @@ PASSING = {
         "  - wait: 9460ms\n  - stop: {nodes: 1, via: force}\n  - {stop: 2, after: 3ms}\n"),
 }
 KNOWN = {
+    "stale-quorum": (
+        "cluster: {nodes: [1, {nodeid: 2, quorum_votes: 3}, 3]}\ntotem: {transport: knet, token: 1500ms}\n"
+        "steps: [start: {nodes: all, together: true}, link: {between: [[1], [2]], up: false}, wait: 30s]\n"),
     "knet-shorter-timeout": (
         "cluster: {nodes: 2}\n" + KNET + ", knet_pong_count: 1}\nsteps:\n  - start: {nodes: all, together: true}\n  - wait: 11400ms\n"
         "  - reload: {totem: {token: 1s, knet_pong_count: 10, knet_ping_interval: 100ms, knet_ping_timeout: 300ms}}\n  - wait: 5s\n"),
