@@ -235,3 +235,10 @@ def test_random_scenarios_agree_with_real_daemons(program):
     """make conform runs 500."""
     done = votesim([sys.executable, "-m", "harness.conform.links"], "-n", "25", "-j", "1", "--votesim", program, timeout=900)
     assert done.returncode == 0 and "25 of 25 scenarios compared\n0 differ without a note" in done.stdout, done.stdout + done.stderr
+
+
+@pytest.mark.needs("corosync")
+def test_a_step_lasts_until_a_ring_has_finished_its_sync(program):
+    """This seed ends a cut during which no sync finished. The last ring that clients know of is then the one that the step waits for."""
+    done = votesim([sys.executable, "-m", "harness.conform.links"], "--seed", "700099", "-n", "1", "--votesim", program)
+    assert done.returncode == 0 and "1 of 1 scenarios compared\n0 differ without a note" in done.stdout, done.stdout + done.stderr

@@ -589,22 +589,36 @@ static void handle_node_info(struct world *world, uint32_t node, const struct re
 		*last_info(world, node, (uint32_t)other) = (struct vq_reply){message->error, message->info};
 }
 
-/* An older message of a daemon can overwrite the vote that its device has cast. The next poll restores it. */
-static void await_polls(struct world *world)
+/* While each sync is interrupted, votequorum counts the members of a ring that the monitor never hears of. */
+static bool misses_a_member(const struct world *world, uint32_t node)
 {
-	struct real_cluster *cluster = cluster_of(world);
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (set_has(ring_set(world, node), other) && last_info(world, node, other)->error == VQ_OK &&
+		    last_info(world, node, other)->info.node_state == VQ_STATE_DEAD)
+			return true;
+	return false;
+}
 
+/* When to query again because the node's answer is about to change; 0: it is final. */
+static uint64_t answer_changes_ns(const struct world *world, uint32_t node)
+{
+	if (misses_a_member(world, node))
+		return state_of(world)->now_ns + quiet_ns(world);
+	/* An older message of a daemon can overwrite the vote that its device has cast. The next poll restores it. */
+	if (real_device_vote_differs(world, node, &last_info(world, node, node)->info))
+		return cluster_of(world)->activity_ns + device_times(world, node).cast_ns + QUIET_NS;
+	return 0;
+}
+
+static void await_final_answers(struct world *world)
+{
 	for (uint32_t node = 0; node < world->node_count && !has_timed_out(world); node++) {
-		uint64_t due_ns;
+		const uint64_t due_ns = can_answer(world, node) ? answer_changes_ns(world, node) : 0;
 
-		if (!can_answer(world, node) ||
-		    !real_device_vote_differs(world, node, &last_info(world, node, node)->info))
+		if (due_ns <= state_of(world)->now_ns)
 			continue;
-		due_ns = cluster->activity_ns + device_times(world, node).cast_ns + QUIET_NS;
-		if (state_of(world)->now_ns >= due_ns)
-			continue;
-		cluster->phase = UNSETTLED;
-		if (!cluster->check_is_queued)
+		cluster_of(world)->phase = UNSETTLED;
+		if (!cluster_of(world)->check_is_queued)
 			schedule_check(world, due_ns);
 	}
 }
@@ -626,7 +640,7 @@ static void handle_query_done(struct world *world, uint32_t node, uint32_t round
 	cluster->phase = SETTLED;
 	if (cluster->is_refresh) /* a daemon that always answers slowly would otherwise be queried for ever */
 		cluster->query_ns = state_of(world)->now_ns;
-	await_polls(world);
+	await_final_answers(world);
 }
 
 /* Frames that are too large for a path are retransmitted without end, but only until the scenario heals it. */
