@@ -194,8 +194,6 @@ static void read_file(const struct judge *judge)
 	if (!config)
 		return;
 	file = judge_file(config, judge->scenario->nodes[judge->seen->node].nodeid);
-	/* Also if votequorum refuses the new votes: the files then no longer say what a majority is. */
-	judge->check->administered |= node->up && file.expected_votes && file.votes != node->file.votes;
 	if (file.expected_votes || !node->up)
 		node->file = file;
 	node->file.digest = file.digest;

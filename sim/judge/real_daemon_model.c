@@ -18,16 +18,11 @@ static void start_model(const struct judge *judge, struct twin *model)
 
 static void reload_model(const struct judge *judge, struct twin *model)
 {
-	uint32_t votes = twin_own(model)->votes, expected_votes = twin_own(model)->expected_votes;
-	uint32_t wanted = judge_file(judge->seen->config, model->nodeid).expected_votes;
+	uint32_t votes = twin_own(model)->votes;
 	struct vote_history *history = &real_checks(judge)->vote_history;
 	struct twin_acts ignored = {0};
 
-	twin_reload(model, &ignored, judge->seen->config);
-	judge->check->administered |= twin_own(model)->expected_votes != expected_votes;
-	judge->check->lowered |= wanted && wanted < expected_votes;
-	history->has_changed |=
-		twin_own(model)->expected_votes != expected_votes || (wanted && wanted < expected_votes);
+	history->has_changed |= twins_reload(judge, model, &ignored);
 	history->reload_gave_votes |= twin_own(model)->votes > votes;
 	history->reload_took_votes |= twin_own(model)->votes < votes;
 }

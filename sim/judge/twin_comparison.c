@@ -494,15 +494,26 @@ static void ask_twin(const struct judge *judge, struct twin *twin, struct twin_a
 	judge->check->lowered |= request->op == VQ_OP_SETEXPECTED && request->votes < expected_votes;
 }
 
-static void reload_twin(const struct judge *judge, struct twin *twin, struct twin_acts *acts)
+bool twins_reload(const struct judge *judge, struct twin *twin, struct twin_acts *acts)
 {
-	uint32_t votes = twin_own(twin)->votes, expected_votes = twin_own(twin)->expected_votes;
-	uint32_t wanted = judge_file(judge->seen->config, twin->nodeid).expected_votes;
+	const uint32_t expected_votes = twin_own(twin)->expected_votes;
+	const struct seen_file file = judge_file(judge->seen->config, twin->nodeid);
+	const bool lowers = file.expected_votes && file.expected_votes < expected_votes;
 
 	twin_reload(twin, acts, judge->seen->config);
-	judge->check->administered |=
-		twin_own(twin)->votes != votes || twin_own(twin)->expected_votes != expected_votes;
-	judge->check->lowered |= wanted && wanted < expected_votes;
+	/* If votequorum refuses the new votes, the files no longer say what a majority is. */
+	judge->check->administered |= twin_own(twin)->expected_votes != expected_votes ||
+				      (file.expected_votes && twin_own(twin)->votes != file.votes);
+	judge->check->lowered |= lowers;
+	return lowers || twin_own(twin)->expected_votes != expected_votes;
+}
+
+static void reload_twin(const struct judge *judge, struct twin *twin, struct twin_acts *acts)
+{
+	uint32_t votes = twin_own(twin)->votes;
+
+	(void)twins_reload(judge, twin, acts);
+	judge->check->administered |= twin_own(twin)->votes != votes;
 }
 
 static void tell_difference(const struct judge *judge, struct twin *twin)

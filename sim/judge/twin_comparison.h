@@ -43,5 +43,7 @@ const char *twins_say_timer(uint32_t timer);
 /* The nodelist or quorum notification that the twin would send. */
 void twins_say_listed(char text[512], const struct twin *twin, const struct twin_act *act);
 void twins_say_info(char text[512], const struct vq_info *info);
+/* Applies the observed reload to a model. True: it changes the expected votes, or asks for fewer. */
+bool twins_reload(const struct judge *judge, struct twin *twin, struct twin_acts *acts);
 
 #endif
