@@ -17,6 +17,8 @@ bool twins_follow(const struct judge *judge, uint32_t node);
 const struct twin *twins_look(const struct judge *judge, uint32_t node);
 struct twin *twin_beside(const struct judge *judge, uint32_t node);
 void twins_wake(const struct judge *judge, uint32_t node, bool awake);
+/* Applies the observed reload to a model. True: it changes the expected votes, or asks for fewer. */
+bool twins_reload(const struct judge *judge, struct twin *twin, struct twin_acts *acts);
 /* At rest: a node must say of another, or of itself, what its twin says. */
 void twins_ask(const struct judge *judge, uint32_t node, uint32_t of);
 
@@ -43,7 +45,5 @@ const char *twins_say_timer(uint32_t timer);
 /* The nodelist or quorum notification that the twin would send. */
 void twins_say_listed(char text[512], const struct twin *twin, const struct twin_act *act);
 void twins_say_info(char text[512], const struct vq_info *info);
-/* Applies the observed reload to a model. True: it changes the expected votes, or asks for fewer. */
-bool twins_reload(const struct judge *judge, struct twin *twin, struct twin_acts *acts);
 
 #endif

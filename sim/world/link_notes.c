@@ -337,10 +337,11 @@ void link_notes_on_step(struct world *world, uint32_t index)
 		note_resumed(world, step);
 	if (world->links_at && changes_members(step->verb))
 		note_cut(world, find_cut_outcome(world));
-	if (world->links_at && is_outage_end && rings_keep_forming(world))
+	if (world->links_at && (is_outage_end || (step->link_has_up && step->link_up && !step->server)) &&
+	    rings_keep_forming(world))
 		note(world,
-		     "after this outage a ring has to form across a cut: votesim cannot tell whether real nodes "
-		     "complete one, or keep their old members");
+		     "a ring has to form across the cut that remains: votesim cannot tell which one real nodes "
+		     "complete, if any");
 	if (world->links_at && step->verb == VERB_RELOAD &&
 	    (find_cut_outcome(world) == CUT_UNPREDICTABLE || rings_keep_forming(world)))
 		note(world,
