@@ -26,12 +26,13 @@ TRACEFILE = os.path.join(FOLDER, "votesim.info")
 # Folder: at least so many per cent of lines, of branches (0: not asked).
 THRESHOLDS = {"core": (98.0, 90.0), "sim": (92.0, 0.0)}
 NOT_MEASURED = [r".*_test\.c", r".*/fake_.*", r".*/testing\.h", r".*/fuzz_.*", r".*/bench_.*"]
-# The first two tiers, without the tests of the source tree and those that run another build.
-PYTEST = ["-m", "not full and not builds", "--ignore=harness/tests/project", "--ignore=harness/tests/simulator/test_units.py", "harness/tests"]
+# The first two tiers, without the tests of the source tree and those that run or link another build.
+PYTEST = ["-m", "not full and not builds", "harness/tests",
+          *(f"--ignore=harness/tests/{name}" for name in ("project", "simulator/test_units.py", "simulator/test_canary.py"))]
 SMALL = ["clients", "errors", "features", "flags", "qdevice", "reload"]
 # Tests that search large clusters, or run the library again, through lines that smaller ones run through, too.
 NOT_AGAIN = " and ".join(f"not {word}" for word in ("thirty", "sixteen", "seven", "takes_seconds", "jobs_change_nothing", "threads_change_no_byte",
-                                                    "test_statements_about", "faults_of_real_daemons"))
+                                                    "test_statements_about", "faults_of_real_daemons", "a_broken_core"))
 JOBS = os.cpu_count() or 1
 SLOWEST_FIRST = ["swarm_test", "world_test", "explore_test"]
 
