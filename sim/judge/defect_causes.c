@@ -39,11 +39,16 @@ static bool is_cut_one_way(const struct judge *judge, uint32_t from, uint32_t to
 }
 
 /* `left` still believes that it shares a ring with `other`, which has formed a ring without it. */
+static bool was_dropped_unaware(const struct judge *judge, uint32_t left, uint32_t other)
+{
+	return set_has(judge_ring(judge, left), other) && !set_has(judge_ring(judge, other), left);
+}
+
 static bool is_left_behind(const struct judge *judge, uint32_t left, uint32_t other, struct verdict *verdict)
 {
 	const uint64_t *ring = judge_ring(judge, left);
 
-	if (!set_has(ring, other) || set_has(judge_ring(judge, other), left) ||
+	if (!was_dropped_unaware(judge, left, other) ||
 	    (judge->check->real_at && real_check_node(judge, left)->settings.uses_knet))
 		return false;
 	for (uint32_t from = 0; from < judge->check->node_count; from++)
@@ -68,8 +73,7 @@ static bool one_way_cut(const struct judge *judge, struct verdict *verdict)
 
 static bool misses_split(const struct judge *judge, uint32_t stale, uint32_t other, struct verdict *verdict)
 {
-	return rings_keep_forming(judge, stale) && set_has(judge_ring(judge, stale), other) &&
-	       !set_has(judge_ring(judge, other), stale) &&
+	return rings_keep_forming(judge, stale) && was_dropped_unaware(judge, stale, other) &&
 	       blame(verdict, "a new ring interrupts each sync, so votequorum never learns of the split");
 }
 

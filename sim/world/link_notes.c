@@ -17,14 +17,18 @@ static bool cuts_all_links(const struct step *step)
 	       (step->verb == VERB_LINK && step->link_has_up && !step->link_up && !step->link_has_number);
 }
 
+static bool restores_link(const struct step *step)
+{
+	return step->verb == VERB_LINK && step->link_has_up && step->link_up;
+}
+
 static bool ends_outage(const struct step *step, const struct step *previous)
 {
 	if (!step->after_ns)
 		return false;
 	if (step->verb == VERB_RESUME)
 		return previous->verb == VERB_PAUSE;
-	return cuts_all_links(previous) &&
-	       (step->verb == VERB_HEAL || (step->verb == VERB_LINK && step->link_has_up && step->link_up));
+	return cuts_all_links(previous) && (step->verb == VERB_HEAL || restores_link(step));
 }
 
 static uint64_t ring_change_ns(const struct totem_times *times)
@@ -189,7 +193,7 @@ static void note_earlier_cut(struct world *world, const struct step *step)
 {
 	enum cut_outcome outcome;
 
-	if (step->verb == VERB_HEAL || (step->link_has_up && step->link_up))
+	if (step->verb == VERB_HEAL || restores_link(step))
 		return;
 	outcome = find_cut_outcome(world);
 	note_cut(world, outcome);
@@ -239,7 +243,7 @@ static const char LMS_RACE[] = "lms compares a new ring with the old ones of dev
 static bool brings_server_back(const struct step *step)
 {
 	return step->server && (step->verb == VERB_START || step->verb == VERB_RESTART || step->verb == VERB_RESUME ||
-				(step->verb == VERB_LINK && step->link_has_up && step->link_up));
+				restores_link(step));
 }
 
 static bool is_served(const struct world *world, uint32_t node)
@@ -337,8 +341,7 @@ void link_notes_on_step(struct world *world, uint32_t index)
 		note_resumed(world, step);
 	if (world->links_at && changes_members(step->verb))
 		note_cut(world, find_cut_outcome(world));
-	if (world->links_at && (is_outage_end || (step->link_has_up && step->link_up && !step->server)) &&
-	    rings_keep_forming(world))
+	if (world->links_at && (is_outage_end || (restores_link(step) && !step->server)) && rings_keep_forming(world))
 		note(world,
 		     "a ring has to form across the cut that remains: votesim cannot tell which one real nodes "
 		     "complete, if any");
