@@ -8,7 +8,6 @@ import os
 import shutil
 import signal
 import subprocess
-import time
 from collections.abc import Callable
 from typing import Any
 
@@ -65,7 +64,7 @@ def quorum_section(config: Step, common: dict[str, str], nodes: int) -> Step:
 class Devices:
     """A cluster's quorum devices, their server, and the links between them."""
 
-    def __init__(self, cluster: Cluster, settings: dict[str, str], wired: bool = False, clock_ns: Callable[[], int] = time.monotonic_ns):
+    def __init__(self, cluster: Cluster, settings: dict[str, str], wired: bool, clock_ns: Callable[[], int]):
         """Starts the server, but no device. Close it before `cluster`. set_direction() needs `wired`. Raises NetworkError."""
         self.cluster = cluster
         self.clock_ns = clock_ns

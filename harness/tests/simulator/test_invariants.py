@@ -1,8 +1,8 @@
 """Runs that the cluster-wide invariants must not fail."""
 
-import subprocess
-
 import pytest
+
+from harness.support import votesim
 
 REFUSED_VOTES = """scenario: refused-votes
 cluster: {nodes: 2, quorum: {auto_tie_breaker: 1, last_man_standing: 1}}
@@ -19,5 +19,5 @@ steps:
 def test_votes_that_a_reload_does_not_apply_make_no_majority(program, tmp_path, backend):
     """votequorum refuses an odd sum of votes with these two settings, so node 2 keeps its vote, and has only half of all."""
     (tmp_path / "s.yaml").write_text(REFUSED_VOTES, encoding="utf-8")
-    done = subprocess.run([program, "run", *backend, "s.yaml"], cwd=tmp_path, capture_output=True, text=True, check=False, timeout=120)
+    done = votesim(program, "run", *backend, "s.yaml", cwd=tmp_path)
     assert done.returncode == 0 and "all passed" in done.stdout, done.stdout + done.stderr
