@@ -201,15 +201,16 @@ $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE=
 	-DTURNS_HOST_FILE='"$(BUILD)/turns-host"'
 
 # The client that runs next to each real corosync, as an ordinary program.
+LAZY_ZERO = $(addprefix sim/machine/syscalls/,common/lazy_zero.c common/lazy_zero.h common/libc_free_text.c kernel.h loaded_objects.h)
 $(BUILD)/daemon-client: $(sort $(wildcard sim/programs/monitor/*.[ch] sim/world/real/client_protocol.[ch])) sim/world/real/daemon_settings.h \
-		core/votequorum.h sim/scenario/scenario.h $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -O2 -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
+		core/votequorum.h sim/scenario/scenario.h $(LAZY_ZERO) $(BUILD)/flags
+	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
 # The built-in workload of real daemons, likewise.
 $(BUILD)/workload: $(filter-out %_test.c,$(sort $(wildcard sim/programs/load/*.[ch] sim/world/real/workload_*.[ch]))) \
-		core/votequorum.h sim/scenario/workload.h sim/world/rng.h $(BUILD)/flags
+		core/votequorum.h sim/scenario/workload.h sim/world/rng.h $(LAZY_ZERO) $(BUILD)/flags
 	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -ldl
 $(BUILD)/sim/programs/corosync/workload_processes.o: $(BUILD)/workload
 $(BUILD)/sim/programs/corosync/workload_processes.o: private override CPPFLAGS += -DWORKLOAD_PROGRAM_FILE='"$(BUILD)/workload"'

@@ -130,6 +130,11 @@ const char *turns_unavailable(void)
 
 /* ---- wake-ups: which blocked threads must recheck what they wait for ---- */
 
+static bool belongs_to(const struct shared_thread *thread, pid_t pid)
+{
+	return atomic_load(&thread->state) != THREAD_FREE && thread->host_pid == (uint32_t)pid;
+}
+
 static void wake_all_threads(struct shared *shared, uint32_t node)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++)
@@ -174,6 +179,20 @@ void turns_wake_port(struct engine *engine, uint32_t node, uint64_t bit)
 		if (shared->threads[i].node == node && waits_for_input(&shared->threads[i]) &&
 		    shared->threads[i].ports & bit)
 			shared->threads[i].must_recheck = 1;
+}
+
+void turns_wake_process(struct engine *engine, pid_t pid)
+{
+	struct shared *shared = turns_of(engine)->shared;
+
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (belongs_to(&shared->threads[i], pid))
+			shared->threads[i].must_recheck = 1;
+}
+
+void turns_wake_writers(struct engine *engine, uint32_t node)
+{
+	turns_of(engine)->shared->writer_wakeups[node]++;
 }
 
 static void add_output_pipe(struct engine *engine, int pipe)
@@ -280,11 +299,6 @@ static void forget_node(struct engine *engine, uint32_t node)
 		if (shared->timers[i].node == node)
 			shared->timers[i].pid = 0;
 	shared->exited_threads[node] = 0;
-}
-
-static bool belongs_to(const struct shared_thread *thread, pid_t pid)
-{
-	return atomic_load(&thread->state) != THREAD_FREE && thread->host_pid == (uint32_t)pid;
 }
 
 static void send_signal(struct engine *engine, pid_t pid, int number)

@@ -16,6 +16,10 @@ struct shared *turns_attach_network(struct engine *engine, void (*collect)(void 
 void turns_attach_disks(struct engine *engine, void (*serve)(void *ctx), void *ctx);
 /* As engine_wake_node(), but only for the threads that may be waiting for a socket with this mark_bit(). */
 void turns_wake_port(struct engine *engine, uint32_t node, uint64_t bit);
+/* The same for one process, after votesim has written to its input. */
+void turns_wake_process(struct engine *engine, pid_t pid);
+/* The same for the threads that wait until they can write, after votesim has read their output. */
+void turns_wake_writers(struct engine *engine, uint32_t node);
 
 struct process_spin {
 	uint64_t duration_ns; /* for which a thread has not blocked of its own accord; 0: none spins */

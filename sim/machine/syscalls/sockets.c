@@ -356,17 +356,28 @@ static bool is_lingering(int32_t handle)
 	return network_call(CALL_IS_LINGERING, 0) > 0;
 }
 
+/* syslog(3) closes two unconnected sockets for each line if nothing listens. Only a sender can wait for one. */
+static long close_native(long fd)
+{
+	uint32_t peer;
+
+	if (!shared->usage[node].passes_fds && !shared->usage[node].uses_sigio && !socket_peer(fd, &peer)) {
+		wake_writers();
+		return K(close, fd);
+	}
+	wake_peer(fd);
+	report_possible_close(); /* emulated sockets may have been in transit in it */
+	return K(close, fd);
+}
+
 long socket_close(long fd)
 {
 	uint32_t mark = descriptor_mark(fd);
 	long result, linger_s;
 	int32_t handle;
 
-	if (!has_carrier(mark)) {
-		wake_peer(fd);
-		report_possible_close(); /* emulated sockets may have been in transit in it */
-		return K(close, fd);
-	}
+	if (!has_carrier(mark))
+		return close_native(fd);
 	result = K(close, fd);
 	linger_s = network_call(CALL_CLOSED, mark);
 	handle = call_buffer()->args[0];

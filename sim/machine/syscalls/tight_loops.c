@@ -72,7 +72,6 @@ static void wait_in_loop(struct loop_samples *samples)
 		samples->since_ns = start_ns;
 	wait_ns = (start_ns - samples->since_ns) / WAIT_DIVISOR;
 	wait_ns = wait_ns < WAIT_MIN_NS ? WAIT_MIN_NS : wait_ns > WAIT_MAX_NS ? WAIT_MAX_NS : wait_ns;
-	my_slot()->has_tight_loop = 1;
 	yield_turn(after_ns(wait_ns < timer_ns ? wait_ns : timer_ns), WAIT_TIME, "in a loop");
 	charge_cpu_time(now_ns() - start_ns, 0);
 	samples->resumed_ns = now_ns();
@@ -107,11 +106,41 @@ void sample_thread(ucontext_t *context)
 	*flags |= RESUME_FLAG;
 	note_kernel_mask(*program_mask(context));
 	my_slot()->signal_due_ns = time_to_next_signal_ns();
-	if (my_slot()->is_preempted)
+	if (my_slot()->is_preempted) {
 		serve_preempted(samples);
-	else if (is_in_tight_loop(samples, &context->uc_mcontext))
+	} else if (is_in_tight_loop(samples, &context->uc_mcontext)) {
+		my_slot()->has_tight_loop = 1;
 		wait_in_loop(samples);
+	}
 	if (!my_slot()->is_preempted)
 		(void)pending_signal(); /* one that stops or ends the process does so now */
 	samples->activity = count_activity();
+}
+
+/* ---- spin locks: the commonest such loop, which needs no sampling ---- */
+
+/* Missing where glibc before 2.34 loads libpthread later. A sanitizer sees the lock through it. */
+extern int program_spin_trylock(volatile int *lock) __asm__("pthread_spin_trylock") __attribute__((weak));
+
+static bool try_spin_lock(volatile int *lock)
+{
+	const int glibc_unlocked = 1;
+
+	return program_spin_trylock ? program_spin_trylock(lock) == 0
+				    : __sync_bool_compare_and_swap(lock, glibc_unlocked, 0);
+}
+
+__attribute__((visibility("default"))) int pthread_spin_lock(volatile int *lock)
+{
+	while (!try_spin_lock(lock)) {
+		uint64_t mask;
+
+		if (!shared)
+			continue;
+		mask = block_signals();
+		wait_in_loop(&thread_data()->samples);
+		(void)pending_signal();
+		restore_signals(mask);
+	}
+	return 0;
 }

@@ -277,8 +277,7 @@ void daemons_kill(struct daemons *daemons, uint32_t node)
 }
 
 /* Omits the unused end, so that the pipe of a process that is blocked in a call holds many commands. */
-static void write_command(struct daemons *daemons, const struct client_process *client, uint32_t node,
-			  struct real_command command)
+static void write_command(struct daemons *daemons, const struct client_process *client, struct real_command command)
 {
 	const unsigned char *bytes = (const unsigned char *)&command;
 
@@ -288,7 +287,7 @@ static void write_command(struct daemons *daemons, const struct client_process *
 	while (command.size > offsetof(struct real_command, round) + sizeof command.round && !bytes[command.size - 1])
 		command.size--;
 	(void)!write(client->input, &command, command.size);
-	engine_wake_node(daemons->plan.engine, node);
+	turns_wake_process(daemons->plan.engine, client->process.pid);
 }
 
 /* The quorum device depends on corosync, so it has to exit first. */
@@ -335,11 +334,10 @@ void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t 
 		engine_pause(daemons->plan.engine, daemon->process.pid, event == NODE_PAUSES);
 		break;
 	case NODE_RELOADS:
-		write_command(daemons, &daemon->monitor, node, (struct real_command){.kind = REAL_CMD_RELOAD});
+		write_command(daemons, &daemon->monitor, (struct real_command){.kind = REAL_CMD_RELOAD});
 		break;
 	case NODE_CANCELS_WAIT_FOR_ALL:
-		write_command(daemons, &daemon->monitor, node,
-			      (struct real_command){.kind = REAL_CMD_CANCEL_WAIT_FOR_ALL});
+		write_command(daemons, &daemon->monitor, (struct real_command){.kind = REAL_CMD_CANCEL_WAIT_FOR_ALL});
 		break;
 	default:
 		break;
@@ -369,13 +367,13 @@ void daemons_send(struct daemons *daemons, const struct outgoing *outgoing)
 	} else if (outgoing->client == CLIENT_MONITOR) {
 		if (command->kind == REAL_CMD_QUERY)
 			report_spin(daemons, outgoing->node);
-		write_command(daemons, &daemons->daemons[outgoing->node].monitor, outgoing->node, *command);
+		write_command(daemons, &daemons->daemons[outgoing->node].monitor, *command);
 	} else if (command->kind == REAL_CMD_KILL) {
 		kill_client(daemons, &daemons->clients[outgoing->client]);
 	} else {
 		if (daemons->clients[outgoing->client].input < 0)
 			start_client(daemons, outgoing->client);
-		write_command(daemons, &daemons->clients[outgoing->client], outgoing->node, *command);
+		write_command(daemons, &daemons->clients[outgoing->client], *command);
 	}
 }
 

@@ -9,6 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/embedded_file.h"
+#include "sim/machine/turns.h"
 #include "sim/world/real/workload_protocol.h"
 
 EMBED_FILE(workload_program, WORKLOAD_PROGRAM_FILE)
@@ -98,7 +99,7 @@ static void write_command(const struct workload_host *host, const struct workloa
 	if (host->input < 0)
 		return;
 	(void)!write(host->input, command, sizeof *command);
-	engine_wake_node(host->plan->engine, host->node);
+	turns_wake_process(host->plan->engine, host->process.pid);
 }
 
 void workload_processes_send(struct workload_processes *workload, const struct outgoing *outgoing)
@@ -147,7 +148,7 @@ static bool collect_host(struct workload_host *host)
 	int status;
 
 	if (has_output)
-		engine_wake_node(host->plan->engine, host->node); /* it may be blocked on the full pipe */
+		turns_wake_writers(host->plan->engine, host->node); /* it may be blocked on the full pipe */
 	if (!process_reap(&host->process, false, &status))
 		return has_output;
 	process_read(&host->process, on_line, host);

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "sim/machine/syscalls/common/lazy_zero.h"
+
 struct libcpg_functions libcpg;
 struct libvotequorum_functions libvotequorum;
 struct libquorum_functions libquorum;
@@ -100,4 +102,5 @@ void load_corosync_libraries(void)
 	load_quorum(required(dlopen("libquorum.so.5", RTLD_NOW)));
 	load_cmap(required(dlopen("libcmap.so.4", RTLD_NOW)));
 	load_cfg(required(dlopen("libcfg.so.7", RTLD_NOW)));
+	lazy_zero_install();
 }

@@ -17,6 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/machine/syscalls/common/lazy_zero.h"
 #include "sim/programs/monitor/settings_reporter.h"
 #include "sim/world/real/client_protocol.h"
 
@@ -109,6 +110,7 @@ static void load_votequorum(void)
 	      LOAD(trackstop) && LOAD(qdevice_register) && LOAD(qdevice_unregister) && LOAD(qdevice_update) &&
 	      LOAD(qdevice_poll) && LOAD(qdevice_master_wins)))
 		exit(1);
+	lazy_zero_install();
 }
 
 /* ---- state ---- */

@@ -1,5 +1,6 @@
 #include "sim/machine/syscalls/common/lazy_zero.h"
 
+#include <stdatomic.h>
 #include <sys/mman.h>
 
 #include "sim/machine/syscalls/loaded_objects.h"
@@ -11,6 +12,8 @@
 #endif
 #define PAGE_BYTES 4096ul
 #define LAZY_MIN_BYTES (8 * PAGE_BYTES)
+#define RECENT_BUFFERS 31u
+#define RECENT_MAX_BYTES (32 * PAGE_BYTES)
 /* libknet's table of descriptors has two million entries, of 16 or 24 bytes. Nothing else that it clears is as large. */
 #define TABLE_MIN_BYTES (16ul << 20)
 #define TABLE_OWN_BYTES (192 * PAGE_BYTES)
@@ -34,11 +37,21 @@ static bool discard_pages(uintptr_t start, size_t size, bool is_heap)
 	return K(madvise, start, size, MADV_DONTNEED) == 0;
 }
 
+/* corosync clears the same buffers for each token, and asking the kernel about them would cost more than it saves. */
+static bool was_cleared_before(uintptr_t start, size_t size)
+{
+	static _Atomic uintptr_t recent[RECENT_BUFFERS];
+
+	return size <= RECENT_MAX_BYTES &&
+	       atomic_exchange(&recent[start / PAGE_BYTES % RECENT_BUFFERS], start) == start;
+}
+
 static void *lazy_clear(void *to, size_t size, bool is_heap)
 {
 	uintptr_t start = ((uintptr_t)to + PAGE_BYTES - 1) & -PAGE_BYTES, end = ((uintptr_t)to + size) & -PAGE_BYTES;
 
-	if (size < LAZY_MIN_BYTES || end < start || !discard_pages(start, end - start, is_heap))
+	if (size < LAZY_MIN_BYTES || end < start || was_cleared_before(start, size) ||
+	    !discard_pages(start, end - start, is_heap))
 		return memset(to, 0, size);
 	memset(to, 0, start - (uintptr_t)to);
 	memset((void *)end, 0, (uintptr_t)to + size - end);
