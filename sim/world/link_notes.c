@@ -77,7 +77,8 @@ void link_notes_on_failover(struct world *world, uint64_t failover_ns)
 {
 	const struct totem_times times = daemon_times(world, 0);
 
-	if (world->node_count > 2 && failover_ns >= times.token_ms * SCENARIO_MS)
+	if (failover_ns >= times.token_ms * SCENARIO_MS &&
+	    (world->node_count > 2 || failover_ns < ring_change_ns(&times)))
 		note(world, "knet notices this failure late, each node at another time: votesim cannot tell which "
 			    "nodes are dropped until all use the next link");
 }

@@ -74,6 +74,13 @@ def test_failover_is_late_during_the_backoff(program, tmp_path, options, before,
     assert ([1] in rings) == is_dropped
 
 
+@pytest.mark.parametrize("wait, has_note", [("5s", True), ("10s", False)])
+def test_two_nodes_may_part_during_a_failover_that_outlasts_the_token(program, tmp_path, wait, has_note):
+    steps = f"{{wait: {wait}}}, {{link: {{from: 1, to: 2, number: 0, up: false}}}}, {{wait: 12s}}"
+    result, rings = run(program, tmp_path, "{nodes: 2, links: 2}", "token: 1s", steps)
+    assert [1] not in rings and ("cannot tell" in notes(result)) == has_note
+
+
 @pytest.mark.parametrize("options", BACKENDS)
 def test_priority_0_counts_as_1(program, tmp_path, options):
     """Link 0 is in use, so its late failover drops the node."""
