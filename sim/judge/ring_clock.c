@@ -133,6 +133,15 @@ static bool nodelists_change(const struct scenario *scenario)
 	return false;
 }
 
+/* So they do while a link is cut, if a reload removes the others. */
+static bool paths_depend_on_files(const struct judge *judge)
+{
+	for (uint32_t i = 0; clock_of(judge)->cut_links && i < judge->scenario->step_count; i++)
+		if (judge->scenario->steps[i].file_links)
+			return true;
+	return nodelists_change(judge->scenario);
+}
+
 /* For its timeouts only: as they last on a clock whose millisecond takes so long. */
 static struct node_settings scaled(const struct node_settings *settings, uint64_t millisecond_ns)
 {
@@ -165,7 +174,7 @@ static enum network_state assess_network(const struct judge *judge)
 			clock->shortest_token_ns = setting_ns(&fast, SETTING_TOKEN);
 		if (setting_ns(&fast, SETTING_CONSENSUS) < clock->shortest_consensus_ns)
 			clock->shortest_consensus_ns = setting_ns(&fast, SETTING_CONSENSUS);
-		is_even = is_even && (settings->file_is_known || !nodelists_change(judge->scenario));
+		is_even = is_even && (settings->file_is_known || !paths_depend_on_files(judge));
 	}
 	current.rotation_ns = hop_ns * judge->check->node_count;
 	raise_to(&clock->longest.rotation_ns, current.rotation_ns);

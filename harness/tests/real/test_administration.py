@@ -115,6 +115,13 @@ def test_a_reload_removes_and_adds_a_link(program: str, tmp_path: Path) -> None:
     assert "run with --real" in run(program, tmp_path, text).stderr
 
 
+def test_a_cut_may_keep_a_reload_from_adding_the_other_link(program: str, tmp_path: Path) -> None:
+    text = TWO_LINKS + ("  - reload: {links: 1}\n  - reload: {}\n  - {link: {between: [1, 2], number: 0, up: false}, after: 10us}\n"
+                        "  - wait: 20s\n    expect: {members: {1: [1], 2: [2]}}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0 and "uneven-paths" in done.stdout + done.stderr, done.stderr
+
+
 @pytest.mark.parametrize("steps, error", [
     ("stop: {nodes: 1, via: sistemd}", "did you mean 'systemd'"),
     ("kill: {node: 1, by: 1}", "must be another node"),
