@@ -241,11 +241,13 @@ static void child_main(void *ctx)
 
 /* ---- in the parent ---- */
 
+#define READY_OUTPUTS_MAX 16
+
 static int all_outputs = -1; /* an epoll of the output pipes of all processes */
 
 static void watch_output(int fd)
 {
-	struct epoll_event event = {.events = EPOLLIN};
+	struct epoll_event event = {.events = EPOLLIN, .data.fd = fd};
 
 	if (all_outputs < 0)
 		all_outputs = epoll_create1(EPOLL_CLOEXEC);
@@ -269,11 +271,26 @@ static bool has_exited_child(void)
 	return has_zombie;
 }
 
+static struct {
+	struct epoll_event outputs[READY_OUTPUTS_MAX];
+	int output_count;
+	bool has_exit;
+} activity;
+
 bool process_any_activity(void)
 {
-	struct epoll_event event;
+	activity.output_count = all_outputs < 0 ? 0 : epoll_wait(all_outputs, activity.outputs, READY_OUTPUTS_MAX, 0);
+	activity.has_exit = has_exited_child();
+	return activity.output_count > 0 || activity.has_exit;
+}
 
-	return (all_outputs >= 0 && epoll_wait(all_outputs, &event, 1, 0) > 0) || has_exited_child();
+bool process_had_activity(const struct process *process)
+{
+	for (int i = 0; i < activity.output_count; i++)
+		if (activity.outputs[i].data.fd == process->outputs[0].fd ||
+		    activity.outputs[i].data.fd == process->outputs[1].fd)
+			return true;
+	return activity.has_exit || activity.output_count == READY_OUTPUTS_MAX;
 }
 
 static void close_if_open(int fd)

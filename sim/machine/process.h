@@ -55,6 +55,8 @@ bool process_start(struct process *process, const struct machine *machine, const
 		   int *status, char *why, size_t why_size);
 /* Does any process have unread output, or has any exited? */
 bool process_any_activity(void);
+/* False: at the last such call, this one certainly had no unread output, and had not exited. */
+bool process_had_activity(const struct process *process);
 /* Reads the available output without blocking. True: there was some. */
 bool process_read(struct process *process, process_line_fn *on_line, void *ctx);
 /* True if it has exited; *status is then its exit status, or 128 + N after signal N. wait: block until then. */

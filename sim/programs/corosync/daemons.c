@@ -458,9 +458,12 @@ static void on_log_line(void *ctx, uint32_t output, const char *line, size_t siz
 static bool collect_client(struct daemons *daemons, struct client_process *client, uint32_t node, uint32_t index)
 {
 	struct daemon_source source = {daemons, node, index};
-	bool has_input = process_read(&client->process, on_message_line, &source);
+	bool has_input;
 	int status;
 
+	if (!process_had_activity(&client->process))
+		return false;
+	has_input = process_read(&client->process, on_message_line, &source);
 	if (!process_reap(&client->process, false, &status))
 		return has_input;
 	process_read(&client->process, on_message_line, &source);
@@ -505,7 +508,8 @@ static bool collect_daemon(struct daemons *daemons, uint32_t node)
 {
 	struct daemon *daemon = &daemons->daemons[node];
 	struct daemon_source source = {daemons, node, CLIENT_MONITOR};
-	bool has_input = process_read(&daemon->process, on_log_line, &source);
+	const bool is_active = process_had_activity(&daemon->process);
+	bool has_input = is_active && process_read(&daemon->process, on_log_line, &source);
 	int status;
 
 	has_input = collect_client(daemons, &daemon->monitor, node, CLIENT_MONITOR) || has_input;
@@ -516,7 +520,7 @@ static bool collect_daemon(struct daemons *daemons, uint32_t node)
 		report_exit(daemons, node, 128 + SIGKILL);
 		return true;
 	}
-	if (!process_reap(&daemon->process, false, &status))
+	if (!is_active || !process_reap(&daemon->process, false, &status))
 		return has_input;
 	process_read(&daemon->process, on_log_line, &source);
 	clean_up_daemon(daemons, node);

@@ -144,9 +144,12 @@ static void on_line(void *ctx, uint32_t stream, const char *line, size_t size)
 
 static bool collect_host(struct workload_host *host)
 {
-	bool has_output = process_read(&host->process, on_line, host);
+	bool has_output;
 	int status;
 
+	if (!process_had_activity(&host->process))
+		return false;
+	has_output = process_read(&host->process, on_line, host);
 	if (has_output)
 		turns_wake_writers(host->plan->engine, host->node); /* it may be blocked on the full pipe */
 	if (!process_reap(&host->process, false, &status))
