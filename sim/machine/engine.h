@@ -20,8 +20,9 @@ enum time_mode {
 
 struct engine_plan {
 	enum time_mode time;
-	uint32_t speed; /* for TIME_MODE_PACED */
-	uint64_t seed;  /* of the programs' random numbers */
+	uint32_t speed;              /* for TIME_MODE_PACED */
+	uint64_t seed;               /* of the programs' random numbers */
+	bool has_foreground_program; /* in votesim's process group, so it gets the terminal's signals */
 	/* Which of n > 1 runnable threads gets the turn; 0 is the next in round-robin order. */
 	uint32_t (*choose_thread)(void *ctx, uint32_t n);
 	/* So many of the next answers of choose_thread() are certain to be 0; there may be more. */

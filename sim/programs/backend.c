@@ -369,6 +369,8 @@ static bool open_engine(struct backend *backend, char *why, size_t why_size)
 	const struct engine_plan plan = {.time = backend->plan.time,
 					 .speed = backend->plan.speed,
 					 .seed = backend->plan.seed,
+					 .has_foreground_program =
+						 backend->plan.foreground_program != BACKEND_NO_PROGRAM,
 					 .choose_thread = choose_thread,
 					 .count_default_choices = count_default_choices,
 					 .ctx = backend};

@@ -54,6 +54,14 @@ def test_frequent_calls_stop_trapping(tmp_path):
     assert 32 < (tmp_path / "signals").read_text().count("--- SIGSYS") < 2000
 
 
+def test_frequent_calls_that_do_not_wait_leave_the_signal_mask_alone(tmp_path):
+    need("strace", "strace")
+    code = "import os\nfor _ in range(20000): os.getpid()"
+    strace = ["strace", "-f", "-e", "trace=rt_sigprocmask", "-e", "signal=none", "-o", tmp_path / "calls"]
+    subprocess.run([*strace, BACKEND_DRIVER, "--", sys.executable, "-S", "-c", code], check=True, capture_output=True)
+    assert 0 < (tmp_path / "calls").read_text().count("rt_sigprocmask(") < 2000
+
+
 def test_the_preload_engine_follows_a_duplicated_timerfd(tmp_path):
     command = build(HERE / "timers.c", tmp_path), "timers_through_libc"
     assert_same_as_native(run_backend("-r", "--", *command), *command)

@@ -28,21 +28,22 @@ static uint64_t after_ms(long ms)
  * blocked: the signal mask during the call; NULL: unchanged. A signal that it unblocks also ends a call with a zero
  * timeout, if `always_sees_signals`. Assigns to the caller's `result`.
  */
-#define AWAIT_EVENTS(context, check, until, blocked, kind, always_sees_signals)                              \
-	({                                                                                                   \
-		uint64_t deadline_ = (until), saved_ = thread_data()->blocked;                               \
-		const uint64_t *set_ = (blocked);                                                            \
-		bool may_block_ = deadline_ > now_ns();                                                      \
-		if (set_)                                                                                    \
-			thread_data()->blocked = *set_;                                                      \
-		enum wait_result outcome_ = AWAIT((result = (check)) != 0, deadline_, kind, "for an event"); \
-		if ((always_sees_signals) && !may_block_ && !result && saved_ & ~thread_data()->blocked &&   \
-		    pending_signal())                                                                        \
-			outcome_ = WAIT_SIGNAL;                                                              \
-		thread_data()->blocked = saved_;                                                             \
-		if (outcome_ != WAIT_SIGNAL && spin_count_poll(result, may_block_))                          \
-			spin_delay_poll(result, kind);                                                       \
-		outcome_ == WAIT_SIGNAL ? eintr_with_mask(context, set_) : result;                           \
+#define AWAIT_EVENTS(context, check, until, blocked, kind, always_sees_signals)                                    \
+	({                                                                                                         \
+		uint64_t deadline_ = (until), saved_ = thread_data()->blocked;                                     \
+		const uint64_t *set_ = (blocked);                                                                  \
+		bool may_block_ = deadline_ > now_ns();                                                            \
+		if (set_)                                                                                          \
+			thread_data()->blocked = *set_;                                                            \
+		enum wait_result outcome_ = AWAIT((result = (check)) != 0, deadline_, kind, "for an event");       \
+		if ((always_sees_signals) && set_ && !may_block_ && !result && saved_ & ~thread_data()->blocked && \
+		    pending_signal())                                                                              \
+			outcome_ = WAIT_SIGNAL;                                                                    \
+		if (set_)                                                                                          \
+			thread_data()->blocked = saved_;                                                           \
+		if (outcome_ != WAIT_SIGNAL && spin_count_poll(result, may_block_))                                \
+			spin_delay_poll(result, kind);                                                             \
+		outcome_ == WAIT_SIGNAL ? eintr_with_mask(context, set_) : result;                                 \
 	})
 
 /* As in the kernel, a timeout in read-only memory is not an error. */

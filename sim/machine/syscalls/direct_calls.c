@@ -1,6 +1,7 @@
 #include "sim/machine/syscalls/direct_calls.h"
 
 #include <sys/mman.h>
+#include <sys/socket.h>
 
 #include "sim/machine/syscalls/loaded_objects.h"
 #include "sim/machine/syscalls/signals.h"
@@ -21,7 +22,8 @@
 /* A `syscall` instruction of libc. */
 __attribute__((used, visibility("hidden"))) struct call_site {
 	uint8_t *end;
-	uint32_t number, traps;
+	uint32_t number;
+	uint16_t traps, is_signal_free;
 } call_sites[SITES];
 _Static_assert(sizeof(struct call_site) == 16, "the stubs use this size");
 
@@ -30,7 +32,8 @@ struct direct_frame {
 	uint64_t mask;
 	greg_t rax, rcx, r11, rdi, rsi, rdx, r10, r8, r9, rbx, rip;
 };
-_Static_assert(sizeof(struct direct_frame) == 96 && offsetof(struct thread_data, stack) == 32,
+_Static_assert(sizeof(struct direct_frame) == 96 && offsetof(struct thread_data, stack) == 32 &&
+		       offsetof(struct thread_data, may_defer_blocking) == 40,
 	       "enter_directly uses these offsets");
 
 static const uint8_t *libc_start, *libc_end;
@@ -49,6 +52,7 @@ __asm__(".text\n"
 	".rept " TEXT_OF(SITES) "\n"
 	"mov call_sites+.Lsite(%rip), %rcx\n"
 	"mov call_sites+.Lsite+8(%rip), %eax\n"
+	"movzwl call_sites+.Lsite+14(%rip), %r11d\n"
 	"jmp enter_directly\n"
 	".balign " TEXT_OF(STUB_BYTES) "\n"
 	".set .Lsite, .Lsite+16\n"
@@ -71,6 +75,8 @@ __asm__(".text\n"
 	"mov %r9, 72(%rsp)\n"
 	"mov %rbx, 80(%rsp)\n"
 	".cfi_offset %rbx, -144\n"
+	"and %gs:40, %r11\n"
+	"jnz 1f\n"
 	"movq $-1, (%rsp)\n"
 	"mov %rsp, %rdx\n"
 	"mov $14, %eax\n" /* rt_sigprocmask */
@@ -78,8 +84,9 @@ __asm__(".text\n"
 	"mov %rsp, %rsi\n"
 	"mov $8, %r10d\n"
 	"syscall\n"
+	"mov $0, %r11d\n"
 
-	"mov %rsp, %rbx\n"
+	"1: mov %rsp, %rbx\n"
 	".cfi_def_cfa_register %rbx\n"
 	"mov %gs:32, %rsp\n"
 	"sub $256, %rsp\n"
@@ -87,6 +94,7 @@ __asm__(".text\n"
 	"movaps %xmm\\n, 16*\\n(%rsp)\n"
 	".endr\n"
 	"mov %rbx, %rdi\n"
+	"mov %r11d, %esi\n"
 	"call handle_direct_call\n"
 	".irp n, 0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15\n"
 	"movaps 16*\\n(%rsp), %xmm\\n\n"
@@ -94,13 +102,15 @@ __asm__(".text\n"
 	"mov %rbx, %rsp\n"
 	".cfi_def_cfa_register %rsp\n"
 
+	"test %al, %al\n"
+	"jz 2f\n"
 	"mov $14, %eax\n"
 	"mov $2, %edi\n"
 	"mov %rsp, %rsi\n"
 	"mov $0, %edx\n"
 	"mov $8, %r10d\n"
 	"syscall\n"
-	"mov 8(%rsp), %rax\n"
+	"2: mov 8(%rsp), %rax\n"
 	"mov 16(%rsp), %rcx\n"
 	"mov 24(%rsp), %r11\n"
 	"mov 32(%rsp), %rdi\n"
@@ -117,8 +127,17 @@ __asm__(".text\n"
 	".cfi_endproc\n");
 /* clang-format on */
 
-__attribute__((used, visibility("hidden"))) void handle_direct_call(struct direct_frame *frame)
+static bool may_raise_sigpipe(const struct direct_frame *frame)
 {
+	return (frame->rax == SYS_sendto && !(frame->r10 & MSG_NOSIGNAL)) ||
+	       (frame->rax == SYS_sendmsg && !(frame->rdx & MSG_NOSIGNAL));
+}
+
+/* True: signals are blocked, and frame->mask is the mask to restore. */
+__attribute__((used, visibility("hidden"))) bool handle_direct_call(struct direct_frame *frame, bool defers_blocking)
+{
+	struct thread_data *data = thread_data();
+	bool has_blocked;
 	ucontext_t context;
 	greg_t *registers = context.uc_mcontext.gregs;
 
@@ -131,47 +150,67 @@ __attribute__((used, visibility("hidden"))) void handle_direct_call(struct direc
 	registers[REG_R9] = frame->r9;
 	registers[REG_RIP] = registers[REG_RCX] = frame->rip;
 	registers[REG_R11] = 0;
-	*program_mask(&context) = frame->mask;
+	*program_mask(&context) = defers_blocking ? data->blocked : frame->mask;
+	data->deferred_mask = defers_blocking ? program_mask(&context) : NULL;
+	if (may_raise_sigpipe(frame))
+		finish_deferred_blocking();
 	handle_call(&context);
+	has_blocked = !data->deferred_mask;
+	data->deferred_mask = NULL;
 	frame->mask = *program_mask(&context);
 	frame->rax = registers[REG_RAX];
 	frame->rcx = registers[REG_RCX];
 	frame->r11 = registers[REG_R11];
 	frame->rip = registers[REG_RIP];
+	return has_blocked;
 }
 
-/* The handlers of these need no more of a context than handle_direct_call() has. */
-static bool can_be_direct(greg_t number)
+/* These use no signal mask, and raise no signal except for may_raise_sigpipe(). */
+static bool is_signal_free(greg_t number)
 {
 	switch (number) {
 	case SYS_epoll_wait:
-	case SYS_epoll_pwait:
 	case SYS_poll:
-	case SYS_ppoll:
-	case SYS_pselect6:
-	case SYS_clock_nanosleep:
 	case SYS_futex:
-	case SYS_write:
-	case SYS_writev:
-	case SYS_readv:
 	case SYS_sendto:
 	case SYS_sendmsg:
 	case SYS_recvfrom:
 	case SYS_recvmsg:
 	case SYS_getpid:
 	case SYS_socket:
-	case SYS_connect:
-	case SYS_fcntl:
-	case SYS_close:
-	case SYS_openat:
+	case SYS_setsockopt:
+	case SYS_epoll_ctl:
+	case SYS_chown:
+	case SYS_chmod:
 	case SYS_newfstatat:
 	case SYS_brk:
 	case SYS_mmap:
 	case SYS_munmap:
-	case SYS_rt_sigprocmask:
 		return true;
 	default:
 		return false;
+	}
+}
+
+/* The handlers of these need no more of a context than handle_direct_call() has. */
+static bool can_be_direct(greg_t number)
+{
+	switch (number) {
+	case SYS_epoll_pwait:
+	case SYS_ppoll:
+	case SYS_pselect6:
+	case SYS_clock_nanosleep:
+	case SYS_write:
+	case SYS_writev:
+	case SYS_readv:
+	case SYS_connect:
+	case SYS_fcntl:
+	case SYS_close:
+	case SYS_openat:
+	case SYS_rt_sigprocmask:
+		return true;
+	default:
+		return is_signal_free(number);
 	}
 }
 
@@ -180,7 +219,7 @@ static struct call_site *find_site(uint8_t *end, uint32_t number)
 {
 	for (struct call_site *site = call_sites; site < call_sites + SITES; site++) {
 		if (!site->end)
-			*site = (struct call_site){end, number, 0};
+			*site = (struct call_site){end, number, 0, is_signal_free(number)};
 		if (site->end == end)
 			return site;
 	}

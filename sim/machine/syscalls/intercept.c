@@ -80,6 +80,13 @@ long sys_prctl(ucontext_t *context, long number, const long args[6])
 	return pass_to_kernel(context, number, args);
 }
 
+/* Other than by its own call. A process that was killed or stopped reports that to its parent a moment later. */
+static bool can_get_signal_in_turn(void)
+{
+	return shared->has_host_signals || shared->usage[node].uses_sigio || shared->usage[node].uses_terminals ||
+	       shared->has_killed || shared->has_stops;
+}
+
 void handle_call(ucontext_t *context)
 {
 	greg_t *registers = context->uc_mcontext.gregs;
@@ -110,6 +117,7 @@ void handle_call(ucontext_t *context)
 		(void)pending_signal();
 	}
 	*mask = kernel_signal_mask(*mask);
+	thread_data()->may_defer_blocking = !can_get_signal_in_turn();
 }
 
 __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *context)

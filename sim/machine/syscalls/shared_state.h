@@ -215,6 +215,7 @@ struct shared {
 	uint32_t uses_seccomp;  /* instead of syscall user dispatch */
 	uint32_t is_unisolated; /* nodes have no namespaces */
 	uint32_t uses_time_namespaces;
+	uint32_t has_host_signals; /* a terminal or a user is likely to send some */
 	struct {
 		uint64_t device, watchdog, sysrq;
 	} power_files;
@@ -235,6 +236,7 @@ struct shared {
 		uint8_t watches_access; /* inotify reports opening or reading */
 		uint8_t fills_eventfds; /* a write to one may block */
 		uint8_t uses_leases;    /* open() may block */
+		uint8_t uses_terminals; /* the kernel raises signals some time after a write to one */
 		uint8_t fifo_openers;   /* threads that wait in open() for the other end */
 		uint8_t passes_fds;     /* unrelated programs may share descriptors */
 	} usage[SHARED_NODES];

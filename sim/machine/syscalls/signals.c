@@ -86,6 +86,17 @@ void restore_signals(uint64_t mask)
 	K(rt_sigprocmask, SIG_SETMASK, &mask, 0, 8);
 }
 
+void finish_deferred_blocking(void)
+{
+	struct thread_data *data = thread_data();
+
+	if (!data->deferred_mask)
+		return;
+	(void)block_signals();
+	*data->deferred_mask = data->blocked;
+	data->deferred_mask = NULL;
+}
+
 void mark_directed(uint32_t tid, int number)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++)
@@ -96,6 +107,7 @@ void mark_directed(uint32_t tid, int number)
 /* The kernel accepts any si_code if the target is the caller's thread id; rt_sigqueueinfo() then signals its process. */
 void queue_own_signal(const siginfo_t *info, uint32_t tid)
 {
+	finish_deferred_blocking();
 	if (!tid) {
 		K(rt_sigqueueinfo, K(gettid), info->si_signo, info);
 		return;
@@ -163,6 +175,7 @@ int pending_signal(void)
 {
 	uint64_t pending = 0;
 
+	finish_deferred_blocking();
 	K(rt_sigpending, &pending, 8);
 	my_slot()->directed &= pending;
 	pending &= ~thread_data()->blocked;

@@ -32,6 +32,8 @@ void note_kernel_mask(uint64_t mask);
 /* For code that runs without a system call, as in the vDSO, before it yields the turn or raises a signal. */
 uint64_t block_signals(void);
 void restore_signals(uint64_t mask);
+/* Before a direct call yields the turn, or raises or looks for a signal: see direct_calls.h. */
+void finish_deferred_blocking(void);
 /* Queues a signal, with any si_code, for a thread of this process; tid 0: for the process. */
 void queue_own_signal(const siginfo_t *info, uint32_t tid);
 /* Records that a signal was sent to that thread, so that it does not leave it to the main thread. */

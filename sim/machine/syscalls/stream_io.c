@@ -266,8 +266,12 @@ SYSCALL_HANDLER(sys_write)
 	case DESCRIPTOR_NULL:
 		return pass_to_kernel(context, number, args);
 	default:
-		result =
-			is_terminal_of_node(call.fd) ? write_pipe(call, true) : pass_to_kernel(context, number, args);
+		if (is_terminal_of_node(call.fd)) {
+			shared->usage[node].uses_terminals = 1;
+			result = write_pipe(call, true);
+		} else {
+			result = pass_to_kernel(context, number, args);
+		}
 		wake_node();
 	}
 	return result == -EINTR ? restart_or_eintr(context, number) : result;

@@ -7,6 +7,7 @@
 #include "sim/machine/syscalls/futex_queue.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/handoff.h"
+#include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/timers.h"
 #include "sim/machine/syscalls/wakeups.h"
 
@@ -183,6 +184,8 @@ void yield_turn(uint64_t until_ns, enum wait_kind kind, const char *reason)
 	struct shared_thread *thread = my_slot();
 	uint64_t timer_ns = next_timer_ns();
 
+	finish_deferred_blocking();
+	thread_data()->may_defer_blocking = false;
 	until_ns = due_ns(until_ns);
 	thread->until_ns = virtual_time_ns(&shared->boots[node], timer_ns < until_ns ? timer_ns : until_ns);
 	thread->kind = kind;

@@ -28,10 +28,12 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	struct shared_thread *thread;
 	struct shared_thread *spawned; /* a posix_spawn() child that runs in this thread's memory and turn */
 	char *stack;                   /* top of the library's stack: the program's may be small */
-	uint64_t blocked;              /* the program's signal mask */
-	uint32_t calls, clock_reads;   /* in this turn */
-	uint32_t retries;              /* consecutive calls that failed with EAGAIN */
-	uint32_t expired_timers;       /* set to a time in the past, all at expired_timer_ns */
+	uint64_t may_defer_blocking;   /* in its next direct call: see direct_calls.h */
+	uint64_t *deferred_mask; /* in such a call, while signals are not blocked: where the program's mask belongs */
+	uint64_t blocked;        /* the program's signal mask */
+	uint32_t calls, clock_reads; /* in this turn */
+	uint32_t retries;            /* consecutive calls that failed with EAGAIN */
+	uint32_t expired_timers;     /* set to a time in the past, all at expired_timer_ns */
 	uint64_t expired_timer_ns;
 	uint32_t empty_polls; /* consecutive polls with a zero timeout and no event */
 	uint32_t ready_polls; /* consecutive polls with an event, and no other call between them */

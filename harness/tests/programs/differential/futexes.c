@@ -235,3 +235,32 @@ CASE(a_plain_waiter_cannot_be_requeued_to_a_lock)
 	SHOW(RAW(futex, words, FUTEX_CMP_REQUEUE_PI, 1, 0, words + 1, 0));
 	TRY(reap(RAW(futex, words, FUTEX_WAKE, 1) == 1 ? child : -1));
 }
+
+static pthread_spinlock_t spin_lock;
+static int increments;
+
+static void *increment_slowly(void *unused)
+{
+	for (int i = 0; i < 10; i++) {
+		int before;
+
+		pthread_spin_lock(&spin_lock);
+		before = increments;
+		usleep(100);
+		increments = before + 1;
+		pthread_spin_unlock(&spin_lock);
+	}
+	return unused;
+}
+
+CASE(contended_spin_lock)
+{
+	pthread_t threads[3];
+
+	pthread_spin_init(&spin_lock, PTHREAD_PROCESS_PRIVATE);
+	for (int i = 0; i < 3; i++)
+		pthread_create(&threads[i], NULL, increment_slowly, NULL);
+	for (int i = 0; i < 3; i++)
+		pthread_join(threads[i], NULL);
+	SHOW(increments);
+}

@@ -20,6 +20,7 @@ static void repeat_calls(void)
 		epoll_wait(epoll, &(struct epoll_event){0}, 1, 0);
 		ppoll(&(struct pollfd){pair[0], POLLIN, 0}, 1, NULL, NULL);
 		recv(pair[0], &byte, 1, 0);
+		poll(NULL, 0, 0);
 		nanosleep(TIME(0, 1), NULL);
 	}
 }
@@ -69,6 +70,59 @@ CASE(temporary_signal_mask)
 	sigprocmask(SIG_BLOCK, NULL, &mask);
 	SHOW(sigismember(&mask, SIGUSR1));
 	SHOW(sigismember(&mask, SIGUSR2));
+}
+
+/* SIGUSR2 would end the process, but the handler's mask blocks it. */
+static void wait_in_handler(int number)
+{
+	(void)number;
+	SHOW_BLOCKED(epoll_wait(epoll, &(struct epoll_event){0}, 1, LONG_MS), kill(getppid(), SIGUSR2);
+		     send(pair[1], "x", 1, 0));
+	signal(SIGUSR2, SIG_IGN);
+}
+
+static void poll_in_handler(int number)
+{
+	(void)number;
+	caught += poll(NULL, 0, 1) == 0;
+}
+
+CASE(mask_of_a_handler)
+{
+	sigset_t mask;
+
+	repeat_calls();
+	sigaction(SIGUSR1, &(struct sigaction){.sa_handler = wait_in_handler, .sa_mask = *only(SIGUSR2)}, NULL);
+	raise(SIGUSR1);
+	sigaction(SIGUSR1, &(struct sigaction){.sa_handler = poll_in_handler, .sa_mask = *only(SIGALRM)}, NULL);
+	catch_signal(SIGALRM, 0);
+	alarm(1);
+	raise(SIGUSR1);
+	SHOW(poll(NULL, 0, LONG_MS));
+	SHOW(caught);
+	sigprocmask(SIG_BLOCK, NULL, &mask);
+	SHOW(sigisemptyset(&mask));
+}
+
+CASE(broken_pipe)
+{
+	repeat_calls();
+	sigaction(SIGPIPE, &(struct sigaction){.sa_handler = poll_in_handler}, NULL);
+	close(pair[0]);
+	SHOW(send(pair[1], "x", 1, MSG_NOSIGNAL));
+	SHOW(caught);
+	SHOW(send(pair[1], "x", 1, 0));
+	SHOW(caught);
+}
+
+CASE(cpu_timer)
+{
+	repeat_calls();
+	sigaction(SIGPROF, &(struct sigaction){.sa_handler = poll_in_handler}, NULL);
+	setitimer(ITIMER_PROF, &(struct itimerval){.it_value = {0, 100}}, NULL);
+	while (!caught)
+		getpid();
+	SHOW(caught);
 }
 
 static _Atomic pid_t waiting_thread;

@@ -461,3 +461,19 @@ CASE(sigio_ends_a_sleep)
 		SHOW_BLOCKED(nanosleep(TIME(5, 0), NULL), send(pair.client, BYTES("x"), 0));
 	}
 }
+
+CASE(receiver_of_a_blocked_sender_closes)
+{
+	const struct sockaddr_un name = {AF_UNIX, "receiver"};
+	int receiver = socket(AF_UNIX, SOCK_DGRAM, 0), sender = socket(AF_UNIX, SOCK_DGRAM, 0);
+	pid_t child;
+
+	SHOW(bind(receiver, (const void *)&name, sizeof name));
+	SHOW(connect(sender, (const void *)&name, sizeof name));
+	child = WHEN_BLOCKED(close(receiver); pause());
+	close(receiver);
+	while (send(sender, "x", 1, 0) == 1)
+		continue;
+	puts(strerrorname_np(errno));
+	kill(child, SIGKILL);
+}
