@@ -113,6 +113,8 @@ static void on_ring(library_handle handle, struct library_ring ring, uint32_t co
 
 /* ---- queries ---- */
 
+#define QUEUED_CALLBACK_NS (20000 * MICROSECOND_NS)
+
 static void dispatch_all_pending(void)
 {
 	dispatch_now(&connection);
@@ -130,7 +132,9 @@ static void compare_with_view(const struct workload_list *answer, uint32_t chang
 		return;
 	for (uint32_t i = 0; i < view.count; i++)
 		is_equal = is_equal && list_has(answer, view.entries[i].nodeid, view.entries[i].pid);
-	if (!is_equal)
+	if (!is_equal) /* the callback may be queued in the daemon, behind large messages */
+		pause_for(QUEUED_CALLBACK_NS);
+	if (!is_equal && changes == changes_before)
 		report_wrong("lists the members of the last confchg callback", "other processes: %u instead of %u",
 			     answer->count, view.count);
 }
