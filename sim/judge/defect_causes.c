@@ -247,12 +247,29 @@ static bool waits_while_quorate(const struct judge *judge, struct verdict *verdi
 
 /* ---- membership ---- */
 
+/* A daemon sleeps before each answer then, so the storm is too slow to be reported, and its backlog keeps it going. */
+static bool joins_pile_up(const struct judge *judge, struct verdict *verdict)
+{
+	for (uint32_t node = 0; real_checks(judge)->clock.change == CHANGE_MIXED && node < judge->check->node_count;
+	     node++) {
+		const struct real_check_node *state = real_check_node(judge, node);
+
+		if (state->settings.in_force[SETTING_SEND_JOIN] && state->has_new_ring &&
+		    state->reach & ~ring_members(judge, node))
+			return blame(verdict, "send_join delays each join message, and nodes have given up on others "
+					      "that they reach");
+	}
+	return false;
+}
+
 /* It takes old join messages, which a node reads after a pause, or which the network has delayed; or lost ones. */
 static bool joins_storm(const struct judge *judge, struct verdict *verdict)
 {
 	const struct ring_clock *clock = &real_checks(judge)->clock;
 	uint64_t old_packets_ns = clock->late_ns;
 
+	if (verdict->rule != RULE_NO_STORM)
+		return joins_pile_up(judge, verdict);
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (real_check_node(judge, node)->resumed_ns > old_packets_ns)
 			old_packets_ns = real_check_node(judge, node)->resumed_ns;
@@ -406,9 +423,11 @@ const struct corosync_defect corosync_defects[] = {
 	 .is_simulated = true},
 	{"wfa-abort", "A quorate daemon aborts when wait_for_all is activated.", RULE_LIST(RULE_NO_ABORT),
 	 waits_while_quorate, .condition = "The assertion '!cluster_is_quorate' fails.", .is_simulated = true},
-	{"join-storm", "Nodes answer each other's join messages without a pause.", RULE_LIST(RULE_NO_STORM),
-	 joins_storm, .condition = "Join messages were old or lost while a ring formed.",
-	 "the limit for overlapping changes"},
+	{"join-storm", "Nodes answer each other's join messages without a pause.",
+	 RULE_LIST(RULE_NO_STORM, LATE_RING), joins_storm,
+	 .condition = "Join messages were old or lost while a ring formed. For a late ring: send_join is set, and a "
+		      "new ring omits reachable nodes.",
+	 "the limit for overlapping changes; for a late ring, the next change"},
 	{"false-pause", "A daemon that was not paused detects a pause, and drops join messages.",
 	 RULE_LIST(LATE_RING, RULE_NO_STORM), pause_is_false, .condition = "It logs 'Process pause detected'.",
 	 "the next change; for a storm, 2 s"},
