@@ -130,6 +130,12 @@ static void doubt_files(const struct judge *judge)
 	ring_clock_change(judge, CHANGE_MIXED);
 }
 
+/* The first nodes to reload then cut the others off, until the healed link is up again. */
+static bool may_remove_last_working_link(const struct judge *judge, const struct step *step)
+{
+	return step->file_links && judge->seen->time_ns < real_checks(judge)->clock.links_up_ns;
+}
+
 static void note_step(const struct judge *judge)
 {
 	const struct step *step = judge_step(judge, judge->seen->step);
@@ -148,7 +154,7 @@ static void note_step(const struct judge *judge)
 	checks->reload_ns = judge->seen->time_ns;
 	checks->reload_is_safe = checks->clock.network == NETWORK_SOUND && checks->clock.ordered_ns != NEVER_NS &&
 				 (judge->seen->time_ns >= checks->clock.stable_ns || step->settle) &&
-				 !faults_explain_token_loss(judge);
+				 !faults_explain_token_loss(judge) && !may_remove_last_working_link(judge, step);
 	checks->reload_is_everywhere = step->nodes.count == judge->check->node_count;
 	checks->reload_met_faults = 0;
 	if (!checks->reload_is_safe)
