@@ -1,5 +1,6 @@
 """Defects that the search has found on virtual nodes, on daemons in real time."""
 
+import contextlib
 import subprocess
 import sys
 import time
@@ -19,6 +20,23 @@ while cpg.cpg_join(handle, struct.pack("I128s", 5, b"group")) != 1:
     time.sleep(0.05)
 print("joined", flush=True)
 signal.pause()
+"""
+# As if other threads had held two descriptors at that moment. knet's socket gets the same number later.
+HIGHER_DESCRIPTOR = """#define _GNU_SOURCE
+#include <fcntl.h>
+#include <string.h>
+#include <unistd.h>
+int open(const char *path, int flags, ...)
+{
+    int fd = openat(AT_FDCWD, path, flags, 0600), higher;
+
+    if (fd < 0 || !strstr(path, "ev_tracking"))
+        return fd;
+    higher = fcntl(fd, F_DUPFD, fd + 2);
+    close(fd);
+    return higher;
+}
+int open64(const char *, int, ...) __attribute__((alias("open")));
 """
 
 
@@ -78,3 +96,20 @@ def test_a_reload_that_raises_the_pong_count_takes_links_down():
             time.sleep(2)
             return any("is down" in cluster.nodes[node].log().partition("Config reload requested")[2] for node in (1, 2, 3))
     assert any(links_go_down(11 + phase / 5) for phase in (2, 3, 0, 1) * 3)
+
+
+@pytest.mark.needs("a C compiler")
+@pytest.mark.parametrize("hangs", [True, False], ids=["knet's number", "the usual number"])
+def test_a_daemon_closes_the_descriptor_of_its_tracking_file_again_when_it_stops(tmp_path, hangs):
+    (tmp_path / "shim.c").write_text(HIGHER_DESCRIPTOR, encoding="utf-8")
+    subprocess.run(["gcc", "-shared", "-fPIC", "-o", tmp_path / "shim.so", tmp_path / "shim.c"], check=True)
+    configuration = Configuration(NODES[:2], ["expected_votes_tracking: 1"], transport="knet")
+    with Cluster([1, 2], configuration, environment={"LD_PRELOAD": str(tmp_path / "shim.so")} if hangs else {}) as cluster:
+        for node in (1, 2):
+            cluster.start(node)
+        await_log(cluster, 1, "Members[2]")
+        daemon = cluster.nodes[1].daemon
+        daemon.terminate()
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            daemon.wait(10)
+        assert (daemon.returncode is None) == hangs

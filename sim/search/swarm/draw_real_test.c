@@ -111,6 +111,30 @@ static void knet_gets_paths_that_carry_only_the_token(void **state)
 	assert_in_range(counts[1], RUNS / 5, RUNS / 2);
 }
 
+static void daemons_that_track_expected_votes_are_not_preempted(void **state)
+{
+	const struct scenario daemons = {.daemons = "corosync"};
+	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
+	struct draw *draw = draw_open(&options);
+	uint32_t preempted = 0;
+
+	(void)state;
+	for (uint64_t run = 0; run < 10 * RUNS; run++) {
+		const struct run_name name = run_name_random(run);
+		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
+		char *text;
+
+		if (!scenario_preempts(scenario))
+			continue;
+		preempted++;
+		text = written(scenario);
+		assert_null(strstr(text, "expected_votes_tracking: 1"));
+		free(text);
+	}
+	assert_in_range(preempted, RUNS / 10, RUNS);
+	draw_close(draw);
+}
+
 static bool has_other_cipher(const struct totem *one, const struct totem *other)
 {
 	return one->options[TOTEM_CRYPTO_CIPHER] != other->options[TOTEM_CRYPTO_CIPHER];
@@ -316,6 +340,7 @@ int main(void)
 		cmocka_unit_test(each_feature_is_in_some_runs_and_not_in_all),
 		cmocka_unit_test(one_run_in_five_has_a_quorum_device_and_some_a_real_one),
 		cmocka_unit_test(knet_gets_paths_that_carry_only_the_token),
+		cmocka_unit_test(daemons_that_track_expected_votes_are_not_preempted),
 		cmocka_unit_test(a_new_cipher_comes_with_a_new_hash),
 		cmocka_unit_test(a_default_search_draws_rare_combinations),
 		cmocka_unit_test(any_ten_runs_include_each_focus),
