@@ -170,8 +170,10 @@ static void check_cause(const struct judge *judge)
 static void check_spin(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
-	uint64_t limit_ms =
-		seen->context ? INPUT_SPIN_MS + workload_sending_ns(judge, seen->node) / SCENARIO_MS : IDLE_SPIN_MS;
+	/* A daemon also polls until a client that is behind has room for its callbacks. */
+	uint64_t limit_ms = seen->context || workload_has_backlog(judge)
+				    ? INPUT_SPIN_MS + workload_sending_ns(judge, seen->node) / SCENARIO_MS
+				    : IDLE_SPIN_MS;
 	struct verdict verdict;
 
 	if (seen->number < limit_ms || check_is_waived(judge, CHECK_SPIN) ||

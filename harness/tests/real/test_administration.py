@@ -122,14 +122,6 @@ def test_a_cut_may_keep_a_reload_from_adding_the_other_link(program: str, tmp_pa
     assert done.returncode == 0 and "uneven-paths" in done.stdout + done.stderr, done.stderr
 
 
-def test_a_reload_may_remove_a_link_before_the_healed_one_is_up(program: str, tmp_path: Path) -> None:
-    text = ("scenario: s\ncluster: {nodes: 4, links: 2}\ntotem: {transport: knet, token_coefficient: 0s}\nsteps:\n"
-            "  - start: {nodes: all, together: true}\n  - link: {between: [[1, 2, 3], [4]], number: 0, up: false}\n"
-            "  - {heal: all, after: 11400ms}\n  - reload: {totem: {transport: knet, token: 600ms, token_coefficient: 100ms}, links: 1}\n")
-    done = run(program, tmp_path, text, "--real")
-    assert done.returncode == 0, done.stderr
-
-
 @pytest.mark.parametrize("steps, error", [
     ("stop: {nodes: 1, via: sistemd}", "did you mean 'systemd'"),
     ("kill: {node: 1, by: 1}", "must be another node"),

@@ -371,29 +371,6 @@ def test_a_storm_of_dropped_joins_is_not_taken_for_retransmissions(program, tmp_
     assert done.returncode == 0 and "shows a known finding" in done.stdout, done.stdout + done.stderr
 
 
-@pytest.mark.full
-def test_a_storm_that_send_join_slows_down_is_the_same_defect(program, tmp_path):
-    text = ("scenario: s\ncluster: {nodes: 5}\ntotem: {transport: knet, token: 1s, send_join: 20ms, knet_ping_interval: 200ms}\n"
-            "network: {latency: 500us}\nworkload: {seed: 905158, clients: 0, calls: 1, max_size: 1000}\n"
-            "steps:\n  - start: {nodes: all, together: true}\n  - {link: {from: [1, 2, 3, 4], to: [5], latency: 2ms}, after: 1160ms}\n"
-            "  - {crash: 2, after: 2ms}\n  - {heal: all, after: 0s}\n")
-    done = run(program, tmp_path, text, "--real", "--known", "join-storm")
-    assert done.returncode == 0 and "shows a known finding" in done.stdout, done.stdout + done.stderr
-
-
-@pytest.mark.full
-def test_a_query_may_overtake_a_callback_that_waits_behind_large_messages(program, tmp_path):
-    quorum = "quorum: {device: {model: net, votes: 2, sync_timeout: 500ms}}"
-    totem = "transport: knet, token: 1500ms, consensus: 6970ms, token_retransmits_before_loss_const: 6, fail_recv_const: 50, crypto_cipher: aes192"
-    text = (f"scenario: s\nseed: 996516\npreempt: true\nchoices: {{}}\ncluster: {{nodes: [1, 2, 4, 5], {quorum}}}\n"
-            f"totem: {{{totem}, config_version: 1}}\nnetwork: {{jitter: 200us}}\nworkload: {{seed: 321965, messages: 1, calls: 2}}\n"
-            "steps:\n  - start: {nodes: all, together: true}\n"
-            "  - {trackstart: {node: 2, client: c, dispatch: manual, context: 80, flags: [CURRENT, CHANGES_ONLY]}, after: 200480us}\n"
-            f"  - reload: {{{quorum}, nodes: [1, 2, 4, 5], totem: {{{totem}}}}}\n")
-    done = run(program, tmp_path, text, "--real")
-    assert done.returncode == 0, done.stderr
-
-
 def test_a_waiting_client_may_connect_before_the_monitor(program, tmp_path):
     text = (HEAD + "  - trackstart: {node: 3, client: a, slow: 4ms, flags: [CURRENT]}\n"
             "  - {trackstart: {node: 3, client: a}, after: 0s}\n  - {crash: 3, after: 116us}\n  - start: 3\n")

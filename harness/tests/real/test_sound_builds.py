@@ -101,6 +101,22 @@ PASSING = {
         "cluster: {nodes: 2, links: 2, quorum: {expected_votes: 1}}\n" + KNET + ", token_coefficient: 0s}\n"
         "steps:\n  - start: {nodes: all, together: true}\n  - link: {between: [[2], [1]], number: 0, up: false}\n"
         "  - {heal: all, after: 3200ms}\n  - reload: {quorum: {expected_votes: 1}, nodes: [1, 2], links: 1}\n"),
+    "a reload removes a link before some nodes have got it": (
+        "cluster: {nodes: 4, links: 2}\ntotem: {transport: knet, token_coefficient: 0s}\nsteps:\n"
+        "  - start: {nodes: all, together: true}\n  - link: {between: [[1, 2, 3], [4]], number: 0, up: false}\n"
+        "  - {heal: all, after: 11400ms}\n  - reload: {totem: {transport: knet, token: 600ms, token_coefficient: 100ms}, links: 1}\n"),
+    "a daemon polls until a client has room for its callbacks": (
+        "cluster: {nodes: [13905, 21092, 26789]}\nnetwork: {latency: 500us}\nworkload: {seed: 44754, messages: 8, clients: 8, calls: 0}\n"
+        "totem: {transport: udpu, token: 1500ms, token_coefficient: 100ms, consensus: 2890ms, max_messages: 1}\n"
+        "steps: [start: {nodes: all, together: true}, trackstart: {node: 13905, client: c, flags: [CHANGES]}, stop: 13905, start: 13905,\n"
+        "        partition: [[13905, 26789], [21092]]]\n"),
+    "an answer overtakes a callback that waits behind large messages": (
+        "seed: 996516\npreempt: true\nchoices: {}\ncluster: {nodes: [1, 2, 4, 5], quorum: {device: {model: net, votes: 2, sync_timeout: 500ms}}}\n"
+        "totem: {transport: knet, token: 1500ms, consensus: 6970ms, token_retransmits_before_loss_const: 6, config_version: 1,\n"
+        "        fail_recv_const: 50, crypto_cipher: aes192}\nnetwork: {jitter: 200us}\nworkload: {seed: 321965, messages: 1, calls: 2}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n"
+        "  - {trackstart: {node: 2, client: c, dispatch: manual, context: 80, flags: [CURRENT, CHANGES_ONLY]}, after: 200480us}\n"
+        "  - reload: {totem: {token: 1500ms, consensus: 6970ms, token_retransmits_before_loss_const: 6, fail_recv_const: 50, crypto_cipher: aes192}}\n"),
     "the first node to start has no old config_version": (
         "cluster: {nodes: 2}\n" + KNET + ", config_version: 1}\nsteps: [start: {nodes: 1, together: true}, {start: 2, after: 200ms}]\n"),
     "a shutdown waits behind a large message": (
@@ -151,6 +167,11 @@ PASSING = {
         "  - wait: 9460ms\n  - stop: {nodes: 1, via: force}\n  - {stop: 2, after: 3ms}\n"),
 }
 KNOWN = {
+    "join-storm": (
+        "cluster: {nodes: 5}\n" + KNET + ", send_join: 20ms, knet_ping_interval: 200ms}\nnetwork: {latency: 500us}\n"
+        "workload: {seed: 905158, clients: 0, calls: 1, max_size: 1000}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n  - {link: {from: [1, 2, 3, 4], to: [5], latency: 2ms}, after: 1160ms}\n"
+        "  - {crash: 2, after: 2ms}\n  - {heal: all, after: 0s}\n"),
     "stale-quorum": (
         "cluster: {nodes: [1, {nodeid: 2, quorum_votes: 3}, 3]}\ntotem: {transport: knet, token: 1500ms}\n"
         "steps: [start: {nodes: all, together: true}, link: {between: [[1], [2]], up: false}, wait: 30s]\n"),
