@@ -1,6 +1,7 @@
 """Compares the simulator with real daemons in virtual time, on random link faults, pauses, reloads and quorum devices.
 
-usage: python3 -m harness.conform.links [-n COUNT] [--seed FIRST] [--store FILE] [--write DIR] [-v] [-j N] [--corosync PATH] [--votesim PATH]
+usage: python3 -m harness.conform.links [-n COUNT] [--seed FIRST] [--store FILE] [--write DIR] [--repeat] [-v] [-j N]
+       [--corosync PATH] [--votesim PATH]
 
 Each seed gives one scenario. At the end of every settled step, each running node must have the same members, votes and flags on both.
 A node that the simulator keeps quorate from one wait to the end of the next must not lose quorum on real daemons, even for a moment,
@@ -9,6 +10,7 @@ A note that the simulator cannot tell covers its step, and the following ones th
 about a reload of votes, to the end of the run; about quorum with wait_for_all, until all nodes are on one ring.
 --store FILE keeps the results of real daemons, and reuses those that it has. Delete it when corosync or `--real` has changed.
 --write DIR saves the scenarios that differ. -v also lists those that a note covers.
+--repeat takes no simulator: it counts the scenarios in which real daemons differ from themselves when each wait is 100 ms longer.
 Exit status: 0; 1 if more than 1 % differ without a note, or if in one of those the simulator keeps a quorum that real daemons lose;
 2 if a run could not be made, or more than 2 % did not finish on real daemons.
 """
@@ -32,6 +34,7 @@ CANNOT_TELL = "cannot tell"
 DIFFERENT_PERCENT_MAX = 1
 UNFINISHED_PERCENT_MAX = 2
 LIMIT_S = 420  # after some cuts, real daemons flood each other with join messages
+DELAY_MS = 100
 PASSIVE_VERBS = {"wait", "reload"}
 # No node meets this expectation, so its failure reports what a user's expectation would be compared with.
 PROBE = {"members": [], "info": {"highest_expected": 0, "total_votes": 0, "quorum": 0, "flags": []}}
@@ -193,6 +196,14 @@ def check(seed: int, programs: tuple[list[str], list[str]], store: Store) -> Res
     return Result(seed, differences, any(noted), bool(real))
 
 
+def differs_when_repeated(seed: int, command: list[str], store: Store) -> bool:
+    """Does the outcome on real daemons depend on the exact moment of a fault?"""
+    scenario, conf = draw_scenario(seed)
+    steps = [{"wait": f"{int(step['wait'].removesuffix('ms')) + DELAY_MS}ms"} if "wait" in step else step for step in scenario["steps"]]
+    first, second = store.observe(command, scenario, conf), store.observe(command, {**scenario, "steps": steps}, conf)
+    return bool(first and second) and any(compare_states(steps, first, second, [False] * len(steps)))
+
+
 def report(result: Result, options: argparse.Namespace) -> None:
     """Prints the first difference, and saves the scenario."""
     if not result.is_complete:
@@ -227,6 +238,7 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--store")
     parser.add_argument("--write")
+    parser.add_argument("--repeat", action="store_true")
     parser.add_argument("-v", action="store_true")
     add_program_options(parser)
     options = parser.parse_args()
@@ -234,10 +246,14 @@ def main() -> int:
         parser.error("-n must be at least 1")
     if not (programs := commands(options)):
         return 0
-    store, results = Store(options.store), []
+    store, seeds, results = Store(options.store), range(options.seed, options.seed + options.n), []
     with ThreadPoolExecutor(options.j) as pool:
         try:
-            for result in pool.map(partial(check, programs=programs, store=store), range(options.seed, options.seed + options.n)):
+            if options.repeat:
+                count = sum(pool.map(partial(differs_when_repeated, command=programs[1], store=store), seeds))
+                print(f"real daemons differ from themselves in {count} of {len(seeds)} scenarios")
+                return 0
+            for result in pool.map(partial(check, programs=programs, store=store), seeds):
                 report(result, options)
                 results.append(result)
         except ValueError as error:

@@ -245,6 +245,17 @@ def test_random_scenarios_agree_with_real_daemons(program):
     assert done.returncode == 0 and "25 of 25 scenarios compared\n0 differ without a note" in done.stdout, done.stdout + done.stderr
 
 
+@pytest.mark.parametrize("members, differs", [("1", False), ("1 2", True)])
+def test_a_repeated_run_has_longer_waits_and_is_compared_with_the_first(members, differs):
+    waits = []
+
+    class Results:
+        def observe(self, _command, scenario, _conf):
+            waits.append(scenario["steps"][-1]["wait"])
+            return [{"states": {"1": f"members {members if waits[1:] else '1'};"}}]
+    assert links.differs_when_repeated(1, [], Results()) == differs and waits[0] != waits[1]
+
+
 @pytest.mark.needs("corosync")
 def test_a_step_lasts_until_a_ring_has_finished_its_sync(program):
     """This seed ends a cut during which no sync finished. The last ring that clients know of is then the one that the step waits for."""
