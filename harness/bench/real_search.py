@@ -9,7 +9,7 @@ from harness.bench import release_ratio
 from harness.bench.release_ratio import LAST_RELEASE
 from harness.sensitivity import known_ids
 
-FIRST_SEED = 9101
+FIRST_SEED = 9701
 RUNS = 100
 
 

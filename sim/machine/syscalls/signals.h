@@ -1,6 +1,6 @@
 /*
  * Signal handling. All signals are blocked while a system call is emulated, and are delivered when it returns; a
- * pending one ends an emulated wait as signal(7) describes.
+ * pending one ends an emulated wait as signal(7) describes. direct_calls.h has the one exception.
  */
 #ifndef SIM_MACHINE_SYSCALLS_SIGNALS_H
 #define SIM_MACHINE_SYSCALLS_SIGNALS_H
