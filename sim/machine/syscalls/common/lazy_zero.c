@@ -139,7 +139,7 @@ static void redirect_calls(const struct link_map *object, bool is_knet)
 	const char *names = dynamic_address(object, DT_STRTAB);
 
 	for (size_t i = 0; i < dynamic_value(object, DT_PLTRELSZ) / sizeof *relocations; i++) {
-		uintptr_t slot = object->l_addr + relocations[i].r_offset;
+		uintptr_t slot = object->l_addr + (uintptr_t)relocations[i].r_offset;
 		uintptr_t function =
 			replacement_for(names + symbols[ELF64_R_SYM(relocations[i].r_info)].st_name, is_knet);
 
