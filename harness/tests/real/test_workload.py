@@ -163,7 +163,7 @@ def test_retransmissions_over_a_cut_path_are_no_storm(program, tmp_path):
     assert done.returncode == 0, done.stderr
 
 
-CUT_OFF = (HEAD + "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 1000}\n" + START
+CUT_OFF = (HEAD + "workload: {seed: 11, messages: 10, clients: 0, calls: 0, max_size: 1000}\n" + START
            + "  - wait: 1s\n  - partition: [[1], [2, 3]]\n  - {crash: 2, after: 500ms}\n  - {heal: all, after: 0s}\n")
 
 
