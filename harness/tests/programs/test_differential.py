@@ -46,20 +46,21 @@ def test_a_node_answers_as_the_kernel_does(source, tmp_path):
     assert run_backend("--", program) == events
 
 
-def test_frequent_calls_stop_trapping(tmp_path):
+def strace_frequent_calls(directory, calls, signals):
+    """What strace shows of these calls and signals while a program on a node calls getpid() 20,000 times."""
     need("strace", "strace")
     code = "import os\nfor _ in range(20000): os.getpid()"
-    strace = ["strace", "-f", "-e", "trace=none", "-e", "signal=SIGSYS", "-o", tmp_path / "signals"]
+    strace = ["strace", "-f", "-e", f"trace={calls}", "-e", f"signal={signals}", "-o", directory / "strace"]
     subprocess.run([*strace, BACKEND_DRIVER, "--", sys.executable, "-S", "-c", code], check=True, capture_output=True)
-    assert 32 < (tmp_path / "signals").read_text().count("--- SIGSYS") < 2000
+    return (directory / "strace").read_text()
+
+
+def test_frequent_calls_stop_trapping(tmp_path):
+    assert 32 < strace_frequent_calls(tmp_path, "none", "SIGSYS").count("--- SIGSYS") < 2000
 
 
 def test_frequent_calls_that_do_not_wait_leave_the_signal_mask_alone(tmp_path):
-    need("strace", "strace")
-    code = "import os\nfor _ in range(20000): os.getpid()"
-    strace = ["strace", "-f", "-e", "trace=rt_sigprocmask", "-e", "signal=none", "-o", tmp_path / "calls"]
-    subprocess.run([*strace, BACKEND_DRIVER, "--", sys.executable, "-S", "-c", code], check=True, capture_output=True)
-    assert 0 < (tmp_path / "calls").read_text().count("rt_sigprocmask(") < 2000
+    assert 0 < strace_frequent_calls(tmp_path, "rt_sigprocmask", "none").count("rt_sigprocmask(") < 2000
 
 
 def test_the_preload_engine_follows_a_duplicated_timerfd(tmp_path):
