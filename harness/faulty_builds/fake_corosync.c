@@ -68,10 +68,11 @@ void begin_sync(const uint32_t *came_along, size_t came_along_count, const uint3
 
 static void *requests[20] = {reply, 0, reply, 0, reply, 0, reply, 0, reply}, *messages[2] = {receive};
 
-#define SERVICE(title)                                                                                              \
-	{                                                                                                           \
-		title, 0, 0, 0, init, succeed, 0, succeed, succeed, requests, (void *)5, messages, (void *)1, 0, 0, \
-			begin_sync, succeed, succeed, succeed                                                       \
+#define ALLOWS_INQUORATE (void *)(1ull << 32)
+#define SERVICE(title)                                                                                            \
+	{                                                                                                         \
+		title, 0, 0, ALLOWS_INQUORATE, init, succeed, 0, succeed, succeed, requests, (void *)5, messages, \
+			(void *)1, 0, 0, begin_sync, succeed, succeed, succeed                                    \
 	}
 const void *quorum[] = SERVICE("corosync cluster quorum service v0.1");
 const void *votequorum[] = SERVICE("corosync vote quorum service v1.0");

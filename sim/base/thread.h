@@ -3,20 +3,20 @@
 #define SIM_BASE_THREAD_H
 
 #include <pthread.h>
-#include <signal.h>
 #include <stdbool.h>
+
+#include "sim/base/signals.h"
 
 /* It takes no signals: they are the first thread's, which knows what must not be interrupted.
  * False: no more threads can be had; fewer do the same work. */
 static inline bool thread_begin(pthread_t *thread, void *(*work)(void *ctx), void *ctx)
 {
-	sigset_t all, before;
+	sigset_t before;
 	int why;
 
-	sigfillset(&all);
-	pthread_sigmask(SIG_SETMASK, &all, &before);
+	signals_hold(&before);
 	why = pthread_create(thread, NULL, work, ctx);
-	pthread_sigmask(SIG_SETMASK, &before, NULL);
+	signals_restore(&before);
 	return why == 0;
 }
 

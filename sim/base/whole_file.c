@@ -8,7 +8,6 @@
 #include <fcntl.h>
 #include <libgen.h>
 #include <limits.h>
-#include <signal.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +15,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include "sim/base/signals.h"
 #include "sim/base/temp_file.h"
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
@@ -38,22 +38,6 @@ static uint32_t made_count, made_room;
 static char **
 	wanted; /* folders that files go into: the disk may lack the room for one, or another program take one away */
 static uint32_t wanted_count, wanted_room;
-
-static void hold_signals(sigset_t *before)
-{
-	sigset_t all;
-
-	sigfillset(&all);
-	sigprocmask(SIG_SETMASK, &all, before);
-}
-
-static void let_signals(const sigset_t *before)
-{
-	int why = errno;
-
-	sigprocmask(SIG_SETMASK, before, NULL);
-	errno = why;
-}
 
 static bool lacks_room(int why)
 {
@@ -93,9 +77,9 @@ static int make_folders(const char *path, bool last)
 	sigset_t before;
 	int status, why;
 
-	hold_signals(&before);
+	signals_hold(&before);
 	status = make_parts(parts, last);
-	let_signals(&before);
+	signals_restore(&before);
 	why = errno;
 	free(parts);
 	errno = why;
@@ -239,9 +223,9 @@ static int open_elsewhere(void)
 	FILE *file;
 	int descriptor;
 
-	hold_signals(&before); /* it may have a name for a moment */
+	signals_hold(&before); /* it may have a name for a moment */
 	file = tmpfile();
-	let_signals(&before);
+	signals_restore(&before);
 	if (!file)
 		return -1;
 	descriptor = fcntl(fileno(file), F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
@@ -622,9 +606,9 @@ int whole_file_close_named(FILE *file)
 	if (direct)
 		return 0;
 	temp_file_remove_stale(whole->path);
-	hold_signals(&before);
+	signals_hold(&before);
 	status = name(whole);
-	let_signals(&before);
+	signals_restore(&before);
 	return status;
 }
 
@@ -653,11 +637,11 @@ static void name_all(void)
 	sigset_t before;
 
 	tidy();
-	hold_signals(&before);
+	signals_hold(&before);
 	for (struct whole *whole = files; whole; whole = whole->next)
 		if (waits_for_end(whole) && name(whole) != 0)
 			whole->why = errno;
-	let_signals(&before);
+	signals_restore(&before);
 }
 
 bool whole_files_wait(void)

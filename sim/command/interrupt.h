@@ -14,8 +14,6 @@ const atomic_int *interrupt_stops(void);
 void interrupt_is_looked_at(bool looked);
 /* Call `clean`, which must be async-signal-safe, when any signal that may be caught ends the program. */
 void interrupt_cleans(void (*clean)(void));
-/* From now on no interrupt comes: all is done but for a last word. */
-void interrupt_hold(void);
 /* End by the interrupt that was put off, so that whoever waits sees it; returns when there was none. */
 void interrupt_end(void);
 

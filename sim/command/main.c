@@ -21,6 +21,7 @@
 #include "sim/base/nearest_word.h"
 #include "sim/stage/run.h"
 #include "sim/base/shell_word.h"
+#include "sim/base/signals.h"
 
 static const char *asked; /* the command; NULL: none yet */
 
@@ -124,6 +125,7 @@ int main(int argc, char **argv)
 
 	if (argc > 0 && argv[0][0])
 		program_called = argv[0];
+	signals_prepare_process();
 	output_begin();
 	if (argc < 2)
 		return usage_error("no command given");

@@ -7,7 +7,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <signal.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,6 +21,7 @@
 #include "sim/base/log_guard.h"
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
+#include "sim/base/signals.h"
 #include "sim/base/whole_file.h"
 
 static FILE *unguarded_stdout, *unguarded_stderr, *guarded[2];
@@ -165,7 +165,7 @@ int output_name_last(void)
 {
 	if (!whole_files_wait())
 		return 0;
-	interrupt_hold();
+	signals_hold(NULL); /* all is done but for a last word */
 	return name_files();
 }
 
@@ -203,7 +203,6 @@ void output_begin(void)
 		if (fcntl(stream, F_GETFD) < 0) /* what is opened takes its number, and fails when it is used */
 			(void)open("/dev/null", stream == STDIN_FILENO ? O_WRONLY : O_RDONLY);
 	input_files_begin();
-	(void)signal(SIGXFSZ, SIG_IGN); /* a file that gets too large is an error as others are */
 	guarded[0] = log_guard_open(STDOUT_FILENO, isatty(STDOUT_FILENO) ? _IOLBF : _IOFBF);
 	guarded[1] = log_guard_open(STDERR_FILENO, _IONBF);
 	if (!guarded[0] || !guarded[1])

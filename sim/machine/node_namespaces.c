@@ -21,6 +21,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/base/signals.h"
 #include "sim/base/text.h"
 #include "sim/machine/host_limits.h"
 #include "sim/machine/node/etc_files.h"
@@ -315,14 +316,11 @@ static int run_init(void *ctx)
 {
 	const struct boot *boot = ctx;
 	char why[512] = "";
-	sigset_t all;
 
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	prctl(PR_SET_NAME, "votesim-node");
 	close(boot->report[0]);
-	sigfillset(&all);
-	sigprocmask(SIG_BLOCK, &all, NULL);
-	signal(SIGCHLD, SIG_IGN); /* the kernel reaps them */
+	signals_prepare_init();
 	if (set_up_node(boot, why, sizeof why))
 		why[0] = '\0';
 	prctl(PR_SET_PDEATHSIG, SIGKILL); /* new credentials may have cleared it */

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/signals.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/base/program_lookup.h"
 #include "sim/machine/node/users.h"
@@ -35,12 +36,9 @@ static struct rlimit original_file_limit; /* zero: it was not changed */
 void process_prepare_parent(bool intercepts_calls)
 {
 	struct rlimit raised;
-	sigset_t child;
 
 	uses_interception = intercepts_calls;
-	sigemptyset(&child); /* has_exited_child() waits for it */
-	sigaddset(&child, SIGCHLD);
-	sigprocmask(SIG_BLOCK, &child, NULL);
+	signals_hold_child(); /* for has_exited_child() */
 	if (getrlimit(RLIMIT_NOFILE, &original_file_limit) != 0)
 		return;
 	raised = (struct rlimit){original_file_limit.rlim_max, original_file_limit.rlim_max};
@@ -85,16 +83,6 @@ static void redirect_stdio(const struct child_setup *setup)
 		close(input);
 	dup2(setup->outputs[0], STDOUT_FILENO);
 	dup2(setup->outputs[1], STDERR_FILENO);
-}
-
-static void reset_signals(void)
-{
-	sigset_t none;
-
-	for (int number = 1; number < NSIG; number++)
-		signal(number, SIG_DFL);
-	sigemptyset(&none);
-	sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
 /* Its size decides where the stack begins, and the calls that a program makes can depend on that address. */
@@ -211,7 +199,7 @@ static void child_main(void *ctx)
 	/* A signal to its process group must reach no other program, and Ctrl-C only votesim. */
 	if (!plan->inherits_stdio)
 		setpgid(0, 0);
-	reset_signals();
+	signals_prepare_exec();
 	node_user_environment(plan->user);
 	set_environment(plan, setup->machine);
 	if (original_file_limit.rlim_max)
@@ -258,13 +246,9 @@ static void watch_output(int fd)
 static bool has_exited_child(void)
 {
 	static bool has_zombie;
-	const struct timespec no_wait = {0};
 	siginfo_t exited = {0};
-	sigset_t child;
 
-	sigemptyset(&child);
-	sigaddset(&child, SIGCHLD);
-	if (sigtimedwait(&child, NULL, &no_wait) == SIGCHLD)
+	if (signals_poll_child())
 		has_zombie = true;
 	if (has_zombie)
 		has_zombie = waitid(P_ALL, 0, &exited, WEXITED | WNOHANG | WNOWAIT) == 0 && exited.si_pid != 0;

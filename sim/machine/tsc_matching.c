@@ -2,13 +2,13 @@
 
 #include <errno.h>
 #include <signal.h>
-#include <stddef.h>
 #include <sys/prctl.h>
+
+#include "sim/base/signals.h"
 
 #define TURNS_BEFORE_MATCHING 64 /* so that switching back and forth costs less than it saves */
 
 static volatile sig_atomic_t turns; /* since the last stop, up to TURNS_BEFORE_MATCHING */
-static struct sigaction previous_action;
 
 void tsc_stop_matching(void)
 {
@@ -18,25 +18,24 @@ void tsc_stop_matching(void)
 		return;
 	if (turns == TURNS_BEFORE_MATCHING) {
 		(void)prctl(PR_SET_TSC, PR_TSC_ENABLE);
-		(void)sigaction(SIGSEGV, &previous_action, NULL);
+		signals_release(SIGNALS_TSC);
 	}
 	turns = 0;
 	errno = error;
 }
 
-/* The instruction runs again. If it was a real fault, that now reaches the previous action. */
-static void on_sigsegv(int number)
+/* The instruction runs again. If it was a real fault, that now reaches the next client. */
+static bool on_sigsegv(int number, siginfo_t *info, void *context)
 {
-	(void)number;
-	tsc_stop_matching(); /* NOLINT(bugprone-signal-handler,cert-sig30-c): prctl() is a plain system call */
+	(void)number, (void)info, (void)context;
+	tsc_stop_matching();
+	return true;
 }
 
 void tsc_match_programs(void)
 {
-	const struct sigaction action = {.sa_handler = on_sigsegv, .sa_flags = SA_ONSTACK};
-
 	if (turns == TURNS_BEFORE_MATCHING || ++turns < TURNS_BEFORE_MATCHING)
 		return;
-	(void)sigaction(SIGSEGV, &action, &previous_action);
+	signals_claim(SIGNALS_TSC, on_sigsegv, (const int[]){SIGSEGV, 0});
 	(void)prctl(PR_SET_TSC, PR_TSC_SIGSEGV);
 }

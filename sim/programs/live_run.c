@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/signals.h"
 #include "sim/base/text.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node_namespaces.h"
@@ -120,23 +121,20 @@ static void count_steps(void *ctx, const struct world_view *view, const struct o
 	child->steps_begun++;
 }
 
-static void interrupt_programs(int number)
+static bool interrupt_programs(int number, siginfo_t *info, void *context)
 {
+	(void)info, (void)context;
 	if (number == SIGTERM)
 		engine_interrupt();
+	return true;
 }
 
 /* The terminal signals the whole process group, but only the parent decides to interrupt the run, with SIGTERM. */
 static void catch_interrupts(void)
 {
-	static const int numbers[] = {SIGTERM, SIGINT, SIGHUP};
-	const struct sigaction action = {.sa_handler = interrupt_programs, .sa_flags = SA_RESTART};
-	sigset_t none;
-
-	for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
-		sigaction(numbers[i], &action, NULL);
-	sigemptyset(&none); /* the worker thread that forked blocks all signals */
-	sigprocmask(SIG_SETMASK, &none, NULL);
+	signals_claim(SIGNALS_PROGRAMS, interrupt_programs, (const int[]){SIGTERM, SIGINT, SIGHUP, 0});
+	signals_release(SIGNALS_INTERRUPT); /* the parent's files are the parent's to clean up */
+	signals_accept_all();               /* the worker thread that forked holds them */
 }
 
 static char *directory_of(const char *path)

@@ -11,6 +11,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "sim/base/signals.h"
+
 #define LIBRARY "libvotequorum.so.8"
 
 enum {
@@ -65,10 +67,11 @@ static struct {
 
 static volatile sig_atomic_t ended;
 
-static void end_listening(int signal_number)
+static bool end_listening(int number, siginfo_t *info, void *context)
 {
-	(void)signal_number;
+	(void)number, (void)info, (void)context;
 	ended = 1;
+	return true;
 }
 
 static _Noreturn void cannot(struct log_record *record, const char *what)
@@ -224,15 +227,6 @@ static void follow_callbacks(const struct votequorum_library *library, uint64_t 
 	}
 }
 
-static void catch_signals(void)
-{
-	struct sigaction action = {.sa_handler = end_listening};
-
-	sigemptyset(&action.sa_mask);
-	sigaction(SIGINT, &action, NULL);
-	sigaction(SIGTERM, &action, NULL);
-}
-
 void live_read(struct log_record *record, uint64_t seconds)
 {
 	static struct votequorum_library library; /* what signals and callbacks meet outlives a mistake */
@@ -247,7 +241,7 @@ void live_read(struct log_record *record, uint64_t seconds)
 	session.source = record_source(record, "live", "", false);
 	if (library.initialize(&handle, &callbacks) != CS_OK)
 		cannot(record, "does not respond: is it running, and does this user have access to it?");
-	catch_signals();
+	signals_claim(SIGNALS_RECORDER, end_listening, (const int[]){SIGINT, SIGTERM, 0});
 	if (library.getinfo(handle, 0, &info) != CS_OK || library.fd_get(handle, &fd) != CS_OK ||
 	    library.trackstart(handle, 0, TRACK_CURRENT_AND_CHANGES) != CS_OK ||
 	    library.dispatch(handle, DISPATCH_ALL) != CS_OK)

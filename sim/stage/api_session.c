@@ -8,6 +8,7 @@
 #include <inttypes.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/signals.h"
 #include "sim/base/text.h"
 #include "sim/scenario/step_schedule.h"
 #include "sim/stage/core_choice.h"
@@ -117,7 +118,7 @@ static void run_free(struct session_run *run)
 static void guard_core(const struct api_session *session)
 {
 	if (session->core)
-		real_core_guard();
+		signals_reclaim();
 }
 
 static bool suits_core(const struct real_core_build *core, const struct scenario *scenario, char *error)

@@ -336,7 +336,8 @@ static void open_stage(struct run *run, const struct run_options *options)
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && run->watching[i].watcher; i++)
 		observers[plan.observer_count++] = (struct observer){.ctx = run->watching[i].ctx,
 								     .observe = run->watching[i].watcher->observe,
-								     .sees = run->watching[i].watcher->sees};
+								     .sees = run->watching[i].watcher->sees,
+								     .is_passive = true};
 	stage_open(&run->stage, &plan);
 	run->stage.judge.warns = true;
 }

@@ -32,7 +32,10 @@ struct core_ops {
 	int (*info)(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info);
 	bool (*holds_sync)(const struct world *world, uint32_t node);
 
-	/* The rest is NULL for the built-in core. It has no quorum service: quorum_clients.c simulates that. */
+	/* The rest is NULL for the built-in core. */
+	/* As info(), but a core that fails in it does not abort: a report must not change the run. */
+	int (*peek)(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info);
+	/* The built-in core has no quorum service: quorum_clients.c simulates that. */
 	void (*quorum_sync)(struct core_here *here);
 	void (*quorum_open)(struct core_here *here, uint32_t connection, uint32_t model);
 	void (*quorum_close)(struct core_here *here, uint32_t connection);

@@ -248,6 +248,7 @@ struct observer {
 	/* Optional. Called between any two events of a scenario with `always` or `within`; `now` has only the time and
 	 * the step. True: the step's `within` is not met yet, so the step goes on until its deadline. */
 	bool (*sample)(void *ctx, const struct world_view *view, const struct observation *now);
+	bool is_passive; /* it only reports: nothing that it asks of its view changes the run */
 };
 
 #endif

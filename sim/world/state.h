@@ -304,7 +304,7 @@ struct world {
 	struct choice choice;
 	bool draws_chance; /* choice_draws_chance() */
 	struct observer observers[OBSERVERS_MAX];
-	struct world_view view; /* what they may ask */
+	struct world_view view, passive_view; /* what they may ask */
 	uint32_t observer_count;
 	enum observer_sees sees; /* the most that any of them does */
 	bool token_order; /* the first choice of CHOOSE_ORDER is who comes next round the ring, not who sent first */

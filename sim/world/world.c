@@ -231,6 +231,15 @@ static void choose_core(struct world *world, struct real_core_build *build)
 	world->for_event.pool_bytes += more.pool_bytes;
 }
 
+static int view_peek(const void *view, uint32_t node, uint32_t of, struct vq_info *info)
+{
+	const struct world *world = view;
+
+	if (world->core_ops->peek && node_of(world, node)->up)
+		return world->core_ops->peek(world, node, of, info);
+	return world->daemon_ops->getinfo(world, node, of, info);
+}
+
 struct world *world_create(const struct scenario *scenario, struct choice choice, uint64_t seed,
 			   struct real_core_build *build)
 {
@@ -239,7 +248,8 @@ struct world *world_create(const struct scenario *scenario, struct choice choice
 
 	world->scenario = scenario;
 	world->daemon_ops = scenario->daemons ? &real_daemon_ops : &simulated_daemon_ops;
-	world->view = world_view(world);
+	world->view = world->passive_view = world_view(world);
+	world->passive_view.getinfo = view_peek;
 	world_choose(world, choice);
 	world->node_count = scenario->node_count;
 	world->client_count = scenario->client_count;
@@ -439,7 +449,9 @@ void observe(struct world *world, struct observation *observation)
 	observation->step = state_of(world)->script.step;
 	for (uint32_t i = 0; i < world->observer_count; i++)
 		if (world->observers[i].sees >= sees)
-			world->observers[i].observe(world->observers[i].ctx, &world->view, observation);
+			world->observers[i].observe(
+				world->observers[i].ctx,
+				world->observers[i].is_passive ? &world->passive_view : &world->view, observation);
 }
 
 void observe_node(struct world *world, enum observation_kind kind, uint32_t node, uint64_t number, const char *text)

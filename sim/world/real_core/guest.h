@@ -24,9 +24,11 @@ struct __attribute__((packed)) guest_ring_id {
 	uint64_t seq;
 };
 
+#define GUEST_FLOW_CONTROLLED 1u
+
 struct guest_request_handler {
 	void (*handle)(void *connection, const void *request);
-	uint64_t unused;
+	uint32_t flow_control; /* GUEST_FLOW_CONTROLLED: refused during a sync, and while the queue is full */
 };
 
 struct guest_message_handler {
@@ -38,7 +40,8 @@ struct guest_service {
 	const char *title;
 	uint64_t id_and_priority;
 	size_t connection_bytes;
-	uint64_t flags;
+	uint32_t unused_flag;
+	uint32_t allows_inquorate; /* 0: calls are refused without quorum */
 	const char *(*init)(void *const *daemon_table);
 	int (*leave)(void);
 	void *dump;
@@ -109,7 +112,7 @@ struct guest_map;
 struct guest_state {
 	struct guest_heap heap;
 	struct guest_map *cmap;
-	struct guest_connection **connections; /* by number; the last tracks the quorum service for the host */
+	struct guest_connection **connections; /* by number; the last two are the host's own */
 	struct guest_timer timers[VQ_TIMER_COUNT];
 	void (*device_timer)(void *data);
 	uint64_t last_handle;
@@ -120,6 +123,7 @@ struct guest_state {
 	uint32_t nodeid;
 	uint32_t stored_votes; /* its file ev_tracking */
 	bool has_stored_votes, is_file_open, is_file_read;
+	bool has_started, is_quorate, is_in_sync;
 	bool was_quorate_at_start;  /* and the host does not know it yet */
 	bool has_had_turn;          /* votequorum, in the current sync */
 	bool is_sync_working;       /* and its part is not done */
@@ -157,10 +161,7 @@ struct guest_activity { /* of one call */
 	bool is_queue_full, is_poll;
 	bool is_quiet; /* its outputs are the host's own business, and are dropped */
 	uint32_t log_calls;
-	struct {
-		int error;
-		uint32_t flags;
-	} last_reply;
+	struct vq_reply last_reply;
 	uint32_t counts[OUTPUT_KINDS], message_bytes;
 	/* While it boots: */
 	int option;       /* that getopt() returns next */
@@ -222,6 +223,8 @@ void guest_daemon_table(void *table[GUEST_DAEMON_SLOTS]);
 void *guest_output(enum guest_output_kind kind, uint32_t target, uint32_t value, size_t size);
 void guest_connect(uint32_t number, enum real_core_service service);
 void guest_disconnect(uint32_t number);
+/* False: the daemon answers a client's request with CS_ERR_TRY_AGAIN, and does not call its handler. */
+bool guest_admits(enum real_core_service service, const void *request);
 /* False: the reply comes later. */
 bool guest_request(uint32_t number, const void *request);
 

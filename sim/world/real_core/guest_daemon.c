@@ -120,15 +120,31 @@ void guest_disconnect(uint32_t number)
 	release_if_unused(connection);
 }
 
-bool guest_request(uint32_t number, const void *request)
+static const struct guest_request_handler *handler_of(enum real_core_service service, const void *request)
 {
-	struct guest_connection *connection = checked_connection(running_guest->state.connections[number]);
-	const struct guest_service *table = guest_service(running_guest, connection->service);
+	const struct guest_service *table = guest_service(running_guest, service);
 
 	if (wire_u32(request, 0) >= (uint32_t)table->request_count)
 		guest_fail("it does not know request %u", wire_u32(request, 0));
+	return &table->requests[wire_u32(request, 0)];
+}
+
+bool guest_admits(enum real_core_service service, const void *request)
+{
+	const struct real_core *guest = running_guest;
+
+	if (!guest->state.is_quorate && !guest_service(guest, service)->allows_inquorate)
+		return false;
+	return handler_of(service, request)->flow_control != GUEST_FLOW_CONTROLLED ||
+	       !(guest->state.is_in_sync || guest->call.is_queue_full);
+}
+
+bool guest_request(uint32_t number, const void *request)
+{
+	struct guest_connection *connection = checked_connection(running_guest->state.connections[number]);
+
 	connection->awaits_answer = true;
-	table->requests[wire_u32(request, 0)].handle(connection, request);
+	handler_of(connection->service, request)->handle(connection, request);
 	return !connection->awaits_answer;
 }
 
@@ -142,8 +158,7 @@ static int respond(void *pointer, const void *bytes, size_t size)
 	if (!guest_wire_read_reply(&reply, connection->service, bytes, size))
 		guest_fail("it sends a malformed reply");
 	connection->awaits_answer = false;
-	running_guest->call.last_reply.error = reply.error;
-	running_guest->call.last_reply.flags = reply.info.flags;
+	running_guest->call.last_reply = reply;
 	if (connection->is_open)
 		memcpy(guest_output(OUTPUT_RESPONSE, connection->number, 0, sizeof reply), &reply, sizeof reply);
 	release_if_unused(connection);

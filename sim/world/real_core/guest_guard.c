@@ -1,13 +1,10 @@
 #include "sim/world/real_core/guest_guard.h"
 
 #include <pthread.h>
-#include <signal.h>
 #include <sys/mman.h>
-#include <sys/syscall.h>
-#include <time.h>
-#include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/signals.h"
 #include "sim/world/real_core/guest_cpu.h"
 
 #define GAP_BYTES (1u << 20) /* inaccessible, at both ends: a large frame must not step over it */
@@ -27,10 +24,6 @@ struct guard_thread {
 	bool has_timer, has_signal_stack;
 };
 
-static const int signals[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGVTALRM};
-#define SIGNAL_COUNT (sizeof signals / sizeof *signals)
-static struct sigaction previous[SIGNAL_COUNT];
-static pthread_mutex_t install_lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_key_t thread_key;
 static _Thread_local struct guard_thread *this_thread;
 
@@ -39,23 +32,7 @@ static _Thread_local struct guard_thread *this_thread;
 static void start_tick(struct guard_thread *thread)
 {
 	thread->is_ticking = true;
-	(void)timer_settime(thread->timer, 0, &(struct itimerspec){.it_value.tv_nsec = TICK_NS}, NULL);
-}
-
-static void pass_on(int signal, siginfo_t *info, void *context)
-{
-	const struct sigaction *action = previous;
-
-	while (signals[action - previous] != signal)
-		action++;
-	if (action->sa_handler == SIG_DFL || action->sa_handler == SIG_IGN) {
-		(void)sigaction(signal, action, NULL);
-		(void)raise(signal);
-	} else if (action->sa_flags & SA_SIGINFO) {
-		action->sa_sigaction(signal, info, context);
-	} else {
-		action->sa_handler(signal);
-	}
+	signals_ticker_start(thread->timer, TICK_NS);
 }
 
 static void escape_after_signal(struct guard_thread *thread, enum guard_ending ending, void *context)
@@ -76,37 +53,29 @@ static void on_tick(struct guard_thread *thread, void *context)
 		escape_after_signal(thread, GUARD_ENDLESS, context);
 }
 
-static void on_signal(int signal, siginfo_t *info, void *context)
+/* A signal that another process has sent is no fault of the guest. */
+static bool on_signal(int signal, siginfo_t *info, void *context)
 {
 	struct guard_thread *thread = this_thread;
+	const uintptr_t address = (uintptr_t)info->si_addr;
+	bool is_overflow;
 
-	if (signal == SIGVTALRM && info->si_code == SI_TIMER && info->si_value.sival_ptr == &thread_key) {
-		if (thread)
-			on_tick(thread, context);
-	} else if (signal != SIGVTALRM && thread && thread->return_stack) {
-		const uintptr_t address = (uintptr_t)info->si_addr;
-		const bool is_overflow = address - (uintptr_t)thread->mapping - SIGNAL_STACK_BYTES < GAP_BYTES;
-
-		thread->crash = (struct guard_crash){.signal = signal, .address = address};
-		escape_after_signal(thread, is_overflow ? GUARD_STACK_OVERFLOW : GUARD_CRASHED, context);
-	} else {
-		pass_on(signal, info, context);
+	if (thread && signals_is_tick(signal, info)) {
+		on_tick(thread, context);
+		return true;
 	}
+	if (!thread || !thread->return_stack || signal == SIGNALS_TICK || info->si_code == SI_USER)
+		return false;
+	is_overflow = address - (uintptr_t)thread->mapping - SIGNAL_STACK_BYTES < GAP_BYTES;
+	thread->crash = (struct guard_crash){.signal = signal, .address = address};
+	escape_after_signal(thread, is_overflow ? GUARD_STACK_OVERFLOW : GUARD_CRASHED, context);
+	return true;
 }
 
-/* cmocka replaces the handlers for each test, and puts them back without their flags. */
 void guard_install(void)
 {
-	const struct sigaction own = {.sa_sigaction = on_signal, .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_RESTART};
-	struct sigaction found;
-
-	if (sigaction(SIGSEGV, NULL, &found) == 0 && found.sa_sigaction == on_signal && found.sa_flags & SA_ONSTACK)
-		return;
-	pthread_mutex_lock(&install_lock);
-	for (size_t i = 0; i < SIGNAL_COUNT; i++)
-		if (sigaction(signals[i], &own, &found) == 0 && found.sa_sigaction != on_signal)
-			previous[i] = found;
-	pthread_mutex_unlock(&install_lock);
+	signals_claim(SIGNALS_GUARD, on_signal,
+		      (const int[]){SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGNALS_TICK, 0});
 }
 
 /* ---- threads ---- */
@@ -117,9 +86,9 @@ static void end_thread(void *own)
 
 	this_thread = NULL;
 	if (thread->has_timer)
-		(void)timer_delete(thread->timer);
+		signals_ticker_delete(thread->timer);
 	if (thread->has_signal_stack)
-		(void)sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
+		signals_drop_stack();
 	munmap(thread->mapping, MAPPING_BYTES);
 	free(thread);
 }
@@ -148,33 +117,15 @@ static struct guard_thread *begin_thread(void)
 {
 	static pthread_once_t once = PTHREAD_ONCE_INIT;
 	struct guard_thread *thread = allocate(1, sizeof *thread);
-	stack_t found;
 
 	pthread_once(&once, prepare_threads);
 	thread->mapping = mmap(NULL, MAPPING_BYTES, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
 	ALWAYS_GETS(thread->mapping != MAP_FAILED);
 	ALWAYS_GETS(mprotect(thread->mapping, SIGNAL_STACK_BYTES, PROT_READ | PROT_WRITE) == 0);
 	ALWAYS_GETS(mprotect(stack_of(thread), STACK_BYTES, PROT_READ | PROT_WRITE) == 0);
-	thread->has_signal_stack =
-		sigaltstack(NULL, &found) == 0 && found.ss_flags & SS_DISABLE &&
-		sigaltstack(&(stack_t){.ss_sp = thread->mapping, .ss_size = SIGNAL_STACK_BYTES}, NULL) == 0;
+	thread->has_signal_stack = signals_use_stack(thread->mapping, SIGNAL_STACK_BYTES);
 	pthread_setspecific(thread_key, thread);
 	return this_thread = thread;
-}
-
-static void create_timer(struct guard_thread *thread)
-{
-	struct sigevent event = {
-		.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = SIGVTALRM, .sigev_value.sival_ptr = &thread_key};
-	sigset_t own;
-
-	sigemptyset(&own);
-	for (size_t i = 0; i < SIGNAL_COUNT; i++)
-		sigaddset(&own, signals[i]);
-	pthread_sigmask(SIG_UNBLOCK, &own, NULL);
-	event._sigev_un._tid = (pid_t)syscall(SYS_gettid);
-	ALWAYS_GETS(timer_create(CLOCK_THREAD_CPUTIME_ID, &event, &thread->timer) == 0);
-	thread->has_timer = true;
 }
 
 /* ---- calls ---- */
@@ -201,7 +152,8 @@ enum guard_ending guard_call(void (*function)(void *), void *argument, struct gu
 
 	NEVER(thread->return_stack);
 	if (!thread->has_timer)
-		create_timer(thread);
+		thread->timer = signals_ticker_create();
+	thread->has_timer = true;
 	thread->ticks = 0;
 	if (guest_cpu_call(enter, &(struct guard_entry){function, argument}, stack_of(thread) + STACK_BYTES,
 			   (void **)(uintptr_t)&thread->return_stack))

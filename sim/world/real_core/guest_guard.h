@@ -12,7 +12,7 @@ struct guard_crash {
 	uintptr_t instruction, address;
 };
 
-/* Installs the signal handlers, unless they are in place. Signals that no guarded call causes are passed on. */
+/* Claims the signals of faults and ticks. Those that no guarded call causes are passed on. */
 void guard_install(void);
 /* Calls do not nest. The function must take no lock, because it may be abandoned at any instruction. */
 enum guard_ending guard_call(void (*function)(void *), void *argument, struct guard_crash *crash);

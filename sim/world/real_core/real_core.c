@@ -33,6 +33,12 @@ static uint32_t primary_connection(const struct real_core *guest)
 	return guest->limits.connections;
 }
 
+/* The host's own libvotequorum client, through which observers see the node. */
+static uint32_t query_connection(const struct real_core *guest)
+{
+	return guest->limits.connections + 1;
+}
+
 /* ---- outputs ---- */
 
 static const struct guest_output *output_at(const struct real_core *guest, size_t at)
@@ -95,10 +101,12 @@ static void hand_over(const struct real_core_call *call, const struct guest_inpu
 		hand_over_message(call, input, output);
 		break;
 	case OUTPUT_EVENT:
-		if (output->target == primary_connection(call->core))
-			host->primary(call->ctx, ((const struct vq_notification *)bytes)->quorate != 0);
-		else
+		if (output->target == primary_connection(call->core)) {
+			call->core->state.is_quorate = ((const struct vq_notification *)bytes)->quorate != 0;
+			host->primary(call->ctx, call->core->state.is_quorate);
+		} else if (output->target < primary_connection(call->core)) {
 			host->notify(call->ctx, output->target, bytes);
+		}
 		break;
 	case OUTPUT_RESPONSE:
 		if (input->reply && output->target == input->number)
@@ -156,9 +164,7 @@ static void give(const struct real_core_call *call, struct guest_input *input)
 		return;
 	guest->call.is_queue_full = call->is_queue_full;
 	guest->call.is_poll = input->request && input->request->op == VQ_OP_QDEVICE_POLL;
-	guest->state.replies = input->is_message || (input->request && input->request->op == VQ_OP_GETINFO)
-				       ? guest->state.replies
-				       : 0;
+	guest->state.replies = input->is_message ? guest->state.replies : 0;
 	has_returned = guest_run(guest, run_input, input, input->description);
 	for (size_t at = begin, end = guest->outputs_used; at < end;) {
 		const struct guest_output *output = output_at(guest, at);
@@ -240,6 +246,10 @@ static void run_request(struct real_core *guest, const struct guest_input *input
 	unsigned char bytes[GUEST_REQUEST_BYTES];
 
 	guest_wire_write_request(bytes, input->service, input->request);
+	if (!guest_admits(input->service, bytes)) {
+		input->reply->error = VQ_ERR_TRY_AGAIN;
+		return;
+	}
 	if (!guest_request(input->number, bytes) && input->request->op != VQ_OP_QDEVICE_REGISTER)
 		guest_fail("it does not reply");
 	if (input->service == REAL_CORE_QUORUM && input->request->op == VQ_OP_TRACKSTART)
@@ -262,6 +272,32 @@ int real_core_request(const struct real_core_call *call, uint32_t connection, en
 	return reply->error ? VQ_OK : VQ_PENDING;
 }
 
+static void run_query(void *nodeid)
+{
+	unsigned char bytes[GUEST_REQUEST_BYTES];
+
+	guest_wire_write_request(bytes, REAL_CORE_VOTEQUORUM,
+				 &(struct vq_request){.op = VQ_OP_GETINFO, .nodeid = *(const uint32_t *)nodeid});
+	poison_stack();
+	running_guest->call.is_quiet = true;
+	if (!guest_request(query_connection(running_guest), bytes))
+		guest_fail("it does not reply");
+}
+
+int real_core_query(struct real_core *guest, uint32_t nodeid, struct vq_info *info)
+{
+	if (!guest->state.has_started || !guest_run(guest, run_query, &nodeid, "getinfo"))
+		return VQ_ERR_LIBRARY;
+	if (guest->call.last_reply.error == VQ_OK)
+		*info = guest->call.last_reply.info;
+	return guest->call.last_reply.error;
+}
+
+void real_core_forget_fault(struct real_core *core)
+{
+	*core->state.fault = '\0';
+}
+
 /* ---- starting, reloading and stopping ---- */
 
 static void run_start(struct real_core *guest, const struct guest_input *input)
@@ -269,7 +305,7 @@ static void run_start(struct real_core *guest, const struct guest_input *input)
 	unsigned char bytes[GUEST_REQUEST_BYTES];
 	const char *refusal;
 
-	guest->state.connections = guest_calloc(primary_connection(guest) + 1, sizeof(void *));
+	guest->state.connections = guest_calloc(query_connection(guest) + 1, sizeof(void *));
 	guest_keys_write(input->config);
 	if (input->bytes)
 		guest_keys_import(input->bytes);
@@ -278,9 +314,12 @@ static void run_start(struct real_core *guest, const struct guest_input *input)
 	if (refusal)
 		return;
 	track_primary_anew(guest);
+	guest_connect(query_connection(guest), REAL_CORE_VOTEQUORUM);
+	guest->state.has_started = true;
 	guest_wire_write_request(bytes, REAL_CORE_QUORUM, &(struct vq_request){.op = VQ_OP_GETINFO});
 	request_quietly(guest, primary_connection(guest), bytes);
-	guest->state.was_quorate_at_start = guest->call.last_reply.flags & VQ_INFO_QUORATE;
+	guest->state.is_quorate = guest->state.was_quorate_at_start =
+		guest->call.last_reply.info.flags & VQ_INFO_QUORATE;
 }
 
 const char *real_core_start(const struct real_core_call *call, uint32_t nodeid, const struct vq_config *config,
@@ -391,6 +430,7 @@ static void run_sync_begin(struct real_core *guest, const struct guest_input *in
 	if (guest->state.is_sync_working)
 		votequorum(guest)->sync_abort();
 	guest->state.has_had_turn = guest->state.is_sync_working = guest->state.is_sync_waived = false;
+	guest->state.is_in_sync = true;
 	for (enum real_core_service service = 0; service < REAL_CORE_SERVICES; service++)
 		guest_service(guest, service)
 			->sync_begin(came_along, ring->came_along_count, members, ring->member_count, &id);
@@ -429,6 +469,7 @@ static void run_sync_activate(struct real_core *guest, const struct guest_input 
 {
 	(void)input;
 	votequorum(guest)->sync_end();
+	guest->state.is_in_sync = false;
 }
 
 void real_core_sync_activate(const struct real_core_call *call)

@@ -48,8 +48,6 @@ struct real_core;
 /* Thread-safe. Released cores are used again. */
 struct real_core *real_core_acquire(struct real_core_build *build, const struct vq_limits *limits);
 void real_core_release(struct real_core *core);
-/* Call this before cores are used, if other code may have replaced the handlers of SIGSEGV and the like. */
-void real_core_guard(void);
 
 /* ---- real_core.c: one node's services ---- */
 
@@ -96,8 +94,13 @@ void real_core_disconnect(const struct real_core_call *call, uint32_t connection
 /* As vq_request(). After a fault the reply is VQ_ERR_LIBRARY. */
 int real_core_request(const struct real_core_call *call, uint32_t connection, enum real_core_service service,
 		      const struct vq_request *request, struct vq_reply *reply);
+/* A getinfo that is no input: its other outputs are dropped, and it may come while outputs are handed over.
+ * VQ_ERR_LIBRARY: the core has not started, or the query has ended it with a fault. */
+int real_core_query(struct real_core *core, uint32_t nodeid, struct vq_info *info);
 /* How and where it ended; NULL: it runs. */
 const char *real_core_fault(const struct real_core *core);
+/* Lets it continue after a fault in a query. */
+void real_core_forget_fault(struct real_core *core);
 
 /* ---- guest_snapshot.c ---- */
 

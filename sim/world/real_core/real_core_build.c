@@ -130,11 +130,6 @@ static void destroy_idle_guests(struct real_core_build *build)
 	}
 }
 
-void real_core_guard(void)
-{
-	guard_install();
-}
-
 /* ---- the executable ---- */
 
 static size_t denied_bytes(const struct real_core_build *build)

@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/signals.h"
 #include "sim/base/text.h"
 #include "sim/conf/conf_keys.h"
 #include "sim/world/core_ops.h"
@@ -14,7 +15,7 @@
 
 struct real_core_node {                           /* saved with snapshots */
 	uint32_t generation, previous_generation; /* of its last two rings */
-	bool has_failed_query;
+	bool has_failed_query, has_failed_peek;
 };
 
 struct real_cores {
@@ -281,28 +282,40 @@ static void quorum_request(struct core_here *here, uint32_t connection, const st
 	(void)real_core_request(&call, connection, REAL_CORE_QUORUM, request, reply);
 }
 
-/* Observers query in the middle of an observation, so a query must cause none. Its fault ends the daemon later. */
-static int query(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info)
+/* Observers query in the middle of an observation, so a query must cause none. */
+static int query_with(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info,
+		      bool is_passive)
 {
 	struct real_cores *own = world->real_cores;
-	const struct real_core_call call = {own->cores[node], &own->shadow_host, drop_text,
-					    &(struct core_here){own->world, node}, false};
-	struct vq_reply reply;
+	struct real_core_node *state = &own->nodes[node];
+	struct real_core *core = own->cores[node];
+	int error;
 
-	if (own->nodes[node].has_failed_query)
+	if (!core || state->has_failed_query || (is_passive && state->has_failed_peek))
 		return VQ_ERR_LIBRARY;
-	if (real_core_fault(call.core)) /* it goes down at this instant */
+	if (real_core_fault(core)) /* it goes down at this instant */
 		return (int)vq_info(core_of(world, node), nodeid, info);
-	(void)real_core_request(&call, world->limits.connections - 1, REAL_CORE_VOTEQUORUM,
-				&(struct vq_request){.op = VQ_OP_GETINFO, .nodeid = nodeid}, &reply);
-	if (real_core_fault(call.core)) {
-		own->nodes[node].has_failed_query = true;
+	error = real_core_query(core, nodeid, info);
+	if (!real_core_fault(core))
+		return error;
+	if (is_passive) {
+		state->has_failed_peek = true;
+		real_core_forget_fault(core);
+	} else {
+		state->has_failed_query = true;
 		daemon_abort(own->world, node);
-		return VQ_ERR_LIBRARY;
 	}
-	if (reply.error == VQ_OK)
-		*info = reply.info;
-	return reply.error;
+	return error;
+}
+
+static int query(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info)
+{
+	return query_with(world, node, nodeid, info, false);
+}
+
+static int peek(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info)
+{
+	return query_with(world, node, nodeid, info, true);
 }
 
 static const char *fault(const struct world *world, uint32_t node)
@@ -365,6 +378,7 @@ static const struct core_ops real_core_ops = {
 	.request = serve,
 	.info = query,
 	.holds_sync = holds_sync,
+	.peek = peek,
 	.quorum_sync = quorum_sync,
 	.quorum_open = quorum_open,
 	.quorum_close = quorum_close,
@@ -414,7 +428,7 @@ struct needs real_cores_attach(struct world *world, struct real_core_build *buil
 	own->shadow_host.scratch = world->entries;
 	world->real_cores = own;
 	world->core_ops = &real_core_ops;
-	real_core_guard();
+	signals_reclaim();
 	if (world->scenario->conf)
 		parse_new_keys(own, &world->scenario->conf->map);
 	/* the pool rounds up to a power of two */
