@@ -55,6 +55,7 @@ class ScenarioRun(pytest.Item):
         super().__init__(**keys)
         self.title = run["scenario"] + (f" [{run['variant']}]" if run["variant"] else "")
         self.line = run["line"]
+        self.is_strict = run.get("strict", False)
 
     def _options(self) -> list[str]:
         options = [f"--only={self.title}", *program.real_options(defaults.real, defaults.real_core)]
@@ -68,7 +69,7 @@ class ScenarioRun(pytest.Item):
         if done.returncode == program.FAILED:
             raise CheckFailed(message)
         if done.returncode == program.INVALID:
-            if re.search("not with --real(-core)?:", message) and not defaults.strict:
+            if re.search("not with --real(-core)?:", message) and not defaults.strict and not self.is_strict:
                 pytest.skip(message)
             raise InputError(message.replace("pass --programs", "pass --votesim-programs"))
         for note in program.notes(done):

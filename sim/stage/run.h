@@ -69,6 +69,7 @@ struct run_result {
 	bool vacuous;        /* nothing was expected, and no client was told anything */
 	bool unheard;        /* no client was told anything, but expectations were checked */
 	bool mistaken;       /* nothing was run: the only verdict says what is wrong in the file */
+	bool is_skipped;     /* likewise, but the verdict says why the backend cannot run it */
 	const char *stuck;   /* NULL: the run came to its end */
 	uint32_t stuck_step; /* the step that did not end; UINT32_MAX: none had begun */
 	bool not_executed; /* `stuck` is an error, and no verdict about the cluster: nothing started, or memory ran out */

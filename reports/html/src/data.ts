@@ -103,7 +103,7 @@ export interface TraceEntry {
 }
 
 interface Data {
-  results: { core?: { kind: string; version: string }; summary: Summary; runs: Result[]; not_run?: { scenario: string; variant: string; reason: string }[] };
+  results: { core?: { kind: string; version: string }; summary: Summary; runs: Result[]; not_run?: { scenario: string; variant: string; reason: string }[]; failures?: { id: string; message: string }[] };
   /** by run: the command that reproduces it */
   commands: string[];
   sources: Record<string, string | null>;

@@ -78,13 +78,16 @@ function App() {
   const skipped = data.results.not_run ?? [];
   const many = results.length > 1;
   const fileErrors = results.filter(fileErrorOf).length;
-  const headline = fileErrors ? `nothing was run: ${fileErrors === 1 ? "an error" : "errors"} in ${fileErrors} of ${summary.files} ${summary.files === 1 ? "file" : "files"}` : summary.failed ? summary.runs === 1 ? "the run failed" : `${summary.failed} of ${summary.runs} runs failed` : !summary.runs ? "nothing was run" : summary.runs === 1 ? "the run passed" : `all ${summary.runs} runs passed`;
+  const jobFailures = (data.results.failures ?? []).map((failure) => failure.message).join("; ");
+  const hasFailed = summary.failed || !summary.runs || jobFailures;
+  const outcome = fileErrors ? `nothing was run: ${fileErrors === 1 ? "an error" : "errors"} in ${fileErrors} of ${summary.files} ${summary.files === 1 ? "file" : "files"}` : summary.failed ? summary.runs === 1 ? "the run failed" : `${summary.failed} of ${summary.runs} runs failed` : !summary.runs ? "nothing was run" : summary.runs === 1 ? "the run passed" : `all ${summary.runs} runs passed`;
+  const headline = jobFailures && summary.runs ? `${outcome}, ${summary.failed ? "and" : "but"} ${jobFailures}` : outcome;
   return (
     <>
       <a class="skip" href="#main" onClick={(e) => { e.preventDefault(); document.getElementById("main")!.focus(); }}>Skip to the run</a>
       <header class="top">
         <p class="brand"><a href="#overview">votesim</a></p>
-        <p class={`headline ${summary.failed || !summary.runs ? "failed" : "held"}`}><span aria-hidden="true">{summary.failed || !summary.runs ? "✗" : "✓"} </span>{headline}</p>
+        <p class={`headline ${hasFailed ? "failed" : "held"}`}><span aria-hidden="true">{hasFailed ? "✗" : "✓"} </span>{headline}</p>
         <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run: ${[...new Set(skipped.map((run) => run.reason))].join("; ")}`, summary.vacuous && `${summary.vacuous} without expectations`, `${summary.callbacks.toLocaleString("en")} callbacks checked`, core && `on ${core.kind === "real" ? "the real votequorum" : "the built-in model"} of corosync ${core.version}`].filter(Boolean).join(" · ")}</p>
         <span class="buttons">
           <button onClick={toggleScheme} aria-label="dark or light">◐</button>

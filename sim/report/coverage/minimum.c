@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/base/text_file.h"
 
 /* "87.5" or "87" as 875 or 870; -1: it is no such number from 0 to 100. */
@@ -114,21 +115,16 @@ int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, ch
 	return status;
 }
 
-bool coverage_minimum_reached(const struct coverage_minimum *minimum, const struct coverage_total *total, FILE *to)
+char *coverage_minimum_missed(const struct coverage_minimum *minimum, const struct coverage_total *total,
+			      uint32_t measure)
 {
-	bool reached = true;
+	const struct coverage_share share = coverage_share(total, measure);
+	const uint32_t permille = coverage_permille(share), wanted = minimum->permille[measure];
+	const uint32_t can = share.all - share.never;
 
-	for (uint32_t i = 0; i < COVERAGE_MEASURES; i++) {
-		struct coverage_share share = coverage_share(total, i);
-		uint32_t permille = coverage_permille(share);
-		uint32_t can = share.all - share.never;
-
-		if (!minimum->asked[i] || 1000ull * share.filled >= (uint64_t)minimum->permille[i] * can)
-			continue;
-		reached = false;
-		fprintf(to, "votesim: coverage of %s is %u.%u %% (%u of %u), below the required %u.%u %%\n",
-			coverage_measures[i], permille / 10, permille % 10, share.filled, can,
-			minimum->permille[i] / 10, minimum->permille[i] % 10);
-	}
-	return reached;
+	if (!minimum->asked[measure] || 1000ull * share.filled >= (uint64_t)wanted * can)
+		return NULL;
+	return text_format("coverage of %s is %u.%u %% (%u of %u), below the required %u.%u %%",
+			   coverage_measures[measure], permille / 10, permille % 10, share.filled, can, wanted / 10,
+			   wanted % 10);
 }

@@ -2,8 +2,6 @@
 #ifndef SIM_REPORT_COVERAGE_MINIMUM_H
 #define SIM_REPORT_COVERAGE_MINIMUM_H
 
-#include <stdio.h>
-
 #include "sim/report/coverage/total.h"
 
 struct coverage_minimum {
@@ -13,7 +11,8 @@ struct coverage_minimum {
 
 /* "KIND=PERCENT", or the name of a file with such lines; -1: see message. */
 int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, char *message, size_t message_size);
-/* What falls short is told; false when anything does. */
-bool coverage_minimum_reached(const struct coverage_minimum *minimum, const struct coverage_total *total, FILE *to);
+/* If this one of coverage_measures is below its threshold, a message to be freed; else NULL. */
+char *coverage_minimum_missed(const struct coverage_minimum *minimum, const struct coverage_total *total,
+			      uint32_t measure);
 
 #endif

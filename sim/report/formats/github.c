@@ -148,6 +148,17 @@ static void write_not_run(FILE *file, const struct results *results)
 	fputc('\n', file);
 }
 
+/* As one annotation, which comes first, so that it is among those that are shown. */
+static void write_job_failures(FILE *file, const struct results *results)
+{
+	for (uint32_t i = 0; i < results->failure_count; i++) {
+		fputs(i ? "%0A" : "::error title=votesim::", file);
+		write_escaped(file, results->failures[i].message, "");
+	}
+	if (results->failure_count)
+		fputc('\n', file);
+}
+
 void report_github(FILE *file, const struct results *results)
 {
 	uint64_t all[sizeof levels / sizeof *levels] = {0};
@@ -159,6 +170,7 @@ void report_github(FILE *file, const struct results *results)
 		all[1] += results->runs[i].inert;
 		all[2] += results->runs[i].remarks;
 	}
+	write_job_failures(file, results);
 	notes_collect(&notes, results);
 	for (uint32_t i = 0; i < notes.count; i++)
 		all[1] += notes.all[i].kind == NOTE_HAZARD || notes.all[i].kind == NOTE_WARNING;

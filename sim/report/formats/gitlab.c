@@ -113,6 +113,21 @@ static void write_skipped_issue(struct json *json, struct texts *known, const st
 	write_issue(json, known, &(struct report_note){.run = &run, .verdict = &verdict, .kind = NOTE_WARNING});
 }
 
+static void write_diagnostic(struct json *json, struct texts *known, const char *file,
+			     const struct diagnostic *diagnostic)
+{
+	char *path = repository_path(file);
+
+	json_open(json, NULL, '{');
+	json_shown_text(json, "description", diagnostic->message);
+	json_text(json, "check_name", diagnostic->id);
+	write_fingerprint(json, known, path, diagnostic->message, "", &(struct verdict){.at = diagnostic->at});
+	json_text(json, "severity", diagnostic->is_error ? "major" : "minor");
+	write_location(json, path, diagnostic->at);
+	json_close(json, '}');
+	free(path);
+}
+
 void report_gitlab(FILE *file, const struct results *results)
 {
 	struct json json = {.to = file};
@@ -125,6 +140,10 @@ void report_gitlab(FILE *file, const struct results *results)
 		write_issue(&json, &known, &notes.all[i]);
 	for (uint32_t i = 0; i < results->unrun_count && !results->mistaken; i++)
 		write_skipped_issue(&json, &known, &results->unrun[i]);
+	for (uint32_t i = 0; i < results->failure_count; i++)
+		write_diagnostic(
+			&json, &known, results->failures[i].path,
+			&(struct diagnostic){true, results->failures[i].id, .message = results->failures[i].message});
 	json_close(&json, ']');
 	fputc('\n', file);
 	texts_free(&known);
@@ -137,20 +156,8 @@ void diagnostics_gitlab(FILE *file, const struct diagnostics *diagnostics)
 	struct texts known = {0};
 
 	json_open(&json, NULL, '[');
-	for (uint32_t i = 0; i < diagnostics->count; i++) {
-		const struct diagnostic *diagnostic = &diagnostics->all[i];
-		char *path = repository_path(diagnostic->path);
-
-		json_open(&json, NULL, '{');
-		json_shown_text(&json, "description", diagnostic->message);
-		json_text(&json, "check_name", diagnostic->id);
-		write_fingerprint(&json, &known, path, diagnostic->message, "",
-				  &(struct verdict){.at = diagnostic->at});
-		json_text(&json, "severity", diagnostic->is_error ? "major" : "minor");
-		write_location(&json, path, diagnostic->at);
-		json_close(&json, '}');
-		free(path);
-	}
+	for (uint32_t i = 0; i < diagnostics->count; i++)
+		write_diagnostic(&json, &known, diagnostics->all[i].path, &diagnostics->all[i]);
 	json_close(&json, ']');
 	fputc('\n', file);
 	texts_free(&known);

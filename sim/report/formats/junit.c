@@ -281,6 +281,22 @@ static uint32_t put_unrun(FILE *file, const struct results *results, uint32_t fi
 	return end;
 }
 
+static void put_job_failures(FILE *file, const struct results *results)
+{
+	put_suite_head(file, "votesim", results->failure_count, results->failure_count, 0, 0);
+	for (uint32_t i = 0; i < results->failure_count; i++) {
+		const struct job_failure *failure = &results->failures[i];
+
+		fprintf(file, "    <testcase classname=\"votesim\" name=\"%s\" time=\"0.000\">\n", failure->name);
+		fprintf(file, "      <failure type=\"%s\" message=\"", failure->id);
+		put_text(file, failure->message);
+		fputs("\">", file);
+		put_text(file, failure->message);
+		fputs("</failure>\n    </testcase>\n", file);
+	}
+	fputs("  </testsuite>\n", file);
+}
+
 void report_junit(FILE *file, const struct results *results)
 {
 	const struct tally_of_runs tally = results_count_all(results);
@@ -288,12 +304,14 @@ void report_junit(FILE *file, const struct results *results)
 	fprintf(file,
 		"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"votesim\" tests=\"%u\" "
 		"failures=\"%u\"",
-		tally.runs + results->unrun_count, tally.failed);
+		tally.runs + results->unrun_count + results->failure_count, tally.failed + results->failure_count);
 	put_time(file, virtual_ms(results->runs, results->count));
 	fputs(">\n", file);
 	for (uint32_t i = 0; i < results->count;)
 		i = put_suite(file, results, i);
 	for (uint32_t i = 0; i < results->unrun_count;)
 		i = put_unrun(file, results, i);
+	if (results->failure_count)
+		put_job_failures(file, results);
 	fputs("</testsuites>\n", file);
 }

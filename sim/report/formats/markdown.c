@@ -312,6 +312,8 @@ static void put_headline(FILE *file, const struct results *results)
 
 	if (tally.failed)
 		fprintf(file, "## votesim: %u of %u runs failed", tally.failed, tally.runs);
+	else if (tally.runs && results->failure_count)
+		fprintf(file, "## votesim: failed, although %u run%s passed", tally.runs, tally.runs == 1 ? "" : "s");
 	else if (tally.runs)
 		fprintf(file, "## votesim: all %u runs passed", tally.runs);
 	else
@@ -323,6 +325,11 @@ static void put_headline(FILE *file, const struct results *results)
 	if (results->unrun_count)
 		fprintf(file, "; %u not run", results->unrun_count);
 	fputs("\n\n", file);
+	for (uint32_t i = 0; i < results->failure_count; i++) {
+		fputs("**Failed:** ", file);
+		put_plain(file, results->failures[i].message);
+		fputs("\n\n", file);
+	}
 	if (results_have_core(results))
 		fprintf(file, "Core: %s.\n\n", core_description());
 }

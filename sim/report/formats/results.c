@@ -16,36 +16,58 @@ void results_keep(struct results *results, struct run_result *result)
 	memset(result, 0, sizeof *result);
 }
 
+/* A run that was not executed, with one failure whose text the caller writes. */
+static struct run_result failure_without_run(const struct scenario *scenario, bool history)
+{
+	struct run_result result = {.scenario = scenario, .plain = true, .failures = 1, .verdict_count = 1};
+	struct trace nothing;
+
+	result.verdicts = allocate(1, sizeof *result.verdicts);
+	result.verdicts[0] = (struct verdict){.kind = VERDICT_EXPECTATION,
+					      .rule = UINT32_MAX,
+					      .step = UINT32_MAX,
+					      .node = UINT32_MAX,
+					      .client = UINT32_MAX,
+					      .at = scenario->at};
+	trace_init(&nothing, scenario, false, false, false);
+	trace_hash(&nothing, result.hash);
+	trace_free(&nothing);
+	if (history)
+		result.left[0] = (struct run_left){&history_watcher, history_watcher.begin(scenario, NULL)};
+	return result;
+}
+
 /* The file bears its own name: whatever its scenario is called cannot be trusted. */
 static void keep_mistake(struct results *results, struct scenario *scenario, const struct mistaken *mistaken,
 			 bool history)
 {
 	const char *folder = strrchr(mistaken->path, '/');
 	size_t size = utf8_cut(mistaken->what, strlen(mistaken->what), sizeof((struct verdict *)0)->came - 4);
-	struct verdict verdict = {.kind = VERDICT_EXPECTATION,
-				  .rule = UINT32_MAX,
-				  .step = UINT32_MAX,
-				  .node = UINT32_MAX,
-				  .client = UINT32_MAX,
-				  .at = mistaken->at};
-	struct run_result result = {.scenario = scenario, .plain = true, .mistaken = true, .failures = 1};
-	struct trace nothing;
+	struct run_result result;
 
 	*scenario = (struct scenario){.path = mistaken->path,
 				      .name = folder && folder[1] ? folder + 1 : mistaken->path,
 				      .variant = "",
 				      .at = mistaken->at};
-	snprintf(verdict.came, sizeof verdict.came, "%.*s%s", (int)size, mistaken->what,
+	result = failure_without_run(scenario, history);
+	result.mistaken = true;
+	snprintf(result.verdicts->came, sizeof result.verdicts->came, "%.*s%s", (int)size, mistaken->what,
 		 mistaken->what[size] ? "..." : "");
-	result.verdicts = allocate(1, sizeof verdict);
-	result.verdicts[0] = verdict;
-	result.verdict_count = 1;
-	trace_init(&nothing, scenario, false, false, false);
-	trace_hash(&nothing, result.hash);
-	trace_free(&nothing);
-	if (history)
-		result.left[0] = (struct run_left){&history_watcher, history_watcher.begin(scenario, NULL)};
 	results_keep(results, &result);
+}
+
+struct run_result result_of_strict_skip(struct skipped_run skipped, bool is_strict_option, bool history)
+{
+	struct run_result result = failure_without_run(skipped.scenario, history);
+	struct verdict *verdict = result.verdicts;
+
+	result.is_skipped = true;
+	snprintf(verdict->expected, sizeof verdict->expected, "the scenario runs (%s)",
+		 is_strict_option ? "--strict" : "strict: true");
+	snprintf(verdict->came, sizeof verdict->came, "not run: %s", skipped.reason);
+	snprintf(verdict->why, sizeof verdict->why,
+		 "a skipped run fails in strict mode: enable that run, or select only the others");
+	return result;
 }
 
 void results_keep_mistakes(struct results *results, const struct collection *collection, bool history)
@@ -70,8 +92,17 @@ void results_skip(struct results *results, struct skipped_run skipped)
 	results->unrun[results->unrun_count++] = skipped;
 }
 
+void results_fail(struct results *results, struct job_failure failure)
+{
+	results->failures = doubled(results->failures, results->failure_count, sizeof *results->failures);
+	results->failures[results->failure_count++] = failure;
+}
+
 void results_free(struct results *results)
 {
+	for (uint32_t i = 0; i < results->failure_count; i++)
+		free(results->failures[i].message);
+	free(results->failures);
 	for (uint32_t i = 0; i < results->count; i++)
 		run_result_free(&results->runs[i]);
 	free(results->runs);
@@ -105,6 +136,8 @@ const char *verdict_id(const struct run_result *result, const struct verdict *ve
 {
 	if (result->mistaken)
 		return "mistake";
+	if (result->is_skipped)
+		return "not-run";
 	if (verdict->warning)
 		return warning_id((enum warning_kind)verdict->warning);
 	return verdict->rule < check_rule_count ? check_rules[verdict->rule].id : "expectation";

@@ -7,6 +7,14 @@
 #include "sim/stage/collect.h"
 #include "sim/stage/run.h"
 
+/* What sets the exit status without being the failure of a run. */
+struct job_failure {
+	const char *id;   /* static: "coverage-min", "nothing-run", "interrupted" or "output" */
+	char name[48];    /* of its test case */
+	const char *path; /* the first scenario file, for formats that need a place */
+	char *message;    /* owned */
+};
+
 struct results {
 	struct run_result *runs; /* owned; in the order of the scenarios */
 	uint32_t count, room;
@@ -15,6 +23,8 @@ struct results {
 	uint32_t files_with_errors; /* 0 with `mistaken`: the selection matches nothing */
 	struct skipped_run *unrun;  /* owned */
 	uint32_t unrun_count;
+	struct job_failure *failures; /* owned */
+	uint32_t failure_count;
 };
 
 struct tally_of_runs {
@@ -27,12 +37,16 @@ void results_keep(struct results *results, struct run_result *result);
 /* A failed run for each file that has a mistake. history: of nothing, as the HTML report wants it. */
 void results_keep_mistakes(struct results *results, const struct collection *collection, bool history);
 void results_skip(struct results *results, struct skipped_run skipped);
+/* The failed run that stands for one that was skipped in strict mode. history: as above. */
+struct run_result result_of_strict_skip(struct skipped_run skipped, bool is_strict_option, bool history);
+/* Takes the message. */
+void results_fail(struct results *results, struct job_failure failure);
 void results_free(struct results *results);
 
 void results_count(struct tally_of_runs *tally, const struct run_result *result);
 struct tally_of_runs results_count_all(const struct results *results);
 
-/* The id of the rule or of the warning, or "expectation", or "mistake" of a file in which there is one. */
+/* The id of the rule or of the warning, or "expectation", "not-run", or "mistake" of a file in which there is one. */
 const char *verdict_id(const struct run_result *result, const struct verdict *verdict);
 /* The same for a run that is stuck: "rest", "not-executed" or "interrupted". */
 const char *run_end_id(const struct run_result *result);

@@ -169,6 +169,7 @@ static void put_summary(struct json *json, const struct results *results)
 	json_number(json, "callbacks", tally.callbacks);
 	if (results->unrun_count)
 		json_number(json, "not_run", results->unrun_count);
+	json_bool(json, "passed", !tally.failed && !results->failure_count);
 	json_close(json, '}');
 }
 
@@ -184,6 +185,18 @@ static void put_unrun(struct json *json, const struct results *results, put_json
 		put(json, "scenario", scenario->name);
 		put(json, "variant", scenario->variant ? scenario->variant : "");
 		put(json, "reason", results->unrun[i].reason);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
+static void put_job_failures(struct json *json, const struct results *results, put_json_text *put)
+{
+	json_open(json, "failures", '[');
+	for (uint32_t i = 0; i < results->failure_count; i++) {
+		json_open(json, NULL, '{');
+		json_text(json, "id", results->failures[i].id);
+		put(json, "message", results->failures[i].message);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
@@ -210,6 +223,8 @@ void put_results(struct json *json, const struct results *results, put_json_text
 	json_close(json, ']');
 	if (results->unrun_count)
 		put_unrun(json, results, put);
+	if (results->failure_count)
+		put_job_failures(json, results, put);
 	json_close(json, '}');
 }
 

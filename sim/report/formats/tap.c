@@ -144,7 +144,7 @@ static void put_run(FILE *file, const struct run_result *result, uint32_t number
 
 void report_tap(FILE *file, const struct results *results)
 {
-	fprintf(file, "TAP version 13\n1..%u\n", results->count + results->unrun_count);
+	fprintf(file, "TAP version 13\n1..%u\n", results->count + results->unrun_count + results->failure_count);
 	if (results_have_core(results))
 		fprintf(file, "# core: %s\n", core_description());
 	for (uint32_t i = 0; i < results->count; i++)
@@ -153,5 +153,11 @@ void report_tap(FILE *file, const struct results *results)
 		fprintf(file, "ok %u - ", results->count + i + 1);
 		put_description(file, results->unrun[i].scenario);
 		fprintf(file, " # SKIP not run: %s\n", results->unrun[i].reason);
+	}
+	for (uint32_t i = 0; i < results->failure_count; i++) {
+		fprintf(file, "not ok %u - %s\n  ---\n", results->count + results->unrun_count + i + 1,
+			results->failures[i].name);
+		put_text(file, 2, "message", results->failures[i].message);
+		fputs("  ...\n", file);
 	}
 }

@@ -483,6 +483,9 @@ void verdicts_end(struct verdicts *verdicts)
 		snprintf(text, sizeof text, "%u failed", verdicts->failed);
 		paint_text(out, verdicts->colour_out, RED, text);
 		fprintf(out, ", %u passed", verdicts->held);
+	} else if (verdicts->runs && verdicts->job_failure) {
+		fprintf(out, "%u passed, but ", verdicts->held);
+		paint_text(out, verdicts->colour_out, RED, verdicts->job_failure);
 	} else if (verdicts->runs) {
 		paint_text(out, verdicts->colour_out, GREEN, "all passed");
 	} else {

@@ -17,7 +17,8 @@ struct verdicts {
 	bool quiet;
 	const char *again; /* the command that brings such a run; NULL: votesim run, with the scenario's name */
 	uint32_t files, runs, held, failed, with_finding, with_hazard, with_warning, with_remark, inert, vacuous;
-	uint32_t not_run; /* set by the caller */
+	uint32_t not_run;        /* set by the caller */
+	const char *job_failure; /* likewise: why the job fails even if all runs pass; NULL: it does not */
 	uint64_t callbacks, expectations;
 	uint64_t waived[WAIVERS_MAX];  /* checks, by row of check_waivers */
 	uint32_t unheard;              /* runs without a callback, though something was checked */
