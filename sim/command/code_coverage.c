@@ -108,7 +108,7 @@ static bool count_in_core(struct code_coverage *coverage, const struct counter_l
 									   coverage->core->values});
 }
 
-/* A core that is not instrumented is reported at the end. */
+/* A build that was named and is not instrumented is reported at the end. Nobody expects that of the installed one. */
 static int open_core(struct code_coverage *coverage)
 {
 	const char *path = real_core_path(core_default());
@@ -119,7 +119,7 @@ static int open_core(struct code_coverage *coverage)
 	if (!compiler_tools_check(path, why, sizeof why))
 		return module_error(path, why);
 	if (!counter_layout_open(&layout, path))
-		return begin_counting(coverage);
+		return core_default_argument() || !coverage->is_optional ? begin_counting(coverage) : 0;
 	is_counted = count_in_core(coverage, &layout);
 	counter_layout_close(&layout);
 	return is_counted ? begin_counting(coverage) : module_error(path, "its counters lie outside its data");
