@@ -46,12 +46,18 @@ class Executable:
         self.segments = [(int(address, 16), int(offset, 16), int(size, 16))
                          for offset, address, size in re.findall(r"LOAD +(\w+) (\w+) \w+ (\w+)", _output("readelf", "-lW", path))]
 
-    def _offset(self, address: int) -> int:
+    def offset(self, address: int) -> int:
         return next((offset + address - start for start, offset, size in self.segments if start <= address < start + size), 0)
 
     def _string(self, address: int) -> str:
-        found = re.compile(rb"([ -~]+)\0").match(self.bytes, self._offset(address))
+        found = re.compile(rb"([ -~]+)\0").match(self.bytes, self.offset(address))
         return found[1].decode() if found else ""
+
+    @functools.cached_property
+    def pointers(self) -> dict[int, int]:
+        """The targets of the pointers in its data, by their addresses."""
+        found = re.findall(r"(?m)^(\w+) +\w+ R_X86_64_RELATIVE +(\w+)", _output("readelf", "-rW", self.path))
+        return {int(address, 16): int(target, 16) for address, target in found}
 
     @functools.cached_property
     def functions(self) -> list[list[Instruction]]:
@@ -84,7 +90,7 @@ class Executable:
         found: list[Jump] = []
         for function in self._functions_of(source):
             name = next((each.text for each in function if re.fullmatch(r"[a-z]+(_[a-z0-9]+)+", each.text)), "?")
-            found += [Jump(jump.address, self._offset(jump.address), name) for jump in function if jump.is_conditional_jump()]
+            found += [Jump(jump.address, self.offset(jump.address), name) for jump in function if jump.is_conditional_jump()]
         return found
 
     def write(self, path: str, offset: int, code: bytes) -> None:

@@ -24,7 +24,9 @@
 #include "sim/search/explore/explore.h"
 #include "sim/search/explore/served_search.h"
 #include "sim/search/explore/breach_story.h"
+#include "sim/search/explore/start_defects.h"
 #include "sim/search/explore/version.h"
+#include "sim/base/json_text.h"
 #include "sim/search/survey/causes.h"
 #include "sim/conf/conf.h"
 #include "sim/report/terminal/explore_pace.h"
@@ -54,7 +56,7 @@ struct explore_command {
 	const char *step;                /* with the real one: search there only; NULL: not given */
 	const char *needs_real;          /* an option that was given, and works only with --real; NULL: none was */
 	struct known_ids known;
-	bool progress;
+	bool progress, has_start_defects;
 	struct explore_pace pace;
 	struct services_command services;
 	char found[3][PATH_MAX];         /* path, other and the CIB, if directories were given */
@@ -236,10 +238,15 @@ static void tell_finding(const struct scenario *scenario, const struct explore_f
 
 	printf("\n%u. ", number);
 	finding_print_title(&found, stdout);
-	printf("\n   starting with all nodes up, in %u event%s:\n", finding->step_count,
-	       finding->step_count == 1 ? "" : "s");
+	if (finding->step_count)
+		printf("\n   starting with all nodes up, in %u event%s:\n", finding->step_count,
+		       finding->step_count == 1 ? "" : "s");
+	else
+		puts("\n   all nodes start at once");
 	tell_way(scenario, finding);
 	printf("   then: %s\n", words.came);
+	if (!finding->step_count)
+		printf("   expected: %s\n   rule: %s\n", words.expected, check_rules[verdict->rule].id);
 	verdict_words_free(&words);
 	if (verdict->hazard)
 		tell_cause(scenario, verdict->hazard);
@@ -386,18 +393,16 @@ static int write_one(const struct explore_command *command, const struct scenari
 	return status;
 }
 
-static int tell_exploration(const struct explore_command *command, const struct scenario *scenario,
-			    const struct exploration *exploration)
+/* known: NULL if no finding can be accepted. */
+static int print_findings(const struct explore_command *command, const struct scenario *scenario,
+			  const struct exploration *exploration, const struct known_ids *known)
 {
 	int status = 0;
 
-	if ((exploration->stopped || exploration->full) && !*exploration->not_kept)
-		tell_stopped(command, exploration);
-	tell_covered(command, exploration);
-	print_core(stdout);
 	for (uint32_t i = 0; i < exploration->finding_count; i++) {
 		tell_finding(scenario, &exploration->findings[i], i + 1);
-		print_known_id("   ", &command->known, &exploration->findings[i].verdict);
+		if (known)
+			print_known_id("   ", known, &exploration->findings[i].verdict);
 		if (command->folder && status == 0)
 			status = write_one(command, scenario, &exploration->findings[i], i + 1);
 		else if (command->folder)
@@ -409,7 +414,17 @@ static int tell_exploration(const struct explore_command *command, const struct 
 	}
 	if (status || exploration->starved)
 		return EXIT_USAGE;
-	return count_defects(exploration, &command->known) ? EXIT_FAILED : EXIT_HELD;
+	return count_defects(exploration, known) ? EXIT_FAILED : EXIT_HELD;
+}
+
+static int tell_exploration(const struct explore_command *command, const struct scenario *scenario,
+			    const struct exploration *exploration)
+{
+	if ((exploration->stopped || exploration->full) && !*exploration->not_kept)
+		tell_stopped(command, exploration);
+	tell_covered(command, exploration);
+	print_core(stdout);
+	return print_findings(command, scenario, exploration, &command->known);
 }
 
 /* Before anything runs. */
@@ -480,7 +495,6 @@ static int list_scenario(struct explore_command *command, const struct scenario 
 	if (!command->options.states_max)
 		command->options.states_max = STATES_DEFAULT;
 	command->options.timed_states_max = TIMED_STATES_MAX;
-	pace_begin(&command->pace);
 	command->options.ctx = command;
 	command->options.keep_now = keep_now;
 	if (command->options.resume_path && version_is_another(command->options.resume_path))
@@ -512,6 +526,69 @@ static int list_scenario(struct explore_command *command, const struct scenario 
 static const char *name_of(const char *path)
 {
 	return path && strcmp(path, "-") == 0 ? "standard input" : path;
+}
+
+static void write_start_defects(const char *name, const struct exploration *exploration)
+{
+	struct json json = {.to = stdout};
+
+	json_open(&json, NULL, '{');
+	json_text(&json, "path", name);
+	json_text(&json, "refused", NULL);
+	json_open(&json, "start_defects", '[');
+	for (uint32_t i = 0; i < exploration->finding_count; i++) {
+		const struct verdict *verdict = &exploration->findings[i].verdict;
+
+		json_open(&json, NULL, '{');
+		json_text(&json, "rule", check_rules[verdict->rule].id);
+		json_text(&json, "expected", verdict->expected);
+		json_text(&json, "came", verdict->came);
+		json_close(&json, '}');
+	}
+	json_close(&json, ']');
+	json_close(&json, '}');
+	putchar('\n');
+}
+
+static int print_start_defects(const struct explore_command *command, const char *name,
+			       const struct scenario *scenario, const struct exploration *exploration, bool works)
+{
+	struct scenario without_device = *scenario;
+
+	without_device.device = NULL;
+	put_printable_first(stdout, name);
+	printf(": %u defect%s at the start of the cluster, so no failure was explored.\n", exploration->finding_count,
+	       exploration->finding_count == 1 ? "" : "s");
+	real_core_option_print(stdout);
+	if (!works)
+		puts("With this build the cluster does not work even without a failure, which --known cannot "
+		     "accept.");
+	return print_findings(command, &without_device, exploration, works ? &command->known : NULL);
+}
+
+/* 0: the search can begin. Otherwise the defects were reported in its place. */
+static int check_start(struct explore_command *command, const char *path, const struct scenario *scenario)
+{
+	struct exploration exploration;
+	bool works;
+	int status = EXIT_FAILED;
+
+	if (!core_default())
+		return 0;
+	works = start_defects_find(scenario, &exploration);
+	if (works && !count_defects(&exploration, &command->known))
+		status = 0;
+	else if (command->format == FORMAT_JSON)
+		write_start_defects(name_of(path), &exploration);
+	else
+		status = print_start_defects(command, name_of(path), scenario, &exploration, works);
+	command->has_start_defects = status != 0;
+	if (status && command->services.report_folder)
+		fputs("votesim: --report: no report was written, because nothing was explored\n", stderr);
+	if (status && write_stats(command, &exploration) != 0)
+		status = EXIT_USAGE;
+	exploration_free(&exploration);
+	return status;
 }
 
 /* Only a report for people is made of a pasted file: saved scenarios and real daemons need the file itself. */
@@ -549,7 +626,6 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 	struct scenario_set other;
 	int status;
 
-	pace_begin(&command->pace);
 	if (!command->other)
 		return status_of_paste(scenario, command_page(&page, scenario, NULL));
 	status = read_cluster_file(command, command->other, &other);
@@ -557,6 +633,8 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 		return status;
 	warn_about_programs(&other.scenarios[0]);
 	status = real_core_option_require(&other.scenarios[0]);
+	if (status == 0)
+		status = check_start(command, command->other, &other.scenarios[0]);
 	if (status == 0)
 		status = command_page(&page, scenario, &other.scenarios[0]);
 	status = status_of_paste(&other.scenarios[0], status_of_paste(scenario, status));
@@ -721,10 +799,13 @@ int command_explore(int argc, char **argv)
 		status = require_votequorum(&set.scenarios[0]);
 	if (status == 0)
 		status = open_outputs(&command);
+	pace_begin(&command.pace);
+	if (status == 0)
+		status = check_start(&command, command.path, &set.scenarios[0]);
 	if (status == 0)
 		status = command.format == FORMAT_LIST ? list_scenario(&command, &set.scenarios[0])
 						       : tell_page(&command, &set.scenarios[0]);
-	if (command.format != FORMAT_LIST && status != EXIT_USAGE)
+	if (command.format != FORMAT_LIST && status != EXIT_USAGE && !command.has_start_defects)
 		print_core(command.format == FORMAT_JSON ? stderr : stdout);
 	code_coverage_collect_core(&command.programs.coverage, &command.programs.coverage.counters);
 	status = code_coverage_finish(&command.programs.coverage, status,

@@ -21,6 +21,8 @@ bool known_ids_accept(const struct known_ids *known, const struct verdict *verdi
 const char *known_ids_reason(const struct known_ids *known, const struct verdict *verdict);
 /* The most specific id that accepts the verdict. NULL: it is not a violation of a rule. */
 const char *known_id_of(const struct verdict *verdict);
+/* The failure of a run in which a rule was violated and no daemon completed a sync. No id accepts it. */
+struct verdict verdict_of_nothing_checked(const struct scenario *scenario, uint64_t now_ns);
 /* Is the verdict explained by a defect that no version of corosync has fixed? */
 bool verdict_is_in_every_corosync(const struct verdict *verdict);
 

@@ -39,6 +39,7 @@ struct run {
 	const struct known_ids *known;
 	bool *shown; /* by rule: findings that have come */
 	bool ends_at_storm, has_storm;
+	bool has_accepted, has_synced; /* by `known`; any daemon */
 	bool is_set_up;
 };
 
@@ -78,6 +79,7 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 		run->shown[verdict.rule] = true;
 	} else if (known_ids_accept(run->known, given)) {
 		verdict.kind = VERDICT_FINDING;
+		run->has_accepted = true;
 	}
 	result->hazards += verdict.kind == VERDICT_HAZARD;
 	result->warnings += verdict.kind == VERDICT_WARNING;
@@ -213,6 +215,12 @@ static void fill_in(struct run *run)
 	note_end(run);
 	if (run->inputs)
 		node_warnings_report(run->scenario, run->inputs, keep_verdict, run);
+	if (run->has_accepted && !run->has_synced && !result->stuck) {
+		const struct verdict verdict =
+			verdict_of_nothing_checked(run->scenario, world_now_ns(run->stage.world));
+
+		keep_verdict(run, &verdict);
+	}
 	result->events = world_events(run->stage.world);
 	result->virtual_ns = world_now_ns(run->stage.world);
 	result->failures += result->stuck != NULL;
@@ -307,6 +315,7 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 	trace_observe(&run->trace, view, observation);
 	if (run->all_events)
 		event_hash_add(run->all_events, observation);
+	run->has_synced = run->has_synced || observation->kind == OBSERVE_ACTIVATED;
 	if (run->daemons.are_watched)
 		observe_daemons(run, observation);
 }
@@ -327,7 +336,7 @@ static void open_stage(struct run *run, const struct run_options *options)
 	const enum observer_sees sees = options->trace_all || options->hash_events ? SEES_MESSAGES : SEES_CLUSTER;
 
 	run->daemons.are_watched = run->scenario->daemons != NULL;
-	if (options->hash_events || run->daemons.are_watched)
+	if (options->hash_events || run->daemons.are_watched || run->known)
 		observers[plan.observer_count++] =
 			(struct observer){.ctx = run, .observe = observe_run, .sees = sees};
 	else

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/judge/known_ids.h"
 
 struct finding_run {
 	const struct scenario *scenario;
@@ -14,7 +15,7 @@ struct finding_run {
 	find_report *report;
 	void *ctx;
 	const bool *enough; /* the run ends as soon as this is true; NULL: at its end */
-	bool breached;
+	bool breached, has_synced;
 	uint8_t refusals[VQ_PROCESSORS_MAX]; /* by node: enum vq_refusal, of its last start */
 };
 
@@ -75,6 +76,8 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 			observation->number == VQ_ACCEPTED ? WHY_REFUSED_FILE : (uint8_t)observation->number;
 	else if (observation->kind == OBSERVE_NODE_UP)
 		run->refusals[observation->node] = VQ_ACCEPTED;
+	else if (observation->kind == OBSERVE_ACTIVATED)
+		run->has_synced = true;
 }
 
 static void restless(struct finding_run *run, const struct world *world)
@@ -106,6 +109,12 @@ static void play_for_findings(struct finding_run *run, struct choice choice, uin
 		;
 	if (world_stuck(run->stage.world))
 		restless(run, run->stage.world);
+	if (run->breached && !run->has_synced)
+		run->report(run->ctx,
+			    &(struct search_finding){.kind = FINDING_NOTHING_CHECKED,
+						     .rule = UINT32_MAX,
+						     .verdict = verdict_of_nothing_checked(
+							     run->scenario, world_now_ns(run->stage.world))});
 }
 
 void find(const struct scenario *scenario, struct choice choice, uint64_t seed, find_report *report, void *ctx,

@@ -57,7 +57,7 @@ bool finding_same(const struct search_finding *a, const struct search_finding *b
 bool finding_is_defect(const struct search_finding *finding)
 {
 	return finding->kind == FINDING_VIOLATION || finding->kind == FINDING_UNSETTLED ||
-	       finding->kind == FINDING_EXPECTATION ||
+	       finding->kind == FINDING_EXPECTATION || finding->kind == FINDING_NOTHING_CHECKED ||
 	       (finding->kind == FINDING_NO_QUORUM && finding->why == WHY_UNKNOWN);
 }
 
@@ -79,6 +79,8 @@ void finding_print_title(const struct search_finding *finding, FILE *to)
 			why_name((enum why)finding->why));
 	else if (finding->kind == FINDING_UNSETTLED)
 		fputs("DEFECT: The cluster did not settle after all faults had ended.", to);
+	else if (finding->kind == FINDING_NOTHING_CHECKED)
+		fputs("DEFECT: No daemon completed its start, so nothing was checked.", to);
 	else
 		fputs("an expectation fails", to);
 }
@@ -107,5 +109,6 @@ void finding_slug(const struct search_finding *finding, char name[FINDING_NAME_S
 	else if (finding->kind == FINDING_VIOLATION)
 		(void)snprintf(name, FINDING_NAME_SIZE, "%s", check_rules[finding->rule].id);
 	else
-		(void)snprintf(name, FINDING_NAME_SIZE, "restless");
+		(void)snprintf(name, FINDING_NAME_SIZE, "%s",
+			       finding->kind == FINDING_NOTHING_CHECKED ? "nothing-checked" : "restless");
 }

@@ -17,6 +17,7 @@ enum search_finding_kind {
 	FINDING_EXIT,            /* a real program exited with an error status that it does not have without faults */
 	FINDING_MULTIPLE_ACTIVE, /* a resource ran on more nodes than it may */
 	FINDING_NOT_RECOVERED,   /* a resource runs nowhere at the end, although it does without faults */
+	FINDING_NOTHING_CHECKED, /* a rule was violated, and no daemon ever completed a sync */
 };
 
 struct search_finding {
