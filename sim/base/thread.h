@@ -5,7 +5,7 @@
 #include <pthread.h>
 #include <stdbool.h>
 
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 
 /* It takes no signals: they are the first thread's, which knows what must not be interrupted.
  * False: no more threads can be had; fewer do the same work. */

@@ -15,7 +15,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 #include "sim/base/temp_file.h"
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"

@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <time.h>
 
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 
 /* Signals of one wish to end: a terminal and what runs votesim may both send one. timeout(1) sends two, on a busy machine
  * not at once. */

@@ -21,7 +21,7 @@
 #include "sim/base/nearest_word.h"
 #include "sim/stage/run.h"
 #include "sim/base/shell_word.h"
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 
 static const char *asked; /* the command; NULL: none yet */
 

@@ -21,7 +21,7 @@
 #include "sim/base/log_guard.h"
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 #include "sim/base/whole_file.h"
 
 static FILE *unguarded_stdout, *unguarded_stderr, *guarded[2];

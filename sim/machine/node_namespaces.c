@@ -21,7 +21,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 #include "sim/base/text.h"
 #include "sim/machine/host_limits.h"
 #include "sim/machine/node/etc_files.h"

@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/base/program_lookup.h"
 #include "sim/machine/node/users.h"

@@ -4,7 +4,7 @@
 #include <signal.h>
 #include <sys/prctl.h>
 
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 
 #define TURNS_BEFORE_MATCHING 64 /* so that switching back and forth costs less than it saves */
 

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 #include "sim/base/text.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node_namespaces.h"

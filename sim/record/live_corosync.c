@@ -11,7 +11,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 
 #define LIBRARY "libvotequorum.so.8"
 

@@ -8,7 +8,7 @@
 #include <inttypes.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 #include "sim/base/text.h"
 #include "sim/scenario/step_schedule.h"
 #include "sim/stage/core_choice.h"

@@ -4,7 +4,7 @@
 #include <sys/mman.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 #include "sim/world/real_core/guest_cpu.h"
 
 #define GAP_BYTES (1u << 20) /* inaccessible, at both ends: a large frame must not step over it */

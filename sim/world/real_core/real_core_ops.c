@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 #include "sim/base/text.h"
 #include "sim/conf/conf_keys.h"
 #include "sim/world/core_ops.h"

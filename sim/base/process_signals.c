@@ -1,4 +1,4 @@
-#include "sim/base/signals.h"
+#include "sim/base/process_signals.h"
 
 #include <errno.h>
 #include <pthread.h>

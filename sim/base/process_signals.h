@@ -2,8 +2,8 @@
  * The only owner of the process's signal handlers, signal masks, signal stacks and timers. It installs one handler,
  * which offers a signal to each client that has claimed it, and then to whatever was installed before.
  */
-#ifndef SIM_BASE_SIGNALS_H
-#define SIM_BASE_SIGNALS_H
+#ifndef SIM_BASE_PROCESS_SIGNALS_H
+#define SIM_BASE_PROCESS_SIGNALS_H
 
 #include <signal.h>
 #include <stdbool.h>
