@@ -3,7 +3,7 @@
 usage: python3 -m harness.generate.documents [DOCUMENT...]     regenerates the output in the console blocks; review the diff afterwards
 
 A block's first line gives its kind: ```yaml NAME, ```conf NAME, ```c NAME or ```text NAME is a file, ```console is commands with their output,
-and ```sh is commands only.
+and ```sh or an indented block is commands only, which harness/documented runs.
 """
 
 import os
@@ -49,11 +49,6 @@ def needs_corosync(command: str) -> bool:
     return any(part in command for part in ("votesim exec", "--programs", "--cib", "--real", "libvotesim"))
 
 
-def needs_cluster(commands: str) -> bool:
-    """Whether the commands change the reader's cluster or install a system."""
-    return re.search(r"^(pcs|srun|kubectl|dask-worker|debootstrap) ", commands, re.M) is not None
-
-
 def prepare_directory(document: str, directory: pathlib.Path, program: str) -> None:
     """Sets up what the reader has: ./votesim, the scenario library, the core as a library, and the document's files."""
     (directory / "votesim").symlink_to(program)
@@ -66,9 +61,11 @@ def prepare_directory(document: str, directory: pathlib.Path, program: str) -> N
             (directory / name).write_text(text, encoding="utf-8")
 
 
-def shell(command: str, directory: pathlib.Path) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(["sh", "-c", command], cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False,
-                          timeout=SHELL_TIMEOUT_S, stdin=subprocess.DEVNULL, env={**os.environ, "GIT_DIR": os.path.join(ROOT, ".git")})
+def shell(command: str, directory: pathlib.Path, variables: dict[str, str] | None = None) -> subprocess.CompletedProcess[str]:
+    """With pipefail, so that a filter does not hide how votesim ended."""
+    environment = {**os.environ, "GIT_DIR": os.path.join(ROOT, ".git"), **(variables or {})}
+    return subprocess.run(["bash", "-o", "pipefail", "-c", command], cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                          check=False, timeout=SHELL_TIMEOUT_S, stdin=subprocess.DEVNULL, env=environment)
 
 
 def regenerate(document: str, program: str) -> None:

@@ -151,13 +151,3 @@ def test_every_example_of_a_scenario_holds(program, tmp_path, text):
     run = votesim(program, "run", "--programs", "example.yaml", cwd=tmp_path)
     assert (run.returncode, run.stderr) == (0, "")
     assert "no callback" not in run.stdout and "changed nothing" not in run.stdout and "hazard" not in run.stdout
-
-
-def test_every_example_of_a_command_works(program, tmp_path):
-    (tmp_path / "first.yaml").write_text(literal("votesim-scenario.5")[0])
-    (tmp_path / "bin").mkdir()
-    (tmp_path / "bin" / "votesim").symlink_to(program)
-    for text in literal("votesim.1"):
-        done = subprocess.run(["sh", "-e", "-c", text], cwd=tmp_path, capture_output=True, text=True, timeout=60,
-                              env={**os.environ, "PATH": f"{tmp_path}/bin:{os.environ['PATH']}"})
-        assert done.returncode == 0, text + done.stdout + done.stderr

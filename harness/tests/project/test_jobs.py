@@ -1,10 +1,17 @@
-"""Static checks of the sample jobs in reports/ci. `make systems` runs the jobs."""
+"""The sample jobs in reports/ci: their commands on this host, and static checks. `make systems` runs whole jobs on a fresh Debian."""
 
 import re
 
 import pytest
 
+from harness.documented import find, table
+from harness.documented.run import run
 from harness.systems import JOBS, commands, job, pinned_version
+
+
+@pytest.mark.parametrize("example", table.parameters(find.job_examples()))
+def test_the_commands_of_a_job_work(program, tmp_path, example):
+    run(example, tmp_path, program)
 
 
 @pytest.mark.parametrize("name", JOBS)

@@ -1,17 +1,21 @@
 """README.md and the pages that it names are run: their examples are saved under the names they bear, their console blocks are typed in,
-in order, and what they show is compared, trace hashes included. Commands of `sh` blocks are run too, those of make only looked up.
+in order, and what they show is compared, trace hashes included. All other commands are run too: see harness/documented.
 `python3 -m harness.generate.documents` writes anew what console blocks show.
 """
 
+import ast
 import itertools
 import re
 import shutil
+import signal
 import subprocess
 
 import pytest
 
-from harness.generate.documents import DOCUMENTS, blocks, console_commands, needs_cluster, needs_corosync, needs_pacemaker, prepare_directory, shell
-from harness.support import ROOT, missing, need, scenario_files
+from harness.documented import find, synopsis, table
+from harness.documented.run import check_outputs, input_names, run
+from harness.generate.documents import DOCUMENTS, blocks, console_commands, needs_corosync, needs_pacemaker, prepare_directory, read, shell
+from harness.support import ROOT, missing, need
 
 SECONDS = re.compile(r"\d+(\.\d+)?( to \d+)? s\b")
 
@@ -71,6 +75,9 @@ def type_in(lines: list[tuple[str, str]], desk, document: str) -> None:
         done = shell(f"(exit {status}); {command}", desk)
         status = done.returncode
         assert plain(done.stdout, document) == plain(shown, document), command
+        if status != 128 + signal.SIGPIPE:  # head has read enough
+            assert status in (0, 1, 2), command
+            check_outputs(command, desk, 0)
 
 
 def test_what_a_document_shows_is_what_comes(document, desk):
@@ -89,22 +96,79 @@ def test_what_real_programs_show_is_what_comes(document, desk):
     type_in(console(document), desk, document)
 
 
-def commands() -> list:
-    """(document, command) of all lines in sh blocks."""
-    lines = [(document, line.split("  #")[0].strip()) for document in DOCUMENTS for language, _, text in blocks(document)
-             if language == "sh" and not needs_cluster(text) for line in text.splitlines()]
-    return [pytest.param(document, line, marks=[pytest.mark.needs("corosync")] * needs_corosync(line)) for document, line in lines if line]
+@pytest.mark.parametrize("example", table.parameters(find.document_examples()))
+def test_commands_work(program, tmp_path, example):
+    run(example, tmp_path, program)
 
 
-@pytest.mark.parametrize("document, command", commands(), indirect=["document"], scope="module")
-def test_commands_work(command, desk):
-    if command.startswith("make "):
-        target = command.split()[1]
-        told = subprocess.run(["make", "help"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
-        assert f"make {target} " in told
-        return
-    if "scenarios/" in command and not scenario_files():
-        pytest.skip("there is no scenario in scenarios/ yet")
-    done = shell(command, desk)
-    # whether the library holds is for other tests to say
-    assert done.returncode in ((0, 1) if "scenarios/" in command else (0,)), done.stdout
+def test_a_command_that_is_only_named_has_its_options():
+    for page, text in find.names():
+        for command, *arguments in filter(None, find.votesim_calls(text)):
+            options, _ = synopsis.parse(command, arguments)
+            assert {name for name, _ in options} <= {*synopsis.usages()[command].has_value, "--help"}, f"{page}: {text}"
+
+
+def all_lines() -> list[tuple[str, find.Line]]:
+    return [(example.page, line) for example in find.document_examples() + find.job_examples() for line in example.lines]
+
+
+def test_every_target_of_make_exists():
+    targets = subprocess.run(["make", "help"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    for page, line in all_lines():
+        if target := re.match(r"(?:sudo )?make ([a-z][a-z-]*)( |$)", line.text):
+            assert f"make {target[1]} " in targets, f"{page}: {line.text}"
+
+
+def test_the_table_of_commands_has_nothing_stale():
+    lines = all_lines()
+    for entry in table.entries():
+        mine = [(page, line) for page, line in lines if table.entry_for(page, line) is entry]
+        assert {pattern for page, line in mine for pattern in entry.patterns_for(page, line)} == set(entry.commands)
+        assert [old for old in entry.replace if not any(old in line.text for _, line in mine)] == []
+    assert set(table.table()["inputs"]) <= {name for page, line in lines if table.is_run(page, line) for name in input_names(line.text)}
+
+
+@pytest.mark.parametrize("entry", [entry for entry in table.entries() if entry.test], ids=lambda entry: entry.test.partition("::")[2])
+def test_the_test_that_the_table_names_executes_the_command(entry):
+    path, _, name = entry.test.partition("::")
+    source = read(f"harness/tests/{path}")
+    function, = (node for node in ast.parse(source).body if isinstance(node, ast.FunctionDef) and node.name == name)
+    assert entry.calls and entry.calls in ast.get_source_segment(source, function)
+
+
+def test_commands_are_found_in_every_kind_of_code(tmp_path):
+    (tmp_path / "page.md").write_text("""\
+Use `votesim run --twice` or `votesim lint a.yaml`, not `quorate: true`.
+
+    votesim run \\
+      b.yaml  # indented
+
+1. In a list:
+
+       votesim run c.yaml
+
+| table |
+|---|
+| `cat d.conf \\| votesim explore -` |
+
+```sh
+#!/bin/sh
+unknown-tool e
+```
+""")
+    assert [line.text for example in find.page_examples(str(tmp_path / "page.md")) for line in example.lines] == [
+        "votesim lint a.yaml", "votesim run \\\n  b.yaml", "votesim run c.yaml", "cat d.conf | votesim explore -", "unknown-tool e"]
+
+
+@pytest.mark.parametrize("command, script, error", [
+    ("votesim run a.yaml | cat", "kill -VTALRM $$", "exited with 154"),
+    ("votesim run a.yaml", "exit 2", "exited with 2"),
+    ("votesim run --junit out/r.xml a.yaml", "mkdir out", "did not write out/r.xml"),
+    ("votesim run --report out a.yaml", "mkdir out", "did not write out"),
+    ("votesim run a.yaml && touch b", "", "needs an entry"),
+])
+def test_a_command_that_does_not_work_fails(tmp_path, command, script, error):
+    (tmp_path / "fake").write_text(f"#!/bin/sh\n{script}\n")
+    (tmp_path / "fake").chmod(0o755)
+    with pytest.raises(AssertionError, match=error):
+        run(find.Example("README.md", [find.Line(command)]), tmp_path, str(tmp_path / "fake"))
