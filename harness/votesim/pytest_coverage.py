@@ -61,9 +61,17 @@ class SuiteCoverage:
             titles |= {run["scenario"] for run in listed if "scenario" in run}
         return [*(f"--only={title}" for title in sorted(titles)), *sessions, *sorted({path for path, _ in runs})]
 
-    @pytest.hookimpl(trylast=True)  # after the last fixtures have closed their clusters
-    def pytest_sessionfinish(self, session: pytest.Session) -> None:
-        if self.is_worker or self.config.getoption("collectonly") or session.exitstatus not in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED):
+    def _fail(self, session: pytest.Session, message: str) -> None:
+        """As a failed test, so that the status, the summary and every report show it."""
+        name = "votesim-coverage"
+        session.testscollected += 1
+        report = pytest.TestReport(name, (name, None, name), {}, "failed", message, "call")
+        self.config.hook.pytest_runtest_logreport(report=report)
+
+    @pytest.hookimpl(hookwrapper=True)
+    def pytest_runtestloop(self, session: pytest.Session) -> Generator[None, Any, None]:
+        error = (yield).excinfo
+        if self.is_worker or self.config.getoption("collectonly") or not session.testscollected or (error and error[0] is not session.Failed):
             return
         options = [f"--coverage-min={minimum}" for minimum in self.config.getoption("votesim_coverage_min")]
         options += program.real_options(defaults.real, defaults.real_core) + ["--programs"] * self.config.getoption("votesim_programs")
@@ -71,7 +79,7 @@ class SuiteCoverage:
             self.output = self._run(["run", "-q", f"--coverage={self.directory}", *options, *self._selection()])
         except VotesimError as error:
             self.output = str(error)
-            session.exitstatus = pytest.ExitCode.TESTS_FAILED
+            self._fail(session, "\n".join(line for line in self.output.splitlines() if line.startswith("votesim: ")) or self.output)
 
     def pytest_terminal_summary(self, terminalreporter: Any) -> None:
         if self.output:

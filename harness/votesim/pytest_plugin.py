@@ -119,7 +119,7 @@ def votesim_cluster(request: pytest.FixtureRequest) -> Iterator[Callable[..., Cl
         try:
             clusters.append(Cluster(*arguments, **keys))
         except InputError as error:
-            if "not with the real core" in str(error) and "real_core" not in keys and not keys.get("strict", defaults.strict):
+            if "not with the real core" in str(error) and "real_core" not in keys and not (defaults.strict or keys.get("strict")):
                 pytest.skip(str(error))
             raise
         if CLOCK in request.node.stash:

@@ -144,7 +144,8 @@ def test_coverage_counts_the_clusters_and_runs_that_were_tests_and_applies_a_thr
     for minimum, status in (("flags=1", 0), ("flags=90", 1)):
         done = subprocess.run([*command, "--votesim-coverage-min", minimum], cwd=tmp_path, env={**support.CLEAN, **ONLY_THIS_PLUGIN},
                               capture_output=True, text=True)
-        assert done.returncode == status and "2 runs of 2 files: all passed" in done.stdout and "flag coverage: " in done.stdout, done.stdout
+        summary = "2 passed, but coverage is too low" if status else "all passed"
+        assert done.returncode == status and f"2 runs of 2 files: {summary}" in done.stdout and "flag coverage: " in done.stdout, done.stdout
     assert (tmp_path / "out/coverage.html").exists()
 
 
