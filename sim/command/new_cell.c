@@ -136,6 +136,8 @@ int new_cell(const char *const words[OPTION_COUNT], struct sketch *sketch)
 				   "--rule, --row, --news, --device and --behaviour");
 	if (table->kind == COVERAGE_BEHAVIOURS && (words[OPTION_FLAGS] || words[OPTION_FEATURE]))
 		return usage_error("--behaviour chooses the flags and the cluster: leave out --flags and --feature");
+	if (table->kind == COVERAGE_HISTORY && sketch->name)
+		return usage_error("--row chooses the name, by which coverage recognizes the row: leave out --name");
 	coverage_prepare();
 	for (uint32_t i = 0; i < COVERAGE_AXES_MAX && table->axes[i].word && status == 0; i++) {
 		const char *word = words[table->axes[i].word];

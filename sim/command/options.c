@@ -307,7 +307,7 @@ int take_options(enum command command, int argc, char **argv, take_option *use, 
 	struct option list[OPTIONS_MAX + 1] = {{0}};
 	char letters[3 * OPTIONS_MAX];
 	int found, status = check_built("", command_table[command].name);
-	bool has_daemons = false;
+	bool has_daemons = false, is_time_running = false;
 
 	list_for_getopt(command, list, letters);
 	opterr = 0;
@@ -324,7 +324,11 @@ int take_options(enum command command, int argc, char **argv, take_option *use, 
 		else if (status == 0)
 			status = take_value(&given, use, ctx);
 		has_daemons = has_daemons || (status == 0 && strcmp(option_table[given.option].name, "real") == 0);
+		if (status == 0 && (given.option == OPTION_TIME || given.option == OPTION_SPEED))
+			is_time_running = given.text && strcmp(given.text, "running") == 0;
 	}
+	if (status == 0 && has_daemons && is_time_running)
+		return usage_error("--real does not work with --time running: use --time still or --speed");
 	if (status == 0 && has_daemons)
 		status = real_core_option_exclude();
 	return status ? status : overwrite_check_options(argv + optind, argc - optind);
