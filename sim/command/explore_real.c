@@ -142,11 +142,13 @@ static int report_search(const struct explore_real *command, const struct packet
 
 	if (search->error)
 		return search_error(scenario, search->error);
+	if (!search->runs && !search->error_count && !search->interrupted && search->baseline.failures) {
+		print_baseline_failure(&search->baseline);
+		return EXIT_FAILED;
+	}
 	if (!search->runs && !search->error_count && !search->interrupted)
 		return search_error(scenario, command->step ? "nothing to explore in this step: " NEEDS_CHANGE
 							    : "nothing to explore: " NEEDS_CHANGE);
-	if (search->finding_count && command->directory)
-		status = output_folder(command->directory);
 	for (uint32_t i = 0; i < search->finding_count && status == 0; i++)
 		status = print_finding(command, scenario, &search->findings[i], i == 0);
 	if (status)
@@ -178,7 +180,7 @@ static int search_packets(const struct explore_real *command, struct scenario *s
 		.ctx = scenario,
 		.known = command->known,
 	};
-	int status, step = command->step ? scenario_find_step(scenario, command->step) : 0;
+	int status = 0, step = command->step ? scenario_find_step(scenario, command->step) : 0;
 
 	if (!command->programs->live.programs_allowed && (scenario->program_count || scenario->pacemaker))
 		return usage_error(
@@ -189,6 +191,8 @@ static int search_packets(const struct explore_real *command, struct scenario *s
 	if (step < 0)
 		return usage_error("--step %s: the scenario has steps 0 to %s", command->step,
 				   step_number(scenario, scenario->step_count - 1, last));
+	if (command->directory && output_folder(command->directory) != 0)
+		return EXIT_USAGE;
 	if (code_coverage_open(&command->programs->coverage, &command->programs->live, &search.scenario, 1) != 0)
 		return EXIT_USAGE;
 	search.first_step = (uint32_t)step;
@@ -196,8 +200,10 @@ static int search_packets(const struct explore_real *command, struct scenario *s
 	enable_programs(command->programs, &search.options);
 	search.options.stop = interrupt_stops();
 	(void)real_search_prepare(scenario, &search.options);
-	packets_search(&search);
-	status = report_search(command, &search);
+	if (packets_run_baseline(&search) && (status = code_coverage_require(&command->programs->coverage)) == 0)
+		packets_search(&search);
+	if (status == 0)
+		status = report_search(command, &search);
 	packets_free(&search);
 	return code_coverage_finish(&command->programs->coverage, status, stdout);
 }

@@ -229,23 +229,30 @@ static void try_node(struct packet_trial *trial)
 		search->progress(search->ctx, trial->step, trial->node, trial->packet);
 }
 
-void packets_search(struct packet_search *search)
+bool packets_run_baseline(struct packet_search *search)
 {
-	const struct scenario *scenario = search->scenario;
 	struct run_options options = search->options;
-	const struct times *times;
+	const struct verdict *violation;
 
 	options.known = search->known;
 	run_watch(&options, &times_watcher, NULL);
 	run_watch(&options, &startup_watcher, NULL);
-	run_scenario(scenario, &options, &search->baseline);
+	run_scenario(search->scenario, &options, &search->baseline);
 	if (is_interrupted(search))
-		return;
-	times = run_left(&search->baseline, &times_watcher);
+		return false;
 	search->error = startup_error(&search->baseline);
 	if (!search->error && search->baseline.stuck)
 		search->error = text_copy(search->baseline.stuck);
-	for (uint32_t step = search->first_step; step <= search->last_step && !search->error; step++)
+	violation = first_violation(&search->baseline);
+	return !search->error && (!violation || violation->defect || verdict_is_sanitizer_report(violation));
+}
+
+void packets_search(struct packet_search *search)
+{
+	const struct scenario *scenario = search->scenario;
+	const struct times *times = run_left(&search->baseline, &times_watcher);
+
+	for (uint32_t step = search->first_step; step <= search->last_step; step++)
 		for (uint32_t node = 0; node < scenario->node_count; node++) {
 			struct packet_trial trial = {
 				search, step, node, 0, times->ended_ns[step] - times->started_ns[step], false};

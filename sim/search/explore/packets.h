@@ -41,6 +41,9 @@ struct packet_search {
 	bool interrupted; /* by options.stop */
 };
 
+/* False: no search can follow. One reason is a violation that every run would only repeat, and that no known defect or
+ * sanitizer explains. */
+bool packets_run_baseline(struct packet_search *search);
 void packets_search(struct packet_search *search);
 void packets_free(struct packet_search *search);
 
