@@ -49,10 +49,18 @@ def write_needing_quorum(executable: Executable, path: str) -> None:
     executable.write(path, executable.offset(_table(executable) + ALLOWS_INQUORATE), struct.pack("<I", 0))
 
 
+def _request_row(executable: Executable, request: int) -> int:
+    return executable.pointers[_table(executable) + REQUESTS] + request * REQUEST_BYTES
+
+
+def request_handler(executable: Executable, request: int) -> int:
+    """The offset of its code in the file."""
+    return executable.offset(executable.pointers[_request_row(executable, request)])
+
+
 def write_flow_controlled(executable: Executable, path: str, request: int) -> None:
     """The daemon refuses this request during a sync, and while its queue is full."""
-    handlers = executable.pointers[_table(executable) + REQUESTS]
-    executable.write(path, executable.offset(handlers + request * REQUEST_BYTES + FLOW_CONTROL), struct.pack("<I", 1))
+    executable.write(path, executable.offset(_request_row(executable, request) + FLOW_CONTROL), struct.pack("<I", 1))
 
 
 BROKEN: dict[str, Callable[[Executable, str], None]] = {

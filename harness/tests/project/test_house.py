@@ -228,3 +228,12 @@ def test_what_npm_fails_of_decides(tmp_path, code, status):
     environment = {**os.environ, "PATH": f"{tmp_path}:{os.environ['PATH']}"}
     done = subprocess.run(["harness/make/npm.sh", str(tmp_path)], cwd=ROOT, capture_output=True, text=True, env=environment)
     assert done.returncode == status and code in done.stderr
+
+
+def test_signals_and_timers_have_one_owner():
+    """Two modules that each install a handler replace each other's."""
+    owned = "sigaction|signal|__sysv_signal|sigprocmask|pthread_sigmask|sigaltstack|sigtimedwait|signalfd|alarm|setitimer|timer_create|timer_settime"
+    objects = ["build/libsim.a", "build/sim/command/main.o", *glob.glob("build/sim/library/*.o", root_dir=ROOT)]
+    listed = subprocess.run(["nm", "--print-file-name", "--undefined-only", *objects], cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    users = set(re.findall(rf"(\w+)\.o: +U (?:{owned})$", listed, re.M))
+    assert {name for name in users if not name.endswith("_test")} == {"process_signals"}
