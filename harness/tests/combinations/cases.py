@@ -1,0 +1,137 @@
+"""The combinations of command, backend, input and options, generated from sim/command/option_table.h."""
+
+import functools
+import itertools
+import json
+import re
+import subprocess
+from dataclasses import dataclass, replace
+
+from harness.support import ROOT, make
+
+from .inputs import BUILT_IN, INPUTS, NAME, REAL, REAL_CORE, REAL_INPUTS, Input
+
+COROSYNC = "/usr/sbin/corosync"
+# An option gets its values from what the table calls them, so a new one needs no row here.
+BY_PLACEHOLDER = {
+    "N": ["2"], "K": ["1"], "A..B": ["1..2"], "N|A..B": ["2..3"], "NAME": [NAME], "TAG": [NAME], "PROGRAM": [COROSYNC], "DURATION": ["2s"],
+    "TIME": ["10m"], "VERSION": ["3.1.9"], "ID": ["I1"], "CONF": ["two-node.conf"], "CIB": ["cib.xml"], "COMMANDS": ["end; back 2"],
+    "KIND=PERCENT|FILE": ["flags=1", "flags=100"], "FLAG,...": ["CHANGES_ONLY"], "FEATURE": ["wait_for_all"], "FAULT": ["crash"], "WHAT": ["fencing"],
+    "CALL": ["trackstart"], "ERROR": ["EXIST"],
+}
+# Where that value would be invalid, and paths that an option reads. Any other FILE or DIR is one that it writes.
+BY_OPTION = {
+    "share": ["shared"], "conf": ["logs/corosync.conf"], "recording": ["one-node.trace"], "durations": ["durations.yaml"], "pacemaker": ["/"],
+    "tell": ["pass.findings"], "load": ["pass.findings"], "learn": [None], "user": ["nobody"], "speed": ["1000"], "ignore": ["no-description"],
+    "behaviour": ["current-snapshot"], "behavior": ["current-snapshot"], "states": ["1000"], "interleavings": ["2"], "row": ["1"],
+    "notification": ["snapshot"],
+    "scheduler": ["no address"],  # test_campaign_dask.py has a scheduler
+}
+# These flags change only what is printed, or how fast.
+PRESENTATION = {"quiet", "verbose", "json", "format", "jobs", "trace-all", "ways", "examples"}
+
+
+@dataclass(frozen=True)
+class Setting:
+    """An option with one of its values."""
+
+    name: str
+    value: str | None
+    writes: str = ""  # "FILE" or "DIR"
+
+    @property
+    def only_reports(self):
+        return bool(self.writes) or self.name in PRESENTATION
+
+    def __str__(self):
+        return f"--{self.name}" + ("" if self.value is None else f"={self.value}")
+
+
+@dataclass(frozen=True)
+class Case:
+    form: str  # a key of INPUTS
+    backend: str
+    given: Input
+    settings: tuple[Setting, ...] = ()
+
+    @property
+    def command(self):
+        return self.form.split()[0]
+
+    def has(self, name):
+        return any(setting.name == name for setting in self.settings)
+
+    @property
+    def needs_nodes(self):
+        """It starts virtual nodes, which `make test` cannot rely on."""
+        return self.backend == REAL or self.form in ("exec", "doctor") or self.has("cib") or bool({"cib", "programs"} & set(self.given.options))
+
+    def plus(self, *settings):
+        return replace(self, settings=self.settings + settings)
+
+    def without_reports(self):
+        return replace(self, settings=tuple(setting for setting in self.settings if not setting.only_reports))
+
+    def arguments(self):
+        options = self.given.options | ({"runs": "1"} if self.has("cib") and "runs" in self.given.options else {})
+        kept = [Setting(name, value) for name, value in options.items() if not self.has(name) and not (name == "runs" and self.runs_no_range())]
+        backend = [] if self.backend == BUILT_IN else [f"--{self.backend}"]
+        return [self.command, *backend, *map(str, [*kept, *self.settings]), *self.given.operands, *(["--", *self.given.program] if self.given.program else [])]
+
+    def runs_no_range(self):
+        return any(map(self.has, ("run", "tell", "load")))
+
+    def __str__(self):
+        return " ".join(["votesim", *self.arguments()])
+
+
+def settings_of(row):
+    name, placeholder = row["option"], row["value"]
+    if placeholder is None or name in BY_OPTION:
+        return [Setting(name, value) for value in BY_OPTION.get(name, [None])]
+    if placeholder in ("FILE", "DIR"):
+        return [Setting(name, f"out/{name}/new" + (".yaml" if name == "output" and placeholder == "FILE" else ""), placeholder)]
+    if row["number"]:
+        return [Setting(name, str(max(row["low"], min(2, row["high"]))))]
+    return [Setting(name, value) for value in BY_PLACEHOLDER.get(placeholder, placeholder.split("|"))]
+
+
+@functools.cache
+def table():
+    """The rows of the options, by the form of the command."""
+    make("build/sim/command/tool_options")
+    lines = subprocess.run([f"{ROOT}/build/sim/command/tool_options"], capture_output=True, text=True, check=True).stdout.splitlines()
+    rows = [json.loads(line) for line in lines]
+    forms = [row["command"] + " --cib" * ("--cib" in row["operands"]) for row in rows if "command" in row]
+    return {form: [row for row in rows if row.get("commands", 0) >> bit & 1] for bit, form in enumerate(forms)}
+
+
+def backends(form):
+    return [BUILT_IN, *(row["option"] for row in table()[form] if row["option"] in (REAL_CORE, REAL))]
+
+
+def settings(form):
+    return [setting for row in table()[form] if row["option"] not in (REAL_CORE, REAL) for setting in settings_of(row)]
+
+
+def plain_cases(form, backend):
+    """Without options."""
+    inputs = REAL_INPUTS.get(form, INPUTS[form]) if backend == REAL else INPUTS[form]
+    return [Case(form, backend, each) for each in inputs]
+
+
+def singles(plain):
+    return [plain.plus(setting) for setting in settings(plain.form)]
+
+
+def pairs(plain):
+    return [plain.plus(one, other) for one, other in itertools.combinations(settings(plain.form), 2) if one.name != other.name]
+
+
+def corrections(case, error):
+    """The cases that follow the advice of a refusal: "--event expects one of join, ...", or "--trace-all requires --trace FILE"."""
+    line = error.partition("\n")[0]
+    if listed := re.search(r"--([a-z-]+) expects one of ([\w-]+)", line):
+        return [replace(case, settings=tuple(replace(each, value=listed[2]) if each.name == listed[1] else each for each in case.settings))]
+    return [case.plus(setting) for name, word in re.findall(r"--([a-z-]+)(?= (\w+)|)", line) for setting in settings(case.form)
+            if setting.name == name and not case.has(name) and len(case.settings) == 1 and (name != "format" or setting.value == word)]
