@@ -26,7 +26,7 @@
 #include "sim/base/amount.h"
 #include "sim/conf/conf.h"
 #include "sim/scenario/seed.h"
-#include "sim/search/swarm/swarm.h"
+#include "sim/search/swarm/stored_findings.h"
 #include "sim/base/printable.h"
 #include "sim/base/yaml_text.h"
 #include "sim/report/words/verdicts.h"
@@ -188,7 +188,8 @@ static uint64_t runs_needed(enum learning_kind kind, uint64_t first, uint64_t co
 }
 
 /* Reads the findings that --learn continues from; free them in any case. 0, or EXIT_USAGE after a message. */
-static int read_earlier(const struct swarm_command *command, uint64_t identity, struct swarm *earlier)
+static int read_earlier(const struct swarm_command *command, const struct search_identity *identity,
+			struct swarm *earlier)
 {
 	const struct swarm_options *options = &command->options;
 	uint64_t needed = runs_needed(options->workload->learning, options->first, options->count);
@@ -266,11 +267,11 @@ static void run_and_count(struct swarm_command *command, struct swarm *swarm)
 static int search(struct swarm_command *command, struct inject_target *target)
 {
 	struct swarm_options *options = &command->options;
-	uint64_t identity =
-		swarm_identity(options, target ? target->scenario : options->draw.base, &command->programs.live);
+	const struct search_identity identity =
+		swarm_identity(command, target ? target->scenario : options->draw.base);
 	struct swarm swarm = {0}, earlier = {0};
 	char *warnings = NULL;
-	int status = command->learns ? read_earlier(command, identity, &earlier) : 0;
+	int status = command->learns ? read_earlier(command, &identity, &earlier) : 0;
 
 	options->target = target;
 	options->stop = interrupt_stops();
@@ -278,7 +279,7 @@ static int search(struct swarm_command *command, struct inject_target *target)
 	if (!status && command->directory && output_folder(command->directory) != 0)
 		status = EXIT_USAGE;
 	if (!status && command->findings_in)
-		status = swarm_read_findings(command->findings_in, identity, &swarm);
+		status = swarm_read_findings(command->findings_in, &identity, &swarm);
 	if (!status)
 		status = target ? prepare_programs(command, target, &warnings)
 				: code_coverage_open_core(&command->programs.coverage);
@@ -289,6 +290,8 @@ static int search(struct swarm_command *command, struct inject_target *target)
 		if (options->progress)
 			fputs("\r\033[K", stderr);
 	}
+	if (!status && command->findings_in)
+		stored_findings_confirm(options, &swarm);
 	if (!status) {
 		code_counters_merge(&command->programs.coverage.counters, &swarm.counters);
 		status = command->findings_out ? swarm_write_findings(command->findings_out, &swarm)

@@ -25,45 +25,53 @@
 
 #define FILE_MAX (1024u << 20)
 #define ERRORS_PRINTED 5u
+#define NOT_REPRODUCED "not reproduced: this build of votesim does not find it in the stored run"
 #define OTHER_SEARCH "the seed, an option, an input file or the build of corosync differs"
 
 /* ---- findings files ---- */
 
-static int read_any_findings(const char *path, struct swarm *swarm)
+static int findings_error_status(const char *path, const struct findings_error *error)
 {
+	switch (error->problem) {
+	case FINDINGS_VALID:
+		return 0;
+	case FINDINGS_OTHER_SEARCH:
+		return usage_error("%s has the findings of a different search: " OTHER_SEARCH
+				   "; use the same ones as with --findings, or run the search again",
+				   path);
+	case FINDINGS_MIXED:
+		return usage_error("%s:%u: the findings from this line on belong to a different search than the "
+				   "earlier ones: " OTHER_SEARCH,
+				   path, error->line);
+	case FINDINGS_NEWER:
+		return usage_error("%s:%u: this version of votesim does not know %s: open the findings with the "
+				   "version that wrote them, or a later one",
+				   path, error->line, error->unknown);
+	case FINDINGS_UNRELEASED:
+		return usage_error(
+			"%s:%u: the findings are from an unreleased build of votesim, or from a release before "
+			"692dd24e: open them with that build, or repeat the runs (swarm --findings)",
+			path, error->line);
+	default:
+		return usage_error("%s:%u: the findings are truncated or damaged: repeat the runs (swarm --findings)",
+				   path, error->line);
+	}
+}
+
+int swarm_read_findings(const char *path, const struct search_identity *identity, struct swarm *swarm)
+{
+	struct findings_error error;
 	const char *why;
-	bool is_mixed;
-	uint32_t line;
 	size_t size;
 	char *text = file_read_bytes(path, FILE_MAX, false, &size, &why);
 
 	if (!text)
 		return usage_error("cannot read %s: %s", path, why);
-	line = findings_read(text, swarm, &is_mixed);
+	error = findings_read(text, identity, swarm);
 	free(text);
-	if (!line)
-		return 0;
-	swarm_free(swarm);
-	if (is_mixed)
-		return usage_error("%s:%u: the findings from this line on belong to a different search than the "
-				   "earlier ones: " OTHER_SEARCH,
-				   path, line);
-	return usage_error(
-		"%s:%u: the findings are truncated, damaged or from another version of votesim: repeat the runs "
-		"(swarm --findings)",
-		path, line);
-}
-
-int swarm_read_findings(const char *path, uint64_t identity, struct swarm *swarm)
-{
-	int status = read_any_findings(path, swarm);
-
-	if (status || swarm->identity == identity)
-		return status;
-	swarm_free(swarm);
-	return usage_error("%s has the findings of a different search: " OTHER_SEARCH
-			   "; use the same ones as with --findings, or run the search again",
-			   path);
+	if (error.problem != FINDINGS_VALID)
+		swarm_free(swarm);
+	return findings_error_status(path, &error);
 }
 
 int swarm_write_findings(const char *path, const struct swarm *swarm)
@@ -79,7 +87,7 @@ int swarm_write_findings(const char *path, const struct swarm *swarm)
 int swarm_merge_findings(const char *from, const char *to, const char *coverage)
 {
 	struct swarm swarm = {0};
-	int status = read_any_findings(from, &swarm);
+	int status = swarm_read_findings(from, NULL, &swarm);
 
 	if (status)
 		return status;
@@ -252,6 +260,8 @@ static void print_details(const void *ctx, FILE *to)
 		fprintf(to, "\n%s", result->explanation);
 	if (result->has_scenario && *result->shrunk.found.reason)
 		fprintf(to, "\n%s", result->shrunk.found.reason);
+	if (result->finding.is_unreproduced)
+		fputs("\n" NOT_REPRODUCED, to);
 }
 
 static void write_printed(struct json *json, const char *key, void (*print)(const void *ctx, FILE *to),
@@ -281,7 +291,7 @@ static void write_result(struct json *json, const struct swarm_command *command,
 	json_number(json, "run", run_number(&result->finding.run));
 	json_number(json, "earliest_run", result->earliest);
 	write_printed(json, "came", print_details, &reported);
-	write_printed(json, "command", print_command, &reported);
+	write_printed(json, "command", result->finding.is_unreproduced ? NULL : print_command, &reported);
 	if (result->has_scenario) {
 		json_number(json, "nodes", result->nodes);
 		json_number(json, "steps", result->steps);
@@ -422,7 +432,10 @@ static void print_result(const struct swarm_command *command, const struct swarm
 		printf("   %s\n", result->shrunk.found.reason);
 	print_known_id("   ", &command->options.known, &finding->found.verdict);
 	fputs("   ", stdout);
-	print_command(&(struct reported_result){command, result}, stdout);
+	if (finding->is_unreproduced)
+		fputs(NOT_REPRODUCED, stdout);
+	else
+		print_command(&(struct reported_result){command, result}, stdout);
 	putchar('\n');
 }
 
@@ -482,10 +495,12 @@ static char *set_aside_inherent(struct swarm_result *results, uint32_t *count, c
 			continue;
 		}
 		run_name_text(&finding->run, run);
-		fprintf(to,
-			"not counted: %s, which every corosync has (defects.md), in %" PRIu64
-			" run%s; see --run %s\n",
-			known_id_of(&finding->found.verdict), finding->runs, plural(finding->runs), run);
+		fprintf(to, "not counted: %s, which every corosync has (defects.md), in %" PRIu64 " run%s; ",
+			known_id_of(&finding->found.verdict), finding->runs, plural(finding->runs));
+		if (finding->is_unreproduced)
+			fputs(NOT_REPRODUCED "\n", to);
+		else
+			fprintf(to, "see --run %s\n", run);
 	}
 	*count = kept;
 	text_close(&stream);

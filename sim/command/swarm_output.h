@@ -19,8 +19,9 @@ struct swarm_command { /* the command line; a path is NULL if it was not given *
 	bool runs_given, first_given, nodes_given, events_given;
 };
 
-/* These three return 0, or EXIT_USAGE after a message. A file from a search with another identity is refused. */
-int swarm_read_findings(const char *path, uint64_t identity, struct swarm *swarm);
+/* These three return 0, or EXIT_USAGE after a message. A file from a search with another identity is refused,
+ * unless that is NULL. */
+int swarm_read_findings(const char *path, const struct search_identity *identity, struct swarm *swarm);
 int swarm_write_findings(const char *path, const struct swarm *swarm);
 /* coverage: the directory for a report of the merged counters, or NULL. */
 int swarm_merge_findings(const char *from, const char *to, const char *coverage);

@@ -1,12 +1,14 @@
 /*
  * The lines of a findings file:
  *
- * findings: the digest of the simulator's rules (other rules would give other findings), then the totals.
+ * findings: the digest of the simulator's rules, or "merged" if other builds have contributed; then the totals.
+ * format: its number. Files without one are described in findings_releases.h.
+ * rule: the id of a rule, and how often it was exercised.
  * search: the identity of the search.
  * wanted, done: a range of runs. A search is complete when each wanted run is done in one of its files.
  * error: a run that could not be executed.
  * generation: its first run, its first run that is not purely random, and its end. Only in the file with run 0.
- * finding: the name of its run, numbers, then strings in hexadecimal.
+ * finding: the name of its run, then the fields of fields_of(), with strings in hexadecimal.
  * sight: a discovery.
  * counters: the path of an instrumented module in hexadecimal, then its coverage counters, summed over the runs.
  * end: without it the file is truncated.
@@ -19,19 +21,38 @@
 
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
+#include "sim/base/xxhash.h"
 #include "sim/judge/rules.h"
 #include "sim/search/explore/version.h"
+#include "sim/search/swarm/findings_releases.h"
 
 #define FIRST_WORD "findings"
 #define GENERATION "generation"
 #define LAST_LINE "end"
+#define MERGED "merged"
+#define NO_ID "-"
+#define FORMAT 2u
 #define NUMBERS 17u
-#define LONG_NUMBERS 2u
 #define TEXTS 8u
+#define DIGEST_SIZE sizeof version_here.rules
 
-struct finding_fields { /* of a "finding" line */
-	uint32_t *numbers[NUMBERS];
-	uint64_t *long_numbers[LONG_NUMBERS];
+_Static_assert(FINDING_NOT_RECOVERED == 8 && VERDICT_EXPECTATION == 3 && WHY_UNKNOWN == 10 &&
+		       FEATURE_ONE_WAY == 1 << 11,
+	       "findings files store these values: add new ones at the end");
+
+enum field_type {
+	FIELD_NUMBER,
+	FIELD_RULE,    /* its id */
+	FIELD_DEFECT,  /* its id */
+	FIELD_CHECK,   /* REFERENCE_MODEL_ID, or a number that has a meaning only in the finding's origin */
+	FIELD_VARIANT, /* such a number */
+};
+
+struct finding_fields { /* of a "finding" line; its runs, time and origin come between the two lists */
+	struct number_field {
+		uint32_t *at;
+		enum field_type type;
+	} numbers[NUMBERS];
 	struct bytes {
 		void *at;
 		size_t size;
@@ -44,19 +65,37 @@ static struct finding_fields fields_of(struct swarm_finding *finding)
 	struct verdict *verdict = &what->verdict;
 
 	return (struct finding_fields){
-		{&finding->features, &what->kind, &what->rule, &what->hazard, &what->why, &what->refusal,
-		 &verdict->kind, &verdict->rule, &verdict->hazard, &verdict->step, &verdict->node, &verdict->client,
-		 &verdict->at.line, &verdict->at.column, &verdict->defect, &verdict->check, &verdict->variant},
-		{&finding->runs, &verdict->time_ns},
-		{{verdict->expected, sizeof verdict->expected},
-		 {verdict->came, sizeof verdict->came},
-		 {verdict->why, sizeof verdict->why},
+		{{&finding->features, FIELD_NUMBER},
+		 {&what->kind, FIELD_NUMBER},
+		 {&what->rule, FIELD_RULE},
+		 {&what->hazard, FIELD_NUMBER},
+		 {&what->why, FIELD_NUMBER},
+		 {&what->refusal, FIELD_NUMBER},
+		 {&verdict->kind, FIELD_NUMBER},
+		 {&verdict->rule, FIELD_RULE},
+		 {&verdict->hazard, FIELD_NUMBER},
+		 {&verdict->step, FIELD_NUMBER},
+		 {&verdict->node, FIELD_NUMBER},
+		 {&verdict->client, FIELD_NUMBER},
+		 {&verdict->at.line, FIELD_NUMBER},
+		 {&verdict->at.column, FIELD_NUMBER},
+		 {&verdict->defect, FIELD_DEFECT},
+		 {&verdict->check, FIELD_CHECK},
+		 {&verdict->variant, FIELD_VARIANT}},
+		{{verdict->expected, sizeof verdict->expected - 1},
+		 {verdict->came, sizeof verdict->came - 1},
+		 {verdict->why, sizeof verdict->why - 1},
 		 {verdict->expected_ids, sizeof verdict->expected_ids},
 		 {verdict->came_ids, sizeof verdict->came_ids},
 		 {verdict->why_ids, sizeof verdict->why_ids},
-		 {what->reason, sizeof what->reason},
-		 {what->subject, sizeof what->subject}},
+		 {what->reason, sizeof what->reason - 1},
+		 {what->subject, sizeof what->subject - 1}},
 	};
+}
+
+static uint64_t origin_here(void)
+{
+	return XXH3_64bits(version_here.rules, DIGEST_SIZE);
 }
 
 /* ---- writing ---- */
@@ -83,6 +122,20 @@ static void write_generations(enum learning_kind kind, FILE *to)
 			next.end);
 }
 
+static void write_field(struct number_field field, FILE *to)
+{
+	const uint32_t value = *field.at;
+
+	if (field.type == FIELD_RULE)
+		fprintf(to, " %s", value < check_rule_count ? check_rules[value].id : NO_ID);
+	else if (field.type == FIELD_DEFECT)
+		fprintf(to, " %s", value ? corosync_defects[value].id : NO_ID);
+	else if (field.type == FIELD_CHECK && value == CHECK_REFERENCE_MODEL)
+		fputs(" " REFERENCE_MODEL_ID, to);
+	else
+		fprintf(to, " %" PRIu32, value);
+}
+
 static void write_finding(struct swarm_finding finding, FILE *to)
 {
 	struct finding_fields fields = fields_of(&finding);
@@ -90,10 +143,10 @@ static void write_finding(struct swarm_finding finding, FILE *to)
 
 	run_name_text(&finding.run, run);
 	fprintf(to, "finding %s", run);
-	for (uint32_t i = 0; i < NUMBERS && fields.numbers[i]; i++)
-		fprintf(to, " %" PRIu32, *fields.numbers[i]);
-	for (uint32_t i = 0; i < LONG_NUMBERS; i++)
-		fprintf(to, " %" PRIu64, *fields.long_numbers[i]);
+	for (uint32_t i = 0; i < NUMBERS; i++)
+		write_field(fields.numbers[i], to);
+	fprintf(to, " %" PRIu64 " %" PRIu64 " %" PRIu64, finding.runs, finding.found.verdict.time_ns,
+		finding.origin ? finding.origin : origin_here());
 	for (uint32_t i = 0; i < TEXTS; i++)
 		write_bytes(&fields.texts[i], to);
 	fputc('\n', to);
@@ -107,7 +160,10 @@ static void write_ranges(const char *word, const struct run_ranges *ranges, FILE
 
 static void write_extent(const struct swarm *swarm, FILE *to)
 {
-	fprintf(to, "search %" PRIu64 "\n", swarm->identity);
+	fputs("search", to);
+	for (uint32_t i = 0; i < swarm->identity.count; i++)
+		fprintf(to, " %" PRIu64, swarm->identity.digests[i]);
+	fputc('\n', to);
 	write_ranges("wanted", &swarm->wanted, to);
 	write_ranges("done", &swarm->done, to);
 	for (uint32_t i = 0; i < swarm->error_count; i++) {
@@ -128,12 +184,12 @@ static void write_counters(struct module_counters *module, FILE *to)
 
 void findings_write(const struct swarm *swarm, FILE *to)
 {
-	fprintf(to, FIRST_WORD " %.*s %" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64, (int)sizeof version_here.rules,
-		version_here.rules, swarm->runs, swarm->totals.events, swarm->totals.callbacks,
-		swarm->totals.virtual_ns);
+	fprintf(to, FIRST_WORD " %.*s %" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 "\nformat %u\n", (int)DIGEST_SIZE,
+		swarm->has_other_builds ? MERGED : version_here.rules, swarm->runs, swarm->totals.events,
+		swarm->totals.callbacks, swarm->totals.virtual_ns, FORMAT);
 	for (uint32_t i = 0; i < check_rule_count; i++)
-		fprintf(to, " %" PRIu64, swarm->totals.exercised[i]);
-	fputc('\n', to);
+		if (swarm->totals.exercised[i])
+			fprintf(to, "rule %s %" PRIu64 "\n", check_rules[i].id, swarm->totals.exercised[i]);
 	write_extent(swarm, to);
 	if (swarm->generations != LEARNING_NONE)
 		write_generations(swarm->generations, to);
@@ -148,6 +204,28 @@ void findings_write(const struct swarm *swarm, FILE *to)
 }
 
 /* ---- reading ---- */
+
+struct findings_reader {
+	struct swarm *swarm;
+	const struct search_identity *wanted;
+	struct findings_error error;
+	/* Of the current one of the concatenated files: */
+	const struct findings_release *release; /* NULL: it has a format number */
+	uint64_t origin;
+	bool is_open, has_format, has_identity;
+};
+
+static bool refuse(struct findings_reader *reader, enum findings_problem problem)
+{
+	reader->error.problem = problem;
+	return false;
+}
+
+static bool refuse_unknown(struct findings_reader *reader, const char *what, const char *name)
+{
+	(void)snprintf(reader->error.unknown, sizeof reader->error.unknown, "%s %s", what, name);
+	return refuse(reader, FINDINGS_NEWER);
+}
 
 static bool next_number(char **line, uint64_t max, uint64_t *number)
 {
@@ -186,30 +264,101 @@ static bool next_bytes(char **line, const struct bytes *bytes)
 	return true;
 }
 
-static bool parse_finding(char *line, struct swarm *swarm)
+static bool find_rule(struct findings_reader *reader, const char *id, uint32_t *rule)
 {
-	struct swarm_finding finding = {0};
+	*rule = check_rule_find(id);
+	return *rule < check_rule_count || refuse_unknown(reader, "the rule", id);
+}
+
+static bool find_defect(struct findings_reader *reader, const char *id, uint32_t *defect)
+{
+	*defect = corosync_defect_find(id);
+	return *defect || refuse_unknown(reader, "the known defect", id);
+}
+
+/* Another build's number must not be taken for the one check that has a meaning in reports. */
+static uint32_t opaque_check(uint64_t number)
+{
+	return number == CHECK_REFERENCE_MODEL ? UINT32_MAX : (uint32_t)number;
+}
+
+static bool next_field(struct findings_reader *reader, char **line, struct number_field field)
+{
+	const char *word = strsep(line, " ");
+	uint64_t number;
+
+	if (!word || !*word)
+		return false;
+	if (field.type == FIELD_RULE) {
+		*field.at = UINT32_MAX;
+		return strcmp(word, NO_ID) == 0 || find_rule(reader, word, field.at);
+	}
+	if (field.type == FIELD_DEFECT)
+		return strcmp(word, NO_ID) == 0 || find_defect(reader, word, field.at);
+	if (field.type == FIELD_CHECK && strcmp(word, REFERENCE_MODEL_ID) == 0) {
+		*field.at = CHECK_REFERENCE_MODEL;
+		return true;
+	}
+	if (!parse_number(word, 0, UINT32_MAX, &number))
+		return false;
+	*field.at = field.type == FIELD_CHECK ? opaque_check(number) : (uint32_t)number;
+	return true;
+}
+
+static bool next_released_field(struct findings_reader *reader, char **line, struct number_field field)
+{
+	const struct findings_release *release = reader->release;
+	char id[FINDINGS_ID_SIZE];
+	uint64_t number;
+
+	if (!release->has_variants && (field.type == FIELD_CHECK || field.type == FIELD_VARIANT))
+		return true;
+	if (!next_number(line, UINT32_MAX, &number))
+		return false;
+	*field.at = (uint32_t)number;
+	if (field.type == FIELD_RULE && number != UINT32_MAX)
+		return findings_release_id(release->rules, number, id) && find_rule(reader, id, field.at);
+	if (field.type == FIELD_DEFECT && number)
+		return findings_release_id(release->defects, number - 1, id) && find_defect(reader, id, field.at);
+	if (field.type == FIELD_CHECK)
+		*field.at = number == release->reference_model ? CHECK_REFERENCE_MODEL : opaque_check(number);
+	return true;
+}
+
+/* Reports use these as indices. */
+static bool is_in_range(const struct search_finding *found)
+{
+	const bool needs_rule = found->kind == FINDING_VIOLATION || found->kind == FINDING_HAZARD;
+
+	return found->why < WHY_COUNT && !(needs_rule && found->rule == UINT32_MAX) &&
+	       !(found->verdict.kind == VERDICT_BREACH && found->verdict.rule == UINT32_MAX);
+}
+
+static bool parse_finding(struct findings_reader *reader, char *line)
+{
+	struct swarm_finding finding = {.origin = reader->origin};
 	struct finding_fields fields = fields_of(&finding);
 	const char *run = strsep(&line, " ");
-	uint64_t number;
 
 	if (!run || !run_name_parse(run, &finding.run))
 		return false;
-	for (uint32_t i = 0; i < NUMBERS && fields.numbers[i]; i++) {
-		if (!next_number(&line, UINT32_MAX, &number))
+	for (uint32_t i = 0; i < NUMBERS; i++)
+		if (!(reader->release ? next_released_field : next_field)(reader, &line, fields.numbers[i]))
 			return false;
-		*fields.numbers[i] = (uint32_t)number;
-	}
-	for (uint32_t i = 0; i < LONG_NUMBERS; i++)
-		if (!next_number(&line, UINT64_MAX, fields.long_numbers[i]))
-			return false;
+	if (!next_number(&line, UINT64_MAX, &finding.runs) ||
+	    !next_number(&line, UINT64_MAX, &finding.found.verdict.time_ns) ||
+	    (!reader->release && !next_number(&line, UINT64_MAX, &finding.origin)))
+		return false;
 	for (uint32_t i = 0; i < TEXTS; i++)
 		if (!next_bytes(&line, &fields.texts[i]))
 			return false;
-	if (line || (finding.found.rule != UINT32_MAX && finding.found.rule >= check_rule_count) ||
-	    finding.found.verdict.defect >= corosync_defect_count)
+	if (line || !is_in_range(&finding.found))
 		return false;
-	swarm_add(swarm, &finding);
+	if (reader->release && !reader->release->has_variants)
+		finding.found.verdict.variant = findings_release_variant(&finding.found);
+	if (finding.origin == origin_here())
+		finding.origin = 0;
+	swarm_add(reader->swarm, &finding);
 	return true;
 }
 
@@ -242,20 +391,78 @@ static bool parse_counters(char *line, struct code_counters *counters)
 	return is_valid;
 }
 
-static bool parse_totals(char *line, struct swarm *swarm)
+static bool add_exercised(struct findings_reader *reader, const char *id, char **line)
 {
-	const char *rules = strsep(&line, " ");
-	struct find_totals *totals = &swarm->totals;
+	uint32_t rule;
 
-	if (!rules || strlen(rules) > sizeof version_here.rules ||
-	    strncmp(rules, version_here.rules, sizeof version_here.rules) != 0 || !add_number(&line, &swarm->runs) ||
-	    !add_number(&line, &totals->events) || !add_number(&line, &totals->callbacks) ||
-	    !add_number(&line, &totals->virtual_ns))
+	return id && find_rule(reader, id, &rule) && add_number(line, &reader->swarm->totals.exercised[rule]);
+}
+
+/* Without a format number, the line continues with a count for each rule of its release. */
+static bool parse_totals(struct findings_reader *reader, char *line)
+{
+	const char *digest = strsep(&line, " ");
+	struct swarm *swarm = reader->swarm;
+	char id[FINDINGS_ID_SIZE];
+
+	if (!digest || !add_number(&line, &swarm->runs) || !add_number(&line, &swarm->totals.events) ||
+	    !add_number(&line, &swarm->totals.callbacks) || !add_number(&line, &swarm->totals.virtual_ns))
 		return false;
-	for (uint32_t i = 0; i < check_rule_count; i++)
-		if (!add_number(&line, &totals->exercised[i]))
+	reader->origin = XXH3_64bits(digest, strlen(digest));
+	swarm->has_other_builds |= reader->origin != origin_here();
+	reader->release = line ? findings_release_find(digest) : NULL;
+	reader->is_open = true;
+	reader->has_format = reader->has_identity = false;
+	if (!line)
+		return true;
+	if (!reader->release)
+		return refuse(reader, FINDINGS_UNRELEASED);
+	for (uint32_t i = 0; findings_release_id(reader->release->rules, i, id); i++)
+		if (!add_exercised(reader, id, &line))
 			return false;
 	return !line;
+}
+
+static bool parse_format(struct findings_reader *reader, const char *line)
+{
+	uint64_t format;
+
+	if (!line || !parse_number(line, FORMAT, UINT64_MAX, &format))
+		return false;
+	reader->has_format = true;
+	return format == FORMAT || refuse_unknown(reader, "format", line);
+}
+
+static bool share_a_digest(const struct search_identity *one, const struct search_identity *other)
+{
+	for (uint32_t i = 0; i < one->count; i++)
+		for (uint32_t k = 0; k < other->count; k++)
+			if (one->digests[i] == other->digests[k])
+				return true;
+	return false;
+}
+
+static bool parse_identity(struct findings_reader *reader, char *line)
+{
+	struct swarm *swarm = reader->swarm;
+	const struct search_identity *known = reader->wanted ? reader->wanted : &swarm->identity;
+	struct search_identity identity = {0};
+
+	while (line && identity.count < IDENTITY_DIGESTS_MAX)
+		if (!next_number(&line, UINT64_MAX, &identity.digests[identity.count++]))
+			return false;
+	if (line || !identity.count)
+		return false;
+	if (known->count &&
+	    !(swarm->has_other_builds ? share_a_digest(known, &identity) : known->digests[0] == identity.digests[0]))
+		return refuse(reader, swarm->identity.count ? FINDINGS_MIXED : FINDINGS_OTHER_SEARCH);
+	/* Whatever the order of the files, the merged one has the same identity. */
+	if (identity.count > swarm->identity.count ||
+	    (identity.count == swarm->identity.count &&
+	     memcmp(identity.digests, swarm->identity.digests, sizeof identity.digests) < 0))
+		swarm->identity = identity;
+	reader->has_identity = true;
+	return true;
 }
 
 static bool parse_range(char *line, struct run_ranges *ranges)
@@ -279,8 +486,26 @@ static bool parse_error(char *line, struct swarm *swarm)
 	return true;
 }
 
-static bool parse_entry(const char *word, char *line, struct swarm *swarm)
+static bool parse_line(struct findings_reader *reader, char *line)
 {
+	const char *word = strsep(&line, " ");
+	struct swarm *swarm = reader->swarm;
+
+	if (!reader->is_open)
+		return strcmp(word, FIRST_WORD) == 0 && parse_totals(reader, line);
+	if (!reader->release && !reader->has_format)
+		return strcmp(word, "format") == 0 && parse_format(reader, line);
+	if (strcmp(word, LAST_LINE) == 0) {
+		reader->is_open = false;
+		return !line && reader->has_identity;
+	}
+	if (strcmp(word, "rule") == 0) {
+		const char *id = strsep(&line, " ");
+
+		return add_exercised(reader, id, &line) && !line;
+	}
+	if (strcmp(word, "search") == 0)
+		return parse_identity(reader, line);
 	if (strcmp(word, GENERATION) == 0)
 		return true; /* computed, not read */
 	if (strcmp(word, "wanted") == 0)
@@ -293,7 +518,7 @@ static bool parse_entry(const char *word, char *line, struct swarm *swarm)
 		return parse_discovery(line, &swarm->discoveries);
 	if (strcmp(word, "counters") == 0)
 		return parse_counters(line, &swarm->counters);
-	return strcmp(word, "finding") == 0 && parse_finding(line, swarm);
+	return strcmp(word, "finding") == 0 && parse_finding(reader, line);
 }
 
 /* A run that failed in one file may be done in another. */
@@ -307,35 +532,20 @@ static void drop_errors_of_done_runs(struct swarm *swarm)
 	swarm->error_count = count;
 }
 
-uint32_t findings_read(char *text, struct swarm *swarm, bool *is_mixed)
+struct findings_error findings_read(char *text, const struct search_identity *wanted, struct swarm *swarm)
 {
-	bool is_open = false, is_valid = true, has_identity = false;
-	uint32_t number = 0;
+	struct findings_reader reader = {.swarm = swarm, .wanted = wanted, .error.problem = FINDINGS_DAMAGED};
+	bool is_valid;
 
-	memset(swarm, 0, sizeof *swarm);
-	swarm->counters = CODE_COUNTERS_EMPTY;
-	*is_mixed = false;
-	swarm->totals.exercised = allocate(check_rule_count, sizeof(uint64_t));
-	while (is_valid && text && *text) {
-		char *line = strsep(&text, "\n"), *word = strsep(&line, " ");
-		uint64_t identity = 0;
-
-		number++;
-		if (!is_open) {
-			is_valid = is_open = strcmp(word, FIRST_WORD) == 0 && parse_totals(line, swarm);
-		} else if (strcmp(word, LAST_LINE) == 0 && !line) {
-			is_open = false;
-		} else if (strcmp(word, "search") == 0) {
-			is_valid = next_number(&line, UINT64_MAX, &identity) && !line;
-			*is_mixed = is_valid && has_identity && identity != swarm->identity;
-			is_valid = is_valid && !*is_mixed;
-			swarm->identity = identity;
-			has_identity = true;
-		} else {
-			is_valid = parse_entry(word, line, swarm);
-		}
-	}
+	*swarm = (struct swarm){.totals.exercised = allocate(check_rule_count, sizeof(uint64_t)),
+				.counters = CODE_COUNTERS_EMPTY};
+	do {
+		reader.error.line++;
+		is_valid = parse_line(&reader, strsep(&text, "\n"));
+	} while (is_valid && text && *text);
 	discoveries_merge(&swarm->discoveries, &(struct discoveries){0});
 	drop_errors_of_done_runs(swarm);
-	return is_valid && !is_open && number ? 0 : number ? number : 1;
+	if (is_valid && !reader.is_open)
+		reader.error.problem = FINDINGS_VALID;
+	return reader.error;
 }

@@ -49,24 +49,32 @@ uint32_t real_results_group(const struct swarm_options *options, struct swarm *s
 	for (uint32_t i = 0; i < swarm->finding_count; i++) {
 		const struct swarm_finding *finding = &swarm->findings[i];
 		struct swarm_result *result = results;
+		uint64_t runs;
 
 		while (result < results + count && !is_same_defect(&result->finding.found, &finding->found))
 			result++;
-		if (result < results + count) {
-			result->finding.runs += finding->runs;
+		if (result == results + count) {
+			results[count++] = (struct swarm_result){
+				.finding = *finding, .earliest = run_number(&finding->run), .is_defect = true};
 			continue;
 		}
-		*result = (struct swarm_result){
-			.finding = *finding, .earliest = run_number(&finding->run), .is_defect = true};
-		result->is_inherent = verdict_is_in_every_corosync(&finding->found.verdict) && options->draw.real &&
-				      !options->draw.base && !options->only;
-		if (!result->is_inherent && !known_ids_accept(&options->known, &finding->found.verdict))
-			result->shrink_runs = shrink_runs_of(shrunk++);
-		count++;
+		runs = result->finding.runs + finding->runs;
+		if (result->finding.is_unreproduced && !finding->is_unreproduced)
+			result->finding = *finding;
+		result->finding.runs = runs;
 	}
-	for (uint32_t i = 0, number = 0; i < count; i++)
-		if (!results[i].is_inherent)
-			(void)snprintf(results[i].name, sizeof results[i].name, "finding-%u", ++number);
+	for (uint32_t i = 0, number = 0; i < count; i++) {
+		struct swarm_result *result = &results[i];
+		const struct verdict *verdict = &result->finding.found.verdict;
+
+		result->is_inherent = verdict_is_in_every_corosync(verdict) && options->draw.real &&
+				      !options->draw.base && !options->only;
+		if (result->is_inherent)
+			continue;
+		if (!result->finding.is_unreproduced && !known_ids_accept(&options->known, verdict))
+			result->shrink_runs = shrink_runs_of(shrunk++);
+		(void)snprintf(result->name, sizeof result->name, "finding-%u", ++number);
+	}
 	return count;
 }
 

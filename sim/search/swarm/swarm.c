@@ -13,17 +13,21 @@
 
 /* ---- the table of findings ---- */
 
-static struct swarm_finding *look_up(const struct swarm *swarm, const struct search_finding *found, uint32_t features)
+static struct swarm_finding *look_up(const struct swarm *swarm, const struct swarm_finding *finding)
 {
-	for (uint32_t i = 0; i < swarm->finding_count; i++)
-		if (swarm->findings[i].features == features && cause_alike(&swarm->findings[i].found, found))
-			return &swarm->findings[i];
+	for (uint32_t i = 0; i < swarm->finding_count; i++) {
+		struct swarm_finding *known = &swarm->findings[i];
+
+		if (known->features == finding->features && known->origin == finding->origin &&
+		    known->is_unreproduced == finding->is_unreproduced && cause_alike(&known->found, &finding->found))
+			return known;
+	}
 	return NULL;
 }
 
 void swarm_add(struct swarm *swarm, const struct swarm_finding *finding)
 {
-	struct swarm_finding *known = look_up(swarm, &finding->found, finding->features);
+	struct swarm_finding *known = look_up(swarm, finding);
 
 	if (!known) {
 		swarm->findings = realloc(swarm->findings, (swarm->finding_count + 1) * sizeof *swarm->findings);

@@ -41,6 +41,8 @@ struct swarm_finding {
 	uint32_t features;           /* a set of features that is enough to trigger it */
 	uint64_t runs;               /* that show it */
 	struct run_name run;         /* the first of these */
+	uint64_t origin;             /* a digest of the build that found it, if that was another one; else 0 */
+	bool is_unreproduced;        /* it is from a file, and its run does not show it: see stored_findings.h */
 };
 
 struct swarm_error { /* a run that could not be executed */
@@ -48,10 +50,19 @@ struct swarm_error { /* a run that could not be executed */
 	char reason[256];
 };
 
+#define IDENTITY_DIGESTS_MAX 3u
+
+/* Within one build the first digest decides; between builds, any that two searches share. */
+struct search_identity {
+	uint32_t count;
+	uint64_t digests[IDENTITY_DIGESTS_MAX];
+};
+
 /* The raw result of a search. It can be saved to a file and merged with the results of other processes. */
 struct swarm {
-	uint64_t identity;              /* of the search: sim/command/swarm_identity.h */
-	struct run_ranges wanted, done; /* runs that were asked for, and those that were run and checked */
+	struct search_identity identity; /* sim/command/swarm_identity.h */
+	bool has_other_builds;           /* it was read from their files */
+	struct run_ranges wanted, done;  /* runs that were asked for, and those that were run and checked */
 	uint32_t error_count;
 	struct swarm_error *errors;     /* owned, sorted by run */
 	uint64_t runs;                  /* that are done */
@@ -99,6 +110,8 @@ struct swarm_workload {
 	void (*close)(struct swarm_worker *worker);
 	/* Generates and executes a run, and adds its outcome to worker->part. False: it was not executed. */
 	bool (*run)(struct swarm_worker *worker, const struct run_name *name);
+	/* Repeats the run of a stored finding, and updates its verdict. False: the run does not show it. */
+	bool (*reproduce)(const struct swarm_options *options, struct swarm_finding *finding);
 	/* Merges the findings into `results`, which has one zeroed entry for each, in report order. Returns their count. */
 	uint32_t (*group)(const struct swarm_options *options, struct swarm *swarm, struct swarm_result *results);
 	/* NULL if grouping already shrinks. */

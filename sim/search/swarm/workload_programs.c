@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/swarm/real_results.h"
+#include "sim/search/swarm/stored_findings.h"
 
 static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 {
@@ -17,11 +18,25 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 	return real_outcome_add(worker, name, &outcome);
 }
 
+static bool reproduce(const struct swarm_options *options, struct swarm_finding *finding)
+{
+	struct real_outcome outcome = {0};
+	struct inject_plan plan;
+
+	inject_draw(options->target, options->seed, &finding->run, &plan);
+	inject_run(options->target, &plan, false, &outcome);
+	return stored_finding_match(&finding->found, outcome.findings.list, outcome.findings.count);
+}
+
 static void shrink_result(const struct swarm_options *options, struct swarm_result *result)
 {
 	const struct inject_target *target = options->target;
 	struct inject_scenario built;
 
+	if (result->finding.is_unreproduced) {
+		real_result_describe(result, target->scenario);
+		return;
+	}
 	inject_draw(target, options->seed, &result->finding.run, &result->plan);
 	if (result->shrink_runs)
 		inject_shrink(target, &result->plan, &result->finding.found);
@@ -77,6 +92,7 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 
 const struct swarm_workload workload_programs = {.learning = LEARNING_DAEMONS,
 						 .run = run_one,
+						 .reproduce = reproduce,
 						 .group = real_results_group,
 						 .shrink = shrink_result,
 						 .write = write_scenario};

@@ -5,6 +5,7 @@
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/swarm/output_signatures.h"
 #include "sim/search/swarm/real_results.h"
+#include "sim/search/swarm/stored_findings.h"
 
 #define MESSAGE_BYTES 256u
 
@@ -36,24 +37,40 @@ static void close_worker(struct swarm_worker *worker)
 	draw_close(worker->state);
 }
 
-static bool run_one(struct swarm_worker *worker, const struct run_name *name)
+static void execute(const struct swarm_options *options, const struct drawn *drawn, bool learns,
+		    struct real_outcome *outcome)
 {
-	const struct swarm_options *options = worker->options;
-	const struct drawn *drawn = draw_run(worker->state, options->seed, name);
 	struct event_steps events = {drawn->steps_after, drawn->event_count};
 	const struct run_options run = run_options_of(options);
-	struct real_outcome outcome = {0};
 	struct run_result result;
 	struct scenario_set set;
 
-	if (!draw_scenario(options, drawn, &set, outcome.error))
-		return real_outcome_add(worker, name, &outcome);
+	if (!draw_scenario(options, drawn, &set, outcome->error))
+		return;
 	events.count -= events.count == options->draw.events_max; /* a branch needs an event of its own */
 	run_scenario(set.scenarios, &run, &result);
-	real_outcome_read(&outcome, &result, worker->learning ? &events : NULL);
+	real_outcome_read(outcome, &result, learns ? &events : NULL);
 	run_result_free(&result);
 	scenario_free(&set);
+}
+
+static bool run_one(struct swarm_worker *worker, const struct run_name *name)
+{
+	const struct swarm_options *options = worker->options;
+	struct real_outcome outcome = {0};
+
+	execute(options, draw_run(worker->state, options->seed, name), worker->learning != NULL, &outcome);
 	return real_outcome_add(worker, name, &outcome);
+}
+
+static bool reproduce(const struct swarm_options *options, struct swarm_finding *finding)
+{
+	struct draw *draw = draw_open(&options->draw);
+	struct real_outcome outcome = {0};
+
+	execute(options, draw_run(draw, options->seed, &finding->run), false, &outcome);
+	draw_close(draw);
+	return stored_finding_match(&finding->found, outcome.findings.list, outcome.findings.count);
 }
 
 static void shrink_result(const struct swarm_options *options, struct swarm_result *result)
@@ -64,6 +81,7 @@ static void shrink_result(const struct swarm_options *options, struct swarm_resu
 	char message[MESSAGE_BYTES];
 
 	result->has_scenario =
+		!result->finding.is_unreproduced &&
 		draw_scenario(options, draw_run(draw, options->seed, &result->finding.run), &result->drawn, message);
 	draw_close(draw);
 	if (result->has_scenario) {
@@ -90,6 +108,7 @@ const struct swarm_workload workload_real = {.learning = LEARNING_DAEMONS,
 					     .open = open_worker,
 					     .close = close_worker,
 					     .run = run_one,
+					     .reproduce = reproduce,
 					     .group = real_results_group,
 					     .shrink = shrink_result,
 					     .write = write_scenario};

@@ -6,7 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/search/explore/told_story.h"
-#include "sim/search/swarm/swarm.h"
+#include "sim/search/swarm/stored_findings.h"
 
 #define BLOCK_MAX 256u
 #define BLOCK_WORK (16u * 16 * BLOCK_MAX) /* the cost of a run grows with the square of its node count */
@@ -97,9 +97,36 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 					    ? features_of(&drawn->scenario)
 					    : features_needed(&drawn->scenario, choice, drawn->seed, finding);
 
-		swarm_add(&worker->part, &(struct swarm_finding){*finding, features, 1, *name});
+		swarm_add(&worker->part,
+			  &(struct swarm_finding){.found = *finding, .features = features, .runs = 1, .run = *name});
 	}
 	return true;
+}
+
+/* The stored features must still be enough, because the report names them and shrinking starts from them. */
+static bool reproduce(const struct swarm_options *options, struct swarm_finding *finding)
+{
+	struct simulated_worker *state = allocate(1, sizeof *state);
+	struct draw *draw = draw_open(&options->draw);
+	const struct drawn *drawn = draw_run(draw, options->seed, &finding->run);
+	const struct choice choice = choice_at_rates(&drawn->rates);
+	const uint32_t needless = features_of(&drawn->scenario) & ~finding->features;
+	struct draft draft = {0};
+	struct search_finding again;
+	bool is_shown;
+
+	find(&drawn->scenario, choice, drawn->seed, collect_finding, state, NULL);
+	is_shown = stored_finding_match(&finding->found, state->findings, state->finding_count);
+	if (is_shown && needless) {
+		draft_begin(&draft, &drawn->scenario);
+		features_leave_out(&draft, needless);
+		is_shown = cause_told(&draft.scenario, choice, drawn->seed, &(struct cause){.found = finding->found},
+				      &again);
+	}
+	draft_free(&draft);
+	draw_close(draw);
+	free(state);
+	return is_shown;
 }
 
 /* ---- sorting ---- */
@@ -114,6 +141,7 @@ static int by_importance(const void *x, const void *y)
 		{a->found.hazard, b->found.hazard},
 		{a->found.why, b->found.why},
 		{a->found.refusal, b->found.refusal},
+		{a->is_unreproduced, b->is_unreproduced},
 		{a->features & FEATURE_ONE_WAY, b->features & FEATURE_ONE_WAY},
 		{(uint64_t)__builtin_popcount(a->features), (uint64_t)__builtin_popcount(b->features)},
 		{a->features, b->features},
@@ -134,7 +162,7 @@ void swarm_conclude(const struct swarm_options *options, struct swarm *swarm)
 	for (uint32_t i = 0; i < swarm->finding_count; i++) {
 		struct swarm_finding finding = swarm->findings[i];
 
-		if (is_explained(&finding.found)) {
+		if (is_explained(&finding.found) && !finding.is_unreproduced) {
 			const struct drawn *drawn = draw_run(draw, options->seed, &finding.run);
 
 			finding.features = features_needed(&drawn->scenario, choice_at_rates(&drawn->rates),
@@ -170,8 +198,9 @@ static void shrink_result(const struct swarm_options *options, struct swarm_resu
 		       drawn->scenario.step_count);
 	draft_begin(&draft, &drawn->scenario);
 	features_leave_out(&draft, features_of(&drawn->scenario) & ~finding->features);
-	result->has_scenario = shrink_simulated(&draft.scenario, choice_at_rates(&drawn->rates), drawn->seed,
-						&finding->found, &limits, &result->shrunk);
+	result->has_scenario =
+		!finding->is_unreproduced && shrink_simulated(&draft.scenario, choice_at_rates(&drawn->rates),
+							      drawn->seed, &finding->found, &limits, &result->shrunk);
 	if (result->has_scenario)
 		finding->features = features_of(result->shrunk.set.scenarios);
 	draft_free(&draft);
@@ -247,6 +276,7 @@ const struct swarm_workload workload_simulated = {
 	.open = open_worker,
 	.close = close_worker,
 	.run = run_one,
+	.reproduce = reproduce,
 	.group = group,
 	.write = write_scenario,
 };
