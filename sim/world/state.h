@@ -248,6 +248,13 @@ struct forming { /* a ring that is on its way at this very moment */
 
 enum stuck { STUCK_NOT, STUCK_RESTLESS, STUCK_RINGS, STUCK_PROGRAMS, STUCK_LOST }; /* why the run was given up */
 
+struct lasting_faults { /* what the first steps have left in force: temporary_faults.c */
+	uint32_t step_count;
+	uint32_t partition; /* 1 + its step; 0: none */
+	uint32_t has_links; /* `link` steps */
+	uint32_t unused;
+};
+
 struct state { /* the head of the block */
 	uint64_t now_ns;
 	uint64_t events;
@@ -262,6 +269,7 @@ struct state { /* the head of the block */
 	uint32_t stuck;           /* enum stuck */
 	struct forming forming;
 	struct script script;
+	struct lasting_faults lasting;
 	struct pool pool;
 };
 

@@ -2,30 +2,33 @@
 #include "sim/base/ensure.h"
 #include "sim/world/state.h"
 
-/* The partition that was in force before this one, or NULL. Sets *has_links if `link` steps are in force too. */
-static const struct step *previous_partition(const struct step *first, const struct step *step, bool *has_links)
+/* Continues where the last call has stopped, so that each step is looked at once in a run. */
+static struct lasting_faults lasting_before(struct world *world, const struct step *end)
 {
-	const struct step *found = NULL;
+	struct lasting_faults *lasting = &state_of(world)->lasting;
 
-	while (step > first && (--step)->verb != VERB_HEAL) {
-		*has_links = *has_links || step->verb == VERB_LINK;
-		if (!found && step->verb == VERB_PARTITION && !step->for_ns && !step->located)
-			found = step;
+	for (const struct step *step = &world->scenario->steps[lasting->step_count]; step < end; step++) {
+		lasting->step_count++;
+		if (step->verb == VERB_HEAL)
+			lasting->partition = lasting->has_links = 0;
+		else if (step->verb == VERB_LINK)
+			lasting->has_links = true;
+		else if (step->verb == VERB_PARTITION && !step->for_ns && !step->located)
+			lasting->partition = lasting->step_count;
 	}
-	return found;
+	return *lasting;
 }
 
 static void restore_network(struct world *world, uint32_t index, const struct step *partition)
 {
-	bool has_links = false;
-	const struct step *previous = previous_partition(world->scenario->steps, partition, &has_links);
+	const struct lasting_faults lasting = lasting_before(world, partition);
 	struct index_list all = {world->node_count, allocate(world->node_count, sizeof *all.index)};
 
 	for (uint32_t node = 0; node < all.count; node++)
 		all.index[node] = node;
-	if (previous)
-		script_act(world, index, previous);
-	else if (has_links) /* `heal` would reset them */
+	if (lasting.partition)
+		script_act(world, index, &world->scenario->steps[lasting.partition - 1]);
+	else if (lasting.has_links) /* `heal` would reset them */
 		script_act(world, index, &(struct step){.verb = VERB_PARTITION, .group_count = 1, .groups = &all});
 	else
 		script_act(world, index, &(struct step){.verb = VERB_HEAL});
