@@ -169,12 +169,42 @@ static const void *item_in(const struct step *step, const struct round *list)
 	return round != NULL ? round->of : NULL;
 }
 
+/* Where the position of that item is stored. The parser owns both kinds of items. */
+static uint32_t *stored_position(const struct step *step, const struct round *list)
+{
+	void *item = (void *)(uintptr_t)item_in(step, list);
+
+	return item == step ? &((struct step *)item)->position : &((struct repeated *)item)->position;
+}
+
+static void number_step(const struct scenario *scenario, uint32_t index, const struct round *list)
+{
+	const struct step *step = &scenario->steps[index];
+	const void *before = index ? item_in(step - 1, list) : NULL;
+
+	if (before == item_in(step, list))
+		return;
+	*stored_position(step, list) =
+		(before ? *stored_position(step - 1, list) : 0) + !continues_step(scenario, index);
+	if (list != NULL)
+		number_step(scenario, index, list->of->outer);
+}
+
+void number_steps(struct scenario *scenario, struct step *first)
+{
+	for (uint32_t i = (uint32_t)(first - scenario->steps); i < scenario->step_count; i++)
+		number_step(scenario, i, scenario->steps[i].round);
+	scenario->numbered_steps = scenario->steps;
+}
+
 /* The position of that item in `list`, counted from 1. */
 static uint32_t position_in(const struct scenario *scenario, uint32_t step, const struct round *list)
 {
 	const void *last = NULL;
 	uint32_t position = 0;
 
+	if (scenario->numbered_steps == scenario->steps)
+		return *stored_position(&scenario->steps[step], list);
 	for (uint32_t i = 0; i <= step; i++) {
 		const void *item = item_in(&scenario->steps[i], list);
 

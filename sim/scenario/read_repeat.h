@@ -27,5 +27,7 @@ void append_flat_step(struct reader *reader, struct flat_steps *steps, struct fl
 
 /* Fills reader->flat, and reader->flat_trees with the same steps as a list. */
 void flatten_steps(struct reader *reader, const struct tree *steps);
+/* Sets the positions of the steps from `first` on, which have just been parsed, and of their repeats. */
+void number_steps(struct scenario *scenario, struct step *first);
 
 #endif

@@ -336,4 +336,6 @@ void read_flat_steps(struct reader *reader, struct step *steps)
 		follow_machines(reader, &steps[i]);
 		(void)attempt(&reader->reading, read_step_expect, &one);
 	}
+	if (!reader->reading.failed)
+		number_steps(reader->scenario, steps);
 }

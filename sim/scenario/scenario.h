@@ -354,6 +354,7 @@ struct repeated {                  /* a step `repeat`: each of its rounds has st
 	const char *name;          /* NULL: none */
 	struct position at;
 	uint32_t times;
+	uint32_t position; /* in its list, from 1 on */
 };
 
 struct round {
@@ -375,6 +376,7 @@ extern const char *const stop_method_names[STOP_METHOD_COUNT];
 struct step {
 	enum verb verb;
 	struct position at;
+	uint32_t position;             /* in its list, from 1 on: see scenario.numbered_steps */
 	const char *name;              /* NULL: none */
 	const struct round *round;     /* that it happens in; NULL: none */
 	const struct repeated *closes; /* it does nothing, and has what is expected after this repeat; NULL: none */
@@ -573,8 +575,10 @@ struct scenario {
 	const struct scenario_client *clients;
 	uint32_t step_count;
 	const struct step *steps;
-	bool strict;  /* as with --strict */
-	bool has_ipc; /* some step is an `ipc` */
+	const struct step
+		*numbered_steps; /* `position` is valid only while these are `steps`, not in an edited copy */
+	bool strict;             /* as with --strict */
+	bool has_ipc;            /* some step is an `ipc` */
 	bool has_repeats;
 	bool has_islands; /* false: the nodes' `island` is ignored */
 	bool is_open;     /* more steps may be appended while it runs (open_scenario.h) */
