@@ -13,6 +13,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/base/text_set.h"
 #include "sim/report/words/facts.h"
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
@@ -40,14 +41,14 @@ struct ring {
 	struct vq_ring_id id;
 	uint32_t count;
 	uint32_t *members; /* node ids; owned */
-	bool told;
 };
 
 struct run_table {
 	const struct scenario *scenario;
 	struct cell *cells, *shown; /* by node: now, and in the last line */
 	struct ring *rings;
-	uint32_t ring_count;
+	uint32_t ring_count, rings_printed;
+	struct texts ring_ids; /* numbered like `rings` */
 	uint32_t width, cell_width;
 	bool columns; /* else rings are listed */
 	bool colour;
@@ -267,13 +268,11 @@ static void put_list(struct run_table *table)
 
 static void put_new_rings(struct run_table *table)
 {
-	for (uint32_t i = 0; i < table->ring_count; i++) {
-		struct ring *ring = &table->rings[i];
+	while (table->rings_printed < table->ring_count) {
+		const uint32_t i = table->rings_printed++;
+		const struct ring *ring = &table->rings[i];
 		char letters[8];
 
-		if (ring->told)
-			continue;
-		ring->told = true;
 		if (!table->columns)
 			continue; /* its members are in the line itself */
 		paint_table(table, DIM);
@@ -386,16 +385,16 @@ static void put_words(struct run_table *table, const struct observation *observa
 
 static uint32_t number_of(struct run_table *table, const struct observation *observation)
 {
+	const uint64_t id[] = {observation->ring.nodeid, observation->ring.seq};
 	struct ring *ring;
+	uint32_t number;
 
 	if (observation->count == 1)
 		return ALONE;
-	for (uint32_t i = table->ring_count; i-- > 0;)
-		if (table->rings[i].id.nodeid == observation->ring.nodeid &&
-		    table->rings[i].id.seq == observation->ring.seq)
-			return i;
-	table->rings = realloc(table->rings, (table->ring_count + 1) * sizeof *table->rings);
-	ALWAYS_GETS(table->rings != NULL);
+	number = texts_number(&table->ring_ids, (const char *)id, sizeof id);
+	if (number < table->ring_count)
+		return number;
+	table->rings = doubled(table->rings, table->ring_count, sizeof *table->rings);
 	ring = &table->rings[table->ring_count];
 	*ring = (struct ring){.id = observation->ring, .count = observation->count};
 	ring->members = allocate(ring->count, sizeof *ring->members);
@@ -554,6 +553,7 @@ static void *finish_table(void *ctx)
 	for (uint32_t i = 0; i < table->ring_count; i++)
 		free(table->rings[i].members);
 	free(table->rings);
+	texts_free(&table->ring_ids);
 	free(table->cells);
 	free(table->shown);
 	free(table);
