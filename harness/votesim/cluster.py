@@ -8,7 +8,6 @@ import functools
 import inspect
 import itertools
 import os
-import pathlib
 import re
 import threading
 import traceback
@@ -22,7 +21,7 @@ from .constants import Error
 from .exceptions import CallError, CheckFailed, InputError, VotesimError, VotesimWarning, is_ours
 from .real_session import RealSession, run_scenario
 from .records import Callback, Info, Reply
-from .session import Session
+from .session import Session, save
 from .verbs import STEP_KEYS, Handler, Nodes, Verbs
 from .yaml_text import duration, flow
 
@@ -389,8 +388,11 @@ class Cluster(Verbs):
         return self._session.scenario() if self._final_scenario is None else self._final_scenario
 
     def save(self, path: str | os.PathLike[str]) -> str:
-        """Writes the scenario, and returns the command that reproduces the session from it."""
-        pathlib.Path(path).write_text(self.scenario, encoding="utf-8")
+        """Writes the scenario, and returns the command that reproduces the session from it.
+
+        It replaces a saved session, but raises InputError for an input, or for another scenario, corosync.conf, CIB, log or program.
+        """
+        save(self.scenario, path)
         return program.command_line(["run", *program.real_options(self.real, self.real_core), *["--strict"] * self.strict, "-v", os.fspath(path)])
 
     # ---- the end ----

@@ -1,5 +1,6 @@
 """--votesim-coverage: saves what the tests of a suite run, and has `votesim run --coverage` run it all again."""
 
+import contextlib
 import hashlib
 import json
 from collections.abc import Generator
@@ -11,6 +12,9 @@ from . import program
 from .cluster import Cluster, defaults
 from .exceptions import VotesimError
 from .pytest_scenarios import ScenarioRun
+
+DIGEST = "[0-9a-f]" * 16
+SESSIONS, RUNS = f"session-{DIGEST}.yaml", f"run-{DIGEST}.json"  # files with other names are the user's
 
 
 class SuiteCoverage:
@@ -24,14 +28,16 @@ class SuiteCoverage:
         self.output = ""
         try:
             self.saved.mkdir(parents=True, exist_ok=True)
-            for stale in [] if self.is_worker else [*self.saved.glob("session-*.yaml"), *self.saved.glob("run-*.json")]:
+            for stale in [] if self.is_worker else [*self.saved.glob(SESSIONS), *self.saved.glob(RUNS)]:
                 stale.unlink()
         except OSError as error:
             raise pytest.UsageError(f"--votesim-coverage: {error}") from None
         defaults.on_close = self._save_cluster
 
     def _save(self, pattern: str, text: str) -> None:
-        (self.saved / pattern.format(hashlib.sha256(text.encode()).hexdigest()[:16])).write_text(text, encoding="utf-8")
+        path = self.saved / pattern.format(hashlib.sha256(text.encode()).hexdigest()[:16])
+        with contextlib.suppress(FileExistsError), open(path, "x", encoding="utf-8") as file:  # another test may have run the same
+            file.write(text)
 
     def _save_cluster(self, cluster: Cluster) -> None:
         if not cluster.failures:  # a test may expect them
@@ -51,7 +57,7 @@ class SuiteCoverage:
 
     def _selection(self) -> list[str]:
         """Of a scenario file, only the runs that were tests count."""
-        runs = [json.loads(path.read_text(encoding="utf-8")) for path in sorted(self.saved.glob("run-*.json"))]
+        runs = [json.loads(path.read_text(encoding="utf-8")) for path in sorted(self.saved.glob(RUNS))]
         sessions = [str(self.saved)] if any(self.saved.glob("session-*.yaml")) else []
         if not runs and not sessions:
             raise VotesimError("--votesim-coverage: no test has used a cluster or run a scenario file")

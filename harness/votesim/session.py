@@ -1,6 +1,7 @@
 """The simulated backend: one session of libvotesim, through ctypes."""
 
 import ctypes
+import errno
 import functools
 import json
 import os
@@ -23,11 +24,11 @@ def _library() -> ctypes.CDLL:
         "open_core": [pointer, text, ctypes.c_uint, text], "close": [status, pointer], "finish": [status, pointer],
         "step": [status, pointer, text], "begin": [status, pointer, text], "quorate": [status, pointer, ctypes.c_uint32],
         "now_ns": [ctypes.c_uint64, pointer], "error": [text, pointer], "scenario": [text, pointer], "nodes": [text, pointer],
-        "advance": [status, pointer, ctypes.c_uint64], "discard": [None, pointer],
+        "advance": [status, pointer, ctypes.c_uint64], "discard": [None, pointer], "save_text": [status, text, text],
         "notes": [text, pointer], "trace": [pointer, pointer, ctypes.POINTER(ctypes.c_size_t)],
     }
     try:
-        library = ctypes.CDLL(library_path())
+        library = ctypes.CDLL(library_path(), use_errno=True)
         for name, (result, *arguments) in signatures.items():
             function = getattr(library, f"votesim_{name}")
             function.restype, function.argtypes = result, arguments
@@ -44,6 +45,19 @@ def _encode(text: str) -> bytes:
 
 def _decode(text: bytes) -> str:
     return text.decode("utf-8", "replace")
+
+
+def save(scenario: str, path: str | os.PathLike[str]) -> None:
+    """Raises InputError if the file must not be replaced, and OSError if it cannot be written."""
+    name = os.fsencode(path)
+    if b"\0" in name:
+        raise InputError("a path cannot contain a NUL character")
+    if _library().votesim_save_text(_encode(scenario), name) == program.OK:
+        return
+    number = ctypes.get_errno()
+    if number == errno.EEXIST:
+        raise InputError(f"save() {_decode(_library().votesim_error(None))}")
+    raise OSError(number, os.strerror(number), os.fspath(path))
 
 
 class Session:

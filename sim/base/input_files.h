@@ -1,6 +1,6 @@
 /*
  * The files that a command reads, so that it can refuse to overwrite them. file_read() adds each of its files.
- * Only the thread that has called input_files_begin() keeps the list: in any other, and in libvotesim, it stays empty.
+ * Only the thread that has called input_files_begin() keeps the list: in any other it stays empty.
  */
 #ifndef SIM_BASE_INPUT_FILES_H
 #define SIM_BASE_INPUT_FILES_H

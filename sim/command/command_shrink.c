@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/command/commands.h"
-#include "sim/command/file_content.h"
+#include "sim/stage/file_content.h"
 #include "sim/command/finding_files.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"

@@ -1,49 +1,34 @@
 #include "sim/command/finding_files.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/xattr.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/input_files.h"
+#include "sim/base/output_digest.h"
 #include "sim/base/printable.h"
-#include "sim/base/xxhash.h"
 #include "sim/command/output.h"
 
 #define ATTRIBUTE "user.votesim.digest"
-#define DIGEST_SIZE 17u
-#define FILE_BYTES_MAX (256u << 20)
-
-static void digest_of(const char *text, size_t size, char digest[DIGEST_SIZE])
-{
-	(void)snprintf(digest, DIGEST_SIZE, "%016" PRIx64, (uint64_t)XXH3_64bits(text, size));
-}
 
 enum existing_file { EXISTING_NONE, EXISTING_OUTPUT /* unchanged */, EXISTING_EQUAL, EXISTING_OTHER };
 
-/* It does not use file_read(), which would make the file an input. */
 static enum existing_file compare_existing(const char *path, const char *text)
 {
-	char stored[DIGEST_SIZE] = "", digest[DIGEST_SIZE], *content;
 	enum existing_file existing = EXISTING_OTHER;
+	enum output_mark mark;
 	struct stat status;
+	char *content;
 	size_t size;
-	FILE *file;
 
 	if (stat(path, &status) != 0 || !S_ISREG(status.st_mode)) /* nothing is replaced */
 		return EXISTING_NONE;
-	file = status.st_size <= FILE_BYTES_MAX ? fopen(path, "re") : NULL;
-	if (!file)
+	content = output_digest_read(path, ATTRIBUTE, &size, &mark);
+	if (!content)
 		return EXISTING_OTHER;
-	content = allocate((size_t)status.st_size + 1, 1);
-	size = fread(content, 1, (size_t)status.st_size, file);
-	(void)fclose(file);
-	digest_of(content, size, digest);
-	if (getxattr(path, ATTRIBUTE, stored, sizeof stored - 1) > 0 && strcmp(stored, digest) == 0 &&
-	    !input_files_find(path))
+	if (mark == OUTPUT_UNCHANGED && !input_files_find(path))
 		existing = EXISTING_OUTPUT;
 	else if (size == strlen(text) && memcmp(content, text, size) == 0)
 		existing = EXISTING_EQUAL;
@@ -99,10 +84,10 @@ char *finding_file_path(const char *directory, const char *name, const char *tex
 /* A user's file that happens to be equal gets no digest, which would allow the next search to replace it. */
 int finding_file_write(const char *path, const char *text)
 {
-	char digest[DIGEST_SIZE];
+	char digest[OUTPUT_DIGEST_SIZE];
 	const struct output_attribute attribute = {ATTRIBUTE, digest};
 
-	digest_of(text, strlen(text), digest);
+	output_digest(text, strlen(text), digest);
 	return output_replace(path, text, strlen(text),
 			      compare_existing(path, text) == EXISTING_EQUAL ? NULL : &attribute);
 }

@@ -3,13 +3,12 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/input_files.h"
 #include "sim/command/commands.h"
-#include "sim/command/file_content.h"
 #include "sim/command/output.h"
+#include "sim/stage/file_guard.h"
 
 /* An option without a row is just as safe, but is refused only when its file is opened. */
 static const struct {
@@ -69,36 +68,9 @@ static enum file_content content_written_to(const char *path)
 	return CONTENT_OTHER;
 }
 
-/* As in `--junit /dev/stderr 2>>job.log`: the shell has opened the file, and nothing in it is replaced. */
-static bool is_standard_stream(const char *path)
-{
-	struct stat file, stream;
-
-	for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd++)
-		if (stat(path, &file) == 0 && fstat(fd, &stream) == 0 && file.st_dev == stream.st_dev &&
-		    file.st_ino == stream.st_ino)
-			return true;
-	return false;
-}
-
 const char *overwrite_refusal(const char *path)
 {
-	static char reason[PATH_MAX + 128];
-	const char *input = input_files_find(path);
-	enum file_content content;
-
-	if (input) {
-		(void)snprintf(reason, sizeof reason, "would overwrite %s, which is an input: name another file",
-			       input);
-		return reason;
-	}
-	content = is_standard_stream(path) ? CONTENT_OTHER : file_content_of(path);
-	if (content == CONTENT_OTHER || content == content_written_to(path))
-		return NULL;
-	(void)snprintf(reason, sizeof reason,
-		       "would overwrite %s, which looks like %s: name another file, or remove that one first", path,
-		       file_content_name(content));
-	return reason;
+	return file_guard_refusal(path, content_written_to(path));
 }
 
 static const char *name_of(size_t output)

@@ -1,7 +1,5 @@
 /*
- * Decides, for all commands, whether an output may replace an existing file. It may not if the command reads that
- * file (sim/base/input_files.h), or if the file is of a kind that commands read (file_content.h) and the output is of
- * another kind. `run --junit *.yaml` would otherwise cost the first scenario.
+ * Applies sim/stage/file_guard.h to the outputs of all commands.
  *
  * take_options() asks for the outputs on the command line, before any work is done. output_open() and output_close()
  * ask for every file.

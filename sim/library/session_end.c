@@ -1,14 +1,8 @@
 #include "sim/library/session_end.h"
 
-#include <errno.h>
-#include <inttypes.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include "sim/base/ensure.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
-#include "sim/base/xxhash.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/world/real_core/real_core.h"
 
@@ -76,43 +70,4 @@ char *format_warnings(struct api_session *session)
 	run_result_free(&result);
 	scenario_free(&set);
 	return warnings;
-}
-
-bool save_session(struct api_session *session, const char *path)
-{
-	FILE *file = fopen(path, "we");
-	const bool is_written = file && fputs(open_scenario_text(session_source(session)), file) >= 0;
-
-	return file && fclose(file) == 0 && is_written;
-}
-
-/* An error shows when the file is opened. */
-static void make_parents(char *path)
-{
-	for (char *slash = path; (slash = strchr(slash + 1, '/'));) {
-		*slash = '\0';
-		(void)mkdir(path, 0777);
-		*slash = '/';
-	}
-}
-
-/* Tests that run in parallel may save the same session, hence the temporary file. */
-bool save_session_in(struct api_session *session, const char *directory)
-{
-	const char *text = open_scenario_text(session_source(session));
-	char *path = text_format("%s/session-%016" PRIx64 ".yaml", directory,
-				 (uint64_t)XXH3_128bits(text, strlen(text)).low64);
-	char *temporary = text_format("%s.%d", path, (int)getpid());
-	bool is_saved;
-	int error;
-
-	make_parents(path);
-	is_saved = save_session(session, temporary) && rename(temporary, path) == 0;
-	error = errno;
-	if (!is_saved)
-		(void)unlink(temporary);
-	free(temporary);
-	free(path);
-	errno = error;
-	return is_saved;
 }

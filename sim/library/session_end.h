@@ -1,4 +1,4 @@
-/* What a simulation reports and saves. */
+/* What a simulation reports. */
 #ifndef SIM_LIBRARY_SESSION_END_H
 #define SIM_LIBRARY_SESSION_END_H
 
@@ -11,10 +11,5 @@ char *format_verdicts(const struct real_core_build *core, const struct run_resul
 		      enum verdict_selection selection, uint32_t skipped);
 /* The warnings of a finished session; if it is strict, what fails because of that. "" or NULL: none. The caller frees it. */
 char *format_warnings(struct api_session *session);
-
-/* False, with errno set, if the file could not be written. */
-bool save_session(struct api_session *session, const char *path);
-/* Saves it under a name that is a hash of its text, and creates the directory if necessary. */
-bool save_session_in(struct api_session *session, const char *directory);
 
 #endif

@@ -11,6 +11,7 @@
 #include "sim/library/client_calls.h"
 #include "sim/library/connection.h"
 #include "sim/library/session_end.h"
+#include "sim/library/session_file.h"
 #include "sim/library/waiting.h"
 #include "sim/stage/core_choice.h"
 
@@ -257,11 +258,14 @@ static int finish(struct votesim *sim)
 
 static int save_if_wanted(struct votesim *sim, int status)
 {
-	const char *directory = getenv("VOTESIM_SAVE");
+	const char *directory = getenv("VOTESIM_SAVE"), *problem;
 
-	if (!directory || !*directory || save_session_in(sim->session, directory))
+	if (!directory || !*directory)
 		return status;
-	simulation_error(sim, "VOTESIM_SAVE: cannot save the session in %s: %s", directory, strerror(errno));
+	problem = session_file_save_in(open_scenario_text(session_source(sim->session)), directory);
+	if (!problem)
+		return status;
+	simulation_error(sim, "VOTESIM_SAVE: cannot save the session in %s: %s", directory, problem);
 	return status == VOTESIM_OK ? VOTESIM_INVALID : status;
 }
 
@@ -487,14 +491,33 @@ const char *votesim_scenario(struct votesim *sim)
 
 int votesim_save(struct votesim *sim, const char *path)
 {
+	const char *problem;
+
 	if (!enter(sim))
 		return VOTESIM_INVALID;
 	if (!path)
 		return library_unlock_with(reject_null(sim, __func__));
-	if (save_session(sim->session, path))
+	problem = session_file_save(open_scenario_text(session_source(sim->session)), path);
+	if (!problem)
 		return library_unlock_with(VOTESIM_OK);
-	simulation_error(sim, "%s: %s", path, strerror(errno));
+	simulation_error(sim, "%s: %s", path, problem);
 	return library_unlock_with(reject(sim));
+}
+
+int votesim_save_text(const char *scenario, const char *path)
+{
+	const char *problem = "votesim_save_text(): an argument is NULL";
+	int error = EINVAL;
+
+	library_lock();
+	if (scenario && path) {
+		problem = session_file_save(scenario, path);
+		error = errno;
+	}
+	set_thread_error(problem ? problem : "", VOTESIM_QUIET);
+	library_unlock();
+	errno = error;
+	return problem ? VOTESIM_INVALID : VOTESIM_OK;
 }
 
 const char *votesim_trace(struct votesim *sim, size_t *size)

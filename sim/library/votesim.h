@@ -99,9 +99,19 @@ const char *votesim_error(struct votesim *sim);
 
 /* The session so far as a scenario file, library calls included. `votesim run` reproduces the session from it. */
 const char *votesim_scenario(struct votesim *sim);
+/*
+ * Writes that file. It replaces a saved session, but no input, and nothing that looks like another scenario, a corosync.conf,
+ * a CIB, a log or a program: the result is then VOTESIM_INVALID.
+ */
 int votesim_save(struct votesim *sim, const char *path);
 
 /* ---- for language bindings ---- */
+
+/*
+ * votesim_save() for the text of votesim_scenario(), also after the simulation was closed. After VOTESIM_INVALID,
+ * votesim_error(NULL) has the reason, and errno is EEXIST if the file must not be replaced.
+ */
+int votesim_save_text(const char *scenario, const char *path);
 
 /* The trace so far, as `votesim run --trace` writes it. It only ever grows. It is not NUL-terminated. */
 const char *votesim_trace(struct votesim *sim, size_t *size);

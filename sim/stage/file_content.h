@@ -1,6 +1,6 @@
-/* What an existing file contains, as far as that decides whether an output may replace it (overwrite.h). */
-#ifndef SIM_COMMAND_FILE_CONTENT_H
-#define SIM_COMMAND_FILE_CONTENT_H
+/* What an existing file contains, as far as that decides whether an output may replace it (file_guard.h). */
+#ifndef SIM_STAGE_FILE_CONTENT_H
+#define SIM_STAGE_FILE_CONTENT_H
 
 enum file_content {
 	CONTENT_OTHER, /* also a report, a trace, an empty file, and anything but a regular file */

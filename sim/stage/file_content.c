@@ -1,4 +1,4 @@
-#include "sim/command/file_content.h"
+#include "sim/stage/file_content.h"
 
 #include <fcntl.h>
 #include <fnmatch.h>
