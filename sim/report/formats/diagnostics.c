@@ -4,6 +4,20 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
+
+static bool is_new(struct diagnostics *diagnostics, const char *path, struct position at, const char *message)
+{
+	char *key = text_format("%u:%u:%s", at.line, at.column, message);
+	uint32_t count;
+
+	if (diagnostics->count && strcmp(diagnostics->all[diagnostics->count - 1].path, path) != 0)
+		texts_free(&diagnostics->of_last_file);
+	count = diagnostics->of_last_file.count;
+	(void)texts_number(&diagnostics->of_last_file, key, strlen(key));
+	free(key);
+	return diagnostics->of_last_file.count > count;
+}
 
 void diagnostics_add(struct diagnostics *diagnostics, bool is_error, const char *id, const char *path,
 		     struct position at, const char *problem, const char *advice)
@@ -12,14 +26,9 @@ void diagnostics_add(struct diagnostics *diagnostics, bool is_error, const char 
 
 	if (asprintf(&message, "%s%s%s", problem, advice ? "; " : "", advice ? advice : "") < 0)
 		memory_out();
-	for (uint32_t i = diagnostics->count; i > 0 && strcmp(diagnostics->all[i - 1].path, path) == 0; i--) {
-		const struct diagnostic *earlier = &diagnostics->all[i - 1];
-
-		if (earlier->at.line == at.line && earlier->at.column == at.column &&
-		    strcmp(earlier->message, message) == 0) {
-			free(message);
-			return;
-		}
+	if (!is_new(diagnostics, path, at, message)) {
+		free(message);
+		return;
 	}
 	diagnostics->all = doubled(diagnostics->all, diagnostics->count, sizeof *diagnostics->all);
 	diagnostics->all[diagnostics->count++] = (struct diagnostic){is_error, id, text_copy(path), at, message};
@@ -44,5 +53,6 @@ void diagnostics_free(struct diagnostics *diagnostics)
 		free(diagnostics->all[i].message);
 	}
 	free(diagnostics->all);
+	texts_free(&diagnostics->of_last_file);
 	*diagnostics = (struct diagnostics){0};
 }

@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "sim/base/text_set.h"
 #include "sim/stage/collect.h"
 
 struct diagnostic {
@@ -17,6 +18,7 @@ struct diagnostic {
 struct diagnostics {
 	struct diagnostic *all; /* owned */
 	uint32_t count;
+	struct texts of_last_file; /* position and message of each, to find duplicates */
 };
 
 /* `advice` may be NULL. A duplicate, such as each run of a matrix gives, is dropped. */
