@@ -68,6 +68,11 @@ uint32_t texts_number(struct texts *texts, const char *text, size_t size)
 	return *slot - 1;
 }
 
+bool texts_contain(const struct texts *texts, const char *text, size_t size)
+{
+	return texts->count && *slot_of(texts, text, size);
+}
+
 const char *texts_get(const struct texts *texts, uint32_t number, size_t *size)
 {
 	size_t begin = number ? texts->ends[number - 1] : 0;

@@ -164,7 +164,7 @@ static void lint_run_done(void *ctx, struct run_result *result)
 	const struct collection *all = command->collection;
 	uint32_t run = command->next++;
 	const struct scenario *scenario = all->runs[run];
-	struct lint lint = {0, NULL};
+	struct lint lint = {0};
 
 	add_name(&lint, all, run);
 	lint_scenario(&lint, scenario, result);

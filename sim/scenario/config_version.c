@@ -50,28 +50,36 @@ static bool sets_version(const struct scenario *scenario, uint32_t before, uint3
 	return totem_has_option(new, TOTEM_CONFIG_VERSION) && memcmp(old, new, sizeof *old) != 0;
 }
 
+void config_version_advance(const struct scenario *scenario, struct config_version *latest, uint32_t reload)
+{
+	const struct step *step = &scenario->steps[reload - 1];
+
+	if (step->verb != VERB_RELOAD || step->refused != RELOAD_TAKEN)
+		return;
+	if (step->totem && sets_version(scenario, latest->reload, reload))
+		latest->version = step->totem->options[TOTEM_CONFIG_VERSION];
+	else if (latest->version && changes_files(scenario, latest->reload, reload))
+		latest->version++;
+	latest->reload = reload;
+}
+
+struct config_version config_version_first(const struct scenario *scenario)
+{
+	if (totem_has_option(&scenario->totem, TOTEM_CONFIG_VERSION))
+		return (struct config_version){scenario->totem.options[TOTEM_CONFIG_VERSION], 0};
+	return (struct config_version){scenario->conf ? scenario->conf->config_version : 0, 0};
+}
+
 uint64_t config_version_of(const struct scenario *scenario, uint32_t node, uint32_t reload)
 {
 	const struct node_overrides *own = scenario->nodes[node].overrides;
-	uint64_t version = scenario->conf ? scenario->conf->config_version : 0;
-	uint32_t before = 0;
+	struct config_version latest = config_version_first(scenario);
 
 	if (!reload && own && own->has_config_version)
 		return own->config_version;
-	if (totem_has_option(&scenario->totem, TOTEM_CONFIG_VERSION))
-		version = scenario->totem.options[TOTEM_CONFIG_VERSION];
-	for (uint32_t i = 0; i < reload; i++) {
-		const struct step *step = &scenario->steps[i];
-
-		if (step->verb != VERB_RELOAD || step->refused != RELOAD_TAKEN)
-			continue;
-		if (step->totem && sets_version(scenario, before, i + 1))
-			version = step->totem->options[TOTEM_CONFIG_VERSION];
-		else if (version && changes_files(scenario, before, i + 1))
-			version++;
-		before = i + 1;
-	}
-	return version;
+	for (uint32_t i = 1; i <= reload; i++)
+		config_version_advance(scenario, &latest, i);
+	return latest.version;
 }
 
 static bool has_file_before(const struct scenario *scenario, const struct step *reload, uint32_t node)

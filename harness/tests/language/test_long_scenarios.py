@@ -14,7 +14,7 @@ def instructions(program, directory, command, step, count):
     (directory / "long.yaml").write_text("scenario: long\ncluster: {nodes: 3}\nsteps:\n  - start: all\n" + f"  - {step}\n" * count)
     done = subprocess.run(["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null", program, *command.split(), "long.yaml"],
                           cwd=directory, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
-    assert done.returncode == 0, done.stderr
+    assert done.returncode == (command == "lint"), done.stderr
     return int(re.search(r"I +refs: +([\d,]+)", done.stderr)[1].replace(",", ""))
 
 
@@ -23,6 +23,9 @@ def instructions(program, directory, command, step, count):
     ("run -v", "reboot: 3"),
     ("run -v --report out", "repeat: {times: 2, steps: [wait: 1ms]}"),
     ("check --json", "getinfo: {node: all}"),
+    ("lint", "expect: {quorate: true}"),
+    ("lint", "reload: {quorum: {expected_votes: 3}}"),
+    ("lint", "trackstart: {node: 1, client: app, flags: CURRENT}"),
 ])
 def test_each_further_thousand_steps_cost_the_same(program, tmp_path, command, step):
     need("valgrind", "valgrind")

@@ -28,17 +28,18 @@ const char *lint_id(enum lint_check check)
 	return check < LINT_OF_RUN ? own_ids[check] : warning_id((enum warning_kind)(check - LINT_OF_RUN + 1));
 }
 
-static bool is_at(const struct lint_warning *warning, enum lint_check check, struct position at)
+bool lint_has(const struct lint *lint, enum lint_check check, struct position at)
 {
-	return warning->check == check && warning->at.line == at.line && warning->at.column == at.column;
+	const uint32_t place[] = {check, at.line, at.column};
+
+	return texts_contain(&lint->places, (const char *)place, sizeof place);
 }
 
-static bool has_finding(const struct lint *lint, enum lint_check check, struct position at)
+static void add_place(struct lint *lint, enum lint_check check, struct position at)
 {
-	for (uint32_t i = 0; i < lint->count; i++)
-		if (is_at(&lint->warnings[i], check, at))
-			return true;
-	return false;
+	const uint32_t place[] = {check, at.line, at.column};
+
+	(void)texts_number(&lint->places, (const char *)place, sizeof place);
 }
 
 void lint_add(struct lint *lint, enum lint_check check, struct position at, const char *instead, const char *what,
@@ -47,10 +48,10 @@ void lint_add(struct lint *lint, enum lint_check check, struct position at, cons
 	struct lint_warning *warning;
 	va_list arguments;
 
-	if (has_finding(lint, check, at))
+	if (lint_has(lint, check, at))
 		return;
-	lint->warnings = realloc(lint->warnings, (lint->count + 1) * sizeof *lint->warnings);
-	ALWAYS_GETS(lint->warnings != NULL);
+	add_place(lint, check, at);
+	lint->warnings = doubled(lint->warnings, lint->count, sizeof *lint->warnings);
 	warning = &lint->warnings[lint->count++];
 	*warning = (struct lint_warning){.check = check, .at = at};
 	(void)snprintf(warning->instead, sizeof warning->instead, "%s", instead);
@@ -100,13 +101,17 @@ void lint_keep_common(struct lint *lint, const struct lint *other)
 	uint32_t kept = 0;
 
 	for (uint32_t i = 0; i < lint->count; i++)
-		if (has_finding(other, lint->warnings[i].check, lint->warnings[i].at))
+		if (lint_has(other, lint->warnings[i].check, lint->warnings[i].at))
 			lint->warnings[kept++] = lint->warnings[i];
 	lint->count = kept;
+	texts_free(&lint->places);
+	for (uint32_t i = 0; i < kept; i++)
+		add_place(lint, lint->warnings[i].check, lint->warnings[i].at);
 }
 
 void lint_free(struct lint *lint)
 {
 	free(lint->warnings);
-	*lint = (struct lint){0, NULL};
+	texts_free(&lint->places);
+	*lint = (struct lint){0};
 }

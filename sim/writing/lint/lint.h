@@ -5,6 +5,7 @@
 #ifndef SIM_WRITING_LINT_LINT_H
 #define SIM_WRITING_LINT_LINT_H
 
+#include "sim/base/text_set.h"
 #include "sim/stage/run.h"
 
 enum lint_check {
@@ -40,7 +41,10 @@ struct lint_warning {
 struct lint {
 	uint32_t count;
 	struct lint_warning *warnings; /* owned */
+	struct texts places;           /* the check and position of each */
 };
+
+bool lint_has(const struct lint *lint, enum lint_check check, struct position at);
 
 /* Same check, same place: told once. */
 #if defined(__GNUC__)

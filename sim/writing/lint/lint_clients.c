@@ -1,43 +1,37 @@
 /*
  * Trackers that nobody reads, and clients that do nothing.
  */
+#include <stdlib.h>
+
+#include "sim/base/ensure.h"
 #include "sim/writing/lint/lint.h"
 
-static bool callbacks_expected_of(const struct scenario *scenario, uint32_t client)
+/* By client: does some step expect its callbacks? The caller frees it. */
+static bool *find_read_clients(const struct scenario *scenario)
 {
+	bool *is_read = allocate(scenario->client_count, sizeof *is_read);
+
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		for (uint32_t j = 0; j < scenario->steps[i].expect.callbacks_count; j++)
-			if (scenario->steps[i].expect.callbacks[j].client == client)
-				return true;
-	return false;
+			is_read[scenario->steps[i].expect.callbacks[j].client] = true;
+	return is_read;
 }
 
-/* The rules judge its callbacks all the same, so it says something as long as anything else is expected. */
-static bool something_expected_from(const struct scenario *scenario, uint32_t step)
+/* The rules judge its callbacks all the same, so a tracker says something as long as anything else is expected. */
+static void unread(struct lint *lint, const struct scenario *scenario, const bool *is_read)
 {
-	if (scenario->steps[0].always_after)
-		return true;
-	for (; step < scenario->step_count; step++)
-		if (check_compares(&scenario->steps[step].expect))
-			return true;
-	return false;
-}
+	uint32_t end = scenario->step_count; /* of the steps that expect something */
 
-static bool some_step_expects(const struct scenario *scenario)
-{
-	return something_expected_from(scenario, 0);
-}
-
-static void unread(struct lint *lint, const struct scenario *scenario, uint32_t step)
-{
-	const struct step *track = &scenario->steps[step];
-
-	if (!some_step_expects(scenario) || scenario->finding_count)
-		return; /* that is another warning, or the finding is what is expected */
-	if (!callbacks_expected_of(scenario, track->client) && !something_expected_from(scenario, step))
-		lint_add(lint, LINT_UNREAD_TRACKER, track->at, "expect its callbacks, or remove it",
-			 "no step expects callbacks of tracker %s, or anything else after it starts",
-			 scenario->clients[track->client].name);
+	while (end && !check_compares(&scenario->steps[end - 1].expect))
+		end--;
+	if (!end || scenario->steps[0].always_after || scenario->finding_count)
+		return; /* that is another warning, or `always` or the finding is what is expected */
+	for (const struct step *track = &scenario->steps[end]; track < &scenario->steps[scenario->step_count];
+	     track++)
+		if (track->verb == VERB_TRACKSTART && !is_read[track->client])
+			lint_add(lint, LINT_UNREAD_TRACKER, track->at, "expect its callbacks, or remove it",
+				 "no step expects callbacks of tracker %s, or anything else after it starts",
+				 scenario->clients[track->client].name);
 }
 
 static bool is_preparation(enum verb verb)
@@ -74,7 +68,7 @@ static void unused(struct lint *lint, const struct scenario *scenario, uint32_t 
 		if (!first)
 			first = step;
 	}
-	if (first && !callbacks_expected_of(scenario, client))
+	if (first)
 		lint_add(lint, LINT_UNUSED_CLIENT, first->at, "expect the reply, make a call with it, or remove it",
 			 "client %s makes no votequorum request, and no step expects its reply",
 			 scenario->clients[client].name);
@@ -82,10 +76,11 @@ static void unused(struct lint *lint, const struct scenario *scenario, uint32_t 
 
 void lint_clients(struct lint *lint, const struct scenario *scenario)
 {
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].verb == VERB_TRACKSTART)
-			unread(lint, scenario, i);
+	bool *is_read = find_read_clients(scenario);
+
+	unread(lint, scenario, is_read);
 	for (uint32_t i = 0; i < scenario->client_count; i++)
-		if (!scenario->clients[i].real)
+		if (!scenario->clients[i].real && !is_read[i])
 			unused(lint, scenario, i);
+	free(is_read);
 }

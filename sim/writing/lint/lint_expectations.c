@@ -62,13 +62,26 @@ static bool ends_settled(const struct scenario *scenario, uint32_t step)
 	return step + 1 == scenario->step_count || (next->settle && !next->has_at && !next->has_after);
 }
 
+static bool has_unreported(const struct lint *lint, const struct expectation *expect)
+{
+	bool has = false;
+
+	for (uint32_t i = 0; i < expect->quorate_count; i++)
+		has = has || !lint_has(lint, LINT_REPEATED, expect->quorate[i].at);
+	for (uint32_t i = 0; i < expect->members_count; i++)
+		has = has || !lint_has(lint, LINT_REPEATED, expect->members[i].at);
+	for (uint32_t i = 0; i < expect->info_count; i++)
+		has = has || (expect->info[i].given && !lint_has(lint, LINT_REPEATED, expect->info[i].at));
+	return has;
+}
+
 static void repeated(struct lint *lint, const struct scenario *scenario, uint32_t step)
 {
 	const struct expectation *now = &scenario->steps[step].expect;
 
 	if (!ends_settled(scenario, step) || now->within_at.line)
 		return;
-	while (step > 0 && only_looks(&scenario->steps[step])) {
+	while (step > 0 && only_looks(&scenario->steps[step]) && has_unreported(lint, now)) {
 		const struct expectation *before = &scenario->steps[--step].expect;
 
 		repeated_truths(lint, "quorate", now->quorate, now->quorate_count, before->quorate,

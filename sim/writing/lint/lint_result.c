@@ -4,15 +4,6 @@
 #include "sim/writing/lint/lint.h"
 #include "sim/judge/named_verdicts.h"
 
-static bool is_idle(const struct lint *lint, struct position at)
-{
-	for (uint32_t i = 0; i < lint->count; i++)
-		if (lint->warnings[i].check == LINT_IDLE_STEP && lint->warnings[i].at.line == at.line &&
-		    lint->warnings[i].at.column == at.column)
-			return true;
-	return false;
-}
-
 static void add_warning(struct lint *lint, const struct scenario *scenario, const struct verdict *verdict)
 {
 	struct verdict_words words = verdict_words(scenario, verdict);
@@ -34,7 +25,7 @@ void lint_result(struct lint *lint, const struct scenario *scenario, const struc
 			continue;
 		step = &scenario->steps[verdict->step];
 		words = verdict_words(scenario, verdict);
-		if (!step->server && !is_idle(lint, step->at)) /* votes move without any ring */
+		if (!step->server && !lint_has(lint, LINT_IDLE_STEP, step->at)) /* votes move without any ring */
 			lint_add(lint, LINT_INERT_FAULT, step->at,
 				 "remove it, or make it matter: use another node, another time or a longer wait",
 				 "%s: %s", verb_name(step->verb), words.came);

@@ -169,6 +169,7 @@ static void lint_start_with_old_file(struct lint *lint, const struct scenario *s
 
 static void lint_old_files(struct lint *lint, const struct scenario *scenario)
 {
+	struct config_version latest = config_version_first(scenario);
 	uint64_t versions[NODES_MAX];
 
 	for (uint32_t node = 0; node < scenario->node_count; node++)
@@ -180,9 +181,10 @@ static void lint_old_files(struct lint *lint, const struct scenario *scenario)
 			lint_start_with_old_file(lint, scenario, step, versions);
 		if (step->verb != VERB_RELOAD || step->refused != RELOAD_TAKEN)
 			continue;
+		config_version_advance(scenario, &latest, i + 1);
 		for (uint32_t node = 0; node < scenario->node_count; node++)
 			if (!reload_skips_node(scenario, step, node))
-				versions[node] = config_version_of(scenario, node, i + 1);
+				versions[node] = latest.version;
 	}
 }
 

@@ -20,7 +20,7 @@
 static struct lint lint_of(struct play *play, const char *text)
 {
 	struct run_result result;
-	struct lint lint = {0, NULL};
+	struct lint lint = {0};
 
 	play_read(play, text);
 	run_scenario(play->scenario, &(struct run_options){0}, &result);
@@ -141,7 +141,7 @@ static void faults_that_changed_nothing(void **state)
 static void what_two_variants_share(void **state)
 {
 	const struct position one = {1, 1}, two = {2, 1};
-	struct lint first = {0, NULL}, second = {0, NULL};
+	struct lint first = {0}, second = {0};
 
 	(void)state;
 	lint_add(&first, LINT_VACUOUS, one, "i", "w");
