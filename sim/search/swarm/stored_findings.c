@@ -29,13 +29,6 @@ bool stored_finding_match(struct search_finding *stored, const struct search_fin
 	return best != NULL;
 }
 
-/* If runs are not deterministic, one that passes says nothing against a finding of this very build. */
-static bool is_trusted(const struct swarm_options *options, const struct swarm_finding *finding)
-{
-	return !finding->origin && options->target &&
-	       (!options->target->is_deterministic || (options->stop && atomic_load(options->stop)));
-}
-
 /* Findings that were alike in their file stay alike, also if only some of their runs reproduce them. */
 static void renumber(struct swarm_finding *finding, const struct swarm *swarm, const struct swarm_finding *stored)
 {
@@ -56,7 +49,7 @@ void stored_findings_confirm(const struct swarm_options *options, struct swarm *
 		struct swarm_finding *finding = &swarm->findings[i];
 
 		stored[i] = *finding;
-		if (is_trusted(options, finding) || options->workload->reproduce(options, finding)) {
+		if (!finding->origin || options->workload->reproduce(options, finding)) {
 			finding->origin = 0;
 		} else {
 			*finding = stored[i];

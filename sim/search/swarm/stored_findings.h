@@ -7,7 +7,7 @@
 
 #include "sim/search/swarm/swarm.h"
 
-/* Replaces the verdict of each finding by the one that its run has now, or sets is_unreproduced. */
+/* Replaces the verdict of each finding of another build by the one that its run has now, or sets is_unreproduced. */
 void stored_findings_confirm(const struct swarm_options *options, struct swarm *swarm);
 /* For swarm_workload.reproduce: replaces `stored` by the finding of the run that is the same. False: none is. */
 bool stored_finding_match(struct search_finding *stored, const struct search_finding *found, uint32_t count);
