@@ -55,7 +55,7 @@ def directory(tmp_path):
 ], ids=str)
 def test_the_result_is_still_printed(program, directory, command, options):
     before = sorted(os.listdir(directory))
-    answer = votesim(program, *command.split(), cwd=directory).stdout
+    answer = votesim(program, *command.split(), cwd=directory).stdout.replace("all passed", "1 passed, but a file could not be written")
     run = votesim(program, *command.split(), *options.split(), cwd=directory, preexec_fn=forbid_file_growth)
     assert run.returncode == 2
     paths = [line.split(": ")[1].removeprefix("cannot write ") for line in run.stderr.splitlines() if "cannot write" in line]

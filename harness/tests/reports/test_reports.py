@@ -56,7 +56,7 @@ def test_json_is_what_its_schema_says(reports):
     results = json.loads(reports["json"])
     jsonschema.validate(results, strict("results"))
     assert results["summary"] | {"callbacks": 0} == {
-        "files": 4, "runs": 4, "failed": 1, "with_finding": 0, "with_hazard": 1, "with_warning": 0, "vacuous": 0, "inert": 1, "callbacks": 0}
+        "passed": False, "files": 4, "runs": 4, "failed": 1, "with_finding": 0, "with_hazard": 1, "with_warning": 0, "vacuous": 0, "inert": 1, "callbacks": 0}
     by_name = {run["scenario"]: run for run in results["runs"]}
     failed = by_name["fails # | <b>: 100%"]
     assert (failed["theme"], failed["failed"], failed["path"]) == ("bad,1", True, "bad,1/fails.yaml")
