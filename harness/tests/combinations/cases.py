@@ -20,7 +20,7 @@ BY_PLACEHOLDER = {
     "CALL": ["trackstart"], "ERROR": ["EXIST"],
 }
 # Where that value would be invalid, and paths that an option reads. Any other FILE or DIR is one that it writes.
-BY_OPTION = {
+BY_OPTION: dict[str, list[str | None]] = {
     "share": ["shared"], "conf": ["logs/corosync.conf"], "recording": ["one-node.trace"], "durations": ["durations.yaml"], "pacemaker": ["/"],
     "tell": ["pass.findings"], "load": ["pass.findings"], "learn": [None], "user": ["nobody"], "speed": ["1000"], "ignore": ["no-description"],
     "behaviour": ["current-snapshot"], "behavior": ["current-snapshot"], "states": ["1000"], "interleavings": ["2"], "row": ["1"],
@@ -40,10 +40,10 @@ class Setting:
     writes: str = ""  # "FILE" or "DIR"
 
     @property
-    def only_reports(self):
+    def only_reports(self) -> bool:
         return bool(self.writes) or self.name in PRESENTATION
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"--{self.name}" + ("" if self.value is None else f"={self.value}")
 
 
@@ -55,37 +55,37 @@ class Case:
     settings: tuple[Setting, ...] = ()
 
     @property
-    def command(self):
+    def command(self) -> str:
         return self.form.split()[0]
 
-    def has(self, name):
+    def has(self, name: str) -> bool:
         return any(setting.name == name for setting in self.settings)
 
     @property
-    def needs_nodes(self):
+    def needs_nodes(self) -> bool:
         """It starts virtual nodes, which `make test` cannot rely on."""
         return self.backend == REAL or self.form in ("exec", "doctor") or self.has("cib") or bool({"cib", "programs"} & set(self.given.options))
 
-    def plus(self, *settings):
+    def plus(self, *settings: Setting) -> "Case":
         return replace(self, settings=self.settings + settings)
 
-    def without_reports(self):
+    def without_reports(self) -> "Case":
         return replace(self, settings=tuple(setting for setting in self.settings if not setting.only_reports))
 
-    def arguments(self):
+    def arguments(self) -> list[str]:
         options = self.given.options | ({"runs": "1"} if self.has("cib") and "runs" in self.given.options else {})
         kept = [Setting(name, value) for name, value in options.items() if not self.has(name) and not (name == "runs" and self.runs_no_range())]
         backend = [] if self.backend == BUILT_IN else [f"--{self.backend}"]
         return [self.command, *backend, *map(str, [*kept, *self.settings]), *self.given.operands, *(["--", *self.given.program] if self.given.program else [])]
 
-    def runs_no_range(self):
+    def runs_no_range(self) -> bool:
         return any(map(self.has, ("run", "tell", "load")))
 
-    def __str__(self):
+    def __str__(self) -> str:
         return " ".join(["votesim", *self.arguments()])
 
 
-def settings_of(row):
+def settings_of(row: dict) -> list[Setting]:
     name, placeholder = row["option"], row["value"]
     if placeholder is None or name in BY_OPTION:
         return [Setting(name, value) for value in BY_OPTION.get(name, [None])]
@@ -97,7 +97,7 @@ def settings_of(row):
 
 
 @functools.cache
-def table():
+def table() -> dict[str, list[dict]]:
     """The rows of the options, by the form of the command."""
     make("build/sim/command/tool_options")
     lines = subprocess.run([f"{ROOT}/build/sim/command/tool_options"], capture_output=True, text=True, check=True).stdout.splitlines()
@@ -106,29 +106,29 @@ def table():
     return {form: [row for row in rows if row.get("commands", 0) >> bit & 1] for bit, form in enumerate(forms)}
 
 
-def backends(form):
+def backends(form: str) -> list[str]:
     return [BUILT_IN, *(row["option"] for row in table()[form] if row["option"] in (REAL_CORE, REAL))]
 
 
-def settings(form):
+def settings(form: str) -> list[Setting]:
     return [setting for row in table()[form] if row["option"] not in (REAL_CORE, REAL) for setting in settings_of(row)]
 
 
-def plain_cases(form, backend):
+def plain_cases(form: str, backend: str) -> list[Case]:
     """Without options."""
     inputs = REAL_INPUTS.get(form, INPUTS[form]) if backend == REAL else INPUTS[form]
     return [Case(form, backend, each) for each in inputs]
 
 
-def singles(plain):
+def singles(plain: Case) -> list[Case]:
     return [plain.plus(setting) for setting in settings(plain.form)]
 
 
-def pairs(plain):
+def pairs(plain: Case) -> list[Case]:
     return [plain.plus(one, other) for one, other in itertools.combinations(settings(plain.form), 2) if one.name != other.name]
 
 
-def corrections(case, error):
+def corrections(case: Case, error: str) -> list[Case]:
     """The cases that follow the advice of a refusal: "--event expects one of join, ...", or "--trace-all requires --trace FILE"."""
     line = error.partition("\n")[0]
     if listed := re.search(r"--([a-z-]+) expects one of ([\w-]+)", line):

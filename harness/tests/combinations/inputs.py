@@ -2,9 +2,13 @@
 
 import pathlib
 import shutil
+import subprocess
+from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from harness.support import ROOT
+
+Votesim = Callable[..., subprocess.CompletedProcess]
 
 BUILT_IN, REAL_CORE, REAL = "built-in", "real-core", "real"
 NAME = "subject"
@@ -33,7 +37,7 @@ CIB = """\
 """
 
 
-def conf(nodes, quorum=""):
+def conf(nodes: int, quorum: str = "") -> str:
     listed = "".join(f"node {{\nname: n{node}\nring0_addr: 10.0.0.{node}\nnodeid: {node}\n}}\n" for node in range(1, nodes + 1))
     return f"totem {{\nversion: 2\ncluster_name: c\n}}\nnodelist {{\n{listed}}}\nquorum {{\nprovider: corosync_votequorum\n{quorum}}}\n"
 
@@ -68,13 +72,13 @@ class Input:
     program: tuple[str, ...] = ()  # after "--"
 
 
-def given(name, operands, status, program=(), /, **options):
+def given(name: str, operands: str, status: int, program: tuple[str, ...] = (), /, **options: str | None) -> Input:
     return Input(name, tuple(operands.split()), status, options, program)
 
 
 SCENARIOS = [given("passing", "pass.yaml", 0), given("failing", "fail.yaml", 1)]
 LOG_INPUTS = [given("passing", " ".join(LOGS), 0), given("invalid", "empty.log", 2)]
-# By the command and its operands, as in the option table.
+# By the form of the command, in the order of the option table.
 INPUTS = {
     "run": [*SCENARIOS, given("skipping", "skipping", 0), given("invalid", "invalid.yaml", 2),
             given("program", "program.yaml", 0, programs=None)],
@@ -106,7 +110,7 @@ REAL_INPUTS = {
 }
 
 
-def write_all(directory: pathlib.Path, run) -> None:
+def write_all(directory: pathlib.Path, run: Votesim) -> None:
     for name, text in FILES.items():
         (directory / name).parent.mkdir(exist_ok=True)
         (directory / name).write_text(text)

@@ -12,6 +12,8 @@ from lxml import etree
 from harness.support import ROOT
 from harness.tests.schemas import strict
 
+from .inputs import Votesim
+
 HASH = r"\b[0-9a-f]{32}\b"
 
 
@@ -22,60 +24,60 @@ class Claim:
 
 
 @functools.cache
-def validator(name):
+def validator(name: str) -> jsonschema.Draft202012Validator:
     return jsonschema.Draft202012Validator(strict(name))
 
 
 @functools.cache
-def junit_schema():
+def junit_schema() -> etree.XMLSchema:
     return etree.XMLSchema(etree.parse(f"{ROOT}/reports/junit.xsd"))
 
 
-def hashes_in(text):
+def hashes_in(text: str) -> frozenset[str]:
     return frozenset(re.findall(HASH, text))
 
 
-def read_junit(text):
+def read_junit(text: str) -> Claim:
     root = etree.fromstring(text.encode())
     junit_schema().assertValid(root)
     assert int(root.get("tests")) == len(root.findall(".//testcase")) and int(root.get("failures")) == len(root.findall(".//failure"))
     return Claim(root.find(".//failure") is not None, hashes_in(text))
 
 
-def claim_of_results(results):
+def claim_of_results(results: dict) -> Claim:
     fails = any(run["failed"] for run in results["runs"]) or bool(results.get("failures"))
     assert results["summary"].get("passed", not fails) != fails
     return Claim(fails, frozenset(run["trace"] for run in results["runs"]))
 
 
-def read_json(text):
+def read_json(text: str) -> Claim:
     validator("results").validate(json.loads(text))
     return claim_of_results(json.loads(text))
 
 
-def read_tap(text):
+def read_tap(text: str) -> Claim:
     results = re.findall(r"^(ok|not ok) (\d+) ", text, re.M)
     assert text.startswith(f"TAP version 13\n1..{len(results)}\n") and [int(number) for _, number in results] == list(range(1, len(results) + 1))
     return Claim(any(word == "not ok" for word, _ in results), hashes_in(text))
 
 
-def read_markdown(text):
+def read_markdown(text: str) -> Claim:
     assert text.startswith("## votesim: ")
     return Claim(not re.match(r"## votesim: all \d+ runs passed", text))
 
 
-def read_github(text):
+def read_github(text: str) -> Claim:
     assert all(re.match(r"::(error|warning|notice) [^\n]*::.", line) for line in text.splitlines())
     return Claim(bool(re.search("^::error ", text, re.M)))
 
 
-def read_gitlab(text):
+def read_gitlab(text: str) -> Claim:
     issues = json.loads(text)
     assert len({issue["fingerprint"] for issue in issues}) == len(issues) and all(issue["location"]["path"] for issue in issues)
     return Claim(any(issue["severity"] == "major" for issue in issues))
 
 
-def read_report(text):
+def read_report(text: str) -> Claim:
     return claim_of_results(json.JSONDecoder().raw_decode(text, text.index('{"results":'))[0]["results"])
 
 
@@ -84,7 +86,7 @@ FORMATS = {"junit": ("", read_junit), "json": ("", read_json), "tap": ("", read_
            "github": ("", read_github), "gitlab": ("", read_gitlab), "report": ("/index.html", read_report)}
 
 
-def check_file(path: pathlib.Path, run) -> None:
+def check_file(path: pathlib.Path, run: Votesim) -> None:
     """By its name or its first bytes, so that the file of a new option is checked too."""
     text = path.read_bytes().decode(errors="replace")
     if path.suffix == ".yaml":

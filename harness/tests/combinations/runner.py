@@ -9,18 +9,20 @@ import select
 import shutil
 import signal
 import subprocess
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from harness.support import votesim
 
 from . import cases, inputs, outputs
+from .cases import Case
 
 TIMEOUT_S = 600
 WAITING = b"(waiting for changes"
 # With these options a failing input may pass, or a passing one fail.
 MAY_PASS = {"known", "list", "ignore", "findings", "run", "runs", "first", "seed", "events", "nodes", "no-administrator", "states", "compare", "tell", "load",
             "recording", "rule", "try", "learn"}
-MAY_FAIL = {"coverage-min", "strict", "rule", "cib", "seed", "nodes", "runs", "first", "run", "events", "no-administrator", "admin", "interleavings", "depth", "learn"}
+MAY_FAIL = {"coverage-min", "strict", "rule", "cib", "seed", "nodes", "runs", "first", "run", "events", "no-administrator",
+            "admin", "interleavings", "depth", "learn"}
 
 
 @dataclass
@@ -31,7 +33,7 @@ class Outcome:
     cpu_s: float
     directory: pathlib.Path
 
-    def verdict(self, command):
+    def verdict(self, command: str) -> list[str]:
         """What no report may change. Without -q, `run` prints the hashes too."""
         text = self.stdout + self.stderr
         if command == "run":
@@ -41,27 +43,28 @@ class Outcome:
         return re.findall(r"(\d+) callbacks checked" if command == "swarm" else r"^(?:shrunk to|All sequences of|\d+ runs?\b).*", text, re.M)
 
 
-def files_of(directory):
-    return {path: path.read_bytes() for path in directory.rglob("*") if path.is_file() and path.relative_to(directory).parts[0] != "out"}
+def files_of(directory: pathlib.Path) -> dict[pathlib.Path, bytes]:
+    return {path.relative_to(directory): path.read_bytes() for path in directory.rglob("*") if path.is_file() and path.relative_to(directory).parts[0] != "out"}
 
 
 class Runner:
-    def __init__(self, program, directory):
-        self.program, self.directory, self.outcomes, self.numbers = program, directory, {}, itertools.count()
+    def __init__(self, program: str, directory: pathlib.Path) -> None:
+        self.program, self.directory, self.numbers = program, directory, itertools.count()
+        self.outcomes: dict[Case, Outcome] = {}
         self.template = directory / "inputs"
         self.template.mkdir()
         inputs.write_all(self.template, self.votesim)
-        self.original = {path.relative_to(self.template): content for path, content in files_of(self.template).items()}
+        self.original = files_of(self.template)
 
-    def votesim(self, *arguments):
+    def votesim(self, *arguments: str) -> subprocess.CompletedProcess:
         return votesim(self.program, *arguments, cwd=self.template)
 
-    def run(self, case):
+    def run(self, case: Case) -> Outcome:
         if case not in self.outcomes:
             self.outcomes[case] = self._run(case, shutil.copytree(self.template, self.directory / str(next(self.numbers))))
         return self.outcomes[case]
 
-    def _run(self, case, directory):
+    def _run(self, case: Case, directory: pathlib.Path) -> Outcome:
         before = os.times()
         with subprocess.Popen(["votesim", *case.arguments()], executable=self.program, cwd=directory, stdin=subprocess.DEVNULL,
                               stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
@@ -72,11 +75,12 @@ class Runner:
                 process.kill()
         status = process.returncode
         if WAITING in watched and status == -signal.SIGINT:  # as it should; the status of its last round is not known
-            status = self.run(cases.replace(case, settings=tuple(each for each in case.settings if each.name != "watch"))).status
+            status = self.run(replace(case, settings=tuple(each for each in case.settings if each.name != "watch"))).status
         return Outcome(status, (watched + stdout).decode(), stderr.decode(), sum(os.times()[2:4]) - sum(before[2:4]), directory)
 
     @staticmethod
-    def _interrupt_when_waiting(process):
+    def _interrupt_when_waiting(process: subprocess.Popen) -> bytes:
+        assert process.stdout
         text = b""
         while WAITING not in text and select.select([process.stdout], [], [], TIMEOUT_S)[0] and (more := os.read(process.stdout.fileno(), 65536)):
             text += more
@@ -84,7 +88,7 @@ class Runner:
             process.send_signal(signal.SIGINT)
         return text
 
-    def check(self, case):
+    def check(self, case: Case) -> bool:
         """Returns whether the combination was accepted."""
         outcome = self.run(case)
         try:
@@ -93,7 +97,7 @@ class Runner:
             reason = str(error).splitlines()[0] if str(error) else repr(error)
             raise AssertionError(f"{case}: {reason}\nstatus {outcome.status}\n{outcome.stdout[-600:]}{outcome.stderr[-600:]}") from error
 
-    def _check(self, case, outcome):
+    def _check(self, case: Case, outcome: Outcome) -> bool:
         assert outcome.status in (0, 1, 2), "it was killed, or had an internal error"
         if not case.settings:
             assert outcome.status == case.given.status, "the input does not have its status"
@@ -111,15 +115,15 @@ class Runner:
             self._check_agreement(case, outcome)
         return outcome.status != 2
 
-    def _check_refusal(self, case, outcome):
+    def _check_refusal(self, case: Case, outcome: Outcome) -> None:
         lines = [line for line in outcome.stderr.splitlines() if not re.fullmatch(r"Try 'votesim \w+ --help'\.|votesim: skipped \d+ runs? .*", line)]
         if case.given.status == 1 and "no instrumented code ran" in lines[-1]:  # known only after the first run, whose failure is printed too
             lines = lines[-1:]
         assert len(lines) == 1 and not outcome.stdout.partition(WAITING.decode())[0], "a refusal is one error, and nothing else"
         assert not (outcome.directory / "out").exists(), "a refusal leaves no file or directory"
-        assert {path.relative_to(outcome.directory): content for path, content in files_of(outcome.directory).items()} == self.original
+        assert files_of(outcome.directory) == self.original, "a refusal changes no input"
 
-    def _check_same_verdict(self, case, outcome, plain):
+    def _check_same_verdict(self, case: Case, outcome: Outcome, plain: Outcome) -> None:
         if plain.status == 2 or case.has("findings"):  # the other option needs this one; the verdict is left to --load
             return
         assert outcome.status == plain.status, "an option that only reports has changed the status"
@@ -128,28 +132,28 @@ class Runner:
         if case.command == "run" and not case.has("quiet"):
             assert outputs.hashes_in(outcome.stdout) == outputs.hashes_in(plain.stdout), "an option that only reports has changed a hash"
 
-    def _check_files(self, case, outcome):
+    def _check_files(self, case: Case, outcome: Outcome) -> None:
         has_nothing_to_write = case.has("list") or (case.command == "shrink" and outcome.status == 1) or "fails without any injected fault" in outcome.stderr
         for setting in case.settings:
             if setting.writes and not has_nothing_to_write and outcome.status != 2:
-                path = outcome.directory / setting.value
+                path = outcome.directory / str(setting.value)
                 assert path.is_file() if setting.writes == "FILE" else path.is_dir(), f"{setting} has written nothing"
         for path in (outcome.directory / "out").rglob("*"):
             if path.is_file():
                 outputs.check_file(path, self.votesim)
 
-    def _check_agreement(self, case, outcome):
+    def _check_agreement(self, case: Case, outcome: Outcome) -> None:
         fails = outcome.status != 0
         assert ("all passed" in outcome.stdout) != fails, "the summary contradicts the status"
         loud = self.run(case.without_reports())
         for setting in case.settings:
             if setting.name in outputs.FORMATS and (outcome.status != 2 or (outcome.directory / "out").exists()):
                 suffix, read = outputs.FORMATS[setting.name]
-                claim = read((outcome.directory / (setting.value + suffix)).read_text())
+                claim = read((outcome.directory / f"{setting.value}{suffix}").read_text())
                 assert claim.fails == fails, f"{setting} contradicts the status"
                 assert outcome.status == 2 or claim.hashes in (None, outputs.hashes_in(loud.stdout)), f"{setting} has other hashes than the terminal"
 
-    def check_all(self, all_cases):
+    def check_all(self, all_cases: list[Case]) -> list[Case]:
         """Reports every combination that is wrong. Returns the accepted ones, with those that follow the advice of a refusal."""
         problems, accepted, queue = [], [], list(all_cases)
         for case in queue:
