@@ -85,7 +85,7 @@ INPUTS = {
     "check": [given("passing", "pass.yaml pass.conf", 0), given("invalid", "invalid.yaml", 2)],
     "lint": [given("passing", "pass.yaml", 0), given("failing", "suspicious.yaml", 1)],
     "fmt": [given("passing", "pass.yaml", 0), given("failing", "unformatted.yaml", 1, check=None)],
-    "new": [given("passing", "", 0, feature="none"), given("conf", "pass.conf", 0), given("invalid", "empty.log", 2)],
+    "new": [given("passing", "", 0, feature="none"), given("named", "", 0, name="n"), given("conf", "pass.conf", 0), given("invalid", "empty.log", 2)],
     "rules": [given("passing", "I1", 0), given("invalid", "no-such-rule", 2)],
     "replay": [given("passing", "pass.yaml", 0, command="end"), given("failing", "fail.yaml", 0, command="end")],
     "shrink": [given("passing", "pass.yaml", 1), given("failing", "fail.yaml", 0)],

@@ -74,7 +74,7 @@ class Runner:
             finally:
                 process.kill()
         status = process.returncode
-        if WAITING in watched and status == -signal.SIGINT:  # as it should; the status of its last round is not known
+        if WAITING in watched and status == -signal.SIGTERM:  # as it should; the status of its last round is not known
             status = self.run(replace(case, settings=tuple(each for each in case.settings if each.name != "watch"))).status
         return Outcome(status, (watched + stdout).decode(), stderr.decode(), sum(os.times()[2:4]) - sum(before[2:4]), directory)
 
@@ -85,7 +85,7 @@ class Runner:
         while WAITING not in text and select.select([process.stdout], [], [], TIMEOUT_S)[0] and (more := os.read(process.stdout.fileno(), 65536)):
             text += more
         if WAITING in text:
-            process.send_signal(signal.SIGINT)
+            process.send_signal(signal.SIGTERM)
         return text
 
     def check(self, case: Case) -> bool:
