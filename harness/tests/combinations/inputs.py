@@ -68,7 +68,7 @@ class Input:
     name: str
     operands: tuple[str, ...]
     status: int  # without any option
-    options: dict[str, str | None] = field(default_factory=dict, compare=False)  # that keep it short, unless a case has its own value
+    options: dict[str, str | None] = field(default_factory=dict, hash=False)  # that keep it short, unless a case has its own value
     program: tuple[str, ...] = ()  # after "--"
 
 

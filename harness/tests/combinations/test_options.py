@@ -109,8 +109,9 @@ def check_longer_than(runner, form, backend, cpu_s, names=None):
     short = long_case(form, backend, 1)
     reports = [setting for setting in with_all_reports(runner, short).settings if setting.name != "format" and (not names or setting.name in names)]
     size = 1
-    while (used := runner.run(long_case(form, backend, size)).cpu_s) < cpu_s:
-        size = max(2 * size, int(size * cpu_s / max(used, 0.1)))
+    while (outcome := runner.run(long_case(form, backend, size))).cpu_s < cpu_s:
+        assert outcome.status == 1 and size < 1 << 16, outcome.stderr
+        size = max(2 * size, int(size * cpu_s / max(outcome.cpu_s, 0.1)))
     case = long_case(form, backend, size).plus(*reports)
     assert any(setting.writes for setting in reports) and runner.check_all([case]) == [case]
 
