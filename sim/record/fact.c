@@ -35,6 +35,13 @@ const char *record_printable(struct log_record *record, const char *text, size_t
 	return take_text(&record->reading, shown, strlen(shown));
 }
 
+uint64_t hash_ids(uint64_t hash, const struct ids *ids)
+{
+	for (uint32_t i = 0; i < ids->count; i++)
+		hash = hash_more(hash, ids->list[i]);
+	return hash;
+}
+
 bool ids_have(const struct ids *ids, uint32_t id)
 {
 	for (uint32_t i = 0; i < ids->count; i++)

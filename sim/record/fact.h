@@ -122,13 +122,27 @@ struct log_source {
 	int64_t shift_ms; /* its clock was set back by so much, as at the end of summer time, or by a boot */
 };
 
-/* A warning or error of a cluster daemon that no pattern explains, with its repeats. */
+/* How far from routine a line is. From WEIGHT_SUSPECT on, it reports trouble. */
+enum line_weight {
+	WEIGHT_ROUTINE,
+	WEIGHT_INFO,
+	WEIGHT_NOTICE,
+	WEIGHT_NOTABLE,
+	WEIGHT_SUSPECT,
+	WEIGHT_WARNING,
+	WEIGHT_ERROR
+};
+
+/* A line of cluster software that no pattern explains, with its repeats. */
 struct log_warning {
-	struct fact fact; /* of no kind */
+	struct fact fact; /* of no kind; words: the program and its message */
+	const char *line; /* whole, and fit to be shown */
 	const char *host; /* NULL: the line names none */
-	bool is_error;
-	bool is_aftermath; /* it follows any departure, and so says nothing beside an incident */
-	uint64_t shape;    /* equal for messages that differ only in numbers */
+	enum line_weight weight;
+	bool has_level;
+	bool is_recognized; /* so an incident may explain it */
+	bool is_aftermath;  /* it follows any departure, and so says nothing beside an incident */
+	uint64_t shape;     /* equal for messages that differ only in numbers */
 	uint32_t count;
 	int64_t span_ms;          /* until the last repeat */
 	struct log_warning *next; /* the one that was read before */
@@ -147,6 +161,7 @@ struct log_record {
 		*pasted_conf;         /* with that: receives a corosync.conf among the lines; NULL: none is wanted */
 	struct log_warning *warnings; /* with that: the last one */
 	uint32_t warning_count;
+	uint64_t line_count, recognized_lines; /* with that: those that are not empty; those that match a pattern */
 	uint64_t dropped_lines, truncated_lines;
 	struct unknown_lines {
 		const char *path; /* NULL: no file has many lines in an unknown format */
@@ -163,6 +178,12 @@ struct log_record {
 const char *record_printable(struct log_record *record, const char *text, size_t size);
 /* Either may be NULL. */
 bool is_same_name(const char *one, const char *other);
+static inline uint64_t hash_more(uint64_t hash, uint64_t value)
+{
+	hash = (hash ^ value) * UINT64_C(0x9e3779b97f4a7c15);
+	return hash ^ hash >> 32;
+}
+uint64_t hash_ids(uint64_t hash, const struct ids *ids);
 bool ids_have(const struct ids *ids, uint32_t id);
 bool ids_equal(const struct ids *one, const struct ids *other);
 /* Sorted in, once. */

@@ -23,6 +23,8 @@
 #define UNKNOWN_LINES_MIN 2u
 #define UNKNOWN_PERCENT_MIN 10u
 #define WARNINGS_PER_FILE 4096u
+#define FOLD_GAP_MS (5 * MINUTE_MS) /* a warning that comes later may belong to another incident */
+#define QUOTE_MAX 1000u
 #define STAMP_LINE_MAX 128u
 #define HOUR_MS 3600000ll
 #define TIMES "that of corosync with 'timestamp: on', or of journalctl -u corosync -o short-iso-precise"
@@ -41,6 +43,7 @@ struct log {
 	struct pasted_lines lines;
 	struct log_tail tail;
 	struct log_tail warnings;  /* apart, so that they push no known message out */
+	struct log_tail routine;   /* likewise: the unexplained lines that report no trouble */
 	struct log_record scratch; /* for the lists of lines that are only tried */
 	const char *host;          /* of the line before */
 	int64_t ms;                /* likewise */
@@ -212,6 +215,18 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 	log->any = true;
 }
 
+static const char *quote_line(struct log_record *record, const char *line)
+{
+	const size_t size = strlen(line), cut = utf8_cut(line, size, QUOTE_MAX);
+	char *shown =
+		printable_copy(take_format(&record->reading, "%.*s%s", (int)cut, line, cut < size ? "..." : ""));
+	char copy[4 * QUOTE_MAX + 4];
+
+	(void)snprintf(copy, sizeof copy, "%s", shown); /* take_text() may not return */
+	free(shown);
+	return take_text(&record->reading, copy, strlen(copy));
+}
+
 static void add_warning(struct log *log, const struct kept_line *line)
 {
 	struct log_record *record = log->record;
@@ -219,14 +234,20 @@ static void add_warning(struct log *log, const struct kept_line *line)
 	struct stamp stamp = {0};
 	struct log_entry entry;
 	struct fact fact;
-	const char *host, *words;
+	const char *host, *words, *program;
+	size_t size;
 	bool has_time;
 
 	(void)log_entry_parse(record, line->text, &entry, &fact);
 	(void)warning_parse(line->text, &entry, &fact, warning);
+	warning_weigh(line->text, warning);
+	program = warning_program(line->text, &entry, &size);
 	has_time = log_entry_stamp(line->text, &entry, &stamp);
 	host = log_entry_host(record, line->text, &stamp, &entry);
-	words = entry.tag ? entry.tag : take_format(&record->reading, "%s: %s", entry.source, warning->fact.words);
+	words = entry.tag || !program
+			? warning->fact.words
+			: take_format(&record->reading, "%.*s: %s", (int)size, program, warning->fact.words);
+	warning->line = quote_line(record, line->text);
 	warning->fact = (struct fact){.ms = has_time ? time_of(log, &stamp) : log->ms,
 				      .path = log->path,
 				      .line = line->number,
@@ -251,7 +272,14 @@ static void keep_warning(struct log *log, const char *line, const struct log_ent
 	(void)log_entry_stamp(line, entry, &stamp);
 	for (const char *host = log_entry_host(&log->scratch, line, &stamp, entry); *host; host++)
 		warning.shape = warning.shape * 31 + (unsigned char)*host;
-	log_tail_fold(&log->warnings, line, number, warning.shape, stamp.ms);
+	warning.shape = hash_more(warning.shape, warning.weight);
+	if (log_tail_fold(&log->routine, warning.shape, stamp.ms, INT64_MAX) ||
+	    log_tail_fold(&log->warnings, warning.shape, stamp.ms, FOLD_GAP_MS))
+		return;
+	warning_weigh(line, &warning);
+	log_tail_add_foldable(warning.weight >= WEIGHT_SUSPECT || warning.is_recognized ? &log->warnings
+											: &log->routine,
+			      line, number, warning.shape, stamp.ms);
 }
 
 static const char *check_start(void *ctx, const char *text, size_t size)
@@ -364,6 +392,8 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 		keep_heading(log, line, number);
 		return;
 	}
+	log->record->line_count += *line != '\0';
+	log->record->recognized_lines += is_fact;
 	log->record->truncated_lines += entry.is_truncated;
 	keep_last_line(log, line, &fact, number);
 	if (is_fact && !(log->scratch.is_lenient && log_entry_stamp(line, &entry, &stamp) &&
@@ -387,24 +417,39 @@ static void add_line(void *ctx, char *line)
 	pasted_lines_add(&((struct log *)ctx)->lines, line);
 }
 
+/* Adds the unexplained lines before line `end` in their order, on which the years of their times depend. */
+static void add_warnings(struct log *log, uint32_t added[2], uint32_t end)
+{
+	const struct log_tail *const tails[] = {&log->warnings, &log->routine};
+
+	for (;;) {
+		uint32_t next[2], first;
+
+		for (uint32_t i = 0; i < 2; i++)
+			next[i] = added[i] < tails[i]->count ? log_tail_line(tails[i], added[i])->number : UINT32_MAX;
+		first = next[1] < next[0];
+		if (next[first] >= end)
+			return;
+		add_warning(log, log_tail_line(tails[first], added[first]++));
+	}
+}
+
 static void add_kept_lines(void *ctx)
 {
 	struct log *log = ctx;
 	struct log_record *record = log->record;
-	uint32_t warnings = 0;
+	uint32_t added[2] = {0};
 
 	if (log->tail.dropped && !record->is_lenient)
 		mistake(&record->reading, (struct position){0},
 			"has more than %u messages about the cluster: pass a part of it", LOG_MESSAGES_MAX);
-	record->dropped_lines += log->tail.dropped + log->warnings.dropped;
+	record->dropped_lines += log->tail.dropped + log->warnings.dropped + log->routine.dropped;
 	for (uint32_t i = 0; i < log->tail.count; i++) {
 		const struct kept_line *line = log_tail_line(&log->tail, i);
 		struct log_entry entry;
 		struct fact fact;
 
-		while (warnings < log->warnings.count &&
-		       log_tail_line(&log->warnings, warnings)->number < line->number)
-			add_warning(log, log_tail_line(&log->warnings, warnings++));
+		add_warnings(log, added, line->number);
 		if (!log_entry_parse(record, line->text, &entry, &fact)) {
 			note_other_line(log, line->text, &entry);
 			continue;
@@ -413,8 +458,7 @@ static void add_kept_lines(void *ctx)
 		fact.line = log->line = line->number;
 		(record->is_lenient ? add_pasted_fact : add_log_fact)(log, line->text, &entry, &fact);
 	}
-	while (warnings < log->warnings.count)
-		add_warning(log, log_tail_line(&log->warnings, warnings++));
+	add_warnings(log, added, UINT32_MAX);
 }
 
 /* Most lines of a tool's output say nothing, and are not missed. */
@@ -441,6 +485,7 @@ static const char *read_log(struct log *log, char *text, size_t size)
 	log->scratch.reading.arena = (struct arena){0};
 	log_tail_open(&log->tail, record->is_lenient ? record->lines_per_file : LOG_MESSAGES_MAX);
 	log_tail_open(&log->warnings, WARNINGS_PER_FILE);
+	log_tail_open(&log->routine, WARNINGS_PER_FILE);
 	pasted_lines_open(&log->lines, keep_line, log);
 	why = text ? log_text_read(text, size, &reader) : log_file_read(log->path, &reader);
 	pasted_lines_flush(&log->lines);
@@ -450,6 +495,7 @@ static const char *read_log(struct log *log, char *text, size_t size)
 	is_added = why || attempt(&record->reading, add_kept_lines, log);
 	log_tail_close(&log->tail);
 	log_tail_close(&log->warnings);
+	log_tail_close(&log->routine);
 	if (!is_added)
 		mistake_follows(&record->reading);
 	return why;

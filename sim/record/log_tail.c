@@ -8,8 +8,7 @@
 #define FLOOD_PER_MINUTE 40u
 #define SIGNS_PER_MINUTE 4u
 #define MINUTE_MS 60000
-#define FOLD_LOOKBACK 64u
-#define FOLD_GAP_MS (5 * MINUTE_MS)
+#define FOLD_PLACES 65521u
 #define MEAN_LINE_MAX_BYTES 256u
 
 void log_tail_open(struct log_tail *tail, uint32_t capacity)
@@ -21,6 +20,7 @@ static void drop_first(struct log_tail *tail)
 {
 	tail->bytes -= strlen(tail->lines[tail->first].text);
 	free(tail->lines[tail->first].text);
+	tail->lines[tail->first].text = NULL;
 	tail->first = (tail->first + 1) % tail->capacity;
 	tail->count--;
 }
@@ -40,21 +40,26 @@ void log_tail_add(struct log_tail *tail, const char *text, uint32_t number)
 	tail->bytes += size;
 }
 
-void log_tail_fold(struct log_tail *tail, const char *text, uint32_t number, uint64_t key, int64_t ms)
+bool log_tail_fold(struct log_tail *tail, uint64_t key, int64_t ms, int64_t gap_ms)
 {
-	struct kept_line *line;
+	struct kept_line *line = tail->places ? &tail->lines[tail->places[key % FOLD_PLACES]] : NULL;
 
-	for (uint32_t i = tail->count; i-- > 0 && tail->count - i <= FOLD_LOOKBACK;) {
-		line = &tail->lines[(tail->first + i) % tail->capacity];
-		if (line->key == key && llabs(ms - line->last_ms) <= FOLD_GAP_MS) {
-			line->repeats++;
-			line->last_ms = ms;
-			return;
-		}
-	}
+	if (!line || !line->text || line->key != key || llabs(ms - line->last_ms) > gap_ms)
+		return false;
+	line->repeats++;
+	line->last_ms = ms;
+	return true;
+}
+
+void log_tail_add_foldable(struct log_tail *tail, const char *text, uint32_t number, uint64_t key, int64_t ms)
+{
+	uint32_t place;
+
 	log_tail_add(tail, text, number);
-	line = &tail->lines[(tail->first + tail->count - 1) % tail->capacity];
-	*line = (struct kept_line){line->text, number, 0, key, ms, ms};
+	place = (tail->first + tail->count - 1) % tail->capacity;
+	tail->places = tail->places ? tail->places : allocate(FOLD_PLACES, sizeof *tail->places);
+	tail->places[key % FOLD_PLACES] = place;
+	tail->lines[place] = (struct kept_line){tail->lines[place].text, number, 0, key, ms, ms};
 }
 
 static bool may_flood(enum fact_kind kind)
@@ -87,4 +92,5 @@ void log_tail_close(struct log_tail *tail)
 	while (tail->count)
 		drop_first(tail);
 	free(tail->lines);
+	free(tail->places);
 }

@@ -15,6 +15,7 @@ struct kept_line {
 
 struct log_tail {
 	struct kept_line *lines; /* a ring */
+	uint32_t *places;        /* by a key's remainder: where its latest line may be in the ring */
 	uint32_t capacity, first, count;
 	size_t bytes;
 	uint64_t dropped; /* the earliest ones */
@@ -26,8 +27,9 @@ struct log_tail {
 
 void log_tail_open(struct log_tail *tail, uint32_t capacity);
 void log_tail_add(struct log_tail *tail, const char *text, uint32_t number);
-/* Counts the line as a repeat if one with the same key came shortly before. */
-void log_tail_fold(struct log_tail *tail, const char *text, uint32_t number, uint64_t key, int64_t ms);
+/* Counts a repeat if a line with this key came at most `gap_ms` before. False: none did. */
+bool log_tail_fold(struct log_tail *tail, uint64_t key, int64_t ms, int64_t gap_ms);
+void log_tail_add_foldable(struct log_tail *tail, const char *text, uint32_t number, uint64_t key, int64_t ms);
 /* Messages that come by the thousand say nothing new after the first few of each minute. */
 bool log_tail_is_flood(struct log_tail *tail, const struct fact *fact, int64_t ms);
 const struct kept_line *log_tail_line(const struct log_tail *tail, uint32_t index);

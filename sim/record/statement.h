@@ -98,8 +98,11 @@ enum change {
 	CHANGE_OTHER_DC,
 	CHANGE_PEER_IS_MEMBER,
 	CHANGE_PEER_STOPS,
-	CHANGE_FOUND_RUNNING, /* name, place: a resource, by a probe */
-	CHANGE_WATCHDOG_FED,  /* again, by the HA manager of Proxmox VE */
+	CHANGE_FOUND_RUNNING,    /* name, place: a resource, by a probe */
+	CHANGE_WATCHDOG_FED,     /* again, by the HA manager of Proxmox VE */
+	CHANGE_RESOURCE_STARTED, /* name, place */
+	CHANGE_FENCING_DISABLED,
+	CHANGE_FENCING_ENABLED,
 };
 
 #endif

@@ -13,7 +13,8 @@ START = "[MAIN  ] Corosync Cluster Engine 3.1.7 starting up"
 
 def log(host: str, *lines: tuple[int, str]) -> str:
     """Each line is (second, text); text in brackets is corosync's."""
-    return "".join(f"Apr 07 11:{second // 60:02}:{second % 60:02} {host} {'corosync[77]:   ' * text.startswith('[')}{text}\n" for second, text in lines)
+    return "".join(f"Apr 07 {11 + second // 3600}:{second // 60 % 60:02}:{second % 60:02} {host} {'corosync[77]:   ' * text.startswith('[')}{text}\n"
+                   for second, text in lines)
 
 
 def ring(second: int, name: str, members: str, change: str = "", failed: str = "") -> list[tuple[int, str]]:

@@ -165,6 +165,11 @@ def diagnose(program, directory, *arguments):
     return json.loads(done.stdout)
 
 
+def remarks(diagnosis):
+    """Those about the input."""
+    return [one for one in diagnosis["remarks"] if not one.startswith(("votesim recognized", "Caution:"))]
+
+
 def pasted(program, directory, text):
     (directory / "paste.txt").write_bytes(text if isinstance(text, bytes) else text.encode())
     return diagnose(program, directory, "paste.txt")
@@ -241,8 +246,8 @@ def in_format(form: str, text: str) -> str:
 def test_the_format_of_the_lines_changes_nothing(program, tmp_path, form):
     def findings(text: str) -> list[object]:
         diagnosis = pasted(program, tmp_path, text)
-        return [diagnosis["remarks"], *[(one["summary"], one["confidence"], one["effects"], [line["text"] for line in one["evidence"]])
-                                        for one in diagnosis["incidents"]]]
+        return [remarks(diagnosis), *[(one["summary"], one["confidence"], one["effects"], [line["text"] for line in one["evidence"]])
+                                      for one in diagnosis["incidents"]]]
 
     killed = (9, "systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL")
     for text in log("db3", CARD, *CUT_OFF), log("db1", *FENCES), log("db1", *LOSES_3) + log("db3", *CUT_OFF), log("db1", killed):
@@ -302,8 +307,8 @@ def test_long_timeouts_delay_one_side_of_a_split(program: str, tmp_path: Path) -
 
 def test_clocks_that_nothing_aligns(program: str, tmp_path: Path) -> None:
     others, paused = log("db1", *LOSES_3), log("db3", *PAUSE[:2])
-    assert pasted(program, tmp_path, others + paused)["remarks"] == []
-    remark, = pasted(program, tmp_path, others + paused.replace(" 11:", " 12:"))["remarks"]
+    assert remarks(pasted(program, tmp_path, others + paused)) == []
+    remark, = remarks(pasted(program, tmp_path, others + paused.replace(" 11:", " 12:")))
     assert "60 min away from those of any other host" in remark
 
 
@@ -350,7 +355,7 @@ OUT_OF_MEMORY = [(5, "kernel: Out of memory: Killed process 77 (corosync)"), (5,
     ([CARD, down(11, 2, 1), up(40, 2, 1)], "db1 reported a failed interface at that time", True),
     (OUT_OF_MEMORY, "run out of memory", True),
     (OUT_OF_MEMORY[1:], "run out of memory", False),
-    (WAITS, "can run twice. Run `pcs quorum unblock`", True),
+    (WAITS, "it waits until it has seen all nodes", True),
     ([*ring(1, "1.9", "1 2 3", " joined: 1 2 3"), *CUT_OFF], "db1 (node 3) kept running", True),
 ])
 def test_it_says_what_the_lines_show(program: str, tmp_path: Path, lines: list[tuple[int, str]], words: str, is_said: bool) -> None:
@@ -372,8 +377,8 @@ def test_uptimes_across_a_reboot(program, tmp_path):
 
 def test_lines_that_are_not_understood_are_reported(program, tmp_path):
     text = log("db3", CARD, CARD, *CUT_OFF)
-    assert pasted(program, tmp_path, text)["remarks"] == []
-    remark, = pasted(program, tmp_path, in_format("{text}", text))["remarks"]
+    assert remarks(pasted(program, tmp_path, text)) == []
+    remark, = remarks(pasted(program, tmp_path, in_format("{text}", text)))
     assert remark.startswith("2 of the 11 lines of paste.txt were not understood, such as line 1,")
 
 
@@ -388,7 +393,7 @@ def test_headings_without_a_digit(program: str, tmp_path: Path, first: str, seco
 def test_a_heading_names_the_host(program: str, tmp_path: Path, heading: str) -> None:
     blocks = {"db1": log("db1", *LOSES_3), "db3": log("db3", *CUT_OFF)}
     diagnosis = pasted(program, tmp_path, "".join(f"{heading.format(host)}\n{text.replace(f' {host} ', ' ')}" for host, text in blocks.items()))
-    assert diagnosis["remarks"] == [] and diagnosis["incidents"][0]["summary"].startswith("db3 (node 3) kept running")
+    assert remarks(diagnosis) == [] and diagnosis["incidents"][0]["summary"].startswith("db3 (node 3) kept running")
     assert "Code" not in json.dumps(pasted(program, tmp_path, "Code:\n" + blocks["db3"].replace(" db3 ", " ")))
 
 
@@ -492,11 +497,11 @@ def test_a_log_without_an_id_may_be_that_of_any_member(program, tmp_path):
 
 
 @pytest.mark.parametrize("failures", [0, 2])
-def test_a_longer_token_with_heartbeats_needs_a_restart(program, tmp_path, failures):
+def test_a_longer_token_with_heartbeats_warns_of_a_reload(program, tmp_path, failures):
     (tmp_path / "c.conf").write_text(CONF.replace("version: 2", f"version: 2\nheartbeat_failures_allowed: {failures}"))
     (tmp_path / "a.log").write_text(log("vm3", *PAUSE))
     advice = " ".join(diagnose(program, tmp_path, "--conf", "c.conf", "a.log")["incidents"][0]["prevention"])
-    assert "With token: 5000" in advice and ("restart corosync" in advice) == bool(failures)
+    assert "With token: 5000" in advice and ("a reload that raises token" in advice) == bool(failures)
 
 
 def test_fencing_is_an_effect(program, tmp_path):
@@ -546,8 +551,7 @@ def test_a_single_line(program, tmp_path, line, summary):
     (log("db1", (30, "[MAIN  ] Corosync main process was not scheduled for 19000.0 ms (threshold is 8000.0000 ms).")), "With token: 15000 (now 10000", True),
     (log("db1", (1, FENCED.format(2).replace("for y", "for stonith_admin.44@db1"))), "An administrator", True),
     (log("db1", (1, FENCED.format(2))), "An administrator", False),
-    (VOTES.format(2, 2, ""), "a quorum device would", True),
-    (VOTES.format(3, 2, ""), "a quorum device would", False),
+    (VOTES.format(2, 2, ""), "quorum device", False),
 ], ids=lambda value: value if isinstance(value, str) and "\n" not in value else "")
 def test_details(program, tmp_path, text, words, is_said):
     incidents = pasted(program, tmp_path, text)["incidents"]

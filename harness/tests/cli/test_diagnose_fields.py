@@ -1,4 +1,4 @@
-"""The fields of `votesim diagnose --format json`: quoted warnings, precedence, newer versions' messages, and safe advice."""
+"""The fields of `votesim diagnose --format json`: quoted warnings, precedence, newer versions' messages, and what is recommended."""
 
 import json
 import re
@@ -8,6 +8,7 @@ import pytest
 from harness.support import votesim
 from harness.tests.cli.log_lines import (BOOT, CARD, CUT_OFF, FENCED, FENCES, GETS_3, HAS_QUORUM, LATE, LOSES_3, NEEDS_QUORUM, NO_COROSYNC, NO_QUORUM,
                                          NO_SERVER, PAUSE, PLANS, QUORUM, STOPS_2, TOKEN, VOTES, later, log, report, ring)
+from harness.tests.pacemaker.fencing_inputs import conf
 
 HANG = "kernel: e1000e 0000:00:19.0 eth0: Detected Hardware Unit Hang:"
 CONTROLD, SCHEDULER = "pacemaker-controld[92]: ", "pacemaker-schedulerd[90]: "
@@ -35,10 +36,6 @@ def quoted(holder):
     return [(quote["line"], quote["count"]) for quote in holder["quotes"]]
 
 
-def commands(text):
-    return re.findall("`(.*?)`", text)
-
-
 # ---- messages that no pattern knows ----
 
 @pytest.mark.parametrize("line", [
@@ -61,9 +58,9 @@ def test_an_unknown_error_is_neither_refused_nor_no_trouble(diagnose, line):
 
 
 @pytest.mark.parametrize("line", [
-    "sshd[7]: error: something new", CONTROLD + "notice: something failed", "[KNET  ] pmtud: Global data MTU changed to: 1397",
-    "[WD    ] Watchdog not enabled by configuration", "pmxcfs[5]: [dcdb] crit: cpg_initialize failed: 2"])
-def test_other_programs_and_routine_lines_are_not_quoted(diagnose, line):
+    "sshd[7]: error: something new", "su(pam_unix)[7]: error: something new", "systemd[1]: usbdisk.service: Failed with result 'exit-code'.",
+    "pmxcfs[5]: [dcdb] crit: cpg_initialize failed: 2"])
+def test_other_programs_and_known_lines_are_not_quoted(diagnose, line):
     diagnosis = diagnose(log("db1", (1, line), *ring(5, "1.9", "1 2", " joined: 2"), (5, QUORUM)))
     assert (diagnosis["incidents"], diagnosis["quotes"]) == ([], [])
 
@@ -139,7 +136,7 @@ def test_a_repeated_incident_has_the_time_of_the_one_that_is_shown(diagnose):
 
 @pytest.mark.parametrize("before", ["\0" * 100, "\0" * 3_000_000, "Apr 07 10:59:00 db3 systemd[1]: Start" + "\0" * 100_000], ids=["few", "many", "mid-line"])
 def test_nul_bytes_are_skipped(diagnose, before):
-    assert diagnose(before + log("db3", *PAUSE)) == diagnose(log("db3", *PAUSE))
+    assert diagnose(before + log("db3", *PAUSE)) | {"remarks": []} == diagnose(log("db3", *PAUSE)) | {"remarks": []}  # which count the cut line
 
 
 # ---- other versions ----
@@ -175,42 +172,26 @@ def test_a_slow_loop_of_the_ha_manager(diagnose, verb):
 
 # ---- advice ----
 
-CERTIFICATE = (9, "corosync-qdevice[9]: Peer's certificate has expired")
-
-
-@pytest.mark.parametrize("other, expected", [
-    (HAS_QUORUM, ["pvecm qdevice remove", "pvecm qdevice setup"]),
-    (CONTROLD + "notice: Quorum acquired", ["pcs quorum device remove", "pcs quorum device add"]),
-    (QUORUM, ["pcs quorum device remove", "pcs quorum device add", "pvecm qdevice remove", "pvecm qdevice setup"]),
-])
-def test_a_device_is_removed_before_it_is_added_again(diagnose, other, expected):
-    repair = diagnose(log("db1", (1, other), CERTIFICATE))["incidents"][0]["repair"]
-    assert re.findall(r"`(pcs quorum device \w+|pvecm qdevice \w+)", repair) == expected and repair.index("online") < repair.index("`")
-
-
 def test_sbd_gets_one_command_for_each_call(diagnose):
-    repair = diagnose(log("db1", (1, "sbd[6]: error: SBD: Not enough votes to proceed. Aborting start-up.")))["incidents"][0]["repair"]
-    assert re.findall(r"sbd -d DISK ((?:dump|list| )+)", repair) == ["dump", "list"]
+    doubt = diagnose(log("db1", (1, "sbd[6]: error: SBD: Not enough votes to proceed. Aborting start-up.")))["incidents"][0]["open"]
+    assert re.findall(r"sbd -d DISK ((?:dump|list| )+)", doubt) == ["dump", "list"]
 
 
-def test_pacemaker_waits_longer_before_sbd_does(diagnose):
-    repair = diagnose(log("db1", (1, "sbd[6]: warning: quorum using qdevice is distrusted")))["incidents"][0]["repair"]
-    assert "stonith-watchdog-timeout=" in commands(repair)[0] and repair.index("cluster stop") < repair.index("SBD_WATCHDOG_TIMEOUT=")
+@pytest.mark.parametrize("quorum", ["", "last_man_standing: 1", "allow_downscale: 1"])
+def test_a_quorum_device_is_recommended_as_it_was_simulated(diagnose, quorum):
+    diagnosis = diagnose(log("north", *ring(17, "1.d", "1", " left: 2", "2"), (17, NO_QUORUM)) + conf(quorum))
+    advice, = diagnosis["incidents"][0]["prevention"]
+    assert "algorithm: ffsplit" in advice and "sync_timeout" in advice and re.findall(r"instead of (\w+)", advice) == quorum.split(":")[:bool(quorum)]
+    assert sum(remark.startswith("Caution:") for remark in diagnosis["remarks"]) == 1
 
 
-@pytest.mark.parametrize("text", [log("db1", *FENCES[:-2], (17, NO_QUORUM)), VOTES.format(2, 2, ""),
-                                  log("db1", (1, PLANS.format(2))) + log("db2", (1, PLANS.format(1)))], ids=["simulated", "status", "race"])
-def test_a_quorum_device_is_advised_with_the_timeout_of_sbd(diagnose, text):
-    incident, = diagnose(text)["incidents"]
-    advice, = [one for one in [incident["repair"] or "", *incident["prevention"]] if "a quorum device" in one and "token" not in one]
-    assert "sync_timeout" in advice
-
-
-def test_a_changed_token_is_reloaded_twice(diagnose):
-    slow = TOKEN.replace("3650", "24000").replace("4380", "28800")
-    reset = diagnose(log("db1", (1, slow), (50, "watchdog-mux[4]: client watchdog expired")))["incidents"][-1]
-    assert "slow-new-ring" in reset["claims"] and commands(reset["repair"]) == ["corosync-cfgtool -R"]  # Proxmox VE reloads once by itself
-    assert commands(" ".join(diagnose(log("db3", *PAUSE))["incidents"][0]["prevention"])) == ["corosync-cfgtool -R"] * 2
+@pytest.mark.parametrize("text", [VOTES.format(2, 2, ""), log("db1", (1, PLANS.format(2))) + log("db2", (1, PLANS.format(1))),
+                                  log("north", *ring(17, "1.d", "1", " left: 2", "2"), (17, NO_QUORUM)) + conf("expected_votes: 4")],
+                         ids=["status", "race", "a short nodelist"])
+def test_what_was_not_simulated_is_not_recommended(diagnose, text):
+    diagnosis = diagnose(text)
+    incident, = diagnosis["incidents"]
+    assert (incident["repair"], incident["prevention"]) == (None, []) and "Caution" not in json.dumps(diagnosis)
 
 
 @pytest.mark.parametrize("timeout_ms, is_new", [(3375, True), (4950, False)])

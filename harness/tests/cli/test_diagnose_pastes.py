@@ -64,6 +64,8 @@ FORMS = {
 def test_the_form_does_not_change_the_report(program: str, tmp_path: Path, form: str) -> None:
     for name in "pause", "card", "fencing":
         expected = without_line_numbers(report(program, tmp_path, LOGS[name]))
+        if form == "one paragraph":
+            expected = re.sub(r"(?<=of)\d+(?=lines)", lambda total: str(int(total[0]) + 1), expected)  # "My log:"
         assert without_line_numbers(report(program, tmp_path, FORMS[form](LOGS[name]))) == expected, name
 
 

@@ -2,7 +2,6 @@
 #ifndef SIM_RECORD_DIAGNOSE_CLAIM_H
 #define SIM_RECORD_DIAGNOSE_CLAIM_H
 
-#include "sim/advice/advice_text.h"
 #include "sim/record/diagnose/log_timeline.h"
 
 #define NOTES_MAX 10u
@@ -67,10 +66,8 @@ extern const struct claim_row {
 	bool is_variant;
 	enum incident_cause cause;
 	enum confidence confidence;
-	const char *summary, *doubt, *remedy, *effect, *prevention;
-	enum advice_id advice[2]; /* for {advice} and {other_advice} */
-	bool forces_quorum;       /* its remedy does, which beside a running peer would allow a split brain */
-	bool has_part_effects;    /* the effects of the claim's part are listed too */
+	const char *summary, *doubt, *effect, *prevention;
+	bool has_part_effects; /* the effects of the claim's part are listed too */
 } claim_rows[CLAIM_COUNT];
 
 struct incident_notes {
@@ -79,12 +76,14 @@ struct incident_notes {
 };
 
 struct incident_text {
-	const char *summary, *doubt, *remedy; /* the last two may be NULL */
+	const char *summary, *doubt; /* the latter may be NULL */
 	struct incident_notes effects, prevention;
 };
 
 /* Are the ids equal, and the arguments that this template uses? NULL: all arguments. */
 bool claims_agree(const struct claim *one, const struct claim *other, const char *template);
+/* Equal for claims that agree in this template. */
+uint64_t claim_hash(const struct claim *claim, const char *template);
 /* For a template that refers to no incident. */
 const char *claim_text(const struct log_timeline *timeline, const struct claim *claim, const char *template);
 struct incident_text incident_text(const struct incident *incident);

@@ -2,15 +2,16 @@
  * Every sentence about an incident, as X macros; ../statement_table.h has those that rest on one message.
  *
  * VARIANT  id, cause, confidence, summary, further columns of struct claim_row: what happened
- * NOTE     id, columns: what followed, what is still open, what helps
+ * NOTE     id, columns: what followed, what is still open, what a simulation shows to help
  *
- * The claims of an incident apply in order. An effect or a prevention is added; a summary, doubt or remedy replaces
+ * No sentence tells the user to change anything, unless prevention.c has simulated that change.
+ *
+ * The claims of an incident apply in order. An effect or a prevention is added; a summary or doubt replaces
  * the one before it, and "" removes that. In a template:
  *
  * {node}, {nodes}, {name}, {n}, ...  an argument of the claim; {time} is its ms; {who} its nodes, name or node
  * {before}                           the text that this one replaces
  * {part}                             the same column of the claim's part; in an effect, its summary
- * {advice}, {precondition}           a row of sim/advice, which has every command that is recommended
  * {?name}                            a condition of claim_text.c, which prints nothing
  * [one|other]                        the first alternative whose arguments exist and whose conditions hold, or nothing
  */
@@ -22,17 +23,13 @@
 
 /* ---- statements ---- */
 NOTE(PACEMAKER_BLOCKED, .summary = "{before}, and Pacemaker did not start")
-NOTE(FOUND_BY_PROBE, .summary = "{before}, after a probe had found it already running on {place}",
-	.doubt = "It was started there outside of the cluster, as by systemd at boot (" QUERY_STARTS_AT_BOOT " shows "
-	"that), or it kept running there while the nodes were apart. An agent that misjudges the state gives the "
-	"same message.")
-NOTE(REBOOTED_FAST,
-	.doubt = "It had just started, so it probably rebooted and rejoined before the fencing was confirmed.",
-	.remedy = "Delay the start of the cluster: " START_DELAYS)
+NOTE(FOUND_BY_PROBE, .summary = "{before}, after a probe had found it already running on {place}", .doubt = "It was "
+	"started there outside of the cluster, as by systemd at boot (systemctl is-enabled SERVICE shows that), or "
+	"it kept running there while the nodes were apart. An agent that misjudges the state gives the same message.")
+NOTE(REBOOTED_FAST, .doubt = "It had just started, so it probably rebooted and rejoined before the fencing was "
+	"confirmed.")
 NOTE(NOT_RESTARTED, .doubt = "The fenced node's log shows no restart since the trouble began. The fencing device may "
-	"cut off only its storage, act late, have hit another machine, or have reported a success that was none.",
-	.remedy = "That node needs a reboot, and its fencing device a test. {advice}",
-	.advice = {ADVICE_TEST_FENCING})
+	"cut off only its storage, act late, have hit another machine, or have reported a success that was none.")
 /* n: it is from status output. */
 NOTE(OLD_FAILURE, .summary = "{before}, at {name}",
 	.effect = "Pacemaker [shows a failure{?n}|logs a failure again] until it is cleaned up.")
@@ -53,7 +50,7 @@ NOTE(LAST_REJOINED,
 NOTE(REJOINED_AT_ONCE, .effect = "{who} dropped out of the membership, and rejoined.")
 NOTE(LAST_TIME_OPEN, .effect = "After the last time, these logs show no return.")
 NOTE(ORDER_GUESSED, .doubt = "[{before} ]The times count from each host's boot, so the order of events between hosts "
-	"is a guess. " QUERY_JOURNAL " -o short-iso-precise would settle it.")
+	"is a guess. journalctl -o short-iso-precise would settle it.")
 NOTE(FENCING_CONTINUED, .effect = "Its fencing continued although it was back, and it left again.")
 VARIANT(SILENT_OR_FENCED, UNKNOWN, GUESS,
 	"{who} stopped answering, and was fenced: either it crashed, hung or was cut off, or the fencing came first",
@@ -114,14 +111,13 @@ VARIANT(SILENT, UNKNOWN, GUESS, "{who} stopped answering: it crashed, hung or wa
 VARIANT(SILENT_TOGETHER, UNKNOWN, GUESS,
 	"{who} stopped answering at the same moment: the network split, or they share a host or a power supply",
 	.doubt = "votesim cannot tell which. The log of one of them would settle it.")
-VARIANT(SILENT_BEFORE_FENCING, UNKNOWN, GUESS,
-	"{who} stopped answering: [they crashed, hung or were{?several}|it crashed, hung or was] cut off",
-	.doubt = "votesim cannot tell which. The journal of {who} from before the fencing (" QUERY_JOURNAL " -b -1 "
-	"-e) would settle it.")
+VARIANT(SILENT_BEFORE_FENCING, UNKNOWN, GUESS, "{who} stopped answering: [they crashed, hung or were{?several}|it "
+	"crashed, hung or was] cut off", .doubt = "votesim cannot tell which. The journal of {who} from before the "
+	"fencing (journalctl -b -1 -e) would settle it.")
 NOTE(NOTICED_NOTHING, .doubt = "Its own log does not show that it lost the others, which suggests a crash or a hang. "
 	"But a reset can lose the last lines. The event log of its BMC or hypervisor may settle it.")
 #define MAY_BE_FENCED \
-	"If it was fenced, its last lines may be lost, and the first cause may be another. On {who}, " QUERY_JOURNAL " -b " \
+	"If it was fenced, its last lines may be lost, and the first cause may be another. On {who}, journalctl -b " \
 	"-1 -e and the event log of its BMC or hypervisor would settle it."
 VARIANT(STARTED_WITHOUT_STOP, CRASH, LIKELY, "{who} crashed: corosync started again, and its log shows no stop",
 	.doubt = MAY_BE_FENCED)
@@ -130,8 +126,8 @@ VARIANT(BOOTED_WITHOUT_SHUTDOWN, CRASH, LIKELY,
 VARIANT(STOOD_STILL, PAUSE, LIKELY, "{who} stood still: it logged nothing while it was away, and did not restart",
 	.doubt = "A suspended virtual machine behaves so. The hypervisor's task log would settle it.")
 #define CRASHED_OR_RESET \
-	"It may have crashed, or have been cut off and then fenced or reset. The journal of {who} from before its restart " \
-	"(" QUERY_JOURNAL " -b -1) would settle it."
+	"It may have crashed, or have been cut off and then fenced or reset. The journal of {who} from before its " \
+	"restart (journalctl -b -1) would settle it."
 VARIANT(BACK_RESTARTED, CRASH, GUESS, "{who} stopped answering, and had restarted when it came back",
 	.doubt = CRASHED_OR_RESET)
 VARIANT(STARTED_LATER, CRASH, GUESS, "{who} stopped answering, and started again later", .doubt = CRASHED_OR_RESET)
@@ -162,7 +158,7 @@ NOTE(LOST_CONTACT, .summary = "{who} lost contact with the others because {befor
 	"[ for up to {duration}{?upper_bound}| for about {duration}]"
 #define WHICH_PART \
 	"corosync does not log which part of the network failed[, or on which side{?half}]. The kernel's messages (" \
-	QUERY_JOURNAL " -k) and the switch's log may."
+	"journalctl -k) and the switch's log may."
 VARIANT(CUT_OFF, NETWORK, LIKELY,
 	"{who} kept running, but [were{?several}|was] cut off from the other node[s{?several_others}]" LASTED,
 	.doubt = WHICH_PART)
@@ -213,34 +209,32 @@ VARIANT(PAUSED, PAUSE, CERTAIN, "{who} was paused: its corosync was not schedule
 NOTE(PAUSE_TOO_SHORT, .doubt = "This pause is shorter than the token timeout, and drops no node by itself. More "
 	"pauses followed, or the network or another node failed too. The logs of all nodes would settle it.")
 VARIANT(OUT_OF_MEMORY, CRASH, CERTAIN, "corosync on {who} was killed by the kernel, which had run out of memory")
-VARIANT(KILLED_BY_PEER, CRASH, CERTAIN, "corosync on {who} exited at the request of a node, which dlm_controld, "
-	"pvecm delnode or corosync-cfgtool -k sends")
+VARIANT(KILLED_BY_PEER, CRASH, CERTAIN, "corosync on {who} exited at the request of a node, as when "
+	"dlm_controld or an administrator evicts it")
 VARIANT(SEGFAULT, CRASH, CERTAIN, "corosync on {who} crashed with a segmentation fault")
 VARIANT(STOP_HANGS, CRASH, CERTAIN, "corosync on {who} did not stop in time, and was killed by systemd")
 VARIANT(KILLED, CRASH, CERTAIN, "corosync on {who} was killed, or crashed")
 VARIANT(LARGE_PACKETS_LOST, MTU, LIKELY, "the network dropped large packets: the MTU of the path from {node} to "
-	"[{peer}|node {n}] is smaller than that of the interfaces",
-	.doubt = "Heavy packet loss gives the same messages. Between the nodes, " QUERY_PATH_MTU " with the "
-	"interface's MTU less 28 would settle it.",
-	.remedy = "Give all interfaces and switches on the path the same MTU.")
+	"[{peer}|node {n}] is smaller than that of the interfaces", .doubt = "Heavy packet loss gives the same "
+	"messages. Between the nodes, ping -M do -s SIZE with the interface's MTU less 28 would settle it.")
 VARIANT(PACKETS_LOST, PACKET_LOSS, LIKELY, "the network lost packets, which corosync had to send again",
 	.doubt = "A saturated link (backup, migration, storage), a bad cable, a node that is too slow, and a path "
-	"that drops only large packets all look like this. The counters of " QUERY_INTERFACE_COUNTERS ", and "
-	QUERY_PATH_MTU " between the nodes, would tell them apart.")
+	"that drops only large packets all look like this. The counters of ip -s link, and ping -M do -s SIZE "
+	"between the nodes, would tell them apart.")
 VARIANT(MESSAGES_STUCK, PACKET_LOSS, LIKELY, "the same messages never arrived, although the token passed",
-	.doubt = "A path that drops only large packets is a usual cause. Between the nodes, " QUERY_PATH_MTU " with "
+	.doubt = "A path that drops only large packets is a usual cause. Between the nodes, ping -M do -s SIZE with "
 	"the interface's MTU less 28 would show it. corosync can also stay stuck like this after a lossy link has "
 	"recovered.")
 NOTE(JUMBO_FRAMES, .doubt = "With netmtu: {n}, first check that every card and switch passes jumbo frames. {before}")
 NOTE(MULTICAST, .doubt = "With multicast, the default of corosync 2, first suspect a switch that drops it (IGMP "
-	"snooping without a querier): omping tests that, and transport: udpu avoids it. {before}")
+	"snooping without a querier): omping tests that. {before}")
 NOTE(MAY_BE_MULTICAST, .doubt = "{before} If this is corosync 2 with multicast, a switch may drop that (IGMP "
 	"snooping without a querier): omping tests it.")
 NOTE(TWO_CARDS, .doubt = "That interfaces of two nodes went down together points to a cable that connects them "
 	"directly, or to a switch that they share.")
-NOTE(TAKEN_DOWN, .doubt = "A command such as ifdown took the interface down. That also removes corosync's address, "
-	"so it is no test of a network failure: block the ports in the firewall instead.")
-NOTE(NO_ADDRESS, .doubt = "The interface lost its address, or was taken down. ifdown, a restart of the network "
+NOTE(TAKEN_DOWN, .doubt = "A command took the interface down. That also removes corosync's address, "
+	"so it is no test of a network failure.")
+NOTE(NO_ADDRESS, .doubt = "The interface lost its address, or was taken down. A command, a restart of the network "
 	"service, an expired DHCP lease, and NetworkManager after a loss of the carrier all do that.")
 NOTE(PORT_DISABLED, .doubt = "A bridge disables a port whose interface loses its carrier, is removed, or is "
 	"reconfigured. With STP, it also blocks one after a change of the topology, and resumes only after twice the "
@@ -248,12 +242,9 @@ NOTE(PORT_DISABLED, .doubt = "A bridge disables a port whose interface loses its
 NOTE(CARD_DOWN, .doubt = "The card, its cable and the port at the other end all look the same from here. If other "
 	"nodes lost their links too, suspect the switch.")
 NOTE(CARD_HANGS, .doubt = "The kernel reports a hang of the card, which usually points to its driver, firmware or "
-	"offloading, rather than to the cable.",
-	.remedy = "Another kernel or firmware may help, and so may turning offloading off. {advice}",
-	.advice = {ADVICE_DISABLE_OFFLOADING})
+	"offloading, rather than to the cable.")
 /* n: it hangs. */
-VARIANT(CARD_FAILED_FIRST, NETWORK, LIKELY, "a network card of {node} [stopped sending{?n}|went down]; then {before}",
-	.remedy = "")
+VARIANT(CARD_FAILED_FIRST, NETWORK, LIKELY, "a network card of {node} [stopped sending{?n}|went down]; then {before}")
 /* n: it fails again. */
 NOTE(CARD_BACK, .effect = "The interface of {who} was up again after {time}[, but the node soon reported another "
 	"failure of an interface{?n}].")
@@ -272,26 +263,24 @@ NOTE(OTHER_LINK_STAYS_DOWN, .effect = "These logs do not show that the link [fro
 NOTE(OTHER_LINK_KEPT_ALL, .effect = "Another link carried the traffic. These logs show no node leaving at that time.")
 NOTE(OTHER_LINK, .effect = "Another link carried the traffic.")
 NOTE(NOBODY_LEFT, .effect = "These logs show no node leaving at that time.")
-NOTE(TAKEN_DOWN_THEN, .effect = "A command such as ifdown took an interface of {who} down at that time.")
+NOTE(TAKEN_DOWN_THEN, .effect = "A command took an interface of {who} down at that time.")
 NOTE(CARD_FAILED_THEN, .effect = "{who} reported a failed interface at that time.")
 NOTE(SLOW_RING, .doubt = "A slow or saturated ring, or one with a silent peer, is marked faulty too. The kernel's "
-	"messages and " QUERY_INTERFACE_COUNTERS " would tell that from a broken one.")
+	"messages and ip -s link would tell that from a broken one.")
 /* n: it was the only link. */
 NOTE(LOST_PING, .doubt = "By default, one lost ping can take a link down, so a saturated link[, or a peer that "
-	"stalls or restarts,{?n}] looks like a broken one. The kernel's messages, " QUERY_INTERFACE_COUNTERS " and "
+	"stalls or restarts,{?n}] looks like a broken one. The kernel's messages, ip -s link and "
 	"the switch's port counters would tell them apart.")
 NOTE(RETRANSMITS_DELAY,
 	.effect = "Retransmissions delay everything that uses corosync[, such as /etc/pve{?proxmox}].")
 VARIANT(FEW_PACKETS_LOST, PACKET_LOSS, LIKELY, "the network lost a few packets, which corosync sent again",
 	.doubt = "A node that is briefly too busy looks the same. By themselves, a few such lines are harmless.")
-VARIANT(MTU_LOWERED, MTU, LIKELY,
-	"the path " ENDS " carries only smaller packets than before: knet lowered its MTU from {n} to {m}",
-	.doubt = "That is normal if the MTU of an interface was lowered. Otherwise the path drops large packets, or "
-	"lost knet's probes. " QUERY_INTERFACES " and " QUERY_PATH_MTU " would settle it.")
+VARIANT(MTU_LOWERED, MTU, LIKELY, "the path " ENDS " carries only smaller packets than before: knet lowered its MTU "
+	"from {n} to {m}", .doubt = "That is normal if the MTU of an interface was lowered. Otherwise the path drops "
+	"large packets, or lost knet's probes. ip link and ping -M do -s SIZE would settle it.")
 VARIANT(MTU_TOO_SMALL, MTU, LIKELY, "the path " ENDS " drops packets of the size that the interfaces allow",
 	.effect = "knet continues with smaller packets.", .doubt = "Packet loss, or a peer that is stopped during "
-	"knet's probing, gives the same message. " QUERY_PATH_MTU " would settle it.",
-	.remedy = "Give all interfaces and switches on the path the same MTU.")
+	"knet's probing, gives the same message. ping -M do -s SIZE would settle it.")
 VARIANT(LINKS_DOWN, UNKNOWN, GUESS,
 	"the links " ENDS " went down: the network failed, or the other side crashed or hung",
 	.doubt = "The logs of both sides, with the kernel's messages, would settle it.")
@@ -302,7 +291,7 @@ VARIANT(BRIEF_OUTAGE, NETWORK, LIKELY, "the network " ENDS " failed briefly",
 	"nodes, with the kernel's messages, would settle it.")
 NOTE(TOKEN_MISSING, .effect = "The token was missing for at least {time}.")
 NOTE(NO_PAUSE_LOGGED, .doubt = "No log here reports a pause or a restart, but an excerpt can hide either. Otherwise, "
-	"the switch's log and " QUERY_INTERFACE_COUNTERS " may show which part failed.")
+	"the switch's log and ip -s link may show which part failed.")
 VARIANT(TOKEN_LOST_AFTER_CARD, NETWORK, LIKELY, "the token was lost after a network interface of {who} had failed")
 NOTE(IF_CARD_IS_USED, .doubt = "That is the cause only if corosync uses this interface. {before}")
 VARIANT(REPEATED_RINGS, ONE_WAY, GUESS,
@@ -334,43 +323,35 @@ NOTE(PAUSE_OR_NETWORK, .doubt = "[A paused node usually logs \"was not scheduled
 NOTE(TOKEN_TIMEOUT, .effect = "The token timeout is {time}.")
 NOTE(UNSTABLE_MEMBERS, .effect = "[Nodes dropped out of the membership.{?dropped}|The token was lost or late. These "
 	"logs show no node leaving.]")
-VARIANT(UNSTABLE_PATH, PACKET_LOSS, LIKELY,
-	"the network [of {node}|between the nodes] kept losing packets: links went down {n} times in {time}",
-	.doubt = "A saturated link (backup, migration, storage), a bad cable or port, a flapping bond, and a node "
-	"that stalls again and again all look like this. The kernel's messages, " QUERY_INTERFACE_COUNTERS " and the "
-	"switch's port counters would tell them apart.")
+VARIANT(UNSTABLE_PATH, PACKET_LOSS, LIKELY, "the network [of {node}|between the nodes] kept losing packets: links "
+	"went down {n} times in {time}", .doubt = "A saturated link (backup, migration, storage), a bad cable or "
+	"port, a flapping bond, and a node that stalls again and again all look like this. The kernel's messages, ip "
+	"-s link and the switch's port counters would tell them apart.")
 VARIANT(CONGESTION, PACKET_LOSS, LIKELY, "the network was congested or kept losing packets: {n} disturbances in "
-	"{time}[, in which nodes dropped out{?dropped}]",
-	.effect = "[{nodes} dropped out of the membership at least once, and rejoined.]",
-	.doubt = "A saturated link (backup, migration, storage), a bad cable or port, and an overloaded node all "
-	"look like this. The traffic graphs, " QUERY_INTERFACE_COUNTERS " and the other nodes' logs would tell them "
-	"apart.", .remedy = "If corosync shares its network with other traffic, give it a link of its own.")
+	"{time}[, in which nodes dropped out{?dropped}]", .effect = "[{nodes} dropped out of the membership at least "
+	"once, and rejoined.]", .doubt = "A saturated link (backup, migration, storage), a bad cable or port, and an "
+	"overloaded node all look like this. The traffic graphs, ip -s link and the other nodes' "
+	"logs would tell them apart.")
 NOTE(NOBODY_LEFT_MEANWHILE, .effect = "The logs show no node leaving the membership in that time.")
 
 /* ---- fencing and watchdogs ---- */
-#define BMC_REMEDY \
-	"If the device is a BMC that lost power with its node, add a second level, such as sbd or a power switch."
-NOTE(FENCING_TIMED_OUT, .remedy = "It timed out: check that the device answers, and that stonith-timeout exceeds the "
-	"time that it needs, which for sbd is its msgwait. " BMC_REMEDY)
-NOTE(CHECK_FENCE_DEVICE,
-	.remedy = "Check that " QUERY_FENCE_DEVICES " shows a device, and that the device works. " BMC_REMEDY)
+#define BMC_WITHOUT_POWER "A BMC may have lost power with its node."
+NOTE(FENCING_TIMED_OUT, .doubt = "[{before} ]The fencing timed out: check that the device answers, and that "
+	"stonith-timeout exceeds the time that it needs, which for sbd is its msgwait. " BMC_WITHOUT_POWER)
+NOTE(CHECK_FENCE_DEVICE, .doubt = "[{before} ]Check that stonith_admin --list NODE shows a device, and that the "
+	"device answers. " BMC_WITHOUT_POWER)
 NOTE(DECLARED_OFF, .effect = "No device confirmed the fencing: an administrator declared the node to be off.")
-NOTE(REQUESTED_BY_HAND,
-	.effect = "An administrator or a script requested the fencing, with stonith_admin or pcs stonith fence.")
+NOTE(REQUESTED_BY_HAND, .effect = "An administrator or a script requested the fencing, through stonith_admin.")
 NOTE(NO_DOUBT, .doubt = "")
 NOTE(POWER_KEYS, .summary = "{before}; then the power button of [{node}|each] was pressed, as by a fencing device")
 VARIANT(FENCE_RACE, FENCE_RACE, CERTAIN, "a fence race: {node} and {peer} each decided to fence the other")
 NOTE(FENCE_DELAY, .doubt = "A delay is configured. It settles the race if it applies to only one node, and is longer "
 	"than a fencing takes.")
-NOTE(NO_FENCE_DELAY, .effect = "Without a fencing delay for one of them, both can go down.",
-	.remedy = "Give one node a head start (pcmk_delay_base or priority-fencing-delay)[{?device}|, or add a "
-	"quorum device]. votesim explore corosync.conf --cib cib.xml --try 'delay NODE=15' simulates the "
-	"delay.[{?device}| Before you add a device: {precondition}]", .advice = {ADVICE_ADD_DEVICE})
+NOTE(NO_FENCE_DELAY, .effect = "Without a fencing delay for one of them, both can go down.", .doubt = "[{before} "
+	"]votesim explore corosync.conf --cib cib.xml simulates the race, and the delay that settles it.")
 VARIANT(FENCE_LOOP, FENCE_LOOP, LIKELY, "a fence loop: nodes were fenced {n} times in {time}",
 	.doubt = "It happens when a node that has rebooted gets quorum alone, or fails in the same way again. "
-	"votesim explore corosync.conf --cib cib.xml shows whether the configuration allows that.",
-	.remedy = "Keep the cluster software from starting at boot until the cause is repaired. With two nodes, "
-	"leave wait_for_all on, and do not set no-quorum-policy=ignore.")
+	"votesim explore corosync.conf --cib cib.xml shows whether the configuration allows that.")
 NOTE(QUORATE_AT_BOOT, .effect = "With two_node: 1 and wait_for_all: 0, a node that boots has quorum alone, and "
 	"fences a peer that it cannot see.")
 VARIANT(TO_BE_FENCED, FENCING, CERTAIN, "{who} was to be fenced")
@@ -387,8 +368,8 @@ NOTE(NO_FENCE_REASON, .doubt = "[The HA manager does that when a node has been o
 	"The journal of that node would show why it left.{?proxmox}|The line \"will be fenced\" on Pacemaker's DC "
 	"gives the reason; corosync's log of that minute shows whether the node had left.]")
 VARIANT(SBD_RESET_DUE, WATCHDOG, LIKELY, "{who} was about to reset itself through sbd",
-	.doubt = "sbd had stopped feeding the watchdog, and the log shows neither a recovery nor a boot. "
-	QUERY_JOURNAL " --list-boots on that node would settle it.")
+	.doubt = "sbd had stopped feeding the watchdog, and the log shows neither a recovery nor a boot. journalctl "
+	"--list-boots on that node would settle it.")
 VARIANT(SBD_RESET, WATCHDOG, CERTAIN, "{who} reset itself through sbd")
 VARIANT(WATCHDOG_RESET, WATCHDOG, CERTAIN, "{who} reset itself through a watchdog")
 /* n: it had lost quorum. */
@@ -402,10 +383,8 @@ VARIANT(HA_CLIENT_DIED, WATCHDOG, CERTAIN, "{who} reset itself through the HA wa
 	.doubt = "The messages of pve-ha-lrm and pve-ha-crm just before may show why it crashed or was killed.")
 NOTE(RESET_FOR_QUORUM, .summary = "{before}, because it had lost quorum")
 NOTE(RESET_FOR_DISK, .summary = "{before}, because sbd could not read its disk")
-NOTE(RESET_AFTER_STOP, .summary = "{before}, after its corosync had been stopped",
-	.doubt = "If this was a shutdown of the machine, it may have hung.",
-	.remedy = "[Stop pve-ha-lrm and pve-ha-crm before corosync or pve-cluster.{?proxmox}|Stop Pacemaker before "
-	"corosync.]")
+NOTE(RESET_AFTER_STOP, .summary = "{before}, after its corosync had been stopped", .doubt = "If this was a shutdown "
+	"of the machine, it may have hung.")
 NOTE(RESET_NOT_LOGGED, .doubt = "A watchdog's last message rarely reaches the disk. The node may instead have "
 	"crashed, or been [reset by hand{?proxmox}|fenced]. The event log of its BMC, and the logs of the other "
 	"nodes, would settle it.")
@@ -418,59 +397,48 @@ NOTE(NO_QUORUM_LOSS,
 NOTE(WAITED_FOR_DEVICE, .effect = "corosync was waiting for the quorum device. Without a disk, sbd resets the node "
 	"if the device's sync_timeout exceeds the watchdog timeout.")
 NOTE(SLOW_NEW_RING, .effect = "The token had been lost. With these timeouts, a new ring takes {time}, during which "
-	"the HA services hang.",
-	.remedy = "Lower token or token_coefficient, so that token and consensus together stay below 45 s. {advice}",
-	.advice = {ADVICE_LOWER_TOKEN})
+	"the HA services hang. votesim explore corosync.conf simulates timeouts that are short enough.")
 
 /* ---- joins, quorum and its device ---- */
 VARIANT(DEVICE_UNREACHABLE, DEVICE_LOST, CERTAIN, "{who} could not connect to its quorum device's server",
-	.doubt = QUERY_DEVICE " on the node, and the log of corosync-qnetd on the server, would show why.")
+	.doubt = "corosync-qdevice-tool -s on the node, and the log of corosync-qnetd on the server, would show why.")
 VARIANT(DEVICE_LOST, DEVICE_LOST, CERTAIN, "{who} lost contact with its quorum device or that device's server",
-	.doubt = QUERY_DEVICE " on the node, and the log of corosync-qnetd on the server, would show why.")
-NOTE(DEVICE_AT_START, .summary = "{before} while it started, which is harmless if it succeeded later",
-	.doubt = "corosync-qdevice tries again, and logs no success. " QUERY_DEVICE " shows whether it is connected.")
-VARIANT(OTHER_CONFIG, OLD_CONFIG, CERTAIN,
-	"corosync on {who} exited, because another node has a higher config_version",
-	.remedy = "Compare /etc/corosync/corosync.conf on all nodes, copy the right one, and start corosync.")
-VARIANT(NEWER_CONFIG, OLD_CONFIG, CERTAIN,
-	"corosync on {who} exited, because it has config_version {n} where another node runs with {m}",
-	.remedy = "{advice} Then start corosync on {who}.", .advice = {ADVICE_RELOAD})
-VARIANT(OLDER_CONFIG, OLD_CONFIG, CERTAIN,
-	"{who} had an old corosync.conf, with config_version {n} where another node has {m}, so its corosync exited",
-	.remedy = "Copy /etc/corosync/corosync.conf from a node with version {m} to {who}, and start corosync there. "
-	"If only one node has that version, first check that its file is the right one.[ /etc/pve/corosync.conf must "
-	"have that version too.{?proxmox}]")
+	.doubt = "corosync-qdevice-tool -s on the node, and the log of corosync-qnetd on the server, would show why.")
+NOTE(DEVICE_AT_START, .summary = "{before} while it started, which is harmless if it succeeded later", .doubt =
+	"corosync-qdevice tries again, and logs no success. corosync-qdevice-tool -s shows whether it is connected.")
+VARIANT(OTHER_CONFIG, OLD_CONFIG, CERTAIN, "corosync on {who} exited, because another node has a higher "
+	"config_version", .doubt = "Which file is right? Compare /etc/corosync/corosync.conf on all nodes.")
+VARIANT(NEWER_CONFIG, OLD_CONFIG, CERTAIN, "corosync on {who} exited, because it has config_version {n} where "
+	"another node runs with {m}")
+VARIANT(OLDER_CONFIG, OLD_CONFIG, CERTAIN, "{who} had an old corosync.conf, with config_version {n} where another "
+	"node has {m}, so its corosync exited")
 NOTE(AT_EVERY_START, .effect = "It does so at every start with that file, as soon as it meets the other nodes.")
 /* n: it exited. */
-VARIANT(CONFIG_REFUSED, BAD_CONFIG, CERTAIN,
-	"corosync on {node} refused its configuration[, and exited{?n}]: \"{name}\"",
-	.remedy = "votesim check corosync.conf usually names the line, and what to write instead.")
+VARIANT(CONFIG_REFUSED, BAD_CONFIG, CERTAIN, "corosync on {node} refused its configuration[, and exited{?n}]: "
+	"\"{name}\"", .doubt = "votesim check corosync.conf usually names the line.")
 VARIANT(PACKETS_REJECTED, NOT_JOINED, CERTAIN,
 	"{who} rejects packets from {place}, an address that is not in its nodelist",
 	.doubt = "Either the nodes' files differ, a node sends from another address than its ring address, or a "
 	"removed node still runs. The corosync.conf of each node would settle it.")
 VARIANT(PACKETS_UNREADABLE, WRONG_KEY, LIKELY, "{who} receives packets that it cannot decrypt or parse, as from a "
 	"sender with another authkey, cipher, transport or major version")
-NOTE(TWO_VERSIONS, .doubt = "These logs are of both corosync 2 and 3, which cannot form one cluster. "
-	QUERY_COROSYNC_VERSION " on each node would confirm that.")
+NOTE(TWO_VERSIONS, .doubt = "These logs are of both corosync 2 and 3, which cannot form one cluster. corosync -v on "
+	"each node would confirm that.")
 /* n: some node is kept out. */
 NOTE(COMPARE_KEYS, .doubt = "[The line does not show what differs. {?n}|The sender may also belong to another "
 	"cluster, or be a port scanner, which is harmless. ]sha256sum /etc/corosync/authkey and the totem section on "
 	"each node would settle it.")
 VARIANT(NO_RING, NOT_JOINED, LIKELY, "{who} cannot form a ring: some of corosync's packets never arrive",
-	.doubt = "A firewall on this node or on one that it hears, or blocked multicast, is the usual cause. "
-	QUERY_PACKETS " on both ends would settle it.")
+	.doubt = "A firewall on this node or on one that it hears, or blocked multicast, is the usual cause. tcpdump "
+	"udp port 5405 on both ends would settle it.")
 VARIANT(LONE_START, NOT_JOINED, LIKELY, "{who} started")
-NOTE(LINK_BUT_NO_RING,
-	.summary = "{before}, and its log shows a working link, but no ring with another node after that",
-	.doubt = "Small packets reach that peer. The path may drop large ones, or the nodes' files may differ. "
-	QUERY_PATH_MTU ", and the corosync.conf and log of each node, would settle it.")
+NOTE(LINK_BUT_NO_RING, .summary = "{before}, and its log shows a working link, but no ring with another node after "
+	"that", .doubt = "Small packets reach that peer. The path may drop large ones, or the nodes' files may "
+	"differ. ping -M do -s SIZE, and the corosync.conf and log of each node, would settle it.")
 /* n: it planned a fencing, so it may have had quorum. */
 NOTE(MET_NOBODY,
 	.summary = "{before}, and its log shows [no other node{?n}|neither another node nor quorum] after that")
-#define WAIT_FOR_ALL_REMEDY "Start or reconnect the other nodes. If that is not possible, end the wait. {advice}"
-NOTE(WAITS_FOR_ALL, .summary = "{before}; because of wait_for_all or two_node, it waits until it has seen all nodes",
-	.remedy = WAIT_FOR_ALL_REMEDY, .forces_quorum = true, .advice = {ADVICE_END_WAIT})
+NOTE(WAITS_FOR_ALL, .summary = "{before}; because of wait_for_all or two_node, it waits until it has seen all nodes")
 NOTE(OUTAGE_MAY_LAST, .doubt = "The network outage from before its start may still last, or the other side may be "
 	"off. {path_check} would settle it.")
 NOTE(LOG_MAY_END_EARLY, .doubt = "The log may just end too early. {before}")
@@ -478,36 +446,26 @@ NOTE(SOMETHING_IN_THE_WAY, .doubt = "[{peer} seems to be running, so|The status 
 	"node {n}, so{?n}|The others may be down, or] [another authkey, {?key}]a wrong address or a firewall may be "
 	"in the way. {path_check} and the corosync.conf and log of each node would settle it.")
 NOTE(NODELIST, .effect = "In corosync.conf, for {place}: {name}")
-VARIANT(EXITED_UNEXPLAINED, CRASH, CERTAIN, "corosync on {who} exited with an error",
-	.doubt = "votesim does not recognize a reason in these logs. corosync's last lines before the exit usually "
-	"state it. {advice}", .advice = {ADVICE_COROSYNC_IN_FOREGROUND})
+VARIANT(EXITED_UNEXPLAINED, CRASH, CERTAIN, "corosync on {who} exited with an error", .doubt = "votesim does not "
+	"recognize a reason in these logs. corosync's last lines before the exit usually state it.")
 NOTE(SBD_HEALTHY, .effect = "{who} passed that check of sbd again [{time} {?timed}]later.")
 NOTE(WATCHDOG_FED, .effect = "{who} fed its watchdog again [{time} {?timed}]later.")
 NOTE(QUORUM_GAINED, .effect = "{who} gained quorum [{time} {?timed}]later.")
 NOTE(COROSYNC_RAN, .effect = "{who} ran corosync [{time} {?timed}]later.")
-NOTE(MEMBER_AGAIN, .effect = "{who} was a member again later.", .remedy = "")
-NOTE(MEMBER_IN_STATUS, .effect = "The status output shows {who} as a member again.", .remedy = "")
-NOTE(NO_REMEDY, .remedy = "")
+NOTE(RESOURCE_STARTED, .effect = "That had ended [{time} {?timed}]later, when {name} started on {place}.")
+NOTE(FENCING_SWITCHED, .effect = "Fencing was [enabled{?n}|disabled] [{time} {?timed}]later.")
+NOTE(MEMBER_AGAIN, .effect = "{who} was a member again later.")
+NOTE(MEMBER_IN_STATUS, .effect = "The status output shows {who} as a member again.")
 NOTE(RING_AFTERWARDS, .effect = "After the last such message, {who} formed a ring, so this may have been repaired.")
 
 /* ---- status output ---- */
-VARIANT(BLOCKED_BY_WAIT_FOR_ALL, NO_QUORUM, CERTAIN, "{who} has no quorum because of wait_for_all, which two_node "
-	"turns on: since its start, it has not seen all nodes", .remedy = WAIT_FOR_ALL_REMEDY, .forces_quorum = true,
-	.advice = {ADVICE_END_WAIT})
-VARIANT(BLOCKED_WITH_VOTES, NO_QUORUM, GUESS,
-	"{who} has enough votes but no quorum: a tie breaker or wait_for_all may withhold it")
-VARIANT(TOO_FEW_VOTES, NO_QUORUM, CERTAIN, "{who} has no quorum: it has {n} of {m} votes, and needs {k}")
-NOTE(NO_DEVICE_VOTE, .summary = "{before}; the quorum device gives no vote",
-	.remedy = "Restore the connection to the quorum device's server, or bring the other nodes back.",
-	.forces_quorum = true)
-NOTE(BRING_VOTES_BACK, .remedy = "Bring the missing votes back, and remove a node that is gone for good from the "
-	"cluster. Until then, quorum can be forced. {advice}", .forces_quorum = true,
-	.advice = {ADVICE_EXPECTED_VOTES})
-NOTE(NO_VOTES, .remedy = "Bring back nodes that have votes.", .forces_quorum = true)
-/* n: two_node is an option. */
-NOTE(HALF_OF_VOTES, .remedy = "{before}[ In future, a quorum device, or two_node: 1 with working fencing, would keep "
-	"quorum with one of two nodes.{?n}| In future, a quorum device would keep quorum with half of the votes.] "
-	"Before you add a device: {precondition}", .forces_quorum = true, .advice = {ADVICE_ADD_DEVICE})
+VARIANT(BLOCKED_BY_WAIT_FOR_ALL, NO_QUORUM, CERTAIN, "{who} [had{?ended}|has] no quorum because of wait_for_all, "
+	"which two_node turns on: since its start, it [had{?ended}|has] not seen all nodes")
+VARIANT(BLOCKED_WITH_VOTES, NO_QUORUM, GUESS, "{who} [had{?ended}|has] enough votes but no quorum: a tie breaker or "
+	"wait_for_all may [have withheld{?ended}|withhold] it")
+VARIANT(TOO_FEW_VOTES, NO_QUORUM, CERTAIN, "{who} [had no quorum: it had {n} of {m} votes, and needed{?ended}|has no "
+	"quorum: it has {n} of {m} votes, and needs] {k}")
+NOTE(NO_DEVICE_VOTE, .summary = "{before}; the quorum device gives no vote")
 NOTE(OTHERS_MISSING, .doubt = "This output does not show why the other nodes are missing: they may be down, or be "
 	"cut off by the network, a firewall[, another authkey{?key}] or a wrong address. corosync's log of each node "
 	"would settle it.")
@@ -515,11 +473,10 @@ NOTE(PEER_RUNS, .doubt = "The status output shows corosync running on [node {n}{
 	"them{?several}|that node], so the network, a firewall[, another authkey{?key}] or a wrong address may be in "
 	"the way. Check UDP port 5405 between the nodes, and compare their corosync.conf.")
 NOTE(QUORATE_IN_LATER_STATUS, .effect = "Other status output shows it in a later ring, with quorum.",
-	.doubt = "The output does not show why the votes were missing. corosync's log of each node would.",
-	.remedy = "")
+	.doubt = "The output does not show why the votes were missing. corosync's log of each node would.")
 VARIANT(DEVICE_WITHOUT_VOTE, DEVICE_LOST, CERTAIN, "the quorum device gives no vote",
-	.doubt = "corosync-qdevice may not be running, or not reach its server on TCP port 5403. " QUERY_DEVICE " "
-	"and its log would settle it.")
+	.doubt = "corosync-qdevice may not be running, or not reach its server on TCP port 5403. "
+	"corosync-qdevice-tool -s and its log would settle it.")
 VARIANT(ONE_LINK_DISCONNECTED, LINK_FAILURE, CERTAIN,
 	"link {n} of {node}[ to {nodes} is down; another link works| is down]",
 	.doubt = "Check that link's addresses, cable and switch port, and UDP port 5405 plus the link's number in "
@@ -529,12 +486,9 @@ VARIANT(PEERS_DISCONNECTED, UNKNOWN, GUESS, "link {n} of {node}[ to {nodes}] is 
 	"the way. That node's log would settle it.")
 NOTE(CHECK_RING, .doubt = "Check that ring's addresses, cable and switch port, and its mcastport in the firewall. A "
 	"slow or saturated ring is marked faulty too.")
-VARIANT(OLDER_CONFIG_IN_STATUS, OLD_CONFIG, LIKELY,
-	"{node} has an older corosync.conf than {peer}, with config_version {n} instead of {m}",
-	.doubt = "A node without contact gets no new file, so this can also be the result of an outage. Comparing "
-	"/etc/corosync/corosync.conf of both would settle it.",
-	.remedy = "If addresses, links or nodes differ, copy the right file to /etc/corosync/corosync.conf on the "
-	"other node. That takes a restart of its corosync. {advice}", .advice = {ADVICE_RESTART_COROSYNC})
+VARIANT(OLDER_CONFIG_IN_STATUS, OLD_CONFIG, LIKELY, "{node} has an older corosync.conf than {peer}, with "
+	"config_version {n} instead of {m}", .doubt = "A node without contact gets no new file, so this can also be "
+	"the result of an outage. Comparing /etc/corosync/corosync.conf of both would settle it.")
 
 /* ---- excerpts without a cause ---- */
 #define WHOLE_JOURNAL \
@@ -544,7 +498,7 @@ VARIANT(OLDER_CONFIG_IN_STATUS, OLD_CONFIG, LIKELY,
 VARIANT(QUORUM_LOST, UNKNOWN, GUESS, "{who} lost quorum", .doubt = WHOLE_JOURNAL)
 VARIANT(QUORUM_LOST_AT_RELOAD, NO_QUORUM, LIKELY, "{who} lost quorum when corosync.conf was reloaded",
 	.doubt = "The new file probably expects more votes, as when a node is added that has not joined yet. "
-	QUERY_QUORUM ", and the log of a new node, would settle it.")
+	"corosync-quorumtool -s, and the log of a new node, would settle it.")
 NOTE(QUORUM_RETURNED, .effect = "Quorum returned [{time} {?timed}]later.")
 VARIANT(PEER_SHUT_DOWN, CLEAN_STOP, CERTAIN, "{who} left the cluster after its Pacemaker had been shut down")
 VARIANT(PEER_LEFT, UNKNOWN, GUESS, "{who} left the cluster", .doubt = WHOLE_JOURNAL)
@@ -588,27 +542,25 @@ VARIANT(UNKNOWN_MESSAGE, UNKNOWN, GUESS,
 	.doubt = "Such a line may be harmless, or state the cause. The whole journal of each node, from two minutes "
 	"before, may show more.")
 VARIANT(CARD_HANG, NETWORK, CERTAIN, "a network card of {node} stopped sending", .doubt = WHOLE_JOURNAL)
-VARIANT(WAITING, NO_QUORUM, CERTAIN,
-	"{node} has no quorum: because of wait_for_all or two_node, it waits until it has seen all nodes",
-	.doubt = WHOLE_JOURNAL)
+VARIANT(WAITING, NO_QUORUM, CERTAIN, "{node} [had{?ended}|has] no quorum: because of wait_for_all or two_node, it "
+	"[waited until it had{?ended}|waits until it has] seen all nodes", .doubt = WHOLE_JOURNAL)
 VARIANT(OFFLINE, UNKNOWN, GUESS, "Pacemaker shows {name} as offline",
 	.doubt = "Its cluster services may be stopped. If each node shows the other as offline, they do not reach "
-	"each other, and without fencing a resource can run on both. " QUERY_QUORUM " on each would settle it.")
+	"each other, and without fencing a resource can run on both. corosync-quorumtool -s on each would settle it.")
 VARIANT(IN_STANDBY, RESOURCE, CERTAIN, "{name} is in standby, so Pacemaker places no resources on it")
-VARIANT(PENDING, RESOURCE, CERTAIN,
-	"{name} is pending: its corosync is a member, but its Pacemaker has not joined, so it gets no resources",
-	.doubt = "That is normal for a moment after a start. " QUERY_PACEMAKER_SERVICE " on that node would settle "
-	"it.")
+VARIANT(PENDING, RESOURCE, CERTAIN, "{name} is pending: its corosync is a member, but its Pacemaker has not joined, "
+	"so it gets no resources", .doubt = "That is normal for a moment after a start. systemctl status pacemaker "
+	"on that node would settle it.")
 VARIANT(DISABLED, RESOURCE, CERTAIN, "{name} is disabled (target-role=Stopped), so Pacemaker does not start it")
 VARIANT(PUT_IN_STANDBY, RESOURCE, CERTAIN,
 	"[{peer}|node {n}] was put in standby, in which Pacemaker places no resources on it")
-VARIANT(BANNED, RESOURCE, CERTAIN, "{name} was banned from {place} by a command, such as crm_resource --ban")
+VARIANT(BANNED, RESOURCE, CERTAIN, "{name} was banned from {place} by a command, which leaves a constraint behind")
 VARIANT(NOT_RUNNING, RESOURCE, CERTAIN, "{name} was not running on {place} when its monitor checked it",
 	.doubt = "That is a failure unless the resource was meant to be stopped there. The log of Pacemaker's DC "
 	"would settle it.")
 VARIANT(STOPPED_FOR_NO_NODE, RESOURCE, CERTAIN, "{name} was to be stopped, because Pacemaker found no node for it",
 	.doubt = "It may be disabled, its nodes may be in standby or shutting down, or a constraint may exclude "
-	"them, as with a ping attribute. " QUERY_SCORES " shows the scores.")
+	"them, as with a ping attribute. crm_simulate -Ls shows the scores.")
 VARIANT(LATE_QUORUM, NO_QUORUM, CERTAIN,
 	"{node} gained quorum only {time} after its start: until then, its ring had just {nodes}",
 	.doubt = "The logs of the other nodes would show whether they were down or could not be reached.")
@@ -656,10 +608,8 @@ NOTE(PART_AS_REASON, .summary = "{part}; {before}", .doubt = "[{?certain}|{befor
 NOTE(NO_NODE_MEANWHILE, .effect = "Meanwhile, Pacemaker found no node for some resources, or kept them off a node "
 	"where they had failed.")
 NOTE(PART_AS_PRELUDE, .effect = "Before that, {part}.")
-NOTE(REMEDY_OF_PART, .remedy = "[{before}|{part}]")
-NOTE(ADVICE_OF_PART, .doubt = "[{before} {part}|{before}|{part}]", .remedy = "[{before}|{part}]")
-NOTE(PART_WITH_ADVICE, .summary = "{before}; {part}", .doubt = "[{before} {part}|{before}|{part}]",
-	.remedy = "[{before}|{part}]")
+NOTE(DOUBT_OF_PART, .doubt = "[{before} {part}|{before}|{part}]")
+NOTE(PART_WITH_DOUBT, .summary = "{before}; {part}", .doubt = "[{before} {part}|{before}|{part}]")
 NOTE(SAME_EPISODE, .has_part_effects = true)
 NOTE(QUORUM_POLICY,
 	.effect = "Without quorum, Pacemaker by default stops the resources in its partition, and fences no node.")
@@ -667,7 +617,7 @@ NOTE(STALE_VIEW, .effect = "Afterwards, its Pacemaker took {name} for failed, an
 NOTE(LATER_RETRANSMITS, .effect = "More retransmissions followed later.")
 VARIANT(FENCED_FOR_PART, FENCING, LIKELY, "{part}; then that node was fenced",
 	.doubt = "The line \"will be fenced\" on Pacemaker's DC would confirm that this was the reason.")
-NOTE(NO_DEVICE_FOR_IT, .summary = "{before}; no device can fence it", .remedy = "{part}")
+NOTE(NO_DEVICE_FOR_IT, .summary = "{before}; no device can fence it", .doubt = "{part}")
 NOTE(DISK_BEFORE_RESET, .summary = "{before}; before that, sbd could not read its disk")
 NOTE(LONE_START, .summary = "{before}; {node} started, and its log shows no ring with another node")
 NOTE(SAME_IN_OTHER_LOG, .summary = "{before}; the log of {node} shows the same")
@@ -684,26 +634,24 @@ NOTE(LONGER_TOKEN_UNLESS_PROXMOX,
 NOTE(REMOVE_CONSENSUS,
 	.prevention = "That assumes that consensus is removed from the file, so that it grows with token.")
 NOTE(LITTLE_MARGIN, .prevention = "That token leaves little margin, so a real cluster may need a longer one.")
-NOTE(HEARTBEATS, .prevention = "{precondition} " HEARTBEAT_RELOAD_WARNING, .advice = {ADVICE_RAISE_TOKEN})
+NOTE(HEARTBEATS, .prevention = HEARTBEAT_RELOAD_WARNING)
 NOTE(COEFFICIENT, .prevention = "That assumes token_coefficient: {n}, which the timeouts in the log suggest, and "
 	"which new Proxmox VE clusters have.")
-NOTE(RAISE_TOKEN, .prevention = "To change token: {advice}", .advice = {ADVICE_RAISE_TOKEN})
+NOTE(OTHER_TIMEOUTS, .prevention = "The simulation leaves out [{?proxmox}|sbd and ]any quorum device, whose timeouts "
+	"must fit the token.")
 NOTE(NO_TOKEN_HELPS, .prevention = "A longer timeout is no remedy: even with token: {n} " FAULT " drops the node[, "
 	"and with HA, its watchdog allows no more{?proxmox}].")
-NOTE(MAY_HAVE_BEEN_LONGER, .prevention = "These logs do not show whether this outage was that short.")
 NOTE(MAY_OUTLAST_CARRIER, .prevention = "The outage may have outlasted the {time} for which the interface was down: "
 	"a switch port with STP forwards only later.")
 NOTE(SECOND_LINK, .prevention = "[Only if it was the network: w{?guess}|W]ith a second link (ring1_addr) through "
 	"another card and switch, [all nodes stay members{?dropped}|the cluster continues over the other] when the "
 	"first one fails.")
 NOTE(TIE_BREAKER, .effect = "With auto_tie_breaker, only the half with the tie-breaking node, by default the lowest "
-	"id, has quorum.", .prevention = "The following replaces auto_tie_breaker, which must be removed.")
-/* n: the missing nodes are down. */
-NOTE(QUORUM_DEVICE, .prevention = "With a quorum device (corosync-qnetd on another machine), [the rest{?n}|one side] "
-	"keeps quorum[{?conf}|, if the cluster has only {m} nodes]. Before you add a device: {precondition}",
-	.advice = {ADVICE_ADD_DEVICE})
-NOTE(TWO_NODE, .prevention = "With two_node: 1, each of two nodes keeps quorum without the other. That is safe only "
-	"with working fencing.")
+	"id, has quorum.")
+/* n: the missing nodes are down. name: the settings that corosync refuses beside a device. */
+NOTE(QUORUM_DEVICE, .prevention = "With a quorum device (model: net, votes: 1, algorithm: ffsplit, and qnetd on "
+	"another machine)[ instead of {name}], [the rest{?n}|one side] keeps quorum[{?conf}|, if the cluster has "
+	"only {m} nodes].[{?proxmox}| sbd is not simulated: " SBD_AGAINST_DEVICE ".]")
 /* clang-format on */
 #undef VARIANT
 #undef NOTE

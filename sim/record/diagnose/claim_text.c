@@ -1,10 +1,10 @@
 /* Renders the claims of an incident from the templates of claim_table.h. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/conf/unsimulated.h"
 #include "sim/record/diagnose/incident.h"
+#include "sim/report/words/caution.h"
 
 #define TEXT_MAX 4096u
 
@@ -18,7 +18,7 @@ const struct claim_row claim_rows[CLAIM_COUNT] = {
 #include "sim/record/diagnose/claim_table.h"
 };
 
-enum claim_column { COLUMN_SUMMARY, COLUMN_DOUBT, COLUMN_REMEDY };
+enum claim_column { COLUMN_SUMMARY, COLUMN_DOUBT };
 
 struct rendering {
 	const struct log_timeline *timeline;
@@ -51,7 +51,6 @@ static bool condition_holds(const struct rendering *r, const char *field)
 		{"knet", timeline_assumes_knet(timeline)},
 		{"key", timeline_may_use_key(timeline)},
 		{"proxmox", timeline->is_proxmox},
-		{"device", timeline->has_device},
 		{"assumed_token", timeline->is_token_assumed || timeline->cluster_size < 2},
 		{"half", incident && 2 * incident->nodes.count == timeline->cluster_size},
 		{"several_others", incident && timeline->cluster_size - incident->nodes.count > 1},
@@ -61,6 +60,7 @@ static bool condition_holds(const struct rendering *r, const char *field)
 		{"guess", incident && incident->confidence == CONFIDENCE_GUESS},
 		{"measured", incident && incident->duration_ms},
 		{"upper_bound", incident && incident->may_be_shorter},
+		{"ended", r->whole && incident_has_ended(r->whole)},
 		{"status", r->claim->part && r->claim->part->event->fact->kind == FACT_STATUS},
 	};
 	size_t i = 0;
@@ -68,26 +68,6 @@ static bool condition_holds(const struct rendering *r, const char *field)
 	while (!is_field(field, conditions[i].name))
 		ALWAYS(++i < sizeof conditions / sizeof *conditions);
 	return conditions[i].holds;
-}
-
-/* Logs that show neither Pacemaker nor Proxmox VE get the repair for both. */
-static const char *advice_text(const struct rendering *r, uint32_t index, bool is_whole)
-{
-	struct reading *reading = &r->timeline->record->reading;
-	const char *name = r->claim->name, *votes = take_format(reading, "%u", r->claim->n), *text;
-	const struct advice usual = ADVICE(claim_rows[r->claim->id].advice[index], "VOTES", votes, "NODE", name,
-					   "RESOURCE", name, "SERVICE", name);
-	const struct advice proxmox = advice_on_proxmox(usual), *own = r->timeline->is_proxmox ? &proxmox : &usual;
-	char *first = is_whole ? advice_paragraph(own, ADVICE_PCS_OR_CRMSH) : advice_precondition(own);
-	char *second = r->column == COLUMN_REMEDY && is_whole && own->id != proxmox.id && !r->timeline->has_pacemaker
-			       ? advice_paragraph(&proxmox, ADVICE_PCS)
-			       : NULL;
-
-	text = take_format(reading, second ? "%s On Proxmox VE instead: %s" : "%s%s", first ? first : "",
-			   second ? second : "");
-	free(first);
-	free(second);
-	return text;
 }
 
 /* NULL: the claim lacks that argument, or the condition does not hold. */
@@ -121,9 +101,8 @@ static const char *field_text(const struct rendering *r, const char *field)
 	if (is_field(field, "place"))
 		return claim->place;
 	if (is_field(field, "path_check"))
-		return timeline_assumes_knet(timeline) && !timeline->has_link_status ? QUERY_LINKS : QUERY_PACKETS;
-	if (is_field(field, "advice") || is_field(field, "other_advice") || is_field(field, "precondition"))
-		return advice_text(r, is_field(field, "other_advice"), !is_field(field, "precondition"));
+		return timeline_assumes_knet(timeline) && !timeline->has_link_status ? "corosync-cfgtool -s"
+										     : "tcpdump udp port 5405";
 	if (is_field(field, "part"))
 		return render_column(claim->part, r->whole, r->column);
 	ALWAYS(is_field(field, "before"));
@@ -167,11 +146,9 @@ static const char *render_column(const struct incident *incident, const struct i
 
 	for (; r.claim; r.claim = r.claim->next) {
 		const struct claim_row *row = &claim_rows[r.claim->id];
-		const char *const templates[] = {row->summary, row->doubt, row->remedy};
+		const char *const templates[] = {row->summary, row->doubt};
 
-		if (column == COLUMN_REMEDY && row->forces_quorum && whole->has_running_peer)
-			r.before = NULL;
-		else if (templates[column])
+		if (templates[column])
 			r.before = expand(&r, templates[column]);
 	}
 	return r.before;
@@ -202,8 +179,7 @@ static void render_notes(const struct incident *incident, struct incident_text *
 struct incident_text incident_text(const struct incident *incident)
 {
 	struct incident_text text = {.summary = render_column(incident, incident, COLUMN_SUMMARY),
-				     .doubt = render_column(incident, incident, COLUMN_DOUBT),
-				     .remedy = render_column(incident, incident, COLUMN_REMEDY)};
+				     .doubt = render_column(incident, incident, COLUMN_DOUBT)};
 
 	render_notes(incident, &text);
 	return text;
@@ -226,4 +202,29 @@ bool claims_agree(const struct claim *one, const struct claim *other, const char
 	       AGREE("{n}", one->n == other->n) && AGREE("{?n}", !one->n == !other->n) &&
 	       AGREE("{m}", one->m == other->m) && AGREE("{k}", one->k == other->k) &&
 	       AGREE("{part}", one->part == other->part || (template && incidents_agree(one->part, other->part)));
+}
+
+static uint64_t hash_text(uint64_t hash, const char *text)
+{
+	for (; text && *text; text++)
+		hash = hash_more(hash, (unsigned char)*text);
+	return hash;
+}
+
+uint64_t claim_hash(const struct claim *claim, const char *template)
+{
+	const bool shows_who = strstr(template, "{who}") && !claim->nodes.count;
+	uint64_t hash = hash_ids(claim->id, &claim->nodes);
+
+	if (strstr(template, "{name}") || shows_who)
+		hash = hash_text(hash, claim->name);
+	if (strstr(template, "{node}") || (shows_who && !claim->name))
+		hash = hash_more(hash, (uintptr_t)claim->node);
+	hash = hash_text(hash, strstr(template, "{place}") ? claim->place : NULL);
+	hash = hash_more(hash, strstr(template, "{peer}") ? (uintptr_t)claim->peer : 0);
+	hash = hash_more(hash, strstr(template, "{time}") ? (uint64_t)claim->ms : 0);
+	hash = hash_more(hash, strstr(template, "{n}") ? claim->n : 0);
+	hash = hash_more(hash, strstr(template, "{m}") ? claim->m : 0);
+	hash = hash_more(hash, strstr(template, "{k}") ? claim->k : 0);
+	return hash_more(hash, strstr(template, "{part}") && claim->part ? incident_hash(claim->part) : 0);
 }

@@ -91,7 +91,6 @@ enum fact_kind note_fencing(const struct departure *departure, struct incident *
 		      : incident->end_ms == NO_TIME   ? NOTE_FENCING_BLOCKS
 						      : NOTE_FENCING_BLOCKED,
 		      .node = node);
-		note_fencing_remedy(incident, last);
 	}
 	return incident->fencing = last->fact->kind;
 }

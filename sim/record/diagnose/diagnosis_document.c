@@ -3,12 +3,14 @@
 
 #include "sim/record/diagnose/diagnosis_report.h"
 #include "sim/record/stamp.h"
+#include "sim/report/words/caution.h"
 
 #define SUMMARY_LINES 18u   /* of 80 columns: with its heading and its last remarks, it fits one screen */
 #define LINE_CHARACTERS 68u /* that such a line holds on average */
 #define INCIDENTS_LISTED_MAX 30u
 #define EVIDENCE_SHOWN_MAX 10u
 #define QUOTES_SHOWN_MAX 5u
+#define QUOTE_ROWS_MAX 20u /* of 80 columns: with their heading and the count of the rest, they fit one screen */
 #define ENTRIES_SHOWN_MAX 60u
 #define LONG_FACTOR 16u        /* by which a report for a browser shows more lines */
 #define SHORT_TIMELINE_MAX 20u /* a longer one follows the incidents, which it would push out of sight */
@@ -84,18 +86,27 @@ static bool names_cause(const struct incident *incident)
 	       (incident->variant != VARIANT_LONE_START || incident_has(incident, NOTE_WAITS_FOR_ALL));
 }
 
-static void add_no_trouble(struct doc_node *section, const struct log_timeline *timeline)
+const char *diagnosis_recognition(struct diagnosis *diagnosis)
 {
-	const struct log_event *stop = last_event(timeline, KIND(FACT_STOPPING), NULL, -NO_TIME, NO_TIME);
+	const struct log_record *record = diagnosis->timeline.record;
+
+	return diagnosis_text(diagnosis, "votesim recognized %llu of %llu line%s.",
+			      (unsigned long long)record->recognized_lines, (unsigned long long)record->line_count,
+			      record->line_count == 1 ? "" : "s");
+}
+
+/* Logs can show trouble in words that votesim does not know, and need not show it at all. */
+static void add_lack_of_incidents(struct doc_node *section, struct diagnosis *diagnosis)
+{
+	const struct log_event *stop = last_event(&diagnosis->timeline, KIND(FACT_STOPPING), NULL, -NO_TIME, NO_TIME);
 
 	doc_paragraph(
 		section, DOC_PLAIN,
-		"These logs show no trouble that votesim knows, such as a crash, a fencing, or a lost token or "
-		"link.%s "
-		"If something did go wrong, pass the whole journal of each node for that time.%s",
+		"votesim cannot tell from these logs whether something went wrong.%s The whole journal of each node "
+		"for that time may show more.%s",
 		stop ? " They show that corosync was asked to stop, as by a command, a shutdown or a package upgrade."
 		     : "",
-		timeline->is_proxmox
+		diagnosis->timeline.is_proxmox
 			? ""
 			: " If Pacemaker's resources do not move, use votesim explore corosync.conf --cib cib.xml.");
 }
@@ -114,7 +125,15 @@ static const char *headline_of(struct diagnosis *diagnosis, const struct inciden
 			  : "");
 }
 
-/* By severity, and then by time. Of many incidents, the latest are the most likely to be asked about. */
+/* What has ended comes last. */
+static uint32_t rank_of(const struct incident *incident)
+{
+	const enum severity severity = severity_of(incident);
+
+	return severity == SEVERITY_MINOR && incident_has_ended(incident) ? SEVERITY_MINOR + 1 : severity;
+}
+
+/* By rank, and then by time. Of many incidents, the latest are the most likely to be asked about. */
 static const struct incident **rank_incidents(struct diagnosis *diagnosis)
 {
 	const struct incident **all = take(&diagnosis->timeline.record->reading, 2 * (size_t)diagnosis->count,
@@ -126,9 +145,9 @@ static const struct incident **rank_incidents(struct diagnosis *diagnosis)
 	for (const struct incident *incident = diagnosis->first; incident; incident = incident->next, count++)
 		by_time[is_latest_first ? diagnosis->count - 1 - count : count] = incident;
 	count = 0;
-	for (enum severity severity = SEVERITY_RESET; severity <= SEVERITY_MINOR; severity++)
+	for (uint32_t rank = 0; rank <= SEVERITY_MINOR + 1; rank++)
 		for (uint32_t i = 0; i < diagnosis->count; i++)
-			if (severity_of(by_time[i]) == severity)
+			if (rank_of(by_time[i]) == rank)
 				all[count++] = by_time[i];
 	return all;
 }
@@ -148,14 +167,12 @@ static uint32_t add_summary(struct doc_node *doc, struct diagnosis *diagnosis, c
 		doc_numbered(section, style_of(ranked[count]), count + 1, "%s", headline);
 	}
 	if (!count)
-		add_no_trouble(section, &diagnosis->timeline);
+		add_lack_of_incidents(section, diagnosis);
 	if (count < diagnosis->count)
 		doc_paragraph(section, DOC_PLAIN,
 			      "These are the most serious of %u incidents; the others are listed below.",
 			      diagnosis->count);
-	if (diagnosis->quotes.count)
-		doc_paragraph(section, DOC_WARNING,
-			      "The logs also have warnings or errors that votesim does not know; see below.");
+	doc_paragraph(section, DOC_PLAIN, "%s", diagnosis_recognition(diagnosis));
 	return count;
 }
 
@@ -184,16 +201,15 @@ static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, stru
 	}
 }
 
-static void add_line(struct doc_node *section, struct diagnosis *diagnosis, const struct log_event *event,
-		     uint32_t count)
+static void add_line(struct doc_node *section, struct diagnosis *diagnosis, const struct log_event *event)
 {
 	const struct fact *fact = event->fact;
 
 	doc_command(section, 0,
-		    diagnosis_text(diagnosis, "%s:%u: %s%s%s%s%s%s", plain_path(diagnosis, fact->path), fact->line,
+		    diagnosis_text(diagnosis, "%s:%u: %s%s%s%s%s", plain_path(diagnosis, fact->path), fact->line,
 				   fact->time.text, *fact->time.text ? " " : "",
 				   event->node->name ? event->node->name : "", event->node->name ? ": " : "",
-				   fact->words, count > 1 ? diagnosis_text(diagnosis, " (%u times)", count) : ""));
+				   fact->words));
 }
 
 static void add_omission(struct doc_node *section, uint32_t count, uint32_t shown)
@@ -214,18 +230,31 @@ static void add_evidence(struct doc_node *section, struct diagnosis *diagnosis, 
 		    (shown < max &&
 		     event == incident_cited(incident, event->fact->detail ? 0 : KIND(event->fact->kind),
 					     event->fact->detail))) {
-			add_line(section, diagnosis, event, 1);
+			add_line(section, diagnosis, event);
 			shown++;
 		}
 	add_omission(section, incident->evidence_count, shown);
 }
 
+/* Shows the first, and as many more as fit into `max` quotes and `rows_max` rows of a terminal. */
 static void add_quotes(struct doc_node *section, struct diagnosis *diagnosis, const struct quotes *quotes,
-		       uint32_t max)
+		       uint32_t max, uint32_t rows_max)
 {
-	for (uint32_t i = 0; i < quotes->count && i < max; i++)
-		add_line(section, diagnosis, &quotes->list[i].event, quotes->list[i].count);
-	add_omission(section, quotes->count, max);
+	uint32_t shown = 0;
+
+	for (uint32_t rows = 0; shown < quotes->count && shown < max; shown++) {
+		const struct quote *quote = &quotes->list[shown];
+		const char *text = diagnosis_text(
+			diagnosis, "%s:%u: %s%s", plain_path(diagnosis, quote->event.fact->path),
+			quote->event.fact->line, quote->warning->line,
+			quote->count > 1 ? diagnosis_text(diagnosis, " (%u times)", quote->count) : "");
+
+		rows += (doc_width(text) + 1) / DOC_COLUMNS + 1;
+		if (shown && rows > rows_max)
+			break;
+		doc_command(section, 0, text);
+	}
+	add_omission(section, quotes->count, shown);
 }
 
 static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *incident,
@@ -249,11 +278,9 @@ static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, cons
 	add_evidence(section, diagnosis, incident, factor * EVIDENCE_SHOWN_MAX);
 	if (incident->quotes.count)
 		doc_paragraph(section, DOC_BOLD, "Other warnings and errors of that time");
-	add_quotes(section, diagnosis, &incident->quotes, factor * QUOTES_SHOWN_MAX);
+	add_quotes(section, diagnosis, &incident->quotes, factor * QUOTES_SHOWN_MAX, factor * QUOTE_ROWS_MAX);
 	if (text.doubt)
 		doc_paragraph(section, DOC_PLAIN, "Still open: %s", text.doubt);
-	if (text.remedy)
-		doc_paragraph(section, DOC_ADVICE, "To repair it: %s", text.remedy);
 	if (text.prevention.count)
 		doc_paragraph(section, DOC_BOLD, "What would have prevented it (simulated)");
 	for (uint32_t i = 0; i < text.prevention.count; i++)
@@ -317,6 +344,12 @@ static void add_other_incidents(struct doc_node *doc, struct diagnosis *diagnosi
 	add_omission(section, diagnosis->count, max);
 }
 
+static void add_unexplained(struct doc_node *doc, struct diagnosis *diagnosis)
+{
+	add_quotes(doc_section(doc, NULL, "Lines that votesim cannot explain, the least routine first"), diagnosis,
+		   &diagnosis->quotes, UINT32_MAX, QUOTE_ROWS_MAX);
+}
+
 struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct incident_notes *remarks, bool is_long)
 {
 	struct doc_node *doc = doc_create("%s", "");
@@ -324,16 +357,27 @@ struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct in
 	const struct incident **ranked = rank_incidents(diagnosis);
 	const uint32_t factor = is_long ? LONG_FACTOR : 1, summarized = add_summary(doc, diagnosis, ranked);
 	const uint32_t detailed = is_long ? INCIDENTS_LISTED_MAX : summarized;
+	/* Routine lines must not push the incidents out of sight. */
+	const bool quotes_first =
+		diagnosis->quotes.count && diagnosis->quotes.list->warning->weight >= WEIGHT_NOTABLE;
+	bool has_caution = false;
 
+	if (quotes_first)
+		add_unexplained(doc, diagnosis);
 	if (entries.count <= SHORT_TIMELINE_MAX)
 		add_timeline(doc, diagnosis, entries, entries.count);
-	for (uint32_t i = 0; i < diagnosis->count && i < detailed; i++)
-		add_incident(doc, diagnosis, ranked[i], i + 1, factor);
+	for (uint32_t i = 0; i < diagnosis->count && i < detailed; i++) {
+		if (ranked[i]->variant != VARIANT_UNKNOWN_MESSAGE) /* which is the first of the quotes */
+			add_incident(doc, diagnosis, ranked[i], i + 1, factor);
+		if (!has_caution && incident_recommends(ranked[i])) {
+			doc_paragraph(doc->last, DOC_WARNING, CHANGE_CAUTION);
+			has_caution = true;
+		}
+	}
 	if (detailed < diagnosis->count)
 		add_other_incidents(doc, diagnosis, ranked, detailed, factor * INCIDENTS_LISTED_MAX);
-	if (diagnosis->quotes.count)
-		add_quotes(doc_section(doc, NULL, "Warnings and errors that votesim does not know"), diagnosis,
-			   &diagnosis->quotes, 2 * factor * QUOTES_SHOWN_MAX);
+	if (diagnosis->quotes.count && !quotes_first)
+		add_unexplained(doc, diagnosis);
 	if (entries.count > SHORT_TIMELINE_MAX)
 		add_timeline(doc, diagnosis, entries, factor * ENTRIES_SHOWN_MAX);
 	add_input(doc, diagnosis, remarks);

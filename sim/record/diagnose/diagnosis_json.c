@@ -3,6 +3,7 @@
 
 #include "sim/base/json_text.h"
 #include "sim/record/diagnose/diagnosis_report.h"
+#include "sim/report/words/caution.h"
 
 static void write_texts(struct json *json, const char *key, const struct incident_notes *notes)
 {
@@ -33,7 +34,7 @@ static void write_quotes(struct json *json, const struct quotes *quotes)
 {
 	json_open(json, "quotes", '[');
 	for (uint32_t i = 0; i < quotes->count; i++)
-		write_line(json, &quotes->list[i].event, quotes->list[i].event.fact->words, quotes->list[i].count);
+		write_line(json, &quotes->list[i].event, quotes->list[i].warning->line, quotes->list[i].count);
 	json_close(json, ']');
 }
 
@@ -83,7 +84,7 @@ static void write_incident(struct json *json, const struct incident *incident)
 	json_close(json, ']');
 	write_quotes(json, &incident->quotes);
 	json_text(json, "open", text.doubt);
-	json_text(json, "repair", text.remedy);
+	json_text(json, "repair", NULL);
 	write_texts(json, "prevention", &text.prevention);
 	json_close(json, '}');
 }
@@ -92,12 +93,15 @@ void diagnosis_write_json(struct diagnosis *diagnosis, const struct incident_not
 {
 	const struct timeline_entries entries = timeline_entries_of(diagnosis);
 	struct json json = {.to = to};
+	bool recommends = false;
 
 	json_open(&json, NULL, '{');
 	json_number(&json, "format", 1);
 	json_open(&json, "incidents", '[');
-	for (const struct incident *incident = diagnosis->first; incident; incident = incident->next)
+	for (const struct incident *incident = diagnosis->first; incident; incident = incident->next) {
 		write_incident(&json, incident);
+		recommends |= incident_recommends(incident);
+	}
 	json_close(&json, ']');
 	write_quotes(&json, &diagnosis->quotes);
 	json_open(&json, "timeline", '[');
@@ -105,7 +109,13 @@ void diagnosis_write_json(struct diagnosis *diagnosis, const struct incident_not
 		write_line(&json, entries.list[i].event,
 			   claim_text(&diagnosis->timeline, &entries.list[i].claim, entries.list[i].template), 0);
 	json_close(&json, ']');
-	write_texts(&json, "remarks", remarks);
+	json_open(&json, "remarks", '[');
+	for (uint32_t i = 0; i < remarks->count; i++)
+		json_text(&json, NULL, remarks->texts[i]);
+	json_text(&json, NULL, diagnosis_recognition(diagnosis));
+	if (recommends)
+		json_text(&json, NULL, CHANGE_CAUTION);
+	json_close(&json, ']');
 	json_close(&json, '}');
 	fputc('\n', to);
 }

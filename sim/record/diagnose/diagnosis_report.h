@@ -24,5 +24,7 @@ struct timeline_entries timeline_entries_of(struct diagnosis *diagnosis);
 struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct incident_notes *remarks, bool is_long);
 void diagnosis_write_html(const struct doc_node *doc, FILE *to);
 void diagnosis_write_json(struct diagnosis *diagnosis, const struct incident_notes *remarks, FILE *to);
+/* A sentence on how many lines were recognized. */
+const char *diagnosis_recognition(struct diagnosis *diagnosis);
 
 #endif

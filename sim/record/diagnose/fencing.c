@@ -39,12 +39,16 @@ bool is_manual_fencing(const struct log_event *fence)
 	return KIND(fence->fact->kind) & KINDS_FENCE && strstr(fence->fact->words, " stonith_admin.");
 }
 
-void note_fencing_remedy(struct incident *incident, const struct log_event *failure)
+void note_fencing_failure(struct incident *incident)
 {
-	const bool has_timed_out =
-		strcasestr(failure->fact->words, "timer expired") || strcasestr(failure->fact->words, "timed out");
+	const char *words = NULL;
 
-	CLAIM(incident, has_timed_out ? NOTE_FENCING_TIMED_OUT : NOTE_CHECK_FENCE_DEVICE);
+	EACH_EVIDENCE(incident, event)
+		words = event->fact->kind == FACT_FENCE_FAILED ? event->fact->words : words;
+	if (words && incident->fencing == FACT_FENCE_FAILED && !incident_has(incident, NOTE_NO_DEVICE_FOR_IT))
+		CLAIM(incident, strcasestr(words, "timer expired") || strcasestr(words, "timed out")
+					? NOTE_FENCING_TIMED_OUT
+					: NOTE_CHECK_FENCE_DEVICE);
 }
 
 void note_manual_fencing(struct incident *incident)
@@ -278,8 +282,6 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 		      ? VARIANT_FENCING_FAILED
 		      : VARIANT_FENCING_BLOCKS,
 	      .name = target);
-	if (last && result == FACT_FENCE_FAILED)
-		note_fencing_remedy(incident, last);
 	if (reason)
 		CLAIM(incident, NOTE_FENCE_REASON, .name = reason);
 	explain_events(timeline, KIND(FACT_PEER_LOST), NULL, first->ms - SAME_FENCE_MS, first->ms);

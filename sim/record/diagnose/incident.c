@@ -95,6 +95,16 @@ bool incidents_agree(const struct incident *one, const struct incident *other)
 	}
 }
 
+uint64_t incident_hash(const struct incident *incident)
+{
+	uint64_t hash = 0;
+
+	for (const struct claim *claim = incident->claims; claim; claim = claim->next)
+		if (claim_rows[claim->id].summary)
+			hash = hash_more(hash, claim_hash(claim, claim_rows[claim->id].summary));
+	return hash;
+}
+
 static bool may_hide_return(const struct log_timeline *timeline, const struct log_event *departure)
 {
 	const struct event_query own = {KIND(FACT_TRUNCATED_RING), departure->node, departure->ms, NO_TIME};
@@ -189,30 +199,56 @@ static bool is_alike(const struct incident *one, const struct incident *other)
 						     : incidents_agree(one, other));
 }
 
-/* Of incidents that are alike, the longest stands for all: advice that covers it covers the others. */
-static void add_in_order(struct diagnosis *diagnosis, struct incident *incident)
+/* Of incidents that are alike, the longest stands for all: a change that covers it covers the others. */
+static void merge_alike(struct incident **shown, struct incident *incident)
 {
-	struct incident **at = &diagnosis->first, *earlier;
+	struct incident *earlier = *shown;
 
-	while (*at && !is_alike(*at, incident))
-		at = &(*at)->next;
-	earlier = *at;
-	incident->next = earlier ? earlier->next : NULL;
-	incident->first = earlier ? earlier->first : incident->event;
-	EACH_EVIDENCE(incident, event)
-		event->incident = incident;
-	if (!earlier) {
-		*at = incident;
-		diagnosis->count++;
-		return;
-	}
+	incident->first = earlier->first;
 	if (incident->duration_ms > earlier->duration_ms)
-		*at = earlier->shown_by = incident;
+		*shown = earlier->shown_by = incident;
 	else
 		incident->shown_by = earlier;
-	(*at)->repeats = earlier->repeats + 1;
-	(*at)->last = incident->event;
-	(*at)->is_last_open = incident->was_dropped && incident->end_ms == NO_TIME;
+	(*shown)->repeats = earlier->repeats + 1;
+	(*shown)->last = incident->event;
+	(*shown)->last_stated_ms = is_stated(incident) ? incident->end_ms : 0;
+	(*shown)->is_last_open = incident->was_dropped && incident->end_ms == NO_TIME;
+}
+
+/* Lists one incident of each kind, in the place of the first. An open hash table of places in `all` finds them. */
+static void list_distinct(struct diagnosis *diagnosis, struct incident **all, uint32_t count)
+{
+	const size_t size = 2 * (size_t)count + 1;
+	uint32_t *places = take(&diagnosis->timeline.record->reading, size, sizeof *places); /* from 1; 0: free */
+
+	for (uint32_t i = 0; i < count; i++) {
+		struct incident *incident = all[i];
+		size_t slot;
+
+		if (!incident)
+			continue;
+		incident->first = incident->event;
+		EACH_EVIDENCE(incident, event)
+			event->incident = incident;
+		slot = (size_t)((incident->nodes.count && has_figures(incident)
+					 ? hash_ids(incident->cause, &incident->nodes)
+					 : incident_hash(incident)) %
+				size);
+		while (places[slot] && !is_alike(all[places[slot] - 1], incident))
+			slot = (slot + 1) % size;
+		if (places[slot]) {
+			merge_alike(&all[places[slot] - 1], incident);
+			all[i] = NULL;
+		} else {
+			places[slot] = i + 1;
+		}
+	}
+	for (uint32_t i = count; i-- > 0;)
+		if (all[i]) {
+			all[i]->next = diagnosis->first;
+			diagnosis->first = all[i];
+			diagnosis->count++;
+		}
 }
 
 static void sort_incidents(struct diagnosis *diagnosis)
@@ -230,9 +266,7 @@ static void sort_incidents(struct diagnosis *diagnosis)
 	join_congestion(diagnosis, sorted, count);
 	join_clean_stops(sorted, count);
 	join_related(sorted, count);
-	for (uint32_t i = 0; i < count; i++)
-		if (sorted[i])
-			add_in_order(diagnosis, sorted[i]);
+	list_distinct(diagnosis, sorted, count);
 }
 
 /* Between its events and those of the nearest other log. NO_TIME: there is no other. */
@@ -307,6 +341,7 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 		note_own_restart(incident);
 		note_standby(incident);
 		note_manual_fencing(incident);
+		note_fencing_failure(incident);
 		find_prevention(incident);
 		blame_own_card(incident);
 		if (diagnosis->timeline.is_order_guessed) {

@@ -1,4 +1,4 @@
-/* What went wrong at one time, with its cause, its evidence and its remedy. */
+/* What went wrong at one time, with its cause and its evidence. */
 #ifndef SIM_RECORD_DIAGNOSE_INCIDENT_H
 #define SIM_RECORD_DIAGNOSE_INCIDENT_H
 
@@ -9,7 +9,7 @@
 #define SAME_LIST_MS (60 * MINUTE_MS)          /* that is searched for the same retransmit list */
 #define RECENT_INCIDENTS 64u                   /* that a finder looks back at */
 
-/* A warning or error that votesim does not know. */
+/* A line of cluster software that votesim cannot explain. */
 struct quote {
 	struct log_event event;
 	const struct log_warning *warning;
@@ -50,7 +50,6 @@ struct incident {
 	bool is_after_event;    /* which is only the last message before it */
 	enum fact_kind fencing; /* the last thing known of that, if it followed; or FACT_NONE */
 	bool is_plain_stop;     /* a clean stop without fencing, whose absence join_clean_stops() notes */
-	bool has_running_peer;  /* of a node that does not join or has no quorum */
 	bool has_status;        /* status output shows it too, so no earlier incident stands for it */
 	uint32_t evidence_count;
 	struct log_event **evidence; /* in order of time */
@@ -58,6 +57,7 @@ struct incident {
 	struct incident *shown_by; /* one that is alike, and stands for it; NULL: none */
 	uint32_t repeats;          /* other incidents with the same cause and nodes, which this one stands for */
 	const struct log_event *first, *last; /* with those: the events of the first and the last of all */
+	int64_t last_stated_ms;               /* with those, of a statement: when the last was last repeated */
 	bool is_last_open;                    /* a node left then, and the logs show no return */
 };
 
@@ -65,13 +65,17 @@ struct diagnosis {
 	struct log_timeline timeline;
 	uint32_t count;
 	struct incident *first, *latest; /* latest: the one that was added last */
-	struct quotes quotes;            /* that are near no incident */
+	struct quotes quotes;            /* that belong to no incident, the least routine first */
 };
 
 /* Finds all incidents in what `record` has read. Mistakes leave to its reading. conf: NULL if there is none. */
 void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, const struct scenario *conf);
 
 enum severity severity_of(const struct incident *incident); /* precedence.c */
+/* Later lines show that the trouble is over. */
+bool incident_has_ended(const struct incident *incident);
+/* Does its prevention name a change? */
+bool incident_recommends(const struct incident *incident); /* prevention.c */
 
 /* Warns of a log that nothing relates to the others in time. */
 void note_distant_log(struct diagnosis *diagnosis, struct incident_notes *remarks);
@@ -87,6 +91,8 @@ void incident_claim(struct incident *incident, const struct claim *claim);
 bool incident_has(const struct incident *incident, uint32_t claim);
 /* Their summaries make the same claims. */
 bool incidents_agree(const struct incident *one, const struct incident *other);
+/* Equal for incidents that agree. */
+uint64_t incident_hash(const struct incident *incident);
 #define is_stated(incident) ((incident)->variant < STATEMENT_COUNT) /* by one message */
 /* Returns the event, and marks it as explained. NULL is ignored. */
 struct log_event *incident_cite(struct incident *incident, struct log_event *event);
@@ -123,7 +129,7 @@ void find_device_losses(struct diagnosis *diagnosis);   /* device_losses.c */
 void find_lonely_nodes(struct diagnosis *diagnosis);    /* join_failures.c */
 void find_fragments(struct diagnosis *diagnosis);       /* fragments.c */
 
-/* quotes.c: once the incidents are final. Without any, the warnings are one. */
+/* quotes.c: once the incidents are final. Without any, the most serious warning is one. */
 void find_quotes(struct diagnosis *diagnosis);
 
 /* congestion.c. all: in order of time; those that become part of another are set to NULL. */
@@ -142,7 +148,8 @@ void explain_link_failure(struct diagnosis *diagnosis, struct log_event *first);
 /* ---- fencing.c ---- */
 /* Why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
 const char *fence_reason(const struct log_event *fence);
-void note_fencing_remedy(struct incident *incident, const struct log_event *failure);
+/* Adds to the doubt, so it follows the claims that replace that. */
+void note_fencing_failure(struct incident *incident);
 bool is_manual_fencing(const struct log_event *fence);
 void note_manual_fencing(struct incident *incident);
 /* The reason is that the node had left. */

@@ -65,7 +65,6 @@ static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *e
 		CLAIM(incident, VARIANT_PACKETS_REJECTED, .node = event->node, .place = event->fact->place);
 		return;
 	}
-	incident->has_running_peer = true;
 	CLAIM(incident, VARIANT_PACKETS_UNREADABLE, .node = event->node);
 	CLAIM(incident,
 	      diagnosis->timeline.is_corosync2 && diagnosis->timeline.has_corosync3 ? NOTE_TWO_VERSIONS
@@ -162,7 +161,6 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 		CLAIM(incident, NOTE_WAITS_FOR_ALL);
 	peer = find_running_peer(timeline, ring);
 	peer_with_status = status_of_other_partition(timeline, node->nodeid, 1);
-	incident->has_running_peer = peer || peer_with_status || link || was_cut_off(diagnosis, boot);
 	if (!link)
 		CLAIM(incident, was_cut_off(diagnosis, boot) ? NOTE_OUTAGE_MAY_LAST : NOTE_SOMETHING_IN_THE_WAY,
 		      .peer = peer, .n = peer_with_status);

@@ -6,7 +6,11 @@
 #define CAUSES_OUTAGE                                                                                      \
 	(CAUSE(CAUSE_CRASH) | CAUSE(CAUSE_OLD_CONFIG) | CAUSE(CAUSE_BAD_CONFIG) | CAUSE(CAUSE_WRONG_KEY) | \
 	 CAUSE(CAUSE_NOT_JOINED) | CAUSE(CAUSE_NO_QUORUM) | CAUSE(CAUSE_RUNS_TWICE))
-#define CLAIMS_MAX 8u
+#define ENDINGS                                                                                                   \
+	NOTE_SBD_HEALTHY, NOTE_WATCHDOG_FED, NOTE_QUORUM_GAINED, NOTE_COROSYNC_RAN, NOTE_MEMBER_AGAIN,            \
+		NOTE_MEMBER_IN_STATUS, NOTE_RING_AFTERWARDS, NOTE_QUORATE_IN_LATER_STATUS, NOTE_RESOURCE_STARTED, \
+		NOTE_FENCING_SWITCHED
+#define CLAIMS_MAX 10u
 
 /* The first row that fits counts: by one of its claims, or of its causes. */
 static const struct precedence {
@@ -16,10 +20,7 @@ static const struct precedence {
 } precedences[] = {
 	{SEVERITY_RESET, .claims = {NOTE_FENCED, NOTE_FENCING_OPEN, NOTE_POWER_KEY_FENCING, NOTE_FENCING_FAILED,
 				    NOTE_FENCING_BLOCKS, NOTE_FENCING_BLOCKED}},
-	/* repaired */
-	{SEVERITY_MINOR,
-	 .claims = {NOTE_SBD_HEALTHY, NOTE_WATCHDOG_FED, NOTE_QUORUM_GAINED, NOTE_COROSYNC_RAN, NOTE_MEMBER_AGAIN,
-		    NOTE_MEMBER_IN_STATUS, NOTE_RING_AFTERWARDS, NOTE_QUORATE_IN_LATER_STATUS}},
+	{SEVERITY_MINOR, .claims = {ENDINGS}},
 	/* past, or often harmless */
 	{SEVERITY_MINOR, .claims = {NOTE_OLD_FAILURE, STATEMENT_FENCE_HISTORY, NOTE_DEVICE_AT_START,
 				    VARIANT_FEW_PACKETS_LOST, STATEMENT_NOWHERE, STATEMENT_ALREADY_RUNNING}},
@@ -36,6 +37,13 @@ static bool fits(const struct precedence *row, const struct incident *incident)
 		if (incident_has(incident, row->claims[i]))
 			return true;
 	return row->causes & CAUSE(incident->cause);
+}
+
+bool incident_has_ended(const struct incident *incident)
+{
+	static const struct precedence ended = {.claims = {ENDINGS}};
+
+	return fits(&ended, incident);
 }
 
 enum severity severity_of(const struct incident *incident)

@@ -31,6 +31,7 @@ struct what_if_result {
 	uint32_t nodes;
 	bool has_run;           /* false: the timeouts of a log are none that corosync accepts */
 	bool loses[KEPT_COUNT]; /* as node 1 sees it */
+	bool stops_victims;     /* the last node loses quorum, so that there is no split brain */
 };
 
 /* An excerpt may name no node. The smallest cluster has the shortest timeouts, so advice for it holds for any. */
@@ -97,7 +98,11 @@ static void watch_first_node(void *ctx, const struct world_view *view, const str
 	struct what_if_result *result = ctx;
 
 	(void)view;
-	if (observation->node != 0 || observation->step < FAULT_STEP)
+	if (observation->step < FAULT_STEP)
+		return;
+	result->stops_victims |= observation->node + 1 == result->nodes && observation->kind == OBSERVE_PRIMARY &&
+				 !observation->number;
+	if (observation->node != 0)
 		return;
 	result->loses[KEPT_RING] |= observation->kind == OBSERVE_RING;
 	result->loses[KEPT_NODE] |= observation->kind == OBSERVE_RING && observation->count < result->nodes;
@@ -175,30 +180,12 @@ static void advise_token(struct incident *incident, struct what_if what_if, enum
 		if (timeline->conf && unsimulated_has_heartbeats(&timeline->conf->conf->map, &timeline->conf->totem,
 								 timeline->conf->nodelist_count))
 			CLAIM(incident, NOTE_HEARTBEATS);
-		else
-			CLAIM(incident, NOTE_RAISE_TOKEN);
+		if (timeline->has_device || !timeline->is_proxmox)
+			CLAIM(incident, NOTE_OTHER_TIMEOUTS);
 		return;
 	}
 	if (incident->was_dropped && kept == KEPT_NODE && !incident->may_be_shorter)
 		CLAIM(incident, NOTE_NO_TOKEN_HELPS, .n = tried_ms, .ms = what_if.duration_ms);
-}
-
-static bool has_outlasted_reboot(const struct incident *outage)
-{
-	for (const struct incident *later = outage->next; later && outage->end_ms == NO_TIME; later = later->next)
-		if (later->cause == CAUSE_FENCE_LOOP || later->variant == VARIANT_LONE_START)
-			return true;
-	return false;
-}
-
-/* Fencing hides how long an outage lasted. With the short default of corosync 2, a few seconds are enough. */
-static void advise_for_short_outage(struct incident *incident, struct what_if what_if)
-{
-	what_if.duration_ms = SHORT_OUTAGE_MS;
-	if (has_outlasted_reboot(incident) || keeps(KEPT_NODE, &what_if))
-		return;
-	advise_token(incident, what_if, KEPT_NODE);
-	CLAIM(incident, NOTE_MAY_HAVE_BEEN_LONGER);
 }
 
 /* A longer loss of the carrier may include a reboot that the excerpt does not show. */
@@ -218,15 +205,31 @@ static void advise_link(struct incident *incident, struct what_if what_if)
 		CLAIM(incident, NOTE_SECOND_LINK);
 }
 
-/* The trial gives each node one vote, as ffsplit requires. */
-static bool has_one_vote_each(const struct scenario *conf)
+/* The trial gives each node one vote, as ffsplit requires, and expects those of the nodelist and the device. */
+static bool has_plain_votes(const struct scenario *conf)
 {
 	const struct vq_config *config = conf ? conf->nodes[0].config : NULL;
 
 	for (uint32_t node = 0; config && node < config->node_count; node++)
 		if (config->nodes[node].votes != 1)
 			return false;
-	return true;
+	return !config || (config->node_count && !config->expected_votes);
+}
+
+/* The trial has none of them, and corosync does not start with a device beside any. NULL: the file has none either. */
+static const char *options_to_replace(const struct log_timeline *timeline)
+{
+	const struct vq_config config = timeline->conf ? timeline->conf->conf->config : (struct vq_config){0};
+	const char *const keys[] = {config.two_node ? "two_node" : NULL,
+				    config.auto_tie_breaker ? "auto_tie_breaker" : NULL,
+				    config.last_man_standing ? "last_man_standing" : NULL,
+				    config.allow_downscale ? "allow_downscale" : NULL};
+	const char *text = NULL;
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+		if (keys[i])
+			text = text ? take_format(&timeline->record->reading, "%s and %s", text, keys[i]) : keys[i];
+	return text;
 }
 
 /* A device's one vote helps exactly half of the nodes. Nodes that had left earlier count as missing too. */
@@ -234,24 +237,20 @@ static void advise_quorum(struct incident *incident, struct what_if what_if)
 {
 	const struct log_timeline *timeline = what_if.timeline;
 	bool is_down = incident->cause == CAUSE_CLEAN_STOP || incident->cause == CAUSE_CRASH;
+	struct what_if_result result;
 
 	what_if.victims = incident->remaining ? timeline->cluster_size - incident->remaining : what_if.victims;
-	if (timeline->has_device || 2 * what_if.victims != timeline->cluster_size ||
-	    !has_one_vote_each(timeline->conf))
+	if (timeline->has_device || 2 * what_if.victims != timeline->cluster_size || !has_plain_votes(timeline->conf))
 		return;
 	if (timeline->conf && timeline->conf->conf->config.auto_tie_breaker)
 		CLAIM(incident, NOTE_TIE_BREAKER);
 	what_if.fault = VERB_PARTITION;
 	what_if.duration_ms = LONG_OUTAGE_MS;
 	what_if.quorum = ", qnetd: true, quorum: {device: {model: net, votes: 1}}";
-	if (keeps(KEPT_QUORUM, &what_if))
-		CLAIM(incident, NOTE_QUORUM_DEVICE, .n = is_down, .m = timeline->cluster_size);
-	if (timeline->cluster_size != 2 || !timeline->has_pacemaker ||
-	    (timeline->conf && timeline->conf->conf->config.two_node))
-		return;
-	what_if.quorum = ", quorum: {two_node: true}";
-	if (keeps(KEPT_QUORUM, &what_if))
-		CLAIM(incident, NOTE_TWO_NODE);
+	result = simulate(&what_if);
+	if (result.has_run && !result.loses[KEPT_QUORUM] && result.stops_victims)
+		CLAIM(incident, NOTE_QUORUM_DEVICE, .n = is_down, .m = timeline->cluster_size,
+		      .name = options_to_replace(timeline));
 }
 
 /* as_it_was: the run with the present timeouts. */
@@ -264,8 +263,6 @@ static void advise_timeouts(struct incident *incident, struct what_if what_if, s
 		advise_token(incident, what_if, KEPT_RING);
 	else if (incident->nic_down_ms)
 		advise_for_carrier_loss(incident, what_if);
-	else if (incident->cause == CAUSE_NETWORK && !incident->duration_ms && what_if.token_ms < TOTEM_TOKEN_MS)
-		advise_for_short_outage(incident, what_if);
 }
 
 /* The same ring formed again, so whatever held the token up was over by then. Times may be rounded to seconds. */
@@ -316,4 +313,11 @@ void find_prevention(struct incident *incident)
 		advise_link(incident, what_if);
 	if (incident->cost_quorum)
 		advise_quorum(incident, what_if);
+}
+
+bool incident_recommends(const struct incident *incident)
+{
+	return incident_has(incident, NOTE_LONGER_TOKEN) ||
+	       incident_has(incident, NOTE_LONGER_TOKEN_UNLESS_PROXMOX) || incident_has(incident, NOTE_SECOND_LINK) ||
+	       incident_has(incident, NOTE_QUORUM_DEVICE);
 }

@@ -1,4 +1,4 @@
-/* Quotes each warning or error that no pattern explains beside the incident that is nearest in time, or on its own. */
+/* Quotes the lines that no pattern explains: a warning beside the incident that is nearest in time, others on their own. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,6 +7,7 @@
 #define NEAR_MS (2 * MINUTE_MS)
 #define CHRONIC_MS (30 * MINUTE_MS) /* a message that has repeated for longer explains nothing new */
 #define SAME_MOMENT_MS (5 * SECOND_MS)
+#define FREQUENT_COUNT 10u
 #define ORDER(a, b) (((a) > (b)) - ((a) < (b)))
 
 /* A host that has logged nothing else is no node of the timeline, and does not change what is inferred there. */
@@ -63,9 +64,13 @@ static int compare_messages(const struct quote *a, const struct quote *b)
 	const int order =
 		a->incident != b->incident ? compare_incidents_of(a, b) : ORDER(a->warning->shape, b->warning->shape);
 
-	return order ? order
-		     : strcmp(a->event.node->name ? a->event.node->name : "",
-			      b->event.node->name ? b->event.node->name : "");
+	if (order)
+		return order;
+	if (a->warning->weight != b->warning->weight)
+		return ORDER(a->warning->weight, b->warning->weight);
+	if (a->warning->weight < WEIGHT_NOTABLE) /* which host logs a routine line does not matter */
+		return 0;
+	return strcmp(a->event.node->name ? a->event.node->name : "", b->event.node->name ? b->event.node->name : "");
 }
 
 static int compare_for_folding(const void *one, const void *other)
@@ -75,17 +80,22 @@ static int compare_for_folding(const void *one, const void *other)
 	return order ? order : compare_times(one, other);
 }
 
-/* The first error before an incident is the most likely to name its cause. */
+/* Of lines of one weight, the frequent ones are more routine. The first error is the most likely to name a cause. */
 static int compare_by_weight(const void *one, const void *other)
 {
 	const struct quote *a = one, *b = other;
+	const enum line_weight weight = a->warning->weight;
 
 	if (a->incident != b->incident)
 		return compare_incidents_of(a, b);
 	if (a->is_late != b->is_late)
 		return ORDER(a->is_late, b->is_late);
-	return a->warning->is_error != b->warning->is_error ? ORDER(b->warning->is_error, a->warning->is_error)
-							    : compare_times(a, b);
+	if (weight != b->warning->weight)
+		return ORDER(b->warning->weight, weight);
+	if (!a->incident && a->count != b->count &&
+	    (weight < WEIGHT_SUSPECT || (a->count >= FREQUENT_COUNT) != (b->count >= FREQUENT_COUNT)))
+		return ORDER(a->count, b->count);
+	return compare_times(a, b);
 }
 
 /* A report has most lines in several files, so the repeats of one file count. Returns how many quotes remain. */
@@ -115,8 +125,10 @@ void find_quotes(struct diagnosis *diagnosis)
 					    .warning = warning,
 					    .count = warning->count,
 					    .number = timeline->record->warning_count - count};
-		find_incident(timeline, &all[count]);
-		count += !(all[count].incident && (warning->is_aftermath || is_cited(timeline, &all[count].event)));
+		if (warning->weight >= WEIGHT_SUSPECT)
+			find_incident(timeline, &all[count]);
+		count += !(all[count].incident && warning->is_aftermath) &&
+			 !(warning->is_recognized && is_cited(timeline, &all[count].event));
 	}
 	count = fold_repeats(all, count);
 	qsort(all, count, sizeof *all, compare_by_weight);
@@ -125,11 +137,9 @@ void find_quotes(struct diagnosis *diagnosis)
 
 		quotes->list = quotes->count++ ? quotes->list : quote;
 	}
-	if (diagnosis->first || !count)
+	if (diagnosis->first || !count || all->warning->weight < WEIGHT_SUSPECT)
 		return;
 	diagnosis->first = incident_open_at(diagnosis, &all->event);
-	diagnosis->first->quotes = (struct quotes){count - 1, all + 1};
-	diagnosis->quotes.count = 0;
 	CLAIM(diagnosis->first, VARIANT_UNKNOWN_MESSAGE, .node = all->event.node, .name = all->event.fact->words,
 	      .n = all->count > 1 ? all->count : 0);
 }

@@ -91,18 +91,50 @@ static void note_later_join(struct incident *incident, const struct log_event *t
 		}
 }
 
+/* A resource that starts ends only the states that kept it from starting. */
+static bool ends_state(const struct fact *state, const struct fact *change)
+{
+	if (state->detail == STATEMENT_FENCING_DISABLED)
+		return change->detail == CHANGE_FENCING_ENABLED;
+	if (state->detail == STATEMENT_NO_FENCE_DEVICE)
+		return change->detail == CHANGE_FENCING_DISABLED ||
+		       (change->detail == CHANGE_RESOURCE_STARTED && strstr(state->words, "start-up disabled"));
+	return change->detail == CHANGE_RESOURCE_STARTED && is_same_name(state->name, change->name);
+}
+
+/* These states are the whole cluster's, so any node's log can show their end. */
+static void note_end_of_state(struct incident *incident, const struct log_event *trouble, int64_t last_ms)
+{
+	const uint32_t state = incident->variant;
+
+	if (state != STATEMENT_NO_FENCE_DEVICE && state != STATEMENT_FENCING_DISABLED && state != STATEMENT_NOWHERE &&
+	    state != STATEMENT_FATAL_FAILURE)
+		return;
+	EACH_EVENT(incident->timeline, event, KIND(FACT_CHANGE), NULL, last_ms, NO_TIME)
+		if (event > trouble && ends_state(trouble->fact, event->fact)) {
+			incident_cite(incident, event);
+			CLAIM(incident,
+			      event->fact->detail == CHANGE_RESOURCE_STARTED ? NOTE_RESOURCE_STARTED
+									     : NOTE_FENCING_SWITCHED,
+			      .name = event->fact->name, .place = event->fact->place,
+			      .n = event->fact->detail == CHANGE_FENCING_ENABLED,
+			      .ms = incident->repeats ? NO_TIME : event->ms - trouble->ms);
+			return;
+		}
+}
+
 void note_recovery(struct incident *incident)
 {
 	const struct log_timeline *timeline = incident->timeline;
 	const struct log_event *trouble = incident->repeats ? incident->last : incident->event;
 	const struct recovery recovery = recovery_from(incident);
-	int64_t last_ms = is_stated(incident) && incident->end_ms > trouble->ms ? incident->end_ms : trouble->ms;
+	const int64_t stated_ms = incident->repeats ? incident->last_stated_ms : incident->end_ms;
+	const int64_t last_ms = is_stated(incident) && stated_ms > trouble->ms ? stated_ms : trouble->ms;
 
-	EACH_EVENT(timeline, event, recovery.kinds, trouble->node, last_ms + recovery.after_ms, NO_TIME)
+	EACH_EVENT(timeline, event, recovery.kinds, trouble->node, last_ms + recovery.after_ms,
+		   recovery.kinds ? NO_TIME : -NO_TIME)
 		if (event > trouble && ends(trouble, event)) {
 			incident_cite(incident, event);
-			if (trouble->fact->kind == FACT_OLD_CONFIG)
-				CLAIM(incident, NOTE_NO_REMEDY);
 			CLAIM(incident, recovery.claim, .node = event->node,
 			      .ms = incident->repeats ? NO_TIME : event->ms - trouble->ms);
 			return;
@@ -111,4 +143,6 @@ void note_recovery(struct incident *incident)
 		note_later_membership(incident, trouble);
 	else if (trouble->fact->kind == FACT_BAD_PACKET || trouble->fact->kind == FACT_REJECTED_PACKET)
 		note_later_join(incident, trouble);
+	else
+		note_end_of_state(incident, trouble, last_ms);
 }

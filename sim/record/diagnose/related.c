@@ -463,14 +463,8 @@ static void as_lost_disk(const struct incident_pair *pair)
 		CLAIM(pair->whole, NOTE_DISK_BEFORE_RESET);
 }
 
-static void as_lone_start(const struct incident_pair *pair)
-{
-	pair->whole->has_running_peer |= pair->whole->event->node != pair->event->node;
-}
-
 static void as_other_side(const struct incident_pair *pair)
 {
-	pair->whole->has_running_peer = true;
 	incident_add_node(pair->whole, pair->event->node);
 }
 
@@ -528,9 +522,9 @@ static const struct relation {
 	 CAUSE(CAUSE_FENCING)},
 	{{STATEMENT_CANNOT_FENCE}, follows_own_pause, .claim = NOTE_STALE_VIEW},
 	{{STATEMENT_CANNOT_FENCE}, follows_quorum_loss, .claim = NOTE_QUORUM_POLICY},
-	{{STATEMENT_FENCED_ALIVE}, is_notice_of_fencing, .claim = NOTE_PART_WITH_ADVICE},
+	{{STATEMENT_FENCED_ALIVE}, is_notice_of_fencing, .claim = NOTE_PART_WITH_DOUBT},
 	{{STATEMENT_SBD_NO_DISK}, .wholes = {STATEMENT_SBD_DISK}, SAME_NODE, 0, NEAR_MS},
-	{{STATEMENT_SBD_DISK}, precedes_reset, NOTE_ADVICE_OF_PART, .show = as_lost_disk},
+	{{STATEMENT_SBD_DISK}, precedes_reset, NOTE_DOUBT_OF_PART, .show = as_lost_disk},
 	{{STATEMENT_UNCLEAN}, .claim = NOTE_PART_AS_EFFECT, .wholes = {STATEMENT_NO_FENCE_DEVICE}},
 	{{DEVICE_LOSSES}, .wholes = {STATEMENT_DEVICE_CERTIFICATE}, SAME_NODE, NEAR_MS, NEAR_MS},
 	{{VARIANT_DEVICE_WITHOUT_VOTE},
@@ -544,14 +538,14 @@ static const struct relation {
 	 NEAR_MS,
 	 NEAR_MS},
 	{{REFUSALS}, is_other_side, NOTE_SAME_IN_OTHER_LOG, as_other_side, .wholes = {REFUSALS}},
-	{{VARIANT_LONE_START}, is_refused_start, NOTE_LONE_START, as_lone_start, .wholes = {REFUSALS}},
+	{{VARIANT_LONE_START}, is_refused_start, NOTE_LONE_START, .wholes = {REFUSALS}},
 	{{0}, is_other_side, NOTE_SAME_IN_OTHER_LOG, .show = as_other_side},
 	{{0}, shows_past_ring, .claim = NOTE_PART_AS_PAST_STATUS},
-	{{0}, still_lacks_quorum, NOTE_REMEDY_OF_PART, .show = as_missing_quorum},
+	{{0}, still_lacks_quorum, .show = as_missing_quorum},
 	{{VARIANT_TOO_FEW_VOTES, VARIANT_BLOCKED_WITH_VOTES, VARIANT_BLOCKED_BY_WAIT_FOR_ALL},
 	 .claim = NOTE_PART_AS_EFFECT,
 	 .wholes = {OLD_FILES}},
-	{{0}, lacks_quorum_alone, NOTE_REMEDY_OF_PART, .show = as_missing_quorum},
+	{{0}, lacks_quorum_alone, .show = as_missing_quorum},
 	{{STATEMENT_UNCLEAN}, leaves_alone, .claim = NOTE_PART_AS_EFFECT},
 	{{STATEMENT_HA_SILENT}, is_still_absent, .claim = NOTE_PART_AS_EFFECT},
 	{{STATEMENT_HA_SILENT}, .claim = NOTE_PART_AS_EFFECT, .flags = SAME_NAME, .causes = CAUSE(CAUSE_FENCING)},
@@ -589,7 +583,7 @@ static const struct relation {
 	 is_remote_symptom,
 	 .claim = NOTE_PART_AS_EFFECT},
 	{{STATEMENT_FAIL_COUNT},
-	 .claim = NOTE_PART_WITH_ADVICE,
+	 .claim = NOTE_PART_WITH_DOUBT,
 	 .wholes = {STATEMENT_MONITOR_FAILED, STATEMENT_START_FAILED, STATEMENT_PROMOTE_FAILED},
 	 SAME_NAME,
 	 SLACK_MS,
@@ -642,7 +636,6 @@ static bool join(const struct relation *relation, struct incident *whole, const 
 	EACH_EVIDENCE(part, event)
 		incident_cite(whole, event);
 	whole->has_status |= is_status(part->event);
-	whole->has_running_peer |= part->has_running_peer;
 	if (relation->claim)
 		CLAIM(whole, relation->claim, .part = part, .node = part->event->node,
 		      .name = part->event->fact->name);

@@ -49,17 +49,9 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 	} else {
 		CLAIM(incident, VARIANT_TOO_FEW_VOTES, .node = output->blocked->node, .n = total,
 		      .m = output->expected->fact->number, .k = quorum);
-		/* corosync keeps expecting a device's vote, whatever -e says, and refuses 0 expected votes. */
-		CLAIM(incident,
-		      output->device ? NOTE_NO_DEVICE_VOTE
-		      : total        ? NOTE_BRING_VOTES_BACK
-				     : NOTE_NO_VOTES,
-		      .n = total);
-		if (!output->device && total && 2 * total == output->expected->fact->number &&
-		    !diagnosis->timeline.has_device)
-			CLAIM(incident, NOTE_HALF_OF_VOTES, .n = total == 1 && diagnosis->timeline.has_pacemaker);
+		if (output->device)
+			CLAIM(incident, NOTE_NO_DEVICE_VOTE);
 	}
-	incident->has_running_peer = peer;
 	incident->status_seq = output->seq;
 	CLAIM(incident, peer ? NOTE_PEER_RUNS : NOTE_OTHERS_MISSING, .n = peer);
 	if (output->seq && output->blocked->node->quorate_seq > output->seq)
