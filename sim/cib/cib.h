@@ -7,7 +7,6 @@
 #ifndef SIM_CIB_CIB_H
 #define SIM_CIB_CIB_H
 
-#include "sim/advice/advice_text.h"
 #include "sim/cib/element.h"
 
 /* ---- notes for the user ---- */
@@ -35,8 +34,6 @@ struct cib_note {
 	const char *id;       /* of the resource, node, constraint, …; "": the whole cluster */
 	uint32_t line;        /* in the user's file; 0: none */
 	const char *text;
-	struct advice advice;          /* that fixes it; ADVICE_NONE: none */
-	const char *pcs, *crmsh;       /* its command; NULL: it has none, or several steps */
 	struct cib_element *temporary; /* the element that sets a temporary state; else NULL */
 	const char *set_command;       /* sets that state on a running cluster; NULL: it applies from the start */
 	const char *cause;             /* of "not-fenced": the sentences of the text that say why */
@@ -82,7 +79,6 @@ struct cib {
 	struct cib_primary *primaries;
 	struct cib_op_duration *durations;
 	bool has_new_names; /* the file uses fencing-* instead of stonith-* */
-	bool is_crmsh;      /* the file is in crmsh syntax, so its user has no need of pcs commands */
 };
 
 #define CIB_RESOURCES_MAX 1000u /* every run starts one agent process per resource */
@@ -140,13 +136,9 @@ enum cib_service_kind {
 struct cib_new_monitor { /* what to add to a resource that has no monitor */
 	uint32_t interval_s;
 	bool is_second; /* it has one, but that is disabled */
-	struct advice advice;
 };
 
-/* The values of its placeholders must live as long as the note. */
-void cib_advise(struct reading *reading, struct cib_note *note, struct advice advice);
-struct cib_new_monitor cib_suggest_monitor(struct reading *reading, const struct cib *cib,
-					   const struct cib_element *primitive);
+struct cib_new_monitor cib_suggest_monitor(const struct cib *cib, const struct cib_element *primitive);
 
 struct cib_service {
 	const char *id;    /* of the primitive, without the instance suffix ":N" */

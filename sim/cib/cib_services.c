@@ -171,7 +171,7 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 						.line = at->line};
 		fill_clone(&lister, at, service);
 		if (service->monitor_ms == 0)
-			service->new_monitor = cib_suggest_monitor(reading, cib, at);
+			service->new_monitor = cib_suggest_monitor(cib, at);
 		services->count++;
 	}
 	colocate_groups(&lister);

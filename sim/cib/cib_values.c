@@ -367,24 +367,6 @@ const char *cib_shell_word(struct reading *reading, const char *name)
 	return copy;
 }
 
-static const char *command_of(struct reading *reading, const struct advice *advice, enum advice_tools tools)
-{
-	char *command = advice_step_command(advice, 0, tools);
-	const char *copy = take_text(reading, command, strlen(command));
-
-	free(command);
-	return copy;
-}
-
-void cib_advise(struct reading *reading, struct cib_note *note, struct advice advice)
-{
-	note->advice = advice;
-	if (advice_step_count(advice.id) != 1)
-		return;
-	note->pcs = command_of(reading, &advice, ADVICE_PCS);
-	note->crmsh = command_of(reading, &advice, ADVICE_CRMSH);
-}
-
 const struct cib_note *cib_find_note(const struct cib *cib, const char *code)
 {
 	for (uint32_t i = 0; i < cib->note_count; i++)

@@ -49,37 +49,6 @@ static bool has_colocation(const struct cib *cib, const struct cib_element *reso
 	return is_in_constraint(cib, "rsc_colocation", resource);
 }
 
-/* The resource that a command names for this type of agent: a placeholder, unless there is only one candidate. */
-static const char *dependent_of_type(const struct cib *cib, const char *type, const char *kind_of_constraint)
-{
-	const struct cib_element *found = NULL;
-
-	for (const struct cib_element *at = NULL; (at = cib_next_primitive(cib->root, at)) != NULL;) {
-		if (strncmp(cib_inherited(cib, at, "type"), type, strlen(type)) != 0)
-			continue;
-		if (cib_is_cloned(at) || (found != NULL && found != cib_outermost(at)))
-			return "RESOURCE";
-		found = cib_outermost(at);
-	}
-	return found == NULL || is_in_constraint(cib, kind_of_constraint, found) ? "RESOURCE" : cib_get(found, "id");
-}
-
-/* `role` is that of the primary, or "". */
-static void suggest_colocation(struct reading *reading, struct cib_note *note, const char *dependent,
-			       const char *primary, const char *role)
-{
-	cib_advise(reading, note,
-		   ADVICE(ADVICE_COLOCATE, "RESOURCE", dependent, "PRIMARY", primary, "role",
-			  *role ? take_format(reading, "%s ", role) : NULL, "suffix",
-			  *role ? take_format(reading, ":%s", role) : NULL));
-}
-
-static void suggest_order_after_promotion(struct reading *reading, struct cib_note *note, const char *dependent,
-					  const char *clone)
-{
-	cib_advise(reading, note, ADVICE(ADVICE_ORDER_AFTER_PROMOTION, "RESOURCE", dependent, "CLONE", clone));
-}
-
 /* What the constraints lack to keep a resource on the clone's promoted instance, or NULL. */
 static const char *missing_for_promoted(const struct cib *cib, const struct cib_element *clone)
 {
@@ -112,20 +81,12 @@ static void note_loose_drbd(struct reading *reading, struct cib *cib)
 			strcmp(cib_inherited(cib, at, "type"), "drbd") == 0 && cib_is_promotable(cib, at)
 				? missing_for_promoted(cib, clone)
 				: NULL;
-		struct cib_note *note;
 
 		if (missing == NULL)
 			continue;
-		note = cib_note(
-			reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_DRBD, cib_get(clone, "id"), clone->line,
-			"No resource is %s of %s. A file system on it fails to mount while DRBD is secondary.",
-			missing, cib_get(clone, "id"));
-		if (has_promoted_colocation(cib, clone))
-			suggest_order_after_promotion(reading, note,
-						      dependent_of_type(cib, "Filesystem", "rsc_order"), note->id);
-		else
-			suggest_colocation(reading, note, dependent_of_type(cib, "Filesystem", "rsc_colocation"),
-					   note->id, cib_promoted_role(cib));
+		cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_DRBD, cib_get(clone, "id"), clone->line,
+			 "No resource is %s of %s. A file system on it fails to mount while DRBD is secondary.",
+			 missing, cib_get(clone, "id"));
 	}
 }
 
@@ -183,16 +144,14 @@ static const struct cib_element *find_loose_address(const struct cib *cib)
 static void note_loose_address(struct reading *reading, struct cib *cib)
 {
 	const struct cib_element *address = find_loose_address(cib), *other = cib_first_in(cib, "resources");
-	struct cib_note *note;
 
 	while (other != NULL && !(is_single(cib, other) && !has_only_addresses(cib, other)))
 		other = other->next;
 	if (address == NULL || other == NULL)
 		return;
-	note = cib_note(reading, cib, CIB_CHANGED, "loose-address", cib_get(address, "id"), address->line,
-			"No group or colocation keeps %s on the same node as another resource, such as %s.",
-			cib_get(address, "id"), cib_get(other, "id"));
-	suggest_colocation(reading, note, note->id, cib_get(other, "id"), "");
+	cib_note(reading, cib, CIB_CHANGED, "loose-address", cib_get(address, "id"), address->line,
+		 "No group or colocation keeps %s on the same node as another resource, such as %s.",
+		 cib_get(address, "id"), cib_get(other, "id"));
 }
 
 /* An address is often expected to leave the node on which its cloned proxy has failed. */
@@ -211,8 +170,6 @@ static void note_loose_clones(struct reading *reading, struct cib *cib)
 							 cib_get(at, "id"));
 
 			note->doubts_constraints = find_loose_address(cib) != NULL;
-			suggest_colocation(reading, note, dependent_of_type(cib, "IPaddr", "rsc_colocation"),
-					   note->id, "");
 		}
 }
 
@@ -224,16 +181,11 @@ static void note_loose_primaries(struct reading *reading, struct cib *cib)
 		return;
 	for (const struct cib_element *at = cib_first_in(cib, "resources"); at != NULL; at = at->next)
 		if (cib_has_promotable(cib, at) && cib_number(cib_meta(cib, at, "promoted-max"), 1) == 1 &&
-		    cib_number(cib_meta(cib, at, "master-max"), 1) == 1 && !has_promoted_colocation(cib, at)) {
-			struct cib_note *note = cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE,
-							 cib_get(at, "id"), at->line,
-							 "No resource is colocated with the promoted role of %s, so "
-							 "an address may run on a node where it is not promoted.",
-							 cib_get(at, "id"));
-
-			suggest_colocation(reading, note, dependent_of_type(cib, "IPaddr", "rsc_colocation"),
-					   note->id, cib_promoted_role(cib));
-		}
+		    cib_number(cib_meta(cib, at, "master-max"), 1) == 1 && !has_promoted_colocation(cib, at))
+			cib_note(reading, cib, CIB_NOT_SIMULATED, CIB_NOTE_LOOSE_CLONE, cib_get(at, "id"), at->line,
+				 "No resource is colocated with the promoted role of %s, so an address may run on a "
+				 "node where it is not promoted.",
+				 cib_get(at, "id"));
 }
 
 /* A third node that only votes has no DRBD device, but a stub starts on any node. */
@@ -280,16 +232,13 @@ static void note_loose_order(struct reading *reading, struct cib *cib)
 	for (const struct cib_element *at = cib_first_in(cib, "constraints"); at != NULL; at = at->next) {
 		const struct cib_element *first = started_by(cib, at, "first", "first-action"),
 					 *then = started_by(cib, at, "then", "then-action");
-		struct cib_note *note;
 
 		if (first == NULL || then == NULL || first == then || strcmp(cib_get(at, "kind"), "Serialize") == 0 ||
 		    (has_colocation(cib, first) && has_colocation(cib, then)))
 			continue;
-		note = cib_note(
-			reading, cib, CIB_CHANGED, "loose-order", cib_get(at, "then"), at->line,
-			"The constraint %s orders %s after %s, but no colocation keeps them on the same node.",
-			cib_get(at, "id"), cib_get(at, "then"), cib_get(at, "first"));
-		suggest_colocation(reading, note, cib_get(then, "id"), cib_get(first, "id"), "");
+		cib_note(reading, cib, CIB_CHANGED, "loose-order", cib_get(at, "then"), at->line,
+			 "The constraint %s orders %s after %s, but no colocation keeps them on the same node.",
+			 cib_get(at, "id"), cib_get(at, "then"), cib_get(at, "first"));
 		return;
 	}
 }

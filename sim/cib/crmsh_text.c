@@ -172,7 +172,8 @@ struct cib_element *cib_from_crmsh(struct reading *reading, const char *text)
 	free(xml);
 	if (why != NULL)
 		mistake(reading, (struct position){0, 0},
-			"this is crmsh syntax, and %s; to get the XML, run on a cluster node: " QUERY_SAVE_CIB_CRMSH,
+			"this is crmsh syntax, and %s; to get the XML, run on a cluster node: crm configure save xml "
+			"cib.xml",
 			why);
 	root = xml_read(reading, copy, size);
 	for (struct cib_element *at = root; at != NULL; at = cib_walk(at, root))

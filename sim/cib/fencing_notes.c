@@ -280,8 +280,8 @@ static const char *why_not_fenced(struct reading *reading, const struct cib *cib
 	if (why != NULL) /* Pacemaker uses no device outside of a node's levels */
 		return why;
 	if (next_device(cib, cib->root) == NULL)
-		return "sbd runs, but Pacemaker does not use it. Without an sbd disk, set stonith-watchdog-timeout "
-		       "to twice SBD_WATCHDOG_TIMEOUT; with one, add a fence_sbd device.";
+		return "sbd runs, but Pacemaker does not use it. The CIB has neither a stonith-watchdog-timeout, for "
+		       "diskless sbd, nor a fence_sbd device, for a disk.";
 	for (const struct cib_element *at = next_device(cib, cib->root); at != NULL; at = next_device(cib, at)) {
 		int index = helper_index(cib, at);
 
@@ -327,16 +327,13 @@ static void note_power_cycle(struct reading *reading, struct cib *cib, const str
 {
 	const struct cib_element *method = cib_pair(cib, device, "instance_attributes", "method");
 	const char *id = cib_get(device, "id");
-	struct cib_note *note;
 
 	if (method == NULL || strcasecmp(cib_get(method, "value"), "cycle") != 0)
 		return;
-	note = cib_note(reading, cib, CIB_SETTING, "method-cycle", id, method->line,
-			"%s has method=cycle, which can report success before the node is off, so services can run "
-			"twice. The simulation assumes that the node is off in time. Use method=onoff:",
-			id);
-	cib_advise(reading, note,
-		   ADVICE(ADVICE_SET_DEVICE_PARAMETER, "DEVICE", id, "NAME", "method", "VALUE", "onoff"));
+	cib_note(reading, cib, CIB_SETTING, "method-cycle", id, method->line,
+		 "%s has method=cycle, which can report success before the node is off, so services can run twice. "
+		 "The simulation assumes that the node is off in time.",
+		 id);
 }
 
 /* A management controller switches its own server, whichever node Pacemaker names. */
@@ -364,7 +361,6 @@ static void note_unknown_targets(struct reading *reading, struct cib *cib, const
 {
 	const char *id = cib_get(device, "id");
 	bool has_check = cib_pair(cib, device, "instance_attributes", "pcmk_host_check") != NULL;
-	struct cib_note *note;
 	uint32_t targets = 0;
 
 	for (const struct cib_element *node = cib_first_in(cib, "nodes"); node != NULL; node = node->next)
@@ -375,12 +371,10 @@ static void note_unknown_targets(struct reading *reading, struct cib *cib, const
 			 has_check ? " that Pacemaker checks" : "");
 		return;
 	}
-	note = cib_note(
-		reading, cib, CIB_SETTING, "device-nodes", id, device->line,
-		"%s controls one server, but has no pcmk_host_list that Pacemaker checks, so it may be used for "
-		"another node. The simulation assumes that the right node goes down. Name the node.",
-		id);
-	cib_advise(reading, note, ADVICE(ADVICE_NAME_TARGET, "DEVICE", id));
+	cib_note(reading, cib, CIB_SETTING, "device-nodes", id, device->line,
+		 "%s controls one server, but has no pcmk_host_list that Pacemaker checks, so it may be used for "
+		 "another node. The simulation assumes that the right node goes down.",
+		 id);
 }
 
 static void note_unmapped_node(struct reading *reading, struct cib *cib, const struct cib_element *device)
@@ -392,8 +386,8 @@ static void note_unmapped_node(struct reading *reading, struct cib *cib, const s
 			continue;
 		cib_note(reading, cib, CIB_SETTING, "unmapped-node", id, device->line,
 			 "In the pcmk_host_map of %s, the node name %s is only on the right of a colon. Fencing then "
-			 "gets the name untranslated, and the simulation assumes that the device knows it. Write "
-			 "each entry as NODE:PORT, with the node's exact name.",
+			 "gets the name untranslated, and the simulation assumes that the device knows it. Pacemaker "
+			 "expects entries of the form NODE:PORT, with the node's exact name.",
 			 id, name);
 		return;
 	}
@@ -413,8 +407,8 @@ static void note_device(struct reading *reading, struct cib *cib, const struct c
 			 id);
 	if (is_dummy(cib, device))
 		cib_note(reading, cib, CIB_SETTING, "fencing-for-tests", id, device->line,
-			 "%s reports success without powering the node off: %s is only for testing. "
-			 "Where Pacemaker relies on it, services can run twice. Replace it with a real device.",
+			 "%s reports success without powering the node off: %s is only for testing. Where Pacemaker "
+			 "relies on it, services can run twice.",
 			 id, cib_inherited(cib, device, "type"));
 	if (index >= 0 && helpers[index].text != NULL)
 		cib_note(reading, cib, CIB_NOT_SIMULATED, "device-helper", id, device->line, helpers[index].text, id);
@@ -428,18 +422,15 @@ static void note_watchdog_devices(struct reading *reading, struct cib *cib, bool
 	for (const struct cib_element *device = next_device(cib, cib->root); device;
 	     device = next_device(cib, device)) {
 		const char *id = cib_get(device, "id");
-		struct cib_note *note;
 
 		if (strcmp(cib_inherited(cib, device, "type"), "fence_watchdog") != 0 ||
 		    (has_timeout && strcmp(id, "watchdog") == 0))
 			continue;
-		note = cib_note(reading, cib, CIB_SETTING, "fence-watchdog", id, device->line,
-				"%s makes the fencer of Pacemaker 2.1.5 and 3.0.0 crash repeatedly: a "
-				"fence_watchdog device must be named watchdog, and requires "
-				"stonith-watchdog-timeout. With that property set, watchdog fencing needs "
-				"no device. For a report without it, use --try 'without %s'",
-				id, id);
-		cib_advise(reading, note, ADVICE(ADVICE_DELETE_DEVICE, "DEVICE", id));
+		cib_note(reading, cib, CIB_SETTING, "fence-watchdog", id, device->line,
+			 "%s makes the fencer of Pacemaker 2.1.5 and 3.0.0 crash repeatedly: a fence_watchdog device "
+			 "must be named watchdog, and requires stonith-watchdog-timeout. With that property set, "
+			 "watchdog fencing needs no device. For a report without it, use --try 'without %s'",
+			 id, id);
 	}
 }
 
@@ -470,7 +461,6 @@ static void note_unused_sbd(struct reading *reading, struct cib *cib)
 static void note_idle_priority_delay(struct reading *reading, struct cib *cib)
 {
 	const struct cib_element *delay = cib_property(cib, "priority-fencing-delay");
-	struct cib_note *note;
 
 	if (delay == NULL || cib_time_ms(cib_get(delay, "value")) == 0)
 		return;
@@ -478,10 +468,8 @@ static void note_idle_priority_delay(struct reading *reading, struct cib *cib)
 		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "priority") == 0 &&
 		    cib_is(at->parent, "meta_attributes") && cib_number(cib_get(at, "value"), 0) != 0)
 			return;
-	note = cib_note(reading, cib, CIB_SETTING, "priority-fencing-delay", "", delay->line,
-			"This delay has no effect, because no resource has a priority. To favor the node that runs "
-			"a resource:");
-	cib_advise(reading, note, ADVICE(ADVICE_SET_META, "NAME", "priority", "VALUE", "10"));
+	cib_note(reading, cib, CIB_SETTING, "priority-fencing-delay", "", delay->line,
+		 "This delay has no effect, because no resource has a priority.");
 }
 
 void cib_note_fencing(struct reading *reading, struct cib *cib)

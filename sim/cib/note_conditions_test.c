@@ -42,7 +42,7 @@ static const struct note_case cases[] = {
 	 .omits = "even after a failure"},
 	{.properties = PROPERTY("o", "no-quorum-policy", "Ignore"),
 	 .resources = SINGLE("dlm", "controld"),
-	 .says = "no-quorum-policy=freeze"},
+	 .says = "An inquorate partition keeps running"},
 	{.properties = PROPERTY("o", "stonith-enabled", "no") PROPERTY("p", "startup-fencing", "no"),
 	 .omits = "startup-fencing"},
 	{.resources = SINGLE("a", "x") WITH("b", "x", META("m", "target-role", "Started")),
@@ -59,16 +59,15 @@ static const struct note_case cases[] = {
 	 .resources = WITH("a", "x", SET("utilization", "u", "cpu", "0")),
 	 .omits = "utilization"},
 	{.resources = WITH("a", "x", META("m", "container-attribute-target", "container")), .omits = "crash"},
-	/* commands for missing constraints */
-	{.resources = A_AND_B, .says = "pcs constraint colocation add a with b"},
+	/* missing constraints */
+	{.resources = A_AND_B, .says = "keeps a on the same node as another resource, such as b"},
 	{.resources = A_AND_B,
 	 .constraints = "<rsc_order id='o' first='a' then='b'/>",
-	 .says = "pcs constraint colocation add b with a"},
+	 .says = "orders b after a, but no colocation"},
 	{.resources = IN("group", "g", A_AND_B) IN("clone", "ps", SINGLE("p", "x")),
-	 .says = "pcs constraint colocation add g with ps"},
-	{.resources = A_AND_B SINGLE("c", "IPaddr2") IN("clone", "ps", SINGLE("p", "x")),
-	 .says = "pcs constraint colocation add RESOURCE with ps"},
-	{.resources = DB SINGLE("fs", "Filesystem"), .says = "pcs constraint colocation add fs with Promoted dbs"},
+	 .says = "No resource is colocated with ps"},
+	{.resources = DB SINGLE("fs", "Filesystem"),
+	 .says = "No resource is colocated with the promoted role of dbs"},
 	/* operations */
 	{.properties = PROPERTY("o", "start-failure-is-fatal", "false"), .says = "tried again on the same node"},
 	{.resources = WITH("a", "x", MONITOR("m", "interval='PT1M'")), .omits = "No monitor"},
@@ -180,7 +179,7 @@ static const struct note_case cases[] = {
 	{.resources = IN("group", "g", META("m", "collocated", "false") A_AND_B), .says = "colocations: 2"},
 	/* fencing */
 	{.resources = BMC(SET("instance_attributes", "i", "pcmk_host_check", "none")),
-	 .says = "pcmk_host_list=NODE pcmk_host_check=static-list"},
+	 .says = "has no pcmk_host_list that Pacemaker checks"},
 	{.resources = BMC("") "<primitive id='pdu' class='stonith' type='fence_apc'/>",
 	 .rest = "<fencing-topology><fencing-level id='l' index='1' target='bravo' "
 		 "devices='pdu'/></fencing-topology>",
@@ -201,8 +200,7 @@ static const struct note_case cases[] = {
 	{.resources = A_AND_B,
 	 .constraints = "<rsc_ticket id='t' rsc='a' ticket='k'/>",
 	 .status = "<tickets><ticket_state id='k' granted='false'/></tickets>",
-	 .says = "no other site holds the ticket; otherwise resources run at both. If booth manages it, grant it "
-		 "with booth instead. crm_ticket --ticket k --grant"},
+	 .says = "Ticket k was not granted"},
 };
 
 static const struct note_case *current;
@@ -222,10 +220,8 @@ static const char *describe(struct fake_cib *fake)
 	cib_explain_services(reading, &fake->cib, fake->nodes, 2, &services);
 	text = take_format(reading, "colocations: %u", services.colocation_count);
 	for (const struct cib_note *note = fake->cib.notes; note < fake->cib.notes + fake->cib.note_count; note++)
-		text = take_format(reading, "%s\n%s%s %s%s%s %s", text, note->doubts_constraints ? "(doubt) " : "",
-				   note->text, or_empty(advice_table[note->advice.id].precondition),
-				   advice_table[note->advice.id].precondition ? " " : "", or_empty(note->pcs),
-				   or_empty(note->set_command));
+		text = take_format(reading, "%s\n%s%s %s", text, note->doubts_constraints ? "(doubt) " : "",
+				   note->text, or_empty(note->set_command));
 	for (uint32_t i = 0; i < services.count; i++)
 		text = take_format(reading, "%s\n%s %s", text, or_empty(services.services[i].confinement),
 				   or_empty(services.services[i].dependency));

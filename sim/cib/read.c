@@ -33,8 +33,7 @@ static void parse_cib(void *context)
 	char *end = source->text + source->size, *begin = find_cib_tag(source->text, end), *close = end;
 
 	source->cib->root = begin == NULL ? cib_from_crmsh(source->reading, source->text) : NULL;
-	source->cib->is_crmsh = source->cib->root != NULL;
-	if (source->cib->is_crmsh)
+	if (source->cib->root != NULL)
 		return;
 	if (begin == NULL)
 		cib_reject_wrong_format(source->reading, source->text, source->size);
@@ -115,7 +114,7 @@ void cib_read(struct reading *reading, const char *path, struct cib *cib)
 		mistake_follows(reading);
 	if (cib_child(cib->root, "configuration") == NULL)
 		mistake(reading, (struct position){cib->root->line, 0},
-			"this CIB has no <configuration>; save it again with " QUERY_SAVE_CIB);
+			"this CIB has no <configuration>; save it again with cibadmin --query > cib.xml");
 	check_resource_count(reading, cib);
 	cib->has_new_names = cib_use_old_fencing_names(reading, cib->root);
 	extract_status(reading, cib);

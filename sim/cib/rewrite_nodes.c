@@ -124,15 +124,12 @@ static void assign_id(struct node_matching *matching, uint32_t i)
 static void drop_former_node(struct reading *reading, struct cib *cib, struct cib_element *node)
 {
 	const char *name = cib_get(node, "uname");
-	struct cib_note *note = cib_note(
-		reading, cib, CIB_SETTING, "former-node", name, node->line,
-		"%s is in the CIB but not in corosync.conf, and is left out of the simulation. With fencing enabled, "
-		"Pacemaker may try to fence it at startup, and starts nothing until that succeeds. If it has left "
-		"the "
-		"cluster, remove it.",
-		name);
+	cib_note(reading, cib, CIB_SETTING, "former-node", name, node->line,
+		 "%s is in the CIB but not in corosync.conf, and is left out of the simulation. With fencing "
+		 "enabled, Pacemaker may try to fence it at startup, and starts nothing until that succeeds. Has it "
+		 "left the cluster, or is it missing from the nodelist?",
+		 name);
 
-	cib_advise(reading, note, ADVICE(ADVICE_REMOVE_NODE, "NODE", name));
 	cib_remove(node);
 }
 

@@ -306,9 +306,9 @@ static void check_a_missing_ticket(struct fake_cib *fake)
 	assert_non_null(
 		cib_child(cib_child(cib_child(fake->cib.root, "configuration"), "constraints"), "rsc_ticket"));
 	assert_int_equal(note->kind, CIB_SETTING);
-	assert_string_equal(note->pcs, fake->cib.ticket_count > 0 && fake->cib.tickets[0].standby
-					       ? "crm_ticket --ticket north --activate"
-					       : "crm_ticket --ticket north --grant --force");
+	assert_non_null(strstr(note->text, fake->cib.ticket_count > 0 && fake->cib.tickets[0].standby
+						   ? "was in standby"
+						   : "was not granted"));
 }
 
 /* Nothing would grant the ticket again after a power loss, so its constraint is removed. */

@@ -37,7 +37,6 @@ static void note_ticket(struct reading *reading, struct cib *cib, struct cib_ele
 			"Ticket %s was %s when the file was saved: what depends on it is not started or promoted.",
 			ticket, granted ? "in standby" : "not granted");
 	note->temporary = constraint;
-	cib_advise(reading, note, ADVICE(granted ? ADVICE_ACTIVATE_TICKET : ADVICE_GRANT_TICKET, "TICKET", ticket));
 }
 
 /* Several constraints may name one ticket. */

@@ -16,13 +16,6 @@ uint32_t sbd_excessive_sync_timeout_s(const struct vq_config *config, uint32_t w
 	return config->device_model && *config->device_model && ms / 1000 > watchdog_s ? ms / 1000 : 0;
 }
 
-static struct advice longer_watchdog(struct reading *reading, const struct cib *cib, uint32_t seconds)
-{
-	return ADVICE(ADVICE_SBD_TIMEOUT, "SECONDS", take_format(reading, "%u", seconds), "TWICE_THAT",
-		      take_format(reading, "%u", 2 * seconds), "THRICE_THAT", take_format(reading, "%u", 3 * seconds),
-		      "prefix", cib->has_new_names ? "fencing" : NULL);
-}
-
 void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct vq_config *config)
 {
 	const struct cib_element *timeout = cib_property(cib, "stonith-watchdog-timeout");
@@ -45,21 +38,14 @@ void cib_note_sbd_quorum(struct reading *reading, struct cib *cib, const struct 
 	if (sbd_needs_both_nodes(config) && cib_node_count(cib) == 2)
 		cib_note(reading, cib, CIB_SETTING, CIB_NOTE_SBD_TWO_NODE, "", timeout->line,
 			 "With two_node, diskless sbd counts a lone node as without quorum: when one node is lost, "
-			 "the watchdog resets the other. Add an sbd disk, or replace two_node with a quorum device "
-			 "or a third node. %s",
-			 advice_table[ADVICE_ADD_DEVICE].precondition);
-	if (sync_s) {
-		const uint32_t enough_s = sync_s + SBD_MARGIN_S;
-		struct cib_note *note = cib_note(
-			reading, cib, CIB_SETTING, CIB_NOTE_SBD_SYNC_TIMEOUT, "", timeout->line,
-			"The quorum device's sync_timeout (%u s) exceeds sbd's watchdog timeout (assumed: %u s), so "
-			"diskless sbd counts every node as without quorum. A running sbd resets its node; at boot "
-			"it does not finish starting, and Pacemaker does not start. Raise the watchdog timeout to "
-			"%u s. To preview that, use --try 'property %s=%u'",
-			sync_s, watchdog_s, enough_s, property, 2 * enough_s);
-
-		cib_advise(reading, note, longer_watchdog(reading, cib, enough_s));
-	}
+			 "the watchdog resets the other.");
+	if (sync_s)
+		cib_note(reading, cib, CIB_SETTING, CIB_NOTE_SBD_SYNC_TIMEOUT, "", timeout->line,
+			 "The quorum device's sync_timeout (%u s) exceeds sbd's watchdog timeout (assumed: %u s), so "
+			 "diskless sbd counts every node as without quorum. A running sbd resets its node; at boot "
+			 "it does not finish starting, and Pacemaker does not start. To simulate a watchdog timeout "
+			 "of %u s, use --try 'property %s=%u'",
+			 sync_s, watchdog_s, sync_s + SBD_MARGIN_S, property, 2 * (sync_s + SBD_MARGIN_S));
 	cib_note(reading, cib, CIB_CHANGED, CIB_NOTE_SBD_DISKLESS, "", timeout->line,
 		 "SBD_WATCHDOG_TIMEOUT is not in the CIB. The simulation assumes %u s, %s%s.", watchdog_s,
 		 timeout == have_watchdog ? "the default, and no disk, as there is neither a device nor "

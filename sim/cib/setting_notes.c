@@ -1,4 +1,4 @@
-/* Notes the settings that affect every result, each with the command that fixes it. */
+/* Notes the settings that affect every result. */
 #include <string.h>
 #include <strings.h>
 
@@ -13,7 +13,7 @@ struct setting_row {
 	const char *name;
 	bool (*matches)(const char *value);
 	const char *text;        /* "@" stands for the resource or node */
-	enum advice_id fix;      /* ADVICE_NONE: a temporary state, which may be intended */
+	bool is_temporary;       /* a state that may be intended */
 	const char *set_command; /* sets that state on a running cluster; NULL: it applies from the start */
 };
 
@@ -34,38 +34,37 @@ static bool is_unpromoted(const char *value)
 
 static const struct setting_row rows[] = {
 	{IN_CLUSTER, "stonith-enabled", cib_is_false,
-	 "Unreachable nodes are not fenced, so nothing ensures that their services have stopped.",
-	 ADVICE_ENABLE_FENCING, NULL},
+	 "Unreachable nodes are not fenced, so nothing ensures that their services have stopped.", false, NULL},
 	{IN_CLUSTER, "no-quorum-policy", is_ignore,
-	 "An inquorate partition keeps running its services: only fencing prevents them from running twice.",
-	 ADVICE_QUORUM_POLICY, NULL},
+	 "An inquorate partition keeps running its services: only fencing prevents them from running twice.", false,
+	 NULL},
 	{IN_CLUSTER, "startup-fencing", cib_is_false,
 	 "A node that starts alone does not fence the unseen nodes first, although they may be running the same "
 	 "services.",
-	 ADVICE_STARTUP_FENCING, NULL},
+	 false, NULL},
 	{IN_CLUSTER, "enable-startup-probes", cib_is_false,
-	 "Pacemaker does not detect resources that are already running, and may start them a second time.",
-	 ADVICE_SET_PROPERTY, NULL},
+	 "Pacemaker does not detect resources that are already running, and may start them a second time.", false,
+	 NULL},
 	{IN_CLUSTER, "start-failure-is-fatal", cib_is_false,
 	 "A resource that fails to start is tried again on the same node, until its failures there reach its "
-	 "migration-threshold (default: 1000000). To move it after the first failed start:",
-	 ADVICE_SET_PROPERTY, NULL},
+	 "migration-threshold (default: 1000000).",
+	 false, NULL},
 	{IN_CLUSTER, "symmetric-cluster", cib_is_false,
 	 "A resource runs only on nodes that a location constraint allows; without a constraint it does not run.",
-	 ADVICE_ALLOW_NODE, NULL},
+	 false, NULL},
 	{IN_CLUSTER, "maintenance-mode", cib_is_true,
-	 "Pacemaker does not start, stop or move any resource, even after a failure.", ADVICE_NONE,
+	 "Pacemaker does not start, stop or move any resource, even after a failure.", true,
 	 "crm_attribute --type crm_config --name maintenance-mode --update true"},
-	{IN_CLUSTER, "stop-all-resources", cib_is_true, "All resources are stopped.", ADVICE_NONE, NULL},
-	{IN_RESOURCE, "is-managed", cib_is_false, "Pacemaker does not start, stop or move @.", ADVICE_NONE,
+	{IN_CLUSTER, "stop-all-resources", cib_is_true, "All resources are stopped.", true, NULL},
+	{IN_RESOURCE, "is-managed", cib_is_false, "Pacemaker does not start, stop or move @.", true,
 	 "crm_resource --resource @ --meta --set-parameter is-managed --parameter-value false"},
-	{IN_RESOURCE, "maintenance", cib_is_true, "Pacemaker does not manage or monitor @.", ADVICE_NONE,
+	{IN_RESOURCE, "maintenance", cib_is_true, "Pacemaker does not manage or monitor @.", true,
 	 "crm_resource --resource @ --meta --set-parameter maintenance --parameter-value true"},
-	{IN_RESOURCE, "target-role", is_stopped, "Pacemaker does not run @.", ADVICE_NONE, NULL},
-	{IN_RESOURCE, "target-role", is_unpromoted, "Pacemaker does not promote @.", ADVICE_NONE, NULL},
-	{IN_NODE, "standby", cib_is_true, "Node @ runs no resources.", ADVICE_NONE, NULL},
-	{IN_NODE, "maintenance", cib_is_true, "Pacemaker does not start, stop or move resources on node @.",
-	 ADVICE_NONE, "crm_attribute --node @ --name maintenance --update true"},
+	{IN_RESOURCE, "target-role", is_stopped, "Pacemaker does not run @.", true, NULL},
+	{IN_RESOURCE, "target-role", is_unpromoted, "Pacemaker does not promote @.", true, NULL},
+	{IN_NODE, "standby", cib_is_true, "Node @ runs no resources.", true, NULL},
+	{IN_NODE, "maintenance", cib_is_true, "Pacemaker does not start, stop or move resources on node @.", true,
+	 "crm_attribute --node @ --name maintenance --update true"},
 };
 
 #define NAMED_MAX 3u
@@ -147,38 +146,18 @@ static struct cib_note *note_row(struct reading *reading, struct cib *cib, const
 					 substitute(reading, row->text, subject));
 
 	note->spelling = cib_user_spelling(reading, cib, row->name);
-	if (row->fix == ADVICE_SET_PROPERTY)
-		cib_advise(reading, note, ADVICE(row->fix, "NAME", row->name, "VALUE", "true"));
-	else if (row->fix != ADVICE_NONE)
-		cib_advise(reading, note, ADVICE(row->fix, "prefix", cib->has_new_names ? "fencing" : NULL));
-	else
+	if (row->is_temporary)
 		note->temporary = pair;
 	if (row->set_command != NULL)
 		note->set_command = substitute(reading, row->set_command, cib_shell_word(reading, id));
 	return note;
 }
 
-/* Without quorum DLM cannot stop cleanly, and one of two nodes needs help to have quorum at all. */
-static void adapt_quorum_policy(struct reading *reading, const struct cib *cib, struct cib_note *note)
-{
-	const char *policy = cib_find_type(cib, "controld", false) != NULL ? "freeze" : "stop";
-
-	cib_advise(reading, note, ADVICE(ADVICE_QUORUM_POLICY, "VALUE", policy));
-	if (cib_node_count(cib) == 2)
-		note->text = take_format(
-			reading, "%s Change that only if corosync.conf has two_node or a quorum device.", note->text);
-}
-
 static void note_property(struct reading *reading, struct cib *cib, const struct setting_row *row,
 			  struct cib_element *pair)
 {
-	struct cib_note *note;
-
-	if (strcmp(row->name, "startup-fencing") == 0 && cib_fencing_is_disabled(cib))
-		return;
-	note = note_row(reading, cib, row, pair, "", "");
-	if (row->matches == is_ignore)
-		adapt_quorum_policy(reading, cib, note);
+	if (strcmp(row->name, "startup-fencing") != 0 || !cib_fencing_is_disabled(cib))
+		note_row(reading, cib, row, pair, "", "");
 }
 
 static void note_node_attribute(struct reading *reading, struct cib *cib, const struct setting_row *row,
@@ -258,16 +237,14 @@ static void note_pair(struct reading *reading, struct cib *cib, struct cib_eleme
 static void note_bundle_attribute(struct reading *reading, struct cib *cib, const struct cib_element *pair)
 {
 	const char *resource = cib_get(pair->parent->parent, "id");
-	struct cib_note *note;
 
 	if (strcmp(cib_get(pair, "name"), "container-attribute-target") != 0 || cib_is_within(pair, "bundle") ||
 	    strcasecmp(cib_get(pair, "value"), "host") != 0 || !cib_is_service(cib, pair->parent->parent))
 		return;
-	note = cib_note(reading, cib, CIB_SETTING, "container-attribute-target", resource, pair->line,
-			"This setting can crash Pacemaker's scheduler because %s is not in a bundle. The simulation "
-			"ignores it.",
-			resource);
-	cib_advise(reading, note, ADVICE(ADVICE_DELETE_META, "RESOURCE", resource, "NAME", note->code));
+	cib_note(reading, cib, CIB_SETTING, "container-attribute-target", resource, pair->line,
+		 "This setting can crash Pacemaker's scheduler because %s is not in a bundle. The simulation ignores "
+		 "it.",
+		 resource);
 }
 
 /* The node named by a rule such as "#uname eq alfa", or "". */
@@ -297,7 +274,7 @@ static void note_drbd_constraint(struct reading *reading, struct cib *cib, struc
 		return;
 	cib_note(reading, cib, CIB_SETTING, "drbd-fence", id, constraint->line,
 		 "DRBD added %s when it lost its peer, so that outdated data is not promoted. If it outlasts the "
-		 "resync, check DRBD's unfence handler. Remove it only when " QUERY_DRBD " shows every disk as "
+		 "resync, check DRBD's unfence handler. It is needed until drbdadm status shows every disk as "
 		 "UpToDate.",
 		 id)
 		->temporary = constraint;
@@ -329,7 +306,7 @@ static const char *describe_cli_constraint(struct reading *reading, const struct
 /* The constraints that "move" and "ban" leave behind. */
 static void note_cli_constraint(struct reading *reading, struct cib *cib, struct cib_element *constraint)
 {
-	const char *id = cib_get(constraint, "id"), *resource = cib_get(constraint, "rsc");
+	const char *id = cib_get(constraint, "id");
 	const char *node = cib_has(constraint, "node") ? cib_get(constraint, "node") : node_of_rule(constraint);
 	bool prefers = strncmp(id, "cli-prefer-", 11) == 0,
 	     bans = strncmp(id, "cli-ban-", 8) == 0 || strncmp(id, "cli-standby-", 12) == 0;
@@ -340,10 +317,6 @@ static void note_cli_constraint(struct reading *reading, struct cib *cib, struct
 	note = cib_note(reading, cib, CIB_SETTING, prefers ? "cli-prefer" : "cli-ban", id, constraint->line,
 			"Left behind by a %s\"move\": %s.", prefers ? "" : "\"ban\" or ",
 			describe_cli_constraint(reading, constraint, *node != '\0' ? node : "a node"));
-	if (strncmp(id, "cli-standby-", 12) == 0) /* of Pacemaker 1.1; "clear" no longer knows it */
-		cib_advise(reading, note, ADVICE(ADVICE_DELETE_CONSTRAINT, "ID", id));
-	else
-		cib_advise(reading, note, ADVICE(ADVICE_CLEAR_MOVE, "RESOURCE", resource));
 	note->temporary = constraint;
 }
 
@@ -363,7 +336,6 @@ static void note_symmetrical_order(struct reading *reading, struct cib *cib, con
 	const char *id = cib_get(order, "id"), *kind = cib_get(order, "kind"), *first = cib_get(order, "first"),
 		   *then = cib_get(order, "then"), *first_action = cib_get(order, "first-action"),
 		   *then_action = cib_get(order, "then-action");
-	struct cib_note *note;
 
 	first_action = *first_action == '\0' ? "start" : first_action;
 	then_action = *then_action == '\0' ? first_action : then_action;
@@ -372,13 +344,10 @@ static void note_symmetrical_order(struct reading *reading, struct cib *cib, con
 	    cib_is_stop_or_demote(first_action) == cib_is_stop_or_demote(then_action) ||
 	    strcmp(kind, "Serialize") == 0 || cib_is_false(cib_get(order, "symmetrical")))
 		return;
-	note = cib_note(reading, cib, CIB_SETTING, "two-way-order", id, order->line,
-			"%s is symmetrical, so it also applies in reverse: %s %s, then %s %s. "
-			"This can deadlock Pacemaker, which then moves nothing.",
-			id, inverse_of(then_action), then, inverse_of(first_action), first);
-	cib_advise(reading, note,
-		   ADVICE(ADVICE_ONE_WAY_ORDER, "ID", id, "KIND", kind, "FIRST", first, "FIRST_ACTION", first_action,
-			  "THEN", then, "THEN_ACTION", then_action));
+	cib_note(reading, cib, CIB_SETTING, "two-way-order", id, order->line,
+		 "%s is symmetrical, so it also applies in reverse: %s %s, then %s %s. This can deadlock Pacemaker, "
+		 "which then moves nothing.",
+		 id, inverse_of(then_action), then, inverse_of(first_action), first);
 }
 
 static void note_node_without(struct reading *reading, struct cib *cib, const struct cib_element *primitive,
@@ -392,7 +361,6 @@ static void note_node_without(struct reading *reading, struct cib *cib, const st
 	note->node = node;
 	note->resource = resource;
 	note->obstacle = take_format(reading, "%s has no utilization attribute %s", node, name);
-	cib_advise(reading, note, ADVICE(ADVICE_SET_UTILIZATION, "NODE", node, "NAME", name));
 }
 
 /* A resource never runs on a node that lacks a utilization attribute which the resource requires. */
@@ -412,37 +380,24 @@ static void note_missing_utilization(struct reading *reading, struct cib *cib, c
 	}
 }
 
-/* Pacemaker tells monitors apart by their interval, and pcs adds a second one for a role only by force. */
-struct cib_new_monitor cib_suggest_monitor(struct reading *reading, const struct cib *cib,
-					   const struct cib_element *primitive)
+/* Pacemaker tells monitors apart by their interval. */
+struct cib_new_monitor cib_suggest_monitor(const struct cib *cib, const struct cib_element *primitive)
 {
-	const char *force = "", *options;
-	bool promoted = cib_is_promotable(cib, primitive);
-	uint32_t seconds = promoted ? 9 : 10;
+	uint32_t seconds = cib_is_promotable(cib, primitive) ? 9 : 10;
 
-	for (const struct cib_element *op = NULL; (op = cib_next_op(cib, primitive, op)) != NULL;) {
-		if (strcmp(cib_get(op, "name"), "monitor") != 0)
-			continue;
-		if (cib_is_promoted_role(cib_get(op, "role")) == promoted)
-			force = " --force";
-		if (cib_time_ms(cib_get(op, "interval")) == seconds * 1000) {
+	for (const struct cib_element *op = NULL; (op = cib_next_op(cib, primitive, op)) != NULL;)
+		if (strcmp(cib_get(op, "name"), "monitor") == 0 &&
+		    cib_time_ms(cib_get(op, "interval")) == seconds * 1000) {
 			seconds++;
 			op = NULL; /* check the new interval from the start */
 		}
-	}
-	options = promoted ? take_format(reading, " role=%s%s", cib_promoted_role(cib), force) : force;
-	return (struct cib_new_monitor){.interval_s = seconds,
-					.is_second = cib_has_disabled_monitor(cib, primitive),
-					.advice = ADVICE(ADVICE_ADD_MONITOR, "RESOURCE", cib_get(primitive, "id"),
-							 "SECONDS", take_format(reading, "%u", seconds), "options",
-							 options, "role", promoted ? ":Master" : NULL)};
+	return (struct cib_new_monitor){.interval_s = seconds, .is_second = cib_has_disabled_monitor(cib, primitive)};
 }
 
 /* One note covers all resources, because many CIBs have no monitors at all. */
 static void note_missing_monitors(struct reading *reading, struct cib *cib, bool promoted)
 {
 	struct name_list list = {0};
-	struct cib_note *note;
 	const char *lack = promoted ? take_format(reading, "with role=%s, so a failure of the promoted instance goes",
 						  cib_promoted_role(cib))
 				    : "with an interval, so failures go";
@@ -453,10 +408,9 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 			add_name(reading, &list, at);
 	if (list.count == 0)
 		return;
-	note = cib_note(reading, cib, CIB_SETTING, promoted ? "no-monitor-of-primary" : "no-monitor",
-			cib_get(list.first, "id"), list.first->line, "No monitor %s undetected: %s.%s", lack,
-			describe_names(reading, &list), list.count > 1 ? " The command is for the first." : "");
-	cib_advise(reading, note, cib_suggest_monitor(reading, cib, list.first).advice);
+	cib_note(reading, cib, CIB_SETTING, promoted ? "no-monitor-of-primary" : "no-monitor",
+		 cib_get(list.first, "id"), list.first->line, "No monitor %s undetected: %s.", lack,
+		 describe_names(reading, &list));
 }
 
 static void note_disabled_monitors(struct reading *reading, struct cib *cib)
@@ -468,8 +422,7 @@ static void note_disabled_monitors(struct reading *reading, struct cib *cib)
 			add_name(reading, &list, at);
 	if (list.count != 0)
 		cib_note(reading, cib, CIB_SETTING, "disabled-monitor", cib_get(list.first, "id"), list.first->line,
-			 "The monitor has enabled=false, so failures go undetected: %s. Remove that setting from the "
-			 "operation, or from op_defaults.",
+			 "The monitor has enabled=false, so failures go undetected: %s.",
 			 describe_names(reading, &list));
 }
 

@@ -11,32 +11,20 @@
 #define PAIR(id, name, value) "\n<nvpair id=\"" id "\" name=\"" name "\" value=\"" value "\"/>"
 #define META(id, pairs) "<meta_attributes id=\"" id "\">" pairs "</meta_attributes>"
 
-static void expect(const struct cib *cib, const char *code, uint32_t line, const char *text, const char *pcs,
-		   const char *crmsh)
+static void expect(const struct cib *cib, const char *code, uint32_t line, const char *text)
 {
 	const struct cib_note *note = fake_cib_note(cib, code);
 
 	assert_int_equal(note->kind, CIB_SETTING);
 	assert_int_equal(note->line, line);
 	assert_string_equal(note->text, text);
-	if (pcs == NULL) {
-		assert_null(note->pcs);
-		assert_null(note->crmsh);
-		return;
-	}
-	assert_string_equal(note->pcs, pcs);
-	assert_string_equal(note->crmsh, crmsh);
 }
 
 static void check_orders(struct fake_cib *fake)
 {
 	expect(&fake->cib, "two-way-order", 5,
 	       "back is symmetrical, so it also applies in reverse: start b, then stop a. This can "
-	       "deadlock Pacemaker, which then moves nothing.",
-	       "pcs constraint delete back && pcs constraint order start a then stop b kind=Optional "
-	       "symmetrical=false "
-	       "id=back",
-	       "crm configure delete back && crm configure order back Optional: a:start b:stop symmetrical=false");
+	       "deadlock Pacemaker, which then moves nothing.");
 	for (uint32_t i = 0; i < fake->cib.note_count; i++)
 		assert_true(strcmp(fake->cib.notes[i].id, "plain") != 0 &&
 			    strcmp(fake->cib.notes[i].id, "one-way") != 0);
@@ -59,9 +47,7 @@ static void symmetrical_start_stop_order_is_noted(void **state)
 static void check_monitors(struct fake_cib *fake)
 {
 	expect(&fake->cib, "no-monitor-of-primary", 4,
-	       "No monitor with role=Promoted, so a failure of the promoted instance goes undetected: half.",
-	       "pcs resource op add half monitor interval=10s role=Promoted",
-	       "crm configure monitor half:Master 10s");
+	       "No monitor with role=Promoted, so a failure of the promoted instance goes undetected: half.");
 }
 
 #define PROMOTABLE(id, monitors)                                                                             \
@@ -87,12 +73,9 @@ static void missing_promoted_monitor_is_noted(void **state)
 static void check_options(struct fake_cib *fake)
 {
 	expect(&fake->cib, "stonith-enabled", 3,
-	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped.",
-	       "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true");
+	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped.");
 	expect(&fake->cib, "no-quorum-policy", 4,
-	       "An inquorate partition keeps running its services: only fencing prevents them from running twice. "
-	       "Change that only if corosync.conf has two_node or a quorum device.",
-	       "pcs property set no-quorum-policy=stop", "crm configure property no-quorum-policy=stop");
+	       "An inquorate partition keeps running its services: only fencing prevents them from running twice.");
 	assert_int_equal(fake->cib.note_count, 2);
 }
 
@@ -111,8 +94,7 @@ static void check_new_names(struct fake_cib *fake)
 	char *text = fake_cib_written(&fake->cib);
 
 	expect(&fake->cib, "stonith-enabled", 4,
-	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped.",
-	       "pcs property set fencing-enabled=true", "crm configure property fencing-enabled=true");
+	       "Unreachable nodes are not fenced, so nothing ensures that their services have stopped.");
 	assert_string_equal(fake_cib_note(&fake->cib, "stonith-enabled")->spelling, "fencing-enabled");
 	assert_non_null(strstr(text, "id=\"p2\" name=\"stonith-enabled\" value=\"false\""));
 	assert_null(strstr(text, "id=\"p1\""));
@@ -129,15 +111,13 @@ static void fencing_properties_have_two_names(void **state)
 
 static void check_resources(struct fake_cib *fake)
 {
-	expect(&fake->cib, "target-role", 4, "Pacemaker does not run ip.", NULL, NULL);
-	expect(&fake->cib, "is-managed", 5, "Pacemaker does not start, stop or move any resource.", NULL, NULL);
+	expect(&fake->cib, "target-role", 4, "Pacemaker does not run ip.");
+	expect(&fake->cib, "is-managed", 5, "Pacemaker does not start, stop or move any resource.");
 	assert_string_equal(fake_cib_note(&fake->cib, "is-managed")->set_command,
 			    "crm_attribute --type rsc_defaults --name is-managed --update false");
-	expect(&fake->cib, "standby", 3, "Node alfa runs no resources.", NULL, NULL);
-	expect(&fake->cib, "cli-ban", 4, "Left behind by a \"ban\" or \"move\": ip cannot run on bravo.",
-	       "pcs resource clear ip", "crm resource clear ip");
-	expect(&fake->cib, "no-monitor", 3, "No monitor with an interval, so failures go undetected: ip.",
-	       "pcs resource op add ip monitor interval=10s", "crm configure monitor ip 10s");
+	expect(&fake->cib, "standby", 3, "Node alfa runs no resources.");
+	expect(&fake->cib, "cli-ban", 4, "Left behind by a \"ban\" or \"move\": ip cannot run on bravo.");
+	expect(&fake->cib, "no-monitor", 3, "No monitor with an interval, so failures go undetected: ip.");
 }
 
 static void resource_and_node_settings_are_noted(void **state)
@@ -161,8 +141,7 @@ static void resource_and_node_settings_are_noted(void **state)
 
 static void check_utilization(struct fake_cib *fake)
 {
-	expect(&fake->cib, "utilization", 3, "ip never runs on alfa, which has no utilization attribute cpu.",
-	       "pcs node utilization alfa cpu=NUMBER", "crm node utilization alfa set cpu NUMBER");
+	expect(&fake->cib, "utilization", 3, "ip never runs on alfa, which has no utilization attribute cpu.");
 }
 
 static void missing_utilization_is_noted(void **state)
@@ -180,9 +159,7 @@ static void check_crash(struct fake_cib *fake)
 {
 	expect(&fake->cib, "container-attribute-target", 3,
 	       "This setting can crash Pacemaker's scheduler because ip is not in a bundle. The simulation ignores "
-	       "it.",
-	       "pcs resource meta ip container-attribute-target=",
-	       "crm resource meta ip delete container-attribute-target");
+	       "it.");
 	assert_int_equal(fake->cib.note_count, 3); /* with stonith-enabled, and no monitor */
 }
 
@@ -249,7 +226,7 @@ static void check_dummy(struct fake_cib *fake)
 {
 	assert_string_equal(fake_cib_note(&fake->cib, "fencing-for-tests")->text,
 			    "f reports success without powering the node off: fence_dummy is only for testing. "
-			    "Where Pacemaker relies on it, services can run twice. Replace it with a real device.");
+			    "Where Pacemaker relies on it, services can run twice.");
 }
 
 static void dummy_device_is_noted(void **state)
@@ -284,8 +261,7 @@ static void check_locations(struct fake_cib *fake)
 {
 	const char *confined = "";
 
-	expect(&fake->cib, CIB_NOTE_CONFINED, 3, "a can run only on alfa: the constraint only bans it from bravo.",
-	       NULL, NULL);
+	expect(&fake->cib, CIB_NOTE_CONFINED, 3, "a can run only on alfa: the constraint only bans it from bravo.");
 	for (uint32_t i = 0; i < fake->cib.note_count; i++)
 		if (strcmp(fake->cib.notes[i].code, CIB_NOTE_CONFINED) == 0)
 			confined = take_format(&fake->reading, "%s%s", confined, fake->cib.notes[i].id);

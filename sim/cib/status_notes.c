@@ -131,7 +131,6 @@ static void note_fail_count(const struct saved_node *saved, const struct cib_ele
 			    saved->name, count >= CIB_INFINITY ? "INFINITY" : take_format(reading, "%d", (int)count),
 			    cib_time_ms(expiry) ? take_format(reading, "its failure-timeout of %s ends", expiry)
 						: "it is cleaned up"));
-	cib_advise(reading, note, ADVICE(ADVICE_CLEAN_UP, "RESOURCE", id));
 	note->set_command = command_to_update(saved, take_format(reading, "fail-count-%s#start_0", id), "INFINITY");
 	note->resource = id;
 	note->obstacle = take_format(reading, "the fail count of %s keeps it off %s", id, saved->name);
@@ -256,7 +255,7 @@ static void note_saved_ban(const struct saved_node *saved, const struct cib_elem
 	note = note_state(saved, "saved-attribute", id, constraint->line,
 			  take_format(saved->reading,
 				      "With the node attributes in the status section, the constraint %s bans %s "
-				      "from %s. " QUERY_NODE_ATTRIBUTES " shows them.",
+				      "from %s. crm_mon -A1 shows them.",
 				      id, name, saved->name));
 	note->obstacle = take_format(saved->reading, "the constraint %s bans %s from %s", id, name, saved->name);
 	query.promoted = false;

@@ -31,8 +31,6 @@ static void print_notes(const struct cib *cib)
 		(void)printf("%s %s %u ", kinds[note->kind], note->code, note->line);
 		put_printable(stdout, note->text);
 		(void)printf("\n");
-		if (note->pcs != NULL)
-			(void)printf("    %s\n    %s\n", note->pcs, note->crmsh);
 	}
 }
 

@@ -148,7 +148,7 @@ static _Noreturn void reject_cib(struct reading *reading, const char *output)
 	const char *first = line == 0 ? output : end + strspn(end, ": ");
 
 	mistake(reading, (struct position){(uint32_t)line, 0},
-		"Pacemaker rejects this CIB; crm_verify reports: %.*s (for details: " QUERY_FILE_ERRORS ")",
+		"Pacemaker rejects this CIB; crm_verify reports: %.*s (for details: crm_verify -V -x FILE)",
 		(int)strcspn(first, "\n"), first);
 }
 

@@ -3,7 +3,9 @@
 
 #include <string.h>
 
-#define SAVE "on a cluster node, run " QUERY_SAVE_CIB
+#define SAVE "on a cluster node, run cibadmin --query > cib.xml"
+#define SAVE_WITH_PCS "pcs cluster cib cib.xml"
+#define SAVE_WITH_CRMSH "crm configure save xml cib.xml"
 
 struct format_signature {
 	const char *prefix; /* of a line, after any indentation */
@@ -29,18 +31,18 @@ static const struct format_signature signatures[] = {
 	{"<crm_config", "a CIB fragment", SAVE},
 	{"totem {", "a corosync.conf", SAVE},
 	{"totem{", "a corosync.conf", SAVE},
-	{"Corosync Nodes:", "the output of 'pcs config'", QUERY_SAVE_CIB_PCS},
-	{"Pacemaker Nodes:", "the output of 'pcs config'", QUERY_SAVE_CIB_PCS},
-	{"Stonith Devices:", "the output of 'pcs config'", QUERY_SAVE_CIB_PCS},
-	{"Location Constraints:", "the output of 'pcs config'", QUERY_SAVE_CIB_PCS},
-	{"pcs ", "pcs commands", QUERY_SAVE_CIB_PCS},
+	{"Corosync Nodes:", "the output of 'pcs config'", SAVE_WITH_PCS},
+	{"Pacemaker Nodes:", "the output of 'pcs config'", SAVE_WITH_PCS},
+	{"Stonith Devices:", "the output of 'pcs config'", SAVE_WITH_PCS},
+	{"Location Constraints:", "the output of 'pcs config'", SAVE_WITH_PCS},
+	{"pcs ", "pcs commands", SAVE_WITH_PCS},
 	{"Cluster Summary:", "the output of crm_mon", SAVE},
 	{"Full List of Resources:", "the output of crm_mon", SAVE},
 	{"Full list of resources:", "the output of crm_mon", SAVE},
 	{"Last updated:", "the output of crm_mon", SAVE},
-	{"primitive ", "crmsh syntax", QUERY_SAVE_CIB_CRMSH},
-	{"property ", "crmsh syntax", QUERY_SAVE_CIB_CRMSH},
-	{"node ", "crmsh syntax", QUERY_SAVE_CIB_CRMSH},
+	{"primitive ", "crmsh syntax", SAVE_WITH_CRMSH},
+	{"property ", "crmsh syntax", SAVE_WITH_CRMSH},
+	{"node ", "crmsh syntax", SAVE_WITH_CRMSH},
 };
 
 static bool starts_with(const char *text, const char *end, const char *prefix)

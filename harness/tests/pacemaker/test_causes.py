@@ -161,7 +161,7 @@ NOTES = {
     "ping-only-defined": (cluster(PING, rule("vip", 'attribute="pingd" operation="not_defined"')), "The constraint loc tests only whether pingd is defined"),
     "unmonitored-ping": (cluster(UNMONITORED_PING, NO_PING), "No run fails only what ping checks"),
     "uncloned-ping": (cluster(primitive("ping", "pacemaker:ping"), NO_PING), "No run fails only what ping checks"),
-    "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "set stonith-watchdog-timeout"),
+    "sbd-without-timeout": (cluster(properties={"have-watchdog": "true"}, devices=""), "has neither a stonith-watchdog-timeout"),
     "watchdog-of-one-node": (cluster(properties={"stonith-watchdog-timeout": "10"}, devices=device("watchdog", "fence_watchdog", pcmk_host_list="north")),
                              "fence south: if it becomes unreachable, Pacemaker starts and recovers no resource on any node until it returns or is "
                              "confirmed to be off. A fence_watchdog device limits"),
@@ -184,7 +184,7 @@ NOTES = {
     "slow-device": (cluster(devices=boards(delay="30", pcmk_reboot_timeout="20")), "its delay of 30 s exceeds pcmk_reboot_timeout (20 s)"),
     "drbd-not-colocated": (cluster(DRBD), "No resource is colocated with the promoted role of dbs"),
     "drbd-not-ordered": (cluster(DRBD, WITH_DB), "No resource is ordered after the promotion of dbs"),
-    "drbd-handler": (cluster(DB, rule("dbs", NOT_NORTH, 'role="Master"', "drbd-fence-by-handler-r0-dbs")), "Remove it only when drbdadm status"),
+    "drbd-handler": (cluster(DB, rule("dbs", NOT_NORTH, 'role="Master"', "drbd-fence-by-handler-r0-dbs")), "It is needed until drbdadm status"),
     "banned-promotion": (cluster(DB, '<rsc_location id="cli-ban-dbs" rsc="dbs" role="Promoted" node="south" score="-INFINITY"/>'),
                          "dbs cannot be promoted on south"),
 }

@@ -53,14 +53,14 @@ def explore(program, directory, *arguments):
 
 
 @in_full
-@pytest.mark.parametrize("quorum, properties, command, change", [
+@pytest.mark.parametrize("quorum, properties, setting, change", [
     (TWO_NODE, {"no-quorum-policy": "ignore"}, "no-quorum-policy=stop", "property no-quorum-policy=stop"),
-    (NO_WAIT, {}, "wait_for_all=1", "wait_for_all"),
+    (NO_WAIT, {}, "wait_for_all: 1", "wait_for_all"),
 ], ids=["ignore", "no-wait"])
-def test_a_fence_loop_is_a_finding_and_the_advice_ends_it(tools, quorum, properties, command, change):
+def test_a_fence_loop_is_a_finding_and_the_advice_ends_it(tools, quorum, properties, setting, change):
     files = conf(quorum), cib(properties, boards(pcmk_delay_base="30s"))
     output = sequence(tools, *files, "split")
-    assert "finding again fixable: north and south are in a fence loop" in output and command in output, output
+    assert "finding again fixable: north and south are in a fence loop" in output and setting in output, output
     output = sequence(tools, *files, "split", change)
     assert fenced(output) == ["south"] and "finding" not in output, output
 
@@ -81,22 +81,21 @@ def test_an_unknown_cause_is_left_to_the_scheduler(tools):
 
 
 @in_full
-def test_wait_for_all_is_not_cancelled_if_it_is_off(tools):
+def test_wait_for_all_is_not_blamed_if_it_is_off(tools):
     output = sequence(tools, conf(NO_WAIT), cib({}, boards()), "power-loss-north-back")
-    assert "stonith_admin --confirm south" in output and "cancel_wait_for_all" not in output, output
     assert "north waits until it has fenced the other node" in output, output
 
 
 @in_full
 def test_a_device_from_a_template_counts_as_fencing(tools):
     text = cib({}, '<template id="bmc" class="stonith" type="fence_ipmilan"/>' + boards().replace('class="stonith" type="fence_ipmilan"', 'template="bmc"'))
-    assert "stonith_admin --confirm south" in sequence(tools, conf(TWO_NODE), text, "power-loss-north-back")
+    assert "north waits until it has fenced" in sequence(tools, conf(NO_WAIT), text, "power-loss-north-back")
 
 
 @in_full
 def test_the_advice_for_disabled_fencing_uses_the_devices(tools):
     output = sequence(tools, conf(TWO_NODE), cib(UNFENCED, boards()), "split")
-    assert "pcs property set stonith-enabled=true" in output and "pcs stonith list" not in output, output
+    assert "stonith-enabled=true" in output and "pcmk_delay_base=10s on bmc-north" in output, output
 
 
 @in_full
@@ -109,8 +108,8 @@ def test_one_of_two_nodes_lacks_quorum_without_two_node(tools):
 @pytest.mark.parametrize("conf_text, count, name, advice", [
     (conf("auto_tie_breaker: 1"), 2, "crash-north", "With auto_tie_breaker, only one of the two nodes has quorum"),
     (conf("").replace("nodeid: 1", "nodeid: 1\nquorum_votes: 2"), 2, "crash-north", "The node with fewer quorum_votes"),
-    (conf("").replace("nodeid: 1", "nodeid: 1\nquorum_votes: 2"), 2, "power-loss-north-back", "on north. stonith_admin --confirm south"),
-    (conf("expected_votes: 4", (1, 2, 3)), 3, "crash-north", "it counts 1 more vote than the nodes have"),
+    (conf("").replace("nodeid: 1", "nodeid: 1\nquorum_votes: 2"), 2, "power-loss-north-back", "north waits until it has fenced"),
+    (conf("expected_votes: 4", (1, 2, 3)), 3, "crash-north", "1 more vote than the listed nodes have. Are"),
     (conf("", (1, 2, 3, 4)), 4, "split", "Neither partition has quorum"),
 ], ids=["tie-breaker", "unequal", "quorate-alone", "expected-votes", "halves"])
 def test_the_reason_for_a_missing_quorum_is_named(tools, conf_text, count, name, advice):
@@ -128,20 +127,20 @@ def test_nodes_that_sbd_resets_do_not_fence_each_other(tools):
     output = sequence(tools, conf("", (1, 2, 3, 4)), cib({"stonith-watchdog-timeout": "12"}, ids=(1, 2, 3, 4)), "split")
     assert "sbd resets north, south, east and west" in output and "Neither partition" in output and "delay" not in output, output
     output = sequence(tools, conf("auto_tie_breaker: 1"), DISKLESS, "crash-north")
-    assert "sbd resets the remaining node" in output and "With auto_tie_breaker" in output and "sync_timeout" in output, output
+    assert "sbd resets the remaining node" in output and "With auto_tie_breaker" in output and "delay" not in output, output
 
 
 @in_full
-@pytest.mark.parametrize("version, delay", [("2.0.3-4b1f869f0f", "DEVICE pcmk_delay_base=10s"), ("2.1.10", ":10s")])
+@pytest.mark.parametrize("version, delay", [("2.0.3-4b1f869f0f", "cannot favor one node with a delay. \n"), ("2.1.10", ":10s")])
 def test_a_delay_by_node_is_advised_only_where_it_exists(tools, version, delay):
     assert delay in sequence(tools, conf(TWO_NODE), cib({"dc-version": version}, device("disk", "fence_sbd")), "split")
 
 
 @in_full
-def test_a_second_level_is_advised_only_for_a_silent_device(tools):
-    assert "second fencing level" in sequence(tools, conf(TWO_NODE), cib({}, boards()), "no-fencing-crash-north")
+def test_a_missing_fallback_is_blamed_only_for_a_silent_device(tools):
+    assert "no other device can fence it" in sequence(tools, conf(TWO_NODE), cib({}, boards()), "no-fencing-crash-north")
     output = sequence(tools, conf(TWO_NODE), cib({}, boards(delay="30", pcmk_reboot_timeout="20")), "crash-north")
-    assert "bmc-north times out" in output and "second fencing level" not in output, output
+    assert "bmc-north times out" in output and "no other device" not in output, output
 
 
 @in_full
@@ -156,21 +155,21 @@ def test_a_saved_fail_count_prevents_the_failover(tools):
 @in_full
 def test_sbd_without_a_watchdog_timeout_starts_resources_but_recovers_none(tools):
     output = sequence(tools, conf("", (1, 2, 3)), cib({"have-watchdog": "true"}, ids=(1, 2, 3)), "cut-off-east")
-    assert "finding nowhere fixable: vip is down" in output and "set stonith-watchdog-timeout" in output, output
+    assert "finding nowhere fixable: vip is down" in output and "has neither a stonith-watchdog-timeout" in output, output
 
 
 @in_full
 def test_sbd_resets_a_node_whose_resource_fails_to_stop(tools):
     monitor = '"IPaddr2"><operations><op id="m" name="monitor" interval="5s"/></operations></primitive>'
     output = sequence(tools, conf("", (1, 2, 3)), cib({"have-watchdog": "true"}, ids=(1, 2, 3)).replace('"IPaddr2"/>', monitor), "vip-fails-and-does-not-stop")
-    assert len(fenced(output)) == 1 and "Stop the resource manually" not in output, output
+    assert len(fenced(output)) == 1 and "no device has fenced the node" not in output, output
 
 
 @in_gate
 def test_diskless_sbd_resets_the_survivor_of_two(tools):
     output = sequence(tools, conf(TWO_NODE), DISKLESS, "crash-south")
     assert fenced(output) == ["north"], output
-    assert "finding nowhere fixable: sbd resets the remaining node" in output and "quorum device" in output, output
+    assert "finding nowhere fixable: sbd resets the remaining node" in output and "With two_node, diskless sbd counts" in output, output
 
 
 @in_full
@@ -186,14 +185,14 @@ def test_a_slow_device_keeps_diskless_sbd_from_starting(program, tools):
     done = explore(program, tools, "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1")
     text = " ".join(done.stdout.split())
     assert done.returncode == 1, done.stdout + done.stderr
-    assert "Summary SBD DISTRUSTS QUORUM" in text and "NOT RUNNING" in text and "SBD_WATCHDOG_TIMEOUT=35" in text, done.stdout
+    assert "Summary SBD DISTRUSTS QUORUM" in text and "NOT RUNNING" in text and "To simulate a watchdog timeout of 35 s" in text, done.stdout
 
 
 @in_full
 def test_equal_delays_are_a_race_and_the_advice_removes_one(tools):
     devices = "".join(device(f"bmc-{name}", "fence_ipmilan", pcmk_host_list=name, pcmk_delay_base="10s") for name in ("north", "south"))
     output = sequence(tools, conf(TWO_NODE), cib({}, devices), "split")
-    assert "bmc-north pcmk_delay_base=10s && pcs stonith update bmc-south pcmk_delay_base=\n" in output, output
+    assert "pcmk_delay_base=10s on bmc-north, and remove pcmk_delay_base from bmc-south" in output, output
 
 
 @in_full
@@ -413,7 +412,7 @@ def test_a_run_records_the_fencing_that_pacemaker_confirms(tools, agent):
 def test_the_advice_for_a_disabled_monitor_avoids_its_interval(tools):
     monitor = '><operations><op id="m" name="monitor" interval="10s" enabled="false"/></operations></primitive>'
     output = sequence(tools, conf(TWO_NODE), cib(UNFENCED).replace('"IPaddr2"/>', '"IPaddr2"' + monitor), "vip-fails")
-    assert "Enable it, or add another. pcs resource op add vip monitor interval=11s --force\n" in output, output
+    assert "is disabled. Add a monitor operation with interval=11s to vip.\n" in output, output
 
 
 @in_full
@@ -478,7 +477,7 @@ def test_a_witness_stays_in_standby(tools):
 @in_full
 def test_a_watchdog_timeout_beyond_the_fencing_timeout_is_named(tools):
     files = conf("", (1, 2, 3)), cib({"stonith-watchdog-timeout": "80"}, "", (1, 2, 3))
-    assert "pcs property set stonith-timeout=96" in sequence(tools, *files, "crash-east")
+    assert "Set the cluster property stonith-timeout=96" in sequence(tools, *files, "crash-east")
     assert "finding" not in sequence(tools, *files, "crash-east", "property stonith-timeout=96")
 
 

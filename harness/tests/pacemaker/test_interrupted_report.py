@@ -35,3 +35,4 @@ def test_a_late_interrupt_is_reported(program, tmp_path, progress, options):
     os.close(terminal)
     os.close(stderr)
     assert run.returncode == -signal.SIGINT and "INTERRUPTED" in printed, printed
+    assert "Recommended change" not in printed and "Caution" not in printed, printed

@@ -39,10 +39,10 @@ def test_the_schema_rejects_unknown_and_missing_keys(fake_report, corrupt):
         jsonschema.Draft202012Validator(strict("services")).validate(report)
 
 
-def test_advice_has_complete_commands(fake_report):
+def test_a_recommendation_has_the_command_that_previews_it(fake_report):
     finding = json.loads(fake_report("json"))["findings"][0]
     assert finding["try_command"] == "votesim explore corosync.conf --cib cib.xml --try fencing" and finding["test_command"] is None
-    assert f"with this change:\n      {finding['try_command']}\n" in fake_report("page")
+    assert f"with it:\n      {finding['try_command']}\n" in fake_report("page")
 
 
 @pytest.mark.parametrize("form", ["page", "fenced", "compare"])

@@ -29,17 +29,16 @@ const char *services_try_command(struct outage_analysis *analysis, const struct 
 {
 	const struct outcome *outcome = analysis->outcome;
 	const char *directory = pacemaker_root();
-	const char *arguments[OUTAGE_CHANGES_MAX + ADVICE_MAX + 4][2] = {{" ", outcome->conf_path},
-									 {" --cib ", outcome->cib_path}};
+	const char *arguments[OUTAGE_CHANGES_MAX + ADVICE_CHANGES_MAX + 4][2] = {{" ", outcome->conf_path},
+										 {" --cib ", outcome->cib_path}};
 	uint32_t count = 2;
 
-	if (advice->change == NULL)
+	if (advice->setting == NULL)
 		return NULL;
 	for (uint32_t i = 0; i < outcome->change_count; i++)
 		arguments[count++][1] = outcome->changes[i];
-	arguments[count++][1] = advice->change;
-	for (uint32_t i = 0; advice->also[i] != NULL; i++)
-		arguments[count++][1] = advice->also[i];
+	for (uint32_t i = 0; advice->changes[i] != NULL; i++)
+		arguments[count++][1] = advice->changes[i];
 	for (uint32_t i = 2; i < count; i++)
 		arguments[i][0] = " --try ";
 	if (directory != NULL) {

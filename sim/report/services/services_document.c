@@ -1,8 +1,8 @@
 /* The report on a CIB's resources as a document, and the comparison for --try. */
 #include <string.h>
 
-#include "sim/report/document/document_advice.h"
 #include "sim/report/services/services_report.h"
+#include "sim/report/words/caution.h"
 
 #define GROUP_NAME_MAX 24u /* columns */
 
@@ -21,29 +21,6 @@ static void add_summary(struct outage_analysis *analysis, struct doc_node *doc, 
 		doc_paragraph(section, lines[i].bad ? DOC_BAD : DOC_PLAIN, "%s", lines[i].text);
 }
 
-static enum advice_tools tools_of(const struct outage_analysis *analysis)
-{
-	return analysis->outcome->cib.is_crmsh ? ADVICE_CRMSH : ADVICE_PCS_OR_CRMSH;
-}
-
-void services_add_advice(const struct outage_analysis *analysis, struct doc_node *item, struct advice advice)
-{
-	if (advice.id != ADVICE_NONE)
-		doc_advice(item, 2, &advice, tools_of(analysis));
-}
-
-static void add_commands(struct outage_analysis *analysis, struct doc_node *item, const struct outage_advice *advice)
-{
-	bool differ = advice->crmsh != NULL && strcmp(advice->command, advice->crmsh) != 0;
-
-	doc_precondition(item, &advice->row);
-	if (!differ || tools_of(analysis) & ADVICE_PCS)
-		doc_command(item, 1, escaped(analysis, advice->command));
-	if (differ)
-		doc_command(item, 1, escaped(analysis, advice->crmsh));
-	doc_caveat(item, &advice->row);
-}
-
 /* ---- the configuration ---- */
 
 /* The CIB's temporary states, or else its other notable settings. */
@@ -55,15 +32,13 @@ static void add_settings(struct outage_analysis *analysis, struct doc_node *doc,
 
 	for (uint32_t i = 0; i < cib->note_count; i++) {
 		const struct cib_note *note = &cib->notes[i];
-		struct doc_node *item;
 
 		if (note->kind != CIB_SETTING || (note->temporary != NULL) != temporary)
 			continue;
-		item = doc_item(section, DOC_WARNING, "!", "%s%s: %s",
-				escaped(analysis, note->spelling ? note->spelling : note->code),
-				note->line ? analysis_format(analysis, " (line %u)", note->line) : "",
-				escaped(analysis, note->text));
-		services_add_advice(analysis, item, note->advice);
+		doc_item(section, DOC_WARNING, "!", "%s%s: %s",
+			 escaped(analysis, note->spelling ? note->spelling : note->code),
+			 note->line ? analysis_format(analysis, " (line %u)", note->line) : "",
+			 escaped(analysis, note->text));
 	}
 	if (warning != NULL)
 		doc_item(section, DOC_WARNING, "!", "%s: %s", escaped(analysis, analysis->outcome->conf_path),
@@ -126,11 +101,8 @@ static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
 	for (uint32_t i = 0; i < cib->note_count; i++) {
 		const struct cib_note *note = &cib->notes[i];
 
-		if (!is_about_groups(note))
-			continue;
-		doc_paragraph(doc->last, DOC_PLAIN, "%s%s", escaped(analysis, note->text),
-			      note->advice.id ? " If that is not intended, add the constraint." : "");
-		services_add_advice(analysis, doc->last, note->advice);
+		if (is_about_groups(note))
+			doc_paragraph(doc->last, DOC_PLAIN, "%s", escaped(analysis, note->text));
 	}
 }
 
@@ -149,15 +121,31 @@ static void add_timeline(struct outage_analysis *analysis, struct doc_node *item
 			 "%s", entries[i].text);
 }
 
-static void add_advice(struct outage_analysis *analysis, struct doc_node *item, const struct outage_advice *advice)
+static void add_advice(struct outage_analysis *analysis, struct doc_node *item, const struct outage_finding *finding)
 {
-	doc_paragraph(item, DOC_PLAIN, "What to do: %s", advice->part_count ? ADVICE_HAS_PARTS : advice->text);
-	if (advice->part_count == 0 && advice->command != NULL)
-		add_commands(analysis, item, advice);
-	for (uint32_t i = 0; i < advice->part_count; i++) {
-		doc_paragraph(item, DOC_PLAIN, "%s", advice->parts[i].text);
-		add_commands(analysis, item, &advice->parts[i]);
-	}
+	const struct outage_advice advice = advice_selected(analysis, finding);
+	const char *lack = describe_lack_of_advice(analysis, finding);
+
+	doc_paragraph(item, DOC_PLAIN, "Cause: %s", advice.text);
+	if (advice.query != NULL)
+		doc_command(item, 1, advice.query);
+	if (lack != NULL)
+		doc_paragraph(item, DOC_PLAIN, "%s", lack);
+	if (advice.setting == NULL)
+		return;
+	doc_paragraph(item, DOC_BOLD, "Recommended change: %s", advice.setting);
+	doc_paragraph(item, DOC_PLAIN, "Before: %s.", describe_problem(analysis, finding));
+	doc_paragraph(item, DOC_PLAIN, "After (simulated): %s.", describe_trial(analysis, finding));
+	doc_paragraph(item, DOC_PLAIN, "To preview the whole report with it:");
+	doc_command(item, 1, services_try_command(analysis, &advice));
+}
+
+static void add_findings_section(const struct outage_analysis *analysis, struct doc_node *doc, const char *heading)
+{
+	struct doc_node *section = doc_section(doc, "findings", "%s", heading);
+
+	if (analysis_recommends(analysis))
+		doc_paragraph(section, DOC_WARNING, CHANGE_CAUTION);
 }
 
 /* A fence loop that follows a race has no finding of its own, but does not depend on the race. */
@@ -178,8 +166,7 @@ static const char *describe_frequency(struct outage_analysis *analysis, const st
 static void add_finding(struct outage_analysis *analysis, struct doc_node *section, uint32_t number)
 {
 	const struct outage_finding *finding = &analysis->findings[number];
-	const struct outage_advice advice = advice_selected(analysis, finding);
-	const char *trial = describe_trial(analysis, finding), *chance = describe_chance(analysis, finding);
+	const char *chance = describe_chance(analysis, finding);
 	struct doc_node *item =
 		doc_numbered(section, DOC_BAD, number + 1, "When %s: %s%s", describe_cause(analysis, finding),
 			     describe_problem(analysis, finding), describe_frequency(analysis, finding));
@@ -187,16 +174,7 @@ static void add_finding(struct outage_analysis *analysis, struct doc_node *secti
 	add_timeline(analysis, item, number);
 	if (*chance != '\0')
 		doc_paragraph(item, DOC_PLAIN, "%s", chance + 1);
-	add_advice(analysis, item, &advice);
-	if (trial != NULL)
-		doc_paragraph(item, DOC_PLAIN, "Verified: %s.", trial);
-	else if (advice.change != NULL || advice.recovers)
-		doc_paragraph(item, DOC_PLAIN, "Not verified: no run has tried this advice.");
-	if (advice.change != NULL) {
-		doc_paragraph(item, DOC_PLAIN, "To preview the report with %s:",
-			      advice.also[0] != NULL ? "these changes" : "this change");
-		doc_command(item, 1, services_try_command(analysis, &advice));
-	}
+	add_advice(analysis, item, finding);
 	if (finding->more)
 		doc_paragraph(item, DOC_PLAIN, "%u other fault sequence%s a similar effect.", finding->more,
 			      finding->more == 1 ? " has" : "s have");
@@ -267,8 +245,8 @@ static void add_limitations(struct outage_analysis *analysis, struct doc_node *d
 		doc_paragraph(section, DOC_PLAIN, "%s", describe_limitation(analysis, i));
 	if (!cib->has_status)
 		doc_paragraph(section, DOC_PLAIN,
-			      "The file has no status section, so a fail count that keeps a resource off a node "
-			      "is not seen. " QUERY_CIB " includes it.");
+			      "The file has no status section, so a fail count that keeps a resource off a node is "
+			      "not seen. cibadmin --query includes it.");
 	for (uint32_t i = 0; i < cib->note_count; i++) {
 		if (cib->notes[i].kind == CIB_SETTING || is_about_groups(&cib->notes[i]))
 			continue;
@@ -321,7 +299,7 @@ static struct doc_node *add_details(struct outage_analysis *analysis, struct doc
 	if (analysis->run_count > analysis->unfinished) {
 		add_groups(analysis, doc);
 		services_add_impact(analysis, doc, "Impact of each failure");
-		doc_section(doc, "findings", "Findings");
+		add_findings_section(analysis, doc, "Findings");
 		for (uint32_t i = 0; i < analysis->finding_count; i++)
 			add_finding(analysis, doc->last, i);
 		add_splits(analysis, doc);
@@ -421,15 +399,14 @@ struct doc_node *services_comparison(struct outage_analysis *now, struct outage_
 	add_summary(changed, doc, analysis_format(now, "With %s", changes));
 	for (uint32_t i = 0; i < now->group_count; i++)
 		compare_group(now, changed, doc, now->groups[i].name);
-	doc_section(doc, "findings", "Remaining findings");
+	add_findings_section(changed, doc, "Remaining findings");
 	for (uint32_t i = 0; i < changed->finding_count; i++) {
 		const struct outage_finding *finding = &changed->findings[i];
-		const struct outage_advice advice = advice_selected(changed, finding);
 
 		add_advice(changed,
 			   doc_numbered(doc->last, DOC_PLAIN, i + 1, "When %s: %s", describe_cause(changed, finding),
 					describe_problem(changed, finding)),
-			   &advice);
+			   finding);
 	}
 	return doc;
 }

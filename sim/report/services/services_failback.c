@@ -1,4 +1,4 @@
-/* The settings that make a group move back to a returning node, and the commands that change them. */
+/* The settings that make a group move back to a returning node. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,7 +6,6 @@
 #include "sim/report/services/services_report.h"
 
 #define STICKINESS "resource-stickiness"
-#define USUAL_STICKINESS 100
 #define UNKNOWN_STICKINESS (-1)
 
 /* Fencing reboots a crashed node at once; without it, the return is a row of its own. */
@@ -86,55 +85,28 @@ static int32_t stickiness_of(const struct outage_analysis *analysis, const struc
 	return sum;
 }
 
-/* A primitive's own value overrides that of its group. */
-static void add_stickiness_commands(struct outage_analysis *analysis, struct doc_node *section,
-				    const struct cib_service *service, int32_t value)
-{
-	const struct cib *cib = &analysis->outcome->cib;
-	bool has_own = cib_pair(cib, cib_by_id(cib->root, service->id), "meta_attributes", STICKINESS) != NULL;
-
-	services_add_advice(analysis, section,
-			    ADVICE(ADVICE_SET_META, "RESOURCE", has_own ? service->id : service->top, "NAME",
-				   STICKINESS, "VALUE", analysis_format(analysis, "%d", value)));
-}
-
-static void add_absolute_preference(struct outage_analysis *analysis, struct doc_node *section,
-				    const struct cib_element *constraint)
-{
-	const char *id = cib_get(constraint, "id");
-
-	doc_paragraph(section, DOC_PLAIN,
-		      "No finite stickiness exceeds the INFINITY with which the constraint %s prefers %s. You can "
-		      "remove it.",
-		      analysis_format(analysis, "%s", id),
-		      analysis_format(analysis, "%s", cib_get(constraint, "node")));
-	services_add_advice(analysis, section, ADVICE(ADVICE_DELETE_CONSTRAINT, "ID", id));
-}
-
 static void add_cause(struct outage_analysis *analysis, struct doc_node *section, const struct outage_group *group)
 {
 	const struct cib_element *constraint = find_preference(analysis, group);
-	const struct cib_service *service = constraint ? placed_by(analysis, group, constraint)
-						       : &analysis->outcome->services.services[group->services[0]];
 	const int32_t score = score_of(constraint), stickiness = stickiness_of(analysis, group);
 	const char *name = describe_group_name(analysis, group);
-	const char *lack =
-		stickiness == 0 ? analysis_format(analysis, "%s has no " STICKINESS ". To set one:", name)
-				: analysis_format(analysis, "the " STICKINESS " of %s %s only %d. To raise it:", name,
-						  group->count > 1 ? "adds up to" : "is", stickiness);
+	const char *lack = stickiness == 0 ? analysis_format(analysis, "%s has no " STICKINESS ".", name)
+					   : analysis_format(analysis, "the " STICKINESS " of %s %s only %d.", name,
+							     group->count > 1 ? "adds up to" : "is", stickiness);
 
 	if (score >= CIB_INFINITY)
-		add_absolute_preference(analysis, section, constraint);
-	if (stickiness != UNKNOWN_STICKINESS && stickiness < score && score < CIB_INFINITY) {
+		doc_paragraph(
+			section, DOC_PLAIN, "%s",
+			analysis_format(
+				analysis,
+				"No finite stickiness exceeds the INFINITY with which the constraint %s prefers %s.",
+				cib_get(constraint, "id"), cib_get(constraint, "node")));
+	if (stickiness != UNKNOWN_STICKINESS && stickiness < score && score < CIB_INFINITY)
 		doc_paragraph(section, DOC_PLAIN, "%s",
 			      analysis_format(analysis, "The constraint %s prefers %s with a score of %d, and %s",
 					      cib_get(constraint, "id"), cib_get(constraint, "node"), score, lack));
-		add_stickiness_commands(analysis, section, service,
-					2 * score > USUAL_STICKINESS ? 2 * score : USUAL_STICKINESS);
-	} else if (stickiness == 0) {
+	else if (stickiness == 0)
 		doc_paragraph(section, DOC_PLAIN, "%s", lack);
-		add_stickiness_commands(analysis, section, service, USUAL_STICKINESS);
-	}
 }
 
 void services_add_failback_causes(struct outage_analysis *analysis, struct doc_node *section)

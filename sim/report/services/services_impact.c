@@ -233,8 +233,8 @@ static void add_threshold_move(struct outage_analysis *analysis, struct doc_node
 						  ? "may return"
 						  : "moves back if it prefers that node by more than its "
 						    "resource-stickiness"),
-		drags ? " The resources that it must run with move too. If it is not essential, set its meta "
-			"attribute critical=false (since Pacemaker 2.1), so that it stops instead."
+		drags ? " The resources that it must run with move too, because its meta attribute critical is not "
+			"false."
 		      : "");
 }
 

@@ -4,6 +4,7 @@
  */
 #include "sim/report/services/services_report.h"
 #include "sim/base/json_text.h"
+#include "sim/report/words/caution.h"
 
 static void write_ms(struct json *json, const char *key, uint64_t ns)
 {
@@ -38,9 +39,9 @@ static void write_notes(struct json *json, const char *key, const struct outage_
 		json_text(json, "text", note->text);
 		if (settings) {
 			json_text(json, "called", note->spelling ? note->spelling : note->code);
-			json_text(json, "pcs", note->pcs);
-			json_text(json, "crmsh", note->crmsh);
-			advice_write_json(json, "procedure", &note->advice);
+			json_text(json, "pcs", NULL);
+			json_text(json, "crmsh", NULL);
+			json_text(json, "procedure", NULL);
 			json_bool(json, "for_now", note->temporary != NULL);
 		}
 		json_close(json, '}');
@@ -148,10 +149,10 @@ static void write_timeline(struct json *json, struct outage_analysis *analysis, 
 
 static const char *joined_changes(struct outage_analysis *analysis, const struct outage_advice *advice)
 {
-	const char *text = advice->change;
+	const char *text = advice->changes[0];
 
-	for (uint32_t i = 0; advice->also[i] != NULL; i++)
-		text = analysis_format(analysis, "%s, %s", text, advice->also[i]);
+	for (uint32_t i = 1; advice->changes[i] != NULL; i++)
+		text = analysis_format(analysis, "%s, %s", text, advice->changes[i]);
 	return text;
 }
 
@@ -179,15 +180,11 @@ static void write_finding(struct json *json, struct outage_analysis *analysis, c
 	write_ms(json, "from_ms", finding->from_ns);
 	write_ms(json, "until_ms", finding->until_ns);
 	write_timeline(json, analysis, finding);
-	json_text(json, "advice", advice.text);
-	json_text(json, "command", advice.command);
-	json_text(json, "crmsh", advice.crmsh ? advice.crmsh : advice.command);
+	json_text(json, "advice",
+		  advice.setting ? analysis_format(analysis, "%s %s", advice.text, advice.setting) : advice.text);
+	json_text(json, "command", advice.query);
+	json_text(json, "crmsh", advice.query);
 	json_open(json, "procedures", '[');
-	for (uint32_t i = 0; i < advice.part_count; i++)
-		if (advice.parts[i].row.id != ADVICE_NONE)
-			advice_write_json(json, NULL, &advice.parts[i].row);
-	if (advice.row.id != ADVICE_NONE)
-		advice_write_json(json, NULL, &advice.row);
 	json_close(json, ']');
 	if (finding->trial == ADVICE_HELPS)
 		json_bool(json, "helps", true);
@@ -338,6 +335,8 @@ static void write_report(struct json *json, struct outage_analysis *analysis)
 	json_open(json, "trust", '[');
 	for (uint32_t i = 0; i < LIMITATION_COUNT; i++)
 		json_text(json, NULL, describe_limitation(analysis, i));
+	if (analysis_recommends(analysis))
+		json_text(json, NULL, CHANGE_CAUTION);
 	json_close(json, ']');
 	write_notes(json, "not_simulated", analysis, false);
 	json_number(json, "virtual_ms", outcome->virtual_ns / 1000000);

@@ -15,10 +15,8 @@ struct doc_node *services_comparison(struct outage_analysis *now, struct outage_
 				     const char *changes);
 
 void services_add_impact(struct outage_analysis *analysis, struct doc_node *doc, const char *heading);
-/* For each group that moves back to a returning node: the settings behind that, and the commands that change them. */
+/* For each group that moves back to a returning node: the settings behind that. */
 void services_add_failback_causes(struct outage_analysis *analysis, struct doc_node *section);
-/* With the commands of the tools that the user may have. ADVICE_NONE adds nothing. */
-void services_add_advice(const struct outage_analysis *analysis, struct doc_node *item, struct advice advice);
 /* The text of one cell. */
 const char *impact_text(struct outage_analysis *analysis, uint32_t row, uint32_t group);
 

@@ -270,8 +270,8 @@ static void each_problem_is_reported_once(void **unused)
 		describe_problem(&analysis, &analysis.findings[0]),
 		"disk is promoted, and fs runs, on alfa and bravo at the same time, until the network heals");
 	analysis.findings[0].trial = ADVICE_HELPS;
-	assert_non_null(strstr(describe_trial(&analysis, &analysis.findings[0]), "with working fencing devices"));
-	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).change, "fencing");
+	assert_true(document_has(&analysis, "stonith-enabled=true, with a working fencing device"));
+	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).changes[0], "fencing");
 	assert_int_equal(analysis.findings[1].problem, PROBLEM_STAYS_DOWN);
 	assert_true(analysis.findings[1].unavoidable);
 	assert_int_equal(analysis_count_fixable(&analysis), 1);
@@ -280,6 +280,14 @@ static void each_problem_is_reported_once(void **unused)
 	assert_int_equal(analysis.finding_count, 1);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_FENCE_RACE);
 	analysis_free(&analysis);
+}
+
+static struct outage_advice first_candidate(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	struct outage_advice list[ADVICE_MAX];
+
+	(void)advice_candidates(analysis, finding, list);
+	return list[0];
 }
 
 /* A fencing delay alone would not stop it. */
@@ -292,30 +300,35 @@ static void a_fence_race_needs_quorum_before_a_delay(void **unused)
 	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_FENCE_RACE);
-	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).change, "delay alfa.example.net=10");
+	assert_string_equal(first_candidate(&analysis, &analysis.findings[0]).changes[0],
+			    "delay alfa.example.net=10");
 	analysis_free(&analysis);
 	outcome.cib.notes = &note;
 	outcome.cib.note_count = 1;
+	outcome.pair_quorum = PAIR_NEEDS_BOTH;
 	analysis_make(&analysis, &outcome);
-	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).change,
+	assert_string_equal(first_candidate(&analysis, &analysis.findings[0]).changes[0],
 			    "property no-quorum-policy=stop");
+	outcome.pair_quorum = PAIR_TWO_NODE; /* both nodes have quorum, so the policy cannot help */
+	assert_string_equal(first_candidate(&analysis, &analysis.findings[0]).changes[0],
+			    "delay alfa.example.net=10");
 	analysis_free(&analysis);
 }
 
-static void a_combined_command_needs_no_stopped_cluster(void **unused)
+static void only_a_change_that_helped_is_recommended(void **unused)
 {
-	const struct outage_advice list[] = {
-		{.text = "Wait:", .command = "pcs quorum", .change = CIB_WAIT_FOR_ALL, .needs_stopped_cluster = true},
-		{.text = "Delay:", .command = "pcs stonith", .change = "delay alfa=10"}};
 	struct outcome outcome = outcome_with_fencing();
 	struct outage_analysis analysis;
-	struct outage_advice advice;
 
 	(void)unused;
 	analysis_make(&analysis, &outcome);
-	advice = advice_combine(&analysis, list, 2);
-	assert_string_equal(advice.text, "Several changes are needed. Wait. Delay.");
-	assert_string_equal(advice.command, "pcs stonith");
+	assert_true(document_has(&analysis, "no trial of one was completed"));
+	assert_false(document_has(&analysis, "pcmk_delay_base") || document_has(&analysis, "Caution"));
+	analysis.findings[0].trial = ADVICE_FAILS;
+	assert_true(document_has(&analysis, "None of the changes"));
+	assert_false(document_has(&analysis, "pcmk_delay_base") || document_has(&analysis, "Caution"));
+	analysis.findings[0].trial = ADVICE_HELPS;
+	assert_true(document_has(&analysis, "pcmk_delay_base") && document_has(&analysis, "Caution"));
 	analysis_free(&analysis);
 }
 
@@ -331,30 +344,25 @@ static void dependent_changes_are_combined(void **unused)
 	(void)unused;
 	outcome.cib.notes = &note;
 	outcome.cib.note_count = 1;
+	outcome.pair_quorum = PAIR_NEEDS_BOTH;
 	outcome.changes = in_place;
 	outcome.change_count = 1;
 	analysis_make(&analysis, &outcome);
 	finding = &analysis.findings[0];
+	assert_null(describe_trial(&analysis, finding));
 	finding->advice = ADVICE_COMBINED;
+	finding->trial = ADVICE_HELPS;
 	advice = advice_selected(&analysis, finding);
-	assert_string_equal(advice.change, "property no-quorum-policy=stop");
-	assert_string_equal(advice.also[0], "delay alfa.example.net=10");
-	assert_null(advice.also[1]);
-	assert_non_null(
-		strstr(advice.text, "Make inquorate nodes stop instead. Choose the node that should survive"));
-	assert_non_null(strstr(advice.command, "no-quorum-policy=stop && pcs stonith update"));
-	assert_true(document_has(&analysis, "crm configure property no-quorum-policy=stop"));
-	assert_false(document_has(&analysis, "=stop &&"));
+	assert_string_equal(advice.changes[0], "property no-quorum-policy=stop");
+	assert_string_equal(advice.changes[1], "delay alfa.example.net=10");
+	assert_null(advice.changes[2]);
+	assert_non_null(strstr(advice.setting, "no-quorum-policy=stop. Set pcmk_delay_base=10s"));
 	assert_non_null(strstr(services_try_command(&analysis, &advice),
 			       " --try resume --try 'property no-quorum-policy=stop' "
 			       "--try 'delay alfa.example.net=10'"));
-	assert_null(describe_trial(&analysis, finding));
-	finding->trial = ADVICE_HELPS;
-	assert_string_equal(describe_trial(&analysis, finding),
-			    "with these changes, the same failure does not have this effect");
+	assert_string_equal(describe_trial(&analysis, finding), "the same failure does not have this effect");
 	finding->still_down = "fs is down";
-	assert_string_equal(describe_trial(&analysis, finding),
-			    "with these changes, the same failure does less harm: fs is down");
+	assert_string_equal(describe_trial(&analysis, finding), "the same failure does less harm: fs is down");
 	analysis_free(&analysis);
 }
 
@@ -451,12 +459,12 @@ static void advice_for_insufficient_capacity(void **unused)
 	finding = &analysis.findings[1];
 	assert_int_equal(finding->problem, PROBLEM_STAYS_DOWN);
 	finding->unavoidable = false;
-	assert_null(advice_selected(&analysis, finding).change); /* it has no utilization */
+	assert_null(first_candidate(&analysis, finding).changes[0]); /* it has no utilization */
 	(void)cib_add(&reading, disk, "utilization", 0);
-	assert_string_equal(advice_selected(&analysis, finding).change, "property placement-strategy=default");
-	assert_non_null(strstr(advice_selected(&analysis, finding).text, "a guess"));
+	assert_string_equal(first_candidate(&analysis, finding).changes[0], "property placement-strategy=default");
+	assert_null(strstr(advice_selected(&analysis, finding).text, "capacity")); /* a guess until it is tried */
 	finding->trial = ADVICE_HELPS;
-	assert_null(strstr(advice_selected(&analysis, finding).text, "a guess"));
+	assert_non_null(strstr(advice_selected(&analysis, finding).text, "lack the capacity"));
 	assert_int_equal(analysis.failures[0].kind, OUTAGE_CRASH);
 	analysis.cells[0].without_failover = 1;
 	lines = services_summary(&analysis, &count);
@@ -464,7 +472,7 @@ static void advice_for_insufficient_capacity(void **unused)
 		count--;
 	assert_int_not_equal(count, 0);
 	cib_set_pair(&reading, options, "cluster_property_set", "placement-strategy", "default");
-	assert_null(advice_selected(&analysis, finding).change);
+	assert_null(first_candidate(&analysis, finding).changes[0]);
 	analysis_free(&analysis);
 	arena_free(reading.arena.blocks);
 }
@@ -549,28 +557,21 @@ static void advice_for_a_pinned_service(void **unused)
 	outcome.sequence_count = 1;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_STAYS_DOWN);
-	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).command, "crm_resource --why");
+	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).query, "crm_resource --why");
 	explained[FS].dependency = "Apart.";
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text, "Apart.");
 	explained[FS].barred_nodes = 1u << BRAVO;
 	explained[FS].confinement = "Pinned.";
-	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text,
-			    "Pinned. Allow it on another node.");
+	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text, "Pinned.");
 
 	outcome.fences = true;
-	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "no device did so"));
-	analysis.findings[0].advice = 1; /* as if the confirmation had not helped */
-	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text,
-			    "Pinned. Allow it on another node.");
-	analysis.findings[0].advice = 0;
+	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).text, "Pinned.");
 	outcome.cib.notes = &no_device;
 	outcome.cib.note_count = 1;
 	assert_non_null(
 		strstr(advice_selected(&analysis, &analysis.findings[0]).text, "no device can fence it. The cause."));
-	analysis.findings[0].advice = 1; /* another node alone would not help */
 	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text,
-			       "Pinned. Allow it on another node. That alone is not enough: Pacemaker waits"));
-	analysis.findings[0].advice = 0;
+			       "That is not the only obstacle: Pinned."));
 
 	lines = services_summary(&analysis, &count);
 	assert_non_null(strstr(lines[count - 1].text, "when alfa crashes"));
@@ -589,7 +590,7 @@ static bool advises(struct outage_analysis *analysis, const struct outage_findin
 	struct outage_advice list[ADVICE_MAX];
 
 	for (uint32_t i = advice_candidates(analysis, finding, list); i-- > 0;)
-		if (strstr(list[i].text, words))
+		if (strstr(list[i].text, words) || (list[i].setting && strstr(list[i].setting, words)))
 			return true;
 	return false;
 }
@@ -625,7 +626,7 @@ static void stale_data_is_fixable_only_if_writes_were_missed(void **unused)
 	assert_true(advises(&analysis, &analysis.findings[1], "wait_for_all: 1"));
 	outcome.lone_node = LONE_WAITS;
 	assert_false(advises(&analysis, &analysis.findings[1], "wait_for_all: 1"));
-	assert_true(advises(&analysis, &analysis.findings[1], "most recent primary first"));
+	assert_true(advises(&analysis, &analysis.findings[1], "while the most recent primary is away"));
 	analysis_free(&analysis);
 	power_offs[0].from_ns = S(104); /* just before the other one */
 	power_offs[0].until_ns = S(109);
@@ -779,8 +780,8 @@ static void pairs_of_failures_have_findings(void **unused)
 	assert_int_equal(analysis.finding_count, 2);
 	assert_string_equal(describe_cause(&analysis, &analysis.findings[0]), "fencing fails and 10.0.0.1 crashes");
 	assert_int_equal(analysis.findings[0].more, 1);
-	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).command,
-			    "stonith_admin --confirm 10.0.0.1");
+	assert_non_null(
+		strstr(advice_selected(&analysis, &analysis.findings[0]).text, "waits until fencing confirms"));
 	assert_string_equal(describe_cause(&analysis, &analysis.findings[1]), "a node crashes and then another");
 	analysis_free(&analysis);
 }
@@ -863,12 +864,11 @@ static void a_random_delay_matters_only_in_a_race(void **unused)
 
 	(void)unused;
 	outcome.cib.root = cib_add(&reading, NULL, "cib", 0);
-	device = cib_add(&reading, outcome.cib.root, "primitive", 0);
+	device = cib_add(&reading, cib_add(&reading, outcome.cib.root, "configuration", 0), "primitive", 0);
 	cib_set(&reading, device, "id", "pdu");
 	cib_set(&reading, device, "class", "stonith");
 	cib_set_pair(&reading, device, "instance_attributes", "pcmk_delay_max", "10");
 	assert_true(report_has(&outcome, "Either node may survive"));
-	assert_true(report_has(&outcome, "pcmk_delay_base=NODE:10s")); /* pdu fences both nodes */
 	outcome.pair_quorum = PAIR_NEEDS_BOTH;
 	assert_false(report_has(&outcome, "Either node may survive"));
 	outcome.pair_quorum = PAIR_TWO_NODE;
@@ -916,8 +916,8 @@ static void advice_to_fence_two_nodes_includes_a_delay(void **unused)
 
 	(void)unused;
 	analysis_make(&analysis, &outcome);
-	assert_non_null(
-		strstr(advice_selected(&analysis, &analysis.findings[0]).text, "Delay the fencing of one node"));
+	assert_non_null(strstr(first_candidate(&analysis, &analysis.findings[0]).setting,
+			       "pcmk_delay_base=5s for one of the two"));
 	analysis_free(&analysis);
 }
 
@@ -931,7 +931,7 @@ static void surplus_votes_are_named_if_nothing_starts(void **unused)
 	(void)unused;
 	assert_false(report_has(&outcome, "expected_votes"));
 	outcome.surplus_votes = 3;
-	assert_true(report_has(&outcome, "before any failure. Remove expected_votes"));
+	assert_true(report_has(&outcome, "before any failure. expected_votes in corosync.conf counts"));
 }
 
 static void a_fixable_finding_is_the_headline(void **unused)
@@ -1216,7 +1216,7 @@ int main(void)
 		cmocka_unit_test(each_problem_is_reported_once),
 		cmocka_unit_test(a_fence_race_needs_quorum_before_a_delay),
 		cmocka_unit_test(dependent_changes_are_combined),
-		cmocka_unit_test(a_combined_command_needs_no_stopped_cluster),
+		cmocka_unit_test(only_a_change_that_helped_is_recommended),
 		cmocka_unit_test(the_timeline_lists_faults_and_starts),
 		cmocka_unit_test(advice_for_insufficient_capacity),
 		cmocka_unit_test(advice_for_on_fail_block),

@@ -30,7 +30,8 @@ struct sample {
 	uint32_t inquorate_events, void_events;
 	enum lone_node lone_node;
 	enum pair_quorum pair_quorum;
-	bool is_unfenced, is_crmsh;
+	bool is_unfenced;
+	bool has_trial; /* that has shown the first change to help */
 	struct cib_element *root;
 	struct cib_note note;
 };
@@ -74,8 +75,7 @@ static char *report_of(struct sample *sample)
 					.nodes = {"a", "b", "c", "d", "e", "f"},
 					.cib = {.root = sample->root ? sample->root : &empty,
 						.note_count = sample->note.code != NULL,
-						.notes = &sample->note,
-						.is_crmsh = sample->is_crmsh},
+						.notes = &sample->note},
 					.services = {.count = 4, .colocation_count = 4, .services = services},
 					.fences = !sample->is_unfenced,
 					.lone_node = sample->lone_node,
@@ -94,6 +94,8 @@ static char *report_of(struct sample *sample)
 	USED(sample->power_offs, run.power_off_count, until_ns);
 	USED(sample->confirmations, run.confirmation_count, at_ns);
 	analysis_make(&analysis, &outcome);
+	if (sample->has_trial)
+		analysis.findings[0].trial = ADVICE_HELPS;
 	doc = services_document(&analysis);
 	doc_write_text(doc, false, file);
 	assert_int_equal(fclose(file), 0);
@@ -250,7 +252,6 @@ static void fencing_is_blamed_only_if_it_failed(void **unused)
 
 	(void)unused;
 	expect(&sample, true, "no device did so");
-	expect(&sample, true, "Not verified");
 	sample.confirmations[0] = (struct outcome_confirmation){A, S(70)};
 	expect(&sample, false, "no device did so");
 	expect(&sample, true, "10 s a counts as fenced");
@@ -271,8 +272,7 @@ static void a_bmc_loses_power_with_its_node(void **unused)
 	cib_set(&reading, device, "class", "stonith");
 	cib_set(&reading, device, "type", "fence_idrac");
 	expect(&sample, true, "If a or b loses power together with the BMC that fences it, fencing fails");
-	expect(&sample, true,
-	       "Its BMC cannot do that if it shares the node's power supply; then add a power switch or sbd");
+	expect(&sample, true, "Its BMC cannot do that if it shares the node's power supply, and no other");
 	cib_set(&reading, device, "type", "fence_azure_arm");
 	expect(&sample, false, "BMC");
 	arena_free(reading.arena.blocks);
@@ -492,7 +492,7 @@ static void a_lone_node_waits_for_the_right_reason(void **unused)
 	sample.inquorate_events = 3;
 	expect(&sample, true, "With wait_for_all, a cluster that has been off has no quorum until all nodes are up");
 	sample.lone_node = LONE_INQUORATE;
-	expect(&sample, true, "until they have more than half of the expected votes");
+	expect(&sample, true, "One node out of 3 has no quorum");
 }
 
 static void a_race_without_a_reboot_is_not_blamed_on_one(void **unused)
@@ -502,7 +502,9 @@ static void a_race_without_a_reboot_is_not_blamed_on_one(void **unused)
 				.power_offs = {{A, S(70), END, true, B, true}, {B, S(70), END, true, A, true}}};
 
 	(void)unused;
-	expect(&sample, true, "What to do: Choose the node that should survive");
+	expect(&sample, true, "Cause: Each node fences the other");
+	sample.has_trial = true;
+	sample.pair_quorum = PAIR_NEEDS_BOTH;
 	sample.note = (struct cib_note){.code = "no-quorum-policy", .id = "", .text = ""};
 	expect(&sample, true, "a node without quorum fences too");
 }
@@ -515,7 +517,7 @@ static void only_a_state_that_holds_resources_is_blamed(void **unused)
 				.note = {.code = "target-role", .id = "db", .text = "Held.", .temporary = &state}};
 
 	(void)unused;
-	expect(&sample, true, "What to do: votesim does not know the cause.");
+	expect(&sample, true, "Cause: votesim does not know the cause.");
 	sample.note.code = "is-managed";
 	expect(&sample, true, "A temporary state may be the cause (is-managed): Held.");
 }
@@ -526,9 +528,9 @@ static void an_uneven_split_needs_no_tie_breaker(void **unused)
 				.placements = {{IP, A, S(10), S(70), false}}, .downtimes = {{IP, S(70), END, true}}};
 
 	(void)unused;
-	expect(&sample, false, "auto_tie_breaker");
+	expect(&sample, false, "Neither partition has quorum");
 	sample.nodes = 4;
-	expect(&sample, true, "auto_tie_breaker");
+	expect(&sample, true, "Neither partition has quorum");
 }
 
 static void the_on_fail_of_a_stop_is_named(void **unused)
@@ -639,22 +641,30 @@ static void a_move_for_capacity_is_not_blamed_on_stickiness(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void devices_that_exist_need_only_be_enabled(void **unused)
+static void existing_devices_are_enabled_with_a_warning_if_they_unfence(void **unused)
 {
 	struct reading reading = {0};
-	struct sample sample = {
-		SPLIT, .is_unfenced = true, .placements = {{IP, A, S(10), END, false}, {IP, B, S(70), END, false}},
-		.overlaps = {{IP, 3, S(70), END, true}},
-		.note = {.code = "stonith-enabled", .id = "", .text = "", .advice = {.id = ADVICE_ENABLE_FENCING}}};
+	struct sample sample = {SPLIT,
+				.is_unfenced = true,
+				.placements = {{IP, A, S(10), END, false}, {IP, B, S(70), END, false}},
+				.overlaps = {{IP, 3, S(70), END, true}},
+				.note = {.code = "stonith-enabled", .id = "", .text = ""},
+				.has_trial = true};
 	struct cib_element *device = add_primitive(&reading, &sample, "fence");
 
 	(void)unused;
-	expect(&sample, true, "pcs stonith list");
+	expect(&sample, true, "--try fencing");
 	cib_set(&reading, device, "class", "stonith");
 	expect(&sample, true,
-	       "in a split. Each node must have a fencing device that you have tested. pcs property set "
-	       "stonith-enabled=true");
+	       "stonith-enabled=true, with a working fencing device for each node. Set pcmk_delay_base=a:10s on "
+	       "fence");
 	expect(&sample, true, "--try 'property stonith-enabled=true' --try 'delay a=10'");
+	expect(&sample, false, "RESTARTS EVERY RESOURCE");
+	cib_set(&reading, device, "type", "fence_mpath");
+	expect(&sample, true, "fence unfences nodes, so any change of it RESTARTS EVERY RESOURCE");
+	cib_set(&reading, device, "type", "fence_ipmilan");
+	cib_set_pair(&reading, device, "meta_attributes", "provides", "unfencing");
+	expect(&sample, true, "RESTARTS EVERY RESOURCE");
 	arena_free(reading.arena.blocks);
 }
 
@@ -739,18 +749,6 @@ static void a_promotable_clone_is_promoted_twice_or_not_at_all(void **unused)
 	services[DB].kind = CIB_SINGLE;
 }
 
-static void a_user_of_crmsh_gets_no_pcs_commands(void **unused)
-{
-	struct sample sample = {TWICE(IP), .is_unfenced = true,
-				.note = {.code = "other", .id = "", .text = "", .advice = {.id = ADVICE_CLEAR_MOVE}}};
-
-	(void)unused;
-	expect(&sample, true, "agents: pcs stonith list crm ra list stonith");
-	sample.is_crmsh = true;
-	expect(&sample, true, "agents: crm ra list stonith");
-	expect(&sample, false, "pcs ");
-}
-
 static void a_doubt_about_the_constraints_is_in_the_summary(void **unused)
 {
 	struct sample sample = {
@@ -781,18 +779,15 @@ static void a_frozen_partition_explains_resources_that_run_twice(void **unused)
 
 static void the_quorum_policy_suits_the_cluster(void **unused)
 {
-	struct sample sample = {TWICE(IP), .note = {.code = "no-quorum-policy", .id = "", .text = ""}};
+	struct sample sample = {TWICE(IP), .has_trial = true,
+				.note = {.code = "no-quorum-policy", .id = "", .text = ""}};
 
 	(void)unused;
-	expect(&sample, true, "runs resources. Make inquorate nodes stop instead");
-	sample.pair_quorum = PAIR_NEEDS_BOTH;
-	expect(&sample, true, "stop instead; neither node can then take over from the other, unless");
+	expect(&sample, true, "Set the cluster property no-quorum-policy=stop.");
 	sample.placements[2] = (struct outcome_placement){DNS, A, S(10), END, false};
 	sample.pair_quorum = PAIR_TWO_NODE;
 	services[DNS].agent = "ocf:pacemaker:controld";
-	expect(&sample, true,
-	       "freeze instead. The cluster must have quorum now, or the new policy takes effect at once. pcs "
-	       "property set no-quorum-policy=freeze");
+	expect(&sample, true, "no-quorum-policy=freeze");
 	services[DNS].agent = "ocf:x:y";
 }
 
@@ -827,7 +822,7 @@ static void no_change_is_said_to_be_tried_if_there_is_none(void **unused)
 					       {C, S(70), S(90), true, A, false}}};
 
 	(void)unused;
-	expect(&sample, true, "votesim does not know the cause. Check in the timeline");
+	expect(&sample, true, "votesim does not know the cause. The timeline");
 }
 
 static void repeated_failures_are_detected_at_once(void **unused)
@@ -868,7 +863,7 @@ static void a_ping_alone_is_no_running_service(void **unused)
 	services[WEB].tests_connectivity = false;
 }
 
-static void a_failback_comes_with_its_cause_and_a_command(void **unused)
+static void a_failback_comes_with_its_cause(void **unused)
 {
 	struct reading reading = {0};
 	struct sample sample = {CRASH, .is_unfenced = true,
@@ -882,46 +877,25 @@ static void a_failback_comes_with_its_cause_and_a_command(void **unused)
 		cib_add(&reading, cib_add(&reading, primitive->parent->parent, "constraints", 0), "rsc_location", 0);
 
 	(void)unused;
-	expect(&sample, true,
-	       "ip has no resource-stickiness. To set one: pcs resource meta ip resource-stickiness=100 crm resource "
-	       "meta ip set resource-stickiness 100");
+	expect(&sample, true, "ip has no resource-stickiness.");
 	cib_set(&reading, location, "id", "home");
 	cib_set(&reading, location, "rsc", "ip");
 	cib_set(&reading, location, "node", "a");
 	cib_set(&reading, location, "score", "INFINITY");
-	expect(&sample, true,
-	       "INFINITY with which the constraint home prefers a. You can remove it. Resources may start, restart "
-	       "or move at once. pcs constraint delete home crm "
-	       "configure delete home ip has no resource-stickiness.");
+	expect(&sample, true, "INFINITY with which the constraint home prefers a. ip has no resource-stickiness.");
 	pair = cib_add(&reading, cib_add(&reading, primitive, "meta_attributes", 0), "nvpair", 0);
 	cib_set(&reading, pair, "name", "resource-stickiness");
 	cib_set(&reading, pair, "value", "100");
-	expect(&sample, false, "pcs resource meta");
+	expect(&sample, false, "has no resource-stickiness");
 	cib_set(&reading, location, "score", "500");
 	expect(&sample, true,
-	       "The constraint home prefers a with a score of 500, and the resource-stickiness of ip is only 100. To "
-	       "raise it: pcs resource meta ip resource-stickiness=1000");
+	       "The constraint home prefers a with a score of 500, and the resource-stickiness of ip is only 100.");
 	cib_set(&reading, location, "node", "b");
 	expect(&sample, false, "home");
 	cib_set(&reading, location, "node", "a");
 	cib_set(&reading, location, "score", "50");
 	expect(&sample, false, "home");
 	arena_free(reading.arena.blocks);
-}
-
-static void a_missing_colocation_comes_with_its_commands(void **unused)
-{
-	struct sample sample = {CRASH, .placements = {{IP, B, S(10), END, false}},
-				.note = {.kind = CIB_NOT_SIMULATED,
-					 .code = CIB_NOTE_LOOSE_CLONE,
-					 .id = "webs",
-					 .text = "Loose.",
-					 .advice = {.id = ADVICE_COLOCATE}}};
-
-	(void)unused;
-	expect(&sample, true,
-	       "Loose. If that is not intended, add the constraint. Resources may start, restart or move at once. "
-	       "pcs constraint colocation add RESOURCE with PRIMARY crm configure colocation");
 }
 
 int main(void)
@@ -964,10 +938,9 @@ int main(void)
 		cmocka_unit_test(a_resource_that_is_not_critical_stays_down),
 		cmocka_unit_test(a_resource_that_does_not_wait_for_fencing_is_named),
 		cmocka_unit_test(a_move_for_capacity_is_not_blamed_on_stickiness),
-		cmocka_unit_test(devices_that_exist_need_only_be_enabled),
+		cmocka_unit_test(existing_devices_are_enabled_with_a_warning_if_they_unfence),
 		cmocka_unit_test(fencing_settings_without_effect_are_not_quoted),
 		cmocka_unit_test(a_promotable_clone_is_promoted_twice_or_not_at_all),
-		cmocka_unit_test(a_user_of_crmsh_gets_no_pcs_commands),
 		cmocka_unit_test(a_doubt_about_the_constraints_is_in_the_summary),
 		cmocka_unit_test(a_frozen_partition_explains_resources_that_run_twice),
 		cmocka_unit_test(the_quorum_policy_suits_the_cluster),
@@ -977,8 +950,7 @@ int main(void)
 		cmocka_unit_test(repeated_failures_are_detected_at_once),
 		cmocka_unit_test(a_maximum_that_the_base_uses_up_is_no_random_delay),
 		cmocka_unit_test(a_ping_alone_is_no_running_service),
-		cmocka_unit_test(a_failback_comes_with_its_cause_and_a_command),
-		cmocka_unit_test(a_missing_colocation_comes_with_its_commands),
+		cmocka_unit_test(a_failback_comes_with_its_cause),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -244,7 +244,7 @@ static void add_crash(struct summary_lines *lines)
 				 analysis,
 				 "NO FAILOVER for %s: after a crash, no other node fully took over. The downtime "
 				 "ended only because fencing rebooted the crashed node.%s",
-				 stuck, *reasons ? reasons : " " QUERY_SCORES " shows which nodes are allowed."));
+				 stuck, *reasons ? reasons : " crm_simulate -Ls shows which nodes are allowed."));
 	if (downtime.count)
 		add_line(lines, false,
 			 analysis_format(analysis,
@@ -282,12 +282,10 @@ static void add_shutdown(struct summary_lines *lines)
 	}
 	if (*names)
 		add_line(lines, true,
-			 analysis_format(
-				 analysis, "A clean shutdown of a node can leave %s down.%s", names,
-				 is_locked
-					 ? " With shutdown-lock, the resources of that node wait until it returns or "
-					   "shutdown-lock-limit expires. To move them, put the node in standby first."
-					 : ""));
+			 analysis_format(analysis, "A clean shutdown of a node can leave %s down.%s", names,
+					 is_locked ? " With shutdown-lock, the resources of that node wait until it "
+						     "returns or shutdown-lock-limit expires."
+						   : ""));
 }
 
 static void add_standby(struct summary_lines *lines)

@@ -16,6 +16,7 @@ int main(int count, char **arguments)
 	if (count != 2)
 		return 2;
 	analysis_make(&now, &outcomes[0]);
+	now.findings[0].trial = ADVICE_HELPS;
 	analysis_make(&changed, &outcomes[1]);
 	if (strcmp(arguments[1], "json") == 0) {
 		services_json(&now, &changed, "fencing", stdout);

@@ -4,11 +4,9 @@
 
 #include "sim/search/outage/outage_text.h"
 
-/* A change that ends the problem, but leaves everything down, does not count as help. */
-#define NO_CHANGE_HELPS "None of the changes that votesim tried prevents this without causing another problem."
 #define STOP_IS_IGNORED                                                                                              \
 	"Its stop operation has on-fail=ignore, so Pacemaker takes a failed stop for a success, and does not fence " \
-	"the node. Remove that setting."
+	"the node."
 
 static inline bool has_note(const struct outage_analysis *analysis, const char *code)
 {
@@ -23,24 +21,18 @@ static inline struct outage_advice text_only(const char *phrase)
 /* With a command that only reads. */
 static inline struct outage_advice ask(const char *phrase, const char *query)
 {
-	return (struct outage_advice){.text = phrase, .command = query};
+	return (struct outage_advice){.text = phrase, .query = query};
 }
 
-/* Appends a command to a chain, which may be "" or NULL. */
-static inline const char *and_then(struct outage_analysis *analysis, const char *chain, const char *command)
+/* change: the argument of --try that applies the setting. */
+static inline struct outage_advice configure(const char *cause, const char *setting, const char *change)
 {
-	return analysis_format(analysis, "%s%s%s", chain ? chain : "", chain && *chain ? " && " : "", command);
+	return (struct outage_advice){.text = cause, .setting = setting, .changes = {change}};
 }
 
-/* ---- outage_advice.c ---- */
-
-/* Appends the row's commands. All rows of one advice must have the same precondition. */
-void append_commands(struct outage_analysis *analysis, struct outage_advice *advice, struct advice row);
-/* change: the equivalent argument of --try, or NULL. */
-struct outage_advice configure(struct outage_analysis *analysis, const char *phrase, struct advice row,
-			       const char *change);
-struct outage_advice set_property(struct outage_analysis *analysis, const char *phrase, enum advice_id id,
-				  const char *name, const char *value);
+/* outage_advice.c */
+struct outage_advice set_property(struct outage_analysis *analysis, const char *cause, const char *name,
+				  const char *value);
 
 static inline const struct outcome_run *run_of(const struct outage_analysis *analysis,
 					       const struct outage_finding *finding)
@@ -48,27 +40,29 @@ static inline const struct outcome_run *run_of(const struct outage_analysis *ana
 	return &analysis->outcome->sequences[finding->sequence].runs[finding->run];
 }
 
-/* The most likely first; the last one is the fallback. */
+/* The most likely first; only the last one has no change. */
 struct advice_list {
 	uint32_t count;
 	struct outage_advice list[ADVICE_MAX];
 };
 
+/* Nothing follows an entry without a change, and there is always room for one. */
 static inline void add_advice(struct advice_list *candidates, struct outage_advice advice)
 {
-	if (candidates->count < ADVICE_MAX)
+	if (candidates->count && candidates->list[candidates->count - 1].setting == NULL)
+		return;
+	if (candidates->count < ADVICE_MAX - 1 || advice.setting == NULL)
 		candidates->list[candidates->count++] = advice;
 }
 
 /* ---- quorum_advice.c ---- */
 
-/* The sentence `cause`, then the advice to replace no-quorum-policy=ignore. */
+/* The advice to replace no-quorum-policy=ignore. */
 struct outage_advice respect_quorum(struct outage_analysis *analysis, const char *cause);
 
 /* ---- fencing_advice.c ---- */
 
-/* The sentences `before`, then the advice to use fencing so that `purpose`, and how to begin. */
-struct outage_advice with_fencing(struct outage_analysis *analysis, const char *before, const char *purpose);
+struct outage_advice with_fencing(struct outage_analysis *analysis, const char *cause);
 void advise_fence_race(struct outage_analysis *analysis, const struct outage_finding *finding,
 		       struct advice_list *candidates);
 void advise_fence_loop(struct outage_analysis *analysis, const struct outage_finding *finding,
@@ -81,6 +75,5 @@ void advise_downtime(struct outage_analysis *analysis, const struct outage_findi
 bool stop_has_on_fail(const struct outcome *outcome, uint32_t service, const char *value);
 /* A sentence that quotes the scheduler on the finding, or "". */
 const char *quote_scheduler(struct outage_analysis *analysis, const struct outage_finding *finding);
-struct outage_advice advise_unknown(struct outage_analysis *analysis, const struct outage_finding *finding);
 
 #endif

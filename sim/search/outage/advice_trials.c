@@ -1,4 +1,4 @@
-/* Advice is verified before it is given: the finding's fault sequence is run again with the advice applied. */
+/* A change is tried before it is recommended: on the finding's fault sequence, and on the network splits. */
 #include "sim/search/outage/outage_analysis.h"
 
 #include "sim/search/outage/outage_sequences.h"
@@ -86,142 +86,101 @@ static enum advice_result compare_harm(struct outage_analysis *analysis, struct 
 		       : ADVICE_FAILS;
 }
 
-/* Runs the finding's sequence again with the advice's changes applied to the CIB. */
+static bool runs_twice(const struct outcome_sequence *sequence, uint32_t service)
+{
+	for (const struct outcome_run *run = sequence->runs; run < sequence->runs + sequence->run_count; run++)
+		for (uint32_t i = 0; i < run->overlap_count; i++)
+			if (run->overlaps[i].service == service)
+				return true;
+	return false;
+}
+
+/* Does a service run twice that did not in the same sequence without the change? */
+static bool adds_overlap(const struct outcome_sequence *before, const struct outcome *changed)
+{
+	for (uint32_t i = 0; i < changed->sequence_count; i++)
+		for (uint32_t service = 0; service < changed->services.count; service++)
+			if (runs_twice(&changed->sequences[i], service) && !runs_twice(before, service))
+				return true;
+	return false;
+}
+
+/* Runs one sequence with the plan's changes. finding: that they must cure; NULL: they must only do no harm. */
+static enum advice_result try_sequence(struct outage_plan plan, struct outage_analysis *now,
+				       const struct outcome_sequence *sequence, struct outage_finding *finding)
+{
+	enum advice_result result;
+	struct outcome outcome;
+	struct outage_analysis tried;
+	char why[2048];
+
+	plan.only = sequence->name;
+	plan.is_quick = plan.is_brief = false;
+	if (!outage_run_all(&plan, &outcome, why, sizeof why))
+		return ADVICE_UNVERIFIED;
+	analysis_make(&tried, &outcome);
+	if (outcome.stopped || tried.run_count == 0 || tried.unfinished != 0)
+		result = ADVICE_UNVERIFIED;
+	else if (adds_overlap(sequence, &outcome) ||
+		 tried.idle.count + tried.late.count > now->idle.count + now->late.count)
+		result = ADVICE_FAILS;
+	else
+		result = finding != NULL ? compare_harm(now, finding, &tried) : ADVICE_HELPS;
+	analysis_free(&tried);
+	outcome_free(&outcome);
+	return result;
+}
+
+static bool is_lasting_split(const struct outcome_sequence *sequence)
+{
+	return sequence->run_count != 0 && sequence->event_count == 2 && sequence->events[1].kind == OUTAGE_HEAL &&
+	       (sequence->events[0].kind == OUTAGE_ISOLATE || sequence->events[0].kind == OUTAGE_EVEN_SPLIT);
+}
+
 static enum advice_result try_changes(const struct outage_plan *plan, struct outage_analysis *now,
 				      struct outage_finding *finding, const struct outage_advice *advice)
 {
-	const struct outcome_sequence *sequence = &now->outcome->sequences[finding->sequence];
+	const struct outcome *outcome = now->outcome;
+	const struct outcome_sequence *own = &outcome->sequences[finding->sequence];
 	struct outage_plan tried = *plan;
 	const char *changes[OUTAGE_CHANGES_MAX];
-	enum advice_result trial = ADVICE_UNVERIFIED;
-	struct outcome outcome;
-	struct outage_analysis analysis;
-	char why[2048];
+	enum advice_result result;
 
-	if (plan->change_count + ADVICE_MAX > OUTAGE_CHANGES_MAX)
-		return ADVICE_UNVERIFIED;
 	for (uint32_t i = 0; i < plan->change_count; i++)
 		changes[i] = plan->changes[i];
-	changes[tried.change_count++] = advice->change;
-	for (uint32_t i = 0; advice->also[i] != NULL; i++)
-		changes[tried.change_count++] = advice->also[i];
+	for (const char *const *change = advice->changes; *change != NULL; change++) {
+		if (tried.change_count == OUTAGE_CHANGES_MAX)
+			return ADVICE_UNVERIFIED;
+		changes[tried.change_count++] = *change;
+	}
 	tried.changes = changes;
-	tried.only = sequence->name;
-	tried.is_quick = tried.is_brief = false;
-	tried.seeds = plan->is_quick && sequences_run_ms(now->outcome) > EXPENSIVE_RUN_MS ? finding->run + 1
-											  : sequence->run_count;
-	if (!outage_run_all(&tried, &outcome, why, sizeof why))
-		return ADVICE_UNVERIFIED;
-	analysis_make(&analysis, &outcome);
-	if (!outcome.stopped && analysis.run_count > analysis.unfinished)
-		trial = compare_harm(now, finding, &analysis);
-	analysis_free(&analysis);
-	outcome_free(&outcome);
-	return trial;
-}
-
-/* A node that is up and not isolated after the failure, where an administrator could run a command. */
-static uint32_t surviving_node(const struct outage_analysis *analysis, const struct outage_finding *finding)
-{
-	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
-	const struct outcome_run *run = &sequence->runs[finding->run];
-	uint64_t now_ns = outage_event_end_ns(sequence, run, finding->event) - 1;
-	uint32_t node = 0, down = outcome_nodes_off(run, now_ns);
-
-	if (sequence->events[finding->event].kind == OUTAGE_ISOLATE)
-		down |= 1u << sequence->events[finding->event].node;
-	while (node + 1 < analysis->outcome->node_count && down >> node & 1)
-		node++;
-	return node;
-}
-
-/* Did the command bring services back? One node may lack the capacity for all of them. */
-static enum advice_result check_recovery(struct outage_analysis *analysis, struct outage_finding *finding,
-					 const struct outcome_run *run)
-{
-	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
-	const struct outcome_run *before = &sequence->runs[finding->run];
-	/* The command takes the place of the next event. */
-	uint64_t next_ns =
-		finding->event + 1 < sequence->event_count ? before->event_ns[finding->event + 1] : before->end_ns;
-	uint64_t command_ns = run->event_ns[finding->event] + next_ns - before->event_ns[finding->event];
-	struct outage_group still = {.services =
-					     analysis_alloc(analysis, run->downtime_count, sizeof(*still.services))};
-	bool any_back = false;
-
-	for (uint32_t i = 0; i < run->downtime_count; i++) {
-		const struct outcome_downtime *downtime = &run->downtimes[i];
-
-		if (downtime->persists && was_running(analysis, downtime->service))
-			still.services[still.count++] = downtime->service;
-		any_back |= !downtime->persists && downtime->from_ns < command_ns && downtime->until_ns > command_ns;
-	}
-	finding->still_down = still.count == 0 ? NULL : describe_services(analysis, &still);
-	return still.count == 0 || any_back ? ADVICE_HELPS : ADVICE_FAILS;
-}
-
-static enum advice_result try_command(const struct outage_plan *plan, struct outage_analysis *analysis,
-				      struct outage_finding *finding, const char *command)
-{
-	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
-	struct outage_plan tried = *plan;
-	enum advice_result trial = ADVICE_UNVERIFIED;
-	struct outcome outcome;
-	char why[2048];
-
-	tried.only = sequence->name;
-	tried.is_quick = tried.is_brief = false;
+	tried.seeds =
+		plan->is_quick && sequences_run_ms(outcome) > EXPENSIVE_RUN_MS ? finding->run + 1 : own->run_count;
+	result = try_sequence(tried, now, own, finding);
 	tried.seeds = 1;
-	tried.skipped_seeds = (uint32_t)sequence->runs[finding->run].seed - 1;
-	tried.command = command;
-	tried.command_event = finding->event;
-	tried.command_node = surviving_node(analysis, finding);
-	if (!outage_run_all(&tried, &outcome, why, sizeof why))
-		return ADVICE_UNVERIFIED;
-	for (uint32_t i = 0; i < outcome.sequence_count && !outcome.stopped; i++) {
-		const struct outcome_run *run = outcome.sequences[i].runs;
-
-		if (outcome.sequences[i].run_count == 0 || run->error)
-			continue;
-		trial = check_recovery(analysis, finding, run);
-	}
-	outcome_free(&outcome);
-	return trial;
+	for (uint32_t i = 0; i < outcome->sequence_count && result == ADVICE_HELPS; i++)
+		if (i != finding->sequence && is_lasting_split(&outcome->sequences[i]))
+			result = try_sequence(tried, now, &outcome->sequences[i], NULL);
+	return result;
 }
 
-/* No single change helped, but they may depend on each other. */
-static bool combination_helps(const struct outage_plan *plan, struct outage_analysis *analysis,
-			      struct outage_finding *finding, const struct outage_advice *list, uint32_t count)
-{
-	const struct outage_advice all = advice_combine(analysis, list, count);
-
-	if (all.change == NULL || try_changes(plan, analysis, finding, &all) != ADVICE_HELPS)
-		return false;
-	finding->advice = ADVICE_COMBINED;
-	finding->trial = ADVICE_HELPS;
-	return true;
-}
-
-static void try_all(const struct outage_plan *plan, struct outage_analysis *analysis, struct outage_finding *finding)
+/* If no single change helps, they may depend on each other. False: there is no change to try. */
+static bool try_all(const struct outage_plan *plan, struct outage_analysis *analysis, struct outage_finding *finding)
 {
 	struct outage_advice list[ADVICE_MAX];
-	uint32_t count = advice_candidates(analysis, finding, list);
+	const uint32_t count = advice_candidates(analysis, finding, list) - 1;
 
 	for (finding->advice = 0; finding->advice < count; finding->advice++) {
-		const struct outage_advice *advice = &list[finding->advice];
-
-		if (advice->change == NULL && combination_helps(plan, analysis, finding, list, finding->advice))
-			return;
-		if (advice->change == NULL && !advice->recovers) {
-			finding->trial = ADVICE_UNVERIFIED;
-			return;
-		}
-		finding->trial = advice->change ? try_changes(plan, analysis, finding, advice)
-						: try_command(plan, analysis, finding, advice->command);
+		finding->trial = try_changes(plan, analysis, finding, &list[finding->advice]);
 		if (finding->trial != ADVICE_FAILS)
-			return;
+			return true;
 	}
-	finding->trial = ADVICE_UNVERIFIED; /* the fallback advice cannot be verified */
+	if (count < 2)
+		return count != 0;
+	list[0] = advice_combine(analysis, list, count);
+	finding->advice = ADVICE_COMBINED;
+	finding->trial = try_changes(plan, analysis, finding, list);
+	return true;
 }
 
 void advice_verify(const struct outage_plan *plan, struct outage_analysis *analysis)
@@ -234,8 +193,9 @@ void advice_verify(const struct outage_plan *plan, struct outage_analysis *analy
 
 		if ((plan->stop && *plan->stop) || (plan->is_quick && spent_ms >= TRIALS_BUDGET_MS))
 			return;
+		if (!try_all(plan, analysis, &analysis->findings[i]))
+			continue;
 		spent_ms += sequence->run_count * sequences_run_ms(analysis->outcome);
-		try_all(plan, analysis, &analysis->findings[i]);
 		tried++;
 	}
 }

@@ -8,11 +8,7 @@
 #include "sim/search/outage/advice_list.h"
 #include "sim/search/outage/reaction_delays.h"
 
-static struct outage_advice guess(struct outage_advice advice)
-{
-	advice.is_guess = true;
-	return advice;
-}
+#define AWAITS_FENCING "Pacemaker waits until fencing confirms that the node is off"
 
 static uint64_t end_of(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
@@ -66,13 +62,6 @@ const char *quote_scheduler(struct outage_analysis *analysis, const struct outag
 	return "";
 }
 
-struct outage_advice advise_unknown(struct outage_analysis *analysis, const struct outage_finding *finding)
-{
-	return ask(analysis_format(analysis, "votesim does not know the cause.%s On a surviving node, ask Pacemaker:",
-				   quote_scheduler(analysis, finding)),
-		   QUERY_WHY_STOPPED);
-}
-
 /* The nodes that have crashed or been isolated, up to and including the finding's event. */
 static uint32_t hit_nodes(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
@@ -85,67 +74,27 @@ static uint32_t hit_nodes(const struct outage_analysis *analysis, const struct o
 	return nodes;
 }
 
-/* Advice that recovers from the failure once it has happened. Appends the commands that confirm that these nodes are off. */
-static struct outage_advice confirm(struct outage_analysis *analysis, struct outage_advice advice, uint32_t nodes)
-{
-	for (uint32_t node = 0; node < analysis->outcome->node_count; node++)
-		if (nodes >> node & 1)
-			append_commands(analysis, &advice,
-					ADVICE(ADVICE_CONFIRM_FENCING, "NODE", analysis->outcome->nodes[node]));
-	advice.recovers = true;
-	return advice;
-}
-
-/* recovers: the command alone is enough. */
-static struct outage_advice clean_up(struct outage_analysis *analysis, const char *phrase,
-				     const struct cib_service *service, bool recovers)
-{
-	struct outage_advice advice =
-		configure(analysis, phrase, ADVICE(ADVICE_CLEAN_UP, "RESOURCE", service->id), NULL);
-
-	advice.recovers = recovers;
-	return advice;
-}
-
 static struct outage_advice advise_one_back(struct outage_analysis *analysis, const struct outage_finding *finding,
 					    uint32_t node)
 {
-	uint32_t others = ((1u << analysis->outcome->node_count) - 1) & ~(1u << node);
-	struct outage_advice advice = {0};
+	const struct outcome *outcome = analysis->outcome;
+	const uint32_t others = ((1u << outcome->node_count) - 1) & ~(1u << node);
 
-	if (analysis->outcome->node_count > 2 && finding->lacks_quorum)
-		return text_only(
-			analysis->outcome->lone_node == LONE_WAITS
-				? "With wait_for_all, a cluster that has been off has no quorum until all nodes are "
-				  "up. Start all of them."
-				: analysis_format(analysis,
-						  "One node out of %u has no quorum, so it starts nothing. Start "
-						  "more nodes, until they have more than half of the expected votes.",
-						  analysis->outcome->node_count));
-	if (finding->lacks_quorum && analysis->outcome->lone_node == LONE_WAITS)
-		append_commands(analysis, &advice, ADVICE(ADVICE_END_WAIT));
-	else if (finding->lacks_quorum && analysis->outcome->lone_node == LONE_INQUORATE)
-		append_commands(analysis, &advice, ADVICE(ADVICE_EXPECTED_VOTES, "VOTES", "1"));
-	advice = confirm(analysis, advice, analysis->outcome->fences ? others : 0);
-	advice.command = advice.crmsh; /* which needs neither tool, and asks no question */
-	if (advice.command == NULL)
-		return advise_unknown(analysis, finding);
-	if (analysis->outcome->node_count == 2 && !finding->lacks_quorum)
-		advice.text = analysis_format(
-			analysis,
-			"%s waits until it has fenced the other node, and no device "
-			"did so%s. Start the other node too, or run the command below on %s.",
-			analysis->nodes[node],
-			nodes_with_only_a_bmc(analysis->outcome) & others ? "; a BMC without power cannot" : "",
-			analysis->nodes[node]);
-	else
-		advice.text = analysis_format(
-			analysis, "A node that boots alone %s, or run the command below on %s.",
-			analysis->outcome->node_count == 2
-				? "has no quorum, so it waits for the other. Start the other node too"
-				: "cannot know whether the others are running, so it waits. Start them too",
-			analysis->nodes[node]);
-	return advice;
+	if (outcome->node_count > 2 && finding->lacks_quorum)
+		return text_only(outcome->lone_node == LONE_WAITS
+					 ? "With wait_for_all, a cluster that has been off has no quorum until all "
+					   "nodes are up."
+					 : analysis_format(analysis,
+							   "One node out of %u has no quorum, so it starts nothing.",
+							   outcome->node_count));
+	if (finding->lacks_quorum)
+		return text_only("A node that boots alone has no quorum, so it waits for the other.");
+	if (outcome->node_count > 2)
+		return text_only("A node that boots alone cannot know whether the others are running, so it waits.");
+	return text_only(
+		analysis_format(analysis, "%s waits until it has fenced the other node, and no device did so%s.",
+				analysis->nodes[node],
+				nodes_with_only_a_bmc(outcome) & others ? "; a BMC without power cannot" : ""));
 }
 
 bool outage_reaches_threshold(const struct outcome *outcome, uint32_t service, uint32_t failures)
@@ -173,7 +122,7 @@ static const char *why_pinned(struct outage_analysis *analysis, const struct out
 			continue;
 		if (service->barred_nodes != 0 && (service->barred_nodes | lost) == all)
 			return analysis_format(
-				analysis, "%s Allow it on another node.",
+				analysis, "%s",
 				service->confinement
 					? service->confinement
 					: analysis_format(analysis, "Constraints keep %s off %s.", service->id,
@@ -187,23 +136,29 @@ static struct outage_advice advise_placement(struct outage_analysis *analysis, c
 {
 	const char *pinned = why_pinned(analysis, finding);
 
-	return pinned != NULL ? text_only(pinned) : advise_unknown(analysis, finding);
+	if (pinned != NULL)
+		return text_only(pinned);
+	return ask(analysis_format(analysis, "votesim does not know the cause.%s On a surviving node, ask Pacemaker:",
+				   quote_scheduler(analysis, finding)),
+		   "crm_resource --why");
 }
 
 static struct outage_advice advise_monitor(struct outage_analysis *analysis, const struct cib_service *service)
 {
+	const bool is_promotable = service->kind == CIB_PROMOTABLE;
+
 	return configure(
-		analysis,
-		analysis_format(
-			analysis,
-			service->new_monitor.is_second ? "The failure goes undetected because the monitor of %s is "
-							 "disabled. Enable it, or add another."
-			: service->kind == CIB_PROMOTABLE
-				? "The failure goes undetected because the promoted instance of %s has no "
-				  "monitor; a monitor without a role checks only unpromoted instances. Add one."
-				: "The failure goes undetected because %s has no monitor. Add one.",
-			service->id),
-		service->new_monitor.advice,
+		analysis_format(analysis,
+				service->new_monitor.is_second
+					? "The failure goes undetected because the monitor of %s is disabled."
+				: is_promotable
+					? "The failure goes undetected because the promoted instance of %s has no "
+					  "monitor; a monitor without a role checks only unpromoted instances."
+					: "The failure goes undetected because %s has no monitor.",
+				service->id),
+		analysis_format(analysis, "Add a monitor operation with interval=%us%s%s to %s.",
+				service->new_monitor.interval_s, is_promotable ? " and role=" : "",
+				is_promotable ? cib_promoted_role(&analysis->outcome->cib) : "", service->id),
 		analysis_format(analysis, "monitor %s=%u", service->id, service->new_monitor.interval_s));
 }
 
@@ -240,40 +195,26 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 	if (service->monitor_ms == 0)
 		return advise_monitor(analysis, service);
 	if (text_is_in(on_fail, without_restart))
-		return clean_up(analysis,
-				analysis_format(analysis,
-						"Pacemaker does not restart it because its monitor has "
-						"on-fail=%s%s.",
-						on_fail, line ? analysis_format(analysis, " (line %u)", line) : ""),
-				service, true);
+		return text_only(analysis_format(
+			analysis, "Pacemaker does not restart it because its monitor has on-fail=%s%s.", on_fail,
+			line ? analysis_format(analysis, " (line %u)", line) : ""));
 	if (hangs && stop_has_on_fail(analysis->outcome, event->service, "ignore"))
 		return text_only(STOP_IS_IGNORED);
 	if (hangs && stop_has_on_fail(analysis->outcome, event->service, "block"))
-		return clean_up(analysis,
-				"Its stop operation has on-fail=block, so Pacemaker neither fences the node nor "
-				"starts the resource elsewhere. Stop the resource manually.",
-				service, false);
+		return text_only("Its stop operation has on-fail=block, so Pacemaker neither fences the node nor "
+				 "starts the resource elsewhere.");
 	if (!outage_hits_instance(event) && outage_reaches_threshold(analysis->outcome, event->service, event->times))
-		return clean_up(
+		return text_only(analysis_format(
 			analysis,
-			analysis_format(
-				analysis,
-				"It has failed too often on one node (migration-threshold), and no other node "
-				"took over. %s",
-				why_none_took_over(analysis, event->service)),
-			service, true);
+			"It has failed too often on one node (migration-threshold), and no other node took over. %s",
+			why_none_took_over(analysis, event->service)));
 	if (!hangs || (fenced_nodes(analysis, finding) | confirmed_nodes(analysis, finding)) != 0)
 		return advise_placement(analysis, finding);
 	if (!analysis->outcome->fences)
-		return with_fencing(
-			analysis,
-			"A resource that fails to stop is not started elsewhere, until you stop it manually "
-			"and clean up its failure. ",
-			"Pacemaker fences the node instead");
-	return clean_up(analysis,
-			"A resource that fails to stop is not started elsewhere, and no device has fenced the node. "
-			"Stop the resource manually.",
-			service, false);
+		return with_fencing(analysis,
+				    "Without fencing, a resource that fails to stop is not started elsewhere.");
+	return text_only(
+		"A resource that fails to stop is not started elsewhere, and no device has fenced the node.");
 }
 
 /* A temporary state that makes Pacemaker leave resources alone, or NULL. */
@@ -305,11 +246,11 @@ static bool has_second_level(const struct cib *cib)
 static const char *describe_fallback(const struct outcome *outcome, uint32_t nodes)
 {
 	if (nodes_with_only_a_bmc(outcome) & nodes)
-		return "Its BMC cannot do that if it shares the node's power supply; then add a power switch or sbd "
-		       "as a second fencing level.";
+		return "Its BMC cannot do that if it shares the node's power supply, and no other device can fence "
+		       "it.";
 	return has_second_level(&outcome->cib)
 		       ? "Here the devices of all fencing levels fail to respond."
-		       : "An independent device as a second fencing level makes this less likely.";
+		       : "Here the devices fail to respond, and there is no second fencing level.";
 }
 
 const char *why_unfenced(const struct outcome *outcome, uint32_t nodes)
@@ -348,6 +289,13 @@ static bool may_start_alone(const struct outage_analysis *analysis, const struct
 		(confirmed_nodes(analysis, finding) | 1u << node) == (1u << outcome->node_count) - 1);
 }
 
+static const char *also_pinned(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	const char *pinned = why_pinned(analysis, finding);
+
+	return pinned != NULL ? analysis_format(analysis, " That is not the only obstacle: %s", pinned) : "";
+}
+
 static struct outage_advice advise_stays_down(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
@@ -371,29 +319,15 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 	if (event->kind == OUTAGE_SERVICE_FAILS)
 		return advise_service_failure(analysis, finding, event);
 	if (analysis->outcome->fences && unfenced != NULL)
-		return confirm(analysis,
-			       text_only(analysis_format(
-				       analysis,
-				       "Pacemaker waits until fencing confirms that the node is off, but no device "
-				       "can fence it. %s You can confirm it manually.",
-				       unfenced)),
-			       hit);
-	if (awaits_fencing && !has_silent_devices(events, finding->event))
-		return confirm(
-			analysis,
-			text_only(
-				"Pacemaker waits until fencing confirms that the node is off, and no device did so. "
-				"Check the devices' timeouts, the fencing levels, and that the remaining nodes reach "
-				"the "
-				"devices. You can confirm it manually."),
-			hit);
-	if (awaits_fencing)
-		return confirm(analysis,
-			       text_only(analysis_format(analysis,
-							 "Pacemaker waits until fencing confirms that the node is "
-							 "off. %s You can confirm it manually.",
-							 describe_fallback(analysis->outcome, hit))),
-			       hit);
+		return text_only(analysis_format(analysis, AWAITS_FENCING ", but no device can fence it. %s%s",
+						 unfenced, also_pinned(analysis, finding)));
+	if (awaits_fencing && has_silent_devices(events, finding->event))
+		return text_only(analysis_format(analysis, AWAITS_FENCING ". %s%s",
+						 describe_fallback(analysis->outcome, hit),
+						 also_pinned(analysis, finding)));
+	if (awaits_fencing && why_pinned(analysis, finding) == NULL)
+		return text_only(AWAITS_FENCING ", and no device did so. Check the devices' timeouts, the fencing "
+						"levels, and that the remaining nodes reach the devices.");
 	return advise_placement(analysis, finding);
 }
 
@@ -406,14 +340,13 @@ static void advise_ordering(struct outage_analysis *analysis, const struct outag
 	for (uint32_t i = 0; !finding->unavoidable && i < cib->note_count; i++)
 		if (strcmp(cib->notes[i].code, "two-way-order") == 0)
 			add_advice(candidates,
-				   guess(configure(
-					   analysis,
-					   analysis_format(analysis,
-							   "Pacemaker schedules the move but deadlocks, because the "
-							   "ordering constraint %s also applies in reverse.",
-							   cib->notes[i].id),
-					   cib->notes[i].advice,
-					   analysis_format(analysis, "one-way %s", cib->notes[i].id))));
+				   configure(analysis_format(analysis,
+							     "Pacemaker schedules the move but deadlocks, because "
+							     "the ordering constraint %s also applies in reverse.",
+							     cib->notes[i].id),
+					     analysis_format(analysis, "Set symmetrical=false on the constraint %s.",
+							     cib->notes[i].id),
+					     analysis_format(analysis, "one-way %s", cib->notes[i].id)));
 }
 
 bool outage_group_has_utilization(const struct outage_analysis *analysis, const struct outage_group *group)
@@ -433,26 +366,21 @@ bool outage_group_has_utilization(const struct outage_analysis *analysis, const 
 	return false;
 }
 
-static bool needs_capacity(const struct outage_analysis *analysis, const struct outage_finding *finding)
-{
-	for (uint32_t group = 0; group < analysis->group_count; group++)
-		if (finding_affects(finding, &analysis->groups[group]) &&
-		    outage_group_has_utilization(analysis, &analysis->groups[group]))
-			return true;
-	return false;
-}
-
 /* A trial shows whether capacity is the cause: the default strategy ignores utilization. */
 static void advise_capacity(struct outage_analysis *analysis, const struct outage_finding *finding,
 			    struct advice_list *candidates)
 {
-	if (!finding->unavoidable && !finding->lacks_quorum && needs_capacity(analysis, finding))
-		add_advice(candidates,
-			   guess(set_property(analysis,
-					      "The remaining nodes lack the capacity for all resources. Increase "
-					      "their capacity or run fewer resources; priority decides which are "
-					      "placed first. Or make Pacemaker ignore utilization.",
-					      ADVICE_IGNORE_UTILIZATION, "placement-strategy", "default")));
+	bool needs_capacity = false;
+
+	for (const struct outage_group *group = analysis->groups; group < analysis->groups + analysis->group_count;
+	     group++)
+		needs_capacity |= finding_affects(finding, group) && outage_group_has_utilization(analysis, group);
+	if (needs_capacity && !finding->unavoidable && !finding->lacks_quorum)
+		add_advice(candidates, set_property(analysis,
+						    "By their utilization attributes, the remaining nodes lack the "
+						    "capacity for all resources. The default strategy ignores these, "
+						    "so the nodes must really be able to carry the load.",
+						    "placement-strategy", "default"));
 }
 
 /* Pacemaker 2.1.5 gives up a fencing after 1.2 times stonith-timeout, even while it waits for a watchdog. */
@@ -469,41 +397,13 @@ static void advise_watchdog_wait(struct outage_analysis *analysis, const struct 
 	    wait_s < timeout_s + timeout_s / 5)
 		return;
 	add_advice(candidates,
-		   guess(set_property(
-			   analysis,
-			   analysis_format(analysis,
-					   "Fencing by watchdog takes %s-watchdog-timeout (%u s), but "
-					   "Pacemaker gives up earlier, because %s-timeout is %u s. Raise it:",
-					   name, wait_s, name, timeout_s),
-			   ADVICE_SET_PROPERTY, analysis_format(analysis, "%s-timeout", name),
-			   analysis_format(analysis, "%u", enough_s))));
-}
-
-/* For a recovery command whose trial has failed: the reason for the command still holds. */
-static struct outage_advice with_too_little_capacity(struct outage_analysis *analysis, struct outage_advice recovery)
-{
-	recovery.text = analysis_format(analysis,
-					"The command below was not enough in the simulation; the remaining nodes may "
-					"lack the capacity (utilization). %s",
-					recovery.text);
-	recovery.recovers = false;
-	return recovery;
-}
-
-/* For a recovery command whose trial has failed: if fencing cannot work, another node would wait for it too. */
-static struct outage_advice with_pinned_service(struct outage_analysis *analysis,
-						const struct outage_finding *finding, struct outage_advice recovery)
-{
-	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
-	const char *pinned = why_pinned(analysis, finding);
-
-	if (events[finding->event].kind == OUTAGE_SERVICE_FAILS || events[finding->event].kind == OUTAGE_ONE_BACK ||
-	    (!has_silent_devices(events, finding->event) &&
-	     why_unfenced(analysis->outcome, hit_nodes(analysis, finding)) == NULL))
-		return text_only(pinned);
-	recovery.text = analysis_format(analysis, "%s That alone is not enough: %s", pinned, recovery.text);
-	recovery.recovers = false;
-	return recovery;
+		   set_property(analysis,
+				analysis_format(analysis,
+						"Fencing by watchdog takes %s-watchdog-timeout (%u s), but Pacemaker "
+						"gives up earlier, because %s-timeout is %u s.",
+						name, wait_s, name, timeout_s),
+				analysis_format(analysis, "%s-timeout", name),
+				analysis_format(analysis, "%u", enough_s)));
 }
 
 void advise_downtime(struct outage_analysis *analysis, const struct outage_finding *finding,
@@ -515,9 +415,5 @@ void advise_downtime(struct outage_analysis *analysis, const struct outage_findi
 	advise_capacity(analysis, finding, candidates);
 	advise_ordering(analysis, finding, candidates);
 	add_advice(candidates, advice);
-	/* No command brings back what may not run on the remaining nodes. */
-	if (advice.recovers && why_pinned(analysis, finding) != NULL)
-		add_advice(candidates, with_pinned_service(analysis, finding, advice));
-	else if (advice.recovers && needs_capacity(analysis, finding))
-		add_advice(candidates, with_too_little_capacity(analysis, advice));
+	add_advice(candidates, text_only(advice.text));
 }

@@ -173,24 +173,6 @@ static double seconds_of(const struct outcome *outcome, const struct cib_service
 	return DEFAULT_S;
 }
 
-/* The options of the operation that the advice must repeat. */
-static const char *other_options(struct reading *reading, const struct cib_element *resource, const char *action)
-{
-	const char *options = "";
-
-	for (const struct cib_element *at = resource->first; at; at = cib_walk(at, resource)) {
-		if (!cib_is(at, "op") || strcmp(cib_get(at, "name"), action) != 0)
-			continue;
-		for (const struct cib_attribute *given = at->attributes; given; given = given->next)
-			if (strcmp(given->name, "id") != 0 && strcmp(given->name, "name") != 0 &&
-			    strcmp(given->name, "timeout") != 0)
-				options = take_format(reading, "%s %s=%s", options, given->name,
-						      cib_shell_word(reading, given->value));
-		break;
-	}
-	return options;
-}
-
 static bool fences_after_failed_stop(const struct cib *cib, const struct cib_element *resource)
 {
 	const char *on_fail = cib_stop_on_fail(cib, resource);
@@ -202,7 +184,6 @@ static bool fences_after_failed_stop(const struct cib *cib, const struct cib_ele
 static void warn_of_timeouts(struct reading *reading, struct outcome *outcome, const struct cib_service *service)
 {
 	const struct cib_element *resource = cib_by_id(outcome->cib.root, service->id);
-	struct cib_note *note;
 
 	for (uint32_t i = 0; resource && i < ACTIONS_OF(service); i++) {
 		double seconds = seconds_of(outcome, service, actions[i]);
@@ -210,17 +191,13 @@ static void warn_of_timeouts(struct reading *reading, struct outcome *outcome, c
 
 		if (seconds * 1000 < timeout_ms)
 			continue;
-		note = cib_note(reading, &outcome->cib, CIB_SETTING, "timeout", service->id, service->line,
-				"%s takes %.0f s to %s, but the operation times out after %u s.%s", service->id,
-				seconds, actions[i], timeout_ms / 1000,
-				strcmp(actions[i], "stop") == 0 && fences_after_failed_stop(&outcome->cib, resource)
-					? " Stopping it while it runs then gets the node fenced, also for a standby "
-					  "or a move."
-					: "");
-		cib_advise(reading, note,
-			   ADVICE(ADVICE_SET_TIMEOUT, "RESOURCE", service->id, "ACTION", actions[i], "SECONDS",
-				  take_format(reading, "%.0f", 2 * seconds), "options",
-				  other_options(reading, resource, actions[i])));
+		cib_note(reading, &outcome->cib, CIB_SETTING, "timeout", service->id, service->line,
+			 "%s takes %.0f s to %s, but the operation times out after %u s.%s", service->id, seconds,
+			 actions[i], timeout_ms / 1000,
+			 strcmp(actions[i], "stop") == 0 && fences_after_failed_stop(&outcome->cib, resource)
+				 ? " Stopping it while it runs then gets the node fenced, also for a standby or a "
+				   "move."
+				 : "");
 	}
 }
 

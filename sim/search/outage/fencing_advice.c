@@ -8,6 +8,8 @@
 #include "sim/search/outage/reaction_delays.h"
 
 #define BOTH_NODES 3u
+#define REBOOTS_INTO_SPLIT \
+	"A fenced node reboots, starts the cluster while the network is still split, and fences in turn."
 #define FENCES_AFTER_REBOOT "A fenced node reboots, ignores quorum and fences in turn."
 
 /* Whether each of two nodes may fence the other in a split. */
@@ -47,38 +49,6 @@ static bool has_devices_for_all(const struct outcome *outcome)
 	return true;
 }
 
-/* The trial has the delay that the text asks for. */
-struct outage_advice with_fencing(struct outage_analysis *analysis, const char *before, const char *purpose)
-{
-	const struct outcome *outcome = analysis->outcome;
-	const struct cib_note *disabled = cib_find_note(&outcome->cib, "stonith-enabled");
-	bool has_devices = disabled != NULL && has_devices_for_all(outcome);
-	bool needs_delay = both_can_fence(analysis) && (!has_devices || longest_fencing_delay_ms(outcome) == 0);
-	const char *delay =
-		needs_delay ? " Delay the fencing of one node (pcmk_delay_base), or both can go down in a split."
-			    : "";
-	struct outage_advice advice;
-
-	if (!has_devices) {
-		advice = ask(analysis_format(
-				     analysis,
-				     "%sConfigure fencing, so that %s.%s Choose one of the available fence agents:",
-				     before, purpose, delay),
-			     QUERY_FENCE_AGENTS_PCS);
-		advice.crmsh = QUERY_FENCE_AGENTS_CRMSH;
-		advice.change = "fencing";
-		advice.needs_devices = true;
-		return advice;
-	}
-	advice = configure(analysis,
-			   analysis_format(analysis, "%sUse the fencing devices that the CIB has, so that %s.%s",
-					   before, purpose, delay),
-			   disabled->advice, "property stonith-enabled=true");
-	if (needs_delay)
-		advice.also[0] = analysis_format(analysis, "delay %s=10", outcome->nodes[winner_of(analysis)]);
-	return advice;
-}
-
 static bool can_fence_node(const struct cib *cib, const char *device, const char *node)
 {
 	const char *at = cib_fence_device(cib, node);
@@ -95,37 +65,71 @@ static bool has_parameter(const struct cib *cib, const char *device, const char 
 	return element != NULL && cib_pair(cib, element, "instance_attributes", name) != NULL;
 }
 
-/* Appends the commands that make `base` the device's only delay; "": none. A random delay could cancel it out. */
-static void set_delay(struct outage_analysis *analysis, struct outage_advice *advice, const char *device,
-		      const char *base)
+static bool unfences(const struct cib *cib, const struct cib_element *device)
 {
-	const struct cib *cib = &analysis->outcome->cib;
-
-	if (has_parameter(cib, device, "pcmk_delay_max"))
-		append_commands(analysis, advice,
-				ADVICE(ADVICE_DELETE_DEVICE_PARAMETER, "DEVICE", device, "NAME", "pcmk_delay_max"));
-	if (*base != '\0' || has_parameter(cib, device, "pcmk_delay_base"))
-		append_commands(analysis, advice,
-				ADVICE(*base != '\0' ? ADVICE_SET_DEVICE_PARAMETER : ADVICE_DELETE_DEVICE_PARAMETER,
-				       "DEVICE", device, "NAME", "pcmk_delay_base", "VALUE", base));
+	return fence_device_lookup(cib_inherited(cib, device, "type")).can & UNFENCES ||
+	       strcmp(cib_meta(cib, device, "provides"), "unfencing") == 0;
 }
 
-/* Delays every device that can fence the winner, because Pacemaker may use any. Other delays would use up its head start. */
-static void set_delays(struct outage_analysis *analysis, struct outage_advice *advice, uint32_t winner)
+/* What "--try delay" does: it delays every device that can fence the winner, and removes the delays that would use up its head start. */
+static const char *describe_delays(struct outage_analysis *analysis, uint32_t winner)
 {
 	const struct outcome *outcome = analysis->outcome;
 	const struct cib *cib = &outcome->cib;
-	const char *name = outcome->nodes[winner];
+	const char *name = outcome->nodes[winner], *set = "", *removed = "", *unfencing = "";
 
-	for (const char *device = cib_fence_device(cib, name); device != NULL;
-	     device = cib_next_fence_device(cib, device, name))
-		set_delay(analysis, advice, device,
-			  can_fence_node(cib, device, outcome->nodes[!winner])
-				  ? analysis_format(analysis, "%s:10s", name)
-				  : "10s");
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
-		if (cib_is_fence_device(cib, at) && !can_fence_node(cib, cib_get(at, "id"), name))
-			set_delay(analysis, advice, cib_get(at, "id"), "");
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
+		const char *id = cib_get(at, "id");
+		bool is_delayed, has_base, has_max;
+
+		if (!cib_is_fence_device(cib, at))
+			continue;
+		is_delayed = can_fence_node(cib, id, name);
+		has_base = !is_delayed && has_parameter(cib, id, "pcmk_delay_base");
+		has_max = has_parameter(cib, id, "pcmk_delay_max");
+		if (is_delayed)
+			set = append_name(
+				analysis, set,
+				can_fence_node(cib, id, outcome->nodes[!winner])
+					? analysis_format(analysis, "pcmk_delay_base=%s:10s on %s", name, id)
+					: analysis_format(analysis, "pcmk_delay_base=10s on %s", id));
+		if (has_base)
+			removed = append_name(analysis, removed,
+					      analysis_format(analysis, "pcmk_delay_base from %s", id));
+		if (has_max)
+			removed = append_name(analysis, removed,
+					      analysis_format(analysis, "pcmk_delay_max from %s", id));
+		if ((is_delayed || has_base || has_max) && unfences(cib, at))
+			unfencing = analysis_format(
+				analysis,
+				"%s %s unfences nodes, so any change of it RESTARTS EVERY RESOURCE on all nodes.",
+				unfencing, id);
+	}
+	return analysis_format(analysis, "Set %s%s%s, so that %s survives a split.%s",
+			       *set ? set : "pcmk_delay_base=10s for one node", *removed ? ", and remove " : "",
+			       removed, analysis->nodes[winner], unfencing);
+}
+
+struct outage_advice with_fencing(struct outage_analysis *analysis, const char *cause)
+{
+	const struct outcome *outcome = analysis->outcome;
+	const bool has_devices = has_note(analysis, "stonith-enabled") && has_devices_for_all(outcome);
+	const char *name = outcome->cib.has_new_names ? "fencing" : "stonith", *delay = "";
+	struct outage_advice advice =
+		configure(cause, NULL, has_devices ? "property stonith-enabled=true" : "fencing");
+
+	if (!has_devices && outcome->node_count == 2) {
+		delay = " Set pcmk_delay_base=5s for one of the two nodes.";
+	} else if (has_devices && both_can_fence(analysis) && longest_fencing_delay_ms(outcome) == 0) {
+		advice.changes[1] = analysis_format(analysis, "delay %s=10", outcome->nodes[winner_of(analysis)]);
+		delay = analysis_format(analysis, " %s", describe_delays(analysis, winner_of(analysis)));
+	}
+	advice.setting = analysis_format(analysis,
+					 "Set the cluster property %s-enabled=true, with a working fencing device "
+					 "for each node.%s Once fencing is enabled, Pacemaker at once fences each "
+					 "node that it has not seen, or on which a stop has failed.",
+					 name, delay);
+	return advice;
 }
 
 /* The fixed delay before the node is fenced; 0 unless exactly one device can do that. */
@@ -139,15 +143,16 @@ static uint32_t fixed_delay_ms(const struct cib *cib, const char *node)
 	return device_delay_ms(cib, device, node);
 }
 
-static const char *describe_equal_delays(struct outage_analysis *analysis)
+static const char *describe_race(struct outage_analysis *analysis)
 {
 	const struct outcome *outcome = analysis->outcome;
+	const char *race = "Each node fences the other before it goes down itself.";
 	uint32_t ms = fixed_delay_ms(&outcome->cib, outcome->nodes[0]);
 
-	if (outcome->node_count != 2 || ms < 1000 || ms != fixed_delay_ms(&outcome->cib, outcome->nodes[1]))
-		return "";
-	return analysis_format(analysis, "The same delay of %u s applies to both nodes, so it favors neither. ",
-			       ms / 1000);
+	if (ms < 1000 || ms != fixed_delay_ms(&outcome->cib, outcome->nodes[1]))
+		return race;
+	return analysis_format(analysis, "The same delay of %u s applies to both nodes, so it favors neither. %s",
+			       ms / 1000, race);
 }
 
 /* Whether the delay needs a value for one node, which the user's Pacemaker does not understand. */
@@ -163,59 +168,46 @@ static bool lacks_delay_by_node(const struct outcome *outcome, uint32_t winner)
 
 static struct outage_advice advise_delay(struct outage_analysis *analysis, uint32_t node)
 {
-	const struct outcome *outcome = analysis->outcome;
-	bool needs_device = lacks_delay_by_node(outcome, node);
-	struct outage_advice advice = {.change = analysis_format(analysis, "delay %s=10", outcome->nodes[node])};
-
-	if (needs_device)
-		advice.text =
-			analysis_format(analysis,
-					"Choose the node that should survive, for example %s, and delay only its "
-					"fencing. Before Pacemaker 2.1.2 that needs a separate device for each "
-					"node, with its own pcmk_host_list and no other delay. Set the delay on the "
-					"device that fences %s:",
-					analysis->nodes[node], analysis->nodes[node]);
-	else
-		advice.text = analysis_format(
-			analysis,
-			"%sChoose the node that should survive, for example %s, and delay its fencing by 10 s more "
-			"than that of the other node. Use a longer delay if it takes longer to fence the other node.",
-			describe_equal_delays(analysis), analysis->nodes[node]);
-	if (needs_device || cib_fence_device(&outcome->cib, outcome->nodes[node]) == NULL)
-		set_delay(analysis, &advice, "DEVICE", "10s");
-	else
-		set_delays(analysis, &advice, node);
-	return advice;
+	if (lacks_delay_by_node(analysis->outcome, node))
+		return text_only(analysis_format(
+			analysis, "%s Before Pacemaker 2.1.2, a shared device cannot favor one node with a delay.",
+			describe_race(analysis)));
+	return configure(describe_race(analysis), describe_delays(analysis, node),
+			 analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
 }
 
 static void advise_wait_for_all(struct outage_analysis *analysis, struct advice_list *candidates)
 {
-	struct outage_advice advice = configure(analysis,
-						"With two_node and wait_for_all: 0, a rebooted node is quorate alone "
-						"and fences the other. Set wait_for_all: 1 in corosync.conf.",
-						ADVICE(ADVICE_WAIT_FOR_ALL), CIB_WAIT_FOR_ALL);
-
-	advice.needs_stopped_cluster = true;
 	if (analysis->outcome->lone_node == LONE_QUORATE)
-		add_advice(candidates, advice);
+		add_advice(candidates, configure("With two_node and wait_for_all: 0, a rebooted node is quorate "
+						 "alone and fences the other.",
+						 "Set wait_for_all: 1 in corosync.conf.", CIB_WAIT_FOR_ALL));
 }
 
 /* Two nodes that need each other for quorum cannot do without no-quorum-policy=ignore. */
-static const char *describe_race_fallback(struct outage_analysis *analysis, bool has_tried)
+static const char *describe_race_fallback(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	if (analysis->outcome->node_count == 2 && analysis->outcome->pair_quorum == PAIR_NEEDS_BOTH &&
 	    has_note(analysis, "no-quorum-policy"))
-		return "Both nodes ignore quorum, because neither has it alone. Set two_node: 1 in corosync.conf, "
-		       "then no-quorum-policy=stop, and delay the fencing of one node (pcmk_delay_base). votesim has "
-		       "not tried this; run it again with the changed files.";
-	return analysis_format(analysis, "%s Check in the timeline which nodes were fenced, and when.",
-			       has_tried ? NO_CHANGE_HELPS : "votesim does not know the cause.");
+		return "Both nodes ignore quorum, which neither has alone, so each fences the other.";
+	if (finding->retaliates)
+		return REBOOTS_INTO_SPLIT;
+	return analysis->outcome->node_count == 2
+		       ? describe_race(analysis)
+		       : "votesim does not know the cause. The timeline shows which nodes were fenced, and when.";
+}
+
+/* With two_node, a node lacks quorum only after a reboot. */
+static bool ignores_quorum(const struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	return has_note(analysis, "no-quorum-policy") && (finding->retaliates || analysis->outcome->node_count != 2 ||
+							  analysis->outcome->pair_quorum != PAIR_TWO_NODE);
 }
 
 void advise_fence_race(struct outage_analysis *analysis, const struct outage_finding *finding,
 		       struct advice_list *candidates)
 {
-	if (has_note(analysis, "no-quorum-policy"))
+	if (ignores_quorum(analysis, finding))
 		add_advice(
 			candidates,
 			respect_quorum(analysis,
@@ -226,32 +218,26 @@ void advise_fence_race(struct outage_analysis *analysis, const struct outage_fin
 		advise_wait_for_all(analysis, candidates);
 	if (analysis->outcome->node_count == 2)
 		add_advice(candidates, advise_delay(analysis, winner_of(analysis)));
-	add_advice(candidates, text_only(describe_race_fallback(analysis, candidates->count != 0)));
+	add_advice(candidates, text_only(describe_race_fallback(analysis, finding)));
 }
 
 void advise_fence_loop(struct outage_analysis *analysis, const struct outage_finding *finding,
 		       struct advice_list *candidates)
 {
-	if (has_note(analysis, "no-quorum-policy") && finding->retaliates)
+	if (ignores_quorum(analysis, finding) && finding->retaliates)
 		add_advice(candidates, respect_quorum(analysis, FENCES_AFTER_REBOOT));
 	if (finding->retaliates) {
 		advise_wait_for_all(analysis, candidates);
 		add_advice(candidates,
-			   set_property(analysis,
-					"Keep a fenced node from rejoining by itself: do not start the cluster at "
-					"boot, or make fencing power the node off:",
-					ADVICE_SET_PROPERTY, "stonith-action", "off"));
-		add_advice(candidates, configure(analysis,
-						 "Do not start the cluster at boot, so that a fenced node stays out "
-						 "until the network is repaired.",
-						 ADVICE(ADVICE_NO_START_AT_BOOT), NULL));
+			   set_property(analysis, REBOOTS_INTO_SPLIT,
+					analysis->outcome->cib.has_new_names ? "fencing-action" : "stonith-action",
+					"off"));
+		add_advice(candidates, text_only(REBOOTS_INTO_SPLIT));
 		return;
 	}
-	add_advice(candidates, ask(analysis_format(analysis,
-						   "votesim does not know the cause.%s Keep the node out of the "
-						   "cluster until it is fixed. To see what fails:",
+	add_advice(candidates, ask(analysis_format(analysis, "votesim does not know the cause.%s To see what fails:",
 						   quote_scheduler(analysis, finding)),
-				   QUERY_RESOURCES));
+				   "crm_mon --one-shot --inactive --failcounts"));
 }
 
 static bool has_only_a_bmc(const struct cib *cib, const char *node)
@@ -361,15 +347,10 @@ const char *describe_random_delay(struct outage_analysis *analysis)
 	device = random_device(outcome, node);
 	if (device == NULL)
 		return NULL;
-	return analysis_format(
-		analysis,
-		"Either node may survive, because %s has a random delay (pcmk_delay_max); both can go down if their "
-		"delays are nearly equal. To choose the survivor, %s.",
-		device,
-		can_fence_node(&outcome->cib, device, outcome->nodes[!node])
-			? "replace it with pcmk_delay_base=NODE:10s. That needs Pacemaker 2.1.2; before, use a "
-			  "device for each node. A value without a node delays both equally"
-			: "remove the random delays, and set pcmk_delay_base only on the device that fences it");
+	return analysis_format(analysis,
+			       "Either node may survive, because %s has a random delay (pcmk_delay_max); both can go "
+			       "down if their delays are nearly equal.",
+			       device);
 }
 
 const char *describe_fixed_delay(struct outage_analysis *analysis)
@@ -392,7 +373,7 @@ const char *describe_fixed_delay(struct outage_analysis *analysis)
 		return NULL;
 	return analysis_format(analysis,
 			       "%s has a head start, because %s waits %u s before it fences %s. A delay protects the "
-			       "node that is to be fenced; for %s to survive, delay its fencing instead.",
+			       "node that is to be fenced.",
 			       analysis->nodes[winner], cib_fence_device(&outcome->cib, outcome->nodes[winner]),
-			       ms / 1000, analysis->nodes[winner], analysis->nodes[!winner]);
+			       ms / 1000, analysis->nodes[winner]);
 }

@@ -3,32 +3,13 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/what_if.h"
 #include "sim/search/outage/advice_list.h"
 
-void append_commands(struct outage_analysis *analysis, struct outage_advice *advice, struct advice row)
+struct outage_advice set_property(struct outage_analysis *analysis, const char *cause, const char *name,
+				  const char *value)
 {
-	char *pcs = advice_commands(&row, ADVICE_PCS), *crmsh = advice_commands(&row, ADVICE_CRMSH);
-
-	advice->row = row;
-	advice->command = and_then(analysis, advice->command, pcs);
-	advice->crmsh = and_then(analysis, advice->crmsh, crmsh);
-	free(pcs);
-	free(crmsh);
-}
-
-struct outage_advice configure(struct outage_analysis *analysis, const char *phrase, struct advice row,
-			       const char *change)
-{
-	struct outage_advice advice = {.text = phrase, .change = change};
-
-	append_commands(analysis, &advice, row);
-	return advice;
-}
-
-struct outage_advice set_property(struct outage_analysis *analysis, const char *phrase, enum advice_id id,
-				  const char *name, const char *value)
-{
-	return configure(analysis, phrase, ADVICE(id, "NAME", name, "VALUE", value),
+	return configure(cause, analysis_format(analysis, "Set the cluster property %s=%s.", name, value),
 			 analysis_format(analysis, "property %s=%s", name, value));
 }
 
@@ -41,10 +22,9 @@ static void advise_requires(struct outage_analysis *analysis, const struct outag
 		if (!finding->services[i] || (strcmp(requires, "quorum") != 0 && strcmp(requires, "nothing") != 0))
 			continue;
 		add_advice(candidates,
-			   text_only(analysis_format(analysis,
-						     "With requires=%s, Pacemaker starts %s without waiting for "
-						     "fencing. Remove that meta attribute.",
-						     requires, analysis->outcome->services.services[i].id)));
+			   text_only(analysis_format(
+				   analysis, "With requires=%s, Pacemaker starts %s without waiting for fencing.",
+				   requires, analysis->outcome->services.services[i].id)));
 		return;
 	}
 }
@@ -62,6 +42,10 @@ static void advise_multiple_active(struct outage_analysis *analysis, const struc
 				   struct advice_list *candidates)
 {
 	const struct outage_event *event = &analysis->outcome->sequences[finding->sequence].events[finding->event];
+	const char *unfenced = analysis_format(
+		analysis,
+		"%sWithout fencing, nothing makes sure that a node is off before its resources start elsewhere.",
+		describe_freeze(analysis->outcome, event));
 
 	if (event->kind == OUTAGE_SERVICE_FAILS && event->times == 0 &&
 	    stop_has_on_fail(analysis->outcome, event->service, "ignore")) {
@@ -69,9 +53,7 @@ static void advise_multiple_active(struct outage_analysis *analysis, const struc
 		return;
 	}
 	if (!analysis->outcome->fences)
-		add_advice(candidates,
-			   with_fencing(analysis, describe_freeze(analysis->outcome, event),
-					"each partition makes sure that the other is off before it starts anything"));
+		add_advice(candidates, with_fencing(analysis, unfenced));
 	if (has_note(analysis, "no-quorum-policy"))
 		add_advice(
 			candidates,
@@ -80,14 +62,12 @@ static void advise_multiple_active(struct outage_analysis *analysis, const struc
 	if (analysis->outcome->fences)
 		advise_requires(analysis, finding, candidates);
 	if (has_note(analysis, "fabric-fencing"))
-		add_advice(candidates,
-			   text_only("Storage fencing protects the data but leaves IP addresses and other resources "
-				     "running. Add a power fencing device, or let the watchdog reset a node that has "
-				     "lost its storage; fence_mpath and fence_scsi include a script for this."));
+		add_advice(candidates, text_only("Storage fencing protects the data but leaves IP addresses and "
+						 "other resources running."));
 	add_advice(candidates,
 		   text_only(analysis->outcome->fences ? "Fencing is enabled but happened too late or not at all. "
 							 "Check in the timeline which nodes were fenced, and when."
-						       : NO_CHANGE_HELPS));
+						       : unfenced));
 }
 
 /* Clones without interleave=true. */
@@ -95,10 +75,7 @@ static void advise_clone_restart(struct outage_analysis *analysis, const struct 
 				 struct advice_list *candidates)
 {
 	const struct cib *cib = &analysis->outcome->cib;
-	struct outage_advice advice = {
-		.text = "Make each clone instance depend only on the instances on its own node:",
-		.change = "interleave"};
-	const char *name = "";
+	const char *name = "", *names = "";
 
 	for (uint32_t group = 0; group < analysis->group_count; group++)
 		for (uint32_t i = 0;
@@ -111,13 +88,20 @@ static void advise_clone_restart(struct outage_analysis *analysis, const struct 
 			    cib_is_true(cib_value(cib, clone, "meta_attributes", "interleave")))
 				continue;
 			name = service->top;
-			append_commands(
-				analysis, &advice,
-				ADVICE(ADVICE_SET_META, "RESOURCE", name, "NAME", "interleave", "VALUE", "true"));
+			names = append_name(analysis, names, name);
 		}
-	if (advice.command != NULL)
-		add_advice(candidates, advice);
-	add_advice(candidates, ask("Ask Pacemaker what it would restart, and why:", QUERY_NEXT_ACTIONS));
+	if (*names != '\0')
+		add_advice(
+			candidates,
+			configure(
+				"Without interleave, each clone instance depends on the instances of other clones on "
+				"all nodes.",
+				analysis_format(
+					analysis,
+					"Set the meta attribute interleave=true on every clone, in particular on %s.",
+					names),
+				"interleave"));
+	add_advice(candidates, ask("Ask Pacemaker what it would restart, and why:", "crm_simulate --live-check"));
 }
 
 static void advise_stale_data(struct outage_analysis *analysis, const struct outage_finding *finding,
@@ -126,8 +110,8 @@ static void advise_stale_data(struct outage_analysis *analysis, const struct out
 	if (finding->had_no_replica) {
 		add_advice(candidates,
 			   text_only("The new primary ran no instance of the clone before the failure, so its copy "
-				     "was not kept up to date. Make clone-max and the location constraints allow an "
-				     "instance on exactly the nodes that have a copy."));
+				     "was not kept up to date. Do clone-max and the location constraints allow an "
+				     "instance on exactly the nodes that have a copy?"));
 		return;
 	}
 	/* A fenced node came back, needed no quorum, and fenced the node with the newer data. */
@@ -137,16 +121,15 @@ static void advise_stale_data(struct outage_analysis *analysis, const struct out
 					  "A lone node ignores quorum, although the others may have newer data."));
 	if (finding->unavoidable)
 		add_advice(candidates,
-			   text_only("Pacemaker cannot prevent this: the primary must not acknowledge a write until "
-				     "the other node has it. For DRBD, use protocol C and fencing "
-				     "resource-and-stonith. For PostgreSQL, set synchronous_standby_names."));
-	else if (analysis->outcome->lone_node == LONE_WAITS || has_note(analysis, "no-quorum-policy"))
-		add_advice(candidates,
-			   text_only("When starting nodes manually, start the most recent primary first."));
-	else
-		add_advice(candidates, text_only("Make a node that boots alone wait for the others: set "
-						 "wait_for_all: 1 in the quorum section of corosync.conf. When "
-						 "starting nodes manually, start the most recent primary first."));
+			   text_only("Pacemaker cannot prevent this. It depends on the replication: whether the "
+				     "primary acknowledges a write before the other node has it."));
+	else if (analysis->outcome->lone_node != LONE_WAITS && !has_note(analysis, "no-quorum-policy"))
+		add_advice(
+			candidates,
+			configure("A node that boots alone does not wait for the others, which may have newer data.",
+				  "Set wait_for_all: 1 in corosync.conf.", CIB_WAIT_FOR_ALL));
+	add_advice(candidates,
+		   text_only("A node with older data can be promoted while the most recent primary is away."));
 }
 
 uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage_finding *finding,
@@ -187,40 +170,19 @@ uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage
 	return candidates.count;
 }
 
-/* Appends `phrase`, replacing its last character (a colon, if a command follows) with a period. */
-static const char *append_sentences(struct outage_analysis *analysis, const char *before, const char *phrase)
-{
-	size_t size = strlen(phrase);
-
-	return analysis_format(analysis, "%s %.*s.", before, (int)(size - 1), phrase);
-}
-
 struct outage_advice advice_combine(struct outage_analysis *analysis, const struct outage_advice *list,
 				    uint32_t count)
 {
-	struct outage_advice *parts = analysis_alloc(analysis, ADVICE_MAX, sizeof(*parts));
-	struct outage_advice all = {.text = ADVICE_HAS_PARTS, .command = "", .crmsh = "", .parts = parts};
-	uint32_t also = 0;
+	struct outage_advice all = list[0];
+	uint32_t changes = list[0].changes[1] != NULL ? 2 : 1;
 
-	for (const struct outage_advice *part = list; part < list + count; part++) {
-		if (part->change == NULL)
-			continue;
-		if (all.part_count == 0)
-			all.change = part->change;
-		else
-			all.also[also++] = part->change;
-		if (part->also[0] != NULL)
-			all.also[also++] = part->also[0];
-		parts[all.part_count++] = *part;
-		all.needs_devices |= part->needs_devices;
-		all.text = append_sentences(analysis, all.text, part->text);
-		if (part->needs_stopped_cluster)
-			continue;
-		all.command = and_then(analysis, all.command, part->command);
-		all.crmsh = and_then(analysis, all.crmsh, part->crmsh ? part->crmsh : part->command);
+	for (const struct outage_advice *part = list + 1; part < list + count && part->setting != NULL; part++) {
+		if (strcmp(part[-1].text, part->text) != 0)
+			all.text = analysis_format(analysis, "%s %s", all.text, part->text);
+		all.setting = analysis_format(analysis, "%s %s", all.setting, part->setting);
+		for (const char *const *change = part->changes; *change != NULL; change++)
+			all.changes[changes++] = *change;
 	}
-	if (all.part_count < 2)
-		all.change = NULL;
 	return all;
 }
 
@@ -229,38 +191,35 @@ struct outage_advice advice_selected(struct outage_analysis *analysis, const str
 	struct outage_advice list[ADVICE_MAX];
 	uint32_t count = advice_candidates(analysis, finding, list);
 
-	if (finding->advice == ADVICE_COMBINED)
-		return advice_combine(analysis, list, count);
-	if (finding->advice >= count)
-		return advise_unknown(analysis, finding);
-	if (list[finding->advice].is_guess && finding->trial != ADVICE_HELPS)
-		list[finding->advice].text = analysis_format(analysis, "This cause is a guess, not verified. %s",
-							     list[finding->advice].text);
-	return list[finding->advice];
-}
-
-static const char *name_change(const struct outage_advice *advice)
-{
-	if (!advice->needs_devices)
-		return advice->also[0] != NULL ? "these changes" : "this change";
-	return advice->also[0] != NULL ? "working fencing devices and the other changes" : "working fencing devices";
+	if (finding->trial != ADVICE_HELPS)
+		return list[count - 1];
+	return finding->advice == ADVICE_COMBINED ? advice_combine(analysis, list, count) : list[finding->advice];
 }
 
 const char *describe_trial(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outage_advice advice = advice_selected(analysis, finding);
-	const char *all = analysis_all_ran(analysis) ? "everything" : "what ran before";
-
 	if (finding->trial != ADVICE_HELPS)
 		return NULL;
-	if (advice.change == NULL)
-		return finding->still_down == NULL
-			       ? analysis_format(analysis, "after this command, %s runs again", all)
-			       : analysis_format(analysis, "after this command, %s runs again except %s", all,
-						 finding->still_down);
 	return finding->still_down == NULL
-		       ? analysis_format(analysis, "with %s, the same failure does not have this effect",
-					 name_change(&advice))
-		       : analysis_format(analysis, "with %s, the same failure does less harm: %s",
-					 name_change(&advice), finding->still_down);
+		       ? "the same failure does not have this effect"
+		       : analysis_format(analysis, "the same failure does less harm: %s", finding->still_down);
+}
+
+const char *describe_lack_of_advice(struct outage_analysis *analysis, const struct outage_finding *finding)
+{
+	struct outage_advice list[ADVICE_MAX];
+
+	if (finding->trial == ADVICE_HELPS || advice_candidates(analysis, finding, list) == 1)
+		return NULL;
+	return finding->trial == ADVICE_FAILS
+		       ? "None of the changes that votesim tried prevents this without causing another problem."
+		       : "No change is recommended, because no trial of one was completed.";
+}
+
+bool analysis_recommends(const struct outage_analysis *analysis)
+{
+	for (uint32_t i = 0; i < analysis->finding_count; i++)
+		if (analysis->findings[i].trial == ADVICE_HELPS)
+			return true;
+	return false;
 }

@@ -64,7 +64,7 @@ enum outage_problem {
 
 #define ADVICE_COMBINED UINT32_MAX
 
-/* The result of running the sequence again with the advice applied. */
+/* The result of running the sequence again with a change. Only one that helps is recommended. */
 enum advice_result { ADVICE_UNVERIFIED, ADVICE_HELPS, ADVICE_FAILS };
 
 struct outage_finding {
@@ -92,7 +92,7 @@ struct outage_finding {
 	bool by_watchdog;    /* sbd has reset the last node that was up */
 	bool by_itself;      /* the last node that was up fenced itself for lack of quorum */
 	const char *file;    /* path of the saved scenario, or NULL */
-	uint32_t advice;     /* index into advice_candidates(), or ADVICE_COMBINED */
+	uint32_t advice;     /* if it helps: index into advice_candidates(), or ADVICE_COMBINED */
 	enum advice_result trial;
 	const char *still_down; /* what remains down with the advice applied, or NULL */
 };
@@ -190,7 +190,7 @@ bool outage_group_has_dlm(const struct outage_analysis *analysis, const struct o
 /* The order of rows, as for strcmp(). They may belong to different analyses. */
 int impact_row_compare(const struct outage_failure *one, const struct outage_failure *other);
 
-/* Selects for each finding the first advice that is not shown to fail. `plan` produced the outcome. */
+/* Selects for each finding the first change that a trial shows to help. `plan` produced the outcome. */
 void advice_verify(const struct outage_plan *plan, struct outage_analysis *analysis);
 
 #endif

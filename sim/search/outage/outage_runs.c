@@ -386,7 +386,7 @@ static bool run_next(void *ctx, uint64_t index, uint32_t thread)
 		runner->outcome->started = runner->outcome->sequences[sequence].name;
 		runner->stopping = !report_progress(runner, OUTAGE_NONE);
 		pthread_mutex_unlock(&runner->lock);
-		run_sequence(runner, sequence, 1 + runner->plan->skipped_seeds + round);
+		run_sequence(runner, sequence, 1 + round);
 		pthread_mutex_lock(&runner->lock);
 		runner->finished++;
 		runner->cannot_start |= cannot_start(runner, sequence);

@@ -241,16 +241,6 @@ static void write_pacemaker(const struct outcome *outcome, FILE *to)
 	fputs(outcome->duration_count ? "]}\n" : "}\n", to);
 }
 
-/* The administrator's command, and time for it to take effect. */
-static void write_command(struct sequence_writer *writer)
-{
-	fprintf(writer->to, "  - run: {node: %u, command: ", id_of(writer, writer->generator->plan->command_node));
-	yaml_put_text(writer->generator->plan->command, writer->to);
-	fputs("}\n    settle: false\n", writer->to);
-	writer->step++;
-	write_step(writer, "wait: %us", 180 + writer->generator->outcome->extra_wait_s); /* failed fencing is slow */
-}
-
 static const char *write_scenario(struct sequence_generator *generator, const struct outcome_sequence *sequence,
 				  struct sequence_script *script)
 {
@@ -267,10 +257,6 @@ static const char *write_scenario(struct sequence_generator *generator, const st
 	for (uint32_t i = 0; i < sequence->event_count; i++) {
 		script->steps[i] = writer.step;
 		write_event(&writer, &sequence->events[i]);
-		if (generator->plan->command && i == generator->plan->command_event) {
-			write_command(&writer);
-			break;
-		}
 	}
 	script->last = writer.step;
 	write_step(&writer, "wait: 1s");

@@ -59,31 +59,27 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 /* ---- advice ---- */
 
 #define ADVICE_MAX 4u
-#define ADVICE_HAS_PARTS "Several changes are needed."
+#define ADVICE_CHANGES_MAX (2 * ADVICE_MAX)
+/* The cause of a finding, and perhaps a change that cures it. */
 struct outage_advice {
-	const char *text;
-	struct advice row;            /* whose precondition and caveat apply; ADVICE_NONE: the command only reads */
-	const char *command;          /* shell command, or NULL */
-	const char *crmsh;            /* the same with crmsh, if `command` uses pcs; else NULL */
-	const char *change;           /* the equivalent argument of --try, or NULL */
-	bool recovers;                /* the command is run after the failure, to recover from it */
-	bool needs_stopped_cluster;   /* for the command; the others need a running one */
-	bool is_guess;                /* the text names a cause that only a trial can confirm */
-	bool needs_devices;           /* the change adds fencing devices, which no command does */
-	const char *also[ADVICE_MAX]; /* further arguments of --try; NULL-terminated */
-	uint32_t part_count;          /* of combined advice; its `command` has a line for each part */
-	const struct outage_advice *parts;
+	const char *text;                            /* the cause */
+	const char *query;                           /* a command that only reads, or NULL */
+	const char *setting;                         /* sentences that name the change; NULL: there is none */
+	const char *changes[ADVICE_CHANGES_MAX + 1]; /* the same as arguments of --try; NULL-terminated */
 };
-/* Fills `list` with the candidates, the most likely first, and returns their number. */
+/* Fills `list` with the changes to try, the most likely first, and then one entry without a change. Returns their number. */
 uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage_finding *finding,
 			   struct outage_advice *list);
-/* Combines the candidates that have a `change`. The result has none unless there are at least two. */
+/* All changes of the list at once. */
 struct outage_advice advice_combine(struct outage_analysis *analysis, const struct outage_advice *list,
 				    uint32_t count);
-/* The advice that was selected for the finding. */
+/* It has a change only if a trial has shown that this helps. */
 struct outage_advice advice_selected(struct outage_analysis *analysis, const struct outage_finding *finding);
-/* The result of verifying the advice; NULL unless it helped. */
+/* The effect of the selected change, or NULL. */
 const char *describe_trial(struct outage_analysis *analysis, const struct outage_finding *finding);
+/* A sentence on why no change is recommended although there are candidates, or NULL. */
+const char *describe_lack_of_advice(struct outage_analysis *analysis, const struct outage_finding *finding);
+bool analysis_recommends(const struct outage_analysis *analysis);
 
 bool has_random_fencing_delay(const struct outcome *outcome);
 /* A note that a random fencing delay decides which node survives a split; NULL if there is no such delay. */
@@ -94,7 +90,7 @@ const char *describe_fixed_delay(struct outage_analysis *analysis);
 const char *why_unfenced(const struct outcome *outcome, uint32_t nodes);
 /* The nodes that only their own BMC can fence, which may lose power together with them. */
 uint32_t nodes_with_only_a_bmc(const struct outcome *outcome);
-/* Sentences on why the nodes that remain after the finding's event have no quorum, and on the remedy. */
+/* Sentences on why the nodes that remain after the finding's event have no quorum. */
 const char *describe_missing_quorum(struct outage_analysis *analysis, const struct outage_finding *finding);
 /* The same for nodes that sbd has reset. */
 const char *describe_watchdog_reset(struct outage_analysis *analysis, const struct outage_finding *finding);

@@ -195,17 +195,13 @@ struct outage_plan {
 	const char *const
 		*changes; /* applied to the CIB, as for --try: "fencing", "property no-quorum-policy=stop" */
 	const char *only; /* run only the sequence of this name; NULL: all */
-	/* Optional shell command. It is run on command_node after command_event, and the sequence ends there. */
-	const char *command;
-	uint32_t command_event, command_node;
-	bool is_brief; /* if the CIB has temporary states, run only the basic failures, once each */
-	bool is_quick; /* limit the sequences to what two cores run in about two minutes */
+	bool is_brief;    /* if the CIB has temporary states, run only the basic failures, once each */
+	bool is_quick;    /* limit the sequences to what two cores run in about two minutes */
 	enum outage_reach reach;
-	const char *durations;  /* path for durations_read(), or NULL */
-	uint32_t events;        /* failures per sequence, at most: 1 or 2 */
-	uint32_t seeds;         /* runs per sequence that contains a race */
-	uint32_t skipped_seeds; /* the first seed is 1 plus this */
-	uint32_t jobs;          /* parallel runs */
+	const char *durations; /* path for durations_read(), or NULL */
+	uint32_t events;       /* failures per sequence, at most: 1 or 2 */
+	uint32_t seeds;        /* runs per sequence that contains a race */
+	uint32_t jobs;         /* parallel runs */
 	/*
 	 * Optional. Called from one thread at a time, when a run starts (sequence: OUTAGE_NONE) and when it ends (its
 	 * index). `total` shrinks when a finding makes other sequences redundant. Return false to stop.

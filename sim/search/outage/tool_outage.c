@@ -63,7 +63,7 @@ static bool print_progress(void *ctx, const struct outcome *outcome, uint32_t se
 	return true;
 }
 
-/* The advice is the first candidate, unverified. */
+/* The advice is the first candidate, without a trial. */
 static void print_findings(const struct outcome *outcome)
 {
 	struct outage_analysis analysis;
@@ -71,11 +71,12 @@ static void print_findings(const struct outcome *outcome)
 	analysis_make(&analysis, outcome);
 	for (uint32_t i = 0; i < analysis.finding_count; i++) {
 		const struct outage_finding *finding = &analysis.findings[i];
-		const struct outage_advice advice = advice_selected(&analysis, finding);
+		struct outage_advice list[ADVICE_MAX];
 
+		(void)advice_candidates(&analysis, finding, list);
 		printf("finding %s%s: %s\nadvice %s %s\n", outage_problem_id(finding->problem),
 		       finding_is_fixable(finding) ? " fixable" : "", describe_problem(&analysis, finding),
-		       advice.text, advice.command ? advice.command : "");
+		       list->text, list->setting ? list->setting : "");
 	}
 	analysis_free(&analysis);
 }
