@@ -41,7 +41,7 @@ def claim(pattern: str) -> Callable[[Check], Check]:
 # ---- nodes that fail ----
 
 
-@claim(r"(?:The cluster stays quorate if any|Proxmox VE cluster: (?:any )?|in turn; up to|Reboot) ?(\d+|one|ONE) (?:of|may be down|node at)")
+@claim(r"(?:The cluster stays quorate if any|Proxmox VE cluster: (?:any )?|Quorum remains while (?:up to)?) ?(\d+|one|ONE) (?:of|nodes reboot|node at)")
 def tolerates(c: Cluster, count: str) -> bool:
     return c.tolerates(number(count))
 
@@ -127,13 +127,6 @@ def last_node_is_inquorate(c: Cluster) -> bool:
     return not any(c.survives(c.sets(len(c.nodes) - 1)))
 
 
-@claim(r"(Remove|one vote, and remove) that line( and expected_votes)? to get the default of (\d+)")
-def default_device_votes(c: Cluster, how: str, expected: str | None, votes: str) -> bool:
-    config = c.config.without("expected_votes") if expected else c.config
-    advised = replace(config, device_votes=0, votes=c.config.votes if how == "Remove" else (1,) * len(c.nodes))
-    return f"a quorum device with {votes} vote" in c.changed(advised).text()
-
-
 @claim(r"if one of the last two fails, the other loses quorum")
 def last_two_nodes(c: Cluster) -> bool:
     return not any(c.survives(c.sets(len(c.nodes) - 1), "crash minute"))
@@ -161,37 +154,6 @@ def lost_split(c: Cluster, first: str, second: str) -> bool:
 def even_split(c: Cluster, votes: str) -> bool:
     halves = c.splits(int(votes) // 2, int(votes) // 2)
     return bool(halves) and not any(c.winners(halves))
-
-
-@claim(r"Add a node or a quorum device")
-def a_device_helps(c: Cluster) -> bool:
-    advised = replace(c.config, options=(), algorithm="ffsplit", device_votes=1, qnetd_node=0)
-    return all(len(parts) == 1 for parts in c.changed(advised).winners(c.splits()))
-
-
-@claim(r"two_node: 1 lets either continue alone")
-def two_node_helps(c: Cluster) -> bool:
-    return all(len(parts) == 2 for parts in c.changed(replace(c.config, options=(*c.config.options, "two_node: 1"))).winners(c.splits()))
-
-
-@claim(r"replace two_node with a third vote")
-def a_third_vote_helps(c: Cluster) -> bool:
-    config = replace(c.config.without("two_node", "expected_votes"), votes=(1, 1))
-    advised = [c.changed(replace(config, votes=(1, 1, 1))), c.changed(replace(config, options=(), algorithm="ffsplit", device_votes=1, qnetd_node=0))]
-    return all(len(parts) <= 1 for one in advised for parts in one.winners(one.splits()))
-
-
-@claim(r"This command on it ends the wait")
-def unblocking_helps(c: Cluster) -> bool:
-    boots: list[tuple[list[Step], Nodes]] = [([{"crash": c.machines(c.nodes)}, SETTLE, {"start": node}, SETTLE], (node,)) for node in c.nodes]
-    return not any(c.quorate(boots)) and all(c.quorate([([*steps, {"cancel_wait_for_all": live[0]}], live) for steps, live in boots]))
-
-
-@claim(r"If at least (\d+) of the \d+ nodes (?:is|are) up[^.]* ends the wait")
-def unblocking_helps_enough_nodes(c: Cluster, count: str) -> bool:
-    boots: list[tuple[list[Step], Nodes]] = [
-        ([{"crash": c.machines(c.nodes)}, SETTLE, {"start": {"nodes": c.machines(up), "together": True}}, SETTLE], up) for up in c.sets(int(count))]
-    return not all(c.quorate(boots)) and all(c.quorate([([*steps, {"cancel_wait_for_all": up[0]}], up) for steps, up in boots]))
 
 
 @claim(r"splits (\d+) \| \d+(?: votes)?, only the half with node n(\d+) stays")
@@ -244,31 +206,6 @@ def split_brain(c: Cluster) -> bool:
 @claim(r"every node( but the one that is quorate alone)? loses quorum(?: at once|, and those)")
 def switch_fails(c: Cluster, but: str | None) -> bool:
     return len(c.winners([[(node,) for node in c.nodes]], reach_qnetd=False)[0]) == bool(but)
-
-
-@claim(r"(?:vote (First .{,200}?))?A (?:QDevice|quorum device) on a (?:small )?host outside the cluster")
-def adding_a_device(c: Cluster, first: str | None) -> bool:
-    removed = (first or "") + " two_node" * (c.config.software == "pacemaker")
-    options = tuple(option for option in c.config.options if option.split(":")[0].removesuffix("_node") not in removed)
-    votes = (1,) * len(c.nodes) if "one vote" in removed else c.config.votes
-    after, half = c.changed(Config(votes, options, "ffsplit", 1)), len(c.nodes) // 2
-    return after.has_qnetd and all(len(parts) == 1 for parts in after.winners(after.splits(half, half))) and after.tolerates(1)
-
-
-@claim(r"To continue without the other nodes, run this command([^.]*)\.( corosync keeps[^.]*\.)? Make sure[^.]*\. \S+ \S+ (1|VOTES|NUMBER)")
-def lowering_expected_votes(c: Cluster, how: str, limit: str | None, value: str) -> bool:
-    lost = [down for down, kept in zip(c.sets(), c.survives(c.sets())) if not kept]
-    more_than = re.search(r"more than (\d+)", limit or "")
-    fewest = int(more_than[1]) + 1 if more_than else 99 if limit else int("at least one" in how)
-    runs: list[tuple[list[Step], Nodes]] = []
-    for down in lost:
-        live = c.rest(down)
-        votes = {"VOTES": c.votes(live), "NUMBER": len(live), "1": 1}[value]
-        # corosync refuses the second value while the device votes.
-        values = [votes + (c.config.device_votes or len(c.nodes) - 1)] * (c.has_qnetd and "Total" in how) + [votes]
-        if c.votes(live) >= fewest:
-            runs.append(([{"crash": c.machines(down)}, SETTLE, *[{"setexpected": {"node": live[0], "votes": value}} for value in values]], live))
-    return all(c.quorate(runs))
 
 
 # ---- boots ----
@@ -345,7 +282,7 @@ def a_second_link_helps(c: Cluster) -> bool:
     return "start with this file" in advised.text() and not any(advised.drops(advised.link_failures()))
 
 
-@claim(r"remove knet_ping_interval and knet_ping_timeout")
+@claim(r"does not with these knet_ping_interval and knet_ping_timeout")
 def default_pings_help(c: Cluster) -> bool:
     return a_second_link_helps(c.changed(c.config.without("knet_ping_interval", "knet_ping_timeout")))
 
@@ -375,25 +312,34 @@ def watchdog_margin(c: Cluster, seconds: str | None, expires: str | None) -> boo
     return is_limit(c, float(seconds), crash_stall(c)) and (float(seconds) >= WATCHDOG_S) == bool(expires)
 
 
-@claim(r"((?:With token|Without consensus)[^.]*) in the totem section, failover takes (?:up to )?([\d.]+) s")
-def shorter_failover(c: Cluster, change: str, seconds: str) -> bool:
-    advised = c.changed(c.config.without("consensus").with_totem(**dict(re.findall(r"(\w+): (\d+)", change))))
-    return is_limit(c, float(seconds), crash_stall(advised)) and "expires after" not in advised.text()
+# ---- recommendations, and the pitfalls of a device ----
 
 
-# ---- advice ----
+def with_change(config: Config, change: str) -> Config:
+    """The file as the sentences of a recommendation describe it."""
+    config = config.without(*[name for key in re.findall(r"Remove (\w+):", change) for name in (key, f"{key}_node")])
+    config = config.with_totem(**dict(re.findall(r"Set (token\w*): (\d+)", change)))
+    if "Remove the quorum device" in change:
+        config = replace(config, algorithm="", qnetd_node=0)
+    if "Set quorum_votes: 1" in change:
+        config = replace(config, votes=(1,) * len(config.votes))
+    if "Add a quorum device" in change:
+        config = replace(config, qnetd_node=0, net=())
+    return replace(config, algorithm="ffsplit", device_votes=1) if "ffsplit" in change else config
 
 
-@claim(r"! (\w+)(?:: \d+)? \(line \d+\) ((?:(?! ! ).)*?) Remove (?:it|that line|one of them)")
-def removing_ends_the_warning(c: Cluster, key: str, warning: str) -> bool:
-    text = c.changed(c.config.without(key, f"{key}_node")).text()
-    return "Summary" in text and warning not in text
-
-
-@claim(r"(H\d+)(?:(?!H\d).)*? What to do: Remove (\w+)(?:: \d+)? \(line")
-def removing_ends_the_hazard(c: Cluster, hazard: str, key: str) -> bool:
-    text = c.changed(c.config.without(key)).text()
-    return "Summary" in text and hazard not in text
+@claim(r"(?:Recommended change|\d\.) ((?:Remove|Set|Add) .*?) simulated effect before after (.*?split brain \w[\w ]+? (?:possible|not ruled out|none found))")
+def recommendation(c: Cluster, change: str, effects: str) -> bool:
+    after, count = c.changed(with_change(c.config, change)), r"(none|any \d+|all but one)(?: of \d+)?"
+    tolerated = re.match(f"node failures tolerated {count} {count}", effects)
+    failover = re.search(r"failover time after a crash up to [\d.]+ s up to ([\d.]+) s", effects)
+    if not tolerated or "\nSummary\n" not in after.explore("--depth", "1") or after.has_qnetd != bool(after.config.algorithm):
+        return False
+    spares = [0 if text == "none" else len(c.nodes) - 1 if text == "all but one" else int(text.split()[1]) for text in tolerated.groups()]
+    return (all(cluster.tolerates(spare) for cluster, spare in zip((c, after), spares) if spare)
+            and ("can be lost kept" not in effects or all(after.winners(after.splits())))
+            and (not effects.endswith("none found") or no_split_brain(after))
+            and (not failover or is_limit(after, float(failover[1]), crash_stall(after))))
 
 
 @claim(r"The quorum device HAS NO BENEFIT")
@@ -402,35 +348,26 @@ def useless_device(c: Cluster) -> bool:
     return all(without or not kept for kept, without in zip(c.survives(c.sets()), plain.survives(c.sets())))
 
 
-@claim(r"If (node n\d+) loses power, the others can lose quorum too, because qnetd may decide before.*?\.( With algorithm: ffsplit)?")
-def qnetd_decides_early(c: Cluster, node: str, advice: str | None) -> bool:
-    advised = c.changed(replace(c.config, algorithm="ffsplit", device_votes=1))
-    return all(c.survives([named(node)], "stop")) and (not advice or advised.has_qnetd and advised.tolerates(1))
+@claim(r"If (node n\d+) loses power, the others can lose quorum too, because qnetd may decide before")
+def qnetd_decides_early(c: Cluster, node: str) -> bool:
+    return all(c.survives([named(node)], "stop"))
 
 
-@claim(r"With tie_breaker: lowest, a whole half stays quorate")
-def the_lowest_tie_breaker_helps(c: Cluster) -> bool:
-    return c.changed(c.config.without("tie_breaker")).quorate([([c.partition(c.halves())], c.nodes)]) == [set(c.halves()[0])]
-
-
-@claim(r"remains inquorate even if the other partition then fails\. (Once the other)?")
-def the_loser_stays_inquorate(c: Cluster, advice: str | None) -> bool:
+@claim(r"remains inquorate even if the other partition then fails")
+def the_loser_stays_inquorate(c: Cluster) -> bool:
     winners = [node for half in c.winners([c.halves()])[0] for node in half]
-    losers, steps = c.rest(winners), [c.partition(c.halves()), {"crash": winners}]
-    restart: list[Step] = [{"stop": losers}, {"start": {"nodes": losers, "together": True}}]
-    return bool(c.config.qnetd_node) or list(map(bool, c.quorate([(steps, losers), (steps + restart, losers)]))) == [False, bool(advice)]
+    return bool(c.config.qnetd_node) or not c.quorate([([c.partition(c.halves()), {"crash": winners}], c.rest(winners))])[0]
 
 
-@claim(r"the partition that is up first gets the vote and keeps it, regardless of the tie breaker\. (To let the tie)?")
-def first_boot(c: Cluster, advice: str | None) -> bool:
+@claim(r"the partition that is up first gets the vote and keeps it, regardless of the tie breaker")
+def first_boot(c: Cluster) -> bool:
     halves = c.halves()
 
     def winners(here: Cluster) -> list[set[int]]:
         down: list[Step] = [{"crash": here.nodes}, SETTLE, here.partition(halves)]
         return here.quorate(([*down, *[step for half in order for step in ({"start": {"nodes": half, "together": True}}, SETTLE)]], here.nodes)
                             for order in (halves, halves[::-1]))
-    advised = winners(c.changed(replace(c.config, net=(*c.config.net, "keep_active_partition_tie_breaker: off",))))
-    return bool(c.config.qnetd_node) or (winners(c) == [set(half) for half in halves] and (not advice or advised[0] == advised[1] != set()))
+    return bool(c.config.qnetd_node) or winners(c) == [set(half) for half in halves]
 
 
 @claim(r"While qnetd is down, the cluster does not survive the failure of one node, although it would")

@@ -222,12 +222,12 @@ STATEMENTS: dict[str, Check] = {
     rf"Link (\d) to .* had gone down {TIME} earlier, and these logs do not show .*":
         lambda c, link, _: any(f"link: {link} is down" in line.text for line in c.cited),
     r"With token: \d+ \(now (\d+)\).*": lambda c, now: int(now) == c.history.token_ms,
-    r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*|With two_node.*": trivial,
+    r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*": trivial,
     r"the same messages never arrived, .*": lambda c: any(
         line.text == cited.text and abs(line.time - cited.time) > 9 for cited in c.cited for line in c.excerpt if "Retransmit" in line.text),
     rf'{WHO} logged a warning or error that votesim does not know(?:, \d+ times)?: "(?:pacemaker\S* )?(.*?)(?:\.\.\.|>)?"':
         lambda c, who, text: c.logged(who, re.escape(text)),
-    r"That token leaves little margin, .*|To change token: .*": trivial,
+    r"That token leaves little margin, .*|The simulation leaves out .*": trivial,
     rf"The token timeout is {TIME}": lambda c, duration: is_about(duration, c.history.timeout, 0),
     r"(?:The token was lost or late\. )?(?:After the last time, these|These|The) logs (?:show no|do not show) .*": trivial,
     r"It does so at every start.*|Retransmissions delay .*|knet continues with smaller packets": trivial,
@@ -273,6 +273,6 @@ def false_claims(checks: Checks, history: History, excerpt: list[Line], diagnosi
                 errors.append(f"wrong cause ({incident['confidence']}) for {[fault.kind for fault in context.faults]}: {cause}")
         for sentence in sentences:
             errors += check_sentence(checks.statements, context, sentence)
-    if not diagnosis["incidents"] and any(re.search(r" left[:\[]|is down|A processor failed", line.text) for line in excerpt) and not diagnosis["remarks"]:
-        errors.append("false: these logs show no trouble")
+    if not diagnosis["incidents"] and any(re.search(r" left[:\[]|is down|A processor failed", line.text) for line in excerpt) and not diagnosis["remarks"][:-1]:
+        errors.append("missed: no incident, and no remark but the count of recognized lines")
     return errors

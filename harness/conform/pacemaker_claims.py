@@ -8,7 +8,7 @@ import re
 from typing import Any
 
 from harness.conform import claims
-from harness.conform.claims import SLACK, WHO, Check, Checks, Context, Fault, History, Line, ids, trivial
+from harness.conform.claims import SLACK, TIME, WHO, Check, Checks, Context, Fault, History, Line, ids, trivial
 
 TOKEN_MS = 3000
 EVIDENCE_MAX = 8
@@ -196,9 +196,9 @@ OWN_STATEMENTS: dict[str, Check] = {
     r"fencing is disabled, .*": lambda c: c.history.fencing == "off",
     r"Afterwards, its Pacemaker took (n\d) for failed, and could not fence it": lambda c, who: any(f"{who} is unclean but" in line.text for line in c.cited),
     r"Pacemaker cannot fence n\d": lambda c: c.history.fencing == "off" or c.cannot_fence() or c.lacks_quorum(),
-    rf"the partition of {WHO} has no quorum, .*": ClusterContext.lacks_quorum,
+    rf"the partition of {WHO} ha[sd] no quorum, .*": ClusterContext.lacks_quorum,
     r"Without quorum, Pacemaker by default .*": ClusterContext.lacks_quorum,
-    rf"{WHO} has no quorum: because of wait_for_all .*": lambda c, who: c.history.size == 2 and c.lacks_quorum(who),
+    rf"{WHO} ha[sd] no quorum: because of wait_for_all .*": lambda c, who: c.history.size == 2 and c.lacks_quorum(who),
     r"resource database failed to (start|stop) on (n\d)(?:, at .+)?": ClusterContext.action_failed,
     r"the monitor of resource database failed on (n\d)": ClusterContext.died,
     r"database was not running on (n\d) when its monitor checked it": ClusterContext.died,
@@ -207,9 +207,11 @@ OWN_STATEMENTS: dict[str, Check] = {
     rf"{WHO} was put in standby, .*": lambda c, who: c.was_injected("standby", who),
     r"Pacemaker found that resource database is or may be active on several nodes at once(?:, after a probe .*)?":
         lambda c: any(sum(c.history.runs(node, time) for node in range(1, c.history.size + 1)) > 1 for time in (c.first - SLACK, c.first)),
-    r"Pacemaker finds no node for resource database|database was to be stopped, because Pacemaker found no node for it": ClusterContext.is_stopped,
-    r"Pacemaker finds no node for resource (?:ipmi|kdump)|(?:ipmi|kdump) was to be stopped, because Pacemaker found no node for it":
+    r"Pacemaker (?:finds|found) no node for resource database|database was to be stopped, because Pacemaker found no node for it": ClusterContext.is_stopped,
+    r"Pacemaker (?:finds|found) no node for resource (?:ipmi|kdump)|(?:ipmi|kdump) was to be stopped, because Pacemaker found no node for it":
         lambda c: any(fault.kind in (*OUTAGES, "standby") for fault in c.history.faults),
+    rf"That had ended (?:{TIME} )?later, when (\w+) started on (n\d)":
+        lambda c, _, name, who: any(re.search(f"start operation for {name} on {who}: ok", line.text, re.I) for line in c.cited),
     r"Meanwhile, Pacemaker found no node .*": lambda c: any(re.search("cannot run (anywhere|on)", line.text) for line in c.cited),
     r"Pacemaker found that resource (?:ipmi|kdump) is or may be active .*": lambda c: any(fault.kind in OUTAGES for fault in c.history.faults),
     r"(n\d) left the cluster after its Pacemaker had been shut down": lambda c, who: c.has_line("Shutting down Pacemaker", c.begin, c.last, who),

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/finding_files.h"
 #include "sim/command/output.h"
@@ -214,6 +215,10 @@ int command_page(const struct page_command *command, const struct scenario *scen
 
 	make_page(command, scenario, command->path, &page);
 	if (!other) {
+		if (scenario->conf && !is_scenario_path(command->path))
+			recommendations_find(&page, &command->options);
+		if (command->options.progress)
+			fputs("\r\033[K", stderr);
 		status = print_one(command, scenario, &page);
 		if (page_starved(&page))
 			status = report_starved();

@@ -436,7 +436,7 @@ static void note_encryption(struct conf_file *file)
 	    conf_map_get(map, "totem.crypto_cipher") == NULL && conf_map_get(map, "totem.crypto_hash") == NULL)
 		conf_note(file, 0,
 			  "This version encrypts by default: it does not start without the same "
-			  "/etc/corosync/authkey on every node (see corosync-keygen(8)).");
+			  "/etc/corosync/authkey on every node.");
 }
 
 /* Without votequorum nothing else of the file counts here. A slip of the pen has its own note. */
@@ -490,7 +490,7 @@ static void note_consensus(struct conf_file *file)
 		conf_note(
 			file, consensus->line,
 			"consensus: %u is less than the token timeout, %llu ms with %u nodes. corosync.conf(5) warns "
-			"of a risk of \"odd membership changes\". Remove the line: corosync computes the value.",
+			"of a risk of \"odd membership changes\". Without the line, corosync computes the value.",
 			totem->consensus_ms, (unsigned long long)token, file->place_count);
 }
 
@@ -500,7 +500,8 @@ static void note_own_votes(struct conf_file *file)
 
 	if (votes != NULL && votes->number != 1 && file->place_count > 0)
 		conf_note(file, votes->line,
-			  "With a nodelist, quorum.votes is ignored. Set quorum_votes in a node's section.");
+			  "With a nodelist, quorum.votes is ignored. A node's votes are the quorum_votes in its "
+			  "section.");
 }
 
 static void note_counted_twice(struct conf_file *file)

@@ -150,8 +150,7 @@ static void check_subnets(struct conf_file *file, const struct conf_place *place
 			if (one && two && is_same_address(one, two) && !has_placeholder(file, link)) {
 				file->conf->has_useless_link = true;
 				conf_warn(file, place->line,
-					  "This node has the same address on links %u and %u, so they fail together. "
-					  "Give each link its own card, subnet and switch.",
+					  "This node has the same address on links %u and %u, so they fail together.",
 					  other, link);
 				continue;
 			}
@@ -160,8 +159,7 @@ static void check_subnets(struct conf_file *file, const struct conf_place *place
 			file->conf->links_share_subnet = true;
 			conf_note(file, place->line,
 				  "Links %u and %u seem to be in the same subnet (/%u). Linux may then send both "
-				  "through one card, so that one failure takes both down. Give each link its own "
-				  "subnet and switch.",
+				  "through one card, so that one failure takes both down.",
 				  other, link, strchr(one, ':') ? 64 : 24);
 		}
 }
@@ -256,9 +254,9 @@ static void check_server(struct conf_file *file)
 			file->conf->has_server_on_node = true;
 			file->conf->server_node = node;
 			conf_warn(file, host->line,
-				  "qnetd runs on node %s. If that node fails, THE DEVICE'S VOTE IS LOST WITH IT. "
-				  "Run qnetd on a machine outside the cluster. The results for tolerance, splits "
-				  "and failover time allow for this; the rest assumes a separate machine.",
+				  "qnetd runs on node %s. If that node fails, THE DEVICE'S VOTE IS LOST WITH IT. The "
+				  "results for tolerance, splits and failover time allow for this; the rest assumes "
+				  "a separate machine.",
 				  file->conf->names[node] ? file->conf->names[node] : host->text);
 			return;
 		}

@@ -309,7 +309,7 @@ static void check_encrypted(struct conf_check *check)
 	for (size_t i = 0; i < sizeof(keys) / sizeof(*keys); i++)
 		if (strcmp(checked_text(check, keys[i].path, ""), keys[i].off) == 0)
 			conf_refuse(check->file, CONF_NOBODY, line_of(checked_value(check, keys[i].path)),
-				    "remove the line, and install the same /etc/corosync/authkey on every node",
+				    "without the line, corosync reads the key from /etc/corosync/authkey",
 				    "its default build does not support unencrypted clusters");
 }
 
@@ -328,8 +328,8 @@ static bool check_crypto(struct conf_check *check)
 			    "crypto_cipher requires crypto_hash with value other than none");
 	if ((encrypts || signs) && key != NULL && checked_value(check, "totem.keyfile") == NULL &&
 	    strlen(key->text) < KEY_MIN_BYTES)
-		conf_refuse(check->file, CONF_MAIN, key->line,
-			    "remove the line, and create a key file with corosync-keygen(8)", "key is too short");
+		conf_refuse(check->file, CONF_MAIN, key->line, "without the line, corosync reads the key from a file",
+			    "key is too short");
 	return encrypts || signs;
 }
 

@@ -194,12 +194,9 @@ static void note_heuristics(struct checked_device *device)
 	uint32_t commands = count_commands(device), line = first_line(&device->file->map, DEVICE "heuristics.");
 
 	if (commands > 0 && mode == NULL)
-		conf_note(device->file, line,
-			  "The heuristics never run: their mode defaults to off. Add 'mode: on' to the section.");
+		conf_note(device->file, line, "The heuristics never run: their mode defaults to off.");
 	else if (commands == 0 && mode != NULL && is_one_of(mode->text, "on sync"))
-		conf_note(device->file, line,
-			  "The heuristics have no command, so they never run. Add 'exec_NAME: COMMAND' to the "
-			  "section.");
+		conf_note(device->file, line, "The heuristics have no command (exec_NAME), so they never run.");
 	else if (commands > COMMANDS_MAX)
 		conf_note(device->file, line, "The heuristics never run: they have %u commands, and the limit is %u.",
 			  commands, COMMANDS_MAX);
@@ -215,8 +212,7 @@ static void note_nodelist(struct checked_device *device)
 			  "Without a nodelist, THE DEVICE NEVER VOTES. List the nodes in a nodelist.");
 	else if (algorithm != NULL && strcmp(algorithm->text, "2nodelms") == 0 && device->file->conf->node_count != 2)
 		conf_warn(device->file, algorithm->line,
-			  "qnetd accepts the algorithm 2nodelms only for two nodes, so THE DEVICE NEVER VOTES. Write "
-			  "'algorithm: lms'.");
+			  "qnetd accepts the algorithm 2nodelms only for two nodes, so THE DEVICE NEVER VOTES.");
 }
 
 /* The server looks for the lowest id below this one. */
@@ -234,8 +230,7 @@ static void note_ids(struct checked_device *device)
 		conf_note(device->file,
 			  breaker == NULL ? first_line(&device->file->map, DEVICE "net.") : breaker->line,
 			  "After an even split neither partition stays quorate: with the lms algorithm, the tie "
-			  "breaker 'lowest' considers only ids below %u. Write 'tie_breaker: highest', or give the "
-			  "nodes small ids.",
+			  "breaker 'lowest' considers only ids below %u.",
 			  QNETD_ID_UNSEEN);
 }
 
@@ -312,7 +307,8 @@ void conf_read_device(struct conf_file *file)
 	if (model == NULL || *model->text == '\0') {
 		refuse_device(&device, model, "Can't read quorum.device.model cmap key.");
 		conf_note(file, model == NULL ? first_line(&file->map, DEVICE) : model->line,
-			  "quorum.device has no model, so corosync uses no quorum device. Add 'model: net' to it.");
+			  "quorum.device has no model, so corosync uses no quorum device. Is 'model: net' missing, "
+			  "or was the device removed on purpose?");
 	} else if (strcmp(model->text, "net") != 0) {
 		refuse_device(&device, model, "Configured device model %.100s is not supported.", model->text);
 	}

@@ -414,7 +414,8 @@ static void what_is_likely_not_meant_is_remarked(void **state)
 		12,
 		"corosync ignores the unknown setting 'quorum_vote' in nodelist.node. Did you mean 'quorum_votes'?");
 	is_remarked(TOTEM NODES QUORUM("device {\nvotes: 1\n}\n"), 17,
-		    "quorum.device has no model, so corosync uses no quorum device. Add 'model: net' to it.");
+		    "quorum.device has no model, so corosync uses no quorum device. Is 'model: net' missing, or was "
+		    "the device removed on purpose?");
 	is_remarked(TOTEM NODES QUORUM("two_node: 1\ntwo_node: 0\n"), 17,
 		    "quorum.two_node is also set on line 16. This value takes effect.");
 	is_remarked(TOTEM NODES QUORUM("") "totem {\nsecauth: yes\n}\n", 18,
@@ -428,7 +429,7 @@ static void what_is_likely_not_meant_is_remarked(void **state)
 										  "totem {\ntoken: 4000\n}\n",
 		    22,
 		    "consensus: 4000 is less than the token timeout, 4650 ms with 3 nodes. corosync.conf(5) warns "
-		    "of a risk of \"odd membership changes\". Remove the line: corosync computes the value.");
+		    "of a risk of \"odd membership changes\". Without the line, corosync computes the value.");
 	is_remarked(TOTEM NODES QUORUM("last_man_standing: 1\nlast_man_standing_window: 20\n"), 17,
 		    "last_man_standing_window: 20 is in milliseconds. Write 20000 for 20 s.");
 	is_remarked(TOTEM NODES QUORUM("quorum_votes: 1\n"), 16,
@@ -569,9 +570,8 @@ static void heuristics_that_never_run_are_remarked(void **state)
 {
 	(void)state;
 	is_remarked(HEURISTICS("exec_ping: /bin/true\n"), 24,
-		    "The heuristics never run: their mode defaults to off. Add 'mode: on' to the section.");
-	is_remarked(HEURISTICS("mode: sync\n"), 24,
-		    "The heuristics have no command, so they never run. Add 'exec_NAME: COMMAND' to the section.");
+		    "The heuristics never run: their mode defaults to off.");
+	is_remarked(HEURISTICS("mode: sync\n"), 24, "The heuristics have no command (exec_NAME), so they never run.");
 	is_remarked(HEURISTICS("mode: off\nexec_ping: /bin/true\n") "x {\n}\n", 29,
 		    "corosync ignores the unknown section 'x'.");
 }

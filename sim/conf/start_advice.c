@@ -1,4 +1,4 @@
-/* Suggested fixes for configurations with which corosync or corosync-qdevice refuses to start. */
+/* What corosync or corosync-qdevice requires of a file that it refuses. Where that leaves a choice, it is the user's. */
 #include <stddef.h>
 #include <string.h>
 
@@ -9,22 +9,24 @@ static const struct {
 	enum vq_key key;
 } by_refusal[VQ_REFUSAL_COUNT] = {
 	[VQ_REFUSED_NO_EXPECTED_VOTES] = {"List the nodes in a nodelist.", 0},
-	[VQ_REFUSED_TWO_NODE_AND_DEVICE] = {"Remove two_node: the quorum device's vote replaces it.",
-					    VQ_KEY_TWO_NODE},
-	[VQ_REFUSED_TIE_BREAKER_AND_LAST_MAN_ODD] =
-		{"Remove both: with an odd number of nodes a majority decides, and no split has two equal halves.",
-		 VQ_KEY_LAST_MAN_STANDING},
-	[VQ_REFUSED_DEVICE_AND_LAST_MAN] = {"Remove last_man_standing.", VQ_KEY_LAST_MAN_STANDING},
+	[VQ_REFUSED_TWO_NODE_AND_DEVICE] = {"Choose between two_node and the quorum device.", VQ_KEY_TWO_NODE},
+	[VQ_REFUSED_TIE_BREAKER_AND_LAST_MAN_ODD] = {"Choose between auto_tie_breaker and last_man_standing. With an "
+						     "odd number of nodes, no split has two equal halves.",
+						     VQ_KEY_LAST_MAN_STANDING},
+	[VQ_REFUSED_DEVICE_AND_LAST_MAN] = {"Choose between last_man_standing and the quorum device.",
+					    VQ_KEY_LAST_MAN_STANDING},
 	[VQ_REFUSED_DEVICE_AND_TIE_BREAKER] =
-		{"Remove auto_tie_breaker: the quorum device breaks ties, using tie_breaker in its net section.",
+		{"Choose between auto_tie_breaker and the quorum device, which has its own tie_breaker.",
 		 VQ_KEY_AUTO_TIE_BREAKER},
-	[VQ_REFUSED_DEVICE_AND_DOWNSCALE] = {"Remove allow_downscale.", VQ_KEY_ALLOW_DOWNSCALE},
-	[VQ_REFUSED_DEVICE_VOTES_MISSING] = {"Remove expected_votes: corosync computes it. With the ffsplit "
-					     "algorithm, also add votes: 1 to the device section.",
-					     VQ_KEY_EXPECTED_VOTES},
-	[VQ_REFUSED_DEVICE_VOTES_UNEVEN] = {"Remove quorum_votes from the nodelist, so that each node has one vote.",
-					    0},
-	[VQ_REFUSED_DEVICE_VOTES_TOO_HIGH] = {"Remove expected_votes: corosync computes it.", VQ_KEY_EXPECTED_VOTES},
+	[VQ_REFUSED_DEVICE_AND_DOWNSCALE] = {"Choose between allow_downscale and the quorum device.",
+					     VQ_KEY_ALLOW_DOWNSCALE},
+	[VQ_REFUSED_DEVICE_VOTES_MISSING] =
+		{"With expected_votes, state the device's votes too: 1 for the ffsplit algorithm.",
+		 VQ_KEY_EXPECTED_VOTES},
+	[VQ_REFUSED_DEVICE_VOTES_UNEVEN] = {"With quorum_votes other than 1, state the device's votes too.", 0},
+	[VQ_REFUSED_DEVICE_VOTES_TOO_HIGH] =
+		{"Check expected_votes: it must count the votes of all nodes and of the device.",
+		 VQ_KEY_EXPECTED_VOTES},
 };
 
 static const struct {
@@ -33,9 +35,11 @@ static const struct {
 	{"quorum.device.votes",
 	 "Set votes: 1 in the device section. With the ffsplit algorithm the device has one vote."},
 	{"all nodes have exactly 1 vote",
-	 "Remove quorum_votes from the nodelist: with the ffsplit algorithm each node has one vote."},
+	 "Choose between the ffsplit algorithm and nodes with quorum_votes other than 1."},
 	{"qdevice has exactly 1 vote", "Set votes: 1 in the device section."},
-	{"quorum.device.model", "Set model: net in the device section."},
+	{"ends: Can't read quorum.device.model", "Nothing, if the device was removed on purpose: corosync-qdevice is "
+						 "still running, but the file has no quorum device."},
+	{"quorum.device.model", "If the cluster is to have a quorum device, its section needs model: net."},
 	{"device model", "Set model: net in the device section."},
 	{"quorum.device.net.host", "Add host: ADDRESS to the net section, with the address of the quorum server."},
 	{"totem.cluster_name", "Add cluster_name: NAME to the totem section, with a unique name for each cluster."},

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/advice/advice_table.h"
 #include "sim/base/ensure.h"
 #include "sim/conf/conf_file.h"
 #include "sim/conf/knet_settings.h"
@@ -104,9 +103,7 @@ static void find_ping_timeout(const struct unsimulated_cluster *cluster, struct 
 			continue;
 		add(found, timeout.value && !interval.is_of_scenario ? timeout : interval, true,
 		    "knet_ping_timeout (%llu ms) is shorter than the time between pings (%llu ms). knet can then "
-		    "mark "
-		    "healthy links down, and THE NODES MAY NEVER STAY JOINED; this is not simulated. Set both "
-		    "knet_ping_interval and a longer knet_ping_timeout, or neither.",
+		    "mark healthy links down, and THE NODES MAY NEVER STAY JOINED; this is not simulated.",
 		    (unsigned long long)timeout_ms, (unsigned long long)gap_ms);
 		return;
 	}
@@ -121,8 +118,8 @@ static void find_jumbo_frames(const struct unsimulated_cluster *cluster, struct 
 	if (mtu.value > ETHERNET_MTU)
 		add(found, mtu, false,
 		    "%s: %u needs jumbo frames on the whole path, which votesim assumes. If a switch lacks them, "
-		    "small packets pass and large ones are lost: corosync logs \"Retransmit List\", and the "
-		    "cluster stalls. Test each path with " QUERY_JUMBO_FRAMES " %u, or remove the line.",
+		    "small packets pass and large ones are lost: corosync logs \"Retransmit List\", and the cluster "
+		    "stalls. Test each path with ping -4 -M do -s %u.",
 		    totem_option_keys[option].name, mtu.value, mtu.value - 28);
 }
 

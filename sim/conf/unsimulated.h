@@ -30,8 +30,7 @@ void unsimulated_find(const struct unsimulated_cluster *cluster, struct unsimula
 bool unsimulated_has_heartbeats(const struct conf_map *map, const struct totem *totem, uint32_t nodelist_count);
 
 /* A defect of corosync: see "A reload with totem's heartbeats" in defects.md. */
-#define HEARTBEAT_RELOAD_WARNING                                                                                    \
-	"With heartbeat_failures_allowed, restart corosync on each node to raise token: after a reload, rings can " \
-	"form again and again."
+#define HEARTBEAT_RELOAD_WARNING \
+	"With heartbeat_failures_allowed, a reload that raises token can make rings form again and again."
 
 #endif

@@ -180,7 +180,7 @@ def test_two_node_is_a_documented_hazard(pages):
     split = section(pages("two").stdout, "Split brain")
     assert "1. hazard H3: the network splits 1 | 1\n" in split
     assert "Result: node host-1 is quorate, and node host-2 is quorate\n" in split
-    assert "What to do: Configure working fencing for both nodes" in split
+    assert "Only fencing keeps both partitions from using the same data." in words(split)
     assert "1 host-1, 2 host-2" in pages("two").stdout
 
 
@@ -352,15 +352,14 @@ def line_in(text: str, key: str) -> int:
     (conf(2, expected_votes=1), 13, "expected_votes", 1, "Remove expected_votes: 1 (line 17)"),
     (conf(5, expected_votes=3), 13, "expected_votes", 3, "Remove expected_votes: 3 (line 29)"),
     (conf(3, two_node=1), 14, "two_node", 1, "Remove two_node: 1 (line 21)"),
-    (conf([3, 2, 2], auto_tie_breaker=1, wait_for_all=1), 15, "auto_tie_breaker", 1,
-     "Give each node one vote (remove quorum_votes (lines 9, 14, 19)), or remove auto_tie_breaker: 1 (line 24)"),
-    (conf(2, two_node=1), 3, "two_node", 1, "Configure working fencing for both nodes"),
+    (conf([3, 2, 2], auto_tie_breaker=1, wait_for_all=1), 15, "auto_tie_breaker", 1, "Remove auto_tie_breaker: 1 (line 24)"),
+    (conf(2, two_node=1), 3, "two_node", 1, "Remove two_node: 1 (line 17). Add a quorum device"),
 ])
 def test_a_split_brain_that_a_setting_brings_names_it(program, tmp_path, text, hazard, key, value, instead):
     page = explore(program, tmp_path, text)
     setting = f"{key}: {value} (line {line_in(text, key)})"
     assert f"The cause is {setting}" in in_short(page)
-    assert f"What to do: {instead}" in words(section(page.stdout, "Split brain"))
+    assert instead in words(section(page.stdout, "Recommended change"))
     assert "DEFECT" not in section(page.stdout, "Split brain")
     told = json.loads(explore(program, tmp_path, text, "--format", "json").stdout)
     brains = [way for way in told["ways"] if way["kind"] == "split_brain"]
@@ -375,14 +374,14 @@ def test_what_asks_for_it_is_told_wherever_a_breach_is(program, tmp_path):
     assert run.returncode == 0 and "hazard H13: expected_votes is less than the votes of the nodes" in words(run.stdout)
     page = explore(program, tmp_path, conf(3, two_node=1), "--format", "list", "--depth", "1")
     assert page.returncode == 0 and "1. hazard H14 (caused by a setting), violated rule: " in page.stdout
-    assert "   what to do: Remove two_node: 1 (line 21).\n" in page.stdout
+    assert "   cause: two_node: 1 (line 21) in a cluster" in page.stdout
 
 
 def test_wait_for_all_that_is_switched_off_is_named(program, tmp_path):
     page = explore(program, tmp_path, conf(2, two_node=1, wait_for_all=0))
     warnings = words(section(page.stdout, "Warnings"))
     assert "wait_for_all: 0 (line 18) with two_node: a node that boots without seeing the other is quorate immediately." in warnings
-    assert "Remove that line." in warnings
+    assert "Remove wait_for_all: 0 (line 18). simulated effect" in words(page.stdout)
 
 
 def test_a_defect_names_the_settings_that_it_takes(program, tmp_path, told):
@@ -401,7 +400,7 @@ def test_a_misspelt_key_is_told_with_its_line(program, tmp_path):
 
 @pytest.mark.parametrize("text, log, instead", [
     (conf(4, device=True, device_votes=None), "works only if quorum.device.votes configuration key is set to 1!", "Set votes: 1"),
-    (conf(2, device=True).replace("model: net", "timeout: 10000"), "Can't read quorum.device.model cmap key.", "Set model: net"),
+    (conf(2, device=True).replace("model: net", "timeout: 10000"), "Can't read quorum.device.model cmap key.", "If the cluster is to have a quorum device"),
     (conf(2, device=True).replace("            host: 10.0.0.99\n", ""), "quorum.device.net.host", "Add host: ADDRESS"),
     (conf(2, device=True, net={"tie_breaker": "first"}), "tie_breaker must be lowest|highest|valid_node_id", "Write tie_breaker: lowest"),
 ])
@@ -517,8 +516,8 @@ def test_what_the_clocks_show_is_what_failures_do(program, tmp_path, text):
 
 
 @pytest.mark.parametrize("net, more, what", [
-    ({"tie_breaker": "highest"}, "", "stop corosync-qdevice on every node, then start it again"),
-    ({"keep_active_partition_tie_breaker": "off"}, "", "after the reload, restart it on each node"),
+    ({"tie_breaker": "highest"}, "", "qnetd rejects a node whose algorithm or tie_breaker differs"),
+    ({"keep_active_partition_tie_breaker": "off"}, "", "only at startup, so a reload does not apply it"),
     ({}, "heuristics {\nmode: on\nexec_ping: ping\n}\n", "no restart is needed"),
 ])
 def test_a_comparison_tells_what_a_reload_asks_for(program, tmp_path, net, more, what):
@@ -579,7 +578,9 @@ def test_what_corosync_refuses_is_told_in_its_words(program, tmp_path):
     assert page.returncode == 2
     assert page.stdout == ("corosync would not start with c.conf. It would log on node 1:\n"
                            "  configuration error: two_node and quorum device cannot be configured at the same time!\n"
-                           "What to do in line 17: Remove two_node: the quorum device's vote replaces it.\n")
+                           "What to do in line 17: Choose between two_node and the quorum device.\n"
+                           "Caution: changing quorum, fencing or watchdog settings of a running cluster can\n"
+                           "reset nodes or restart resources, so follow the vendor's procedure.\n")
 
 
 @pytest.mark.parametrize("search", [["explore", "--format", "list"], ["swarm", "--runs", "1"]], ids=" ".join)
@@ -589,7 +590,7 @@ def test_a_search_of_what_does_not_start_is_no_good_news(program, tmp_path, sear
     assert (run.returncode, run.stdout) == (2, "")
     assert run.stderr == ("c.conf: corosync would not start. Node 1 would log:\n"
                           "  configuration error: two_node and quorum device cannot be configured at the same time!\n"
-                          "What to do in line 17: Remove two_node: the quorum device's vote replaces it.\n")
+                          "What to do in line 17: Choose between two_node and the quorum device.\n")
 
 
 def test_a_configuration_from_standard_input(program):
@@ -691,8 +692,8 @@ def test_a_sequence_that_only_one_search_reaches_is_no_difference(program, tmp_p
 def test_no_single_setting_is_blamed_for_defects_with_different_causes(program, tmp_path):
     page = explore(program, tmp_path, conf(4, last_man_standing=1, wait_for_all=1)).stdout
     others, split = (words(section(page, heading)) for heading in ("Other rule violations", "Split brain"))
-    assert "Each of these sequences depends on one of wait_for_all" in others and "Removing just one of these settings does not prevent them all" in others
-    assert "depends on last_man_standing" in split and "Without that setting, the same failures do not have this effect" in split
+    assert "Each of these sequences depends on one of wait_for_all" in others
+    assert "depends on last_man_standing" in split
 
 
 @pytest.mark.parametrize("text, back", [

@@ -9,7 +9,7 @@ import pytest
 
 from harness.support import ROOT, votesim
 from .test_page import conf, in_short, words
-from .test_proxmox import QDEVICE, explore, explore_json, guide, pve
+from .test_proxmox import QDEVICE, explore, explore_json, pve
 
 SHALLOW = ("--depth", "1")
 RRP = pve(2, old=True, totem="  transport: udpu\n  rrp_mode: passive\n", links=2)
@@ -108,7 +108,7 @@ UDPU = conf(3).replace("version: 2", "version: 2\ntransport: udpu\ntoken: 3000")
     (pve(2).replace("provider: corosync_votequorum", ""), pve(2), "quorum.provider A: MISSING", "settings No differences"),
     (pve(2, quorum=QDEVICE), pve(2, quorum=QDEVICE.replace("tls: on", "port: 5555")),
      "device.net.tls on - device.net.port - 5555 ! corosync-qdevice reads this only at startup", "settings No differences"),
-    (pve(3), pve(3, quorum="wait_for_all: 1\n"), "A reload does not change wait_for_all:", "refuses a reload"),
+    (pve(3), pve(3, quorum="wait_for_all: 1\n"), "A reload does not change wait_for_all,", "refuses a reload"),
     (pve(2), pve(2, quorum="two_node: 1\n"), "two_node - 1", "A reload does not change"),
     (pve(3), pve(3).replace("10.0.0.", "10.9.0."), "refuses a reload that changes a node's address", "A reload does not change"),
     (pve(3), pve(3, links=2), "links 1 2", "refuses a reload"),
@@ -177,7 +177,6 @@ def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text,
     (with_link("knet_link_priority: 0", 0, 3), "Traffic uses link 0 while it is up: it has the lowest number among"),
     (pve(3, links=2).replace("passive", "rr"), "Traffic uses all links in turn"),
     (pve(3), "Before corosync 3.1 the default token is 1000"),
-    (pve(3), "pvecm delnode"),
     (pve(2, quorum="votes: 2\n"), "quorum.votes is ignored"),
     (pve(3, links=2).replace("linknumber: 1", "linknumber: 0"), "a second interface section for link 0"),
     (pve(3), "To start, corosync also needs"),
@@ -185,10 +184,10 @@ def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text,
     (with_server("10.0.0.9"), "qnetd is assumed to have a machine of its own"),
     (with_server("10.0.0.9").replace("quorum_votes: 1", "quorum_votes: 2", 1), "1 vote, expected but never cast"),
     (pve(3).replace("quorum_votes: 1", "quorum_votes: 0", 1), "power outage 2 or more nodes, depending on which"),
-    (pve(4), "Add a node or a quorum device"),
+    (pve(4), "Add a quorum device"),
     (RRP, "On Proxmox VE"),
     (pve(3, totem="  consensus: 6000\n"), "Raising token together with consensus"),
-    (pve(2).replace("quorum_votes: 1", "quorum_votes: 2", 1), "adding a third vote First give each node one vote"),
+    (pve(2).replace("quorum_votes: 1", "quorum_votes: 2", 1), "Set quorum_votes: 1 for each node. Add a quorum device"),
 ], ids=lambda value: "file" if "{" in value else value)
 def test_details_stay_out_of_the_summary(program, tmp_path, text, expected):
     report = explore(program, tmp_path, text, *SHALLOW)
@@ -239,28 +238,16 @@ def test_one_node_has_no_times_of_corosync_2(program, tmp_path):
     assert "TIMES BELOW" not in in_short(explore(program, tmp_path, text, *SHALLOW))
 
 
-@pytest.mark.parametrize("software, count", [("pacemaker", 2), ("proxmox", 0)])
-@pytest.mark.parametrize("text", [pve(2), conf(2)], ids=["pvecm", "by hand"])
-def test_two_node_is_advised_only_with_fencing(program, tmp_path, text, software, count):
-    assert words(explore(program, tmp_path, text, "--for", software, *SHALLOW).stdout).count("two_node: 1 lets either") == count
-
-
 def test_a_file_without_a_nodelist_needs_its_expected_votes(program, tmp_path):
     report = words(explore(program, tmp_path, MULTICAST.replace("votes: 3", "votes: 2"), "--for", "pacemaker", *SHALLOW).stdout)
-    assert "First add a nodelist, then remove expected_votes" in report and "this report ASSUMES 2 nodes" in report
+    assert "Recommended" not in report and "this report ASSUMES 2 nodes" in report
     report = words(explore(program, tmp_path, MULTICAST.replace("votes: 3", "votes: 1\ntwo_node: 1"), *SHALLOW).stdout)
     assert "nodes that start apart are each quorate" in report and "in a cluster of 1 node" not in report
     report = words(explore(program, tmp_path, MULTICAST.replace("votes: 3", "votes: 3\nvotes: 2"), *SHALLOW).stdout)
     assert "the votes of the other nodes are unknown" in report and "Remove it" not in report
 
 
-@pytest.mark.parametrize("nodes", [2, 4])
-def test_the_device_is_not_removed_while_a_node_is_offline(program, tmp_path, nodes):
-    advice = guide(explore_json(program, tmp_path, with_server("10.0.0.9", nodes), *SHALLOW))["remove"]
-    assert re.search("All nodes must be online; if the node is gone already, keep the QDevice.*pvecm qdevice remove.*pvecm delnode", advice)
-
-
-@pytest.mark.parametrize("software, expected", [("none", "resets by sbd or another watchdog, depend on"), ("pacemaker", "Diskless sbd resets such a node")])
+@pytest.mark.parametrize("software, expected", [("none", "resets by sbd or another watchdog, depend on"), ("pacemaker", "and diskless sbd resets it")])
 def test_resets_by_sbd_are_mentioned(program, tmp_path, software, expected):
     assert expected in words(explore(program, tmp_path, pve(2), "--for", software, *SHALLOW).stdout)
 
@@ -271,8 +258,8 @@ def test_one_node_with_qnetd_is_enough_after_a_power_outage(program, tmp_path):
 
 
 @pytest.mark.parametrize("failures, is_used", [(0, False), (2, True), (5, False)])
-def test_a_longer_token_with_heartbeats_needs_a_restart(program, tmp_path, failures, is_used):
-    warning = "restart corosync on each node to raise token"
+def test_a_longer_token_with_heartbeats_warns_of_a_reload(program, tmp_path, failures, is_used):
+    warning = "a reload that raises token can make rings form"
     text = pve(3, totem=f"  token: 3000\n  heartbeat_failures_allowed: {failures}\n")
     assert (warning in words(explore(program, tmp_path, text, *SHALLOW).stdout)) == is_used
     for token in 2000, 5000:
@@ -312,10 +299,10 @@ def test_a_pasted_file_with_another_error_gets_no_report(program, tmp_path, text
     assert (report.returncode, report.stdout) == (2, "")
 
 
-def test_a_file_of_crmsh_gets_the_guide_with_its_commands(program, tmp_path):
+def test_a_file_of_crmsh_gets_the_guide(program, tmp_path):
     text = "db1:~ # cat corosync.conf\n" + pve(2, quorum="  two_node: 1\n", totem="  transport: knet\n  clear_node_high_bit: yes\n  max_messages: 20\n")
     report = words(explore(program, tmp_path, text, *SHALLOW).stdout)
-    assert "the watchdog RESETS THE OTHER" in report and "crm cluster init qdevice" in report and "pcs " not in report
+    assert "the watchdog RESETS THE OTHER" in report
     assert "Line 1: this line looks like a shell prompt" in report
 
 
@@ -333,7 +320,7 @@ def test_a_comparison_gives_the_config_version_that_proxmox_asks_for(program: st
     old = re.sub(r"config_version: \d+", "config_version: 7", pve(3))
     (tmp_path / "b.conf").write_text(old.replace("secauth: on", "secauth: on\ntoken: 5000"))
     comparison = words(explore(program, tmp_path, old, "--compare", "b.conf", "--for", software, *SHALLOW).stdout)
-    assert ("Proxmox VE requires that: set config_version: 8 in the new file" in comparison) == (software == "proxmox")
+    assert ("Proxmox VE applies a file only if its config_version is higher" in comparison) == (software == "proxmox")
 
 
 def test_the_limit_with_a_short_consensus_is_that_of_the_worst_timing(program, tmp_path):
@@ -389,14 +376,9 @@ def test_nodes_without_a_vote_may_be_off(program, tmp_path):
     assert "without a vote (node pve1) may be down, and also any 1 of the 3" in summary and "If more are down" not in summary
 
 
-def test_the_watchdog_stays_armed_after_the_last_ha_guest(program, tmp_path):
-    row, = (row for row in explore_json(program, tmp_path, pve(2), *SHALLOW)["guide"] if row["id"] == "updates")
-    assert "disarm-ha" in row["commands"][0] and re.search("10 minutes.*idle", row["procedures"][0]["versions"])
-
-
 def test_the_advice_for_a_long_token_satisfies_the_watchdog(program, tmp_path):
-    token, time = re.search(r"With token: (\d+) in the totem section, failover takes ([\d.]+) s",
-                            in_short(explore(program, tmp_path, pve(3, totem="  token: 40000\n"), *SHALLOW))).groups()
+    token, time = re.search(r"Set token: (\d+) \(now 40000\).*? failover time after a crash up to [\d.]+ s up to ([\d.]+) s",
+                            words(explore(program, tmp_path, pve(3, totem="  token: 40000\n"), *SHALLOW).stdout)).groups()
     after = explore(program, tmp_path, pve(3, totem=f"  token: {token}\n"), *SHALLOW)
     assert "watchdog" not in in_short(after) and abs(float(re.search(r"a node crashes +up to ([\d.]+) s", after.stdout)[1]) - float(time)) < 0.3
 
@@ -423,7 +405,7 @@ def test_the_token_timeout_follows_the_nodes_that_corosync_counts(program, tmp_p
 def test_only_nodes_that_are_down_must_start(program, tmp_path):
     report = words(explore(program, tmp_path, pve(4, quorum="wait_for_all: 1\nauto_tie_breaker: 1\n"), "--depth", "2").stdout)
     assert "has healed and all nodes are up" in report
-    assert "Do not use HA with this configuration" in report and "Use fencing" not in report
+    assert "HA is unsafe with this configuration" in report and "Only fencing keeps both" not in report
 
 
 def test_one_node_with_a_device_has_no_quorum_to_lose_without_qnetd(program, tmp_path):
@@ -467,3 +449,18 @@ def test_last_man_standing_needs_time_between_crashes(program, tmp_path):
     assert "crash a minute apart any 2 of 4" in report and "nodes crash one after another" not in report
     (tmp_path / "b.conf").write_text(pve(4))
     assert "crash in quick succession" not in words(explore(program, tmp_path, text, "--compare", "b.conf", *SHALLOW).stdout)
+
+
+@pytest.mark.parametrize("totem, starts_with", [
+    ("interface {\nknet_ping_interval: 50\nknet_ping_timeout: 199\n}", "3.1.7"),
+    ("interface {\nknet_ping_interval: 50\nknet_ping_timeout: 200\n}", "3.1.7 to 3.1.10"),
+    ("interface {\nknet_pong_count: 16\n}", "3.1.7"),
+    ("interface {\nknet_pong_count: 15\n}", "3.1.7 to 3.1.10"),
+    ("token: 390", "3.1.7"),
+    ("token: 390\ntransport: udpu", "3.1.7 to 3.1.10"),
+])
+def test_newer_versions_do_not_start_with_a_short_ping_timeout(program, tmp_path, totem, starts_with):
+    text = conf(2, two_node=1).replace("version: 2", f"version: 2\n{totem}")
+    assert explore_json(program, tmp_path, text, "--depth", "1")["starts_with"] == starts_with
+    assert ("knet 1.27" in words(explore(program, tmp_path, text, "--depth", "1").stdout)) == (starts_with == "3.1.7")
+    assert votesim(program, "check", "--corosync", "3.1.10", "corosync.conf", cwd=tmp_path).returncode == (2 if starts_with == "3.1.7" else 0)

@@ -1,4 +1,4 @@
-"""The cluster report's guides for Proxmox VE and Pacemaker: consequences of failures, failover times, and commands."""
+"""The cluster report's guides for Proxmox VE and Pacemaker: consequences of failures, and failover times."""
 
 import functools
 import json
@@ -82,17 +82,16 @@ def test_two_nodes_need_a_third_vote(program, tmp_path):
     report = explore(program, tmp_path, pve(2))
     assert in_short(report).startswith("Proxmox VE cluster with 2 nodes. IF ONE NODE IS DOWN, the other loses quorum: guests keep running but cannot be")
     text = words(section(report.stdout, "On Proxmox VE"))
-    for part in ["/etc/pve is read-only", "RESETS ITSELF after 50 to 60 s without quorum", "cluster needs a third vote", "Raspberry Pi",
-                 "apt install corosync-qnetd", "apt install corosync-qdevice", "pvecm qdevice setup ADDRESS", "pvecm expected 1", "pvecm status",
-                 "wait until both nodes are up", "raise config_version to 8"]:
+    for part in ["/etc/pve is read-only", "RESETS ITSELF after 50 to 60 s without quorum", "wait until both nodes are up"]:
         assert part in text, part
+    assert "Add a quorum device" in section(report.stdout, "Recommended change")
 
 
 @pytest.mark.parametrize("nodes, off, updates, back", [
-    (3, "one of the 3 nodes may be down", "Reboot ONE node at a time", "any 2 of the 3 nodes are up"),
-    (4, "one of the 4 nodes may be down", "Reboot ONE node at a time", "any 3 of the 4 nodes are up"),
-    (5, "any 2 of the 5 nodes may be down", "up to 2 may be down", "any 3 of the 5 nodes are up"),
-    pytest.param(32, "any 15 of the 32 nodes may be down", "up to 15 may be down", "any 17 of the 32 nodes are up", marks=pytest.mark.needs("time")),
+    (3, "one of the 3 nodes may be down", "ONE node at a time reboots", "any 2 of the 3 nodes are up"),
+    (4, "one of the 4 nodes may be down", "ONE node at a time reboots", "any 3 of the 4 nodes are up"),
+    (5, "any 2 of the 5 nodes may be down", "up to 2 nodes reboot", "any 3 of the 5 nodes are up"),
+    pytest.param(32, "any 15 of the 32 nodes may be down", "up to 15 nodes reboot", "any 17 of the 32 nodes are up", marks=pytest.mark.needs("time")),
 ])
 def test_the_guide_follows_the_node_count(program, tmp_path, report_of, nodes, off, updates, back):
     report = report_of(nodes)
@@ -101,7 +100,7 @@ def test_the_guide_follows_the_node_count(program, tmp_path, report_of, nodes, o
     assert updates in rows["updates"] and back in rows["power-cut"]
     assert "EVERY node with HA guests resets itself" in rows["switch-fails"]
     assert "restart on another node after 2 to 3 minutes" in rows["node-fails"]
-    assert ("device" in rows) == (nodes % 2 == 0)
+    assert ("Add a quorum device" in words(report.stdout)) == (nodes % 2 == 0 and nodes <= 16)
 
 
 @pytest.mark.parametrize("text, one_continues", [
@@ -128,18 +127,11 @@ def test_a_single_node(program, tmp_path):
     assert in_short(report).startswith("Proxmox VE cluster with one node. If you add a second, both must be up, unless a QDevice provides a third vote.")
 
 
-def test_commands_are_aligned(program, tmp_path):
-    """Even if one of them is too long for the column."""
-    (tmp_path / "corosync.conf").write_text(pve(2))
-    report = votesim(program, "explore", "--for", "pacemaker", "corosync.conf", cwd=tmp_path).stdout
-    assert re.search(r"\n( +)pcs qdevice setup .*\n +On one node:\n\1pcs quorum device add ", report)
-
-
 def test_a_second_link_and_a_device_change_the_answers(program, tmp_path):
     assert "Each node has 2 links" in guide(explore_json(program, tmp_path, pve(3, links=2)))["switch-fails"]
     rows = guide(explore_json(program, tmp_path, pve(2, quorum=QDEVICE)))
     assert rows["device-fails"].endswith("Until it returns, all nodes must stay up.")
-    assert "as soon as their node reaches the QDevice" in rows["power-cut"] and "device" not in rows
+    assert "as soon as their node reaches the QDevice" in rows["power-cut"] and "recommendation" not in rows
 
 
 def test_two_node_lets_guests_run_twice(program, tmp_path):
@@ -147,8 +139,8 @@ def test_two_node_lets_guests_run_twice(program, tmp_path):
     text = pve(2, quorum="  two_node: 1\n")
     report = explore(program, tmp_path, text)
     assert "HA GUESTS CAN RUN TWICE" in in_short(report)
-    assert f"Remove two_node: 1 (line {line_in(text, 'two_node')})" in words(section(report.stdout, "Split brain"))
-    assert "working fencing for both nodes" not in words(report.stdout)
+    assert f"Remove two_node: 1 (line {line_in(text, 'two_node')})" in words(section(report.stdout, "Recommended change"))
+    assert "Only fencing keeps" not in words(report.stdout)
 
 
 # ---- failover time-----------------------------------------------------------------------------------------------------
@@ -159,9 +151,15 @@ def test_failover_of_32_nodes_approaches_the_watchdog_timeout(program, tmp_path,
     report = report_of(32)
     assert re.search(r"^  a node crashes +up to 49.5 s$", section(report.stdout, "Failover time"), re.M)
     assert "one crash takes up to 49.5 s, and a second crash during that time adds up to 27 s. The watchdog" in in_short(report)
-    assert "token_coefficient: 125 in the totem section, failover takes 14.9 s" in in_short(report)
+    assert re.search("Set token_coefficient: 125 .*? failover time after a crash up to 49.5 s up to 14.9 s", words(report.stdout))
     assert "ONE CRASH RESETS ALL OF THEM" in in_short(explore(program, tmp_path, pve(32, totem="  token: 20000\n")))
     assert "watchdog" not in in_short(report_of(5))
+
+
+@pytest.mark.parametrize("token, verdict", [(21000, None), (22500, "CAN RESET"), (25000, "CAN RESET"), (28000, "RESETS")])
+def test_the_ha_watchdog_can_expire_after_50_seconds(program, tmp_path, token, verdict):
+    found = re.search("ONE CRASH (.*?) ALL NODES", words(explore(program, tmp_path, pve(3, f"  token: {token}\n"), "--depth", "1").stdout))
+    assert (found and found[1]) == verdict
 
 
 def test_a_crash_that_resets_all_nodes_is_the_headline(program, tmp_path):
@@ -231,15 +229,15 @@ CLAIMS = {
     "a device that does not start": (with_votes(2, 1, quorum=QDEVICE), ["wait until 1 to 2 nodes are up"], ["nodes with 3 votes"]),
     "a device that a start does not need": (pve(3, quorum=QDEVICE), ["any 2 of the 3 nodes are up."], []),
     "one vote in all": (with_votes(1, 0), ["Requires 1 of the 1 votes", "Without node pve1, for example"], ["because of two_node", "none of the failed"]),
-    "two votes each": (with_votes(2, 2), ["splits 2 | 2 votes", "Sizes are in votes", "First give each node one vote"], []),
+    "two votes each": (with_votes(2, 2), ["splits 2 | 2 votes", "Sizes are in votes", "Set quorum_votes: 1 for each node"], []),
     "too many expected votes": (pve(3, quorum="  expected_votes: 5\n"), ["3 of the 5 votes"], ["5 nodes"]),
-    "a tie breaker for two": (pve(2, quorum=TIE_BREAKER), ["QUORUM IS LOST WITHOUT node pve1", "the half that wins the tie", "only a restart of corosync"], []),
+    "a tie breaker for two": (pve(2, quorum=TIE_BREAKER), ["QUORUM IS LOST WITHOUT node pve1", "the half that wins the tie", "Remove auto_tie_breaker"], []),
     "a tie breaker for four": (pve(4, quorum=TIE_BREAKER), ["quorum can be lost", "in some orders also one after another"], []),
     "a tie breaker without a vote": (with_votes(0, 1, 1, quorum=TIE_BREAKER), ["any 1 of its 3 nodes"], ["may be off in addition"]),
-    "last man standing": (pve(4, quorum="  last_man_standing: 1\n"), ["First remove last_man_standing", "also in quick succession"], []),
+    "last man standing": (pve(4, quorum="  last_man_standing: 1\n"), ["Remove last_man_standing", "also in quick succession"], []),
     "two_node without waiting": (pve(2, quorum="  two_node: 1\n  wait_for_all: 0\n"),
-                                 ["RUN TWICE.", "isolated up to 6.6 s, then SPLIT BRAIN"], ["Pacemaker", "only fencing", "cancel_wait_for_all"]),
-    "two_node and a tie breaker": (pve(2, quorum="  two_node: 1\n" + TIE_BREAKER), ["Remove two_node."], ["one of them", "cancel_wait_for_all"]),
+                                 ["RUN TWICE.", "isolated up to 6.6 s, then SPLIT BRAIN"], ["Pacemaker", "only fencing"]),
+    "two_node and a tie breaker": (pve(2, quorum="  two_node: 1\n" + TIE_BREAKER), ["Remove two_node: 1"], []),
     "no provider": (pve(3).replace("  provider: corosync_votequorum\n", ""), ["HAS NO QUORUM"], ["Pacemaker"]),
     "a device for four": (pve(4, quorum=QDEVICE), ["4 nodes may be down as long as the QDevice is up", "Every partition reaches qnetd"], ["same switch"]),
     "a device for five": (pve(5, quorum=QDEVICE), ["2 of the 5 nodes may be down as long as"], []),
@@ -256,14 +254,14 @@ def test_the_report_claims_what_holds_for_the_file(program: str, tmp_path: Path,
     assert [phrase for phrase in present + absent if phrase in printed] == present, printed
 
 
-@pytest.mark.parametrize("text, failure, first", [
-    (pve(2), "The rest loses quorum", "A quorum device"),
-    (pve(2, quorum=TIE_BREAKER), "If the rest is still quorate", "First remove auto_tie_breaker"),
-    (pve(2, quorum="  two_node: 1\n"), "The quorate partition fences", "A quorum device"),
+@pytest.mark.parametrize("text, failure", [
+    (pve(2), "The rest loses quorum"),
+    (pve(2, quorum=TIE_BREAKER), "If the rest is still quorate"),
+    (pve(2, quorum="  two_node: 1\n"), "The quorate partition fences"),
 ])
-def test_pacemaker_fences_only_with_quorum(program: str, tmp_path: Path, text: str, failure: str, first: str) -> None:
+def test_pacemaker_fences_only_with_quorum(program: str, tmp_path: Path, text: str, failure: str) -> None:
     rows = guide(explore_json(program, tmp_path, text, "--for", "pacemaker", "--depth", "1"))
-    assert rows["node-fails"].startswith(failure) and rows["device"].startswith(first)
+    assert rows["node-fails"].startswith(failure)
 
 
 def test_a_split_brain_that_needs_two_failures_says_so(program: str, tmp_path: Path) -> None:

@@ -17,13 +17,9 @@ static struct tolerance tolerance_of(const struct survive *survive, uint32_t n)
 
 static enum device_role role_of(const struct page *page)
 {
-	const uint32_t n = page->scenario->node_count;
-
 	if (page->served)
 		return page->settings.total_votes < page->settings.quorum ? ROLE_REQUIRED : ROLE_VOTES;
-	if (page->settings.device_votes)
-		return ROLE_BROKEN;
-	return n % 2 == 0 && (n == 2 || page->classes.equal_votes) ? ROLE_ADVISED : ROLE_ABSENT;
+	return page->settings.device_votes ? ROLE_BROKEN : ROLE_ABSENT;
 }
 
 static void note_violation(struct conclusions *found, uint32_t rule, uint32_t hazard, bool is_defect, uint32_t steps)

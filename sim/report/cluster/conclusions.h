@@ -24,8 +24,7 @@ struct tolerance {
 
 enum device_role {
 	ROLE_ABSENT,
-	ROLE_ADVISED, /* absent, and it would break a tie */
-	ROLE_BROKEN,  /* configured, but corosync-qdevice does not start */
+	ROLE_BROKEN, /* configured, but corosync-qdevice does not start */
 	ROLE_VOTES,
 	ROLE_REQUIRED, /* all nodes together have too few votes without it */
 };

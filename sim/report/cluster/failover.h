@@ -16,5 +16,7 @@ bool failover_outlasts_watchdog(const struct page *page);
 bool failover_always_resets(const struct page *page);
 /* Adds a warning if that watchdog can expire during a failover. */
 void failover_warn(struct page *page);
+/* Shorter timeouts with which failover leaves a margin to the watchdog; false if there are none. */
+bool failover_find_shorter(const struct page *page, struct totem *shorter);
 
 #endif

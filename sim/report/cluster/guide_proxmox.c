@@ -38,8 +38,6 @@ static const char *while_served(const struct page *page)
 										    : "";
 }
 
-/* ---- what happens ---- */
-
 #define WITHOUT_QUORUM "guests keep running but cannot be started or changed"
 #define RESETS "Nodes with HA guests reset themselves."
 
@@ -153,7 +151,7 @@ static void add_ha(struct guide *guide, const struct page *page)
 		guide_add(guide, "ha", "HA guests",
 			  "CAN RUN TWICE: two partitions of this cluster can be quorate at the same time. Each can "
 			  "then start the other's HA guests, on the same disks. Without quorum, a node with HA "
-			  "guests resets itself within a minute. See \"Split brain\" for what to do.");
+			  "guests resets itself within a minute.");
 	else
 		guide_add(
 			guide, "ha", "HA guests",
@@ -200,8 +198,7 @@ static void add_node_fails(struct guide *guide, const struct page *page)
 				   "HA guests. %s",
 				   who_loses(page),
 				   page->scenario->node_count == 2 && !page->settings.device_votes
-					   ? "If the surviving node has HA guests, it resets itself within a minute. "
-					     "A two-node cluster needs a third vote: see below."
+					   ? "If the surviving node has HA guests, it resets itself within a minute."
 					   : "Nodes with HA guests then reset themselves within a minute.");
 	guide_add(guide, "node-fails", "node failure", text);
 }
@@ -270,26 +267,20 @@ static void add_device_fails(struct guide *guide, const struct page *page)
 static void add_updates(struct guide *guide, const struct page *page)
 {
 	const uint32_t spare = page->conclusions.tolerance.spare;
-	struct guide_row *row = guide_add(guide, "updates", "updates", NULL);
 
-	if (spare > 1)
-		row->text = page_format(page,
-					"Reboot the nodes in turn; up to %u may be down at the same time%s. To see "
-					"which have rejoined, run:",
-					spare, while_served(page));
-	else if (spare == 1)
-		row->text =
-			page_format(page, "Reboot ONE node at a time%s. Before the next, check that it has rejoined:",
-				    *while_served(page) ? ", and only while the QDevice is up" : "");
-	else
-		row->text = page_format(
-			page,
-			"While one node reboots, the %s quorum, and nodes with HA guests would reset themselves.",
-			who_loses(page));
 	if (spare)
-		row->queries[0] = QUERY_PROXMOX_QUORUM;
+		guide_add(guide, "updates", "updates",
+			  page_format(page, "Quorum remains while %s%s. To see which nodes have rejoined:",
+				      spare == 1 ? "ONE node at a time reboots"
+						 : page_format(page, "up to %u nodes reboot at the same time", spare),
+				      while_served(page)))
+			->queries[0] = "pvecm status";
 	else
-		row->advice[0] = ADVICE(ADVICE_PROXMOX_REBOOT_WITHOUT_QUORUM);
+		guide_add(guide, "updates", "updates",
+			  page_format(page,
+				      "While one node reboots, the %s quorum, and nodes with HA guests would reset "
+				      "themselves.",
+				      who_loses(page)));
 }
 
 /* Do starting nodes become quorate exactly if they have the votes that the running cluster needs? */
@@ -329,60 +320,6 @@ static void add_power_cut(struct guide *guide, const struct page *page)
 	guide_add(guide, "power-cut", "power outage", text);
 }
 
-/* ---- what to do ---- */
-
-/* Without the QDevice, which pvecm wants removed first. */
-static bool outlives_any_node(const struct page *page)
-{
-	if (!page->settings.device_votes)
-		return page->conclusions.tolerance.spare;
-	for (uint32_t node = 0; node < page->scenario->node_count; node++)
-		if (2 * (uint64_t)classes_votes(&page->classes, node) >= page->settings.total_votes)
-			return false;
-	return true;
-}
-
-static void add_removal(struct guide *guide, const struct page *page)
-{
-	struct advice *advice = guide_add(guide, "remove", "removing a node",
-					  "A node that is off for good counts as failed until it is deleted.")
-					->advice;
-
-	if (page->settings.device_votes)
-		*advice++ = ADVICE(ADVICE_PROXMOX_REMOVE_DEVICE);
-	if (outlives_any_node(page))
-		*advice = ADVICE(ADVICE_PROXMOX_REMOVE_NODE);
-	else if (page->scenario->node_count == 2 && words_one_vote_each(page))
-		*advice = ADVICE(ADVICE_PROXMOX_REMOVE_NEEDED_NODE, "VOTES", "1");
-	else
-		*advice = ADVICE(ADVICE_PROXMOX_REMOVE_NEEDED_NODE, "votes",
-				 " with the \"Total votes\" that " QUERY_PROXMOX_QUORUM " shows");
-}
-
-static void add_third_vote(struct guide *guide, const struct page *page)
-{
-	const bool is_pair = page->scenario->node_count == 2;
-
-	if (page->conclusions.device == ROLE_ADVISED)
-		guide_add(guide, "device", is_pair ? "adding a third vote" : "adding a vote",
-			  page_format(page,
-				      "%sA QDevice on a small host outside the cluster, such as a Raspberry Pi, %s.",
-				      guide_before_device(page),
-				      is_pair ? "keeps one node quorate while the other is down"
-					      : "keeps one half quorate after an even split"))
-			->advice[0] = ADVICE(ADVICE_PROXMOX_ADD_DEVICE);
-}
-
-static void add_editing(struct guide *guide, const struct page *page)
-{
-	const unsigned long long version = page->scenario->conf ? page->scenario->conf->config_version : 0;
-
-	guide_add(guide, "file", "editing the file",
-		  "All nodes reload it automatically, but some settings need a restart of corosync.")
-		->advice[0] =
-		ADVICE(ADVICE_PROXMOX_EDIT, "version", version ? page_format(page, " to %llu", version + 1) : NULL);
-}
-
 void guide_proxmox(struct guide *guide, const struct page *page)
 {
 	if (page->scenario->node_count < 2) {
@@ -391,7 +328,6 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 			page->settings.device_votes || page->settings.flags & VQ_INFO_TWONODE
 				? ""
 				: " If you add a second, both must be up, unless a QDevice provides a third vote.");
-		add_editing(guide, page);
 		return;
 	}
 	guide->lead = lead(page);
@@ -402,8 +338,4 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 	add_device_fails(guide, page);
 	add_updates(guide, page);
 	add_power_cut(guide, page);
-	guide_add_recovery(guide, page);
-	add_removal(guide, page);
-	add_third_vote(guide, page);
-	add_editing(guide, page);
 }

@@ -9,7 +9,6 @@
 #include "sim/judge/rules.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/probe.h"
-#include "sim/search/survey/causes.h"
 #include "sim/search/survey/needs.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/report/cluster/failover.h"
@@ -60,7 +59,6 @@ static void ask_ways(struct answer_asking *asking, const struct explore_options 
 		  asking->probe, service_of(asking), options);
 	survive_free(&apart);
 	needs_find(&answer->ways, page->scenario, service_of(asking));
-	probe_destroy(asking->probe);
 }
 
 static void answer_free(struct page_answer *answer)
@@ -106,7 +104,7 @@ static void read_settings(struct page *page)
 
 /* As messages and rings mostly come. */
 static void make_usual(struct page *page, const struct scenario *scenario, const char *path,
-		       const struct explore_options *options)
+		       const struct explore_options *options, bool is_trial)
 {
 	struct answer_asking served = {&page->answer, page, {&page->device.conf, false}, NULL};
 	struct answer_asking unserved = {&page->unserved, page, {&page->device.conf, true}, NULL};
@@ -120,17 +118,34 @@ static void make_usual(struct page *page, const struct scenario *scenario, const
 	if (page->refusal || !page->settings.starts_quorate)
 		return;
 	faults_ask(&page->faults, scenario, page->served ? &page->device.conf : NULL);
-	outage_limits_find(&page->limits, scenario);
-	if (page->served)
+	if (!is_trial)
+		outage_limits_find(&page->limits, scenario);
+	if (page->served && !is_trial)
 		surprises_find(&page->surprises, scenario, &page->device.conf, &page->faults);
 	ask_survive(&served);
 	if (page->served) {
 		ask_survive(&unserved);
 		page->help = device_benefit(scenario, &page->answer.survive, &page->unserved.survive);
 	}
-	ask_ways(&served, options);
-	if (page->served)
+	if (options)
+		ask_ways(&served, options);
+	probe_destroy(served.probe);
+	if (!page->served)
+		return;
+	if (options)
 		ask_ways(&unserved, options);
+	probe_destroy(unserved.probe);
+}
+
+static void interpret(struct page *page, const struct explore_options *options)
+{
+	settings_describe(&page->settings, page->scenario, &page->classes, &page->device, &page->answer.survive,
+			  page->software);
+	if (page->settings.starts_quorate && options && options->interleavings)
+		orders_find(&page->orders, page->scenario, options);
+	page->conclusions = conclude(page);
+	if (page->settings.starts_quorate)
+		failover_warn(page);
 }
 
 void page_make_for(struct page *page, const struct scenario *scenario, const char *path, enum software software,
@@ -144,21 +159,29 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 		corrected->has_islands = false;
 	}
 	usual.interleavings = 0;
-	make_usual(page, corrected ? corrected : scenario, path, &usual);
+	make_usual(page, corrected ? corrected : scenario, path, &usual, false);
 	page->corrected = corrected;
 	page->software = software;
 	if (page->refusal)
 		return;
 	page->is_quorate_uncorrected = corrected && starts_quorate(page, scenario);
-	settings_describe(&page->settings, page->scenario, &page->classes, &page->device, &page->answer.survive,
-			  software);
-	if (page->settings.starts_quorate && options->interleavings)
-		orders_find(&page->orders, page->scenario, options);
-	page->conclusions = conclude(page);
-	if (!page->settings.starts_quorate)
-		return;
-	failover_warn(page);
-	guide_make(&page->guide, page);
+	interpret(page, options);
+	if (page->settings.starts_quorate && software == SOFTWARE_PROXMOX)
+		guide_proxmox(&page->guide, page);
+	else if (page->settings.starts_quorate && software == SOFTWARE_PACEMAKER)
+		guide_pacemaker(&page->guide, page);
+}
+
+void page_make_trial(struct page *page, const struct scenario *scenario, enum software software,
+		     const struct explore_options *options)
+{
+	struct explore_options usual = options ? *options : (struct explore_options){0};
+
+	usual.interleavings = 0;
+	make_usual(page, scenario, scenario->path, options ? &usual : NULL, true);
+	page->software = software;
+	if (!page->refusal)
+		interpret(page, options);
 }
 
 static void adopt_ways(struct page *page, const struct page *other, bool unserved)
@@ -271,32 +294,16 @@ const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *
 	return defect ? defect : defect_of(&page->unserved, rule);
 }
 
-/* Proxmox VE has no fencing but the loss of quorum. */
-const char *page_advice(const struct page *page, uint32_t hazard)
-{
-	const char *advice = page_keep(page, hazard_advice(page->scenario, hazard));
-
-	if (hazard != HAZARD_TWO_NODE)
-		return advice;
-	if (page->software != SOFTWARE_PROXMOX)
-		return page_format(page, "%s %s", advice, advice_table[ADVICE_ADD_DEVICE].precondition);
-	return page_keep(
-		page,
-		cause_expand(
-			page->scenario,
-			"Remove @two_node, and give the cluster a third vote: a QDevice (see \"On Proxmox VE\")."));
-}
-
 bool page_starved(const struct page *page)
 {
 	return page->answer.ways.exploration.starved || page->unserved.ways.exploration.starved ||
-	       page->orders.all.starved;
+	       page->orders.all.starved || page->recommendations.starved;
 }
 
 bool page_stopped(const struct page *page)
 {
 	return page->answer.ways.exploration.stopped || page->unserved.ways.exploration.stopped ||
-	       page->orders.all.stopped;
+	       page->orders.all.stopped || page->recommendations.stopped;
 }
 
 struct explore_finding page_finding(const struct way *way)

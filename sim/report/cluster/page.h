@@ -12,11 +12,12 @@
 #include "sim/search/survey/device_benefit.h"
 #include "sim/search/survey/faults.h"
 #include "sim/search/survey/outage_limits.h"
-#include "sim/report/document/document_advice.h"
+#include "sim/report/document/document.h"
 #include "sim/report/cluster/conclusions.h"
 #include "sim/report/cluster/guide.h"
 #include "sim/search/survey/event_orders.h"
 #include "sim/report/cluster/page_settings.h"
+#include "sim/report/cluster/recommendations.h"
 #include "sim/report/cluster/software.h"
 #include "sim/search/survey/surprises.h"
 #include "sim/search/survey/survive.h"
@@ -55,13 +56,17 @@ struct page {
 	struct surprises surprises; /* of a quorum device; empty unless served */
 	enum software software;     /* that runs on the cluster */
 	struct conclusions conclusions;
-	struct guide guide;   /* what that means to its owners */
-	struct orders orders; /* empty unless options->interleavings asked for it */
+	struct guide guide;                     /* what that means to its owners */
+	struct orders orders;                   /* empty unless options->interleavings asked for it */
+	struct recommendations recommendations; /* empty until recommendations_find() */
 };
 
 /* scenario: its cluster, totem and network count; it and path must outlive the page. */
 void page_make_for(struct page *page, const struct scenario *scenario, const char *path, enum software software,
 		   const struct explore_options *options);
+/* Only what recommendations are measured by. options: NULL to leave out the search. */
+void page_make_trial(struct page *page, const struct scenario *scenario, enum software software,
+		     const struct explore_options *options);
 /* Before a comparison: two searches differ in depth, so each page tries the ways that only the other has found. */
 void page_exchange_ways(struct page *a, struct page *b);
 void page_free(struct page *page);
@@ -78,8 +83,12 @@ bool page_is_split_brain_too(const struct page_answer *answer, const struct way 
 /* The first defect of that rule, but for those; NULL: there is none. unserved: it comes only while the quorum device's
  * server does not answer. */
 const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *unserved);
-/* What to do about a hazard where this software runs. */
-const char *page_advice(const struct page *page, uint32_t hazard);
+/* Does it recommend a change, or correct the file? */
+bool page_recommends(const struct page *page);
+/* The change and its effect as one paragraph. */
+const char *page_recommendation_text(const struct page *page, const struct recommendation *one);
+/* The recommended change after which no split brain was found, or "". */
+const char *page_split_brain_cure(const struct page *page);
 
 /* By options->stop: it does not tell all. */
 bool page_stopped(const struct page *page);

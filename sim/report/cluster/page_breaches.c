@@ -1,4 +1,4 @@
-/* Rules that are broken: what must not be, what brings it, what to do. */
+/* Rules that are broken: what must not be, and what brings it. */
 #include "sim/report/cluster/printer.h"
 
 #include "sim/judge/rules.h"
@@ -47,40 +47,30 @@ static uint32_t print_breaches(const struct printer *printer, uint32_t rule, uin
 	return all;
 }
 
-/* What brings it, and what to do. */
-static void print_hazard(const struct printer *printer, uint32_t hazard, const char *lead)
-{
-	const char *says = page_keep(printer->page, hazard_says(printer->page->scenario, hazard)),
-		   *advice = page_advice(printer->page, hazard);
-
-	doc_item(printer->doc->last, DOC_PLAIN, "", "H%u%s: %s", hazard, lead, says);
-	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s", advice);
-}
-
 static const char *protection(const struct page *page)
 {
 	return page->software == SOFTWARE_PROXMOX
-		       ? "Do not use HA with this configuration: it relies on the loss of quorum to stop guests."
-		       : "Use fencing: nothing else keeps both partitions from using the same data.";
+		       ? "HA is unsafe with this configuration: it relies on the loss of quorum to stop guests."
+		       : "Only fencing keeps both partitions from using the same data.";
 }
 
-/* What brings a defect, and what to do. */
-static void print_defect(const struct printer *printer, uint32_t rule, const char *advice)
+static void print_hazard(const struct printer *printer, uint32_t hazard, const char *lead)
+{
+	doc_item(printer->doc->last, DOC_PLAIN, "", "H%u%s: %s", hazard, lead,
+		 page_keep(printer->page, hazard_says(printer->page->scenario, hazard)));
+	if (hazard == HAZARD_TWO_NODE)
+		doc_item(printer->doc->last, DOC_PLAIN, "", "%s", protection(printer->page));
+}
+
+static void print_defect(const struct printer *printer, uint32_t rule, const char *consequence)
 {
 	const char *needs =
 		page_keep(printer->page, needs_says(&printer->answer->ways, printer->page->scenario, rule));
-	const uint32_t common = needs_in_common(&printer->answer->ways, rule);
-	const char *without =
-		!common ? " Removing just one of these settings does not prevent them all"
-		: common & (common - 1)
-			? " Without any one of these settings, the same failures do not have this effect"
-			: " Without that setting, the same failures do not have this effect";
 
 	doc_item(printer->doc->last, DOC_PLAIN, "",
 		 "corosync 3.1.7 can behave this way, contrary to its documentation.%s%s%s",
 		 *needs ? " Each of these sequences depends on " : "", needs, *needs ? "." : "");
-	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s%s%s", advice, *needs ? without : "",
-		 *needs ? "; --compare shows what else would change." : "");
+	doc_item(printer->doc->last, DOC_PLAIN, "", "%s", consequence);
 }
 
 static uint32_t print_split_brains(const struct printer *printer)
@@ -108,7 +98,7 @@ void page_put_split_brain(const struct printer *printer)
 		if (not_met >> hazard & 1)
 			print_hazard(printer, hazard, " (not triggered by the sequences tested)");
 	if (!all)
-		page_put_no_split_brain(printer->page, printer->doc->last, "");
+		page_put_no_split_brain(printer->page, printer->doc->last, "", "");
 }
 
 void page_put_split_brain_if_any(const struct printer *printer, const char *which)
@@ -126,9 +116,11 @@ void page_put_others(const struct printer *printer, const char *which)
 		if (rule == RULE_I1)
 			continue;
 		if (print_breaches(printer, rule, 0, true, most))
-			print_defect(printer, rule,
-				     rule == RULE_I3 ? protection(printer->page)
-						     : "Check " QUERY_QUORUM " on every node, not just one.");
+			print_defect(
+				printer, rule,
+				rule == RULE_I3
+					? protection(printer->page)
+					: "corosync-quorumtool -s can then show a different answer on each node.");
 		for (uint32_t hazard = 0; hazard <= HAZARD_MAX; hazard++)
 			if (print_breaches(printer, rule, hazard, false, most))
 				print_hazard(printer, hazard, "");

@@ -167,11 +167,9 @@ static void say_reload(struct pair *pair, enum device_reads reads)
 {
 	static const char *const words[] = {
 		[READS_AT_RELOAD] = "corosync-qdevice applies this on reload; no restart is needed.",
-		[READS_AT_START] =
-			"corosync-qdevice reads this only at startup: after the reload, restart it on each node.",
-		[WANTS_LIKE_OTHERS] =
-			("qnetd requires the same algorithm and tie_breaker on all nodes: after the reload, stop "
-			 "corosync-qdevice on every node, then start it again. The device has no vote in between."),
+		[READS_AT_START] = "corosync-qdevice reads this only at startup, so a reload does not apply it.",
+		[WANTS_LIKE_OTHERS] = ("corosync-qdevice reads this only at startup, and qnetd rejects a node whose "
+				       "algorithm or tie_breaker differs from that of the connected nodes."),
 	};
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
 	bool ends = is_ffsplit(a) &&
@@ -183,8 +181,7 @@ static void say_reload(struct pair *pair, enum device_reads reads)
 	if (!b->settings.device_votes)
 		says = ends ? "B has no quorum device, so a reload from A to B makes corosync-qdevice exit on all "
 			      "nodes."
-			    : "After a reload from A to B, corosync-qdevice keeps running without a vote. Stop it on "
-			      "each node.";
+			    : "After a reload from A to B, corosync-qdevice keeps running without a vote.";
 	else if (ends)
 		says = "A reload from A to B makes corosync-qdevice exit on all nodes: ffsplit, with which it was "
 		       "started, requires one vote for each node and for the device.";
@@ -400,18 +397,15 @@ static bool compare_peers(struct pair *pair)
 static void warn_of_same_version(struct pair *pair)
 {
 	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
-	const char *advice;
 
-	if (!a || !b || !a->config_version || a->config_version != b->config_version)
-		return;
-	advice = page_format(
-		pair->pages[0],
-		" Proxmox VE requires that: set config_version: %llu in the new file before you move it into place.",
-		(unsigned long long)a->config_version + 1);
-	doc_item(pair->doc->last, DOC_WARNING, "!",
-		 "A and B differ, but both have config_version: %llu, so corosync cannot tell which is older. Raise "
-		 "it with every change.%s",
-		 (unsigned long long)a->config_version, pair->pages[0]->software == SOFTWARE_PROXMOX ? advice : "");
+	if (a && b && a->config_version && a->config_version == b->config_version)
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "A and B differ, but both have config_version: %llu, so corosync cannot tell which is "
+			 "older.%s",
+			 (unsigned long long)a->config_version,
+			 pair->pages[0]->software == SOFTWARE_PROXMOX
+				 ? " Proxmox VE applies a file only if its config_version is higher."
+				 : "");
 }
 
 static bool moves_address(const struct conf *a, const struct conf *b)
@@ -452,11 +446,10 @@ static void warn_of_reload(struct pair *pair)
 	page_close(pair->pages[0], &stream);
 	if (count)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "A reload does not change %s: corosync must be restarted on all nodes.", stream.text);
+			 "A reload does not change %s, which corosync reads only at its start.", stream.text);
 	if (a->conf && b->conf && has_knet(pair, 0) && has_knet(pair, 1) && moves_address(a->conf, b->conf))
 		doc_item(pair->doc->last, DOC_WARNING, "!",
-			 "corosync 3.1 refuses a reload that changes a node's address on an existing link. Restart "
-			 "it with the new file, or add the new addresses as another link.");
+			 "corosync 3.1 refuses a reload that changes a node's address on an existing link.");
 }
 
 static uint32_t sync_timeout_ms(const struct page *page)
@@ -470,18 +463,18 @@ static void warn_of_timeouts(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
 	const uint64_t before_ms = scenario_token_ms(a->scenario), after_ms = scenario_token_ms(b->scenario);
-	const struct advice change = ADVICE(after_ms < before_ms ? ADVICE_LOWER_TOKEN : ADVICE_RAISE_TOKEN);
-	const struct advice advice = a->software == SOFTWARE_PROXMOX ? advice_on_proxmox(change) : change;
 
 	if (outages_have_heartbeats(a) && after_ms > before_ms)
 		doc_item(pair->doc->last, DOC_WARNING, "!", "%s", HEARTBEAT_RELOAD_WARNING);
 	else if (after_ms != before_ms && has_knet(pair, 0) && has_knet(pair, 1) &&
 		 a->scenario->node_count == b->scenario->node_count)
-		doc_advice(doc_item(pair->doc->last, DOC_WARNING, "!", "A change from A to B needs two reloads."), 2,
-			   &advice, ADVICE_PCS);
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "After one reload from A to B, knet still has the link timeouts of the old token.");
 	if (a->software != SOFTWARE_PROXMOX && sync_timeout_ms(b) > sync_timeout_ms(a))
-		doc_item(pair->doc->last, DOC_WARNING, "!", "Before a change from A to B: %s",
-			 advice_table[ADVICE_ADD_DEVICE].precondition);
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "B has a sync_timeout of %u s. If sbd runs without a disk, it RESETS ALL NODES unless its "
+			 "watchdog timeout (default 5 s) exceeds that.",
+			 sync_timeout_ms(b) / 1000);
 }
 
 static const char *provider_of(const struct page *page)
@@ -560,8 +553,7 @@ static void compare_warnings(struct pair *pair)
 			const char *says = pair->pages[side]->settings.warnings[i].says;
 
 			if (!warns(pair->pages[1 - side], says))
-				doc_advice(doc_item(pair->doc->last, DOC_WARNING, side ? "B !" : "A !", "%s", says),
-					   2, &ADVICE(pair->pages[side]->settings.warnings[i].advice), ADVICE_PCS);
+				doc_item(pair->doc->last, DOC_WARNING, side ? "B !" : "A !", "%s", says);
 		}
 }
 
@@ -868,7 +860,7 @@ static void say_no_split_brain(struct pair *pair)
 			continue;
 		page_put_hazards(page, pair->doc->last, lead);
 		if (!count_of(pair->answers[side], SORT_SPLIT))
-			page_put_no_split_brain(page, pair->doc->last, lead);
+			page_put_no_split_brain(page, pair->doc->last, lead, SPLIT_BRAIN_DEFINITION);
 	}
 }
 
@@ -904,16 +896,10 @@ static void compare_unserved(const struct pair *pair)
 
 static void add_refusals(struct pair *pair)
 {
-	for (uint32_t side = 0; side < 2; side++) {
-		const struct page *page = pair->pages[side];
-		const char *instead = page->refusal ? start_advice(page->refusal) : NULL;
-
-		if (page->refusal)
-			doc_item(pair->doc, DOC_BAD, "", "corosync would not start with %s: %s", page->shown_path,
-				 page->refusal);
-		if (instead)
-			doc_item(pair->doc, DOC_ADVICE, "", "What to do: %s", instead);
-	}
+	for (uint32_t side = 0; side < 2; side++)
+		if (pair->pages[side]->refusal)
+			doc_item(pair->doc, DOC_BAD, "", "corosync would not start with %s: %s",
+				 pair->pages[side]->shown_path, pair->pages[side]->refusal);
 }
 
 struct doc_node *page_compare(const struct page *a, const struct page *b, const struct page_look *look)

@@ -100,7 +100,5 @@ void page_add_guide(const struct printer *printer)
 
 		for (uint32_t j = 0; j < GUIDE_LIST_MAX && row->queries[j]; j++)
 			doc_command(cell, 4, row->queries[j]);
-		for (uint32_t j = 0; j < GUIDE_LIST_MAX && row->advice[j].id; j++)
-			doc_advice(cell, 4, &row->advice[j], guide->tools);
 	}
 }

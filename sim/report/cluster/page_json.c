@@ -12,6 +12,7 @@
 #include "sim/search/explore/breach_story.h"
 #include "sim/conf/conf.h"
 #include "sim/base/json_text.h"
+#include "sim/report/words/caution.h"
 
 static void put_nodes(struct json *json, const struct page *page)
 {
@@ -41,8 +42,8 @@ static void put_settings(struct json *json, const struct page_settings *settings
 		json_open(json, NULL, '{');
 		json_text(json, "id", settings->warnings[i].id);
 		json_text(json, "text", settings->warnings[i].says);
-		if (settings->warnings[i].advice)
-			advice_write_json(json, "procedure", &ADVICE(settings->warnings[i].advice));
+		if (strcmp(settings->warnings[i].id, "watchdog") == 0)
+			json_text(json, "procedure", NULL);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
@@ -54,7 +55,7 @@ static void put_hazard(struct json *json, const struct page *page, uint32_t haza
 	if (!hazard)
 		return;
 	json_text(json, "cause", page_keep(page, hazard_brief(page->scenario, hazard)));
-	json_text(json, "advice", page_advice(page, hazard));
+	json_text(json, "advice", page_split_brain_cure(page));
 }
 
 /* What the settings can bring, whether or not a way shows it. */
@@ -119,42 +120,35 @@ static void put_totem(struct json *json, const struct scenario *scenario)
 	json_close(json, '}');
 }
 
-static void put_advice(struct json *json, const struct page *page, const struct guide_row *row)
+static void put_guide_row(struct json *json, const struct guide_row *row)
 {
-	const enum advice_tools tools = page->guide.tools;
-	const char *text = row->text; /* with the preconditions, for programs that know only it and the commands */
-
+	json_open(json, NULL, '{');
+	json_text(json, "id", row->id);
+	json_text(json, "about", row->about);
 	json_open(json, "procedures", '[');
-	for (uint32_t i = 0; i < GUIDE_LIST_MAX && row->advice[i].id; i++) {
-		advice_write_json(json, NULL, &row->advice[i]);
-		text = page_format(page, "%s %s", text, page_keep(page, advice_precondition(&row->advice[i])));
-	}
 	json_close(json, ']');
-	json_text(json, "text", text);
+	json_text(json, "text", row->text);
 	json_open(json, "commands", '[');
 	for (uint32_t i = 0; i < GUIDE_LIST_MAX && row->queries[i]; i++)
 		json_text(json, NULL, row->queries[i]);
-	for (const struct advice *advice = row->advice; advice < row->advice + GUIDE_LIST_MAX; advice++)
-		for (uint32_t step = 0; step < advice_step_count(advice->id); step++)
-			if (advice_table[advice->id].steps[step].command &&
-			    !advice_skips_step(advice->id, step, tools))
-				json_text(json, NULL, page_keep(page, advice_step_command(advice, step, tools)));
 	json_close(json, ']');
+	json_close(json, '}');
 }
 
 static void put_guide(struct json *json, const struct page *page)
 {
 	json_text(json, "software", software_name(page->software));
 	json_open(json, "guide", '[');
-	for (uint32_t i = 0; i < page->guide.count; i++) {
-		const struct guide_row *row = &page->guide.rows[i];
-
-		json_open(json, NULL, '{');
-		json_text(json, "id", row->id);
-		json_text(json, "about", row->about);
-		put_advice(json, page, row);
-		json_close(json, '}');
-	}
+	for (uint32_t i = 0; i < page->guide.count; i++)
+		put_guide_row(json, &page->guide.rows[i]);
+	for (uint32_t i = 0; i < page->recommendations.count; i++)
+		put_guide_row(json, &(struct guide_row){
+					    .id = "recommendation",
+					    .about = "recommended change",
+					    .text = page_recommendation_text(page, &page->recommendations.list[i])});
+	if (page_recommends(page))
+		put_guide_row(json, &(struct guide_row){
+					    .id = "caution", .about = "changing a cluster", .text = CHANGE_CAUTION});
 	json_close(json, ']');
 }
 

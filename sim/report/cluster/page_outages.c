@@ -115,8 +115,8 @@ static const char *link_advice(const struct page *page)
 	if (page->limits.link_loss == LINK_LOSS_UNTESTED)
 		return "The loss of one link is not simulated for so many nodes.";
 	if (page->limits.link_loss == LINK_LOSS_DROPS)
-		return "A second link helps only if knet detects a failure within the token timeout: remove "
-		       "knet_ping_interval and knet_ping_timeout.";
+		return "A second link helps only if knet detects a failure within the token timeout, which it does "
+		       "not with these knet_ping_interval and knet_ping_timeout.";
 	if (page->limits.link_count < 2)
 		return "With a second link (ring1_addr) through another card and switch, all nodes stay members when "
 		       "one network fails.";
@@ -195,23 +195,18 @@ void outages_add_section(const struct page *page, struct doc_node *doc)
 	add_limit(page, table, "a node loses the network", page->limits.outage_ms);
 	add_limit(page, table, "a node is paused (VM snapshot, swapping)", page->limits.pause_ms);
 	doc_row(table, DOC_PLAIN, "one network fails", outages_network_text(page), NULL);
-	doc_paragraph(section, DOC_PLAIN,
-		      "After a longer outage or pause the node can be dropped from the membership. Raising token%s "
-		      "extends both limits, and the failover time. %s%s",
-		      page->scenario->totem.consensus_ms ? " together with consensus" : "",
-		      page->software == SOFTWARE_PROXMOX ? "With HA guests, that must stay well below 50 s."
-							 : advice_table[ADVICE_RAISE_TOKEN].precondition,
-		      scenario_has_knet(page->scenario)
-			      ? " The limits include the time that knet needs to bring a "
-				"link up again. If its links return one by one, a real cluster "
-				"can drop a node up to a fifth sooner."
-			      : "");
+	doc_paragraph(
+		section, DOC_PLAIN, "Raising token%s extends both limits, and the failover time.%s%s",
+		page->scenario->totem.consensus_ms ? " together with consensus" : "",
+		page->software == SOFTWARE_PROXMOX ? " With HA guests, that must stay well below 50 s." : "",
+		scenario_has_knet(page->scenario)
+			? " If knet's links return one by one, a real cluster can drop a node up to a fifth sooner."
+			: "");
 	if (outages_have_heartbeats(page))
 		doc_paragraph(section, DOC_WARNING, "%s", HEARTBEAT_RELOAD_WARNING);
 	if (may_have_old_default(page->scenario))
-		doc_paragraph(
-			section, DOC_PLAIN,
-			"Before corosync 3.1 the default token is 1000, not 3000, and the limits are much shorter.");
+		doc_paragraph(section, DOC_PLAIN,
+			      "Before corosync 3.1 the default token is 1000, so the limits are shorter.");
 	doc_paragraph(section, DOC_PLAIN, "%s", link_advice(page));
 	link_in_use = outages_link_in_use(page);
 	if (link_in_use)
@@ -229,8 +224,7 @@ void outages_add_not_simulated(const struct page *page, struct doc_node *section
 	for (size_t i = 0; i < sizeof not_simulated / sizeof *not_simulated; i++)
 		fprintf(to, "%s%s", i ? "; " : "", not_simulated[i]);
 	page_close(page, &stream);
-	doc_paragraph(section, DOC_PLAIN,
-		      "Not simulated: %s. votesim diagnose finds such causes in a cluster's logs.", stream.text);
+	doc_paragraph(section, DOC_PLAIN, "Not simulated: %s. votesim diagnose looks for these.", stream.text);
 }
 
 static const char *result_of_joining(const struct page *page, uint32_t votes)

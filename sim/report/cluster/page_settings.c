@@ -39,26 +39,19 @@ static void add_setting(struct settings_writer *writer, const char *key, const c
 	va_end(arguments);
 }
 
-static void add_warning(struct page_settings *settings, const struct scenario *scenario, const char *id,
-			const char *format, va_list arguments)
-{
-	struct warning *warning = &settings->warnings[settings->warning_count++];
-	char *expanded = cause_expand(scenario, format);
-
-	ALWAYS(settings->warning_count <= WARNINGS_MAX);
-	warning->id = id;
-	(void)vsnprintf(warning->says, sizeof warning->says, expanded, arguments);
-	free(expanded);
-}
-
 void settings_warn(struct page_settings *settings, const struct scenario *scenario, const char *id,
 		   const char *format, ...)
 {
+	struct warning *warning = &settings->warnings[settings->warning_count++];
+	char *expanded = cause_expand(scenario, format);
 	va_list arguments;
 
+	ALWAYS(settings->warning_count <= WARNINGS_MAX);
+	warning->id = id;
 	va_start(arguments, format);
-	add_warning(settings, scenario, id, format, arguments);
+	(void)vsnprintf(warning->says, sizeof warning->says, expanded, arguments);
 	va_end(arguments);
+	free(expanded);
 }
 
 bool settings_wait_undone(const struct page_settings *settings, const struct scenario *scenario)
@@ -82,16 +75,7 @@ const struct warning *settings_warning(const struct page_settings *settings, con
 	return NULL;
 }
 
-static void warn(struct settings_writer *writer, const char *id, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
-static void warn(struct settings_writer *writer, const char *id, const char *format, ...)
-{
-	va_list arguments;
-
-	va_start(arguments, format);
-	add_warning(writer->settings, writer->scenario, id, format, arguments);
-	va_end(arguments);
-}
+#define warn(writer, ...) settings_warn((writer)->settings, (writer)->scenario, __VA_ARGS__)
 
 static bool has_flag(const struct settings_writer *writer, uint32_t flag)
 {
@@ -253,15 +237,13 @@ static void warn_of_two_node(struct settings_writer *writer)
 		return;
 	if (writer->settings->notices & 1u << VQ_NOTICE_TWO_NODE_AND_TIE_BREAKER) {
 		warn(writer, "two-node-off",
-		     "@two_node does not lower quorum, because @auto_tie_breaker disables it. Remove %s.",
-		     settings_suit_two_node(writer->scenario, writer->classes, writer->software) ? "one of them"
-												 : "two_node");
+		     "@two_node does not lower quorum, because @auto_tie_breaker disables it.");
 		return;
 	}
 	if (writer->n == 1 && settings_lack_nodelist(writer->scenario))
 		return;
 	if (writer->n != 2)
-		warn(writer, "two-node-size", "@two_node is set in a cluster of %u node%s Remove it.", writer->n,
+		warn(writer, "two-node-size", "@two_node is set in a cluster of %u node%s", writer->n,
 		     writer->n == 1 ? ", but is meant for two."
 				    : "s. votequorum(5) says that a third node disables it, but it applies again "
 				      "whenever one or two nodes are on their own, and can make them quorate.");
@@ -276,7 +258,7 @@ static void warn_of_two_node(struct settings_writer *writer)
 		warn(writer, "two-node-wait",
 		     "@wait_for_all with two_node: a node that boots without seeing the other is quorate "
 		     "immediately. According to votequorum(5), two_node \"automatically enables wait_for_all\", but "
-		     "this file overrides that.%s Remove that line.",
+		     "this file overrides that.%s",
 		     writer->software == SOFTWARE_PROXMOX ? ""
 							  : " With Pacemaker, split nodes can then fence each other "
 							    "at every boot (a fence loop).");
@@ -294,56 +276,39 @@ static void warn_of_last_man(struct settings_writer *writer)
 	}
 	if (writer->survive->has_late_loss)
 		warn(writer, "last-man-voteless",
-		     "@last_man_standing expects a vote of each remaining node, even of those without one. "
-		     "After a failure, the cluster can therefore lose quorum when last_man_standing_window ends. "
-		     "Remove it, or give each node one vote.");
+		     "@last_man_standing expects a vote of each remaining node, even of those without one. After a "
+		     "failure, the cluster can therefore lose quorum when last_man_standing_window ends.");
 	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
 		warn(writer, "last-man-wait",
 		     "@last_man_standing is set without wait_for_all. votequorum(5): \"It is essential to enable WFA "
-		     "when using LMS in High Availability clusters.\" Add wait_for_all: 1.");
+		     "when using LMS in High Availability clusters.\"");
 	if (!has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER) && !can_be_quorate_alone(writer, SURVIVE_CRASH_WITH_TIME))
 		warn(writer, "last-man-tie",
 		     "@last_man_standing without auto_tie_breaker works only down to two nodes: if one of the last "
 		     "two fails, the other loses quorum (votequorum(5)).");
 }
 
-/* The nodes of Proxmox VE do not fence each other. */
-bool settings_suit_two_node(const struct scenario *scenario, const struct classes *classes, enum software software)
-{
-	return scenario->node_count == 2 && classes_one_vote_each(classes) && software != SOFTWARE_PROXMOX;
-}
-
 static void warn_of_ties(struct settings_writer *writer)
 {
 	bool even = writer->settings->expected_votes % 2 == 0;
-	const bool may_run_sbd = writer->software != SOFTWARE_PROXMOX && classes_one_vote_each(writer->classes);
 
 	if (writer->settings->notices & 1u << VQ_NOTICE_TIE_BREAKER_OFF_ODD)
 		warn(writer, "tie-breaker-odd",
 		     "@auto_tie_breaker has no effect: corosync disables it when the number of votes is odd and "
-		     "wait_for_all is not set. Remove it; an odd number of votes cannot split evenly.");
+		     "wait_for_all is not set.");
 	if (writer->settings->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_UNUSED)
-		warn(writer, "tie-breaker-unused", "auto_tie_breaker_node has no effect without auto_tie_breaker%s.",
-		     writer->settings->device_votes || writer->config->two_node
-			     ? ". Remove it"
-			     : ". Add auto_tie_breaker: 1, or remove it");
+		warn(writer, "tie-breaker-unused", "auto_tie_breaker_node has no effect without auto_tie_breaker.");
 	if (writer->settings->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_INVALID)
 		warn(writer, "tie-breaker-node",
-		     "@auto_tie_breaker has no effect because corosync cannot parse auto_tie_breaker_node. Use "
-		     "lowest, highest, or a space-separated list of node IDs; node names are not accepted.");
+		     "@auto_tie_breaker has no effect because corosync cannot parse auto_tie_breaker_node. It "
+		     "accepts lowest, highest, or a space-separated list of node IDs, but no node names.");
 	if (even && writer->n > 1 && writer->settings->expected_votes == writer->settings->total_votes &&
 	    !has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER) && !has_flag(writer, VQ_INFO_TWONODE) &&
 	    !writer->settings->device_votes && can_split_evenly(writer))
 		warn(writer, "even-votes",
 		     "The cluster has an even number of votes (%u) and no tie breaker, so neither half is quorate "
-		     "after an even split. %s.%s%s%s",
-		     writer->settings->expected_votes,
-		     classes_one_vote_each(writer->classes) ? "Add a node or a quorum device"
-							    : "Use an odd number of votes",
-		     settings_suit_two_node(writer->scenario, writer->classes, writer->software)
-			     ? " If the nodes fence each other, two_node: 1 lets either continue alone."
-			     : "",
-		     may_run_sbd ? " " : "", may_run_sbd ? advice_table[ADVICE_ADD_DEVICE].precondition : "");
+		     "after an even split.",
+		     writer->settings->expected_votes);
 }
 
 static void warn_of_expected_votes(struct settings_writer *writer)
@@ -355,16 +320,17 @@ static void warn_of_expected_votes(struct settings_writer *writer)
 	if (settings->expected_votes > there && settings_lack_nodelist(writer->scenario))
 		warn(writer, "expected-more",
 		     "@expected_votes is no multiple of this node's votes, and without a nodelist the votes of the "
-		     "other nodes are unknown. THE RESULTS MAY NOT APPLY: list the nodes in a nodelist.");
+		     "other nodes are unknown. THE RESULTS MAY NOT APPLY.");
 	else if (settings->expected_votes > there)
 		warn(writer, "expected-more",
-		     "@expected_votes exceeds the %u votes that exist, so the missing votes always count as failed. "
-		     "Remove it; corosync calculates it from the nodelist.",
-		     there);
+		     "@expected_votes exceeds the %u vote%s that the file lists, so the missing votes always count "
+		     "as failed. Are nodes missing from the nodelist, or is the value too high? If nodes are "
+		     "missing, a lower value can make separate hosts quorate at the same time.",
+		     there, there == 1 ? "" : "s");
 	else if (given && writer->config->expected_votes < settings->total_votes)
 		warn(writer, "expected-less",
 		     "@expected_votes is less than the nodes' %u votes. Nodes that start without the others use the "
-		     "lower value%s. Remove it; corosync calculates it from the nodelist.",
+		     "lower value%s.",
 		     settings->total_votes,
 		     boots_with_fewer_votes(writer) ? " and can become quorate with too few votes" : "");
 }
@@ -398,16 +364,14 @@ static void warn_of_device(struct settings_writer *writer)
 	if (writer->device->rules.algorithm == QNETD_LMS && writer->config->given & VQ_KEY_DEVICE_VOTES &&
 	    writer->config->device_votes + 1 < writer->n && !can_be_quorate_alone(writer, SURVIVE_CRASH_AT_ONCE))
 		warn(writer, "device-votes",
-		     "The device has @votes with the lms algorithm, so the last remaining node is not quorate. "
-		     "%s that line%s to get the default of %u.",
-		     classes_one_vote_each(writer->classes) ? "Remove" : "Give each node one vote, and remove",
-		     writer->config->given & VQ_KEY_EXPECTED_VOTES ? " and expected_votes" : "", writer->n - 1);
+		     "The device has @votes with the lms algorithm, so the last remaining node is not quorate. The "
+		     "default with lms is %u.",
+		     writer->n - 1);
 	if (!writer->scenario->conf /* whose remarks have that */ && writer->device->rules.algorithm == QNETD_LMS &&
 	    writer->device->rules.tie == QNETD_LOWEST && writer->device->rules.small_ids == 0)
 		warn(writer, "device-ids",
 		     "With tie_breaker: lowest, the lms algorithm considers only node IDs below %u, and all nodes "
-		     "have higher IDs, so neither half is quorate after an even split. Set tie_breaker: highest, or "
-		     "use lower node IDs.",
+		     "have higher IDs, so neither half is quorate after an even split.",
 		     QNETD_ID_UNSEEN);
 	if (writer->device->conf.heuristics)
 		warn(writer, "device-heuristics",
@@ -416,8 +380,8 @@ static void warn_of_device(struct settings_writer *writer)
 		     "that all nodes pass.");
 	if (writer->device->rules.algorithm == QNETD_TEST)
 		warn(writer, "device-test",
-		     "The quorum device uses the test algorithm, with which qnetd gives its vote to every partition. "
-		     "Use ffsplit.");
+		     "The quorum device uses the test algorithm, with which qnetd gives its vote to every "
+		     "partition.");
 }
 
 static void warn_of_others(struct settings_writer *writer)
@@ -428,7 +392,7 @@ static void warn_of_others(struct settings_writer *writer)
 	if (has_flag(writer, VQ_INFO_ALLOW_DOWNSCALE))
 		warn(writer, "downscale",
 		     "@allow_downscale is set. votequorum(5): \"THIS FEATURE IS INCOMPLETE AND CURRENTLY "
-		     "UNSUPPORTED.\" Remove it.");
+		     "UNSUPPORTED.\"");
 	for (uint32_t node = 1; node < writer->n; node++)
 		differ = differ || scenario->nodes[node].config != scenario->nodes[0].config;
 	if (differ)

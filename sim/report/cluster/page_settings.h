@@ -4,7 +4,6 @@
 #ifndef SIM_REPORT_CLUSTER_PAGE_SETTINGS_H
 #define SIM_REPORT_CLUSTER_PAGE_SETTINGS_H
 
-#include "sim/advice/advice_text.h"
 #include "sim/search/explore/classes.h"
 #include "sim/report/cluster/software.h"
 #include "sim/search/survey/survive.h"
@@ -21,7 +20,6 @@ struct setting {         /* one that is in force */
 struct warning {
 	const char *id; /* stable, for programs */
 	char says[768];
-	enum advice_id advice; /* how to apply what it suggests */
 };
 
 struct page_settings {
@@ -48,8 +46,6 @@ bool settings_wait_undone(const struct page_settings *settings, const struct sce
 bool settings_lack_nodelist(const struct scenario *scenario);
 /* NULL: there is none with this id. */
 const struct warning *settings_warning(const struct page_settings *settings, const char *id);
-/* Would two_node let either node continue, and is there software that could fence the other? */
-bool settings_suit_two_node(const struct scenario *scenario, const struct classes *classes, enum software software);
 
 /* One more. "@two_node" and the like stand for settings (causes.h). */
 void settings_warn(struct page_settings *settings, const struct scenario *scenario, const char *id,

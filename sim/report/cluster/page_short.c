@@ -77,20 +77,13 @@ static void put_wait_for_all(const struct page *page, struct doc_node *section)
 			      n == 2 ? "both" : "all");
 }
 
-/* The first split in two after which nobody goes on, whoever is where. */
 static void put_lost_split(struct doc_node *section, const struct page *page)
 {
-	const struct survive *survive = &page->answer.survive;
+	const struct survive_split *split = survive_lost_split(&page->answer.survive);
 
-	for (uint32_t i = 0; i < survive->split_count; i++) {
-		const struct survive_split *split = &survive->splits[i];
-
-		if (split->part_count != 2 || split->none < split->tried)
-			continue;
+	if (split)
 		doc_paragraph(section, DOC_WARNING, "If the network splits %s%s, no partition is quorate.",
 			      words_parts(page, split), words_one_vote_each(page) ? "" : " votes");
-		return;
-	}
 }
 
 static void put_won_tie(struct doc_node *section, const struct page *page)
@@ -123,7 +116,8 @@ void page_put_hazards(const struct page *page, struct doc_node *section, const c
 	}
 }
 
-void page_put_no_split_brain(const struct page *page, struct doc_node *section, const char *lead)
+void page_put_no_split_brain(const struct page *page, struct doc_node *section, const char *lead,
+			     const char *definition)
 {
 	const struct exploration *exploration = &page->answer.ways.exploration;
 	bool is_in_doubt = page->conclusions.open_hazards;
@@ -135,9 +129,8 @@ void page_put_no_split_brain(const struct page *page, struct doc_node *section, 
 			      : exploration->dropped ? "the search reached the state or memory limit"
 						     : "the cluster is too large to test every failure");
 	else
-		doc_paragraph(section, is_in_doubt ? DOC_PLAIN : DOC_GOOD,
-			      "%sNo split brain (two partitions quorate at the same time) was found %s.", lead,
-			      how_far);
+		doc_paragraph(section, is_in_doubt ? DOC_PLAIN : DOC_GOOD, "%sNo split brain%s was found %s.", lead,
+			      definition, how_far);
 }
 
 /* "two_node: 1 (line 17), and a defect of corosync" */
@@ -181,7 +174,7 @@ static void put_split_brain(struct doc_node *section, const struct page *page)
 			      causes);
 	page_put_hazards(page, section, "");
 	if (!*causes)
-		page_put_no_split_brain(page, section, "");
+		page_put_no_split_brain(page, section, "", SPLIT_BRAIN_DEFINITION);
 }
 
 /* ---- what else makes the exit status 1 ---- */
@@ -246,10 +239,9 @@ static void put_times_of_corosync2(const struct page *page, struct doc_node *sec
 	times = totem_times(&totem, page->scenario->node_count);
 	limit_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS;
 	doc_paragraph(section, DOC_WARNING,
-		      "If the cluster runs corosync 2 or 3.0 (see " QUERY_COROSYNC_VERSION
-		      "), THE TIMES BELOW ARE TOO LONG: its "
-		      "default token is 1000, so a silent node is dropped after %s. To see those times, add "
-		      "token: 1000 to a copy of the file.",
+		      "If the cluster runs corosync 2 or 3.0 (see corosync -v), THE TIMES BELOW ARE TOO LONG: its "
+		      "default token is 1000, so a silent node is dropped after %s. To see those times, add token: "
+		      "1000 to a copy of the file.",
 		      page_keep(page, words_seconds(limit_ns, limit_ns)));
 }
 
@@ -330,9 +322,6 @@ static void put_wait_undone(const struct page *page, struct doc_node *section)
 		doc_paragraph(section, DOC_BAD,
 			      "%s %s that starts alone is quorate immediately, regardless of the other nodes.", text,
 			      tolerance->boot_any == 1 ? "A node" : "A node with enough votes");
-	text = page_keep(page, cause_expand(page->scenario,
-					    "Remove @expected_votes; corosync calculates it from the nodelist."));
-	doc_item(section, DOC_ADVICE, "", "What to do: %s", text);
 }
 
 /* ---- what is of little use, or takes long ---- */
@@ -341,21 +330,17 @@ static void put_help(const struct page *page, struct doc_node *section)
 {
 	if (page->help == BENEFIT_SOME)
 		return;
-	doc_paragraph(
-		section, DOC_WARNING,
-		"The quorum device HAS NO BENEFIT: the cluster survives no fewer failures without it%s. Remove it%s.",
-		page->help == BENEFIT_NEGATIVE ? ", and more while qnetd is down" : "",
-		page->scenario->node_count % 2 ? "; a cluster with an odd number of nodes does not need one" : "");
+	doc_paragraph(section, DOC_WARNING,
+		      "The quorum device HAS NO BENEFIT: the cluster survives no fewer failures without it%s.",
+		      page->help == BENEFIT_NEGATIVE ? ", and more while qnetd is down" : "");
 }
 
 static void put_watchdog(const struct page *page, struct doc_node *section)
 {
 	const struct warning *warning = settings_warning(&page->settings, "watchdog");
 
-	if (!warning)
-		return;
-	doc_paragraph(section, DOC_WARNING, "%s", warning->says);
-	doc_advice(section, 2, &ADVICE(warning->advice), ADVICE_PCS);
+	if (warning)
+		doc_paragraph(section, DOC_WARNING, "%s", warning->says);
 }
 
 static void put_fence_loop(const struct page *page, struct doc_node *section)
@@ -364,7 +349,7 @@ static void put_fence_loop(const struct page *page, struct doc_node *section)
 		return;
 	doc_paragraph(section, DOC_BAD,
 		      "With Pacemaker, A FENCE LOOP IS POSSIBLE: because of %s, a fenced node that boots during a "
-		      "split is quorate, and fences in turn. Remove that line.",
+		      "split is quorate, and fences in turn.",
 		      page_keep(page, cause_setting(page->scenario, "wait_for_all")));
 }
 
@@ -384,7 +369,10 @@ static void put_never_quorate(const struct page *page, struct doc_node *section)
 {
 	const char *lack = words_lack_of_votes(page);
 
-	doc_paragraph(section, DOC_BAD, "The cluster is NEVER QUORATE: with all nodes up, it has %s.", lack);
+	doc_paragraph(section, DOC_BAD, "The cluster is NEVER QUORATE: with all nodes up, it has %s.%s", lack,
+		      page->software == SOFTWARE_PROXMOX
+			      ? " Without quorum, /etc/pve is read-only, and so is the corosync.conf in it."
+			      : "");
 }
 
 void page_put_paste(const struct page *page, struct doc_node *section, const char *lead)

@@ -13,6 +13,7 @@
 #include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/base/printable.h"
+#include "sim/report/words/caution.h"
 
 /* ---- what was read ---- */
 
@@ -72,6 +73,7 @@ static void print_read(const struct printer *printer)
 	doc_figure(printer->doc->last, cluster_draw_topology, page);
 	if (settings->starts_quorate && n > 1)
 		doc_figure(doc_section(printer->doc, NULL, "Which nodes stay quorate"), cluster_draw_cases, page);
+	page_add_recommendations(printer);
 	page_add_guide(printer);
 	page_add_failover(printer);
 	outages_add_section(page, printer->doc);
@@ -180,10 +182,11 @@ static struct doc_node *refusal_document(const struct page *page)
 	doc_item(doc, DOC_BAD, "", "corosync would not start with %s. It would log on node %u:", page->shown_path,
 		 page->scenario->nodes[page->refused].nodeid);
 	doc_command(doc, 2, page->refusal);
-	if (instead && line)
-		doc_item(doc, DOC_ADVICE, "", "What to do in line %u: %s", line, instead);
-	else if (instead)
-		doc_item(doc, DOC_ADVICE, "", "What to do: %s", instead);
+	if (instead) {
+		doc_item(doc, DOC_ADVICE, "", "What to do%s: %s", line ? page_format(page, " in line %u", line) : "",
+			 instead);
+		doc_paragraph(doc, DOC_WARNING, CHANGE_CAUTION);
+	}
 	return doc;
 }
 

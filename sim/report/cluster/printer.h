@@ -26,6 +26,8 @@ void page_put_splits(const struct printer *printer, const struct survive *surviv
 /* page_guide.c: how long nobody goes on; what that means for what runs on the cluster */
 void page_add_failover(const struct printer *printer);
 void page_add_guide(const struct printer *printer);
+/* page_recommendations.c: also the caution */
+void page_add_recommendations(const struct printer *printer);
 /* page_faults.c: who goes on after each fault and when, with a quorum device; what surprises */
 void page_put_faults(const struct printer *printer);
 void page_put_surprises(const struct printer *printer);

@@ -99,86 +99,57 @@ char *cause_expand(const struct scenario *scenario, const char *text)
 /* ---- hazards ---- */
 
 static const struct {
-	const char *brief, *says, *advice;
+	const char *brief, *says;
 } hazards[HAZARD_COUNT] = {
-	[0] = {"a quorum of more than 255", "Quorum exceeds 255, and corosync 3.1.7 keeps only its lowest 8 bits.",
-	       "Give the nodes fewer votes."},
+	[0] = {"a quorum of more than 255", "Quorum exceeds 255, and corosync 3.1.7 keeps only its lowest 8 bits."},
 	[HAZARD_LAST_MAN] = {"@last_man_standing without wait_for_all",
 			     "@last_man_standing without wait_for_all: nodes that were lost can rejoin each other "
 			     "and become quorate without the rest. votequorum(5): \"It is essential to enable WFA "
-			     "when using LMS in High Availability clusters.\"",
-			     "Add wait_for_all: 1 to the quorum section, then run this analysis again: it prevents "
-			     "only some of these sequences."},
+			     "when using LMS in High Availability clusters.\""},
 	[HAZARD_DOWNSCALE] = {"@allow_downscale",
 			      "@allow_downscale lowers quorum when a node is stopped cleanly. votequorum(5): \"THIS "
-			      "FEATURE IS INCOMPLETE AND CURRENTLY UNSUPPORTED.\"",
-			      "Remove @allow_downscale."},
-	[HAZARD_TWO_NODE] =
-		{"@two_node",
-		 "@two_node: each node stays quorate when it cannot reach the other. votequorum(5): "
-		 "\"quorum is set artificially to 1\".",
-		 "Configure working fencing for both nodes, with a delay on one of them so that they do "
-		 "not fence each other, or replace two_node with a third vote (a node or a quorum device)."},
+			      "FEATURE IS INCOMPLETE AND CURRENTLY UNSUPPORTED.\""},
+	[HAZARD_TWO_NODE] = {"@two_node", "@two_node: each node stays quorate when it cannot reach the other. "
+					  "votequorum(5): \"quorum is set artificially to 1\"."},
 	[HAZARD_FILES_DIFFER] =
 		{"configurations that differ between the nodes",
-		 "The nodes' configurations differ. votequorum(5) requires the same values on all nodes.",
-		 "Make corosync.conf the same on all nodes."},
+		 "The nodes' configurations differ. votequorum(5) requires the same values on all nodes."},
 	[HAZARD_ADMINISTRATOR] =
 		{"an administrator's command in one partition",
-		 "An administrator lowered expected votes, or cancelled wait_for_all, in one partition.",
-		 "Do so only when the other nodes are known to be down."},
+		 "An administrator lowered expected votes, or cancelled wait_for_all, in one partition."},
 	[HAZARD_STORED] =
 		{"stored expected votes",
 		 "@expected_votes_tracking keeps a value that is larger than the remaining cluster. votequorum(5): "
-		 "the file \"can be deleted if you really do need to reduce the expected votes\".",
-		 "Delete ev_tracking on the remaining nodes."},
+		 "the file \"can be deleted if you really do need to reduce the expected votes\"."},
 	[HAZARD_DEVICE] = {"a quorum device that votes in both partitions",
 			   "The quorum device votes in both partitions. votequorum allows this, and only with "
-			   "ffsplit does corosync-qnetd restrict its vote to one partition.",
-			   "Make sure that no other cluster with the same cluster_name uses this qnetd."},
+			   "ffsplit does corosync-qnetd restrict its vote to one partition."},
 	[HAZARD_EXPECTED_VOTES] =
 		{"@expected_votes, which is less than the votes of the nodes",
 		 "@expected_votes is less than the votes of the nodes, so nodes that start without the others "
 		 "mistake too few votes for a majority. votequorum(5): \"the quorum.expected_votes value will "
-		 "override the one calculated from the nodelist\".",
-		 "Remove @expected_votes; corosync calculates it from the nodelist."},
+		 "override the one calculated from the nodelist\"."},
 	[HAZARD_TWO_NODE_OF_MORE] =
 		{"@two_node, which is meant for two-node clusters",
 		 "@two_node in a cluster of more than two nodes makes any one or two of them quorate on their own. "
-		 "votequorum(5) intends it for the \"two node cluster\": \"quorum is set artificially to 1\".",
-		 "Remove @two_node."},
-	[HAZARD_WAITS_ALONE] = {"@wait_for_all with a quorum device",
-				"@wait_for_all with a quorum device: a starting node waits until it has seen all "
-				"nodes, while the device keeps the others quorate. votequorum(5): \"quorate for the "
-				"first time only after all nodes have been visible at least once at the same time\".",
-				"Start all nodes, or remove @wait_for_all: with ffsplit, qnetd already prevents two "
-				"partitions from being quorate."},
+		 "votequorum(5) intends it for the \"two node cluster\": \"quorum is set artificially to 1\"."},
+	[HAZARD_WAITS_ALONE] =
+		{"@wait_for_all with a quorum device",
+		 "@wait_for_all with a quorum device: a starting node waits until it has seen all nodes, while the "
+		 "device keeps the others quorate. votequorum(5): \"quorate for the first time only after all nodes "
+		 "have been visible at least once at the same time\"."},
 	[HAZARD_DEVICE_UNSEEN] = {"a quorum device's votes, which a starting node does not expect",
 				  "A starting node does not expect the quorum device's votes until it has seen them, "
-				  "so it becomes quorate with fewer votes than the other members need.",
-				  "Make sure that qnetd is running, so that the quorum device votes on all nodes."},
-	[HAZARD_UNEVEN_TIE] = {"@auto_tie_breaker with unequal votes",
-			       "@auto_tie_breaker with unequal votes: a partition with fewer votes than the rest can "
-			       "count as one half. votequorum(5) describes halves \"assuming each node has 1 vote\".",
-			       "Give each node one vote (remove @quorum_votes), or remove @auto_tie_breaker."},
+				  "so it becomes quorate with fewer votes than the other members need."},
+	[HAZARD_UNEVEN_TIE] =
+		{"@auto_tie_breaker with unequal votes",
+		 "@auto_tie_breaker with unequal votes: a partition with fewer votes than the rest can count as one "
+		 "half. votequorum(5) describes halves \"assuming each node has 1 vote\"."},
 };
 
 /* Its server gives the vote to several parts by itself: only ffsplit never does. */
 static const char device_says[] = "The quorum device votes in both partitions: with @algorithm, qnetd does this when "
 				  "partitions merge that it has evaluated separately.";
-static const char device_advice[] = "Use algorithm: ffsplit, which gives the vote to only one partition. It requires "
-				    "one vote for the device and for each node.";
-
-static const char needless_device_advice[] = "Remove the quorum device: an odd number of votes needs none.";
-
-static bool has_odd_votes(const struct conf *conf)
-{
-	uint32_t votes = 0;
-
-	for (uint32_t node = 0; node < conf->node_count; node++)
-		votes += conf->nodes[node].votes;
-	return votes % 2;
-}
 
 static bool is_servers_doing(const struct scenario *scenario, uint32_t hazard)
 {
@@ -199,11 +170,4 @@ char *hazard_says(const struct scenario *scenario, uint32_t hazard)
 	if (is_servers_doing(scenario, hazard))
 		return cause_expand(scenario, device_says);
 	return cause_expand(scenario, hazards[hazard].says ? hazards[hazard].says : "");
-}
-
-char *hazard_advice(const struct scenario *scenario, uint32_t hazard)
-{
-	if (is_servers_doing(scenario, hazard))
-		return cause_expand(scenario, has_odd_votes(scenario->conf) ? needless_device_advice : device_advice);
-	return cause_expand(scenario, hazards[hazard].advice ? hazards[hazard].advice : "");
 }

@@ -1,6 +1,6 @@
 /*
- * What brings a breach, told as the settings of this very file: with their lines, and what to
- * write instead. Texts are the caller's to free().
+ * What brings a breach, told as the settings of this very file, with their lines.
+ * Texts are the caller's to free().
  */
 #ifndef SIM_SEARCH_SURVEY_CAUSES_H
 #define SIM_SEARCH_SURVEY_CAUSES_H
@@ -16,9 +16,8 @@ char *cause_setting(const struct scenario *scenario, const char *key);
 char *cause_expand(const struct scenario *scenario, const char *text);
 
 /* Of hazard 1 .. HAZARD_MAX, and 0, the only one that has no number: what brings it, in a few words; the same in
- * sentences, with who says so; and what to do. */
+ * sentences, with who says so. */
 char *hazard_brief(const struct scenario *scenario, uint32_t hazard);
 char *hazard_says(const struct scenario *scenario, uint32_t hazard);
-char *hazard_advice(const struct scenario *scenario, uint32_t hazard);
 
 #endif

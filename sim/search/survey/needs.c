@@ -177,7 +177,7 @@ static void put_needs(const struct scenario *scenario, uint32_t needs, const cha
 	}
 }
 
-uint32_t needs_in_common(const struct ways *ways, uint32_t rule)
+static uint32_t needs_in_common(const struct ways *ways, uint32_t rule)
 {
 	uint32_t all = UINT32_MAX;
 

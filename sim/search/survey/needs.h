@@ -9,8 +9,6 @@
 
 /* service: as ways_find() had it. Sets needs of each way that is a defect. */
 void needs_find(struct ways *ways, const struct scenario *scenario, const struct probe_service *service);
-/* The bits that all defects of a rule have. */
-uint32_t needs_in_common(const struct ways *ways, uint32_t rule);
 /* "auto_tie_breaker: 1 (line 9)", "one of ... or ...": what all defects of a rule take; "": nobody knows. To be freed. */
 char *needs_says(const struct ways *ways, const struct scenario *scenario, uint32_t rule);
 /* The name of bit `number`; NULL: there are no more. */

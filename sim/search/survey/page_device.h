@@ -10,7 +10,6 @@
 #include "sim/scenario/scenario.h"
 
 struct page_device {
-	bool configured;       /* there is a device section, whatever comes of it */
 	const char *refusal;   /* corosync-qdevice ends with this in its log; NULL: it runs */
 	const char *instead;   /* what to write so that it does run; NULL: nobody knows */
 	uint32_t refusal_line; /* 0: what is missing has no line */

@@ -24,95 +24,64 @@ static void add_surprise(struct surprise_finder *finder, const char *id, char *s
 	finder->surprises->all[finder->surprises->count++] = (struct surprise){id, says};
 }
 
+#define SURPRISE(finder, id, ...) add_surprise(finder, id, text_format(__VA_ARGS__))
+
 /* ---- who has the vote ---- */
 
 static void find_first_boot(struct surprise_finder *finder)
 {
-	struct conf_device without = *finder->conf;
-	bool tie_breaker_decides;
-
-	if (finder->faults->served[FAULT_BOOT_APART].who != WHO_BOOTS_FIRST)
-		return;
-	without.keep_active = false;
-	tie_breaker_decides = faults_ask_one(finder->scenario, &without, FAULT_BOOT_APART).who != WHO_BOOTS_FIRST;
-	add_surprise(finder, "first-boot",
-		     text_format("If the cluster boots while the network is split, the partition that is up first "
-				 "gets the vote and keeps it, regardless of the tie breaker. %s",
-				 tie_breaker_decides ? "To let the tie breaker decide, set "
-						       "keep_active_partition_tie_breaker: off in the net section."
-						     : "Boot the preferred partition first."));
+	if (finder->faults->served[FAULT_BOOT_APART].who == WHO_BOOTS_FIRST)
+		SURPRISE(finder, "first-boot",
+			 "If the cluster boots while the network is split, the partition that is up first gets the "
+			 "vote and keeps it, regardless of the tie breaker%s.",
+			 finder->conf->keep_active ? " (keep_active_partition_tie_breaker)" : "");
 }
 
 static void find_lone_winner(struct surprise_finder *finder)
 {
-	struct conf_device lowest = *finder->conf;
-
-	if (finder->faults->served[FAULT_SPLIT].who != WHO_SOME)
-		return;
-	lowest.tie_breaker = "lowest";
-	add_surprise(finder, "lone-winner",
-		     text_format("After an even split, only the tie-breaker node itself gets the vote; the other "
-				 "nodes in its half lose quorum too.%s",
-				 faults_ask_one(finder->scenario, &lowest, FAULT_SPLIT).who == WHO_FIRST_PART
-					 ? " With tie_breaker: lowest, a whole half stays quorate."
-					 : ""));
+	if (finder->faults->served[FAULT_SPLIT].who == WHO_SOME)
+		SURPRISE(finder, "lone-winner",
+			 "After an even split, only the tie-breaker node itself gets the vote; the other nodes in "
+			 "its half lose quorum too.");
 }
 
 /* Halves split, and those that go on lose power. */
-static void lose_winners(struct surprise_finder *finder, struct node_range *losers)
+static void lose_winners(struct surprise_finder *finder)
 {
 	struct page_trial *trial = &finder->trial;
-	bool first_wins;
 
 	trial_restart(trial);
 	trial_split(trial, finder->first.count);
-	first_wins = trial_going(trial, finder->first) > 0;
-	*losers = first_wins ? finder->second : finder->first;
-	trial_nodes(trial, VERB_CRASH, first_wins ? finder->first : finder->second);
+	trial_nodes(trial, VERB_CRASH, trial_going(trial, finder->first) ? finder->first : finder->second);
 }
 
 static void find_not_asked_again(struct surprise_finder *finder)
 {
 	struct page_trial *trial = &finder->trial;
-	struct node_range losers;
-	bool restart_helps;
 
 	if (finder->faults->served[FAULT_SPLIT].who == WHO_NOBODY || finder->first.count != finder->second.count)
 		return;
-	lose_winners(finder, &losers);
+	lose_winners(finder);
 	if (trial_going(trial, finder->all))
 		return;
-	trial_nodes(trial, VERB_STOP, losers);
-	trial_nodes(trial, VERB_START, losers);
-	restart_helps = trial_going(trial, losers) == losers.count;
-	add_surprise(
-		finder, "not-asked-again",
-		text_format(
-			"The partition that loses quorum in a split remains inquorate even if the other partition "
-			"then fails. %s",
-			restart_helps
-				? "Once the other nodes are definitely down, restart corosync on the remaining ones."
-				: "It waits for the other nodes to return."));
+	SURPRISE(finder, "not-asked-again",
+		 "The partition that loses quorum in a split remains inquorate even if the other partition then "
+		 "fails.");
 }
 
 /* The server votes for one that is gone: it has not noticed yet. */
 static void find_power_loss(struct surprise_finder *finder)
 {
 	const struct fault_told *told = &finder->faults->served[FAULT_POWER_LOSS];
-	struct conf_device ffsplit = *finder->conf;
 	char *node;
 
 	if (!faults_power_loss_races(finder->faults))
 		return;
-	ffsplit.algorithm = "ffsplit";
 	node = words_one_node(finder->scenario, told->fatal);
-	add_surprise(finder, "power-loss",
-		     text_format("If node %s loses power, the others can lose quorum too, because qnetd may decide "
-				 "before it notices that the node is gone.%s",
-				 node,
-				 faults_ask_one(finder->scenario, &ffsplit, FAULT_POWER_LOSS).who == WHO_OTHERS
-					 ? " With algorithm: ffsplit and votes: 1, they stay quorate."
-					 : ""));
+	SURPRISE(finder, "power-loss",
+		 "If node %s loses power, the others can lose quorum too, because qnetd may decide before it notices "
+		 "that the node is gone.",
+		 node);
 	free(node);
 }
 
@@ -130,11 +99,11 @@ static void find_boot_alone(struct surprise_finder *finder)
 	trial_nodes(trial, VERB_START, finder->first);
 	if (!trial_going(trial, finder->first))
 		return;
-	add_surprise(finder, "boot-alone",
-		     text_format("wait_for_all does not hold back %s that %s alone and reach%s qnetd: quorum is "
-				 "granted immediately. Only fencing ensures that the other nodes are down.",
-				 finder->first.count == 1 ? "a node" : "half of the nodes",
-				 finder->first.count == 1 ? "boots" : "boot", finder->first.count == 1 ? "es" : ""));
+	SURPRISE(finder, "boot-alone",
+		 "wait_for_all does not hold back %s that %s alone and reach%s qnetd: quorum is "
+		 "granted immediately. Only fencing ensures that the other nodes are down.",
+		 finder->first.count == 1 ? "a node" : "half of the nodes",
+		 finder->first.count == 1 ? "boots" : "boot", finder->first.count == 1 ? "es" : "");
 }
 
 /* ---- the server ---- */
@@ -155,10 +124,9 @@ static void find_server_needed(struct surprise_finder *finder)
 {
 	if (finder->faults->alone[FAULT_POWER_LOSS].who != WHO_NOBODY || !survives_without_device(finder))
 		return;
-	add_surprise(
-		finder, "server-needed",
-		text_format("While qnetd is down, the cluster does not survive the failure of one node, although it "
-			    "would without a quorum device. Keep qnetd available, or remove the device."));
+	SURPRISE(finder, "server-needed",
+		 "While qnetd is down, the cluster does not survive the failure of one node, although it would "
+		 "without a quorum device.");
 }
 
 /* The server ends and comes back, before or after the last node has failed. How many go on? */
@@ -182,11 +150,9 @@ static bool find_late_return(struct surprise_finder *finder)
 	if (finder->faults->served[FAULT_SERVER_ENDS].who != WHO_OTHERS || !return_server(finder, true) ||
 	    return_server(finder, false))
 		return false;
-	add_surprise(
-		finder, "late-return",
-		text_format(
-			"If qnetd exits, all nodes stay quorate, but the next node failure makes them all inquorate, "
-			"and restarting qnetd then does not help. Restore qnetd before a node fails."));
+	SURPRISE(finder, "late-return",
+		 "If qnetd exits, all nodes stay quorate, but the next node failure makes them all inquorate, and "
+		 "restarting qnetd then does not help.");
 	return true;
 }
 
@@ -202,11 +168,10 @@ static void find_both_quorate(struct surprise_finder *finder)
 	if (!told->both.count || told->both.most_ns < BRIEF_NS)
 		return;
 	time = words_seconds(told->both.most_ns, told->both.most_ns);
-	add_surprise(
-		finder, "both-quorate",
-		text_format("A node that loses contact with the other nodes and qnetd at once still reports quorum "
-			    "for up to %s after the others have taken over. Only fencing covers this interval.",
-			    time));
+	SURPRISE(finder, "both-quorate",
+		 "A node that loses contact with the other nodes and qnetd at once still reports quorum "
+		 "for up to %s after the others have taken over. Only fencing covers this interval.",
+		 time);
 	free(time);
 }
 
@@ -243,11 +208,10 @@ static void find_quick_reboot(struct surprise_finder *finder)
 	if (with_ns < without_ns + REBOOT_NS)
 		return;
 	time = words_seconds(with_ns, with_ns);
-	add_surprise(
-		finder, "quick-reboot",
-		text_format("A node that loses power and is back within seconds still blocks all nodes for up to %s, "
-			    "while qnetd waits for its old connection to time out. Wait; do not restart anything.",
-			    time));
+	SURPRISE(finder, "quick-reboot",
+		 "A node that loses power and is back within seconds still blocks all nodes for up to %s, while "
+		 "qnetd waits for its old connection to time out.",
+		 time);
 	free(time);
 }
 
@@ -270,10 +234,9 @@ static void find_device_stops(struct surprise_finder *finder)
 	trial_nodes(trial, VERB_QDEVICE_STOP, (struct node_range){winners.first, 1});
 	trial_nodes(trial, VERB_QDEVICE_STOP, (struct node_range){losers.first + losers.count - 1, 1});
 	if (trial_going(trial, losers))
-		add_surprise(
-			finder, "device-stops",
-			text_format("While the network is split, stopping corosync-qdevice on some nodes can move "
-				    "the vote to the other partition. Stop it only when the network is intact."));
+		SURPRISE(finder, "device-stops",
+			 "While the network is split, stopping corosync-qdevice on some nodes can move the vote to "
+			 "the other partition.");
 }
 
 /* ---- what holds for every device ---- */
@@ -283,14 +246,12 @@ static void find_reload(struct surprise_finder *finder)
 {
 	bool counts_votes = strcmp(finder->conf->algorithm, "ffsplit") == 0;
 
-	add_surprise(
-		finder, "device-reload",
-		text_format("corosync-qdevice reads the device section at startup; a reload applies only the "
-			    "heuristics. After any other change, restart corosync-qdevice on each node. To change "
-			    "algorithm or tie_breaker, stop it on all nodes before starting it on any.%s",
-			    counts_votes ? " A reload that changes the votes of the device or of a node makes it "
-					   "exit on all nodes."
-					 : ""));
+	SURPRISE(finder, "device-reload",
+		 "corosync-qdevice reads the device section at startup; a reload applies only the heuristics. qnetd "
+		 "rejects a node whose algorithm or tie_breaker differs from that of the connected nodes.%s",
+		 counts_votes ? " A reload that changes the votes of the device or of a node makes it "
+				"exit on all nodes."
+			      : "");
 }
 
 static void find_distance(struct surprise_finder *finder)
@@ -298,11 +259,10 @@ static void find_distance(struct surprise_finder *finder)
 	uint64_t most_ns = device_connect_ms(finder->scenario, finder->conf) * SCENARIO_MS / 3;
 	char *time = words_seconds(most_ns, most_ns);
 
-	add_surprise(
-		finder, "server-distance",
-		text_format("A node whose round-trip time to qnetd is %s or more can never connect: the handshake "
-			    "takes three round trips (more with TLS), and connect_timeout expires first.",
-			    time));
+	SURPRISE(finder, "server-distance",
+		 "A node whose round-trip time to qnetd is %s or more can never connect: the handshake "
+		 "takes three round trips (more with TLS), and connect_timeout expires first.",
+		 time);
 	free(time);
 }
 

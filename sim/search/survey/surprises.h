@@ -1,6 +1,4 @@
-/*
- * What a cluster with this quorum device does that few expect, each found in a run, and what to do about it.
- */
+/* What a cluster with this quorum device does that few expect, each found in a run. */
 #ifndef SIM_SEARCH_SURVEY_SURPRISES_H
 #define SIM_SEARCH_SURVEY_SURPRISES_H
 

@@ -581,7 +581,6 @@ static void sort_splits(struct survive *survive)
 
 static void ask_splits(struct survival_asker *asker)
 {
-	asker->survive->three_asked = asker->n >= 3 && asker->n <= THREE_NODES_MAX;
 	if (asker->n > SURVIVE_ALL_NODES) {
 		sample_splits(asker);
 	} else {
@@ -689,4 +688,12 @@ bool survive_needs_time(const struct survive *survive)
 
 	return rows[SURVIVE_CRASH_IN_TURN].asked &&
 	       rows[SURVIVE_CRASH_IN_TURN].always > rows[SURVIVE_CRASH_AT_ONCE].always;
+}
+
+const struct survive_split *survive_lost_split(const struct survive *survive)
+{
+	for (uint32_t i = 0; i < survive->split_count; i++)
+		if (survive->splits[i].part_count == 2 && survive->splits[i].none >= survive->splits[i].tried)
+			return &survive->splits[i];
+	return NULL;
 }

@@ -58,7 +58,6 @@ struct survive {
 	uint32_t split_count;
 	struct survive_split *splits; /* two parts first, then by the largest part, descending; owned */
 	bool splits_sampled;
-	bool three_asked;
 	bool has_late_loss; /* some failure costs quorum only when last_man_standing_window ends */
 	uint32_t
 		rolling_lost; /* nodes, stopped and started one at a time: first that costs quorum; UINT32_MAX: none */
@@ -74,6 +73,8 @@ uint64_t survive_late_loss_ns(const struct scenario *scenario);
 /* The splits into partitions with these votes, the largest first; NULL: none was tried. */
 const struct survive_split *survive_find_split(const struct survive *survive, const uint32_t *parts,
 					       uint32_t part_count);
+/* The first split in two after which no partition is quorate, whichever nodes it separates; NULL: there is none. */
+const struct survive_split *survive_lost_split(const struct survive *survive);
 /* The split into halves, if exactly one of them always stays quorate; else NULL. */
 const struct survive_split *survive_won_tie(const struct survive *survive);
 /* Is some split survived whose partitions have the same votes as those of this step? */
