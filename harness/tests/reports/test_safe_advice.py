@@ -1,149 +1,168 @@
-"""Advice is safe to follow in the order in which it is printed, and every command comes from the table in sim/advice."""
+"""No report prints a command or a procedure that changes a cluster, and each recommends only what it has simulated."""
 
+import html
+import json
 import re
 from pathlib import Path
 
 import pytest
 
-from harness.support import ROOT, votesim
-from harness.tests.pacemaker.advice_rows import advice_rows
+from harness.conform.cibs import corosync_conf
+from harness.support import ROOT, need, votesim
 from harness.tests.pacemaker.fencing_inputs import DEVICE, conf
-from .test_page import words
-from .test_proxmox import QDEVICE, explore, explore_json, pve
+from .commands import READ_ONLY, changing
+from .test_page import section, words
+from .test_proxmox import explore, explore_json, pve
 
-# ---- the table is the only source ----
-
-MODULES = ("conf", "cib", "search/outage", "search/survey", "report/cluster", "report/services", "record", "command")
-COMMAND = re.compile(r"""(?<![\w/.-])(?<!-u\ )(?:
-    pcs\ (?:cluster|constraint|node|property|qdevice|quorum|resource|stonith)\ [\w%]
-  | crm\ (?:cluster|configure|corosync|node|ra|resource)\ [\w%]
-  | pvecm\ (?:add|delnode|expected|qdevice|status) | pvesm\ (?:list|status) | ha-manager\ (?:config|crm-command|set|status)
-  | (?:crm_[a-z]+|cibadmin|stonith_admin|attrd_updater|corosync|corosync-[a-z-]+|sbd|ethtool|ping|ss|uname)\ --?[a-zA-Z0-9]
-  | sbd\ (?:query|test)- | systemctl\ [a-z] | drbdadm\ [a-z] | apt\ install | tcpdump\ | ip\ (?:-s|link|address)
-)""", re.X)
-# What looks like a command, but is not recommended: the file, and the start of the match.
-NO_ADVICE = {
-    "sim/cib/setting_notes.c": ("crm_attribute", "crm_config", "crm_resource"),  # run in the simulation, to set a temporary state
-    "sim/cib/status_notes.c": ("attrd_updater", "crm_resource"),
-    "sim/command/check_conf.c": ("corosync -t",),  # which misses some errors
-    "sim/record/diagnose/claim_table.h": ("pvecm delnode", "corosync-cfgtool -k", "pcs stonith f", "crm_resource --b"),  # named as causes
-}
+INPUTS = Path(ROOT, "harness/tests/reports/inputs")
+CAUTION = "so follow the vendor's procedure."
+DAEMON_MESSAGE = re.compile(r"(logs|would log on node \d+):(\s|<[^>]*>)*?<pre>.*?</pre>", re.S)
+QUOTED_LINE = re.compile(r"^ *\S+:\d+: .*", re.M)
 
 
-def commands_in(source: str) -> list[str]:
-    tokens = re.findall(r"""/\*.*?\*/|'(?:[^'\\]|\\.)'|((?:"(?:[^"\\\n]|\\.)*"[\s\\]*)+)""", source, re.S)
-    literals = ("".join(re.findall(r'"((?:[^"\\]|\\.)*)"', token)) for token in tokens)
-    return [match.group() for literal in literals for match in COMMAND.finditer(literal)]
+def files(pattern):
+    return sorted(str(path.relative_to(ROOT)) for top in ("harness", "scenarios") for path in Path(ROOT, top).rglob(pattern))
 
 
-def test_a_command_is_found_even_if_its_literal_is_split():
-    assert commands_in('/* pcs cluster stop */ f(\'"\', "Run pcs quorum "\n\t"unblock.", "pvecm expected %u");') == ["pcs quorum u", "pvecm expected"]
+def strings(value, key=""):
+    """Those of a JSON value, each with its key, but for the lines of logs."""
+    if isinstance(value, dict):
+        return [pair for name, inner in value.items() if name not in ("evidence", "quotes") for pair in strings(inner, name)]
+    if isinstance(value, list):
+        return [pair for inner in value for pair in strings(inner, key)]
+    return [(key, value)] if isinstance(value, str) else []
 
 
-@pytest.mark.parametrize("module", MODULES)
-def test_no_other_file_spells_out_a_command(module):
-    paths = [path for path in Path(ROOT, "sim", module).rglob("*.[ch]") if not re.match(r"fake_|fuzz_|.*_test\.c", path.name)]
-    found = [(name, command) for path in paths for name in [str(path.relative_to(ROOT))] for command in commands_in(path.read_text(encoding="utf-8"))
-             if not any(command.startswith(start) or start.startswith(command) for start in NO_ADVICE.get(name, ()))]
+def assert_safe(program, tmp_path, *arguments, formats=("text", "json")):
+    """Runs one report as text, HTML and JSON."""
+    page = ("--report", tmp_path)
+    outputs = {form: votesim(program, *arguments, *(page if form == formats[0] else ()), *["--format", "json"] * (form == "json"), cwd=ROOT, timeout=600)
+               for form in formats}
+    web, = (re.sub(r"<(script|style)\b.*?</\1>", "", path.read_text(), flags=re.S) for path in tmp_path.glob("*.html"))
+    blocks = [html.unescape(re.sub("<.*?>", "", block)) for block in re.findall(r"<pre>(.*?)</pre>", DAEMON_MESSAGE.sub("", web), re.S)]
+    texts = [html.unescape(re.sub("<.*?>", " ", re.sub(r"<pre>.*?</pre>", "", web, flags=re.S), flags=re.S))]
+    if "text" in outputs:
+        texts.append(QUOTED_LINE.sub("", outputs["text"].stdout))
+    for text in texts:
+        is_recommending = bool(re.search(r"Recommended change|What to do|With token: \d+ \(now|Only if it was the network|\(simulated\) -? ?With a second|"
+                                         r"ith a (second link|quorum device) \(.*(cluster continues|keeps quorum)", words(text)))
+        assert changing(text) == [] and words(text).count(CAUTION) == is_recommending, text
+    assert [block for block in blocks if not QUOTED_LINE.match(block) and not READ_ONLY.match(block)] == []
+    pairs = strings(json.loads(outputs["json"].stdout))
+    assert [found for _, text in pairs for found in changing(text)] == []
+    assert [text for key, text in pairs if key in ("command", "commands", "crmsh", "pcs", "repair") and not READ_ONLY.match(text)] == []
+
+
+@pytest.mark.parametrize("text", ["Run pcs quorum\n  unblock.", "stonith_admin --history '*' --cleanup", "sbd -d DISK -1 35 create", "corosync-quorumtool -e 1",
+                                  "pvecm expected 1", "It is old. Copy the file.", "First restart corosync", "run `something new`",
+                                  "systemctl restart corosync"])
+def test_a_command_or_procedure_is_found(text):
+    assert changing(text) != []
+
+
+# ---- the three reports ----
+
+@pytest.mark.needs("time")
+@pytest.mark.parametrize("software", ["pacemaker", "proxmox"])
+@pytest.mark.parametrize("path", files("*.conf"))
+def test_the_report_on_a_cluster(program, tmp_path, path, software):
+    assert_safe(program, tmp_path, "explore", path, "--for", software, "--depth", "2")
+
+
+@pytest.mark.parametrize("path", sorted({str(Path(path).parent) if "harness/logs" in path else path for path in files("*.log")}))
+def test_the_diagnosis(program, tmp_path, path):
+    assert_safe(program, tmp_path, "diagnose", path)
+
+
+@pytest.mark.parametrize("path", [pytest.param(path, marks=pytest.mark.needs("Pacemaker") if path == "scenarios/services/cib.xml" else
+                                               pytest.mark.full("Pacemaker")) for path in files("*.xml")])
+def test_the_report_on_resources(program, tmp_path, path):
+    """Its HTML has the same document as its text, so one run is enough."""
+    need("crm_verify", "pacemaker-cli-utils")
+    names = re.findall(r'<node [^>]*uname="(.*?)"', Path(ROOT, path).read_text(encoding="utf-8"))
+    if len(names) < 2:
+        names = ["alfa", "bravo"]
+    (tmp_path / "c.conf").write_text(corosync_conf(names, {"two_node": 1} if len(names) == 2 else {}))
+    assert_safe(program, tmp_path, "explore", tmp_path / "c.conf", "--cib", path, "--depth", "1", "--seeds", "1", formats=("json",))
+
+
+# Run in the simulation to set a temporary state, or on votesim's own host; or markup that votesim reads.
+NOT_FOR_THE_CLUSTER = {"setting_notes.c": ("crm_attribute", "crm_resource", "crm_config"), "status_notes.c": ("attrd_updater", "crm_resource"),
+                       "crmsh_text.c": ("apt-get",), "xml.c": ("apt-get",), "conf_paste.c": ("`",),
+                       "outage_sequences.c": ("crm_attribute", "crm_standby", "attrd_updater")}
+
+
+@pytest.mark.parametrize("module", ["conf", "cib", "search/outage", "search/survey", "report/cluster", "report/services", "record/diagnose"])
+def test_sentences_that_no_file_of_the_project_triggers(module):
+    paths = [path for path in Path(ROOT, "sim", module).glob("*.[ch]") if not re.match(r"fake_|fuzz_|.*_test\.c", path.name)]
+    found = []
+    for path in paths + [Path(ROOT, "sim/record/statement_table.h")] * (module == "record/diagnose"):
+        tokens = re.findall(r"""/\*.*?\*/|'(?:[^'\\]|\\.)'|((?:"(?:[^"\\\n]|\\.)*"[\s\\]*)+)""", path.read_text(encoding="utf-8"), re.S)
+        literals = ("".join(re.findall(r'"((?:[^"\\]|\\.)*)"', token)) for token in tokens)
+        found += [(path.name, text) for literal in literals for text in changing(literal) if not text.startswith(NOT_FOR_THE_CLUSTER.get(path.name, ()))]
     assert paths and found == []
 
 
-# ---- Pacemaker and sbd ----
+# ---- recommendations ----
 
-def row_of(report: dict, name: str) -> dict:
-    return next(row for row in report["guide"] if row["id"] == name)
-
-
-def assert_in_order(text: str, *parts: str) -> None:
-    assert re.search(".*".join(map(re.escape, parts)), words(text), re.S), text
+def report_on(program, name, *options):
+    return votesim(program, "explore", name, *options, cwd=INPUTS).stdout
 
 
-@pytest.mark.parametrize("quorum", ["two_node: 1", "", "auto_tie_breaker: 1"])
-def test_the_watchdog_timeout_is_raised_before_a_device_is_added(program, tmp_path, quorum):
-    text = explore(program, tmp_path, conf(quorum), "--for", "pacemaker").stdout
-    assert_in_order(text, "stonith-watchdog-timeout=70", "pcs cluster stop --all", "SBD_WATCHDOG_TIMEOUT=35", "pcs cluster start --all",
-                    "RESETS ALL NODES", "pcs quorum device add", "(Not tested.)")
+def test_a_recommendation_is_a_setting_and_its_effect(program):
+    text = report_on(program, "tie-breaker.conf", "--for", "pacemaker")
+    assert "loses quorum if node n1 fails" in section(text, "Summary")
+    assert words(section(text, "Recommended change")).startswith(
+        "Remove auto_tie_breaker: 1 (line 22). Add a quorum device (model: net, votes: 1, algorithm: ffsplit) with qnetd outside the cluster. "
+        "simulated effect before after node failures tolerated none any 1 of 2 while qnetd is down - none split brain none found none found "
+        "sbd is not simulated: without a disk, it resets all nodes unless its watchdog timeout (default 5 s) exceeds the device's sync_timeout")
+    assert len(text.splitlines()) <= 92
 
 
-def test_sbd_is_given_more_time_than_the_sync_timeout_with_and_without_disks(program, tmp_path):
-    row = row_of(explore_json(program, tmp_path, conf(DEVICE % "sync_timeout: 45000\n"), "--for", "pacemaker"), "watchdog")
-    assert [(procedure["id"], procedure["tested"]) for procedure in row["procedures"]] == [("sbd-timeout", True), ("sbd-disk-timeout", False)]
-    assert row["commands"] == ["pcs property set stonith-watchdog-timeout=100 stonith-timeout=150", "pcs cluster stop --all", "pcs cluster start --all",
-                               "pcs property set stonith-timeout=150", "pcs cluster stop --all", "sbd -d DISK -1 50 -4 100 create",
-                               "pcs cluster start --all"]
+@pytest.mark.parametrize("option", ["last_man_standing", "allow_downscale", "auto_tie_breaker", "two_node"])
+def test_a_device_is_recommended_only_in_place_of_what_it_excludes(program, tmp_path, option):
+    rows = explore_json(program, tmp_path, conf(f"{option}: 1"))["guide"]
+    with_device, = (row["text"] for row in rows if "Add a quorum device" in row["text"])
+    assert with_device.startswith(f"Remove {option}: 1") and [row["id"] for row in rows].count("caution") == 1
 
 
-@pytest.mark.parametrize("quorum", ["two_node: 1", ""])
-def test_a_device_is_not_suggested_without_its_precondition(program, tmp_path, quorum):
-    assert advice_rows()["add-device"]["precondition"] in words(explore(program, tmp_path, conf(quorum), "--for", "none").stdout)
+@pytest.mark.parametrize("name", ["one-listed.conf", "proxmox-never-quorate.conf"])
+def test_a_short_nodelist_gets_a_question(program, name):
+    text = words(report_on(program, name))
+    assert "Are nodes missing from the nodelist" in text and "Remove" not in text and ("/etc/pve is read-only" in text) == ("proxmox" in name)
+
+
+@pytest.mark.parametrize("text", [conf("", (1, 2, 3)), conf(DEVICE % ""), conf("expected_votes: 3"), conf("expected_votes: 5", (1, 2, 3, 4))],
+                         ids=["three nodes", "a device", "one of three is not listed", "one of five is not listed"])
+def test_a_sound_or_doubtful_file_gets_no_recommendation(program, tmp_path, text):
+    report = words(explore(program, tmp_path, text, "--for", "pacemaker", "--depth", "2").stdout)
+    assert "Summary" in report and not re.search("Recommended|Caution|two_node", report)
+
+
+def test_a_change_that_was_not_searched_is_not_recommended(program, tmp_path):
+    assert "Recommended" not in explore(program, tmp_path, conf("two_node: 1"), "--states", "2").stdout
+
+
+def test_a_key_that_is_given_twice_is_not_half_removed(program, tmp_path):
+    assert "Recommended" not in explore(program, tmp_path, conf("two_node: 1\ntwo_node: 1", (1, 2, 3))).stdout
+
+
+def test_the_keys_of_procedures_stay_empty(program, tmp_path):
+    report = explore_json(program, tmp_path, pve(3, "  token: 25000\n"), "--depth", "1")
+    assert [warning["procedure"] for warning in report["warnings"]] == [None] and {len(row["procedures"]) for row in report["guide"]} == {0}
 
 
 @pytest.mark.parametrize("before, after, warns", [("", DEVICE % "", True), (DEVICE % "", DEVICE % "sync_timeout: 60000\n", True), (DEVICE % "", "", False)])
 def test_a_comparison_warns_of_a_longer_sync_timeout(program, tmp_path, before, after, warns):
     (tmp_path / "new.conf").write_text(conf(after))
     text = words(explore(program, tmp_path, conf(before), "--compare", "new.conf", "--depth", "1").stdout)
-    assert ("Before a change from A to B: If sbd runs" in text) == warns
+    assert ("RESETS ALL NODES unless its watchdog timeout" in text) == warns and changing(text) == []
 
 
-@pytest.mark.parametrize("software", ["pacemaker", "proxmox"])
-def test_each_precondition_is_printed_before_its_commands(program, tmp_path, software):
-    report = explore_json(program, tmp_path, conf(""), "--for", software)
-    procedures = [procedure for row in report["guide"] for procedure in row["procedures"]]
-    assert len(procedures) >= 4
-    assert_in_order(explore(program, tmp_path, conf(""), "--for", software).stdout,
-                    *(part for procedure in procedures
-                      for part in (procedure["precondition"], *(step["command"] or "" for step in procedure["steps"]),
-                                   "" if procedure["tested"] else "Not tested.")))
+def test_the_timeout_of_sbd_is_set_against_that_of_the_device(program, tmp_path):
+    assert "sync_timeout, which is 45 s" in words(explore(program, tmp_path, conf(DEVICE % "sync_timeout: 45000\n"), "--for", "pacemaker").stdout)
 
 
-# ---- Proxmox VE ----
-
-DISARM, ARM = "ha-manager crm-command disarm-ha freeze", "ha-manager crm-command arm-ha"
-
-
-@pytest.mark.parametrize("text, commands", [
-    (pve(2, quorum=QDEVICE), ["pvecm qdevice remove", DISARM, "pvecm expected 1", "pvecm delnode NAME", ARM]),
-    (pve(2), [DISARM, "pvecm expected 1", "pvecm delnode NAME", ARM]),
-    (pve(3).replace("quorum_votes: 1", "quorum_votes: 3", 1), [DISARM, "pvecm expected VOTES", "pvecm delnode NAME", ARM]),
-    (pve(3), ["pvecm delnode NAME"]),
-    (pve(4, quorum=QDEVICE), ["pvecm qdevice remove", "pvecm delnode NAME"]),
-], ids=["2+device", "2", "uneven", "3", "4+device"])
-def test_a_node_is_off_and_the_rest_quorate_before_it_is_deleted(program, tmp_path, text, commands):
-    row = row_of(explore_json(program, tmp_path, text, "--depth", "1"), "remove")
-    assert row["commands"] == commands
-    assert_in_order(" ".join(f"{step['text']} {step['command']}" for step in row["procedures"][-1]["steps"]), "off for good", "pvecm delnode")
-
-
-@pytest.mark.parametrize("token, verdict", [(21000, None), (22500, "CAN RESET"), (25000, "CAN RESET"), (28000, "RESETS")])
-def test_the_ha_watchdog_can_expire_after_50_seconds(program, tmp_path, token, verdict):
-    found = re.search("ONE CRASH (.*?) ALL NODES", words(explore(program, tmp_path, pve(3, f"  token: {token}\n"), "--depth", "1").stdout))
-    assert (found and found[1]) == verdict
-
-
-def test_advice_to_lower_the_token_has_a_second_reload(program, tmp_path):
-    warning, = explore_json(program, tmp_path, pve(3, "  token: 25000\n"), "--depth", "1")["warnings"]
-    assert [step["command"] for step in warning["procedure"]["steps"]] == [None, "corosync-cfgtool -R"]  # Proxmox VE runs the first
-    assert_in_order(explore(program, tmp_path, pve(3, "  token: 25000\n"), "--depth", "1").stdout, "Lower token", "corosync-cfgtool -R", "On Proxmox VE")
-
-
-def test_a_comparison_of_tokens_asks_for_two_reloads(program, tmp_path):
-    (tmp_path / "new.conf").write_text(conf(""))
-    text = explore(program, tmp_path, conf("").replace("version: 2", "version: 2\ntoken: 30000"), "--compare", "new.conf").stdout
-    assert text.count("corosync-cfgtool -R") == 2
-
-
-# ---- knet's shortest ping timeout ----
-
-@pytest.mark.parametrize("totem, starts_with", [
-    ("interface {\nknet_ping_interval: 50\nknet_ping_timeout: 199\n}", "3.1.7"),
-    ("interface {\nknet_ping_interval: 50\nknet_ping_timeout: 200\n}", "3.1.7 to 3.1.10"),
-    ("interface {\nknet_pong_count: 16\n}", "3.1.7"),
-    ("interface {\nknet_pong_count: 15\n}", "3.1.7 to 3.1.10"),
-    ("token: 390", "3.1.7"),
-    ("token: 390\ntransport: udpu", "3.1.7 to 3.1.10"),
-])
-def test_newer_versions_do_not_start_with_a_short_ping_timeout(program, tmp_path, totem, starts_with):
-    text = conf("two_node: 1").replace("version: 2", f"version: 2\n{totem}")
-    assert explore_json(program, tmp_path, text, "--depth", "1")["starts_with"] == starts_with
-    assert ("knet 1.27" in words(explore(program, tmp_path, text, "--depth", "1").stdout)) == (starts_with == "3.1.7")
-    assert votesim(program, "check", "--corosync", "3.1.10", "corosync.conf", cwd=tmp_path).returncode == (2 if starts_with == "3.1.7" else 0)
+def test_a_device_that_was_removed_is_not_restored(program):
+    text = words(votesim(program, "run", "device-removed.yaml", cwd=INPUTS).stdout)
+    assert "corosync-qdevice is still running" in text and "model: net" not in text
