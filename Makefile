@@ -161,7 +161,7 @@ $(call objects,$(filter sim/world/real_core/guest_% %/real_core.c %/real_core_bu
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
 # A checkpoint, and the run that a stored finding names, are valid only for the same rules: a digest of every source that can change a run.
-NOT_RULES = advice cib command library programs/agent record report search/outage search/shrink search/survey writing
+NOT_RULES = cib command library programs/agent record report search/outage search/shrink search/survey writing
 RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(WITH_MACHINE) $(sort $(shell find core sim -name '*.h')))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@

@@ -49,9 +49,9 @@ apt-get update -q || exit {NO_SYSTEM}
 apt-get install -y -q --no-install-recommends make
 make run
 harness/setup.sh test
-apt-get install -y -q --no-install-recommends corosync libvotequorum-dev pacemaker pacemaker-cli-utils pcs crmsh strace
+apt-get install -y -q --no-install-recommends corosync libvotequorum-dev pacemaker pacemaker-cli-utils strace
 ./votesim doctor
-python3 -m pytest -q --fail-on-skip harness/tests/pacemaker/test_advice.py harness/tests/programs/test_doctor.py
+python3 -m pytest -q --fail-on-skip harness/tests/pacemaker/test_recommendations.py harness/tests/programs/test_doctor.py
 {COMPARED_COMMANDS}"""
 HERE = "here"
 MAKE_TEST = """\

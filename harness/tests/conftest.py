@@ -13,7 +13,7 @@ from .time_limit import Limit
 
 # Parts of the ids of the longest tests, which begin first: otherwise one worker ends with them while the others are idle.
 LONGEST = ["test_a_fresh_debian", "test_the_debian_packages", "what_real_programs_show", "test_html.py", "test_services_kept.py",
-           "test_services_page.py", "test_page.py", "test_proxmox.py", "test_cluster_page.py", "test_campaign.py", "explore_test", "test_advice.py",
+           "test_services_page.py", "test_page.py", "test_proxmox.py", "test_cluster_page.py", "test_campaign.py", "explore_test", "test_recommendations.py",
            "test_limits.py", "test_pacemaker.py", "test_real.py", "test_semantic.py", "test_fuzz.py", "tampered", "test_units.py"]
 # Tests that compute give way to those in real time, whose daemons must not be late.
 COMPUTE_NICE = 10

@@ -223,11 +223,10 @@ static void tell_way(const struct scenario *scenario, const struct explore_findi
 
 static void tell_cause(const struct scenario *scenario, uint32_t hazard)
 {
-	char *says = hazard_says(scenario, hazard), *advice = hazard_advice(scenario, hazard);
+	char *says = hazard_says(scenario, hazard);
 
-	printf("   cause: %s\n   what to do: %s\n", says, advice);
+	printf("   cause: %s\n", says);
 	free(says);
-	free(advice);
 }
 
 static void tell_finding(const struct scenario *scenario, const struct explore_finding *finding, uint32_t number)

@@ -5,7 +5,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/advice/advice_table.h"
 #include "sim/base/printable.h"
 #include "sim/base/text_file.h"
 #include "sim/command/commands.h"
@@ -52,7 +51,7 @@ static void find_file(void *ctx)
 		mistake(&search->reading, (struct position){0}, "%s",
 			search->wanted == REPORT_CONF
 				? "contains no corosync.conf: copy /etc/corosync/corosync.conf from a cluster node"
-				: "contains no cib.xml: on a cluster node, run " QUERY_SAVE_CIB);
+				: "contains no cib.xml: on a cluster node, run cibadmin --query > cib.xml");
 	(void)snprintf(search->buffer, PATH_MAX, "%s", path);
 	print_note("using ", path, "");
 	for (uint32_t i = 0; search->wanted == REPORT_CONF && i < found->other_conf_count; i++)

@@ -135,7 +135,7 @@ def test_a_cluster_that_does_not_start_is_told_once(program, tmp_path):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1, device: {model: net, votes: 1}}}\n"
                                      "steps:\n  - start: all\n  - crash: 1\n  - stop: 2\n")
     out = votesim(program, "run", "s.yaml", cwd=tmp_path).stdout
-    assert out.count("  note ") == 2 and out.count("no node starts: ") == out.count("[no-node-started]") == 1 and "What to do: Remove two_node" in out
+    assert out.count("  note ") == 2 and out.count("no node starts: ") == out.count("[no-node-started]") == 1 and "What to do: Choose between two_node" in out
 
 
 def test_expected_votes_that_are_refused_are_told(program, tmp_path):

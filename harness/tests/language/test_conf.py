@@ -103,19 +103,19 @@ def test_votequorum_errors_are_reported_too(program, tmp_path):
 DEVICE = "device {;model: net;%snet {;host: 10.0.0.9;algorithm: ffsplit;};}"
 SETTINGS_THAT_EXCLUDE_EACH_OTHER = [
     # quorum section, suggested fix, the section after the fix
-    ("two_node: 1;" + DEVICE % "votes: 1;", "Remove two_node", DEVICE % "votes: 1;"),
-    ("last_man_standing: 1;" + DEVICE % "votes: 1;", "Remove last_man_standing", DEVICE % "votes: 1;"),
-    ("auto_tie_breaker: 1;" + DEVICE % "votes: 1;", "Remove auto_tie_breaker", DEVICE % "votes: 1;"),
-    ("allow_downscale: 1;" + DEVICE % "votes: 1;", "Remove allow_downscale", DEVICE % "votes: 1;"),
-    ("expected_votes: 2;" + DEVICE % "", "Remove expected_votes", DEVICE % "votes: 1;"),
-    ("expected_votes: 2;" + DEVICE % "votes: 3;", "Remove expected_votes", DEVICE % "votes: 1;"),
+    ("two_node: 1;" + DEVICE % "votes: 1;", "Choose between two_node", DEVICE % "votes: 1;"),
+    ("last_man_standing: 1;" + DEVICE % "votes: 1;", "Choose between last_man_standing", DEVICE % "votes: 1;"),
+    ("auto_tie_breaker: 1;" + DEVICE % "votes: 1;", "Choose between auto_tie_breaker", DEVICE % "votes: 1;"),
+    ("allow_downscale: 1;" + DEVICE % "votes: 1;", "Choose between allow_downscale", DEVICE % "votes: 1;"),
+    ("expected_votes: 2;" + DEVICE % "", "state the device's votes too", DEVICE % "votes: 1;"),
+    ("expected_votes: 2;" + DEVICE % "votes: 3;", "Check expected_votes", DEVICE % "votes: 1;"),
 ]
 
 
 @pytest.mark.parametrize("quorum, message, instead", SETTINGS_THAT_EXCLUDE_EACH_OTHER)
 @pytest.mark.parametrize("command", ["check", "explore"])
 def test_the_suggested_fix_works(program, tmp_path, command, quorum, message, instead):
-    """corosync's own message does not say which of the two settings to remove."""
+    """corosync's own message does not say which line to look at."""
     totem = "cluster_name: demo"
     (tmp_path / "corosync.conf").write_text(conf(totem, quorum=quorum))
     done = subprocess.run([program, command, "corosync.conf"], cwd=tmp_path, capture_output=True, text=True, check=False)

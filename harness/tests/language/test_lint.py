@@ -77,7 +77,7 @@ def test_what_is_meant_is_not_told(lint):
     ("two_node: 1, auto_tie_breaker: 1", 2, "two_node: 1 does not lower quorum, because auto_tie_breaker: 1 disables it"),
     ("last_man_standing: 1, wait_for_all: 1, last_man_standing_window: 20", 4, "last_man_standing_window: 20 is in milliseconds; for seconds, add the unit"),
     ("auto_tie_breaker: 1", 3, "auto_tie_breaker: 1 has no effect: corosync disables it when the number of votes is odd"),
-    ("expected_votes: 5", 3, "expected_votes: 5 exceeds the 3 votes that exist"),
+    ("expected_votes: 5", 3, "expected_votes: 5 exceeds the 3 votes that the file lists"),
     ("expected_votes: 2", 3, "expected_votes: 2 is less than the nodes' 3 votes"),
 ])
 def test_a_setting_that_does_nothing_or_harm_is_told(lint, quorum, nodes, what):

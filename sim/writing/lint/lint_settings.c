@@ -45,8 +45,8 @@ static void tell_setting(struct lint *lint, const struct scenario *scenario, con
 	if (!size)
 		return;
 	all[size - 1] = 0; /* the last full stop: more follows */
-	lint_add(lint, LINT_SETTING, scenario->at, "or tag the scenario 'setting' if this is intended", "%s: %s",
-		 scenario->name, all);
+	lint_add(lint, LINT_SETTING, scenario->at, "correct it, or tag the scenario 'setting' if this is intended",
+		 "%s: %s", scenario->name, all);
 }
 
 /* Those that have a command, and no mode: they are off. */
