@@ -10,6 +10,7 @@ import os
 import shutil
 import subprocess
 import sys
+from collections.abc import Sequence
 
 PACKAGE = "libyaml-dev"
 
@@ -18,24 +19,29 @@ class NoPackage(RuntimeError):
     """apt-get could not give it; the text says what it said."""
 
 
-def apt(architecture: str, folder: str, *arguments: str) -> None:
+def apt(architecture: str, folder: str, *arguments: str, options: Sequence[str] = ()) -> None:
     """apt-get as if on a machine of `architecture`, everything it writes in `folder`. Raises NoPackage."""
-    options = {"APT::Architecture": architecture, "APT::Architectures": architecture,
+    private = {"APT::Architecture": architecture, "APT::Architectures": architecture,
                "Dir::State": f"{folder}/state", "Dir::State::status": f"{folder}/status",
                "Dir::Cache": f"{folder}/cache", "Debug::NoLocking": "true", "APT::Sandbox::User": "root",
                "APT::Get::List-Cleanup": "false", "Acquire::Languages": "none"}
-    command = ["apt-get", "-q"] + [f"-o{key}={value}" for key, value in options.items()] + list(arguments)
+    command = ["apt-get", "-q"] + [f"-o{key}={value}" for key, value in private.items()] + [*options, *arguments]
     done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
     if done.returncode:
         raise NoPackage(f"{' '.join(arguments)} for {architecture}: {done.stderr.strip()[-300:]}")
 
 
-def unpack(architecture: str, folder: str) -> None:
-    """Fetches the library of Debian's `architecture`. Raises NoPackage."""
+def prepare(folder: str) -> None:
+    """Creates the state of a system without packages, for apt()."""
     os.makedirs(f"{folder}/state/lists/partial", exist_ok=True)
     os.makedirs(f"{folder}/cache/archives/partial", exist_ok=True)
     with open(f"{folder}/status", "w", encoding="utf-8"):
         pass
+
+
+def unpack(architecture: str, folder: str) -> None:
+    """Fetches the library of Debian's `architecture`. Raises NoPackage."""
+    prepare(folder)
     try:
         apt(architecture, folder, "update")
     except NoPackage:
