@@ -1,10 +1,13 @@
 #include "sim/programs/corosync/daemon_process.h"
 
+#include <gnu/libc-version.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#include "sim/base/elf_file.h"
 
 #define LOADER "ld-linux-x86-64.so.2"
 #define WHY_BYTES 512u
@@ -22,6 +25,32 @@ static bool has_library(const char *directory, const char *name)
 	return access(path, F_OK) == 0;
 }
 
+/* Is the C library in this directory older than the one that votesim's own programs are linked with? */
+static bool has_older_libc(const char *directory)
+{
+	static const char label[] = " release version ";
+	char path[PATH_MAX + 32], version[16] = "";
+	struct elf_file libc = {0};
+	const char *at;
+
+	snprintf(path, sizeof path, "%s/libc.so.6", directory);
+	if (!elf_open(&libc, path))
+		return false;
+	at = memmem(libc.bytes, libc.size > sizeof version ? libc.size - sizeof version : 0, label, strlen(label));
+	if (at)
+		memcpy(version, at + strlen(label), sizeof version - 1);
+	elf_close(&libc);
+	return *version && strverscmp(version, gnu_get_libc_version()) < 0;
+}
+
+static void add_library_directory(struct daemon_build *build, const char *directory, const char *subdirectory)
+{
+	const size_t used = strlen(build->libraries);
+
+	snprintf(build->libraries + used, sizeof build->libraries - used, "%s%s%s",
+		 used ? ":" : "LD_LIBRARY_PATH=", directory, subdirectory);
+}
+
 /* Looks for the build's libraries where an installation or a built source tree has them. */
 void daemon_build_find(struct daemon_build *build, const struct daemons_plan *plan)
 {
@@ -34,7 +63,7 @@ void daemon_build_find(struct daemon_build *build, const struct daemons_plan *pl
 						 "../../lib/.libs",
 						 "../../common_lib/.libs"};
 	const char *program = plan->scenario->daemons, *slash = strrchr(program, '/');
-	char directory[PATH_MAX], *end = build->libraries;
+	char directory[PATH_MAX];
 
 	build->plan = plan;
 	if (!slash)
@@ -46,12 +75,13 @@ void daemon_build_find(struct daemon_build *build, const struct daemons_plan *pl
 		if (!realpath(directory, resolved) || (!has_library(resolved, "libcorosync_common.so.4") &&
 						       !has_library(resolved, "libvotequorum.so.8")))
 			continue;
-		end += snprintf(end, (size_t)(build->libraries + sizeof build->libraries - end), "%s%s",
-				end == build->libraries ? "LD_LIBRARY_PATH=" : ":", resolved);
-		if (end >= build->libraries + sizeof build->libraries)
-			break;
-		if (has_library(resolved, LOADER))
-			snprintf(build->loader, sizeof build->loader, "%s/" LOADER, resolved);
+		add_library_directory(build, resolved, "");
+		if (has_library(resolved, "kronosnet")) /* an older libknet looks for its plugins in this path */
+			add_library_directory(build, resolved, "/kronosnet");
+		if (!has_library(resolved, LOADER))
+			continue;
+		snprintf(build->loader, sizeof build->loader, "%s/" LOADER, resolved);
+		build->has_older_libc = has_older_libc(resolved);
 	}
 }
 

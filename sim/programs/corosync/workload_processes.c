@@ -20,6 +20,7 @@ struct workload_host {
 	struct process process;
 	uint32_t node;
 	int input;                 /* the pipe for its commands; -1: it is not running */
+	int input_reader;          /* stays open, so that a command for a process that has exited raises no SIGPIPE */
 	char error[REAL_TEXT_MAX]; /* the last line of its standard error */
 };
 
@@ -46,8 +47,10 @@ struct workload_processes *workload_processes_open(const struct daemon_build *bu
 
 static void close_host(struct workload_host *host)
 {
-	if (host->input >= 0)
+	if (host->input >= 0) {
 		close(host->input);
+		close(host->input_reader);
+	}
 	host->input = -1;
 	daemon_process_close(&host->process);
 }
@@ -71,10 +74,11 @@ static void fail_run(const struct workload_host *host, const char *reason)
 								 .size = strlen(why)});
 }
 
-/* A build with its own C library needs its own loader for its client libraries, too. */
+/* A build with its own C library needs its own loader for its client libraries, too. If that is too old, the host's are used. */
 static void start_host(struct workload_processes *workload, struct workload_host *host)
 {
 	const struct daemon_build *build = workload->build;
+	const bool uses_loader = *build->loader && !build->has_older_libc;
 	char program[PATH_MAX];
 	const char *const plain[] = {program, NULL};
 	const char *const loaded[] = {build->loader, "--library-path", build->libraries + strlen("LD_LIBRARY_PATH="),
@@ -89,9 +93,9 @@ static void start_host(struct workload_processes *workload, struct workload_host
 	workload->is_written = true;
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	host->input = ends[1];
+	host->input_reader = ends[0];
 	(void)fcntl(host->input, F_SETFL, O_NONBLOCK); /* a frozen node reads nothing */
-	(void)daemon_process_start(build, &host->process, host->node, *build->loader ? loaded : plain, &ends[0]);
-	close(ends[0]);
+	(void)daemon_process_start(build, &host->process, host->node, uses_loader ? loaded : plain, &ends[0]);
 }
 
 static void write_command(const struct workload_host *host, const struct workload_command *command)
