@@ -101,6 +101,8 @@ static bool run_check(const struct feature_check *check)
 
 	if (live_programs_left_out())
 		return print_status(check->feature, false, live_programs_left_out());
+	if (check->real && !corosync_is_supported("corosync", message, sizeof message))
+		return print_status(check->feature, false, message);
 	corosync = check->real ? real_corosync_find(NULL) : NULL;
 	if (check->real && !corosync)
 		return print_status(check->feature, false, "corosync is not installed: apt-get install corosync");

@@ -7,13 +7,20 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/conf/corosync_release.h"
 #include "sim/conf/totem_options.h"
 #include "sim/base/program_lookup.h"
 #include "sim/programs/backend.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/live_run.h"
+#include "sim/world/real/token_log.h"
 
 #define BUILDS_MAX 2u /* --real and --against */
+
+struct build_facts {
+	uint32_t features;
+	char version[COROSYNC_RELEASE_MAX]; /* "": it prints none */
+};
 
 static const char probe[] = "scenario: features\n"
 			    "cluster: {nodes: 1}\n"
@@ -41,22 +48,26 @@ static uint32_t parse_features(const char *line, size_t size)
 	return features;
 }
 
-static uint32_t run_probe(const struct scenario *scenario)
+static struct build_facts run_probe(const struct scenario *scenario)
 {
 	const struct live_settings settings = {.foreground_program = BACKEND_NO_PROGRAM};
 	const struct run_options options = {.programs = &live_programs, .program_settings = &settings};
 	struct run_result result;
-	uint32_t features = 0;
+	struct build_facts facts = {0};
 
 	run_scenario(scenario, &options, &result);
 	for (uint32_t i = 0; i < result.inputs.count; i++) {
 		const struct incoming *input = &result.inputs.entries[i].incoming;
+		char line[256];
 
-		if (input->kind == IN_LINE)
-			features |= parse_features(input->data, input->size);
+		if (input->kind != IN_LINE)
+			continue;
+		facts.features |= parse_features(input->data, input->size);
+		(void)snprintf(line, sizeof line, "%.*s", (int)input->size, (const char *)input->data);
+		corosync_release_read(line, facts.version);
 	}
 	run_result_free(&result);
-	return features;
+	return facts;
 }
 
 static bool has_quorum_server(void)
@@ -66,7 +77,7 @@ static bool has_quorum_server(void)
 	return program_lookup("corosync-qdevice", X_OK, path) && program_lookup("corosync-qnetd", X_OK, path);
 }
 
-static uint32_t ask_program(const char *program)
+static struct build_facts ask_program(const char *program)
 {
 	struct daemon_build *build = allocate(1, sizeof *build);
 	const char *const plain[] = {program, "-v", NULL};
@@ -77,7 +88,7 @@ static uint32_t ask_program(const char *program)
 				   "LLVM_PROFILE_FILE=/run/profile", NULL, NULL};
 	struct scenario_program command;
 	struct scenario_set set;
-	uint32_t features;
+	struct build_facts facts;
 	char message[256];
 
 	daemon_build_find(build, &(struct daemons_plan){.scenario = &(struct scenario){.daemons = program}});
@@ -88,17 +99,21 @@ static uint32_t ask_program(const char *program)
 	command.arguments = *build->loader ? loaded : plain;
 	command.variables = variables;
 	set.scenarios->programs = &command;
-	features = run_probe(set.scenarios) | (has_quorum_server() ? DAEMON_HAS_QNETD : 0);
+	facts = run_probe(set.scenarios);
+	if (has_quorum_server())
+		facts.features |= DAEMON_HAS_QNETD;
+	if (!corosync_release_is_at_most(facts.version, 3, 1, 8))
+		facts.features |= DAEMON_NEEDS_TOKEN_LOG;
 	scenario_free(&set);
 	free(build);
-	return features;
+	return facts;
 }
 
-uint32_t corosync_features(const char *program)
+static struct build_facts facts_of(const char *program)
 {
 	static struct {
 		char *program;
-		uint32_t features;
+		struct build_facts facts;
 	} builds[BUILDS_MAX];
 	uint32_t i = 0;
 
@@ -108,7 +123,20 @@ uint32_t corosync_features(const char *program)
 		return ask_program(program);
 	if (!builds[i].program) {
 		builds[i].program = text_copy(program);
-		builds[i].features = ask_program(program);
+		builds[i].facts = ask_program(program);
 	}
-	return builds[i].features;
+	return builds[i].facts;
+}
+
+uint32_t corosync_features(const char *program)
+{
+	return facts_of(program).features;
+}
+
+bool corosync_is_supported(const char *program, char *why, size_t why_size)
+{
+	const struct build_facts facts = facts_of(program);
+
+	return !corosync_release_is_unsupported(facts.version) ||
+	       fail_with(why, why_size, COROSYNC_RELEASE_UNSUPPORTED, facts.version);
 }

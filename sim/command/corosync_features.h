@@ -2,12 +2,16 @@
 #ifndef SIM_COMMAND_COROSYNC_FEATURES_H
 #define SIM_COMMAND_COROSYNC_FEATURES_H
 
+#include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 /*
- * Returns a mask of enum daemon_feature; 0 if the program does not say. It runs once, on a virtual node. Call this
+ * Returns a mask of enum daemon_feature. The program runs once, on a virtual node. Call this
  * before any other thread starts.
  */
 uint32_t corosync_features(const char *program);
+/* False: it prints a version that votesim cannot check, and `why` has the error. Asks the program as above. */
+bool corosync_is_supported(const char *program, char *why, size_t why_size);
 
 #endif

@@ -22,28 +22,35 @@
 static char programs[2][PATH_MAX];
 static uint32_t program_count;
 
+static void print_problem(const char *program, const char *problem)
+{
+	fputs("votesim: ", stderr);
+	put_printable(stderr, program);
+	fprintf(stderr, ": %s\n", problem);
+}
+
 const char *real_corosync_find(const char *given)
 {
-	char path[PATH_MAX], *found = programs[program_count % 2];
-	const char *problem;
+	char path[PATH_MAX], why[256], *found = programs[program_count % 2];
+	const char *program = given ? found : "corosync", *problem;
 
-	if (!given && program_lookup("corosync", X_OK, path))
-		return "corosync";
-	if (!given) {
+	if (!given && !program_lookup(program, X_OK, path)) {
 		fputs("votesim: --real: corosync is not installed: install it, or specify a build with "
 		      "--real=PROGRAM\n",
 		      stderr);
 		return NULL;
 	}
-	problem = corosync_path_find(given, found);
-	if (!problem) {
-		program_count++;
-		return found;
+	problem = given ? corosync_path_find(given, found) : NULL;
+	if (problem) {
+		print_problem(given, problem);
+		return NULL;
 	}
-	fputs("votesim: ", stderr);
-	put_printable(stderr, given);
-	fprintf(stderr, ": %s\n", problem);
-	return NULL;
+	if (!corosync_is_supported(program, why, sizeof why)) {
+		print_problem(given ? found : path, why);
+		return NULL;
+	}
+	program_count += given != NULL;
+	return program;
 }
 
 /* ---- scenarios that real daemons cannot run ---- */

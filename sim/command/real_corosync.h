@@ -6,7 +6,7 @@
 
 /*
  * Resolves the argument of --real (NULL: the installed corosync) to a program. Prints an error and returns NULL if
- * there is none.
+ * there is none, or its version is not supported.
  */
 const char *real_corosync_find(const char *given);
 /*

@@ -227,6 +227,23 @@ static bool stop_overtakes_message(const struct judge *judge, struct verdict *ve
 	return false;
 }
 
+/* allow_downscale turns tracking on too. Such a daemon sends no leave message, so the others wait for the token. */
+static bool exit_hangs(const struct judge *judge, struct verdict *verdict)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		const uint64_t spin_ns = real_check_node(judge, node)->exit_spin_ns;
+		const bool is_cause = verdict->rule == RULE_NO_SPIN
+					      ? verdict->variant == SPIN_HANGS_EXIT && verdict->node == node
+					      : spin_ns && spin_ns >= real_checks(judge)->clock.change_ns;
+
+		if (is_cause && twins_look(judge, node)->tracking)
+			return blame(verdict,
+				     "a daemon that tracks expected votes has closed a descriptor twice, and "
+				     "hangs at its exit");
+	}
+	return false;
+}
+
 /* The observation has the daemon's last output. */
 static bool has_failed_assertion(const struct judge *judge, const char *assertion)
 {
@@ -465,6 +482,11 @@ const struct corosync_defect corosync_defects[] = {
 	 syncs_never_end,
 	 .condition = "On uneven paths, one node's syncs are interrupted, and the other has left it.",
 	 "one of its syncs ends"},
+	{"tracking-exit-hang",
+	 "With expected_votes_tracking or allow_downscale, a daemon can spin instead of exiting.",
+	 RULE_LIST(RULE_NO_SPIN, LATE_RING), exit_hangs,
+	 .condition = "A daemon that tracks expected votes spins after it has unloaded votequorum.",
+	 "the next change"},
 };
 
 const uint32_t corosync_defect_count = sizeof corosync_defects / sizeof *corosync_defects;

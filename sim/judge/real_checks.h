@@ -76,6 +76,7 @@ struct real_check_node {
 	uint64_t sync_began_ns;    /* when it logged that ring */
 	uint64_t resumed_ns;       /* 0: it has not been paused */
 	uint64_t exit_ns;          /* of its last daemon */
+	uint64_t exit_spin_ns;     /* when its daemon was last seen spinning on its way to exit; 0: never */
 	uint64_t killed_ns;        /* when a request to kill its daemon was accepted; 0: none was */
 	uint64_t link_up_ns;       /* when its daemon's first knet link came up; 0: none has */
 	uint64_t first_undecrypted_ns, last_undecrypted_ns; /* of a series of packets that it could not decrypt */
@@ -256,6 +257,7 @@ void ring_transitions_new_ring(const struct judge *judge, struct vq_ring_id ring
 bool some_sync_has_not_ended(const struct judge *judge);
 
 /* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, no-spin, I8 ---- */
+enum { SPIN_HANGS_EXIT = 1 }; /* a variant of no-spin */
 void ring_rules_observe(const struct judge *judge);
 void ring_rules_settled(const struct judge *judge);
 /* Does the node form ring after ring without finishing a sync? Then votequorum's answers are stale. */

@@ -3,6 +3,7 @@
 #include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/workload/workload_checks.h"
+#include "sim/world/real/client_protocol.h"
 
 #define FAST_NETWORK_NS (10 * SCENARIO_MS)
 #define IDLE_SPIN_MS 250u
@@ -189,6 +190,25 @@ static void check_spin(const struct judge *judge)
 	judge_tell(judge, &verdict);
 }
 
+static void check_exit_spin(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	struct verdict verdict;
+
+	real_check_node(judge, seen->node)->exit_spin_ns = seen->time_ns;
+	if (seen->context != SPINS_UNTIL_KILLED)
+		return;
+	ring_clock_change(judge, CHANGE_MIXED);
+	judge_begin_breach(judge, &verdict, RULE_NO_SPIN, seen->node);
+	verdict.variant = SPIN_HANGS_EXIT;
+	say(verdict.expected, "the daemon of node " NODE_ID " exits when it has unloaded its services",
+	    judge_id(judge, seen->node));
+	say(verdict.came, "it has been spinning for ");
+	say_seconds(verdict.came, seen->number);
+	say(verdict.came, ", so it was killed");
+	judge_tell(judge, &verdict);
+}
+
 /* ---- I8: ring ids ---- */
 
 static void check_id_is_unique(const struct judge *judge)
@@ -288,6 +308,8 @@ void ring_rules_observe(const struct judge *judge)
 		check_logged_ring(judge);
 	} else if (seen->kind == OBSERVE_NODE_UP) {
 		real_check_node(judge, seen->node)->has_exited = 0;
+	} else if (seen->kind == OBSERVE_SPIN && seen->context >= SPINS_AT_EXIT) {
+		check_exit_spin(judge);
 	} else if (seen->kind == OBSERVE_SPIN) {
 		check_spin(judge);
 	} else if (seen->kind == OBSERVE_NODE_DOWN || seen->kind == OBSERVE_NODE_REFUSED) {

@@ -309,7 +309,8 @@ const struct rule check_rules[] = {
 		 "true, and the processes of a node that was away leave and join again.",
 		 "cpg_model_initialize(3): reason is an integer code indicating why the node joined/left the group"},
 	[RULE_ONE_TOKEN] = {"one-token", RULE_ALWAYS, "A ring has one token: each recovery starts at most one.",
-			    "cmap_keys(7): stats.srp.orf_token_tx, stats.srp.recovery_entered"},
+			    "cmap_keys(7): stats.srp.orf_token_tx, stats.srp.recovery_entered; after 3.1.8, the "
+			    "debug message 'Sending initial ORF token'"},
 	[RULE_TRACKING] = {"tracking", RULE_ALWAYS,
 			   "The workload's trackers of libvotequorum and libquorum get the callbacks that their "
 			   "flags promise, with the ring's members, and no others.",

@@ -249,7 +249,7 @@ static bool send_to_real(struct backend *backend, const struct outgoing *outgoin
 
 static bool collect_real(struct backend *backend, bool has_activity)
 {
-	return (has_activity && daemons_collect(backend->daemons)) || daemons_exceed_budget(backend->daemons);
+	return (has_activity && daemons_collect(backend->daemons)) || daemons_check_spins(backend->daemons);
 }
 
 static uint64_t next_real_ns(const struct backend *backend)

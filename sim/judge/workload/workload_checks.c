@@ -258,17 +258,38 @@ static void report_blocked(const struct judge *judge, const struct workload_repo
 }
 
 /* The representative starts the token when the commit token returns, which it may do more than once. */
-static void check_tokens(const struct judge *judge, const struct workload_report *report)
+static void check_tokens(const struct judge *judge, uint32_t tokens, uint32_t recoveries)
 {
 	struct verdict verdict;
 
 	judge_exercise(judge, RULE_ONE_TOKEN);
-	if (report->seq <= report->size || !workload_violation(judge, &verdict, RULE_ONE_TOKEN, judge->seen->node))
+	if (tokens <= recoveries || !workload_violation(judge, &verdict, RULE_ONE_TOKEN, judge->seen->node))
 		return;
 	say(verdict.expected, "node " NODE_ID " starts at most one token in each recovery",
 	    judge_id(judge, judge->seen->node));
-	say(verdict.came, "it has started %u tokens in %u recoveries", report->seq, report->size);
+	say(verdict.came, "it has started %u tokens in %u %s", tokens, recoveries,
+	    recoveries == 1 ? "recovery" : "recoveries");
 	workload_report_violation(judge, &verdict);
+}
+
+/* After 3.1.8 the statistic counts every token that is sent. Not all builds log their version. */
+static void check_counted_tokens(const struct judge *judge, const struct workload_report *report)
+{
+	if (real_checks(judge)->version <= RELEASE_NUMBER(3, 1, 8) &&
+	    !workload_node(judge, judge->seen->node)->logged_recoveries)
+		check_tokens(judge, report->seq, report->size);
+}
+
+static void check_logged_tokens(const struct judge *judge)
+{
+	struct workload_check_node *own = workload_node(judge, judge->seen->node);
+
+	if (judge->logged->kind == DAEMON_LOG_RECOVERY) {
+		own->logged_recoveries++;
+		own->started_tokens = 0;
+	} else if (judge->logged->kind == DAEMON_LOG_TOKEN_STARTED) {
+		check_tokens(judge, ++own->started_tokens, 1);
+	}
 }
 
 /* ---- reports ---- */
@@ -321,7 +342,7 @@ static void check_node_report(const struct judge *judge, const struct workload_r
 		report_blocked(judge, report);
 		break;
 	case WORKLOAD_TOKENS:
-		check_tokens(judge, report);
+		check_counted_tokens(judge, report);
 		break;
 	case WORKLOAD_AUDITED:
 		if (end_is_waived(judge))
@@ -395,4 +416,6 @@ void workload_checks_observe(const struct judge *judge)
 		ring_history_observe(judge);
 	if (seen->kind == OBSERVE_PACKET_FAULT)
 		note_packet_fault(judge, seen->node);
+	if (seen->kind == OBSERVE_LOG && seen->node < judge->check->node_count)
+		check_logged_tokens(judge);
 }

@@ -136,6 +136,8 @@ struct workload_check_node {
 	uint32_t ring_count;           /* ever logged */
 	uint16_t stop_met_backlog;     /* messages have been under way since it began to stop */
 	uint16_t stopped_with_backlog; /* its last daemon stopped cleanly while messages were under way */
+	uint32_t logged_recoveries;    /* 0: its daemons log none (token_log.h) */
+	uint32_t started_tokens;       /* since the last of them */
 	uint64_t sent_bytes, largest_burst;
 	uint64_t discarders; /* of its last ring, without those that have got something since */
 	uint64_t ring_ns;    /* when the last one was */

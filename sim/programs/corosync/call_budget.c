@@ -7,9 +7,8 @@
 
 struct call_budget call_budget_of(const struct scenario *scenario)
 {
-	if (scenario->program_count || scenario->pacemaker)
-		return (struct call_budget){0};
-	return (struct call_budget){.excess_max = (uint64_t)EXCESS_PER_NODE * (scenario->node_count + 1)};
+	return (struct call_budget){.excess_max = (uint64_t)EXCESS_PER_NODE * (scenario->node_count + 1),
+				    .ends_run = !scenario->program_count && !scenario->pacemaker};
 }
 
 bool call_budget_runs_out(struct call_budget *budget, uint64_t calls, uint64_t now_ns)
@@ -20,13 +19,13 @@ bool call_budget_runs_out(struct call_budget *budget, uint64_t calls, uint64_t n
 	budget->excess -= allowed < budget->excess ? allowed : budget->excess;
 	budget->calls = calls;
 	budget->time_ns = now_ns;
-	if (!budget->excess_max || budget->excess <= budget->excess_max)
+	if (budget->excess <= budget->excess_max)
 		return false;
-	budget->excess_max = 0;
+	budget->excess = 0;
 	return true;
 }
 
 uint64_t call_budget_next_ns(const struct call_budget *budget, uint64_t now_ns)
 {
-	return budget->excess_max ? (now_ns / CHECK_PERIOD_NS + 1) * CHECK_PERIOD_NS : UINT64_MAX;
+	return budget->ends_run ? (now_ns / CHECK_PERIOD_NS + 1) * CHECK_PERIOD_NS : UINT64_MAX;
 }

@@ -8,13 +8,13 @@
 #include "sim/scenario/scenario.h"
 
 struct call_budget {
-	uint64_t excess, excess_max; /* calls beyond the allowed rate; excess_max 0: there is no limit */
+	uint64_t excess, excess_max; /* calls beyond the allowed rate */
 	uint64_t calls, time_ns;     /* at the last check */
+	bool ends_run; /* not with programs of the scenario: their calls count too, and may be real work */
 };
 
-/* A scenario with programs of its own has no limit: their calls count too, and may be real work. */
 struct call_budget call_budget_of(const struct scenario *scenario);
-/* `calls`: of all processes, since the start of the run. True only once. */
+/* `calls`: of all processes, since the start of the run. After true, the excess starts at 0 again. */
 bool call_budget_runs_out(struct call_budget *budget, uint64_t calls, uint64_t now_ns);
 /* When it should be checked next; UINT64_MAX: never. */
 uint64_t call_budget_next_ns(const struct call_budget *budget, uint64_t now_ns);

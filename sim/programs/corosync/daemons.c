@@ -15,6 +15,7 @@
 #include "sim/base/new_file.h"
 #include "sim/conf/conf.h"
 #include "sim/world/real/daemon_log.h"
+#include "sim/world/real/token_log.h"
 #include "sim/programs/corosync/call_budget.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
@@ -25,6 +26,8 @@
 
 EMBED_FILE(daemon_client, DAEMON_CLIENT_FILE)
 #define CLIENT "client"
+#define EXIT_SPIN_NS (10 * SCENARIO_MS)
+#define EXIT_HANG_NS (250 * SCENARIO_MS) /* counts only when the budget of calls has run out */
 
 struct client_process { /* a client or a monitor: daemon_client.c */
 	struct process process;
@@ -42,6 +45,8 @@ struct daemon {
 	bool needs_request;            /* the daemon has not been asked to stop yet */
 	bool needs_wipe;
 	bool has_ring;
+	bool has_unloaded;     /* votequorum, on its way to exit */
+	bool has_spun_at_exit; /* and that was reported */
 	uint32_t stored_votes; /* expected votes to store before its first start; 0: none */
 	bool is_killed;        /* by daemons_kill(), and not reported yet */
 };
@@ -234,7 +239,7 @@ static void start_daemon(struct daemons *daemons, uint32_t node)
 	daemon->stored_votes = 0;
 	*daemon->error = *daemon->last_line = '\0';
 	daemon->stop_method = STOP_SIGNAL;
-	daemon->has_ring = false;
+	daemon->has_ring = daemon->has_unloaded = daemon->has_spun_at_exit = false;
 	daemon->is_stopping = daemon->needs_request = daemon->needs_wipe = daemon->is_killed = false;
 	if (daemon_process_start(&daemons->build, &daemon->process, node, *daemons->build.loader ? loaded : corosync,
 				 NULL))
@@ -431,12 +436,12 @@ static void note_error(struct daemon *daemon, const char *line, size_t size)
 	}
 }
 
-static void note_ring(struct daemons *daemons, uint32_t node, const char *line, size_t size)
+static void note_progress(struct daemons *daemons, uint32_t node, const char *text)
 {
-	char text[REAL_TEXT_MAX];
+	const enum daemon_log_kind kind = daemon_log_parse(text).kind;
 
-	snprintf(text, sizeof text, "%.*s", (int)size, line);
-	if (daemon_log_parse(text).kind != DAEMON_LOG_NEW_RING)
+	daemons->daemons[node].has_unloaded |= kind == DAEMON_LOG_VOTEQUORUM_UNLOADED;
+	if (kind != DAEMON_LOG_NEW_RING)
 		return;
 	if (daemons->daemons[node].has_ring)
 		daemons->plan.on_new_ring(daemons->plan.ctx, node);
@@ -446,10 +451,14 @@ static void note_ring(struct daemons *daemons, uint32_t node, const char *line, 
 static void on_log_line(void *ctx, uint32_t output, const char *line, size_t size)
 {
 	const struct daemon_source *source = ctx;
+	char text[REAL_TEXT_MAX];
 
 	(void)output;
+	snprintf(text, sizeof text, "%.*s", (int)size, line);
+	if (token_log_hides(source->daemons->plan.scenario, text))
+		return;
 	note_error(&source->daemons->daemons[source->node], line, size);
-	note_ring(source->daemons, source->node, line, size);
+	note_progress(source->daemons, source->node, text);
 	source->daemons->plan.on_input(
 		source->daemons->plan.ctx,
 		&(struct incoming){.kind = IN_LOG, .node = source->node, .data = line, .size = size});
@@ -543,7 +552,52 @@ bool daemons_collect(struct daemons *daemons)
 	return workload_processes_collect(daemons->workload) || has_input;
 }
 
-bool daemons_exceed_budget(struct daemons *daemons)
+/* ---- daemons that spin ---- */
+
+/* False: the daemon has not been spinning for that long on its way to exit. */
+static bool report_exit_spin(struct daemons *daemons, uint32_t node, enum real_message_kind kind, uint64_t min_ns)
+{
+	const struct daemon *daemon = &daemons->daemons[node];
+	struct process_spin spin;
+
+	if (!daemon->process.pid || !daemon->has_unloaded || daemon->is_killed)
+		return false;
+	spin = turns_process_spin(daemons->plan.engine, daemon->process.pid);
+	if (spin.duration_ns < min_ns)
+		return false;
+	daemon_report(&daemons->plan, node,
+		      &(struct real_message){.kind = kind, .value = (uint32_t)(spin.duration_ns / SCENARIO_MS)});
+	return true;
+}
+
+/* The checker learns of it at once, because the other nodes are about to miss the daemon's leave message. */
+static bool report_new_exit_spins(struct daemons *daemons)
+{
+	bool has_reported = false;
+
+	for (uint32_t node = 0; node < daemons->plan.scenario->node_count; node++)
+		if (!daemons->daemons[node].has_spun_at_exit &&
+		    report_exit_spin(daemons, node, REAL_MSG_EXIT_SPINS, EXIT_SPIN_NS))
+			has_reported = daemons->daemons[node].has_spun_at_exit = true;
+	return has_reported;
+}
+
+/* The run can then continue. */
+static bool kill_hung_exits(struct daemons *daemons)
+{
+	bool has_killed = false;
+
+	for (uint32_t node = 0; node < daemons->plan.scenario->node_count; node++) {
+		if (!report_exit_spin(daemons, node, REAL_MSG_EXIT_HANGS, EXIT_HANG_NS))
+			continue;
+		kill_daemon(daemons, node);
+		report_exit(daemons, node, 128 + SIGKILL);
+		has_killed = true;
+	}
+	return has_killed;
+}
+
+bool daemons_check_spins(struct daemons *daemons)
 {
 	static const char why[] = "the daemons or their clients keep making system calls without a pause, so the run "
 				  "was given up";
@@ -551,7 +605,12 @@ bool daemons_exceed_budget(struct daemons *daemons)
 
 	if (!call_budget_runs_out(&daemons->budget, turns_shared_state(plan->engine)->total_calls,
 				  engine_now_ns(plan->engine)))
+		return report_new_exit_spins(daemons);
+	if (kill_hung_exits(daemons))
+		return true;
+	if (!daemons->budget.ends_run)
 		return false;
+	daemons->budget.ends_run = false;
 	plan->on_input(
 		plan->ctx,
 		&(struct incoming){.kind = IN_LOST, .lost_reason = LOST_STUCK, .data = why, .size = sizeof why - 1});

@@ -40,8 +40,11 @@ void daemons_step_begins(struct daemons *daemons, const struct step *step);
 void daemons_kill(struct daemons *daemons, uint32_t node);
 /* Turns the output and the exits of the processes into inputs. Returns whether there were any. */
 bool daemons_collect(struct daemons *daemons);
-/* Gives the run up, once, if it has used up its budget of system calls (call_budget.h). */
-bool daemons_exceed_budget(struct daemons *daemons);
+/*
+ * Reports daemons that spin on their way to exit. If the run has used up its budget of system calls (call_budget.h), it
+ * kills those, or else gives the run up, once. Returns whether there was an input.
+ */
+bool daemons_check_spins(struct daemons *daemons);
 /* When to call that next; UINT64_MAX: never. */
 uint64_t daemons_next_ns(const struct daemons *daemons);
 

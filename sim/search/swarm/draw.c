@@ -546,8 +546,6 @@ static const struct drawn *draw_story(struct draw *draw)
 	draw_clients(draw);
 	draw_events(draw, events);
 	end_all_faults(draw);
-	if (draw->options->real)
-		draw_limit_preemption(draw);
 	return &draw->drawn;
 }
 

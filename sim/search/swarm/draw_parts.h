@@ -105,8 +105,6 @@ void draw_stop_method(const struct draw *draw, struct step *step);
 bool draw_episode(struct draw *draw);
 /* Now and then the cluster starts without its last node, which a reload adds. False: not this time. */
 bool draw_growing_boot(struct draw *draw);
-/* When all steps are drawn. */
-void draw_limit_preemption(struct draw *draw);
 
 /* draw_cluster.c: nodes and their file */
 void draw_cluster(struct draw *draw);

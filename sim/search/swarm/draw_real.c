@@ -503,26 +503,6 @@ static void draw_machine_faults(struct draw *draw)
 			       : (struct clock_fault){.has_drift = true, .drift_ppm = sign * 20000};
 }
 
-static bool tracks_expected_votes(const struct scenario *scenario)
-{
-	for (uint32_t node = 0; node < scenario->node_count; node++) {
-		if (scenario->nodes[node].config->expected_votes_tracking)
-			return true;
-		for (const struct step *step = scenario->steps; step < scenario->steps + scenario->step_count; step++)
-			if (step->verb == VERB_RELOAD && step->configs[node] &&
-			    step->configs[node]->expected_votes_tracking)
-				return true;
-	}
-	return false;
-}
-
-/* A known defect can hang a preempted daemon that tracks expected votes, and such a run checks nothing further. */
-void draw_limit_preemption(struct draw *draw)
-{
-	if (tracks_expected_votes(&draw->drawn.scenario))
-		draw->drawn.scenario.preemption = draw->options->real->preemption;
-}
-
 /* The rules on time have tight limits only for a change that nothing earlier can still disturb. */
 static void wait_until_stable(struct draw *draw)
 {

@@ -111,12 +111,12 @@ static void knet_gets_paths_that_carry_only_the_token(void **state)
 	assert_in_range(counts[1], RUNS / 5, RUNS / 2);
 }
 
-static void daemons_that_track_expected_votes_are_not_preempted(void **state)
+static void daemons_that_track_expected_votes_are_preempted_too(void **state)
 {
 	const struct scenario daemons = {.daemons = "corosync"};
 	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
 	struct draw *draw = draw_open(&options);
-	uint32_t preempted = 0;
+	uint32_t preempted = 0, tracking = 0;
 
 	(void)state;
 	for (uint64_t run = 0; run < 10 * RUNS; run++) {
@@ -128,10 +128,11 @@ static void daemons_that_track_expected_votes_are_not_preempted(void **state)
 			continue;
 		preempted++;
 		text = written(scenario);
-		assert_null(strstr(text, "expected_votes_tracking: 1"));
+		tracking += strstr(text, "expected_votes_tracking: 1") != NULL;
 		free(text);
 	}
 	assert_in_range(preempted, RUNS / 10, RUNS);
+	assert_in_range(tracking, 1, preempted - 1);
 	draw_close(draw);
 }
 
@@ -340,7 +341,7 @@ int main(void)
 		cmocka_unit_test(each_feature_is_in_some_runs_and_not_in_all),
 		cmocka_unit_test(one_run_in_five_has_a_quorum_device_and_some_a_real_one),
 		cmocka_unit_test(knet_gets_paths_that_carry_only_the_token),
-		cmocka_unit_test(daemons_that_track_expected_votes_are_not_preempted),
+		cmocka_unit_test(daemons_that_track_expected_votes_are_preempted_too),
 		cmocka_unit_test(a_new_cipher_comes_with_a_new_hash),
 		cmocka_unit_test(a_default_search_draws_rare_combinations),
 		cmocka_unit_test(any_ten_runs_include_each_focus),

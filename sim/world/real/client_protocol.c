@@ -53,6 +53,8 @@ static const struct {
 	[REAL_MSG_SHUTDOWN_END] = {"shutdown", {U32(value), FIELD(ERROR)}},
 	[REAL_MSG_SETTING] = {"setting", {U32(value), FIELD(WORD)}},
 	[REAL_MSG_SPIN] = {"spin", {U32(value), U32(has_input)}},
+	[REAL_MSG_EXIT_SPINS] = {"exit spins", {U32(value)}},
+	[REAL_MSG_EXIT_HANGS] = {"exit hangs", {U32(value)}},
 	[REAL_MSG_PACKET_FAULT] = {"fault", {U32(value)}},
 	[REAL_MSG_STORM] = {"storm", {U32(packets), U32(packet_limit)}},
 	[REAL_MSG_SENT] = {"sent", {U32(step), FIELD(DATAGRAMS)}},

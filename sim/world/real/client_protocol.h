@@ -85,6 +85,9 @@ enum real_message_kind {
 	REAL_MSG_SETTING,      /* value, text: its key (daemon_settings.h) */
 	/* about a node's daemon, from the scheduler, with each query */
 	REAL_MSG_SPIN, /* value: for how many ms it has not slept; has_input */
+	/* from the scheduler too, about a daemon that has unloaded votequorum; value: as above */
+	REAL_MSG_EXIT_SPINS,
+	REAL_MSG_EXIT_HANGS, /* it is killed now */
 	/* about a node's traffic, from the network */
 	REAL_MSG_STORM,        /* packets, packet_limit */
 	REAL_MSG_PACKET_FAULT, /* value: the enum packet_fate of a datagram that it has sent on an open path */
@@ -103,6 +106,9 @@ enum real_message_kind {
 
 /* What made a client call the library. The values are the letters of the text form. */
 enum call_origin { CALL_BY_STEP = 's', CALL_AUTOMATIC = 'a', CALL_IN_CALLBACK = 'i' };
+
+/* The context of an OBSERVE_SPIN. */
+enum spin_context { SPINS_IDLE, SPINS_ON_INPUT, SPINS_AT_EXIT, SPINS_UNTIL_KILLED };
 
 struct real_message {
 	enum real_message_kind kind;

@@ -20,6 +20,9 @@ enum daemon_log_kind {
 	DAEMON_LOG_LINK_DOWN,
 	DAEMON_LOG_NO_ACTIVE_LINKS,
 	DAEMON_LOG_UNDECRYPTED,
+	DAEMON_LOG_VOTEQUORUM_UNLOADED,
+	DAEMON_LOG_RECOVERY, /* this and the next are debug messages: see token_log.h */
+	DAEMON_LOG_TOKEN_STARTED,
 	DAEMON_LOG_FIXED_KEY,      /* a reload has modified a key that needs a restart */
 	DAEMON_LOG_OUTSIDER,       /* a client has sent to a group without joining it */
 	DAEMON_LOG_PROTOCOL_ERROR, /* any other error of totem, cpg, sync or cfg */

@@ -664,6 +664,16 @@ static void count_storm(struct world *world, const struct real_message *message)
 		give_up(world, REAL_STORM_TEXT);
 }
 
+static void observe_spin(struct world *world, uint32_t node, const struct real_message *message,
+			 enum spin_context context)
+{
+	observe(world, &(struct observation){.kind = OBSERVE_SPIN,
+					     .node = node,
+					     .client = NONE,
+					     .number = message->value,
+					     .context = context});
+}
+
 static void monitor_receive(struct world *world, uint32_t node, const struct real_message *message)
 {
 	switch (message->kind) {
@@ -700,11 +710,13 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 		observe_node(world, OBSERVE_PACKET_FAULT, node, message->value, NULL);
 		break;
 	case REAL_MSG_SPIN:
-		observe(world, &(struct observation){.kind = OBSERVE_SPIN,
-						     .node = node,
-						     .client = NONE,
-						     .number = message->value,
-						     .context = message->has_input});
+		observe_spin(world, node, message, message->has_input ? SPINS_ON_INPUT : SPINS_IDLE);
+		break;
+	case REAL_MSG_EXIT_SPINS:
+		observe_spin(world, node, message, SPINS_AT_EXIT);
+		break;
+	case REAL_MSG_EXIT_HANGS:
+		observe_spin(world, node, message, SPINS_UNTIL_KILLED);
 		break;
 	case REAL_MSG_STORM:
 		observe(world, &(struct observation){.kind = OBSERVE_STORM,

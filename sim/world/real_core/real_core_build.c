@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/xxhash.h"
+#include "sim/conf/corosync_release.h"
 #include "sim/world/real_core/guest.h"
 #include "sim/world/real_core/guest_cpu.h"
 #include "sim/world/real_core/guest_guard.h"
@@ -169,15 +170,6 @@ static bool copy_text(struct real_core_build *build)
 	return build->text_file >= 0;
 }
 
-/* The line is: Corosync Cluster Engine, version '3.1.7' */
-static void read_version(struct real_core_build *build, const char *line)
-{
-	const char *begin = strchr(line, '\'');
-
-	if (begin)
-		(void)sscanf(begin + 1, "%63[-+.~_0-9A-Za-z]", build->version);
-}
-
 static bool try_boot(struct real_core_build *build, bool wants_version, char error[REAL_CORE_ERROR_MAX])
 {
 	struct real_core *guest = boot_guest(build, wants_version ? NULL : BOOT_FILE);
@@ -188,13 +180,12 @@ static bool try_boot(struct real_core_build *build, bool wants_version, char err
 		return false;
 	}
 	if (wants_version)
-		read_version(build, guest->stop_reason);
-	if (*guest->state.fault || (!wants_version && !guest->state.cmap))
+		corosync_release_read(guest->stop_reason, build->version);
+	if (corosync_release_is_unsupported(build->version))
+		(void)snprintf(error, REAL_CORE_ERROR_MAX, COROSYNC_RELEASE_UNSUPPORTED, build->version);
+	else if (*guest->state.fault || (!wants_version && !guest->state.cmap))
 		(void)snprintf(error, REAL_CORE_ERROR_MAX, "it does not start: %s; try --real",
 			       *guest->state.fault ? guest->state.fault : "it has no cmap");
-	else if (*build->version >= '0' && *build->version <= '2' && build->version[1] == '.')
-		(void)snprintf(error, REAL_CORE_ERROR_MAX, "it is corosync %s, whose services differ: use corosync 3",
-			       build->version);
 	else if (!*build->version)
 		(void)snprintf(error, REAL_CORE_ERROR_MAX, "it prints no version: specify the corosync daemon");
 	destroy_guest(guest);
