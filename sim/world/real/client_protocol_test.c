@@ -37,6 +37,8 @@ static void each_kind_keeps_its_recorded_form(void **state)
 		[REAL_MSG_SHUTDOWN_END] = "shutdown 1 10",
 		[REAL_MSG_SETTING] = "setting 3650 token",
 		[REAL_MSG_SPIN] = "spin 250 0",
+		[REAL_MSG_EXIT_SPINS] = "exit spins 10",
+		[REAL_MSG_EXIT_HANGS] = "exit hangs 2005",
 		[REAL_MSG_PACKET_FAULT] = "fault 1",
 		[REAL_MSG_STORM] = "storm 9000 4783",
 		[REAL_MSG_SENT] = "sent 2 80 17 128 4",
