@@ -3,7 +3,7 @@
 #include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/workload/workload_checks.h"
-#include "sim/world/real/client_protocol.h"
+#include "sim/world/real/daemon_spin.h"
 
 #define FAST_NETWORK_NS (10 * SCENARIO_MS)
 #define IDLE_SPIN_MS 250u

@@ -66,7 +66,8 @@ def test_arrows_point_one_way():
                      "sim/conf/totem_options.h",
                      "sim/scenario/fault_queue.h", "sim/scenario/extra_info_key.h",
                      # the formats of what real daemons and their clients report
-                     "sim/world/log_flags.h", "sim/world/real/daemon_log.h", "sim/world/real/daemon_settings.h", "sim/world/real/workload_protocol.h")
+                     "sim/world/log_flags.h", "sim/world/real/daemon_log.h", "sim/world/real/daemon_settings.h", "sim/world/real/daemon_spin.h",
+                     "sim/world/real/workload_protocol.h")
             assert [name for name in includes(path) if "/" in name and not name.startswith(known)] == [], path
 
 

@@ -107,9 +107,6 @@ enum real_message_kind {
 /* What made a client call the library. The values are the letters of the text form. */
 enum call_origin { CALL_BY_STEP = 's', CALL_AUTOMATIC = 'a', CALL_IN_CALLBACK = 'i' };
 
-/* The context of an OBSERVE_SPIN. */
-enum spin_context { SPINS_IDLE, SPINS_ON_INPUT, SPINS_AT_EXIT, SPINS_UNTIL_KILLED };
-
 struct real_message {
 	enum real_message_kind kind;
 	enum call_origin origin;

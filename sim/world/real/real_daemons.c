@@ -12,6 +12,7 @@
 #include "sim/world/daemon_ops.h"
 #include "sim/world/network.h"
 #include "sim/world/qnetd/qdevice.h"
+#include "sim/world/real/daemon_spin.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/real/real_workload.h"
 
