@@ -133,6 +133,7 @@ enum change_kind {
 	CHANGE_LEAVE, /* one node of a stable cluster stops cleanly */
 	CHANGE_LOSS,  /* a stable cluster loses nodes or paths */
 	CHANGE_GAIN,  /* a stable cluster gains nodes or paths */
+	CHANGE_MERGE, /* likewise, and more than two rings meet */
 	CHANGE_MIXED, /* anything else, such as a change or a packet fault while a ring forms */
 };
 
@@ -278,6 +279,7 @@ void settings_rules_settled(const struct judge *judge);
 bool ping_timers_follow_previous_token(const struct node_settings *settings);
 
 /* ---- real_daemon_rules.c: no-storm, process-group ---- */
+#define STORM_REPORT_NS (2000 * SCENARIO_MS) /* packets are counted by the second, and reported in the next */
 /* Variants of process-group that an interrupted sync can explain. */
 enum { GROUP_HAS_STALE_PROCESS = 1, GROUP_HAS_RETURNED_PROCESS };
 /* A daemon logs 'Process pause detected' for each join message that it drops. */

@@ -7,8 +7,6 @@
 
 #include "sim/judge/workload/workload_checks.h"
 
-#define STORM_REPORT_NS (2000 * SCENARIO_MS) /* packets are counted by the second, and reported in the next */
-
 size_t real_daemons_size(const struct scenario *scenario)
 {
 	return (size_t)scenario->node_count * ((scenario->node_count + 63) / 64) * 8;

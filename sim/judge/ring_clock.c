@@ -79,6 +79,13 @@ uint64_t ring_clock_limit_ns(const struct judge *judge)
 		return round_ns(timeouts);
 	case CHANGE_GAIN: /* knet's links come up one by one, and a ring may be tried before the last one has */
 		return meeting_ns(timeouts) + (timeouts->link_up_ns ? round_ns(timeouts) : 0);
+	/*
+	 * 1. The representative agrees with the first ring that it hears, and sends its commit token.
+	 * 2. The next node has heard of a third ring by then, and drops that token.
+	 * 3. The representative ignores join messages until the token has timed out.
+	 */
+	case CHANGE_MERGE:
+		return meeting_ns(timeouts) + round_ns(timeouts);
 	case CHANGE_MIXED:
 		break;
 	}
@@ -285,9 +292,24 @@ void ring_clock_change(const struct judge *judge, enum change_kind kind)
 		real_check_node(judge, node)->has_new_ring = 0;
 }
 
+/* Does some node now reach two others that did not reach it, nor each other? */
+static bool several_rings_meet(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		const uint64_t strangers =
+			find_reach(judge, node) & ~real_check_node(judge, node)->reach & ~node_bit(node);
+		const uint32_t first = strangers ? (uint32_t)__builtin_ctzll(strangers) : node;
+
+		if (strangers & ~real_check_node(judge, first)->reach & ~node_bit(first))
+			return true;
+	}
+	return false;
+}
+
 /* False: each node reaches the same nodes as before. */
 static bool follow_reach(const struct judge *judge)
 {
+	const enum change_kind gain = several_rings_meet(judge) ? CHANGE_MERGE : CHANGE_GAIN;
 	uint64_t lost = 0, gained = 0, left = 0;
 
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
@@ -309,7 +331,7 @@ static bool follow_reach(const struct judge *judge)
 	    real_checks(judge)->reload_is_pending)
 		ring_clock_change(judge, CHANGE_MIXED);
 	else
-		ring_clock_change(judge, gained ? CHANGE_GAIN : left ? CHANGE_LEAVE : CHANGE_LOSS);
+		ring_clock_change(judge, gained ? gain : left ? CHANGE_LEAVE : CHANGE_LOSS);
 	return true;
 }
 

@@ -28,6 +28,7 @@ static bool report_straggler(const struct judge *judge, enum rule_number rule, u
 		[CHANGE_LEAVE] = "a clean stop",
 		[CHANGE_LOSS] = "a failure",
 		[CHANGE_GAIN] = "a start or a repair",
+		[CHANGE_MERGE] = "a merge of several rings",
 		[CHANGE_MIXED] = "the last of several changes",
 	};
 	const struct seen_node *seen = judge_node(judge, node);

@@ -33,6 +33,11 @@ FAILS_TO_RECEIVE = (
     "  - wait: 4840ms\n"
     "  - link: {from: [1, 2], to: [3], mtu: 1000, latency: 2ms}\n")
 PASSING = {
+    "the first commit token of a merge misses the third ring": (
+        "seed: 359002\nchoices: {}\ncluster: {nodes: 3}\n"
+        "totem: {transport: udpu, token: 1500ms, token_coefficient: 100ms, token_retransmit: 300ms}\nnetwork: {jitter: 200us}\n"
+        "workload: {seed: 519879, messages: 1, clients: 0, calls: 0, max_size: 1000}\n"
+        "steps: [start: all, {partition: [[1], [3], [2]], after: 1600ms}, heal: all]\n"),
     "a link goes down just after an outage": (
         "cluster: {nodes: 2}\n" + KNET + ", token_retransmits_before_loss_const: 10}\n"
         "workload: {seed: 466311, clients: 0, calls: 0, max_size: 1000}\n"

@@ -9,6 +9,7 @@
 #define SMALLEST_FRAME_BYTES 400u
 #define SHORT_FRAMES 1000u /* to each node: joins, small messages and retransmissions */
 #define FRAME_BYTES 1200u
+#define KNET_FRAME_BYTES 65536u
 #define TOLERATED_LOSS_PPM 20000u
 #define CS_ERR_NO_SECTIONS 27
 
@@ -93,11 +94,44 @@ static bool end_is_waived(const struct judge *judge)
 				 (struct check_subject){.check = CHECK_WORKLOAD_END, .node = judge->seen->node});
 }
 
+static bool is_resending(const struct judge *judge, uint32_t node)
+{
+	return judge->seen->time_ns < workload_node(judge, node)->resent_ns + STORM_REPORT_NS;
+}
+
+static void note_resent_frames(const struct judge *judge)
+{
+	struct workload_check_node *own = workload_node(judge, judge->seen->node);
+
+	if (judge->logged->kind != DAEMON_LOG_RETRANSMIT || !had_recent_fault(judge))
+		return;
+	own->resent_frames =
+		(is_resending(judge, judge->seen->node) ? own->resent_frames : 0) + judge->logged->frames;
+	own->resent_ns = judge->seen->time_ns;
+}
+
+/* knet splits a frame into as many as a hundred packets. If one is lost, all are sent again, by any node that has it. */
+static uint64_t resent_bytes(const struct judge *judge, uint32_t node)
+{
+	uint64_t frame_bytes = 0;
+
+	if (!is_resending(judge, node) || !real_check_node(judge, node)->settings.uses_knet)
+		return 0;
+	for (uint32_t sender = 0; sender < judge->check->node_count; sender++)
+		if (workload_node(judge, sender)->largest_burst > frame_bytes)
+			frame_bytes = workload_node(judge, sender)->largest_burst;
+	return workload_node(judge, node)->resent_frames *
+	       (frame_bytes < KNET_FRAME_BYTES ? frame_bytes : KNET_FRAME_BYTES);
+}
+
 bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets)
 {
-	return judge->check->workload_at &&
-	       packets <= (SHORT_FRAMES + workload_node(judge, node)->sent_bytes / SMALLEST_FRAME_BYTES) *
-				  judge->check->node_count;
+	uint64_t bytes;
+
+	if (!judge->check->workload_at)
+		return false;
+	bytes = workload_node(judge, node)->sent_bytes + resent_bytes(judge, node);
+	return packets <= (SHORT_FRAMES + bytes / SMALLEST_FRAME_BYTES) * judge->check->node_count;
 }
 
 uint64_t workload_sending_ns(const struct judge *judge, uint32_t node)
@@ -416,6 +450,8 @@ void workload_checks_observe(const struct judge *judge)
 		ring_history_observe(judge);
 	if (seen->kind == OBSERVE_PACKET_FAULT)
 		note_packet_fault(judge, seen->node);
-	if (seen->kind == OBSERVE_LOG && seen->node < judge->check->node_count)
+	if (seen->kind == OBSERVE_LOG && seen->node < judge->check->node_count) {
 		check_logged_tokens(judge);
+		note_resent_frames(judge);
+	}
 }

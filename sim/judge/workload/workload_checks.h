@@ -139,9 +139,10 @@ struct workload_check_node {
 	uint32_t logged_recoveries;    /* 0: its daemons log none (token_log.h) */
 	uint32_t started_tokens;       /* since the last of them */
 	uint64_t sent_bytes, largest_burst;
-	uint64_t discarders; /* of its last ring, without those that have got something since */
-	uint64_t ring_ns;    /* when the last one was */
-	uint64_t change_ns;  /* of its last ring or quorum notification */
+	uint64_t resent_frames, resent_ns; /* that it was asked for in its last series of packet losses; its end */
+	uint64_t discarders;               /* of its last ring, without those that have got something since */
+	uint64_t ring_ns;                  /* when the last one was */
+	uint64_t change_ns;                /* of its last ring or quorum notification */
 	struct logged_ring rings[HISTORY_RINGS];
 	struct connection_record records[RECORDS_PER_NODE];
 	struct group_receiver receivers[WORKLOAD_GROUP_SLOTS];

@@ -1,5 +1,6 @@
 #include "sim/world/real/daemon_log.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -65,6 +66,16 @@ static void parse_version(struct daemon_log_line *parsed, const char *at)
 	}
 }
 
+/* ": 15 1c 1e " */
+static uint32_t count_frames(const char *at)
+{
+	uint32_t count = 0;
+
+	for (; *at; at++)
+		count += at[0] == ' ' && isxdigit((unsigned char)at[1]);
+	return count;
+}
+
 struct daemon_log_line daemon_log_parse(const char *line)
 {
 	struct daemon_log_line parsed = {.kind = DAEMON_LOG_OTHER};
@@ -79,6 +90,8 @@ struct daemon_log_line daemon_log_parse(const char *line)
 		parse_version(&parsed, rest);
 	else if (parsed.kind == DAEMON_LOG_NEW_RING)
 		parse_ring(&parsed, rest);
+	else if (parsed.kind == DAEMON_LOG_RETRANSMIT)
+		parsed.frames = count_frames(rest);
 	else if (parsed.kind == DAEMON_LOG_NO_ACTIVE_LINKS)
 		parsed.peer = read_number(&rest, 10);
 	else if (parsed.kind == DAEMON_LOG_FIXED_KEY || parsed.kind == DAEMON_LOG_PROTOCOL_ERROR)
