@@ -245,3 +245,13 @@ def test_the_run_passes(run, name):
 def test_the_known_defect_is_recognized(run, defect):
     done = run(KNOWN[defect], "--known", defect)
     assert done.returncode == 0 and "shows a known finding" in done.stdout, done.stdout + done.stderr
+
+
+@pytest.mark.full("time")
+def test_large_knet_frames_that_are_sent_again_after_a_loss_are_no_storm(run):
+    done = run("seed: 166423\nchoices: {}\ncluster: {nodes: 4, quorum: {last_man_standing: 1, last_man_standing_window: 2400ms}}\n"
+               "totem: {transport: knet, token: 1500ms, token_coefficient: 0s, consensus: 2700ms, hold: 75ms, crypto_model: openssl, "
+               "crypto_cipher: aes128, crypto_hash: sha512}\nnetwork: {jitter: 1024us, loss: 1.6%}\n"
+               "workload: {seed: 361284, messages: 8, clients: 5, calls: 5, max_size: 200000}\n"
+               "steps: [{start: {nodes: all, together: true}, after: 2500ms}, {wait: 5s, after: 2500ms}]\n", "--trace", "-", "--trace-all")
+    assert done.returncode == 0 and '"event":"storm"' in done.stdout, done.stderr
