@@ -24,6 +24,8 @@ steps:
 """
 # Each commit token arrives twice.
 DUPLICATES = TWO_NODES + f"choices: {{packet: {dict.fromkeys(range(40), 2)}}}\n"
+# install.md describes these findings.
+VIOLATED_ONLY_BY = {"3.1.2": ("call-completes", "cpg-fifo")}
 CONF = """totem {
     version: 2
     cluster_name: two
@@ -84,9 +86,10 @@ def test_a_part_of_the_library_passes_on_its_daemons(run, tree):
     assert done.returncode == 0 and {run["path"] for run in result["runs"]} == set(paths), done.stderr
 
 
-def test_a_short_search_finds_nothing_new(program, tree):
+def test_a_short_search_finds_nothing_new(program, tree, release):
     """Ten runs in a row include each focus of the search."""
-    done = votesim(program, "swarm", f"--real={tree}", "--runs", "10", "--known", "cpg-ghost", timeout=600)
+    known = [f"--known={name}" for name in ("cpg-ghost", *VIOLATED_ONLY_BY.get(release.version, ()))]
+    done = votesim(program, "swarm", f"--real={tree}", "--runs", "10", *known, timeout=600)
     assert done.returncode == 0 and "10 runs" in done.stdout, done.stdout + done.stderr
 
 
