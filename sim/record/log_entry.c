@@ -318,7 +318,9 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 
 bool log_entry_stamp(const char *line, const struct log_entry *entry, struct stamp *stamp)
 {
-	return stamp_read(line, (size_t)((entry->tag ? entry->tag : entry->text) - line), stamp);
+	const char *message = entry->tag ? entry->tag : entry->text;
+
+	return stamp_read(line, message ? (size_t)(message - line) : strlen(line), stamp);
 }
 
 /* In corosync's own format "[PID] HOST corosync", in syslog's "HOST corosync[PID]:". NULL: the line does not name it. */
