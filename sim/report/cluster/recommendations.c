@@ -20,7 +20,7 @@ enum cluster_problem {
 	RISKS_WATCHDOG = 1 << 6,
 };
 
-#define MANY_NODES 16u /* beyond, trials are slow: none has a device, and one recommendation is enough */
+#define MANY_NODES 16u /* beyond, trials are slow: no device, no unfinished level, and one recommendation */
 #define REMOVE_OPTIONS \
 	(REMOVE_EXPECTED_VOTES | REMOVE_DOWNSCALE | REMOVE_LAST_MAN | REMOVE_TIE_BREAKER | REMOVE_TWO_NODE)
 
@@ -245,6 +245,15 @@ static bool is_in_doubt(const struct page *page)
 	       !settings->starts_quorate || settings_warning(settings, "expected-more");
 }
 
+/* The depth that a search has completed, unless it found something in the part beyond; then 0. */
+static uint32_t sufficient_depth(const struct exploration *exploration)
+{
+	for (uint32_t i = 0; i < exploration->finding_count; i++)
+		if (exploration->findings[i].step_count > exploration->depth_done)
+			return 0;
+	return exploration->depth_done;
+}
+
 void recommendations_find(struct page *page, const struct explore_options *options)
 {
 	struct recommender recommender = {.page = page, .options = *options};
@@ -254,6 +263,8 @@ void recommendations_find(struct page *page, const struct explore_options *optio
 
 	if (is_in_doubt(page) || !is_conclusive(page, &page->answer.ways))
 		return;
+	if (n > MANY_NODES && !options->depth && !page->served && page->answer.ways.exploration.cut)
+		recommender.options.depth = sufficient_depth(&page->answer.ways.exploration);
 	recommender.problems = recommender.uncured = problems_of(page);
 	if (recommender.problems & RISKS_WATCHDOG && failover_find_shorter(page, &timeouts.totem))
 		try_change(&recommender, &timeouts);
