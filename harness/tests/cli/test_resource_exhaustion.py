@@ -85,7 +85,7 @@ def test_a_full_disk_keeps_the_existing_file(program, directory):
         pytest.skip("mount namespaces are for root")
     run = votesim([*within, program], "run", "../a.yaml", "--junit", "J", cwd=directory)
     assert run.returncode == 2 and run.stderr == "votesim: cannot write J: No space left on device\n"
-    assert run.stdout.splitlines()[1:] == ["1 run of 1 file: all passed; 4 callbacks checked", "good", "J"]
+    assert run.stdout.splitlines()[1:] == ["1 run of 1 file: 1 passed, but a file could not be written; 4 callbacks checked", "good", "J"]
 
 
 @pytest.mark.parametrize("jobs", ["1", "3"])
