@@ -151,8 +151,10 @@ CASE(cancelled_thread)
 	while (!waiting_thread)
 		usleep(1000);
 	await_state(waiting_thread, 'S');
-	SHOW(pthread_cancel(thread));
+	const int cancel_error = pthread_cancel(thread); /* shown later: the thread prints too */
+
 	SHOW(pthread_join(thread, &result));
+	SHOW(cancel_error);
 	SHOW(result == PTHREAD_CANCELED);
 }
 
