@@ -30,9 +30,11 @@ SKIPPED = PASSING.replace("{nodes: 2}", "{nodes: 2, profile: documented}\nprogra
 WITH_PROGRAM = PASSING.replace("steps:", "programs: {p: {node: 1, run: [sh, -c, 'echo 1 > /var/kept']}}\nsteps:") + "  - run: p\n  - wait: 1s\n"
 CIB = """\
 <cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0"><configuration>
-<crm_config><cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<crm_config/>
 <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
-<resources><primitive id="r" class="ocf" provider="pacemaker" type="Dummy"/></resources><constraints/>
+<resources><primitive id="r" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="m" name="monitor" interval="10s"/></operations></primitive>
+<primitive id="f" class="stonith" type="fence_virsh"><instance_attributes id="a"><nvpair id="h" name="pcmk_host_list" value="n1 n2"/>
+<nvpair id="d" name="pcmk_delay_base" value="n1:15s;n2:0s"/></instance_attributes></primitive></resources><constraints/>
 </configuration><status/></cib>
 """
 
@@ -54,6 +56,8 @@ FILES = {
     "one-node.yaml": "scenario: s\ncluster: {nodes: 1}\nsteps: [start: all, trackstart: {node: 1, client: app}]\n",
     "pass.conf": conf(2),
     "fail.conf": conf(4, "auto_tie_breaker: 1\n"),  # the defect atb-two-tie-breakers
+    "tie.yaml": "scenario: s\ncluster: {nodes: 4, quorum: {auto_tie_breaker: 1}}\nsteps: [start: all]\n",  # likewise
+    "three.conf": conf(3),
     "two-node.conf": conf(2, "two_node: 1\n"),
     "cib.xml": CIB,
     "durations.yaml": "r: {start: 1s}\n",
@@ -90,9 +94,9 @@ INPUTS = {
     "replay": [given("passing", "pass.yaml", 0, command="end"), given("failing", "fail.yaml", 0, command="end")],
     "shrink": [given("passing", "pass.yaml", 1), given("failing", "fail.yaml", 0)],
     "exec": [given("passing", "pass.yaml", 0, ("true",), node="1"), given("failing", "fail.yaml", 1, ("true",), node="1")],
-    "explore": [given("passing", "pass.conf", 0, depth="1"), given("failing", "fail.conf", 1, depth="2")],
-    "explore --cib": [given("passing", "pass.conf", 0, cib="cib.xml", depth="1", seeds="1"),
-                      given("failing", "two-node.conf", 1, cib="cib.xml", depth="1", seeds="1")],
+    "explore": [given("passing", "three.conf", 0, depth="1"), given("failing", "tie.yaml", 1, depth="2")],
+    "explore --cib": [given("passing", "two-node.conf", 0, cib="cib.xml", depth="1", seeds="1"),
+                      given("failing", "pass.conf", 1, cib="cib.xml", depth="1", seeds="1")],
     "swarm": [given("passing", "pass.conf", 0, runs="20"), given("failing", "fail.conf", 1, runs="60"), given("random", "", 0, runs="2", seed="1")],
     "campaign": [given("passing", "pass.conf", 0, runs="20", output="out/campaign"), given("failing", "fail.conf", 1, runs="60", output="out/campaign"),
                  given("random", "", 0, runs="2", seed="1", output="out/campaign")],

@@ -98,5 +98,5 @@ def check_file(path: pathlib.Path, run: Votesim) -> None:
     elif text.startswith("<?xml"):
         etree.fromstring(text.encode())
     elif text.startswith(("{", "[")):
-        while text := text.lstrip():
-            text = text[json.JSONDecoder().raw_decode(text)[1]:]
+        for document in [text] if "\n " in text else text.splitlines():
+            json.loads(document)
