@@ -59,6 +59,9 @@ entries:
   - commands: ['^make uninstall$']
     test: project/test_install.py::test_install_writes_below_destdir_and_uninstall_takes_all_of_it
     calls: make("uninstall"
+  - commands: ['^python3 -m harness\.make\.releases trixie$']
+    test: real/test_current_releases.py::test_the_manuals_command_prints_the_tree
+    calls: '"-m", "harness.make.releases", "trixie"'
   - commands: ['^make deb$']
     test: project/test_install.py::test_the_debian_packages_pass_lintian_and_work
     calls: make("deb"

@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 
 import pytest
 
@@ -162,3 +163,9 @@ def test_the_manual_lists_each_release():
     with open(f"{ROOT}/reports/manual/install.md", encoding="utf-8") as file:
         manual = file.read()
     assert all(f"| {release.version} | {release.system} |" in manual for release in releases.RELEASES)
+
+
+def test_the_manuals_command_prints_the_tree():
+    tree = releases.tree_or_skip("trixie")
+    done = subprocess.run([sys.executable, "-m", "harness.make.releases", "trixie"], cwd=ROOT, capture_output=True, text=True, check=True)
+    assert done.stdout == f"{tree}\n"
