@@ -3,7 +3,7 @@ name: votesim
 on: [push, pull_request]
 env:
   VOTESIM_REPOSITORY: ${{ vars.VOTESIM_REPOSITORY }} # the URL to clone votesim from
-  VOTESIM_VERSION: "7eeefa6d4312" # a commit or tag of the repository; change it to upgrade
+  VOTESIM_VERSION: "a8f5348c2676" # a commit or tag of the repository; change it to upgrade
 jobs:
   scenarios:
     runs-on: ubuntu-latest

@@ -2,7 +2,7 @@
 votesim:
   image: debian:12
   variables: # also set VOTESIM_REPOSITORY, the URL to clone votesim from
-    VOTESIM_VERSION: "7eeefa6d4312" # a commit or tag of the repository; change it to upgrade
+    VOTESIM_VERSION: "a8f5348c2676" # a commit or tag of the repository; change it to upgrade
   cache:
     key: votesim-$VOTESIM_VERSION-debian-12
     paths: [.votesim]
