@@ -100,14 +100,15 @@ def long_case(form, backend, size):
     if form == "run":
         return Case(form, backend, given("long", "pass.yaml fail.yaml", 1, seeds=f"1..{50 * size}"))
     if form == "explore":
-        return Case(form, backend, given("long", "fail.conf", 1, depth="3", format="list", interleavings=str(size)))
+        return Case(form, backend, given("long", "fail.conf", 1, depth="2", format="list", interleavings=str(size)))
     return Case(form, backend, given("long", "fail.conf", 1, runs=str(500 * size)))
 
 
 def check_longer_than(runner, form, backend, cpu_s, names=None):
     """The size is doubled until the run is long enough, so the result does not depend on the machine's speed."""
-    short = long_case(form, backend, 1)
-    reports = [setting for setting in with_all_reports(runner, short).settings if setting.name != "format" and (not names or setting.name in names)]
+    short = long_case(form, backend, 1).plus(*{"run": [Setting("seeds", "1")], "explore": [Setting("depth", "1")], "swarm": [Setting("runs", "1")]}[form])
+    reports = [setting for setting in with_all_reports(runner, short).settings
+               if setting.only_reports and setting.name != "format" and (not names or setting.name in names)]
     size = 1
     while (outcome := runner.run(long_case(form, backend, size))).cpu_s < cpu_s:
         assert outcome.status == 1 and size < 1 << 16, outcome.stderr

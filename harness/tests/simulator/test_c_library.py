@@ -82,7 +82,8 @@ def test_one_command_gives_the_flag_coverage_of_the_example_and_applies_a_thresh
     for minimum, passes in (([], True), (["FLAGS_MIN=90"], False)):
         done = subprocess.run(["make", "flag-coverage", f"VOTESIM={os.path.abspath(program)}", *FLAGS, *minimum], cwd=example,
                               env={**os.environ, "MAKEFLAGS": ""}, capture_output=True, text=True)
-        assert (done.returncode == 0) == passes and "3 runs of 3 files: all passed" in done.stdout, done.stdout + done.stderr
+        summary = "all passed" if passes else "3 passed, but coverage is too low"
+        assert (done.returncode == 0) == passes and f"3 runs of 3 files: {summary}" in done.stdout, done.stdout + done.stderr
 
 
 @pytest.mark.needs("corosync")
