@@ -24,6 +24,7 @@ NEVER_ACCEPTED = {
     ("campaign", "scheduler"): "test_campaign_dask.py has a scheduler",
     ("record", "live"): "it follows the host's own corosync: test_live.py",
     ("record", "seconds"): "likewise",
+    ("explore --cib", "pacemaker"): "it needs unpacked packages: the manual's command has them",
     **{(form, "coverage"): "it needs an instrumented build: test_code_coverage.py" for form in ("exec", "explore", "swarm", "campaign")},
 }
 
