@@ -35,7 +35,7 @@ LTO := $(if $(filter gcc-O2,$(CC)$(OPT)),-flto=auto)
 INLINE = -DXXH_INLINE_ALL
 else
 # The default build favors compile time. OPT= on the command line sets the level for all files.
-HOT += sim/base sim/record/explain sim/search/explore sim/search/swarm
+HOT += sim/base sim/replay/explain sim/search/explore sim/search/swarm
 COLD_OPT = -Og
 OPT = $(COLD_OPT)
 HOT_OPT = -O2
@@ -57,7 +57,7 @@ XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E
 	echo -DWITH_LIBXML2 -isystem /usr/include/libxml2)
 FUZZ_SECONDS = 60
 BASE = HEAD
-TRUTH = $(wildcard harness/truth/*.jsonl)
+TRUTH = $(wildcard harness/conform/truth/*.jsonl)
 # make V=1 shows the commands.
 say = $(if $(V),,@echo '  $1	$@'; )
 quiet = $(if $(V),,@)
@@ -161,7 +161,7 @@ $(call objects,$(filter sim/world/real_core/guest_% %/real_core.c %/real_core_bu
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
 # A checkpoint, and the run that a stored finding names, are valid only for the same rules: a digest of every source that can change a run.
-NOT_RULES = cib command library programs/agent record report search/outage search/shrink search/survey writing
+NOT_RULES = cib command library logs programs/agent replay report search/outage search/shrink search/survey writing
 RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(WITH_MACHINE) $(sort $(shell find core sim -name '*.h')))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@
@@ -216,7 +216,7 @@ $(BUILD)/sim/programs/corosync/workload_processes.o: $(BUILD)/workload
 $(BUILD)/sim/programs/corosync/workload_processes.o: private override CPPFLAGS += -DWORKLOAD_PROGRAM_FILE='"$(BUILD)/workload"'
 
 # Runs programs on virtual nodes without a cluster, for harness/tests/programs/test_backend.py.
-$(BUILD)/backend-driver: harness/backend/driver.c $(LIBRARIES)
+$(BUILD)/backend-driver: harness/tests/data/backend/driver.c $(LIBRARIES)
 	$(call say,LINK)$(COMPILE) $(LDFLAGS) -o $@ $^ $(LDLIBS)
 
 # A core test links the core alone: nothing in core/ may need the simulator.
@@ -305,7 +305,7 @@ test-all:  ## all tests: also valgrind, other architectures, browsers, packages,
 
 systems:  ## run the user commands and sample CI jobs in fresh Debian 12 and 13 chroots; SYSTEMS=parts (root, slow)
 	@harness/setup.sh systems
-	$(PYTHON) -m harness.systems $(SYSTEMS)
+	$(PYTHON) -m harness.tools.systems $(SYSTEMS)
 
 lint:  ## check new files: flake8, mypy, clang-tidy, clang-format
 	@harness/setup.sh lint
@@ -313,7 +313,7 @@ lint:  ## check new files: flake8, mypy, clang-tidy, clang-format
 
 check-format:  ## check the formatting of all C files with clang-format
 	@harness/setup.sh format
-	clang-format --dry-run --Werror $(ALL_SOURCES) $(sort $(shell find core sim -name '*.h') $(wildcard harness/live/*.[ch]))
+	clang-format --dry-run --Werror $(ALL_SOURCES) $(sort $(shell find core sim -name '*.h') $(wildcard harness/conform/live/*.[ch]))
 
 REPORT = reports/html
 report-template:  ## rebuild the HTML report template with npm
@@ -336,15 +336,15 @@ report-screenshots:  ## regenerate the HTML report's screenshots; review them be
 
 coverage:  ## measure line, branch and scenario coverage: build/coverage/
 	@harness/setup.sh run test test-gate coverage
-	$(PYTHON) -m harness.coverage
+	$(PYTHON) -m harness.tools.coverage
 
 fuzz:  ## run each fuzzer for FUZZ_SECONDS
 	@harness/setup.sh run test clang
-	$(PYTHON) -m harness.fuzz --seconds $(FUZZ_SECONDS)
+	$(PYTHON) -m harness.tools.fuzz --seconds $(FUZZ_SECONDS)
 
-fuzz-corpus:  ## run the fuzzers, then regenerate harness/corpus
+fuzz-corpus:  ## run the fuzzers, then regenerate harness/tests/data/corpus
 	@harness/setup.sh run test clang
-	$(PYTHON) -m harness.fuzz --seconds $(FUZZ_SECONDS) --corpus
+	$(PYTHON) -m harness.tools.fuzz --seconds $(FUZZ_SECONDS) --corpus
 
 bench:  ## run the benchmarks, and compare explore with SPIN; BENCH=parts
 	@harness/setup.sh run bench report
@@ -354,22 +354,22 @@ bench:  ## run the benchmarks, and compare explore with SPIN; BENCH=parts
 
 compare:  ## compare the behavior of the working tree with BASE=REV; COMPARE=parts (slow)
 	@harness/setup.sh run test
-	$(PYTHON) -m harness.compare.revisions $(BASE) $(COMPARE)
+	$(PYTHON) -m harness.bench.compare.revisions $(BASE) $(COMPARE)
 
 mutants:  ## mutation testing with a fixed list of mutants of the core
 	@harness/setup.sh run test
 	+@$(BUILD_QUIETLY) all
-	$(PYTHON) -m harness.mutants
+	$(PYTHON) -m harness.mutation.mutants
 
 mutants-all:  ## mutation testing with systematically generated mutants (slow)
 	@harness/setup.sh run test clang libclang
 	+@$(BUILD_QUIETLY) test-programs
-	$(PYTHON) -m harness.systematic --rules --write
+	$(PYTHON) -m harness.mutation.systematic --rules --write
 
 mutants-real-core:  ## faulty builds of corosync's votequorum, against the library and swarm; MUTANTS=options (slow)
 	@harness/setup.sh run test corosync
 	+@$(BUILD_QUIETLY) all
-	$(PYTHON) -m harness.faulty_builds.real_core $(MUTANTS)
+	$(PYTHON) -m harness.mutation.faulty_builds.real_core $(MUTANTS)
 
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
 	@harness/setup.sh run $(if $(CONFORM),corosync,live)
@@ -383,23 +383,23 @@ conform-live:  ## the same in real time, which is authoritative (root, slow)
 	@harness/setup.sh run live
 	$(PYTHON) -m harness.conform.real_time $(CONFORM)
 
-truth:  ## record every case of TRUTH (harness/truth) on real daemons, and explain the differences (root, 30 min)
+truth:  ## record every case of TRUTH (harness/conform/truth) on real daemons, and explain the differences (root, 30 min)
 	@harness/setup.sh run live
 	@mkdir -p $(BUILD)/live
 	+@$(BUILD_QUIETLY) all
 	@for cases in $(TRUTH); do \
-		$(PYTHON) -m harness.live.record $$cases -o $(BUILD)/live/$$(basename $$cases) -j $$((2 * $(JOBS))) --compare || true; \
+		$(PYTHON) -m harness.conform.live.record $$cases -o $(BUILD)/live/$$(basename $$cases) -j $$((2 * $(JOBS))) --compare || true; \
 	done
-	$(PYTHON) -m harness.truth.status --seconds 30 --new $(foreach cases,$(TRUTH),$(BUILD)/live/$(notdir $(cases)))
+	$(PYTHON) -m harness.conform.truth.status --seconds 30 --new $(foreach cases,$(TRUTH),$(BUILD)/live/$(notdir $(cases)))
 
-conf-verdicts:  ## record how corosync responds to the corosync.conf samples, in harness/conf (root)
+conf-verdicts:  ## record how corosync responds to the corosync.conf samples, in harness/conform/conf (root)
 	@harness/setup.sh run live
-	$(PYTHON) -m harness.conf.verdicts
+	$(PYTHON) -m harness.conform.conf.verdicts
 
 wild:  ## compare real daemons and the simulator on random scenarios; WILD=options, QNETD=options (root, slow)
 	@harness/setup.sh run live
-	$(PYTHON) -m harness.wild.servers --output $(BUILD)/wild $(QNETD)
-	$(PYTHON) -m harness.wild --output $(BUILD)/wild $(WILD)
+	$(PYTHON) -m harness.conform.wild.servers --output $(BUILD)/wild $(QNETD)
+	$(PYTHON) -m harness.conform.wild --output $(BUILD)/wild $(WILD)
 
 # ---- installing -----------------------------------------------------------------
 # GNU directory variables: make install prefix=/usr DESTDIR=/tmp/stage

@@ -11,7 +11,7 @@
  *
  * Rules and numbers come from votequorum(5), the manual pages votequorum_*(3),
  * the public headers <corosync/votequorum.h> and <corosync/corotypes.h>, and
- * recordings of corosync 3.1.7 (harness/truth).
+ * recordings of corosync 3.1.7 (harness/conform/truth).
  */
 #ifndef VQ_VOTEQUORUM_H
 #define VQ_VOTEQUORUM_H

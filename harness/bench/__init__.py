@@ -6,7 +6,7 @@ This only reports: no test depends on a time. The column `target` has the goal f
 membership changes per second are those of corosync-vqsim 3.1.7 with 3 and 32 nodes, on the host where they were measured.
 
 votesim explore runs the complete votequorum of every node, with rings, messages and the checker. It is compared with SPIN on a
-separate model (harness/spin/cluster.pml) that searches the same events, in two variants. "question" only checks that at most one
+separate model (harness/bench/spin/cluster.pml) that searches the same events, in two variants. "question" only checks that at most one
 partition is quorate. "memory" also models the daemons' state, which gives about as many states as explore has.
 Bytes per state are the process's peak memory, less its peak for a search of one event, divided by the number of states.
 
@@ -27,7 +27,7 @@ import tempfile
 import time
 from collections.abc import Callable
 
-from harness import spin
+from harness.bench import spin
 from harness.bench import large_journal, python_sessions, real_core, real_search, release_ratio
 from harness.support import ROOT, make
 

@@ -1,4 +1,4 @@
-"""Times `votesim explain` on each recording that the default run does not reproduce ("explained" in harness/truth/status.txt).
+"""Times `votesim explain` on each recording that the default run does not reproduce ("explained" in harness/conform/truth/status.txt).
 
 usage: python3 -m harness.bench.explain [-k NAME] [--seconds N] [--against PROGRAM] [--all]
 
@@ -14,8 +14,8 @@ import statistics
 import sys
 import time
 
-from harness.truth import status as truth_status
-from harness.truth import to_scenario as truth
+from harness.conform.truth import status as truth_status
+from harness.conform.truth import to_scenario as truth
 from harness.support import ROOT, make
 
 

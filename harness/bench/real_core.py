@@ -10,9 +10,9 @@ from collections.abc import Iterator
 
 from harness.bench import release_ratio
 from harness.bench.release_ratio import LAST_RELEASE, side_by_side
-from harness.live.cluster import Configuration
+from harness.conform.live.cluster import Configuration
 from harness.support import ROOT, WITH_PROGRAMS, scenario_files
-from harness.vqsim import ground
+from harness.conform.vqsim import ground
 
 LARGEST = "scenarios/partitions/big-clusters.yaml"
 VQSIM_CHANGES = 100

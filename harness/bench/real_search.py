@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from harness.bench import release_ratio
 from harness.bench.release_ratio import LAST_RELEASE
-from harness.sensitivity import known_ids
+from harness.mutation.sensitivity import known_ids
 
 FIRST_SEED = 9701
 RUNS = 100

@@ -8,7 +8,7 @@ import subprocess
 import time
 from collections.abc import Callable
 
-from harness.compare import revisions
+from harness.bench.compare import revisions
 from harness.support import BUILD, ROOT
 
 BASELINE = "da89496a"

@@ -7,7 +7,7 @@ at which its steps began on another ground, it is what that ground is compared w
 import json
 import subprocess
 
-from harness.live.devices import device_section
+from harness.conform.live.devices import device_section
 from harness.support import ROOT, votesim
 
 CALLS = {

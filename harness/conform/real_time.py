@@ -38,10 +38,10 @@ from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from typing import NamedTuple
 
 from . import causes, expanded, results as telling, timing, watchers
-from harness.truth import to_scenario as truth
-from harness.live import cleanup, player, processes
-from harness.live.cluster import Build
-from harness.live.pool import SIGNAL_CHECK_S, Pool
+from harness.conform.truth import to_scenario as truth
+from harness.conform.live import cleanup, player, processes
+from harness.conform.live.cluster import Build
+from harness.conform.live.pool import SIGNAL_CHECK_S, Pool
 from harness.support import BUILD, ROOT, make
 
 FOLDER = os.path.join(BUILD, "conform")
@@ -324,7 +324,7 @@ def play_some(tasks: list[tuple[dict, dict]], program: str, options, speed: floa
         for future in futures:
             result, played = waiting.pop(future)
             yield result, future.result(), played
-    with Pool(jobs, "harness.live.player") as pool:
+    with Pool(jobs, "harness.conform.live.player") as pool:
         try:
             work = [{"scenario": run, "build": build.path, "speed": speed_of(run, speed)} for run, _ in tasks]
             for number, played in pool.as_ended(work):

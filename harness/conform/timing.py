@@ -12,7 +12,7 @@ import statistics
 from typing import Any, NamedTuple
 
 from . import causes
-from harness.live import player
+from harness.conform.live import player
 
 TOLERANCE = 0.15     # daemons detected a loss up to 7 % sooner: the token timer also runs while the token is held
 SLACK_MS = 200       # wall-clock time to create processes and wake clients

@@ -23,8 +23,8 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 from typing import Any
 
 from . import expanded, real_time, results, timing
-from harness.live import player, processes
-from harness.live.cluster import Build
+from harness.conform.live import player, processes
+from harness.conform.live.cluster import Build
 from harness.support import ROOT, make
 
 Line = dict[str, Any]
@@ -78,7 +78,7 @@ def output_of(command: list[str], limit_s: float, searches: real_time.Searches) 
 
 
 def as_recording(trace: list[Line]) -> Line:
-    """Converts a trace with events to the form that harness.live.player returns."""
+    """Converts a trace with events to the form that harness.conform.live.player returns."""
     began = [line["t"] for line in trace if line.get("event") == "step_begin"]
     return {"lines": [line for line in trace if "event" not in line], "began": began, "done": began, "speed": 1, "late_ms": 0, "complaints": [],
             "died": [{"node": node} for node in sorted(real_time.aborted(trace))]}

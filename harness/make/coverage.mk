@@ -11,7 +11,7 @@ coverage-core: export CORE_COVERAGE_CALLER := $(or $(value PWD),$(CURDIR))
 coverage-core:  ## gcov's lines and branches of core/ for SCENARIOS=dir, as HTML and Cobertura; OUTPUT=dir, OPTIONS=options of run
 	@harness/setup.sh run
 	+@$(BUILD_QUIETLY) $(PROGRAM) $(BUILD)/votesim-agent
-	@$(PYTHON) -m harness.coverage.core --compiler='$(CC)' --agent=$(BUILD)/votesim-agent --libraries='$(LDFLAGS) $(LDLIBS)' \
+	@$(PYTHON) -m harness.tools.coverage.core --compiler='$(CC)' --agent=$(BUILD)/votesim-agent --libraries='$(LDFLAGS) $(LDLIBS)' \
 		$(CORE) $(CORE_COVERAGE_OBJECTS)
 
 .PHONY: coverage-core

@@ -6,7 +6,7 @@ import signal
 import threading
 from collections.abc import Iterator
 
-from harness.live.processes import stat_fields
+from harness.conform.live.processes import stat_fields
 
 TEST_S = 900.0
 REPEAT_S = 5.0

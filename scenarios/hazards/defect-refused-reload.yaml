@@ -1,4 +1,4 @@
-# harness/truth/BEHAVIOUR.md, 66 and 67: the side effects of a reload that corosync rejects.
+# harness/conform/truth/BEHAVIOUR.md, 66 and 67: the side effects of a reload that corosync rejects.
 scenario: defect-refused-reload-silences-the-end-of-the-wait
 description: |
   Confirmed on real daemons (3.1.7): a reload is rejected because of a typo in corosync.conf. Even after the typo is fixed, cancelling wait_for_all has no effect.

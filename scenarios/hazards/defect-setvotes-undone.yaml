@@ -1,4 +1,4 @@
-# harness/truth/BEHAVIOUR.md, 65: on real daemons 3 of 7 such calls were undone, and the cluster lost quorum permanently.
+# harness/conform/truth/BEHAVIOUR.md, 65: on real daemons 3 of 7 such calls were undone, and the cluster lost quorum permanently.
 scenario: defect-setvotes-undone
 description: Confirmed on real daemons (3.1.7). setvotes returns CS_OK while the target node's device polls for the first time, and that node's own message then undoes the change. Expected votes now exceed the total, and no node is quorate although all are members.
 tags: [defect, setvotes, qdevice, quirk, own-nodeinfo-undoes]

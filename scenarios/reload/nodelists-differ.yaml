@@ -1,5 +1,5 @@
 # A daemon exchanges packets only with the nodes of the nodelist that it has loaded
-# (harness/truth/BEHAVIOUR.md, 55).
+# (harness/conform/truth/BEHAVIOUR.md, 55).
 scenario: reload-new-node-that-others-do-not-list
 description: A third node is added to the files, but the first two nodes have not reloaded. It stays alone until they do.
 tags: [reload]

@@ -8,7 +8,7 @@
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/search_messages.h"
-#include "sim/record/explain/explain.h"
+#include "sim/replay/explain/explain.h"
 #include "sim/base/amount.h"
 #include "sim/base/printable.h"
 #include "sim/stage/collect.h"

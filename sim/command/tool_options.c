@@ -1,4 +1,4 @@
-/* Prints option_table.h as JSON, one line per row, for harness/generate/manual.py. */
+/* Prints option_table.h as JSON, one line per row, for harness/tools/generate/manual.py. */
 #include "sim/command/options.h"
 #include "sim/base/json_text.h"
 

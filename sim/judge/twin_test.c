@@ -1,6 +1,6 @@
 /*
  * Twins among themselves, without a core: a table at which they hear each other in the order of a ring
- * must come to what real daemons were recorded to say (harness/truth).
+ * must come to what real daemons were recorded to say (harness/conform/truth).
  */
 #include "sim/judge/twin.h"
 

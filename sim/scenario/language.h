@@ -1,4 +1,4 @@
-/* Generated from language.yaml by `python3 -m harness.generate.language`. Included only by vocabulary.c. */
+/* Generated from language.yaml by `python3 -m harness.tools.generate.language`. Included only by vocabulary.c. */
 #ifndef SIM_SCENARIO_LANGUAGE_H
 #define SIM_SCENARIO_LANGUAGE_H
 

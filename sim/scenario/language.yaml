@@ -1,4 +1,4 @@
-# The scenario language: every key, defined once. `python3 -m harness.generate.language` generates from this file:
+# The scenario language: every key, defined once. `python3 -m harness.tools.generate.language` generates from this file:
 #   sim/scenario/language.h               the parser's tables
 #   scenarios/schema.json                 the schema for editors
 #   reports/manual/reference.md           every key, with examples

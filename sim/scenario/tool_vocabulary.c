@@ -1,4 +1,4 @@
-/* Prints the parser's key tables as JSON, for harness/generate/language.py and the tests. */
+/* Prints the parser's key tables as JSON, for harness/tools/generate/language.py and the tests. */
 #include "sim/scenario/vocabulary.h"
 
 int main(void)

@@ -2,7 +2,7 @@
  * Who can make a ring together: nodes of one partition, unless single directions
  * of paths are cut there, or not all of them are on the nodelists of the others.
  *
- * What totem makes of those was recorded (harness/truth/BEHAVIOUR.md, 51). Its token
+ * What totem makes of those was recorded (harness/conform/truth/BEHAVIOUR.md, 51). Its token
  * goes round the members ascending: a ring goes on as long as that path carries,
  * whoever else is deaf to whom. When it does not, and all that is cut comes from one
  * node which some still hear, they never agree: either that node forms rings alone,

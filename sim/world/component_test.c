@@ -1,6 +1,6 @@
 /*
  * Who can make a ring together when single directions are cut: every case that was
- * recorded of daemons (harness/live/one-way-cut.jsonl), by who installs which rings.
+ * recorded of daemons (harness/conform/live/one-way-cut.jsonl), by who installs which rings.
  */
 #include "sim/stage/play.h"
 

@@ -712,7 +712,7 @@ static void last_senders(const struct play *play, uint32_t *last, uint32_t count
 	assert_int_equal(senders, count);
 }
 
-/* As recorded (harness/truth/BEHAVIOUR.md, 38): of two members the second is the first to
+/* As recorded (harness/conform/truth/BEHAVIOUR.md, 38): of two members the second is the first to
  * speak, of three the first, of six the fourth; then it goes round. */
 static void messages_go_round_the_ring(void **state)
 {

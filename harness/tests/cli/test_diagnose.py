@@ -1,4 +1,4 @@
-"""votesim diagnose, on the logs of real daemons (harness/logs) and on logs as people paste them; and what `record` makes of the same."""
+"""votesim diagnose, on the logs of real daemons (harness/tests/data/logs) and on logs as people paste them; and what `record` makes of the same."""
 
 import glob
 import gzip
@@ -194,7 +194,7 @@ def test_cause(program, tmp_path, case):
     ("stop", {("clean-stop", 1), ("clean-stop", 2), ("clean-stop", 3)}), ("quick-restart", {("crash", 2), ("clean-stop", 3)}),
 ])
 def test_logs_of_real_daemons(program, name, expected):
-    diagnosis = diagnose(program, ROOT, *sorted(glob.glob(f"{ROOT}/harness/logs/{name}/node*.log")))
+    diagnosis = diagnose(program, ROOT, *sorted(glob.glob(f"{ROOT}/harness/tests/data/logs/{name}/node*.log")))
     assert {(cause, node) for cause, nodes, _ in causes(diagnosis) for node in nodes} == expected
 
 

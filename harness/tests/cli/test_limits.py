@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from harness.live.processes import stat_fields
+from harness.conform.live.processes import stat_fields
 from harness.support import votesim
 from .test_interrupted import heed_signals
 from harness.tests.reports.test_page import conf

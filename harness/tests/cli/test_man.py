@@ -1,7 +1,7 @@
 """The manual pages: well-formed, complete, and their examples run.
 
-votesim-scenario.5 marks each list of keys by a comment, `.\\" words: MAPPING`, and harness/generate/keys_manual.py writes the list: all keys
-must be in some list. harness/generate/manual.py writes the lists of options in votesim.1.
+votesim-scenario.5 marks each list of keys by a comment, `.\\" words: MAPPING`, and harness/tools/generate/keys_manual.py writes the list: all keys
+must be in some list. harness/tools/generate/manual.py writes the lists of options in votesim.1.
 """
 
 import glob
@@ -12,7 +12,7 @@ import subprocess
 
 import pytest
 
-from harness.generate import manual
+from harness.tools.generate import manual
 from harness.support import ROOT, missing, votesim
 from harness.tests.language.test_schema import vocabulary  # noqa: F401  (a fixture: the reader's tables)
 
@@ -123,7 +123,7 @@ def test_required_keys_are_called_required(vocabulary):  # noqa: F811
 
 
 def test_votesim_1_has_the_table_of_options():
-    assert manual.written(page("votesim.1")) == page("votesim.1"), "python3 -m harness.generate.manual makes its lists anew"
+    assert manual.written(page("votesim.1")) == page("votesim.1"), "python3 -m harness.tools.generate.manual makes its lists anew"
 
 
 def test_votesim_1_has_every_option(program):

@@ -6,7 +6,7 @@ import pytest
 
 from harness.support import ROOT, votesim
 
-RECORDING = f"{ROOT}/harness/recordings/runs-twice.recording"
+RECORDING = f"{ROOT}/harness/tests/data/recordings/runs-twice.recording"
 NEWER = "this recording was made by a newer votesim"
 
 

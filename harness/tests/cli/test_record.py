@@ -1,4 +1,4 @@
-"""votesim record on what real daemons have logged (harness/logs): what it makes of them holds when it is run, and every node goes
+"""votesim record on what real daemons have logged (harness/tests/data/logs): what it makes of them holds when it is run, and every node goes
 through the members that its log tells of. Then logs in other forms, logs that lack something, and logs that are broken.
 """
 
@@ -13,10 +13,10 @@ import time
 
 import pytest
 
-from harness.live import processes
+from harness.conform.live import processes
 from harness.support import ROOT, in_real_time, votesim
 
-LOGS = os.path.join(ROOT, "harness", "logs")
+LOGS = os.path.join(ROOT, "harness", "tests", "data", "logs")
 STORIES = sorted(entry.name for entry in os.scandir(LOGS) if entry.is_dir())
 # Times when real daemons met sooner, or in another order, than the plain run has it: rings on the way are others.
 MEET_OTHERWISE = {"pause", "split", "minority"}
@@ -513,7 +513,7 @@ def await_rings(cluster, *groups: list[int]) -> None:
     time.sleep(1)
 
 
-# The rings of the session below, by node, when no others are formed on the way (harness/truth/BEHAVIOUR.md, 37: any time they may).
+# The rings of the session below, by node, when no others are formed on the way (harness/conform/truth/BEHAVIOUR.md, 37: any time they may).
 TOGETHER = [[1, 2, 3], [1, 2], [1, 2, 3], [1, 2]]
 SESSION = {1: [[1], [1, 2], *TOGETHER], 2: [[2], [1, 2], *TOGETHER], 3: [[3], [1, 2, 3], [3], [1, 2, 3]]}
 SESSIONS_MAX = 4
@@ -530,7 +530,7 @@ def await_connection(tracker: subprocess.Popen) -> None:
 
 def real_session(program, folder) -> tuple[dict[int, str], str, str]:
     """Daemons are started, split and healed: the files of their logs, corosync.conf, and what a live tracker wrote."""
-    from harness.live.cluster import LOG, Cluster, Configuration
+    from harness.conform.live.cluster import LOG, Cluster, Configuration
 
     with Cluster([1, 2, 3], Configuration([{"id": node} for node in (1, 2, 3)], [])) as cluster:
         for node in (1, 2, 3):

@@ -118,7 +118,7 @@ def write_all(directory: pathlib.Path, run: Votesim) -> None:
     for name, text in FILES.items():
         (directory / name).parent.mkdir(exist_ok=True)
         (directory / name).write_text(text)
-    shutil.copytree(f"{ROOT}/harness/logs/crash", directory / "logs")
+    shutil.copytree(f"{ROOT}/harness/tests/data/logs/crash", directory / "logs")
     assert run("run", "one-node.yaml", "--trace", "one-node.trace").returncode == 0
     (directory / "wrong.trace").write_text((directory / "one-node.trace").read_text().replace('"quorate":1', '"quorate":0'))
     assert run("swarm", "pass.conf", "--runs=20", "--findings=pass.findings").returncode == 0

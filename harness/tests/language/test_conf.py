@@ -5,8 +5,8 @@ import subprocess
 
 import pytest
 
-from harness.conf import real_corosync, verdicts
-from harness.conf.generate import cases, conf
+from harness.conform.conf import real_corosync, verdicts
+from harness.conform.conf.generate import cases, conf
 from harness.support import in_real_time
 
 
@@ -40,7 +40,7 @@ def test_accepted_and_rejected_files_are_recorded():
 
 
 def test_files_are_those_of_the_generator():
-    """After changing the generator, record corosync's results again: python3 -m harness.conf.verdicts."""
+    """After changing the generator, record corosync's results again: python3 -m harness.conform.conf.verdicts."""
     assert [kept.case for kept in verdicts.read()] == cases()
 
 

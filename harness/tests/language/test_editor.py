@@ -1,5 +1,5 @@
 """The schema in an editor: what the YAML language server (npm's yaml-language-server, which VS Code, Neovim, Emacs and others run)
-offers, shows and marks. harness/editor/language_server.py is the editor.
+offers, shows and marks. harness/tests/data/editor/language_server.py is the editor.
 """
 
 import json
@@ -7,7 +7,7 @@ import pathlib
 
 import pytest
 
-from harness.editor.language_server import Editor
+from harness.tests.data.editor.language_server import Editor
 from harness.support import ROOT, npm, scenario_files
 from .test_schema import INVALID, VALID, every_key
 
@@ -21,7 +21,7 @@ HEAD = MODELINE + "scenario: s\ncluster: {nodes: 3}\nsteps:\n  - start: all\n"
 
 @pytest.fixture(scope="module")
 def editor():
-    with Editor(npm("harness/editor"), SETTINGS) as running:
+    with Editor(npm("harness/tests/data/editor"), SETTINGS) as running:
         yield running
 
 

@@ -11,7 +11,7 @@ import shutil
 
 import pytest
 
-from harness.generate.language import language
+from harness.tools.generate.language import language
 from harness.support import ROOT, votesim
 
 # Options of `run`, and what the backend needs beyond votesim. A new backend is a row.

@@ -11,7 +11,7 @@ import subprocess
 import pytest
 
 from harness.support import ROOT, scenario_files, votesim
-from harness.compare.outputs import misformat
+from harness.bench.compare.outputs import misformat
 
 UGLY = "# head\nscenario:   one\ncluster: { nodes : 3 }\nsteps:\n- start: all   # now\n"
 GOOD = "# head\nscenario: one\ncluster: {nodes: 3}\nsteps:\n  - start: all # now\n"

@@ -9,14 +9,14 @@ import subprocess
 
 import pytest
 
-from harness.generate import reference
+from harness.tools.generate import reference
 from harness.support import ROOT, missing, scenario_files, votesim
 
 try:
     import jsonschema
     import yaml
 
-    from harness.generate import language
+    from harness.tools.generate import language
 except ImportError:
     jsonschema = yaml = language = None
 
@@ -359,7 +359,7 @@ def test_the_library_is_right_to_the_schema(validator):
 
 @pytest.mark.parametrize("path", language.GENERATED if language else [])
 def test_lists_of_words_are_made_of_language_yaml(path):
-    assert language.regenerate(path) is None, "`python3 -m harness.generate.language` regenerates the file"
+    assert language.regenerate(path) is None, "`python3 -m harness.tools.generate.language` regenerates the file"
 
 
 

@@ -12,11 +12,11 @@ from pathlib import Path
 
 import pytest
 
-from harness.live import services
-from harness.live.pacemakers import Pacemakers, why_unavailable
-from harness.live.processes import held
-from harness.live.services_read import Binaries, Case, read_cases
-from harness.live.services_report import Row, evaluate
+from harness.conform.live import services
+from harness.conform.live.pacemakers import Pacemakers, why_unavailable
+from harness.conform.live.processes import held
+from harness.conform.live.services_read import Binaries, Case, read_cases
+from harness.conform.live.services_report import Row, evaluate
 from harness.support import ROOT
 from harness.tests.real.test_killed import ENDED_TIMEOUT_S, GONE_TIMEOUT_S, MARK, gone, marked
 

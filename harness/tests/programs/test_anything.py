@@ -12,7 +12,7 @@ from .test_backend import run_backend, output_of
 
 pytestmark = pytest.mark.needs("languages, a database, corosync's quorum device")
 
-HERE = f"{ROOT}/harness/anything"
+HERE = f"{ROOT}/harness/tests/data/anything"
 BUILT = os.path.join(BUILD, "anything", os.environ.get("PYTEST_XDIST_WORKER", "main"))  # no worker overwrites a program that another runs
 GO = {**os.environ, "GOCACHE": f"{BUILT}/cache", "HOME": BUILT}
 

@@ -1,6 +1,6 @@
 """The program backend without a cluster: virtual time, scheduling, what programs see, and cleanup.
 
-harness/backend/driver.c runs the programs.
+harness/tests/data/backend/driver.c runs the programs.
 """
 
 import concurrent.futures
@@ -18,7 +18,7 @@ import uuid
 
 import pytest
 
-from harness.live.processes import stat_fields
+from harness.conform.live.processes import stat_fields
 from harness.support import BUILD, BACKEND_DRIVER, ROOT, need
 
 pytestmark = pytest.mark.needs("a compiler, Debian's shell and tools")
@@ -34,7 +34,7 @@ def clients() -> str:
     os.makedirs(directory, exist_ok=True)
     for name, source, options in (("waits", "waits", []), ("crowd", "crowd", []), ("relay", "relay", []), ("waits-static", "waits", ["-static"])):
         temporary = f"{directory}/{name}-{uuid.uuid4().hex}"
-        subprocess.run(["gcc", "-O1", "-D_GNU_SOURCE", *options, f"{ROOT}/harness/backend/{source}.c", "-o", temporary, "-lpthread"], check=True)
+        subprocess.run(["gcc", "-O1", "-D_GNU_SOURCE", *options, f"{ROOT}/harness/tests/data/backend/{source}.c", "-o", temporary, "-lpthread"], check=True)
         os.replace(temporary, f"{directory}/{name}")
     return directory
 
@@ -131,7 +131,7 @@ def test_a_blocked_thread_wakes_when_its_condition_is_met():
     """Immediately and without other activity on the node, whether a thread or a child process causes it."""
     things = ["eventfd", "a socket joins an epoll", "a socket becomes writable", "a lock, by close()", "inotify", "a datagram"]
     noticed = [f"thread: {thing}" for thing in things] + [f"child: {thing}" for thing in things if "lock" not in thing]
-    assert output_of(run_backend("--", sys.executable, f"{ROOT}/harness/backend/notice.py")) == [f"{what} {second}.0" for second, what in enumerate(noticed, 1)]
+    assert output_of(run_backend("--", sys.executable, f"{ROOT}/harness/tests/data/backend/notice.py")) == [f"{what} {second}.0" for second, what in enumerate(noticed, 1)]
 
 
 # ---- determinism ----
@@ -238,7 +238,7 @@ killed -9 31""".splitlines()
 
 def test_programs_stop_and_continue_each_other():
     for _ in range(5):
-        assert output_of(run_backend("--", sys.executable, f"{ROOT}/harness/backend/stops.py")) == STOPS
+        assert output_of(run_backend("--", sys.executable, f"{ROOT}/harness/tests/data/backend/stops.py")) == STOPS
 
 
 # ---- shutdown and cleanup ----

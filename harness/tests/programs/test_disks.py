@@ -12,7 +12,7 @@ from .machine_runs import command, python, run, write_scenario
 
 pytestmark = pytest.mark.needs("namespaces, Debian's shell and tools")
 
-DISK_USER = str(pathlib.Path(ROOT, "harness", "backend", "disk_user.py"))
+DISK_USER = str(pathlib.Path(ROOT, "harness", "tests", "data", "backend", "disk_user.py"))
 PRELUDE = "import os, mmap, ctypes, time\nos.chdir('/var/lib/t')\nopen_ = lambda name, flags=0: os.open(name, os.O_RDWR | os.O_CREAT | flags)\n"
 SET_UP = command("mkdir /var/lib/t; cd /var/lib/t; printf old > f; printf other > g; sync")
 SHOW = command('cd /var/lib/t; for f in *; do printf "%s=%s " $f "$(tr "\\0" 0 < $f)"; done; echo')

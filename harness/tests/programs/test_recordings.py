@@ -4,10 +4,10 @@ import os
 
 import pytest
 
-from harness.recordings.releases import TIMINGS, with_timing
+from harness.tests.data.recordings.releases import TIMINGS, with_timing
 from harness.support import ROOT, votesim
 
-STORED = os.path.join(ROOT, "harness", "recordings")
+STORED = os.path.join(ROOT, "harness", "tests", "data", "recordings")
 
 
 @pytest.mark.parametrize("name", sorted(name for name in os.listdir(STORED) if name.endswith(".recording")))

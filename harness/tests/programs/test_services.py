@@ -8,9 +8,9 @@ import time
 
 import pytest
 
-from harness.live import late, processes
-from harness.services import examples, transcripts
-from harness.services.transcripts import CLIENT, scenario, served
+from harness.conform.live import late, processes
+from harness.tests.data.services import examples, transcripts
+from harness.tests.data.services.transcripts import CLIENT, scenario, served
 from harness.support import BUILD, ROOT, in_real_time, missing, need
 
 PACKAGES = "libqb-dev libvotequorum-dev libcmap4 libcfg7 libquorum5 corosync"

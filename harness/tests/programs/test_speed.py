@@ -43,7 +43,7 @@ def command(request, program, tmp_path) -> list[str]:
     """votesim, on a host that can or cannot intercept system calls."""
     if request.param == "system call engine":
         return [program]
-    subprocess.run(["gcc", f"{ROOT}/harness/anything/refuse.c", "-o", tmp_path / "refuse"], check=True)
+    subprocess.run(["gcc", f"{ROOT}/harness/tests/data/anything/refuse.c", "-o", tmp_path / "refuse"], check=True)
     return [str(tmp_path / "refuse"), "filter", program]
 
 

@@ -7,8 +7,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from harness.live import late, processes
-from harness.services import tools
+from harness.conform.live import late, processes
+from harness.tests.data.services import tools
 from harness.support import in_real_time, missing, votesim
 
 pytestmark = pytest.mark.needs("corosync's tools and client libraries")

@@ -1,10 +1,10 @@
-"""How `make compare` reports the differences between two builds (harness/compare)."""
+"""How `make compare` reports the differences between two builds (harness/bench/compare)."""
 
 import pytest
 
-from harness.compare.revisions import diff_documents
+from harness.bench.compare.revisions import diff_documents
 from harness.support import ROOT
-from harness.compare.outputs import documents
+from harness.bench.compare.outputs import documents
 
 
 def test_key_order_is_a_difference():

@@ -57,7 +57,7 @@ def test_the_index_lists_every_page(directory):
 
 
 def test_pages_outside_the_manual_are_directory_maps():
-    assert [page for page in PAGES if page not in MANUAL and not page.endswith("README.md")] == ["harness/truth/BEHAVIOUR.md"]
+    assert [page for page in PAGES if page not in MANUAL and not page.endswith("README.md")] == ["harness/conform/truth/BEHAVIOUR.md"]
 
 
 def test_the_manual_uses_standard_terms():

@@ -3,12 +3,12 @@
 import json
 from pathlib import Path
 
-from harness.generate import exemptions
+from harness.tools.generate import exemptions
 from harness.support import ROOT, votesim
 
 
 def test_the_page_is_up_to_date(program):
-    assert Path(exemptions.PAGE).read_text(encoding="utf-8") == exemptions.page(program), "run python3 -m harness.generate.exemptions"
+    assert Path(exemptions.PAGE).read_text(encoding="utf-8") == exemptions.page(program), "run python3 -m harness.tools.generate.exemptions"
 
 
 def test_each_known_defect_is_described(program):

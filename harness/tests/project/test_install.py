@@ -13,7 +13,7 @@ import time
 import pytest
 import yaml
 
-from harness.compare import revisions
+from harness.bench.compare import revisions
 from harness.support import BUILD, ROOT, votesim
 from harness.tests.simulator.test_c_companions import EXAMPLES, OWN_FAKES, need_header
 from harness.tests.simulator.test_c_library import exported, public_names
@@ -217,7 +217,7 @@ def test_one_version_is_everywhere_and_none_that_was_released(stage, program):
     assert f'set(PACKAGE_VERSION "{version}")' in (lib / "cmake/votequorum-core/votequorum-core-config-version.cmake").read_text()
     assert [path.name for path in lib.rglob("votesim-*.dist-info")] == [f"votesim-{full_version}.dist-info"]
     assert subprocess.run(["pkg-config", "--atleast-version=0.2.0", lib / "pkgconfig/votesim.pc"]).returncode == 0
-    assert version not in os.listdir(f"{ROOT}/harness/headers")
+    assert version not in os.listdir(f"{ROOT}/harness/tests/data/headers")
 
 
 def complete(program, *words: str) -> list[str]:

@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from harness.documented import find, table
-from harness.documented.run import run
-from harness.systems import JOBS, commands, job, pinned_version
+from harness.tools.documented import find, table
+from harness.tools.documented.run import run
+from harness.tools.systems import JOBS, commands, job, pinned_version
 
 
 @pytest.mark.parametrize("example", table.parameters(find.job_examples()))

@@ -1,6 +1,6 @@
 """README.md and the pages that it names are run: their examples are saved under the names they bear, their console blocks are typed in,
-in order, and what they show is compared, trace hashes included. All other commands are run too: see harness/documented.
-`python3 -m harness.generate.documents` writes anew what console blocks show.
+in order, and what they show is compared, trace hashes included. All other commands are run too: see harness/tools/documented.
+`python3 -m harness.tools.generate.documents` writes anew what console blocks show.
 """
 
 import ast
@@ -12,9 +12,9 @@ import subprocess
 
 import pytest
 
-from harness.documented import find, synopsis, table
-from harness.documented.run import check_outputs, input_names, run
-from harness.generate.documents import DOCUMENTS, blocks, console_commands, needs_corosync, needs_pacemaker, prepare_directory, read, shell
+from harness.tools.documented import find, synopsis, table
+from harness.tools.documented.run import check_outputs, input_names, run
+from harness.tools.generate.documents import DOCUMENTS, blocks, console_commands, needs_corosync, needs_pacemaker, prepare_directory, read, shell
 from harness.support import ROOT, missing, need
 
 SECONDS = re.compile(r"\d+(\.\d+)?( to \d+)? s\b")

@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from harness.support import ROOT
-from harness.systems import NO_SYSTEM
+from harness.tools.systems import NO_SYSTEM
 
 
 @pytest.mark.parametrize("version, werror", [("12", True), ("14", True), ("15.2.1", False)])
@@ -28,7 +28,7 @@ def test_setup_succeeds_without_apt():
 @pytest.mark.full("root, and Debian's packages")
 @pytest.mark.time_limit(2400)
 def test_a_fresh_debian_13_matches_this_host():
-    done = subprocess.run([sys.executable, "-m", "harness.systems", "here", "debian-13"], cwd=ROOT, capture_output=True, text=True)
+    done = subprocess.run([sys.executable, "-m", "harness.tools.systems", "here", "debian-13"], cwd=ROOT, capture_output=True, text=True)
     if done.returncode == NO_SYSTEM:
         pytest.skip(f"cannot create a Debian 13 system, or this host has no Pacemaker to compare with: {' '.join(done.stdout.split())[-500:]}")
     assert done.returncode == 0, done.stdout + done.stderr

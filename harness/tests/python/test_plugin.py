@@ -10,7 +10,7 @@ import sys
 import pytest
 
 from harness import support
-from harness.generate.documents import blocks
+from harness.tools.generate.documents import blocks
 
 EXAMPLE = pathlib.Path(support.ROOT, "harness/examples/pytest")
 SOURCE_TREE = {"PYTHONPATH": f"{support.BUILD}/python"}

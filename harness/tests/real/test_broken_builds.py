@@ -7,7 +7,7 @@ import signal
 import jsonschema
 import pytest
 
-from harness.faulty_builds import UNDEFINED_INSTRUCTION, Executable, broken
+from harness.mutation.faulty_builds import UNDEFINED_INSTRUCTION, Executable, broken
 from harness.support import votesim
 from harness.tests.combinations.inputs import PASSING, conf
 from harness.tests.schemas import strict

@@ -15,7 +15,7 @@ import xml.etree.ElementTree as xml
 import pytest
 
 from harness.conform import real_time as conform, causes, expanded, results as telling, timing
-from harness.live import cluster, late, network, player, processes, wire
+from harness.conform.live import cluster, late, network, player, processes, wire
 from harness.support import ROOT, in_real_time, votesim
 
 LIVE = in_real_time(processes.why_unavailable())
@@ -123,7 +123,7 @@ def test_the_merge_of_eight_is_explained(program, tmp_path):
     run["totem"]["token_ms"] = 600
     path = tmp_path / "eight.yaml"
     path.write_text(expanded.scenario(run), encoding="utf-8")
-    done = votesim(program, "explain", str(path), "--recording", os.path.join(ROOT, "harness", "live", "open-merge-of-eight.jsonl"))
+    done = votesim(program, "explain", str(path), "--recording", os.path.join(ROOT, "harness", "conform", "live", "open-merge-of-eight.jsonl"))
     assert (done.returncode, done.stdout.startswith("explained: 26 lines")) == (0, True), done.stdout
 
 

@@ -9,7 +9,7 @@ import sys
 
 import pytest
 
-from harness.faulty_builds import Executable
+from harness.mutation.faulty_builds import Executable
 from harness.make import releases
 from harness.support import ROOT, need, votesim
 from harness.tests.real.test_virtual_conform import SMOKE

@@ -14,9 +14,9 @@ import time
 
 import pytest
 
-from harness.live import processes
+from harness.conform.live import processes
 from harness.support import ROOT
-from harness.vqsim import ground
+from harness.conform.vqsim import ground
 
 pytestmark = pytest.mark.real_time
 
@@ -44,8 +44,8 @@ steps:
 CASE = {"name": "two", "nodes": 2, "quorum": [], "steps": [["startall", 1, 2], ["track", 1, "a", 0, 2], ["quick", ["crash", 2]]]}
 GROUNDS = {  # a name to: the command, its input, why it cannot run
     "live": (["harness.conform.real_time", "-j", "2", "--seconds", "5"], SCENARIOS, processes.why_unavailable()),
-    "record": (["harness.live.record", "-o", os.devnull], json.dumps(CASE), processes.why_unavailable()),
-    "vqsim": (["harness.vqsim.compare"], SCENARIOS, ground.why_unavailable()),
+    "record": (["harness.conform.live.record", "-o", os.devnull], json.dumps(CASE), processes.why_unavailable()),
+    "vqsim": (["harness.conform.vqsim.compare"], SCENARIOS, ground.why_unavailable()),
 }
 FOLDERS = ["/dev/shm", "/run", "/run/netns", "/var/lib/corosync", "/var/log/corosync", "/etc/corosync"]
 OF_CLUSTERS = ("qb-", "corosync", "votesim")  # in folders that are others', too
@@ -130,7 +130,7 @@ class Run:
 
     def clean(self) -> None:
         """What the next run begins with."""
-        subprocess.run([sys.executable, "-m", "harness.live.cleanup"], cwd=ROOT, env=self.environment, check=True, capture_output=True)
+        subprocess.run([sys.executable, "-m", "harness.conform.live.cleanup"], cwd=ROOT, env=self.environment, check=True, capture_output=True)
 
 
 def gone(what_is_left, within_s: float):

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from harness.live import compare, late, player, processes, recorder
+from harness.conform.live import compare, late, player, processes, recorder
 from harness.support import ROOT, votesim
-SHOWN = os.path.join(ROOT, "harness", "truth", "shown.jsonl")
+SHOWN = os.path.join(ROOT, "harness", "conform", "truth", "shown.jsonl")
 
 pytestmark = [pytest.mark.real_time, pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")]
 
@@ -85,7 +85,7 @@ def test_another_outcome_that_is_known_is_no_difference(tmp_path):
     cases, beside = tmp_path / "cases.jsonl", tmp_path / "outcomes.jsonl"
     cases.write_text(json.dumps({"case": known["case"], "events": known["events"][:-1]}) + "\n")
     beside.write_text(json.dumps(known) + "\n")
-    command = [sys.executable, "-m", "harness.live.record", str(cases), "-o", str(tmp_path / "out"), "--compare"]
+    command = [sys.executable, "-m", "harness.conform.live.record", str(cases), "-o", str(tmp_path / "out"), "--compare"]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert (done.returncode, "as another recording of it" in done.stderr) == (0, True), done.stderr
     assert len(json.loads((tmp_path / "out").read_text())["events"]) == len(known["events"])

@@ -7,8 +7,8 @@ import time
 
 import pytest
 
-from harness.live import processes
-from harness.live.cluster import Cluster, Configuration
+from harness.conform.live import processes
+from harness.conform.live.cluster import Cluster, Configuration
 
 pytestmark = [pytest.mark.real_time, pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")]
 

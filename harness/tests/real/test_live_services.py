@@ -1,9 +1,9 @@
 """How a trace of resources is evaluated, and how stub agents learn the state of their data. No daemon runs here."""
 
-from harness.live.pacemakers import NodeSetup
-from harness.live.services_read import Case
-from harness.live.services_report import Result, evaluate, render_report, render_steps, titles
-from harness.live.stub_agents import IDLE, PRIMARY, SECONDARY, ReplicatedData
+from harness.conform.live.pacemakers import NodeSetup
+from harness.conform.live.services_read import Case
+from harness.conform.live.services_report import Result, evaluate, render_report, render_steps, titles
+from harness.conform.live.stub_agents import IDLE, PRIMARY, SECONDARY, ReplicatedData
 
 NAMES = {1: "alfa", 2: "bravo"}
 STEPS = [{"verb": "start", "settle": True, "nodes": [1, 2]}, {"verb": "partition", "settle": True, "groups": [[1], [2]]},

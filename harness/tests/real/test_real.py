@@ -8,7 +8,7 @@ import subprocess
 
 import pytest
 
-from harness.generate.documents import blocks
+from harness.tools.generate.documents import blocks
 from harness.support import ROOT, need, votesim
 
 pytestmark = pytest.mark.needs("corosync")

@@ -10,9 +10,9 @@ import sys
 
 import pytest
 
-from harness.faulty_builds import Executable
+from harness.mutation.faulty_builds import Executable
 from harness.support import ROOT, votesim
-from harness.systems import commands
+from harness.tools.systems import commands
 from harness.votesim import Cluster, InputError
 
 COROSYNC = "/usr/sbin/corosync"
@@ -225,7 +225,7 @@ def test_a_campaign_knows_its_build(program, executable, tmp_path):
 
 def fake(directory, *options, compiler="gcc"):
     path = str(directory / "corosync")
-    subprocess.run([compiler, "-w", "-fPIE", "-pie", f"{ROOT}/harness/faulty_builds/fake_corosync.c", *options, "-l:libqb.so.100", "-o", path], check=True)
+    subprocess.run([compiler, "-w", "-fPIE", "-pie", f"{ROOT}/harness/mutation/faulty_builds/fake_corosync.c", *options, "-l:libqb.so.100", "-o", path], check=True)
     return path
 
 
@@ -294,7 +294,7 @@ def test_coverage_counts_the_lines_of_an_instrumented_build(program, tmp_path, c
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2}\nsteps: [start: all, crash: 2, start: 2]\n")
     votesim(program, *command, f"--real-core={fake(tmp_path, *options, compiler=compiler)}", "--coverage", "out", "s.yaml", cwd=tmp_path)
     counts = {int(line): int(count) for line, count in re.findall(r"^DA:(\d+),(\d+)", (tmp_path / "out/lcov.info").read_text(), re.M)}
-    with open(f"{ROOT}/harness/faulty_builds/fake_corosync.c", encoding="utf-8") as source:
+    with open(f"{ROOT}/harness/mutation/faulty_builds/fake_corosync.c", encoding="utf-8") as source:
         lines = [line.strip() for line in source]
     starts = counts[1 + lines.index("daemon_table = table;")]
     assert starts == 3 * (3 if "-j2" in command else 1) if command[0] == "run" else starts >= 2

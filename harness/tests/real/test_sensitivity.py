@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from harness import sensitivity
-from harness.faulty_builds import Executable
+from harness.mutation import sensitivity
+from harness.mutation.faulty_builds import Executable
 from harness.support import need, votesim
 from harness.tests.real.test_real import COROSYNC
 from harness.tests.search.test_search_evidence import script

@@ -8,7 +8,7 @@ import sys
 import pytest
 
 from harness.conform import real_time as conform, expanded, watchers
-from harness.live import device_steps, devices, late, player, processes
+from harness.conform.live import device_steps, devices, late, player, processes
 from harness.support import ROOT, in_real_time
 from harness.tests.real.test_conform import as_played, read_one
 from harness.tests.real.test_killed import GONE_TIMEOUT_S, MARK, gone, marked

@@ -6,8 +6,8 @@ import time
 import pytest
 
 from harness.conform import expanded
-from harness.live.cluster import Configuration
-from harness.vqsim import compare, ground
+from harness.conform.live.cluster import Configuration
+from harness.conform.vqsim import compare, ground
 
 pytestmark = [pytest.mark.real_time, pytest.mark.skipif(ground.why_unavailable() is not None, reason=ground.why_unavailable() or "")]
 

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from harness.conf.claims import check, compare
-from harness.conf.cluster import Cluster, Config, random_config, random_pair
+from harness.conform.conf.claims import check, compare
+from harness.conform.conf.cluster import Cluster, Config, random_config, random_pair
 
 pytestmark = pytest.mark.needs("time")
 

@@ -126,7 +126,7 @@ def test_the_flag_scenarios_of_the_library_exercise_every_behaviour(program, tmp
 
 def test_every_recording_that_is_cited_exists(cases):
     sources = " ".join(behaviour["source"] for behaviour in cases["flags"]["behaviours"])
-    recordings = "".join(pathlib.Path(ROOT, "harness/truth", name).read_text() for name in ("shown.jsonl", "clients.jsonl"))
+    recordings = "".join(pathlib.Path(ROOT, "harness/conform/truth", name).read_text() for name in ("shown.jsonl", "clients.jsonl"))
     cited = set(re.findall(r"flags-[a-z-]+", sources + " " + pathlib.Path(ROOT, "reports/manual/flags.md").read_text()))
     assert len(cited) >= 4 and [name for name in cited if f'"name":"{name}"' not in recordings] == []
 

@@ -49,7 +49,7 @@ def test_schemas_are_valid_and_only_the_strict_variant_forbids_new_keys(name):
 
 
 def test_results_of_the_first_release_still_validate():
-    with open(f"{ROOT}/harness/formats/results-1.json", encoding="utf-8") as file:
+    with open(f"{ROOT}/harness/tests/data/formats/results-1.json", encoding="utf-8") as file:
         jsonschema.validate(json.load(file), schema("results"))
 
 

@@ -327,7 +327,7 @@ def test_the_page_in_a_browser(program, folder, page):
     (folder / "large.yaml").write_text(bench.split(384))
     assert votesim(program, "run", "--report", "large", "large.yaml", cwd=folder).returncode == 1
     assert votesim(program, "run", "--report", "two", "trial", "calm", cwd=folder).returncode == 1
-    assert votesim(program, "run", "--report", "programs", f"{ROOT}/harness/recordings/runs-twice.recording", cwd=folder).returncode == 0
+    assert votesim(program, "run", "--report", "programs", f"{ROOT}/harness/tests/data/recordings/runs-twice.recording", cwd=folder).returncode == 0
     (folder / "joining.yaml").write_text(JOINING)
     assert votesim(program, "run", "--report", "joining", "joining.yaml", cwd=folder).returncode == 1
     (folder / "held.yaml").write_text(HELD)

@@ -69,7 +69,7 @@ def test_the_report_on_a_cluster(program, tmp_path, path, software):
     assert_safe(program, tmp_path, "explore", path, "--for", software, "--depth", "2")
 
 
-@pytest.mark.parametrize("path", sorted({str(Path(path).parent) if "harness/logs" in path else path for path in files("*.log")}))
+@pytest.mark.parametrize("path", sorted({str(Path(path).parent) if "harness/tests/data/logs" in path else path for path in files("*.log")}))
 def test_the_diagnosis(program, tmp_path, path):
     assert_safe(program, tmp_path, "diagnose", path)
 
@@ -92,11 +92,11 @@ NOT_FOR_THE_CLUSTER = {"setting_notes.c": ("crm_attribute", "crm_resource", "crm
                        "outage_sequences.c": ("crm_attribute", "crm_standby", "attrd_updater")}
 
 
-@pytest.mark.parametrize("module", ["conf", "cib", "search/outage", "search/survey", "report/cluster", "report/services", "record/diagnose"])
+@pytest.mark.parametrize("module", ["conf", "cib", "search/outage", "search/survey", "report/cluster", "report/services", "logs/diagnose"])
 def test_sentences_that_no_file_of_the_project_triggers(module):
     paths = [path for path in Path(ROOT, "sim", module).glob("*.[ch]") if not re.match(r"fake_|fuzz_|.*_test\.c", path.name)]
     found = []
-    for path in paths + [Path(ROOT, "sim/record/statement_table.h")] * (module == "record/diagnose"):
+    for path in paths + [Path(ROOT, "sim/logs/statement_table.h")] * (module == "logs/diagnose"):
         tokens = re.findall(r"""/\*.*?\*/|'(?:[^'\\]|\\.)'|((?:"(?:[^"\\\n]|\\.)*"[\s\\]*)+)""", path.read_text(encoding="utf-8"), re.S)
         literals = ("".join(re.findall(r'"((?:[^"\\]|\\.)*)"', token)) for token in tokens)
         found += [(path.name, text) for literal in literals for text in changing(literal) if not text.startswith(NOT_FOR_THE_CLUSTER.get(path.name, ()))]

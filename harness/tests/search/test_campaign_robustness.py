@@ -295,7 +295,7 @@ def test_findings_that_a_later_report_no_longer_has_are_deleted_unless_edited(tm
 
 
 def test_a_campaign_of_an_earlier_release_stays_intact(program, here):
-    shutil.copytree(f"{ROOT}/harness/formats/campaign-1", here / "campaign")
+    shutil.copytree(f"{ROOT}/harness/tests/data/formats/campaign-1", here / "campaign")
     assert_refused(program, ("campaign", "--runs=80", "c.conf"), here, "another version of votesim")
     old = json.loads((here / "campaign/report.json").read_text())
     jsonschema.validate(old, schema("campaign"))

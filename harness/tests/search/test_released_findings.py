@@ -8,7 +8,7 @@ import tarfile
 
 import pytest
 
-from harness.recordings.released_findings import STORED, corosync_digest
+from harness.tests.data.recordings.released_findings import STORED, corosync_digest
 from harness.support import need, votesim
 
 RELEASES = sorted(path.name.partition(".")[0] for path in STORED.glob("*.tar.xz"))

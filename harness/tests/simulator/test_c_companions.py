@@ -11,7 +11,7 @@ import time
 
 import pytest
 
-from harness.services import transcripts
+from harness.tests.data.services import transcripts
 from harness.support import BUILD, ROOT, missing, votesim
 from harness.tests.simulator.test_c_library import exported
 
@@ -50,7 +50,7 @@ def test_the_services_answer_as_real_daemons_and_the_saved_session_passes(progra
     lines = transcripts.read(transcript)
     environment = {**os.environ, "LD_PRELOAD": f"{BUILD}/lib/libvotesim-services.so {BUILD}/lib/libvotesim-time.so", "VOTESIM_SAVE": f"{tmp_path}/a/b"}
     client = pathlib.Path(transcripts.client_of(transcript)[-1]).stem
-    output = run([sys.executable, "-m", "harness.library.in_session", client], input=transcripts.calls(lines), env=environment, cwd=ROOT)
+    output = run([sys.executable, "-m", "harness.tests.data.library.in_session", client], input=transcripts.calls(lines), env=environment, cwd=ROOT)
     assert [line for line in output.splitlines() if transcripts.COUNTERS not in line] == lines
     assert "1 run of 1 file: all passed" in votesim(program, "run", f"{tmp_path}/a/b").stdout
 
@@ -72,7 +72,7 @@ def test_a_program_with_fakes_of_its_own_links_libvotesim_alone(tmp_path, librar
 @pytest.fixture(scope="module")
 def time_calls(tmp_path_factory):
     path = tmp_path_factory.mktemp("time") / "time_calls"
-    run(["cc", "-D_GNU_SOURCE", "-O1", "-D_FORTIFY_SOURCE=2", f"-I{ROOT}", f"{ROOT}/harness/library/time_calls.c", *LIBRARIES, "-lcmocka", "-o", path])
+    run(["cc", "-D_GNU_SOURCE", "-O1", "-D_FORTIFY_SOURCE=2", f"-I{ROOT}", f"{ROOT}/harness/tests/data/library/time_calls.c", *LIBRARIES, "-lcmocka", "-o", path])
     return path
 
 

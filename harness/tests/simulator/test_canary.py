@@ -7,7 +7,7 @@ import os
 
 import pytest
 
-from harness import mutants
+from harness.mutation import mutants
 from harness.support import ROOT, votesim
 
 

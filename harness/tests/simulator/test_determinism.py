@@ -18,7 +18,7 @@ import time
 
 import pytest
 
-from harness.truth import to_scenario as truth_to_scenario
+from harness.conform.truth import to_scenario as truth_to_scenario
 from harness.support import BUILD, ROOT, lock, missing, need
 
 FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"
@@ -32,7 +32,7 @@ def corpus() -> list[str]:
     folder = os.path.join(BUILD, "determinism")
     with lock("determinism"):
         if not glob.glob(f"{folder}/*.yaml"):
-            for recording in truth_to_scenario.read(os.path.join(ROOT, "harness", "truth", "shown.jsonl")):
+            for recording in truth_to_scenario.read(os.path.join(ROOT, "harness", "conform", "truth", "shown.jsonl")):
                 truth_to_scenario.write(recording, folder)
     return [os.path.join(ROOT, "scenarios"), folder]
 

@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 
-from harness import mutants
+from harness.mutation import mutants
 from harness.support import BUILD, ROOT, missing, need, votesim
 from harness.votesim import CS_TRACK_CHANGES_ONLY, Cluster
 

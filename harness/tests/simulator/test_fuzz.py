@@ -6,7 +6,7 @@ import os
 
 import pytest
 
-from harness import fuzz
+from harness.tools import fuzz
 from harness.support import ROOT
 
 pytestmark = pytest.mark.builds("build-sanitized")

@@ -7,7 +7,7 @@ import pytest
 
 from harness.support import ROOT
 
-HEADERS = f"{ROOT}/harness/headers"
+HEADERS = f"{ROOT}/harness/tests/data/headers"
 REASON = "configuration error: two_node and quorum device cannot be configured at the same time!\n"
 
 

@@ -1,4 +1,4 @@
-"""Compares the simulator with recordings of real clusters with quorum devices (harness/truth/qnetd).
+"""Compares the simulator with recordings of real clusters with quorum devices (harness/conform/truth/qnetd).
 
 Members, quorum and votes must be the same after each step, and the device's vote must move after the same time.
 """
@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from harness.qnetd import cluster_recordings
+from harness.conform.qnetd import cluster_recordings
 from harness.support import ROOT, missing, votesim
 
 try:
@@ -17,7 +17,7 @@ try:
 except ImportError:
     yaml = None
 
-RECORDINGS = cluster_recordings.read(os.path.join(ROOT, "harness", "truth", "qnetd", "stories.jsonl"))
+RECORDINGS = cluster_recordings.read(os.path.join(ROOT, "harness", "conform", "truth", "qnetd", "stories.jsonl"))
 
 # When nodes boot in separate partitions, the first to report gets the vote. In these recordings that was the last node.
 LAST_REPORTS_FIRST = {"ff2-boot-apart"}

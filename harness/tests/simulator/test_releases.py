@@ -1,4 +1,4 @@
-"""The recordings and scenario libraries of earlier releases still work (harness/recordings/README.md)."""
+"""The recordings and scenario libraries of earlier releases still work (harness/tests/data/recordings/README.md)."""
 
 import json
 import re
@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from harness.recordings import releases
-from harness.recordings.releases import TIMINGS, with_timing
+from harness.tests.data.recordings import releases
+from harness.tests.data.recordings.releases import TIMINGS, with_timing
 from harness.support import ROOT, votesim
 
 RELEASES = sorted(path.name.removesuffix(".tar.xz") for path in releases.STORED.glob("*.tar.xz"))

@@ -3,8 +3,9 @@
 
 import pytest
 
-from harness import bench, spin
-from harness.spin import Cluster
+from harness import bench
+from harness.bench import spin
+from harness.bench.spin import Cluster
 from harness.support import need
 
 pytestmark = pytest.mark.full("spin")

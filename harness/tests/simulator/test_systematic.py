@@ -12,7 +12,7 @@ from harness.support import missing, scenario_files, votesim
 
 try:
     import clang.cindex  # noqa: F401
-    from harness.systematic import judges, points, results, schemata, table
+    from harness.mutation.systematic import judges, points, results, schemata, table
 except ImportError:
     clang = None
 

@@ -1,7 +1,7 @@
 """Recordings of real clusters, each converted into a scenario, run, and compared client by client.
 
 The plain run gives most recordings exactly, and all of those that came with the project. The others are given by another
-interleaving, which `votesim explain` has to find. harness/truth/status.txt says which; a change may better what stands
+interleaving, which `votesim explain` has to find. harness/conform/truth/status.txt says which; a change may better what stands
 there, and must not worsen it. build/truth/ keeps every scenario and what was expected of it.
 """
 
@@ -14,13 +14,13 @@ import sys
 
 import pytest
 
-from harness.truth import status as truth_status
-from harness.truth import to_scenario as truth
+from harness.conform.truth import status as truth_status
+from harness.conform.truth import to_scenario as truth
 from harness.support import ROOT, votesim
 
 RECORDINGS = truth_status.recordings()
 STATUS = truth_status.listed()
-SHOWN = {recording["case"]["name"] for recording in truth.read(os.path.join(ROOT, "harness", "truth", "shown.jsonl"))}
+SHOWN = {recording["case"]["name"] for recording in truth.read(os.path.join(ROOT, "harness", "conform", "truth", "shown.jsonl"))}
 SEARCH_S = 60
 
 
@@ -67,7 +67,7 @@ def test_what_is_stored_is_compared(program):
 
 def test_the_list_of_what_is_known_lists_what_there_is():
     """A recording that it does not know is held to being given by some interleaving."""
-    assert sorted(set(STATUS) - set(RECORDINGS)) == [], "python3 -m harness.truth.status --update"
+    assert sorted(set(STATUS) - set(RECORDINGS)) == [], "python3 -m harness.conform.truth.status --update"
 
 
 # ---- the converter and the comparison themselves -----------------------------------
@@ -259,7 +259,7 @@ def test_recordings_made_anew_are_told_apart(program, tmp_path):
 
     def new(*made):
         path.write_text("".join(json.dumps(one) + "\n" for one in made), encoding="utf-8")
-        command = [sys.executable, "-m", "harness.truth.status", "--seconds", "2", "-k", "n", "--new", str(path)]
+        command = [sys.executable, "-m", "harness.conform.truth.status", "--seconds", "2", "-k", "n", "--new", str(path)]
         return subprocess.run(command, cwd=ROOT, env={**os.environ, "VOTESIM": program}, capture_output=True, text=True, check=False)
     done = new(kept, other, restless)
     assert done.returncode == 1 and "missing    two-node: " in done.stdout, done.stdout

@@ -9,7 +9,7 @@ import subprocess
 
 import pytest
 
-from harness.truth import to_scenario as truth_to_scenario
+from harness.conform.truth import to_scenario as truth_to_scenario
 from harness.support import BUILD, ROOT, WITH_PROGRAMS, need, scenario_files
 
 TESTS = sorted(os.path.relpath(path, ROOT)[:-2] for folder in ("core", "sim")
@@ -47,7 +47,7 @@ def test_c_under_valgrind(test):
 def test_scenarios_under_valgrind(program):
     """Some of the library, spread over its folders, and a recording: nothing leaks, nothing uninitialised is read."""
     need("valgrind", "valgrind libc6-dbg")
-    recordings = truth_to_scenario.read(os.path.join(ROOT, "harness", "truth", "shown.jsonl"))
+    recordings = truth_to_scenario.read(os.path.join(ROOT, "harness", "conform", "truth", "shown.jsonl"))
     recording = next(entry for entry in recordings if entry["case"]["name"] == "qdevice-2-nodes")
     truth_to_scenario.write(recording, os.path.join(BUILD, "valgrind"))
     files = scenario_files()

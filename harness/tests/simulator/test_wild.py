@@ -1,7 +1,7 @@
-"""Scenarios that nobody wrote (harness/wild): that drawing is deterministic and sensible, that what is drawn can be said in
+"""Scenarios that nobody wrote (harness/conform/wild): that drawing is deterministic and sensible, that what is drawn can be said in
 a scenario, that recordings are judged as they should be, and that a broken core is caught by them. One is played on real daemons.
 
-The recordings are harness/truth/wild.jsonl, which test_truth.py holds the simulator against as it does all others.
+The recordings are harness/conform/truth/wild.jsonl, which test_truth.py holds the simulator against as it does all others.
 """
 
 import copy
@@ -12,13 +12,13 @@ import sys
 
 import pytest
 
-from harness import mutants
-from harness.truth import to_scenario as truth
-from harness.live import processes
+from harness.mutation import mutants
+from harness.conform.truth import to_scenario as truth
+from harness.conform.live import processes
 from harness.support import BUILD, ROOT, in_real_time, votesim
-from harness.wild import draw, judge, play, servers, shrink
+from harness.conform.wild import draw, judge, play, servers, shrink
 
-RECORDED = truth.read(os.path.join(ROOT, "harness", "truth", "wild.jsonl"))
+RECORDED = truth.read(os.path.join(ROOT, "harness", "conform", "truth", "wild.jsonl"))
 LIVE = in_real_time(processes.why_unavailable())
 DRAWN = 300
 # Broken cores that recordings drawn at random are to catch: one counts wrongly, one forgets, one tells too little.
@@ -26,7 +26,7 @@ CAUGHT = ["quorum-is-half", "dead-are-forgotten", "history-09-no-callback-when-q
 
 
 def wild(*arguments: str) -> subprocess.CompletedProcess:
-    return subprocess.run([sys.executable, "-m", "harness.wild", *arguments], cwd=ROOT, capture_output=True, text=True)
+    return subprocess.run([sys.executable, "-m", "harness.conform.wild", *arguments], cwd=ROOT, capture_output=True, text=True)
 
 
 def test_histories_of_the_server_have_their_program():

@@ -1,6 +1,6 @@
 /*
  * votequorum_trackstart(3) names the flags but does not define them. Where it is silent, the source is a recording of
- * real daemons in harness/truth.
+ * real daemons in harness/conform/truth.
  */
 #include "sim/report/coverage/flag_behaviours.h"
 

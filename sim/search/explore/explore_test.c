@@ -1,7 +1,7 @@
 /*
  * The explorer on configurations whose answer is known: a majority cluster comes out
  * clean, two_node with three nodes and a tie breaker with four do not (the latter as
- * recorded from real daemons: harness/truth/explored.jsonl). What it finds is written
+ * recorded from real daemons: harness/conform/truth/explored.jsonl). What it finds is written
  * as a scenario, read again and run: it must break the same rule there.
  */
 #include <setjmp.h>

@@ -93,7 +93,7 @@ static bool counts_nodes_without_votes(const struct scenario *scenario)
 }
 
 /* What real daemons do as well: two quorate parts, members of one ring that disagree, ties that are none, two
- * assertions, and a registration that is never answered (harness/truth/BEHAVIOUR.md, 44 to 47, 58 and 59). */
+ * assertions, and a registration that is never answered (harness/conform/truth/BEHAVIOUR.md, 44 to 47, 58 and 59). */
 static bool daemons_break(const struct run *run, const struct verdict *verdict)
 {
 	static const char *const rules[] = {"I1", "I2", "I3", "no-abort"};

@@ -1,6 +1,6 @@
 /*
  * Minimal quorum devices that report to the simulated server and acknowledge its votes. A test and a tool use them to
- * run cases in the format of harness/truth/qnetd/server.txt.
+ * run cases in the format of harness/conform/truth/qnetd/server.txt.
  */
 #ifndef SIM_WORLD_QNETD_FAKE_DEVICES_H
 #define SIM_WORLD_QNETD_FAKE_DEVICES_H

@@ -1,4 +1,4 @@
-/* The server says what the real one was recorded to say: harness/truth/qnetd/server.txt, which tells its own form. */
+/* The server says what the real one was recorded to say: harness/conform/truth/qnetd/server.txt, which tells its own form. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -9,7 +9,7 @@
 
 #include "sim/world/qnetd/fake_devices.h"
 
-#define CASES "harness/truth/qnetd/server.txt"
+#define CASES "harness/conform/truth/qnetd/server.txt"
 
 /* "ring 1 | 2 > 1+ 2- > 1w 2N": the last part only where it was recorded. */
 static void play_line(struct fake_devices *play, char *line, const char *where)

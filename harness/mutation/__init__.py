@@ -1,0 +1,1 @@
+"""Mutation testing: of the built-in core, and of corosync's executable."""

@@ -1,0 +1,1 @@
+"""Inputs of the tests, and the tools that record them."""
