@@ -51,7 +51,8 @@ CLEAR = $(if $(and $(ON_X86_64),$(filter gcc,$(CC))),-mmemset-strategy=vector_lo
 CFLAGS = $(DEBUG) -Wall -Wextra -Wconversion -Wshadow $(STRICT)
 LDFLAGS =
 CPPFLAGS =
-LDLIBS = -lyaml
+# PORTABLE=1 installs a tree that can be moved, and needs no library but glibc. Before 2.34, glibc has these parts apart.
+LDLIBS = $(if $(PORTABLE),-l:libyaml.a,-lyaml) -Wl,--as-needed -lpthread -ldl
 # CIB support needs the libxml2 headers. The library is not linked: votesim loads it when it reads a CIB.
 XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E -x c /dev/null >/dev/null 2>&1 && \
 	echo -DWITH_LIBXML2 -isystem /usr/include/libxml2)
@@ -67,7 +68,8 @@ PIC = -fPIC -fno-semantic-interposition
 COMPILE = $(CC) -std=c17 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
 LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(CFLAGS) $(LDFLAGS)
 PROGRAM = $(if $(filter build,$(BUILD)),votesim,$(BUILD)/votesim)
-RELEASE = $(BUILD)/release
+# QUICK=1 installs a build without link-time optimization and debug information, which take most of the time of a release build.
+RELEASE = $(BUILD)/$(if $(QUICK),quick,release)
 # Builds targets on all CPUs (unless the caller passed -j), with a single progress line.
 PARALLEL = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS))
 BUILD_QUIETLY = $(if $(V),,harness/make/progress.sh) $(MAKE) $(PARALLEL)
@@ -264,7 +266,7 @@ test-programs: all unit-tests $(TOOL_PROGRAMS) $(BUILD)/backend-driver
 bench-programs: $(BENCH_PROGRAMS)
 fuzz-programs: $(FUZZ_PROGRAMS)
 
-MAKE_RELEASE = BUILD=$(RELEASE) CONFIG=release
+MAKE_RELEASE = BUILD=$(RELEASE) $(if $(QUICK),DEBUG= STRICT=,CONFIG=release)
 release:  ## build the optimized version that is installed and packaged: build/release/votesim
 	+@$(BUILD_QUIETLY) $(MAKE_RELEASE) all
 
@@ -303,7 +305,7 @@ test-all:  ## all tests: also valgrind, other architectures, browsers, packages,
 	+@$(BUILD_QUIETLY) $(ALL_BUILDS)
 	@$(PYTEST) -n $$(($(JOBS) + 1)) --fail-on-skip
 
-systems:  ## run the user commands and sample CI jobs in fresh Debian 12 and 13 chroots; SYSTEMS=parts (root, slow)
+systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian chroots; SYSTEMS=parts (root, slow)
 	@harness/setup.sh systems
 	$(PYTHON) -m harness.tools.systems $(SYSTEMS)
 
@@ -370,6 +372,14 @@ mutants-real-core:  ## faulty builds of corosync's votequorum, against the libra
 	@harness/setup.sh run test corosync
 	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutation.faulty_builds.real_core $(MUTANTS)
+
+sensitivity:  ## faulty builds of the whole daemon, against swarm --real; fails below the stored minimum (slow)
+	@harness/setup.sh run test corosync
+	+@$(BUILD_QUIETLY) all
+	$(PYTHON) -m harness.mutation.sensitivity --check
+
+release-check:  ## the gate, test-all, coverage and the mutation tests, in one fresh clone of HEAD (root, hours)
+	@$(PYTHON) -m harness.tools.release_check
 
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
 	@harness/setup.sh run $(if $(CONFORM),corosync,live)
@@ -444,7 +454,9 @@ install: release  ## install the program, library, documentation and scenarios; 
 	$(quiet)$(foreach s,$(SCENARIOS),$(INSTALL) -m 644 $s $(call to, $(datadir)/votesim)/$(dir $s) &&) true
 	$(quiet)$(INSTALL) -m 644 reports/*.json reports/*.xsd $(call to, $(datadir)/votesim)
 	$(quiet)$(INSTALL) -d $(call to, $(docdir)/ci) $(call to, $(docdir)/reports) $(call to, $(docdir)/scenarios)
-	$(quiet)$(INSTALL) -m 644 reports/ci/* $(call to, $(docdir)/ci)
+	$(quiet)$(INSTALL) -m 644 reports/ci/*.yml $(call to, $(docdir)/ci)
+	$(quiet)$(INSTALL) -D -m 644 -t $(call to, $(docdir)/ci/action) reports/ci/action/*
+	$(if $(PORTABLE),$(quiet)for name in libyaml libxxhash; do $(INSTALL) -D -m 644 /usr/share/doc/$$name-dev/copyright $(call to, $(docdir))/licenses/$$name || exit; done)
 	$(quiet)ln -sfn ../ci $(call to, $(docdir)/reports/ci)
 	$(quiet)ln -sfn $(patsubst %,$(call relative,$(docdir)/scenarios,$(datadir)/votesim/scenarios)/%,$(sort $(foreach s,$(SCENARIOS),$(word 2,$(subst /, ,$s))))) \
 		$(call to, $(docdir)/scenarios)
@@ -463,9 +475,11 @@ install: release  ## install the program, library, documentation and scenarios; 
 	@echo "votesim $(FULL_VERSION) is installed in $(call to, $(prefix))"
 SCENARIOS = $(sort $(shell find scenarios -type f ! -name '*.md'))
 EXAMPLES = $(sort $(shell cd harness && find examples -type f ! -path '*/__pycache__/*' ! -path '*/.*'))
-FILL_IN = sed -e 's|@PREFIX@|$(prefix)|; s|@LIBDIR@|$(libdir)|; s|@INCLUDEDIR@|$(includedir)|; s|@VERSION@|$(VERSION)|' \
+FILL_IN = sed $(if $(PORTABLE),$(RELOCATE)) -e 's|@PREFIX@|$(prefix)|; s|@LIBDIR@|$(libdir)|; s|@INCLUDEDIR@|$(includedir)|; s|@VERSION@|$(VERSION)|' \
 	-e 's|@UP@|$(call relative,$(cmakedir)/votesim,$(prefix))|; s|@LIB@|$(call relative,$(prefix),$(libdir))|' \
 	-e 's|@INCLUDE@|$(call relative,$(prefix),$(includedir))|g; s|@SONAME@|$(SONAME)|'
+RELOCATE = -e 's|@PREFIX@|$${pcfiledir}/$(call relative,$(pkgconfigdir),$(prefix))|; s|@LIBDIR@|$${prefix}/@LIB@|; s|@INCLUDEDIR@|$${prefix}/@INCLUDE@|' \
+	-e '/^Libs:.* -lvotesim$$/s|$$| -Wl,-rpath,$${libdir}|'
 relative = $(shell realpath -m -s --relative-to=$1 $2)
 
 uninstall:  ## remove the installed files
@@ -479,6 +493,13 @@ deb:  ## build Debian packages in build/deb/
 	@harness/setup.sh run deb
 	$(PACKAGING)/make-deb $(FULL_VERSION) $(BUILD)/deb
 
+dist: deb  ## build what users download, with checksums, in build/dist/: an archive, a wheel, the Debian packages (root)
+	@harness/setup.sh run systems wheel
+	@rm -rf $(BUILD)/dist
+	@PYTHON=$(PYTHON) $(PACKAGING)/make-dist $(FULL_VERSION) $(BUILD)/dist
+	@cp $(BUILD)/deb/*.deb $(BUILD)/dist
+	@cd $(BUILD)/dist && sha256sum * > SHA256SUMS && cat SHA256SUMS
+
 include harness/make/companions.mk harness/make/python.mk harness/make/coverage.mk
 
 clean:  ## remove all build output
@@ -488,7 +509,7 @@ help:  ## print this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile harness/make/*.mk | expand -t 20
 
 FORCE:
-.PHONY: all library release run test test-gate test-all systems install uninstall deb lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all mutants-real-core conform conform-live truth conf-verdicts wild clean help \
+.PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all mutants-real-core sensitivity release-check conform conform-live truth conf-verdicts wild clean help \
 	unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 

@@ -2,6 +2,8 @@
 
 import os
 import pathlib
+import platform
+import sysconfig
 import subprocess
 
 import setuptools
@@ -29,10 +31,7 @@ class BuildWithNativeCode(build_py):
             make("python-bundle", f"PACKAGE={os.path.abspath(self.build_lib)}/votesim")
 
 
-class PlatformDistribution(setuptools.Distribution):
-    def has_ext_modules(self) -> bool:
-        """Gives the wheel a platform tag."""
-        return True
+# The library is loaded with ctypes, so the wheel fits every Python of its platform. An archive's programs were built for glibc 2.31.
+PLATFORM = f"manylinux_2_31_{platform.machine()}" if os.environ.get("VOTESIM_ARCHIVE") else sysconfig.get_platform()
 
-
-setuptools.setup(version=make("python-version").strip(), cmdclass={"build_py": BuildWithNativeCode}, distclass=PlatformDistribution)
+setuptools.setup(version=make("python-version").strip(), cmdclass={"build_py": BuildWithNativeCode}, options={"bdist_wheel": {"plat_name": PLATFORM}})

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Installs the Debian packages that a task needs and this machine lacks.
-# usage: harness/setup.sh TASK…     (run, test, test-gate, test-all, clang, libclang, lint, coverage, format, bench,
-# deb, corosync, systems, live, stacks, report, npm, screenshots)
+# usage: harness/setup.sh TASK…     (build, run, test, test-gate, test-all, clang, libclang, lint, coverage, format, bench,
+# deb, wheel, corosync, systems, live, stacks, report, npm, screenshots)
 #
 # Costs one dpkg-query if nothing is missing, and does nothing on other distributions. sudo asks for the password
 # where there is a terminal. Without root and sudo, or when apt-get fails, one line says what to install. Test-only packages
@@ -10,16 +10,18 @@ set -eu
 
 packages_of() {
 	case $1 in
-	run) echo libc6-dev libyaml-dev libxml2-dev libxxhash-dev libedit2 libqb-dev
+	build) echo make libc6-dev libyaml-dev libxxhash-dev
 		command -v gcc >/dev/null || echo gcc ;;
+	run) echo libxml2-dev libedit2 libqb-dev && packages_of build ;;
+	wheel) echo python3-pip python3-setuptools python3-wheel ;;
 	test) echo libcmocka-dev python3-pytest python3-pytest-xdist python3-yaml python3-jsonschema python3-lxml python3-markdown-it patch git ;;
 	test-gate) echo python3-hypothesis libquorum-dev libcmap-dev libcfg-dev libcpg-dev pacemaker-dev libglib2.0-dev gcovr pkg-config mandoc strace patchelf libfaketime locales util-linux libcap2-bin iputils-arping net-tools resource-agents g++ ruby golang-go postgresql
 		command -v javac >/dev/null || echo default-jdk-headless
 		command -v node >/dev/null || echo nodejs
 		packages_of clang && packages_of live && packages_of lint ;;
-	test-all) echo python3-pip python3-venv python3-setuptools python3-wheel cmake valgrind libc6-dbg zsh spin crmsh sbd fence-agents python3-distributed ruby-activesupport \
+	test-all) echo python3-venv cmake valgrind libc6-dbg zsh spin crmsh sbd fence-agents python3-distributed ruby-activesupport \
 		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross gcc-aarch64-linux-gnu libc6-dev-arm64-cross
-		packages_of stacks
+		packages_of stacks && packages_of wheel
 		packages_of libclang && packages_of coverage && packages_of report && packages_of deb && packages_of systems ;;
 	stacks) echo redis-server redis-sentinel etcd-server mariadb-server galera-4 rsync iproute2 iputils-arping \
 		postgresql pacemaker pacemaker-cli-utils resource-agents resource-agents-paf patroni python3-etcd ;;

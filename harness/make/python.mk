@@ -32,13 +32,14 @@ uninstall-python:
 	$(quiet)rm -rf $(call to, $(pythondir)/votesim) $(call to, $(pythondir))/votesim-*.dist-info
 
 # For harness/setup.py: adds the library and the program to the package in the directory PACKAGE.
-# Without link-time optimization and debug information, which take most of the time of a release build.
+# They come from VOTESIM_ARCHIVE, an unpacked archive of `make dist`, or else are built.
 BUNDLE = $(BUILD)/bundle
+bundled = $(if $(VOTESIM_ARCHIVE),$(VOTESIM_ARCHIVE)/$1,$(BUNDLE)/$2)
 python-bundle:
-	+@$(BUILD_QUIETLY) BUILD=$(BUNDLE) DEBUG= STRICT= $(addprefix $(BUNDLE)/,votesim votesim-agent lib/$(SONAME))
-	$(quiet)$(INSTALL) -D -s $(BUNDLE)/lib/$(SONAME) '$(PACKAGE)/bundled/lib/$(SONAME)'
-	$(quiet)$(INSTALL) -D -s $(BUNDLE)/votesim '$(PACKAGE)/bundled/bin/votesim'
-	$(quiet)$(INSTALL) -D -s $(BUNDLE)/votesim-agent '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'
+	+@$(if $(VOTESIM_ARCHIVE),:,$(BUILD_QUIETLY)) BUILD=$(BUNDLE) DEBUG= STRICT= $(addprefix $(BUNDLE)/,votesim votesim-agent lib/$(SONAME))
+	$(quiet)$(INSTALL) -D -s $(call bundled,lib/$(SONAME),lib/$(SONAME)) '$(PACKAGE)/bundled/lib/$(SONAME)'
+	$(quiet)$(INSTALL) -D -s $(call bundled,bin/votesim,votesim) '$(PACKAGE)/bundled/bin/votesim'
+	$(quiet)$(INSTALL) -D -s $(call bundled,libexec/votesim/votesim-agent,votesim-agent) '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'
 	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/libexec/votesim/campaign' sim/search/campaign/*.py sim/search/campaign/*.html
 	$(quiet)$(call write_locations,'$(PACKAGE)',bundled/lib,bundled/bin)
 

@@ -1,29 +1,31 @@
-# GitLab: copy to .gitlab-ci.yml in the repository that has your scenarios, or include it from there.
+# GitLab: a template to include from your .gitlab-ci.yml. URL is where you got votesim from, and COMMIT a commit or tag of it.
+#
+#   include: {project: OWNER/votesim, ref: COMMIT, file: reports/ci/gitlab.yml}
+#   variables: {VOTESIM_REPOSITORY: URL, VOTESIM_VERSION: COMMIT}
+#
+# Each input of action/action.yml is a variable here: real-core is VOTESIM_CI_REAL_CORE.
 votesim:
   image: debian:12
-  variables: # also set VOTESIM_REPOSITORY, the URL to clone votesim from
-    VOTESIM_VERSION: "a8f5348c2676" # a commit or tag of the repository; change it to upgrade
   cache:
-    key: votesim-$VOTESIM_VERSION-debian-12
+    key: votesim-$VOTESIM_VERSION-$CI_JOB_NAME_SLUG-$VOTESIM_CI_PROGRAMS-$VOTESIM_CI_REAL_CORE
     paths: [.votesim]
     when: always # a failing scenario must not cost the build
   before_script:
-    - apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev corosync
+    - export VOTESIM_PREFIX="$PWD/.votesim" PATH="$PWD/.votesim/bin:$PATH"
     - |
       if [ ! -e .votesim/complete ]; then
+        : "${VOTESIM_REPOSITORY:?set it to the URL of votesim}" "${VOTESIM_VERSION:?set it to a commit or tag of votesim}"
+        apt-get update -q && apt-get install -y -q --no-install-recommends git ca-certificates || exit
         git clone -q "$VOTESIM_REPOSITORY" /tmp/votesim && git -C /tmp/votesim checkout -q "$VOTESIM_VERSION" || exit
-        make -C /tmp/votesim -j "$(nproc)" install prefix="$PWD/.votesim"
+        bash /tmp/votesim/reports/ci/action/steps.sh build || exit
         touch .votesim/complete
       fi
-    - ln -s "$PWD/.votesim/bin/votesim" /usr/local/bin/
+    - bash .votesim/share/doc/votesim/ci/action/steps.sh packages
   script:
-    # The coverage report suggests a command for each gap. With --coverage-min flags=100, the job also fails if coverage is too low.
-    - votesim run -j auto -q --strict --junit votesim.xml --gitlab votesim-quality.json --report votesim-report --coverage votesim-coverage scenarios/
-    # The same on corosync's own votequorum, which needs x86-64.
-    - votesim run -j auto -q --real-core --junit votesim-real-core.xml scenarios/
+    - bash .votesim/share/doc/votesim/ci/action/steps.sh run
   artifacts:
     when: always
-    paths: [votesim-report, votesim-coverage, votesim-real-core.xml]
+    paths: [votesim-results]
     reports:
-      junit: votesim.xml
-      codequality: votesim-quality.json
+      junit: votesim-results/*/junit.xml
+      codequality: votesim-results/built-in/code-quality.json

@@ -13,17 +13,21 @@
 
 static const struct backend_limits limits = {"--real-core", "only the built-in core can perform", core_obstacle};
 
-/* What `make run` has unpacked, if no corosync is installed. */
+/* What `make run` or the CI action has unpacked, if no corosync is installed. */
 static bool find_unpacked(char path[PATH_MAX])
 {
-	char self[PATH_MAX], *directory;
-	bool is_found;
+	static const char *const places[] = {"build/corosync", "../libexec/votesim/corosync"};
+	char self[PATH_MAX];
+	bool is_found = false;
 
 	if (corosync_path_installed(path) || !realpath("/proc/self/exe", self))
 		return false;
-	directory = text_format("%.*s/build/corosync", (int)(strrchr(self, '/') - self), self);
-	is_found = corosync_path_find(directory, path) == NULL;
-	free(directory);
+	for (size_t i = 0; !is_found && i < sizeof places / sizeof *places; i++) {
+		char *directory = text_format("%.*s/%s", (int)(strrchr(self, '/') - self), self, places[i]);
+
+		is_found = corosync_path_find(directory, path) == NULL;
+		free(directory);
+	}
 	return is_found;
 }
 

@@ -10,10 +10,10 @@ import shutil
 import subprocess
 
 import pytest
-import yaml
 from lxml import etree
 
 from harness.support import ROOT, votesim
+from harness.tests.project.test_jobs import ci_step
 
 FIRST = {
     "rolling": """\
@@ -134,17 +134,6 @@ def test_every_report_shows_them_as_passed(program, directory):
     assert {issue["severity"] for issue in json.loads(reports["gitlab"])} == {"info"}
 
 
-def commands_of(path: str) -> list[str]:
-    """The lines of a sample job that call votesim."""
-    with open(f"{ROOT}/reports/ci/{path}", encoding="utf-8") as file:
-        example = yaml.safe_load(file)
-    if "jobs" in example:
-        scripts = [step["run"] for job in example["jobs"].values() for step in job["steps"] if "run" in step]
-    else:
-        scripts = example["votesim"]["script"]
-    return [line for script in scripts for line in script.splitlines() if line.startswith("votesim ")]
-
-
 def first_of_the_guides() -> dict[str, str]:
     """The first scenarios that a reader of the guide and of the README saves."""
     texts = {}
@@ -156,28 +145,21 @@ def first_of_the_guides() -> dict[str, str]:
     return texts
 
 
-@pytest.mark.parametrize("path", ["github.yml", "gitlab.yml"])
 @pytest.mark.parametrize("what, texts, status", [
     ("first scenarios", FIRST, 0),
     ("the guide's", first_of_the_guides(), 0),
     ("one that fails", FIRST | {"fails": FIRST["rolling"].replace("[1, 3]", "[1]")}, 1),
     ("a file with an error", FIRST | {"typo": FIRST["rolling"].replace("stop:", "stopp:")}, 2),
 ])
-def test_the_sample_jobs_for_ci_do_what_they_say(program, tmp_path, path, what, texts, status):
-    """They write the artifacts that the job collects, even if a file has an error."""
+def test_the_ci_action_publishes_its_reports_whatever_the_result(program, tmp_path, what, texts, status):
     write(tmp_path / "scenarios", texts)
-    (tmp_path / "bin").mkdir()
-    shutil.copy(program, tmp_path / "bin/votesim")
-    environment = os.environ | {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}"}
-    command, on_real_core = commands_of(path)
-    assert "--real-core" in on_real_core
-    done = subprocess.run(["sh", "-c", command], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
+    done = ci_step("run", program, tmp_path, REAL_CORE="false")
     assert done.returncode == status, what + done.stdout + done.stderr
-    written = {entry.name for entry in tmp_path.iterdir()} - {"scenarios", "bin"}
-    with open(f"{ROOT}/reports/ci/{path}", encoding="utf-8") as file:
-        text = file.read()
-    assert "votesim-coverage" in written and all(text.count(name) >= 2 for name in written)
-    assert bool(etree.parse(tmp_path / "votesim.xml").findall(".//failure")) == (status != 0)
+    results = tmp_path / "votesim-results"
+    assert (results / "coverage/coverage.html").exists() and (results / "built-in/report/index.html").exists()
+    assert bool(etree.parse(results / "built-in/junit.xml").findall(".//failure")) == (status != 0)
+    assert ("::error file=" in done.stdout) == (status != 0)
+    assert (tmp_path / "summary").read_text().startswith("# On the built-in core\n\n## votesim: ")
 
 
 # ---- the reproduce command ----

@@ -1,51 +1,105 @@
-"""The sample jobs in reports/ci: their commands on this host, and static checks. `make systems` runs whole jobs on a fresh Debian."""
+"""The action and the sample jobs in reports/ci, on this host. `make systems` runs whole jobs on a fresh Debian."""
 
+import os
 import re
+import shutil
+import subprocess
 
 import pytest
+from lxml import etree
 
+from harness.support import ROOT, need
+from harness.tests.real.instrumented_builds import COROSYNC
 from harness.tools.documented import find, table
 from harness.tools.documented.run import run
-from harness.tools.systems import JOBS, commands, job, pinned_version
+from harness.tools.systems import jobs, scripts
+
+STEPS = f"{ROOT}/reports/ci/action/steps.sh"
+PASSES = "scenario: {name}\ncluster: {{nodes: 2}}\nsteps:\n  - start: all\n  - trackstart: {{node: 1}}\n    expect: {{quorate: true}}\n"
+
+
+def ci_step(step, program, directory, script=STEPS, service="github", **inputs):
+    (directory / "bin").mkdir(exist_ok=True)
+    if not (directory / "bin/votesim").exists():
+        (directory / "bin/votesim").symlink_to(os.path.abspath(program))
+    environment = {"PATH": f"{directory}/bin:{os.environ['PATH']}"} | {f"VOTESIM_CI_{name}": value for name, value in inputs.items()}
+    if service == "github":
+        environment |= {"GITHUB_ACTIONS": "true", "GITHUB_STEP_SUMMARY": str(directory / "summary")}
+    return subprocess.run(["bash", script, step], cwd=directory, env=environment, capture_output=True, text=True)
+
+
+def write_scenarios(directory, *names):
+    directory.mkdir()
+    for name in names:
+        (directory / f"{name}.yaml").write_text(PASSES.format(name=name))
+
+
+def names_of_runs(directory, core="built-in"):
+    return [case.get("name") for case in etree.parse(directory / f"votesim-results/{core}/junit.xml").iter("testcase")]
 
 
 @pytest.mark.parametrize("example", table.parameters(find.job_examples()))
-def test_the_commands_of_a_job_work(program, tmp_path, example):
+def test_the_commands_of_the_job_for_corosync_work(program, tmp_path, example):
     run(example, tmp_path, program)
 
 
-@pytest.mark.parametrize("name", JOBS)
-def test_a_job_runs_on_debian_12_and_lists_all_its_packages(name):
-    """Images differ in whether they install recommended packages, so jobs must not rely on them."""
-    found = job(name)
-    image = found.get("image") or found["container"]
-    assert (image["image"] if isinstance(image, dict) else image) == "debian:12"
-    assert not re.search(r'(?<!-)-j(?! (\d|auto|"\$\(nproc\)"))', "\n".join(commands(name))), "an unlimited -j needs 20 GB of memory"
-    install = next(command for command in commands(name) if "apt-get install" in command)
-    packages = re.search(r"apt-get install -y --no-install-recommends (.*)", install)[1].split()
-    assert {"git", "ca-certificates", "gcc", "libc6-dev", "make"} <= set(packages)
-    if "--programs" in " ".join(commands(name)):
-        assert {"libqb-dev", "libxml2-dev", "corosync", "pacemaker", "pacemaker-cli-utils"} <= set(packages)
+def test_every_other_job_runs_on_a_fresh_system():
+    assert set(jobs.JOBS) == {*scripts.USERS, "github-corosync.yml"}
 
 
-@pytest.mark.parametrize("name", JOBS)
-def test_a_job_pins_a_commit_and_caches_its_build(name):
-    assert re.fullmatch("[0-9a-f]{12}", pinned_version(name)) and pinned_version(name) == pinned_version(JOBS[0])
-    build, = (command for command in commands(name) if "git clone" in command)
-    assert 'checkout -q "$VOTESIM_VERSION"' in build
-    found = job(name)
-    cache = found.get("cache") or next(step["with"] for step in found["steps"] if step.get("id") == "cache")
-    assert "VOTESIM_VERSION" in cache["key"]
-    assert re.search(r'prefix="?(?:\$PWD/)?([^"\s]+)', build)[1] == (cache.get("path") or cache["paths"][0])
+@pytest.mark.parametrize("name", scripts.USERS)
+def test_a_job_uses_only_inputs_and_expressions_that_exist(name):
+    assert subprocess.run(["bash", "-n"], input=jobs.script(name, "/src"), text=True).returncode == 0
 
 
-@pytest.mark.parametrize("name", JOBS)
-def test_a_job_keeps_its_reports_even_if_it_fails(name):
-    found = job(name)
-    if "steps" in found:
-        upload, = (step for step in found["steps"] if "upload-artifact" in step.get("uses", ""))
-        when, kept = upload["if"], upload["with"]["path"].split()
-    else:
-        when, kept = found["artifacts"]["when"], [*found["artifacts"]["paths"], *found["artifacts"]["reports"].values()]
-    written = dict(re.findall(r'--(junit|report|coverage) "?(?:\$GITHUB_WORKSPACE/)?([\w.-]+)', "\n".join(commands(name))))
-    assert when in ("always", "always()") and {"junit", "report"} <= set(written) and set(written.values()) <= set(kept)
+def test_the_script_reads_each_input_with_the_same_default():
+    inputs = jobs.job_file("action/action.yml")["inputs"]
+    with open(STEPS, encoding="utf-8") as file:
+        text = file.read()
+    defaults = dict(re.findall(r"boolean VOTESIM_CI_(\w+) (\w+)", text) + re.findall(r"\$\{VOTESIM_CI_(\w+):-(\w*)\}", text))
+    assert defaults == {name.upper().replace("-", "_"): declared["default"] for name, declared in inputs.items() if name != "artifact"}
+
+
+def test_paths_and_options_may_be_quoted_and_are_never_executed(program, tmp_path):
+    write_scenarios(tmp_path / "my tests", "a", "b", "c")
+    done = ci_step("run", program, tmp_path, REAL_CORE="false", SCENARIOS="'my tests/[ab].yaml'\n'my tests/c.yaml'", OPTIONS="--only 'a' --only c")
+    assert done.returncode == 0 and names_of_runs(tmp_path) == ["a", "c"], done.stderr
+    done = ci_step("run", program, tmp_path, REAL_CORE="false", SCENARIOS="'$(touch ran)'")
+    assert done.returncode == 2 and "$(touch ran)" in done.stderr and not (tmp_path / "ran").exists()
+
+
+@pytest.mark.parametrize("inputs, status, message", [
+    ({"STRICT": "yes"}, 2, "VOTESIM_CI_STRICT is 'yes': expected true or false"),
+    ({"OPTIONS": "--only 'a"}, 2, "unmatched quote"),
+    ({"SCENARIOS": "nothing/*.yaml"}, 2, "nothing/*.yaml"),
+    ({"COVERAGE_MIN": "flags=100"}, 1, "100"),
+])
+def test_a_wrong_input_or_a_missed_minimum_fails_the_job(program, tmp_path, inputs, status, message):
+    write_scenarios(tmp_path / "scenarios", "a")
+    done = ci_step("run", program, tmp_path, REAL_CORE="false", **inputs)
+    assert done.returncode == status and message in done.stderr, done.stderr
+
+
+def test_on_gitlab_annotations_are_a_file(program, tmp_path):
+    write_scenarios(tmp_path / "scenarios", "a")
+    assert ci_step("run", program, tmp_path, service="gitlab", REAL_CORE="false").returncode == 0
+    assert all(list(tmp_path.glob(pattern)) for pattern in jobs.job("gitlab.yml")["artifacts"]["reports"].values())
+
+
+@pytest.mark.needs("corosync")
+def test_the_real_core_runs_also_after_a_failure_on_the_built_in_one(program, tmp_path):
+    need(COROSYNC, "corosync")
+    write_scenarios(tmp_path / "scenarios", "a")
+    done = ci_step("run", program, tmp_path, COVERAGE_MIN="flags=100")
+    assert done.returncode == 1 and names_of_runs(tmp_path, "real-core") == ["a"]
+    assert re.findall(r"^# (.*)", (tmp_path / "summary").read_text(), re.M) == ["On the built-in core", "On corosync's own votequorum"]
+
+
+def test_the_cache_key_follows_the_sources_and_what_is_built(program, tmp_path):
+    for directory in ("core", "sim", "scenarios", "harness", "reports/ci/action"):
+        (tmp_path / directory).mkdir(parents=True)
+    (tmp_path / "Makefile").write_text("")
+    script = shutil.copy(STEPS, tmp_path / "reports/ci/action")
+    first, again, with_programs = (ci_step("key", program, tmp_path, script, **inputs).stdout for inputs in ({}, {"STRICT": "false"}, {"PROGRAMS": "true"}))
+    (tmp_path / "sim/new.c").write_text("")
+    assert first == again and len({first, with_programs, ci_step("key", program, tmp_path, script).stdout}) == 3

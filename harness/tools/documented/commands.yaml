@@ -44,6 +44,8 @@ entries:
     not_run: installs votesim in the job's container; `make systems` does so, for all jobs but corosync's
   - commands: ['^make (test(-gate|-all)?|systems)$']
     not_run: runs the tests themselves
+  - commands: ['^make dist$']
+    not_run: takes two more release builds; `make systems` tests its files
   - commands: ['^make MACHINE=0$']
     not_run: replaces the build under test; `make test-all` builds for s390x with this variable
   - commands: ['^got  it aborted']
@@ -226,13 +228,6 @@ entries:
     setup: rm -f scenarios core && cp "$ROOT/scenarios/partitions/minority-loses-quorum.yaml" first.yaml
 
   # ---- the sample jobs ----
-  - commands: ['^votesim run --programs ']
-    page: -programs.yml
-    setup: rm scenarios && mkdir scenarios && cp -r "$ROOT/scenarios/programs" "$ROOT"/scenarios/pacemaker/{two-nodes.yaml,database.xml} scenarios
-    tier: full
-  - commands: ['^votesim run .* --strict .* scenarios/$']
-    page: .yml
-    setup: rm scenarios && mkdir scenarios && cp -r "$ROOT"/scenarios/{partitions,clients} scenarios
   - commands: ['--real-core=\. ']
     page: github-corosync.yml
     variables: {SCENARIOS: scenarios}

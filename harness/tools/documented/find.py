@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from markdown_it import MarkdownIt
 
 from harness.tools.generate.documents import DOCUMENTS, read
-from harness.tools.systems import JOBS, job, job_file
+from harness.tools.systems.jobs import job, job_file
 
 from .synopsis import MAN_PAGE, is_only_a_name, usages
 
@@ -119,13 +119,14 @@ def evaluate(value: str, matrix: dict[str, str]) -> str:
 def job_example(name: str, matrix: dict[str, str]) -> Example:
     """Each step is one line."""
     found = job(name)
-    shared = job_file(name).get("env") or found["variables"]
-    steps = found.get("steps") or [{"run": text} for text in found["before_script"] + found["script"]]
+    shared = job_file(name)["env"]
     lines = [Line(re.sub(r"^#.*\n", "", step["run"], flags=re.M).strip(),
                   {key: evaluate(value, matrix) for key, value in (shared | step.get("env", {})).items()})
-             for step in steps if "run" in step and applies(step.get("if", ""), matrix.get("build", ""))]
+             for step in found["steps"] if "run" in step and applies(step.get("if", ""), matrix.get("build", ""))]
     return Example(f"reports/ci/{name}", lines, matrix.get("flags", ""), matrix.get("build", ""))
 
 
 def job_examples() -> list[Example]:
-    return [job_example(name, matrix) for name in JOBS for matrix in job(name).get("strategy", {}).get("matrix", {}).get("include", [{}])]
+    """`make systems` runs the other jobs whole. This one needs corosync's source."""
+    name = "github-corosync.yml"
+    return [job_example(name, matrix) for matrix in job(name)["strategy"]["matrix"]["include"]]

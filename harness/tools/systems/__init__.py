@@ -1,29 +1,27 @@
-"""Tests votesim on a fresh Debian 12 and 13: the commands that users run, and the unmodified sample jobs of reports/ci.
+"""Tests votesim on fresh Debian systems: the commands that users run, the unmodified sample jobs of reports/ci, and the files of `make dist`.
 
-usage: python3 -m harness.tools.systems [PART...]     PART: debian-12, debian-13/make-test, debian-13/github.yml and so on (default: all);
-                                                here: this host, as it is
+usage: python3 -m harness.tools.systems [PART...]     PART: debian-12, debian-13/make-test, debian-13/github.yml, debian-11/dist and so on
+                                                      (default: all); here: this host, as it is
 
+A sample job runs twice: without a cache, and on another fresh system with the cache that it left. `dist` needs build/dist.
 The results of real programs, of Pacemaker and of the services report must be the same on all systems. The last lines of a failed part are
 printed. Exit status: 1 if a part fails; 77 if none fails but a system could not be created, which needs root and Debian's packages.
 """
 
 import difflib
-import glob
 import os
 import re
-import shlex
 import subprocess
 import sys
+import tempfile
 import time
 
-import yaml
+from harness.support import BUILD, ROOT
 
-from harness.support import ROOT
+from . import scripts
 
-RELEASES = {"debian-12": "bookworm", "debian-13": "trixie"}
-JOBS = sorted(os.path.basename(path) for path in glob.glob(f"{ROOT}/reports/ci/*.yml"))
-# The scenario directories in the repository of a user who copied the job.
-SCENARIOS = {"github-programs.yml": "programs pacemaker", "gitlab-programs.yml": "programs pacemaker"}
+RELEASES = {"debian-11": "bullseye", "debian-12": "bookworm", "debian-13": "trixie"}
+BUILD_SYSTEMS = ["debian-12", "debian-13"]
 NO_SYSTEM = 77  # exit status of debian.sh
 MARKER = "== output that must be the same on all systems"
 # What users run. Timing varies by milliseconds between Pacemaker versions, so hashes and times are removed.
@@ -62,60 +60,39 @@ make test
 """
 
 
-def job_file(name: str) -> dict:
-    with open(f"{ROOT}/reports/ci/{name}", encoding="utf-8") as file:
-        return yaml.load(file, yaml.BaseLoader)
-
-
-def job(name: str) -> dict:
-    """A sample job, parsed from its file."""
-    read = job_file(name)
-    return next(iter(read["jobs"].values())) if "jobs" in read else read["votesim"]
-
-
-def pinned_version(name: str) -> str:
-    """The commit of votesim that a sample job builds."""
-    return (job_file(name).get("env") or job(name)["variables"])["VOTESIM_VERSION"]
-
-
-def commands(name: str) -> list[str]:
-    """The commands of a sample job, in order."""
-    found = job(name)
-    if "steps" in found:
-        return [step["run"] for step in found["steps"] if "run" in step]
-    return found["before_script"] + found["script"]
-
-
-def script(name: str) -> str:
-    """A script that runs a job in a repository with scenarios."""
-    lines = ["set -e", "mkdir -p /root/mine/scenarios", "cd /root/mine",
-             *(f"cp -r /src/scenarios/{directory} scenarios" for directory in SCENARIOS.get(name, "partitions clients").split()),
-             "export VOTESIM_VERSION=HEAD VOTESIM_REPOSITORY=/src GITHUB_STEP_SUMMARY=/root/summary"]
-    lines += [f"sh -ec {shlex.quote(command)}" for command in commands(name)]
-    return "\n".join([*lines, "test -s votesim.xml", "test -s votesim-report/index.html", "test -e /etc/ssl/certs/ca-certificates.crt"])
-
-
-def run(part: str) -> tuple[int, str]:
-    """Runs a part. Returns its exit status and the output that must be the same on all systems."""
+def commands(part: str) -> list[list[str]]:
+    """Each runs on a fresh system."""
     system, _, name = part.partition("/")
-    text = {"": FULL_CHECK, "make-test": MAKE_TEST}.get(name) or script(name)
     if part == HERE:
-        command = ["sh", "-ec", f"command -v corosync pacemakerd cc || exit {NO_SYSTEM}\n{COMPARED_COMMANDS}"]
-    else:
-        command = [f"{ROOT}/harness/tools/systems/debian.sh", RELEASES[system], text]
-    begin = time.monotonic()
-    with subprocess.Popen(command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                          text=True, errors="replace") as process:
+        return [["sh", "-ec", f"command -v corosync pacemakerd cc || exit {NO_SYSTEM}\n{COMPARED_COMMANDS}"]]
+    texts = {"": [FULL_CHECK], "make-test": [MAKE_TEST], "dist": [scripts.DOWNLOADS]}.get(name) or [scripts.job(name, False), scripts.job(name, True)]
+    return [[f"{ROOT}/harness/tools/systems/debian.sh", RELEASES[system], text] for text in texts]
+
+
+def execute(command: list[str], exchange_dir: str) -> tuple[int, str]:
+    with subprocess.Popen(command, cwd=ROOT, env=os.environ | {"EXCHANGE_DIR": exchange_dir}, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True, errors="replace") as process:
         try:
             output, _ = process.communicate()
         except KeyboardInterrupt:
             process.terminate()
             raise
-    word = {0: "passed ", NO_SYSTEM: "skipped"}.get(process.returncode, "FAILED ")
+    return process.returncode, output
+
+
+def run(part: str) -> tuple[int, str]:
+    """Runs a part. Returns its exit status and the output that must be the same on all systems."""
+    begin = time.monotonic()
+    with tempfile.TemporaryDirectory() as scratch:
+        for command in commands(part):
+            status, output = execute(command, f"{BUILD}/dist" if part.endswith("/dist") else scratch)
+            if status:
+                break
+    word = {0: "passed ", NO_SYSTEM: "skipped"}.get(status, "FAILED ")
     print(f"{word}  {part}  ({time.monotonic() - begin:.0f} s)", flush=True)
-    if process.returncode:
+    if status:
         print("\n".join("    " + line for line in output.splitlines()[-30:]), flush=True)
-    return process.returncode, output.partition(f"{MARKER}\n")[2]
+    return status, output.partition(f"{MARKER}\n")[2]
 
 
 def within_a_second(line: str, other: str) -> bool:
@@ -140,12 +117,15 @@ def is_same(outputs: dict[str, str]) -> bool:
 
 def main() -> int:
     """Runs every part, even after a failure."""
-    jobs = [name for name in JOBS if name != "github-corosync.yml"]  # it needs corosync's repository
-    all_parts = [*RELEASES, *(f"{system}/{name}" for system in RELEASES for name in ["make-test", *jobs])]
+    all_parts = [*BUILD_SYSTEMS, *(f"{system}/{name}" for system in BUILD_SYSTEMS for name in ["make-test", *scripts.USERS]),
+                 *(f"{system}/dist" for system in RELEASES)]
     parts = sys.argv[1:] or all_parts
     unknown = [part for part in parts if part not in [HERE, *all_parts]]
     if unknown:
         print(f"systems: unknown part {unknown[0]}; expected one of {', '.join([HERE, *all_parts])}", file=sys.stderr)
+        return 2
+    if any(part.endswith("/dist") for part in parts) and not os.path.exists(f"{BUILD}/dist/SHA256SUMS"):
+        print("systems: build/dist is missing: run `make dist` first", file=sys.stderr)
         return 2
     results = {part: run(part) for part in parts}
     failed = {status for status, _ in results.values()} - {0}

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Runs a shell command on a fresh Debian of any release, in a copy of the working tree. Needs root and Debian's packages.
 # usage: harness/tools/systems/debian.sh RELEASE COMMAND        harness/tools/systems/debian.sh trixie 'make run'
+# The host's directory $EXCHANGE_DIR, if that is set, is /exchange there.
 # Exit status: the command's, or 77 if the system cannot be created.
 #
 # The base system, downloaded packages and the compiler cache stay in ~/.cache/votesim, which is safe to delete. Everything
@@ -58,6 +59,7 @@ RELEASE_CACHE=$cache/packages-$release COMPILED=$cache/compiled BASE=$base RUN_D
 	mount -t tmpfs shm dev/shm
 	mount --bind "$RELEASE_CACHE" var/cache/apt/archives
 	mount --bind "$COMPILED" mnt
+	[ -z "${EXCHANGE_DIR:-}" ] || { mkdir exchange && mount --bind "$EXCHANGE_DIR" exchange; }
 	rm -f etc/resolv.conf etc/apt/apt.conf.d/docker-clean
 	cat /etc/resolv.conf >etc/resolv.conf
 	echo "APT::Keep-Downloaded-Packages \"true\";" >etc/apt/apt.conf.d/keep

@@ -9,6 +9,9 @@
 #define GAP_BYTES (1u << 20) /* inaccessible, around the image and the heap */
 #define IMAGE_BYTES_MAX (256u << 20)
 #define DAMAGED "the executable is damaged"
+#ifndef SHT_RELR /* before glibc 2.36 */
+#define SHT_RELR 19
+#endif
 
 /* A service's table begins with a pointer to its title, so no symbol is needed to find it. */
 static const char *const titles[REAL_CORE_SERVICES] = {

@@ -1,0 +1,92 @@
+name: votesim
+description: Runs votesim scenarios on the built-in core and on corosync's own votequorum, and publishes annotations, a summary and reports.
+inputs:
+  scenarios:
+    description: Files and directories to run. If it is empty, votesim is only installed, for the steps that follow.
+    default: scenarios
+  options:
+    description: More options of `votesim run`, for both cores.
+    default: ""
+  strict:
+    description: Whether a warning fails a run on the built-in core.
+    default: "true"
+  coverage-min:
+    description: The least coverage that passes, such as flags=100.
+    default: ""
+  real-core:
+    description: Whether the scenarios also run on corosync's own votequorum, which needs x86-64.
+    default: "true"
+  programs:
+    description: Whether votesim gets virtual nodes, and runs the scenarios' programs. A container must be privileged for that.
+    default: "false"
+  packages:
+    description: Debian packages to install first.
+    default: ""
+  artifact:
+    description: The name of the artifact with the reports. Each job of a workflow needs its own.
+    default: votesim
+runs:
+  using: composite
+  steps:
+    - name: install packages
+      if: inputs.packages != ''
+      shell: bash
+      env:
+        VOTESIM_CI_PACKAGES: ${{ inputs.packages }}
+      run: bash "$GITHUB_ACTION_PATH/steps.sh" packages
+    - name: identify the build
+      id: build
+      shell: bash
+      env:
+        VOTESIM_CI_PROGRAMS: ${{ inputs.programs }}
+        VOTESIM_CI_REAL_CORE: ${{ inputs.real-core }}
+      run: |
+        key=$(bash "$GITHUB_ACTION_PATH/steps.sh" key)
+        echo "key=$key" >> "$GITHUB_OUTPUT"
+        echo "prefix=$RUNNER_TEMP/$key" >> "$GITHUB_OUTPUT"
+    - name: restore votesim from the cache
+      uses: actions/cache/restore@v4
+      id: cache
+      with:
+        path: ${{ steps.build.outputs.prefix }}
+        key: ${{ steps.build.outputs.key }}
+    - name: build votesim
+      if: steps.cache.outputs.cache-hit != 'true'
+      shell: bash
+      env:
+        VOTESIM_PREFIX: ${{ steps.build.outputs.prefix }}
+        VOTESIM_CI_PROGRAMS: ${{ inputs.programs }}
+        VOTESIM_CI_REAL_CORE: ${{ inputs.real-core }}
+      run: bash "$GITHUB_ACTION_PATH/steps.sh" build
+    # Saved at once, so that a failing scenario does not cost the build.
+    - name: save votesim to the cache
+      if: steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ steps.build.outputs.prefix }}
+        key: ${{ steps.build.outputs.key }}
+    - name: make votesim available to later steps
+      shell: bash
+      env:
+        VOTESIM_PREFIX: ${{ steps.build.outputs.prefix }}
+      run: |
+        echo "$VOTESIM_PREFIX/bin" >> "$GITHUB_PATH"
+        bash "$GITHUB_ACTION_PATH/steps.sh" environment >> "$GITHUB_ENV"
+    - name: run the scenarios
+      id: run
+      if: inputs.scenarios != ''
+      shell: bash
+      env:
+        VOTESIM_CI_SCENARIOS: ${{ inputs.scenarios }}
+        VOTESIM_CI_OPTIONS: ${{ inputs.options }}
+        VOTESIM_CI_STRICT: ${{ inputs.strict }}
+        VOTESIM_CI_COVERAGE_MIN: ${{ inputs.coverage-min }}
+        VOTESIM_CI_REAL_CORE: ${{ inputs.real-core }}
+        VOTESIM_CI_PROGRAMS: ${{ inputs.programs }}
+      run: bash "$GITHUB_ACTION_PATH/steps.sh" run
+    - name: keep the reports
+      if: always() && steps.run.outcome != 'skipped'
+      uses: actions/upload-artifact@v4
+      with:
+        name: ${{ inputs.artifact }}
+        path: votesim-results

@@ -1,0 +1,119 @@
+#!/bin/bash
+# The steps that the GitHub action and the GitLab template share.
+# usage: steps.sh packages | key | build | environment | run
+#
+# VOTESIM_PREFIX is where votesim is installed. Each input of action.yml is a variable: real-core is VOTESIM_CI_REAL_CORE.
+set -euo pipefail
+
+results=votesim-results
+
+fail() {
+	echo "votesim: $*" >&2
+	exit 2
+}
+
+# A misspelt value must not switch a check off.
+boolean() {
+	case ${!1:-$2} in
+	true | false) echo "${!1:-$2}" ;;
+	*) fail "$1 is '${!1}': expected true or false" ;;
+	esac
+}
+
+strict=$(boolean VOTESIM_CI_STRICT true)
+real_core=$(boolean VOTESIM_CI_REAL_CORE true)
+programs=$(boolean VOTESIM_CI_PROGRAMS false)
+
+checkout() {
+	cd "$(dirname "$0")/../../.."
+}
+
+# Splits $2 into the array $1. Quotes group words; nothing is expanded.
+split() {
+	xargs true <<<"$2" 2>/dev/null || fail "unmatched quote in: $2"
+	mapfile -d '' "$1" < <(xargs -r printf '%s\0' <<<"$2")
+}
+
+packages() {
+	local names root=()
+
+	split names "${VOTESIM_CI_PACKAGES:-}"
+	[ ${#names[@]} != 0 ] || return 0
+	[ "$(id -u)" = 0 ] || root=(sudo)
+	"${root[@]}" apt-get update -q
+	"${root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "${names[@]}"
+}
+
+# The cache key covers the sources, so the action may be named by a branch or a tag as well as by a commit.
+key() {
+	local digest
+
+	checkout
+	digest=$({
+		echo "$programs $real_core"
+		cat /etc/os-release
+		find Makefile core sim scenarios harness reports -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum
+	} | sha256sum)
+	echo "votesim-$(uname -m)-${digest:0:32}"
+}
+
+build() {
+	local machine=0 task=build
+
+	checkout
+	[ "$programs" = false ] || machine=1 task=run
+	harness/setup.sh $task
+	objects=$(mktemp -d)
+	trap 'rm -rf "$objects"' EXIT
+	make --no-print-directory install QUICK=1 PORTABLE=1 MACHINE=$machine BUILD="$objects" prefix="$VOTESIM_PREFIX"
+	[ "$real_core" = false ] || harness/make/get_corosync.sh "$VOTESIM_PREFIX/bin/votesim" "$VOTESIM_PREFIX/libexec/votesim/corosync" ||
+		fail "install corosync, or set real-core (VOTESIM_CI_REAL_CORE) to false"
+}
+
+environment() {
+	echo "VOTESIM_PREFIX=$VOTESIM_PREFIX"
+	echo "PKG_CONFIG_PATH=$VOTESIM_PREFIX/lib/pkgconfig${PKG_CONFIG_PATH:+:$PKG_CONFIG_PATH}"
+	echo "CMAKE_PREFIX_PATH=$VOTESIM_PREFIX${CMAKE_PREFIX_PATH:+:$CMAKE_PREFIX_PATH}"
+	echo "PYTHONPATH=$VOTESIM_PREFIX/lib/python3/dist-packages${PYTHONPATH:+:$PYTHONPATH}"
+}
+
+# usage: run_on DIRECTORY TITLE OPTION...
+run_on() {
+	local to=$results/$1 title=$2 result=0 annotations
+
+	shift 2
+	annotations=(--gitlab "$to/code-quality.json")
+	[ -z "${GITHUB_ACTIONS:-}" ] || annotations=(--github -)
+	echo "Running the scenarios on $title"
+	rm -rf "$to"
+	votesim run -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" "${annotations[@]}" "$@" || result=$?
+	if [ -n "${GITHUB_STEP_SUMMARY:-}" ]; then
+		printf '# On %s\n\n' "$title"
+		cat "$to/summary.md" 2>/dev/null || echo "Nothing ran: votesim exited with status $result. The job's log has the reason."
+		echo
+	fi >>"${GITHUB_STEP_SUMMARY:-/dev/null}"
+	status=$((result > status ? result : status))
+}
+
+run() {
+	local status=0 options patterns pattern matches paths=() built_in=(--coverage "$results/coverage")
+
+	split options "${VOTESIM_CI_OPTIONS:-}"
+	split patterns "${VOTESIM_CI_SCENARIOS:-scenarios}"
+	for pattern in "${patterns[@]}"; do
+		mapfile -t matches < <(compgen -G "$pattern" | LC_ALL=C sort)
+		paths+=("${matches[@]:-$pattern}")
+	done
+	[ "$programs" = false ] || options+=(--programs)
+	[ "$strict" = false ] || built_in+=(--strict)
+	[ -z "${VOTESIM_CI_COVERAGE_MIN:-}" ] || built_in+=(--coverage-min "$VOTESIM_CI_COVERAGE_MIN")
+	run_on built-in "the built-in core" "${built_in[@]}" "${options[@]}" "${paths[@]}"
+	# Without --strict, which would fail each scenario that only the built-in core can perform.
+	[ "$real_core" = false ] || run_on real-core "corosync's own votequorum" --real-core "${options[@]}" "${paths[@]}"
+	exit $status
+}
+
+case ${1:-} in
+packages | key | build | environment | run) "$1" ;;
+*) fail "usage: steps.sh packages | key | build | environment | run" ;;
+esac
