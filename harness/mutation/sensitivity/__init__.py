@@ -14,6 +14,9 @@ SOURCES = ("totemsrp.c", "totempg.c", "cpg.c", "sync.c", "cfg.c")
 DETECTED, MISSED, UNCHANGED, NO_START = "detected", "missed", "unchanged", "does not start"
 # What `corosync -v` adds to its features. Without these two, the search uses knet and udpu.
 FEATURES = {"udpu": "", "knet": " enforce_encryption without_udpu"}
+# What `make sensitivity` requires of Debian 12's corosync 3.1.7: the builds that are detected in this sample.
+CHECKED_SAMPLE = {"seed": 3, "builds": 120, "runs": 10}
+MINIMUM_DETECTED = {"udpu": 60, "knet": 62}
 WRAPPER = """#!/bin/sh
 if [ "$1" = -v ]; then {original} -v | sed 's/^Built-in features:/&{features}/'; exit; fi
 exec {build} "$@"
@@ -106,5 +109,6 @@ class Search:
 
 
 def summary(kind: str, outcomes: Counter[str]) -> str:
-    return (f"{kind}: {outcomes[DETECTED]} of {outcomes[DETECTED] + outcomes[MISSED]} detected; counted apart: "
-            f"{outcomes[UNCHANGED]} unchanged, {outcomes[NO_START]} that do not start")
+    started = outcomes[DETECTED] + outcomes[MISSED] + outcomes[UNCHANGED]
+    return (f"{kind}: {outcomes[DETECTED]} detected of {started} that start; {outcomes[MISSED]} missed, {outcomes[UNCHANGED]} unchanged; "
+            f"{outcomes[NO_START]} do not start")

@@ -3,16 +3,33 @@
 import argparse
 import os
 import shutil
+import sys
 import tempfile
 from collections import Counter
+from concurrent.futures import ProcessPoolExecutor
+from itertools import repeat
 from pathlib import Path
 
 from harness.mutation.faulty_builds import Executable
-from harness.mutation.sensitivity import FEATURES, Search, sample, summary
+from harness.mutation.sensitivity import CHECKED_SAMPLE, DETECTED, FEATURES, MINIMUM_DETECTED, Search, sample, summary
 from harness.support import ROOT
 
 
-def main() -> None:
+def measure(kind: str, options: argparse.Namespace) -> Counter[str]:
+    executable = Executable(os.path.abspath(options.corosync))
+    outcomes: Counter[str] = Counter()
+    with tempfile.TemporaryDirectory() as directory:
+        search = Search(os.path.abspath(options.votesim), executable.path, kind, Path(directory), options.runs)
+        build = os.path.join(directory, "corosync")
+        for fault in sample(executable, options.seed, options.builds):
+            executable.write_inverted(build, fault.jump)
+            outcome, finding = search.classify(build)
+            outcomes[outcome] += 1
+            print(kind, fault.source, fault.jump, outcome, finding, sep="\t", flush=True)
+    return outcomes
+
+
+def main() -> int:
     parser = argparse.ArgumentParser(prog="python3 -m harness.mutation.sensitivity", description=__doc__)
     parser.add_argument("--votesim", default=os.path.join(ROOT, "votesim"), help="the build of votesim to measure")
     parser.add_argument("--corosync", default=shutil.which("corosync", path=f"{os.environ['PATH']}:/usr/sbin"), help="its executable")
@@ -20,25 +37,22 @@ def main() -> None:
     parser.add_argument("--builds", type=int, default=120, help="the size of the sample (default: 120)")
     parser.add_argument("--runs", type=int, default=10, help="of the search, for each build (default: 10)")
     parser.add_argument("--only", choices=FEATURES, help="measure one kind of build")
+    parser.add_argument("--check", action="store_true", help="measure the stored sample instead, and fail below its minimum")
     options = parser.parse_args()
+    if options.check:
+        vars(options).update(CHECKED_SAMPLE)
     if not options.corosync or not os.path.isfile(options.corosync):
         parser.error("corosync is not installed: install it, or name its executable with --corosync")
     if options.builds < 1 or options.runs < 1:
         parser.error("--builds and --runs must be at least 1")
-    executable = Executable(os.path.abspath(options.corosync))
-    faults = sample(executable, options.seed, options.builds)
-    for kind in [options.only] if options.only else FEATURES:
-        outcomes: Counter[str] = Counter()
-        with tempfile.TemporaryDirectory() as directory:
-            search = Search(os.path.abspath(options.votesim), executable.path, kind, Path(directory), options.runs)
-            build = os.path.join(directory, "corosync")
-            for fault in faults:
-                executable.write_inverted(build, fault.jump)
-                outcome, finding = search.classify(build)
-                outcomes[outcome] += 1
-                print(kind, fault.source, fault.jump, outcome, finding, sep="\t", flush=True)
-        print(summary(kind, outcomes))
+    kinds = [options.only] if options.only else list(FEATURES)
+    with ProcessPoolExecutor(len(kinds)) as pool:
+        results = dict(zip(kinds, pool.map(measure, kinds, repeat(options))))
+    too_low = [kind for kind in kinds if options.check and results[kind][DETECTED] < MINIMUM_DETECTED[kind]]
+    for kind in kinds:
+        print(summary(kind, results[kind]) + (f"; FAILED: the minimum is {MINIMUM_DETECTED[kind]}" if kind in too_low else ""))
+    return 1 if too_low else 0
 
 
 if __name__ == "__main__":
-    main()
+    sys.exit(main())

@@ -4,7 +4,7 @@ usage: python3 -m harness.tools.coverage
 
 Builds with gcc --coverage in build/coverage/, runs the C tests, the scenario library (plain, seeded, traced), and the
 other tests with that build. Then gcovr writes build/coverage/html/index.html and
-build/coverage/summary.txt, lcov the tracefile build/coverage/votesim.info. Exit status 1 below a threshold. Assertions
+build/coverage/summary.txt, lcov the tracefile build/coverage/votesim.info. Exit status 1 below a threshold, or if a test fails. Assertions
 are no branches: that one of them is never taken is their point. build/coverage/semantic has what the scenario library
 covers of votequorum's behaviour, held against reports/coverage.minimum; build/coverage/index.html leads to both.
 """
@@ -25,6 +25,8 @@ FOLDER = os.path.join(BUILD, "coverage")
 TRACEFILE = os.path.join(FOLDER, "votesim.info")
 # Folder: at least so many per cent of lines, of branches (0: not asked).
 THRESHOLDS = {"core": (98.0, 90.0), "sim": (92.0, 0.0)}
+# Most of this code runs in the processes of virtual nodes, which write no counters. It is listed, but no threshold applies.
+WITHOUT_COUNTERS = ("sim/machine/", "sim/programs/")
 NOT_MEASURED = [r".*_test\.c", r".*/fake_.*", r".*/testing\.h", r".*/fuzz_.*", r".*/bench_.*"]
 # The first two tiers, without the tests of the source tree and those that run or link another build.
 PYTEST = ["-m", "not full and not builds", "harness/tests",
@@ -59,8 +61,8 @@ def environment(program: str) -> dict[str, str]:
             BUILT: "1", "TESTS_BRIEF": "1"}
 
 
-def run(command: list[str], program: str) -> None:
-    """Run one of them. What fails is named, and does not stop the rest: `make test` judges."""
+def run(command: list[str], program: str) -> bool:
+    """Whether the command passes."""
     begun = time.monotonic()
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, errors="replace", timeout=1800,
                           env=environment(program), stdin=subprocess.DEVNULL)
@@ -68,9 +70,11 @@ def run(command: list[str], program: str) -> None:
         print(f"{time.monotonic() - begun:7.1f} s  {' '.join(command)}", file=sys.stderr)
     if done.returncode and "--seed" not in command:  # with a seed not all that is expected of the plain run comes
         print(f"exit status {done.returncode}: {' '.join(command)}\n{done.stderr[-500:] or done.stdout[-500:]}", file=sys.stderr)
+        return False
+    return True
 
 
-def run_everything() -> None:
+def run_everything() -> bool:
     build = os.path.relpath(FOLDER, ROOT)
     make("test-programs")  # some tests name files of the default build
     make("test-programs", BUILD=build, OPT="-O0", CFLAGS="-g1 -w",
@@ -79,13 +83,13 @@ def run_everything() -> None:
         os.unlink(path)
     program = f"{build}/votesim"
     with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:  # gcov locks its files
-        for _ in pool.map(lambda command: run(command, program), commands(program)):
-            pass
+        passed = list(pool.map(lambda command: run(command, program), commands(program)))
     with open(f"{FOLDER}/tests.log", "w", encoding="utf-8") as log:
         done = subprocess.run([sys.executable, "-m", "pytest", "-n", str(JOBS), "--dist", "loadgroup", "-k", NOT_AGAIN, *PYTEST],
                               cwd=ROOT, env=environment(program), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
     if done.returncode:
         print(f"some tests fail with the measured build: {build}/tests.log", file=sys.stderr)
+    return all(passed) and done.returncode == 0
 
 
 def measure() -> list[dict]:
@@ -117,8 +121,10 @@ def table(files: list[dict]) -> tuple[str, bool]:
     rows, good = [], True
     for folder, (least_lines, least_branches) in THRESHOLDS.items():
         inside = [file for file in files if file["filename"].startswith(folder + "/")]
-        for file in inside + [{"filename": folder, **{key: sum(file[key] for file in inside) for key in
-                                                      ("line_covered", "line_total", "branch_covered", "branch_total")}}]:
+        counted = [file for file in inside if not file["filename"].startswith(WITHOUT_COUNTERS)]
+        totals = [(folder, inside)] + [(f"{folder} without virtual nodes", counted)] * (counted != inside)
+        for file in inside + [{"filename": name, **{key: sum(file[key] for file in part) for key in
+                                                    ("line_covered", "line_total", "branch_covered", "branch_total")}} for name, part in totals]:
             lines, branches = (100.0 * file[f"{kind}_covered"] / max(1, file[f"{kind}_total"]) for kind in ("line", "branch"))
             rows.append(f"{file['filename']:40} {lines:6.1f} % of {file['line_total']:5} lines  {branches:6.1f} % of {file['branch_total']:5} branches")
         missed = lines < least_lines or branches < least_branches
@@ -165,7 +171,7 @@ def index(files: list[dict]) -> None:
 
 def main() -> int:
     os.makedirs(FOLDER, exist_ok=True)
-    run_everything()
+    passed = run_everything()
     files = measure()
     text, good = table(files)
     trace()
@@ -175,7 +181,7 @@ def main() -> int:
     good = semantic() and good
     index(files)
     print("line and behaviour coverage: build/coverage/index.html; for lcov: build/coverage/votesim.info")
-    return 0 if good else 1
+    return 0 if good and passed else 1
 
 
 if __name__ == "__main__":
