@@ -9,7 +9,8 @@ import pytest
 
 from harness.support import ROOT, votesim
 
-PAGES = sorted(str(path.relative_to(ROOT)) for top in ("core", "harness", "reports", "scenarios", "sim") for path in pathlib.Path(ROOT, top).rglob("*.md")
+PAGES = sorted(str(path.relative_to(ROOT)) for top in (".github", "core", "harness", "reports", "scenarios", "sim")
+               for path in pathlib.Path(ROOT, top).rglob("*.md")
                if "node_modules" not in path.parts and "test-results" not in path.parts) + ["README.md"]
 MANUAL = [page for page in PAGES if page.startswith(("reports/manual/", "reports/results/"))]
 # Paraphrases of standard terms: scenario, run, check, fix, error, directory, again, stub agent, fault, occur.
@@ -57,7 +58,14 @@ def test_the_index_lists_every_page(directory):
 
 
 def test_pages_outside_the_manual_are_directory_maps():
-    assert [page for page in PAGES if page not in MANUAL and not page.endswith("README.md")] == ["harness/conform/truth/BEHAVIOUR.md"]
+    others = [page for page in PAGES if page not in MANUAL and not page.endswith("README.md")]
+    assert others == [".github/CONTRIBUTING.md", "harness/conform/truth/BEHAVIOUR.md"]
+
+
+def test_the_guide_for_contributors_names_files_that_exist():
+    files = [str(path) for top in ("core", "sim", "harness/make") for path in pathlib.Path(ROOT, top).rglob("*")]
+    named = re.findall(r"`([\w/]+\.(?:c|h|mk|yaml))`", read(".github/CONTRIBUTING.md"))
+    assert len(named) > 20 and [name for name in named if not any(file.endswith(f"/{name}") for file in files)] == []
 
 
 def test_the_manual_uses_standard_terms():
