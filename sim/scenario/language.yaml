@@ -231,7 +231,7 @@ mappings:
       matrix:
         value: "{variable: [any] 1..4096} 1.."
         label: mapping
-        description: Runs the scenario once for each combination of these values. `${name}` stands for the value.
+        description: Runs the scenario once for each combination of these values. `${name}` stands for the value, and `${name.field}` for a field of a row, a value that is a mapping.
         examples: [{nodes: [3, 4], two_node: [0, 1]}]
         manual: |
           Run the scenario several times, with different values: see

@@ -1,33 +1,56 @@
-/* Values to run a scenario with: `${name}` in its scalars, one run per combination. */
+/* Values to run a scenario with: `${name}` or `${name.field}` in its scalars, one run per combination. */
 #include <string.h>
 
 #include "sim/scenario/matrix.h"
 #include "sim/base/printable.h"
 #include "sim/scenario/advice.h"
+#include "sim/scenario/matrix_rows.h"
 
 /* ---- reading ------------------------------------------------------------------ */
 
-static bool mentions_in_text(const struct tree *scalar, const char *name)
+/* The longest name that the path "case.flags" begins with, because a name may have dots too; matrix->count: none. */
+static uint32_t name_in_path(const struct matrix *matrix, const char *path, size_t size)
 {
-	size_t size = strlen(name);
+	uint32_t found = matrix->count;
 
-	for (size_t i = 0; i < scalar->size; i++) {
-		size_t length = tree_reference(scalar->text + i, scalar->size - i);
-
-		if (length == size + 3 && memcmp(scalar->text + i + 2, name, size) == 0)
-			return true;
-	}
-	return false;
+	for (uint32_t i = 0; i < matrix->count; i++)
+		if (path_begins_with(path, size, matrix->names[i]) &&
+		    (found == matrix->count || strlen(matrix->names[i]) > strlen(matrix->names[found])))
+			found = i;
+	return found;
 }
 
-static bool mentions(const struct tree *tree, const char *name)
+struct name_use {
+	const struct matrix *matrix;
+	uint32_t name;
+	enum { USE_WHOLE, USE_FIELD } kind;
+	const char *field; /* NULL: any */
+};
+
+static bool is_use(const struct name_use *use, const char *path, size_t size)
+{
+	const size_t name_size = strlen(use->matrix->names[use->name]);
+
+	if (name_in_path(use->matrix, path, size) != use->name)
+		return false;
+	if (size == name_size)
+		return use->kind == USE_WHOLE;
+	return use->kind == USE_FIELD &&
+	       (!use->field || path_begins_with(path + name_size + 1, size - name_size - 1, use->field));
+}
+
+static bool has_use(const struct tree *tree, const struct name_use *use)
 {
 	if (!tree->reference)
 		return false;
-	if (tree->kind == TREE_SCALAR)
-		return mentions_in_text(tree, name);
+	for (size_t i = 0; tree->kind == TREE_SCALAR && i < tree->size; i++) {
+		size_t length = tree_reference(tree->text + i, tree->size - i);
+
+		if (length && is_use(use, tree->text + i + 2, length - 3))
+			return true;
+	}
 	for (uint32_t i = 0; i < tree->count * (tree->kind == TREE_MAP ? 2 : 1); i++)
-		if (mentions(tree->items[i], name))
+		if (has_use(tree->items[i], use))
 			return true;
 	return false;
 }
@@ -80,24 +103,53 @@ void matrix_read(struct reading *reading, const struct tree *matrix, const struc
 	if ((uint64_t)to->runs * document->weight > MATRIX_VALUES_MAX)
 		mistake(reading, matrix->at, "matrix: too large: %u combinations of a document with %u values",
 			to->runs, document->weight);
+	to->row_names = take(reading, to->count, sizeof(*to->row_names));
+	for (uint32_t i = 0; i < to->count; i++)
+		if (has_use(document, &(struct name_use){to, i, USE_FIELD, NULL}))
+			to->row_names[i] = rows_read(reading, to->names[i], to->values[i]);
+}
+
+/* The first field is exempt: it names the run. */
+static void refuse_unused_fields(struct reading *reading, const struct matrix *matrix, uint32_t name,
+				 const struct tree *document)
+{
+	const struct tree *row = matrix->values[name]->items[0];
+
+	for (size_t i = 1; i < row->count; i++) {
+		const struct tree *key = row->items[2 * i];
+
+		if (!has_use(document, &(struct name_use){matrix, name, USE_FIELD, key->text}))
+			mistake(reading, key->at,
+				"matrix: the field %s is never used: ${%s.%s} does not appear in the scenario",
+				key->text, matrix->names[name], key->text);
+	}
 }
 
 void matrix_refuse_unused(struct reading *reading, const struct matrix *matrix, const struct tree *document)
 {
 	const struct tree *map = matrix->given ? tree_get(document, "matrix") : NULL;
 
-	for (uint32_t i = 0; i < matrix->count; i++)
-		if (!mentions(document, matrix->names[i]))
+	for (uint32_t i = 0; i < matrix->count; i++) {
+		if (has_use(document, &(struct name_use){matrix, i, USE_WHOLE, NULL}))
+			continue;
+		if (!matrix->row_names[i])
 			mistake(reading, map->items[2 * i]->at,
 				"matrix: %s is never used: ${%s} does not appear in the scenario", matrix->names[i],
 				matrix->names[i]);
+		refuse_unused_fields(reading, matrix, i, document);
+	}
+}
+
+static uint32_t index_in_run(const struct matrix *matrix, uint32_t run, uint32_t name)
+{
+	for (uint32_t i = matrix->count - 1; i > name; i--)
+		run /= matrix->values[i]->count;
+	return run % matrix->values[name]->count;
 }
 
 static const struct tree *value_in_run(const struct matrix *matrix, uint32_t run, uint32_t name)
 {
-	for (uint32_t i = matrix->count - 1; i > name; i--)
-		run /= matrix->values[i]->count;
-	return matrix->values[name]->items[run % matrix->values[name]->count];
+	return matrix->values[name]->items[index_in_run(matrix, run, name)];
 }
 
 /* ---- substitution ---------------------------------------------------------------- */
@@ -112,16 +164,20 @@ struct substitution {
 static const struct tree *find_value(const struct substitution *s, const struct tree *scalar, size_t at,
 				     size_t length)
 {
+	const char *path = scalar->text + at + 2;
+	const uint32_t found = name_in_path(s->matrix, path, length - 3);
 	char name[PRINTABLE_MAX] = "";
 
-	for (uint32_t i = 0; i < s->matrix->count; i++)
-		if (strlen(s->matrix->names[i]) == length - 3 &&
-		    memcmp(s->matrix->names[i], scalar->text + at + 2, length - 3) == 0)
-			return value_in_run(s->matrix, s->run, i);
+	if (found < s->matrix->count)
+		return row_field(s->reading, value_in_run(s->matrix, s->run, found), path, length - 3,
+				 strlen(s->matrix->names[found]), scalar->at);
 	printable(scalar->text + at, length, name);
 	if (!s->matrix->given)
 		mistake(s->reading, scalar->at, "%s has no value: there is no matrix", name);
 	name[strlen(name) - 1] = '\0';
+	for (uint32_t i = 0; i < s->matrix->count; i++)
+		if (s->matrix->values[i]->items[0]->kind == TREE_MAP) /* what follows a dot is then a field */
+			name[strcspn(name, ".")] = '\0';
 	mistake_word(s->reading, scalar->at, "matrix name", name + 2, s->matrix->names, s->matrix->count);
 }
 
@@ -216,32 +272,17 @@ const struct tree *matrix_apply(struct reading *reading, const struct matrix *ma
 
 /* ---- naming a run ------------------------------------------------------------- */
 
-static char *value_text(struct reading *reading, const struct tree *value)
-{
-	char *text = value->kind == TREE_SCALAR ? take_text(reading, value->text, value->size)
-						: take_text(reading, value->kind == TREE_LIST ? "[" : "{", 1);
-	uint32_t items = value->count * (value->kind == TREE_MAP ? 2 : 1);
-
-	if (value->kind == TREE_SCALAR)
-		return text;
-	for (uint32_t i = 0; i < items; i++) {
-		const char *between = i == 0 ? "" : value->kind == TREE_MAP && i % 2 == 1 ? ":" : ",";
-
-		text = take_format(reading, "%s%s%s", text, between, value_text(reading, value->items[i]));
-	}
-	return take_format(reading, "%s%s", text, value->kind == TREE_LIST ? "]" : "}");
-}
-
 const char *matrix_variant(struct reading *reading, const struct matrix *matrix, uint32_t run)
 {
 	const char *variant = "";
 
 	for (uint32_t i = 0; i < matrix->count; i++) {
-		char value[PRINTABLE_MAX];
-		const char *text = value_text(reading, value_in_run(matrix, run, i));
+		const char *part = matrix->row_names[i]
+					   ? matrix->row_names[i][index_in_run(matrix, run, i)]
+					   : take_format(reading, "%s=%s", matrix->names[i],
+							 matrix_value_text(reading, value_in_run(matrix, run, i)));
 
-		printable(text, strlen(text), value);
-		variant = take_format(reading, "%s%s%s=%s", variant, i == 0 ? "" : " ", matrix->names[i], value);
+		variant = take_format(reading, "%s%s%s", variant, i == 0 ? "" : " ", part);
 	}
 	return variant;
 }

@@ -207,3 +207,10 @@ def test_pip_installs_from_a_git_url(tmp_path):
     assert sorted(path.name.partition("-")[0] for path in site.iterdir()) == ["votesim", "votesim"]
     check_installation(tmp_path / "suite", {}, python)
     assert support.votesim(str(tmp_path / "venv/bin/votesim"), "--version").stdout.startswith("votesim ")
+
+
+def test_each_row_of_a_matrix_is_a_test(tmp_path):
+    (tmp_path / "test_rows.yaml").write_text("scenario: rows\nmatrix: {case: [{up: [1, 2], quorate: true}, {up: [1], quorate: true}]}\ncluster: {nodes: 3}\n"
+                                             "steps: [{start: '${case.up}', expect: {quorate: '${case.quorate}'}}]\n")
+    output = run_pytest(tmp_path)
+    assert re.search(r"PASSED test_rows.yaml::rows ?\[case.up=\[1,2\]\]", output) and "1 failed, 1 passed" in output, output

@@ -12,7 +12,7 @@ HEAD = """\
 [Top level](#top-level) · [cluster](#cluster) · [quorum](#quorum) · [totem](#totem) · [Steps](#steps) · [Library calls](#library-calls) · [expect](#expect) · [Callbacks](#callbacks) · [Values](#values)
 
 - **Bold** keys are required. An omitted key without a default has no effect.
-- A `${name}` from the `matrix` can replace any value. Inside braces or brackets, quote it: `"${name}"`.
+- A `${name}` or `${name.field}` from the `matrix` can replace any value. Inside braces or brackets, quote it: `"${name}"`.
 """
 
 # Heading, definition ("": the top), what to say before its keys.
