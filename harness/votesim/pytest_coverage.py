@@ -90,4 +90,4 @@ class SuiteCoverage:
     def pytest_terminal_summary(self, terminalreporter: Any) -> None:
         if self.output:
             terminalreporter.section("votesim coverage")
-            terminalreporter.line(self.output.rstrip())
+            terminalreporter.line(self.output.replace(f"{self.saved}/flag-gaps/", "flag-gaps/").rstrip())  # sessions are not kept

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "sim/command/commands.h"
 #include "sim/search/explore/probe.h"
@@ -16,6 +17,13 @@
 #include "sim/stage/referenced_files.h"
 
 #define MESSAGE_MAX 2048u
+
+bool is_directory(const char *path)
+{
+	struct stat status;
+
+	return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+}
 
 bool is_scenario_path(const char *path)
 {

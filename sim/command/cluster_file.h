@@ -9,6 +9,7 @@
 #include "sim/scenario/scenario.h"
 
 bool is_scenario_path(const char *path);
+bool is_directory(const char *path);
 /* 0, or EXIT_USAGE, told; nothing to free then. */
 int cluster_file_read(const char *path, struct scenario_set *set);
 /* The same as these versions of corosync read a corosync.conf (conf.h); 0: all that are released. */

@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
@@ -53,13 +54,6 @@ static int take_diagnose_option(void *ctx, const struct option_given *given)
 	default:
 		option_without_code(given);
 	}
-}
-
-static bool is_directory(const char *path)
-{
-	struct stat info;
-
-	return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
 }
 
 static const struct scenario *read_pasted_conf(struct diagnose_command *command)

@@ -9,6 +9,7 @@
 
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
+#include "sim/command/new_behaviours.h"
 #include "sim/command/new_cell.h"
 #include "sim/command/options.h"
 #include "sim/base/ensure.h"
@@ -22,6 +23,7 @@ struct new_command {
 	const char *conf;   /* the cluster's corosync.conf; NULL: a new one */
 	const char *output; /* NULL: standard output */
 	bool force;
+	bool has_many;                   /* behaviours, each for a file in the directory `output` */
 	const char *words[OPTION_COUNT]; /* of the coverage tables, and the feature and flags; NULL: not given */
 	char name[128], path[1024];
 };
@@ -132,6 +134,9 @@ static int parse_new(struct new_command *command, int argc, char **argv)
 {
 	int status = take_options(COMMAND_NEW, argc, argv, take_new_option, command);
 
+	command->has_many = status == 0 && new_wants_directory(command->words[OPTION_BEHAVIOUR], command->output);
+	if (command->has_many)
+		return optind == argc ? 0 : take_conf(command, argc - optind, argv + optind);
 	if (status == 0)
 		status = new_cell(command->words, &command->sketch);
 	if (status == 0 && !command->sketch.has_hole)
@@ -206,6 +211,8 @@ int command_new(int argc, char **argv)
 
 	if (status)
 		return status;
+	if (command.has_many)
+		return new_behaviours(command.words, &command.sketch, command.output, command.force);
 	if (command.conf)
 		return write_first(&command);
 	if (sketch_complete(&command.sketch, name, message, sizeof message) != 0)

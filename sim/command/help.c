@@ -13,12 +13,15 @@
 #define COLUMNS 80u
 
 static const char begin[] = "A deterministic cluster simulator and test harness for corosync's votequorum.\n"
-			    "Usage: votesim COMMAND [OPTION...] [FILE...], or votesim --version\n"
-			    "\n";
-static const char end[] = "\n"
-			  "Options of a command: 'votesim COMMAND --help' or 'votesim help COMMAND'.\n"
-			  "Manual: 'man votesim', and 'man votesim-scenario' for the scenario language.\n"
-			  "Exit status: 0 passed, 1 failed, 2 bad usage or input, 3 internal error.\n";
+			    "Usage: votesim COMMAND [OPTION...] [FILE...], or votesim --version\n";
+static const char end[] = "More: 'votesim COMMAND --help' or 'votesim help COMMAND', and 'man votesim'.\n";
+static const char end_of_command[] = "\nExit status: 0 passed, 1 failed, 2 bad usage or input, 3 internal error.\n"
+				     "See votesim(1).\n";
+
+static const char *const headings[COMMAND_COUNT] = {
+#define GROUP(id, heading) [COMMAND_##id] = heading,
+#include "sim/command/option_table.h"
+};
 
 /* Behind what stands in the line already, up to `column`, and below it. */
 static void put_words(const char *words, size_t column)
@@ -95,12 +98,15 @@ void tell_help(const char *name)
 		if (strcmp(command_table[i].name, name) != 0)
 			continue;
 		print_command_help(i);
-		puts("\nSee votesim(1).");
+		fputs(end_of_command, stdout);
 		return;
 	}
 	fputs(begin, stdout);
-	for (uint32_t i = 0; i < COMMAND_COUNT; i++)
+	for (uint32_t i = 0; i < COMMAND_COUNT; i++) {
+		if (headings[i])
+			puts(headings[i]);
 		if (command_table[i].says)
 			printf("  %-10s%s\n", command_table[i].name, command_table[i].summary);
+	}
 	fputs(end, stdout);
 }

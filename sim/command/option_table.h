@@ -5,6 +5,7 @@
  * To add an option, add a row here and a `case OPTION_ID:` to the option handler of each of its commands.
  *
  * COMMAND  id, name, operands, its line in votesim --help, help text (both NULL: a second form of the same command)
+ * GROUP    id of a command, a heading in votesim --help for the commands from that one on
  * OPTION   id, name, short option or 0, value, release, commands, help text (NULL: shared with the next row)
  * ALIAS    id, name, value, release, commands: another name for the option in the next row, which handlers receive
  * TITLE    id, commands, a heading in --help for the options that follow
@@ -17,6 +18,9 @@
 #ifndef COMMAND
 #define COMMAND(...)
 #endif
+#ifndef GROUP
+#define GROUP(...)
+#endif
 #ifndef OPTION
 #define OPTION(...)
 #endif
@@ -28,6 +32,7 @@
 #endif
 /* clang-format off */
 
+GROUP(RUN, "Write and run scenarios (their language: 'man votesim-scenario'):")
 COMMAND(RUN, run, "SCENARIO...", "run scenarios, and check every callback and reply",
 	"run scenarios (files, or directories of *.yaml) and check every callback and reply")
 COMMAND(CHECK, check, "FILE...", "validate scenarios or a corosync.conf, without running them",
@@ -37,7 +42,7 @@ COMMAND(LINT, lint, "SCENARIO...", "warn about suspicious scenarios",
 	"are warnings")
 COMMAND(FMT, fmt, "SCENARIO...", "format scenario files",
 	"format scenario files, keeping comments; '-' reads standard input and writes standard output")
-COMMAND(NEW, new, "[CONF]", "generate a starter scenario, or one for a coverage gap",
+COMMAND(NEW, new, "[CONF]", "generate a starter scenario, or scenarios that close coverage gaps",
 	"generate starter scenarios for a corosync.conf. Without CONF: generate one scenario, with expectations "
 	"taken from a run; interactive if no option is given")
 COMMAND(RULES, rules, "[ID...]", "list the rules that are checked, each with its source",
@@ -49,14 +54,16 @@ COMMAND(SHRINK, shrink, "SCENARIO", "find the smallest scenario that still fails
 	"find the smallest scenario that still fails for the same reason")
 COMMAND(EXEC, exec, "SCENARIO --node N -- PROGRAM [ARG...]", "run a scenario with your own program on one node",
 	"run a scenario with your own program on one node")
-COMMAND(EXPLORE, explore, "CONF", "analyse how the cluster of a corosync.conf behaves under failures",
+GROUP(EXPLORE, "Search for failures, without writing scenarios:")
+COMMAND(EXPLORE, explore, "CONF", "systematic: which failures does your corosync.conf survive?",
 	"analyse how the cluster of a corosync.conf behaves under failures; for a scenario (*.yaml), list the rules "
 	"that can be violated")
 COMMAND(SERVICES, explore, "CONF --cib CIB", NULL, NULL)
-COMMAND(SWARM, swarm, "[CONF]", "run random fault sequences and shrink the failures",
+COMMAND(SWARM, swarm, "[CONF]", "random, in seconds: run fault sequences and shrink the failures",
 	"run random fault sequences and shrink the failures, on random clusters or on yours")
-COMMAND(CAMPAIGN, campaign, "[CONF...]", "fuzz overnight, on all cores or on many machines",
+COMMAND(CAMPAIGN, campaign, "[CONF...]", "random, overnight: swarm on all cores or many machines, resumable",
 	"overnight fuzzing, on all cores or on many machines; resumes after an interruption")
+GROUP(DIAGNOSE, "Investigate what happened on a real cluster:")
 COMMAND(DIAGNOSE, diagnose, "LOG...|DIR", "explain from logs what happened to a cluster",
 	"explain what happened to a cluster, and what would have prevented it, from logs or from a sosreport or "
 	"crm_report directory; ID=LOG names the node that wrote a log")
@@ -64,6 +71,7 @@ COMMAND(RECORD, record, "LOG...", "build a scenario from corosync logs",
 	"build a scenario from corosync logs, one per node; ID=LOG names the node that wrote a log")
 COMMAND(EXPLAIN, explain, "SCENARIO --recording FILE", "find an order of events that gives a recorded trace",
 	"find an order of events that gives exactly this recorded trace")
+GROUP(DOCTOR, "Check this installation:")
 COMMAND(DOCTOR, doctor, "", "check which features work on this host",
 	"check which features work on this host, and how to enable the others")
 COMMAND(BENCH, bench, "changes", "measure how fast votesim simulates membership changes",
@@ -186,7 +194,8 @@ OPTION(OUTPUT, "output", 'o', TEXT("FILE"), 1, NEW | RECORD | SHRINK, "write the
 OPTION(FORCE, "force", 0, NOTHING, 1, NEW | RECORD | SHRINK, "overwrite an existing scenario")
 TITLE(CELLS, NEW, "To fill a coverage gap (the coverage report shows the full command):")
 ALIAS(BEHAVIOR, "behavior", TEXT("NAME"), 4, NEW)
-OPTION(BEHAVIOUR, "behaviour", 0, TEXT("NAME"), 4, NEW, "exercise this documented behaviour of the tracking flags")
+OPTION(BEHAVIOUR, "behaviour", 0, TEXT("NAME"), 4, NEW, 
+	"exercise this documented behaviour of the tracking flags; 'all' or a list such as a,b,c writes one file for each into the directory of -o")
 OPTION(EVENT, "event", 0, TEXT("EVENT"), 1, NEW, NULL)
 OPTION(DISPATCH, "dispatch", 0, TEXT("TYPE"), 1, NEW, "a tracking client sees this event (see --feature, --flags)")
 OPTION(CALL, "call", 0, TEXT("CALL"), 1, NEW, NULL)
@@ -289,6 +298,7 @@ OPTION(NO_CHECKS, "no-checks", 0, NOTHING, 1, BENCH, "disable the checker")
 
 /* clang-format on */
 #undef COMMAND
+#undef GROUP
 #undef OPTION
 #undef ALIAS
 #undef TITLE

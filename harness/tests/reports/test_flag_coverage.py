@@ -53,7 +53,7 @@ def write_cases(directory, names):
 
 
 def cover(program, directory, *arguments):
-    done = votesim(program, "run", "-q", "--coverage", "out", *arguments, cwd=directory)
+    done = votesim(program, "run", "--coverage", "out", *arguments, cwd=directory)
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout, json.loads((directory / "out" / "coverage.json").read_text())
 
@@ -93,12 +93,12 @@ def test_only_what_was_put_to_the_test_counts(cases):
 
 def test_the_first_line_is_one_figure_and_untried_flags_are_listed(program, tmp_path):
     output, data = cover(program, tmp_path, *write_cases(tmp_path, ["changes"]))
-    assert output.splitlines()[1:5] == [
+    assert output.splitlines()[2:6] == [
         "flag coverage: 4.6 % (2 of 43 documented flag behaviours exercised)",
         "  CURRENT               0 of 7   not exercised",
         "  CHANGES               2 of 11  missing: changes-join, changes-quorum-lost and 7 more",
         "  CHANGES_ONLY          0 of 11  not exercised"]
-    assert "votesim new --behaviour current-snapshot -o current-snapshot.yaml\n" in output
+    assert "votesim new --behaviour all -o flag-gaps/\n" in output
     assert [data["flags"][key] for key in ("filled", "cells", "permille")] == [2, 43, 46]
     done = votesim(program, "run", "--coverage-min", "flags=100", "changes.yaml", cwd=tmp_path)
     assert done.returncode == 1 and "coverage of flags is 4.6 % (2 of 43), below the required 100.0 %" in done.stderr
@@ -115,9 +115,47 @@ def test_a_run_that_violates_a_rule_adds_no_behaviour(program, tmp_path):
 
 def test_the_command_of_each_gap_closes_it(program, generated, tmp_path):
     output, data = cover(program, tmp_path, "--strict", "--coverage-min", "flags=100", str(generated))
-    assert "flag coverage: 100.0 % (43 of 43" in output and "first gap" not in output
+    assert "flag coverage: 100.0 % (43 of 43" in output and "to close" not in output
     found = exercised_by_file(data)
     assert len(found) == 43 and [name for name, behaviours in found.items() if name not in behaviours] == []
+
+
+def test_two_commands_reach_full_coverage_from_an_empty_directory(program, tmp_path):
+    assert votesim(program, "new", "--behaviour", "all", "-o", "tests", cwd=tmp_path).returncode == 0
+    assert len(list(tmp_path.glob("tests/*.yaml"))) == 43
+    done = votesim(program, "run", "-q", "--strict", "--coverage", "out", "tests", cwd=tmp_path)
+    assert done.returncode == 0 and "flag coverage: 100.0 % (43 of 43" in done.stdout
+
+
+@pytest.mark.parametrize("removed, behaviours", [("*", "all"), ("none-*", "none-no-snapshot,none-no-membership"),
+                                                 ("changes-quorum-alone*", "changes-quorum-alone")])
+def test_the_printed_command_closes_all_gaps(program, tmp_path, removed, behaviours):
+    votesim(program, "new", "--behaviour", "all", "-o", "my tests", cwd=tmp_path)
+    for path in (tmp_path / "my tests").glob(removed):
+        path.unlink()
+    write_cases(tmp_path / "my tests", ["changes"])
+    lines = votesim(program, "run", "-q", "--coverage", "out", "my tests", cwd=tmp_path).stdout.splitlines()
+    command = shlex.split(lines[2].split(": ", 1)[1])
+    assert len(lines) <= 5 and command[1:] == ["new", "--behaviour", behaviours, "-o", "my tests/flag-gaps/"]
+    assert votesim(program, *command[1:], cwd=tmp_path).returncode == 0
+    assert "flag coverage: 100.0 %" in cover(program, tmp_path, "my tests")[0]
+
+
+def test_the_quiet_summary_has_five_lines_with_corosync_next(program, tmp_path):
+    assert len(cover(program, tmp_path, "-q", f"{ROOT}/scenarios/flags/extra-info.yaml")[0].splitlines()) == 5
+
+
+def test_new_keeps_a_file_that_was_changed(program, tmp_path):
+    def new(behaviours, *options):
+        return votesim(program, "new", "--behaviour", behaviours, "-o", "d", *options, cwd=tmp_path)
+
+    assert new("changes-join,changes-leave,changes-join").stderr.startswith("wrote 2 scenarios to d; next: ")
+    assert new("changes-join,current-snapshot").stderr.startswith("wrote 1 scenario to d (1 was already there)")
+    (tmp_path / "d/changes-join.yaml").write_text("mine")
+    refused = new("all")
+    assert refused.returncode == 2 and "d/changes-join.yaml already exists with other content" in refused.stderr
+    assert len(list(tmp_path.glob("d/*"))) == 3 and (tmp_path / "d/changes-join.yaml").read_text() == "mine"
+    assert new("all", "--force").returncode == 0 and "scenario:" in (tmp_path / "d/changes-join.yaml").read_text()
 
 
 def test_the_flag_scenarios_of_the_library_exercise_every_behaviour(program, tmp_path):
@@ -134,9 +172,16 @@ def test_every_recording_that_is_cited_exists(cases):
 @pytest.mark.parametrize("arguments, message", [
     (["--behaviour", "snapshot"], "--behaviour expects one of current-snapshot, "),
     (["--behavior", "changes-join", "--flags", "CURRENT"], "--behaviour chooses the flags and the cluster"),
+    (["--behaviour", "all"], "name a directory with -o DIR"),
+    (["--behaviour", "all", "-o", "all.yaml"], "-o expects a directory, not the file 'all.yaml'"),
+    (["--behaviour", "changes-join,snapshot", "-o", "d"], "not 'snapshot'"),
+    (["--behaviour", "changes-join,", "-o", "d"], "not ''"),
+    (["--behaviour", "all", "--name", "x", "-o", "d"], "leave out --name"),
+    (["--behaviour", "all", "--nodes", "5", "-o", "d"], "--nodes, --fault and --no-client do not work"),
 ])
-def test_new_refuses_a_wrong_behaviour(program, arguments, message):
-    made = votesim(program, "new", *arguments)
+def test_new_refuses_a_wrong_behaviour(program, tmp_path, arguments, message):
+    made = votesim(program, "new", *arguments, cwd=tmp_path)
+    assert not list(tmp_path.iterdir())
     assert (made.returncode, made.stdout) == (2, "") and message in made.stderr
 
 

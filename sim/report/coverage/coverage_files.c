@@ -262,9 +262,29 @@ static void print_measure(FILE *to, const struct coverage_total *total, uint32_t
 		tell_holes(to, total, (enum coverage_kind)measure, share);
 }
 
-void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path)
+static void print_brief(FILE *to, const struct coverage_total *total, const char *page_path)
 {
-	flag_report_print(to, total);
+	static const enum coverage_kind kinds[] = {COVERAGE_RULES, COVERAGE_ERRORS, COVERAGE_FAILURES};
+
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+		const uint32_t permille = coverage_permille(coverage_share(total, kinds[i]));
+
+		fprintf(to, "%s%s %u.%u %%", i ? ", " : "other coverage: ", coverage_measures[kinds[i]],
+			permille / 10, permille % 10);
+	}
+	if (page_path)
+		fprintf(to, "; full report: %s", page_path);
+	fputc('\n', to);
+}
+
+void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,
+		   bool is_brief)
+{
+	flag_report_print(to, total, scenarios, is_brief);
+	if (is_brief) {
+		print_brief(to, total, page_path);
+		return;
+	}
 	fputs("rules, errors and features\n", to);
 	print_measure(to, total, COVERAGE_RULES, "rules of the checker");
 	print_measure(to, total, COVERAGE_ERRORS, "return codes of each library call");

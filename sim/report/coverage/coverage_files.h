@@ -17,6 +17,8 @@ void coverage_write_json(FILE *to, const struct coverage_total *total, const str
 /* The same in a page that needs nothing but itself. */
 void coverage_write_page(FILE *to, const struct coverage_total *total, const struct coverage_places *places);
 /* A line for each measure, and what small tables lack. page_path: NULL when no page was written. */
-void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path);
+/* `scenarios` is as for flag_report_print(). A brief summary has at most four lines. */
+void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,
+		   bool is_brief);
 
 #endif

@@ -1,11 +1,16 @@
 /* Every value of the flags is listed, whether a scenario used it or not. */
 #include "sim/report/coverage/flag_report.h"
 
+#include <stdlib.h>
+
 #include "sim/base/shell_word.h"
+#include "sim/base/text.h"
 #include "sim/report/coverage/flag_behaviours.h"
 
 /* A longer list of gaps would wrap; the HTML report has them all. */
 #define GAPS_LISTED_MAX 2u
+/* With more gaps, the command asks for all behaviours. */
+#define GAPS_IN_COMMAND_MAX 12u
 
 static uint64_t times_exercised(const struct coverage_total *total, uint32_t behaviour)
 {
@@ -33,44 +38,64 @@ static void print_group(FILE *to, const struct coverage_total *total, struct fla
 	fputc('\n', to);
 }
 
-static void print_first_gap(FILE *to, const struct coverage_total *total)
+/* The trailing slash makes `new` write into a directory even if there is only one gap. */
+static void print_command(FILE *to, const struct coverage_total *total, uint32_t gaps, const char *scenarios)
 {
-	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++) {
-		if (times_exercised(total, i))
-			continue;
-		fprintf(to, "  first gap: %s\n    ", flag_behaviours[i].description);
-		put_votesim(to, "new ");
-		fprintf(to, "--behaviour %s -o %s.yaml\n", flag_behaviours[i].name, flag_behaviours[i].name);
-		return;
-	}
+	const size_t size = scenarios ? strlen(scenarios) : 0;
+	char *directory =
+		text_format("%s%sflag-gaps/", size ? scenarios : "", size && scenarios[size - 1] != '/' ? "/" : "");
+	const char *separator = "";
+
+	if (gaps == 1)
+		fputs("  to close the gap: ", to);
+	else
+		fprintf(to, "  to close all %u gaps: ", gaps);
+	put_votesim(to, "new --behaviour ");
+	if (gaps > GAPS_IN_COMMAND_MAX)
+		fputs("all", to);
+	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT && gaps <= GAPS_IN_COMMAND_MAX; i++)
+		if (!times_exercised(total, i)) {
+			fprintf(to, "%s%s", separator, flag_behaviours[i].name);
+			separator = ",";
+		}
+	fputs(" -o ", to);
+	put_shell_word(to, directory);
+	fputc('\n', to);
+	free(directory);
 }
 
-static void print_next(FILE *to, const struct coverage_total *total)
+static uint32_t count_next(const struct coverage_total *total)
 {
 	uint32_t exercised = 0;
 
 	for (uint32_t i = 0; i < NEXT_BEHAVIOUR_COUNT; i++)
 		exercised += total->next_counts[i] != 0;
-	fprintf(to, "flag coverage of corosync next: %u of %u further behaviours exercised\n", exercised,
+	return exercised;
+}
+
+static void print_next(FILE *to, const struct coverage_total *total, bool is_brief)
+{
+	fprintf(to, "flag coverage of corosync next: %u of %u further behaviours exercised\n", count_next(total),
 		NEXT_BEHAVIOUR_COUNT);
-	for (uint32_t i = 0; i < NEXT_BEHAVIOUR_COUNT; i++)
+	for (uint32_t i = 0; i < NEXT_BEHAVIOUR_COUNT && !is_brief; i++)
 		if (!total->next_counts[i])
 			fprintf(to, "  missing: %s\n", next_behaviours[i].description);
 }
 
-void flag_report_print(FILE *to, const struct coverage_total *total)
+void flag_report_print(FILE *to, const struct coverage_total *total, const char *scenarios, bool is_brief)
 {
 	struct coverage_share share = coverage_share(total, COVERAGE_BEHAVIOURS);
 	uint32_t permille = coverage_permille(share);
 
 	fprintf(to, "flag coverage: %u.%u %% (%u of %u documented flag behaviours exercised)\n", permille / 10,
 		permille % 10, share.filled, share.all);
-	for (struct flag_group group = flag_group_at(0); group.count;
+	for (struct flag_group group = flag_group_at(0); group.count && !is_brief;
 	     group = flag_group_at(group.first + group.count))
 		print_group(to, total, group);
-	print_first_gap(to, total);
+	if (share.filled < share.all)
+		print_command(to, total, share.all - share.filled, scenarios);
 	if (total->has_next)
-		print_next(to, total);
+		print_next(to, total, is_brief);
 }
 
 static void write_behaviour(struct json *json, const struct flag_behaviour *behaviour, uint64_t count)
