@@ -13,7 +13,7 @@ steps:
 ---
 scenario: near-miss-odd-atb
 description: An odd-sized cluster may combine auto_tie_breaker with last_man_standing if wait_for_all is set. Without last_man_standing and wait_for_all, the tie breaker is disabled (hazard H8).
-tags: [errors, refused, H8]
+tags: [errors, refused, H8, setting]
 matrix:
   lms: [0, 1]
 cluster: {nodes: 3, quorum: {auto_tie_breaker: 1, last_man_standing: "${lms}", wait_for_all: "${lms}"}}

@@ -64,7 +64,7 @@ steps:
 ---
 scenario: last-man-standing-ends-within-its-window
 description: A node gets a second vote while the window of last_man_standing runs. That turns the feature off, and expected votes do not fall when the window is over.
-tags: [features, last_man_standing, reload, timers]
+tags: [features, last_man_standing, reload, timers, setting]
 cluster: {nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}}
 steps:
   - start: all

@@ -1,6 +1,6 @@
 scenario: history-43-tie-breaker-in-odd-clusters
 description: Five nodes with auto_tie_breaker split two to three. Only the three are quorate, and without wait_for_all the tie breaker is disabled altogether (in 2015 both sides were quorate).
-tags: [regression, auto_tie_breaker]
+tags: [regression, auto_tie_breaker, setting]
 matrix:
   wait_for_all: [0, 1]
 cluster: {nodes: 5, quorum: {auto_tie_breaker: 1, wait_for_all: "${wait_for_all}"}}

@@ -1,6 +1,6 @@
 scenario: reload-fails-several-checks-of-a-device
 description: A reload adds a device that does not go with the running feature, and whose votes may fail further checks. Whichever fail, the device is disabled.
-tags: [reload, qdevice, expected_votes]
+tags: [reload, qdevice, expected_votes, setting]
 matrix:
   feature: [last_man_standing, auto_tie_breaker, allow_downscale]
   expected: [0, 4]
@@ -17,7 +17,7 @@ steps:
 ---
 scenario: reload-adds-two-node-and-a-device
 description: A reload adds both two_node and a device. The device is disabled, whatever its votes, and whether or not they fail a check of their own.
-tags: [reload, qdevice, two_node, expected_votes]
+tags: [reload, qdevice, two_node, expected_votes, setting]
 matrix:
   expected: [0, 2, 4]
   feature: [wait_for_all, auto_tie_breaker, expected_votes_tracking]

@@ -26,7 +26,7 @@ steps:
 ---
 scenario: reload-two-node-beside-a-tie-breaker
 description: A reload adds two_node to auto_tie_breaker, and cancel_wait_for_all rereads the same configuration. two_node stays off both times, although it enables wait_for_all, so the half without the lowest node is inquorate.
-tags: [reload, two_node, auto_tie_breaker, cancel-wait-for-all]
+tags: [reload, two_node, auto_tie_breaker, cancel-wait-for-all, setting]
 cluster: {nodes: 2, quorum: {auto_tie_breaker: 1}}
 steps:
   - start: all

@@ -33,6 +33,8 @@ static const struct {
 };
 
 static const struct id_description warnings[] = {
+	{"setting",
+	 "A setting has no effect. lint also reports harmful ones, such as two_node in a three-node cluster."},
 	{"refused-call", "A call returned an error, and the step expects no reply."},
 	{"no-connection", "A step expects no callbacks from a client that has no tracking connection."},
 	{"unchecked-callbacks", "Callbacks arrived between two expectations, and no step checks them."},
@@ -60,7 +62,6 @@ static const struct id_description warnings[] = {
 	{"idle-step", "A step changes nothing, such as one that heals a healthy network."},
 	{"inert-fault", "A fault changed nothing."},
 	{"vacuous", "No step expects anything, and no client receives a callback."},
-	{"setting", "A setting is ineffective or harmful, such as two_node in a three-node cluster."},
 };
 
 static const struct id_description failures[] = {

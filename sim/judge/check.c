@@ -14,6 +14,7 @@
 #include "sim/judge/twin_comparison.h"
 #include "sim/judge/sanitizer_rules.h"
 #include "sim/judge/injected_faults.h"
+#include "sim/judge/warn_settings.h"
 
 /* ---- the block ---- */
 
@@ -307,6 +308,7 @@ static void check_reply(const struct judge *judge)
 		expect_reply(judge);
 	if (judge->warns)
 		warn_of_reply(judge);
+	history_reply(judge);
 	replies_reply(judge);
 	grammar_reply(judge);
 	client->fault = 0;
@@ -330,8 +332,10 @@ static void taken(const struct judge *judge)
 	grammar_taken(judge);
 	if (judge->seen->kind != OBSERVE_CALLBACK)
 		return;
-	judge->check->callbacks++;
-	judge_exercise(judge, RULE_TRACKER_TOLD);
+	if (!judge->scenario->clients[judge->seen->client].qdevice) {
+		judge->check->callbacks++;
+		judge_exercise(judge, RULE_TRACKER_TOLD);
+	}
 	if (judge->check->stream_count)
 		expect_callback(judge);
 }
@@ -415,6 +419,7 @@ static void step_end(const struct judge *judge)
 	if (judge->check->timed_at)
 		always_end(judge);
 	expect_end(judge);
+	history_step_end(judge);
 	judge->check->in_step = 0;
 }
 
@@ -481,6 +486,8 @@ static void observe_run(const struct judge *judge)
 		break;
 	case OBSERVE_NOTICE:
 		expect_logged(judge);
+		if (judge->warns)
+			warn_of_notice(judge);
 		break;
 	case OBSERVE_CALL:
 		judge_one_call(judge);

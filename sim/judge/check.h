@@ -163,7 +163,7 @@ struct observer check_observe(struct judge *judge);
 uint64_t check_exercised(const struct check *check, uint32_t rule);
 /* How often a row of check_waivers was applied in this run. */
 uint32_t check_waived(const struct check *check, uint32_t waiver);
-/* Callbacks delivered to trackers so far, and things compared with what the scenario expects. */
+/* Callbacks delivered so far, except to corosync-qdevice, and things compared with what the scenario expects. */
 uint64_t check_callbacks(const struct check *check);
 uint64_t check_expectations(const struct check *check);
 

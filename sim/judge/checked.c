@@ -1,7 +1,7 @@
 /* Counts the expectations that a run checked, and suggests a tracker if the run had no callbacks. */
 #include "sim/conf/totem_options.h"
 #include "sim/judge/judge.h"
-#include "sim/judge/warn_expectations.h"
+#include "sim/judge/warn_settings.h"
 
 /* ---- what an `expect` compares ---- */
 
@@ -144,6 +144,8 @@ void checked_run_end(const struct judge *judge)
 
 	if (judge->warns) /* only now does an open scenario have all its steps */
 		weaknesses_find(judge->scenario, warn_of_weakness, (void *)(uintptr_t)judge);
+	if (judge->warns)
+		idle_settings_find(judge->scenario, warn_of_weakness, (void *)(uintptr_t)judge);
 	if (judge->warns && !judge->scenario->daemons)
 		note_ignored_options(judge);
 	if (judge->scenario->workload.is_on && !judge->scenario->daemons)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/judge/blamed_step.h"
+#include "sim/judge/callback_text.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin.h"
 
@@ -30,27 +31,41 @@ static bool is_unsettled(const struct judge *judge)
 
 static void append_info_flags(char text[512], uint32_t flags)
 {
-	say(text, flags ? "flags" : "no flags");
+	const char *separator = "";
+
+	say(text, "[");
 	for (uint32_t bit = 0; bit < 32; bit++) {
 		uint32_t flag = flags & (1u << bit);
-		const char *name = flag ? info_flag_name(flag) : NULL;
 
-		if (name)
-			say(text, " %s", name);
-		else if (flag)
-			say(text, " 0x%x", flag);
+		if (!flag)
+			continue;
+		if (info_flag_name(flag))
+			say(text, "%s%s", separator, info_flag_name(flag));
+		else
+			say(text, "%s0x%x", separator, flag);
+		separator = ", ";
 	}
+	say(text, "]");
 }
 
 static void append_info_field(char text[512], const struct vq_info *info, enum info_field field)
 {
-	if (field == INFO_FLAGS) {
-		say_text(text, *text ? ", " : "");
+	say(text, "%s%s: ", *text ? ", " : "", info_field_name(field));
+	if (field == INFO_FLAGS)
 		append_info_flags(text, info->flags);
-	} else if (field == INFO_QDEVICE_NAME)
-		say(text, "%sqdevice_name \"%.254s\"", *text ? ", " : "", info->qdevice_name);
+	else if (field == INFO_QDEVICE_NAME)
+		say(text, "\"%.254s\"", info->qdevice_name);
+	else if (field == INFO_NODE_STATE)
+		say_node_state(text, info->node_state);
 	else
-		say(text, "%s%s %u", *text ? ", " : "", info_field_name(field), info_field_number(info, field));
+		say(text, "%u", info_field_number(info, field));
+}
+
+void say_info_pattern(char text[512], const struct info_pattern *pattern)
+{
+	for (enum info_field field = 0; field < INFO_FIELD_COUNT; field++)
+		if (pattern->given >> field & 1)
+			append_info_field(text, &pattern->info, field);
 }
 
 static bool info_field_same(const struct vq_info *a, const struct vq_info *b, enum info_field field)
@@ -114,13 +129,20 @@ static void info_report(const struct judge *judge, const struct info_pattern *pa
 	verdict_add_mode(&verdict, (uint32_t)error);
 	verdict_add_value(&verdict, nodeid);
 	verdict_add_value(&verdict, pattern->of ? pattern->of : nodeid);
-	if (error == VQ_OK)
+	if (error == VQ_OK) {
 		(void)info_differences(&verdict, pattern, &info, expected, came);
-	say(verdict.expected, "getinfo of " NODE_ID " at node " NODE_ID ": %s", pattern->of ? pattern->of : nodeid,
-	    nodeid, *expected ? expected : "an answer");
-	say_text(verdict.came, error == VQ_OK ? came : say_error(error));
-	if (error != VQ_OK)
+		say(verdict.came, "it reports {%s}", came);
+		why_info(judge, pattern, &info, verdict.why);
+	} else {
+		say_info_pattern(expected, pattern);
+		say(verdict.came, "its getinfo returns the error %s", say_error(error));
 		why_silent(judge, pattern->node, verdict.why);
+		if (error == VQ_ERR_NOT_EXIST && pattern->of && !*verdict.why)
+			why_unknown_node(judge, pattern->node, pattern->of, verdict.why);
+	}
+	say(verdict.expected, "node " NODE_ID " reports {%s}", nodeid, expected);
+	if (pattern->of && pattern->of != nodeid)
+		say(verdict.expected, " of node " NODE_ID, pattern->of);
 	judge_tell(judge, &verdict);
 }
 
@@ -165,22 +187,25 @@ static void quorate_report(const struct judge *judge, const struct node_truth *t
 	} else if (error != VQ_OK) {
 		verdict_add_mode(&verdict, is_up ? QUORATE_NO_DAEMON : QUORATE_NODE_DOWN);
 		verdict_add_mode(&verdict, (uint32_t)error);
-		say(verdict.came, "it does not respond (%s): %s", say_error(error),
-		    is_up ? "its daemon is not running" : "it is down");
-		why_quorate(judge, truth->node, NULL, verdict.why);
+		if (is_up)
+			say(verdict.came, "it does not respond: getinfo returns the error %s", say_error(error));
+		else
+			say(verdict.came, "it is down");
 	} else if (rings_keep_forming(judge, truth->node)) {
 		verdict_add_mode(&verdict, QUORATE_STALE);
 		say(verdict.came, "it still reports that it is %squorate", truth->quorate ? "not " : "");
-		strcpy(verdict.why, "this answer is stale: rings keep forming, and none finishes the sync in which "
-				    "votequorum would recalculate");
 	} else {
 		verdict_add_mode(&verdict, QUORATE_BY_VOTES);
 		verdict_add_value(&verdict, info.total_votes);
 		verdict_add_value(&verdict, info.quorum);
 		say(verdict.came, "it is %squorate: %u %s present, quorum is %u", truth->quorate ? "not " : "",
 		    info.total_votes, info.total_votes == 1 ? "vote" : "votes", info.quorum);
-		why_quorate(judge, truth->node, &info, verdict.why);
 	}
+	(void)why_state(
+		judge,
+		(struct wanted_state){
+			.node = truth->node, .kind = WANTS_QUORATE, .value = truth->quorate, .shows_votes = true},
+		verdict.why);
 	judge_tell(judge, &verdict);
 }
 
@@ -211,7 +236,7 @@ static void members_report(const struct judge *judge, const struct node_truth *t
 {
 	char expected[512] = "", came[512] = "";
 	struct verdict verdict;
-	uint32_t next = 0, missing = NOBODY, member_count = 0;
+	uint32_t next = 0, missing = NOBODY, surplus = NOBODY, member_count = 0;
 
 	judge_expectation(judge, &verdict, EXPECTED_MEMBERS, truth->at, truth->node, NOBODY);
 	verdict_add_value(&verdict, judge_id(judge, truth->node));
@@ -226,17 +251,23 @@ static void members_report(const struct judge *judge, const struct node_truth *t
 			verdict_add_value(&verdict, (uint64_t)nodeid << 2 | (uint64_t)wanted << 1 | is_member);
 		if (wanted && !is_member && missing == NOBODY)
 			missing = i;
+		if (!wanted && is_member && surplus == NOBODY)
+			surplus = i;
 		if (wanted)
-			say(expected, " " NODE_ID, nodeid);
+			say(expected, "%s" NODE_ID, *expected ? ", " : "", nodeid);
 		if (is_member)
-			say(came, " " NODE_ID, nodeid);
+			say(came, "%s" NODE_ID, *came ? ", " : "", nodeid);
 	}
 	verdict_add_mode(&verdict, member_count);
-	say(verdict.expected, "members at node " NODE_ID ":%s", judge_id(judge, truth->node),
-	    *expected ? expected : " none");
-	say_text(verdict.came, *came ? came + 1 : "none");
-	if (missing != NOBODY)
-		why_no_member(judge, truth->node, missing, verdict.why);
+	say(verdict.expected, "node " NODE_ID " has the members [%s]", judge_id(judge, truth->node), expected);
+	if (judge_node(judge, truth->node)->up)
+		say(verdict.came, "it has the members [%s]", came);
+	else
+		say(verdict.came, "it is down");
+	(void)why_state(judge,
+			(struct wanted_state){truth->node, WANTS_MEMBER, missing != NOBODY,
+					      missing != NOBODY ? missing : surplus, false},
+			verdict.why);
 	judge_tell(judge, &verdict);
 }
 
@@ -297,6 +328,23 @@ static void identify_partition(const struct judge *judge, struct verdict *verdic
 	verdict_add_mode(verdict, member_count);
 }
 
+static void explain_split(const struct judge *judge, const uint32_t pair[2], char why[WHY_MAX])
+{
+	for (uint32_t i = 0; i < 2 && !*why; i++)
+		(void)why_state(judge,
+				(struct wanted_state){.node = pair[i], .kind = WANTS_QUORATE, .shows_votes = true},
+				why);
+}
+
+/* By the first node that runs without quorum. */
+static void explain_no_split(const struct judge *judge, char why[WHY_MAX])
+{
+	for (uint32_t i = 0; i < judge->scenario->node_count && !*why; i++)
+		if (judge_node(judge, i)->up)
+			(void)why_state(judge, (struct wanted_state){.node = i, .kind = WANTS_QUORATE, .value = true},
+					why);
+}
+
 static void split_brain_report(const struct judge *judge, const struct expectation *expect)
 {
 	struct verdict verdict;
@@ -304,7 +352,7 @@ static void split_brain_report(const struct judge *judge, const struct expectati
 
 	judge_expectation(judge, &verdict, EXPECTED_SPLIT_BRAIN, expect->split_brain_at, NOBODY, NOBODY);
 	say(verdict.expected,
-	    expect->split_brain ? "two components that are both quorate" : "at most one quorate component");
+	    expect->split_brain ? "two partitions are quorate at once" : "at most one partition is quorate");
 	if (find_split(judge, pair)) {
 		identify_partition(judge, &verdict, pair[0]);
 		identify_partition(judge, &verdict, pair[1]);
@@ -313,10 +361,12 @@ static void split_brain_report(const struct judge *judge, const struct expectati
 		say(verdict.came, ") and node " NODE_ID " (members ", judge_id(judge, pair[1]));
 		say_set(verdict.came, judge, judge_ring(judge, pair[1]));
 		say(verdict.came, ") are both quorate");
+		explain_split(judge, pair, verdict.why);
 	} else {
 		verdict_add_mode(&verdict, pair[0] == NOBODY);
 		say(verdict.came,
 		    pair[0] == NOBODY ? "no node is quorate" : "the quorate nodes are members of one ring");
+		explain_no_split(judge, verdict.why);
 	}
 	judge_tell(judge, &verdict);
 }

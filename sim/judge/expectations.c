@@ -7,8 +7,9 @@
  */
 #include <string.h>
 
-#include "sim/judge/blamed_step.h"
+#include "sim/judge/callback_text.h"
 #include "sim/judge/twin.h"
+#include "sim/judge/why_clients.h"
 #include "sim/conf/conf.h"
 #include "sim/scenario/extra_info_key.h"
 
@@ -125,13 +126,13 @@ static bool entries_as_list(const struct callback_pattern *pattern, const struct
 	return true;
 }
 
-/* The pattern_field bits in which the callback differs; all bits: another kind. */
+/* The pattern_field bits in which the callback differs, or DIFFERENT_KIND. */
 static uint32_t pattern_differs(const struct callback_pattern *pattern, const struct vq_notification *came)
 {
 	uint32_t bad = 0;
 
 	if (pattern->kind != came->kind)
-		return UINT32_MAX;
+		return DIFFERENT_KIND;
 	if ((pattern->given & PATTERN_EXTRA_NODE) && pattern->extra.nodeid != vq_notification_extra_info(came).nodeid)
 		bad |= PATTERN_EXTRA_NODE;
 	if ((pattern->given & PATTERN_EXTRA_BYTES) &&
@@ -180,14 +181,26 @@ static void keep_callback(const struct judge *judge, struct callback_stream *str
 static void match(const struct callbacks_expected *expected, struct callback_stream *stream,
 		  const struct vq_notification *came)
 {
-	bool fits = stream->matched < expected->count && !pattern_differs(&expected->patterns[stream->matched], came);
+	const struct callback_pattern *pattern =
+		stream->matched < expected->count ? &expected->patterns[stream->matched] : NULL;
+	const uint32_t differs = pattern ? pattern_differs(pattern, came) : DIFFERENT_KIND;
 
-	if (expected->subsequence)
-		stream->matched += fits;
-	else if (fits && !stream->wrong)
+	if (stream->wrong && came->kind == stream->wrong_kind)
+		stream->is_superseded = 1;
+	if (stream->wrong || (expected->subsequence && differs == DIFFERENT_KIND))
+		return;
+	stream->differs = differs;
+	if (!differs) {
 		stream->matched++;
-	else if (!stream->wrong)
-		stream->wrong = stream->came + 1;
+		stream->kind_before = (uint8_t)came->kind;
+		return;
+	}
+	stream->wrong = expected->subsequence ? 0 : stream->came + 1;
+	stream->wrong_kind = (uint8_t)came->kind;
+	if (differs != DIFFERENT_KIND && differs & (PATTERN_NODES | PATTERN_NODES_ORDERED))
+		stream->node_list = entries_as_set(pattern, came->entries, came->count, true)    ? LISTS_SAME_STATES
+				    : entries_as_set(pattern, came->entries, came->count, false) ? LISTS_OTHER_STATES
+												 : LISTS_OTHER_NODES;
 }
 
 /* Matches the callback against a step's expectations of its client. False: there is none that covers it. */
@@ -209,14 +222,6 @@ static bool feed_streams(const struct judge *judge, const struct expectation *ex
 	return is_covered;
 }
 
-static bool expects_client(const struct expectation *expect, uint32_t client)
-{
-	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		if (expect->callbacks[i].client == client)
-			return true;
-	return false;
-}
-
 /* "Wait, then expect no callback" may mean "no more from here on": what came during the wait is only a warning. */
 void expect_callback(const struct judge *judge)
 {
@@ -226,7 +231,8 @@ void expect_callback(const struct judge *judge)
 	if (!now)
 		return;
 	for (uint32_t next = judge->check->step + 1;
-	     !expects_client(&step->expect, judge->seen->client) && is_bare_expect(judge->scenario, next); next++)
+	     !expects_callbacks_of(&step->expect, judge->seen->client) && is_bare_expect(judge->scenario, next);
+	     next++)
 		first += step++->expect.callbacks_count;
 	if (!feed_streams(judge, &step->expect, first, step != now && now->verb == VERB_WAIT) && judge->warns)
 		listeners_unchecked(judge);
@@ -238,98 +244,6 @@ static bool stream_holds(const struct callbacks_expected *expected, const struct
 }
 
 /* ---- words ---- */
-
-static void say_changes(char text[512], const char *what, const uint32_t *ids, uint32_t count)
-{
-	say(text, " %s", what);
-	for (uint32_t i = 0; i < count; i++)
-		say(text, " " NODE_ID, ids[i]);
-	if (!count)
-		say(text, " none");
-}
-
-static void say_entries(char text[512], const struct callback_pattern *pattern)
-{
-	uint32_t i;
-
-	if (!(pattern->given & (PATTERN_MEMBERS | PATTERN_NODES | PATTERN_NODES_ORDERED)))
-		return;
-	say(text, " %s",
-	    pattern->given & PATTERN_MEMBERS         ? "members"
-	    : pattern->given & PATTERN_NODES_ORDERED ? "nodes in this order"
-						     : "nodes");
-	for (i = 0; i < pattern->count; i++)
-		if (pattern->given & PATTERN_MEMBERS)
-			say(text, " " NODE_ID, pattern->entries[i].nodeid);
-		else
-			say(text, " " NODE_ID ":%s", pattern->entries[i].nodeid,
-			    say_state(pattern->entries[i].state));
-}
-
-static void say_pattern(char text[512], const struct callback_pattern *pattern)
-{
-	static const char *const names[] = {[VQ_NODELIST] = "nodelist",
-					    [VQ_QUORUM] = "quorum",
-					    [VQ_EXPECTED_VOTES] = "expected_votes",
-					    [VQ_EXTRA_INFO] = "extra_info"};
-	char brief[EXTRA_INFO_BRIEF];
-
-	say(text, "%s", names[pattern->kind]);
-	if (pattern->given & PATTERN_CONTEXT)
-		say(text, " context %llu", (unsigned long long)pattern->context);
-	if (pattern->given & PATTERN_RING_NODEID)
-		say(text, " ring %u.", pattern->ring.nodeid);
-	else if (pattern->given & PATTERN_RING_SEQ)
-		say(text, " ring *.");
-	if (pattern->given & PATTERN_RING_SEQ)
-		say(text, "%llu", (unsigned long long)pattern->ring.seq);
-	else if (pattern->given & PATTERN_RING_NODEID)
-		say(text, "*");
-	if (pattern->given & PATTERN_QUORATE)
-		say(text, " quorate %u", pattern->quorate);
-	if (pattern->given & PATTERN_EXPECTED_VOTES)
-		say(text, " expected_votes %u", pattern->expected_votes);
-	say_entries(text, pattern);
-	if (pattern->given & PATTERN_EXTRA_NODE)
-		say(text, " node " NODE_ID, pattern->extra.nodeid);
-	if (pattern->given & PATTERN_EXTRA_BYTES)
-		say(text, " info %s", extra_info_brief(pattern->extra, brief));
-	if (pattern->given & PATTERN_JOINED)
-		say_changes(text, "joined", pattern->joined, pattern->joined_count);
-	if (pattern->given & PATTERN_LEFT)
-		say_changes(text, "left", pattern->left, pattern->left_count);
-}
-
-static void say_differences(char text[512], uint32_t bad)
-{
-	static const struct {
-		uint32_t field;
-		const char *name;
-	} names[] = {{PATTERN_CONTEXT, "context"},
-		     {PATTERN_RING_NODEID, "ring's node id"},
-		     {PATTERN_RING_SEQ, "ring's sequence"},
-		     {PATTERN_MEMBERS, "members"},
-		     {PATTERN_JOINED, "joined"},
-		     {PATTERN_LEFT, "left"},
-		     {PATTERN_EXTRA_NODE, "node"},
-		     {PATTERN_EXTRA_BYTES, "info"},
-		     {PATTERN_QUORATE, "quorate"},
-		     {PATTERN_NODES, "nodes"},
-		     {PATTERN_NODES_ORDERED, "nodes or their order"},
-		     {PATTERN_EXPECTED_VOTES, "expected_votes"}};
-	const char *between = "   <- different ";
-	size_t i;
-
-	if (bad == UINT32_MAX) {
-		say(text, "   <- different kind");
-		return;
-	}
-	for (i = 0; i < sizeof names / sizeof *names; i++)
-		if (bad & names[i].field) {
-			say(text, "%s%s", between, names[i].name);
-			between = ", ";
-		}
-}
 
 static struct vq_notification notification_of(const struct seen_callback *seen, uint32_t entries)
 {
@@ -401,20 +315,15 @@ static void describe_stream(const struct judge *judge, struct verdict *verdict,
 		asks_context |= (expected->patterns[i].given & PATTERN_CONTEXT) != 0;
 	verdict_add_mode(verdict, kept);
 	verdict_add_value(verdict, stream->came);
-	if (!stream->came)
-		say(text, "none");
+	say_text(text, stream->came ? "it received:" : "it received no callback");
 	for (i = 0; i < kept; i++) {
 		struct seen_callback *seen = seen_of(judge, stream, i);
 		struct vq_notification came = notification_of(seen, judge->check->seen_entries);
 
 		identify_callback(verdict, &came, asks_context);
 		verdict_add_value(verdict, seen->count);
-		say(text, "%s%u ", i ? "\n" : "", i + 1);
-		say_notification(text, judge, expected->client, &came);
-		if (seen->count > came.count && came.kind == VQ_EXTRA_INFO)
-			say(text, "...");
-		else if (seen->count > came.count)
-			say(text, " and %u more", seen->count - came.count);
+		say(text, "\n%u. ", i + 1);
+		say_received(text, expected, &came, seen->count - came.count);
 		if (i >= expected->count && !expected->subsequence) {
 			say(text, "   <- not expected");
 		} else if (!expected->subsequence && seen->count == came.count) {
@@ -422,10 +331,19 @@ static void describe_stream(const struct judge *judge, struct verdict *verdict,
 
 			verdict_add_mode(verdict, differences);
 			say_differences(text, differences);
+		} else if (stream->wrong == i + 1) {
+			say_differences(text, stream->differs);
 		}
 	}
 	if (stream->came > kept)
 		say(text, "\nand %u more", stream->came - kept);
+	if (stream->wrong > kept) {
+		say(text, ", among them:\n%u. %s", stream->wrong, callback_name(stream->wrong_kind));
+		if (stream->wrong > expected->count)
+			say(text, "   <- not expected");
+		else
+			say_differences(text, stream->differs);
+	}
 }
 
 static void callbacks_end(const struct judge *judge, uint32_t number, const struct callbacks_expected *expected)
@@ -441,20 +359,19 @@ static void callbacks_end(const struct judge *judge, uint32_t number, const stru
 			  judge->scenario->clients[expected->client].node, expected->client);
 	verdict_add_text(&verdict, judge->scenario->clients[expected->client].name);
 	verdict_add_value(&verdict, expected->subsequence ? 1 + stream->matched : 0);
-	say(verdict.expected, "callbacks of %s%s:", judge->scenario->clients[expected->client].name,
-	    expected->subsequence ? ", among others in this order" : "");
-	if (!expected->count)
-		say(verdict.expected, " none");
+	say(verdict.expected, "client %s receives%s", judge->scenario->clients[expected->client].name,
+	    !expected->count        ? " no callback"
+	    : expected->subsequence ? ", among others and in this order:"
+				    : " exactly:");
 	for (i = 0; i < expected->count; i++) {
-		say(verdict.expected, "\n%u ", i + 1);
+		say(verdict.expected, "\n%u. ", i + 1);
 		identify_pattern(&verdict, &expected->patterns[i]);
 		say_pattern(verdict.expected, &expected->patterns[i]);
-		if (expected->subsequence && i == stream->matched)
+		if (expected->subsequence ? i == stream->matched : stream->came && i >= stream->came)
 			say(verdict.expected, "   <- missing");
 	}
 	describe_stream(judge, &verdict, expected, stream);
-	if (stream->matched < expected->count)
-		why_no_callback(judge, expected, stream, verdict.why);
+	why_callbacks(judge, expected, stream, verdict.why);
 	judge_tell(judge, &verdict);
 }
 
@@ -498,51 +415,78 @@ static void identify_reply(struct verdict *verdict, enum reply_mode mode, uint64
 	verdict_add_value(verdict, observed);
 }
 
-static void say_reply_differences(const struct reply_pattern *pattern, const struct answer_seen *answer,
-				  struct verdict *verdict)
+/* With the prefix of the C name, if the scenario writes it. */
+static void say_result(char text[512], const struct reply_pattern *pattern, int error)
 {
-	verdict_add_mode(verdict, (uint32_t)answer->error);
-	if (pattern->error && pattern->error != answer->error) {
-		identify_reply(verdict, REPLY_ERROR, (uint32_t)pattern->error, (uint32_t)answer->error);
-		say(verdict->expected, " %s", say_error(pattern->error));
-		say_text(verdict->came, say_error(answer->error));
-	}
+	if (pattern->has_c_name && vq_error_name(error))
+		say_text(text, error == VQ_OK ? "CS_" : "CS_ERR_");
+	say_text(text, say_error(error));
+}
+
+static char *next_field(char fields[512])
+{
+	say_text(fields, *fields ? ", " : "");
+	return fields;
+}
+
+/* The fields of a reply that differ, as in a YAML mapping. They also identify the verdict. */
+static void say_reply_fields(const struct reply_pattern *pattern, const struct answer_seen *answer,
+			     struct verdict *verdict, char expected[512], char came[512])
+{
+	char brief[EXTRA_INFO_BRIEF];
+
 	if (pattern->has_context && pattern->context != answer->context) {
 		identify_reply(verdict, REPLY_CONTEXT, pattern->context, answer->context);
-		say(verdict->expected, " context %llu", (unsigned long long)pattern->context);
-		say(verdict->came, " context %llu", (unsigned long long)answer->context);
+		say(next_field(expected), "context: %llu", (unsigned long long)pattern->context);
+		say(next_field(came), "context: %llu", (unsigned long long)answer->context);
 	}
 	if (pattern->has_dispatched && pattern->dispatched != answer->count) {
 		identify_reply(verdict, REPLY_DISPATCHED, pattern->dispatched, answer->count);
-		say(verdict->expected, " %u dispatched", pattern->dispatched);
-		say(verdict->came, " %u dispatched", answer->count);
+		say(next_field(expected), "dispatched: %u", pattern->dispatched);
+		say(next_field(came), "dispatched: %u", answer->count);
 	}
 	if (pattern->has_quorate && answer->has_info &&
 	    pattern->quorate != ((answer->info.flags & VQ_INFO_QUORATE) != 0)) {
 		identify_reply(verdict, REPLY_QUORATE, pattern->quorate, !pattern->quorate);
-		say(verdict->expected, pattern->quorate ? " quorate" : " not quorate");
-		say(verdict->came, pattern->quorate ? " not quorate" : " quorate");
+		say(next_field(expected), "quorate: %s", pattern->quorate ? "true" : "false");
+		say(next_field(came), "quorate: %s", pattern->quorate ? "false" : "true");
 	}
 	if (pattern->extra.bytes && (answer->wrong_extra[0] || answer->error != VQ_OK)) {
-		char brief[EXTRA_INFO_BRIEF];
-
 		identify_reply(verdict, REPLY_EXTRA, twin_digest_bytes(pattern->extra.bytes, pattern->extra.size),
 			       twin_digest_bytes(answer->wrong_extra, strlen(answer->wrong_extra)));
-		say(verdict->expected, " info %s", extra_info_brief(pattern->extra, brief));
-		say(verdict->came, " %s", answer->error == VQ_OK ? answer->wrong_extra : say_error(answer->error));
+		say(next_field(expected), "info: %s", extra_info_brief(pattern->extra, brief));
+		if (answer->error == VQ_OK)
+			say(next_field(came), "info: %s", answer->wrong_extra);
 	}
 	if (pattern->info.given && answer->has_info) {
-		char expected[512] = "", came[512] = "";
-
-		if (info_differences(verdict, &pattern->info, &answer->info, expected, came)) {
-			say(verdict->expected, " %s", expected);
-			say(verdict->came, " %s", came);
-		}
+		(void)info_differences(verdict, &pattern->info, &answer->info, expected, came);
 	} else if (pattern->info.given && answer->error != VQ_OK) {
 		verdict_add_mode(verdict, REPLY_INFO);
-		say(verdict->expected, " its fields");
-		say(verdict->came, " %s", say_error(answer->error));
+		say_info_pattern(expected, &pattern->info);
 	}
+}
+
+/* Appends "OK with {context: 7}" and the like to both texts of the verdict. False: the reply is as expected. */
+static bool say_reply_differences(const struct reply_pattern *pattern, const struct answer_seen *answer,
+				  struct verdict *verdict)
+{
+	const bool has_other_error = pattern->error && pattern->error != answer->error;
+	char expected[512], came[512];
+
+	*expected = *came = 0;
+	verdict_add_mode(verdict, (uint32_t)answer->error);
+	if (has_other_error)
+		identify_reply(verdict, REPLY_ERROR, (uint32_t)pattern->error, (uint32_t)answer->error);
+	say_reply_fields(pattern, answer, verdict, expected, came);
+	if (has_other_error)
+		say_result(verdict->expected, pattern, pattern->error);
+	if (*expected)
+		say(verdict->expected, "%s{%s}", has_other_error ? " with " : "", expected);
+	if (has_other_error || (*expected && answer->error != VQ_OK))
+		say_result(verdict->came, pattern, answer->error);
+	if (*came)
+		say(verdict->came, "%s{%s}", has_other_error || answer->error != VQ_OK ? " with " : "", came);
+	return has_other_error || *expected;
 }
 
 static bool reply_holds(const struct judge *judge, const struct reply_pattern *pattern)
@@ -553,8 +497,23 @@ static bool reply_holds(const struct judge *judge, const struct reply_pattern *p
 		return !pattern->at.line;
 	*verdict.expected = *verdict.came = 0;
 	verdict.values = verdict.variant = 0;
-	say_reply_differences(pattern, &judge->check->answer, &verdict);
-	return !*verdict.came;
+	return !say_reply_differences(pattern, &judge->check->answer, &verdict);
+}
+
+static void explain_reply(const struct judge *judge, const struct step *step, char why[WHY_MAX])
+{
+	const struct reply_pattern *pattern = &step->expect.reply;
+	const struct answer_seen *answer = &judge->check->answer;
+
+	if (!answer->has_info || (pattern->error && pattern->error != answer->error))
+		why_reply(judge, step, answer->came ? answer->error : 0, why);
+	else if (pattern->has_quorate)
+		(void)why_state(judge,
+				(struct wanted_state){
+					.node = pattern->info.node, .kind = WANTS_QUORATE, .value = pattern->quorate},
+				why);
+	else
+		why_info(judge, &pattern->info, &answer->info, why);
 }
 
 static void reply_end(const struct judge *judge, const struct step *step)
@@ -563,23 +522,22 @@ static void reply_end(const struct judge *judge, const struct step *step)
 	const struct answer_seen *answer = &judge->check->answer;
 	struct verdict verdict;
 
-	if (!pattern->at.line)
+	if (reply_holds(judge, pattern))
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_REPLY, pattern->at, judge->scenario->clients[step->client].node,
 			  step->client);
+	say(verdict.expected, "%s of client %s returns%s", verb_name(step->verb),
+	    judge->scenario->clients[step->client].name, answer->came || pattern->error ? " " : "");
 	if (answer->came) {
-		say_reply_differences(pattern, answer, &verdict);
-		if (!*verdict.came)
-			return;
+		say(verdict.came, "it returned ");
+		(void)say_reply_differences(pattern, answer, &verdict);
 	} else {
 		identify_reply(&verdict, REPLY_NONE, (uint32_t)pattern->error, 0);
-		say(verdict.expected, " %s", pattern->error ? say_error(pattern->error) : "any");
+		if (pattern->error)
+			say_result(verdict.expected, pattern, pattern->error);
 		say(verdict.came, "no reply arrived");
 	}
-	why_reply(judge, step->client, answer->came ? answer->error : 0, verdict.why);
-	memmove(verdict.expected + 10, verdict.expected, sizeof verdict.expected - 10);
-	memcpy(verdict.expected, "the reply:", 10);
-	verdict.expected[sizeof verdict.expected - 1] = 0;
+	explain_reply(judge, step, verdict.why);
 	judge_tell(judge, &verdict);
 }
 
@@ -626,12 +584,15 @@ static void refused_end(const struct judge *judge, uint32_t number, const struct
 	verdict_add_text(&verdict, pattern->message);
 	verdict_add_text(&verdict, check->refused_came == 1 + pattern->node ? check->refused_text : "");
 	verdict_add_mode(&verdict, judge_node(judge, pattern->node)->up);
-	say(verdict.expected, "node " NODE_ID " refuses to start: %s", judge->scenario->nodes[pattern->node].nodeid,
-	    pattern->message);
+	say(verdict.expected, "node " NODE_ID " refuses to start", judge->scenario->nodes[pattern->node].nodeid);
+	if (*pattern->message)
+		say(verdict.expected, ", with \"%s\" in its message", pattern->message);
 	if (check->refused_came == 1 + pattern->node)
-		say(verdict.came, "it refused: %s", check->refused_text);
+		say(verdict.came, "it refused with \"%s\"", check->refused_text);
 	else
 		say(verdict.came, judge_node(judge, pattern->node)->up ? "it started" : "it did not refuse");
+	if (check->refused_came != 1 + pattern->node && !judge_node(judge, pattern->node)->refusal)
+		why_silent(judge, pattern->node, verdict.why);
 	judge_tell(judge, &verdict);
 }
 
@@ -775,15 +736,17 @@ static void log_end(const struct judge *judge, const struct log_pattern *pattern
 	identify_log(&verdict, pattern, node);
 	say(verdict.expected, "node " NODE_ID " logs", judge->scenario->nodes[pattern->node].nodeid);
 	for (uint32_t i = 0; i < pattern->count; i++)
-		say(verdict.expected, "%s %s", i ? ";" : ":", pattern->lines[i]);
-	say(verdict.expected, pattern->count ? "" : " nothing");
+		say(verdict.expected, "%s\"%s\"", i ? ", then " : " ", pattern->lines[i]);
+	say_text(verdict.expected, pattern->count ? "" : " nothing");
+	say(verdict.came, "it logged");
 	for (uint32_t i = 0; i < node->logged; i++)
-		say(verdict.came, "%s%s", i ? "; " : "", was_logged(node, i));
+		say(verdict.came, "%s\"%s\"", i ? ", then " : " ", was_logged(node, i));
 	if (!judge->check->sees_exact_log && node->found < pattern->count)
-		say(verdict.came, "%sno line%s with \"%s\"", node->logged ? "; " : "",
+		say(verdict.came, "%s no line%s with \"%s\"", node->logged ? ", but" : "",
 		    node->found ? " after that" : "", pattern->lines[node->found]);
 	else
-		say(verdict.came, node->logged ? "" : "nothing");
+		say_text(verdict.came, node->logged ? "" : " nothing");
+	why_silent(judge, pattern->node, verdict.why);
 	judge_tell(judge, &verdict);
 }
 

@@ -11,6 +11,7 @@
 #include "sim/judge/check.h"
 #include "sim/judge/config_meaning.h"
 #include "sim/judge/rules.h"
+#include "sim/judge/step_history.h"
 #include "sim/scenario/fault_queue.h"
 #include "sim/scenario/extra_info_key.h"
 
@@ -36,7 +37,8 @@ struct seen_node {
 	uint64_t ring_digest; /* of the members */
 	struct vote_given given;
 	uint32_t boot;
-	uint32_t rings; /* installed since boot */
+	uint32_t rings;                   /* installed since boot */
+	uint32_t last[NODE_ACTION_COUNT]; /* for step_history.c */
 	uint8_t up, paused, in_sync;
 	uint8_t held;       /* its device holds the sync */
 	uint8_t wiped;      /* its disk will be, when it ends */
@@ -86,7 +88,8 @@ struct seen_client {
 	uint64_t own_context; /* context_set */
 	uint64_t queued_chain, taken_chain;
 	struct asked asked;
-	uint32_t recent[RECENT]; /* digests of what was queued last */
+	uint32_t recent[RECENT];            /* digests of what was queued last */
+	uint32_t last[CLIENT_ACTION_COUNT]; /* for step_history.c */
 	uint32_t queued, taken;
 	uint32_t boot; /* of the daemon it is connected to */
 	uint32_t dispatch_type, dispatch_taken;
@@ -110,11 +113,19 @@ struct seen_callback { /* for the words of a failed expectation */
 	/* entries follow: check.seen_entries of them at most */
 };
 
+enum node_list_match { LISTS_OTHER_NODES, LISTS_OTHER_STATES, LISTS_SAME_STATES };
+
 struct callback_stream { /* of one callbacks expectation of the step under way */
 	uint32_t came;
 	uint32_t matched;
 	uint32_t wrong; /* 1 + index of the first that did not match */
 	uint32_t rings; /* of the client's node when the step began */
+	/* The pattern_field bits in which that one differs, or DIFFERENT_KIND. For callbacks_include: the same of the latest
+	 * callback that has the kind of the next pattern. */
+	uint32_t differs;
+	uint8_t wrong_kind, kind_before; /* of that one, and of the callback before it */
+	uint8_t node_list;               /* enum node_list_match, of that one */
+	uint8_t is_superseded;           /* another of its kind has come since */
 
 	/* check.seen_callbacks records follow */
 };
@@ -197,6 +208,8 @@ struct check {
 	uint32_t refusals;         /* daemons that would not start */
 	uint32_t server_algorithm; /* enum qnetd_algorithm: what its devices have asked for */
 	uint32_t server_news;      /* what the server of quorum devices has heard that bears on its votes */
+	uint32_t server_ended;     /* for step_history.c */
+	uint32_t warned_notices;   /* for warn_settings.c */
 	struct answer_seen answer;
 	struct core_input input;
 	char refused_text[160];
@@ -274,6 +287,14 @@ static inline const struct step *judge_step(const struct judge *judge, uint32_t 
 static inline bool is_bare_expect(const struct scenario *scenario, uint32_t step)
 {
 	return step > 0 && step < scenario->step_count && scenario->steps[step].verb == VERB_NONE;
+}
+
+static inline bool expects_callbacks_of(const struct expectation *expect, uint32_t client)
+{
+	for (uint32_t i = 0; i < expect->callbacks_count; i++)
+		if (expect->callbacks[i].client == client)
+			return true;
+	return false;
 }
 
 bool judge_ask_out(const struct judge *judge, uint32_t node);
@@ -360,6 +381,8 @@ uint32_t condition_count(const struct expectation *expect);
 enum truth condition_truth(const struct judge *judge, const struct expectation *expect, uint32_t number);
 /* Reports one that is false. */
 void condition_report(const struct judge *judge, const struct expectation *expect, uint32_t number);
+/* "quorum: 2, total_votes: 3" */
+void say_info_pattern(char text[512], const struct info_pattern *pattern);
 /* The fields that were given and differ, on both sides; they also identify the verdict. False: there are none. */
 bool info_differences(struct verdict *verdict, const struct info_pattern *pattern, const struct vq_info *came,
 		      char expected[512], char got[512]);

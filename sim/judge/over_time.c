@@ -273,7 +273,7 @@ static void report_violation(const struct judge *judge, struct always_watch *wat
 {
 	struct verdict *verdict = &watch->verdict;
 	const bool lasts = watch->phase == WATCH_VIOLATED;
-	char when[512] = "violated from ";
+	char when[512] = "this was violated from ";
 
 	append_time(when, verdict->time_ns);
 	say(when, " on, for ");
@@ -343,11 +343,14 @@ static void report_never_true(void *ctx, const struct verdict *given)
 
 	verdict_add_mode(&verdict, timed_of(judge)->was_true ? FALSE_AGAIN_WITHIN : NEVER_TRUE_WITHIN);
 	verdict_add_value(&verdict, missed->limit_ns);
-	say(prefix, "it %s true; after ", timed_of(judge)->was_true ? "did not stay" : "never became");
-	append_time(prefix, judge->seen->time_ns - timed_of(judge)->within_from_ns);
-	say(prefix, strchr(verdict.came, '\n') ? ":\n" : ": ");
+	if (timed_of(judge)->was_true)
+		say(prefix, "this became true, but did not stay true: ");
+	else
+		say(prefix, "this never became true, neither %s nor later in the step: ", missed->limit);
 	prepend(verdict.came, verdict.came_ids, prefix);
-	prepend(verdict.expected, verdict.expected_ids, missed->limit);
+	*prefix = 0;
+	say(prefix, "%s: ", missed->limit);
+	prepend(verdict.expected, verdict.expected_ids, prefix);
 	missed->count++;
 	if (judge->report)
 		judge->report(judge->ctx, &verdict);
@@ -364,7 +367,7 @@ void within_end(const struct judge *judge, const struct step *step)
 	struct verdict verdict;
 
 	duration_text(step->expect.within_ns, duration);
-	say(limit, "within %s: ", duration);
+	say(limit, "within %s", duration);
 	wrapped.report = report_never_true;
 	wrapped.ctx = &missed;
 	expect_report(&wrapped, step);
@@ -372,7 +375,7 @@ void within_end(const struct judge *judge, const struct step *step)
 		return;
 	judge_expectation(judge, &verdict, EXPECTED_IN_TIME, step->expect.within_at, NOBODY, NOBODY);
 	verdict_add_value(&verdict, step->expect.within_ns);
-	say(verdict.expected, "%sthe step's expectations become true", limit);
+	say(verdict.expected, "%s: the step's expectations become true", limit);
 	say(verdict.came, "it took ");
 	append_time(verdict.came, took_ns);
 	judge_tell(judge, &verdict);

@@ -1,7 +1,8 @@
 /* Warnings about a scenario's clients: errors that no step expects, and callback expectations that prove nothing. */
 #include <string.h>
 
-#include "sim/judge/blamed_step.h"
+#include "sim/judge/callback_text.h"
+#include "sim/judge/why_clients.h"
 
 #define CALLBACKS_NAMED 4u
 
@@ -58,39 +59,16 @@ static bool is_error_intended(const struct judge *judge, const struct step *step
 	       (step->dispatch_type == VQ_DISPATCH_ONE_NONBLOCKING && judge->seen->number == VQ_ERR_TRY_AGAIN);
 }
 
-/* The client that last called trackstart on this node, if it is a different client; else NULL. */
-static const char *other_tracker(const struct judge *judge, uint32_t client)
-{
-	const struct scenario *scenario = judge->scenario;
-
-	for (uint32_t i = judge->check->step; i-- > 0;) {
-		const struct step *step = &scenario->steps[i];
-
-		if (step->verb == VERB_TRACKSTART &&
-		    scenario->clients[step->client].node == scenario->clients[client].node)
-			return step->client != client ? scenario->clients[step->client].name : NULL;
-	}
-	return NULL;
-}
-
 static void describe_refusal(const struct judge *judge, const struct step *step, char came[512])
 {
 	const int error = (int)judge->seen->number;
-	const char *tracker = step->verb == VERB_TRACKSTOP ? other_tracker(judge, step->client) : NULL;
 	char why[WHY_MAX] = "";
-	struct vq_info info;
 
 	say(came, "%s of client %s was refused with %s, and the step expects no reply", verb_name(step->verb),
 	    judge->scenario->clients[step->client].name, say_error(error));
-	why_reply(judge, step->client, error, why);
+	why_reply(judge, step, error, why);
 	if (*why)
 		say(came, ": %s", why);
-	else if (tracker && error == VQ_ERR_NOT_EXIST)
-		say(came, ": the tracker on this node is 'client: %s', and it is still tracking", tracker);
-	else if (step->verb == VERB_SETEXPECTED && error == VQ_ERR_INVALID_PARAM &&
-		 judge->view->getinfo(judge->view->world, judge->seen->node, 0, &info) == VQ_OK &&
-		 step->request.votes < info.total_votes)
-		say(came, ": expected votes cannot be lower than the votes present, %u now", info.total_votes);
 }
 
 void warn_of_reply(const struct judge *judge)
@@ -127,14 +105,6 @@ static bool is_connected(const struct judge *judge, uint32_t number)
 	return (client->handle == HANDLE_OPEN || client->lingers) && node->up && client->boot == node->boot;
 }
 
-static bool expects_callbacks(const struct step *step, uint32_t client)
-{
-	for (uint32_t i = 0; i < step->expect.callbacks_count; i++)
-		if (step->expect.callbacks[i].client == client)
-			return true;
-	return false;
-}
-
 void listeners_begin(const struct judge *judge)
 {
 	const struct step *step = judge_step(judge, judge->check->step);
@@ -144,7 +114,7 @@ void listeners_begin(const struct judge *judge)
 		struct listener *listener = listener_of(judge, i);
 
 		listener->has_tracked = (listener->has_tracked && is_connected(judge, i)) || starts_tracking(step, i);
-		if (!is_bare || expects_callbacks(step - 1, i))
+		if (!is_bare || expects_callbacks_of(&step[-1].expect, i))
 			listener->could_listen = listener->has_tracked;
 		/*
 		 * Until its first exact expectation, only callbacks of the step before a `wait` count: the wait
@@ -178,12 +148,10 @@ static void describe_unchecked(const struct judge *judge, const struct listener 
 		const struct unchecked_callback *callback = &listener->first[i];
 
 		say(came, i ? ", " : ": ");
-		if (callback->kind == VQ_QUORUM)
-			say(came, "quorum (quorate %u)", callback->quorate);
-		else if (callback->kind == VQ_EXTRA_INFO)
-			say(came, "extra_info");
-		else
-			say(came, callback->kind == VQ_NODELIST ? "nodelist" : "expected_votes");
+		say_pattern(came,
+			    &(struct callback_pattern){.kind = callback->kind,
+						       .given = callback->kind == VQ_QUORUM ? PATTERN_QUORATE : 0,
+						       .quorate = callback->quorate});
 		if (i + 1 == named || callback[1].step != callback->step)
 			say(came, " in step %s (%s)", step_number(judge->scenario, callback->step, number),
 			    step_verb_name(&judge->scenario->steps[callback->step]));

@@ -17,6 +17,7 @@ const char *warning_id(enum warning_kind warning)
 {
 	static const char *const ids[WARNING_COUNT] = {
 		[WARNING_NONE] = "",
+		[WARNING_SETTING] = "setting",
 		[WARNING_REFUSED_CALL] = "refused-call",
 		[WARNING_NO_CONNECTION] = "no-connection",
 		[WARNING_UNCHECKED_CALLBACKS] = "unchecked-callbacks",

@@ -545,6 +545,13 @@ static void read_reply_fields(struct reader *reader, const struct fields *fields
 	read_info_fields(reader, fields, &reply->info);
 }
 
+static void read_reply_error(struct reader *reader, const struct tree *tree, const char *key,
+			     struct reply_pattern *reply)
+{
+	reply->error = read_error(reader, tree, key);
+	reply->has_c_name = strncmp(tree->text, "CS_", 3) == 0;
+}
+
 static void read_reply(struct reader *reader, const struct tree *tree, const struct step *step,
 		       struct reply_pattern *reply)
 {
@@ -558,12 +565,12 @@ static void read_reply(struct reader *reader, const struct tree *tree, const str
 	reply->info.node = reader->clients[step->client].node;
 	reply->info.of = step->request.nodeid;
 	if (tree->kind == TREE_SCALAR) {
-		reply->error = read_error(reader, tree, "reply");
+		read_reply_error(reader, tree, "reply", reply);
 		return;
 	}
 	fields_read(reader, &words_reply, tree, &fields);
 	if (field(&fields, "error") != NULL)
-		reply->error = read_error(reader, field(&fields, "error")->tree, "error");
+		read_reply_error(reader, field(&fields, "error")->tree, "error", reply);
 	read_reply_fields(reader, &fields, step->verb, reply);
 }
 

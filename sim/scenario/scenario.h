@@ -224,6 +224,7 @@ struct node_truth { /* quorate, members by node */
 struct reply_pattern {
 	struct position at; /* line 0: none */
 	int error;          /* 0: not compared */
+	bool has_c_name;    /* the error is written as in C: CS_OK */
 	bool has_context;   /* context_get */
 	uint64_t context;
 	bool has_dispatched; /* dispatch: how many callbacks it made */

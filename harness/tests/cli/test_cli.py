@@ -115,6 +115,11 @@ def test_help_is_no_failure(program, arguments):
     assert all(pointer in run.stdout for pointer in ("votesim COMMAND --help", "votesim help COMMAND", "man votesim"))
 
 
+def test_help_groups_the_commands_by_job(program):
+    groups = [re.findall(r"^  (\w+)  ", group, re.M) for group in re.split(r"^\w.*:\n", votesim(program, "--help").stdout, flags=re.M)[1:]]
+    assert groups[0][0] == "run" and groups[1:] == [["explore", "swarm", "campaign"], ["diagnose", "record", "explain"], ["doctor", "bench"]]
+
+
 def test_the_help_of_run_has_the_common_options_first(program):
     groups = votesim(program, "run", "--help").stdout.split("\n\n")
     assert groups[1].startswith("  Common options:\n      --only ") and "--junit" in groups[3] and "--real" in groups[5]
@@ -408,7 +413,7 @@ def test_flags_are_told_by_their_names(program, folder):
     (folder / "flags.yaml").write_text("scenario: flags\ncluster: {nodes: 1, quorum: {wait_for_all: 1}}\nsteps:\n  - start: all\n"
                                        "    expect: {info: {1: {flags: [TWONODE, QDEVICE_ALIVE]}}}\n")
     told = votesim(program, "run", "flags.yaml", cwd=folder).stderr
-    assert "expected  getinfo of 1 at node 1: flags TWONODE QDEVICE_ALIVE\n  got       flags QUORATE WAIT_FOR_ALL\n" in told
+    assert "expected  node 1 reports {flags: [TWONODE, QDEVICE_ALIVE]}\n  got       it reports {flags: [QUORATE, WAIT_FOR_ALL]}\n" in told
 
 
 def test_a_byte_order_mark_says_nothing(program, folder):

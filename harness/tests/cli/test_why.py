@@ -1,6 +1,7 @@
 """Failed expectations and known corosync defects are explained. Each explanation is tested with a run that has that cause."""
 
 import json
+import re
 
 import pytest
 
@@ -86,6 +87,36 @@ REASONS = {
                                   "node 1 has been paused since step 2 (pause 1)"),
     "a fault": ("{nodes: 3}", [START, TRACK, "fault: {node: 1, client: a, error: TRY_AGAIN}", "getinfo: {node: 1, client: a}"], "{reply: OK}",
                 "a had this error injected in step 2 (fault)"),
+    "a second trackstart": ("{nodes: 3}", [START, TRACK, TRACK, TRACK], "{reply: OK}", "a has been tracking since step 1 (trackstart)"),
+    "a second trackstop": ("{nodes: 3}", [START, TRACK, "trackstop: a", "trackstop: a"], "{reply: OK}", "a stopped tracking in step 2 (trackstop)"),
+    "expected votes that lose quorum": ("{nodes: 3}", [START, "setexpected: {node: 1, votes: 9}"], "{reply: OK}",
+                                        "setexpected cannot make the cluster inquorate: quorum would be 5, with 3 votes present"),
+    "an unknown node": ("{nodes: 3}", ["start: [1, 2]"], "{info: {1: {of: 3, node_votes: 1}}}", "node 1 has not seen node 3 since it started"),
+    "an empty queue": ("{nodes: 3}", [START, "dispatch: {node: 1, type: ONE_NONBLOCKING}"], "{reply: OK}",
+                       "a dispatch of type ONE_NONBLOCKING returns TRY_AGAIN if no notification is queued"),
+    "no flag": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, flags: []}"], ONE, "a gave trackstart no tracking flag in step 1 (trackstart)"),
+    "too few votes for a callback": ("{nodes: 3}", [START, TRACK, "crash: [2, 3]"], "{callbacks_include: {a: [quorum: {quorate: true}]}}",
+                                     "node 1 is not quorate: 1 vote present, quorum is 2"),
+    "another context": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, context: 7}", "crash: 3"], "{callbacks: {a: [nodelist: {context: 8}, quorum]}}",
+                        "a gave trackstart the context 7 in step 1 (trackstart)"),
+    "a snapshot": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, flags: CHANGES}"], "{callbacks: {a: []}}",
+                   "a tracks with CHANGES, so trackstart delivers a snapshot at once; with CHANGES_ONLY it does not"),
+    "half of a pair": ("{nodes: 3}", [START, TRACK, "crash: 3"], "{callbacks: {a: [quorum]}}", "a snapshot or a membership change is two callbacks, "
+                       "nodelist and then quorum; 'callbacks' lists all callbacks, 'callbacks_include' only some"),
+    "a callback of an earlier ring": ("{nodes: 3}", ["start: 1", TRACK, "start: [2, 3]"], "{callbacks: {a: [nodelist: {members: [1, 2, 3]}, quorum]}}",
+                                      "node 1 has formed 2 rings since this step began, each with its own callbacks"),
+    "a dead node left out": ("{nodes: 3}", [START, TRACK, "crash: 3"], "{callbacks: {a: [nodelist, quorum: {nodes: {1: member, 2: member}}]}}",
+                             "a quorum callback lists each node that its daemon has seen, as member or dead, and a registered quorum device as node 0"),
+    "callbacks that were checked before": ("{nodes: 3}", [START, TRACK, "{crash: 3, expect: {callbacks: {a: [nodelist, quorum]}}}", "name: again"], ONE,
+                                           "a has received no callback beyond those that are expected in step 2 (crash)"),
+    "a member too many": ("{nodes: 3}", [START], "{members: {1: [1, 2]}}", "node 3 is running, and node 1 can reach it"),
+    "votes of a node that is down": ("{nodes: 3}", [START, "crash: 3"], "{info: {1: {total_votes: 3}}}",
+                                     "the ring of node 1 has 2 members; node 3 has been down since step 1 (crash 3)"),
+    "expected votes stay": ("{nodes: 3}", [START, "stop: 3"], "{info: {1: {highest_expected: 2}}}", "the configuration of node 1 gives 3 expected votes; "
+                            "they fall when nodes leave only with last_man_standing or allow_downscale"),
+    "expected votes were lowered": ("{nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}}", [START, "crash: 4", "wait: 1m", "crash: 3"],
+                                    "{quorate: {1: false}}", "last_man_standing has lowered expected votes from 4 to 3"),
+    "a split brain": ("{nodes: 2, quorum: {two_node: 1}}", [START, "partition: [[1], [2]]"], "{split_brain: false}", "two_node: one vote is enough"),
 }
 
 KNOWN = "a known defect of corosync (defects.md)"
@@ -126,6 +157,28 @@ def test_a_failed_expectation_is_explained(program, tmp_path, reason):
     assert first_verdict(program, tmp_path, cluster, steps, expect).get("why") == why
 
 
+ABOUT_QUORUM = ["a device without its server", "a device whose server votes for others", "waits for all", "two_node", "a tie breaker",
+                "a half without the tie breaker", "the last man without a tie breaker", "a node with many votes"]
+
+
+@pytest.mark.parametrize("reason", ABOUT_QUORUM)
+@pytest.mark.parametrize("expectation", ["callbacks_include: {a: [quorum: {quorate: QUORATE}]}",
+                                         "within: 1m, callbacks_include: {a: [quorum: {quorate: QUORATE}]}",
+                                         "reply: {quorate: QUORATE}"])
+def test_every_kind_of_expectation_gets_the_same_cause(program, tmp_path, reason, expectation):
+    cluster, steps, expect, why = REASONS[reason]
+    node, quorate = re.findall(r"(\d): (\w+)", expect)[0]
+    call = "getquorate: {node: %s, client: a, library: quorum}" if "reply" in expectation else "trackstart: {node: %s, client: a}"
+    assert first_verdict(program, tmp_path, cluster, [*steps, call % node], "{" + expectation.replace("QUORATE", quorate) + "}")["why"] == why
+
+
+def test_a_callback_that_never_comes_gets_the_cause_of_quorum(program, tmp_path):
+    verdict = first_verdict(program, tmp_path, SERVED, [START, TRACK, "crash: qnetd", "crash: 2", "wait: 1s"],
+                            "{within: 1m, callbacks_include: {a: [quorum: {quorate: true}]}}")
+    assert verdict["why"] == "no device votes at node 1: its server has been down since step 2 (crash)"
+    assert verdict["came"] == "this never became true, neither within 1m nor later in the step: it received no callback"
+
+
 @pytest.mark.parametrize("defect", DEFECTS)
 def test_a_corosync_defect_is_explained(program, tmp_path, defect):
     cluster, steps, rule, why = DEFECTS[defect]
@@ -150,4 +203,4 @@ def test_an_unknown_cause_gets_no_explanation(program, tmp_path):
 
 def test_a_call_that_failed_has_no_fields(program, tmp_path):
     verdict = first_verdict(program, tmp_path, "{nodes: 3}", [START, TRACK, "crash: 1", "getinfo: {node: 1, client: a}"], "{reply: {total_votes: 3}}")
-    assert verdict["came"].strip() == "LIBRARY"
+    assert (verdict["expected"], verdict["came"]) == ("getinfo of client a returns {total_votes: 3}", "it returned LIBRARY")

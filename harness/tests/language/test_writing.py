@@ -132,12 +132,12 @@ def test_text_output_uses_names(workspace):
     run = workspace.run(FAILING, "-v", "--json", "r.json", "--junit", "r.xml", status=1)
     for expected in ("time s db1     db2 ", "ring B is 1.13: db1 db2 db3\n", "step 2 partition db1 db2 | db3 db4 db5\n"):
         assert expected in run.stdout
-    for expected in ("node db1 is quorate\n", "members at node db3: db3 db4\n  got       db3 db4 db5\n", "(partition), node db1, at ",
-                     "ring 1.25 members db1 db2 ", "nodes db2:member db3:dead "):
+    for expected in ("node db1 is quorate\n", "node db3 has the members [db3, db4]\n  got       it has the members [db3, db4, db5]\n",
+                     "(partition), node db1, at ", "nodelist: {members: [db1, db2]}"):
         assert expected in run.stderr, expected
     results = json.loads((workspace.directory / "r.json").read_text())["runs"][0]["verdicts"]
     assert (results[0]["node"], results[0]["expected"]) == (1, "node 1 is quorate")
-    assert "members at node 3: 3 4" in (workspace.directory / "r.xml").read_text()
+    assert "node 3 has the members [3, 4]" in (workspace.directory / "r.xml").read_text()
 
 
 DOMAIN = """\
@@ -341,7 +341,8 @@ def test_a_failure_names_its_round(workspace):
   - repeat: {times: 3, steps: [{wait: 1s}, {trackstart: {node: 1}, expect: {reply: OK}}]}
     name: again
 """, status=1)
-    assert re.findall(r"step (.*?)\)", run.stderr) == [f"2.{number}.2 (trackstart, round {number} of 3 of again" for number in (2, 3)]
+    assert re.findall(r"(where|also) .*step (.*?)\)", run.stderr) == [
+        ("also", "2.3.2 (trackstart, round 3 of 3 of again"), ("where", "2.2.2 (trackstart, round 2 of 3 of again")]
 
 
 def test_after_applies_to_the_first_step_of_a_repeat(workspace):

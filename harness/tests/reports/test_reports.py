@@ -108,7 +108,7 @@ def test_markdown_reads_as_meant(reports):
     assert page.words["td"][:3] == ["bad,1", "2", "1"] and page.words["td"][7:11] == ["good", "2", "0", "1"]
     assert page.words["code"][0].splitlines()[0] == "expected  node 1 is not quorate"
     assert any("step 2 (it | dies)" in text for text in page.words["p"] + page.words.get("li", []))
-    assert page.words["code"][1].splitlines()[1] == "          1 nodelist members 1 2"
+    assert page.words["code"][1].splitlines()[1] == "          1. nodelist: {members: [1, 2]}"
 
 
 def test_github_shows_failures_beside_their_lines(reports):
@@ -131,7 +131,7 @@ steps:
 def many(program, tmp_path_factory) -> dict[str, str]:
     """Three runs that fail in 2,000 places each, of which 1,000 are kept."""
     folder = tmp_path_factory.mktemp("many")
-    steps = "  - heal: all\n    expect: {quorate: {all: false}}\n" * 1000
+    steps = "  - heal: all\n    expect: {quorate: {1: false}, members: {1: [1]}}\n" * 1000
     (folder / "many.yaml").write_text(MANY + steps)
     options = [option for name in FORMATS for option in (f"--{name}", name)]
     assert votesim(program, "run", *options, ".", cwd=folder).returncode == 1
@@ -268,23 +268,23 @@ def test_gitlab_finds_the_same_failure_again(reports, program, folder):
 
 
 def test_people_read_the_names_of_nodes(program, tmp_path):
-    """Programs read ids, and may show the names beside them. Two rounds of one step are two failures."""
+    """Programs read ids, and may show the names beside them. Two rounds of one step are two failures, in one entry."""
     (tmp_path / "s.yaml").write_text(NAMED)
     options = [option for name in FORMATS for option in (f"--{name}", name)]
     assert votesim(program, "run", *options, "s.yaml", cwd=tmp_path).returncode == 1
     told = {name: (tmp_path / name).read_text() for name in FORMATS}
     for name in ("tap", "markdown", "github", "gitlab"):
-        assert "members at node db1: db1 db2 db3" in told[name] and "members at node 1" not in told[name], name
+        assert "node db1 has the members [db1, db2, db3]" in told[name] and "node 1 has the members" not in told[name], name
     for name in ("junit", "markdown", "github", "gitlab"):
         assert re.search(r"step 2\.2\.1 \\?\(crash, round 2 of 2", told[name]), name
-    assert ("expected members at node 1: 1 2 3, got 1 2 (node 1 is db1, 2 is db2, 3 is db3), "
+    assert ("expected node 1 has the members [1, 2, 3], got it has the members [1, 2] (node 1 is db1, 2 is db2, 3 is db3), "
             "step 2.1.1 (crash, round 1 of 2) (and 1 more)\">") in told["junit"]
-    assert len({issue["fingerprint"] for issue in json.loads(told["gitlab"])}) == 2
+    assert len({issue["fingerprint"] for issue in json.loads(told["gitlab"])}) == 1
     results = json.loads(told["json"])
     jsonschema.validate(results, strict("results"))
     first = results["runs"][0]["verdicts"][0]
-    assert (first["node"], first["node_name"], first["step_number"], first["came"]) == (1, "db1", "2.1.1", "1 2")
-    assert first["named"]["came"] == "db1 db2"
+    assert (first["node"], first["node_name"], first["step_number"], first["came"]) == (1, "db1", "2.1.1", "it has the members [1, 2]")
+    assert first["named"]["came"] == "it has the members [db1, db2]"
 
 
 def test_a_run_that_never_rests_is_told_in_every_format(program, tmp_path):

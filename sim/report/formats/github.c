@@ -13,6 +13,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/report/words/repeated_failures.h"
 
 #define SHOWN 10u      /* per level and job step */
 #define TITLE_MAX 250u /* GitHub's limit is 255 characters */
@@ -89,6 +90,7 @@ static void write_note(FILE *file, const char *command, const struct report_note
 	const struct verdict *verdict = note->verdict;
 	struct verdict_words words = verdict_words(note->run->scenario, verdict);
 	char *round = wording_round(note->run->scenario, verdict->step), label[NOTE_LABEL_MAX], title[512];
+	char *repeats = failure_repeats_text(note->run, verdict);
 
 	run_title(note->run->scenario, title, sizeof title);
 	write_command_head(file, command, note->run->scenario->path, verdict->at, title);
@@ -104,6 +106,11 @@ static void write_note(FILE *file, const char *command, const struct report_note
 		write_escaped(file, "\nwhy ", "");
 		write_escaped(file, words.why, "");
 	}
+	if (*repeats) {
+		write_escaped(file, "\nalso ", "");
+		write_escaped(file, repeats, "");
+	}
+	free(repeats);
 	verdict_words_free(&words);
 	if (*round) {
 		write_escaped(file, "\nin ", "");

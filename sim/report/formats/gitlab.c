@@ -17,12 +17,14 @@
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/base/xxhash.h"
+#include "sim/report/words/repeated_failures.h"
 
 static void write_description(struct json *json, const char *title, const char *round, const struct report_note *note)
 {
 	struct verdict_words words = verdict_words(note->run->scenario, note->verdict);
 	char label[NOTE_LABEL_MAX], *message = note_message(words.expected, words.came), *text = NULL, *shown;
 	const char *colon = *note_label(note->verdict, label) ? ": " : "";
+	char *repeats = failure_repeats_text(note->run, note->verdict);
 	size_t size = 0;
 	FILE *to = open_memstream(&text, &size);
 
@@ -30,6 +32,9 @@ static void write_description(struct json *json, const char *title, const char *
 	fprintf(to, "%s%s%s: %s%s%s", title, *round ? ", " : "", round, label, colon, message);
 	if (words.why[0])
 		fprintf(to, "; %s%s", words.expected[0] ? "why: " : "", words.why);
+	if (*repeats)
+		fprintf(to, "; also: %s", repeats);
+	free(repeats);
 	if (note->kind <= NOTE_HAZARD && needs_reproducing(note->run)) {
 		if (!note->run->plain)
 			fprintf(to, "; seed %llu", (unsigned long long)note->run->seed);

@@ -15,6 +15,7 @@
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/report/words/repeated_failures.h"
 
 /* Of one line or, as a verdict has them, of several. */
 static void put_shown(FILE *file, char *shown)
@@ -62,7 +63,7 @@ static void put_more(FILE *file, const struct run_result *result, const struct v
 
 static void put_failure(FILE *file, const struct run_result *result, const struct verdict *verdict)
 {
-	char label[NOTE_LABEL_MAX];
+	char label[NOTE_LABEL_MAX], *repeats = failure_repeats_text(result, verdict);
 
 	put_where(file, result, verdict);
 	if (*note_label(verdict, label))
@@ -77,6 +78,11 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 		fputs("&#10;why: ", file);
 		put_lines(file, verdict->why);
 	}
+	if (*repeats) {
+		fputs("&#10;also: ", file);
+		put_lines(file, repeats);
+	}
+	free(repeats);
 	put_more(file, result, verdict, false);
 }
 
@@ -131,10 +137,12 @@ static void put_failures(FILE *file, const struct run_result *result)
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		if (!verdict_fails(&result->verdicts[i]))
 			continue;
+		told++;
+		if (failure_is_repeat(result, first, &result->verdicts[i]))
+			continue;
 		if (&result->verdicts[i] != first)
 			fputs("&#10;&#10;", file);
 		put_failure(file, result, &result->verdicts[i]);
-		told++;
 	}
 	if (result->failures > told)
 		fprintf(file, "&#10;&#10;and %u more", result->failures - told);

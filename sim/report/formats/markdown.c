@@ -14,6 +14,7 @@
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/report/words/repeated_failures.h"
 
 #define PAGE_BYTES 900000u /* of 1,048,576, which the summary may share with others of its step */
 #define THEMES_SHOWN 100u
@@ -154,7 +155,7 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 {
 	const struct scenario *scenario = result->scenario;
 	struct verdict_words words = verdict_words(scenario, verdict);
-	char label[NOTE_LABEL_MAX];
+	char label[NOTE_LABEL_MAX], *repeats = failure_repeats_text(result, verdict);
 
 	fputs("\n- ", file);
 	put_plain(file, scenario->path);
@@ -171,6 +172,9 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 	put_code(file, result->mistaken ? "mistake" : "got", words.came);
 	if (words.why[0])
 		put_code(file, "why", words.why);
+	if (*repeats)
+		put_code(file, "also", repeats);
+	free(repeats);
 	verdict_words_free(&words);
 }
 
@@ -187,17 +191,20 @@ static void put_reproduce(FILE *file, const struct run_result *result)
 static void put_run(FILE *file, const struct run_result *result)
 {
 	char title[512];
-	uint32_t told = 0;
+	uint32_t told = 0, repeats = 0;
 
 	run_title(result->scenario, title, sizeof title);
 	fputs("\n### ", file);
 	put_plain(file, title);
 	fputc('\n', file);
 	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (verdict_fails(&result->verdicts[i]) && ++told <= FAILURES_SHOWN)
+		if (failure_is_repeat(result, result->verdicts, &result->verdicts[i]))
+			repeats++;
+		else if (verdict_fails(&result->verdicts[i]) && ++told <= FAILURES_SHOWN)
 			put_failure(file, result, &result->verdicts[i]);
 	if (told > FAILURES_SHOWN)
-		fprintf(file, "\n- and %u more\n", result->failures - (result->stuck != NULL) - FAILURES_SHOWN);
+		fprintf(file, "\n- and %u more\n",
+			result->failures - (result->stuck != NULL) - repeats - FAILURES_SHOWN);
 	if (result->stuck) {
 		fprintf(file, "\n- %s\n\n", run_end_expected(result));
 		put_code(file, "got", result->stuck);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/report/words/repeated_failures.h"
 
 enum note_kind note_kind_of(const struct verdict *verdict)
 {
@@ -104,7 +105,7 @@ static void collect_run(struct report_notes *notes, const struct run_result *run
 
 		if (i < run->verdict_count) {
 			kind = note_kind_of(verdict);
-			if (kind == NOTE_KINDS)
+			if (kind == NOTE_KINDS || failure_is_repeat(run, run->verdicts, verdict))
 				continue;
 		} else {
 			struct verdict *end = allocate(1, sizeof *end);

@@ -11,6 +11,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/report/words/repeated_failures.h"
 
 static void put_harmless(FILE *file, const char *text)
 {
@@ -53,6 +54,7 @@ static void put_text(FILE *file, int indent, const char *key, const char *text)
 static void put_failure(FILE *file, const struct run_result *result, const struct verdict *verdict)
 {
 	struct verdict_words words = verdict_words(result->scenario, verdict);
+	char *repeats = failure_repeats_text(result, verdict);
 
 	fprintf(file, "    - rule: %s\n      line: %u\n      column: %u\n", verdict_id(result, verdict),
 		verdict->at.line, verdict->at.column);
@@ -65,6 +67,9 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 	put_text(file, 6, "came", words.came);
 	if (words.why[0])
 		put_text(file, 6, "why", words.why);
+	if (*repeats)
+		put_text(file, 6, "also", repeats);
+	free(repeats);
 	verdict_words_free(&words);
 }
 
@@ -133,7 +138,8 @@ static void put_run(FILE *file, const struct run_result *result, uint32_t number
 	if (result->failures)
 		fputs("  failures:\n", file);
 	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (verdict_fails(&result->verdicts[i]))
+		if (verdict_fails(&result->verdicts[i]) &&
+		    !failure_is_repeat(result, result->verdicts, &result->verdicts[i]))
 			put_failure(file, result, &result->verdicts[i]);
 	if (result->stuck) {
 		fprintf(file, "    - rule: %s\n", run_end_id(result));

@@ -17,6 +17,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/observations.h"
+#include "sim/report/words/repeated_failures.h"
 #include "sim/base/shell_word.h"
 #include "sim/stage/collect.h"
 #include "sim/stage/core_choice.h"
@@ -248,6 +249,15 @@ static void put_words(FILE *file, const struct scenario *scenario, const struct 
 	verdict_words_free(&words);
 }
 
+static void put_repeats(FILE *file, const struct run_result *result, const struct verdict *verdict)
+{
+	char *repeats = failure_repeats_text(result, verdict);
+
+	if (*repeats)
+		put_indented(file, "also", repeats);
+	free(repeats);
+}
+
 static void put_verdict(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict)
 {
 	static const char *const words[] = {
@@ -268,6 +278,7 @@ static void put_verdict(struct verdicts *verdicts, const struct run_result *resu
 	put_run_title(file, result->scenario);
 	fputc('\n', file);
 	put_words(file, result->scenario, verdict);
+	put_repeats(file, result, verdict);
 	put_rule(file, verdict);
 	put_hazard(file, verdict->hazard);
 	put_where(file, result->scenario, verdict);
@@ -396,6 +407,7 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 	if (!verdicts->quiet)
 		put_run(verdicts, result);
 	fflush(verdicts->out);
+	verdicts->first_printed = NULL;
 	for (uint32_t i = 0; i < result->verdict_count; i++)
 		verdicts_print_one(verdicts, result, &result->verdicts[i]);
 	if (result->limits && !verdicts->limits_told) {
@@ -458,7 +470,9 @@ static void put_waived(const struct verdicts *verdicts)
 
 void verdicts_print_one(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict)
 {
-	if (is_shown(verdicts, verdict))
+	if (!verdicts->first_printed)
+		verdicts->first_printed = verdict;
+	if (is_shown(verdicts, verdict) && !failure_is_repeat(result, verdicts->first_printed, verdict))
 		put_verdict(verdicts, result, verdict);
 }
 

@@ -20,11 +20,12 @@ struct verdicts {
 	uint32_t not_run;        /* set by the caller */
 	const char *job_failure; /* likewise: why the job fails even if all runs pass; NULL: it does not */
 	uint64_t callbacks, expectations;
-	uint64_t waived[WAIVERS_MAX];  /* checks, by row of check_waivers */
-	uint32_t unheard;              /* runs without a callback, though something was checked */
-	char *mend_unheard;            /* what would change that, for the first of them; owned until verdicts_end */
-	bool limits_told;              /* what the machine does not allow programs: once */
-	char *titles[VERDICTS_TITLES]; /* of the first runs that failed; owned until verdicts_end */
+	uint64_t waived[WAIVERS_MAX]; /* checks, by row of check_waivers */
+	uint32_t unheard;             /* runs without a callback, though something was checked */
+	char *mend_unheard;           /* what would change that, for the first of them; owned until verdicts_end */
+	bool limits_told;             /* what the machine does not allow programs: once */
+	const struct verdict *first_printed; /* of the current run */
+	char *titles[VERDICTS_TITLES];       /* of the first runs that failed; owned until verdicts_end */
 };
 
 void verdicts_init(struct verdicts *verdicts, bool quiet);

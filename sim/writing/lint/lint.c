@@ -20,7 +20,6 @@ static const char *const own_ids[LINT_OF_RUN] = {
 	[LINT_IDLE_STEP] = "idle-step",
 	[LINT_INERT_FAULT] = "inert-fault",
 	[LINT_VACUOUS] = "vacuous",
-	[LINT_SETTING] = "setting",
 };
 
 const char *lint_id(enum lint_check check)

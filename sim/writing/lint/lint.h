@@ -18,8 +18,8 @@ enum lint_check {
 	LINT_IDLE_STEP,
 	LINT_INERT_FAULT,
 	LINT_VACUOUS,
-	LINT_SETTING,
 	LINT_OF_RUN, /* the first of the warnings that `run` prints too, in the order of enum warning_kind */
+	LINT_SETTING = LINT_OF_RUN + WARNING_SETTING - 1, /* lint finds more of these than `run` */
 	LINT_CHECK_COUNT = LINT_OF_RUN + WARNING_COUNT - 1
 };
 

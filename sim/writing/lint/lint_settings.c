@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/writing/lint/lint.h"
+#include "sim/judge/warn_settings.h"
 #include "sim/report/cluster/page_settings.h"
 #include "sim/scenario/config_version.h"
 #include "sim/scenario/node_overrides.h"
@@ -47,17 +48,6 @@ static void tell_setting(struct lint *lint, const struct scenario *scenario, con
 	all[size - 1] = 0; /* the last full stop: more follows */
 	lint_add(lint, LINT_SETTING, scenario->at, "correct it, or tag the scenario 'setting' if this is intended",
 		 "%s: %s", scenario->name, all);
-}
-
-/* Those that have a command, and no mode: they are off. */
-static bool has_idle_heuristics(const struct conf_device *device)
-{
-	if (conf_device_setting(device, "heuristics.mode") != NULL)
-		return false;
-	for (uint32_t i = 0; i < device->setting_count; i++)
-		if (strncmp(device->settings[i].key, "heuristics.exec_", 16) == 0)
-			return true;
-	return false;
 }
 
 /* The tie breaker looks for the lowest id below one that all nodes are above. */
@@ -133,6 +123,11 @@ static void lint_seconds(struct lint *lint, const struct scenario *scenario)
 			 "%s: token: %u is in milliseconds", scenario->name, scenario->totem.token_ms);
 }
 
+static void add_idle_setting(void *lint, const struct weakness *weakness)
+{
+	lint_add(lint, LINT_SETTING, weakness->at, weakness->fix, "%s", weakness->what);
+}
+
 static void lint_overrides(struct lint *lint, const struct scenario *scenario)
 {
 	char id[NODE_ROOM];
@@ -140,10 +135,8 @@ static void lint_overrides(struct lint *lint, const struct scenario *scenario)
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
 		const struct node_overrides *own = scenario->nodes[node].overrides;
 
-		if (override_without_effect(scenario, node))
-			lint_add(lint, LINT_SETTING, own->at, override_without_effect(scenario, node),
-				 "node %s joins the cluster in spite of this", node_called(scenario, node, id));
-		else if (own && scenario->has_islands && scenario->nodes[node].island)
+		if (!override_without_effect(scenario, node) && own && scenario->has_islands &&
+		    scenario->nodes[node].island)
 			lint_add(lint, LINT_SETTING, own->at, island_reason(scenario, node),
 				 "node %s cannot join the cluster", node_called(scenario, node, id));
 	}
@@ -203,11 +196,9 @@ void lint_unmeant(struct lint *lint, const struct scenario *scenario)
 		if (conf->remark[i].weighs && scenario->refusal == NULL)
 			lint_add(lint, LINT_SETTING, at, conf->remark[i].text,
 				 "line %u of the corosync.conf is probably a mistake", conf->remark[i].line);
+	idle_settings_find(scenario, add_idle_setting, lint);
 	lint_overrides(lint, scenario);
 	lint_old_files(lint, scenario);
-	if (device != NULL && has_idle_heuristics(device))
-		lint_add(lint, LINT_SETTING, at, "add 'mode: on' to the heuristics",
-			 "the heuristics never run: their mode defaults to off");
 	if (device != NULL && sees_no_node(scenario, device))
 		lint_add(lint, LINT_SETTING, at, "write tie_breaker: highest, or give the nodes small ids",
 			 "after an even split neither partition stays quorate: the lms algorithm with tie_breaker: "

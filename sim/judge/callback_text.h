@@ -1,0 +1,20 @@
+/* Callbacks as a scenario writes them: "quorum: {quorate: true}". */
+#ifndef SIM_JUDGE_CALLBACK_TEXT_H
+#define SIM_JUDGE_CALLBACK_TEXT_H
+
+#include "sim/judge/judge.h"
+
+/* In place of the pattern_field bits in which a callback differs from a pattern. */
+#define DIFFERENT_KIND UINT32_MAX
+
+const char *callback_name(uint32_t kind);
+/* "member", or the number of a state without a name. */
+void say_node_state(char text[512], uint32_t state);
+void say_pattern(char text[512], const struct callback_pattern *pattern);
+/* With its main field, and those that the expectation compares. `omitted` of its entries were not kept. */
+void say_received(char text[512], const struct callbacks_expected *expected, const struct vq_notification *callback,
+		  uint32_t omitted);
+/* "   <- different context, quorate" */
+void say_differences(char text[512], uint32_t fields);
+
+#endif
