@@ -39,6 +39,16 @@ steps:
 """
 
 # What new users looked at: the cause is in votequorum's state, not in the step that failed.
+WIDE = """\
+scenario: long-names-and-features
+cluster: {nodes: [database-1, database-2, database-3, database-4], quorum: {auto_tie_breaker: 1, last_man_standing: 1, wait_for_all: 1}}
+steps:
+  - start: all
+  - trackstart: {node: all, client: app}
+  - partition: [[database-1, database-2], [database-3, database-4]]
+    expect: {callbacks: {app: [nodelist, quorum: {quorate: true}]}}
+  - wait: 30s
+"""
 LAST_MAN = """\
 scenario: rolling-update
 description: Nodes are updated one after the other; the cluster goes on all the time.
@@ -330,6 +340,8 @@ def test_the_page_in_a_browser(program, folder, page):
     assert votesim(program, "run", "--report", "programs", f"{ROOT}/harness/tests/data/recordings/runs-twice.recording", cwd=folder).returncode == 0
     (folder / "joining.yaml").write_text(JOINING)
     assert votesim(program, "run", "--report", "joining", "joining.yaml", cwd=folder).returncode == 1
+    (folder / "wide.yaml").write_text(WIDE)
+    assert votesim(program, "run", "--report", "wide", "wide.yaml", cwd=folder).returncode == 1
     (folder / "held.yaml").write_text(HELD)
     assert votesim(program, "run", "--report", "held", "held.yaml", cwd=folder).returncode == 1
     (folder / "named.yaml").write_text(NAMED)

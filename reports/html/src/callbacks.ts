@@ -1,7 +1,7 @@
 /** Pairs a client's expected callbacks with those that it received. */
 import { texts, type Verdict, type TraceEntry } from "./data";
 import type { Run } from "./run";
-import { ranges, ringName, kindOfText, type NodeNamer } from "./format";
+import { ranges, kindOfText, type NodeNamer } from "./format";
 
 export interface Pair {
   expected: string;
@@ -12,23 +12,32 @@ export interface Pair {
 /** Longer lists are not aligned, only compared line by line. */
 const ALIGNED_MAX = 500;
 const STATES = ["0", "member", "dead", "leaving"];
-const KEYS = ["context", "ring", "quorate", "expected_votes", "members", "nodes", "joined", "left"];
-const NAMES: Record<string, string> = { order: "nodes or their order" };
+/** The first line of a failed expectation of callbacks, as sim/judge/expectations.c writes it. */
+export const CALLBACKS_HEAD = /^client [^\n]*? receives(?: (no callback)| exactly:|(, among others and in this order):)(?:\n|$)/;
 
-const listed = (ids: number[]) => ids.join(" ") || "none";
-
-function formatLibquorumCallback(callback: TraceEntry): string {
-  const ring = callback.ring ? ` ring ${ringName(callback.ring)}` : "";
-  const changes = callback.joined ? ` joined ${listed(callback.joined)} left ${listed(callback.left!)}` : "";
-  return `${callback.callback}${ring}${callback.callback === "quorum" ? ` quorate ${callback.quorate}` : ""} members ${callback.members!.join(" ")}${changes}`;
+/** A callback as a scenario writes it: its kind, and the text of each field. */
+interface Callback {
+  kind: string;
+  fields: Map<string, string>;
 }
 
-function formatCallback(callback: TraceEntry): string {
-  if (callback.context === undefined) return formatLibquorumCallback(callback);
-  const head = `${callback.callback} context ${callback.context}`;
-  if (callback.callback === "nodelist") return `${head} ring ${ringName(callback.ring!)} members ${callback.members!.join(" ")}`;
-  if (callback.callback === "quorum") return `${head} quorate ${callback.quorate} nodes ${callback.nodes!.map(([id, state]) => `${id}:${STATES[state] ?? state}`).join(" ")}`;
-  return `${head} expected_votes ${callback.expected_votes}`;
+const list = (items: (string | number)[]) => `[${items.join(", ")}]`;
+const isOrdered = (nodes: string | undefined) => nodes?.startsWith("[") ?? false;
+
+/** All fields of a received callback, in the order in which the checker writes them. */
+function fromTrace(entry: TraceEntry, ordered: boolean): Callback {
+  const nodes = entry.nodes?.map(([id, state]) => [id, STATES[state] ?? state] as const);
+  const fields = {
+    quorate: entry.quorate === undefined ? undefined : String(Boolean(entry.quorate)),
+    expected_votes: entry.expected_votes?.toString(),
+    members: entry.members && list(entry.members),
+    nodes: nodes && (ordered ? list(nodes.map((node) => list([...node]))) : `{${nodes.sort((a, b) => a[0] - b[0]).map(([id, state]) => `${id}: ${state}`).join(", ")}}`),
+    joined: entry.joined && list(entry.joined),
+    left: entry.left && list(entry.left),
+    ring: entry.ring ? `{nodeid: ${entry.ring[0]}, seq: ${entry.ring[1]}}` : entry.ring_seq === undefined ? undefined : `{seq: ${entry.ring_seq}}`,
+    context: entry.context?.toString(),
+  };
+  return { kind: entry.callback!, fields: new Map(Object.entries(fields).filter((field): field is [string, string] => field[1] !== undefined)) };
 }
 
 /** All callbacks that a client received in a step. */
@@ -42,35 +51,43 @@ export function callbacksIn(run: Run, client: string | undefined, node: number |
   return found;
 }
 
-/** Parses "1 quorum context 42 nodes 1:member" into fields; the kind has the empty key. */
-function parse(line: string): Map<string, string[]> {
-  const found = new Map<string, string[]>([["", []]]);
-  let key = "";
-  for (const word of line.replace(/^\d+ /, "").replace(/\s+<- .*/, "").replace("nodes in this order", "order").split(" ")) {
-    if (key !== "" || found.get("")!.length) key = KEYS.includes(word) || word === "order" ? word : key;
-    if (word === key && key) found.set(key, []);
-    else found.get(key)!.push(word);
-  }
-  return found;
+/** Parses "1. quorum: {quorate: true, nodes: {1: member}}". */
+function parse(line: string): Callback {
+  const [, kind, body] = /^\d+\. (\w+)(?:: \{(.*)\})?/.exec(line)!;
+  return { kind, fields: new Map([...(body ?? "").matchAll(/(\w+): (\{[^}]*\}|\[\[.*?\]\]|\[[^\]]*\]|\w+)/g)].map(([, key, value]) => [key, value])) };
 }
 
-const sameSet = (a: string[], b: string[]) => a.length === b.length && [...a].sort().join() === [...b].sort().join();
+const itemsOf = (collection: string) => collection.slice(1, -1).split(", ");
 
-function same(key: string, expected: string[], came: string[]): boolean {
-  if (key === "ring") return expected[0].split(".").every((part, i) => part === "*" || part === came[0].split(".")[i]);
-  if (key === "members" || key === "nodes") return sameSet(expected, came);
-  return key === "context" ? Number(expected[0]) === Number(came[0]) : expected.join() === came.join();
+function same(key: string, expected: string, came: string): boolean {
+  if (key === "context") return Number(expected) === Number(came);
+  if (key === "ring") return itemsOf(expected).every((part) => itemsOf(came).includes(part));
+  if (key === "nodes" && isOrdered(expected)) return expected === came;
+  if (key === "nodes") return itemsOf(expected).sort().join() === itemsOf(came.replace(/\[(\d+), (\w+)\]/g, "$1: $2")).sort().join();
+  return expected === came;
 }
 
 /** The names of the fields that differ; null if the callbacks are of different kinds. */
-function differs(expected: Map<string, string[]>, came: Map<string, string[]>): string[] | null {
-  if (expected.get("")!.join() !== came.get("")!.join()) return null;
-  return [...expected].filter(([key, values]) => key && !same(key, values, came.get(key === "order" ? "nodes" : key) ?? [])).map(([key]) => NAMES[key] ?? key);
+function differs(expected: Callback, came: Callback): string[] | null {
+  if (expected.kind !== came.kind) return null;
+  return [...expected.fields].filter(([key, value]) => !same(key, value, came.fields.get(key) ?? "")).map(([key, value]) => (key === "nodes" && isOrdered(value) ? "nodes or their order" : key));
+}
+
+/** With node names instead of ids, and consecutive members as ranges. */
+function format({ kind, fields }: Callback, number: number, isShown: (key: string) => boolean, nodeName: NodeNamer): string {
+  const named = (key: string, value: string) => {
+    if (key === "nodes") return value.replace(/\d+(?=[:,] [a-z0-9])/g, (id) => nodeName(Number(id)));
+    return ["members", "joined", "left"].includes(key) && value !== "[]" ? `[${ranges(itemsOf(value).map(Number), nodeName)}]` : value;
+  };
+  const shown = [...fields].filter(([key]) => isShown(key)).map(([key, value]) => `${key}: ${named(key, value)}`);
+  return `${number}. ${kind}${shown.length ? `: {${shown.join(", ")}}` : ""}`;
 }
 
 /** Aligns the lists by edit distance, so that callbacks that differ only in their fields stay side by side. */
-function align(expected: string[], came: string[], among: boolean): Pair[] {
-  const [left, right] = [expected.map(parse), came.map(parse)];
+function align(left: Callback[], right: Callback[], among: boolean, nodeName: NodeNamer): Pair[] {
+  const compared = new Set(["nodelist members", "quorum quorate", "expected_votes expected_votes", ...left.flatMap(({ kind, fields }) => [...fields.keys()].map((key) => `${kind} ${key}`))]);
+  const expected = left.map((callback, i) => format(callback, i + 1, () => true, nodeName));
+  const came = right.map((callback, i) => format(callback, i + 1, (key) => compared.has(`${callback.kind} ${key}`), nodeName));
   const difference = left.map((e) => right.map((c) => differs(e, c)));
   const extra = among ? 0 : 1;
   const change = (i: number, j: number) => (difference[i][j] === null || (among && difference[i][j]!.length) ? Infinity : difference[i][j]!.length ? 1.2 : 0);
@@ -89,18 +106,13 @@ function align(expected: string[], came: string[], among: boolean): Pair[] {
   return pairs;
 }
 
-/** Formats a line for display: node names instead of ids, and consecutive ids as ranges. */
-function shown(line: string, nodeName: NodeNamer): string {
-  const text = line.replace(/ members ([\d ]+)$/, (_, ids: string) => ` members ${ranges(ids.split(" ").map(Number).sort((a, b) => a - b), nodeName)}`);
-  return text.replace(/ (members|nodes|order|joined|left)((?: \d+(?::[a-z0]+)?)+)(?= |$)/g, (_, key: string, list: string) => ` ${key}${list.replace(/(?<= )\d+/g, (id) => nodeName(Number(id)))}`);
-}
-
-/** null if the verdict is not about callbacks, or its text was truncated. */
+/** null if the verdict is not about callbacks, or only its own text can show them: it is truncated, has extra information, or covers earlier steps. */
 export function callbackPairs(run: Run, verdict: Verdict): Pair[] | null {
-  const head = /^callbacks of [^\n]*?(, among others in this order)?:( none)?(\n|$)/.exec(verdict.expected);
-  if (!head || verdict.step === undefined || verdict.expected.endsWith("...")) return null;
-  const expected = head[2] ? [] : verdict.expected.slice(head[0].length).split("\n").map((line) => line.replace(/\s+<- .*/, ""));
-  const came = callbacksIn(run, verdict.client, verdict.node, verdict.step).map((callback, i) => `${i + 1} ${formatCallback(callback)}`);
+  const head = CALLBACKS_HEAD.exec(verdict.expected);
+  if (!head || verdict.step === undefined || run.steps[verdict.step].verb === "expect" || verdict.expected.endsWith("...") || `${verdict.expected}${verdict.came}`.includes(". extra_info")) return null;
+  const expected = head[1] ? [] : verdict.expected.slice(head[0].length).split("\n").map(parse);
+  const ordered = expected.some(({ fields }) => isOrdered(fields.get("nodes")));
+  const came = callbacksIn(run, verdict.client, verdict.node, verdict.step).map((entry) => fromTrace(entry, ordered));
   if (expected.length > ALIGNED_MAX || came.length > ALIGNED_MAX) return null;
-  return align(expected, came, head[1] !== undefined).map((pair) => ({ ...pair, expected: shown(pair.expected, run.nodeName), came: shown(pair.came, run.nodeName) }));
+  return align(expected, came, head[2] !== undefined, run.nodeName);
 }

@@ -299,13 +299,15 @@ function Spans({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PictureP
       const x = X(Math.max(left, from - 20));
       const width = Math.max(1.5, X(Math.min(right, to + 20)) - x);
       const ring = run.rings.get(span.ring.join("."))!;
-      const label = spanLabel(span, width, run.nodeName);
+      const labelX = X(Math.max(left, from)) + 5;
+      const label = spanLabel(span, X(Math.min(right, to)) - labelX + 5, run.nodeName);
       drawn.push(
         <g key={`${row}.${at}`} class={`span ring${ring % 7}${span.quorate ? " quorate" : ""}${span.active ? "" : " syncing"}${span.paused ? " paused" : ""}`}>
           <rect class="body" x={x} y={Y(row) + 3} width={width} height={ROW - 6} />
           {!span.quorate && <rect x={x} y={Y(row) + 3} width={width} height={ROW - 6} fill="url(#no-quorum)" />}
           {!span.active && <rect x={x} y={Y(row) + 3} width={width} height={ROW - 6} fill="url(#syncing)" />}
-          {label && <text x={x + 5} y={Y(row) + LABEL_Y} class="span-words">{label}</text>}
+          {label && !(span.quorate && span.active) && <rect class="plate" x={labelX - 2} y={Y(row) + LABEL_Y - 9.5} width={label.length * LETTER + 3} height={13} />}
+          {label && <text x={labelX} y={Y(row) + LABEL_Y} class="span-words">{label}</text>}
         </g>,
       );
     }

@@ -7,7 +7,7 @@ import "prismjs/components/prism-yaml";
 import { callbackPairs } from "./callbacks";
 import { data, textOf, type Verdict } from "./data";
 import type { Run } from "./run";
-import { failsRun, isNote } from "./verdicts";
+import { failsRun, groupVerdicts, isNote } from "./verdicts";
 
 type Piece = [content: string, type: string];
 
@@ -69,11 +69,13 @@ export function Source({ run, at, verdict, onStep }: { run: Run; at: number; ver
   const ends = Math.min(...[...stepOfLine.keys()].filter((line) => line > begins));
   const notes = useMemo(() => {
     const byLine = new Map<number, { verdict: Verdict; index: number }[]>();
-    run.result.verdicts.forEach((v, index) => {
+    for (const group of groupVerdicts(run.result.verdicts)) {
+      const index = group.includes(verdict) ? verdict : group[0];
+      const v = run.result.verdicts[index];
       if (v.line) byLine.set(v.line, [...(byLine.get(v.line) ?? []), { verdict: v, index }]);
-    });
+    }
     return byLine;
-  }, [run]);
+  }, [run, verdict]);
   const columns = useMemo(() => new Map([...notes].map(([line, found]) => [line, found.filter((n) => !isNote(n.verdict)).map((n) => n.verdict.column)])), [notes]);
   const last = useMemo(() => {
     let end = run.steps.length ? run.steps[run.steps.length - 1].line : run.result.line;
@@ -123,7 +125,7 @@ export function Source({ run, at, verdict, onStep }: { run: Run; at: number; ver
 /** For callbacks, lists all that arrived; the checker's own text is truncated. */
 function gotText(run: Run, verdict: Verdict): string {
   const came = callbackPairs(run, verdict)?.filter((pair) => pair.came);
-  return came?.length ? came.map((pair) => `${pair.came}${pair.remark ? `   <- ${pair.remark}` : ""}`).join("\n") : textOf(verdict).came;
+  return came?.length ? ["it received:", ...came.map((pair) => `${pair.came}${pair.remark ? `   <- ${pair.remark}` : ""}`)].join("\n") : textOf(verdict).came;
 }
 
 function Note({ run, verdict, chosen }: { run: Run; verdict: Verdict; chosen: boolean }) {

@@ -25,7 +25,7 @@ const rem = (letters: number) => `${(letters * 0.52 + 1.2).toFixed(1)}rem`;
 const NAME_MAX = 18;
 const nodeColumn = (run: Run) => `max(3.5rem, ${rem(Math.min(NAME_MAX, Math.max(...run.nodes.map((id) => run.nodeName(id).length))))})`;
 
-/** Sizes the columns for the widest moment of the run, so that they do not jump. Features and rings are truncated if space is short. */
+/** Sizes the columns for the widest moment of the run, so that they do not jump. Features and rings wrap if space is short. */
 function stateColumns(run: Run): string {
   const ring = Math.max(10, ...run.spans.flat().map((span) => (span.ring ? Math.min(RING_MAX, ringLabel(run, span).length) : 0)));
   const flags = Math.max(8, run.longest((info) => describeFlags(info.flags as number)));
@@ -61,7 +61,7 @@ export function StateTable({ run, at, node, onNode }: { run: Run; at: number; no
           const cells = stateCells(run, item.index, at);
           const old = before >= 0 ? stateCells(run, item.index, before) : cells;
           return (
-            <div role="row" key={item.index} class={`row${item.index === node ? " chosen" : ""}${cells[1] === "down" ? " down" : ""}`} aria-rowindex={item.index + 2} style={{ transform: `translateY(${item.start}px)` }}>
+            <div role="row" key={item.index} ref={printing ? undefined : rows.measureElement} data-index={item.index} class={`row${item.index === node ? " chosen" : ""}${cells[1] === "down" ? " down" : ""}`} aria-rowindex={item.index + 2} style={{ transform: `translateY(${item.start}px)` }}>
               {cells.map((cell, i) =>
                 i === 0
                   ? <span role="rowheader" key={i}><button class="link" onClick={() => onNode(item.index)} aria-label={`show node ${cell}`}>{cell}</button></span>

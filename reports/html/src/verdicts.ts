@@ -29,3 +29,13 @@ export const MEANINGS: Record<Outcome, string> = {
   vacuous: "no step expects anything",
   held: "all passed",
 };
+
+/** Groups verdicts that differ only in their node. */
+export function groupVerdicts(verdicts: Verdict[]): number[][] {
+  const groups = new Map<string, number[]>();
+  verdicts.forEach((v, i) => {
+    const key = JSON.stringify([v.kind, v.rule, v.step, v.time_ns, v.client, v.came, v.expected.replace(/\bnode \d+\b/, "node")]);
+    groups.set(key, [...(groups.get(key) ?? []), i]);
+  });
+  return [...groups.values()];
+}

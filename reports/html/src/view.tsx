@@ -8,7 +8,7 @@ import { openRun, type Run } from "./run";
 import { Source } from "./source";
 import { hasPrograms } from "./programs";
 import { EventTable, StateTable } from "./tables";
-import { failsRun, isNote, LABELS, SIGNS, outcomeOf } from "./verdicts";
+import { failsRun, groupVerdicts, isNote, LABELS, SIGNS, outcomeOf } from "./verdicts";
 import { why } from "./why";
 import { fields, seconds, eventText, type EventKind } from "./format";
 import type { Place } from "./address";
@@ -84,16 +84,6 @@ function Command({ text }: { text: string }) {
     }
   };
   return <p class="command"><code ref={code}>{text}</code><button onClick={copy} aria-label={`copy: ${text}`}>{label}</button></p>;
-}
-
-/** Groups verdicts that differ only in their node. */
-function groupVerdicts(verdicts: Verdict[]): number[][] {
-  const groups = new Map<string, number[]>();
-  verdicts.forEach((v, i) => {
-    const key = JSON.stringify([v.kind, v.rule, v.step, v.time_ns, v.client, v.came, v.expected.replace(/\bnode \d+\b/, "node")]);
-    groups.set(key, [...(groups.get(key) ?? []), i]);
-  });
-  return [...groups.values()];
 }
 
 function Failures({ run, chosen, numbers, onVerdict }: { run: Run; chosen: number; numbers: Map<number, number>; onVerdict(index: number): void }) {
@@ -179,7 +169,7 @@ function Card({ run, indexes, numbers, chosen, onVerdict }: { run: Run; indexes:
   );
 }
 
-/** Splits "1 nodelist members 1 2   <- different members" and highlights the annotation. */
+/** Splits "1. nodelist: {members: [1, 2]}   <- different members" and highlights the annotation. */
 function withAnnotation(line: string | undefined) {
   if (line === undefined) return null;
   const [text, remark] = line.split(/\s+<- /);
@@ -192,24 +182,25 @@ function Compared({ run, verdict }: { run: Run; verdict: Verdict }) {
   const text = textOf(verdict);
   const [expected, came] = [text.expected.split("\n"), text.came.split("\n")];
   const caption = expected.length > 1 && expected[0].endsWith(":") ? expected.shift() : "";
+  const cameCaption = came.length > 1 && came[0].endsWith(":") ? came.shift() : "";
   if (pairs?.length)
-    return <Lists caption={text.expected.split(/:( none)?(?:\n|$)/)[0]} rows={pairs.map((pair) => [pair.expected || "–", <>{pair.came || "–"}{pair.remark && <mark>{` ${pair.remark}`}</mark>}</>, !pair.remark])} />;
+    return <Lists caption={text.expected.split("\n")[0].replace(/:$/, "")} rows={pairs.map((pair) => [pair.expected || "–", <>{pair.came || "–"}{pair.remark && <mark>{` ${pair.remark}`}</mark>}</>, !pair.remark])} />;
   if (!text.expected) return <p>{text.came}</p>;
   if (expected.length < 2 && came.length < 2)
     return (
       <dl class="pairs">
-        <div><dt>expected{caption && ` ${caption}`}</dt><dd class="pre">{expected[0]}</dd></div>
-        <div><dt>got</dt><dd class="pre came">{withAnnotation(came[0])}</dd></div>
+        <div><dt>expected{caption && `: ${caption}`}</dt><dd class="pre">{expected[0]}</dd></div>
+        <div><dt>got{cameCaption && `: ${cameCaption}`}</dt><dd class="pre came">{withAnnotation(came[0])}</dd></div>
       </dl>
     );
-  return <Lists caption={caption?.replace(/:$/, "") ?? ""} rows={Array.from({ length: Math.max(expected.length, came.length) }, (_, i) => [withAnnotation(expected[i]), withAnnotation(came[i]), false])} />;
+  return <Lists caption={caption?.replace(/:$/, "") ?? ""} cameCaption={cameCaption?.replace(/:$/, "")} rows={Array.from({ length: Math.max(expected.length, came.length) }, (_, i) => [withAnnotation(expected[i]), withAnnotation(came[i]), false])} />;
 }
 
-function Lists({ caption, rows }: { caption: string; rows: [ComponentChildren, ComponentChildren, boolean][] }) {
+function Lists({ caption, cameCaption, rows }: { caption: string; cameCaption?: string; rows: [ComponentChildren, ComponentChildren, boolean][] }) {
   return (
     <div class={rows.length > LONG_LIST ? "long" : ""} {...(rows.length > LONG_LIST ? { tabIndex: 0, role: "region", "aria-label": "expected and got" } : {})}>
       <table class="compared">
-        <thead><tr><th scope="col">expected{caption && ` ${caption}`}</th><th scope="col">got</th></tr></thead>
+        <thead><tr><th scope="col">expected{caption && `: ${caption}`}</th><th scope="col">got{cameCaption && `: ${cameCaption}`}</th></tr></thead>
         <tbody>{rows.map(([expected, came, fits], i) => <tr key={i} class={fits ? "fits" : ""}><td class="pre">{expected}</td><td class="pre came">{came}</td></tr>)}</tbody>
       </table>
     </div>
@@ -292,7 +283,7 @@ export function RunView({ index, chosen, onChosen, link }: { index: number; chos
   const order = result.verdicts.map((_, i) => i).filter((i) => failsRun(result.verdicts[i]));
   const failures = order.map((i, place) => {
     const there = atVerdict(run, i);
-    return { at: there.at, node: there.node, client: run.clients.findIndex((client) => client.name === result.verdicts[i].client), label: textOf(result.verdicts[i]).came, number: place + 1 };
+    return { at: there.at, node: there.node, client: run.clients.findIndex((client) => client.name === result.verdicts[i].client && (there.node < 0 || client.node === there.node)), label: textOf(result.verdicts[i]).came, number: place + 1 };
   });
 
   useLayoutEffect(() => {
@@ -379,10 +370,12 @@ export function RunView({ index, chosen, onChosen, link }: { index: number; chos
             onMoment={(moment, node, mark) => onChosen({ at: moment, node, event: mark, verdict: -1 })} />
           <Legend />
           <Contents run={run} event={chosen.event} />
-          <h2 id="state-head">{`Every node at ${seconds(t)}`} <small>changes at this moment are highlighted</small></h2>
-          <StateTable run={run} at={at} node={chosen.node} onNode={(node) => onChosen({ ...chosen, node, event: -1 })} />
         </section>
       </div>
+      <section aria-labelledby="state-head">
+        <h2 id="state-head">{`Every node at ${seconds(t)}`} <small>changes at this moment are highlighted</small></h2>
+        <StateTable run={run} at={at} node={chosen.node} onNode={(node) => onChosen({ ...chosen, node, event: -1 })} />
+      </section>
       <section aria-labelledby="events-head">
         <h2 id="events-head">Events</h2>
         <EventTable run={run} at={at} onMoment={(moment, node, mark) => onChosen({ at: moment, node, event: mark, verdict: -1 })} />

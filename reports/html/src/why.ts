@@ -1,5 +1,5 @@
 /** Context for a failure: the vote arithmetic, the events that led to it, and what the manual says about that state. */
-import { callbacksIn } from "./callbacks";
+import { CALLBACKS_HEAD, callbacksIn } from "./callbacks";
 import type { Verdict, TraceEntry } from "./data";
 import { lastAtMost, type Run, type Span } from "./run";
 import { isEvent, describeFlags, ranges, ringName, seconds, type NodeNamer } from "./format";
@@ -77,7 +77,7 @@ export function why(run: Run, verdict: Verdict, at: number): string[] {
     lines.push(`Node ${run.nodeName(verdict.node!)} at that time: ${info.total_votes} of ${info.highest_expected} expected votes, quorum ${info.quorum}${expectedVotes(run, node, at)}; ring ${ringName(span.ring)} of ${ranges(span.members, run.nodeName)}${flags ? `; ${flags}` : ""}.`);
     if (!verdict.why) lines.push(...explainFromManual(run, node, at, info, span.quorate));
   }
-  if (/^callbacks of/.test(verdict.expected) && verdict.step !== undefined) {
+  if (CALLBACKS_HEAD.test(verdict.expected) && verdict.step !== undefined && run.steps[verdict.step].verb !== "expect") {
     if (verdict.step) {
       const before = callbacksIn(run, verdict.client, verdict.node, verdict.step - 1).length;
       const begin = run.steps[verdict.step].from;

@@ -78,7 +78,7 @@ test("a failure is marked at its exact token", async ({ page }) => {
 test("nodes have their names, and steps of a repeat their round", async ({ page }) => {
   await open(page, "named");
   const card = page.locator(".card").first();
-  await expect(card).toContainText("members at node db1: db1 db2 db3");
+  await expect(card).toContainText("node db1 has the members [db1, db2, db3]");
   await expect(card).toContainText("Node db1 at that time: 2 of 3 expected votes, quorum 2; ring 1.17 of db1, db2.");
   await expect(card).toContainText("step 2.1.1 (crash), node db1");
   await expect(page.locator(".labels")).toContainText("db3 (down)");
@@ -295,18 +295,35 @@ test("all received callbacks are aligned with the expected ones", async ({ page 
   await open(page, "joining");
   const rows = page.locator(".card").first().locator("tbody tr");
   await expect(rows).toHaveCount(8);
-  await expect(rows.nth(0)).toContainText("1 nodelist context 7 ring 1.9 members 1, 2 not expected");
-  await expect(rows.nth(6)).toHaveText("1 nodelist members 1–57 nodelist context 7 ring 1.21 members 1–5");
+  await expect(rows.nth(0)).toContainText("1. nodelist: {members: [1, 2]} not expected");
+  await expect(rows.nth(6)).toHaveText("1. nodelist: {members: [1–5]}7. nodelist: {members: [1–5]}");
   await expect(page.locator(".card").first().locator("mark")).toHaveCount(6);
   const among = page.locator(".card").nth(1).locator("tbody tr");
-  await expect(among).toHaveText(["–1 nodelist context 7 ring 1.25 members 1–4", "1 nodelist members 1, 2– missing", "2 quorum2 quorum context 7 quorate 1 nodes 2:member 3:member 4:member 5:dead 1:member"]);
+  await expect(among).toHaveText(["–1. nodelist: {members: [1–4]}", "1. nodelist: {members: [1, 2]}– missing", "2. quorum2. quorum: {quorate: true}"]);
   await expect(page.locator("body")).not.toContainText(/and \d+ more/);
   await nothingInaccessible(page);
 });
 
+test("at 1,300 pixels no column is cut off, and labels over hatching have a plate", async ({ page }) => {
+  await page.setViewportSize({ width: 1300, height: 900 });
+  await open(page, "wide");
+  const cut = await page.locator(".table-box, .state .row > span").evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
+  expect(cut).toEqual([]);
+  const hatched = page.locator(".diagram .span:not(.quorate):has(text)");
+  expect(await hatched.count()).toBeGreaterThan(1);
+  await expect(hatched.filter({ hasNot: page.locator(".plate") })).toHaveCount(0);
+});
+
+test("an expectation that fails at several nodes has one card and one note", async ({ page }) => {
+  await open(page, "wide");
+  await expect(page.locator(".card")).toHaveCount(1);
+  await expect(page.locator(".source .note")).toHaveCount(1);
+  await expect(page.locator(".diagram .failure")).toHaveCount(2);
+});
+
 test("a card explains the extra rings of nodes that start one by one", async ({ page }) => {
   await open(page, "joining");
-  await expect(page.locator(".card").first().locator(".why").nth(1)).toHaveText("Nodes 2–5 joined one after the other, so 4 rings formed, each with its own callbacks; start: {nodes: [...], together: true} boots them at once.");
+  await expect(page.locator(".card").first().locator(".why").last()).toHaveText("Nodes 2–5 joined one after the other, so 4 rings formed, each with its own callbacks; start: {nodes: [...], together: true} boots them at once.");
   await page.goto("about:blank");
   await open(page, "joining", "#run=two-at-once");
   await expect(page.locator(".why").first()).toContainText("last_man_standing lowers expected votes only in a partition that stayed quorate");
