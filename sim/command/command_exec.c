@@ -8,6 +8,7 @@
 #include "sim/command/options.h"
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
+#include "sim/stage/sometimes_tally.h"
 #include "sim/command/real_corosync.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
@@ -162,6 +163,7 @@ static const struct watcher exit_watcher = {
 static int run_program(struct exec_command *command, const struct scenario *scenario)
 {
 	struct verdicts verdicts;
+	struct sometimes_tally tally = {0};
 	struct run_result result;
 	struct table_settings table;
 	const struct program_exit *end;
@@ -181,6 +183,8 @@ static int run_program(struct exec_command *command, const struct scenario *scen
 	enable_programs(&command->programs, &command->options);
 	command->options.stop = interrupt_stops();
 	run_scenario(scenario, &command->options, &result);
+	sometimes_tally_add(&tally, result.sometimes);
+	sometimes_fail_unreached(&tally, 1, &result);
 	if (write_recording(&command->programs, &result, command->options.has_seed) != 0)
 		write_failed = true;
 	if (check_kept_files(&command->programs) != 0)

@@ -274,6 +274,8 @@ static int search(struct swarm_command *command, struct inject_target *target)
 	int status = command->learns ? read_earlier(command, &identity, &earlier) : 0;
 
 	options->target = target;
+	if (target || options->draw.base)
+		command->sometimes = scenario_sometimes(target ? target->scenario : options->draw.base);
 	options->stop = interrupt_stops();
 	options->progress = takes_escapes(2) ? show_progress : NULL;
 	if (!status && command->directory && output_folder(command->directory) != 0)

@@ -22,7 +22,7 @@ static bool has_expectations(const struct scenario *scenario)
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		if (scenario->steps[i].expect.at.line || scenario->steps[i].always_after)
 			return true;
-	return scenario->finding_count > 0;
+	return scenario->finding_count || scenario->role_count || scenario->never_count;
 }
 
 static bool fails_expectation(const struct scenario *scenario, const struct run_options *options)

@@ -108,13 +108,16 @@ int require_votequorum(const struct scenario *scenario)
 
 void warn_about_programs(const struct scenario *scenario)
 {
-	if (!scenario_has_programs(scenario))
+	if (!scenario_has_programs(scenario) && !scenario_sometimes(scenario))
 		return;
 	fputs("votesim: warning: ", stderr);
 	put_printable(stderr, scenario->path);
-	fputs(": its programs are not started, so the result does not cover them; votesim swarm --programs "
-	      "tests them\n",
-	      stderr);
+	if (scenario_has_programs(scenario))
+		fputs(": its programs are not started, so the result does not cover them; votesim swarm --programs "
+		      "tests them\n",
+		      stderr);
+	else
+		fputs(": 'sometimes' is not checked here; votesim run and votesim swarm check it\n", stderr);
 }
 
 struct cib_notes_reading {

@@ -15,6 +15,7 @@
 #include "sim/command/output.h"
 #include "sim/command/real_core_option.h"
 #include "sim/command/search_messages.h"
+#include "sim/command/sometimes_report.h"
 #include "sim/conf/conf.h"
 #include "sim/judge/rules.h"
 #include "sim/report/formats/notes.h"
@@ -180,7 +181,8 @@ static void print_command(const void *ctx, FILE *to)
 	fputs(" --seed ", to);
 	put_shell_word(to, options->seed_text);
 	run_name_text(&reported->result->finding.run, name);
-	fprintf(to, " --run %s", name);
+	fputs(reported->result->finding.is_untimed ? " --load " : " --run ", to); /* that run has other faults now */
+	put_shell_word(to, reported->result->finding.is_untimed ? command->findings_in : name);
 	if (!options->target || options->draw.real) {
 		if (command->nodes_given)
 			fprintf(to, " --nodes %u..%u", options->draw.nodes_min, options->draw.nodes_max);
@@ -322,6 +324,7 @@ static void report_json(const struct swarm_command *command, const struct swarm 
 
 	json_open(&json, NULL, '{');
 	write_totals(&json, swarm);
+	sometimes_write_json(&json, command->sometimes, &swarm->totals.sometimes);
 	if (failed_baseline)
 		write_baseline_failure(&json, failed_baseline);
 	if (!command->programs.corosync)
@@ -363,7 +366,7 @@ static void print_summary(const struct swarm_options *options, const struct swar
 		return;
 	}
 	if (target) {
-		printf(" with faults injected between the %u steps of ", target->scenario->step_count);
+		printf(" with faults injected into the %u steps of ", target->scenario->step_count);
 		put_run_title(stdout, target->scenario);
 		printf(": %u finding%s\n", count, plural(count));
 		return;
@@ -451,6 +454,7 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	print_summary(options, swarm, results, count);
 	real_core_option_print(stdout);
 	print_incomplete(swarm);
+	sometimes_print(stdout, command->sometimes, &swarm->totals.sometimes, swarm->runs);
 	print_warnings(warnings);
 	if (is_simulated_range)
 		print_unexercised_rules(swarm);
@@ -529,6 +533,8 @@ int swarm_report(const struct swarm_command *command, struct swarm *swarm, const
 		results[i].is_defect &= !known_ids_accept(&command->options.known, &results[i].finding.found.verdict);
 		has_defects |= results[i].is_defect;
 	}
+	has_defects |=
+		!command->options.only && sometimes_any_unreached(command->sometimes, &swarm->totals.sometimes);
 	if (command->json)
 		report_json(command, swarm, results, count, warnings, NULL);
 	else

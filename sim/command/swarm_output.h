@@ -9,12 +9,13 @@ struct swarm_command { /* the command line; a path is NULL if it was not given *
 	struct swarm_options options;
 	struct program_options programs;
 	const char *path, *cib;
-	const char *directory;    /* --output */
-	const char *findings_out; /* --findings: write the raw findings there, instead of a report */
-	const char *findings_in;  /* --tell: read the raw findings from there, instead of running */
-	const char *learns_from;  /* --learn=FILE */
-	struct run_name run;      /* --run */
-	uint32_t versions;        /* of corosync, for a corosync.conf; 0: all that are released */
+	const char *directory;             /* --output */
+	const char *findings_out;          /* --findings: write the raw findings there, instead of a report */
+	const char *findings_in;           /* --tell: read the raw findings from there, instead of running */
+	const char *learns_from;           /* --learn=FILE */
+	const struct sometimes *sometimes; /* of the scenario that is searched; NULL: none */
+	struct run_name run;               /* --run */
+	uint32_t versions;                 /* of corosync, for a corosync.conf; 0: all that are released */
 	bool json, learns;
 	bool runs_given, first_given, nodes_given, events_given;
 };

@@ -11,6 +11,7 @@
 #include "sim/judge/flag_rules.h"
 #include "sim/judge/exemptions.h"
 #include "sim/judge/real_checks.h"
+#include "sim/judge/run_properties.h"
 #include "sim/judge/twin_comparison.h"
 #include "sim/judge/sanitizer_rules.h"
 #include "sim/judge/injected_faults.h"
@@ -75,6 +76,8 @@ static struct check layout(const struct scenario *scenario)
 	at = align8(at) + (check.real_at ? (uint32_t)real_checks_size(scenario) : 0);
 	check.workload_at = workload_checks_size(scenario) ? align8(at) : 0;
 	at = align8(at) + (uint32_t)workload_checks_size(scenario);
+	check.properties_at = scenario_has_properties(scenario) ? align8(at) : 0;
+	at = align8(at) + (check.properties_at ? (uint32_t)properties_size(scenario) : 0);
 	check.timed_at = timed_bytes ? align8(at) : 0;
 	at = align8(at) + timed_bytes;
 	check.listeners_at = sizes.streams ? align8(at) : 0;
@@ -372,6 +375,8 @@ static void step_begin(const struct judge *judge)
 	check->began_ns = judge->seen->time_ns;
 	check->in_step = 1;
 	expect_begin(judge);
+	if (check->properties_at)
+		properties_observe(judge);
 	programs_begin(judge);
 	resources_begin(judge);
 	stale_begin(judge);
@@ -441,6 +446,8 @@ static void observe_run(const struct judge *judge)
 	case OBSERVE_RUN_END:
 		if (check->timed_at)
 			always_run_end(judge);
+		if (check->properties_at)
+			properties_run_end(judge);
 		programs_run_end(judge);
 		sanitizer_rules_run_end(judge);
 		inert_run_end(judge);
@@ -529,6 +536,8 @@ static void observe_others(const struct judge *judge)
 	if (kind == OBSERVE_LOG)
 		sanitizer_rules_observe(judge);
 	if (kind >= OBSERVE_PROGRAM_STARTED && kind <= OBSERVE_LOG) {
+		if (judge->check->properties_at)
+			properties_observe(judge);
 		programs_observe(judge);
 		resources_observe(judge);
 	}

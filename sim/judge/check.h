@@ -80,6 +80,9 @@ enum expectation_kind {
 	EXPECTED_NEVER_TWICE,
 	EXPECTED_DOWNTIME,
 	EXPECTED_NEVER_STALE,
+	EXPECTED_EXCLUSIVE,
+	EXPECTED_NEVER,
+	EXPECTED_SOMETIMES,
 };
 
 struct verdict {
@@ -166,6 +169,10 @@ uint32_t check_waived(const struct check *check, uint32_t waiver);
 /* Callbacks delivered so far, except to corosync-qdevice, and things compared with what the scenario expects. */
 uint64_t check_callbacks(const struct check *check);
 uint64_t check_expectations(const struct check *check);
+/* The conditions of `sometimes` that have been true so far, as a bit mask. */
+uint64_t check_sometimes(const struct check *check);
+/* Substring search in which any run of blanks matches any other: how a scenario matches a program's lines. */
+bool line_contains(const char *line, const char *text);
 
 /* How many things does a step's `expect` compare? */
 uint32_t check_compares(const struct expectation *expect);

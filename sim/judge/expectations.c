@@ -17,7 +17,8 @@
 
 struct expect_sizes expect_measure(const struct scenario *scenario)
 {
-	struct expect_sizes sizes = {0, 0, 0, scenario->step_count && scenario->steps[0].always_after};
+	struct expect_sizes sizes = {.is_timed = scenario->step_count &&
+						 (scenario->steps[0].always_after || scenario->steps[0].sometimes)};
 	uint32_t i, k, streams = 0; /* of a step and the bare `expect` steps after it */
 
 	for (i = 0; i < scenario->step_count; i++) {

@@ -183,14 +183,15 @@ struct check {
 	uint64_t rested_ns;
 	uint64_t remarked; /* the words of the last remark, as a number */
 	uint32_t client_count;
-	uint32_t words;        /* of a node set */
-	uint32_t programs_at;  /* what program_expectations.c keeps; 0: no real program takes part */
-	uint32_t resources_at; /* what resources.c keeps; 0: no Pacemaker runs */
-	uint32_t stale_at;     /* what stale.c keeps */
-	uint32_t libquorum_at; /* what libquorum.c keeps; 0: no client links it */
-	uint32_t workload_at;  /* what workload/ keeps; 0: no workload runs */
-	uint32_t timed_at;     /* what over_time.c keeps; 0: the scenario has no `always` and no `within` */
-	uint32_t listeners_at; /* what warn_clients.c keeps; 0: no callbacks are expected */
+	uint32_t words;         /* of a node set */
+	uint32_t programs_at;   /* what program_expectations.c keeps; 0: no real program takes part */
+	uint32_t resources_at;  /* what resources.c keeps; 0: no Pacemaker runs */
+	uint32_t stale_at;      /* what stale.c keeps */
+	uint32_t libquorum_at;  /* what libquorum.c keeps; 0: no client links it */
+	uint32_t workload_at;   /* what workload/ keeps; 0: no workload runs */
+	uint32_t timed_at;      /* what over_time.c keeps; 0: the scenario has no `always` and no `within` */
+	uint32_t properties_at; /* what run_properties.c keeps; 0: no `exclusive`, `never` or `sometimes` */
+	uint32_t listeners_at;  /* what warn_clients.c keeps; 0: no callbacks are expected */
 	uint32_t told_at, streams_at, size;
 	uint32_t first_stream; /* of the step under way */
 	uint32_t told_words;
@@ -400,7 +401,7 @@ void within_end(const struct judge *judge, const struct step *step);
 /* ---- expectations.c ---- */
 struct expect_sizes {
 	uint32_t streams, callbacks, entries;
-	bool is_timed; /* there is an `always` or a `within` */
+	bool is_timed; /* there is an `always`, a `within` or a `sometimes` */
 };
 struct expect_sizes expect_measure(const struct scenario *scenario);
 void expect_begin(const struct judge *judge);
@@ -425,6 +426,10 @@ void programs_step_end(const struct judge *judge, const struct step *step);
 bool programs_hold(const struct judge *judge, uint32_t step);
 void programs_end(const struct judge *judge, const struct expectation *expect);
 void programs_run_end(const struct judge *judge);
+/* By `signal: STOP`, or with its machine. */
+bool program_is_suspended(const struct judge *judge, uint32_t program);
+/* Has the last step ended, so that the programs are being stopped? */
+bool programs_are_ending(const struct judge *judge);
 
 /* ---- what must not be so between two nodes at any moment ---- */
 

@@ -8,6 +8,7 @@
 
 #include "sim/base/amount.h"
 #include "sim/judge/judge.h"
+#include "sim/judge/run_properties.h"
 
 enum { WATCH_RUN, WATCH_STEP, WATCH_REPEAT /* the outermost */ };
 enum watch_phase { WATCH_IDLE, WATCH_HOLDS, WATCH_VIOLATED, WATCH_RECOVERED };
@@ -30,7 +31,7 @@ struct timed {
 	uint32_t within_after;   /* 1 + the step that has the `within`; 0: none is active */
 	uint32_t was_true;       /* its conditions were true at some time */
 	uint32_t watch_count;
-	uint32_t reserved;
+	uint32_t is_past_first_step;
 	struct always_watch watches[];
 };
 
@@ -241,6 +242,8 @@ bool timed_sample(const struct judge *judge)
 	sampler.is_sampling = true;
 	for (uint32_t i = 0; i < timed->watch_count; i++)
 		sample_watch(&sampler, i);
+	if (timed->is_past_first_step)
+		sometimes_sample(&sampler);
 	if (!timed->within_after)
 		return false;
 	truth = within_truth(&sampler, timed->within_after - 1);
@@ -318,6 +321,7 @@ void always_end(const struct judge *judge)
 			   scenario->is_open ? UINT32_MAX : scenario->step_count, true);
 		judge->check->expectations += condition_count(scenario->steps[0].always_after);
 	}
+	timed_of(judge)->is_past_first_step = 1;
 	(void)timed_sample(judge);
 	end_watches(judge, false);
 }

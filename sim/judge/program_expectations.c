@@ -5,6 +5,7 @@
 
 #include "sim/base/amount.h"
 #include "sim/judge/judge.h"
+#include "sim/judge/run_properties.h"
 #include "sim/world/log_flags.h"
 #include "sim/world/observe.h"
 
@@ -20,10 +21,13 @@ struct seen_program {
 	uint32_t step; /* 1 + the step in which it last started; 0: none */
 	uint32_t node;
 	uint64_t started_ns;
-	uint32_t signal;                   /* the last signal that a step sent it; 0: none */
-	uint32_t lost_power;               /* its node lost power while it was running */
-	uint32_t is_frozen;                /* its node is */
-	uint32_t lines;                    /* since the step started */
+	uint32_t signal;       /* the last signal that a step sent it; 0: none */
+	uint32_t lost_power;   /* its node lost power while it was running */
+	uint32_t is_frozen;    /* its node is */
+	uint32_t is_stopped;   /* by SIGSTOP */
+	uint32_t lines;        /* since it started */
+	uint32_t lines_before; /* of these, before the step started */
+	uint32_t reserved;
 	char last[LINES_KEPT][LINE_BYTES]; /* quoted when an expectation fails */
 	char waits[WAITS_BYTES];           /* where it is blocked, if it is overdue */
 };
@@ -71,8 +75,7 @@ static uint32_t *matched_of(const struct judge *judge, uint32_t step, uint32_t n
 
 /* ---- lines ---- */
 
-/* Substring search in which any run of blanks matches any other. */
-static bool line_contains(const char *line, const char *text)
+bool line_contains(const char *line, const char *text)
 {
 	for (; *line; line++) {
 		const char *at = line, *wanted = text;
@@ -91,13 +94,24 @@ static bool line_contains(const char *line, const char *text)
 	return !*text;
 }
 
+/* The step that the lines of this one can be left to: the next, unless that is injected and a later one spans it. */
+static uint32_t next_for_output(const struct scenario *scenario, uint32_t step)
+{
+	uint32_t own = step + 1;
+
+	while (own < scenario->step_count && scenario->steps[own].is_injected)
+		own++;
+	return own < scenario->step_count && scenario->steps[own].spans_injected ? own : step + 1;
+}
+
 /* A step without `output` leaves its lines to a `wait` that follows it. */
 static bool defers_output_to_wait(const struct judge *judge, uint32_t step)
 {
 	const struct scenario *scenario = judge->scenario;
+	const uint32_t next = next_for_output(scenario, step);
 
-	return step + 1 < scenario->step_count && scenario->steps[step].expect.output_count == 0 &&
-	       scenario->steps[step + 1].verb == VERB_WAIT;
+	return next < scenario->step_count && scenario->steps[step].expect.output_count == 0 &&
+	       scenario->steps[next].verb == VERB_WAIT;
 }
 
 static bool expects_output(const struct step *step, uint32_t program)
@@ -117,10 +131,11 @@ static uint32_t step_for_output(const struct judge *judge, uint32_t program)
 	uint32_t step = judge->check->step;
 	bool may_wait = true;
 
-	for (; !expects_output(&judge->scenario->steps[step], program); step++) {
+	for (; !expects_output(&judge->scenario->steps[step], program);
+	     step = next_for_output(judge->scenario, step)) {
 		if (may_wait && defers_output_to_wait(judge, step))
 			may_wait = false;
-		else if (!is_bare_expect(judge->scenario, step + 1))
+		else if (!is_bare_expect(judge->scenario, next_for_output(judge->scenario, step)))
 			break;
 	}
 	return step;
@@ -161,12 +176,23 @@ static uint32_t node_of(const struct judge *judge, uint32_t program)
 	return declared->located || declared->node == SERVER_INDEX ? NOBODY : declared->node;
 }
 
+static const char *last_line(const struct seen_program *seen)
+{
+	return seen->last[(seen->lines - 1) % LINES_KEPT];
+}
+
+/* Lines from before the step do not identify the failure: shrinking may remove the steps in which they were printed. */
 static void append_last_lines(struct verdict *verdict, const struct judge *judge, uint32_t program)
 {
 	const struct seen_program *seen = program_of(judge, program);
-	const uint32_t first = seen->lines > LINES_KEPT ? seen->lines - LINES_KEPT : 0;
+	const uint32_t first =
+		seen->lines - seen->lines_before > LINES_KEPT ? seen->lines - LINES_KEPT : seen->lines_before;
 
 	verdict_add_mode(verdict, !seen->lines && seen->phase == NOT_STARTED);
+	if (seen->lines && first == seen->lines)
+		say(verdict->came, "%s: \"%s\"",
+		    verdict->expectation == EXPECTED_OUTPUT ? "no line in this step; its last line" : "its last line",
+		    last_line(seen));
 	for (uint32_t i = first; i < seen->lines; i++) {
 		verdict_add_text(verdict, seen->last[i % LINES_KEPT]);
 		say(verdict->came, "%s\"%s\"", i > first ? ", " : "its last lines: ", seen->last[i % LINES_KEPT]);
@@ -281,18 +307,18 @@ static void report_exec_failure(const struct judge *judge, uint32_t program)
 }
 
 /* A `run` step fails if its program did not start, for example because the node has no power. */
-static void check_started(const struct judge *judge, const struct step *step)
+static void check_started(const struct judge *judge, const struct step *step, uint32_t number)
 {
-	const struct seen_program *program = program_of(judge, step->program);
-	const struct scenario_program *declared = &judge->scenario->programs[step->program];
+	const struct seen_program *program = program_of(judge, number);
+	const struct scenario_program *declared = &judge->scenario->programs[number];
 	struct verdict verdict;
 
 	if (!judge->view->has_programs(judge->view->world) || program->phase == RUNNING ||
 	    program->step == 1 + judge->check->step)
 		return;
-	judge_expectation(judge, &verdict, EXPECTED_PROGRAM_START, step->at, node_of(judge, step->program), NOBODY);
+	judge_expectation(judge, &verdict, EXPECTED_PROGRAM_START, step->at, node_of(judge, number), NOBODY);
 	verdict_add_mode(&verdict, program->is_frozen);
-	say(verdict.expected, "%s starts", name_of(judge, step->program));
+	say(verdict.expected, "%s starts", name_of(judge, number));
 	if (declared->located)
 		say(verdict.came,
 		    program->is_frozen ? "no node has %s, except perhaps a frozen one" : "no node has %s",
@@ -384,7 +410,7 @@ static bool check_timeout(const struct judge *judge, uint32_t number)
 
 /* ---- unchecked results ---- */
 
-/* Does a step from the program's start on expect its output or status? For a boot program, any step counts. */
+/* Does a property, or a step from the program's start on, check it? For a boot program, any step counts. */
 static bool is_checked(const struct judge *judge, uint32_t program)
 {
 	const struct scenario *scenario = judge->scenario;
@@ -393,7 +419,7 @@ static bool is_checked(const struct judge *judge, uint32_t program)
 	     i < scenario->step_count; i++)
 		if (expects_output(&scenario->steps[i], program) || exit_expected(&scenario->steps[i], program))
 			return true;
-	return false;
+	return properties_watch_program(scenario, program);
 }
 
 /* Like is_exit_expected(), but only up to the step that restarts the program. */
@@ -402,7 +428,8 @@ static bool is_status_checked(const struct judge *judge, uint32_t program)
 	for (uint32_t i = judge->check->step; i < judge->scenario->step_count; i++) {
 		const struct step *step = &judge->scenario->steps[i];
 
-		if (i > judge->check->step && step->verb == VERB_RUN && step->program == program)
+		if (i > judge->check->step && step->verb == VERB_RUN &&
+		    range_has_program(step_programs(step), program))
 			return false;
 		if (exit_expected(step, program))
 			return true;
@@ -459,6 +486,8 @@ static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 		say(verdict.came, " was killed by signal %u, and no step expects its status", seen->status - 128);
 	else
 		say(verdict.came, " failed with exit status %u, and no step expects its status", seen->status);
+	if (seen->lines && !(is_killed && seen->lost_power))
+		say(verdict.came, "; its last line: \"%s\"", last_line(seen));
 	(void)snprintf(status, sizeof status, "%u", seen->status);
 	say(why, "expect ");
 	append_exit_key(why, judge, program, "0");
@@ -498,8 +527,8 @@ void programs_step_end(const struct judge *judge, const struct step *step)
 	const bool is_last = judge->check->step + 1 == scenario->step_count;
 	bool has_timed_out = false;
 
-	if (step->verb == VERB_RUN)
-		check_started(judge, step);
+	for (uint32_t i = 0; step->verb == VERB_RUN && i < step_programs(step).count; i++)
+		check_started(judge, step, step->program + i);
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		has_timed_out = check_timeout(judge, i) || has_timed_out;
 	programs_of(judge)->is_over = is_last || has_timed_out;
@@ -537,6 +566,23 @@ static void lose_power(const struct judge *judge, uint32_t node)
 			program_of(judge, i)->lost_power = 1;
 }
 
+static void note_signal(struct seen_program *program, int signal)
+{
+	program->signal = (uint32_t)signal;
+	if (signal == SIGSTOP || signal == SIGCONT)
+		program->is_stopped = signal == SIGSTOP;
+}
+
+bool program_is_suspended(const struct judge *judge, uint32_t program)
+{
+	return program_of(judge, program)->is_stopped || program_of(judge, program)->is_frozen;
+}
+
+bool programs_are_ending(const struct judge *judge)
+{
+	return programs_of(judge)->is_over;
+}
+
 void programs_begin(const struct judge *judge)
 {
 	const uint32_t number = judge->check->step;
@@ -544,8 +590,8 @@ void programs_begin(const struct judge *judge)
 
 	if (!judge->check->programs_at || !step)
 		return;
-	if (step->verb == VERB_SIGNAL)
-		program_of(judge, step->program)->signal = (uint32_t)step->signal;
+	for (uint32_t i = 0; step->verb == VERB_SIGNAL && i < step_programs(step).count; i++)
+		note_signal(program_of(judge, step->program + i), step->signal);
 	if (step->verb == VERB_CRASH && step->server)
 		lose_power(judge, NOBODY);
 	if (step->server && (step->freezes || step->verb == VERB_RESUME))
@@ -555,7 +601,7 @@ void programs_begin(const struct judge *judge)
 	if (number && (defers_output_to_wait(judge, number - 1) || is_bare_expect(judge->scenario, number)))
 		return;
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
-		program_of(judge, i)->lines = 0;
+		program_of(judge, i)->lines_before = program_of(judge, i)->lines;
 		*program_of(judge, i)->waits = '\0';
 	}
 }

@@ -96,6 +96,18 @@ static void find_in_top_always(const struct finder *finder)
 		      "always applies from the end of the first step, but there is no other step");
 }
 
+static void find_role_without_rival(const struct finder *finder, const struct exclusive_role *role)
+{
+	uint32_t instances = 0;
+
+	for (uint32_t i = 0; i < finder->scenario->program_count; i++)
+		instances += role_has_program(role, i);
+	if (instances == 1)
+		found(finder, WARNING_CANNOT_FAIL, role->at, "give the program 'node: all', or list several programs",
+		      "exclusive cannot fail: %s is the only instance",
+		      finder->scenario->programs[role->ranges->first].name);
+}
+
 /* ---- "no callbacks", of a client that does not dispatch ---- */
 
 static bool is_call(const struct step *step, enum verb verb, uint32_t client)
@@ -154,7 +166,7 @@ static void find_undispatched(struct finder *finder, uint32_t number)
 static bool starts_program(const struct step *step, const struct scenario_program *program, uint32_t number)
 {
 	if (step->verb == VERB_RUN)
-		return step->program == number;
+		return range_has_program(step_programs(step), number);
 	return program->boots && (step->verb == VERB_START || step->verb == VERB_RESTART) &&
 	       (program->node == SERVER_INDEX || index_list_has(&step->nodes, program->node));
 }
@@ -185,6 +197,8 @@ void weaknesses_find(const struct scenario *scenario, weakness_report *report, v
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		find_unstarted_program(&finder, i);
 	find_in_top_always(&finder);
+	for (uint32_t i = 0; i < scenario->role_count; i++)
+		find_role_without_rival(&finder, &scenario->roles[i]);
 	for (finder.step = 0; finder.step < scenario->step_count; finder.step++)
 		if (scenario->steps[finder.step].expect.at.line && !is_repetition(&scenario->steps[finder.step]))
 			find_in_expectation(&finder, &scenario->steps[finder.step].expect);

@@ -334,6 +334,22 @@ static void signal_all(struct engine *engine, int number)
 	}
 }
 
+void turns_signal_group(struct engine *engine, pid_t leader, int number)
+{
+	struct shared *shared = turns_of(engine)->shared;
+
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
+		const struct shared_thread *thread = &shared->threads[i];
+		const uint32_t state = atomic_load(&thread->state);
+		const pid_t pid = (pid_t)thread->host_pid;
+
+		if (state != THREAD_FREE && state != THREAD_PROCESS_EXITING && thread->tid == thread->pid && pid &&
+		    pid != leader && getpgid(pid) == leader)
+			send_signal(engine, pid, number);
+	}
+	send_signal(engine, leader, number);
+}
+
 /* A paused process simply gets no turns; no signal is needed. */
 static void pause_process(struct engine *engine, pid_t pid, bool is_paused)
 {

@@ -26,5 +26,7 @@ struct process_spin {
 	bool has_input; /* it polls a ready descriptor without reading it, as corosync does under flow control */
 };
 struct process_spin turns_process_spin(const struct engine *engine, pid_t pid);
+/* Signals a process, and the others in the process group that it leads. */
+void turns_signal_group(struct engine *engine, pid_t leader, int number);
 
 #endif

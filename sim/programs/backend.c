@@ -145,10 +145,17 @@ static void disconnect_clients(struct backend *backend, uint32_t node)
 		backend->layers[0]->disconnect(backend, node);
 }
 
+/* A shell cannot pass KILL and STOP on to its children, so these go to the whole process group, and so does CONT. */
 static void signal_program(struct backend *backend, uint32_t index, int number)
 {
-	if (backend->programs[index].process.pid)
-		engine_signal(backend->engine, backend->programs[index].process.pid, number);
+	const pid_t pid = backend->programs[index].process.pid;
+
+	if (!pid)
+		return;
+	if (backend->engine->intercepts_calls && (number == SIGKILL || number == SIGSTOP || number == SIGCONT))
+		turns_signal_group(backend->engine, pid, number);
+	else
+		engine_signal(backend->engine, pid, number);
 }
 
 static bool is_frozen(const struct backend *backend, uint32_t node)

@@ -89,12 +89,6 @@ static const char *first_client(const struct client_expansion *expansion, int no
 
 /* ---- one step ---- */
 
-static bool is_several(const struct reader *reader, const struct tree *nodes)
-{
-	return nodes->kind == TREE_LIST || is_group(reader, nodes) ||
-	       (nodes->kind == TREE_SCALAR && strcmp(nodes->text, "all") == 0);
-}
-
 static _Noreturn void reject_new_client(const struct client_expansion *expansion, enum verb verb,
 					const struct tree *name)
 {
@@ -120,7 +114,7 @@ static const struct tree *from_name(const struct client_expansion *expansion, en
 
 	if (value->kind != TREE_SCALAR || tree_is_null(value))
 		return NULL;
-	is_node = is_several(reader, value) || strcmp(value->text, "qnetd") == 0 ||
+	is_node = names_several_nodes(reader, value) || strcmp(value->text, "qnetd") == 0 ||
 		  find_nodeid(reader, value, verb_name(verb), &nodeid);
 	if (mark_nodes_of(expansion, value->text, on) > 0 && !(is_node && verb == VERB_KILL))
 		return with_pair(reader, new_collection(reader, TREE_MAP, value->at, 0), "client", value);
@@ -174,7 +168,7 @@ static bool expand_call(struct client_expansion *expansion, enum verb verb, cons
 	const char *name;
 	bool *on = NULL;
 
-	if (node == NULL || is_several(reader, node))
+	if (node == NULL || names_several_nodes(reader, node))
 		on = take(&reader->reading, reader->scenario->node_count, sizeof(*on));
 	if (value->kind != TREE_MAP && (call = from_name(expansion, verb, value, on)) == NULL)
 		return false;

@@ -141,6 +141,10 @@ static const struct {
 	{&words_scenario, "expect assert check asserts assertions checks expectations",
 	 "it belongs to a step: indent it like the verb above, or write it as the last step, '- expect: ...'"},
 	{&words_scenario, "invariant invariants", "did you mean 'always'?"},
+	{&words_scenario, "properties property",
+	 "remove this level: 'exclusive', 'never' and 'sometimes' are top-level keys"},
+	{&words_scenario, "mutex leader singleton", "did you mean 'exclusive'?"},
+	{&words_scenario, "reachable", "did you mean 'sometimes'?"},
 	{&words_scenario, "client clients trackers", CLIENTS},
 	{&words_scenario, "qdevice device", DEVICE},
 	{&words_scenario, "apiversion kind version", "remove it"},
@@ -421,7 +425,7 @@ void reject_unknown_key(struct reader *reader, const struct vocabulary *words, c
 			near);
 	if (words == &words_step)
 		hint = step_hint(&unknown);
-	else if (words == &words_expect || words == &words_always)
+	else if (words == &words_expect || words == &words_always || words == &words_sometimes)
 		hint = expectation_hint(&unknown);
 	hint = hint != NULL ? hint : synonym_hint(&unknown);
 	/* In the small mappings of a step, `nodes` for `node` is likelier than a key of another level. */

@@ -31,6 +31,9 @@ VOCABULARY(words_scenario, "the scenario",
 	{"programs", WORD_OTHER, OPTIONAL},
 	{"pacemaker", WORD_OTHER, OPTIONAL},
 	{"always", WORD_OTHER, OPTIONAL},
+	{"exclusive", WORD_OTHER, OPTIONAL},
+	{"never", WORD_OTHER, OPTIONAL},
+	{"sometimes", WORD_OTHER, OPTIONAL},
 	{"steps", WORD_OTHER, REQUIRED});
 VOCABULARY(words_cluster, "cluster",
 	{"nodes", WORD_OTHER, OPTIONAL},
@@ -281,7 +284,7 @@ VOCABULARY(words_outcome, "a heuristics result",
 	{"says", WORD_OTHER, REQUIRED},
 	{"takes", WORD_DURATION, OPTIONAL});
 VOCABULARY(words_program, "a program",
-	{"node", WORD_NODE, REQUIRED},
+	{"node", WORD_OTHER, REQUIRED},
 	{"run", WORD_OTHER, REQUIRED},
 	{"env", WORD_OTHER, OPTIONAL},
 	{"folder", WORD_TEXT, OPTIONAL},
@@ -350,6 +353,19 @@ VOCABULARY(words_always, "always",
 	{"info", WORD_OTHER, OPTIONAL},
 	{"split_brain", WORD_BOOL, OPTIONAL},
 	{"resources", WORD_OTHER, OPTIONAL});
+VOCABULARY(words_exclusive, "exclusive",
+	{"program", WORD_OTHER, REQUIRED},
+	{"from", WORD_TEXT, REQUIRED},
+	{"until", WORD_TEXT, OPTIONAL});
+VOCABULARY(words_never, "never",
+	{"output", WORD_OTHER, REQUIRED});
+VOCABULARY(words_sometimes, "sometimes",
+	{"quorate", WORD_OTHER, OPTIONAL},
+	{"members", WORD_OTHER, OPTIONAL},
+	{"info", WORD_OTHER, OPTIONAL},
+	{"split_brain", WORD_BOOL, OPTIONAL},
+	{"resources", WORD_OTHER, OPTIONAL},
+	{"output", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_info, "info",
 	{"node_id", WORD_NODEID, OPTIONAL},
 	{"node_state", WORD_OTHER, OPTIONAL},
@@ -684,6 +700,9 @@ static const struct alias aliases[] = {
 	{"inject", &words_inject}, \
 	{"expect", &words_expect}, \
 	{"always", &words_always}, \
+	{"exclusive", &words_exclusive}, \
+	{"never", &words_never}, \
+	{"sometimes", &words_sometimes}, \
 	{"info", &words_info}, \
 	{"reply", &words_reply}, \
 	{"ring", &words_ring}, \

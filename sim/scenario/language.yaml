@@ -329,6 +329,25 @@ mappings:
           Conditions that must hold continuously, from the end of the first step to the end of the run, see
           .Sx EXPECTATIONS .
         default: none
+      exclusive:
+        value: "exclusive | [exclusive] 1..64"
+        label: mapping, or list of mappings
+        description: A role, such as leader, that at most one instance of a program may hold at a time.
+        examples: [{program: agent, from: became leader, until: stepped down}]
+        manual: |
+          A role, such as leader, that at most one instance of a program may hold at a time, see
+          .Sx PROPERTIES .
+        default: none
+      never:
+        value: never
+        description: Lines that programs must not print at any time.
+        examples: [{output: {agent: [panic]}}]
+        default: none
+      sometimes:
+        value: sometimes
+        description: Conditions that must each be true at some moment of some run, of the scenario's seeds or of a search.
+        examples: [{quorate: {1: true}}]
+        default: none
       steps:
         value: "[step | 'heal'] 1..100000"
         label: list
@@ -1349,6 +1368,7 @@ mappings:
         manual: |
           Send a signal such as
           .Ql TERM .
+          KILL, STOP and CONT go to the program's whole process group.
       fail:
         group: Real programs
         value: fail
@@ -1961,14 +1981,14 @@ mappings:
 
   program:
     title: a program
-    description: A real program on a node.
+    description: A real program on one or several nodes.
     keys:
       node:
-        value: machine
-        read: node
+        value: machines
+        read: other
         required: true
-        description: The node that the program runs on, or `qnetd`.
-        examples: [1, qnetd]
+        description: "The node that the program runs on, or `qnetd`. With `all`, a group or a list, each node has an instance: `agent@2` names one, and `agent` all of them."
+        examples: [1, qnetd, all]
       run:
         value: command
         required: true
@@ -2357,6 +2377,50 @@ mappings:
         value: "{name: nodes}"
         description: "By Pacemaker resource: the nodes that it runs on."
         examples: [{service: [3]}]
+
+  exclusive:
+    title: exclusive
+    description: A role that at most one instance may hold at a time. An instance does not count while it is suspended or frozen.
+    keys:
+      program:
+        value: "text | [text] 1.."
+        label: name or list of names
+        required: true
+        description: The programs whose instances compete for the role.
+        examples: [agent]
+      from:
+        value: text
+        required: true
+        description: An instance takes the role when it prints a line with this text.
+        examples: [became leader]
+      until:
+        value: text
+        description: It gives up the role when it prints a line with this text, exits, or its node loses power.
+        examples: [stepped down]
+        default: none
+
+  never:
+    title: never
+    description: What must not happen at any time.
+    keys:
+      output:
+        value: "{name: [text] 1..} 1.."
+        label: mapping of programs to lists of texts
+        required: true
+        description: "By program: texts that none of its lines may contain."
+        examples: [{agent: [panic]}]
+
+  sometimes:
+    title: sometimes
+    description: Each key must be true at some moment of at least one run.
+    extends: always
+    rules: {minProperties: 1}
+    keys:
+      output:
+        value: "{name: [text] 1..} 1.."
+        label: mapping of programs to lists of texts
+        description: "By program: texts that must each be in a line of some instance, before the last step ends."
+        examples: [{agent: [took over]}]
 
   info_keys: # in the order of enum info_field
     description: The fields of struct votequorum_info.

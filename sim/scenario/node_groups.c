@@ -154,3 +154,9 @@ const char *list_groups(struct reader *reader)
 				   reader->groups->items[2 * i]->text);
 	return list;
 }
+
+bool names_several_nodes(const struct reader *reader, const struct tree *nodes)
+{
+	return nodes->kind == TREE_LIST || is_group(reader, nodes) ||
+	       (nodes->kind == TREE_SCALAR && strcmp(nodes->text, "all") == 0);
+}

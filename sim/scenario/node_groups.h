@@ -16,5 +16,7 @@ const struct tree *expand_groups(struct reader *reader, const struct tree *nodes
 const struct tree *expand_group_keys(struct reader *reader, const struct tree *map);
 /* "; the groups are fra, ams", or "" if there are none. */
 const char *list_groups(struct reader *reader);
+/* Is it `all`, a group or a list, and not one node? */
+bool names_several_nodes(const struct reader *reader, const struct tree *nodes);
 
 #endif

@@ -49,6 +49,9 @@ void reject_client_or_program(struct reader *reader, const struct tree *name, co
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		const struct scenario_program *program = &scenario->programs[i];
 
+		if (program->instance_of && strcmp(program->instance_of, name->text) == 0)
+			reject(reader, name, key, "program", program_advice(&reader->reading, key, program->name),
+			       program->node);
 		if (program->name && program->arguments && !program->located &&
 		    strcmp(program->name, name->text) == 0)
 			reject(reader, name, key, "program", program_advice(&reader->reading, key, program->name),

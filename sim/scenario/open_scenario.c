@@ -72,6 +72,17 @@ static void refuse_programs(struct reader *reader, struct position at)
 			"a session cannot start programs: use a scenario file with 'votesim run --programs'");
 }
 
+/* They are about programs, or about several runs. */
+static void refuse_properties(struct reader *reader, const struct tree *document)
+{
+	static const char *const keys[] = {"exclusive", "never", "sometimes"};
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+		if (tree_get(document, keys[i]))
+			mistake(&reader->reading, tree_get(document, keys[i])->at,
+				"%s: a session cannot check it: use a scenario file with 'votesim run'", keys[i]);
+}
+
 /* The steps in reader->flat. */
 static void add_flat_steps(struct open_parser *parser, struct position at)
 {
@@ -104,6 +115,7 @@ static void read_head_and_steps(void *context)
 	if (matrix)
 		mistake(&parser->reader.reading, matrix->at,
 			"matrix: a session is one run: loop in the test instead");
+	refuse_properties(&parser->reader, job->tree);
 	read_head(&parser->reader, job->tree, &parser->scenario);
 	if (parser->reader.reading.failed)
 		return;

@@ -17,7 +17,8 @@ enum program_trigger {
 };
 
 struct scenario_program {
-	const char *name; /* NULL: the command of a single step, which exits by itself */
+	const char *name;        /* NULL: the command of a single step, which exits by itself */
+	const char *instance_of; /* "app" if it is app@2, an instance of a program on several nodes; else NULL */
 	struct position at;
 	uint32_t node;
 	const struct located *located; /* if not NULL, replaces `node` */
@@ -32,6 +33,22 @@ struct scenario_program {
 	bool has_ready_after;
 	uint64_t ready_after_ns; /* from its start at boot until it counts as ready, unless it exits earlier */
 };
+
+/* One program, or all instances of one: these have consecutive indexes. */
+struct program_range {
+	uint32_t first, count;
+};
+
+static inline bool range_has_program(struct program_range range, uint32_t program)
+{
+	return program - range.first < range.count;
+}
+
+/* "app" or "app@2", as a scenario refers to it. */
+static inline const char *range_name(const struct scenario_program *programs, struct program_range range)
+{
+	return range.count > 1 ? programs[range.first].instance_of : programs[range.first].name;
+}
 
 #define READY_AFTER_NS 30000000000ull /* the default in a scenario with Pacemaker; without, it is 0 */
 

@@ -202,7 +202,7 @@ static const struct tree *expand_all_key(struct reader *reader, const struct tre
 		return map;
 	if (reader->spans_steps)
 		mistake(&reader->reading, map->at,
-			"info: the top-level 'always' does not take 'all' here: name the nodes");
+			"info: the top-level 'always' and 'sometimes' do not take 'all' here: name the nodes");
 	copy = new_collection(reader, TREE_MAP, map->at, map->count + reader->scenario->node_count);
 	for (size_t i = 0; i < map->count; i++) {
 		if (strcmp(map->items[2 * i]->text, "all") == 0)
@@ -645,11 +645,23 @@ static void read_conditions(struct reader *reader, const struct fields *fields, 
 	}
 }
 
-static const struct expectation *read_always(struct reader *reader, const struct tree *tree)
+const struct expectation *read_state(struct reader *reader, const struct tree *tree, const char *key)
 {
-	struct expectation *always = take(&reader->reading, 1, sizeof(*always));
+	struct expectation *state = take(&reader->reading, 1, sizeof(*state));
 	struct fields fields;
 
+	state->at = tree->at;
+	if (tree->count > 0) {
+		fields_read(reader, &words_always, tree, &fields);
+		read_conditions(reader, &fields, state);
+	}
+	if (!expectation_can_come_true(state))
+		mistake(&reader->reading, tree->at, "%s: empty: add " CONDITION_KEYS, key);
+	return state;
+}
+
+static const struct expectation *read_always(struct reader *reader, const struct tree *tree)
+{
 	if (tree->kind != TREE_MAP && !tree_is_null(tree))
 		expected(reader, tree, "always", "a mapping such as {split_brain: false}");
 	for (uint32_t i = 0; i < tree->count; i++) {
@@ -661,14 +673,7 @@ static const struct expectation *read_always(struct reader *reader, const struct
 				"'expect'; 'always' takes " CONDITION_KEYS,
 				key->text);
 	}
-	always->at = tree->at;
-	if (tree->count > 0) {
-		fields_read(reader, &words_always, tree, &fields);
-		read_conditions(reader, &fields, always);
-	}
-	if (!expectation_can_come_true(always))
-		mistake(&reader->reading, tree->at, "always: empty: add " CONDITION_KEYS);
-	return always;
+	return read_state(reader, tree, "always");
 }
 
 static void read_within(struct reader *reader, const struct field *within, struct step *step)

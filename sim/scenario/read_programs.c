@@ -9,7 +9,9 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/advice.h"
+#include "sim/scenario/node_groups.h"
 #include "sim/scenario/read_clients.h"
+#include "sim/scenario/short_forms.h"
 
 #define PROGRAMS_MAX 1000u
 #define USER_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
@@ -96,28 +98,69 @@ static void read_boot(struct reader *reader, const struct fields *fields, struct
 	program->ready_after_ns = ready_after->number;
 }
 
+static void reject_taken_name(struct reader *reader, const struct scenario_program *added)
+{
+	for (const struct scenario_program *other = reader->scenario->programs; other < added; other++)
+		if (strcmp(other->name, added->name) == 0)
+			mistake(&reader->reading, added->at, "programs: two programs are named %s: rename one",
+				quoted(&reader->reading, added->name, strlen(added->name)));
+}
+
+/* Adds an instance of the program on each of the nodes. */
+static void add_instances(struct reader *reader, const struct scenario_program *program, const struct tree *tree)
+{
+	struct index_list nodes;
+
+	reader->server_named = false;
+	nodes = read_nodes(reader, tree, "node");
+	if (nodes.count == 0 && !reader->server_named)
+		mistake(&reader->reading, tree->at, "node: the list is empty");
+	for (uint32_t i = 0; i < nodes.count + reader->server_named; i++) {
+		struct scenario_program *instance = add_program(reader, program->at);
+
+		*instance = *program;
+		instance->node = i < nodes.count ? nodes.index[i] : SERVER_INDEX;
+		instance->instance_of = program->name;
+		instance->name = take_format(&reader->reading, "%s@%s", program->name,
+					     i < nodes.count ? called(reader, instance->node) : "qnetd");
+		reject_taken_name(reader, instance);
+	}
+	reader->server_named = false;
+}
+
+static void read_program(struct reader *reader, const struct tree *name, const struct tree *value)
+{
+	struct scenario_program program = {.at = name->at}, *added;
+	const struct tree *nodes;
+	struct fields fields;
+
+	fields_read(reader, &words_program, value, &fields);
+	program.name = read_one_line(reader, name, "programs");
+	program.arguments = read_arguments(reader, field(&fields, "run")->tree, "run");
+	if (field(&fields, "env") != NULL)
+		program.variables = read_variables(reader, field(&fields, "env")->tree);
+	if (field(&fields, "folder") != NULL)
+		program.directory = field(&fields, "folder")->text;
+	program.user = read_user(reader, field(&fields, "user"));
+	read_boot(reader, &fields, &program);
+	nodes = field(&fields, "node")->tree;
+	if (names_several_nodes(reader, nodes)) {
+		add_instances(reader, &program, nodes);
+		return;
+	}
+	program.node = read_node(reader, nodes, "node");
+	added = add_program(reader, name->at);
+	*added = program;
+	reject_taken_name(reader, added);
+}
+
 void read_programs(struct reader *reader, const struct tree *tree)
 {
 	expect_map(reader, tree, "programs", "names to programs, as in agent: {node: 1, run: ./agent}");
-	for (uint32_t i = 0; i < tree->count; i++) {
-		const struct tree *name = tree->items[2 * i];
-		struct fields fields;
-		struct scenario_program *program;
-
-		reader->takes_server = reader->names_program_node = true;
-		fields_read(reader, &words_program, tree->items[2 * i + 1], &fields);
-		reader->takes_server = reader->names_program_node = false;
-		program = add_program(reader, name->at);
-		program->name = read_one_line(reader, name, "programs");
-		program->node = (uint32_t)field(&fields, "node")->number;
-		program->arguments = read_arguments(reader, field(&fields, "run")->tree, "run");
-		if (field(&fields, "env") != NULL)
-			program->variables = read_variables(reader, field(&fields, "env")->tree);
-		if (field(&fields, "folder") != NULL)
-			program->directory = field(&fields, "folder")->text;
-		program->user = read_user(reader, field(&fields, "user"));
-		read_boot(reader, &fields, program);
-	}
+	reader->takes_server = reader->names_program_node = true;
+	for (uint32_t i = 0; i < tree->count; i++)
+		read_program(reader, tree->items[2 * i], tree->items[2 * i + 1]);
+	reader->takes_server = reader->names_program_node = false;
 }
 
 void read_requires(struct reader *reader, const struct tree *tree)
@@ -196,19 +239,56 @@ static void reject_command_line(struct reader *reader, const struct tree *text)
 			quoted(&reader->reading, text->text, text->size));
 }
 
-static uint32_t find_program(struct reader *reader, const struct tree *name)
+/* Its count is 0 if no program has this name. */
+static struct program_range programs_named(const struct scenario *scenario, const char *name)
 {
+	struct program_range range = {0, 0};
+
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		const struct scenario_program *program = &scenario->programs[i];
+
+		if (program->name != NULL && strcmp(program->name, name) == 0)
+			return (struct program_range){i, 1};
+		if (program->instance_of != NULL && strcmp(program->instance_of, name) == 0 && range.count++ == 0)
+			range.first = i;
+	}
+	return range;
+}
+
+/* `app@2`, with the node's id or name. Its count is 0 if there is no program `app`. */
+static struct program_range find_instance(struct reader *reader, const struct tree *name, const char *mark)
+{
+	const char *program = take_text(&reader->reading, name->text, (size_t)(mark - name->text));
+	const struct program_range range = programs_named(reader->scenario, program);
+	uint32_t node = SERVER_INDEX;
+
+	if (range.count == 0)
+		return range;
+	if (strcmp(mark + 1, "qnetd") != 0)
+		node = read_node(reader, new_scalar(reader, name->at, mark + 1), program);
+	for (uint32_t i = range.first; i < range.first + range.count; i++)
+		if (reader->scenario->programs[i].node == node)
+			return (struct program_range){i, 1};
+	mistake(&reader->reading, name->at, "unknown program %s: %s does not run on node %s: add it to its 'node'",
+		quoted(&reader->reading, name->text, name->size), program, mark + 1);
+}
+
+struct program_range find_programs(struct reader *reader, const struct tree *name)
+{
+	struct program_range range = programs_named(reader->scenario, name->text);
 	const char *words[PROGRAMS_MAX];
 	uint32_t count = 0;
 
+	if (range.count == 0 && strrchr(name->text, '@') != NULL)
+		range = find_instance(reader, name, strrchr(name->text, '@'));
+	if (range.count > 0)
+		return range;
 	for (uint32_t i = 0; i < reader->scenario->program_count; i++) {
-		const char *known = reader->scenario->programs[i].name;
+		const struct scenario_program *program = &reader->scenario->programs[i];
+		const char *known = program->instance_of != NULL ? program->instance_of : program->name;
 
-		if (known == NULL)
-			continue;
-		if (strcmp(known, name->text) == 0)
-			return i;
-		words[count++] = known;
+		if (known != NULL && (count == 0 || words[count - 1] != known))
+			words[count++] = known;
 	}
 	reject_command_line(reader, name);
 	if (count == 0)
@@ -217,6 +297,14 @@ static uint32_t find_program(struct reader *reader, const struct tree *name)
 			"./%s}}', or write run: {node: 1, command: ...}",
 			quoted(&reader->reading, name->text, name->size), name->text, name->text);
 	mistake_word(&reader->reading, name->at, "program", name->text, words, count);
+}
+
+static void read_step_programs(struct reader *reader, const struct tree *name, struct step *step)
+{
+	const struct program_range range = find_programs(reader, name);
+
+	step->program = range.first;
+	step->more_instances = range.count - 1;
 }
 
 static uint64_t read_timeout(struct reader *reader, const struct field *timeout)
@@ -235,7 +323,7 @@ void read_run_step(struct reader *reader, const struct tree *value, struct step 
 
 	if (value->kind != TREE_MAP) {
 		(void)read_text(reader, value, "run");
-		step->program = find_program(reader, value);
+		read_step_programs(reader, value, step);
 		return;
 	}
 	fields_read(reader, &words_run, value, &fields);
@@ -347,7 +435,7 @@ void read_signal(struct reader *reader, const struct tree *value, struct step *s
 	expect_map(reader, value, "signal", "a program to a signal, as in {agent: TERM}");
 	if (value->count != 1)
 		mistake(&reader->reading, value->at, "signal: one program at a time, as in {agent: TERM}");
-	step->program = find_program(reader, value->items[0]);
+	read_step_programs(reader, value->items[0], step);
 	step->signal = (int)read_name(reader, value->items[1], "signal", &names_signals);
 	if (signal_name(step->signal) == NULL)
 		(void)expected(reader, value->items[1], "signal", "a signal such as TERM");
@@ -436,6 +524,34 @@ static void require_command_step(struct reader *reader, const struct tree *tree,
 		mistake(&reader->reading, tree->at, "%s: missing program name: write %s", key, example);
 }
 
+struct program_entry {
+	uint32_t program;
+	const struct tree *key, *value;
+};
+
+/* The entries of a mapping by program, one for each instance. `app@2` takes precedence over `app`. */
+static struct program_entry *read_program_entries(struct reader *reader, const struct tree *map, uint32_t *count)
+{
+	struct program_entry *entries = take(&reader->reading, reader->scenario->program_count + 1, sizeof(*entries));
+
+	*count = 0;
+	for (size_t i = 0; i < map->count; i++) {
+		const struct tree *key = map->items[2 * i];
+		const struct program_range range = find_programs(reader, key);
+
+		for (uint32_t program = range.first; program < range.first + range.count; program++) {
+			uint32_t at = 0;
+
+			while (at < *count && entries[at].program != program)
+				at++;
+			if (at == *count || (range.count == 1 && strchr(key->text, '@') != NULL))
+				entries[at] = (struct program_entry){program, key, map->items[2 * i + 1]};
+			*count += at == *count;
+		}
+	}
+	return entries;
+}
+
 static void read_lines(struct reader *reader, const struct tree *tree, struct output_pattern *output)
 {
 	const char **lines;
@@ -451,7 +567,9 @@ static void read_lines(struct reader *reader, const struct tree *tree, struct ou
 
 void read_outputs(struct reader *reader, const struct tree *tree, struct step *step)
 {
+	const struct program_entry *entries;
 	struct output_pattern *outputs;
+	uint32_t count;
 
 	if (tree->kind == TREE_LIST) {
 		require_command_step(reader, tree, step, "output", "{agent: [\"part of a line\"]}");
@@ -463,12 +581,13 @@ void read_outputs(struct reader *reader, const struct tree *tree, struct step *s
 		return;
 	}
 	expect_map(reader, tree, "output", "programs to substrings of their output lines");
-	outputs = take(&reader->reading, tree->count + 1, sizeof(*outputs));
-	for (uint32_t i = 0; i < tree->count; i++) {
-		outputs[i].program = find_program(reader, tree->items[2 * i]);
-		read_lines(reader, tree->items[2 * i + 1], &outputs[i]);
+	entries = read_program_entries(reader, tree, &count);
+	outputs = take(&reader->reading, count + 1, sizeof(*outputs));
+	for (uint32_t i = 0; i < count; i++) {
+		outputs[i].program = entries[i].program;
+		read_lines(reader, entries[i].value, &outputs[i]);
 	}
-	step->expect.output_count = tree->count;
+	step->expect.output_count = count;
 	step->expect.outputs = outputs;
 }
 
@@ -485,16 +604,18 @@ static uint32_t read_status(struct reader *reader, const struct tree *tree)
 
 void read_exits(struct reader *reader, const struct tree *tree, struct step *step)
 {
-	uint32_t count = tree->kind == TREE_MAP ? tree->count : 1;
+	uint32_t count = 1;
+	const struct program_entry *entries =
+		tree->kind == TREE_MAP ? read_program_entries(reader, tree, &count) : NULL;
 	struct exit_pattern *exits = take(&reader->reading, count + 1, sizeof(*exits));
 
 	if (tree->kind != TREE_MAP) {
 		require_command_step(reader, tree, step, "exit", "{agent: 0}");
 		exits[0] = (struct exit_pattern){tree->at, step->program, read_status(reader, tree)};
 	}
-	for (uint32_t i = 0; tree->kind == TREE_MAP && i < count; i++)
-		exits[i] = (struct exit_pattern){tree->items[2 * i]->at, find_program(reader, tree->items[2 * i]),
-						 read_status(reader, tree->items[2 * i + 1])};
+	for (uint32_t i = 0; entries != NULL && i < count; i++)
+		exits[i] = (struct exit_pattern){entries[i].key->at, entries[i].program,
+						 read_status(reader, entries[i].value)};
 	step->expect.exit_count = count;
 	step->expect.exits = exits;
 }

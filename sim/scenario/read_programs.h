@@ -8,6 +8,8 @@
 void read_programs(struct reader *reader, const struct tree *programs);
 void read_requires(struct reader *reader, const struct tree *packages);
 void read_pacemaker(struct reader *reader, const struct tree *pacemaker);
+/* The programs that `app` or `app@2` names. */
+struct program_range find_programs(struct reader *reader, const struct tree *name);
 /* Parses {has: RESOURCE} or {primary: RESOURCE} in place of a node. Returns NULL for anything else. */
 const struct located *read_located(struct reader *reader, const struct tree *tree);
 /* run: NAME, or {node, command} */

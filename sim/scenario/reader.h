@@ -36,7 +36,7 @@ struct reader {
 		*devices;          /* of these files, by node: what corosync-qdevice reads; NULL: no such file */
 	const struct totem *totem; /* of these files, when a reload has changed it; NULL: the scenario's */
 	bool *running;             /* by node, as far as the script tells */
-	bool spans_steps;          /* the top-level `always` is being read */
+	bool spans_steps;          /* the top-level `always` or `sometimes` is being read */
 	struct scenario_client *clients;
 	struct client_use *client_uses;
 	uint32_t client_room;
@@ -124,6 +124,8 @@ void read_head(struct reader *reader, const struct tree *document, struct scenar
 /* The verb of a step and what goes with it. */
 void read_verb(struct reader *reader, const struct tree *value, struct step *step);
 void read_expect(struct reader *reader, const struct tree *tree, const struct flat_step *flat, struct step *step);
+/* A mapping with the keys of `always`. */
+const struct expectation *read_state(struct reader *reader, const struct tree *tree, const char *key);
 /* After the steps. */
 void read_top_always(struct reader *reader, const struct tree *tree);
 

@@ -16,7 +16,7 @@
 #include "core/votequorum.h"
 #include "sim/conf/totem.h"
 #include "sim/scenario/machine_faults.h"
-#include "sim/scenario/program.h"
+#include "sim/scenario/properties.h"
 #include "sim/scenario/workload.h"
 
 #define SCENARIO_MS 1000000ull /* a millisecond in ns */
@@ -383,6 +383,8 @@ struct step {
 	const struct repeated *closes; /* it does nothing, and has what is expected after this repeat; NULL: none */
 	bool settle;                   /* wait until the cluster has settled before the step begins */
 	bool during;                   /* it does not wait for a long step before it to complete */
+	bool is_injected;              /* by a search */
+	bool spans_injected;           /* its `output` also gets the lines of the injected steps before it */
 	bool has_at, has_after;
 	uint64_t at_ns;    /* since the start of the run */
 	uint64_t after_ns; /* since the begin of the step before */
@@ -448,7 +450,8 @@ struct step {
 
 	const struct injected *injected; /* inject: by the node that nodes names */
 
-	uint32_t program; /* run, signal: whose index */
+	uint32_t program;        /* run, signal: whose index */
+	uint32_t more_instances; /* of that program, which the step is also about */
 	int signal;
 
 	enum unsynced unsynced; /* crash */
@@ -459,7 +462,15 @@ struct step {
 	/* The top-level `always`, kept in the first step: it holds from the end of that step on, and a search that
 	 * replaces the steps must not inherit it. NULL: none. */
 	const struct expectation *always_after;
+	const struct sometimes *sometimes; /* the top-level key, kept there for the same reasons; NULL: none */
 };
+
+/* Of a `run` or `signal` step; none for any other. */
+static inline struct program_range step_programs(const struct step *step)
+{
+	return (struct program_range){
+		step->program, step->verb == VERB_RUN || step->verb == VERB_SIGNAL ? 1 + step->more_instances : 0};
+}
 
 /* Is the server in this group of a partition? */
 static inline bool group_has_server(const struct step *step, uint32_t group)
@@ -599,6 +610,9 @@ struct scenario {
 	uint32_t located_count;                     /* resources that steps locate nodes by */
 	uint32_t data_count;                        /* resources that some step expects never to be stale */
 	const char *const *data;
+	uint32_t role_count, never_count;
+	const struct exclusive_role *roles; /* `exclusive` */
+	const struct line_pattern *never;
 	/* The real corosync that runs on each node: a program by its name or path; NULL: votesim's own. No file says so. */
 	const char *daemons;
 	uint32_t daemon_features; /* mask of enum daemon_feature */
@@ -616,6 +630,11 @@ struct scenario {
 	bool primary_only;                 /* reserved; false */
 };
 
+/* NULL: it has none. */
+static inline const struct sometimes *scenario_sometimes(const struct scenario *scenario)
+{
+	return scenario->step_count ? scenario->steps[0].sometimes : NULL;
+}
 /* All callbacks that its version of libvotequorum has. */
 static inline uint32_t scenario_callbacks(const struct scenario *scenario)
 {
@@ -640,6 +659,19 @@ void scenario_await_added(struct scenario *scenario, uint64_t limit_ns);
 void scenario_free_added(struct scenario *scenario);
 /* Do real programs take part in it? */
 bool scenario_has_programs(const struct scenario *scenario);
+/* Has it `exclusive`, `never` or `sometimes`? */
+static inline bool scenario_has_properties(const struct scenario *scenario)
+{
+	return scenario->role_count || scenario->never_count || scenario_sometimes(scenario);
+}
+/* Is getinfo sampled for `sometimes`? */
+static inline bool sometimes_has_info(const struct sometimes *sometimes)
+{
+	for (uint32_t i = 0; sometimes && i < sometimes->count; i++)
+		if (sometimes->conditions[i].state && sometimes->conditions[i].state->info_count)
+			return true;
+	return false;
+}
 /* Do quorum devices ask a server, simulated or real? */
 bool scenario_has_server(const struct scenario *scenario);
 /* Do some of them run on the server of quorum devices? */

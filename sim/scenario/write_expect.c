@@ -239,7 +239,7 @@ static void write_logs(struct yaml *yaml, const struct scenario *scenario, const
 	yaml_close(yaml, '}');
 }
 
-static void write_keys(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
+void write_expect_keys(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
 {
 	char key[NODE_ROOM];
 
@@ -265,7 +265,7 @@ static void write_keys(struct yaml *yaml, const struct scenario *scenario, const
 void write_always(struct yaml *yaml, const struct scenario *scenario, const struct expectation *always)
 {
 	yaml_open(yaml, "always", '{');
-	write_keys(yaml, scenario, always);
+	write_expect_keys(yaml, scenario, always);
 	yaml_close(yaml, '}');
 }
 
@@ -276,6 +276,6 @@ void write_expect(struct yaml *yaml, const struct scenario *scenario, const stru
 		write_always(yaml, scenario, expect->always);
 	if (expect->within_at.line)
 		yaml_duration(yaml, "within", expect->within_ns);
-	write_keys(yaml, scenario, expect);
+	write_expect_keys(yaml, scenario, expect);
 	yaml_close(yaml, '}');
 }

@@ -7,6 +7,8 @@
 
 /* "expect: {...}" */
 void write_expect(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect);
+/* Without the braces, `always` and `within`. */
+void write_expect_keys(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect);
 void write_always(struct yaml *yaml, const struct scenario *scenario, const struct expectation *always);
 
 #endif

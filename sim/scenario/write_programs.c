@@ -20,7 +20,7 @@ static char *key_of(const char *name)
 	return key;
 }
 
-static void open_named(struct yaml *yaml, const char *name, char bracket)
+void open_named(struct yaml *yaml, const char *name, char bracket)
 {
 	char *key = key_of(name);
 
@@ -58,16 +58,31 @@ static void write_variables(struct yaml *yaml, const char *const *variables)
 	yaml_close(yaml, '}');
 }
 
-static void write_program(struct yaml *yaml, const struct scenario *scenario, const struct scenario_program *program)
+/* Of a program and the instances that follow it. */
+static void write_program_nodes(struct yaml *yaml, const struct scenario *scenario,
+				const struct scenario_program *program)
 {
+	const char *name = program->instance_of;
 	char id[NODE_ROOM];
 
+	if (!name) {
+		yaml_word(yaml, "node", node_called(scenario, program->node, id));
+		return;
+	}
+	yaml_open(yaml, "node", '[');
+	for (; program < scenario->programs + scenario->program_count && program->instance_of == name; program++)
+		yaml_word(yaml, NULL, node_called(scenario, program->node, id));
+	yaml_close(yaml, ']');
+}
+
+static void write_program(struct yaml *yaml, const struct scenario *scenario, const struct scenario_program *program)
+{
 	fputs("  ", yaml->to);
-	yaml_put_text(program->name, yaml->to);
+	yaml_put_text(program->instance_of ? program->instance_of : program->name, yaml->to);
 	fputs(": ", yaml->to);
 	yaml->comma = false;
 	yaml_open(yaml, NULL, '{');
-	yaml_word(yaml, "node", node_called(scenario, program->node, id));
+	write_program_nodes(yaml, scenario, program);
 	write_texts(yaml, "run", program->arguments);
 	if (program->variables)
 		write_variables(yaml, program->variables);
@@ -125,12 +140,14 @@ void write_programs(struct yaml *yaml, const struct scenario *scenario)
 	if (scenario->package_count)
 		write_requires(yaml, scenario);
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
-		if (!scenario->programs[i].name)
+		const struct scenario_program *program = &scenario->programs[i];
+
+		if (!program->name || (i && program->instance_of && program->instance_of == program[-1].instance_of))
 			continue;
 		if (!has_header)
 			fputs("programs:\n", yaml->to);
 		has_header = true;
-		write_program(yaml, scenario, &scenario->programs[i]);
+		write_program(yaml, scenario, program);
 	}
 	if (scenario->pacemaker)
 		write_pacemaker(yaml, scenario->pacemaker);
@@ -147,16 +164,17 @@ void write_program_step(struct yaml *yaml, const struct scenario *scenario, cons
 {
 	char id[NODE_ROOM];
 	const struct scenario_program *program = &scenario->programs[step->program];
+	const char *name = range_name(scenario->programs, step_programs(step));
 
 	if (step->verb == VERB_SIGNAL) {
-		char *key = key_of(program->name);
+		char *key = key_of(name);
 
 		yaml_open(yaml, "signal", '{');
 		yaml_word(yaml, key, signal_name(step->signal));
 		yaml_close(yaml, '}');
 		free(key);
-	} else if (program->name) {
-		yaml_text(yaml, "run", program->name);
+	} else if (name) {
+		yaml_text(yaml, "run", name);
 	} else {
 		yaml_open(yaml, "run", '{');
 		if (program->located)
@@ -354,6 +372,8 @@ void dump_programs(struct json *json, const struct scenario *scenario)
 void dump_program_step(struct json *json, const struct step *step)
 {
 	json_number(json, "program", step->program);
+	if (step->more_instances)
+		json_number(json, "instances", step_programs(step).count);
 	if (step->verb == VERB_SIGNAL)
 		json_text(json, "signal", signal_name(step->signal));
 }

@@ -6,6 +6,8 @@
 #include "sim/scenario/scenario.h"
 #include "sim/base/yaml_text.h"
 
+/* Like yaml_open(), with a key that may need quotes. */
+void open_named(struct yaml *yaml, const char *name, char bracket);
 /* The top-level keys `programs` and `pacemaker`. */
 void write_programs(struct yaml *yaml, const struct scenario *scenario);
 /* A `run` or `signal` step. */

@@ -18,6 +18,7 @@
 #include "sim/scenario/write_expect.h"
 #include "sim/scenario/workload_key.h"
 #include "sim/scenario/write_programs.h"
+#include "sim/scenario/write_properties.h"
 #include "sim/scenario/writer.h"
 
 /* ---- corosync.conf ------------------------------------------------------------------- */
@@ -545,6 +546,7 @@ static void write_head(struct scenario_writer *writing)
 		write_always(&writing->yaml, scenario, scenario->steps[0].always_after);
 		fputc('\n', to);
 	}
+	write_properties(&writing->yaml, scenario);
 }
 
 /* ---- reload --------------------------------------------------------------------------- */

@@ -104,7 +104,7 @@ static bool is_ended_by_a_step(const struct scenario *scenario, const struct inc
 	for (uint32_t i = scenario->step_count; i-- > 0;) {
 		const struct step *step = &scenario->steps[i];
 
-		if ((step->verb == VERB_RUN || step->verb == VERB_SIGNAL) && step->program == end->program)
+		if (range_has_program(step_programs(step), end->program))
 			return step->verb == VERB_SIGNAL && end->exit_status == KILLED_BY((uint32_t)step->signal);
 	}
 	return false;

@@ -39,7 +39,8 @@ static bool needs_checker(const struct scenario *scenario)
 		const struct step *step = &scenario->steps[i];
 
 		if (step->expect.within_at.line ||
-		    (scenario->daemons && (has_info(step->always_after) || has_info(step->expect.always))))
+		    (scenario->daemons && (has_info(step->always_after) || has_info(step->expect.always) ||
+					   sometimes_has_info(step->sometimes))))
 			return true;
 	}
 	return false;

@@ -44,6 +44,9 @@ PASSED_ON = re.compile(r"Real daemons (with knet )?only\. (?!.*`corosync_conf`)"
 EXPECTATIONS = [
     ("expect", "expect", "What must be true when the step ends. Omitted keys are not compared."),
     ("always", "always", "At the top level of a scenario, or in `expect`."),
+    ("exclusive", "exclusive", "At the top level, as are `never` and `sometimes`: see [properties.md](properties.md)."),
+    ("never", "never", ""),
+    ("sometimes", "sometimes", ""),
     ("away", "away", ""),
     ("info", "info", "The fields of `struct votequorum_info` that getinfo returns on a node."),
     ("reply", "reply", "What the step's library call returns: an error, or a mapping with these keys and, for getinfo, the fields of [info](#info)."),

@@ -105,6 +105,23 @@ static void put_waived(struct json *json, const struct run_result *result)
 	json_close(json, '}');
 }
 
+static void put_sometimes(struct json *json, const struct run_result *result, put_json_text *put)
+{
+	const struct sometimes *sometimes = scenario_sometimes(result->scenario);
+
+	if (!sometimes)
+		return;
+	json_open(json, "sometimes", '[');
+	for (uint32_t i = 0; i < sometimes->count; i++) {
+		json_open(json, NULL, '{');
+		put(json, "condition", sometimes->conditions[i].description);
+		json_number(json, "line", sometimes->conditions[i].at.line);
+		json_bool(json, "reached", result->sometimes >> i & 1);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
 static void put_run(struct json *json, const struct run_result *result, put_json_text *put)
 {
 	const struct scenario *scenario = result->scenario;
@@ -148,6 +165,7 @@ static void put_run(struct json *json, const struct run_result *result, put_json
 		put_verdict(json, result, &result->verdicts[i], put);
 	json_close(json, ']');
 	put_exercised(json, result);
+	put_sometimes(json, result, put);
 	if (result->scenario->daemons)
 		put_waived(json, result);
 	json_close(json, '}');

@@ -95,7 +95,7 @@ static void put_program(const struct scenario *scenario, const struct step *step
 
 	if (program->name) {
 		fputc(' ', to);
-		put_printable(to, program->name);
+		put_printable(to, range_name(scenario->programs, step_programs(step)));
 	} else {
 		fprintf(to, " on %s:", node_called(scenario, program->node, id));
 		for (const char *const *word = program->arguments; *word; word++) {

@@ -42,7 +42,7 @@ def as_json(options: argparse.Namespace, version: str, progress: Progress, resul
         "seconds": round(progress.state.seconds, 1),
         "expected_new_findings": expected_new_findings(result["findings"]),
         "not_played": [{"run": first, "runs": end - first, "why": why} for first, end, why in missing],
-        **{key: result[key] for key in ("events", "callbacks", "rules", "unshrunk") if key in result},
+        **{key: result[key] for key in ("events", "callbacks", "rules", "sometimes", "unshrunk") if key in result},
         "findings": result["findings"],
     }
 
@@ -145,6 +145,11 @@ def fill_template(parts: dict[str, str]) -> str:
         return re.sub(r"<!--campaign-([a-z-]+)-->", lambda match: parts[match[1]], file.read())
 
 
+def sometimes_lines(report: dict[str, Any]) -> list[str]:
+    return [f"sometimes: {entry['condition']}: {'true' if entry['runs'] else 'NEVER REACHED, true'} in {entry['runs']:,} of {count(report['runs'], 'run')}"
+            for entry in report.get("sometimes", [])]
+
+
 def report_html(report: dict[str, Any]) -> str:
     findings = report["findings"]
     defects = "" if report.get("unshrunk") else f", {defect_count(sum(entry['defect'] for entry in findings))}"
@@ -157,7 +162,7 @@ def report_html(report: dict[str, Any]) -> str:
         "outlook": conclusion(report) if report["complete"] else UNKNOWN_OUTLOOK,
         "chart": chart(report["runs"], findings) if findings else "",
         "findings": findings_list(report),
-        "covered": coverage_html(report),
+        "covered": "".join(f"<p>{escape(line)}</p>" for line in sometimes_lines(report)) + coverage_html(report),
         "not-executed": not_executed_html(missing_runs(report)),
         "version": escape(report["votesim"]),
     })
@@ -173,6 +178,8 @@ def print_some(heading: str, lines: list[str]) -> None:
 
 def print_summary(report: dict[str, Any], prefix: str, path: str) -> None:
     print_line(f"{prefix}{count(report['runs'], 'run')}, {findings_count(report)}. {conclusion(report)}")
+    for line in sometimes_lines(report):
+        print_line(line)
     print_some("Not executed (the same command retries them)", missing_runs(report))
     print_some("Runs with findings", report.get("unshrunk", []))
     for number, entry in enumerate(report["findings"][:PRINTED], 1):
@@ -196,4 +203,5 @@ def write(options: argparse.Namespace, version: str, progress: Progress, result:
     print_summary(report, f"{options.input}: " if len(options.inputs) > 1 else "", output.path(html))
     if not report["complete"]:
         return ERROR
-    return FAILED if any(entry["defect"] for entry in report["findings"]) else PASSED
+    is_unreached = any(not entry["runs"] for entry in report.get("sometimes", []))
+    return FAILED if is_unreached or any(entry["defect"] for entry in report["findings"]) else PASSED

@@ -133,6 +133,7 @@ void find_watched(const struct scenario *scenario, struct choice choice, uint64_
 		totals->events += world_events(run.stage.world);
 		totals->callbacks += check_callbacks(run.stage.check);
 		totals->virtual_ns += world_now_ns(run.stage.world);
+		sometimes_tally_add(&totals->sometimes, check_sometimes(run.stage.check));
 		for (uint32_t i = 0; totals->exercised && i < check_rule_count; i++)
 			totals->exercised[i] += check_exercised(run.stage.check, i);
 	}

@@ -3,10 +3,12 @@
 #define SIM_SEARCH_EXPLORE_FIND_H
 
 #include "sim/search/explore/search_finding.h"
+#include "sim/stage/sometimes_tally.h"
 #include "sim/stage/stage.h"
 
 struct find_totals {
 	uint64_t events, callbacks, virtual_ns;
+	struct sometimes_tally sometimes;
 	uint64_t *exercised; /* by rule; may be NULL */
 };
 

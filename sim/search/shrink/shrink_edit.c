@@ -32,6 +32,8 @@ void draft_begin(struct draft *draft, const struct scenario *scenario)
 	draft->clients = copy_draft(draft, scenario->clients, scenario->client_count, sizeof *draft->clients);
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		draft->steps[i].closes = NULL; /* what is expected after a repeat stands by itself */
+	if (scenario->step_count) /* a smaller scenario shows one failure, and need not reach anything else */
+		draft->steps[0].sometimes = NULL;
 	draft->scenario.steps = draft->steps;
 	draft->scenario.nodes = draft->nodes;
 	draft->scenario.clients = draft->clients;

@@ -546,6 +546,8 @@ static const struct drawn *draw_story(struct draw *draw)
 	draw_clients(draw);
 	draw_events(draw, events);
 	end_all_faults(draw);
+	if (draw->options->base)
+		draw->steps[0].sometimes = scenario_sometimes(draw->options->base);
 	return &draw->drawn;
 }
 

@@ -4,6 +4,7 @@
  * findings: the digest of the simulator's rules, or "merged" if other builds have contributed; then the totals.
  * format: its number. Files without one are described in findings_releases.h.
  * rule: the id of a rule, and how often it was exercised.
+ * sometimes: the index of a condition of the scenario's `sometimes`, and in how many runs it was true.
  * search: the identity of the search.
  * wanted, done: a range of runs. A search is complete when each wanted run is done in one of its files.
  * error: a run that could not be executed.
@@ -190,6 +191,9 @@ void findings_write(const struct swarm *swarm, FILE *to)
 	for (uint32_t i = 0; i < check_rule_count; i++)
 		if (swarm->totals.exercised[i])
 			fprintf(to, "rule %s %" PRIu64 "\n", check_rules[i].id, swarm->totals.exercised[i]);
+	for (uint32_t i = 0; i < SOMETIMES_MAX; i++)
+		if (swarm->totals.sometimes.runs[i])
+			fprintf(to, "sometimes %u %" PRIu64 "\n", i, swarm->totals.sometimes.runs[i]);
 	write_extent(swarm, to);
 	if (swarm->generations != LEARNING_NONE)
 		write_generations(swarm->generations, to);
@@ -486,6 +490,13 @@ static bool parse_error(char *line, struct swarm *swarm)
 	return true;
 }
 
+static bool parse_sometimes(char *line, struct sometimes_tally *tally)
+{
+	uint64_t index;
+
+	return next_number(&line, SOMETIMES_MAX - 1, &index) && add_number(&line, &tally->runs[index]) && !line;
+}
+
 static bool parse_line(struct findings_reader *reader, char *line)
 {
 	const char *word = strsep(&line, " ");
@@ -504,6 +515,8 @@ static bool parse_line(struct findings_reader *reader, char *line)
 
 		return add_exercised(reader, id, &line) && !line;
 	}
+	if (strcmp(word, "sometimes") == 0)
+		return parse_sometimes(line, &swarm->totals.sometimes);
 	if (strcmp(word, "search") == 0)
 		return parse_identity(reader, line);
 	if (strcmp(word, GENERATION) == 0)

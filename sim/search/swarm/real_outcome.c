@@ -13,6 +13,7 @@ void real_outcome_read(struct real_outcome *outcome, const struct run_result *re
 		(void)snprintf(outcome->error, sizeof outcome->error, "%s", result->stuck ? result->stuck : "");
 		return;
 	}
+	outcome->sometimes = result->sometimes;
 	run_findings_collect(&outcome->findings, result);
 	/* That a storm has ended the run is no second finding. */
 	if (outcome->findings.count == 2 && outcome->findings.list[1].kind == FINDING_UNSETTLED &&

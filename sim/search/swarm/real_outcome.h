@@ -9,6 +9,7 @@ struct real_outcome { /* zeroed before the run */
 	bool is_executed;
 	char error[256]; /* why it was not */
 	struct run_findings findings;
+	uint64_t sometimes;      /* as in run_result */
 	struct discoveries seen; /* owned; without run numbers */
 };
 

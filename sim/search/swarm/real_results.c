@@ -1,6 +1,7 @@
 #include "sim/search/swarm/real_results.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/judge/named_verdicts.h"
@@ -16,6 +17,8 @@ bool real_outcome_add(struct swarm_worker *worker, const struct run_name *name, 
 		(void)snprintf(error.reason, sizeof error.reason, "%s", outcome->error);
 		swarm_add_error(&worker->part, &error);
 	}
+	if (counts)
+		sometimes_tally_add(&worker->part.totals.sometimes, outcome->sometimes);
 	for (uint32_t i = 0; i < outcome->findings.count && counts; i++)
 		swarm_add(&worker->part,
 			  &(struct swarm_finding){.found = outcome->findings.list[i], .runs = 1, .run = *name});
@@ -85,6 +88,8 @@ void real_result_describe(struct swarm_result *result, const struct scenario *sc
 	char summary[FINDING_SUMMARY_SIZE];
 
 	finding_summary(scenario, finding, summary);
+	for (char *at = summary; finding->kind == FINDING_EXPECTATION && (at = strchr(at, '\n'));)
+		*at = ' ';
 	result->nodes = scenario->node_count;
 	result->steps = scenario->step_count;
 	result->title = text_copy(summary);

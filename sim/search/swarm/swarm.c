@@ -81,6 +81,8 @@ static void merge_part(struct swarm *swarm, const struct swarm *part)
 	swarm->totals.virtual_ns += part->totals.virtual_ns;
 	for (uint32_t i = 0; i < check_rule_count; i++)
 		swarm->totals.exercised[i] += part->totals.exercised[i];
+	for (uint32_t i = 0; i < SOMETIMES_MAX; i++)
+		swarm->totals.sometimes.runs[i] += part->totals.sometimes.runs[i];
 	discoveries_merge(&swarm->discoveries, &part->discoveries);
 }
 

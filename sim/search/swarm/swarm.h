@@ -42,6 +42,7 @@ struct swarm_finding {
 	uint64_t runs;               /* that show it */
 	struct run_name run;         /* the first of these */
 	uint64_t origin;             /* a digest of the build that found it, if that was another one; else 0 */
+	bool is_untimed;             /* it is from a file, and only inject_draw_untimed() gives its run */
 	bool is_unreproduced;        /* it is from a file, and its run does not show it: see stored_findings.h */
 };
 

@@ -382,11 +382,11 @@ static void programs_step(struct world *world, const struct step *step)
 	if (step->verb == VERB_CRASH && !step->process)
 		crash_machines(world, step);
 	start_triggered(world, PROGRAM_WITH_STEP, state_of(world)->script.step);
-	if (step->verb == VERB_RUN)
-		start_program(world, step->program);
-	else if (step->verb == VERB_SIGNAL)
-		send_output(world, OUT_SIGNAL, machine_of(world, step->program), step->program,
-			    (uint32_t)step->signal);
+	for (uint32_t program = step->program; range_has_program(step_programs(step), program); program++)
+		if (step->verb == VERB_RUN)
+			start_program(world, program);
+		else
+			send_output(world, OUT_SIGNAL, machine_of(world, program), program, (uint32_t)step->signal);
 }
 
 static void programs_sync(struct world *world, enum sync_news phase, uint32_t node)

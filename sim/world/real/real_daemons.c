@@ -919,7 +919,7 @@ static bool expects_info_over_time(const struct scenario *scenario)
 		const struct step *step = &scenario->steps[i];
 
 		if ((step->always_after && step->always_after->info_count) ||
-		    (step->expect.always && step->expect.always->info_count) ||
+		    (step->expect.always && step->expect.always->info_count) || sometimes_has_info(step->sometimes) ||
 		    (step->expect.within_at.line && step->expect.info_count))
 			return true;
 	}

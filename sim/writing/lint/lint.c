@@ -75,7 +75,7 @@ static bool expects_nothing(const struct scenario *scenario)
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		if (scenario->steps[i].expect.at.line || scenario->steps[i].always_after)
 			return false;
-	return scenario->finding_count == 0;
+	return scenario->finding_count == 0 && !scenario_has_properties(scenario);
 }
 
 void lint_scenario(struct lint *lint, const struct scenario *scenario, const struct run_result *result)

@@ -24,7 +24,7 @@ static void unread(struct lint *lint, const struct scenario *scenario, const boo
 
 	while (end && !check_compares(&scenario->steps[end - 1].expect))
 		end--;
-	if (!end || scenario->steps[0].always_after || scenario->finding_count)
+	if (!end || scenario->steps[0].always_after || scenario_has_properties(scenario) || scenario->finding_count)
 		return; /* that is another warning, or `always` or the finding is what is expected */
 	for (const struct step *track = &scenario->steps[end]; track < &scenario->steps[scenario->step_count];
 	     track++)

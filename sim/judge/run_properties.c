@@ -1,0 +1,377 @@
+/*
+ * Lines that different programs print at the same virtual time arrive in no particular order. So `exclusive` is checked
+ * for an instant as a whole, when the clock has moved on. It is violated if
+ *
+ * 1. two instances that are not suspended hold the role after that instant, or
+ * 2. one has printed `from` in that instant, and another has held the role before, during and after it.
+ *
+ * A handover within one instant is neither, and nor is a holder that resumes and steps down at once.
+ */
+#include "sim/judge/run_properties.h"
+
+#include <string.h>
+
+#include "sim/base/printable.h"
+#include "sim/judge/judge.h"
+
+#define QUOTE_BYTES 104u /* two quotes must fit into a verdict */
+
+enum role_phase { ROLE_UNUSED, ROLE_TAKEN, ROLE_VIOLATED, ROLE_REPORTED };
+
+struct role_holder {                       /* one for each role and program */
+	uint64_t claimed_ns;               /* when it printed `line` */
+	uint64_t suspended_ns, resumed_ns; /* its last suspension while it held the role; both 0: none */
+	uint32_t holds;
+	uint32_t was_active;  /* it held the role and was not suspended, after the previous instant */
+	uint32_t has_claimed; /* it has printed `from` in the current instant */
+	uint32_t is_suspended;
+	char line[QUOTE_BYTES]; /* its last line with `from` */
+};
+
+struct role_watch {
+	struct verdict verdict; /* of the first violation; `came` has the quotes */
+	uint32_t phase;         /* enum role_phase */
+	uint32_t pair[2];       /* the programs in that violation */
+	uint32_t reserved;
+};
+
+/* It is followed by the role_holders, and a byte for each pattern of `never` that has been reported. */
+struct properties {
+	uint64_t sometimes;
+	uint64_t instant_ns; /* of the last observation */
+	uint32_t instant_step;
+	uint32_t reserved;
+	struct role_watch roles[];
+};
+
+size_t properties_size(const struct scenario *scenario)
+{
+	return sizeof(struct properties) +
+	       scenario->role_count *
+		       (sizeof(struct role_watch) + scenario->program_count * sizeof(struct role_holder)) +
+	       scenario->never_count;
+}
+
+static struct properties *properties_of(const struct judge *judge)
+{
+	return (struct properties *)(void *)((char *)judge->check + judge->check->properties_at);
+}
+
+/* By program. */
+static struct role_holder *holders_of(const struct judge *judge, uint32_t role)
+{
+	return (struct role_holder *)(void *)&properties_of(judge)->roles[judge->scenario->role_count] +
+	       (size_t)role * judge->scenario->program_count;
+}
+
+static uint8_t *reported_patterns(const struct judge *judge)
+{
+	return (uint8_t *)holders_of(judge, judge->scenario->role_count);
+}
+
+uint64_t check_sometimes(const struct check *check)
+{
+	const struct properties *properties = (const void *)((const char *)check + check->properties_at);
+
+	return check->properties_at ? properties->sometimes : 0;
+}
+
+bool properties_watch_program(const struct scenario *scenario, uint32_t program)
+{
+	const struct sometimes *sometimes = scenario_sometimes(scenario);
+
+	if (scenario->programs[program].boots)
+		return scenario_has_properties(scenario);
+	for (uint32_t i = 0; i < scenario->role_count; i++)
+		if (role_has_program(&scenario->roles[i], program))
+			return true;
+	for (uint32_t i = 0; i < scenario->never_count; i++)
+		if (range_has_program(scenario->never[i].programs, program))
+			return true;
+	for (uint32_t i = 0; sometimes && i < sometimes->count; i++)
+		if (range_has_program(sometimes->conditions[i].line.programs, program))
+			return true;
+	return false;
+}
+
+/* ---- quotes ---- */
+
+static void copy_quote(char *quote, size_t size, const char *line)
+{
+	const size_t length = strlen(line), kept = length < size ? length : utf8_cut(line, length, size - 4);
+
+	memset(quote, 0, size);
+	memcpy(quote, line, kept);
+	if (kept < length)
+		memcpy(quote + kept, "...", sizeof "...");
+}
+
+/* "12.345 s" */
+static void append_time(char text[512], uint64_t ns)
+{
+	say_seconds(text, ns / SCENARIO_MS);
+}
+
+/* app@1 on node 1 at 12.345 s: "became leader" */
+static void append_quote(char text[512], const struct judge *judge, uint32_t number, uint64_t time_ns,
+			 const char *line)
+{
+	const struct scenario_program *program = &judge->scenario->programs[number];
+
+	if (program->node == SERVER_INDEX)
+		say(text, "%.40s on qnetd at ", program->name);
+	else
+		say(text, "%.40s on node " NODE_ID " at ", program->name, judge_id(judge, program->node));
+	append_time(text, time_ns);
+	say(text, ": \"%s\"", line);
+}
+
+/* ---- exclusive ---- */
+
+static bool is_active(const struct role_holder *holder)
+{
+	return holder->holds && !holder->is_suspended;
+}
+
+static void append_holder(char text[512], const struct judge *judge, uint32_t role, uint32_t program)
+{
+	const struct role_holder *holder = &holders_of(judge, role)[program];
+
+	say(text, "\n");
+	append_quote(text, judge, program, holder->claimed_ns, holder->line);
+	if (!holder->resumed_ns)
+		return;
+	say(text, ", suspended from ");
+	append_time(text, holder->suspended_ns);
+	say(text, " to ");
+	append_time(text, holder->resumed_ns);
+}
+
+static void append_role(char text[512], const struct judge *judge, const struct exclusive_role *role)
+{
+	for (uint32_t i = 0; i < role->range_count; i++)
+		say(text, "%s%s", i ? ", " : "", range_name(judge->scenario->programs, role->ranges[i]));
+	say(text, " at a time is %s \"%s\"", role->until ? "between" : "running after", role->from);
+	if (role->until)
+		say(text, " and \"%s\"", role->until);
+}
+
+static void begin_violation(const struct judge *judge, uint32_t role, uint32_t one, uint32_t other)
+{
+	struct properties *properties = properties_of(judge);
+	struct role_watch *watch = &properties->roles[role];
+	const struct role_holder *holders = holders_of(judge, role);
+	const bool is_in_order = holders[one].claimed_ns <= holders[other].claimed_ns;
+
+	watch->phase = ROLE_VIOLATED;
+	watch->pair[0] = is_in_order ? one : other;
+	watch->pair[1] = is_in_order ? other : one;
+	judge_expectation(judge, &watch->verdict, EXPECTED_EXCLUSIVE, judge->scenario->roles[role].at, NOBODY,
+			  NOBODY);
+	watch->verdict.time_ns = properties->instant_ns;
+	watch->verdict.step = properties->instant_step;
+	say(watch->verdict.expected, "exclusive: at most one instance of ");
+	append_role(watch->verdict.expected, judge, &judge->scenario->roles[role]);
+	append_holder(watch->verdict.came, judge, role, watch->pair[0]);
+	say(watch->verdict.came, ";");
+	append_holder(watch->verdict.came, judge, role, watch->pair[1]);
+}
+
+static void report_violation(const struct judge *judge, struct role_watch *watch, uint64_t end_ns)
+{
+	struct verdict verdict = watch->verdict;
+
+	*verdict.came = '\0';
+	say(verdict.came, "two at once at ");
+	append_time(verdict.came, verdict.time_ns);
+	if (end_ns - verdict.time_ns >= SCENARIO_MS) {
+		say(verdict.came, ", for ");
+		append_time(verdict.came, end_ns - verdict.time_ns);
+	}
+	say(verdict.came, ":%s", watch->verdict.came);
+	judge_tell(judge, &verdict);
+	watch->phase = ROLE_REPORTED;
+}
+
+static void find_violation(const struct judge *judge, uint32_t role)
+{
+	const struct role_holder *holders = holders_of(judge, role);
+	const uint32_t count = judge->scenario->program_count;
+	uint32_t holder = 0;
+
+	while (holder < count && !is_active(&holders[holder]))
+		holder++;
+	for (uint32_t i = 0; i < count && holder < count; i++)
+		if (i != holder &&
+		    (is_active(&holders[i]) || (holders[i].has_claimed && holders[holder].was_active))) {
+			begin_violation(judge, role, holder, i);
+			return;
+		}
+}
+
+static void end_instant(const struct judge *judge, uint32_t role)
+{
+	const uint64_t instant_ns = properties_of(judge)->instant_ns;
+	struct role_watch *watch = &properties_of(judge)->roles[role];
+	struct role_holder *holders = holders_of(judge, role);
+
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		const bool is_suspended = program_is_suspended(judge, i);
+
+		if (is_suspended && !holders[i].is_suspended)
+			holders[i].suspended_ns = instant_ns;
+		if (is_suspended != holders[i].is_suspended)
+			holders[i].resumed_ns =
+				is_suspended || !(holders[i].holds || holders[i].has_claimed) ? 0 : instant_ns;
+		holders[i].is_suspended = is_suspended;
+	}
+	if (watch->phase == ROLE_TAKEN)
+		find_violation(judge, role);
+	if (watch->phase == ROLE_VIOLATED &&
+	    !(is_active(&holders[watch->pair[0]]) && is_active(&holders[watch->pair[1]])))
+		report_violation(judge, watch, instant_ns);
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+		holders[i].was_active = is_active(&holders[i]);
+		holders[i].has_claimed = 0;
+	}
+}
+
+static void give_up_role(struct role_holder *holder)
+{
+	holder->holds = holder->was_active = 0;
+}
+
+/* In a line with both texts, as with "leader" and "no longer leader", the longer one counts. */
+static void match_role(const struct judge *judge, uint32_t number, uint32_t program)
+{
+	const struct exclusive_role *role = &judge->scenario->roles[number];
+	struct role_watch *watch = &properties_of(judge)->roles[number];
+	struct role_holder *holder = &holders_of(judge, number)[program];
+	const char *line = judge->seen->text;
+	const bool has_from = line_contains(line, role->from);
+
+	if (role->until && line_contains(line, role->until) &&
+	    (!has_from || strlen(role->until) >= strlen(role->from))) {
+		give_up_role(holder);
+		return;
+	}
+	if (!has_from)
+		return;
+	if (watch->phase == ROLE_UNUSED)
+		watch->phase = ROLE_TAKEN;
+	if (!holder->holds)
+		holder->resumed_ns = 0;
+	holder->holds = holder->has_claimed = 1;
+	holder->claimed_ns = judge->seen->time_ns;
+	copy_quote(holder->line, sizeof holder->line, line);
+}
+
+static void warn_of_unused_role(const struct judge *judge, const struct exclusive_role *role)
+{
+	struct verdict verdict;
+
+	if (!judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
+		return;
+	verdict.step = NOBODY;
+	say(verdict.came, "exclusive checked nothing: no instance printed a line with \"%s\"", role->from);
+	warning_report(judge, &verdict,
+		       "compare 'from' with the output that -v shows, and let the program flush each line");
+}
+
+/* ---- never, sometimes ---- */
+
+static bool matches(const struct line_pattern *pattern, const struct observation *line)
+{
+	return range_has_program(pattern->programs, (uint32_t)line->context) &&
+	       line_contains(line->text, pattern->text);
+}
+
+static void report_forbidden_line(const struct judge *judge, const struct line_pattern *pattern)
+{
+	struct verdict verdict;
+	char quote[4 * QUOTE_BYTES];
+
+	judge_expectation(judge, &verdict, EXPECTED_NEVER, pattern->at, judge->seen->node, NOBODY);
+	say(verdict.expected, "never: %s prints no line with \"%s\"",
+	    range_name(judge->scenario->programs, pattern->programs), pattern->text);
+	copy_quote(quote, sizeof quote, judge->seen->text);
+	append_quote(verdict.came, judge, (uint32_t)judge->seen->context, judge->seen->time_ns, quote);
+	judge_tell(judge, &verdict);
+}
+
+static void match_line(const struct judge *judge)
+{
+	const struct scenario *scenario = judge->scenario;
+	const struct sometimes *sometimes = scenario_sometimes(scenario);
+	const uint32_t program = (uint32_t)judge->seen->context;
+
+	for (uint32_t i = 0; i < scenario->role_count; i++)
+		if (role_has_program(&scenario->roles[i], program))
+			match_role(judge, i, program);
+	for (uint32_t i = 0; i < scenario->never_count; i++)
+		if (!reported_patterns(judge)[i] && matches(&scenario->never[i], judge->seen)) {
+			reported_patterns(judge)[i] = 1;
+			report_forbidden_line(judge, &scenario->never[i]);
+		}
+	/* A takeover that only the end of the run causes is not what a scenario is about. */
+	for (uint32_t i = 0; sometimes && i < sometimes->count && !programs_are_ending(judge); i++)
+		if (matches(&sometimes->conditions[i].line, judge->seen))
+			properties_of(judge)->sometimes |= UINT64_C(1) << i;
+}
+
+static bool is_true_now(const struct judge *judge, const struct expectation *state)
+{
+	for (uint32_t i = 0; i < condition_count(state); i++)
+		if (condition_truth(judge, state, i) != IS_TRUE)
+			return false;
+	return true;
+}
+
+void sometimes_sample(const struct judge *judge)
+{
+	const struct sometimes *sometimes = scenario_sometimes(judge->scenario);
+
+	for (uint32_t i = 0; sometimes && i < sometimes->count; i++)
+		if (!(properties_of(judge)->sometimes >> i & 1) && sometimes->conditions[i].state &&
+		    is_true_now(judge, sometimes->conditions[i].state))
+			properties_of(judge)->sometimes |= UINT64_C(1) << i;
+}
+
+/* ---- entry points ---- */
+
+static void advance_clock(const struct judge *judge)
+{
+	struct properties *properties = properties_of(judge);
+
+	for (uint32_t i = 0; i < judge->scenario->role_count && judge->seen->time_ns > properties->instant_ns; i++)
+		end_instant(judge, i);
+	properties->instant_ns = judge->seen->time_ns;
+	properties->instant_step = judge->seen->step;
+}
+
+void properties_observe(const struct judge *judge)
+{
+	advance_clock(judge);
+	if (judge->seen->kind == OBSERVE_PROGRAM_LINE)
+		match_line(judge);
+	for (uint32_t i = 0; i < judge->scenario->role_count && judge->seen->kind == OBSERVE_PROGRAM_ENDED; i++)
+		give_up_role(&holders_of(judge, i)[judge->seen->context]);
+}
+
+void properties_run_end(const struct judge *judge)
+{
+	const struct scenario *scenario = judge->scenario;
+
+	advance_clock(judge);
+	judge->check->expectations += scenario->role_count + scenario->never_count +
+				      (scenario_sometimes(scenario) ? scenario_sometimes(scenario)->count : 0);
+	for (uint32_t i = 0; i < scenario->role_count; i++) {
+		struct role_watch *watch = &properties_of(judge)->roles[i];
+
+		end_instant(judge, i);
+		if (watch->phase == ROLE_VIOLATED)
+			report_violation(judge, watch, judge->seen->time_ns);
+		if (watch->phase == ROLE_UNUSED && judge->view->has_programs(judge->view->world))
+			warn_of_unused_role(judge, &scenario->roles[i]);
+	}
+}

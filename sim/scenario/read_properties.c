@@ -1,0 +1,204 @@
+#include "sim/scenario/read_properties.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/text.h"
+#include "sim/scenario/read_programs.h"
+#include "sim/scenario/short_forms.h"
+#include "sim/scenario/tree_text.h"
+
+#define ROLES_MAX 64u
+#define LINE_PATTERNS_MAX 1000u
+#define EXCLUSIVE_EXAMPLE "{program: app, from: became leader, until: stepped down}"
+
+/* A single value counts as a list of one. */
+static uint32_t count_items(const struct tree *tree)
+{
+	return tree->kind == TREE_LIST ? tree->count : 1;
+}
+
+static const struct tree *item_at(const struct tree *tree, uint32_t index)
+{
+	return tree->kind == TREE_LIST ? tree->items[index] : tree;
+}
+
+static const char *read_substring(struct reader *reader, const struct tree *tree, const char *key)
+{
+	const char *text = read_one_line(reader, tree, key);
+
+	if (text[strspn(text, " ")] == '\0')
+		mistake(&reader->reading, tree->at, "%s: the text is empty: write a part of the line", key);
+	return text;
+}
+
+/* ---- exclusive ---- */
+
+static void read_role(struct reader *reader, const struct tree *tree, struct exclusive_role *role)
+{
+	struct program_range *ranges;
+	const struct tree *programs;
+	struct fields fields;
+
+	if (tree->kind != TREE_MAP)
+		expected(reader, tree, "exclusive", "a mapping such as " EXCLUSIVE_EXAMPLE);
+	fields_read(reader, &words_exclusive, tree, &fields);
+	programs = field(&fields, "program")->tree;
+	if (count_items(programs) == 0)
+		mistake(&reader->reading, programs->at, "program: the list is empty");
+	ranges = take(&reader->reading, count_items(programs), sizeof(*ranges));
+	for (uint32_t i = 0; i < count_items(programs); i++) {
+		(void)read_text(reader, item_at(programs, i), "program");
+		ranges[i] = find_programs(reader, item_at(programs, i));
+	}
+	*role = (struct exclusive_role){.at = tree->at, .range_count = count_items(programs), .ranges = ranges};
+	role->from = read_substring(reader, field(&fields, "from")->tree, "from");
+	if (field(&fields, "until") == NULL)
+		return;
+	role->until = read_substring(reader, field(&fields, "until")->tree, "until");
+	if (strcmp(role->from, role->until) == 0)
+		mistake(&reader->reading, field(&fields, "until")->tree->at,
+			"until: it is the same as 'from': write a part of the line with which a program gives up the "
+			"role");
+}
+
+static void read_exclusive(struct reader *reader, const struct tree *tree)
+{
+	const uint32_t count = count_items(tree);
+	struct exclusive_role *roles;
+
+	if (count == 0)
+		mistake(&reader->reading, tree->at, "exclusive: the list is empty: write " EXCLUSIVE_EXAMPLE);
+	if (count > ROLES_MAX)
+		mistake(&reader->reading, tree->at, "exclusive: too many roles (%u): the limit is %u", count,
+			ROLES_MAX);
+	roles = take(&reader->reading, count, sizeof(*roles));
+	for (uint32_t i = 0; i < count; i++)
+		read_role(reader, item_at(tree, i), &roles[i]);
+	reader->scenario->role_count = count;
+	reader->scenario->roles = roles;
+}
+
+/* ---- never ---- */
+
+/* {app: [text, ...], ...}: one pattern for each text. Returns their number. */
+static uint32_t read_line_patterns(struct reader *reader, const struct tree *map, const struct line_pattern **to)
+{
+	struct line_pattern *patterns;
+	uint32_t count = 0;
+
+	if (map->kind != TREE_MAP || map->count == 0)
+		mistake(&reader->reading, map->at,
+			"output: name the program and list parts of its lines, as in {app: [\"part of a line\"]}");
+	for (size_t i = 0; i < map->count; i++) {
+		const struct tree *texts = map->items[2 * i + 1];
+
+		expect_list(reader, texts, "output", "substrings of output lines");
+		if (texts->count == 0)
+			mistake(&reader->reading, texts->at, "output: the list is empty: add a part of a line");
+		count += texts->count;
+	}
+	if (count > LINE_PATTERNS_MAX)
+		mistake(&reader->reading, map->at, "output: too many texts (%u): the limit is %u", count,
+			LINE_PATTERNS_MAX);
+	*to = patterns = take(&reader->reading, count, sizeof(*patterns));
+	for (size_t i = 0; i < map->count; i++) {
+		const struct program_range programs = find_programs(reader, map->items[2 * i]);
+		const struct tree *texts = map->items[2 * i + 1];
+
+		for (uint32_t k = 0; k < texts->count; k++)
+			*patterns++ = (struct line_pattern){texts->items[k]->at, programs,
+							    read_substring(reader, texts->items[k], "output")};
+	}
+	return count;
+}
+
+static void read_never(struct reader *reader, const struct tree *tree)
+{
+	struct fields fields;
+
+	if (tree->kind != TREE_MAP)
+		expected(reader, tree, "never", "a mapping such as {output: {app: [panic]}}");
+	for (size_t i = 0; i < tree->count; i++)
+		if (vocabulary_has(&words_always, tree->items[2 * i]->text))
+			mistake(&reader->reading, tree->items[2 * i]->at,
+				"never: takes only 'output': for '%s', write what must hold under 'always'",
+				tree->items[2 * i]->text);
+	fields_read(reader, &words_never, tree, &fields);
+	reader->scenario->never_count =
+		read_line_patterns(reader, field(&fields, "output")->tree, &reader->scenario->never);
+}
+
+/* ---- sometimes ---- */
+
+static struct sometimes_condition read_state_condition(struct reader *reader, const struct tree *key,
+						       const struct tree *value)
+{
+	struct tree *alone = new_collection(reader, TREE_MAP, key->at, 1);
+	struct sometimes_condition condition = {.at = key->at};
+	struct text_stream stream;
+	char *text;
+
+	add_pair(alone, key, value);
+	condition.state = read_state(reader, alone, "sometimes");
+	tree_write(text_open(&stream), value);
+	text = text_close(&stream);
+	condition.description = take_format(&reader->reading, "%s: %s", key->text, text);
+	free(text);
+	return condition;
+}
+
+static struct sometimes_condition line_condition(struct reader *reader, const struct line_pattern *line)
+{
+	return (struct sometimes_condition){
+		.at = line->at,
+		.description = take_format(&reader->reading, "%s prints a line with \"%s\"",
+					   range_name(reader->scenario->programs, line->programs), line->text),
+		.line = *line,
+	};
+}
+
+static const struct sometimes *read_sometimes(struct reader *reader, const struct tree *tree)
+{
+	struct sometimes *sometimes = take(&reader->reading, 1, sizeof(*sometimes));
+	struct sometimes_condition *conditions;
+	const struct line_pattern *lines = NULL;
+	uint32_t line_count = 0;
+	struct fields fields;
+
+	if (tree->kind != TREE_MAP || tree->count == 0)
+		expected(reader, tree, "sometimes", "a mapping such as {quorate: {1: false}}");
+	fields_read(reader, &words_sometimes, tree, &fields);
+	if (field(&fields, "output") != NULL)
+		line_count = read_line_patterns(reader, field(&fields, "output")->tree, &lines);
+	conditions = take(&reader->reading, tree->count + line_count, sizeof(*conditions));
+	for (size_t i = 0; i < tree->count; i++)
+		if (strcmp(tree->items[2 * i]->text, "output") != 0)
+			conditions[sometimes->count++] =
+				read_state_condition(reader, tree->items[2 * i], tree->items[2 * i + 1]);
+	for (uint32_t i = 0; i < line_count; i++)
+		conditions[sometimes->count++] = line_condition(reader, &lines[i]);
+	if (sometimes->count > SOMETIMES_MAX)
+		mistake(&reader->reading, tree->at, "sometimes: too many conditions (%u): the limit is %u",
+			sometimes->count, SOMETIMES_MAX);
+	sometimes->conditions = conditions;
+	return sometimes;
+}
+
+void read_properties(struct reader *reader, const struct tree *document)
+{
+	struct step *first = (struct step *)(uintptr_t)reader->scenario->steps;
+	const struct tree *value;
+
+	if ((value = tree_get(document, "always")) != NULL)
+		read_top_always(reader, value);
+	if ((value = tree_get(document, "exclusive")) != NULL)
+		read_exclusive(reader, value);
+	if ((value = tree_get(document, "never")) != NULL)
+		read_never(reader, value);
+	if ((value = tree_get(document, "sometimes")) == NULL)
+		return;
+	reader->takes_server = false;
+	reader->spans_steps = true;
+	first->sometimes = read_sometimes(reader, resolve_aliases(reader, &words_sometimes, value));
+}

@@ -1,0 +1,151 @@
+#include "sim/scenario/write_properties.h"
+
+#include "sim/scenario/write_expect.h"
+#include "sim/scenario/write_programs.h"
+
+/* ---- YAML ---- */
+
+static void open_line(struct yaml *yaml, const char *key, char bracket)
+{
+	yaml->comma = false;
+	yaml_open(yaml, key, bracket);
+}
+
+static void close_line(struct yaml *yaml, char bracket)
+{
+	yaml_close(yaml, bracket);
+	fputc('\n', yaml->to);
+}
+
+static void write_role(struct yaml *yaml, const struct scenario *scenario, const struct exclusive_role *role)
+{
+	if (role->range_count > 1)
+		yaml_open(yaml, "program", '[');
+	for (uint32_t i = 0; i < role->range_count; i++)
+		yaml_text(yaml, role->range_count > 1 ? NULL : "program",
+			  range_name(scenario->programs, role->ranges[i]));
+	if (role->range_count > 1)
+		yaml_close(yaml, ']');
+	yaml_text(yaml, "from", role->from);
+	if (role->until)
+		yaml_text(yaml, "until", role->until);
+}
+
+static void write_exclusive(struct yaml *yaml, const struct scenario *scenario)
+{
+	if (scenario->role_count == 1) {
+		open_line(yaml, "exclusive", '{');
+		write_role(yaml, scenario, scenario->roles);
+		close_line(yaml, '}');
+		return;
+	}
+	open_line(yaml, "exclusive", '[');
+	for (uint32_t i = 0; i < scenario->role_count; i++) {
+		yaml_open(yaml, NULL, '{');
+		write_role(yaml, scenario, &scenario->roles[i]);
+		yaml_close(yaml, '}');
+	}
+	close_line(yaml, ']');
+}
+
+/* Two keys can name the same programs, as `app` and `app@1` do on one node, and a mapping must not repeat a key. */
+static bool has_same_key(const struct line_pattern *one, const struct line_pattern *other)
+{
+	return one->programs.first == other->programs.first && one->programs.count == other->programs.count;
+}
+
+static void write_line_patterns(struct yaml *yaml, const struct scenario *scenario,
+				const struct line_pattern *patterns, uint32_t count)
+{
+	yaml_open(yaml, "output", '{');
+	for (uint32_t i = 0; i < count; i++) {
+		uint32_t first = 0;
+
+		while (!has_same_key(&patterns[first], &patterns[i]))
+			first++;
+		if (first < i)
+			continue;
+		open_named(yaml, range_name(scenario->programs, patterns[i].programs), '[');
+		for (uint32_t k = i; k < count; k++)
+			if (has_same_key(&patterns[k], &patterns[i]))
+				yaml_text(yaml, NULL, patterns[k].text);
+		yaml_close(yaml, ']');
+	}
+	yaml_close(yaml, '}');
+}
+
+static void write_sometimes(struct yaml *yaml, const struct scenario *scenario, const struct sometimes *sometimes)
+{
+	struct line_pattern lines[SOMETIMES_MAX];
+	uint32_t line_count = 0;
+
+	open_line(yaml, "sometimes", '{');
+	for (uint32_t i = 0; i < sometimes->count; i++)
+		if (sometimes->conditions[i].state)
+			write_expect_keys(yaml, scenario, sometimes->conditions[i].state);
+		else
+			lines[line_count++] = sometimes->conditions[i].line;
+	if (line_count)
+		write_line_patterns(yaml, scenario, lines, line_count);
+	close_line(yaml, '}');
+}
+
+void write_properties(struct yaml *yaml, const struct scenario *scenario)
+{
+	if (scenario->role_count)
+		write_exclusive(yaml, scenario);
+	if (scenario->never_count) {
+		open_line(yaml, "never", '{');
+		write_line_patterns(yaml, scenario, scenario->never, scenario->never_count);
+		close_line(yaml, '}');
+	}
+	if (scenario_sometimes(scenario))
+		write_sometimes(yaml, scenario, scenario_sometimes(scenario));
+}
+
+/* ---- JSON ---- */
+
+static void dump_range(struct json *json, struct program_range range)
+{
+	for (uint32_t i = 0; i < range.count; i++)
+		json_number(json, NULL, range.first + i);
+}
+
+void dump_line_pattern(struct json *json, const struct line_pattern *pattern)
+{
+	json_open(json, "programs", '[');
+	dump_range(json, pattern->programs);
+	json_close(json, ']');
+	json_text(json, "text", pattern->text);
+}
+
+static void dump_role(struct json *json, const struct exclusive_role *role)
+{
+	json_open(json, NULL, '{');
+	json_open(json, "programs", '[');
+	for (uint32_t i = 0; i < role->range_count; i++)
+		dump_range(json, role->ranges[i]);
+	json_close(json, ']');
+	json_text(json, "from", role->from);
+	json_text(json, "until", role->until);
+	json_close(json, '}');
+}
+
+void dump_program_properties(struct json *json, const struct scenario *scenario)
+{
+	if (scenario->role_count) {
+		json_open(json, "exclusive", '[');
+		for (uint32_t i = 0; i < scenario->role_count; i++)
+			dump_role(json, &scenario->roles[i]);
+		json_close(json, ']');
+	}
+	if (!scenario->never_count)
+		return;
+	json_open(json, "never", '[');
+	for (uint32_t i = 0; i < scenario->never_count; i++) {
+		json_open(json, NULL, '{');
+		dump_line_pattern(json, &scenario->never[i]);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}

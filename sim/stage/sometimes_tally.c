@@ -1,0 +1,41 @@
+#include "sim/stage/sometimes_tally.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/stage/run.h"
+
+#define DESCRIPTION_BYTES 480u
+
+void sometimes_fail_unreached(const struct sometimes_tally *tally, uint32_t runs, struct run_result *last)
+{
+	const struct sometimes *sometimes = scenario_sometimes(last->scenario);
+
+	for (uint32_t i = 0; sometimes && i < sometimes->count && !last->not_executed && !last->interrupted; i++) {
+		const char *description = sometimes->conditions[i].description;
+		struct verdict verdict = {.kind = VERDICT_EXPECTATION,
+					  .expectation = EXPECTED_SOMETIMES,
+					  .rule = UINT32_MAX,
+					  .step = UINT32_MAX,
+					  .node = UINT32_MAX,
+					  .client = UINT32_MAX,
+					  .time_ns = last->virtual_ns,
+					  .at = sometimes->conditions[i].at,
+					  .why = "the test never reached this state: add steps that lead to it, or "
+						 "try more runs with --seeds or votesim swarm"};
+
+		if (tally->runs[i])
+			continue;
+		(void)snprintf(verdict.expected, sizeof verdict.expected, "sometimes: %.*s",
+			       (int)utf8_cut(description, strlen(description), DESCRIPTION_BYTES), description);
+		if (runs == 1)
+			(void)snprintf(verdict.came, sizeof verdict.came, "it was never true");
+		else
+			(void)snprintf(verdict.came, sizeof verdict.came, "it was true in none of the %u runs", runs);
+		last->failures++;
+		last->verdicts = doubled(last->verdicts, last->verdict_count, sizeof verdict);
+		last->verdicts[last->verdict_count++] = verdict;
+	}
+}
