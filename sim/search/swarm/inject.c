@@ -1,5 +1,6 @@
 #include "sim/search/swarm/inject.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,14 +15,14 @@
 /* ---- observing a run ---- */
 
 #define RESOURCES_MAX 256u
+#define LAST_LINE_SIZE 200u
 
 struct inject_observer {
-	char command_line[200]; /* the last line that the latest command has printed */
 	const struct scenario *scenario;
 	const struct inject_baseline *baseline; /* NULL: this run is the baseline, and fills in `recorded` */
 	struct search_finding finding;
 	struct inject_baseline recorded;
-	uint8_t *running; /* by program */
+	char (*last_lines)[LAST_LINE_SIZE]; /* by program */
 	uint8_t *signalled;
 	uint8_t *powered_off; /* by node */
 	struct inject_resource resources[RESOURCES_MAX];
@@ -36,12 +37,12 @@ static void *watch_begin(const struct scenario *scenario, const void *settings)
 
 	observer->scenario = scenario;
 	observer->baseline = settings;
-	observer->running = allocate(programs + 1, 1);
+	observer->last_lines = allocate(programs + 1, LAST_LINE_SIZE);
 	observer->signalled = allocate(programs + 1, 1);
 	observer->powered_off = allocate(scenario->node_count, 1);
 	if (observer->baseline)
 		return observer;
-	observer->recorded.running = allocate((size_t)scenario->step_count * programs + 1, 1);
+	inject_timeline_init(&observer->recorded.timeline, scenario);
 	observer->recorded.statuses = allocate(programs + 1, sizeof(uint32_t));
 	observer->recorded.resources = allocate(RESOURCES_MAX, sizeof *observer->recorded.resources);
 	memset(observer->recorded.statuses, 0xff, programs * sizeof(uint32_t));
@@ -67,21 +68,21 @@ static void program_ended(struct inject_observer *observer, const struct observa
 	bool is_powered_off =
 		observation->node < observer->scenario->node_count && observer->powered_off[observation->node];
 
-	observer->running[program] = 0;
 	if (observer->recorded.statuses && !observer->is_over)
 		observer->recorded.statuses[program] = status;
 	if (!wants_finding(observer) || status == 0 || is_powered_off || observer->signalled[program] ||
 	    observer->baseline->statuses[program] == status)
 		return;
-	*finding = (struct search_finding){
-		.kind = FINDING_EXIT, .rule = UINT32_MAX, .verdict.time_ns = observation->time_ns};
+	*finding = (struct search_finding){.kind = FINDING_EXIT,
+					   .rule = UINT32_MAX,
+					   .verdict = {.step = observation->step, .time_ns = observation->time_ns}};
 	(void)snprintf(finding->subject, sizeof finding->subject, "program %u, status %u", program, status);
 	(void)snprintf(finding->verdict.came, sizeof finding->verdict.came, "%s exits with status %u",
 		       program_name(observer->scenario, program), status);
-	if (!observer->scenario->programs[program].name && *observer->command_line)
+	if (*observer->last_lines[program])
 		(void)snprintf(finding->verdict.came, sizeof finding->verdict.came,
-			       "the command exits with status %u, after the line \"%s\"", status,
-			       observer->command_line);
+			       "%s exits with status %u, after the line \"%s\"",
+			       program_name(observer->scenario, program), status, observer->last_lines[program]);
 }
 
 /* NULL if there is no such resource. */
@@ -177,11 +178,8 @@ static void step_started(struct inject_observer *observer, const struct observat
 {
 	const struct step *step = &observer->scenario->steps[observation->step];
 
-	if (step->verb == VERB_SIGNAL)
-		observer->signalled[step->program] = 1;
-	if (observer->recorded.running && observer->scenario->program_count)
-		memcpy(observer->recorded.running + (size_t)observation->step * observer->scenario->program_count,
-		       observer->running, observer->scenario->program_count);
+	if (step->verb == VERB_SIGNAL && step->signal != SIGSTOP && step->signal != SIGCONT)
+		memset(observer->signalled + step->program, 1, step_programs(step).count);
 }
 
 static void watch_observe(void *ctx, const struct world_view *view, const struct observation *observation)
@@ -189,6 +187,8 @@ static void watch_observe(void *ctx, const struct world_view *view, const struct
 	struct inject_observer *observer = ctx;
 
 	(void)view;
+	if (!observer->baseline && !observer->is_over)
+		inject_timeline_observe(&observer->recorded.timeline, observer->scenario, observation);
 	switch (observation->kind) {
 	case OBSERVE_STEP_BEGIN:
 		step_started(observer, observation);
@@ -198,15 +198,11 @@ static void watch_observe(void *ctx, const struct world_view *view, const struct
 			scenario_ended(observer, observation);
 		break;
 	case OBSERVE_PROGRAM_STARTED:
-		observer->running[observation->context] = 1;
 		observer->signalled[observation->context] = 0;
-		if (!observer->scenario->programs[observation->context].name)
-			*observer->command_line = '\0';
+		*observer->last_lines[observation->context] = '\0';
 		break;
 	case OBSERVE_PROGRAM_LINE:
-		if (!observer->scenario->programs[observation->context].name)
-			(void)snprintf(observer->command_line, sizeof observer->command_line, "%s",
-				       observation->text);
+		(void)snprintf(observer->last_lines[observation->context], LAST_LINE_SIZE, "%s", observation->text);
 		break;
 	case OBSERVE_PROGRAM_ENDED:
 		program_ended(observer, observation);
@@ -242,7 +238,7 @@ static void *watch_end(void *ctx)
 {
 	struct inject_observer *observer = ctx;
 
-	free(observer->running);
+	free(observer->last_lines);
 	free(observer->signalled);
 	free(observer->powered_off);
 	return observer;
@@ -271,7 +267,7 @@ void inject_run_baseline(struct inject_target *target, struct run_result *result
 
 void inject_baseline_free(struct inject_baseline *baseline)
 {
-	free(baseline->running);
+	inject_timeline_free(&baseline->timeline);
 	free(baseline->statuses);
 	free(baseline->resources);
 }
@@ -351,6 +347,11 @@ static bool try_without_faults(void *ctx, uint32_t first, uint32_t count)
 {
 	struct inject_plan plan = *((struct plan_shrinking *)ctx)->plan;
 
+	if (first + count < plan.count) /* a later fault in the same step keeps its time */
+		for (uint32_t i = first; i < first + count; i++)
+			if (plan.faults[i].is_timed && plan.faults[i].before == plan.faults[first + count].before)
+				plan.faults[first + count].offset_ns +=
+					plan.faults[i].offset_ns + plan.faults[i].duration_ns;
 	plan.count -= count;
 	memmove(&plan.faults[first], &plan.faults[first + count], (plan.count - first) * sizeof *plan.faults);
 	return (plan.count + plan.choice_count > 0 || plan.workload.is_on || plan.seed) && try_plan(ctx, &plan);
@@ -397,7 +398,52 @@ static bool simplify_faults(void *ctx)
 		any |= plan->faults[i].packet && try_plan(shrinking, &simpler);
 		simpler = *plan;
 		simpler.faults[i].duration_ns = 0;
-		any |= plan->faults[i].duration_ns && try_plan(shrinking, &simpler);
+		any |= plan->faults[i].duration_ns && !plan->faults[i].is_timed && try_plan(shrinking, &simpler);
+	}
+	return any;
+}
+
+/* Tries a timed fault at the start of its step, or else at a round time. */
+static bool simplify_moment(struct plan_shrinking *shrinking, uint32_t index)
+{
+	static const uint64_t units_ns[] = {UINT64_MAX, 1000 * SCENARIO_MS, SCENARIO_MS};
+	const struct inject_fault fault = shrinking->plan->faults[index];
+
+	for (size_t i = 0; i < sizeof units_ns / sizeof *units_ns && fault.offset_ns % units_ns[i]; i++) {
+		struct inject_plan simpler = *shrinking->plan;
+		const uint64_t rounded_ns = i ? (fault.offset_ns / units_ns[i] + 1) * units_ns[i] : 0;
+
+		simpler.faults[index].offset_ns = rounded_ns;
+		simpler.faults[index].elapsed_ns = fault.elapsed_ns - fault.offset_ns + rounded_ns;
+		if (try_plan(shrinking, &simpler))
+			return true;
+	}
+	return false;
+}
+
+static bool shorten_fault(struct plan_shrinking *shrinking, uint32_t index)
+{
+	static const uint64_t durations_ms[] = {100, 1000, 2000, 5000, 10000, 20000, 30000, 60000};
+	struct inject_plan simpler = *shrinking->plan;
+	const uint64_t duration_ns = simpler.faults[index].duration_ns;
+
+	for (size_t i = 0;
+	     i < sizeof durations_ms / sizeof *durations_ms && durations_ms[i] * SCENARIO_MS < duration_ns; i++) {
+		simpler.faults[index].duration_ns = durations_ms[i] * SCENARIO_MS;
+		if (try_plan(shrinking, &simpler))
+			return true;
+	}
+	return false;
+}
+
+static bool simplify_timed_faults(void *ctx)
+{
+	struct plan_shrinking *shrinking = ctx;
+	bool any = false;
+
+	for (uint32_t i = 0; i < shrinking->plan->count && shrinking->plan->faults[i].is_timed; i++) {
+		any |= simplify_moment(shrinking, i);
+		any |= shorten_fault(shrinking, i);
 	}
 	return any;
 }
@@ -417,7 +463,7 @@ static bool simplify_machine_faults(void *ctx)
 void inject_shrink(const struct inject_target *target, struct inject_plan *plan, struct search_finding *finding)
 {
 	static shrink_pass *const passes[] = {remove_workload, simplify_machine_faults, remove_faults_and_choices,
-					      simplify_faults, NULL};
+					      simplify_faults, simplify_timed_faults,   NULL};
 	struct plan_shrinking shrinking = {
 		{.still_fails = still_fails, .ctx = &shrinking, .runs_max = UINT64_MAX, .stop = target->options.stop},
 		target,

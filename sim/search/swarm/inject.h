@@ -2,10 +2,15 @@
  * Injects random faults into a scenario that a user wrote for real programs. The scenario's steps stay as they are.
  * Between them a node crashes, is stopped or is paused, or the network is partitioned. Each fault has ended, and the
  * cluster has settled, before the scenario's next step starts, so its expectations must still be met.
+ *
+ * A timed fault (inject_timed.h) starts some time into a step. Before a `wait`, that time is inserted as another wait.
+ * A `run` step is split: the program starts before the fault, and its expectations follow it.
  */
 #ifndef SIM_SEARCH_SWARM_INJECT_H
 #define SIM_SEARCH_SWARM_INJECT_H
 
+#include "sim/base/arena.h"
+#include "sim/search/swarm/inject_timeline.h"
 #include "sim/search/swarm/real_outcome.h"
 
 #define INJECT_RANDOM_FAULTS_MAX 3u
@@ -32,6 +37,11 @@ enum inject_kind {
 	INJECT_DRIFT,
 	INJECT_SLOW_DISK,
 	INJECT_CRASH_IN_FLUSH,
+	/* timed faults only */
+	INJECT_FREEZE,
+	INJECT_SUSPEND,
+	INJECT_KILL_PROGRAM,   /* and restart it */
+	INJECT_ISOLATED_CRASH, /* the node is cut off, and then loses power */
 };
 
 struct inject_fault {
@@ -43,7 +53,12 @@ struct inject_fault {
 	uint32_t
 		packet; /* real daemons only: while it rejoins, a node crashes after sending this packet; 0: no crash */
 	enum unsynced unsynced; /* of a crash */
-	int64_t amount;         /* a jump or the time of a flush, in ns; a drift, in ppm */
+	int64_t amount;         /* a jump, or the time of a flush or of an isolation, in ns; a drift, in ppm */
+	bool is_timed;
+	uint32_t program; /* that a timed fault is aimed at */
+	uint64_t
+		offset_ns; /* from the start of the step, or the end of the previous fault in it; 0: before the step */
+	uint64_t elapsed_ns; /* since the start of the step, including earlier faults */
 };
 
 /* Everything that one run injects. */
@@ -68,7 +83,7 @@ struct inject_resource {
 struct inject_baseline {
 	struct inject_resource *resources; /* their state at its end */
 	uint32_t resource_count;
-	uint8_t *running;   /* by step, then program: is it running when the step starts? */
+	struct inject_timeline timeline;
 	uint32_t *statuses; /* by program: its exit status; UINT32_MAX: it did not exit */
 };
 
@@ -85,11 +100,16 @@ struct inject_target {
 /* The scenario with the steps of a plan inserted. */
 struct inject_scenario {
 	struct scenario scenario;
-	struct step *steps;                          /* its steps, writable */
-	bool *is_injected;                           /* by step */
+	struct step *steps;                          /* its steps, writable, with space for one more */
+	struct arena arena;                          /* for the steps that were split */
 	uint32_t fault_steps[INJECT_FAULTS_MAX + 1]; /* where each fault starts; then the number of steps */
 };
 
+/* Bit mask of the nodes that are up when the step starts, judging by the earlier steps. */
+uint32_t inject_up_nodes(const struct scenario *scenario, uint32_t before);
+bool inject_can_precede(const struct scenario *scenario, uint32_t step);
+/* Is a `link` step of the scenario in effect? The end of a fault must not undo it. */
+bool inject_follows_link_step(const struct scenario *scenario, uint32_t before);
 /* Is there a step before which a fault can be injected? */
 bool inject_is_possible(const struct scenario *scenario);
 /* Runs the scenario without faults, and sets target->baseline. The result can be passed to startup_error(). */
@@ -99,6 +119,9 @@ void inject_baseline_free(struct inject_baseline *baseline);
 /* Generates the plan that a run's name stands for (run_name.h). */
 void inject_draw(const struct inject_target *target, uint64_t seed, const struct run_name *run,
 		 struct inject_plan *plan);
+/* The same as releases up to 1.0.1 did: they had no timed faults. */
+void inject_draw_untimed(const struct inject_target *target, uint64_t seed, const struct run_name *run,
+			 struct inject_plan *plan);
 /* The plan must outlive `built`. */
 void inject_scenario_build(const struct scenario *scenario, const struct inject_baseline *baseline,
 			   const struct inject_plan *plan, struct inject_scenario *built);

@@ -8,8 +8,7 @@
 
 #define KIND_BYTES 60u /* what follows is mostly data */
 
-/* Leaves out numbers, also hexadecimal ones, what separates them, and paths, which may have random parts. */
-static uint32_t signature_of(const char *line, size_t size)
+uint32_t line_signature(const char *line, size_t size)
 {
 	char kind[KIND_BYTES];
 	size_t length = 0;
@@ -36,7 +35,7 @@ void output_signatures_add(const struct inputs *inputs, struct event_steps event
 			continue;
 		while (done < events.count && events.steps_after[done] < entry->steps_begun)
 			done++;
-		signature = signature_of(entry->incoming.data, entry->incoming.size);
+		signature = line_signature(entry->incoming.data, entry->incoming.size);
 		if (!is_seen[signature])
 			discoveries_add(discoveries, (struct discovery){signature, done, 0});
 		is_seen[signature] = true;

@@ -16,5 +16,7 @@ struct event_steps {
 
 /* Adds each kind of line once, with the number of events after which it first appeared, but no run number. */
 void output_signatures_add(const struct inputs *inputs, struct event_steps events, struct discoveries *discoveries);
+/* Leaves out numbers, also hexadecimal ones, what separates them, and paths, which may have random parts. */
+uint32_t line_signature(const char *line, size_t size);
 
 #endif

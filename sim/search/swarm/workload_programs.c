@@ -1,9 +1,11 @@
-/* The workload of votesim swarm with a scenario or --cib: random faults injected between its steps. */
+/* The workload of votesim swarm with a scenario or --cib: random faults injected into its steps. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/scenario/write_scenario.h"
+#include "sim/search/swarm/inject_timed.h"
 #include "sim/search/swarm/real_results.h"
 #include "sim/search/swarm/stored_findings.h"
 
@@ -18,14 +20,29 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 	return real_outcome_add(worker, name, &outcome);
 }
 
-static bool reproduce(const struct swarm_options *options, struct swarm_finding *finding)
+static void draw_plan_of(const struct swarm_options *options, const struct swarm_finding *finding,
+			 struct inject_plan *plan)
+{
+	(finding->is_untimed ? inject_draw_untimed : inject_draw)(options->target, options->seed, &finding->run,
+								  plan);
+}
+
+static bool shows_finding(const struct swarm_options *options, struct swarm_finding *finding)
 {
 	struct real_outcome outcome = {0};
 	struct inject_plan plan;
 
-	inject_draw(options->target, options->seed, &finding->run, &plan);
+	draw_plan_of(options, finding, &plan);
 	inject_run(options->target, &plan, false, &outcome);
 	return stored_finding_match(&finding->found, outcome.findings.list, outcome.findings.count);
+}
+
+static bool reproduce(const struct swarm_options *options, struct swarm_finding *finding)
+{
+	if (shows_finding(options, finding))
+		return true;
+	finding->is_untimed = inject_is_timed_run(options->target, finding->run.parts[0].run);
+	return finding->is_untimed && shows_finding(options, finding);
 }
 
 static void shrink_result(const struct swarm_options *options, struct swarm_result *result)
@@ -37,7 +54,7 @@ static void shrink_result(const struct swarm_options *options, struct swarm_resu
 		real_result_describe(result, target->scenario);
 		return;
 	}
-	inject_draw(target, options->seed, &result->finding.run, &result->plan);
+	draw_plan_of(options, &result->finding, &result->plan);
 	if (result->shrink_runs)
 		inject_shrink(target, &result->plan, &result->finding.found);
 	inject_scenario_build(target->scenario, &target->baseline, &result->plan, &built);
@@ -55,7 +72,7 @@ static void add_expectation(struct inject_scenario *built, uint32_t kind, const 
 	for (uint32_t i = 0; i < built->scenario.step_count; i++) {
 		struct expectation *expect = &built->steps[i].expect;
 
-		is_after_fault |= built->is_injected[i];
+		is_after_fault |= built->steps[i].is_injected;
 		if (kind == FINDING_MULTIPLE_ACTIVE && is_after_fault && !expect->never_twice_count) {
 			expect->at = (struct position){.line = 1};
 			expect->never_twice = resource;
@@ -69,18 +86,86 @@ static void add_expectation(struct inject_scenario *built, uint32_t kind, const 
 	}
 }
 
+/* Likewise for an exit status: that of the run without faults. */
+static void expect_exit(struct inject_scenario *built, const struct inject_baseline *baseline,
+			const struct search_finding *finding, struct exit_pattern *pattern)
+{
+	const uint32_t program = (uint32_t)strtoul(finding->subject + strlen("program "), NULL, 10);
+	struct step *step = NULL;
+
+	for (uint32_t i = 0; i < built->scenario.step_count; i++) {
+		struct step *other = &built->steps[i];
+
+		if (other->verb == VERB_RUN && other->program == program)
+			step = other;
+		for (uint32_t k = 0; k < other->expect.exit_count; k++)
+			if (other->expect.exits[k].program == program &&
+			    other->expect.exits[k].status != STATUS_ANY && i >= finding->verdict.step)
+				return;
+	}
+	if (built->scenario.programs[program].name) {
+		step = &built->steps[built->scenario.step_count++];
+		*step = (struct step){.verb = VERB_NONE, .settle = true};
+	}
+	if (!step)
+		return;
+	*pattern = (struct exit_pattern){
+		.program = program,
+		.status = baseline->statuses[program] == UINT32_MAX ? STATUS_RUNNING : baseline->statuses[program]};
+	step->expect.at = (struct position){.line = 1};
+	step->expect.exits = pattern;
+	step->expect.exit_count = 1;
+}
+
+static bool has_failed_output(const struct expectation *expect, const struct verdict *failure)
+{
+	for (uint32_t i = 0; i < expect->output_count; i++)
+		if (expect->outputs[i].at.line == failure->at.line &&
+		    expect->outputs[i].at.column == failure->at.column)
+			return true;
+	return false;
+}
+
+/*
+ * A file cannot say that the lines printed during a fault count for the step after it. So the `output` of such a step
+ * stays only if it is the finding.
+ */
+static void drop_split_outputs(struct inject_scenario *built, const struct search_finding *finding)
+{
+	for (uint32_t i = 1; i < built->scenario.step_count; i++) {
+		struct step *step = &built->steps[i];
+
+		if (!step->spans_injected || !step->expect.output_count ||
+		    has_failed_output(&step->expect, &finding->verdict))
+			continue;
+		step->expect.output_count = 0;
+		if (expectation_can_come_true(&step->expect))
+			continue;
+		step->wait_ns += step->expect.within_ns; /* the programs get at least as much time */
+		step->verb = VERB_WAIT;
+		step->expect.within_at.line = 0;
+		if (!check_compares(&step->expect))
+			step->expect.at.line = 0;
+	}
+}
+
 static void write_scenario(const struct swarm_options *options, const struct swarm_result *result, FILE *to)
 {
 	const struct search_finding *finding = &result->finding.found;
 	const struct resource_pattern resource = {.name = finding->subject};
 	const struct away_pattern away = {.name = finding->subject};
-	const char **notes = allocate(result->steps, sizeof *notes);
+	const char **notes = allocate(result->steps + 1, sizeof *notes);
+	struct exit_pattern exit;
 	struct inject_scenario built;
 	char *head;
 
 	inject_scenario_build(options->target->absolute, &options->target->baseline, &result->plan, &built);
-	for (uint32_t i = 0; i < result->steps; i++)
-		notes[i] = built.is_injected[i] && (i == 0 || !built.is_injected[i - 1]) ? "injected fault:" : NULL;
+	for (uint32_t i = 1; i < result->steps; i++)
+		notes[i] = built.steps[i].is_injected && !built.steps[i - 1].is_injected ? "injected fault:" : NULL;
+	built.steps[0].sometimes = NULL; /* once the defect is fixed, this one run must pass */
+	drop_split_outputs(&built, finding);
+	if (finding->kind == FINDING_EXIT)
+		expect_exit(&built, &options->target->baseline, finding, &exit);
 	add_expectation(&built, finding->kind, &resource, &away);
 	head = text_format("%s%s%s", result->title, *result->explanation ? "\n" : "", result->explanation);
 	(void)scenario_write(&built.scenario,

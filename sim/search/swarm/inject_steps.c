@@ -1,0 +1,362 @@
+/* Inserts the faults of a plan into the scenario, as steps. */
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/search/swarm/inject.h"
+#include "sim/search/swarm/inject_machine.h"
+
+#define STEPS_PER_FAULT 8u /* at most, besides restarts of programs; one of them is half of a split step */
+#define LINK_FAULT_NS (3000 * SCENARIO_MS)
+#define LOSS_PPM 200000u
+#define MTU 1200u
+#define COMMAND_NAME_SIZE 32u
+
+struct inject_builder {
+	const struct scenario *scenario;
+	const struct inject_baseline *baseline;
+	struct inject_scenario *built;
+	struct step *steps;
+	struct scenario_program *programs;
+	uint64_t inserted_ns; /* at least, by timed faults so far */
+	uint32_t count;
+};
+
+static struct step *add_step(struct inject_builder *builder, enum verb verb)
+{
+	struct step *step = &builder->steps[builder->count++];
+
+	*step = (struct step){.verb = verb, .settle = true};
+	return step;
+}
+
+static struct index_list list_of(uint32_t nodes)
+{
+	struct index_list list = {0, allocate(INJECT_NODES_MAX, sizeof(uint32_t))};
+
+	for (uint32_t node = 0; node < INJECT_NODES_MAX; node++)
+		if (nodes >> node & 1)
+			list.index[list.count++] = node;
+	return list;
+}
+
+static void set_duration(struct step *end, const struct inject_fault *fault)
+{
+	end->has_after = fault->duration_ns > 0;
+	end->after_ns = fault->duration_ns;
+	end->settle = fault->duration_ns == 0;
+}
+
+static void add_partition(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	struct step *partition = add_step(builder, VERB_PARTITION), *end;
+	struct index_list *groups = allocate(2, sizeof *groups);
+	const struct step *last = NULL;
+
+	groups[0] = list_of(fault->nodes);
+	groups[1] = list_of(~fault->nodes & (uint32_t)((1ull << builder->scenario->node_count) - 1));
+	partition->group_count = 2;
+	partition->groups = groups;
+	for (uint32_t i = 0; i < fault->before; i++)
+		if (builder->scenario->steps[i].verb == VERB_PARTITION ||
+		    builder->scenario->steps[i].verb == VERB_HEAL)
+			last = &builder->scenario->steps[i];
+	end = add_step(builder, VERB_HEAL);
+	if (last && last->verb == VERB_PARTITION) { /* restore the scenario's own partition */
+		*end = *last;
+		end->name = NULL;
+		end->expect = (struct expectation){0};
+		end->has_at = false;
+	} else if (inject_follows_link_step(builder->scenario, fault->before)) { /* `heal` would undo it */
+		struct index_list *all = allocate(1, sizeof *all);
+
+		*all = list_of((uint32_t)((1ull << builder->scenario->node_count) - 1));
+		*end = (struct step){.verb = VERB_PARTITION, .group_count = 1, .groups = all};
+	}
+	set_duration(end, fault);
+}
+
+static void add_link_fault(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	struct step *link = add_step(builder, VERB_LINK), *end = add_step(builder, VERB_LINK);
+
+	link->link_from = (uint32_t)__builtin_ctz(fault->sender);
+	link->link_to = (uint32_t)__builtin_ctz(fault->nodes);
+	link->link_has_up = fault->kind == INJECT_ONE_WAY;
+	link->link_has_loss = fault->kind == INJECT_LOSS;
+	link->link_has_mtu = fault->kind == INJECT_MTU;
+	*end = *link;
+	link->link_loss_ppm = LOSS_PPM;
+	link->link_mtu = MTU;
+	end->link_up = true;
+	end->link_loss_ppm = builder->scenario->network.loss_ppm;
+	/* It needs a fixed time: until then, new rings may keep forming, and nothing settles. */
+	end->has_after = true;
+	end->after_ns =
+		fault->duration_ns && fault->duration_ns < 2 * LINK_FAULT_NS ? fault->duration_ns : LINK_FAULT_NS;
+	end->settle = false;
+}
+
+/* Restarts the programs that a power loss has ended, as a supervisor would. */
+static void add_restarts(struct inject_builder *builder, const struct inject_fault *fault, uint32_t nodes)
+{
+	for (uint32_t i = 0; i < builder->scenario->program_count; i++) {
+		const struct scenario_program *program = &builder->scenario->programs[i];
+
+		if (program->trigger == PROGRAM_BY_STEP && !program->boots && (program->name || !fault->is_timed) &&
+		    program->node != SERVER_INDEX && nodes >> program->node & 1 &&
+		    inject_timeline_is_running(&builder->baseline->timeline, i, fault->before, fault->elapsed_ns))
+			add_step(builder, VERB_RUN)->program = i;
+	}
+}
+
+/*
+ * The node crashes while it rejoins, and is started again. If it has not sent that packet by the time the cluster settles,
+ * it crashes then: a crash that stayed armed would hit one of the scenario's own steps.
+ */
+static void add_rejoin_crash(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	uint32_t node = fault->nodes & -fault->nodes;
+	struct step *step = add_step(builder, VERB_CRASH);
+
+	step->nodes = list_of(node);
+	step->packet = fault->packet;
+	step->has_after = true;
+	step->settle = false;
+	add_step(builder, VERB_CRASH)->nodes = list_of(node);
+	add_step(builder, VERB_START)->nodes = list_of(node);
+	add_restarts(builder, fault, node);
+}
+
+/* With knet, a quick restart of a daemon that has only just joined is a known defect. */
+static void avoid_quick_restart(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	const struct scenario *scenario = builder->scenario;
+	const uint64_t token_ns = totem_times(&scenario->totem, scenario->node_count).token_ms * SCENARIO_MS;
+
+	if (scenario->daemons && scenario_transport(scenario) == TRANSPORT_KNET && fault->kind != INJECT_PAUSE &&
+	    fault->kind != INJECT_FREEZE && fault->duration_ns && fault->duration_ns < token_ns)
+		add_step(builder, VERB_WAIT)->wait_ns = token_ns;
+}
+
+static void add_machine_fault(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	struct step steps[MACHINE_STEPS_MAX];
+	const uint32_t count = inject_machine_steps(fault, steps);
+
+	for (uint32_t i = 0; i < count; i++) {
+		steps[i].nodes = list_of(fault->nodes);
+		*add_step(builder, steps[i].verb) = steps[i];
+	}
+	if (fault->kind == INJECT_CRASH_IN_FLUSH)
+		add_restarts(builder, fault, fault->nodes);
+}
+
+static void add_program_fault(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	const bool kills = fault->kind == INJECT_KILL_PROGRAM;
+	struct step *begin = add_step(builder, VERB_SIGNAL), *end = add_step(builder, kills ? VERB_RUN : VERB_SIGNAL);
+
+	begin->program = end->program = fault->program;
+	begin->signal = kills ? SIGKILL : SIGSTOP;
+	end->signal = kills ? 0 : SIGCONT;
+	set_duration(end, fault);
+}
+
+/* The network is whole again before the node starts. */
+static void add_isolated_crash(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	struct step *crash, *heal, *start;
+
+	add_partition(builder, fault);
+	crash = &builder->steps[builder->count - 1];
+	heal = add_step(builder, VERB_HEAL);
+	*heal = *crash;
+	*crash = (struct step){.verb = VERB_CRASH,
+			       .nodes = list_of(fault->nodes),
+			       .unsynced = fault->unsynced,
+			       .has_after = true,
+			       .after_ns = (uint64_t)fault->amount};
+	start = add_step(builder, VERB_START);
+	start->nodes = list_of(fault->nodes);
+	add_restarts(builder, fault, fault->nodes);
+}
+
+static void add_fault(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	static const enum verb verbs[] = {
+		[INJECT_CRASH] = VERB_CRASH, [INJECT_KILL] = VERB_CRASH,   [INJECT_STOP] = VERB_STOP,
+		[INJECT_PAUSE] = VERB_PAUSE, [INJECT_FREEZE] = VERB_PAUSE,
+	};
+	struct step *step;
+
+	if (fault->kind == INJECT_SUSPEND || fault->kind == INJECT_KILL_PROGRAM) {
+		add_program_fault(builder, fault);
+		return;
+	}
+	if (fault->kind == INJECT_ISOLATED_CRASH) {
+		add_isolated_crash(builder, fault);
+		return;
+	}
+	if (fault->kind >= INJECT_JUMP && fault->kind <= INJECT_CRASH_IN_FLUSH) {
+		add_machine_fault(builder, fault);
+		return;
+	}
+	if (fault->kind >= INJECT_LOSS && fault->kind < INJECT_REAL_COUNT) {
+		add_link_fault(builder, fault);
+		return;
+	}
+	if (fault->kind == INJECT_PARTITION) {
+		add_partition(builder, fault);
+		if (fault->packet)
+			add_rejoin_crash(builder, fault);
+		return;
+	}
+	avoid_quick_restart(builder, fault);
+	step = add_step(builder, verbs[fault->kind]);
+	step->nodes = list_of(fault->nodes);
+	step->process = fault->kind == INJECT_KILL;
+	step->freezes = fault->kind == INJECT_FREEZE;
+	step->unsynced = fault->unsynced;
+	step = add_step(builder, step->verb == VERB_PAUSE ? VERB_RESUME : VERB_START);
+	step->nodes = list_of(fault->nodes);
+	set_duration(step, fault);
+	if (fault->packet)
+		add_rejoin_crash(builder, fault);
+	else if (fault->kind == INJECT_CRASH)
+		add_restarts(builder, fault, fault->nodes);
+}
+
+static void add_injected_steps(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	const uint32_t first = builder->count;
+
+	if (fault->offset_ns)
+		add_step(builder, VERB_WAIT)->wait_ns = fault->offset_ns;
+	add_fault(builder, fault);
+	if (fault->offset_ns) /* the moment matters, whatever the cluster is doing then */
+		builder->steps[first + 1].settle = false;
+	for (uint32_t i = first; i < builder->count; i++) {
+		builder->steps[i].is_injected = true;
+		if (fault->is_timed)
+			builder->inserted_ns += builder->steps[i].wait_ns + builder->steps[i].after_ns;
+	}
+}
+
+/* ---- the scenario's own steps ---- */
+
+static void *take_built(struct inject_builder *builder, size_t count, size_t size)
+{
+	void *memory = arena_alloc(&builder->built->arena, count, size);
+
+	ALWAYS_GETS(memory != NULL);
+	return memory;
+}
+
+/* Only a program with a name can be awaited by a later step. */
+static void name_command(struct inject_builder *builder, uint32_t program, struct expectation *expect,
+			 struct position at)
+{
+	struct exit_pattern *exits = take_built(builder, expect->exit_count + 1, sizeof *exits);
+	char *name = take_built(builder, COMMAND_NAME_SIZE, 1);
+	uint32_t count = 0;
+	bool is_awaited = false;
+
+	(void)snprintf(name, COMMAND_NAME_SIZE, "swarm-command-%u", program + 1);
+	builder->programs[program].name = name;
+	for (; count < expect->exit_count; count++) {
+		exits[count] = expect->exits[count];
+		is_awaited |= exits[count].program == program;
+	}
+	if (!is_awaited)
+		exits[count++] = (struct exit_pattern){at, program, STATUS_ANY};
+	expect->exits = exits;
+	expect->exit_count = count;
+	expect->at = expect->at.line ? expect->at : at;
+	if (expect->within_at.line)
+		return;
+	expect->within_at = at;
+	expect->within_ns = command_timeout_ns(&builder->programs[program]);
+}
+
+/* Adds a `run` step without its expectations, and leaves them in `step`, as a bare `expect`. */
+static void split_run_step(struct inject_builder *builder, struct step *step)
+{
+	struct step *run = &builder->steps[builder->count++];
+
+	*run = *step;
+	run->expect = (struct expectation){0};
+	*step = (struct step){
+		.verb = VERB_NONE, .at = run->at, .round = run->round, .settle = true, .expect = step->expect};
+	if (!builder->programs[run->program].name)
+		name_command(builder, run->program, &step->expect, run->at);
+}
+
+static void add_own_step(struct inject_builder *builder, const struct inject_plan *plan, uint32_t index)
+{
+	struct step step = builder->scenario->steps[index];
+
+	for (uint32_t k = 0; k < plan->count; k++) {
+		if (plan->faults[k].before != index)
+			continue;
+		if (step.verb == VERB_RUN && plan->faults[k].offset_ns)
+			split_run_step(builder, &step);
+		builder->built->fault_steps[k] = builder->count;
+		add_injected_steps(builder, &plan->faults[k]);
+	}
+	for (uint32_t i = 0; i < builder->scenario->program_count; i++)
+		if (builder->programs[i].trigger == PROGRAM_WITH_STEP && builder->scenario->programs[i].step == index)
+			builder->programs[i].step = builder->count;
+	/* A line that a program prints once may come during the fault; one that recurs must still come after it. */
+	step.spans_injected = builder->count && builder->steps[builder->count - 1].is_injected &&
+			      (step.verb == VERB_NONE ||
+			       (step.verb == VERB_WAIT && !builder->baseline->timeline.has_recurring_output[index]));
+	step.at_ns += step.has_at ? builder->inserted_ns : 0;
+	builder->steps[builder->count++] = step;
+}
+
+void inject_scenario_build(const struct scenario *scenario, const struct inject_baseline *baseline,
+			   const struct inject_plan *plan, struct inject_scenario *built)
+{
+	size_t capacity = scenario->step_count + (size_t)plan->count * (STEPS_PER_FAULT + scenario->program_count);
+	struct inject_builder builder = {.scenario = scenario, .baseline = baseline, .built = built};
+
+	*built = (struct inject_scenario){.scenario = *scenario};
+	builder.steps = allocate(capacity + 1, sizeof *builder.steps);
+	builder.programs = take_built(&builder, scenario->program_count + 1, sizeof *builder.programs);
+	if (scenario->program_count)
+		memcpy(builder.programs, scenario->programs, scenario->program_count * sizeof *builder.programs);
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		add_own_step(&builder, plan, i);
+	built->scenario.programs = builder.programs;
+	built->scenario.steps = built->steps = builder.steps;
+	built->scenario.step_count = built->fault_steps[plan->count] = builder.count;
+	if (plan->count) /* the top-level `always` would also cover the faults, which it was not written for */
+		builder.steps[0].always_after = NULL;
+	if (plan->workload.is_on)
+		built->scenario.workload = plan->workload;
+	inject_apply_schedule(plan, &built->scenario);
+	if (!plan->choice_count)
+		return;
+	built->scenario.has_choices = true;
+	built->scenario.choice_count = plan->choice_count;
+	built->scenario.choices = plan->choices;
+}
+
+void inject_scenario_free(struct inject_scenario *built)
+{
+	struct step *steps = built->steps;
+
+	for (uint32_t i = 0; i < built->scenario.step_count; i++) {
+		if (steps[i].at.line) /* an original step, or a copy of one: it owns nothing */
+			continue;
+		free(steps[i].nodes.index);
+		for (uint32_t k = 0; k < steps[i].group_count; k++)
+			free(steps[i].groups[k].index);
+		free((void *)(uintptr_t)steps[i].groups);
+	}
+	free(steps);
+	arena_free(built->arena.blocks);
+}

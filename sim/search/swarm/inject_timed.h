@@ -1,0 +1,12 @@
+/* Draws timed faults: those that are aimed at a program, at some moment of a step in which time passes. */
+#ifndef SIM_SEARCH_SWARM_INJECT_TIMED_H
+#define SIM_SEARCH_SWARM_INJECT_TIMED_H
+
+#include "sim/search/swarm/inject.h"
+
+/* Does this run have timed faults, instead of faults between steps? */
+bool inject_is_timed_run(const struct inject_target *target, uint64_t run);
+/* Appends the faults of that run to the plan. */
+void inject_draw_timed(const struct inject_target *target, uint64_t seed, uint64_t run, struct inject_plan *plan);
+
+#endif
