@@ -345,6 +345,7 @@ static int search_programs(struct swarm_command *command, struct scenario *scena
 		status = apply_preempt_option(&command->programs, scenario);
 	if (status)
 		return status;
+	scenario_assume_writeback(scenario);
 	enable_programs(&command->programs, &target.options);
 	target.options.stop = interrupt_stops();
 	if (scenario->daemons && !command->options.draw.real) {

@@ -81,6 +81,8 @@ static void write_without_paths(const struct scenario *scenario, FILE *to)
 		pacemaker.agents = pacemaker.agents ? "agents" : NULL;
 		copy.pacemaker = &pacemaker;
 	}
+	if (copy.writeback_ns == WRITEBACK_LINUX_NS) /* a search assumes it, so older findings files lack it */
+		copy.writeback_ns = 0;
 	(void)scenario_write(&copy, NULL, to);
 	if (scenario->conf)
 		fputs(scenario->conf->text, to);

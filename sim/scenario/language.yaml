@@ -59,6 +59,9 @@ types:
     label: signed duration
     description: A duration, which may be negative.
     json: {type: string, pattern: '^[-+]?[0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h)$|${}'}
+  size:
+    description: A whole number of mebibytes or gibibytes, such as 512M or 2G.
+    json: {type: string, pattern: '^[0-9]+[MG]$|${}'}
   drift:
     label: signed percentage
     description: A percentage from -90% to 100%.
@@ -440,6 +443,18 @@ mappings:
         description: What every power loss, fencing included, does to changes that were not flushed to disk. `some` follows the seed.
         examples: [lost]
         default: kept; `votesim swarm` tries all three
+      writeback:
+        value: "duration | 'never'"
+        read: other
+        description: After this time, data is on disk without a flush, as on a default ext4. The journal is committed after 5 s.
+        examples: [30s]
+        default: never; 30s in `votesim swarm`
+      memory:
+        value: size
+        read: other
+        description: The limit on each virtual node's programs and files together, from 16M to 1024G.
+        examples: [512M]
+        default: 4G
       stored_expected_votes:
         value: "{node: 1..4294967295}"
         description: "By node: the value that `expected_votes_tracking` finds on disk at the first start, as if the cluster had run before."

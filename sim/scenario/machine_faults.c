@@ -20,12 +20,36 @@ bool step_loses_ring_id(const struct scenario *scenario, const struct step *step
 	       (step->verb == VERB_CRASH && !step->process && unsynced_of(scenario, step) != UNSYNCED_KEPT);
 }
 
+static bool loses_unsynced(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (scenario->steps[i].unsynced > UNSYNCED_KEPT)
+			return true;
+	return scenario->unsynced > UNSYNCED_KEPT;
+}
+
 bool scenario_has_disk_faults(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].verb == VERB_DISK || scenario->steps[i].unsynced > UNSYNCED_KEPT)
+		if (scenario->steps[i].verb == VERB_DISK)
 			return true;
-	return scenario->unsynced > UNSYNCED_KEPT;
+	return loses_unsynced(scenario);
+}
+
+uint64_t scenario_writeback_ns(const struct scenario *scenario)
+{
+	return scenario->writeback_ns == WRITEBACK_NEVER ? 0 : scenario->writeback_ns;
+}
+
+void scenario_assume_writeback(struct scenario *scenario)
+{
+	if (!scenario->writeback_ns && loses_unsynced(scenario))
+		scenario->writeback_ns = WRITEBACK_LINUX_NS;
+}
+
+uint64_t scenario_memory_bytes(const struct scenario *scenario)
+{
+	return scenario->memory_bytes ? scenario->memory_bytes : MEMORY_DEFAULT_BYTES;
 }
 
 bool scenario_preempts(const struct scenario *scenario)

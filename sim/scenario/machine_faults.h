@@ -14,6 +14,11 @@ enum unsynced {
 	UNSYNCED_COUNT
 };
 
+#define WRITEBACK_NEVER UINT64_MAX
+#define WRITEBACK_LINUX_NS 30000000000ull /* vm.dirty_expire_centisecs */
+
+#define MEMORY_DEFAULT_BYTES (4ull << 30)
+
 enum disk_error { DISK_WORKS, DISK_EIO, DISK_EROFS, DISK_ERROR_COUNT };
 
 struct disk_fault { /* a `disk` step changes only what it has */
@@ -58,10 +63,15 @@ extern const char *const disk_error_names[DISK_ERROR_COUNT];
 
 /* For the power loss of a `crash` step; NULL: for any other, such as fencing. Never UNSYNCED_NOT_GIVEN. */
 enum unsynced unsynced_of(const struct scenario *scenario, const struct step *step);
-/* Does a step wipe the disk, or lose the ring id, which corosync stores without a flush? */
+/* Does a step wipe the disk, or can it lose the ring id, which corosync stores without a flush? */
 bool step_loses_ring_id(const struct scenario *scenario, const struct step *step);
 /* Can it lose unsynced changes, or has it a `disk` step? */
 bool scenario_has_disk_faults(const struct scenario *scenario);
+/* After how long unflushed data is on disk; 0: never. */
+uint64_t scenario_writeback_ns(const struct scenario *scenario);
+/* For a search: gives a scenario that can lose unsynced changes the writeback of Linux, unless it has its own. */
+void scenario_assume_writeback(struct scenario *scenario);
+uint64_t scenario_memory_bytes(const struct scenario *scenario);
 bool scenario_preempts(const struct scenario *scenario);
 /* The bounds of the virtual time in which a node counts this duration, with any drift of the scenario or none. */
 uint64_t shortest_with_drift(const struct scenario *scenario, uint64_t duration);

@@ -1,6 +1,7 @@
 #include "sim/scenario/machine_keys.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "sim/base/amount.h"
 #include "sim/scenario/reader.h"
@@ -8,6 +9,10 @@
 #define VALUE_SIZE (DURATION_TEXT + 1)
 #define FAULT_KEYS_MAX 3
 #define PPM_PER_PERCENT 10000u
+#define MEBIBYTE (1ull << 20)
+#define GIBIBYTE (1ull << 30)
+#define MEMORY_MIN_BYTES (16 * MEBIBYTE)
+#define MEMORY_MAX_BYTES (1024 * GIBIBYTE)
 
 /* ---- parsing ---- */
 
@@ -30,6 +35,42 @@ enum unsynced read_unsynced(struct reader *reader, const struct fields *fields)
 		return UNSYNCED_NOT_GIVEN;
 	return UNSYNCED_KEPT + read_one_of(reader, given->tree, "unsynced", "lost, some or kept",
 					   unsynced_names + UNSYNCED_KEPT, UNSYNCED_COUNT - UNSYNCED_KEPT);
+}
+
+static uint64_t read_writeback(struct reader *reader, const struct tree *tree)
+{
+	uint64_t writeback_ns;
+
+	if (tree->kind == TREE_SCALAR && strcmp(tree->text, "never") == 0)
+		return WRITEBACK_NEVER;
+	if (tree->kind != TREE_SCALAR || tree->text[0] < '0' || tree->text[0] > '9')
+		expected(reader, tree, "writeback", "a duration such as 30s, or never");
+	writeback_ns = read_duration(reader, tree, "writeback");
+	if (!writeback_ns)
+		mistake(&reader->reading, tree->at,
+			"writeback: 0 would lose nothing: write 'unsynced: kept', or a duration such as 30s");
+	return writeback_ns;
+}
+
+static uint64_t read_memory(struct reader *reader, const struct tree *tree)
+{
+	const char *text = tree->kind == TREE_SCALAR ? tree->text : "";
+	const char *unit = text + strspn(text, "0123456789");
+	const uint64_t unit_bytes = strcmp(unit, "M") == 0 ? MEBIBYTE : strcmp(unit, "G") == 0 ? GIBIBYTE : 0;
+	const uint64_t count = strtoull(text, NULL, 10);
+
+	if (!unit_bytes || count > MEMORY_MAX_BYTES / unit_bytes || count * unit_bytes < MEMORY_MIN_BYTES)
+		expected(reader, tree, "memory", "a whole number of M or G, from 16M to 1024G");
+	return count * unit_bytes;
+}
+
+void read_cluster_machines(struct reader *reader, const struct fields *fields)
+{
+	const struct field *writeback = field(fields, "writeback"), *memory = field(fields, "memory");
+
+	reader->scenario->unsynced = read_unsynced(reader, fields);
+	reader->scenario->writeback_ns = writeback ? read_writeback(reader, writeback->tree) : 0;
+	reader->scenario->memory_bytes = memory ? read_memory(reader, memory->tree) : 0;
 }
 
 void read_disk(struct reader *reader, const struct tree *value, struct step *step)
@@ -205,6 +246,30 @@ void dump_machine_fault(struct json *json, const struct step *step)
 		json_number(json, "rate_ppm", (uint32_t)(CLOCK_RATE_ONE_PPM + step->clock.drift_ppm));
 }
 
+const char *memory_text(uint64_t bytes, char text[MEMORY_TEXT_SIZE])
+{
+	if (bytes && bytes % GIBIBYTE == 0)
+		(void)snprintf(text, MEMORY_TEXT_SIZE, "%" PRIu64 "G", (uint64_t)(bytes / GIBIBYTE));
+	else
+		(void)snprintf(text, MEMORY_TEXT_SIZE, "%" PRIu64 "M",
+			       (uint64_t)(bytes / MEBIBYTE + (bytes % MEBIBYTE != 0)));
+	return text;
+}
+
+void write_cluster_machines(const struct scenario *scenario, FILE *to)
+{
+	char writeback[DURATION_TEXT] = "never", memory[MEMORY_TEXT_SIZE];
+
+	if (scenario->unsynced)
+		(void)fprintf(to, "  unsynced: %s\n", unsynced_names[scenario->unsynced]);
+	if (scenario_writeback_ns(scenario))
+		duration_text(scenario->writeback_ns, writeback);
+	if (scenario->writeback_ns)
+		(void)fprintf(to, "  writeback: %s\n", writeback);
+	if (scenario->memory_bytes)
+		(void)fprintf(to, "  memory: %s\n", memory_text(scenario->memory_bytes, memory));
+}
+
 void write_machine_settings(const struct scenario *scenario, FILE *to)
 {
 	if (scenario->preemption)
@@ -217,6 +282,10 @@ void dump_machine_settings(struct json *json, const struct scenario *scenario)
 {
 	if (scenario->unsynced)
 		json_text(json, "unsynced", unsynced_names[scenario->unsynced]);
+	if (scenario->writeback_ns)
+		json_number(json, "writeback_ns", scenario_writeback_ns(scenario));
+	if (scenario->memory_bytes)
+		json_number(json, "memory_bytes", scenario->memory_bytes);
 	if (scenario->preemption)
 		json_bool(json, "preempt", scenario_preempts(scenario));
 	if (scenario->has_clean_environment)

@@ -616,7 +616,7 @@ void read_cluster(struct reader *reader, const struct tree *cluster, const struc
 	if (field(&fields, "links") != NULL)
 		scenario->link_count =
 			(uint32_t)read_number(reader, field(&fields, "links")->tree, "links", 1, NETWORK_LINKS_MAX);
-	scenario->unsynced = read_unsynced(reader, &fields);
+	read_cluster_machines(reader, &fields);
 	scenario->version = read_version(reader, field(&fields, "corosync"));
 	if (field(&fields, "profile") != NULL)
 		read_profile(reader, field(&fields, "profile"), &scenario->quirks_off);

@@ -618,6 +618,8 @@ struct scenario {
 	uint32_t daemon_features; /* mask of enum daemon_feature */
 	uint32_t link_count;      /* `links`; 0: not given. See network_links(). */
 	enum unsynced unsynced;   /* of each power loss */
+	uint64_t writeback_ns;    /* 0: not given; or WRITEBACK_NEVER */
+	uint64_t memory_bytes;    /* of each virtual node; 0: not given */
 	enum preemption preemption;
 	bool has_clean_environment; /* programs do not inherit votesim's */
 	struct network network;

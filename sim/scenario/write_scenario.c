@@ -535,8 +535,7 @@ static void write_head(struct scenario_writer *writing)
 	write_machine_settings(scenario, to);
 	write_choices(writing);
 	write_cluster(writing);
-	if (scenario->unsynced)
-		fprintf(to, "  unsynced: %s\n", unsynced_names[scenario->unsynced]);
+	write_cluster_machines(scenario, to);
 	write_totem_line(writing);
 	write_network(writing);
 	write_workload(&writing->yaml, &scenario->workload);

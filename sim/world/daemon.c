@@ -218,13 +218,20 @@ static void go_down(struct world *world, uint32_t node, enum down_cause cause, e
 	daemons_reach_changed(world);
 }
 
+static bool ring_id_is_written_back(struct world *world, uint32_t node)
+{
+	const uint64_t written_back_ns = node_of(world, node)->written_back_ns;
+
+	return written_back_ns && written_back_ns <= state_of(world)->now_ns;
+}
+
 void daemon_crash(struct world *world, uint32_t node, const struct step *step)
 {
 	if (node_of(world, node)->up)
 		go_down(world, node, DOWN_CRASH, STAYS, !step->process, NULL);
 	if (step->wipe)
 		wipe_disk(world, node);
-	else if (step_loses_ring_id(world->scenario, step))
+	else if (step_loses_ring_id(world->scenario, step) && !ring_id_is_written_back(world, node))
 		node_of(world, node)->ring_seq = 0;
 }
 

@@ -716,6 +716,8 @@ static void move_to(struct world *world, uint32_t node, uint32_t slot)
 
 	leave_ring(world, node, slot);
 	state->ring_seq = ring_of(world, slot)->id.seq;
+	if (world->scenario->writeback_ns && world->scenario->writeback_ns != WRITEBACK_NEVER)
+		state->written_back_ns = state_of(world)->now_ns + world->scenario->writeback_ns;
 	state->delivered = 0;
 	state->barriers_early = 0;
 	state->barriers = 0;

@@ -72,6 +72,7 @@ enum map_flag {
 
 struct node_state {
 	uint64_t ring_seq;        /* on disk */
+	uint64_t written_back_ns; /* from then on ring_seq survives a power loss; 0: there is no writeback */
 	uint64_t last_arrival_ns; /* of a packet that is under way to it */
 	uint64_t met_ns;          /* since when it hears another ring, and one of the two lost members; or NEVER_NS */
 	uint32_t stored_barrier;  /* on disk */

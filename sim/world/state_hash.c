@@ -183,6 +183,7 @@ static void add_node(const struct world *world, XXH3_state_t *hash, uint32_t ind
 	uint64_t now_ns = state_of(world)->now_ns;
 
 	node.last_arrival_ns = node.last_arrival_ns > now_ns ? node.last_arrival_ns - now_ns : 0;
+	node.written_back_ns = node.written_back_ns > now_ns ? node.written_back_ns - now_ns : 0;
 	node.met_ns = met_after_ns(world, index, moments);
 	node.boots = 0;
 	for (uint32_t i = 0; i < VQ_TIMER_COUNT; i++) {
@@ -199,7 +200,8 @@ static void add_node(const struct world *world, XXH3_state_t *hash, uint32_t ind
 	if (awaits)
 		node.barriers = node.barriers_early = 0;
 	add_to_hash(hash, &node, sizeof node);
-	if (world->knet && node.up && !node.moves && ring_of(world, node_of(world, index)->ring)->broken_ns != NEVER_NS)
+	if (world->knet && node.up && !node.moves &&
+	    ring_of(world, node_of(world, index)->ring)->broken_ns != NEVER_NS)
 		add_consensus(world, hash, index, moments);
 	if (node.up && whole)
 		add_to_hash(hash, core_of(world, index), world->core_size);

@@ -100,7 +100,7 @@ bool focus_has_episode(const struct draw *draw);
 void draw_focus_episode(struct draw *draw);
 void draw_episode_traits(struct draw *draw);
 /* For a step that stops a node. */
-void draw_stop_method(const struct draw *draw, struct step *step);
+void draw_stop_method(struct draw *draw, struct step *step);
 /* False: the event is to be one of draw.c. */
 bool draw_episode(struct draw *draw);
 /* Now and then the cluster starts without its last node, which a reload adds. False: not this time. */

@@ -61,13 +61,14 @@ static uint32_t draw_peek_below(const struct draw *draw, uint32_t n)
 	return (uint32_t)rng_below(&stream, n);
 }
 
-void draw_stop_method(const struct draw *draw, struct step *step)
+void draw_stop_method(struct draw *draw, struct step *step)
 {
 	if (draw->options->real && step->verb == VERB_STOP)
 		step->via = (enum stop_method)draw_peek_below(draw, STOP_METHOD_COUNT);
 	if (draw->options->real && step->verb == VERB_CRASH && step->wipe && draw_peek_below(draw, 3)) {
 		step->wipe = false; /* a power loss can cost the ring id, too */
 		step->unsynced = draw_peek_below(draw, 3) == 1 ? UNSYNCED_LOST : UNSYNCED_SOME;
+		scenario_assume_writeback(&draw->drawn.scenario);
 	}
 }
 

@@ -147,6 +147,7 @@ uint32_t inject_machine_steps(const struct inject_fault *fault, struct step step
 /* With `choices`, a seed leaves the order of the cluster's events alone. */
 void inject_apply_schedule(const struct inject_plan *plan, struct scenario *scenario)
 {
+	scenario_assume_writeback(scenario);
 	if (plan->preempts)
 		scenario->preemption = PREEMPT_ON;
 	if (!plan->seed)
