@@ -32,6 +32,7 @@ const char *warning_id(enum warning_kind warning)
 		[WARNING_REFUSED_SYSCALL] = "refused-syscall",
 		[WARNING_PREEMPTED] = "preempted",
 		[WARNING_SHARED_DATA] = "shared-data",
+		[WARNING_OUT_OF_MEMORY] = "out-of-memory",
 		[WARNING_EMPTY_EXPECTATION] = "empty-expectation",
 		[WARNING_CANNOT_FAIL] = "cannot-fail",
 		[WARNING_PROGRAM_NOT_STARTED] = "program-not-started",

@@ -75,6 +75,9 @@ struct engine_ops {
 	/* Describes what one blocked thread is waiting for. False: there are no threads. */
 	bool (*describe_blocked)(struct engine *engine, char *text, size_t size);
 
+	/* Only without intercepts_calls: stores the pids of all programs, at most `max`, and returns their number. */
+	size_t (*list_processes)(struct engine *engine, pid_t *pids, size_t max);
+
 	/* Only without clock_runs: runs threads until all are blocked. False: one has computed too long, and still does. */
 	bool (*run_until_idle)(struct engine *engine);
 	/* Only with clock_runs: are all threads blocked right now? */

@@ -8,8 +8,7 @@
 
 #include "sim/base/new_file.h"
 
-/* 0: unknown. */
-static ino_t pid_namespace_of(uint32_t pid)
+ino_t pid_namespace_of(uint32_t pid)
 {
 	struct stat status;
 	char path[64];

@@ -8,6 +8,8 @@
 
 /* The thread's host_pid, which is looked up in /proc if the slot lacks it. 0: it cannot be found. */
 pid_t host_pid_of(const struct shared *shared, struct shared_thread *thread);
+/* 0: unknown. */
+ino_t pid_namespace_of(uint32_t pid);
 /* A process's pid in its own namespace. 0: unknown. */
 uint32_t innermost_pid(uint32_t pid);
 

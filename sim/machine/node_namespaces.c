@@ -376,8 +376,10 @@ bool machine_boot(struct machine *machine, const char *name, uint32_t node,
 	close(boot.report[0]);
 	machine->init_pidfd = (int)syscall(SYS_pidfd_open, machine->init_pid, 0);
 	ALWAYS_GETS(machine->init_pidfd >= 0);
-	if (length == 1)
+	if (length == 1) {
+		node_files_booted(node);
 		return true;
+	}
 	snprintf(why, why_size, "%s", length > 0 ? message : "a node's init process exited unexpectedly");
 	machine_kill(machine);
 	machine_reap(machine);

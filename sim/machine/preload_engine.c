@@ -341,6 +341,18 @@ static void signal_all(struct engine *engine, int number)
 			kill(tasks->list[i].pid, number);
 }
 
+static size_t list_processes(struct engine *engine, pid_t *pids, size_t max)
+{
+	struct tasks *tasks = &preload_of(engine)->tasks;
+	size_t count = 0;
+
+	tasks_refresh(tasks);
+	for (uint32_t i = 0; i < tasks->count && count < max; i++)
+		if (tasks->list[i].pid == tasks->list[i].tid)
+			pids[count++] = tasks->list[i].pid;
+	return count;
+}
+
 static void pause_process(struct engine *engine, pid_t pid, bool is_paused)
 {
 	send_signal(engine, pid, is_paused ? SIGSTOP : SIGCONT);
@@ -395,6 +407,7 @@ static const struct engine_ops preload_ops = {
 	.fire_timeout = fire_timeout,
 	.pace = pace,
 	.describe_blocked = describe_blocked,
+	.list_processes = list_processes,
 	.run_until_idle = run_until_idle,
 	.is_idle = is_idle,
 	.wait = wait_briefly,

@@ -71,6 +71,8 @@ struct turns {
 	void *network;
 	void (*serve_disk)(void *ctx); /* NULL: the scenario has no disk faults */
 	void *disks;
+	void (*serve_memory)(void *ctx), (*poll_memory)(void *ctx);
+	void *memory;
 	bool has_preempted; /* a thread that lost its turn may still be computing */
 	struct cpu_pinning pinning;
 	uint64_t paced_ns, paced_real_ns; /* pace() has reached this virtual time, which was due at this real time */
@@ -315,6 +317,7 @@ static void send_signal(struct engine *engine, pid_t pid, int number)
 		if (!belongs_to(thread, pid))
 			continue;
 		thread->must_recheck = 1;
+		thread->may_stop |= asks_for_core(number) != 0;
 		if (number == SIGKILL)
 			mark_killed(shared, thread);
 	}
@@ -490,11 +493,11 @@ static void serve_network_call(struct turns *turns)
 	(void)syscall(SYS_futex, &call->is_pending, FUTEX_WAKE, 1, NULL, NULL, 0);
 }
 
-static void serve_disk_request(struct turns *turns)
+static void serve_request(_Atomic uint32_t *is_pending, void (*serve)(void *ctx), void *ctx)
 {
-	_Atomic uint32_t *is_pending = &turns->shared->disks.is_pending;
-
-	turns->serve_disk(turns->disks);
+	if (!serve || !atomic_load(is_pending))
+		return;
+	serve(ctx);
 	atomic_store(is_pending, 0);
 	(void)syscall(SYS_futex, is_pending, FUTEX_WAKE, 1, NULL, NULL, 0);
 }
@@ -511,14 +514,16 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 		uint32_t doorbell = atomic_load(&shared->doorbell);
 		uint64_t used_ns, quiet_ns;
 
+		if (turns->poll_memory)
+			turns->poll_memory(turns->memory);
 		if (atomic_load(&thread->state) != THREAD_RUNNING) {
 			end_turn(turns, thread);
 			return true;
 		}
 		if (atomic_load(&shared->network.call.is_pending))
 			serve_network_call(turns);
-		if (turns->serve_disk && atomic_load(&shared->disks.is_pending))
-			serve_disk_request(turns);
+		serve_request(&shared->disks.is_pending, turns->serve_disk, turns->disks);
+		serve_request(&shared->memory.is_pending, turns->serve_memory, turns->memory);
 		if (engine_is_interrupted())
 			return false;
 		if (wait_for_doorbell(shared, doorbell, poll_ns) || !host_pid_of(shared, thread))
@@ -779,6 +784,15 @@ void turns_attach_disks(struct engine *engine, void (*serve)(void *ctx), void *c
 	turns->serve_disk = serve;
 	turns->disks = ctx;
 	turns->shared->disks.is_used = 1;
+}
+
+void turns_attach_memory(struct engine *engine, void (*serve)(void *ctx), void (*poll)(void *ctx), void *ctx)
+{
+	struct turns *turns = turns_of(engine);
+
+	turns->serve_memory = serve;
+	turns->poll_memory = poll;
+	turns->memory = ctx;
 }
 
 /* Programs register themselves, so other children of votesim do not matter. */

@@ -64,6 +64,7 @@ static bool reap_program(struct backend_program *program, bool wait)
 		return false;
 	process_read(&program->process, backend_emit_line, program);
 	process_close_output(&program->process, backend_emit_line, program);
+	memory_limit_note_exit(program->backend->memory);
 	emit_exit(program, status);
 	return true;
 }
@@ -298,6 +299,7 @@ void backend_send(struct backend *backend, const struct outgoing *outgoing)
 		backend_emit(backend, &(struct incoming){.kind = IN_STOPPED, .node = outgoing->node});
 		break;
 	case OUT_END:
+		backend_warn_of_missed_faults(backend, true);
 		backend_signal_programs(backend, SIGTERM);
 		backend->kill_ns = engine_now_ns(backend->engine) + KILL_DELAY_NS;
 		break;
@@ -408,6 +410,12 @@ static bool prepare_instrumentation(struct backend *backend, char *why, size_t w
 	       fail_with_errno(why, why_size, "%s", nodes_run_directory());
 }
 
+static bool limit_memory(struct backend *backend)
+{
+	backend->memory = memory_limit_open(backend->scenario, backend->engine, backend->machines, backend->disks);
+	return true;
+}
+
 static bool open_layer(struct backend *backend, const struct layer_ops *layer, char *why, size_t why_size)
 {
 	if (!layer->open(backend, why, why_size))
@@ -450,7 +458,7 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 		backend->programs[i] = (struct backend_program){
 			.backend = backend, .process = NO_PROCESS, .node = scenario->programs[i].node};
 	if (prepare_instrumentation(backend, why, why_size) && open_engine(backend, why, why_size) &&
-	    backend_open_faults(backend, why, why_size) &&
+	    backend_open_faults(backend, why, why_size) && limit_memory(backend) &&
 	    open_layer(backend, scenario->daemons ? &real_corosync_layer : &simulated_corosync_layer, why,
 		       why_size) &&
 	    (!scenario->pacemaker || open_layer(backend, &pacemaker_layer, why, why_size)))
@@ -489,6 +497,7 @@ void backend_close(struct backend *backend)
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		backend->layers[i]->close(backend);
 	network_close(backend->network);
+	memory_limit_close(backend->memory);
 	disks_close(backend->disks);
 	sanitizer_logs_close(backend->sanitizers);
 	counter_reader_close(backend->counters);

@@ -54,6 +54,7 @@ void backend_apply_faults(struct backend *backend, const struct step *step)
 {
 	if (backend->disks)
 		disks_step_begins(backend->disks, step);
+	backend_warn_of_missed_faults(backend, false);
 	for (uint32_t i = 0; step->verb == VERB_CLOCK && i < step->nodes.count; i++) {
 		struct shared *shared = turns_shared_state(backend->engine);
 		const uint32_t node = step->nodes.index[i];

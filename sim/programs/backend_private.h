@@ -2,6 +2,7 @@
 #ifndef SIM_PROGRAMS_BACKEND_PRIVATE_H
 #define SIM_PROGRAMS_BACKEND_PRIVATE_H
 
+#include "sim/machine/memory/memory_limit.h"
 #include "sim/machine/node_network.h"
 #include "sim/machine/process.h"
 #include "sim/programs/backend.h"
@@ -54,9 +55,10 @@ struct backend {
 	struct engine *engine;
 	struct node_network *network; /* NULL with the preload engine */
 	struct disks *disks;          /* NULL: the scenario has no disk faults */
-	struct world_view view;       /* zero until the first observation */
-	struct machine *machines;     /* by node; booted only where something runs */
-	bool *has_power;              /* by node */
+	struct memory_limit *memory;
+	struct world_view view;   /* zero until the first observation */
+	struct machine *machines; /* by node; booted only where something runs */
+	bool *has_power;          /* by node */
 	struct backend_program *programs;
 	struct sanitizer_logs *sanitizers;
 	struct counter_reader *counters;
@@ -108,6 +110,10 @@ void backend_reseed_preemption(struct backend *backend, uint32_t index);
 void backend_warn_of_refusals(struct backend *backend);
 void backend_warn_of_preemption(struct backend *backend, pid_t pid);
 void backend_warn_of_shared_data(struct backend *backend, uint32_t node);
+/* Of the `disk` steps whose faults have ended. */
+void backend_warn_of_missed_faults(struct backend *backend, bool has_run_ended);
+/* True: there was a warning, and a program may have been killed. */
+bool backend_warn_of_memory(struct backend *backend);
 /* Notes when the programs are overdue whose exit the step waits for. */
 void backend_expect_exits(struct backend *backend, const struct step *step);
 /* Emits where overdue programs are blocked. False: there are none. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/machine/disk/disks.h"
 #include "sim/machine/node/kernel_files.h"
 #include "sim/machine/self_reset.h"
 #include "sim/programs/backend_private.h"
@@ -91,7 +92,8 @@ static bool collect(struct backend *backend)
 
 	sanitizer_logs_collect(backend->sanitizers); /* a report precedes the exit that it causes */
 	backend_warn_of_refusals(backend);
-	found = has_activity && backend_collect_programs(backend);
+	found = backend_warn_of_memory(backend);
+	found |= has_activity && backend_collect_programs(backend);
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		if (backend->layers[i]->collect)
 			found |= backend->layers[i]->collect(backend, has_activity);
@@ -186,6 +188,10 @@ static bool advance_idle(struct backend *backend, uint64_t until_ns)
 	backend->engine->ops->set_time(backend->engine, next_ns);
 	if (event_ns > until_ns)
 		return false;
+	if (backend->disks) { /* writeback wakes nobody, but no thread may run past it */
+		disks_write_back(backend->disks);
+		until_ns = earlier(until_ns, disks_next_ns(backend->disks));
+	}
 	fire_due_event(backend, earlier(next_outside_event_ns(backend), until_ns));
 	return true;
 }
@@ -272,7 +278,9 @@ bool backend_next(struct backend *backend, uint64_t until_ns, struct incoming *i
 			backend->reported_interrupt = true;
 			collect(backend);
 			if (engine_abort_reason())
-				backend_fail(backend, LOST_STUCK, engine_abort_reason());
+				backend_fail(backend,
+					     memory_limit_ended_run(backend->memory) ? LOST_ERROR : LOST_STUCK,
+					     engine_abort_reason());
 			else
 				backend_fail(backend, LOST_INTERRUPTED, "votesim was interrupted");
 		} else if (!(backend->engine->clock_runs ? advance_running : advance_still)(backend, until_ns) &&

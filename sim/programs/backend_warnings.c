@@ -63,13 +63,42 @@ void backend_warn_of_preemption(struct backend *backend, pid_t pid)
 
 void backend_warn_of_shared_data(struct backend *backend, uint32_t node)
 {
-	const char *path = disks_only_shared_write(backend->disks, node);
+	char *name = disks_missed_by_power_loss(backend->disks, node);
 
-	if (path)
-		emit_warning(backend, node, WARNING_SHARED_DATA,
-			     text_format("the power loss can discard no write: the node has written only to shared "
-					 "directories, such as to the file '%s'",
-					 strrchr(path, '/') + 1));
+	if (name)
+		emit_warning(
+			backend, node, WARNING_SHARED_DATA,
+			text_format(
+				"the power loss can discard no data: the node has written its data only to shared "
+				"directories, such as to the file '%s'",
+				name));
+	free(name);
+}
+
+void backend_warn_of_missed_faults(struct backend *backend, bool has_run_ended)
+{
+	for (uint32_t i = 0; backend->disks && i < backend->scenario->node_count; i++) {
+		char *name = disks_missed_by_fault(backend->disks, i, has_run_ended);
+
+		if (name)
+			emit_warning(backend, i < backend->cluster->node_count ? i : UINT32_MAX, WARNING_SHARED_DATA,
+				     text_format("the disk fault has affected no data: the node has used only files "
+						 "that are not on its disk, such as '%s'",
+						 name));
+		free(name);
+	}
+}
+
+bool backend_warn_of_memory(struct backend *backend)
+{
+	bool found = false;
+	uint32_t node;
+
+	memory_limit_poll(backend->memory);
+	for (char *text; (text = memory_limit_pop_warning(backend->memory, &node)); found = true)
+		emit_warning(backend, node < backend->cluster->node_count ? node : UINT32_MAX, WARNING_OUT_OF_MEMORY,
+			     text);
+	return found;
 }
 
 void backend_expect_exits(struct backend *backend, const struct step *step)

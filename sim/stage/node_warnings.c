@@ -12,6 +12,7 @@ static const struct {
 	{WARNING_REFUSED_SYSCALL, "if the program copes with that, add the tag refused-syscall"},
 	{WARNING_PREEMPTED, "give the program less to compute at a time, or add the tag preempted"},
 	{WARNING_SHARED_DATA, "keep the data under test in /var/lib or the like, or add the tag shared-data"},
+	{WARNING_OUT_OF_MEMORY, "raise 'memory' in 'cluster', or add the tag out-of-memory"},
 };
 
 char *node_warning_line(enum warning_kind kind, const char *text)

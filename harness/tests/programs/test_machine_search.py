@@ -67,6 +67,7 @@ def test_a_defect_is_found_and_its_scenario_fails(program, tmp_path, defect):
     done = search(program, tmp_path, source, flag, steps, 100)
     assert done.returncode == 1, done.stdout + done.stderr
     found = sorted((tmp_path / "found").glob("*.yaml"))[0]
+    assert ("writeback: 30s" in found.read_text()) == ("unsynced" in fault)
     assert fault in found.read_text() and votesim(program, "run", "--programs", str(found), cwd=tmp_path).returncode == 1
 
 
@@ -82,3 +83,11 @@ def test_the_corrected_program_has_no_finding(program, tmp_path, defect, runs):
 def test_a_scenario_can_rule_a_fault_out(program, tmp_path, defect, keys):
     source, flag, _, steps, _ = DEFECTS[defect]
     assert search(program, tmp_path, source, flag, steps, 40, **keys).returncode == 0
+
+
+@pytest.mark.parametrize("writeback, status", [({}, 0), ({"writeback": "never"}, 1)])
+def test_a_search_assumes_the_writeback_of_linux(program, tmp_path, writeback, status):
+    """The program does not flush, but no fault can come before its data is a minute old."""
+    steps = [command("./program new; sleep 60"), command(["./program"], output=["new"])]
+    done = search(program, tmp_path, STORE.replace("fsync(", "("), "-O0", steps, 30, cluster={"nodes": 1, **writeback})
+    assert done.returncode == status, done.stdout + done.stderr

@@ -45,6 +45,30 @@ def test_corosync_does_not_flush_its_ring_id(run, unsynced, sequence):
         "{nodes: 2}")
 
 
+@pytest.mark.parametrize("wait, sequence", [("1s", 5), ("31s", 18)])
+def test_with_writeback_an_old_ring_id_survives(run, wait, sequence):
+    run(["stop: 2", f"wait: {wait}", "crash: {node: 1, unsynced: lost}", "start: 1",
+         f"{{trackstart: {{node: 1, client: app, flags: CURRENT}}, expect: {{callbacks: {{app: [nodelist: {{ring: [1, {sequence}]}}, quorum]}}}}}}"],
+        "{nodes: 2, writeback: 30s}")
+
+
+@pytest.mark.parametrize("writeback, memory, numbers", [("90s", "512M", (90 * 10**9, 512 << 20)), ("never", "2G", (0, 2 << 30))])
+def test_writeback_and_memory_are_dumped_and_written(program, tmp_path, writeback, memory, numbers):
+    scenario(tmp_path, ["{crash: 3, expect: {quorate: {1: false}}}"], f"{{nodes: 3, writeback: {writeback}, memory: {memory}}}")
+    dump = json.loads(votesim(program, "check", "--json", "s.yaml", cwd=tmp_path).stdout)
+    small = votesim(program, "shrink", "s.yaml", cwd=tmp_path).stdout
+    assert (dump["writeback_ns"], dump["memory_bytes"]) == numbers and f"writeback: {writeback}" in small and f"memory: {memory}" in small
+
+
+@pytest.mark.parametrize("key, error", [
+    ("writeback: 30", "needs a unit"), ("writeback: 0s", "would lose nothing"), ("writeback: true", "such as 30s, or never"), ("writeback: [1s]", "or never"),
+    *((f"memory: {size}", "a whole number of M or G, from 16M to 1024G") for size in ("512", "15M", "1025G", "1.5G", "512MB", "-1G", "M", "[]", "9" * 30 + "G"))])
+def test_bad_machines_are_refused(program, tmp_path, key, error):
+    scenario(tmp_path, [], f"{{nodes: 3, {key}}}")
+    done = votesim(program, "check", "s.yaml", cwd=tmp_path)
+    assert done.returncode == 2 and error in done.stderr, done.stderr
+
+
 def test_the_simulated_corosync_admits_that_it_has_no_disk(program, tmp_path):
     scenario(tmp_path, ["disk: {node: 1, full: true}", "{heal: all, expect: {quorate: true}}"])
     done = votesim(program, "run", "s.yaml", cwd=tmp_path)

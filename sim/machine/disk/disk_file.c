@@ -11,11 +11,13 @@
 
 #define PAGE 4096u
 #define POSITION_UNKNOWN UINT64_MAX /* of a store through a mapping */
+#define SIZE_WITHOUT_DATA_ONE_IN 3u
 
 struct saved_page {
 	uint64_t index;
 	uint64_t position; /* of its last write */
-	char *bytes;       /* NULL: zeros, so its block may not be allocated yet */
+	char *bytes;       /* NULL: zeros */
+	bool is_unwritten; /* on the disk, so only a commit of the journal can make its data durable */
 	bool is_abandoned; /* its flush has failed */
 };
 
@@ -110,11 +112,9 @@ static struct saved_page *add_page(struct saved_pages *pages, uint64_t index, co
 	return &pages->list[at];
 }
 
-/* Returns whether one of them was all zeros. */
-static bool drop_pages(struct saved_pages *pages, uint64_t first, uint64_t end, bool spares_abandoned)
+static void drop_pages(struct saved_pages *pages, uint64_t first, uint64_t end, bool spares_abandoned)
 {
 	size_t kept = find_page(pages, first);
-	bool had_zeros = false;
 
 	for (size_t i = kept; i < pages->count; i++) {
 		const struct saved_page page = pages->list[i];
@@ -123,16 +123,14 @@ static bool drop_pages(struct saved_pages *pages, uint64_t first, uint64_t end, 
 			pages->list[kept++] = page;
 			continue;
 		}
-		had_zeros |= !page.bytes;
 		free(page.bytes);
 	}
 	pages->count = kept;
-	return had_zeros;
 }
 
 static void free_pages(struct saved_pages *pages)
 {
-	(void)drop_pages(pages, 0, UINT64_MAX, false);
+	drop_pages(pages, 0, UINT64_MAX, false);
 	free(pages->list);
 	*pages = (struct saved_pages){0};
 }
@@ -151,6 +149,14 @@ static bool read_cached_page(const struct disk_file *file, uint64_t index, uint6
 	return reader.file && pread(reader.fd, bytes, smaller(PAGE, end - index * PAGE), (off_t)(index * PAGE)) >= 0;
 }
 
+static bool is_unwritten(const struct disk_file *file, uint64_t index)
+{
+	char bytes[PAGE];
+
+	return page_set_has(&file->blocks.unwritten, index) && read_cached_page(file, index, UINT64_MAX, bytes) &&
+	       memcmp(bytes, zeros, PAGE) == 0;
+}
+
 /* Before the bytes from `start` to `end` change in the cache. */
 static bool save_range(struct disk_file *file, uint64_t start, uint64_t end, uint64_t position)
 {
@@ -159,9 +165,13 @@ static bool save_range(struct disk_file *file, uint64_t start, uint64_t end, uin
 	for (uint64_t index = start / PAGE; start < end && index < pages_of(end); index++) {
 		struct saved_page *page = saved_page(&file->saved, index);
 
-		if (!page && !read_cached_page(file, index, file->disk_size, bytes))
-			return false;
-		page = page ? page : add_page(&file->saved, index, bytes);
+		if (!page) {
+			if (!read_cached_page(file, index, file->disk_size, bytes))
+				return false;
+			page = add_page(&file->saved, index, bytes);
+			page->is_unwritten = !page->bytes && (index >= pages_of(file->disk_size) ||
+							      page_set_has(&file->blocks.unwritten, index));
+		}
 		page->position = page->position > position ? page->position : position;
 		page->is_abandoned = page->is_abandoned && position == POSITION_UNKNOWN;
 	}
@@ -188,8 +198,15 @@ struct disk_file *disk_file_open(int fd, const struct stat *status)
 	return file;
 }
 
+void file_blocks_free(struct file_blocks *blocks)
+{
+	page_set_free(&blocks->unwritten);
+	page_set_free(&blocks->reserved);
+}
+
 void disk_file_close(struct disk_file *file)
 {
+	file_blocks_free(&file->blocks);
 	disk_file_replace(file, -1);
 	free_pages(&file->saved);
 	free(file->appends);
@@ -237,12 +254,40 @@ static uint64_t note_append(struct disk_file *file)
 bool disk_file_before_write(struct disk_file *file, uint64_t offset, uint64_t size, uint64_t position)
 {
 	struct saved_page *last = saved_page(&file->saved, offset / PAGE);
+	const uint64_t old_size = note_append(file), end = end_of(offset, size);
 
-	(void)note_append(file);
 	file->write_position = file->change_position = position;
 	if (last) /* an append to it also writes its older bytes again */
 		last->is_abandoned = false;
-	return save_range(file, offset, smaller(end_of(offset, size), file->disk_size), position);
+	if (!save_range(file, offset, smaller(end, file->disk_size), position))
+		return false;
+	page_set_add(&file->blocks.unwritten, pages_of(old_size), offset / PAGE);
+	page_set_remove(&file->blocks.unwritten, offset / PAGE, pages_of(end));
+	return true;
+}
+
+bool disk_file_needs_space(const struct disk_file *file, uint64_t offset, uint64_t size)
+{
+	const uint64_t end = end_of(offset, size), old_size = cached_size(file);
+
+	for (uint64_t index = offset / PAGE; index < pages_of(end); index++)
+		if (!page_set_has(&file->blocks.reserved, index) &&
+		    (smaller(end, (index + 1) * PAGE) > old_size || is_unwritten(file, index)))
+			return true;
+	return false;
+}
+
+void disk_file_reserve(struct disk_file *file, uint64_t offset, uint64_t size)
+{
+	page_set_add(&file->blocks.reserved, offset / PAGE, pages_of(end_of(offset, size)));
+}
+
+void disk_file_punch(struct disk_file *file, uint64_t offset, uint64_t size)
+{
+	const uint64_t end = end_of(offset, size) / PAGE;
+
+	page_set_add(&file->blocks.unwritten, pages_of(offset), end);
+	page_set_remove(&file->blocks.reserved, pages_of(offset), end);
 }
 
 bool disk_file_map(struct disk_file *file, uint64_t offset, uint64_t size)
@@ -254,14 +299,32 @@ bool disk_file_map(struct disk_file *file, uint64_t offset, uint64_t size)
 	return save_mapped(file);
 }
 
+/* Returns whether one of these pages gets its first data. */
+static bool fill_holes(struct disk_file *file, uint64_t first, uint64_t end)
+{
+	bool has_filled = false;
+
+	for (size_t i = find_page(&file->saved, first); i < file->saved.count && file->saved.list[i].index < end;
+	     i++) {
+		const struct saved_page *page = &file->saved.list[i];
+
+		if (!page->is_unwritten || page->is_abandoned || is_unwritten(file, page->index))
+			continue;
+		page_set_remove(&file->blocks.unwritten, page->index, page->index + 1);
+		has_filled = true;
+	}
+	return has_filled;
+}
+
 /* A flush that allocates blocks commits the running transaction; any other, only the one with the file's last change. */
 uint64_t disk_file_flush(struct disk_file *file, uint64_t offset, uint64_t size, bool is_data_only)
 {
 	const uint64_t end = end_of(offset, size), new_size = cached_size(file);
 	const bool grows = new_size != file->disk_size && end > file->disk_size;
-	const bool fills_hole =
-		drop_pages(&file->saved, grows ? 0 : offset / PAGE, grows ? UINT64_MAX : pages_of(end), true);
+	const uint64_t first_page = grows ? 0 : offset / PAGE, end_page = grows ? UINT64_MAX : pages_of(end);
+	const bool fills_hole = fill_holes(file, first_page, end_page);
 
+	drop_pages(&file->saved, first_page, end_page, true);
 	if (grows) {
 		file->disk_size = new_size;
 		file->append_count = 0;
@@ -288,7 +351,7 @@ bool disk_file_before_resize(struct disk_file *file, uint64_t size, struct disk_
 {
 	char bytes[PAGE];
 
-	*tail = (struct disk_tail){.disk_size = file->disk_size};
+	*tail = (struct disk_tail){.disk_size = file->disk_size, .cached_size = cached_size(file)};
 	for (uint64_t index = size / PAGE; size < file->disk_size && index < pages_of(file->disk_size); index++) {
 		const struct saved_page *page = saved_page(&file->saved, index);
 
@@ -298,20 +361,24 @@ bool disk_file_before_resize(struct disk_file *file, uint64_t size, struct disk_
 			(void)add_page(&tail->pages, index, page ? page->bytes : bytes);
 	}
 	/* The new size is journalled, but the data that was appended below it is not. */
-	return save_range(file, file->disk_size, smaller(size, cached_size(file)), file->write_position);
+	return save_range(file, file->disk_size, smaller(size, tail->cached_size), file->write_position);
 }
 
-void disk_file_resized(struct disk_file *file, uint64_t position)
+void disk_file_resized(struct disk_file *file, const struct disk_tail *tail, uint64_t position)
 {
 	const uint64_t size = cached_size(file);
 	const struct saved_page *last;
 
 	if (reader.file == file) /* the resize may have copied it out of the host's layer */
 		close_reader();
-	(void)drop_pages(&file->saved, pages_of(size), UINT64_MAX, false);
+	drop_pages(&file->saved, pages_of(size), UINT64_MAX, false);
 	last = saved_page(&file->saved, size / PAGE);
 	if (last && last->bytes)
 		memset(last->bytes + size % PAGE, 0, PAGE - size % PAGE);
+	page_set_add(&file->blocks.unwritten, pages_of(tail->cached_size), pages_of(size));
+	page_set_remove(&file->blocks.unwritten, pages_of(size), UINT64_MAX);
+	if (size <= tail->cached_size)
+		page_set_remove(&file->blocks.reserved, pages_of(size), UINT64_MAX);
 	file->disk_size = size;
 	file->append_count = 0;
 	file->layout_position = file->change_position = position;
@@ -348,25 +415,32 @@ static bool close_with(int fd, bool result)
 	return result;
 }
 
-bool disk_file_undo_resize(const struct disk_file *file, const struct disk_tail *tail)
+bool disk_file_undo_resize(struct disk_file *file, const struct disk_tail *tail)
 {
 	const int fd = reopen(file, O_RDWR);
 	bool is_ok = fd >= 0 && ftruncate(fd, (off_t)tail->disk_size) == 0, has_changed;
 
+	page_set_remove(&file->blocks.unwritten, pages_of(tail->disk_size), UINT64_MAX);
 	for (size_t i = 0; is_ok && i < tail->pages.count; i++)
 		is_ok = restore_page(fd, &tail->pages.list[i], tail->disk_size, &has_changed);
 	return close_with(fd, is_ok);
 }
 
-/* ext4 writes appended data before the size that covers it: what is left ends after a write, or at a page inside one. */
-static uint64_t draw_size(const struct disk_file *file, uint64_t position, uint64_t *random)
+static size_t appends_up_to(const struct disk_file *file, uint64_t position)
 {
 	size_t count = 0;
-	uint64_t before, size, boundaries;
 
 	while (count < file->append_count && file->appends[count].position <= position)
 		count++;
-	count = (size_t)rng_below(random, count + 1);
+	return count;
+}
+
+/* Appended data is written in order: what is left ends after a write, or at a page inside one. */
+static uint64_t draw_size(const struct disk_file *file, uint64_t position, uint64_t *random)
+{
+	const size_t count = (size_t)rng_below(random, appends_up_to(file, position) + 1);
+	uint64_t before, size, boundaries;
+
 	if (!count)
 		return file->disk_size;
 	before = count > 1 ? file->appends[count - 2].size : file->disk_size;
@@ -375,12 +449,30 @@ static uint64_t draw_size(const struct disk_file *file, uint64_t position, uint6
 	return boundaries && rng_below(random, 2) ? (before / PAGE + 1 + rng_below(random, boundaries)) * PAGE : size;
 }
 
+/*
+ * ext4 journals the new size when it allocates the blocks, before their data arrives; the rest then reads as zeros. This
+ * draws from a stream of its own, so that it does not affect which data survives.
+ */
+static uint64_t draw_size_without_data(const struct disk_file *file, uint64_t position, uint64_t data_size,
+				       uint64_t random)
+{
+	const size_t count = appends_up_to(file, position);
+	size_t first = 0;
+
+	random = rng_stream(random, 0);
+	while (first < count && file->appends[first].size <= data_size)
+		first++;
+	if (first == count || rng_below(&random, SIZE_WITHOUT_DATA_ONE_IN))
+		return data_size;
+	return file->appends[first + rng_below(&random, count - first)].size;
+}
+
 /* A page is written in place at any time, but a hole is filled only together with a journal entry. */
 static bool reaches_disk(const struct saved_page *page, uint64_t position, uint64_t *random)
 {
 	const bool is_in_journal = page->position == POSITION_UNKNOWN || page->position <= position;
 
-	return !page->is_abandoned && (page->bytes || is_in_journal) && rng_below(random, 2);
+	return !page->is_abandoned && (!page->is_unwritten || is_in_journal) && rng_below(random, 2);
 }
 
 bool disk_file_lose(struct disk_file *file, uint64_t position, uint64_t *random, bool *has_lost)
@@ -388,6 +480,7 @@ bool disk_file_lose(struct disk_file *file, uint64_t position, uint64_t *random,
 	const uint64_t old_size = note_append(file);
 	const bool keeps_some = random && file->layout_position <= position;
 	const uint64_t size = keeps_some ? draw_size(file, position, random) : file->disk_size;
+	const uint64_t full_size = keeps_some ? draw_size_without_data(file, position, size, *random) : size;
 	const int fd = reopen(file, O_RDWR);
 	bool is_ok = fd >= 0 && (size == old_size || ftruncate(fd, (off_t)size) == 0);
 
@@ -396,8 +489,13 @@ bool disk_file_lose(struct disk_file *file, uint64_t position, uint64_t *random,
 		const struct saved_page *page = &file->saved.list[i];
 		const bool holds_append = size > file->disk_size && page->index >= file->disk_size / PAGE;
 
-		if (page->is_abandoned || !(holds_append || (keeps_some && reaches_disk(page, position, random))))
-			is_ok = restore_page(fd, page, size, has_lost);
+		if (!page->is_abandoned && (holds_append || (keeps_some && reaches_disk(page, position, random))))
+			continue;
+		is_ok = restore_page(fd, page, size, has_lost);
+		if (page->is_unwritten)
+			page_set_add(&file->blocks.unwritten, page->index, page->index + 1);
 	}
-	return close_with(fd, is_ok);
+	page_set_remove(&file->blocks.unwritten, pages_of(size), UINT64_MAX);
+	page_set_add(&file->blocks.unwritten, pages_of(size), pages_of(full_size));
+	return close_with(fd, is_ok && (full_size == size || ftruncate(fd, (off_t)full_size) == 0));
 }

@@ -5,7 +5,8 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/machine/disk/node_disk.h"
+#include "sim/machine/disk/missed_faults.h"
+#include "sim/machine/disk/writeback.h"
 #include "sim/machine/host_pids.h"
 #include "sim/scenario/node_name.h"
 #include "sim/machine/syscalls/node_clock.h"
@@ -17,6 +18,7 @@
 
 struct disk_state {
 	struct node_disk disk;
+	struct missed_faults missed;
 	enum unsynced unsynced; /* at its next power loss */
 	uint32_t losses;
 };
@@ -28,6 +30,49 @@ struct disks {
 	struct disk_state *nodes;
 };
 
+static bool can_write_back(const struct disks *disks, uint32_t node)
+{
+	return disks->nodes[node].disk.due_ns && !disks->shared->disks.conditions[node].error &&
+	       !power_is_frozen(&disks->shared->power, node);
+}
+
+/* A slow disk finishes that much later. */
+static void write_back(struct disks *disks, uint32_t node)
+{
+	const struct disk_condition *condition = &disks->shared->disks.conditions[node];
+	struct node_disk *disk = &disks->nodes[node].disk;
+
+	disk->now_ns = atomic_load(&disks->shared->now_ns);
+	disk->is_failing = condition->error != 0;
+	if (can_write_back(disks, node) && disk->now_ns >= condition->flush_ns)
+		writeback_run(disk, disk->now_ns - condition->flush_ns);
+}
+
+void disks_write_back(struct disks *disks)
+{
+	for (uint32_t i = 0; i < disks->scenario->node_count && i < SHARED_NODES; i++)
+		write_back(disks, i);
+}
+
+uint64_t disks_next_ns(const struct disks *disks)
+{
+	uint64_t next_ns = UINT64_MAX;
+
+	for (uint32_t i = 0; i < disks->scenario->node_count && i < SHARED_NODES; i++) {
+		const uint64_t due_ns = disks->nodes[i].disk.due_ns + disks->shared->disks.conditions[i].flush_ns;
+
+		if (can_write_back(disks, i) && due_ns < next_ns)
+			next_ns = due_ns;
+	}
+	return next_ns;
+}
+
+void disks_reclaim(struct disks *disks, uint32_t node)
+{
+	write_back(disks, node);
+	node_disk_reclaim(&disks->nodes[node].disk);
+}
+
 static void serve(void *ctx)
 {
 	struct disks *disks = ctx;
@@ -37,13 +82,17 @@ static void serve(void *ctx)
 	const uint32_t node = thread->node;
 	struct node_disk *disk;
 	char why[256];
+	pid_t pid;
 
-	shared->disks.is_on_disk = false;
+	shared->disks.answer = false;
 	if (node >= disks->scenario->node_count)
 		return;
 	disk = &disks->nodes[node].disk;
-	shared->disks.is_on_disk =
-		node_disk_serve(disk, &request, host_pid_of(shared, thread), disks->machines[node].init_pid);
+	pid = host_pid_of(shared, thread);
+	write_back(disks, node);
+	shared->disks.answer = node_disk_serve(disk, &request, pid, disks->machines[node].init_pid);
+	missed_faults_note(&disks->nodes[node].missed, &shared->disks.conditions[node], &request, pid,
+			   shared->disks.answer);
 	if (!disk->error)
 		return;
 	(void)snprintf(why, sizeof why, "votesim cannot track the unsynced changes of a node's disk: %s",
@@ -62,8 +111,9 @@ struct disks *disks_open(const struct scenario *scenario, struct engine *engine,
 	(void)getrlimit(RLIMIT_NOFILE, &descriptors);
 	share = descriptors.rlim_cur / 2 / scenario->node_count;
 	for (uint32_t i = 0; i < scenario->node_count; i++) {
-		disks->nodes[i].disk =
-			(struct node_disk){.node = i, .files_max = share < FILES_MAX ? share : FILES_MAX};
+		disks->nodes[i].disk = (struct node_disk){.node = i,
+							  .files_max = share < FILES_MAX ? share : FILES_MAX,
+							  .writeback_ns = scenario_writeback_ns(scenario)};
 		disks_node_boots(disks, i);
 	}
 	turns_attach_disks(engine, serve, disks);
@@ -74,8 +124,11 @@ void disks_close(struct disks *disks)
 {
 	if (!disks)
 		return;
-	for (uint32_t i = 0; i < disks->scenario->node_count; i++)
-		node_disk_forget(&disks->nodes[i].disk);
+	for (uint32_t i = 0; i < disks->scenario->node_count; i++) {
+		node_disk_free(&disks->nodes[i].disk);
+		free(disks->nodes[i].missed.power_loss.elsewhere);
+		free(disks->nodes[i].missed.condition.elsewhere);
+	}
 	free(disks->nodes);
 	free(disks);
 }
@@ -86,6 +139,7 @@ static void change_condition(struct disks *disks, uint32_t node, const struct di
 	struct disk_condition *condition = &disks->shared->disks.conditions[node];
 	const uint64_t old_flush_ns = condition->flush_ns;
 
+	condition->changes++;
 	if (fault->has_slow)
 		condition->flush_ns = fault->slow_ns;
 	if (fault->has_full)
@@ -101,6 +155,7 @@ void disks_step_begins(struct disks *disks, const struct step *step)
 	static const struct disk_fault healed = {.has_slow = true, .has_full = true, .has_error = true};
 	const bool cuts_power = step->verb == VERB_CRASH && !step->process;
 
+	disks_write_back(disks);
 	for (uint32_t i = 0; i < disks->scenario->node_count && i < SHARED_NODES; i++) {
 		const bool is_named = disks->scenario->nodes[i].nodeid == SERVER_NODEID
 					      ? step->server
@@ -118,11 +173,19 @@ void disks_node_boots(struct disks *disks, uint32_t node)
 	disks->nodes[node].unsynced = unsynced_of(disks->scenario, NULL);
 }
 
-const char *disks_only_shared_write(const struct disks *disks, uint32_t node)
+char *disks_missed_by_power_loss(struct disks *disks, uint32_t node)
 {
-	const struct disk_state *state = &disks->nodes[node];
+	struct disk_state *state = &disks->nodes[node];
 
-	return state->unsynced == UNSYNCED_KEPT || state->disk.has_own_write ? NULL : state->disk.shared_write;
+	state->missed.power_loss.has_hit |= state->unsynced == UNSYNCED_KEPT;
+	return fault_reach_end(&state->missed.power_loss);
+}
+
+char *disks_missed_by_fault(struct disks *disks, uint32_t node, bool has_run_ended)
+{
+	if (node >= SHARED_NODES || !(has_run_ended || disk_is_healthy(&disks->shared->disks.conditions[node])))
+		return NULL;
+	return fault_reach_end(&disks->nodes[node].missed.condition);
 }
 
 bool disks_lose_power(struct disks *disks, uint32_t node, char **line)
@@ -132,6 +195,8 @@ bool disks_lose_power(struct disks *disks, uint32_t node, char **line)
 	char *lost = NULL;
 
 	*line = NULL;
+	if (node < SHARED_NODES)
+		write_back(disks, node);
 	if (state->unsynced != UNSYNCED_KEPT) {
 		lost = node_disk_lose(&state->disk, state->unsynced == UNSYNCED_SOME ? &random : NULL);
 		*line = lost ? text_format("votesim: the power loss discards %s%s", lost,

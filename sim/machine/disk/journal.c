@@ -117,6 +117,7 @@ static bool undo(const struct metadata_change *entry)
 	case JOURNAL_EXCHANGE:
 		return renameat2(to->directory->fd, to->name, at->directory->fd, at->name, RENAME_EXCHANGE) == 0;
 	case JOURNAL_RESIZE:
+	case JOURNAL_GROWTH:
 		return disk_file_undo_resize(entry->file, &entry->tail);
 	default:
 		return set_attributes(entry->file, entry->mode, entry->owner, entry->group);

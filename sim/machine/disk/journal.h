@@ -10,6 +10,7 @@ enum journal_kind {
 	JOURNAL_RENAME,
 	JOURNAL_EXCHANGE,
 	JOURNAL_RESIZE,
+	JOURNAL_GROWTH, /* by appended data that is on the disk already */
 	JOURNAL_ATTRIBUTES
 };
 
@@ -20,6 +21,7 @@ struct journal_name {
 
 struct metadata_change {
 	enum journal_kind kind;
+	uint64_t time_ns;
 	struct journal_name at, to; /* of a change of names; `to` only of a rename or exchange */
 	struct disk_file *file;     /* that is removed, replaced by a rename, resized, or gets other attributes */
 	struct disk_tail tail;

@@ -9,7 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
-#include "sim/machine/node/shared_directories.h"
+#include "sim/machine/disk/writeback.h"
 #include "sim/machine/node/node_files.h"
 #include "sim/world/rng.h"
 
@@ -20,6 +20,12 @@
 struct known_mount {
 	unsigned long id;
 	bool is_disk;
+};
+
+struct sparse_file {
+	ino_t inode; /* the device of an overlay changes at each boot */
+	off_t size;
+	struct file_blocks blocks;
 };
 
 struct caller {
@@ -138,6 +144,28 @@ static void follow_copy(struct node_disk *disk, struct disk_file *file)
 	index_file(disk, file);
 }
 
+static void store_blocks(struct node_disk *disk, struct disk_file *file)
+{
+	struct stat status;
+
+	if (!(file->blocks.unwritten.count || file->blocks.reserved.count) || fstat(file->fd, &status) != 0 ||
+	    !status.st_nlink)
+		return;
+	disk->sparse_files = doubled(disk->sparse_files, disk->sparse_count, sizeof *disk->sparse_files);
+	disk->sparse_files[disk->sparse_count++] = (struct sparse_file){status.st_ino, status.st_size, file->blocks};
+	file->blocks = (struct file_blocks){0};
+}
+
+static void load_blocks(struct node_disk *disk, struct disk_file *file, const struct stat *status)
+{
+	for (size_t i = 0; i < disk->sparse_count; i++)
+		if (disk->sparse_files[i].inode == status->st_ino && disk->sparse_files[i].size == status->st_size) {
+			file->blocks = disk->sparse_files[i].blocks;
+			disk->sparse_files[i] = disk->sparse_files[--disk->sparse_count];
+			return;
+		}
+}
+
 /* at_flags: 0 or AT_SYMLINK_NOFOLLOW. NULL: there is no such file on the disk. */
 static struct disk_file *file_at(const struct caller *caller, int dirfd, const char *path, int at_flags)
 {
@@ -161,6 +189,7 @@ static struct disk_file *file_at(const struct caller *caller, int dirfd, const c
 		return NULL;
 	}
 	file = disk_file_open(fd, &status);
+	load_blocks(disk, file, &status);
 	disk->files = doubled(disk->files, disk->file_count, sizeof(struct disk_file *));
 	disk->files[disk->file_count++] = file;
 	index_file(disk, file);
@@ -206,29 +235,10 @@ static void close_files(struct node_disk *disk, bool spares_needed)
 			continue;
 		}
 		unindex_file(disk, file);
+		store_blocks(disk, file);
 		disk_file_close(file);
 	}
 	disk->file_count = kept;
-}
-
-/* ---- flushing ---- */
-
-static void flush_file(struct node_disk *disk, struct disk_file *file, uint64_t offset, uint64_t size, uint32_t flags)
-{
-	if (flags & DISK_FAILS)
-		disk_file_fail_flush(file);
-	else if (file->is_regular)
-		journal_commit(&disk->journal, disk_file_flush(file, offset, size, flags & DISK_DATA_ONLY));
-	else
-		journal_commit(&disk->journal, UINT64_MAX);
-}
-
-static void flush_all(struct node_disk *disk, uint32_t flags)
-{
-	if (!(flags & DISK_FAILS))
-		journal_commit(&disk->journal, UINT64_MAX);
-	for (size_t i = 0; i < disk->file_count; i++)
-		flush_file(disk, disk->files[i], 0, DISK_WHOLE_FILE, flags);
 }
 
 /* Linux too writes back when too much is dirty. */
@@ -239,10 +249,29 @@ static void limit_files(struct node_disk *disk)
 	close_files(disk, true);
 	if (disk->file_count >= disk->files_max) {
 		disk->was_written_back = true;
-		flush_all(disk, 0);
+		disk_flush_all(disk, 0);
 		close_files(disk, true);
 	}
 	disk->sweep_at = disk->file_count + disk->file_count / 4 + SWEEP_FILES_MIN;
+}
+
+void node_disk_reclaim(struct node_disk *disk)
+{
+	struct stat status;
+
+	for (size_t i = 0; i < disk->file_count; i++)
+		if (disk->files[i]->is_regular && fstat(disk->files[i]->fd, &status) == 0 && !status.st_nlink &&
+		    status.st_size && disk->files[i]->journal_entries)
+			disk_commit(disk, UINT64_MAX);
+	close_files(disk, true);
+}
+
+/* ---- mappings ---- */
+
+static bool map_range(struct node_disk *disk, struct disk_file *file, uint64_t offset, uint64_t size)
+{
+	writeback_note_write(disk, file);
+	return disk_file_map(file, offset, size) || fail(disk);
 }
 
 /* Returns whether a file of the disk is mapped at the request's addresses. */
@@ -260,6 +289,7 @@ static bool serve_mappings(const struct caller *caller, const struct disk_reques
 		const uint64_t last = end - request->offset < request->size ? end : request->offset + request->size;
 		const char *name = strchr(at, '/');
 		struct disk_file *file;
+		uint64_t offset;
 
 		if (end <= request->offset || first >= last || !name || at[sizeof " rw-" - 1] != 's')
 			continue;
@@ -267,9 +297,11 @@ static bool serve_mappings(const struct caller *caller, const struct disk_reques
 			       (int)strcspn(name, "\n"), name);
 		file = file_at(caller, AT_FDCWD, path, 0);
 		is_found |= file != NULL;
+		offset = strtoull(at + sizeof " rw-s", NULL, 16) + first - start;
 		if (file && request->kind == DISK_FLUSH_MAPPING)
-			flush_file(caller->disk, file, strtoull(at + sizeof " rw-s", NULL, 16) + first - start,
-				   last - first, request->flags);
+			disk_flush_file(caller->disk, file, offset, last - first, request->flags);
+		if (file && request->kind == DISK_REMAP && at[sizeof " r" - 1] == 'w')
+			(void)map_range(caller->disk, file, offset, last - first);
 	}
 	free(line);
 	if (maps)
@@ -364,8 +396,12 @@ static void finish_change(const struct caller *caller)
 {
 	struct node_disk *disk = caller->disk;
 	const struct metadata_change entry = disk->announced;
+	struct disk_file *successor =
+		entry.kind == JOURNAL_RENAME && entry.file ? file_named(caller, &entry.to) : NULL;
 
-	journal_append(&disk->journal, &entry);
+	if (successor)
+		writeback_before_replace(disk, successor);
+	disk_append(disk, entry);
 	disk->announced = (struct metadata_change){0};
 	disk->has_announced = false;
 	if (entry.file) {
@@ -373,7 +409,9 @@ static void finish_change(const struct caller *caller)
 		entry.file->change_position = journal_end(&disk->journal);
 	}
 	if (entry.kind == JOURNAL_RESIZE)
-		disk_file_resized(entry.file, journal_end(&disk->journal));
+		disk_file_resized(entry.file, &entry.tail, journal_end(&disk->journal));
+	if (entry.kind == JOURNAL_RESIZE && !entry.file->disk_size)
+		writeback_note_emptied(disk, entry.file);
 	if (entry.kind == JOURNAL_CREATE || entry.kind == JOURNAL_EXCHANGE)
 		note_new_name(caller, &entry.at, entry.kind == JOURNAL_CREATE);
 	if (entry.to.name)
@@ -382,13 +420,10 @@ static void finish_change(const struct caller *caller)
 
 /* ---- requests ---- */
 
-static void note_shared_write(const struct caller *caller, int fd)
+static bool before_write(struct node_disk *disk, struct disk_file *file, uint64_t offset, uint64_t size)
 {
-	char link[PROC_PATH_SIZE], path[PATH_MAX] = "";
-
-	if (readlink(descriptor_link(caller, fd, link), path, sizeof path - 1) > 0 &&
-	    shared_directories_contain(path))
-		caller->disk->shared_write = text_copy(path);
+	writeback_note_write(disk, file);
+	return disk_file_before_write(file, offset, size, journal_end(&disk->journal)) || fail(disk);
 }
 
 static bool serve_file(const struct caller *caller, const struct disk_request *request)
@@ -398,25 +433,33 @@ static bool serve_file(const struct caller *caller, const struct disk_request *r
 
 	limit_files(disk);
 	file = file_of_caller(caller, request->fd);
-	if (request->kind == DISK_WRITE || request->kind == DISK_MAP) {
-		disk->has_own_write |= file != NULL;
-		if (!disk->has_own_write && !disk->shared_write)
-			note_shared_write(caller, request->fd);
-	}
-	if (!file || request->kind == DISK_LOCATE)
-		return file != NULL;
-	if (request->kind == DISK_WRITE)
-		return disk_file_before_write(file, request->offset, request->size, journal_end(&disk->journal)) ||
-		       fail(disk);
-	if (request->kind == DISK_MAP)
-		return disk_file_map(file, request->offset, request->size) || fail(disk);
-	if (request->kind == DISK_FLUSH)
-		flush_file(disk, file, request->offset, request->size, request->flags);
-	else
+	if (!file)
+		return false;
+	switch (request->kind) {
+	case DISK_LOCATE:
+		return true;
+	case DISK_NEEDS_SPACE:
+		return disk_file_needs_space(file, request->offset, request->size);
+	case DISK_WRITE:
+		return before_write(disk, file, request->offset, request->size);
+	case DISK_PUNCH:
+		(void)before_write(disk, file, request->offset, request->size);
+		disk_file_punch(file, request->offset, request->size);
+		return true;
+	case DISK_RESERVE:
+		disk_file_reserve(file, request->offset, request->size);
+		return true;
+	case DISK_MAP:
+		return map_range(disk, file, request->offset, request->size);
+	case DISK_FLUSH:
+		disk_flush_file(disk, file, request->offset, request->size, request->flags);
+		return true;
+	default:
 		announce(caller, request, file);
-	if (request->flags & DISK_IS_DONE && disk->has_announced)
-		finish_change(caller);
-	return true;
+		if (request->flags & DISK_IS_DONE && disk->has_announced)
+			finish_change(caller);
+		return true;
+	}
 }
 
 bool node_disk_serve(struct node_disk *disk, const struct disk_request *request, pid_t pid, pid_t init_pid)
@@ -425,13 +468,14 @@ bool node_disk_serve(struct node_disk *disk, const struct disk_request *request,
 
 	switch (request->kind) {
 	case DISK_LOCATE_MAPPING:
+	case DISK_REMAP:
 	case DISK_FLUSH_MAPPING:
 		return serve_mappings(&caller, request);
 	case DISK_SYNC:
-		flush_all(disk, request->flags);
+		disk_flush_all(disk, request->flags);
 		return true;
 	case DISK_COMMIT:
-		journal_commit(&disk->journal, UINT64_MAX);
+		disk_commit(disk, UINT64_MAX);
 		return true;
 	case DISK_FINISH:
 		if (disk->has_announced && !(request->flags & DISK_FAILS))
@@ -480,7 +524,8 @@ static char *describe_entry(const struct metadata_change *entry)
 	static const char *const words[] = {
 		[JOURNAL_CREATE] = "the creation of",   [JOURNAL_REMOVE] = "the removal of",
 		[JOURNAL_RENAME] = "the rename to",     [JOURNAL_EXCHANGE] = "the exchange with",
-		[JOURNAL_RESIZE] = "the truncation of", [JOURNAL_ATTRIBUTES] = "the new mode or owner of"};
+		[JOURNAL_RESIZE] = "the truncation of", [JOURNAL_ATTRIBUTES] = "the new mode or owner of",
+		[JOURNAL_GROWTH] = "the growth of"};
 	const struct journal_name *at = entry->to.name ? &entry->to : &entry->at;
 
 	if (!at->name)
@@ -532,6 +577,17 @@ void node_disk_forget(struct node_disk *disk)
 	free(disk->journal.entries);
 	free(disk->files);
 	free(disk->mounts);
-	free(disk->shared_write);
-	*disk = (struct node_disk){.node = disk->node, .files_max = disk->files_max};
+	*disk = (struct node_disk){.node = disk->node,
+				   .files_max = disk->files_max,
+				   .writeback_ns = disk->writeback_ns,
+				   .sparse_files = disk->sparse_files,
+				   .sparse_count = disk->sparse_count};
+}
+
+void node_disk_free(struct node_disk *disk)
+{
+	node_disk_forget(disk);
+	for (size_t i = 0; i < disk->sparse_count; i++)
+		file_blocks_free(&disk->sparse_files[i].blocks);
+	free(disk->sparse_files);
 }

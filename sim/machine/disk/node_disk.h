@@ -7,9 +7,14 @@
 #include "sim/machine/disk/journal.h"
 #include "sim/machine/syscalls/disk_protocol.h"
 
-struct node_disk { /* starts as zero, but for `node` and `files_max` */
+struct node_disk { /* starts as zero, but for its first three members */
 	uint32_t node;
-	size_t files_max;         /* each takes a descriptor */
+	size_t files_max;      /* each takes a descriptor */
+	uint64_t writeback_ns; /* 0: only programs flush */
+	uint64_t now_ns;       /* the caller keeps this and is_failing current */
+	bool is_failing;
+	uint64_t due_ns;          /* nothing is written back before; 0: nothing is waiting */
+	bool has_emptied;         /* a file may have was_emptied set */
 	struct disk_file **files; /* in the order of their first change */
 	size_t file_count, sweep_at;
 	void *by_inode; /* a tsearch(3) tree of them */
@@ -18,13 +23,13 @@ struct node_disk { /* starts as zero, but for `node` and `files_max` */
 	bool has_announced;
 	struct known_mount *mounts;
 	size_t mount_count;
-	char *shared_write;    /* the first file in a shared directory that was written; owned; NULL: none */
-	bool has_own_write;    /* to a file on this disk */
+	struct sparse_file *sparse_files; /* those that are not in `files`; they outlast a power loss */
+	size_t sparse_count;
 	bool was_written_back; /* because it had more than files_max unflushed files */
 	int error;             /* the errno with which tracking has failed; 0: none */
 };
 
-/* Serves a request of this process; init_pid is that of its node. Returns whether the file is on the disk. */
+/* Serves a request of this process; init_pid is that of its node. Returns the answer: see struct shared_disks. */
 bool node_disk_serve(struct node_disk *disk, const struct disk_request *request, pid_t pid, pid_t init_pid);
 /*
  * After the node's processes have ended: discards what they have not flushed; with `random`, some of it. Returns a
@@ -33,5 +38,8 @@ bool node_disk_serve(struct node_disk *disk, const struct disk_request *request,
 char *node_disk_lose(struct node_disk *disk, uint64_t *random);
 /* Everything is durable as it is. Releases the node's mounts. */
 void node_disk_forget(struct node_disk *disk);
+void node_disk_free(struct node_disk *disk);
+/* Frees the space of removed files, by a commit if need be, as ext4 does before it fails with ENOSPC. */
+void node_disk_reclaim(struct node_disk *disk);
 
 #endif

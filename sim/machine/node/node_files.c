@@ -25,15 +25,16 @@
 #include "sim/machine/preload/shared_page.h"
 
 #define SHM "/dev/shm"      /* the run's tmpfs; each node sees its own instead */
-#define NODES SHM "/nodes"  /* one subdirectory per node index */
+#define NODES SHM "/nodes"  /* one tmpfs per node index */
 #define ROOT NODES "/root"  /* where a node assembles its tree, in its own mount namespace */
 #define SHADOW NODES "/own" /* see tree_prepare() */
 
 static struct {
 	const struct scenario *scenario;
-	bool programs_allowed;
+	bool programs_allowed, intercepts_calls;
 	struct node_store { /* by node */
 		uint32_t boots;
+		struct node_tmpfs tmpfs;
 		struct tree_layout layout;
 		uint32_t reload;      /* the version of its corosync.conf, as for scenario_conf() */
 		bool is_conf_pending; /* that version is written when the next step starts */
@@ -52,6 +53,7 @@ bool node_files_init(const struct node_files_plan *plan, char *why, size_t why_s
 {
 	files.scenario = plan->scenario;
 	files.programs_allowed = plan->programs_allowed;
+	files.intercepts_calls = plan->intercepts_calls;
 	files.nodes = allocate(plan->scenario->node_count, sizeof *files.nodes);
 	host_mounts_load();
 	shared_directories_collect(plan->scenario, plan->directory ? plan->directory : ".", plan->programs_allowed);
@@ -66,7 +68,6 @@ bool node_files_open(bool has_all_ids, char *why, size_t why_size)
 	if (!host_mounts_protect())
 		return fail_with_errno(why, why_size, "cannot make the host's files read-only");
 	shared_directories_open();
-	/* With huge pages, libqb's rings take a tenth of the time. */
 	if (mount("votesim", SHM, "tmpfs", MS_NODEV, "mode=1777,huge=within_size") != 0 &&
 	    mount("votesim", SHM, "tmpfs", MS_NODEV, "mode=1777") != 0)
 		return fail_with_errno(why, why_size, "cannot mount a tmpfs on " SHM);
@@ -76,7 +77,7 @@ bool node_files_open(bool has_all_ids, char *why, size_t why_size)
 		return fail_with_errno(why, why_size, "cannot mount the shared directories");
 	if (!tree_prepare(has_all_ids, SHADOW))
 		return fail_with_errno(why, why_size, SHADOW);
-	if (!kernel_files_prepare(NODES "/kernel", files.programs_allowed))
+	if (!kernel_files_prepare(NODES "/kernel", files.programs_allowed, scenario_memory_bytes(files.scenario)))
 		return fail_with_errno(why, why_size, "/proc");
 	files.root = open("/", O_PATH | O_DIRECTORY | O_CLOEXEC);
 	files.cwd = open(".", O_PATH | O_DIRECTORY | O_CLOEXEC);
@@ -90,6 +91,29 @@ static void store_path(uint32_t node, const char *store, const char *path, char 
 	snprintf(buffer, NODE_PATH_MAX, NODES "/%u/%s%s", node, store, path);
 }
 
+static bool mount_stores(uint32_t node)
+{
+	struct node_tmpfs *tmpfs = &files.nodes[node].tmpfs;
+	char path[NODE_PATH_MAX];
+
+	store_path(node, "", "", path);
+	return tmpfs->is_mounted || node_tmpfs_mount(tmpfs, path, files.scenario, files.intercepts_calls);
+}
+
+struct file_usage node_files_usage(uint32_t node)
+{
+	char path[NODE_PATH_MAX];
+
+	store_path(node, "", "", path);
+	return node_tmpfs_usage(&files.nodes[node].tmpfs, path);
+}
+
+void node_files_booted(uint32_t node)
+{
+	if (files.nodes[node].boots == 1)
+		files.nodes[node].tmpfs.setup_bytes = node_files_usage(node).bytes;
+}
+
 void node_files_add_private(const char *directory)
 {
 	files.private_directories =
@@ -99,6 +123,7 @@ void node_files_add_private(const char *directory)
 
 void node_private_path(uint32_t node, const char *path, char buffer[NODE_PATH_MAX])
 {
+	ALWAYS_GETS(mount_stores(node));
 	store_path(node, "apart", path, buffer);
 }
 
@@ -113,10 +138,7 @@ bool node_mount_is_disk(uint32_t node, const char *line)
 		return strstr(line, upper) != NULL;
 	if (!strstr(line, " - tmpfs votesim ") || sscanf(line, "%*s %*s %*s %4095s", root) != 1)
 		return false;
-	if (path_is_within(root, store + strlen(SHM)))
-		return true;
-	store_path(node, "apart", "/var/lib", store);
-	return path_is_within(root, store + strlen(SHM));
+	return path_is_within(root, "/disk") || path_is_within(root, "/apart/var/lib");
 }
 
 /* Creates the directories of a freshly booted system. */
@@ -142,6 +164,9 @@ bool node_files_boot(uint32_t node, char *why, size_t why_size)
 	struct node_store *state = &files.nodes[node];
 	char path[NODE_PATH_MAX];
 
+	store_path(node, "", "", path);
+	if (!mount_stores(node) || (state->boots && !node_tmpfs_add_inodes(&state->tmpfs, path)))
+		return fail_with_errno(why, why_size, "cannot mount a tmpfs for a node's files");
 	if (state->wipes_disk) {
 		store_path(node, "disk", "", path);
 		tree_remove(path);

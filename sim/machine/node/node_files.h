@@ -1,6 +1,6 @@
 /*
  * Each node's file system: the host's files, overlaid with what the node wrote. Changes go to one of three stores in
- * the run's tmpfs: "disk" survives a crash, "memory" (/tmp, /run, /dev) does not, and "apart" holds private
+ * the node's tmpfs: "disk" survives a crash, "memory" (/tmp, /run, /dev) does not, and "apart" holds private
  * directories. All are discarded when the run ends.
  */
 #ifndef SIM_MACHINE_NODE_NODE_FILES_H
@@ -10,6 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "sim/machine/node/node_tmpfs.h"
 #include "sim/scenario/scenario.h"
 
 #define NODE_PATH_MAX 4096u
@@ -34,6 +35,10 @@ bool node_files_open(bool has_all_ids, char *why, size_t why_size);
 bool node_files_boot(uint32_t node, char *why, size_t why_size);
 /* Called in the node's mount namespace: assembles its tree, and makes it the caller's root. */
 bool node_files_mount(uint32_t node, char *why, size_t why_size);
+/* Called in the run's namespaces after that. */
+void node_files_booted(uint32_t node);
+/* Of what the node's programs have written; zero on nodes without namespaces. */
+struct file_usage node_files_usage(uint32_t node);
 /* Called when a step starts, which may change corosync.conf or wipe a disk. */
 void node_files_on_step(const struct step *step);
 /* The node has lost power. */

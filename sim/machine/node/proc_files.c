@@ -18,6 +18,7 @@
 #define UPTIME "uptime"
 
 static char directory[TREE_PATH_MAX];
+static uint64_t total_bytes;
 static int uptime_fd = -1;
 static uint64_t shown; /* hundredths of a second */
 
@@ -72,7 +73,7 @@ static void print_cpu_range(FILE *to)
 
 static void print_meminfo(FILE *to)
 {
-	const unsigned long long total = NODE_MEMORY_BYTES / 1024, unused = NODE_FREE_BYTES / 1024;
+	const unsigned long long total = total_bytes / 1024, unused = NODE_FREE_BYTES(total);
 
 	fprintf(to,
 		"MemTotal:       %llu kB\nMemFree:        %llu kB\nMemAvailable:   %llu kB\nBuffers:        0 kB\n"
@@ -107,10 +108,11 @@ static const struct {
 };
 #define FILE_COUNT (sizeof files / sizeof *files)
 
-bool proc_files_prepare(const char *new_directory)
+bool proc_files_prepare(const char *new_directory, uint64_t memory_bytes)
 {
 	char path[TREE_PATH_MAX + 16];
 
+	total_bytes = memory_bytes;
 	snprintf(directory, sizeof directory, "%s", new_directory);
 	snprintf(path, sizeof path, "%s/" UPTIME, directory);
 	if (mkdir(directory, 0755) != 0)

@@ -34,8 +34,7 @@
 #define VIRTUAL_UPTIME_NS (3600ull * 1000000000ull)
 /* The same on every node, whatever the host has. */
 #define NODE_CPU_COUNT 2u
-#define NODE_MEMORY_BYTES (4ull << 30)
-#define NODE_FREE_BYTES (3ull << 30)
+#define NODE_FREE_BYTES(total) ((total) / 4 * 3)
 
 /* Interrupts a wait at its deadline. Nothing else uses it on Linux. */
 #define PRELOAD_SIGNAL SIGSTKFLT

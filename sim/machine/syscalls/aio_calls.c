@@ -9,6 +9,7 @@
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/disk_calls.h"
+#include "sim/machine/syscalls/memory_calls.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/user_memory.h"
@@ -44,9 +45,14 @@ static long submit_one(const struct completion_ring *ring, struct iocb *const *e
 /* The disk's errors fail the submission, not the request. */
 static long submit_to_disk(const struct completion_ring *ring, struct iocb *const *entry)
 {
+	struct file_write write;
 	long result;
 
-	if (!shared->disks.is_used || !can_read(entry, sizeof(struct iocb *)) || !can_read(*entry, sizeof **entry))
+	if (!can_read(entry, sizeof(struct iocb *)) || !can_read(*entry, sizeof **entry))
+		return submit_one(ring, entry);
+	if (describe_aio_write(*entry, &write) && !memory_admits_write(&write))
+		return -ENOSPC;
+	if (!shared->disks.is_used)
 		return submit_one(ring, entry);
 	result = disk_before_aio(*entry);
 	if (result == 0)

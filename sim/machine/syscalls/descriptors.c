@@ -126,6 +126,13 @@ void descriptor_set_place(long fd, enum descriptor_place place)
 		cache[fd].place = (uint8_t)place;
 }
 
+void forget_descriptor_places(void)
+{
+	for (size_t fd = 0; fd < CACHED_FDS; fd++)
+		if (cache[fd].place != PLACE_UNKNOWN) /* most of the table is never touched */
+			cache[fd].place = PLACE_UNKNOWN;
+}
+
 void invalidate_descriptor(long fd)
 {
 	if (thread_data()->spawned)
@@ -162,13 +169,16 @@ void descriptor_written(long fd)
 	wake_file_watchers();
 }
 
-/* Large allocations become sparse files, so that a run uses only the memory that it writes to. */
+bool fallocate_stays_sparse(const long args[6])
+{
+	return !args[1] && args[2] >= 0 && args[3] > FALLOCATE_MAX;
+}
+
 static long handle_fallocate(const long args[6])
 {
 	struct stat info = {0};
 
-	if (args[1] || args[2] < 0 || args[3] <= FALLOCATE_MAX || K(fstat, args[0], &info) != 0 ||
-	    !S_ISREG(info.st_mode))
+	if (!fallocate_stays_sparse(args) || K(fstat, args[0], &info) != 0 || !S_ISREG(info.st_mode))
 		return K(fallocate, args[0], args[1], args[2], args[3]);
 	return info.st_size >= args[2] + args[3] ? 0 : K(ftruncate, args[0], args[2] + args[3]);
 }

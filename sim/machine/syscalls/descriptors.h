@@ -41,9 +41,12 @@ bool descriptor_lacks_nowait(long fd);
 void descriptor_set_lacks_nowait(long fd);
 enum descriptor_place descriptor_place(long fd);
 void descriptor_set_place(long fd, enum descriptor_place place);
+void forget_descriptor_places(void);
 
 bool is_ready(long fd, short events);
 bool is_nonblocking(long fd);
+/* Large allocations become sparse files, so that a run uses only the memory that it writes to. */
+bool fallocate_stays_sparse(const long args[6]);
 /* After a change to the content of its file. */
 void descriptor_written(long fd);
 

@@ -15,6 +15,7 @@
 #define MOV_TO_EAX 0xb8
 #define PREFIX_FOR_R8D 0x41
 #define JUMP 0xe9
+#define RED_ZONE_BYTES 128
 
 #define TEXT(value) #value
 #define TEXT_OF(macro) TEXT(macro)
@@ -35,6 +36,10 @@ struct direct_frame {
 _Static_assert(sizeof(struct direct_frame) == 96 && offsetof(struct thread_data, stack) == 32 &&
 		       offsetof(struct thread_data, may_defer_blocking) == 40,
 	       "enter_directly uses these offsets");
+
+struct saved_registers { /* only for the backtrace in a core */
+	greg_t rbp, r12, r13, r14, r15;
+};
 
 static const uint8_t *libc_start, *libc_end;
 
@@ -88,8 +93,15 @@ __asm__(".text\n"
 
 	"1: mov %rsp, %rbx\n"
 	".cfi_def_cfa_register %rbx\n"
+	"__morestack:\n" /* see intercept.c */
 	"mov %gs:32, %rsp\n"
-	"sub $256, %rsp\n"
+	"push %r15\n" /* struct saved_registers */
+	"push %r14\n"
+	"push %r13\n"
+	"push %r12\n"
+	"push %rbp\n"
+	"mov %rsp, %rdx\n"
+	"sub $264, %rsp\n"
 	".irp n, 0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15\n"
 	"movaps %xmm\\n, 16*\\n(%rsp)\n"
 	".endr\n"
@@ -134,7 +146,8 @@ static bool may_raise_sigpipe(const struct direct_frame *frame)
 }
 
 /* True: signals are blocked, and frame->mask is the mask to restore. */
-__attribute__((used, visibility("hidden"))) bool handle_direct_call(struct direct_frame *frame, bool defers_blocking)
+__attribute__((used, visibility("hidden"))) bool handle_direct_call(struct direct_frame *frame, bool defers_blocking,
+								    const struct saved_registers *saved)
 {
 	struct thread_data *data = thread_data();
 	bool has_blocked;
@@ -150,6 +163,13 @@ __attribute__((used, visibility("hidden"))) bool handle_direct_call(struct direc
 	registers[REG_R9] = frame->r9;
 	registers[REG_RIP] = registers[REG_RCX] = frame->rip;
 	registers[REG_R11] = 0;
+	registers[REG_RSP] = (greg_t)(frame + 1) + RED_ZONE_BYTES;
+	registers[REG_RBX] = frame->rbx;
+	registers[REG_RBP] = saved->rbp;
+	registers[REG_R12] = saved->r12;
+	registers[REG_R13] = saved->r13;
+	registers[REG_R14] = saved->r14;
+	registers[REG_R15] = saved->r15;
 	*program_mask(&context) = defers_blocking ? data->blocked : frame->mask;
 	data->deferred_mask = defers_blocking ? program_mask(&context) : NULL;
 	if (may_raise_sigpipe(frame))

@@ -2,21 +2,23 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <linux/futex.h>
 #include <linux/limits.h>
 #include <stdio.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/statfs.h>
-#include <sys/uio.h>
+#include <sys/statvfs.h>
 #include <sys/un.h>
+#include <unistd.h>
 
 #include "sim/machine/syscalls/descriptors.h"
+#include "sim/machine/syscalls/file_writes.h"
 #include "sim/machine/syscalls/user_memory.h"
 
-#define AT_FILE_POSITION (-1)
-#define NUMBER_OF_FCHMODAT2 452 /* older headers lack it */
-#define IOV_COUNT_MAX 1024
+/* Older headers lack these. */
+#define NUMBER_OF_FCHMODAT2 452
+#define NUMBER_OF_SETXATTRAT 463
+#define NUMBER_OF_REMOVEXATTRAT 466
 
 struct file_call {
 	syscall_handler *handler;
@@ -24,6 +26,8 @@ struct file_call {
 	long number;
 	const long *args;
 };
+
+static bool has_disk_mapping; /* a shared one, which may be made writable or larger */
 
 static long make_call(const struct file_call *call)
 {
@@ -37,7 +41,7 @@ static const struct disk_condition *condition(void)
 	return &shared->disks.conditions[node];
 }
 
-/* Returns whether the request's file is on the node's disk. Its names are already in the shared state. */
+/* Returns the answer, usually whether the request's file is on the node's disk. Its names are already in the shared state. */
 static bool report(enum disk_request_kind kind, long fd, uint64_t offset, uint64_t size, uint32_t flags)
 {
 	struct shared_disks *disks = &shared->disks;
@@ -47,12 +51,9 @@ static bool report(enum disk_request_kind kind, long fd, uint64_t offset, uint64
 	disks->request.fd = (int32_t)fd;
 	disks->request.offset = offset;
 	disks->request.size = size;
-	disks->slot = (uint32_t)((thread_data()->spawned ? thread_data()->spawned : my_slot()) - shared->threads);
-	atomic_store(&disks->is_pending, 1);
-	ring_doorbell();
-	while (atomic_load(&disks->is_pending))
-		K(futex, &disks->is_pending, FUTEX_WAIT, 1);
-	return disks->is_on_disk;
+	disks->slot = caller_slot_index();
+	await_scheduler(&disks->is_pending);
+	return disks->answer;
 }
 
 static void report_descriptor(enum disk_request_kind kind, long fd, uint64_t offset, uint64_t size, uint32_t flags)
@@ -67,12 +68,12 @@ static bool is_on_disk(long fd)
 	if (descriptor_place(fd) != PLACE_UNKNOWN)
 		return descriptor_place(fd) == PLACE_DISK;
 	report_descriptor(DISK_LOCATE, fd, 0, 0, 0);
-	return shared->disks.is_on_disk;
+	return shared->disks.answer;
 }
 
 static bool is_healthy(void)
 {
-	return !condition()->flush_ns && !condition()->is_full && !condition()->error;
+	return disk_is_healthy(condition());
 }
 
 /* Saves a request: on a healthy disk nothing depends on the answer, and votesim ignores other files. */
@@ -81,6 +82,30 @@ static bool may_be_on_disk(long fd)
 	if (!is_healthy())
 		return is_on_disk(fd);
 	return descriptor_kind(fd) == DESCRIPTOR_FILE && descriptor_place(fd) != PLACE_ELSEWHERE;
+}
+
+/* An O_PATH descriptor, or -errno. With AT_EMPTY_PATH, a path that is empty or NULL stands for dirfd. */
+static long open_target(long dirfd, long path, long at_flags)
+{
+	if (at_flags & AT_EMPTY_PATH && (!path || (can_read((void *)path, 1) && !*(const char *)path)))
+		return K(fcntl, dirfd, F_DUPFD_CLOEXEC, 0);
+	return K(openat, dirfd, path, O_PATH | O_CLOEXEC | (at_flags & AT_SYMLINK_NOFOLLOW ? O_NOFOLLOW : 0));
+}
+
+/* `flags` are those of the request. */
+static bool target_is_on_disk(long dirfd, long path, long at_flags, uint32_t flags)
+{
+	const long fd = open_target(dirfd, path, at_flags);
+	const bool is_found = fd >= 0 && report(DISK_LOCATE, fd, 0, 0, flags);
+
+	if (fd >= 0)
+		K(close, fd);
+	return is_found;
+}
+
+static bool is_read_only(long dirfd, long path, long at_flags)
+{
+	return condition()->error == EROFS && target_is_on_disk(dirfd, path, at_flags, 0);
 }
 
 /* For a change that votesim cannot undo: as if the file system had committed its journal just then. */
@@ -128,13 +153,24 @@ static long flush(enum disk_request_kind kind, long fd, uint64_t offset, uint64_
 	return -(long)condition()->error;
 }
 
+/* For a file that is not on the disk: votesim warns if a fault meets only such files. */
+static void report_missed_flush(long fd)
+{
+	if (!is_healthy() && descriptor_kind(fd) == DESCRIPTOR_FILE)
+		report(DISK_FLUSH, fd, 0, 0, 0);
+}
+
 static long flush_descriptor(const struct file_call *call, enum disk_request_kind kind, uint32_t flags)
 {
 	const long result = make_call(call), fd = (int)call->args[0];
 
-	return result == 0 && (kind == DISK_SYNC ? is_on_disk(fd) : may_be_on_disk(fd))
-		       ? flush(kind, fd, 0, DISK_WHOLE_FILE, flags)
-		       : result;
+	if (result != 0)
+		return result;
+	if (kind == DISK_SYNC ? is_on_disk(fd) : may_be_on_disk(fd))
+		return flush(kind, fd, 0, DISK_WHOLE_FILE, flags);
+	if (kind == DISK_FLUSH)
+		report_missed_flush(fd);
+	return 0;
 }
 
 static long flush_mapping(const struct file_call *call)
@@ -149,40 +185,28 @@ static long flush_mapping(const struct file_call *call)
 
 /* ---- writing ---- */
 
-struct write {
-	long fd, offset; /* or AT_FILE_POSITION */
-	uint64_t size;
-	long flags; /* of pwritev2() */
-};
-
-static long open_flags_of(const struct write *write)
+/* Returns 0 or -errno. */
+static long check_writable(long fd, uint64_t offset, uint64_t size)
 {
-	return K(fcntl, write->fd, F_GETFL) | (write->flags & RWF_APPEND ? O_APPEND : 0) |
-	       (write->flags & RWF_DSYNC ? O_DSYNC : 0) | (write->flags & RWF_SYNC ? O_SYNC : 0);
-}
-
-/* Returns 0 or -errno. It resolves the write's offset. */
-static long before_write(struct write *write, long flags)
-{
-	struct stat file = {0};
-
-	if (flags & O_APPEND || condition()->is_full)
-		K(fstat, write->fd, &file);
-	if (flags & O_APPEND)
-		write->offset = file.st_size;
-	else if (write->offset == AT_FILE_POSITION)
-		write->offset = K(lseek, write->fd, 0, SEEK_CUR);
-	if ((flags & O_ACCMODE) == O_RDONLY || write->offset < 0 || !write->size)
-		return 0;
 	if (condition()->error == EROFS)
 		return -EROFS;
-	if (condition()->is_full && (uint64_t)write->offset + write->size > (uint64_t)file.st_size)
-		return -ENOSPC;
-	report_descriptor(DISK_WRITE, write->fd, (uint64_t)write->offset, write->size, 0);
-	return 0;
+	return condition()->is_full && size && report(DISK_NEEDS_SPACE, fd, offset, size, 0) ? -ENOSPC : 0;
 }
 
-static long after_write(const struct write *write, long flags, uint64_t written)
+/* Returns 0 or -errno. `flags` are those of resolve_write(). */
+static long before_write(const struct file_write *write, long flags)
+{
+	long error;
+
+	if ((flags & O_ACCMODE) == O_RDONLY || write->offset < 0 || !write->size)
+		return 0;
+	error = check_writable(write->fd, (uint64_t)write->offset, write->size);
+	if (!error)
+		report_descriptor(DISK_WRITE, write->fd, (uint64_t)write->offset, write->size, 0);
+	return error;
+}
+
+static long after_write(const struct file_write *write, long flags, uint64_t written)
 {
 	if (!(flags & O_DSYNC)) /* O_SYNC includes this bit */
 		return 0;
@@ -190,72 +214,70 @@ static long after_write(const struct write *write, long flags, uint64_t written)
 		     (flags & O_SYNC) == O_SYNC ? 0 : DISK_DATA_ONLY);
 }
 
-static long write_file(const struct file_call *call, struct write write)
+static long write_file(const struct file_call *call, struct file_write *write)
 {
 	long flags, error, result;
 
-	if (!may_be_on_disk(write.fd))
+	if (!may_be_on_disk(write->fd)) {
+		if (!is_healthy() && resolve_write(write) & O_DSYNC)
+			report_missed_flush(write->fd);
 		return make_call(call);
-	flags = open_flags_of(&write);
-	error = before_write(&write, flags);
+	}
+	flags = resolve_write(write);
+	error = before_write(write, flags);
 	result = error ? error : make_call(call);
-	error = result > 0 ? after_write(&write, flags, (uint64_t)result) : 0;
+	error = result > 0 ? after_write(write, flags, (uint64_t)result) : 0;
 	return error ? error : result;
-}
-
-/* 0 if the kernel will refuse the vector. */
-static uint64_t vector_size(long address, long count)
-{
-	const struct iovec *vector = (const struct iovec *)address;
-	uint64_t size = 0;
-
-	if (count < 0 || count > IOV_COUNT_MAX || !can_read(vector, (size_t)count * sizeof *vector))
-		return 0;
-	for (long i = 0; i < count; i++)
-		size += vector[i].iov_len;
-	return size;
-}
-
-static long offset_at(long address)
-{
-	return address && can_read((void *)address, sizeof(long)) ? *(const long *)address : AT_FILE_POSITION;
-}
-
-static bool is_aio_write(const struct iocb *request, struct write *write)
-{
-	const bool is_vector = request->aio_lio_opcode == IOCB_CMD_PWRITEV;
-
-	*write = (struct write){request->aio_fildes, request->aio_offset,
-				is_vector ? vector_size((long)request->aio_buf, (long)request->aio_nbytes)
-					  : request->aio_nbytes,
-				request->aio_rw_flags};
-	return (is_vector || request->aio_lio_opcode == IOCB_CMD_PWRITE) && is_on_disk(write->fd);
 }
 
 long disk_before_aio(const struct iocb *request)
 {
 	const bool is_data_only = request->aio_lio_opcode == IOCB_CMD_FDSYNC;
-	struct write write;
+	struct file_write write;
 
 	if ((is_data_only || request->aio_lio_opcode == IOCB_CMD_FSYNC) && is_on_disk(request->aio_fildes))
 		return flush(DISK_FLUSH, request->aio_fildes, 0, DISK_WHOLE_FILE, is_data_only ? DISK_DATA_ONLY : 0);
-	return is_aio_write(request, &write) ? before_write(&write, open_flags_of(&write)) : 0;
+	if (!describe_aio_write(request, &write) || !is_on_disk(write.fd))
+		return 0;
+	return before_write(&write, resolve_write(&write));
 }
 
 long disk_after_aio(const struct iocb *request)
 {
-	struct write write;
+	struct file_write write;
+	long flags;
 
-	return is_aio_write(request, &write) ? after_write(&write, open_flags_of(&write), write.size) : 0;
+	if (!describe_aio_write(request, &write) || !is_on_disk(write.fd))
+		return 0;
+	flags = resolve_write(&write);
+	write.offset -= flags & O_APPEND ? (long)write.size : 0;
+	return after_write(&write, flags, write.size);
 }
 
 static long map_file(const struct file_call *call)
 {
+	const long *args = call->args, fd = (int)args[4], result = make_call(call);
+
+	if (result < 0 || !(args[3] & MAP_SHARED) || args[3] & MAP_ANONYMOUS ||
+	    (K(fcntl, fd, F_GETFL) & O_ACCMODE) != O_RDWR || !is_on_disk(fd))
+		return result;
+	has_disk_mapping = true;
+	if (args[2] & PROT_WRITE)
+		report(DISK_MAP, fd, (uint64_t)args[5], (uint64_t)args[1], 0);
+	return result;
+}
+
+/* mprotect(2), mremap(2) and the like. */
+static long change_mapping(const struct file_call *call)
+{
 	const long *args = call->args, result = make_call(call);
 
-	if (result >= 0 && args[2] & PROT_WRITE && args[3] & MAP_SHARED && !(args[3] & MAP_ANONYMOUS) &&
-	    is_on_disk((int)args[4]))
-		report(DISK_MAP, (int)args[4], (uint64_t)args[5], (uint64_t)args[1], 0);
+	if (result < 0 || !has_disk_mapping)
+		return result;
+	if (call->number == SYS_mremap)
+		report(DISK_REMAP, -1, (uint64_t)result, (uint64_t)args[2], 0);
+	else if (call->number == SYS_remap_file_pages || args[2] & PROT_WRITE)
+		report(DISK_REMAP, -1, (uint64_t)args[0], (uint64_t)args[1], 0);
 	return result;
 }
 
@@ -270,18 +292,14 @@ static long change_descriptor(const struct file_call *call, enum disk_request_ki
 {
 	const long fd = (int)call->args[0];
 
-	return finish(call, size >= 0 && is_on_disk(fd) && report(kind, fd, 0, (uint64_t)size, 0),
-		      call->number == SYS_fallocate);
+	return finish(call, size >= 0 && is_on_disk(fd) && report(kind, fd, 0, (uint64_t)size, 0), false);
 }
 
 /* The descriptor is closed before the call, which may need the lowest free number. */
 static long change_path(const struct file_call *call, enum disk_request_kind kind, long dirfd, long path,
 			long at_flags, long size)
 {
-	const bool is_dirfd = at_flags & AT_EMPTY_PATH && can_read((void *)path, 1) && !*(const char *)path;
-	const long fd = is_dirfd ? K(fcntl, dirfd, F_DUPFD_CLOEXEC, 0)
-				 : K(openat, dirfd, path,
-				     O_PATH | O_CLOEXEC | (at_flags & AT_SYMLINK_NOFOLLOW ? O_NOFOLLOW : 0));
+	const long fd = open_target(dirfd, path, at_flags);
 	bool was_on_disk;
 
 	if (fd < 0)
@@ -294,21 +312,38 @@ static long change_path(const struct file_call *call, enum disk_request_kind kin
 static long allocate_range(const struct file_call *call)
 {
 	const long *args = call->args, fd = (int)args[0];
+	const uint64_t offset = (uint64_t)args[2], size = (uint64_t)args[3];
+	const bool punches = args[1] & FALLOC_FL_PUNCH_HOLE;
 	struct stat file = {0};
+	long result;
 
 	if (args[2] < 0 || args[3] <= 0 || !is_on_disk(fd) || K(fstat, fd, &file) != 0)
 		return make_call(call);
-	if (args[1] & FALLOC_FL_PUNCH_HOLE) {
-		if (condition()->error == EROFS)
-			return -EROFS;
-		report(DISK_WRITE, fd, (uint64_t)args[2], (uint64_t)args[3], 0);
+	result = check_writable(fd, offset, punches ? 0 : size);
+	if (result)
+		return result;
+	if (punches) {
+		report(DISK_PUNCH, fd, offset, size, 0);
 		return commit_after(call);
 	}
-	if (args[3] <= file.st_size - args[2])
-		return make_call(call);
-	if (args[1])
-		return condition()->is_full ? -ENOSPC : make_call(call);
-	return change_descriptor(call, DISK_RESIZE, (long)((uint64_t)args[2] + (uint64_t)args[3]));
+	if (args[1] || offset + size <= (uint64_t)file.st_size)
+		result = make_call(call);
+	else
+		result = change_descriptor(call, DISK_RESIZE, (long)(offset + size));
+	if (result == 0)
+		report(DISK_RESERVE, fd, offset, size, 0);
+	return result;
+}
+
+/* Timestamps are not rolled back, so only a read-only disk matters. */
+static long change_times(const struct file_call *call, long dirfd, long path, long at_flags)
+{
+	return is_read_only(dirfd, path, path ? at_flags : AT_EMPTY_PATH) ? -EROFS : make_call(call);
+}
+
+static long change_extended_attribute(const struct file_call *call, long dirfd, long path, long at_flags)
+{
+	return is_read_only(dirfd, path, at_flags) ? -EROFS : commit_after(call);
 }
 
 /* ---- names ---- */
@@ -351,9 +386,10 @@ static long change_name(const struct file_call *call, enum disk_request_kind kin
 /* A creation destroys nothing, so one request after it is enough. */
 static long create_name(const struct file_call *call, long dirfd, long path)
 {
+	struct stat existing;
 	long result, fd;
 
-	if (!is_healthy())
+	if (!is_healthy() && K(newfstatat, dirfd, path, &existing, AT_SYMLINK_NOFOLLOW) != 0) /* else EEXIST */
 		return change_name(call, DISK_CREATE, dirfd, path);
 	result = make_call(call);
 	fd = result < 0 ? result : open_parent(dirfd, (const char *)path, shared->disks.request.name);
@@ -392,6 +428,8 @@ static long open_file(const struct file_call *call, long dirfd, long path, long 
 
 	if (flags & O_PATH || !(flags & (O_CREAT | O_TRUNC) || is_read_only_disk))
 		return make_call(call);
+	if ((flags & O_TMPFILE) == O_TMPFILE)
+		return is_read_only(dirfd, path, 0) ? -EROFS : make_call(call);
 	if (K(newfstatat, dirfd, path, &file, 0) != 0) {
 		if (!(flags & O_CREAT))
 			return make_call(call);
@@ -416,25 +454,71 @@ static long bind_socket(const struct file_call *call)
 	return create_name(call, AT_FDCWD, (long)path);
 }
 
-static long report_space(const struct file_call *call)
+/* ---- what programs learn of a fault ---- */
+
+static long report_space(const struct file_call *call, long dirfd, long path)
 {
 	const long result = make_call(call);
 	struct statfs *status = (struct statfs *)call->args[1];
-	long fd;
 
-	if (result != 0 || !condition()->is_full)
+	if (result != 0 || !(condition()->is_full || condition()->error == EROFS) ||
+	    !target_is_on_disk(dirfd, path, AT_EMPTY_PATH, DISK_ONLY_LOOKS))
 		return result;
-	fd = call->number == SYS_fstatfs ? K(fcntl, call->args[0], F_DUPFD_CLOEXEC, 0)
-					 : K(openat, AT_FDCWD, call->args[0], O_PATH | O_CLOEXEC);
-	if (fd < 0)
-		return result;
-	if (report(DISK_LOCATE, fd, 0, 0, 0))
+	if (condition()->is_full)
 		status->f_bfree = status->f_bavail = 0;
-	K(close, fd);
-	return result;
+	if (condition()->error == EROFS)
+		status->f_flags |= ST_RDONLY;
+	return 0;
+}
+
+static long check_access(const struct file_call *call, long dirfd, long path, long mode, long at_flags)
+{
+	const long result = make_call(call);
+
+	return result == 0 && mode & W_OK && condition()->error == EROFS &&
+			       target_is_on_disk(dirfd, path, at_flags, DISK_ONLY_LOOKS)
+		       ? -EROFS
+		       : result;
 }
 
 /* ---- routing ---- */
+
+static long route_unjournalled(const struct file_call *call)
+{
+	const long *args = call->args;
+
+	switch (call->number) {
+	case SYS_utime:
+	case SYS_utimes:
+		return change_times(call, AT_FDCWD, args[0], 0);
+	case SYS_futimesat:
+	case SYS_utimensat:
+		return change_times(call, args[0], args[1], call->number == SYS_utimensat ? args[3] : 0);
+	case SYS_setxattr:
+	case SYS_removexattr:
+		return change_extended_attribute(call, AT_FDCWD, args[0], 0);
+	case SYS_lsetxattr:
+	case SYS_lremovexattr:
+		return change_extended_attribute(call, AT_FDCWD, args[0], AT_SYMLINK_NOFOLLOW);
+	case SYS_fsetxattr:
+	case SYS_fremovexattr:
+		return change_extended_attribute(call, args[0], 0, AT_EMPTY_PATH);
+	case NUMBER_OF_SETXATTRAT:
+	case NUMBER_OF_REMOVEXATTRAT:
+		return change_extended_attribute(call, args[0], args[1], args[2]);
+	case SYS_statfs:
+		return report_space(call, AT_FDCWD, args[0]);
+	case SYS_fstatfs:
+		return report_space(call, args[0], 0);
+	case SYS_access:
+		return check_access(call, AT_FDCWD, args[0], args[1], 0);
+	case SYS_faccessat:
+	case SYS_faccessat2:
+		return check_access(call, args[0], args[1], args[2], call->number == SYS_faccessat2 ? args[3] : 0);
+	default:
+		return make_call(call);
+	}
+}
 
 static long route_metadata(const struct file_call *call)
 {
@@ -495,42 +579,35 @@ static long route_metadata(const struct file_call *call)
 		return change_path(call, DISK_ATTRIBUTES, args[0], args[1], args[3], 0);
 	case SYS_fchownat:
 		return change_path(call, DISK_ATTRIBUTES, args[0], args[1], args[4], 0);
-	case SYS_setxattr:
-	case SYS_lsetxattr:
-	case SYS_fsetxattr:
-	case SYS_removexattr:
-	case SYS_lremovexattr:
-	case SYS_fremovexattr:
-		return commit_after(call);
-	case SYS_statfs:
-	case SYS_fstatfs:
-		return report_space(call);
 	default:
-		return make_call(call);
+		return route_unjournalled(call);
 	}
+}
+
+/* After each step that changes the disk's condition, votesim learns anew which files the program uses. */
+static void follow_condition(void)
+{
+	static uint32_t seen_changes;
+
+	if (seen_changes != condition()->changes)
+		forget_descriptor_places();
+	seen_changes = condition()->changes;
 }
 
 long disk_call(syscall_handler *handler, ucontext_t *context, long number, const long args[6])
 {
 	const struct file_call call = {handler, context, number, args};
-	const long fd = (int)args[0];
+	struct file_write write;
 
+	follow_condition();
+	if (describe_write(number, args, &write))
+		return write_file(&call, &write);
 	switch (number) {
-	case SYS_write:
-		return write_file(&call, (struct write){fd, AT_FILE_POSITION, (uint64_t)args[2], 0});
-	case SYS_pwrite64:
-		return write_file(&call, (struct write){fd, args[3], (uint64_t)args[2], 0});
-	case SYS_writev:
-		return write_file(&call, (struct write){fd, AT_FILE_POSITION, vector_size(args[1], args[2]), 0});
-	case SYS_pwritev:
-		return write_file(&call, (struct write){fd, args[3], vector_size(args[1], args[2]), 0});
-	case SYS_pwritev2:
-		return write_file(&call, (struct write){fd, args[3], vector_size(args[1], args[2]), args[5]});
-	case SYS_sendfile:
-		return write_file(&call, (struct write){fd, AT_FILE_POSITION, (uint64_t)args[3], 0});
-	case SYS_splice:
-	case SYS_copy_file_range:
-		return write_file(&call, (struct write){(int)args[2], offset_at(args[3]), (uint64_t)args[4], 0});
+	case SYS_mprotect:
+	case SYS_pkey_mprotect:
+	case SYS_mremap:
+	case SYS_remap_file_pages:
+		return change_mapping(&call);
 	case SYS_mmap:
 		return map_file(&call);
 	case SYS_fsync:

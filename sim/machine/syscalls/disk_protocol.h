@@ -2,6 +2,7 @@
 #ifndef SIM_MACHINE_SYSCALLS_DISK_PROTOCOL_H
 #define SIM_MACHINE_SYSCALLS_DISK_PROTOCOL_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/machine/preload/power_state.h"
@@ -11,10 +12,14 @@
 
 /* Each comment lists the members of struct disk_request that the kind uses. */
 enum disk_request_kind {
-	DISK_LOCATE,         /* fd: only answers whether it is on the node's disk */
+	DISK_LOCATE,         /* fd, flags: only answers whether it is on the node's disk */
 	DISK_LOCATE_MAPPING, /* offset, size: the same for any file that is mapped at these addresses */
+	DISK_NEEDS_SPACE,    /* fd, offset, size: answers whether writing them would allocate a block */
 	DISK_WRITE,          /* fd, offset, size: before they are written */
+	DISK_PUNCH,          /* likewise, before they become a hole */
+	DISK_RESERVE,        /* fd, offset, size: they have been preallocated */
 	DISK_MAP,            /* fd, offset, size: from now on they may be written through a mapping */
+	DISK_REMAP,          /* offset, size: addresses that have become writable */
 	DISK_FLUSH,          /* fd, offset, size, flags */
 	DISK_FLUSH_MAPPING,  /* offset, size: addresses; flags */
 	DISK_SYNC,           /* flags */
@@ -28,7 +33,13 @@ enum disk_request_kind {
 	DISK_FINISH,     /* flags */
 };
 
-enum disk_request_flag { DISK_FAILS = 1, DISK_DATA_ONLY = 2, DISK_EXCHANGES = 4, DISK_IS_DONE = 8 };
+enum disk_request_flag {
+	DISK_FAILS = 1,
+	DISK_DATA_ONLY = 2,
+	DISK_EXCHANGES = 4,
+	DISK_IS_DONE = 8,
+	DISK_ONLY_LOOKS = 16
+};
 
 struct disk_request {
 	uint32_t kind; /* enum disk_request_kind */
@@ -41,14 +52,20 @@ struct disk_request {
 struct disk_condition {
 	uint64_t flush_ns; /* how long a flush takes */
 	uint32_t is_full;
-	uint32_t error; /* 0, EIO or EROFS */
+	uint32_t error;   /* 0, EIO or EROFS */
+	uint32_t changes; /* counts the steps that have set it */
 };
+
+static inline bool disk_is_healthy(const struct disk_condition *condition)
+{
+	return !condition->flush_ns && !condition->is_full && !condition->error;
+}
 
 struct shared_disks {
 	uint32_t is_used;            /* 0: the scenario has no disk faults, so nothing is reported */
 	_Atomic uint32_t is_pending; /* a futex */
 	uint32_t slot;               /* of the caller */
-	uint32_t is_on_disk;         /* the answer */
+	uint32_t answer;             /* unless the kind says otherwise: whether the file is on the node's disk */
 	struct disk_request request;
 	struct disk_condition conditions[POWER_NODES];
 };

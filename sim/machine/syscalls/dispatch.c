@@ -6,6 +6,7 @@
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/disk_calls.h"
 #include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/memory_calls.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/spin.h"
@@ -54,8 +55,12 @@ long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 
 	if (shared->is_unisolated && (result = host_guard_check(number, args)))
 		return result;
+	if (!memory_admits_call(number, args, &result))
+		return result;
 	record_usage(number, args);
 	result = shared->disks.is_used ? disk_call(route, context, number, args) : route(context, number, args);
+	if (result == -ENOSPC)
+		memory_note_no_space();
 	spin_count_result(result);
 	return counter_files_after_call(number, args, result);
 }

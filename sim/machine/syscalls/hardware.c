@@ -107,21 +107,29 @@ long sys_sysinfo(ucontext_t *context, long number, const long args[6])
 
 	if (result == 0)
 		*(struct sysinfo *)args[0] = (struct sysinfo){.uptime = (long)(uptime_ns() / SECOND_NS),
-							      .totalram = NODE_MEMORY_BYTES,
-							      .freeram = NODE_FREE_BYTES,
+							      .totalram = shared->memory.total_bytes,
+							      .freeram = NODE_FREE_BYTES(shared->memory.total_bytes),
 							      .procs = 1,
 							      .mem_unit = 1};
 	return result;
 }
 
-/* All nodes' files are in one tmpfs, whose size and use depend on the host. Other file systems show as they are. */
+static bool is_of_run(const struct statfs *status)
+{
+	struct statfs run = {0};
+
+	return status->f_blocks == shared->memory.store_blocks ||
+	       (K(statfs, RUN_DIRECTORY, &run) == 0 && status->f_blocks == run.f_blocks &&
+		status->f_files == run.f_files);
+}
+
+/* The node's files are in a tmpfs, whose use depends on the host. Other file systems show as they are. */
 long sys_statfs(ucontext_t *context, long number, const long args[6])
 {
 	const long result = pass_to_kernel(context, number, args);
-	struct statfs *status = (struct statfs *)args[1], store = {0};
+	struct statfs *status = (struct statfs *)args[1];
 
-	if (result != 0 || shared->is_unisolated || K(statfs, RUN_DIRECTORY, &store) != 0 ||
-	    status->f_blocks != store.f_blocks || status->f_files != store.f_files)
+	if (result != 0 || shared->is_unisolated || !is_of_run(status))
 		return result;
 	status->f_blocks = DISK_BYTES / (uint64_t)status->f_bsize;
 	status->f_bfree = status->f_bavail = status->f_blocks / 4 * 3;

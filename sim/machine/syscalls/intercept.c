@@ -24,6 +24,7 @@
 #include "sim/machine/syscalls/handoff.h"
 #include "sim/machine/syscalls/hardware.h"
 #include "sim/machine/syscalls/common/lazy_zero.h"
+#include "sim/machine/syscalls/memory_calls.h"
 #include "sim/machine/syscalls/preemption.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/seccomp_filter.h"
@@ -96,6 +97,7 @@ void handle_call(ucontext_t *context)
 
 	*mask |= thread_data()->blocked & SIGNAL_BIT(SIGSEGV); /* see tsc.h */
 	thread_data()->blocked = *mask;
+	thread_data()->context = context;
 	my_slot()->call = (uint32_t)registers[REG_RAX];
 	my_slot()->call_argument = (uint32_t)args[0];
 	thread_data()->futex_operation = (uint32_t)args[1];
@@ -104,6 +106,8 @@ void handle_call(ucontext_t *context)
 		my_slot()->is_preempted = 0;
 		yield_turn(now_ns(), WAIT_TIME, "for its turn");
 	}
+	if (memory_is_tight())
+		memory_count_faults();
 	spin_count_call();
 	if (shared->preemption.budget_bits)
 		preemption_point();
@@ -117,6 +121,7 @@ void handle_call(ucontext_t *context)
 		(void)pending_signal();
 	}
 	*mask = kernel_signal_mask(*mask);
+	thread_data()->context = NULL;
 	thread_data()->may_defer_blocking = !can_get_signal_in_turn();
 }
 
@@ -126,7 +131,26 @@ __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *conte
 	handle_call(context);
 }
 
-/* Switches to the library's stack: the program's may be too small. */
+/* Switches to the library's stack: the program's may be too small. Debuggers can unwind through it. */
+__attribute__((visibility("hidden"))) void handle_sigsys_on_stack(ucontext_t *context, char *stack);
+__asm__(".text\n"
+	".hidden handle_sigsys_on_stack\n"
+	"handle_sigsys_on_stack:\n"
+	".cfi_startproc\n"
+	"push %rbx\n"
+	".cfi_def_cfa_offset 16\n"
+	".cfi_offset %rbx, -16\n"
+	"mov %rsp, %rbx\n"
+	".cfi_def_cfa_register %rbx\n"
+	"__morestack:\n" /* gdb lets only a function of this name move to a higher stack */
+	"mov %rsi, %rsp\n"
+	"call handle_sigsys\n"
+	"mov %rbx, %rsp\n"
+	"pop %rbx\n"
+	".cfi_def_cfa %rsp, 8\n"
+	"ret\n"
+	".cfi_endproc\n");
+
 static void on_sigsys(int number, siginfo_t *info, void *context)
 {
 	(void)number;
@@ -138,10 +162,7 @@ static void on_sigsys(int number, siginfo_t *info, void *context)
 		((ucontext_t *)context)->uc_mcontext.gregs[REG_RAX] = refuse(-ENOSYS, "a 32-bit system call");
 		return;
 	}
-	__asm__ volatile("mov %%rsp, %%rbx\nmov %1, %%rsp\ncall handle_sigsys\nmov %%rbx, %%rsp"
-			 : "+D"(context)
-			 : "r"(thread_data()->stack)
-			 : "rbx", "rax", "rcx", "rdx", "rsi", "r8", "r9", "r10", "r11", "memory", "cc");
+	handle_sigsys_on_stack(context, thread_data()->stack);
 }
 
 /* ---- program start ---- */

@@ -24,4 +24,20 @@ static inline bool object_has_name(const struct link_map *object, const char *pr
 	return text_has_prefix(name, prefix);
 }
 
+static inline uintptr_t dynamic_value(const struct link_map *object, Elf64_Sxword tag)
+{
+	for (const ElfW(Dyn) *entry = object->l_ld; entry->d_tag != DT_NULL; entry++)
+		if (entry->d_tag == tag)
+			return entry->d_un.d_ptr;
+	return 0;
+}
+
+/* glibc relocates the addresses in the dynamic section; other dynamic linkers do not. */
+static inline const void *dynamic_address(const struct link_map *object, Elf64_Sxword tag)
+{
+	uintptr_t value = dynamic_value(object, tag);
+
+	return (const void *)(value < object->l_addr ? object->l_addr + value : value);
+}
+
 #endif

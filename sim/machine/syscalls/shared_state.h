@@ -8,11 +8,13 @@
 #ifndef SIM_MACHINE_SYSCALLS_SHARED_STATE_H
 #define SIM_MACHINE_SYSCALLS_SHARED_STATE_H
 
+#include <signal.h>
 #include <stdatomic.h>
 #include <stdint.h>
 
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/disk_protocol.h"
+#include "sim/machine/syscalls/memory_protocol.h"
 #include "sim/machine/syscalls/network_calls.h"
 
 #define SHARED_LIBRARY "turns.so"
@@ -99,7 +101,7 @@ struct shared_thread {
 	uint32_t is_paused;         /* by a step of the scenario */
 	_Atomic uint32_t stop;      /* enum thread_stop */
 	uint32_t was_stopped;       /* during the current wait */
-	uint32_t may_stop;          /* a stop signal may be pending */
+	uint32_t may_stop;          /* a signal may be pending that stops it, or that dumps core */
 	uint32_t is_spawned;        /* a posix_spawn() child before its exec() */
 	uint32_t is_woken, futex_bits;
 	uint32_t awaits_requeue;           /* in FUTEX_WAIT_REQUEUE_PI */
@@ -247,6 +249,7 @@ struct shared {
 	uint32_t has_stops; /* votesim must wait for a stop or continue before the next turn */
 	uint32_t sender;    /* not 0: a TCP socket may have been written to or closed */
 	struct shared_disks disks;
+	struct shared_memory memory;
 	struct shared_boot boots[SHARED_NODES];
 	uint32_t refusal_count;
 	struct shared_refusal refusals[SHARED_REFUSALS];
@@ -258,6 +261,12 @@ struct shared {
 	struct shared_network network;
 	uint64_t futex_vectors[SHARED_THREADS][SHARED_FUTEX_VECTOR]; /* by slot: the keys of futex_waitv() */
 };
+
+/* The two that are sent to get a core. */
+static inline int asks_for_core(int signal)
+{
+	return signal == SIGABRT || signal == SIGQUIT;
+}
 
 static inline void mark_killed(struct shared *shared, struct shared_thread *thread)
 {

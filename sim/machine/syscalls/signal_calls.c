@@ -175,7 +175,7 @@ SYSCALL_HANDLER(sys_kill)
 		if (signal == SIGKILL && probe_signal(number, args) == 0)
 			for_each_target(pid, expect_exit);
 		result = pass_to_kernel(context, number, args);
-		if (result == 0 && may_stop(signal))
+		if (result == 0 && (may_stop(signal) || asks_for_core(signal)))
 			for_each_target(pid, mark_may_stop);
 	}
 	if (result != 0 || !signal)

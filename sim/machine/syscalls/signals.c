@@ -9,10 +9,11 @@
 
 /*
  * The sa_restorer of all handlers. It is in our text, so its rt_sigreturn is not intercepted. Unwinders and debuggers
- * recognize a signal frame by exactly these bytes, outside of any function.
+ * recognize a signal frame by exactly these bytes, and gdb by the name __restore_rt.
  */
 void signal_return(void) __attribute__((visibility("hidden")));
-__asm__(".text\n.hidden signal_return\nnop\nsignal_return: mov $15, %rax\nsyscall\n");
+__asm__(".text\n.hidden signal_return\nnop\nsignal_return:\n.type __restore_rt, @function\n__restore_rt: mov $15, "
+	"%rax\nsyscall\n.size __restore_rt, . - __restore_rt\n");
 
 /*
  * The program resumes here, with all signals blocked, after an interrupted call with a temporary mask. This runs the
@@ -126,12 +127,29 @@ static bool is_ignored(const struct kernel_sigaction *action, int number)
 	       (number == SIGCHLD || number == SIGURG || number == SIGWINCH || number == SIGCONT);
 }
 
+/* Unblocks the signal and returns to the program in one step, so that a core has its registers and not this library's. */
+static _Noreturn void die_in_program(int number, const ucontext_t *program)
+{
+	const greg_t user_segments = 0x002b000000000033; /* %ss and %cs */
+	ucontext_t frame = {.uc_stack.ss_flags = SS_DISABLE};
+
+	memcpy(frame.uc_mcontext.gregs, program->uc_mcontext.gregs, (REG_RIP + 1) * sizeof(greg_t));
+	frame.uc_mcontext.gregs[REG_CSGSFS] = user_segments;
+	*program_mask(&frame) = ~SIGNAL_BIT(number);
+	__asm__ volatile("mov %0, %%rsp\njmp signal_return" : : "r"(&frame) : "memory");
+	__builtin_unreachable();
+}
+
 void die_by_signal(int number)
 {
+	const ucontext_t *program = thread_data()->spawned ? NULL : thread_data()->context;
+
 	if (thread_data()->spawned)
 		thread_data()->spawned->is_woken = 1; /* as when it exits before exec() */
 	else
 		end_turn(THREAD_PROCESS_EXITING);
+	if (program)
+		die_in_program(number, program);
 	restore_signals(~SIGNAL_BIT(number));
 }
 

@@ -4,6 +4,8 @@
  * change, it is made to wait. Such a loop does the same however often it runs, so the moment at which it is sampled
  * does not affect the run.
  */
+#include "sim/machine/syscalls/tight_loops.h"
+
 #include "sim/machine/syscalls/cpu_time.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/timers.h"
@@ -23,7 +25,7 @@
 /* Linker symbols: the start of this library, and the end of its text. */
 extern char __ehdr_start[] __attribute__((visibility("hidden"))), etext[] __attribute__((visibility("hidden")));
 
-static uint64_t add_to_hash(uint64_t hash, const void *bytes, size_t size)
+uint64_t add_to_hash(uint64_t hash, const void *bytes, size_t size)
 {
 	for (size_t i = 0; i < size; i++)
 		hash = (hash ^ ((const uint8_t *)bytes)[i]) * 0x100000001b3ull;
@@ -41,8 +43,7 @@ static uint64_t hash_state(const mcontext_t *machine)
 	return can_read(frame, FRAME_BYTES) ? add_to_hash(hash, frame, FRAME_BYTES) : hash;
 }
 
-/* Changes with each system call and each read of a clock. Loops that make those are slowed down elsewhere. */
-static uint64_t count_activity(void)
+uint64_t count_activity(void)
 {
 	return my_slot()->thread_time.user_ns + my_slot()->thread_time.system_ns + thread_data()->clock_reads;
 }
@@ -104,6 +105,7 @@ void sample_thread(ucontext_t *context)
 	if (*flags & RESUME_FLAG) /* it has not run since the last sample */
 		return;
 	*flags |= RESUME_FLAG;
+	thread_data()->context = context;
 	note_kernel_mask(*program_mask(context));
 	my_slot()->signal_due_ns = time_to_next_signal_ns();
 	if (my_slot()->is_preempted) {
@@ -115,6 +117,19 @@ void sample_thread(ucontext_t *context)
 	if (!my_slot()->is_preempted)
 		(void)pending_signal(); /* one that stops or ends the process does so now */
 	samples->activity = count_activity();
+	thread_data()->context = NULL;
+}
+
+void wait_outside_call(uint64_t duration_ns)
+{
+	const uint64_t mask = block_signals();
+
+	if (duration_ns == LOOP_WAIT)
+		wait_in_loop(&thread_data()->samples);
+	else
+		yield_turn(after_ns(duration_ns), WAIT_TIME, "in a loop");
+	(void)pending_signal();
+	restore_signals(mask);
 }
 
 /* ---- spin locks: the commonest such loop, which needs no sampling ---- */
@@ -132,15 +147,8 @@ static bool try_spin_lock(volatile int *lock)
 
 __attribute__((visibility("default"))) int pthread_spin_lock(volatile int *lock)
 {
-	while (!try_spin_lock(lock)) {
-		uint64_t mask;
-
-		if (!shared)
-			continue;
-		mask = block_signals();
-		wait_in_loop(&thread_data()->samples);
-		(void)pending_signal();
-		restore_signals(mask);
-	}
+	while (!try_spin_lock(lock))
+		if (shared)
+			wait_outside_call(LOOP_WAIT);
 	return 0;
 }

@@ -122,6 +122,19 @@ void ring_doorbell(void)
 		K(futex, &shared->doorbell, FUTEX_WAKE, 1);
 }
 
+void await_scheduler(_Atomic uint32_t *is_pending)
+{
+	atomic_store(is_pending, 1);
+	ring_doorbell();
+	while (atomic_load(is_pending))
+		K(futex, is_pending, FUTEX_WAIT, 1);
+}
+
+uint32_t caller_slot_index(void)
+{
+	return (uint32_t)((thread_data()->spawned ? thread_data()->spawned : my_slot()) - shared->threads);
+}
+
 void end_turn(enum thread_state state)
 {
 	atomic_store(&my_slot()->state, state);

@@ -22,6 +22,12 @@ struct loop_samples { /* see tight_loops.c */
 	uint64_t since_ns, resumed_ns, preempted_ns;
 };
 
+struct lock_samples { /* see lock_loops.c */
+	uint64_t activity, place, state;
+	uint32_t same_places, same_states; /* consecutive samples */
+	uint32_t has_waited;
+};
+
 struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent */
 	struct thread_data *self;
 	uint64_t handler_mask; /* for eintr_with_mask() */
@@ -46,7 +52,10 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	uint32_t cpu_reads;       /* consecutive reads of CPU time; the following are of the last one */
 	uint64_t cpu_read_ns, cpu_read_system_ns;
 	struct loop_samples samples;
+	struct lock_samples lock_samples;
 	uint32_t points_left; /* in this turn; 0: not drawn yet. See preemption.h. */
+	ucontext_t *context;  /* of the program, during a call or a sample; else NULL */
+	uint64_t page_faults; /* that memory_count_faults() has counted */
 	uint32_t rounds_down; /* it busy-polled after a timeout: see epoll_deadline_ns() */
 };
 
@@ -149,6 +158,10 @@ struct thread_data *map_thread_data(const struct shared_thread *thread);
 void attach_slot(struct shared_thread *thread);
 /* Tells votesim that a slot has changed. */
 void ring_doorbell(void);
+/* Has votesim serve the request that this futex belongs to. The caller keeps its turn. */
+void await_scheduler(_Atomic uint32_t *is_pending);
+/* That of a posix_spawn() child, if one is running. */
+uint32_t caller_slot_index(void);
 void acquire_turn(void);
 /* Blocks, and lets other threads run until a wake-up or the deadline. */
 void yield_turn(uint64_t until_ns, enum wait_kind kind, const char *reason);

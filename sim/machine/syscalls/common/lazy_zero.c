@@ -115,22 +115,6 @@ static uintptr_t replacement_for(const char *name, bool is_knet)
 	return text_equals(name, "calloc") ? (uintptr_t)lazy_calloc : 0;
 }
 
-static uintptr_t dynamic_value(const struct link_map *object, Elf64_Sxword tag)
-{
-	for (const ElfW(Dyn) *entry = object->l_ld; entry->d_tag != DT_NULL; entry++)
-		if (entry->d_tag == tag)
-			return entry->d_un.d_ptr;
-	return 0;
-}
-
-/* glibc relocates the addresses in the dynamic section; other dynamic linkers do not. */
-static const void *dynamic_address(const struct link_map *object, Elf64_Sxword tag)
-{
-	uintptr_t value = dynamic_value(object, tag);
-
-	return (const void *)(value < object->l_addr ? object->l_addr + value : value);
-}
-
 /* The slot may be read-only by now, and its page may hold writable data otherwise, so it stays writable. */
 static void redirect_calls(const struct link_map *object, bool is_knet)
 {
