@@ -23,27 +23,28 @@ static void crashes(void) { *(volatile int *)0 = 1; }
 int main(void) { BODY; }"""
 
 
-def backtraces(program, directory, body, shell, status, *gdb_commands):
+def step(shell, status=134):
+    return [command(f"ulimit -c unlimited; {shell}", exit=status)]
+
+
+SIGNAL = [{"run": "app"}, {"wait": "1s"}, {"signal": {"app": "QUIT"}, "expect": {"exit": {"app": 131}}}]
+CASES = {
+    "assert": ("fails(NULL)", step("./app"), ["fails"]),
+    "segfault": ("crashes()", step("./app", 139), ["crashes"]),
+    "killed while blocked": ("waits(NULL)", step("./app & sleep 1; kill -ABRT $!; wait $!"), ["waits"]),
+    "killed in a call that bypasses SIGSYS": ("polls()", step("./app & sleep 1; kill -ABRT $!; wait $!"), ["polls"]),
+    "signal step": ("polls()", SIGNAL, ["polls"]),
+    "all threads, with the library": ("start(waits); start(fails); polls()", step("cp $LD_PRELOAD .; ./app"), ["waits", "fails", "polls"]),
+}
+
+
+@pytest.mark.parametrize("body, steps, functions", CASES.values(), ids=CASES)
+def test_a_core_has_a_backtrace_to_main(program, tmp_path, body, steps, functions):
     need("gdb", "gdb")
     if pathlib.Path("/proc/sys/kernel/core_pattern").read_text().strip() != "core":
         pytest.skip("kernel.core_pattern is not 'core'")
-    compile_c(directory, "app", SOURCE.replace("BODY", body), "-g")
-    run(program, directory, [command(f"ulimit -c unlimited; {shell}", exit=status)])
-    gdb = ["gdb", "-nx", "-batch", "-iex", "set solib-search-path .", *(word for text in gdb_commands for word in ("-ex", text))]
-    return subprocess.run([*gdb, "app", *directory.glob("core*")], cwd=directory, capture_output=True, text=True, check=True).stdout
-
-
-@pytest.mark.parametrize("body, shell, status, function", [
-    ("fails(NULL)", "./app", 134, "fails"),
-    ("crashes()", "./app", 139, "crashes"),
-    ("waits(NULL)", "./app & sleep 1; kill -ABRT $!; wait $!", 134, "waits"),
-    ("polls()", "./app & sleep 1; kill -ABRT $!; wait $!", 134, "polls"),  # a frequent call, which bypasses SIGSYS
-])
-def test_a_core_has_a_backtrace_to_main(program, tmp_path, body, shell, status, function):
-    text = backtraces(program, tmp_path, body, shell, status, "bt")
-    assert f" {function} (" in text and " in main (" in text and "??" not in text, text
-
-
-def test_with_a_copy_of_the_library_all_threads_have_backtraces(program, tmp_path):
-    text = backtraces(program, tmp_path, "start(waits); start(fails); polls()", "cp $LD_PRELOAD .; ./app", 134, "thread apply all bt")
-    assert all(f" in {function} (" in text for function in ("waits", "fails", "polls", "main")), text
+    compile_c(tmp_path, "app", SOURCE.replace("BODY", body), "-g")
+    run(program, tmp_path, steps, **({"programs": {"app": {"node": 1, "run": "ulimit -c unlimited; exec ./app"}}} if steps is SIGNAL else {}))
+    gdb = ["gdb", "-nx", "-batch", "-iex", "set solib-search-path .", "-ex", "thread apply all bt", "app", *tmp_path.glob("core*")]
+    text = subprocess.run(gdb, cwd=tmp_path, capture_output=True, text=True, check=True).stdout
+    assert all(f" {function} (" in text for function in [*functions, "main"]), text

@@ -62,7 +62,8 @@ def test_writeback_and_memory_are_dumped_and_written(program, tmp_path, writebac
 
 @pytest.mark.parametrize("key, error", [
     ("writeback: 30", "needs a unit"), ("writeback: 0s", "would lose nothing"), ("writeback: true", "such as 30s, or never"), ("writeback: [1s]", "or never"),
-    *((f"memory: {size}", "a whole number of M or G, from 16M to 1024G") for size in ("512", "15M", "1025G", "1.5G", "512MB", "-1G", "M", "[]", "9" * 30 + "G"))])
+    *((f"memory: {size}", "a whole number of M or G, from 16M to 1024G")
+      for size in ("512", "15M", "1025G", "1.5G", "512MB", "-1G", "M", "[]", "9" * 30 + "G"))])
 def test_bad_machines_are_refused(program, tmp_path, key, error):
     scenario(tmp_path, [], f"{{nodes: 3, {key}}}")
     done = votesim(program, "check", "s.yaml", cwd=tmp_path)

@@ -22,9 +22,10 @@ static void *volatile kept;
 
 static bool fill(void *memory, size_t size)
 {
+	kept = memory;
 	if (!memory || memory == MAP_FAILED)
 		return false;
-	kept = memset(memory, 1, size);
+	memset(memory, 1, size);
 	return true;
 }
 
