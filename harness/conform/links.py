@@ -1,23 +1,25 @@
-"""Compares the simulator with real daemons in virtual time, on random link faults, pauses, reloads and quorum devices.
+"""Checks that the outcome of real daemons is among the simulator's, on random link faults, pauses, reloads and quorum devices.
 
 usage: python3 -m harness.conform.links [-n COUNT] [--seed FIRST] [--store FILE] [--write DIR] [--repeat] [-v] [-j N]
        [--corosync PATH] [--votesim PATH]
 
-Each seed gives one scenario. At the end of every settled step, each running node must have the same members, votes and flags on both.
-A node that the simulator keeps quorate from one wait to the end of the next must not lose quorum on real daemons, even for a moment,
-unless it rejoins after a pause.
-A note that the simulator cannot tell covers its step, and the following ones that change no node and no link. Two doubts last longer:
-about a reload of votes, to the end of the run; about quorum with wait_for_all, until all nodes are on one ring.
+Each seed gives one scenario. It gets every expectation that the default run meets: the members, quorum, votes and flags of each running
+node at the end of each settled step, and `always` for each node that stays quorate through a step. A scenario is
+  contradicted  if real daemons, in virtual time, fail one of these that has no warning `undecided`;
+  included      if one `choices:` line gives all the real states, and each real loss of quorum occurs with some such line;
+  unsimulated   if a warning has no `choices:` line: it states a doubt, and not another outcome. That never counts as inclusion.
 --store FILE keeps the results of real daemons, and reuses those that it has. Delete it when corosync or `--real` has changed.
---write DIR saves the scenarios that differ. -v also lists those that a note covers.
+--write DIR saves the scenarios that are contradicted or not included. -v also lists the unsimulated ones.
 --repeat takes no simulator: it counts the scenarios in which real daemons differ from themselves when each wait is 100 ms longer.
-Exit status: 0; 1 if more than 1 % differ without a note, or if in one of those the simulator keeps a quorum that real daemons lose;
+Exit status: 0; 1 if more than 0.4 % are contradicted, 4 % not included, or 10 % unsimulated (each rounded up);
 2 if a run could not be made, or more than 2 % did not finish on real daemons.
 """
 
 import argparse
 import hashlib
 import json
+import math
+import re
 import subprocess
 import sys
 import tempfile
@@ -30,12 +32,12 @@ from typing import Any, NamedTuple, TypedDict
 from harness.conform.link_scenarios import CONF, draw_scenario
 from harness.conform.outages import add_program_options, commands
 
-CANNOT_TELL = "cannot tell"
-DIFFERENT_PERCENT_MAX = 1
+CONTRADICTED_PERCENT_MAX = 0.4
+EXCLUDED_PERCENT_MAX = 4
+UNSIMULATED_PERCENT_MAX = 10
 UNFINISHED_PERCENT_MAX = 2
 LIMIT_S = 420  # after some cuts, real daemons flood each other with join messages
 DELAY_MS = 100
-PASSIVE_VERBS = {"wait", "reload"}
 # No node meets this expectation, so its failure reports what a user's expectation would be compared with.
 PROBE = {"members": [], "info": {"highest_expected": 0, "total_votes": 0, "quorum": 0, "flags": []}}
 
@@ -44,28 +46,32 @@ class StepEnd(TypedDict):
     """The nodes that run at the end of a step, by id."""
     states: dict[str, str]
     lost_quorum: list[str]  # at any time in the step
-    rejoined: list[str]  # after a pause; whether it first forms a ring alone is a choice, of which the default run has one side
-    cannot_tell: bool
 
 
-class Difference(NamedTuple):
-    """One node at the end of one step."""
+class Claim(NamedTuple):
+    """One expectation about one node."""
     step: int
-    text: str
-    keeps_quorum: bool
-    is_noted: bool
+    key: str  # members, quorate, info or always
+    node: str
+    value: str
+
+
+class Warnings(NamedTuple):
+    """The warnings `undecided` of one run."""
+    with_choices: dict[Claim, str]
+    under_doubt: dict[Claim, str]  # its id
+    passing_choices: str  # with which all expectations are met, if the default run fails
 
 
 class Result(NamedTuple):
     """Of one scenario."""
     seed: int
-    differences: list[Difference]
-    has_note: bool
     is_complete: bool
-
-    def unnoted(self) -> list[Difference]:
-        """The differences that came without a warning."""
-        return [difference for difference in self.differences if not difference.is_noted]
+    contradicted: list[Claim]
+    excluded: list[Claim]  # the expectations that the real outcome fails, unless it is included
+    doubts: list[str]
+    has_warning: bool
+    differs: bool
 
 
 def with_probes(scenario: dict[str, Any]) -> dict[str, Any]:
@@ -110,7 +116,7 @@ def observe(command: list[str], scenario: dict[str, Any], conf: str) -> list[Ste
         run, = json.loads(results.read_text(encoding="utf-8"))["runs"]
     if run["stuck"]:
         return []
-    ends = [StepEnd(states={}, lost_quorum=[], rejoined=[], cannot_tell=False) for _ in scenario["steps"]]
+    ends = [StepEnd(states={}, lost_quorum=[]) for _ in scenario["steps"]]
     for verdict in run["verdicts"]:
         if verdict["kind"] == "expectation":
             states, node = ends[verdict["step"]]["states"], str(verdict["node"])
@@ -118,52 +124,87 @@ def observe(command: list[str], scenario: dict[str, Any], conf: str) -> list[Ste
     for event in trace:
         if event.get("event") == "primary" and not event["value"]:
             ends[event["step"]]["lost_quorum"].append(str(event["node"]))
-        elif event.get("event") == "ring" and scenario["steps"][event["step"]].get("resume") == event["node"]:
-            ends[event["step"]]["rejoined"].append(str(event["node"]))
-        elif event.get("event") == "remark":
-            ends[event["step"]]["cannot_tell"] |= CANNOT_TELL in event["text"]
     return ends
 
 
-def noted_steps(steps: list[dict[str, Any]], simulated: list[StepEnd]) -> list[bool]:
-    """For each step, whether a note covers it."""
-    noted: list[bool] = []
-    everyone = f"members {' '.join(sorted(simulated[0]['states']))};"
-    votes_are_unknown = may_wait_for_all = False
-    for step, end in zip(steps, simulated):
-        states = end["states"].values()
-        if "after" in step:  # it ends the outage that the previous step began
-            noted[-1] |= end["cannot_tell"]
-        votes_are_unknown |= end["cannot_tell"] and "nodes" in step.get("reload", {})
-        may_wait_for_all &= not (states and all(state.startswith(everyone) for state in states))
-        may_wait_for_all |= end["cannot_tell"] and any("WAIT_FOR_ALL" in state for state in states)
-        noted.append(end["cannot_tell"] or votes_are_unknown or may_wait_for_all or (bool(PASSIVE_VERBS & step.keys()) and noted[-1]))
-    return noted
-
-
-def compare_states(steps: list[dict[str, Any]], simulated: list[StepEnd], real: list[StepEnd], noted: list[bool]) -> Iterator[Difference]:
-    """The differences at the ends of steps. A paused node only repeats what was compared before its pause."""
+def state_claims(steps: list[dict[str, Any]], ends: list[StepEnd]) -> Iterator[Claim]:
+    """What holds at the ends of steps. A paused node only repeats its state from before the pause."""
     paused: set[str] = set()
-    for step, (ours, theirs) in enumerate(zip(simulated, real)):
+    for step, end in enumerate(ends):
         paused = (paused | {str(steps[step].get("pause"))}) - {str(steps[step].get("resume"))}
-        for node in sorted((ours["states"].keys() | theirs["states"].keys()) - paused):
-            state, real_state = ours["states"].get(node, "down;"), theirs["states"].get(node, "down;")
-            if state != real_state:
-                yield Difference(step, f"node {node}: simulated {state} real {real_state}",
-                                 "QUORATE" in state and "QUORATE" not in real_state, noted[step])
+        for node in sorted(end["states"].keys() - paused):
+            members, info, _ = end["states"][node].split(";")
+            flags = info.partition("flags")[2].split()
+            numbers = dict.fromkeys(("highest_expected", "total_votes", "quorum"), "0") | dict(re.findall(r"(\w+) (\d+)", info))
+            yield Claim(step, "members", node, f"[{', '.join(members.split()[1:])}]")
+            yield Claim(step, "quorate", node, json.dumps("QUORATE" in flags))
+            yield Claim(step, "info", node, json.dumps({**numbers, "flags": flags}).replace('"', ""))
 
 
-def compare_losses(steps: list[dict[str, Any]], simulated: list[StepEnd], real: list[StepEnd], noted: list[bool]) -> Iterator[Difference]:
-    """Losses of quorum that only real daemons have. Steps do not last equally long on both, so the spans between waits are compared."""
-    bounds = [0, *(index for index, step in enumerate(steps) if "wait" in step)]
-    for first, last in zip(bounds, bounds[1:]):
-        span = range(first + 1, last + 1)
-        kept = {node for node, state in simulated[first]["states"].items() if "QUORATE" in state}
-        kept -= {node for step in span for node in simulated[step]["lost_quorum"]}
-        kept -= {node for step in span for node in simulated[step]["rejoined"]}
-        for step in span:
-            for node in sorted(kept.intersection(real[step]["lost_quorum"])):
-                yield Difference(step, f"node {node}: only the real daemon loses quorum", True, any(noted[first:step + 1]))
+def always_claims(steps: list[dict[str, Any]], ends: list[StepEnd]) -> Iterator[Claim]:
+    """The nodes that are quorate from the end of the last settled step through a step."""
+    quorate: set[str] = set()
+    for step, end in enumerate(ends):
+        quorate -= {*end["lost_quorum"], *(str(steps[step].get(verb)) for verb in ("crash", "stop", "restart"))}
+        if end["states"]:
+            quorate &= {node for node, state in end["states"].items() if "QUORATE" in state}
+        yield from (Claim(step, "always", node, "true") for node in sorted(quorate))
+        if end["states"]:
+            quorate = {node for node, state in end["states"].items() if "QUORATE" in state}
+
+
+def failed_claims(steps: list[dict[str, Any]], claims: list[Claim], ends: list[StepEnd]) -> list[Claim]:
+    """Those that do not hold in a run with these results."""
+    holding = {*state_claims(steps, ends), *always_claims(steps, ends)}
+    return [claim for claim in claims if claim not in holding]
+
+
+def with_claims(scenario: dict[str, Any], claims: list[Claim]) -> tuple[str, dict[int, list[Claim]]]:
+    """The scenario as YAML, and the claims that a warning about each line covers."""
+    lines = [f"{key}: {json.dumps(value)}" for key, value in scenario.items() if key != "steps"] + ["steps:"]
+    covered: dict[int, list[Claim]] = {}
+
+    def add(text: str, some: list[Claim]) -> None:
+        lines.append(text)
+        covered[len(lines)] = some
+
+    for index, step in enumerate(scenario["steps"]):
+        own = [claim for claim in claims if claim.step == index]
+        lines.extend(f"{'   ' if i else '  -'} {key}: {json.dumps(value)}" for i, (key, value) in enumerate(step.items()))
+        if not own:
+            continue
+        add("    expect: {", own)
+        for key in dict.fromkeys(claim.key for claim in own):
+            add(f"      {key}: {{{'quorate: {' if key == 'always' else ''}", [claim for claim in own if claim.key == key])
+            for claim in covered[len(lines)]:
+                add(f"        {claim.node}: {claim.value},", [claim])
+            lines.append("      }}," if key == "always" else "      },")
+        lines.append("      }")
+    return "\n".join(lines).replace('"', "") + "\n", covered
+
+
+def warnings_of(command: list[str], scenario: dict[str, Any], conf: str, claims: list[Claim]) -> Warnings:
+    """Runs the scenario with these expectations."""
+    text, covered = with_claims(scenario, claims)
+    with tempfile.TemporaryDirectory() as name:
+        path, results = write_scenario(Path(name), scenario, conf), Path(name, "results.json")
+        path.write_text(text, encoding="utf-8")
+        done = subprocess.run([*command, "-q", "--json", str(results), str(path)], capture_output=True, text=True, check=False)
+        if done.returncode not in (0, 1):
+            raise ValueError(f"{scenario['scenario']}: exit status {done.returncode}: {done.stderr}")
+        run, = json.loads(results.read_text(encoding="utf-8"))["runs"]
+    with_choices, under_doubt, passing = {}, {}, ""
+    for verdict in run["verdicts"]:
+        if verdict.get("warning") != "undecided":
+            continue
+        choices = verdict["why"].partition("\nchoices: ")[2]
+        if "all expectations are met" in verdict["came"]:
+            passing = choices
+        elif choices:
+            with_choices |= dict.fromkeys(covered[verdict["line"]], choices)
+        else:
+            under_doubt |= dict.fromkeys(covered[verdict["line"]], re.findall(r"\(([a-z-]+)\)", verdict["came"])[0])
+    return Warnings(with_choices, under_doubt, passing)
 
 
 class Store:
@@ -185,15 +226,39 @@ class Store:
         return self.results[key]
 
 
+def all_warnings(command: list[str], scenario: dict[str, Any], conf: str, claims: list[Claim]) -> Warnings:
+    """An `always` reports only its first violation, so each node gets a run of its own."""
+    found = Warnings({}, {}, "")
+    for node in sorted({claim.node for claim in claims}):
+        own = warnings_of(command, scenario, conf, [claim for claim in claims if claim.node == node])
+        found.with_choices.update(own.with_choices)
+        found.under_doubt.update(own.under_doubt)
+    return found
+
+
+def has_states(command: list[str], scenario: dict[str, Any], conf: str, states: list[Claim]) -> bool:
+    """Does the `choices:` line that votesim prints for these expectations give exactly these states?"""
+    choices = warnings_of(command, scenario, conf, states).passing_choices
+    return bool(choices) and list(state_claims(scenario["steps"], observe(command, {"choices": choices, **scenario}, conf))) == states
+
+
 def check(seed: int, programs: tuple[list[str], list[str]], store: Store) -> Result:
     """Runs one scenario on both backends."""
     scenario, conf = draw_scenario(seed)
+    steps = scenario["steps"]
     simulated, real = observe(programs[0], scenario, conf), store.observe(programs[1], scenario, conf)
     if not simulated:
         raise ValueError(f"seed {seed}: the simulated run did not reach its end")
-    noted = noted_steps(scenario["steps"], simulated)
-    differences = [found for compare in (compare_states, compare_losses) if real for found in compare(scenario["steps"], simulated, real, noted)]
-    return Result(seed, differences, any(noted), bool(real))
+    claims = [*state_claims(steps, simulated), *always_claims(steps, simulated)]
+    warnings = all_warnings(programs[0], scenario, conf, claims)
+    failed = failed_claims(steps, claims, real) if real else []
+    excluded = [claim for claim in failed if claim.key == "always" and claim not in warnings.with_choices]
+    states = [claim for claim in failed if claim.key != "always"]
+    if states and not has_states(programs[0], scenario, conf, list(state_claims(steps, real))):
+        excluded = sorted(excluded + states)
+    contradicted = [claim for claim in failed if claim not in warnings.with_choices and claim not in warnings.under_doubt]
+    return Result(seed, bool(real), sorted(contradicted), excluded, sorted(set(warnings.under_doubt.values())),
+                  bool(warnings.with_choices or warnings.under_doubt), bool(failed))
 
 
 def differs_when_repeated(seed: int, command: list[str], store: Store) -> bool:
@@ -201,34 +266,36 @@ def differs_when_repeated(seed: int, command: list[str], store: Store) -> bool:
     scenario, conf = draw_scenario(seed)
     steps = [{"wait": f"{int(step['wait'].removesuffix('ms')) + DELAY_MS}ms"} if "wait" in step else step for step in scenario["steps"]]
     first, second = store.observe(command, scenario, conf), store.observe(command, {**scenario, "steps": steps}, conf)
-    return bool(first and second) and any(compare_states(steps, first, second, [False] * len(steps)))
+    return bool(first and second) and list(state_claims(steps, first)) != list(state_claims(steps, second))
 
 
 def report(result: Result, options: argparse.Namespace) -> None:
-    """Prints the first difference, and saves the scenario."""
+    """Prints the first expectation that real daemons fail, and saves the scenario."""
     if not result.is_complete:
-        print(f"{'unfinished':13}seed {result.seed}, on real daemons{', with a note' if result.has_note else ''}", flush=True)
-    if options.write and (result.differences or not result.is_complete):
+        print(f"{'unfinished':13}seed {result.seed}, on real daemons", flush=True)
+    if options.write and (result.excluded or result.contradicted or not result.is_complete):
         write_scenario(Path(options.write, str(result.seed)), *draw_scenario(result.seed))
-    shown = result.unnoted() or (result.differences if options.v else [])
-    if shown:
-        first = next((difference for difference in shown if difference.keeps_quorum), shown[0])
-        label = "noted" if first.is_noted else "KEEPS QUORUM" if first.keeps_quorum else "different"
-        print(f"{label:13}seed {result.seed}, step {first.step}, {first.text}", flush=True)
+    for claim in (result.contradicted or result.excluded)[:1]:
+        label = "CONTRADICTED" if result.contradicted else "not included"
+        print(f"{label:13}seed {result.seed}, step {claim.step}, {claim.key}: {{{claim.node}: {claim.value}}}", flush=True)
+    if options.v and result.doubts:
+        print(f"{'unsimulated':13}seed {result.seed}, {', '.join(result.doubts)}", flush=True)
 
 
 def summarize(results: list[Result]) -> int:
     """Prints the totals. Returns the exit status."""
-    compared = [result for result in results if result.is_complete]
-    unnoted = sum(bool(result.unnoted()) for result in compared)
-    kept = sum(any(difference.keeps_quorum for difference in result.unnoted()) for result in compared)
-    print(f"{len(compared)} of {len(results)} scenarios compared\n"
-          f"{unnoted} differ without a note; in {kept} of them the simulator keeps a quorum that real daemons lose\n"
-          f"{sum(result.has_note for result in compared)} have a note that it {CANNOT_TELL}; "
-          f"{sum(bool(result.differences) for result in compared) - unnoted} of them differ, only where it applies")
-    if 100 * (len(results) - len(compared)) > UNFINISHED_PERCENT_MAX * len(results):
+    total, compared = len(results), [result for result in results if result.is_complete]
+    contradicted = sum(bool(result.contradicted) for result in compared)
+    included = sum(not result.excluded for result in compared)
+    unsimulated = sum(bool(result.doubts) for result in results)
+    print(f"{len(compared)} of {total} scenarios compared\n"
+          f"{contradicted} have an expectation that passes --strict and that real daemons contradict\n"
+          f"{included} have a real outcome that is among the simulator's; in {sum(not result.differs for result in compared)} it is the default run\n"
+          f"{sum(result.has_warning for result in results)} have the warning undecided; {unsimulated} of them for an outcome that is not simulated")
+    if 100 * (total - len(compared)) > UNFINISHED_PERCENT_MAX * total:
         return 2
-    return 1 if kept or 100 * unnoted > DIFFERENT_PERCENT_MAX * len(compared) else 0
+    limits = ((contradicted, CONTRADICTED_PERCENT_MAX), (len(compared) - included, EXCLUDED_PERCENT_MAX), (unsimulated, UNSIMULATED_PERCENT_MAX))
+    return int(any(count > math.ceil(percent * total / 100) for count, percent in limits))
 
 
 def main() -> int:

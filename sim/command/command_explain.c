@@ -57,7 +57,7 @@ static void put_choice(const struct scenario *scenario, const struct explained_c
 		puts("a node ran its part of the sync one token rotation later");
 		break;
 	default:
-		printf("choice %u of %u\n", choice->picked, choice->n);
+		printf("%s (choice %u of %u)\n", choice_description(choice->what), choice->picked, choice->n - 1);
 	}
 }
 

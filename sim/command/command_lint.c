@@ -197,6 +197,7 @@ int command_lint(int argc, char **argv)
 			.scenarios = collection.runs,
 			.count = collection.run_count,
 			.jobs = command.jobs,
+			.options = {.tries_choices = true},
 			.done = lint_run_done,
 			.ctx = &command,
 		};

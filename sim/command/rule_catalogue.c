@@ -39,6 +39,7 @@ static const struct id_description warnings[] = {
 	{"no-connection", "A step expects no callbacks from a client that has no tracking connection."},
 	{"unchecked-callbacks", "Callbacks arrived between two expectations, and no step checks them."},
 	{"long-cut", "A fault that is followed by a wait and a repair lasts much longer than the wait."},
+	{"undecided", "Real daemons race, and may contradict an expectation."},
 	{"unused-fault", "No library call used an injected fault as often as its step says."},
 	{"program-failed", "A real program exited with an error, and no step expects its status."},
 	{"program-killed", "A real program was killed by a signal, and no step expects that."},

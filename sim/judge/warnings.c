@@ -35,6 +35,7 @@ const char *warning_id(enum warning_kind warning)
 		[WARNING_OUT_OF_MEMORY] = "out-of-memory",
 		[WARNING_EMPTY_EXPECTATION] = "empty-expectation",
 		[WARNING_CANNOT_FAIL] = "cannot-fail",
+		[WARNING_UNDECIDED] = "undecided",
 		[WARNING_PROGRAM_NOT_STARTED] = "program-not-started",
 	};
 
@@ -47,6 +48,11 @@ static bool has_tag(const struct scenario *scenario, const char *tag)
 		if (strcmp(scenario->tags[i], tag) == 0)
 			return true;
 	return false;
+}
+
+bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning)
+{
+	return has_tag(scenario, warning_id(warning));
 }
 
 /* Suppresses duplicates, which each round of a repeat would produce. */
@@ -63,7 +69,7 @@ static bool is_new(struct check *check, enum warning_kind kind, struct position 
 
 bool judge_warning(const struct judge *judge, struct verdict *verdict, enum warning_kind kind, struct position at)
 {
-	if (!judge->warns || has_tag(judge->scenario, warning_id(kind)) || !is_new(judge->check, kind, at))
+	if (!judge->warns || warning_is_accepted(judge->scenario, kind) || !is_new(judge->check, kind, at))
 		return false;
 	judge_expectation(judge, verdict, EXPECTED_OTHER, at, NOBODY, NOBODY);
 	verdict->kind = VERDICT_WARNING;

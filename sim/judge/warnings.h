@@ -5,6 +5,10 @@
 #ifndef SIM_JUDGE_WARNINGS_H
 #define SIM_JUDGE_WARNINGS_H
 
+#include <stdbool.h>
+
+struct scenario;
+
 enum warning_kind {
 	WARNING_NONE,
 	WARNING_SETTING,
@@ -26,10 +30,13 @@ enum warning_kind {
 	WARNING_WAIVED,
 	WARNING_SHARED_DATA,
 	WARNING_OUT_OF_MEMORY,
+	WARNING_UNDECIDED,
 	WARNING_COUNT,
 };
 
 /* Stable: reports and `lint --ignore` use it. */
 const char *warning_id(enum warning_kind warning);
+/* Is its id among the scenario's tags? */
+bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning);
 
 #endif

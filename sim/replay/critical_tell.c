@@ -7,25 +7,6 @@
 #include "sim/report/words/facts.h"
 #include "sim/report/words/observations.h"
 
-static const char *choice_words(uint32_t what)
-{
-	static const char *const words[CHOOSE_KIND_COUNT] = {
-		[CHOOSE_ORDER] = "messages arrive in a different order",
-		[CHOOSE_MOVE] = "different nodes move to the next ring together",
-		[CHOOSE_CONTACT] = "rings discover each other at a different time",
-		[CHOOSE_JOIN] = "a starting node joins the others differently",
-		[CHOOSE_RECOVER] = "different messages of the old ring are lost",
-		[CHOOSE_WAKE] = "a client dispatches at a different time",
-		[CHOOSE_EXIT] = "a client reads the last messages of its stopping daemon, or does not",
-		[CHOOSE_STOP] = "a clean stop takes more or less time",
-		[CHOOSE_TURN] = "a node runs its part of the sync at a different time",
-		[CHOOSE_PROGRAM] = "a different thread of a program runs first",
-		[CHOOSE_PACKET] = "a packet is lost, duplicated or delayed",
-	};
-
-	return what < CHOOSE_KIND_COUNT && words[what] ? words[what] : "other events occur in a different order";
-}
-
 static void put_step(const struct scenario *scenario, uint32_t step, FILE *to)
 {
 	wording_step_number(scenario, step, to);
@@ -67,7 +48,7 @@ static void put_choice(const struct scenario *scenario, const struct critical_ch
 		return;
 	fprintf(to, "      for example if at %s s, in ", fact_seconds(choice->time_ns, time));
 	put_step(scenario, choice->step, to);
-	fprintf(to, ", %s\n", choice_words(choice->what));
+	fprintf(to, ", %s\n", choice_description(choice->what));
 }
 
 static void put_before(const struct scenario *scenario, const struct critical_from *from, FILE *to)

@@ -158,7 +158,10 @@ VOCABULARY(words_choices, "choices",
 	{"program", WORD_OTHER, OPTIONAL},
 	{"packet", WORD_OTHER, OPTIONAL},
 	{"jitter", WORD_OTHER, OPTIONAL},
-	{"loss", WORD_OTHER, OPTIONAL});
+	{"loss", WORD_OTHER, OPTIONAL},
+	{"caller", WORD_OTHER, OPTIONAL},
+	{"one_way", WORD_OTHER, OPTIONAL},
+	{"outage", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_step, "a step",
 	{"name", WORD_TEXT, OPTIONAL},
 	{"at", WORD_DURATION, OPTIONAL},

@@ -1079,6 +1079,18 @@ mappings:
           The packet is lost if the number is below the loss rate of its link in parts per million, so 0 loses it and 999999 delivers it unless the loss is 100%.
           Only packets on links with loss are counted.
           Unlisted packets get a random number.
+      caller:
+        value: picks
+        description: "Who stays together when a node reaches two that do not reach each other: 2k is the k-th possible division, and 2k + 1 the same with a sync that never finishes."
+        examples: [{0: 2}]
+      one_way:
+        value: picks
+        description: "What the others do when only some of them hear a node: 0 they keep their ring, 1 they form one without it but never finish its sync, 2 they finish it."
+        examples: [{0: 2}]
+      outage:
+        value: picks
+        description: "The effect of an outage, failover or reload near a timeout: 0 is the modelled one, and k drops the k-th node at risk for a moment. A further alternative lets the links work in time."
+        examples: [{0: 1}]
 
   step:
     title: a step

@@ -20,14 +20,6 @@ char *node_warning_line(enum warning_kind kind, const char *text)
 	return text_format("votesim: [%s] %s", warning_id(kind), text);
 }
 
-static bool is_tagged(const struct scenario *scenario, enum warning_kind kind)
-{
-	for (uint32_t i = 0; i < scenario->tag_count; i++)
-		if (strcmp(scenario->tags[i], warning_id(kind)) == 0)
-			return true;
-	return false;
-}
-
 static struct verdict verdict_at(const struct scenario *scenario, const struct input_entry *entry)
 {
 	const uint32_t step = entry->steps_begun - 1;
@@ -49,7 +41,7 @@ void node_warnings_report(const struct scenario *scenario, const struct inputs *
 	for (size_t w = 0; w < sizeof warnings / sizeof *warnings; w++) {
 		char *prefix = node_warning_line(warnings[w].kind, "");
 		const size_t size = strlen(prefix);
-		const uint32_t count = is_tagged(scenario, warnings[w].kind) ? 0 : inputs->count;
+		const uint32_t count = warning_is_accepted(scenario, warnings[w].kind) ? 0 : inputs->count;
 
 		for (uint32_t i = 0; i < count; i++) {
 			const struct incoming *line = &inputs->entries[i].incoming;

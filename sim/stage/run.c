@@ -12,6 +12,8 @@
 #include "sim/judge/rules.h"
 #include "sim/stage/findings.h"
 #include "sim/stage/node_warnings.h"
+#include "sim/stage/race_warnings.h"
+#include "sim/stage/seed_blame.h"
 
 #define VERDICTS_KEPT 1000u
 #define RUN_WORDS_MAX 1024u
@@ -20,6 +22,7 @@ struct run {
 	const struct scenario *scenario;
 	struct stage stage;
 	struct choice_marks marks;
+	struct choice choice;
 	struct trace trace;
 	struct event_hash *all_events; /* NULL: they are not hashed */
 	const struct inputs *inputs;   /* NULL: the run has no programs */
@@ -41,6 +44,8 @@ struct run {
 	bool ends_at_storm, has_storm;
 	bool has_accepted, has_synced; /* by `known`; any daemon */
 	bool is_set_up;
+	struct race_log races;
+	struct rerun_setup reruns; /* scenario is NULL: other choices are not tried */
 };
 
 static const char without_memory[] = "memory ran out before the run ended; use fewer parallel runs (-j), omit "
@@ -208,11 +213,26 @@ static void note_end(struct run *run)
 	result->stuck = result->words;
 }
 
+static void try_choices(struct run *run)
+{
+	struct run_result *result = run->result;
+
+	if (result->stuck || result->interrupted || run->scenario->is_open)
+		return;
+	run->reruns.can_repeat = !run->inputs;
+	if (result->failures && !result->plain && run->reruns.can_repeat)
+		seed_blame(&run->reruns, run->choice, result);
+	if (result->has_race)
+		race_warnings_report(&run->reruns, &run->races, result, run->inputs, keep_verdict, run);
+}
+
 static void fill_in(struct run *run)
 {
 	struct run_result *result = run->result;
 
 	note_end(run);
+	if (run->reruns.scenario)
+		try_choices(run);
 	if (run->inputs)
 		node_warnings_report(run->scenario, run->inputs, keep_verdict, run);
 	if (run->has_accepted && !run->has_synced && !result->stuck) {
@@ -254,6 +274,9 @@ struct choice run_choice(const struct scenario *scenario, const struct run_optio
 		return choice_from_marks(marks);
 	if (run_is_plain(scenario, options))
 		return choice_plain;
+	if (!(options->has_seed ? options->seed : scenario->seed) && !scenario->pacemaker &&
+	    (scenario->network.jitter_ns || scenario->network.loss_ppm))
+		return choice_noisy;
 	return scenario->pacemaker ? choice_with_pacemaker : choice_seeded;
 }
 
@@ -321,6 +344,15 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 		observe_daemons(run, observation);
 }
 
+static void note_doubts(void *ctx, uint32_t step, struct step_doubts doubts)
+{
+	struct run *run = ctx;
+
+	run->result->has_race = run->result->has_race || doubts.during;
+	if (doubts.during)
+		race_log_add(&run->races, step, doubts);
+}
+
 static void open_stage(struct run *run, const struct run_options *options)
 {
 	struct observer observers[1 + RUN_WATCHERS_MAX];
@@ -350,6 +382,11 @@ static void open_stage(struct run *run, const struct run_options *options)
 								     .is_passive = true};
 	stage_open(&run->stage, &plan);
 	run->stage.judge.warns = true;
+	run->choice = plan.choice;
+	if (!options->tries_choices || run->scenario->daemons)
+		return;
+	run->reruns = (struct rerun_setup){run->scenario, options->core, options->stop, .is_session = options->is_session};
+	world_watch_races(run->stage.world, (struct race_watcher){.ctx = run, .step_ended = note_doubts});
 }
 
 static void set_up(struct run *run, const struct run_options *options)
@@ -428,6 +465,7 @@ void run_end(struct run *run)
 	event_hash_free(run->all_events);
 	run->all_events = NULL;
 	free(run->shown);
+	free(run->races.steps);
 	stage_close(&run->stage);
 	free(run);
 }

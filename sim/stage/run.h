@@ -33,6 +33,8 @@ struct run_options {
 	bool trace_all;
 	bool hash_events;                    /* compute run_result.events_hash */
 	bool strict;                         /* warnings and unexpected hazards are failures */
+	bool tries_choices;                  /* warn of races, and explain a failure under a seed: see race_trials.h */
+	bool is_session;                     /* a test made its steps, and may have checked the cluster by itself */
 	bool twice;                          /* for batch_run(): see twice.h */
 	const struct known_ids *known;       /* their violations are findings, not failures; may be NULL */
 	bool is_repetition;                  /* the second of those runs, which saves nothing */
@@ -66,6 +68,7 @@ struct run_result {
 	uint32_t warnings;
 	uint32_t inert;
 	uint32_t remarks;    /* what real clusters do otherwise */
+	bool has_race;       /* it has met a race or a doubt; only with run_options.tries_choices */
 	bool vacuous;        /* nothing was expected, and no client was told anything */
 	bool unheard;        /* no client was told anything, but expectations were checked */
 	bool mistaken;       /* nothing was run: the only verdict says what is wrong in the file */

@@ -189,6 +189,7 @@ static void run_again(const struct run_options *first_options, struct run_result
 
 	options.trace = false;
 	options.is_repetition = true;
+	options.tries_choices = false;
 	memset(options.watchers, 0, sizeof options.watchers);
 	run_watch(&options, &log_watcher, NULL);
 	run_scenario(result->scenario, &options, &second);

@@ -38,29 +38,21 @@ static uint32_t choose_at_rates(void *ctx, uint64_t *streams, uint32_t n, enum c
 	return (uint32_t)rng_below(&streams[what], n);
 }
 
-#define SEEDED_RATES(contact)                       \
-	{                                           \
-		.one_in = {                         \
-			[CHOOSE_ORDER] = 4,         \
-			[CHOOSE_MOVE] = 4,          \
-			[CHOOSE_CONTACT] = contact, \
-			[CHOOSE_JOIN] = 4,          \
-			[CHOOSE_RECOVER] = 4,       \
-			[CHOOSE_WAKE] = 1,          \
-			[CHOOSE_EXIT] = 1,          \
-			[CHOOSE_STOP] = 4,          \
-			[CHOOSE_TURN] = 4,          \
-			[CHOOSE_MOVER] = 1,         \
-			[CHOOSE_TOKEN] = 1,         \
-			[CHOOSE_RELEASE] = 4,       \
-			[CHOOSE_PROGRAM] = 16,      \
-			[CHOOSE_PACKET] = 500,      \
-		}                                   \
-	}
-static const struct choice_rates seeded_rates = SEEDED_RATES(4), pacemaker_rates = SEEDED_RATES(40);
+#define ORDER_RATES                                                                                          \
+	[CHOOSE_ORDER] = 4, [CHOOSE_MOVE] = 4, [CHOOSE_JOIN] = 4, [CHOOSE_RECOVER] = 4, [CHOOSE_WAKE] = 1,   \
+	[CHOOSE_EXIT] = 1, [CHOOSE_STOP] = 4, [CHOOSE_TURN] = 4, [CHOOSE_MOVER] = 1, [CHOOSE_TOKEN] = 1,     \
+	[CHOOSE_RELEASE] = 4, [CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500
+/* The rates of races and of rare answers are those of real daemons: reports/results/conformance.md. */
+#define RACE_RATES [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8
+#define RARE_ONE_IN 64u
+
+static const struct choice_rates seeded_rates = {{ORDER_RATES, RACE_RATES, [CHOOSE_CONTACT] = 4}, RARE_ONE_IN};
+static const struct choice_rates pacemaker_rates = {{ORDER_RATES, RACE_RATES, [CHOOSE_CONTACT] = 40}, RARE_ONE_IN};
+static const struct choice_rates noisy_rates = {{ORDER_RATES, [CHOOSE_CONTACT] = 4}, 0};
 
 const struct choice choice_seeded = {(void *)&seeded_rates, choose_at_rates};
 const struct choice choice_with_pacemaker = {(void *)&pacemaker_rates, choose_at_rates};
+const struct choice choice_noisy = {(void *)&noisy_rates, choose_at_rates};
 
 struct choice choice_at_rates(const struct choice_rates *rates)
 {
@@ -156,6 +148,19 @@ static uint32_t choose_recorded(void *ctx, uint64_t *streams, uint32_t n, enum c
 	return picked;
 }
 
+/* It looks ahead in a copy of the streams, so that a refusal shifts no later draw. */
+bool choice_refuses_rare(struct choice choice, const uint64_t *streams, uint32_t n, uint32_t usual, enum choice_kind what)
+{
+	const struct choice source = choice.choose == choose_recorded ? ((struct choice_recorder *)choice.ctx)->source : choice;
+	const struct choice_rates *rates = source.ctx;
+	uint64_t copy[CHOOSE_KIND_COUNT];
+
+	if (source.choose != choose_at_rates || !rates->rare_one_in)
+		return false;
+	copy[what] = streams[what];
+	return choose_at_rates(source.ctx, copy, n, what) >= usual && rng_below(&copy[what], rates->rare_one_in) != 0;
+}
+
 struct choice choice_recorded(struct choice_recorder *recorder)
 {
 	return (struct choice){recorder, choose_recorded};
@@ -191,4 +196,26 @@ static uint32_t choose_from_bytes(void *ctx, uint64_t *streams, uint32_t n, enum
 struct choice choice_from_bytes(struct choice_bytes *bytes)
 {
 	return (struct choice){bytes, choose_from_bytes};
+}
+
+const char *choice_description(uint32_t what)
+{
+	static const char *const words[CHOOSE_KIND_COUNT] = {
+		[CHOOSE_ORDER] = "messages arrive in a different order",
+		[CHOOSE_MOVE] = "different nodes move to the next ring together",
+		[CHOOSE_CONTACT] = "rings discover each other at a different time",
+		[CHOOSE_JOIN] = "a starting node joins the others differently",
+		[CHOOSE_RECOVER] = "different messages of the old ring are lost",
+		[CHOOSE_WAKE] = "a client dispatches at a different time",
+		[CHOOSE_EXIT] = "a client reads the last messages of its stopping daemon, or does not",
+		[CHOOSE_STOP] = "a clean stop takes more or less time",
+		[CHOOSE_TURN] = "a node runs its part of the sync at a different time",
+		[CHOOSE_PROGRAM] = "a different thread of a program runs first",
+		[CHOOSE_PACKET] = "a packet is lost, duplicated or delayed",
+		[CHOOSE_CALLER] = "other nodes stay together after a partial cut",
+		[CHOOSE_ONE_WAY] = "the other nodes notice a one-way cut",
+		[CHOOSE_OUTAGE] = "an outage near a timeout ends differently",
+	};
+
+	return what < CHOOSE_KIND_COUNT && words[what] ? words[what] : "other events occur in a different order";
 }

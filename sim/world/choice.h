@@ -15,7 +15,7 @@
 
 struct choice {
 	void *ctx;
-	/* 0 .. n-1; n > 1. streams: CHOOSE_KIND_COUNT generator states in the world. */
+	/* 0 .. n-1; n > 1, except after choice_refuses_rare(). streams: CHOOSE_KIND_COUNT generator states in the world. */
 	uint32_t (*choose)(void *ctx, uint64_t *streams, uint32_t n, enum choice_kind what);
 };
 
@@ -35,11 +35,16 @@ extern const struct choice choice_seeded;
 /* The same where few runs are made, and what they show counts as likely: rings of real clusters that meet found each
  * other at once in 27 of 27 cases, so a late meeting comes more rarely still. */
 extern const struct choice choice_with_pacemaker;
+/* For a network with jitter or loss, without a seed: the order of events is drawn, and races keep their first answers. */
+extern const struct choice choice_noisy;
 
 /* Drawn from the streams, each kind as rarely as is said. */
 struct choice_rates {
 	uint32_t one_in[CHOOSE_KIND_COUNT]; /* 0: it always falls to the lowest; jitter and loss: always drawn */
+	uint32_t rare_one_in;               /* of the rare answers that are drawn, one in so many is kept; 0: all are */
 };
+/* The answers from `usual` on are rare on real clusters. True: the next would be one of them, so ask with an n of 1. */
+bool choice_refuses_rare(struct choice choice, const uint64_t *streams, uint32_t n, uint32_t usual, enum choice_kind what);
 struct choice choice_at_rates(const struct choice_rates *rates);
 
 /* Choices by kind and number, the others fall to the lowest; jitter and loss are drawn.
@@ -72,5 +77,8 @@ struct choice_bytes {
 	size_t size;
 };
 struct choice choice_from_bytes(struct choice_bytes *bytes);
+
+/* What another answer than the first means, as a clause. what: enum choice_kind. */
+const char *choice_description(uint32_t what);
 
 #endif

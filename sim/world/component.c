@@ -8,14 +8,17 @@
  * node which some still hear, they never agree: either that node forms rings alone,
  * again and again, or, if it is the lowest, the others do; the rest are told nothing
  * until it is mended. Nodes that others hear and that hear nobody are clean apart.
- * Anything else is a race in totem (find_cut_outcome()); here it divides into those that
- * all hear each other.
+ * Anything else divides into those that all hear each other. Which those are is a race,
+ * and so is whether the others notice a one-way cut: see look_at_cut().
  */
 #include <string.h>
 
+#include "sim/world/knet_links.h"
 #include "sim/world/network.h"
+#include "sim/world/races.h"
 
 #define SEVERAL (NONE - 1)
+#define DIVISIONS_MAX 8u /* of one partition, that CHOOSE_CALLER offers */
 
 /* They are inlined into find(), where sets of one word need no loops. */
 #define BY_WORDS static inline __attribute__((always_inline))
@@ -172,7 +175,10 @@ BY_WORDS void divide_at(struct world *world, uint32_t words, const uint64_t *par
 		leave_waiting(world, words, alone);
 		return;
 	}
-	leave_waiting(world, words, others);
+	if (node_of(world, node)->cut.sync == SYNC_AS_MODELLED)
+		leave_waiting(world, words, others);
+	else
+		put_together(world, words, others, node_of(world, node)->cut.sync == SYNC_STALLS ? PACE_STALLED : PACE_NONE);
 	put_together(world, words, alone,
 		     set_next(words, part, node + 1) == NONE ? PACE_CONSENSUS : PACE_CONSENSUS_AND_TOKEN);
 }
@@ -222,7 +228,7 @@ BY_WORDS uint64_t count_lost(const struct world *world, uint32_t words, const ui
 
 /*
  * Who calls the others first, as they hear it. A lowest node that reaches all sends a commit token, and the first node that
- * misses it gives up its predecessor. Otherwise several time out together, and the lowest is assumed to win.
+ * misses it gives up its predecessor. Otherwise several time out together, and the lowest mostly wins.
  */
 BY_WORDS uint32_t find_caller(const struct world *world, uint32_t words, const uint64_t *part)
 {
@@ -260,22 +266,48 @@ BY_WORDS const uint64_t *take_clique(const struct world *world, uint32_t words, 
 	return clique;
 }
 
-/* The caller takes all that reach each other, then the next that is left. */
+/* NONE: the race has its first answer. */
+BY_WORDS uint32_t find_chosen_caller(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	EACH_IN(words, part, node)
+	if (node_of(world, node)->cut.calls)
+		return node;
+	return NONE;
+}
+
+/* Does one of them reach a node that they have left out? */
+BY_WORDS bool leaves_out(const struct world *world, uint32_t words, const uint64_t *clique)
+{
+	EACH_IN(words, clique, node)
+	if (set_lacks_any(words, clique, met_by(world, words, node)))
+		return true;
+	return false;
+}
+
+/*
+ * The caller takes all that reach each other, then the next that is left. A node that is left out hears the first message of
+ * the caller's new ring, and its join can break that ring before the sync has ended, at each consensus timeout.
+ */
 BY_WORDS void find_cliques(struct world *world, uint32_t words, const uint64_t *part)
 {
 	uint64_t *left = reach_scratch(world, words, SET_REMAINING);
-	uint32_t caller = find_caller(world, words, part);
+	const uint32_t chosen = find_chosen_caller(world, words, part);
+	const uint32_t caller = chosen != NONE ? chosen : find_caller(world, words, part);
+	const bool stalls = chosen != NONE && node_of(world, chosen)->cut.sync == SYNC_STALLS;
+	uint32_t contested = 0;
 
 	memcpy(left, part, words * sizeof *left);
 	while (set_next(words, left, 0) != NONE) {
 		const uint64_t *clique = take_clique(world, words, left, caller);
 
-		put_together(world, words, clique,
-			     is_disturbed(world, words, part, clique) ? PACE_CONSENSUS : PACE_NONE);
+		if (stalls && leaves_out(world, words, clique))
+			put_together(world, words, clique, contested++ ? PACE_CONSENSUS : PACE_STALLED);
+		else
+			put_together(world, words, clique, is_disturbed(world, words, part, clique) ? PACE_CONSENSUS : PACE_NONE);
 	}
 }
 
-/* ---- cuts that cannot be foretold ---- */
+/* ---- the races of a cut ---- */
 
 /* Does some node reach two that do not reach each other? */
 static bool is_intransitive(const struct world *world, uint32_t words, const uint64_t *part)
@@ -288,37 +320,169 @@ static bool is_intransitive(const struct world *world, uint32_t words, const uin
 	return false;
 }
 
-static enum cut_outcome outcome_in(const struct world *world, uint32_t words, const uint64_t *part)
+static uint64_t digest_set(uint64_t digest, uint32_t words, const uint64_t *set)
 {
-	uint32_t unheard;
-
-	find_hearing(world, words, part, true);
-	if (!is_intransitive(world, words, part) || token_gets_round(world, words, part))
-		return CUT_PREDICTABLE;
-	unheard = find_unheard(world, words, part);
-	if (unheard == SEVERAL)
-		return CUT_UNPREDICTABLE;
-	return unheard == set_next(words, part, 0) ? CUT_PREDICTABLE : CUT_ONE_WAY;
+	for (uint32_t i = 0; i < words; i++) {
+		digest ^= set[i];
+		digest = rng_next(&digest);
+	}
+	return digest;
 }
 
-enum cut_outcome find_cut_outcome(struct world *world)
+static uint16_t count_set(uint32_t words, const uint64_t *set)
 {
-	enum cut_outcome worst = CUT_PREDICTABLE;
-	uint32_t words = set_words(world);
-	const uint64_t *part;
-	uint64_t *left;
+	uint32_t count = 0;
 
-	if (!world->links_at)
-		return CUT_PREDICTABLE;
-	reach_update(world);
-	left = reach_scratch(world, words, SET_ACTIVE);
-	(void)find_active(world, words, left);
-	while ((part = take_partition(world, words, left)) != NULL) {
-		enum cut_outcome outcome = outcome_in(world, words, part);
+	for (uint32_t i = 0; i < words; i++)
+		count += (uint32_t)__builtin_popcountll(set[i]);
+	return (uint16_t)count;
+}
 
-		worst = outcome > worst ? outcome : worst;
+static uint64_t digest_division(const struct world *world, uint32_t words, const uint64_t *part, uint32_t caller)
+{
+	uint64_t *left = reach_scratch(world, words, SET_REMAINING), digest = 0;
+
+	memcpy(left, part, words * sizeof *left);
+	while (set_next(words, left, 0) != NONE) {
+		const uint64_t *clique = take_clique(world, words, left, caller);
+
+		if (leaves_out(world, words, clique))
+			digest = digest_set(digest, words, clique);
 	}
-	return worst;
+	return digest;
+}
+
+/* One caller for each division, beginning with the usual one. Returns DIVISIONS_MAX + 1 if there are more. */
+static uint32_t list_callers(const struct world *world, uint32_t words, const uint64_t *part, uint32_t *callers)
+{
+	const uint32_t usual = find_caller(world, words, part);
+	uint64_t digests[DIVISIONS_MAX];
+	uint32_t count = 0, node = usual;
+
+	do {
+		const uint64_t digest = digest_division(world, words, part, node);
+		uint32_t i = 0;
+
+		while (i < count && digests[i] != digest)
+			i++;
+		if (i == DIVISIONS_MAX)
+			return DIVISIONS_MAX + 1;
+		if (i == count) {
+			digests[count] = digest;
+			callers[count++] = node;
+		}
+	} while ((node = next_round(words, part, node + 1)) != usual);
+	return count;
+}
+
+static bool has_one_way_path(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	EACH_IN(words, part, node)
+	if (!set_equals(words, heard_by(world, words, node), met_by(world, words, node)))
+		return true;
+	return false;
+}
+
+static bool share_ring(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	EACH_IN(words, part, node)
+	if (node_of(world, node)->ring != node_of(world, set_next(words, part, 0))->ring)
+		return false;
+	return true;
+}
+
+/* Are they on one ring, whose token the cut stops? Otherwise a ring has to form across a cut that was there before. */
+static bool stops_token(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	EACH_IN(words, part, node)
+	if (!set_has(heard_by(world, words, node), next_round(words, part, node + 1)))
+		return share_ring(world, words, part);
+	return false;
+}
+
+static enum cut_kind kind_of_cut(const struct world *world, uint32_t words, const uint64_t *part, uint32_t unheard)
+{
+	if (unheard == NONE)
+		return CUT_NONE;
+	if (!is_intransitive(world, words, part))
+		return has_one_way_path(world, words, part) ? CUT_RESTLESS : CUT_NONE;
+	if (!has_one_way_path(world, words, part))
+		return world->lossy ? CUT_TANGLED : CUT_PARTIAL;
+	if (unheard == SEVERAL || world->lossy || !stops_token(world, words, part))
+		return CUT_TANGLED;
+	return unheard == set_next(words, part, 0) ? CUT_RESTLESS : CUT_ONE_WAY;
+}
+
+/* Never 0. */
+static uint16_t shape_of_cut(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	uint64_t digest = 0;
+
+	EACH_IN(words, part, node)
+	digest = digest_set(digest + node, words, heard_by(world, words, node));
+	return (uint16_t)(digest % UINT16_MAX + 1);
+}
+
+static void ask_about_cut(struct world *world, uint32_t words, const uint64_t *part, enum cut_kind kind, uint32_t unheard)
+{
+	uint32_t callers[DIVISIONS_MAX], count, answer;
+
+	if (kind == CUT_ONE_WAY)
+		node_of(world, unheard)->cut.sync = (uint8_t)race_ask(world, DOUBT_ONE_WAY_CUT, CHOOSE_ONE_WAY, 3);
+	if (kind != CUT_PARTIAL)
+		return;
+	count = list_callers(world, words, part, callers);
+	/* When rings meet across the cut, a sync can also stall for so long that the quorum devices time out. */
+	if (count > DIVISIONS_MAX || (world->server_links_at && !share_ring(world, words, part)))
+		node_of(world, callers[0])->cut.kind = CUT_TANGLED;
+	count = count < DIVISIONS_MAX ? count : DIVISIONS_MAX;
+	answer = race_ask(world, DOUBT_PARTIAL_CUT, CHOOSE_CALLER, 2 * count);
+	if (answer == 0)
+		return;
+	node_of(world, callers[answer / 2])->cut.calls = true;
+	node_of(world, callers[answer / 2])->cut.sync = answer % 2 ? SYNC_STALLS : SYNC_AS_MODELLED;
+}
+
+/* In a lossy world, chance takes paths down for a moment. Only those that a step has cut count. */
+static bool has_cut_path(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	EACH_IN(words, part, node)
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (set_has(part, other) && link_cut(world, node, other))
+			return true;
+	return false;
+}
+
+/*
+ * Asks the race of a partition's cut when that has changed; the answer stays in effect until then. Paths that are closed only
+ * for a moment, by knet or by another race, change nothing. unheard: NONE if the token gets round.
+ */
+static void look_at_cut(struct world *world, uint32_t words, const uint64_t *part, uint32_t unheard)
+{
+	uint16_t shape;
+	enum cut_kind kind;
+	bool has_changed = false;
+
+	if (state_of(world)->races.dropped || (world->knet && knet_links_block_any(world))) {
+		reach_forget_components(world);
+		return;
+	}
+	kind = kind_of_cut(world, words, part, world->lossy && unheard != NONE && !has_cut_path(world, words, part) ? NONE : unheard);
+	shape = kind == CUT_NONE ? 0 : shape_of_cut(world, words, part);
+	EACH_IN(words, part, node)
+	has_changed |= node_of(world, node)->cut.shape != shape;
+	if (!has_changed)
+		return;
+	EACH_IN(words, part, node)
+	{
+		struct node_cut *cut = &node_of(world, node)->cut;
+		const uint16_t heard = count_set(words, unheard == NONE ? part : heard_by(world, words, node));
+
+		if (heard < cut->heard && !world->lossy)
+			race_may_drop(world, DOUBT_INTERRUPTED_RINGS, ANY_NODE, false);
+		*cut = (struct node_cut){.shape = shape, .heard = shape ? heard : 0, .kind = (uint8_t)kind};
+	}
+	ask_about_cut(world, words, part, kind, unheard);
 }
 
 /* ---- all ---- */
@@ -329,11 +493,15 @@ BY_WORDS bool divide(struct world *world, uint32_t words, const uint64_t *part, 
 	uint32_t unheard;
 
 	if (alike && all_hear_all(world, words, part)) {
+		if (world->links_at)
+			look_at_cut(world, words, part, NONE);
 		put_together(world, words, part, PACE_NONE);
 		return true;
 	}
 	find_hearing(world, words, part, alike);
 	unheard = token_gets_round(world, words, part) ? NONE : find_unheard(world, words, part);
+	if (world->links_at)
+		look_at_cut(world, words, part, unheard);
 	if (unheard == NONE)
 		put_together(world, words, part, PACE_NONE);
 	else if (unheard != SEVERAL && anybody_hears(world, words, unheard))

@@ -13,6 +13,7 @@
 #include "sim/world/knet_links.h"
 #include "sim/world/lossy.h"
 #include "sim/world/qnetd/qdevice.h"
+#include "sim/world/races.h"
 
 /* A clean stop takes this long beyond the time its last message needs, and a ring of the others forms 50 ms later. */
 #define STOP_NS 1000000u
@@ -401,6 +402,7 @@ static void look_for_others(struct world *world, uint32_t node)
 
 	if (misses_members(world, node)) {
 		ring->flags |= RING_SLEPT;
+		race_may_drop(world, DOUBT_REJOIN, node, false);
 		ring->broken_ns = state_of(world)->now_ns - daemon_times(world, node).token_ms * SCENARIO_MS;
 	} else
 		ring->flags |= RING_FIRST | (hurries(world, node) ? RING_HURRIES : 0u);

@@ -6,6 +6,7 @@
 #include "sim/scenario/network_address.h"
 #include "sim/world/link_notes.h"
 #include "sim/world/network.h"
+#include "sim/world/races.h"
 
 #define SECOND_NS (1000 * SCENARIO_MS)
 #define BACKOFF_NS ((KNET_BACKOFF_MAX - 1) * SECOND_NS)
@@ -96,23 +97,44 @@ struct knet_times knet_times_of(const struct world *world, uint32_t node, uint32
 	return knet_times(&settings, knet_timers_token_ms(world, node));
 }
 
-/* Up to 3.1.10, corosync derives the ping timers of a reloaded file from the token timeout of the previous one. */
+static uint64_t ring_change_ns(const struct totem_times *times)
+{
+	return (times->token_ms + times->consensus_ms) * SCENARIO_MS;
+}
+
+uint64_t knet_outage_limit_ns(const struct totem_times *times, const struct knet_times *knet, uint32_t pongs)
+{
+	const uint64_t change_ns = ring_change_ns(times);
+	const uint64_t delay_ns = pongs * knet->period_ns + times->hold_ms * SCENARIO_MS;
+
+	return later_of(change_ns > delay_ns ? change_ns - delay_ns : 0, knet->down_ns);
+}
+
+/*
+ * Up to 3.1.10, corosync derives the ping timers of a reloaded file from the token timeout of the previous one. Whether new
+ * timers take a working link down depends on when it was last pinged.
+ */
 void knet_links_reload(struct world *world, uint32_t node, uint32_t reload)
 {
 	const struct corosync_conf conf = scenario_conf(world->scenario, node, reload);
 	const struct totem_times totem = totem_times(conf.totem, conf.config->node_count);
-	const uint64_t token_ms = daemon_times(world, node).token_ms;
-	struct timer_change changes[NETWORK_LINKS_MAX];
+	const uint64_t old_token_ms = daemon_times(world, node).token_ms, token_ns = totem.token_ms * SCENARIO_MS;
+	uint64_t down_ns = NEVER_NS; /* how long all links can be down */
+	bool is_late = false;
 
 	for (uint32_t link = 0; link < world->knet->link_count; link++) {
 		const struct knet_settings settings = settings_in(world, node, reload, link);
+		const struct knet_times before = knet_times_of(world, node, link), after = knet_times(&settings, old_token_ms);
+		const bool may_fail = before.period_ns > after.timeout_ns || after.period_ns > before.timeout_ns;
 
-		changes[link] = (struct timer_change){.before = knet_times_of(world, node, link),
-						      .after = knet_times(&settings, token_ms),
-						      .intended = knet_times(&settings, totem.token_ms)};
+		down_ns = sooner(down_ns, may_fail ? after.pongs * after.period_ns : 0);
+		is_late |= after.detect_ns > knet_times(&settings, totem.token_ms).detect_ns && after.detect_ns >= token_ns;
 	}
-	knet_state(world)->nodes[node].timers_token_ms = token_ms;
-	link_notes_on_reload(world, changes, world->knet->link_count, &totem);
+	knet_state(world)->nodes[node].timers_token_ms = old_token_ms;
+	if (down_ns >= token_ns)
+		race_may_drop_until(world, DOUBT_PING_TIMERS, state_of(world)->now_ns + down_ns + ring_change_ns(&totem), false);
+	if (is_late && world->knet->link_count > 1)
+		link_notes_on_stale_timers(world);
 }
 
 /* Each end has its own settings, and the slower one decides. */
@@ -371,6 +393,17 @@ static struct link_use find_link_in_use(const struct world *world, uint32_t node
 	return use;
 }
 
+/* Returns false if the failure of a link in use cannot be noticed within a ring change, even without a backoff. */
+static bool may_fail_over_in_time(const struct world *world)
+{
+	const struct totem_times times = daemon_times(world, 0);
+
+	for (uint32_t link = 0; link < world->knet->link_count; link++)
+		if (knet_times_of(world, 0, link).down_ns < ring_change_ns(&times))
+			return true;
+	return false;
+}
+
 uint64_t knet_links_failover_ns(const struct world *world)
 {
 	uint64_t longest_ns = 0;
@@ -411,6 +444,36 @@ static void note_contact(struct world *world, uint32_t node, uint32_t other, boo
 	contact->is_open = is_open;
 }
 
+static bool has_several_rings(const struct world *world, uint32_t slot)
+{
+	for (uint32_t node = 0; node < world->node_count; node++)
+		if (node_active(world, node) && node_of(world, node)->ring != slot)
+			return true;
+	return false;
+}
+
+/* Two members of a ring had no link for this long. The pings of real daemons may be in any phase, and from knet 1.27 on one pong suffices. */
+static void find_outage_race(struct world *world, uint32_t node, uint32_t other, uint64_t outage_ns)
+{
+	const struct totem_times times = daemon_times(world, node);
+	const struct knet_times knet = pair_times(world, node, other, world->knet->by_priority[0]);
+	const uint32_t saved = has_just_resumed(world, node) || has_just_resumed(world, other);
+	const uint64_t limit_ns = knet_outage_limit_ns(&times, &knet, knet.pongs - saved);
+	const uint64_t change_ns = ring_change_ns(&times), hold_ns = times.hold_ms * SCENARIO_MS;
+	const uint64_t longest_ns = later_of(limit_ns + knet.period_ns + hold_ns, knet_outage_limit_ns(&times, &knet, 1 - saved));
+
+	if (outage_ns >= change_ns)
+		return;
+	if (node_of(world, node)->ring != node_of(world, other)->ring) { /* one has moved on, and the other may give up first */
+		if (!saved && outage_ns >= knet.down_ns)
+			race_may_drop(world, DOUBT_OUTAGE_IN_MERGE, ring_lists(world, node, other) ? node : other, false);
+	} else if ((outage_ns > limit_ns / 100 * KNET_SAFE_PERCENT && outage_ns < longest_ns) || outage_ns + hold_ns >= change_ns) {
+		race_may_drop(world, DOUBT_OUTAGE_NEAR_LIMIT, ANY_NODE, outage_ns < longest_ns);
+	} else if (outage_ns >= knet.down_ns && has_several_rings(world, node_of(world, node)->ring)) {
+		race_may_drop(world, DOUBT_OUTAGE_IN_MERGE, ANY_NODE, false);
+	}
+}
+
 /*
  * Only nodes that wait for each other's token are blocked. For the others, membership.c just delays the merge, which
  * leaves the explorer free to let a link come up at any moment.
@@ -421,10 +484,16 @@ static uint64_t update_pair(struct world *world, uint32_t node, uint32_t other)
 {
 	struct knet_pair *pair = pair_of(world, node, other);
 	bool has_returned = false, is_blocked;
+	const bool is_new = pair->links[0].up_ns == NEVER_NS; /* one of the two daemons has just started */
+	uint64_t silent_ns = 0; /* since when no link has carried packets */
 	struct link_use use;
 
-	for (uint32_t i = 0; i < world->knet->link_count; i++)
+	for (uint32_t i = 0; i < world->knet->link_count; i++) {
+		silent_ns = later_of(silent_ns, pair->links[i].silent_ns);
 		has_returned |= update_link(world, node, other, i);
+	}
+	if (has_returned && silent_ns != NEVER_NS && !is_new && have_common_ring(world, node, other))
+		find_outage_race(world, node, other, state_of(world)->now_ns - silent_ns);
 	use = find_link_in_use(world, node, other);
 	is_blocked = use.is_wired && !use.is_usable && (pair->is_blocked || has_returned || use.is_failing) &&
 		     have_common_ring(world, node, other);
@@ -533,6 +602,19 @@ void knet_links_update(struct world *world)
 	participant_event(world, &knet_links, due_ns, false, (struct event){0});
 }
 
+void knet_links_catch_up(struct world *world)
+{
+	const uint64_t now_ns = state_of(world)->now_ns;
+
+	for (uint32_t node = 1; node < world->node_count; node++)
+		for (uint32_t other = 0; other < node; other++)
+			for (uint32_t i = 0; knet_links_block(world, node, other) && i < world->knet->link_count; i++) {
+				struct knet_link *link = &pair_of(world, node, other)->links[i];
+
+				link->up_ns = link->silent_ns == NEVER_NS ? sooner(link->up_ns, now_ns) : later_of(link->up_ns, now_ns + 1);
+			}
+}
+
 /* ---- struct participant ---- */
 
 static size_t knet_join(struct world *world, size_t at, void **own)
@@ -628,6 +710,17 @@ static void set_latency(void *context, uint32_t from, uint32_t to)
 			pair->links[i].latency_ns = 0;
 }
 
+/* Each node notices a failed link at another time. */
+static void find_failover_race(struct world *world)
+{
+	const struct totem_times times = daemon_times(world, 0);
+	const uint64_t failover_ns = knet_links_failover_ns(world), change_ns = ring_change_ns(&times);
+
+	if (failover_ns >= times.token_ms * SCENARIO_MS)
+		race_may_drop_until(world, DOUBT_LATE_FAILOVER, state_of(world)->now_ns + failover_ns + change_ns,
+				    failover_ns >= change_ns && may_fail_over_in_time(world));
+}
+
 static void knet_network(struct world *world, const struct step *step)
 {
 	struct latency_change change = {world, step};
@@ -639,8 +732,8 @@ static void knet_network(struct world *world, const struct step *step)
 		for (uint32_t other = 0; other < node; other++)
 			set_latency(&change, node, other);
 	knet_links_update(world);
-	if (step && step->link_has_number)
-		link_notes_on_failover(world, knet_links_failover_ns(world));
+	if (world->knet->link_count > 1 && knet_links_block_any(world))
+		find_failover_race(world);
 }
 
 static void knet_event(struct world *world, struct event event)

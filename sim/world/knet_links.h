@@ -26,6 +26,9 @@ struct knet_contact {      /* between two daemons */
 /* Does the network connect the two, while knet has yet to find that out? */
 bool knet_links_await(const struct world *world, uint32_t node, uint32_t other);
 
+/* The longest outage that a node survives if its links need so many pongs afterwards. */
+uint64_t knet_outage_limit_ns(const struct totem_times *times, const struct knet_times *knet, uint32_t pongs);
+
 /* The following functions require world->knet. */
 
 /* The token timeout from which the node's ping timers are derived. */
@@ -35,6 +38,8 @@ struct knet_times knet_times_of(const struct world *world, uint32_t node, uint32
 void knet_links_reload(struct world *world, uint32_t node, uint32_t reload);
 /* Call after a node has become active or inactive, before asking who reaches whom. */
 void knet_links_update(struct world *world);
+/* Lets knet notice at once which links work between the nodes that wait for each other. Then call knet_links_update(). */
+void knet_links_catch_up(struct world *world);
 /* Does knet pass nothing between the two, even if the network does? */
 bool knet_links_block(const struct world *world, uint32_t node, uint32_t other);
 /* Is that so for any two nodes? */

@@ -1,23 +1,12 @@
-/* Notes on outages, cuts and reloads after which real daemons may behave differently from the simulated ones. */
+/* Notes on outages, restarts and reloads whose effect depends on the transport, or on a known defect. */
 #ifndef SIM_WORLD_LINK_NOTES_H
 #define SIM_WORLD_LINK_NOTES_H
 
-#include "sim/conf/knet_settings.h"
 #include "sim/world/state.h"
 
-struct timer_change { /* of one link, by a reload */
-	struct knet_times before, after;
-	struct knet_times intended; /* what a restart with the new file would give */
-};
-
-void link_notes_before_step(struct world *world, uint32_t index);
-/* Call at the end of the step. */
-void link_notes_on_step(struct world *world, uint32_t index);
-/* A step has cut links, which knet replaces within this time. */
-void link_notes_on_failover(struct world *world, uint64_t failover_ns);
+/* All members of a ring are back, so long after its token was last seen. */
+void link_notes_on_return(struct world *world, const struct totem_times *times, uint64_t missed_ns);
 void link_notes_on_quick_restart(struct world *world);
-/* totem: the timeouts of the new file. */
-void link_notes_on_reload(struct world *world, const struct timer_change *links, uint32_t link_count,
-			  const struct totem_times *totem);
+void link_notes_on_stale_timers(struct world *world);
 
 #endif

@@ -197,6 +197,7 @@ static struct look_event event_of(const struct due_event *due)
 		break;
 	case EVENT_FORM:
 	case EVENT_AGAIN:
+	case EVENT_REJOIN:
 		look.kind = LOOK_EVENT_FORM;
 		break;
 	case EVENT_TURN:

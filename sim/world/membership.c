@@ -11,6 +11,8 @@
 #include "sim/base/ensure.h"
 #include "sim/world/consensus.h"
 #include "sim/world/knet_links.h"
+#include "sim/world/link_notes.h"
+#include "sim/world/races.h"
 
 #define CONTACT_LATE 3u /* joins were lost: it takes as long as a lost member */
 #define STAGES_MAX 3u   /* rings on the way to one of all, at most */
@@ -32,6 +34,7 @@ struct component {
 	uint32_t size;
 	bool alone_first; /* those that start mostly form rings alone first */
 	bool one_file;    /* that all of its nodes have read */
+	bool has_lost;    /* a member of one of its rings has fallen silent */
 	bool has_met;     /* the time since when is known of one of them */
 };
 
@@ -163,10 +166,19 @@ static void note_return(struct world *world, uint32_t slot, uint32_t component)
 {
 	struct ring_state *ring = ring_of(world, slot);
 	const struct totem_times times = ring_times(world, slot, component);
+	const uint64_t missed_ns = state_of(world)->now_ns - ring->broken_ns;
+	bool forms_anew = missed_ns >= ms(times.token_ms);
 
-	if (state_of(world)->now_ns < ring->broken_ns + ms(times.token_ms))
+	if (!forms_anew)
 		ring_await_token(world, slot, &times);
-	else
+	if (!(ring->flags & RING_REFORM)) {
+		link_notes_on_return(world, &times, missed_ns);
+		if (race_for_token(world, &times, missed_ns)) {
+			forms_anew = !forms_anew && gives_up_ns(world, slot, component) == NEVER_NS;
+			ring_has_token(world, slot);
+		}
+	}
+	if (forms_anew)
 		ring->flags |= RING_REFORM;
 	ring->broken_ns = NEVER_NS;
 }
@@ -204,6 +216,8 @@ static void look_at_ring(struct world *world, uint32_t slot, uint32_t component)
 		ring_lose_token(world, slot);
 		return;
 	}
+	if (ring->flags & RING_UNSYNCED && world->pace[component] != PACE_STALLED)
+		ring->flags |= RING_REFORM;
 	if (ring->broken_ns != NEVER_NS)
 		note_return(world, slot, component);
 	else if (state_of(world)->now_ns >= gives_up_ns(world, slot, component))
@@ -241,7 +255,7 @@ static bool is_one_ring(const struct world *world, const struct component *found
 
 	return found->rings == 1 && ring->member_count == found->size && ring->broken_ns == NEVER_NS &&
 	       ring->missed_ns == NEVER_NS &&
-	       (ring->flags & (RING_WHOLE | RING_FIRST | RING_REFORM | RING_TWICE)) == RING_WHOLE;
+	       (ring->flags & (RING_WHOLE | RING_FIRST | RING_REFORM | RING_TWICE | RING_UNSYNCED)) == RING_WHOLE;
 }
 
 static void look_at_rings(struct world *world, uint32_t component, const struct component *found)
@@ -355,6 +369,7 @@ static void find_ready(struct world *world, uint32_t component, struct component
 
 		ready.lost = sooner(ready.lost, note_meeting(world, component) + meeting_ns(&times));
 	}
+	found->has_lost = ready.lost != 0;
 	if (ready.lost)
 		found->ready_ns = later_of(ready.lost, ready.merge);
 	else
@@ -390,7 +405,7 @@ static void keep_pace(struct world *world, uint32_t component, uint32_t slot)
 }
 
 /* The world says what changed by telling each ring again whether it is whole. */
-void membership_changed(struct world *world)
+static void look_at_components(struct world *world)
 {
 	struct state *state;
 	uint64_t next_ns = NEVER_NS;
@@ -422,6 +437,13 @@ void membership_changed(struct world *world)
 	state->form_generation++;
 	if (next_ns != NEVER_NS)
 		event_push(world, next_ns, (struct event){.kind = EVENT_FORM, .a = state->form_generation});
+}
+
+void membership_changed(struct world *world)
+{
+	do
+		look_at_components(world);
+	while ((state_of(world)->races.open.is_open || state_of(world)->races.dropped) && races_decide(world));
 }
 
 /* ---- forming ---- */
@@ -490,11 +512,13 @@ static bool must_all_move(const struct world *world)
 	return true;
 }
 
-/* One of so many answers; the last leaves it to each candidate. */
-static uint32_t pick_move(struct world *world, uint32_t count)
+/* One of so many answers; the last leaves it to each candidate. Those from `usual` on take a ring apart, which is rare. */
+static uint32_t pick_move(struct world *world, uint32_t count, uint32_t usual)
 {
 	uint32_t picked;
 
+	if (choice_refuses_rare(world->choice, state_of(world)->streams, count, usual, CHOOSE_MOVE))
+		return world_ask(world, 1, CHOOSE_MOVE);
 	if (world->halts && world->candidate_count < 32 && must_all_move(world))
 		world->alike = count - 1 + (1ull << world->candidate_count);
 	picked = world_pick(world, count, CHOOSE_MOVE);
@@ -505,7 +529,7 @@ static uint32_t pick_move(struct world *world, uint32_t count)
 /* A ring of all that does not last: all form it again, or any of them another (recording split-3-2). */
 static uint32_t gather_again(struct world *world, uint32_t component, const struct component *found)
 {
-	if (!(ring_of(world, found->ring)->flags & RING_TWICE) || pick_move(world, 2) == 0)
+	if (!(ring_of(world, found->ring)->flags & RING_TWICE) || pick_move(world, 2, 1) == 0)
 		return gather_members(world, component, NONE, NONE);
 	return gather_any(world);
 }
@@ -523,7 +547,7 @@ static uint32_t gather_movers(struct world *world, uint32_t component, const str
 	if (found->rings < 2)
 		return gather_again(world, component, found);
 	others = found->size - count_here(world, lowest, component);
-	picked = pick_move(world, 2 + found->rings + others);
+	picked = pick_move(world, 2 + found->rings + others, 1 + found->rings);
 	if (picked == 0)
 		return gather_members(world, component, NONE, NONE);
 	if (picked <= found->rings)
@@ -564,6 +588,10 @@ static void choose_movers(struct world *world, uint32_t component, const struct 
 	*forming = (struct forming){.phase = FORMING_CHOSEN, .component = component, .stages = some ? stages + 1 : 0};
 	if (some && count == found->size) /* all of them, once more (recording atb-two-steps-to-half) */
 		forming->flags = RING_TWICE;
+	if (world->pace[component] == PACE_STALLED)
+		forming->flags |= RING_UNSYNCED;
+	if (found->has_lost)
+		state_of(world)->races.timeout_ns = state_of(world)->now_ns;
 }
 
 static void open_chosen(struct world *world)
@@ -590,12 +618,24 @@ static void begin_opened(struct world *world)
 	ring_begin(world, slot);
 }
 
+/* The rings of the component are in world->list. That of a node that starts has no id yet. */
+static bool has_resumed_node(const struct world *world, const struct component *found)
+{
+	for (uint32_t i = 0; i < found->rings; i++)
+		if (ring_of(world, world->list[i])->flags & RING_FIRST && ring_of(world, world->list[i])->id.seq)
+			return true;
+	return false;
+}
+
 /* Do those that start, or were paused too long, form rings alone before they join the others? */
 static bool goes_alone_first(struct world *world, const struct component *found)
 {
+	uint32_t answer;
+
 	if (found->first_ready_ns == NEVER_NS || found->rings == 1)
 		return found->first_ready_ns != NEVER_NS;
-	return world_pick(world, 2, CHOOSE_JOIN) == (found->alone_first ? 0 : 1);
+	answer = has_resumed_node(world, found) ? race_ask(world, DOUBT_REJOIN, CHOOSE_JOIN, 2) : world_pick(world, 2, CHOOSE_JOIN);
+	return answer == (found->alone_first ? 0 : 1);
 }
 
 static void form_component(struct world *world, uint32_t component)
@@ -677,6 +717,9 @@ void membership_again(struct world *world, uint32_t slot, uint32_t generation)
 		return;
 	stop_if_endless(world, component);
 	count = gather_members(world, component, NONE, NONE);
-	ring_install(world, world->list, count);
+	slot = ring_open(world, world->list, count);
+	if (world->pace[component] == PACE_STALLED)
+		ring_of(world, slot)->flags |= RING_UNSYNCED;
+	ring_begin(world, slot);
 	membership_changed(world);
 }

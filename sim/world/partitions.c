@@ -10,6 +10,7 @@
 #include "sim/world/lossy.h"
 #include "sim/world/network.h"
 #include "sim/world/daemon_ops.h"
+#include "sim/world/races.h"
 #include "sim/world/server_links.h"
 
 /* A packet lost this often in a row counts as delivered by a last resend: totem
@@ -148,7 +149,7 @@ static void find_path(const struct world *world, uint32_t node, uint32_t other)
 {
 	bool is_open = set_has(reach_row(world, set_words(world), REACH_GROUP, node), other) &&
 		       !(world->lossy && heartbeat_missing(world, node, other)) &&
-		       !(world->knet && knet_links_block(world, node, other));
+		       !(world->knet && knet_links_block(world, node, other)) && !race_separates(world, node, other);
 	bool there = is_open && carries_totem(world, node, other),
 	     back = is_open && carries_totem(world, other, node);
 
@@ -161,7 +162,7 @@ static void find_path(const struct world *world, uint32_t node, uint32_t other)
 void reach_compute(const struct world *world)
 {
 	struct world *scratch = (struct world *)(uintptr_t)world;
-	bool has_single_paths = world->links_at || world->lossy || (world->knet && knet_links_block_any(world));
+	bool has_single_paths = world->links_at || world->lossy || (world->knet && knet_links_block_any(world)) || state_of(world)->races.dropped;
 
 	if (!world->reach)
 		scratch->reach = allocate(((size_t)REACH_ROWS * world->node_count + SET_COUNT) * set_words(world),

@@ -782,7 +782,8 @@ void ring_begin(struct world *world, uint32_t slot)
 
 		world_reserve_call(world);
 		daemon_ring(world, node, ring_of(world, slot)->id, world->ids, count);
-		ring_send(world, node, MESSAGE_BARRIER_EARLY, NULL, 0);
+		if (!(ring_of(world, slot)->flags & RING_UNSYNCED))
+			ring_send(world, node, MESSAGE_BARRIER_EARLY, NULL, 0);
 	}
 }
 

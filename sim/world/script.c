@@ -16,9 +16,10 @@
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/unsimulated.h"
+#include "sim/world/doubts.h"
 #include "sim/world/knet_links.h"
-#include "sim/world/link_notes.h"
 #include "sim/world/lossy.h"
+#include "sim/world/races.h"
 #include "sim/world/real/playback.h"
 
 /* A cluster that is still busy after so much virtual time will not come to rest.
@@ -196,7 +197,7 @@ static void act_step(struct world *world, uint32_t index)
 	free(groups[0].index);
 }
 
-void script_act(struct world *world, uint32_t index, const struct step *step)
+static void act(struct world *world, uint32_t index, const struct step *step)
 {
 	participants_step(world, step);
 	switch (step->verb) {
@@ -245,6 +246,14 @@ void script_act(struct world *world, uint32_t index, const struct step *step)
 	default:
 		world->daemon_ops->client_step(world, index);
 	}
+}
+
+void script_act(struct world *world, uint32_t index, const struct step *step)
+{
+	if (world->daemon_ops->simulates_totem)
+		races_before_action(world, step);
+	act(world, index, step);
+	races_after_action(world, step);
 }
 
 /* ---- always, within ---- */
@@ -317,8 +326,8 @@ static void begin_step(struct world *world)
 		script->until_ns = script->began_ns;
 	}
 	tell_step(world, OBSERVE_STEP_BEGIN);
-	if (world->daemon_ops->simulates_totem)
-		link_notes_before_step(world, script->step);
+	if (step->verb != VERB_NONE)
+		races_step_begins(world);
 	act_step(world, script->step);
 	if (step->verb == VERB_WAIT || step->for_ns)
 		script_wait_until(world, state_of(world)->script.began_ns + step->wait_ns + step->for_ns);
@@ -565,7 +574,8 @@ void script_warn_of_limits(struct world *world, uint32_t index)
 		       "the simulated corosync does not notice a slow, full or failing disk; use votesim run --real");
 	if (is_first_start(world, index) && !world->scenario->refusal)
 		warn_of_configuration(world);
-	link_notes_on_step(world, index);
+	if (world->race_watcher.step_ended)
+		doubts_step_ends(world, index);
 }
 
 static void end_run(struct world *world)

@@ -15,6 +15,7 @@
 #include "sim/scenario/fault_queue.h"
 #include "sim/world/link.h"
 #include "sim/world/queue.h"
+#include "sim/world/race_watcher.h"
 #include "sim/world/rng.h"
 #include "sim/world/world.h"
 
@@ -45,6 +46,7 @@ enum event_kind {
 	EVENT_ABORT,        /* a: node, b: boots: the daemon's assertion failed */
 	EVENT_AGAIN,        /* a: ring slot, b: its generation: its members form it again */
 	EVENT_DROP,         /* a: node, b: boots: the others miss a node that is off its nodelist */
+	EVENT_REJOIN,       /* the node that a race has dropped reaches the others again */
 	EVENT_TIMER,        /* a: node, b: enum vq_timer, c: generation */
 	EVENT_WAKE,         /* a: client, b: generation: the application dispatches */
 	EVENT_UNTIL,        /* a script waits for this moment */
@@ -68,6 +70,25 @@ enum off_list { ON_LIST, DEAF, UNMISSED, DROPPED };
 enum map_flag {
 	MAP_RELOADING = 1, /* "a reload is under way": votequorum looks at no key */
 	MAP_UNPLACED = 2,  /* the node's own place in the nodelist is gone */
+};
+
+enum cut_kind {
+	CUT_NONE,
+	CUT_RESTLESS, /* rings form again and again, always the same ones */
+	CUT_ONE_WAY,  /* one node forms rings alone, and the others may or may not notice */
+	CUT_PARTIAL,  /* some node reaches two others that do not reach each other */
+	CUT_TANGLED,  /* the same, with more outcomes than are simulated */
+};
+
+enum cut_sync { SYNC_AS_MODELLED, SYNC_STALLS, SYNC_FINISHES };
+
+struct node_cut {         /* the cut in a node's partition, and the answer to its race */
+	uint16_t shape;   /* a digest of who hears whom */
+	uint16_t heard;   /* by so many nodes, with itself */
+	uint8_t kind;     /* enum cut_kind */
+	uint8_t calls;    /* it calls the others first */
+	uint8_t sync;     /* enum cut_sync */
+	uint8_t reserved;
 };
 
 struct node_state {
@@ -100,6 +121,7 @@ struct node_state {
 	uint8_t checks_version; /* its file has a config_version, and it has had no ring with others yet */
 	uint16_t keys_lost;     /* enum vq_key: the daemon has read them, but they are gone from its map */
 	int32_t drift_ppm;      /* of its clock */
+	struct node_cut cut;
 	struct node_timer timers[VQ_TIMER_COUNT];
 };
 
@@ -117,6 +139,7 @@ enum ring_flag {
 	RING_WATCHED = 1024, /* its token may be late: one of enum lossy_event is under way */
 	RING_STALLED = 2048, /* its token was lost on the way, and is sent again */
 	RING_SLEPT = 4096,   /* of a node that was paused, and waits for some that went meanwhile */
+	RING_UNSYNCED = 8192, /* a node that it has left out breaks it before votequorum's turn, again and again */
 };
 
 struct ring_state {
@@ -256,6 +279,25 @@ struct lasting_faults { /* what the first steps have left in force: temporary_fa
 	uint32_t unused;
 };
 
+struct open_drop { /* a question of CHOOSE_OUTAGE that is about to be asked */
+	uint32_t node;
+	uint8_t is_open, doubt, may_be_spared, reserved;
+};
+
+struct races {
+	uint64_t fault_ns;      /* when the script last paused a node or cut a path */
+	uint64_t timeout_ns;    /* when a ring last formed without members that had fallen silent; 0: never */
+	uint64_t late_until_ns; /* race_may_drop_until() */
+	struct open_drop open;
+	uint32_t dropped;          /* 1 + the node that reaches nobody for a moment; 0: none */
+	uint32_t late_doubt;       /* enum doubt */
+	uint32_t passing, lasting; /* a bit for each enum doubt */
+	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
+	uint8_t was_pause;         /* that last fault */
+	uint8_t server_returns, was_reloaded;
+	uint32_t reserved;
+};
+
 struct state { /* the head of the block */
 	uint64_t now_ns;
 	uint64_t events;
@@ -271,6 +313,7 @@ struct state { /* the head of the block */
 	struct forming forming;
 	struct script script;
 	struct lasting_faults lasting;
+	struct races races;
 	struct pool pool;
 };
 
@@ -312,6 +355,7 @@ struct world {
 	struct real_cores *real_cores;       /* NULL with the built-in one */
 	struct choice choice;
 	bool draws_chance; /* choice_draws_chance() */
+	struct race_watcher race_watcher; /* step_ended is NULL: none */
 	struct observer observers[OBSERVERS_MAX];
 	struct world_view view, passive_view; /* what they may ask */
 	uint32_t observer_count;
@@ -506,16 +550,9 @@ bool heartbeat_missing(const struct world *world, uint32_t node, uint32_t other)
 void token_begins(struct world *world, uint32_t ring);
 
 /* ---- component.c ---- */
-enum pace { PACE_NONE, PACE_CONSENSUS, PACE_CONSENSUS_AND_TOKEN };
+enum pace { PACE_NONE, PACE_CONSENSUS, PACE_CONSENSUS_AND_TOKEN, PACE_STALLED /* as PACE_CONSENSUS, with RING_UNSYNCED */ };
 /* Who can make a ring with whom, into world->component, and world->pace of each component. */
 void find_components(struct world *world);
-enum cut_outcome {
-	CUT_PREDICTABLE,
-	CUT_ONE_WAY,       /* one node forms rings alone, and the others may or may not notice */
-	CUT_UNPREDICTABLE, /* some node reaches two others that do not reach each other */
-};
-/* Of the least predictable partition. */
-enum cut_outcome find_cut_outcome(struct world *world);
 
 /* ---- membership.c ---- */
 /* Who is up, or who reaches whom, has changed. */

@@ -432,6 +432,7 @@ bool event_is_stale(const struct world *world, struct event event)
 	case EVENT_PARTICIPANT:
 	case EVENT_PARTICIPANT_TIMER:
 		return participants_event_is_stale(world, event);
+	case EVENT_REJOIN:
 	case EVENT_UNTIL:
 		return false;
 	}
@@ -586,6 +587,8 @@ static void hash_all(const struct world *world, enum depth depth, uint64_t hash[
 	if (whole)
 		add_script(world, state);
 	add_forming(world, state);
+	if (state_of(world)->races.dropped)
+		add_to_hash(state, &state_of(world)->races.dropped, sizeof(uint32_t));
 	for (uint32_t i = 0; i < world->node_count; i++)
 		add_node(world, state, i, depth, &moments);
 	add_rings(world, state, whole, &moments);

@@ -14,6 +14,7 @@
 #include "sim/world/rng.h"
 #include "sim/world/server_links.h"
 #include "sim/world/daemon_ops.h"
+#include "sim/world/races.h"
 
 #define UNIT 16u
 
@@ -505,6 +506,9 @@ static void handle(struct world *world, const struct event *event)
 	case EVENT_DROP:
 		daemon_dropped(world, event->a, event->b);
 		break;
+	case EVENT_REJOIN:
+		race_end_drop(world);
+		break;
 	case EVENT_AGAIN:
 		membership_again(world, event->a, event->b);
 		break;
@@ -679,7 +683,7 @@ static bool view_astray(const void *view, uint32_t node)
 	const struct world *world = view;
 
 	return world->daemon_ops->simulates_totem && node_active(world, node) &&
-	       !(ring_of(world, node_of(world, node)->ring)->flags & RING_WHOLE);
+	       (ring_of(world, node_of(world, node)->ring)->flags & (RING_WHOLE | RING_UNSYNCED)) != RING_WHOLE;
 }
 
 static int view_getinfo(const void *view, uint32_t node, uint32_t of, struct vq_info *info)

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/base/text_wrap.h"
 #include "sim/judge/rules.h"
 #include "sim/base/printable.h"
@@ -106,10 +107,16 @@ static void put_indented(FILE *file, const char *label, const char *text)
 	free(shown);
 }
 
-/* A sentence, broken between words. */
+/* A sentence, broken between words. Lines after it stay as they are. */
 static void put_wrapped(FILE *file, const char *label, const char *text)
 {
-	print_wrapped(file, text, (size_t)fprintf(file, "  %-10s", label), LABEL, WIDTH);
+	const char *rest = strchrnul(text, '\n');
+	char *sentence = text_format("%.*s", (int)(rest - text), text);
+
+	print_wrapped(file, sentence, (size_t)fprintf(file, "  %-10s", label), LABEL, WIDTH);
+	if (*rest)
+		put_indented(file, "", rest + 1);
+	free(sentence);
 }
 
 static void put_where(FILE *file, const struct scenario *scenario, const struct verdict *verdict)

@@ -331,9 +331,11 @@ static void draw_traits(struct draw *draw)
 	bool plain = draw_one_in(draw, 4);
 
 	draw_event_traits(draw);
-	for (uint32_t i = 0; i < CHOOSE_KIND_COUNT; i++)
+	for (uint32_t i = 0; i < CHOOSE_CALLER; i++)
 		if (i != CHOOSE_PACKET) /* simulated daemons send none */
 			rates->one_in[i] = plain || draw_one_in(draw, 2) ? 0 : 1u << draw_below(draw, 5);
+	for (uint32_t i = CHOOSE_CALLER; i < CHOOSE_KIND_COUNT; i++) /* races, too, decide who forms a ring */
+		rates->one_in[i] = rates->one_in[CHOOSE_MOVE];
 	if (draw_one_in(draw, 8) && !(draw->options->real && draw->options->base) && draw->focus != FOCUS_MESSAGES) {
 		draw->drawn.scenario.network.jitter_ns = 1000ull << draw_below(draw, 12);
 		draw->drawn.scenario.network.loss_ppm = draw_one_in(draw, 2) ? 1000u << draw_below(draw, 8) : 0;

@@ -1,0 +1,193 @@
+#include "sim/stage/race_trials.h"
+
+#include "sim/base/ensure.h"
+#include "sim/world/rng.h"
+
+#define WORK_MAX 8000000u /* of all trials together: about a second */
+
+struct step_end { /* as some trial has reached it */
+	uint64_t digest;
+	uint32_t next; /* 1 + the index of another end of the same step; 0: none */
+};
+
+struct trial_search {
+	const struct rerun_setup *setup;
+	struct race_trials *trials;
+	struct race_log *log;
+	uint32_t departures[RACE_TRIALS_MAX]; /* how many questions each outcome has settled */
+	uint64_t *usual;                      /* by step: world_outcome() in the first trial */
+	uint32_t *first_end;                  /* by step: 1 + an index into ends */
+	struct step_end *ends;
+	uint32_t end_count;
+	/* the trial under way */
+	struct rerun trial;
+	uint32_t index, asked;
+	bool has_converged;
+};
+
+void race_log_add(struct race_log *log, uint32_t step, struct step_doubts doubts)
+{
+	while (log->step_count <= step) {
+		log->steps = doubled(log->steps, log->step_count, sizeof doubts);
+		log->steps[log->step_count++] = (struct step_doubts){0};
+	}
+	if (!log->steps[step].during)
+		log->steps[step].end_ns = doubts.end_ns;
+	log->steps[step].during |= doubts.during;
+	log->steps[step].at_end |= doubts.at_end;
+}
+
+static void leave_untried(struct race_trials *trials, uint32_t step)
+{
+	if (step < trials->untried_step)
+		trials->untried_step = step;
+}
+
+static void queue_other_answers(void *ctx, const struct race_question *question)
+{
+	struct trial_search *search = ctx;
+	struct race_trials *trials = search->trials;
+	struct race_outcome *own = &trials->outcomes[search->index];
+	const uint32_t step = world_step(search->trial.stage.world);
+	/* choice_from_marks() counts the questions of a kind in its stream */
+	const uint32_t number = (uint32_t)(question->stream - rng_choices(search->trial.marks.seed, question->kind));
+
+	if (search->asked++ < search->departures[search->index] || search->has_converged)
+		return;
+	if (search->index == 0 && search->asked == 1)
+		*own = (struct race_outcome){own->marks, question->doubt, step};
+	for (uint32_t answer = 0; answer < question->answer_count; answer++) {
+		const struct choice_made mark = {question->kind, number, answer};
+
+		if (answer == question->answer)
+			continue;
+		if (trials->outcome_count == RACE_TRIALS_MAX) {
+			leave_untried(trials, step);
+			return;
+		}
+		search->departures[trials->outcome_count] = search->asked;
+		trials->outcomes[trials->outcome_count++] =
+			(struct race_outcome){mark_list_copy(own->marks.marks, own->marks.count, &mark), question->doubt, step};
+	}
+}
+
+/* True: an earlier trial has ended the step in this state. */
+static bool revisits(struct trial_search *search, uint32_t step, uint64_t digest)
+{
+	for (uint32_t at = search->first_end[step]; at; at = search->ends[at - 1].next)
+		if (search->ends[at - 1].digest == digest)
+			return true;
+	search->ends = doubled(search->ends, search->end_count, sizeof *search->ends);
+	search->ends[search->end_count++] = (struct step_end){digest, search->first_end[step]};
+	search->first_end[step] = search->end_count;
+	return false;
+}
+
+static void compare_step_end(void *ctx, uint32_t step, struct step_doubts doubts)
+{
+	struct trial_search *search = ctx;
+	struct race_trials *trials = search->trials;
+	const struct world *world = search->trial.stage.world;
+	uint64_t digest;
+
+	if (doubts.during)
+		race_log_add(search->log, step, doubts);
+	if (search->index == 0) {
+		search->usual[step] = world_outcome(world);
+	} else if (search->setup->is_session && step + 1 > trials->differing_step + 1 &&
+		   world_outcome(world) != search->usual[step]) {
+		trials->differing_step = step;
+		trials->differing = search->index;
+	}
+	if (search->has_converged || search->asked < search->departures[search->index])
+		return;
+	digest = world_outcome_and_answers(world);
+	search->has_converged = digest && revisits(search, step, digest);
+}
+
+static void count_failure(struct race_trials *trials, uint32_t outcome, const struct verdict *verdict)
+{
+	for (uint32_t i = 0; i < trials->failure_count; i++) {
+		struct trial_failure *known = &trials->failures[i];
+
+		if (!verdicts_match(&known->verdict, verdict))
+			continue;
+		known->count += known->last != outcome;
+		known->last = outcome;
+		return;
+	}
+	trials->failures = doubled(trials->failures, trials->failure_count, sizeof *trials->failures);
+	trials->failures[trials->failure_count++] = (struct trial_failure){*verdict, outcome, 1, outcome};
+}
+
+static void keep_failures(struct trial_search *search)
+{
+	struct race_trials *trials = search->trials;
+	bool passes = true;
+
+	if (!search->trial.is_complete) {
+		leave_untried(trials, trials->outcomes[search->index].step);
+		return;
+	}
+	trials->complete_count++;
+	for (uint32_t i = 0; i < search->trial.failure_count; i++)
+		if (search->trial.failures[i].kind == VERDICT_EXPECTATION) {
+			count_failure(trials, search->index, &search->trial.failures[i]);
+			passes = false;
+		}
+	if (passes && trials->passing == UINT32_MAX)
+		trials->passing = search->index;
+}
+
+/* Returns its work. */
+static uint64_t run_trial(struct trial_search *search)
+{
+	const struct rerun_setup *setup = search->setup;
+
+	search->asked = 0;
+	search->has_converged = false;
+	rerun_open(&search->trial, setup, search->trials->outcomes[search->index].marks, setup->scenario->seed);
+	world_watch_races(search->trial.stage.world, (struct race_watcher){search, queue_other_answers, compare_step_end});
+	rerun_run(&search->trial, setup);
+	keep_failures(search);
+	rerun_close(&search->trial);
+	return search->trial.work;
+}
+
+/* The scenario's own answers to races do not bind real daemons. */
+static struct mark_list marks_without_races(const struct scenario *scenario)
+{
+	uint32_t count = 0;
+
+	while (scenario->has_choices && count < scenario->choice_count && scenario->choices[count].kind < CHOOSE_CALLER)
+		count++;
+	return mark_list_copy(scenario->choices, count, NULL);
+}
+
+struct race_trials *race_trials_run(const struct rerun_setup *setup, struct race_log *log)
+{
+	struct race_trials *trials = allocate(1, sizeof *trials);
+	struct trial_search search = {setup, trials, log, .usual = allocate(setup->scenario->step_count, sizeof(uint64_t)),
+				      .first_end = allocate(setup->scenario->step_count, sizeof(uint32_t))};
+	uint64_t work = 0;
+
+	trials->passing = trials->untried_step = trials->differing_step = UINT32_MAX;
+	trials->outcomes[trials->outcome_count++].marks = marks_without_races(setup->scenario);
+	for (; search.index < trials->outcome_count; search.index++)
+		if (work < WORK_MAX && !(setup->stop && atomic_load(setup->stop)))
+			work += run_trial(&search);
+		else
+			leave_untried(trials, trials->outcomes[search.index].step);
+	free(search.usual);
+	free(search.first_end);
+	free(search.ends);
+	return trials;
+}
+
+void race_trials_free(struct race_trials *trials)
+{
+	for (uint32_t i = 0; i < trials->outcome_count; i++)
+		free(trials->outcomes[i].marks.marks);
+	free(trials->failures);
+	free(trials);
+}

@@ -1,0 +1,48 @@
+/*
+ * Tries the other answers of the races that a scenario meets, with the fewest departures first.
+ *
+ * Each trial runs the whole scenario. Its later races are varied only until a step ends as it did in an earlier trial: with the
+ * same members, votes and flags at each node. So races that leave no trace add up, and do not multiply.
+ */
+#ifndef SIM_STAGE_RACE_TRIALS_H
+#define SIM_STAGE_RACE_TRIALS_H
+
+#include "sim/stage/rerun.h"
+#include "sim/world/race_watcher.h"
+
+#define RACE_TRIALS_MAX 256u
+
+struct race_log {
+	uint32_t step_count;
+	struct step_doubts *steps; /* owned */
+};
+void race_log_add(struct race_log *log, uint32_t step, struct step_doubts doubts);
+
+struct race_outcome { /* of one trial */
+	struct mark_list marks;
+	enum doubt doubt; /* of its last other answer; in the first trial, of the first race */
+	uint32_t step;    /* in which that was asked */
+};
+
+struct trial_failure { /* an expectation that some trial failed */
+	struct verdict verdict;
+	uint32_t outcome;      /* the first that did */
+	uint32_t count, last;  /* how many did, and the last of them */
+};
+
+struct race_trials {
+	uint32_t outcome_count, complete_count;
+	struct race_outcome outcomes[RACE_TRIALS_MAX];
+	uint32_t failure_count;
+	struct trial_failure *failures;
+	uint32_t passing;      /* the first outcome that met all expectations; UINT32_MAX: none did */
+	uint32_t untried_step; /* from this step on, answers are left untried; UINT32_MAX: none is */
+	/* The last step that some trial ended in another state than the first trial, and that outcome; UINT32_MAX: none. */
+	uint32_t differing_step, differing;
+};
+
+/* Adds the doubts of all trials to the log. The caller frees the result with race_trials_free(). */
+struct race_trials *race_trials_run(const struct rerun_setup *setup, struct race_log *log);
+void race_trials_free(struct race_trials *trials);
+
+#endif

@@ -1,0 +1,250 @@
+#include "sim/stage/race_warnings.h"
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+
+#define ACCEPT "expect only what all outcomes share, or add the tag undecided"
+
+struct race_warner {
+	const struct rerun_setup *setup;
+	const struct race_log *log;
+	const struct run_result *result;
+	uint32_t verdict_count; /* of the result, before these warnings */
+	check_report *report;
+	void *ctx;
+	uint32_t untried_step;
+	bool programs_use_corosync;
+	struct position *warned;
+	uint32_t warned_count;
+};
+
+/* False: that place has its warning already. */
+static bool begin_warning(struct race_warner *warner, struct verdict *warning, uint32_t step, struct position at)
+{
+	for (uint32_t i = 0; i < warner->warned_count; i++)
+		if (warner->warned[i].line == at.line && warner->warned[i].column == at.column)
+			return false;
+	warner->warned = doubled(warner->warned, warner->warned_count, sizeof at);
+	warner->warned[warner->warned_count++] = at;
+	*warning = (struct verdict){.kind = VERDICT_WARNING,
+				    .warning = WARNING_UNDECIDED,
+				    .rule = UINT32_MAX,
+				    .step = step,
+				    .node = UINT32_MAX,
+				    .client = UINT32_MAX,
+				    .pair = {UINT32_MAX, UINT32_MAX},
+				    .time_ns = step < warner->log->step_count ? warner->log->steps[step].end_ns : 0,
+				    .at = at};
+	return true;
+}
+
+static void say_more(struct verdict *warning, const char *text, const uint8_t *ids)
+{
+	verdict_text_append(warning->came, warning->came_ids, sizeof warning->came, text, ids);
+}
+
+/* ---- verdicts that another answer changes ---- */
+
+static void say_race(const struct race_warner *warner, struct verdict *warning, const struct race_outcome *outcome)
+{
+	(void)snprintf(warning->came, sizeof warning->came, "real daemons race in line %u, where %s (%s). ",
+		       warner->setup->scenario->steps[outcome->step].at.line, doubt_texts[outcome->doubt].condition,
+		       doubt_texts[outcome->doubt].id);
+}
+
+static void report_with_choices(const struct race_warner *warner, struct verdict *warning, const struct race_outcome *outcome)
+{
+	static const char fix[] = ACCEPT ". To see that outcome, run without a seed and with\n";
+	char *choices = mark_list_text(outcome->marks);
+
+	if (sizeof fix + strlen(choices) <= sizeof warning->why)
+		(void)snprintf(warning->why, sizeof warning->why, "%s%s", fix, choices);
+	else
+		(void)snprintf(warning->why, sizeof warning->why, ACCEPT ". Remove the scenario's own choices to get those of that outcome");
+	free(choices);
+	warner->report(warner->ctx, warning);
+}
+
+/* like: NULL for any. */
+static const struct verdict *failed_expectation(const struct race_warner *warner, const struct verdict *like)
+{
+	for (uint32_t i = 0; i < warner->verdict_count; i++) {
+		const struct verdict *verdict = &warner->result->verdicts[i];
+
+		if (verdict->kind == VERDICT_EXPECTATION && !verdict->warning && !verdict->hazard && (!like || verdicts_match(verdict, like)))
+			return verdict;
+	}
+	return NULL;
+}
+
+static void warn_of_failure(struct race_warner *warner, const struct race_trials *trials, const struct trial_failure *failure)
+{
+	const struct verdict *other = &failure->verdict;
+	struct verdict warning;
+
+	if (failure->count == trials->complete_count || failed_expectation(warner, other) ||
+	    !begin_warning(warner, &warning, other->step, other->at))
+		return;
+	warning.node = other->node;
+	warning.client = other->client;
+	warning.time_ns = other->time_ns;
+	say_race(warner, &warning, &trials->outcomes[failure->outcome]);
+	say_more(&warning, "In another outcome this fails:\nexpected: ", NULL);
+	say_more(&warning, other->expected, other->expected_ids);
+	say_more(&warning, "\ngot: ", NULL);
+	say_more(&warning, other->came, other->came_ids);
+	report_with_choices(warner, &warning, &trials->outcomes[failure->outcome]);
+}
+
+static void warn_of_pass(struct race_warner *warner, const struct race_trials *trials)
+{
+	const struct verdict *failure = failed_expectation(warner, NULL);
+	struct verdict warning;
+
+	if (!failure || !warner->result->plain || trials->passing == UINT32_MAX ||
+	    !begin_warning(warner, &warning, failure->step, failure->at))
+		return;
+	warning.time_ns = failure->time_ns;
+	say_race(warner, &warning, &trials->outcomes[trials->passing]);
+	say_more(&warning, "In another outcome all expectations are met", NULL);
+	report_with_choices(warner, &warning, &trials->outcomes[trials->passing]);
+}
+
+/* ---- expectations under a doubt ---- */
+
+static struct step_doubts open_doubts(const struct race_warner *warner, uint32_t step)
+{
+	const uint32_t open = step >= warner->untried_step ? UINT32_MAX : ~DOUBTS_WITH_CHOICE;
+	const struct step_doubts doubts = step < warner->log->step_count ? warner->log->steps[step] : (struct step_doubts){0};
+
+	return (struct step_doubts){doubts.during & open, doubts.at_end & open, doubts.end_ns};
+}
+
+static void warn_of_doubt(struct race_warner *warner, uint32_t doubts, uint32_t step, struct position at)
+{
+	const uint32_t unsimulated = doubts & ~DOUBTS_WITH_CHOICE;
+	const struct doubt_text *text;
+	struct verdict warning;
+
+	if (!doubts || !begin_warning(warner, &warning, step, at))
+		return;
+	text = &doubt_texts[__builtin_ctz(unsimulated ? unsimulated : doubts)];
+	(void)snprintf(warning.came, sizeof warning.came, "real daemons may contradict this, because %s (%s): %s. %s",
+		       text->condition, text->id, text->outcome,
+		       unsimulated                 ? "votesim simulates only one outcome"
+		       : warner->setup->can_repeat ? "There are too many outcomes to try them all"
+						   : "With real programs, votesim does not try the other outcomes");
+	(void)snprintf(warning.why, sizeof warning.why, "check it with --real, expect it after the race is over, or add the tag undecided");
+	warner->report(warner->ctx, &warning);
+}
+
+static bool is_about_state(const struct race_warner *warner, const struct expectation *expect)
+{
+	return expect->quorate_count || expect->members_count || expect->info_count || expect->has_split_brain ||
+	       expect->resource_count || expect->never_twice_count || expect->never_stale_count || expect->away_count ||
+	       expect->reply.has_quorate || expect->reply.info.given ||
+	       (warner->programs_use_corosync && (expect->output_count || expect->exit_count));
+}
+
+/* A step's events include those of the steps that a bare `expect` looks back at; a repeat's, those of all its rounds. */
+static uint32_t doubts_during(const struct race_warner *warner, uint32_t step)
+{
+	const struct step *steps = warner->setup->scenario->steps;
+	const struct repeated *repeat = steps[step].closes;
+	uint32_t doubts = open_doubts(warner, step).during;
+
+	for (; step > 0; step--) {
+		const struct round *round = steps[step - 1].round;
+
+		while (round && round->of != repeat)
+			round = round->of->outer;
+		if (repeat ? !round : steps[step].verb != VERB_NONE)
+			break;
+		doubts |= open_doubts(warner, step - 1).during;
+	}
+	return doubts;
+}
+
+static void warn_in_step(struct race_warner *warner, uint32_t step)
+{
+	const struct step *steps = warner->setup->scenario->steps;
+	const struct expectation *expect = &steps[step].expect;
+
+	if (step > 0 && steps[0].always_after)
+		warn_of_doubt(warner, open_doubts(warner, step).during, step, steps[0].always_after->at);
+	if (!expect->at.line)
+		return;
+	if (open_doubts(warner, step).at_end && is_about_state(warner, expect))
+		warn_of_doubt(warner, open_doubts(warner, step).at_end, step, expect->at);
+	else if (expect->callbacks_count || expect->log_count || expect->within_at.line)
+		warn_of_doubt(warner, doubts_during(warner, step), step, expect->at);
+	else if (expect->always)
+		warn_of_doubt(warner, doubts_during(warner, step), step, expect->always->at);
+}
+
+/* ---- a test's own assertions ---- */
+
+/* They are not in the scenario. If no expectation follows the race, they are all that checks it. */
+static void warn_of_assertions(struct race_warner *warner, const struct race_trials *trials)
+{
+	const struct scenario *scenario = warner->setup->scenario;
+	const struct race_outcome *outcome = &trials->outcomes[trials->differing];
+	uint32_t unchecked = scenario->step_count;
+	struct verdict warning;
+
+	if (warner->warned_count || scenario->steps[0].always_after)
+		return;
+	while (unchecked > 0 && !is_about_state(warner, &scenario->steps[unchecked - 1].expect) &&
+	       !scenario->steps[unchecked - 1].expect.always && !scenario->steps[unchecked - 1].expect.callbacks_count)
+		unchecked--;
+	if (trials->differing_step != UINT32_MAX && outcome->step >= unchecked &&
+	    begin_warning(warner, &warning, outcome->step, scenario->steps[outcome->step].at)) {
+		say_race(warner, &warning, outcome);
+		say_more(&warning, "In another outcome, the test would see other members or votes", NULL);
+		report_with_choices(warner, &warning, outcome);
+	}
+	for (uint32_t step = unchecked; step < scenario->step_count && !warner->warned_count; step++)
+		warn_of_doubt(warner, open_doubts(warner, step).at_end, step, scenario->steps[step].at);
+}
+
+/* ---- all ---- */
+
+static bool uses_corosync(const struct inputs *inputs)
+{
+	for (uint32_t i = 0; inputs && i < inputs->count; i++)
+		if (inputs->entries[i].incoming.kind == IN_CONNECT)
+			return true;
+	return false;
+}
+
+static bool has_expectation(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (scenario->steps[i].expect.at.line || scenario->steps[i].always_after)
+			return true;
+	return false;
+}
+
+void race_warnings_report(const struct rerun_setup *setup, struct race_log *log, const struct run_result *result,
+			  const struct inputs *inputs, check_report *report, void *ctx)
+{
+	struct race_warner warner = {setup, log, result, result->verdict_count, report, ctx, .programs_use_corosync = uses_corosync(inputs)};
+	struct race_trials *trials = NULL;
+
+	if (warning_is_accepted(setup->scenario, WARNING_UNDECIDED) || !(setup->is_session || has_expectation(setup->scenario)))
+		return;
+	if (setup->can_repeat) {
+		trials = race_trials_run(setup, log);
+		warner.untried_step = trials->untried_step;
+		warn_of_pass(&warner, trials);
+		for (uint32_t i = 0; i < trials->failure_count; i++)
+			warn_of_failure(&warner, trials, &trials->failures[i]);
+	}
+	for (uint32_t step = 0; step < setup->scenario->step_count; step++)
+		warn_in_step(&warner, step);
+	if (trials && setup->is_session)
+		warn_of_assertions(&warner, trials);
+	if (trials)
+		race_trials_free(trials);
+	free(warner.warned);
+}

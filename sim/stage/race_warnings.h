@@ -1,0 +1,15 @@
+/* The warning `undecided`: real daemons may contradict an expectation. */
+#ifndef SIM_STAGE_RACE_WARNINGS_H
+#define SIM_STAGE_RACE_WARNINGS_H
+
+#include "sim/stage/race_trials.h"
+#include "sim/stage/run.h"
+
+/*
+ * For a run that has met the doubts in `log`. Where the answers of a race can be tried, it warns of the verdicts that they
+ * change. Elsewhere it warns of every expectation under a doubt. inputs: NULL without real programs.
+ */
+void race_warnings_report(const struct rerun_setup *setup, struct race_log *log, const struct run_result *result,
+			  const struct inputs *inputs, check_report *report, void *ctx);
+
+#endif

@@ -1,0 +1,121 @@
+#include "sim/stage/rerun.h"
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/scenario/vocabulary.h"
+
+#define FAILURES_KEPT 1000u
+
+/* ---- marks ---- */
+
+static bool precedes(const struct choice_made *one, const struct choice_made *other)
+{
+	return one->kind != other->kind ? one->kind < other->kind : one->number < other->number;
+}
+
+struct mark_list mark_list_copy(const struct choice_made *marks, uint32_t count, const struct choice_made *added)
+{
+	struct mark_list list = {0, allocate(count + 1, sizeof *marks)};
+	uint32_t i = 0;
+
+	while (i < count && (!added || precedes(&marks[i], added)))
+		list.marks[list.count++] = marks[i++];
+	if (!added)
+		return list;
+	list.marks[list.count++] = *added;
+	for (; i < count; i++)
+		if (precedes(added, &marks[i]))
+			list.marks[list.count++] = marks[i];
+	return list;
+}
+
+char *mark_list_text(struct mark_list list)
+{
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+
+	fputs("choices: {", to);
+	for (uint32_t i = 0; i < list.count; i++) {
+		const struct choice_made *mark = &list.marks[i];
+
+		if (i && mark[-1].kind == mark->kind)
+			fputs(", ", to);
+		else
+			fprintf(to, "%s%s: {", i ? "}, " : "", words_choices.words[mark->kind].name);
+		if (mark->number == CHOICE_ALL)
+			fprintf(to, "all: %u", mark->picked);
+		else
+			fprintf(to, "%u: %u", mark->number, mark->picked);
+	}
+	fputs(list.count ? "}}" : "}", to);
+	return text_close(&stream);
+}
+
+/* ---- runs ---- */
+
+static void keep_failure(void *ctx, const struct verdict *verdict)
+{
+	struct rerun *rerun = ctx;
+
+	if (!verdict_fails(verdict) || rerun->failure_count == FAILURES_KEPT)
+		return;
+	rerun->failures = doubled(rerun->failures, rerun->failure_count, sizeof *verdict);
+	rerun->failures[rerun->failure_count++] = *verdict;
+}
+
+static void open_stage(struct rerun *rerun, const struct rerun_setup *setup, struct choice choice, uint64_t seed)
+{
+	stage_open(&rerun->stage, &(struct stage_plan){.scenario = setup->scenario,
+						       .choice = choice,
+						       .seed = seed,
+						       .report = keep_failure,
+						       .ctx = rerun,
+						       .core = setup->core});
+}
+
+void rerun_open(struct rerun *rerun, const struct rerun_setup *setup, struct mark_list list, uint64_t seed)
+{
+	*rerun = (struct rerun){.marks = {.seed = seed, .count = list.count, .marks = list.marks}};
+	open_stage(rerun, setup, choice_from_marks(&rerun->marks), seed);
+}
+
+void rerun_open_with(struct rerun *rerun, const struct rerun_setup *setup, struct choice choice, uint64_t seed)
+{
+	*rerun = (struct rerun){0};
+	open_stage(rerun, setup, choice, seed);
+}
+
+void rerun_run(struct rerun *rerun, const struct rerun_setup *setup)
+{
+	while (stage_advance(&rerun->stage))
+		if (setup->stop && atomic_load_explicit(setup->stop, memory_order_relaxed))
+			return;
+	rerun->work = world_events(rerun->stage.world) * setup->scenario->node_count;
+	rerun->is_complete = !world_stuck(rerun->stage.world);
+}
+
+void rerun_close(struct rerun *rerun)
+{
+	stage_close(&rerun->stage);
+	free(rerun->failures);
+}
+
+/* ---- verdicts ---- */
+
+bool verdicts_match(const struct verdict *one, const struct verdict *other)
+{
+	return one->rule == other->rule && one->node == other->node &&
+	       (one->rule != UINT32_MAX || (one->at.line == other->at.line && one->at.column == other->at.column));
+}
+
+void verdict_text_append(char *text, uint8_t *ids, size_t size, const char *added, const uint8_t *added_ids)
+{
+	size_t end = strlen(text);
+
+	for (size_t i = 0; added[i] && end + 1 < size; i++, end++) {
+		text[end] = added[i];
+		if (added_ids && added_ids[i / 8] >> i % 8 & 1)
+			ids[end / 8] |= (uint8_t)(1u << end % 8);
+	}
+	text[end] = '\0';
+}

@@ -1,0 +1,287 @@
+#include "sim/world/doubts.h"
+
+#include "sim/world/qnetd/qdevice.h"
+
+#define BIT(doubt) (1u << (doubt))
+
+const struct doubt_text doubt_texts[DOUBT_COUNT] = {
+	[DOUBT_PARTIAL_CUT] = {"partial-cut", "a node reaches two others that do not reach each other",
+			       "either can be left out, and the others may never finish their sync"},
+	[DOUBT_ONE_WAY_CUT] = {"one-way-cut", "some nodes hear a node and others do not",
+			       "the others may or may not form a ring without it"},
+	[DOUBT_INTERRUPTED_RINGS] = {"interrupted-rings", "a fault comes while a cut makes rings form again and again",
+				     "any node can be left alone for a moment"},
+	[DOUBT_OUTAGE_NEAR_LIMIT] = {"outage-near-limit", "an outage is about as long as the longest that a node survives",
+				     "the node may stay a member, or any node can be dropped for a moment"},
+	[DOUBT_OUTAGE_NEAR_TOKEN] = {"outage-near-token", "an outage is about as long as the token timeout",
+				     "the same members may or may not form a new ring"},
+	[DOUBT_OUTAGE_IN_MERGE] = {"outage-in-merge", "an outage ends while partitions merge",
+				   "any node can be dropped for a moment"},
+	[DOUBT_LATE_FAILOVER] = {"late-failover", "knet may notice a failed link only after the token timeout",
+				 "any node can be dropped until all use the next link"},
+	[DOUBT_PING_TIMERS] = {"ping-timers", "a reload changes knet's ping timers so much that working links can go down",
+			       "any node can be dropped for a moment"},
+	[DOUBT_CHANGED_SIDES] = {"changed-sides", "a node moves to another partition while knet's links come up",
+				 "it may first form a ring alone"},
+	[DOUBT_REJOIN] = {"rejoin", "a node resumes after the others have dropped it",
+			  "it may or may not first form a ring alone"},
+	[DOUBT_TANGLED_CUT] = {"tangled-cut", "a partial cut meets packet loss, other cuts, or a ring that has to form across it",
+			       "any nodes that reach each other can end up together"},
+	[DOUBT_OUTAGE_AT_LIMIT] = {"outage-at-limit", "an outage ends just when the consensus timeout does",
+				   "the node may or may not have been dropped by then"},
+	[DOUBT_RELOAD_IN_SYNC] = {"reload-in-sync", "a reload comes while a cut makes rings form again and again",
+				  "any node may refuse it"},
+	[DOUBT_VOTE_IN_SYNC] = {"vote-in-sync", "a one-way cut makes rings form again and again, and each asks qnetd anew",
+				"any of them may have the vote, or report a stale quorum"},
+	[DOUBT_LMS_ORDER] = {"lms-order", "lms compares a new ring with the old rings of devices that have not reported yet",
+			     "any node can be refused the vote for a moment"},
+	[DOUBT_SERVER_RETURNS] = {"server-returns", "several partitions reconnect to qnetd at once",
+				  "the first to reach it gets the vote"},
+};
+
+static bool node_info(const struct world *world, uint32_t node, struct vq_info *info)
+{
+	return node_active(world, node) && world->passive_view.getinfo(world, node, 0, info) == VQ_OK;
+}
+
+/* ---- cuts ---- */
+
+/* A bit for each enum cut_kind that an active node is under. */
+static uint32_t cuts_in_effect(const struct world *world)
+{
+	uint32_t kinds = 0;
+
+	for (uint32_t node = 0; world->links_at && node < world->node_count; node++)
+		if (node_active(world, node))
+			kinds |= BIT(node_of(world, node)->cut.kind);
+	return kinds & ~BIT(CUT_NONE);
+}
+
+static bool restores_link(const struct step *step)
+{
+	return step->verb == VERB_LINK && step->link_has_up && step->link_up;
+}
+
+static bool ends_outage(const struct step *step)
+{
+	return !step->server && (step->verb == VERB_HEAL || step->verb == VERB_RESUME || restores_link(step));
+}
+
+/* The timeouts of real daemons may run out up to a hold time earlier or later than the simulated ones. */
+static bool has_just_timed_out(const struct world *world)
+{
+	const struct state *state = state_of(world);
+
+	return state->races.timeout_ns && state->now_ns < state->races.timeout_ns + daemon_times(world, 0).hold_ms * SCENARIO_MS;
+}
+
+static bool is_about_to_time_out(const struct world *world)
+{
+	const struct state *state = state_of(world);
+	const struct totem_times times = daemon_times(world, 0);
+
+	return state->form_ns != NEVER_NS &&
+	       state->now_ns - state->races.fault_ns + times.hold_ms * SCENARIO_MS >= (times.token_ms + times.consensus_ms) * SCENARIO_MS &&
+	       state->form_ns - state->now_ns < times.hold_ms * SCENARIO_MS;
+}
+
+static bool ends_outage_at_limit(const struct world *world, const struct step *action)
+{
+	const struct state *state = state_of(world);
+	const struct step *step = &world->scenario->steps[state->script.step];
+	const bool is_undo = step->for_ns && state->now_ns > state->script.began_ns && !action->server;
+
+	return (is_undo || (ends_outage(action) && !step->settle)) && has_just_timed_out(world);
+}
+
+/* Does the next step end an outage just before or after the others give the node up? */
+static bool is_cut_short_at_limit(const struct world *world, uint32_t index)
+{
+	const struct step *next = &world->scenario->steps[index + 1];
+
+	return index + 1 < world->scenario->step_count && !next->settle && ends_outage(next) &&
+	       (has_just_timed_out(world) || is_about_to_time_out(world));
+}
+
+/* ---- the quorum server ---- */
+
+static bool has_devices(const struct world *world)
+{
+	return world->server_links_at && participant_own(world, &quorum_devices);
+}
+
+static bool is_served(const struct world *world, uint32_t node)
+{
+	return node_active(world, node) && device_of(world, node)->way >= WAY_OPEN;
+}
+
+/* lms leaves its vote with the partition that has asked first. ffsplit does so only among equals. */
+static bool partitions_race_for_vote(const struct world *world)
+{
+	uint32_t winner = 0;
+
+	while (winner < world->node_count &&
+	       !(is_served(world, winner) && device_of(world, winner)->holds == QNETD_ACK))
+		winner++;
+	for (uint32_t node = 0; winner < world->node_count && node < world->node_count; node++) {
+		const uint32_t ring = node_of(world, node)->ring, winning = node_of(world, winner)->ring;
+
+		if (is_served(world, node) && ring != winning &&
+		    (device_of(world, node)->algorithm != QNETD_FFSPLIT ||
+		     ring_of(world, ring)->member_count == ring_of(world, winning)->member_count))
+			return true;
+	}
+	return false;
+}
+
+static bool lms_has_rivals(const struct world *world)
+{
+	return device_of(world, 0)->algorithm == QNETD_LMS && partitions_race_for_vote(world);
+}
+
+/* The two sides then report their rings at different times. */
+static bool cuts_one_way(const struct step *step)
+{
+	return step->verb == VERB_LINK && step->link_has_up && !step->link_up && !step->both_ways && !step->server;
+}
+
+/* With knet, a starting node is on a ring alone for long enough that its device reports it. */
+static bool joins_holder_of_lms_vote(const struct world *world, const struct step *step)
+{
+	struct vq_info info;
+
+	if (!world->knet || (step->verb != VERB_START && step->verb != VERB_RESTART))
+		return false;
+	for (uint32_t i = 0; i < step->nodes.count; i++) {
+		const uint32_t node = step->nodes.index[i];
+
+		if (is_served(world, node) && device_of(world, node)->algorithm == QNETD_LMS &&
+		    ring_of(world, node_of(world, node)->ring)->member_count > 1 && node_info(world, node, &info) &&
+		    info.flags & VQ_INFO_QDEVICE_CAST_VOTE && info.total_votes >= info.quorum &&
+		    info.total_votes - info.qdevice_votes < info.quorum)
+			return true;
+	}
+	return false;
+}
+
+static void device_doubts_at_end(struct world *world, const struct step *step)
+{
+	struct races *races = &state_of(world)->races;
+
+	if ((cuts_one_way(step) && lms_has_rivals(world)) || joins_holder_of_lms_vote(world, step))
+		doubt_passes(world, DOUBT_LMS_ORDER);
+	if (races->server_returns && partitions_race_for_vote(world))
+		races->lasting |= BIT(DOUBT_SERVER_RETURNS);
+	races->server_returns &= !world_at_rest(world);
+}
+
+/* ---- beginnings ---- */
+
+static bool changes_members(const struct step *action)
+{
+	return action->verb >= VERB_START && action->verb <= VERB_LINK && !action->server &&
+	       (action->verb != VERB_LINK || action->link_has_up);
+}
+
+void doubts_before_action(struct world *world, const struct step *action)
+{
+	struct races *races = &state_of(world)->races;
+
+	if (ends_outage_at_limit(world, action))
+		doubt_passes(world, DOUBT_OUTAGE_AT_LIMIT);
+	if (action->verb == VERB_RELOAD && cuts_in_effect(world))
+		races->lasting |= BIT(DOUBT_RELOAD_IN_SYNC);
+	else if (action->verb == VERB_RELOAD && action->nodes.count == world->node_count)
+		races->was_reloaded = true;
+	if (!has_devices(world))
+		return;
+	if (changes_members(action) && lms_has_rivals(world))
+		doubt_passes(world, DOUBT_LMS_ORDER);
+	if (action->server && (action->verb == VERB_START || action->verb == VERB_RESUME || restores_link(action)))
+		races->server_returns = true;
+}
+
+/* ---- ends ---- */
+
+static bool is_one_ring_of_all(const struct world *world)
+{
+	const uint32_t slot = node_of(world, 0)->ring;
+
+	return slot != NONE && ring_of(world, slot)->here == world->node_count &&
+	       ring_of(world, slot)->flags & RING_WHOLE;
+}
+
+static bool has_flag(const struct world *world, uint32_t flags)
+{
+	struct vq_info info;
+
+	for (uint32_t node = 0; node < world->node_count; node++)
+		if (node_info(world, node, &info) && info.flags & flags)
+			return true;
+	return false;
+}
+
+static bool is_any_up(const struct world *world)
+{
+	for (uint32_t node = 0; node < world->node_count; node++)
+		if (node_of(world, node)->up)
+			return true;
+	return false;
+}
+
+/* Those whose condition holds now. */
+static uint32_t standing_doubts(const struct world *world)
+{
+	const struct races *races = &state_of(world)->races;
+	const uint32_t cuts = cuts_in_effect(world);
+	uint32_t doubts = 0;
+
+	if (cuts & BIT(CUT_PARTIAL))
+		doubts |= BIT(DOUBT_PARTIAL_CUT);
+	if (cuts & BIT(CUT_ONE_WAY))
+		doubts |= BIT(DOUBT_ONE_WAY_CUT);
+	if (cuts & BIT(CUT_TANGLED))
+		doubts |= BIT(DOUBT_TANGLED_CUT);
+	if (cuts && !world->knet && has_devices(world))
+		doubts |= BIT(DOUBT_VOTE_IN_SYNC);
+	if (races->lasting & BIT(DOUBT_SERVER_RETURNS) && partitions_race_for_vote(world))
+		doubts |= BIT(DOUBT_SERVER_RETURNS);
+	if (races->lasting & BIT(DOUBT_RELOAD_IN_SYNC) && is_any_up(world) &&
+	    !(races->was_reloaded && is_one_ring_of_all(world)))
+		doubts |= BIT(DOUBT_RELOAD_IN_SYNC);
+	return doubts;
+}
+
+/* With these options, quorum depends on earlier rings until all nodes are together again. */
+static uint32_t remembered_doubts(const struct world *world)
+{
+	const struct races *races = &state_of(world)->races;
+	const uint32_t flags = VQ_INFO_WAIT_FOR_ALL | VQ_INFO_LAST_MAN_STANDING | VQ_INFO_ALLOW_DOWNSCALE;
+	const uint32_t doubts = races->lasting | races->passing;
+
+	return doubts && !is_one_ring_of_all(world) && has_flag(world, flags) ? doubts : 0;
+}
+
+void doubts_step_ends(struct world *world, uint32_t index)
+{
+	struct races *races = &state_of(world)->races;
+	struct step_doubts doubts = {.end_ns = state_of(world)->now_ns};
+
+	if (has_devices(world))
+		device_doubts_at_end(world, &world->scenario->steps[index]);
+	doubts.at_end = standing_doubts(world) | remembered_doubts(world);
+	doubts.during = doubts.at_end | races->lasting | races->passing;
+	races->lasting = doubts.at_end;
+	races->was_reloaded = false;
+	if (world_at_rest(world)) {
+		races->passing = 0;
+	} else {
+		races->passing = doubts.during;
+		doubts.at_end = doubts.during;
+	}
+	if (is_cut_short_at_limit(world, index)) {
+		doubts.during |= BIT(DOUBT_OUTAGE_AT_LIMIT);
+		doubts.at_end |= BIT(DOUBT_OUTAGE_AT_LIMIT);
+	}
+	world->race_watcher.step_ended(world->race_watcher.ctx, index, doubts);
+}
