@@ -1,5 +1,6 @@
 scenario: arbiter-between-two-sites
 description: The link between two sites fails, and both still reach the arbiter. The arbiter stays with one site, and the other loses quorum. After the network heals, the sites merge again.
+tags: [undecided] # the arbiter can stay with either site
 simulated_only: real daemons keep failing to form a ring while the arbiter reaches two sites that do not reach each other
 cluster: {nodes: [db1, db2, db3, db4, arbiter]}
 steps:

@@ -4,7 +4,7 @@
 # lowest, the others keep forming rings. The rest get no callback until the link heals.
 scenario: partition-one-way-link-cut
 description: Packets from the highest node to the lowest are lost. The highest keeps forming rings alone; the others get no callback and stay quorate.
-tags: [partitions, link]
+tags: [partitions, link, undecided]
 simulated_only: real daemons form other rings than the simulated ones while a link fails in one direction
 cluster:
   nodes: 3
@@ -112,7 +112,7 @@ steps:
 ---
 scenario: partition-one-way-link-loses-everything
 description: A link with 100% packet loss behaves like a cut link. When the loss ends, the cluster merges again.
-tags: [partitions, link, loss]
+tags: [partitions, link, loss, undecided]
 simulated_only: real daemons form other rings than the simulated ones while a link fails in one direction
 cluster:
   nodes: 4
@@ -137,7 +137,7 @@ steps:
 ---
 scenario: partition-one-way-link-cut-while-booting
 description: Packets from the lowest node are lost just after its first ring forms. That ring's sync never ends, and a call that needs a message blocks; neither is a votequorum defect. Everything resumes when the link heals.
-tags: [partitions, link]
+tags: [partitions, link, undecided]
 simulated_only: the link fails 50 ms after the start, and real daemons need 100 ms to form their first ring
 cluster:
   nodes: 3

@@ -35,7 +35,7 @@ steps:
 ---
 scenario: partition-a-sleeper-holds-up-the-ring
 description: A node that was paused while another crashed tries to rejoin all the others, and waits for the dead one until totem's consensus timeout. Messages sent meanwhile, such as new votes, are delivered only then.
-tags: [partitions, pause, crash]
+tags: [partitions, pause, crash, undecided]
 cluster: {nodes: 5}
 steps:
   - start: all

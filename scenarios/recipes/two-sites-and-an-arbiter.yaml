@@ -1,6 +1,6 @@
 scenario: two-sites-and-an-arbiter
 description: The link between two sites fails. Both still reach the arbiter, which stays with one of them. Then a whole site fails.
-tags: [recipes]
+tags: [recipes, undecided] # the arbiter can stay with either site
 simulated_only: real daemons keep failing to form a ring while the arbiter reaches two sites that do not reach each other
 cluster: {nodes: [east1, east2, west1, west2, arbiter]}
 steps:

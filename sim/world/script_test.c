@@ -247,12 +247,10 @@ static void remarks(void **state)
 	struct play play;
 
 	(void)state;
-	play_run(&play, CLUSTER(3) STEPS STEP("start: all") STEP("link: {from: 1, to: 3, up: false}")
-				STEP("link: {from: 3, to: 1, loss: 100%}") STEP("wait: 1m") STEP("heal: all")
-					STEP("partition: [[1], [2, 3]]"));
+	play_run(&play, CLUSTER(3) STEPS STEP("start: all") STEP("wait: 1m") STEP("isolate: {node: 3, for: 6s}") STEP("partition: [[1], [2, 3]]"));
 	assert_int_equal(play_number(&play, OBSERVE_REMARK, ANY), 1);
 	assert_int_equal(play_nth(&play, OBSERVE_REMARK, ANY, 0)->step, 2);
-	assert_non_null(strstr(play_nth(&play, OBSERVE_REMARK, ANY, 0)->text, "this cut is unpredictable"));
+	assert_non_null(strstr(play_nth(&play, OBSERVE_REMARK, ANY, 0)->text, "this run simulates udpu"));
 	play_close(&play);
 	play_run(&play, "scenario: t\ncluster: {nodes: 2, nodelist: false, quorum: {expected_votes: 2}}\n" STEPS STEP(
 				"start: 1") STEP("start: 2"));

@@ -111,7 +111,6 @@ def test_one_cut_in_many_steps_has_one_remark(program, tmp_path):
     cuts = "".join(f"  - link: {{between: [{a}, {b}], up: false}}\n" for a in (1, 2) for b in (3, 4))
     (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 5}}\nsteps:\n  - start: all\n{cuts}    expect: {{quorate: {{5: true}}}}\n")
     out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
-    assert out.count("the outcome of this cut is unpredictable") == 1
     assert "no node noticed steps 1 to 4: here the ring works without these links" in out
 
 

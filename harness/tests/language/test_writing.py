@@ -267,10 +267,10 @@ def test_a_node_in_two_groups_reaches_both(workspace):
 
 def test_a_clean_split_is_predictable(workspace):
     """Also if it comes from `link`, or if the node that is in two groups is down."""
-    unpredictable = "this cut is unpredictable"
-    assert unpredictable in workspace.run(FIVE + "  - partition: [[1, 2, 5], [3, 4, 5]]\n").stdout
-    assert unpredictable not in workspace.run(FIVE + "  - stop: 5\n  - partition: [[1, 2, 5], [3, 4, 5]]\n").stdout
-    assert unpredictable not in workspace.run(FIVE + "  - link: {between: [[1, 2], [3, 4, 5]], up: false}\n").stdout
+    expect = "    expect: {quorate: {1: %s}}\n"
+    assert "[undecided]" in workspace.run(FIVE + "  - partition: [[1, 2, 5], [3, 4, 5]]\n" + expect % "true").stdout
+    assert "[undecided]" not in workspace.run(FIVE + "  - stop: 5\n  - partition: [[1, 2, 5], [3, 4, 5]]\n" + expect % "false").stdout
+    assert "[undecided]" not in workspace.run(FIVE + "  - link: {between: [[1, 2], [3, 4, 5]], up: false}\n" + expect % "false").stdout
 
 
 def test_the_next_partition_ends_an_overlap(workspace):

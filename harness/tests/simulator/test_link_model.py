@@ -59,7 +59,7 @@ def test_ping_timers_follow_the_token_before_the_reload(program, tmp_path, optio
     steps = f"{{wait: 10s}}, {steps}, {{wait: 20s}}, {LINK_0_FAILS}, {STAYS}"
     result, _ = run(program, tmp_path, TWO_LINKS, "token: 15s", steps, *options)
     assert any(verdict["kind"] == "expectation" for verdict in result["verdicts"]) == is_dropped
-    assert options or ("reload once more" in notes(result) and ("which nodes are dropped" in notes(result)) == is_dropped)
+    assert options or "reload once more" in notes(result)
 
 
 @pytest.mark.parametrize("options", BACKENDS)
@@ -72,13 +72,6 @@ def test_failover_is_late_during_the_backoff(program, tmp_path, options, before,
     steps = before + ", {link: {between: [[1], [2]], number: 0, up: false}}, {wait: 15s}"
     _, rings = run(program, tmp_path, "{nodes: 2, links: 2}", "token: 1s", steps, *options)
     assert ([1] in rings) == is_dropped
-
-
-@pytest.mark.parametrize("wait, has_note", [("5s", True), ("10s", False)])
-def test_two_nodes_may_part_during_a_failover_that_outlasts_the_token(program, tmp_path, wait, has_note):
-    steps = f"{{wait: {wait}}}, {{link: {{from: 1, to: 2, number: 0, up: false}}}}, {{wait: 12s}}"
-    result, rings = run(program, tmp_path, "{nodes: 2, links: 2}", "token: 1s", steps)
-    assert [1] not in rings and ("cannot tell" in notes(result)) == has_note
 
 
 @pytest.mark.parametrize("options", BACKENDS)
@@ -109,82 +102,14 @@ def test_the_node_that_misses_the_commit_token_gives_up_its_predecessor(program,
     assert rings[-1] == [1, 3]
 
 
-@pytest.mark.parametrize("totem, steps, cannot_tell", [
-    ("transport: knet", "{link: {from: 1, to: 2, up: false}}", True),
-    ("transport: knet", "{link: {from: 1, to: [2, 3], up: false}}", False),
-    ("transport: udpu", "{link: {from: 2, to: 3, up: false}}", True),
-    ("transport: udpu", "{link: {from: 1, to: 2, up: false}}", False),
-    ("transport: udpu", "{link: {from: 1, to: 3, up: false}}", False),
-    ("transport: knet", "{isolate: 3}, {heal: all, after: 7900ms}", True),
-    ("transport: udpu", "{link: {from: 3, to: 2, up: false}}, {pause: 1}, {resume: 1, after: 4s}", True),
-    ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {reload: {nodes: 3}}", True),
-    ("transport: udpu", "{link: {from: 1, to: 3, up: false}}, {pause: 3}, {resume: 3, after: 5s}", True),
-    ("transport: udpu", "{link: {from: [1, 3], to: 2, up: false}}, {link: {from: 3, to: 2, up: true}}", True),
-    ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {isolate: 2}", True),
-    ("transport: udpu", "{link: {from: 1, to: 2, up: false}}, {heal: all}", False),
-    ("transport: knet", "{isolate: 3}, {heal: all, after: 4500ms}", True),
-    ("transport: knet", "{isolate: 3}, {heal: all, after: 3s}", False),
-    ("transport: knet, token: 1s, knet_pong_count: 3", "{isolate: 2}, {isolate: 1}, {heal: all, after: 3250ms}", True),
-    ("transport: knet", "{isolate: 3}, {isolate: 1}", True),
-    ("transport: udpu", "{isolate: 3}, {isolate: 1}", False),
-    ("transport: knet", "{isolate: 3}, {partition: [[1], [2], [3]]}, {isolate: 1}", False),
-    ("transport: knet", "{restart: 1}", True),
-    ("transport: knet", "{wait: 5s}, {restart: 1}", False),
-    ("transport: knet", "{stop: 1}, {wait: 10s}, {start: 1}", False),
-    ("transport: knet, token: 1500ms, token_coefficient: 0, knet_pong_count: 1",
-     "{reload: {totem: {token: 1500ms, token_coefficient: 0, knet_pong_count: 3}}}", True),
-    ("transport: knet", "{reload: {totem: {token: 5s}}}, {reload: {totem: {token: 5s}}}", False),
-])
-def test_the_run_says_what_it_cannot_tell(program, tmp_path, totem, steps, cannot_tell):
-    assert (links.CANNOT_TELL in notes(run(program, tmp_path, "{nodes: 3}", totem, steps)[0])) == cannot_tell
+@pytest.mark.parametrize("steps, has_note", [("{restart: 1}", True), ("{wait: 5s}, {restart: 1}", False), ("{stop: 1}, {wait: 10s}, {start: 1}", False)])
+def test_a_quick_restart_names_its_known_defect(program, tmp_path, steps, has_note):
+    assert ("knet-quick-restart" in notes(run(program, tmp_path, "{nodes: 3}", "transport: knet", steps)[0])) == has_note
 
 
-def test_a_reload_during_an_unpredictable_cut_has_a_note(program, tmp_path):
-    result, _ = run(program, tmp_path, "{nodes: 3}", "transport: knet", "{link: {between: [[1], [2]], up: false}}, {reload: {nodes: 3}}")
-    assert "cannot tell which nodes take this reload" in notes(result)
-
-
-@pytest.mark.parametrize("nodes, wait_for_all, steps, has_note", [
-    (4, 1, "{crash: 1}, {pause: 3}, {resume: 3}", True),
-    (4, 1, "{crash: 1}, {pause: 3, for: 20s}", True),
-    (5, 1, "{crash: 1}, {pause: [3, 4]}, {resume: [3, 4]}", True),
-    (4, 1, "{crash: 1}, {pause: 3}, {resume: 3, after: 500ms}", False),
-    (4, 1, "{pause: [2, 3]}, {resume: [2, 3]}", False),
-    (5, 1, "{crash: 1}, {pause: 3}, {resume: 3}", False),
-    (4, 0, "{crash: 1}, {pause: 3}, {resume: 3}", False),
-])
-def test_wait_for_all_can_outlast_a_pause(program, tmp_path, nodes, wait_for_all, steps, has_note):
-    result, _ = run(program, tmp_path, f"{{nodes: {nodes}, quorum: {{wait_for_all: {wait_for_all}}}}}", "token: 1s", steps)
-    assert ("cannot tell whether the resumed node" in notes(result)) == has_note
-
-
-@pytest.mark.parametrize("algorithm, votes, alone, cannot_tell", [("lms", 3, "1", True), ("ffsplit", 1, "1", False), ("ffsplit", 1, "[1, 2]", True)])
-def test_partitions_race_for_a_server_that_returns(program, tmp_path, algorithm, votes, alone, cannot_tell):
-    cluster = f"{{nodes: 4, qnetd: true, quorum: {{device: {{model: net, votes: {votes}, net: {{algorithm: {algorithm}}}}}}}}}"
-    others = "[2, 3, 4]" if alone == "1" else "[3, 4]"
-    steps = f"{{stop: qnetd}}, {{link: {{between: [{alone}, {others}], up: false}}}}, {{start: qnetd}}"
-    assert (links.CANNOT_TELL in notes(run(program, tmp_path, cluster, "token: 1s", steps)[0])) == cannot_tell
-
-
-@pytest.mark.parametrize("transport, cut, text", [
-    ("knet", "from: [2, 3], to: 1", "for a moment"), ("udpu", "from: [2, 3], to: 1", "asks qnetd anew"), ("knet", "between: [[1], [2, 3]]", None)])
-def test_a_one_way_cut_can_interrupt_the_vote(program, tmp_path, transport, cut, text):
-    cluster = "{nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 2, net: {algorithm: lms}}}}"
-    found = notes(run(program, tmp_path, cluster, f"transport: {transport}", f"{{link: {{{cut}, up: false}}}}")[0])
-    assert text in found if text else links.CANNOT_TELL not in found
-
-
-@pytest.mark.parametrize("before, cannot_tell", [("{isolate: 2}", True), ("{crash: 2}", False)])
-def test_lms_can_refuse_a_new_ring_beside_another_partition(program, tmp_path, before, cannot_tell):
-    cluster = "{nodes: 4, qnetd: true, quorum: {device: {model: net, votes: 3, net: {algorithm: lms}}}}"
-    assert (links.CANNOT_TELL in notes(run(program, tmp_path, cluster, "token: 1s", f"{before}, {{stop: 1}}")[0])) == cannot_tell
-
-
-@pytest.mark.parametrize("transport, steps, has_note", [("knet", "{stop: 1}, ", True), ("knet", "", False), ("udpu", "{stop: 1}, ", False)])
-def test_lms_can_refuse_the_node_that_another_joins(program, tmp_path, transport, steps, has_note):
-    cluster = "{nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 2, net: {algorithm: lms}}}}"
-    result, _ = run(program, tmp_path, cluster, f"transport: {transport}", steps + "{wait: 10s}, {restart: 2}")
-    assert ("lms compares a new ring" in notes(result)) == has_note
+@pytest.mark.parametrize("steps", ["{isolate: {node: 3, for: 5s}}", "{isolate: 3}, {heal: all, after: 5s}", "{isolate: 3, at: 9s}, {heal: all, at: 14s}"])
+def test_an_outage_that_only_udpu_survives_has_a_note_in_each_spelling(program, tmp_path, steps):
+    assert "this run simulates udpu" in notes(run(program, tmp_path, "{nodes: 3}", "token: 3s", steps)[0])
 
 
 @pytest.mark.parametrize("options", BACKENDS)
@@ -203,46 +128,43 @@ def test_a_step_lasts_until_the_vote_of_a_silent_node_has_moved(program, tmp_pat
     assert not [verdict for verdict in result["verdicts"] if verdict["kind"] == "expectation"]
 
 
-@pytest.mark.parametrize("after, has_note", [("2s", False), ("6200ms", True), ("7500ms", False)])
-def test_an_outage_that_newer_knet_survives_has_a_note(program, tmp_path, after, has_note):
-    result, _ = run(program, tmp_path, "{nodes: 3}", "transport: knet", f"{{isolate: 3}}, {{heal: all, after: {after}}}")
-    assert ("knet 1.27" in notes(result)) == has_note
+def step_end(flags="flags QUORATE", lost=()):
+    return links.StepEnd(states={"1": f"members 1; highest_expected 1, total_votes 1, quorum 1, {flags};"}, lost_quorum=list(lost))
 
 
-def step_end(state="members 1; flags QUORATE;", lost=(), cannot_tell=False):
-    return links.StepEnd(states={"1": state}, lost_quorum=list(lost), rejoined=[], cannot_tell=cannot_tell)
+def test_a_short_loss_of_quorum_fails_only_the_always_of_its_step():
+    steps, steady = [{"start": "all"}, {"link": {}}, {"wait": "1s"}], [step_end()] * 3
+    claims = [*links.state_claims(steps, steady), *links.always_claims(steps, steady)]
+    assert links.failed_claims(steps, claims, steady) == []
+    assert links.failed_claims(steps, claims, [step_end(), step_end(), step_end(lost="1")]) == [(2, "always", "1", "true")]
 
 
-def test_a_note_covers_only_the_steps_until_the_next_fault():
-    steps = [{"start": "all"}, {"link": {}}, {"wait": "1s"}, {"heal": "all"}]
-    simulated = [step_end(), step_end(cannot_tell=True), step_end(), step_end()]
-    real = [step_end(), *[step_end("members 1;")] * 3]
-    found = links.compare_states(steps, simulated, real, links.noted_steps(steps, simulated))
-    assert [(each.step, each.keeps_quorum, each.is_noted) for each in found] == [(1, True, True), (2, True, True), (3, True, False)]
+class OtherAnswers:
+    """Stands for real daemons: the simulator with these choices."""
+
+    def __init__(self, program, choices, change=("", "")):
+        self.command, self.choices, self.change = [str(program), "run"], choices, change
+
+    def observe(self, _command, scenario, conf):
+        ends = links.observe(self.command, {"choices": self.choices, **scenario}, conf)
+        ends[-1]["states"] = {node: state.replace(*self.change) for node, state in ends[-1]["states"].items()}
+        return ends
 
 
-@pytest.mark.parametrize("step, flags, expected", [
-    ({"reload": {"nodes": []}}, "", [False, True, True, True]),
-    ({"reload": {"totem": {}}}, "", [False, True, False, False]),
-    ({"link": {}}, "WAIT_FOR_ALL", [False, True, True, False])])
-def test_a_note_lasts_as_long_as_its_doubt(step, flags, expected):
-    together, apart = f"members 1; flags {flags};", f"members 2; flags {flags};"
-    simulated = [step_end(together), step_end(apart, cannot_tell=True), step_end(apart), step_end(together)]
-    assert links.noted_steps([{"start": "all"}, step, {"pause": 1}, {"heal": "all"}], simulated) == expected
-
-
-def test_a_short_loss_of_quorum_is_a_difference():
-    steps = [{"start": "all"}, {"link": {}}, {"wait": "1s"}]
-    real = [step_end(), step_end(), step_end(lost="1")]
-    assert [each.step for each in links.compare_losses(steps, [step_end()] * 3, real, [False] * 3)] == [2]
-    assert not list(links.compare_losses(steps, [step_end(), step_end(lost="1"), step_end()], real, [False] * 3))
+def test_the_check_includes_another_outcome_of_a_race_and_no_invented_one(program):
+    """Seed 80 cuts nodes 1 and 3 of three apart."""
+    programs = ([str(program), "run"], [])
+    raced = links.check(80, programs, OtherAnswers(program, "{caller: {0: 2}}"))
+    assert raced.differs and raced.has_warning and not (raced.contradicted or raced.excluded or raced.doubts)
+    invented = links.check(80, programs, OtherAnswers(program, "{}", ("highest_expected 3", "highest_expected 9")))
+    assert invented.excluded and links.summarize([invented] * 2) == 1
 
 
 @pytest.mark.needs("corosync")
 def test_random_scenarios_agree_with_real_daemons(program):
     """make conform runs 500."""
     done = votesim([sys.executable, "-m", "harness.conform.links"], "-n", "25", "-j", "1", "--votesim", program, timeout=900)
-    assert done.returncode == 0 and "25 of 25 scenarios compared\n0 differ without a note" in done.stdout, done.stdout + done.stderr
+    assert done.returncode == 0 and "25 of 25 scenarios compared\n0 have an expectation" in done.stdout, done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("members, differs", [("1", False), ("1 2", True)])
@@ -252,7 +174,7 @@ def test_a_repeated_run_has_longer_waits_and_is_compared_with_the_first(members,
     class Results:
         def observe(self, _command, scenario, _conf):
             waits.append(scenario["steps"][-1]["wait"])
-            return [{"states": {"1": f"members {members if waits[1:] else '1'};"}}]
+            return [{"states": {"1": f"members {members if waits[1:] else '1'}; quorum 1;"}}]
     assert links.differs_when_repeated(1, [], Results()) == differs and waits[0] != waits[1]
 
 
@@ -260,4 +182,4 @@ def test_a_repeated_run_has_longer_waits_and_is_compared_with_the_first(members,
 def test_a_step_lasts_until_a_ring_has_finished_its_sync(program):
     """This seed ends a cut during which no sync finished. The last ring that clients know of is then the one that the step waits for."""
     done = votesim([sys.executable, "-m", "harness.conform.links"], "--seed", "700099", "-n", "1", "--votesim", program)
-    assert done.returncode == 0 and "1 of 1 scenarios compared\n0 differ without a note" in done.stdout, done.stdout + done.stderr
+    assert done.returncode == 0 and "1 of 1 scenarios compared\n0 have an expectation" in done.stdout, done.stdout + done.stderr

@@ -1,0 +1,172 @@
+"""Races of real daemons: the warning `undecided`, the choices that show the other outcome, and the rates of seeds."""
+
+import json
+import random
+import re
+
+import pytest
+
+from harness.support import votesim
+
+PAIR = "{link: {between: [1, 3], up: false}"
+KNET = "totem: {transport: knet}"
+KEEPS = "expect: {always: {quorate: {%d: true}}}"
+
+
+def devices(nodes, algorithm):
+    votes = nodes - 1 if algorithm == "lms" else 1
+    return f"{{nodes: {nodes}, qnetd: true, quorum: {{device: {{model: net, votes: {votes}, net: {{algorithm: {algorithm}}}}}}}}}"
+
+
+@pytest.fixture(name="run")
+def fixture_run(program, tmp_path):
+    def run(steps, *options, head="", cluster="{nodes: 3}"):
+        (tmp_path / "s.yaml").write_text(f"scenario: s\n{head}\ncluster: {cluster}\nsteps: [{{start: all}}, {steps}]\n")
+        done = votesim(program, "run", "-q", "--json", "r.json", *options, "s.yaml", cwd=tmp_path)
+        assert done.returncode in (0, 1), done.stderr
+        runs = json.loads((tmp_path / "r.json").read_text())["runs"]
+        done.verdicts = [verdict for each in runs for verdict in each["verdicts"]]
+        done.undecided = [verdict for verdict in done.verdicts if verdict.get("warning") == "undecided"]
+        done.failures = [verdict for verdict in done.verdicts if verdict["kind"] == "expectation" and "warning" not in verdict]
+        return done
+    return run
+
+
+def ids(done):
+    return {re.search(r"\(([a-z-]+)\)", verdict["came"])[1] for verdict in done.undecided}
+
+
+def choices(done):
+    return re.search(r"^ +(choices: \{.*\})$", done.stdout + done.stderr, re.M)[1]
+
+
+DROPPED = "expect: {callbacks_include: {app: [nodelist: {members: [1, 2]}]}}"
+TRACKED = "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, {wait: 20s}"
+
+
+@pytest.mark.parametrize("race, head, cluster, steps", [
+    ("partial-cut", "", "{nodes: 3}", PAIR + ", expect: {quorate: {1: true}}}"),
+    ("partial-cut", "", "{nodes: 3}", PAIR + "}, {wait: 10s, expect: {info: {3: {total_votes: 1}}}}"),
+    ("partial-cut", "", "{nodes: 3}", PAIR + ", expect: {within: 1m, quorate: {3: false}}}"),
+    ("partial-cut", "always: {quorate: {1: true}}", "{nodes: 3}", PAIR + "}"),
+    ("partial-cut", KNET, "{nodes: 3}", "{link: {from: 1, to: 3, up: false}, expect: {members: {2: [1, 2]}}}"),
+    ("partial-cut", "", "{nodes: 5}", "{partition: [[1, 2, 5], [3, 4, 5]], expect: {quorate: {1: true}}}"),
+    ("partial-cut", "", "{nodes: 3, links: 2}", "{wait: 20s}, {link: {between: [[1], [2, 3]], number: 0, up: false}}, "
+     "{link: {between: [[1, 2], [3]], number: 1, up: false}}, {wait: 20s, expect: {quorate: {1: true}}}"),
+    ("partial-cut", KNET, devices(3, "lms"), "{link: {between: [1, 2], up: false}, expect: {quorate: {2: false}}}"),
+    ("one-way-cut", "", "{nodes: 3}", "{link: {from: 3, to: 1, up: false}, expect: {members: {1: [1, 2, 3]}}}"),
+    ("interrupted-rings", "", "{nodes: 3}", PAIR + "}, {stop: 3, " + KEEPS % 2 + "}"),
+    ("outage-near-limit", KNET, "{nodes: 3}", f"{TRACKED}, {{isolate: {{node: 3, for: 4600ms}}, {DROPPED}}}"),
+    ("outage-near-limit", KNET, "{nodes: 3}", f"{TRACKED}, {{isolate: 3}}, {{heal: all, after: 4600ms, {DROPPED}}}"),
+    ("outage-near-limit", KNET, "{nodes: 3}", f"{TRACKED}, {{isolate: 3, at: 30s}}, {{heal: all, at: 34600ms, {DROPPED}}}"),
+    ("outage-near-limit", KNET, "{nodes: 3}", "{wait: 20s}, {pause: {node: 3, for: 5s}, " + KEEPS % 3 + "}"),
+    ("outage-near-token", "", "{nodes: 3}", f"{TRACKED}, {{pause: {{node: 3, for: 2900ms}}, expect: {{callbacks: {{app: []}}}}}}"),
+    ("late-failover", "totem: {token: 1s}", "{nodes: 2, links: 2}",
+     "{wait: 5s}, {link: {from: 1, to: 2, number: 0, up: false}, expect: {quorate: {1: true}}}, {wait: 12s, " + KEEPS % 1 + "}"),
+    ("ping-timers", "totem: {transport: knet, token: 1500ms, token_coefficient: 0, knet_pong_count: 1}", "{nodes: 3}",
+     "{reload: {totem: {token: 1500ms, token_coefficient: 0, knet_pong_count: 3}}}, {wait: 10s, " + KEEPS % 1 + "}"),
+    ("changed-sides", KNET, "{nodes: 3}", "{isolate: 3}, {isolate: 1, " + KEEPS % 2 + "}"),
+    ("rejoin", "", "{nodes: 3}", "{pause: 3}, {resume: 3, " + KEEPS % 3 + "}"),
+    ("rejoin", "", "{nodes: 4, quorum: {wait_for_all: 1}}", "{crash: 1}, {pause: {node: 3, for: 20s}}, {wait: 1m, expect: {quorate: {3: true}}}"),
+])
+def test_a_race_warns_and_its_choices_show_the_other_outcome(run, race, head, cluster, steps):
+    done = run(steps, head=head, cluster=cluster)
+    assert not done.failures and ids(done) == {race}
+    other = run(steps, head=f"{choices(done)} # \n{head}\ntags: [undecided]", cluster=cluster)
+    assert other.failures and other.failures[0]["came"].splitlines()[0] in done.undecided[0]["came"]
+
+
+@pytest.mark.parametrize("head, cluster, steps", [
+    ("", "{nodes: 3}", PAIR + ", expect: {quorate: {2: true}}}"),
+    ("", "{nodes: 3}", PAIR + "}, {heal: all, expect: {quorate: {all: true}, members: {all: [1, 2, 3]}}}"),
+    ("", "{nodes: 3}", "{link: {from: 1, to: 3, up: false}, expect: {members: {all: [1, 2, 3]}}}"),
+    (KNET, "{nodes: 3}", "{link: {from: 1, to: [2, 3], up: false}, expect: {quorate: {1: false, 2: true}}}"),
+    (KNET, "{nodes: 3}", "{wait: 20s}, {isolate: {node: 3, for: 3s}, " + KEEPS % 3 + "}"),
+    (KNET, "{nodes: 3}", "{wait: 20s}, {isolate: {node: 3, for: 4600ms}, expect: {quorate: {all: true}}}"),
+    (KNET, "{nodes: 3}", "{wait: 20s}, {pause: 3, " + KEEPS % 1 + "}, {resume: 3, " + KEEPS % 1 + "}"),
+    ("totem: {token: 1s}", "{nodes: 2, links: 2}", "{wait: 10s}, {link: {from: 1, to: 2, number: 0, up: false}}, {wait: 12s, " + KEEPS % 1 + "}"),
+    ("", devices(4, "ffsplit"), "{stop: qnetd}, {isolate: 1}, {start: qnetd, expect: {quorate: {1: false, 2: true}}}"),
+])
+def test_what_all_outcomes_share_has_no_warning(run, head, cluster, steps):
+    done = run(steps, head=head, cluster=cluster)
+    assert not done.failures and not done.undecided
+
+
+@pytest.mark.parametrize("doubt, head, cluster, fault, end", [
+    ("tangled-cut", "network: {loss: 1%}", "{nodes: 3}", PAIR, "{heal: all"),
+    ("tangled-cut", "", "{nodes: 4}", "{pause: 3}, {link: {from: 2, to: 3, up: false}}, {resume: 3", "{heal: all"),
+    ("vote-in-sync", "", devices(3, "lms"), "{link: {from: [2, 3], to: 1, up: false}", "{heal: all"),
+    ("reload-in-sync", "", "{nodes: 3}", PAIR + "}, {reload: {nodes: 3}}, {heal: all", "{reload: {nodes: 3}"),
+    ("server-returns", "", devices(4, "ffsplit"), "{stop: qnetd}, {link: {between: [[1, 2], [3, 4]], up: false}}, {start: qnetd", "{heal: all"),
+])
+def test_an_unsimulated_race_warns_until_its_end(run, doubt, head, cluster, fault, end):
+    expect = ", expect: {info: {2: {node_votes: 1}}}}"
+    under = run(fault + "}, {wait: 1m" + expect, head=head, cluster=cluster)
+    assert ids(under) == {doubt} and "choices:" not in under.stdout
+    assert not run(f"{fault}}}, {end}{expect}", head=head, cluster=cluster).undecided
+
+
+def test_a_passing_doubt_covers_only_the_events_of_its_step(run):
+    steps = "{isolate: 2}, {stop: 1, expect: {%s}}"
+    assert ids(run(steps % "always: {quorate: {3: true}}", cluster=devices(4, "lms"))) == {"lms-order"}
+    assert not run(steps % "quorate: {3: true}", cluster=devices(4, "lms")).undecided
+
+
+def test_beyond_the_bound_every_expectation_under_a_race_warns(run):
+    steps = "{wait: 20s}, {repeat: {times: 100, steps: [{isolate: {node: 3, for: 4200ms}}, {wait: 20s}]}}, " + PAIR + ", expect: {quorate: {2: true}}}"
+    [warning] = run(steps, head=KNET).undecided
+    assert "too many outcomes" in warning["came"]
+
+
+@pytest.mark.parametrize("options", [(), ("--seed", "1"), ("--twice",), pytest.param(("--real-core",), marks=pytest.mark.needs("corosync"))])
+def test_strict_fails_unless_the_warning_is_tagged(run, options):
+    steps = PAIR + ", expect: {quorate: {1: true}}}"
+    assert run(steps, "--strict", *options).returncode == 1
+    tagged = run(steps, "--strict", *options, head="tags: [undecided]")
+    assert not tagged.undecided and tagged.returncode == bool(tagged.failures)
+
+
+def test_a_failure_says_which_outcome_passes_and_that_still_warns(run):
+    steps = PAIR + ", expect: {quorate: {1: false}}}"
+    done = run(steps)
+    assert done.failures and "all expectations are met" in done.undecided[0]["came"]
+    chosen = run(steps, head=choices(done))
+    assert not chosen.failures and choices(chosen) == "choices: {}"
+
+
+@pytest.mark.parametrize("name", ["junit", "tap", "markdown", "github", "gitlab", "json"])
+@pytest.mark.parametrize("strict", [(), ("--strict",)])
+def test_each_format_has_the_choices(program, tmp_path, name, strict):
+    (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 3}}\nsteps: [{{start: all}}, {PAIR}, expect: {{quorate: {{1: true}}}}}}]\n")
+    votesim(program, "run", "-q", *strict, f"--{name}", "out", "s.yaml", cwd=tmp_path)
+    assert "choices: {caller: {0: 2}}" in (tmp_path / "out").read_text().replace("\\{", "{").replace("\\}", "}")
+
+
+@pytest.mark.parametrize("transport", ["udpu", "knet"])
+def test_crashes_stops_restarts_and_clean_partitions_have_no_race(program, tmp_path, transport):
+    """With knet, a node that goes from one partition straight to another has one."""
+    chance, documents = random.Random(1), []
+    for number in range(60):
+        steps = []
+        for node in chance.choices(range(2, 6), k=4):
+            steps += chance.choice(([f"crash: {node}", f"start: {node}"], [f"stop: {node}", f"start: {node}"], [f"restart: {node}"],
+                                    [f"isolate: {node}", "heal: all"], ["partition: [[1, 4, 5], [2, 3]]", "heal: all"]))
+        lines = "".join(f"  - {step}\n    expect: {{always: {{quorate: {{1: true}}}}}}\n" for step in steps)
+        documents.append(f"scenario: s{number}\ncluster: {{nodes: 5}}\ntotem: {{transport: {transport}}}\nsteps:\n  - start: all\n{lines}")
+    (tmp_path / "s.yaml").write_text("---\n".join(documents))
+    done = votesim(program, "run", "-q", "--strict", "s.yaml", cwd=tmp_path)
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize("head", ["", KNET, "network: {jitter: 100us}"])
+def test_a_restart_rarely_takes_quorum_and_the_failure_names_the_choice(run, head):
+    steps = "{restart: 1, expect: {always: {quorate: {2: true, 3: true, 4: true, 5: true}}}}"
+    done = run(steps, "--seeds", "1..2000", head=head, cluster="{nodes: 5}")
+    assert 0 < len(done.failures) <= 40
+    assert all("unusual choice: different nodes move" in failure["why"] and "the run passes" in failure["why"] for failure in done.failures)
+    assert head or run(steps, head=choices(done), cluster="{nodes: 5}").failures
+
+
+def test_seeds_reach_the_other_outcome_and_a_blameless_seed_says_so(run):
+    assert 5 <= len(run(PAIR + ", expect: {quorate: {1: true}}}", "--seeds", "1..40").failures) <= 35
+    assert "also fails without the seed's choices" in run("{crash: 1, expect: {quorate: {2: false}}}", "--seed", "3").failures[0]["why"]
