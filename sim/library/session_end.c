@@ -65,7 +65,9 @@ char *format_warnings(struct api_session *session)
 		return NULL;
 	if (scenario_parse(text, strlen(text), OPEN_SCENARIO_PATH, &set, message, sizeof message) != 0)
 		return text_copy(message);
-	run_scenario(set.scenarios, &(struct run_options){.core = session_core(session), .tries_choices = true, .is_session = true}, &result);
+	run_scenario(set.scenarios,
+		     &(struct run_options){.core = session_core(session), .tries_choices = true, .is_session = true},
+		     &result);
 	warnings = format_verdicts(session_core(session), &result, strict ? SELECT_FAILURES : SELECT_WARNINGS, 0);
 	run_result_free(&result);
 	scenario_free(&set);

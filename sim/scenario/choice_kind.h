@@ -25,7 +25,7 @@ enum choice_kind {
 	CHOOSE_JITTER, /* of a packet, in ns */
 	CHOOSE_LOSS,   /* a packet: 0 .. 999999, lost when below the loss in ppm */
 	/* races: sim/world/races.h */
-	CHOOSE_CALLER,  /* after a partial cut: 2k the k-th division into rings, 2k + 1 the same with a stalled sync */
+	CHOOSE_CALLER, /* after a partial cut: 2k the k-th division into rings, 2k + 1 the same with a stalled sync */
 	CHOOSE_ONE_WAY, /* those that do not hear a node: enum cut_sync */
 	CHOOSE_OUTAGE,  /* near a timeout: 0 as modelled, k the k-th node at risk is dropped, last: none is */
 	CHOOSE_KIND_COUNT

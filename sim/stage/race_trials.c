@@ -66,8 +66,8 @@ static void queue_other_answers(void *ctx, const struct race_question *question)
 			return;
 		}
 		search->departures[trials->outcome_count] = search->asked;
-		trials->outcomes[trials->outcome_count++] =
-			(struct race_outcome){mark_list_copy(own->marks.marks, own->marks.count, &mark), question->doubt, step};
+		trials->outcomes[trials->outcome_count++] = (struct race_outcome){
+			mark_list_copy(own->marks.marks, own->marks.count, &mark), question->doubt, step};
 	}
 }
 
@@ -147,7 +147,8 @@ static uint64_t run_trial(struct trial_search *search)
 	search->asked = 0;
 	search->has_converged = false;
 	rerun_open(&search->trial, setup, search->trials->outcomes[search->index].marks, setup->scenario->seed);
-	world_watch_races(search->trial.stage.world, (struct race_watcher){search, queue_other_answers, compare_step_end});
+	world_watch_races(search->trial.stage.world,
+			  (struct race_watcher){search, queue_other_answers, compare_step_end});
 	rerun_run(&search->trial, setup);
 	keep_failures(search);
 	rerun_close(&search->trial);
@@ -159,7 +160,8 @@ static struct mark_list marks_without_races(const struct scenario *scenario)
 {
 	uint32_t count = 0;
 
-	while (scenario->has_choices && count < scenario->choice_count && scenario->choices[count].kind < CHOOSE_CALLER)
+	while (scenario->has_choices && count < scenario->choice_count &&
+	       scenario->choices[count].kind < CHOOSE_CALLER)
 		count++;
 	return mark_list_copy(scenario->choices, count, NULL);
 }
@@ -167,7 +169,8 @@ static struct mark_list marks_without_races(const struct scenario *scenario)
 struct race_trials *race_trials_run(const struct rerun_setup *setup, struct race_log *log)
 {
 	struct race_trials *trials = allocate(1, sizeof *trials);
-	struct trial_search search = {setup, trials, log, .usual = allocate(setup->scenario->step_count, sizeof(uint64_t)),
+	struct trial_search search = {setup, trials, log,
+				      .usual = allocate(setup->scenario->step_count, sizeof(uint64_t)),
 				      .first_end = allocate(setup->scenario->step_count, sizeof(uint32_t))};
 	uint64_t work = 0;
 

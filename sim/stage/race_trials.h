@@ -26,8 +26,8 @@ struct race_outcome { /* of one trial */
 
 struct trial_failure { /* an expectation that some trial failed */
 	struct verdict verdict;
-	uint32_t outcome;      /* the first that did */
-	uint32_t count, last;  /* how many did, and the last of them */
+	uint32_t outcome;     /* the first that did */
+	uint32_t count, last; /* how many did, and the last of them */
 };
 
 struct race_trials {

@@ -52,7 +52,8 @@ static void say_race(const struct race_warner *warner, struct verdict *warning, 
 		       doubt_texts[outcome->doubt].id);
 }
 
-static void report_with_choices(const struct race_warner *warner, struct verdict *warning, const struct race_outcome *outcome)
+static void report_with_choices(const struct race_warner *warner, struct verdict *warning,
+				const struct race_outcome *outcome)
 {
 	static const char fix[] = ACCEPT ". To see that outcome, run without a seed and with\n";
 	char *choices = mark_list_text(outcome->marks);
@@ -60,7 +61,8 @@ static void report_with_choices(const struct race_warner *warner, struct verdict
 	if (sizeof fix + strlen(choices) <= sizeof warning->why)
 		(void)snprintf(warning->why, sizeof warning->why, "%s%s", fix, choices);
 	else
-		(void)snprintf(warning->why, sizeof warning->why, ACCEPT ". Remove the scenario's own choices to get those of that outcome");
+		(void)snprintf(warning->why, sizeof warning->why,
+			       ACCEPT ". Remove the scenario's own choices to get those of that outcome");
 	free(choices);
 	warner->report(warner->ctx, warning);
 }
@@ -71,13 +73,15 @@ static const struct verdict *failed_expectation(const struct race_warner *warner
 	for (uint32_t i = 0; i < warner->verdict_count; i++) {
 		const struct verdict *verdict = &warner->result->verdicts[i];
 
-		if (verdict->kind == VERDICT_EXPECTATION && !verdict->warning && !verdict->hazard && (!like || verdicts_match(verdict, like)))
+		if (verdict->kind == VERDICT_EXPECTATION && !verdict->warning && !verdict->hazard &&
+		    (!like || verdicts_match(verdict, like)))
 			return verdict;
 	}
 	return NULL;
 }
 
-static void warn_of_failure(struct race_warner *warner, const struct race_trials *trials, const struct trial_failure *failure)
+static void warn_of_failure(struct race_warner *warner, const struct race_trials *trials,
+			    const struct trial_failure *failure)
 {
 	const struct verdict *other = &failure->verdict;
 	struct verdict warning;
@@ -115,7 +119,8 @@ static void warn_of_pass(struct race_warner *warner, const struct race_trials *t
 static struct step_doubts open_doubts(const struct race_warner *warner, uint32_t step)
 {
 	const uint32_t open = step >= warner->untried_step ? UINT32_MAX : ~DOUBTS_WITH_CHOICE;
-	const struct step_doubts doubts = step < warner->log->step_count ? warner->log->steps[step] : (struct step_doubts){0};
+	const struct step_doubts doubts =
+		step < warner->log->step_count ? warner->log->steps[step] : (struct step_doubts){0};
 
 	return (struct step_doubts){doubts.during & open, doubts.at_end & open, doubts.end_ns};
 }
@@ -134,15 +139,16 @@ static void warn_of_doubt(struct race_warner *warner, uint32_t doubts, uint32_t 
 		       unsimulated                 ? "votesim simulates only one outcome"
 		       : warner->setup->can_repeat ? "There are too many outcomes to try them all"
 						   : "With real programs, votesim does not try the other outcomes");
-	(void)snprintf(warning.why, sizeof warning.why, "check it with --real, expect it after the race is over, or add the tag undecided");
+	(void)snprintf(warning.why, sizeof warning.why,
+		       "check it with --real, expect it after the race is over, or add the tag undecided");
 	warner->report(warner->ctx, &warning);
 }
 
 static bool is_about_state(const struct race_warner *warner, const struct expectation *expect)
 {
 	return expect->quorate_count || expect->members_count || expect->info_count || expect->has_split_brain ||
-	       expect->resource_count || expect->never_twice_count || expect->never_stale_count || expect->away_count ||
-	       expect->reply.has_quorate || expect->reply.info.given ||
+	       expect->resource_count || expect->never_twice_count || expect->never_stale_count ||
+	       expect->away_count || expect->reply.has_quorate || expect->reply.info.given ||
 	       (warner->programs_use_corosync && (expect->output_count || expect->exit_count));
 }
 
@@ -195,7 +201,8 @@ static void warn_of_assertions(struct race_warner *warner, const struct race_tri
 	if (warner->warned_count || scenario->steps[0].always_after)
 		return;
 	while (unchecked > 0 && !is_about_state(warner, &scenario->steps[unchecked - 1].expect) &&
-	       !scenario->steps[unchecked - 1].expect.always && !scenario->steps[unchecked - 1].expect.callbacks_count)
+	       !scenario->steps[unchecked - 1].expect.always &&
+	       !scenario->steps[unchecked - 1].expect.callbacks_count)
 		unchecked--;
 	if (trials->differing_step != UINT32_MAX && outcome->step >= unchecked &&
 	    begin_warning(warner, &warning, outcome->step, scenario->steps[outcome->step].at)) {
@@ -228,10 +235,17 @@ static bool has_expectation(const struct scenario *scenario)
 void race_warnings_report(const struct rerun_setup *setup, struct race_log *log, const struct run_result *result,
 			  const struct inputs *inputs, check_report *report, void *ctx)
 {
-	struct race_warner warner = {setup, log, result, result->verdict_count, report, ctx, .programs_use_corosync = uses_corosync(inputs)};
+	struct race_warner warner = {setup,
+				     log,
+				     result,
+				     result->verdict_count,
+				     report,
+				     ctx,
+				     .programs_use_corosync = uses_corosync(inputs)};
 	struct race_trials *trials = NULL;
 
-	if (warning_is_accepted(setup->scenario, WARNING_UNDECIDED) || !(setup->is_session || has_expectation(setup->scenario)))
+	if (warning_is_accepted(setup->scenario, WARNING_UNDECIDED) ||
+	    !(setup->is_session || has_expectation(setup->scenario)))
 		return;
 	if (setup->can_repeat) {
 		trials = race_trials_run(setup, log);

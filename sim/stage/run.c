@@ -385,7 +385,8 @@ static void open_stage(struct run *run, const struct run_options *options)
 	run->choice = plan.choice;
 	if (!options->tries_choices || run->scenario->daemons)
 		return;
-	run->reruns = (struct rerun_setup){run->scenario, options->core, options->stop, .is_session = options->is_session};
+	run->reruns =
+		(struct rerun_setup){run->scenario, options->core, options->stop, .is_session = options->is_session};
 	world_watch_races(run->stage.world, (struct race_watcher){.ctx = run, .step_ended = note_doubts});
 }
 

@@ -31,17 +31,17 @@ struct run_options {
 	uint64_t seed;
 	bool trace; /* keep the text of the trace */
 	bool trace_all;
-	bool hash_events;                    /* compute run_result.events_hash */
-	bool strict;                         /* warnings and unexpected hazards are failures */
-	bool tries_choices;                  /* warn of races, and explain a failure under a seed: see race_trials.h */
-	bool is_session;                     /* a test made its steps, and may have checked the cluster by itself */
-	bool twice;                          /* for batch_run(): see twice.h */
-	const struct known_ids *known;       /* their violations are findings, not failures; may be NULL */
-	bool is_repetition;                  /* the second of those runs, which saves nothing */
-	const atomic_int *stop;              /* the run is interrupted when this is not 0; NULL: never */
-	bool ends_at_storm;                  /* a violation of no-storm ends the run: the rest would take minutes */
-	bool label;                          /* name the scenario in each line of the trace */
-	struct real_core_build *core;        /* as in stage_plan */
+	bool hash_events;              /* compute run_result.events_hash */
+	bool strict;                   /* warnings and unexpected hazards are failures */
+	bool tries_choices;            /* warn of races, and explain a failure under a seed: see race_trials.h */
+	bool is_session;               /* a test made its steps, and may have checked the cluster by itself */
+	bool twice;                    /* for batch_run(): see twice.h */
+	const struct known_ids *known; /* their violations are findings, not failures; may be NULL */
+	bool is_repetition;            /* the second of those runs, which saves nothing */
+	const atomic_int *stop;        /* the run is interrupted when this is not 0; NULL: never */
+	bool ends_at_storm;            /* a violation of no-storm ends the run: the rest would take minutes */
+	bool label;                    /* name the scenario in each line of the trace */
+	struct real_core_build *core;  /* as in stage_plan */
 	const struct run_programs *programs; /* NULL: no program is started */
 	const void *program_settings;
 	const struct inputs *inputs; /* what they did once: instead of starting any */

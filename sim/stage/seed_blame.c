@@ -63,7 +63,8 @@ static bool drop_marks(struct blame *blame, uint32_t first, uint32_t end)
 static void shrink(struct blame *blame)
 {
 	for (uint32_t end = blame->needed.count, first; end > 0; end = first) {
-		for (first = end - 1; first > 0 && blame->needed.marks[first - 1].kind == blame->needed.marks[first].kind;)
+		for (first = end - 1;
+		     first > 0 && blame->needed.marks[first - 1].kind == blame->needed.marks[first].kind;)
 			first--;
 		(void)drop_marks(blame, first, end);
 	}
@@ -74,7 +75,8 @@ static void shrink(struct blame *blame)
 /* The others often only give it its number. */
 static uint32_t most_unusual_kind(struct mark_list list)
 {
-	static const enum choice_kind kinds[] = {CHOOSE_OUTAGE, CHOOSE_CALLER, CHOOSE_ONE_WAY, CHOOSE_MOVE, CHOOSE_JOIN, CHOOSE_CONTACT};
+	static const enum choice_kind kinds[] = {CHOOSE_OUTAGE, CHOOSE_CALLER, CHOOSE_ONE_WAY,
+						 CHOOSE_MOVE,   CHOOSE_JOIN,   CHOOSE_CONTACT};
 
 	for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
 		for (uint32_t i = 0; i < list.count; i++)
@@ -95,7 +97,8 @@ static char *describe(struct blame *blame, struct choice source, bool passes)
 
 		text = text_format("the seed made an unusual choice: %s. Without it, %s%s%s",
 				   choice_description(most_unusual_kind(blame->needed)),
-				   passes ? "the run passes" : "only other checks fail", is_short ? "\n" : "", is_short ? choices : "");
+				   passes ? "the run passes" : "only other checks fail", is_short ? "\n" : "",
+				   is_short ? choices : "");
 	}
 	free(choices);
 	free(blame->needed.marks);
@@ -130,7 +133,8 @@ void seed_blame(const struct rerun_setup *setup, struct choice source, struct ru
 		blamed = has_failure(&plain, verdict) ? NULL : verdict;
 	}
 	if (blamed) {
-		char *reason = describe(&(struct blame){setup, result->seed, .failure = blamed}, source, !plain.failure_count);
+		char *reason = describe(&(struct blame){setup, result->seed, .failure = blamed}, source,
+					!plain.failure_count);
 
 		if (reason)
 			add_reason(blamed, reason);

@@ -38,9 +38,9 @@ static uint32_t choose_at_rates(void *ctx, uint64_t *streams, uint32_t n, enum c
 	return (uint32_t)rng_below(&streams[what], n);
 }
 
-#define ORDER_RATES                                                                                          \
-	[CHOOSE_ORDER] = 4, [CHOOSE_MOVE] = 4, [CHOOSE_JOIN] = 4, [CHOOSE_RECOVER] = 4, [CHOOSE_WAKE] = 1,   \
-	[CHOOSE_EXIT] = 1, [CHOOSE_STOP] = 4, [CHOOSE_TURN] = 4, [CHOOSE_MOVER] = 1, [CHOOSE_TOKEN] = 1,     \
+#define ORDER_RATES                                                                                        \
+	[CHOOSE_ORDER] = 4, [CHOOSE_MOVE] = 4, [CHOOSE_JOIN] = 4, [CHOOSE_RECOVER] = 4, [CHOOSE_WAKE] = 1, \
+	[CHOOSE_EXIT] = 1, [CHOOSE_STOP] = 4, [CHOOSE_TURN] = 4, [CHOOSE_MOVER] = 1, [CHOOSE_TOKEN] = 1,   \
 	[CHOOSE_RELEASE] = 4, [CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500
 /* The rates of races and of rare answers are those of real daemons: reports/results/conformance.md. */
 #define RACE_RATES [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8
@@ -149,9 +149,11 @@ static uint32_t choose_recorded(void *ctx, uint64_t *streams, uint32_t n, enum c
 }
 
 /* It looks ahead in a copy of the streams, so that a refusal shifts no later draw. */
-bool choice_refuses_rare(struct choice choice, const uint64_t *streams, uint32_t n, uint32_t usual, enum choice_kind what)
+bool choice_refuses_rare(struct choice choice, const uint64_t *streams, uint32_t n, uint32_t usual,
+			 enum choice_kind what)
 {
-	const struct choice source = choice.choose == choose_recorded ? ((struct choice_recorder *)choice.ctx)->source : choice;
+	const struct choice source =
+		choice.choose == choose_recorded ? ((struct choice_recorder *)choice.ctx)->source : choice;
 	const struct choice_rates *rates = source.ctx;
 	uint64_t copy[CHOOSE_KIND_COUNT];
 

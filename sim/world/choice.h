@@ -41,10 +41,11 @@ extern const struct choice choice_noisy;
 /* Drawn from the streams, each kind as rarely as is said. */
 struct choice_rates {
 	uint32_t one_in[CHOOSE_KIND_COUNT]; /* 0: it always falls to the lowest; jitter and loss: always drawn */
-	uint32_t rare_one_in;               /* of the rare answers that are drawn, one in so many is kept; 0: all are */
+	uint32_t rare_one_in; /* of the rare answers that are drawn, one in so many is kept; 0: all are */
 };
 /* The answers from `usual` on are rare on real clusters. True: the next would be one of them, so ask with an n of 1. */
-bool choice_refuses_rare(struct choice choice, const uint64_t *streams, uint32_t n, uint32_t usual, enum choice_kind what);
+bool choice_refuses_rare(struct choice choice, const uint64_t *streams, uint32_t n, uint32_t usual,
+			 enum choice_kind what);
 struct choice choice_at_rates(const struct choice_rates *rates);
 
 /* Choices by kind and number, the others fall to the lowest; jitter and loss are drawn.

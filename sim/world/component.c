@@ -178,7 +178,8 @@ BY_WORDS void divide_at(struct world *world, uint32_t words, const uint64_t *par
 	if (node_of(world, node)->cut.sync == SYNC_AS_MODELLED)
 		leave_waiting(world, words, others);
 	else
-		put_together(world, words, others, node_of(world, node)->cut.sync == SYNC_STALLS ? PACE_STALLED : PACE_NONE);
+		put_together(world, words, others,
+			     node_of(world, node)->cut.sync == SYNC_STALLS ? PACE_STALLED : PACE_NONE);
 	put_together(world, words, alone,
 		     set_next(words, part, node + 1) == NONE ? PACE_CONSENSUS : PACE_CONSENSUS_AND_TOKEN);
 }
@@ -303,7 +304,8 @@ BY_WORDS void find_cliques(struct world *world, uint32_t words, const uint64_t *
 		if (stalls && leaves_out(world, words, clique))
 			put_together(world, words, clique, contested++ ? PACE_CONSENSUS : PACE_STALLED);
 		else
-			put_together(world, words, clique, is_disturbed(world, words, part, clique) ? PACE_CONSENSUS : PACE_NONE);
+			put_together(world, words, clique,
+				     is_disturbed(world, words, part, clique) ? PACE_CONSENSUS : PACE_NONE);
 	}
 }
 
@@ -423,7 +425,8 @@ static uint16_t shape_of_cut(const struct world *world, uint32_t words, const ui
 	return (uint16_t)(digest % UINT16_MAX + 1);
 }
 
-static void ask_about_cut(struct world *world, uint32_t words, const uint64_t *part, enum cut_kind kind, uint32_t unheard)
+static void ask_about_cut(struct world *world, uint32_t words, const uint64_t *part, enum cut_kind kind,
+			  uint32_t unheard)
 {
 	uint32_t callers[DIVISIONS_MAX], count, answer;
 
@@ -467,7 +470,8 @@ static void look_at_cut(struct world *world, uint32_t words, const uint64_t *par
 		reach_forget_components(world);
 		return;
 	}
-	kind = kind_of_cut(world, words, part, world->lossy && unheard != NONE && !has_cut_path(world, words, part) ? NONE : unheard);
+	kind = kind_of_cut(world, words, part,
+			   world->lossy && unheard != NONE && !has_cut_path(world, words, part) ? NONE : unheard);
 	shape = kind == CUT_NONE ? 0 : shape_of_cut(world, words, part);
 	EACH_IN(words, part, node)
 	has_changed |= node_of(world, node)->cut.shape != shape;

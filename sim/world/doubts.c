@@ -9,9 +9,11 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 			       "either can be left out, and the others may never finish their sync"},
 	[DOUBT_ONE_WAY_CUT] = {"one-way-cut", "some nodes hear a node and others do not",
 			       "the others may or may not form a ring without it"},
-	[DOUBT_INTERRUPTED_RINGS] = {"interrupted-rings", "a fault comes while a cut makes rings form again and again",
+	[DOUBT_INTERRUPTED_RINGS] = {"interrupted-rings",
+				     "a fault comes while a cut makes rings form again and again",
 				     "any node can be left alone for a moment"},
-	[DOUBT_OUTAGE_NEAR_LIMIT] = {"outage-near-limit", "an outage is about as long as the longest that a node survives",
+	[DOUBT_OUTAGE_NEAR_LIMIT] = {"outage-near-limit",
+				     "an outage is about as long as the longest that a node survives",
 				     "the node may stay a member, or any node can be dropped for a moment"},
 	[DOUBT_OUTAGE_NEAR_TOKEN] = {"outage-near-token", "an outage is about as long as the token timeout",
 				     "the same members may or may not form a new ring"},
@@ -19,21 +21,25 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 				   "any node can be dropped for a moment"},
 	[DOUBT_LATE_FAILOVER] = {"late-failover", "knet may notice a failed link only after the token timeout",
 				 "any node can be dropped until all use the next link"},
-	[DOUBT_PING_TIMERS] = {"ping-timers", "a reload changes knet's ping timers so much that working links can go down",
+	[DOUBT_PING_TIMERS] = {"ping-timers",
+			       "a reload changes knet's ping timers so much that working links can go down",
 			       "any node can be dropped for a moment"},
 	[DOUBT_CHANGED_SIDES] = {"changed-sides", "a node moves to another partition while knet's links come up",
 				 "it may first form a ring alone"},
 	[DOUBT_REJOIN] = {"rejoin", "a node resumes after the others have dropped it",
 			  "it may or may not first form a ring alone"},
-	[DOUBT_TANGLED_CUT] = {"tangled-cut", "a partial cut meets packet loss, other cuts, or a ring that has to form across it",
+	[DOUBT_TANGLED_CUT] = {"tangled-cut",
+			       "a partial cut meets packet loss, other cuts, or a ring that has to form across it",
 			       "any nodes that reach each other can end up together"},
 	[DOUBT_OUTAGE_AT_LIMIT] = {"outage-at-limit", "an outage ends just when the consensus timeout does",
 				   "the node may or may not have been dropped by then"},
 	[DOUBT_RELOAD_IN_SYNC] = {"reload-in-sync", "a reload comes while a cut makes rings form again and again",
 				  "any node may refuse it"},
-	[DOUBT_VOTE_IN_SYNC] = {"vote-in-sync", "a one-way cut makes rings form again and again, and each asks qnetd anew",
+	[DOUBT_VOTE_IN_SYNC] = {"vote-in-sync",
+				"a one-way cut makes rings form again and again, and each asks qnetd anew",
 				"any of them may have the vote, or report a stale quorum"},
-	[DOUBT_LMS_ORDER] = {"lms-order", "lms compares a new ring with the old rings of devices that have not reported yet",
+	[DOUBT_LMS_ORDER] = {"lms-order",
+			     "lms compares a new ring with the old rings of devices that have not reported yet",
 			     "any node can be refused the vote for a moment"},
 	[DOUBT_SERVER_RETURNS] = {"server-returns", "several partitions reconnect to qnetd at once",
 				  "the first to reach it gets the vote"},
@@ -72,7 +78,8 @@ static bool has_just_timed_out(const struct world *world)
 {
 	const struct state *state = state_of(world);
 
-	return state->races.timeout_ns && state->now_ns < state->races.timeout_ns + daemon_times(world, 0).hold_ms * SCENARIO_MS;
+	return state->races.timeout_ns &&
+	       state->now_ns < state->races.timeout_ns + daemon_times(world, 0).hold_ms * SCENARIO_MS;
 }
 
 static bool is_about_to_time_out(const struct world *world)
@@ -81,7 +88,8 @@ static bool is_about_to_time_out(const struct world *world)
 	const struct totem_times times = daemon_times(world, 0);
 
 	return state->form_ns != NEVER_NS &&
-	       state->now_ns - state->races.fault_ns + times.hold_ms * SCENARIO_MS >= (times.token_ms + times.consensus_ms) * SCENARIO_MS &&
+	       state->now_ns - state->races.fault_ns + times.hold_ms * SCENARIO_MS >=
+		       (times.token_ms + times.consensus_ms) * SCENARIO_MS &&
 	       state->form_ns - state->now_ns < times.hold_ms * SCENARIO_MS;
 }
 

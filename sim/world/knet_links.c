@@ -124,15 +124,18 @@ void knet_links_reload(struct world *world, uint32_t node, uint32_t reload)
 
 	for (uint32_t link = 0; link < world->knet->link_count; link++) {
 		const struct knet_settings settings = settings_in(world, node, reload, link);
-		const struct knet_times before = knet_times_of(world, node, link), after = knet_times(&settings, old_token_ms);
+		const struct knet_times before = knet_times_of(world, node, link),
+					after = knet_times(&settings, old_token_ms);
 		const bool may_fail = before.period_ns > after.timeout_ns || after.period_ns > before.timeout_ns;
 
 		down_ns = sooner(down_ns, may_fail ? after.pongs * after.period_ns : 0);
-		is_late |= after.detect_ns > knet_times(&settings, totem.token_ms).detect_ns && after.detect_ns >= token_ns;
+		is_late |= after.detect_ns > knet_times(&settings, totem.token_ms).detect_ns &&
+			   after.detect_ns >= token_ns;
 	}
 	knet_state(world)->nodes[node].timers_token_ms = old_token_ms;
 	if (down_ns >= token_ns)
-		race_may_drop_until(world, DOUBT_PING_TIMERS, state_of(world)->now_ns + down_ns + ring_change_ns(&totem), false);
+		race_may_drop_until(world, DOUBT_PING_TIMERS,
+				    state_of(world)->now_ns + down_ns + ring_change_ns(&totem), false);
 	if (is_late && world->knet->link_count > 1)
 		link_notes_on_stale_timers(world);
 }
@@ -460,14 +463,18 @@ static void find_outage_race(struct world *world, uint32_t node, uint32_t other,
 	const uint32_t saved = has_just_resumed(world, node) || has_just_resumed(world, other);
 	const uint64_t limit_ns = knet_outage_limit_ns(&times, &knet, knet.pongs - saved);
 	const uint64_t change_ns = ring_change_ns(&times), hold_ns = times.hold_ms * SCENARIO_MS;
-	const uint64_t longest_ns = later_of(limit_ns + knet.period_ns + hold_ns, knet_outage_limit_ns(&times, &knet, 1 - saved));
+	const uint64_t longest_ns =
+		later_of(limit_ns + knet.period_ns + hold_ns, knet_outage_limit_ns(&times, &knet, 1 - saved));
 
 	if (outage_ns >= change_ns)
 		return;
-	if (node_of(world, node)->ring != node_of(world, other)->ring) { /* one has moved on, and the other may give up first */
+	if (node_of(world, node)->ring !=
+	    node_of(world, other)->ring) { /* one has moved on, and the other may give up first */
 		if (!saved && outage_ns >= knet.down_ns)
-			race_may_drop(world, DOUBT_OUTAGE_IN_MERGE, ring_lists(world, node, other) ? node : other, false);
-	} else if ((outage_ns > limit_ns / 100 * KNET_SAFE_PERCENT && outage_ns < longest_ns) || outage_ns + hold_ns >= change_ns) {
+			race_may_drop(world, DOUBT_OUTAGE_IN_MERGE, ring_lists(world, node, other) ? node : other,
+				      false);
+	} else if ((outage_ns > limit_ns / 100 * KNET_SAFE_PERCENT && outage_ns < longest_ns) ||
+		   outage_ns + hold_ns >= change_ns) {
 		race_may_drop(world, DOUBT_OUTAGE_NEAR_LIMIT, ANY_NODE, outage_ns < longest_ns);
 	} else if (outage_ns >= knet.down_ns && has_several_rings(world, node_of(world, node)->ring)) {
 		race_may_drop(world, DOUBT_OUTAGE_IN_MERGE, ANY_NODE, false);
@@ -485,7 +492,7 @@ static uint64_t update_pair(struct world *world, uint32_t node, uint32_t other)
 	struct knet_pair *pair = pair_of(world, node, other);
 	bool has_returned = false, is_blocked;
 	const bool is_new = pair->links[0].up_ns == NEVER_NS; /* one of the two daemons has just started */
-	uint64_t silent_ns = 0; /* since when no link has carried packets */
+	uint64_t silent_ns = 0;                               /* since when no link has carried packets */
 	struct link_use use;
 
 	for (uint32_t i = 0; i < world->knet->link_count; i++) {
@@ -608,10 +615,12 @@ void knet_links_catch_up(struct world *world)
 
 	for (uint32_t node = 1; node < world->node_count; node++)
 		for (uint32_t other = 0; other < node; other++)
-			for (uint32_t i = 0; knet_links_block(world, node, other) && i < world->knet->link_count; i++) {
+			for (uint32_t i = 0; knet_links_block(world, node, other) && i < world->knet->link_count;
+			     i++) {
 				struct knet_link *link = &pair_of(world, node, other)->links[i];
 
-				link->up_ns = link->silent_ns == NEVER_NS ? sooner(link->up_ns, now_ns) : later_of(link->up_ns, now_ns + 1);
+				link->up_ns = link->silent_ns == NEVER_NS ? sooner(link->up_ns, now_ns)
+									  : later_of(link->up_ns, now_ns + 1);
 			}
 }
 

@@ -27,8 +27,9 @@ void link_notes_on_return(struct world *world, const struct totem_times *times, 
 
 void link_notes_on_quick_restart(struct world *world)
 {
-	note(world, "this daemon restarts just after it has joined: through the known defect knet-quick-restart, real "
-		    "peers can ignore it for 20 s or more; wait a few seconds before it stops");
+	note(world,
+	     "this daemon restarts just after it has joined: through the known defect knet-quick-restart, real "
+	     "peers can ignore it for 20 s or more; wait a few seconds before it stops");
 }
 
 void link_notes_on_stale_timers(struct world *world)

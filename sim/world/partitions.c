@@ -162,7 +162,8 @@ static void find_path(const struct world *world, uint32_t node, uint32_t other)
 void reach_compute(const struct world *world)
 {
 	struct world *scratch = (struct world *)(uintptr_t)world;
-	bool has_single_paths = world->links_at || world->lossy || (world->knet && knet_links_block_any(world)) || state_of(world)->races.dropped;
+	bool has_single_paths = world->links_at || world->lossy || (world->knet && knet_links_block_any(world)) ||
+				state_of(world)->races.dropped;
 
 	if (!world->reach)
 		scratch->reach = allocate(((size_t)REACH_ROWS * world->node_count + SET_COUNT) * set_words(world),

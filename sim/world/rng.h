@@ -34,7 +34,9 @@ static inline uint64_t rng_choices(uint64_t seed, enum choice_kind what)
 
 	if (what < CHOOSE_PROGRAM || what > CHOOSE_LOSS)
 		return rng_stream(seed, (uint32_t)what);
-	return rng_stream(seed, what == CHOOSE_PROGRAM ? jitter + 2 : what == CHOOSE_PACKET ? jitter + 3 : (uint32_t)what - 2);
+	return rng_stream(seed, what == CHOOSE_PROGRAM  ? jitter + 2
+				: what == CHOOSE_PACKET ? jitter + 3
+							: (uint32_t)what - 2);
 }
 
 /* Evenly from 0 .. n-1, without bias; n > 0. */

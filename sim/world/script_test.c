@@ -247,7 +247,8 @@ static void remarks(void **state)
 	struct play play;
 
 	(void)state;
-	play_run(&play, CLUSTER(3) STEPS STEP("start: all") STEP("wait: 1m") STEP("isolate: {node: 3, for: 6s}") STEP("partition: [[1], [2, 3]]"));
+	play_run(&play, CLUSTER(3) STEPS STEP("start: all") STEP("wait: 1m") STEP("isolate: {node: 3, for: 6s}")
+				STEP("partition: [[1], [2, 3]]"));
 	assert_int_equal(play_number(&play, OBSERVE_REMARK, ANY), 1);
 	assert_int_equal(play_nth(&play, OBSERVE_REMARK, ANY, 0)->step, 2);
 	assert_non_null(strstr(play_nth(&play, OBSERVE_REMARK, ANY, 0)->text, "this run simulates udpu"));

@@ -82,12 +82,12 @@ enum cut_kind {
 
 enum cut_sync { SYNC_AS_MODELLED, SYNC_STALLS, SYNC_FINISHES };
 
-struct node_cut {         /* the cut in a node's partition, and the answer to its race */
-	uint16_t shape;   /* a digest of who hears whom */
-	uint16_t heard;   /* by so many nodes, with itself */
-	uint8_t kind;     /* enum cut_kind */
-	uint8_t calls;    /* it calls the others first */
-	uint8_t sync;     /* enum cut_sync */
+struct node_cut {       /* the cut in a node's partition, and the answer to its race */
+	uint16_t shape; /* a digest of who hears whom */
+	uint16_t heard; /* by so many nodes, with itself */
+	uint8_t kind;   /* enum cut_kind */
+	uint8_t calls;  /* it calls the others first */
+	uint8_t sync;   /* enum cut_sync */
 	uint8_t reserved;
 };
 
@@ -127,18 +127,18 @@ struct node_state {
 
 enum ring_flag {
 	RING_USED = 1,
-	RING_FIRST = 2,      /* of a node that starts, or was paused too long */
-	RING_WHOLE = 4,      /* every member is there: messages flow */
-	RING_ORDERING = 8,   /* an EVENT_ORDER is under way */
-	RING_REFORM = 16,    /* its token was lost, though all are back */
-	RING_TWICE = 32,     /* its members form another soon */
-	RING_AGAIN = 64,     /* an EVENT_AGAIN is under way */
-	RING_NO_TOKEN = 128, /* it stayed with a node that is off its nodelist */
-	RING_RELEASED = 256, /* the sync of some member goes on when the token comes */
-	RING_HURRIES = 512,  /* RING_FIRST of a node that mostly joins others at once */
-	RING_WATCHED = 1024, /* its token may be late: one of enum lossy_event is under way */
-	RING_STALLED = 2048, /* its token was lost on the way, and is sent again */
-	RING_SLEPT = 4096,   /* of a node that was paused, and waits for some that went meanwhile */
+	RING_FIRST = 2,       /* of a node that starts, or was paused too long */
+	RING_WHOLE = 4,       /* every member is there: messages flow */
+	RING_ORDERING = 8,    /* an EVENT_ORDER is under way */
+	RING_REFORM = 16,     /* its token was lost, though all are back */
+	RING_TWICE = 32,      /* its members form another soon */
+	RING_AGAIN = 64,      /* an EVENT_AGAIN is under way */
+	RING_NO_TOKEN = 128,  /* it stayed with a node that is off its nodelist */
+	RING_RELEASED = 256,  /* the sync of some member goes on when the token comes */
+	RING_HURRIES = 512,   /* RING_FIRST of a node that mostly joins others at once */
+	RING_WATCHED = 1024,  /* its token may be late: one of enum lossy_event is under way */
+	RING_STALLED = 2048,  /* its token was lost on the way, and is sent again */
+	RING_SLEPT = 4096,    /* of a node that was paused, and waits for some that went meanwhile */
 	RING_UNSYNCED = 8192, /* a node that it has left out breaks it before votequorum's turn, again and again */
 };
 
@@ -354,7 +354,7 @@ struct world {
 	const struct core_ops *core_ops;     /* the built-in votequorum or corosync's own */
 	struct real_cores *real_cores;       /* NULL with the built-in one */
 	struct choice choice;
-	bool draws_chance; /* choice_draws_chance() */
+	bool draws_chance;                /* choice_draws_chance() */
 	struct race_watcher race_watcher; /* step_ended is NULL: none */
 	struct observer observers[OBSERVERS_MAX];
 	struct world_view view, passive_view; /* what they may ask */
@@ -550,7 +550,12 @@ bool heartbeat_missing(const struct world *world, uint32_t node, uint32_t other)
 void token_begins(struct world *world, uint32_t ring);
 
 /* ---- component.c ---- */
-enum pace { PACE_NONE, PACE_CONSENSUS, PACE_CONSENSUS_AND_TOKEN, PACE_STALLED /* as PACE_CONSENSUS, with RING_UNSYNCED */ };
+enum pace {
+	PACE_NONE,
+	PACE_CONSENSUS,
+	PACE_CONSENSUS_AND_TOKEN,
+	PACE_STALLED /* as PACE_CONSENSUS, with RING_UNSYNCED */
+};
 /* Who can make a ring with whom, into world->component, and world->pace of each component. */
 void find_components(struct world *world);
 
