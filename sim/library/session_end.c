@@ -61,7 +61,7 @@ char *format_warnings(struct api_session *session)
 	struct scenario_set set;
 	struct run_result result;
 
-	if (!so_far->warnings && !so_far->has_race && !(strict && so_far->hazards))
+	if (!so_far->warnings && !(strict && so_far->hazards))
 		return NULL;
 	if (scenario_parse(text, strlen(text), OPEN_SCENARIO_PATH, &set, message, sizeof message) != 0)
 		return text_copy(message);

@@ -93,8 +93,10 @@ static struct session_run *run_new(struct api_session *session, bool starts)
 	run->result.scenario = scenario;
 	trace_init(&run->trace, scenario, true, false, false);
 	if (starts) {
-		run->run = run_begin(scenario, &(struct run_options){.core = session->core, .tries_choices = true},
-				     &run->result);
+		run->run = run_begin(
+			scenario,
+			&(struct run_options){.core = session->core, .tries_choices = true, .is_session = true},
+			&run->result);
 		stage_observe(run_stage(run->run), (struct observer){.ctx = run, .observe = observe});
 		world_open(world_of(run), (struct outside){.ctx = run, .send = keep_output});
 	}

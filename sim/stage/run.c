@@ -217,12 +217,12 @@ static void try_choices(struct run *run)
 {
 	struct run_result *result = run->result;
 
-	if (result->stuck || result->interrupted || run->scenario->is_open)
+	if (result->stuck || result->interrupted)
 		return;
 	run->reruns.can_repeat = !run->inputs;
 	if (result->failures && !result->plain && run->reruns.can_repeat)
 		seed_blame(&run->reruns, run->choice, result);
-	if (result->has_race)
+	if (run->races.step_count)
 		race_warnings_report(&run->reruns, &run->races, result, run->inputs, keep_verdict, run);
 }
 
@@ -348,7 +348,6 @@ static void note_doubts(void *ctx, uint32_t step, struct step_doubts doubts)
 {
 	struct run *run = ctx;
 
-	run->result->has_race = run->result->has_race || doubts.during;
 	if (doubts.during)
 		race_log_add(&run->races, step, doubts);
 }

@@ -68,7 +68,6 @@ struct run_result {
 	uint32_t warnings;
 	uint32_t inert;
 	uint32_t remarks;    /* what real clusters do otherwise */
-	bool has_race;       /* it has met a race or a doubt; only with run_options.tries_choices */
 	bool vacuous;        /* nothing was expected, and no client was told anything */
 	bool unheard;        /* no client was told anything, but expectations were checked */
 	bool mistaken;       /* nothing was run: the only verdict says what is wrong in the file */

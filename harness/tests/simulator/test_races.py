@@ -7,6 +7,7 @@ import re
 import pytest
 
 from harness.support import votesim
+from harness.votesim import CheckFailed, Cluster, VotesimWarning
 
 PAIR = "{link: {between: [1, 3], up: false}"
 KNET = "totem: {transport: knet}"
@@ -72,7 +73,7 @@ TRACKED = "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, {wait: 20s
 def test_a_race_warns_and_its_choices_show_the_other_outcome(run, race, head, cluster, steps):
     done = run(steps, head=head, cluster=cluster)
     assert not done.failures and ids(done) == {race}
-    other = run(steps, head=f"{choices(done)} # \n{head}\ntags: [undecided]", cluster=cluster)
+    other = run(steps, head=f"{choices(done)}\n{head}\ntags: [undecided]", cluster=cluster)
     assert other.failures and other.failures[0]["came"].splitlines()[0] in done.undecided[0]["came"]
 
 
@@ -170,3 +171,22 @@ def test_a_restart_rarely_takes_quorum_and_the_failure_names_the_choice(run, hea
 def test_seeds_reach_the_other_outcome_and_a_blameless_seed_says_so(run):
     assert 5 <= len(run(PAIR + ", expect: {quorate: {1: true}}}", "--seeds", "1..40").failures) <= 35
     assert "also fails without the seed's choices" in run("{crash: 1, expect: {quorate: {2: false}}}", "--seed", "3").failures[0]["why"]
+
+
+def cut_pair(expect=None, **options):
+    with Cluster(nodes=3, **options) as cluster:
+        cluster.step({"start": "all"})
+        cluster.step({"link": {"between": [1, 3], "up": False}, **({"expect": expect} if expect else {})})
+
+
+@pytest.mark.parametrize("expect, text", [({"quorate": {1: True}}, "node 1 is quorate"), (None, "the test would see other members")])
+def test_a_session_warns_of_its_expectations_or_else_of_its_assertions(expect, text):
+    with pytest.warns(VotesimWarning, match=rf"(?s)\[undecided\].*{text}.*choices: "):
+        cut_pair(expect)
+    with pytest.raises(CheckFailed, match="undecided"):
+        cut_pair(expect, strict=True)
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_session_that_expects_what_all_outcomes_share_has_no_warning():
+    cut_pair({"quorate": {2: True}}, strict=True)
