@@ -426,6 +426,7 @@ class Cluster(Verbs):
         notes = list(filter(self._is_news, session.notes()))
         if self.strict and notes and not failures:
             failures = list(filter(self._is_news, run_scenario(self.scenario, [*program.real_options(self.real, self.real_core), "--strict"]).failures))
+            failures = failures or [note for note in notes if note.startswith("warning [undecided]")]  # about the test's own assertions
         notes = [note for note in notes if note not in self.notes]
         self.notes += notes
         self._raise_new(failures)

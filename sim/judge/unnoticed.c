@@ -134,7 +134,7 @@ void unnoticed_run_end(const struct judge *judge)
 		say(came,
 		    "either the old ring works without these links, or its nodes keep failing to form a new one");
 	} else if (faults->stays || faults->longest_ns > token * SCENARIO_MS) {
-		say(came, "%sthe ring works without these links", judge->check->remarked ? "here " : "");
+		say(came, "the ring works without these links");
 	} else {
 		say(came, faults->cuts > 1 ? "the longest cut lasted " : "the cut lasted ");
 		say_seconds(came, faults->longest_ns / SCENARIO_MS);

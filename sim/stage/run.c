@@ -220,7 +220,7 @@ static void try_choices(struct run *run)
 	if (result->stuck || result->interrupted)
 		return;
 	run->reruns.can_repeat = !run->inputs;
-	if (result->failures && !result->plain && run->reruns.can_repeat)
+	if (result->failures && !result->plain && run->reruns.can_repeat && !run->scenario->is_open)
 		seed_blame(&run->reruns, run->choice, result);
 	if (run->races.step_count)
 		race_warnings_report(&run->reruns, &run->races, result, run->inputs, keep_verdict, run);

@@ -205,7 +205,7 @@ static void a_recorder_keeps_what_is_not_the_lowest(void **state)
 	choice_recorder_sort(&recorder);
 	for (uint32_t i = 0; i < recorder.count; i++) {
 		assert_int_not_equal(recorder.made[i].picked, 0);
-		assert_true(recorder.made[i].kind < CHOOSE_JITTER);
+		assert_true(recorder.made[i].kind != CHOOSE_JITTER && recorder.made[i].kind != CHOOSE_LOSS);
 		assert_true(i == 0 || recorder.made[i - 1].kind < recorder.made[i].kind ||
 			    recorder.made[i - 1].number < recorder.made[i].number);
 	}

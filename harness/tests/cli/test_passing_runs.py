@@ -111,7 +111,7 @@ def test_one_cut_in_many_steps_has_one_remark(program, tmp_path):
     cuts = "".join(f"  - link: {{between: [{a}, {b}], up: false}}\n" for a in (1, 2) for b in (3, 4))
     (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 5}}\nsteps:\n  - start: all\n{cuts}    expect: {{quorate: {{5: true}}}}\n")
     out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
-    assert "no node noticed steps 1 to 4: here the ring works without these links" in out
+    assert "no node noticed steps 1 to 4: the ring works without these links" in out
 
 
 def test_a_flap_is_one_plain_note_with_its_reason(program, directory):
