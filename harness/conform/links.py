@@ -134,9 +134,9 @@ def state_claims(steps: list[dict[str, Any]], ends: list[StepEnd]) -> Iterator[C
         paused = (paused | {str(steps[step].get("pause"))}) - {str(steps[step].get("resume"))}
         for node in sorted(end["states"].keys() - paused):
             members, info, _ = end["states"][node].split(";")
-            flags = info.partition("flags")[2].split()
-            numbers = dict.fromkeys(("highest_expected", "total_votes", "quorum"), "0") | dict(re.findall(r"(\w+) (\d+)", info))
-            yield Claim(step, "members", node, f"[{', '.join(members.split()[1:])}]")
+            flags = re.findall(r"[A-Z][A-Z_]+", info)
+            numbers = dict.fromkeys(("highest_expected", "total_votes", "quorum"), "0") | dict(re.findall(r"(\w+):? (\d+)", info))
+            yield Claim(step, "members", node, str([int(member) for member in re.findall(r"\d+", members)]))
             yield Claim(step, "quorate", node, json.dumps("QUORATE" in flags))
             yield Claim(step, "info", node, json.dumps({**numbers, "flags": flags}).replace('"', ""))
 

@@ -149,8 +149,6 @@ def markdown(results: list[dict], found: dict, note: str = "") -> str:
     lines += listed("Settled runs: intermediate rings differ, but every settled state is the same", lambda r: r["verdict"] == "settled",
                     lambda r: r["why"].splitlines()[0])
     lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: " ".join(r["why"].split()))
-    lines += listed("Repeated runs", lambda r: "first" in r, lambda r: f"first {r['first']['verdict']} (host delayed by up to "
-                    f"{r['first']['late_ms']} ms), then {r['verdict']}")
     if in_part(results):
         lines += [f"### Partial runs: {sum(count for count, _ in in_part(results))}, each up to its first unsupported step", "",
                   *(f"- {count}: {why}" for count, why in in_part(results)), ""]

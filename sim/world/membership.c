@@ -540,14 +540,15 @@ static uint32_t gather_again(struct world *world, uint32_t component, const stru
  * split-three-pairs-then-merge-two). Into world->list; how many move. */
 static uint32_t gather_movers(struct world *world, uint32_t component, const struct component *found)
 {
-	uint32_t lowest = node_of(world, component)->ring, others, picked;
+	uint32_t lowest = node_of(world, component)->ring, others, count, picked;
 
 	world->candidate_count = gather_members(world, component, NONE, NONE);
 	memcpy(world->candidates, world->list, world->candidate_count * sizeof *world->list);
 	if (found->rings < 2)
 		return gather_again(world, component, found);
 	others = found->size - count_here(world, lowest, component);
-	picked = pick_move(world, 2 + found->rings + others, 1 + found->rings);
+	count = 2 + found->rings + others;
+	picked = pick_move(world, count, found->rings == found->size ? count : 1 + found->rings);
 	if (picked == 0)
 		return gather_members(world, component, NONE, NONE);
 	if (picked <= found->rings)

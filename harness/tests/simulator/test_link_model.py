@@ -156,7 +156,7 @@ def test_the_check_includes_another_outcome_of_a_race_and_no_invented_one(progra
     programs = ([str(program), "run"], [])
     raced = links.check(80, programs, OtherAnswers(program, "{caller: {0: 2}}"))
     assert raced.differs and raced.has_warning and not (raced.contradicted or raced.excluded or raced.doubts)
-    invented = links.check(80, programs, OtherAnswers(program, "{}", ("highest_expected 3", "highest_expected 9")))
+    invented = links.check(80, programs, OtherAnswers(program, "{}", ("highest_expected: 3", "highest_expected: 9")))
     assert invented.excluded and links.summarize([invented] * 2) == 1
 
 
