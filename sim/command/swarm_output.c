@@ -181,8 +181,7 @@ static void print_command(const void *ctx, FILE *to)
 	fputs(" --seed ", to);
 	put_shell_word(to, options->seed_text);
 	run_name_text(&reported->result->finding.run, name);
-	fputs(reported->result->finding.is_untimed ? " --load " : " --run ", to); /* that run has other faults now */
-	put_shell_word(to, reported->result->finding.is_untimed ? command->findings_in : name);
+	fprintf(to, " --run %s", name);
 	if (!options->target || options->draw.real) {
 		if (command->nodes_given)
 			fprintf(to, " --nodes %u..%u", options->draw.nodes_min, options->draw.nodes_max);

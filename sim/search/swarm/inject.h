@@ -119,9 +119,12 @@ void inject_baseline_free(struct inject_baseline *baseline);
 /* Generates the plan that a run's name stands for (run_name.h). */
 void inject_draw(const struct inject_target *target, uint64_t seed, const struct run_name *run,
 		 struct inject_plan *plan);
-/* The same as releases up to 1.0.1 did: they had no timed faults. */
-void inject_draw_untimed(const struct inject_target *target, uint64_t seed, const struct run_name *run,
-			 struct inject_plan *plan);
+/*
+ * Without properties, half of the runs have a second plan, of timed faults, for when the first finds nothing. So timed
+ * faults take nothing away from a search between the steps. False: this run has none.
+ */
+bool inject_draw_second(const struct inject_target *target, uint64_t seed, const struct run_name *run,
+			struct inject_plan *plan);
 /* The plan must outlive `built`. */
 void inject_scenario_build(const struct scenario *scenario, const struct inject_baseline *baseline,
 			   const struct inject_plan *plan, struct inject_scenario *built);

@@ -168,8 +168,8 @@ static void branch_off(const struct scenario *scenario, uint64_t seed, uint32_t 
 	}
 }
 
-void inject_draw_untimed(const struct inject_target *target, uint64_t seed, const struct run_name *run,
-			 struct inject_plan *plan)
+static void draw_between_steps(const struct inject_target *target, uint64_t seed, const struct run_name *run,
+			       struct inject_plan *plan)
 {
 	draw_random_plan(target->scenario, seed, run->parts[0].run, plan);
 	if (target->has_machine_faults)
@@ -181,18 +181,28 @@ void inject_draw_untimed(const struct inject_target *target, uint64_t seed, cons
 		plan->workload = draw_workload(rng_stream(seed + 6, (uint32_t)run->parts[0].run));
 }
 
+/* With properties, four runs of five have timed faults. */
 void inject_draw(const struct inject_target *target, uint64_t seed, const struct run_name *run,
 		 struct inject_plan *plan)
 {
 	*plan = (struct inject_plan){0};
-	if (inject_is_timed_run(target, run->parts[0].run))
+	if (scenario_has_properties(target->scenario) && run->parts[0].run % 5 != 4)
 		inject_draw_timed(target, seed, run->parts[0].run, plan);
 	if (!plan->count) {
-		inject_draw_untimed(target, seed, run, plan);
+		draw_between_steps(target, seed, run, plan);
 		return;
 	}
 	for (uint32_t i = 1; i < run->count; i++) {
 		plan->count = run->parts[i - 1].until < plan->count ? run->parts[i - 1].until : plan->count;
 		inject_draw_timed(target, seed, run->parts[i].run, plan);
 	}
+}
+
+bool inject_draw_second(const struct inject_target *target, uint64_t seed, const struct run_name *run,
+			struct inject_plan *plan)
+{
+	*plan = (struct inject_plan){0};
+	if (!scenario_has_properties(target->scenario) && run->count == 1 && run->parts[0].run % 4 >= 2)
+		inject_draw_timed(target, seed, run->parts[0].run, plan);
+	return plan->count > 0;
 }

@@ -289,15 +289,6 @@ static bool draw_fault(struct timed_draw *draw, enum inject_kind kind, const str
 	return true;
 }
 
-/* With properties, four runs of five; without, every other pair of runs. */
-bool inject_is_timed_run(const struct inject_target *target, uint64_t run)
-{
-	if (!target->scenario->program_count ||
-	    !target->is_deterministic) /* or the baseline's moments do not recur */
-		return false;
-	return scenario_has_properties(target->scenario) ? run % 5 != 4 : run % 4 >= 2;
-}
-
 /* The kind of the first fault rotates, so that a short search tries each. Its length is coprime to 4 and 5. */
 void inject_draw_timed(const struct inject_target *target, uint64_t seed, uint64_t run, struct inject_plan *plan)
 {
@@ -310,6 +301,9 @@ void inject_draw_timed(const struct inject_target *target, uint64_t seed, uint64
 				  rng_stream(seed + 8, (uint32_t)run)};
 	uint64_t wanted = 1 + rng_below(&draw.random, INJECT_RANDOM_FAULTS_MAX), kind = seed % kind_count + run;
 
+	if (!target->scenario->program_count ||
+	    !target->is_deterministic) /* or the baseline's moments do not recur */
+		return;
 	for (uint32_t tries = 0; wanted && tries < TRIES && plan->count < INJECT_FAULTS_MAX; tries++) {
 		const struct inject_fault *previous = plan->count ? &plan->faults[plan->count - 1] : NULL;
 

@@ -4,9 +4,7 @@
 
 #include "sim/search/swarm/inject.h"
 
-/* Does this run have timed faults, instead of faults between steps? */
-bool inject_is_timed_run(const struct inject_target *target, uint64_t run);
-/* Appends the faults of that run to the plan. */
+/* Appends the faults of that run to the plan: none if no named program runs where a fault can go. */
 void inject_draw_timed(const struct inject_target *target, uint64_t seed, uint64_t run, struct inject_plan *plan);
 
 #endif

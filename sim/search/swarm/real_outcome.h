@@ -7,7 +7,8 @@
 
 struct real_outcome { /* zeroed before the run */
 	bool is_executed;
-	char error[256]; /* why it was not */
+	bool is_second_plan; /* see inject_draw_second() */
+	char error[256];     /* why it was not */
 	struct run_findings findings;
 	uint64_t sometimes;      /* as in run_result */
 	struct discoveries seen; /* owned; without run numbers */

@@ -38,12 +38,11 @@ struct swarm_options {
 
 struct swarm_finding {
 	struct search_finding found; /* as its first run shows it */
-	uint32_t features;           /* a set of features that is enough to trigger it */
-	uint64_t runs;               /* that show it */
-	struct run_name run;         /* the first of these */
-	uint64_t origin;             /* a digest of the build that found it, if that was another one; else 0 */
-	bool is_untimed;             /* it is from a file, and only inject_draw_untimed() gives its run */
-	bool is_unreproduced;        /* it is from a file, and its run does not show it: see stored_findings.h */
+	uint32_t features;    /* a set of features that is enough to trigger it; with programs, 1 for a second plan */
+	uint64_t runs;        /* that show it */
+	struct run_name run;  /* the first of these */
+	uint64_t origin;      /* a digest of the build that found it, if that was another one; else 0 */
+	bool is_unreproduced; /* it is from a file, and its run does not show it: see stored_findings.h */
 };
 
 struct swarm_error { /* a run that could not be executed */

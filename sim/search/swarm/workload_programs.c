@@ -5,7 +5,6 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/scenario/write_scenario.h"
-#include "sim/search/swarm/inject_timed.h"
 #include "sim/search/swarm/real_results.h"
 #include "sim/search/swarm/stored_findings.h"
 
@@ -17,17 +16,21 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 
 	inject_draw(options->target, options->seed, name, &plan);
 	inject_run(options->target, &plan, worker->learning != NULL, &outcome);
+	outcome.is_second_plan = outcome.is_executed && !outcome.findings.count &&
+				 inject_draw_second(options->target, options->seed, name, &plan);
+	if (outcome.is_second_plan)
+		inject_run(options->target, &plan, false, &outcome);
 	return real_outcome_add(worker, name, &outcome);
 }
 
 static void draw_plan_of(const struct swarm_options *options, const struct swarm_finding *finding,
 			 struct inject_plan *plan)
 {
-	(finding->is_untimed ? inject_draw_untimed : inject_draw)(options->target, options->seed, &finding->run,
-								  plan);
+	if (!finding->features || !inject_draw_second(options->target, options->seed, &finding->run, plan))
+		inject_draw(options->target, options->seed, &finding->run, plan);
 }
 
-static bool shows_finding(const struct swarm_options *options, struct swarm_finding *finding)
+static bool reproduce(const struct swarm_options *options, struct swarm_finding *finding)
 {
 	struct real_outcome outcome = {0};
 	struct inject_plan plan;
@@ -35,32 +38,6 @@ static bool shows_finding(const struct swarm_options *options, struct swarm_find
 	draw_plan_of(options, finding, &plan);
 	inject_run(options->target, &plan, false, &outcome);
 	return stored_finding_match(&finding->found, outcome.findings.list, outcome.findings.count);
-}
-
-static bool reproduce(const struct swarm_options *options, struct swarm_finding *finding)
-{
-	if (shows_finding(options, finding))
-		return true;
-	finding->is_untimed = inject_is_timed_run(options->target, finding->run.parts[0].run);
-	return finding->is_untimed && shows_finding(options, finding);
-}
-
-static void shrink_result(const struct swarm_options *options, struct swarm_result *result)
-{
-	const struct inject_target *target = options->target;
-	struct inject_scenario built;
-
-	if (result->finding.is_unreproduced) {
-		real_result_describe(result, target->scenario);
-		return;
-	}
-	draw_plan_of(options, &result->finding, &result->plan);
-	if (result->shrink_runs)
-		inject_shrink(target, &result->plan, &result->finding.found);
-	inject_scenario_build(target->scenario, &target->baseline, &result->plan, &built);
-	result->has_scenario = true;
-	real_result_describe(result, &built.scenario);
-	inject_scenario_free(&built);
 }
 
 /* Adds the expectation that makes the scenario fail for as long as a problem with a resource exists. */
@@ -149,18 +126,39 @@ static void drop_split_outputs(struct inject_scenario *built, const struct searc
 	}
 }
 
+static void shrink_result(const struct swarm_options *options, struct swarm_result *result)
+{
+	const struct inject_target *target = options->target;
+	struct inject_scenario built;
+	struct exit_pattern exit;
+
+	if (result->finding.is_unreproduced) {
+		real_result_describe(result, target->scenario);
+		return;
+	}
+	draw_plan_of(options, &result->finding, &result->plan);
+	if (result->shrink_runs)
+		inject_shrink(target, &result->plan, &result->finding.found);
+	inject_scenario_build(target->scenario, &target->baseline, &result->plan, &built);
+	if (result->finding.found.kind == FINDING_EXIT) /* it may add a step */
+		expect_exit(&built, &target->baseline, &result->finding.found, &exit);
+	result->has_scenario = true;
+	real_result_describe(result, &built.scenario);
+	inject_scenario_free(&built);
+}
+
 static void write_scenario(const struct swarm_options *options, const struct swarm_result *result, FILE *to)
 {
 	const struct search_finding *finding = &result->finding.found;
 	const struct resource_pattern resource = {.name = finding->subject};
 	const struct away_pattern away = {.name = finding->subject};
-	const char **notes = allocate(result->steps + 1, sizeof *notes);
+	const char **notes = allocate(result->steps, sizeof *notes);
 	struct exit_pattern exit;
 	struct inject_scenario built;
 	char *head;
 
 	inject_scenario_build(options->target->absolute, &options->target->baseline, &result->plan, &built);
-	for (uint32_t i = 1; i < result->steps; i++)
+	for (uint32_t i = 1; i < built.scenario.step_count; i++)
 		notes[i] = built.steps[i].is_injected && !built.steps[i - 1].is_injected ? "injected fault:" : NULL;
 	built.steps[0].sometimes = NULL; /* once the defect is fixed, this one run must pass */
 	drop_split_outputs(&built, finding);
