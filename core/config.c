@@ -128,6 +128,12 @@ static bool take_id(const char **text, uint32_t *nodeid)
 	return value != 0;
 }
 
+/* Without a nodelist, nodes are taken to be numbered from 1. */
+static bool may_come(const struct config_reader *r, uint32_t nodeid)
+{
+	return r->config->node_count ? in_nodelist(r->config, nodeid) : nodeid <= r->call->vq->limits.nodes;
+}
+
 /* Only nodes that may come matter. Each id once: the first place decides. When
  * there are more ids than there can be nodes, those of the nodelist are kept. */
 static void read_list(struct config_reader *r, const char *text)
@@ -141,7 +147,7 @@ static void read_list(struct config_reader *r, const char *text)
 		count++;
 	scarce = count > vq->limits.nodes;
 	while (take_id(&text, &nodeid) && vq->listed < vq->limits.nodes) {
-		if (!nodeid || is_listed(vq, nodeid) || (scarce && !in_nodelist(r->config, nodeid)))
+		if (!nodeid || is_listed(vq, nodeid) || (scarce && !may_come(r, nodeid)))
 			continue;
 		listed(vq)[vq->listed++].nodeid = nodeid;
 	}
@@ -180,6 +186,8 @@ static void read_features(struct config_reader *r, uint32_t stored_barrier)
 	vq->last_man_standing = config->last_man_standing != 0;
 	if (key_given(r, VQ_KEY_LAST_MAN_STANDING_WINDOW))
 		vq->last_man_window_ms = config->last_man_standing_window_ms;
+	read_tie_breaker(r);
+	vq->tie_breaker_at_start = vq->tie_breaker;
 	vq->tracking = config->expected_votes_tracking != 0 || vq->allow_downscale;
 	if (vq->tracking) {
 		vq->tracked_barrier = stored_barrier;
@@ -187,8 +195,6 @@ static void read_features(struct config_reader *r, uint32_t stored_barrier)
 		if (quirk(vq, VQ_QUIRK_TRACKING_NOT_STORED))
 			log_notice(r, VQ_NOTICE_BARRIER_NOT_STORED);
 	}
-	read_tie_breaker(r);
-	vq->tie_breaker_at_start = vq->tie_breaker;
 }
 
 /* ---- checking, in the daemon's order --------------------------------------- */
@@ -330,6 +336,7 @@ static enum vq_refusal read_config(struct config_reader *r, uint32_t stored_barr
 	read_nodelist(r);
 	read_device(r);
 	vq->two_node = r->config->two_node != 0;
+	vq->tie_breaker = vq->tie_breaker_at_start;
 	/* Expected votes of 0 are none, here and in every check. */
 	if (!r->nodes && !r->config->expected_votes)
 		return VQ_REFUSED_NO_EXPECTED_VOTES;
@@ -338,7 +345,6 @@ static enum vq_refusal read_config(struct config_reader *r, uint32_t stored_barr
 		return refusal;
 	if (r->start)
 		read_features(r, stored_barrier);
-	vq->tie_breaker = vq->tie_breaker_at_start;
 	if (vq->wait_for_all_follows)
 		vq->wait_for_all = vq->two_node;
 	check_two_node_and_tie_breaker(r);

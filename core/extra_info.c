@@ -110,9 +110,13 @@ enum vq_error vqi_extra_request(const struct call *c, const struct vq_request *r
 	if (!c->vq->can_operate)
 		return VQ_ERR_ACCESS;
 	if (request->op == VQ_OP_GET_EXTRA_INFO) {
-		if (request->nodeid != VQ_DEVICE_NODEID && !vqi_record_find(c->vq, request->nodeid))
+		const struct record *record = vqi_record_find(c->vq, request->nodeid);
+
+		if (request->nodeid != VQ_DEVICE_NODEID && !record)
 			return VQ_ERR_NOT_EXIST;
 		*info = stored(c, request->nodeid);
+		if (!record || !record_has(record, FLAG_EXTRA_INFO))
+			info->size = 0;
 		return VQ_OK;
 	}
 	if (info->size > VQ_EXTRA_INFO_MAX)

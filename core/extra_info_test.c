@@ -61,10 +61,12 @@ static void a_nodeinfo_changes_the_flag_and_not_the_bytes(void **state)
 	fake_nodeinfo(fake, 2, 1, 3, 0);
 	fake_nodeinfo(fake, 3, 1, 3, FLAG_EXTRA_INFO);
 	assert_false(fake_info(fake, 2).flags & VQ_INFO_QDEVICE_HAS_EXTRA_INFO);
-	assert_stored(fake, 2, "hi");
+	assert_stored(fake, 2, "");
 	fake_track(fake, 0, 0, VQ_TRACK_CURRENT);
 	assert_int_equal(fake->told_count, 3);
 	testing_entries(testing_last(fake, VQ_EXTRA_INFO), &(struct vq_entry){3, 0}, 1);
+	fake_nodeinfo(fake, 2, 1, 3, FLAG_EXTRA_INFO);
+	assert_stored(fake, 2, "hi");
 }
 
 static void equal_information_is_equal_bytes(void **state)

@@ -16,6 +16,7 @@ from harness.conform.vqsim import ground
 
 LARGEST = "scenarios/partitions/big-clusters.yaml"
 VQSIM_CHANGES = 100
+TIE_BREAKER = "scenario: s\ncluster: {nodes: 4, quorum: {auto_tie_breaker: 1}}\nsteps: [start: all]\n"
 START = "scenario: start\ncluster: {nodes: 384}\nsteps: [{start: {nodes: all, together: true}, expect: {quorate: true}}]\n"
 
 
@@ -39,6 +40,20 @@ def vqsim_changes_per_second() -> float:
         return VQSIM_CHANGES / (time.perf_counter() - begin)
 
 
+def search_figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str], float]]:
+    """--known makes both exit with 0, and --findings spares both the report, which is shorter on the real core."""
+    with tempfile.TemporaryDirectory() as directory:
+        with open(f"{directory}/tie-breaker.yaml", "w", encoding="utf-8") as file:
+            file.write(TIE_BREAKER)
+        for what, most, command in (
+                ("explore, 4 nodes with auto_tie_breaker", 6, ["explore", "--known=atb-two-tie-breakers", "tie-breaker.yaml"]),
+                ("swarm, 5,000 runs", 3, ["swarm", "--runs=5000", "--findings=findings"])):
+            real, ratio = side_by_side(lambda: release_ratio.cpu_seconds([program, *command, "--real-core"], directory),
+                                       lambda: release_ratio.cpu_seconds([program, *command], directory), times)
+            yield (f"real core: {what}", f"CPU {real:.2f} s, {ratio:.1f} times the built-in core's", f"<= {most} times",
+                   [os.path.relpath(program, ROOT), *command, "--real-core"], ratio)
+
+
 def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str], float]]:
     """What, measured, target, command, value."""
     name = os.path.relpath(program, ROOT)
@@ -51,6 +66,7 @@ def figures(program: str, times: int) -> Iterator[tuple[str, str, str, list[str]
         real, ratio = side_by_side(lambda: cpu_seconds(program, "run", "--real-core", *paths), lambda: cpu_seconds(program, "run", *paths), times)
         yield (f"real core: {what}", f"CPU {real:.2f} s, {ratio:.1f} times the built-in core's", "<= 5 times",
                [name, "run", "--real-core", "scenarios/"], ratio)
+    yield from search_figures(program, times)
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(START)
         file.flush()

@@ -5,8 +5,8 @@ env:
   VOTESIM_REPOSITORY: ${{ vars.VOTESIM_REPOSITORY }} # the URL to clone votesim from
   VOTESIM_VERSION: "a8f5348c2676" # a commit or tag of the repository; change it to upgrade
   SCENARIOS: /opt/votesim/share/votesim/scenarios
-  # Defects of corosync that are not fixed yet (reports/manual/defects.md). They are listed, and do not fail the job.
-  KNOWN: --known join-storm --known false-pause
+  # Defects of corosync that the searches with --real may meet (reports/manual/defects.md). They are listed, and do not fail the job.
+  KNOWN: --known join-storm --known false-pause --known cpg-ghost
   RUNS: "300" # of each search
 jobs:
   judge:
@@ -15,9 +15,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - {build: plain, flags: -O2 -g}
-          - {build: coverage, flags: -O0 -g --coverage}
-          - {build: sanitizers, flags: "-O1 -g -fsanitize=address,undefined -fno-sanitize=alignment"}
+          # Without --enable-debug, configure appends -O3.
+          - {build: plain, options: "", flags: -g}
+          - {build: coverage, options: --enable-debug, flags: -g --coverage}
+          - {build: sanitizers, options: --enable-debug, flags: "-g -fsanitize=address,undefined -fno-sanitize=alignment"}
     name: ${{ matrix.build }}
     container:
       image: debian:12
@@ -51,21 +52,30 @@ jobs:
         with:
           fetch-depth: 0 # the version comes from the tags
       - name: build corosync
+        id: build
         env:
+          OPTIONS: ${{ matrix.options }}
           FLAGS: ${{ matrix.flags }}
         run: |
           ./autogen.sh
-          ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var CFLAGS="$FLAGS" LDFLAGS="$FLAGS"
+          # shellcheck disable=SC2086 # OPTIONS is a list
+          ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var $OPTIONS CFLAGS="$FLAGS" LDFLAGS="$FLAGS"
           make -j "$(nproc)"
-      # If a change to votequorum is intended, add --known reference-model (reports/manual/real-core.md).
+      # These two fail on each change of votequorum's behaviour. If it is intended, add --known reference-model, and
+      # review what the comparison with the previous commit lists (reports/manual/real-core.md).
       - name: check votequorum under all rules
         if: matrix.build != 'sanitizers'
         run: |
           votesim run -j auto -q --real-core=. --junit votesim-out/votequorum.xml "$SCENARIOS"
+      - name: search votequorum
+        if: ${{ !cancelled() && steps.build.outcome == 'success' && matrix.build != 'sanitizers' }}
+        run: |
+          votesim swarm -j auto --real-core=. --seed "$GITHUB_SHA" -o votesim-out/found
       # Runs that real daemons cannot perform, or that need udpu on a build without it, are left out.
       # A sanitizer's report fails its run.
       - name: run the scenario library
         id: library
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: |
           votesim run -j auto -q --real=. --junit votesim-out/library.xml --report votesim-out/report --coverage votesim-out/library-coverage "$SCENARIOS"
       # The search is guided by the code that it reaches if the build is one for coverage.
@@ -92,6 +102,11 @@ jobs:
           ./autogen.sh
           ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var
           make -j "$(nproc)"
+      # Only a new violation fails it.
+      - name: list what is new, gone or unchanged in votequorum
+        if: ${{ !cancelled() && steps.previous.outcome == 'success' }}
+        run: |
+          votesim swarm -j auto --real-core=../previous --against=. --seed "$GITHUB_SHA" -o votesim-out/changes
       - name: compare results and timing with the previous commit
         if: ${{ !cancelled() && steps.previous.outcome == 'success' }}
         run: |

@@ -25,3 +25,18 @@ steps:
     expect: {reply: INVALID_PARAM}
   - get_extra_info: {client: device, of: 1}
     expect: {reply: INVALID_PARAM}
+---
+scenario: extra-info-after-a-restart
+description: A node answers with the extra information of another only while that one has its flag set.
+tags: [errors, qdevice]
+cluster: {nodes: 2, corosync: next, quorum: {device: {votes: 1}}}
+steps:
+  - start: all
+  - qdevice_register: {node: 1, client: device, name: disk}
+  - set_extra_info: {client: device, info: hello}
+  - crash: 1
+  - get_extra_info: {node: 2, client: reader, of: 1}
+    expect: {reply: {info: hello}}
+  - start: 1
+  - get_extra_info: {client: reader, of: 1}
+    expect: {reply: {info: ""}}

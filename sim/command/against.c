@@ -7,12 +7,14 @@
 #include "sim/command/commands.h"
 #include "sim/command/corosync_features.h"
 #include "sim/command/interrupt.h"
+#include "sim/command/run_changes.h"
 #include "sim/command/run_timing.h"
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/search/explore/startup.h"
 #include "sim/stage/batch.h"
+#include "sim/stage/core_choice.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/verdicts.h"
 
@@ -27,6 +29,10 @@ struct build_comparison {
 	char *first_error;      /* owned */
 	bool has_unexecuted;
 	const atomic_int *stop;
+	/* With --real-core: */
+	struct run_changes changes;
+	struct run_result *base_results; /* of the runs that the changed build is making */
+	uint32_t base_count, compared_count;
 };
 
 static bool same_verdict(const struct verdict *one, const struct verdict *other)
@@ -154,11 +160,14 @@ static char *comparison_error(const struct run_result *result, const struct run_
 static bool report_error(struct build_comparison *comparison, const struct run_result *result,
 			 const struct run_result *other)
 {
-	char *reason = comparison_error(result, other), *error;
+	char *reason = !core_default()        ? comparison_error(result, other)
+		       : result->not_executed ? text_copy(result->stuck)
+					      : NULL,
+	     *error;
 
 	if (!reason)
 		return false;
-	if (asprintf(&error, "with %s: %s", result->scenario->daemons, reason) < 0)
+	if (asprintf(&error, "with %s: %s", core_default() ? "--real-core" : result->scenario->daemons, reason) < 0)
 		memory_out();
 	free(reason);
 	fputs("NOT COMPARED ", stdout);
@@ -221,7 +230,7 @@ static void compare_results(struct build_comparison *comparison, const struct ru
 	struct timing_difference timing = run_timing_compare(one, other);
 	bool is_beyond = timing.gap_ns > comparison->against->margin_ns;
 	bool is_same = strcmp(one->hash, other->hash) == 0 && !is_beyond;
-	bool both_fail = has_common_failure(one, other);
+	bool both_fail = has_common_failure(one, other) || (one->stuck && other->stuck);
 
 	comparison->both_fail += both_fail;
 	comparison->with_warning += !one->strict && (has_warning(one) || has_warning(other));
@@ -229,7 +238,9 @@ static void compare_results(struct build_comparison *comparison, const struct ru
 	comparison->reordered += !is_same && !differ;
 	comparison->differ += differ;
 	comparison->beyond_margin += is_beyond;
-	if (!differ && !is_beyond && !both_fail)
+	if (core_default())
+		run_changes_add(&comparison->changes, one, other);
+	if (core_default() ? differ || both_fail || !is_beyond : !differ && !is_beyond && !both_fail)
 		return;
 	print_heading(differ ? "DIFFERS" : both_fail ? "FAILED" : "TIMING", one->scenario);
 	if (both_fail)
@@ -266,6 +277,48 @@ static void skip_run(void *ctx, const struct scenario *scenario)
 {
 	(void)ctx;
 	(void)scenario;
+}
+
+static void keep_base_result(void *ctx, struct run_result *result)
+{
+	struct build_comparison *comparison = ctx;
+
+	comparison->base_results[comparison->base_count++] = *result;
+	memset(result, 0, sizeof *result); /* take ownership */
+}
+
+static void compare_with_base_result(void *ctx, struct run_result *result)
+{
+	struct build_comparison *comparison = ctx;
+
+	on_result(comparison, &comparison->base_results[comparison->compared_count++]);
+	on_result(comparison, result);
+}
+
+/* A batch has one core, so the base build makes all its runs first. */
+static void compare_cores(struct build_comparison *comparison, const struct scenario *const *scenarios,
+			  uint32_t count)
+{
+	struct batch batch = {.scenarios = scenarios,
+			      .count = count,
+			      .jobs = comparison->against->jobs,
+			      .options = comparison->against->options,
+			      .done = keep_base_result,
+			      .skipped = skip_run,
+			      .ctx = comparison};
+
+	comparison->base_results = allocate(count, sizeof *comparison->base_results);
+	batch.options.stop = comparison->stop;
+	run_watch(&batch.options, &startup_watcher, NULL);
+	run_watch(&batch.options, &run_timing_watcher, NULL);
+	batch_run(&batch);
+	batch.count = comparison->base_count;
+	batch.options.core = real_core_option_build(CHANGED_BUILD);
+	batch.done = compare_with_base_result;
+	batch_run(&batch);
+	for (uint32_t i = 0; i < count; i++)
+		run_result_free(&comparison->base_results[i]);
+	free(comparison->base_results);
 }
 
 /* Runs each scenario with both builds. */
@@ -337,11 +390,15 @@ int run_against(const struct against *against, const struct collection *collecti
 	uint32_t count = collection->run_count;
 	int status;
 
-	/* Run the first scenario alone, so that a build that does not start is reported at once. */
-	if (count)
+	if (core_default()) {
+		compare_cores(&comparison, collection->runs, count);
+		run_changes_print(&comparison.changes);
+	} else if (count) {
+		/* Run the first scenario alone, so that a build that does not start is reported at once. */
 		compare_runs(&comparison, collection->runs, 1);
-	if (count > 1 && !comparison.has_unexecuted)
-		compare_runs(&comparison, collection->runs + 1, count - 1);
+		if (count > 1 && !comparison.has_unexecuted)
+			compare_runs(&comparison, collection->runs + 1, count - 1);
+	}
 	status = report_comparison(&comparison, count);
 	free(comparison.first_error);
 	return status;

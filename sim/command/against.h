@@ -1,4 +1,4 @@
-/* --real=A --against=B: reports the runs whose results or timing differ between two builds of corosync. */
+/* run --against=B, with --real=A or --real-core=A: reports the runs whose results or timing differ between two builds of corosync. */
 #ifndef SIM_COMMAND_AGAINST_H
 #define SIM_COMMAND_AGAINST_H
 

@@ -16,6 +16,7 @@
 #include "sim/command/real_core_option.h"
 #include "sim/command/real_corosync.h"
 #include "sim/command/report_directory.h"
+#include "sim/command/search_against.h"
 #include "sim/command/search_messages.h"
 #include "sim/base/printable.h"
 #include "sim/base/ensure.h"
@@ -46,7 +47,8 @@ enum format { FORMAT_BY_INPUT, FORMAT_PAGE, FORMAT_LIST, FORMAT_JSON };
 struct explore_command {
 	struct explore_options options;
 	const char *path, *folder, *stats_path, *other;
-	enum format format; /* by input: a corosync.conf is told as a page, a scenario as a list */
+	const char *against; /* the changed build */
+	enum format format;  /* by input: a corosync.conf is told as a page, a scenario as a list */
 	uint32_t ways_max;
 	uint32_t versions;      /* of corosync, for a corosync.conf; 0: all that are released */
 	enum software software; /* that a page is for; SOFTWARE_COUNT: the file tells */
@@ -56,7 +58,8 @@ struct explore_command {
 	const char *step;                /* with the real one: search there only; NULL: not given */
 	const char *needs_real;          /* an option that was given, and works only with --real; NULL: none was */
 	struct known_ids known;
-	bool progress, has_start_defects;
+	const struct scenario *cluster; /* with --against */
+	bool progress, has_start_defects, lists_json;
 	struct explore_pace pace;
 	struct services_command services;
 	char found[3][PATH_MAX];         /* path, other and the CIB, if directories were given */
@@ -127,6 +130,9 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		return 0;
 	case OPTION_COMPARE:
 		command->other = given->text;
+		return 0;
+	case OPTION_AGAINST:
+		command->against = given->text;
 		return 0;
 	case OPTION_FORMAT:
 		command->format = FORMAT_PAGE + (enum format)given->number;
@@ -244,7 +250,7 @@ static void tell_finding(const struct scenario *scenario, const struct explore_f
 		puts("\n   all nodes start at once");
 	tell_way(scenario, finding);
 	printf("   then: %s\n", words.came);
-	if (!finding->step_count)
+	if (!finding->step_count || verdict_blames_build(verdict))
 		printf("   expected: %s\n   rule: %s\n", words.expected, check_rules[verdict->rule].id);
 	verdict_words_free(&words);
 	if (verdict->hazard)
@@ -323,8 +329,10 @@ static void tell_stopped(const struct explore_command *command, const struct exp
 		      stderr);
 }
 
-static void tell_covered(const struct explore_command *command, const struct exploration *exploration)
+static void print_extent(void *ctx, const struct exploration *exploration)
 {
+	const struct explore_command *command = ctx;
+
 	if (exploration->exhausted)
 		fputs("All sequences of events of any length", stdout);
 	else
@@ -343,6 +351,11 @@ static void tell_covered(const struct explore_command *command, const struct exp
 	putchar(')');
 	if (exploration->cut)
 		tell_cut(command, exploration);
+}
+
+static void tell_covered(struct explore_command *command, const struct exploration *exploration)
+{
+	print_extent(command, exploration);
 	printf(": %u defect%s, %u documented hazard%s.\n", count_defects(exploration, NULL),
 	       count_defects(exploration, NULL) == 1 ? "" : "s",
 	       exploration->finding_count - count_defects(exploration, NULL),
@@ -416,7 +429,7 @@ static int print_findings(const struct explore_command *command, const struct sc
 	return count_defects(exploration, known) ? EXIT_FAILED : EXIT_HELD;
 }
 
-static int tell_exploration(const struct explore_command *command, const struct scenario *scenario,
+static int tell_exploration(struct explore_command *command, const struct scenario *scenario,
 			    const struct exploration *exploration)
 {
 	if ((exploration->stopped || exploration->full) && !*exploration->not_kept)
@@ -459,10 +472,19 @@ static void search_failures(struct explore_command *command, const struct scenar
 {
 	const struct conf_device *device = served_device(scenario);
 
+	if (!command->options.depth)
+		command->options.depth = DEPTH_DEFAULT;
+	if (!command->options.states_max)
+		command->options.states_max = STATES_DEFAULT;
+	command->options.timed_states_max = TIMED_STATES_MAX;
+	command->options.ctx = command;
+	command->options.keep_now = keep_now;
 	if (device && !wants_calls(&command->options))
 		explore_devices(scenario, device, &command->options, exploration);
 	else
 		explore(scenario, &command->options, exploration);
+	if (command->progress)
+		fputs("\r\033[K", stderr);
 }
 
 /* What events of its devices and server are is read off the scenario. */
@@ -489,19 +511,10 @@ static int list_scenario(struct explore_command *command, const struct scenario 
 			command->options.resume_path);
 		return EXIT_USAGE;
 	}
-	if (!command->options.depth)
-		command->options.depth = DEPTH_DEFAULT;
-	if (!command->options.states_max)
-		command->options.states_max = STATES_DEFAULT;
-	command->options.timed_states_max = TIMED_STATES_MAX;
-	command->options.ctx = command;
-	command->options.keep_now = keep_now;
 	if (command->options.resume_path && version_is_another(command->options.resume_path))
 		fprintf(stderr, "votesim: %s was saved by another version of votesim: the search starts over\n",
 			command->options.resume_path);
 	search_failures(command, scenario, &exploration);
-	if (command->progress)
-		fputs("\r\033[K", stderr);
 	if (*exploration.problem) {
 		fprintf(stderr, "votesim: %s\n", exploration.problem);
 		status = EXIT_USAGE;
@@ -517,6 +530,48 @@ static int list_scenario(struct explore_command *command, const struct scenario 
 	}
 	exploration_free(&exploration);
 	return status;
+}
+
+/* ---- two builds ---- */
+
+static int check_against(struct explore_command *command)
+{
+	const char *other = command->programs.corosync             ? "--real"
+			    : services_asked(&command->services)   ? "--cib"
+			    : command->other                       ? "--compare"
+			    : command->services.report_folder      ? "--report"
+			    : command->format == FORMAT_PAGE       ? "--format page"
+			    : command->options.resume_path         ? "--resume"
+			    : command->stats_path                  ? "--stats"
+			    : command->programs.coverage.directory ? "--coverage"
+								   : NULL;
+
+	if (other)
+		return usage_error("explore --against lists the changes between two builds on --real-core: it does "
+				   "not work with %s",
+				   other);
+	if (command->format == FORMAT_JSON && command->folder)
+		return usage_error(
+			"explore --against --output works only with the text report: JSON includes the scenarios");
+	command->lists_json = command->format == FORMAT_JSON;
+	command->format = FORMAT_LIST;
+	return real_core_option_against(command->against);
+}
+
+static void search_build(void *ctx, struct exploration *exploration)
+{
+	struct explore_command *command = ctx;
+
+	search_failures(command, command->cluster, exploration);
+}
+
+static int compare_builds(struct explore_command *command, const struct scenario *scenario)
+{
+	const struct scenario told = with_device(command, scenario);
+
+	command->cluster = scenario;
+	return explore_against(&(struct explore_against){&told, search_build, print_extent, command, &command->known,
+							 command->folder, command->lists_json});
 }
 
 /* ---- the command ---- */
@@ -751,6 +806,8 @@ int command_explore(int argc, char **argv)
 	struct scenario_set set;
 	int status = parse_explore(&command, argc, argv);
 
+	if (status == 0 && command.against)
+		status = check_against(&command);
 	if (status == 0 && services_asked(&command.services))
 		status = core_default() ? usage_error("explore --cib does not work with --real-core")
 					: code_coverage_refuse(&command.programs.coverage);
@@ -800,8 +857,9 @@ int command_explore(int argc, char **argv)
 		status = open_outputs(&command);
 	pace_begin(&command.pace);
 	if (status == 0)
-		status = check_start(&command, command.path, &set.scenarios[0]);
-	if (status == 0)
+		status = command.against ? compare_builds(&command, &set.scenarios[0])
+					 : check_start(&command, command.path, &set.scenarios[0]);
+	if (status == 0 && !command.against)
 		status = command.format == FORMAT_LIST ? list_scenario(&command, &set.scenarios[0])
 						       : tell_page(&command, &set.scenarios[0]);
 	if (command.format != FORMAT_LIST && status != EXIT_USAGE && !command.has_start_defects)
@@ -809,7 +867,7 @@ int command_explore(int argc, char **argv)
 	code_coverage_collect_core(&command.programs.coverage, &command.programs.coverage.counters);
 	status = code_coverage_finish(&command.programs.coverage, status,
 				      command.format == FORMAT_JSON ? stderr : stdout);
-	if (command.folder && status != EXIT_USAGE)
+	if (command.folder && !command.against && status != EXIT_USAGE)
 		output_tell_older(command.folder, "found-");
 	scenario_free(&set);
 	return status;

@@ -18,6 +18,7 @@
 #include "sim/command/real_core_option.h"
 #include "sim/command/real_corosync.h"
 #include "sim/command/real_search.h"
+#include "sim/command/search_against.h"
 #include "sim/command/search_messages.h"
 #include "sim/command/swarm_identity.h"
 #include "sim/command/swarm_output.h"
@@ -30,6 +31,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/yaml_text.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/stage/core_choice.h"
 
 #define RUNS_DEFAULT 20000u
 #define EVENTS_DEFAULT 8u
@@ -78,6 +80,9 @@ static int take_swarm_option(void *ctx, const struct option_given *given)
 	case OPTION_SWARM_REAL:
 		command->programs.corosync = real_corosync_find(given->text);
 		return command->programs.corosync ? 0 : EXIT_USAGE;
+	case OPTION_AGAINST:
+		command->against = given->text;
+		return 0;
 	case OPTION_AROUND_CIB:
 		command->cib = given->text;
 		return 0;
@@ -132,6 +137,21 @@ static int take_swarm_option(void *ctx, const struct option_given *given)
 	}
 }
 
+static int check_against(const struct swarm_command *command)
+{
+	const char *other = command->programs.corosync             ? "--real"
+			    : command->cib                         ? "--cib"
+			    : command->findings_out                ? "--findings"
+			    : command->findings_in                 ? "--tell (--load)"
+			    : command->learns                      ? "--learn"
+			    : command->programs.coverage.directory ? "--coverage"
+								   : NULL;
+
+	return other ? usage_error("swarm --against compares two builds on --real-core: it does not work with %s",
+				   other)
+		     : real_core_option_against(command->against);
+}
+
 static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 {
 	int status = take_options(COMMAND_SWARM, argc, argv, take_swarm_option, command);
@@ -164,7 +184,7 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 	if (command->directory && (command->json || command->findings_out))
 		return usage_error("swarm --output works only with the text report: JSON includes the scenarios, and "
 				   "--findings writes no report");
-	return 0;
+	return command->against ? check_against(command) : 0;
 }
 
 /* ---- the search ---- */
@@ -280,6 +300,8 @@ static int search(struct swarm_command *command, struct inject_target *target)
 	options->progress = takes_escapes(2) ? show_progress : NULL;
 	if (!status && command->directory && output_folder(command->directory) != 0)
 		status = EXIT_USAGE;
+	if (!status && command->against)
+		return swarm_against(command);
 	if (!status && command->findings_in)
 		status = swarm_read_findings(command->findings_in, &identity, &swarm);
 	if (!status)
@@ -369,6 +391,9 @@ static int search_cluster(struct swarm_command *command)
 	if (status)
 		return status;
 	status = real_core_option_require(&set.scenarios[0]);
+	if (!status && command->against && scenario_has_programs(&set.scenarios[0]))
+		status = search_error(&set.scenarios[0],
+				      "--against does not start programs: give it the cluster alone");
 	if (status || scenario_has_programs(&set.scenarios[0])) {
 		status = status ? status : search_programs(command, &set.scenarios[0]);
 		scenario_free(&set);
@@ -467,6 +492,9 @@ int command_swarm(int argc, char **argv)
 
 	if (status)
 		return status;
+	command.options.folds_hazards =
+		core_default() && !command.path && !command.cib && !command.options.only && !command.json;
+	command.options.draw.has_extra_info = real_core_option_has_extra_info();
 	if (command.findings_in && command.findings_out)
 		return swarm_merge_findings(command.findings_in, command.findings_out,
 					    command.programs.coverage.directory);

@@ -14,6 +14,7 @@
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
+#include "sim/command/real_core_option.h"
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
@@ -116,7 +117,7 @@ static void answer_command(void *ctx)
 {
 	struct command_line *asking = ctx;
 
-	asking->status = run_command_named(asking->argc, asking->argv);
+	asking->status = real_core_option_finish(run_command_named(asking->argc, asking->argv));
 }
 
 int main(int argc, char **argv)

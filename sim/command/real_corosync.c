@@ -13,6 +13,7 @@
 #include "sim/stage/corosync_path.h"
 #include "sim/base/ensure.h"
 #include "sim/base/program_lookup.h"
+#include "sim/conf/build_settings.h"
 #include "sim/conf/conf.h"
 #include "sim/base/printable.h"
 #include "sim/base/yaml_text.h"
@@ -50,6 +51,8 @@ const char *real_corosync_find(const char *given)
 		return NULL;
 	}
 	program_count += given != NULL;
+	if (given)
+		conf_expect_build_settings();
 	return program;
 }
 

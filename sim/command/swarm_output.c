@@ -192,6 +192,7 @@ static void print_command(const void *ctx, FILE *to)
 		if (command->versions)
 			fprintf(to, " --corosync %s", corosync_names(command->versions));
 	}
+	known_ids_print(&options->known, to);
 	if (command->path) {
 		fputc(' ', to);
 		put_shell_word(to, command->path);
@@ -238,7 +239,7 @@ static void write_missing(struct json *json, const struct swarm *swarm)
 	json_close(json, ']');
 }
 
-static void write_totals(struct json *json, const struct swarm *swarm)
+void swarm_write_totals(struct json *json, const struct swarm *swarm)
 {
 	json_number(json, "runs", swarm->runs);
 	write_missing(json, swarm);
@@ -322,7 +323,7 @@ static void report_json(const struct swarm_command *command, const struct swarm 
 	char *lines = text_copy(warnings);
 
 	json_open(&json, NULL, '{');
-	write_totals(&json, swarm);
+	swarm_write_totals(&json, swarm);
 	sometimes_write_json(&json, command->sometimes, &swarm->totals.sometimes);
 	if (failed_baseline)
 		write_baseline_failure(&json, failed_baseline);
@@ -370,6 +371,12 @@ static void print_summary(const struct swarm_options *options, const struct swar
 		printf(": %u finding%s\n", count, plural(count));
 		return;
 	}
+	if (options->folds_hazards) {
+		printf(", %" PRIu64 " events, %" PRIu64
+		       " callbacks checked: %u finding%s that the built-in core does not have.\n",
+		       swarm->totals.events, swarm->totals.callbacks, count, plural(count));
+		return;
+	}
 	for (uint32_t i = 0; i < count; i++) {
 		defects +=
 			results[i].is_defect || known_ids_accept(&options->known, &results[i].finding.found.verdict);
@@ -381,7 +388,7 @@ static void print_summary(const struct swarm_options *options, const struct swar
 	       count - defects - hazards, plural(count - defects - hazards));
 }
 
-static void print_unexercised_rules(const struct swarm *swarm)
+void swarm_print_unexercised_rules(const struct swarm *swarm)
 {
 	uint32_t count = 0;
 
@@ -419,12 +426,18 @@ static void print_result(const struct swarm_command *command, const struct swarm
 		print_stack(result);
 	} else {
 		features_name(finding->features, features);
-		printf("\n   with %s; %" PRIu64 " run%s\n   ", features, finding->runs, plural(finding->runs));
+		printf("\n   with %s; %" PRIu64 " run%s", features, finding->runs, plural(finding->runs));
 		if (result->has_scenario)
-			printf("shrunk to %u node%s and %u step%s%s: ", result->nodes, plural(result->nodes),
+			printf("; shrunk to %u node%s and %u step%s%s", result->nodes, plural(result->nodes),
 			       result->steps, plural(result->steps),
 			       result->shrunk.minimal ? "" : " (may not be minimal)");
-		puts(result->observed);
+		if (finding->found.rule < check_rule_count)
+			printf("\n   %s %s: %s\n",
+			       verdict_is_difference(&finding->found.verdict) ? "differs from the reference model in"
+									      : "violated rule",
+			       check_rules[finding->found.rule].id, check_rules[finding->found.rule].says);
+		else
+			printf("\n   %s\n", result->observed);
 	}
 	if (*result->explanation) {
 		fputs("   ", stdout);
@@ -456,7 +469,7 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	sometimes_print(stdout, command->sometimes, &swarm->totals.sometimes, swarm->runs);
 	print_warnings(warnings);
 	if (is_simulated_range)
-		print_unexercised_rules(swarm);
+		swarm_print_unexercised_rules(swarm);
 	if (options->target && !options->target->is_deterministic)
 		puts("The clock advances while the programs compute, so a run may not be reproducible.");
 	for (uint32_t i = 0; i < count; i++) {
@@ -481,31 +494,48 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	return status;
 }
 
+static void print_not_counted(const struct swarm_finding *finding, FILE *to)
+{
+	const struct verdict *verdict = &finding->found.verdict;
+	char run[RUN_NAME_SIZE], slug[FINDING_NAME_SIZE];
+
+	run_name_text(&finding->run, run);
+	finding_slug(&finding->found, slug);
+	fprintf(to, "not counted: %s, which %s, in %" PRIu64 " run%s; ",
+		verdict->defect ? known_id_of(verdict) : slug,
+		verdict->defect ? "every corosync has (defects.md)" : "the built-in core has too", finding->runs,
+		plural(finding->runs));
+	if (finding->is_unreproduced)
+		fputs(NOT_REPRODUCED "\n", to);
+	else
+		fprintf(to, "see --run %s\n", run);
+}
+
 /* Removes the results that say nothing about this build, and returns the warnings with a line for each. */
 static char *set_aside_inherent(struct swarm_result *results, uint32_t *count, const char *warnings)
 {
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 	uint32_t kept = 0;
+	uint64_t hazards = 0, without_quorum = 0;
 
 	fputs(warnings, to);
 	for (uint32_t i = 0; i < *count; i++) {
 		const struct swarm_finding *finding = &results[i].finding;
-		char run[RUN_NAME_SIZE];
 
-		if (!results[i].is_inherent) {
+		if (!results[i].is_inherent)
 			results[kept++] = results[i];
-			continue;
-		}
-		run_name_text(&finding->run, run);
-		fprintf(to, "not counted: %s, which every corosync has (defects.md), in %" PRIu64 " run%s; ",
-			known_id_of(&finding->found.verdict), finding->runs, plural(finding->runs));
-		if (finding->is_unreproduced)
-			fputs(NOT_REPRODUCED "\n", to);
+		else if (finding_is_defect(&finding->found))
+			print_not_counted(finding, to);
 		else
-			fprintf(to, "see --run %s\n", run);
+			*(finding->found.kind == FINDING_HAZARD ? &hazards : &without_quorum) += finding->runs;
 	}
 	*count = kept;
+	if (hazards || without_quorum)
+		fprintf(to,
+			"not listed: %" PRIu64 " documented hazard%s and %" PRIu64
+			" explained lack%s of quorum, as on the built-in core; --format json lists them\n",
+			hazards, plural(hazards), without_quorum, plural(without_quorum));
 	text_close(&stream);
 	return stream.text;
 }

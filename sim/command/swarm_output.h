@@ -2,6 +2,7 @@
 #ifndef SIM_COMMAND_SWARM_OUTPUT_H
 #define SIM_COMMAND_SWARM_OUTPUT_H
 
+#include "sim/base/json_text.h"
 #include "sim/command/program_options.h"
 #include "sim/search/swarm/swarm.h"
 
@@ -9,6 +10,7 @@ struct swarm_command { /* the command line; a path is NULL if it was not given *
 	struct swarm_options options;
 	struct program_options programs;
 	const char *path, *cib;
+	const char *against;               /* the changed build */
 	const char *directory;             /* --output */
 	const char *findings_out;          /* --findings: write the raw findings there, instead of a report */
 	const char *findings_in;           /* --tell: read the raw findings from there, instead of running */
@@ -27,6 +29,8 @@ int swarm_write_findings(const char *path, const struct swarm *swarm);
 /* coverage: the directory for a report of the merged counters, or NULL. */
 int swarm_merge_findings(const char *from, const char *to, const char *coverage);
 
+void swarm_write_totals(struct json *json, const struct swarm *swarm);
+void swarm_print_unexercised_rules(const struct swarm *swarm);
 /* Groups, shrinks and prints the findings. Each of the warnings ends with a newline. Returns the exit status. */
 int swarm_report(const struct swarm_command *command, struct swarm *swarm, const char *warnings);
 /* The report of a search that ends because its run without faults has failed. Returns the exit status. */

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/conf/build_settings.h"
 #include "sim/conf/conf_brackets.h"
 #include "sim/conf/conf_causes.h"
 #include "sim/base/text.h"
@@ -325,6 +326,11 @@ static bool is_main_timeout(const char *name)
 	return name != NULL && text_is_in(name, names);
 }
 
+static const char *unknown_phrase(void)
+{
+	return conf_expects_build_settings() ? "votesim does not know the" : "corosync ignores the unknown";
+}
+
 static void note_unknown(struct conf_lines *lines, const char *name)
 {
 	const struct conf_section *section = lines->section;
@@ -343,14 +349,13 @@ static void note_unknown(struct conf_lines *lines, const char *name)
 	note_slip(lines, near);
 	shown = quoted(lines->file->reading, name, strlen(name));
 	if (home != NULL)
-		tell(lines->file, lines->line, "corosync ignores the unknown setting %s in %s. It belongs in %s.",
-		     shown, section->path, home);
+		tell(lines->file, lines->line, "%s setting %s in %s. It belongs in %s.", unknown_phrase(), shown,
+		     section->path, home);
 	else if (near != NULL)
-		tell(lines->file, lines->line, "corosync ignores the unknown setting %s in %s. Did you mean '%s'?",
-		     shown, section->path, near);
+		tell(lines->file, lines->line, "%s setting %s in %s. Did you mean '%s'?", unknown_phrase(), shown,
+		     section->path, near);
 	else if (section->key_count > 0)
-		conf_note(lines->file, lines->line, "corosync ignores the unknown setting %s in %s.", shown,
-			  section->path);
+		conf_note(lines->file, lines->line, "%s setting %s in %s.", unknown_phrase(), shown, section->path);
 }
 
 /* ---- keys ---- */
@@ -455,13 +460,13 @@ static void note_section(struct conf_lines *lines, const struct conf_section *ou
 	shown = quoted(lines->file->reading, path, strlen(path));
 	note_slip(lines, near);
 	if (home != NULL)
-		conf_warn(lines->file, lines->line, "corosync ignores the unknown section %s. It belongs in %.*s.",
-			  shown, (int)(strrchr(home, '.') - home), home);
+		conf_warn(lines->file, lines->line, "%s section %s. It belongs in %.*s.", unknown_phrase(), shown,
+			  (int)(strrchr(home, '.') - home), home);
 	else if (near != NULL)
-		conf_note(lines->file, lines->line, "corosync ignores the unknown section %s. Did you mean '%s'?",
-			  shown, near);
+		conf_note(lines->file, lines->line, "%s section %s. Did you mean '%s'?", unknown_phrase(), shown,
+			  near);
 	else
-		conf_note(lines->file, lines->line, "corosync ignores the unknown section %s.", shown);
+		conf_note(lines->file, lines->line, "%s section %s.", unknown_phrase(), shown);
 }
 
 /* A section that no table has counts as a part of the one around it, or is nothing to corosync. */

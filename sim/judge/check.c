@@ -281,6 +281,7 @@ static void check_ring(const struct judge *judge)
 	node->ring = seen->ring;
 	node->rings++;
 	node->in_sync = 1;
+	judge->check->vote_history.has_ring_since_change |= judge->check->vote_history.has_changed;
 	inert_effect(judge, EFFECT_RING);
 }
 

@@ -85,6 +85,14 @@ enum expectation_kind {
 	EXPECTED_SOMETIMES,
 };
 
+/* How a verdict about a real core compares with other runs of the same inputs (sim/stage/baseline.h). */
+enum verdict_comparison {
+	VERDICT_OF_REAL_CORE = 1,  /* without it, the others are not set */
+	VERDICT_IN_BUILT_IN = 2,   /* the built-in core has it too */
+	VERDICT_OF_TWO_BUILDS = 4, /* it was compared with the other build of --against */
+	VERDICT_IS_NEW = 8,        /* which does not have it */
+};
+
 struct verdict {
 	uint32_t kind;
 	uint32_t rule;   /* index into check_rules; UINT32_MAX for expectations */
@@ -100,6 +108,7 @@ struct verdict {
 	uint32_t pair[2];     /* two nodes that contradict each other; UINT32_MAX: none */
 	uint32_t told_bit;    /* 1 + the bit that suppresses repeats of it; 0: none does */
 	uint32_t expectation; /* enum expectation_kind */
+	uint32_t comparison;  /* bits of enum verdict_comparison */
 	/* A digest of a failed expectation's variant, and of the expected and observed values. It omits what any
 	 * earlier step changes: ring ids, times, and contexts that were not asked for. */
 	uint64_t values;
@@ -119,6 +128,18 @@ void remark_ids(const char *words, uint8_t ids[512 / 8]);
 static inline bool verdict_is_difference(const struct verdict *verdict)
 {
 	return verdict->check == CHECK_REFERENCE_MODEL;
+}
+
+/* Has a real core differed from it? That may be on purpose, and the checker continues with the other rules. */
+static inline bool verdict_is_changed_behaviour(const struct verdict *verdict)
+{
+	return verdict_is_difference(verdict) && verdict->comparison & VERDICT_OF_REAL_CORE;
+}
+
+/* Does a real core have it, although the built-in core does not? */
+static inline bool verdict_blames_build(const struct verdict *verdict)
+{
+	return (verdict->comparison & (VERDICT_OF_REAL_CORE | VERDICT_IN_BUILT_IN)) == VERDICT_OF_REAL_CORE;
 }
 
 /* Is this verdict why a run failed? */
@@ -161,6 +182,9 @@ struct judge {
 };
 /* The observer through whom it sees the run; the judge stays where it is. */
 struct observer check_observe(struct judge *judge);
+
+/* Lets the checker report this violation again, although it has done so once. */
+void judge_allow_repeat(const struct judge *judge, const struct verdict *verdict);
 
 /* How often a rule was put to the test in this run (coverage; "sometimes" rules). */
 uint64_t check_exercised(const struct check *check, uint32_t rule);

@@ -53,7 +53,8 @@ static bool is_left_behind(const struct judge *judge, uint32_t left, uint32_t ot
 		return false;
 	for (uint32_t from = 0; from < judge->check->node_count; from++)
 		for (uint32_t to = 0; to < judge->check->node_count; to++) {
-			if (!set_has(ring, from) || !set_has(ring, to) || !is_cut_one_way(judge, from, to))
+			if (!set_has(ring, from) || !(set_has(ring, to) || set_has(judge_ring(judge, other), to)) ||
+			    !is_cut_one_way(judge, from, to))
 				continue;
 			(void)snprintf(verdict->why, sizeof verdict->why,
 				       "node " NODE_ID " does not hear node " NODE_ID
@@ -84,15 +85,6 @@ static bool syncs_never_end(const struct judge *judge, struct verdict *verdict)
 
 /* ---- votequorum ---- */
 
-/*
- * After an administrator has changed votes, that may be the cause, so no setting is blamed. A search of real daemons has no
- * other way to tell a known defect, so there the daemons' figures decide.
- */
-static bool may_blame_settings(const struct judge *judge, const struct verdict *verdict)
-{
-	return verdict->pair[0] != NOBODY && (!judge->check->administered || judge->check->real_at);
-}
-
 static bool is_quorate_by_tie_breaker(const struct judge *judge, uint32_t node)
 {
 	const struct twin *model = twins_look(judge, node);
@@ -109,7 +101,9 @@ static bool has_lowered_votes(const struct judge *judge, uint32_t node)
 
 static bool waits_alone(const struct judge *judge, uint32_t waits, uint32_t other, struct verdict *verdict)
 {
-	if (!twins_look(judge, waits)->waits_for_all || twins_look(judge, other)->waits_for_all)
+	const struct twin *model = twins_look(judge, other);
+
+	if (!twins_look(judge, waits)->waits_for_all || (model->waits_for_all && !model->quorate))
 		return false;
 	(void)snprintf(verdict->why, sizeof verdict->why,
 		       "wait_for_all: node " NODE_ID " waits until it sees all nodes, node " NODE_ID
@@ -120,7 +114,7 @@ static bool waits_alone(const struct judge *judge, uint32_t waits, uint32_t othe
 
 static bool wait_for_all_differs(const struct judge *judge, struct verdict *verdict)
 {
-	return may_blame_settings(judge, verdict) && holds_for_pair(judge, waits_alone, verdict);
+	return holds_for_pair(judge, waits_alone, verdict);
 }
 
 static bool quorums_differ(const struct judge *judge, const struct verdict *verdict)
@@ -133,7 +127,7 @@ static bool quorums_differ(const struct judge *judge, const struct verdict *verd
 /* In a reload each node applies its own new votes first, so some count a total that neither file has, and keep it. */
 static bool votes_were_changed(const struct judge *judge, struct verdict *verdict)
 {
-	const struct vote_history *history = &real_checks(judge)->vote_history;
+	const struct vote_history *history = &judge->check->vote_history;
 	const bool has_moved_votes = history->reload_gave_votes && history->reload_took_votes;
 	const struct twin *one, *other;
 
@@ -171,9 +165,11 @@ static bool sees_other_tie_breaker(const struct judge *judge, uint32_t quorate, 
 static bool minority_breaks_tie(const struct judge *judge, uint32_t node, struct verdict *verdict)
 {
 	const uint32_t expected = twin_own(twins_look(judge, node))->expected_votes;
+	const uint32_t previous_size =
+		judge->check->real_at ? (uint32_t)__builtin_popcountll(real_check_node(judge, node)->previous_members)
+				      : twins_look(judge, node)->ring_size_before;
 
-	return judge->check->real_at && is_quorate_by_tie_breaker(judge, node) && expected % 2 &&
-	       (uint32_t)__builtin_popcountll(real_check_node(judge, node)->previous_members) < expected &&
+	return is_quorate_by_tie_breaker(judge, node) && expected % 2 && previous_size < expected &&
 	       blame(verdict,
 		     "auto_tie_breaker: a minority has broken a tie, because its previous ring lacked a node");
 }
@@ -184,7 +180,7 @@ static bool tie_breakers_differ(const struct judge *judge, struct verdict *verdi
 
 	if (verdict->rule == RULE_I3)
 		return minority_breaks_tie(judge, verdict->node, verdict);
-	if (!may_blame_settings(judge, verdict))
+	if (a == NOBODY)
 		return false;
 	if (verdict->rule == RULE_I2)
 		return holds_for_pair(judge, sees_other_tie_breaker, verdict);
@@ -196,7 +192,7 @@ static bool tie_breakers_differ(const struct judge *judge, struct verdict *verdi
 
 static bool last_man_changes_sides(const struct judge *judge, struct verdict *verdict)
 {
-	for (uint32_t i = 0; i < 2 && may_blame_settings(judge, verdict); i++) {
+	for (uint32_t i = 0; i < 2 && verdict->pair[0] != NOBODY; i++) {
 		const struct twin *model = twins_look(judge, verdict->pair[i]);
 
 		if (!has_lowered_votes(judge, verdict->pair[i]))
@@ -214,7 +210,7 @@ static bool last_man_lowers_alone(const struct judge *judge, struct verdict *ver
 {
 	const uint32_t *pair = verdict->pair;
 
-	return pair[0] != NOBODY && quorums_differ(judge, verdict) && !real_checks(judge)->vote_history.has_changed &&
+	return pair[0] != NOBODY && quorums_differ(judge, verdict) && !judge->check->vote_history.has_changed &&
 	       has_lowered_votes(judge, twins_look(judge, pair[0])->quorate ? pair[0] : pair[1]) &&
 	       blame(verdict, "last_man_standing has lowered expected votes on only one of them");
 }
@@ -244,21 +240,23 @@ static bool exit_hangs(const struct judge *judge, struct verdict *verdict)
 	return false;
 }
 
-/* The observation has the daemon's last output. */
-static bool has_failed_assertion(const struct judge *judge, const char *assertion)
+/* The observation has a real daemon's last output. */
+static bool has_failed_assertion(const struct judge *judge, const char *assertion, bool is_while_quorate)
 {
+	if (judge->check->sees_messages && !judge->check->has_real_core)
+		return judge->check->aborted_while_quorate == is_while_quorate;
 	return judge->seen->text && strstr(judge->seen->text, assertion);
 }
 
 static bool sender_is_unknown(const struct judge *judge, struct verdict *verdict)
 {
-	return has_failed_assertion(judge, "sender_node != NULL") &&
+	return has_failed_assertion(judge, "sender_node != NULL", false) &&
 	       blame(verdict, "it received a quorum device message from a node that it did not know yet");
 }
 
 static bool waits_while_quorate(const struct judge *judge, struct verdict *verdict)
 {
-	return has_failed_assertion(judge, "!cluster_is_quorate") &&
+	return has_failed_assertion(judge, "!cluster_is_quorate", true) &&
 	       blame(verdict, "wait_for_all was activated while it was quorate");
 }
 
@@ -423,7 +421,7 @@ const struct corosync_defect corosync_defects[] = {
 	 "After an administrator has changed votes, members of a new ring expect different votes.",
 	 RULE_LIST(RULE_I2, RULE_I7), votes_were_changed,
 	 .condition = "Votes were changed before this ring, or moved by a reload.",
-	 "all nodes are together, with the figures of their files"},
+	 "all nodes are together, with the figures of their files", .is_simulated = true},
 	{"atb-two-tie-breakers", "With auto_tie_breaker, nodes use different tie breakers.",
 	 RULE_LIST(RULE_I1, RULE_I2, RULE_I3), tie_breakers_differ,
 	 .condition = "A node is quorate by its tie breaker alone.", .is_simulated = true},
@@ -431,7 +429,8 @@ const struct corosync_defect corosync_defects[] = {
 	 RULE_LIST(RULE_I1), last_man_changes_sides, .condition = "One side expects fewer votes than its file.",
 	 .is_simulated = true},
 	{"lms-disagreement", "With last_man_standing, only some members of a ring lower their expected votes.",
-	 RULE_LIST(RULE_I2), last_man_lowers_alone, .condition = "The quorate member has lowered its quorum."},
+	 RULE_LIST(RULE_I2), last_man_lowers_alone, .condition = "The quorate member has lowered its quorum.",
+	 .is_simulated = true},
 	{"downscale-missed", "allow_downscale misses the stop of a daemon while messages are under way.",
 	 RULE_LIST(RULE_DOWNSCALE), stop_overtakes_message, .condition = "The daemon stopped during a backlog.",
 	 "it starts again"},

@@ -51,7 +51,7 @@ static void check_counts(const struct judge *judge, uint32_t client, const struc
 		    !begin_violation(judge, &verdict, rules[kind], client))
 			continue;
 		say(verdict.expected, "the tracker gets a %s notification", kind_names[kind]);
-		say(verdict.came, "it does not");
+		say(verdict.came, "the tracker gets no %s notification", kind_names[kind]);
 		judge_tell(judge, &verdict);
 	}
 }
@@ -62,7 +62,8 @@ static void end_input(const struct judge *judge)
 	const bool has_news = input->due[VQ_NODELIST] || input->due[VQ_QUORUM] || input->due[VQ_EXPECTED_VOTES];
 
 	if (input->kind == OBSERVE_ACTIVATED && !input->due[VQ_QUORUM] && !input->has_aborted)
-		report(judge, RULE_PRIMARY_TOLD, NOBODY, "it reports the result of the sync", "it does not");
+		report(judge, RULE_PRIMARY_TOLD, NOBODY, "the node reports the result of the sync",
+		       "the node ends the sync without a report");
 	for (uint32_t client = 0; has_news && client < judge->check->client_count; client++) {
 		struct flag_state *tracker = &judge_client(judge, client)->flags;
 
@@ -211,6 +212,35 @@ static void check_answer(const struct judge *judge, const struct core_input *inp
 					    seen->request->flags & (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY));
 }
 
+/* Only a leak cannot be on purpose. */
+static void report_host_check(const struct judge *judge)
+{
+	static const struct {
+		enum rule_number rule;
+		const char *expected;
+	} checks[] = {
+		[CORE_CHECK_LOG] = {RULE_NO_LOGGED_ERROR,
+				    "votequorum logs only the warnings that corosync 3.1.7 has"},
+		[CORE_CHECK_NODELIST] = {RULE_SETTINGS,
+					 "each node of the nodelist counts once, whichever keys it has"},
+		[CORE_CHECK_FIXED_KEYS] = {RULE_SETTINGS,
+					   "options that are read only at the start become read-only in cmap"},
+		[CORE_CHECK_HEAP] = {RULE_NO_LEAK, "a reload of the same file does not grow the heap"},
+	};
+	const struct observation *seen = judge->seen;
+	struct verdict verdict;
+
+	judge_exercise(judge, checks[seen->number].rule);
+	if (!seen->text || !judge_breach(judge, &verdict, checks[seen->number].rule, NOBODY, NOBODY))
+		return;
+	verdict.node = seen->node;
+	verdict.check = seen->number == CORE_CHECK_HEAP ? CHECK_OTHER : CHECK_REFERENCE_MODEL;
+	verdict.variant = (uint32_t)seen->number;
+	say_text(verdict.expected, checks[seen->number].expected);
+	say_text(verdict.came, seen->text);
+	judge_tell(judge, &verdict);
+}
+
 void flag_rules_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
@@ -227,6 +257,9 @@ void flag_rules_observe(const struct judge *judge)
 	case OBSERVE_CORE_ANSWER:
 		if (seen->request)
 			check_answer(judge, input);
+		break;
+	case OBSERVE_CORE_CHECKED:
+		report_host_check(judge);
 		break;
 	case OBSERVE_CORE_ABORT:
 		input->has_aborted = true;

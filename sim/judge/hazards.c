@@ -101,6 +101,27 @@ static bool real_votes_were_set(const struct judge *judge)
 	return judge->check->real_at && real_checks(judge)->has_set_votes;
 }
 
+/* With master_wins, the device of one member is enough. */
+static bool has_device_vote(const struct judge *judge, uint32_t number)
+{
+	const struct twin *twin = twins_look(judge, number);
+
+	for (uint32_t i = 0; i < judge->check->node_count && twin->device_may_win; i++)
+		if (judge_same_ring(judge, i, number) && twin_own(twins_look(judge, i))->flags & TWIN_DEVICE_CASTS)
+			return true;
+	return twin_own(twin)->flags & TWIN_DEVICE_CASTS;
+}
+
+/* Each node takes the device's votes from the others' messages, so the file of a third one matters too. */
+static bool files_differ(const struct judge *judge, uint32_t a, uint32_t b)
+{
+	for (uint32_t i = 0; i < judge->check->node_count; i++)
+		if (judge_node(judge, i)->boot && judge_node(judge, i)->file.has_device &&
+		    judge_node(judge, i)->file.device_votes != judge_node(judge, a)->file.device_votes)
+			return true;
+	return !same_file(judge, a, b);
+}
+
 uint32_t hazard_of_split(const struct judge *judge, uint32_t a, uint32_t b)
 {
 	const struct twin *one = twins_look(judge, a), *other = twins_look(judge, b);
@@ -108,7 +129,7 @@ uint32_t hazard_of_split(const struct judge *judge, uint32_t a, uint32_t b)
 
 	if (one->two_node && other->two_node && judge->scenario->node_count == 2)
 		return HAZARD_TWO_NODE;
-	if (!same_file(judge, a, b))
+	if (files_differ(judge, a, b))
 		return HAZARD_FILES_DIFFER;
 	if (one->downscale && judge->check->left_cleanly)
 		return HAZARD_DOWNSCALE;
@@ -116,7 +137,7 @@ uint32_t hazard_of_split(const struct judge *judge, uint32_t a, uint32_t b)
 		return HAZARD_ADMINISTRATOR;
 	if (last_man && !one->wait_for_all && (was_lowered(judge, a) || was_lowered(judge, b)))
 		return HAZARD_LAST_MAN;
-	if (twin_own(one)->flags & twin_own(other)->flags & TWIN_DEVICE_CASTS)
+	if (has_device_vote(judge, a) && has_device_vote(judge, b))
 		return HAZARD_DEVICE;
 	return asked_for(judge, a, b);
 }
@@ -143,7 +164,7 @@ uint32_t hazard_of_disagreement(const struct judge *judge, uint32_t a, uint32_t 
 	const struct twin *one = twins_look(judge, a);
 	uint32_t number = device_divides(judge, a, b);
 
-	if (!same_file(judge, a, b))
+	if (files_differ(judge, a, b))
 		return HAZARD_FILES_DIFFER;
 	if (one->downscale && judge->check->left_cleanly)
 		return HAZARD_DOWNSCALE;

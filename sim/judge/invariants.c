@@ -219,7 +219,7 @@ void invariants_aborted(const struct judge *judge)
 	if (!judge_breach(judge, &verdict, RULE_NO_ABORT, number, NOBODY))
 		return;
 	say(verdict.expected, "a daemon that runs until it is stopped");
-	if (why && strncmp(why, "it hangs", 8) == 0)
+	if (why && (strncmp(why, "it hangs", 8) == 0 || strncmp(why, "votesim", 7) == 0))
 		say_text(verdict.came, why);
 	else
 		say(verdict.came, "it aborted%s%s", why ? ": " : "", why ? why : "");

@@ -153,6 +153,13 @@ struct quiet_faults {
 
 #define WARNINGS_KEPT 8u
 
+/* What administrators have done to votes; with real daemons, since the figures last were those of the files. */
+struct vote_history {
+	uint8_t has_changed; /* votes or expected votes */
+	uint8_t has_ring_since_change;
+	uint8_t reload_gave_votes, reload_took_votes; /* to or from some node */
+};
+
 struct check {
 	/* what each observation asks for */
 	uint8_t has_onlookers; /* who judge every one */
@@ -204,13 +211,15 @@ struct check {
 	uint32_t lowered;      /* an administrator lowered expected votes, somewhere in this run */
 	uint32_t cancelled;    /* wait_for_all was cancelled */
 	uint32_t left_cleanly;
-	uint32_t administered;     /* votes or expected votes were changed in this run */
-	uint32_t split_wanted;     /* the scenario expects this split brain */
-	uint32_t refusals;         /* daemons that would not start */
-	uint32_t server_algorithm; /* enum qnetd_algorithm: what its devices have asked for */
-	uint32_t server_news;      /* what the server of quorum devices has heard that bears on its votes */
-	uint32_t server_ended;     /* for step_history.c */
-	uint32_t warned_notices;   /* for warn_settings.c */
+	uint32_t administered;          /* votes or expected votes were changed in this run */
+	uint32_t split_wanted;          /* the scenario expects this split brain */
+	uint32_t refusals;              /* daemons that would not start */
+	uint32_t server_algorithm;      /* enum qnetd_algorithm: what its devices have asked for */
+	uint32_t server_news;           /* what the server of quorum devices has heard that bears on its votes */
+	uint32_t server_ended;          /* for step_history.c */
+	uint32_t warned_notices;        /* for warn_settings.c */
+	uint32_t aborted_while_quorate; /* the cause of the built-in core's last abort */
+	struct vote_history vote_history;
 	struct answer_seen answer;
 	struct core_input input;
 	char refused_text[160];
@@ -325,8 +334,6 @@ void judge_expectation(const struct judge *judge, struct verdict *verdict, enum 
 void verdict_add_mode(struct verdict *verdict, uint64_t mode);
 void verdict_add_value(struct verdict *verdict, uint64_t value);
 void verdict_add_text(struct verdict *verdict, const char *text);
-/* The next violation of that rule at that place is reported too. */
-void judge_allow_repeat(const struct judge *judge, const struct verdict *verdict);
 /* Applies waivers and known defects, and reports the verdict. False: it was waived. */
 bool judge_tell(const struct judge *judge, struct verdict *verdict);
 /* The id of a node in the words of a verdict: judge_tell() takes the mark before it out, and notes its place. */

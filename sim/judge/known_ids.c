@@ -53,6 +53,20 @@ bool known_ids_accept(const struct known_ids *known, const struct verdict *verdi
 	return known_ids_reason(known, verdict) != NULL;
 }
 
+void known_ids_print(const struct known_ids *known, FILE *to)
+{
+	if (!known)
+		return;
+	if (known->differences)
+		fputs(" --known " REFERENCE_MODEL_ID, to);
+	for (uint32_t i = 0; i < check_rule_count; i++)
+		if (known->rules[i])
+			fprintf(to, " --known %s", check_rules[i].id);
+	for (uint32_t i = 1; i < corosync_defect_count; i++)
+		if (known->defects >> i & 1)
+			fprintf(to, " --known %s", corosync_defects[i].id);
+}
+
 const char *known_id_of(const struct verdict *verdict)
 {
 	if (verdict->kind != VERDICT_BREACH)

@@ -2,6 +2,8 @@
 #ifndef SIM_JUDGE_KNOWN_IDS_H
 #define SIM_JUDGE_KNOWN_IDS_H
 
+#include <stdio.h>
+
 #include "sim/judge/check.h"
 #include "sim/judge/rules.h"
 
@@ -19,6 +21,8 @@ bool known_ids_add(struct known_ids *known, const char *id, const char **nearest
 bool known_ids_accept(const struct known_ids *known, const struct verdict *verdict);
 /* The id by which `known` accepts the verdict. NULL: it does not. */
 const char *known_ids_reason(const struct known_ids *known, const struct verdict *verdict);
+/* " --known ID" for each, for a command that reproduces a result. `known` may be NULL. */
+void known_ids_print(const struct known_ids *known, FILE *to);
 /* The most specific id that accepts the verdict. NULL: it is not a violation of a rule. */
 const char *known_id_of(const struct verdict *verdict);
 /* The failure of a run in which a rule was violated and no daemon completed a sync. No id accepts it. */

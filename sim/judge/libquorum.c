@@ -13,8 +13,9 @@ struct libquorum_client { /* followed by a node set, the members in its last nod
 	uint8_t has_baseline; /* it has had a nodelist that later changes are relative to */
 	uint8_t has_quorate;  /* it has had a quorum notification */
 	uint8_t quorate;
-	uint8_t awaits_quorum; /* votequorum has reported, and it has not been notified yet */
-	uint8_t reserved[3];
+	uint8_t awaits_quorum;    /* votequorum has reported, and it has not been notified yet */
+	uint8_t asks_for_changes; /* its last trackstart, which may have waited until a later step */
+	uint16_t rings;           /* that its node had installed at its last nodelist */
 };
 
 /* ---- state ---- */
@@ -80,9 +81,12 @@ static uint32_t expected_entry_state(const struct judge *judge, struct libquorum
 		return 0;
 	if (!client->has_baseline)
 		return UINT32_MAX;
-	if (is_member && was_member) /* a node that restarted meanwhile is listed as both left and joined */
-		return last_boots(judge, client)[node] == judge_node(judge, node)->boot ? UINT32_MAX
-											: ENTRY_JOINED | ENTRY_LEFT;
+	/* A node that restarted meanwhile is listed as both left and joined. An interrupted sync loses that. */
+	if (is_member && was_member)
+		return last_boots(judge, client)[node] == judge_node(judge, node)->boot ||
+				       (uint16_t)(judge_node(judge, judge->seen->node)->rings - client->rings) > 1
+			       ? UINT32_MAX
+			       : ENTRY_JOINED | ENTRY_LEFT;
 	return is_member ? ENTRY_JOINED : was_member ? ENTRY_LEFT | ENTRY_GONE : 0;
 }
 
@@ -105,10 +109,22 @@ static bool is_entry_correct(const struct judge *judge, struct libquorum_client 
 	       notification->entries[i].state == (ENTRY_JOINED | ENTRY_LEFT);
 }
 
+/* A tracker's second trackstart may be waiting for the end of a sync, whose list of changes comes first. */
+static bool is_snapshot(const struct judge *judge, const struct libquorum_client *client)
+{
+	const struct vq_notification *notification = judge->seen->notification;
+
+	for (uint32_t i = 0;
+	     i < notification->count && client->tracks && judge_node(judge, judge->seen->node)->in_sync; i++)
+		if (notification->entries[i].state)
+			return false;
+	return judge_client(judge, judge->seen->client)->asked.verb == VERB_TRACKSTART;
+}
+
 static void check_nodelist(const struct judge *judge, struct libquorum_client *client)
 {
 	const struct observation *seen = judge->seen;
-	bool snapshot = judge_client(judge, seen->client)->asked.verb == VERB_TRACKSTART;
+	bool snapshot = is_snapshot(judge, client);
 	struct verdict verdict;
 	bool correct = true;
 
@@ -118,6 +134,7 @@ static void check_nodelist(const struct judge *judge, struct libquorum_client *c
 		last_boots(judge, client)[node] = judge_node(judge, node)->boot;
 	}
 	memcpy(last_members(client), judge_ring(judge, seen->node), judge->check->words * 8);
+	client->rings = (uint16_t)judge_node(judge, seen->node)->rings;
 	/* a snapshot during a sync may arrive before or after that sync's list of changes */
 	client->has_baseline = !snapshot || !judge_node(judge, seen->node)->in_sync;
 	if (correct || !judge_breach(judge, &verdict, RULE_LIBQUORUM_LISTS, seen->node, seen->client))
@@ -201,7 +218,7 @@ static void check_settled_trackers(const struct judge *judge)
 
 		if (client->tracks && client->awaits_quorum)
 			judge_say(judge, RULE_EVERY_TRACKER, node, i, "the tracker gets a quorum notification",
-				  "it does not");
+				  "the tracker gets no quorum notification");
 		if (!is_of_libquorum(judge, i) || !client->tracks || !client->has_quorate ||
 		    !judge_node(judge, node)->up || judge_node(judge, node)->in_sync)
 			continue;
@@ -218,7 +235,6 @@ static void check_settled_trackers(const struct judge *judge)
 static void check_reply(const struct judge *judge, struct libquorum_client *client)
 {
 	const struct observation *seen = judge->seen;
-	const struct step *step = judge_step(judge, judge_client(judge, seen->client)->asked.step);
 	int error = (int)seen->number, expected = VQ_OK;
 	bool quorate = seen->reply && seen->reply->info.flags & VQ_INFO_QUORATE;
 
@@ -238,9 +254,18 @@ static void check_reply(const struct judge *judge, struct libquorum_client *clie
 			  quorate ? "quorate" : "not quorate");
 	if (seen->verb == VERB_TRACKSTOP)
 		client->tracks = 0;
-	else if (seen->verb == VERB_TRACKSTART && error == VQ_OK && step &&
-		 step->request.flags & (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY))
+	else if (seen->verb == VERB_TRACKSTART && error == VQ_OK && client->asks_for_changes)
 		client->tracks = 1;
+}
+
+static void note_trackstart(const struct judge *judge, struct libquorum_client *client)
+{
+	const struct step *step = judge_step(judge, judge->seen->step);
+	const struct vq_request *request = judge->seen->request ? judge->seen->request : step ? &step->request : NULL;
+
+	if (!client->tracks) /* an earlier snapshot may be out of date */
+		client->has_quorate = client->has_baseline = 0;
+	client->asks_for_changes = request && request->flags & (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY);
 }
 
 void libquorum_observe(const struct judge *judge)
@@ -263,6 +288,8 @@ void libquorum_observe(const struct judge *judge)
 		check_nodelist(judge, client);
 	else if (seen->kind == OBSERVE_QUEUED)
 		check_quorum_notification(judge, client);
+	else if (seen->kind == OBSERVE_CALL && seen->verb == VERB_TRACKSTART)
+		note_trackstart(judge, client);
 	else if (seen->kind == OBSERVE_REPLY)
 		check_reply(judge, client);
 	else if (seen->kind == OBSERVE_CLIENT_DIED)

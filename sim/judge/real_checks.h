@@ -53,13 +53,6 @@ struct ring_transition {
 	uint32_t peer_left_sync; /* another member has come to `to` from a sync that it had not ended */
 };
 
-/* What administrators have done to votes since the figures last were those of the files. */
-struct vote_history {
-	uint8_t has_changed; /* votes or expected votes */
-	uint8_t has_ring_since_change;
-	uint8_t reload_gave_votes, reload_took_votes; /* to or from some node */
-};
-
 /* Why a daemon may keep the processes of a node that is gone: a ring has interrupted its sync, and ... */
 enum ghost_cause {
 	GHOST_OF_SYNC = 1,     /* it may have had the process lists of that sync */
@@ -158,6 +151,7 @@ struct ring_clock {
 	uint64_t lost_ns;        /* when a node last ceased to reach another; 0: never */
 	uint64_t gained_ns;      /* when a node last came to reach another */
 	uint64_t links_up_ns;    /* until when a link may be down although its path works */
+	uint64_t link_cut_ns;    /* when a step last cut one link of several; 0: never */
 	uint64_t reload_cut_ns;  /* when a link last went down just after a reload; 0: never */
 	uint64_t false_pause_ns; /* when a daemon last logged a pause that it did not have; 0: never */
 	uint64_t link_delay_ns;  /* the longest on a single link, or from a node to itself: the world has neither */
@@ -183,7 +177,6 @@ struct real_checks {
 	uint64_t warned_rules[WAIVERS_MAX][(RULE_COUNT + 63) / 64]; /* by waiver */
 	uint32_t waived[WAIVERS_MAX];                               /* checks, by waiver */
 	uint32_t version; /* the highest RELEASE_NUMBER() that a daemon has logged; 0: none has */
-	struct vote_history vote_history;
 	uint32_t ring_count;
 	uint32_t configured_votes;  /* of all nodes at the start */
 	uint8_t has_settings;       /* daemons report settings and packet faults; older recordings have neither */

@@ -16,17 +16,6 @@ static void start_model(const struct judge *judge, struct twin *model)
 	twins_wake(judge, judge->seen->node, true);
 }
 
-static void reload_model(const struct judge *judge, struct twin *model)
-{
-	uint32_t votes = twin_own(model)->votes;
-	struct vote_history *history = &real_checks(judge)->vote_history;
-	struct twin_acts ignored = {0};
-
-	history->has_changed |= twins_reload(judge, model, &ignored);
-	history->reload_gave_votes |= twin_own(model)->votes > votes;
-	history->reload_took_votes |= twin_own(model)->votes < votes;
-}
-
 /* Records a successful setvotes or setexpected. */
 static void note_votes_set(const struct judge *judge, const struct twin *model)
 {
@@ -36,7 +25,7 @@ static void note_votes_set(const struct judge *judge, const struct twin *model)
 	if (judge->seen->number != VQ_OK || (verb != VERB_SETEXPECTED && verb != VERB_SETVOTES))
 		return;
 	judge->check->administered = 1;
-	real_checks(judge)->vote_history.has_changed = 1;
+	judge->check->vote_history.has_changed = 1;
 	real_checks(judge)->has_set_votes |= verb == VERB_SETVOTES;
 	judge->check->lowered |= verb == VERB_SETEXPECTED && step && step->verb == verb &&
 				 step->request.votes < twin_own(model)->expected_votes;
@@ -54,14 +43,10 @@ void real_model_observe(const struct judge *judge)
 		break;
 	case OBSERVE_RELOADED:
 		if (twins_agree(judge, seen->node))
-			reload_model(judge, twin_beside(judge, seen->node));
+			twins_reload(judge, twin_beside(judge, seen->node), &(struct twin_acts){0});
 		break;
 	case OBSERVE_REPLY:
 		note_votes_set(judge, twin_beside(judge, seen->node));
-		break;
-	case OBSERVE_RING:
-		real_checks(judge)->vote_history.has_ring_since_change |=
-			real_checks(judge)->vote_history.has_changed;
 		break;
 	case OBSERVE_NODE_DOWN:
 	case OBSERVE_NODE_REFUSED:

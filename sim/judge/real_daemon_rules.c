@@ -43,13 +43,22 @@ static void report_storm(const struct judge *judge)
 	judge_tell(judge, &verdict);
 }
 
+/* knet sends over a link that has failed until its pings time out. */
+static bool may_use_dead_link(const struct judge *judge)
+{
+	const struct ring_clock *clock = &real_checks(judge)->clock;
+
+	return clock->link_cut_ns && judge->seen->time_ns <= clock->link_cut_ns + clock->longest.token_ns;
+}
+
 /* If the token passes but a path is cut or loses most large frames, the same messages are sent with every rotation. */
 static void note_retransmissions(const struct judge *judge)
 {
 	if (judge->logged->kind != DAEMON_LOG_RETRANSMIT)
 		return;
 	real_checks(judge)->retransmit_ns = judge->seen->time_ns;
-	if (real_checks(judge)->clock.network == NETWORK_UNEVEN || workload_has_lost_frames(judge))
+	if (real_checks(judge)->clock.network == NETWORK_UNEVEN || may_use_dead_link(judge) ||
+	    workload_has_lost_frames(judge))
 		real_checks(judge)->retransmits_until_ns = judge->seen->time_ns + STORM_REPORT_NS;
 }
 

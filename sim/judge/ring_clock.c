@@ -379,8 +379,10 @@ static void note_links(const struct judge *judge)
 		return;
 	if (step->link_has_latency)
 		raise_to(&clock->link_delay_ns, step->link_latency_ns);
-	if (step->link_has_number && step->link_has_up && !step->link_up)
+	if (step->link_has_number && step->link_has_up && !step->link_up) {
 		clock->cut_links |= 1u << step->link_number;
+		clock->link_cut_ns = judge->seen->time_ns;
+	}
 	ring_clock_change(judge, CHANGE_MIXED);
 }
 

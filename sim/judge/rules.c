@@ -181,8 +181,7 @@ const struct rule check_rules[] = {
 			    "both expected votes and quorum are recalculated when a node leaves the cluster in a "
 			    "clean state down to configured expected_votes"},
 	[RULE_NO_ABORT] = {"no-abort", RULE_ALWAYS, "No daemon aborts.",
-			   "undocumented: the daemon asserts that a quorate node waits for no other node (quirk "
-			   "wfa-assert), and that it knows the node whose device a message is about"},
+			   "corosync(8): the daemon runs until it is stopped"},
 
 	[RULE_GETINFO] =
 		{"getinfo", RULE_ALWAYS,
@@ -275,8 +274,11 @@ const struct rule check_rules[] = {
 			   "Real daemons send at the pace of the token, and never flood the network.",
 			   "corosync.conf(5): hold, join and merge, the intervals between messages"},
 	[RULE_NO_LOGGED_ERROR] = {"no-logged-error", RULE_ALWAYS,
-				  "Until the first fault, totem, cpg, sync and cfg log no error.",
+				  "Until the first fault, totem, cpg, sync and cfg log no error. On the real core, "
+				  "votequorum logs no unknown warning.",
 				  "observed: corosync 3.1.7 logs none"},
+	[RULE_NO_LEAK] = {"no-leak", RULE_ALWAYS, "On the real core, reloading the same file does not grow the heap.",
+			  "observed: that of corosync 3.1.7 does not grow"},
 	[RULE_ASAN] = {"asan", RULE_ALWAYS, "AddressSanitizer reports no memory error in a real program.",
 		       "gcc(1): -fsanitize=address, out-of-bounds and use-after-free bugs"},
 	[RULE_UBSAN] = {"ubsan", RULE_ALWAYS, "UBSan reports no undefined behaviour in a real program.",

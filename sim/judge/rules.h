@@ -84,6 +84,7 @@ enum rule_number {
 	RULE_NO_SPIN,
 	RULE_NO_STORM,
 	RULE_NO_LOGGED_ERROR,
+	RULE_NO_LEAK,
 	/* of sanitizers in any real program */
 	RULE_ASAN,
 	RULE_UBSAN,

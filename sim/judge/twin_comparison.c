@@ -179,7 +179,7 @@ static void tell_timers(const struct judge *judge, uint32_t runs, uint32_t due)
 	char expected[512] = "", came[512] = "";
 
 	say(expected, "%s %s", twins_say_timer(timer), due >> timer & 1 ? "runs" : "does not run");
-	say(came, "it %s", runs >> timer & 1 ? "runs" : "does not run");
+	say(came, "%s %s", twins_say_timer(timer), runs >> timer & 1 ? "runs" : "does not run");
 	differ(judge, twins_rule_of_timer(timer), 1 + 2 * timer + (runs >> timer & 1), expected, came);
 }
 
@@ -194,12 +194,24 @@ static enum rule_number rule_of(const struct judge *judge, const struct twin_act
 	return twins_rule(twin, due, came, audience(twins));
 }
 
+static void say_due(char text[512], const struct judge *judge, const struct twin_act *due)
+{
+	say(text, "node " NODE_ID " ", judge_id(judge, all(judge)->node));
+	if (due)
+		twins_say_act(text, judge, due);
+	else
+		say(text, "does nothing more");
+	if (due && due->kind == TWIN_TELLS)
+		twins_say_listed(text, twin_beside(judge, all(judge)->node), due);
+}
+
 static void tell_missing(const struct judge *judge, const struct twin_act *act)
 {
-	char expected[512] = "it ";
+	char expected[512] = "", came[512] = "";
 
-	twins_say_act(expected, judge, act);
-	differ(judge, rule_of(judge, act, NULL), variant_of_act(act) << 16, expected, "it does not");
+	say_due(expected, judge, act);
+	say_due(came, judge, NULL);
+	differ(judge, rule_of(judge, act, NULL), variant_of_act(act) << 16, expected, came);
 }
 
 /* The node has answered what it was told last, and not with all that was due. */
@@ -392,16 +404,11 @@ static void check_extra(const struct judge *judge, const struct twin *twin)
 /* due: NULL: nothing is. */
 static void tell_act(const struct judge *judge, const struct twin_act *due, struct twin_act came)
 {
-	const struct twin *twin = twin_beside(judge, all(judge)->node);
 	enum rule_number rule = rule_of(judge, due, &came);
-	char expected[512] = "it ", got[512] = "it ";
+	char expected[512] = "", got[512] = "";
 
-	if (due)
-		twins_say_act(expected, judge, due);
-	else
-		say(expected, "does nothing more");
-	if (due && due->kind == TWIN_TELLS)
-		twins_say_listed(expected, twin, due);
+	say_due(expected, judge, due);
+	say(got, "node " NODE_ID " ", judge_id(judge, all(judge)->node));
 	twins_say_act(got, judge, &came);
 	if (came.kind == TWIN_TELLS)
 		say_notification(got, judge, judge->seen->client, judge->seen->notification);
@@ -462,6 +469,7 @@ static void compare_abort(const struct judge *judge, struct twins *twins)
 	struct twin_act told;
 	const struct twin_act *due = twins->node == judge->seen->node ? next_due(judge, twins, &told) : NULL;
 
+	judge->check->aborted_while_quorate = strncmp(judge->seen->text, "quorate", strlen("quorate")) == 0;
 	if (due && due->kind == TWIN_ABORTS)
 		compare_with_twin(judge, twins);
 	else
@@ -490,13 +498,16 @@ static void ask_twin(const struct judge *judge, struct twin *twin, struct twin_a
 	error = acts->all[acts->count - 1].value;
 	if (error != VQ_OK && error != VQ_ERR_NO_RESOURCES)
 		return;
-	judge->check->administered = 1;
-	judge->check->lowered |= request->op == VQ_OP_SETEXPECTED && request->votes < expected_votes;
+	judge->check->administered = judge->check->vote_history.has_changed = 1;
+	/* What a full queue has kept from the others is set on one side only. */
+	judge->check->lowered |=
+		request->op == VQ_OP_SETEXPECTED ? request->votes < expected_votes : error == VQ_ERR_NO_RESOURCES;
 }
 
-bool twins_reload(const struct judge *judge, struct twin *twin, struct twin_acts *acts)
+void twins_reload(const struct judge *judge, struct twin *twin, struct twin_acts *acts)
 {
-	const uint32_t expected_votes = twin_own(twin)->expected_votes;
+	const uint32_t expected_votes = twin_own(twin)->expected_votes, votes = twin_own(twin)->votes;
+	struct vote_history *history = &judge->check->vote_history;
 	const struct seen_file file = judge_file(judge->seen->config, twin->nodeid);
 	const bool lowers = file.expected_votes && file.expected_votes < expected_votes;
 
@@ -505,14 +516,16 @@ bool twins_reload(const struct judge *judge, struct twin *twin, struct twin_acts
 	judge->check->administered |= twin_own(twin)->expected_votes != expected_votes ||
 				      (file.expected_votes && twin_own(twin)->votes != file.votes);
 	judge->check->lowered |= lowers;
-	return lowers || twin_own(twin)->expected_votes != expected_votes;
+	history->has_changed |= lowers || twin_own(twin)->expected_votes != expected_votes;
+	history->reload_gave_votes |= twin_own(twin)->votes > votes;
+	history->reload_took_votes |= twin_own(twin)->votes < votes;
 }
 
 static void reload_twin(const struct judge *judge, struct twin *twin, struct twin_acts *acts)
 {
 	uint32_t votes = twin_own(twin)->votes;
 
-	(void)twins_reload(judge, twin, acts);
+	twins_reload(judge, twin, acts);
 	judge->check->administered |= twin_own(twin)->votes != votes;
 }
 

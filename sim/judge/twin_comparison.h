@@ -17,8 +17,8 @@ bool twins_follow(const struct judge *judge, uint32_t node);
 const struct twin *twins_look(const struct judge *judge, uint32_t node);
 struct twin *twin_beside(const struct judge *judge, uint32_t node);
 void twins_wake(const struct judge *judge, uint32_t node, bool awake);
-/* Applies the observed reload to a model. True: it changes the expected votes, or asks for fewer. */
-bool twins_reload(const struct judge *judge, struct twin *twin, struct twin_acts *acts);
+/* Applies the observed reload to a model, and records what it does to votes. */
+void twins_reload(const struct judge *judge, struct twin *twin, struct twin_acts *acts);
 /* At rest: a node must say of another, or of itself, what its twin says. */
 void twins_ask(const struct judge *judge, uint32_t node, uint32_t of);
 

@@ -95,10 +95,10 @@ static void read_features(struct twin *twin, struct twin_acts *acts, const struc
 	twin->last_man_window_ms = config->given & VQ_KEY_LAST_MAN_STANDING_WINDOW
 					   ? config->last_man_standing_window_ms
 					   : VQ_LAST_MAN_STANDING_WINDOW_MS;
+	read_tie_breaker(twin, acts, config);
 	twin->tracking = twin->downscale || config->expected_votes_tracking;
 	if (twin->tracking && twin_quirk(twin, VQ_QUIRK_TRACKING_NOT_STORED))
 		twin_say(acts, VQ_NOTICE_BARRIER_NOT_STORED);
-	read_tie_breaker(twin, acts, config);
 }
 
 /* A reload that takes the device away leaves them as they were. */
@@ -199,24 +199,22 @@ enum vq_refusal twin_read(struct twin *twin, struct twin_acts *acts, const struc
 
 	read_timeouts(twin, config, starting);
 	twin->two_node = config->two_node != 0;
+	twin->tie = twin->tie_at_start;
+	if (has_device(config))
+		twin->device_barred = 0;
 	if (!listed.nodes && !config->expected_votes) {
 		if (!starting)
 			twin_say(acts, VQ_NOTICE_RELOAD_KEPT);
 		return VQ_REFUSED_NO_EXPECTED_VOTES;
 	}
-	if (has_device(config))
-		twin->device_barred = 0;
 	if (twin->two_node && has_device(config))
 		refusal = check_two_node(twin, acts, starting);
 	if (refusal)
 		return refusal;
-	if (starting) {
+	if (starting)
 		read_features(twin, acts, config);
-	} else {
-		twin->tie = twin->tie_at_start;
-		if (twin->wait_for_all_follows)
-			twin->wait_for_all = twin->two_node;
-	}
+	else if (twin->wait_for_all_follows)
+		twin->wait_for_all = twin->two_node;
 	if (twin->two_node && twin->tie != TWIN_TIE_NONE) {
 		twin->two_node = 0;
 		twin_say(acts, VQ_NOTICE_TWO_NODE_AND_TIE_BREAKER);

@@ -17,7 +17,9 @@ static struct twin_extra published(uint32_t size, uint32_t digest)
 
 struct twin_extra twin_extra_of(const struct twin *twin, uint32_t nodeid)
 {
-	return nodeid == VQ_DEVICE_NODEID ? published(0, 0) : *twin_extra(twin, twin_index(twin, nodeid));
+	if (nodeid == VQ_DEVICE_NODEID || !twin_extra_flag(twin, twin_index(twin, nodeid)))
+		return published(0, 0);
+	return *twin_extra(twin, twin_index(twin, nodeid));
 }
 
 struct twin_act twin_extra_act(const struct twin *twin, uint32_t index, uint32_t client, uint64_t context)

@@ -105,6 +105,11 @@ void twins_say_listed(char text[512], const struct twin *twin, const struct twin
 		    (unsigned long long)act->context, act->about, act->value);
 		return;
 	}
+	if (act->number == VQ_EXPECTED_VOTES) {
+		say(text, "expected_votes context %llu expected_votes %u", (unsigned long long)act->context,
+		    act->value);
+		return;
+	}
 	say(text, "%s context %llu", act->number == VQ_NODELIST ? "nodelist" : "quorum",
 	    (unsigned long long)act->context);
 	if (act->number == VQ_NODELIST) {

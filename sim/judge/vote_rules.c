@@ -352,7 +352,7 @@ void vote_rules_settled(const struct judge *judge)
 		if (real_check_node(judge, node)->reach && twins_agree(judge, node))
 			check_node(judge, node, is_plain, has_exact_votes);
 	if (figures_are_those_of_files(judge))
-		checks->vote_history = (struct vote_history){0};
+		judge->check->vote_history = (struct vote_history){0};
 	checks->votes_are_changing = 0;
 	checks->votes_checked_ns = judge->seen->time_ns;
 }

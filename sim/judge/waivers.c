@@ -326,8 +326,9 @@ const struct waiver check_waivers[] = {
 	 "On uneven paths, two quorate rings have a common member.", "the limit for overlapping changes",
 	 "One of them may still be forming its next ring."},
 	{"retransmissions", WAIVER_WARNS, OF(STORM), frames_are_retransmitted,
-	 "A path is cut, drops large packets, or loses over 2 % during a backlog.", "the retransmissions have ended",
-	 "Missing frames are resent with every token."},
+	 "A path is cut, one of its links has just failed, or it drops large packets, or loses over 2 % during a "
+	 "backlog.",
+	 "the retransmissions have ended", "Missing frames are resent with every token."},
 };
 
 const uint32_t check_waiver_count = sizeof check_waivers / sizeof *check_waivers;

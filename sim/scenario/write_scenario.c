@@ -10,6 +10,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
+#include "sim/conf/build_settings.h"
 #include "sim/conf/conf_values.h"
 #include "sim/conf/knet_settings.h"
 #include "sim/conf/totem_options.h"
@@ -607,7 +608,8 @@ const char *scenario_write(const struct scenario *scenario, const struct write_n
 	char conf_path[PATH_MAX];
 	bool has_words = notes && (notes->before_step || notes->after_step);
 
-	if (notes && notes->names_conf && scenario->daemons && scenario->conf &&
+	if (((notes && notes->names_conf && scenario->daemons && scenario->conf) ||
+	     scenario_has_build_settings(scenario)) &&
 	    realpath(scenario->conf->path, conf_path))
 		writing.conf_path = conf_path;
 	if (notes)
@@ -624,4 +626,9 @@ const char *scenario_write(const struct scenario *scenario, const struct write_n
 			put_comment(notes->after_step[i], "    ", to);
 	}
 	return writing.problem;
+}
+
+bool scenario_has_build_settings(const struct scenario *scenario)
+{
+	return scenario->conf && scenario->conf->path && conf_has_build_settings(&scenario->conf->map);
 }

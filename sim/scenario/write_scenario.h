@@ -25,5 +25,7 @@ struct write_notes {
  * differ between nodes other than by a reload).
  */
 const char *scenario_write(const struct scenario *scenario, const struct write_notes *notes, FILE *to);
+/* Has its corosync.conf settings that only a named build may know? Then scenario_write() refers to that file. */
+bool scenario_has_build_settings(const struct scenario *scenario);
 
 #endif

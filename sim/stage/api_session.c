@@ -127,7 +127,7 @@ static void guard_core(const struct api_session *session)
 static bool suits_core(const struct real_core_build *core, const struct scenario *scenario, char *error)
 {
 	struct position at;
-	const char *obstacle = core ? core_obstacle(scenario, &at) : NULL;
+	const char *obstacle = core ? core_obstacle(core, scenario, &at) : NULL;
 
 	if (obstacle)
 		(void)snprintf(error, OPEN_ERROR_MAX, "not with the real core: %s", obstacle);

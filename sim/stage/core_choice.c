@@ -14,7 +14,7 @@ struct loaded_core {
 };
 
 static struct loaded_core *loaded;
-static struct real_core_build *default_build;
+static struct real_core_build *default_build, *other_build;
 static const char *default_argument;
 
 static bool is_unchanged(const struct stat *a, const struct stat *b)
@@ -79,24 +79,36 @@ const char *core_default_argument(void)
 	return default_argument;
 }
 
-const char *core_obstacle(const struct scenario *scenario, struct position *at)
+void core_choose_other(struct real_core_build *build)
+{
+	other_build = build;
+}
+
+struct real_core_build *core_other(void)
+{
+	return other_build;
+}
+
+const char *core_obstacle(const struct real_core_build *build, const struct scenario *scenario, struct position *at)
 {
 	*at = scenario->at;
 	if (scenario->quirks_off &
 	    ~(1u << VQ_QUIRK_DISPATCH_OUTLIVES_FINALIZE)) /* that one is the client library's */
 		return "'quirks' and 'profile' change only the built-in core: remove them, or run on that core";
-	if (scenario->version == VQ_VERSION_NEXT)
-		return "'corosync: next' is only simulated: remove it, or run on the built-in core";
+	if (scenario->version == VQ_VERSION_NEXT && !real_core_has_extra_info(build))
+		return "'corosync: next' needs a build that has extra information: remove it, or run on the built-in "
+		       "core";
 	if (scenario->node_count > VQ_PROCESSORS_MAX)
 		return "corosync has at most 384 nodes: use fewer, or run on the built-in core";
 	for (uint32_t i = 0; i < scenario->step_count; i++) {
 		const enum verb verb = scenario->steps[i].verb;
 
-		if (verb != VERB_INJECT && !verb_is_of_extra_info(verb))
+		if (verb != VERB_INJECT && (!verb_is_of_extra_info(verb) || scenario->version == VQ_VERSION_NEXT))
 			continue;
 		*at = scenario->steps[i].at;
 		if (verb != VERB_INJECT)
-			return "extra information is only simulated: remove this step, or run on the built-in core";
+			return "extra information needs 'corosync: next': add that to the cluster, or run on the "
+			       "built-in core";
 		return "'inject' tests the built-in core's own message format: remove this step, or run on that core";
 	}
 	return NULL;

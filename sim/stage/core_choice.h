@@ -20,9 +20,12 @@ void core_choose_default(struct real_core_build *build, const char *given);
 struct real_core_build *core_default(void);
 /* The argument that was given for the default; NULL: none was. */
 const char *core_default_argument(void);
+/* A search with --against: the build that each verdict is compared with (baseline.h); NULL: none. */
+void core_choose_other(struct real_core_build *build);
+struct real_core_build *core_other(void);
 
-/* Why the scenario needs the built-in core, with the position in `at`; NULL: it does not. */
-const char *core_obstacle(const struct scenario *scenario, struct position *at);
+/* Why this build cannot run the scenario, with the position in `at`; NULL: it can. */
+const char *core_obstacle(const struct real_core_build *build, const struct scenario *scenario, struct position *at);
 
 /* For results: "built-in" or "real", and the version of corosync that it models or is. */
 const char *core_kind(const struct real_core_build *build);

@@ -396,7 +396,7 @@ static void set_up(struct run *run, const struct run_options *options)
 
 	result->plain = run_is_plain(scenario, options) || (scenario->has_choices && !options->has_seed);
 	result->seed = options->has_seed ? options->seed : scenario->seed;
-	run->known = options->known;
+	run->known = result->known = options->known;
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->stop = options->stop;
 	run->ends_at_storm = options->ends_at_storm;

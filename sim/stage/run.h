@@ -57,9 +57,10 @@ bool run_watches(const struct run_options *options, const struct watcher *watche
 struct run_result {
 	const struct scenario *scenario;
 	uint64_t seed;
-	bool plain;  /* nothing but the scenario says how its choices fall */
-	bool strict; /* as in its options */
-	bool twice;  /* it was compared with a second run */
+	bool plain;                    /* nothing but the scenario says how its choices fall */
+	bool strict;                   /* as in its options */
+	bool twice;                    /* it was compared with a second run */
+	const struct known_ids *known; /* as in its options */
 	uint32_t verdict_count;
 	struct verdict *verdicts; /* owned */
 	uint32_t failures;        /* breaches and expectations */

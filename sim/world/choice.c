@@ -168,6 +168,13 @@ struct choice choice_recorded(struct choice_recorder *recorder)
 	return (struct choice){recorder, choose_recorded};
 }
 
+struct choice choice_for_second_world(struct choice choice)
+{
+	if (choice.choose == choose_recorded)
+		return choice_for_second_world(((const struct choice_recorder *)choice.ctx)->source);
+	return choice_draws_chance(choice) ? choice : choice_token;
+}
+
 static int by_kind(const void *a, const void *b)
 {
 	const struct choice_made *x = a, *y = b;

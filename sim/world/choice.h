@@ -72,6 +72,9 @@ struct choice choice_recorded(struct choice_recorder *recorder);
 /* By kind, then number: as a scenario has them. */
 void choice_recorder_sort(struct choice_recorder *recorder);
 
+/* For a second world: the same choices without a trace in the source. If the source has a state of its own, choice_token. */
+struct choice choice_for_second_world(struct choice choice);
+
 /* Bytes of a fuzzer; zero when they are used up. */
 struct choice_bytes {
 	const uint8_t *bytes;

@@ -90,8 +90,12 @@ enum observation_kind {
 	OBSERVE_CORE_TIMER_START,  /* node; number: enum vq_timer; context: milliseconds */
 	OBSERVE_CORE_TIMER_CANCEL, /* node; number: enum vq_timer; it need not run */
 	OBSERVE_CORE_ABORT,        /* node; text: how its daemon's assertion, or its code, fails */
+	OBSERVE_CORE_CHECKED,      /* node; number: enum core_check; text: what is wrong, NULL: nothing */
 	OBSERVE_KIND_COUNT
 };
+
+/* What the host of a real core checks, because no output shows it. */
+enum core_check { CORE_CHECK_LOG, CORE_CHECK_NODELIST, CORE_CHECK_FIXED_KEYS, CORE_CHECK_HEAP };
 
 enum device_deed {
 	DEVICE_STARTS,

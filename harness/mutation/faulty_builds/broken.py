@@ -1,4 +1,4 @@
-"""Builds of corosync that do not work at all, made from its executable (x86-64). No search may pass one."""
+"""Builds of corosync with a given defect or change, made from its executable (x86-64). No search may pass one of BROKEN."""
 
 import re
 import struct
@@ -61,6 +61,17 @@ def request_handler(executable: Executable, request: int) -> int:
 def write_flow_controlled(executable: Executable, path: str, request: int) -> None:
     """The daemon refuses this request during a sync, and while its queue is full."""
     executable.write(path, executable.offset(_request_row(executable, request) + FLOW_CONTROL), struct.pack("<I", 1))
+
+
+def write_without_tie_breaker(executable: Executable, path: str) -> None:
+    """A deliberate change: it ignores auto_tie_breaker, so that option's split brain is gone."""
+    key = b"quorum.auto_tie_breaker\0"
+    executable.write(path, executable.bytes.index(key), key.replace(b"tie", b"die"))
+
+
+def write_needing_node_ids(executable: Executable, path: str) -> None:
+    """It counts only the keys of the nodelist that begin with n, such as nodeid."""
+    executable.write(path, executable.bytes.index(b"nodelist.node.%u.%s\0"), b"%*14c%u.n%s\0")
 
 
 BROKEN: dict[str, Callable[[Executable, str], None]] = {

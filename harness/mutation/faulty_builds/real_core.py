@@ -1,9 +1,10 @@
 """Inverts each conditional jump of votequorum.c and vsf_quorum.c in a corosync executable, and checks that --real-core notices.
 
-usage: python3 -m harness.mutation.faulty_builds.real_core [--corosync PROGRAM] [--runs N] [ADDRESS...]
+usage: python3 -m harness.mutation.faulty_builds.real_core [--corosync PROGRAM] [--runs N] [--only-search] [ADDRESS...]
 
-A faulty build is caught if the scenario library fails on it, or if N runs of `votesim swarm` find something else than on the original. For the
-build that survivors.tsv describes, the exit status is 1 if a survivor is not listed there.
+Each faulty build is tried with the scenario library, and with N runs of `votesim swarm --real-core`, which must exit with 1. For the build that
+survivors.tsv describes, the exit status is 1 if a survivor is not listed there, or if the search misses a tenth of what the library catches.
+--only-search takes the library's results from that list.
 """
 
 import argparse
@@ -21,6 +22,8 @@ from harness.support import ROOT
 SOURCES = "votequorum.c", "vsf_quorum.c"
 VOTESIM = os.path.join(ROOT, "votesim")
 SURVIVORS = os.path.join(os.path.dirname(__file__), "survivors.tsv")
+BY_BOTH, BY_LIBRARY = "caught by the library and by the search", "caught only by the library"
+SEARCH_SHARE_MIN = 0.9
 # The slowest come last, because a run stops at its first failure.
 LIBRARY = [f"scenarios/{name}" for name in ("flags", "clients", "errors", "features", "hazards", "qdevice", "recipes", "regressions", "reload", "partitions")]
 
@@ -32,11 +35,18 @@ def library_passes(build: str) -> bool:
     return status == 0
 
 
-def findings(build: str, runs: int) -> list[str]:
-    with tempfile.NamedTemporaryFile("r") as file:
-        subprocess.run([VOTESIM, "swarm", f"--real-core={build}", f"--runs={runs}", f"--findings={file.name}"], capture_output=True, check=True)
-        with open(file.name, encoding="utf-8") as written:
-            return [line for line in written if line.startswith("finding ")]
+def search_passes(build: str, runs: int) -> bool:
+    """In growing parts, because most builds fail at once."""
+    first = 0
+    while first < runs:
+        count = min(max(4, 3 * first), runs - first)
+        done = subprocess.run([VOTESIM, "swarm", f"--real-core={build}", f"--first={first}", f"--runs={count}"], capture_output=True, check=False)
+        if done.returncode not in (0, 1, 2):
+            raise RuntimeError(f"votesim ended with status {done.returncode} on {build}")
+        if done.returncode:
+            return False
+        first += count
+    return True
 
 
 def known_reasons(executable: Executable) -> dict[int, str] | None:
@@ -52,30 +62,35 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--corosync", default="/usr/sbin/corosync")
     parser.add_argument("--runs", type=int, default=2000)
+    parser.add_argument("--only-search", action="store_true")
     parser.add_argument("addresses", nargs="*", type=lambda text: int(text, 16))
     options = parser.parse_args()
     executable = Executable(options.corosync)
     jumps = [jump for source in SOURCES for jump in executable.jumps(source) if not options.addresses or jump.address in options.addresses]
-    if not library_passes(options.corosync):
-        sys.exit(f"the library fails on {options.corosync} itself")
-    original, reasons = findings(options.corosync, options.runs), known_reasons(executable)
+    reasons = known_reasons(executable)
+    if options.only_search and reasons is None:
+        sys.exit(f"survivors.tsv does not describe {options.corosync}")
+    if not (options.only_search or library_passes(options.corosync)) or not search_passes(options.corosync, options.runs):
+        sys.exit(f"{options.corosync} itself fails")
 
     def try_build(jump: Jump) -> str:
         with tempfile.TemporaryDirectory() as directory:
             executable.write_inverted(build := f"{directory}/corosync", jump)
-            if not library_passes(build):
-                return "caught by the library"
-            if findings(build, options.runs) != original:
-                return "caught by swarm"
-        print(f"survived: {jump}", flush=True)
-        return "survived: " + (reasons or {}).get(jump.address, "not explained")
+            by_library = jump.address not in (reasons or {}) if options.only_search else not library_passes(build)
+            by_search = not search_passes(build, options.runs)
+        if by_search:
+            return BY_BOTH if by_library else "caught only by the search"
+        outcome = BY_LIBRARY if by_library else "survived: " + (reasons or {}).get(jump.address, "not explained")
+        print(f"{outcome}: {jump}", flush=True)
+        return outcome
 
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         outcomes = collections.Counter(pool.map(try_build, jumps))
     for outcome, count in sorted(outcomes.items()):
         print(f"{count:4} {outcome}")
-    print(f"{len(jumps):4} faulty builds")
-    return int(reasons is not None and "survived: not explained" in outcomes)
+    share = outcomes[BY_BOTH] / max(1, outcomes[BY_BOTH] + outcomes[BY_LIBRARY])
+    print(f"{len(jumps):4} faulty builds; the search catches {share:.1%} of those that the library catches")
+    return int(reasons is not None and ("survived: not explained" in outcomes or share < SEARCH_SHARE_MIN and not options.addresses))
 
 
 if __name__ == "__main__":

@@ -174,7 +174,7 @@ def test_searches_print_names(workspace):
     pair = "scenario: pair\ncluster: {nodes: [db1, db2], quorum: {two_node: 1, wait_for_all: 0}}\nsteps:\n  - start: all\n"
     both = "node db1, with members db1, and node db2, with members db2, are both quorate"
     assert f"   then: {both}" in workspace.run(pair, command="explore").stdout
-    assert re.search(rf"   shrunk to 2 nodes and \d steps: {both}", workspace.run(pair, "--runs", "100", command="swarm").stdout)
+    assert re.search(rf"1\. hazard H3 .*: {both}\n.* shrunk to 2 nodes", workspace.run(pair, "--runs", "100", command="swarm").stdout)
 
 
 def test_replay_accepts_and_prints_names(workspace):

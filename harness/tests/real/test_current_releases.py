@@ -81,6 +81,11 @@ def test_the_library_passes_on_its_votequorum(run, tree, release):
     assert result["core"]["version"] == release.version, "a new release: run `make clean`, then update releases.py and install.md"
 
 
+def test_a_search_on_its_votequorum_passes_without_an_option(program, tree):
+    done = votesim(program, "swarm", f"--real-core={tree}", "--runs=5000", timeout=600)
+    assert done.returncode == 0, done.stdout
+
+
 def test_a_part_of_the_library_passes_on_its_daemons(run, tree):
     paths = [f"scenarios/{name}.yaml" for name in (*SMOKE, "qdevice/served-node-lost")]
     done, result = run(f"--real={tree}", *paths)

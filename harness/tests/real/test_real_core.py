@@ -12,7 +12,6 @@ import pytest
 
 from harness.mutation.faulty_builds import Executable
 from harness.support import ROOT, votesim
-from harness.tools.systems import commands
 from harness.votesim import Cluster, InputError
 
 COROSYNC = "/usr/sbin/corosync"
@@ -66,8 +65,12 @@ def test_random_sequences_give_the_same_findings_on_both_cores(program):
     real, built_in = (json.loads(votesim(program, "swarm", "--runs", "2000", "--format", "json", *option).stdout) for option in (["--real-core"], []))
     assert real["core"]["kind"] == "real"
     assert [real[key] for key in ("events", "callbacks")] == [built_in[key] for key in ("events", "callbacks")]
-    assert [(each["name"], each["runs"]) for each in real["findings"]] == [(each["name"], each["runs"]) for each in built_in["findings"]]
+    assert [(each["name"], each["runs"]) for each in real["findings"]] == [(each["name"], each["runs"]) for each in built_in["findings"] if not each["defect"]]
     assert all(" --real-core " in each["command"] for each in real["findings"]) and real["findings"]
+    not_counted = dict(re.findall(r"not counted: (\S+), .* in (\d+) run", "\n".join(real["warnings"])))
+    defects = [each for each in built_in["findings"] if each["defect"]]
+    assert {name: int(runs) for name, runs in not_counted.items()} == {
+        name: sum(each["runs"] for each in defects if each["id"] == name) for name in {each["id"] for each in defects}} != {}
 
 
 def test_both_cores_read_every_combination_of_options_alike(program, tmp_path):
@@ -118,20 +121,6 @@ def test_what_needs_the_built_in_core_is_left_out(program, split, tmp_path):
     for command in ("run", "explore", "swarm", "shrink", "replay"):
         done = votesim(program, command, "--real-core", str(tmp_path / "documented.yaml"))
         assert done.returncode == 2 and "not with --real-core: 'quirks' and 'profile'" in done.stderr, command
-
-
-@pytest.mark.parametrize("job", ["github.yml", "gitlab.yml", "github-corosync.yml"])
-def test_the_sample_jobs_run_it(program, split, tmp_path, job):
-    for directory in ("exec", "scenarios", "bin"):
-        (tmp_path / directory).mkdir()
-    shutil.copy(COROSYNC, tmp_path / "exec")
-    shutil.move(split, tmp_path / "scenarios")
-    (tmp_path / "bin/votesim").symlink_to(program)
-    command, = (each for each in commands(job) if "--real-core" in each)
-    environment = os.environ | {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}", "SCENARIOS": "scenarios"}
-    subprocess.run(["sh", "-ec", command], cwd=tmp_path, env=environment, check=True)
-    report, = tmp_path.glob("**/*.xml")
-    assert "the real votequorum" in report.read_text()
 
 
 def test_no_report_replaces_the_executable(program, split, tmp_path):
@@ -237,8 +226,7 @@ def fake(directory, *options, compiler="gcc"):
     ("for (;;)", "it hangs in an endless loop"),
     ("recurse(0)", "stack overflow"),
     ("exit(3)", "it exits with status 3"),
-    ('unlink("marker")', r"it uses unlink\(\), which --real-core does not provide"),
-    ("((void (*)(void))daemon_table[20])()", "function 20 of the daemon's table"),
+    ("CALL(13, last_connection)", "it drops a reference to a connection that it does not hold"),
     ("void *once = malloc(8); free(once); free(once)", "it frees memory that is not allocated"),
     ("for (;;) malloc(1000)", "it allocates more than"),
     ("for (;;) send_message()", "it produces more than 16 messages at once"),
@@ -246,12 +234,62 @@ def fake(directory, *options, compiler="gcc"):
     ("memset(&daemon_table, 1, 1 << 30)", "SIGSEGV"),
 ])
 def test_a_fault_fails_its_run_and_the_batch_continues(program, tmp_path, fault, pattern):
-    (tmp_path / "marker").touch()
     (tmp_path / "s.yaml").write_text("scenario: s\nmatrix: {nodes: [2, 1]}\ncluster: {nodes: '${nodes}'}\nsteps: [start: all]\n")
     done = votesim(program, "run", "-j", "2", "--json", "-", f"--real-core={fake(tmp_path, f'-DFAULT={fault}')}", "s.yaml", cwd=tmp_path)
     aborts = [[verdict["came"] for verdict in failures(run) if verdict.get("rule") == "no-abort"] for run in json.loads(done.stdout)["runs"]]
     assert done.returncode == 1 and aborts[0] and re.search(pattern, aborts[0][0]) and not aborts[1]
-    assert (tmp_path / "marker").exists()
+
+
+@pytest.mark.parametrize("use, name", [('unlink("marker")', "unlink()"), ("CALL(20)", "slot 20 of the daemon's table")])
+@pytest.mark.parametrize("command", ["run", "swarm --runs=3"])
+def test_what_votesim_does_not_provide_is_an_error(program, split, tmp_path, use, name, command):
+    (tmp_path / "marker").touch()
+    done = votesim(program, *command.split(), f"--real-core={fake(tmp_path, f'-DFAULT={use}')}", "--known=no-abort", split, cwd=tmp_path)
+    assert done.returncode == 2 and f"votesim does not provide {name}, which this build uses" in done.stderr.splitlines()[-1]
+    assert "it aborted" not in done.stdout + done.stderr and (tmp_path / "marker").exists()
+
+
+def violations(program, tmp_path, options, steps, cluster="{nodes: 2}"):
+    """On the fake, by rule; None stands for expectations."""
+    (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps:\n" + "".join(f"  - {step}\n" for step in steps))
+    run, = results(program, f"--real-core={fake(tmp_path, *options)}", str(tmp_path / "s.yaml"))[1]["runs"]
+    return {verdict.get("rule"): verdict["came"] for verdict in failures(run)}
+
+
+@pytest.mark.parametrize("clock", ["CALL(3) / 1000000000", "time(NULL)"])
+def test_a_build_may_hold_connections_and_read_the_virtual_time(program, tmp_path, clock):
+    use = f"CALL(12, last_connection); CALL(13, last_connection); if ({clock} == 100) exit(7)"
+    assert "no-abort" not in violations(program, tmp_path, [f"-DFAULT={use}"], ["start: all"])
+    assert "status 7" in violations(program, tmp_path, [f"-DFAULT={use}"], ["start: 1", "{start: 2, at: 100s}"])["no-abort"]
+
+
+def test_an_unknown_warning_and_a_leak_in_reloads_fail(program, tmp_path):
+    steps = ["start: all", "reload: {}"]
+    assert not {"no-logged-error", "no-leak"} & set(violations(program, tmp_path, [], steps))
+    found = violations(program, tmp_path, ["-DLEAK", '-DFAULT=WARN("oh dear")'], steps)
+    assert found["no-logged-error"] == "votequorum logs: oh dear" and "each reload leaks" in found["no-leak"]
+
+
+def test_extra_information_reaches_a_build_that_has_it(program, tmp_path):
+    steps = ["start: all", "trackstart: {node: 2, client: app, flags: CHANGES_ONLY}",
+             "{set_extra_info: {node: 1, client: disk, info: hello}, expect: {callbacks: {app: [extra_info: {node: 1, info: hello}]}}}",
+             "{get_extra_info: {client: app, of: 1}, expect: {reply: {info: hello}}}",
+             f"set_extra_info: {{client: disk, info: {'x' * 4096}}}",
+             f"{{get_extra_info: {{client: app, of: 1}}, expect: {{reply: {{info: {'x' * 4096}}}}}}}"]
+    assert not {None, "no-abort"} & set(violations(program, tmp_path, ["-DEXTRA_INFO"], steps, "{nodes: 2, corosync: next}"))
+    steps[3] = steps[3].replace("hello", "other")
+    assert "hello" in violations(program, tmp_path, ["-DEXTRA_INFO"], steps, "{nodes: 2, corosync: next}")[None]
+    done = votesim(program, "run", "--real-core", str(tmp_path / "s.yaml"))
+    assert done.returncode == 2 and "needs a build that has extra information" in done.stderr
+
+
+@pytest.mark.parametrize("options", [[], ["-O2", "-D_FORTIFY_SOURCE=2", "-flto", "-rdynamic"]], ids=["plain", "lto"])
+def test_a_restart_forgets_static_data_that_is_seldom_written(program, tmp_path, options):
+    """After some starts the pages are write-protected, and each start then writes to another."""
+    fault = "static char other[400][4096]; const int at = CALL(3) / 100000 % 397; " \
+            "for (int i = 0; i < 400; i++) assert(i == at || !(other[i][9] || records[i][9])); if (CALL(14) == 2) other[at][9] = records[at][9] = 1"
+    assert "no-abort" not in violations(program, tmp_path, ["-DLARGE", f"-DFAULT={fault}", *options],
+                                        ["start: all", "repeat: {times: 1100, steps: [crash: 2, start: 2]}"])
 
 
 def test_a_search_continues_after_a_crash_and_shrinks_it(program, tmp_path):

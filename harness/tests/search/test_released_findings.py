@@ -41,13 +41,18 @@ def load(program, directory, name, *arguments):
     return json.loads(done.stdout) | {"status": done.returncode}
 
 
+def released_id(name):
+    """Releases named these defects only on daemons. A stored finding gets its name when its run is repeated."""
+    return "I2" if name in ("votes-disagreement", "lms-disagreement") else name
+
+
 def runs_by_finding(report):
     """The number of runs by id, or by hazard or reason if there is no id; also of those that are not counted."""
     runs = collections.Counter()
     for finding in report["findings"]:
-        runs[finding["id"] or re.sub(r"-\d+$", "", finding["name"])] += finding["runs"]
+        runs[released_id(finding["id"]) or re.sub(r"-\d+$", "", finding["name"])] += finding["runs"]
     for defect, count in re.findall(r"not counted: (\S+), .* in (\d+) run", "\n".join(report["warnings"])):
-        runs[defect] += int(count)
+        runs[released_id(defect)] += int(count)
     return runs
 
 
@@ -96,7 +101,9 @@ def test_each_index_of_a_rule_and_of_a_known_defect_keeps_its_meaning(program, t
         words[16], words[-10], words[-1] = str(defect), str(number + 1), f"{number:04}".encode().hex()  # its runs and its subject
         lines.append(" ".join(words) + "\n")
     (tmp_path / "all").write_text(re.sub(r"^finding .*\n", "", text, flags=re.M).removesuffix("end\n") + "".join(lines) + "end\n")
-    expected = {name: number + 1 for number, name in enumerate([*rules, *DEFECTS[release]])}
+    expected = collections.Counter()
+    for number, name in enumerate([*rules, *DEFECTS[release]]):
+        expected[released_id(name)] += number + 1
     assert runs_by_finding(load(program, tmp_path, "all", "--seed=5")) == expected
     votesim(program, "swarm", "--load=all", "--findings=converted", cwd=tmp_path)
     assert runs_by_finding(load(program, tmp_path, "converted", "--seed=5")) == expected

@@ -113,7 +113,7 @@ def test_a_search_that_learns_goes_on_and_its_runs_have_names(program, tmp_path)
     votesim(program, *search, "--learn=first", "--first", "500", "--runs", "1000", "--findings", "then", cwd=tmp_path)
     (tmp_path / "both").write_text((tmp_path / "then").read_text() + (tmp_path / "first").read_text())
     assert votesim(program, *search, "--tell", "both", cwd=tmp_path).stdout == whole
-    lines = re.findall(r"shrunk to .*: (.*)\n.*votesim (swarm --seed 3 --run [0-9:.]+:[0-9:.]+ --no-administrator corosync.conf)\n", whole)
+    lines = re.findall(r"\n\d+\. .*: (.*)\n(?:   .*\n)*?.*votesim (swarm --seed 3 --run [0-9:.]+:[0-9:.]+ --no-administrator corosync.conf)\n", whole)
     assert lines, whole
     for came, line in lines:
         assert came in votesim(program, *line.split(), cwd=tmp_path).stdout
@@ -136,7 +136,7 @@ def test_what_cannot_be_learned_is_told(program, tmp_path, arguments, words):
 def test_a_corosync_conf_is_taken_as_it_is(program, tmp_path):
     (tmp_path / "corosync.conf").write_text(CONF)
     result = votesim(program, "swarm", "corosync.conf", "--runs", "500", cwd=tmp_path)
-    assert re.search(r"hazard H3 \(documented in the manual\), .*\n   with two_node; ", result.stdout)
+    assert re.search(r"hazard H3 \(two_node, .*\n   with two_node; ", result.stdout)
 
 
 def test_a_cluster_of_plain_votes_is_safe_when_left_alone(program, tmp_path):
@@ -160,9 +160,9 @@ def test_each_cause_of_a_split_brain_is_told(program, tmp_path, quorum, causes, 
     """What the cluster does by itself, and behind it what only a path cut in one direction brings. With knet no path fails in one direction only."""
     (tmp_path / "corosync.conf").write_text(conf(4, **quorum).replace("totem {", f"totem {{\n    transport: {transport}", 1))
     result = votesim(program, "swarm", "corosync.conf", "--no-administrator", "--runs", "1000", "--output", "found", cwd=tmp_path)
-    split = re.findall(r"^\d+\. DEFECT, violated rule: At most one component .*\n   with (.*); \d+ runs?\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M)
-    assert [cause for cause, _ in split] == causes + behind
-    assert ["link:" in (tmp_path / path).read_text() for _, path in split] == [False] * len(causes) + [True] * len(behind)
+    split = re.findall(r"^\d+\. DEFECT .* both quorate\n   with (.*); \d+ runs?; .*\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M)
+    assert list(dict(split)) == causes + behind
+    assert all(("link:" in (tmp_path / path).read_text()) == (cause in behind) for cause, path in split)
 
 
 def test_the_server_of_quorum_devices_fails_as_well(program, tmp_path):
@@ -171,7 +171,7 @@ def test_the_server_of_quorum_devices_fails_as_well(program, tmp_path):
     (tmp_path / "lms.yaml").write_text(cluster.format(", net: {algorithm: lms}"))
     (tmp_path / "ffsplit.yaml").write_text(cluster.format(", votes: 1"))
     result = votesim(program, "swarm", "lms.yaml", "--no-administrator", "--runs", "2000", "--output", "found", cwd=tmp_path)
-    path = re.search(r"hazard H11 \(documented in the manual\), .*At most one component .*\n   with a quorum device; \d+ runs?\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M).group(1)
+    path = re.search(r"hazard H11 .* both quorate\n   with a quorum device; .*\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M).group(1)
     assert "qnetd: true" in (tmp_path / path).read_text() and "HAZARD H11" in votesim(program, "run", path, cwd=tmp_path).stdout
     assert "H11" not in votesim(program, "swarm", "ffsplit.yaml", "--no-administrator", "--runs", "500", cwd=tmp_path).stdout
     for algorithm, told in (("lms", True), ("ffsplit", False)):

@@ -100,7 +100,7 @@ entries:
     why: instead of the pods
     <<: &setexpected_defect
       status: 1  # after setexpected on one node, two nodes disagree on quorum
-      prints: 'DEFECT, violated rule: Members of one ring agree'
+      prints: 'DEFECT votes-disagreement: '
     writes: [campaign/report.html]
   - commands: ['^votesim campaign .*--scheduler ']
     replace: {machine1: localhost}
@@ -183,9 +183,12 @@ entries:
     replace: {pytest -m: PYTHONPATH=build/python pytest -m}
     why: the package is not installed
     prints: \d passed
-  - commands: ['^votesim swarm --real-core=TREE --known reference-model -o changes$']
-    status: 1  # the invariants still fail a run, and known defects of corosync violate them
-    prints: 'DEFECT, violated rule: (At most one component is quorate|Members of one ring agree)'
+  - commands: ['^votesim swarm --real-core=TREE$']
+    replace: {swarm: swarm --runs 2000}
+    why: 20,000 runs take seconds
+    prints: '0 findings that the built-in core does not have'
+  - commands: ['^votesim explore --real-core --against=TREE ']
+    prints: '0 new, 0 gone'
   - commands: ['^addr2line -e corosync ']
     allow: true
     setup: cp "$(command -v corosync)" .
@@ -226,6 +229,10 @@ entries:
     setup: rm -f scenarios core && cp "$ROOT/scenarios/partitions/minority-loses-quorum.yaml" first.yaml
 
   # ---- the sample jobs ----
+  - commands: ['^votesim swarm .*--real-core=']
+    page: github-corosync.yml
+    replace: {swarm: swarm --runs 500}
+    why: 20,000 runs take seconds
   - commands: ['--real-core=\. ']
     page: github-corosync.yml
     variables: {SCENARIOS: scenarios}

@@ -284,6 +284,17 @@ static const struct verdict *defect_of_orders(const struct orders *orders, uint3
 	return NULL;
 }
 
+bool page_blames_build(const struct page *page, uint32_t rule)
+{
+	const struct ways *const lists[] = {&page->answer.ways, &page->unserved.ways};
+
+	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+		for (uint32_t k = 0; k < lists[i]->count; k++)
+			if (lists[i]->ways[k].rule == rule && verdict_blames_build(&lists[i]->ways[k].verdict))
+				return true;
+	return false;
+}
+
 const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *unserved)
 {
 	const struct verdict *defect = defect_of(&page->answer, rule);

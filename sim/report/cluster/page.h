@@ -83,6 +83,8 @@ bool page_is_split_brain_too(const struct page_answer *answer, const struct way 
 /* The first defect of that rule, but for those; NULL: there is none. unserved: it comes only while the quorum device's
  * server does not answer. */
 const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *unserved);
+/* Does a real core violate this rule in a sequence in which the built-in core does not? */
+bool page_blames_build(const struct page *page, uint32_t rule);
 /* Does it recommend a change, or correct the file? */
 bool page_recommends(const struct page *page);
 /* The change and its effect as one paragraph. */

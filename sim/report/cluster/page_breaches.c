@@ -67,8 +67,10 @@ static void print_defect(const struct printer *printer, uint32_t rule, const cha
 	const char *needs =
 		page_keep(printer->page, needs_says(&printer->answer->ways, printer->page->scenario, rule));
 
-	doc_item(printer->doc->last, DOC_PLAIN, "",
-		 "corosync 3.1.7 can behave this way, contrary to its documentation.%s%s%s",
+	doc_item(printer->doc->last, DOC_PLAIN, "", "%s%s%s%s",
+		 page_blames_build(printer->page, rule)
+			 ? "This build differs from corosync 3.1.7 here; --against lists what it changes."
+			 : "corosync 3.1.7 can behave this way, contrary to its documentation.",
 		 *needs ? " Each of these sequences depends on " : "", needs, *needs ? "." : "");
 	doc_item(printer->doc->last, DOC_PLAIN, "", "%s", consequence);
 }

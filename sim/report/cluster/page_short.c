@@ -133,6 +133,11 @@ void page_put_no_split_brain(const struct page *page, struct doc_node *section, 
 			      definition, how_far);
 }
 
+static const char *cause_of(const struct page *page, uint32_t rule)
+{
+	return page_blames_build(page, rule) ? "a change in this build" : "a defect in corosync";
+}
+
 /* "two_node: 1 (line 17), and a defect of corosync" */
 static const char *says_causes(const struct page *page)
 {
@@ -150,7 +155,7 @@ static const char *says_causes(const struct page *page)
 	}
 	if (page->conclusions.split_by_defect) {
 		brief = page_keep(page, needs_says(&page->answer.ways, page->scenario, RULE_I1));
-		fprintf(to, "%sa defect in corosync%s%s", between, *brief ? " with " : "", brief);
+		fprintf(to, "%s%s%s%s", between, cause_of(page, RULE_I1), *brief ? " with " : "", brief);
 	}
 	return page_close(page, &stream);
 }
@@ -187,9 +192,9 @@ static void put_other_defects(struct doc_node *section, const struct page *page)
 
 		if (!verdict)
 			continue;
-		doc_paragraph(section, DOC_BAD, "%s%s, because of a defect in corosync: in one tested sequence, %s.",
+		doc_paragraph(section, DOC_BAD, "%s%s, because of %s: in one tested sequence, %s.",
 			      words_broken(rule), unserved ? " while the quorum device casts no vote" : "",
-			      words_verdict(page, verdict));
+			      cause_of(page, rule), words_verdict(page, verdict));
 	}
 }
 

@@ -13,6 +13,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/base/text_wrap.h"
+#include "sim/judge/known_ids.h"
 #include "sim/judge/rules.h"
 #include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"
@@ -192,6 +193,7 @@ void put_run_command(FILE *file, const struct run_result *result)
 		fputs(" --strict", file);
 	if (result->twice)
 		fputs(" --twice", file);
+	known_ids_print(result->known, file);
 	fputs(" -v", file);
 }
 
@@ -414,6 +416,8 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 	if (!verdicts->quiet)
 		put_run(verdicts, result);
 	fflush(verdicts->out);
+	if (repeated_causes_add(&verdicts->repeats, result))
+		return;
 	verdicts->first_printed = NULL;
 	for (uint32_t i = 0; i < result->verdict_count; i++)
 		verdicts_print_one(verdicts, result, &result->verdicts[i]);
@@ -493,6 +497,7 @@ void verdicts_end(struct verdicts *verdicts)
 	FILE *out = verdicts->out;
 	uint64_t waived = 0;
 
+	repeated_causes_print(&verdicts->repeats, verdicts->err);
 	put_unheard(verdicts);
 	put_waived(verdicts);
 	put_failed(verdicts);

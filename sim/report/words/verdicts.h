@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 
+#include "sim/report/words/repeated_causes.h"
 #include "sim/stage/run.h"
 
 #define VERDICTS_TITLES 20u
@@ -20,10 +21,11 @@ struct verdicts {
 	uint32_t not_run;        /* set by the caller */
 	const char *job_failure; /* likewise: why the job fails even if all runs pass; NULL: it does not */
 	uint64_t callbacks, expectations;
-	uint64_t waived[WAIVERS_MAX]; /* checks, by row of check_waivers */
-	uint32_t unheard;             /* runs without a callback, though something was checked */
-	char *mend_unheard;           /* what would change that, for the first of them; owned until verdicts_end */
-	bool limits_told;             /* what the machine does not allow programs: once */
+	uint64_t waived[WAIVERS_MAX];   /* checks, by row of check_waivers */
+	uint32_t unheard;               /* runs without a callback, though something was checked */
+	char *mend_unheard;             /* what would change that, for the first of them; owned until verdicts_end */
+	bool limits_told;               /* what the machine does not allow programs: once */
+	struct repeated_causes repeats; /* on a real core */
 	const struct verdict *first_printed; /* of the current run */
 	char *titles[VERDICTS_TITLES];       /* of the first runs that failed; owned until verdicts_end */
 };

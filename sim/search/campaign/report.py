@@ -43,6 +43,7 @@ def as_json(options: argparse.Namespace, version: str, progress: Progress, resul
         "expected_new_findings": expected_new_findings(result["findings"]),
         "not_played": [{"run": first, "runs": end - first, "why": why} for first, end, why in missing],
         **{key: result[key] for key in ("events", "callbacks", "rules", "sometimes", "unshrunk") if key in result},
+        **({"warnings": result["warnings"]} if result.get("warnings") else {}),
         "findings": result["findings"],
     }
 
@@ -161,7 +162,7 @@ def report_html(report: dict[str, Any]) -> str:
         "incomplete": "" if report["complete"] else f'<p class="never">{escape(conclusion(report))}</p>',
         "outlook": conclusion(report) if report["complete"] else UNKNOWN_OUTLOOK,
         "chart": chart(report["runs"], findings) if findings else "",
-        "findings": findings_list(report),
+        "findings": findings_list(report) + "".join(f'<p class="soft">{escape(line)}</p>' for line in report.get("warnings", [])),
         "covered": "".join(f"<p>{escape(line)}</p>" for line in sometimes_lines(report)) + coverage_html(report),
         "not-executed": not_executed_html(missing_runs(report)),
         "version": escape(report["votesim"]),
@@ -181,6 +182,7 @@ def print_summary(report: dict[str, Any], prefix: str, path: str) -> None:
     for line in sometimes_lines(report):
         print_line(line)
     print_some("Not executed (the same command retries them)", missing_runs(report))
+    print_some("Warnings", report.get("warnings", []))
     print_some("Runs with findings", report.get("unshrunk", []))
     for number, entry in enumerate(report["findings"][:PRINTED], 1):
         features = f"with {entry['features']}; " if entry["features"] else ""

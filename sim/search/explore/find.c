@@ -8,6 +8,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/judge/known_ids.h"
+#include "sim/stage/baseline.h"
 
 struct finding_run {
 	const struct scenario *scenario;
@@ -15,7 +16,7 @@ struct finding_run {
 	find_report *report;
 	void *ctx;
 	const bool *enough; /* the run ends as soon as this is true; NULL: at its end */
-	bool breached, has_synced;
+	bool breached, has_differed, has_synced;
 	uint8_t refusals[VQ_PROCESSORS_MAX]; /* by node: enum vq_refusal, of its last start */
 };
 
@@ -45,7 +46,10 @@ static void take_verdict(void *ctx, const struct verdict *verdict)
 		found.kind = verdict->kind == VERDICT_BREACH ? FINDING_VIOLATION : FINDING_HAZARD;
 		found.rule = verdict->rule;
 		found.hazard = verdict->hazard;
-		run->breached = run->breached || verdict->kind == VERDICT_BREACH;
+		run->breached = run->breached || verdict_ends_sequence(verdict);
+		run->has_differed = run->has_differed || verdict_is_changed_behaviour(verdict);
+		if (verdict_is_changed_behaviour(verdict)) /* one change shows in many places of a rule */
+			found.verdict.variant = 0;
 		break;
 	case VERDICT_EXPECTATION:
 		found.kind = FINDING_EXPECTATION;
@@ -89,6 +93,8 @@ static void restless(struct finding_run *run, const struct world *world)
 	found.verdict.node = found.verdict.client = UINT32_MAX;
 	strcpy(found.verdict.expected, "the cluster settles");
 	strcpy(found.verdict.came, world_stuck(world));
+	if (run->stage.baselines)
+		baselines_compare_stuck(run->stage.baselines, &found.verdict);
 	run->report(run->ctx, &found);
 }
 
@@ -109,7 +115,7 @@ static void play_for_findings(struct finding_run *run, struct choice choice, uin
 		;
 	if (world_stuck(run->stage.world))
 		restless(run, run->stage.world);
-	if (run->breached && !run->has_synced)
+	if ((run->breached || run->has_differed) && !run->has_synced)
 		run->report(run->ctx,
 			    &(struct search_finding){.kind = FINDING_NOTHING_CHECKED,
 						     .rule = UINT32_MAX,

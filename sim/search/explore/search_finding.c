@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/judge/rules.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/judge/sanitizer_rules.h"
@@ -69,6 +70,11 @@ void finding_print_title(const struct search_finding *finding, FILE *to)
 			check_rules[finding->rule].says);
 	else if (finding->kind == FINDING_HAZARD)
 		fprintf(to, "hazard (a known quirk), violated rule: %s", check_rules[finding->rule].says);
+	else if (verdict_is_changed_behaviour(&finding->verdict))
+		fprintf(to, "%s, differs from the reference model: %s",
+			finding->verdict.comparison & VERDICT_OF_TWO_BUILDS ? "behaviour"
+									    : "DEFECT or deliberate change",
+			check_rules[finding->rule].says);
 	else if (finding->kind == FINDING_VIOLATION)
 		fprintf(to, "DEFECT, violated rule: %s", check_rules[finding->rule].says);
 	else if (finding->kind == FINDING_NO_QUORUM && finding->why == WHY_REFUSED)
@@ -83,6 +89,50 @@ void finding_print_title(const struct search_finding *finding, FILE *to)
 		fputs("DEFECT: No daemon completed its start, so nothing was checked.", to);
 	else
 		fputs("an expectation fails", to);
+}
+
+/* The `came` of these rules is a whole statement. */
+static bool needs_no_expected(const struct verdict *verdict)
+{
+	return !verdict_is_difference(verdict) && verdict->rule < RULE_COUNT &&
+	       rule_is_listed(RULE_LIST(RULE_I1, RULE_I2, RULE_NO_ABORT, RULE_NO_LEAK), verdict->rule);
+}
+
+static void print_observation(const struct verdict *verdict, const char *expected, const char *came, FILE *to)
+{
+	const char *hazard = verdict->hazard ? strstr(came, " (hazard H") : NULL;
+	const int length = (int)(hazard ? (size_t)(hazard - came) : strlen(came));
+
+	if (*expected && !needs_no_expected(verdict))
+		fprintf(to, "expected %s; got ", expected);
+	fprintf(to, "%.*s", length, came);
+}
+
+char *finding_headline(const struct scenario *scenario, const struct search_finding *finding)
+{
+	const struct verdict *verdict = &finding->verdict;
+	struct verdict_words words = scenario ? verdict_words(scenario, verdict) : (struct verdict_words){0};
+	struct text_stream text;
+	FILE *to = text_open(&text);
+
+	if (finding->kind == FINDING_HAZARD && finding->hazard && finding->hazard < HAZARD_COUNT &&
+	    check_hazards[finding->hazard].says)
+		fprintf(to, "hazard H%u (%s): ", finding->hazard, check_hazards[finding->hazard].says);
+	else if (finding->kind == FINDING_HAZARD)
+		fputs("hazard: ", to);
+	else if (finding->kind == FINDING_VIOLATION)
+		fprintf(to, "%s: ",
+			verdict->defect ? corosync_defects[verdict->defect].id : check_rules[finding->rule].id);
+	if (finding->kind == FINDING_HAZARD || finding->kind == FINDING_VIOLATION ||
+	    finding->kind == FINDING_EXPECTATION)
+		print_observation(verdict, scenario ? words.expected : verdict->expected,
+				  scenario ? words.came : verdict->came, to);
+	else
+		finding_print_title(finding, to);
+	verdict_words_free(&words);
+	for (char *line_end = text_close(&text); (line_end = strchr(line_end, '\n'));)
+		*line_end = ' ';
+	return text.text;
 }
 
 void finding_summary(const struct scenario *scenario, const struct search_finding *finding,

@@ -41,6 +41,9 @@ bool finding_fails_alike(const struct search_finding *a, const struct search_fin
 bool finding_is_defect(const struct search_finding *finding);
 /* "hazard H3 (documented in the manual), violated rule: At most ...", "DEFECT, violated rule: ...". */
 void finding_print_title(const struct search_finding *finding, FILE *to);
+/* One line that says what happened: "atb-two-tie-breakers: node 1, with members 1 3, and ...". scenario: NULL if there
+ * is none. The caller frees it. */
+char *finding_headline(const struct scenario *scenario, const struct search_finding *finding);
 /* "expected ...; got ...", or only what happened if there was no expectation. */
 #define FINDING_SUMMARY_SIZE 1024u
 void finding_summary(const struct scenario *scenario, const struct search_finding *finding,
@@ -54,16 +57,28 @@ void finding_slug(const struct search_finding *finding, char name[FINDING_NAME_S
 struct violation_key {
 	uint32_t kind, rule, hazard;
 	uint32_t is_difference; /* --known may accept only one of the two */
+	uint32_t comparison;    /* a build's own violation is another finding than one that a baseline has too */
+	uint32_t defect;        /* only between two builds: one known defect may be gone, and another remain */
 };
 
 static inline struct violation_key violation_key_of(const struct verdict *verdict)
 {
-	return (struct violation_key){verdict->kind, verdict->rule, verdict->hazard, verdict_is_difference(verdict)};
+	return (struct violation_key){
+		verdict->kind,       verdict->rule,
+		verdict->hazard,     verdict_is_difference(verdict),
+		verdict->comparison, verdict->comparison & VERDICT_OF_TWO_BUILDS ? verdict->defect : 0};
 }
 
 static inline bool violation_key_same(struct violation_key a, struct violation_key b)
 {
-	return a.kind == b.kind && a.rule == b.rule && a.hazard == b.hazard && a.is_difference == b.is_difference;
+	return a.kind == b.kind && a.rule == b.rule && a.hazard == b.hazard && a.is_difference == b.is_difference &&
+	       a.comparison == b.comparison && a.defect == b.defect;
+}
+
+/* What follows a defect says nothing about the cluster. A changed behaviour may be meant, and may lead to a defect. */
+static inline bool verdict_ends_sequence(const struct verdict *verdict)
+{
+	return verdict->kind == VERDICT_BREACH && !verdict_is_changed_behaviour(verdict);
 }
 
 #endif

@@ -124,7 +124,7 @@ static uint64_t keep_findings(struct served_search *search, uint32_t known, cons
 	for (uint32_t i = known; i < count; i++) {
 		uint32_t at = 0;
 
-		*breached = *breached || verdicts[i].kind == VERDICT_BREACH;
+		*breached = *breached || verdict_ends_sequence(&verdicts[i]);
 		while (at < exploration->finding_count &&
 		       !violation_key_same(violation_key_of(&exploration->findings[at].verdict),
 					   violation_key_of(&verdicts[i])))

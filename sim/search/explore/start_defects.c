@@ -3,12 +3,13 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/rules.h"
 #include "sim/search/explore/probe.h"
+#include "sim/stage/core_choice.h"
 
-/* Any other violation at the start is one of the cluster's configuration, which the built-in core has too. */
+/* Any other violation at the start is one of the cluster's configuration. */
 static bool blames_build(const struct verdict *verdicts, uint32_t count)
 {
 	for (uint32_t i = 0; i < count; i++)
-		if (verdict_is_difference(&verdicts[i]) || verdicts[i].rule == RULE_NO_ABORT)
+		if (verdict_blames_build(&verdicts[i]) || verdicts[i].rule == RULE_NO_ABORT)
 			return true;
 	return false;
 }
@@ -31,7 +32,8 @@ bool start_defects_find(const struct scenario *scenario, struct exploration *exp
 	bool works = true;
 
 	*exploration = (struct exploration){.findings = allocate(count, sizeof *exploration->findings)};
-	if (!probe_refusal(probe, &refused) && blames_build(verdicts, count)) {
+	/* A refusal is an error of the input, unless only the changed one of two builds refuses it. */
+	if ((!probe_refusal(probe, &refused) || core_other()) && blames_build(verdicts, count)) {
 		for (uint32_t i = 0; i < count; i++)
 			if (verdicts[i].kind == VERDICT_BREACH)
 				exploration->findings[exploration->finding_count++].verdict = verdicts[i];

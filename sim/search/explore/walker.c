@@ -8,9 +8,11 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/xxhash.h"
 #include "sim/search/explore/interleave.h"
 #include "sim/search/explore/shortcut.h"
 #include "sim/search/explore/symmetry.h"
+#include "sim/stage/baseline.h"
 #include "sim/stage/stage.h"
 #include "sim/world/world.h"
 
@@ -84,7 +86,7 @@ static void take_verdict(void *ctx, const struct verdict *verdict)
 
 	if (!walker->judging || (verdict->kind != VERDICT_BREACH && verdict->kind != VERDICT_HAZARD))
 		return;
-	outcome->breached = outcome->breached || verdict->kind == VERDICT_BREACH;
+	outcome->breached = outcome->breached || verdict_ends_sequence(verdict);
 	if (!outcome->shown_count)
 		outcome->shown_first = walker->expansion->shown_count;
 	outcome->shown_count++;
@@ -183,6 +185,19 @@ static void look_at_cluster(struct walker *walker)
 		look_at(walker, node);
 }
 
+/* The state of a real core is hidden. While it agrees with the built-in one, that stands for it; afterwards its getinfo helps. */
+static void hash_real_cores(const struct walker *walker, uint64_t hash[2])
+{
+	const struct world_view view = world_view(walker->stage.world);
+
+	for (uint32_t node = 0; node < walker->scenario.node_count; node++) {
+		struct vq_info info;
+
+		if (view.getinfo(view.world, node, 0, &info) == VQ_OK)
+			hash[0] = XXH3_64bits_withSeed(&info, offsetof(struct vq_info, qdevice_name), hash[0]);
+	}
+}
+
 static void hash_state(const struct walker *walker, uint64_t hash[2])
 {
 	if (walker->options->exact)
@@ -191,6 +206,8 @@ static void hash_state(const struct walker *walker, uint64_t hash[2])
 		symmetry_hash(walker->symmetry, walker->essences, walker->groups, hash);
 	else
 		shortcut_hash(walker->nodes, walker->scenario.node_count, hash);
+	if (walker->stage.baselines && baselines_have_diverged(walker->stage.baselines))
+		hash_real_cores(walker, hash);
 }
 
 static bool any_quorate(const struct walker *walker)

@@ -33,7 +33,9 @@ enum fate_how { FATE_NEVER_STARTED, FATE_RUNS, FATE_PAUSED, FATE_STOPPED, FATE_C
 
 bool cause_alike(const struct search_finding *a, const struct search_finding *b)
 {
-	return finding_same(a, b) && a->verdict.check == b->verdict.check && a->verdict.variant == b->verdict.variant;
+	return finding_same(a, b) && a->verdict.check == b->verdict.check &&
+	       a->verdict.variant == b->verdict.variant && a->verdict.defect == b->verdict.defect &&
+	       a->verdict.comparison == b->verdict.comparison;
 }
 
 static bool is_told(const void *ctx, const struct search_finding *found)

@@ -34,7 +34,7 @@ struct cause {
 	uint64_t waited_ns; /* ... and how long the steps wait */
 };
 
-/* As far as two findings tell without their runs. Violations are compared by rule, check, variant and defect. */
+/* As far as two findings tell without their runs. Violations are compared by rule, check, variant, defect and comparison. */
 bool cause_alike(const struct search_finding *a, const struct search_finding *b);
 
 /* `found` in this run, which it is found in. person: see above; a breach never is. */

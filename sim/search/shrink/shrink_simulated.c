@@ -376,6 +376,11 @@ static shrink_pass *const passes[] = {
 	NULL,
 };
 
+/* Settings that only a build knows can be written only as their corosync.conf. */
+static shrink_pass *const passes_with_file[] = {
+	fewer_choices, fewer_steps, simpler_clients, simpler_steps, lower_choices, NULL,
+};
+
 /* ---- the whole ---- */
 
 static void draft_first(struct shrinking *shrinking, const struct scenario *scenario,
@@ -438,7 +443,9 @@ bool shrink_simulated(const struct scenario *scenario, struct choice choice, uin
 	shown = begin_shrinking(&shrinking, scenario, choice, seed, target, options);
 	if (shown) {
 		prefer_token(&shrinking);
-		shrunk->minimal = shrink(&shrinking.shrinker, passes, SHRINK_UNTIL_MINIMAL);
+		shrunk->minimal =
+			shrink(&shrinking.shrinker, scenario_has_build_settings(scenario) ? passes_with_file : passes,
+			       SHRINK_UNTIL_MINIMAL);
 		settle_order(&shrinking);
 	}
 	shown = shown && adopt_smaller(&shrinking, &shrinking.now); /* too many choices: it never was */

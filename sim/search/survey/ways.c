@@ -644,7 +644,8 @@ static bool is_told(const struct ways *ways)
 		const struct way *way = &ways->ways[i];
 
 		if (way->rule == last->rule && way->hazard == last->hazard && way->defect == last->defect &&
-		    way->back == last->back && strcmp(way->title, last->title) == 0)
+		    way->verdict.comparison == last->verdict.comparison && way->back == last->back &&
+		    strcmp(way->title, last->title) == 0)
 			return true;
 	}
 	return false;
@@ -801,13 +802,18 @@ static void seed_loss(struct way_finder *finder, const struct step *step)
 
 static void seed_split_brain(struct way_finder *finder, const struct step *step)
 {
+	const struct verdict *verdicts;
+	uint32_t count, i = 0;
+
 	probe_restart(finder->probe);
 	probe_do(finder->probe, step);
-	for (uint32_t i = 0; i < 2 * (HAZARD_MAX + 1); i++) {
-		const struct violation_key goal = {i % 2 ? VERDICT_BREACH : VERDICT_HAZARD, RULE_I1, i / 2, false};
+	verdicts = probe_verdicts(finder->probe, &count);
+	while (i < count && verdicts[i].rule != RULE_I1)
+		i++;
+	if (i < count) {
+		const struct violation_key goal = violation_key_of(&verdicts[i]);
 
-		if (probe_verdict(finder->probe, goal))
-			seed_with(finder, step, &goal);
+		seed_with(finder, step, &goal);
 	}
 	probe_restart(finder->probe);
 }

@@ -45,7 +45,8 @@ static const struct way *way_of(const struct page *page, const char *title)
 static bool comes_to_it(const struct page *page, const struct way *way, uint32_t without)
 {
 	struct probe *probe = probe_create(page->scenario, way->step_count);
-	struct violation_key goal = {way->defect ? VERDICT_BREACH : VERDICT_HAZARD, way->rule, way->hazard, false};
+	struct violation_key goal = {
+		.kind = way->defect ? VERDICT_BREACH : VERDICT_HAZARD, .rule = way->rule, .hazard = way->hazard};
 	bool comes;
 
 	for (uint32_t i = 0; i < way->step_count; i++)

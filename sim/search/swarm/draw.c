@@ -7,6 +7,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/write_conf.h"
+#include "sim/scenario/write_scenario.h"
 #include "sim/search/explore/served_search.h"
 #include "sim/search/swarm/draw_parts.h"
 
@@ -33,7 +34,13 @@ enum drawn_fault {
 
 static size_t steps_max(const struct draw_options *options)
 {
-	return (options->real ? STEPS_PER_EPISODE : STEPS_PER_EVENT) * options->events_max + STEPS_BESIDE;
+	const size_t nodes = options->base ? options->base->node_count : options->nodes_max;
+	const size_t devices = options->base ? 0 : nodes; /* that clients play */
+
+	if (options->real)
+		return STEPS_PER_EPISODE * options->events_max + STEPS_BESIDE;
+	return (STEPS_PER_EVENT + RARE_STEPS_PER_EVENT(devices)) * options->events_max + STEPS_BESIDE +
+	       RARE_STEPS_AT_START(devices);
 }
 
 static void *take_dirty(struct draw *draw, size_t count, size_t size)
@@ -471,7 +478,7 @@ static void take_base(struct draw *draw, const struct scenario *base)
 	scenario->refusal = base->refusal;
 	scenario->network = base->network;
 	scenario->device = served_device(base);
-	scenario->conf = draw->options->real ? base->conf : NULL;
+	scenario->conf = draw->options->real || scenario_has_build_settings(base) ? base->conf : NULL;
 }
 
 static bool goes_on(const struct draw *draw)
@@ -509,6 +516,7 @@ static void draw_events(struct draw *draw, uint32_t count)
 			draw_focus_episode(draw);
 		else
 			draw_event(draw);
+		draw_rare_event(draw);
 	}
 	draw->drawn.event_count = done;
 }
@@ -530,6 +538,7 @@ static const struct drawn *draw_story(struct draw *draw)
 		take_base(draw, draw->options->base);
 	else
 		draw_cluster(draw);
+	draw_rare_cluster(draw);
 	draw->file = scenario->nodes[0].config;
 	draw->totem = NULL;
 	draw_traits(draw);
@@ -546,6 +555,7 @@ static const struct drawn *draw_story(struct draw *draw)
 	if (!draw->options->real || !draw_growing_boot(draw))
 		draw_boot(draw);
 	draw_clients(draw);
+	draw_rare_clients(draw);
 	draw_events(draw, events);
 	end_all_faults(draw);
 	if (draw->options->base)

@@ -22,6 +22,7 @@ struct draw_options {
 	const struct scenario *real;   /* runs are for its real daemons; NULL: for simulated ones */
 	uint32_t nodes_min, nodes_max; /* without a base; 1 .. DRAW_NODES_MAX */
 	bool no_administrator;         /* no reloads, setexpected, setvotes, cancel_wait_for_all */
+	bool has_extra_info;           /* the core has it: some runs are for the next corosync */
 	bool wild; /* any keys together, any votes, quirks off, messages that are never sent: little of it is usual */
 	uint32_t events_max; /* faults and calls at most; 1 .. DRAW_EVENTS_MAX */
 };

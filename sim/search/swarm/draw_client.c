@@ -23,7 +23,7 @@ static void draw_manners(struct draw *draw, struct scenario_client *client)
 {
 	static const enum verb inside[] = {VERB_GETINFO, VERB_QDEVICE_POLL, VERB_FINALIZE, VERB_TRACKSTOP};
 
-	client->callbacks = CLIENT_ALL_CALLBACKS;
+	client->callbacks = scenario_callbacks(&draw->drawn.scenario);
 	client->manual = draw_one_in(draw, 6);
 	if (draw_one_in(draw, 8))
 		client->callbacks = draw_below(draw, 8) << 1;
@@ -61,7 +61,7 @@ static void draw_arguments(struct draw *draw, struct step *step)
 	struct vq_request *request = &step->request;
 	uint32_t nodes = draw->drawn.scenario.node_count;
 
-	if (step->verb >= VERB_GETINFO && step->verb <= VERB_QDEVICE_MASTER_WINS)
+	if (step->verb >= VERB_GETINFO && step->verb <= VERB_GET_EXTRA_INFO)
 		request->op = (uint32_t)step->verb - VERB_GETINFO + VQ_OP_GETINFO;
 	if (step->verb >= VERB_QDEVICE_REGISTER && step->verb <= VERB_QDEVICE_MASTER_WINS)
 		strcpy(request->name, draw_one_in(draw, 8) ? "other" : "device");
@@ -123,7 +123,7 @@ static bool is_usual(const struct draw *draw, uint32_t client, enum verb verb)
 	       plays_device(draw, client);
 }
 
-static struct step *call_of(struct draw *draw, uint32_t client, enum verb verb)
+struct step *draw_call_of(struct draw *draw, uint32_t client, enum verb verb)
 {
 	struct step *step = draw_step(draw, verb);
 
@@ -137,12 +137,13 @@ static struct step *call_of(struct draw *draw, uint32_t client, enum verb verb)
 static void begin_to_use(struct draw *draw, uint32_t client)
 {
 	if (plays_device(draw, client) && (draw_one_in(draw, 2) || (draw->options->real && client == 0))) {
-		call_of(draw, client, VERB_QDEVICE_REGISTER);
+		draw_call_of(draw, client, VERB_QDEVICE_REGISTER);
 		if (draw->options->real && draw_one_in(draw, 2)) /* so few runs would hardly ever make these calls */
-			call_of(draw, client, draw_one_in(draw, 3) ? VERB_QDEVICE_UPDATE : VERB_QDEVICE_MASTER_WINS);
-		call_of(draw, client, VERB_QDEVICE_POLL);
+			draw_call_of(draw, client,
+				     draw_one_in(draw, 3) ? VERB_QDEVICE_UPDATE : VERB_QDEVICE_MASTER_WINS);
+		draw_call_of(draw, client, VERB_QDEVICE_POLL);
 	} else if (!draw_one_in(draw, 4))
-		call_of(draw, client, VERB_TRACKSTART);
+		draw_call_of(draw, client, VERB_TRACKSTART);
 }
 
 void draw_clients(struct draw *draw)
@@ -153,8 +154,9 @@ void draw_clients(struct draw *draw)
 	if (draw->options->real && !devices && draw->file && draw->file->device_model && !count)
 		count = 1;
 	draw->callers = count;
-	draw->clients = draw_take(draw, count + devices, sizeof *draw->clients);
-	draw->used_client = draw_take(draw, count, sizeof *draw->used_client);
+	draw->clients = draw_take(draw, count + devices + RARE_CLIENTS(scenario->node_count), sizeof *draw->clients);
+	draw->used_client =
+		draw_take(draw, count + devices + RARE_CLIENTS(scenario->node_count), sizeof *draw->used_client);
 	draw->calls = draw_bits(draw);
 	draw->calls &= draw_bits(draw);
 	if (draw->options->real && count && draw->file && draw->file->device_model)
@@ -186,7 +188,7 @@ bool draw_call(struct draw *draw)
 	call = call == CALLS ? 0 : call;
 	if (!is_usual(draw, client, calls[call]) || (calls[call] == VERB_KILL && !draw->used_client[client]))
 		call = 0;
-	call_of(draw, client, calls[call]);
+	draw_call_of(draw, client, calls[call]);
 	return true;
 }
 
@@ -201,11 +203,11 @@ struct step *draw_votes_call(struct draw *draw)
 	if (client == draw->callers)
 		return NULL;
 	if (draw_one_in(draw, 3)) {
-		step = call_of(draw, client, VERB_SETVOTES);
+		step = draw_call_of(draw, client, VERB_SETVOTES);
 		step->request.nodeid = scenario->nodes[draw_below(draw, scenario->node_count)].nodeid;
 		step->request.votes = draw_below(draw, 4);
 	} else {
-		step = call_of(draw, client, VERB_SETEXPECTED);
+		step = draw_call_of(draw, client, VERB_SETEXPECTED);
 		step->request.votes = 1 + draw_below(draw, 2 * scenario->node_count);
 	}
 	return step;

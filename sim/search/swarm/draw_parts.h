@@ -41,6 +41,11 @@ struct draw {
 	uint32_t served_faults; /* bits by enum served_fault: which this run uses */
 	bool server_is_down, server_is_paused;
 	bool *fails; /* by node: its heuristics */
+	/* for simulated daemons: draw_rare.c */
+	uint64_t rare_random;
+	const char *device_names[2];            /* the usual one, and another */
+	uint32_t rare_traits;                   /* bits by enum rare_trait */
+	uint32_t first_device, first_libquorum; /* among the clients */
 	/* for real daemons */
 	enum run_focus focus;
 	uint32_t episodes;            /* bits by number in draw_real.c's list: which this run uses */
@@ -117,6 +122,17 @@ void draw_clients(struct draw *draw);
 bool draw_call(struct draw *draw);
 /* A setexpected or setvotes near the cluster's figures, on a node that is up. NULL: there is no client on one. */
 struct step *draw_votes_call(struct draw *draw);
+
+/* A step for this call, with random arguments. */
+struct step *draw_call_of(struct draw *draw, uint32_t client, enum verb verb);
+
+/* draw_rare.c: what only some runs on simulated daemons have. Each follows the part of the run that it is named after. */
+#define RARE_CLIENTS(nodes) ((nodes) + 2u)
+#define RARE_STEPS_AT_START(nodes) (4u * (nodes) + 2u)
+#define RARE_STEPS_PER_EVENT(nodes) ((nodes) + 2u)
+void draw_rare_cluster(struct draw *draw);
+void draw_rare_clients(struct draw *draw);
+void draw_rare_event(struct draw *draw);
 
 /* draw_qdevice.c: quorum devices that vote by themselves */
 /* The file gets such a device, the run a server. */

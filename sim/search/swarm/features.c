@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/scenario/write_scenario.h"
+
 static uint32_t features_of_config(const struct vq_config *config)
 {
 	uint32_t features = (config->two_node ? FEATURE_TWO_NODE : 0) |
@@ -126,6 +128,8 @@ uint32_t features_needed(const struct scenario *scenario, struct choice choice, 
 	struct draft draft = {0};
 	struct search_finding again;
 
+	if (scenario_has_build_settings(scenario)) /* its file stays as it is */
+		return all;
 	for (uint32_t feature = 1u << (FEATURE_COUNT - 1); feature; feature >>= 1) {
 		if (!(all & feature))
 			continue;

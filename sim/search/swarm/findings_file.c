@@ -9,7 +9,8 @@
  * wanted, done: a range of runs. A search is complete when each wanted run is done in one of its files.
  * error: a run that could not be executed.
  * generation: its first run, its first run that is not purely random, and its end. Only in the file with run 0.
- * finding: the name of its run, then the fields of fields_of(), with strings in hexadecimal.
+ * finding: the name of its run, then the fields of fields_of(), with strings in hexadecimal; on a real core, then
+ * the verdict's comparison.
  * sight: a discovery.
  * counters: the path of an instrumented module in hexadecimal, then its coverage counters, summed over the runs.
  * end: without it the file is truncated.
@@ -38,7 +39,7 @@
 #define DIGEST_SIZE sizeof version_here.rules
 
 _Static_assert(FINDING_NOT_RECOVERED == 8 && VERDICT_EXPECTATION == 3 && WHY_UNKNOWN == 10 &&
-		       FEATURE_ONE_WAY == 1 << 11,
+		       FEATURE_ONE_WAY == 1 << 11 && VERDICT_IN_BUILT_IN == 2,
 	       "findings files store these values: add new ones at the end");
 
 enum field_type {
@@ -150,6 +151,8 @@ static void write_finding(struct swarm_finding finding, FILE *to)
 		finding.origin ? finding.origin : origin_here());
 	for (uint32_t i = 0; i < TEXTS; i++)
 		write_bytes(&fields.texts[i], to);
+	if (finding.found.verdict.comparison)
+		fprintf(to, " %" PRIu32, finding.found.verdict.comparison);
 	fputc('\n', to);
 }
 
@@ -343,6 +346,7 @@ static bool parse_finding(struct findings_reader *reader, char *line)
 	struct swarm_finding finding = {.origin = reader->origin};
 	struct finding_fields fields = fields_of(&finding);
 	const char *run = strsep(&line, " ");
+	uint64_t comparison = 0;
 
 	if (!run || !run_name_parse(run, &finding.run))
 		return false;
@@ -356,6 +360,9 @@ static bool parse_finding(struct findings_reader *reader, char *line)
 	for (uint32_t i = 0; i < TEXTS; i++)
 		if (!next_bytes(&line, &fields.texts[i]))
 			return false;
+	if (line && !next_number(&line, VERDICT_OF_REAL_CORE | VERDICT_IN_BUILT_IN, &comparison))
+		return false;
+	finding.found.verdict.comparison = (uint32_t)comparison;
 	if (line || !is_in_range(&finding.found))
 		return false;
 	if (reader->release && !reader->release->has_variants)

@@ -24,6 +24,7 @@ struct swarm_options {
 	struct draw_options draw;           /* for workload_simulated and workload_real */
 	const struct inject_target *target; /* how real programs run; NULL for workload_simulated */
 	struct known_ids known;             /* affects only the report */
+	bool folds_hazards; /* likewise: on random clusters, those that a real core shares with the built-in one are only counted */
 	uint64_t seed;
 	const char *seed_text;       /* as the user wrote it */
 	uint64_t first, count;       /* the range of runs */
@@ -80,7 +81,7 @@ struct swarm_result {
 	struct swarm_finding finding; /* runs: of all those findings */
 	uint64_t earliest;            /* the lowest run number among them */
 	bool is_defect;
-	bool is_inherent;     /* a documented defect that every corosync has, in a cluster that the search drew */
+	bool is_inherent; /* every corosync has it, or the built-in core in the same run; in a cluster that the search drew */
 	uint32_t shrink_runs; /* the budget of workload_real; with real programs 0: it is not shrunk */
 	char name[64];        /* for its file */
 	/* The rest is set by shrinking. */
@@ -133,6 +134,9 @@ void swarm_sort_by_run(struct swarm *swarm);
 /* The first step of workload_simulated's grouping: finds the features that each finding needs, and sorts the findings:
  * defects first, then by kind, rule, hazard and fewest features; those that need a one-way link failure come last. */
 void swarm_conclude(const struct swarm_options *options, struct swarm *swarm);
+/* Shrinks and describes one finding of workload_simulated. */
+void swarm_result_of(const struct swarm_options *options, const struct swarm_finding *finding,
+		     struct swarm_result *result);
 void swarm_free(struct swarm *swarm);
 void swarm_result_free(struct swarm_result *result);
 

@@ -70,7 +70,7 @@ static void bytes_draw_a_run(void **state)
 		text = written(&draw_from_bytes(draw, &all)->scenario);
 		quirks += strstr(text, "quirks:") != NULL;
 		assert_true(all.size < sizeof bytes);
-		assert_true(draw_from_bytes(draw, &few)->scenario.step_count < 8);
+		assert_in_range(draw_from_bytes(draw, &few)->event_count, 0, 1);
 		assert_int_equal(few.size, 0);
 		draw_run(draw, 1, &(struct run_name){1, {{run, 0}}});
 		same = written(&draw_from_bytes(draw, &again)->scenario);

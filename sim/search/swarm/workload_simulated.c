@@ -70,6 +70,13 @@ static bool is_explained(const struct search_finding *finding)
 	return finding->kind == FINDING_NO_QUORUM && !finding_is_defect(finding);
 }
 
+/* So are those of a faulty build. A changed behaviour is one finding, whatever it needs, and so is each of --against. */
+static bool defers_features(const struct search_finding *finding)
+{
+	return is_explained(finding) || verdict_blames_build(&finding->verdict) ||
+	       finding->verdict.comparison & VERDICT_OF_TWO_BUILDS;
+}
+
 static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 {
 	struct simulated_worker *state = worker->state;
@@ -93,7 +100,7 @@ static bool run_one(struct swarm_worker *worker, const struct run_name *name)
 	}
 	for (uint32_t i = 0; i < state->finding_count; i++) {
 		const struct search_finding *finding = &state->findings[i];
-		uint32_t features = is_explained(finding)
+		uint32_t features = defers_features(finding)
 					    ? features_of(&drawn->scenario)
 					    : features_needed(&drawn->scenario, choice, drawn->seed, finding);
 
@@ -154,6 +161,13 @@ static int by_importance(const void *x, const void *y)
 	return 0;
 }
 
+/* It says nothing about the build under test. */
+static bool is_inherent(const struct swarm_options *options, const struct search_finding *finding)
+{
+	return finding->verdict.comparison & VERDICT_IN_BUILT_IN && !options->draw.base && !options->only &&
+	       (finding_is_defect(finding) || options->folds_hazards);
+}
+
 void swarm_conclude(const struct swarm_options *options, struct swarm *swarm)
 {
 	struct swarm merged = {0};
@@ -162,7 +176,8 @@ void swarm_conclude(const struct swarm_options *options, struct swarm *swarm)
 	for (uint32_t i = 0; i < swarm->finding_count; i++) {
 		struct swarm_finding finding = swarm->findings[i];
 
-		if (is_explained(&finding.found) && !finding.is_unreproduced) {
+		if (defers_features(&finding.found) && !finding.is_unreproduced &&
+		    !verdict_is_changed_behaviour(&finding.found.verdict) && !is_inherent(options, &finding.found)) {
 			const struct drawn *drawn = draw_run(draw, options->seed, &finding.run);
 
 			finding.features = features_needed(&drawn->scenario, choice_at_rates(&drawn->rates),
@@ -211,11 +226,13 @@ static void describe(struct swarm_result *result)
 {
 	const struct scenario *scenario = result->shrunk.set.scenarios;
 	struct verdict_words words;
-	struct text_stream title;
+	char *headline = result->has_scenario ? finding_headline(scenario, &result->shrunk.found)
+					      : finding_headline(NULL, &result->finding.found);
 
 	result->is_defect = finding_is_defect(&result->finding.found);
-	finding_print_title(&result->finding.found, text_open(&title));
-	result->title = text_close(&title);
+	result->title =
+		text_format("%s%s", result->finding.found.kind == FINDING_VIOLATION ? "DEFECT " : "", headline);
+	free(headline);
 	if (!result->has_scenario) {
 		result->observed = text_copy(result->finding.found.verdict.came);
 		result->explanation = text_copy("");
@@ -229,14 +246,32 @@ static void describe(struct swarm_result *result)
 	verdict_words_free(&words);
 }
 
-/* Adds results[count] to an earlier result that is the same finding and needs only a subset of its features. */
+void swarm_result_of(const struct swarm_options *options, const struct swarm_finding *finding,
+		     struct swarm_result *result)
+{
+	*result = (struct swarm_result){.finding = *finding, .earliest = run_number(&finding->run)};
+	shrink_result(options, result);
+	describe(result);
+}
+
+/* The same finding, if the earlier one needs only a subset of its features; a known defect under any of its rules. */
+static bool belongs_to(const struct swarm_result *result, const struct swarm_result *earlier)
+{
+	const struct search_finding *found = &result->finding.found, *first = &earlier->finding.found;
+
+	if (result->is_inherent && earlier->is_inherent && found->verdict.defect)
+		return found->verdict.defect == first->verdict.defect;
+	return cause_alike(first, found) && (result->is_inherent || verdict_is_changed_behaviour(&found->verdict) ||
+					     !(earlier->finding.features & ~result->finding.features));
+}
+
+/* Adds results[count] to an earlier result that it belongs to. */
 static bool merge_into_earlier(struct swarm_result *results, uint32_t count)
 {
 	struct swarm_result *last = &results[count];
 
 	for (struct swarm_result *earlier = results; earlier < last; earlier++) {
-		if (!cause_alike(&earlier->finding.found, &last->finding.found) ||
-		    earlier->finding.features & ~last->finding.features)
+		if (!belongs_to(last, earlier))
 			continue;
 		earlier->finding.runs += last->finding.runs;
 		if (last->earliest < earlier->earliest)
@@ -255,8 +290,13 @@ static uint32_t group(const struct swarm_options *options, struct swarm *swarm, 
 	for (uint32_t i = 0; i < swarm->finding_count; i++) {
 		results[count].finding = swarm->findings[i];
 		results[count].earliest = run_number(&swarm->findings[i].run);
+		results[count].is_inherent = is_inherent(options, &swarm->findings[i].found);
 		if (merge_into_earlier(results, count))
 			continue;
+		if (results[count].is_inherent) {
+			count++;
+			continue;
+		}
 		shrink_result(options, &results[count]);
 		if (!merge_into_earlier(results, count)) /* shrinking may have changed its features */
 			describe(&results[count++]);

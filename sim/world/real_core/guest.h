@@ -8,6 +8,7 @@
 #include <pthread.h>
 
 #include "sim/base/elf_file.h"
+#include "sim/world/real_core/guest_keys.h"
 #include "sim/world/real_core/real_core.h"
 
 #define GUEST_PAGE 4096u
@@ -16,6 +17,7 @@
 #define GUEST_DAEMON_SLOTS 64u
 #define GUEST_LOG_LINES_MAX 64u /* warnings in one call */
 #define GUEST_TEXT_MAX 400u
+#define GUEST_CMAP REAL_CORE_SERVICES /* a third service, which only guest_checks.c calls */
 
 /* ---- corosync's tables, the same from 3.1.7 to the development branch ---- */
 
@@ -61,11 +63,6 @@ struct guest_service {
 
 /* ---- the executable ---- */
 
-struct guest_snapshot {
-	size_t size;
-	unsigned char *bytes;
-};
-
 struct real_core_build {
 	char *path;
 	char version[64];
@@ -73,22 +70,25 @@ struct real_core_build {
 	struct elf_file elf;
 	int text_file; /* a copy, so that a rebuild does not change running guests */
 	uint64_t image_bytes, data_begin, data_end;
-	uint64_t services[REAL_CORE_SERVICES]; /* addresses of their tables */
-	const Elf64_Sym *symbols;              /* the dynamic ones */
+	uint64_t services[GUEST_CMAP + 1]; /* addresses of their tables; 0: it has none */
+	const Elf64_Sym *symbols;          /* the dynamic ones */
 	uint32_t symbol_count;
 	void **imports; /* by symbol */
 	/* Inaccessible. What is not provided points here, by symbol and then by slot, so the crash names it. */
 	char *denied;
 	void *daemon_table[GUEST_DAEMON_SLOTS];
 	struct real_core_counters counters;
-	pthread_mutex_t lock; /* of `idle`, and of the counters' sums */
+	bool has_extra_info, allows_page_faults;
+	char nodelist_problem[GUEST_TEXT_MAX], fixed_key_problem[GUEST_TEXT_MAX]; /* "": none */
+	char cmap_obstacle[GUEST_TEXT_MAX], unsupported[GUEST_TEXT_MAX];
+	pthread_mutex_t lock; /* of `idle`, `unsupported`, and the counters' sums */
 	struct real_core *idle;
 };
 
 /* ---- a guest ---- */
 
 struct guest_heap {
-	size_t used;
+	size_t used, allocated; /* the latter without free blocks */
 	void *free_blocks[GUEST_HEAP_CLASSES];
 };
 
@@ -100,7 +100,7 @@ struct guest_timer {
 
 struct guest_connection { /* in the guest's heap */
 	uint64_t magic;
-	uint32_t number;
+	uint32_t number, references;
 	uint8_t service; /* enum real_core_service */
 	bool is_open, awaits_answer;
 	_Alignas(16) unsigned char data[];
@@ -121,9 +121,10 @@ struct guest_state {
 		uint32_t line;
 	} place;
 	uint32_t nodeid;
+	enum nodelist_form nodelist_form;
 	uint32_t stored_votes; /* its file ev_tracking */
 	bool has_stored_votes, is_file_open, is_file_read;
-	bool has_started, is_quorate, is_in_sync;
+	bool has_started, has_had_client, is_quorate, is_in_sync;
 	bool was_quorate_at_start;  /* and the host does not know it yet */
 	bool has_had_turn;          /* votequorum, in the current sync */
 	bool is_sync_working;       /* and its part is not done */
@@ -159,6 +160,7 @@ static inline size_t guest_output_bytes(size_t size)
 
 struct guest_activity { /* of one call */
 	bool is_queue_full, is_poll;
+	uint64_t now_ns;
 	bool is_quiet; /* its outputs are the host's own business, and are dropped */
 	uint32_t log_calls;
 	struct vq_reply last_reply;
@@ -171,15 +173,26 @@ struct guest_activity { /* of one call */
 	bool is_version_wanted; /* it is left in stop_reason */
 };
 
+struct guest_pages { /* of its data */
+	uint32_t count;
+	char **booted;                      /* by page: its content after the boot; NULL: zeros */
+	bool *is_writable;                  /* by page; any other has that content */
+	uint32_t *writable, writable_count; /* ascending */
+	uint32_t restores;
+};
+
 struct real_core {
 	struct real_core_build *build;
 	struct real_core *next_idle;
 	char *image, *heap;
-	struct guest_snapshot booted;
+	struct guest_pages pages;
+	void *booted; /* a snapshot */
 	struct guest_state state;
 	struct vq_limits limits;
 	struct guest_activity call;
 	char stop_reason[GUEST_TEXT_MAX], refusal[GUEST_TEXT_MAX];
+	struct vq_extra_info extra_info; /* of the last reply that had any */
+	unsigned char extra_bytes[VQ_EXTRA_INFO_MAX];
 	unsigned char *outputs; /* a stack: the world may query the guest while it handles an output */
 	size_t outputs_used, outputs_capacity;
 };
@@ -209,6 +222,43 @@ void guest_image_unmap(struct real_core *guest);
 void guest_image_enter(void *guest);
 void guest_image_construct(const struct real_core *guest);
 
+/* ---- real_core_build.c ---- */
+/* Booted, and not yet started. */
+struct real_core *guest_create(struct real_core_build *build, const struct vq_limits *limits);
+void guest_destroy(struct real_core *guest);
+
+/* ---- real_core.c ---- */
+/* real_core_start() without outputs. False: it has refused the configuration, or ended. */
+bool guest_start_quietly(struct real_core *guest, const struct vq_config *config, enum nodelist_form form);
+
+/* ---- guest_checks.c ---- */
+void guest_check_build(struct real_core_build *build);
+
+/* ---- guest_pages.c ---- */
+/* After the boot. */
+void guest_pages_open(struct real_core *guest);
+void guest_pages_close(struct real_core *guest);
+extern const char guest_zero_page[GUEST_PAGE];
+
+static inline char *guest_page(const struct real_core *guest, uint32_t page)
+{
+	return guest->image + guest->build->data_begin + (size_t)page * GUEST_PAGE;
+}
+
+static inline const char *guest_page_booted(const struct real_core *guest, uint32_t page)
+{
+	return guest->pages.booted[page] ? guest->pages.booted[page] : guest_zero_page;
+}
+
+bool guest_page_has_changed(const struct real_core *guest, uint32_t page);
+void guest_page_unprotect(struct real_core *guest, uint32_t page);
+/* Write-protects the pages that have not changed since the boot. */
+void guest_pages_protect(struct real_core *guest);
+/* For the guard. True: the running guest has written to a protected page, and may continue. */
+bool guest_pages_handle_fault(uintptr_t address);
+/* Inside guest_run(): leaves pages alone that are zero already. */
+void *guest_memset(void *to, int byte, size_t size);
+
 /* ---- guest_snapshot.c ---- */
 void guest_collect_counters(struct real_core *guest, bool counts);
 
@@ -219,6 +269,7 @@ void *guest_import(const char *name);
 /* ---- guest_daemon.c, inside guest_run() ---- */
 /* Fills the slots that are provided. */
 void guest_daemon_table(void *table[GUEST_DAEMON_SLOTS]);
+uint64_t guest_now_ns(void);
 /* Returns the output's bytes, for the caller to fill. */
 void *guest_output(enum guest_output_kind kind, uint32_t target, uint32_t value, size_t size);
 void guest_connect(uint32_t number, enum real_core_service service);

@@ -1,4 +1,5 @@
 /* The functions that corosync's daemon offers to its services: timers, connections and multicast. */
+#include <errno.h>
 #include <string.h>
 #include <sys/uio.h>
 
@@ -13,9 +14,12 @@
 enum daemon_slot {
 	SLOT_TIMER_START = 0,
 	SLOT_TIMER_STOP = 2,
+	SLOT_TIME = 3,
 	SLOT_CONNECTION_DATA = 7,
 	SLOT_RESPOND = 8,
 	SLOT_SEND_EVENT = 10,
+	SLOT_HOLD_CONNECTION = 12,
+	SLOT_RELEASE_CONNECTION = 13,
 	SLOT_OWN_NODEID = 14,
 	SLOT_MULTICAST = 16,
 	SLOT_QUORUM_HOOKS = 38,
@@ -32,9 +36,9 @@ void *guest_output(enum guest_output_kind kind, uint32_t target, uint32_t value,
 	struct real_core *guest = running_guest;
 	struct guest_output *output = (void *)(guest->outputs + guest->outputs_used);
 	const size_t bytes = guest_output_bytes(size);
-	const uint32_t most = kind == OUTPUT_LOG ? GUEST_LOG_LINES_MAX
-						 : REAL_CORE_OUTPUTS_MAX *
-							   (kind == OUTPUT_EVENT ? guest->limits.connections + 1 : 1);
+	const uint32_t most = kind == OUTPUT_LOG     ? GUEST_LOG_LINES_MAX
+			      : kind == OUTPUT_EVENT ? real_core_notifications_max(&guest->limits)
+						     : REAL_CORE_OUTPUTS_MAX;
 
 	if (++guest->call.counts[kind] > most || bytes > guest->outputs_capacity - guest->outputs_used)
 		guest_fail("it produces more than %u %s at once", most, names[kind]);
@@ -44,6 +48,11 @@ void *guest_output(enum guest_output_kind kind, uint32_t target, uint32_t value,
 }
 
 /* ---- timers ---- */
+
+uint64_t guest_now_ns(void)
+{
+	return running_guest->call.now_ns;
+}
 
 /* The first timer of a device starts at a poll. The only other timer is that of last_man_standing. */
 static int start_timer(uint64_t delay_ns, void *data, void (*function)(void *data), uint64_t *handle)
@@ -86,13 +95,25 @@ static void *connection_data(void *connection)
 	return checked_connection(connection)->data;
 }
 
-/* A reply that is still due keeps it. */
+/* A reference keeps it, and so does a reply that is still due. */
 static void release_if_unused(struct guest_connection *connection)
 {
-	if (connection->is_open || connection->awaits_answer)
+	if (connection->is_open || connection->awaits_answer || connection->references)
 		return;
 	connection->magic = 0;
 	guest_free(connection);
+}
+
+static void hold_connection(void *connection)
+{
+	checked_connection(connection)->references++;
+}
+
+static void release_connection(void *connection)
+{
+	if (!checked_connection(connection)->references--)
+		guest_fail("it drops a reference to a connection that it does not hold");
+	release_if_unused(connection);
 }
 
 void guest_connect(uint32_t number, enum real_core_service service)
@@ -102,7 +123,8 @@ void guest_connect(uint32_t number, enum real_core_service service)
 
 	guest_disconnect(number);
 	connection = guest_calloc(1, sizeof *connection + table->connection_bytes);
-	*connection = (struct guest_connection){CONNECTION_MAGIC, number, (uint8_t)service, .is_open = true};
+	*connection =
+		(struct guest_connection){CONNECTION_MAGIC, number, .service = (uint8_t)service, .is_open = true};
 	running_guest->state.connections[number] = connection;
 	if (table->connect(connection) != 0)
 		guest_fail("it refuses a connection");
@@ -116,8 +138,9 @@ void guest_disconnect(uint32_t number)
 		return;
 	running_guest->state.connections[number] = NULL;
 	connection->is_open = false;
+	hold_connection(connection);
 	(void)guest_service(running_guest, connection->service)->disconnect(connection);
-	release_if_unused(connection);
+	release_connection(connection);
 }
 
 static const struct guest_request_handler *handler_of(enum real_core_service service, const void *request)
@@ -148,6 +171,20 @@ bool guest_request(uint32_t number, const void *request)
 	return !connection->awaits_answer;
 }
 
+/* The guest's buffer does not outlast the call. */
+static bool keep_extra_info(enum real_core_service service, const void *bytes, size_t size)
+{
+	struct real_core *guest = running_guest;
+	struct vq_extra_info *info = &guest->extra_info;
+
+	if (!guest_wire_read_extra_reply(info, service, bytes, size))
+		return false;
+	if (info->size)
+		memcpy(guest->extra_bytes, info->bytes, info->size);
+	info->bytes = guest->extra_bytes;
+	return true;
+}
+
 static int respond(void *pointer, const void *bytes, size_t size)
 {
 	struct guest_connection *connection = checked_connection(pointer);
@@ -155,7 +192,8 @@ static int respond(void *pointer, const void *bytes, size_t size)
 
 	if (!connection->awaits_answer)
 		guest_fail("it sends a reply that no client waits for");
-	if (!guest_wire_read_reply(&reply, connection->service, bytes, size))
+	if (!guest_wire_read_reply(&reply, connection->service, bytes, size) ||
+	    (reply.error == VQ_OK && !keep_extra_info(connection->service, bytes, size)))
 		guest_fail("it sends a malformed reply");
 	connection->awaits_answer = false;
 	running_guest->call.last_reply = reply;
@@ -169,12 +207,15 @@ static int send_event(void *pointer, const void *bytes, size_t size)
 {
 	const struct guest_connection *connection = checked_connection(pointer);
 	const uint32_t capacity = running_guest->limits.nodes + 1;
-	struct vq_entry entries[VQ_PROCESSORS_MAX + 1];
+	struct vq_entry entries[GUEST_ENTRIES_MAX];
 	struct vq_notification notification, *output;
 
+	if (!connection->is_open && connection->references)
+		return -ENOTCONN;
 	if (!connection->is_open)
 		guest_fail("it notifies a connection that is closed");
-	if (guest_wire_is_empty_extra_info_event(connection->service, bytes, size))
+	if (running_guest->limits.reserved != VQ_VERSION_NEXT &&
+	    guest_wire_is_empty_extra_info_event(connection->service, bytes, size))
 		return 0;
 	if (!guest_wire_read_event(&notification, entries, capacity, connection->service, bytes, size))
 		guest_fail("it sends a malformed notification");
@@ -208,7 +249,7 @@ static int multicast(const struct iovec *parts, unsigned count)
 		guest_fail("it hangs in an endless exchange of messages");
 	if (size < WIRE_REQUEST_SIZE)
 		guest_fail("it sends a malformed message");
-	size = guest_wire_carry_message(carried, sent, size, guest->state.nodeid);
+	size = guest_wire_carry_message(carried, sent, size, guest->state.nodeid, guest->limits.reserved);
 	if (size)
 		memcpy(guest_output(OUTPUT_MESSAGE, 0, 0, size), carried, size);
 	return guest->call.is_queue_full ? -1 : 0;
@@ -230,6 +271,9 @@ void guest_daemon_table(void *table[GUEST_DAEMON_SLOTS])
 #define PROVIDE(slot, function) table[slot] = (void *)(uintptr_t)(function)
 	PROVIDE(SLOT_TIMER_START, start_timer);
 	PROVIDE(SLOT_TIMER_STOP, stop_timer);
+	PROVIDE(SLOT_TIME, guest_now_ns);
+	PROVIDE(SLOT_HOLD_CONNECTION, hold_connection);
+	PROVIDE(SLOT_RELEASE_CONNECTION, release_connection);
 	PROVIDE(SLOT_CONNECTION_DATA, connection_data);
 	PROVIDE(SLOT_RESPOND, respond);
 	PROVIDE(SLOT_SEND_EVENT, send_event);

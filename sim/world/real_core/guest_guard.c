@@ -24,6 +24,7 @@ struct guard_thread {
 	bool has_timer, has_signal_stack;
 };
 
+static bool (*handles_fault)(uintptr_t address);
 static pthread_key_t thread_key;
 static _Thread_local struct guard_thread *this_thread;
 
@@ -66,14 +67,17 @@ static bool on_signal(int signal, siginfo_t *info, void *context)
 	}
 	if (!thread || !thread->return_stack || signal == SIGNALS_TICK || info->si_code == SI_USER)
 		return false;
+	if (signal == SIGSEGV && handles_fault(address))
+		return true;
 	is_overflow = address - (uintptr_t)thread->mapping - SIGNAL_STACK_BYTES < GAP_BYTES;
 	thread->crash = (struct guard_crash){.signal = signal, .address = address};
 	escape_after_signal(thread, is_overflow ? GUARD_STACK_OVERFLOW : GUARD_CRASHED, context);
 	return true;
 }
 
-void guard_install(void)
+void guard_install(bool (*handle_fault)(uintptr_t address))
 {
+	handles_fault = handle_fault;
 	signals_claim(SIGNALS_GUARD, on_signal,
 		      (const int[]){SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGNALS_TICK, 0});
 }

@@ -13,7 +13,8 @@ struct guard_crash {
 };
 
 /* Claims the signals of faults and ticks. Those that no guarded call causes are passed on. */
-void guard_install(void);
+/* handle_fault: true if a SIGSEGV at this address is no crash, and the call continues. */
+void guard_install(bool (*handle_fault)(uintptr_t address));
 /* Calls do not nest. The function must take no lock, because it may be abandoned at any instruction. */
 enum guard_ending guard_call(void (*function)(void *), void *argument, struct guard_crash *crash);
 /* Ends the call that is in progress, with GUARD_STOPPED or GUARD_ENDLESS. */

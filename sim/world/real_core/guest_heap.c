@@ -57,6 +57,7 @@ void *guest_malloc(size_t size)
 		block = memset(running_guest->heap + heap->used, 0, bytes); /* hides what an earlier run left */
 		heap->used += bytes;
 	}
+	heap->allocated += class_bytes(class);
 	*block = (struct guest_block){.magic = IN_USE, .class = class};
 	return block + 1;
 }
@@ -75,6 +76,7 @@ void guest_free(void *memory)
 	if (!block)
 		return;
 	block->magic = UNUSED;
+	running_guest->state.heap.allocated -= class_bytes(block->class);
 	block->next_free = running_guest->state.heap.free_blocks[block->class];
 	running_guest->state.heap.free_blocks[block->class] = block;
 }

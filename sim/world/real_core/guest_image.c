@@ -14,9 +14,10 @@
 #endif
 
 /* A service's table begins with a pointer to its title, so no symbol is needed to find it. */
-static const char *const titles[REAL_CORE_SERVICES] = {
+static const char *const titles[GUEST_CMAP + 1] = {
 	[REAL_CORE_QUORUM] = "corosync cluster quorum service v0.1",
 	[REAL_CORE_VOTEQUORUM] = "corosync vote quorum service v1.0",
+	[GUEST_CMAP] = "corosync configuration map access",
 };
 
 static uint64_t page_down(uint64_t address)
@@ -113,7 +114,7 @@ static bool find_service(void *ctx, const Elf64_Rela *relocation)
 	struct real_core_build *build = ctx;
 	const char *text = elf_string_at(&build->elf, (uint64_t)relocation->r_addend);
 
-	for (uint32_t i = 0; i < REAL_CORE_SERVICES && text && kind_of(relocation) == RELOCATE_BASE; i++)
+	for (uint32_t i = 0; i <= GUEST_CMAP && text && kind_of(relocation) == RELOCATE_BASE; i++)
 		if (strcmp(text, titles[i]) == 0 &&
 		    is_data(build, relocation->r_offset, sizeof(struct guest_service)))
 			build->services[i] = relocation->r_offset;
@@ -253,7 +254,7 @@ bool guest_image_map(struct real_core *guest)
 		    make_writable(guest->heap, GUEST_HEAP_BYTES);
 	for (uint32_t i = 0; i < header_of(build)->e_phnum && is_mapped; i++)
 		is_mapped = segment_at(build, i)->p_type != PT_LOAD || map_segment(guest, segment_at(build, i));
-#ifdef MADV_POPULATE_READ /* snapshots read every page: this saves a page fault for each */
+#ifdef MADV_POPULATE_READ /* the first snapshot reads every page: this saves a page fault for each */
 	(void)madvise(guest->image + build->data_begin, (size_t)(build->data_end - build->data_begin),
 		      MADV_POPULATE_READ);
 #endif

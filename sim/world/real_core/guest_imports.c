@@ -1,6 +1,6 @@
 /*
  * What a guest may import; all else is denied. Only functions that touch nothing but their arguments are the host's
- * own. No import reaches a file, a clock or the network.
+ * own. No import reaches a file, the host's clock or the network.
  */
 #include <ctype.h>
 #include <errno.h>
@@ -10,17 +10,19 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/time.h>
 #include <syslog.h>
+#include <time.h>
 
 #include "sim/world/real_core/guest.h"
 #include "sim/world/real_core/guest_guard.h"
 #include "sim/world/real_core/guest_map.h"
+#include "sim/world/real_core/guest_text.h"
 
 #define VOTES_FILE "/ev_tracking"
 #define VOTES_FD 100
 #define LOG_CALLS_MAX 1000000u /* in one call; ends a loop at the same place on every machine */
 #define LOG_LINE_MAX 512u
-#define MEMBER_TEXT_MAX sizeof " 4294967295"
 
 static long succeed(void)
 {
@@ -182,6 +184,30 @@ static int close_file(int fd)
 	return result;
 }
 
+/* ---- clocks: each shows the virtual time ---- */
+
+static time_t read_seconds(time_t *seconds)
+{
+	const time_t now = (time_t)(guest_now_ns() / 1000000000);
+
+	if (seconds)
+		*seconds = now;
+	return now;
+}
+
+static int read_clock(clockid_t clock, struct timespec *now)
+{
+	(void)clock;
+	*now = (struct timespec){read_seconds(NULL), (long)(guest_now_ns() % 1000000000)};
+	return 0;
+}
+
+static int read_time_of_day(struct timeval *now)
+{
+	*now = (struct timeval){read_seconds(NULL), (suseconds_t)(guest_now_ns() % 1000000000 / 1000)};
+	return 0;
+}
+
 /* ---- logging ---- */
 
 /* The guest only hands the result to log_line(), so the format serves as libqb's call site. */
@@ -262,19 +288,6 @@ static void check_fits(size_t size, size_t capacity)
 		guest_fail("buffer overflow detected");
 }
 
-/* corosync lists the members for its log at each change, and vsnprintf() is slow. */
-static int print_member(char *to, unsigned nodeid)
-{
-	char text[MEMBER_TEXT_MAX], *first = text + sizeof text;
-
-	*--first = '\0';
-	do
-		*--first = (char)('0' + nodeid % 10);
-	while (nodeid /= 10);
-	*--first = ' ';
-	return (int)(stpcpy(to, first) - to);
-}
-
 static int snprintf_checked(char *to, size_t size, int flag, size_t capacity, const char *format, ...)
 {
 	va_list arguments;
@@ -283,10 +296,7 @@ static int snprintf_checked(char *to, size_t size, int flag, size_t capacity, co
 	(void)flag;
 	check_fits(size, capacity);
 	va_start(arguments, format);
-	if (size >= MEMBER_TEXT_MAX && strcmp(format, " %u") == 0)
-		length = print_member(to, va_arg(arguments, unsigned));
-	else
-		length = vsnprintf(to, size, format, arguments);
+	length = guest_vsnprintf(to, size, format, arguments);
 	va_end(arguments);
 	return length;
 }
@@ -313,7 +323,7 @@ static void *memmove_checked(void *to, const void *from, size_t size, size_t cap
 static void *memset_checked(void *to, int byte, size_t size, size_t capacity)
 {
 	check_fits(size, capacity);
-	return memset(to, byte, size);
+	return guest_memset(to, byte, size);
 }
 
 static char *strcpy_checked(char *to, const char *from, size_t capacity)
@@ -378,15 +388,15 @@ static const struct {
 	const void *address;
 } imports[] = {
 	/* clang-format off */
-	SAME(memchr), SAME(memcmp), SAME(memcpy), SAME(memmove), SAME(memset), AS("bcmp", memcmp),
+	SAME(memchr), SAME(memcmp), SAME(memcpy), SAME(memmove), AS("memset", guest_memset), AS("bcmp", memcmp),
 	SAME(strcmp), SAME(strncmp), SAME(strcasecmp), SAME(strncasecmp), SAME(strlen), SAME(strnlen),
 	SAME(strcpy), SAME(strncpy), SAME(stpcpy), SAME(strcat), SAME(strncat),
 	SAME(strchr), SAME(strrchr), SAME(strstr), SAME(strspn), SAME(strcspn), SAME(strtok_r), SAME(strsep),
 	SAME(strtol), SAME(strtoul), SAME(strtoll), SAME(strtoull), SAME(atoi), SAME(abs), SAME(qsort),
 	AS("__isoc23_strtol", strtol), AS("__isoc23_strtoul", strtoul),
 	AS("__isoc23_strtoll", strtoll), AS("__isoc23_strtoull", strtoull),
-	SAME(sscanf), AS("__isoc99_sscanf", sscanf), AS("__isoc23_sscanf", sscanf),
-	SAME(snprintf), SAME(sprintf), SAME(vsnprintf),
+	AS("sscanf", guest_sscanf), AS("__isoc99_sscanf", guest_sscanf), AS("__isoc23_sscanf", guest_sscanf),
+	AS("snprintf", guest_snprintf), SAME(sprintf), SAME(vsnprintf),
 	SAME(__ctype_b_loc), SAME(__ctype_tolower_loc), SAME(__ctype_toupper_loc), SAME(__errno_location),
 
 	AS("malloc", guest_malloc), AS("calloc", guest_calloc), AS("realloc", guest_realloc),
@@ -411,6 +421,9 @@ static const struct {
 	AS("lseek", seek_file), AS("lseek64", seek_file),
 	AS("fdatasync", flush_file), AS("fsync", flush_file), AS("close", close_file), AS("umask", succeed),
 
+	AS("time", read_seconds), AS("clock_gettime", read_clock), AS("gettimeofday", read_time_of_day),
+	AS("qb_util_nano_current_get", guest_now_ns), AS("qb_util_nano_from_epoch_get", guest_now_ns),
+
 	AS("printf", print), AS("__printf_chk", print_checked), AS("puts", print_line),
 	AS("fprintf", succeed), AS("__fprintf_chk", succeed), AS("syslog", succeed), AS("__syslog_chk", succeed),
 	AS("fputs", succeed), AS("fwrite", succeed), AS("fflush", succeed), AS("perror", succeed),
@@ -424,6 +437,7 @@ static const struct {
 	AS("qb_map_iter_next", guest_map_next), AS("qb_map_iter_free", guest_map_iterator_free),
 	AS("qb_map_notify_add", guest_map_track), AS("qb_map_notify_del_2", guest_map_untrack),
 	AS("qb_ipcs_create", any_object), AS("qb_ipcs_*", succeed), AS("qb_map_destroy", succeed),
+	AS("qb_hdb_create", succeed),
 	AS("qb_to_cs_error", error_of_result), AS("cs_strerror", error_text),
 	/* clang-format on */
 };

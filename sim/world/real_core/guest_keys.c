@@ -1,11 +1,11 @@
 #include "sim/world/real_core/guest_keys.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "sim/conf/conf_values.h"
 #include "sim/world/real_core/guest.h"
 #include "sim/world/real_core/guest_map.h"
+#include "sim/world/real_core/guest_text.h"
 
 #define NODE_PREFIX "nodelist.node."
 #define OWN_POSITION "nodelist.local_node_pos"
@@ -63,17 +63,32 @@ static void write_quorum(const struct vq_config *config)
 	}
 }
 
-/* votequorum counts the nodes by their addresses, but reads none. */
+static void write_node(char *key, char *name, uint32_t nodeid)
+{
+	const enum nodelist_form form = running_guest->state.nodelist_form;
+
+	strcpy(name, "nodeid");
+	if (form != NODELIST_WITHOUT_IDS)
+		set_u32(key, nodeid);
+	strcpy(name, "ring0_addr");
+	if (form != NODELIST_WITHOUT_LINK_0)
+		set_string(key, "node");
+	if (form != NODELIST_WITHOUT_LINK_0 && form != NODELIST_TWO_LINKS)
+		return;
+	strcpy(name, "name");
+	set_string(key, "node");
+	strcpy(name, "ring1_addr");
+	set_string(key, "node");
+}
+
+/* votequorum counts the nodes by their keys, but reads no address. */
 static void write_nodelist(const struct vq_config *config)
 {
 	for (uint32_t i = 0; i < config->node_count; i++) {
 		char key[NODE_KEY_MAX];
-		char *name = key + snprintf(key, sizeof key, NODE_PREFIX "%u.", i);
+		char *name = key + guest_snprintf(key, sizeof key, NODE_PREFIX "%u.", i);
 
-		strcpy(name, "nodeid");
-		set_u32(key, config->nodes[i].nodeid);
-		strcpy(name, "ring0_addr");
-		set_string(key, "node");
+		write_node(key, name, config->nodes[i].nodeid);
 		strcpy(name, "quorum_votes");
 		if (config->nodes[i].votes != 1)
 			set_u32(key, config->nodes[i].votes);

@@ -4,6 +4,15 @@
 
 #include "sim/world/real_core/real_core.h"
 
+/* Which keys each node of the nodelist has besides its votes. */
+enum nodelist_form {
+	NODELIST_USUAL,          /* nodeid and ring0_addr */
+	NODELIST_WITHOUT_IDS,    /* ring0_addr, as udp and udpu allow */
+	NODELIST_WITHOUT_LINK_0, /* name, nodeid and ring1_addr, as knet allows */
+	NODELIST_TWO_LINKS,      /* name, nodeid, ring0_addr and ring1_addr */
+	NODELIST_FORMS
+};
+
 /* Before votequorum starts. */
 void guest_keys_write(const struct vq_config *config);
 /* `keys` is a struct real_core_keys, which receives those under quorum. */

@@ -25,7 +25,7 @@ struct guest_map_tracker {
 
 struct guest_map {
 	struct guest_map_entry *entries; /* sorted */
-	size_t count;
+	size_t count, last_position;
 	struct guest_map_tracker *trackers;
 	bool is_muted;
 	size_t recent
@@ -42,25 +42,27 @@ struct guest_map *guest_map_create(void)
 	return guest_calloc(1, sizeof(struct guest_map));
 }
 
-/* The position of the key, or of the next larger one. */
-static size_t position_of(const struct guest_map *map, const char *key, bool *is_found)
+/* The position of the key, or of the next larger one. Mostly it is the last one, or next to that. */
+static size_t position_of(struct guest_map *map, const char *key, bool *is_found)
 {
-	size_t low = 0, high = map->count;
+	size_t low = 0, high = map->count, middle = map->last_position;
 
 	*is_found = false;
-	while (low < high) {
-		const size_t middle = low + (high - low) / 2;
-		const int order = strcmp(map->entries[middle].key, key);
+	for (uint32_t tries = 0; low < high; tries++) {
+		int order;
 
+		if (tries > 1 || middle < low || middle >= high)
+			middle = low + (high - low) / 2;
+		order = strcmp(map->entries[middle].key, key);
 		*is_found = order == 0;
 		if (*is_found)
-			return middle;
+			return map->last_position = middle;
 		if (order < 0)
-			low = middle + 1;
+			low = ++middle;
 		else
-			high = middle;
+			high = middle--;
 	}
-	return low;
+	return map->last_position = low;
 }
 
 void *guest_map_get(struct guest_map *map, const char *key)
@@ -77,7 +79,8 @@ void *guest_map_get(struct guest_map *map, const char *key)
 
 static bool is_tracked(const struct guest_map_tracker *tracker, const char *key)
 {
-	return strncmp(key, tracker->key, tracker->key_length) == 0 &&
+	return (!tracker->key_length || *key == *tracker->key) &&
+	       strncmp(key, tracker->key, tracker->key_length) == 0 &&
 	       (tracker->events & MAP_RECURSIVE || !key[tracker->key_length]);
 }
 
@@ -140,7 +143,7 @@ struct guest_map_iterator *guest_map_iterate(struct guest_map *map)
 
 const char *guest_map_next(struct guest_map_iterator *iterator, void **value)
 {
-	const struct guest_map *map = iterator->map;
+	struct guest_map *map = iterator->map;
 	bool is_found;
 	size_t at = position_of(map, iterator->last_key ? iterator->last_key : iterator->prefix, &is_found);
 

@@ -5,7 +5,9 @@
 /* Where lines are joined, the notice has other punctuation. */
 static const char *skip_punctuation(const char *text)
 {
-	return text + strspn(text, " .,");
+	while (*text == ' ' || *text == '.' || *text == ',')
+		text++;
+	return text;
 }
 
 /* What is left of the notice after this line; NULL: it does not continue with it. */

@@ -36,20 +36,34 @@ __attribute__((format(printf, 2, 3))) static void append(struct real_core *guest
 	va_end(arguments);
 }
 
+/* False: the crash has another cause. */
+static bool describe_unsupported(struct real_core *guest, const struct guard_crash *crash)
+{
+	struct real_core_build *build = guest->build;
+	const uintptr_t denied = crash->address - (uintptr_t)build->denied;
+
+	if (denied >= build->symbol_count + GUEST_DAEMON_SLOTS)
+		return false;
+	if (denied < build->symbol_count)
+		append(guest, "votesim does not provide %s()", guest_symbol_name(build, (uint32_t)denied));
+	else
+		append(guest, "votesim does not provide slot %u of the daemon's table",
+		       (uint32_t)denied - build->symbol_count);
+	pthread_mutex_lock(&build->lock);
+	if (!*build->unsupported ||
+	    strcmp(guest->state.fault, build->unsupported) < 0) /* whichever thread is first */
+		strcpy(build->unsupported, guest->state.fault);
+	pthread_mutex_unlock(&build->lock);
+	return true;
+}
+
 static void describe_crash(struct real_core *guest, const struct guard_crash *crash)
 {
 	const struct real_core_build *build = guest->build;
-	const uintptr_t denied = crash->address - (uintptr_t)build->denied;
 	const uint64_t offset = crash->instruction - (uintptr_t)guest->image;
 	const char *function = elf_function_at(&build->elf, offset);
 
-	if (denied < build->symbol_count)
-		append(guest, "it uses %s(), which --real-core does not provide",
-		       guest_symbol_name(build, (uint32_t)denied));
-	else if (denied < build->symbol_count + GUEST_DAEMON_SLOTS)
-		append(guest, "it calls function %u of the daemon's table, which --real-core does not provide",
-		       (uint32_t)denied - build->symbol_count);
-	else if (offset < build->image_bytes)
+	if (offset < build->image_bytes)
 		append(guest, "SIG%s at corosync+0x%" PRIx64 "%s%s", sigabbrev_np(crash->signal), offset,
 		       function ? " in " : "", function ? function : "");
 	else
@@ -76,7 +90,7 @@ static void describe_fault(struct real_core *guest, enum guard_ending ending, co
 		append(guest, "it hangs in an endless loop");
 	else if (ending == GUARD_STACK_OVERFLOW)
 		append(guest, "stack overflow");
-	else
+	else if (!describe_unsupported(guest, crash))
 		describe_crash(guest, crash);
 	describe_place(guest);
 	append(guest, ", on %s", input);

@@ -1,19 +1,21 @@
 /*
- * A snapshot is the guest's state, its heap, and those pages of its data that are not zero: about ten of 250. It holds
+ * A snapshot is the guest's state, its heap, and those parts of its data that have changed since its boot. It holds
  * addresses, so it is valid only for the guest that it was taken of.
  */
 #include <string.h>
 
 #include "sim/world/real_core/guest.h"
 
-#define LAST_PAGE UINT64_MAX
+#define BLOCK_BYTES 256u /* spans consist of these */
+#define NO_PAGE UINT32_MAX
+/* A single run causes no page fault, which would stop a debugger. Later, pages that are written no more are protected again. */
+#define FIRST_PROTECTION 16u
+#define PROTECTION_PERIOD 1024u
 
-static bool is_zero(const char *page)
-{
-	static const char zeros[GUEST_PAGE];
-
-	return memcmp(page, zeros, GUEST_PAGE) == 0;
-}
+struct data_span { /* followed by its bytes; it lies within one page. The last has no page, and no bytes. */
+	uint32_t page;
+	uint16_t begin, end;
+};
 
 /* A snapshot has no counts, so nothing is counted twice. */
 void guest_collect_counters(struct real_core *guest, bool counts)
@@ -44,16 +46,35 @@ static size_t put(unsigned char *snapshot, size_t at, const void *bytes, size_t 
 	return at + size;
 }
 
+static bool has_changed(const struct real_core *guest, uint32_t page, uint32_t begin)
+{
+	return memcmp(guest_page(guest, page) + begin, guest_page_booted(guest, page) + begin, BLOCK_BYTES) != 0;
+}
+
+static size_t put_spans(const struct real_core *guest, uint32_t page, unsigned char *snapshot, size_t at)
+{
+	for (uint32_t begin = 0, end; begin < GUEST_PAGE; begin = end + BLOCK_BYTES) {
+		for (end = begin; end < GUEST_PAGE && has_changed(guest, page, end); end += BLOCK_BYTES)
+			;
+		if (end == begin)
+			continue;
+		at = put(snapshot, at, &(struct data_span){page, (uint16_t)begin, (uint16_t)end},
+			 sizeof(struct data_span));
+		at = put(snapshot, at, guest_page(guest, page) + begin, end - begin);
+	}
+	return at;
+}
+
 size_t real_core_save(struct real_core *guest, void *snapshot)
 {
 	size_t at = put(snapshot, 0, &guest->state, sizeof guest->state);
 
 	guest_collect_counters(guest, true);
 	at = put(snapshot, at, guest->heap, guest->state.heap.used);
-	for (uint64_t page = guest->build->data_begin; page < guest->build->data_end; page += GUEST_PAGE)
-		if (!is_zero(guest->image + page))
-			at = put(snapshot, put(snapshot, at, &page, sizeof page), guest->image + page, GUEST_PAGE);
-	return put(snapshot, at, &(uint64_t){LAST_PAGE}, sizeof(uint64_t));
+	for (uint32_t i = 0; i < guest->pages.writable_count; i++)
+		if (guest_page_has_changed(guest, guest->pages.writable[i]))
+			at = put_spans(guest, guest->pages.writable[i], snapshot, at);
+	return put(snapshot, at, &(struct data_span){.page = NO_PAGE}, sizeof(struct data_span));
 }
 
 static size_t get(const unsigned char *snapshot, size_t at, void *bytes, size_t size)
@@ -62,20 +83,68 @@ static size_t get(const unsigned char *snapshot, size_t at, void *bytes, size_t 
 	return at + size;
 }
 
+typedef uint64_t word_pair __attribute__((vector_size(16), may_alias));
+
+/* Each block is read first: mostly nothing has changed, and a page that was never written takes no memory. */
+static void clear_blocks(void *bytes, size_t size)
+{
+	_Static_assert(BLOCK_BYTES == 16 * sizeof(word_pair), "as the loop reads them");
+	for (word_pair *at = bytes, *end = at + size / sizeof *at; at < end; at += 16) {
+		const word_pair any = (at[0] | at[1] | at[2] | at[3]) | (at[4] | at[5] | at[6] | at[7]) |
+				      (at[8] | at[9] | at[10] | at[11]) | (at[12] | at[13] | at[14] | at[15]);
+
+		if (any[0] | any[1])
+			memcpy(at, guest_zero_page, BLOCK_BYTES);
+	}
+}
+
+static void reset(const struct real_core *guest, uint32_t page, size_t begin, size_t end)
+{
+	char *bytes = guest_page(guest, page);
+	const char *booted = guest->pages.booted[page];
+
+	if (!booted)
+		clear_blocks(bytes + begin, end - begin);
+	else if (memcmp(bytes + begin, booted + begin, end - begin) != 0)
+		for (size_t at = begin; at < end; at += BLOCK_BYTES)
+			memcpy(bytes + at, booted + at, BLOCK_BYTES);
+}
+
+static size_t get_page(struct real_core *guest, const unsigned char *snapshot, size_t at, struct data_span *span)
+{
+	const uint32_t page = span->page;
+	size_t done = 0;
+
+	guest_page_unprotect(guest, page);
+	while (span->page == page) {
+		reset(guest, page, done, span->begin);
+		done = span->end;
+		at = get(snapshot, at, guest_page(guest, page) + span->begin, done - span->begin);
+		at = get(snapshot, at, span, sizeof *span);
+	}
+	reset(guest, page, done, GUEST_PAGE);
+	return at;
+}
+
 size_t real_core_restore(struct real_core *guest, const void *snapshot)
 {
+	struct guest_pages *pages = &guest->pages;
 	size_t at = get(snapshot, 0, &guest->state, sizeof guest->state);
-	uint64_t saved_page;
+	struct data_span span;
 
 	guest_collect_counters(guest, true);
 	at = get(snapshot, at, guest->heap, guest->state.heap.used);
-	at = get(snapshot, at, &saved_page, sizeof saved_page);
-	for (uint64_t page = guest->build->data_begin; page < guest->build->data_end; page += GUEST_PAGE) {
-		if (page == saved_page)
-			at = get(snapshot, get(snapshot, at, guest->image + page, GUEST_PAGE), &saved_page,
-				 sizeof saved_page);
-		else if (!is_zero(guest->image + page))
-			memset(guest->image + page, 0, GUEST_PAGE);
+	at = get(snapshot, at, &span, sizeof span);
+	for (uint32_t next = 0, first_unsaved = 0;;) {
+		for (; next < pages->writable_count && pages->writable[next] < span.page; next++)
+			if (pages->writable[next] >= first_unsaved)
+				reset(guest, pages->writable[next], 0, GUEST_PAGE);
+		if (span.page == NO_PAGE)
+			break;
+		first_unsaved = span.page + 1;
+		at = get_page(guest, snapshot, at, &span);
 	}
+	if (++pages->restores % PROTECTION_PERIOD == FIRST_PROTECTION && guest->build->allows_page_faults)
+		guest_pages_protect(guest);
 	return at;
 }

@@ -6,7 +6,7 @@
 /* ---- requests and replies ---- */
 
 enum { QUORUM_GETQUORATE, QUORUM_TRACKSTART, QUORUM_TRACKSTOP, QUORUM_OPEN, QUORUM_OPEN_MODEL };
-enum { REPLY_QUORATE = 0, REPLY_INFO = 1 };
+enum { REPLY_QUORATE = 0, REPLY_INFO = 1, REPLY_EXTRA_INFO = 6 };
 #define INFO_BYTES 320u
 
 static void begin_request(unsigned char *bytes, uint32_t id, uint32_t size)
@@ -14,6 +14,17 @@ static void begin_request(unsigned char *bytes, uint32_t id, uint32_t size)
 	memset(bytes, 0, size);
 	wire_set_u32(bytes, 0, id);
 	wire_set_u32(bytes, 8, size);
+}
+
+static void write_extra_request(unsigned char *bytes, const struct vq_extra_request *request)
+{
+	const bool is_set = request->head.op == VQ_OP_SET_EXTRA_INFO;
+	const uint32_t size = is_set && request->info->size <= VQ_EXTRA_INFO_MAX ? request->info->size : 0;
+
+	begin_request(bytes, request->head.op - 1, 24 + size);
+	wire_set_u32(bytes, 16, is_set ? request->info->size : request->head.nodeid);
+	if (size)
+		memcpy(bytes + 20, request->info->bytes, size);
 }
 
 static void write_votequorum_request(unsigned char *bytes, const struct vq_request *request)
@@ -56,7 +67,9 @@ static void write_votequorum_request(unsigned char *bytes, const struct vq_reque
 void guest_wire_write_request(unsigned char bytes[GUEST_REQUEST_BYTES], enum real_core_service service,
 			      const struct vq_request *request)
 {
-	if (service == REAL_CORE_VOTEQUORUM) {
+	if (request->op >= VQ_OP_SET_EXTRA_INFO) {
+		write_extra_request(bytes, (const void *)request);
+	} else if (service == REAL_CORE_VOTEQUORUM) {
 		write_votequorum_request(bytes, request);
 	} else if (request->op == VQ_OP_TRACKSTART) {
 		begin_request(bytes, QUORUM_TRACKSTART, 24);
@@ -97,6 +110,19 @@ bool guest_wire_read_reply(struct vq_reply *reply, enum real_core_service servic
 	return true;
 }
 
+bool guest_wire_read_extra_reply(struct vq_extra_info *info, enum real_core_service service, const void *bytes,
+				 size_t size)
+{
+	info->size = 0;
+	if (service != REAL_CORE_VOTEQUORUM || wire_u32(bytes, 0) != REPLY_EXTRA_INFO)
+		return true;
+	if (size < 28)
+		return false;
+	info->size = wire_u32(bytes, 24);
+	info->bytes = (const char *)bytes + 28;
+	return info->size <= VQ_EXTRA_INFO_MAX && info->size <= size - 28;
+}
+
 /* ---- notifications ---- */
 
 enum { EVENT_QUORUM = 3, EVENT_EXPECTED_VOTES = 4, EVENT_NODELIST = 5, EVENT_EXTRA_INFO = 7 };
@@ -129,6 +155,23 @@ static bool read_list(const struct event_reader *reader, size_t count_at, size_t
 	return true;
 }
 
+/* Packed as vq_notification_extra_info() reads it. */
+static bool read_extra_info(const struct event_reader *reader)
+{
+	const uint32_t size = wire_u32(reader->bytes, 40);
+	const uint32_t count = (uint32_t)(1 + (size + sizeof(struct vq_entry) - 1) / sizeof(struct vq_entry));
+
+	_Static_assert(GUEST_ENTRIES_MAX > VQ_PROCESSORS_MAX, "a list of nodes fits, too");
+	if (size > VQ_EXTRA_INFO_MAX || size > reader->size - 48)
+		return false;
+	*reader->notification = (struct vq_notification){
+		.kind = VQ_EXTRA_INFO, .context = wire_u64(reader->bytes, 24), .count = count};
+	reader->entries[count - 1] = (struct vq_entry){0};
+	reader->entries[0] = (struct vq_entry){wire_u32(reader->bytes, 32), size};
+	memcpy(reader->entries + 1, (const char *)reader->bytes + 48, size);
+	return true;
+}
+
 static bool read_votequorum_event(const struct event_reader *reader)
 {
 	struct vq_notification *notification = reader->notification;
@@ -147,6 +190,8 @@ static bool read_votequorum_event(const struct event_reader *reader)
 		notification->ring = ring_at(bytes, 32);
 		return read_list(reader, 48, 56, 4, 0);
 	}
+	if (id == EVENT_EXTRA_INFO && reader->size >= 48)
+		return read_extra_info(reader);
 	if (id != EVENT_EXPECTED_VOTES || reader->size < 40)
 		return false;
 	notification->kind = VQ_EXPECTED_VOTES;
@@ -241,7 +286,8 @@ static uint32_t sent_kind(const unsigned char *bytes)
 	return wire_u32(bytes, 0) & UINT16_MAX;
 }
 
-/* The next corosync announces at each unregistering that a device's extra information is gone. None was ever set. */
+/* The next corosync announces at each unregistering that a device's extra information is gone. A scenario for 3.1.7
+ * has never set any, and does not get this. */
 bool guest_wire_is_empty_extra_info_event(enum real_core_service service, const void *bytes, size_t size)
 {
 	return service == REAL_CORE_VOTEQUORUM && size >= 44 && wire_u32(bytes, 0) == EVENT_EXTRA_INFO &&
@@ -294,16 +340,34 @@ static bool read_message(struct vq_message *message, const unsigned char *sent, 
 	}
 }
 
-size_t guest_wire_carry_message(unsigned char *carried, const unsigned char *sent, size_t size, uint32_t sender)
+/* 0: it is no well-formed message of extra information. */
+static size_t carry_extra_info(unsigned char *carried, const unsigned char *sent, size_t size)
 {
+	struct vq_message message = {.kind = VQ_MESSAGE_EXTRA_INFO};
+
+	if (sent_kind(sent) != SENT_EXTRA_INFO || size < 24)
+		return 0;
+	message.about = wire_u32(sent, 16);
+	message.votes = wire_u32(sent, 20);
+	if (message.votes > size - 24)
+		return 0;
+	memcpy(carried + vq_message_write(carried, &message), sent + 24, message.votes);
+	size = VQ_MESSAGE_HEAD + message.votes;
+	return vq_message_read_as(VQ_VERSION_NEXT, &message, carried, size) ? size : 0;
+}
+
+size_t guest_wire_carry_message(unsigned char *carried, const unsigned char *sent, size_t size, uint32_t sender,
+				uint32_t version)
+{
+	const size_t extra_size = version == VQ_VERSION_NEXT ? carry_extra_info(carried, sent, size) : 0;
 	struct vq_message message;
 
-	if (is_empty_extra_info(sent, size))
-		return 0;
+	if (extra_size || is_empty_extra_info(sent, size))
+		return extra_size;
 	if (read_message(&message, sent, size, sender)) {
 		const size_t carried_size = vq_message_write(carried, &message);
 
-		if (vq_message_read(&message, carried, carried_size))
+		if (vq_message_read_as(version, &message, carried, carried_size))
 			return carried_size;
 	}
 	wire_set_u32(carried, 0, VERBATIM);
@@ -311,12 +375,20 @@ size_t guest_wire_carry_message(unsigned char *carried, const unsigned char *sen
 	return 4 + size;
 }
 
-uint32_t guest_wire_write_message(unsigned char *bytes, const void *carried, size_t size, uint32_t sender)
+uint32_t guest_wire_write_message(unsigned char *bytes, const void *carried, size_t size, uint32_t sender,
+				  uint32_t version)
 {
 	struct vq_message message;
 
-	if (!vq_message_read(&message, carried, size))
+	if (!vq_message_read_as(version, &message, carried, size))
 		return sent_kind(memcpy(bytes, (const char *)carried + 4, size - 4));
+	if (message.kind == VQ_MESSAGE_EXTRA_INFO) {
+		begin_request(bytes, VOTEQUORUM_SERVICE_ID << 16 | SENT_EXTRA_INFO, 24 + message.votes);
+		wire_set_u32(bytes, 16, message.about);
+		wire_set_u32(bytes, 20, message.votes);
+		memcpy(bytes + 24, (const char *)carried + VQ_MESSAGE_HEAD, message.votes);
+		return SENT_EXTRA_INFO;
+	}
 	begin_request(bytes, VOTEQUORUM_SERVICE_ID << 16 | layouts[message.kind].kind, layouts[message.kind].size);
 	switch (layouts[message.kind].kind) {
 	case SENT_NODEINFO:

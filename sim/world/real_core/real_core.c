@@ -7,6 +7,9 @@
 #include "sim/world/real_core/guest_notices.h"
 #include "sim/world/real_core/guest_wire.h"
 
+#define POISONED_FOR_CLIENTS 4096u /* bytes of the stack; notifications are built in large buffers */
+#define POISONED_OTHERWISE 1024u
+
 struct guest_input { /* the fields that the input has */
 	const char *description;
 	void (*run)(struct real_core *guest, const struct guest_input *input);
@@ -131,11 +134,11 @@ static void hand_over(const struct real_core_call *call, const struct guest_inpu
 /* ---- one input ---- */
 
 /* An uninitialised variable shows, and does not depend on the previous call. */
-static __attribute__((noinline)) void poison_stack(void)
+static __attribute__((noinline)) void poison_stack(size_t size)
 {
-	unsigned char bytes[4096];
+	unsigned char bytes[POISONED_FOR_CLIENTS];
 
-	memset(bytes, 0xa5, sizeof bytes);
+	memset(bytes + sizeof bytes - size, 0xa5, size);
 	__asm__ volatile("" : : "r"(bytes) : "memory");
 }
 
@@ -146,7 +149,7 @@ static void run_input(void *own)
 	struct real_core *guest = running_guest;
 
 	if (!input->is_message) /* a large cluster has millions */
-		poison_stack();
+		poison_stack(guest->state.has_had_client ? POISONED_FOR_CLIENTS : POISONED_OTHERWISE);
 	input->run(guest, input);
 	if (!guest->state.is_sync_working || (votequorum(guest)->sync_work() != 0 && !guest->state.is_sync_waived))
 		return;
@@ -163,10 +166,11 @@ static void give(const struct real_core_call *call, struct guest_input *input)
 	if (*guest->state.fault)
 		return;
 	guest->call.is_queue_full = call->is_queue_full;
+	guest->call.now_ns = call->now_ns;
 	guest->call.is_poll = input->request && input->request->op == VQ_OP_QDEVICE_POLL;
 	guest->state.replies = input->is_message ? guest->state.replies : 0;
 	has_returned = guest_run(guest, run_input, input, input->description);
-	for (size_t at = begin, end = guest->outputs_used; at < end;) {
+	for (size_t at = begin, end = guest->outputs_used; at < end && call->host;) {
 		const struct guest_output *output = output_at(guest, at);
 
 		if (output->kind == OUTPUT_LOG) {
@@ -177,7 +181,7 @@ static void give(const struct real_core_call *call, struct guest_input *input)
 		}
 	}
 	guest->outputs_used = begin;
-	if (!has_returned)
+	if (!has_returned && call->host)
 		call->host->abort(call->ctx, guest->state.fault);
 }
 
@@ -218,6 +222,7 @@ static void track_primary_anew(struct real_core *guest)
 
 static void run_connect(struct real_core *guest, const struct guest_input *input)
 {
+	guest->state.has_had_client = true;
 	if (input->service == REAL_CORE_QUORUM)
 		connect_to_quorum(guest, input->number, input->model);
 	else
@@ -260,8 +265,9 @@ int real_core_request(const struct real_core_call *call, uint32_t connection, en
 		      const struct vq_request *request, struct vq_reply *reply)
 {
 	static const char *const names[] = {
-		"getinfo",          "setexpected",        "setvotes",       "trackstart",   "trackstop",
-		"qdevice_register", "qdevice_unregister", "qdevice_update", "qdevice_poll", "qdevice_master_wins"};
+		"getinfo",      "setexpected",         "setvotes",           "trackstart",
+		"trackstop",    "qdevice_register",    "qdevice_unregister", "qdevice_update",
+		"qdevice_poll", "qdevice_master_wins", "set_extra_info",     "get_extra_info"};
 	const bool is_getquorate = service == REAL_CORE_QUORUM && request->op == VQ_OP_GETINFO;
 
 	memset(reply, 0, sizeof *reply);
@@ -269,6 +275,10 @@ int real_core_request(const struct real_core_call *call, uint32_t connection, en
 					 connection, .service = service, .request = request, .reply = reply});
 	if (!reply->error && real_core_fault(call->core))
 		reply->error = VQ_ERR_LIBRARY;
+	if (request->op == VQ_OP_GET_EXTRA_INFO && reply->error == VQ_OK) {
+		call->core->extra_info.nodeid = request->nodeid;
+		*((const struct vq_extra_request *)(const void *)request)->info = call->core->extra_info;
+	}
 	return reply->error ? VQ_OK : VQ_PENDING;
 }
 
@@ -278,7 +288,7 @@ static void run_query(void *nodeid)
 
 	guest_wire_write_request(bytes, REAL_CORE_VOTEQUORUM,
 				 &(struct vq_request){.op = VQ_OP_GETINFO, .nodeid = *(const uint32_t *)nodeid});
-	poison_stack();
+	poison_stack(POISONED_OTHERWISE);
 	running_guest->call.is_quiet = true;
 	if (!guest_request(query_connection(running_guest), bytes))
 		guest_fail("it does not reply");
@@ -327,7 +337,7 @@ const char *real_core_start(const struct real_core_call *call, uint32_t nodeid, 
 {
 	struct real_core *guest = call->core;
 
-	(void)real_core_restore(guest, guest->booted.bytes);
+	(void)real_core_restore(guest, guest->booted);
 	guest->state.nodeid = nodeid;
 	guest->state.stored_votes = stored_votes;
 	guest->state.has_stored_votes = stored_votes != 0;
@@ -335,6 +345,16 @@ const char *real_core_start(const struct real_core_call *call, uint32_t nodeid, 
 	give(call, &(struct guest_input){"its start", run_start, .config = config, .bytes = more_keys});
 	report_first_primary(call);
 	return *guest->refusal ? guest->refusal : NULL;
+}
+
+bool guest_start_quietly(struct real_core *guest, const struct vq_config *config, enum nodelist_form form)
+{
+	(void)real_core_restore(guest, guest->booted);
+	guest->state.nodeid = config->nodes[0].nodeid;
+	guest->state.nodelist_form = form;
+	give(&(struct real_core_call){.core = guest},
+	     &(struct guest_input){"its start", run_start, .config = config});
+	return guest->state.has_started && !real_core_fault(guest);
 }
 
 static void run_leave(struct real_core *guest, const struct guest_input *input)
@@ -405,7 +425,8 @@ void real_core_timer_fired(const struct real_core_call *call, enum vq_timer time
 static void run_message(struct real_core *guest, const struct guest_input *input)
 {
 	_Alignas(8) unsigned char bytes[REAL_CORE_MESSAGE_BYTES_MAX];
-	const uint32_t kind = guest_wire_write_message(bytes, input->bytes, input->size, input->number);
+	const uint32_t kind =
+		guest_wire_write_message(bytes, input->bytes, input->size, input->number, guest->limits.reserved);
 
 	if (kind < (uint32_t)votequorum(guest)->message_count)
 		votequorum(guest)->messages[kind].handle(bytes, input->number);

@@ -10,6 +10,13 @@
 #define REAL_CORE_MESSAGE_BYTES_MAX 8192u
 #define REAL_CORE_ERROR_MAX 512u
 
+/* A snapshot has a notification for each node that has extra information. */
+static inline uint32_t real_core_notifications_max(const struct vq_limits *limits)
+{
+	return REAL_CORE_OUTPUTS_MAX * (limits->connections + 1) +
+	       (limits->reserved == VQ_VERSION_NEXT ? limits->nodes : 0);
+}
+
 /* ---- real_core_build.c: an executable ---- */
 
 struct real_core_build;
@@ -22,6 +29,12 @@ const char *real_core_path(const struct real_core_build *build);
 const char *real_core_version(const struct real_core_build *build);
 /* Of the executable. */
 uint64_t real_core_digest(const struct real_core_build *build);
+/* Has its votequorum the calls for a device's extra information? */
+bool real_core_has_extra_info(const struct real_core_build *build);
+/* "votesim does not provide ...", if one of its cores has asked for such a thing; else NULL. No result counts then. */
+const char *real_core_unsupported(struct real_core_build *build);
+/* Makes snapshots cheap, by page faults that only a process whose signal handlers stay in place can afford. */
+void real_core_allow_page_faults(struct real_core_build *build);
 
 struct real_core_keys { /* entries of a cmap */
 	uint32_t count;
@@ -56,10 +69,11 @@ enum real_core_service { REAL_CORE_QUORUM, REAL_CORE_VOTEQUORUM, REAL_CORE_SERVI
 /* A fault of any kind arrives at host->abort(). After that, calls do nothing until the next start. */
 struct real_core_call {
 	struct real_core *core;
-	const struct vq_host *host;
+	const struct vq_host *host;                /* NULL: all outputs are dropped */
 	void (*warn)(void *ctx, const char *line); /* a logged warning that is no vq_notice */
 	void *ctx;
 	bool is_queue_full;
+	uint64_t now_ns;
 };
 
 /* Returns NULL, or votequorum's reason for refusing the configuration, which is valid until the next call.
@@ -101,6 +115,16 @@ int real_core_query(struct real_core *core, uint32_t nodeid, struct vq_info *inf
 const char *real_core_fault(const struct real_core *core);
 /* Lets it continue after a fault in a query. */
 void real_core_forget_fault(struct real_core *core);
+
+/* ---- guest_checks.c: what no output of a run shows ---- */
+
+/* These are tried once, when the build is opened. Each returns what is wrong, or NULL. */
+const char *real_core_check_nodelists(const struct real_core_build *build);
+const char *real_core_check_fixed_keys(const struct real_core_build *build);
+/* Why its cmap service could not be asked, so that the second has checked nothing; NULL: it was. */
+const char *real_core_cmap_obstacle(const struct real_core_build *build);
+/* By how many bytes each further reload of this configuration would grow the heap. The core stays as it is. */
+size_t real_core_reload_growth(struct real_core *core, const struct vq_config *config);
 
 /* ---- guest_snapshot.c ---- */
 

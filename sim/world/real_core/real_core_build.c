@@ -11,6 +11,7 @@
 #include "sim/world/real_core/guest_cpu.h"
 #include "sim/world/real_core/guest_guard.h"
 #include "sim/world/real_core/guest_keys.h"
+#include "sim/world/real_core/guest_wire.h"
 
 #define BOOT_FILE "quorum {\nprovider: corosync_votequorum\n}\n"
 
@@ -29,20 +30,21 @@ static void run_main(void *own)
 	guest_fail("it exits with status %d", guest->call.main(1, arguments, arguments + 1));
 }
 
-static void destroy_guest(struct real_core *guest)
+void guest_destroy(struct real_core *guest)
 {
 	guest_image_unmap(guest);
-	free(guest->booted.bytes);
+	guest_pages_close(guest);
+	free(guest->booted);
 	free(guest->outputs);
 	free(guest);
 }
 
 static void reserve_outputs(struct real_core *guest, const struct vq_limits *limits)
 {
-	const size_t event = sizeof(struct vq_notification) + (limits->nodes + 1) * sizeof(struct vq_entry);
+	const size_t entries = limits->reserved == VQ_VERSION_NEXT ? GUEST_ENTRIES_MAX : limits->nodes + 1;
+	const size_t event = sizeof(struct vq_notification) + entries * sizeof(struct vq_entry);
 	const size_t others = 2 * REAL_CORE_MESSAGE_BYTES_MAX + REAL_CORE_OUTPUTS_MAX * OUTPUT_KINDS * 256;
-	const size_t bytes =
-		2 * (REAL_CORE_OUTPUTS_MAX * (limits->connections + 1) * guest_output_bytes(event) + others);
+	const size_t bytes = 2 * (real_core_notifications_max(limits) * guest_output_bytes(event) + others);
 
 	if (bytes > guest->outputs_capacity) {
 		guest->outputs = reallocate(guest->outputs, 1, bytes);
@@ -61,7 +63,7 @@ static struct real_core *boot_guest(struct real_core_build *build, const char *f
 	if (!guest_image_map(guest)) {
 		const int error = errno;
 
-		destroy_guest(guest);
+		guest_destroy(guest);
 		errno = error;
 		return NULL;
 	}
@@ -73,15 +75,16 @@ static struct real_core *boot_guest(struct real_core_build *build, const char *f
 	return guest;
 }
 
-static struct real_core *create_guest(struct real_core_build *build)
+struct real_core *guest_create(struct real_core_build *build, const struct vq_limits *limits)
 {
 	struct real_core *guest = boot_guest(build, BOOT_FILE);
 
 	ALWAYS_GETS(guest != NULL);
 	guest_collect_counters(guest, false); /* the number of boots depends on the number of threads */
-	guest->booted.size = real_core_save(guest, NULL);
-	guest->booted.bytes = allocate(1, guest->booted.size);
-	(void)real_core_save(guest, guest->booted.bytes);
+	guest_pages_open(guest);
+	guest->booted = allocate(1, real_core_save(guest, NULL));
+	(void)real_core_save(guest, guest->booted);
+	reserve_outputs(guest, limits);
 	return guest;
 }
 
@@ -94,7 +97,7 @@ void real_core_parse_keys(struct real_core_build *build, const char *text, struc
 	keys->size = 0;
 	if (!*guest->state.fault)
 		(void)guest_run(guest, guest_keys_export, keys, "its start");
-	destroy_guest(guest);
+	guest_destroy(guest);
 }
 
 struct real_core *real_core_acquire(struct real_core_build *build, const struct vq_limits *limits)
@@ -107,7 +110,7 @@ struct real_core *real_core_acquire(struct real_core_build *build, const struct 
 		build->idle = guest->next_idle;
 	pthread_mutex_unlock(&build->lock);
 	if (!guest)
-		guest = create_guest(build);
+		return guest_create(build, limits);
 	reserve_outputs(guest, limits);
 	return guest;
 }
@@ -127,7 +130,7 @@ static void destroy_idle_guests(struct real_core_build *build)
 {
 	for (struct real_core *guest = build->idle; guest; guest = build->idle) {
 		build->idle = guest->next_idle;
-		destroy_guest(guest);
+		guest_destroy(guest);
 	}
 }
 
@@ -188,7 +191,7 @@ static bool try_boot(struct real_core_build *build, bool wants_version, char err
 			       *guest->state.fault ? guest->state.fault : "it has no cmap");
 	else if (!*build->version)
 		(void)snprintf(error, REAL_CORE_ERROR_MAX, "it prints no version: specify the corosync daemon");
-	destroy_guest(guest);
+	guest_destroy(guest);
 	return !*error;
 }
 
@@ -212,8 +215,11 @@ static bool load(struct real_core_build *build, char error[REAL_CORE_ERROR_MAX])
 	}
 	build->digest = XXH3_64bits(build->elf.bytes, build->elf.size);
 	resolve_imports(build);
-	guard_install();
-	return try_boot(build, true, error) && try_boot(build, false, error);
+	guard_install(guest_pages_handle_fault);
+	if (!try_boot(build, true, error) || !try_boot(build, false, error))
+		return false;
+	guest_check_build(build);
+	return true;
 }
 
 struct real_core_build *real_core_open(const char *path, char error[REAL_CORE_ERROR_MAX])
@@ -256,6 +262,24 @@ const char *real_core_version(const struct real_core_build *build)
 uint64_t real_core_digest(const struct real_core_build *build)
 {
 	return build->digest;
+}
+
+bool real_core_has_extra_info(const struct real_core_build *build)
+{
+	return build->has_extra_info;
+}
+
+const char *real_core_unsupported(struct real_core_build *build)
+{
+	return *build->unsupported ? build->unsupported : NULL;
+}
+
+/* valgrind does not resume a faulting instruction exactly. */
+void real_core_allow_page_faults(struct real_core_build *build)
+{
+	const char *preloaded = getenv("LD_PRELOAD");
+
+	build->allows_page_faults = !preloaded || !strstr(preloaded, "vgpreload");
 }
 
 bool real_core_count(struct real_core_build *build, struct real_core_counters counters)

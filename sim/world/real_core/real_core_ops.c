@@ -9,12 +9,13 @@
 #include "sim/base/ensure.h"
 #include "sim/base/process_signals.h"
 #include "sim/base/text.h"
-#include "sim/conf/conf_keys.h"
+#include "sim/conf/build_settings.h"
 #include "sim/world/core_ops.h"
 #include "sim/world/real_core/real_core.h"
 
 struct real_core_node {                           /* saved with snapshots */
 	uint32_t generation, previous_generation; /* of its last two rings */
+	uint32_t steps_with_heap_check; /* only of node 0, for all: one node is checked in each reload step */
 	bool has_failed_query, has_failed_peek;
 };
 
@@ -26,6 +27,7 @@ struct real_cores {
 	struct vq_host shadow_host;
 	struct real_core_keys *new_keys; /* NULL: there are none */
 	bool are_new_keys_refused;
+	uint32_t first_node; /* that has started; NONE: none has */
 };
 
 /* ---- hosts ---- */
@@ -89,22 +91,26 @@ static const struct vq_host silent_host = {
 	drop_primary, drop_stored_votes, drop_notice,       drop_text,         NULL,
 };
 
+static void report_check(const struct core_here *here, enum core_check check, const char *problem)
+{
+	observe_node(here->world, OBSERVE_CORE_CHECKED, here->node, check, problem);
+}
+
 static void quote_warning(void *ctx, const char *line)
 {
-	const struct core_here *here = ctx;
 	char text[600];
 
-	(void)snprintf(text, sizeof text, "votequorum logged a warning that the built-in core does not have: %s",
-		       line);
-	observe_node(here->world, OBSERVE_REMARK, here->node, 0, text);
+	(void)snprintf(text, sizeof text, "votequorum logs: %s", line);
+	report_check(ctx, CORE_CHECK_LOG, text);
 }
 
 static struct real_core_call call_of(struct core_here *here)
 {
 	struct world *world = here->world;
 
-	return (struct real_core_call){world->real_cores->cores[here->node], &world->host, quote_warning, here,
-				       node_of(world, here->node)->queue_full};
+	return (struct real_core_call){
+		world->real_cores->cores[here->node],   &world->host,           quote_warning, here,
+		node_of(world, here->node)->queue_full, state_of(world)->now_ns};
 }
 
 #define SHADOW(here) core_of((here)->world, (here)->node), &(here)->world->real_cores->shadow_host, (here)
@@ -119,6 +125,22 @@ static void open_connection(struct core_here *here, uint32_t connection)
 	real_core_connect(&call, connection, REAL_CORE_VOTEQUORUM, 0);
 }
 
+/* They hold for the build, so one node reports them. */
+static void report_build_checks(const struct core_here *here, const struct real_core_build *build)
+{
+	char text[600];
+
+	report_check(here, CORE_CHECK_LOG, NULL);
+	report_check(here, CORE_CHECK_NODELIST, real_core_check_nodelists(build));
+	report_check(here, CORE_CHECK_FIXED_KEYS, real_core_check_fixed_keys(build));
+	if (!real_core_cmap_obstacle(build))
+		return;
+	(void)snprintf(text, sizeof text,
+		       "read-only options were not checked, because votesim cannot call the build's cmap service: %s",
+		       real_core_cmap_obstacle(build));
+	observe_node(here->world, OBSERVE_REMARK, here->node, 0, text);
+}
+
 static const char *start(struct core_here *here, const struct vq_config *config)
 {
 	struct world *world = here->world;
@@ -126,6 +148,7 @@ static const char *start(struct core_here *here, const struct vq_config *config)
 	const struct node_state *node = node_of(world, here->node);
 	const uint32_t nodeid = world->scenario->nodes[here->node].nodeid;
 	struct real_core_call call;
+	const char *refusal;
 
 	if (own->are_new_keys_refused)
 		return "its parser refuses a key of the quorum section";
@@ -135,7 +158,12 @@ static const char *start(struct core_here *here, const struct vq_config *config)
 	call = call_of(here);
 	(void)vq_start(core_of(world, here->node), &world->limits, nodeid, config, node->stored_barrier,
 		       &own->shadow_host, here);
-	return real_core_start(&call, nodeid, config, own->new_keys, node->stored_barrier);
+	refusal = real_core_start(&call, nodeid, config, own->new_keys, node->stored_barrier);
+	if (!refusal && own->first_node == NONE)
+		own->first_node = here->node;
+	if (!refusal && own->first_node == here->node)
+		report_build_checks(here, own->build);
+	return refusal;
 }
 
 static void leave(struct core_here *here)
@@ -146,12 +174,27 @@ static void leave(struct core_here *here)
 	real_core_leave(&call);
 }
 
+static void check_heap(struct core_here *here, const struct vq_config *config)
+{
+	const size_t bytes = real_core_reload_growth(here->world->real_cores->cores[here->node], config);
+	char text[80];
+
+	(void)snprintf(text, sizeof text, "each reload leaks about %zu bytes", bytes);
+	report_check(here, CORE_CHECK_HEAP, bytes ? text : NULL);
+}
+
 static void reload(struct core_here *here, const struct vq_config *config, bool cancels)
 {
 	const struct real_core_call call = call_of(here);
+	struct real_cores *own = here->world->real_cores;
+	const uint32_t steps = state_of(here->world)->script.step + 1;
 
 	vq_reload(SHADOW(here), config);
 	real_core_reload(&call, config, cancels);
+	if (cancels || own->nodes[0].steps_with_heap_check == steps)
+		return;
+	own->nodes[0].steps_with_heap_check = steps;
+	check_heap(here, config);
 }
 
 static void failed_reload(struct core_here *here, bool was_parsed)
@@ -401,8 +444,7 @@ static void parse_new_keys(struct real_cores *own, const struct conf_map *map)
 	for (uint32_t i = 0; i < map->room; i++) {
 		const char *path = map->slots[i].path;
 
-		if (!path || strncmp(path, section, strlen(section)) != 0 || strchr(path + strlen(section), '.') ||
-		    conf_key_at(path))
+		if (!path || !conf_is_new_quorum_key(path))
 			continue;
 		fprintf(to, "quorum {\n%s: %s\n}\n", path + strlen(section), map->slots[i].text);
 		count++;
@@ -419,12 +461,18 @@ static void parse_new_keys(struct real_cores *own, const struct conf_map *map)
 struct needs real_cores_attach(struct world *world, struct real_core_build *build)
 {
 	struct real_cores *own = allocate(1, sizeof *own);
-	const size_t notifications = (size_t)REAL_CORE_OUTPUTS_MAX * (world->limits.connections + 1);
+	const size_t notifications = real_core_notifications_max(&world->limits);
+	const size_t note_size =
+		world->note_size_max + (world->scenario->version == VQ_VERSION_NEXT ? VQ_EXTRA_INFO_MAX : 0);
 	const size_t messages = REAL_CORE_MESSAGE_BYTES_MAX + REAL_CORE_OUTPUTS_MAX * 64;
 
 	ALWAYS(world->node_count <= VQ_PROCESSORS_MAX);
-	*own = (struct real_cores){world, build, allocate(world->node_count, sizeof(struct real_core *)),
-				   allocate(world->node_count, sizeof *own->nodes), .shadow_host = silent_host};
+	*own = (struct real_cores){world,
+				   build,
+				   allocate(world->node_count, sizeof(struct real_core *)),
+				   allocate(world->node_count, sizeof *own->nodes),
+				   .shadow_host = silent_host,
+				   .first_node = NONE};
 	own->shadow_host.scratch = world->entries;
 	world->real_cores = own;
 	world->core_ops = &real_core_ops;
@@ -432,5 +480,5 @@ struct needs real_cores_attach(struct world *world, struct real_core_build *buil
 	if (world->scenario->conf)
 		parse_new_keys(own, &world->scenario->conf->map);
 	/* the pool rounds up to a power of two */
-	return (struct needs){4 * REAL_CORE_OUTPUTS_MAX, 2 * (notifications * world->note_size_max + messages)};
+	return (struct needs){4 * REAL_CORE_OUTPUTS_MAX, 2 * (notifications * note_size + messages)};
 }

@@ -1,0 +1,204 @@
+"""--real-core as a gate: a violation is known only if the built-in core has it too, and --against lists what a change does."""
+
+import json
+import os
+import re
+import shlex
+import struct
+
+import pytest
+
+from harness.mutation.faulty_builds import Executable, broken
+from harness.support import votesim
+from harness.tests.reports.test_page import conf
+
+COROSYNC = "/usr/sbin/corosync"
+pytestmark = pytest.mark.skipif(not os.path.exists(COROSYNC) or os.uname().machine != "x86_64", reason="corosync for x86-64 is not installed")
+
+CLUSTER = "scenario: s\ncluster: {nodes: 4, quorum: {auto_tie_breaker: 1}}\nsteps:\n  - start: all\n"
+EVEN_SPLIT = "  - partition: [[1, 2], [3, 4]]\n"
+KNOWN_SPLIT = "  - partition: [[1], [2, 3, 4]]\n  - partition: [[1, 3], [2, 4]]\n"
+FILES = {"even.yaml": CLUSTER + EVEN_SPLIT, "known.yaml": CLUSTER + KNOWN_SPLIT, "both.yaml": CLUSTER + KNOWN_SPLIT + "  - heal: all\n" + EVEN_SPLIT,
+         "four.conf": conf(4, auto_tie_breaker=1)}
+
+
+@pytest.fixture(scope="module")
+def executable():
+    return Executable(COROSYNC)
+
+
+@pytest.fixture(scope="module")
+def directory(tmp_path_factory):
+    path = tmp_path_factory.mktemp("gate")
+    for name, text in FILES.items():
+        (path / name).write_text(text)
+    return path
+
+
+@pytest.fixture(scope="module")
+def run(program, directory):
+    return lambda *arguments: votesim(program, *arguments, cwd=directory)
+
+
+def failed_rules(done):
+    return [verdict.get("rule") for each in json.loads(done.stdout)["runs"] for verdict in each["verdicts"] if verdict["kind"] in ("breach", "expectation")]
+
+
+@pytest.fixture(scope="module")
+def all_defects(run):
+    rows = [json.loads(line) for line in run("rules", "--json").stdout.splitlines()]
+    known = [f"--known={row['id']}" for row in rows if row["kind"] == "defect"]
+    assert "--known=atb-two-tie-breakers" in known
+    return ["--known=reference-model", *known]
+
+
+@pytest.fixture(scope="module")
+def splitting(run, directory, executable):
+    """Both halves of an even split are quorate, as if each had the tie breaker."""
+    def keeps_known_split():
+        return run("run", "--real-core=splitting", "--known=reference-model", "--known=atb-two-tie-breakers", "known.yaml").returncode == 0
+
+    deciding = next(function for function in executable.functions if any(each.text == "get_lowest_node_id" for each in function))
+    for jump in executable.jumps("votequorum.c"):
+        if not deciding[0].address <= jump.address <= deciding[-1].address:
+            continue
+        executable.write_inverted(str(directory / "splitting"), jump)
+        done = run("run", "--real-core=splitting", "--known=reference-model", "--json=-", "even.yaml")
+        if done.returncode == 1 and failed_rules(done) == ["I1"] and '"tie-breaker"' in done.stdout and keeps_known_split():
+            return "splitting"
+    pytest.fail("no jump has that effect")
+
+
+@pytest.fixture(scope="module")
+def fixed(directory, executable):
+    broken.write_without_tie_breaker(executable, str(directory / "fixed"))
+    return "fixed"
+
+
+# ---- known means that the built-in core has it too ----
+
+def test_a_sound_build_passes_the_search_which_reaches_all_of_votequorum(run):
+    done = run("swarm", "--real-core", "--runs=3000")
+    assert done.returncode == 0 and "not counted: atb-two-tie-breakers, which every corosync has" in done.stdout
+    unexercised = re.search(r"Rules that no run exercised: (.*)\.", done.stdout)[1].split(", ")
+    assert not {"libquorum-lists", "libquorum-reply", "master-wins", "no-leak", "settings-in-force"} & set(unexercised)
+
+
+@pytest.mark.parametrize("command", ["run known.yaml", "explore known.yaml", "explore four.conf", "swarm --runs=500 --no-administrator four.conf"])
+def test_on_the_users_cluster_a_known_defect_needs_its_id(run, command):
+    assert run(*command.split(), "--real-core").returncode == 1
+    assert run(*command.split(), "--real-core", "--known=atb-two-tie-breakers").returncode == 0
+
+
+@pytest.mark.parametrize("command", ["run even.yaml", "explore even.yaml", "explore four.conf", "explore --depth=1 --interleavings=5 even.yaml",
+                                     "swarm --runs=300", "swarm --runs=100 four.conf", "campaign --runs=300 -j1"])
+def test_no_known_defect_excuses_a_builds_own_split_brain(run, splitting, all_defects, command):
+    done = run(*command.split(), f"--real-core={splitting}", *all_defects)
+    assert done.returncode == 1 and re.search("both quorate|SPLIT BRAIN", done.stdout + done.stderr), done.stderr
+    assert "because of a defect in corosync" not in done.stdout
+
+
+def test_a_known_split_brain_does_not_hide_a_later_one(run, splitting, all_defects):
+    done = run("run", f"--real-core={splitting}", *all_defects, "--json=-", "both.yaml")
+    splits = [(verdict["kind"], verdict["step"]) for verdict in json.loads(done.stdout)["runs"][0]["verdicts"] if verdict.get("rule") == "I1"]
+    assert [kind for kind, _ in splits] == ["finding", "breach"] and splits[0][1] < splits[1][1]
+
+
+def test_one_cause_is_printed_once_and_its_command_reproduces_it(run, splitting):
+    done = run("run", "-q", f"--real-core={splitting}", "--known=reference-model", "--seeds=1..30", "even.yaml")
+    command, = re.findall(r"reproduce (.*)", done.stderr)
+    assert "FAILED 29 more runs, first under the rule I1" in done.stderr and "--known reference-model" in command
+    assert run(*shlex.split(command)[1:]).stderr.count("FAILED") == 1
+
+
+def test_stored_findings_keep_what_the_built_in_core_has_too(run, splitting):
+    for build, status in ((COROSYNC, 0), (splitting, 1)):
+        search = "swarm", f"--real-core={build}", "--known=reference-model"
+        run(*search, "--runs=600", "--findings=stored")
+        done = run(*search, "--load=stored")
+        assert done.returncode == status and "not counted: " in done.stdout
+
+
+# ---- --against ----
+
+def changes(run, *arguments):
+    done = run(*arguments, "--format=json")
+    return done.returncode, json.loads(done.stdout)["changes"]
+
+
+@pytest.mark.parametrize("search", ["explore even.yaml", "explore four.conf", "swarm --runs=1500 --no-administrator four.conf"])
+def test_a_fix_makes_a_finding_go_and_its_reversal_brings_it_back(run, directory, fixed, search):
+    status, listed = changes(run, *search.split(), "--real-core", f"--against={fixed}")
+    gone, = (each for each in listed if each["rule"] == "I1")
+    assert status == 0 and (gone["state"], gone["id"]) == ("gone", "atb-two-tie-breakers")
+    assert {each["kind"] for each in listed if each["state"] == "new"} == {"behaviour"}
+    (directory / "gone.yaml").write_text(gone["scenario"])
+    assert ["I1" in failed_rules(run("run", f"--real-core={build}", "--json=-", "gone.yaml")) for build in (COROSYNC, fixed)] == [True, False]
+    status, listed = changes(run, *search.split(), f"--real-core={fixed}", f"--against={COROSYNC}")
+    assert status == 1 and [each["state"] for each in listed if each["rule"] == "I1"] == ["new"]
+    assert {each["state"] for each in listed if each["kind"] == "behaviour"} == {"gone"}
+
+
+@pytest.mark.parametrize("search", ["explore even.yaml", "swarm --runs=500 four.conf"])
+def test_a_new_split_brain_is_listed_beside_the_known_one(run, directory, splitting, all_defects, search):
+    done = run(*search.split(), "--real-core", f"--against={splitting}", *all_defects, "-o", search[:5])
+    assert done.returncode == 1 and "DEFECT" not in done.stdout
+    assert len(re.findall("^new finding: I1: ", done.stdout, re.M)) == 1 and "unchanged finding: atb-two-tie-breakers" in done.stdout
+    shortest, = (directory / search[:5]).glob("new-*-I1.yaml")
+    assert len(re.findall("^  - ", shortest.read_text(), re.M)) == 2
+    assert [run("run", f"--real-core={build}", "--known=reference-model", str(shortest)).returncode for build in (COROSYNC, splitting)] == [0, 1]
+
+
+@pytest.mark.parametrize("search", ["explore even.yaml", "swarm --runs=200"])
+def test_a_build_against_itself_changes_nothing(run, splitting, search):
+    status, listed = changes(run, *search.split(), f"--real-core={splitting}", f"--against={splitting}")
+    assert status == 0 and {each["state"] for each in listed} == {"unchanged"}
+
+
+def test_run_lists_each_change_with_its_shortest_scenario(run, splitting):
+    done = run("run", "--real-core", f"--against={splitting}", "both.yaml", "even.yaml", "known.yaml")
+    assert done.returncode == 1 and re.search(r"new finding: I1: .*\n   in 2 runs.*\n.* run even.yaml .*--real-core=splitting", done.stdout)
+    assert run("run", "--real-core", f"--against={COROSYNC}", "even.yaml").returncode == 0
+
+
+@pytest.mark.parametrize("name", broken.BROKEN)
+@pytest.mark.parametrize("search", ["explore even.yaml", "swarm --runs=20"])
+def test_a_build_that_does_not_work_is_no_accepted_change(run, directory, executable, all_defects, name, search):
+    broken.BROKEN[name](executable, str(directory / name))
+    assert run(*search.split(), "--real-core", f"--against={name}", *all_defects).returncode == 1
+
+
+@pytest.mark.parametrize("command", ["swarm", "swarm --real-core --learn", "swarm --real-core --findings=f", "explore even.yaml",
+                                     "explore --real-core --format=page four.conf", "explore --real-core --resume=r even.yaml"])
+def test_against_refuses_what_it_cannot_compare(run, command):
+    done = run(*command.split(), f"--against={COROSYNC}")
+    assert (done.returncode, done.stdout) == (2, "") and "--against" in done.stderr
+
+
+# ---- new options, and what no output shows ----
+
+@pytest.mark.parametrize("search", ["explore --format=list", "swarm --runs=30"])
+def test_a_search_passes_a_new_option_and_its_scenarios_keep_it(run, directory, executable, search):
+    executable.write(str(directory / "renamed"), executable.bytes.index(b"quorum.wait_for_all\0"), b"quorum.wait_for_any")
+    (directory / "new.conf").write_text(conf(3, wait_for_any=1))
+    output = directory / f"option-{search[:5]}"
+    searched = run(*search.split(), "--real-core=renamed", "new.conf", "-o", str(output))
+    done = run("run", "--real-core=renamed", str(output))
+    assert (searched.returncode, done.returncode) == (1, 1) and "corosync_conf: " in min(output.iterdir()).read_text()
+    assert "corosync ignores" not in searched.stdout + searched.stderr + done.stdout + done.stderr
+
+
+def test_a_build_that_needs_node_ids_fails(run, directory, executable):
+    broken.write_needing_node_ids(executable, str(directory / "ids"))
+    done = run("swarm", "--real-core=ids", "--runs=5")
+    assert done.returncode == 1 and "if the nodes have no nodeid" in done.stdout
+
+
+def test_a_build_that_leaves_a_start_up_option_writable_fails(run, directory, executable):
+    """One use of the key's name makes it read-only. Each is changed in turn, to begin a byte later."""
+    outputs = []
+    for use in (each for function in executable.functions for each in function if each.text == "quorum.last_man_standing"):
+        offset = executable.offset(use.address) + len(use.code) - 4
+        executable.write(str(directory / "writable"), offset, struct.pack("<i", struct.unpack("<i", use.code[-4:])[0] + 1))
+        outputs.append(run("run", "--real-core=writable", "even.yaml").stderr)
+    assert sum("a client may change quorum.last_man_standing in cmap" in each for each in outputs) == 1
