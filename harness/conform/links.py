@@ -193,7 +193,9 @@ def warnings_of(command: list[str], scenario: dict[str, Any], conf: str, claims:
         if done.returncode not in (0, 1):
             raise ValueError(f"{scenario['scenario']}: exit status {done.returncode}: {done.stderr}")
         run, = json.loads(results.read_text(encoding="utf-8"))["runs"]
-    with_choices, under_doubt, passing = {}, {}, ""
+    with_choices: dict[Claim, str] = {}
+    under_doubt: dict[Claim, str] = {}
+    passing = ""
     for verdict in run["verdicts"]:
         if verdict.get("warning") != "undecided":
             continue

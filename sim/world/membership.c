@@ -390,7 +390,7 @@ static uint64_t pace_ns(const struct world *world, uint32_t component)
 	const struct totem_times times = component_times(world, component);
 	bool token_too = world->pace[component] == PACE_CONSENSUS_AND_TOKEN;
 
-	return ms(times.consensus_ms + (token_too ? times.token_ms * 4 / 5 : 0));
+	return later_of(ms(times.consensus_ms + (token_too ? times.token_ms * 4 / 5 : 0)), 1);
 }
 
 static void keep_pace(struct world *world, uint32_t component, uint32_t slot)
