@@ -1,5 +1,6 @@
 /* One guarded call into a guest, and the description of its fault. Addresses are given as offsets in the file. */
 #include <inttypes.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdio.h>
@@ -57,6 +58,10 @@ static bool describe_unsupported(struct real_core *guest, const struct guard_cra
 	return true;
 }
 
+/* Those that guard_install() claims. glibc has sigabbrev_np() only from 2.32 on. */
+static const char *const fault_names[] = {
+	[SIGSEGV] = "SIGSEGV", [SIGBUS] = "SIGBUS", [SIGFPE] = "SIGFPE", [SIGILL] = "SIGILL", [SIGTRAP] = "SIGTRAP"};
+
 static void describe_crash(struct real_core *guest, const struct guard_crash *crash)
 {
 	const struct real_core_build *build = guest->build;
@@ -64,10 +69,10 @@ static void describe_crash(struct real_core *guest, const struct guard_crash *cr
 	const char *function = elf_function_at(&build->elf, offset);
 
 	if (offset < build->image_bytes)
-		append(guest, "SIG%s at corosync+0x%" PRIx64 "%s%s", sigabbrev_np(crash->signal), offset,
+		append(guest, "%s at corosync+0x%" PRIx64 "%s%s", fault_names[crash->signal], offset,
 		       function ? " in " : "", function ? function : "");
 	else
-		append(guest, "SIG%s in a function that it called", sigabbrev_np(crash->signal));
+		append(guest, "%s in a function that it called", fault_names[crash->signal]);
 }
 
 /* Log calls name their place, even in a stripped executable. */
