@@ -1,10 +1,8 @@
 # GitHub Actions: test each change to corosync. Copy to .github/workflows/votesim.yml in corosync's own repository.
+# OWNER/votesim is the repository that you got votesim from, and COMMIT a commit or tag of it.
 name: votesim
 on: [push, pull_request]
 env:
-  VOTESIM_REPOSITORY: ${{ vars.VOTESIM_REPOSITORY }} # the URL to clone votesim from
-  VOTESIM_VERSION: "a8f5348c2676" # a commit or tag of the repository; change it to upgrade
-  SCENARIOS: /opt/votesim/share/votesim/scenarios
   # Defects of corosync that the searches with --real may meet (reports/manual/defects.md). They are listed, and do not fail the job.
   KNOWN: --known join-storm --known false-pause --known cpg-ghost
   RUNS: "300" # of each search
@@ -24,30 +22,16 @@ jobs:
       image: debian:12
       options: --privileged # virtual nodes need user namespaces, which unprivileged containers forbid
     steps:
-      - name: install the dependencies of votesim and corosync
+      - uses: OWNER/votesim/reports/ci/action@COMMIT
+        with:
+          scenarios: ""
+          real-core: false
+          programs: true
+          packages: git ca-certificates gcc make libc6-dev autoconf automake libtool pkg-config groff libqb-dev libknet-dev
+      - name: set up git, and find the scenario library
         run: |
-          apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev libqb-dev autoconf automake libtool pkg-config groff libknet-dev
           git config --global --add safe.directory '*'
-      - name: restore votesim from the cache
-        id: cache
-        uses: actions/cache/restore@v4
-        with:
-          path: /opt/votesim
-          key: votesim-corosync-${{ env.VOTESIM_VERSION }}-debian-12-${{ runner.arch }}
-      - name: build votesim
-        if: steps.cache.outputs.cache-hit != 'true'
-        run: |
-          git clone -q "$VOTESIM_REPOSITORY" /tmp/votesim && git -C /tmp/votesim checkout -q "$VOTESIM_VERSION" || exit
-          make -C /tmp/votesim -j "$(nproc)" install prefix=/opt/votesim
-      # Saved at once, so that a failing scenario does not cost the build.
-      - name: save votesim to the cache
-        if: steps.cache.outputs.cache-hit != 'true'
-        uses: actions/cache/save@v4
-        with:
-          path: /opt/votesim
-          key: ${{ steps.cache.outputs.cache-primary-key }}
-      - name: install votesim
-        run: ln -s /opt/votesim/bin/votesim /usr/local/bin/
+          echo "SCENARIOS=$VOTESIM_PREFIX/share/votesim/scenarios" >> "$GITHUB_ENV"
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # the version comes from the tags

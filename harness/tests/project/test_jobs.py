@@ -52,6 +52,11 @@ def test_a_job_uses_only_inputs_and_expressions_that_exist(name):
     assert subprocess.run(["bash", "-n"], input=jobs.script(name, "/src"), text=True).returncode == 0
 
 
+def test_the_job_for_corosync_gets_virtual_nodes_from_the_action():
+    step, = (step for step in jobs.job("github-corosync.yml")["steps"] if step.get("uses") == jobs.ACTION)
+    assert jobs.action_inputs(step)["programs"] == "true"
+
+
 def test_the_script_reads_each_input_with_the_same_default():
     inputs = jobs.job_file("action/action.yml")["inputs"]
     with open(STEPS, encoding="utf-8") as file:

@@ -40,8 +40,8 @@ entries:
     not_run: builds corosync, whose source is not here
   - commands: ['^debootstrap ', '^apt-get ', '^harness/setup\.sh ']
     not_run: downloads and installs packages
-  - commands: ['git clone -q "\$VOTESIM_REPOSITORY"', '^ln -s .* /usr/local/bin/$']
-    not_run: installs votesim in the job's container; `make systems` does so, for all jobs but corosync's
+  - commands: ['^git config --global ']
+    not_run: sets up the job's container
   - commands: ['^make (test(-gate|-all)?|systems)$']
     not_run: runs the tests themselves
   - commands: ['^make dist$']
