@@ -214,7 +214,8 @@ def test_a_campaign_knows_its_build(program, executable, tmp_path):
 
 def fake(directory, *options, compiler="gcc"):
     path = str(directory / "corosync")
-    subprocess.run([compiler, "-w", "-fPIE", "-pie", f"{ROOT}/harness/mutation/faulty_builds/fake_corosync.c", *options, "-l:libqb.so.100", "-o", path], check=True)
+    subprocess.run([compiler, "-w", "-fPIE", "-pie", f"{ROOT}/harness/mutation/faulty_builds/fake_corosync.c", *options, "-l:libqb.so.100", "-o", path],
+                   check=True)
     return path
 
 

@@ -120,7 +120,8 @@ def test_a_search_that_learns_goes_on_and_its_runs_have_names(program, tmp_path)
 
 
 @pytest.mark.parametrize("arguments, words", [
-    (["--run", "1.x"], "--run expects the number of a run, 0 to 1000000000000, or the name of one that branches off from another, such as 24:3.9013, not '1.x'"),
+    (["--run", "1.x"],
+     "--run expects the number of a run, 0 to 1000000000000, or the name of one that branches off from another, such as 24:3.9013, not '1.x'"),
     (["--run", "1:8.2"], "swarm --run: that run branches off after 8 events, but --events 8 ends it before that"),
     (["--learn", "--run", "3"], "swarm --learn needs a range of runs: omit --run"),
     (["--learn", "--first", "500"], "swarm --learn --first 500 needs the findings of the earlier runs: use --learn=FILE"),
