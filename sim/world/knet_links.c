@@ -229,7 +229,7 @@ static bool have_common_ring(const struct world *world, uint32_t node, uint32_t 
 	       ring_lists(world, other, node);
 }
 
-static bool carries(const struct world *world, uint32_t node, uint32_t other, uint32_t link)
+bool knet_link_carries(const struct world *world, uint32_t node, uint32_t other, uint32_t link)
 {
 	uint64_t latency_ns = pair_of(world, node, other)->links[link].latency_ns;
 
@@ -334,7 +334,7 @@ static bool update_link(struct world *world, uint32_t node, uint32_t other, uint
 {
 	struct knet_link *link = &pair_of(world, node, other)->links[number];
 
-	if (!carries(world, node, other, number)) {
+	if (!knet_link_carries(world, node, other, number)) {
 		if (link->silent_ns == NEVER_NS)
 			link->silent_ns = state_of(world)->now_ns;
 		if (!node_of(world, node)->up || !node_of(world, other)->up) {

@@ -44,6 +44,8 @@ void knet_links_catch_up(struct world *world);
 bool knet_links_block(const struct world *world, uint32_t node, uint32_t other);
 /* Is that so for any two nodes? */
 bool knet_links_block_any(const struct world *world);
+/* Do pings pass this link between two different nodes? */
+bool knet_link_carries(const struct world *world, uint32_t node, uint32_t other, uint32_t link);
 /* How long until knet has replaced every link in use that has failed; 0: none has. */
 uint64_t knet_links_failover_ns(const struct world *world);
 /* The latency that a step has given the link in use; 0: none has. */

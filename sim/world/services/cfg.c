@@ -58,13 +58,19 @@ static void respond_addresses(struct world *world, uint32_t connection, uint32_t
 #define LINK_BYTES 520u
 #define HOST_SIZE 256u
 
-/* knet reports both addresses. udp and udpu report only the peer's, and never report a link as down. */
+/* udp and udpu do not monitor links: a node counts as connected while it is a member. */
+static bool is_connected(const struct world *world, uint32_t node, uint32_t other, uint32_t link)
+{
+	return cmap_has_knet(world) ? cmap_link_is_up(world, node, other, link) : cmap_joins(world, node)[other] & 1;
+}
+
+/* knet reports both addresses, udp and udpu only the peer's. */
 static void write_link(unsigned char *bytes, const struct world *world, uint32_t node, uint32_t other, uint32_t link)
 {
 	bool has_knet = cmap_has_knet(world);
 
 	bytes[0] = 1; /* enabled */
-	bytes[1] = cmap_link_is_up(world, node, other);
+	bytes[1] = is_connected(world, node, other, link);
 	wire_set_u32(bytes, 4, has_knet ? cmap_link_mtu(world, node, other) : 1410);
 	strcpy((char *)bytes + 8, link_address(world, has_knet ? node : other, link).text);
 	if (has_knet)
@@ -73,10 +79,11 @@ static void write_link(unsigned char *bytes, const struct world *world, uint32_t
 
 static void respond_node_status(struct world *world, uint32_t connection, uint32_t nodeid, uint32_t version)
 {
-	uint32_t node = connection_of(world, connection)->node, other = known_node(world, node, nodeid);
+	uint32_t node = connection_of(world, connection)->node,
+		 other = nodeid ? known_node(world, node, nodeid) : NONE;
 	unsigned char bytes[STATUS_BYTES] = {0};
 
-	if (version != STATUS_VERSION || other == NONE || !nodeid) {
+	if (version != STATUS_VERSION || (other == NONE && cmap_has_knet(world))) {
 		wire_set_header(bytes, response_ids[NODE_STATUS], 32,
 				version != STATUS_VERSION ? VQ_ERR_INVALID_PARAM : VQ_ERR_FAILED_OPERATION);
 		connection_respond(world, connection, bytes, 32);
@@ -85,10 +92,12 @@ static void respond_node_status(struct world *world, uint32_t connection, uint32
 	wire_set_header(bytes, response_ids[NODE_STATUS], sizeof bytes, VQ_OK);
 	wire_set_u32(bytes, 24, STATUS_VERSION);
 	wire_set_u32(bytes, 28, nodeid);
-	bytes[32] = cmap_link_is_up(world, node, other); /* reachable */
-	for (uint32_t link = 0; link < LINKS_MAX; link++)
-		if (node_has_link(world, other, link))
-			write_link(bytes + LINK_AT + link * (size_t)LINK_BYTES, world, node, other, link);
+	for (uint32_t link = 0; link < LINKS_MAX; link++) {
+		if (other == NONE || !nodes_have_link(world, node, other, link))
+			continue;
+		write_link(bytes + LINK_AT + link * (size_t)LINK_BYTES, world, node, other, link);
+		bytes[32] |= is_connected(world, node, other, link); /* reachable */
+	}
 	connection_respond(world, connection, bytes, sizeof bytes);
 }
 
@@ -98,13 +107,13 @@ static void respond_node_status(struct world *world, uint32_t connection, uint32
 #define RING_STATUS_SIZE 1024u
 
 /* One character per node in the nodelist: 'n' local, '3' connected, '1' disconnected. */
-static void write_ring_status(char *status, const struct world *world, uint32_t node)
+static void write_ring_status(char *status, const struct world *world, uint32_t node, uint32_t link)
 {
 	const struct vq_config *config = daemon_config(world, node);
 
 	for (uint32_t i = 0; i < config->node_count && i < RING_STATUS_SIZE - 1; i++) {
 		int other = scenario_node_index(world->scenario, config->nodes[i].nodeid);
-		bool is_up = other >= 0 && cmap_link_is_up(world, node, (uint32_t)other);
+		bool is_up = other >= 0 && cmap_link_is_up(world, node, (uint32_t)other, link);
 
 		status[i] = other == (int)node ? 'n' : is_up ? '3' : '1';
 	}
@@ -121,7 +130,8 @@ static void respond_ring_status(struct world *world, uint32_t connection)
 			continue;
 		snprintf((char *)bytes + RING_NAME_AT + count * (size_t)HOST_SIZE, HOST_SIZE, "%u %s", link,
 			 link_address(world, node, link).text);
-		write_ring_status((char *)bytes + RING_STATUS_AT + count * (size_t)RING_STATUS_SIZE, world, node);
+		write_ring_status((char *)bytes + RING_STATUS_AT + count * (size_t)RING_STATUS_SIZE, world, node,
+				  link);
 		count++;
 	}
 	wire_set_u32(bytes, 24, count);

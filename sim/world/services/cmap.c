@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/network_address.h"
+#include "sim/world/services/cmap_iterators.h"
 #include "sim/world/services/wire.h"
 #include "sim/world/quorum_service.h"
 
@@ -14,44 +16,6 @@ enum cmap_request_id { SET, DELETE, GET, ADJUST, ITERATE, NEXT, END, TRACK, UNTR
 #define RESPONSE_CHOOSE_MAP 10
 #define VALUE_AT 40u /* offset in the response to GET */
 #define RESPONSE_MAX (1u << 20)
-#define ERR_NO_MORE_KEYS 27 /* cs_error_t */
-
-struct cmap_iteration { /* in the pool */
-	uint32_t next;
-	uint32_t handle;
-	char prefix[KEY_SIZE], last[KEY_SIZE];
-};
-
-/* ---- connection.state: its iterators, and whether it uses the stats map ---- */
-
-static uint32_t iterations_of(const struct world *world, uint32_t connection)
-{
-	return connection_of(world, connection)->state >> 1;
-}
-
-static bool uses_stats_map(const struct world *world, uint32_t connection)
-{
-	return connection_of(world, connection)->state & 1;
-}
-
-static void set_state(struct world *world, uint32_t connection, uint32_t iterations, bool statistics)
-{
-	connection_of(world, connection)->state = iterations << 1 | statistics;
-}
-
-static struct cmap_iteration *iteration_at(const struct world *world, uint32_t reference)
-{
-	return pool_at(world, reference);
-}
-
-static void free_iterations(struct world *world, uint32_t connection)
-{
-	for (uint32_t i = iterations_of(world, connection), next; i; i = next) {
-		next = iteration_at(world, i)->next;
-		pool_free(world, i, sizeof(struct cmap_iteration));
-	}
-	set_state(world, connection, 0, false);
-}
 
 /* ---- setting keys ---- */
 
@@ -112,10 +76,10 @@ static int set_key(struct world *world, uint32_t connection, const unsigned char
 		return clear_stats(world, node, key);
 	if (cmap_is_read_only(key))
 		return VQ_ERR_ACCESS;
-	if (!is_valid_name(key))
-		return VQ_ERR_NAME_TOO_LONG;
 	if (size < 296 || value_size > size - 296 || !normalize_value(&value))
 		return VQ_ERR_INVALID_PARAM;
+	if (!is_valid_name(key))
+		return VQ_ERR_NAME_TOO_LONG;
 	cmap_change(world, node, key, value);
 	return VQ_OK;
 }
@@ -128,7 +92,8 @@ static int delete_key(struct world *world, uint32_t connection, const char *key)
 		return VQ_ERR_ACCESS;
 	if (!map_get(world, node, key).type)
 		return VQ_ERR_NOT_EXIST;
-	cmap_change(world, node, key, (struct value){0});
+	if (!iterators_defer_delete(world, node, key))
+		cmap_change(world, node, key, (struct value){0});
 	return VQ_OK;
 }
 
@@ -187,89 +152,20 @@ static void respond_get(struct world *world, uint32_t connection, const char *ke
 	free(bytes);
 }
 
-/* ---- iterations ---- */
-
-static void iterate(struct world *world, uint32_t connection, const char *prefix)
-{
-	struct cmap_iteration *iteration;
-	uint32_t reference;
-
-	world_reserve(world, 0, 2 * sizeof *iteration);
-	reference = pool_take(world, sizeof *iteration);
-	iteration = iteration_at(world, reference);
-	iteration->next = iterations_of(world, connection);
-	iteration->handle = ++cmap_node(world, connection_of(world, connection)->node)->last_handle;
-	strcpy(iteration->prefix, prefix);
-	set_state(world, connection, reference, uses_stats_map(world, connection));
-	connection_respond_u64(world, connection, ITERATE, VQ_OK, iteration->handle);
-}
-
-/* Returns the iterator's pool reference, or 0. Sets *before to its predecessor in the list, or 0. */
-static uint32_t find_iteration(const struct world *world, uint32_t connection, uint64_t handle, uint32_t *before)
-{
-	uint32_t reference = iterations_of(world, connection);
-
-	*before = 0;
-	while (reference && iteration_at(world, reference)->handle != handle) {
-		*before = reference;
-		reference = iteration_at(world, reference)->next;
-	}
-	return reference;
-}
-
-static bool next_key(const struct world *world, uint32_t connection, const struct cmap_iteration *iteration,
-		     char key[KEY_SIZE], struct value *value)
-{
-	uint32_t node = connection_of(world, connection)->node;
-	struct cmap_key statistic;
-
-	if (!uses_stats_map(world, connection))
-		return map_next(world, node, iteration->last, iteration->prefix, key, value);
-	if (!stats_next(world, node, iteration->last, iteration->prefix, &statistic))
-		return false;
-	strcpy(key, statistic.name);
-	*value = (struct value){.type = statistic.type, .size = statistic.size};
-	return true;
-}
-
-/* Continues from the last key's name, because keys may be added or deleted in between. */
 static void respond_next(struct world *world, uint32_t connection, uint64_t handle)
 {
-	uint32_t before, reference = find_iteration(world, connection, handle, &before);
-	struct cmap_iteration *iteration = reference ? iteration_at(world, reference) : NULL;
 	unsigned char bytes[304] = {0};
 	char key[KEY_SIZE];
 	struct value value;
-	int error = VQ_OK;
+	const int error = iterator_next(world, connection, handle, key, &value);
 
-	if (!iteration)
-		error = VQ_ERR_BAD_HANDLE;
-	else if (!next_key(world, connection, iteration, key, &value))
-		error = ERR_NO_MORE_KEYS;
 	wire_set_header(bytes, NEXT, sizeof bytes, error);
 	if (error == VQ_OK) {
-		strcpy(iteration->last, key);
 		wire_set_key(bytes, 24, key);
 		wire_set_u64(bytes, 288, value.size);
 		bytes[296] = (unsigned char)value.type;
 	}
 	connection_respond(world, connection, bytes, sizeof bytes);
-}
-
-static int end_iteration(struct world *world, uint32_t connection, uint64_t handle)
-{
-	uint32_t before, reference = find_iteration(world, connection, handle, &before);
-	uint32_t next;
-
-	if (!reference)
-		return VQ_ERR_BAD_HANDLE;
-	next = iteration_at(world, reference)->next;
-	if (before)
-		iteration_at(world, before)->next = next;
-	else
-		set_state(world, connection, next, uses_stats_map(world, connection));
-	pool_free(world, reference, sizeof(struct cmap_iteration));
-	return VQ_OK;
 }
 
 /* ---- requests ---- */
@@ -293,8 +189,12 @@ static void schedule_stats_poll(struct world *world, uint32_t node)
 
 static void respond_track(struct world *world, uint32_t connection, const char *key, const unsigned char *bytes)
 {
-	uint32_t changes = wire_u32(bytes, 280) & (CHANGE_DELETE | CHANGE_MODIFY | CHANGE_ADD | CHANGE_PREFIX);
+	uint32_t changes = wire_u32(bytes, 280);
 
+	if (changes & ~(uint32_t)(CHANGE_DELETE | CHANGE_MODIFY | CHANGE_ADD | CHANGE_PREFIX)) {
+		connection_respond_u64(world, connection, TRACK, VQ_ERR_INVALID_PARAM, 0);
+		return;
+	}
 	if (uses_stats_map(world, connection))
 		changes |= CHANGE_STATISTICS;
 	connection_respond_u64(world, connection, TRACK, VQ_OK,
@@ -314,7 +214,7 @@ static void respond_untrack(struct world *world, uint32_t connection, uint64_t h
 static void choose_map(struct world *world, uint32_t connection, uint32_t map)
 {
 	if (map <= 1)
-		set_state(world, connection, iterations_of(world, connection), map == 1);
+		use_stats_map(world, connection, map == 1);
 	connection_respond_status(world, connection, RESPONSE_CHOOSE_MAP, map <= 1 ? VQ_OK : VQ_ERR_NOT_EXIST);
 }
 
@@ -340,14 +240,14 @@ static void cmap_request(struct world *world, uint32_t connection, const unsigne
 					  adjust(world, connection, key, (int32_t)wire_u32(bytes, 280)));
 		break;
 	case ITERATE:
-		iterate(world, connection, key);
+		connection_respond_u64(world, connection, ITERATE, VQ_OK, iterator_open(world, connection, key));
 		break;
 	case NEXT:
 		respond_next(world, connection, wire_u64(bytes, 16));
 		break;
 	case END:
 		connection_respond_status(world, connection, END,
-					  end_iteration(world, connection, wire_u64(bytes, 16)));
+					  iterator_close(world, connection, wire_u64(bytes, 16)));
 		break;
 	case TRACK:
 		respond_track(world, connection, key, bytes);
@@ -362,20 +262,21 @@ static void cmap_request(struct world *world, uint32_t connection, const unsigne
 
 static void cmap_close(struct world *world, uint32_t connection)
 {
-	free_iterations(world, connection);
 	trackers_remove(world, connection_of(world, connection)->node, connection);
+	iterators_close(world, connection);
 }
 
 /* ---- changes to the daemon's keys ---- */
 
 static size_t node_bytes(const struct world *world)
 {
-	return sizeof(struct cmap_node) + world->node_count * (sizeof(struct cmap_link) + sizeof(uint32_t));
+	return sizeof(struct cmap_node) + cmap_joins_count(world) * sizeof(uint32_t) +
+	       (size_t)world->node_count * network_links(world->scenario) * sizeof(struct cmap_link);
 }
 
 uint32_t *cmap_joins(const struct world *world, uint32_t node)
 {
-	return (uint32_t *)(void *)((struct cmap_link *)(void *)(cmap_node(world, node) + 1) + world->node_count);
+	return (uint32_t *)(void *)(cmap_node(world, node) + 1);
 }
 
 /* Trackers need a prompt refresh. Without any, the next request refreshes the map. */
@@ -459,7 +360,7 @@ static void destroy_map(struct world *world, uint32_t node)
 {
 	for (uint32_t i = connection_next(world, SERVICE_CMAP, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CMAP, node, i))
-		free_iterations(world, i);
+		iterators_free(world, i);
 	trackers_remove(world, node, NONE);
 	map_clear(world, node);
 	memset(cmap_node(world, node), 0, node_bytes(world));

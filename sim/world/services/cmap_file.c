@@ -9,6 +9,9 @@
 #include <string.h>
 
 #include "sim/conf/conf_values.h"
+#include "sim/conf/totem_options.h"
+#include "sim/scenario/config_version.h"
+#include "sim/scenario/network_address.h"
 #include "sim/scenario/write_conf.h"
 #include "sim/world/services/link_address.h"
 
@@ -124,8 +127,10 @@ static void add_nodelist(struct key_list *list, const struct world *world, const
 		if (index < 0)
 			continue;
 		list_u32(list, key_name("nodelist.node.", i, ".nodeid"), config->nodes[i].nodeid);
-		list_text(list, key_name("nodelist.node.", i, ".ring0_addr"),
-			  node_address(world, (uint32_t)index).text);
+		for (uint32_t link = 0; link < network_links(world->scenario); link++) {
+			snprintf(name, sizeof name, "nodelist.node.%u.ring%u_addr", i, link);
+			list_text(list, name, link_address(world, (uint32_t)index, link).text);
+		}
 		node_name(world, (uint32_t)index, name);
 		if (*name)
 			list_text(list, key_name("nodelist.node.", i, ".name"), name);
@@ -162,6 +167,60 @@ static void add_timers(struct key_list *list, const struct totem *totem)
 			list_u32(list, key->path, conf_number(key, totem));
 }
 
+/* The following keys replace those of the user's file, as in conf_write(). */
+static void replace_text(struct key_list *list, const char *name, const char *text)
+{
+	list_remove(list, name);
+	list_text(list, name, text);
+}
+
+static void replace_option(struct key_list *list, const char *section, const struct totem *totem,
+			   enum totem_option option)
+{
+	const char *word = totem_option_word(totem, option);
+	char path[KEY_SIZE], number[16];
+	const struct conf_key *key;
+
+	snprintf(path, sizeof path, "%s%s", section, totem_option_keys[option].name);
+	snprintf(number, sizeof number, "%u", totem->options[option]);
+	key = known_key(path);
+	list_remove(list, path);
+	add_value(list, &(struct conf_value){.path = path,
+					     .text = word ? word : number,
+					     .is_number = !word && key && key->kind == CONF_NUMBER,
+					     .number = totem->options[option]});
+}
+
+static void add_totem_options(struct key_list *list, const struct scenario *scenario, const struct totem *totem)
+{
+	if (scenario->totem.transport)
+		replace_text(list, "totem.transport", totem_transport_names[scenario->totem.transport]);
+	if (!scenario->conf && totem_has_cipher(totem))
+		list_text(list, "totem.crypto_hash", "sha256");
+	for (enum totem_option option = 0; option < TOTEM_OPTION_COUNT; option++) {
+		if (!totem_has_option(totem, option) || option == TOTEM_CONFIG_VERSION)
+			continue;
+		if (!totem_option_keys[option].is_per_link)
+			replace_option(list, "totem.", totem, option);
+		for (uint32_t link = 0; totem_option_keys[option].is_per_link && link < network_links(scenario);
+		     link++)
+			replace_option(list, key_name("totem.interface.", link, "."), totem, option);
+	}
+}
+
+static void add_node_keys(struct key_list *list, const struct scenario *scenario, uint32_t node, uint32_t reload)
+{
+	const struct node_overrides *own = scenario->nodes[node].overrides;
+	const uint64_t version = config_version_of(scenario, node, reload);
+
+	if (version != (scenario->conf ? scenario->conf->config_version : 0)) {
+		list_remove(list, "totem.config_version");
+		list_u64(list, "totem.config_version", version);
+	}
+	if (own && own->cluster_name)
+		replace_text(list, "totem.cluster_name", own->cluster_name);
+}
+
 void file_keys(const struct world *world, uint32_t node, uint32_t reload, struct key_list *list)
 {
 	struct corosync_conf file = scenario_conf(world->scenario, node, reload);
@@ -184,6 +243,8 @@ void file_keys(const struct world *world, uint32_t node, uint32_t reload, struct
 	add_local_node_pos(list, world, node, file.config);
 	if (!user.has_totem)
 		add_timers(list, file.totem);
+	add_totem_options(list, world->scenario, file.totem);
+	add_node_keys(list, world->scenario, node, reload);
 	cmap_quorum_keys(file.config, list);
 	list_sort(list);
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/scenario/config_version.h"
 #include "sim/world/services/link_address.h"
 #include "sim/world/services/cmap_map.h"
 
@@ -19,15 +20,21 @@ static const char *addresses_of(const struct world *world, uint32_t node, char t
 	return text;
 }
 
+/* A member announces its own key, which a client may have changed. Of a node that has left, the last value stays. */
 static uint64_t config_version(const struct world *world, uint32_t node, uint32_t other)
 {
-	const struct conf *conf = world->scenario->conf;
-	const struct conf_value *given = conf ? conf_map_get(&conf->map, "totem.config_version") : NULL;
-	struct value local = map_get(world, node, "totem.config_version");
-	uint64_t version = given ? strtoull(given->text, NULL, 10) : 0;
+	const bool is_member = cmap_joins(world, node)[other] & 1 && node_of(world, other)->up;
+	struct value value = map_get(
+		world, node, key_name("runtime.members.", world->scenario->nodes[other].nodeid, ".config_version"));
+	uint64_t version = 0;
 
-	if (node == other && local.type == VALUE_U64)
-		memcpy(&version, local.bytes, sizeof version);
+	if (is_member && cmap_node(world, other)->is_filled &&
+	    cmap_node(world, other)->config == node_of(world, other)->running_config)
+		value = map_get(world, other, "totem.config_version");
+	else if (is_member || !value.type)
+		return config_version_of(world->scenario, other, node_of(world, other)->running_config);
+	if (value.type == VALUE_U64)
+		memcpy(&version, value.bytes, sizeof version);
 	return version;
 }
 
@@ -36,11 +43,12 @@ static void add_members(struct key_list *list, const struct world *world, uint32
 	for (uint32_t i = 0; i < world->node_count; i++) {
 		uint32_t joins = cmap_joins(world, node)[i], nodeid = world->scenario->nodes[i].nodeid;
 		char text[KEY_VALUE_SIZE];
+		uint64_t version;
 
 		if (!joins)
 			continue;
-		list_u64(list, key_name("runtime.members.", nodeid, ".config_version"),
-			 config_version(world, node, i));
+		version = config_version(world, node, i);
+		list_u64(list, key_name("runtime.members.", nodeid, ".config_version"), version);
 		list_text(list, key_name("runtime.members.", nodeid, ".ip"), addresses_of(world, i, text));
 		list_u32(list, key_name("runtime.members.", nodeid, ".join_count"), joins / 2);
 		list_text(list, key_name("runtime.members.", nodeid, ".status"), joins & 1 ? "joined" : "left");

@@ -19,6 +19,13 @@ void list_add(struct key_list *list, const char *name, uint32_t type, const void
 	memcpy(key->bytes, bytes, key->size);
 }
 
+void list_remove(struct key_list *list, const char *name)
+{
+	for (uint32_t i = list->count; i-- > 0;)
+		if (strcmp(list->keys[i].name, name) == 0)
+			list->keys[i] = list->keys[--list->count];
+}
+
 void list_text(struct key_list *list, const char *name, const char *text)
 {
 	list_add(list, name, VALUE_TEXT, text, (uint32_t)strlen(text) + 1);

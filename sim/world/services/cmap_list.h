@@ -36,6 +36,8 @@ struct key_list { /* zero it before use; free(keys) afterwards */
 };
 
 void list_add(struct key_list *list, const char *name, uint32_t type, const void *bytes, uint32_t size);
+/* Changes the order of the others. */
+void list_remove(struct key_list *list, const char *name);
 void list_text(struct key_list *list, const char *name, const char *text);
 void list_u8(struct key_list *list, const char *name, bool value);
 void list_u32(struct key_list *list, const char *name, uint32_t value);

@@ -32,10 +32,10 @@ struct cmap_link {         /* to another node */
 	uint8_t reserved[6];
 };
 
-struct cmap_node {             /* followed by a cmap_link for each node, then the array of cmap_joins() */
+struct cmap_node {             /* followed by the array of cmap_joins(), then a cmap_link for each node and link */
 	uint64_t refreshed_at; /* 1 + the world's event count at the last refresh; 0: never */
 	uint32_t first;        /* pool reference of the first key */
-	uint32_t trackers;     /* newest first */
+	uint32_t trackers;     /* exact ones newest first, those of prefixes oldest first */
 	uint32_t last_handle;  /* last handle given to an iterator or tracker */
 	uint32_t config;       /* running_config at the last refresh */
 	uint32_t rings;        /* formed so far */
@@ -52,12 +52,18 @@ struct cmap_node {             /* followed by a cmap_link for each node, then th
 	uint8_t quorum_reread; /* votequorum has reread its keys */
 	uint8_t refresh_pending;
 	uint8_t stats_poll_pending;
-	uint8_t reserved[1];
+	uint8_t link_count;
 };
 
 static inline struct cmap_node *cmap_node(const struct world *world, uint32_t node)
 {
 	return service_node_state(world, SERVICE_CMAP, node);
+}
+
+/* An even number, which aligns the links. */
+static inline size_t cmap_joins_count(const struct world *world)
+{
+	return ((size_t)world->node_count + 1) & ~(size_t)1;
 }
 
 /* ---- cmap_map.c ---- */
@@ -86,9 +92,9 @@ uint32_t *cmap_joins(const struct world *world, uint32_t node);
 
 /* ---- cmap_links.c ---- */
 bool cmap_has_knet(const struct world *world);
-struct cmap_link cmap_link(const struct world *world, uint32_t node, uint32_t other);
+struct cmap_link cmap_link(const struct world *world, uint32_t node, uint32_t other, uint32_t number);
 /* Always true with udp and udpu, which do not monitor links. */
-bool cmap_link_is_up(const struct world *world, uint32_t node, uint32_t other);
+bool cmap_link_is_up(const struct world *world, uint32_t node, uint32_t other, uint32_t number);
 /* The MTU between two nodes, as knet reports it. */
 uint32_t cmap_link_mtu(const struct world *world, uint32_t node, uint32_t other);
 /* Call when the node's daemon starts. */

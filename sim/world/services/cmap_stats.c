@@ -159,7 +159,7 @@ void stats_connection(struct world *world, uint32_t connection, bool opens)
 static void consider_link(struct stats_search *search, const struct world *world, uint32_t node, uint32_t other,
 			  uint32_t link)
 {
-	struct cmap_link state = cmap_link(world, node, other);
+	struct cmap_link state = cmap_link(world, node, other, link);
 	const struct statistic list[] = {
 		{"connected", VALUE_U8, state.is_up, NULL},
 		{"down_count", VALUE_U32, state.downs, NULL},
@@ -184,7 +184,7 @@ static void consider_links(struct stats_search *search, const struct world *worl
 		int other = scenario_node_index(world->scenario, config->nodes[i].nodeid);
 
 		for (uint32_t link = 0; other >= 0 && link < LINKS_MAX; link++)
-			if (node_has_link(world, (uint32_t)other, link))
+			if (nodes_have_link(world, node, (uint32_t)other, link))
 				consider_link(search, world, node, (uint32_t)other, link);
 	}
 }

@@ -93,22 +93,27 @@ void totem_keys(const struct key_list *file, const struct totem *totem, uint32_t
 	list_text(list, RUNTIME_PREFIX "knet_compression_model", model ? (const char *)model->bytes : "none");
 }
 
-/* knet's ping interval defaults to a quarter of the token timeout, and its ping timeout to half. */
+/* knet's ping timeout defaults to the token timeout divided by the pong count, and its ping interval to half of that. */
 void totem_ping_keys(const struct world *world, uint32_t node, const struct key_list *file, uint64_t token_ms,
 		     struct key_list *list)
 {
 	static const struct {
 		const char *name;
 		uint32_t divisor;
-	} pings[] = {{"knet_ping_timeout", 2}, {"knet_ping_interval", 4}};
+	} pings[] = {{"knet_ping_timeout", 1}, {"knet_ping_interval", 2}};
 	char name[64];
 
 	for (uint32_t link = 0; link < LINKS_MAX; link++) {
+		uint32_t pongs;
+
 		if (!node_has_link(world, node, link))
 			continue;
+		snprintf(name, sizeof name, "interface.%u.knet_pong_count", link);
+		pongs = nonzero_number(file, name, 2);
 		for (size_t i = 0; i < sizeof pings / sizeof *pings; i++) {
 			snprintf(name, sizeof name, "interface.%u.%s", link, pings[i].name);
-			add_u32(list, name, nonzero_number(file, name, (uint32_t)(token_ms / pings[i].divisor)));
+			add_u32(list, name,
+				nonzero_number(file, name, (uint32_t)(token_ms / pongs / pings[i].divisor)));
 		}
 	}
 }

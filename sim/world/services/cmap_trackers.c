@@ -33,7 +33,7 @@ static struct cmap_tracker *tracker_at(const struct world *world, uint32_t refer
 
 uint32_t tracker_add(struct world *world, uint32_t connection, const char *key, uint32_t changes, uint64_t user_data)
 {
-	uint32_t node = connection_of(world, connection)->node, reference;
+	uint32_t node = connection_of(world, connection)->node, reference, *link;
 	struct cmap_node *map;
 	struct cmap_tracker *tracker;
 
@@ -41,13 +41,15 @@ uint32_t tracker_add(struct world *world, uint32_t connection, const char *key, 
 	reference = pool_take(world, sizeof *tracker);
 	tracker = tracker_at(world, reference);
 	map = cmap_node(world, node);
+	for (link = &map->trackers; *link && changes & CHANGE_PREFIX;)
+		link = &tracker_at(world, *link)->next;
 	*tracker = (struct cmap_tracker){.user_data = user_data,
-					 .next = map->trackers,
+					 .next = *link,
 					 .connection = connection,
 					 .handle = ++map->last_handle,
 					 .changes = changes};
 	strncpy(tracker->key, key, sizeof tracker->key - 1);
-	map->trackers = reference;
+	*link = reference;
 	if (is_polled(tracker))
 		poll_tracker(world, node, tracker);
 	return tracker->handle;
@@ -120,7 +122,7 @@ static bool tracker_matches(const struct cmap_tracker *tracker, const char *key,
 	       strncmp(tracker->key, key, length) == 0;
 }
 
-/* Notifies the exact or prefix trackers on the first `length` bytes of the key, newest first. */
+/* Notifies the exact or prefix trackers on the first `length` bytes of the key. */
 static void notify_matching(struct world *world, uint32_t node, const char *key, size_t length, bool by_prefix,
 			    enum key_change change, struct value before, struct value after)
 {

@@ -6,7 +6,14 @@
 
 bool node_has_link(const struct world *world, uint32_t node, uint32_t link)
 {
-	return link == 0 || network_address_configured(world->scenario, node, link);
+	const struct scenario *scenario = world->scenario;
+
+	return link == 0 || link < scenario->link_count || network_address_configured(scenario, node, link);
+}
+
+bool nodes_have_link(const struct world *world, uint32_t node, uint32_t other, uint32_t link)
+{
+	return node == other ? link == 0 : node_has_link(world, other, link);
 }
 
 struct address link_address(const struct world *world, uint32_t node, uint32_t link)

@@ -16,6 +16,8 @@ struct address {
 
 /* Links are numbered from 0. */
 bool node_has_link(const struct world *world, uint32_t node, uint32_t link);
+/* A node has one link to itself. */
+bool nodes_have_link(const struct world *world, uint32_t node, uint32_t other, uint32_t link);
 struct address link_address(const struct world *world, uint32_t node, uint32_t link);
 /* The address of link 0. */
 struct address node_address(const struct world *world, uint32_t node);
