@@ -58,7 +58,7 @@ bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warn
 /* Suppresses duplicates, which each round of a repeat would produce. */
 static bool is_new(struct check *check, enum warning_kind kind, struct position at)
 {
-	uint64_t digest = digest_add(digest_add(kind, at.line), at.column);
+	uint64_t digest = digest_add(digest_add(digest_add(0, kind), at.line), at.column);
 
 	for (uint32_t i = 0; i < WARNINGS_KEPT; i++)
 		if (check->warned[i] == digest)
