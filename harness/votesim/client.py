@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any
 
 from .constants import CS_DISPATCH_ALL, CS_TRACK_CHANGES, Error
 from .exceptions import CallError, is_ours
-from .records import Callback, Callbacks, Info, Reply
+from .records import Callback, Callbacks, History, Info, Reply
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -31,8 +31,8 @@ class Client:
     def __init__(self, cluster: "Cluster", node: int, name: str) -> None:
         self.cluster, self.node, self.name = cluster, node, name
         self.on_callback: Callable[[Callback], object] | None = None
-        self._callbacks: list[Callback] = []
-        self._replies: list[Reply] = []
+        self._callbacks: History[Callback] = History()
+        self._replies: History[Reply] = History()
         self._options: dict[str, Any] | None = None  # of the first use; None if a raw step made it
         self._is_claimed = True  # the test may refer to it, so its name is not given to another client
         self._is_finalized = False
@@ -53,9 +53,12 @@ class Client:
 
     @property
     def replies(self) -> list[Reply]:
-        """The results of all calls so far, also of those that were blocked or made inside a callback."""
+        """The results of all calls so far, also of those that were blocked or made inside a callback.
+
+        Of a session that is too long to be saved, only the latest thousand or so.
+        """
         self.cluster._read_events()
-        return list(self._replies)
+        return list(self._replies.items)
 
     def _call(self, verb: str, keys: dict[str, Any], **arguments: Any) -> Any:
         if self.cluster._clients[self.node, self.name] is not self:  # finalized, and the name belongs to a newer client

@@ -8,7 +8,6 @@ import functools
 import inspect
 import itertools
 import os
-import re
 import threading
 import traceback
 import warnings
@@ -19,9 +18,9 @@ from . import program
 from .client import Client, Node
 from .constants import Error
 from .exceptions import CallError, CheckFailed, InputError, VotesimError, VotesimWarning, is_ours
-from .real_session import RealSession, run_scenario
+from .real_session import RealSession
 from .records import Callback, Info, Reply
-from .session import Session, save
+from .session import TOO_LONG, Session, save
 from .verbs import STEP_KEYS, Handler, Nodes, Verbs
 from .yaml_text import duration, flow
 
@@ -33,6 +32,7 @@ CALLS_WITH_VALUE = ("getinfo", "getquorate", "context_get", "get_extra_info")
 UNWANTED_NOTES = ("no callback", "no effect")
 TIMING_KEYS = ("at", "after", "settle", "during", "begin")
 HOUR_NS = 3600 * 10**9
+TIDY_STEPS = 1000
 Parameters = ParamSpec("Parameters")
 Result = TypeVar("Result")
 
@@ -95,9 +95,9 @@ class Cluster(Verbs):
         self._groups = keys.get("groups") or {}
         self._clients: dict[tuple[int, str], Client] = {}
         self._undelivered: collections.deque[tuple[Handler, Callback]] = collections.deque()
-        self._steps_with_raised_error: set[int] = set()
+        self._steps_until_tidy = TIDY_STEPS
         self._node_ids: dict[Node, int] = {}
-        self._final_scenario: str | None = None
+        self._final_scenario: str | None = None  # "": too long
         self._is_checked = self._in_handler = False
         head = {key: keys.pop(key) for key in SCENARIO_KEYS if key in keys} | {"seed": self.seed}
         if isinstance(keys.get("corosync_conf"), (str, os.PathLike)):  # so that the saved scenario runs in any directory
@@ -153,18 +153,30 @@ class Cluster(Verbs):
         return self._session
 
     def _run(self, text: str, begin: bool) -> None:
+        self._steps_until_tidy -= 1
+        if not self._steps_until_tidy and not self.real:
+            self._tidy()
         failures = self._open_session().step(text, begin)
         self._is_checked = False
         if defaults.on_step:
             defaults.on_step(self)
         self._raise_new(failures)
 
+    def _tidy(self) -> None:
+        """Lets libvotesim drop the trace. Clients keep all their callbacks and replies for as long as the session can be saved."""
+        self._steps_until_tidy = TIDY_STEPS
+        self._read_events()
+        if not self._open_session().can_save():
+            for client in self._clients.values():
+                client._callbacks.forget_old()
+                client._replies.forget_old()
+
     def _raise_new(self, failures: list[str]) -> None:
         # A message that names no step, such as "too many failures", is the same for different failures.
         new = [failure for failure in failures if failure not in self.failures or not self._is_checked and "\n" not in failure]
         if new:
             self.failures += new
-            raise CheckFailed("\n".join(new), self.scenario)
+            raise CheckFailed("\n".join(new), self._scenario_if_kept())
 
     def _run_verb(self, verb: str, value: object, keys: dict[str, Any]) -> None:
         if unknown := [key for key in keys if key not in STEP_KEYS]:
@@ -245,7 +257,7 @@ class Cluster(Verbs):
             if nodeid not in known:
                 target._options = {key: arguments[key] for key in CLIENT_OPTIONS if key in arguments}
                 target._is_claimed = client is not None
-            results.append(self._result(verb, target, target._replies[known.get(nodeid, 0):], keys.get("expect")))
+            results.append(self._result(verb, target, target._replies.since(known.get(nodeid, 0)), keys.get("expect")))
         self._call_handlers()
         return results[0]
 
@@ -253,7 +265,7 @@ class Cluster(Verbs):
         end_ns = self.now_ns + HOUR_NS
         for nodeid, count in known.items():
             replies = self._client(nodeid, name)._replies
-            while self.now_ns < end_ns and not any(reply.call == verb or reply.error != Error.OK for reply in replies[count:]):
+            while self.now_ns < end_ns and not any(reply.call == verb or reply.error != Error.OK for reply in replies.since(count)):
                 self._raise_new(self._session.advance(end_ns - self.now_ns))
                 self._read_events()
 
@@ -263,7 +275,7 @@ class Cluster(Verbs):
         if not reply:
             return None
         if reply.error != Error.OK and not (isinstance(expect, Mapping) and ("reply" in expect or "result" in expect)):
-            self._steps_with_raised_error.add(reply.step)
+            self._session.accept_error(reply.step, reply.error)
             raise CallError(reply.call, client.node, reply.error)
         return reply.value if verb in CALLS_WITH_VALUE else reply.error
 
@@ -306,7 +318,7 @@ class Cluster(Verbs):
             new._is_claimed = True
             if on_callback:
                 new.on_callback = on_callback
-                self._undelivered.extend((on_callback, callback) for callback in new._callbacks[before.get(nodeid, 0):])
+                self._undelivered.extend((on_callback, callback) for callback in new._callbacks.since(before.get(nodeid, 0)))
         self._call_handlers()
         return clients[nodeids[0]] if is_one else clients
 
@@ -381,11 +393,18 @@ class Cluster(Verbs):
 
     # ---- saving ----
 
-    @property
     @_locked
+    def _scenario_if_kept(self) -> str:
+        if self._final_scenario is not None:
+            return self._final_scenario
+        return self._session.scenario() if self._session.can_save() else ""
+
+    @property
     def scenario(self) -> str:
-        """The steps so far as a scenario file. Available after close(), too."""
-        return self._session.scenario() if self._final_scenario is None else self._final_scenario
+        """The steps so far as a scenario file. Available after close(), too. Raises InputError if they are too many for a file."""
+        if text := self._scenario_if_kept():
+            return text
+        raise InputError(TOO_LONG)
 
     def save(self, path: str | os.PathLike[str]) -> str:
         """Writes the scenario, and returns the command that reproduces the session from it.
@@ -396,12 +415,6 @@ class Cluster(Verbs):
         return program.command_line(["run", *program.real_options(self.real, self.real_core), *["--strict"] * self.strict, "-v", os.fspath(path)])
 
     # ---- the end ----
-
-    def _is_news(self, verdict: str) -> bool:
-        """An error that was raised as CallError needs no warning that the step did not expect it."""
-        step = re.search(r"^  where .*?, step (\d+)", verdict, re.M)
-        was_raised = "[refused-call]" in verdict.partition("\n")[0] and step and int(step[1]) in self._steps_with_raised_error
-        return not was_raised and not verdict.startswith(UNWANTED_NOTES)
 
     def check(self) -> None:
         """Runs the final checks, and issues hazards and warnings as VotesimWarning. More steps may follow.
@@ -423,10 +436,9 @@ class Cluster(Verbs):
             self._read_events()
             if calls_handlers and not failures:
                 self._call_handlers()
-        notes = list(filter(self._is_news, session.notes()))
+        notes = [note for note in session.notes() if not note.startswith(UNWANTED_NOTES)]
         if self.strict and notes and not failures:
-            failures = list(filter(self._is_news, run_scenario(self.scenario, [*program.real_options(self.real, self.real_core), "--strict"]).failures))
-            failures = failures or [note for note in notes if note.startswith("warning [undecided]")]  # about the test's own assertions
+            failures = session.strict_failures()
         notes = [note for note in notes if note not in self.notes]
         self.notes += notes
         self._raise_new(failures)
@@ -447,7 +459,7 @@ class Cluster(Verbs):
         finally:
             if not self.real:  # real daemons would need a run, which check() has made if it was wanted
                 self._read_events()
-            self._final_scenario = self._session.scenario()
+            self._final_scenario = self._scenario_if_kept()
             self._session.close()
             if defaults.on_close:
                 defaults.on_close(self)

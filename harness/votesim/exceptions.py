@@ -8,7 +8,7 @@ class VotesimError(Exception):
 
 
 class CheckFailed(VotesimError, AssertionError):
-    """An expectation or a rule failed. The message is votesim's verdict; `scenario` is the YAML text that reproduces it."""
+    """An expectation or a rule failed. The message is votesim's verdict; `scenario` is the YAML text that reproduces it, if that fits in a file."""
 
     def __init__(self, verdict: str, scenario: str = "") -> None:
         super().__init__(verdict)

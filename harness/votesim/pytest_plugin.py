@@ -233,7 +233,7 @@ def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
             cluster._check(calls_handlers=False)
     except VotesimError as error:
         verdict = str(error)
-    lines = cluster.scenario.splitlines()
+    lines = cluster._scenario_if_kept().splitlines()
     if len(lines) > REPORTED_LINES:
         half = REPORTED_LINES // 2
         lines[half:-half] = [f"  # ... {len(lines) - REPORTED_LINES} more lines"]

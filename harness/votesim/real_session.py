@@ -61,6 +61,7 @@ class RealSession(Session):
         self._last_run: Run | None = None
         self._delivered: list[Event] = []
         self._in_step = self._has_unchecked_expect = False
+        self._steps_with_accepted_error: set[int] = set()
 
     def _run(self) -> Run:
         scenario = self.scenario()
@@ -91,7 +92,17 @@ class RealSession(Session):
         return self._run().failures
 
     def notes(self) -> list[str]:
-        return self._run().notes
+        return list(filter(self._is_news, self._run().notes))
+
+    def strict_failures(self) -> list[str]:
+        return list(filter(self._is_news, run_scenario(self.scenario(), [*self._options, "--strict"]).failures))
+
+    def accept_error(self, step: int, error: int) -> None:
+        self._steps_with_accepted_error.add(step)
+
+    def _is_news(self, verdict: str) -> bool:
+        step = re.search(r"^  where .*?, step (\d+)", verdict, re.M)
+        return not ("[refused-call]" in verdict.partition("\n")[0] and step and int(step[1]) in self._steps_with_accepted_error)
 
     def new_events(self) -> list[Event]:
         events = [event for event in self._events() if "event" not in event]

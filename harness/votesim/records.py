@@ -1,13 +1,18 @@
 """What clients receive: callbacks, replies, and the result of getinfo."""
 
 import dataclasses
+import functools
+import sys
 from collections.abc import Iterator, Sequence
-from typing import Any, Literal, NamedTuple, overload
+from typing import Any, Generic, Literal, NamedTuple, TypeVar, overload
 
 from .constants import Error, InfoFlag, NodeState
+from .exceptions import VotesimError
 
 Event = dict[str, Any]  # a line of a trace
 STATES: dict[int, int] = {state.value: state for state in NodeState}  # the quorum device has state 0, which has no name
+HISTORY_KEPT = 1000
+Item = TypeVar("Item")
 
 
 class Ring(NamedTuple):
@@ -58,11 +63,38 @@ class Callback:
                    event.get("expected_votes"), event.get("joined"), event.get("left"), event["t"], event.get("of"), extra_info_of(event))
 
 
+class History(Generic[Item]):
+    """A list that grows, and can forget its beginning. Lengths and indexes count what it has forgotten."""
+
+    def __init__(self) -> None:
+        self.items: list[Item] = []
+        self.forgotten = 0
+
+    def __len__(self) -> int:
+        return self.forgotten + len(self.items)
+
+    def append(self, item: Item) -> None:
+        self.items.append(item)
+
+    def since(self, index: int) -> list[Item]:
+        return self.items[max(index - self.forgotten, 0):]
+
+    def forget_old(self) -> None:
+        """Makes a new list, because snapshots share the old one."""
+        self.forgotten += max(len(self.items) - HISTORY_KEPT, 0)
+        self.items = self.items[-HISTORY_KEPT:]
+
+
 class Callbacks(Sequence[Callback]):
     """A client's callbacks up to one moment. It compares equal to a list, and is made without copying."""
 
-    def __init__(self, growing: list[Callback]) -> None:
-        self._items, self._indexes = growing, range(len(growing))
+    def __init__(self, history: History[Callback]) -> None:
+        self._items, self._indexes = history.items, range(-history.forgotten, len(history.items))
+
+    def _item(self, index: int) -> Callback:
+        if index < 0:
+            raise VotesimError(f"a session that is too long to be saved keeps only a client's latest {HISTORY_KEPT} callbacks: use on_callback for the others")
+        return self._items[index]
 
     def __len__(self) -> int:
         return len(self._indexes)
@@ -75,13 +107,13 @@ class Callbacks(Sequence[Callback]):
 
     def __getitem__(self, index: int | slice) -> Callback | list[Callback]:
         if isinstance(index, slice):
-            return [self._items[i] for i in self._indexes[index]]
+            return [self._item(i) for i in self._indexes[index]]
         if not -len(self) <= index < len(self):
             raise IndexError(f"no callback at index {index}: the client has received {len(self)}")
-        return self._items[self._indexes[index]]
+        return self._item(self._indexes[index])
 
     def __iter__(self) -> Iterator[Callback]:
-        return map(self._items.__getitem__, self._indexes)
+        return map(self._item, self._indexes)
 
     def __eq__(self, other: object) -> bool:
         if not isinstance(other, (Callbacks, list, tuple)):
@@ -92,7 +124,7 @@ class Callbacks(Sequence[Callback]):
         return [*self, *other]
 
     def __repr__(self) -> str:
-        return repr(list(self))
+        return f"<{len(self)} callbacks>" if self._indexes.start else repr(list(self))
 
 
 @dataclasses.dataclass(frozen=True)
@@ -116,9 +148,14 @@ class Info:
 
     @classmethod
     def from_event(cls, event: Event) -> "Info":
-        values = {field.name: event[field.name] for field in dataclasses.fields(cls)}
-        values.update(node_state=STATES.get(event["node_state"], event["node_state"]), flags=InfoFlag(event["flags"]))
-        return cls(**values)
+        return _shared_info(*(event[field.name] for field in dataclasses.fields(cls)))
+
+
+@functools.lru_cache(maxsize=256)
+def _shared_info(*values: Any) -> Info:
+    """A client that polls keeps many equal replies."""
+    info = Info(*values)
+    return dataclasses.replace(info, node_state=STATES.get(info.node_state, info.node_state), flags=InfoFlag(info.flags))
 
 
 @dataclasses.dataclass(frozen=True)
@@ -134,4 +171,4 @@ class Reply:
     @classmethod
     def from_event(cls, event: Event) -> "Reply":
         value = Info.from_event(event) if "node_id" in event else bool(event["quorate"]) if "quorate" in event else event.get("context")
-        return cls(event["reply"], Error(event["error"]), extra_info_of(event) if "info" in event else value, event["step"], event["t"])
+        return cls(sys.intern(event["reply"]), Error(event["error"]), extra_info_of(event) if "info" in event else value, event["step"], event["t"])

@@ -15,6 +15,7 @@ from .records import Event
 __tracebackhide__ = is_ours
 QUIET, NO_SCHEDULE = 1, 2
 SCENARIO_FILE = "session.yaml"  # the file that positions in messages refer to
+TOO_LONG = "the session exceeds the limits of a scenario file (100,000 steps, 16 MiB), so it cannot be saved"
 
 
 @functools.cache
@@ -25,7 +26,9 @@ def _library() -> ctypes.CDLL:
         "step": [status, pointer, text], "begin": [status, pointer, text], "quorate": [status, pointer, ctypes.c_uint32],
         "now_ns": [ctypes.c_uint64, pointer], "error": [text, pointer], "scenario": [text, pointer], "nodes": [text, pointer],
         "advance": [status, pointer, ctypes.c_uint64], "discard": [None, pointer], "save_text": [status, text, text],
-        "notes": [text, pointer], "trace": [pointer, pointer, ctypes.POINTER(ctypes.c_size_t)],
+        "notes": [text, pointer], "private_read_trace": [pointer, pointer, ctypes.c_uint64, ctypes.POINTER(ctypes.c_size_t)],
+        "private_can_save": [ctypes.c_bool, pointer], "private_accept_error": [None, pointer, ctypes.c_uint64, ctypes.c_int],
+        "private_strict_failures": [text, pointer], "private_resume": [None, pointer],
     }
     try:
         library = ctypes.CDLL(library_path(), use_errno=True)
@@ -69,31 +72,31 @@ class Session:
     _flags = QUIET
 
     def __init__(self, scenario: str, real_core: program.Real = False) -> None:
-        self._core = b"%d" % real_core if isinstance(real_core, bool) else os.fsencode(os.path.abspath(real_core))
+        core = b"%d" % real_core if isinstance(real_core, bool) else os.fsencode(os.path.abspath(real_core))
         self._library = _library()
         self._trace_offset = 0
-        self._open(scenario)
-
-    def _open(self, scenario: str) -> None:
-        handle = self._library.votesim_open_core(_encode(scenario), self._flags, self._core)
+        handle = self._library.votesim_open_core(_encode(scenario), self._flags, core)
         if not handle:
             raise InputError(_decode(self._library.votesim_error(None)))
         discard = weakref.finalize(self, self._library.votesim_discard, handle)
         discard.atexit = False  # a daemon thread may still use it
         self._handle, self._discard, self._is_finished = handle, discard, False
+        self._library.votesim_private_read_trace(handle, 0, ctypes.c_size_t())  # from now on, it keeps what has not been read
 
     def _live(self) -> int:
-        """The handle of a session that can continue. Runs are deterministic, so a replay undoes the final checks."""
+        """The handle of a session that can continue. It undoes the final checks."""
         if self._is_finished:
-            discard_old = self._discard
-            self._open(self.scenario())
-            discard_old()  # last, so that a KeyboardInterrupt never leaves a freed handle behind
+            self._library.votesim_private_resume(self._handle)
+            self._is_finished = False
         return int(self._handle)
 
     def close(self) -> None:
         """Frees the session, and saves it if $VOTESIM_SAVE says so."""
         handle, self._handle = self._handle, None
-        if self._discard.detach() and self._library.votesim_close(handle) == program.INVALID:
+        if not self._discard.detach():
+            return
+        is_unsaved = os.environ.get("VOTESIM_SAVE") and not self._library.votesim_private_can_save(handle)
+        if self._library.votesim_close(handle) == program.INVALID or is_unsaved:
             raise InputError(self._error())
 
     def discard(self) -> None:
@@ -124,17 +127,30 @@ class Session:
     def notes(self) -> list[str]:
         return program.split_verdicts(program.without_reproduce(_decode(self._library.votesim_notes(self._handle))))
 
+    def strict_failures(self) -> list[str]:
+        """After finish(): the warnings and unexpected hazards, as failures."""
+        return program.split_verdicts(program.without_reproduce(_decode(self._library.votesim_private_strict_failures(self._handle))))
+
+    def accept_error(self, step: int, error: int) -> None:
+        """The test has seen the error of this step's call, so it needs no warning."""
+        self._library.votesim_private_accept_error(self._handle, step, error)
+
+    def can_save(self) -> bool:
+        return bool(self._library.votesim_private_can_save(self._handle))
+
     def scenario(self) -> str:
+        if not self.can_save():
+            raise InputError(TOO_LONG)
         return _decode(self._library.votesim_scenario(self._handle))
 
     def new_events(self) -> list[Event]:
         """The callbacks and replies since the last call."""
         size = ctypes.c_size_t()
-        start = self._library.votesim_trace(self._handle, size)
-        if size.value <= self._trace_offset:
+        start = self._library.votesim_private_read_trace(self._handle, self._trace_offset, size)
+        if not size.value:
             return []
-        lines = ctypes.string_at(start + self._trace_offset, size.value - self._trace_offset)
-        self._trace_offset = size.value
+        lines = ctypes.string_at(start, size.value)
+        self._trace_offset += size.value
         return list(json.loads(b"[" + lines.rstrip().replace(b"\n", b",") + b"]"))
 
     def nodes(self) -> dict[int, Event]:

@@ -21,6 +21,9 @@ struct expect_sizes expect_measure(const struct scenario *scenario)
 						 (scenario->steps[0].always_after || scenario->steps[0].sometimes)};
 	uint32_t i, k, streams = 0; /* of a step and the bare `expect` steps after it */
 
+	if (scenario->has_reserve)
+		sizes = (struct expect_sizes){
+			.streams = 16 + scenario->node_count, .callbacks = 10, .is_timed = true};
 	for (i = 0; i < scenario->step_count; i++) {
 		const struct expectation *expect = &scenario->steps[i].expect;
 

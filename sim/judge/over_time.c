@@ -7,8 +7,11 @@
 #include <string.h>
 
 #include "sim/base/amount.h"
+#include "sim/judge/check_steps.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/run_properties.h"
+
+#define RESERVED_REPEAT_WATCHES 4u
 
 enum { WATCH_RUN, WATCH_STEP, WATCH_REPEAT /* the outermost */ };
 enum watch_phase { WATCH_IDLE, WATCH_HOLDS, WATCH_VIOLATED, WATCH_RECOVERED };
@@ -46,7 +49,7 @@ static uint32_t depth_of(const struct round *round)
 
 static uint32_t count_watches(const struct scenario *scenario)
 {
-	uint32_t count = WATCH_REPEAT;
+	uint32_t count = WATCH_REPEAT + (scenario->has_reserve ? RESERVED_REPEAT_WATCHES : 0);
 
 	for (uint32_t i = 0; i < scenario->step_count; i++) {
 		const struct step *step = &scenario->steps[i];
@@ -65,6 +68,18 @@ size_t timed_size(const struct scenario *scenario)
 static struct timed *timed_of(const struct judge *judge)
 {
 	return (struct timed *)(void *)((char *)judge->check + judge->check->timed_at);
+}
+
+void timed_visit_steps(const struct judge *judge, struct step_visitor visitor)
+{
+	struct timed *timed = timed_of(judge);
+
+	visit_optional_step(visitor, &timed->within_after);
+	for (uint32_t i = 0; i < timed->watch_count; i++) {
+		visit_step(visitor, &timed->watches[i].verdict.step);
+		visit_step(visitor, &timed->watches[i].owner);
+		visit_step(visitor, &timed->watches[i].after);
+	}
 }
 
 static const struct expectation *watched(const struct judge *judge, uint32_t number)

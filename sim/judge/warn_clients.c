@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/judge/callback_text.h"
+#include "sim/judge/check_steps.h"
 #include "sim/judge/why_clients.h"
 
 #define CALLBACKS_NAMED 4u
@@ -28,6 +29,13 @@ size_t listeners_size(const struct scenario *scenario)
 static struct listener *listener_of(const struct judge *judge, uint32_t client)
 {
 	return (struct listener *)(void *)((char *)judge->check + judge->check->listeners_at) + client;
+}
+
+void listeners_visit_steps(const struct judge *judge, struct step_visitor visitor)
+{
+	for (uint32_t client = 0; client < judge->check->client_count; client++)
+		for (uint32_t i = 0; i < CALLBACKS_NAMED; i++)
+			visit_step(visitor, &listener_of(judge, client)->first[i].step);
 }
 
 static bool is_call_of(const struct step *step, uint32_t client)

@@ -60,7 +60,7 @@ static bool is_name_free(struct client_handle *client)
 	if (index == NO_CLIENT)
 		return true;
 	for (size_t i = 0; (other = connection_each(sim, &client_kind, &i));)
-		if (other->index == index)
+		if (is_client_of(session_scenario(sim->session), index, other))
 			return false;
 	return has_options(session_scenario(sim->session), index, &client->callbacks) &&
 	       !(world && world_client(world, index).has_handle);
@@ -82,7 +82,9 @@ void clients_observe(void *ctx, const struct world_view *view, const struct obse
 	const struct vq_notification *notification = observation->notification;
 
 	(void)view;
-	if (sim->call.verb == VERB_NONE || observation->client != sim->call.client)
+	if (sim->call.verb == VERB_NONE ||
+	    (observation->kind != OBSERVE_REPLY && observation->kind != OBSERVE_CALLBACK) ||
+	    !is_client_of(session_scenario(sim->session), observation->client, sim->call.caller))
 		return;
 	if (observation->kind == OBSERVE_REPLY && observation->verb == sim->call.verb) {
 		sim->call.has_reply = true;
@@ -116,31 +118,38 @@ static bool run_step(const struct client_handle *client, enum verb verb, const c
 	return simulation_call(client->base.sim, step);
 }
 
+/* The error is the caller's to handle. A saved session expects it. */
+static void accept_error(struct votesim *sim, uint64_t step)
+{
+	char line[64];
+
+	session_accept_error(sim->session, step, sim->call.error);
+	(void)snprintf(line, sizeof line, "expect: {reply: %s}", vq_error_name(sim->call.error));
+	if (step + 1 == session_step_count(sim->session))
+		open_scenario_annotate(session_source(sim->session), line);
+}
+
 static int call(struct client_handle *client, enum verb verb, const char *keys)
 {
 	struct votesim *sim = client->base.sim;
-	uint32_t steps;
-	char line[64];
+	uint64_t steps;
 
 	if (client->base.is_broken)
 		return VQ_ERR_LIBRARY;
-	sim->call.client =
-		index_of(client) == NO_CLIENT ? session_scenario(sim->session)->client_count : client->index;
+	sim->call.caller = client;
 	sim->call.verb = verb;
 	sim->call.has_reply = sim->call.has_callback = false;
 	if (!run_step(client, verb, keys)) {
 		sim->call.verb = VERB_NONE;
 		return VQ_ERR_LIBRARY;
 	}
-	steps = session_scenario(sim->session)->step_count;
+	steps = session_step_count(sim->session);
 	if (!sim->call.has_reply &&
 	    !simulation_wait(sim, session_now_ns(sim->session) + BLOCK_MAX_NS, has_reply, sim))
 		sim->call.error = connection_blocked(&client->base, verb_name(verb));
 	sim->call.verb = VERB_NONE;
-	if (sim->call.error != VQ_OK && sim->call.has_reply && steps == session_scenario(sim->session)->step_count) {
-		(void)snprintf(line, sizeof line, "expect: {reply: %s}", vq_error_name(sim->call.error));
-		open_scenario_annotate(session_source(sim->session), line);
-	}
+	if (sim->call.error != VQ_OK && sim->call.has_reply)
+		accept_error(sim, steps - 1);
 	if (sim->call.error == VQ_ERR_LIBRARY) {
 		client->base.is_broken = true;
 		connection_update(&client->base);
@@ -206,7 +215,6 @@ int client_open(uint64_t *handle, const struct connection_callbacks *callbacks)
 		free(client);
 		return library_unlock_with(error);
 	}
-	(void)index_of(client);
 	*handle = connection_add(&client->base);
 	return library_unlock_with(VQ_OK);
 }
@@ -236,7 +244,7 @@ static int take_event(struct library_connection *connection, bool takes_one, boo
 }
 
 /* The lists are on the stack, so that a longjmp() leaks nothing. */
-static void deliver(struct library_connection *connection)
+static int deliver(struct library_connection *connection)
 {
 	const struct connection_callbacks callbacks = client_of(connection)->callbacks;
 	const uint64_t handle = connection->handle.number;
@@ -247,6 +255,7 @@ static void deliver(struct library_connection *connection)
 	notification.entries = memcpy(entries, connection->sim->call.entries, notification.count * sizeof *entries);
 	connection_release(connection);
 	callbacks.deliver(&callbacks, handle, &notification, lists);
+	return VQ_OK;
 }
 
 /* fd_get is a step only if a fault names it. */

@@ -1,5 +1,5 @@
 /*
- * What libvotesim exports for libvotesim-services and libvotesim-time. It is no public interface: the three libraries are
+ * What libvotesim exports for libvotesim-services, libvotesim-time and the Python package. It is no public interface: they are
  * built and installed together.
  */
 #ifndef SIM_LIBRARY_COMPANIONS_H
@@ -35,8 +35,9 @@ int votesim_private_unsupported(struct library_handle handle, const char *functi
 /* ---- cmap, cfg and cpg ---- */
 
 struct ipc_callbacks {
-	/* Decodes an event, which it may modify, and calls the application. The library is not locked. */
-	void (*deliver)(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size);
+	/* Decodes an event, which it may modify, and calls the application. The library is not locked. Returns what a
+ * dispatch of only this event does. */
+	int (*deliver)(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size);
 	void (*functions[3])(void);
 	uint32_t flags;
 };
@@ -52,6 +53,8 @@ struct ipc_call {
 };
 
 int votesim_private_connect(enum library_api api, const struct ipc_callbacks *callbacks, uint64_t *handle);
+/* CS_ERR_LIBRARY if its daemon has gone while its simulation is open. */
+int votesim_private_check(struct library_handle handle);
 int votesim_private_callbacks(struct library_handle handle, struct ipc_callbacks *callbacks);
 /* Returns the error of the connection, or else that in the response. */
 int votesim_private_call(struct library_handle handle, const struct ipc_call *call);
@@ -78,6 +81,21 @@ void votesim_private_use_clock(const struct virtual_clock *clock);
 /* Waits until a descriptor is ready, or until the deadline. `signals` is as for ppoll(). */
 enum companion_wait votesim_private_wait(const struct pollfd *fds, size_t count, uint64_t deadline_ns,
 					 const sigset_t *signals);
+
+/* ---- for the Python package ---- */
+
+struct votesim;
+
+/* False if votesim_scenario() would fail the session. */
+bool votesim_private_can_save(struct votesim *sim);
+/* The trace from `offset` on. What comes before that may be dropped. */
+const char *votesim_private_read_trace(struct votesim *sim, uint64_t offset, size_t *size);
+/* The test has seen the error of the call in this step of the trace, so it needs no warning. */
+void votesim_private_accept_error(struct votesim *sim, uint64_t step, int error);
+/* After votesim_finish(): what fails if the session is strict. */
+const char *votesim_private_strict_failures(struct votesim *sim);
+/* Undoes votesim_finish(), except that scheduled steps have run. */
+void votesim_private_resume(struct votesim *sim);
 
 #pragma GCC visibility pop
 

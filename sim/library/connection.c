@@ -290,11 +290,12 @@ static int release_with(struct library_connection *connection, int error)
 
 int votesim_private_dispatch(struct library_handle handle, int type)
 {
-	const bool blocks = type == VQ_DISPATCH_ONE || type == VQ_DISPATCH_BLOCKING;
+	const bool blocks = type != VQ_DISPATCH_ALL && type != VQ_DISPATCH_ONE_NONBLOCKING;
 	const bool takes_one = type == VQ_DISPATCH_ONE || type == VQ_DISPATCH_ONE_NONBLOCKING;
 	uint64_t deadline_ns = 0;
 
-	if (!blocks && !takes_one && type != VQ_DISPATCH_ALL)
+	/* The other libraries take an unknown type for CS_DISPATCH_BLOCKING. */
+	if (handle.api < API_CMAP && blocks && !takes_one && type != VQ_DISPATCH_BLOCKING)
 		return VQ_ERR_INVALID_PARAM;
 	for (bool is_first = true;; is_first = false) {
 		struct library_connection *connection;
@@ -315,7 +316,9 @@ int votesim_private_dispatch(struct library_handle handle, int type)
 					      : connection->kind->take(connection, takes_one, &has_event);
 		if (error != VQ_OK || !has_event)
 			return release_with(connection, error);
-		connection->kind->deliver(connection);
+		error = connection->kind->deliver(connection);
+		if (error != VQ_OK && takes_one)
+			return error;
 	}
 }
 

@@ -21,8 +21,8 @@ struct connection_kind {
 	struct connection_status (*status)(struct library_connection *connection);
 	/* Takes the next event, if there is one. `takes_one`: the dispatch type fails with TRY_AGAIN if not. */
 	int (*take)(struct library_connection *connection, bool takes_one, bool *has_event);
-	/* Copies the event that was taken, calls connection_release(), and then the application. */
-	void (*deliver)(struct library_connection *connection);
+	/* Copies the event that was taken, calls connection_release(), and then the application. Returns an error for `takes_one`. */
+	int (*deliver)(struct library_connection *connection);
 	/* The error that fd_get is to return; may be NULL. */
 	int (*fd_error)(struct library_connection *connection);
 	/* Ends the connection in the simulation, which may be closed, and frees what the kind has allocated. */

@@ -204,12 +204,6 @@ static uint32_t free_number(const struct votesim *sim)
 	return number;
 }
 
-static void ignore_output(void *ctx, const struct outgoing *output)
-{
-	(void)ctx;
-	(void)output;
-}
-
 static int open_connection(struct service_handle *ipc)
 {
 	char action[32];
@@ -233,11 +227,13 @@ int votesim_private_connect(enum library_api api, const struct ipc_callbacks *ca
 	ipc->callbacks = *callbacks;
 	ipc->number = free_number(ipc->base.sim);
 	if (ipc->number == CONNECTIONS_MAX) {
+		simulation_error(ipc->base.sim,
+				 "FAILED a session has at most %u open handles of libcmap, libcfg and libcpg",
+				 CONNECTIONS_MAX);
+		simulation_fail(ipc->base.sim);
 		free(ipc);
 		return library_unlock_with(VQ_ERR_NO_RESOURCES);
 	}
-	/* Other handles have got theirs. What is left was sent to connections that are closed. */
-	session_take_outputs(ipc->base.sim->session, ignore_output, NULL);
 	added.number = connection_add(&ipc->base);
 	error = open_connection(ipc);
 	library_unlock();
@@ -246,6 +242,18 @@ int votesim_private_connect(enum library_api api, const struct ipc_callbacks *ca
 	else
 		(void)votesim_private_finalize(added);
 	return error;
+}
+
+int votesim_private_check(struct library_handle handle)
+{
+	const struct library_connection *connection;
+
+	library_lock();
+	connection = connection_find(handle);
+	if (!connection)
+		return library_unlock_with(VQ_ERR_BAD_HANDLE);
+	return library_unlock_with(
+		connection->sim && connection->is_broken && !connection->sim->is_finished ? VQ_ERR_LIBRARY : VQ_OK);
 }
 
 int votesim_private_callbacks(struct library_handle handle, struct ipc_callbacks *callbacks)
@@ -274,15 +282,17 @@ static int take_event(struct library_connection *connection, bool takes_one, boo
 	return VQ_OK;
 }
 
-static void deliver(struct library_connection *connection)
+static int deliver(struct library_connection *connection)
 {
 	const struct ipc_callbacks callbacks = ipc_of(connection)->callbacks;
 	struct ipc_event *event = ipc_of(connection)->taken;
 	const uint64_t handle = connection->handle.number;
+	int error;
 
 	connection_release(connection);
-	callbacks.deliver(&callbacks, handle, event->bytes, event->size);
+	error = callbacks.deliver(&callbacks, handle, event->bytes, event->size);
 	free(event);
+	return error;
 }
 
 static void close_ipc(struct library_connection *connection)

@@ -6,11 +6,15 @@
 #include "sim/report/words/verdicts.h"
 #include "sim/world/real_core/real_core.h"
 
-static char *reproduce_text(const struct real_core_build *core)
+static char *reproduce_text(struct api_session *session)
 {
+	const struct real_core_build *core = session_core(session);
 	struct text_stream stream;
-	FILE *to = text_open(&stream);
+	FILE *to;
 
+	if (!open_scenario_text(session_source(session)))
+		return text_copy("run the test again: the session is too long to be saved");
+	to = text_open(&stream);
 	fputs("save the session as " OPEN_SCENARIO_PATH " (votesim_save), then: votesim run -v ", to);
 	if (core) {
 		fputs("--real-core=", to);
@@ -28,10 +32,10 @@ static bool is_selected(const struct verdict *verdict, enum verdict_selection se
 					    : verdict_fails(verdict) == (selection == SELECT_FAILURES);
 }
 
-char *format_verdicts(const struct real_core_build *core, const struct run_result *result,
-		      enum verdict_selection selection, uint32_t skipped)
+static char *format_result(struct api_session *session, const struct run_result *result,
+			   enum verdict_selection selection, uint32_t skipped)
 {
-	char *again = reproduce_text(core);
+	char *again = reproduce_text(session);
 	struct verdicts printer = {.quiet = selection == SELECT_FAILURES, .again = again};
 	struct text_stream stream;
 
@@ -48,28 +52,24 @@ char *format_verdicts(const struct real_core_build *core, const struct run_resul
 	return stream.text;
 }
 
-/*
- * While the session ran, it knew neither the errors that its calls would return nor the steps that would expect a hazard. Its
- * text has both, so a run of that decides.
- */
-char *format_warnings(struct api_session *session)
+char *format_verdicts(struct api_session *session, enum verdict_selection selection, uint32_t skipped)
 {
-	const char *text = open_scenario_text(session_source(session));
-	const struct run_result *so_far = session_result(session);
-	const bool strict = session_scenario(session)->strict;
-	char message[OPEN_ERROR_MAX], *warnings;
-	struct scenario_set set;
-	struct run_result result;
+	return format_result(session, session_result(session), selection, skipped);
+}
 
-	if (!so_far->warnings && !(strict && so_far->hazards))
-		return NULL;
-	if (scenario_parse(text, strlen(text), OPEN_SCENARIO_PATH, &set, message, sizeof message) != 0)
-		return text_copy(message);
-	run_scenario(set.scenarios,
-		     &(struct run_options){.core = session_core(session), .tries_choices = true, .is_session = true},
-		     &result);
-	warnings = format_verdicts(session_core(session), &result, strict ? SELECT_FAILURES : SELECT_WARNINGS, 0);
-	run_result_free(&result);
-	scenario_free(&set);
-	return warnings;
+/* Only at its end does a session know the steps that expect a hazard. */
+char *format_strict_failures(struct api_session *session)
+{
+	struct run_result result = *session_result(session);
+	char *text;
+
+	result.verdicts = allocate(result.verdict_count, sizeof *result.verdicts);
+	result.strict = true;
+	for (uint32_t i = 0; i < result.verdict_count; i++) {
+		result.verdicts[i] = session_result(session)->verdicts[i];
+		run_apply_strict(result.scenario, &result.verdicts[i]);
+	}
+	text = format_result(session, &result, SELECT_FAILURES, 0);
+	free(result.verdicts);
+	return text;
 }

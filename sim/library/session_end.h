@@ -7,9 +7,8 @@
 enum verdict_selection { SELECT_FAILURES, SELECT_WARNINGS, SELECT_OTHER_THAN_FAILURES };
 
 /* The selected verdicts after the first `skipped`, as `votesim run` prints them. The caller frees the text. */
-char *format_verdicts(const struct real_core_build *core, const struct run_result *result,
-		      enum verdict_selection selection, uint32_t skipped);
-/* The warnings of a finished session; if it is strict, what fails because of that. "" or NULL: none. The caller frees it. */
-char *format_warnings(struct api_session *session);
+char *format_verdicts(struct api_session *session, enum verdict_selection selection, uint32_t skipped);
+/* The same for the failures of a finished session under `strict`. */
+char *format_strict_failures(struct api_session *session);
 
 #endif

@@ -8,8 +8,10 @@
 #include <cmocka.h>
 
 #include "core/testing_brief.h"
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/library/corosync_abi.h"
-#include "sim/library/votesim.h"
+#include "sim/library/simulation.h"
 #include "sim/stage/run.h"
 
 #define HANDLES 3u
@@ -138,40 +140,115 @@ static void assert_file_agrees(struct votesim *sim, uint32_t seed)
 	scenario_free(&set);
 }
 
+/* Not remarks: one that a session repeats for a later `expect` step stands only once after a replay. */
+static void log_verdicts(const struct run_result *result, FILE *log)
+{
+	char number[STEP_NUMBER_MAX];
+
+	for (const struct verdict *verdict = result->verdicts; verdict < result->verdicts + result->verdict_count;
+	     verdict++)
+		if (verdict->kind != VERDICT_REMARK)
+			fprintf(log, "%u in step %s, line %u: %s / %s / %s\n", verdict->kind,
+				step_number(result->scenario, verdict->step, number), verdict->at.line,
+				verdict->expected, verdict->came, verdict->why);
+}
+
+/* Writes the session and its verdicts to `log`. True: it has forgotten steps. `interval` 0: the usual one. */
+static bool run_random_session(uint32_t seed, uint32_t length, uint32_t interval, uint32_t counts[3], FILE *log)
+{
+	struct votesim *sim = votesim_open_flags(clusters[seed % COUNT(clusters)], VOTESIM_QUIET);
+	uint64_t handles[HANDLES] = {0};
+	char step[256];
+	bool has_forgotten;
+
+	random_state = seed;
+	if (interval)
+		session_tidy_every(sim->session, interval);
+	assert_int_equal(votesim_step(sim, "start: all"), VOTESIM_OK);
+	for (uint32_t i = 0; i < length; i++) {
+		if (below(2)) {
+			call_library(sim, &handles[below(HANDLES)]);
+			continue;
+		}
+		const char *format = steps[below(COUNT(steps))];
+
+		(void)snprintf(step, sizeof step, format, 1 + below(3));
+		counts[below(seed % 2 ? 4 : 2) ? votesim_step(sim, step) : votesim_begin(sim, step)]++;
+	}
+	has_forgotten = open_scenario_shift(session_source(sim->session)) > 0;
+	assert_file_agrees(sim, seed);
+	fprintf(log, "%s\n", votesim_scenario(sim));
+	log_verdicts(session_result(sim->session), log);
+	(void)votesim_close(sim);
+	for (uint32_t i = 0; i < HANDLES; i++)
+		if (handles[i])
+			assert_int_equal(votequorum_finalize(handles[i]), VQ_OK);
+	return has_forgotten;
+}
+
 static void a_saved_session_gives_the_same_trace(void **state)
 {
 	uint32_t counts[3] = {0};
+	struct text_stream log;
+	FILE *to = text_open(&log);
 
 	(void)state;
-	for (uint32_t seed = 0; seed < 210; seed += one_in(8)) {
-		struct votesim *sim = votesim_open_flags(clusters[seed % COUNT(clusters)], VOTESIM_QUIET);
-		uint64_t handles[HANDLES] = {0};
-		char step[256];
-
-		random_state = seed;
-		assert_int_equal(votesim_step(sim, "start: all"), VOTESIM_OK);
-		for (uint32_t i = 0; i < 30; i++) {
-			if (below(2)) {
-				call_library(sim, &handles[below(HANDLES)]);
-				continue;
-			}
-			const char *format = steps[below(COUNT(steps))];
-
-			(void)snprintf(step, sizeof step, format, 1 + below(3));
-			counts[below(seed % 2 ? 4 : 2) ? votesim_step(sim, step) : votesim_begin(sim, step)]++;
-		}
-		assert_file_agrees(sim, seed);
-		(void)votesim_close(sim);
-		for (uint32_t i = 0; i < HANDLES; i++)
-			if (handles[i])
-				assert_int_equal(votequorum_finalize(handles[i]), VQ_OK);
-	}
+	for (uint32_t seed = 0; seed < 210; seed += one_in(8))
+		(void)run_random_session(seed, 30, 0, counts, to);
+	free(text_close(&log));
 	assert_true(counts[VOTESIM_OK] && counts[VOTESIM_FAILED] && counts[VOTESIM_INVALID]);
+}
+
+static int compare_lines(const void *one, const void *other)
+{
+	return strcmp(*(char *const *)one, *(char *const *)other);
+}
+
+/* Spare clients change the order of the final warnings. The caller frees the result. */
+static char *close_sorted(struct text_stream *log)
+{
+	char *text = text_close(log), **lines = allocate(log->size, sizeof *lines), *rest;
+	struct text_stream sorted;
+	FILE *to = text_open(&sorted);
+	size_t count = 0;
+
+	for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+		lines[count++] = line;
+	qsort(lines, count, sizeof *lines, compare_lines);
+	for (size_t i = 0; i < count; i++)
+		fprintf(to, "%s\n", lines[i]);
+	free(lines);
+	free(text);
+	return text_close(&sorted);
+}
+
+static void forgetting_old_steps_changes_no_result_and_no_message(void **state)
+{
+	uint32_t counts[3] = {0}, forgetful = 0;
+
+	(void)state;
+	for (uint32_t seed = 1000; seed < 1140; seed += one_in(8)) {
+		struct text_stream whole, tidied;
+		char *expected, *got;
+
+		(void)run_random_session(seed, 80, 0, counts, text_open(&whole));
+		forgetful += run_random_session(seed, 80, 1 + seed % 5, counts, text_open(&tidied));
+		expected = close_sorted(&whole);
+		got = close_sorted(&tidied);
+		if (strcmp(expected, got) != 0) {
+			printf("%s\n%s", expected, got);
+			fail_msg("seed %u", seed);
+		}
+		free(expected);
+		free(got);
+	}
+	assert_true(forgetful > 0);
 }
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(a_saved_session_gives_the_same_trace)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(a_saved_session_gives_the_same_trace),
+					   cmocka_unit_test(forgetting_old_steps_changes_no_result_and_no_message)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,13 +10,12 @@
 #include "sim/base/text.h"
 #include "sim/library/client_calls.h"
 #include "sim/library/connection.h"
+#include "sim/library/selected_node.h"
 #include "sim/library/session_end.h"
 #include "sim/library/session_file.h"
 #include "sim/library/waiting.h"
 #include "sim/stage/core_choice.h"
 
-static struct votesim *selected;
-static uint32_t selected_nodeid;
 static _Thread_local char thread_error[2 * OPEN_ERROR_MAX];
 
 /* ---- errors and failures ---- */
@@ -61,6 +60,20 @@ static int reject_null(struct votesim *sim, const char *function)
 	return reject(sim);
 }
 
+/* The test has asked for something that a session of this length no longer has. */
+static int fail_too_long(struct votesim *sim, const char *function, const char *consequence)
+{
+	simulation_error(sim, "FAILED %s: " TOO_LONG_TO_SAVE ", so %s", function, consequence);
+	simulation_fail(sim);
+	return VOTESIM_INVALID;
+}
+
+static void ignore_output(void *ctx, const struct outgoing *output)
+{
+	(void)ctx;
+	(void)output;
+}
+
 /* After the session has advanced. Returns VOTESIM_FAILED if it has new failures. */
 static int publish(struct votesim *sim)
 {
@@ -71,14 +84,14 @@ static int publish(struct votesim *sim)
 	char *rejected = session_take_error(sim->session);
 
 	connections_update(sim);
+	session_take_outputs(sim->session, ignore_output, NULL); /* no handle is open for them */
 	waiting_update(sim);
 	if (rejected) {
-		simulation_error(sim, "FAILED a scheduled step could not start: %s", rejected);
+		simulation_error(sim, "FAILED %s", rejected);
 		simulation_fail(sim);
 	}
 	if (is_new) {
-		char *text =
-			format_verdicts(session_core(sim->session), result, SELECT_FAILURES, sim->failures_reported);
+		char *text = format_verdicts(sim->session, SELECT_FAILURES, sim->failures_reported);
 
 		simulation_error(sim, "%s", *text ? text : "FAILED; too many failures to list");
 		free(text);
@@ -99,6 +112,8 @@ static int conclude(struct votesim *sim, bool is_valid, const char *error)
 	if (is_valid)
 		return status;
 	simulation_error(sim, "%s", error);
+	if (strncmp(error, TOO_LONG_TO_SAVE, strlen(TOO_LONG_TO_SAVE)) == 0)
+		simulation_fail(sim);
 	return reject(sim);
 }
 
@@ -112,8 +127,12 @@ static int run(struct votesim *sim, const char *steps, enum session_until until)
 bool simulation_call(struct votesim *sim, const char *step)
 {
 	char error[OPEN_ERROR_MAX];
+	const bool is_valid = conclude(sim, session_call(sim->session, step, error), error) != VOTESIM_INVALID;
 
-	return conclude(sim, session_call(sim->session, step, error), error) != VOTESIM_INVALID;
+	/* The code under test would take the CS_ERR_LIBRARY that follows for the death of its daemon. */
+	if (!is_valid && !sim->is_finished)
+		simulation_fail(sim);
+	return is_valid;
 }
 
 bool simulation_wait(struct votesim *sim, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx)
@@ -136,8 +155,7 @@ bool simulation_sleep(struct votesim *sim, uint64_t until_ns, bool (*done)(void 
 
 static void select_node(struct votesim *sim, uint32_t nodeid)
 {
-	selected = sim;
-	selected_nodeid = nodeid;
+	selection_set((struct node_selection){sim, nodeid});
 	waiting_follow(sim);
 }
 
@@ -145,8 +163,7 @@ static void destroy(struct votesim *sim)
 {
 	connections_detach(sim);
 	waiting_detach(sim);
-	if (selected == sim)
-		selected = NULL;
+	selection_detach(sim);
 	if (sim->session)
 		session_close(sim->session);
 	free(sim->call.entries);
@@ -227,10 +244,14 @@ static const char *leave_with(struct votesim *sim, char *text)
 
 static void report_warnings(struct votesim *sim)
 {
+	const struct run_result *result = session_result(sim->session);
 	const bool strict = session_scenario(sim->session)->strict;
-	char *text =
-		sim->has_failed || (!strict && sim->flags & VOTESIM_QUIET) ? NULL : format_warnings(sim->session);
+	char *text = NULL;
 
+	if (strict && !sim->has_failed && (result->warnings || result->hazards))
+		text = format_strict_failures(sim->session);
+	else if (!sim->has_failed && result->warnings && !(sim->flags & VOTESIM_QUIET))
+		text = format_verdicts(sim->session, SELECT_WARNINGS, 0);
 	if (text && *text)
 		simulation_error(sim, "%s", text);
 	if (text && *text && strict)
@@ -238,10 +259,10 @@ static void report_warnings(struct votesim *sim)
 	free(text);
 }
 
-static int finish(struct votesim *sim)
+static int finish(struct votesim *sim, bool may_resume)
 {
 	if (!sim->is_finished) {
-		session_finish(sim->session);
+		session_finish(sim->session, may_resume);
 		sim->is_finished = true;
 		(void)publish(sim);
 		report_warnings(sim);
@@ -250,8 +271,7 @@ static int finish(struct votesim *sim)
 		return VOTESIM_OK;
 	free(sim->error);
 	sim->error = session_result(sim->session)->failures || !sim->misuse
-			     ? format_verdicts(session_core(sim->session), session_result(sim->session),
-					       SELECT_FAILURES, 0)
+			     ? format_verdicts(sim->session, SELECT_FAILURES, 0)
 			     : text_copy(sim->misuse);
 	return VOTESIM_FAILED;
 }
@@ -259,10 +279,15 @@ static int finish(struct votesim *sim)
 static int save_if_wanted(struct votesim *sim, int status)
 {
 	const char *directory = getenv("VOTESIM_SAVE"), *problem;
+	const char *text = open_scenario_text(session_source(sim->session));
 
 	if (!directory || !*directory)
 		return status;
-	problem = session_file_save_in(open_scenario_text(session_source(sim->session)), directory);
+	if (!text) {
+		(void)fail_too_long(sim, "VOTESIM_SAVE", "it cannot be saved");
+		return VOTESIM_FAILED;
+	}
+	problem = session_file_save_in(text, directory);
 	if (!problem)
 		return status;
 	simulation_error(sim, "VOTESIM_SAVE: cannot save the session in %s: %s", directory, problem);
@@ -271,7 +296,7 @@ static int save_if_wanted(struct votesim *sim, int status)
 
 int votesim_finish(struct votesim *sim)
 {
-	return enter(sim) ? library_unlock_with(finish(sim)) : VOTESIM_INVALID;
+	return enter(sim) ? library_unlock_with(finish(sim, true)) : VOTESIM_INVALID;
 }
 
 int votesim_close(struct votesim *sim)
@@ -280,7 +305,7 @@ int votesim_close(struct votesim *sim)
 
 	if (!enter(sim))
 		return VOTESIM_INVALID;
-	status = save_if_wanted(sim, finish(sim));
+	status = save_if_wanted(sim, finish(sim, false));
 	set_thread_error(status ? sim->error : "", VOTESIM_QUIET);
 	destroy(sim);
 	return library_unlock_with(status);
@@ -338,16 +363,15 @@ int votesim_begin(struct votesim *sim, const char *step)
 
 struct callback_watch {
 	struct votesim *sim;
-	size_t trace_size;
+	uint64_t trace_size;
 };
 
 static bool has_news(void *ctx)
 {
 	const struct callback_watch *watch = ctx;
-	size_t size;
 
-	(void)session_trace(watch->sim->session, &size);
-	return size != watch->trace_size || connections_have_changed(watch->sim);
+	return session_trace_size(session_trace(watch->sim->session)) != watch->trace_size ||
+	       connections_have_changed(watch->sim);
 }
 
 int votesim_advance(struct votesim *sim, uint64_t duration_ns)
@@ -361,7 +385,7 @@ int votesim_advance(struct votesim *sim, uint64_t duration_ns)
 				 sim->is_finished ? "the run has ended" : "votesim_advance(): the limit is 365 days");
 		return library_unlock_with(reject(sim));
 	}
-	(void)session_trace(sim->session, &watch.trace_size);
+	watch.trace_size = session_trace_size(session_trace(sim->session));
 	(void)session_sleep(sim->session, session_now_ns(sim->session) + duration_ns, has_news, &watch);
 	return library_unlock_with(publish(sim));
 }
@@ -387,13 +411,25 @@ int votesim_on_node(struct votesim *sim, uint32_t nodeid)
 	return library_unlock_with(VOTESIM_OK);
 }
 
+int votesim_thread_on_node(struct votesim *sim, uint32_t nodeid)
+{
+	if (!enter(sim))
+		return VOTESIM_INVALID;
+	if (node_index(sim, nodeid) < 0)
+		return library_unlock_with(reject(sim));
+	selection_bind_thread((struct node_selection){sim, nodeid});
+	return library_unlock_with(VOTESIM_OK);
+}
+
 struct votesim *simulation_selected(uint32_t *nodeid)
 {
-	if (!selected)
+	const struct node_selection selected = selection_get();
+
+	if (!selected.sim)
 		set_thread_error("there is no cluster to connect to: call votesim_open() or votesim_on_node() first",
 				 0);
-	*nodeid = selected_nodeid;
-	return selected;
+	*nodeid = selected.nodeid;
+	return selected.sim;
 }
 
 /* Is no step of the session, unlike a client's getinfo. False if the node is down, or does not know node `of`. */
@@ -479,25 +515,33 @@ const char *votesim_error(struct votesim *sim)
 
 const char *votesim_notes(struct votesim *sim)
 {
-	return enter(sim) ? leave_with(sim, format_verdicts(session_core(sim->session), session_result(sim->session),
-							    SELECT_OTHER_THAN_FAILURES, 0))
-			  : "";
+	return enter(sim) ? leave_with(sim, format_verdicts(sim->session, SELECT_OTHER_THAN_FAILURES, 0)) : "";
 }
 
 const char *votesim_scenario(struct votesim *sim)
 {
-	return enter(sim) ? leave_with(sim, text_copy(open_scenario_text(session_source(sim->session)))) : "";
+	const char *text;
+
+	if (!enter(sim))
+		return "";
+	text = open_scenario_text(session_source(sim->session));
+	if (!text)
+		(void)fail_too_long(sim, "votesim_scenario()", "its text was not kept");
+	return leave_with(sim, text_copy(text ? text : ""));
 }
 
 int votesim_save(struct votesim *sim, const char *path)
 {
-	const char *problem;
+	const char *text, *problem;
 
 	if (!enter(sim))
 		return VOTESIM_INVALID;
 	if (!path)
 		return library_unlock_with(reject_null(sim, __func__));
-	problem = session_file_save(open_scenario_text(session_source(sim->session)), path);
+	text = open_scenario_text(session_source(sim->session));
+	if (!text)
+		return library_unlock_with(fail_too_long(sim, "votesim_save()", "it cannot be saved"));
+	problem = session_file_save(text, path);
 	if (!problem)
 		return library_unlock_with(VOTESIM_OK);
 	simulation_error(sim, "%s: %s", path, problem);
@@ -529,9 +573,11 @@ const char *votesim_trace(struct votesim *sim, size_t *size)
 	if (!enter(sim))
 		return trace;
 	if (size)
-		trace = session_trace(sim->session, size);
+		trace = session_trace_text(session_trace(sim->session), 0, size);
 	else
 		(void)reject_null(sim, __func__);
+	if (!trace)
+		(void)fail_too_long(sim, "votesim_trace()", "its trace was not kept");
 	library_unlock();
-	return trace;
+	return trace ? trace : "";
 }

@@ -11,16 +11,20 @@
 /* Of one call. Periodic events, such as a quorum device's polls, would otherwise keep it waiting forever. */
 #define BLOCK_MAX_NS (3600000 * SCENARIO_MS)
 
+struct client_handle;
+
 struct votesim {
 	struct api_session *session;
 	unsigned int flags;
-	pthread_t owner; /* the thread that opened it */
+	pthread_t owner;  /* the thread that opened it */
+	uint64_t binding; /* what identifies it to bound threads (selected_node.c); 0: there are none */
+	struct votesim *next_bound;
 	uint32_t failures_reported;
 	bool is_stuck_reported, is_finished, has_failed;
 	char *misuse;           /* the first error of the test that fails the session, or NULL */
 	char *error, *returned; /* the strings that the caller may hold */
 	struct {                /* of the libvotequorum or libquorum call in progress */
-		uint32_t client;
+		const struct client_handle *caller;
 		enum verb verb;
 		bool has_reply, has_callback;
 		int error;
@@ -34,7 +38,8 @@ struct votesim {
 
 /* Where new connections go; NULL, after printing an error, if no simulation is open. */
 struct votesim *simulation_selected(uint32_t *nodeid);
-/* session_call(), which also reports errors and failures, and updates the connections. False: the step was rejected. */
+/* session_call(), which also reports errors and failures, and updates the connections. False: the step was rejected,
+ * which fails the session. */
 bool simulation_call(struct votesim *sim, const char *step);
 /* The same for session_wait() and session_sleep(). */
 bool simulation_wait(struct votesim *sim, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx);

@@ -82,8 +82,14 @@ int votesim_begin(struct votesim *sim, const char *step);
 /* Lets virtual time pass, but returns early when a client has a new callback or reply, or has lost its daemon. */
 int votesim_advance(struct votesim *sim, uint64_t duration_ns);
 
-/* Later calls of votequorum_initialize() and quorum_initialize(), in any thread, connect to this node of this simulation. */
+/* Later calls of votequorum_initialize() and the like connect to this node: in the calling thread, and in all unbound ones. */
 int votesim_on_node(struct votesim *sim, uint32_t nodeid);
+
+/*
+ * Binds the calling thread, and the threads that it creates from now on, to this node. The binding ends with the simulation, or
+ * when the thread itself calls votesim_on_node() or votesim_open().
+ */
+int votesim_thread_on_node(struct votesim *sim, uint32_t nodeid);
 
 /* 1 if the node is quorate; 0 if it is inquorate or down; -1 if there is no such node. */
 int votesim_quorate(struct votesim *sim, uint32_t nodeid);
@@ -97,7 +103,12 @@ uint64_t votesim_now_ns(struct votesim *sim);
  */
 const char *votesim_error(struct votesim *sim);
 
-/* The session so far as a scenario file, library calls included. `votesim run` reproduces the session from it. */
+/*
+ * The session so far as a scenario file, library calls included. `votesim run` reproduces the session from it.
+ *
+ * A session may be of any length, but a file has at most 100,000 steps and 16 MiB. Beyond that, votesim_scenario(),
+ * votesim_save(), votesim_trace() and $VOTESIM_SAVE fail the session.
+ */
 const char *votesim_scenario(struct votesim *sim);
 /*
  * Writes that file. It replaces a saved session, but no input, and nothing that looks like another scenario, a corosync.conf,

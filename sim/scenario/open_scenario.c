@@ -2,10 +2,15 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/scenario/read_clients.h"
 #include "sim/scenario/read_repeat.h"
 #include "sim/scenario/tree_text.h"
 
 #define NO_OP_STEP "  - wait: 0s\n"
+#define SPARE_CLIENTS 16u /* on each node */
+#define SPARE_CLIENTS_MAX 1024u
+
+_Static_assert(STEPS_MAX == 100000 && TREE_BYTES_MAX == 16 << 20, "as TOO_LONG_TO_SAVE says");
 
 struct open_parser {
 	struct reader reader;
@@ -13,18 +18,24 @@ struct open_parser {
 	struct step *steps;
 	uint32_t step_capacity;
 	const struct tree *always; /* the top-level one, which is stored in the first step */
-	uint32_t weight;           /* YAML values so far */
+	uint64_t weight;           /* YAML values so far */
+	uint64_t shift;            /* see open_scenario_shift() */
+	uint32_t first_shifted;    /* the steps from this one on have no gap between them */
+	struct step_memory memory; /* reader.reading.arena is that of the append in progress */
 };
 
 struct open_scenario {
 	struct open_parser *parser;
-	char *text;
-	size_t size, capacity;
+	char *text; /* NULL: dropped */
+	uint64_t size;
+	size_t capacity;
 	uint32_t lines;
+	uint8_t *accepted_errors;           /* by step of the text, for the next parser; NULL: none */
+	bool parses_all;                    /* at the next append */
 	struct {                            /* the state before the last append */
 		struct open_parser *parser; /* if it was replaced; otherwise `copy` has its state */
 		struct open_parser copy;
-		size_t size;
+		uint64_t size;
 		uint32_t lines;
 	} undo;
 };
@@ -35,14 +46,23 @@ static void append_text(struct open_scenario *open, const char *text)
 {
 	const size_t size = strlen(text);
 
-	if (open->size + size + sizeof NO_OP_STEP > open->capacity) {
-		open->capacity = 2 * (open->size + size + sizeof NO_OP_STEP);
+	if (open->text && open->size + size + sizeof NO_OP_STEP > open->capacity) {
+		open->capacity = 2 * ((size_t)open->size + size + sizeof NO_OP_STEP);
 		open->text = reallocate(open->text, open->capacity, 1);
 	}
-	memcpy(open->text + open->size, text, size + 1);
+	if (open->text)
+		memcpy(open->text + open->size, text, size + 1);
 	open->size += size;
 	for (const char *at = text; (at = strchr(at, '\n')); at++)
 		open->lines++;
+}
+
+static bool is_too_long(const struct open_scenario *open)
+{
+	const struct open_parser *parser = open->parser;
+
+	return open->size > TREE_BYTES_MAX || parser->weight > TREE_VALUES_MAX ||
+	       parser->shift + parser->scenario.step_count > STEPS_MAX;
 }
 
 static char *format_head(const struct tree *head)
@@ -89,9 +109,6 @@ static void add_flat_steps(struct open_parser *parser, struct position at)
 	struct reader *reader = &parser->reader;
 	const uint32_t first = parser->scenario.step_count, count = first + reader->flat_count;
 
-	if (count > STEPS_MAX || parser->weight > TREE_VALUES_MAX)
-		mistake(&reader->reading, at, "the session is too long: the limit is %u steps with %u YAML values",
-			STEPS_MAX, TREE_VALUES_MAX);
 	if (count > parser->step_capacity) {
 		parser->step_capacity = 2 * count + 6;
 		parser->steps = reallocate(parser->steps, parser->step_capacity, sizeof *parser->steps);
@@ -144,8 +161,19 @@ static void parser_free(struct open_parser *parser)
 	if (!parser)
 		return;
 	arena_free(parser->reader.reading.arena.blocks);
+	step_memory_free(&parser->memory);
 	free(parser->steps);
 	free(parser);
+}
+
+/* Ends an append. The arena stays for as long as one of the steps from `first` on does, or for good. */
+static void keep_arena(struct open_parser *parser, uint32_t first, bool is_for_good)
+{
+	struct arena *arena = &parser->reader.reading.arena;
+
+	step_memory_add(&parser->memory,
+			(struct step_arena){arena->blocks, first, is_for_good ? first : parser->scenario.step_count});
+	*arena = (struct arena){0};
 }
 
 /* Parses the whole text. NULL on error. */
@@ -243,6 +271,10 @@ static bool may_add_nodes(const struct scenario *scenario, const struct tree *tr
 
 void open_scenario_commit(struct open_scenario *open)
 {
+	const struct scenario *now = &open->parser->scenario, *before = &open->undo.copy.scenario;
+
+	keep_arena(open->parser, before->step_count,
+		   open->undo.parser || now->clients != before->clients || now->client_count != before->client_count);
 	parser_free(open->undo.parser);
 	open->undo.parser = NULL;
 }
@@ -259,10 +291,26 @@ void open_scenario_undo(struct open_scenario *open)
 		parser_free(parser);
 		return;
 	}
-	copy->reader.reading.arena = parser->reader.reading.arena;
-	copy->scenario.steps = copy->steps = parser->steps;
+	arena_free(parser->reader.reading.arena.blocks);
+	copy->scenario.numbered_steps = copy->scenario.steps = copy->steps = parser->steps;
 	copy->step_capacity = parser->step_capacity;
 	*parser = *copy;
+}
+
+static bool parse_all(struct open_scenario *open, char *error)
+{
+	if (!open->text || is_too_long(open)) {
+		(void)snprintf(error, OPEN_ERROR_MAX,
+			       TOO_LONG_TO_SAVE ", so it cannot be replayed, as this step requires: add nodes, lossy "
+						"links and further clients earlier");
+		return false;
+	}
+	open->undo.parser = open->parser;
+	open->parser = parser_new(open->text, error);
+	for (uint32_t i = 0; open->parser && open->accepted_errors && i < open->parser->scenario.step_count; i++)
+		if (open->accepted_errors[i])
+			open->parser->steps[i].expect.reply.error = open->accepted_errors[i];
+	return open->parser != NULL;
 }
 
 /* A position in text that is then discarded would be of no use without the text. */
@@ -279,27 +327,18 @@ bool open_scenario_append(struct open_scenario *open, const char *steps, const s
 	struct reading reading = step_text_reading("step", error);
 	const struct tree *tree = step_text_parse(&reading, steps);
 	char *text = tree ? step_text_format(tree, timing) : NULL;
-	const bool parses_all = tree && may_add_nodes(&open->parser->scenario, tree);
+	const bool parses_all = open->parses_all || (tree && may_add_nodes(&open->parser->scenario, tree));
 	bool is_valid;
 
 	arena_free(reading.arena.blocks);
+	open->parses_all = false;
 	if (!text)
 		return false;
 	open->undo.copy = *open->parser;
 	open->undo.size = open->size;
 	open->undo.lines = open->lines;
 	append_text(open, text);
-	if (open->size > TREE_BYTES_MAX) {
-		(void)snprintf(error, OPEN_ERROR_MAX, "the session is too long: the limit is %u bytes",
-			       TREE_BYTES_MAX);
-		is_valid = false;
-	} else if (parses_all) {
-		open->undo.parser = open->parser;
-		open->parser = parser_new(open->text, error);
-		is_valid = open->parser != NULL;
-	} else {
-		is_valid = parser_append(open->parser, text, open->undo.lines, error);
-	}
+	is_valid = parses_all ? parse_all(open, error) : parser_append(open->parser, text, open->undo.lines, error);
 	if (!is_valid) {
 		open_scenario_undo(open);
 		quote_rejected(error, text);
@@ -320,10 +359,13 @@ struct open_scenario *open_scenario_new(const char *text, char **steps, char err
 	} else if (tree) {
 		char *head = format_head(tree);
 
+		open->text = allocate(1, 1);
 		append_text(open, head);
 		free(head);
 		open->parser = parser_new(open->text, error);
 	}
+	if (open->parser)
+		keep_arena(open->parser, 0, true);
 	/* The top-level `always` is parsed together with the first step, but its errors belong here. */
 	if (open->parser && open->parser->always) {
 		if (open_scenario_append(open, NO_OP_STEP, NULL, error)) {
@@ -347,7 +389,21 @@ void open_scenario_free(struct open_scenario *open)
 {
 	parser_free(open->parser);
 	free(open->text);
+	free(open->accepted_errors);
 	free(open);
+}
+
+void open_scenario_accept_error(struct open_scenario *open, uint64_t step, int error)
+{
+	struct open_parser *parser = open->parser;
+
+	if (step >= parser->shift + parser->first_shifted && step < parser->shift + parser->scenario.step_count)
+		parser->steps[step - parser->shift].expect.reply.error = error;
+	if (step >= STEPS_MAX)
+		return;
+	if (!open->accepted_errors)
+		open->accepted_errors = allocate(STEPS_MAX, sizeof *open->accepted_errors);
+	open->accepted_errors[step] = (uint8_t)error;
 }
 
 void open_scenario_annotate(struct open_scenario *open, const char *line)
@@ -364,8 +420,77 @@ const struct scenario *open_scenario_get(const struct open_scenario *open)
 
 const char *open_scenario_text(struct open_scenario *open)
 {
+	if (is_too_long(open))
+		return NULL;
 	/* A file needs at least one step. */
 	(void)snprintf(open->text + open->size, sizeof NO_OP_STEP, "%s",
 		       open->parser->scenario.step_count ? "" : NO_OP_STEP);
 	return open->text;
+}
+
+/* ---- long scenarios ---- */
+
+void open_scenario_recall(struct open_scenario *open)
+{
+	open->parses_all = true;
+}
+
+static void add_spare_clients(void *context)
+{
+	struct reader *reader = context;
+	const uint32_t nodes = reader->scenario->node_count;
+
+	for (uint32_t i = 0; i < SPARE_CLIENTS && (i < 2 || (i + 1) * nodes <= SPARE_CLIENTS_MAX); i++)
+		for (uint32_t node = 0; node < nodes; node++)
+			client_add_spare(reader, node);
+}
+
+bool open_scenario_reserve(struct open_scenario *open)
+{
+	struct open_parser *parser = open->parser;
+	char error[OPEN_ERROR_MAX];
+
+	parser->scenario.has_reserve = parser->scenario.has_ipc = true;
+	parser->reader.reading.message = error;
+	return attempt(&parser->reader.reading, add_spare_clients, &parser->reader);
+}
+
+void open_scenario_forget(struct open_scenario *open, const struct step_move *moves)
+{
+	struct open_parser *parser = open->parser;
+	const uint32_t count = parser->scenario.step_count;
+
+	for (uint32_t i = 0; i < count; i++) {
+		const struct step *step = &parser->steps[i];
+
+		if (moves[i].is_kept) {
+			parser->steps[moves[i].to] = *step;
+			continue;
+		}
+		parser->steps[moves[i].to] = (struct step){.verb = VERB_WAIT, .at = step->at, .has_at = true};
+		parser->first_shifted = moves[i].to + 1;
+	}
+	parser->scenario.step_count = moves[count - 1].to + 1;
+	parser->scenario.has_repeats = true; /* step numbers differ from indexes */
+	parser->shift += count - parser->scenario.step_count;
+	step_memory_move(&parser->memory, moves);
+	if (is_too_long(open)) {
+		free(open->text);
+		open->text = NULL;
+	}
+}
+
+uint64_t open_scenario_shift(const struct open_scenario *open)
+{
+	return open->parser->shift;
+}
+
+bool open_scenario_has_gaps(const struct open_scenario *open)
+{
+	return open->parser->first_shifted != 0;
+}
+
+uint64_t open_scenario_size(const struct open_scenario *open)
+{
+	return open->size;
 }

@@ -8,6 +8,7 @@
 #include "sim/scenario/short_forms.h"
 
 #define DEVICE_NAME "corosync-qdevice"
+#define SPARE_NAME "" /* no step can give it */
 
 /* ---- options -------------------------------------------------------------------- */
 
@@ -195,18 +196,24 @@ static void check_call(struct reader *reader, const struct fields *fields, enum 
 		is_quorum ? "" : ": use a client with 'library: quorum'");
 }
 
-/*
- * Sets the options that the `fault` steps before a client's first call have left open. Works on a copy of the clients,
- * because a session restores the old array if the step has an error.
- */
-static void decide_options(struct reader *reader, const struct fields *fields, enum verb call, uint32_t index)
+/* Call before changing a client: a session restores the old array if the step has an error. */
+static void copy_clients(struct reader *reader)
 {
 	struct scenario_client *clients = take(&reader->reading, reader->client_room, sizeof(*clients));
-	struct scenario_client *client = &clients[index], now;
+
+	memcpy(clients, reader->clients, reader->scenario->client_count * sizeof(*clients));
+	reader->scenario->clients = reader->clients = clients;
+}
+
+/* Sets the options that the `fault` steps before a client's first call have left open. */
+static void decide_options(struct reader *reader, const struct fields *fields, enum verb call, uint32_t index)
+{
+	struct scenario_client *client, now;
 	const struct client_use *before = &reader->client_uses[index];
 	struct client_use use;
 
-	memcpy(clients, reader->clients, reader->scenario->client_count * sizeof(*clients));
+	copy_clients(reader);
+	client = &reader->clients[index];
 	read_options(reader, fields, &now, &use);
 	read_library_options(reader, fields, call, &now, &use);
 	client->manual = now.manual;
@@ -222,7 +229,6 @@ static void decide_options(struct reader *reader, const struct fields *fields, e
 		client->model = now.model;
 	client->awaits_first_call = false;
 	check_library(reader, fields, client);
-	reader->scenario->clients = reader->clients = clients;
 }
 
 uint32_t client_use(struct reader *reader, const struct fields *fields, enum verb call)
@@ -242,7 +248,11 @@ uint32_t client_use(struct reader *reader, const struct fields *fields, enum ver
 		check_call(reader, fields, call, index);
 		return index;
 	}
-	make_room(reader, fields->map->at);
+	index = find_scenario_client(reader, node, SPARE_NAME);
+	if (index < reader->scenario->client_count)
+		copy_clients(reader);
+	else
+		make_room(reader, fields->map->at);
 	reader->clients[index].name = name;
 	reader->clients[index].node = node;
 	reader->client_uses[index].line = fields->map->at.line;
@@ -251,7 +261,16 @@ uint32_t client_use(struct reader *reader, const struct fields *fields, enum ver
 	reader->clients[index].awaits_first_call = is_fault && field(fields, "dispatch") == NULL;
 	check_library(reader, fields, &reader->clients[index]);
 	check_call(reader, fields, call, index);
-	return reader->scenario->client_count++;
+	reader->scenario->client_count += index == reader->scenario->client_count;
+	return index;
+}
+
+/* It links libquorum, for which a run needs more state, so that it can become either kind. */
+void client_add_spare(struct reader *reader, uint32_t node)
+{
+	make_room(reader, reader->scenario->at);
+	reader->clients[reader->scenario->client_count++] =
+		(struct scenario_client){.name = SPARE_NAME, .node = node, .library = LIBRARY_QUORUM};
 }
 
 void client_add_device(struct reader *reader, uint32_t node, struct position at)
@@ -283,7 +302,8 @@ void client_add_real(struct reader *reader, uint32_t node, uint32_t number, stru
 static const char *client_of_node(struct reader *reader, const char *node)
 {
 	for (uint32_t i = 0; i < reader->scenario->client_count; i++)
-		if ((int)reader->clients[i].node == scenario_find_node(reader->scenario, node))
+		if (*reader->clients[i].name &&
+		    (int)reader->clients[i].node == scenario_find_node(reader->scenario, node))
 			return take_format(&reader->reading, "%s@%s", reader->clients[i].name, node);
 	return reader->clients[0].name;
 }
@@ -296,7 +316,8 @@ static _Noreturn void unknown_client(struct reader *reader, struct position at, 
 	if (reader->clients_incomplete)
 		mistake_follows(&reader->reading);
 	for (uint32_t i = 0; i < reader->scenario->client_count && count < 256; i++)
-		if (count == 0 || strcmp(words[count - 1], reader->clients[i].name) != 0)
+		if (*reader->clients[i].name &&
+		    (count == 0 || strcmp(words[count - 1], reader->clients[i].name) != 0))
 			words[count++] = reader->clients[i].name;
 	if (count > 0 && scenario_find_node(reader->scenario, name) >= 0)
 		mistake(&reader->reading, at,

@@ -14,6 +14,8 @@ uint32_t client_known(struct reader *reader, const struct fields *fields);
 struct index_list clients_named(struct reader *reader, const struct tree *key);
 /* corosync-qdevice of a node: no step calls in its name. */
 void client_add_device(struct reader *reader, uint32_t node, struct position at);
+/* A place for a client that a later step creates on this node. */
+void client_add_spare(struct reader *reader, uint32_t node);
 /* What stands for the `number`th connection of real programs at a node. */
 void client_add_real(struct reader *reader, uint32_t node, uint32_t number, struct position at);
 

@@ -2,25 +2,35 @@
  * A world and a checker are laid out for their whole scenario, which a session does not know in advance. When a step needs
  * more, such as another client, the session starts a new run and replays the earlier steps. Runs are deterministic, so the
  * replay reaches the same state; comparing the traces confirms it.
+ *
+ * A long session cannot afford that. It replays once more, with a reserve for later steps, and from then on forgets its old
+ * steps at intervals. A step that exceeds the reserve is replayed from the text, for as long as there is one.
  */
 #include "sim/stage/api_session.h"
 
 #include <inttypes.h>
 
+#include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/process_signals.h"
 #include "sim/base/text.h"
+#include "sim/judge/warnings.h"
 #include "sim/scenario/step_schedule.h"
 #include "sim/stage/core_choice.h"
+#include "sim/stage/old_steps.h"
+#include "sim/stage/race_trials.h"
+#include "sim/stage/session_trace.h"
 #include "sim/world/stepping.h"
 
 #define NO_TIME UINT64_MAX
+#define TIDY_STEPS 1024u
+#define TIDY_BYTES (512u << 10)
 
 struct session_run {
 	struct api_session *session;
-	struct run *run; /* NULL before the first step, and after the end */
+	struct run *run; /* NULL before the first step */
 	struct run_result result;
-	struct trace trace;
+	struct session_trace trace;
 	uint32_t steps_begun;
 	uint64_t begin_ns;                     /* of the last step */
 	bool has_waited;                       /* time or events have passed in session_wait() since then */
@@ -29,6 +39,12 @@ struct session_run {
 	uint64_t output_count;                 /* of the services, since the start */
 	struct outgoing *outputs;              /* those that have not been taken; they own their data */
 	uint32_t outputs_kept, outputs_capacity;
+};
+
+struct session_mark { /* a state to return to */
+	bool is_valid;
+	struct stage_copy stage;
+	struct session_run run;
 };
 
 struct api_session {
@@ -43,13 +59,15 @@ struct api_session {
 	uint64_t outputs_taken;
 	struct step_schedule schedule;
 	uint64_t schedule_began_ns; /* what the `after` of its first step counts from */
-	char *schedule_error;       /* of a step that was rejected when it was due */
-	/* The state before the last steps that start with a verb. A later `expect` step may look back at them. */
-	struct {
-		bool is_wanted, is_valid;
-		struct stage_copy stage;
-		struct session_run run;
-	} mark;
+	char *own_error;            /* see session_take_error() */
+	struct session_mark mark;   /* before some step with a verb; a later `expect` step may look back at that */
+	struct session_mark end;    /* before the final checks */
+	bool marks_each_step;
+	bool cannot_reserve;
+	uint32_t tidy_steps;                 /* the interval */
+	uint64_t tidied_steps, tidied_bytes; /* the size of the text at the last time */
+	bool has_trace_reader;
+	uint64_t trace_read; /* by it */
 };
 
 static struct world *world_of(const struct session_run *run)
@@ -61,8 +79,16 @@ static void observe(void *ctx, const struct world_view *view, const struct obser
 {
 	struct session_run *run = ctx;
 	const struct observer *observer = &run->session->observer;
+	const uint64_t shift = open_scenario_shift(run->session->source);
 
-	trace_observe(&run->trace, view, observation);
+	if (shift) {
+		struct observation as_in_text = *observation;
+
+		as_in_text.step += (uint32_t)shift;
+		trace_observe(&run->trace.rest, view, &as_in_text);
+	} else {
+		trace_observe(&run->trace.rest, view, observation);
+	}
 	if (observation->kind == OBSERVE_STEP_BEGIN) {
 		run->steps_begun = observation->step + 1;
 		run->begin_ns = observation->time_ns;
@@ -91,7 +117,7 @@ static struct session_run *run_new(struct api_session *session, bool starts)
 
 	run->session = session;
 	run->result.scenario = scenario;
-	trace_init(&run->trace, scenario, true, false, false);
+	trace_init(&run->trace.rest, scenario, true, false, false);
 	if (starts) {
 		run->run = run_begin(
 			scenario,
@@ -110,7 +136,7 @@ static void run_free(struct session_run *run)
 	if (run->run)
 		run_abandon(run->run);
 	run_result_free(&run->result);
-	trace_free(&run->trace);
+	session_trace_free(&run->trace);
 	while (run->outputs_kept)
 		free((void *)(uintptr_t)run->outputs[--run->outputs_kept].data);
 	free(run->outputs);
@@ -161,6 +187,14 @@ static uint64_t previous_start_ns(const struct api_session *session)
 									: session->current->begin_ns;
 }
 
+/* `at` ends with the first year. */
+static struct step_timing timing_at(uint64_t time_ns, uint64_t previous_ns, bool settle)
+{
+	if (time_ns <= DURATION_MAX_NS)
+		return (struct step_timing){.has_at = true, .time_ns = time_ns, .settle = settle};
+	return (struct step_timing){.has_after = true, .time_ns = time_ns - previous_ns, .settle = settle};
+}
+
 /*
  * In a file, a step's timing decides when the previous step ends. Here that step may have ended already, or time may have
  * passed in it. Computes the timing with which a file starts `step` when the session does. False: that time has passed.
@@ -185,8 +219,9 @@ static bool translate_timing(const struct api_session *session, const struct ste
 	}
 	if (in_step && (!has_time || start_ns >= now_ns)) {
 		/* at least 1 ns later, because a step starts before the other events of its instant */
-		timing->has_at = *differs = true;
-		timing->time_ns = has_time && start_ns > now_ns ? start_ns : now_ns + 1;
+		*timing =
+			timing_at(has_time && start_ns > now_ns ? start_ns : now_ns + 1, run->begin_ns, step->settle);
+		*differs = true;
 		return true;
 	}
 	if (!in_step && start_ns >= now_ns) {
@@ -203,21 +238,36 @@ static bool translate_timing(const struct api_session *session, const struct ste
 	return false;
 }
 
-static bool append(struct api_session *session, const char *steps, char *error)
+/* The index of a step that is given by its place in the text. It must be one of the latest. */
+static uint32_t index_of(const struct api_session *session, uint64_t step)
 {
-	const uint32_t first = session_scenario(session)->step_count;
+	return (uint32_t)(step - open_scenario_shift(session->source));
+}
+
+static bool append_timed(struct api_session *session, const char *steps, const struct step_timing *timing,
+			 bool recalls, char *error)
+{
+	if (recalls)
+		open_scenario_recall(session->source);
+	return open_scenario_append(session->source, steps, timing, error);
+}
+
+static bool append(struct api_session *session, const char *steps, bool recalls, char *error)
+{
+	const uint64_t first = session_step_count(session);
 	struct step_timing timing;
 	bool is_valid, differs;
 
-	if (!open_scenario_append(session->source, steps, NULL, error))
+	if (!append_timed(session, steps, NULL, recalls, error))
 		return false;
 	if (!first)
 		return true;
-	is_valid = translate_timing(session, &session_scenario(session)->steps[first], &timing, &differs, error);
+	is_valid = translate_timing(session, &session_scenario(session)->steps[index_of(session, first)], &timing,
+				    &differs, error);
 	if (is_valid && !differs)
 		return true;
 	open_scenario_undo(session->source);
-	return is_valid && open_scenario_append(session->source, steps, &timing, error);
+	return is_valid && append_timed(session, steps, &timing, recalls, error);
 }
 
 /* ---- replaying ---- */
@@ -235,26 +285,31 @@ static bool looks_back(const struct scenario *scenario, uint32_t first)
 	return false;
 }
 
-static void set_mark(struct api_session *session)
+static void set_mark(struct api_session *session, struct session_mark *mark)
 {
-	stage_save(run_stage(session->current->run), &session->mark.stage);
-	session->mark.run = *session->current;
-	session->mark.is_valid = true;
+	stage_save(run_stage(session->current->run), &mark->stage);
+	mark->run = *session->current;
+	mark->is_valid = true;
 }
 
-static void return_to_mark(struct api_session *session)
+static void return_to_mark(struct api_session *session, const struct session_mark *mark)
 {
 	struct session_run *run = session->current;
-	const struct session_run *mark = &session->mark.run;
+	struct verdict *verdicts = run->result.verdicts;
 
-	stage_restore(run_stage(run->run), &session->mark.stage);
-	run->result.verdict_count = mark->result.verdict_count;
-	run->result.failures = mark->result.failures;
-	run->result.hazards = mark->result.hazards;
-	run->result.warnings = mark->result.warnings;
-	run->trace.size = mark->trace.size;
-	run->steps_begun = mark->steps_begun;
-	run->output_count = mark->output_count;
+	stage_restore(run_stage(run->run), &mark->stage);
+	free(run->result.exercised);
+	run->result = mark->run.result;
+	run->result.verdicts = verdicts;
+	run->trace.rest.size = mark->run.trace.rest.size;
+	run->steps_begun = mark->run.steps_begun;
+	run->output_count = mark->run.output_count;
+}
+
+static void clear_mark(struct session_mark *mark)
+{
+	mark->is_valid = false;
+	stage_copy_free(&mark->stage);
 }
 
 static bool replay_all(struct api_session *session, enum session_until until, char *error)
@@ -262,8 +317,7 @@ static bool replay_all(struct api_session *session, enum session_until until, ch
 	struct session_run *old = session->current, *run = run_new(session, true);
 
 	run_steps(run, until);
-	if (old->trace.size &&
-	    (run->trace.size < old->trace.size || memcmp(run->trace.text, old->trace.text, old->trace.size) != 0)) {
+	if (!session_trace_continues(&run->trace, &old->trace)) {
 		(void)snprintf(error, OPEN_ERROR_MAX,
 			       "this step changes how the whole run is simulated, and the earlier steps would then "
 			       "give other "
@@ -274,15 +328,15 @@ static bool replay_all(struct api_session *session, enum session_until until, ch
 	}
 	run_free(old);
 	session->current = run;
-	session->mark.is_valid = false;
-	stage_copy_free(&session->mark.stage);
+	clear_mark(&session->mark);
+	clear_mark(&session->end);
 	return true;
 }
 
 static bool fits(const struct session_run *run, const struct scenario *scenario, uint32_t first)
 {
 	return run->run && scenario == run->result.scenario && scenario->has_ipc == run->has_ipc &&
-	       scenario->clients == run->clients && stage_fits(run_stage(run->run), first);
+	       (scenario->has_reserve || scenario->clients == run->clients) && stage_fits(run_stage(run->run), first);
 }
 
 static bool has_ended(const struct api_session *session, char *error)
@@ -313,48 +367,137 @@ static bool are_interjected(const struct scenario *scenario, uint32_t first)
 	       (step->during || (step->verb == VERB_WAIT && !step->wait_ns));
 }
 
+/* ---- adding steps ---- */
+
+static bool has_reload(const struct scenario *scenario, uint32_t first)
+{
+	while (first < scenario->step_count && scenario->steps[first].verb != VERB_RELOAD)
+		first++;
+	return first < scenario->step_count;
+}
+
+/* Also before a reload, since the steps before that keep their places for good. */
+static bool is_time_to_tidy(const struct api_session *session, uint32_t first)
+{
+	const struct scenario *scenario = session_scenario(session);
+
+	return first && scenario->steps[first].verb != VERB_NONE &&
+	       (session_step_count(session) >= session->tidied_steps + session->tidy_steps ||
+		open_scenario_size(session->source) >= session->tidied_bytes + TIDY_BYTES ||
+		(session->tidied_steps && has_reload(scenario, first)));
+}
+
+static void note_tidied(struct api_session *session)
+{
+	session->tidied_steps = session_step_count(session);
+	session->tidied_bytes = open_scenario_size(session->source);
+}
+
+/* Returns the new index of the step. */
+static uint32_t tidy(struct api_session *session, uint32_t first)
+{
+	struct session_run *run = session->current;
+	const uint32_t moved = old_steps_forget(session->source, run->run, &run->result, first);
+
+	run->steps_begun -= first - moved;
+	if (session->has_trace_reader)
+		session_trace_drop(&run->trace, session->trace_read);
+	else if (!open_scenario_text(session->source))
+		session_trace_drop(&run->trace, UINT64_MAX);
+	note_tidied(session);
+	return moved;
+}
+
+/* Commits the steps from `first` on, and continues the current run with them. */
+static void continue_run(struct api_session *session, uint32_t first, enum session_until until)
+{
+	const struct scenario *scenario = session_scenario(session);
+	const bool tidies = is_time_to_tidy(session, first);
+
+	open_scenario_commit(session->source);
+	if (tidies)
+		session->first_new_step = first = tidy(session, first);
+	if (looks_back(scenario, first))
+		return_to_mark(session, &session->mark);
+	else if (tidies || (session->marks_each_step && scenario->steps[first].verb != VERB_NONE))
+		set_mark(session, &session->mark);
+	world_use_reserve(world_of(session->current), first);
+	run_steps(session->current, until);
+}
+
+enum addition { ADD_DONE, ADD_REJECTED, ADD_NEEDS_OLD_STEPS, ADD_CANNOT_RESERVE };
+
+/* After an append, which the caller undoes unless the result is ADD_DONE. */
+static enum addition run_appended(struct api_session *session, uint32_t first, enum session_until until, char *error)
+{
+	const struct scenario *scenario = session_scenario(session);
+	const bool goes_back = looks_back(scenario, first);
+	const bool reserves = !scenario->has_reserve && !session->cannot_reserve &&
+			      (session->tidied_steps || is_time_to_tidy(session, first));
+
+	guard_core(session);
+	session->first_new_step = first;
+	session->marks_each_step = session->marks_each_step || goes_back;
+	if (!reserves && fits(session->current, scenario, first) && (!goes_back || session->mark.is_valid)) {
+		continue_run(session, first, until);
+		return ADD_DONE;
+	}
+	if (open_scenario_has_gaps(session->source))
+		return ADD_NEEDS_OLD_STEPS;
+	if ((reserves && !open_scenario_reserve(session->source)) || !replay_all(session, until, error))
+		return reserves ? ADD_CANNOT_RESERVE : ADD_REJECTED;
+	open_scenario_commit(session->source);
+	if (reserves)
+		note_tidied(session);
+	return ADD_DONE;
+}
+
+static enum addition add_steps(struct api_session *session, const char *steps, enum session_until until, bool recalls,
+			       char *error)
+{
+	const uint64_t count = session_step_count(session);
+	const enum session_until after_call = end_of_call(session);
+	enum addition result = ADD_REJECTED;
+	bool is_interjection;
+
+	if (!append(session, steps, recalls, error))
+		return ADD_REJECTED;
+	is_interjection = are_interjected(session_scenario(session), index_of(session, count));
+	if (suits_core(session->core, session_scenario(session), error))
+		result = run_appended(session, index_of(session, count),
+				      until == UNTIL_SETTLED && is_interjection ? after_call : until, error);
+	if (result == ADD_DONE)
+		session->is_interjection = is_interjection;
+	else
+		open_scenario_undo(session->source);
+	return result;
+}
+
 /* Adds the steps to the scenario and runs them, whatever is scheduled. */
 static bool run_now(struct api_session *session, const char *steps, enum session_until until, char *error)
 {
-	struct session_run *run = session->current;
-	const uint32_t first = session_scenario(session)->step_count;
-	const enum session_until after_call = end_of_call(session);
-	const struct scenario *scenario;
-	bool goes_back;
+	const bool could_reserve = !session->cannot_reserve;
+	enum addition result;
+	bool recalls = false;
 
 	if (has_ended(session, error))
 		return false;
-	if (!append(session, steps, error))
-		return false;
-	scenario = session_scenario(session);
-	if (!suits_core(session->core, scenario, error)) {
-		open_scenario_undo(session->source);
-		return false;
+	while ((result = add_steps(session, steps, until, recalls, error)) > ADD_REJECTED) {
+		recalls = recalls || result == ADD_NEEDS_OLD_STEPS;
+		session->cannot_reserve = session->cannot_reserve || result == ADD_CANNOT_RESERVE;
 	}
-	guard_core(session);
-	session->first_new_step = first;
-	if (until == UNTIL_SETTLED && are_interjected(scenario, first))
-		until = after_call;
-	goes_back = looks_back(scenario, first);
-	session->mark.is_wanted = session->mark.is_wanted || goes_back;
-	if (!fits(run, scenario, first) || (goes_back && !session->mark.is_valid)) {
-		if (!replay_all(session, until, error)) {
-			open_scenario_undo(session->source);
-			return false;
-		}
-	} else {
-		if (goes_back)
-			return_to_mark(session);
-		else if (session->mark.is_wanted && scenario->steps[first].verb != VERB_NONE)
-			set_mark(session);
-		run_steps(run, until);
-	}
-	open_scenario_commit(session->source);
-	session->is_interjection = are_interjected(scenario, first);
-	return true;
+	if (result == ADD_REJECTED && could_reserve) /* the steps were to blame, not the reserve */
+		session->cannot_reserve = false;
+	return result == ADD_DONE;
 }
 
 /* ---- the schedule ---- */
+
+static void keep_error(struct api_session *session, const char *what, const char *error)
+{
+	if (!session->own_error)
+		session->own_error = text_format("%s: %s", what, error);
+}
 
 /* The time that the first scheduled step names; 0 if it names none. */
 static uint64_t scheduled_time_ns(const struct api_session *session)
@@ -368,7 +511,7 @@ static uint64_t scheduled_time_ns(const struct api_session *session)
 static uint64_t scheduled_start_ns(const struct api_session *session)
 {
 	const struct scheduled_step *step = schedule_first(&session->schedule);
-	struct world *world = session->current->run ? world_of(session->current) : NULL;
+	struct world *world = session_world(session) ? world_of(session->current) : NULL;
 	const uint64_t now_ns = session_now_ns(session);
 
 	if (!step || session->current->result.stuck)
@@ -389,11 +532,10 @@ static void start_scheduled(struct api_session *session)
 	if (time_ns <= now_ns && (session_in_step(session) || timing.settle))
 		timing = (struct step_timing){.settle = timing.settle};
 	else if (session->schedule_began_ns != previous_start_ns(session) || time_ns <= now_ns)
-		timing = (struct step_timing){
-			.has_at = true, .time_ns = time_ns > now_ns ? time_ns : now_ns, .settle = timing.settle};
+		timing = timing_at(time_ns > now_ns ? time_ns : now_ns, previous_start_ns(session), timing.settle);
 	text = schedule_pop(&session->schedule, &timing);
-	if (!run_now(session, text, UNTIL_BEGUN, error) && !session->schedule_error)
-		session->schedule_error = text_copy(error);
+	if (!run_now(session, text, UNTIL_BEGUN, error))
+		keep_error(session, "a scheduled step could not start", error);
 	session->schedule_began_ns = session->current->begin_ns;
 	free(text);
 }
@@ -475,8 +617,12 @@ static bool enter_step(struct api_session *session)
 
 	if (session_in_step(session))
 		return !session->current->result.stuck;
-	if (!run_now(session, "wait: 0s", UNTIL_BEGUN, error))
+	if (has_ended(session, error))
 		return false;
+	if (!run_now(session, "wait: 0s", UNTIL_BEGUN, error)) {
+		keep_error(session, "virtual time cannot advance", error);
+		return false;
+	}
 	session->is_interjection = true;
 	return true;
 }
@@ -543,9 +689,9 @@ bool session_sleep(struct api_session *session, uint64_t until_ns, bool (*done)(
 
 char *session_take_error(struct api_session *session)
 {
-	char *error = session->schedule_error;
+	char *error = session->own_error;
 
-	session->schedule_error = NULL;
+	session->own_error = NULL;
 	return error;
 }
 
@@ -562,7 +708,25 @@ void session_take_outputs(struct api_session *session, void (*take)(void *ctx, c
 	run->outputs_kept = 0;
 }
 
-void session_finish(struct api_session *session)
+void session_accept_error(struct api_session *session, uint64_t step, int error)
+{
+	struct run_result *result = &session->current->result;
+	const uint32_t marked = session->mark.is_valid ? session->mark.run.result.verdict_count : 0;
+
+	open_scenario_accept_error(session->source, step, error);
+	for (uint32_t i = result->verdict_count; i-- > 0;) {
+		struct verdict *verdict = &result->verdicts[i];
+
+		if (verdict->warning != WARNING_REFUSED_CALL || verdict->step != index_of(session, step))
+			continue;
+		memmove(verdict, verdict + 1, (--result->verdict_count - i) * sizeof *verdict);
+		result->warnings--;
+		session->mark.run.result.verdict_count -= i < marked;
+		session->mark.run.result.warnings -= i < marked;
+	}
+}
+
+void session_finish(struct api_session *session, bool may_resume)
 {
 	char error[OPEN_ERROR_MAX];
 
@@ -572,15 +736,32 @@ void session_finish(struct api_session *session)
 	/* Time that has passed in the last step must pass in the file too. */
 	if (!session->current->run || session_in_step(session))
 		(void)run_now(session, "wait: 0s", UNTIL_SETTLED, error);
+	/* Trying the other outcomes of a race takes all steps. */
+	if (open_scenario_has_gaps(session->source) && run_races(session->current->run)->step_count &&
+	    open_scenario_text(session->source) && !has_ended(session, error))
+		(void)add_steps(session, "wait: 0s", UNTIL_SETTLED, true, error);
 	session->is_finished = true;
 	if (!session->current->run)
 		return;
 	guard_core(session);
+	if (may_resume)
+		set_mark(session, &session->end);
 	world_set_ending(world_of(session->current), ENDING_FINISH);
 	while (!session->current->result.stuck && advance(session->current))
 		;
-	run_end(session->current->run);
-	session->current->run = NULL;
+	run_complete(session->current->run);
+}
+
+void session_resume(struct api_session *session)
+{
+	if (session->end.is_valid)
+		return_to_mark(session, &session->end);
+	session->is_finished = session->end.is_valid = false;
+}
+
+void session_tidy_every(struct api_session *session, uint32_t steps)
+{
+	session->tidy_steps = steps;
 }
 
 struct api_session *session_open(const char *text, struct real_core_build *core, struct observer observer,
@@ -599,6 +780,7 @@ struct api_session *session_open(const char *text, struct real_core_build *core,
 	session->source = source;
 	session->core = core;
 	session->observer = observer;
+	session->tidy_steps = TIDY_STEPS;
 	session->current = run_new(session, false);
 	return session;
 }
@@ -606,24 +788,30 @@ struct api_session *session_open(const char *text, struct real_core_build *core,
 void session_close(struct api_session *session)
 {
 	run_free(session->current);
-	stage_copy_free(&session->mark.stage);
+	clear_mark(&session->mark);
+	clear_mark(&session->end);
 	open_scenario_free(session->source);
 	schedule_clear(&session->schedule);
-	free(session->schedule_error);
+	free(session->own_error);
 	free(session);
 }
 
 uint64_t session_now_ns(const struct api_session *session)
 {
 	const struct session_run *run = session->current;
-	const uint64_t world_ns = run->run ? world_now_ns(world_of(run)) : run->result.virtual_ns;
+	const uint64_t world_ns = run->run ? world_now_ns(world_of(run)) : 0;
 
 	return world_ns > session->idle_ns ? world_ns : session->idle_ns;
 }
 
 bool session_in_step(const struct api_session *session)
 {
-	return session->current->run && world_step(world_of(session->current)) < session->current->steps_begun;
+	return session_world(session) && world_step(world_of(session->current)) < session->current->steps_begun;
+}
+
+uint64_t session_step_count(const struct api_session *session)
+{
+	return open_scenario_shift(session->source) + session_scenario(session)->step_count;
 }
 
 const struct scenario *session_scenario(const struct api_session *session)
@@ -638,7 +826,7 @@ struct real_core_build *session_core(const struct api_session *session)
 
 const struct world *session_world(const struct api_session *session)
 {
-	return session->current->run ? world_of(session->current) : NULL;
+	return session->current->run && !session->is_finished ? world_of(session->current) : NULL;
 }
 
 const struct run_result *session_result(const struct api_session *session)
@@ -646,10 +834,15 @@ const struct run_result *session_result(const struct api_session *session)
 	return &session->current->result;
 }
 
-const char *session_trace(struct api_session *session, size_t *size)
+const struct session_trace *session_trace(const struct api_session *session)
 {
-	*size = session->current->trace.size;
-	return *size ? session->current->trace.text : "";
+	return &session->current->trace;
+}
+
+void session_release_trace(struct api_session *session, uint64_t end)
+{
+	session->has_trace_reader = true;
+	session->trace_read = end;
 }
 
 struct open_scenario *session_source(struct api_session *session)

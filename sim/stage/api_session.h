@@ -7,6 +7,7 @@
 
 #include "sim/scenario/open_scenario.h"
 #include "sim/stage/run.h"
+#include "sim/stage/session_trace.h"
 
 struct api_session;
 
@@ -34,24 +35,34 @@ bool session_call(struct api_session *session, const char *step, char error[OPEN
 bool session_wait(struct api_session *session, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx);
 /* The same, but the clock then runs on until that time. */
 bool session_sleep(struct api_session *session, uint64_t until_ns, bool (*done)(void *ctx), void *ctx);
-/* Why a scheduled step was rejected when it was due, or NULL. The caller frees it. */
+/* Why a scheduled step, or the one in which time passes, was rejected; or NULL. The caller frees it. */
 char *session_take_error(struct api_session *session);
 /* Passes on what the services have sent to the connections of `ipc` steps since the last call. */
 void session_take_outputs(struct api_session *session, void (*take)(void *ctx, const struct outgoing *output),
 			  void *ctx);
+/* The test has seen the error of this step's call, so it needs no warning. The step counts as in session_step_count(). */
+void session_accept_error(struct api_session *session, uint64_t step, int error);
 /* Runs what is scheduled, and ends the run with its final checks. No step can follow. */
-void session_finish(struct api_session *session);
+void session_finish(struct api_session *session, bool may_resume);
+/* Undoes those checks, if that was allowed. */
+void session_resume(struct api_session *session);
+/* For tests: forgets old steps more often than usual. */
+void session_tidy_every(struct api_session *session, uint32_t steps);
 
 uint64_t session_now_ns(const struct api_session *session);
 /* Is the last step still in progress? */
 bool session_in_step(const struct api_session *session);
+/* Including those that session_scenario() has forgotten. */
+uint64_t session_step_count(const struct api_session *session);
 const struct scenario *session_scenario(const struct api_session *session);
 struct real_core_build *session_core(const struct api_session *session);
 /* NULL before the first step, and after session_finish(). */
 const struct world *session_world(const struct api_session *session);
 /* The verdicts so far, and `stuck`; the rest only after session_finish(). */
 const struct run_result *session_result(const struct api_session *session);
-const char *session_trace(struct api_session *session, size_t *size);
+/* It is dropped when the text of the scenario is, unless the caller releases it piece by piece. */
+const struct session_trace *session_trace(const struct api_session *session);
+void session_release_trace(struct api_session *session, uint64_t end);
 struct open_scenario *session_source(struct api_session *session);
 
 #endif

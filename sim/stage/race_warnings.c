@@ -138,6 +138,7 @@ static void warn_of_doubt(struct race_warner *warner, uint32_t doubts, uint32_t 
 		       text->condition, text->id, text->outcome,
 		       unsimulated                 ? "votesim simulates only one outcome"
 		       : warner->setup->can_repeat ? "There are too many outcomes to try them all"
+		       : warner->setup->is_session ? "The session is too long to try the other outcomes"
 						   : "With real programs, votesim does not try the other outcomes");
 	(void)snprintf(warning.why, sizeof warning.why,
 		       "check it with --real, expect it after the race is over, or add the tag undecided");
@@ -194,7 +195,8 @@ static void warn_in_step(struct race_warner *warner, uint32_t step)
 static void warn_of_assertions(struct race_warner *warner, const struct race_trials *trials)
 {
 	const struct scenario *scenario = warner->setup->scenario;
-	const struct race_outcome *outcome = &trials->outcomes[trials->differing];
+	const struct race_outcome *outcome =
+ trials && trials->differing_step != UINT32_MAX ? &trials->outcomes[trials->differing] : NULL;
 	uint32_t unchecked = scenario->step_count;
 	struct verdict warning;
 
@@ -204,7 +206,7 @@ static void warn_of_assertions(struct race_warner *warner, const struct race_tri
 	       !scenario->steps[unchecked - 1].expect.always &&
 	       !scenario->steps[unchecked - 1].expect.callbacks_count)
 		unchecked--;
-	if (trials->differing_step != UINT32_MAX && outcome->step >= unchecked &&
+	if (outcome && outcome->step >= unchecked &&
 	    begin_warning(warner, &warning, outcome->step, scenario->steps[outcome->step].at)) {
 		say_race(warner, &warning, outcome);
 		say_more(&warning, "In another outcome, the test would see other members or votes", NULL);
@@ -256,7 +258,7 @@ void race_warnings_report(const struct rerun_setup *setup, struct race_log *log,
 	}
 	for (uint32_t step = 0; step < setup->scenario->step_count; step++)
 		warn_in_step(&warner, step);
-	if (trials && setup->is_session)
+	if (setup->is_session)
 		warn_of_assertions(&warner, trials);
 	if (trials)
 		race_trials_free(trials);

@@ -10,6 +10,7 @@
 #include "sim/stage/event_hash.h"
 #include "sim/judge/known_ids.h"
 #include "sim/judge/rules.h"
+#include "sim/scenario/step_memory.h"
 #include "sim/stage/findings.h"
 #include "sim/stage/node_warnings.h"
 #include "sim/stage/race_warnings.h"
@@ -45,6 +46,7 @@ struct run {
 	bool has_accepted, has_synced; /* by `known`; any daemon */
 	bool is_set_up;
 	struct race_log races;
+	bool has_gaps; /* its scenario has forgotten steps */
 	struct rerun_setup reruns; /* scenario is NULL: other choices are not tried */
 };
 
@@ -55,17 +57,22 @@ static const char without_memory[] = "memory ran out before the run ended; use f
 static void append_verdict(struct run_result *result, const struct verdict *verdict)
 {
 	uint32_t failures = result->failures < VERDICTS_KEPT ? result->failures : VERDICTS_KEPT;
+	/* A session applies `strict` at its end, so other notes leave space for what may then fail. */
+	const bool is_minor =
+		result->scenario->is_open && verdict->kind != VERDICT_WARNING && verdict->kind != VERDICT_HAZARD;
 
 	if (verdict_fails(verdict) ? result->failures > VERDICTS_KEPT
-				   : result->verdict_count - failures >= VERDICTS_KEPT)
+				   : result->verdict_count - failures >= VERDICTS_KEPT / (is_minor ? 2 : 1))
 		return;
 	result->verdicts = doubled(result->verdicts, result->verdict_count, sizeof *verdict);
 	result->verdicts[result->verdict_count++] = *verdict;
 }
 
 /* It keeps its warning id or hazard number, by which reports name it. */
-static void apply_strict(struct verdict *verdict)
+void run_apply_strict(const struct scenario *scenario, struct verdict *verdict)
 {
+	if (verdict->kind == VERDICT_HAZARD && hazard_is_expected(scenario, verdict))
+		return;
 	if (verdict->kind == VERDICT_WARNING)
 		snprintf(verdict->expected, sizeof verdict->expected, "no warning (--strict)");
 	if (verdict->kind == VERDICT_WARNING || verdict->kind == VERDICT_HAZARD)
@@ -88,8 +95,8 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 	}
 	result->hazards += verdict.kind == VERDICT_HAZARD;
 	result->warnings += verdict.kind == VERDICT_WARNING;
-	if (result->strict && !(verdict.kind == VERDICT_HAZARD && hazard_is_expected(run->scenario, &verdict)))
-		apply_strict(&verdict);
+	if (result->strict)
+		run_apply_strict(run->scenario, &verdict);
 	result->failures += verdict_fails(&verdict);
 	result->findings += verdict.kind == VERDICT_FINDING;
 	result->inert += verdict.kind == VERDICT_INERT;
@@ -219,14 +226,14 @@ static void try_choices(struct run *run)
 
 	if (result->stuck || result->interrupted)
 		return;
-	run->reruns.can_repeat = !run->inputs;
+	run->reruns.can_repeat = !run->inputs && !run->has_gaps;
 	if (result->failures && !result->plain && run->reruns.can_repeat && !run->scenario->is_open)
 		seed_blame(&run->reruns, run->choice, result);
 	if (run->races.step_count)
 		race_warnings_report(&run->reruns, &run->races, result, run->inputs, keep_verdict, run);
 }
 
-static void fill_in(struct run *run)
+void run_complete(struct run *run)
 {
 	struct run_result *result = run->result;
 
@@ -445,6 +452,24 @@ struct stage *run_stage(struct run *run)
 	return &run->stage;
 }
 
+const struct race_log *run_races(const struct run *run)
+{
+	return &run->races;
+}
+
+void run_move_steps(struct run *run, const struct step_move *moves)
+{
+	const struct race_log old = run->races;
+
+	run->races = (struct race_log){0};
+	for (uint32_t i = 0; i < run->scenario->step_count; i++) {
+		run->has_gaps = run->has_gaps || !moves[i].is_kept;
+		if (i < old.step_count && old.steps[i].during)
+			race_log_add(&run->races, moves[i].to, old.steps[i]);
+	}
+	free(old.steps);
+}
+
 static void end_watchers(struct run *run)
 {
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && run->watching[i].watcher; i++) {
@@ -457,7 +482,7 @@ static void end_watchers(struct run *run)
 void run_end(struct run *run)
 {
 	if (run->is_set_up)
-		fill_in(run);
+		run_complete(run);
 	end_watchers(run);
 	if (run->programs)
 		run->result->edges = run->programs->close(run->started);

@@ -109,10 +109,19 @@ struct run *run_begin(const struct scenario *scenario, const struct run_options 
 /* False: that was the end of the run. */
 bool run_advance(struct run *run);
 struct stage *run_stage(struct run *run);
+struct race_log;
+const struct race_log *run_races(const struct run *run);
+/* Call before its open scenario forgets steps. The other outcomes of races cannot be tried afterwards. */
+struct step_move;
+void run_move_steps(struct run *run, const struct step_move *moves);
 /* Also frees run. */
 void run_end(struct run *run);
+/* Completes the result as run_end() does, but keeps the run. */
+void run_complete(struct run *run);
 /* Frees it without completing the result, and without reading the scenario. */
 void run_abandon(struct run *run);
+/* What --strict does to a verdict: a warning or an unexpected hazard becomes a failure. */
+void run_apply_strict(const struct scenario *scenario, struct verdict *verdict);
 /* What was expected of a run that is stuck. */
 const char *run_end_expected(const struct run_result *result);
 void run_result_free(struct run_result *result);

@@ -375,6 +375,7 @@ struct world {
 	size_t core_size, library_size;
 	size_t nodes_at, rings_at, members_at, clients_at, cores_at, libraries_at, links_at; /* links_at 0: none */
 	size_t server_links_at; /* 0: there is no quorum server */
+	size_t links_space_at;  /* what links_at is, or will be after world_use_reserve() */
 	struct block_parts parts;
 	void *participants[PARTICIPANTS_MAX]; /* what each keeps outside of the block; NULL: it has no part */
 	uint32_t taking_part;                 /* a bit for each that does */

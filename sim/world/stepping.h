@@ -2,6 +2,7 @@
 #ifndef SIM_WORLD_STEPPING_H
 #define SIM_WORLD_STEPPING_H
 
+#include "sim/scenario/step_visitor.h"
 #include "sim/world/world.h"
 
 /* Like world_advance() with ENDING_NEVER, but takes no event, so no time passes. False: only events are left. */
@@ -10,6 +11,11 @@ bool world_act(struct world *world);
 bool world_is_busy(const struct world *world);
 /* Could a step start that waits for the cluster to settle? */
 bool world_has_settled(struct world *world);
+
+/* Call before the steps from `first` on run, if world_fits() them. */
+void world_use_reserve(struct world *world, uint32_t first);
+/* Only for a world without real programs. */
+void world_visit_steps(struct world *world, struct step_visitor visitor);
 
 /* The injected fault that such a call of the client would get now, or NULL. */
 const struct step *world_pending_fault(const struct world *world, uint32_t client, enum verb call);

@@ -77,8 +77,10 @@ static void lay_out(struct world *world)
 	at += rounded((n + 1) * n * sizeof(uint32_t));
 	world->clients_at = at;
 	at += rounded(world->client_count * sizeof(struct client_state));
-	if (has_links(scenario)) {
+	if (has_links(scenario))
 		world->links_at = at;
+	if (world->links_at || scenario->has_reserve) {
+		world->links_space_at = at;
 		at += rounded(n * n * sizeof(struct link));
 	}
 	if (scenario_is_served(scenario) || scenario_has_server_programs(scenario)) {
@@ -94,10 +96,10 @@ static void lay_out(struct world *world)
 
 static void init_links(struct world *world)
 {
-	struct link *links = (struct link *)(void *)(world->block + world->links_at);
+	struct link *links = (struct link *)(void *)(world->block + world->links_space_at);
 	size_t count = (size_t)world->node_count * world->node_count;
 
-	if (!world->links_at)
+	if (!world->links_space_at)
 		return;
 	for (size_t i = 0; i < count; i++)
 		links[i] = link_default(&world->scenario->network);
@@ -426,7 +428,7 @@ bool world_fits(const struct world *world, uint32_t first)
 
 	added.steps += first;
 	added.step_count -= first;
-	return added.client_count == world->client_count && (world->links_at || !has_links(&added)) &&
+	return added.client_count == world->client_count && (world->links_space_at || !has_links(&added)) &&
 	       (world->lossy || !lossy_is_needed(&added));
 }
 

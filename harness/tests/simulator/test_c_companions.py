@@ -18,7 +18,25 @@ from harness.tests.simulator.test_c_library import exported
 LIBRARIES = [f"-L{BUILD}/lib", "-Wl,--no-as-needed", "-lvotesim-services", "-lvotesim-time", "-lvotesim", f"-Wl,-rpath,{BUILD}/lib"]
 YEAR_S = 365 * 24 * 3600
 # The directory, the code under test, and the edit that makes it ignore a loss of quorum.
-EXAMPLES = [("libqb", "writer", "is_quorate = quorate", "is_quorate |= quorate"), ("pacemaker", "controller", "may_manage = quorate", "may_manage |= quorate")]
+EXAMPLES = [("libqb", "writer", "is_quorate = quorate", "is_quorate |= quorate"), ("pacemaker", "controller", "may_manage = quorate", "may_manage |= quorate"),
+            ("threads", "elector", "is_quorate = quorate", "is_quorate |= quorate")]
+LONG_SESSIONS = pathlib.Path(ROOT, "harness/tests/data/library/long_sessions.c")
+BOUND_THREAD = """
+#include <pthread.h>
+#include <string.h>
+#include <votesim.h>
+int votequorum_initialize(uint64_t *handle, void *callbacks);
+static void *run(void *handle) { votequorum_initialize(handle, 0); return 0; }
+int main(void)
+{
+    struct votesim *sim = votesim_open("{cluster: {nodes: 3}, steps: [start: all]}");
+    pthread_t thread;
+    uint64_t handle;
+
+    return votesim_thread_on_node(sim, 2) || pthread_create(&thread, 0, run, &handle) || pthread_join(thread, 0) ||
+           !strstr(votesim_scenario(sim), "initialize: {node: 2") || votesim_close(sim);
+}
+"""
 OWN_FAKES = """
 #include <sys/socket.h>
 #include <votesim.h>
@@ -34,8 +52,8 @@ int main(void)
 """
 
 
-def run(command, **keys):
-    done = subprocess.run(command, capture_output=True, text=True, timeout=60, **keys)
+def run(command, timeout=60, **keys):
+    done = subprocess.run(command, capture_output=True, text=True, timeout=timeout, **keys)
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
 
@@ -72,8 +90,31 @@ def test_a_program_with_fakes_of_its_own_links_libvotesim_alone(tmp_path, librar
 @pytest.fixture(scope="module")
 def time_calls(tmp_path_factory):
     path = tmp_path_factory.mktemp("time") / "time_calls"
-    run(["cc", "-D_GNU_SOURCE", "-O1", "-D_FORTIFY_SOURCE=2", f"-I{ROOT}", f"{ROOT}/harness/tests/data/library/time_calls.c", *LIBRARIES, "-lcmocka", "-o", path])
+    run(["cc", "-D_GNU_SOURCE", "-O1", "-D_FORTIFY_SOURCE=2", f"-I{ROOT}", f"{ROOT}/harness/tests/data/library/time_calls.c", *LIBRARIES,
+         "-lcmocka", "-o", path])
     return path
+
+
+@pytest.fixture(scope="module")
+def long_sessions(tmp_path_factory):
+    need_header("corosync/cpg.h", "libcmap-dev libcpg-dev libquorum-dev libvotequorum-dev")
+    path = tmp_path_factory.mktemp("long") / "long_sessions"
+    run(["cc", "-pthread", f"-I{BUILD}/include", LONG_SESSIONS, *LIBRARIES, "-lcmocka", "-o", path])
+    return path
+
+
+@pytest.mark.needs("corosync's headers")
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("takes a minute")] * name.startswith("a_day"))
+                                  for name in re.findall(r"cmocka_unit_test_setup\((\w+)", LONG_SESSIONS.read_text())])
+def test_a_long_or_threaded_session(long_sessions, tmp_path, name):
+    assert f"[       OK ] {name}" in run([long_sessions, name], cwd=tmp_path, timeout=600)
+
+
+@pytest.mark.parametrize("flags", [[], ["-static"], ["-fsanitize=address"]], ids=["dynamic", "static", "sanitized"])
+def test_threads_inherit_a_node_with_the_static_library(tmp_path, flags):
+    run(["cc", *flags, "-pthread", "-x", "c", "-", "-x", "none", f"-I{BUILD}/include", f"{BUILD}/lib/libvotesim.a", "-lyaml", "-o", tmp_path / "test"],
+        input=BOUND_THREAD)
+    run([tmp_path / "test"])
 
 
 def date_of(output):
@@ -94,7 +135,7 @@ def test_libfaketime_sets_the_date_and_virtual_time_goes_on_from_it(time_calls):
 @pytest.mark.needs("corosync's and Pacemaker's headers")
 @pytest.mark.parametrize("name, source, right, wrong", EXAMPLES)
 def test_an_example_passes_as_an_ordinary_user_and_fails_if_it_ignores_a_loss_of_quorum(tmp_path, name, source, right, wrong):
-    need_header("corosync/cmap.h", "libcmap-dev libquorum-dev")
+    need_header("corosync/cmap.h", "libcmap-dev libcpg-dev libquorum-dev")
     need_header("pacemaker/crm/cluster.h", "pacemaker-dev")
     example = shutil.copytree(f"{ROOT}/harness/examples/{name}", tmp_path / "example")
     for library in glob.glob(f"{BUILD}/lib/*.so.0"):

@@ -20,7 +20,7 @@ def functions(*headers):
 
 
 def public_names():
-    return functions("sim/library/votesim.h", "sim/library/corosync_abi.h", "sim/library/companions.h") | {"getsockopt"}
+    return functions("sim/library/votesim.h", "sim/library/corosync_abi.h", "sim/library/companions.h") | {"getsockopt", "pthread_create", "thrd_create"}
 
 
 def exported(library):

@@ -20,11 +20,12 @@ static struct library_handle handle_of(uint64_t handle)
 	return (struct library_handle){handle, API_CFG};
 }
 
-static void deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size)
+static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size)
 {
 	(void)size;
 	if (callbacks->functions[0])
 		((shutdown_function *)callbacks->functions[0])(handle, (int)wire_u32(event, 24));
+	return VQ_OK;
 }
 
 int corosync_cfg_initialize(uint64_t *handle, shutdown_function *const *callbacks)

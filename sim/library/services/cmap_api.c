@@ -51,7 +51,7 @@ static int put_key(unsigned char *request, const char *key)
 
 /* ---- tracking ---- */
 
-static void deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size)
+static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size)
 {
 	const struct notify_value new_value = {event[304], (size_t)wire_u64(event, 320), event + EVENT_VALUES_AT};
 	const struct notify_value old_value = {event[312], (size_t)wire_u64(event, 328),
@@ -67,11 +67,25 @@ static void deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsi
 			found = *track;
 	pthread_mutex_unlock(&tracks_lock);
 	wire_key(event, 32, key);
-	if (found.notify)
-		found.notify(handle, found.track, (int32_t)wire_u32(event, 296), key, new_value, old_value,
-			     found.user_data);
+	if (!found.notify)
+		return VQ_ERR_BAD_HANDLE;
+	found.notify(handle, found.track, (int32_t)wire_u32(event, 296), key, new_value, old_value, found.user_data);
+	return VQ_OK;
 }
 
+static void remove_tracks(uint64_t handle, bool only_deleted)
+{
+	for (struct key_track **link = &tracks, *track; (track = *link);) {
+		if (track->handle == handle && !(only_deleted && track->notify)) {
+			*link = track->next;
+			free(track);
+		} else {
+			link = &track->next;
+		}
+	}
+}
+
+/* A deleted entry stays until then, so that its number is not used again while its events are queued. */
 static void add_track(struct key_track *added)
 {
 	pthread_mutex_lock(&tracks_lock);
@@ -79,12 +93,12 @@ static void add_track(struct key_track *added)
 		if (track->handle == added->handle)
 			added->number = track->number;
 	added->number++;
+	remove_tracks(added->handle, true);
 	added->next = tracks;
 	tracks = added;
 	pthread_mutex_unlock(&tracks_lock);
 }
 
-/* The entry stays, so that its number is not used again while its events are queued. */
 static void set_track(uint64_t handle, uint64_t number, uint64_t service_handle)
 {
 	pthread_mutex_lock(&tracks_lock);
@@ -94,20 +108,6 @@ static void set_track(uint64_t handle, uint64_t number, uint64_t service_handle)
 		track->track = service_handle;
 		if (!service_handle)
 			track->notify = NULL;
-	}
-	pthread_mutex_unlock(&tracks_lock);
-}
-
-static void free_tracks(uint64_t handle)
-{
-	pthread_mutex_lock(&tracks_lock);
-	for (struct key_track **link = &tracks, *track; (track = *link);) {
-		if (track->handle == handle) {
-			*link = track->next;
-			free(track);
-		} else {
-			link = &track->next;
-		}
 	}
 	pthread_mutex_unlock(&tracks_lock);
 }
@@ -164,7 +164,9 @@ int cmap_initialize_map(uint64_t *handle, int map)
 
 int cmap_finalize(uint64_t handle)
 {
-	free_tracks(handle);
+	pthread_mutex_lock(&tracks_lock);
+	remove_tracks(handle, false);
+	pthread_mutex_unlock(&tracks_lock);
 	return votesim_private_finalize(handle_of(handle));
 }
 

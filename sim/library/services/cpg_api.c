@@ -94,7 +94,7 @@ static void deliver_change(change_function *on_change, uint64_t handle, const un
 	on_change(handle, &group, members, count, members + count, left, members + count + left, joined);
 }
 
-static void deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size)
+static int deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsigned char *event, size_t size)
 {
 	const uint32_t id = wire_u32(event, 0);
 
@@ -112,6 +112,7 @@ static void deliver(const struct ipc_callbacks *callbacks, uint64_t handle, unsi
 			handle, (struct group_ring){wire_u32(event, 24), wire_u64(event, 32)}, wire_u32(event, 40),
 			(const uint32_t *)(void *)(event + 44));
 	}
+	return VQ_OK;
 }
 
 /* ---- the connection ---- */
@@ -142,9 +143,13 @@ int cpg_initialize(uint64_t *handle, const struct cpg_api_callbacks *callbacks)
 	return cpg_model_initialize(handle, MODEL_V1, &data, NULL);
 }
 
+/* Unlike the other libraries, it tells the daemon. The handle is closed even if that fails. */
 int cpg_finalize(uint64_t handle)
 {
-	return votesim_private_finalize(handle_of(handle));
+	const int error = votesim_private_check(handle_of(handle));
+
+	(void)votesim_private_finalize(handle_of(handle));
+	return error;
 }
 
 int cpg_fd_get(uint64_t handle, int *fd)
@@ -301,7 +306,8 @@ int cpg_mcast_joined(uint64_t handle, int guarantee, const struct iovec *parts, 
 
 int cpg_zcb_alloc(uint64_t handle, size_t size, void **buffer)
 {
-	const int error = check_handle(handle, "zcb_alloc", buffer);
+	const int error = buffer ? votesim_private_check(handle_of(handle))
+				 : votesim_private_null(handle_of(handle), "zcb_alloc");
 
 	if (!buffer || error != VQ_OK)
 		return error;
