@@ -237,6 +237,7 @@ static void forgetting_old_steps_changes_no_result_and_no_message(void **state)
 		got = close_sorted(&tidied);
 		if (strcmp(expected, got) != 0) {
 			printf("%s\n%s", expected, got);
+			fflush(stdout);
 			fail_msg("seed %u", seed);
 		}
 		free(expected);

@@ -736,9 +736,9 @@ void session_finish(struct api_session *session, bool may_resume)
 	/* Time that has passed in the last step must pass in the file too. */
 	if (!session->current->run || session_in_step(session))
 		(void)run_now(session, "wait: 0s", UNTIL_SETTLED, error);
-	/* Trying the other outcomes of a race takes all steps. */
-	if (open_scenario_has_gaps(session->source) && run_races(session->current->run)->step_count &&
-	    open_scenario_text(session->source) && !has_ended(session, error))
+	/* A replay finds the races as a file does, knowing each next step. It also brings back the steps that trials need. */
+	if (!has_ended(session, error) && session->current->run && run_races(session->current->run)->step_count &&
+	    open_scenario_text(session->source))
 		(void)add_steps(session, "wait: 0s", UNTIL_SETTLED, true, error);
 	session->is_finished = true;
 	if (!session->current->run)

@@ -158,8 +158,7 @@ static void assign_places(struct step_census *census, uint32_t first)
 		moves[i].to = moves[i - 1].to + (i <= last_reload || moves[i].is_kept || moves[i - 1].is_kept);
 }
 
-uint32_t old_steps_forget(struct open_scenario *source, struct run *run, struct run_result *result,
-			  uint32_t first)
+uint32_t old_steps_forget(struct open_scenario *source, struct run *run, struct run_result *result, uint32_t first)
 {
 	const struct scenario *scenario = open_scenario_get(source);
 	struct stage *stage = run_stage(run);

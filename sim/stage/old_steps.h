@@ -6,7 +6,6 @@
 #include "sim/stage/run.h"
 
 /* The steps before `first` have begun. Returns the new index of that step. Snapshots of the stage become invalid. */
-uint32_t old_steps_forget(struct open_scenario *source, struct run *run, struct run_result *result,
-			  uint32_t first);
+uint32_t old_steps_forget(struct open_scenario *source, struct run *run, struct run_result *result, uint32_t first);
 
 #endif

@@ -196,7 +196,7 @@ static void warn_of_assertions(struct race_warner *warner, const struct race_tri
 {
 	const struct scenario *scenario = warner->setup->scenario;
 	const struct race_outcome *outcome =
- trials && trials->differing_step != UINT32_MAX ? &trials->outcomes[trials->differing] : NULL;
+		trials && trials->differing_step != UINT32_MAX ? &trials->outcomes[trials->differing] : NULL;
 	uint32_t unchecked = scenario->step_count;
 	struct verdict warning;
 

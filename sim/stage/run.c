@@ -46,7 +46,7 @@ struct run {
 	bool has_accepted, has_synced; /* by `known`; any daemon */
 	bool is_set_up;
 	struct race_log races;
-	bool has_gaps; /* its scenario has forgotten steps */
+	bool has_gaps;             /* its scenario has forgotten steps */
 	struct rerun_setup reruns; /* scenario is NULL: other choices are not tried */
 };
 

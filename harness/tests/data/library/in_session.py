@@ -1,4 +1,6 @@
-"""Runs a client of harness/tests/data/services inside a session, on node 1 of 3: python3 -m harness.tests.data.library.in_session calls|groups
+"""Runs a client of harness/tests/data/services inside a session, on node 1.
+
+usage: python3 -m harness.tests.data.library.in_session calls|groups|mixed [SCENARIO [SCHEDULED_STEPS]]
 
 It needs libvotesim-services and libvotesim-time in $LD_PRELOAD, where they take the place of corosync's libraries.
 """
@@ -12,7 +14,10 @@ import unittest.mock
 def main() -> int:
     process = ctypes.CDLL(None)
     process.votesim_open.restype = ctypes.c_void_p
-    session = ctypes.c_void_p(process.votesim_open(b"{cluster: {nodes: 3}, totem: {token: 600ms}, steps: [start: all]}"))
+    scenario, *scheduled = sys.argv[2:] or ["{cluster: {nodes: 3}, totem: {token: 600ms}, steps: [start: all]}"]
+    session = ctypes.c_void_p(process.votesim_open(scenario.encode()))
+    if any(process.votesim_begin(session, steps.encode()) for steps in scheduled):
+        return 2
     with unittest.mock.patch("ctypes.CDLL", return_value=process):
         importlib.import_module(f"harness.tests.data.services.{sys.argv[1]}").main()
     return int(process.votesim_close(session))

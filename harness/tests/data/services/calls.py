@@ -124,7 +124,8 @@ class Client:
     # ---- cmap
 
     def cmap(self, verb: str, *arguments: str) -> str:
-        """set KEY TYPE VALUE, get KEY, delete KEY, inc KEY, dec KEY, iter NAME PREFIX, next NAME, end NAME, list PREFIX, track KEY CHANGES, untrack KEY"""
+        """set KEY TYPE VALUE, get KEY, delete KEY, inc KEY, dec KEY, iter NAME PREFIX, next NAME, end NAME, list PREFIX, dump PREFIX,
+        statistic KEY, track KEY CHANGES, untrack KEY"""
         return getattr(self, "_cmap_" + verb)(self.libraries["cmap"], self._handle("cmap"), *arguments)
 
     def _cmap_set(self, library: ctypes.CDLL, handle: c_uint64, key: str, kind: str, value: str = "") -> str:
@@ -179,6 +180,15 @@ class Client:
         while (line := self._cmap_next(library, handle, "list")).startswith("1 "):
             output.append(f"  {line}")
         return "\n".join([*output, f"  {line}", f"  {self._cmap_end(library, handle, 'list')}"])
+
+    def _cmap_dump(self, library: ctypes.CDLL, handle: c_uint64, prefix: str) -> str:
+        keys = [line.split()[1] for line in self._cmap_list(library, handle, prefix).splitlines()[1:-2]]
+        return "".join(f"\n  {key} {self._cmap_get(library, handle, key)}" for key in keys)
+
+    def _cmap_statistic(self, library: ctypes.CDLL, _handle: c_uint64, key: str) -> str:
+        handle = c_uint64()
+        error = library.cmap_initialize_map(byref(handle), 1)
+        return f"{self._cmap_get(library, handle, key)} {library.cmap_finalize(handle)}" if error == 1 else f"{error}"
 
     def _cmap_track(self, library: ctypes.CDLL, handle: c_uint64, key: str, changes: str, name: str = "") -> str:
         kind = CFUNCTYPE(None, c_uint64, c_uint64, c_int32, c_char_p, Notified, Notified, c_void_p)
