@@ -100,7 +100,7 @@ entries:
     why: instead of the pods
     <<: &setexpected_defect
       status: 1  # after setexpected on one node, two nodes disagree on quorum
-      prints: 'DEFECT votes-disagreement: '
+      prints: 'DEFECT (wfa|votes)-disagreement: '
     writes: [campaign/report.html]
   - commands: ['^votesim campaign .*--scheduler ']
     replace: {machine1: localhost}
