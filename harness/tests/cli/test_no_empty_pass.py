@@ -92,7 +92,7 @@ def test_a_comparison_reports_warnings_and_skipped_runs(program, tmp_path):
 def test_always_info_on_real_daemons(call, text):
     assert call(text % "quorum: 2", "run", "--real").returncode == 0
     done = call(text % "total_votes: 3", "run", "--real")
-    assert done.returncode == 1 and "total_votes 2" in done.stderr
+    assert done.returncode == 1 and "it reports {total_votes: 2}" in done.stderr
 
 
 # ---- coverage ----

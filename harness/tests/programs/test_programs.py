@@ -11,6 +11,7 @@ import shutil
 import pytest
 
 from harness.support import ROOT, missing, votesim
+from harness.tests.project.test_jobs import ci_step
 
 EXAMPLES = os.path.join(ROOT, "scenarios", "programs", "clients.yaml")
 SPLIT = "scenarios/partitions/minority-loses-quorum.yaml"
@@ -161,17 +162,12 @@ def test_a_campaign_finds_the_same_as_one_search(program, tmp_path):
     assert alone["findings"] and json.loads((tmp_path / "campaign/report.json").read_text())["findings"] == alone["findings"]
 
 
-@pytest.mark.parametrize("path", ["github-programs.yml", "gitlab-programs.yml"])
-def test_the_examples_for_ci_run_programs(program, tmp_path, path):
-    """Runs the job's command on a directory with a scenario that starts a program."""
-    with open(os.path.join(ROOT, "reports", "ci", path), encoding="utf-8") as file:
-        (command,) = re.findall(r"^\s*(?:- )?(votesim run .*)$", file.read(), re.M)
+def test_the_ci_action_runs_programs(program, tmp_path):
     (tmp_path / "scenarios").mkdir()
     (tmp_path / "scenarios" / "s.yaml").write_text(GIVES_UP)
-    (tmp_path / "votesim").symlink_to(os.path.abspath(program))
-    done = votesim(["sh", "-c"], f"./{command}", cwd=tmp_path)
-    assert done.returncode == 0 and "1 run of 1 file: all passed" in done.stdout + done.stderr
-    assert (tmp_path / "votesim.xml").read_text().count("<testcase") == 1
+    done = ci_step("run", program, tmp_path, PROGRAMS="true")
+    assert done.returncode == 0 and (done.stdout + done.stderr).count("1 run of 1 file: all passed") == 2, done.stdout + done.stderr
+    assert (tmp_path / "votesim-results/built-in/junit.xml").read_text().count("<testcase") == 1
 
 
 ON_THE_SERVER = """\
