@@ -304,8 +304,6 @@ static void a_branch_keeps_the_first_faults(void **state)
 /* No fault starts a node that the scenario has down, heals its link, or leaves a crash armed. */
 static void faults_leave_the_scenario_as_it_was(void **state)
 {
-	uint8_t running[1];
-	const struct inject_baseline baseline = {.running = running};
 	struct inject_target target = {0};
 	struct scenario_set set;
 
@@ -314,6 +312,7 @@ static void faults_leave_the_scenario_as_it_was(void **state)
 			  "steps: [start: [2, 3], link: {from: 2, to: 3, latency: 1ms}, wait: 1s, wait: 1s]\n",
 			  &set);
 	target.scenario = set.scenarios;
+	inject_timeline_init(&target.baseline.timeline, target.scenario);
 	for (uint64_t run = 0; run < RUNS; run++) {
 		const struct run_name name = run_name_random(run);
 		struct inject_scenario built;
@@ -321,17 +320,18 @@ static void faults_leave_the_scenario_as_it_was(void **state)
 		bool has_link = false;
 
 		inject_draw(&target, 5, &name, &plan);
-		inject_scenario_build(set.scenarios, &baseline, &plan, &built);
+		inject_scenario_build(set.scenarios, &target.baseline, &plan, &built);
 		for (uint32_t i = 0; i < built.scenario.step_count; i++) {
 			const struct step *step = &built.steps[i];
 
-			has_link |= step->verb == VERB_LINK && !built.is_injected[i];
+			has_link |= step->verb == VERB_LINK && !step->is_injected;
 			assert_false(has_link && step->verb == VERB_HEAL);
 			assert_false(step->verb == VERB_START && index_list_has(&step->nodes, 0));
 			assert_true(!step->packet || (step[1].verb == VERB_CRASH && !step[1].packet));
 		}
 		inject_scenario_free(&built);
 	}
+	inject_baseline_free(&target.baseline);
 	scenario_free(&set);
 }
 
