@@ -13,6 +13,8 @@
 #include "sim/conf/conf.h"
 #include "sim/scenario/extra_info_key.h"
 
+#define FULL_CALLBACKS_MAX 6u /* of more, those before the first wrong one are only named, to leave room for it */
+
 /* ---- callbacks against patterns ---- */
 
 struct expect_sizes expect_measure(const struct scenario *scenario)
@@ -327,7 +329,10 @@ static void describe_stream(const struct judge *judge, struct verdict *verdict,
 		identify_callback(verdict, &came, asks_context);
 		verdict_add_value(verdict, seen->count);
 		say(text, "\n%u. ", i + 1);
-		say_received(text, expected, &came, seen->count - came.count);
+		if (kept > FULL_CALLBACKS_MAX && !expected->subsequence && i + 1 < stream->wrong)
+			say_text(text, callback_name(came.kind));
+		else
+			say_received(text, expected, &came, seen->count - came.count);
 		if (i >= expected->count && !expected->subsequence) {
 			say(text, "   <- not expected");
 		} else if (!expected->subsequence && seen->count == came.count) {

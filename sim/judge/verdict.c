@@ -288,7 +288,8 @@ static void take_marks_out(char *text, uint8_t *ids)
 	size_t size;
 
 	for (char *end = mark; mark; mark = *next ? next : NULL) {
-		ids[(end - text) / 8] |= (uint8_t)(1u << (end - text) % 8);
+		if (mark[1] >= '0' && mark[1] <= '9') /* a text that was cut short can end in a mark */
+			ids[(end - text) / 8] |= (uint8_t)(1u << (end - text) % 8);
 		next = strchrnul(mark + 1, NODE_MARK);
 		size = (size_t)(next - mark) - 1;
 		memmove(end, mark + 1, size);

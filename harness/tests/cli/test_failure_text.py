@@ -1,5 +1,7 @@
 """A failure is written in the scenario's own spelling, and one wrong expectation is one block."""
 
+import re
+
 import pytest
 
 from harness.support import votesim
@@ -20,7 +22,7 @@ def run(program, directory, cluster, steps, *options, more=""):
     ("{setexpected: {node: 1, votes: 4}, expect: {callbacks: {app@1: [expected_votes: {expected_votes: 5}]}}}",
      "1. expected_votes: {expected_votes: 5}\n", "1. expected_votes: {expected_votes: 4}   <- different expected_votes\n"),
     ("{crash: 3, expect: {callbacks: {app@1: [nodelist, quorum: {nodes: {1: member}, context: 7}]}}}",
-     "2. quorum: {nodes: {1: member}, context: 7}\n", "2. quorum: {quorate: true, nodes: {1: member, 2: member, 3: dead}, context: 7}   <- different nodes\n"),
+     "2. quorum: {nodes: {1: member}, context: 7}\n", "2. quorum: {quorate: true, nodes: {1: member, 2: member, 3: dead}, context: 7}   <- different nodes"),
     ("{trackstop: {node: 1, client: app}, expect: {result: CS_ERR_NOT_EXIST}}", "trackstop of client app returns CS_ERR_NOT_EXIST\n", "it returned CS_OK\n"),
     ("{trackstop: {node: 1, client: app}, expect: {reply: NOT_EXIST}}", "trackstop of client app returns NOT_EXIST\n", "it returned OK\n"),
     ("expect: {info: {1: {of: 2, node_state: dead}}}", "node 1 reports {node_state: dead} of node 2\n", "it reports {node_state: member}\n"),
@@ -85,3 +87,22 @@ def test_a_setting_without_effect_is_a_warning(program, tmp_path, cluster, warni
 def test_the_fix_for_an_authkey_works(program, tmp_path):
     steps = ["{start: all, expect: {members: {1: [1, 2]}}}"]
     assert run(program, tmp_path, "{nodes: 3, overrides: {3: {authkey: other}}}", steps, "--strict", more="totem: {crypto_hash: sha256}\n").returncode == 0
+
+
+def test_a_long_list_of_callbacks_shows_the_wrong_one(program, tmp_path):
+    pairs = [f"nodelist: {{members: {members}, context: 7}}, quorum: {{nodes: [[2, member], [3, {state}], [1, member]]}}"
+             for members, state in [([1, 2], "dead"), ([1, 2, 3], "member")] * 2 + [([1, 2], "member")]]
+    steps = ["start: all", "trackstart: {node: 1, client: app, context: 7, flags: CHANGES_ONLY, dispatch: manual}", *["crash: 3", "start: 3"] * 2, "crash: 3",
+             f"{{dispatch: {{client: app, type: ALL}}, expect: {{callbacks: {{app: [{', '.join(pairs)}]}}}}}}"]
+    done = run(program, tmp_path, "{nodes: 3}", steps)
+    assert done.returncode == 1 and re.search(r" 9\. nodelist\n +10\. quorum: .*<- different nodes", done.stderr), done.stderr
+
+
+@pytest.mark.parametrize("width", range(1, 6))
+def test_a_text_that_is_cut_at_a_node_id_is_printed(program, tmp_path, width):
+    """The width of the client's name moves the cut through the lists of members."""
+    client = "c" * width
+    patterns = ", ".join([f"nodelist: {{members: {list(range(10, 20))}}}"] * 12)
+    steps = ["start: all", f"{{trackstart: {{node: 1, client: {client}}}, expect: {{callbacks: {{{client}: [{patterns}]}}}}}}"]
+    done = run(program, tmp_path, "{nodes: 20}", steps)
+    assert done.returncode == 1 and "...\n" in done.stderr
