@@ -149,6 +149,8 @@ def markdown(results: list[dict], found: dict, note: str = "") -> str:
     lines += listed("Settled runs: intermediate rings differ, but every settled state is the same", lambda r: r["verdict"] == "settled",
                     lambda r: r["why"].splitlines()[0])
     lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: " ".join(r["why"].split()))
+    if repeated := sum("first" in result for result in results):
+        lines += [f"Runs that differed at first, were repeated under less load, and count with their last verdict: {repeated}.", ""]
     if in_part(results):
         lines += [f"### Partial runs: {sum(count for count, _ in in_part(results))}, each up to its first unsupported step", "",
                   *(f"- {count}: {why}" for count, why in in_part(results)), ""]

@@ -102,7 +102,8 @@ def test_every_key_of_every_mapping_is_documented(vocabulary):  # noqa: F811
     assert sorted(documented("fault")) == sorted(set(mappings["fault"]) - set(COMMON))
     assert sorted(documented("reply")) == sorted(set(mappings["reply"]) - set(mappings["info"]))
     assert sorted(documented("step") + calls) == sorted({*mappings["step"], "isolate"})  # the parser rewrites isolate to partition
-    for name in set(mappings) - set(calls) - {"fault", "reply", "step", "kill"}:
+    assert sorted(documented("sometimes") + documented("always")) == sorted(mappings["sometimes"])
+    for name in set(mappings) - set(calls) - {"fault", "reply", "step", "kill", "sometimes"}:
         assert sorted(documented(name)) == sorted(mappings[name]), name
 
 

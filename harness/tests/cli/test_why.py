@@ -190,8 +190,8 @@ def test_a_corosync_defect_is_explained(program, tmp_path, defect):
 
 def test_searches_explain_their_findings(program, tmp_path):
     """In the printed finding, in its scenario, and in the JSON."""
-    output = votesim(program, "swarm", "--run", "347", cwd=tmp_path).stdout
-    found = json.loads(votesim(program, "swarm", "--run", "347", "--format", "json", cwd=tmp_path).stdout)["findings"][0]
+    output = votesim(program, "swarm", "--run", "549", cwd=tmp_path).stdout
+    found = json.loads(votesim(program, "swarm", "--run", "549", "--format", "json", cwd=tmp_path).stdout)["findings"][0]
     why = ONE_WAY_CUT.format(2, 1, 1)
     assert why in " ".join(output.split()) and f"# why       {why}\n" in output
     assert found["came"].endswith(f"\n{why}")
