@@ -1,7 +1,9 @@
 """A connection to one node's daemon, with a method for each library call."""
 
+from __future__ import annotations
+
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Union
 
 from .constants import CS_DISPATCH_ALL, CS_TRACK_CHANGES, Error
 from .exceptions import CallError, is_ours
@@ -11,8 +13,8 @@ if TYPE_CHECKING:
     from .cluster import Cluster
 
 __tracebackhide__ = is_ours
-Node = int | str
-Flags = int | str | list[str]
+Node = Union[int, str]
+Flags = Union[int, str, list[str]]
 # None after an expected error, or while the call is blocked. `Any` spares the usual callers a check for None.
 MaybeNone = Any
 

@@ -1,9 +1,13 @@
 """Makes the module time and asyncio follow the virtual time of a cluster."""
 
+from __future__ import annotations
+
 import contextlib
 import math
+import pkgutil
 import selectors
 import sys
+import sysconfig
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -13,8 +17,10 @@ from .cluster import HOUR_NS, Cluster
 
 SECOND_NS = 10**9
 CLOCKS = ("time", "monotonic", "perf_counter")
+# Python 3.9 has no list of them.
+STANDARD_MODULES = getattr(sys, "stdlib_module_names", None) or [module.name for module in pkgutil.iter_modules([sysconfig.get_path("stdlib")])]
 # Their timeouts and durations stay real.
-KEPT_REAL = {*sys.stdlib_module_names, "_pytest", "pytest_timeout", "xdist", "execnet", "hypothesis"} - {"time"}
+KEPT_REAL = {*STANDARD_MODULES, "_pytest", "pytest_timeout", "xdist", "execnet", "hypothesis"} - {"time"}
 # An endless wait of asyncio gives other threads, such as an executor's, so long to end it.
 THREAD_GRACE_S = 0.05
 

@@ -1,5 +1,7 @@
 """A cluster that a test drives step by step."""
 
+from __future__ import annotations
+
 import collections
 import contextlib
 import dataclasses
@@ -12,7 +14,7 @@ import threading
 import traceback
 import warnings
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any, Concatenate, ParamSpec, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from . import program
 from .client import Client, Node
@@ -33,7 +35,9 @@ UNWANTED_NOTES = ("no callback", "no effect")
 TIMING_KEYS = ("at", "after", "settle", "during", "begin")
 HOUR_NS = 3600 * 10**9
 TIDY_STEPS = 1000
-Parameters = ParamSpec("Parameters")
+if TYPE_CHECKING:  # Python 3.9 has neither
+    from typing import Concatenate, ParamSpec
+    Parameters = ParamSpec("Parameters")
 Result = TypeVar("Result")
 
 

@@ -1,17 +1,20 @@
 """Runs the votesim program, and splits its messages into verdicts."""
 
+from __future__ import annotations
+
 import os
 import re
 import shlex
 import shutil
 import subprocess
 from collections.abc import Sequence
+from typing import Union
 
 from .exceptions import VotesimError
 from .locate import program_path
 
 OK, FAILED, INVALID = 0, 1, 2  # exit statuses, and results of libvotesim
-Real = bool | str | os.PathLike[str]
+Real = Union[bool, str, os.PathLike[str]]
 
 
 def _name() -> str:

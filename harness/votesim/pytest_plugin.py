@@ -1,5 +1,7 @@
 """The pytest plugin: options, the fixtures votesim_cluster and votesim_time, failure reports, and the collection of scenario files."""
 
+from __future__ import annotations
+
 import contextlib
 import dataclasses
 import fnmatch

@@ -4,6 +4,8 @@ libvotesim starts no daemons. So the simulated session only validates the steps 
 needed, `votesim run --real` runs that scenario from the start. Runs are deterministic: each one extends the previous one.
 """
 
+from __future__ import annotations
+
 import dataclasses
 import itertools
 import json

@@ -1,5 +1,7 @@
 """What clients receive: callbacks, replies, and the result of getinfo."""
 
+from __future__ import annotations
+
 import dataclasses
 import functools
 import sys

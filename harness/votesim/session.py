@@ -1,5 +1,7 @@
 """The simulated backend: one session of libvotesim, through ctypes."""
 
+from __future__ import annotations
+
 import ctypes
 import errno
 import functools

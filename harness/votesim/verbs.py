@@ -4,10 +4,12 @@ Every method takes the keys of its verb, and those of a step: expect, after, at,
 before any virtual time has passed. A key that is a Python keyword gets a trailing underscore: from_, for_.
 """
 
+from __future__ import annotations
+
 import abc
 import datetime
 from collections.abc import Callable, Iterable, Mapping, Set
-from typing import Any, Literal, overload
+from typing import Any, Literal, Union, overload
 
 from .client import Client, Flags, MaybeNone, Node, extra_info_keys
 from .constants import CS_DISPATCH_ALL, CS_TRACK_CHANGES, Error
@@ -16,9 +18,9 @@ from .records import Callback, Info
 from .yaml_text import duration
 
 __tracebackhide__ = is_ours
-Nodes = Node | Iterable[Node]
-Several = list[int] | list[str] | tuple[Node, ...]
-Duration = str | float | datetime.timedelta
+Nodes = Union[Node, Iterable[Node]]
+Several = Union[list[int], list[str], tuple[Node, ...]]
+Duration = Union[str, float, datetime.timedelta]
 Handler = Callable[[Callback], object]
 STEP_KEYS = ("name", "at", "after", "settle", "during", "for_", "for", "expect", "begin")
 

@@ -1,5 +1,7 @@
 """Writes Python values as YAML in flow style. votesim validates the result."""
 
+from __future__ import annotations
+
 import datetime
 import enum
 import os
