@@ -38,17 +38,17 @@ static uint32_t choose_at_rates(void *ctx, uint64_t *streams, uint32_t n, enum c
 	return (uint32_t)rng_below(&streams[what], n);
 }
 
-#define ORDER_RATES                                                                                        \
-	[CHOOSE_ORDER] = 4, [CHOOSE_MOVE] = 4, [CHOOSE_JOIN] = 4, [CHOOSE_RECOVER] = 4, [CHOOSE_WAKE] = 1, \
-	[CHOOSE_EXIT] = 1, [CHOOSE_STOP] = 4, [CHOOSE_TURN] = 4, [CHOOSE_MOVER] = 1, [CHOOSE_TOKEN] = 1,   \
-	[CHOOSE_RELEASE] = 4, [CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500
-/* The rates of races and of rare answers are those of real daemons: reports/results/conformance.md. */
-#define RACE_RATES [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8
+#define ORDER_RATES                                                                                         \
+	[CHOOSE_ORDER] = 4, [CHOOSE_MOVE] = 4, [CHOOSE_JOIN] = 4, [CHOOSE_RECOVER] = 4, [CHOOSE_WAKE] = 1,  \
+	[CHOOSE_STOP] = 4, [CHOOSE_TURN] = 4, [CHOOSE_MOVER] = 1, [CHOOSE_TOKEN] = 1, [CHOOSE_RELEASE] = 4, \
+	[CHOOSE_PROGRAM] = 16, [CHOOSE_PACKET] = 500
+/* These rates and that of rare answers are those of real daemons: reports/results/conformance.md. */
+#define REAL_RATES [CHOOSE_EXIT] = 16, [CHOOSE_CALLER] = 1, [CHOOSE_ONE_WAY] = 1, [CHOOSE_OUTAGE] = 8
 #define RARE_ONE_IN 64u
 
-static const struct choice_rates seeded_rates = {{ORDER_RATES, RACE_RATES, [CHOOSE_CONTACT] = 4}, RARE_ONE_IN};
-static const struct choice_rates pacemaker_rates = {{ORDER_RATES, RACE_RATES, [CHOOSE_CONTACT] = 40}, RARE_ONE_IN};
-static const struct choice_rates noisy_rates = {{ORDER_RATES, [CHOOSE_CONTACT] = 4}, 0};
+static const struct choice_rates seeded_rates = {{ORDER_RATES, REAL_RATES, [CHOOSE_CONTACT] = 4}, RARE_ONE_IN};
+static const struct choice_rates pacemaker_rates = {{ORDER_RATES, REAL_RATES, [CHOOSE_CONTACT] = 40}, RARE_ONE_IN};
+static const struct choice_rates noisy_rates = {{ORDER_RATES, [CHOOSE_EXIT] = 1, [CHOOSE_CONTACT] = 4}, 0};
 
 const struct choice choice_seeded = {(void *)&seeded_rates, choose_at_rates};
 const struct choice choice_with_pacemaker = {(void *)&pacemaker_rates, choose_at_rates};

@@ -635,8 +635,12 @@ static bool goes_alone_first(struct world *world, const struct component *found)
 
 	if (found->first_ready_ns == NEVER_NS || found->rings == 1)
 		return found->first_ready_ns != NEVER_NS;
-	answer = has_resumed_node(world, found) ? race_ask(world, DOUBT_REJOIN, CHOOSE_JOIN, 2)
-						: world_pick(world, 2, CHOOSE_JOIN);
+	if (has_resumed_node(world, found))
+		answer = race_ask(world, DOUBT_REJOIN, CHOOSE_JOIN, 2);
+	else if (choice_refuses_rare(world->choice, state_of(world)->streams, 2, 1, CHOOSE_JOIN))
+		answer = world_ask(world, 1, CHOOSE_JOIN);
+	else
+		answer = world_pick(world, 2, CHOOSE_JOIN);
 	return answer == (found->alone_first ? 0 : 1);
 }
 

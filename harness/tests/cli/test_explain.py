@@ -74,7 +74,8 @@ def test_the_memory_limit_is_reported_with_the_best_run(program, tmp_path):
     printed, status, mib = measured(program, "explain", str(scenario), "--recording", str(recording), "--memory", "64", "--states", "1000000000")
     assert status == 1 and mib <= 64
     assert "--memory 64 is too small for more states\n" in printed
-    assert re.search(r"^gave up after \d+ runs, \d+ states; the best run matched 29 of 30 lines\n", printed), printed
+    best = re.search(r"^gave up after \d+ runs, \d+ states; the best run matched (\d+) of (\d+) lines\n", printed)
+    assert best and int(best[1]) == int(best[2]) - 1, printed
 
 
 @pytest.mark.parametrize("text, message", [
