@@ -387,7 +387,7 @@ conform:  ## run the scenario library on real daemons in virtual time, and compa
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.outage_margin)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.incidents && $(PYTHON) -m harness.conform.excerpts)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.pacemaker_logs && $(PYTHON) -m harness.conform.reloads)
-	$(if $(CONFORM),,$(PYTHON) -m harness.conform.links)
+	$(if $(CONFORM),,$(PYTHON) -m harness.conform.links && $(PYTHON) -m harness.conform.calibration)
 
 conform-live:  ## the same in real time, which is authoritative (root, slow)
 	@harness/setup.sh run live

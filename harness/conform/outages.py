@@ -23,7 +23,6 @@ ABOVE_MAX, BELOW_MAX = 0.05, 0.25
 RESOLUTION = 0.01
 TOKEN_COEFFICIENT_MS = 650
 VERBS = {"cut": ("isolate: {node}", "heal: all"), "pause": ("pause: {node}", "resume: {node}"), "freeze": ("freeze: {node}", "resume: {node}")}
-BEGIN, END = "<!-- outages -->", "<!-- /outages -->"
 
 
 class Case(NamedTuple):
@@ -107,12 +106,13 @@ def compare(simulated: list[str], real: list[str], case: Case) -> tuple[str, boo
     return f"| {case.name()} | {real_ms / 1000:.2f} s | {simulated_ms / 1000:.2f} s | {verdict} |", is_within
 
 
-def write_page(path: str, table: str) -> None:
-    """Replaces what stands between the markers."""
+def write_page(path: str, table: str, marker: str) -> None:
+    """Replaces what stands between <!-- MARKER --> and <!-- /MARKER -->."""
+    begin, end = f"<!-- {marker} -->", f"<!-- /{marker} -->"
     with open(path, encoding="utf-8") as file:
         text = file.read()
     with open(path, "w", encoding="utf-8") as file:
-        file.write(f"{text[:text.index(BEGIN)]}{BEGIN}\n{table}\n{text[text.index(END):]}")
+        file.write(f"{text[:text.index(begin)]}{begin}\n{table}\n{text[text.index(end):]}")
 
 
 def add_program_options(parser: argparse.ArgumentParser) -> None:
@@ -155,7 +155,7 @@ def main() -> int:
         print(error, file=sys.stderr)
         return 2
     if options.page:
-        write_page(options.page, "\n".join(rows))
+        write_page(options.page, "\n".join(rows), "outages")
     return 0 if all_within else 1
 
 

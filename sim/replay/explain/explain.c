@@ -666,6 +666,7 @@ static void keep_choices(struct explain_search *search)
 		for (uint32_t k = 0; k < branch->asked_count; k++) {
 			const struct choice_asked *asked = &branch->asked[k];
 
+			explanation->asked[asked->what]++;
 			if (picked(asked) == 0)
 				continue;
 			explanation->choices = realloc(explanation->choices, (explanation->choice_count + 1) *

@@ -37,7 +37,8 @@ struct explanation {
 	uint32_t failed_step;   /* then */
 	char *came;             /* what came there, a line of the trace; NULL: nothing; owned */
 	uint32_t choice_count;
-	struct explained_choice *choices; /* owned */
+	struct explained_choice *choices;  /* owned */
+	uint32_t asked[CHOOSE_KIND_COUNT]; /* questions in the run that was found, if token_order */
 };
 
 /* Tries the plain run, then all others from the one in which messages go round the

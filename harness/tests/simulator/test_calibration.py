@@ -1,0 +1,35 @@
+"""The rates of choices under --seed, and the tool that compares them with the recordings."""
+
+import pytest
+
+from harness.conform import calibration
+from harness.conform.calibration import Counts
+from harness.conform.truth import status
+from harness.support import make
+
+RECORDINGS = status.recordings()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def tool():
+    make("votesim", calibration.TOOL)
+
+
+def test_only_the_answers_that_a_recording_needs_are_counted():
+    real, _ = calibration.count(RECORDINGS["wild-3-100"], 1)["join"]
+    assert (real.others, real.runs, real.changed) == (1, 1, 1) and real.asked >= 1
+    exact = calibration.count(RECORDINGS["two-node"], 1)
+    assert exact["join"][0].asked > 0 and not any(real.others for real, _ in exact.values())
+
+
+@pytest.mark.parametrize("kind, name", [("join", "plain-5-cascade"), ("exit", "downscale-min-3-of-6")])
+def test_seeds_rarely_give_an_answer_that_is_rare_on_real_daemons(kind, name, monkeypatch):
+    monkeypatch.setattr(calibration, "SEEDS", 600)
+    _, seeded = calibration.count(RECORDINGS[name], 1)[kind]
+    assert seeded.runs == 600 and 0 < seeded.others < 0.05 * seeded.asked
+
+
+def test_a_kind_that_changes_far_more_runs_than_on_real_daemons_is_too_frequent():
+    real = Counts(runs=547, changed=1)
+    assert calibration.is_too_frequent(real, Counts(runs=5470, changed=246))
+    assert not calibration.is_too_frequent(real, Counts(runs=5470, changed=27))
