@@ -222,7 +222,8 @@ def render_report(results: list[Result], versions: str, steps_file: str = "") ->
     sometimes = sum(len(result.sometimes_differing_rows()) for result in results)
     partly = f" ({sometimes} of them in only one of two real runs)" if sometimes else ""
     lines = ["# Resources and fencing on real Pacemaker clusters", "",
-             f"Measured results of {time.strftime('%Y-%m-%d')}. To reproduce them: `python3 -m harness.conform.live.services SCENARIO... -o PAGE` (needs root).", "",
+             f"Measured results of {time.strftime('%Y-%m-%d')}. "
+             "To reproduce them: `python3 -m harness.conform.live.services SCENARIO... -o PAGE` (needs root).", "",
              f"Each scenario ran in votesim and on real daemons ({versions}), with the same CIB. "
              "Both used the same stub agents for anything that the scenario does not really start, such as fencing devices.", "",
              f"**{steps - differing} of {steps} steps had the same outcome**{partly}.", "",

@@ -131,7 +131,8 @@ def test_a_blocked_thread_wakes_when_its_condition_is_met():
     """Immediately and without other activity on the node, whether a thread or a child process causes it."""
     things = ["eventfd", "a socket joins an epoll", "a socket becomes writable", "a lock, by close()", "inotify", "a datagram"]
     noticed = [f"thread: {thing}" for thing in things] + [f"child: {thing}" for thing in things if "lock" not in thing]
-    assert output_of(run_backend("--", sys.executable, f"{ROOT}/harness/tests/data/backend/notice.py")) == [f"{what} {second}.0" for second, what in enumerate(noticed, 1)]
+    script = f"{ROOT}/harness/tests/data/backend/notice.py"
+    assert output_of(run_backend("--", sys.executable, script)) == [f"{what} {second}.0" for second, what in enumerate(noticed, 1)]
 
 
 # ---- determinism ----
