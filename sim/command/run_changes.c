@@ -18,12 +18,15 @@ static bool is_of_rule(const struct verdict *verdict)
 
 static bool has_verdict(const struct run_result *result, const struct verdict *verdict)
 {
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++)
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *each = &result->verdicts[i];
+
 		if ((is_of_rule(each) ? is_of_rule(verdict) : each->kind == verdict->kind) &&
 		    each->rule == verdict->rule && each->step == verdict->step && each->check == verdict->check &&
 		    each->at.line == verdict->at.line &&
 		    (!verdict_is_difference(verdict) || strcmp(each->came, verdict->came) == 0))
 			return true;
+	}
 	return false;
 }
 
@@ -74,7 +77,9 @@ static void add_result(struct run_changes *changes, enum compared_build build, c
 					    .plain = result->plain,
 					    .strict = result->strict}};
 
-	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++) {
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *each = &result->verdicts[i];
+
 		if (!is_of_rule(each) && (has_cause || !verdict_fails(each)))
 			continue;
 		change.found = finding_of(result->scenario, each);

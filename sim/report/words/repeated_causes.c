@@ -2,11 +2,12 @@
 
 bool repeated_causes_add(struct repeated_causes *causes, const struct run_result *result)
 {
-	const struct verdict *first = result->verdicts, *end = first + result->verdict_count;
+	const struct verdict *first = NULL;
 
-	while (first < end && !verdict_fails(first))
-		first++;
-	if (first == end || first->kind != VERDICT_BREACH || !verdict_blames_build(first))
+	for (uint32_t i = 0; !first && i < result->verdict_count; i++)
+		if (verdict_fails(&result->verdicts[i]))
+			first = &result->verdicts[i];
+	if (!first || first->kind != VERDICT_BREACH || !verdict_blames_build(first))
 		return false;
 	return causes->runs[first->rule][verdict_is_difference(first)]++ > 0;
 }
