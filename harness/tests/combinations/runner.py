@@ -105,7 +105,8 @@ class Runner:
             self._check_refusal(case, outcome)
             return False
         names = {setting.name for setting in case.settings}
-        allowed = {case.given.status} | ({0} if names & MAY_PASS and case.given.status == 1 else set()) | ({1} if names & MAY_FAIL else set())
+        may_pass = names & MAY_PASS or ("against" in names and case.command != "run")  # a search then fails only for what is new
+        allowed = {case.given.status} | ({0} if may_pass and case.given.status == 1 else set()) | ({1} if names & MAY_FAIL else set())
         assert outcome.status in allowed, "the option has changed the status"
         if case.given.status != 2 and case != case.without_reports():
             self._check_same_verdict(case, outcome, self.run(case.without_reports()))

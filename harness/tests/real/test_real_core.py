@@ -336,7 +336,8 @@ def test_coverage_counts_the_lines_of_an_instrumented_build(program, tmp_path, c
     with open(f"{ROOT}/harness/mutation/faulty_builds/fake_corosync.c", encoding="utf-8") as source:
         lines = [line.strip() for line in source]
     starts = counts[1 + lines.index("daemon_table = table;")]
-    assert starts == 3 * (3 if "-j2" in command else 1) if command[0] == "run" else starts >= 2
+    # The fake fails each run, and a run that fails under a seed is repeated without it.
+    assert starts == 3 * (3 * 2 if "-j2" in command else 1) if command[0] == "run" else starts >= 2
     assert counts[1 + lines.index("abort();")] == 0
 
 
