@@ -29,7 +29,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, TypedDict
 
-from harness.conform.link_scenarios import CONF, draw_scenario
+from harness.conform.generator.link_faults import CONF, draw_scenario
 from harness.conform.outages import add_program_options, commands
 
 CONTRADICTED_PERCENT_MAX = 0.4

@@ -34,7 +34,8 @@ from harness.conform.live import cleanup, processes
 from harness.conform.live.pool import Pool
 from harness.support import ROOT, make
 
-from . import draw, judge, shrink
+from . import judge, shrink
+from .to_case import draw_case
 
 WORKER = "harness.conform.wild.play"
 
@@ -67,7 +68,7 @@ def options_of(arguments: list[str]) -> argparse.Namespace:
 
 def cases(options) -> list[dict]:
     """Those of the command line."""
-    return [draw.case(options.seed, number, *options.span) for number in range(options.first, options.first + options.count)]
+    return [draw_case(options.seed, number, *options.span) for number in range(options.first, options.first + options.count)]
 
 
 class Results:

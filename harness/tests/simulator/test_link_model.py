@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from harness.conform import links
-from harness.conform.link_scenarios import section
+from harness.conform.generator import section
 from harness.support import votesim
 
 BACKENDS = [pytest.param((), id="simulated"), pytest.param(("--real",), marks=pytest.mark.needs("corosync"), id="real")]

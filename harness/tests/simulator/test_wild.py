@@ -5,6 +5,7 @@ The recordings are harness/conform/truth/wild.jsonl, which test_truth.py holds t
 """
 
 import copy
+import hashlib
 import json
 import os
 import subprocess
@@ -13,10 +14,12 @@ import sys
 import pytest
 
 from harness.mutation import mutants
+from harness.conform.generator import link_faults
 from harness.conform.truth import to_scenario as truth
 from harness.conform.live import processes
 from harness.support import BUILD, ROOT, in_real_time, votesim
-from harness.conform.wild import draw, judge, play, servers, shrink
+from harness.conform.wild import judge, play, servers, shrink
+from harness.conform.wild.to_case import draw_case
 
 RECORDED = truth.read(os.path.join(ROOT, "harness", "conform", "truth", "wild.jsonl"))
 LIVE = in_real_time(processes.why_unavailable())
@@ -45,19 +48,19 @@ def test_the_same_numbers_draw_the_same_cases():
     once = wild("--draw", "--seed", "7", "--from", "2", "--count", "3")
     assert once.returncode == 0 and once.stdout == wild("--draw", "--seed", "7", "--from", "2", "--count", "3").stdout
     cases = [json.loads(line) for line in once.stdout.splitlines()]
-    assert cases == [draw.case(7, number) for number in (2, 3, 4)]
-    assert len({json.dumps({**draw.case(seed, 2), "name": ""}) for seed in range(20)}) == 20
+    assert cases == [draw_case(7, number) for number in (2, 3, 4)]
+    assert len({json.dumps({**draw_case(seed, 2), "name": ""}) for seed in range(20)}) == 20
 
 
 def test_the_nodes_are_as_many_as_asked_for():
-    assert {len(draw.case(1, number, 2, 3)["nodes"]) for number in range(60)} == {2, 3}
-    assert {len(draw.case(1, number, 4, 4)["nodes"]) for number in range(60)} == {4}
+    assert {len(draw_case(1, number, 2, 3)["nodes"]) for number in range(60)} == {2, 3}
+    assert {len(draw_case(1, number, 4, 4)["nodes"]) for number in range(60)} == {4}
 
 
 def test_every_kind_of_step_and_of_cluster_is_drawn():
-    cases = [draw.case(3, number) for number in range(DRAWN)]
+    cases = [draw_case(3, number) for number in range(DRAWN)]
     assert set.union(*map(words, cases)) >= {
-        "start", "startall", "stop", "crash", "split", "heal", "pause", "wait", "votes", "conf", "nodes", "reload", "cmap", "store", "track",
+        "start", "startall", "stop", "crash", "split", "heal", "pause", "wait", "conf", "nodes", "reload", "cmap", "store", "track",
         "getinfo", "setvotes", "setexpected", "fini", "manual", "dispatch", "ctxset", "ctxget", "fdget", "qreg", "qpoll", "qunreg",
         "qupdate", "qmaster"}
     lines = {line.split(":")[0].strip() for case in cases for line in case["quorum"]}
@@ -65,12 +68,20 @@ def test_every_kind_of_step_and_of_cluster_is_drawn():
                      "last_man_standing_window", "allow_downscale", "expected_votes_tracking", "device {"}
     flags = {step[4] for case in cases for step in case["steps"] if step[0] == "track"}
     assert flags >= set(range(8))
+    nodelists = [(case["nodes"], step[1]) for case in cases for step in case["steps"] if step[0] == "nodes"]
+    assert any(len(new) > len(old) for old, new in nodelists) and any(len(new) == len(old) and new != old for old, new in nodelists)
+    assert {step[1][0] for case in cases for step in case["steps"] if step[0] == "quick"} == {"crash", "stop", "split", "heal"}
+
+
+def test_the_seeds_of_the_link_profile_keep_their_scenarios():
+    scenarios = json.dumps([link_faults.draw_scenario(seed) for seed in range(1, 501)])
+    assert hashlib.sha256(scenarios.encode()).hexdigest()[:16] == "204160f516936dee"
 
 
 def test_nothing_is_asked_of_a_node_that_is_down():
     for number in range(DRAWN):
         up = set()
-        for step in draw.case(4, number)["steps"]:
+        for step in draw_case(4, number)["steps"]:
             step = step[1] if step[0] == "quick" else step
             if step[0] in ("start", "startall"):
                 assert not up & set(step[1:])
@@ -85,7 +96,7 @@ def test_nothing_is_asked_of_a_node_that_is_down():
 def test_what_is_drawn_is_a_scenario(program, tmp_path):
     """It can be said, is read, and means something."""
     for number in range(60):
-        conversion = truth.write({"case": draw.case(5, number), "events": []}, str(tmp_path))
+        conversion = truth.write({"case": draw_case(5, number), "events": []}, str(tmp_path))
         assert conversion.name == f"wild-5-{number}"
     done = votesim(program, "check", str(tmp_path))
     assert done.returncode == 0, done.stderr

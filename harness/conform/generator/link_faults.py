@@ -1,34 +1,24 @@
-"""Draws the random scenarios of harness.conform.links. A seed always gives the same one."""
+"""The profile of harness.conform.links: 2 to 4 nodes with faults of links, nodes and the quorum server."""
 
 import random
-from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
-Step = dict[str, Any]
+from harness.conform.generator import Draw, Profile, Step, draw_steps, section
+
 CONF = "corosync.conf"
 DEVICE_TIMES = {"timeout": 2000, "sync_timeout": 6000}
 TOKENS_MS = (1000, 1000, 1500, 3000)
 
 
 @dataclass
-class Draw:
-    """A scenario while it is drawn."""
-    chance: random.Random
-    nodes: list[int]
-    links: int
-    totem: dict[str, Any]
-    quorum: dict[str, Any]
-    steps: list[Step] = field(default_factory=list)
-    down: set[int] = field(default_factory=set)
-    paused: set[int] = field(default_factory=set)
+class LinkDraw(Draw):
+    """Adds the state of the network."""
+    links: int = 1
+    totem: dict[str, Any] = field(default_factory=dict)
     cuts: list[Step] = field(default_factory=list)
     server_is_down: bool = False
     longest_token_ms: int = 0
-
-    def running(self) -> list[int]:
-        """The nodes that are up and not paused."""
-        return [node for node in self.nodes if node not in self.down | self.paused]
 
     def sides(self) -> tuple[list[int], list[int]]:
         """Two disjoint sets of nodes: mostly all nodes, else a single pair."""
@@ -44,7 +34,7 @@ class Draw:
         return self.longest_token_ms
 
 
-def cut_link(draw: Draw) -> list[Step]:
+def cut_link(draw: LinkDraw) -> list[Step]:
     """One link or all, in one direction or both."""
     one, other = draw.sides()
     cut: Step = {"from": one, "to": other} if draw.chance.random() < 0.5 else {"between": [one, other]}
@@ -54,29 +44,29 @@ def cut_link(draw: Draw) -> list[Step]:
     return [{"link": {**cut, "up": False}}]
 
 
-def restore_link(draw: Draw) -> list[Step]:
+def restore_link(draw: LinkDraw) -> list[Step]:
     """Undoes one cut."""
     return [{"link": {**draw.cuts.pop(draw.chance.randrange(len(draw.cuts))), "up": True}}] if draw.cuts else []
 
 
-def slow_link(draw: Draw) -> list[Step]:
+def slow_link(draw: LinkDraw) -> list[Step]:
     """A latency that the timeouts tolerate."""
     change: Step = {"between": list(draw.sides()), "latency": f"{draw.chance.choice((1, 5, 20))}ms"}
     return [{"link": {**change, "number": draw.chance.randrange(draw.links)} if draw.links > 1 else change}]
 
 
-def isolate(draw: Draw) -> list[Step]:
+def isolate(draw: LinkDraw) -> list[Step]:
     """A partition."""
     return [{"isolate": draw.sides()[0]}]
 
 
-def heal(draw: Draw) -> list[Step]:
+def heal(draw: LinkDraw) -> list[Step]:
     """Undoes all faults of the network."""
     draw.cuts.clear()
     return [{"heal": "all"}]
 
 
-def short_outage(draw: Draw) -> list[Step]:
+def short_outage(draw: LinkDraw) -> list[Step]:
     """A cut or a pause that ends before the cluster has settled."""
     node, after = draw.chance.choice(draw.running()), f"{draw.chance.randrange(100, 3 * draw.token_ms())}ms"
     if draw.chance.random() < 0.5:
@@ -84,7 +74,7 @@ def short_outage(draw: Draw) -> list[Step]:
     return [{"isolate": node}, {**heal(draw)[0], "after": after}]
 
 
-def pause(draw: Draw) -> list[Step]:
+def pause(draw: LinkDraw) -> list[Step]:
     """Pauses a node, or resumes the paused one."""
     if draw.paused:
         return [{"resume": draw.paused.pop()}]
@@ -93,7 +83,7 @@ def pause(draw: Draw) -> list[Step]:
     return [{"pause": node}]
 
 
-def power(draw: Draw) -> list[Step]:
+def power(draw: LinkDraw) -> list[Step]:
     """Takes a node down, or starts the one that is down."""
     if draw.down and draw.chance.random() < 0.7:
         return [{"start": draw.down.pop()}]
@@ -105,7 +95,7 @@ def power(draw: Draw) -> list[Step]:
     return [{verb: node}]
 
 
-def reload(draw: Draw) -> list[Step]:
+def reload(draw: LinkDraw) -> list[Step]:
     """Another token timeout, pong count or votes, or the same file again."""
     kind = draw.chance.choice(("token", "token", "token", "pongs", "votes", "same"))
     if kind == "token":
@@ -117,7 +107,7 @@ def reload(draw: Draw) -> list[Step]:
     return [{"reload": {"totem": draw.totem}}]
 
 
-def disturb_device(draw: Draw) -> list[Step]:
+def disturb_device(draw: LinkDraw) -> list[Step]:
     """A fault of the quorum server, or of a node's path to it."""
     if "device" not in draw.quorum:
         return []
@@ -128,8 +118,17 @@ def disturb_device(draw: Draw) -> list[Step]:
     return [{"link": {**draw.cuts[-1], "up": False}}]
 
 
-FAULTS: dict[Callable[[Draw], list[Step]], int] = {
-    cut_link: 10, restore_link: 4, slow_link: 1, isolate: 1, heal: 2, short_outage: 2, pause: 3, power: 3, reload: 3, disturb_device: 4}
+def settling_ms(draw: LinkDraw) -> int:
+    """Long enough for real daemons to settle."""
+    return max(12000, 5 * draw.token_ms())
+
+
+PROFILE: Profile[LinkDraw] = Profile(
+    begin=lambda draw: [{"start": {"nodes": "all", "together": draw.chance.random() < 0.5}}],
+    before_fault=lambda draw: [{"wait": f"{settling_ms(draw) + draw.chance.randrange(1000)}ms"}] if draw.chance.random() < 0.6 else [],
+    faults={cut_link: 10, restore_link: 4, slow_link: 1, isolate: 1, heal: 2, short_outage: 2, pause: 3, power: 3, reload: 3, disturb_device: 4},
+    end=lambda draw: [{"wait": f"{settling_ms(draw)}ms"}],
+    fault_count=(3, 6), needs_running_node=True)
 
 
 def draw_quorum(chance: random.Random, count: int) -> dict[str, Any]:
@@ -142,7 +141,7 @@ def draw_quorum(chance: random.Random, count: int) -> dict[str, Any]:
     return chance.choice(sections)
 
 
-def draw_cluster(chance: random.Random) -> Draw:
+def draw_cluster(chance: random.Random) -> LinkDraw:
     """A cluster that has not started yet."""
     count, links = chance.choice((2, 3, 3, 3, 4)), chance.choice((1, 1, 2, 2, 2, 3))
     totem: dict[str, Any] = {"token": chance.choice(TOKENS_MS)}
@@ -155,16 +154,10 @@ def draw_cluster(chance: random.Random) -> Draw:
         totem["knet_pong_count"] = chance.choice((1, 3))
     if transport == "knet" and chance.random() < 0.1:
         totem.update(knet_ping_interval=200, knet_ping_timeout=chance.choice((600, 1000)))
-    return Draw(chance, list(range(1, count + 1)), links, totem, draw_quorum(chance, count))
+    return LinkDraw(chance, list(range(1, count + 1)), draw_quorum(chance, count), links=links, totem=totem)
 
 
-def section(name: str, keys: dict[str, Any], inner: str = "") -> str:
-    """A section of a corosync.conf."""
-    lines = "".join(section(key, value) if isinstance(value, dict) else f"{key}: {value}\n" for key, value in keys.items())
-    return f"{name} {{\n{lines}{inner}}}\n"
-
-
-def conf_with_priorities(draw: Draw) -> str:
+def conf_with_priorities(draw: LinkDraw) -> str:
     """Only a corosync.conf can give links a priority."""
     interfaces = "".join(section("interface", {"linknumber": link, "knet_link_priority": draw.chance.randrange(4)}) for link in range(draw.links))
     nodes = "".join(section("node", {"nodeid": node, **{f"ring{link}_addr": f"10.{link}.0.{node}" for link in range(draw.links)}, "name": f"n{node}"})
@@ -182,15 +175,5 @@ def draw_scenario(seed: int) -> tuple[dict[str, Any], str]:
     conf = conf.replace("host: qnetd\n", "host: qnetd\ntls: off\n")  # making certificates takes seconds
     scenario["cluster"] = {"corosync_conf": CONF} if conf else {
         "nodes": len(draw.nodes), "links": draw.links, "quorum": draw.quorum, "qnetd": "device" in draw.quorum}
-    draw.steps.append({"start": {"nodes": "all", "together": chance.random() < 0.5}})
-    faults = chance.randint(3, 6)
-    while faults and draw.running():
-        if "wait" not in draw.steps[-1] and chance.random() < 0.6:
-            draw.steps.append({"wait": f"{max(12000, 5 * draw.token_ms()) + chance.randrange(1000)}ms"})
-        steps: list[Step] = []
-        while not steps:
-            steps = chance.choices(list(FAULTS), list(FAULTS.values()))[0](draw)
-        draw.steps.extend(steps)
-        faults -= 1
-    draw.steps.append({"wait": f"{max(12000, 5 * draw.token_ms())}ms"})
+    draw_steps(draw, PROFILE)
     return scenario, conf
