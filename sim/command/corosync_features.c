@@ -102,6 +102,8 @@ static struct build_facts ask_program(const char *program)
 	facts = run_probe(set.scenarios);
 	if (has_quorum_server())
 		facts.features |= DAEMON_HAS_QNETD;
+	if (daemon_build_has_extra_info(build))
+		facts.features |= DAEMON_HAS_EXTRA_INFO;
 	if (!corosync_release_is_at_most(facts.version, 3, 1, 8))
 		facts.features |= DAEMON_NEEDS_TOKEN_LOG;
 	scenario_free(&set);

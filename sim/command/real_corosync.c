@@ -138,7 +138,6 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		const char *reason;
 	} steps[] = {
 		{injects, "real daemons cannot send injected messages: remove this step, or run without --real"},
-		{uses_extra_info, "extra information is only simulated: remove this step, or run without --real"},
 		{is_raw_request, "an ipc step is only simulated: remove this step, or run without --real"},
 		{breaks_transport,
 		 "faults cannot be injected into the real client library: kill or pause its corosync instead"},
@@ -146,6 +145,7 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		 "a reload that corosync refuses is only simulated: remove this step, or run without --real"},
 	};
 
+	const struct step *extra_info = first_step(scenario, uses_extra_info);
 	char path[PATH_MAX];
 
 	*at = scenario->simulated_only ? scenario->simulated_only_at : scenario->at;
@@ -153,8 +153,9 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		return scenario->simulated_only;
 	if (scenario->node_count > REAL_NODES_MAX)
 		return "at most 64 real daemons can run on one host: use fewer nodes, or run without --real";
-	if (scenario->version == VQ_VERSION_NEXT)
-		return "'corosync: next' is only simulated: remove it, or run without --real";
+	if (scenario->version == VQ_VERSION_NEXT && !(scenario->daemon_features & DAEMON_HAS_EXTRA_INFO))
+		return "'corosync: next' needs a build whose libvotequorum has extra information: remove it, or run "
+		       "without --real";
 	if (scenario->quirks_off)
 		return "the quirks of a real daemon cannot be turned off: remove 'quirks' and 'profile', or run "
 		       "without "
@@ -180,6 +181,10 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		*at = step->at;
 		return steps[i].reason;
 	}
+	if (extra_info && scenario->version != VQ_VERSION_NEXT) {
+		*at = extra_info->at;
+		return "extra information needs 'corosync: next': add that to the cluster, or run without --real";
+	}
 	return find_transport_obstacle(scenario, at);
 }
 
@@ -189,6 +194,9 @@ static void use_daemons(struct scenario *scenario, const char *program)
 {
 	scenario->daemons = program;
 	scenario->daemon_features = corosync_features(program);
+	for (uint32_t i = 0; i < program_count && i < 2; i++) /* with --against, both builds need the calls */
+		if (!(corosync_features(programs[i]) & DAEMON_HAS_EXTRA_INFO))
+			scenario->daemon_features &= ~(uint32_t)DAEMON_HAS_EXTRA_INFO;
 }
 
 /* What is left out only with this build is named, also in a directory. */

@@ -39,7 +39,8 @@ static uint64_t digest_of(const struct vq_notification *n)
 
 bool may_consume_unseen(const struct judge *judge, uint32_t client)
 {
-	return !judge->check->sees_messages && judge->scenario->clients[client].callbacks != CLIENT_ALL_CALLBACKS;
+	return !judge->check->sees_messages &&
+	       judge->scenario->clients[client].callbacks != scenario_callbacks(judge->scenario);
 }
 
 void grammar_forget(struct seen_client *client)

@@ -294,7 +294,8 @@ static void open_outputs(struct process *process, struct child_setup *setup)
 			fcntl(ends[0], F_SETFL, O_NONBLOCK);
 			watch_output(ends[0]);
 		}
-		process->outputs[i] = (struct process_output){.fd = ends[0]};
+		process->outputs[i] = (struct process_output){
+			.fd = ends[0], .line_max = setup->plan->line_max ? setup->plan->line_max : PROCESS_LINE_MAX};
 		setup->outputs[i] = ends[1];
 	}
 }
@@ -355,7 +356,7 @@ static void split_lines(struct process_output *output, uint32_t stream, const ch
 			flush_line(output, stream, on_line, ctx);
 			continue;
 		}
-		if (output->size == PROCESS_LINE_MAX)
+		if (output->size == output->line_max)
 			flush_line(output, stream, on_line, ctx);
 		output->line[output->size++] = bytes[i];
 	}
@@ -377,7 +378,7 @@ bool process_read(struct process *process, process_line_fn *on_line, void *ctx)
 				break;
 			}
 			if (!output->line)
-				output->line = allocate(1, PROCESS_LINE_MAX);
+				output->line = allocate(1, output->line_max);
 			split_lines(output, i, bytes, (size_t)count, on_line, ctx);
 			has_read = true;
 		}

@@ -21,6 +21,7 @@ struct process_plan {
 		*directory; /* it starts in `directory`, relative to the base; either may be NULL */
 	const char *user;   /* NULL: root of the node */
 	const int *input;   /* its standard input; NULL: /dev/null */
+	size_t line_max;    /* of its output; 0: PROCESS_LINE_MAX */
 	bool inherits_stdio;
 	bool disables_aslr;
 	bool is_corosync; /* see runtime_options_set() */
@@ -29,7 +30,7 @@ struct process_plan {
 struct process_output {
 	int fd;     /* -1: closed */
 	char *line; /* the incomplete last line */
-	size_t size;
+	size_t size, line_max;
 };
 
 struct process {

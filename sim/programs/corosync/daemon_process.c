@@ -85,6 +85,40 @@ void daemon_build_find(struct daemon_build *build, const struct daemons_plan *pl
 	}
 }
 
+bool daemon_build_has_usable_loader(const struct daemon_build *build)
+{
+	return *build->loader && !build->has_older_libc;
+}
+
+/* Opens the first that these directories, separated by colons, have. */
+static bool open_libvotequorum(struct elf_file *library, const char *directories)
+{
+	for (size_t length; *directories; directories += length + (directories[length] == ':')) {
+		char path[PATH_MAX + 32];
+
+		length = strcspn(directories, ":");
+		snprintf(path, sizeof path, "%.*s/libvotequorum.so.8", (int)length, directories);
+		if (elf_open(library, path))
+			return true;
+	}
+	return false;
+}
+
+bool daemon_build_has_extra_info(const struct daemon_build *build)
+{
+	static const char installed[] =
+		"/usr/local/lib:/usr/local/lib64:/usr/lib/x86_64-linux-gnu:/usr/lib64:/usr/lib";
+	const char *own = *build->libraries && !build->has_older_libc ? strchr(build->libraries, '=') + 1 : "";
+	struct elf_file library = {0};
+	bool has_calls;
+
+	if (!open_libvotequorum(&library, own) && !open_libvotequorum(&library, installed))
+		return false;
+	has_calls = elf_find_text(&library, ".dynstr", "votequorum_set_qdevice_extra_info") != NULL;
+	elf_close(&library);
+	return has_calls;
+}
+
 bool daemon_process_start(const struct daemon_build *build, struct process *process, uint32_t node,
 			  const char *const *arguments, const int *input)
 {
@@ -97,6 +131,7 @@ bool daemon_process_start(const struct daemon_build *build, struct process *proc
 		.arguments = arguments,
 		.variables = variables,
 		.base_directory = daemons->directory,
+		.line_max = input ? REAL_LINE_MAX : 0, /* what reads commands prints messages */
 		.disables_aslr = true,
 		.is_corosync = true,
 		.input = input,

@@ -17,6 +17,10 @@ struct daemon_build {
 };
 
 void daemon_build_find(struct daemon_build *build, const struct daemons_plan *plan);
+/* Can a program that was built here run with the build's own C library, and so with its client libraries? */
+bool daemon_build_has_usable_loader(const struct daemon_build *build);
+/* Has the libvotequorum that the build's clients load the calls for extra information? */
+bool daemon_build_has_extra_info(const struct daemon_build *build);
 
 /* input: its standard input, or NULL. On error, sends IN_LOST and returns false. */
 bool daemon_process_start(const struct daemon_build *build, struct process *process, uint32_t node,

@@ -26,6 +26,8 @@
 
 EMBED_FILE(daemon_client, DAEMON_CLIENT_FILE)
 #define CLIENT "client"
+#define MONITOR_ARGUMENTS (2 + REAL_NODES_MAX)
+#define LARGE_PIPE_BYTES (1 << 20)
 #define EXIT_SPIN_NS (10 * SCENARIO_MS)
 #define EXIT_HANG_NS (250 * SCENARIO_MS) /* counts only when the budget of calls has run out */
 
@@ -60,6 +62,7 @@ struct daemons {
 	struct client_process *clients;
 	struct workload_processes *workload;
 	struct call_budget budget;
+	bool clients_use_loader; /* the host's libvotequorum would fail at a notification of extra information */
 };
 
 /* ---- starting ---- */
@@ -76,6 +79,8 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 		return NULL;
 	}
 	daemon_build_find(&daemons->build, &daemons->plan);
+	daemons->clients_use_loader =
+		daemon_build_has_usable_loader(&daemons->build) && daemon_build_has_extra_info(&daemons->build);
 	daemons->budget = call_budget_of(plan->scenario);
 	daemons->devices = devices_open(&daemons->build);
 	daemons->workload = workload_processes_open(&daemons->build);
@@ -98,19 +103,27 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 static void start_client_process(struct daemons *daemons, struct client_process *client, uint32_t node,
 				 const char *const *arguments)
 {
+	const char *loaded[3 + MONITOR_ARGUMENTS + 1] = {daemons->build.loader, "--library-path",
+							 daemons->build.libraries + strlen("LD_LIBRARY_PATH=")};
 	int ends[2];
 
+	for (size_t i = 0; arguments[i]; i++)
+		loaded[3 + i] = arguments[i];
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
+	if (daemons->plan.scenario->version == VQ_VERSION_NEXT) /* its commands may be large */
+		(void)fcntl(ends[1], F_SETPIPE_SZ, LARGE_PIPE_BYTES);
 	client->input = ends[1];
-	(void)daemon_process_start(&daemons->build, &client->process, node, arguments, &ends[0]);
+	(void)daemon_process_start(&daemons->build, &client->process, node,
+				   daemons->clients_use_loader ? loaded : arguments, &ends[0]);
 	close(ends[0]);
 }
 
 static void start_client(struct daemons *daemons, uint32_t index)
 {
 	const struct scenario_client *client = &daemons->plan.scenario->clients[index];
+	const char *role = daemons->plan.scenario->version == VQ_VERSION_NEXT ? "next" : "client";
 	char callbacks[16], slow_ns[24], in_callback[16];
-	const char *const arguments[] = {daemons->program, "client",    callbacks, client->manual ? "1" : "0",
+	const char *const arguments[] = {daemons->program, role,        callbacks, client->manual ? "1" : "0",
 					 slow_ns,          in_callback, NULL};
 
 	snprintf(callbacks, sizeof callbacks, "%u", client->callbacks);
@@ -122,7 +135,7 @@ static void start_client(struct daemons *daemons, uint32_t index)
 static void start_monitor(struct daemons *daemons, uint32_t node)
 {
 	const struct scenario *scenario = daemons->plan.scenario;
-	const char *arguments[2 + REAL_NODES_MAX + 1] = {daemons->program, "monitor"};
+	const char *arguments[MONITOR_ARGUMENTS + 1] = {daemons->program, "monitor"};
 	char ids[REAL_NODES_MAX][12];
 
 	for (uint32_t i = 0; i < scenario->node_count - (daemons->devices != NULL) && i < REAL_NODES_MAX; i++) {

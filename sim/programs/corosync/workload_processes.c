@@ -78,7 +78,7 @@ static void fail_run(const struct workload_host *host, const char *reason)
 static void start_host(struct workload_processes *workload, struct workload_host *host)
 {
 	const struct daemon_build *build = workload->build;
-	const bool uses_loader = *build->loader && !build->has_older_libc;
+	const bool uses_loader = daemon_build_has_usable_loader(build);
 	char program[PATH_MAX];
 	const char *const plain[] = {program, NULL};
 	const char *const loaded[] = {build->loader, "--library-path", build->libraries + strlen("LD_LIBRARY_PATH="),

@@ -4,6 +4,7 @@
  *
  * usage: client monitor NODEID...                            the daemon's monitor; queries are about these nodes
  *        client client CALLBACKS MANUAL SLOW_NS IN_CALLBACK  a client of the scenario: struct scenario_client, as numbers
+ *        client next CALLBACKS MANUAL SLOW_NS IN_CALLBACK    the same in a scenario with `corosync: next`
  *        client shutdown FORCE                               corosync-cfgtool -H; exits with 0 if that is granted
  */
 #include <dlfcn.h>
@@ -27,6 +28,8 @@
 #define DISPATCH_ONE 1
 #define DISPATCH_ALL 2
 #define DISPATCH_BLOCKING 3
+#define DISPATCH_ONE_NONBLOCKING 4
+#define MODEL_V1 1
 #define SHUTDOWN_REQUEST 0
 #define SHUTDOWN_REGARDLESS 1
 #define TRACK_ALL 3 /* CS_TRACK_CURRENT | CS_TRACK_CHANGES */
@@ -46,6 +49,12 @@ struct library_callbacks {
 	void (*nodelist)(handle, uint64_t context, struct ring_id ring, uint32_t count, uint32_t *nodes);
 };
 
+struct library_model { /* of the next corosync */
+	int model;
+	struct library_callbacks callbacks;
+	void (*extra_info)(handle, uint64_t context, uint32_t nodeid, uint32_t size, void *bytes);
+};
+
 static struct {
 	int (*initialize)(handle *, struct library_callbacks *);
 	int (*finalize)(handle);
@@ -63,6 +72,10 @@ static struct {
 	int (*qdevice_update)(handle, const char *name, const char *new_name);
 	int (*qdevice_poll)(handle, const char *name, unsigned int cast_vote, struct ring_id ring);
 	int (*qdevice_master_wins)(handle, const char *name, unsigned int allow);
+	/* NULL up to 3.1.10 */
+	int (*model_initialize)(handle *, struct library_model *);
+	int (*set_qdevice_extra_info)(handle, uint32_t size, const void *bytes);
+	int (*get_qdevice_extra_info)(handle, unsigned int nodeid, uint32_t *size, void *bytes);
 } library;
 
 struct group_name {
@@ -102,13 +115,18 @@ static void *load_function(const char *file, const char *name)
 	return NULL;
 }
 
-static void load_votequorum(void)
+static void load_votequorum(bool needs_extra_info)
 {
 #define LOAD(name) (library.name = load_function("libvotequorum.so.8", "votequorum_" #name))
 	if (!(LOAD(initialize) && LOAD(finalize) && LOAD(dispatch) && LOAD(fd_get) && LOAD(context_get) &&
 	      LOAD(context_set) && LOAD(getinfo) && LOAD(setexpected) && LOAD(setvotes) && LOAD(trackstart) &&
 	      LOAD(trackstop) && LOAD(qdevice_register) && LOAD(qdevice_unregister) && LOAD(qdevice_update) &&
 	      LOAD(qdevice_poll) && LOAD(qdevice_master_wins)))
+		exit(1);
+	if (!needs_extra_info)
+		library.model_initialize =
+			dlsym(dlopen("libvotequorum.so.8", RTLD_NOW), "votequorum_model_initialize");
+	else if (!(LOAD(model_initialize) && LOAD(set_qdevice_extra_info) && LOAD(get_qdevice_extra_info)))
 		exit(1);
 	lazy_zero_install();
 }
@@ -124,7 +142,9 @@ static struct ring_id last_ring;      /* of the last nodelist callback */
 static char device_name[VQ_NAME_MAX]; /* of the last qdevice_register */
 static uint32_t dispatched;           /* callbacks during the current dispatch */
 
-static bool is_manual;
+static _Thread_local bool has_skipped; /* a notification that the scenario's version does not have */
+
+static bool is_next, is_manual;
 static unsigned int wanted_callbacks = ~0u;
 static uint64_t slow_ns;
 static enum verb in_callback = VERB_NONE;
@@ -144,6 +164,27 @@ static struct real_message begin_call(enum call_origin origin, uint32_t step, en
 	return message;
 }
 
+/* A skipped notification does not count as the one that was asked for. */
+static int dispatch_callbacks(int type)
+{
+	int error;
+
+	do {
+		has_skipped = false;
+		error = library.dispatch(connection, type);
+	} while (error == VQ_OK && has_skipped && (type == DISPATCH_ONE || type == DISPATCH_ONE_NONBLOCKING));
+	return error;
+}
+
+static int get_extra_info(uint32_t nodeid, struct real_message *reply)
+{
+	uint32_t size = 0;
+	const int error = library.get_qdevice_extra_info(connection, nodeid, &size, reply->extra);
+
+	reply->count = size < sizeof reply->extra ? size : sizeof reply->extra;
+	return error;
+}
+
 /* Returns the library's error code, or -1 if libvotequorum has no such function. */
 static int invoke(const struct real_call *call, struct real_message *reply)
 {
@@ -158,7 +199,7 @@ static int invoke(const struct real_call *call, struct real_message *reply)
 		return error;
 	case VERB_DISPATCH:
 		dispatched = 0;
-		error = library.dispatch(connection, (int)call->dispatch_type);
+		error = dispatch_callbacks((int)call->dispatch_type);
 		reply->dispatched = dispatched;
 		return error;
 	case VERB_FD_GET:
@@ -191,6 +232,10 @@ static int invoke(const struct real_call *call, struct real_message *reply)
 					    (struct ring_id){request->ring.nodeid, request->ring.seq});
 	case VERB_QDEVICE_MASTER_WINS:
 		return library.qdevice_master_wins(connection, request->name, request->allow);
+	case VERB_SET_EXTRA_INFO:
+		return is_next ? library.set_qdevice_extra_info(connection, call->extra_size, call->extra) : -1;
+	case VERB_GET_EXTRA_INFO:
+		return is_next ? get_extra_info(request->nodeid, reply) : -1;
 	default:
 		return -1;
 	}
@@ -256,6 +301,25 @@ static void on_expected_votes(handle from, uint64_t context, uint32_t expected_v
 		.kind = REAL_MSG_EXPECTED_VOTES, .context = context, .expected_votes = expected_votes});
 }
 
+static void on_extra_info(handle from, uint64_t context, uint32_t nodeid, uint32_t size, void *bytes)
+{
+	struct real_message message = {.kind = REAL_MSG_EXTRA_INFO, .context = context, .nodeid = nodeid};
+
+	(void)from;
+	dispatched++;
+	message.count = size < sizeof message.extra ? size : sizeof message.extra;
+	if (size)
+		memcpy(message.extra, bytes, message.count);
+	send_message(&message);
+}
+
+/* The next corosync sends this whenever a device unregisters. A scenario for 3.1.7 does not expect it. */
+static void skip_extra_info(handle from, uint64_t context, uint32_t nodeid, uint32_t size, void *bytes)
+{
+	(void)from, (void)context, (void)nodeid, (void)size, (void)bytes;
+	has_skipped = true;
+}
+
 static void on_group(handle from, const struct group_name *name, const struct group_member *members, size_t count,
 		     const struct group_member *left, size_t left_count, const struct group_member *joined,
 		     size_t joined_count)
@@ -282,13 +346,25 @@ static bool daemon_exits_within(long timeout_ns)
 	return sigtimedwait(&signals, NULL, &timeout) == SIGURG;
 }
 
+static int initialize_connection(void)
+{
+	struct library_model model = {
+		.model = MODEL_V1,
+		.callbacks.quorum = wanted_callbacks & 1u << VQ_QUORUM ? on_quorum : NULL,
+		.callbacks.expected_votes = wanted_callbacks & 1u << VQ_EXPECTED_VOTES ? on_expected_votes : NULL,
+		.callbacks.nodelist = wanted_callbacks & 1u << VQ_NODELIST ? on_nodelist : NULL,
+	};
+
+	if (is_next && wanted_callbacks & 1u << VQ_EXTRA_INFO)
+		model.extra_info = on_extra_info;
+	else if (!is_next && !is_monitor && library.model_initialize)
+		model.extra_info = skip_extra_info;
+	return model.extra_info ? library.model_initialize(&connection, &model)
+				: library.initialize(&connection, &model.callbacks);
+}
+
 static int connect_to_daemon(bool retry)
 {
-	struct library_callbacks callbacks = {
-		wanted_callbacks & 1u << VQ_QUORUM ? on_quorum : NULL,
-		wanted_callbacks & 1u << VQ_EXPECTED_VOTES ? on_expected_votes : NULL,
-		wanted_callbacks & 1u << VQ_NODELIST ? on_nodelist : NULL,
-	};
 	int error = VQ_ERR_LIBRARY;
 
 	if (phase == DISCONNECTED)
@@ -297,7 +373,7 @@ static int connect_to_daemon(bool retry)
 	for (int i = 0; i < (retry ? RETRIES : 1); i++) {
 		if (i && daemon_exits_within(RETRY_NS))
 			break;
-		error = library.initialize(&connection, &callbacks);
+		error = initialize_connection();
 		if (error == VQ_OK)
 			break;
 	}
@@ -515,7 +591,8 @@ int main(int count, char **arguments)
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	if (count == 3 && strcmp(arguments[1], "shutdown") == 0)
 		return request_shutdown(arguments[2][0] == '1') ? 0 : 1;
-	load_votequorum();
+	is_next = count > 1 && strcmp(arguments[1], "next") == 0;
+	load_votequorum(is_next);
 	is_monitor = count > 1 && strcmp(arguments[1], "monitor") == 0;
 	if (is_monitor) {
 		nodeids = arguments + 2;

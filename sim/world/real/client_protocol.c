@@ -13,6 +13,7 @@ enum wire_type {
 	WIRE_ERROR,
 	WIRE_CALL,      /* "s 12 getinfo": origin, step, verb */
 	WIRE_INFO,      /* if has_info(): nine numbers, then the device's name in hex and "-" */
+	WIRE_EXTRA,     /* if has_extra(): the bytes in hex and "-" */
 	WIRE_NODES,     /* a count, then that many node ids */
 	WIRE_STATES,    /* a count, then that many pairs of node id and state */
 	WIRE_DATAGRAMS, /* pairs of size and number, to the end of the line */
@@ -33,14 +34,16 @@ struct wire_field {
 
 static const struct {
 	const char *keyword;
-	struct wire_field fields[6];
+	struct wire_field fields[7];
 } formats[REAL_MSG_KIND_COUNT] = {
 	[REAL_MSG_NODELIST] = {"nodelist", {U64(context), U32(ring.nodeid), U64(ring.seq), FIELD(NODES)}},
 	[REAL_MSG_QUORUM] = {"quorum", {U64(context), U32(quorate), FIELD(STATES)}},
 	[REAL_MSG_EXPECTED_VOTES] = {"expected_votes", {U64(context), U32(expected_votes)}},
 	[REAL_MSG_NO_LIBRARY] = {"without", {FIELD(TEXT)}},
+	[REAL_MSG_EXTRA_INFO] = {"extra_info", {U64(context), U32(nodeid), FIELD(EXTRA)}},
 	[REAL_MSG_CALL] = {"call", {FIELD(CALL)}},
-	[REAL_MSG_REPLY] = {"reply", {FIELD(CALL), FIELD(ERROR), U64(context), U32(dispatched), FIELD(INFO)}},
+	[REAL_MSG_REPLY] = {"reply",
+			    {FIELD(CALL), FIELD(ERROR), U64(context), U32(dispatched), FIELD(INFO), FIELD(EXTRA)}},
 	[REAL_MSG_CONNECTED] = {.keyword = "here"},
 	[REAL_MSG_GROUP] = {"group", {FIELD(NODES)}},
 	[REAL_MSG_NODE_INFO] = {"info", {U32(nodeid), FIELD(ERROR), FIELD(INFO)}},
@@ -96,6 +99,12 @@ static bool has_info(const struct real_message *message)
 	return message->error == VQ_OK && (message->kind == REAL_MSG_NODE_INFO || message->verb == VERB_GETINFO);
 }
 
+static bool has_extra(const struct real_message *message)
+{
+	return message->kind == REAL_MSG_EXTRA_INFO ||
+	       (message->error == VQ_OK && message->verb == VERB_GET_EXTRA_INFO);
+}
+
 /* ---- parsing: each function advances *at ---- */
 
 static uint64_t parse_number(char **at)
@@ -127,6 +136,20 @@ static bool parse_call(char **at, struct real_message *message)
 	return false;
 }
 
+/* Returns the number of bytes. */
+static uint32_t parse_hex(char **at, void *bytes, size_t capacity)
+{
+	size_t size;
+
+	*at += **at == ' ';
+	size = strspn(*at, "0123456789abcdef") / 2;
+	size = size < capacity ? size : capacity;
+	for (size_t i = 0; i < size; i++, *at += 2)
+		((unsigned char *)bytes)[i] =
+			(unsigned char)strtoul((const char[]){(*at)[0], (*at)[1], '\0'}, NULL, 16);
+	return (uint32_t)size;
+}
+
 static void parse_info(char **at, struct vq_info *info)
 {
 	uint32_t *const numbers[] = {
@@ -137,9 +160,7 @@ static void parse_info(char **at, struct vq_info *info)
 
 	for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
 		*numbers[i] = (uint32_t)parse_number(at);
-	*at += **at == ' ';
-	for (size_t i = 0; i + 1 < sizeof info->qdevice_name && strspn(*at, "0123456789abcdef") >= 2; i++, *at += 2)
-		info->qdevice_name[i] = (char)strtoul((const char[]){(*at)[0], (*at)[1], '\0'}, NULL, 16);
+	(void)parse_hex(at, info->qdevice_name, sizeof info->qdevice_name - 1);
 }
 
 static void parse_list(char **at, enum wire_type type, struct real_message *message)
@@ -167,6 +188,8 @@ static bool parse_field(char **at, const struct wire_field *field, struct real_m
 		message->error = (int32_t)parse_number(at);
 	else if (field->type == WIRE_TEXT || field->type == WIRE_WORD)
 		(void)snprintf(message->text, sizeof message->text, "%s", *at + (field->type == WIRE_WORD && **at));
+	else if (field->type == WIRE_EXTRA)
+		message->count = has_extra(message) ? parse_hex(at, message->extra, sizeof message->extra) : 0;
 	else if (field->type != WIRE_INFO)
 		parse_list(at, field->type, message);
 	else if (has_info(message))
@@ -193,14 +216,20 @@ void real_message_parse(struct real_message *message, const void *line, size_t s
 
 /* ---- formatting: each function returns the new end of the line, for which REAL_LINE_MAX is always enough ---- */
 
+static char *format_hex(char *end, const void *bytes, size_t size)
+{
+	*end++ = ' ';
+	for (size_t i = 0; i < size; i++)
+		end += sprintf(end, "%02x", ((const unsigned char *)bytes)[i]);
+	return stpcpy(end, "-");
+}
+
 static char *format_info(char *end, const struct vq_info *info)
 {
-	end += sprintf(end, " %u %u %u %u %u %u %u %u %u ", info->node_id, info->node_state, info->node_votes,
+	end += sprintf(end, " %u %u %u %u %u %u %u %u %u", info->node_id, info->node_state, info->node_votes,
 		       info->node_expected_votes, info->highest_expected, info->total_votes, info->quorum,
 		       info->flags, info->qdevice_votes);
-	for (size_t i = 0; i < sizeof info->qdevice_name && info->qdevice_name[i]; i++)
-		end += sprintf(end, "%02x", (unsigned char)info->qdevice_name[i]);
-	return stpcpy(end, "-");
+	return format_hex(end, info->qdevice_name, strnlen(info->qdevice_name, sizeof info->qdevice_name));
 }
 
 static char *format_list(char *end, enum wire_type type, const struct real_message *message)
@@ -230,6 +259,8 @@ static char *format_field(char *end, const struct wire_field *field, const struc
 		return end + sprintf(end, " %c %u %s", message->origin, message->step, function_names[message->verb]);
 	case WIRE_INFO:
 		return has_info(message) ? format_info(end, &message->info) : end;
+	case WIRE_EXTRA:
+		return has_extra(message) ? format_hex(end, message->extra, message->count) : end;
 	case WIRE_TEXT:
 	case WIRE_WORD:
 		return stpcpy(stpcpy(end, " "), message->text);

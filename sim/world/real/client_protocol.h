@@ -15,8 +15,12 @@
 #include "sim/scenario/scenario.h"
 
 #define REAL_NODES_MAX 64u
-#define REAL_TEXT_MAX 512u  /* bytes, with the final NUL */
-#define REAL_LINE_MAX 2048u /* bytes of a message's text form, with the final NUL */
+#define REAL_TEXT_MAX 512u                            /* bytes, with the final NUL */
+#define REAL_LINE_MAX (2048u + 2 * VQ_EXTRA_INFO_MAX) /* bytes of a message's text form, with the final NUL */
+
+enum client_feature {                                  /* a further bit of scenario.daemon_features */
+		      DAEMON_HAS_EXTRA_INFO = 0x20000, /* the libvotequorum that clients load has the calls */
+};
 
 /* Why a run was given up. */
 #define REAL_STORM_TEXT "the daemons keep flooding the network while their rings form"
@@ -45,6 +49,8 @@ struct real_call {
 	uint32_t dispatch_type;
 	bool daemon_is_up;         /* so a refused connection is worth retrying */
 	struct vq_request request; /* the arguments; that of context_set is in `context` */
+	uint32_t extra_size;       /* of set_extra_info; one byte too many stands for any larger size */
+	unsigned char extra[VQ_EXTRA_INFO_MAX + 1];
 };
 
 struct real_command {
@@ -69,8 +75,9 @@ enum real_message_kind {
 	REAL_MSG_EXPECTED_VOTES, /* context, expected_votes */
 	REAL_MSG_NO_LIBRARY,     /* text: the error of dlopen() or dlsym() */
 	/* from clients */
-	REAL_MSG_CALL,  /* origin, step, verb */
-	REAL_MSG_REPLY, /* origin, step, verb, error, context, dispatched; info after a successful getinfo */
+	REAL_MSG_EXTRA_INFO, /* context, nodeid, extra */
+	REAL_MSG_CALL,       /* origin, step, verb */
+	REAL_MSG_REPLY, /* origin, step, verb, error, context, dispatched; on success info or extra, by the verb */
 	/* from monitors */
 	REAL_MSG_CONNECTED,  /* its daemon has started */
 	REAL_MSG_GROUP,      /* entries: the nodes whose monitor is in the monitors' process group */
@@ -116,13 +123,14 @@ struct real_message {
 	uint64_t context;
 	struct vq_ring_id ring;
 	struct vq_info info;
-	uint32_t count; /* of entries or datagrams */
+	uint32_t count; /* of entries, datagrams or bytes of extra */
 	union {
 		struct vq_entry entries[REAL_NODES_MAX + 1]; /* the nodes and the quorum device */
 		struct {
 			uint32_t size, number; /* it was the node's number-th datagram in that step */
 		} datagrams[REAL_NODES_MAX + 1];
 		char text[REAL_TEXT_MAX];
+		unsigned char extra[VQ_EXTRA_INFO_MAX];
 	};
 };
 

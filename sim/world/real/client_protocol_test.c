@@ -23,6 +23,7 @@ static void each_kind_keeps_its_recorded_form(void **state)
 		[REAL_MSG_QUORUM] = "quorum 0 1 2 1 1 2 2",
 		[REAL_MSG_EXPECTED_VOTES] = "expected_votes 7 3",
 		[REAL_MSG_NO_LIBRARY] = "without libcpg.so.4: cannot open shared object file",
+		[REAL_MSG_EXTRA_INFO] = "extra_info 7 2 00ff-",
 		[REAL_MSG_CALL] = "call a 0 dispatch",
 		[REAL_MSG_REPLY] = "reply s 12 getinfo 1 0 0 1 1 1 3 3 3 2 2 0 51e9-",
 		[REAL_MSG_CONNECTED] = "here",
@@ -75,6 +76,25 @@ static void fields_reach_their_members(void **state)
 	assert_true(message.count == 2 && message.datagrams[1].size == 128 && message.datagrams[1].number == 4);
 }
 
+static void the_largest_extra_information_fits_a_line(void **state)
+{
+	struct real_message message = {.kind = REAL_MSG_REPLY,
+				       .origin = CALL_BY_STEP,
+				       .verb = VERB_GET_EXTRA_INFO,
+				       .error = VQ_OK,
+				       .count = VQ_EXTRA_INFO_MAX},
+			    received;
+	char line[REAL_LINE_MAX];
+
+	(void)state;
+	for (uint32_t i = 0; i < message.count; i++)
+		message.extra[i] = (unsigned char)(i % 251);
+	real_message_parse(&received, line, real_message_format(&message, line));
+	assert_int_equal(received.count, message.count);
+	assert_memory_equal(received.extra, message.extra, message.count);
+	assert_int_equal(parsed("reply s 1 get_extra_info 12 0 0 00ff-").count, 0);
+}
+
 static void malformed_lines_are_unknown_or_cut_short(void **state)
 {
 	(void)state;
@@ -91,6 +111,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_kind_keeps_its_recorded_form),
 		cmocka_unit_test(fields_reach_their_members),
+		cmocka_unit_test(the_largest_extra_information_fits_a_line),
 		cmocka_unit_test(malformed_lines_are_unknown_or_cut_short),
 	};
 

@@ -2,6 +2,8 @@
  * The scenario's clients in a real cluster. Each is a process (sim/programs/monitor/daemon_client.c): steps become commands
  * to it, and its messages become observations.
  */
+#include <string.h>
+
 #include "sim/world/real/real_daemons.h"
 
 void real_command_send(struct world *world, uint32_t node, uint32_t client, const struct real_command *command)
@@ -20,7 +22,7 @@ void real_client_step(struct world *world, uint32_t index)
 	uint32_t node = world->scenario->clients[step->client].node;
 	struct real_command command = {
 		.kind = step->verb == VERB_KILL ? REAL_CMD_KILL : REAL_CMD_CALL,
-		.call = {index, step->verb, step->dispatch_type, node_of(world, node)->up, step->request},
+		.call = {index, step->verb, step->dispatch_type, node_of(world, node)->up, .request = step->request},
 	};
 
 	if (step->verb == VERB_CONTEXT_SET) {
@@ -28,6 +30,10 @@ void real_client_step(struct world *world, uint32_t index)
 	} else if (step->verb == VERB_QDEVICE_POLL && !step->ring_given) {
 		command.call.request.ring = real_daemon_ring(world, node);
 		command.call.request.ring.seq -= step->ring_stale;
+	} else if (step->verb == VERB_SET_EXTRA_INFO && step->extra.size) {
+		command.call.extra_size =
+			step->extra.size < sizeof command.call.extra ? step->extra.size : sizeof command.call.extra;
+		memcpy(command.call.extra, step->extra.bytes, command.call.extra_size);
 	} else if (step->verb == VERB_KILL) {
 		client_of(world, step->client)->phase = CLIENT_FRESH;
 		observe(world, &(struct observation){.kind = OBSERVE_CLIENT_DIED,
@@ -87,6 +93,10 @@ static void observe_reply(struct world *world, struct observation observation, c
 	observation.context = message->context;
 	observation.count = message->dispatched;
 	observation.reply = message->verb == VERB_GETINFO ? &reply : NULL;
+	if (message->verb == VERB_GET_EXTRA_INFO) {
+		observation.data = message->extra;
+		observation.size = message->count;
+	}
 	if (message->verb == VERB_QDEVICE_REGISTER && message->error == VQ_OK)
 		client->registered_step = 1 + message->step;
 	if (message->verb == VERB_QDEVICE_UNREGISTER && message->error == VQ_OK)
@@ -107,6 +117,17 @@ static void observe_reply(struct world *world, struct observation observation, c
 }
 
 /* A real client's queue is invisible, so a notification counts as queued when it is delivered. */
+static void observe_notification(struct world *world, struct observation observation,
+				 const struct vq_notification *notification)
+{
+	real_daemons_unsettle(world);
+	observation.notification = notification;
+	observation.kind = OBSERVE_QUEUED;
+	observe(world, &observation);
+	observation.kind = OBSERVE_CALLBACK;
+	observe(world, &observation);
+}
+
 static void observe_callback(struct world *world, struct observation observation, enum vq_notification_kind kind,
 			     const struct real_message *message)
 {
@@ -120,12 +141,24 @@ static void observe_callback(struct world *world, struct observation observation
 		.entries = kind == VQ_EXPECTED_VOTES ? NULL : message->entries,
 	};
 
-	real_daemons_unsettle(world);
-	observation.notification = &notification;
-	observation.kind = OBSERVE_QUEUED;
-	observe(world, &observation);
-	observation.kind = OBSERVE_CALLBACK;
-	observe(world, &observation);
+	observe_notification(world, observation, &notification);
+}
+
+/* Packed as vq_notification_extra_info() reads it. */
+static void observe_extra_info(struct world *world, struct observation observation,
+			       const struct real_message *message)
+{
+	struct vq_entry entries[1 + VQ_EXTRA_INFO_MAX / sizeof(struct vq_entry)] = {
+		{message->nodeid, message->count}};
+	const struct vq_notification notification = {
+		.context = message->context,
+		.kind = VQ_EXTRA_INFO,
+		.count = (uint32_t)(1 + (message->count + sizeof *entries - 1) / sizeof *entries),
+		.entries = entries,
+	};
+
+	memcpy(entries + 1, message->extra, message->count);
+	observe_notification(world, observation, &notification);
 }
 
 void real_client_receive(struct world *world, uint32_t node, uint32_t client, const struct real_message *message)
@@ -146,6 +179,8 @@ void real_client_receive(struct world *world, uint32_t node, uint32_t client, co
 		observe_callback(world, observation, VQ_QUORUM, message);
 	else if (message->kind == REAL_MSG_EXPECTED_VOTES)
 		observe_callback(world, observation, VQ_EXPECTED_VOTES, message);
+	else if (message->kind == REAL_MSG_EXTRA_INFO)
+		observe_extra_info(world, observation, message);
 	else if (message->kind == REAL_MSG_CALL)
 		observe_call(world, observation, message);
 	else if (message->kind == REAL_MSG_REPLY)
