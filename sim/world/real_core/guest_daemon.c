@@ -188,17 +188,21 @@ static bool keep_extra_info(enum real_core_service service, const void *bytes, s
 static int respond(void *pointer, const void *bytes, size_t size)
 {
 	struct guest_connection *connection = checked_connection(pointer);
-	struct vq_reply reply;
+	struct guest_activity *call = &running_guest->call;
+	struct vq_reply *reply = &call->last_reply;
 
 	if (!connection->awaits_answer)
 		guest_fail("it sends a reply that no client waits for");
-	if (!guest_wire_read_reply(&reply, connection->service, bytes, size) ||
-	    (reply.error == VQ_OK && !keep_extra_info(connection->service, bytes, size)))
+	if (!guest_wire_read_reply(reply, connection->service, bytes, size) ||
+	    (reply->error == VQ_OK && !keep_extra_info(connection->service, bytes, size)))
 		guest_fail("it sends a malformed reply");
 	connection->awaits_answer = false;
-	running_guest->call.last_reply = reply;
-	if (connection->is_open)
-		memcpy(guest_output(OUTPUT_RESPONSE, connection->number, 0, sizeof reply), &reply, sizeof reply);
+	if (connection->is_open) {
+		struct vq_reply *output = guest_output(OUTPUT_RESPONSE, connection->number, 0, sizeof *reply);
+
+		if (!call->is_quiet) /* most replies are to the host's own queries */
+			*output = *reply;
+	}
 	release_if_unused(connection);
 	return 0;
 }

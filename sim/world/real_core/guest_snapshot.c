@@ -98,12 +98,18 @@ static void clear_blocks(void *bytes, size_t size)
 	}
 }
 
+/* Once pages are protected, a writable one has been written, and overwriting it is faster than comparing it. */
 static void reset(const struct real_core *guest, uint32_t page, size_t begin, size_t end)
 {
 	char *bytes = guest_page(guest, page);
 	const char *booted = guest->pages.booted[page];
+	const bool was_written = guest->pages.writable_count < guest->pages.count;
 
-	if (!booted)
+	if (was_written && booted)
+		memcpy(bytes + begin, booted + begin, end - begin);
+	else if (was_written)
+		memset(bytes + begin, 0, end - begin);
+	else if (!booted)
 		clear_blocks(bytes + begin, end - begin);
 	else if (memcmp(bytes + begin, booted + begin, end - begin) != 0)
 		for (size_t at = begin; at < end; at += BLOCK_BYTES)
