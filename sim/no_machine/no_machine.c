@@ -73,6 +73,12 @@ void daemon_build_find(struct daemon_build *build, const struct daemons_plan *pl
 	build->plan = plan;
 }
 
+bool daemon_build_has_extra_info(const struct daemon_build *build)
+{
+	(void)build;
+	return false;
+}
+
 void tsc_stop_matching(void)
 {
 }
