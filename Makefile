@@ -52,7 +52,7 @@ CFLAGS = $(DEBUG) -Wall -Wextra -Wconversion -Wshadow $(STRICT)
 LDFLAGS =
 CPPFLAGS =
 # PORTABLE=1 installs a tree that can be moved, and needs no library but glibc. Before 2.34, glibc has these parts apart.
-LDLIBS = $(if $(PORTABLE),-l:libyaml.a,-lyaml) -Wl,--as-needed -lpthread -ldl
+LDLIBS = $(if $(PORTABLE),-l:libyaml.a,-lyaml) -Wl,--as-needed -lpthread -ldl -lrt
 # CIB support needs the libxml2 headers. The library is not linked: votesim loads it when it reads a CIB.
 XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E -x c /dev/null >/dev/null 2>&1 && \
 	echo -DWITH_LIBXML2 -isystem /usr/include/libxml2)
@@ -213,7 +213,7 @@ $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_
 # The built-in workload of real daemons, likewise.
 $(BUILD)/workload: $(filter-out %_test.c,$(sort $(wildcard sim/programs/load/*.[ch] sim/world/real/workload_*.[ch]))) \
 		core/votequorum.h sim/scenario/workload.h sim/world/rng.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -ldl
+	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
 $(BUILD)/sim/programs/corosync/workload_processes.o: $(BUILD)/workload
 $(BUILD)/sim/programs/corosync/workload_processes.o: private override CPPFLAGS += -DWORKLOAD_PROGRAM_FILE='"$(BUILD)/workload"'
 

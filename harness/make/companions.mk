@@ -10,7 +10,7 @@ $(BUILD)/lib/libvotesim-services.so.0: $(filter $(BUILD)/pic/sim/library/service
 $(BUILD)/lib/libvotesim-time.so.0: $(filter $(BUILD)/pic/sim/library/time/%,$(COMPANION_OBJECTS)) sim/library/time/versions.map
 $(BUILD)/lib/libvotesim-%.so.0: $(BUILD)/lib/$(SONAME)
 	$(call say,LINK)$(CC) $(LDFLAGS) -shared -Wl,-soname,$(@F),-z,now,-rpath,'$$ORIGIN' -o $@ \
-		$(patsubst %,-Wl$(comma)--version-script=%,$(filter %.map,$^)) $(filter %.o,$^) $<
+		$(patsubst %,-Wl$(comma)--version-script=%,$(filter %.map,$^)) $(filter %.o,$^) $< -lpthread -ldl
 $(BUILD)/lib/libvotesim-%.so: $(BUILD)/lib/libvotesim-%.so.0
 	@ln -sf $(<F) $@
 
