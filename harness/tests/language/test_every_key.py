@@ -167,7 +167,7 @@ def directory(program, tmp_path_factory):
     for name in ("agents", "agents/ours", "checks"):
         (directory / name).mkdir()
     for path in (directory / "agent", directory / "agents/agent", directory / "agents/ours/agent"):
-        path.write_text("#!/bin/sh\necho quorum lost\n")
+        path.write_text("#!/bin/sh\necho quorum lost, took over\n")
         path.chmod(0o755)
     untried = {f"{mapping}.{key}": candidates(mapping, key) for mapping in MAPPINGS for key in MAPPINGS[mapping].get("keys", {})}
     errors, first_errors, invalid = dict.fromkeys(untried), {}, {}
