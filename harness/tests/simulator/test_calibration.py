@@ -5,14 +5,8 @@ import pytest
 from harness.conform import calibration
 from harness.conform.calibration import Counts
 from harness.conform.truth import status
-from harness.support import make
 
 RECORDINGS = status.recordings()
-
-
-@pytest.fixture(scope="module", autouse=True)
-def tool():
-    make("votesim", calibration.TOOL)
 
 
 def test_only_the_answers_that_a_recording_needs_are_counted():
