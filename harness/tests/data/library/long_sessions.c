@@ -1,11 +1,11 @@
 /* Sessions beyond the limits of a scenario file, and threads that are bound to nodes. An argument selects one test. */
 #include <malloc.h>
 #include <pthread.h>
+#include <stdio.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
 #include <threads.h>
 #include <unistd.h>
 
@@ -169,16 +169,27 @@ static void reconnects_need_no_memory(void **state)
 	assert_no_growth(reconnect, 250);
 }
 
+/* getrusage() would include the peak of the process that started this one. */
+static unsigned long peak_kib(void)
+{
+	FILE *status = fopen("/proc/self/status", "re");
+	unsigned long peak = 0;
+	char line[256];
+
+	assert_non_null(status);
+	while (fgets(line, sizeof line, status))
+		if (strncmp(line, "VmHWM:", 6) == 0)
+			peak = strtoul(line + 6, NULL, 10);
+	(void)fclose(status);
+	return peak;
+}
+
 static void a_day_of_polling_needs_at_most_50_mb(void **state)
 {
-	struct rusage usage;
-
 	for (int i = 0; i < 864000; i++)
 		poll_quorum();
 	assert_int_equal(votesim_close(sim), VOTESIM_OK);
-	getrusage(RUSAGE_SELF, &usage);
-	print_message("%ld KiB\n", usage.ru_maxrss);
-	assert_in_range(usage.ru_maxrss, 0, 50000000 / 1024);
+	assert_in_range(peak_kib(), 1, 50000000 / 1024);
 }
 
 /* ---- what a long session can still do ---- */
