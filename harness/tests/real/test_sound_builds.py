@@ -3,6 +3,7 @@
 import pytest
 
 from harness.support import need, votesim
+from harness.tests.real import races
 from harness.tests.real.test_real import COROSYNC
 
 pytestmark = pytest.mark.needs("corosync")
@@ -175,14 +176,14 @@ KNOWN = {
     "join-storm": (
         "cluster: {nodes: 5}\n" + KNET + ", send_join: 20ms, knet_ping_interval: 200ms}\nnetwork: {latency: 500us}\n"
         "workload: {seed: 905158, clients: 0, calls: 1, max_size: 1000}\n"
-        "steps:\n  - start: {nodes: all, together: true}\n  - {link: {from: [1, 2, 3, 4], to: [5], latency: 2ms}, after: 1160ms}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n  - {link: {from: [1, 2, 3, 4], to: [5], latency: 2ms}, at: 1160ms}\n"
         "  - {crash: 2, after: 2ms}\n  - {heal: all, after: 0s}\n"),
     "stale-quorum": (
         "cluster: {nodes: [1, {nodeid: 2, quorum_votes: 3}, 3]}\ntotem: {transport: knet, token: 1500ms}\n"
         "steps: [start: {nodes: all, together: true}, link: {between: [[1], [2]], up: false}, wait: 30s]\n"),
     "knet-shorter-timeout": (
-        "cluster: {nodes: 2}\n" + KNET + ", knet_pong_count: 1}\nsteps:\n  - start: {nodes: all, together: true}\n  - wait: 11400ms\n"
-        "  - reload: {totem: {token: 1s, knet_pong_count: 10, knet_ping_interval: 100ms, knet_ping_timeout: 300ms}}\n  - wait: 5s\n"),
+        "cluster: {nodes: 2}\n" + KNET + ", knet_pong_count: 1}\nsteps:\n  - start: {nodes: all, together: true}\n"
+        "  - {reload: {totem: {token: 1s, knet_pong_count: 10, knet_ping_interval: 100ms, knet_ping_timeout: 300ms}}, at: 12930ms}\n  - wait: 5s\n"),
     "cpg-old-list": (
         "cluster: {nodes: 3}\ntotem: {token: 1s, token_coefficient: 0ms}\nnetwork: {latency: 10ms}\n"
         "steps:\n  - partition: [[1, 2], [3]]\n  - start: {nodes: [2, 3], together: true}\n  - start: 1\n"
@@ -190,22 +191,22 @@ KNOWN = {
     "knet-slower-pings": (
         "cluster: {nodes: 3}\ntotem: {transport: knet, token: 600ms, consensus: 2470ms}\n"
         "workload: {seed: 832088, messages: 5, clients: 0, calls: 0, max_size: 1000}\n"
-        "steps:\n  - start: {nodes: all, together: true}\n  - crash: 3\n  - {start: 3, after: 409ms}\n  - wait: 7440ms\n"
-        "  - reload: {totem: {knet_pong_count: 3}}\n  - wait: 16060ms\n  - reload: {totem: {knet_pong_count: 3}}\n  - wait: 100ms\n"),
+        "steps:\n  - start: {nodes: all, together: true}\n  - crash: 3\n  - {start: 3, after: 409ms}\n  - {wait: 7440ms, at: 11777ms}\n"
+        "  - reload: {totem: {knet_pong_count: 3}}\n  - {wait: 16060ms, at: 19518ms}\n  - reload: {totem: {knet_pong_count: 3}}\n  - wait: 100ms\n"),
     "early-release": (
         "cluster: {nodes: 3, links: 2}\n" + KNET + ", token_coefficient: 0ms, token_retransmits_before_loss_const: 10}\n"
         "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 1000}\n"
-        "steps:\n  - start: {nodes: all, together: true}\n  - wait: 3s\n  - link: {between: [[1], [2, 3]], number: 0, up: false}\n"
+        "steps:\n  - start: {nodes: all, together: true}\n  - {wait: 3s, at: 1637ms}\n  - link: {between: [[1], [2, 3]], number: 0, up: false}\n"
         "  - {crash: 2, after: 200ms}\n"),
     "split-sync": (
         "cluster: {nodes: 4}\nnetwork: {latency: 10ms}\ntotem: {token: 1s, token_coefficient: 0ms, max_messages: 4}\n"
         "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 100000}\n"
-        "steps:\n  - start: {nodes: all, together: true}\n  - wait: 3s\n  - stop: 4\n"
+        "steps:\n  - start: {nodes: all, together: true}\n  - {wait: 3s, at: 990ms}\n  - stop: 4\n"
         "  - {partition: [[2], [1, 3]], after: 435ms}\n  - {crash: 3, after: 700ms}\n  - {heal: all, after: 0s}\n"),
     "short-recovery": (
         "cluster: {nodes: 3}\nnetwork: {latency: 2ms}\ntotem: {token: 1s, token_coefficient: 0ms}\n"
         "workload: {seed: 2, messages: 3, clients: 0, calls: 0, max_size: 1000}\n"
-        "steps:\n  - start: {nodes: [2, 3], together: true}\n  - wait: 3s\n  - link: {from: [1, 3], to: [2], mtu: 576}\n"
+        "steps:\n  - start: {nodes: [2, 3], together: true}\n  - {link: {from: [1, 3], to: [2], mtu: 576}, at: 3466ms}\n"
         "  - {start: 1, after: 200ms}\n  - {pause: 1, after: 1s}\n  - {resume: 1, after: 1100ms}\n  - {heal: all, after: 1s}\n"),
     "atb-two-tie-breakers": (
         "cluster: {nodes: 5, quorum: {wait_for_all: 1, auto_tie_breaker: 1}}\ntotem: {token: 600ms, token_coefficient: 0ms}\n"
@@ -214,11 +215,11 @@ KNOWN = {
         "seed: 24\ncluster: {nodes: 5}\nnetwork: {jitter: 200us}\n"
         "totem: {transport: knet, token: 600ms, token_coefficient: 100ms, crypto_cipher: aes256, crypto_hash: sha512}\n"
         "steps:\n  - start: {nodes: all, together: true}\n"
-        "  - reload: {totem: {token: 600ms, token_coefficient: 100ms, crypto_cipher: aes128, crypto_hash: sha256}}\n  - wait: 2s\n"),
+        "  - {reload: {totem: {token: 600ms, token_coefficient: 100ms, crypto_cipher: aes128, crypto_hash: sha256}}, at: 10215ms}\n  - wait: 2s\n"),
     "downscale-missed": (
         "cluster: {nodes: [15842, 41662], quorum: {allow_downscale: 1}}\nnetwork: {latency: 4ms}\n"
         + KNET + ", token_coefficient: 100ms, netmtu: 1200}\nworkload: {seed: 958865, messages: 2, calls: 0, max_size: 20000}\n"
-        "steps: [start: {nodes: all, together: true}, wait: 5800ms, stop: {nodes: 41662, via: shutdown}]\n"),
+        "steps: [start: {nodes: all, together: true}, {wait: 5800ms, at: 1644ms}, stop: {nodes: 41662, via: shutdown}]\n"),
     "votes-disagreement": (
         "cluster: {nodes: [1, {nodeid: 2, quorum_votes: 0}, {nodeid: 3, quorum_votes: 2}]}\n"
         "totem: {token: 1s}\nsteps: [start: {nodes: all, together: true}, reload: {nodes: [1, 2, 3]}, partition: [[1, 2], [3]]]\n"),
@@ -243,15 +244,16 @@ def test_the_run_passes(run, name):
 
 @pytest.mark.parametrize("defect", KNOWN)
 def test_the_known_defect_is_recognized(run, defect):
-    done = run(KNOWN[defect], "--known", defect)
-    assert done.returncode == 0 and "shows a known finding" in done.stdout, done.stdout + done.stderr
+    races.find(KNOWN[defect], lambda text: run(text, "--known", defect), lambda done: done.returncode == 0 and "shows a known finding" in done.stdout)
 
 
 @pytest.mark.full("time")
 def test_large_knet_frames_that_are_sent_again_after_a_loss_are_no_storm(run):
-    done = run("seed: 166423\nchoices: {}\ncluster: {nodes: 4, quorum: {last_man_standing: 1, last_man_standing_window: 2400ms}}\n"
-               "totem: {transport: knet, token: 1500ms, token_coefficient: 0s, consensus: 2700ms, hold: 75ms, crypto_model: openssl, "
-               "crypto_cipher: aes128, crypto_hash: sha512}\nnetwork: {jitter: 1024us, loss: 1.6%}\n"
-               "workload: {seed: 361284, messages: 8, clients: 5, calls: 5, max_size: 200000}\n"
-               "steps: [{start: {nodes: all, together: true}, after: 2500ms}, {wait: 5s, after: 2500ms}]\n", "--trace", "-", "--trace-all")
-    assert done.returncode == 0 and '"event":"storm"' in done.stdout, done.stderr
+    text = ("seed: 166423\nchoices: {}\ncluster: {nodes: 4, quorum: {last_man_standing: 1, last_man_standing_window: 2400ms}}\n"
+            "totem: {transport: knet, token: 1500ms, token_coefficient: 0s, consensus: 2700ms, hold: 75ms, crypto_model: openssl, "
+            "crypto_cipher: aes128, crypto_hash: sha512}\nnetwork: {jitter: 1024us, loss: 1.6%}\n"
+            "workload: {seed: 361284, messages: 8, clients: 5, calls: 5, max_size: 200000}\n"
+            "steps: [{start: {nodes: all, together: true}, after: 2500ms}, {wait: 5s, after: 2500ms}]\n")
+    found = races.find(text, lambda variant: run(variant, "--trace", "-", "--trace-all"), lambda done: '"event":"storm"' in done.stdout)
+    done = run(found)
+    assert done.returncode == 0, done.stderr

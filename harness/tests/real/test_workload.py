@@ -7,6 +7,7 @@ import subprocess
 import pytest
 
 from harness.support import need, votesim
+from harness.tests.real import races
 from harness.tests.real.test_real import COROSYNC, wrapped_build
 from harness.tests.real.test_real_rules import broken_rules, run
 
@@ -80,6 +81,10 @@ def words_of(done) -> str:
     return " ".join((done.stdout + done.stderr).split())
 
 
+def find_race(program, directory, text: str, shows_race) -> str:
+    return races.find(text, lambda variant: run(program, directory, variant, "--real"), shows_race)
+
+
 # ---- the key ----
 
 def test_without_real_daemons_a_note_says_that_it_did_not_run(program, tmp_path):
@@ -141,8 +146,8 @@ def test_a_daemon_that_stops_during_a_sync_may_end_a_process_before_its_join(pro
 @real
 def test_a_stop_with_messages_queued_is_the_known_defect_of_allow_downscale(program, tmp_path):
     text = (HEAD.replace("3}", "3, quorum: {allow_downscale: 1}}") + "network: {latency: 1ms}\n"
-            "workload: {seed: 2, messages: 10, clients: 0, calls: 0, max_size: 200000}\n" + START + "  - wait: 5s\n  - stop: 3\n")
-    assert broken_rules(run(program, tmp_path, text, "--real")) == {"downscale"}
+            "workload: {seed: 2, messages: 10, clients: 0, calls: 0, max_size: 200000}\n" + START + "  - {wait: 5s, at: 450ms}\n  - stop: 3\n")
+    text = find_race(program, tmp_path, text, lambda done: broken_rules(done) == {"downscale"})
     assert run(program, tmp_path, text, "--real", "--known", "downscale-missed").returncode == 0
 
 
@@ -150,9 +155,10 @@ def test_a_stop_with_messages_queued_is_the_known_defect_of_allow_downscale(prog
 def test_votes_are_not_checked_while_a_reload_may_be_queued(program, tmp_path):
     text = ("scenario: s\ncluster: {nodes: [1, {nodeid: 2, quorum_votes: 0}]}\ntotem: {token: 1s, window_size: 5, max_messages: 1}\n"
             "network: {latency: 4ms}\nworkload: {seed: 4, messages: 10, clients: 0, calls: 0, max_size: 200000}\n" + START
-            + "  - wait: 5s\n  - reload: {nodes: [1, 2]}\n")
+            + "  - {wait: 5s, at: 500ms}\n  - reload: {nodes: [1, 2]}\n")
+    text = find_race(program, tmp_path, text, lambda done: "may still be queued behind the workload's messages" in words_of(done))
     done = run(program, tmp_path, text, "--real")
-    assert done.returncode == 0 and "may still be queued behind the workload's messages" in words_of(done), done.stdout + done.stderr
+    assert done.returncode == 0, done.stdout + done.stderr
 
 
 @real
@@ -164,22 +170,22 @@ def test_retransmissions_over_a_cut_path_are_no_storm(program, tmp_path):
 
 
 CUT_OFF = (HEAD + "workload: {seed: 11, messages: 10, clients: 0, calls: 0, max_size: 1000}\n" + START
-           + "  - wait: 1s\n  - partition: [[1], [2, 3]]\n  - {crash: 2, after: 500ms}\n  - {heal: all, after: 0s}\n")
+           + "  - {wait: 1s, at: 405ms}\n  - partition: [[1], [2, 3]]\n  - {crash: 2, after: 500ms}\n  - {heal: all, after: 0s}\n")
 
 
 @real
 def test_a_retransmitted_token_frees_messages_that_a_member_lacks(program, tmp_path):
-    assert broken_rules(run(program, tmp_path, CUT_OFF, "--real")) == {"cpg-virtual-synchrony"}
-    assert run(program, tmp_path, CUT_OFF, "--real", "--known", "early-release").returncode == 0
-    assert run(program, tmp_path, CUT_OFF.replace("500ms", "50ms"), "--real").returncode == 0
+    text = find_race(program, tmp_path, CUT_OFF, lambda done: broken_rules(done) == {"cpg-virtual-synchrony"})
+    assert run(program, tmp_path, text, "--real", "--known", "early-release").returncode == 0
+    assert run(program, tmp_path, text.replace("500ms", "50ms"), "--real").returncode == 0
 
 
 @real
 def test_an_interrupted_sync_brings_back_a_process_of_a_restarted_node(program, tmp_path):
     text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nworkload: {seed: 1, messages: 1, clients: 0, calls: 0, max_size: 1000}\n"
-            "steps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - heal: all\n  - {crash: {node: 1, packet: 25}, after: 0s}\n"
-            "  - {start: 1, after: 500ms}\n  - stop: 3\n")
-    assert "although it ended before its node restarted" in words_of(run(program, tmp_path, text, "--real"))
+            "steps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - {wait: 1ms, at: 5196ms}\n  - heal: all\n"
+            "  - {crash: {node: 1, packet: 25}, after: 0s}\n  - {start: 1, after: 500ms}\n  - stop: 3\n")
+    text = find_race(program, tmp_path, text, lambda done: "although it ended before its node restarted" in words_of(done))
     assert run(program, tmp_path, text, "--real", "--known", "cpg-ghost").returncode == 0
 
 
