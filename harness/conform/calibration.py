@@ -13,7 +13,6 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
-from harness.conform.outages import write_page
 from harness.conform.truth import status, to_scenario
 from harness.support import ROOT, make, votesim
 
@@ -78,6 +77,15 @@ def table(totals: dict[str, tuple[Counts, Counts]]) -> str:
     return "\n".join(rows)
 
 
+def write_page(path: str, text: str) -> None:
+    """Replaces what stands between the page's two markers."""
+    begin, end = "<!-- calibration -->", "<!-- /calibration -->"
+    with open(path, encoding="utf-8") as file:
+        page = file.read()
+    with open(path, "w", encoding="utf-8") as file:
+        file.write(f"{page[:page.index(begin)]}{begin}\n{text}\n{page[page.index(end):]}")
+
+
 def main() -> int:
     """Prints the table. Returns the exit status."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -99,7 +107,7 @@ def main() -> int:
     text = f"{table(totals)}\n\n{len(compared)} of {len(recordings)} recordings could be compared, each with {SEEDS} seeds."
     print(text)
     if options.page:
-        write_page(options.page, text, "calibration")
+        write_page(options.page, text)
     too_frequent = [kind for kind, pair in totals.items() if kind not in MESSAGE_ORDERS and is_too_frequent(*pair)]
     if too_frequent:
         print(f"too frequent under seeds: {', '.join(too_frequent)}", file=sys.stderr)

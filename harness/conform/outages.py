@@ -1,9 +1,9 @@
 """Finds the shortest outage that drops a node from a cluster with knet, on real daemons in virtual time and in the simulator.
 
-usage: python3 -m harness.conform.outages [-k TEXT] [-j N] [--corosync PATH] [--votesim PATH] [--page FILE]
+usage: python3 -m harness.conform.outages [-k TEXT] [-j N] [--corosync PATH] [--votesim PATH]
 
 The simulator's limit may be at most 5 % above the real one, which is the unsafe side, and at most 25 % below it.
--k TEXT selects the cases whose name contains it. --page FILE writes the table between the markers in a Markdown file.
+-k TEXT selects the cases whose name contains it.
 Exit status: 0; 1 if a limit is out of bounds; 2 if a run could not be made.
 """
 
@@ -106,15 +106,6 @@ def compare(simulated: list[str], real: list[str], case: Case) -> tuple[str, boo
     return f"| {case.name()} | {real_ms / 1000:.2f} s | {simulated_ms / 1000:.2f} s | {verdict} |", is_within
 
 
-def write_page(path: str, table: str, marker: str) -> None:
-    """Replaces what stands between <!-- MARKER --> and <!-- /MARKER -->."""
-    begin, end = f"<!-- {marker} -->", f"<!-- /{marker} -->"
-    with open(path, encoding="utf-8") as file:
-        text = file.read()
-    with open(path, "w", encoding="utf-8") as file:
-        file.write(f"{text[:text.index(begin)]}{begin}\n{table}\n{text[text.index(end):]}")
-
-
 def add_program_options(parser: argparse.ArgumentParser) -> None:
     """The options that commands() reads, and -j."""
     parser.add_argument("-j", type=int, default=2, metavar="N")
@@ -137,25 +128,21 @@ def main() -> int:
     """Prints the table. Returns the exit status."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("-k", default="", metavar="TEXT")
-    parser.add_argument("--page", metavar="PATH")
     add_program_options(parser)
     options = parser.parse_args()
     if not (programs := commands(options)):
         return 0
     simulated, real = programs
-    rows, all_within = ["| outage | real daemons drop the node from | the simulator from | difference |", "|---|---|---|---|"], True
-    print("\n".join(rows))
+    all_within = True
+    print("| outage | real daemons drop the node from | the simulator from | difference |\n|---|---|---|---|")
     try:
         with ThreadPoolExecutor(options.j) as pool:
             for row, is_within in pool.map(lambda case: compare(simulated, real, case), [case for case in CASES if options.k in case.name()]):
                 print(row, flush=True)
-                rows.append(row)
                 all_within &= is_within
     except ValueError as error:
         print(error, file=sys.stderr)
         return 2
-    if options.page:
-        write_page(options.page, "\n".join(rows), "outages")
     return 0 if all_within else 1
 
 

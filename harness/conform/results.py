@@ -16,6 +16,7 @@ from xml.etree import ElementTree as xml
 
 ORDER = ["same", "explained", "settled", "different", "skipped"]
 BEGIN, END = "<!-- results: begin -->", "<!-- results: end -->"
+PAGE_REASONS = 5  # for skipped runs; the terminal gets all
 PROGRESS_S = 30  # where there is no terminal
 
 
@@ -139,22 +140,22 @@ def choices(why: str) -> str:
 
 
 def markdown(results: list[dict], found: dict, note: str = "") -> str:
-    """The part of a page between its marks: versions, table, a note, and the runs that `explain` could not reproduce."""
+    """The part of a page between its marks: versions, a note, and the runs that `explain` could not reproduce."""
     def listed(head, kind, text):
         chosen = [result for result in results if kind(result)]
         return [f"### {head}", "", *(f"- `{result['path'].removeprefix('scenarios/')}` {result['title']}: {text(result)}" for result in chosen), ""] if chosen else []
-    rows = counts(results)
-    lines = [", ".join(f"{key} {value}" for key, value in found.items()) + ".", "",
-             *("| " + " | ".join(row) + " |" for row in [rows[0], ["---"] * len(rows[0]), *rows[1:]]), "", *([note, ""] if note else [])]
+    lines = [", ".join(f"{key} {value}" for key, value in found.items()) + ".", "", *([note, ""] if note else [])]
     lines += listed("Settled runs: intermediate rings differ, but every settled state is the same", lambda r: r["verdict"] == "settled",
                     lambda r: r["why"].splitlines()[0])
-    lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: " ".join(r["why"].split()))
+    lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: r["why"].partition("\n")[0])
     if repeated := sum("first" in result for result in results):
         lines += [f"Runs that differed at first, were repeated under less load, and count with their last verdict: {repeated}.", ""]
-    if in_part(results):
-        lines += [f"### Partial runs: {sum(count for count, _ in in_part(results))}, each up to its first unsupported step", "",
-                  *(f"- {count}: {why}" for count, why in in_part(results)), ""]
-    lines += ["### Skipped runs", "", *(f"- {count}: {why}" for count, why in skipped(results))]
+    if partial := sum(count for count, _ in in_part(results)):
+        lines += [f"{partial} runs were compared only up to their first unsupported step.", ""]
+    reasons = skipped(results)
+    lines += ["### Skipped runs", "", *(f"- {count}: {why}" for count, why in reasons[:PAGE_REASONS])]
+    if others := sum(count for count, _ in reasons[PAGE_REASONS:]):
+        lines.append(f"- {others}: other reasons, which the command prints")
     return "\n".join(lines)
 
 

@@ -224,40 +224,24 @@ def render_report(results: list[Result], versions: str, steps_file: str = "") ->
     lines = ["# Resources and fencing on real Pacemaker clusters", "",
              f"Measured results of {time.strftime('%Y-%m-%d')}. "
              "To reproduce them: `python3 -m harness.conform.live.services SCENARIO... -o PAGE` (needs root).", "",
-             f"Each scenario ran in votesim and on real daemons ({versions}), with the same CIB. "
+             f"Each of {len(results)} scenarios ran in votesim and on real daemons ({versions}), with the same CIB. "
              "Both used the same stub agents for anything that the scenario does not really start, such as fencing devices.", "",
              f"**{steps - differing} of {steps} steps had the same outcome**{partly}.", "",
              "- The outcome of a step is where each resource runs (\\* marks a promoted instance), which nodes were *fenced*, and which resources were "
              "*multiple-active*: active or promoted on more nodes than allowed, at any time since the previous step.",
              "- Races make outcomes vary, on real clusters and in votesim. votesim therefore runs a scenario with several seeds, at most twelve, until it "
              "matches the real run. If no seed matches, the real run is repeated once. All outcomes are listed, and a match with any of them counts.",
-             "- *Downtime* is the longest time for which a resource was not running, or not promoted, on any node before it recovered. It is not compared.", "",
-             "| scenario | steps | same outcome | runs: votesim | real | multiple-active: votesim | real | nodes fenced: votesim | real |",
-             "|---|---|---|---|---|---|---|---|---|"]
-    for result in results:
-        steps, name = len(titles(result.case)), result.case.name
-        cells = [cell(runs) for cell in (_runs, _twice, _fenced) for runs in (result.votesim, result.daemons)]
-        lines.append(f"| {name} | {steps} | {steps - len(result.differing_rows())} | {' | '.join(cells)} |")
+             "- *Downtime* is the longest time for which a resource was not running, or not promoted, on any node before it recovered. It is not compared."]
     if steps_file:
         lines += ["", f"[{steps_file}]({steps_file}) has the outcomes and the downtime of each step."]
     for result in results:
         lines += [f"\nProblem in the real run of {result.case.name}: {complaint}" for complaint in result.complaints]
-    if sources := [f"- {result.case.name}: {result.case.credit}" for result in results if result.case.credit]:
+    names_by_credit: dict[str, list[str]] = {}
+    for result in results:
+        names_by_credit.setdefault(result.case.credit, []).append(result.case.name)
+    if sources := [f"- {', '.join(names)}: {credit}" for credit, names in names_by_credit.items() if credit]:
         lines += ["", "## Sources", "", "Public configurations were retyped with neutral names.", "", *sources]
     return "\n".join(lines) + "\n"
-
-
-def _runs(runs: list[Run]) -> str:
-    return str(len(runs))
-
-
-def _twice(runs: list[Run]) -> str:
-    count = sum(any(row.twice for row in run.rows) for run in runs)
-    return "yes" if count == len(runs) else f"in {count} of {len(runs)} runs" if count else "no"
-
-
-def _fenced(runs: list[Run]) -> str:
-    return _range([sum(len(row.fenced) for row in run.rows) for run in runs])
 
 
 def _range(counts: list[int]) -> str:

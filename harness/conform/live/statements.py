@@ -1,7 +1,6 @@
 """Checks each statement in the report of `votesim explore two-node-with-ffsplit.conf` against real daemons.
 
-    python3 -m harness.conform.live.statements                                           # prints one line per statement
-    python3 -m harness.conform.live.statements --page reports/results/conformance.md     # also updates the table in that file
+    python3 -m harness.conform.live.statements     # prints one line per statement
 
 Each statement has a scenario that runs on real corosync, corosync-qdevice and corosync-qnetd. A statement that the current report does not
 contain is an error, so the report cannot drift away from this list. Exit status 1 if the daemons contradict a statement.
@@ -22,7 +21,6 @@ from . import devices, player, processes
 from .pool import Pool
 
 CONF = os.path.join(ROOT, "harness", "conform", "live", "two-node-with-ffsplit.conf")
-BEGIN, END = "<!-- statements: begin -->", "<!-- statements: end -->"
 QUORATE = 2
 SLACK_S = 0.7  # in the daemons' time: for starting processes and reading callbacks on a busy host
 Step = dict[str, Any]
@@ -148,9 +146,8 @@ def expand(program: str, statement: Statement) -> Step:
         return watchers.add_watchers(next(iter(expanded.read(program, [file.name]))))
 
 
-def check(program: str, jobs: int) -> list[tuple[str, Statement, str, str]]:
-    """Checks and prints each statement, and returns (text, statement, difference, measured time) for each. A statement that differs is run again,
-    alone and at normal speed."""
+def check(program: str, jobs: int) -> bool:
+    """Checks and prints each statement, and returns whether all are confirmed. One that differs is run again, alone and at normal speed."""
     report = report_text(program)
     results: dict[int, tuple[str, str]] = {}
     runs = [expand(program, statement) for statement in STATEMENTS]
@@ -162,33 +159,18 @@ def check(program: str, jobs: int) -> list[tuple[str, Statement, str, str]]:
                 results[number] = ("not in the report", "") if seconds is None else ("the cluster could not be run", "") if recorded is None \
                     else compare(STATEMENTS[number], seconds, runs[number], recorded)
                 print(f"{results[number][0] or 'confirmed'}: {with_numbers(STATEMENTS[number], seconds)} {results[number][1]}".rstrip(), flush=True)
-    return [(with_numbers(statement, seconds_of(statement, report)), statement, *results[number]) for number, statement in enumerate(STATEMENTS)]
-
-
-def write_page(path: str, results: list[tuple[str, Statement, str, str]]) -> None:
-    """Writes the table between its markers."""
-    with open(path, encoding="utf-8") as file:
-        head, _, rest = file.read().partition(BEGIN)
-    rows = [f"| {text.replace('|', chr(92) + '|')} | {'; '.join(step for step, _ in statement.steps)} | {differs or 'yes'} | {measured} |"
-            for text, statement, differs, measured in results]
-    table = "\n".join(["| statement in the report | steps | confirmed | measured |", "|---|---|---|---|", *rows])
-    with open(path, "w", encoding="utf-8") as file:
-        file.write(f"{head}{BEGIN}\n{table}\n{END}{rest.partition(END)[2]}")
+    return not any(differs for differs, _ in results.values())
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("-j", "--jobs", type=int, default=2 * (os.cpu_count() or 1), help="clusters to run in parallel")
-    parser.add_argument("--page", help="write the table between the markers in this Markdown file")
     options = parser.parse_args()
     why_not = processes.why_unavailable() or devices.why_unavailable()
     if why_not:
         print(f"statements: skipped: {why_not}", file=sys.stderr)
         return 0
-    results = check(os.environ.get("VOTESIM", os.path.join(ROOT, "votesim")), options.jobs)
-    if options.page:
-        write_page(options.page, results)
-    return 1 if any(differs for _, _, differs, _ in results) else 0
+    return 0 if check(os.environ.get("VOTESIM", os.path.join(ROOT, "votesim")), options.jobs) else 1
 
 
 if __name__ == "__main__":
