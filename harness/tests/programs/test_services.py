@@ -72,7 +72,6 @@ def test_the_manual_states_what_is_compared_with_real_daemons():
     calls = sum(not line.startswith("  ") for transcript in transcripts.NAMES for line in transcripts.read(transcript))
     with open(os.path.join(ROOT, "reports", "manual", "programs.md"), encoding="utf-8") as file:
         page = file.read()
-    assert examples.table(examples.read()) in page
     assert f" {calls} calls of libcmap, " in page
 
 

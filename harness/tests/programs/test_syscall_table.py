@@ -1,4 +1,4 @@
-"""The table of system calls is complete, and the manual's list of refused calls is true to it."""
+"""The table of system calls is complete, and the manual's examples of refused calls are true to it."""
 
 import os
 import re
@@ -34,9 +34,9 @@ def test_the_rows_are_sorted_and_have_no_gaps():
     assert numbers == [*range(337), *range(424, numbers[-1] + 1)]
 
 
-def test_the_manual_lists_exactly_the_refused_calls():
+def test_the_manual_says_which_of_its_refused_calls_warn():
     page = Path(ROOT, "reports/manual/virtual-node.md").read_text(encoding="utf-8")
-    listed = {(name, error, warns == "yes", reason)
-              for names, error, warns, reason in re.findall(r"^\| (`.*`) \| (E[A-Z]+) \| (yes|no) \| (.*) \|$", page, re.MULTILINE)
-              for name in re.findall(r"`(\w+)`", names)}
-    assert listed == {(name, error, kind == "REFUSED", reason) for kind, _, name, error, reason in rows() if reason}
+    warned, silent = re.search(r"Some, such as (.*) give the warning .* fail without one, (.*)", page).groups()
+    kinds = {name: kind for kind, _, name, _, _ in rows()}
+    assert {kinds[name] for name in re.findall(r"`(\w+)`", warned)} == {"REFUSED"}
+    assert {kinds[name] for name in re.findall(r"`(\w+)`", silent)} == {"ABSENT"}

@@ -37,16 +37,16 @@ COMMON = ("node", "client", "dispatch", "callbacks", "slow", "in_callback", "lib
 # The groups of verbs that are library functions.
 CALLS = ("Connections", "Queries and votes", "Tracking", "Quorum device calls")
 # Mappings that tools write, that test votesim itself, or that have a page of their own: their keys are only named.
-NAMED_ONLY = ("choices", "ipc", "inject", "workload")
+NAMED_ONLY = ("choices", "ipc", "inject", "workload", "disk", "clock")
+# The pages that describe the keys of such verbs, if not the manual page.
+VERB_PAGES = {"disk": "[machine-faults.md](machine-faults.md#faulty-disks)", "clock": "[machine-faults.md](machine-faults.md#clocks)"}
 # Keys of totem that are only named, since they mean what corosync.conf(5) says. That of the hash has a default of its own.
 PASSED_ON = re.compile(r"Real daemons (with knet )?only\. (?!.*`corosync_conf`)")
+PROPERTIES = ("exclusive", "never", "sometimes")
 
 EXPECTATIONS = [
     ("expect", "expect", "What must be true when the step ends. Omitted keys are not compared."),
     ("always", "always", "At the top level of a scenario, or in `expect`."),
-    ("exclusive", "exclusive", "At the top level, as are `never` and `sometimes`: see [properties.md](properties.md)."),
-    ("never", "never", ""),
-    ("sometimes", "sometimes", ""),
     ("away", "away", ""),
     ("info", "info", "The fields of `struct votequorum_info` that getinfo returns on a node."),
     ("reply", "reply", "What the step's library call returns: an error, or a mapping with these keys and, for getinfo, the fields of [info](#info)."),
@@ -62,9 +62,10 @@ TYPE_NAMES = {"number64": "64-bit number", "id": "node", "nodeid": "node or id",
               "millis": "milliseconds", "nodes": "node selection", "machine": "node or qnetd", "machines": "machine selection",
               "machineList": "list of machines", "trackFlag": "track flag", "infoFlag": "info flag"}
 # Where definitions without a section of their own are told, or what they are in words.
-TOLD = {"nodelist": "number, or list of [nodes](#node-entry)", "groups": "list of lists of machines", "callback": "[callbacks](#callbacks)",
+TOLD = {**{name: "[property](#properties)" for name in PROPERTIES},
+        "nodelist": "number, or list of [nodes](#node-entry)", "groups": "list of lists of machines", "callback": "[callbacks](#callbacks)",
         "step": "[steps](#steps)", "title": "text", "seed": "number, or text", "command": "text, or list", "faultError": "[error](#values)",
-        "offset": "signed duration", "drift": "-90% to 100%", "exitStatus": "status", "ring": "`{nodeid: ID, seq: N}`, or `[ID, N]`"}
+        "size": "size", "exitStatus": "status", "ring": "`{nodeid: ID, seq: N}`, or `[ID, N]`"}
 
 
 class Reference:
@@ -200,7 +201,7 @@ class Reference:
             words = re.sub(rf"^votequorum_{verb}: (.)", lambda first: first[1].upper(), described["description"])
             rows.append((f"`{verb}`", "<br>".join([words, *(f"`{verb}: {flow(example)}`" for example in examples)])))
             if name in NAMED_ONLY:
-                notes += [f"votesim-scenario(5) describes the keys of `{verb}`: {listed(self.keys(name))}.", ""]
+                notes += [f"{VERB_PAGES.get(verb, 'votesim-scenario(5)')} describes the keys of `{verb}`: {listed(self.keys(name))}.", ""]
             else:
                 keys += [(verb, name, key) for key in own]
         return grid(("verb", "description"), rows) + self.shared_table("verb", keys) + notes
@@ -214,8 +215,12 @@ class Reference:
     def own_keys(self, name: str) -> list[str]:
         """Without the keys that the page explains once for all verbs."""
         common = self.keys("call_trackstart")
-        return [key for key, part in self.keys(name).items() if not (key in COMMON and part == common[key])
+        return [key for key, part in self.keys(name).items() if key != "for" and not (key in COMMON and part == common[key])
                 and not (key in ("node", "nodes") and re.match(r"The nodes\.|One or more nodes\.|An alias of", part["description"]))]
+
+    def properties(self) -> list[str]:
+        keys = "; ".join(f"`{name}` has {listed(self.keys(name))}" for name in PROPERTIES)
+        return ["## Properties", "", f"[properties.md](properties.md) describes their keys: {keys}.", ""]
 
     def callbacks(self) -> list[str]:
         keys = [(word, name, key) for word, name in CALLBACKS.items() for key in self.keys(name)]
@@ -234,7 +239,7 @@ class Reference:
         return ["## Values", "", "A plain *number* has 32 bits and no sign. A *ring* id is the id of its lowest member and its sequence number.", ""] + grid(("value", "meaning"), rows)
 
     def text(self) -> str:
-        lines = [HEAD] + self.sections(SECTIONS) + self.steps() + self.sections(EXPECTATIONS) + self.callbacks() + self.types()
+        lines = [HEAD] + self.sections(SECTIONS) + self.steps() + self.sections(EXPECTATIONS) + self.properties() + self.callbacks() + self.types()
         return "\n".join(lines).rstrip("\n") + "\n"
 
 

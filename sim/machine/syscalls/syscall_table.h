@@ -9,7 +9,7 @@
  *   REFUSED(number, name, errno, reason)   it fails, and the user gets a warning.
  *   ABSENT(number, name, errno, reason)    it fails without a warning: some kernels lack it, so programs probe for it.
  *
- * reports/manual/virtual-node.md lists the last two kinds.
+ * reports/manual/virtual-node.md refers users here for the last two kinds.
  */
 #ifndef EMULATED
 #define EMULATED(...)

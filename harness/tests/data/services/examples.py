@@ -105,10 +105,7 @@ def on_virtual_nodes(program: str) -> Printed:
     return printed
 
 
-# ---- the file, and the table of reports/manual/programs.md
-
-ROW_LABELS = ["three nodes run", "nodes 1 and 2 lose node 3", "the network is whole again", "node 2 crashes", "node 2 is back", "corosync stops on node 3"]
-KEY_LINES = re.compile(r"Nodes:.*|Quorate:.*|quorate.*|not quorate.*|quorum lost.*|corosync is gone.*|Unable.*")
+# ---- the file
 
 
 def serialize(printed: Printed) -> str:
@@ -128,20 +125,11 @@ def read() -> Printed:
     return {name: [step.splitlines() for step in re.split(r"^-- .*\n", text, flags=re.M)[1:]] for name, text in zip(programs[::2], programs[1::2])}
 
 
-def table(printed: Printed) -> str:
-    """The Markdown table for the manual, with only the key lines of the output."""
-    rows = [["on node 3", *(f"`{name}`" for name in printed)], ["---"] * (1 + len(printed))]
-    for number, label in enumerate(ROW_LABELS):
-        rows.append([label, *(", ".join(line for line in steps[number] if KEY_LINES.fullmatch(line)) for steps in printed.values())])
-    return "".join(f"| {' | '.join(row)} |\n" for row in rows)
-
-
 def main() -> None:
-    """Regenerate examples.output from real daemons, and print the table."""
+    """Regenerate examples.output from real daemons."""
     printed = on_real_daemons()
     with open(OUTPUT_PATH, "w", encoding="utf-8") as file:
         file.write(serialize(printed))
-    print(table(printed), end="")
 
 
 if __name__ == "__main__":
