@@ -123,6 +123,10 @@ struct verdict {
 
 /* The same places in words of the world, which stand in the trace, too: ids behind the word "node". */
 void remark_ids(const char *words, uint8_t ids[512 / 8]);
+/* Reads the node id that begins at text[*at], and moves *at behind it. False: none begins there. */
+bool verdict_text_read_id(const char *text, const uint8_t *ids, size_t *at, uint32_t *nodeid);
+/* Appends to a text of `size` bytes, and keeps the marks of node ids. added_ids: may be NULL. False: it was cut. */
+bool verdict_text_append(char *text, uint8_t *ids, size_t size, const char *added, const uint8_t *added_ids);
 
 /* Has a core differed from the reference model? */
 static inline bool verdict_is_difference(const struct verdict *verdict)

@@ -6,19 +6,17 @@
 
 static char *with_node_names(const struct scenario *scenario, const char *words, const uint8_t *ids)
 {
-	char *text = NULL, *end, id[NODE_ROOM];
+	char *text = NULL, id[NODE_ROOM];
 	size_t size = 0;
+	uint32_t nodeid;
 	FILE *to = open_memstream(&text, &size);
 
 	ALWAYS_GETS(to != NULL);
-	for (size_t i = 0; words[i];) {
-		if (!(ids[i / 8] >> i % 8 & 1u)) {
+	for (size_t i = 0; words[i];)
+		if (verdict_text_read_id(words, ids, &i, &nodeid))
+			fputs(nodeid_called(scenario, nodeid, id), to);
+		else
 			fputc(words[i++], to);
-			continue;
-		}
-		fputs(nodeid_called(scenario, (uint32_t)strtoul(words + i, &end, 10), id), to);
-		i = (size_t)(end - words);
-	}
 	ALWAYS_GETS(fclose(to) == 0);
 	return text;
 }
@@ -47,9 +45,10 @@ struct verdict_words verdict_words(const struct scenario *scenario, const struct
 static void mark_named_nodes(const struct scenario *scenario, const char *words, const uint8_t *ids, bool *found)
 {
 	for (size_t i = 0; words[i]; i++) {
-		int node = ids[i / 8] >> i % 8 & 1u
-				   ? scenario_node_index(scenario, (uint32_t)strtoul(words + i, NULL, 10))
-				   : -1;
+		size_t at = i;
+		uint32_t nodeid;
+		int node =
+			verdict_text_read_id(words, ids, &at, &nodeid) ? scenario_node_index(scenario, nodeid) : -1;
 
 		if (node >= 0 && scenario->nodes[node].called)
 			found[node] = true;

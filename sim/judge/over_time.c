@@ -275,15 +275,13 @@ bool timed_sample(const struct judge *judge)
 /* Prepends to a text, and shifts the marks of its node ids in `ids` to match. */
 static void prepend(char text[512], uint8_t ids[512 / 8], const char *prefix)
 {
-	const size_t size = strlen(prefix);
 	uint8_t moved[512 / 8] = {0};
 	char joined[512] = "";
 
-	say(joined, "%s%s", prefix, text);
+	say_text(joined, prefix);
+	if (!verdict_text_append(joined, moved, sizeof joined, text, ids))
+		say_text(joined, "..."); /* replaces the end of a full text */
 	memcpy(text, joined, sizeof joined);
-	for (size_t i = 0; i + size < 500; i++)
-		if (ids[i / 8] >> i % 8 & 1)
-			moved[(i + size) / 8] |= (uint8_t)(1u << (i + size) % 8);
 	memcpy(ids, moved, sizeof moved);
 }
 

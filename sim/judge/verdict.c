@@ -6,6 +6,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 void say(char text[512], const char *format, ...)
@@ -282,6 +283,40 @@ void verdict_add_text(struct verdict *verdict, const char *text)
 	verdict_add_mode(verdict, 0);
 }
 
+static bool is_marked(const uint8_t *ids, size_t at)
+{
+	return ids[at / 8] >> at % 8 & 1u;
+}
+
+static void mark_id(uint8_t *ids, size_t at)
+{
+	ids[at / 8] |= (uint8_t)(1u << at % 8);
+}
+
+bool verdict_text_read_id(const char *text, const uint8_t *ids, size_t *at, uint32_t *nodeid)
+{
+	char *end;
+
+	if (!is_marked(ids, *at) || text[*at] < '0' || text[*at] > '9') /* a stored verdict can have any marks */
+		return false;
+	*nodeid = (uint32_t)strtoul(text + *at, &end, 10);
+	*at = (size_t)(end - text);
+	return true;
+}
+
+bool verdict_text_append(char *text, uint8_t *ids, size_t size, const char *added, const uint8_t *added_ids)
+{
+	size_t end = strlen(text), i = 0;
+
+	for (; added[i] && end + 1 < size; i++, end++) {
+		text[end] = added[i];
+		if (added_ids && is_marked(added_ids, i))
+			mark_id(ids, end);
+	}
+	text[end] = '\0';
+	return !added[i];
+}
+
 static void take_marks_out(char *text, uint8_t *ids)
 {
 	char *mark = strchr(text, NODE_MARK), *next;
@@ -289,7 +324,7 @@ static void take_marks_out(char *text, uint8_t *ids)
 
 	for (char *end = mark; mark; mark = *next ? next : NULL) {
 		if (mark[1] >= '0' && mark[1] <= '9') /* a text that was cut short can end in a mark */
-			ids[(end - text) / 8] |= (uint8_t)(1u << (end - text) % 8);
+			mark_id(ids, (size_t)(end - text));
 		next = strchrnul(mark + 1, NODE_MARK);
 		size = (size_t)(next - mark) - 1;
 		memmove(end, mark + 1, size);
@@ -372,7 +407,7 @@ void remark_ids(const char *words, uint8_t ids[512 / 8])
 	for (const char *at = words; (at = strcasestr(at, before)) != NULL;) {
 		at += strlen(before);
 		if (at - words < 512 && *at >= '1' && *at <= '9')
-			ids[(at - words) / 8] |= (uint8_t)(1u << (at - words) % 8);
+			mark_id(ids, (size_t)(at - words));
 	}
 }
 

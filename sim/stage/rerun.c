@@ -107,15 +107,3 @@ bool verdicts_match(const struct verdict *one, const struct verdict *other)
 	return one->rule == other->rule && one->node == other->node &&
 	       (one->rule != UINT32_MAX || (one->at.line == other->at.line && one->at.column == other->at.column));
 }
-
-void verdict_text_append(char *text, uint8_t *ids, size_t size, const char *added, const uint8_t *added_ids)
-{
-	size_t end = strlen(text);
-
-	for (size_t i = 0; added[i] && end + 1 < size; i++, end++) {
-		text[end] = added[i];
-		if (added_ids && added_ids[i / 8] >> i % 8 & 1)
-			ids[end / 8] |= (uint8_t)(1u << end % 8);
-	}
-	text[end] = '\0';
-}

@@ -39,7 +39,5 @@ void rerun_close(struct rerun *rerun);
 
 /* Are both about the same expectation or rule, and the same node? */
 bool verdicts_match(const struct verdict *one, const struct verdict *other);
-/* Appends to one of a verdict's texts, of `size` bytes, and keeps the marks of node ids. added_ids: may be NULL. */
-void verdict_text_append(char *text, uint8_t *ids, size_t size, const char *added, const uint8_t *added_ids);
 
 #endif

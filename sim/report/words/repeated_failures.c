@@ -17,18 +17,9 @@ struct marked_text {
 	size_t at;
 };
 
-static bool is_at_id(const struct marked_text *marked)
+static bool read_id(struct marked_text *marked, uint32_t *nodeid)
 {
-	return marked->ids[marked->at / 8] >> marked->at % 8 & 1u;
-}
-
-static uint32_t read_id(struct marked_text *marked)
-{
-	char *end;
-	const uint32_t id = (uint32_t)strtoul(marked->text + marked->at, &end, 10);
-
-	marked->at = (size_t)(end - marked->text);
-	return id;
+	return verdict_text_read_id(marked->text, marked->ids, &marked->at, nodeid);
 }
 
 static uint32_t own_id(const struct scenario *scenario, const struct verdict *verdict)
@@ -40,11 +31,14 @@ static uint32_t own_id(const struct scenario *scenario, const struct verdict *ve
 static bool texts_alike(struct marked_text a, uint32_t own_a, struct marked_text b, uint32_t own_b)
 {
 	while (a.text[a.at] && b.text[b.at]) {
-		if (is_at_id(&a) && is_at_id(&b)) {
-			const uint32_t id_a = read_id(&a), id_b = read_id(&b);
+		struct marked_text rest_a = a, rest_b = b;
+		uint32_t id_a, id_b;
 
+		if (read_id(&rest_a, &id_a) && read_id(&rest_b, &id_b)) {
 			if (id_a != id_b && (id_a != own_a || id_b != own_b))
 				return false;
+			a = rest_a;
+			b = rest_b;
 		} else if (a.text[a.at++] != b.text[b.at++]) {
 			return false;
 		}
