@@ -121,7 +121,10 @@ struct verdict {
 	uint8_t expected_ids[512 / 8], came_ids[512 / 8], why_ids[256 / 8];
 };
 
-/* The same places in words of the world, which stand in the trace, too: ids behind the word "node". */
+/* A failed expectation of no rule, step, node or client. The caller writes its text. */
+struct verdict verdict_of_scenario(struct position at, uint64_t time_ns);
+
+/* Marks the node ids in words of the world, which stand in the trace, too: ids behind the word "node". */
 void remark_ids(const char *words, uint8_t ids[512 / 8]);
 /* Reads the node id that begins at text[*at], and moves *at behind it. False: none begins there. */
 bool verdict_text_read_id(const char *text, const uint8_t *ids, size_t *at, uint32_t *nodeid);

@@ -76,18 +76,12 @@ const char *known_id_of(const struct verdict *verdict)
 
 struct verdict verdict_of_nothing_checked(const struct scenario *scenario, uint64_t now_ns)
 {
-	return (struct verdict){
-		.kind = VERDICT_EXPECTATION,
-		.rule = UINT32_MAX,
-		.step = UINT32_MAX,
-		.node = UINT32_MAX,
-		.client = UINT32_MAX,
-		.time_ns = now_ns,
-		.at = scenario->at,
-		.expected = "a daemon completes its start",
-		.came = "no daemon completed its start",
-		.why = "--known accepts no run in which nothing was checked",
-	};
+	struct verdict verdict = verdict_of_scenario(scenario->at, now_ns);
+
+	strcpy(verdict.expected, "a daemon completes its start");
+	strcpy(verdict.came, "no daemon completed its start");
+	strcpy(verdict.why, "--known accepts no run in which nothing was checked");
+	return verdict;
 }
 
 bool verdict_is_in_every_corosync(const struct verdict *verdict)

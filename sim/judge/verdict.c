@@ -205,6 +205,17 @@ static void begin_verdict(const struct judge *judge, struct verdict *verdict, en
 	verdict->at = place_of_step(judge, verdict->step);
 }
 
+struct verdict verdict_of_scenario(struct position at, uint64_t time_ns)
+{
+	return (struct verdict){.kind = VERDICT_EXPECTATION,
+				.rule = UINT32_MAX,
+				.step = NOBODY,
+				.node = NOBODY,
+				.client = NOBODY,
+				.time_ns = time_ns,
+				.at = at};
+}
+
 static uint64_t *told_bits(const struct judge *judge)
 {
 	return (uint64_t *)(void *)((char *)judge->check + judge->check->told_at);

@@ -187,10 +187,9 @@ static bool open_real(struct backend *backend, char *why, size_t why_size)
 {
 	if (!require_isolation("the real corosync", why, why_size))
 		return false;
-	if (!backend->engine->intercepts_calls)
+	if (!backend->engine->intercepts_calls) /* the host lacks it: take_options() has refused --time running */
 		return fail_with(why, why_size, "the real corosync requires system call interception: %s",
-				 turns_unavailable() ? turns_unavailable()
-						     : "use --time still or --speed instead of --time running");
+				 turns_unavailable());
 	network_watch_daemons(backend->network,
 			      &(struct daemon_watch){.kill = kill_daemon,
 						     .report_storm = report_storm,

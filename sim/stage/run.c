@@ -116,16 +116,9 @@ static void findings_missing(struct run *run, uint64_t now_ns)
 
 	for (uint32_t i = 0; i < scenario->finding_count; i++) {
 		const struct finding *finding = &scenario->findings[i];
-		struct verdict verdict = {
-			.kind = VERDICT_EXPECTATION,
-			.rule = check_rule_find(finding->rule),
-			.step = UINT32_MAX,
-			.node = UINT32_MAX,
-			.client = UINT32_MAX,
-			.time_ns = now_ns,
-			.at = finding->at,
-		};
+		struct verdict verdict = verdict_of_scenario(finding->at, now_ns);
 
+		verdict.rule = check_rule_find(finding->rule);
 		if (run->shown[verdict.rule])
 			continue;
 		snprintf(verdict.expected, sizeof verdict.expected, "finding %s: a violation of that rule",

@@ -15,19 +15,14 @@ void sometimes_fail_unreached(const struct sometimes_tally *tally, uint32_t runs
 
 	for (uint32_t i = 0; sometimes && i < sometimes->count && !last->not_executed && !last->interrupted; i++) {
 		const char *description = sometimes->conditions[i].description;
-		struct verdict verdict = {.kind = VERDICT_EXPECTATION,
-					  .expectation = EXPECTED_SOMETIMES,
-					  .rule = UINT32_MAX,
-					  .step = UINT32_MAX,
-					  .node = UINT32_MAX,
-					  .client = UINT32_MAX,
-					  .time_ns = last->virtual_ns,
-					  .at = sometimes->conditions[i].at,
-					  .why = "the test never reached this state: add steps that lead to it, or "
-						 "try more runs with --seeds or votesim swarm"};
+		struct verdict verdict = verdict_of_scenario(sometimes->conditions[i].at, last->virtual_ns);
 
 		if (tally->runs[i])
 			continue;
+		verdict.expectation = EXPECTED_SOMETIMES;
+		(void)snprintf(verdict.why, sizeof verdict.why,
+			       "the test never reached this state: add steps that lead to it, or try more runs with "
+			       "--seeds or votesim swarm");
 		(void)snprintf(verdict.expected, sizeof verdict.expected, "sometimes: %.*s",
 			       (int)utf8_cut(description, strlen(description), DESCRIPTION_BYTES), description);
 		if (runs == 1)

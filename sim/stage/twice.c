@@ -179,12 +179,7 @@ static void inherit_error(struct run_result *result, const struct run_result *se
 static void run_again(const struct run_options *first_options, struct run_result *result)
 {
 	struct run_options options = *first_options;
-	struct verdict verdict = {.kind = VERDICT_EXPECTATION,
-				  .rule = UINT32_MAX,
-				  .step = UINT32_MAX,
-				  .node = UINT32_MAX,
-				  .client = UINT32_MAX,
-				  .at = result->scenario->at};
+	struct verdict verdict = verdict_of_scenario(result->scenario->at, 0);
 	struct run_result second;
 
 	options.trace = false;

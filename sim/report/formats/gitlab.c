@@ -146,9 +146,9 @@ void report_gitlab(FILE *file, const struct results *results)
 	for (uint32_t i = 0; i < results->unrun_count && !results->mistaken; i++)
 		write_skipped_issue(&json, &known, &results->unrun[i]);
 	for (uint32_t i = 0; i < results->failure_count; i++)
-		write_diagnostic(
-			&json, &known, results->failures[i].path,
-			&(struct diagnostic){true, results->failures[i].id, .message = results->failures[i].message});
+		write_diagnostic(&json, &known, results->failures[i].path,
+				 &(struct diagnostic){true, job_failure_id(&results->failures[i]),
+						      .message = results->failures[i].message});
 	json_close(&json, ']');
 	fputc('\n', file);
 	texts_free(&known);

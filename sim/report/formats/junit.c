@@ -296,7 +296,7 @@ static void put_job_failures(FILE *file, const struct results *results)
 		const struct job_failure *failure = &results->failures[i];
 
 		fprintf(file, "    <testcase classname=\"votesim\" name=\"%s\" time=\"0.000\">\n", failure->name);
-		fprintf(file, "      <failure type=\"%s\" message=\"", failure->id);
+		fprintf(file, "      <failure type=\"%s\" message=\"", job_failure_id(failure));
 		put_text(file, failure->message);
 		fputs("\">", file);
 		put_text(file, failure->message);

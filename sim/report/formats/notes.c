@@ -81,12 +81,7 @@ enum note_kind worst_note(const struct run_result *run)
 
 struct verdict verdict_of_unfinished_run(const struct run_result *run)
 {
-	struct verdict verdict = {.kind = VERDICT_EXPECTATION,
-				  .rule = UINT32_MAX,
-				  .step = UINT32_MAX,
-				  .node = UINT32_MAX,
-				  .client = UINT32_MAX,
-				  .at = run->scenario->at};
+	struct verdict verdict = verdict_of_scenario(run->scenario->at, 0);
 
 	if (run->stuck_step < run->scenario->step_count)
 		verdict.at = run->scenario->steps[run->stuck_step].at;

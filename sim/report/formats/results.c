@@ -23,12 +23,7 @@ static struct run_result failure_without_run(const struct scenario *scenario, bo
 	struct trace nothing;
 
 	result.verdicts = allocate(1, sizeof *result.verdicts);
-	result.verdicts[0] = (struct verdict){.kind = VERDICT_EXPECTATION,
-					      .rule = UINT32_MAX,
-					      .step = UINT32_MAX,
-					      .node = UINT32_MAX,
-					      .client = UINT32_MAX,
-					      .at = scenario->at};
+	result.verdicts[0] = verdict_of_scenario(scenario->at, 0);
 	trace_init(&nothing, scenario, false, false, false);
 	trace_hash(&nothing, result.hash);
 	trace_free(&nothing);
@@ -90,6 +85,16 @@ void results_skip(struct results *results, struct skipped_run skipped)
 {
 	results->unrun = doubled(results->unrun, results->unrun_count, sizeof *results->unrun);
 	results->unrun[results->unrun_count++] = skipped;
+}
+
+const char *job_failure_id(const struct job_failure *failure)
+{
+	static const char *const ids[] = {[JOB_COVERAGE_TOO_LOW] = "coverage-min",
+					  [JOB_NOTHING_RUN] = "nothing-run",
+					  [JOB_INTERRUPTED] = "interrupted",
+					  [JOB_OUTPUT_UNWRITTEN] = "output"};
+
+	return ids[failure->kind];
 }
 
 void results_fail(struct results *results, struct job_failure failure)

@@ -7,9 +7,11 @@
 #include "sim/stage/collect.h"
 #include "sim/stage/run.h"
 
+enum job_failure_kind { JOB_COVERAGE_TOO_LOW, JOB_NOTHING_RUN, JOB_INTERRUPTED, JOB_OUTPUT_UNWRITTEN };
+
 /* What sets the exit status without being the failure of a run. */
 struct job_failure {
-	const char *id;   /* static: "coverage-min", "nothing-run", "interrupted" or "output" */
+	enum job_failure_kind kind;
 	char name[48];    /* of its test case */
 	const char *path; /* the first scenario file, for formats that need a place */
 	char *message;    /* owned */
@@ -41,6 +43,8 @@ void results_skip(struct results *results, struct skipped_run skipped);
 struct run_result result_of_strict_skip(struct skipped_run skipped, bool is_strict_option, bool history);
 /* Takes the message. */
 void results_fail(struct results *results, struct job_failure failure);
+/* Its id in reports, such as "coverage-min". */
+const char *job_failure_id(const struct job_failure *failure);
 void results_free(struct results *results);
 
 void results_count(struct tally_of_runs *tally, const struct run_result *result);

@@ -213,7 +213,7 @@ static void put_job_failures(struct json *json, const struct results *results, p
 	json_open(json, "failures", '[');
 	for (uint32_t i = 0; i < results->failure_count; i++) {
 		json_open(json, NULL, '{');
-		json_text(json, "id", results->failures[i].id);
+		json_text(json, "id", job_failure_id(&results->failures[i]));
 		put(json, "message", results->failures[i].message);
 		json_close(json, '}');
 	}
