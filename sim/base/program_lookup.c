@@ -114,6 +114,28 @@ bool program_lookup(const char *program, int mode, char path[PATH_MAX])
 	return found;
 }
 
+bool own_executable(char path[PATH_MAX])
+{
+	const ssize_t length = readlink("/proc/self/exe", path, PATH_MAX - 1);
+
+	path[length > 0 ? length : 0] = '\0';
+	return *path == '/';
+}
+
+bool find_beside_executable(const char *const places[], char path[PATH_MAX])
+{
+	char self[PATH_MAX];
+	struct stat status;
+
+	if (!own_executable(self))
+		return false;
+	for (; *places; places++)
+		if (snprintf(path, PATH_MAX, "%.*s/%s", (int)(strrchr(self, '/') - self), self, *places) < PATH_MAX &&
+		    stat(path, &status) == 0)
+			return true;
+	return false;
+}
+
 void program_exec_error(const char *program, int error, char message[EXEC_ERROR_SIZE])
 {
 	const char *directories = getenv("PATH");

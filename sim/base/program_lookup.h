@@ -25,4 +25,9 @@ char *program_search_path(void);
  */
 bool program_lookup(const char *program, int mode, char path[PATH_MAX]);
 
+/* The path of the running executable. False: it is not known. */
+bool own_executable(char path[PATH_MAX]);
+/* The first of `places` that exists. They are relative to the directory of that executable, and end with NULL. */
+bool find_beside_executable(const char *const places[], char path[PATH_MAX]);
+
 #endif

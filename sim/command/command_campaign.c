@@ -12,6 +12,7 @@
 
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
+#include "sim/base/program_lookup.h"
 #include "sim/base/shell_word.h"
 #include "sim/command/campaign_inputs.h"
 #include "sim/command/commands.h"
@@ -126,30 +127,23 @@ static int parse_campaign_option(void *ctx, const struct option_given *given)
 	}
 }
 
-/* Finds campaign.py, in the source tree or installed, relative to the votesim executable. */
-static bool find_script(const char *self, char path[PATH_MAX])
+/* In the source tree, or installed. */
+static bool find_script(char path[PATH_MAX])
 {
-	static const char *const places[] = {"sim/search/campaign", "../../sim/search/campaign",
-					     "../libexec/votesim/campaign"};
-	const char *slash = strrchr(self, '/');
+	static const char *const places[] = {"sim/search/campaign/campaign.py",
+					     "../../sim/search/campaign/campaign.py",
+					     "../libexec/votesim/campaign/campaign.py", NULL};
 
-	for (size_t i = 0; slash && i < sizeof places / sizeof *places; i++) {
-		(void)snprintf(path, PATH_MAX, "%.*s/%s/campaign.py", (int)(slash - self), self, places[i]);
-		if (access(path, R_OK) == 0)
-			return true;
-	}
-	return false;
+	return find_beside_executable(places, path);
 }
 
 static int start(const struct campaign *campaign)
 {
 	struct words words = {NULL, 0};
 	char self[PATH_MAX], path[PATH_MAX];
-	ssize_t length = readlink("/proc/self/exe", self, sizeof self - 1);
 	int error;
 
-	self[length > 0 ? length : 0] = '\0';
-	if (!find_script(self, path))
+	if (!own_executable(self) || !find_script(path))
 		return usage_error(
 			"the Python scripts of votesim campaign are missing: install them with make install");
 	add_word(&words, text_copy("python3"));

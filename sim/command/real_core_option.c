@@ -4,6 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/program_lookup.h"
 #include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/left_out.h"
@@ -30,19 +31,11 @@ static const struct backend_limits limits = {"--real-core", "only the built-in c
 /* What `make run` or the CI action has unpacked, if no corosync is installed. */
 static bool find_unpacked(char path[PATH_MAX])
 {
-	static const char *const places[] = {"build/corosync", "../libexec/votesim/corosync"};
-	char self[PATH_MAX];
-	bool is_found = false;
+	static const char *const places[] = {"build/corosync", "../libexec/votesim/corosync", NULL};
+	char directory[PATH_MAX];
 
-	if (corosync_path_installed(path) || !realpath("/proc/self/exe", self))
-		return false;
-	for (size_t i = 0; !is_found && i < sizeof places / sizeof *places; i++) {
-		char *directory = text_format("%.*s/%s", (int)(strrchr(self, '/') - self), self, places[i]);
-
-		is_found = corosync_path_find(directory, path) == NULL;
-		free(directory);
-	}
-	return is_found;
+	return !corosync_path_installed(path) && find_beside_executable(places, directory) &&
+	       corosync_path_find(directory, path) == NULL;
 }
 
 static int load_build(enum compared_build which, const char *given)

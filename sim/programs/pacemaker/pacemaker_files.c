@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/program_lookup.h"
 #include "sim/base/text.h"
 #include "sim/cib/pacemaker_install.h"
 #include "sim/cib/what_if.h"
@@ -55,20 +56,12 @@ static bool write_accounts(const char *path, const char *host_file, const char *
 /* Looks in the build tree and the install tree, relative to the votesim executable. */
 static char *read_stub_agent(size_t *size)
 {
-	static const char *const candidates[] = {"votesim-agent", "build/votesim-agent",
-						 "../libexec/votesim/votesim-agent"};
-	char self[PATH_SIZE], path[PATH_MAX];
-	ssize_t length = readlink("/proc/self/exe", self, sizeof self - 1);
-	char *slash, *bytes = NULL;
+	static const char *const places[] = {"votesim-agent", "build/votesim-agent",
+					     "../libexec/votesim/votesim-agent", NULL};
+	char path[PATH_MAX];
 	const char *error;
 
-	self[length > 0 ? length : 0] = '\0';
-	slash = strrchr(self, '/');
-	for (size_t i = 0; slash && !bytes && i < sizeof candidates / sizeof *candidates; i++) {
-		snprintf(path, sizeof path, "%.*s/%s", (int)(slash - self), self, candidates[i]);
-		bytes = file_read_bytes(path, 64u << 20, true, size, &error);
-	}
-	return bytes;
+	return find_beside_executable(places, path) ? file_read_bytes(path, 64u << 20, true, size, &error) : NULL;
 }
 
 static bool copy_stub_agent(char *error, size_t error_size)
