@@ -32,11 +32,11 @@ uninstall-python:
 	$(quiet)rm -rf $(call to, $(pythondir)/votesim) $(call to, $(pythondir))/votesim-*.dist-info
 
 # For harness/setup.py: adds the library and the program to the package in the directory PACKAGE.
-# They come from VOTESIM_ARCHIVE, an unpacked archive of `make dist`, or else are built.
-BUNDLE = $(BUILD)/bundle
-bundled = $(if $(VOTESIM_ARCHIVE),$(VOTESIM_ARCHIVE)/$1,$(BUNDLE)/$2)
+# They come from VOTESIM_ARCHIVE, an unpacked archive of `make dist`, or else from the quick build.
+bundled = $(if $(VOTESIM_ARCHIVE),$(VOTESIM_ARCHIVE)/$1,$(RELEASE)/$2)
+python-bundle: override QUICK = 1
 python-bundle:
-	+@$(if $(VOTESIM_ARCHIVE),:,$(BUILD_QUIETLY)) BUILD=$(BUNDLE) DEBUG= STRICT= $(addprefix $(BUNDLE)/,votesim votesim-agent lib/$(SONAME))
+	+@$(if $(VOTESIM_ARCHIVE),:,$(BUILD_QUIETLY)) $(MAKE_RELEASE) $(addprefix $(RELEASE)/,votesim votesim-agent lib/$(SONAME))
 	$(quiet)$(INSTALL) -D -s $(call bundled,lib/$(SONAME),lib/$(SONAME)) '$(PACKAGE)/bundled/lib/$(SONAME)'
 	$(quiet)$(INSTALL) -D -s $(call bundled,bin/votesim,votesim) '$(PACKAGE)/bundled/bin/votesim'
 	$(quiet)$(INSTALL) -D -s $(call bundled,libexec/votesim/votesim-agent,votesim-agent) '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'

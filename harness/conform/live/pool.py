@@ -6,10 +6,10 @@ import selectors
 import subprocess
 import sys
 
+from harness.support import ROOT
 from . import cleanup, processes
 
 SIGNAL_CHECK_S = 0.2
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
 
 
 class Pool:

@@ -15,10 +15,9 @@ import json
 import os
 import sys
 
+from harness.support import ROOT
 from . import cleanup, compare, processes, recorder
 from .pool import Pool
-
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
 
 
 def work() -> int:
