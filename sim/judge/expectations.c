@@ -610,9 +610,7 @@ static void refused_unexpectedly(const struct judge *judge)
 {
 	const struct check *check = judge->check;
 	const uint32_t node = check->refused_came - 1;
-	const char *instead = judge->scenario->refusal && judge->scenario->conf
-				      ? judge->scenario->conf->refusals[0].instead
-				      : start_advice(check->refused_text);
+	const char *instead;
 	bool is_up = check->node_count == 1; /* the one that is meant need not be told from others */
 	struct verdict verdict;
 	char text[512];
@@ -622,6 +620,8 @@ static void refused_unexpectedly(const struct judge *judge)
 		return;
 	for (uint32_t i = 0; i < check->node_count; i++)
 		is_up |= judge_node(judge, i)->up;
+	instead = judge->scenario->refusal && judge->scenario->conf ? judge->scenario->conf->refusals[0].instead
+								    : start_advice(check->refused_text);
 	*text = 0;
 	if (is_up)
 		say(text, "node " NODE_ID " does not start: ", judge->scenario->nodes[node].nodeid);
