@@ -151,10 +151,10 @@ static void tell_served_device(const struct judge *judge, uint32_t node, const s
 	uint32_t resumed = later_step(device_started, last_at_node(judge, node, DID_RESUME_DEVICE));
 	uint32_t server = server_down_since(judge);
 
-	if (ended != NOBODY && (started == NOBODY || ended > started)) {
+	if (step_is_after(ended, started)) {
 		why_append(why, "it has been down since ");
 		why_append_step(judge, why, ended, node);
-	} else if (paused != NOBODY && (resumed == NOBODY || paused > resumed)) {
+	} else if (step_is_after(paused, resumed)) {
 		why_append(why, "it has been hung since ");
 		why_append_step(judge, why, paused, node);
 	} else if (refusal) {

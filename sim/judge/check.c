@@ -24,6 +24,15 @@ static uint32_t align8(size_t size)
 	return (uint32_t)((size + 7) & ~(size_t)7);
 }
 
+/* Adds a part to the end of the block, and returns its offset. 0: it is empty. */
+static uint32_t add_part(struct check *check, size_t size)
+{
+	const uint32_t at = align8(check->size);
+
+	check->size = at + (uint32_t)size;
+	return size ? at : 0;
+}
+
 /* Simulated daemons are transparent. Of real ones the checker sees only client traffic, logs and polled state. */
 static void set_visibility(struct check *check, const struct scenario *scenario)
 {
@@ -37,7 +46,6 @@ static struct check layout(const struct scenario *scenario)
 {
 	struct expect_sizes sizes = expect_measure(scenario);
 	struct check check;
-	uint32_t at = align8(sizeof check), timed_bytes = sizes.is_timed ? (uint32_t)timed_size(scenario) : 0;
 
 	memset(&check, 0, sizeof check);
 	set_visibility(&check, scenario);
@@ -50,39 +58,23 @@ static struct check layout(const struct scenario *scenario)
 	check.seen_entries = sizes.entries;
 	check.seen_size = align8(sizeof(struct seen_callback) + sizes.entries * sizeof(struct vq_entry));
 	check.stream_size = (uint32_t)(sizeof(struct callback_stream) + sizes.callbacks * check.seen_size);
-	check.nodes_at = at;
-	at += align8(check.node_count * sizeof(struct seen_node));
-	check.rings_at = at;
-	at += check.node_count * check.words * 8;
-	check.clients_at = at;
-	at += align8(check.client_count * sizeof(struct seen_client));
-	check.told_at = at;
-	at += check.told_words * 8;
-	check.streams_at = at;
-	at += align8(check.stream_count * check.stream_size);
-	check.twins_at = at;
-	at += (uint32_t)twins_size(scenario);
-	check.programs_at = programs_size(scenario) ? align8(at) : 0;
-	at = align8(at) + (uint32_t)programs_size(scenario);
-	check.resources_at = resources_size(scenario) ? align8(at) : 0;
-	at = align8(at) + (uint32_t)resources_size(scenario);
-	check.stale_at = align8(at);
-	at = align8(at) + (uint32_t)stale_size(scenario);
-	check.libquorum_at = libquorum_size(scenario) ? align8(at) : 0;
-	at = align8(at) + (uint32_t)libquorum_size(scenario);
-	check.groups_at = check.sees_messages ? 0 : align8(at);
-	at = align8(at) + (check.groups_at ? (uint32_t)real_daemons_size(scenario) : 0);
-	check.real_at = check.sees_messages ? 0 : align8(at);
-	at = align8(at) + (check.real_at ? (uint32_t)real_checks_size(scenario) : 0);
-	check.workload_at = workload_checks_size(scenario) ? align8(at) : 0;
-	at = align8(at) + (uint32_t)workload_checks_size(scenario);
-	check.properties_at = scenario_has_properties(scenario) ? align8(at) : 0;
-	at = align8(at) + (check.properties_at ? (uint32_t)properties_size(scenario) : 0);
-	check.timed_at = timed_bytes ? align8(at) : 0;
-	at = align8(at) + timed_bytes;
-	check.listeners_at = sizes.streams ? align8(at) : 0;
-	at = align8(at) + (sizes.streams ? (uint32_t)listeners_size(scenario) : 0);
-	check.size = at;
+	check.size = sizeof check;
+	check.nodes_at = add_part(&check, check.node_count * sizeof(struct seen_node));
+	check.rings_at = add_part(&check, check.node_count * check.words * 8);
+	check.clients_at = add_part(&check, check.client_count * sizeof(struct seen_client));
+	check.told_at = add_part(&check, check.told_words * 8);
+	check.streams_at = add_part(&check, check.stream_count * check.stream_size);
+	check.twins_at = add_part(&check, twins_size(scenario));
+	check.programs_at = add_part(&check, programs_size(scenario));
+	check.resources_at = add_part(&check, resources_size(scenario));
+	check.stale_at = add_part(&check, stale_size(scenario));
+	check.libquorum_at = add_part(&check, libquorum_size(scenario));
+	check.groups_at = add_part(&check, check.sees_messages ? 0 : real_daemons_size(scenario));
+	check.real_at = add_part(&check, check.sees_messages ? 0 : real_checks_size(scenario));
+	check.workload_at = add_part(&check, workload_checks_size(scenario));
+	check.properties_at = add_part(&check, scenario_has_properties(scenario) ? properties_size(scenario) : 0);
+	check.timed_at = add_part(&check, sizes.is_timed ? timed_size(scenario) : 0);
+	check.listeners_at = add_part(&check, sizes.streams ? listeners_size(scenario) : 0);
 	check.has_onlookers = scenario->data_count || check.libquorum_at || check.groups_at;
 	return check;
 }
@@ -153,23 +145,12 @@ bool judge_ask_out(const struct judge *judge, uint32_t node)
 
 uint32_t judge_index(const struct judge *judge, uint32_t nodeid)
 {
-	const struct scenario_node *nodes = judge->scenario->nodes;
-	uint32_t low = 0, high = judge->scenario->node_count;
-	uint32_t guess = nodeid - nodes[0].nodeid;
+	const struct scenario *scenario = judge->scenario;
+	const uint32_t guess = nodeid - scenario->nodes[0].nodeid; /* ids are usually consecutive */
 
-	if (guess < high && nodes[guess].nodeid == nodeid)
+	if (guess < scenario->node_count && scenario->nodes[guess].nodeid == nodeid)
 		return guess;
-	while (low < high) {
-		uint32_t middle = low + (high - low) / 2;
-
-		if (nodes[middle].nodeid == nodeid)
-			return middle;
-		if (nodes[middle].nodeid < nodeid)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return NOBODY;
+	return (uint32_t)scenario_node_index(scenario, nodeid);
 }
 
 /* ---- nodes ---- */
@@ -287,20 +268,13 @@ static void check_ring(const struct judge *judge)
 
 /* ---- applications ---- */
 
-static void remember_call(const struct judge *judge)
-{
-	const struct observation *seen = judge->seen;
-	struct asked *asked = &judge_client(judge, seen->client)->asked;
-
-	if (seen->verb == VERB_DISPATCH)
-		return;
-	*asked = (struct asked){.verb = seen->verb, .step = seen->step};
-}
-
 static void judge_one_call(const struct judge *judge)
 {
+	const struct observation *seen = judge->seen;
+
 	grammar_call(judge);
-	remember_call(judge);
+	if (seen->verb != VERB_DISPATCH)
+		judge_client(judge, seen->client)->asked = (struct asked){.verb = seen->verb, .step = seen->step};
 	replies_call(judge);
 }
 

@@ -48,20 +48,7 @@ uint32_t check_compares(const struct expectation *expect)
 	       (expect->always ? condition_count(expect->always) : 0);
 }
 
-void checked_step(const struct judge *judge, const struct expectation *expect)
-{
-	judge->check->expectations += check_compares(expect);
-}
-
 /* ---- no callback ---- */
-
-static bool has_node(const struct step *step, uint32_t node)
-{
-	for (uint32_t i = 0; i < step->nodes.count; i++)
-		if (step->nodes.index[i] == node)
-			return true;
-	return false;
-}
 
 static bool is_ever_stopped(const struct scenario *scenario, uint32_t node)
 {
@@ -69,7 +56,7 @@ static bool is_ever_stopped(const struct scenario *scenario, uint32_t node)
 		const struct step *step = &scenario->steps[i];
 
 		if ((step->verb == VERB_STOP || step->verb == VERB_CRASH || step->verb == VERB_PAUSE) &&
-		    has_node(step, node))
+		    index_list_has(&step->nodes, node))
 			return true;
 	}
 	return false;

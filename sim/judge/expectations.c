@@ -60,11 +60,7 @@ static struct seen_callback *seen_of(const struct judge *judge, struct callback_
 
 static const struct step *step_now(const struct judge *judge)
 {
-	const struct check *check = judge->check;
-
-	if (!check->in_step || check->step >= judge->scenario->step_count)
-		return NULL;
-	return &judge->scenario->steps[check->step];
+	return judge->check->in_step ? judge_step(judge, judge->check->step) : NULL;
 }
 
 static bool entry_among(const struct vq_entry *entry, const struct vq_entry *entries, uint32_t count, bool states)
@@ -850,7 +846,7 @@ static void check_step(const struct judge *judge, const struct step *step)
 {
 	const struct expectation *expect = &step->expect;
 
-	checked_step(judge, expect);
+	judge->check->expectations += check_compares(expect);
 	if (expect->within_at.line)
 		within_end(judge, step);
 	else

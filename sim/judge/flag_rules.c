@@ -1,6 +1,7 @@
 /* A core's outputs follow its input before any core gets another. So one record, of the current input, is enough. */
 #include "sim/judge/flag_rules.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "sim/judge/twin_comparison.h"
@@ -9,15 +10,6 @@ static const char *const kind_names[] = {
 	[VQ_NODELIST] = "nodelist", [VQ_QUORUM] = "quorum", [VQ_EXPECTED_VOTES] = "expected votes"};
 
 /* The reference model would report the same again. */
-static bool begin_violation(const struct judge *judge, struct verdict *verdict, enum rule_number rule,
-			    uint32_t client)
-{
-	const uint32_t node = judge->check->input.node;
-
-	twins_diverge(judge, node);
-	return judge_breach(judge, verdict, rule, node, client);
-}
-
 static void report(const struct judge *judge, enum rule_number rule, uint32_t client, const char *expected,
 		   const char *came)
 {
@@ -27,13 +19,8 @@ static void report(const struct judge *judge, enum rule_number rule, uint32_t cl
 
 static void report_notification(const struct judge *judge, enum rule_number rule, const char *expected)
 {
-	struct verdict verdict;
-
-	if (!begin_violation(judge, &verdict, rule, judge->seen->client))
-		return;
-	say_text(verdict.expected, expected);
-	say_notification(verdict.came, judge, judge->seen->client, judge->seen->notification);
-	judge_tell(judge, &verdict);
+	twins_diverge(judge, judge->check->input.node);
+	judge_say_notification(judge, rule, judge->check->input.node, expected);
 }
 
 /* ---- the end of an input ---- */
@@ -44,15 +31,15 @@ static void check_counts(const struct judge *judge, uint32_t client, const struc
 						 [VQ_QUORUM] = RULE_QUORUM_EACH_RING,
 						 [VQ_EXPECTED_VOTES] = RULE_EVERY_TRACKER};
 	const struct flag_state *tracker = &judge_client(judge, client)->flags;
-	struct verdict verdict;
 
 	for (uint32_t kind = VQ_NODELIST; kind <= VQ_EXPECTED_VOTES; kind++) {
-		if (tracker->received[kind] >= input->due[kind] ||
-		    !begin_violation(judge, &verdict, rules[kind], client))
+		char expected[64], came[64];
+
+		if (tracker->received[kind] >= input->due[kind])
 			continue;
-		say(verdict.expected, "the tracker gets a %s notification", kind_names[kind]);
-		say(verdict.came, "the tracker gets no %s notification", kind_names[kind]);
-		judge_tell(judge, &verdict);
+		(void)snprintf(expected, sizeof expected, "the tracker gets a %s notification", kind_names[kind]);
+		(void)snprintf(came, sizeof came, "the tracker gets no %s notification", kind_names[kind]);
+		report(judge, rules[kind], client, expected, came);
 	}
 }
 

@@ -59,7 +59,6 @@ static void open_handle(const struct judge *judge, struct seen_client *client, u
 {
 	grammar_forget(client);
 	client->handle = HANDLE_OPEN;
-	client->dead = 0;
 	client->own_context = 0;
 	client->boot = judge_node(judge, node)->boot;
 }
@@ -268,7 +267,7 @@ void grammar_queued(const struct judge *judge)
 	struct seen_client *client = judge_client(judge, judge->seen->client);
 
 	judge_exercise(judge, RULE_I10);
-	if ((client->handle != HANDLE_OPEN && !client->lingers) || client->dead)
+	if (client->handle != HANDLE_OPEN && !client->lingers)
 		judge_say(judge, RULE_I10, judge->seen->node, judge->seen->client,
 			  "nothing is queued for a connection that is gone", "a notification was queued for it");
 	client->recent[client->queued % RECENT] = (uint32_t)digest;
@@ -278,13 +277,7 @@ void grammar_queued(const struct judge *judge)
 
 static void out_of_order(const struct judge *judge, const char *expected)
 {
-	struct verdict verdict;
-
-	if (!judge_breach(judge, &verdict, RULE_IN_ORDER, judge->seen->node, judge->seen->client))
-		return;
-	say_text(verdict.expected, expected);
-	say_notification(verdict.came, judge, judge->seen->client, judge->seen->notification);
-	judge_tell(judge, &verdict);
+	judge_say_notification(judge, RULE_IN_ORDER, judge->seen->node, expected);
 }
 
 static void take_from_queue(const struct judge *judge, struct seen_client *client, uint64_t digest)
@@ -315,7 +308,7 @@ void grammar_taken(const struct judge *judge)
 	struct seen_client *client = judge_client(judge, seen->client);
 	uint32_t wanted = (judge->scenario->clients[seen->client].callbacks >> seen->notification->kind) & 1;
 
-	if ((client->handle != HANDLE_OPEN && !(client->lingers && !client->dispatch_taken)) || client->dead) {
+	if (client->handle != HANDLE_OPEN && !(client->lingers && !client->dispatch_taken)) {
 		judge_say_variant(judge, RULE_I10, 1u + client->lingers, seen->node, seen->client,
 				  client->lingers ? "one notification at most is delivered after the handle is gone"
 						  : "nothing is delivered after the handle is gone",

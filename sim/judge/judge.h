@@ -100,10 +100,9 @@ struct seen_client {
 	uint8_t handle;            /* enum handle_phase */
 	uint8_t dispatching;       /* inside votequorum_dispatch() */
 	uint8_t lost;              /* a notification's place in the stream is not known any more */
-	uint8_t dead;              /* the process */
 	uint8_t lingers;           /* finalized: a dispatch that waits has the connection still */
 	uint8_t given_up;          /* a call met LIBRARY: the next connection ends this one */
-	uint8_t reserved[6];
+	uint8_t reserved[7];
 };
 
 struct seen_callback { /* for the words of a failed expectation */
@@ -345,6 +344,8 @@ void judge_say(const struct judge *judge, enum rule_number rule, uint32_t node, 
 /* The same for a rule that has several failure modes. */
 void judge_say_variant(const struct judge *judge, enum rule_number rule, uint32_t variant, uint32_t node,
 		       uint32_t client, const char *expected, const char *came);
+/* The same for the observed notification, which its client should not have got. */
+void judge_say_notification(const struct judge *judge, enum rule_number rule, uint32_t node, const char *expected);
 /* The variant of a call that returned one error code instead of another. */
 static inline uint32_t variant_of_errors(int expected, int got)
 {
@@ -352,11 +353,11 @@ static inline uint32_t variant_of_errors(int expected, int got)
 }
 void judge_note(const struct judge *judge, enum verdict_kind kind, uint32_t step, const char *expected,
 		const char *came);
-/* What the world remarks; of the same words again and again only the first. */
-void judge_remark(const struct judge *judge);
 /* The same of a step that is over. */
 void judge_note_of(const struct judge *judge, enum verdict_kind kind, uint32_t step, uint64_t time_ns,
-		   const char *came);
+		   const char *expected, const char *came);
+/* What the world remarks; of the same words again and again only the first. */
+void judge_remark(const struct judge *judge);
 __attribute__((format(printf, 2, 3))) void say(char text[512], const char *format, ...);
 /* The same of words as they are. */
 void say_text(char text[512], const char *words);
@@ -541,7 +542,6 @@ void unnoticed_settled(const struct judge *judge);
 void unnoticed_run_end(const struct judge *judge);
 
 /* ---- checked.c: how much of a run was checked ---- */
-void checked_step(const struct judge *judge, const struct expectation *expect);
 void checked_run_end(const struct judge *judge);
 
 /* ---- inert.c: faults that changed nothing ---- */

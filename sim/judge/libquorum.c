@@ -199,14 +199,10 @@ static void forget_clients(const struct judge *judge)
 static void check_is_subscribed(const struct judge *judge, const struct libquorum_client *client)
 {
 	const struct seen_client *seen = judge_client(judge, judge->seen->client);
-	struct verdict verdict;
 
-	if (client->tracks || seen->asked.verb == VERB_TRACKSTART || seen->lingers ||
-	    !judge_breach(judge, &verdict, RULE_I10, judge->seen->node, judge->seen->client))
-		return;
-	say(verdict.expected, "no notification: the client is not tracking");
-	say_notification(verdict.came, judge, judge->seen->client, judge->seen->notification);
-	judge_tell(judge, &verdict);
+	if (!client->tracks && seen->asked.verb != VERB_TRACKSTART && !seen->lingers)
+		judge_say_notification(judge, RULE_I10, judge->seen->node,
+				       "no notification: the client is not tracking");
 }
 
 /* Once the cluster has settled, every tracker must have the current quorum state. */

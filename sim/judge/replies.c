@@ -17,16 +17,12 @@ static enum rule_number rule_of(enum verb verb)
 
 static void demand(const struct judge *judge, enum rule_number rule, int must)
 {
-	struct verdict verdict;
+	const int error = (int)judge->seen->number;
 
 	judge_exercise(judge, rule);
-	if ((int)judge->seen->number == must ||
-	    !judge_breach(judge, &verdict, rule, judge->seen->node, judge->seen->client))
-		return;
-	verdict.variant = variant_of_errors(must, (int)judge->seen->number);
-	say_text(verdict.expected, say_error(must));
-	say_text(verdict.came, say_error((int)judge->seen->number));
-	judge_tell(judge, &verdict);
+	if (error != must)
+		judge_say_variant(judge, rule, variant_of_errors(must, error), judge->seen->node, judge->seen->client,
+				  say_error(must), say_error(error));
 }
 
 /* ---- what must come ---- */

@@ -142,5 +142,5 @@ void unnoticed_run_end(const struct judge *judge)
 		say_seconds(came, token);
 		say(came, " for its token (totem.token)");
 	}
-	judge_note_of(judge, VERDICT_REMARK, faults->first - 1, faults->began_ns, came);
+	judge_note_of(judge, VERDICT_REMARK, faults->first - 1, faults->began_ns, "", came);
 }

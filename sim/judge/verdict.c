@@ -48,52 +48,9 @@ void say_seconds(char text[512], uint64_t ms)
 
 const char *say_error(int error)
 {
-	switch (error) {
-	case VQ_PENDING:
+	if (error == VQ_PENDING)
 		return "no answer";
-	case VQ_OK:
-		return "OK";
-	case VQ_ERR_LIBRARY:
-		return "LIBRARY";
-	case VQ_ERR_TRY_AGAIN:
-		return "TRY_AGAIN";
-	case VQ_ERR_INVALID_PARAM:
-		return "INVALID_PARAM";
-	case VQ_ERR_NO_MEMORY:
-		return "NO_MEMORY";
-	case VQ_ERR_BAD_HANDLE:
-		return "BAD_HANDLE";
-	case VQ_ERR_ACCESS:
-		return "ACCESS";
-	case VQ_ERR_NOT_EXIST:
-		return "NOT_EXIST";
-	case VQ_ERR_EXIST:
-		return "EXIST";
-	case VQ_ERR_INTERRUPT:
-		return "INTERRUPT";
-	case VQ_ERR_NAME_NOT_FOUND:
-		return "NAME_NOT_FOUND";
-	case VQ_ERR_NO_RESOURCES:
-		return "NO_RESOURCES";
-	case VQ_ERR_NOT_SUPPORTED:
-		return "NOT_SUPPORTED";
-	case VQ_ERR_MESSAGE_ERROR:
-		return "MESSAGE_ERROR";
-	case VQ_ERR_TIMEOUT:
-		return "TIMEOUT";
-	case VQ_ERR_BUSY:
-		return "BUSY";
-	case VQ_ERR_NAME_TOO_LONG:
-		return "NAME_TOO_LONG";
-	case VQ_ERR_NO_SPACE:
-		return "NO_SPACE";
-	case VQ_ERR_FAILED_OPERATION:
-		return "FAILED_OPERATION";
-	case VQ_ERR_TOO_BIG:
-		return "TOO_BIG";
-	default:
-		return "an error unknown to the manual";
-	}
+	return vq_error_name(error) ? vq_error_name(error) : "an error unknown to the manual";
 }
 
 const char *say_state(uint32_t state)
@@ -384,14 +341,22 @@ void judge_say_variant(const struct judge *judge, enum rule_number rule, uint32_
 	judge_tell(judge, &verdict);
 }
 
+void judge_say_notification(const struct judge *judge, enum rule_number rule, uint32_t node, const char *expected)
+{
+	char came[512] = "";
+
+	say_notification(came, judge, judge->seen->client, judge->seen->notification);
+	judge_say(judge, rule, node, judge->seen->client, expected, came);
+}
+
 void judge_say(const struct judge *judge, enum rule_number rule, uint32_t node, uint32_t client, const char *expected,
 	       const char *came)
 {
 	judge_say_variant(judge, rule, 0, node, client, expected, came);
 }
 
-static void tell_note(const struct judge *judge, enum verdict_kind kind, uint32_t step, uint64_t time_ns,
-		      const char *expected, const char *came)
+void judge_note_of(const struct judge *judge, enum verdict_kind kind, uint32_t step, uint64_t time_ns,
+		   const char *expected, const char *came)
 {
 	struct verdict verdict;
 
@@ -407,7 +372,7 @@ static void tell_note(const struct judge *judge, enum verdict_kind kind, uint32_
 void judge_note(const struct judge *judge, enum verdict_kind kind, uint32_t step, const char *expected,
 		const char *came)
 {
-	tell_note(judge, kind, step, judge->seen->time_ns, expected, came);
+	judge_note_of(judge, kind, step, judge->seen->time_ns, expected, came);
 }
 
 void remark_ids(const char *words, uint8_t ids[512 / 8])
@@ -440,10 +405,4 @@ void judge_remark(const struct judge *judge)
 		say(verdict.came, "%sWhat to do: %s", start_advice_joint(text), instead);
 	remark_ids(verdict.came, verdict.came_ids);
 	judge_tell(judge, &verdict);
-}
-
-void judge_note_of(const struct judge *judge, enum verdict_kind kind, uint32_t step, uint64_t time_ns,
-		   const char *came)
-{
-	tell_note(judge, kind, step, time_ns, "", came);
 }
