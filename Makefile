@@ -57,6 +57,7 @@ LDLIBS = $(if $(PORTABLE),-l:libyaml.a,-lyaml) -Wl,--as-needed -lpthread -ldl -l
 XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E -x c /dev/null >/dev/null 2>&1 && \
 	echo -DWITH_LIBXML2 -isystem /usr/include/libxml2)
 FUZZ_SECONDS = 60
+MARKS =
 BASE = HEAD
 TRUTH = $(wildcard harness/conform/truth/*.jsonl)
 # make V=1 shows the commands.
@@ -298,12 +299,12 @@ test-gate:  ## the tests that CI adds to `make test`: sanitizers; programs, Pace
 	+@$(BUILD_QUIETLY) $(GATE_BUILDS)
 	@$(PYTEST) -n $(JOBS) -m "needs and not full" --fail-on-skip
 
-# One extra worker, because the real-time tests mostly sleep.
+# One extra worker, because the real-time tests mostly sleep. MARKS=full leaves out the tests of the other two tiers.
 test-all:  ## all tests: also valgrind, other architectures, browsers, packages, Debian 13, real time (root)
 	@harness/setup.sh run test test-gate test-all
 	@harness/make/npm.sh
 	+@$(BUILD_QUIETLY) $(ALL_BUILDS)
-	@$(PYTEST) -n $$(($(JOBS) + 1)) --fail-on-skip
+	@$(PYTEST) -n $$(($(JOBS) + 1)) -m '$(MARKS)' --fail-on-skip
 
 systems:  ## run the user commands, sample CI jobs and downloads in fresh Debian chroots; SYSTEMS=parts (root, slow)
 	@harness/setup.sh systems

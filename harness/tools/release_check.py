@@ -15,7 +15,8 @@ from harness.support import BUILD, ROOT
 # The gate comes first, so that it meets a tree in which nothing is built.
 CHECKS = {
     "gate": ["bash", ".ci/run"],
-    **{target: ["make", target] for target in ("test-all", "coverage", "mutants", "mutants-real-core", "sensitivity")},
+    "test-all": ["make", "test-all", "MARKS=full"],  # the gate has run the rest
+    **{target: ["make", target] for target in ("coverage", "mutants", "mutants-real-core", "sensitivity")},
 }
 # Variables that would select another build, or fewer tests, than a fresh machine has.
 OVERRIDES = ("MAKEFLAGS", "MFLAGS", "MAKEOVERRIDES", "MAKELEVEL", "PYTEST_", "VOTESIM", "TESTS_BRIEF", "MUTANTS")
