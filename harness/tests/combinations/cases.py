@@ -21,7 +21,7 @@ BY_PLACEHOLDER = {
 }
 # Where that value would be invalid, and paths that an option reads. Any other FILE or DIR is one that it writes.
 BY_OPTION: dict[str, list[str | None]] = {
-    "share": ["shared"], "conf": ["logs/corosync.conf"], "recording": ["one-node.trace"], "durations": ["durations.yaml"], "pacemaker": ["/"],
+    "share": ["shared"], "conf": ["logs/corosync.conf"], "recording": ["one-node.trace"], "durations": ["durations.txt"], "pacemaker": ["/"],
     "tell": ["pass.findings"], "load": ["pass.findings"], "learn": [None], "user": ["nobody"], "speed": ["1000"], "ignore": ["no-description"],
     "behaviour": ["current-snapshot"], "behavior": ["current-snapshot"], "states": ["1000"], "interleavings": ["2"], "row": ["1"],
     "notification": ["snapshot"],

@@ -60,7 +60,7 @@ FILES = {
     "three.conf": conf(3),
     "two-node.conf": conf(2, "two_node: 1\n"),
     "cib.xml": CIB,
-    "durations.yaml": "r: {start: 1s}\n",
+    "durations.txt": "r start 2\n",
     "empty.log": "",
     "shared/file": "",
 }
