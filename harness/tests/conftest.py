@@ -12,7 +12,9 @@ from harness import support
 from .time_limit import Limit
 
 # Parts of the ids of the longest tests, which begin first: otherwise one worker ends with them while the others are idle.
-LONGEST = ["test_a_fresh_debian", "test_the_debian_packages", "what_real_programs_show", "test_html.py", "test_services_kept.py",
+LONGEST = ["test_a_fresh_debian", "each_backend[explore", "test_fencing_reports.py", "test_the_debian_packages", "test_every_key.py", "test_pip_installs",
+           "test_install.py", "test_claims.py", "corrected_program", "passes_with_real_daemons", "test_stacks.py", "each_pair_of_options",
+           "what_real_programs_show", "test_html.py", "test_services_kept.py", "session_replay_test", "mistakes_test",
            "test_services_page.py", "test_page.py", "test_proxmox.py", "test_cluster_page.py", "test_campaign.py", "explore_test", "test_recommendations.py",
            "test_limits.py", "test_pacemaker.py", "test_real.py", "test_semantic.py", "test_fuzz.py", "tampered", "test_units.py"]
 # Tests that compute give way to those in real time, whose daemons must not be late.

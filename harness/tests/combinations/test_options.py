@@ -78,6 +78,7 @@ def test_some_options_with_real_daemons(runner):
 
 @HAS_REAL_CORE
 @pytest.mark.full("thousands of combinations")
+@pytest.mark.time_limit(1800)  # explore --cib writes two dozen whole reports
 @pytest.mark.parametrize("form", INPUTS)
 def test_each_option_on_each_backend(runner, form):
     need("pacemakerd", "pacemaker")

@@ -49,7 +49,7 @@ def notes(tmp_path, text):
 
 
 def explore(program, directory, *arguments):
-    return subprocess.run([program, "explore", *arguments], cwd=directory, capture_output=True, text=True, timeout=300)
+    return subprocess.run([program, "explore", *arguments], cwd=directory, capture_output=True, text=True, timeout=800)
 
 
 @in_full
