@@ -23,8 +23,11 @@ build-release:
 build-bench:
 	+@$(MAKE_OTHER) $(MAKE_RELEASE) all bench-programs
 
+# Only its traces are compared, so only the code that makes them is optimized. build-sanitized compiles virtual nodes with clang.
+TRACE_CODE = core $(addprefix sim/,base command conf judge report scenario stage world)
 build-clang:
-	+@$(MAKE_OTHER) BUILD=$(BUILD)/clang CC=clang OPT=-O3 CFLAGS='$(NO_WARNINGS)' $(BUILD)/clang/votesim
+	+@$(MAKE_OTHER) BUILD=$(BUILD)/clang CC=clang MACHINE=0 HOT='$(TRACE_CODE)' HOT_OPT=-O3 COLD_OPT=-O0 \
+		CFLAGS='$(NO_WARNINGS)' $(BUILD)/clang/votesim
 
 # i386: 32-bit size_t, different padding, no optimisation. s390x: big-endian; a misaligned access traps;
 # without virtual nodes. arm64: optimized as users build it.

@@ -194,8 +194,9 @@ def test_an_installed_example_passes_as_an_ordinary_user_and_fails_if_it_ignores
 
 
 def test_a_program_with_a_fake_cmap_for_the_last_release_works_with_the_installed_library(stage: pathlib.Path, tmp_path: pathlib.Path) -> None:
-    old, lib = revisions.build_revision("692dd24e"), stage / "opt/votesim/lib"
-    make("-C", old, "build/lib/libvotesim.so")
+    old, lib = str(tmp_path / "old"), stage / "opt/votesim/lib"
+    revisions.unpack("692dd24e", old)
+    make("-C", old, "OPT=-O0", "CFLAGS=-w", "build/lib/libvotesim.so")  # it is only linked against
     (tmp_path / "test.c").write_text(OWN_FAKES)
     for command in (["cc", "-c", "test.c", f"-I{old}/sim/library"],
                     ["cc", "test.o", f"-L{old}/build/lib", "-lvotesim", "-o", "shared"],
@@ -342,9 +343,11 @@ def test_zsh_completes_values(zsh_completes, tmp_path):
 
 
 def test_the_debian_packages_pass_lintian_and_work(tmp_path):
+    """With less optimization than `make dist` has, which takes most of the time. Other tests run the release build."""
     need("lintian")
     need("dh")
-    make("deb", f"BUILD={tmp_path}/build", DEBFULLNAME="Ada Example", DEBEMAIL="ada@example.org")
+    flags = "-Og -g1 -DXXH_NO_INLINE_HINTS"  # xxHash needs the macro at this level
+    make("deb", f"BUILD={tmp_path}/build", DEB_CFLAGS_APPEND=flags, DEBFULLNAME="Ada Example", DEBEMAIL="ada@example.org")
     packages = sorted(path.name.split("_")[0] for path in (tmp_path / "build/deb").glob("*.deb"))
     assert [name for name in packages if not name.endswith("-dbgsym")] == ["libvotequorum-core-dev", "libvotesim-dev", "libvotesim0", "votesim"]
     package, = (tmp_path / "build/deb").glob("votesim_*.deb")

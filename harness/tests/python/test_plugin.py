@@ -197,12 +197,12 @@ def test_make_install_with_destdir_and_a_multiarch_libdir(tmp_path):
     check_installation(tmp_path / "suite", {"PYTHONPATH": f"{tmp_path}/usr/lib/python3/dist-packages"})
 
 
-@pytest.mark.full("a release build of its own")
+@pytest.mark.full("a build of its own")
 def test_pip_installs_from_a_git_url(tmp_path):
     subprocess.run([sys.executable, "-m", "venv", "--system-site-packages", "--without-pip", tmp_path / "venv"], check=True)
     python = tmp_path / "venv/bin/python"
     subprocess.run([python, "-m", "pip", "install", "--no-build-isolation", "--no-index", "--no-cache-dir",
-                    f"git+file://{support.ROOT}#subdirectory=harness"], check=True)
+                    f"git+file://{support.ROOT}#subdirectory=harness"], env={**os.environ, "GNUMAKEFLAGS": "OPT=-O0"}, check=True)
     site, = tmp_path.glob("venv/lib/*/site-packages")
     assert sorted(path.name.partition("-")[0] for path in site.iterdir()) == ["votesim", "votesim"]
     check_installation(tmp_path / "suite", {}, python)
