@@ -83,6 +83,7 @@ static void after_turn(void *ctx)
 {
 	struct node_network *network = ctx;
 
+	datagram_empty_tap(network);
 	if (network->shared->sender || network->shared->network.outbox_used) {
 		server_collect(network);
 		deliver_local(network);
@@ -97,6 +98,7 @@ static void serve_call(void *ctx)
 	uint32_t sender = network->shared->sender;
 	long sent;
 
+	datagram_empty_tap(network);
 	if (call->kind == CALL_CLOSED) /* the call must find the socket as it was before */
 		network->shared->sender = 0;
 	sent = server_collect(network);

@@ -10,6 +10,7 @@
 
 #include "sim/machine/engine.h"
 #include "sim/machine/node_namespaces.h"
+#include "sim/machine/syscalls/packet_tap.h"
 #include "sim/scenario/choice_kind.h"
 #include "sim/world/observe.h"
 
@@ -41,7 +42,9 @@ bool network_deliver(struct node_network *network);
 
 struct daemon_watch { /* the callbacks get the plan's ctx */
 	void (*kill)(void *ctx, uint32_t node);
-	/* The node has sent more than storm_limit datagrams in one second of virtual time. */
+	/* Returns how many datagrams of the node the packet explains. */
+	uint32_t (*tap)(void *ctx, const struct tapped_packet *packet);
+	/* The node has sent more than storm_limit other datagrams in one second of virtual time. */
 	void (*report_storm)(void *ctx, uint32_t node, uint32_t packets);
 	/* A datagram of the node does not arrive as usual, although its path is open. */
 	void (*report_fault)(void *ctx, uint32_t node, enum packet_fate fate);
@@ -49,6 +52,9 @@ struct daemon_watch { /* the callbacks get the plan's ctx */
 };
 /* From now on each datagram is also subject to CHOOSE_PACKET. */
 void network_watch_daemons(struct node_network *network, const struct daemon_watch *watch);
+
+/* From now on the tap gets the packets of this process. */
+void network_tap_process(struct node_network *network, uint32_t node, pid_t pid);
 
 /* Applies the faults of link_faults.h. */
 void network_step_begins(struct node_network *network, const struct step *step);

@@ -36,7 +36,7 @@ void network_note_new_ring(struct node_network *network, uint32_t node)
  * A storm is reported with the node's first datagram of a later second. A heavy one is also reported at once, because its
  * second can take minutes to run.
  */
-static void count_datagram(struct node_network *network, uint32_t node)
+static struct network_sender *sender_in_this_second(struct node_network *network, uint32_t node)
 {
 	struct network_sender *sender = &network->hosts[node].sender;
 	uint64_t second = network_now_ns(network) / SECOND_NS;
@@ -45,9 +45,38 @@ static void count_datagram(struct node_network *network, uint32_t node)
 		if (sender->packets_in_second > network->watch.storm_limit)
 			network->watch.report_storm(network->plan.ctx, node, sender->packets_in_second);
 		sender->second = second;
-		sender->packets_in_second = 0;
+		sender->explained_packets = sender->packets_in_second = 0;
 	}
-	if (++sender->packets_in_second == EARLY_STORM_FACTOR * network->watch.storm_limit)
+	return sender;
+}
+
+void network_tap_process(struct node_network *network, uint32_t node, pid_t pid)
+{
+	network->shared->network.tap.host_pids[node] = (uint32_t)pid;
+}
+
+void datagram_empty_tap(struct node_network *network)
+{
+	struct shared_tap *tap = &network->shared->network.tap;
+
+	for (uint32_t i = 0; network->watch.tap && i < tap->count && i < TAP_PACKETS; i++) {
+		const uint32_t node = tap->packets[i].node;
+		const uint32_t explained =
+			node < network->host_count ? network->watch.tap(network->plan.ctx, &tap->packets[i]) : 0;
+
+		if (explained)
+			sender_in_this_second(network, node)->explained_packets += explained;
+	}
+	tap->count = 0;
+}
+
+static void count_datagram(struct node_network *network, uint32_t node)
+{
+	struct network_sender *sender = sender_in_this_second(network, node);
+
+	if (sender->explained_packets)
+		sender->explained_packets--;
+	else if (++sender->packets_in_second == EARLY_STORM_FACTOR * network->watch.storm_limit)
 		network->watch.report_storm(network->plan.ctx, node, sender->packets_in_second);
 	if (sender->packets_until_kill && !sender->awaits_ring && !--sender->packets_until_kill)
 		sender->is_killed = sender->must_kill = network->must_kill = true;

@@ -241,6 +241,8 @@ long server_answer(struct node_network *network, struct network_call *call)
 	case CALL_ADDRESSES_CHANGED:
 		after_address_change(network, call->node);
 		return 0;
+	case CALL_EMPTY_TAP: /* as before any call */
+		return 0;
 	case CALL_LIST_SOCKETS:
 		return listing_read_proc(network, call);
 	default:

@@ -67,6 +67,7 @@ struct network_sender {
 	bool is_killed, must_kill;
 	uint64_t second; /* of virtual time */
 	uint32_t packets_in_second;
+	uint64_t explained_packets; /* so many more in this second do not count */
 };
 
 struct network_host { /* a node's part of the stack */
@@ -147,6 +148,7 @@ bool path_loses_packet(const struct node_network *network, const struct network_
 void datagram_send_to(struct node_network *network, struct network_packet *packet, uint32_t to);
 /* Kills the daemons that have sent their last datagram: see network_kill_after(). */
 void datagram_kill_senders(struct node_network *network);
+void datagram_empty_tap(struct node_network *network);
 
 /* ---- host_addresses.c ---- */
 

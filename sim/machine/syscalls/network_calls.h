@@ -12,6 +12,7 @@
 #include <sys/un.h>
 
 #include "sim/machine/syscalls/endpoint.h"
+#include "sim/machine/syscalls/packet_tap.h"
 
 #define SHARED_SOCKETS 32768u
 #define SHARED_ADDRESSES 4096u
@@ -90,6 +91,7 @@ enum network_call_kind {
 	CALL_READ_ERROR_QUEUE, /* `data` is a received_header and the payload */
 	CALL_UNSENT_BYTES,     /* args[0]: includes those that were sent but not acknowledged */
 	CALL_ADDRESSES_CHANGED,
+	CALL_EMPTY_TAP,
 	CALL_LIST_SOCKETS, /* a part of /proc/net/tcp or the like. args: enum proc_table, offset */
 };
 
@@ -155,6 +157,7 @@ struct shared_network {
 	struct network_call call;
 	_Alignas(8) uint8_t outbox[OUTBOX_BYTES];
 	struct shared_socket sockets[SHARED_SOCKETS];
+	struct shared_tap tap;
 };
 
 /* The node that is configured with the address; UINT32_MAX: none, or the configuration no longer applies. */

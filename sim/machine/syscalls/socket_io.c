@@ -411,7 +411,10 @@ long sys_sendmsg(ucontext_t *context, long number, const long args[6])
 	if (!is_socket(args[0]))
 		return pass_to_kernel(context, number, args);
 	result = set_message(&transfer, (const struct msghdr *)args[1]);
-	return result < 0 ? result : send_message(&transfer);
+	if (result == 0)
+		result = send_message(&transfer);
+	packet_tap_copy(&transfer.message, result, transfer.mark, true);
+	return result;
 }
 
 long sys_sendmmsg(ucontext_t *context, long number, const long args[6])
@@ -693,9 +696,13 @@ long sys_recvfrom(ucontext_t *context, long number, const long args[6])
 long sys_recvmsg(ucontext_t *context, long number, const long args[6])
 {
 	struct socket_transfer transfer = new_transfer(context, number, args[0], args[2]);
+	long result;
 
-	return is_socket(args[0]) ? receive_into(&transfer, (struct msghdr *)args[1])
-				  : pass_to_kernel(context, number, args);
+	if (!is_socket(args[0]))
+		return pass_to_kernel(context, number, args);
+	result = receive_into(&transfer, (struct msghdr *)args[1]);
+	packet_tap_copy(&transfer.message, result, transfer.mark, false);
+	return result;
 }
 
 /* As on Linux, the timeout is checked only after each message. */
