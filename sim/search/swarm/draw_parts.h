@@ -104,6 +104,8 @@ enum run_focus focus_of_run(uint64_t run);
 bool focus_has_episode(const struct draw *draw);
 void draw_focus_episode(struct draw *draw);
 void draw_episode_traits(struct draw *draw);
+/* Consumes no random number, so that a run's faults do not depend on the answer. */
+uint32_t draw_peek_below(const struct draw *draw, uint32_t n);
 /* For a step that stops a node. */
 void draw_stop_method(struct draw *draw, struct step *step);
 /* False: the event is to be one of draw.c. */

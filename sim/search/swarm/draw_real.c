@@ -53,8 +53,7 @@ static struct step *step_after(struct draw *draw, enum verb verb, uint64_t after
 	return step;
 }
 
-/* Consumes no random number, so that a run's faults do not depend on how its daemons are ended. */
-static uint32_t draw_peek_below(const struct draw *draw, uint32_t n)
+uint32_t draw_peek_below(const struct draw *draw, uint32_t n)
 {
 	uint64_t stream = rng_stream(draw->random, draw->drawn.scenario.step_count);
 

@@ -7,6 +7,7 @@
 #include "sim/world/real/workload_protocol.h"
 
 #define JITTER_NS 200000u /* equal delays would keep the daemons in step */
+#define IDLE_ROTATIONS_BEFORE_HOLD 5u
 #define MANY_CALLS 8u
 #define HEAVY_LOSS_PPM 20000u
 #define SMALL_MESSAGE_BYTES 1000u
@@ -118,6 +119,8 @@ void draw_totem(struct draw *draw)
 
 	totem_set_transport(&scenario->totem, uses_udpu ? TRANSPORT_UDPU : TRANSPORT_KNET);
 	draw_timeouts(draw, &scenario->totem);
+	if (draw_peek_below(draw, 4)) /* by default, over half of all tokens circle an idle ring until it is held */
+		totem_set_option(&scenario->totem, TOTEM_SEQNO_UNCHANGED, IDLE_ROTATIONS_BEFORE_HOLD);
 	if (draw_one_in(draw, 2))
 		draw_tunables(draw, &scenario->totem, 5);
 	if (draw_one_in(draw, 4))
