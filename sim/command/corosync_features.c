@@ -13,7 +13,6 @@
 #include "sim/programs/backend.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/live_run.h"
-#include "sim/world/real/token_log.h"
 
 #define BUILDS_MAX 2u /* --real and --against */
 
@@ -104,8 +103,6 @@ static struct build_facts ask_program(const char *program)
 		facts.features |= DAEMON_HAS_QNETD;
 	if (daemon_build_has_extra_info(build))
 		facts.features |= DAEMON_HAS_EXTRA_INFO;
-	if (!corosync_release_is_at_most(facts.version, 3, 1, 8))
-		facts.features |= DAEMON_NEEDS_TOKEN_LOG;
 	scenario_free(&set);
 	free(build);
 	return facts;

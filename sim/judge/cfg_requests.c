@@ -1,4 +1,4 @@
-/* The rule `answered` for corosync-cfgtool -H and -k. That a granted shutdown takes effect is up to `leave-at-once`. */
+/* The rule `answered` for corosync-cfgtool -H and -k. */
 #include "sim/judge/real_checks.h"
 
 #include "sim/judge/exemptions.h"
@@ -43,31 +43,32 @@ void cfg_requests_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 
-	if (seen->kind == OBSERVE_NODE_DOWN) {
-		real_check_node(judge, seen->node)->killed_ns = 0;
-		real_check_node(judge, seen->node)->has_granted_shutdown = 0;
-	}
+	if (seen->kind == OBSERVE_NODE_DOWN)
+		real_check_node(judge, seen->node)->exit_due_ns = 0;
 	if (!is_cfg_request(seen))
 		return;
 	check_result(judge);
-	real_check_node(judge, seen->node)->has_granted_shutdown |= seen->verb == VERB_STOP && seen->number == VQ_OK;
-	if (seen->verb == VERB_KILL && seen->number == VQ_OK && judge_node(judge, seen->node)->up)
-		real_check_node(judge, seen->node)->killed_ns = seen->time_ns;
+	if (seen->number != VQ_OK || !judge_node(judge, seen->node)->up)
+		return;
+	real_check_node(judge, seen->node)->exit_due_ns = seen->time_ns;
+	real_check_node(judge, seen->node)->exit_verb = (uint8_t)seen->verb;
 }
 
 void cfg_requests_settled(const struct judge *judge)
 {
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		const struct real_check_node *state = real_check_node(judge, node);
+		const bool is_kill = state->exit_verb == VERB_KILL;
 		struct verdict verdict;
 
-		/* After a change, the request may have been delivered on a ring without its target. */
-		if (real_check_node(judge, node)->killed_ns <= real_checks(judge)->clock.change_ns ||
+		/* After a change, a kill may have been delivered on a ring without its target. */
+		if (state->exit_due_ns <= (is_kill ? real_checks(judge)->clock.change_ns : 0) ||
 		    check_is_waived(judge, CHECK_KILL_EXIT) ||
 		    !judge_breach(judge, &verdict, RULE_ANSWERED, node, NOBODY))
 			continue;
 		verdict.check = CHECK_KILL_EXIT;
-		say(verdict.expected, "node " NODE_ID " exits after corosync_cfg_kill_node has returned OK",
-		    judge_id(judge, node));
+		say(verdict.expected, "node " NODE_ID " exits after corosync_cfg_%s has returned OK",
+		    judge_id(judge, node), is_kill ? "kill_node" : "try_shutdown");
 		say(verdict.came, "its daemon is still running");
 		judge_tell(judge, &verdict);
 	}

@@ -285,13 +285,16 @@ static bool joins_storm(const struct judge *judge, struct verdict *verdict)
 
 	if (verdict->rule != RULE_NO_STORM)
 		return joins_pile_up(judge, verdict);
+	if (verdict->check != CHECK_STORM)
+		return false;
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (real_check_node(judge, node)->resumed_ns > old_packets_ns)
 			old_packets_ns = real_check_node(judge, node)->resumed_ns;
 	if (old_packets_ns && clock->change == CHANGE_MIXED &&
 	    judge->seen->time_ns <= old_packets_ns + ring_clock_limit_ns(judge))
 		return blame(verdict, "a node has received old join messages while a ring was forming");
-	return !daemon_drops_joins(judge) && clock->ordered_ns == NEVER_NS && faults_explain_token_loss(judge) &&
+	return !daemon_drops_joins(judge) && clock->ordered_ns == NEVER_NS &&
+	       had_fault_within(judge, ring_clock_limit_ns(judge)) &&
 	       blame(verdict, "join messages were lost while a ring was forming");
 }
 
@@ -475,7 +478,8 @@ const struct corosync_defect corosync_defects[] = {
 	 .condition = "Two nodes left a ring together whose sync only one had ended.",
 	 "a ring follows complete syncs, without a backlog"},
 	{"short-recovery", "After an interrupted recovery, the next one ends although messages are missing.",
-	 RULE_LIST(LOST_FRAMES), recovery_was_short, .condition = "A ring id was skipped amid retransmissions.",
+	 RULE_LIST(LOST_FRAMES), recovery_was_short,
+	 .condition = "A recovery was interrupted, and packets are being lost.",
 	 "a ring follows complete syncs, without a backlog"},
 	{"stale-quorum", "After a link failure between two nodes, a minority stays quorate.", RULE_LIST(RULE_I1),
 	 syncs_never_end,

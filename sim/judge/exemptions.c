@@ -33,6 +33,7 @@ static void turn_into_warning(const struct judge *judge, const struct waiver *wa
 	uint64_t *warned_rules = real_checks(judge)->warned_rules[waiver - check_waivers];
 	char text[512] = "";
 
+	real_checks(judge)->has_waived_violation = 1;
 	if (violation->kind != VERDICT_BREACH || !judge->warns || set_has(warned_rules, violation->rule) ||
 	    scenario_accepts(judge->scenario, waiver)) {
 		violation->kind = 0;

@@ -15,9 +15,24 @@ static void note_version(const struct judge *judge)
 		real_checks(judge)->version = version;
 }
 
+static void follow_programs(const struct judge *judge)
+{
+	struct real_checks *checks = real_checks(judge);
+
+	if (judge->seen->kind == OBSERVE_PROGRAM_STARTED) {
+		checks->programs_running++;
+		checks->ran_program = 1;
+		checks->started_alone = 0;
+	} else if (judge->seen->kind == OBSERVE_PROGRAM_ENDED && checks->programs_running) {
+		checks->programs_running--;
+	} else if (judge->seen->kind == OBSERVE_NODE_UP && !checks->programs_running) {
+		checks->started_alone |= node_bit(judge->seen->node);
+	}
+}
+
 void real_checks_before(const struct judge *judge)
 {
-	real_checks(judge)->ran_program |= judge->seen->kind == OBSERVE_PROGRAM_STARTED;
+	follow_programs(judge);
 	if (judge->seen->kind == OBSERVE_LOG)
 		note_version(judge);
 	ring_rules_observe(judge);
@@ -36,9 +51,14 @@ void real_checks_after(const struct judge *judge)
 
 void real_checks_settled(const struct judge *judge)
 {
+	struct real_checks *checks = real_checks(judge);
+
 	ring_rules_settled(judge);
 	cfg_requests_settled(judge);
 	settings_rules_settled(judge);
 	vote_rules_settled(judge);
 	tracker_rules_settled(judge);
+	if (checks->started_alone == all_nodes(judge) && !checks->has_waived_violation &&
+	    !checks->clock.has_timed_out)
+		checks->ran_program = 0;
 }

@@ -6,11 +6,17 @@
 #include "sim/scenario/choice_kind.h"
 #include "sim/world/real/daemon_log.h"
 #include "sim/world/real/daemon_settings.h"
+#include "sim/world/real/totem_event.h"
 
 /* There are at most 64 real daemons, so a set of nodes is one word. */
 static inline uint64_t node_bit(uint32_t node)
 {
 	return UINT64_C(1) << node;
+}
+
+static inline uint64_t all_nodes(const struct judge *judge)
+{
+	return UINT64_MAX >> (64 - judge->check->node_count);
 }
 
 static inline uint64_t ring_members(const struct judge *judge, uint32_t node)
@@ -29,6 +35,7 @@ struct node_settings {
 	uint8_t file_is_known; /* it has certainly read the file that the world assumes */
 	uint8_t was_in_doubt;  /* that was not so at some time since its start */
 	uint8_t has_reloaded;
+	uint8_t awaits_reload; /* a step has reloaded it, and it has not logged that */
 	uint8_t is_outdated; /* the last step has started it alone, with an older file than all running nodes have */
 };
 
@@ -59,7 +66,17 @@ enum ghost_cause {
 	GHOST_OF_OLD_LIST = 2, /* a member may have sent its list for an earlier one */
 };
 
+/* A daemon's state, from its packets. */
+struct totem_state {
+	struct vq_ring_id ring; /* for which it has last recovered */
+	uint64_t members;
+	uint64_t token_start_ns; /* when it last started that ring's token; 0: it has not */
+	uint32_t state;          /* enum srp_event */
+	uint32_t lost_recovery;  /* it has gathered again before its last recovery ended */
+};
+
 struct real_check_node {
+	struct totem_state totem;
 	struct node_settings settings;
 	struct ring_transition transition;
 	struct node_votes votes;
@@ -70,7 +87,7 @@ struct real_check_node {
 	uint64_t resumed_ns;       /* 0: it has not been paused */
 	uint64_t exit_ns;          /* of its last daemon */
 	uint64_t exit_spin_ns;     /* when its daemon was last seen spinning on its way to exit; 0: never */
-	uint64_t killed_ns;        /* when a request to kill its daemon was accepted; 0: none was */
+	uint64_t exit_due_ns;      /* when a request to kill or shut down its daemon was accepted; 0: none was */
 	uint64_t link_up_ns;       /* when its daemon's first knet link came up; 0: none has */
 	uint64_t first_undecrypted_ns, last_undecrypted_ns; /* of a series of packets that it could not decrypt */
 	uint64_t unaware_peers; /* nodes whose knet may take its packets for those of its previous daemon */
@@ -81,9 +98,9 @@ struct real_check_node {
 	uint8_t has_new_ring;   /* since the last change */
 	uint8_t group_double;   /* 1 + a node with two processes in its view of the monitors' group; 0: none */
 	uint8_t was_alone;      /* its daemon's first ring had no other member */
-	uint8_t has_granted_shutdown;
-	uint8_t ghost_causes; /* enum ghost_cause bits */
-	uint8_t has_exited;   /* and no new daemon has logged its start */
+	uint8_t ghost_causes;   /* enum ghost_cause bits */
+	uint8_t has_exited;     /* and no new daemon has logged its start */
+	uint8_t exit_verb;      /* enum verb of the request at exit_due_ns */
 	uint8_t reserved[6];
 };
 
@@ -107,7 +124,8 @@ struct tracker_window {
 	uint32_t requested_flags;
 	uint32_t tally_count;
 	uint32_t last_quorate; /* 1 + that of its last quorum callback */
-	uint8_t is_open, was_used;
+	uint8_t is_open;
+	uint8_t may_block; /* it has called a dispatch that waits, in a thread */
 	uint8_t is_tracking;
 	uint8_t is_counted;    /* it was tracking when the cluster had settled, so it gets what the monitor gets */
 	uint8_t is_drained;    /* a client that dispatches manually has emptied its queue */
@@ -136,28 +154,26 @@ enum network_state {
 	NETWORK_SLOW,   /* the token cannot rotate within the timeouts */
 };
 
-#define FAULTS_KEPT 8u
-
 struct ring_clock {
 	struct ring_timeouts longest; /* among the nodes, since the cluster was last stable */
 	uint64_t shortest_token_ns, shortest_consensus_ns;
 	uint64_t change_ns;
-	uint64_t ordered_ns;  /* since when all rings are as the network has them; NEVER_NS: they are not */
-	uint64_t stable_ns;   /* from when no ring may form; NEVER_NS: not known yet */
-	uint64_t earliest_ns; /* before which no ring may form */
-	uint64_t faults_ns[FAULTS_KEPT]; /* of packets, newest first; those that follow closely are left out */
-	uint64_t last_fault_ns;
+	uint64_t ordered_ns;     /* since when all rings are as the network has them; NEVER_NS: they are not */
+	uint64_t stable_ns;      /* from when no ring may form; NEVER_NS: not known yet */
+	uint64_t earliest_ns;    /* before which no ring may form */
+	uint64_t last_fault_ns;  /* of a packet; 0: there was none */
 	uint64_t late_ns;        /* until when a delayed packet may arrive */
-	uint64_t lost_ns;        /* when a node last ceased to reach another; 0: never */
 	uint64_t gained_ns;      /* when a node last came to reach another */
 	uint64_t links_up_ns;    /* until when a link may be down although its path works */
-	uint64_t link_cut_ns;    /* when a step last cut one link of several; 0: never */
 	uint64_t reload_cut_ns;  /* when a link last went down just after a reload; 0: never */
 	uint64_t false_pause_ns; /* when a daemon last logged a pause that it did not have; 0: never */
 	uint64_t link_delay_ns;  /* the longest on a single link, or from a node to itself: the world has neither */
 	uint32_t change;         /* enum change_kind */
 	uint32_t network;        /* enum network_state */
-	uint32_t is_reported;    /* the deadline of this change has been missed */
+	uint8_t is_reported;     /* the deadline of this change has been missed */
+	uint8_t limits_size;     /* a path has an MTU */
+	uint8_t has_timed_out;   /* the world's last wait for the delivery of all messages */
+	uint8_t is_restless;     /* and the rings were complete for long before */
 	uint32_t cut_links;      /* numbers of the links that have been cut somewhere since the last heal, as bits */
 };
 
@@ -170,28 +186,30 @@ struct real_checks {
 		uint64_t members;
 	} rings[RINGS_KEPT]; /* the latest */
 	uint64_t reload_ns, votes_checked_ns;
-	uint64_t pings_slowed_ns;      /* when a reload last raised knet's ping interval; 0: never */
-	uint64_t ping_timeout_cut_ns;  /* when one last lowered knet's ping timeout; 0: never */
-	uint64_t retransmit_ns;        /* when a daemon last logged a retransmit list; 0: never */
-	uint64_t retransmits_until_ns; /* a storm that is reported before then may consist of retransmissions */
+	uint64_t pings_slowed_ns;     /* when a reload last raised knet's ping interval; 0: never */
+	uint64_t ping_timeout_cut_ns; /* when one last lowered knet's ping timeout; 0: never */
+	uint64_t started_alone;       /* the nodes whose daemon has started since the last program ended */
 	uint64_t warned_rules[WAIVERS_MAX][(RULE_COUNT + 63) / 64]; /* by waiver */
 	uint32_t waived[WAIVERS_MAX];                               /* checks, by waiver */
 	uint32_t version; /* the highest RELEASE_NUMBER() that a daemon has logged; 0: none has */
 	uint32_t ring_count;
-	uint32_t configured_votes;  /* of all nodes at the start */
-	uint8_t has_settings;       /* daemons report settings and packet faults; older recordings have neither */
-	uint8_t ran_program;        /* a user's program may have reconfigured a daemon */
+	uint32_t configured_votes; /* of all nodes at the start */
+	uint32_t programs_running;
+	uint8_t has_packets;  /* recordings of earlier releases have none */
+	uint8_t has_settings; /* the earliest have none of those either, and no packet faults */
+	uint8_t ran_program;  /* a user's program may have reconfigured a daemon */
+	uint8_t has_waived_violation;
 	uint8_t has_had_fault;      /* or any other step but a start, a wait or a call */
 	uint8_t reload_is_pending;  /* the cluster has not settled since a reload */
 	uint8_t reload_is_safe;     /* the rings were as the world assumes when it began */
 	uint8_t vote_changes;       /* steps that set votes or reload, up to 2 */
 	uint8_t votes_are_changing; /* the figures have not been checked since */
-	uint8_t votes_raced; /* such a change, or a device, has overlapped with other messages: any order is possible */
+	uint8_t votes_raced;        /* such a change has overlapped with other messages: any order is possible */
 	uint8_t is_stale_noted;
 	uint8_t has_set_votes;        /* a setvotes has succeeded */
 	uint8_t saw_device;           /* getinfo has shown a registered quorum device */
 	uint8_t reload_is_everywhere; /* the last one was for all nodes */
-	uint8_t reload_met_faults;    /* a node has failed to decrypt a packet, and may have got that reload late */
+	uint8_t reload_met_faults;    /* a node may have got that reload late */
 	uint8_t has_split_sync;       /* two nodes have left a ring together whose sync only one had ended */
 	uint8_t has_short_recovery;   /* a recovery has followed an interrupted one, and has lost packets */
 	struct real_check_node nodes[];
@@ -227,20 +245,21 @@ void ring_clock_change(const struct judge *judge, enum change_kind kind);
 void ring_clock_fault(const struct judge *judge, enum packet_fate fate);
 /* After the last change. */
 uint64_t ring_clock_limit_ns(const struct judge *judge);
+/* How much longer a quorum device may hold the syncs of rings that have formed; else 0. */
+uint64_t ring_clock_hold_ns(const struct judge *judge);
 /* The first node whose ring is not as the network has it, or NOBODY. */
 uint32_t ring_clock_straggler(const struct judge *judge);
 bool had_fault_within(const struct judge *judge, uint64_t span_ns);
 bool had_recent_fault(const struct judge *judge);
-/* Can the recent packet faults have cost the token? */
-bool faults_explain_token_loss(const struct judge *judge);
+/* Has the network lost enough of the tokens to make a node gather? */
+bool network_explains_gather(const struct judge *judge, uint64_t lost_tokens);
+/* The step has ended before the rings had delivered all messages, and the network or a backlog can explain that. */
+bool messages_are_held_up(const struct judge *judge);
 bool cluster_has_device(const struct judge *judge);
-/* The network is sound, each ring is as the network has it, and no packet was lost lately: messages are delivered. */
-bool real_cluster_is_steady(const struct judge *judge);
-/* Packets were lost lately, and the ring may be breaking or resending them without a sign. */
-bool messages_may_be_late(const struct judge *judge);
 /* With udpu, a path that works in one direction keeps a node on its old ring for good. */
 bool has_lasting_one_way_path(const struct judge *judge);
-bool rings_form_amid_faults(const struct judge *judge);
+/* The nodes of the observation. */
+uint64_t observed_members(const struct judge *judge);
 
 /* ---- knet_restarts.c: which nodes have missed that a daemon has restarted ---- */
 void knet_restarts_observe(const struct judge *judge);
@@ -250,7 +269,7 @@ void knet_restarts_observe(const struct judge *judge);
 void ring_transitions_new_ring(const struct judge *judge, struct vq_ring_id ring);
 bool some_sync_has_not_ended(const struct judge *judge);
 
-/* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, no-spin, I8 ---- */
+/* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, one-token, no-spin, I8 ---- */
 enum { SPIN_HANGS_EXIT = 1 }; /* a variant of no-spin */
 void ring_rules_observe(const struct judge *judge);
 void ring_rules_settled(const struct judge *judge);
@@ -281,8 +300,6 @@ bool daemon_drops_joins(const struct judge *judge);
 /* ---- vote_rules.c: what getinfo returns ---- */
 void vote_rules_observe(const struct judge *judge);
 void vote_rules_settled(const struct judge *judge);
-/* The messages of an administrator's change may still wait behind those of the workload. */
-bool votes_may_be_queued(const struct judge *judge);
 
 /* ---- tracker_rules.c: snapshot, tracker-context, every-tracker, and the replies of trackstart and trackstop ---- */
 void tracker_rules_observe(const struct judge *judge);

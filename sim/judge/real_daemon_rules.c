@@ -32,34 +32,27 @@ static void report_storm(const struct judge *judge)
 	struct verdict verdict;
 
 	judge_exercise(judge, RULE_NO_STORM);
-	if ((!daemon_drops_joins(judge) &&
-	     workload_explains_packets(judge, seen->node, seen->number - seen->context)) ||
-	    !judge_breach(judge, &verdict, RULE_NO_STORM, seen->node, NOBODY))
+	if (check_is_waived(judge, CHECK_STORM) || !judge_breach(judge, &verdict, RULE_NO_STORM, seen->node, NOBODY))
 		return;
 	verdict.check = CHECK_STORM;
-	say(verdict.expected, "node " NODE_ID " sends at most %llu packets in a second",
+	say(verdict.expected, "node " NODE_ID " sends at most %llu packets in a second, besides its messages",
 	    judge->scenario->nodes[seen->node].nodeid, (unsigned long long)seen->context);
 	say(verdict.came, "it has sent %llu", (unsigned long long)seen->number);
 	judge_tell(judge, &verdict);
 }
 
-/* knet sends over a link that has failed until its pings time out. */
-static bool may_use_dead_link(const struct judge *judge)
+/* Only a user's program may keep sending messages. */
+static void check_rings_become_idle(const struct judge *judge)
 {
-	const struct ring_clock *clock = &real_checks(judge)->clock;
+	struct verdict verdict;
 
-	return clock->link_cut_ns && judge->seen->time_ns <= clock->link_cut_ns + clock->longest.token_ns;
-}
-
-/* If the token passes but a path is cut or loses most large frames, the same messages are sent with every rotation. */
-static void note_retransmissions(const struct judge *judge)
-{
-	if (judge->logged->kind != DAEMON_LOG_RETRANSMIT)
+	if (!real_checks(judge)->clock.is_restless || judge->scenario->program_count || judge->scenario->pacemaker ||
+	    check_is_waived(judge, CHECK_IDLE_RINGS) || !judge_breach(judge, &verdict, RULE_NO_STORM, NOBODY, NOBODY))
 		return;
-	real_checks(judge)->retransmit_ns = judge->seen->time_ns;
-	if (real_checks(judge)->clock.network == NETWORK_UNEVEN || may_use_dead_link(judge) ||
-	    workload_has_lost_frames(judge))
-		real_checks(judge)->retransmits_until_ns = judge->seen->time_ns + STORM_REPORT_NS;
+	verdict.check = CHECK_IDLE_RINGS;
+	say(verdict.expected, "the rings deliver their messages, and become idle");
+	say(verdict.came, "the token has not made two rotations without a message, a request for one or a backlog");
+	judge_tell(judge, &verdict);
 }
 
 void real_daemons_observe(const struct judge *judge)
@@ -71,8 +64,6 @@ void real_daemons_observe(const struct judge *judge)
 		return;
 	if (seen->kind == OBSERVE_STORM)
 		report_storm(judge);
-	if (seen->kind == OBSERVE_LOG)
-		note_retransmissions(judge);
 	if (seen->kind == OBSERVE_LOG || seen->kind == OBSERVE_NOTICE)
 		expect_log_line(judge);
 	group = group_of(judge, seen->node);
@@ -134,19 +125,17 @@ static void forget_ghosts(const struct judge *judge)
 		if ((uint32_t)__builtin_popcountll(ring_members(judge, node)) != count ||
 		    !real_check_node(judge, node)->transition.had_ended_sync)
 			return;
-	for (uint32_t node = 0; node < count && real_cluster_is_steady(judge); node++)
+	for (uint32_t node = 0; node < count && !real_checks(judge)->clock.has_timed_out; node++)
 		real_check_node(judge, node)->ghost_causes = 0;
 }
 
 void real_daemons_settled(const struct judge *judge)
 {
+	check_rings_become_idle(judge);
 	if (check_is_waived(judge, CHECK_MONITOR_GROUP))
 		return;
 	for (uint32_t i = 0; i < judge->check->node_count; i++)
 		if (is_on_a_ring(judge, i))
 			check_group_matches_ring(judge, i);
 	forget_ghosts(judge);
-	if (real_cluster_is_steady(judge) &&
-	    judge->seen->time_ns > real_checks(judge)->retransmit_ns + STORM_REPORT_NS)
-		workload_forget_lost_frames(judge);
 }

@@ -2,12 +2,13 @@
  * Follows what disturbs real daemons, and derives from their timeouts when rings must, may and must not form.
  *
  * A change (of a node, a path or a timeout) starts the clock. The rings are "ordered" once each consists of the nodes
- * that reach each other, and has finished its sync. A little later the cluster is "stable": nothing that has happened
- * can still cause a ring. A single change of a stable cluster has a tight limit; overlapping changes have a wide one.
+ * that reach each other, and has finished its sync. The cluster is "stable" once they have also delivered all messages:
+ * nothing that has happened can still cause a ring. A single change of a stable cluster has a tight limit; overlapping
+ * changes have a wide one.
  */
-#include <string.h>
-
 #include "sim/judge/real_checks.h"
+#include "sim/judge/twin_comparison.h"
+#include "sim/judge/workload/workload_checks.h"
 
 /* Membership, recovery and sync take about 10 rotations of the token; the rest is for a backlog of messages. */
 #define FORMING_ROTATIONS 100u
@@ -203,59 +204,40 @@ bool had_recent_fault(const struct judge *judge)
 	return had_fault_within(judge, later(clock_of(judge)->longest.token_ns, LATEST_PACKET_NS));
 }
 
-/* The token survives a loss for each retransmission that fits into its timeout, less one for safety. */
-static uint64_t faults_that_lose_token(const struct judge *judge)
+/* The token survives a loss for each retransmission that fits into its timeout. */
+bool network_explains_gather(const struct judge *judge, uint64_t lost_tokens)
 {
 	const struct ring_clock *clock = clock_of(judge);
-	uint64_t idle_ns = clock->longest.hold_ns + SLOW_ROTATIONS * clock->longest.rotation_ns, faults;
+	const struct ring_timeouts *timeouts = &clock->longest;
+	const struct node_settings *settings = &real_check_node(judge, judge->seen->node)->settings;
 
-	if (clock->shortest_token_ns <= idle_ns || !clock->longest.retransmit_ns)
-		return 1;
-	faults = (clock->shortest_token_ns - idle_ns) / clock->longest.retransmit_ns;
-	for (uint32_t node = 0; node < judge->check->node_count; node++) {
-		const struct node_settings *settings = &real_check_node(judge, node)->settings;
-
-		if (!real_check_node(judge, node)->reach)
-			continue;
-		if (settings->in_force[SETTING_HEARTBEAT_FAILURES] ||
-		    settings->in_force[SETTING_FAIL_RECV] < FORMING_ROTATIONS)
-			return 1;
-		if (settings->uses_knet && faults > 2) /* two lost pings take a link down */
-			faults = 2;
-	}
-	return faults < 1 ? 1 : faults > FAULTS_KEPT ? FAULTS_KEPT : faults;
+	if (!clock->limits_size && !had_fault_within(judge, timeouts->token_ns + LATEST_PACKET_NS))
+		return false;
+	return clock->limits_size || settings->in_force[SETTING_HEARTBEAT_FAILURES] ||
+	       settings->in_force[SETTING_FAIL_RECV] < FORMING_ROTATIONS ||
+	       (lost_tokens + 1) * timeouts->retransmit_ns + timeouts->hold_ns +
+			       SLOW_ROTATIONS * timeouts->rotation_ns >
+		       clock->shortest_token_ns;
 }
 
-bool faults_explain_token_loss(const struct judge *judge)
+bool messages_are_held_up(const struct judge *judge)
 {
 	const struct ring_clock *clock = clock_of(judge);
-	uint64_t fault_ns = clock->faults_ns[faults_that_lose_token(judge) - 1];
+	const bool may_queue = (clock->network == NETWORK_SOUND && clock->ordered_ns != NEVER_NS) ||
+			       real_checks(judge)->votes_are_changing;
 
-	return fault_ns && judge->seen->time_ns <= fault_ns + clock->longest.token_ns + round_ns(&clock->longest);
-}
-
-/* A monitor learns of a ring only in the midst of its sync. */
-static bool has_unreported_ring(const struct judge *judge)
-{
-	for (uint32_t node = 0; node < judge->check->node_count; node++)
-		if (real_check_node(judge, node)->reach && real_check_node(judge, node)->logs_sync)
-			return true;
-	return false;
+	return clock->has_timed_out && (had_fault_within(judge, ring_clock_limit_ns(judge)) ||
+					(may_queue && (clock->limits_size || workload_has_backlog(judge))));
 }
 
 void ring_clock_fault(const struct judge *judge, enum packet_fate fate)
 {
 	struct ring_clock *clock = clock_of(judge);
-	uint64_t now_ns = judge->seen->time_ns;
 
 	if (fate >= PACKET_LATE)
-		raise_to(&clock->late_ns, now_ns + LATEST_PACKET_NS / (fate == PACKET_LATEST ? 1 : 10));
-	if (fate != PACKET_TWICE && now_ns >= clock->faults_ns[0] + clock->longest.retransmit_ns / 4) {
-		memmove(clock->faults_ns + 1, clock->faults_ns, sizeof clock->faults_ns - sizeof *clock->faults_ns);
-		clock->faults_ns[0] = now_ns;
-	}
-	clock->last_fault_ns = now_ns;
-	if (clock->ordered_ns == NEVER_NS || has_unreported_ring(judge))
+		raise_to(&clock->late_ns, judge->seen->time_ns + LATEST_PACKET_NS / (fate == PACKET_LATEST ? 1 : 10));
+	clock->last_fault_ns = judge->seen->time_ns;
+	if (clock->ordered_ns == NEVER_NS)
 		ring_clock_change(judge, CHANGE_MIXED);
 }
 
@@ -323,8 +305,6 @@ static bool follow_reach(const struct judge *judge)
 	}
 	if (!lost && !gained)
 		return false;
-	if (lost)
-		clock_of(judge)->lost_ns = judge->seen->time_ns;
 	if (gained)
 		clock_of(judge)->gained_ns = judge->seen->time_ns;
 	if ((lost && gained) || (left & (left - 1)) || judge->seen->kind == OBSERVE_NODE_RESUMED ||
@@ -356,6 +336,20 @@ static void note_stops(const struct judge *judge)
 	}
 }
 
+/* A granted shutdown is a message. If it waits behind the workload's, the node leaves only with its leave message. */
+static void note_queued_shutdowns(const struct judge *judge)
+{
+	for (uint32_t node = 0; judge->check->workload_at && node < judge->check->node_count; node++) {
+		struct real_check_node *state = real_check_node(judge, node);
+
+		if (state->has_left && state->exit_due_ns && state->totem.state != SRP_LEAVE &&
+		    workload_node(judge, node)->stop_met_backlog) {
+			state->has_left = 0;
+			(void)follow_reach(judge);
+		}
+	}
+}
+
 static void expect_links_up(const struct judge *judge)
 {
 	struct ring_clock *clock = clock_of(judge);
@@ -368,6 +362,8 @@ static void note_links(const struct judge *judge)
 	const struct step *step = judge_step(judge, judge->seen->step);
 	struct ring_clock *clock = clock_of(judge);
 
+	if (step && (step->verb == VERB_HEAL || step->link_mtu))
+		clock->limits_size = step->verb != VERB_HEAL;
 	if (step && step->verb == VERB_HEAL && (clock->cut_links || clock->link_delay_ns)) {
 		if (clock->cut_links)
 			expect_links_up(judge);
@@ -379,22 +375,9 @@ static void note_links(const struct judge *judge)
 		return;
 	if (step->link_has_latency)
 		raise_to(&clock->link_delay_ns, step->link_latency_ns);
-	if (step->link_has_number && step->link_has_up && !step->link_up) {
+	if (step->link_has_number && step->link_has_up && !step->link_up)
 		clock->cut_links |= 1u << step->link_number;
-		clock->link_cut_ns = judge->seen->time_ns;
-	}
 	ring_clock_change(judge, CHANGE_MIXED);
-}
-
-/* The exit of a daemon may be observed after the ring that it has caused. */
-static void note_leaves(const struct judge *judge)
-{
-	const struct observation *seen = judge->seen;
-	uint64_t missing = real_check_node(judge, seen->node)->reach & ~ring_members(judge, seen->node);
-
-	for (uint32_t node = 0; node < judge->check->node_count; node++)
-		if (missing & node_bit(node))
-			real_check_node(judge, node)->has_left |= real_check_node(judge, node)->is_stopping;
 }
 
 static bool another_node_is_stopping(const struct judge *judge)
@@ -477,52 +460,99 @@ bool cluster_has_device(const struct judge *judge)
 	return scenario_has_server(judge->scenario) || real_checks(judge)->saw_device;
 }
 
+static bool totem_has_ring(const struct judge *judge, uint32_t node)
+{
+	const struct real_check_node *state = real_check_node(judge, node);
+
+	return state->totem.state == SRP_OPERATIONAL && state->totem.members == state->reach;
+}
+
 uint32_t ring_clock_straggler(const struct judge *judge)
 {
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
-		uint64_t reach = real_check_node(judge, node)->reach;
+		const struct real_check_node *state = real_check_node(judge, node);
 		const struct seen_node *seen = judge_node(judge, node);
 
-		if (reach && (!seen->up || seen->in_sync || ring_members(judge, node) != reach ||
-			      !judge_same_ring(judge, node, (uint32_t)__builtin_ctzll(reach))))
+		if (!state->reach)
+			continue;
+		if (!seen->up || seen->in_sync || ring_members(judge, node) != state->reach ||
+		    !judge_same_ring(judge, node, (uint32_t)__builtin_ctzll(state->reach)) ||
+		    (real_checks(judge)->has_packets &&
+		     !(totem_has_ring(judge, node) && ring_equal(state->totem.ring, seen->ring))))
 			return node;
 	}
 	return NOBODY;
 }
 
-/* How long after the rings are ordered another one may form. */
-static uint64_t aftermath_ns(const struct judge *judge)
+uint64_t ring_clock_hold_ns(const struct judge *judge)
 {
-	const struct ring_clock *clock = clock_of(judge);
-	const struct ring_timeouts *timeouts = &clock->longest;
-	uint64_t link_ns = timeouts->link_up_ns ? timeouts->token_ns + timeouts->link_up_ns : 0;
+	uint64_t hold_ns = 0;
 
-	if (clock->change != CHANGE_MIXED)
-		return FORMING_ROTATIONS * timeouts->rotation_ns + timeouts->join_ns;
-	/*
-	 * The last packets of a node that is gone make the others wait a consensus timeout for its join message. If they
-	 * name another node that is gone, that one is given up first.
-	 */
-	if (clock->late_ns > clock->change_ns ||
-	    (clock->lost_ns && judge->seen->time_ns < clock->lost_ns + timeouts->consensus_ns))
-		return link_ns + later(round_ns(timeouts), 2 * timeouts->consensus_ns + forming_ns(timeouts));
-	for (uint32_t node = 0; node < judge->check->node_count; node++)
-		if (real_check_node(judge, node)->reach && !real_check_node(judge, node)->has_new_ring)
-			return link_ns + round_ns(timeouts); /* it may have lost the token without a sign */
-	return link_ns + forming_ns(timeouts);
+	for (uint32_t node = 0; node < judge->check->node_count && cluster_has_device(judge); node++) {
+		if (real_check_node(judge, node)->reach && !totem_has_ring(judge, node))
+			return 0;
+		raise_to(&hold_ns, twins_look(judge, node)->device_sync_timeout_ms * SCENARIO_MS);
+	}
+	/* The sync then resumes with the next token. */
+	return hold_ns ? longest_with_drift(judge->scenario, hold_ns) + clock_of(judge)->longest.token_ns : 0;
 }
 
 static void follow_order(const struct judge *judge)
 {
 	struct ring_clock *clock = clock_of(judge);
-	uint64_t now_ns = judge->seen->time_ns;
 
-	if (ring_clock_straggler(judge) != NOBODY) {
+	if (ring_clock_straggler(judge) != NOBODY)
 		clock->ordered_ns = clock->stable_ns = NEVER_NS;
-	} else if (clock->ordered_ns == NEVER_NS) {
-		clock->ordered_ns = now_ns;
-		clock->stable_ns = later(now_ns, clock->late_ns) + aftermath_ns(judge);
+	else if (clock->ordered_ns == NEVER_NS)
+		clock->ordered_ns = judge->seen->time_ns;
+}
+
+/* Packets that the network has delayed may still arrive, and knet may still take a link down for an earlier outage. */
+static void note_delivery(const struct judge *judge)
+{
+	struct ring_clock *clock = clock_of(judge);
+	const struct ring_timeouts *timeouts = &clock->longest;
+
+	clock->has_timed_out = judge->seen->number == SRP_TIMEOUT;
+	clock->is_restless = judge->seen->context != 0;
+	if (clock->has_timed_out || clock->ordered_ns == NEVER_NS || clock->stable_ns != NEVER_NS)
+		return;
+	clock->stable_ns = later(judge->seen->time_ns, clock->late_ns ? clock->late_ns + forming_ns(timeouts) : 0);
+	if (clock->change == CHANGE_MIXED && timeouts->link_up_ns)
+		raise_to(&clock->stable_ns, clock->ordered_ns + timeouts->token_ns + timeouts->link_up_ns);
+}
+
+uint64_t observed_members(const struct judge *judge)
+{
+	uint64_t members = 0;
+
+	for (uint32_t i = 0; i < judge->seen->count; i++)
+		members |= nodeid_bit(judge, judge->seen->nodes[i]);
+	return members;
+}
+
+static void note_totem(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	struct real_check_node *node;
+
+	if (seen->number >= SRP_DELIVERED) {
+		note_delivery(judge);
+		return;
 	}
+	node = real_check_node(judge, seen->node);
+	real_checks(judge)->has_packets = 1;
+	node->has_left |= seen->number == SRP_LEAVE && node->reach && judge_node(judge, seen->node)->up;
+	(void)follow_reach(judge);
+	if (seen->number == SRP_GATHER && node->reach && clock_of(judge)->ordered_ns != NEVER_NS)
+		ring_clock_change(judge, CHANGE_MIXED);
+	if (seen->number == SRP_GATHER)
+		node->totem.lost_recovery = node->totem.state == SRP_RECOVERY;
+	if (seen->number == SRP_RECOVERY)
+		node->totem = (struct totem_state){seen->ring, observed_members(judge),
+						   .lost_recovery = node->totem.lost_recovery};
+	if (seen->number <= SRP_LEAVE)
+		node->totem.state = (uint32_t)seen->number;
 }
 
 void ring_clock_observe(const struct judge *judge)
@@ -548,7 +578,6 @@ void ring_clock_observe(const struct judge *judge)
 		(void)follow_reach(judge);
 		break;
 	case OBSERVE_RING:
-		note_leaves(judge);
 		(void)follow_reach(judge);
 		real_check_node(judge, seen->node)->has_new_ring = 1;
 		break;
@@ -556,6 +585,13 @@ void ring_clock_observe(const struct judge *judge)
 	case OBSERVE_SETTING:
 		(void)follow_reach(judge);
 		note_setting(judge);
+		break;
+	case OBSERVE_WORKLOAD:
+	case OBSERVE_ADMIN_CALL:
+		note_queued_shutdowns(judge);
+		break;
+	case OBSERVE_TOTEM:
+		note_totem(judge);
 		break;
 	case OBSERVE_PACKET_FAULT:
 		ring_clock_fault(judge, (enum packet_fate)seen->number);
@@ -577,20 +613,6 @@ void ring_clock_observe(const struct judge *judge)
 	follow_order(judge);
 }
 
-bool real_cluster_is_steady(const struct judge *judge)
-{
-	const struct ring_clock *clock = clock_of(judge);
-
-	return clock->network == NETWORK_SOUND && clock->ordered_ns != NEVER_NS && !had_recent_fault(judge) &&
-	       !messages_may_be_late(judge);
-}
-
-bool messages_may_be_late(const struct judge *judge)
-{
-	return judge->seen->time_ns < clock_of(judge)->stable_ns &&
-	       had_fault_within(judge, round_ns(&clock_of(judge)->longest));
-}
-
 bool has_lasting_one_way_path(const struct judge *judge)
 {
 	const struct world_view *view = judge->view;
@@ -602,11 +624,4 @@ bool has_lasting_one_way_path(const struct judge *judge)
 			    view->way(view->world, from, to).is_open && !view->way(view->world, to, from).is_open)
 				return true;
 	return false;
-}
-
-bool rings_form_amid_faults(const struct judge *judge)
-{
-	return real_checks(judge)->has_settings &&
-	       (clock_of(judge)->ordered_ns == NEVER_NS || has_unreported_ring(judge)) &&
-	       had_fault_within(judge, ring_clock_limit_ns(judge));
 }

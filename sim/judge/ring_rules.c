@@ -11,7 +11,7 @@
 
 static bool has_sound_network(const struct judge *judge)
 {
-	return real_checks(judge)->has_settings && real_checks(judge)->clock.network == NETWORK_SOUND;
+	return real_checks(judge)->has_packets && real_checks(judge)->clock.network == NETWORK_SOUND;
 }
 
 static uint64_t since_change_ms(const struct judge *judge, uint64_t time_ns)
@@ -40,7 +40,7 @@ static bool report_straggler(const struct judge *judge, enum rule_number rule, u
 	verdict.check = CHECK_SYNC_DEADLINE;
 	verdict.variant = seen->in_sync;
 	say(verdict.expected, "at most ");
-	say_seconds(verdict.expected, ring_clock_limit_ns(judge) / SCENARIO_MS);
+	say_seconds(verdict.expected, (ring_clock_limit_ns(judge) + ring_clock_hold_ns(judge)) / SCENARIO_MS);
 	say(verdict.expected, " after %s, node " NODE_ID " has finished the sync of a ring with members ",
 	    changes[real_checks(judge)->clock.change], judge_id(judge, node));
 	say_set(verdict.expected, judge, &real_check_node(judge, node)->reach);
@@ -62,14 +62,13 @@ static void check_deadline(const struct judge *judge)
 		return;
 	if (judge->seen->kind == OBSERVE_ACTIVATED && has_sound_network(judge))
 		judge_exercise(judge, rule);
-	if (judge->seen->time_ns <= clock->change_ns + ring_clock_limit_ns(judge))
+	if (judge->seen->time_ns <= clock->change_ns + ring_clock_limit_ns(judge) + ring_clock_hold_ns(judge))
 		return;
 	clock->is_reported = 1;
 	if (check_is_waived(judge, CHECK_RING_DEADLINE))
 		return;
 	straggler = ring_clock_straggler(judge);
-	if (check_is_waived(judge, CHECK_SYNC_DEADLINE) ||
-	    (straggler != NOBODY && !report_straggler(judge, rule, straggler)))
+	if (straggler != NOBODY && !report_straggler(judge, rule, straggler))
 		ring_clock_change(judge, CHANGE_MIXED);
 }
 
@@ -106,18 +105,6 @@ static void check_some_daemon_serves(const struct judge *judge)
 
 /* ---- ring-has-cause ---- */
 
-static uint64_t observed_members(const struct judge *judge)
-{
-	uint64_t members = 0;
-
-	for (uint32_t i = 0; i < judge->seen->count; i++) {
-		uint32_t node = judge_index(judge, judge->seen->nodes[i]);
-
-		members |= node != NOBODY ? node_bit(node) : 0;
-	}
-	return members;
-}
-
 /* A start or a stop that has not been observed yet. */
 static bool change_is_under_way(const struct judge *judge)
 {
@@ -128,43 +115,71 @@ static bool change_is_under_way(const struct judge *judge)
 	return false;
 }
 
-static void report_needless_ring(const struct judge *judge, bool is_early)
+static bool begin_needless_ring(const struct judge *judge, struct verdict *verdict, bool is_early)
 {
-	const struct ring_clock *clock = &real_checks(judge)->clock;
-	uint64_t members = observed_members(judge);
+	if (!real_check_node(judge, judge->seen->node)->reach || change_is_under_way(judge) ||
+	    check_is_waived(judge, CHECK_RING_CAUSE) ||
+	    !judge_breach(judge, verdict, RULE_RING_HAS_CAUSE, NOBODY, NOBODY))
+		return false;
+	verdict->node = judge->seen->node;
+	verdict->check = CHECK_RING_CAUSE;
+	verdict->variant = is_early;
+	say(verdict->expected, "node " NODE_ID " keeps its ring", judge_id(judge, verdict->node));
+	say_seconds(verdict->came, since_change_ms(judge, judge->seen->time_ns));
+	return true;
+}
+
+static void check_gather_has_cause(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
 	struct verdict verdict;
 
-	if (!judge_breach(judge, &verdict, RULE_RING_HAS_CAUSE, NOBODY, NOBODY))
+	if (seen->time_ns < real_checks(judge)->clock.stable_ns || network_explains_gather(judge, seen->context) ||
+	    !begin_needless_ring(judge, &verdict, false))
 		return;
-	verdict.node = judge->seen->node;
-	verdict.check = CHECK_RING_CAUSE;
-	verdict.variant = is_early;
-	say(verdict.expected, "node " NODE_ID " keeps its ring", judge_id(judge, verdict.node));
-	if (is_early) {
-		say(verdict.expected, " for at least ");
-		say_seconds(verdict.expected, since_change_ms(judge, clock->earliest_ns));
-		say(verdict.expected, " after a failure, until its token and consensus timeouts have expired");
-	} else {
-		say(verdict.expected, ", because no node and no path has changed");
-	}
-	say_seconds(verdict.came, since_change_ms(judge, judge->seen->time_ns));
-	say(verdict.came, " after the last change it forms a new ring with members ");
-	say_set(verdict.came, judge, &members);
+	say(verdict.expected, ", because no node and no path has changed");
+	say(verdict.came, " after the last change it gathers for a new one%s%.200s", seen->text ? ": " : "",
+	    seen->text ? seen->text : "");
 	judge_tell(judge, &verdict);
 }
 
-static void check_cause(const struct judge *judge)
+static void check_ring_is_not_early(const struct judge *judge)
 {
-	const struct ring_clock *clock = &real_checks(judge)->clock;
-	uint64_t now_ns = judge->seen->time_ns;
-	bool is_early = now_ns < clock->earliest_ns;
+	const uint64_t earliest_ns = real_checks(judge)->clock.earliest_ns, members = observed_members(judge);
+	struct verdict verdict;
 
-	if (!real_check_node(judge, judge->seen->node)->reach || change_is_under_way(judge) ||
-	    (!is_early && clock->ordered_ns == NEVER_NS))
+	if (judge->seen->time_ns >= earliest_ns || !begin_needless_ring(judge, &verdict, true))
 		return;
-	if ((is_early || now_ns >= clock->stable_ns) && !check_is_waived(judge, CHECK_RING_CAUSE))
-		report_needless_ring(judge, is_early);
+	say(verdict.expected, " for at least ");
+	say_seconds(verdict.expected, since_change_ms(judge, earliest_ns));
+	say(verdict.expected, " after a failure, until its token and consensus timeouts have expired");
+	say(verdict.came, " after the last change it forms a new ring with members ");
+	say_set(verdict.came, judge, &members);
+	judge_tell(judge, &verdict);
 	ring_clock_change(judge, CHANGE_MIXED);
+}
+
+/* ---- one-token ---- */
+
+/* The commit token may return more than once, also just when the first token is due to be sent again. */
+static void check_token_start(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	struct real_check_node *node = real_check_node(judge, seen->node);
+	const uint64_t resend_ns =
+		node->totem.token_start_ns + node->settings.in_force[SETTING_RETRANSMIT] * SCENARIO_MS / 2;
+	struct verdict verdict;
+
+	node->totem.token_start_ns = seen->time_ns;
+	judge_exercise(judge, RULE_ONE_TOKEN);
+	if (!seen->context || (seen->context == 1 && seen->time_ns >= resend_ns) ||
+	    !judge_breach(judge, &verdict, RULE_ONE_TOKEN, NOBODY, NOBODY))
+		return;
+	verdict.node = seen->node;
+	say(verdict.expected, "node " NODE_ID " starts one token for ", judge_id(judge, seen->node));
+	say_ring_id(verdict.expected, seen->ring);
+	say(verdict.came, "it starts another when the commit token returns again");
+	judge_tell(judge, &verdict);
 }
 
 /* ---- no-spin ---- */
@@ -302,9 +317,13 @@ void ring_rules_observe(const struct judge *judge)
 	if (seen->node >= judge->check->node_count)
 		return;
 	if (seen->kind == OBSERVE_RING) {
-		check_cause(judge);
+		check_ring_is_not_early(judge);
 		check_id_is_unique(judge);
 		real_check_node(judge, seen->node)->previous_members = ring_members(judge, seen->node);
+	} else if (seen->kind == OBSERVE_TOTEM && seen->number == SRP_GATHER) {
+		check_gather_has_cause(judge);
+	} else if (seen->kind == OBSERVE_TOTEM && seen->number == SRP_TOKEN_START) {
+		check_token_start(judge);
 	} else if (seen->kind == OBSERVE_LOG) {
 		check_logged_ring(judge);
 	} else if (seen->kind == OBSERVE_NODE_UP) {
@@ -373,12 +392,9 @@ static void note_unsettled_rings(const struct judge *judge)
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (rings_keep_forming(judge, node))
 			note = "rings keep forming without finishing their sync, so votequorum's answers are stale";
-	if (rings_form_amid_faults(judge))
-		note = "packets are lost while rings form, so rings and quorum are not checked at the end of this "
-		       "step";
-	if (votes_may_be_queued(judge))
-		note = "an administrator's change may still be queued behind the workload's messages, or for a link "
-		       "that is down, so quorum is not checked at the end of this step";
+	if (messages_are_held_up(judge))
+		note = "lost packets or a backlog keep the rings from delivering all messages, so rings and quorum "
+		       "are not checked at the end of this step";
 	if (checks->has_settings && checks->clock.network == NETWORK_SLOW)
 		note = "the token cannot safely rotate within the timeouts of these nodes and paths, so rings and "
 		       "quorum are not checked";

@@ -20,8 +20,6 @@
 #include "sim/judge/real_checks.h"
 #include "sim/judge/workload/workload_checks.h"
 
-#define RING_SEQ_STEP 4u
-
 bool some_sync_has_not_ended(const struct judge *judge)
 {
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
@@ -42,25 +40,9 @@ static bool splits_sync(const struct judge *judge, const struct ring_transition 
 	return false;
 }
 
-static bool skips_ring_id(const struct judge *judge, struct vq_ring_id ring)
+static bool may_follow_short_recovery(const struct judge *judge, const struct real_check_node *node)
 {
-	for (uint32_t node = 0; node < judge->check->node_count; node++) {
-		const struct ring_transition *other = &real_check_node(judge, node)->transition;
-		const uint64_t before = ring_equal(other->to, ring) ? other->from.seq : other->to.seq;
-
-		if (before + RING_SEQ_STEP == ring.seq)
-			return false;
-	}
-	return true;
-}
-
-static bool may_follow_short_recovery(const struct judge *judge, const struct ring_transition *own)
-{
-	const struct real_checks *checks = real_checks(judge);
-	const struct ring_timeouts *timeouts = &checks->clock.longest;
-
-	return own->from.seq && skips_ring_id(judge, own->to) && had_recent_fault(judge) && checks->retransmit_ns &&
-	       judge->seen->time_ns <= checks->retransmit_ns + 2 * timeouts->token_ns + timeouts->consensus_ns;
+	return node->transition.from.seq && node->totem.lost_recovery && had_recent_fault(judge);
 }
 
 static uint64_t logged_nodes(const struct judge *judge, const char *list)
@@ -122,7 +104,7 @@ void ring_transitions_new_ring(const struct judge *judge, struct vq_ring_id ring
 	own->to_members = (own->from_members & ~own->left) | own->joined;
 	own->had_ended_sync = !node->logs_sync;
 	checks->has_split_sync |= splits_sync(judge, own);
-	checks->has_short_recovery |= may_follow_short_recovery(judge, own);
+	checks->has_short_recovery |= may_follow_short_recovery(judge, node);
 	for (uint32_t peer = 0; peer < judge->check->node_count; peer++)
 		if (peer != judge->seen->node) { /* either may be the first to log the ring */
 			check_restart_is_seen(judge, judge->seen->node, peer);

@@ -271,7 +271,7 @@ const struct rule check_rules[] = {
 	[RULE_NO_SPIN] = {"no-spin", RULE_EVENTUALLY, "A daemon that has nothing to do sleeps.",
 			  "corosync.conf(5): hold, how long the token is held under low utilization"},
 	[RULE_NO_STORM] = {"no-storm", RULE_ALWAYS,
-			   "Real daemons send at the pace of the token, and never flood the network.",
+			   "Real daemons send at the pace of the token, never flood the network, and become idle.",
 			   "corosync.conf(5): hold, join and merge, the intervals between messages"},
 	[RULE_NO_LOGGED_ERROR] = {"no-logged-error", RULE_ALWAYS,
 				  "Until the first fault, totem, cpg, sync and cfg log no error. On the real core, "
@@ -311,8 +311,7 @@ const struct rule check_rules[] = {
 		 "true, and the processes of a node that was away leave and join again.",
 		 "cpg_model_initialize(3): reason is an integer code indicating why the node joined/left the group"},
 	[RULE_ONE_TOKEN] = {"one-token", RULE_ALWAYS, "A ring has one token: each recovery starts at most one.",
-			    "cmap_keys(7): stats.srp.orf_token_tx, stats.srp.recovery_entered; after 3.1.8, the "
-			    "debug message 'Sending initial ORF token'"},
+			    "corosync_overview(7): uses the Totem single ring protocol"},
 	[RULE_TRACKING] = {"tracking", RULE_ALWAYS,
 			   "The workload's trackers of libvotequorum and libquorum get the callbacks that their "
 			   "flags promise, with the ring's members, and no others.",

@@ -136,6 +136,14 @@ static bool may_remove_last_working_link(const struct judge *judge, const struct
 	return step->file_links && judge->seen->time_ns < real_checks(judge)->clock.links_up_ns;
 }
 
+static bool some_node_awaits_reload(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->settings.awaits_reload)
+			return real_checks(judge)->reload_is_pending;
+	return false;
+}
+
 static void note_step(const struct judge *judge)
 {
 	const struct step *step = judge_step(judge, judge->seen->step);
@@ -145,18 +153,16 @@ static void note_step(const struct judge *judge)
 		return;
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		real_check_node(judge, node)->settings.is_outdated = 0;
-	if (checks->reload_is_pending && (!real_cluster_is_steady(judge) ||
-					  judge->seen->time_ns < checks->reload_ns + checks->clock.longest.token_ns))
+	if (some_node_awaits_reload(judge))
 		doubt_files(judge);
 	checks->reload_is_pending = step->verb == VERB_RELOAD;
+	checks->reload_met_faults = step->verb != VERB_RELOAD;
 	if (!checks->reload_is_pending)
 		return;
 	checks->reload_ns = judge->seen->time_ns;
 	checks->reload_is_safe = checks->clock.network == NETWORK_SOUND && checks->clock.ordered_ns != NEVER_NS &&
-				 (judge->seen->time_ns >= checks->clock.stable_ns || step->settle) &&
-				 !faults_explain_token_loss(judge) && !may_remove_last_working_link(judge, step);
+				 !may_remove_last_working_link(judge, step);
 	checks->reload_is_everywhere = step->nodes.count == judge->check->node_count;
-	checks->reload_met_faults = 0;
 	if (!checks->reload_is_safe)
 		doubt_files(judge);
 }
@@ -227,8 +233,7 @@ static void note_undecrypted_packet(const struct judge *judge)
 		node->first_undecrypted_ns = now_ns;
 	node->last_undecrypted_ns = now_ns;
 	checks->reload_met_faults |= !checks->reload_is_safe || had_recent_fault(judge) ||
-				     judge->scenario->network.jitter_ns || workload_has_backlog(judge) ||
-				     checks->clock.change_ns > checks->reload_ns;
+				     judge->scenario->network.jitter_ns || workload_has_backlog(judge);
 	if (checks->reload_met_faults) {
 		ring_clock_fault(judge, PACKET_LOST);
 		doubt_files(judge);
@@ -304,7 +309,7 @@ void settings_rules_observe(const struct judge *judge)
 		settings->is_outdated = starts_outdated(judge, settings);
 		memcpy(settings->in_force, settings->due, sizeof settings->in_force);
 	} else if (seen->kind == OBSERVE_RELOADED) {
-		settings->has_reloaded = 1;
+		settings->has_reloaded = settings->awaits_reload = 1;
 		settings->previous_token_ms = settings->due[SETTING_TOKEN];
 		settings->file_is_known = real_checks(judge)->reload_is_safe;
 		read_settings(judge, settings);
@@ -313,13 +318,13 @@ void settings_rules_observe(const struct judge *judge)
 	} else if (seen->kind == OBSERVE_LOG && judge->logged->kind == DAEMON_LOG_UNDECRYPTED) {
 		note_undecrypted_packet(judge);
 	} else if (seen->kind == OBSERVE_LOG) {
+		settings->awaits_reload &= judge->logged->kind != DAEMON_LOG_RELOAD;
 		note_first_ring(judge);
 	} else if (seen->kind == OBSERVE_NODE_DOWN) {
 		real_check_node(judge, seen->node)->was_alone = 0;
 	} else if (seen->kind == OBSERVE_ADMIN_CALL && !is_cfg_request(seen)) {
 		check_admin_reply(judge);
-	} else if (seen->kind == OBSERVE_RING && real_checks(judge)->reload_is_pending &&
-		   faults_explain_token_loss(judge)) {
+	} else if (seen->kind == OBSERVE_TOTEM && seen->number == SRP_GATHER && some_node_awaits_reload(judge)) {
 		doubt_files(judge);
 	}
 }
@@ -355,6 +360,7 @@ void settings_rules_settled(const struct judge *judge)
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
 		struct node_settings *settings = &real_check_node(judge, node)->settings;
 
+		settings->awaits_reload = 0;
 		if (!real_check_node(judge, node)->reach ||
 		    subject_is_waived(judge, (struct check_subject){.check = CHECK_NODE_SETTINGS, .node = node}))
 			continue;

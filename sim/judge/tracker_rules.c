@@ -68,7 +68,8 @@ static void note_reply(const struct judge *judge, struct tracker_window *window)
 
 	if (seen->verb == VERB_INITIALIZE && seen->number == VQ_OK) {
 		/* a blocked dispatch may still deliver a notification of the previous connection */
-		*window = (struct tracker_window){.is_open = 1, .is_incomplete = window->was_used, .was_used = 1};
+		*window = (struct tracker_window){
+			.is_open = 1, .is_incomplete = window->may_block, .may_block = window->may_block};
 	} else if ((seen->verb == VERB_FINALIZE && seen->number == VQ_OK) || seen->number == VQ_ERR_LIBRARY) {
 		window->is_open = 0;
 	} else if (!window->is_open) {
@@ -89,9 +90,10 @@ static void note_call(const struct judge *judge, struct tracker_window *window)
 	const struct observation *seen = judge->seen;
 	const struct step *step = judge_step(judge, seen->step);
 
-	if (seen->verb == VERB_DISPATCH && !seen->automatic && step && step->dispatch_type != VQ_DISPATCH_ALL &&
-	    !judge->scenario->clients[seen->client].manual)
-		window->is_open = 0; /* two threads dispatch, in any order */
+	if (seen->verb == VERB_DISPATCH && !seen->automatic && step && step->dispatch_type != VQ_DISPATCH_ALL) {
+		window->may_block = 1;
+		window->is_open &= judge->scenario->clients[seen->client].manual; /* else two threads dispatch */
+	}
 	if (seen->verb == VERB_TRACKSTOP) {
 		/* The daemon may have handled the call before what the monitor has reported at the same time. */
 		window->is_incomplete |=

@@ -22,7 +22,7 @@ struct figures {
 	const struct node_votes *last; /* at the previous check */
 	bool quorate;
 	bool has_exact_votes; /* their checks are not waived */
-	bool is_plain;        /* no device and no administrator has ever changed votes, and all files agree */
+	bool is_plain;        /* no administrator has ever changed votes, all files agree, and they name any device */
 	bool is_one_step;     /* one ring has followed the last check, at which all nodes were together and quorate */
 };
 
@@ -172,6 +172,10 @@ static void check_expected_votes(const struct figures *figures)
 		       larger(figures->last->due_expected_votes, total), got, "as set or reloaded");
 	if (!figures->is_plain)
 		return;
+	/* A device's votes are added at the first recalculation. */
+	if (judge_node(figures->judge, figures->node)->file.has_device && got > configured)
+		configured = larger(configured,
+				    real_checks(figures->judge)->configured_votes + figures->info.qdevice_votes);
 	if (model->last_man)
 		check_last_man(figures);
 	else if (model->downscale)
@@ -224,6 +228,18 @@ static void check_tie(const struct figures *figures)
 		       "the half with the tie breaker is quorate");
 }
 
+static bool device_wins(const struct figures *figures)
+{
+	const uint32_t both = VQ_INFO_QDEVICE_MASTER_WINS | VQ_INFO_QDEVICE_CAST_VOTE;
+	struct vq_info seen;
+
+	for (uint32_t other = 0; other < figures->judge->check->node_count; other++)
+		if (figures->members & node_bit(other) && get_info(figures->judge, figures->node, other, &seen) &&
+		    (seen.flags & both) == both)
+			return true;
+	return false;
+}
+
 static void check_quorate(const struct figures *figures)
 {
 	const struct vq_info *info = &figures->info;
@@ -231,24 +247,23 @@ static void check_quorate(const struct figures *figures)
 
 	demand(figures, RULE_I5, "quorate", judge_node(figures->judge, figures->node)->quorate, figures->quorate,
 	       "as in its last quorum notification");
-	if (check_is_waived(figures->judge, CHECK_QUORATE))
-		return;
-	if (!suffices && info->flags & VQ_INFO_AUTO_TIE_BREAKER && info->total_votes == info->node_expected_votes / 2)
+	if (!suffices && device_wins(figures)) {
+		/* master_wins outlasts its flag when the node's own device unregisters (quirk master-wins-stays). */
+		if (info->flags & VQ_INFO_QDEVICE_MASTER_WINS && !(info->flags & VQ_INFO_WAIT_FOR_ALL))
+			demand(figures, RULE_MASTER_WINS, "quorate", 1, figures->quorate,
+			       "a member's device votes, and has master_wins");
+	} else if (!suffices && info->flags & VQ_INFO_AUTO_TIE_BREAKER &&
+		   info->total_votes == info->node_expected_votes / 2)
 		check_tie(figures);
 	else if (!suffices || !(info->flags & VQ_INFO_WAIT_FOR_ALL))
 		demand(figures, RULE_MAJORITY, "quorate", suffices, figures->quorate, "by its votes and its quorum");
 	else if (figures->is_plain && (info->total_votes == info->node_expected_votes || figures->is_one_step))
 		demand(figures, RULE_WAIT_FOR_ALL, "quorate", 1, figures->quorate, "it has seen all nodes");
-	else if (figures->is_plain && !figures->last->may_have_seen_all)
+	else if (figures->is_plain && !figures->last->may_have_seen_all && !cluster_has_device(figures->judge))
 		demand(figures, RULE_WAIT_FOR_ALL, "quorate", 0, figures->quorate, "no member has seen all nodes");
 }
 
 /* ---- the cluster ---- */
-
-static uint64_t all_nodes(const struct judge *judge)
-{
-	return UINT64_MAX >> (64 - judge->check->node_count);
-}
 
 static bool files_agree(const struct judge *judge)
 {
@@ -280,7 +295,8 @@ static void check_node(const struct judge *judge, uint32_t node, bool is_plain, 
 		return;
 	figures.quorate = figures.info.flags & VQ_INFO_QUORATE;
 	figures.is_one_step = is_plain && last->quorum && seen->rings == last->rings + 1 &&
-			      figures.members != all_nodes(judge) && !real_check_node(judge, node)->aborted_sync;
+			      !cluster_has_device(judge) && figures.members != all_nodes(judge) &&
+			      !real_check_node(judge, node)->aborted_sync;
 	check_members(&figures);
 	if (!subject_is_waived(judge, (struct check_subject){.check = CHECK_OPTION_FLAGS, .node = node}))
 		check_flags(&figures);
@@ -296,12 +312,6 @@ static void check_node(const struct judge *judge, uint32_t node, bool is_plain, 
 		last->expected_votes = figures.info.node_expected_votes;
 		last->quorum = figures.info.quorum;
 	}
-}
-
-bool votes_may_be_queued(const struct judge *judge)
-{
-	return real_checks(judge)->votes_are_changing &&
-	       (workload_has_backlog(judge) || judge->seen->time_ns < real_checks(judge)->clock.links_up_ns);
 }
 
 /* With expected_votes_tracking, a value on a disk may come back at any restart. */
@@ -332,6 +342,14 @@ static bool getinfo_shows_device(const struct judge *judge)
 	return false;
 }
 
+static bool some_daemon_runs(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (judge_node(judge, node)->up)
+			return true;
+	return false;
+}
+
 void vote_rules_settled(const struct judge *judge)
 {
 	struct real_checks *checks = real_checks(judge);
@@ -340,13 +358,13 @@ void vote_rules_settled(const struct judge *judge)
 	checks->saw_device |= getinfo_shows_device(judge);
 	if (check_is_waived(judge, CHECK_FIGURES))
 		return;
-	checks->votes_raced |= cluster_has_device(judge);
+	checks->votes_raced &= !figures_are_those_of_files(judge) && some_daemon_runs(judge);
 	has_exact_votes = !check_is_waived(judge, CHECK_EXACT_VOTES);
 	is_plain = !checks->vote_changes && has_exact_votes && files_agree(judge);
 	checks->configured_votes = 0;
 	for (uint32_t node = 0; is_plain && node < judge->check->node_count; node++) {
 		checks->configured_votes += judge->scenario->nodes[0].config->nodes[node].votes;
-		is_plain = !judge_node(judge, node)->file.has_device;
+		is_plain = judge_node(judge, node)->file.has_device || !cluster_has_device(judge);
 	}
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (real_check_node(judge, node)->reach && twins_agree(judge, node))

@@ -8,6 +8,7 @@
 #include "sim/machine/node/kernel_files.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/backend_private.h"
+#include "sim/programs/corosync/daemon_packets.h"
 #include "sim/programs/corosync/daemons.h"
 #include "sim/programs/corosync/ipc.h"
 #include "sim/programs/pacemaker/pacemaker.h"
@@ -141,31 +142,27 @@ const struct layer_ops simulated_corosync_layer = {
 
 /* ---- the real corosync (--real) ---- */
 
-/*
- * The most packets per second that a healthy daemon sends. In a busy ring it sends one per token rotation, which takes
- * one hop per node. While forming a ring each node sends to every other: at most 300 in scenarios with up to six nodes.
- */
-static uint32_t storm_limit(const struct scenario *scenario)
+static uint32_t tap_packet(void *ctx, const struct tapped_packet *packet)
 {
-	uint64_t hop_ns = scenario->network.latency_ns > 50000 ? scenario->network.latency_ns : 50000;
-	uint32_t nodes = scenario->node_count;
+	const struct backend *backend = ctx;
 
-	return (uint32_t)(1000000000ull / (hop_ns * (nodes > 2 ? nodes : 2))) + 50 * nodes * nodes + 1000;
+	return daemon_packets_read(daemons_packets(backend->daemons), packet);
 }
 
 static void report_storm(void *ctx, uint32_t node, uint32_t packets)
 {
-	struct backend *backend = ctx;
+	const struct backend *backend = ctx;
 
-	daemons_report_storm(backend->daemons, node, packets, storm_limit(backend->scenario));
+	daemon_packets_report_storm(daemons_packets(backend->daemons), node, packets,
+				    daemon_packets_storm_limit(backend->scenario));
 }
 
 static void report_fault(void *ctx, uint32_t node, enum packet_fate fate)
 {
-	struct backend *backend = ctx;
+	const struct backend *backend = ctx;
 
 	if (node < backend->cluster->node_count)
-		daemons_report_fault(backend->daemons, node, fate);
+		daemon_packets_report_fault(daemons_packets(backend->daemons), node, fate);
 }
 
 static void kill_daemon(void *ctx, uint32_t node)
@@ -174,13 +171,6 @@ static void kill_daemon(void *ctx, uint32_t node)
 
 	daemons_kill(backend->daemons, node);
 	backend->must_collect = true;
-}
-
-static void note_new_ring(void *ctx, uint32_t node)
-{
-	const struct backend *backend = ctx;
-
-	network_note_new_ring(backend->network, node);
 }
 
 static bool open_real(struct backend *backend, char *why, size_t why_size)
@@ -192,15 +182,16 @@ static bool open_real(struct backend *backend, char *why, size_t why_size)
 				 turns_unavailable());
 	network_watch_daemons(backend->network,
 			      &(struct daemon_watch){.kill = kill_daemon,
+						     .tap = tap_packet,
 						     .report_storm = report_storm,
 						     .report_fault = report_fault,
-						     .storm_limit = storm_limit(backend->scenario)});
+						     .storm_limit = daemon_packets_storm_limit(backend->scenario)});
 	backend->daemons = daemons_open(&(struct daemons_plan){.scenario = backend->cluster,
 							       .machines = backend->machines,
 							       .engine = backend->engine,
 							       .directory = backend->plan.directory,
 							       .on_input = backend_emit,
-							       .on_new_ring = note_new_ring,
+							       .network = backend->network,
 							       .ctx = backend},
 					why, why_size);
 	return backend->daemons != NULL;
@@ -239,16 +230,23 @@ static void real_step_begins(struct backend *backend, const struct step *step)
 
 static bool send_to_real(struct backend *backend, const struct outgoing *outgoing)
 {
+	const struct real_command *command = outgoing->data;
+
 	if (outgoing->kind != OUT_COMMAND)
 		return false;
-	if (backend_boot(backend, outgoing->node)) /* a client may start before its daemon */
+	if (outgoing->client == CLIENT_MONITOR && command->kind == REAL_CMD_AWAIT_DELIVERY)
+		daemon_packets_await_delivery(daemons_packets(backend->daemons), command);
+	else if (backend_boot(backend, outgoing->node)) /* a client may start before its daemon */
 		daemons_send(backend->daemons, outgoing);
 	return true;
 }
 
 static bool collect_real(struct backend *backend, bool has_activity)
 {
-	return (has_activity && daemons_collect(backend->daemons)) || daemons_check_spins(backend->daemons);
+	if ((has_activity && daemons_collect(backend->daemons)) || daemons_check_spins(backend->daemons))
+		return true;
+	/* Any other input may make the world withdraw its request. */
+	return backend->first_input || daemon_packets_check_delivery(daemons_packets(backend->daemons));
 }
 
 static uint64_t next_real_ns(const struct backend *backend)

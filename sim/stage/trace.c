@@ -9,6 +9,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/xxhash.h"
 #include "sim/world/outside.h"
+#include "sim/world/real/totem_event.h"
 
 #define PENDING_ROOM 65536u
 /* Of a line without its lists: three texts or extra information, each byte escaped, and a client's name. */
@@ -337,7 +338,25 @@ static const char *const event_names[OBSERVE_KIND_COUNT] = {
 	[OBSERVE_PACKET_FAULT] = "packet_fault",
 	[OBSERVE_SPIN] = "spin",
 	[OBSERVE_ADMIN_CALL] = "admin_call",
+	[OBSERVE_TOTEM] = "totem",
 };
+
+static void put_totem(struct trace_line *line, const struct observation *observation)
+{
+	static const char *const names[] = {
+		[SRP_GATHER] = "gather",   [SRP_RECOVERY] = "recovery",       [SRP_OPERATIONAL] = "operational",
+		[SRP_LEAVE] = "leave",     [SRP_TOKEN_START] = "token_start", [SRP_DELIVERED] = "delivered",
+		[SRP_TIMEOUT] = "timeout",
+	};
+
+	put_string_field(line, "totem", names[observation->number]);
+	if (observation->ring.seq)
+		put_ring(line, observation->ring);
+	if (observation->count)
+		put_ids(line, "members", observation->nodes, observation->count);
+	if (observation->text)
+		put_string_field(line, "text", observation->text);
+}
 
 static void put_event(struct trace_line *line, const struct trace *trace, const struct observation *observation)
 {
@@ -354,6 +373,9 @@ static void put_event(struct trace_line *line, const struct trace *trace, const 
 		break;
 	case OBSERVE_ACTIVATED:
 		put_ring(line, observation->ring);
+		break;
+	case OBSERVE_TOTEM:
+		put_totem(line, observation);
 		break;
 	case OBSERVE_GROUP:
 		put_ids(line, "members", observation->nodes, observation->count);

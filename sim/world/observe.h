@@ -65,6 +65,7 @@ enum observation_kind {
 	OBSERVE_ADMIN_CALL, /* node; verb; number: its result, or VQ_PENDING when it is made. Of a kill and a stop there
 			       is only the result; node is their target, and context 1 for a forced stop */
 	OBSERVE_WORKLOAD,   /* node, or none; text: a report of the built-in workload (real/workload_protocol.h) */
+	OBSERVE_TOTEM,      /* node, or none; number: enum srp_event (real/totem_event.h) */
 	/* messages and timers: to those that see SEES_MESSAGES */
 	OBSERVE_SENT,      /* node; message bytes: data, size; number: 1 when a step says so, and no core */
 	OBSERVE_DELIVERED, /* node; number: sender's nodeid; context: which in the ring's order; data, size */

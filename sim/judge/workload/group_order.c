@@ -76,7 +76,9 @@ void segment_add(const struct judge *judge, struct group_receiver *receiver, str
 	event.previous = segment->last;
 	event.time_ns = judge->seen->time_ns;
 	event.cut_off = nodes_cut_off(judge, judge_index(judge, event.nodeid));
-	event.is_late = !ring_history_is_current(judge, segment->node, segment->ring);
+	event.is_late = real_checks(judge)->has_packets
+				? !ring_equal(real_check_node(judge, segment->node)->totem.ring, segment->ring)
+				: !ring_history_is_current(judge, segment->node, segment->ring);
 	checks->events[checks->event_count++ % GROUP_EVENTS_KEPT] = event;
 	segment->last = checks->event_count;
 }
@@ -97,22 +99,6 @@ static const struct group_event *stored_event(const struct workload_checks *chec
 	return number && checks->event_count - number < GROUP_EVENTS_KEPT
 		       ? &checks->events[(number - 1) % GROUP_EVENTS_KEPT]
 		       : NULL;
-}
-
-/* A daemon delivers the last messages of a ring just before it logs the next one. */
-void segments_note_new_ring(const struct judge *judge, uint32_t node)
-{
-	struct workload_checks *checks = workload_checks(judge);
-
-	for (const struct group_segment *segment = checks->segments; segment < checks->segments + SEGMENTS_KEPT;
-	     segment++) {
-		uint32_t number = segment->node == node && segment->end == SEGMENT_OPEN ? segment->last : 0;
-
-		for (const struct group_event *event;
-		     (event = stored_event(checks, number)) && event->time_ns + REPORT_LAG_NS >= judge->seen->time_ns;
-		     number = event->previous)
-			checks->events[event - checks->events].is_late = 1;
-	}
 }
 
 /* The caller frees `events`. */

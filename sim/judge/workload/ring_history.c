@@ -44,10 +44,8 @@ void ring_history_observe(const struct judge *judge)
 	const struct observation *seen = judge->seen;
 	struct workload_check_node *own = workload_node(judge, seen->node);
 
-	if (seen->kind == OBSERVE_LOG && judge->logged->has_ring_id) {
-		segments_note_new_ring(judge, seen->node);
+	if (seen->kind == OBSERVE_LOG && judge->logged->has_ring_id)
 		add_ring(judge, seen->node, judge->logged->ring);
-	}
 	if (seen->kind == OBSERVE_NODE_DOWN)
 		own->exits++;
 	if (seen->kind == OBSERVE_RING)

@@ -5,11 +5,7 @@
 
 /* A daemon that exits closes its connections first. */
 #define EXIT_NS (2000 * SCENARIO_MS)
-/* knet's frames are this small until it has discovered the path MTU. */
-#define SMALLEST_FRAME_BYTES 400u
-#define SHORT_FRAMES 1000u /* to each node: joins, small messages and retransmissions */
 #define FRAME_BYTES 1200u
-#define KNET_FRAME_BYTES 65536u
 #define TOLERATED_LOSS_PPM 20000u
 #define CS_ERR_NO_SECTIONS 27
 
@@ -69,7 +65,7 @@ bool workload_node_is_quiet(const struct judge *judge, uint32_t node)
 {
 	uint32_t loss_ppm = 0;
 
-	if (!workload_node(judge, node)->is_running || workload_checks(judge)->drops_by_size)
+	if (!workload_node(judge, node)->is_running || real_checks(judge)->clock.limits_size)
 		return false;
 	for (uint32_t member = 0; member < judge->check->node_count; member++) {
 		const struct seen_node *seen = judge_node(judge, member);
@@ -94,46 +90,6 @@ static bool end_is_waived(const struct judge *judge)
 				 (struct check_subject){.check = CHECK_WORKLOAD_END, .node = judge->seen->node});
 }
 
-static bool is_resending(const struct judge *judge, uint32_t node)
-{
-	return judge->seen->time_ns < workload_node(judge, node)->resent_ns + STORM_REPORT_NS;
-}
-
-static void note_resent_frames(const struct judge *judge)
-{
-	struct workload_check_node *own = workload_node(judge, judge->seen->node);
-
-	if (judge->logged->kind != DAEMON_LOG_RETRANSMIT || !had_recent_fault(judge))
-		return;
-	own->resent_frames =
-		(is_resending(judge, judge->seen->node) ? own->resent_frames : 0) + judge->logged->frames;
-	own->resent_ns = judge->seen->time_ns;
-}
-
-/* knet splits a frame into as many as a hundred packets. If one is lost, all are sent again, by any node that has it. */
-static uint64_t resent_bytes(const struct judge *judge, uint32_t node)
-{
-	uint64_t frame_bytes = 0;
-
-	if (!is_resending(judge, node) || !real_check_node(judge, node)->settings.uses_knet)
-		return 0;
-	for (uint32_t sender = 0; sender < judge->check->node_count; sender++)
-		if (workload_node(judge, sender)->largest_burst > frame_bytes)
-			frame_bytes = workload_node(judge, sender)->largest_burst;
-	return workload_node(judge, node)->resent_frames *
-	       (frame_bytes < KNET_FRAME_BYTES ? frame_bytes : KNET_FRAME_BYTES);
-}
-
-bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets)
-{
-	uint64_t bytes;
-
-	if (!judge->check->workload_at)
-		return false;
-	bytes = workload_node(judge, node)->sent_bytes + resent_bytes(judge, node);
-	return packets <= (SHORT_FRAMES + bytes / SMALLEST_FRAME_BYTES) * judge->check->node_count;
-}
-
 uint64_t workload_sending_ns(const struct judge *judge, uint32_t node)
 {
 	const uint64_t frames_per_rotation = real_check_node(judge, node)->settings.in_force[SETTING_MAX_MESSAGES];
@@ -142,27 +98,6 @@ uint64_t workload_sending_ns(const struct judge *judge, uint32_t node)
 		return 0;
 	return workload_node(judge, node)->sent_bytes / FRAME_BYTES / frames_per_rotation *
 	       real_checks(judge)->clock.longest.rotation_ns;
-}
-
-/* A frame is retransmitted with every token if it is too large for a path, or has too many fragments to survive it. */
-bool workload_loses_frames(const struct judge *judge)
-{
-	return judge->check->workload_at &&
-	       (workload_checks(judge)->has_dropped_by_size ||
-		(workload_checks(judge)->has_lost_frames && real_checks(judge)->clock.ordered_ns != NEVER_NS));
-}
-
-void workload_forget_lost_frames(const struct judge *judge)
-{
-	if (!judge->check->workload_at || workload_has_backlog(judge))
-		return;
-	workload_checks(judge)->has_dropped_by_size = workload_checks(judge)->drops_by_size;
-	workload_checks(judge)->has_lost_frames = 0;
-}
-
-bool workload_has_lost_frames(const struct judge *judge)
-{
-	return judge->check->workload_at && workload_checks(judge)->has_lost_frames;
 }
 
 bool workload_has_backlog(const struct judge *judge)
@@ -291,41 +226,6 @@ static void report_blocked(const struct judge *judge, const struct workload_repo
 	workload_report_violation(judge, &verdict);
 }
 
-/* The representative starts the token when the commit token returns, which it may do more than once. */
-static void check_tokens(const struct judge *judge, uint32_t tokens, uint32_t recoveries)
-{
-	struct verdict verdict;
-
-	judge_exercise(judge, RULE_ONE_TOKEN);
-	if (tokens <= recoveries || !workload_violation(judge, &verdict, RULE_ONE_TOKEN, judge->seen->node))
-		return;
-	say(verdict.expected, "node " NODE_ID " starts at most one token in each recovery",
-	    judge_id(judge, judge->seen->node));
-	say(verdict.came, "it has started %u tokens in %u %s", tokens, recoveries,
-	    recoveries == 1 ? "recovery" : "recoveries");
-	workload_report_violation(judge, &verdict);
-}
-
-/* After 3.1.8 the statistic counts every token that is sent. Not all builds log their version. */
-static void check_counted_tokens(const struct judge *judge, const struct workload_report *report)
-{
-	if (real_checks(judge)->version <= RELEASE_NUMBER(3, 1, 8) &&
-	    !workload_node(judge, judge->seen->node)->logged_recoveries)
-		check_tokens(judge, report->seq, report->size);
-}
-
-static void check_logged_tokens(const struct judge *judge)
-{
-	struct workload_check_node *own = workload_node(judge, judge->seen->node);
-
-	if (judge->logged->kind == DAEMON_LOG_RECOVERY) {
-		own->logged_recoveries++;
-		own->started_tokens = 0;
-	} else if (judge->logged->kind == DAEMON_LOG_TOKEN_STARTED) {
-		check_tokens(judge, ++own->started_tokens, 1);
-	}
-}
-
 /* ---- reports ---- */
 
 static void node_down(const struct judge *judge, uint32_t node)
@@ -375,9 +275,6 @@ static void check_node_report(const struct judge *judge, const struct workload_r
 	case WORKLOAD_BLOCKED:
 		report_blocked(judge, report);
 		break;
-	case WORKLOAD_TOKENS:
-		check_counted_tokens(judge, report);
-		break;
 	case WORKLOAD_AUDITED:
 		if (end_is_waived(judge))
 			break;
@@ -419,22 +316,6 @@ static void check_report_line(const struct judge *judge)
 			workload_node(judge, other)->stop_met_backlog = 1;
 }
 
-static void note_step(const struct judge *judge)
-{
-	const struct step *step = judge_step(judge, judge->seen->step);
-
-	if (step && step->verb == VERB_HEAL)
-		workload_checks(judge)->drops_by_size = 0;
-	else if (step && step->verb == VERB_LINK && step->link_mtu)
-		workload_checks(judge)->drops_by_size = workload_checks(judge)->has_dropped_by_size = 1;
-}
-
-static void note_packet_fault(const struct judge *judge, uint32_t node)
-{
-	if (worst_loss_ppm(judge, node) > TOLERATED_LOSS_PPM && connections_have_backlog(judge, node))
-		workload_checks(judge)->has_lost_frames = 1;
-}
-
 void workload_checks_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
@@ -442,16 +323,8 @@ void workload_checks_observe(const struct judge *judge)
 	if (seen->kind == OBSERVE_NODE_DOWN)
 		node_down(judge, seen->node);
 	report_deferred(judge);
-	if (seen->kind == OBSERVE_STEP_BEGIN)
-		note_step(judge);
-	else if (seen->kind == OBSERVE_WORKLOAD)
+	if (seen->kind == OBSERVE_WORKLOAD)
 		check_report_line(judge);
 	else if (seen->node < judge->check->node_count)
 		ring_history_observe(judge);
-	if (seen->kind == OBSERVE_PACKET_FAULT)
-		note_packet_fault(judge, seen->node);
-	if (seen->kind == OBSERVE_LOG && seen->node < judge->check->node_count) {
-		check_logged_tokens(judge);
-		note_resent_frames(judge);
-	}
 }

@@ -88,7 +88,7 @@ struct group_event {
 	uint32_t nodeid, pid;
 	uint32_t client, seq, size; /* client 0: a message without a header, or a confchg */
 	uint8_t reason;             /* enum workload_reason; 0: a message */
-	uint8_t is_late;            /* the receiver's daemon may have left the segment's ring by then */
+	uint8_t is_late;            /* the receiver's daemon had begun to recover for another ring */
 	uint8_t reserved[2];
 };
 
@@ -136,13 +136,10 @@ struct workload_check_node {
 	uint32_t ring_count;           /* ever logged */
 	uint16_t stop_met_backlog;     /* messages have been under way since it began to stop */
 	uint16_t stopped_with_backlog; /* its last daemon stopped cleanly while messages were under way */
-	uint32_t logged_recoveries;    /* 0: its daemons log none (token_log.h) */
-	uint32_t started_tokens;       /* since the last of them */
 	uint64_t sent_bytes, largest_burst;
-	uint64_t resent_frames, resent_ns; /* that it was asked for in its last series of packet losses; its end */
-	uint64_t discarders;               /* of its last ring, without those that have got something since */
-	uint64_t ring_ns;                  /* when the last one was */
-	uint64_t change_ns;                /* of its last ring or quorum notification */
+	uint64_t discarders; /* of its last ring, without those that have got something since */
+	uint64_t ring_ns;    /* when the last one was */
+	uint64_t change_ns;  /* of its last ring or quorum notification */
 	struct logged_ring rings[HISTORY_RINGS];
 	struct connection_record records[RECORDS_PER_NODE];
 	struct group_receiver receivers[WORKLOAD_GROUP_SLOTS];
@@ -152,9 +149,7 @@ struct workload_check_node {
 
 struct workload_checks {
 	uint32_t has_failed; /* what follows a violation is mostly its consequence, so only the first is reported */
-	uint8_t drops_by_size, has_dropped_by_size; /* a path has an MTU now; one has had */
-	uint16_t has_lost_frames;                   /* a path has lost many packets while messages were queued */
-	uint32_t segment_count, event_count;        /* ever added */
+	uint32_t segment_count, event_count; /* ever added */
 	struct group_segment segments[SEGMENTS_KEPT];
 	struct group_event events[GROUP_EVENTS_KEPT];
 	struct workload_check_node nodes[];
@@ -187,16 +182,6 @@ static inline struct vq_ring_id reported_ring(const struct workload_report *repo
 {
 	return (struct vq_ring_id){.nodeid = report->ring_nodeid, .seq = report->ring_seq};
 }
-
-/* Can the workload's messages account for so many packets of the node within a second? Also without a workload. */
-bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets);
-
-/* Has a path lost many packets while messages were queued? Also without a workload. */
-bool workload_has_lost_frames(const struct judge *judge);
-/* May frames be retransmitted with every token for that reason, or for their size? Also without a workload. */
-bool workload_loses_frames(const struct judge *judge);
-/* The cluster is steady, and retransmissions have ended. Also without a workload. */
-void workload_forget_lost_frames(const struct judge *judge);
 
 /* Does a running node have messages queued? Also without a workload. */
 bool workload_has_backlog(const struct judge *judge);
@@ -260,7 +245,6 @@ enum { MISSED_WHILE_CUT_OFF = 1 };
 /* For the receiver's current ring. */
 void segment_open(const struct judge *judge, struct group_receiver *receiver, bool has_start);
 void segment_add(const struct judge *judge, struct group_receiver *receiver, struct group_event event);
-void segments_note_new_ring(const struct judge *judge, uint32_t node);
 /* Compares it with the closed segments of the other receivers. */
 void segment_close(const struct judge *judge, struct group_receiver *receiver, enum segment_end end,
 		   struct vq_ring_id next_ring);

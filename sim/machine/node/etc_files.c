@@ -17,7 +17,6 @@
 #include "sim/machine/syscalls/shared_state.h"
 #include "sim/scenario/network_address.h"
 #include "sim/scenario/write_conf.h"
-#include "sim/world/real/token_log.h"
 
 #define CONF "/etc/corosync/corosync.conf"
 #define KEY "/etc/corosync/authkey"
@@ -128,7 +127,6 @@ static bool write_conf(const struct scenario *scenario, uint32_t node, uint32_t 
 
 	if (scenario->daemons && scenario_is_served(scenario))
 		text = device_conf(scenario, text, &size);
-	text = token_log_extend_conf(scenario, text, &size);
 	is_ok = write_file(store, CONF, text, size);
 	free(text);
 	return is_ok;

@@ -14,8 +14,8 @@
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/conf/conf.h"
+#include "sim/programs/corosync/daemon_packets.h"
 #include "sim/world/real/daemon_log.h"
-#include "sim/world/real/token_log.h"
 #include "sim/programs/corosync/call_budget.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
@@ -62,6 +62,7 @@ struct daemons {
 	struct client_process *clients;
 	struct workload_processes *workload;
 	struct call_budget budget;
+	struct daemon_packets *packets;
 	bool clients_use_loader; /* the host's libvotequorum would fail at a notification of extra information */
 };
 
@@ -82,6 +83,7 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 	daemons->clients_use_loader =
 		daemon_build_has_usable_loader(&daemons->build) && daemon_build_has_extra_info(&daemons->build);
 	daemons->budget = call_budget_of(plan->scenario);
+	daemons->packets = daemon_packets_open(&daemons->plan);
 	daemons->devices = devices_open(&daemons->build);
 	daemons->workload = workload_processes_open(&daemons->build);
 	daemons->daemons = allocate(plan->scenario->node_count, sizeof *daemons->daemons);
@@ -254,9 +256,11 @@ static void start_daemon(struct daemons *daemons, uint32_t node)
 	daemon->stop_method = STOP_SIGNAL;
 	daemon->has_ring = daemon->has_unloaded = daemon->has_spun_at_exit = false;
 	daemon->is_stopping = daemon->needs_request = daemon->needs_wipe = daemon->is_killed = false;
-	if (daemon_process_start(&daemons->build, &daemon->process, node, *daemons->build.loader ? loaded : corosync,
-				 NULL))
-		start_monitor(daemons, node);
+	if (!daemon_process_start(&daemons->build, &daemon->process, node, *daemons->build.loader ? loaded : corosync,
+				  NULL))
+		return;
+	daemon_packets_follow(daemons->packets, node, daemon->process.pid);
+	start_monitor(daemons, node);
 }
 
 void daemons_step_begins(struct daemons *daemons, const struct step *step)
@@ -272,6 +276,7 @@ void daemons_close(struct daemons *daemons)
 {
 	if (!daemons)
 		return;
+	daemon_packets_close(daemons->packets);
 	devices_close(daemons->devices);
 	workload_processes_close(daemons->workload);
 	for (uint32_t i = 0; i < daemons->plan.scenario->node_count; i++) {
@@ -457,7 +462,7 @@ static void note_progress(struct daemons *daemons, uint32_t node, const char *te
 	if (kind != DAEMON_LOG_NEW_RING)
 		return;
 	if (daemons->daemons[node].has_ring)
-		daemons->plan.on_new_ring(daemons->plan.ctx, node);
+		network_note_new_ring(daemons->plan.network, node);
 	daemons->daemons[node].has_ring = true;
 }
 
@@ -468,8 +473,6 @@ static void on_log_line(void *ctx, uint32_t output, const char *line, size_t siz
 
 	(void)output;
 	snprintf(text, sizeof text, "%.*s", (int)size, line);
-	if (token_log_hides(source->daemons->plan.scenario, text))
-		return;
 	note_error(&source->daemons->daemons[source->node], line, size);
 	note_progress(source->daemons, source->node, text);
 	source->daemons->plan.on_input(
@@ -635,13 +638,7 @@ uint64_t daemons_next_ns(const struct daemons *daemons)
 	return call_budget_next_ns(&daemons->budget, engine_now_ns(daemons->plan.engine));
 }
 
-void daemons_report_fault(struct daemons *daemons, uint32_t node, enum packet_fate fate)
+struct daemon_packets *daemons_packets(const struct daemons *daemons)
 {
-	daemon_report(&daemons->plan, node, &(struct real_message){.kind = REAL_MSG_PACKET_FAULT, .value = fate});
-}
-
-void daemons_report_storm(struct daemons *daemons, uint32_t node, uint32_t packets, uint32_t limit)
-{
-	daemon_report(&daemons->plan, node,
-		      &(struct real_message){.kind = REAL_MSG_STORM, .packets = packets, .packet_limit = limit});
+	return daemons->packets;
 }

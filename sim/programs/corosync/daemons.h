@@ -17,9 +17,9 @@ struct daemons_plan {
 	const struct scenario *scenario;
 	const struct machine *machines;
 	struct engine *engine;
+	struct node_network *network;
 	const char *directory; /* a relative path to corosync starts here */
 	void (*on_input)(void *ctx, const struct incoming *incoming);
-	void (*on_new_ring)(void *ctx, uint32_t node); /* for each ring in a daemon's log but the first */
 	void *ctx;
 };
 
@@ -48,8 +48,6 @@ bool daemons_check_spins(struct daemons *daemons);
 /* When to call that next; UINT64_MAX: never. */
 uint64_t daemons_next_ns(const struct daemons *daemons);
 
-/* The node has sent `packets` within a second, which is more than `limit`. */
-void daemons_report_storm(struct daemons *daemons, uint32_t node, uint32_t packets, uint32_t limit);
-void daemons_report_fault(struct daemons *daemons, uint32_t node, enum packet_fate fate);
+struct daemon_packets *daemons_packets(const struct daemons *daemons);
 
 #endif

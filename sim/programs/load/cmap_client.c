@@ -384,30 +384,3 @@ void use_stats(void)
 	if (chance(8))
 		disconnect_from_map(&stats);
 }
-
-static bool read_counter(uint64_t handle, const char *key, uint64_t *count)
-{
-	size_t size = sizeof *count;
-	int type;
-
-	return libcmap.get(handle, key, count, &size, &type) == VQ_OK;
-}
-
-/* Statistics that were cleared during a recovery count its end, but not its start. */
-void report_started_tokens(void)
-{
-	uint64_t handle, tokens = 0, recoveries = 0, rings = 0;
-
-	if (libcmap.initialize_map(&handle, MAP_STATS) != VQ_OK)
-		return;
-	if (read_counter(handle, "stats.srp.orf_token_tx", &tokens) &&
-	    read_counter(handle, "stats.srp.recovery_entered", &recoveries) &&
-	    read_counter(handle, "stats.srp.operational_entered", &rings)) {
-		struct workload_report *report = new_report(WORKLOAD_TOKENS);
-
-		report->seq = (uint32_t)tokens;
-		report->size = (uint32_t)(recoveries > rings ? recoveries : rings);
-		send_report(report);
-	}
-	(void)libcmap.finalize(handle);
-}

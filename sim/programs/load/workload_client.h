@@ -101,8 +101,6 @@ _Noreturn void run_group_client(const struct workload_command *first_cue);
 void use_tracker(enum workload_tracker which);
 void use_cmap(void);
 void use_stats(void);
-/* Reports nothing if the daemon does not answer at once. */
-void report_started_tokens(void);
 void use_cfg(void);
 /* cfg.shutdown_timeout; 0: the default again. */
 void set_shutdown_timeout(uint32_t timeout_ms);

@@ -157,7 +157,6 @@ static void audit_children(void)
 			report_child(WORKLOAD_BLOCKED, slot, 0);
 	}
 	send_report(new_report(WORKLOAD_AUDITED));
-	report_started_tokens();
 }
 
 static void run_command(const struct workload_command *command)

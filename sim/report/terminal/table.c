@@ -19,6 +19,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/observations.h"
 #include "sim/world/log_flags.h"
+#include "sim/world/real/totem_event.h"
 
 #define TIME_WIDTH 13u /* "  123.456789 " and a blank */
 #define CELL_MIN 8u
@@ -34,6 +35,7 @@
 struct cell {
 	bool up, paused, syncing, quorate;
 	bool keeps;    /* it rests in a sync that does not end, and says that it is quorate */
+	char totem;    /* of a real daemon: 'g' while it gathers, 'r' while it recovers; else 0 */
 	uint32_t ring; /* number of the ring, from 0; NO_RING, ALONE */
 };
 
@@ -55,6 +57,8 @@ struct run_table {
 	bool changed;
 	bool keeps_told;
 	uint64_t time_ns, shown_ns; /* now, and in the last line that has a time */
+	uint64_t totem_event;       /* enum srp_event: of the last observation; 0: it was of another kind */
+	char cause[128];            /* why the last node has gathered */
 	FILE *to;
 	char *text;
 	size_t size;
@@ -70,7 +74,7 @@ static void *begin_table(const struct scenario *scenario, const void *ctx)
 	table->shown = allocate(scenario->node_count, sizeof *table->shown);
 	table->width = settings->width;
 	table->colour = settings->colour;
-	table->cell_width = CELL_MIN;
+	table->cell_width = CELL_MIN + (scenario->daemons != NULL);
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
 		char id[NODE_ROOM];
 		uint32_t length = (uint32_t)strlen(node_called(scenario, node, id));
@@ -166,11 +170,12 @@ static const char *cell_text(const struct cell *cell, char text[16])
 		return "paused";
 	if (cell->ring == NO_RING)
 		return "up";
-	snprintf(text, 16, "%s %s", cell->ring == ALONE ? "alone" : ring_letters(cell->ring, letters),
+	snprintf(text, 16, "%s %s%c", cell->ring == ALONE ? "alone" : ring_letters(cell->ring, letters),
 		 cell->keeps     ? "q"
 		 : cell->syncing ? "~"
 		 : cell->quorate ? "Q"
-				 : "-");
+				 : "-",
+		 cell->totem);
 	return text;
 }
 
@@ -204,7 +209,7 @@ static bool same_cell(const struct cell *a, const struct cell *b)
 {
 	if (!a->up || !b->up || a->paused || b->paused)
 		return a->up == b->up && (!a->up || a->paused == b->paused);
-	return a->ring == b->ring && a->syncing == b->syncing && a->keeps == b->keeps &&
+	return a->ring == b->ring && a->syncing == b->syncing && a->keeps == b->keeps && a->totem == b->totem &&
 	       (a->syncing || a->quorate == b->quorate);
 }
 
@@ -336,13 +341,15 @@ static void put_head(struct run_table *table)
 		fputs("  ", table->to);
 		put_wrapped(table, 2, 2, scenario->description);
 	}
-	if (!table->columns) {
-		put_wrapped(
-			table, 0, 2,
-			"Each ring (A, B, ..., or alone); Q quorate, - not quorate, ~ in a sync; then its nodes.");
+	put_wrapped(
+		table, 0, 2,
+		table->columns
+			? "Each node: its ring (A, B, ..., or alone); Q quorate, - not quorate, ~ in a sync."
+			: "Each ring (A, B, ..., or alone); Q quorate, - not quorate, ~ in a sync; then its nodes.");
+	if (scenario->daemons)
+		put_wrapped(table, 0, 2, "On the way to the next ring: g totem gathers, r it recovers.");
+	if (!table->columns)
 		return;
-	}
-	put_wrapped(table, 0, 2, "Each node: its ring (A, B, ..., or alone); Q quorate, - not quorate, ~ in a sync.");
 	paint_table(table, BOLD);
 	fprintf(table->to, "%*s", (int)TIME_WIDTH, "     time s ");
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
@@ -402,6 +409,13 @@ static uint32_t number_of(struct run_table *table, const struct observation *obs
 	return table->ring_count++;
 }
 
+static void enter_ring(struct run_table *table, struct cell *cell, const struct observation *observation)
+{
+	cell->ring = number_of(table, observation);
+	cell->syncing = true;
+	cell->keeps = false;
+}
+
 static bool change_cell(struct run_table *table, const struct observation *observation)
 {
 	struct cell *cell = &table->cells[observation->node];
@@ -418,9 +432,7 @@ static bool change_cell(struct run_table *table, const struct observation *obser
 		cell->paused = observation->kind == OBSERVE_NODE_PAUSED;
 		return true;
 	case OBSERVE_RING:
-		cell->ring = number_of(table, observation);
-		cell->syncing = true;
-		cell->keeps = false;
+		enter_ring(table, cell, observation);
 		return true;
 	case OBSERVE_ACTIVATED:
 		cell->syncing = cell->keeps = false;
@@ -484,10 +496,41 @@ static bool is_told(const struct scenario *scenario, const struct observation *o
 	}
 }
 
+/* Nodes that enter the same state within a moment share a line, and each cause of a new ring is printed once. */
+static void observe_totem(struct run_table *table, const struct observation *observation)
+{
+	struct cell *cell = observation->number <= SRP_OPERATIONAL ? &table->cells[observation->node] : NULL;
+
+	if (!cell || !cell->up)
+		return;
+	if (observation->number != table->totem_event || observation->time_ns - table->time_ns >= LATER_NS) {
+		flush_changes(table);
+		table->time_ns = observation->time_ns;
+	}
+	table->totem_event = observation->number;
+	table->changed = true;
+	cell->totem = observation->number == SRP_GATHER ? 'g' : observation->number == SRP_RECOVERY ? 'r' : '\0';
+	if (observation->number == SRP_OPERATIONAL)
+		enter_ring(table, cell, observation);
+	if (observation->number != SRP_GATHER) {
+		*table->cause = '\0';
+	} else if (observation->text && strcmp(table->cause, observation->text) != 0) {
+		(void)snprintf(table->cause, sizeof table->cause, "%s", observation->text);
+		put_words(table, observation);
+	}
+}
+
 static void table_observe(void *ctx, const struct world_view *view, const struct observation *observation)
 {
 	struct run_table *table = ctx;
 
+	if (observation->kind == OBSERVE_TOTEM) {
+		observe_totem(table, observation);
+		return;
+	}
+	if (observation->kind == OBSERVE_LOG && !is_told(table->scenario, observation))
+		return;
+	table->totem_event = 0;
 	if (observation->time_ns != table->time_ns || observation->kind == OBSERVE_STEP_BEGIN ||
 	    observation->kind == OBSERVE_RUN_END)
 		flush_changes(table);

@@ -12,6 +12,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/world/outside.h"
 #include "sim/scenario/extra_info_key.h"
+#include "sim/world/real/totem_event.h"
 
 #define ROW_MIN 3u /* so many in a row, as delivered, are told by the first and the last */
 
@@ -412,6 +413,26 @@ static void put_node_event(const struct scenario *scenario, const struct observa
 	}
 }
 
+/* False: the event is only for the checker. */
+static bool put_totem_event(const struct scenario *scenario, const struct observation *observation, FILE *to)
+{
+	char id[NODE_ROOM];
+
+	if (observation->number > SRP_OPERATIONAL)
+		return false;
+	fprintf(to, "node %s ", node_called(scenario, observation->node, id));
+	if (observation->number == SRP_GATHER) {
+		fputs(observation->text ? "gathers: " : "gathers", to);
+		if (observation->text)
+			remark_print(scenario, observation->text, to);
+	} else {
+		fprintf(to, "%s ring %u.%llu",
+			observation->number == SRP_RECOVERY ? "recovers for" : "is operational on",
+			observation->ring.nodeid, (unsigned long long)observation->ring.seq);
+	}
+	return true;
+}
+
 static void put_reply(const struct observation *observation, FILE *to)
 {
 	const char *error = vq_error_name((int)observation->number);
@@ -531,6 +552,8 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 	case OBSERVE_POWER_LOST:
 		fprintf(to, "node %s has lost power", node_called(scenario, observation->node, id));
 		return true;
+	case OBSERVE_TOTEM:
+		return put_totem_event(scenario, observation, to);
 	case OBSERVE_SETTING:
 	case OBSERVE_PACKET_FAULT:
 	case OBSERVE_SPIN:

@@ -34,6 +34,8 @@ enum real_command_kind {
 	REAL_CMD_RELOAD,
 	REAL_CMD_CANCEL_WAIT_FOR_ALL,
 	REAL_CMD_KILL_NODE, /* nodeid */
+	/* about all nodes: reply with REAL_MSG_DELIVERED; each replaces the last */
+	REAL_CMD_AWAIT_DELIVERY, /* delivery */
 	/* to a device */
 	REAL_CMD_DEVICE_START,
 	REAL_CMD_DEVICE_STOP,
@@ -62,6 +64,10 @@ struct real_command {
 			bool fail;
 			uint64_t duration_ns;
 		} heuristics;
+		struct {
+			uint64_t nodes; /* as bits; 0: no reply is wanted */
+			bool needs_rotation;
+		} delivery;
 		struct real_call call;
 	};
 };
@@ -99,6 +105,13 @@ enum real_message_kind {
 	REAL_MSG_STORM,        /* packets, packet_limit */
 	REAL_MSG_PACKET_FAULT, /* value: the enum packet_fate of a datagram that it has sent on an open path */
 	REAL_MSG_SENT,         /* step: which starts now; datagrams: the last of each size in the previous step */
+	/* from its daemon's packets, in the order of enum srp_event */
+	REAL_MSG_GATHER,      /* value, text */
+	REAL_MSG_RECOVERY,    /* ring, entries: only their nodeid */
+	REAL_MSG_OPERATIONAL, /* likewise */
+	REAL_MSG_LEAVE,
+	REAL_MSG_TOKEN_START, /* ring, value */
+	REAL_MSG_DELIVERED,
 	/* about a node's device */
 	REAL_MSG_DEVICE_CONNECTED,
 	REAL_MSG_DEVICE_DISCONNECTED,

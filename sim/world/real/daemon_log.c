@@ -1,6 +1,5 @@
 #include "sim/world/real/daemon_log.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,7 +11,6 @@ static const struct {
 	{DAEMON_LOG_NEW_RING, "A new membership (", ""},
 	{DAEMON_LOG_SYNC_COMPLETED, "Completed service synchronization", ""},
 	{DAEMON_LOG_TOKEN_LOST, "A processor failed", ""},
-	{DAEMON_LOG_RETRANSMIT, "Retransmit List", ""},
 	{DAEMON_LOG_PROCESS_PAUSE, "Process pause detected", ""},
 	{DAEMON_LOG_RELOAD, "Config reload requested", ""},
 	{DAEMON_LOG_LINK_UP, "[KNET  ] rx: host: ", " is up"},
@@ -20,8 +18,6 @@ static const struct {
 	{DAEMON_LOG_NO_ACTIVE_LINKS, "[KNET  ] host: host: ", " has no active links"},
 	{DAEMON_LOG_UNDECRYPTED, "[KNET  ] rx: Unable to decrypt", ""},
 	{DAEMON_LOG_VOTEQUORUM_UNLOADED, "Service engine unloaded: corosync vote quorum", ""},
-	{DAEMON_LOG_RECOVERY, "entering RECOVERY state", ""},
-	{DAEMON_LOG_TOKEN_STARTED, "Sending initial ORF token", ""},
 	{DAEMON_LOG_FIXED_KEY, "[CFG   ] Modified entry '", " cannot be changed at run-time"},
 	{DAEMON_LOG_OUTSIDER, "[CPG   ] ", " can't mcast to group "},
 	{DAEMON_LOG_PROTOCOL_ERROR, " error   ", "[TOTEM ] "},
@@ -66,16 +62,6 @@ static void parse_version(struct daemon_log_line *parsed, const char *at)
 	}
 }
 
-/* ": 15 1c 1e " */
-static uint32_t count_frames(const char *at)
-{
-	uint32_t count = 0;
-
-	for (; *at; at++)
-		count += at[0] == ' ' && isxdigit((unsigned char)at[1]);
-	return count;
-}
-
 struct daemon_log_line daemon_log_parse(const char *line)
 {
 	struct daemon_log_line parsed = {.kind = DAEMON_LOG_OTHER};
@@ -90,8 +76,6 @@ struct daemon_log_line daemon_log_parse(const char *line)
 		parse_version(&parsed, rest);
 	else if (parsed.kind == DAEMON_LOG_NEW_RING)
 		parse_ring(&parsed, rest);
-	else if (parsed.kind == DAEMON_LOG_RETRANSMIT)
-		parsed.frames = count_frames(rest);
 	else if (parsed.kind == DAEMON_LOG_NO_ACTIVE_LINKS)
 		parsed.peer = read_number(&rest, 10);
 	else if (parsed.kind == DAEMON_LOG_FIXED_KEY || parsed.kind == DAEMON_LOG_PROTOCOL_ERROR)

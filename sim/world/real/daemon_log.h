@@ -13,7 +13,6 @@ enum daemon_log_kind {
 	DAEMON_LOG_NEW_RING,
 	DAEMON_LOG_SYNC_COMPLETED,
 	DAEMON_LOG_TOKEN_LOST,
-	DAEMON_LOG_RETRANSMIT,
 	DAEMON_LOG_PROCESS_PAUSE,
 	DAEMON_LOG_RELOAD,
 	DAEMON_LOG_LINK_UP,
@@ -21,8 +20,6 @@ enum daemon_log_kind {
 	DAEMON_LOG_NO_ACTIVE_LINKS,
 	DAEMON_LOG_UNDECRYPTED,
 	DAEMON_LOG_VOTEQUORUM_UNLOADED,
-	DAEMON_LOG_RECOVERY, /* this and the next are debug messages: see token_log.h */
-	DAEMON_LOG_TOKEN_STARTED,
 	DAEMON_LOG_FIXED_KEY,      /* a reload has modified a key that needs a restart */
 	DAEMON_LOG_OUTSIDER,       /* a client has sent to a group without joining it */
 	DAEMON_LOG_PROTOCOL_ERROR, /* any other error of totem, cpg, sync or cfg */
@@ -32,7 +29,6 @@ struct daemon_log_line {
 	enum daemon_log_kind kind;
 	uint32_t version[4]; /* STARTING: "3.1.10", or from git "3.1.10.45-2ab885ab". Some packages log none. */
 	uint32_t peer;       /* NO_ACTIVE_LINKS: its node id */
-	uint32_t frames;     /* RETRANSMIT: how many it lists */
 	bool has_ring_id;    /* NEW_RING, except in corosync 2, which logs an address */
 	struct vq_ring_id ring;
 	const char *detail;        /* FIXED_KEY: the line from the key on; PROTOCOL_ERROR: from the subsystem on */

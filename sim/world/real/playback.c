@@ -268,7 +268,7 @@ static bool cluster_is_behind(const struct world *world, const struct input_entr
 static bool must_wait(const struct world *world, const struct input_entry *entry, uint64_t next_ns)
 {
 	const struct state *state = state_of(world);
-	bool cluster_is_busy = queue_of(world)->count > state->timers_queued;
+	bool cluster_is_busy = queue_of(world)->count > state->timers_queued || real_daemons_are_busy(world);
 	bool script_waits = state->now_ns < state->script.until_ns;
 
 	if (script_waits && follows_last_wait(world, entry))

@@ -15,11 +15,13 @@
 #include "sim/world/real/daemon_spin.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/real/real_workload.h"
+#include "sim/world/real/totem_event.h"
 
-/* How long no message may arrive before the cluster counts as settled. */
-#define QUIET_NS (300 * SCENARIO_MS)
-/* A sync that a device held resumes only with the token, which an idle ring holds back. */
-#define QUIET_WITH_DEVICE_NS (1000 * SCENARIO_MS)
+/* Programs and quorum devices have timers and connections that no packet of totem shows. */
+#define REACTION_NS (300 * SCENARIO_MS)
+#define DEVICE_REACTION_NS (1000 * SCENARIO_MS) /* corosync-qdevice takes 250 ms for each exchange */
+/* Between checks for the timeout, and for the timers of devices. */
+#define RECHECK_NS (300 * SCENARIO_MS)
 /* Query results that are older may have been outdated by the daemons' timers. */
 #define FRESH_NS (50 * SCENARIO_MS)
 #define SETTLE_MARGIN_NS (2000 * SCENARIO_MS)
@@ -40,36 +42,39 @@
 
 #define NO_ANSWER_TEXT "a daemon has answered no call for 120 s, on paths that carry no stable ring"
 
-enum settle_phase { UNSETTLED, QUERYING, SETTLED };
+enum settle_phase { UNSETTLED, DELIVERING, QUERYING, SETTLED };
 enum armed_crash { NOT_ARMED, ARMED_BY_PACKET, ARMED_BY_REQUEST /* of corosync-cfgtool -k */ };
-enum real_event { CHECK_SETTLED, SNAPSHOT_DONE, QUERY_TIMEOUT };
+enum real_event { CHECK_SETTLED, RECHECK_SETTLED, SNAPSHOT_DONE, QUERY_TIMEOUT };
 
 struct real_cluster {
-	uint64_t change_ns;          /* of the last fault, start or other step that acts */
-	uint64_t activity_ns;        /* of the last change or message */
-	uint64_t loss_ns;            /* 1 + the time of the first loss since the cluster last settled; 0: none */
-	uint64_t fault_ns;           /* of the last packet fault, or cut of a single link; 0: none */
-	uint64_t changed_nodes;      /* as bits, since the cluster last settled; all for a change of the network */
-	uint64_t storm_packets;      /* above the limit, while rings were forming */
-	uint64_t query_ns;           /* of the last query */
-	uint64_t snapshot_end_ns;    /* 1 + the time of the last take_snapshot() */
-	uint32_t round;              /* of the last query; answers to earlier ones are ignored */
-	uint32_t unanswered;         /* monitors that have yet to answer it */
-	uint32_t recorded_round;     /* with anchored inputs: the last that was answered in this step; 0: none */
-	uint32_t phase;              /* enum settle_phase */
-	uint32_t check_is_queued;    /* a CHECK_SETTLED event */
-	uint32_t was_unsettled;      /* just before change_ns */
-	uint32_t lost_while_forming; /* a node or link was lost before the cluster had settled */
-	uint32_t snapshot_is_pending;
-	uint32_t is_refresh;          /* the last query only repeats one whose answers had become old */
-	uint32_t changed_since_query; /* a sync has ended, so the answers may be from before it */
-	uint32_t sends_message;       /* the last step that acts makes a daemon send a message to its ring */
+	uint64_t change_ns;     /* from which the timeout counts */
+	uint64_t activity_ns;   /* of the last change or message */
+	uint64_t delivering_ns; /* when that phase began */
+	uint64_t unrotated;     /* nodes whose token may get lost: a node or a path has changed since it went round */
+	uint64_t storm_packets; /* above the limit, while rings were forming */
+	uint64_t query_ns;      /* of the last query */
+	uint64_t snapshot_end_ns; /* 1 + the time of the last take_snapshot() */
+	uint32_t changes;         /* of nodes and paths, since the last wait has ended */
+	uint32_t round;           /* of the last query; answers to earlier ones are ignored */
+	uint32_t unanswered;      /* monitors that have yet to answer it */
+	uint32_t recorded_round;  /* with anchored inputs: the last that was answered in this step; 0: none */
+	uint8_t phase;            /* enum settle_phase */
+	uint8_t is_queued[2];     /* CHECK_SETTLED, RECHECK_SETTLED */
+	uint8_t has_packets;
+	uint8_t lacks_packets; /* a daemon is up without any, as in recordings of earlier releases */
+	uint8_t has_delivered; /* the last wait has ended with that, and not with the timeout */
+	uint8_t snapshot_is_pending;
+	uint8_t is_refresh;          /* the last query only repeats one whose answers had become old */
+	uint8_t changed_since_query; /* a sync has ended, so the answers may be from before it */
+	uint8_t changed_node;        /* the last */
+	uint8_t reserved[6];
 };
 
 struct real_node {
-	struct vq_ring_id ring;  /* seq 0: none yet */
-	uint32_t recorded_round; /* with anchored inputs: the last that it has answered */
-	uint8_t is_up;           /* it has accepted its corosync.conf, and serves clients */
+	struct vq_ring_id ring;   /* as its monitor has it; seq 0: none yet */
+	uint64_t operational_seq; /* of its ring, by its packets; 0: it gathers or recovers */
+	uint32_t recorded_round;  /* with anchored inputs: the last that it has answered */
+	uint8_t is_up;            /* it has accepted its corosync.conf, and serves clients */
 	uint8_t in_sync;
 	uint8_t quorate;
 	uint8_t is_held;        /* a device holds its sync */
@@ -167,14 +172,17 @@ static bool can_answer(const struct world *world, uint32_t node)
 /* Does its ring consist of exactly the nodes that it can reach, and are they on the same one? */
 static bool has_expected_ring(const struct world *world, uint32_t node)
 {
-	if (!real_node(world, node)->is_up || !real_node(world, node)->ring.seq)
+	const struct real_node *real = real_node(world, node);
+
+	if (!real->is_up || !real->ring.seq ||
+	    (cluster_of(world)->has_packets && real->operational_seq != real->ring.seq))
 		return false;
 	for (uint32_t other = 0; other < world->node_count; other++) {
 		bool is_member = set_has(ring_set(world, node), other);
 
 		if (is_member != nodes_reach(world, node, other) ||
 		    (is_member && real_node(world, other)->is_up &&
-		     real_node(world, other)->ring.seq != real_node(world, node)->ring.seq))
+		     real_node(world, other)->ring.seq != real->ring.seq))
 			return false;
 	}
 	return true;
@@ -207,25 +215,6 @@ static bool all_have_expected_rings(const struct world *world)
 	return true;
 }
 
-/*
- * Does the process group match the ring on every node? A lost join message is retransmitted only with the token, which an
- * idle ring holds back, so a mismatch is accepted only after a token timeout.
- */
-static bool groups_have_settled(const struct world *world)
-{
-	uint64_t token_ms = 0;
-	bool all_match = true;
-
-	for (uint32_t node = 0; node < world->node_count; node++) {
-		if (!can_answer(world, node) || real_node(world, node)->in_sync)
-			continue;
-		if (daemon_times(world, node).token_ms > token_ms)
-			token_ms = daemon_times(world, node).token_ms;
-		all_match = all_match && set_equals(set_words(world), group_set(world, node), ring_set(world, node));
-	}
-	return all_match || state_of(world)->now_ns >= cluster_of(world)->activity_ns + token_ms * SCENARIO_MS;
-}
-
 /* Do the links form separate, fully connected partitions? If not, daemons form ring after ring and serve no client. */
 static bool has_clean_partitions(const struct world *world)
 {
@@ -239,47 +228,79 @@ static bool has_clean_partitions(const struct world *world)
 	return true;
 }
 
-/* Changes that overlap can cost the nodes three consensus timeouts before they meet again. */
-static uint64_t rounds_to_settle(const struct world *world)
-{
-	const struct real_cluster *cluster = cluster_of(world);
-	const bool may_overlap = cluster->lost_while_forming || cluster->changed_nodes & (cluster->changed_nodes - 1);
-
-	return may_overlap && has_clean_partitions(world) && !all_have_expected_rings(world) ? 4 : 2;
-}
-
-/* After some cuts the rings are unpredictable, or never stop changing. The cluster then counts as settled after a timeout. */
+/*
+ * After some cuts the rings are unpredictable, or never stop changing. The cluster then counts as settled after a timeout.
+ * Changes that overlap can cost the nodes three consensus timeouts before they meet again.
+ */
 static bool has_timed_out(const struct world *world)
 {
-	uint64_t change_ms = longest_change_ms(world);
+	const uint64_t rounds =
+		cluster_of(world)->changes > 1 && has_clean_partitions(world) && !all_have_expected_rings(world) ? 4
+														 : 2;
 
 	return state_of(world)->now_ns >=
-	       cluster_of(world)->change_ns + rounds_to_settle(world) * change_ms * SCENARIO_MS + SETTLE_MARGIN_NS +
+	       cluster_of(world)->change_ns + rounds * longest_change_ms(world) * SCENARIO_MS + SETTLE_MARGIN_NS +
 		       2 * real_clients_slowest_ns(world) + 4 * real_devices_slowest_ns(world);
 }
 
-/* After a lost packet, a message waits for the retransmission of the token, or for rotations that an idle ring holds back. */
-static uint64_t retransmission_ns(const struct world *world)
+/* When the clients and programs have had time to react to the last activity. */
+static uint64_t reacted_ns(const struct world *world)
 {
-	const struct real_cluster *cluster = cluster_of(world);
-	uint64_t token_ns = daemon_times(world, 0).token_ms * SCENARIO_MS;
+	const struct scenario *scenario = world->scenario;
+	const bool is_opaque = scenario->program_count || scenario->pacemaker || cluster_of(world)->lacks_packets;
 
-	return cluster->sends_message && cluster->fault_ns && cluster->fault_ns + token_ns >= cluster->change_ns
-		       ? token_ns
-		       : 0;
+	return cluster_of(world)->activity_ns + real_clients_slowest_ns(world) +
+	       (scenario_is_served(scenario) ? DEVICE_REACTION_NS
+		: is_opaque                  ? REACTION_NS
+					     : 0);
 }
 
-static uint64_t quiet_ns(const struct world *world)
+static bool takes_part(const struct world *world, uint32_t node)
 {
-	return (has_device(world) ? QUIET_WITH_DEVICE_NS : QUIET_NS) + real_clients_slowest_ns(world) +
-	       retransmission_ns(world);
+	return can_answer(world, node) && node_of(world, node)->off_list != DROPPED;
 }
 
-static void schedule_check(struct world *world, uint64_t time_ns)
+/* A monitor that connects during a sync takes its snapshot for the end of it. */
+static bool ring_is_in_sync(const struct world *world, uint32_t node)
 {
+	for (uint32_t member = 0; member < world->node_count; member++)
+		if (set_has(ring_set(world, node), member) && real_node(world, member)->in_sync)
+			return true;
+	return false;
+}
+
+/* Is all done but for messages that may be under way? A monitor joins its group some time after the first sync. */
+static bool awaits_only_delivery(const struct world *world)
+{
+	const uint64_t now_ns = state_of(world)->now_ns;
+
+	for (uint32_t node = 0; node < world->node_count; node++)
+		if (takes_part(world, node) && !set_has(group_set(world, node), node) &&
+		    !ring_is_in_sync(world, node))
+			return false;
+	return now_ns >= reacted_ns(world) && all_have_expected_rings(world) &&
+	       (real_devices_have_settled(world) ||
+		now_ns >= cluster_of(world)->activity_ns + real_devices_slowest_ns(world));
+}
+
+static void schedule_check(struct world *world, enum real_event check, uint64_t time_ns)
+{
+	if (cluster_of(world)->is_queued[check])
+		return;
 	world_reserve(world, 1, 0);
-	cluster_of(world)->check_is_queued = 1;
-	participant_event(world, &real_daemons, time_ns, false, (struct event){.detail = CHECK_SETTLED});
+	cluster_of(world)->is_queued[check] = 1;
+	participant_event(world, &real_daemons, time_ns, check == RECHECK_SETTLED, (struct event){.detail = check});
+}
+
+bool real_daemons_are_busy(const struct world *world)
+{
+	return layout_of(world) && cluster_of(world)->phase < QUERYING;
+}
+
+static void withdraw_request(struct world *world)
+{
+	if (cluster_of(world)->phase == DELIVERING)
+		real_command_send(world, 0, CLIENT_MONITOR, &(struct real_command){.kind = REAL_CMD_AWAIT_DELIVERY});
 }
 
 void real_daemons_unsettle(struct world *world)
@@ -287,33 +308,21 @@ void real_daemons_unsettle(struct world *world)
 	struct real_cluster *cluster = cluster_of(world);
 
 	cluster->activity_ns = state_of(world)->now_ns;
-	if (cluster->phase != UNSETTLED && has_timed_out(world))
+	if (cluster->phase >= QUERYING && cluster->has_delivered)
+		cluster->change_ns = cluster->activity_ns;
+	if (cluster->phase >= QUERYING && has_timed_out(world))
 		return;
+	withdraw_request(world);
 	cluster->phase = UNSETTLED;
-	if (!cluster->check_is_queued)
-		schedule_check(world, cluster->activity_ns + quiet_ns(world));
+	cluster->is_refresh = 0;
+	schedule_check(world, CHECK_SETTLED, reacted_ns(world));
 }
 
-/* knet uses a path again only seconds after an outage, so the ring may still break although it looks as expected. */
-static bool links_may_be_down(const struct world *world)
+/* Restarts the timeout, too. */
+static void note_change(struct world *world, bool may_lose_token)
 {
-	uint64_t loss_ns = cluster_of(world)->loss_ns;
-
-	return loss_ns && scenario_transport(world->scenario) == TRANSPORT_KNET &&
-	       state_of(world)->now_ns >= loss_ns + daemon_times(world, 0).token_ms / 4 * SCENARIO_MS;
-}
-
-/* Restarts the timeout, too. is_loss: the change removes a node or a link. */
-static void note_change(struct world *world, bool is_loss)
-{
-	struct real_cluster *cluster = cluster_of(world);
-
-	if (cluster->change_ns != state_of(world)->now_ns)
-		cluster->was_unsettled = cluster->phase != SETTLED;
-	cluster->change_ns = state_of(world)->now_ns;
-	cluster->lost_while_forming |= (is_loss || links_may_be_down(world)) && cluster->was_unsettled;
-	if (is_loss && !cluster->loss_ns)
-		cluster->loss_ns = 1 + cluster->change_ns;
+	cluster_of(world)->change_ns = state_of(world)->now_ns;
+	cluster_of(world)->unrotated |= may_lose_token ? UINT64_MAX : 0;
 	real_daemons_unsettle(world);
 }
 
@@ -357,8 +366,6 @@ static void send_queries(struct world *world)
 /* The cluster has settled once all monitors have answered. */
 static void send_final_queries(struct world *world)
 {
-	cluster_of(world)->lost_while_forming = 0;
-	cluster_of(world)->loss_ns = cluster_of(world)->changed_nodes = 0;
 	cluster_of(world)->phase = QUERYING;
 	for (uint32_t node = 0; node < world->node_count; node++)
 		if (can_answer(world, node))
@@ -411,24 +418,64 @@ static void report_hung_daemons(struct world *world)
 			daemon_ended(world, node, HANG_TEXT);
 }
 
-static void check_settled(struct world *world)
+static void end_wait(struct world *world, enum srp_event how)
 {
-	uint64_t now_ns = state_of(world)->now_ns, activity_ns = cluster_of(world)->activity_ns;
-	bool is_quiet = now_ns >= activity_ns + quiet_ns(world);
-	bool devices_are_done =
-		real_devices_have_settled(world) || now_ns >= activity_ns + real_devices_slowest_ns(world);
+	struct real_cluster *cluster = cluster_of(world);
+	const bool is_restless =
+		cluster->phase == DELIVERING && !playback_is_on(world) &&
+		state_of(world)->now_ns >= cluster->delivering_ns + longest_change_ms(world) * SCENARIO_MS;
 
-	cluster_of(world)->check_is_queued = cluster_of(world)->is_refresh = 0;
-	/*
-	 * If a node is lost while a ring forms, the others may be on a ring with it that they have not reported. They then seem to
-	 * have the expected ring until they miss the token, so only the timeout can decide.
-	 */
-	if ((is_quiet && devices_are_done && !cluster_of(world)->lost_while_forming &&
-	     all_have_expected_rings(world) && groups_have_settled(world)) ||
-	    has_timed_out(world))
-		send_final_queries(world);
+	cluster->changes = 0;
+	cluster->has_delivered = how == SRP_DELIVERED;
+	if (cluster->has_delivered)
+		cluster->unrotated = 0;
 	else
-		schedule_check(world, (is_quiet ? now_ns : activity_ns) + quiet_ns(world));
+		withdraw_request(world);
+	observe(world, &(struct observation){.kind = OBSERVE_TOTEM,
+					     .node = NONE,
+					     .client = NONE,
+					     .number = how,
+					     .context = how == SRP_TIMEOUT && is_restless});
+	send_final_queries(world);
+}
+
+/* A sync that a device has released resumes only with the token. */
+static void await_delivery(struct world *world)
+{
+	struct real_cluster *cluster = cluster_of(world);
+	struct real_command command = {.kind = REAL_CMD_AWAIT_DELIVERY};
+
+	for (uint32_t node = 0; node < world->node_count && cluster->has_packets; node++)
+		if (takes_part(world, node)) {
+			command.delivery.nodes |= UINT64_C(1) << node;
+			command.delivery.needs_rotation |=
+				real_node(world, node)->in_sync || cluster->unrotated >> node & 1;
+		}
+	if (!command.delivery.nodes) {
+		end_wait(world, SRP_DELIVERED);
+		return;
+	}
+	cluster->phase = DELIVERING;
+	cluster->delivering_ns = state_of(world)->now_ns;
+	real_command_send(world, 0, CLIENT_MONITOR, &command);
+	schedule_check(world, RECHECK_SETTLED, state_of(world)->now_ns + RECHECK_NS);
+}
+
+static void check_settled(struct world *world, enum real_event check)
+{
+	const uint64_t now_ns = state_of(world)->now_ns;
+
+	cluster_of(world)->is_queued[check] = 0;
+	if (cluster_of(world)->phase >= QUERYING)
+		return;
+	if (cluster_of(world)->phase == UNSETTLED && awaits_only_delivery(world))
+		await_delivery(world);
+	else if (has_timed_out(world))
+		end_wait(world, SRP_TIMEOUT);
+	else if (now_ns < reacted_ns(world))
+		schedule_check(world, CHECK_SETTLED, reacted_ns(world));
+	else
+		schedule_check(world, RECHECK_SETTLED, now_ns + RECHECK_NS);
 }
 
 static bool is_stale(const struct world *world, struct event event)
@@ -439,8 +486,8 @@ static bool is_stale(const struct world *world, struct event event)
 
 static void daemons_event(struct world *world, struct event event)
 {
-	if ((uint8_t)event.detail == CHECK_SETTLED)
-		check_settled(world);
+	if ((uint8_t)event.detail <= RECHECK_SETTLED)
+		check_settled(world, (enum real_event)(uint8_t)event.detail);
 	else if ((uint8_t)event.detail == SNAPSHOT_DONE)
 		cluster_of(world)->snapshot_is_pending = 0;
 	else if (!is_stale(world, event))
@@ -463,6 +510,7 @@ static void mark_up(struct world *world, uint32_t node)
 	if (real_node(world, node)->is_up)
 		return;
 	real_node(world, node)->is_up = 1;
+	cluster_of(world)->lacks_packets = !cluster_of(world)->has_packets;
 	real_daemon_observe_file(world, OBSERVE_NODE_UP, node);
 }
 
@@ -590,37 +638,16 @@ static void handle_node_info(struct world *world, uint32_t node, const struct re
 		*last_info(world, node, (uint32_t)other) = (struct vq_reply){message->error, message->info};
 }
 
-/* While each sync is interrupted, votequorum counts the members of a ring that the monitor never hears of. */
-static bool misses_a_member(const struct world *world, uint32_t node)
-{
-	for (uint32_t other = 0; other < world->node_count; other++)
-		if (set_has(ring_set(world, node), other) && last_info(world, node, other)->error == VQ_OK &&
-		    last_info(world, node, other)->info.node_state == VQ_STATE_DEAD)
-			return true;
-	return false;
-}
-
-/* When to query again because the node's answer is about to change; 0: it is final. */
-static uint64_t answer_changes_ns(const struct world *world, uint32_t node)
-{
-	if (misses_a_member(world, node))
-		return state_of(world)->now_ns + quiet_ns(world);
-	/* An older message of a daemon can overwrite the vote that its device has cast. The next poll restores it. */
-	if (real_device_vote_differs(world, node, &last_info(world, node, node)->info))
-		return cluster_of(world)->activity_ns + device_times(world, node).cast_ns + QUIET_NS;
-	return 0;
-}
-
-static void await_final_answers(struct world *world)
+/* An older message of a daemon can overwrite the vote that its device has cast. The next poll restores it. */
+static void await_device_polls(struct world *world)
 {
 	for (uint32_t node = 0; node < world->node_count && !has_timed_out(world); node++) {
-		const uint64_t due_ns = can_answer(world, node) ? answer_changes_ns(world, node) : 0;
-
-		if (due_ns <= state_of(world)->now_ns)
+		if (!can_answer(world, node) ||
+		    !real_device_vote_differs(world, node, &last_info(world, node, node)->info) ||
+		    state_of(world)->now_ns >= reacted_ns(world) + device_times(world, node).cast_ns)
 			continue;
 		cluster_of(world)->phase = UNSETTLED;
-		if (!cluster_of(world)->check_is_queued)
-			schedule_check(world, due_ns);
+		schedule_check(world, CHECK_SETTLED, reacted_ns(world) + device_times(world, node).cast_ns);
 	}
 }
 
@@ -641,24 +668,12 @@ static void handle_query_done(struct world *world, uint32_t node, uint32_t round
 	cluster->phase = SETTLED;
 	if (cluster->is_refresh) /* a daemon that always answers slowly would otherwise be queried for ever */
 		cluster->query_ns = state_of(world)->now_ns;
-	await_final_answers(world);
-}
-
-/* Frames that are too large for a path are retransmitted without end, but only until the scenario heals it. */
-static bool has_limited_mtu(const struct world *world)
-{
-	bool is_limited = false;
-
-	for (uint32_t i = 0; i <= state_of(world)->script.step && i < world->scenario->step_count; i++)
-		is_limited = world->scenario->steps[i].link_mtu ||
-			     (is_limited && world->scenario->steps[i].verb != VERB_HEAL);
-	return is_limited;
+	await_device_polls(world);
 }
 
 static void count_storm(struct world *world, const struct real_message *message)
 {
-	/* Messages over a path that is cut are retransmitted for as long as the token passes. */
-	if (all_have_expected_rings(world) || has_limited_mtu(world) || !has_clean_partitions(world))
+	if (all_have_expected_rings(world) || !has_clean_partitions(world))
 		return;
 	cluster_of(world)->storm_packets += message->packets - message->packet_limit;
 	if (cluster_of(world)->storm_packets > STORM_PACKETS_MAX)
@@ -673,6 +688,27 @@ static void observe_spin(struct world *world, uint32_t node, const struct real_m
 					     .client = NONE,
 					     .number = message->value,
 					     .context = context});
+}
+
+static void handle_totem(struct world *world, uint32_t node, const struct real_message *message)
+{
+	const enum srp_event event = (enum srp_event)(message->kind - REAL_MSG_GATHER + SRP_GATHER);
+	uint64_t members[(REAL_NODES_MAX + 63) / 64];
+
+	cluster_of(world)->has_packets = 1;
+	observe_members(world,
+			(struct observation){.kind = OBSERVE_TOTEM,
+					     .node = node,
+					     .number = event,
+					     .context = message->value,
+					     .ring = message->ring,
+					     .text = event == SRP_GATHER && *message->text ? message->text : NULL},
+			members, message);
+	if (event > SRP_OPERATIONAL)
+		return;
+	real_node(world, node)->operational_seq = event == SRP_OPERATIONAL ? message->ring.seq : 0;
+	cluster_of(world)->unrotated &= ~((uint64_t)(event == SRP_OPERATIONAL) << node);
+	real_daemons_unsettle(world);
 }
 
 static void monitor_receive(struct world *world, uint32_t node, const struct real_message *message)
@@ -707,8 +743,18 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 		observe_node(world, OBSERVE_SETTING, node, message->value, message->text);
 		break;
 	case REAL_MSG_PACKET_FAULT:
-		cluster_of(world)->fault_ns = state_of(world)->now_ns;
 		observe_node(world, OBSERVE_PACKET_FAULT, node, message->value, NULL);
+		break;
+	case REAL_MSG_GATHER:
+	case REAL_MSG_RECOVERY:
+	case REAL_MSG_OPERATIONAL:
+	case REAL_MSG_LEAVE:
+	case REAL_MSG_TOKEN_START:
+		handle_totem(world, node, message);
+		break;
+	case REAL_MSG_DELIVERED: /* in an anchored replay it may come before the request */
+		if (cluster_of(world)->phase < QUERYING)
+			end_wait(world, SRP_DELIVERED);
 		break;
 	case REAL_MSG_SPIN:
 		observe_spin(world, node, message, message->has_input ? SPINS_ON_INPUT : SPINS_IDLE);
@@ -730,9 +776,6 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 	default:
 		real_device_receive(world, node, message);
 		real_admin_receive(world, node, message);
-		/* The token was held up for longer than the quiet period, and other nodes have yet to reload. */
-		if (message->kind == REAL_MSG_RELOAD_END && cluster_of(world)->phase == QUERYING)
-			real_daemons_unsettle(world);
 	}
 }
 
@@ -778,37 +821,34 @@ static bool daemons_have_settled(const struct world *world)
 
 static void daemons_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
-	bool is_loss = event == NODE_LOSES_POWER || event == NODE_PAUSES ||
-		       (event == NODE_DIES && node_of(world, node)->leaving != LEFT);
+	struct real_cluster *cluster = cluster_of(world);
 
 	if (event == NODE_DIES || event == NODE_LOSES_POWER) {
 		*real_node(world, node) =
 			(struct real_node){.is_exiting = event == NODE_DIES && real_node(world, node)->is_exiting};
 		memset(group_set(world, node), 0, set_bytes(world));
 	}
-	cluster_of(world)->changed_nodes |= UINT64_C(1) << node % REAL_NODES_MAX;
-	note_change(world, is_loss);
+	/* A restart that is quicker than knet's pings is one change. */
+	cluster->changes +=
+		event != NODE_BOOTS || cluster->changes != 1 || node != cluster->changed_node ||
+		state_of(world)->now_ns >= cluster->change_ns + daemon_times(world, node).token_ms / 4 * SCENARIO_MS;
+	cluster->changed_node = (uint8_t)node;
+	note_change(world, true);
 }
 
 static void daemons_step(struct world *world, const struct step *step)
 {
 	if (step->verb != VERB_NONE)
 		cluster_of(world)->recorded_round = 0;
-	if (step->verb == VERB_NONE || step->verb == VERB_WAIT)
-		return;
-	cluster_of(world)->sends_message = step->verb == VERB_SETEXPECTED || step->verb == VERB_SETVOTES ||
-					   step->verb == VERB_RELOAD || step->verb == VERB_CANCEL_WAIT_FOR_ALL ||
-					   (step->verb >= VERB_QDEVICE_REGISTER && step->verb <= VERB_SET_EXTRA_INFO);
-	note_change(world, false);
+	if (step->verb != VERB_NONE && step->verb != VERB_WAIT)
+		note_change(world, false);
 }
 
 static void daemons_network(struct world *world, const struct step *step)
 {
-	/* knet goes on sending over the link until it notices. */
-	if (step && step->verb == VERB_LINK && step->link_has_number && step->link_has_up && !step->link_up)
-		cluster_of(world)->fault_ns = state_of(world)->now_ns;
-	cluster_of(world)->changed_nodes = UINT64_MAX;
-	note_change(world, step && step->verb != VERB_HEAL);
+	(void)step;
+	cluster_of(world)->changes += 2; /* the paths of several nodes */
+	note_change(world, true);
 }
 
 const struct participant real_daemons = {
@@ -890,13 +930,18 @@ static uint32_t real_device_file(const struct world *world, uint32_t node)
 
 static bool real_has_settled(struct world *world)
 {
-	const struct real_cluster *cluster = cluster_of(world);
+	struct real_cluster *cluster = cluster_of(world);
 	const bool is_old = state_of(world)->now_ns > cluster->query_ns + FRESH_NS;
 
 	/* Once only: rings may never stop changing. */
 	if (world_at_rest(world) && (is_old || (cluster->changed_since_query && !cluster->is_refresh))) {
-		cluster_of(world)->is_refresh = 1;
-		send_final_queries(world);
+		cluster->is_refresh = 1;
+		if (cluster->has_delivered && !playback_is_on(world)) {
+			cluster->change_ns = state_of(world)->now_ns;
+			await_delivery(world);
+		} else {
+			send_final_queries(world);
+		}
 	}
 	return world_at_rest(world);
 }

@@ -11,6 +11,8 @@
 /* ---- real_daemons.c ---- */
 /* Something has happened, so the cluster has to settle again. */
 void real_daemons_unsettle(struct world *world);
+/* Does the world wait for them to settle? Also without real daemons. */
+bool real_daemons_are_busy(const struct world *world);
 /* A client has lost its connection. During a clean stop that happens shortly before the daemon exits. */
 void real_daemon_disconnected(struct world *world, uint32_t node);
 /* Is this input the first message after a daemon's start? */

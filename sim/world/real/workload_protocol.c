@@ -12,7 +12,7 @@ static const char *const kind_names[WORKLOAD_KIND_COUNT] = {
 	[WORKLOAD_DELIVER] = "deliver", [WORKLOAD_CORRUPT] = "corrupt",     [WORKLOAD_SENT] = "sent",
 	[WORKLOAD_ENDING] = "ending",   [WORKLOAD_GONE] = "gone",           [WORKLOAD_TRACKSTART] = "trackstart",
 	[WORKLOAD_TRACKED] = "tracked", [WORKLOAD_UNTRACKED] = "untracked", [WORKLOAD_NODELIST] = "nodelist",
-	[WORKLOAD_QUORUM] = "quorum",   [WORKLOAD_QUORATE] = "quorate",     [WORKLOAD_TOKENS] = "tokens",
+	[WORKLOAD_QUORUM] = "quorum",   [WORKLOAD_QUORATE] = "quorate",
 };
 
 enum report_key_type { KEY_NUMBER, KEY_LIST, KEY_WORD, KEY_REST_OF_LINE };

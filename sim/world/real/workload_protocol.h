@@ -53,7 +53,6 @@ enum workload_report_kind {
 	WORKLOAD_BLOCKED, /* call: it has not returned, or only with CS_ERR_TRY_AGAIN */
 	WORKLOAD_CRASHED, /* call, error: the signal */
 	WORKLOAD_AUDITED,
-	WORKLOAD_TOKENS, /* seq: stats.srp.orf_token_tx (token_log.h); size: its recoveries */
 	/* from any client */
 	WORKLOAD_ERROR, /* call, error, flags: the result that was due */
 	WORKLOAD_WRONG, /* call, text: what it should do, WORKLOAD_GOT, and what it did */
