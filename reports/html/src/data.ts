@@ -79,6 +79,8 @@ export interface TraceEntry {
   refused?: string;
   event?: string;
   notification?: string;
+  /** of a real daemon: gather, recovery, operational, and events for the checker */
+  totem?: string;
   context?: number;
   ring?: [number, number];
   /** of libquorum's model 0, instead of ring */

@@ -54,6 +54,7 @@ export const NODE_SYMBOLS: Record<string, { name: string; path: string }> = {
   node_paused: { name: "pause", path: "M-5,-6H-1.5V6H-5ZM1.5,-6H5V6H1.5Z" },
   node_resumed: { name: "resume", path: "M-5.5,-6H-3V6H-5.5ZM-0.5,-6L6,0L-0.5,6Z" },
   reloaded: { name: "reload, cancel_wait_for_all", path: "M0,-5.5A5.5,5.5 0 1 0 5.5,0H2A2,2 0 1 1 0,-2Z" },
+  totem: { name: "a real daemon gathers; its tooltip says why", path: "M-6,-5L0,-1.5L6,-5V-1L0,5L-6,-1Z" },
   client_died: { name: "client's process dies", path: "M-1.5,-7H1.5V-3H5V0H1.5V7H-1.5V0H-5V-3H-1.5Z" },
 };
 
@@ -306,6 +307,7 @@ function Spans({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PictureP
           <rect class="body" x={x} y={Y(row) + 3} width={width} height={ROW - 6} />
           {!span.quorate && <rect x={x} y={Y(row) + 3} width={width} height={ROW - 6} fill="url(#no-quorum)" />}
           {!span.active && <rect x={x} y={Y(row) + 3} width={width} height={ROW - 6} fill="url(#syncing)" />}
+          {span.totem && <line class="forming" x1={x} x2={x + width} y1={Y(row) + ROW - 2} y2={Y(row) + ROW - 2} />}
           {label && !(span.quorate && span.active) && <rect class="plate" x={labelX - 2} y={Y(row) + LABEL_Y - 9.5} width={label.length * LETTER + 3} height={13} />}
           {label && <text x={labelX} y={Y(row) + LABEL_Y} class="span-words">{label}</text>}
         </g>,
@@ -394,9 +396,9 @@ function ProgramLane({ program, last, axis, y, from, to, X }: LaneProps & { prog
 /** As much of a span's ring, state and members as fits. */
 function spanLabel(span: Span, width: number, nodeName: NodeNamer): string {
   const name = ringName(span.ring!);
-  const state = span.active ? (span.quorate ? "" : " no quorum") : " syncing";
+  const state = span.totem ? ` ${span.totem}` : span.active ? (span.quorate ? "" : " no quorum") : " syncing";
   const fits = (label: string) => label.length * LETTER <= width - 8;
-  return [`${name}${state} {${ranges(span.members, nodeName)}}`, `${name}${state}`, `${name}${state && (span.active ? " ✗" : " ~")}`, name].find(fits) ?? "";
+  return [`${name}${state} {${ranges(span.members, nodeName)}}`, `${name}${state}`, `${name}${state && (span.totem ? ` ${span.totem[0]}` : span.active ? " ✗" : " ~")}`, name].find(fits) ?? "";
 }
 
 const LETTER = 6.2;

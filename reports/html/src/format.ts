@@ -84,6 +84,8 @@ export const DEVICE_EVENT = { ends: 1, loses: 3, dropped: 4, given: 5, refused: 
 /** Events that merely follow another one immediately. */
 const ECHOES = [DEVICE_EVENT.casts, DEVICE_EVENT.castsNot, DEVICE_EVENT.heard];
 
+const TOTEM_STATES = ["gather", "recovery", "operational"];
+
 const KIND_OF_EVENT: Record<string, EventKind> = {
   step_begin: "step", step_end: "step", run_end: "step", node_up: "node", node_down: "node", node_paused: "node",
   node_resumed: "node", reloaded: "node", cancel_wait_for_all: "node", client_died: "node", reach: "reach", ring: "ring",
@@ -99,6 +101,7 @@ function kindOf(entry: TraceEntry): EventKind {
   if (entry.program !== undefined) return "program";
   if (entry.fenced !== undefined) return "node";
   if (entry.event === "log" || entry.event === "power_lost") return "log";
+  if (entry.totem) return !TOTEM_STATES.includes(entry.totem) ? "echo" : entry.text ? "node" : "ring";
   if (entry.event === "device") return ECHOES.includes(entry.value!) ? "echo" : "device";
   return KIND_OF_EVENT[entry.event!] ?? "notice";
 }
@@ -116,6 +119,20 @@ function notification(kind: string, entry: TraceEntry, nodeName: NodeNamer): str
   if (kind === "nodelist") return `nodelist: ring ${ringName(entry.ring!)}, members ${ranges(entry.members!, nodeName)}${changes(entry, nodeName)}`;
   if (kind === "quorum") return `quorum: ${entry.quorate ? "quorate" : "not quorate"}; ${entry.nodes ? states(entry.nodes, nodeName) : `members ${ranges(entry.members!, nodeName)}`}`;
   return `expected votes: ${entry.expected_votes}`;
+}
+
+const withNames = (text: string, nodeName: NodeNamer) => text.replace(/(?<=node )[1-9]\d*/gi, (id) => nodeName(Number(id)));
+
+function totemText(entry: TraceEntry, nodeName: NodeNamer): string {
+  switch (entry.totem) {
+    case "gather": return entry.text ? `gathers: ${withNames(entry.text, nodeName)}` : "gathers";
+    case "recovery": return `recovers for ring ${ringName(entry.ring!)}: members ${ranges(entry.members!, nodeName)}`;
+    case "operational": return `operational on ring ${ringName(entry.ring!)}`;
+    case "leave": return "sends its leave message";
+    case "token_start": return `starts the token of ring ${ringName(entry.ring!)}`;
+    case "delivered": return "the rings have delivered all messages";
+    default: return "the wait for the rings has timed out";
+  }
 }
 
 function internalEventText(entry: TraceEntry, nodeName: NodeNamer): string {
@@ -146,7 +163,8 @@ function internalEventText(entry: TraceEntry, nodeName: NodeNamer): string {
     case "device": return entry.value! >= DEVICE_EVENT.serverStarts && entry.value! <= DEVICE_EVENT.serverResumes ? entry.text! : `its device ${entry.text}`;
     case "log": return `log: ${entry.text}`;
     case "power_lost": return "power lost: all its processes are killed";
-    case "remark": return `remark: ${entry.text!.replace(/(?<=node )[1-9]\d*/gi, (id) => nodeName(Number(id)))}`;
+    case "remark": return `remark: ${withNames(entry.text!, nodeName)}`;
+    case "totem": return totemText(entry, nodeName);
     case "timer": return `timer: ${TIMERS[entry.value ?? 0]}`;
     case "state": return `votes ${entry.total_votes}, expected ${entry.highest_expected}, quorum ${entry.quorum}; ${flagNames(entry.flags as number).join(", ") || "no flags"}`;
     default: return JSON.stringify(entry);

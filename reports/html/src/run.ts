@@ -39,6 +39,8 @@ export interface Span {
   active: boolean;
   quorate: boolean;
   paused: boolean;
+  /** a real daemon on the way to its next ring */
+  totem: "gathering" | "recovering" | null;
 }
 
 /** The quorum server between two changes of its state or its votes. */
@@ -77,7 +79,7 @@ export function lastAtMost(list: ArrayLike<number>, value: number): number {
   return low - 1;
 }
 
-const DOWN: Span = { from: 0, to: Infinity, ring: null, members: [], active: false, quorate: false, paused: false };
+const DOWN: Span = { from: 0, to: Infinity, ring: null, members: [], active: false, quorate: false, paused: false, totem: null };
 
 export class Run {
   readonly result: Result;
@@ -167,13 +169,25 @@ export class Run {
       case "node_down": return this.change(node, at, DOWN);
       case "node_paused": return this.change(node, at, { paused: true });
       case "node_resumed": return this.change(node, at, { paused: false });
-      case "ring": {
-        const name = entry.ring!.join(".");
-        if (!this.rings.has(name)) this.rings.set(name, this.rings.size);
-        return this.change(node, at, { ring: entry.ring!, members: entry.members!, active: false });
-      }
+      case "ring": return this.enterRing(node, at, entry);
       case "activated": return this.change(node, at, { active: true });
+      case "totem": return this.readTotem(node, at, entry);
     }
+  }
+
+  private enterRing(node: number, at: number, entry: TraceEntry) {
+    const name = entry.ring!.join(".");
+    const last = this.spans[node].at(-1);
+    if (!this.rings.has(name)) this.rings.set(name, this.rings.size);
+    if (last?.ring?.join(".") !== name) this.change(node, at, { ring: entry.ring!, members: entry.members!, active: false, totem: null });
+  }
+
+  /** A daemon has no bar until it serves clients. */
+  private readTotem(node: number, at: number, entry: TraceEntry) {
+    if (!this.spans[node].at(-1)?.ring) return;
+    if (entry.totem === "operational") this.enterRing(node, at, entry);
+    else if (entry.totem === "gather") this.change(node, at, { totem: "gathering" });
+    else if (entry.totem === "recovery") this.change(node, at, { totem: "recovering" });
   }
 
   /** Uses the node's getinfo, not its last report to the quorum service, which is not updated during a sync that never ends. */
@@ -310,7 +324,7 @@ export class Run {
     const spans = this.spans[node].map((span, i) => {
       if (i < boot) return "";
       const ring = span.members.length === 1 ? "alone" : span.ring?.join(".") ?? "";
-      return `${i === boot ? "" : `${events.t[span.from]} ${events.step[span.from]}`} ${ring} ${Number(span.active)}${Number(span.quorate)}${Number(span.paused)}`;
+      return `${i === boot ? "" : `${events.t[span.from]} ${events.step[span.from]}`} ${ring} ${Number(span.active)}${Number(span.quorate)}${Number(span.paused)}${span.totem ?? ""}`;
     });
     const ownVerdict = result.verdicts.some((verdict) => verdict.node === nodes[node]) ? `verdict ${node}` : "";
     return `${ownVerdict};${spans.filter(Boolean).join(";")};`;

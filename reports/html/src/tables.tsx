@@ -30,12 +30,13 @@ function stateColumns(run: Run): string {
   const ring = Math.max(10, ...run.spans.flat().map((span) => (span.ring ? Math.min(RING_MAX, ringLabel(run, span).length) : 0)));
   const flags = Math.max(8, run.longest((info) => describeFlags(info.flags as number)));
   const votes = run.longest((info) => `${info.total_votes} of ${info.highest_expected}`);
-  return `${nodeColumn(run)} 5rem 7.6rem ${rem(Math.max(5, votes))} 4.6rem minmax(5.6rem, ${rem(flags)}) minmax(6rem, ${rem(ring)}) minmax(4.8rem, 1fr)`;
+  const daemon = run.spans.flat().some((span) => span.totem) ? 6.8 : 5;
+  return `${nodeColumn(run)} ${daemon}rem 7.6rem ${rem(Math.max(5, votes))} 4.6rem minmax(5.6rem, ${rem(flags)}) minmax(6rem, ${rem(ring)}) minmax(4.8rem, 1fr)`;
 }
 
 function stateCells(run: Run, node: number, at: number): string[] {
   const { span, info, pending } = run.stateAt(node, at);
-  const daemon = !span.ring ? "down" : span.paused ? "paused" : span.active ? "up" : "syncing";
+  const daemon = !span.ring ? "down" : span.paused ? "paused" : span.totem ?? (span.active ? "up" : "syncing");
   const votes = info ? [`${info.total_votes} of ${info.highest_expected}`, String(info.quorum)] : ["–", "–"];
   return [
     run.nodeName(run.nodes[node]), daemon, span.ring ? (span.quorate ? "✓ quorate" : "✗ no quorum") : "–", ...votes,

@@ -229,6 +229,7 @@ function Legend() {
         <li><svg width="34" height="18" aria-hidden="true"><g class="gap"><path d="M12,14L16,6M17,14L21,6" /></g></svg> on the time axis: a second or more without visible events</li>
         <li><svg width="34" height="16" aria-hidden="true"><g class="span ring0 quorate"><rect class="body" width="34" height="16" /></g></svg> in a ring, quorate: each ring has a colour and its name, {"{its members}"}</li>
         <li><svg width="34" height="16" aria-hidden="true"><g class="span ring0"><rect class="body" width="34" height="16" /><rect width="34" height="16" fill="url(#no-quorum)" /></g></svg> hatched: not quorate; dotted: its sync has not ended</li>
+        <li><svg width="34" height="16" aria-hidden="true"><line class="forming" x1="0" x2="34" y1="8" y2="8" /></svg> under a bar: a real daemon gathers or recovers for its next ring</li>
         <li><svg width="34" height="16" aria-hidden="true"><line class="base" x1="0" x2="34" y1="8" y2="8" /></svg> no bar: the node is down</li>
         <li><svg width="34" height="16" aria-hidden="true"><line class="cut" x1="0" x2="34" y1="8" y2="8" /></svg> the network is cut between the nodes above and below</li>
       </ul>
