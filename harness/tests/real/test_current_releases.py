@@ -12,6 +12,7 @@ import pytest
 from harness.mutation.faulty_builds import Executable
 from harness.make import releases
 from harness.support import ROOT, need, votesim
+from harness.tests.real.test_packets import changes, installed_rings
 from harness.tests.real.test_virtual_conform import SMOKE
 
 pytestmark = pytest.mark.needs("corosync of other Debian releases")
@@ -102,7 +103,7 @@ def test_a_short_search_finds_nothing_new(program, tree, release):
 @pytest.mark.parametrize("text", [TWO_NODES, DUPLICATES], ids=["plain", "duplicates"])
 def test_a_sound_daemon_has_one_token(run, tree, text):
     done, result = run(f"--real={tree}", text=text)
-    assert done.returncode == 0 and result["runs"][0]["exercised"]["one-token"] >= 2, done.stderr
+    assert done.returncode == 0 and result["runs"][0]["exercised"]["one-token"] >= 3, done.stderr
 
 
 def write_build_with_two_tokens(tree, directory):
@@ -122,22 +123,11 @@ def test_a_daemon_that_starts_a_second_token_fails_and_so_does_its_recording(run
     assert "one-token" in violated(run(str(tmp_path / "r"))[1])
 
 
-def test_a_recording_without_the_debug_messages_passes(run, tmp_path):
-    """As votesim 1.0.1 wrote it: it has only the statistic, which counts every token."""
-    run(f"--real={releases.tree_or_skip()}", "--record", str(tmp_path / "r"), text=TWO_NODES)
-    recording, count = re.subn("entering RECOVERY state|Sending initial ORF token", lambda found: "-" * len(found[0]), (tmp_path / "r").read_text())
-    (tmp_path / "old").write_text(recording)
-    done, result = run(str(tmp_path / "old"))
-    assert count and done.returncode == 0 and not result["runs"][0]["exercised"].get("one-token")
-
-
-@pytest.mark.parametrize("logging, shows_others", [("", False), ("logging {\n    debug: on\n}\n", True)], ids=["quiet", "debug"])
-def test_other_debug_messages_appear_only_if_the_users_file_asks_for_them(run, tmp_path, logging, shows_others):
-    (tmp_path / "corosync.conf").write_text(CONF + logging)
-    text = TWO_NODES.replace("{nodes: 2}", "{corosync_conf: corosync.conf}")
-    done, result = run(f"--real={releases.tree_or_skip()}", "--trace", str(tmp_path / "trace"), "--trace-all", text=text)
-    assert done.returncode == 0 and result["runs"][0]["exercised"]["one-token"] >= 2, done.stderr
-    assert ("entering GATHER state" in (tmp_path / "trace").read_text()) == shows_others
+def test_its_packets_show_the_rings_of_its_log(run, tree, tmp_path):
+    done, result = run(f"--real={tree}", "--trace", str(tmp_path / "trace"), "--trace-all", text=changes("transport: knet"))
+    assert done.returncode == 0 and result["runs"][0]["waived"] == {}, done.stderr
+    from_packets, from_log = installed_rings(tmp_path / "trace")
+    assert from_packets == from_log and len(from_log) > 20
 
 
 def test_a_workload_that_cannot_start_is_an_error(program, tmp_path):

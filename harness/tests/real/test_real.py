@@ -230,7 +230,7 @@ def test_choices_set_the_fate_of_packets(run):
     """If all packets are lost the nodes never find each other, although no link is cut."""
     assert "all passed" in run("choices: {packet: {90: 1, 95: 2, 99: 5}}\n" + THREE)
     lost = run("choices: {packet: {all: 1}}\n" + THREE + "    expect: {members: {1: [1], 2: [2], 3: [3]}}\n")
-    assert "packets are lost while rings form" in lost
+    assert "lost packets or a backlog keep the rings from" in lost
 
 
 @pytest.mark.parametrize("text, output", [

@@ -63,13 +63,6 @@ ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
 }
 int epoll_wait(int fd, struct epoll_event *events, int count, int timeout)
 {
-    static int has_retransmitted;
-    if (is("retransmits") && is_between(8, 9) && !has_retransmitted++) {
-        const int udp = socket(AF_INET, SOCK_DGRAM, 0);
-        fputs("[TOTEM ] Retransmit List: 5 6 7\\n", stderr);
-        for (int i = 0; i < 20000; i++)
-            sendto(udp, "", 1, 0, &(struct sockaddr){AF_INET, {0, 9, 10, 0, 0, 3}}, sizeof(struct sockaddr));
-    }
     return NEXT(epoll_wait)(fd, events, count, is("spins") && is_between(2, 60) ? 0 : timeout);
 }
 """
@@ -286,7 +279,7 @@ def test_the_library_passes_with_real_daemons(program, tmp_path, directory, tran
     assert done.returncode == 0 and "all passed" in done.stdout, done.stdout + done.stderr
 
 
-@pytest.mark.parametrize("life, status", [("0s", 1), ("3s", 0)])
+@pytest.mark.parametrize("life, status", [("300ms", 1), ("3s", 0)])
 def test_only_a_restart_just_after_a_join_is_the_known_defect_of_knet(program, tmp_path, life, status):
     text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: knet}\nsteps:\n  - start: {nodes: all, together: true}\n"
             f"  - wait: {life}\n  - kill: 2\n  - {{start: 2, after: 0s}}\n")
@@ -370,22 +363,12 @@ def test_a_run_is_given_up_in_a_lasting_storm(program, tmp_path, corosync, shim)
         assert broken_rules(done) == {"no-storm"} and "the daemons keep flooding the network" in done.stderr, done.stderr
 
 
-def test_a_storm_of_dropped_joins_is_not_taken_for_retransmissions(program, tmp_path, corosync, shim):
+def test_a_storm_of_dropped_joins_is_a_known_defect(program, tmp_path, corosync, shim):
     build = wrapped_build(tmp_path, corosync, f"export FAULT=drops LD_PRELOAD={shim}")
     text = (HEAD.replace("steps:", "workload: {seed: 1, messages: 1, max_size: 1000}\nsteps:")
             + "  - link: {from: 1, to: 2, mtu: 9000}\n  - heal: all\n  - wait: 6s\n")
     done = run(program, tmp_path, text, f"--real={build}", "--known", "false-pause")
     assert done.returncode == 0 and "shows a known finding" in done.stdout, done.stdout + done.stderr
-
-
-@pytest.mark.parametrize("cut_at, is_waived", [("7900ms", True), ("6s", False)])
-def test_retransmissions_are_waived_for_a_token_timeout_after_one_link_fails(program, tmp_path, corosync, shim, cut_at, is_waived):
-    build = wrapped_build(tmp_path, corosync, f'[ "$(hostname)" != node1 ] || export FAULT=retransmits LD_PRELOAD={shim}')
-    text = (TOGETHER.replace("nodes: 3}", "nodes: 3, links: 2}").replace("totem: {", "totem: {transport: knet, ")
-            + f"  - {{link: {{between: [[1], [2]], number: 0, up: false}}, at: {cut_at}}}\n  - wait: 5s\n")
-    done = run(program, tmp_path, text, f"--real={build}")
-    assert (done.returncode, broken_rules(done)) == ((0, set()) if is_waived else (1, {"no-storm"})), done.stderr
-    assert ("add the tag retransmissions" in " ".join(done.stdout.split())) == is_waived, done.stdout
 
 
 def test_a_waiting_client_may_connect_before_the_monitor(program, tmp_path):

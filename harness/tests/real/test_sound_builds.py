@@ -191,8 +191,9 @@ KNOWN = {
     "knet-slower-pings": (
         "cluster: {nodes: 3}\ntotem: {transport: knet, token: 600ms, consensus: 2470ms}\n"
         "workload: {seed: 832088, messages: 5, clients: 0, calls: 0, max_size: 1000}\n"
-        "steps:\n  - start: {nodes: all, together: true}\n  - crash: 3\n  - {start: 3, after: 409ms}\n  - {wait: 7440ms, at: 11777ms}\n"
-        "  - reload: {totem: {knet_pong_count: 3}}\n  - {wait: 16060ms, at: 19518ms}\n  - reload: {totem: {knet_pong_count: 3}}\n  - wait: 100ms\n"),
+        "steps:\n  - start: {nodes: all, together: true}\n  - {crash: 3, at: 1721ms}\n  - {start: 3, after: 409ms}\n  - {wait: 7440ms, at: 11777ms}\n"
+        "  - reload: {totem: {knet_pong_count: 3}}\n  - {wait: 16060ms, at: 19518ms}\n  - reload: {totem: {knet_pong_count: 3}}\n"
+        "  - {setexpected: {node: 1, client: a, votes: 3}, at: 35850ms}\n"),
     "early-release": (
         "cluster: {nodes: 3, links: 2}\n" + KNET + ", token_coefficient: 0ms, token_retransmits_before_loss_const: 10}\n"
         "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 1000}\n"
@@ -254,6 +255,5 @@ def test_large_knet_frames_that_are_sent_again_after_a_loss_are_no_storm(run):
             "crypto_cipher: aes128, crypto_hash: sha512}\nnetwork: {jitter: 1024us, loss: 1.6%}\n"
             "workload: {seed: 361284, messages: 8, clients: 5, calls: 5, max_size: 200000}\n"
             "steps: [{start: {nodes: all, together: true}, after: 2500ms}, {wait: 5s, after: 2500ms}]\n")
-    found = races.find(text, lambda variant: run(variant, "--trace", "-", "--trace-all"), lambda done: '"event":"storm"' in done.stdout)
-    done = run(found)
+    done = run(text)
     assert done.returncode == 0, done.stderr

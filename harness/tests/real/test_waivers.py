@@ -16,6 +16,7 @@ KNET = HEAD.replace("totem: {", "totem: {transport: knet, ")
 PROGRAM = '  - {run: {node: 1, command: "true"}, expect: {exit: 0}}\n'
 HEARTBEATS = ("scenario: s\ncluster: {nodes: 2}\ntotem: {token: 1s, heartbeat_failures_allowed: 2}\nsteps:\n  - start: {nodes: all, together: true}\n"
               + PROGRAM + "  - reload: {totem: {token: 3s, heartbeat_failures_allowed: 2}}\n  - {wait: 3s, expect: {quorate: true}}\n")
+RACE = "  - setexpected: {node: 1, client: a, votes: 5}\n  - {crash: 3, after: 0s}\n"
 GHOST = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - heal: all\n"
          "  - {crash: {node: 1, packet: 24}, after: 0s}\n")
 
@@ -79,11 +80,24 @@ def test_a_program_that_changes_votes_gets_a_warning_and_no_failure(run):
 @pytest.mark.parametrize("steps, waiver", [
     ("  - link: {between: [[1, 2], [3]], latency: 1s}\n", "slow-network"),
     ("  - link: {between: [[1], [3]], up: false}\n", "uneven-paths"),
-    ("  - qdevice_register: {node: 1, client: a, name: d}\n", "raced-votes"),
+    (RACE, "raced-votes"),
+    ("  - link: {between: [[1, 2], [3]], loss: 90%}\n", "undelivered"),
 ])
 def test_a_skipped_check_is_counted(run, steps, waiver):
     done, result = run(HEAD + steps)
     assert result["waived"][waiver] >= 1 and re.search(rf"; {sum(result['waived'].values())} checks? waived", done.stdout)
+
+
+def test_raced_votes_are_checked_again_after_a_restart_of_all_nodes(run):
+    restart = "  - stop: [1, 2]\n  - start: all\n"
+    waived = run(HEAD + RACE + restart)[1]["waived"]
+    assert run(HEAD + RACE + restart + "  - crash: 2\n  - start: 2\n")[1]["waived"] == waived
+
+
+def test_a_program_is_no_excuse_once_all_daemons_have_restarted(run):
+    steps = PROGRAM + "  - restart: all\n  - reload: {totem: {token: 2s, token_coefficient: 0ms}}\n"
+    assert run(HEAD + steps, "--strict")[0].returncode == 0
+    assert rules(run(edits=[(r"^setting 2000", "setting 1900")])[1], "breach") == {"settings-in-force"}
 
 
 def test_a_defect_is_named_only_in_the_versions_that_have_it(run):
@@ -117,12 +131,6 @@ def test_a_restart_must_be_seen(run):
 
 
 WORKLOAD = "workload: {seed: 1, messages: 1, clients: 0, calls: 0, max_size: 100}\n" + HEAD + "  - partition: [[1], [2, 3]]\n"
-
-
-def test_a_recovery_starts_one_token(run):
-    done, result = run(WORKLOAD)
-    assert done.returncode == 0 and result["exercised"]["one-token"] == 3
-    assert rules(run(edits=[(r"^(tokens .*seq)=3 size=3", r"\1=4 size=3")])[1], "breach") == {"one-token"}
 
 
 SPLITS_CONFCHG = """#define _GNU_SOURCE

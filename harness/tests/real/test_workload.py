@@ -152,13 +152,12 @@ def test_a_stop_with_messages_queued_is_the_known_defect_of_allow_downscale(prog
 
 
 @real
-def test_votes_are_not_checked_while_a_reload_may_be_queued(program, tmp_path):
+def test_a_step_waits_for_a_reload_that_is_queued_behind_messages(program, tmp_path):
     text = ("scenario: s\ncluster: {nodes: [1, {nodeid: 2, quorum_votes: 0}]}\ntotem: {token: 1s, window_size: 5, max_messages: 1}\n"
             "network: {latency: 4ms}\nworkload: {seed: 4, messages: 10, clients: 0, calls: 0, max_size: 200000}\n" + START
             + "  - {wait: 5s, at: 500ms}\n  - reload: {nodes: [1, 2]}\n")
-    text = find_race(program, tmp_path, text, lambda done: "may still be queued behind the workload's messages" in words_of(done))
-    done = run(program, tmp_path, text, "--real")
-    assert done.returncode == 0, done.stdout + done.stderr
+    done = run(program, tmp_path, text + "    expect: {info: {1: {total_votes: 2}, 2: {total_votes: 2}}}\n", "--real")
+    assert done.returncode == 0 and "not checked" not in words_of(done), done.stdout + done.stderr
 
 
 @real
@@ -240,7 +239,7 @@ class Recording:
 def swap_two_senders(recording):
     found = recording.find(0, r"deliver pid=.* seq=")
     sender = {at: re.search(r"from_nodeid=\d+", recording.lines[at])[0] for at in found}
-    first, second = next(pair for pair in zip(found, found[1:]) if sender[pair[0]] != sender[pair[1]] and pair[1] == pair[0] + 2)
+    first, second = next(pair for pair in zip(found, found[1:]) if sender[pair[0]] != sender[pair[1]])
     one, other = recording.lines[first], recording.lines[second]
     recording.write(first, other)
     recording.write(second, one)
