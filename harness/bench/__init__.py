@@ -122,10 +122,10 @@ def sessions(times: int) -> list[dict]:
     python, module = python_sessions.measure(), ["python3", "-m", "harness.bench.python_sessions"]
     python_ms, python_ratio = 1000 * python["three-node test"], python["10,000 steps"] / python["1,000 steps"]
     compared = []
-    if released := release_ratio.baseline_program(release_ratio.SESSIONS_RELEASE):
+    if released := release_ratio.baseline_program(release_ratio.VERSION_1_0_1):
         old = [release_ratio.built_beside(released, "build/bench_session")]
         _, ratio = release_ratio.side_by_side(lambda: median_of(command, "test_ms", 1), lambda: median_of(old, "test_ms", 1), 4 * times)
-        compared = [row(f"three-node test against {release_ratio.SESSIONS_RELEASE}", f"{ratio:.3f} times", "<= 1.05 times", command, ratio)]
+        compared = [row(f"three-node test against {release_ratio.VERSION_1_0_1}", f"{ratio:.3f} times", "<= 1.05 times", command, ratio)]
     return [row("three-node test from C", f"{test_ms:.2f} ms", "< 1 ms", command, test_ms), *compared,
             row("10,000 steps against 1,000, from C", f"{long_s / short_s:.1f} times, {long_s:.2f} s", "10 times", command, long_s / short_s),
             row("three-node test from Python", f"{python_ms:.2f} ms", "< 5 ms", module, python_ms),
@@ -154,7 +154,7 @@ def cores(times: int) -> list[dict]:
 
 
 def real_runs(times: int) -> list[dict]:
-    """Searches of real daemons beside the last release's."""
+    """Searches of real daemons beside those of version 1.0.1."""
     return [row(*figure) for figure in real_search.figures(os.path.join(ROOT, PROGRAM), 2 * times)]
 
 

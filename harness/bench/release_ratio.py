@@ -13,7 +13,7 @@ from harness.support import BUILD, ROOT
 
 BASELINE = "da89496a"
 LAST_RELEASE = "692dd24e"
-SESSIONS_RELEASE = "aa79283a"
+VERSION_1_0_1 = "aa79283a"
 
 
 @functools.cache
