@@ -164,12 +164,14 @@ static void check_expected_votes(const struct figures *figures)
 	const struct twin *model = figures->model;
 	uint32_t got = figures->info.node_expected_votes, total = figures->info.total_votes;
 	uint32_t configured = judge_node(figures->judge, figures->node)->file.expected_votes;
+	/* They raise expected votes too (quirk device-counts-uncast). */
+	const uint32_t uncast = figures->info.flags & VQ_INFO_QDEVICE_CAST_VOTE ? 0 : figures->info.qdevice_votes;
 
 	if (got < total && figures->has_exact_votes && !model->last_man && !model->downscale)
 		demand(figures, RULE_EXPECTED_VOTES, "expected votes", total, got, "they rise to the votes present");
 	if (figures->last->due_expected_votes && !model->last_man && !model->tracking)
 		demand(figures, RULE_EXPECTED_VOTES, "expected votes",
-		       larger(figures->last->due_expected_votes, total), got, "as set or reloaded");
+		       larger(figures->last->due_expected_votes, total + uncast), got, "as set or reloaded");
 	if (!figures->is_plain)
 		return;
 	/* A device's votes are added at the first recalculation. */

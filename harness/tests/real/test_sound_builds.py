@@ -100,6 +100,9 @@ PASSING = {
         "  - start: {nodes: all, together: true}\n"
         "  - stop: {nodes: 1, via: shutdown}\n"
         "  - start: 1\n"),
+    "a device's votes raise the expected votes that were set": (
+        "cluster: {nodes: 3, quorum: {device: {model: net}}}\ntotem: {token: 1s}\n"
+        "steps: [start: {nodes: all, together: true}, setexpected: {node: 1, client: a, votes: 3}]\n"),
     "a trackstop in the midst of a sync": (
         "cluster: {nodes: 2}\n" + KNET + "}\n"
         "steps: [start: all, trackstart: {node: 2, client: a, in_callback: trackstop, flags: [CHANGES_ONLY]}, stop: 1]\n"),

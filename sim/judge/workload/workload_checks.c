@@ -312,7 +312,8 @@ static void check_report_line(const struct judge *judge)
 	}
 	/* A daemon may exit long after it has left its ring. */
 	for (uint32_t other = 0; other < judge->check->node_count; other++)
-		if (workload_node(judge, other)->is_stopping && workload_has_backlog(judge))
+		if (workload_node(judge, other)->is_stopping &&
+		    (connections_have_backlog(judge, other) || workload_has_backlog(judge)))
 			workload_node(judge, other)->stop_met_backlog = 1;
 }
 
