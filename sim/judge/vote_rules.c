@@ -211,7 +211,7 @@ static bool has_tie_breaker(const struct figures *figures)
 	uint32_t count = figures->judge->check->node_count, first = NOBODY;
 
 	if (figures->model->tie != TWIN_TIE_LIST)
-		return figures->members & node_bit(figures->model->tie == TWIN_TIE_LOWEST ? 0 : count - 1);
+		return figures->members & node_bit(figures->model->tie == TWIN_TIE_LOWEST || !count ? 0 : count - 1);
 	for (uint32_t node = 0; node < count; node++)
 		if (ranks[node] && (first == NOBODY || ranks[node] < ranks[first]))
 			first = node;

@@ -66,14 +66,14 @@ static const struct ring_clock *clock_of(const struct judge *judge)
 	(OF(SPIN) | OF(SETTINGS) | OF(FIGURES) | OF(TRACKERS) | OF(KILL_REPLY) | OF(KILL_EXIT) | OF(WORKLOAD_END) | \
 	 OF(IDLE_RINGS))
 #define OF_TIMING (OF(RING_DEADLINE) | OF(RING_CAUSE))
-#define OF_SETTINGS \
-	(OF(RING_ID_ORDER) | OF(RING_ID_REUSE) | OF(ADMIN_REPLY) | OF(FIGURES) | OF(EXACT_VOTES) | OF(TRACKERS))
+#define OF_SETTINGS (OF(RING_ID_ORDER) | OF(RING_ID_REUSE) | OF(ADMIN_REPLY) | OF(EXACT_VOTES))
 
 /* Without lost packets, the silence that ended a recorded step has shown the delivery well enough. */
 CONDITION(lacks_packets)
 {
 	const struct real_checks *checks = real_checks(judge);
-	uint64_t waived = OF_TIMING | OF(STORM) | (checks->has_settings ? 0 : OF_SETTINGS);
+	uint64_t waived =
+		OF_TIMING | OF(STORM) | (checks->has_settings ? 0 : OF_SETTINGS | OF(FIGURES) | OF(TRACKERS));
 
 	if (had_fault_within(judge, ring_clock_limit_ns(judge)) || workload_has_backlog(judge))
 		waived |= OF_SETTLED | OF_DELIVERED;
