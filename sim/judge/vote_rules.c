@@ -174,10 +174,12 @@ static void check_expected_votes(const struct figures *figures)
 		       larger(figures->last->due_expected_votes, total + uncast), got, "as set or reloaded");
 	if (!figures->is_plain)
 		return;
-	/* A device's votes are added at the first recalculation. */
-	if (judge_node(figures->judge, figures->node)->file.has_device && got > configured)
-		configured = larger(configured,
-				    real_checks(figures->judge)->configured_votes + figures->info.qdevice_votes);
+	/* A device's votes are added to those of the nodes that have been present. */
+	if (judge_node(figures->judge, figures->node)->file.has_device &&
+	    got + figures->info.qdevice_votes >= configured &&
+	    got <= real_checks(figures->judge)->configured_votes + figures->info.qdevice_votes &&
+	    got >= total + uncast)
+		configured = got;
 	if (model->last_man)
 		check_last_man(figures);
 	else if (model->downscale)

@@ -103,6 +103,8 @@ PASSING = {
     "a device's votes raise the expected votes that were set": (
         "cluster: {nodes: 3, quorum: {device: {model: net}}}\ntotem: {token: 1s}\n"
         "steps: [start: {nodes: all, together: true}, setexpected: {node: 1, client: a, votes: 3}]\n"),
+    "a node that starts alone adds its device's votes only to its own": (
+        "cluster: {nodes: 2, quorum: {device: {model: net, votes: 2}}}\nsteps: [start: 1]\n"),
     "a trackstop in the midst of a sync": (
         "cluster: {nodes: 2}\n" + KNET + "}\n"
         "steps: [start: all, trackstart: {node: 2, client: a, in_callback: trackstop, flags: [CHANGES_ONLY]}, stop: 1]\n"),

@@ -55,7 +55,8 @@ uint32_t daemon_packets_read(struct daemon_packets *packets, const struct tapped
 {
 	const struct scenario *scenario = packets->plan->scenario;
 
-	if (!totem_tracker_packet(packets->tracker, packet->node, packet->is_sent, packet->head,
+	if (!totem_tracker_packet(packets->tracker, engine_now_ns(packets->plan->engine), packet->node,
+				  packet->is_sent, packet->head,
 				  packet->size < TAP_HEAD_BYTES ? packet->size : TAP_HEAD_BYTES))
 		return 0;
 	if (packet->is_datagram)

@@ -32,7 +32,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 		memcpy(packet, magic, head);
 		memcpy(packet + head, data + 2, rest);
-		(void)totem_tracker_packet(tracker, action & 3, action & 4, packet, head + rest);
+		(void)totem_tracker_packet(tracker, 0, action & 3, action & 4, packet, head + rest);
 		free(packet);
 		if (action & 16)
 			totem_tracker_mark(tracker);

@@ -8,6 +8,7 @@
 #include "sim/world/real/totem_event.h"
 
 #define IDLE_ROTATIONS 2u
+#define ANSWER_NS 1000000u /* a preempted daemon does not answer a packet in the same instant */
 
 struct sent_token { /* the last token or commit token of a node */
 	enum totem_packet_type type;
@@ -25,6 +26,7 @@ struct totem_node {
 	/* The last packet that it has received; sender 0: that was routine, or it has sent one since. */
 	enum totem_packet_type last_type;
 	uint32_t last_sender;
+	uint64_t last_received_ns;
 	uint32_t tokens_sent;     /* on this ring, without copies */
 	uint32_t clear_tokens;    /* the last so many had no recovery flag */
 	uint32_t last_recovered;  /* the highest message at the second of them */
@@ -39,6 +41,7 @@ struct totem_node {
 struct totem_tracker {
 	void (*report)(void *ctx, uint32_t node, const struct real_message *message);
 	void *ctx;
+	uint64_t now_ns;
 	uint32_t count;
 	struct totem_node nodes[];
 };
@@ -200,7 +203,8 @@ static bool ends_recovery(struct totem_node *node, const struct totem_packet *to
 
 static void send_token(struct totem_tracker *tracker, struct totem_node *node, const struct totem_packet *token)
 {
-	if (node->last_sender && node->last_type == PACKET_COMMIT_TOKEN && !token->number)
+	if (node->last_sender && node->last_type == PACKET_COMMIT_TOKEN && !token->number &&
+	    tracker->now_ns < node->last_received_ns + ANSWER_NS)
 		report_event(tracker, node,
 			     &(struct real_message){.kind = REAL_MSG_TOKEN_START, .value = node->tokens_sent});
 	if (count_copy(tracker, node, token))
@@ -276,19 +280,21 @@ static void note_received(struct totem_tracker *tracker, struct totem_node *node
 	if (packet->type == PACKET_TOKEN && is_on_ring(node, packet->ring))
 		receive_token(node, packet);
 	node->last_type = packet->type;
+	node->last_received_ns = tracker->now_ns;
 	node->last_sender = packet->sender;
 	if (packet->type == PACKET_TOKEN || packet->type == PACKET_HOLD_CANCEL ||
 	    (packet->type != PACKET_COMMIT_TOKEN && is_on_ring(node, packet->ring)))
 		node->last_sender = 0;
 }
 
-bool totem_tracker_packet(struct totem_tracker *tracker, uint32_t node, bool is_sent, const uint8_t *bytes,
-			  size_t size)
+bool totem_tracker_packet(struct totem_tracker *tracker, uint64_t now_ns, uint32_t node, bool is_sent,
+			  const uint8_t *bytes, size_t size)
 {
 	struct totem_packet packet;
 
 	if (node >= tracker->count || !totem_packet_decode(&packet, bytes, size))
 		return false;
+	tracker->now_ns = now_ns;
 	(is_sent ? note_sent : note_received)(tracker, &tracker->nodes[node], &packet);
 	return is_sent && packet.type == PACKET_MESSAGE && is_called_for(&tracker->nodes[node], &packet);
 }

@@ -16,6 +16,7 @@
 static struct totem_tracker *tracker;
 static char last_report[REAL_LINE_MAX];
 static uint32_t token_number, highest;
+static uint64_t now_ns;
 
 static void keep_report(void *ctx, uint32_t node, const struct real_message *message)
 {
@@ -46,12 +47,12 @@ static struct raw_packet build(enum totem_packet_type type, uint32_t sender, con
 
 static bool send_packet(uint32_t nodeid, struct raw_packet packet)
 {
-	return totem_tracker_packet(tracker, nodeid - 1, true, packet.bytes, packet.size);
+	return totem_tracker_packet(tracker, now_ns, nodeid - 1, true, packet.bytes, packet.size);
 }
 
 static void receive_packet(uint32_t nodeid, struct raw_packet packet)
 {
-	(void)totem_tracker_packet(tracker, nodeid - 1, false, packet.bytes, packet.size);
+	(void)totem_tracker_packet(tracker, now_ns, nodeid - 1, false, packet.bytes, packet.size);
 }
 
 static void pass(uint32_t from, struct raw_packet packet)
@@ -131,6 +132,22 @@ static void a_gather_names_the_lost_token_and_counts_its_copies(void **state)
 	assert_string_equal(last_report, "gather 3 token 10 from node 1 did not reach node 2 (sent 3 times)");
 }
 
+static void only_an_answer_to_the_commit_token_starts_a_token(void **state)
+{
+	const struct raw_packet commit = PACKET(PACKET_COMMIT_TOKEN, 2, 3, RING, 0, 0, 2, 1, 2);
+	const struct raw_packet first = PACKET(PACKET_TOKEN, 1, 0, 0, 0, 0, RING, 0, 0, 0, 0);
+
+	(void)state;
+	receive_packet(1, commit);
+	send_packet(1, first);
+	assert_string_equal(last_report, "token start 1 9 5");
+	*last_report = '\0';
+	receive_packet(1, commit);
+	now_ns += 3000000;
+	send_packet(1, first);
+	assert_string_equal(last_report, "");
+}
+
 static void only_new_and_requested_messages_are_called_for(void **state)
 {
 	(void)state;
@@ -162,6 +179,7 @@ int main(void)
 		ON_A_RING(a_message_is_delivered_when_all_have_it),
 		ON_A_RING(a_held_token_counts_until_a_node_cancels_the_hold),
 		ON_A_RING(a_gather_names_the_lost_token_and_counts_its_copies),
+		ON_A_RING(only_an_answer_to_the_commit_token_starts_a_token),
 		ON_A_RING(only_new_and_requested_messages_are_called_for),
 		cmocka_unit_test(a_packet_that_is_cut_short_is_ignored),
 	};

@@ -289,7 +289,8 @@ static void schedule_check(struct world *world, enum real_event check, uint64_t 
 		return;
 	world_reserve(world, 1, 0);
 	cluster_of(world)->is_queued[check] = 1;
-	participant_event(world, &real_daemons, time_ns, check == RECHECK_SETTLED, (struct event){.detail = check});
+	participant_event(world, &real_daemons, time_ns, check == RECHECK_SETTLED,
+			  (struct event){.detail = (uint16_t)check});
 }
 
 bool real_daemons_are_busy(const struct world *world)
