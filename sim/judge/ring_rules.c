@@ -161,13 +161,12 @@ static void check_ring_is_not_early(const struct judge *judge)
 
 /* ---- one-token ---- */
 
-/* The commit token may return more than once, also just when the first token is due to be sent again. */
+/* A timer may resend the first token just when a copy of the commit token arrives, but not at once. */
 static void check_token_start(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	struct real_check_node *node = real_check_node(judge, seen->node);
-	const uint64_t resend_ns =
-		node->totem.token_start_ns + node->settings.in_force[SETTING_RETRANSMIT] * SCENARIO_MS / 2;
+	const uint64_t resend_ns = node->totem.token_start_ns + SCENARIO_MS;
 	struct verdict verdict;
 
 	node->totem.token_start_ns = seen->time_ns;

@@ -105,6 +105,14 @@ PASSING = {
         "steps: [start: {nodes: all, together: true}, setexpected: {node: 1, client: a, votes: 3}]\n"),
     "a node that starts alone adds its device's votes only to its own": (
         "cluster: {nodes: 2, quorum: {device: {model: net, votes: 2}}}\nsteps: [start: 1]\n"),
+    "a slow client has a slow clock": (
+        "cluster: {nodes: 1}\nsteps: [start: 1, clock: {nodes: 1, drift: -2%}, trackstart: {node: 1, client: a, slow: 512ms}]\n"),
+    "a daemon reads a request a moment late": (
+        "seed: 961659\ncluster: {nodes: 2}\n" + KNET + ", seqno_unchanged_const: 5}\nnetwork: {latency: 1ms, jitter: 200us}\n"
+        "workload: {seed: 291000, clients: 8, calls: 5, max_size: 1000}\nsteps:\n  - start: {nodes: all, together: true}\n"
+        "  - qdevice_register: {node: 1, client: a, name: device}\n  - qdevice_master_wins: {node: 1, client: a, name: device, allow: 0}\n"
+        "  - qdevice_poll: {node: 1, client: a, name: device, cast_vote: 0, ring: stale}\n"
+        "  - qdevice_register: {node: 2, client: b, dispatch: manual, name: device}\n"),
     "a trackstop in the midst of a sync": (
         "cluster: {nodes: 2}\n" + KNET + "}\n"
         "steps: [start: all, trackstart: {node: 2, client: a, in_callback: trackstop, flags: [CHANGES_ONLY]}, stop: 1]\n"),

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/machine_faults.h"
 #include "sim/scenario/write_conf.h"
 #include "sim/world/daemon_ops.h"
 #include "sim/world/network.h"
@@ -17,8 +18,10 @@
 #include "sim/world/real/real_workload.h"
 #include "sim/world/real/totem_event.h"
 
+/* The scheduler delays a thread that polls or is preempted by less than this. */
+#define DAEMON_REACTION_NS (1 * SCENARIO_MS)
 /* Programs and quorum devices have timers and connections that no packet of totem shows. */
-#define REACTION_NS (300 * SCENARIO_MS)
+#define PROGRAM_REACTION_NS (300 * SCENARIO_MS)
 #define DEVICE_REACTION_NS (1000 * SCENARIO_MS) /* corosync-qdevice takes 250 ms for each exchange */
 /* Between checks for the timeout, and for the timers of devices. */
 #define RECHECK_NS (300 * SCENARIO_MS)
@@ -248,11 +251,12 @@ static uint64_t reacted_ns(const struct world *world)
 {
 	const struct scenario *scenario = world->scenario;
 	const bool is_opaque = scenario->program_count || scenario->pacemaker || cluster_of(world)->lacks_packets;
+	const uint64_t reaction_ns = scenario_is_served(scenario) ? DEVICE_REACTION_NS
+				     : is_opaque                  ? PROGRAM_REACTION_NS
+								  : DAEMON_REACTION_NS;
 
-	return cluster_of(world)->activity_ns + real_clients_slowest_ns(world) +
-	       (scenario_is_served(scenario) ? DEVICE_REACTION_NS
-		: is_opaque                  ? REACTION_NS
-					     : 0);
+	return cluster_of(world)->activity_ns + longest_with_drift(scenario, real_clients_slowest_ns(world)) +
+	       reaction_ns;
 }
 
 static bool takes_part(const struct world *world, uint32_t node)
