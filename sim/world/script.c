@@ -434,15 +434,19 @@ static bool has_waited(struct world *world)
 }
 
 /*
- * Real daemons seem settled while a failed link has yet to be noticed, so a late failover breaks their ring in the `wait`
- * that follows. A step that expects something still waits for the outcome.
+ * A late failover or a lossy path breaks the ring in the `wait` that follows, where `always` can see it. A step that expects
+ * something still waits for the outcome.
  */
 static bool leaves_failover_to_wait(const struct world *world, uint32_t index)
 {
 	const struct step *step = step_of(world, index);
 
-	return step->verb == VERB_WAIT && index > 0 && step[-1].link_has_number && !step[-1].expect.at.line &&
-	       world->knet && knet_links_failover_ns(world) >= daemon_times(world, 0).token_ms * SCENARIO_MS;
+	if (step->verb != VERB_WAIT || index == 0 || step[-1].verb != VERB_LINK || step[-1].expect.at.line)
+		return false;
+	if (world->scenario->daemons)
+		return step[-1].link_has_number || !step[-1].link_has_up;
+	return step[-1].link_has_number && world->knet &&
+	       knet_links_failover_ns(world) >= daemon_times(world, 0).token_ms * SCENARIO_MS;
 }
 
 /* May a step begin, whatever goes before it? One whose moment has passed may at once. */

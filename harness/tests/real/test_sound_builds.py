@@ -231,9 +231,9 @@ KNOWN = {
         "steps:\n  - start: {nodes: all, together: true}\n"
         "  - {reload: {totem: {token: 600ms, token_coefficient: 100ms, crypto_cipher: aes128, crypto_hash: sha256}}, at: 10215ms}\n  - wait: 2s\n"),
     "downscale-missed": (
-        "cluster: {nodes: [15842, 41662], quorum: {allow_downscale: 1}}\nnetwork: {latency: 4ms}\n"
-        + KNET + ", token_coefficient: 100ms, netmtu: 1200}\nworkload: {seed: 958865, messages: 2, calls: 0, max_size: 20000}\n"
-        "steps: [start: {nodes: all, together: true}, {wait: 5800ms, at: 1644ms}, stop: {nodes: 41662, via: shutdown}]\n"),
+        "cluster: {nodes: 2, quorum: {allow_downscale: 1}}\nnetwork: {latency: 4ms}\ntotem: {token: 1s, max_messages: 1}\n"
+        "workload: {seed: 1, messages: 10, clients: 0, calls: 0, max_size: 20000}\n"
+        "steps: [start: {nodes: all, together: true}, wait: 10s, stop: 2]\n"),
     "votes-disagreement": (
         "cluster: {nodes: [1, {nodeid: 2, quorum_votes: 0}, {nodeid: 3, quorum_votes: 2}]}\n"
         "totem: {token: 1s}\nsteps: [start: {nodes: all, together: true}, reload: {nodes: [1, 2, 3]}, partition: [[1, 2], [3]]]\n"),
