@@ -47,6 +47,7 @@ cluster:
     device: {model: net, votes: 1, net: {algorithm: "${algorithm}"}, heuristics: {mode: sync, exec_gateway: ping -c 1 gateway}}
 steps:
   - start: all
-  - heuristics: {1: fail}
+  # 2nodelms refuses both nodes if node 2 is the first to report the split.
+  - heuristics: {1: fail, 2: {says: pass, takes: 500ms}}
   - partition: [[1], [2]]
     expect: {quorate: {2: true}}
