@@ -109,7 +109,8 @@ def test_the_job_for_corosync(program, tmp_path):
     """Runs the job's votesim commands on a built tree, with one node in place of the library and a short search."""
     with open(f"{ROOT}/reports/ci/github-corosync.yml", encoding="utf-8") as file:
         job = yaml.safe_load(file)
-    _, library, search, explore, compare = (step["run"] for step in job["jobs"]["judge"]["steps"] if re.search("^votesim ", step.get("run", ""), re.M))
+    steps = job["jobs"]["judge"]["steps"]
+    library, search, explore, compare = (step["run"] for step in steps if re.search("^votesim .*--real(?!-core)", step.get("run", ""), re.M))
     tree = tmp_path / "corosync"
     corosync_tree(tree, "gcc --coverage", PROBE)
     (tmp_path / "previous").symlink_to(tree)
