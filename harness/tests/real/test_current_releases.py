@@ -27,7 +27,7 @@ steps:
 # Each commit token arrives twice.
 DUPLICATES = TWO_NODES + f"choices: {{packet: {dict.fromkeys(range(40), 2)}}}\n"
 # install.md describes these findings.
-VIOLATED_ONLY_BY = {"3.1.2": ("call-completes", "cpg-fifo")}
+VIOLATED_ONLY_BY = {"3.1.2": ("call-completes", "cpg-fifo", "ring-in-time")}
 CONF = """totem {
     version: 2
     cluster_name: two
