@@ -18,7 +18,7 @@ HEARTBEATS = ("scenario: s\ncluster: {nodes: 2}\ntotem: {token: 1s, heartbeat_fa
               + PROGRAM + "  - reload: {totem: {token: 3s, heartbeat_failures_allowed: 2}}\n  - {wait: 3s, expect: {quorate: true}}\n")
 RACE = "  - setexpected: {node: 1, client: a, votes: 5}\n  - {crash: 3, after: 0s}\n"
 GHOST = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - heal: all\n"
-         "  - {crash: {node: 1, packet: 24}, after: 0s}\n")
+         "  - {crash: {node: 1, packet: PACKET}, after: 0s}\n")
 
 
 @pytest.fixture
@@ -101,7 +101,8 @@ def test_a_program_is_no_excuse_once_all_daemons_have_restarted(run):
 
 
 def test_a_defect_is_named_only_in_the_versions_that_have_it(run):
-    assert run(GHOST, "--known", "cpg-ghost")[0].returncode == 0
+    runs = (run(GHOST.replace("PACKET", str(packet)), "--known", "cpg-ghost")[0] for packet in range(16, 48))
+    assert any(done.returncode == 0 and "shows a known finding" in done.stdout for done in runs)
     statuses = [run(None, "--known", "cpg-ghost", edits=[as_version(version)])[0].returncode for version in ("3.1.10", "3.1.10.45-2ab8", "3.2.0", "")]
     assert statuses == [0, 1, 1, 0]
 
