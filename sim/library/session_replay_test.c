@@ -227,7 +227,7 @@ static void forgetting_old_steps_changes_no_result_and_no_message(void **state)
 	uint32_t counts[3] = {0}, forgetful = 0;
 
 	(void)state;
-	for (uint32_t seed = 1000; seed < 1140; seed += one_in(8)) {
+	for (uint32_t seed = 1000; seed < 1140; seed += one_in(23)) {
 		struct text_stream whole, tidied;
 		char *expected, *got;
 

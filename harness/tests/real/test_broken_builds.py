@@ -53,7 +53,7 @@ def test_no_search_on_the_real_core_passes_it(run, executable, all_known, tmp_pa
             assert "json" in search or ("would not start" if is_refused else "DEFECT") in done.stdout + done.stderr, search
 
 
-@pytest.mark.parametrize("name", broken.BROKEN)
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("time")] * (name == "endless-sync")) for name in broken.BROKEN])
 def test_no_search_of_real_daemons_passes_it(run, executable, all_known, tmp_path, name):
     broken.BROKEN[name](executable, str(tmp_path / "corosync"))
     (tmp_path / "one.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nsteps: [start: all, wait: 1s]\n")

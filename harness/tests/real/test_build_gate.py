@@ -84,7 +84,8 @@ def test_a_sound_build_passes_the_search_which_reaches_all_of_votequorum(run):
     assert not {"libquorum-lists", "libquorum-reply", "master-wins", "no-leak", "settings-in-force"} & set(unexercised)
 
 
-@pytest.mark.parametrize("command", ["run known.yaml", "explore known.yaml", "explore four.conf", "swarm --runs=500 --no-administrator four.conf"])
+@pytest.mark.parametrize("command", ["run known.yaml", "explore known.yaml", "swarm --runs=500 --no-administrator four.conf",
+                                     pytest.param("explore four.conf", marks=pytest.mark.full("time"))])
 def test_on_the_users_cluster_a_known_defect_needs_its_id(run, command):
     assert run(*command.split(), "--real-core").returncode == 1
     assert run(*command.split(), "--real-core", "--known=atb-two-tie-breakers").returncode == 0

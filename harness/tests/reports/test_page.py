@@ -141,7 +141,7 @@ def test_a_page_is_the_same_again(program, desk, pages):
     assert explored_whole(program, desk, "four-ties").stdout == first
 
 
-@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("a long search")] * (name in LARGE)) for name in CONFS])
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("a long search")] * (name in LARGE or "last" in name)) for name in CONFS])
 def test_json_is_as_its_schema_says(told, name):
     jsonschema.validate(told(name), strict("page"))
 
@@ -149,7 +149,7 @@ def test_json_is_as_its_schema_says(told, name):
 # ---- what a majority is -------------------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("name, nodes", [("three", 3), ("five", 5), ("six", 6), ("sixteen", 16)])
+@pytest.mark.parametrize("name, nodes", [("three", 3), ("five", 5), ("six", 6), pytest.param("sixteen", 16, marks=pytest.mark.full("a long search"))])
 def test_a_plain_cluster_survives_what_a_majority_does(told, name, nodes):
     page, most = told(name), (nodes - 1) // 2
     for kind in ["crash_at_once", "crash_in_turn", "crash_with_time", "stop_in_turn", "stop_with_time"]:

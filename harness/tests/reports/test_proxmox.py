@@ -91,7 +91,7 @@ def test_two_nodes_need_a_third_vote(program, tmp_path):
     (3, "one of the 3 nodes may be down", "ONE node at a time reboots", "any 2 of the 3 nodes are up"),
     (4, "one of the 4 nodes may be down", "ONE node at a time reboots", "any 3 of the 4 nodes are up"),
     (5, "any 2 of the 5 nodes may be down", "up to 2 nodes reboot", "any 3 of the 5 nodes are up"),
-    pytest.param(32, "any 15 of the 32 nodes may be down", "up to 15 nodes reboot", "any 17 of the 32 nodes are up", marks=pytest.mark.needs("time")),
+    pytest.param(32, "any 15 of the 32 nodes may be down", "up to 15 nodes reboot", "any 17 of the 32 nodes are up", marks=pytest.mark.full("time")),
 ])
 def test_the_guide_follows_the_node_count(program, tmp_path, report_of, nodes, off, updates, back):
     report = report_of(nodes)
@@ -200,7 +200,8 @@ def test_expected_votes_undo_wait_for_all(program, tmp_path):
     assert "IS INEFFECTIVE" not in in_short(explore(program, tmp_path, conf(2, expected_votes=2, wait_for_all=1)))
 
 
-@pytest.mark.parametrize("nodes, net, helps", [(2, {}, True), (3, {}, False), (4, {}, True), (5, {}, False), (3, {"algorithm": "lms"}, True)])
+@pytest.mark.parametrize("nodes, net, helps", [(2, {}, True), (3, {}, False), (3, {"algorithm": "lms"}, True),
+                                               *(pytest.param(nodes, {}, nodes == 4, marks=pytest.mark.full("time")) for nodes in (4, 5))])
 def test_a_device_without_benefit(program, tmp_path, nodes, net, helps):
     text = conf(nodes, device=True, net=net, device_votes=None if net else "1")
     assert explore_json(program, tmp_path, text)["device"]["helps"] == helps

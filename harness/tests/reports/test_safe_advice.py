@@ -64,7 +64,7 @@ def test_a_command_or_procedure_is_found(text):
 
 @pytest.mark.needs("time")
 @pytest.mark.parametrize("software", ["pacemaker", "proxmox"])
-@pytest.mark.parametrize("path", files("*.conf"))
+@pytest.mark.parametrize("path", [pytest.param(path, marks=[pytest.mark.full("eight nodes")] * ("/long/" in path)) for path in files("*.conf")])
 def test_the_report_on_a_cluster(program, tmp_path, path, software):
     assert_safe(program, tmp_path, "explore", path, "--for", software, "--depth", "2")
 

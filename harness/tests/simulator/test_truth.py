@@ -223,7 +223,7 @@ STATES = 40000  # enough for what is explained, and for some time without result
 
 
 # Nine searches each run to that bound. The first tier has one recording with a partition and one with a pause.
-@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.needs("time")] * (name not in ("split-3-2", "pause-lms"))) for name in HARD])
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("time")] * (name not in ("split-3-2", "pause-lms"))) for name in HARD])
 def test_a_tampered_recording_is_not_explained(name, program, tmp_path):
     conversion = truth.write(RECORDINGS[name], str(tmp_path))
     scenario, expected = tmp_path / f"{name}.yaml", tmp_path / f"{name}.expected"
