@@ -78,7 +78,7 @@ entries:
     calls: '"run", "--programs"'
   - commands: ['^votesim swarm --programs --seed 1 --runs 4 --output findings scenarios/stacks/redis/redis\.yaml$']
     test: programs/test_stacks.py::test_swarm_finds_that_redis_loses_writes
-    calls: '"swarm", "--programs", "--seed", "1", "--runs", "4", "--output", "findings"'
+    calls: '"swarm", "--programs", f"--seed={seed}", "--runs", "4", "--output", "findings"'
 
   # ---- the README and the manual ----
   - commands: ['^man -l ']
