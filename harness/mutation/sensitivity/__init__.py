@@ -14,9 +14,9 @@ SOURCES = ("totemsrp.c", "totempg.c", "cpg.c", "sync.c", "cfg.c")
 DETECTED, MISSED, UNCHANGED, NO_START = "detected", "missed", "unchanged", "does not start"
 # What `corosync -v` adds to its features. Without these two, the search uses knet and udpu.
 FEATURES = {"udpu": "", "knet": " enforce_encryption without_udpu"}
-# What `make sensitivity` requires of Debian 12's corosync 3.1.7: the builds that are detected in this sample.
+# `make sensitivity` requires that as many builds of this sample are detected as the file lists, for Debian 12's corosync 3.1.7.
 CHECKED_SAMPLE = {"seed": 3, "builds": 120, "runs": 10}
-MINIMUM_DETECTED = {"udpu": 60, "knet": 62}
+STORED = Path(__file__).with_name("detected.txt")
 WRAPPER = """#!/bin/sh
 if [ "$1" = -v ]; then {original} -v | sed 's/^Built-in features:/&{features}/'; exit; fi
 exec {build} "$@"
@@ -51,6 +51,11 @@ def sample(executable: Executable, seed: int, count: int) -> list[Fault]:
         random.Random(f"{seed} {source}").shuffle(jumps)
         shuffled.append([Fault(source, jump) for jump in jumps])
     return [faults[turn] for turn in range(count) for faults in shuffled if turn < len(faults)][:count]
+
+
+def stored_addresses(kind: str) -> set[int]:
+    rows = (line.split() for line in STORED.read_text(encoding="utf-8").splitlines())
+    return {int(address, 16) for first, *addresses in rows if first == kind for address in addresses}
 
 
 def known_ids(votesim: str) -> tuple[list[str], set[str]]:

@@ -11,21 +11,24 @@ from itertools import repeat
 from pathlib import Path
 
 from harness.mutation.faulty_builds import Executable
-from harness.mutation.sensitivity import CHECKED_SAMPLE, DETECTED, FEATURES, MINIMUM_DETECTED, Search, sample, summary
+from harness.mutation.sensitivity import CHECKED_SAMPLE, DETECTED, FEATURES, Search, sample, stored_addresses, summary
 from harness.support import ROOT
 
 
 def measure(kind: str, options: argparse.Namespace) -> Counter[str]:
     executable = Executable(os.path.abspath(options.corosync))
     outcomes: Counter[str] = Counter()
+    stored = stored_addresses(kind) if options.check else set()
     with tempfile.TemporaryDirectory() as directory:
         search = Search(os.path.abspath(options.votesim), executable.path, kind, Path(directory), options.runs)
         build = os.path.join(directory, "corosync")
-        for fault in sample(executable, options.seed, options.builds):
+        for fault in sorted(sample(executable, options.seed, options.builds), key=lambda fault: fault.jump.address not in stored):
             executable.write_inverted(build, fault.jump)
             outcome, finding = search.classify(build)
             outcomes[outcome] += 1
             print(kind, fault.source, fault.jump, outcome, finding, sep="\t", flush=True)
+            if options.check and outcomes[DETECTED] >= len(stored):
+                break
     return outcomes
 
 
@@ -37,7 +40,7 @@ def main() -> int:
     parser.add_argument("--builds", type=int, default=120, help="the size of the sample (default: 120)")
     parser.add_argument("--runs", type=int, default=10, help="of the search, for each build (default: 10)")
     parser.add_argument("--only", choices=FEATURES, help="measure one kind of build")
-    parser.add_argument("--check", action="store_true", help="measure the stored sample instead, and fail below its minimum")
+    parser.add_argument("--check", action="store_true", help="search the stored sample until its minimum is reached, and fail if it is not")
     options = parser.parse_args()
     if options.check:
         vars(options).update(CHECKED_SAMPLE)
@@ -48,10 +51,17 @@ def main() -> int:
     kinds = [options.only] if options.only else list(FEATURES)
     with ProcessPoolExecutor(len(kinds)) as pool:
         results = dict(zip(kinds, pool.map(measure, kinds, repeat(options))))
-    too_low = [kind for kind in kinds if options.check and results[kind][DETECTED] < MINIMUM_DETECTED[kind]]
-    for kind in kinds:
-        print(summary(kind, results[kind]) + (f"; FAILED: the minimum is {MINIMUM_DETECTED[kind]}" if kind in too_low else ""))
-    return 1 if too_low else 0
+    status = 0
+    for kind, outcomes in results.items():
+        minimum = len(stored_addresses(kind))
+        if not options.check:
+            print(summary(kind, outcomes))
+        elif outcomes[DETECTED] >= minimum:
+            print(f"{kind}: the minimum of {minimum} is reached after {outcomes.total()} of {options.builds} builds")
+        else:
+            print(f"{summary(kind, outcomes)}; FAILED: the minimum is {minimum}")
+            status = 1
+    return status
 
 
 if __name__ == "__main__":
