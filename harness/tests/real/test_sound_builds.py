@@ -270,3 +270,9 @@ def test_large_knet_frames_that_are_sent_again_after_a_loss_are_no_storm(run):
             "steps: [{start: {nodes: all, together: true}, after: 2500ms}, {wait: 5s, after: 2500ms}]\n")
     done = run(text)
     assert done.returncode == 0, done.stderr
+
+
+def test_a_stop_lasts_until_a_blocked_dispatch_has_returned(run):
+    done = run("cluster: {nodes: 2}\nsteps:\n  - start: all\n  - initialize: {node: 1, client: a, dispatch: manual}\n"
+               "  - dispatch: {node: 1, client: a, type: ONE}\n  - finalize: {node: 1, client: a}\n  - stop: 1\n", "--trace", "-")
+    assert '"reply":"dispatch","error":2' in done.stdout, done.stdout + done.stderr

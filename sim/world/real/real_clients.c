@@ -6,6 +6,9 @@
 
 #include "sim/world/real/real_daemons.h"
 
+/* Before libqb closes a connection, it waits some 10 ms at a time for the daemon's process to be gone. */
+#define DISCONNECT_NS (50 * SCENARIO_MS)
+
 void real_command_send(struct world *world, uint32_t node, uint32_t client, const struct real_command *command)
 {
 	world_put(world, &(struct outgoing){.kind = OUT_COMMAND,
@@ -34,8 +37,11 @@ void real_client_step(struct world *world, uint32_t index)
 		command.call.extra_size =
 			step->extra.size < sizeof command.call.extra ? step->extra.size : sizeof command.call.extra;
 		memcpy(command.call.extra, step->extra.bytes, command.call.extra_size);
+	} else if (step->verb == VERB_DISPATCH) {
+		client_of(world, step->client)->dispatch_step = 1 + index;
 	} else if (step->verb == VERB_KILL) {
 		client_of(world, step->client)->phase = CLIENT_FRESH;
+		client_of(world, step->client)->dispatch_step = 0;
 		observe(world, &(struct observation){.kind = OBSERVE_CLIENT_DIED,
 						     .node = node,
 						     .client = step->client,
@@ -59,9 +65,11 @@ uint64_t real_clients_slowest_ns(const struct world *world)
 	for (uint32_t i = 0; i < world->client_count; i++) {
 		const struct scenario_client *client = &world->scenario->clients[i];
 		const struct node_state *state = node_of(world, client->node);
+		const uint64_t dispatch_ns = client_of(world, i)->dispatch_step ? DISCONNECT_NS : 0;
+		const uint64_t reaction_ns = state->up ? client->slow_ns : dispatch_ns;
 
-		if (state->up && client_of(world, i)->boots == state->boots && client->slow_ns > slowest_ns)
-			slowest_ns = client->slow_ns;
+		if (client_of(world, i)->boots == state->boots && reaction_ns > slowest_ns)
+			slowest_ns = reaction_ns;
 	}
 	return slowest_ns;
 }
@@ -97,6 +105,8 @@ static void observe_reply(struct world *world, struct observation observation, c
 		observation.data = message->extra;
 		observation.size = message->count;
 	}
+	if (message->verb == VERB_DISPATCH && client->dispatch_step == 1 + message->step)
+		client->dispatch_step = 0;
 	if (message->verb == VERB_QDEVICE_REGISTER && message->error == VQ_OK)
 		client->registered_step = 1 + message->step;
 	if (message->verb == VERB_QDEVICE_UNREGISTER && message->error == VQ_OK)

@@ -30,7 +30,7 @@ void real_command_send(struct world *world, uint32_t node, uint32_t client, cons
 void real_client_step(struct world *world, uint32_t index);
 void real_client_receive(struct world *world, uint32_t node, uint32_t client, const struct real_message *message);
 bool real_clients_have_device(const struct world *world);
-/* The longest that a connected client waits before it dispatches a callback. */
+/* The longest that a connected client waits before it dispatches a callback, or notices its daemon's exit. */
 uint64_t real_clients_slowest_ns(const struct world *world);
 
 /* ---- real_devices.c ---- */
