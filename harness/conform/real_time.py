@@ -215,9 +215,11 @@ def other_timers(run: dict, began: list[int]) -> dict[str, tuple[str, str]]:
             found[f"token{earlier_ms}"] = (expanded.scenario({**run, "totem": timers}, began),
                                            f"the token's timer had run for {earlier_ms} ms of {token_ms} ms when it was lost")
     if any(step["verb"] == "heal" for step in run["steps"]):
-        for merge_ms in MERGES_MS:
+        # The sides can also meet at the very moment of the next step, which then interrupts their sync.
+        gaps_ms = [round((end - begin) / 10**6) for step, begin, end in zip(run["steps"], began, began[1:]) if step["verb"] == "heal"]
+        for merge_ms, times in [*((ms, began) for ms in MERGES_MS), *((ms, None) for ms in gaps_ms if 0 < ms < max(MERGES_MS) and ms not in MERGES_MS)]:
             note = f"sides that can hear each other find out after {merge_ms} ms, totem's merge timeout is {totem['merge_ms']} ms"
-            found[f"merge{merge_ms}"] = (expanded.scenario({**run, "totem": {**totem, "merge_ms": merge_ms}}, began), note)
+            found[f"merge{merge_ms}"] = (expanded.scenario({**run, "totem": {**totem, "merge_ms": merge_ms}}, times), note)
     return found
 
 
