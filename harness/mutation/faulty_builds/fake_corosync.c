@@ -2,6 +2,7 @@
  * The least that --real-core can load: two services that accept clients and finish each sync. It has no quorum logic.
  * Tests build it with -DFAULT=statement, which runs when a ring has two members, and with other compiler options:
  * -DEXTRA_INFO adds a device's extra information, -DLEAK a leak in each reload, and -DLARGE 1.6 MB of static data.
+ * With -DUNINITIALISED=byte, it exits unless its uninitialised variables consist of that byte.
  */
 #include <assert.h>
 #include <stdint.h>
@@ -33,11 +34,24 @@ void *cmap, *last_connection;
 char records[400][4096];
 #endif
 
+static void check_stack(void)
+{
+#ifdef UNINITIALISED
+	volatile unsigned char bytes[512];
+
+	for (size_t i = 0; i < sizeof bytes; i++) {
+		if (bytes[i] != UNINITIALISED)
+			exit(9);
+	}
+#endif
+}
+
 static void reply(void *connection, const void *request)
 {
 	const uint32_t words[80] = {0, 0, sizeof words, 0, 1};
 
 	(void)request;
+	check_stack();
 	last_connection = connection;
 	((int (*)(void *, const void *, size_t))daemon_table[8])(connection, words, sizeof words);
 }
@@ -68,6 +82,7 @@ static void leak(void)
 
 static const char *init(void *const *table)
 {
+	check_stack();
 	daemon_table = table;
 #ifdef LARGE
 	memset(records, 0, sizeof records);
@@ -83,9 +98,16 @@ static int succeed(void)
 	return 0;
 }
 
+static int accept_client(void)
+{
+	check_stack();
+	return 0;
+}
+
 void begin_sync(const uint32_t *came_along, size_t came_along_count, const uint32_t *members, size_t member_count)
 {
 	(void)came_along, (void)came_along_count, (void)members;
+	check_stack();
 	if (member_count == 2) {
 		FAULT;
 	}
@@ -146,10 +168,10 @@ static void *requests[20] = {reply, 0, reply, 0, reply, 0, reply, 0, reply}, *me
 #endif
 
 #define ALLOWS_INQUORATE (void *)(1ull << 32)
-#define SERVICE(title, ...)                                                                                       \
-	{                                                                                                         \
-		title, 0, 0, ALLOWS_INQUORATE, init, succeed, 0, succeed, succeed, __VA_ARGS__, 0, 0, begin_sync, \
-			succeed, succeed, succeed                                                                 \
+#define SERVICE(title, ...)                                                                                 \
+	{                                                                                                   \
+		title, 0, 0, ALLOWS_INQUORATE, init, succeed, 0, accept_client, succeed, __VA_ARGS__, 0, 0, \
+			begin_sync, succeed, succeed, succeed                                               \
 	}
 const void *quorum[] = SERVICE("corosync cluster quorum service v0.1", requests, (void *)5, messages, (void *)1);
 const void *votequorum[] = SERVICE("corosync vote quorum service v1.0", VOTE_TABLES);

@@ -257,6 +257,14 @@ def violations(program, tmp_path, options, steps, cluster="{nodes: 2}"):
     return {verdict.get("rule"): verdict["came"] for verdict in failures(run)}
 
 
+def test_uninitialised_variables_are_poisoned(program, tmp_path):
+    """At a start, a connection, a request and a new ring, where the host has large buffers on the same stack."""
+    steps = ["start: all", "trackstart: {node: 1, client: app, flags: CHANGES}", "crash: 2"]
+    assert violations(program, tmp_path, ["-DUNINITIALISED=0xa5"], steps) == violations(program, tmp_path, [], steps)
+    done = votesim(program, "run", f"--real-core={fake(tmp_path, '-DUNINITIALISED=0')}", "s.yaml", cwd=tmp_path)
+    assert "it exits with status 9" in done.stdout + done.stderr
+
+
 @pytest.mark.parametrize("clock", ["CALL(3) / 1000000000", "time(NULL)"])
 def test_a_build_may_hold_connections_and_read_the_virtual_time(program, tmp_path, clock):
     use = f"CALL(12, last_connection); CALL(13, last_connection); if ({clock} == 100) exit(7)"

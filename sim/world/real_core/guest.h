@@ -210,6 +210,11 @@ bool guest_run(struct real_core *guest, void (*function)(void *), void *argument
 /* Inside guest_run(): ends the guest with this fault, or the call without one. */
 __attribute__((format(printf, 1, 2))) _Noreturn void guest_fail(const char *format, ...);
 _Noreturn void guest_finish(void);
+/*
+ * Inside guest_run(): makes an uninitialised variable show, and not depend on the previous call. It fills only the stack
+ * just below its caller, so a function with a large frame calls it again before it calls the guest.
+ */
+void guest_poison_stack(void);
 
 /* ---- guest_image.c ---- */
 /* Checks that the build's file can be loaded. Returns NULL, or why not. */

@@ -126,6 +126,7 @@ void guest_connect(uint32_t number, enum real_core_service service)
 	*connection =
 		(struct guest_connection){CONNECTION_MAGIC, number, .service = (uint8_t)service, .is_open = true};
 	running_guest->state.connections[number] = connection;
+	guest_poison_stack();
 	if (table->connect(connection) != 0)
 		guest_fail("it refuses a connection");
 }
@@ -165,9 +166,11 @@ bool guest_admits(enum real_core_service service, const void *request)
 bool guest_request(uint32_t number, const void *request)
 {
 	struct guest_connection *connection = checked_connection(running_guest->state.connections[number]);
+	const struct guest_request_handler *handler = handler_of(connection->service, request);
 
 	connection->awaits_answer = true;
-	handler_of(connection->service, request)->handle(connection, request);
+	guest_poison_stack();
+	handler->handle(connection, request);
 	return !connection->awaits_answer;
 }
 

@@ -9,6 +9,9 @@
 #include "sim/world/real_core/guest.h"
 #include "sim/world/real_core/guest_guard.h"
 
+#define POISONED_FOR_CLIENTS 4096u /* bytes of the stack; notifications are built in large buffers */
+#define POISONED_OTHERWISE 1024u
+
 _Thread_local struct real_core *running_guest;
 
 void guest_fail(const char *format, ...)
@@ -99,6 +102,16 @@ static void describe_fault(struct real_core *guest, enum guard_ending ending, co
 		describe_crash(guest, crash);
 	describe_place(guest);
 	append(guest, ", on %s", input);
+}
+
+__attribute__((noinline)) void guest_poison_stack(void)
+{
+	const bool is_for_client = running_guest->state.has_had_client && !running_guest->call.is_quiet;
+	const size_t size = is_for_client ? POISONED_FOR_CLIENTS : POISONED_OTHERWISE;
+	unsigned char bytes[POISONED_FOR_CLIENTS];
+
+	memset(bytes + sizeof bytes - size, 0xa5, size);
+	__asm__ volatile("" : : "r"(bytes) : "memory");
 }
 
 bool guest_run(struct real_core *guest, void (*function)(void *), void *argument, const char *input)

@@ -7,9 +7,6 @@
 #include "sim/world/real_core/guest_notices.h"
 #include "sim/world/real_core/guest_wire.h"
 
-#define POISONED_FOR_CLIENTS 4096u /* bytes of the stack; notifications are built in large buffers */
-#define POISONED_OTHERWISE 1024u
-
 struct guest_input { /* the fields that the input has */
 	const char *description;
 	void (*run)(struct real_core *guest, const struct guest_input *input);
@@ -133,15 +130,6 @@ static void hand_over(const struct real_core_call *call, const struct guest_inpu
 
 /* ---- one input ---- */
 
-/* An uninitialised variable shows, and does not depend on the previous call. */
-static __attribute__((noinline)) void poison_stack(size_t size)
-{
-	unsigned char bytes[POISONED_FOR_CLIENTS];
-
-	memset(bytes + sizeof bytes - size, 0xa5, size);
-	__asm__ volatile("" : : "r"(bytes) : "memory");
-}
-
 /* The daemon asks at each token whether votequorum's part of the sync is done. Here it asks after each input. */
 static void run_input(void *own)
 {
@@ -149,7 +137,7 @@ static void run_input(void *own)
 	struct real_core *guest = running_guest;
 
 	if (!input->is_message) /* a large cluster has millions */
-		poison_stack(guest->state.has_had_client ? POISONED_FOR_CLIENTS : POISONED_OTHERWISE);
+		guest_poison_stack();
 	input->run(guest, input);
 	if (!guest->state.is_sync_working || (votequorum(guest)->sync_work() != 0 && !guest->state.is_sync_waived))
 		return;
@@ -288,7 +276,6 @@ static void run_query(void *nodeid)
 
 	guest_wire_write_request(bytes, REAL_CORE_VOTEQUORUM,
 				 &(struct vq_request){.op = VQ_OP_GETINFO, .nodeid = *(const uint32_t *)nodeid});
-	poison_stack(POISONED_OTHERWISE);
 	running_guest->call.is_quiet = true;
 	if (!guest_request(query_connection(running_guest), bytes))
 		guest_fail("it does not reply");
@@ -319,6 +306,7 @@ static void run_start(struct real_core *guest, const struct guest_input *input)
 	guest_keys_write(input->config);
 	if (input->bytes)
 		guest_keys_import(input->bytes);
+	guest_poison_stack();
 	refusal = guest_service(guest, REAL_CORE_QUORUM)->init(guest->build->daemon_table);
 	(void)snprintf(guest->refusal, sizeof guest->refusal, "%s", refusal ? refusal : "");
 	if (refusal)
@@ -452,9 +440,11 @@ static void run_sync_begin(struct real_core *guest, const struct guest_input *in
 		votequorum(guest)->sync_abort();
 	guest->state.has_had_turn = guest->state.is_sync_working = guest->state.is_sync_waived = false;
 	guest->state.is_in_sync = true;
-	for (enum real_core_service service = 0; service < REAL_CORE_SERVICES; service++)
+	for (enum real_core_service service = 0; service < REAL_CORE_SERVICES; service++) {
+		guest_poison_stack();
 		guest_service(guest, service)
 			->sync_begin(came_along, ring->came_along_count, members, ring->member_count, &id);
+	}
 }
 
 void real_core_sync_begin(const struct real_core_call *call, const struct real_core_ring *ring)
