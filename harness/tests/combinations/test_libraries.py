@@ -95,7 +95,7 @@ def open_flags():
 
 
 @pytest.mark.parametrize("core", CORES)
-@pytest.mark.parametrize("link", LINKS)
+@pytest.mark.parametrize("link", [pytest.param(link, marks=[pytest.mark.without_gcov("needs libgcov to link")] * (link == "static")) for link in LINKS])
 def test_libvotesim(program, tmp_path, link, core):
     subprocess.run(["gcc", "-xc", "-", "-xnone", f"-I{BUILD}/include", f"-L{BUILD}/lib", f"-Wl,-rpath,{BUILD}/lib", *LINKS[link], "-pthread",
                     "-o", tmp_path / "test"], input=PROGRAM, text=True, check=True)

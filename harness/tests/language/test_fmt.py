@@ -111,6 +111,7 @@ def test_permissions_and_links_stay(fmt, tmp_path):
     assert os.listdir(tmp_path / "deep") == ["real.yaml"]
 
 
+@pytest.mark.without_gcov("libgcov reports on stderr that it may not write")
 def test_what_cannot_be_written_stays_and_is_told(program, tmp_path):
     """Neither the file nor its directory may be written."""
     path = tmp_path / "a.yaml"

@@ -71,7 +71,9 @@ def test_a_program_behaves_as_on_a_host(command, lines):
     assert runs[0] == runs[1]
 
 
-@pytest.mark.parametrize("without, warning", [("dispatch", ""), ("filter", "system calls cannot be intercepted on this host")])
+@pytest.mark.parametrize("without, warning", [
+    pytest.param("dispatch", "", marks=pytest.mark.without_gcov("libgcov writes to stderr")),
+    ("filter", "system calls cannot be intercepted on this host")])
 def test_fallbacks_for_missing_kernel_features(without, warning):
     refuses = build("refuse", "gcc", "-O1", "refuse.c", "-o", f"{BUILT}/refuse")
     done = subprocess.run([refuses, without, BACKEND_DRIVER, "--", "sh", "-c", "sleep 2; date +%s"], capture_output=True, text=True, timeout=60)

@@ -74,6 +74,7 @@ def test_the_services_answer_as_real_daemons_and_the_saved_session_passes(progra
 
 
 @pytest.mark.needs("corosync's headers")
+@pytest.mark.without_gcov("libgcov exports symbols")
 def test_the_services_export_exactly_the_functions_of_corosyncs_headers():
     need_header("corosync/cpg.h", "libcmap-dev libcfg-dev libcpg-dev")
     code = "".join(pathlib.Path(f"/usr/include/corosync/{name}.h").read_text() for name in ("cmap", "cfg", "cpg"))
@@ -81,7 +82,7 @@ def test_the_services_export_exactly_the_functions_of_corosyncs_headers():
     assert exported(pathlib.Path(BUILD, "lib/libvotesim-services.so")) == functions
 
 
-@pytest.mark.parametrize("library", ["libvotesim.so", "libvotesim.a"])
+@pytest.mark.parametrize("library", ["libvotesim.so", pytest.param("libvotesim.a", marks=pytest.mark.without_gcov("needs libgcov to link"))])
 def test_a_program_with_fakes_of_its_own_links_libvotesim_alone(tmp_path, library):
     run(["cc", "-x", "c", "-", "-x", "none", f"-I{BUILD}/include", f"{BUILD}/lib/{library}", "-lyaml", LIBRARIES[-1], "-o", tmp_path / "test"], input=OWN_FAKES)
     run([tmp_path / "test"])
@@ -110,6 +111,7 @@ def test_a_long_or_threaded_session(long_sessions, tmp_path, name):
     assert f"[       OK ] {name}" in run([long_sessions, name], cwd=tmp_path, timeout=600)
 
 
+@pytest.mark.without_gcov("needs libgcov to link")
 @pytest.mark.parametrize("flags", [[], ["-static"], ["-fsanitize=address"]], ids=["dynamic", "static", "sanitized"])
 def test_threads_inherit_a_node_with_the_static_library(tmp_path, flags):
     run(["cc", *flags, "-pthread", "-x", "c", "-", "-x", "none", f"-I{BUILD}/include", f"{BUILD}/lib/libvotesim.a", "-lyaml", "-o", tmp_path / "test"],

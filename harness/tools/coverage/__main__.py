@@ -29,15 +29,12 @@ THRESHOLDS = {"core": (98.0, 90.0), "sim": (92.0, 0.0)}
 WITHOUT_COUNTERS = ("sim/machine/", "sim/programs/")
 NOT_MEASURED = [r".*_test\.c", r".*/fake_.*", r".*/testing\.h", r".*/fuzz_.*", r".*/bench_.*"]
 # The first two tiers, without the tests of the source tree and those that run or link another build.
-PYTEST = ["-m", "not full and not builds", "harness/tests",
+PYTEST = ["-m", "not full and not builds and not without_gcov", "harness/tests",
           *(f"--ignore=harness/tests/{name}" for name in ("project", "simulator/test_units.py", "simulator/test_canary.py"))]
 SMALL = ["clients", "errors", "features", "flags", "qdevice", "reload"]
 # Tests that search large clusters, or run the library again, through lines that smaller ones run through, too.
 NOT_AGAIN = " and ".join(f"not {word}" for word in ("thirty", "sixteen", "seven", "takes_seconds", "jobs_change_nothing", "threads_change_no_byte",
                                                     "test_statements_about", "faults_of_real_daemons", "a_broken_core"))
-# libgcov changes what these tests check: the symbols of the libraries, and the stderr of a process that may not write its counters.
-CHANGED_BY_GCOV = ("libvotesim.a or with_the_static_library or (test_libvotesim and static) or export_exactly or "
-                   "what_cannot_be_written_stays or fallbacks_for_missing_kernel_features")
 JOBS = os.cpu_count() or 1
 SLOWEST_FIRST = ["swarm_test", "world_test", "explore_test"]
 
@@ -88,8 +85,7 @@ def run_everything() -> bool:
     with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:  # gcov locks its files
         passed = list(pool.map(lambda command: run(command, program), commands(program)))
     with open(f"{FOLDER}/tests.log", "w", encoding="utf-8") as log:
-        done = subprocess.run([sys.executable, "-m", "pytest", "-n", str(JOBS), "--dist", "loadgroup",
-                               "-k", f"{NOT_AGAIN} and not ({CHANGED_BY_GCOV})", *PYTEST],
+        done = subprocess.run([sys.executable, "-m", "pytest", "-n", str(JOBS), "--dist", "loadgroup", "-k", NOT_AGAIN, *PYTEST],
                               cwd=ROOT, env=environment(program), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
     if done.returncode:
         print(f"some tests fail with the measured build: {build}/tests.log", file=sys.stderr)
