@@ -15,7 +15,8 @@ from harness.mutation.sensitivity import CHECKED_SAMPLE, DETECTED, FEATURES, Sea
 from harness.support import ROOT
 
 
-def measure(kind: str, options: argparse.Namespace) -> Counter[str]:
+def measure(kind: str, options: argparse.Namespace) -> tuple[bool, str]:
+    """Whether the check passes, and the line that says so."""
     executable = Executable(os.path.abspath(options.corosync))
     outcomes: Counter[str] = Counter()
     stored = stored_addresses(kind) if options.check else set()
@@ -28,8 +29,10 @@ def measure(kind: str, options: argparse.Namespace) -> Counter[str]:
             outcomes[outcome] += 1
             print(kind, fault.source, fault.jump, outcome, finding, sep="\t", flush=True)
             if options.check and outcomes[DETECTED] >= len(stored):
-                break
-    return outcomes
+                return True, f"{kind}: the minimum of {len(stored)} is reached after {outcomes.total()} of {options.builds} builds"
+    if options.check:
+        return False, f"{summary(kind, outcomes)}; FAILED: the minimum is {len(stored)}"
+    return True, summary(kind, outcomes)
 
 
 def main() -> int:
@@ -50,18 +53,9 @@ def main() -> int:
         parser.error("--builds and --runs must be at least 1")
     kinds = [options.only] if options.only else list(FEATURES)
     with ProcessPoolExecutor(len(kinds)) as pool:
-        results = dict(zip(kinds, pool.map(measure, kinds, repeat(options))))
-    status = 0
-    for kind, outcomes in results.items():
-        minimum = len(stored_addresses(kind))
-        if not options.check:
-            print(summary(kind, outcomes))
-        elif outcomes[DETECTED] >= minimum:
-            print(f"{kind}: the minimum of {minimum} is reached after {outcomes.total()} of {options.builds} builds")
-        else:
-            print(f"{summary(kind, outcomes)}; FAILED: the minimum is {minimum}")
-            status = 1
-    return status
+        results = list(pool.map(measure, kinds, repeat(options)))
+    print(*(line for _, line in results), sep="\n")
+    return 0 if all(passed for passed, _ in results) else 1
 
 
 if __name__ == "__main__":
