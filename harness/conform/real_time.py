@@ -217,7 +217,11 @@ def other_timers(run: dict, began: list[int]) -> dict[str, tuple[str, str]]:
     if any(step["verb"] == "heal" for step in run["steps"]):
         # The sides can also meet at the very moment of the next step, which then interrupts their sync.
         gaps_ms = [round((end - begin) / 10**6) for step, begin, end in zip(run["steps"], began, began[1:]) if step["verb"] == "heal"]
-        for merge_ms, times in [*((ms, began) for ms in MERGES_MS), *((ms, None) for ms in gaps_ms if 0 < ms < max(MERGES_MS) and ms not in MERGES_MS)]:
+        step_times = dict.fromkeys(MERGES_MS, began)
+        for gap_ms in gaps_ms:
+            if 0 < gap_ms < max(MERGES_MS):
+                step_times.setdefault(gap_ms, None)
+        for merge_ms, times in step_times.items():
             note = f"sides that can hear each other find out after {merge_ms} ms, totem's merge timeout is {totem['merge_ms']} ms"
             found[f"merge{merge_ms}"] = (expanded.scenario({**run, "totem": {**totem, "merge_ms": merge_ms}}, times), note)
     return found
