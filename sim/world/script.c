@@ -437,7 +437,7 @@ static bool has_waited(struct world *world)
  * A late failover or a lossy path breaks the ring in the `wait` that follows, where `always` can see it. A step that expects
  * something still waits for the outcome.
  */
-static bool leaves_failover_to_wait(const struct world *world, uint32_t index)
+static bool leaves_link_fault_to_wait(const struct world *world, uint32_t index)
 {
 	const struct step *step = step_of(world, index);
 
@@ -465,7 +465,7 @@ static bool is_due(struct world *world, uint32_t index)
 	}
 	if (world->daemon_ops->may_begin_step && !world->daemon_ops->may_begin_step(world, index))
 		return false;
-	return !step_of(world, index)->settle || has_waited(world) || leaves_failover_to_wait(world, index);
+	return !step_of(world, index)->settle || has_waited(world) || leaves_link_fault_to_wait(world, index);
 }
 
 /* The same for a step with `during`, while until_ns is taken. */
