@@ -31,6 +31,7 @@ int command_exec(int argc, char **argv);
 int command_doctor(int argc, char **argv);
 int command_bench(int argc, char **argv);
 
+extern const char *current_command; /* NULL until main() has found it */
 /* "votesim: WHAT" and how to get help, on standard error; EXIT_USAGE. */
 int usage_error(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* "cannot write PATH", with errno's words or why output_open() has refused it; EXIT_USAGE. */

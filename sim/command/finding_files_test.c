@@ -8,15 +8,6 @@
 
 #include <cmocka.h>
 
-#include "sim/command/commands.h"
-
-/* Replaces the function in main.c: nothing is written here. */
-int usage_error(const char *format, ...)
-{
-	fail_msg("%s", format);
-	return EXIT_USAGE;
-}
-
 static void a_name_stays_in_its_directory(void **state)
 {
 	char *path = finding_file_path("no/such/directory", "found-twice-crash-../../x", "");

@@ -2,7 +2,6 @@
  * votesim: the command line.
  */
 #include <errno.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,43 +17,10 @@
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
-#include "sim/scenario/seed.h"
 #include "sim/base/nearest_word.h"
 #include "sim/stage/run.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/process_signals.h"
-
-static const char *asked; /* the command; NULL: none yet */
-
-int usage_error(const char *format, ...)
-{
-	va_list arguments;
-	char *text;
-
-	va_start(arguments, format);
-	if (vasprintf(&text, format, arguments) < 0)
-		memory_out();
-	va_end(arguments);
-	fputs("votesim: ", stderr);
-	put_printable(stderr, text);
-	free(text);
-	fprintf(stderr, "\nTry 'votesim%s%s --help'.\n", asked ? " " : "", asked ? asked : "");
-	return EXIT_USAGE;
-}
-
-int take_seed(const char *text, struct run_options *options)
-{
-	if (seed_is_list(text))
-		return usage_error("--seed takes one seed; to run several, use: votesim run --seeds %s", text);
-	if (options->has_seed)
-		fputs("votesim: --seed is given twice; only the last one is used (for several seeds, use votesim run "
-		      "--seeds)\n",
-		      stderr);
-	if (!seed_from_text(text, &options->seed))
-		return usage_error("--seed expects a number or a string, not '%s'", text);
-	options->has_seed = true;
-	return 0;
-}
 
 static int (*const commands[])(int argc, char **argv) = {
 #define COMMAND(id, name, ...) [COMMAND_##id] = command_##name,
@@ -86,7 +52,7 @@ static int run_command_named(int argc, char **argv)
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++) {
 		if (strcmp(argv[1], command_table[i].name) != 0)
 			continue;
-		asked = command_table[i].name;
+		current_command = command_table[i].name;
 		if (i == COMMAND_FMT || i == COMMAND_NEW || i == COMMAND_RECORD || i == COMMAND_SHRINK ||
 		    i == COMMAND_EXPLAIN)
 			output_unguard();
@@ -101,8 +67,9 @@ static int run_command_named(int argc, char **argv)
 static int out_of_memory(void)
 {
 	fputs("votesim: out of memory", stderr);
-	fputs(asked && strcmp(asked, "explore") == 0 ? "; use --memory MIB or fewer threads (-j)\n"
-						     : "; use fewer threads (-j) or a smaller cluster\n",
+	fputs(current_command && strcmp(current_command, "explore") == 0
+		      ? "; use --memory MIB or fewer threads (-j)\n"
+		      : "; use fewer threads (-j) or a smaller cluster\n",
 	      stderr);
 	return EXIT_USAGE;
 }
