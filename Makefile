@@ -24,10 +24,11 @@ include harness/make/release.mk
 # make-deb sets this for its copy of the tree.
 FULL_VERSION := $(or $(VOTESIM_FULL_VERSION),$(shell harness/make/version.sh $(VERSION)))
 
-# Searches spend their time in these directories.
-HOT = core sim/world sim/judge sim/stage
+# HOT has the directories and files in which searches spend their time.
 ifeq ($(CONFIG),release)
 # The build that is installed, packaged and benchmarked: link-time optimization.
+HOT = core sim/world sim/judge sim/stage
+NODE_OPT = -O2
 OPT = -O2
 HOT_OPT = $(if $(LTO),-O3,$(OPT))
 DEBUG = -g
@@ -35,10 +36,20 @@ LTO := $(if $(filter gcc-O2,$(CC)$(OPT)),-flto=auto)
 INLINE = -DXXH_INLINE_ALL
 else
 # The default build favors compile time. OPT= on the command line sets the level for all files.
-HOT += sim/base sim/replay/explain sim/search/explore sim/search/swarm
-COLD_OPT = -Og
-OPT = $(COLD_OPT)
+HOT = $(addprefix core/,deliver forget message quorum record request sync) sim/base/xxhash \
+	$(addprefix sim/judge/,check expectations grammar invariants twin twin_comparison twin_messages twin_quorum twin_records) \
+	$(addprefix sim/search/,explore/known_changes explore/shortcut explore/walker swarm/signatures) sim/stage/api_session \
+	$(addprefix sim/world/,application choice component core_host daemon hash_settled knet_links membership participants partitions \
+		queue ring script world qnetd/qdevice qnetd/qdevices qnetd/server_path \
+		real_core/guest_imports real_core/guest_map real_core/guest_text real_core/real_core)
+# COLD has those that run once for each command, or wait for real programs. -O0 compiles in 0.6 times the time of -Og.
+COLD = $(addprefix sim/,cib command judge/workload library logs/diagnose programs replay report search/outage search/shrink \
+	world/real world/services writing)
+OPT = $(WARM_OPT)
+WARM_OPT = -Og
 HOT_OPT = -O2
+COLD_OPT = -O0
+NODE_OPT = -Og
 DEBUG = -g1
 # -Werror only with the tested compilers (Debian 12 and 13): new warnings of a later one must not break the build.
 STRICT := $(if $(filter 12 14,$(shell $(CC) -dumpversion 2>/dev/null | cut -d. -f1)),-Werror)
@@ -66,7 +77,8 @@ quiet = $(if $(V),,@)
 
 # The same objects go into the program and into the shared library.
 PIC = -fPIC -fno-semantic-interposition
-COMPILE = $(CC) -std=c17 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
+COMPILE = $(CC) -std=c17 -pipe -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
+COMPILE_PIC = $(CC) -pipe $(PIC_FLAGS) -D_GNU_SOURCE $(NODE_OPT) -fPIC -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) -I.
 LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(CFLAGS) $(LDFLAGS)
 PROGRAM = $(if $(filter build,$(BUILD)),votesim,$(BUILD)/votesim)
 # QUICK=1 installs a build without link-time optimization and debug information, which take most of the time of a release build.
@@ -85,6 +97,7 @@ NODE_CODE = sim/machine/loader sim/machine/preload sim/machine/syscalls sim/prog
 COMPANION_CODE = sim/library/services sim/library/time
 sources_in = $(sort $(wildcard $(1:%=%/*.c)))
 ALL_SOURCES := $(sort $(shell find core sim -name '*.c'))
+ALL_HEADERS := $(sort $(shell find core sim -name '*.h'))
 SOURCES := $(filter-out $(call sources_in,$(NODE_CODE) $(COMPANION_CODE)),$(ALL_SOURCES))
 AGENT   := $(call sources_in,sim/programs/agent)
 TESTS   := $(filter %_test.c,$(SOURCES))
@@ -102,8 +115,18 @@ LIBRARY := $(if $(HAS_MACHINE),$(WITH_MACHINE),$(WITHOUT_MACHINE))
 CORE    := $(filter core/%,$(LIBRARY))
 API     := $(filter sim/library/%,$(LIBRARY))
 SIM     := $(filter-out $(API),$(filter sim/%,$(LIBRARY)))
+HOT_SOURCES := $(filter $(HOT:%=%/%) $(HOT:%=%.c),$(LIBRARY))
 
-objects = $(patsubst %.c,$(BUILD)/%.o,$1)
+# This code runs on a stack of its own, and is abandoned when a real core crashes: a sanitizer cannot follow that.
+UNSANITIZED := $(filter sim/world/real_core/guest_% %/real_core.c %/real_core_build.c,$(LIBRARY))
+KNOW_RULES = sim/search/explore/version.c sim/stage/recorded_run.c
+# These files embed a template or a program.
+EMBEDDING = $(addprefix sim/report/,formats/html.c coverage/coverage_files.c services/services_html.c document/document_html.c) \
+	$(addprefix sim/machine/,preload_engine.c turns.c) $(addprefix sim/programs/corosync/,daemons.c workload_processes.c)
+
+.DEFAULT_GOAL = all
+include harness/make/units.mk
+
 TEST_PROGRAMS  = $(patsubst %.c,$(BUILD)/%,$(TESTS)) $(SERVER_PROGRAMS)
 SERVER_PROGRAMS = $(patsubst %.c,$(BUILD)/%,$(notdir $(SERVERS)))
 FUZZ_PROGRAMS  = $(patsubst %.c,$(BUILD)/%,$(FUZZERS))
@@ -156,23 +179,21 @@ $(BUILD)/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
 	$(call say,CC)$(COMPILE) -MMD -MP -c -o $@ $<
 
-$(call objects,$(filter $(HOT:%=%/%),$(LIBRARY))): private OPT := $(HOT_OPT)
+$(call objects,$(HOT_SOURCES)): private OPT := $(HOT_OPT)
+$(call objects,$(filter-out $(HOT_SOURCES),$(filter $(COLD:%=%/%),$(LIBRARY)))): private OPT := $(COLD_OPT)
 $(call objects,$(TESTS) $(FAKES) $(TOOLS)): private OPT = $(TEST_OPT)
-# This code runs on a stack of its own, and is abandoned when a real core crashes: a sanitizer cannot follow that.
-$(call objects,$(filter sim/world/real_core/guest_% %/real_core.c %/real_core_build.c,$(LIBRARY))): private override CPPFLAGS += -fno-sanitize=all
+$(call objects,$(UNSANITIZED)): private override CPPFLAGS += -fno-sanitize=all
 # Users link the core library with any compiler, so it needs object code as well as LTO bytecode.
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
 # A checkpoint, and the run that a stored finding names, are valid only for the same rules: a digest of every source that can change a run.
 NOT_RULES = cib command library logs programs/agent replay report search/outage search/shrink search/survey writing
-RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(WITH_MACHINE) $(sort $(shell find core sim -name '*.h')))
+RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(WITH_MACHINE) $(ALL_HEADERS))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@
-KNOW_RULES = $(BUILD)/sim/search/explore/version.o $(BUILD)/sim/stage/recorded_run.o
-$(KNOW_RULES): $(BUILD)/rules.h
-$(KNOW_RULES): private override CPPFLAGS += -include $(BUILD)/rules.h
+$(call objects,$(KNOW_RULES)): $(BUILD)/rules.h
+$(call objects,$(KNOW_RULES)): private override CPPFLAGS += -include $(BUILD)/rules.h
 
-# These objects embed HTML templates.
 $(BUILD)/sim/report/formats/html.o: reports/html/dist/report.html
 $(BUILD)/sim/report/coverage/coverage_files.o: reports/coverage/coverage.html
 $(BUILD)/sim/report/services/services_html.o: reports/services.html
@@ -180,18 +201,18 @@ $(BUILD)/sim/report/document/document_html.o: reports/document.html
 
 # The libraries that are preloaded into programs on virtual nodes are embedded in votesim, and built without sanitizers.
 # Without __NO_INLINE__, the libc headers would define some of the functions that preload.so replaces.
-PRELOAD_OBJECTS = $(patsubst %.c,$(BUILD)/pic/%.o,$(PRELOAD))
+PRELOAD_OBJECTS = $(call objects,$(PRELOAD),pic/)
 $(PRELOAD_OBJECTS): PIC_FLAGS = -std=c17 -fexceptions -D__NO_INLINE__
 $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
-	$(call say,CC)$(CC) $(PIC_FLAGS) -D_GNU_SOURCE -O2 -fPIC -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) -I. -MMD -MP -c -o $@ $<
+	$(call say,CC)$(COMPILE_PIC) -MMD -MP -c -o $@ $<
 $(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $@ $(PRELOAD_OBJECTS) -lpthread -ldl
 $(BUILD)/sim/machine/preload_engine.o: $(BUILD)/preload.so
 $(BUILD)/sim/machine/preload_engine.o: private override CPPFLAGS += -DPRELOAD_LIBRARY_FILE='"$(BUILD)/preload.so"'
 
 # turns.so intercepts system calls, so it cannot use libc. It is an empty file except on x86-64.
-TURNS_OBJECTS = $(if $(ON_X86_64),$(patsubst %.c,$(BUILD)/pic/%.o,$(TURNS)))
+TURNS_OBJECTS = $(if $(ON_X86_64),$(call objects,$(TURNS),pic/))
 TURNS_LDFLAGS = -nostdlib -shared -Wl,-z,initfirst,-z,now,-z,noexecstack
 $(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu17 -ffreestanding -fno-stack-protector \
 	$(if $(findstring clang,$(CC)),,-fno-tree-loop-distribute-patterns)
@@ -207,14 +228,14 @@ $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE=
 LAZY_ZERO = $(addprefix sim/machine/syscalls/,common/lazy_zero.c common/lazy_zero.h common/libc_free_text.c kernel.h loaded_objects.h)
 $(BUILD)/daemon-client: $(sort $(wildcard sim/programs/monitor/*.[ch] sim/world/real/client_protocol.[ch])) sim/world/real/daemon_settings.h \
 		core/votequorum.h sim/scenario/scenario.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
+	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
 # The built-in workload of real daemons, likewise.
 $(BUILD)/workload: $(filter-out %_test.c,$(sort $(wildcard sim/programs/load/*.[ch] sim/world/real/workload_*.[ch]))) \
 		core/votequorum.h sim/scenario/workload.h sim/world/rng.h $(LAZY_ZERO) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
+	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE $(NODE_OPT) -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
 $(BUILD)/sim/programs/corosync/workload_processes.o: $(BUILD)/workload
 $(BUILD)/sim/programs/corosync/workload_processes.o: private override CPPFLAGS += -DWORKLOAD_PROGRAM_FILE='"$(BUILD)/workload"'
 
@@ -222,15 +243,17 @@ $(BUILD)/sim/programs/corosync/workload_processes.o: private override CPPFLAGS +
 $(BUILD)/backend-driver: harness/tests/data/backend/driver.c $(LIBRARIES)
 	$(call say,LINK)$(COMPILE) $(LDFLAGS) -o $@ $^ $(LDLIBS)
 
-# A core test links the core alone: nothing in core/ may need the simulator.
-$(BUILD)/core/%_test: $(BUILD)/core/%_test.o $(BUILD)/libfakes.a $(BUILD)/libvotequorum_core.a
-	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka
-$(BUILD)/sim/%_test: $(BUILD)/sim/%_test.o $(BUILD)/libfakes.a $(LIBRARIES)
-	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka $(LDLIBS)
-$(BUILD)/sim/library/%_test: $(BUILD)/sim/library/%_test.o $(call objects,$(API)) $(BUILD)/libfakes.a $(LIBRARIES)
-	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka $(LDLIBS)
-# valgrind reports the static allocations of libxml2's dependencies as leaks unless they are loaded at startup.
-$(BUILD)/sim/cib/%_test: private LDLIBS += $(if $(XML_FLAGS),-Wl$(comma)--no-as-needed -lxml2)
+# Two programs hold the C tests, and each test is a link to one. Nothing in core/ may need the simulator.
+CORE_TESTS = $(filter core/%,$(TESTS))
+SIM_TESTS = $(filter sim/%,$(TESTS))
+$(BUILD)/core-tests: $(call objects,$(CORE_TESTS)) $(BUILD)/libfakes.a $(BUILD)/libvotequorum_core.a
+$(BUILD)/sim-tests: $(call objects,$(SIM_TESTS) $(API)) $(BUILD)/libfakes.a $(LIBRARIES)
+$(BUILD)/core-tests $(BUILD)/sim-tests: $(BUILD)/harness/make/test_main.o $(BUILD)/units
+	$(call say,LINK)$(LINK) -Wl,--export-dynamic-symbol='*_test_main' -o $@ $(filter %.o %.a,$^) -lcmocka $(LDLIBS)
+$(CORE_TESTS:%.c=$(BUILD)/%): $(BUILD)/core-tests
+$(SIM_TESTS:%.c=$(BUILD)/%): $(BUILD)/sim-tests
+$(TESTS:%.c=$(BUILD)/%):
+	@ln -sfr $< $@
 
 $(SERVER_PROGRAMS): $(BUILD)/%: $(BUILD)/sim/programs/corosync/%.o $(LIBRARIES)
 	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
@@ -248,10 +271,10 @@ $(FUZZ_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
 
 # Objects are rebuilt when the flags change or libqb's header appears; libraries when files are added or removed.
 # The comparison is made while this file is read, so that `make -n` and `make -q` know what is up to date.
-STAMP_flags := $(strip $(filter-out -Werror,$(COMPILE)) $(HOT_OPT) $(HOT) $(TEST_OPT) $(LDFLAGS) $(wildcard /usr/include/qb/qbipcs.h))
+STAMP_flags := $(strip $(filter-out -Werror,$(COMPILE)) $(HOT_OPT) $(HOT) $(COLD_OPT) $(COLD) $(NODE_OPT) $(TEST_OPT) $(UNIT_FILES) $(LDFLAGS) $(wildcard /usr/include/qb/qbipcs.h))
 STAMP_members := $(strip $(LIBRARY) $(FAKES) $(PRELOAD) $(TURNS))
 STAMP_version := $(FULL_VERSION)
-STAMPS = flags members version
+STAMPS = flags members units version
 define check_stamp
 ifneq ($$(STAMP_$1),$$(shell cat $(BUILD)/$1 2>/dev/null))
 $(BUILD)/$1: FORCE
@@ -316,7 +339,7 @@ lint:  ## check new files: flake8, mypy, clang-tidy, clang-format
 
 check-format:  ## check the formatting of all C files with clang-format
 	@harness/setup.sh format
-	clang-format --dry-run --Werror $(ALL_SOURCES) $(sort $(shell find core sim -name '*.h') $(wildcard harness/conform/live/*.[ch]))
+	clang-format --dry-run --Werror $(ALL_SOURCES) $(ALL_HEADERS) $(sort $(wildcard harness/conform/live/*.[ch]))
 
 REPORT = reports/html
 report-template:  ## rebuild the HTML report template with npm
@@ -514,4 +537,4 @@ FORCE:
 	unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 
--include $(patsubst %.c,$(BUILD)/%.d,$(SOURCES) $(AGENT)) $(patsubst %.o,%.d,$(PRELOAD_OBJECTS) $(TURNS_OBJECTS))
+-include $(patsubst %.o,%.d,$(call objects,$(SOURCES) $(AGENT)) $(PRELOAD_OBJECTS) $(TURNS_OBJECTS))

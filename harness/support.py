@@ -40,6 +40,18 @@ def make(*targets: str, **variables: str) -> None:
     assert done.returncode == 0, f"{' '.join(command)}\n{done.stdout}\n{done.stderr}"
 
 
+@functools.cache
+def units() -> dict[str, str]:
+    """The compilation unit of each C file that has one, as a path in the build directory without a suffix."""
+    with open(os.path.join(BUILD, "units.mk"), encoding="utf-8") as file:
+        return dict(line.strip().removeprefix("UNIT_").split(" := ") for line in file)
+
+
+def object_of(source: str) -> str:
+    """The object file that has the code of a C file."""
+    return os.path.join(BUILD, units().get(source, source[:-2]) + ".o")
+
+
 def set_nice(nice: int) -> None:
     """Of this thread and what it starts, where the machine allows it."""
     with contextlib.suppress(PermissionError):

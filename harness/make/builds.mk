@@ -12,7 +12,7 @@ NO_WARNINGS = -g1 -w
 # The disabled checks take a third of the compile time. AddressSanitizer finds the same errors, except misalignment,
 # which build-s390x checks.
 SANITIZE = -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=alignment,null,object-size -fno-sanitize-recover=all
-MAKE_SANITIZED = $(MAKE_OTHER) BUILD=$(BUILD)/fuzz CC=clang COLD_OPT=-O0 HOT_OPT=-O1 DEBUG='-g1 $(SANITIZE)'
+MAKE_SANITIZED = $(MAKE_OTHER) BUILD=$(BUILD)/fuzz CC=clang WARM_OPT=-O0 HOT_OPT=-O1 DEBUG='-g1 $(SANITIZE)'
 build-sanitized:
 	+@$(MAKE_SANITIZED) $(BUILD)/fuzz/votesim unit-tests fuzz-programs
 build-fuzzers:
@@ -26,7 +26,7 @@ build-bench:
 # Only its traces are compared, so only the code that makes them is optimized. build-sanitized compiles virtual nodes with clang.
 TRACE_CODE = core $(addprefix sim/,base command conf judge report scenario stage world)
 build-clang:
-	+@$(MAKE_OTHER) BUILD=$(BUILD)/clang CC=clang MACHINE=0 HOT='$(TRACE_CODE)' HOT_OPT=-O3 COLD_OPT=-O0 \
+	+@$(MAKE_OTHER) BUILD=$(BUILD)/clang CC=clang MACHINE=0 HOT='$(TRACE_CODE)' HOT_OPT=-O3 WARM_OPT=-O0 \
 		CFLAGS='$(NO_WARNINGS)' $(BUILD)/clang/votesim
 
 # i386: 32-bit size_t, different padding, no optimisation. s390x: big-endian; a misaligned access traps;

@@ -2,7 +2,7 @@
 
 COMPANIONS = services time
 companion_files = $(foreach name,$(COMPANIONS),$1/libvotesim-$(name).so $1/libvotesim-$(name).so.0)
-COMPANION_OBJECTS = $(patsubst %.c,$(BUILD)/pic/%.o,$(call sources_in,$(COMPANION_CODE)))
+COMPANION_OBJECTS = $(call objects,$(call sources_in,$(COMPANION_CODE)),pic/)
 
 library: $(call companion_files,$(BUILD)/lib)
 $(COMPANION_OBJECTS): PIC_FLAGS = -std=c17 -g -Wconversion -fexceptions $(CPPFLAGS)

@@ -129,7 +129,7 @@ static void take_name(struct reader *reader, const struct listed_node *node)
 }
 
 /* What to do about too many nodes; "" when nothing can be done. */
-static const char *raise(struct reader *reader, uint64_t wanted)
+static const char *capacity_hint(struct reader *reader, uint64_t wanted)
 {
 	if (reader->scenario->capacity == NODES_MAX)
 		return "";
@@ -148,7 +148,7 @@ static struct node_listing counted_list(struct reader *reader, const struct tree
 	if (tree->kind == TREE_SCALAR && !tree->text_only && amount_integer(tree->text, &count) == AMOUNT_OK &&
 	    count > most)
 		mistake(&reader->reading, tree->at, "nodes: %.40s is out of range: 1 to %u%s", tree->text, most,
-			raise(reader, count));
+			capacity_hint(reader, count));
 	list.count = (uint32_t)read_number(reader, tree, "nodes", 1, most);
 	list.node = take(&reader->reading, list.count, sizeof(*list.node));
 	for (uint32_t i = 0; i < list.count; i++)
@@ -170,7 +170,7 @@ static struct node_listing read_list(struct reader *reader, const struct tree *t
 	expect_list(reader, tree, "nodes", "nodes, or a node count");
 	if (tree->count == 0 || tree->count > most)
 		mistake(&reader->reading, tree->at, "nodes: a count of %u is out of range: 1 to %u%s", tree->count,
-			most, tree->count > most ? raise(reader, tree->count) : "");
+			most, tree->count > most ? capacity_hint(reader, tree->count) : "");
 	list.node = take(&reader->reading, list.count, sizeof(*list.node));
 	seen = id_set(reader, list.count);
 	for (uint32_t i = 0; i < reader->scenario->node_count; i++)
@@ -226,7 +226,7 @@ static void add_machine(struct machines *machines, const struct listed_node *nod
 		return;
 	if (scenario->node_count == scenario->capacity)
 		mistake(&reader->reading, node->at, "nodes: more than %u nodes%s", scenario->capacity,
-			raise(reader, scenario->capacity + 1));
+			capacity_hint(reader, scenario->capacity + 1));
 	*slot = node->nodeid;
 	reader->nodes[scenario->node_count].nodeid = node->nodeid;
 	reader->nodes[scenario->node_count].name = node->name;

@@ -20,7 +20,7 @@ import sys
 from dataclasses import dataclass, field
 
 from harness.conform.truth import to_scenario as truth
-from harness.support import BUILD, ROOT, make
+from harness.support import BUILD, ROOT, make, object_of, units
 
 PATCHES = os.path.join(ROOT, "harness", "mutation", "mutants")
 FOLDER = os.path.join(BUILD, "mutants")
@@ -81,7 +81,9 @@ def build(name: str) -> str:
     objects = []
     for source in patched_files(name):
         objects.append(os.path.join(folder, source[:-2] + ".o"))
-        run_compiler(name, [*COMPILE, "-iquote", os.path.dirname(source), "-I", ROOT, "-c", "-o", objects[-1], os.path.join(folder, source)])
+        # Calls within a unit are bound when it is compiled, so all of it is replaced.
+        whole = f"{BUILD}/{units()[source]}.c" if source in units() else os.path.join(folder, source)
+        run_compiler(name, [*COMPILE, "-iquote", os.path.dirname(source), "-I", folder, "-I", ROOT, "-c", "-o", objects[-1], whole])
     # Of two definitions the first counts: the patched one.
     run_compiler(name, [*COMPILE, "-Wl,--allow-multiple-definition", "-o", f"{folder}/votesim", *objects, f"{BUILD}/prelinked.o", "-lyaml"])
     return folder
@@ -92,7 +94,8 @@ def build_test(name: str, test: str) -> str:
     folder = os.path.join(FOLDER, name)
     objects = glob.glob(f"{folder}/core/*.o")
     program = os.path.join(folder, os.path.basename(test))
-    run_compiler(name, [*COMPILE, "-o", program, f"{BUILD}/{test}.o", *objects, f"{BUILD}/libfakes.a", f"{BUILD}/libvotequorum_core.a", "-lcmocka"])
+    run_compiler(name, [*COMPILE, "-o", program, "-rdynamic", f"{BUILD}/harness/make/test_main.o", object_of(f"{test}.c"), *objects,
+                        f"{BUILD}/libfakes.a", f"{BUILD}/libvotequorum_core.a", "-lcmocka"])
     return program
 
 

@@ -4,6 +4,7 @@ import contextlib
 import fnmatch
 import glob
 import os
+import pathlib
 import pty
 import re
 import subprocess
@@ -59,8 +60,10 @@ def commands(*arguments: str) -> list[str]:
 
 
 def compiles(*arguments: str) -> dict[str, str]:
-    """The command for each C file."""
-    return {line.split()[-1]: line for line in commands(*arguments) if " -c -o " in line}
+    """The command that compiles each C file, alone or in its unit."""
+    def sources(path: str) -> list[str]:
+        return re.findall(r'^#include "(.*)"', pathlib.Path(ROOT, path).read_text(), re.M) if "/unit-" in path else [path]
+    return {source: line for line in commands(*arguments) if " -c -o " in line for source in sources(line.split()[-1])}
 
 
 def test_only_the_release_build_has_lto(tmp_path):
@@ -72,8 +75,8 @@ def test_only_the_release_build_has_lto(tmp_path):
 
 
 def test_opt_sets_the_level_of_every_file(tmp_path):
-    lines = compiles(f"BUILD={tmp_path}", "OPT=-O0", "all")
-    assert [re.findall(r" -O\w", lines[source]) for source in ("core/quorum.c", "sim/command/main.c")] == [[" -O0"]] * 2
+    lines = compiles(f"BUILD={tmp_path}", "OPT=-O1", "all")
+    assert [re.findall(r" -O\w", lines[source]) for source in ("core/quorum.c", "sim/command/main.c", "sim/command/help.c")] == [[" -O1"]] * 3
 
 
 @pytest.fixture(scope="module")
@@ -88,6 +91,11 @@ def built(tmp_path_factory) -> str:
     subprocess.run(["make", f"BUILD={build}", f"{build}/flags", f"{build}/members", f"{build}/version", f"{build}/include/votequorum-core/votequorum.h"],
                    cwd=ROOT, capture_output=True, check=True, env=WITHOUT_MAKEFLAGS)
     subprocess.run(["make", "--touch", f"BUILD={build}"], cwd=ROOT, capture_output=True, check=True, env=WITHOUT_MAKEFLAGS)
+    for unit in build.rglob("unit-*.c"):  # the dependencies that the compiler would have written
+        members = " ".join(re.findall(r'^#include "(.*)"', unit.read_text(), re.M))
+        for objects in (build, build / "pic"):
+            target = objects / unit.relative_to(build)
+            target.with_suffix(".d").write_text(f"{target.with_suffix('.o')}: {members}\n")
     return f"BUILD={build}"
 
 
@@ -96,9 +104,11 @@ def built(tmp_path_factory) -> str:
     ("core/quorum.c", ["sim/search/explore/version.c", "sim/stage/recorded_run.c"]),
     ("sim/machine/syscalls/turn.c", ["sim/machine/turns.c"]),
 ])
-def test_an_edit_compiles_its_file_and_those_that_embed_it(built, source, also):
+def test_an_edit_compiles_its_unit_and_the_files_that_embed_it(built, source, also):
     assert compiles(built) == {}
-    assert sorted(compiles(built, f"--what-if={source}")) == sorted([source, *also])
+    lines = compiles(built, f"--what-if={source}")
+    unit = [other for other in lines if lines[other] == lines[source]]
+    assert len(unit) <= 12 and sorted(lines) == sorted([*unit, *also])
 
 
 def test_changed_flags_recompile_everything(built):

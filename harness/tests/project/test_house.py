@@ -9,7 +9,7 @@ import subprocess
 
 import pytest
 
-from harness.support import ROOT, need
+from harness.support import ROOT, need, object_of
 
 # What the core may call: memory and text, nothing that allocates, tells the time, or does I/O; and the ways to end
 # when an assertion fails.
@@ -83,11 +83,11 @@ def is_product(path: str) -> bool:
 
 @pytest.fixture(scope="module")
 def dependencies() -> list[tuple[str, str, str]]:
-    """(file, file that it uses, how) for every include and every linked symbol in sim/."""
+    """(file, file that it uses, how) for every include and every linked symbol in sim/. For symbols, one file stands for its unit."""
     product = list(filter(is_product, sources("sim")))
     found = [(path, name, "#include") for path in product for name in includes(path) if name.startswith("sim/")]
-    objects = {f"build/{path[:-2]}.o": path for path in product if path.endswith(".c") and not path.startswith(("sim/programs/agent/", "sim/no_machine/"))}
-    listed = subprocess.run(["nm", "--portability", "--print-file-name", "--extern-only", *filter(lambda name: os.path.exists(f"{ROOT}/{name}"), objects)],
+    objects = {object_of(path): path for path in product if path.endswith(".c") and not path.startswith(("sim/programs/agent/", "sim/no_machine/"))}
+    listed = subprocess.run(["nm", "--portability", "--print-file-name", "--extern-only", *filter(os.path.exists, objects)],
                             cwd=ROOT, capture_output=True, text=True, check=True).stdout
     symbols = [(objects[name], symbol, kind) for name, symbol, kind in re.findall(r"^(\S+): (\S+) (\w)", listed, re.M)]
     defined_in = {symbol: path for path, symbol, kind in symbols if kind not in "UwW"}  # a weak definition interposes on libc
@@ -183,7 +183,7 @@ def test_every_folder_says_what_lives_there():
 
 def test_help_names_every_target_that_people_call():
     told = subprocess.run(["make", "help"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
-    for target in ("all", "run", "test", "test-all", "lint", "check-format", "report-template", "test-report", "report-screenshots", "coverage", "fuzz", "fuzz-corpus", "bench", "compare", "mutants", "mutants-all", "conform", "conform-live", "truth", "conf-verdicts", "wild", "clean", "help"):
+    for target in ("all", "run", "test", "test-all", "lint", "check-format", "report-template", "test-report", "report-screenshots", "coverage", "fuzz", "fuzz-corpus", "bench", "compare", "mutants", "conform", "conform-live", "truth", "conf-verdicts", "wild", "clean", "help"):
         assert f"make {target} " in told
 
 
@@ -235,7 +235,7 @@ def test_what_npm_fails_of_decides(tmp_path, code, status):
 def test_signals_and_timers_have_one_owner():
     """Two modules that each install a handler replace each other's."""
     owned = "sigaction|signal|__sysv_signal|sigprocmask|pthread_sigmask|sigaltstack|sigtimedwait|signalfd|alarm|setitimer|timer_create|timer_settime"
-    objects = ["build/libsim.a", "build/sim/command/main.o", *glob.glob("build/sim/library/*.o", root_dir=ROOT)]
+    objects = ["build/libsim.a", "build/sim/command/main.o", *{object_of(path) for path in glob.glob("sim/library/*.c", root_dir=ROOT) if is_product(path)}]
     listed = subprocess.run(["nm", "--print-file-name", "--undefined-only", *objects], cwd=ROOT, capture_output=True, text=True, check=True).stdout
-    users = set(re.findall(rf"(\w+)\.o: +U (?:{owned})$", listed, re.M))
-    assert {name for name in users if not name.endswith("_test")} == {"process_signals"}
+    users = set(re.findall(rf"([\w-]+)\.o: +U (?:{owned})$", listed, re.M))
+    assert users == {"process_signals"}

@@ -83,7 +83,7 @@ def sections(path) -> list[str]:
 
 def test_what_is_installed_is_the_release_build(stage):
     assert (stage / "opt/votesim/bin/votesim").read_bytes() == pathlib.Path(BUILD, "release/votesim").read_bytes()
-    assert any(name.startswith(".gnu.lto_") for name in sections(f"{BUILD}/release/sim/world/world.o"))
+    assert any(name.startswith(".gnu.lto_") for name in sections(f"{BUILD}/release/sim/command/main.o"))
 
 
 def test_the_installed_library_has_object_code_and_nothing_for_one_compiler(stage, tmp_path):

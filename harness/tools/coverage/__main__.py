@@ -77,7 +77,7 @@ def run(command: list[str], program: str) -> bool:
 def run_everything() -> bool:
     build = os.path.relpath(FOLDER, ROOT)
     make("test-programs")  # some tests name files of the default build
-    make("test-programs", BUILD=build, OPT="-O0", CFLAGS="-g1 -w",
+    make("test-programs", BUILD=build, OPT="-O0", UNIT_FILES="1", CFLAGS="-g1 -w",
          LDFLAGS="--coverage", CPPFLAGS="--coverage -fprofile-update=atomic")  # runs have threads
     for path in glob.glob(f"{FOLDER}/**/*.gcda", recursive=True):
         os.unlink(path)
