@@ -387,11 +387,6 @@ mutants:  ## mutation testing with a fixed list of mutants of the core
 	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutation.mutants
 
-mutants-all:  ## mutation testing with systematically generated mutants (slow)
-	@harness/setup.sh run test clang libclang
-	+@$(BUILD_QUIETLY) test-programs
-	$(PYTHON) -m harness.mutation.systematic --rules --write
-
 mutants-real-core:  ## faulty builds of corosync's votequorum, against the library and swarm; MUTANTS=options (slow)
 	@harness/setup.sh run test corosync
 	+@$(BUILD_QUIETLY) all
@@ -533,7 +528,7 @@ help:  ## print this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile harness/make/*.mk | expand -t 20
 
 FORCE:
-.PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all mutants-real-core sensitivity release-check conform conform-live truth conf-verdicts wild clean help \
+.PHONY: all library release run test test-gate test-all systems install uninstall deb dist lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-real-core sensitivity release-check conform conform-live truth conf-verdicts wild clean help \
 	unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs the Debian packages that a task needs and this machine lacks.
-# usage: harness/setup.sh TASK…     (build, run, test, test-gate, test-all, clang, libclang, lint, coverage, format, bench,
+# usage: harness/setup.sh TASK…     (build, run, test, test-gate, test-all, clang, lint, coverage, format, bench,
 # deb, wheel, corosync, systems, live, stacks, report, npm, screenshots)
 #
 # Costs one dpkg-query if nothing is missing, and does nothing on other distributions. sudo asks for the password
@@ -22,11 +22,10 @@ packages_of() {
 	test-all) echo python3-venv cmake valgrind libc6-dbg zsh spin crmsh sbd fence-agents python3-distributed ruby-activesupport \
 		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross gcc-aarch64-linux-gnu libc6-dev-arm64-cross
 		packages_of stacks && packages_of wheel
-		packages_of libclang && packages_of coverage && packages_of report && packages_of deb && packages_of systems ;;
+		packages_of coverage && packages_of report && packages_of deb && packages_of systems ;;
 	stacks) echo redis-server redis-sentinel etcd-server mariadb-server galera-4 rsync iproute2 iputils-arping \
 		postgresql pacemaker pacemaker-cli-utils resource-agents resource-agents-paf patroni python3-etcd ;;
 	clang) echo clang libclang-rt-dev llvm ;;
-	libclang) echo python3-clang ;;
 	coverage) echo gcovr lcov ;;
 	format) echo clang-format ;;
 	lint) echo flake8 mypy clang-tidy clang-format libvotequorum-dev libquorum-dev libcmap-dev pacemaker-dev ;;
