@@ -15,6 +15,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include "sim/base/output_digest.h"
 #include "sim/base/process_signals.h"
 #include "sim/base/temp_file.h"
 #include "sim/base/ensure.h"
@@ -381,14 +382,6 @@ void whole_file_fail(FILE *file, int why)
 	(*place_of(file))->why = why;
 }
 
-void whole_file_set_attribute(FILE *file, const char *name, const char *value)
-{
-	const struct whole *whole = *place_of(file);
-
-	if (!whole->direct)
-		MAYBE(fsetxattr(whole->descriptor, name, value, strlen(value), 0) == 0);
-}
-
 int whole_file_close(FILE *file)
 {
 	struct whole **at = place_of(file), *whole = *at;
@@ -596,7 +589,7 @@ static bool waits_for_end(const struct whole *whole)
 
 int whole_file_close_named(FILE *file)
 {
-	struct whole *whole = *place_of(file);
+	struct whole *whole = *place_of(file), **at = &files;
 	bool direct = whole->direct;
 	sigset_t before;
 	int status;
@@ -605,11 +598,37 @@ int whole_file_close_named(FILE *file)
 		return -1;
 	if (direct)
 		return 0;
-	temp_file_remove_stale(whole->path);
+	if (access(whole->path, F_OK) == 0) /* reading the directory for each new file would be quadratic */
+		temp_file_remove_stale(whole->path);
 	signals_hold(&before);
 	status = name(whole);
 	signals_restore(&before);
+	while (*at != whole)
+		at = &(*at)->next;
+	drop_whole(at);
 	return status;
+}
+
+FILE *whole_file_with(const char *path, const char *text, size_t size, const char *attribute)
+{
+	FILE *file = whole_file_open(path);
+	char digest[OUTPUT_DIGEST_SIZE];
+
+	if (!file)
+		return NULL;
+	fwrite(text, 1, size, file);
+	if (attribute && !(*place_of(file))->direct) {
+		output_digest(text, size, digest);
+		MAYBE(fsetxattr((*place_of(file))->descriptor, attribute, digest, strlen(digest), 0) == 0);
+	}
+	return file;
+}
+
+int whole_file_write(const char *path, const char *text, size_t size, const char *attribute)
+{
+	FILE *file = whole_file_with(path, text, size, attribute);
+
+	return file ? whole_file_close_named(file) : -1;
 }
 
 static bool same_folder(const char *path, const char *other)

@@ -17,8 +17,10 @@
 
 /* NULL: errno says why. */
 FILE *whole_file_open(const char *path);
-/* Gives an open file an extended attribute, where its file system has them. */
-void whole_file_set_attribute(FILE *file, const char *name, const char *value);
+/* The same, with its content. attribute: the extended attribute that gets its digest (output_digest.h); may be NULL. */
+FILE *whole_file_with(const char *path, const char *text, size_t size, const char *attribute);
+/* Writes a file and gives it its name now. 0, or -1 with errno: the earlier file is then unchanged. */
+int whole_file_write(const char *path, const char *text, size_t size, const char *attribute);
 /* All of it is written, and waits for its name. Else -1, with errno of what failed first: nothing of it is left. */
 int whole_file_close(FILE *file);
 /* What was written is not all there was to write: whole_file_close() fails for this reason. */

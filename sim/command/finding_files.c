@@ -84,10 +84,6 @@ char *finding_file_path(const char *directory, const char *name, const char *tex
 /* A user's file that happens to be equal gets no digest, which would allow the next search to replace it. */
 int finding_file_write(const char *path, const char *text)
 {
-	char digest[OUTPUT_DIGEST_SIZE];
-	const struct output_attribute attribute = {ATTRIBUTE, digest};
-
-	output_digest(text, strlen(text), digest);
 	return output_replace(path, text, strlen(text),
-			      compare_existing(path, text) == EXISTING_EQUAL ? NULL : &attribute);
+			      compare_existing(path, text) == EXISTING_EQUAL ? NULL : ATTRIBUTE);
 }

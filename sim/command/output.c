@@ -77,16 +77,11 @@ FILE *output_open(const char *path)
 	return output_parent(path) == 0 && !is_refused(path) ? whole_file_open(path) : NULL;
 }
 
-int output_replace(const char *path, const char *text, size_t size, const struct output_attribute *attribute)
+int output_replace(const char *path, const char *text, size_t size, const char *attribute)
 {
-	FILE *file = output_parent(path) == 0 ? whole_file_open(path) : NULL;
+	FILE *file = output_parent(path) == 0 ? whole_file_with(path, text, size, attribute) : NULL;
 
-	if (!file)
-		return cannot_write(path);
-	fwrite(text, 1, size, file);
-	if (attribute)
-		whole_file_set_attribute(file, attribute->name, attribute->value);
-	return whole_file_close(file) == 0 ? 0 : cannot_write(path);
+	return file && whole_file_close(file) == 0 ? 0 : cannot_write(path);
 }
 
 /* What failed before the last flush has left no errno: one more newline, to what is broken already, asks again. */

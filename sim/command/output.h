@@ -14,10 +14,7 @@ int output_parent(const char *path);
 /* Calls output_parent() first, and refuses what overwrite.h protects. NULL: cannot_write() says why. */
 FILE *output_open(const char *path);
 /* Writes a whole file without asking overwrite.h: for fmt, and finding_files.h. 0, or EXIT_USAGE after a message. */
-struct output_attribute {
-	const char *name, *value;
-};
-int output_replace(const char *path, const char *text, size_t size, const struct output_attribute *attribute);
+int output_replace(const char *path, const char *text, size_t size, const char *attribute);
 /* Of output_open(), or stdout. 0, or cannot_write() what came of it. */
 int output_close(FILE *file, const char *path);
 /* The same, after `write` has written it. When memory runs out in that only this file is lost. */

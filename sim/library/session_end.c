@@ -3,6 +3,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
+#include "sim/judge/verdict_policy.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/world/real_core/real_core.h"
 
@@ -61,13 +62,14 @@ char *format_verdicts(struct api_session *session, enum verdict_selection select
 char *format_strict_failures(struct api_session *session)
 {
 	struct run_result result = *session_result(session);
+	const struct verdict_policy policy = {result.scenario, .strict = true};
 	char *text;
 
 	result.verdicts = allocate(result.verdict_count, sizeof *result.verdicts);
 	result.strict = true;
 	for (uint32_t i = 0; i < result.verdict_count; i++) {
 		result.verdicts[i] = session_result(session)->verdicts[i];
-		run_apply_strict(result.scenario, &result.verdicts[i]);
+		(void)verdict_decide(&policy, &result.verdicts[i]);
 	}
 	text = format_result(session, &result, SELECT_FAILURES, 0);
 	free(result.verdicts);

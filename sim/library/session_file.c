@@ -7,18 +7,20 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/xattr.h>
 #include <unistd.h>
 
 #include "sim/base/input_files.h"
 #include "sim/base/output_digest.h"
 #include "sim/base/text.h"
+#include "sim/base/text_set.h"
+#include "sim/base/whole_file.h"
 #include "sim/base/xxhash.h"
 #include "sim/scenario/open_scenario.h"
 #include "sim/stage/file_guard.h"
 
 #define ATTRIBUTE "user.votesim.session"
-#define DEFAULT_NAME "scenario: session\n"
+
+static struct texts saved_digests; /* of the sessions that this process has saved */
 
 /* ---- what may be replaced ---- */
 
@@ -32,28 +34,20 @@ static void add_inputs(const char *text)
 		scenario_free(&set);
 }
 
-/*
- * For a file without the attribute, such as a copy or one of release 1.0.1. A session has no comments, and either the
- * default name or, when a test runs again, the same keys before `steps` as now.
- */
-static bool looks_saved(const char *content, const char *text)
-{
-	const char *steps = strstr(text, "\nsteps:\n");
-
-	if (*content == '#' || strstr(content, "\n#") || strstr(content, "  #"))
-		return false;
-	return strncmp(content, DEFAULT_NAME, strlen(DEFAULT_NAME)) == 0 ||
-	       (steps && strncmp(content, text, (size_t)(steps - text) + strlen("\nsteps:\n")) == 0);
-}
-
+/* A file without the attribute may have been edited, unless this process has saved the same text. */
 static bool is_saved_session(const char *path, const char *text)
 {
+	char digest[OUTPUT_DIGEST_SIZE];
 	enum output_mark mark;
 	size_t size;
 	char *content = output_digest_read(path, ATTRIBUTE, &size, &mark);
-	const bool is_saved = content && (mark == OUTPUT_UNCHANGED || strcmp(content, text) == 0 ||
-					  (mark == OUTPUT_UNMARKED && looks_saved(content, text)));
+	bool is_saved;
 
+	if (!content)
+		return false;
+	output_digest(content, size, digest);
+	is_saved = mark == OUTPUT_UNCHANGED || strcmp(content, text) == 0 ||
+		   texts_contain(&saved_digests, digest, sizeof digest);
 	free(content);
 	return is_saved;
 }
@@ -76,25 +70,18 @@ static const char *find_refusal(const char *text, const char *path)
 
 /* ---- writing ---- */
 
-static bool write_file(const char *text, const char *path, const char *mode)
-{
-	FILE *file = fopen(path, mode);
-	char digest[OUTPUT_DIGEST_SIZE];
-	bool is_written;
-
-	if (!file)
-		return false;
-	output_digest(text, strlen(text), digest);
-	(void)fsetxattr(fileno(file), ATTRIBUTE, digest, strlen(digest), 0); /* not every file system has them */
-	is_written = fputs(text, file) >= 0;
-	return fclose(file) == 0 && is_written;
-}
-
 const char *session_file_save(const char *text, const char *path)
 {
 	const char *refusal = find_refusal(text, path);
+	char digest[OUTPUT_DIGEST_SIZE];
 
-	return refusal || write_file(text, path, "we") ? refusal : strerror(errno);
+	if (refusal)
+		return refusal;
+	if (whole_file_write(path, text, strlen(text), ATTRIBUTE) != 0)
+		return strerror(errno);
+	output_digest(text, strlen(text), digest);
+	(void)texts_number(&saved_digests, digest, sizeof digest);
+	return NULL;
 }
 
 /* An error shows when the file is opened. */
@@ -107,23 +94,6 @@ static void make_parents(char *path)
 	}
 }
 
-/* Tests that run in parallel may save the same session, hence the temporary file. */
-static bool write_atomically(const char *text, const char *path)
-{
-	char *temporary = text_format("%s.%d", path, (int)getpid());
-	bool is_written;
-	int error;
-
-	(void)unlink(temporary); /* left by a killed process with the same id */
-	is_written = write_file(text, temporary, "wxe") && rename(temporary, path) == 0;
-	error = errno;
-	if (!is_written)
-		(void)unlink(temporary);
-	free(temporary);
-	errno = error;
-	return is_written;
-}
-
 const char *session_file_save_in(const char *text, const char *directory)
 {
 	char *path = text_format("%s/session-%016" PRIx64 ".yaml", directory,
@@ -131,9 +101,7 @@ const char *session_file_save_in(const char *text, const char *directory)
 	const char *problem;
 
 	make_parents(path);
-	problem = find_refusal(text, path);
-	if (!problem && !write_atomically(text, path))
-		problem = strerror(errno);
+	problem = session_file_save(text, path);
 	free(path);
 	return problem;
 }

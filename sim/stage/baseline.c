@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/xxhash.h"
 #include "sim/judge/rules.h"
+#include "sim/judge/verdict_policy.h"
 #include "sim/stage/core_choice.h"
 
 enum { BUILT_IN, OTHER_BUILD, BASELINE_COUNT };
@@ -61,22 +61,6 @@ static bool is_compared(const struct verdict *verdict)
 	return verdict_fails(verdict) || verdict->kind == VERDICT_HAZARD;
 }
 
-/* What two runs must share. Two builds differ from the model alike only if they do the same instead. */
-static uint64_t key_of(const struct verdict *verdict)
-{
-	const bool is_expectation = verdict->kind == VERDICT_EXPECTATION;
-	const uint32_t words[] = {
-		verdict->step,
-		verdict->rule,
-		verdict->rule == RULE_NO_ABORT ? verdict->defect : 0,
-		is_expectation ? verdict->expectation : 0,
-		is_expectation ? verdict->node : 0,
-	};
-	const uint64_t key = XXH3_64bits(words, sizeof words);
-
-	return verdict_is_difference(verdict) ? XXH3_64bits_withSeed(verdict->came, strlen(verdict->came), key) : key;
-}
-
 /* ---- one baseline ---- */
 
 static void add_verdict(struct baseline_progress *progress, struct baseline_verdict verdict)
@@ -91,7 +75,7 @@ static void keep_verdict(void *ctx, const struct verdict *verdict)
 
 	if (is_compared(verdict))
 		add_verdict(&baseline->progress,
-			    (struct baseline_verdict){key_of(verdict), verdict->step, verdict->defect});
+			    (struct baseline_verdict){verdict_identity(verdict), verdict->step, verdict->defect});
 	if (is_of_invariant(verdict))
 		judge_allow_repeat(&baseline->stage.judge, verdict);
 }
@@ -119,14 +103,14 @@ static void forget_before(struct baseline_progress *progress, uint32_t step)
 /* NULL: the baseline does not have it. */
 static const struct baseline_verdict *find_verdict(struct baseline *baseline, const struct verdict *verdict)
 {
-	const uint64_t key = key_of(verdict);
+	const uint64_t key = verdict_identity(verdict);
 
 	run_until(baseline, verdict->step + 1);
 	baseline->copy_number = 0;
 	if (is_of_invariant(verdict))
 		forget_before(&baseline->progress, verdict->step);
 	for (uint32_t i = 0; i < baseline->progress.count; i++)
-		if (baseline->progress.verdicts[i].key == key)
+		if (baseline->progress.verdicts[i].key == key && baseline->progress.verdicts[i].step == verdict->step)
 			return &baseline->progress.verdicts[i];
 	return NULL;
 }

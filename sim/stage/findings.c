@@ -1,4 +1,4 @@
-/* The rules that scenarios name: do they exist, and is this one of them? */
+/* The rules that scenarios name: do they exist? */
 #include "sim/stage/findings.h"
 
 #include <stdio.h>
@@ -49,16 +49,4 @@ int findings_check(struct scenario_set *set, char *message, size_t message_size)
 		}
 	}
 	return 0;
-}
-
-bool finding_is_named(const struct scenario *scenario, const struct verdict *verdict)
-{
-	/* What the manual warns of stays a hazard: it is no defect. What a setting asks for may be named as well. */
-	if (verdict->kind != VERDICT_BREACH &&
-	    (verdict->kind != VERDICT_HAZARD || (verdict->hazard && verdict->hazard < HAZARD_EXPECTED_VOTES)))
-		return false;
-	for (uint32_t i = 0; i < scenario->finding_count; i++)
-		if (strcmp(scenario->findings[i].rule, check_rules[verdict->rule].id) == 0)
-			return true;
-	return false;
 }

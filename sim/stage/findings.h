@@ -11,7 +11,5 @@
 /* Is every rule that the scenarios name one of the judge's? 0, or -1 with
  * "FILE:LINE:COLUMN: what, and what was meant" in message, and where in set->mistake. */
 int findings_check(struct scenario_set *set, char *message, size_t message_size);
-/* Does the scenario name the rule, and is what was found no documented hazard? */
-bool finding_is_named(const struct scenario *scenario, const struct verdict *verdict);
 
 #endif

@@ -53,18 +53,20 @@ char *mark_list_text(struct mark_list list)
 
 /* ---- runs ---- */
 
-static void keep_failure(void *ctx, const struct verdict *verdict)
+static void keep_failure(void *ctx, const struct verdict *given)
 {
 	struct rerun *rerun = ctx;
+	struct verdict verdict = *given;
 
-	if (!verdict_fails(verdict) || rerun->failure_count == FAILURES_KEPT)
+	if (!verdict_decide(rerun->policy, &verdict) || rerun->failure_count == FAILURES_KEPT)
 		return;
-	rerun->failures = doubled(rerun->failures, rerun->failure_count, sizeof *verdict);
-	rerun->failures[rerun->failure_count++] = *verdict;
+	rerun->failures = doubled(rerun->failures, rerun->failure_count, sizeof verdict);
+	rerun->failures[rerun->failure_count++] = verdict;
 }
 
 static void open_stage(struct rerun *rerun, const struct rerun_setup *setup, struct choice choice, uint64_t seed)
 {
+	rerun->policy = &setup->policy;
 	stage_open(&rerun->stage, &(struct stage_plan){.scenario = setup->scenario,
 						       .choice = choice,
 						       .seed = seed,
@@ -98,12 +100,4 @@ void rerun_close(struct rerun *rerun)
 {
 	stage_close(&rerun->stage);
 	free(rerun->failures);
-}
-
-/* ---- verdicts ---- */
-
-bool verdicts_match(const struct verdict *one, const struct verdict *other)
-{
-	return one->rule == other->rule && one->node == other->node &&
-	       (one->rule != UINT32_MAX || (one->at.line == other->at.line && one->at.column == other->at.column));
 }

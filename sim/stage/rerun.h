@@ -4,6 +4,7 @@
 
 #include <stdatomic.h>
 
+#include "sim/judge/verdict_policy.h"
 #include "sim/stage/stage.h"
 
 struct rerun_setup {
@@ -12,6 +13,7 @@ struct rerun_setup {
 	const atomic_int *stop; /* may be NULL */
 	bool can_repeat;        /* no real program takes part */
 	bool is_session;        /* as in run_options */
+	struct verdict_policy policy;
 };
 
 struct mark_list { /* by kind, then number; owns its marks */
@@ -26,6 +28,7 @@ char *mark_list_text(struct mark_list list);
 struct rerun {
 	struct stage stage;
 	struct choice_marks marks;
+	const struct verdict_policy *policy;
 	uint32_t failure_count;
 	struct verdict *failures; /* the first thousand, violations of rules included */
 	uint64_t work;            /* its events, times the nodes */
@@ -36,8 +39,5 @@ void rerun_open(struct rerun *rerun, const struct rerun_setup *setup, struct mar
 void rerun_open_with(struct rerun *rerun, const struct rerun_setup *setup, struct choice choice, uint64_t seed);
 void rerun_run(struct rerun *rerun, const struct rerun_setup *setup);
 void rerun_close(struct rerun *rerun);
-
-/* Are both about the same expectation or rule, and the same node? */
-bool verdicts_match(const struct verdict *one, const struct verdict *other);
 
 #endif

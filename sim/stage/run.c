@@ -10,8 +10,8 @@
 #include "sim/stage/event_hash.h"
 #include "sim/judge/known_ids.h"
 #include "sim/judge/rules.h"
+#include "sim/judge/verdict_policy.h"
 #include "sim/scenario/step_memory.h"
-#include "sim/stage/findings.h"
 #include "sim/stage/node_warnings.h"
 #include "sim/stage/race_warnings.h"
 #include "sim/stage/seed_blame.h"
@@ -40,7 +40,7 @@ struct run {
 	const struct run_programs *programs; /* NULL: none are started */
 	void *started;                       /* of theirs */
 	char why_not[RUN_WORDS_MAX];         /* why they could not be; "": they were */
-	const struct known_ids *known;
+	struct verdict_policy policy;
 	bool *shown; /* by rule: findings that have come */
 	bool ends_at_storm, has_storm;
 	bool has_accepted, has_synced; /* by `known`; any daemon */
@@ -68,17 +68,6 @@ static void append_verdict(struct run_result *result, const struct verdict *verd
 	result->verdicts[result->verdict_count++] = *verdict;
 }
 
-/* It keeps its warning id or hazard number, by which reports name it. */
-void run_apply_strict(const struct scenario *scenario, struct verdict *verdict)
-{
-	if (verdict->kind == VERDICT_HAZARD && hazard_is_expected(scenario, verdict))
-		return;
-	if (verdict->kind == VERDICT_WARNING)
-		snprintf(verdict->expected, sizeof verdict->expected, "no warning (--strict)");
-	if (verdict->kind == VERDICT_WARNING || verdict->kind == VERDICT_HAZARD)
-		verdict->kind = VERDICT_EXPECTATION;
-}
-
 static void keep_verdict(void *ctx, const struct verdict *given)
 {
 	struct run *run = ctx;
@@ -86,18 +75,13 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 	struct verdict verdict = *given;
 
 	run->has_storm = run->has_storm || (given->kind == VERDICT_BREACH && given->rule == RULE_NO_STORM);
-	if (finding_is_named(run->scenario, given)) {
-		verdict.kind = VERDICT_FINDING;
+	result->failures += verdict_decide(&run->policy, &verdict);
+	if (verdict.kind == VERDICT_FINDING) {
 		run->shown[verdict.rule] = true;
-	} else if (known_ids_accept(run->known, given)) {
-		verdict.kind = VERDICT_FINDING;
-		run->has_accepted = true;
+		run->has_accepted = run->has_accepted || known_ids_accept(run->policy.known, given);
 	}
-	result->hazards += verdict.kind == VERDICT_HAZARD;
-	result->warnings += verdict.kind == VERDICT_WARNING;
-	if (result->strict)
-		run_apply_strict(run->scenario, &verdict);
-	result->failures += verdict_fails(&verdict);
+	result->hazards += given->kind == VERDICT_HAZARD && verdict.kind != VERDICT_FINDING;
+	result->warnings += given->kind == VERDICT_WARNING;
 	result->findings += verdict.kind == VERDICT_FINDING;
 	result->inert += verdict.kind == VERDICT_INERT;
 	result->remarks += verdict.kind == VERDICT_REMARK;
@@ -368,7 +352,7 @@ static void open_stage(struct run *run, const struct run_options *options)
 	const enum observer_sees sees = options->trace_all || options->hash_events ? SEES_MESSAGES : SEES_CLUSTER;
 
 	run->daemons.are_watched = run->scenario->daemons != NULL;
-	if (options->hash_events || run->daemons.are_watched || run->known)
+	if (options->hash_events || run->daemons.are_watched || options->known)
 		observers[plan.observer_count++] =
 			(struct observer){.ctx = run, .observe = observe_run, .sees = sees};
 	else
@@ -384,8 +368,8 @@ static void open_stage(struct run *run, const struct run_options *options)
 	run->choice = plan.choice;
 	if (!options->tries_choices || run->scenario->daemons)
 		return;
-	run->reruns =
-		(struct rerun_setup){run->scenario, options->core, options->stop, .is_session = options->is_session};
+	run->reruns = (struct rerun_setup){run->scenario, options->core, options->stop,
+					   .is_session = options->is_session, .policy = run->policy};
 	world_watch_races(run->stage.world, (struct race_watcher){.ctx = run, .step_ended = note_doubts});
 }
 
@@ -396,12 +380,13 @@ static void set_up(struct run *run, const struct run_options *options)
 
 	result->plain = run_is_plain(scenario, options) || (scenario->has_choices && !options->has_seed);
 	result->seed = options->has_seed ? options->seed : scenario->seed;
-	run->known = result->known = options->known;
+	result->known = options->known;
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->stop = options->stop;
 	run->ends_at_storm = options->ends_at_storm;
 	/* A session applies `strict` at its end, when it knows all its steps. */
 	result->strict = options->strict || (scenario->strict && !scenario->is_open);
+	run->policy = (struct verdict_policy){scenario, options->known, result->strict};
 	trace_init(&run->trace, scenario, options->trace, options->trace_all, options->label);
 	if (options->hash_events)
 		run->all_events = event_hash_new();

@@ -120,8 +120,6 @@ void run_end(struct run *run);
 void run_complete(struct run *run);
 /* Frees it without completing the result, and without reading the scenario. */
 void run_abandon(struct run *run);
-/* What --strict does to a verdict: a warning or an unexpected hazard becomes a failure. */
-void run_apply_strict(const struct scenario *scenario, struct verdict *verdict);
 /* What was expected of a run that is stuck. */
 const char *run_end_expected(const struct run_result *result);
 void run_result_free(struct run_result *result);

@@ -2,6 +2,7 @@
 
 import ctypes
 import os
+import resource
 import shutil
 import subprocess
 import sys
@@ -84,6 +85,40 @@ def test_another_session_is_replaced_until_it_is_edited(tmp_path, save):
     with open("saved.yaml", "a") as file:
         file.write("  # my notes\n")
     assert "looks like a scenario" in save("saved.yaml") and "my notes" in (tmp_path / "saved.yaml").read_text()
+
+
+@pytest.mark.parametrize("edit", [lambda text: text + "    expect: {quorate: true}\n", lambda text: text.replace("all", "1"),
+                                  lambda text: text[:text.rindex("  - ")]], ids=["added", "changed", "removed"])
+def test_an_edited_session_is_kept_without_its_attribute(tmp_path, edit):
+    saved = tmp_path / "saved.yaml"
+    with Cluster(4, scenario="to-edit") as cluster:
+        cluster.start()
+        cluster.isolate(2)
+        cluster.save(saved)
+    edited = edit(saved.read_text())
+    saved.unlink()
+    saved.write_text(edited)
+    with pytest.raises(InputError, match="looks like a scenario"):
+        cluster.save(saved)
+    assert saved.read_text() == edited
+
+
+def test_a_failed_save_leaves_the_earlier_session_and_the_next_one_works(tmp_path):
+    saved, limits = tmp_path / "saved.yaml", resource.getrlimit(resource.RLIMIT_FSIZE)
+    with Cluster(3) as cluster:
+        cluster.start()
+        cluster.save(saved)
+        earlier = saved.read_text()
+        cluster.crash(3)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (20, limits[1]))
+    try:
+        with pytest.raises(OSError, match="too large"):
+            cluster.save(saved)
+    finally:
+        resource.setrlimit(resource.RLIMIT_FSIZE, limits)
+    assert saved.read_text() == earlier and sorted(os.listdir()) == ["saved.yaml", "three.conf"]
+    cluster.save(saved)
+    assert saved.read_text() == cluster.scenario
 
 
 def test_a_file_that_cannot_be_written_raises_the_error_of_the_system():

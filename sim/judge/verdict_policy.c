@@ -1,0 +1,68 @@
+#include "sim/judge/verdict_policy.h"
+
+#include <string.h>
+
+#include "sim/base/xxhash.h"
+#include "sim/judge/known_ids.h"
+
+/* A hazard that the manual documents is no defect, so `findings` cannot name it. One that a setting asks for is. */
+static bool is_named_finding(const struct scenario *scenario, const struct verdict *verdict)
+{
+	if (verdict->kind != VERDICT_BREACH &&
+	    (verdict->kind != VERDICT_HAZARD || (verdict->hazard && verdict->hazard < HAZARD_EXPECTED_VOTES)))
+		return false;
+	for (uint32_t i = 0; i < scenario->finding_count; i++)
+		if (strcmp(scenario->findings[i].rule, check_rules[verdict->rule].id) == 0)
+			return true;
+	return false;
+}
+
+bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict)
+{
+	if (is_named_finding(policy->scenario, verdict) || known_ids_accept(policy->known, verdict)) {
+		verdict->kind = VERDICT_FINDING;
+	} else if (policy->strict && verdict->kind == VERDICT_WARNING) {
+		verdict->kind = VERDICT_EXPECTATION;
+		(void)snprintf(verdict->expected, sizeof verdict->expected, "no warning (--strict)");
+	} else if (policy->strict && verdict->kind == VERDICT_HAZARD &&
+		   !hazard_is_expected(policy->scenario, verdict)) {
+		verdict->kind = VERDICT_EXPECTATION;
+	}
+	return verdict_fails(verdict);
+}
+
+static bool is_note(const struct verdict *verdict)
+{
+	return verdict->kind == VERDICT_INERT || verdict->kind == VERDICT_VACUOUS ||
+	       verdict->kind == VERDICT_REMARK || verdict->kind == VERDICT_UNHEARD;
+}
+
+/* A finding that did not occur has a rule too, but no step. */
+bool verdict_is_violation(const struct verdict *verdict)
+{
+	return verdict->rule < check_rule_count && !is_note(verdict) && !verdict->warning &&
+	       (verdict->kind != VERDICT_EXPECTATION || verdict->step != UINT32_MAX);
+}
+
+/* Which node shows a violation first is chance. Two runs differ from the model alike only if they do the same instead. */
+uint64_t verdict_identity(const struct verdict *verdict)
+{
+	const uint32_t violation[] = {verdict->rule, verdict->rule == RULE_NO_ABORT ? verdict->defect : 0};
+	const uint32_t other[] = {is_note(verdict) ? verdict->kind : 0,
+				  verdict->rule,
+				  verdict->warning,
+				  verdict->expectation,
+				  verdict->node,
+				  verdict->at.line,
+				  verdict->at.column};
+
+	if (!verdict_is_violation(verdict))
+		return XXH3_64bits(other, sizeof other);
+	return XXH3_64bits_withSeed(verdict->came, verdict_is_difference(verdict) ? strlen(verdict->came) : 0,
+				    XXH3_64bits(violation, sizeof violation));
+}
+
+bool verdicts_match(const struct verdict *one, const struct verdict *other)
+{
+	return verdict_identity(one) == verdict_identity(other);
+}
