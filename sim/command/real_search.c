@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "sim/conf/totem_options.h"
+#include "sim/scenario/expect_keys.h"
 
 /* Each packet of the workload is one more run for explore. */
 #define LIGHT_WORKLOAD \
@@ -17,20 +18,12 @@ static bool may_use_knet(const struct scenario *scenario)
 	       scenario->nodes[scenario->node_count - 1].nodeid <= UINT16_MAX;
 }
 
-static bool has_expectations(const struct scenario *scenario)
-{
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].expect.at.line || scenario->steps[i].always_after)
-			return true;
-	return scenario->finding_count || scenario->role_count || scenario->never_count;
-}
-
 static bool fails_expectation(const struct scenario *scenario, const struct run_options *options)
 {
 	struct run_result result;
 	bool fails = false;
 
-	if (!has_expectations(scenario))
+	if (!scenario->finding_count && !scenario_checks_something(scenario, SCOPE_EACH_RUN))
 		return false;
 	run_scenario(scenario, options, &result);
 	for (uint32_t i = 0; i < result.verdict_count && !result.interrupted && !result.not_executed; i++)

@@ -4,16 +4,6 @@
 
 #define LISTED_MAX 16u /* more would not leave room for the other callbacks */
 
-const char *callback_name(uint32_t kind)
-{
-	static const char *const names[] = {[VQ_NODELIST] = "nodelist",
-					    [VQ_QUORUM] = "quorum",
-					    [VQ_EXPECTED_VOTES] = "expected_votes",
-					    [VQ_EXTRA_INFO] = "extra_info"};
-
-	return kind >= VQ_NODELIST && kind <= VQ_EXTRA_INFO ? names[kind] : "unknown";
-}
-
 void say_node_state(char text[512], uint32_t state)
 {
 	if (state >= VQ_STATE_MEMBER && state <= VQ_STATE_LEAVING)

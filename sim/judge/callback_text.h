@@ -7,7 +7,6 @@
 /* In place of the pattern_field bits in which a callback differs from a pattern. */
 #define DIFFERENT_KIND UINT32_MAX
 
-const char *callback_name(uint32_t kind);
 /* "member", or the number of a state without a name. */
 void say_node_state(char text[512], uint32_t state);
 void say_pattern(char text[512], const struct callback_pattern *pattern);

@@ -2,6 +2,7 @@
 #include "sim/conf/totem_options.h"
 #include "sim/judge/judge.h"
 #include "sim/judge/warn_settings.h"
+#include "sim/scenario/expect_keys.h"
 
 /* ---- what an `expect` compares ---- */
 
@@ -11,41 +12,18 @@ bool check_compares_reply(const struct reply_pattern *reply)
 	       reply->info.given || reply->extra.bytes;
 }
 
-static uint32_t count_info_patterns(const struct expectation *expect)
-{
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < expect->info_count; i++)
-		count += expect->info[i].given != 0;
-	return count;
-}
-
-/* callbacks_include without a callback always holds. */
-static uint32_t count_callback_patterns(const struct expectation *expect)
-{
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		count += !expect->callbacks[i].subsequence || expect->callbacks[i].count;
-	return count;
-}
-
-static uint32_t count_output_patterns(const struct expectation *expect)
-{
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < expect->output_count; i++)
-		count += expect->outputs[i].count != 0;
-	return count;
-}
-
 uint32_t check_compares(const struct expectation *expect)
 {
-	return expect->quorate_count + expect->members_count + expect->refused_count + expect->log_count +
-	       expect->has_split_brain + count_info_patterns(expect) + count_callback_patterns(expect) +
-	       check_compares_reply(&expect->reply) + count_output_patterns(expect) + expect->exit_count +
-	       expect->resource_count + expect->never_twice_count + expect->never_stale_count + expect->away_count +
-	       (expect->always ? condition_count(expect->always) : 0);
+	uint32_t count = expect_total(expect, 0) + (expect->always ? condition_count(expect->always) : 0);
+
+	/* Empty items always hold. */
+	for (uint32_t i = 0; i < expect->info_count; i++)
+		count -= !expect->info[i].given;
+	for (uint32_t i = 0; i < expect->callbacks_count; i++)
+		count -= expect->callbacks[i].key != EXPECT_CALLBACKS && !expect->callbacks[i].count;
+	for (uint32_t i = 0; i < expect->output_count; i++)
+		count -= !expect->outputs[i].count;
+	return count - (expect->reply.at.line && !check_compares_reply(&expect->reply));
 }
 
 /* ---- no callback ---- */

@@ -4,10 +4,12 @@
  */
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/judge/blamed_step.h"
 #include "sim/judge/callback_text.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin.h"
+#include "sim/scenario/expect_keys.h"
 
 #define RINGS_COMPARED 16u
 
@@ -373,24 +375,19 @@ static void split_brain_report(const struct judge *judge, const struct expectati
 
 /* ---- conditions by index ---- */
 
-enum condition_kind { OF_QUORATE, OF_MEMBERS, OF_INFO, OF_RESOURCE, OF_SPLIT_BRAIN };
-
-/* Turns `number` into the index within its kind. */
-static enum condition_kind kind_of(const struct expectation *expect, uint32_t *number)
+/* Turns `number` into the index within its key. */
+static enum expect_key key_of_condition(const struct expectation *expect, uint32_t *number)
 {
-	const uint32_t counts[] = {expect->quorate_count, expect->members_count, expect->info_count,
-				   expect->resource_count};
-	enum condition_kind kind = OF_QUORATE;
+	enum expect_key key = 0;
 
-	for (; kind < OF_SPLIT_BRAIN && *number >= counts[kind]; kind++)
-		*number -= counts[kind];
-	return kind;
+	for (; !expect_key_is(key, SPAN_MOMENT) || *number >= expect_count(expect, key); key++)
+		*number -= expect_key_is(key, SPAN_MOMENT) ? expect_count(expect, key) : 0;
+	return key;
 }
 
 uint32_t condition_count(const struct expectation *expect)
 {
-	return expect->quorate_count + expect->members_count + expect->info_count + expect->resource_count +
-	       expect->has_split_brain;
+	return expect_total(expect, SPAN_MOMENT);
 }
 
 /* `all` excludes the nodes that a step has stopped, unless all nodes are stopped. */
@@ -421,38 +418,44 @@ static enum truth node_truth(const struct judge *judge, const struct node_truth 
 
 enum truth condition_truth(const struct judge *judge, const struct expectation *expect, uint32_t number)
 {
-	switch (kind_of(expect, &number)) {
-	case OF_QUORATE:
+	const enum expect_key key = key_of_condition(expect, &number);
+
+	switch (key) {
+	case EXPECT_QUORATE:
 		return node_truth(judge, &expect->quorate[number], quorate_holds);
-	case OF_MEMBERS:
+	case EXPECT_MEMBERS:
 		return node_truth(judge, &expect->members[number], members_hold);
-	case OF_INFO:
+	case EXPECT_INFO:
 		if (is_unknown(judge, expect->info[number].node))
 			return IS_UNKNOWN;
 		return info_holds(judge, &expect->info[number]) ? IS_TRUE : IS_FALSE;
-	case OF_RESOURCE:
+	case EXPECT_RESOURCES:
 		return resource_is_placed(judge, &expect->resources[number]) ? IS_TRUE : IS_FALSE;
 	default:
+		ALWAYS(key == EXPECT_SPLIT_BRAIN);
 		return split_brain_truth(judge, expect);
 	}
 }
 
 void condition_report(const struct judge *judge, const struct expectation *expect, uint32_t number)
 {
-	switch (kind_of(expect, &number)) {
-	case OF_QUORATE:
+	const enum expect_key key = key_of_condition(expect, &number);
+
+	switch (key) {
+	case EXPECT_QUORATE:
 		quorate_report(judge, &expect->quorate[number]);
 		break;
-	case OF_MEMBERS:
+	case EXPECT_MEMBERS:
 		members_report(judge, &expect->members[number]);
 		break;
-	case OF_INFO:
+	case EXPECT_INFO:
 		info_report(judge, &expect->info[number]);
 		break;
-	case OF_RESOURCE:
+	case EXPECT_RESOURCES:
 		resource_report(judge, &expect->resources[number]);
 		break;
 	default:
+		ALWAYS(key == EXPECT_SPLIT_BRAIN);
 		split_brain_report(judge, expect);
 	}
 }

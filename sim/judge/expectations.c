@@ -11,6 +11,7 @@
 #include "sim/judge/twin.h"
 #include "sim/judge/why_clients.h"
 #include "sim/conf/conf.h"
+#include "sim/scenario/expect_keys.h"
 #include "sim/scenario/extra_info_key.h"
 
 #define FULL_CALLBACKS_MAX 6u /* of more, those before the first wrong one are only named, to leave room for it */
@@ -189,7 +190,7 @@ static void match(const struct callbacks_expected *expected, struct callback_str
 
 	if (stream->wrong && came->kind == stream->wrong_kind)
 		stream->is_superseded = 1;
-	if (stream->wrong || (expected->subsequence && differs == DIFFERENT_KIND))
+	if (stream->wrong || (expected->key == EXPECT_CALLBACKS_INCLUDE && differs == DIFFERENT_KIND))
 		return;
 	stream->differs = differs;
 	if (!differs) {
@@ -197,7 +198,7 @@ static void match(const struct callbacks_expected *expected, struct callback_str
 		stream->kind_before = (uint8_t)came->kind;
 		return;
 	}
-	stream->wrong = expected->subsequence ? 0 : stream->came + 1;
+	stream->wrong = expected->key == EXPECT_CALLBACKS_INCLUDE ? 0 : stream->came + 1;
 	stream->wrong_kind = (uint8_t)came->kind;
 	if (differs != DIFFERENT_KIND && differs & (PATTERN_NODES | PATTERN_NODES_ORDERED))
 		stream->node_list = entries_as_set(pattern, came->entries, came->count, true)    ? LISTS_SAME_STATES
@@ -242,7 +243,8 @@ void expect_callback(const struct judge *judge)
 
 static bool stream_holds(const struct callbacks_expected *expected, const struct callback_stream *stream)
 {
-	return stream->matched == expected->count && (expected->subsequence || stream->came == expected->count);
+	return stream->matched == expected->count &&
+	       (expected->key == EXPECT_CALLBACKS_INCLUDE || stream->came == expected->count);
 }
 
 /* ---- words ---- */
@@ -325,13 +327,13 @@ static void describe_stream(const struct judge *judge, struct verdict *verdict,
 		identify_callback(verdict, &came, asks_context);
 		verdict_add_value(verdict, seen->count);
 		say(text, "\n%u. ", i + 1);
-		if (kept > FULL_CALLBACKS_MAX && !expected->subsequence && i + 1 < stream->wrong)
+		if (kept > FULL_CALLBACKS_MAX && expected->key == EXPECT_CALLBACKS && i + 1 < stream->wrong)
 			say_text(text, callback_name(came.kind));
 		else
 			say_received(text, expected, &came, seen->count - came.count);
-		if (i >= expected->count && !expected->subsequence) {
+		if (i >= expected->count && expected->key == EXPECT_CALLBACKS) {
 			say(text, "   <- not expected");
-		} else if (!expected->subsequence && seen->count == came.count) {
+		} else if (expected->key == EXPECT_CALLBACKS && seen->count == came.count) {
 			const uint32_t differences = pattern_differs(&expected->patterns[i], &came);
 
 			verdict_add_mode(verdict, differences);
@@ -363,16 +365,17 @@ static void callbacks_end(const struct judge *judge, uint32_t number, const stru
 			  stream->matched < expected->count ? expected->patterns[stream->matched].at : expected->at,
 			  judge->scenario->clients[expected->client].node, expected->client);
 	verdict_add_text(&verdict, judge->scenario->clients[expected->client].name);
-	verdict_add_value(&verdict, expected->subsequence ? 1 + stream->matched : 0);
+	verdict_add_value(&verdict, expected->key == EXPECT_CALLBACKS_INCLUDE ? 1 + stream->matched : 0);
 	say(verdict.expected, "client %s receives%s", judge->scenario->clients[expected->client].name,
-	    !expected->count        ? " no callback"
-	    : expected->subsequence ? ", among others and in this order:"
-				    : " exactly:");
+	    !expected->count                            ? " no callback"
+	    : expected->key == EXPECT_CALLBACKS_INCLUDE ? ", among others and in this order:"
+							: " exactly:");
 	for (i = 0; i < expected->count; i++) {
 		say(verdict.expected, "\n%u. ", i + 1);
 		identify_pattern(&verdict, &expected->patterns[i]);
 		say_pattern(verdict.expected, &expected->patterns[i]);
-		if (expected->subsequence ? i == stream->matched : stream->came && i >= stream->came)
+		if (expected->key == EXPECT_CALLBACKS_INCLUDE ? i == stream->matched
+							      : stream->came && i >= stream->came)
 			say(verdict.expected, "   <- missing");
 	}
 	describe_stream(judge, &verdict, expected, stream);
@@ -828,7 +831,7 @@ static void report_conditions(const struct judge *judge, const struct expectatio
 void expect_report(const struct judge *judge, const struct step *step)
 {
 	const struct expectation *expect = &step->expect;
-	const uint32_t of_nodes = expect->quorate_count + expect->members_count + expect->info_count;
+	const uint32_t of_nodes = expect_total(expect, SPAN_MOMENT | ABOUT_NODE);
 
 	for (uint32_t i = 0; i < expect->refused_count; i++)
 		refused_end(judge, i, &expect->refused[i]);

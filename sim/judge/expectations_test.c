@@ -9,6 +9,8 @@
 
 #include <cmocka.h>
 
+#include "sim/scenario/expect_keys.h"
+#include "sim/scenario/vocabulary.h"
 #include "sim/stage/play.h"
 #include "sim/stage/run.h"
 
@@ -140,9 +142,25 @@ static void what_runs_are_told(void **state)
 	}
 }
 
+static void every_key_has_a_row(void **state)
+{
+	uint32_t conditions = 0;
+
+	(void)state;
+	assert_int_equal(words_expect.count, EXPECT_KEY_COUNT + 2); /* always, within */
+	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++) {
+		assert_true(vocabulary_has(&words_expect, expect_key_name(key)));
+		assert_int_equal(vocabulary_has(&words_always, expect_key_name(key)),
+				 expect_key_is(key, SPAN_MOMENT));
+		conditions += expect_key_is(key, SPAN_MOMENT);
+	}
+	assert_int_equal(words_always.count, conditions);
+}
+
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(what_runs_are_told)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(what_runs_are_told),
+					   cmocka_unit_test(every_key_has_a_row)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

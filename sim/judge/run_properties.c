@@ -363,8 +363,7 @@ void properties_run_end(const struct judge *judge)
 	const struct scenario *scenario = judge->scenario;
 
 	advance_clock(judge);
-	judge->check->expectations += scenario->role_count + scenario->never_count +
-				      (scenario_sometimes(scenario) ? scenario_sometimes(scenario)->count : 0);
+	judge->check->expectations += scenario_property_count(scenario, SCOPE_ANY);
 	for (uint32_t i = 0; i < scenario->role_count; i++) {
 		struct role_watch *watch = &properties_of(judge)->roles[i];
 

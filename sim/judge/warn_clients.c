@@ -205,10 +205,10 @@ void listeners_end(const struct judge *judge, const struct callbacks_expected *e
 {
 	struct listener *listener = listener_of(judge, expected->client);
 
-	if (!expected->subsequence && listener->unchecked)
+	if (expected->key == EXPECT_CALLBACKS && listener->unchecked)
 		warn_of_unchecked(judge, expected);
-	else if (!expected->subsequence && !expected->count && !came && !listener->could_listen)
+	else if (expected->key == EXPECT_CALLBACKS && !expected->count && !came && !listener->could_listen)
 		warn_of_no_connection(judge, expected);
 	listener->unchecked = 0;
-	listener->is_checked_exactly = !expected->subsequence;
+	listener->is_checked_exactly = expected->key == EXPECT_CALLBACKS;
 }

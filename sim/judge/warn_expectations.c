@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "sim/judge/judge.h"
+#include "sim/scenario/expect_keys.h"
 
 #define REFUSALS_CHECKED 32u /* of one step: the bits of check.refused_bits */
 
@@ -42,7 +43,7 @@ static void find_empty_parts(const struct finder *finder, const struct expectati
 	char id[NODE_ROOM];
 
 	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		if (expect->callbacks[i].subsequence && !expect->callbacks[i].count)
+		if (expect->callbacks[i].key == EXPECT_CALLBACKS_INCLUDE && !expect->callbacks[i].count)
 			found(finder, WARNING_EMPTY_EXPECTATION, expect->callbacks[i].at,
 			      "use callbacks to expect none, or list the callbacks",
 			      "callbacks_include of %s is empty, so it always passes",
@@ -61,17 +62,11 @@ static void find_empty_parts(const struct finder *finder, const struct expectati
 		      "reply specifies neither an error nor a field");
 }
 
-static bool has_no_part(const struct expectation *expect)
-{
-	return !check_compares(expect) && !expect->callbacks_count && !expect->info_count && !expect->output_count &&
-	       !expect->reply.at.line && !expect->always;
-}
-
 static void find_in_expectation(const struct finder *finder, const struct expectation *expect)
 {
 	if (!expect || !expect->at.line)
 		return;
-	if (has_no_part(expect))
+	if (!expect_total(expect, 0) && !expect->always)
 		found(finder, WARNING_EMPTY_EXPECTATION, expect->at, "add an expectation, or remove it",
 		      "expect has nothing to compare");
 	find_empty_parts(finder, expect);
@@ -150,7 +145,8 @@ static void find_undispatched(struct finder *finder, uint32_t number)
 		for (uint32_t i = 0; tracks && finder->step >= first && i < step->expect.callbacks_count; i++) {
 			const struct callbacks_expected *expected = &step->expect.callbacks[i];
 
-			if (expected->client != number || expected->subsequence || expected->count)
+			if (expected->client != number || expected->key == EXPECT_CALLBACKS_INCLUDE ||
+			    expected->count)
 				continue;
 			found(finder, WARNING_CANNOT_FAIL, expected->at,
 			      "add a dispatch step for this client, and expect its callbacks there",

@@ -332,11 +332,11 @@ void why_callbacks(const struct judge *judge, const struct callbacks_expected *e
 		why_append(why, "%s has no %s callback", named->name, callback_name(failure.pattern->kind));
 	else if (!failure.pattern || stream->differs == DIFFERENT_KIND)
 		explain_surplus(&failure, why);
-	else if (stream->differs &&
-		 (!expected->subsequence || has_just_subscribed(&failure) || !explain_delivery(&failure, why)))
+	else if (stream->differs && (expected->key == EXPECT_CALLBACKS || has_just_subscribed(&failure) ||
+				     !explain_delivery(&failure, why)))
 		explain_fields(&failure, why);
 	else if (!stream->differs && !explain_delivery(&failure, why))
-		explain_absence(&failure, !expected->subsequence, why);
+		explain_absence(&failure, expected->key == EXPECT_CALLBACKS, why);
 }
 
 /* ---- replies ---- */

@@ -11,6 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/judge/check.h"
 #include "sim/replay/show.h"
+#include "sim/scenario/expect_keys.h"
 #include "sim/world/look_inside.h"
 #include "sim/world/rng.h"
 
@@ -144,7 +145,7 @@ static bool can_leave_out(const struct critical_search *search, uint32_t step)
 {
 	const struct expectation *expect = &search->replay->scenario->steps[step].expect;
 
-	return !search->failed[step] || (!expect->reply.at.line && !expect->refused_count && !expect->log_count);
+	return !search->failed[step] || !expect_total(expect, ABOUT_CALL | ABOUT_DAEMON);
 }
 
 static void leave_out(struct critical_search *search, uint32_t step)

@@ -4,6 +4,7 @@
 
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
+#include "sim/scenario/expect_keys.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/read_programs.h"
@@ -73,16 +74,6 @@ static _Noreturn void reject_all(struct reader *reader, const struct tree *key)
 		"no node is running at this step: nodes begin powered off, so make '- start: all' the first step");
 }
 
-/* `quorate: true` is `quorate: {all: true}`. */
-static const struct tree *by_node_form(struct reader *reader, const struct tree *tree)
-{
-	bool value;
-
-	if (tree->kind == TREE_SCALAR && !tree->text_only && amount_is_bool(tree->text, &value))
-		return with_pair(reader, new_collection(reader, TREE_MAP, tree->at, 0), "all", tree);
-	return expand_group_keys(reader, tree);
-}
-
 /* `all` stands for the nodes that the script has running here and that are not named beside it. In the top-level
  * `always` these change from step to step, so the checker decides. */
 static uint32_t add_all(struct reader *reader, const struct tree *key, const struct node_truth *truth,
@@ -135,6 +126,21 @@ static uint32_t read_truths(struct reader *reader, const struct tree *tree, cons
 	qsort(truths, count, sizeof(*truths), by_node);
 	*to = truths;
 	return count;
+}
+
+/* `quorate: true` is `quorate: {all: true}`. */
+static void read_quorate(struct reader *reader, const struct tree *tree, struct step *step)
+{
+	bool value;
+
+	if (tree->kind == TREE_SCALAR && !tree->text_only && amount_is_bool(tree->text, &value))
+		tree = with_pair(reader, new_collection(reader, TREE_MAP, tree->at, 0), "all", tree);
+	step->expect.quorate_count = read_truths(reader, tree, "quorate", &step->expect.quorate);
+}
+
+static void read_members(struct reader *reader, const struct tree *tree, struct step *step)
+{
+	step->expect.members_count = read_truths(reader, tree, "members", &step->expect.members);
 }
 
 /* ---- getinfo ------------------------------------------------------------------------ */
@@ -221,7 +227,7 @@ static const struct tree *expand_all_key(struct reader *reader, const struct tre
 	return copy;
 }
 
-static void read_infos(struct reader *reader, const struct tree *tree, struct expectation *expect)
+static void read_infos(struct reader *reader, const struct tree *tree, struct step *step)
 {
 	bool seen[NODES_MAX] = {false};
 	struct info_pattern *infos;
@@ -241,11 +247,11 @@ static void read_infos(struct reader *reader, const struct tree *tree, struct ex
 		uint32_t node = read_key_node(reader, tree->items[2 * i], "info", seen);
 
 		if (value->kind != TREE_LIST)
-			read_info(reader, value, node, &infos[expect->info_count++]);
+			read_info(reader, value, node, &infos[step->expect.info_count++]);
 		for (uint32_t j = 0; value->kind == TREE_LIST && j < value->count; j++)
-			read_info(reader, value->items[j], node, &infos[expect->info_count++]);
+			read_info(reader, value->items[j], node, &infos[step->expect.info_count++]);
 	}
-	expect->info = infos;
+	step->expect.info = infos;
 }
 
 /* ---- callbacks ---------------------------------------------------------------------- */
@@ -474,7 +480,7 @@ static struct index_list *read_client_keys(struct reader *reader, const struct t
 	return lists;
 }
 
-static void read_callbacks(struct reader *reader, const struct tree *map, bool subsequence,
+static void read_callbacks(struct reader *reader, const struct tree *map, enum expect_key key,
 			   const struct flat_step *flat, struct step *step)
 {
 	struct expectation *expect = &step->expect;
@@ -485,7 +491,7 @@ static void read_callbacks(struct reader *reader, const struct tree *map, bool s
 	if (map->kind != TREE_MAP)
 		mistake(&reader->reading, map->at,
 			"%s: name the client and list its callbacks, as in {%s: " CALLBACKS_EXAMPLE "}",
-			subsequence ? "callbacks_include" : "callbacks",
+			expect_key_name(key),
 			reader->scenario->client_count > 0 ? reader->clients[reader->scenario->client_count - 1].name
 							   : "app");
 	clients = read_client_keys(reader, map, &total);
@@ -501,7 +507,7 @@ static void read_callbacks(struct reader *reader, const struct tree *map, bool s
 			if (!is_checked_in(reader, flat, step, clients[i].index[k]))
 				continue;
 			all[expect->callbacks_count] = (struct callbacks_expected){
-				.at = name->at, .client = clients[i].index[k], .subsequence = subsequence};
+				.at = name->at, .client = clients[i].index[k], .key = key};
 			read_client_callbacks(reader, list, &all[expect->callbacks_count++]);
 		}
 	}
@@ -552,9 +558,9 @@ static void read_reply_error(struct reader *reader, const struct tree *tree, con
 	reply->has_c_name = strncmp(tree->text, "CS_", 3) == 0;
 }
 
-static void read_reply(struct reader *reader, const struct tree *tree, const struct step *step,
-		       struct reply_pattern *reply)
+static void read_reply(struct reader *reader, const struct tree *tree, struct step *step)
 {
+	struct reply_pattern *reply = &step->expect.reply;
 	struct fields fields;
 
 	if (!verb_is_call(step->verb))
@@ -574,7 +580,7 @@ static void read_reply(struct reader *reader, const struct tree *tree, const str
 	read_reply_fields(reader, &fields, step->verb, reply);
 }
 
-static void read_refused(struct reader *reader, const struct tree *tree, struct expectation *expect)
+static void read_refused(struct reader *reader, const struct tree *tree, struct step *step)
 {
 	struct refused_pattern *refused = take(&reader->reading, tree->count, sizeof(*refused));
 	bool seen[NODES_MAX] = {false};
@@ -587,8 +593,8 @@ static void read_refused(struct reader *reader, const struct tree *tree, struct 
 		refused[i].node = read_key_node(reader, key, "refused", seen);
 		refused[i].message = tree_is_null(value) ? "" : read_text(reader, value, "refused");
 	}
-	expect->refused_count = tree->count;
-	expect->refused = refused;
+	step->expect.refused_count = tree->count;
+	step->expect.refused = refused;
 }
 
 static void read_log_lines(struct reader *reader, const struct tree *value, struct log_pattern *log)
@@ -604,7 +610,7 @@ static void read_log_lines(struct reader *reader, const struct tree *value, stru
 	log->lines = lines;
 }
 
-static void read_logs(struct reader *reader, const struct tree *tree, struct expectation *expect)
+static void read_logs(struct reader *reader, const struct tree *tree, struct step *step)
 {
 	struct log_pattern *logs = take(&reader->reading, tree->count, sizeof(*logs));
 	bool seen[NODES_MAX] = {false};
@@ -615,47 +621,68 @@ static void read_logs(struct reader *reader, const struct tree *tree, struct exp
 		logs[i].node = read_key_node(reader, tree->items[2 * i], "log", seen);
 		read_log_lines(reader, tree->items[2 * i + 1], &logs[i]);
 	}
-	expect->log_count = tree->count;
-	expect->logs = logs;
+	step->expect.log_count = tree->count;
+	step->expect.logs = logs;
+}
+
+static void read_split_brain(struct reader *reader, const struct tree *tree, struct step *step)
+{
+	step->expect.has_split_brain = true;
+	step->expect.split_brain = read_bool(reader, tree, "split_brain");
+	step->expect.split_brain_at = tree->at;
+}
+
+/* The keys about callbacks share read_callbacks(). */
+static void (*const key_readers[EXPECT_KEY_COUNT])(struct reader *, const struct tree *, struct step *) = {
+	[EXPECT_QUORATE] = read_quorate,
+	[EXPECT_MEMBERS] = read_members,
+	[EXPECT_INFO] = read_infos,
+	[EXPECT_REPLY] = read_reply,
+	[EXPECT_REFUSED] = read_refused,
+	[EXPECT_LOG] = read_logs,
+	[EXPECT_OUTPUT] = read_outputs,
+	[EXPECT_EXIT] = read_exits,
+	[EXPECT_RESOURCES] = read_resources,
+	[EXPECT_NEVER_TWICE] = read_never_twice,
+	[EXPECT_NEVER_STALE] = read_never_stale,
+	[EXPECT_AWAY] = read_away,
+	[EXPECT_SPLIT_BRAIN] = read_split_brain,
+};
+
+/* Reads the keys that have these traits. `flat` is NULL for those of `always`. */
+static void read_keys(struct reader *reader, const struct fields *fields, uint32_t traits,
+		      const struct flat_step *flat, struct step *step)
+{
+	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++) {
+		const struct field *given = field(fields, expect_key_name(key));
+
+		if (given == NULL || !expect_key_is(key, traits))
+			continue;
+		if (expect_key_is(key, ABOUT_CLIENT))
+			read_callbacks(reader, given->tree, key, flat, step);
+		else if (expect_key_is(key, ABOUT_NODE | ABOUT_DAEMON))
+			key_readers[key](reader, expand_group_keys(reader, given->tree), step);
+		else
+			key_readers[key](reader, given->tree, step);
+	}
 }
 
 /* ---- always, within ------------------------------------------------------------------------ */
 
 #define CONDITION_KEYS "quorate, members, info, split_brain or resources"
 
-/* The keys that describe the cluster at one moment. */
-static void read_conditions(struct reader *reader, const struct fields *fields, struct expectation *expect)
-{
-	const struct field *given;
-
-	if ((given = field(fields, "quorate")) != NULL)
-		expect->quorate_count =
-			read_truths(reader, by_node_form(reader, given->tree), "quorate", &expect->quorate);
-	if ((given = field(fields, "members")) != NULL)
-		expect->members_count =
-			read_truths(reader, expand_group_keys(reader, given->tree), "members", &expect->members);
-	if ((given = field(fields, "info")) != NULL)
-		read_infos(reader, expand_group_keys(reader, given->tree), expect);
-	if ((given = field(fields, "resources")) != NULL)
-		read_resources(reader, given->tree, expect);
-	if ((given = field(fields, "split_brain")) != NULL) {
-		expect->has_split_brain = true;
-		expect->split_brain = given->number != 0;
-		expect->split_brain_at = given->tree->at;
-	}
-}
-
 const struct expectation *read_state(struct reader *reader, const struct tree *tree, const char *key)
 {
 	struct expectation *state = take(&reader->reading, 1, sizeof(*state));
+	struct step holder = {.expect.at = tree->at};
 	struct fields fields;
 
-	state->at = tree->at;
 	if (tree->count > 0) {
 		fields_read(reader, &words_always, tree, &fields);
-		read_conditions(reader, &fields, state);
+		read_keys(reader, &fields, SPAN_MOMENT, NULL, &holder);
 	}
-	if (!expectation_can_come_true(state))
+	*state = holder.expect;
+	if (!expect_total(state, WITHIN_WAITS))
 		mistake(&reader->reading, tree->at, "%s: empty: add " CONDITION_KEYS, key);
 	return state;
 }
@@ -680,7 +707,7 @@ static void read_within(struct reader *reader, const struct field *within, struc
 {
 	struct expectation *expect = &step->expect;
 
-	if (!expectation_can_come_true(expect))
+	if (!expect_total(expect, WITHIN_WAITS))
 		mistake(&reader->reading, within->tree->at,
 			"within: no condition to wait for: add a key such as quorate, members, output or exit next "
 			"to it");
@@ -699,31 +726,21 @@ void read_top_always(struct reader *reader, const struct tree *tree)
 	first->always_after = read_always(reader, tree);
 }
 
-/* The other keys describe the end of the whole step, so only its last part has them. */
-static void finish_part(struct reader *reader, const struct fields *fields, struct step *step)
-{
-	if (field(fields, "always") != NULL)
-		step->expect.always = read_always(reader, field(fields, "always")->tree);
-	if (field(fields, "within") != NULL && expectation_can_come_true(&step->expect))
-		read_within(reader, field(fields, "within"), step);
-	if (step->expect.always == NULL && !expectation_can_come_true(&step->expect))
-		step->expect.at = (struct position){0, 0};
-}
-
 /* Such a call on one node has effects on the others, so these would not belong to any one part of the step. */
 static void reject_spread_effects(struct reader *reader, const struct fields *fields, enum verb verb)
 {
-	static const char *const keys[] = {"callbacks", "callbacks_include", "log", "output"};
-
 	if (verb != VERB_SETEXPECTED && verb != VERB_SETVOTES &&
 	    (verb < VERB_QDEVICE_REGISTER || verb > VERB_SET_EXTRA_INFO))
 		return;
-	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-		if (field(fields, keys[i]) != NULL)
-			mistake(&reader->reading, field(fields, keys[i])->tree->at,
+	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++) {
+		const struct field *given = field(fields, expect_key_name(key));
+
+		if (given != NULL && expect_key_is(key, SPAN_EVENTS | ABOUT_CLIENT | ABOUT_DAEMON | ABOUT_PROGRAM))
+			mistake(&reader->reading, given->tree->at,
 				"%s: %s is called on several nodes here, and each call affects the others: write one "
 				"step for each node",
-				keys[i], verb_name(verb));
+				expect_key_name(key), verb_name(verb));
+	}
 }
 
 void read_expect(struct reader *reader, const struct tree *tree, const struct flat_step *flat, struct step *step)
@@ -738,34 +755,12 @@ void read_expect(struct reader *reader, const struct tree *tree, const struct fl
 	expect->at = tree->at;
 	if (flat->part_nodes != NULL)
 		reject_spread_effects(reader, &fields, step->verb);
-	if (!flat->is_continued)
-		read_conditions(reader, &fields, expect);
-	if ((given = field(&fields, "callbacks")) != NULL)
-		read_callbacks(reader, given->tree, false, flat, step);
-	if ((given = field(&fields, "callbacks_include")) != NULL)
-		read_callbacks(reader, given->tree, true, flat, step);
-	if ((given = field(&fields, "reply")) != NULL)
-		read_reply(reader, given->tree, step, &expect->reply);
-	if (flat->is_continued) {
-		finish_part(reader, &fields, step);
-		return;
-	}
-	if ((given = field(&fields, "refused")) != NULL)
-		read_refused(reader, expand_group_keys(reader, given->tree), expect);
-	if ((given = field(&fields, "log")) != NULL)
-		read_logs(reader, expand_group_keys(reader, given->tree), expect);
-	if ((given = field(&fields, "output")) != NULL)
-		read_outputs(reader, given->tree, step);
-	if ((given = field(&fields, "exit")) != NULL)
-		read_exits(reader, given->tree, step);
-	if ((given = field(&fields, "never_twice")) != NULL)
-		read_never_twice(reader, given->tree, step);
-	if ((given = field(&fields, "never_stale")) != NULL)
-		read_never_stale(reader, given->tree, step);
-	if ((given = field(&fields, "away")) != NULL)
-		read_away(reader, given->tree, step);
+	/* The other keys describe the end of the whole step, so only its last part has them. */
+	read_keys(reader, &fields, flat->is_continued ? ABOUT_CLIENT | ABOUT_CALL : 0, flat, step);
 	if ((given = field(&fields, "always")) != NULL)
 		expect->always = read_always(reader, given->tree);
-	if ((given = field(&fields, "within")) != NULL)
+	if ((given = field(&fields, "within")) != NULL && (!flat->is_continued || expect_total(expect, WITHIN_WAITS)))
 		read_within(reader, given, step);
+	if (flat->is_continued && expect->always == NULL && !expect_total(expect, 0))
+		expect->at = (struct position){0, 0};
 }

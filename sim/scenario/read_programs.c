@@ -627,7 +627,7 @@ static void require_pacemaker(struct reader *reader, const struct tree *tree, co
 			"%s: requires Pacemaker: add 'pacemaker: {cib: FILE}' to the scenario", key);
 }
 
-void read_resources(struct reader *reader, const struct tree *tree, struct expectation *expect)
+void read_resources(struct reader *reader, const struct tree *tree, struct step *step)
 {
 	struct resource_pattern *resources = take(&reader->reading, tree->count + 1, sizeof(*resources));
 
@@ -638,8 +638,8 @@ void read_resources(struct reader *reader, const struct tree *tree, struct expec
 		resources[i].name = read_one_line(reader, tree->items[2 * i], "resources");
 		resources[i].nodes = read_nodes(reader, tree->items[2 * i + 1], "resources");
 	}
-	expect->resource_count = tree->count;
-	expect->resources = resources;
+	step->expect.resource_count = tree->count;
+	step->expect.resources = resources;
 }
 
 /* {max: 30s}, or by resource: {database: {max: 30s}} */

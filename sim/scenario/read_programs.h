@@ -24,7 +24,7 @@ void add_real_clients(struct reader *reader);
 
 void read_outputs(struct reader *reader, const struct tree *tree, struct step *step);
 void read_exits(struct reader *reader, const struct tree *tree, struct step *step);
-void read_resources(struct reader *reader, const struct tree *tree, struct expectation *expect);
+void read_resources(struct reader *reader, const struct tree *tree, struct step *step);
 void read_away(struct reader *reader, const struct tree *tree, struct step *step);
 void read_never_twice(struct reader *reader, const struct tree *tree, struct step *step);
 void read_never_stale(struct reader *reader, const struct tree *tree, struct step *step);

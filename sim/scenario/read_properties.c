@@ -158,7 +158,7 @@ static struct sometimes_condition line_condition(struct reader *reader, const st
 	};
 }
 
-static const struct sometimes *read_sometimes(struct reader *reader, const struct tree *tree)
+static void read_sometimes(struct reader *reader, const struct tree *tree)
 {
 	struct sometimes *sometimes = take(&reader->reading, 1, sizeof(*sometimes));
 	struct sometimes_condition *conditions;
@@ -166,6 +166,9 @@ static const struct sometimes *read_sometimes(struct reader *reader, const struc
 	uint32_t line_count = 0;
 	struct fields fields;
 
+	reader->takes_server = false;
+	reader->spans_steps = true;
+	tree = resolve_aliases(reader, &words_sometimes, tree);
 	if (tree->kind != TREE_MAP || tree->count == 0)
 		expected(reader, tree, "sometimes", "a mapping such as {quorate: {1: false}}");
 	fields_read(reader, &words_sometimes, tree, &fields);
@@ -182,23 +185,18 @@ static const struct sometimes *read_sometimes(struct reader *reader, const struc
 		mistake(&reader->reading, tree->at, "sometimes: too many conditions (%u): the limit is %u",
 			sometimes->count, SOMETIMES_MAX);
 	sometimes->conditions = conditions;
-	return sometimes;
+	((struct step *)(uintptr_t)reader->scenario->steps)->sometimes = sometimes;
 }
 
 void read_properties(struct reader *reader, const struct tree *document)
 {
-	struct step *first = (struct step *)(uintptr_t)reader->scenario->steps;
 	const struct tree *value;
 
 	if ((value = tree_get(document, "always")) != NULL)
 		read_top_always(reader, value);
-	if ((value = tree_get(document, "exclusive")) != NULL)
-		read_exclusive(reader, value);
-	if ((value = tree_get(document, "never")) != NULL)
-		read_never(reader, value);
-	if ((value = tree_get(document, "sometimes")) == NULL)
-		return;
-	reader->takes_server = false;
-	reader->spans_steps = true;
-	first->sometimes = read_sometimes(reader, resolve_aliases(reader, &words_sometimes, value));
+#define READ_PROPERTY(name, ...)                         \
+	if ((value = tree_get(document, #name)) != NULL) \
+		read_##name(reader, value);
+	SCENARIO_CHECKS(SKIP_ROW, READ_PROPERTY)
+#undef READ_PROPERTY
 }

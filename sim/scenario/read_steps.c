@@ -8,6 +8,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
+#include "sim/scenario/expect_keys.h"
 #include "sim/scenario/reader.h"
 #include "sim/scenario/read_repeat.h"
 #include "sim/scenario/key_hints.h"
@@ -273,14 +274,15 @@ static void follow_machines(struct reader *reader, const struct step *step)
 /* What is counted from the beginning of a step, of which a repeat has many. */
 static void refuse_since_begin(struct reader *reader, const struct tree *expect)
 {
-	static const char *const keys[] = {"callbacks", "callbacks_include", "log",         "refused", "output",
-					   "away",      "never_twice",       "never_stale", "reply",   "within"};
+	for (enum expect_key key = 0; expect->kind == TREE_MAP && key <= EXPECT_KEY_COUNT; key++) {
+		const char *name = key < EXPECT_KEY_COUNT ? expect_key_name(key) : "within";
 
-	for (size_t i = 0; expect->kind == TREE_MAP && i < sizeof keys / sizeof *keys; i++)
-		if (tree_get(expect, keys[i]) != NULL)
+		if (tree_get(expect, name) != NULL &&
+		    (key == EXPECT_KEY_COUNT || expect_key_is(key, SPAN_EVENTS | SPAN_THROUGHOUT)))
 			mistake(&reader->reading, expect->at,
 				"%s: applies to a single step, not to a repeat: move it to one of the repeated steps",
-				keys[i]);
+				name);
+	}
 }
 
 static void read_step_expect(void *context)

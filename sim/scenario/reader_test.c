@@ -477,9 +477,10 @@ static void callbacks(void **state)
 
 	(void)state;
 	assert_int_equal(e->callbacks_count, 3);
-	assert_true(e->callbacks[0].client == 0 && e->callbacks[0].count == 6 && !e->callbacks[0].subsequence);
+	assert_true(e->callbacks[0].client == 0 && e->callbacks[0].count == 6 &&
+		    e->callbacks[0].key == EXPECT_CALLBACKS);
 	assert_true(e->callbacks[1].client == 2 && e->callbacks[1].count == 0);
-	assert_true(e->callbacks[2].client == 1 && e->callbacks[2].subsequence);
+	assert_true(e->callbacks[2].client == 1 && e->callbacks[2].key == EXPECT_CALLBACKS_INCLUDE);
 	assert_int_equal(p[0].kind, VQ_NODELIST);
 	assert_int_equal(p[0].given, PATTERN_CONTEXT | PATTERN_RING_NODEID | PATTERN_RING_SEQ | PATTERN_MEMBERS);
 	assert_true(p[0].context == 3 && p[0].ring.nodeid == 1 && p[0].ring.seq == 8);

@@ -145,6 +145,37 @@ struct scenario_client {
 	enum verb in_callback;
 };
 
+/*
+ * Everything that a scenario can check: KEY(id, name, storage, span, about, compares, within, race) for the keys of
+ * `expect`, PROPERTY(name, count, scope) for those at the top level. expect_keys.h explains the traits. The storage is
+ * in struct expectation: a LIST, the list SHARED by the keys about callbacks, or ONE item with a uint32_t as its flag.
+ */
+/* clang-format off */
+#define SCENARIO_CHECKS(KEY, PROPERTY) \
+	KEY(QUORATE, quorate, LIST(quorate_count, quorate), MOMENT, NODE, QUORUM, WAITS, AT_END) \
+	KEY(MEMBERS, members, LIST(members_count, members), MOMENT, NODE, IDS, WAITS, AT_END) \
+	KEY(INFO, info, LIST(info_count, info), MOMENT, NODE, IDS, WAITS, AT_END) \
+	KEY(CALLBACKS, callbacks, SHARED(callbacks_count, callbacks), EVENTS, CLIENT, IDS, WAITS, DURING) \
+	KEY(CALLBACKS_INCLUDE, callbacks_include, SHARED(callbacks_count, callbacks), EVENTS, CLIENT, IDS, WAITS, DURING) \
+	KEY(REPLY, reply, ONE(reply.at.line, reply), EVENTS, CALL, IDS, WAITS, NEVER) \
+	KEY(REFUSED, refused, LIST(refused_count, refused), EVENTS, DAEMON, OTHER, WAITS, NEVER) \
+	KEY(LOG, log, LIST(log_count, logs), EVENTS, DAEMON, OTHER, WAITS, DURING) \
+	KEY(OUTPUT, output, LIST(output_count, outputs), EVENTS, PROGRAM, OTHER, WAITS, VIA_PROGRAM) \
+	KEY(EXIT, exit, LIST(exit_count, exits), END, PROGRAM, OTHER, WAITS, VIA_PROGRAM) \
+	KEY(RESOURCES, resources, LIST(resource_count, resources), MOMENT, RESOURCE, OTHER, WAITS, AT_END) \
+	KEY(NEVER_TWICE, never_twice, LIST(never_twice_count, never_twice), THROUGHOUT, RESOURCE, OTHER, IGNORES, AT_END) \
+	KEY(NEVER_STALE, never_stale, LIST(never_stale_count, never_stale), THROUGHOUT, RESOURCE, OTHER, IGNORES, AT_END) \
+	KEY(AWAY, away, LIST(away_count, away), EVENTS, RESOURCE, OTHER, IGNORES, AT_END) \
+	KEY(SPLIT_BRAIN, split_brain, ONE(has_split_brain, split_brain_at), MOMENT, CLUSTER, QUORUM, WAITS, AT_END) \
+	PROPERTY(exclusive, scenario->role_count, EACH_RUN) \
+	PROPERTY(never, scenario->never_count, EACH_RUN) \
+	PROPERTY(sometimes, scenario_sometimes(scenario) ? scenario_sometimes(scenario)->count : 0, SOME_RUN)
+/* clang-format on */
+#define SKIP_ROW(...)
+#define EXPECT_KEY_ID(id, ...) EXPECT_##id,
+enum expect_key { SCENARIO_CHECKS(EXPECT_KEY_ID, SKIP_ROW) EXPECT_KEY_COUNT };
+enum property_scope { SCOPE_EACH_RUN = 1, SCOPE_SOME_RUN = 2, SCOPE_ANY = 3 };
+
 /* what a pattern compares */
 enum pattern_field {
 	PATTERN_CONTEXT = 1 << 0,
@@ -160,6 +191,8 @@ enum pattern_field {
 	PATTERN_EXTRA_NODE = 1 << 10,
 	PATTERN_EXTRA_BYTES = 1 << 11,
 };
+
+const char *callback_name(uint32_t kind);
 
 struct callback_pattern {
 	struct position at;
@@ -179,7 +212,7 @@ struct callback_pattern {
 struct callbacks_expected {
 	struct position at;
 	uint32_t client;
-	bool subsequence; /* callbacks_include */
+	enum expect_key key;
 	uint32_t count;
 	const struct callback_pattern *patterns;
 };
@@ -306,21 +339,13 @@ struct expectation {
 	uint32_t away_count;
 	const struct away_pattern *away;
 	struct reply_pattern reply;
-	bool has_split_brain;
+	uint32_t has_split_brain;
 	bool split_brain;
 	struct position split_brain_at;
 	const struct expectation *always; /* only quorate, members, info, split_brain and resources; NULL: none */
 	struct position within_at;        /* line 0: no `within` */
 	uint64_t within_ns;
 };
-
-/* Is there a key that `within` can wait for? */
-static inline bool expectation_can_come_true(const struct expectation *expect)
-{
-	return expect->quorate_count || expect->members_count || expect->info_count || expect->callbacks_count ||
-	       expect->refused_count || expect->log_count || expect->output_count || expect->exit_count ||
-	       expect->resource_count || expect->reply.at.line || expect->has_split_brain;
-}
 
 struct injected;
 
@@ -662,10 +687,15 @@ void scenario_await_added(struct scenario *scenario, uint64_t limit_ns);
 void scenario_free_added(struct scenario *scenario);
 /* Do real programs take part in it? */
 bool scenario_has_programs(const struct scenario *scenario);
-/* Has it `exclusive`, `never` or `sometimes`? */
+/* Of these scopes. */
+static inline uint32_t scenario_property_count(const struct scenario *scenario, uint32_t scopes)
+{
+#define COUNT_PROPERTY(name, count, scope) (scopes & SCOPE_##scope ? (count) : 0) +
+	return SCENARIO_CHECKS(SKIP_ROW, COUNT_PROPERTY) 0;
+}
 static inline bool scenario_has_properties(const struct scenario *scenario)
 {
-	return scenario->role_count || scenario->never_count || scenario_sometimes(scenario);
+	return scenario_property_count(scenario, SCOPE_ANY) > 0;
 }
 /* Is getinfo sampled for `sometimes`? */
 static inline bool sometimes_has_info(const struct sometimes *sometimes)

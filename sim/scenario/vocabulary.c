@@ -262,3 +262,11 @@ uint32_t list_aliases(const struct vocabulary *words, const char **names)
 }
 
 const char *const stop_method_names[STOP_METHOD_COUNT] = {"signal", "shutdown", "force", "systemd"};
+
+const char *callback_name(uint32_t kind)
+{
+	for (uint32_t i = 0; i < names_callbacks.count; i++)
+		if (names_callbacks.list[i].value == kind)
+			return names_callbacks.list[i].name;
+	return "unknown";
+}

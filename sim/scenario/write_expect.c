@@ -1,11 +1,10 @@
-/* What a step expects, as YAML. */
+/* Writes what a step expects, as YAML (write_*) and as JSON (dump_*). */
 #include "sim/scenario/write_expect.h"
 
-#include <string.h>
-
+#include "sim/scenario/dump_parts.h"
+#include "sim/scenario/expect_keys.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_programs.h"
-#include "sim/scenario/extra_info_key.h"
 
 /* NULL: it is part of an `all` that has been written. */
 static const char *truth_key(const struct scenario *scenario, const struct node_truth *truth, bool *has_all,
@@ -24,8 +23,6 @@ static void write_quorate(struct yaml *yaml, const struct scenario *scenario, co
 	char id[NODE_ROOM];
 	bool has_all = false;
 
-	if (!expect->quorate_count)
-		return;
 	yaml_open(yaml, "quorate", '{');
 	for (uint32_t i = 0; i < expect->quorate_count; i++) {
 		const char *key = truth_key(scenario, &expect->quorate[i], &has_all, id);
@@ -36,24 +33,29 @@ static void write_quorate(struct yaml *yaml, const struct scenario *scenario, co
 	yaml_close(yaml, '}');
 }
 
+static void write_ids(struct yaml *yaml, const struct scenario *scenario, const char *key, const uint32_t *ids,
+		      uint32_t count)
+{
+	char id[NODE_ROOM];
+
+	yaml_open(yaml, key, '[');
+	for (uint32_t i = 0; i < count; i++)
+		yaml_word(yaml, NULL, nodeid_called(scenario, ids[i], id));
+	yaml_close(yaml, ']');
+}
+
 static void write_members(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
 {
 	char id[NODE_ROOM];
 	bool has_all = false;
 
-	if (!expect->members_count)
-		return;
 	yaml_open(yaml, "members", '{');
 	for (uint32_t i = 0; i < expect->members_count; i++) {
 		const struct node_truth *truth = &expect->members[i];
 		const char *key = truth_key(scenario, truth, &has_all, id);
 
-		if (!key)
-			continue;
-		yaml_open(yaml, key, '[');
-		for (uint32_t j = 0; j < truth->count; j++)
-			yaml_word(yaml, NULL, nodeid_called(scenario, truth->members[j], id));
-		yaml_close(yaml, ']');
+		if (key)
+			write_ids(yaml, scenario, key, truth->members, truth->count);
 	}
 	yaml_close(yaml, '}');
 }
@@ -79,8 +81,6 @@ static void write_info(struct yaml *yaml, const struct scenario *scenario, const
 {
 	char key[NODE_ROOM];
 
-	if (!expect->info_count)
-		return;
 	yaml_open(yaml, "info", '{');
 	for (uint32_t i = 0; i < expect->info_count; i++) {
 		const struct info_pattern *pattern = &expect->info[i];
@@ -124,25 +124,6 @@ static void write_entries(struct yaml *yaml, const struct scenario *scenario, co
 	yaml_close(yaml, members || ordered ? ']' : '}');
 }
 
-static void write_changes(struct yaml *yaml, const struct scenario *scenario, const char *key, const uint32_t *ids,
-			  uint32_t count)
-{
-	char id[NODE_ROOM];
-
-	yaml_open(yaml, key, '[');
-	for (uint32_t i = 0; i < count; i++)
-		yaml_word(yaml, NULL, nodeid_called(scenario, ids[i], id));
-	yaml_close(yaml, ']');
-}
-
-static const char *callback_name(uint32_t kind)
-{
-	for (uint32_t i = 0; i < names_callbacks.count; i++)
-		if (names_callbacks.list[i].value == kind)
-			return names_callbacks.list[i].name;
-	return "";
-}
-
 static void write_pattern(struct yaml *yaml, const struct scenario *scenario, const struct callback_pattern *pattern)
 {
 	yaml_open(yaml, NULL, '{');
@@ -166,28 +147,24 @@ static void write_pattern(struct yaml *yaml, const struct scenario *scenario, co
 		yaml_number(yaml, "node", pattern->extra.nodeid);
 	write_extra_info(yaml, pattern->extra);
 	if (pattern->given & PATTERN_JOINED)
-		write_changes(yaml, scenario, "joined", pattern->joined, pattern->joined_count);
+		write_ids(yaml, scenario, "joined", pattern->joined, pattern->joined_count);
 	if (pattern->given & PATTERN_LEFT)
-		write_changes(yaml, scenario, "left", pattern->left, pattern->left_count);
+		write_ids(yaml, scenario, "left", pattern->left, pattern->left_count);
 	yaml_close(yaml, '}');
 	yaml_close(yaml, '}');
 }
 
 static void write_callbacks(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect,
-			    bool subsequence)
+			    enum expect_key key)
 {
-	bool any = false;
-
+	yaml_open(yaml, expect_key_name(key), '{');
 	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
 		const struct callbacks_expected *callbacks = &expect->callbacks[i];
 		const struct scenario_client *client = &scenario->clients[callbacks->client];
 		char name[NODE_ROOM + 512], id[NODE_ROOM];
 
-		if (callbacks->subsequence != subsequence)
+		if (callbacks->key != key)
 			continue;
-		if (!any)
-			yaml_open(yaml, subsequence ? "callbacks_include" : "callbacks", '{');
-		any = true;
 		(void)snprintf(name, sizeof name, "%s@%s", client->name, node_called(scenario, client->node, id));
 		if (yaml->comma)
 			fputs(", ", yaml->to);
@@ -199,8 +176,7 @@ static void write_callbacks(struct yaml *yaml, const struct scenario *scenario, 
 			write_pattern(yaml, scenario, &callbacks->patterns[j]);
 		yaml_close(yaml, ']');
 	}
-	if (any)
-		yaml_close(yaml, '}');
+	yaml_close(yaml, '}');
 }
 
 static void write_reply(struct yaml *yaml, const struct reply_pattern *reply)
@@ -225,8 +201,6 @@ static void write_logs(struct yaml *yaml, const struct scenario *scenario, const
 {
 	char key[NODE_ROOM];
 
-	if (!expect->log_count)
-		return;
 	yaml_open(yaml, "log", '{');
 	for (uint32_t i = 0; i < expect->log_count; i++) {
 		const struct log_pattern *log = &expect->logs[i];
@@ -243,11 +217,15 @@ void write_expect_keys(struct yaml *yaml, const struct scenario *scenario, const
 {
 	char key[NODE_ROOM];
 
-	write_quorate(yaml, scenario, expect);
-	write_members(yaml, scenario, expect);
-	write_info(yaml, scenario, expect);
-	write_callbacks(yaml, scenario, expect, false);
-	write_callbacks(yaml, scenario, expect, true);
+	if (expect->quorate_count)
+		write_quorate(yaml, scenario, expect);
+	if (expect->members_count)
+		write_members(yaml, scenario, expect);
+	if (expect->info_count)
+		write_info(yaml, scenario, expect);
+	for (enum expect_key k = 0; k < EXPECT_KEY_COUNT; k++)
+		if (expect_key_is(k, ABOUT_CLIENT) && expect_count(expect, k))
+			write_callbacks(yaml, scenario, expect, k);
 	write_reply(yaml, &expect->reply);
 	if (expect->refused_count) {
 		yaml_open(yaml, "refused", '{');
@@ -256,7 +234,8 @@ void write_expect_keys(struct yaml *yaml, const struct scenario *scenario, const
 				  expect->refused[i].message);
 		yaml_close(yaml, '}');
 	}
-	write_logs(yaml, scenario, expect);
+	if (expect->log_count)
+		write_logs(yaml, scenario, expect);
 	write_program_expect(yaml, scenario, expect);
 	if (expect->has_split_brain)
 		yaml_bool(yaml, "split_brain", expect->split_brain);
@@ -278,4 +257,193 @@ void write_expect(struct yaml *yaml, const struct scenario *scenario, const stru
 		yaml_duration(yaml, "within", expect->within_ns);
 	write_expect_keys(yaml, scenario, expect);
 	yaml_close(yaml, '}');
+}
+
+/* ---- JSON ---- */
+
+static void dump_quorate(struct dump *dump, const struct expectation *expect)
+{
+	char key[16];
+
+	json_open(&dump->json, "quorate", '{');
+	for (uint32_t i = 0; i < expect->quorate_count; i++)
+		json_bool(&dump->json, id_key(dump, expect->quorate[i].node, key), expect->quorate[i].quorate);
+	json_close(&dump->json, '}');
+}
+
+static void dump_ids(struct dump *dump, const char *key, const uint32_t *ids, uint32_t count)
+{
+	json_open(&dump->json, key, '[');
+	for (uint32_t i = 0; i < count; i++)
+		json_number(&dump->json, NULL, ids[i]);
+	json_close(&dump->json, ']');
+}
+
+static void dump_members(struct dump *dump, const struct expectation *expect)
+{
+	char key[16];
+
+	json_open(&dump->json, "members", '{');
+	for (uint32_t i = 0; i < expect->members_count; i++)
+		dump_ids(dump, id_key(dump, expect->members[i].node, key), expect->members[i].members,
+			 expect->members[i].count);
+	json_close(&dump->json, '}');
+}
+
+static void dump_info_fields(struct dump *dump, const struct info_pattern *pattern)
+{
+	const struct vq_info *info = &pattern->info;
+
+	for (uint32_t i = 0; i < INFO_FIELD_COUNT; i++) {
+		const char *name = info_field_name((enum info_field)i);
+
+		if ((pattern->given >> i & 1u) == 0)
+			continue;
+		if (i == INFO_QDEVICE_NAME)
+			json_text(&dump->json, name, info->qdevice_name);
+		else
+			json_number(&dump->json, name, info_field_number(info, (enum info_field)i));
+	}
+}
+
+static void dump_info(struct dump *dump, const struct expectation *expect)
+{
+	json_open(&dump->json, "info", '[');
+	for (uint32_t i = 0; i < expect->info_count; i++) {
+		json_open(&dump->json, NULL, '{');
+		json_number(&dump->json, "node", id_of(dump, expect->info[i].node));
+		json_number(&dump->json, "of", expect->info[i].of);
+		dump_info_fields(dump, &expect->info[i]);
+		json_close(&dump->json, '}');
+	}
+	json_close(&dump->json, ']');
+}
+
+static void dump_entries(struct dump *dump, const struct callback_pattern *pattern)
+{
+	const char *key = pattern->given & PATTERN_MEMBERS ? "members"
+			  : pattern->given & PATTERN_NODES ? "nodes"
+							   : "nodes_ordered";
+
+	if ((pattern->given & (PATTERN_MEMBERS | PATTERN_NODES | PATTERN_NODES_ORDERED)) == 0)
+		return;
+	json_open(&dump->json, key, '[');
+	for (uint32_t i = 0; i < pattern->count; i++) {
+		if (pattern->given & PATTERN_MEMBERS) {
+			json_number(&dump->json, NULL, pattern->entries[i].nodeid);
+			continue;
+		}
+		json_open(&dump->json, NULL, '[');
+		json_number(&dump->json, NULL, pattern->entries[i].nodeid);
+		json_number(&dump->json, NULL, pattern->entries[i].state);
+		json_close(&dump->json, ']');
+	}
+	json_close(&dump->json, ']');
+}
+
+static void dump_pattern(struct dump *dump, const struct callback_pattern *pattern)
+{
+	json_open(&dump->json, NULL, '{');
+	json_text(&dump->json, "callback", callback_name(pattern->kind));
+	dump_at(dump, pattern->at);
+	if (pattern->given & PATTERN_CONTEXT)
+		json_number(&dump->json, "context", pattern->context);
+	if (pattern->given & PATTERN_RING_NODEID)
+		json_number(&dump->json, "ring_nodeid", pattern->ring.nodeid);
+	if (pattern->given & PATTERN_RING_SEQ)
+		json_number(&dump->json, "ring_seq", pattern->ring.seq);
+	if (pattern->given & PATTERN_QUORATE)
+		json_number(&dump->json, "quorate", pattern->quorate);
+	if (pattern->given & PATTERN_EXPECTED_VOTES)
+		json_number(&dump->json, "expected_votes", pattern->expected_votes);
+	dump_entries(dump, pattern);
+	if (pattern->given & PATTERN_EXTRA_NODE)
+		json_number(&dump->json, "nodeid", pattern->extra.nodeid);
+	dump_extra_info(dump, pattern->extra);
+	if (pattern->given & PATTERN_JOINED)
+		dump_ids(dump, "joined", pattern->joined, pattern->joined_count);
+	if (pattern->given & PATTERN_LEFT)
+		dump_ids(dump, "left", pattern->left, pattern->left_count);
+	json_close(&dump->json, '}');
+}
+
+static void dump_callbacks(struct dump *dump, const struct expectation *expect)
+{
+	json_open(&dump->json, "callbacks", '[');
+	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
+		const struct callbacks_expected *callbacks = &expect->callbacks[i];
+
+		json_open(&dump->json, NULL, '{');
+		dump_client(dump, callbacks->client);
+		json_bool(&dump->json, "include", callbacks->key == EXPECT_CALLBACKS_INCLUDE);
+		json_open(&dump->json, "patterns", '[');
+		for (uint32_t j = 0; j < callbacks->count; j++)
+			dump_pattern(dump, &callbacks->patterns[j]);
+		json_close(&dump->json, ']');
+		json_close(&dump->json, '}');
+	}
+	json_close(&dump->json, ']');
+}
+
+static void dump_reply(struct dump *dump, const struct reply_pattern *reply)
+{
+	if (reply->at.line == 0)
+		return;
+	json_open(&dump->json, "reply", '{');
+	if (reply->error != 0)
+		json_text(&dump->json, "error", vq_error_name(reply->error));
+	if (reply->has_context)
+		json_number(&dump->json, "context", reply->context);
+	if (reply->has_dispatched)
+		json_number(&dump->json, "dispatched", reply->dispatched);
+	if (reply->has_quorate)
+		json_bool(&dump->json, "quorate", reply->quorate);
+	dump_info_fields(dump, &reply->info);
+	dump_extra_info(dump, reply->extra);
+	json_close(&dump->json, '}');
+}
+
+static void dump_refused(struct dump *dump, const struct expectation *expect)
+{
+	char key[16];
+
+	json_open(&dump->json, "refused", '{');
+	for (uint32_t i = 0; i < expect->refused_count; i++)
+		json_text(&dump->json, id_key(dump, expect->refused[i].node, key), expect->refused[i].message);
+	json_close(&dump->json, '}');
+}
+
+static void dump_logs(struct dump *dump, const struct expectation *expect)
+{
+	char key[16];
+
+	json_open(&dump->json, "log", '{');
+	for (uint32_t i = 0; i < expect->log_count; i++) {
+		json_open(&dump->json, id_key(dump, expect->logs[i].node, key), '[');
+		for (uint32_t line = 0; line < expect->logs[i].count; line++)
+			json_text(&dump->json, NULL, expect->logs[i].lines[line]);
+		json_close(&dump->json, ']');
+	}
+	json_close(&dump->json, '}');
+}
+
+void dump_expected(struct dump *dump, const struct expectation *expect)
+{
+	dump_at(dump, expect->at);
+	if (expect->quorate_count)
+		dump_quorate(dump, expect);
+	if (expect->members_count)
+		dump_members(dump, expect);
+	if (expect->info_count)
+		dump_info(dump, expect);
+	if (expect->callbacks_count)
+		dump_callbacks(dump, expect);
+	dump_reply(dump, &expect->reply);
+	if (expect->refused_count)
+		dump_refused(dump, expect);
+	if (expect->log_count)
+		dump_logs(dump, expect);
+	dump_program_expect(&dump->json, dump->scenario, expect);
+	if (expect->has_split_brain)
+		json_bool(&dump->json, "split_brain", expect->split_brain);
 }

@@ -1,4 +1,4 @@
-/* What a step expects, as YAML. */
+/* Writes what a step expects, as YAML (write_*) and as JSON (dump_*). */
 #ifndef SIM_SCENARIO_WRITE_EXPECT_H
 #define SIM_SCENARIO_WRITE_EXPECT_H
 

@@ -15,6 +15,7 @@
 #include "sim/base/process_signals.h"
 #include "sim/base/text.h"
 #include "sim/judge/warnings.h"
+#include "sim/scenario/expect_keys.h"
 #include "sim/scenario/step_schedule.h"
 #include "sim/stage/core_choice.h"
 #include "sim/stage/old_steps.h"
@@ -278,8 +279,8 @@ static bool looks_back(const struct scenario *scenario, uint32_t first)
 	for (uint32_t i = first; first && i < scenario->step_count && scenario->steps[i].verb == VERB_NONE; i++) {
 		const struct expectation *expect = &scenario->steps[i].expect;
 
-		if (expect->callbacks_count || expect->log_count || expect->refused_count || expect->reply.at.line ||
-		    expect->has_split_brain || expect->always || expect->within_at.line)
+		if (expect_total(expect, SPAN_EVENTS | SPAN_THROUGHOUT) || expect->has_split_brain ||
+		    expect->always || expect->within_at.line)
 			return true;
 	}
 	return false;

@@ -2,6 +2,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/scenario/expect_keys.h"
 
 #define ACCEPT "expect only what all outcomes share, or add the tag undecided"
 
@@ -147,10 +148,8 @@ static void warn_of_doubt(struct race_warner *warner, uint32_t doubts, uint32_t 
 
 static bool is_about_state(const struct race_warner *warner, const struct expectation *expect)
 {
-	return expect->quorate_count || expect->members_count || expect->info_count || expect->has_split_brain ||
-	       expect->resource_count || expect->never_twice_count || expect->never_stale_count ||
-	       expect->away_count || expect->reply.has_quorate || expect->reply.info.given ||
-	       (warner->programs_use_corosync && (expect->output_count || expect->exit_count));
+	return expect_total(expect, RACE_AT_END | (warner->programs_use_corosync ? RACE_VIA_PROGRAM : 0)) ||
+	       expect->reply.has_quorate || expect->reply.info.given;
 }
 
 /* A step's events include those of the steps that a bare `expect` looks back at; a repeat's, those of all its rounds. */
@@ -183,7 +182,7 @@ static void warn_in_step(struct race_warner *warner, uint32_t step)
 		return;
 	if (open_doubts(warner, step).at_end && is_about_state(warner, expect))
 		warn_of_doubt(warner, open_doubts(warner, step).at_end, step, expect->at);
-	else if (expect->callbacks_count || expect->log_count || expect->within_at.line)
+	else if (expect_total(expect, RACE_DURING) || expect->within_at.line)
 		warn_of_doubt(warner, doubts_during(warner, step), step, expect->at);
 	else if (expect->always)
 		warn_of_doubt(warner, doubts_during(warner, step), step, expect->always->at);
@@ -226,14 +225,6 @@ static bool uses_corosync(const struct inputs *inputs)
 	return false;
 }
 
-static bool has_expectation(const struct scenario *scenario)
-{
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].expect.at.line || scenario->steps[i].always_after)
-			return true;
-	return false;
-}
-
 void race_warnings_report(const struct rerun_setup *setup, struct race_log *log, const struct run_result *result,
 			  const struct inputs *inputs, check_report *report, void *ctx)
 {
@@ -247,7 +238,7 @@ void race_warnings_report(const struct rerun_setup *setup, struct race_log *log,
 	struct race_trials *trials = NULL;
 
 	if (warning_is_accepted(setup->scenario, WARNING_UNDECIDED) ||
-	    !(setup->is_session || has_expectation(setup->scenario)))
+	    !(setup->is_session || scenario_checks_something(setup->scenario, 0)))
 		return;
 	if (setup->can_repeat) {
 		trials = race_trials_run(setup, log);

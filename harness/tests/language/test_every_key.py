@@ -232,3 +232,10 @@ def test_each_key_works_or_is_refused_by_name(directory, results_of, backend):
     assert set(results) == {path.stem for path in directory.glob("*.yaml")}
     problems = {name: problem(name, (directory / f"{name}.yaml").read_text(), options, run, simulated[name]) for name, run in results.items()}
     assert not any(problems.values()), "\n".join(f"{name}: {what}" for name, what in problems.items() if what)
+
+
+def test_each_expectation_is_in_the_json_of_its_scenario(program, directory):
+    for key in keys_of("expect"):
+        steps = json.loads(votesim(program, "check", "--json", f"expect.{key}.yaml", cwd=directory).stdout)["steps"]
+        written = {name for step in steps for name in step.get("expect", {})}
+        assert written & {key, f"{key}_ns", "callbacks" if key.startswith("callbacks") else key}, key

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/expect_keys.h"
 
 #define CALL(verb) (1u << ((verb)-VERB_INITIALIZE))
 #define CALLS_OF_TRACKERS (CALL(VERB_TRACKSTART) | CALL(VERB_TRACKSTOP))
@@ -86,7 +87,7 @@ static bool about_votes(const struct expectation *expect)
 
 	for (uint32_t i = 0; i < expect->info_count; i++)
 		fields |= expect->info[i].given;
-	return expect->quorate_count || expect->has_split_brain || fields & VOTE_FIELDS;
+	return expect_total(expect, COMPARES_QUORUM) || fields & VOTE_FIELDS;
 }
 
 static uint32_t votes_configured(const struct vq_config *config)
@@ -202,8 +203,7 @@ static void take_end(struct cause_watch *watch, const struct world_view *view)
 		take_fate(watch, view, i, node);
 	if (about_votes(expect))
 		take_votes(watch, view, node);
-	if (expect->refused_count || expect->log_count ||
-	    (expect->callbacks_count && !is_cut_off(step, watch->cause->calls)))
+	if (expect_total(expect, ABOUT_DAEMON) || (expect->callbacks_count && !is_cut_off(step, watch->cause->calls)))
 		take_cluster(watch, node);
 	watch->over = true;
 }

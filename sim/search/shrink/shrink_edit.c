@@ -5,6 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/conf/conf_values.h"
+#include "sim/scenario/expect_keys.h"
 
 void *take_draft_memory(struct draft *draft, size_t count, size_t size)
 {
@@ -103,124 +104,57 @@ static void drop_clients(struct dropping *dropping)
 	draft->scenario.client_count = left;
 }
 
-static void truths_without(const struct dropping *dropping, uint32_t *count, const struct node_truth **truths)
+static void members_without(const struct dropping *dropping, struct node_truth *truth)
 {
-	struct node_truth *left = take_draft_memory(dropping->draft, *count, sizeof *left);
-	uint32_t kept = 0;
+	uint32_t *members = take_draft_memory(dropping->draft, truth->count, sizeof *members), count = 0;
 
-	for (uint32_t i = 0; i < *count; i++) {
-		struct node_truth truth = (*truths)[i];
-		uint32_t *members = take_draft_memory(dropping->draft, truth.count, sizeof *members), k, n = 0;
-
-		if (truth.node == dropping->node)
-			continue;
-		truth.node -= truth.node > dropping->node;
-		for (k = 0; k < truth.count; k++)
-			if (truth.members[k] != dropping->nodeid)
-				members[n++] = truth.members[k];
-		truth.count = n;
-		truth.members = members;
-		left[kept++] = truth;
-	}
-	*count = kept;
-	*truths = left;
+	for (uint32_t i = 0; i < truth->count; i++)
+		if (truth->members[i] != dropping->nodeid)
+			members[count++] = truth->members[i];
+	truth->count = count;
+	truth->members = members;
 }
 
-static void info_without(const struct dropping *dropping, struct expectation *expect)
+static bool outlives_node(const void *ctx, enum expect_key key, void *item)
 {
-	struct info_pattern *info = take_draft_memory(dropping->draft, expect->info_count, sizeof *info);
-	uint32_t kept = 0;
+	const struct dropping *dropping = ctx;
+	struct expect_item *head = item;
 
-	for (uint32_t i = 0; i < expect->info_count; i++) {
-		if (expect->info[i].node == dropping->node || expect->info[i].of == dropping->nodeid)
-			continue;
-		info[kept] = expect->info[i];
-		info[kept++].node -= expect->info[i].node > dropping->node;
+	if (expect_key_is(key, ABOUT_CLIENT)) {
+		head->owner = dropping->client[head->owner];
+		return head->owner != UINT32_MAX;
 	}
-	expect->info = info;
-	expect->info_count = kept;
-}
-
-static void callbacks_without(const struct dropping *dropping, struct expectation *expect)
-{
-	struct callbacks_expected *callbacks =
-		take_draft_memory(dropping->draft, expect->callbacks_count, sizeof *callbacks);
-	uint32_t kept = 0;
-
-	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
-		callbacks[kept] = expect->callbacks[i];
-		callbacks[kept].client = dropping->client[expect->callbacks[i].client];
-		kept += callbacks[kept].client != UINT32_MAX;
-	}
-	expect->callbacks = callbacks;
-	expect->callbacks_count = kept;
-}
-
-static void refused_without(const struct dropping *dropping, struct expectation *expect)
-{
-	struct refused_pattern *refused = take_draft_memory(dropping->draft, expect->refused_count, sizeof *refused);
-	uint32_t kept = 0;
-
-	for (uint32_t i = 0; i < expect->refused_count; i++) {
-		if (expect->refused[i].node == dropping->node)
-			continue;
-		refused[kept] = expect->refused[i];
-		refused[kept++].node -= expect->refused[i].node > dropping->node;
-	}
-	expect->refused = refused;
-	expect->refused_count = kept;
-}
-
-static void logs_without(const struct dropping *dropping, struct expectation *expect)
-{
-	struct log_pattern *logs = take_draft_memory(dropping->draft, expect->log_count, sizeof *logs);
-	uint32_t kept = 0;
-
-	for (uint32_t i = 0; i < expect->log_count; i++) {
-		if (expect->logs[i].node == dropping->node)
-			continue;
-		logs[kept] = expect->logs[i];
-		logs[kept++].node -= expect->logs[i].node > dropping->node;
-	}
-	expect->logs = logs;
-	expect->log_count = kept;
+	if (!expect_key_is(key, ABOUT_NODE | ABOUT_DAEMON))
+		return true;
+	if (head->owner == dropping->node)
+		return false;
+	head->owner -= head->owner > dropping->node;
+	if (key == EXPECT_MEMBERS)
+		members_without(dropping, item);
+	return key != EXPECT_INFO || ((const struct info_pattern *)item)->of != dropping->nodeid;
 }
 
 /* Leaves what the reader accepts: no `within` alone, no empty `expect`. */
 static void tidy_edit(struct expectation *expect)
 {
-	if (expectation_can_come_true(expect))
-		return;
-	*expect = expect->always ? (struct expectation){.at = expect->at, .always = expect->always}
-				 : (struct expectation){0};
-}
-
-static void conditions_without(const struct dropping *dropping, struct expectation *expect)
-{
-	truths_without(dropping, &expect->quorate_count, &expect->quorate);
-	truths_without(dropping, &expect->members_count, &expect->members);
-	info_without(dropping, expect);
+	if (!expect_total(expect, WITHIN_WAITS))
+		expect->within_at.line = 0;
+	if (!expect_total(expect, 0) && !expect->always)
+		*expect = (struct expectation){0};
 }
 
 static const struct expectation *always_without(const struct dropping *dropping, const struct expectation *always)
 {
-	struct expectation *left;
+	struct expectation *left = copy_draft(dropping->draft, always, always != NULL, sizeof *left);
 
-	if (!always)
-		return NULL;
-	left = copy_draft(dropping->draft, always, 1, sizeof *left);
-	conditions_without(dropping, left);
-	return expectation_can_come_true(left) ? left : NULL;
+	if (always)
+		expect_filter(left, &dropping->draft->arena, outlives_node, dropping);
+	return always && expect_total(left, 0) ? left : NULL;
 }
 
 static void expect_without(const struct dropping *dropping, struct expectation *expect)
 {
-	if (!expect->at.line)
-		return;
-	conditions_without(dropping, expect);
-	callbacks_without(dropping, expect);
-	refused_without(dropping, expect);
-	logs_without(dropping, expect);
+	expect_filter(expect, &dropping->draft->arena, outlives_node, dropping);
 	expect->always = always_without(dropping, expect->always);
 	tidy_edit(expect);
 }
@@ -342,8 +276,7 @@ static bool names_ids(const struct vq_config *config)
 
 static bool expects_ids(const struct expectation *expect)
 {
-	return expect &&
-	       (expect->members_count || expect->info_count || expect->callbacks_count || expect->reply.at.line);
+	return expect && expect_total(expect, COMPARES_IDS);
 }
 
 static bool has_ids_elsewhere(const struct draft *draft)
@@ -660,43 +593,27 @@ bool edit_step_part(struct draft *draft, uint32_t number, uint32_t part)
 	return true;
 }
 
+static bool has_other_key(const void *dropped, enum expect_key key, void *item)
+{
+	(void)item;
+	return key != *(const enum expect_key *)dropped;
+}
+
 bool edit_expect(struct draft *draft, uint32_t number, uint32_t n)
 {
 	struct expectation *expect = &draft->steps[number].expect;
-	bool changed;
+	const enum expect_key key = n - 1;
 
-	if (!expect->at.line)
+	if (!expect->at.line || (n && !expect_count(expect, key)))
 		return false;
-	switch (n) {
-	case 0:
+	if (n)
+		expect_filter(expect, &draft->arena, has_other_key, &key);
+	else
 		memset(expect, 0, sizeof *expect);
-		changed = true;
-		break;
-	case 1:
-		changed = SET(expect->quorate_count, 0);
-		break;
-	case 2:
-		changed = SET(expect->members_count, 0);
-		break;
-	case 3:
-		changed = SET(expect->info_count, 0);
-		break;
-	case 4:
-		changed = SET(expect->callbacks_count, 0);
-		break;
-	case 5:
-		changed = SET(expect->refused_count, 0);
-		break;
-	case 6:
-		changed = SET(expect->log_count, 0);
-		break;
-	default:
-		changed = SET(expect->reply.at.line, 0);
-	}
 	tidy_edit(expect);
 	if (draft->steps[number].verb == VERB_NONE && !expect->at.line) {
 		edit_drop_steps(draft, number, 1);
 		return draft->scenario.step_count > 0;
 	}
-	return changed;
+	return true;
 }

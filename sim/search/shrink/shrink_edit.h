@@ -65,7 +65,7 @@ bool edit_workload(struct draft *draft, uint32_t n);
 bool edit_totem(struct draft *draft, uint32_t n);
 #define EDIT_REAL_SCENARIO_COUNT 7u
 bool edit_real_scenario(struct draft *draft, uint32_t n);
-#define EDIT_EXPECT_COUNT 7u
+#define EDIT_EXPECT_COUNT (1u + EXPECT_KEY_COUNT)
 bool edit_expect(struct draft *draft, uint32_t step, uint32_t n);
 
 #endif

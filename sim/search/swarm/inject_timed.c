@@ -2,6 +2,7 @@
 
 #include <signal.h>
 
+#include "sim/scenario/expect_keys.h"
 #include "sim/world/rng.h"
 
 #define NONE UINT32_MAX
@@ -34,7 +35,7 @@ static bool one_in(struct timed_draw *draw, uint64_t n)
 /* These keys count from the start of the step, so a fault would change their meaning. */
 static bool expects_cluster_events(const struct expectation *expect)
 {
-	return expect->callbacks_count || expect->log_count || expect->refused_count || expect->away_count;
+	return expect_total(expect, SPAN_EVENTS | ABOUT_CLIENT | ABOUT_DAEMON | ABOUT_RESOURCE);
 }
 
 static bool takes_faults(const struct scenario *scenario, uint32_t index)

@@ -4,6 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/scenario/expect_keys.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/swarm/real_results.h"
 #include "sim/search/swarm/stored_findings.h"
@@ -116,7 +117,7 @@ static void drop_split_outputs(struct inject_scenario *built, const struct searc
 		    has_failed_output(&step->expect, &finding->verdict))
 			continue;
 		step->expect.output_count = 0;
-		if (expectation_can_come_true(&step->expect))
+		if (expect_total(&step->expect, WITHIN_WAITS))
 			continue;
 		step->wait_ns += step->expect.within_ns; /* the programs get at least as much time */
 		step->verb = VERB_WAIT;

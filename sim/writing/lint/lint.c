@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/expect_keys.h"
 
 static const char *const own_ids[LINT_OF_RUN] = {
 	[LINT_NO_DESCRIPTION] = "no-description",
@@ -70,20 +71,12 @@ static int by_place(const void *a, const void *b)
 	return (x->check > y->check) - (x->check < y->check);
 }
 
-static bool expects_nothing(const struct scenario *scenario)
-{
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].expect.at.line || scenario->steps[i].always_after)
-			return false;
-	return scenario->finding_count == 0 && !scenario_has_properties(scenario);
-}
-
 void lint_scenario(struct lint *lint, const struct scenario *scenario, const struct run_result *result)
 {
 	if (!scenario->description || !scenario->description[0])
 		lint_add(lint, LINT_NO_DESCRIPTION, scenario->at, "describe in one sentence what the scenario shows",
 			 "%s has no description", scenario->name);
-	if (expects_nothing(scenario))
+	if (!scenario->finding_count && !scenario_checks_something(scenario, SCOPE_ANY))
 		lint_add(lint, LINT_EXPECTS_NOTHING, scenario->at, "add an expect to the steps that matter",
 			 "%s has no expectations: only the rules are checked", scenario->name);
 	lint_expectations(lint, scenario);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/judge/warn_expectations.h"
+#include "sim/scenario/expect_keys.h"
 #include "sim/writing/lint/lint.h"
 
 /* Nothing that this step does can change quorum, members, or what getinfo answers. */
@@ -27,31 +28,30 @@ static bool same_truth(const struct node_truth *a, const struct node_truth *b)
 	       (a->count == 0 || memcmp(a->members, b->members, a->count * sizeof *a->members) == 0);
 }
 
-static void repeated_truths(struct lint *lint, const char *key, const struct node_truth *now, uint32_t now_count,
-			    const struct node_truth *before, uint32_t before_count)
-{
-	for (uint32_t i = 0; i < now_count; i++)
-		for (uint32_t j = 0; j < before_count; j++)
-			if (same_truth(&now[i], &before[j]))
-				lint_add(lint, LINT_REPEATED, now[i].at, "remove it",
-					 "%s repeats the expectation on line %u, and no step since can change it",
-					 key, before[j].at.line);
-}
-
 static bool same_info(const struct info_pattern *a, const struct info_pattern *b)
 {
 	return a->given && a->node == b->node && a->of == b->of && a->given == b->given &&
 	       memcmp(&a->info, &b->info, sizeof a->info) == 0;
 }
 
-static void repeated_infos(struct lint *lint, const struct expectation *now, const struct expectation *before)
+static bool same_item(enum expect_key key, const void *a, const void *b)
 {
-	for (uint32_t i = 0; i < now->info_count; i++)
-		for (uint32_t j = 0; j < before->info_count; j++)
-			if (same_info(&now->info[i], &before->info[j]))
-				lint_add(lint, LINT_REPEATED, now->info[i].at, "remove it",
-					 "info repeats the expectation on line %u, and no step since can change it",
-					 before->info[j].at.line);
+	return key == EXPECT_INFO ? same_info(a, b)
+				  : (key == EXPECT_QUORATE || key == EXPECT_MEMBERS) && same_truth(a, b);
+}
+
+/* The latest of the steps up to `step` that expects the same, with no change between them; NULL: there is none. */
+static const struct expect_item *find_earlier(const struct step *steps, uint32_t step, enum expect_key key,
+					      const void *item)
+{
+	while (step > 0 && only_looks(&steps[step])) {
+		const struct expectation *before = &steps[--step].expect;
+
+		for (uint32_t i = 0; i < expect_count(before, key); i++)
+			if (same_item(key, item, expect_item_at(before, key, i)))
+				return expect_item_at(before, key, i);
+	}
+	return NULL;
 }
 
 /* An expectation is looked at when the step after it begins: that one must have waited for rest, too. */
@@ -62,34 +62,22 @@ static bool ends_settled(const struct scenario *scenario, uint32_t step)
 	return step + 1 == scenario->step_count || (next->settle && !next->has_at && !next->has_after);
 }
 
-static bool has_unreported(const struct lint *lint, const struct expectation *expect)
-{
-	bool has = false;
-
-	for (uint32_t i = 0; i < expect->quorate_count; i++)
-		has = has || !lint_has(lint, LINT_REPEATED, expect->quorate[i].at);
-	for (uint32_t i = 0; i < expect->members_count; i++)
-		has = has || !lint_has(lint, LINT_REPEATED, expect->members[i].at);
-	for (uint32_t i = 0; i < expect->info_count; i++)
-		has = has || (expect->info[i].given && !lint_has(lint, LINT_REPEATED, expect->info[i].at));
-	return has;
-}
-
 static void repeated(struct lint *lint, const struct scenario *scenario, uint32_t step)
 {
 	const struct expectation *now = &scenario->steps[step].expect;
 
 	if (!ends_settled(scenario, step) || now->within_at.line)
 		return;
-	while (step > 0 && only_looks(&scenario->steps[step]) && has_unreported(lint, now)) {
-		const struct expectation *before = &scenario->steps[--step].expect;
+	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++)
+		for (uint32_t i = 0; expect_key_is(key, ABOUT_NODE) && i < expect_count(now, key); i++) {
+			const struct expect_item *item = expect_item_at(now, key, i),
+						 *earlier = find_earlier(scenario->steps, step, key, item);
 
-		repeated_truths(lint, "quorate", now->quorate, now->quorate_count, before->quorate,
-				before->quorate_count);
-		repeated_truths(lint, "members", now->members, now->members_count, before->members,
-				before->members_count);
-		repeated_infos(lint, now, before);
-	}
+			if (earlier)
+				lint_add(lint, LINT_REPEATED, item->at, "remove it",
+					 "%s repeats the expectation on line %u, and no step since can change it",
+					 expect_key_name(key), earlier->at.line);
+		}
 }
 
 static void add_weakness(void *lint, const struct weakness *weakness)
