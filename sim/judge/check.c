@@ -16,6 +16,7 @@
 #include "sim/judge/sanitizer_rules.h"
 #include "sim/judge/injected_faults.h"
 #include "sim/judge/warn_settings.h"
+#include "sim/world/log_flags.h"
 
 /* ---- the block ---- */
 
@@ -571,7 +572,9 @@ static void judge_observation(void *ctx, const struct world_view *view, const st
 
 	judge->view = view;
 	judge->seen = observation;
-	if (observation->kind == OBSERVE_LOG)
+	if (observation->kind == OBSERVE_LOG && observation->number & LOG_OF_INSTANCE)
+		observe_others(judge); /* no daemon has written it */
+	else if (observation->kind == OBSERVE_LOG)
 		observe_log(judge);
 	else if (observation->kind < OBSERVE_SENT || observation->kind == OBSERVE_CORE_ANSWER ||
 		 judge->check->has_onlookers)

@@ -436,6 +436,10 @@ void programs_end(const struct judge *judge, const struct expectation *expect);
 void programs_run_end(const struct judge *judge);
 /* By `signal: STOP`, or with its machine. */
 bool program_is_suspended(const struct judge *judge, uint32_t program);
+/* Does any of its processes? */
+bool program_lives(const struct judge *judge, uint32_t program);
+/* Is the observation the exit of the last process of the program in its `context`? */
+bool is_end_of_instance(const struct judge *judge);
 /* Has the last step ended, so that the programs are being stopped? */
 bool programs_are_ending(const struct judge *judge);
 

@@ -21,13 +21,13 @@ struct seen_program {
 	uint32_t step; /* 1 + the step in which it last started; 0: none */
 	uint32_t node;
 	uint64_t started_ns;
-	uint32_t signal;       /* the last signal that a step sent it; 0: none */
-	uint32_t lost_power;   /* its node lost power while it was running */
-	uint32_t is_frozen;    /* its node is */
-	uint32_t is_stopped;   /* by SIGSTOP */
-	uint32_t lines;        /* since it started */
-	uint32_t lines_before; /* of these, before the step started */
-	uint32_t reserved;
+	uint32_t signal;                   /* the last signal that a step sent it; 0: none */
+	uint32_t lost_power;               /* its node lost power while it was running */
+	uint32_t is_frozen;                /* its node is */
+	uint32_t is_stopped;               /* by SIGSTOP */
+	uint32_t lines;                    /* since it started */
+	uint32_t lines_before;             /* of these, before the step started */
+	uint32_t lingers;                  /* its first process has exited, but not its last */
 	char last[LINES_KEPT][LINE_BYTES]; /* quoted when an expectation fails */
 	char waits[WAITS_BYTES];           /* where it is blocked, if it is overdue */
 };
@@ -497,13 +497,14 @@ static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 	warning_report(judge, &verdict, why);
 }
 
+/* A program that starts at boot is a daemon, and meant to. */
 static void warn_still_running(const struct judge *judge, uint32_t program)
 {
 	char why[512] = "";
 	struct verdict verdict;
 
-	if (program_of(judge, program)->phase != RUNNING || is_checked(judge, program) ||
-	    !begin_warning(judge, &verdict, WARNING_PROGRAM_RUNNING, program))
+	if (program_of(judge, program)->phase != RUNNING || judge->scenario->programs[program].boots ||
+	    is_checked(judge, program) || !begin_warning(judge, &verdict, WARNING_PROGRAM_RUNNING, program))
 		return;
 	say(verdict.came, " was still running when the last step ended, and was killed: its result is unknown");
 	if (is_exec_program(judge, program)) {
@@ -517,6 +518,17 @@ static void warn_still_running(const struct judge *judge, uint32_t program)
 		append_exit_key(why, judge, program, "running");
 	}
 	warning_report(judge, &verdict, why);
+}
+
+static void warn_of_closed_output(const struct judge *judge, uint32_t program)
+{
+	struct verdict verdict;
+
+	if (!properties_name_program(judge->scenario, program) || programs_are_ending(judge) ||
+	    !begin_warning(judge, &verdict, WARNING_CANNOT_FAIL, program))
+		return;
+	say(verdict.came, " has closed its output and runs on, so the properties that name it see no more lines");
+	warning_report(judge, &verdict, "keep it in the foreground, or let it log to standard error");
 }
 
 /* ---- entry points ---- */
@@ -578,6 +590,19 @@ bool program_is_suspended(const struct judge *judge, uint32_t program)
 	return program_of(judge, program)->is_stopped || program_of(judge, program)->is_frozen;
 }
 
+bool program_lives(const struct judge *judge, uint32_t program)
+{
+	return program_of(judge, program)->phase == RUNNING || program_of(judge, program)->lingers;
+}
+
+bool is_end_of_instance(const struct judge *judge)
+{
+	if (judge->seen->kind == OBSERVE_LOG)
+		return (judge->seen->number & LOG_LAST_EXIT) != 0;
+	return judge->seen->kind == OBSERVE_PROGRAM_ENDED &&
+	       !program_of(judge, (uint32_t)judge->seen->context)->lingers;
+}
+
 bool programs_are_ending(const struct judge *judge)
 {
 	return programs_of(judge)->is_over;
@@ -624,6 +649,10 @@ void programs_observe(const struct judge *judge)
 		record_line(judge);
 		break;
 	case OBSERVE_LOG:
+		if (judge->seen->number & (LOG_LINGERS | LOG_LAST_EXIT))
+			program_of(judge, program)->lingers = (judge->seen->number & LOG_LINGERS) != 0;
+		if (judge->seen->number & LOG_MUTE)
+			warn_of_closed_output(judge, program);
 		if (judge->seen->number == LOG_WAITS && program < judge->scenario->program_count)
 			(void)snprintf(program_of(judge, program)->waits, WAITS_BYTES, "%s", judge->seen->text);
 		if (judge->seen->number || (judge->seen->context != LOG_FROZEN && judge->seen->context != LOG_THAWED))

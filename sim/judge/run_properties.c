@@ -78,10 +78,14 @@ uint64_t check_sometimes(const struct check *check)
 
 bool properties_watch_program(const struct scenario *scenario, uint32_t program)
 {
+	return scenario->programs[program].boots ? scenario_has_properties(scenario)
+						 : properties_name_program(scenario, program);
+}
+
+bool properties_name_program(const struct scenario *scenario, uint32_t program)
+{
 	const struct sometimes *sometimes = scenario_sometimes(scenario);
 
-	if (scenario->programs[program].boots)
-		return scenario_has_properties(scenario);
 	for (uint32_t i = 0; i < scenario->role_count; i++)
 		if (role_has_program(&scenario->roles[i], program))
 			return true;
@@ -354,7 +358,7 @@ void properties_observe(const struct judge *judge)
 	advance_clock(judge);
 	if (judge->seen->kind == OBSERVE_PROGRAM_LINE)
 		match_line(judge);
-	for (uint32_t i = 0; i < judge->scenario->role_count && judge->seen->kind == OBSERVE_PROGRAM_ENDED; i++)
+	for (uint32_t i = 0; i < judge->scenario->role_count && is_end_of_instance(judge); i++)
 		give_up_role(&holders_of(judge, i)[judge->seen->context]);
 }
 

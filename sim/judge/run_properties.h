@@ -12,5 +12,6 @@ void sometimes_sample(const struct judge *judge);
 void properties_run_end(const struct judge *judge);
 /* Does a property look at this program's output? One that starts at boot is part of the system that they are about. */
 bool properties_watch_program(const struct scenario *scenario, uint32_t program);
+bool properties_name_program(const struct scenario *scenario, uint32_t program);
 
 #endif

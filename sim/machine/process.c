@@ -397,11 +397,22 @@ bool process_reap(struct process *process, bool wait, int *status)
 	return true;
 }
 
+bool process_has_output(const struct process *process)
+{
+	return process->outputs[0].fd >= 0 || process->outputs[1].fd >= 0;
+}
+
+void process_flush_output(struct process *process, process_line_fn *on_line, void *ctx)
+{
+	for (uint32_t i = 0; i < 2; i++)
+		if (process->outputs[i].size)
+			flush_line(&process->outputs[i], i, on_line, ctx);
+}
+
 void process_close_output(struct process *process, process_line_fn *on_line, void *ctx)
 {
-	for (uint32_t i = 0; i < 2; i++) {
-		if (process->outputs[i].size && on_line)
-			flush_line(&process->outputs[i], i, on_line, ctx);
-		close_output(&process->outputs[i]);
-	}
+	if (on_line)
+		process_flush_output(process, on_line, ctx);
+	close_output(&process->outputs[0]);
+	close_output(&process->outputs[1]);
 }

@@ -62,7 +62,11 @@ bool process_had_activity(const struct process *process);
 bool process_read(struct process *process, process_line_fn *on_line, void *ctx);
 /* True if it has exited; *status is then its exit status, or 128 + N after signal N. wait: block until then. */
 bool process_reap(struct process *process, bool wait, int *status);
-/* Passes on any incomplete last lines, unless on_line is NULL, and closes the pipes. */
+/* False: all writers had closed both pipes at the last process_read(). */
+bool process_has_output(const struct process *process);
+/* Passes on any incomplete last lines. */
+void process_flush_output(struct process *process, process_line_fn *on_line, void *ctx);
+/* The same, unless on_line is NULL, and closes the pipes. */
 void process_close_output(struct process *process, process_line_fn *on_line, void *ctx);
 
 #endif

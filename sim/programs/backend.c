@@ -1,4 +1,4 @@
-/* Boots and powers off the virtual nodes, and starts, reads and signals the scenario's programs. */
+/* Boots and powers off the virtual nodes, and starts and signals the scenario's programs. */
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/machine/boots.h"
 #include "sim/machine/disk/disks.h"
+#include "sim/machine/program_processes.h"
 #include "sim/scenario/node_name.h"
 #include "sim/machine/self_reset.h"
 #include "sim/machine/turns.h"
@@ -16,74 +17,6 @@
 #include "sim/world/rng.h"
 
 #define KILL_DELAY_NS (10 * 1000000000ull) /* from SIGTERM to SIGKILL, after the last step */
-
-/* ---- output and exits of programs ---- */
-
-static uint32_t index_of(const struct backend_program *program)
-{
-	return (uint32_t)(program - program->backend->programs);
-}
-
-void backend_emit_line(void *ctx, uint32_t stream, const char *line, size_t size)
-{
-	struct backend_program *program = ctx;
-	struct backend *backend = program->backend;
-	char why[BACKEND_ERROR_SIZE];
-
-	if (program->output_bytes > BACKEND_OUTPUT_MAX)
-		return;
-	program->output_bytes += size + 1;
-	if (program->output_bytes > BACKEND_OUTPUT_MAX) {
-		snprintf(why, sizeof why, "'%s' has printed more than %u MiB",
-			 backend->scenario->programs[index_of(program)].arguments[0], BACKEND_OUTPUT_MAX >> 20);
-		backend_fail(backend, LOST_STUCK, why);
-		return;
-	}
-	backend_emit(backend, &(struct incoming){.kind = IN_LINE,
-						 .node = program->node,
-						 .program = index_of(program),
-						 .stream = stream + 1,
-						 .data = line,
-						 .size = size});
-}
-
-static void emit_exit(const struct backend_program *program, int status)
-{
-	backend_emit(program->backend, &(struct incoming){.kind = IN_EXITED,
-							  .node = program->node,
-							  .program = index_of(program),
-							  .exit_status = (uint32_t)status});
-}
-
-/* If the program has exited, emits the rest of its output and its exit, and returns true. */
-static bool reap_program(struct backend_program *program, bool wait)
-{
-	int status;
-
-	if (!process_reap(&program->process, wait, &status))
-		return false;
-	process_read(&program->process, backend_emit_line, program);
-	process_close_output(&program->process, backend_emit_line, program);
-	memory_limit_note_exit(program->backend->memory);
-	emit_exit(program, status);
-	return true;
-}
-
-bool backend_collect_programs(struct backend *backend)
-{
-	bool found = false;
-
-	for (uint32_t i = 0; i < backend->scenario->program_count; i++) {
-		struct backend_program *program = &backend->programs[i];
-
-		if (process_read(&program->process, backend_emit_line, program)) {
-			engine_wake_node(backend->engine, program->node); /* it may be blocked on the full pipe */
-			found = true;
-		}
-		found |= reap_program(program, false);
-	}
-	return found;
-}
 
 /* ---- machines ---- */
 
@@ -125,7 +58,7 @@ static void power_off(struct backend *backend, uint32_t node)
 	machine_kill(machine);
 	for (uint32_t i = 0; i < backend->scenario->program_count; i++)
 		if (backend->programs[i].node == node)
-			reap_program(&backend->programs[i], true);
+			backend_reap_killed(&backend->programs[i]);
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		if (backend->layers[i]->node_killed && node < backend->cluster->node_count)
 			backend->layers[i]->node_killed(backend, node);
@@ -151,6 +84,8 @@ static void signal_program(struct backend *backend, uint32_t index, int number)
 {
 	const pid_t pid = backend->programs[index].process.pid;
 
+	if (backend->programs[index].lingers)
+		backend_signal_processes(&backend->programs[index], number);
 	if (!pid)
 		return;
 	if (backend->engine->intercepts_calls && (number == SIGKILL || number == SIGSTOP || number == SIGCONT))
@@ -248,9 +183,12 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 	};
 	char why[BACKEND_ERROR_SIZE] = "";
 	int status = PROCESS_CANNOT_EXECUTE;
-	bool is_running = power_on(backend, node, why, sizeof why) &&
-			  process_start(&program->process, &backend->machines[node], &plan, &status, why, sizeof why);
+	bool is_running;
 
+	backend_prepare_start(program);
+	is_running = power_on(backend, node, why, sizeof why) &&
+		     process_start(&program->process, &backend->machines[node], &plan, &status, why, sizeof why);
+	program->first_pid = program->process.pid;
 	backend_reseed_preemption(backend, index);
 	if (!spec->name)
 		program->overdue_ns = engine_now_ns(backend->engine) + command_timeout_ns(spec);
@@ -259,11 +197,13 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 	for (uint32_t i = 0; i < 2 && is_running && !plan.inherits_stdio; i++)
 		engine_add_output_pipe(backend->engine, program->process.outputs[i].fd);
 	engine_add_process(backend->engine, is_running ? program->process.pid : 0);
+	if (is_running && backend->engine->intercepts_calls)
+		program_adopt(turns_shared_state(backend->engine), index, program->process.pid);
 	backend_emit(backend, &(struct incoming){.kind = IN_STARTED, .node = node, .program = index});
 	if (is_running)
 		return;
 	backend_emit_line(program, 1, why, strlen(why));
-	emit_exit(program, status);
+	backend_emit_exit(program, status);
 }
 
 /* The layers' processes are spared: Pacemaker would start to move resources. They die when the nodes are powered off. */
@@ -277,6 +217,8 @@ void backend_signal_programs(struct backend *backend, int number)
 		backend->engine->ops->signal_all(backend->engine, number);
 	for (uint32_t i = 0; spares_layers && i < backend->scenario->program_count; i++)
 		signal_program(backend, i, number);
+	for (uint32_t i = 0; number == SIGKILL && i < backend->scenario->program_count; i++)
+		backend_end_lingering(&backend->programs[i]); /* the preload engine may not have reached them */
 }
 
 void backend_send(struct backend *backend, const struct outgoing *outgoing)

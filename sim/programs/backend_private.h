@@ -39,7 +39,12 @@ extern const struct layer_ops simulated_corosync_layer, real_corosync_layer, pac
 
 struct backend_program {
 	struct backend *backend;
-	struct process process;
+	struct process process;  /* its first; the pipes stay open for as long as others write to them */
+	struct process *earlier; /* the pipes of earlier starts that were still open at the next */
+	uint32_t earlier_count;
+	pid_t first_pid; /* also after it has exited */
+	bool lingers;    /* its first process has exited, but not its last */
+	bool is_mute;    /* it has closed its output, and that was reported */
 	uint32_t node;
 	uint64_t output_bytes;
 	uint64_t overdue_ns;   /* if it still runs then, its waits are reported; 0: never */
@@ -91,11 +96,29 @@ void backend_fail(struct backend *backend, enum lost_reason reason, const char *
 bool backend_boot(struct backend *backend, uint32_t node);
 /* Kills everything on the node and discards its volatile files. */
 void backend_lose_power(struct backend *backend, uint32_t node);
+void backend_signal_programs(struct backend *backend, int number);
+
+/* backend_instances.c */
+static inline bool backend_program_lives(const struct backend_program *program)
+{
+	return program->process.pid || program->lingers;
+}
+/* The program that a process belongs to, or BACKEND_NO_PROGRAM. The preload engine goes by its process group. */
+uint32_t backend_program_of(const struct backend *backend, pid_t pid);
 /* Adds a line to a program's output; stream 0 is standard output, 1 standard error. */
 void backend_emit_line(void *program, uint32_t stream, const char *line, size_t size);
-/* Emits the output and the exits of the scenario's programs. True: there were any. */
-bool backend_collect_programs(struct backend *backend);
-void backend_signal_programs(struct backend *backend, int number);
+void backend_emit_exit(const struct backend_program *program, int status);
+/* flags: see log_flags.h */
+void backend_emit_log(const struct backend_program *program, uint32_t flags, const char *text);
+/* Emits the output and the exits of the scenario's programs. True: they may be runnable again. */
+bool backend_collect_programs(struct backend *backend, bool has_activity);
+/* The same for a program whose node has been killed. */
+void backend_reap_killed(struct backend_program *program);
+/* Before each start: the processes that an earlier one has left are still heard. */
+void backend_prepare_start(struct backend_program *program);
+void backend_end_lingering(struct backend_program *program);
+/* Signals each of its processes. */
+void backend_signal_processes(const struct backend_program *program, int number);
 
 /* backend_faults.c */
 /* False: `why` explains that `who` cannot work on this engine. */

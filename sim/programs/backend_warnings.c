@@ -128,12 +128,7 @@ bool backend_report_overdue(struct backend *backend)
 			continue;
 		line = describe_waits(turns_shared_state(backend->engine), program->process.pid);
 		if (*line)
-			backend_emit(backend, &(struct incoming){.kind = IN_LOG,
-								 .node = program->node,
-								 .program = i,
-								 .is_notable = LOG_WAITS,
-								 .data = line,
-								 .size = strlen(line)});
+			backend_emit_log(program, LOG_WAITS, line);
 		found |= *line != '\0';
 		free(line);
 	}

@@ -9,6 +9,7 @@
 #include "sim/scenario/file_kind.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/stage/recorded_inputs.h"
+#include "sim/world/log_flags.h"
 
 #define FIRST_LINE RECORDING_BEGINS RECORDING_FORM "\n"
 #define BLOB_MAX (64u << 20) /* bytes of one input or of the scenario */
@@ -165,6 +166,7 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 	case IN_DAEMON_EXITED:
 		return is_of_node;
 	case IN_LOG:
+		return !(incoming->is_notable & LOG_OF_INSTANCE) || incoming->program < scenario->program_count;
 	case IN_LOST:
 		return true;
 	}

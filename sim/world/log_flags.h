@@ -14,7 +14,13 @@ enum log_flag {
 	LOG_REPEATED = 16,   /* an earlier report of the run has the same place */
 	LOG_MISALIGNED = 32, /* a place in corosync at which UBSan reports a misaligned access; once in a run */
 	LOG_WAITS = 64,      /* where the input's `program` is blocked, although it should have exited by now */
+	/* The rest are about the input's `program`, too. */
+	LOG_LINGERS = 128,   /* precedes the exit of its first process if others remain */
+	LOG_LAST_EXIT = 256, /* the last of those has exited */
+	LOG_MUTE = 512,      /* it lives, but has closed its output */
 };
+
+#define LOG_OF_INSTANCE (~(LOG_LINGERS - 1u)) /* a mask of those */
 
 #define LOG_PART_SEPARATOR " | "
 

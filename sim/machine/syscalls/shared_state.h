@@ -87,6 +87,7 @@ struct shared_thread {
 	_Atomic uint32_t alive;                /* the kernel clears it when the thread exits */
 	uint32_t node, pid, tid;               /* pid and tid in the node's namespace */
 	uint32_t host_pid;                     /* pid in votesim's namespace */
+	uint32_t program_plus_one;             /* see ../program_processes.h */
 	uint32_t kind;                         /* enum wait_kind */
 	uint64_t until_ns;                     /* in virtual time; the other times here are node times */
 	uint64_t spin_since_ns, spin_until_ns; /* its last spin, and the end of that spin's last delay */

@@ -4,6 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/join_checks.h"
+#include "sim/world/log_flags.h"
 #include "sim/world/participant.h"
 #include "sim/world/real/real_workload.h"
 
@@ -23,6 +24,7 @@ enum programs_event { EVENT_REBOOT, EVENT_PROGRAM_READY };
 struct program_state {
 	uint8_t phase;
 	uint8_t is_booting; /* it was started at boot, and does not count as ready yet */
+	uint8_t lingers;    /* its first process has exited, but not its last */
 };
 
 struct node_programs {
@@ -142,7 +144,8 @@ static bool is_awaited(const struct world *world, uint32_t program)
 {
 	uint8_t phase = program_of(world, program)->phase;
 
-	if (phase == PROGRAM_REQUESTED)
+	if (phase == PROGRAM_REQUESTED ||
+	    (program_of(world, program)->lingers && state_of(world)->script.phase >= SCRIPT_ENDS))
 		return true;
 	if (phase == PROGRAM_RUNNING && !world->scenario->programs[program].located &&
 	    programs_on(world, machine_of(world, program))->is_frozen && state_of(world)->script.phase < SCRIPT_ENDS)
@@ -254,7 +257,7 @@ static void start_boot_programs(struct world *world, uint32_t machine)
 {
 	programs_on(world, machine)->boot = BOOT_AWAITS_PROGRAMS;
 	for (uint32_t i = 0; i < world->scenario->program_count; i++) {
-		if (!boots_on(world, i, machine))
+		if (!boots_on(world, i, machine) || program_of(world, i)->lingers)
 			continue;
 		start_program(world, i);
 		if (program_of(world, i)->phase == PROGRAM_REQUESTED)
@@ -532,6 +535,7 @@ static void programs_input(struct world *world, const struct incoming *input)
 	switch (input->kind) {
 	case IN_STARTED:
 		program_of(world, input->program)->phase = PROGRAM_RUNNING;
+		program_of(world, input->program)->lingers = 0;
 		*limit_of(world, input->program) =
 			state_of(world)->now_ns + command_timeout_ns(&world->scenario->programs[input->program]);
 		if (program_of(world, input->program)->is_booting)
@@ -559,6 +563,8 @@ static void programs_input(struct world *world, const struct incoming *input)
 		handle_resource(world, input);
 		break;
 	case IN_LOG:
+		if (input->is_notable & (LOG_LINGERS | LOG_LAST_EXIT))
+			program_of(world, input->program)->lingers = (input->is_notable & LOG_LINGERS) != 0;
 		observe_input(world, OBSERVE_LOG, input);
 		if (join_check_log(world, input->node, input->data, input->size))
 			workload_daemon_stops(world, input->node);

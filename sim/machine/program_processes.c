@@ -1,0 +1,43 @@
+#include "sim/machine/program_processes.h"
+
+#include <stddef.h>
+
+static bool is_alive(const struct shared_thread *thread)
+{
+	const uint32_t state = atomic_load(&thread->state);
+
+	return state == THREAD_NEW || state == THREAD_RUNNING || state == THREAD_BLOCKED;
+}
+
+void program_adopt(struct shared *shared, uint32_t program, pid_t pid)
+{
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (is_alive(&shared->threads[i]) && shared->threads[i].host_pid == (uint32_t)pid)
+			shared->threads[i].program_plus_one = program + 1;
+}
+
+uint32_t program_of_process(const struct shared *shared, pid_t pid)
+{
+	for (uint32_t i = 0; i < shared->slots_used && pid; i++)
+		if (is_alive(&shared->threads[i]) && shared->threads[i].host_pid == (uint32_t)pid)
+			return shared->threads[i].program_plus_one - 1;
+	return UINT32_MAX;
+}
+
+bool program_has_thread(const struct shared_thread *thread, uint32_t program)
+{
+	return thread->program_plus_one == program + 1 && is_alive(thread);
+}
+
+const struct shared_thread *program_next_process(const struct shared *shared, uint32_t program,
+						 const struct shared_thread *previous)
+{
+	const struct shared_thread *next = NULL;
+
+	for (const struct shared_thread *thread = shared->threads; thread < shared->threads + shared->slots_used;
+	     thread++)
+		if (program_has_thread(thread, program) && (!previous || thread->pid > previous->pid) &&
+		    (!next || thread->pid < next->pid))
+			next = thread;
+	return next;
+}

@@ -1,0 +1,212 @@
+/*
+ * Follows the instances of programs: their output, their exit, and the processes that outlive the first one. An instance
+ * "lingers" from the exit of its first process until that of its last.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/machine/program_processes.h"
+#include "sim/machine/turns.h"
+#include "sim/programs/backend_private.h"
+#include "sim/world/log_flags.h"
+
+static uint32_t index_of(const struct backend_program *program)
+{
+	return (uint32_t)(program - program->backend->programs);
+}
+
+static const struct scenario_program *declaration_of(const struct backend_program *program)
+{
+	return &program->backend->scenario->programs[index_of(program)];
+}
+
+uint32_t backend_program_of(const struct backend *backend, pid_t pid)
+{
+	if (backend->engine->intercepts_calls)
+		return program_of_process(turns_shared_state(backend->engine), pid);
+	for (uint32_t i = 0; i < backend->scenario->program_count && pid; i++)
+		if (backend->programs[i].first_pid == pid || backend->programs[i].first_pid == getpgid(pid))
+			return i;
+	return BACKEND_NO_PROGRAM;
+}
+
+/* ---- inputs for the world ---- */
+
+void backend_emit_line(void *ctx, uint32_t stream, const char *line, size_t size)
+{
+	struct backend_program *program = ctx;
+	struct backend *backend = program->backend;
+	char why[BACKEND_ERROR_SIZE];
+
+	if (program->output_bytes > BACKEND_OUTPUT_MAX)
+		return;
+	program->output_bytes += size + 1;
+	if (program->output_bytes > BACKEND_OUTPUT_MAX) {
+		(void)snprintf(why, sizeof why, "'%s' has printed more than %u MiB",
+			       declaration_of(program)->arguments[0], BACKEND_OUTPUT_MAX >> 20);
+		backend_fail(backend, LOST_STUCK, why);
+		return;
+	}
+	backend_emit(backend, &(struct incoming){.kind = IN_LINE,
+						 .node = program->node,
+						 .program = index_of(program),
+						 .stream = stream + 1,
+						 .data = line,
+						 .size = size});
+}
+
+void backend_emit_exit(const struct backend_program *program, int status)
+{
+	backend_emit(program->backend, &(struct incoming){.kind = IN_EXITED,
+							  .node = program->node,
+							  .program = index_of(program),
+							  .exit_status = (uint32_t)status});
+}
+
+void backend_emit_log(const struct backend_program *program, uint32_t flags, const char *text)
+{
+	backend_emit(program->backend, &(struct incoming){.kind = IN_LOG,
+							  .node = program->node,
+							  .program = index_of(program),
+							  .is_notable = flags,
+							  .data = text,
+							  .size = strlen(text)});
+}
+
+/* ---- output ---- */
+
+static bool read_pipes(struct backend_program *program, struct process *process)
+{
+	const bool has_read = process_read(process, backend_emit_line, program);
+
+	if (!process->pid && !process_has_output(process))
+		process_close_output(process, backend_emit_line, program);
+	return has_read;
+}
+
+static bool read_output(struct backend_program *program)
+{
+	bool has_read = false;
+
+	for (uint32_t i = 0; i < program->earlier_count; i++)
+		has_read |= read_pipes(program, &program->earlier[i]);
+	return read_pipes(program, &program->process) || has_read;
+}
+
+static bool has_output(const struct backend_program *program)
+{
+	for (uint32_t i = 0; i < program->earlier_count; i++)
+		if (process_has_output(&program->earlier[i]))
+			return true;
+	return process_has_output(&program->process);
+}
+
+void backend_prepare_start(struct backend_program *program)
+{
+	program->lingers = program->is_mute = false;
+	if (!process_has_output(&program->process))
+		return;
+	program->earlier = reallocate(program->earlier, program->earlier_count + 1, sizeof *program->earlier);
+	program->earlier[program->earlier_count++] = program->process;
+	program->process = NO_PROCESS;
+}
+
+/* ---- exits ---- */
+
+/* The preload engine does not follow processes. There, only a pipe that is still open shows one. */
+static bool has_processes(const struct backend_program *program)
+{
+	const struct engine *engine = program->backend->engine;
+
+	return engine->intercepts_calls
+		       ? program_next_process(turns_shared_state(engine), index_of(program), NULL) != NULL
+		       : has_output(program);
+}
+
+/* If the first process has exited, emits the rest of its output and its exit, and returns true. */
+static bool reap_first(struct backend_program *program, bool is_node_killed)
+{
+	int status;
+
+	if (!process_reap(&program->process, is_node_killed, &status))
+		return false;
+	(void)read_output(program);
+	process_flush_output(&program->process, backend_emit_line, program);
+	memory_limit_note_exit(program->backend->memory);
+	program->lingers = !is_node_killed && declaration_of(program)->name && has_processes(program);
+	if (program->lingers)
+		backend_emit_log(program, LOG_LINGERS,
+				 "votesim: the program's first process exits, and others remain");
+	backend_emit_exit(program, status);
+	return true;
+}
+
+void backend_end_lingering(struct backend_program *program)
+{
+	if (!program->lingers)
+		return;
+	(void)read_output(program);
+	program->lingers = false;
+	backend_emit_log(program, LOG_LAST_EXIT, "votesim: the program's last process has exited");
+}
+
+/* With the preload engine, this cannot be told from an exit in progress. */
+static void report_closed_output(struct backend_program *program)
+{
+	const struct backend *backend = program->backend;
+
+	if (program->is_mute || !backend_program_lives(program) || !scenario_has_properties(backend->scenario) ||
+	    !backend->engine->intercepts_calls || index_of(program) == backend->plan.foreground_program ||
+	    has_output(program) || !has_processes(program))
+		return;
+	program->is_mute = true;
+	backend_emit_log(program, LOG_MUTE, "votesim: the program has closed its output");
+}
+
+bool backend_collect_programs(struct backend *backend, bool has_activity)
+{
+	bool found = false;
+
+	for (uint32_t i = 0; i < backend->scenario->program_count; i++) {
+		struct backend_program *program = &backend->programs[i];
+
+		if (has_activity && read_output(program)) {
+			engine_wake_node(backend->engine, program->node); /* it may be blocked on the full pipe */
+			found = true;
+		}
+		if (has_activity) {
+			found |= reap_first(program, false);
+			report_closed_output(program);
+		}
+		if (program->lingers && !has_processes(program)) /* it is not our child, so that is no activity */
+			backend_end_lingering(program);
+	}
+	return found;
+}
+
+void backend_reap_killed(struct backend_program *program)
+{
+	if (!reap_first(program, true))
+		(void)read_output(program);
+	backend_end_lingering(program);
+	process_close_output(&program->process, backend_emit_line, program);
+	for (uint32_t i = 0; i < program->earlier_count; i++)
+		process_close_output(&program->earlier[i], backend_emit_line, program);
+	free(program->earlier);
+	program->earlier = NULL;
+	program->earlier_count = 0;
+}
+
+void backend_signal_processes(const struct backend_program *program, int number)
+{
+	struct engine *engine = program->backend->engine;
+	const struct shared_thread *process = NULL;
+
+	while (engine->intercepts_calls &&
+	       (process = program_next_process(turns_shared_state(engine), index_of(program), process)))
+		if (process->host_pid)
+			engine_signal(engine, (pid_t)process->host_pid, number);
+}
