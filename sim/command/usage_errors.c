@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/base/memory.h"
+#include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/command/commands.h"
 #include "sim/scenario/seed.h"

@@ -1,5 +1,6 @@
 """The build: its output, what an edit recompiles, and that no build product is committed."""
 
+import collections
 import contextlib
 import fnmatch
 import glob
@@ -7,11 +8,12 @@ import os
 import pathlib
 import pty
 import re
+import shlex
 import subprocess
 
 import pytest
 
-from harness.support import ROOT
+from harness.support import ROOT, units
 
 WITHOUT_MAKEFLAGS = {**os.environ, "MAKEFLAGS": ""}
 CACHE_DIRECTORIES = ["__pycache__", ".*cache", "node_modules", "*.egg-info", "test-results"]
@@ -113,6 +115,49 @@ def test_an_edit_compiles_its_unit_and_the_files_that_embed_it(built, source, al
 
 def test_changed_flags_recompile_everything(built):
     assert len(compiles(built, "CPPFLAGS=-DOTHER")) > 400
+
+
+@pytest.mark.needs("time")
+def test_each_file_of_a_unit_compiles_alone(tmp_path):
+    """In a unit, a file can use what another one includes or declares, and -Wshadow is off."""
+    lines = compiles(f"BUILD={tmp_path}", "UNIT_FILES=1", "test-programs")
+    assert len(units()) > 800 and units().keys() <= lines.keys()
+    by_command = collections.defaultdict(list)
+    for source in units():
+        by_command[lines[source].split(" -MMD ")[0].replace(" -Wno-shadow", "")].append(source)
+    for command, sources in by_command.items():
+        assert "-Wshadow" in command
+        done = subprocess.run([*shlex.split(command), "-fsyntax-only", *sources], cwd=ROOT, capture_output=True, text=True)
+        assert (done.returncode, done.stderr) == (0, "")
+
+
+@pytest.mark.parametrize("one, other, shared", [
+    ("static int a;", "static int b;", True),
+    ('#include "d/h.h"', '#include "d/h.h"', True),
+    ("static int a;", "static int a;", False),
+    ("static int b = 1, a[2];", "static void (*a)(int);", False),
+    ("static const struct {\n\tint b;\n} a[1];", "static __attribute__((unused)) char *a(void)\n{\n}", False),
+    ("enum { B, A };", "enum e {\n\tA = 1,\n};", False),
+    ("struct a {\n};", "enum a { B };", False),
+    ("typedef int a;", "#define a 1", False),
+    ("static int h;", '#include "d/h.h"', False),
+    ('#include "d/g.h"', '#include "h.h"', False),
+])
+def test_files_share_a_unit_unless_their_names_collide(tmp_path, one, other, shared):
+    (tmp_path / "d").mkdir()
+    for name, text in {"one.c": one, "other.c": other, "h.h": "int h(void);", "g.h": "extern int h;"}.items():
+        (tmp_path / "d" / name).write_text(text + "\n")
+    done = subprocess.run(["awk", "-f", f"{ROOT}/harness/make/units.awk", "-v", "build=.", "-v", "most=2", "d/one.c", "d/other.c"],
+                          cwd=tmp_path, capture_output=True, text=True, check=True)
+    assert done.stdout == "UNIT_d/one.c := d/unit-one\nUNIT_d/other.c := d/unit-one\n" * shared
+
+
+def test_the_hot_and_cold_paths_exist():
+    """A file that was renamed would silently lose its optimization."""
+    done = subprocess.run(["make", "-s", "--eval=paths: ; @echo $(HOT) $(COLD)", "paths"], cwd=ROOT, capture_output=True, text=True, check=True,
+                          env=WITHOUT_MAKEFLAGS)
+    paths = done.stdout.split()
+    assert paths and [path for path in paths if not os.path.isdir(f"{ROOT}/{path}") and not os.path.isfile(f"{ROOT}/{path}.c")] == []
 
 
 STEPS = "all: a b c\na b c:\n\t@echo '  CC\t$@'; $(THEN)\n"
