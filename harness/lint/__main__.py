@@ -17,6 +17,7 @@ from ..support import ROOT
 from .older import is_c, new_files, update
 
 CONFIG_DIR = "harness/lint"
+TIDY_FILES = 20
 C_FLAGS = ["-x", "c", "-std=c17", "-D_GNU_SOURCE", "-D_FILE_OFFSET_BITS=64", "-I.", "-Isim/library", "-isystem", "/usr/include/libxml2",
            '-DPRELOAD_LIBRARY_FILE=""', '-DTURNS_LIBRARY_FILE=""', '-DTURNS_HOST_FILE=""', '-DDAEMON_CLIENT_FILE=""',
            '-DWORKLOAD_PROGRAM_FILE=""',
@@ -29,18 +30,18 @@ def is_test(path: str) -> bool:
     return os.path.basename(path).startswith(("test_", "conftest"))
 
 
-def tidy(path: str) -> list[str]:
-    """The clang-tidy command for one file. The static analyzer is the slowest part, and headers have few functions for it."""
-    skip_analyzer = ["--checks=-clang-analyzer-*"] if path.endswith(".h") else []
-    return ["clang-tidy", "--quiet", f"--config-file={CONFIG_DIR}/clang-tidy.yml", *skip_analyzer, path, "--", *C_FLAGS]
+def tidy(paths: list[str], *options: str) -> list[list[str]]:
+    """The clang-tidy commands for these files. Starting it takes longer than most files do, so each command has several."""
+    return [["clang-tidy", "--quiet", f"--config-file={CONFIG_DIR}/clang-tidy.yml", *options, *paths[first:first + TIDY_FILES], "--", *C_FLAGS]
+            for first in range(0, len(paths), TIDY_FILES)]
 
 
 def checks(new: list[str]) -> list[list[str]]:
-    """All commands to run. clang-tidy gets one file per command, so that it runs in parallel."""
+    """All commands to run. The static analyzer is the slowest part, and headers have few functions for it."""
     python = [path for path in new if path.endswith(".py")]
     typed = [path for path in python if not is_test(path)]
     c = list(filter(is_c, new))
-    found = [tidy(path) for path in c]
+    found = tidy([path for path in c if path.endswith(".c")]) + tidy([path for path in c if path.endswith(".h")], "--checks=-clang-analyzer-*")
     if c:
         found.append(["clang-format", "--dry-run", "--Werror", "--style=file:.clang-format", *c])
     if python:
