@@ -384,7 +384,7 @@ compare:  ## compare the behavior of the working tree with BASE=REV; COMPARE=par
 
 mutants:  ## mutation testing with a fixed list of mutants of the core
 	@harness/setup.sh run test
-	+@$(BUILD_QUIETLY) all
+	+@$(BUILD_QUIETLY) test-programs
 	$(PYTHON) -m harness.mutation.mutants
 
 mutants-real-core:  ## faulty builds of corosync's votequorum, against the library and swarm; MUTANTS=options (slow)

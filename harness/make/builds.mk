@@ -41,10 +41,10 @@ $(CROSS_BUILDS): build-%: $(BUILD)/apt/%/libyaml.a
 $(BUILD)/apt/%/libyaml.a:
 	$(call say,GET)$(PYTHON) -m harness.make.foreign $* $(@D)
 
-# All of votesim in one object: a mutated core links with it in a third of the time.
-test-programs: $(BUILD)/prelinked.o
-$(BUILD)/prelinked.o: $(BUILD)/sim/command/main.o $(LIBRARIES)
-	$(call say,LINK)$(CC) -r -nostdlib -Wl,--strip-debug -o $@ $^
+# All of votesim as a shared library: a mutant is a small program that overrides some of its functions.
+test-programs: $(BUILD)/prelinked.so
+$(BUILD)/prelinked.so: $(BUILD)/sim/command/main.o $(LIBRARIES)
+	$(call say,LINK)$(LINK) -shared -o $@ $^ $(LDLIBS)
 
 # Checks that the code compiles on a host without libxml2's headers. gcovr cannot merge two compilations of a file.
 test-programs: $(BUILD)/without-libxml2.o

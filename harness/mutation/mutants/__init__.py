@@ -84,8 +84,8 @@ def build(name: str) -> str:
         # Calls within a unit are bound when it is compiled, so all of it is replaced.
         whole = f"{BUILD}/{units()[source]}.c" if source in units() else os.path.join(folder, source)
         run_compiler(name, [*COMPILE, "-iquote", os.path.dirname(source), "-I", folder, "-I", ROOT, "-c", "-o", objects[-1], whole])
-    # Of two definitions the first counts: the patched one.
-    run_compiler(name, [*COMPILE, "-Wl,--allow-multiple-definition", "-o", f"{folder}/votesim", *objects, f"{BUILD}/prelinked.o", "-lyaml"])
+    # Otherwise the linker reads the symbols of all that the library needs.
+    run_compiler(name, [*COMPILE, "-Wl,--allow-shlib-undefined", "-o", f"{folder}/votesim", *objects, f"{BUILD}/prelinked.so"])
     return folder
 
 

@@ -311,7 +311,7 @@ def test_the_trace_goes_to_a_file_or_to_standard_output(program, folder):
     assert path.read_text() and path.read_text() == "".join(line for line in to_output.stdout.splitlines(True) if line.startswith("{"))
 
 
-@pytest.mark.parametrize("jobs", ["2", "7"])
+@pytest.mark.parametrize("jobs", [pytest.param("2", marks=pytest.mark.full("time")), "7"])
 def test_jobs_change_nothing_but_time(program, jobs, folder):
     outputs = []
     for count in ("1", jobs):

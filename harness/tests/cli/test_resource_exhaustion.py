@@ -65,7 +65,7 @@ def test_the_result_is_still_printed(program, directory, command, options):
     assert sorted(os.listdir(directory)) == before and (directory / "old").read_text() == "good\n"
 
 
-@pytest.mark.parametrize("command", ["run a.yaml", "run -q a.yaml --trace - --junit new", "explore --depth 3 c.conf", "new --nodes 3", "--help"])
+@pytest.mark.parametrize("command", ["run a.yaml", "run -q a.yaml --trace - --junit new", "explore --depth 1 c.conf", "new --nodes 3", "--help"])
 def test_unwritable_standard_output_is_reported_once(program, directory, command):
     for redirection, why in (("> /dev/full", "No space left on device"), (">&-", "Bad file descriptor")):
         shell = ["sh", "-c", f'exec "$@" {redirection}', "sh"]

@@ -11,6 +11,7 @@ import subprocess
 import pytest
 
 from harness.support import ROOT, scenario_files, votesim
+from harness.tests.sizes import with_stride
 from harness.bench.compare.outputs import misformat
 
 UGLY = "# head\nscenario:   one\ncluster: { nodes : 3 }\nsteps:\n- start: all   # now\n"
@@ -40,15 +41,16 @@ def test_the_library_is_formatted(program):
     assert (run.returncode, run.stdout, run.stderr) == (0, "", "")
 
 
-def test_the_library_written_badly_comes_back_as_it_was_meant(program, tmp_path):
+@with_stride
+def test_the_library_written_badly_comes_back_as_it_was_meant(program, tmp_path, stride):
     """Everything indented and spaced otherwise; then the same values, comments and, but for the breaks between brackets, text."""
     shutil.copytree(f"{ROOT}/scenarios", tmp_path / "scenarios")
-    good = {name: (tmp_path / name).read_text() for name in scenario_files()}
+    good = {name: (tmp_path / name).read_text() for name in scenario_files()[::stride]}
     for name, text in good.items():
         (tmp_path / name).write_text(misformat(text))
     # What stands between brackets on several lines is no longer valid.
     names = [name for name in good if votesim(program, "check", name, cwd=tmp_path).returncode == 0]
-    assert len(names) > 180
+    assert len(names) > 180 / stride
     before = meant(program, tmp_path, names)
     assert votesim(program, "fmt", *names, cwd=tmp_path).stdout == "".join(f"formatted {name}\n" for name in names)
     assert [name for name in names if (tmp_path / name).read_text() != good[name]] == []

@@ -46,6 +46,7 @@ def test_without_a_terminal_setup_prints_what_to_install(user):
     assert done.stderr == "setup: sudo needs a password, but there is no terminal; install by hand: apt-get install clang-format\n"
 
 
+@pytest.mark.full("the gate begins with make run")
 def test_the_output_of_make_run_fits_on_a_screen(program):
     done = subprocess.run(["make", "run"], cwd=ROOT, capture_output=True, text=True)
     assert done.returncode == 0

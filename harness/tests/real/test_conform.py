@@ -16,7 +16,8 @@ import pytest
 
 from harness.conform import real_time as conform, causes, expanded, results as telling, timing
 from harness.conform.live import cluster, late, network, player, processes, wire
-from harness.support import ROOT, in_real_time, votesim
+from harness.support import ROOT, WITH_PROGRAMS, in_real_time, scenario_files, votesim
+from harness.tests.sizes import with_stride
 
 LIVE = in_real_time(processes.why_unavailable())
 
@@ -63,14 +64,16 @@ def traces(program: str, *arguments: str) -> dict[str, list[dict]]:
     return found
 
 
-def test_every_run_of_the_library_comes_back_from_its_expansion(program, tmp_path):
-    runs = [run for run in expanded.read(program, ["scenarios"])
+@with_stride
+def test_every_run_of_the_library_comes_back_from_its_expansion(program, tmp_path, stride):
+    files = scenario_files()[::stride]
+    runs = [run for run in expanded.read(program, files)
             if not ("seed" in run or "programs" in run or "pacemaker" in run or len(run["cluster"]["nodes"]) > 40)]
     for number, run in enumerate(runs):
         (tmp_path / f"{number}.yaml").write_text(expanded.scenario({**run, "scenario": f"run-{number}"}), encoding="utf-8")
     assert len(expanded.read(program, [str(tmp_path)])) == len({expanded.title(run) for run in runs}) == len(runs)
-    here, there = traces(program, "--trace-all", str(tmp_path)), traces(program, "scenarios")
-    assert len(here) > 700
+    here, there = traces(program, "--trace-all", str(tmp_path)), traces(program, *(path for path in files if not path.startswith(WITH_PROGRAMS)))
+    assert len(here) > 700 / stride**2
     for number, run in enumerate(runs):
         assert [line for line in here[f"run-{number}"] if "event" not in line] == there[expanded.title(run)], expanded.title(run)
 

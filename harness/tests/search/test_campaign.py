@@ -11,16 +11,15 @@ import pytest
 
 from harness.tests.schemas import strict
 from harness.support import votesim
+from harness.tests.sizes import small_and_large
 from harness.tests.cli.test_interrupted import heed_signals
 from harness.tests.reports.test_page import conf
 
-RUNS = 3000
 
-
-@pytest.fixture(scope="module")
-def single(program):
+@pytest.fixture(scope="module", params=small_and_large(600, 3000))
+def single(program, request):
     """The result of a single votesim swarm."""
-    return json.loads(votesim(program, "swarm", "--learn", "--runs", str(RUNS), "--format", "json").stdout)
+    return json.loads(votesim(program, "swarm", "--learn", "--runs", str(request.param), "--format", "json").stdout)
 
 
 def report(directory) -> dict:
@@ -30,9 +29,9 @@ def report(directory) -> dict:
 
 
 def test_findings_are_those_of_one_search(program, tmp_path, single):
-    done = votesim(program, "campaign", "--runs", str(RUNS), "--jobs", "2", cwd=tmp_path)
+    done = votesim(program, "campaign", "--runs", str(single["runs"]), "--jobs", "2", cwd=tmp_path)
     result = report(tmp_path / "campaign")
-    assert done.returncode == 1 and done.stdout.startswith("3,000 runs, ")
+    assert done.returncode == 1 and done.stdout.startswith(f"{single['runs']:,} runs, ")
     assert [result[key] for key in ("runs", "events", "rules", "findings")] == [single[key] for key in ("runs", "events", "rules", "findings")]
     for finding in result["findings"]:
         assert (tmp_path / f"campaign/findings/{finding['name']}.yaml").read_text() == finding["scenario"]
@@ -55,7 +54,7 @@ def test_findings_files_are_merged(program, tmp_path):
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGKILL])
 def test_a_stopped_campaign_resumes(program, tmp_path, single, number):
     """It is stopped when it has some results, but is not finished."""
-    command = [os.path.abspath(program), "campaign", f"--runs={RUNS}", "--jobs=1"]
+    command = [os.path.abspath(program), "campaign", f"--runs={single['runs']}", "--jobs=1"]
     with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, preexec_fn=heed_signals) as process:
         parts = tmp_path / "campaign/parts"
         while process.poll() is None and not (parts.is_dir() and any(name.endswith(".findings") for name in os.listdir(parts))):
@@ -66,7 +65,7 @@ def test_a_stopped_campaign_resumes(program, tmp_path, single, number):
     if number != signal.SIGKILL:
         partial = report(tmp_path / "campaign")
         assert "the same command resumes the campaign" in errors and not partial["complete"] and partial["error"] == f"interrupted by {number.name}"
-        assert partial["runs"] > 0 and partial["runs"] + sum(entry["runs"] for entry in partial["not_played"]) == RUNS
+        assert partial["runs"] > 0 and partial["runs"] + sum(entry["runs"] for entry in partial["not_played"]) == single["runs"]
     again = votesim(program, *command[1:], cwd=tmp_path)
     assert "votesim: resuming after " in again.stderr
     assert report(tmp_path / "campaign")["findings"] == single["findings"]
@@ -107,25 +106,26 @@ def test_file_names_are_escaped(program, tmp_path):
     assert "&lt;script&gt;alert(1)&lt;!--campaign-title--&gt;" in html and "<script" not in html
 
 
-def test_each_of_several_files_gets_a_campaign(program, tmp_path):
+@pytest.mark.parametrize("runs", small_and_large(32, 300))
+def test_each_of_several_files_gets_a_campaign(program, tmp_path, runs):
     """Each has the findings that it has alone, and one report links to all of them."""
     for name, nodes in (("a", 2), ("b & c", 4)):
         (tmp_path / name).mkdir()
         (tmp_path / name / "corosync.conf").write_text(conf(nodes, **({"two_node": 1} if nodes == 2 else {"auto_tie_breaker": 1})))
     files = ["a/corosync.conf", "b & c/corosync.conf"]
-    done = votesim(program, "campaign", "--runs", "300", *files, cwd=tmp_path)
+    done = votesim(program, "campaign", "--runs", str(runs), *files, cwd=tmp_path)
     result = report(tmp_path / "campaign")
     assert [(one["input"], one["folder"], one["runs"]) for one in result["campaigns"]] == [
-        (files[0], "a-corosync.conf", 300), (files[1], "b & c-corosync.conf", 300)]
-    assert done.stdout.startswith("a/corosync.conf: 300 runs, ") and "\nb & c/corosync.conf: 300 runs, " in done.stdout
+        (files[0], "a-corosync.conf", runs), (files[1], "b & c-corosync.conf", runs)]
+    assert done.stdout.startswith(f"a/corosync.conf: {runs} runs, ") and f"\nb & c/corosync.conf: {runs} runs, " in done.stdout
     for one in result["campaigns"]:
-        single = json.loads(votesim(program, "swarm", "--learn", "--runs", "300", "--format", "json", one["input"], cwd=tmp_path).stdout)
+        single = json.loads(votesim(program, "swarm", "--learn", "--runs", str(runs), "--format", "json", one["input"], cwd=tmp_path).stdout)
         assert report(tmp_path / "campaign" / one["folder"])["findings"] == single["findings"]
         assert one["findings"] == len(single["findings"]) > 0
     html = (tmp_path / "campaign/report.html").read_text()
     assert '<a href="b%20%26%20c-corosync.conf/report.html">b &amp; c/corosync.conf</a>' in html
-    assert "resuming after 300 runs" in votesim(program, "campaign", "--runs", "300", *files, cwd=tmp_path).stderr
+    assert f"resuming after {runs} runs" in votesim(program, "campaign", "--runs", str(runs), *files, cwd=tmp_path).stderr
     for refused, words in (([files[0]], "contains a campaign of several files"), ([files[0], "./a/corosync.conf"], "./a/corosync.conf is given twice"),
                            ([*files, "missing.conf"], "missing.conf")):
-        run = votesim(program, "campaign", "--runs", "300", *refused, cwd=tmp_path)
+        run = votesim(program, "campaign", "--runs", str(runs), *refused, cwd=tmp_path)
         assert run.returncode == 2 and words in run.stderr and run.stdout == "", run.stderr

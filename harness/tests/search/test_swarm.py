@@ -6,6 +6,7 @@ import re
 import pytest
 
 from harness.support import votesim
+from harness.tests.sizes import small_and_large
 from harness.tests.reports.test_page import conf
 
 CONF = """\
@@ -54,12 +55,13 @@ steps:
 """
 
 
-def test_the_same_whatever_the_threads(program, tmp_path):
+@pytest.mark.parametrize("runs", small_and_large("400", "2000"))
+def test_the_same_whatever_the_threads(program, tmp_path, runs):
     """Every byte of the output and of the files."""
     results = []
     for jobs in ("1", "2", "5"):
         folder = tmp_path / jobs
-        result = votesim(program, "swarm", "--runs", "2000", "--seed", "8396682a", "-j", jobs, "--output", "found", cwd=make_folder(folder))
+        result = votesim(program, "swarm", "--runs", runs, "--seed", "8396682a", "-j", jobs, "--output", "found", cwd=make_folder(folder))
         files = {name: (folder / "found" / name).read_bytes() for name in sorted(os.listdir(folder / "found"))}
         results.append((result.returncode, result.stdout, result.stderr, files))
     assert results[0] == results[1] == results[2]

@@ -28,8 +28,10 @@ def unpacked(tmp_path_factory):
     return found
 
 
-@pytest.mark.parametrize("timing", TIMINGS)
-@pytest.mark.parametrize("release", WITH_RECORDINGS)
+# The first tier has each release with its own timing, and the oldest with the others.
+@pytest.mark.parametrize("release, timing", [
+    pytest.param(release, timing, marks=[] if timing == "recorded" or release == "74fcaf2" else pytest.mark.full("time"))
+    for release in WITH_RECORDINGS for timing in TIMINGS])
 def test_recordings_replay_with_their_events_and_verdicts(program, unpacked, tmp_path, release, timing):
     """The events are compared with their steps and times."""
     directory, results = unpacked[release]

@@ -92,7 +92,7 @@ def test_a_recording_equals_itself_and_no_changed_one(name):
             continue
         assert truth.differences(conversion, recorded, without), f"dropping {line} was not seen"
         for key in set(line) - {"step", "node", "client", "ring"}:
-            changed = copy.deepcopy(recorded)
+            changed = [*recorded[:number], dict(line), *recorded[number + 1:]]
             value = changed[number][key]
             changed[number][key] = value + 1 if isinstance(value, int) else \
                 {"callback": "nodelist" if value != "nodelist" else "quorum", "reply": "x"}.get(key, [])
@@ -219,12 +219,11 @@ TAMPERED = [a_callback_dropped, a_nodelist_dropped, callbacks_swapped, another_q
             a_callback_twice, another_reply]
 HARD = ["explored-lms-five", "explored-token-lms-five.2", "sync-order-stop-8", "sync-order-stop-first-of-6.2", "split-3-2", "pause-lms",
         "lms-5", "downscale-5"]
-STATES = 40000  # enough for what is explained, and for some time without result
 
 
-# Nine searches each run to that bound. The first tier has one recording with a partition and one with a pause.
-@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("time")] * (name not in ("split-3-2", "pause-lms"))) for name in HARD])
-def test_a_tampered_recording_is_not_explained(name, program, tmp_path):
+# Nine searches each run to the bound, which is enough for what is explained. The first tier has one recording with a partition and one with a pause.
+@pytest.mark.parametrize("name, states", [("split-3-2", 4000), ("pause-lms", 4000), *(pytest.param(name, 40000, marks=pytest.mark.full("time")) for name in HARD)])
+def test_a_tampered_recording_is_not_explained(name, states, program, tmp_path):
     conversion = truth.write(RECORDINGS[name], str(tmp_path))
     scenario, expected = tmp_path / f"{name}.yaml", tmp_path / f"{name}.expected"
     lines = [json.loads(line) for line in expected.read_text(encoding="utf-8").splitlines()]
@@ -233,7 +232,7 @@ def test_a_tampered_recording_is_not_explained(name, program, tmp_path):
     def explained(what):
         path = tmp_path / "tampered"
         path.write_text("".join(json.dumps(line) + "\n" for line in what), encoding="utf-8")
-        return votesim(program, "explain", str(scenario), "--recording", str(path), "--states", str(STATES))
+        return votesim(program, "explain", str(scenario), "--recording", str(path), "--states", str(states))
 
     good = explained(lines)
     assert good.returncode == 0 and good.stdout.startswith("explained: "), good.stdout

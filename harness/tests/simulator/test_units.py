@@ -16,6 +16,7 @@ TESTS = sorted(os.path.relpath(path, ROOT)[:-2] for folder in ("core", "sim")
                for path in glob.glob(f"{ROOT}/{folder}/**/*_test.c", recursive=True))
 VALGRIND = ["valgrind", "-q", "--error-exitcode=99", "--leak-check=full", "--errors-for-leak-kinds=all", "--track-fds=no"]
 BRIEF = ["env", "TESTS_BRIEF=1"]
+SLOW = ["explore_test", "interleave_test", "ring_test", "session_replay_test", "write_scenario_test"]
 
 
 def execute(command: list[str], timeout: float = 300, good: tuple[int, ...] = (0,)) -> None:
@@ -27,6 +28,12 @@ def execute(command: list[str], timeout: float = 300, good: tuple[int, ...] = (0
 
 @pytest.mark.parametrize("test", TESTS)
 def test_c(test):
+    execute([*(BRIEF if os.path.basename(test) in SLOW else []), f"build/{test}"])
+
+
+@pytest.mark.full("a large input")
+@pytest.mark.parametrize("test", [test for test in TESTS if os.path.basename(test) in SLOW])
+def test_c_with_all_cases(test):
     execute([f"build/{test}"])
 
 

@@ -1,0 +1,14 @@
+"""Tests with an input of two sizes: a small one for every change, and a large one for `make test-all`."""
+
+from typing import Any
+
+import pytest
+
+
+def small_and_large(small: Any, large: Any) -> list[Any]:
+    """The values for `pytest.mark.parametrize`, or for the `params` of a fixture."""
+    return [pytest.param(small, id="small"), pytest.param(large, id="large", marks=pytest.mark.full("a large input"))]
+
+
+# For a slice of a long list, such as the scenario library: `files[::stride]`.
+with_stride = pytest.mark.parametrize("stride", small_and_large(5, 1))
