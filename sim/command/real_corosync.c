@@ -89,7 +89,7 @@ static bool is_refused_reload(const struct step *step)
 static bool links_libquorum(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->client_count; i++)
-		if (client_links_libquorum(scenario, i))
+		if (client_links_libquorum(scenario, i) && !scenario->clients[i].real)
 			return true;
 	return false;
 }

@@ -152,7 +152,7 @@ static void add_digest_of_692dd24e(struct search_identity *identity, struct swar
 
 	for (uint32_t i = 0; i < scenario.step_count; i++) {
 		steps[i] = scenario.steps[i];
-		steps[i].fault_is_shared |= steps[i].verb == VERB_FAULT;
+		steps[i].fault_is_shared |= steps[i].verb == VERB_FAULT && !steps[i].fault_programs.count;
 	}
 	scenario.steps = steps;
 	inputs.scenario = &scenario;

@@ -1,6 +1,7 @@
 #include "sim/judge/injected_faults.h"
 
 #include "sim/judge/warnings.h"
+#include "sim/scenario/program_faults.h"
 
 static void warn_of_unused(const struct judge *judge, struct queued_fault fault, const char *reason, const char *fix)
 {
@@ -23,7 +24,7 @@ void injected_faults_add(const struct judge *judge, const struct step *fault)
 	const uint32_t step = judge->check->step;
 
 	_Static_assert(FAULT_QUEUE_MAX == 32, "as the message says");
-	if (!fault_queue_add(&judge_client(judge, fault->client)->faults, step))
+	if (!fault_queue_add(&judge_client(judge, fault->client)->faults, step) && !fault_is_only_for_programs(fault))
 		warn_of_unused(judge, (struct queued_fault){step, 0}, "the client's queue already had 32 faults",
 			       "combine equal faults with 'times'");
 }
@@ -53,18 +54,37 @@ static bool uses_transport(enum verb call)
 	return call != VERB_FINALIZE && call != VERB_CONTEXT_GET && call != VERB_CONTEXT_SET;
 }
 
+static void warn_at_end(const struct judge *judge, struct queued_fault fault)
+{
+	const struct step *step = judge_step(judge, fault.step);
+
+	if (!uses_transport(step->fault_call))
+		warn_of_unused(judge, fault, "this call does not use the transport",
+			       "inject it into another call, or remove it");
+	else if (step->fault_programs.count)
+		warn_of_unused(judge, fault,
+			       step->fault_call == VERB_DISPATCH ? "the program got no further event"
+								 : "the program made no further matching call",
+			       "check its call, times, for and nth, and put it before the step that causes the call");
+	else if (fault_is_only_for_programs(step))
+		warn_of_unused(judge, fault, "no program on the node made a further matching call",
+			       "'for' and 'nth' apply only to real programs: for a client of the scenario, use 'times'");
+	else if (step->fault_is_shared && judge->scenario->program_count &&
+		 !fault_reaches_node_programs(judge->scenario, step))
+		warn_of_unused(judge, fault, "no client of the scenario made a further matching call",
+			       "if it is meant for a real program, write 'program' in place of 'node'");
+	else
+		warn_of_unused(judge, fault, "no further matching call was made",
+			       "check its node, client, call and times, or remove it");
+}
+
 void injected_faults_run_end(const struct judge *judge)
 {
 	for (uint32_t client = 0; client < judge->check->client_count; client++) {
 		const struct fault_queue *queue = &judge_client(judge, client)->faults;
 
 		for (uint32_t i = 0; i < queue->count; i++)
-			if (uses_transport(judge_step(judge, queue->faults[i].step)->fault_call))
-				warn_of_unused(judge, queue->faults[i], "no further matching call was made",
-					       "check its node, client, call and times, or remove it");
-			else
-				warn_of_unused(judge, queue->faults[i], "this call does not use the transport",
-					       "inject it into another call, or remove it");
+			warn_at_end(judge, queue->faults[i]);
 	}
 }
 

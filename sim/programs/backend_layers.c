@@ -79,7 +79,7 @@ static bool queue_output(struct backend *backend, const struct outgoing *outgoin
 	enum outgoing_kind kind = outgoing->kind;
 	struct queued_output *output, **end = &backend->outputs;
 
-	if (!backend->ipc || (kind != OUT_ACCEPT && kind != OUT_REPLY && kind != OUT_EVENT && kind != OUT_HOLD))
+	if (!backend->ipc || (kind != OUT_ACCEPT && kind != OUT_REPLY && kind != OUT_EVENT && kind != OUT_HOLD && kind != OUT_DROP))
 		return false;
 	output = allocate(1, sizeof *output + outgoing->size);
 	output->outgoing = *outgoing;
@@ -119,14 +119,32 @@ static bool deliver_to_one_node(struct backend *backend)
 	return true;
 }
 
+static void identify_program(struct backend *backend, struct incoming *connect)
+{
+	const struct outgoing accept = {.kind = OUT_ACCEPT, .connection = connect->connection};
+	uint32_t program;
+
+	if (connect->service != SERVICE_VOTEQUORUM && connect->service != SERVICE_QUORUM)
+		return;
+	program = backend_program_of(backend, ipc_client_pid(backend->ipc, &accept));
+	if (program == BACKEND_NO_PROGRAM)
+		return;
+	connect->is_of_program = 1;
+	connect->program = program;
+	ipc_report_reads(backend->ipc, connect->connection);
+}
+
 static bool collect_simulated(struct backend *backend, bool has_activity)
 {
 	struct incoming incoming;
 	bool found = false;
 
 	(void)has_activity;
-	for (; backend->ipc && ipc_next(backend->ipc, &incoming); found = true)
+	for (; backend->ipc && ipc_next(backend->ipc, &incoming); found = true) {
+		if (incoming.kind == IN_CONNECT)
+			identify_program(backend, &incoming);
 		backend_emit(backend, &incoming);
+	}
 	return found;
 }
 

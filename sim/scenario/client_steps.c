@@ -168,6 +168,8 @@ static bool expand_call(struct client_expansion *expansion, enum verb verb, cons
 	const char *name;
 	bool *on = NULL;
 
+	if (verb == VERB_FAULT && value->kind == TREE_MAP && tree_get(value, "program") != NULL)
+		return false;
 	if (node == NULL || names_several_nodes(reader, node))
 		on = take(&reader->reading, reader->scenario->node_count, sizeof(*on));
 	if (value->kind != TREE_MAP && (call = from_name(expansion, verb, value, on)) == NULL)
@@ -245,6 +247,7 @@ bool continues_step(const struct scenario *scenario, uint32_t step)
 	const struct step *now = &scenario->steps[step], *before = step > 0 ? now - 1 : NULL;
 
 	return before != NULL && uses_client(now->verb) && before->verb == now->verb && now->at.line != 0 &&
+	       !now->fault_programs.count &&
 	       before->at.line == now->at.line && before->at.column == now->at.column &&
 	       before->round == now->round &&
 	       scenario->clients[before->client].node < scenario->clients[now->client].node;

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/scenario/program_faults.h"
 #include "sim/scenario/read_clients.h"
 
 bool fault_queue_add(struct fault_queue *queue, uint32_t step)
@@ -56,7 +57,7 @@ static bool applies(const struct step *fault, const struct faulty_call *call)
 {
 	const bool is_named = fault->fault_call != VERB_NONE;
 
-	if (is_named && fault->fault_call != call->verb)
+	if ((is_named && fault->fault_call != call->verb) || fault_is_only_for_programs(fault))
 		return false;
 	return fault->fault_error != VQ_ERR_NO_RESOURCES ||
 	       (call->is_served && (is_named || (call->verb != VERB_INITIALIZE && call->verb != VERB_DISPATCH)));

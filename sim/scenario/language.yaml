@@ -1408,14 +1408,15 @@ mappings:
       fault:
         group: Client faults
         value: fault
-        description: Make the client's next matching library call fail with a transport error. Faults queue, and one that is never used is a warning.
+        description: Make the next matching library call of a client or of a real program fail. Faults queue, and one that is never used is a warning.
         examples: [{node: 1, client: a, call: getinfo, error: TRY_AGAIN}]
         manual: |
-          Make the client's next matching library call fail with a transport error.
+          Make the next matching library call of a client or of a real program fail.
           Faults queue, up to 32 for a client: a call gets the oldest one that matches.
           Without
           .Cm client ,
           a fault applies to the node's clients with the default names client, client2, client3 and so on, of either library.
+          If no step makes a call with one of these, it applies to the real programs and commands on the node.
           A fault that is never used is a warning.
       ipc:
         group: Client faults
@@ -1959,7 +1960,33 @@ mappings:
     title: fault
     description: Makes the next matching library call fail with a transport error.
     extends: call_keys
+    rules: {not: {anyOf: [{required: [times, for]}, {required: [node, program]}, {required: [client, program]}, {required: [client, for]}, {required: [client, nth]}]}}
     keys:
+      node:
+        value: nodes
+        read: node
+        description: "The node of the client, or of the real programs. With `all`, a list or a group, each gets the fault."
+        examples: [1, all]
+        default: every node that has this client
+      program:
+        value: text
+        description: "A real program, in place of `node` and `client`. Each instance gets the fault; `app@2` names one. `library` limits it to one library."
+        examples: [app]
+        manual: |
+          A real program, in place of
+          .Cm node
+          and
+          .Cm client .
+          Each instance gets the fault, also if it starts later;
+          .Ar name Ns @ Ns Ar node
+          names one.
+          The fault applies to libvotequorum and libquorum, unless
+          .Cm library
+          names one of them.
+          .Pp
+          LIBRARY also closes the connection.
+          dispatch can only get LIBRARY, at the next event.
+          finalize, fd_get, context_get and context_set never reach corosync, and cannot fail.
       call:
         value: "'any' | 'initialize' | 'finalize' | 'dispatch' | 'fd_get' | 'context_get' | 'context_set' | 'getinfo' | 'setexpected' | 'setvotes' | 'trackstart' | 'trackstop' | 'qdevice_register' | 'qdevice_unregister' | 'qdevice_update' | 'qdevice_poll' | 'qdevice_master_wins' | 'set_extra_info' | 'get_extra_info' | 'getquorate'"
         label: a library call | any
@@ -1971,6 +1998,16 @@ mappings:
         label: number
         description: How many calls fail.
         examples: [3]
+        default: 1
+      for:
+        value: duration
+        description: "Real programs only, in place of `times`: every matching call fails for this long, from the step on, or with `nth` from that call on. The step does not wait."
+        examples: [5s]
+      nth:
+        value: 1..4294967295
+        label: number
+        description: "Real programs only: the first matching call that fails. 2 skips one."
+        examples: [2]
         default: 1
       error:
         value: faultError

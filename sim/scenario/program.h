@@ -9,6 +9,8 @@
 
 /* Maximum simultaneous votequorum connections of one node's real programs. Each takes a scenario client. */
 #define PROGRAM_CLIENTS_PER_NODE 128u
+/* The same for libquorum. Further connections are served, but not observed. */
+#define PROGRAM_QUORUM_CLIENTS_PER_NODE 32u
 
 enum program_trigger {
 	PROGRAM_BY_STEP,   /* by a `run` step */

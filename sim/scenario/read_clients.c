@@ -51,7 +51,7 @@ static enum verb read_in_callback(struct reader *reader, const struct field *cal
 	mistake_word(&reader->reading, call->tree->at, "call from inside a callback", call->text, words, 5);
 }
 
-static enum client_library read_library(struct reader *reader, const struct field *library)
+enum client_library read_library(struct reader *reader, const struct field *library)
 {
 	static const char *const libraries[] = {"votequorum", "quorum"}; /* in the order of enum client_library */
 
@@ -284,14 +284,17 @@ void client_add_device(struct reader *reader, uint32_t node, struct position at)
 	reader->scenario->client_count++;
 }
 
-void client_add_real(struct reader *reader, uint32_t node, uint32_t number, struct position at)
+void client_add_real(struct reader *reader, uint32_t node, enum client_library library, uint32_t number)
 {
+	const struct position at = reader->scenario->at;
 	uint32_t index = reader->scenario->client_count;
 
 	make_room(reader, at);
 	reader->clients[index] = (struct scenario_client){
-		.name = take_format(&reader->reading, "program %u", number),
+		.name = take_format(&reader->reading, "%sprogram %u", library == LIBRARY_QUORUM ? "libquorum " : "",
+				    number),
 		.node = node,
+		.library = library,
 		.real = true,
 		.callbacks = scenario_callbacks(reader->scenario),
 	};

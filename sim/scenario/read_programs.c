@@ -11,6 +11,7 @@
 #include "sim/scenario/advice.h"
 #include "sim/scenario/node_groups.h"
 #include "sim/scenario/read_clients.h"
+#include "sim/scenario/read_fault.h"
 #include "sim/scenario/short_forms.h"
 
 #define PROGRAMS_MAX 1000u
@@ -493,7 +494,14 @@ void read_pacemaker(struct reader *reader, const struct tree *tree)
 	reader->scenario->pacemaker = pacemaker;
 }
 
-/* ---- votequorum connections of programs ---- */
+/* ---- connections of programs to libvotequorum and libquorum ---- */
+
+static void add_library_clients(struct reader *reader, const bool *runs, enum client_library library, uint32_t count)
+{
+	for (uint32_t node = 0; node < reader->scenario->node_count; node++)
+		for (uint32_t i = 0; runs[node] && i < count; i++)
+			client_add_real(reader, node, library, i + 1);
+}
 
 void add_real_clients(struct reader *reader)
 {
@@ -508,11 +516,11 @@ void add_real_clients(struct reader *reader)
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		count += runs[node];
 	most = scenario->client_count < CLIENTS_MAX ? (CLIENTS_MAX - scenario->client_count) / (count + !count) : 0;
-	if (most > PROGRAM_CLIENTS_PER_NODE)
-		most = PROGRAM_CLIENTS_PER_NODE;
-	for (uint32_t node = 0; node < scenario->node_count; node++)
-		for (uint32_t i = 0; runs[node] && i < most; i++)
-			client_add_real(reader, node, i + 1, scenario->at);
+	add_library_clients(reader, runs, LIBRARY_VOTEQUORUM,
+			    most - most / 5 < PROGRAM_CLIENTS_PER_NODE ? most - most / 5 : PROGRAM_CLIENTS_PER_NODE);
+	add_library_clients(reader, runs, LIBRARY_QUORUM,
+			    most / 5 < PROGRAM_QUORUM_CLIENTS_PER_NODE ? most / 5 : PROGRAM_QUORUM_CLIENTS_PER_NODE);
+	assign_program_faults(reader);
 }
 
 /* ---- expectations ---- */
@@ -726,7 +734,8 @@ void read_never_stale(struct reader *reader, const struct tree *tree, struct ste
 
 static const struct scenario_client *with_real_clients(const struct scenario *from, uint32_t node, uint32_t *count)
 {
-	struct scenario_client *clients = allocate(from->client_count + PROGRAM_CLIENTS_PER_NODE, sizeof(*clients));
+	const uint32_t added = PROGRAM_CLIENTS_PER_NODE + PROGRAM_QUORUM_CLIENTS_PER_NODE;
+	struct scenario_client *clients = allocate(from->client_count + added, sizeof(*clients));
 
 	*count = from->client_count;
 	if (from->client_count > 0)
@@ -734,9 +743,13 @@ static const struct scenario_client *with_real_clients(const struct scenario *fr
 	for (uint32_t i = 0; i < from->client_count; i++)
 		if (from->clients[i].real && from->clients[i].node == node)
 			return clients;
-	for (uint32_t i = 0; i < PROGRAM_CLIENTS_PER_NODE && node != SERVER_INDEX; i++)
+	for (uint32_t i = 0; i < added && node != SERVER_INDEX; i++)
 		clients[(*count)++] = (struct scenario_client){
-			.name = "program", .node = node, .real = true, .callbacks = scenario_callbacks(from)};
+			.name = i < PROGRAM_CLIENTS_PER_NODE ? "program" : "libquorum program",
+			.node = node,
+			.library = i < PROGRAM_CLIENTS_PER_NODE ? LIBRARY_VOTEQUORUM : LIBRARY_QUORUM,
+			.real = true,
+			.callbacks = scenario_callbacks(from)};
 	return clients;
 }
 

@@ -19,7 +19,7 @@ void extend_command_timeout(struct reader *reader, const struct step *step, uint
 void read_fail_step(struct reader *reader, const struct tree *value, struct step *step);
 /* signal: {NAME: TERM} */
 void read_signal(struct reader *reader, const struct tree *value, struct step *step);
-/* Call after the steps: adds a client for each votequorum connection that real programs may open. */
+/* Call after the steps: adds a client for each libvotequorum and libquorum connection that real programs may open. */
 void add_real_clients(struct reader *reader);
 
 void read_outputs(struct reader *reader, const struct tree *tree, struct step *step);

@@ -7,6 +7,7 @@
 #include "sim/scenario/ipc_step.h"
 #include "sim/scenario/machine_keys.h"
 #include "sim/scenario/read_clients.h"
+#include "sim/scenario/read_fault.h"
 #include "sim/scenario/read_inject.h"
 #include "sim/scenario/read_network.h"
 #include "sim/scenario/node_names.h"
@@ -282,52 +283,6 @@ static void read_kill(struct reader *reader, const struct tree *value, struct st
 		read_kill_request(reader, &fields, step);
 	else
 		step->client = client_known(reader, &fields);
-}
-
-static enum verb read_fault_call(struct reader *reader, const struct tree *tree)
-{
-	const char *words[VERB_COUNT], *text = read_text(reader, tree, "call");
-	enum verb verb = verb_by_name(text);
-	uint32_t count = 0;
-
-	if (strcmp(text, "any") == 0)
-		return VERB_NONE;
-	if (verb != VERB_COUNT && verb_is_call(verb))
-		return verb;
-	for (uint32_t i = VERB_INITIALIZE; i <= VERB_GETQUORATE; i++)
-		words[count++] = verb_name((enum verb)i);
-	mistake_word(&reader->reading, tree->at, "library call", text, words, count);
-}
-
-/* Whatever a connection may bring, and NO_RESOURCES of totem's full queue. */
-static int read_fault_error(struct reader *reader, const struct tree *tree)
-{
-	int error = read_error(reader, tree, "error");
-
-	if (error != VQ_OK && error != VQ_ERR_NAME_NOT_FOUND)
-		return error;
-	mistake(&reader->reading, tree->at,
-		"error: %s is not a transport error: use TRY_AGAIN, INTERRUPT, NO_MEMORY, ACCESS, LIBRARY, "
-		"NOT_SUPPORTED, MESSAGE_ERROR, INVALID_PARAM, BAD_HANDLE, NOT_EXIST, EXIST, BUSY, TIMEOUT, TOO_BIG, "
-		"NAME_TOO_LONG, FAILED_OPERATION, NO_SPACE (/dev/shm is full), or NO_RESOURCES (the totem queue is "
-		"full)",
-		vq_error_name(error));
-}
-
-static void read_fault(struct reader *reader, const struct tree *value, struct step *step)
-{
-	struct fields fields;
-
-	fields_read(reader, &words_fault, value, &fields);
-	step->fault_call = VERB_NONE;
-	if (field(&fields, "call") != NULL)
-		step->fault_call = read_fault_call(reader, field(&fields, "call")->tree);
-	step->client = client_use(reader, &fields, step->fault_call);
-	step->fault_error = read_fault_error(reader, field(&fields, "error")->tree);
-	step->fault_is_shared = field(&fields, "client") == NULL;
-	if (field(&fields, "times") != NULL)
-		step->fault_repeats =
-			(uint32_t)read_number(reader, field(&fields, "times")->tree, "times", 1, UINT32_MAX) - 1;
 }
 
 static void read_device_nodes(struct reader *reader, const struct tree *value, struct step *step)

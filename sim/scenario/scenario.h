@@ -470,6 +470,12 @@ struct step {
 	int fault_error;        /* enum vq_error */
 	uint32_t fault_repeats; /* `times` - 1 */
 	bool fault_is_shared;   /* it names no client, so it also applies to client2, client3 and so on */
+	/* fault, for real programs (program_faults.h) */
+	struct program_range fault_programs; /* count 0: it names a node */
+	bool fault_has_library;              /* false: calls of either library */
+	enum client_library fault_library;
+	uint32_t fault_nth;                  /* the first matching call that fails, from 1; 0: not given */
+	uint64_t fault_for_ns;               /* instead of `times`; 0: not given */
 
 	const struct ipc_step *ipc; /* on the node that nodes names */
 

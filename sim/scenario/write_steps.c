@@ -277,13 +277,22 @@ static void write_call(struct scenario_writer *writer, const struct step *step)
 static void write_fault(struct scenario_writer *writer, const struct step *step)
 {
 	yaml_open(&writer->yaml, verb_name(step->verb), '{');
-	write_client(writer, step);
+	if (step->fault_programs.count)
+		yaml_text(&writer->yaml, "program", range_name(writer->scenario->programs, step->fault_programs));
+	else
+		write_client(writer, step);
 	if (step->verb == VERB_FAULT) {
+		if (step->fault_has_library)
+			yaml_word(&writer->yaml, "library", client_library_name(step->fault_library));
 		if (step->fault_call != VERB_NONE)
 			yaml_word(&writer->yaml, "call", verb_name(step->fault_call));
 		yaml_word(&writer->yaml, "error", vq_error_name(step->fault_error));
 		if (step->fault_repeats)
 			yaml_number(&writer->yaml, "times", step->fault_repeats + 1);
+		if (step->fault_for_ns)
+			yaml_duration(&writer->yaml, "for", step->fault_for_ns);
+		if (step->fault_nth)
+			yaml_number(&writer->yaml, "nth", step->fault_nth);
 	}
 	yaml_close(&writer->yaml, '}');
 }

@@ -79,6 +79,8 @@ static uint32_t hashed_verb(enum verb verb)
 
 void event_hash_add(struct event_hash *hash, const struct observation *observation)
 {
+	if (observation->kind == OBSERVE_READ) /* released hashes do not have it */
+		return;
 	hash_word(hash, observation->time_ns);
 	hash_pair(hash, hashed_kind(observation->kind) << 16 | hashed_verb(observation->verb), observation->step);
 	hash_pair(hash, observation->node, observation->client);

@@ -505,7 +505,7 @@ void trace_observe(void *ctx, const struct world_view *view, const struct observ
 	char *start;
 
 	(void)view;
-	if (!visible && (!trace->all || observation->automatic))
+	if (!visible && (!trace->all || observation->automatic || observation->kind == OBSERVE_READ))
 		return;
 	start = begin_line(trace, room_for(observation));
 	line.at = start;

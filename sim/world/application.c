@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/program_faults.h"
 #include "sim/world/quorum_service.h"
 #include "sim/world/participant.h"
 #include "sim/world/services/ipc_steps.h"
@@ -186,7 +187,7 @@ static bool has_to_wait(const struct world *world, uint32_t client)
 
 /* ---- the way to the daemon: struct vq_transport ---- */
 
-static int errno_of(int error)
+int fault_errno(int error)
 {
 	switch (error) {
 	case VQ_ERR_TRY_AGAIN:
@@ -255,7 +256,7 @@ static int meet_fault(struct client_here *here)
 					     .number = (uint64_t)fault->fault_error,
 					     .context = step});
 	here->full = fault->fault_error == VQ_ERR_NO_RESOURCES;
-	return here->full ? 0 : errno_of(fault->fault_error);
+	return here->full ? 0 : fault_errno(fault->fault_error);
 }
 
 static int transport_connect(void *ctx, uint32_t *connection)
@@ -790,7 +791,8 @@ void application_step(struct world *world, uint32_t step_index)
 	} else if (step->verb == VERB_KILL) {
 		application_die(world, step->client);
 	} else if (step->verb == VERB_FAULT) {
-		(void)fault_queue_add(&state->faults, step_index); /* the checker warns if it is full */
+		if (!fault_is_only_for_programs(step))
+			(void)fault_queue_add(&state->faults, step_index); /* the checker warns if it is full */
 	} else if (step->verb == VERB_DISPATCH) {
 		make_dispatch(world, step_index, false);
 	} else if (!state->waiting_step && !make_call(world, step_index, false)) {

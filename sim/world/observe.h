@@ -66,6 +66,7 @@ enum observation_kind {
 			       is only the result; node is their target, and context 1 for a forced stop */
 	OBSERVE_WORKLOAD,   /* node, or none; text: a report of the built-in workload (real/workload_protocol.h) */
 	OBSERVE_TOTEM,      /* node, or none; number: enum srp_event (real/totem_event.h) */
+	OBSERVE_READ,       /* node, client; count: its program has read so many more events, the oldest first */
 	/* messages and timers: to those that see SEES_MESSAGES */
 	OBSERVE_SENT,      /* node; message bytes: data, size; number: 1 when a step says so, and no core */
 	OBSERVE_DELIVERED, /* node; number: sender's nodeid; context: which in the ring's order; data, size */
@@ -204,6 +205,8 @@ struct observation {
 	bool automatic; /* OBSERVE_CALL, OBSERVE_REPLY: not asked for by a step */
 	bool inside;    /* the same: made from inside a callback */
 	uint32_t count;
+	uint32_t program_plus_one; /* of a real client: 1 + the program that has this connection; 0: unknown */
+	uint32_t model;            /* of a real libquorum client, in its callbacks and replies */
 	struct vq_ring_id ring;
 	const uint32_t *nodes;
 	const char *text;

@@ -37,7 +37,8 @@ enum lost_reason {
 /* Recordings store these values. Each comment lists the members of struct incoming that the kind uses. */
 enum incoming_kind {
 	/* IPC with the simulated corosync */
-	IN_CONNECT = 1, /* node, service, connection: an unused number; data: the peer's identity, if known */
+	IN_CONNECT = 1, /* node, service, connection: an unused number; is_of_program, program; data: the peer's
+			 * identity, if known */
 	IN_REQUEST,     /* connection; data: one whole request; the next one follows its reply */
 	IN_CLOSE,       /* connection, whose number is now free */
 	/* programs */
@@ -53,6 +54,8 @@ enum incoming_kind {
 	/* real daemons */
 	IN_CLIENT_MESSAGE, /* node, client; data: a message of real/client_protocol.h in its text form */
 	IN_DAEMON_EXITED,  /* node, exit_status; data: its last error message */
+	/* IPC with the simulated corosync, continued */
+	IN_READ, /* connection, read_count: its program has read so many more events */
 };
 
 /* A recording stores each union as one column, named after the union's first member. */
@@ -76,6 +79,8 @@ struct incoming {
 		uint32_t stream;      /* 1: standard output, 2: standard error */
 		uint32_t exit_status; /* 128 + N after signal N */
 		uint32_t is_busy;
+		uint32_t is_of_program; /* 0: the peer is no program of the scenario, or the recording does not say */
+		uint32_t read_count;
 		uint32_t is_notable; /* not 0: worth showing to the user; see log_flags.h */
 		enum power power;
 		enum resource_deed resource_event;
@@ -97,6 +102,7 @@ enum outgoing_kind {
 	OUT_STOP,       /* node: stop its programs, because corosync is about to stop */
 	OUT_END,        /* the last step has ended: stop all programs */
 	OUT_COMMAND,    /* node, client; data: a command of real/client_protocol.h */
+	OUT_DROP,       /* node, service, connection: hang up; IN_CLOSE follows */
 };
 
 struct outgoing {

@@ -31,29 +31,20 @@ static uint32_t tracker_before(const struct world *world, uint32_t node, uint32_
 
 /* ---- notifications ---- */
 
-static void notify_client(struct world *world, uint32_t client, struct vq_notification notification,
-			  struct vq_entry *entries)
+struct vq_notification quorum_notification(const struct world *world, uint32_t node, uint32_t model)
 {
-	notification.entries = entries;
-	application_notify(world, scenario_client(world, client)->node, client_of(world, client)->connection,
-			   &notification);
-	free(entries);
-}
-
-static void notify_quorum(struct world *world, uint32_t client)
-{
-	uint32_t node = scenario_client(world, client)->node;
 	const struct quorum_state *state = quorum_state_of(world, node);
-	struct vq_notification quorum = {.kind = VQ_QUORUM, .ring = state->reported_ring, .quorate = state->primary};
 	struct vq_entry *entries = allocate(world->node_count, sizeof *entries);
+	struct vq_notification quorum = {
+		.kind = VQ_QUORUM, .ring = state->reported_ring, .quorate = state->primary, .entries = entries};
 
-	if (scenario_client(world, client)->model == 0)
+	if (model == 0)
 		quorum.ring.nodeid = 0;
 	for (uint32_t other = 0; other < world->node_count; other++)
 		if (quorum_lists(world, node, QUORUM_REPORTED, other))
 			entries[quorum.count++] =
 				(struct vq_entry){world->scenario->nodes[other].nodeid, VQ_STATE_MEMBER};
-	notify_client(world, client, quorum, entries);
+	return quorum;
 }
 
 static uint32_t change_flags(const struct world *world, uint32_t node, uint32_t other)
@@ -64,12 +55,11 @@ static uint32_t change_flags(const struct world *world, uint32_t node, uint32_t 
 	       (left && !quorum_lists(world, node, QUORUM_MEMBERS, other) ? ENTRY_GONE : 0u);
 }
 
-/* with_changes: also report which nodes joined and left. */
-static void notify_nodelist(struct world *world, uint32_t client, bool with_changes)
+struct vq_notification quorum_nodelist(const struct world *world, uint32_t node, bool with_changes)
 {
-	uint32_t node = scenario_client(world, client)->node;
-	struct vq_notification list = {.kind = VQ_NODELIST, .ring = quorum_state_of(world, node)->ring};
 	struct vq_entry *entries = allocate(world->node_count, sizeof *entries);
+	struct vq_notification list = {
+		.kind = VQ_NODELIST, .ring = quorum_state_of(world, node)->ring, .entries = entries};
 
 	for (uint32_t other = 0; other < world->node_count; other++) {
 		uint32_t flags = with_changes ? change_flags(world, node, other) : 0;
@@ -77,7 +67,26 @@ static void notify_nodelist(struct world *world, uint32_t client, bool with_chan
 		if (flags & ENTRY_GONE || quorum_lists(world, node, QUORUM_MEMBERS, other))
 			entries[list.count++] = (struct vq_entry){world->scenario->nodes[other].nodeid, flags};
 	}
-	notify_client(world, client, list, entries);
+	return list;
+}
+
+static void notify_client(struct world *world, uint32_t client, struct vq_notification notification)
+{
+	application_notify(world, scenario_client(world, client)->node, client_of(world, client)->connection,
+			   &notification);
+	free((void *)(uintptr_t)notification.entries);
+}
+
+static void notify_quorum(struct world *world, uint32_t client)
+{
+	const struct scenario_client *tracker = scenario_client(world, client);
+
+	notify_client(world, client, quorum_notification(world, tracker->node, tracker->model));
+}
+
+static void notify_nodelist(struct world *world, uint32_t client, bool with_changes)
+{
+	notify_client(world, client, quorum_nodelist(world, scenario_client(world, client)->node, with_changes));
 }
 
 static void hold_quorum_clients(struct world *world, uint32_t node, bool held)

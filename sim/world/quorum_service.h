@@ -39,6 +39,9 @@ struct quorum_client {
 	uint8_t is_open;
 	uint8_t reserved[2];
 };
+/* What a tracker on this node gets now; the caller frees the entries. with_changes: also who joined and left. */
+struct vq_notification quorum_notification(const struct world *world, uint32_t node, uint32_t model);
+struct vq_notification quorum_nodelist(const struct world *world, uint32_t node, bool with_changes);
 struct quorum_client *quorum_client_of(const struct world *world, uint32_t client);
 void quorum_client_open(struct world *world, uint32_t client);
 void quorum_client_close(struct world *world, uint32_t client);

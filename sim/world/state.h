@@ -693,6 +693,8 @@ void daemon_cancel_wait_for_all(struct world *world, uint32_t node);
 
 /* ---- application.c ---- */
 void application_step(struct world *world, uint32_t step);
+/* The errno that a client library turns into this error of a `fault` step. */
+int fault_errno(int error);
 void application_wake(struct world *world, uint32_t client, uint32_t generation);
 void application_notify(struct world *world, uint32_t node, uint32_t connection,
 			const struct vq_notification *notification);

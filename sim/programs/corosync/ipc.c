@@ -29,7 +29,8 @@
 #define LIBQB_FUNCTIONS(of)                                                                     \
 	of(qb_ipcs_create) of(qb_ipcs_poll_handlers_set) of(qb_ipcs_run) of(qb_ipcs_destroy)    \
 		of(qb_ipcs_request_rate_limit) of(qb_ipcs_response_send) of(qb_ipcs_event_send) \
-			of(qb_ipcs_context_set) of(qb_ipcs_context_get) of(qb_ipcs_connection_get_buffer_size)
+			of(qb_ipcs_context_set) of(qb_ipcs_context_get) of(qb_ipcs_connection_get_buffer_size) \
+ of(qb_ipcs_connection_stats_get_2)
 
 #define DECLARE(name) static __typeof__(name) *call_##name;
 LIBQB_FUNCTIONS(DECLARE)
@@ -77,6 +78,8 @@ struct ipc_connection { /* its index in ipc.connections is its number */
 	enum corosync_service service;
 	int refusal; /* errno from OUT_ACCEPT; 0: accepted */
 	bool held;   /* its requests are not being read */
+	bool reports_reads;
+	uint32_t unread; /* events that no IN_READ has reported yet */
 	qb_ipcs_connection_t *qb;
 	struct queued_event *first, *last;
 };
@@ -109,6 +112,7 @@ struct ipc_input { /* queued for ipc_next() */
 	struct ipc_input *next;
 	enum incoming_kind kind;
 	uint32_t connection;
+	uint32_t read_count;
 	size_t size;
 	unsigned char bytes[];
 };
@@ -181,6 +185,7 @@ static bool pop_input(struct ipc *ipc, struct incoming *incoming)
 		.node = connection->node,
 		.service = connection->service,
 		.connection = input->connection,
+		.read_count = input->read_count,
 		.data = input->size ? input->bytes : NULL,
 		.size = input->size,
 	};
@@ -596,9 +601,27 @@ static bool poll_sockets(struct ipc *ipc)
 	return true;
 }
 
+static void report_reads(struct ipc *ipc, struct ipc_connection *connection)
+{
+	struct qb_ipcs_connection_stats_2 *stats;
+
+	if (!connection->unread || connection->first || connection->phase != PHASE_OPEN)
+		return;
+	stats = call_qb_ipcs_connection_stats_get_2(connection->qb, 0);
+	if (stats && stats->event_q_length < connection->unread) {
+		queue_input(ipc, IN_READ, connection, NULL, 0);
+		ipc->last->read_count = connection->unread - stats->event_q_length;
+		connection->unread = stats->event_q_length;
+	}
+	free(stats);
+}
+
 bool ipc_next(struct ipc *ipc, struct incoming *incoming)
 {
 	flush_backlogs(ipc);
+	for (uint32_t i = 0; i < ipc->watch_count; i++) /* before the requests and hangups that followed them */
+		if (ipc->watches[i].kind == WATCH_CONNECTION)
+			report_reads(ipc, ipc->watches[i].connection);
 	do
 		run_jobs(ipc);
 	while (!ipc->first && poll_sockets(ipc));
@@ -624,8 +647,17 @@ static void decide_connection(struct ipc *ipc, struct ipc_connection *connection
 
 static void send_event(struct ipc *ipc, struct ipc_connection *connection, const void *bytes, size_t size)
 {
+	connection->unread += connection->reports_reads;
 	if (connection->first || is_full(call_qb_ipcs_event_send(connection->qb, bytes, size)))
 		append_backlog(ipc, connection, bytes, size);
+}
+
+/* The channels stay until libqb notices the hangup, so a response can still follow. */
+static void hang_up(struct ipc *ipc, const struct ipc_connection *connection)
+{
+	for (uint32_t i = 0; i < ipc->watch_count; i++)
+		if (ipc->watches[i].kind == WATCH_CONNECTION && ipc->watches[i].connection == connection)
+			shutdown(ipc->watches[i].fd, SHUT_RDWR);
 }
 
 /* Holds only the existing connections; later ones are served at once. */
@@ -659,6 +691,13 @@ void ipc_send(struct ipc *ipc, const struct outgoing *outgoing)
 		call_qb_ipcs_response_send(connection->qb, outgoing->data, outgoing->size);
 	else if (outgoing->kind == OUT_EVENT && connection && connection->phase == PHASE_OPEN)
 		send_event(ipc, connection, outgoing->data, outgoing->size);
+	else if (outgoing->kind == OUT_DROP && connection && connection->phase == PHASE_OPEN)
+		hang_up(ipc, connection);
+}
+
+void ipc_report_reads(struct ipc *ipc, uint32_t connection)
+{
+	ipc->connections[connection].reports_reads = true;
 }
 
 pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing)
@@ -869,6 +908,12 @@ pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing)
 	(void)ipc;
 	(void)outgoing;
 	return 0;
+}
+
+void ipc_report_reads(struct ipc *ipc, uint32_t connection)
+{
+	(void)ipc;
+	(void)connection;
 }
 
 int ipc_fd(const struct ipc *ipc)

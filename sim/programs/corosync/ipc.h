@@ -28,13 +28,15 @@ bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *error, s
 void ipc_close(struct ipc *ipc, uint32_t node);
 
 /*
- * Returns the next IN_CONNECT, IN_REQUEST or IN_CLOSE, without a time, or false if none is pending. Never blocks. The
+ * Returns the next IN_CONNECT, IN_REQUEST, IN_READ or IN_CLOSE, without a time, or false if none is pending. Never blocks. The
  * data is valid until the next ipc_*() call. A connecting client stays blocked in its *_initialize() until OUT_ACCEPT
  * is sent.
  */
 bool ipc_next(struct ipc *ipc, struct incoming *incoming);
-/* Handles OUT_ACCEPT, OUT_REPLY, OUT_EVENT and OUT_HOLD. Ignores other kinds, and closed connections. */
+/* Handles OUT_ACCEPT, OUT_REPLY, OUT_EVENT, OUT_HOLD and OUT_DROP. Ignores other kinds, and closed connections. */
 void ipc_send(struct ipc *ipc, const struct outgoing *outgoing);
+/* Requests IN_READ for this connection. */
+void ipc_report_reads(struct ipc *ipc, uint32_t connection);
 
 /* The recipient's pid in votesim's namespace; 0 if the output is not for a single connection. */
 pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing);

@@ -617,7 +617,9 @@ static void see_node(struct coverage_watch *watch, const struct observation *see
 
 static void see_news(struct coverage_watch *watch, const struct observation *seen, enum coverage_news news)
 {
-	fill_cell(watch, COVERAGE_LIBQUORUM, news, watch->scenario->clients[seen->client].model);
+	const struct scenario_client *client = &watch->scenario->clients[seen->client];
+
+	fill_cell(watch, COVERAGE_LIBQUORUM, news, client->real ? seen->model : client->model);
 }
 
 static void see_lists(struct coverage_watch *watch, const struct observation *seen)
@@ -650,6 +652,8 @@ static void see_libquorum(struct coverage_watch *watch, const struct observation
 		see_news(watch, seen, NEWS_ASKED);
 	} else if (seen->kind == OBSERVE_REPLY && seen->verb == VERB_TRACKSTART && seen->number == VQ_ERR_EXIST) {
 		see_news(watch, seen, NEWS_TRACK_AGAIN);
+	} else if (seen->kind == OBSERVE_REPLY && seen->verb == VERB_INITIALIZE && seen->program_plus_one) {
+		client->told = false; /* the client now stands for another connection */
 	}
 }
 

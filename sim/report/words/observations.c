@@ -112,7 +112,12 @@ static void put_call(const struct scenario *scenario, const struct step *step, F
 {
 	char name[WORDING_CLIENT_MAX], id[NODE_ROOM];
 
-	fprintf(to, " client %s", wording_client(scenario, step->client, name));
+	if (step->fault_programs.count) {
+		fputs(" program ", to);
+		put_printable(to, range_name(scenario->programs, step->fault_programs));
+	} else {
+		fprintf(to, " client %s", wording_client(scenario, step->client, name));
+	}
 	if (step->verb == VERB_SETVOTES || (step->verb == VERB_GETINFO && step->request.nodeid))
 		fprintf(to, " of %s", nodeid_called(scenario, step->request.nodeid, id));
 	if (step->verb == VERB_SETVOTES || step->verb == VERB_SETEXPECTED)
@@ -183,8 +188,10 @@ void wording_step(const struct scenario *scenario, uint32_t index, FILE *to)
 		if (step->has_down)
 			fprintf(to, " down %s s", fact_seconds(step->down_ns, text));
 	}
-	if (step->for_ns)
-		fprintf(to, " for %s s", fact_seconds(step->for_ns, text));
+	if (step->for_ns || step->fault_for_ns)
+		fprintf(to, " for %s s", fact_seconds(step->for_ns + step->fault_for_ns, text));
+	if (step->fault_nth)
+		fprintf(to, ", from call %u", step->fault_nth);
 	if (step->fault_repeats)
 		fprintf(to, ", %u times", step->fault_repeats + 1);
 }

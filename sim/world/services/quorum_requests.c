@@ -53,53 +53,63 @@ static void add_tracker(struct world *world, uint32_t connection)
 
 /* ---- events ---- */
 
-static void send_event(struct world *world, uint32_t connection, uint32_t id, unsigned char *bytes, size_t size)
+/* Frees the bytes and the notification's entries. */
+static void send_event(struct world *world, uint32_t connection, struct vq_notification notification,
+		       unsigned char *bytes)
 {
-	wire_set_header(bytes, id, size, VQ_OK);
-	connection_send_event(world, connection, bytes, size);
+	struct observation observation = {
+		.kind = OBSERVE_QUEUED, .notification = &notification, .model = model_of(world, connection)};
+
+	connection_observe(world, connection, observation);
+	connection_send_event(world, connection, bytes, wire_u32(bytes, 8));
+	observation.kind = OBSERVE_CALLBACK;
+	connection_observe(world, connection, observation);
+	free((void *)(uintptr_t)notification.entries);
 	free(bytes);
 }
 
-/* `at` must be aligned for uint32_t. */
-static uint32_t *ids_at(unsigned char *bytes, size_t at)
+/* Writes the ids of the entries that entry_is_listed() selects, and their number. Returns the offset after them. */
+static size_t write_ids(unsigned char *bytes, size_t count_at, size_t at, const struct vq_notification *notification,
+			uint32_t with, uint32_t without)
 {
-	return (uint32_t *)(void *)(bytes + at);
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < notification->count; i++)
+		if (entry_is_listed(&notification->entries[i], with, without))
+			wire_set_u32(bytes, at + sizeof(uint32_t) * count++, notification->entries[i].nodeid);
+	wire_set_u32(bytes, count_at, count);
+	return at + sizeof(uint32_t) * count;
 }
 
 static void send_quorum(struct world *world, uint32_t connection)
 {
-	uint32_t node = connection_of(world, connection)->node, model = model_of(world, connection);
-	const struct quorum_state *state = quorum_state_of(world, node);
-	size_t count_at = model ? 48 : 40;
-	unsigned char *bytes = allocate(count_at + 8 + 4 * world->node_count, 1);
-	uint32_t count = quorum_list_ids(world, node, QUORUM_REPORTED, ids_at(bytes, count_at + 4));
+	const uint32_t model = model_of(world, connection);
+	const struct vq_notification quorum = quorum_notification(world, connection_of(world, connection)->node, model);
+	const size_t count_at = model ? 48 : 40;
+	unsigned char *bytes = allocate(count_at + 8 + 4 * quorum.count, 1);
 
-	wire_set_u32(bytes, 24, state->primary);
+	wire_set_header(bytes, model ? QUORUM_MODEL_1 : QUORUM_MODEL_0,
+			write_ids(bytes, count_at, count_at + 4, &quorum, 0, 0) + 4, VQ_OK);
+	wire_set_u32(bytes, 24, quorum.quorate);
 	if (model)
-		wire_set_u32(bytes, 32, state->reported_ring.nodeid);
-	wire_set_u64(bytes, model ? 40 : 32, state->reported_ring.seq);
-	wire_set_u32(bytes, count_at, count);
-	send_event(world, connection, model ? QUORUM_MODEL_1 : QUORUM_MODEL_0, bytes, count_at + 8 + 4 * count);
+		wire_set_u32(bytes, 32, quorum.ring.nodeid);
+	wire_set_u64(bytes, model ? 40 : 32, quorum.ring.seq);
+	send_event(world, connection, quorum, bytes);
 }
 
 /* `with_changes` adds the lists of joined and left nodes. */
 static void send_nodelist(struct world *world, uint32_t connection, bool with_changes)
 {
-	static const enum quorum_list lists[] = {QUORUM_MEMBERS, QUORUM_JOINED, QUORUM_LEFT};
-	uint32_t node = connection_of(world, connection)->node;
-	const struct quorum_state *state = quorum_state_of(world, node);
-	unsigned char *bytes = allocate(64 + 3 * 4 * world->node_count, 1);
-	size_t at = 60;
+	const struct vq_notification list = quorum_nodelist(world, connection_of(world, connection)->node, with_changes);
+	unsigned char *bytes = allocate(64 + 3 * 4 * list.count, 1);
+	size_t at = write_ids(bytes, 40, 60, &list, 0, ENTRY_GONE);
 
-	wire_set_u32(bytes, 24, state->ring.nodeid);
-	wire_set_u64(bytes, 32, state->ring.seq);
-	for (uint32_t i = 0; i < (with_changes ? 3 : 1); i++) {
-		uint32_t count = quorum_list_ids(world, node, lists[i], ids_at(bytes, at));
-
-		wire_set_u32(bytes, 40 + 8 * i, count);
-		at += 4 * count;
-	}
-	send_event(world, connection, NODELIST, bytes, at + 4);
+	at = write_ids(bytes, 48, at, &list, ENTRY_JOINED, 0);
+	at = write_ids(bytes, 56, at, &list, ENTRY_LEFT, 0);
+	wire_set_header(bytes, NODELIST, at + 4, VQ_OK);
+	wire_set_u32(bytes, 24, list.ring.nodeid);
+	wire_set_u64(bytes, 32, list.ring.seq);
+	send_event(world, connection, list, bytes);
 }
 
 static void quorum_requests_sync(struct world *world, enum sync_news change, uint32_t node)
@@ -122,7 +132,7 @@ static void quorum_requests_primary(struct world *world, uint32_t node, bool quo
 
 /* ---- requests ---- */
 
-static void start_tracking(struct world *world, uint32_t connection, uint32_t flags)
+static int start_tracking(struct world *world, uint32_t connection, uint32_t flags)
 {
 	int error = track_order(world, connection) ? VQ_ERR_EXIST : VQ_OK;
 
@@ -133,7 +143,35 @@ static void start_tracking(struct world *world, uint32_t connection, uint32_t fl
 	}
 	if (error == VQ_OK && flags & (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY))
 		add_tracker(world, connection);
-	connection_respond_status(world, connection, TRACKSTART, error);
+	return error;
+}
+
+static void serve_call(struct world *world, uint32_t connection, enum quorum_request_id id, uint32_t flags)
+{
+	const enum verb verb = id == GETQUORATE ? VERB_GETQUORATE : id == TRACKSTART ? VERB_TRACKSTART : VERB_TRACKSTOP;
+	const uint32_t quorate = quorum_state_of(world, connection_of(world, connection)->node)->primary;
+	struct vq_reply reply = {.error = VQ_OK, .info.flags = quorate ? VQ_INFO_QUORATE : 0};
+	int injected;
+
+	connection_observe_call(world, connection, verb,
+				id == TRACKSTART ? &(struct vq_request){.op = VQ_OP_TRACKSTART, .flags = flags} : NULL);
+	injected = injected_error_of_request(world, connection, verb);
+	if (injected)
+		reply.error = injected;
+	else if (id == TRACKSTART)
+		reply.error = start_tracking(world, connection, flags);
+	else if (id == TRACKSTOP)
+		set_state(world, connection, model_of(world, connection), 0);
+	connection_observe(world, connection,
+			   (struct observation){.kind = OBSERVE_REPLY,
+						.verb = verb,
+						.number = (uint64_t)reply.error,
+						.reply = id == GETQUORATE ? &reply : NULL,
+						.model = model_of(world, connection)});
+	if (id == GETQUORATE)
+		connection_respond_u32(world, connection, id, reply.error, injected ? 0 : quorate);
+	else
+		connection_respond_status(world, connection, id, reply.error);
 }
 
 static void choose_model(struct world *world, uint32_t connection, uint32_t model)
@@ -154,24 +192,12 @@ static void quorum_request(struct world *world, uint32_t connection, const unsig
 		connection_respond_status(world, connection, 0, VQ_ERR_INVALID_PARAM);
 		return;
 	}
-	switch ((enum quorum_request_id)id) {
-	case GETQUORATE:
-		connection_respond_u32(world, connection, GETQUORATE, VQ_OK,
-				       quorum_state_of(world, connection_of(world, connection)->node)->primary);
-		break;
-	case TRACKSTART:
-		start_tracking(world, connection, wire_u32(bytes, 16));
-		break;
-	case TRACKSTOP:
-		set_state(world, connection, model_of(world, connection), 0);
-		connection_respond_status(world, connection, TRACKSTOP, VQ_OK);
-		break;
-	case INITIALIZE:
+	if (id == INITIALIZE)
 		connection_respond_u32(world, connection, 4, VQ_OK, TYPE_VOTEQUORUM);
-		break;
-	default:
+	else if (id == MODEL_INITIALIZE)
 		choose_model(world, connection, wire_u32(bytes, 16));
-	}
+	else
+		serve_call(world, connection, (enum quorum_request_id)id, wire_u32(bytes, 16));
 }
 
 const struct service_kind service_quorum = {

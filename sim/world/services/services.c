@@ -21,11 +21,14 @@ struct services_layout { /* offsets in the world's block */
 	size_t clients_at;                                          /* per scenario client: its connection */
 	size_t used_at;                                             /* high-water mark of connection numbers */
 	size_t sent_at;                                             /* per node: struct ring_position */
+	size_t faults_at, faults_bytes;
 	size_t state_at[SERVICE_COUNT], state_bytes[SERVICE_COUNT]; /* per node */
 };
 
 #define DETAIL_RESUME 0u  /* event detail: serve the connections that are waiting */
 #define DETAIL_SERVICE 1u /* plus the service number: service_event() */
+
+#define HOT_RETRY_DELAY_NS (100 * SCENARIO_MS)
 
 struct queued_request { /* in the pool */
 	uint32_t next;
@@ -111,7 +114,25 @@ static void schedule_resume(struct world *world, uint32_t node, uint64_t after_n
 				  (struct event){.a = node, .b = node_of(world, node)->boots});
 }
 
+/* Postpones the answer to a program that retries without a pause, so that time passes. Steps do not wait for it. */
+static bool delay_hot_retry(struct world *world, uint32_t number)
+{
+	const uint32_t node = connection_of(world, number)->node;
+
+	if (!injected_error_is_retried_hot(world, number))
+		return false;
+	world_reserve(world, 1, 0);
+	participant_event(world, &corosync_services, state_of(world)->now_ns + HOT_RETRY_DELAY_NS, true,
+			  (struct event){.a = node, .b = node_of(world, node)->boots});
+	return true;
+}
+
 /* ---- state and events of services ---- */
+
+void *injected_errors_state(const struct world *world)
+{
+	return world->block + layout_of(world)->faults_at;
+}
 
 void *service_node_state(const struct world *world, enum corosync_service service, uint32_t node)
 {
@@ -178,10 +199,23 @@ void connection_respond_u64(struct world *world, uint32_t connection, uint32_t i
 	connection_respond(world, connection, bytes, sizeof bytes);
 }
 
+void connection_drop(struct world *world, uint32_t connection)
+{
+	connection_of(world, connection)->is_dropped = 1;
+	send_output(world, OUT_DROP, connection, NULL, 0);
+}
+
+/* corosync does not see a dispatch, so a fault for it strikes at the event that causes one. */
 void connection_send_event(struct world *world, uint32_t connection, const void *bytes, size_t size)
 {
+	const struct step *fault = injected_error_take(world, connection, VERB_DISPATCH);
+
 	connection_counts(world, connection)->events++;
 	send_output(world, OUT_EVENT, connection, bytes, size);
+	if (!fault)
+		return;
+	connection_of(world, connection)->dispatch_fault = (uint32_t)(fault - world->scenario->steps) + 1;
+	connection_drop(world, connection);
 }
 
 void connection_defer_response(struct world *world, uint32_t connection)
@@ -303,7 +337,7 @@ static void receive_request(struct world *world, const struct incoming *input)
 	if (connection->phase == CONNECTION_FREE)
 		return;
 	request = copy_request(input->data, input->size);
-	if (!connection->queue_first && may_serve(world, connection))
+	if (!connection->queue_first && may_serve(world, connection) && !delay_hot_retry(world, input->connection))
 		serve_request(world, input->connection, request);
 	else
 		enqueue_request(world, input->connection, request);
@@ -312,31 +346,69 @@ static void receive_request(struct world *world, const struct incoming *input)
 
 /* ---- opening and closing ---- */
 
-static void free_connection(struct world *world, uint32_t number)
+static void free_connection(struct world *world, uint32_t number, enum client_phase client_phase)
 {
+	struct connection *connection = connection_of(world, number);
+
 	counts_end(world, number);
-	connection_of(world, number)->phase = CONNECTION_FREE;
+	connection->phase = CONNECTION_FREE;
+	if (connection->client != NONE)
+		client_of(world, connection->client)->phase = client_phase;
+}
+
+/* votequorum needs a client for each connection that it accepts. Otherwise only the scenario's programs get one. */
+static bool needs_client(const struct world *world, const struct connection *connection)
+{
+	const struct node_state *node = node_of(world, connection->node);
+
+	if (!node->up || (connection->service != SERVICE_VOTEQUORUM && connection->service != SERVICE_QUORUM))
+		return false;
+	return connection->program_plus_one || (connection->service == SERVICE_VOTEQUORUM && node->serves);
+}
+
+/* Returns 0, or the errno with which to refuse the connection. */
+static int open_service_connection(struct world *world, uint32_t number)
+{
+	const struct connection *connection = connection_of(world, number);
+	const struct service_kind *kind = kinds[connection->service];
+	const struct step *fault;
+	int error;
+
+	if (!node_of(world, connection->node)->up)
+		return ECONNREFUSED;
+	connection_observe_call(world, number, VERB_INITIALIZE, NULL);
+	if (!node_of(world, connection->node)->serves) {
+		connection_observe_result(world, number, VERB_INITIALIZE, VQ_ERR_TRY_AGAIN);
+		return EAGAIN;
+	}
+	fault = injected_error_take(world, number, VERB_INITIALIZE);
+	if (fault) {
+		injected_error_observe(world, number, VERB_INITIALIZE, fault);
+		connection_observe_result(world, number, VERB_INITIALIZE, fault->fault_error);
+		return fault_errno(fault->fault_error);
+	}
+	error = !kind ? ENOTSUP : kind->open ? kind->open(world, number) : 0;
+	if (!error)
+		connection_observe_result(world, number, VERB_INITIALIZE, VQ_OK);
+	return error;
 }
 
 static void accept_or_refuse(struct world *world, uint32_t number)
 {
 	struct connection *connection = connection_of(world, number);
-	const struct service_kind *kind = kinds[connection->service];
-	int error = 0;
+	int error;
 
 	connection->boots = node_of(world, connection->node)->boots;
 	connection->phase = CONNECTION_OPEN;
-	if (!node_of(world, connection->node)->up)
-		error = ECONNREFUSED;
-	else if (!node_of(world, connection->node)->serves)
-		error = EAGAIN;
-	else if (!kind)
-		error = ENOTSUP;
-	else if (kind->open)
-		error = kind->open(world, number);
+	if (needs_client(world, connection) && !connection_take_client(world, number) &&
+	    connection->service == SERVICE_QUORUM)
+		observe_node(world, OBSERVE_REMARK, connection->node, 0,
+			     "programs have too many libquorum connections on one node: the further ones are not "
+			     "checked, and get no faults");
+	error = open_service_connection(world, number);
 	connection = connection_of(world, number);
 	if (error)
-		free_connection(world, number);
+		free_connection(world, number, CLIENT_FINALIZED);
 	world_put(world, &(struct outgoing){.kind = OUT_ACCEPT,
 					    .node = connection->node,
 					    .service = (enum corosync_service)connection->service,
@@ -380,13 +452,23 @@ static void connect_program(struct world *world, const struct incoming *input)
 	if (number >= *used(world))
 		*used(world) = number + 1;
 	*connection_of(world, number) = (struct connection){
-		.node = input->node, .client = NONE, .phase = CONNECTION_PENDING, .service = (uint8_t)input->service};
+		.node = input->node, .client = NONE, .program_plus_one = input->is_of_program ? input->program + 1 : 0, .phase = CONNECTION_PENDING, .service = (uint8_t)input->service};
 	counts_begin(world, number, ++last_sent(world, input->node)->connections, input->data, input->size);
 	world_reserve_call(world);
-	if (is_responsive(world, input->node))
+	if (is_responsive(world, input->node) && !delay_hot_retry(world, number))
 		accept_when_ready(world, number);
 }
 
+static void observe_failed_dispatch(struct world *world, uint32_t number)
+{
+	const uint32_t step = connection_of(world, number)->dispatch_fault - 1;
+
+	connection_observe_call(world, number, VERB_DISPATCH, NULL);
+	injected_error_observe(world, number, VERB_DISPATCH, &world->scenario->steps[step]);
+	connection_observe_result(world, number, VERB_DISPATCH, VQ_ERR_LIBRARY);
+}
+
+/* The daemon cannot tell a client's exit from a call of finalize. */
 static void end_connection(struct world *world, uint32_t number)
 {
 	struct connection *connection = connection_of(world, number);
@@ -397,11 +479,15 @@ static void end_connection(struct world *world, uint32_t number)
 	drop_requests(world, connection);
 	world_reserve_call(world);
 	if (connection_of(world, number)->phase == CONNECTION_OPEN) {
+		if (connection_of(world, number)->dispatch_fault)
+			observe_failed_dispatch(world, number);
+		connection_observe_call(world, number, VERB_FINALIZE, NULL);
 		if (kind->close)
 			kind->close(world, number);
+		connection_observe_result(world, number, VERB_FINALIZE, VQ_OK);
 		stats_connection(world, number, false);
 	}
-	free_connection(world, number);
+	free_connection(world, number, CLIENT_FINALIZED);
 }
 
 static void services_input(struct world *world, const struct incoming *input)
@@ -415,6 +501,11 @@ static void services_input(struct world *world, const struct incoming *input)
 		break;
 	case IN_CLOSE:
 		end_connection(world, input->connection);
+		break;
+	case IN_READ:
+		if (connection_of(world, input->connection)->phase == CONNECTION_OPEN)
+			connection_observe(world, input->connection,
+					   (struct observation){.kind = OBSERVE_READ, .count = input->read_count});
 		break;
 	default:
 		break;
@@ -438,6 +529,9 @@ static size_t services_join(struct world *world, size_t at, void **own)
 	at += 2 * sizeof(uint32_t);
 	layout->sent_at = at;
 	at += world->node_count * sizeof(struct ring_position);
+	layout->faults_at = at = (at + 7) & ~(size_t)7;
+	layout->faults_bytes = injected_errors_size(world->scenario);
+	at += layout->faults_bytes;
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++) {
 		if (!kinds[i] || !kinds[i]->node_bytes)
 			continue;
@@ -454,6 +548,7 @@ static void services_hash(const struct world *world, XXH3_state_t *hash)
 	XXH3_128bits_update(hash, connection_of(world, 0), *used(world) * sizeof(struct connection));
 	XXH3_128bits_update(hash, client_slot(world, 0), world->client_count * sizeof(uint32_t));
 	XXH3_128bits_update(hash, last_sent(world, 0), world->node_count * sizeof(struct ring_position));
+	XXH3_128bits_update(hash, injected_errors_state(world), layout_of(world)->faults_bytes);
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++)
 		XXH3_128bits_update(hash, service_node_state(world, (enum corosync_service)i, 0),
 				    world->node_count * layout_of(world)->state_bytes[i]);
@@ -498,7 +593,7 @@ static void end_all(struct world *world, uint32_t node)
 		if (connection->phase == CONNECTION_FREE || connection->node != node)
 			continue;
 		drop_requests(world, connection);
-		free_connection(world, i);
+		free_connection(world, i, CLIENT_GONE);
 	}
 }
 
@@ -602,6 +697,7 @@ const struct participant corosync_services = {
 	.free = free,
 	.hash = services_hash,
 	.hear = services_node_event,
+	.step = injected_errors_arm,
 	.event = services_event,
 	.is_stale = is_stale,
 	.owns = services_own,

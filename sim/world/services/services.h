@@ -23,7 +23,9 @@ enum hold {
 struct connection {                       /* in the world's block, indexed by connection number */
 	uint32_t node;                    /* index */
 	uint32_t boots;                   /* identifies the daemon instance that accepted it */
-	uint32_t client;                  /* votequorum: the scenario client that represents it; else NONE */
+	uint32_t client;                  /* the scenario client that represents it, or NONE */
+	uint32_t program_plus_one;        /* 1 + the scenario's program that opened it; 0: unknown */
+	uint32_t dispatch_fault;          /* 1 + the `fault` step that has dropped it at an event; 0: none */
 	uint32_t state;                   /* private to the service: flags or a pool reference */
 	uint32_t queue_first, queue_last; /* queued requests, as pool references; 0: none */
 	uint32_t counts;                  /* pool reference of its struct connection_counts */
@@ -31,6 +33,8 @@ struct connection {                       /* in the world's block, indexed by co
 	uint8_t service;                  /* enum corosync_service */
 	uint8_t held;                     /* enum hold: why its requests are not served */
 	uint8_t response_pending;         /* see connection_defer_response() */
+	uint8_t is_dropped;               /* see connection_drop() */
+	uint8_t reserved[3];
 };
 
 struct connection_counts { /* in the pool */
@@ -82,6 +86,28 @@ struct connection_counts *connection_counts(const struct world *world, uint32_t 
 void counts_begin(struct world *world, uint32_t connection, uint32_t serial, const void *peer, size_t size);
 void counts_end(struct world *world, uint32_t connection);
 
+/* ---- connection_clients.c: connections to libvotequorum and libquorum, as observers see them ---- */
+enum client_library connection_library(const struct connection *connection);
+/* Binds an unused scenario client to the connection. False: there is none. */
+bool connection_take_client(struct world *world, uint32_t connection);
+/* Adds the node, the client and the program. These three do nothing for a connection without a client. */
+void connection_observe(struct world *world, uint32_t connection, struct observation observation);
+void connection_observe_call(struct world *world, uint32_t connection, enum verb verb,
+			     const struct vq_request *request);
+void connection_observe_result(struct world *world, uint32_t connection, enum verb verb, int error);
+
+/* ---- injected_errors.c ---- */
+size_t injected_errors_size(const struct scenario *scenario);
+/* At the start of every step. */
+void injected_errors_arm(struct world *world, const struct step *step);
+/* Counts a call. Returns the step of the fault that it gets, or NULL. */
+const struct step *injected_error_take(struct world *world, uint32_t connection, enum verb call);
+void injected_error_observe(struct world *world, uint32_t connection, enum verb call, const struct step *fault);
+/* Both for a request. Returns the error to respond with, or 0. LIBRARY also drops the connection. */
+int injected_error_of_request(struct world *world, uint32_t connection, enum verb call);
+/* Whether the connection's program keeps retrying an injected error without a pause. */
+bool injected_error_is_retried_hot(const struct world *world, uint32_t connection);
+
 /* ---- cmap.c: the node's totem settings if a client has changed them, else NULL ---- */
 const struct totem *cmap_totem(const struct world *world, uint32_t node);
 
@@ -107,11 +133,15 @@ void connection_respond_status(struct world *world, uint32_t connection, uint32_
 void connection_respond_u32(struct world *world, uint32_t connection, uint32_t id, int error, uint32_t value);
 void connection_respond_u64(struct world *world, uint32_t connection, uint32_t id, int error, uint64_t value);
 void connection_send_event(struct world *world, uint32_t connection, const void *bytes, size_t size);
+/* Hangs up. A response that follows at once still arrives. */
+void connection_drop(struct world *world, uint32_t connection);
 /* Sets or clears one reason to hold the requests of all current connections to a node's service. */
 void service_hold(struct world *world, enum corosync_service service, uint32_t node, enum hold reason, bool held);
 /* The response will be sent later. Further requests are queued until then. */
 void connection_defer_response(struct world *world, uint32_t connection);
 
+/* The zero-initialized injected_errors_size() bytes. */
+void *injected_errors_state(const struct world *world);
 void *service_node_state(const struct world *world, enum corosync_service service, uint32_t node);
 /* Schedules event(); dropped if the daemon exits first. A `timer` does not keep the cluster from settling. */
 void service_event(struct world *world, enum corosync_service service, uint32_t node, uint64_t time_ns, bool timer,

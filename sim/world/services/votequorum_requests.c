@@ -1,7 +1,4 @@
-/*
- * The votequorum service's requests and events (libvotequorum). A scenario client represents each connection, so
- * observers see its calls, replies and callbacks like any other's. An event counts as a callback when it is sent.
- */
+/* The votequorum service's requests and events (libvotequorum). */
 #include <errno.h>
 #include <string.h>
 
@@ -28,87 +25,28 @@ enum { /* response and event ids */
 #define EXTRA_EVENT_BYTES 48u
 #define EXTRA_RESPONSE_BYTES 32u
 
-/* ---- observations ---- */
-
 static enum verb verb_of(uint32_t op)
 {
 	return (enum verb)(VERB_GETINFO + op - VQ_OP_GETINFO);
 }
 
-static void observe_call(struct world *world, uint32_t client, enum verb verb, const struct vq_request *request)
-{
-	observe(world, &(struct observation){.kind = OBSERVE_CALL,
-					     .node = world->scenario->clients[client].node,
-					     .client = client,
-					     .verb = verb,
-					     .request = request});
-}
-
-static void observe_reply(struct world *world, uint32_t client, enum verb verb, const struct vq_reply *reply)
-{
-	observe(world, &(struct observation){.kind = OBSERVE_REPLY,
-					     .node = world->scenario->clients[client].node,
-					     .client = client,
-					     .verb = verb,
-					     .number = (uint64_t)reply->error,
-					     .reply = verb == VERB_GETINFO ? reply : NULL});
-}
-
-static void observe_notification(struct world *world, uint32_t client, enum observation_kind kind,
-				 const struct vq_notification *notification)
-{
-	observe(world, &(struct observation){.kind = kind,
-					     .node = world->scenario->clients[client].node,
-					     .client = client,
-					     .notification = notification});
-}
-
 /* ---- connections ---- */
 
-static uint32_t unused_client(const struct world *world, uint32_t node)
+static int votequorum_open(struct world *world, uint32_t number)
 {
-	for (uint32_t i = 0; i < world->client_count; i++)
-		if (world->scenario->clients[i].real && world->scenario->clients[i].node == node &&
-		    client_of(world, i)->phase != CLIENT_OPEN)
-			return i;
-	return NONE;
-}
+	const struct connection *connection = connection_of(world, number);
 
-static int votequorum_open(struct world *world, uint32_t connection)
-{
-	static const struct vq_reply ok = {.error = VQ_OK};
-	uint32_t node = connection_of(world, connection)->node, client = unused_client(world, node);
-
-	if (client == NONE)
+	if (connection->client == NONE)
 		return ENOSPC;
-	connection_bind_client(world, connection, client);
-	client_of(world, client)->phase = CLIENT_OPEN;
-	client_of(world, client)->boots = node_of(world, node)->boots;
-	observe_call(world, client, VERB_INITIALIZE, NULL);
-	core_open(world, node, client_of(world, client)->connection);
-	observe_reply(world, client, VERB_INITIALIZE, &ok);
+	core_open(world, connection->node, client_of(world, connection->client)->connection);
 	return 0;
 }
 
-/* The daemon cannot tell a client's exit from votequorum_finalize(). */
-static void votequorum_close(struct world *world, uint32_t connection)
+static void votequorum_close(struct world *world, uint32_t number)
 {
-	static const struct vq_reply ok = {.error = VQ_OK};
-	uint32_t client = connection_of(world, connection)->client;
+	const struct connection *connection = connection_of(world, number);
 
-	observe_call(world, client, VERB_FINALIZE, NULL);
-	core_close(world, connection_of(world, connection)->node, client_of(world, client)->connection);
-	client_of(world, client)->phase = CLIENT_FINALIZED;
-	observe_reply(world, client, VERB_FINALIZE, &ok);
-}
-
-static void votequorum_node_event(struct world *world, enum node_news change, uint32_t node)
-{
-	if (change != NODE_DIES && change != NODE_LOSES_POWER)
-		return;
-	for (uint32_t i = connection_next(world, SERVICE_VOTEQUORUM, node, NONE); i != NONE;
-	     i = connection_next(world, SERVICE_VOTEQUORUM, node, i))
-		client_of(world, connection_of(world, i)->client)->phase = CLIENT_GONE;
+	core_close(world, connection->node, client_of(world, connection->client)->connection);
 }
 
 /* ---- requests ---- */
@@ -157,7 +95,7 @@ static void respond(struct world *world, uint32_t connection, enum verb verb, co
 {
 	unsigned char bytes[INFO_BYTES] = {0};
 
-	observe_reply(world, connection_of(world, connection)->client, verb, reply);
+	connection_observe(world, connection, (struct observation){.kind = OBSERVE_REPLY, .verb = verb, .number = (uint64_t)reply->error, .reply = verb == VERB_GETINFO ? reply : NULL});
 	if (verb != VERB_GETINFO) {
 		connection_respond_status(world, connection, RESPONSE_STATUS, reply->error);
 		return;
@@ -170,14 +108,11 @@ static void respond(struct world *world, uint32_t connection, enum verb verb, co
 static void respond_extra_info(struct world *world, uint32_t connection, int error, struct vq_extra_info info)
 {
 	unsigned char bytes[EXTRA_RESPONSE_BYTES + VQ_EXTRA_INFO_MAX] = {0};
-	const uint32_t client = connection_of(world, connection)->client;
 
 	wire_set_header(bytes, RESPONSE_EXTRA_INFO, EXTRA_RESPONSE_BYTES + info.size, error);
 	wire_set_u32(bytes, 24, info.size);
 	memcpy(bytes + 28, info.bytes, info.size);
-	observe(world, &(struct observation){.kind = OBSERVE_REPLY,
-					     .node = world->scenario->clients[client].node,
-					     .client = client,
+	connection_observe(world, connection, (struct observation){.kind = OBSERVE_REPLY,
 					     .verb = VERB_GET_EXTRA_INFO,
 					     .number = (uint64_t)error,
 					     .data = bytes + 28,
@@ -185,9 +120,27 @@ static void respond_extra_info(struct world *world, uint32_t connection, int err
 	connection_respond(world, connection, bytes, EXTRA_RESPONSE_BYTES + info.size);
 }
 
+/* Gets the reply from the core, or from an injected fault. False: it comes later. */
+static bool ask_core(struct world *world, uint32_t connection, const struct vq_request *request,
+		     struct vq_reply *reply)
+{
+	const uint32_t node = connection_of(world, connection)->node, client = connection_of(world, connection)->client;
+	int injected, result;
+
+	connection_observe_call(world, connection, verb_of(request->op), request);
+	injected = injected_error_of_request(world, connection, verb_of(request->op));
+	if (injected && injected != VQ_ERR_NO_RESOURCES) {
+		reply->error = injected;
+		return true;
+	}
+	node_of(world, node)->queue_full = injected != 0;
+	result = daemon_request(world, node, client_of(world, client)->connection, request, reply);
+	node_of(world, node)->queue_full = 0;
+	return result == VQ_OK;
+}
+
 static void serve_extra_info(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
 {
-	const uint32_t client = connection_of(world, connection)->client;
 	struct vq_extra_info info = {.bytes = ""};
 	struct vq_extra_request request = {{.op = wire_u32(bytes, 0) + 1}, &info};
 	const bool is_set = request.head.op == VQ_OP_SET_EXTRA_INFO;
@@ -201,9 +154,7 @@ static void serve_extra_info(struct world *world, uint32_t connection, const uns
 		info = (struct vq_extra_info){.size = wire_u32(bytes, 16), .bytes = bytes + 20};
 	else
 		request.head.nodeid = wire_u32(bytes, 16);
-	observe_call(world, client, verb_of(request.head.op), &request.head);
-	ALWAYS(daemon_request(world, connection_of(world, connection)->node, client_of(world, client)->connection,
-			      &request.head, &reply) == VQ_OK);
+	ALWAYS(ask_core(world, connection, &request.head, &reply));
 	if (is_set)
 		respond(world, connection, VERB_SET_EXTRA_INFO, &reply);
 	else
@@ -212,7 +163,6 @@ static void serve_extra_info(struct world *world, uint32_t connection, const uns
 
 static void votequorum_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
 {
-	uint32_t node = connection_of(world, connection)->node, client = connection_of(world, connection)->client;
 	struct vq_request request = {0};
 	struct vq_reply reply = {0};
 
@@ -221,8 +171,7 @@ static void votequorum_request(struct world *world, uint32_t connection, const u
 		return;
 	}
 	read_request(bytes, &request);
-	observe_call(world, client, verb_of(request.op), &request);
-	if (daemon_request(world, node, client_of(world, client)->connection, &request, &reply) == VQ_OK)
+	if (ask_core(world, connection, &request, &reply))
 		respond(world, connection, verb_of(request.op), &reply);
 	else
 		connection_defer_response(world, connection);
@@ -293,7 +242,7 @@ void votequorum_notify(struct world *world, uint32_t client, const struct vq_not
 {
 	uint32_t connection = connection_of_client(world, client);
 
-	observe_notification(world, client, OBSERVE_QUEUED, notification);
+	connection_observe(world, connection, (struct observation){.kind = OBSERVE_QUEUED, .notification = notification});
 	if (notification->kind == VQ_QUORUM)
 		send_quorum(world, connection, notification);
 	else if (notification->kind == VQ_NODELIST)
@@ -302,7 +251,7 @@ void votequorum_notify(struct world *world, uint32_t client, const struct vq_not
 		send_extra_info(world, connection, notification);
 	else
 		send_expected_votes(world, connection, notification);
-	observe_notification(world, client, OBSERVE_CALLBACK, notification);
+	connection_observe(world, connection, (struct observation){.kind = OBSERVE_CALLBACK, .notification = notification});
 }
 
 const struct service_kind service_votequorum = {
@@ -310,5 +259,4 @@ const struct service_kind service_votequorum = {
 	.open = votequorum_open,
 	.close = votequorum_close,
 	.request = votequorum_request,
-	.node_event = votequorum_node_event,
 };

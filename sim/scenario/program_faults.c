@@ -1,0 +1,64 @@
+#include "sim/scenario/program_faults.h"
+
+#include "sim/scenario/fault_queue.h"
+
+const int documented_errors[DOCUMENTED_ERROR_COUNT] = {
+	VQ_ERR_TRY_AGAIN, VQ_ERR_INVALID_PARAM, VQ_ERR_ACCESS,        VQ_ERR_LIBRARY,
+	VQ_ERR_INTERRUPT, VQ_ERR_NOT_SUPPORTED, VQ_ERR_MESSAGE_ERROR, VQ_ERR_NO_MEMORY,
+};
+
+static bool sends_message(enum verb call)
+{
+	return call == VERB_SETEXPECTED || call == VERB_SETVOTES ||
+	       (call >= VERB_QDEVICE_REGISTER && call <= VERB_SET_EXTRA_INFO);
+}
+
+const char *program_fault_obstacle(enum verb call, int error)
+{
+	if (call == VERB_FINALIZE || call == VERB_FD_GET || call == VERB_CONTEXT_GET || call == VERB_CONTEXT_SET)
+		return "the library answers this call without corosync: use initialize, dispatch, or a request such "
+		       "as trackstart";
+	if (call == VERB_DISPATCH && error != VQ_ERR_LIBRARY)
+		return "corosync can make it fail only by closing the connection: use LIBRARY";
+	if (error == VQ_ERR_NO_RESOURCES && !sends_message(call))
+		return "a full totem queue affects only setexpected, setvotes and the calls of a quorum device: "
+		       "name one of these";
+	return NULL;
+}
+
+static const struct {
+	enum verb first, last;
+	int error;
+	const char *cause;
+} causes[] = {
+	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_TRY_AGAIN, "corosync is still starting"},
+	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_ACCESS, "corosync does not admit the program's user"},
+	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_NOT_SUPPORTED, "corosync has unloaded the service"},
+	{VERB_INITIALIZE, VERB_INITIALIZE, VQ_ERR_LIBRARY, "corosync is not running"},
+	{VERB_DISPATCH, VERB_GETQUORATE, VQ_ERR_LIBRARY, "corosync has exited, or has dropped the connection"},
+	{VERB_SETEXPECTED, VERB_SETVOTES, VQ_ERR_INVALID_PARAM, "the value does not fit the cluster's current votes"},
+	{VERB_QDEVICE_REGISTER, VERB_QDEVICE_REGISTER, VQ_ERR_TRY_AGAIN, "another registration is in progress"},
+	{VERB_QDEVICE_REGISTER, VERB_QDEVICE_REGISTER, VQ_ERR_ACCESS, "the configuration allows no quorum device"},
+	{VERB_QDEVICE_POLL, VERB_QDEVICE_MASTER_WINS, VQ_ERR_ACCESS, "the configuration allows no quorum device"},
+	{VERB_QDEVICE_POLL, VERB_QDEVICE_POLL, VQ_ERR_MESSAGE_ERROR, "the ring has changed since the last nodelist"},
+};
+
+const char *program_fault_cause(enum verb call, int error)
+{
+	for (size_t i = 0; i < sizeof causes / sizeof *causes && program_fault_is_possible(call, error); i++)
+		if (call >= causes[i].first && call <= causes[i].last && error == causes[i].error)
+			return causes[i].cause;
+	return NULL;
+}
+
+/* A program must not use up a fault that is meant for a client of the scenario's steps. */
+bool fault_reaches_node_programs(const struct scenario *scenario, const struct step *fault)
+{
+	if (!fault->fault_is_shared || !program_fault_is_possible(fault->fault_call, fault->fault_error))
+		return false;
+	for (uint32_t i = 0; i < scenario->step_count && !fault_is_only_for_programs(fault); i++)
+		if (verb_is_call(scenario->steps[i].verb) &&
+		    fault_sharer(scenario, scenario->steps[i].client) == fault->client)
+			return false;
+	return true;
+}

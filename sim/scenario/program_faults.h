@@ -1,0 +1,31 @@
+/* Which errors a `fault` step can inject into the calls of real programs, and which of them corosync really sends. */
+#ifndef SIM_SCENARIO_PROGRAM_FAULTS_H
+#define SIM_SCENARIO_PROGRAM_FAULTS_H
+
+#include "sim/scenario/scenario.h"
+
+/* The errors (enum vq_error) that the manual pages of libvotequorum and libquorum list for each call. */
+#define DOCUMENTED_ERROR_COUNT 8u
+extern const int documented_errors[DOCUMENTED_ERROR_COUNT];
+
+/* Why the unmodified libraries cannot be made to return this error; NULL if they can. VERB_NONE: any call. */
+const char *program_fault_obstacle(enum verb call, int error);
+
+static inline bool program_fault_is_possible(enum verb call, int error)
+{
+	return !program_fault_obstacle(call, error);
+}
+
+/* When corosync 3.1 returns a documented error from this call; NULL if it never does. */
+const char *program_fault_cause(enum verb call, int error);
+
+/* Whether no client of the scenario's own steps can get this fault. */
+static inline bool fault_is_only_for_programs(const struct step *fault)
+{
+	return fault->fault_programs.count || fault->fault_nth || fault->fault_for_ns;
+}
+
+/* Whether a fault that names only a node applies to the programs there. */
+bool fault_reaches_node_programs(const struct scenario *scenario, const struct step *fault);
+
+#endif

@@ -1,0 +1,125 @@
+#include "sim/scenario/read_fault.h"
+
+#include <string.h>
+
+#include "sim/scenario/program_faults.h"
+#include "sim/scenario/read_clients.h"
+#include "sim/scenario/read_programs.h"
+
+static enum verb read_fault_call(struct reader *reader, const struct tree *tree)
+{
+	const char *words[VERB_COUNT], *text = read_text(reader, tree, "call");
+	enum verb verb = verb_by_name(text);
+	uint32_t count = 0;
+
+	if (strcmp(text, "any") == 0)
+		return VERB_NONE;
+	if (verb != VERB_COUNT && verb_is_call(verb))
+		return verb;
+	for (uint32_t i = VERB_INITIALIZE; i <= VERB_GETQUORATE; i++)
+		words[count++] = verb_name((enum verb)i);
+	mistake_word(&reader->reading, tree->at, "library call", text, words, count);
+}
+
+/* Whatever a connection may bring, and NO_RESOURCES of totem's full queue. */
+static int read_fault_error(struct reader *reader, const struct tree *tree)
+{
+	int error = read_error(reader, tree, "error");
+
+	if (error != VQ_OK && error != VQ_ERR_NAME_NOT_FOUND)
+		return error;
+	mistake(&reader->reading, tree->at,
+		"error: %s is not a transport error: use TRY_AGAIN, INTERRUPT, NO_MEMORY, ACCESS, LIBRARY, "
+		"NOT_SUPPORTED, MESSAGE_ERROR, INVALID_PARAM, BAD_HANDLE, NOT_EXIST, EXIST, BUSY, TIMEOUT, TOO_BIG, "
+		"NAME_TOO_LONG, FAILED_OPERATION, NO_SPACE (/dev/shm is full), or NO_RESOURCES (the totem queue is "
+		"full)",
+		vq_error_name(error));
+}
+
+static void read_fault_extent(struct reader *reader, const struct fields *fields, struct step *step)
+{
+	const struct field *times = field(fields, "times"), *lasts = field(fields, "for"),
+			   *nth = field(fields, "nth");
+
+	if (times != NULL && lasts != NULL)
+		mistake(&reader->reading, lasts->tree->at, "'times' and 'for' in one fault: use only one of them");
+	if (lasts != NULL && lasts->number == 0)
+		expected(reader, lasts->tree, "for", "a duration above 0");
+	if ((lasts != NULL || nth != NULL) && field(fields, "client") != NULL)
+		mistake(&reader->reading, (lasts != NULL ? lasts : nth)->tree->at,
+			"%s: only a fault for real programs takes it: put the step before the client's call that is "
+			"to fail, and use 'times'",
+			lasts != NULL ? "for" : "nth");
+	if (times != NULL)
+		step->fault_repeats = (uint32_t)read_number(reader, times->tree, "times", 1, UINT32_MAX) - 1;
+	if (nth != NULL)
+		step->fault_nth = (uint32_t)read_number(reader, nth->tree, "nth", 1, UINT32_MAX);
+	step->fault_for_ns = lasts != NULL ? lasts->number : 0;
+}
+
+static void read_fault_programs(struct reader *reader, const struct fields *fields, struct step *step)
+{
+	static const char *const client_keys[] = {"client", "dispatch", "callbacks", "slow", "in_callback", "model"};
+	const struct tree *name = field(fields, "program")->tree;
+	const struct field *library = field(fields, "library"), *node = field(fields, "node");
+	const struct program_range programs = find_programs(reader, name);
+
+	if (node != NULL)
+		mistake(&reader->reading, node->tree->at,
+			"'node' and 'program' in one fault: for a single instance, write 'program: NAME@NODE'");
+	for (size_t i = 0; i < sizeof client_keys / sizeof *client_keys; i++)
+		if (field(fields, client_keys[i]) != NULL)
+			mistake(&reader->reading, field(fields, client_keys[i])->tree->at,
+				"%s: a fault for a program does not take it: remove it", client_keys[i]);
+	if (reader->scenario->programs[programs.first].node == SERVER_INDEX)
+		mistake(&reader->reading, name->at,
+			"program: %s runs on qnetd, which has no corosync: name a program on a node",
+			quoted(&reader->reading, name->text, name->size));
+	if (library != NULL) {
+		const enum client_library linked = read_library(reader, library);
+
+		if (step->fault_call != VERB_NONE && !library_has(linked, step->fault_call))
+			mistake(&reader->reading, library->tree->at, "library: lib%s has no function %s: remove 'library'",
+				client_library_name(linked), verb_name(step->fault_call));
+		step->fault_has_library = true;
+		step->fault_library = linked;
+	}
+	step->fault_programs = programs;
+}
+
+void read_fault(struct reader *reader, const struct tree *value, struct step *step)
+{
+	struct fields fields;
+	const char *obstacle;
+
+	fields_read(reader, &words_fault, value, &fields);
+	step->fault_call = VERB_NONE;
+	if (field(&fields, "call") != NULL)
+		step->fault_call = read_fault_call(reader, field(&fields, "call")->tree);
+	if (field(&fields, "program") != NULL)
+		read_fault_programs(reader, &fields, step);
+	else if (field(&fields, "node") != NULL)
+		step->client = client_use(reader, &fields, step->fault_call);
+	else
+		mistake(&reader->reading, fields.map->at, "fault: missing key 'node' or 'program'");
+	step->fault_error = read_fault_error(reader, field(&fields, "error")->tree);
+	step->fault_is_shared = field(&fields, "client") == NULL && !step->fault_programs.count;
+	read_fault_extent(reader, &fields, step);
+	obstacle = program_fault_obstacle(step->fault_call, step->fault_error);
+	if (obstacle != NULL && fault_is_only_for_programs(step))
+		mistake(&reader->reading, fields.map->at, "fault: cannot inject %s into %s of a real program: %s",
+			vq_error_name(step->fault_error),
+			step->fault_call == VERB_NONE ? "any call" : verb_name(step->fault_call), obstacle);
+}
+
+void assign_program_faults(struct reader *reader)
+{
+	const struct scenario *scenario = reader->scenario;
+	struct step *steps = (struct step *)(uintptr_t)scenario->steps;
+
+	for (struct step *step = steps; step < steps + scenario->step_count; step++)
+		for (uint32_t i = step->fault_programs.count ? scenario->client_count : 0; i-- > 0;)
+			if (scenario->clients[i].real &&
+			    scenario->clients[i].node == scenario->programs[step->fault_programs.first].node)
+				step->client = i;
+}

@@ -1,0 +1,11 @@
+/* Parses the step `fault`, for a client of the scenario or for real programs. */
+#ifndef SIM_SCENARIO_READ_FAULT_H
+#define SIM_SCENARIO_READ_FAULT_H
+
+#include "sim/scenario/reader.h"
+
+void read_fault(struct reader *reader, const struct tree *value, struct step *step);
+/* Call once the clients of real programs exist: gives each fault for a program the first of them on its node. */
+void assign_program_faults(struct reader *reader);
+
+#endif
