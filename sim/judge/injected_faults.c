@@ -67,8 +67,9 @@ static void warn_at_end(const struct judge *judge, struct queued_fault fault)
 								 : "the program made no further matching call",
 			       "check its call, times, for and nth, and put it before the step that causes the call");
 	else if (fault_is_only_for_programs(step))
-		warn_of_unused(judge, fault, "no program on the node made a further matching call",
-			       "'for' and 'nth' apply only to real programs: for a client of the scenario, use 'times'");
+		warn_of_unused(
+			judge, fault, "no program on the node made a further matching call",
+			"'for' and 'nth' apply only to real programs: for a client of the scenario, use 'times'");
 	else if (step->fault_is_shared && judge->scenario->program_count &&
 		 !fault_reaches_node_programs(judge->scenario, step))
 		warn_of_unused(judge, fault, "no client of the scenario made a further matching call",

@@ -79,7 +79,8 @@ static bool queue_output(struct backend *backend, const struct outgoing *outgoin
 	enum outgoing_kind kind = outgoing->kind;
 	struct queued_output *output, **end = &backend->outputs;
 
-	if (!backend->ipc || (kind != OUT_ACCEPT && kind != OUT_REPLY && kind != OUT_EVENT && kind != OUT_HOLD && kind != OUT_DROP))
+	if (!backend->ipc ||
+	    (kind != OUT_ACCEPT && kind != OUT_REPLY && kind != OUT_EVENT && kind != OUT_HOLD && kind != OUT_DROP))
 		return false;
 	output = allocate(1, sizeof *output + outgoing->size);
 	output->outgoing = *outgoing;

@@ -247,8 +247,7 @@ bool continues_step(const struct scenario *scenario, uint32_t step)
 	const struct step *now = &scenario->steps[step], *before = step > 0 ? now - 1 : NULL;
 
 	return before != NULL && uses_client(now->verb) && before->verb == now->verb && now->at.line != 0 &&
-	       !now->fault_programs.count &&
-	       before->at.line == now->at.line && before->at.column == now->at.column &&
+	       !now->fault_programs.count && before->at.line == now->at.line && before->at.column == now->at.column &&
 	       before->round == now->round &&
 	       scenario->clients[before->client].node < scenario->clients[now->client].node;
 }

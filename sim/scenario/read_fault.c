@@ -79,8 +79,9 @@ static void read_fault_programs(struct reader *reader, const struct fields *fiel
 		const enum client_library linked = read_library(reader, library);
 
 		if (step->fault_call != VERB_NONE && !library_has(linked, step->fault_call))
-			mistake(&reader->reading, library->tree->at, "library: lib%s has no function %s: remove 'library'",
-				client_library_name(linked), verb_name(step->fault_call));
+			mistake(&reader->reading, library->tree->at,
+				"library: lib%s has no function %s: remove 'library'", client_library_name(linked),
+				verb_name(step->fault_call));
 		step->fault_has_library = true;
 		step->fault_library = linked;
 	}

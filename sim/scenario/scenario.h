@@ -474,8 +474,8 @@ struct step {
 	struct program_range fault_programs; /* count 0: it names a node */
 	bool fault_has_library;              /* false: calls of either library */
 	enum client_library fault_library;
-	uint32_t fault_nth;                  /* the first matching call that fails, from 1; 0: not given */
-	uint64_t fault_for_ns;               /* instead of `times`; 0: not given */
+	uint32_t fault_nth;    /* the first matching call that fails, from 1; 0: not given */
+	uint64_t fault_for_ns; /* instead of `times`; 0: not given */
 
 	const struct ipc_step *ipc; /* on the node that nodes names */
 

@@ -26,11 +26,11 @@
 /* ---- libqb is loaded on demand, so that votesim runs without it ---- */
 
 #define LIBQB "libqb.so.100"
-#define LIBQB_FUNCTIONS(of)                                                                     \
-	of(qb_ipcs_create) of(qb_ipcs_poll_handlers_set) of(qb_ipcs_run) of(qb_ipcs_destroy)    \
-		of(qb_ipcs_request_rate_limit) of(qb_ipcs_response_send) of(qb_ipcs_event_send) \
+#define LIBQB_FUNCTIONS(of)                                                                                    \
+	of(qb_ipcs_create) of(qb_ipcs_poll_handlers_set) of(qb_ipcs_run) of(qb_ipcs_destroy)                   \
+		of(qb_ipcs_request_rate_limit) of(qb_ipcs_response_send) of(qb_ipcs_event_send)                \
 			of(qb_ipcs_context_set) of(qb_ipcs_context_get) of(qb_ipcs_connection_get_buffer_size) \
- of(qb_ipcs_connection_stats_get_2)
+				of(qb_ipcs_connection_stats_get_2)
 
 #define DECLARE(name) static __typeof__(name) *call_##name;
 LIBQB_FUNCTIONS(DECLARE)

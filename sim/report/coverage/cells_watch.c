@@ -42,12 +42,18 @@ struct coverage_watch {
 	struct watched_node *nodes;
 	struct watched_client *clients;
 	struct flag_observer *flags;
+	struct program_observer *programs;
 	uint32_t words;  /* of a set of nodes */
 	uint32_t *cells; /* owned */
 };
 
 #define NO_DISPATCH UINT32_MAX
 _Static_assert(COVERAGE_EVENT_COUNT <= 64, "events fit a mask");
+
+struct program_cells *coverage_program_cells(const uint32_t *cells)
+{
+	return (struct program_cells *)(uintptr_t)(cells + coverage_cell_count() + NEXT_BEHAVIOUR_COUNT);
+}
 
 static void *begin_coverage(const struct scenario *scenario, const void *settings)
 {
@@ -60,7 +66,9 @@ static void *begin_coverage(const struct scenario *scenario, const void *setting
 	watch->nodes = allocate(scenario->node_count, sizeof *watch->nodes);
 	watch->clients = allocate(scenario->client_count, sizeof *watch->clients);
 	_Static_assert(COVERAGE_BEHAVIOURS == COVERAGE_KIND_COUNT - 1, "next_behaviours[] continue the last table");
-	watch->cells = allocate(coverage_cell_count() + NEXT_BEHAVIOUR_COUNT, sizeof *watch->cells);
+	watch->cells = allocate(1, (coverage_cell_count() + NEXT_BEHAVIOUR_COUNT) * sizeof *watch->cells +
+					   scenario->program_count * sizeof(struct program_cells));
+	watch->programs = program_observer_new(scenario, coverage_program_cells(watch->cells));
 	watch->flags = flag_observer_new(scenario, watch->cells + coverage_table(COVERAGE_BEHAVIOURS)->first);
 	for (uint32_t i = 0; i < scenario->node_count; i++) {
 		watch->nodes[i].members = allocate(watch->words, sizeof(uint64_t));
@@ -77,6 +85,7 @@ static void *finish_coverage(void *ctx)
 	for (uint32_t i = 0; i < watch->scenario->node_count; i++)
 		free(watch->nodes[i].members);
 	flag_observer_free(watch->flags);
+	program_observer_free(watch->programs);
 	free(watch->nodes);
 	free(watch->clients);
 	free(watch);
@@ -669,6 +678,7 @@ static void coverage_observe(void *ctx, const struct world_view *view, const str
 	struct coverage_watch *watch = ctx;
 
 	flag_observe(watch->flags, view, seen);
+	program_observe(watch->programs, seen);
 	if (client_links_libquorum(watch->scenario, seen->client)) {
 		see_libquorum(watch, seen);
 		return;

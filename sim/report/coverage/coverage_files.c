@@ -180,11 +180,12 @@ void coverage_write_json(FILE *to, const struct coverage_total *total, const str
 	struct json json = {.to = to};
 
 	json_open(&json, NULL, '{');
-	json_number(&json, "format", 4); /* reports/coverage.schema.json */
+	json_number(&json, "format", 5); /* reports/coverage.schema.json */
 	json_number(&json, "runs", total->runs);
 	put_report(&json, places);
 	json_text(&json, "code", places->code);
 	put_sources(&json, total, places);
+	program_coverage_json(&json, &total->programs);
 	json_open(&json, "flags", '{');
 	put_share(&json, coverage_share(total, COVERAGE_BEHAVIOURS));
 	flag_report_json(&json, total);

@@ -26,6 +26,7 @@ void coverage_total_free(struct coverage_total *total)
 		free(total->cells[i].sources);
 	free(total->cells);
 	free(total->sources);
+	program_coverage_free(&total->programs);
 	*total = (struct coverage_total){0};
 }
 
@@ -88,6 +89,7 @@ void coverage_total_add(struct coverage_total *total, const struct run_result *r
 	bool is_checked = !violates_a_rule(result);
 
 	add_source(total, result->scenario);
+	program_coverage_add(&total->programs, result->scenario, coverage_program_cells(cells));
 	for (uint32_t i = 0; i < coverage_cell_count(); i++)
 		if (is_checked || coverage_kind_of(i) != COVERAGE_BEHAVIOURS)
 			add_cell(total, i, cells[i]);

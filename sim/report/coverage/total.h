@@ -7,6 +7,7 @@
 
 #include "sim/report/coverage/cells.h"
 #include "sim/report/coverage/flag_behaviours.h"
+#include "sim/report/coverage/program_coverage.h"
 #include "sim/stage/run.h"
 
 struct coverage_source { /* a scenario, all runs of its matrix */
@@ -25,6 +26,7 @@ struct coverage_total {
 	} * cells;     /* owned */
 	bool has_next; /* some run had `corosync: next` */
 	uint64_t next_counts[NEXT_BEHAVIOUR_COUNT];
+	struct program_coverage programs;
 };
 
 /* A rule that needs `corosync: next` lowers no figure of those who do not use that version. */

@@ -84,7 +84,8 @@ static size_t write_ids(unsigned char *bytes, size_t count_at, size_t at, const 
 static void send_quorum(struct world *world, uint32_t connection)
 {
 	const uint32_t model = model_of(world, connection);
-	const struct vq_notification quorum = quorum_notification(world, connection_of(world, connection)->node, model);
+	const struct vq_notification quorum =
+		quorum_notification(world, connection_of(world, connection)->node, model);
 	const size_t count_at = model ? 48 : 40;
 	unsigned char *bytes = allocate(count_at + 8 + 4 * quorum.count, 1);
 
@@ -100,7 +101,8 @@ static void send_quorum(struct world *world, uint32_t connection)
 /* `with_changes` adds the lists of joined and left nodes. */
 static void send_nodelist(struct world *world, uint32_t connection, bool with_changes)
 {
-	const struct vq_notification list = quorum_nodelist(world, connection_of(world, connection)->node, with_changes);
+	const struct vq_notification list =
+		quorum_nodelist(world, connection_of(world, connection)->node, with_changes);
 	unsigned char *bytes = allocate(64 + 3 * 4 * list.count, 1);
 	size_t at = write_ids(bytes, 40, 60, &list, 0, ENTRY_GONE);
 
@@ -148,13 +150,16 @@ static int start_tracking(struct world *world, uint32_t connection, uint32_t fla
 
 static void serve_call(struct world *world, uint32_t connection, enum quorum_request_id id, uint32_t flags)
 {
-	const enum verb verb = id == GETQUORATE ? VERB_GETQUORATE : id == TRACKSTART ? VERB_TRACKSTART : VERB_TRACKSTOP;
+	const enum verb verb = id == GETQUORATE   ? VERB_GETQUORATE
+			       : id == TRACKSTART ? VERB_TRACKSTART
+						  : VERB_TRACKSTOP;
 	const uint32_t quorate = quorum_state_of(world, connection_of(world, connection)->node)->primary;
 	struct vq_reply reply = {.error = VQ_OK, .info.flags = quorate ? VQ_INFO_QUORATE : 0};
 	int injected;
 
 	connection_observe_call(world, connection, verb,
-				id == TRACKSTART ? &(struct vq_request){.op = VQ_OP_TRACKSTART, .flags = flags} : NULL);
+				id == TRACKSTART ? &(struct vq_request){.op = VQ_OP_TRACKSTART, .flags = flags}
+						 : NULL);
 	injected = injected_error_of_request(world, connection, verb);
 	if (injected)
 		reply.error = injected;

@@ -18,9 +18,9 @@ static const struct service_kind *const kinds[SERVICE_COUNT] = {
 
 struct services_layout { /* offsets in the world's block */
 	size_t connections_at;
-	size_t clients_at;                                          /* per scenario client: its connection */
-	size_t used_at;                                             /* high-water mark of connection numbers */
-	size_t sent_at;                                             /* per node: struct ring_position */
+	size_t clients_at; /* per scenario client: its connection */
+	size_t used_at;    /* high-water mark of connection numbers */
+	size_t sent_at;    /* per node: struct ring_position */
 	size_t faults_at, faults_bytes;
 	size_t state_at[SERVICE_COUNT], state_bytes[SERVICE_COUNT]; /* per node */
 };
@@ -451,8 +451,12 @@ static void connect_program(struct world *world, const struct incoming *input)
 
 	if (number >= *used(world))
 		*used(world) = number + 1;
-	*connection_of(world, number) = (struct connection){
-		.node = input->node, .client = NONE, .program_plus_one = input->is_of_program ? input->program + 1 : 0, .phase = CONNECTION_PENDING, .service = (uint8_t)input->service};
+	*connection_of(world, number) =
+		(struct connection){.node = input->node,
+				    .client = NONE,
+				    .program_plus_one = input->is_of_program ? input->program + 1 : 0,
+				    .phase = CONNECTION_PENDING,
+				    .service = (uint8_t)input->service};
 	counts_begin(world, number, ++last_sent(world, input->node)->connections, input->data, input->size);
 	world_reserve_call(world);
 	if (is_responsive(world, input->node) && !delay_hot_retry(world, number))

@@ -95,7 +95,11 @@ static void respond(struct world *world, uint32_t connection, enum verb verb, co
 {
 	unsigned char bytes[INFO_BYTES] = {0};
 
-	connection_observe(world, connection, (struct observation){.kind = OBSERVE_REPLY, .verb = verb, .number = (uint64_t)reply->error, .reply = verb == VERB_GETINFO ? reply : NULL});
+	connection_observe(world, connection,
+			   (struct observation){.kind = OBSERVE_REPLY,
+						.verb = verb,
+						.number = (uint64_t)reply->error,
+						.reply = verb == VERB_GETINFO ? reply : NULL});
 	if (verb != VERB_GETINFO) {
 		connection_respond_status(world, connection, RESPONSE_STATUS, reply->error);
 		return;
@@ -112,11 +116,12 @@ static void respond_extra_info(struct world *world, uint32_t connection, int err
 	wire_set_header(bytes, RESPONSE_EXTRA_INFO, EXTRA_RESPONSE_BYTES + info.size, error);
 	wire_set_u32(bytes, 24, info.size);
 	memcpy(bytes + 28, info.bytes, info.size);
-	connection_observe(world, connection, (struct observation){.kind = OBSERVE_REPLY,
-					     .verb = VERB_GET_EXTRA_INFO,
-					     .number = (uint64_t)error,
-					     .data = bytes + 28,
-					     .size = info.size});
+	connection_observe(world, connection,
+			   (struct observation){.kind = OBSERVE_REPLY,
+						.verb = VERB_GET_EXTRA_INFO,
+						.number = (uint64_t)error,
+						.data = bytes + 28,
+						.size = info.size});
 	connection_respond(world, connection, bytes, EXTRA_RESPONSE_BYTES + info.size);
 }
 
@@ -124,7 +129,8 @@ static void respond_extra_info(struct world *world, uint32_t connection, int err
 static bool ask_core(struct world *world, uint32_t connection, const struct vq_request *request,
 		     struct vq_reply *reply)
 {
-	const uint32_t node = connection_of(world, connection)->node, client = connection_of(world, connection)->client;
+	const uint32_t node = connection_of(world, connection)->node,
+		       client = connection_of(world, connection)->client;
 	int injected, result;
 
 	connection_observe_call(world, connection, verb_of(request->op), request);
@@ -242,7 +248,8 @@ void votequorum_notify(struct world *world, uint32_t client, const struct vq_not
 {
 	uint32_t connection = connection_of_client(world, client);
 
-	connection_observe(world, connection, (struct observation){.kind = OBSERVE_QUEUED, .notification = notification});
+	connection_observe(world, connection,
+			   (struct observation){.kind = OBSERVE_QUEUED, .notification = notification});
 	if (notification->kind == VQ_QUORUM)
 		send_quorum(world, connection, notification);
 	else if (notification->kind == VQ_NODELIST)
@@ -251,7 +258,8 @@ void votequorum_notify(struct world *world, uint32_t client, const struct vq_not
 		send_extra_info(world, connection, notification);
 	else
 		send_expected_votes(world, connection, notification);
-	connection_observe(world, connection, (struct observation){.kind = OBSERVE_CALLBACK, .notification = notification});
+	connection_observe(world, connection,
+			   (struct observation){.kind = OBSERVE_CALLBACK, .notification = notification});
 }
 
 const struct service_kind service_votequorum = {

@@ -1,0 +1,36 @@
+/* The coverage of the user's programs over many runs: behaviours of the flags that they use, errors of their calls. */
+#ifndef SIM_REPORT_COVERAGE_PROGRAM_COVERAGE_H
+#define SIM_REPORT_COVERAGE_PROGRAM_COVERAGE_H
+
+#include <stdio.h>
+
+#include "sim/base/json_text.h"
+#include "sim/report/coverage/program_observer.h"
+
+struct covered_program {         /* all instances, in all scenarios that run the same executable under this name */
+	char *name, *executable; /* owned */
+	struct program_cells cells;
+};
+
+struct program_coverage {
+	struct covered_program *programs; /* owned: those that have connected, in the order of their first run */
+	uint32_t count;
+	bool has_candidates;   /* some run on the simulated corosync had a named program */
+	bool has_real_daemons; /* some run on real daemons had one; its calls cannot be observed */
+};
+
+struct program_share {
+	uint32_t covered, total;
+};
+
+/* `cells` has an element for each of the scenario's programs. */
+void program_coverage_add(struct program_coverage *coverage, const struct scenario *scenario,
+			  const struct program_cells *cells);
+void program_coverage_free(struct program_coverage *coverage);
+struct program_share program_coverage_share(const struct covered_program *program);
+/* Prints nothing if no scenario has a program. A brief report has one line for each. */
+void program_coverage_print(FILE *to, const struct program_coverage *coverage, bool is_brief);
+/* The key `programs` of coverage.json, if any has connected. */
+void program_coverage_json(struct json *json, const struct program_coverage *coverage);
+
+#endif
