@@ -58,6 +58,9 @@ static void warn_at_end(const struct judge *judge, struct queued_fault fault)
 {
 	const struct step *step = judge_step(judge, fault.step);
 
+	if (judge->scenario->program_count && !judge->view->has_programs(judge->view->world) &&
+	    (step->fault_programs.count || fault_reaches_node_programs(judge->scenario, step)))
+		return; /* lint starts no programs */
 	if (!uses_transport(step->fault_call))
 		warn_of_unused(judge, fault, "this call does not use the transport",
 			       "inject it into another call, or remove it");

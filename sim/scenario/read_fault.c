@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/scenario/advice.h"
 #include "sim/scenario/program_faults.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/read_programs.h"
