@@ -1970,8 +1970,8 @@ mappings:
         default: every node that has this client
       program:
         value: text
-        description: "A real program, in place of `node` and `client`. Each instance gets the fault; `app@2` names one. `library` limits it to one library."
-        examples: [app]
+        description: "A real program, in place of `node` and `client`. Each instance gets the fault; `agent@2` names one. `library` limits it to one library."
+        examples: [agent]
         manual: |
           A real program, in place of
           .Cm node

@@ -93,7 +93,7 @@ def test_the_schema_has_the_reader_s_keys(schema, vocabulary):
         mapping = mapping_of(schema, place)
         assert set(mapping["properties"]) == {*words, *vocabulary["aliases"].get(place, [])}, place
         with_aliases = [rule["oneOf"][0]["required"][0] for rule in mapping.get("allOf", []) if "oneOf" in rule]
-        implied = ["node"] if "client" in words else []
+        implied = ["node"] if "client" in words and "program" not in words else []
         assert {*mapping.get("required", []), *with_aliases, *implied} == {name for name, word in words.items() if word["required"]}, place
         assert mapping["additionalProperties"] is False, place
 
