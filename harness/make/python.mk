@@ -41,6 +41,7 @@ python-bundle:
 	$(quiet)$(INSTALL) -D -s $(call bundled,bin/votesim,votesim) '$(PACKAGE)/bundled/bin/votesim'
 	$(quiet)$(INSTALL) -D -s $(call bundled,libexec/votesim/votesim-agent,votesim-agent) '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'
 	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/libexec/votesim/campaign' sim/search/campaign/*.py sim/search/campaign/*.html
+	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/share/votesim/scenarios' scenarios/schema.json
 	$(quiet)$(call write_locations,'$(PACKAGE)',bundled/lib,bundled/bin)
 
 python-version:

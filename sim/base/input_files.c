@@ -28,6 +28,11 @@ void input_files_add(const char *path)
 		(void)texts_number(&paths, path, strlen(path) + 1);
 }
 
+const char *input_files_get(uint32_t number)
+{
+	return number < paths.count ? texts_get(&paths, number, &(size_t){0}) : NULL;
+}
+
 static bool is_same_inode(const struct stat *one, const struct stat *other)
 {
 	return S_ISREG(one->st_mode) && one->st_dev == other->st_dev && one->st_ino == other->st_ino;

@@ -6,11 +6,14 @@
 #define SIM_BASE_INPUT_FILES_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 void input_files_begin(void);
 void input_files_end(void);
 /* The file need not exist. "-" is standard input. */
 void input_files_add(const char *path);
+/* The path that was added as this number, from 0; NULL: there are fewer. */
+const char *input_files_get(uint32_t number);
 /* The name under which this file was added, whatever links lead to it; NULL: it is no input. */
 const char *input_files_find(const char *path);
 

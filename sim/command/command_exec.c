@@ -1,7 +1,9 @@
 /* votesim exec: runs one program on a node of a scenario. */
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/command/commands.h"
 #include "sim/command/interrupt.h"
@@ -12,6 +14,7 @@
 #include "sim/command/real_corosync.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/stage/collect.h"
 #include "sim/stage/referenced_files.h"
 #include "sim/report/terminal/table.h"
@@ -28,8 +31,9 @@ struct exec_command {
 	const char *node; /* id or name; NULL: not given */
 	const char *step; /* step number; NULL: not given */
 	bool verbose, waits;
-	char **arguments;   /* the program and its arguments */
-	char *command_line; /* the whole command, quoted for a shell */
+	char **arguments;                       /* the program and its arguments */
+	char *command_line;                     /* the whole command, quoted for a shell */
+	char here[PATH_MAX], program[PATH_MAX]; /* the current directory; a program found from there */
 };
 
 static int parse_exec_option(void *ctx, const struct option_given *given)
@@ -90,9 +94,58 @@ static int parse_exec(struct exec_command *command, int argc, char **argv)
 	return status;
 }
 
+/* ---- paths on the command line ---- */
+
+enum { FOUND_HERE = 1, FOUND_ONLY_BESIDE_SCENARIO = 2 };
+
+static uint32_t locate_word(const struct scenario *scenario, const char *word, size_t size)
+{
+	char *path = text_format("%.*s", (int)size, word), *beside = beside_scenario(scenario, path);
+	uint32_t found = 0;
+
+	if (size && *path != '/' && strcmp(path, beside) != 0)
+		found = access(path, F_OK) == 0     ? FOUND_HERE
+			: access(beside, F_OK) == 0 ? FOUND_ONLY_BESIDE_SCENARIO
+						    : 0;
+	free(beside);
+	free(path);
+	return found;
+}
+
+/* An argument may be a file's name, or a shell command that contains some. */
+static uint32_t locate_argument(const struct scenario *scenario, const char *argument)
+{
+	uint32_t found = locate_word(scenario, argument, strlen(argument));
+
+	for (size_t size = 0; *(argument += strspn(argument, SHELL_SEPARATORS)); argument += size) {
+		size = strcspn(argument, SHELL_SEPARATORS);
+		found |= locate_word(scenario, argument, size);
+	}
+	return found;
+}
+
+/* The current directory if the command's files are found from there, else the scenario's. */
+static const char *choose_directory(struct exec_command *command, const struct scenario *scenario)
+{
+	char *program = command->arguments[0];
+	const uint32_t of_program = strchr(program, '/') ? locate_word(scenario, program, strlen(program)) : 0;
+	uint32_t found = of_program;
+
+	for (char **argument = command->arguments + 1; *argument; argument++)
+		found |= locate_argument(scenario, *argument);
+	if (!getcwd(command->here, sizeof command->here))
+		return ".";
+	if (found == FOUND_HERE)
+		return command->here;
+	if (of_program == FOUND_HERE &&
+	    snprintf(command->program, PATH_MAX, "%s/%s", command->here, program) < PATH_MAX)
+		command->arguments[0] = command->program;
+	return ".";
+}
+
 /* ---- the run ---- */
 
-static int add_program(const struct exec_command *command, const struct scenario *from, struct scenario *to)
+static int add_program(struct exec_command *command, const struct scenario *from, struct scenario *to)
 {
 	bool on_server = strcmp(command->node, "qnetd") == 0 && scenario_has_server(from);
 	int node = on_server ? 0 : scenario_find_node(from, command->node);
@@ -104,7 +157,6 @@ static int add_program(const struct exec_command *command, const struct scenario
 		.trigger = command->step || on_server ? PROGRAM_WITH_STEP : PROGRAM_WITH_NODE,
 		.step = (uint32_t)step,
 		.arguments = (const char *const *)command->arguments,
-		.directory = ".",
 		.user = command->user,
 	};
 
@@ -113,6 +165,7 @@ static int add_program(const struct exec_command *command, const struct scenario
 	if (step < 0)
 		return usage_error("--step %s: the scenario has steps 0 to %s", command->step,
 				   step_number(from, from->step_count - 1, last));
+	program.directory = choose_directory(command, from);
 	program.node = on_server ? SERVER_INDEX : (uint32_t)node;
 	scenario_add_program(from, &program, to);
 	referenced_files_add(to);

@@ -93,13 +93,23 @@ static void print_json(const struct scenario *scenario, const struct lint_warnin
 	putchar('\n');
 }
 
+/* Later lines are indented, so that each warning begins one line. */
+static void print_indented(FILE *to, const char *text)
+{
+	char *shown = printable_lines_copy(text);
+
+	for (const char *at = shown; *at; at++)
+		fprintf(to, *at == '\n' ? "%c    " : "%c", *at);
+	free(shown);
+}
+
 static void print_line(FILE *to, const struct scenario *scenario, const struct lint_warning *warning)
 {
 	put_printable_first(to, scenario->path);
 	fprintf(to, ":%u:%u: warning: ", warning->at.line, warning->at.column);
-	put_printable(to, warning->what);
-	fputs("; ", to);
-	put_printable(to, warning->instead);
+	print_indented(to, warning->what);
+	fputs(strchr(warning->what, '\n') ? "\n    " : "; ", to);
+	print_indented(to, warning->instead);
 	fprintf(to, " [%s]\n", lint_id(warning->check));
 }
 

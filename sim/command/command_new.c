@@ -11,6 +11,7 @@
 #include "sim/command/commands.h"
 #include "sim/command/new_behaviours.h"
 #include "sim/command/new_cell.h"
+#include "sim/command/new_file_text.h"
 #include "sim/command/options.h"
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
@@ -194,10 +195,12 @@ static int write_first(const struct new_command *command)
 	first.cluster = &set.scenarios[0];
 	status = cluster_file_starts(command->conf, first.cluster);
 	text = status ? NULL : starter_write(&first, message, sizeof message);
-	if (text)
+	if (text) {
+		text = new_file_text(text, first.path);
 		status = put_made(command->output, command->force, text);
-	else if (status == 0)
+	} else if (status == 0) {
 		status = usage_error("%s", message);
+	}
 	free(text);
 	scenario_free(&set);
 	return status;
@@ -222,6 +225,7 @@ int command_new(int argc, char **argv)
 		fprintf(stderr, "votesim: %s\n", message);
 		return EXIT_USAGE;
 	}
+	text = new_file_text(text, "");
 	status = put_made(command.output, command.force, text);
 	free(text);
 	return status;

@@ -132,6 +132,14 @@ uint32_t corosync_features(const char *program)
 	return facts_of(program).features;
 }
 
+const char *corosync_version(const char *program)
+{
+	static struct build_facts facts;
+
+	facts = facts_of(program);
+	return facts.version;
+}
+
 bool corosync_is_supported(const char *program, char *why, size_t why_size)
 {
 	const struct build_facts facts = facts_of(program);

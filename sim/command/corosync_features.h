@@ -11,6 +11,8 @@
  * before any other thread starts.
  */
 uint32_t corosync_features(const char *program);
+/* The version that it prints, or "", until the next call. Asks the program as above. */
+const char *corosync_version(const char *program);
 /* False: it prints a version that votesim cannot check, and `why` has the error. Asks the program as above. */
 bool corosync_is_supported(const char *program, char *why, size_t why_size);
 

@@ -5,11 +5,13 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/new_file.h"
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
+#include "sim/command/new_file_text.h"
 #include "sim/command/output.h"
 #include "sim/command/overwrite.h"
 #include "sim/report/coverage/flag_behaviours.h"
@@ -58,6 +60,7 @@ static int generate(struct behaviour_job *job, const char *behaviour)
 		file->text = sketch_write(&sketch, message, sizeof message);
 	if (!file->text)
 		return usage_error("%s", message);
+	file->text = new_file_text(file->text, "");
 	file->path = text_format("%s%s%s.yaml", job->directory, ends_with_slash(job->directory) ? "" : "/",
 				 flag_behaviours[index].name);
 	return 0;
@@ -83,17 +86,11 @@ static int generate_all(struct behaviour_job *job, const char *list)
 
 static bool has_text(const char *path, const char *text)
 {
+	char there[16384];
 	struct stat status;
-	FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? fopen(path, "re") : NULL;
-	bool is_same;
 
-	if (!file)
-		return false;
-	while (*text && fgetc(file) == (unsigned char)*text)
-		text++;
-	is_same = !*text && fgetc(file) == EOF;
-	(void)fclose(file);
-	return is_same;
+	return stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
+	       strcmp(without_schema_line(read_file_once(path, there, sizeof there)), without_schema_line(text)) == 0;
 }
 
 static int check_existing(struct behaviour_file *file, bool force)

@@ -91,6 +91,7 @@ OPTION(ONLY, "only", 0, TEXT("NAME"), 1, RUN | EXEC | SHRINK | REPLAY,
 	"several times")
 OPTION(TAG, "tag", 0, TEXT("TAG"), 4, RUN,
 	"select the scenarios with this tag; accepts * and ?; may be repeated; with --only, a run must match both")
+OPTION(SKIP_TAG, "skip-tag", 0, TEXT("TAG"), 6, RUN, "leave out the scenarios with this tag; accepts * and ?; may be repeated")
 OPTION(LIST, "list", 0, NOTHING, 4, RUN, "print the selected runs, one per line, and run nothing; -v adds files and tags")
 OPTION(FAIL_FAST, "fail-fast", 'x', NOTHING, 4, RUN, "stop at the first run that fails")
 OPTION(TWICE, "twice", 0, NOTHING, 4, RUN, "run each scenario again, and fail at the first event that differs")

@@ -51,6 +51,8 @@ static int reject(struct votesim *sim)
 {
 	if (session_scenario(sim->session)->strict)
 		simulation_fail(sim);
+	else if (!sim->rejected)
+		sim->rejected = text_copy(sim->error);
 	return VOTESIM_INVALID;
 }
 
@@ -168,6 +170,7 @@ static void destroy(struct votesim *sim)
 		session_close(sim->session);
 	free(sim->call.entries);
 	free(sim->misuse);
+	free(sim->rejected);
 	free(sim->error);
 	free(sim->returned);
 	free(sim);
@@ -306,6 +309,11 @@ int votesim_close(struct votesim *sim)
 	if (!enter(sim))
 		return VOTESIM_INVALID;
 	status = save_if_wanted(sim, finish(sim, false));
+	if (sim->rejected)
+		fprintf(stderr,
+			"votesim: warning: this was rejected, and the test went on without it ('strict: true' makes "
+			"that a failure): %s\n",
+			sim->rejected);
 	set_thread_error(status ? sim->error : "", VOTESIM_QUIET);
 	destroy(sim);
 	return library_unlock_with(status);
@@ -510,7 +518,13 @@ uint64_t votesim_now_ns(struct votesim *sim)
 
 const char *votesim_error(struct votesim *sim)
 {
-	return enter(sim) ? leave_with(sim, text_copy(sim->error ? sim->error : "")) : thread_error;
+	if (!enter(sim))
+		return thread_error;
+	if (sim->flags & VOTESIM_QUIET && sim->rejected && sim->error && strcmp(sim->rejected, sim->error) == 0) {
+		free(sim->rejected); /* the caller reports it */
+		sim->rejected = NULL;
+	}
+	return leave_with(sim, text_copy(sim->error ? sim->error : ""));
 }
 
 const char *votesim_notes(struct votesim *sim)

@@ -22,6 +22,7 @@ struct votesim {
 	uint32_t failures_reported;
 	bool is_stuck_reported, is_finished, has_failed;
 	char *misuse;           /* the first error of the test that fails the session, or NULL */
+	char *rejected;         /* the first error that the test may have ignored, or NULL */
 	char *error, *returned; /* the strings that the caller may hold */
 	struct {                /* of the libvotequorum or libquorum call in progress */
 		const struct client_handle *caller;

@@ -58,7 +58,8 @@ struct votesim *votesim_open_core(const char *scenario, unsigned int flags, cons
 /*
  * Runs the final checks, and frees the simulation. Returns VOTESIM_FAILED if any expectation or rule has failed since it was
  * opened. Handles that are still open then return CS_ERR_LIBRARY, as if their daemon had died. If $VOTESIM_SAVE names a
- * directory, the session is saved there as a scenario.
+ * directory, the session is saved there as a scenario. It prints the first rejected step again; with VOTESIM_QUIET, only
+ * one whose error the caller has not read.
  */
 int votesim_close(struct votesim *sim);
 

@@ -64,7 +64,7 @@ void collection_error(struct collection *collection, const char *path, const cha
 	free(message);
 }
 
-static bool is_scenario_name(const char *name)
+bool is_scenario_name(const char *name)
 {
 	const char *dot = strrchr(name, '.');
 

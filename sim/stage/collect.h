@@ -56,6 +56,8 @@ const char *message_without_position(const char *message, const char *path);
 void collection_error(struct collection *collection, const char *path, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 void collection_skip(struct collection *collection, const struct scenario *scenario, const char *reason);
+/* Is a file of this name, found in a directory, read as a scenario? */
+bool is_scenario_name(const char *name);
 /* The paths of the files only; collection_free() it. */
 void collect_files(struct collection *collection, char *const *paths, int path_count);
 void collection_free(struct collection *collection);

@@ -8,10 +8,7 @@
 #include "sim/base/input_files.h"
 #include "sim/base/text.h"
 
-#define SHELL_SEPARATORS " \t\n;&|<>()'\"`="
-
-/* Resolves a path from the directory of the scenario's file. */
-static char *beside_scenario(const struct scenario *scenario, const char *path)
+char *beside_scenario(const struct scenario *scenario, const char *path)
 {
 	const char *slash = strrchr(scenario->path, '/');
 
@@ -43,8 +40,7 @@ static void add_argument(const char *directory, const char *argument)
 static void add_program(const struct scenario *scenario, const struct scenario_program *program)
 {
 	const char *given = program->directory ? program->directory : ".";
-	/* The program of votesim exec starts in the current directory. */
-	char *directory = program->trigger == PROGRAM_BY_STEP ? beside_scenario(scenario, given) : text_copy(given);
+	char *directory = beside_scenario(scenario, given);
 
 	for (const char *const *argument = program->arguments; *argument; argument++)
 		add_argument(strcmp(directory, ".") == 0 ? "" : directory, *argument);

@@ -4,7 +4,11 @@
 
 #include "sim/scenario/scenario.h"
 
+#define SHELL_SEPARATORS " \t\n;&|<>()'\"`="
+
 /* Adds the CIB, the agents, and each word of the programs' command lines to sim/base/input_files.h. */
 void referenced_files_add(const struct scenario *scenario);
+/* Resolves a path from the directory of the scenario's file. The caller frees it. */
+char *beside_scenario(const struct scenario *scenario, const char *path);
 
 #endif

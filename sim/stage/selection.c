@@ -12,6 +12,8 @@
 
 #define CANDIDATES_SHOWN 8u
 
+const char selection_skip_reason[] = "it has a tag that --skip-tag leaves out";
+
 /* ---- matching ---- */
 
 /* As fnmatch(), but brackets are plain text: they are part of the names of a matrix's runs. */
@@ -266,6 +268,23 @@ static void mark_names(const struct selection *selection, struct collection *col
 	free(unseeded);
 }
 
+/* A tag that nothing has is no error: the same job may run on directories with and without it. */
+static void skip_tagged(const struct selection *selection, struct collection *collection)
+{
+	bool *tagged = allocate(collection->run_count, sizeof *tagged);
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < selection->skipped_tag_count; i++)
+		(void)mark_tag(collection, selection->skipped_tags[i], tagged);
+	for (uint32_t i = 0; i < collection->run_count; i++)
+		if (tagged[i])
+			collection_skip(collection, collection->runs[i], selection_skip_reason);
+		else
+			collection->runs[kept++] = collection->runs[i];
+	collection->run_count = kept;
+	free(tagged);
+}
+
 void selection_apply(const struct selection *selection, struct collection *collection, const char *path)
 {
 	const bool all_read = collection->mistakes == 0;
@@ -283,6 +302,7 @@ void selection_apply(const struct selection *selection, struct collection *colle
 	if (!kept && collection->run_count && !collection->mistakes)
 		report_disjoint(collection, path, named);
 	collection->run_count = kept;
+	skip_tagged(selection, collection);
 	collection->bad_selection = all_read && collection->mistakes;
 	free(tagged);
 	free(named);

@@ -10,8 +10,13 @@ struct selection {
 	uint32_t name_count;
 	const char **tags; /* with the same wildcards */
 	uint32_t tag_count;
+	const char **skipped_tags; /* likewise: a selected run that has one is skipped */
+	uint32_t skipped_tag_count;
 	bool accepts_seeds; /* "name [seed 7]" selects the run, and adds to collection.named_seeds */
 };
+
+/* The reason of each run that is skipped for its tag. */
+extern const char selection_skip_reason[];
 
 /*
  * Keeps the selected runs. A name or a tag that matches nothing is an error, which is attributed to `path`, unless a

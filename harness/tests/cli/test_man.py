@@ -71,6 +71,11 @@ def test_quotes_do_not_nest(path):
         assert not re.findall(r"^\.(?:It|Pq) Ql .*\bQl .*", file.read(), re.M)
 
 
+def test_an_optional_value_ends_its_bracket():
+    """`Op` encloses the rest of the line, which in a heading has other options."""
+    assert not re.findall(r"^\.It .* Op .* , .*", page("votesim.1"), re.M)
+
+
 @pytest.mark.needs("mandoc")
 @pytest.mark.parametrize("path", PAGES, ids=os.path.basename)
 def test_pages_are_well_formed(path):

@@ -91,7 +91,7 @@ def test_where_columns_do_not_fit_rings_are_listed(program, tmp_path):
 def test_the_width_of_the_terminal_is_kept(program, tmp_path, columns, nodes):
     text = at_terminal(program, tmp_path, ["run", "-v", scenario(tmp_path, nodes)], columns)
     plain = re.sub(r"\x1b\[[0-9;]*m", "", text).splitlines()
-    body = plain[: next(i for i, line in enumerate(plain) if line.startswith("held"))]
+    body = plain[: next(i for i, line in enumerate(plain) if line.startswith("passed"))]
     assert body and max(map(len, body)) <= columns
     assert ("time s" in "\n".join(body)) == (13 + 8 * nodes <= columns)
 

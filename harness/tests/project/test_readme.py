@@ -14,7 +14,7 @@ import pytest
 
 from harness.tools.documented import find, synopsis, table
 from harness.tools.documented.run import check_outputs, input_names, run
-from harness.tools.generate.documents import DOCUMENTS, blocks, console_commands, needs_corosync, needs_pacemaker, prepare_directory, read, shell
+from harness.tools.generate.documents import DOCUMENTS, blocks, console_commands, console_shell, needs_corosync, needs_pacemaker, prepare_directory, read
 from harness.support import ROOT, missing, need
 
 SECONDS = re.compile(r"\d+(\.\d+)?( to \d+)? s\b")
@@ -66,13 +66,14 @@ def searches(document: str) -> bool:
 
 def plain(text: str, document: str) -> list[str]:
     """Durations with Pacemaker depend on its version, and they move the line breaks."""
+    text = re.sub(r"(?<=real corosync daemons, version )\S+", "installed", text)
     return SECONDS.sub("N s", " ".join(text.split())).split() if needs_pacemaker(document) else text.splitlines()
 
 
 def type_in(lines: list[tuple[str, str]], desk, document: str) -> None:
     status = 0
     for command, shown in lines:
-        done = shell(f"(exit {status}); {command}", desk)
+        done = console_shell(document, f"(exit {status}); {command}", desk)
         status = done.returncode
         assert plain(done.stdout, document) == plain(shown, document), command
         if status != 128 + signal.SIGPIPE:  # head has read enough

@@ -98,7 +98,7 @@ def test_the_first_line_is_one_figure_and_untried_flags_are_listed(program, tmp_
         "  CURRENT               0 of 7   not exercised",
         "  CHANGES               2 of 11  missing: changes-join, changes-quorum-lost and 7 more",
         "  CHANGES_ONLY          0 of 11  not exercised"]
-    assert "votesim new --behaviour all -o flag-gaps/\n" in output
+    assert "to close all 41 gaps: votesim new --behaviour current-snapshot," in output
     assert [data["flags"][key] for key in ("filled", "cells", "permille")] == [2, 43, 46]
     done = votesim(program, "run", "--coverage-min", "flags=100", "changes.yaml", cwd=tmp_path)
     assert done.returncode == 1 and "coverage of flags is 4.6 % (2 of 43), below the required 100.0 %" in done.stderr
@@ -127,7 +127,7 @@ def test_two_commands_reach_full_coverage_from_an_empty_directory(program, tmp_p
     assert done.returncode == 0 and "flag coverage: 100.0 % (43 of 43" in done.stdout
 
 
-@pytest.mark.parametrize("removed, behaviours", [("*", "all"), ("none-*", "none-no-snapshot,none-no-membership"),
+@pytest.mark.parametrize("removed, behaviours", [("none-*", "none-no-snapshot,none-no-membership"),
                                                  ("changes-quorum-alone*", "changes-quorum-alone")])
 def test_the_printed_command_closes_all_gaps(program, tmp_path, removed, behaviours):
     votesim(program, "new", "--behaviour", "all", "-o", "my tests", cwd=tmp_path)

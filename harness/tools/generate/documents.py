@@ -8,16 +8,19 @@ and ```sh or an indented block is commands only, which harness/tools/documented 
 
 import os
 import pathlib
+import pty
 import re
 import subprocess
 import sys
 import tempfile
+import tty
 
 from harness.support import ROOT, make
 
 # The reference is generated, and test_schema.py checks its examples.
 DOCUMENTS = ["README.md", "reports/results/accuracy.md", "reports/results/performance.md",
              *sorted(f"reports/manual/{page.name}" for page in pathlib.Path(ROOT, "reports/manual").glob("*.md") if page.name != "reference.md")]
+AT_TERMINAL = ("README.md", "reports/manual/guide.md", "reports/manual/hazards.md")  # the others show what a CI log has
 SHELL_TIMEOUT_S = 600  # a report on services takes two minutes on an idle host
 CONSOLE = re.compile(r"^```console\n(.*?)^```$", re.M | re.S)
 
@@ -68,6 +71,25 @@ def shell(command: str, directory: pathlib.Path, variables: dict[str, str] | Non
                           check=False, timeout=SHELL_TIMEOUT_S, stdin=subprocess.DEVNULL, env=environment)
 
 
+def console_shell(document: str, command: str, directory: pathlib.Path) -> subprocess.CompletedProcess[str]:
+    """Runs a command of a console block. The terminal has no colours and no progress line, and buffers the few lines of an example."""
+    if document not in AT_TERMINAL:
+        return shell(command, directory)
+    reader, writer = pty.openpty()
+    try:
+        tty.setraw(writer)
+        done = shell(f"exec >{os.ttyname(writer)} 2>&1; {command}", directory, {"TERM": "dumb", "COLUMNS": "100"})
+        os.write(writer, b"\0")
+        output = b""
+        while not output.endswith(b"\0"):
+            output += os.read(reader, 65536)
+    finally:
+        os.close(reader)
+        os.close(writer)
+    done.stdout = output[:-1].decode()
+    return done
+
+
 def regenerate(document: str, program: str) -> None:
     status = 0
 
@@ -75,7 +97,7 @@ def regenerate(document: str, program: str) -> None:
         nonlocal status
         text = ""
         for command, _ in console_commands(block[1]):
-            done = shell(f"(exit {status}); {command}", directory)
+            done = console_shell(document, f"(exit {status}); {command}", directory)
             status = done.returncode
             text += f"$ {command}\n{done.stdout}"
         return f"```console\n{text}```"

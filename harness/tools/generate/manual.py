@@ -43,7 +43,7 @@ class Option:
 
     def by_name(self) -> str:
         if self.optional:
-            return f"Fl -{self.name} Ns Op = Ns {self.argument()}"
+            return f"Fl -{self.name} Ns Oo = Ns {self.argument()} Oc"  # Op would enclose the rest of the line
         return f"Fl -{self.name} {self.argument()}".rstrip()
 
     def by_letter(self) -> str:
@@ -153,9 +153,10 @@ def section(lines: list[str], command: Command, run: Command, options: list[Opti
     described |= set(re.findall(r"--([a-z-]+)", command.operands))
     last = items[-1]
     shared = [option.name for option in own.values() if command != run and option.commands & run.bit and option.name not in described]
-    if shared and not last.is_as_for_run():
-        parts.insert(parts.index(last) + 1, Item("", AS_FOR_RUN))
     place = parts.index(items[0])
+    if not last.is_as_for_run():
+        parts.insert(parts.index(last) + 1, last := Item("", AS_FOR_RUN))
+    parts = [part for part in parts if part is last or not (isinstance(part, Item) and part.is_as_for_run())]
     for option in own.values():
         if option.name not in described and option.name not in shared:
             parts.insert(place, Item(option.head(), option.text()))

@@ -9,8 +9,6 @@
 
 /* A longer list of gaps would wrap; the HTML report has them all. */
 #define GAPS_LISTED_MAX 2u
-/* With more gaps, the command asks for all behaviours. */
-#define GAPS_IN_COMMAND_MAX 12u
 
 static uint64_t times_exercised(const struct coverage_total *total, uint32_t behaviour)
 {
@@ -51,9 +49,9 @@ static void print_command(FILE *to, const struct coverage_total *total, uint32_t
 	else
 		fprintf(to, "  to close all %u gaps: ", gaps);
 	put_votesim(to, "new --behaviour ");
-	if (gaps > GAPS_IN_COMMAND_MAX)
+	if (gaps == FLAG_BEHAVIOUR_COUNT)
 		fputs("all", to);
-	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT && gaps <= GAPS_IN_COMMAND_MAX; i++)
+	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT && gaps < FLAG_BEHAVIOUR_COUNT; i++)
 		if (!times_exercised(total, i)) {
 			fprintf(to, "%s%s", separator, flag_behaviours[i].name);
 			separator = ",";

@@ -1,13 +1,21 @@
-/* Waiting until a file changes, for those who edit scenarios. */
+/* Waiting until an input of a run changes, for --watch. */
 #ifndef SIM_REPORT_TERMINAL_CHANGED_FILES_H
 #define SIM_REPORT_TERMINAL_CHANGED_FILES_H
 
-#include <stdint.h>
+#include <stdbool.h>
+#include <time.h>
 
-/* What the files, and the *.yaml and *.yml in the folders, look like now: names, sizes, times. */
-uint64_t watch_look(char *const *paths, int count);
-/* Returns when they look otherwise than `seen`, and have been the same for a moment: an
- * editor may write a file in several steps. */
-void watch_wait(char *const *paths, int count, uint64_t seen);
+struct watched_inputs {
+	char *const *paths; /* of the command line */
+	int count;
+	bool has_programs;       /* they may read any file beside their scenario */
+	struct timespec read_at; /* when the last run began to read its files, by CLOCK_REALTIME */
+};
+
+/*
+ * Call after a run. Returns when an input has changed since `read_at`, and has then stayed the same for a moment: an
+ * editor may write a file in several steps.
+ */
+void watch_wait(const struct watched_inputs *inputs);
 
 #endif

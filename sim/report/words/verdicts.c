@@ -69,6 +69,7 @@ void verdicts_init(struct verdicts *verdicts, bool quiet)
 		.colour_out = wants_colour(1),
 		.colour_err = wants_colour(2),
 		.quiet = quiet,
+		.at_terminal = isatty(STDOUT_FILENO),
 	};
 }
 
@@ -354,8 +355,10 @@ static void put_run(struct verdicts *verdicts, const struct run_result *result)
 	if (result->failures)
 		paint_text(verdicts->out, verdicts->colour_out, RED, "failed");
 	else
-		paint_text(verdicts->out, verdicts->colour_out, GREEN, "held  ");
-	fprintf(verdicts->out, "  %s  ", result->hash);
+		paint_text(verdicts->out, verdicts->colour_out, GREEN, verdicts->at_terminal ? "passed" : "held  ");
+	if (!verdicts->at_terminal || verdicts->verbose)
+		fprintf(verdicts->out, "  %s", result->hash);
+	fputs("  ", verdicts->out);
 	put_file_and_title(verdicts->out, result->scenario);
 	if (result->findings)
 		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  finding");
@@ -555,7 +558,12 @@ void verdicts_end(struct verdicts *verdicts)
 	}
 	if (verdicts->not_run)
 		fprintf(out, "; %u not run", verdicts->not_run);
-	if (core_default())
+	if (verdicts->skipped_by_tag)
+		fprintf(out, "; %u skipped by tag", verdicts->skipped_by_tag);
+	if (verdicts->daemons)
+		fprintf(out, "; on real corosync daemons%s%s", *verdicts->daemons ? ", version " : "",
+			verdicts->daemons);
+	else if (core_default())
 		fprintf(out, "; on %s", core_description());
 	fputc('\n', out);
 }
