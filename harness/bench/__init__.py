@@ -28,7 +28,7 @@ import time
 from collections.abc import Callable
 
 from harness.bench import spin
-from harness.bench import large_journal, python_sessions, real_core, real_search, release_ratio
+from harness.bench import first_builds, large_journal, python_sessions, real_core, real_search, release_ratio
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -50,7 +50,7 @@ steps:
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
 PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "idle_ratio", "stacks", "disks", "pages", "diagnose"]
-LONG = ["learning_real", "real_runs"]  # about an hour each: only when they are named
+LONG = ["builds", "learning_real", "real_runs"]  # from five minutes to an hour each: only when they are named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
 VQSIM_CHANGES_PER_S = {3: 94, 32: 45}
@@ -151,6 +151,11 @@ def library(times: int) -> list[dict]:
 def cores(times: int) -> list[dict]:
     """--real-core beside corosync-vqsim and the built-in core, and that beside the last release's."""
     return [row(*figure) for figure in real_core.figures(os.path.join(ROOT, PROGRAM), times)]
+
+
+def builds(times: int) -> list[dict]:
+    """`make run` and `make install QUICK=1` from nothing."""
+    return [row(*figure) for figure in first_builds.figures(times)]
 
 
 def real_runs(times: int) -> list[dict]:
