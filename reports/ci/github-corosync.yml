@@ -32,7 +32,7 @@ jobs:
         run: |
           git config --global --add safe.directory '*'
           echo "SCENARIOS=$VOTESIM_PREFIX/share/votesim/scenarios" >> "$GITHUB_ENV"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the version comes from the tags
       - name: build corosync
@@ -95,7 +95,7 @@ jobs:
         if: ${{ !cancelled() && steps.previous.outcome == 'success' }}
         run: |
           votesim run -j auto --real=../previous --against=. --margin 1s "$SCENARIOS/partitions"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: votesim-${{ matrix.build }}

@@ -9,7 +9,7 @@ jobs:
       image: debian:12
       options: --privileged # virtual nodes need user namespaces, which unprivileged containers forbid
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - uses: OWNER/votesim/reports/ci/action@COMMIT
         with:
           programs: true

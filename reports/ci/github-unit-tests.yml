@@ -7,7 +7,7 @@ jobs:
     runs-on: ubuntu-latest
     container: debian:12
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       # pkg-config, CMake and Python find votesim in the steps that follow.
       - uses: OWNER/votesim/reports/ci/action@COMMIT
         with:
@@ -19,7 +19,7 @@ jobs:
       - name: pytest
         if: ${{ !cancelled() }}
         run: python3 -m pytest --junitxml votesim-results/pytest.xml tests/pytest
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: votesim-unit-tests

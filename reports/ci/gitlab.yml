@@ -3,6 +3,7 @@
 #   include: {project: OWNER/votesim, ref: COMMIT, file: reports/ci/gitlab.yml}
 #   variables: {VOTESIM_REPOSITORY: URL, VOTESIM_VERSION: COMMIT}
 #
+# `project` reaches only your own GitLab instance. From anywhere else: include: {remote: RAW_URL_OF_THIS_FILE}
 # Each input of action/action.yml is a variable here: real-core is VOTESIM_CI_REAL_CORE.
 votesim:
   image: debian:12
@@ -13,12 +14,14 @@ votesim:
   before_script:
     - export VOTESIM_PREFIX="$PWD/.votesim" PATH="$PWD/.votesim/bin:$PATH"
     - |
-      if [ ! -e .votesim/complete ]; then
+      image=$(cat /etc/os-release; command -v corosync || true) # a cached build suits only the image that made it
+      if [ "$(cat .votesim/complete 2>/dev/null)" != "$image" ]; then
+        rm -rf .votesim
         : "${VOTESIM_REPOSITORY:?set it to the URL of votesim}" "${VOTESIM_VERSION:?set it to a commit or tag of votesim}"
         apt-get update -q && apt-get install -y -q --no-install-recommends git ca-certificates || exit
         git clone -q "$VOTESIM_REPOSITORY" /tmp/votesim && git -C /tmp/votesim checkout -q "$VOTESIM_VERSION" || exit
         bash /tmp/votesim/reports/ci/action/steps.sh build || exit
-        touch .votesim/complete
+        echo "$image" > .votesim/complete
       fi
     - bash .votesim/share/doc/votesim/ci/action/steps.sh packages
   script:

@@ -68,7 +68,7 @@ def test_the_script_reads_each_input_with_the_same_default():
 def test_paths_and_options_may_be_quoted_and_are_never_executed(program, tmp_path):
     write_scenarios(tmp_path / "my tests", "a", "b", "c")
     done = ci_step("run", program, tmp_path, REAL_CORE="false", SCENARIOS="'my tests/[ab].yaml'\n'my tests/c.yaml'", OPTIONS="--only 'a' --only c")
-    assert done.returncode == 0 and names_of_runs(tmp_path) == ["a", "c"], done.stderr
+    assert done.returncode == 0 and names_of_runs(tmp_path) == ["a (built-in core)", "c (built-in core)"], done.stderr
     done = ci_step("run", program, tmp_path, REAL_CORE="false", SCENARIOS="'$(touch ran)'")
     assert done.returncode == 2 and "$(touch ran)" in done.stderr and not (tmp_path / "ran").exists()
 
@@ -96,7 +96,7 @@ def test_the_real_core_runs_also_after_a_failure_on_the_built_in_one(program, tm
     need(COROSYNC, "corosync")
     write_scenarios(tmp_path / "scenarios", "a")
     done = ci_step("run", program, tmp_path, COVERAGE_MIN="flags=100")
-    assert done.returncode == 1 and names_of_runs(tmp_path, "real-core") == ["a"]
+    assert done.returncode == 1 and names_of_runs(tmp_path, "real-core") == ["a (real core)"]
     assert re.findall(r"^# (.*)", (tmp_path / "summary").read_text(), re.M) == ["On the built-in core", "On corosync's own votequorum"]
 
 
@@ -106,5 +106,50 @@ def test_the_cache_key_follows_the_sources_and_what_is_built(program, tmp_path):
     (tmp_path / "Makefile").write_text("")
     script = shutil.copy(STEPS, tmp_path / "reports/ci/action")
     first, again, with_programs = (ci_step("key", program, tmp_path, script, **inputs).stdout for inputs in ({}, {"STRICT": "false"}, {"PROGRAMS": "true"}))
+    with_packages = ci_step("key", program, tmp_path, script, PACKAGES="corosync").stdout
     (tmp_path / "sim/new.c").write_text("")
-    assert first == again and len({first, with_programs, ci_step("key", program, tmp_path, script).stdout}) == 3
+    assert first == again and len({first, with_programs, with_packages, ci_step("key", program, tmp_path, script).stdout}) == 4
+    step, = (step for step in jobs.job_file("action/action.yml")["runs"]["steps"] if step.get("id") == "build")
+    assert set(step["env"]) == {"VOTESIM_CI_PROGRAMS", "VOTESIM_CI_REAL_CORE", "VOTESIM_CI_PACKAGES"}
+
+
+def test_the_summary_of_a_green_job_has_the_coverage(program, tmp_path):
+    write_scenarios(tmp_path / "scenarios", "a")
+    assert ci_step("run", program, tmp_path, REAL_CORE="false", COVERAGE_MIN="CHANGES=9 rules=1").returncode == 0
+    assert re.search(r"### Coverage\n.*\| flags \| 2.3 % \| 1 of 43 \|.*\| CHANGES \| 9.0 % \| 1 of 11 \|", (tmp_path / "summary").read_text(), re.S)
+
+
+def write_failing(directory, count, steps):
+    directory.mkdir()
+    for i in range(count):
+        (directory / f"{i:02}.yaml").write_text(PASSES.format(name=f"run{i}") + steps)
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.parametrize("count", [6, 10, 14])
+def test_a_failure_on_both_cores_is_annotated_once(program, tmp_path, count):
+    need(COROSYNC, "corosync")
+    write_failing(tmp_path / "scenarios", count, "  - crash: 2\n    expect: {quorate: {1: true}}\n")
+    errors = re.findall("^::error.*", ci_step("run", program, tmp_path).stdout, re.M)
+    if count > 10:
+        assert errors.pop().endswith("::and at least 5 more errors: see the job's summary")
+    assert len(set(errors)) == len(errors) == (count if count <= 10 else 9)
+    assert all(line.endswith("%0Aon the built-in core and on the real core") for line in errors)
+
+
+def test_annotations_of_one_core_name_only_that_core(tmp_path):
+    """A warning is an error on the core that runs with --strict."""
+    (tmp_path / "a").write_text("::error file=s,line=1,title=s::warning w: expected no warning (--strict)%0Agot text%0Areproduce votesim\n")
+    (tmp_path / "b").write_text("::error file=s,line=2,title=s::other\n::warning file=s,line=1,title=s::warning w: text\n")
+    done = subprocess.run(["awk", "-f", f"{ROOT}/reports/ci/action/annotations.awk", "core=A", "a", "core=B", "b"],
+                          cwd=tmp_path, capture_output=True, text=True, check=True)
+    assert [(line.split()[0], line.split("%0A")[-1]) for line in done.stdout.splitlines()] == [("::error", "on A and on B"), ("::error", "on B")]
+
+
+@pytest.mark.needs("corosync")
+def test_the_summaries_of_both_cores_fit_into_one_step(program, tmp_path):
+    need(COROSYNC, "corosync")
+    write_failing(tmp_path / "scenarios", 50, f"  - name: '{'*' * 200}'\n    wait: 1s\n    expect: {{quorate: false, members: {{1: [1]}}}}\n" * 10)
+    assert ci_step("run", program, tmp_path).returncode == 1
+    summary = (tmp_path / "summary").read_bytes()
+    assert 900_000 < len(summary) < 1 << 20 and len(re.findall(rb"^and \d+ more$", summary, re.M)) == 2

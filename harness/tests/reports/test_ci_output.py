@@ -111,3 +111,29 @@ def test_corosync_is_found_without_sbin_in_path(program, tmp_path, words):
                                      "  - run: {node: 1, command: corosync-quorumtool -s | grep Quorate}\n    expect: {exit: 0}\n")
     done = subprocess.run([program, *words.split()], cwd=tmp_path, env=os.environ | {"PATH": "/usr/bin:/bin"}, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("name", ["dir\\# TODO", "dir\\\\# SKIP", "a # TODO b"])
+def test_no_name_turns_a_failure_into_a_tap_directive(program, tmp_path, name):
+    reports_of(program, tmp_path, FAILS.replace("fails", f"'{name}'"))
+    done = subprocess.run(["prove", "--exec", "cat", "new/tap/report"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.returncode == 1 and "Failed 1/1" in done.stdout
+
+
+@pytest.mark.parametrize("command", ["run", "lint"])
+def test_fingerprints_survive_moved_lines(program, tmp_path, command):
+    """Equal findings stay distinct. One of lint's messages has a line number."""
+    text = FAILS + "  - expect: {quorate: {1: false}}\n" * 2
+    fingerprints = []
+    for edited in (text, "# a comment\n" + text.replace("  - ", "      - ").replace("    expect", "        expect")):
+        (tmp_path / "s.yaml").write_text(edited)
+        fingerprints.append([issue["fingerprint"] for issue in json.loads(votesim(program, command, "--gitlab", "-", "s.yaml", cwd=tmp_path).stdout)])
+    assert fingerprints[0] == fingerprints[1] and len(set(fingerprints[0])) == len(fingerprints[0]) >= 3
+
+
+@pytest.mark.parametrize("runs, options, last", [(6, [], "title=fails5"), (10, [], "title=fails9"), (10, ["--coverage-min", "flags=100"], "and 2 more")])
+def test_github_gets_ten_errors_and_a_true_count_of_the_rest(program, tmp_path, runs, options, last):
+    """Each run fails at three nodes, in one annotation."""
+    text = "---\n".join(FAILS.replace("fails", f"fails{i}").replace("{1: false}", "false") for i in range(runs))
+    errors = re.findall("^::error.*", reports_of(program, tmp_path, text, *options)["github"], re.M)
+    assert len(errors) == runs and last in errors[-1]

@@ -200,3 +200,15 @@ def test_real_daemons_exercise_the_same_behaviours(program, generated, tmp_path)
     paths = [*write_cases(tmp_path, names), str(generated)]
     simulated = exercised_by_file(cover(program, tmp_path, *paths)[1])
     assert exercised_by_file(cover(program, tmp_path, "--real", "-j", "2", *paths)[1]) == simulated
+
+
+@pytest.mark.parametrize("flag, count", [("CURRENT", 7), ("CHANGES", 11), ("CHANGES_ONLY", 11)])
+def test_a_minimum_for_one_flag_counts_only_its_own_behaviours(program, tmp_path, flag, count):
+    assert votesim(program, "new", "--behaviour", "all", "-o", "all/", cwd=tmp_path).returncode == 0
+    votesim(program, "run", "-q", "--coverage", "out", "all", cwd=tmp_path)
+    behaviours = json.loads((tmp_path / "out/coverage.json").read_text())["flags"]["behaviours"]
+    own = [f"all/{behaviour['name']}.yaml" for behaviour in behaviours if behaviour["flags"] == flag]
+    others = [f"all/{behaviour['name']}.yaml" for behaviour in behaviours if behaviour["flags"] != flag]
+    assert votesim(program, "run", "-q", "--coverage-min", f"{flag}=100", *own, cwd=tmp_path).returncode == 0
+    done = votesim(program, "run", "-q", "--coverage-min", f"{flag}=100", *others, cwd=tmp_path)
+    assert done.returncode == 1 and re.search(rf"coverage of {flag} is .* of {count}\), below the required 100.0 %", done.stderr)

@@ -164,7 +164,8 @@ def test_a_threshold_that_is_missed_fails(program, small, minimum, told):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    (["--coverage-min", "rule=5"], "unknown kind 'rule'; the kinds are tracking, rules, errors, configuration, history, libquorum, devices, failures, flags, pairs"),
+    (["--coverage-min", "rule=5"], "unknown kind 'rule'; the kinds are tracking, rules, errors, configuration, history, libquorum, devices, failures, flags, pairs, "
+     "CURRENT, CHANGES, CHANGES_ONLY"),
     (["--coverage-min", "rules=101"], "rules expects a percentage, 0 to 100 with at most one decimal, not '101'"),
     (["--coverage-min", "rules=5.55"], "not '5.55'"), (["--coverage-min", "rules="], "not ''"),
     (["--coverage-min", "none"], "cannot read 'none'"), (["--coverage-min", "bad"], "bad:2: expected KIND=PERCENT, not 'rules'"),
@@ -211,10 +212,12 @@ def test_each_failure_has_a_command_that_tries_it(program, small, tmp_path):
         assert (names[0][at[0]]["name"], names[1][at[1]]["name"]) in filled(after, "failures")
 
 
-def test_the_summary_says_what_is_missing(small):
-    _, _, done = small
-    assert re.search(r"\nrules, errors and features\n  rules .*\ndrill-down\n.*\n  tracking ", done.stdout, re.S)
+def test_the_drill_down_needs_verbose(program, small):
+    folder, _, done = small
+    assert "\nrules, errors and features\n  rules " in done.stdout and "drill-down" not in done.stdout and "tracking" not in done.stdout
     assert done.stdout.endswith(": out/coverage.html\n")
+    verbose = votesim(program, "run", "-v", "--coverage-min", "flags=0", "s.yaml", cwd=folder)
+    assert re.search(r"\nrules, errors and features\n  rules .*\ndrill-down\n.*\n  tracking ", verbose.stdout, re.S)
 
 
 def test_the_page_needs_nothing_but_itself_and_links_lead_somewhere(program, small, tmp_path):

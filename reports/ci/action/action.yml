@@ -11,7 +11,7 @@ inputs:
     description: Whether a warning fails a run on the built-in core.
     default: "true"
   coverage-min:
-    description: The least coverage that passes, such as flags=100.
+    description: The least coverage that passes, such as flags=100 or CHANGES=100. Separate several with spaces.
     default: ""
   real-core:
     description: Whether the scenarios also run on corosync's own votequorum, which needs x86-64.
@@ -40,12 +40,13 @@ runs:
       env:
         VOTESIM_CI_PROGRAMS: ${{ inputs.programs }}
         VOTESIM_CI_REAL_CORE: ${{ inputs.real-core }}
+        VOTESIM_CI_PACKAGES: ${{ inputs.packages }}
       run: |
         key=$(bash "$GITHUB_ACTION_PATH/steps.sh" key)
         echo "key=$key" >> "$GITHUB_OUTPUT"
         echo "prefix=$RUNNER_TEMP/$key" >> "$GITHUB_OUTPUT"
     - name: restore votesim from the cache
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v5
       id: cache
       with:
         path: ${{ steps.build.outputs.prefix }}
@@ -61,7 +62,7 @@ runs:
     # Saved at once, so that a failing scenario does not cost the build.
     - name: save votesim to the cache
       if: steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v5
       with:
         path: ${{ steps.build.outputs.prefix }}
         key: ${{ steps.build.outputs.key }}
@@ -86,7 +87,7 @@ runs:
       run: bash "$GITHUB_ACTION_PATH/steps.sh" run
     - name: keep the reports
       if: always() && steps.run.outcome != 'skipped'
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v6
       with:
         name: ${{ inputs.artifact }}
         path: votesim-results

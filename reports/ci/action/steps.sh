@@ -45,12 +45,14 @@ packages() {
 }
 
 # The cache key covers the sources, so the action may be named by a branch or a tag as well as by a commit.
+# The build includes corosync only if the system has none, so the key covers the packages too.
 key() {
 	local digest
 
 	checkout
 	digest=$({
-		echo "$programs $real_core"
+		echo "$programs $real_core ${VOTESIM_CI_PACKAGES:-}"
+		PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin command -v corosync || true
 		cat /etc/os-release
 		find Makefile core sim scenarios harness reports -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum
 	} | sha256sum)
@@ -79,14 +81,16 @@ environment() {
 
 # usage: run_on DIRECTORY TITLE OPTION...
 run_on() {
-	local to=$results/$1 title=$2 result=0 annotations
+	local to=$results/$1 core=${1%-core} title=$2 result=0 format=(--gitlab "$results/$1/code-quality.json")
 
 	shift 2
-	annotations=(--gitlab "$to/code-quality.json")
-	[ -z "${GITHUB_ACTIONS:-}" ] || annotations=(--github -)
+	[ -z "${GITHUB_ACTIONS:-}" ] || format=(--github "$to/annotations")
 	echo "Running the scenarios on $title"
 	rm -rf "$to"
-	votesim run -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" "${annotations[@]}" "$@" || result=$?
+	votesim run -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" "${format[@]}" "$@" || result=$?
+	# GitLab keeps only one of the test cases that have the same name.
+	[ ! -e "$to/junit.xml" ] || sed -i -E "s/^( *<testcase classname=\"[^\"]*\" name=\"[^\"]*)\"/\\1 ($core core)\"/" "$to/junit.xml"
+	[ ! -e "$to/annotations" ] || annotations+=("core=the $core core" "$to/annotations")
 	if [ -n "${GITHUB_STEP_SUMMARY:-}" ]; then
 		printf '# On %s\n\n' "$title"
 		cat "$to/summary.md" 2>/dev/null || echo "Nothing ran: votesim exited with status $result. The job's log has the reason."
@@ -96,7 +100,7 @@ run_on() {
 }
 
 run() {
-	local status=0 options patterns pattern matches paths=() built_in=(--coverage "$results/coverage")
+	local status=0 annotations=() options minimums minimum patterns pattern matches paths=() built_in=(--coverage "$results/coverage")
 
 	split options "${VOTESIM_CI_OPTIONS:-}"
 	split patterns "${VOTESIM_CI_SCENARIOS:-scenarios}"
@@ -106,10 +110,15 @@ run() {
 	done
 	[ "$programs" = false ] || options+=(--programs)
 	[ "$strict" = false ] || built_in+=(--strict)
-	[ -z "${VOTESIM_CI_COVERAGE_MIN:-}" ] || built_in+=(--coverage-min "$VOTESIM_CI_COVERAGE_MIN")
+	split minimums "${VOTESIM_CI_COVERAGE_MIN:-}"
+	[ ! -f "${VOTESIM_CI_COVERAGE_MIN:-}" ] || minimums=("$VOTESIM_CI_COVERAGE_MIN")
+	for minimum in "${minimums[@]}"; do
+		built_in+=(--coverage-min "$minimum")
+	done
 	run_on built-in "the built-in core" "${built_in[@]}" "${options[@]}" "${paths[@]}"
 	# Without --strict, which would fail each scenario that only the built-in core can perform.
 	[ "$real_core" = false ] || run_on real-core "corosync's own votequorum" --real-core "${options[@]}" "${paths[@]}"
+	[ ${#annotations[@]} = 0 ] || LC_ALL=C awk -f "$(dirname "$0")/annotations.awk" "${annotations[@]}"
 	exit $status
 }
 

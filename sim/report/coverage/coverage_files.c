@@ -11,6 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/report/formats/html.h"
 #include "sim/base/json_text.h"
+#include "sim/base/text.h"
 #include "sim/report/words/verdicts.h"
 
 /* The page, from reports/coverage: its script reads the same JSON. */
@@ -37,17 +38,25 @@ static const char *link_to(char *text, size_t size, const struct coverage_places
 	return text;
 }
 
-/* Both pages come to their folders at the end, together. */
+/* From one report's directory to a page of another, which need not be written yet. NULL: one of them is not wanted. */
+static char *link_between(const char *from, const char *to, const char *page)
+{
+	char folder[PATH_MAX], other[PATH_MAX], link[PATH_MAX], *file;
+
+	if (!from || !to || !realpath(from, folder) || !realpath(to, other))
+		return NULL;
+	file = text_format("%s/%s", other, page);
+	coverage_link(link, sizeof link, folder, file);
+	free(file);
+	return text_copy(link);
+}
+
 static void put_report(struct json *json, const struct coverage_places *places)
 {
-	char folder[PATH_MAX], report[PATH_MAX], file[PATH_MAX + sizeof "/index.html"], link[PATH_MAX];
-	bool there = places->report && realpath(places->folder, folder) && realpath(places->report, report);
+	char *link = link_between(places->folder, places->report, "index.html");
 
-	if (there) {
-		(void)snprintf(file, sizeof file, "%s/index.html", report);
-		coverage_link(link, sizeof link, folder, file);
-	}
-	json_text(json, "report", there ? link : NULL);
+	json_text(json, "report", link);
+	free(link);
 }
 
 static void put_sources(struct json *json, const struct coverage_total *total, const struct coverage_places *places)
@@ -225,6 +234,44 @@ void coverage_write_page(FILE *to, const struct coverage_total *total, const str
 	free(data);
 }
 
+/* ---- summaries ---- */
+
+static const char *const meanings[COVERAGE_MEASURES] = {
+	[COVERAGE_BEHAVIOURS] = "documented behaviours of the tracking flags",
+	[COVERAGE_OF_CURRENT] = "those of this flag alone",
+	[COVERAGE_OF_CHANGES] = "those of this flag alone",
+	[COVERAGE_OF_CHANGES_ONLY] = "those of this flag alone",
+	[COVERAGE_RULES] = "rules of the checker",
+	[COVERAGE_ERRORS] = "return codes of each library call",
+	[COVERAGE_FAILURES] = "features, each with each kind of failure",
+	[COVERAGE_CONFIGURATION] = "configuration errors and warnings",
+	[COVERAGE_LIBQUORUM] = "callbacks and replies of libquorum",
+	[COVERAGE_SERVED] = "events of quorum devices and their server",
+	[COVERAGE_HISTORY] = "regressions from corosync's history",
+	[COVERAGE_PAIRS] = "pairs of flags, event, feature and dispatch type",
+	[COVERAGE_TRACKING] = "every combination of those four",
+};
+
+static void add_figure(struct results *results, const char *name, const char *meaning, struct coverage_share share)
+{
+	results->coverage = doubled(results->coverage, results->coverage_count, sizeof *results->coverage);
+	results->coverage[results->coverage_count++] = (struct coverage_figure){
+		text_copy(name), meaning, share.filled, share.all - share.never, coverage_permille(share)};
+}
+
+void coverage_add_to_results(struct results *results, const struct coverage_total *total,
+			     const struct coverage_places *places)
+{
+	static const uint32_t measures[] = {COVERAGE_BEHAVIOURS,      COVERAGE_OF_CURRENT, COVERAGE_OF_CHANGES,
+					    COVERAGE_OF_CHANGES_ONLY, COVERAGE_RULES,      COVERAGE_ERRORS,
+					    COVERAGE_FAILURES};
+
+	for (size_t i = 0; i < sizeof measures / sizeof *measures; i++)
+		add_figure(results, coverage_measures[measures[i]], meanings[measures[i]],
+			   coverage_share(total, measures[i]));
+	results->coverage_link = link_between(places->report, places->folder, "coverage.html");
+}
+
 /* ---- a terminal ---- */
 
 /* A table that is nearly full: what it lacks. The page has the others. */
@@ -250,7 +297,7 @@ static void tell_holes(FILE *to, const struct coverage_total *total, enum covera
 		fputc('\n', to);
 }
 
-static void print_measure(FILE *to, const struct coverage_total *total, uint32_t measure, const char *meaning)
+static void print_measure(FILE *to, const struct coverage_total *total, uint32_t measure)
 {
 	struct coverage_share share = coverage_share(total, measure);
 	uint32_t permille = coverage_permille(share);
@@ -258,7 +305,7 @@ static void print_measure(FILE *to, const struct coverage_total *total, uint32_t
 
 	(void)snprintf(fraction, sizeof fraction, "%u of %u", share.filled, share.all - share.never);
 	fprintf(to, "  %-14s %3u.%u %%  %-13s  %s\n", coverage_measures[measure], permille / 10, permille % 10,
-		fraction, meaning);
+		fraction, meanings[measure]);
 	if (measure != COVERAGE_PAIRS && measure != COVERAGE_TRACKING)
 		tell_holes(to, total, (enum coverage_kind)measure, share);
 }
@@ -278,26 +325,31 @@ static void print_brief(FILE *to, const struct coverage_total *total, const char
 	fputc('\n', to);
 }
 
-void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,
-		   bool is_brief)
+static void print_drill_down(FILE *to, const struct coverage_total *total)
 {
-	flag_report_print(to, total, scenarios, is_brief);
-	if (is_brief) {
+	static const uint32_t measures[] = {COVERAGE_CONFIGURATION, COVERAGE_LIBQUORUM, COVERAGE_SERVED,
+					    COVERAGE_HISTORY,       COVERAGE_PAIRS,     COVERAGE_TRACKING};
+
+	fputs("drill-down\n", to);
+	for (size_t i = 0; i < sizeof measures / sizeof *measures; i++)
+		print_measure(to, total, measures[i]);
+}
+
+void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,
+		   enum coverage_detail detail)
+{
+	flag_report_print(to, total, scenarios, detail == COVERAGE_BRIEF);
+	if (detail == COVERAGE_BRIEF) {
 		print_brief(to, total, page_path);
 		return;
 	}
 	fputs("rules, errors and features\n", to);
-	print_measure(to, total, COVERAGE_RULES, "rules of the checker");
-	print_measure(to, total, COVERAGE_ERRORS, "return codes of each library call");
-	print_measure(to, total, COVERAGE_FAILURES, "features, each with each kind of failure");
+	print_measure(to, total, COVERAGE_RULES);
+	print_measure(to, total, COVERAGE_ERRORS);
+	print_measure(to, total, COVERAGE_FAILURES);
 	coverage_print_summary(to, total);
-	fputs("drill-down\n", to);
-	print_measure(to, total, COVERAGE_CONFIGURATION, "configuration errors and warnings");
-	print_measure(to, total, COVERAGE_LIBQUORUM, "callbacks and replies of libquorum");
-	print_measure(to, total, COVERAGE_SERVED, "events of quorum devices and their server");
-	print_measure(to, total, COVERAGE_HISTORY, "regressions from corosync's history");
-	print_measure(to, total, COVERAGE_PAIRS, "pairs of flags, event, feature and dispatch type");
-	print_measure(to, total, COVERAGE_TRACKING, "every combination of those four");
+	if (detail == COVERAGE_FULL)
+		print_drill_down(to, total);
 	if (page_path)
 		fprintf(to, "full report, with a command for each gap: %s\n", page_path);
 }

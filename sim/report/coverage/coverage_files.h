@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "sim/report/coverage/total.h"
+#include "sim/report/formats/results.h"
 
 /* Where links lead: folder holds the files; report is the folder of `--report`, NULL without one. Both are there. */
 struct coverage_places {
@@ -16,9 +17,14 @@ struct coverage_places {
 void coverage_write_json(FILE *to, const struct coverage_total *total, const struct coverage_places *places);
 /* The same in a page that needs nothing but itself. */
 void coverage_write_page(FILE *to, const struct coverage_total *total, const struct coverage_places *places);
-/* A line for each measure, and what small tables lack. page_path: NULL when no page was written. */
-/* `scenarios` is as for flag_report_print(). A brief summary has at most four lines. */
+/* Gives the results the leading figures and the link, for the job summary and the HTML report. */
+void coverage_add_to_results(struct results *results, const struct coverage_total *total,
+			     const struct coverage_places *places);
+
+/* The brief summary has at most four lines, and only the full one has the drill-down. */
+enum coverage_detail { COVERAGE_BRIEF, COVERAGE_NORMAL, COVERAGE_FULL };
+/* page_path: NULL when no page was written. `scenarios` is as for flag_report_print(). */
 void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path, const char *scenarios,
-		   bool is_brief);
+		   enum coverage_detail detail);
 
 #endif

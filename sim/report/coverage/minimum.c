@@ -29,7 +29,7 @@ static int read_permille(const char *text)
 
 static int read_one(struct coverage_minimum *minimum, char *text, char *message, size_t size)
 {
-	char *equals = strchr(text, '='), list[128] = "";
+	char *equals = strchr(text, '='), list[256] = "";
 	int permille;
 
 	*equals = '\0';

@@ -7,11 +7,19 @@
 #include "sim/base/ensure.h"
 
 const char *const coverage_measures[COVERAGE_MEASURES] = {
-	[COVERAGE_TRACKING] = "tracking",   [COVERAGE_RULES] = "rules",
-	[COVERAGE_ERRORS] = "errors",       [COVERAGE_CONFIGURATION] = "configuration",
-	[COVERAGE_HISTORY] = "history",     [COVERAGE_PAIRS] = "pairs",
-	[COVERAGE_LIBQUORUM] = "libquorum", [COVERAGE_SERVED] = "devices",
-	[COVERAGE_FAILURES] = "failures",   [COVERAGE_BEHAVIOURS] = "flags",
+	[COVERAGE_TRACKING] = "tracking",
+	[COVERAGE_RULES] = "rules",
+	[COVERAGE_ERRORS] = "errors",
+	[COVERAGE_CONFIGURATION] = "configuration",
+	[COVERAGE_HISTORY] = "history",
+	[COVERAGE_PAIRS] = "pairs",
+	[COVERAGE_LIBQUORUM] = "libquorum",
+	[COVERAGE_SERVED] = "devices",
+	[COVERAGE_FAILURES] = "failures",
+	[COVERAGE_BEHAVIOURS] = "flags",
+	[COVERAGE_OF_CURRENT] = "CURRENT",
+	[COVERAGE_OF_CHANGES] = "CHANGES",
+	[COVERAGE_OF_CHANGES_ONLY] = "CHANGES_ONLY",
 };
 
 void coverage_total_init(struct coverage_total *total)
@@ -163,9 +171,33 @@ static struct coverage_share share_of_pairs(const struct coverage_total *total)
 	return share;
 }
 
+static struct coverage_share share_of_flag(const struct coverage_total *total, uint32_t flag)
+{
+	const struct coverage_filled *cells = &total->cells[coverage_table(COVERAGE_BEHAVIOURS)->first];
+	struct coverage_share share = {0};
+
+	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++)
+		if (flag_behaviours[i].flags == flag) {
+			share.all++;
+			share.filled += cells[i].count != 0;
+		}
+	return share;
+}
+
 struct coverage_share coverage_share(const struct coverage_total *total, uint32_t measure)
 {
-	return measure == COVERAGE_PAIRS ? share_of_pairs(total) : share_of_table(total, (enum coverage_kind)measure);
+	switch (measure) {
+	case COVERAGE_PAIRS:
+		return share_of_pairs(total);
+	case COVERAGE_OF_CURRENT:
+		return share_of_flag(total, VQ_TRACK_CURRENT);
+	case COVERAGE_OF_CHANGES:
+		return share_of_flag(total, VQ_TRACK_CHANGES);
+	case COVERAGE_OF_CHANGES_ONLY:
+		return share_of_flag(total, VQ_TRACK_CHANGES_ONLY);
+	default:
+		return share_of_table(total, (enum coverage_kind)measure);
+	}
 }
 
 uint32_t coverage_permille(struct coverage_share share)

@@ -33,8 +33,14 @@ struct coverage_total {
 bool coverage_needs_other_version(const struct coverage_total *total, uint32_t cell);
 bool coverage_is_impossible(const struct coverage_total *total, uint32_t cell);
 
-/* What thresholds are for: each table, and the pairs of the tracking table's axes. */
-enum { COVERAGE_PAIRS = COVERAGE_KIND_COUNT, COVERAGE_MEASURES };
+/* What thresholds are for: each table, the pairs of the tracking table's axes, and the behaviours of one flag alone. */
+enum {
+	COVERAGE_PAIRS = COVERAGE_KIND_COUNT,
+	COVERAGE_OF_CURRENT,
+	COVERAGE_OF_CHANGES,
+	COVERAGE_OF_CHANGES_ONLY,
+	COVERAGE_MEASURES
+};
 extern const char *const coverage_measures[COVERAGE_MEASURES]; /* their names */
 
 struct coverage_share {

@@ -128,22 +128,38 @@ static void write_note(FILE *file, const char *command, const struct report_note
 	fputc('\n', file);
 }
 
-/*
- * Writes the consecutive notes of one level, and returns the first note of the next. `all` also counts notes that the
- * results did not keep.
- */
-static const struct report_note *write_level(FILE *file, const struct level *level, uint64_t all,
+/* Of one level. */
+struct annotation_counts {
+	uint32_t written; /* about the whole job */
+	uint64_t notes;   /* with those that the results did not keep */
+};
+
+/* Writes the consecutive notes of one level, and returns the first note of the next. */
+static const struct report_note *write_level(FILE *file, const struct level *level, struct annotation_counts counts,
 					     const struct report_note *note, const struct report_note *end)
 {
-	const uint32_t limit = all > SHOWN ? SHOWN - 1 : SHOWN;
+	const uint32_t room = SHOWN - counts.written, limit = counts.notes > room ? room - 1 : room;
+	uint32_t shown = 0;
 
-	for (uint32_t shown = 0; note < end && note->kind <= level->last; note++)
-		if (shown++ < limit)
+	for (; note < end && note->kind <= level->last; note++)
+		if (shown < limit) {
 			write_note(file, level->command, note);
-	if (all > SHOWN)
+			shown++;
+		}
+	if (counts.notes > room)
 		fprintf(file, "::%s title=votesim::and %llu more %s\n", level->command,
-			(unsigned long long)(all - limit), level->more);
+			(unsigned long long)(counts.notes - shown), level->more);
 	return note;
+}
+
+/* Repeats of a failure share its annotation. */
+static uint32_t count_distinct_failures(const struct run_result *run)
+{
+	uint32_t count = run->failures;
+
+	for (uint32_t i = 0; i < run->verdict_count; i++)
+		count -= failure_is_repeat(run, run->verdicts, &run->verdicts[i]);
+	return count;
 }
 
 static void write_not_run(FILE *file, const struct results *results)
@@ -168,25 +184,26 @@ static void write_job_failures(FILE *file, const struct results *results)
 
 void report_github(FILE *file, const struct results *results)
 {
-	uint64_t all[sizeof levels / sizeof *levels] = {0};
+	struct annotation_counts counts[sizeof levels / sizeof *levels] = {
+		{.written = results->failure_count > 0}, {.written = results->unrun_count && !results->mistaken}};
 	struct report_notes notes;
 	const struct report_note *next;
 
 	for (uint32_t i = 0; i < results->count; i++) {
-		all[0] += results->runs[i].failures;
-		all[1] += results->runs[i].inert;
-		all[2] += results->runs[i].remarks;
+		counts[0].notes += count_distinct_failures(&results->runs[i]);
+		counts[1].notes += results->runs[i].inert;
+		counts[2].notes += results->runs[i].remarks;
 	}
 	write_job_failures(file, results);
 	notes_collect(&notes, results);
 	for (uint32_t i = 0; i < notes.count; i++)
-		all[1] += notes.all[i].kind == NOTE_HAZARD || notes.all[i].kind == NOTE_WARNING;
-	if (results->unrun_count && !results->mistaken)
+		counts[1].notes += notes.all[i].kind == NOTE_HAZARD || notes.all[i].kind == NOTE_WARNING;
+	if (counts[1].written)
 		write_not_run(file, results);
 	notes_sort_worst_first(&notes);
 	next = notes.all;
 	for (size_t i = 0; notes.count && i < sizeof levels / sizeof *levels; i++)
-		next = write_level(file, &levels[i], all[i], next, notes.all + notes.count);
+		next = write_level(file, &levels[i], counts[i], next, notes.all + notes.count);
 	notes_free(&notes);
 }
 

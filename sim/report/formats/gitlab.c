@@ -10,6 +10,7 @@
 #include "sim/report/formats/notes.h"
 #include "sim/report/formats/report.h"
 #include "sim/report/formats/repository.h"
+#include "sim/base/text.h"
 #include "sim/base/text_set.h"
 #include "sim/base/json_text.h"
 #include "sim/base/printable.h"
@@ -50,32 +51,51 @@ static void write_description(struct json *json, const char *title, const char *
 	verdict_words_free(&words);
 }
 
-/*
- * The fingerprint depends only on the finding, so it is stable across pipelines. Duplicates of one in `known` get a
- * counter.
- */
-static void write_fingerprint(struct json *json, struct texts *known, const char *path, const char *title,
-			      const char *round, const struct verdict *verdict)
+struct fingerprints {
+	struct texts findings;
+	uint32_t *counts; /* by finding: how often it has occurred; owned */
+};
+
+static void fingerprints_free(struct fingerprints *known)
 {
-	char *text = NULL, fingerprint[33];
-	size_t size = 0;
+	texts_free(&known->findings);
+	free(known->counts);
+}
 
-	for (uint32_t before = known->count, same = 0; known->count == before; same++) {
-		FILE *to = open_memstream(&text, &size);
-		XXH128_hash_t hash;
+/* Messages refer to other places as "line 12". */
+static void remove_line_numbers(char *text)
+{
+	static const char word[] = "line ";
 
-		ALWAYS_GETS(to != NULL);
-		fprintf(to, "%s:%u:%u: %s: expected %s; came %s%s", path, verdict->at.line, verdict->at.column, title,
-			verdict->expected, verdict->came, round);
-		if (same)
-			fprintf(to, " #%u", same);
-		ALWAYS_GETS(fclose(to) == 0);
-		hash = XXH3_128bits(text, size);
-		free(text);
-		snprintf(fingerprint, sizeof fingerprint, "%016llx%016llx", (unsigned long long)hash.high64,
-			 (unsigned long long)hash.low64);
-		texts_number(known, fingerprint, sizeof fingerprint);
+	for (char *at = strstr(text, word); at; at = strstr(at, word)) {
+		const char *rest;
+
+		at += strlen(word);
+		rest = at + strspn(at, "0123456789");
+		memmove(at, rest, strlen(rest) + 1);
 	}
+}
+
+/* It has no position, so it survives edits elsewhere in the file. Equal findings are numbered in order. */
+static void write_fingerprint(struct json *json, struct fingerprints *known, const char *path, const char *title,
+			      const struct verdict *verdict)
+{
+	char *text = text_format("%s: %s: expected %s; got %s", path, title, verdict->expected, verdict->came);
+	const uint32_t count = known->findings.count;
+	char fingerprint[33];
+	XXH128_hash_t hash;
+	uint32_t finding;
+
+	remove_line_numbers(text);
+	finding = texts_number(&known->findings, text, strlen(text));
+	if (finding == count) {
+		known->counts = doubled(known->counts, count, sizeof *known->counts);
+		known->counts[finding] = 0;
+	}
+	hash = XXH3_128bits_withSeed(text, strlen(text), known->counts[finding]++);
+	free(text);
+	snprintf(fingerprint, sizeof fingerprint, "%016llx%016llx", (unsigned long long)hash.high64,
+		 (unsigned long long)hash.low64);
 	json_text(json, "fingerprint", fingerprint);
 }
 
@@ -89,7 +109,7 @@ static void write_location(struct json *json, const char *path, struct position 
 	json_close(json, '}');
 }
 
-static void write_issue(struct json *json, struct texts *known, const struct report_note *note)
+static void write_issue(struct json *json, struct fingerprints *known, const struct report_note *note)
 {
 	const struct verdict *verdict = note->verdict;
 	char title[512], *round = wording_round(note->run->scenario, verdict->step);
@@ -99,7 +119,7 @@ static void write_issue(struct json *json, struct texts *known, const struct rep
 	json_open(json, NULL, '{');
 	write_description(json, title, round, note);
 	json_text(json, "check_name", verdict->kind == VERDICT_REMARK ? "remark" : verdict_id(note->run, verdict));
-	write_fingerprint(json, known, path, title, round, verdict);
+	write_fingerprint(json, known, path, title, verdict);
 	json_text(json, "severity", note_fails(note) ? "major" : note->kind <= NOTE_WARNING ? "minor" : "info");
 	write_location(json, path, verdict->at);
 	json_close(json, '}');
@@ -108,7 +128,7 @@ static void write_issue(struct json *json, struct texts *known, const struct rep
 }
 
 /* A skipped run becomes a warning at the scenario's first line. */
-static void write_skipped_issue(struct json *json, struct texts *known, const struct skipped_run *skipped)
+static void write_skipped_issue(struct json *json, struct fingerprints *known, const struct skipped_run *skipped)
 {
 	const struct run_result run = {.scenario = skipped->scenario};
 	struct verdict verdict = {
@@ -118,7 +138,7 @@ static void write_skipped_issue(struct json *json, struct texts *known, const st
 	write_issue(json, known, &(struct report_note){.run = &run, .verdict = &verdict, .kind = NOTE_WARNING});
 }
 
-static void write_diagnostic(struct json *json, struct texts *known, const char *file,
+static void write_diagnostic(struct json *json, struct fingerprints *known, const char *file,
 			     const struct diagnostic *diagnostic)
 {
 	char *path = repository_path(file);
@@ -126,7 +146,7 @@ static void write_diagnostic(struct json *json, struct texts *known, const char 
 	json_open(json, NULL, '{');
 	json_shown_text(json, "description", diagnostic->message);
 	json_text(json, "check_name", diagnostic->id);
-	write_fingerprint(json, known, path, diagnostic->message, "", &(struct verdict){.at = diagnostic->at});
+	write_fingerprint(json, known, path, diagnostic->message, &(struct verdict){0});
 	json_text(json, "severity", diagnostic->is_error ? "major" : "minor");
 	write_location(json, path, diagnostic->at);
 	json_close(json, '}');
@@ -136,7 +156,7 @@ static void write_diagnostic(struct json *json, struct texts *known, const char 
 void report_gitlab(FILE *file, const struct results *results)
 {
 	struct json json = {.to = file};
-	struct texts known = {0};
+	struct fingerprints known = {0};
 	struct report_notes notes;
 
 	notes_collect(&notes, results);
@@ -151,19 +171,19 @@ void report_gitlab(FILE *file, const struct results *results)
 						      .message = results->failures[i].message});
 	json_close(&json, ']');
 	fputc('\n', file);
-	texts_free(&known);
+	fingerprints_free(&known);
 	notes_free(&notes);
 }
 
 void diagnostics_gitlab(FILE *file, const struct diagnostics *diagnostics)
 {
 	struct json json = {.to = file};
-	struct texts known = {0};
+	struct fingerprints known = {0};
 
 	json_open(&json, NULL, '[');
 	for (uint32_t i = 0; i < diagnostics->count; i++)
 		write_diagnostic(&json, &known, diagnostics->all[i].path, &diagnostics->all[i]);
 	json_close(&json, ']');
 	fputc('\n', file);
-	texts_free(&known);
+	fingerprints_free(&known);
 }

@@ -281,6 +281,34 @@ static void put_commands(struct json *json, const struct results *results)
 	json_close(json, ']');
 }
 
+static void put_coverage_figures(struct json *json, const struct results *results)
+{
+	json_text(json, "coverage_link", results->coverage_link);
+	json_open(json, "coverage", '[');
+	for (uint32_t i = 0; i < results->coverage_count; i++) {
+		const struct coverage_figure *figure = &results->coverage[i];
+
+		json_open(json, NULL, '{');
+		json_shown_text(json, "name", figure->name);
+		json_text(json, "meaning", figure->meaning);
+		json_number(json, "covered", figure->covered);
+		json_number(json, "all", figure->all);
+		json_number(json, "permille", figure->permille);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
+/* What the overview says was checked, beside the callbacks. */
+static void put_checks(struct json *json, const struct results *results)
+{
+	uint64_t expectations = 0;
+
+	for (uint32_t i = 0; i < results->count; i++)
+		expectations += results->runs[i].expectations;
+	json_number(json, "expectations", expectations);
+}
+
 static void put_data(FILE *to, const struct results *results)
 {
 	struct json json = {.to = to};
@@ -289,6 +317,8 @@ static void put_data(FILE *to, const struct results *results)
 	fputs("{\"results\":", to);
 	put_results(&json, results, json_shown_text);
 	json.comma = true;
+	put_checks(&json, results);
+	put_coverage_figures(&json, results);
 	put_commands(&json, results);
 	put_sources(&json, results);
 	put_histories(&json, results, &texts);

@@ -1,5 +1,5 @@
 /*
- * What stands on a job's page: what held, by theme, and each failure with where it is.
+ * What stands on a job's page: what held, by directory, and each failure with where it is.
  * GitHub shows nothing of a summary above a megabyte: each part is put together in memory,
  * the worst first, and stands there if there is room; what has none is counted.
  */
@@ -10,14 +10,15 @@
 #include "sim/report/formats/notes.h"
 #include "sim/report/formats/report.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/core_words.h"
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/repeated_failures.h"
 
-#define PAGE_BYTES 900000u /* of 1,048,576, which the summary may share with others of its step */
-#define THEMES_SHOWN 100u
+#define PAGE_BYTES 500000u /* of 1,048,576 for a step, in which the action runs two cores */
+#define DIRECTORIES_SHOWN 100u
 #define RUNS_SHOWN 50u
 #define FAILURES_SHOWN 20u /* of a run */
 #define REMARKS_SHOWN 50u
@@ -53,20 +54,20 @@ static void put_code(FILE *file, const char *label, const char *text)
 	free(shown);
 }
 
-struct theme {
+struct directory_tally {
 	char name[256];
 	struct tally_of_runs tally;
 };
 
 static int by_name(const void *a, const void *b)
 {
-	return strcmp(((const struct theme *)a)->name, ((const struct theme *)b)->name);
+	return strcmp(((const struct directory_tally *)a)->name, ((const struct directory_tally *)b)->name);
 }
 
 static int by_failures(const void *a, const void *b)
 {
-	const bool left = ((const struct theme *)a)->tally.failed > 0,
-		   right = ((const struct theme *)b)->tally.failed > 0;
+	const bool left = ((const struct directory_tally *)a)->tally.failed > 0,
+		   right = ((const struct directory_tally *)b)->tally.failed > 0;
 
 	return left != right ? right - left : by_name(a, b);
 }
@@ -87,51 +88,51 @@ static void put_tally(FILE *file, const struct tally_of_runs *tally)
 		tally->with_finding, tally->vacuous, (unsigned long long)tally->callbacks);
 }
 
-/* Each theme once; returns how many there are. */
-static uint32_t count_themes(const struct results *results, struct theme *themes)
+/* Each directory once; returns how many there are. */
+static uint32_t count_directories(const struct results *results, struct directory_tally *directories)
 {
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < results->count; i++) {
-		results_theme(results->runs[i].scenario, themes[i].name, sizeof themes[i].name);
-		results_count(&themes[i].tally, &results->runs[i]);
+		results_directory(results->runs[i].scenario, directories[i].name, sizeof directories[i].name);
+		results_count(&directories[i].tally, &results->runs[i]);
 	}
 	if (results->count)
-		qsort(themes, results->count, sizeof *themes, by_name);
+		qsort(directories, results->count, sizeof *directories, by_name);
 	for (uint32_t i = 0; i < results->count; i++) {
-		if (count && strcmp(themes[count - 1].name, themes[i].name) == 0)
-			add_tally(&themes[count - 1].tally, &themes[i].tally);
+		if (count && strcmp(directories[count - 1].name, directories[i].name) == 0)
+			add_tally(&directories[count - 1].tally, &directories[i].tally);
 		else
-			themes[count++] = themes[i];
+			directories[count++] = directories[i];
 	}
-	if (count > THEMES_SHOWN)
-		qsort(themes, count, sizeof *themes, by_failures);
+	if (count > DIRECTORIES_SHOWN)
+		qsort(directories, count, sizeof *directories, by_failures);
 	return count;
 }
 
-static void put_themes(FILE *file, const struct results *results)
+static void put_directories(FILE *file, const struct results *results)
 {
-	struct theme *themes = allocate(results->count, sizeof *themes);
+	struct directory_tally *directories = allocate(results->count, sizeof *directories);
 	struct tally_of_runs rest = {0};
-	uint32_t count = count_themes(results, themes);
+	uint32_t count = count_directories(results, directories);
 
-	fputs("| theme | runs | failed | hazard | finding | expects nothing | callbacks checked |\n"
+	fputs("| directory | runs | failed | hazard | finding | expects nothing | callbacks checked |\n"
 	      "| --- | ---: | ---: | ---: | ---: | ---: | ---: |\n",
 	      file);
 	for (uint32_t i = 0; i < count; i++) {
-		if (i >= THEMES_SHOWN) {
-			add_tally(&rest, &themes[i].tally);
+		if (i >= DIRECTORIES_SHOWN) {
+			add_tally(&rest, &directories[i].tally);
 			continue;
 		}
 		fputs("| ", file);
-		put_plain(file, *themes[i].name ? themes[i].name : "(no directory)");
-		put_tally(file, &themes[i].tally);
+		put_plain(file, *directories[i].name ? directories[i].name : "(no directory)");
+		put_tally(file, &directories[i].tally);
 	}
-	if (count > THEMES_SHOWN) {
-		fprintf(file, "| and %u more", count - THEMES_SHOWN);
+	if (count > DIRECTORIES_SHOWN) {
+		fprintf(file, "| and %u more", count - DIRECTORIES_SHOWN);
 		put_tally(file, &rest);
 	}
-	free(themes);
+	free(directories);
 }
 
 static void put_place(FILE *file, const struct scenario *scenario, const struct verdict *verdict)
@@ -341,10 +342,21 @@ static void put_headline(FILE *file, const struct results *results)
 		fprintf(file, "Core: %s.\n\n", core_description());
 }
 
-void report_markdown(FILE *file, const struct results *results)
+static void put_coverage(FILE *file, const struct results *results)
 {
-	size_t room = PAGE_BYTES;
+	fputs("\n### Coverage\n\n| kind | covered | count | what counts |\n| --- | ---: | ---: | --- |\n", file);
+	for (uint32_t i = 0; i < results->coverage_count; i++) {
+		const struct coverage_figure *figure = &results->coverage[i];
 
+		fputs("| ", file);
+		put_plain(file, figure->name);
+		fprintf(file, " | %u.%u %% | %u of %u | %s |\n", figure->permille / 10, figure->permille % 10,
+			figure->covered, figure->all, figure->meaning);
+	}
+}
+
+static void put_overview(FILE *file, const struct results *results)
+{
 	if (results->mistaken && !results->files_with_errors) {
 		fputs("## votesim: nothing was run, the selection has an error\n", file);
 	} else if (results->mistaken) {
@@ -353,11 +365,28 @@ void report_markdown(FILE *file, const struct results *results)
 			results->files);
 	} else {
 		put_headline(file, results);
-		put_themes(file, results);
+		put_directories(file, results);
+		if (results->coverage_count)
+			put_coverage(file, results);
 	}
-	put_failed_runs(file, &room, results);
+}
+
+void report_markdown(FILE *file, const struct results *results)
+{
+	struct text_stream overview, skipped;
+	size_t room = PAGE_BYTES;
+
+	put_overview(text_open(&overview), results);
+	(void)text_open(&skipped);
 	if (results->unrun_count && !results->mistaken)
-		put_skipped(file, results);
+		put_skipped(skipped.file, results);
+	fputs(text_close(&overview), file);
+	(void)text_close(&skipped);
+	room -= overview.size + skipped.size < room ? overview.size + skipped.size : room;
+	put_failed_runs(file, &room, results);
+	fputs(skipped.text, file);
+	free(overview.text);
+	free(skipped.text);
 	put_notes(file, &room, results, NOTE_HAZARD, "Hazards");
 	put_notes(file, &room, results, NOTE_WARNING, "Warnings");
 	put_notes(file, &room, results, NOTE_WITHOUT_EFFECT, "Steps that changed nothing");

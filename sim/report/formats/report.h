@@ -29,7 +29,7 @@ void put_results(struct json *json, const struct results *results, put_json_text
 void json_shown_text(struct json *json, const char *key, const char *text);
 /* Test Anything Protocol, version 13, which harnesses of 14 read, too: a test for each run. */
 void report_tap(FILE *file, const struct results *results);
-/* A summary for a job's page: counts by theme, then each failure. */
+/* A summary for a job's page: counts by directory, the coverage, then each failure. */
 void report_markdown(FILE *file, const struct results *results);
 /* Workflow commands that GitHub's actions show beside the lines of the scenario. */
 void report_github(FILE *file, const struct results *results);

@@ -108,6 +108,10 @@ void results_free(struct results *results)
 	for (uint32_t i = 0; i < results->failure_count; i++)
 		free(results->failures[i].message);
 	free(results->failures);
+	for (uint32_t i = 0; i < results->coverage_count; i++)
+		free(results->coverage[i].name);
+	free(results->coverage);
+	free(results->coverage_link);
 	for (uint32_t i = 0; i < results->count; i++)
 		run_result_free(&results->runs[i]);
 	free(results->runs);
@@ -155,14 +159,14 @@ const char *run_end_id(const struct run_result *result)
 	return result->not_executed ? "not-executed" : "rest";
 }
 
-void results_theme(const struct scenario *scenario, char *theme, size_t size)
+void results_directory(const struct scenario *scenario, char *name, size_t size)
 {
 	const char *end = strrchr(scenario->path, '/');
 	const char *start = end;
 
 	while (start && start > scenario->path && start[-1] != '/')
 		start--;
-	snprintf(theme, size, "%.*s", end ? (int)(end - start) : 0, end ? start : "");
+	snprintf(name, size, "%.*s", end ? (int)(end - start) : 0, end ? start : "");
 }
 
 bool results_have_core(const struct results *results)

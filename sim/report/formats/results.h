@@ -17,6 +17,13 @@ struct job_failure {
 	char *message;    /* owned */
 };
 
+/* A row of the coverage, as summaries show it. */
+struct coverage_figure {
+	char *name; /* owned */
+	const char *meaning;
+	uint32_t covered, all, permille;
+};
+
 struct results {
 	struct run_result *runs; /* owned; in the order of the scenarios */
 	uint32_t count, room;
@@ -27,6 +34,9 @@ struct results {
 	uint32_t unrun_count;
 	struct job_failure *failures; /* owned */
 	uint32_t failure_count;
+	struct coverage_figure *coverage; /* owned; none unless it was measured */
+	uint32_t coverage_count;
+	char *coverage_link; /* from the HTML report to that of the coverage; owned; NULL: one is not written */
 };
 
 struct tally_of_runs {
@@ -54,8 +64,8 @@ struct tally_of_runs results_count_all(const struct results *results);
 const char *verdict_id(const struct run_result *result, const struct verdict *verdict);
 /* The same for a run that is stuck: "rest", "not-executed" or "interrupted". */
 const char *run_end_id(const struct run_result *result);
-/* The theme of a scenario: the folder that it lies in ("" for none). size: of the text, with its end. */
-void results_theme(const struct scenario *scenario, char *theme, size_t size);
+/* The name of the directory that has the scenario's file; "" for none. */
+void results_directory(const struct scenario *scenario, char *name, size_t size);
 /* Did simulated daemons run, which have a core? */
 bool results_have_core(const struct results *results);
 

@@ -125,13 +125,13 @@ static void put_sometimes(struct json *json, const struct run_result *result, pu
 static void put_run(struct json *json, const struct run_result *result, put_json_text *put)
 {
 	const struct scenario *scenario = result->scenario;
-	char theme[256];
+	char directory[256];
 
-	results_theme(scenario, theme, sizeof theme);
+	results_directory(scenario, directory, sizeof directory);
 	json_open(json, NULL, '{');
 	put(json, "path", scenario->path);
 	json_number(json, "line", scenario->at.line);
-	put(json, "theme", theme);
+	put(json, "theme", directory);
 	put(json, "scenario", scenario->name);
 	put(json, "variant", scenario->variant ? scenario->variant : "");
 	put(json, "description", scenario->description ? scenario->description : "");

@@ -13,12 +13,16 @@
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/repeated_failures.h"
 
+/* An unescaped backslash would undo the escape of a '#' after it. */
 static void put_harmless(FILE *file, const char *text)
 {
 	char *shown = printable_copy(text);
 
-	for (const char *at = shown; *at; at++)
-		fputs(*at == '#' ? "\\#" : (char[]){*at, 0}, file);
+	for (const char *at = shown; *at; at++) {
+		if (*at == '#' || *at == '\\')
+			fputc('\\', file);
+		fputc(*at, file);
+	}
 	free(shown);
 }
 
