@@ -13,7 +13,6 @@ import subprocess
 
 import pytest
 
-from harness import bench
 from harness.support import NAMED, ROOT, missing, npm, votesim
 
 HTML = f"{ROOT}/reports/html"
@@ -135,6 +134,16 @@ steps:
   - qdevice_poll: {node: 3, client: q, name: Q, cast_vote: 0}
   - heal: all
     expect: {quorate: {3: false}}
+"""
+# One of the two clients is always about to read.
+STUCK = """\
+scenario: stuck
+cluster: {nodes: 1}
+steps:
+  - start: all
+  - trackstart: {node: 1, client: a, slow: 61m}
+  - {trackstart: {node: 1, client: b, slow: 63m}, settle: false}
+  - wait: 1s
 """
 HIDING = "a\\e[31m \\u202eb\\u200b"
 
@@ -265,6 +274,15 @@ def test_the_same_runs_give_the_same_bytes(program, folder, page):
     assert (folder / "again" / "index.html").read_bytes() == page.read_bytes()
 
 
+def test_it_has_the_leading_coverage_and_a_link_to_its_report(program, folder, page):
+    assert (read(page)[1]["coverage"], read(page)[1]["coverage_link"]) == ([], None)
+    assert votesim(program, "run", "--report", "a/runs", "--coverage", "a/covered #1", "calm", cwd=folder).returncode == 0
+    _, data = read(folder / "a/runs/index.html")
+    flags = json.loads((folder / "a/covered #1/coverage.json").read_text())["flags"]
+    assert [figure["name"] for figure in data["coverage"]] == ["flags", "CURRENT", "CHANGES", "CHANGES_ONLY", "rules", "errors", "failures"]
+    assert (data["coverage"][0]["covered"], data["coverage_link"]) == (flags["filled"], "../covered%20%231/coverage.html")
+
+
 def test_standard_input_has_no_source_to_show(program, folder):
     with open(folder / "splits" / "first.yaml", encoding="utf-8") as file:
         assert votesim(program, "run", "--report", "stdin", "-", cwd=folder, stdin=file).returncode == 1
@@ -334,8 +352,13 @@ def test_the_page_in_a_browser(program, folder, page):
         missing("chromium", "chromium")
     assert votesim(program, "run", "--only", "partition-384-nodes", "--report", "big", f"{ROOT}/scenarios/partitions/big-clusters.yaml", cwd=folder).returncode == 0
     assert votesim(program, "run", "-j", "2", "--report", "library", "splits", "trial", f"{ROOT}/scenarios/", cwd=folder).returncode == 1
-    (folder / "large.yaml").write_text(bench.split(384))
-    assert votesim(program, "run", "--report", "large", "large.yaml", cwd=folder).returncode == 1
+    assert votesim(program, "run", "-j", "2", "--report", f"{folder}/green", "--coverage", f"{folder}/coverage", "scenarios", cwd=ROOT).returncode == 0
+    for name in ("split-brain", "rolling-restart", "lost-server", "halves"):
+        assert votesim(program, "run", "--report", f"{folder}/{name}", f"{name}.yaml", cwd=f"{ROOT}/harness/tests/reports/inputs").returncode == 1
+    (folder / "stuck.yaml").write_text(STUCK)
+    assert votesim(program, "run", "--report", "stuck", "stuck.yaml", cwd=folder).returncode == 1
+    with open(folder / "splits" / "first.yaml", encoding="utf-8") as file:
+        assert votesim(program, "run", "--report", "piped", "-", cwd=folder, stdin=file).returncode == 1
     assert votesim(program, "run", "--report", "two", "trial", "calm", cwd=folder).returncode == 1
     assert votesim(program, "run", "--report", "programs", f"{ROOT}/harness/tests/data/recordings/runs-twice.recording", cwd=folder).returncode == 0
     (folder / "joining.yaml").write_text(JOINING)

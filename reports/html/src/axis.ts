@@ -4,8 +4,9 @@
  */
 import { lastAtMost, type Lane, type Run } from "./run";
 import { EVENT_KINDS, stepLabel, type EventKind } from "./format";
+import { textWidth } from "./labels";
 
-export const MARK = 15;
+export const MARK = 14;
 export const STACK_MAX = 10;
 /** A timer's mark has its name beside it. */
 const TIMER_PLACES = 4;
@@ -16,9 +17,14 @@ const WIDTH_MAX = 12_000_000;
 /** The shortest idle period that is marked on the axis, in nanoseconds. */
 const GAP = 1e9;
 /** The width needed for a gap's symbol and duration. */
-const GAP_WIDTH = 62;
-/** The width of a step's label. */
-export const stepLabelWidth = (label: string) => label.length * 6.6 + 10;
+const GAP_WIDTH = 50;
+/** A step is wide enough for this much of its label. */
+const STEP_WIDTH = 120;
+export const FLAG = 24;
+/** At the first failure, each bar has this much room for its label. */
+const LABEL_ROOM = 104;
+/** Idle periods shrink or stretch by these factors to fit the window. */
+const [SCALE_MIN, SCALE_MAX] = [0.1, 8];
 /** These kinds always get a column, because they change the picture. */
 const STRUCTURE = new Set<EventKind>(["ring", "quorum", "node", "reach", "step", "device", "resource"]);
 const DEVICE = EVENT_KINDS.indexOf("device");
@@ -77,7 +83,9 @@ export class Marks {
       if (!isMark && !(structure[kind] && (row >= 0 || !events.node[i]) && !isOther)) continue;
       const before = first[first.length - 1];
       if (!first.length || events.t[before] !== events.t[i] || events.step[before] !== events.step[i]) {
-        first.push(i);
+        let start = i;
+        while (start > 0 && events.t[start - 1] === events.t[i] && events.step[start - 1] === events.step[i]) start--;
+        first.push(start);
         stacked.push(0);
       }
       if (!isMark) continue;
@@ -121,51 +129,53 @@ export class Axis {
   readonly first: Uint32Array;
   readonly rowOfNode: Int32Array;
   readonly rowOfClient: Int32Array;
-  private readonly stacked: Uint8Array;
-  private readonly flagged: Uint8Array;
+  /** by column */
+  private readonly widths: Float32Array;
   private found: { left: number; right: number; ns: number }[] | undefined;
 
-  /** availableWidth: the width to fill; flags: events that need space for a failure flag after them. */
+  /** availableWidth: the width to fill; flags: events that a failure flag follows, the leading one first. */
   constructor(private readonly marks: Marks, zoom: number, availableWidth: number, flags: number[]) {
     const { run, first } = marks;
     this.run = run;
     this.shown = marks.shown;
     this.place = marks.place;
     this.first = first;
-    this.stacked = marks.stacked;
     this.rowOfNode = marks.rowOfNode;
     this.rowOfClient = marks.rowOfClient;
-    this.flagged = new Uint8Array(first.length);
-    for (const flag of flags) if (first.length) this.flagged[this.column(flag)] = 1;
+    this.widths = Float32Array.from(marks.stacked, (count) => count * MARK + 2);
+    [...new Set(flags.map((flag) => this.column(flag)))].forEach((column, i) => (this.widths[column] += FLAG + (i ? 0 : LABEL_ROOM)));
     this.x = new Float64Array(first.length);
-    const natural = this.layOut(zoom);
-    const spare = availableWidth - natural;
-    const gaps = natural - this.layOut(0);
-    this.width = this.layOut(spare > 0 && zoom === 1 && gaps ? Math.min(6, 1 + spare / gaps) : zoom);
+    const labels = run.steps.map((_, step) => Math.min(STEP_WIDTH, textWidth(stepLabel(run, step)) + 12) * Math.min(1, zoom));
+    let [scale, high] = [SCALE_MIN, SCALE_MAX];
+    if (this.layOut(scale, labels) > availableWidth) scale = high = 0.3;
+    while (high - scale > 0.004) {
+      const middle = (scale + high) / 2;
+      if (this.layOut(middle, labels) > availableWidth) high = middle;
+      else scale = middle;
+    }
+    this.width = this.layOut(scale * zoom, labels, zoom);
     if (this.width > WIDTH_MAX) {
       for (let i = 0; i < this.x.length; i++) this.x[i] *= WIDTH_MAX / this.width;
       this.width = WIDTH_MAX;
     }
   }
 
-  private layOut(zoom: number): number {
-    const { events } = this.run;
-    let at = 16;
+  /** labels: by step, the width that its label needs. */
+  private layOut(scale: number, labels: number[], zoom = 1): number {
+    const { t, step } = this.run.events;
+    let [at, labelEnd] = [8, 0];
     for (let i = 0; i < this.first.length; i++) {
-      const idleNs = i ? events.t[this.first[i]] - events.t[this.first[i - 1]] : 0;
-      at += i ? Math.max((4 + 6 * Math.log10(1 + idleNs / 1e4)) * zoom, idleNs >= GAP && zoom >= 1 ? GAP_WIDTH : 0) : 0;
+      const [event, before] = [this.first[i], this.first[i - 1]];
+      const idleNs = t[event] - t[before];
+      if (i) at += Math.max((4 + 6 * Math.log10(1 + idleNs / 1e4)) * scale, idleNs >= GAP ? GAP_WIDTH * Math.min(1, zoom) : 0);
+      if (step[event] !== step[before]) {
+        at = Math.max(at, labelEnd);
+        labelEnd = at + (labels[step[event]] ?? 0);
+      }
       this.x[i] = at;
-      at += Math.max(0.6, this.stacked[i]) * MARK + this.flagged[i] * 24;
+      at += this.widths[i];
     }
-    return Math.max(at + 40, this.labelsEnd());
-  }
-
-  /** The width needed to show the last steps' labels in full. */
-  private labelsEnd(): number {
-    const { steps } = this.run;
-    let end = 0;
-    for (let i = Math.max(0, steps.length - 8); i < steps.length; i++) if (steps[i].from !== Infinity) end = Math.max(end, this.at(steps[i].from) + stepLabelWidth(stepLabel(this.run, i)));
-    return end;
+    return Math.max(at + 24, labelEnd);
   }
 
   /** Idle periods of a second or more. */
@@ -193,12 +203,12 @@ export class Axis {
   /** Its right edge. */
   after(event: number): number {
     const i = this.column(event);
-    return this.at(event) + Math.max(0.6, this.stacked[i]) * MARK + this.flagged[i] * 24;
+    return this.x[i] + this.widths[i] || 0;
   }
 
   /** The right edge of a span that lasts until this event; an unfinished span extends to the edge of the diagram. */
   end(event: number): number {
-    return event >= this.run.last ? this.width : this.at(event);
+    return event === Infinity ? this.width : this.at(event);
   }
 
   /** The last event of the column at x. */

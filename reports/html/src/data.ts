@@ -27,6 +27,7 @@ export const textOf = (verdict: Verdict) => verdict.named ?? verdict;
 export interface Result {
   path: string;
   line: number;
+  /** the directory */
   theme: string;
   scenario: string;
   variant: string;
@@ -40,7 +41,12 @@ export interface Result {
   events: number;
   virtual_ns: number;
   stuck: string | null;
+  stuck_step?: number;
+  limits?: string;
   verdicts: Verdict[];
+  /** counts by rule, and by waiver */
+  exercised: Record<string, number>;
+  waived?: Record<string, number>;
 }
 
 export interface Summary {
@@ -106,6 +112,9 @@ export interface TraceEntry {
 
 interface Data {
   results: { core?: { kind: string; version: string }; summary: Summary; runs: Result[]; not_run?: { scenario: string; variant: string; reason: string }[]; failures?: { id: string; message: string }[] };
+  expectations: number;
+  coverage: { name: string; meaning: string; covered: number; all: number; permille: number }[];
+  coverage_link: string | null;
   /** by run: the command that reproduces it */
   commands: string[];
   sources: Record<string, string | null>;
@@ -128,6 +137,11 @@ export interface Events {
 export const data: Data = JSON.parse(document.getElementById("votesim-data")!.textContent!);
 export const results = data.results.runs;
 export const texts = data.texts;
+
+// A run that did not finish is shown like any other failure.
+results.forEach(({ stuck, stuck_step: step, virtual_ns: time_ns, verdicts }, i) => {
+  if (stuck) verdicts.push({ kind: "expectation", line: data.histories[i].steps[step ?? -1]?.line ?? 0, column: 0, step, time_ns, expected: "the run finishes", came: stuck });
+});
 
 /** "name" or "name [variant]", as --only takes it. */
 export const titleOf = (result: Result) => (result.variant ? `${result.scenario} [${result.variant}]` : result.scenario);

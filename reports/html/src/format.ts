@@ -1,7 +1,7 @@
 /** Formats events as text, for marks, tooltips, tables and screen readers. */
 import { texts, type TraceEntry } from "./data";
 
-export const ERRORS: Record<number, string> = {
+const ERRORS: Record<number, string> = {
   1: "OK", 2: "LIBRARY", 6: "TRY_AGAIN", 7: "INVALID_PARAM", 8: "NO_MEMORY", 9: "BAD_HANDLE", 11: "ACCESS", 12: "NOT_EXIST",
   14: "EXIST", 16: "INTERRUPT", 17: "NAME_NOT_FOUND", 18: "NO_RESOURCES", 19: "NOT_SUPPORTED", 22: "MESSAGE_ERROR",
 };
@@ -21,19 +21,18 @@ export function describeFlags(flags: number): string {
   return names.join(", ");
 }
 
-const LABEL_MAX = 26;
+export const plural = (count: number, word: string) => `${count.toLocaleString("en")} ${word}${count === 1 ? "" : "s"}`;
 
-/** "stop 3" or "partition 1, 2 | 3": a step's verb and, if it is short, its value from the scenario's line. */
+/** "stop 3" or "partition 1, 2 | 3": a step's verb as written and, if it is short, its value from the scenario's line. */
 export function stepSummary(verb: string, line: string): string {
-  const value = new RegExp(`^[\\s-]*${verb}: *([^{}$#]{1,24}?) *(#.*)?$`).exec(line)?.[1];
-  return value ? `${verb} ${value.replace(/\], *\[/g, " | ").replace(/[[\]"]/g, "")}` : verb;
+  const [, written, value] = /^[\s-]*(?!name|at:|after|expect|settle)(\w+): *([^{}$#]{1,24}?) *(#.*)?$/.exec(line) ?? [];
+  return value ? `${written} ${value.replace(/\], *\[/g, " | ").replace(/[[\]"]/g, "")}` : verb;
 }
 
 /** The label of a step on the time axis. */
 export function stepLabel(run: { steps: { number: string; summary: string; name: string | null }[] }, step: number): string {
   const { number, summary, name } = run.steps[step];
-  const label = `${number} ${name ?? summary}`;
-  return label.length > LABEL_MAX ? `${label.slice(0, LABEL_MAX - 1)}…` : label;
+  return `${number} ${name ?? summary}`;
 }
 
 /** "8.5808 s", without trailing zeros. */

@@ -3,16 +3,16 @@ import { render } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { hashOf, readHash } from "./address";
 import { data, results, titleOf } from "./data";
-import { FileErrorView } from "./file_error";
+import { coreName, Evidence, percent } from "./evidence";
 import { openRun } from "./run";
-import { filtered, RunList, Themes, outcomes, NotableRuns, type Filter } from "./runs";
+import { filtered, RunList, outcomes, type Filter } from "./runs";
 import { opening, placeOf, RunView, type Chosen } from "./view";
-import { fileErrorOf, type Outcome } from "./verdicts";
+import { fileErrorOf } from "./verdicts";
 
 type ColorScheme = "" | "light" | "dark";
 
 const KEYS: [string, string][] = [
-  ["/", "search for a run"], ["j k", "next, previous run"], ["n p", "next, previous failure"], ["] [", "next, previous step"],
+  ["/", "search for a run"], ["j k", "next, previous run"], ["n p", "next, previous step with a failure or a note"], ["] [", "next, previous step"],
   [". ,", "next, previous moment"], ["+ -", "zoom"], ["m", "messages: hidden, of the selected node, all"], ["o", "overview"], ["d", "dark or light"],
   ["← → ↑ ↓", "in the diagram: from mark to mark"], ["Enter", "select the mark and show its contents below the diagram"], ["Esc", "close the dialog or tooltip"], ["?", "this list"],
 ];
@@ -26,7 +26,7 @@ function start(): { run: number; chosen: Chosen | null } {
 
 function App() {
   const [at, setAt] = useState(start);
-  const [filter, setFilter] = useState<Filter>({ text: "", outcome: "", theme: "" });
+  const [filter, setFilter] = useState<Filter>({ text: "", outcome: "", directory: "" });
   const [shade, setShade] = useState<ColorScheme>("");
   const [listOpen, setListOpen] = useState(() => !matchMedia("(max-width: 60rem)").matches);
   const help = useRef<HTMLDialogElement>(null);
@@ -74,9 +74,10 @@ function App() {
     return () => removeEventListener("keydown", onKey);
   });
 
-  const { core, summary } = data.results;
+  const { summary } = data.results;
   const skipped = data.results.not_run ?? [];
-  const many = results.length > 1;
+  const many = results.length > 1 && at.run >= 0;
+  const [figure] = data.coverage;
   const fileErrors = results.filter(fileErrorOf).length;
   const jobFailures = (data.results.failures ?? []).map((failure) => failure.message).join("; ");
   const hasFailed = summary.failed || !summary.runs || jobFailures;
@@ -86,10 +87,12 @@ function App() {
     <>
       <a class="skip" href="#main" onClick={(e) => { e.preventDefault(); document.getElementById("main")!.focus(); }}>Skip to the run</a>
       <header class="top">
-        <p class="brand"><a href="#overview">votesim</a></p>
+        <b>votesim</b>
         <p class={`headline ${hasFailed ? "failed" : "held"}`}><span aria-hidden="true">{hasFailed ? "✗" : "✓"} </span>{headline}</p>
-        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run: ${[...new Set(skipped.map((run) => run.reason))].join("; ")}`, summary.vacuous && `${summary.vacuous} without expectations`, `${summary.callbacks.toLocaleString("en")} callbacks checked`, core && `on ${core.kind === "real" ? "the real votequorum" : "the built-in model"} of corosync ${core.version}`].filter(Boolean).join(" · ")}</p>
+        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run`, summary.vacuous && `${summary.vacuous} without expectations`, coreName && `on ${coreName}`].filter(Boolean).join(" · ")}</p>
         <span class="buttons">
+          <a href="#overview">overview</a>
+          {figure && data.coverage_link && <a href={data.coverage_link}>coverage: {figure.name} {percent(figure.permille)}</a>}
           <button onClick={toggleScheme} aria-label="dark or light">◐</button>
           <button onClick={() => help.current?.showModal()} aria-label="keys">?</button>
         </span>
@@ -99,14 +102,15 @@ function App() {
           <nav aria-label="Runs">
             <details open={listOpen} onToggle={(e) => setListOpen(e.currentTarget.open)}>
               <summary>{`All ${results.length} runs: search and select`}</summary>
-              <RunList chosen={at.run} filter={filter} onFilter={setFilter} hrefOf={(run) => hashOf({ run })} />
+              <RunList chosen={at.run} filter={filter} onFilter={setFilter} />
             </details>
           </nav>
         )}
         <main id="main" tabIndex={-1}>
-          {at.run >= 0 && at.chosen
-            ? fileErrorOf(results[at.run]) ? <FileErrorView key={at.run} index={at.run} /> : <RunView key={at.run} index={at.run} chosen={at.chosen} onChosen={choose} link={hashOf(placeOf(at.run, at.chosen))} />
-            : <section><h1>Overview</h1><Themes onTheme={(theme: string, outcome: Outcome | "") => { setFilter({ text: "", theme, outcome }); setListOpen(true); }} /><NotableRuns hrefOf={(run) => hashOf({ run })} /></section>}
+          {results.length === 1 && at.run >= 0 && !results[0].failed && <Evidence />}
+          {at.chosen
+            ? <RunView key={at.run} index={at.run} chosen={at.chosen} onChosen={choose} link={hashOf(placeOf(at.run, at.chosen))} />
+            : <div class="first"><h1 class="unseen">Overview</h1><Evidence /><RunList chosen={-1} filter={filter} onFilter={setFilter} /></div>}
         </main>
       </div>
       <dialog ref={help} aria-labelledby="keys">

@@ -1,5 +1,5 @@
 /** The activity of real programs and Pacemaker resources in a run, prepared for drawing. */
-import { data, texts, type Events, type TraceEntry } from "./data";
+import { texts, type Events, type TraceEntry } from "./data";
 
 /** A resource between two changes of its placement. */
 export interface ResourceSpan {
@@ -43,10 +43,6 @@ export class ProgramActivity {
     if (entry.resource !== undefined) this.owner[at] = this.readResource(at, this.nodes[node], entry);
     else if (entry.program !== undefined) this.owner[at] = this.readProgram(at, node, entry);
     else if (entry.event === "power_lost") this.readPower(at, this.nodes[node]);
-  }
-
-  end(last: number) {
-    for (const { spans } of this.resources) if (spans.length) spans[spans.length - 1].to = last;
   }
 
   private change(resource: Resource, at: number, on: number[], promoted: number[]) {
@@ -99,6 +95,3 @@ export class ProgramActivity {
     return which;
   }
 }
-
-/** Does any run in the report have resources or programs? */
-export const hasPrograms = data.texts.some((entry) => entry.resource !== undefined || entry.program !== undefined);

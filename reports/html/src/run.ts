@@ -2,6 +2,7 @@
 import { data, readEvents, results, texts, type Events, type Result, type TraceEntry } from "./data";
 import { ProgramActivity } from "./programs";
 import { DEVICE_EVENT, stepSummary, isEvent, EVENT_KINDS, kinds, type NodeNamer } from "./format";
+import { groupBy, leadingVerdict } from "./verdicts";
 
 const MESSAGE = EVENT_KINDS.indexOf("message");
 const STATE = EVENT_KINDS.indexOf("state");
@@ -39,8 +40,10 @@ export interface Span {
   active: boolean;
   quorate: boolean;
   paused: boolean;
-  /** a real daemon on the way to its next ring */
-  totem: "gathering" | "recovering" | null;
+  /** quorate, and so is another ring */
+  split: boolean;
+  /** on the way to its next ring; only real daemons report the last two */
+  totem: "starting" | "gathering" | "recovering" | null;
 }
 
 /** The quorum server between two changes of its state or its votes. */
@@ -67,19 +70,33 @@ export interface NodeState {
   pending: number;
 }
 
-/** The last index in the ascending `list` whose value is at most `value`; -1 if there is none. */
-export function lastAtMost(list: ArrayLike<number>, value: number): number {
+/** The first index for which `holds` is true; it must be true for all later ones. */
+export function lowerBound<T>(list: ArrayLike<T>, holds: (value: T) => boolean): number {
   let low = 0;
   let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (list[middle] <= value) low = middle + 1;
-    else high = middle;
+    if (holds(list[middle])) high = middle;
+    else low = middle + 1;
   }
-  return low - 1;
+  return low;
 }
 
-const DOWN: Span = { from: 0, to: Infinity, ring: null, members: [], active: false, quorate: false, paused: false, totem: null };
+/** The last index in the ascending `list` whose value is at most `value`; -1 if there is none. */
+export const lastAtMost = (list: ArrayLike<number>, value: number) => lowerBound(list, (one) => one > value) - 1;
+
+const DOWN: Span = { from: 0, to: Infinity, ring: null, members: [], active: false, quorate: false, paused: false, split: false, totem: null };
+
+/** What a node's colour means, in the order of the legend. */
+export const STATES = { quorate: "quorate", inquorate: "not quorate", changing: "changing", down: "down", paused: "paused", split: "SPLIT BRAIN" };
+export type State = keyof typeof STATES;
+
+export function stateOf(span: Span): State {
+  if (!span.ring && !span.totem) return "down";
+  if (span.paused) return "paused";
+  if (!span.active || span.totem) return "changing";
+  return !span.quorate ? "inquorate" : span.split ? "split" : "quorate";
+}
 
 export class Run {
   readonly result: Result;
@@ -100,8 +117,10 @@ export class Run {
   readonly kind: Uint8Array;
   /** for each (time, step) with an event other than a message: its last event; ascending */
   readonly moments: Uint32Array;
-  /** rings in order of appearance, which selects their colours */
-  readonly rings = new Map<string, number>();
+  /** a span has changed since the last look for a split brain */
+  private changed = false;
+  /** the members of rings that were still quorate when a later ring had settled */
+  private readonly stale = new Set<number[]>();
   private readonly infos: { at: number[]; text: number[] }[];
   private readonly queues: { at: number[]; pending: number[] }[];
 
@@ -118,16 +137,12 @@ export class Run {
     const lines = data.sources[this.result.path]?.split("\n") ?? [];
     this.steps = history.steps.map((step, i) => ({ ...step, number: step.number ?? String(i), summary: stepSummary(step.verb, lines[step.line - 1] ?? ""), from: Infinity }));
     this.last = Math.max(0, this.events.count - 1);
-    this.spans = this.nodes.map(() => []);
+    this.spans = this.nodes.map(() => [{ ...DOWN }]);
     this.infos = this.nodes.map(() => ({ at: [], text: [] }));
     this.queues = this.clients.map(() => ({ at: [], pending: [] }));
     this.kind = new Uint8Array(this.events.count);
     for (let i = 0; i < this.kind.length; i++) this.kind[i] = kinds[this.events.text[i]];
     this.moments = this.read();
-    for (const spans of this.spans) if (spans.length) spans[spans.length - 1].to = this.last;
-    if (this.reach.length) this.reach[this.reach.length - 1].to = this.last;
-    if (this.server.length) this.server[this.server.length - 1].to = this.last;
-    this.activity.end(this.last);
   }
 
   private read(): Uint32Array {
@@ -141,8 +156,10 @@ export class Run {
         if (moments.length && events.t[i] === t && events.step[i] === step) moments[moments.length - 1] = i;
         continue;
       }
-      if (events.t[i] !== t || events.step[i] !== step) moments.push(i);
-      else moments[moments.length - 1] = i;
+      if (events.t[i] !== t || events.step[i] !== step) {
+        this.findSplitBrain(moments[moments.length - 1]);
+        moments.push(i);
+      } else moments[moments.length - 1] = i;
       t = events.t[i];
       step = events.step[i];
       if (this.kind[i] >= RESOURCE) this.activity.read(i, events.node[i] - 1);
@@ -151,21 +168,40 @@ export class Run {
       else if (this.kind[i] === STATE) this.readState(events.node[i] - 1, i, text);
       else if (events.node[i]) this.readNode(events.node[i] - 1, i, texts[text]);
       else if (this.kind[i] === REACH) this.readReach(i, texts[text]);
+      else if (texts[text].settled) this.findSplitBrain(i, true);
       else if (isEvent(text, "step_begin") && events.step[i] < this.steps.length) this.steps[events.step[i]].from = i;
     }
+    this.findSplitBrain(this.last);
     return Uint32Array.from(moments);
+  }
+
+  /**
+   * Looks for two quorate rings. A node that has not noticed a cut yet is still in the old ring, which overlaps the new
+   * one: that counts only once the cluster has settled so, as for the rule I1.
+   */
+  private findSplitBrain(at: number, settled = false) {
+    if (!this.changed && !settled) return;
+    const now = this.spans.map((spans) => spans[spans.length - 1]);
+    const serves = (span: Span) => span.quorate && span.active && !span.paused;
+    const rings = [...new Map(now.filter(serves).map((span) => [span.members, span.ring!]))];
+    if (settled) for (const [members, ring] of rings) if (rings.some(([, other]) => other[1] > ring[1])) this.stale.add(members);
+    const apart = (a: number[], b: number[]) => a !== b && (this.stale.has(a) || this.stale.has(b) || !a.some((id) => b.includes(id)));
+    const split = new Set(rings.filter(([a]) => rings.some(([b]) => apart(a, b))).map(([members]) => members));
+    now.forEach((span, node) => span.split !== (serves(span) && split.has(span.members)) && this.change(node, at, { split: !span.split }));
+    this.changed = false;
   }
 
   private change(node: number, at: number, what: Partial<Span>) {
     const spans = this.spans[node];
     const last = spans[spans.length - 1];
-    const next = { ...(last ?? DOWN), ...what, from: at, to: Infinity };
-    if (last) last.to = at;
-    spans.push(next);
+    spans.push({ ...last, ...what, from: at, to: Infinity });
+    last.to = at;
+    this.changed = true;
   }
 
   private readNode(node: number, at: number, entry: TraceEntry) {
-    switch (entry.event) {
+    switch (entry.refused === undefined ? entry.event : "node_down") {
+      case "node_up": return this.change(node, at, { totem: "starting" });
       case "node_down": return this.change(node, at, DOWN);
       case "node_paused": return this.change(node, at, { paused: true });
       case "node_resumed": return this.change(node, at, { paused: false });
@@ -178,11 +214,10 @@ export class Run {
   private enterRing(node: number, at: number, entry: TraceEntry) {
     const name = entry.ring!.join(".");
     const last = this.spans[node].at(-1);
-    if (!this.rings.has(name)) this.rings.set(name, this.rings.size);
     if (last?.ring?.join(".") !== name) this.change(node, at, { ring: entry.ring!, members: entry.members!, active: false, totem: null });
   }
 
-  /** A daemon has no bar until it serves clients. */
+  /** A daemon is starting until it serves clients. */
   private readTotem(node: number, at: number, entry: TraceEntry) {
     if (!this.spans[node].at(-1)?.ring) return;
     if (entry.totem === "operational") this.enterRing(node, at, entry);
@@ -236,14 +271,7 @@ export class Run {
 
   spanAt(node: number, at: number): Span {
     const spans = this.spans[node];
-    let low = 0;
-    let high = spans.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (spans[middle].from <= at) low = middle + 1;
-      else high = middle;
-    }
-    return low ? spans[low - 1] : DOWN;
+    return spans[lowerBound(spans, (span) => span.from > at) - 1] ?? DOWN;
   }
 
   stateAt(node: number, at: number): NodeState {
@@ -257,10 +285,10 @@ export class Run {
     return { span, info: last >= 0 && span.ring ? texts[infos.text[last]] : null, pending };
   }
 
-  /** A node's getinfo results up to a moment, in order. */
-  infosUntil(node: number, at: number): TraceEntry[] {
+  /** A node's getinfo results from one moment to another, in order. */
+  infosBetween(node: number, from: number, at: number): TraceEntry[] {
     const infos = this.infos[node];
-    return infos.text.slice(0, lastAtMost(infos.at, at) + 1).map((text) => texts[text]);
+    return infos.text.slice(Math.max(0, lastAtMost(infos.at, from)), lastAtMost(infos.at, at) + 1).map((text) => texts[text]);
   }
 
   /** The length of the longest text that `format` returns for any state of any node. */
@@ -296,7 +324,7 @@ export class Run {
     const found = new Map<string, Lane>();
     const lanes: Lane[] = served ? [{ node: -1, client: -1, alike: [] }] : [];
     this.activity.resources.forEach((_, resource) => lanes.push({ node: -1, client: -1, resource, alike: [] }));
-    this.nodes.forEach((_, node) => {
+    this.byPartition().forEach((node) => {
       if (!wanted(node)) return;
       const lane = { node, client: -1, alike: [] as number[] };
       const programs = this.activity.programs.flatMap((program, i) => (program.node === node ? [i] : []));
@@ -314,6 +342,15 @@ export class Run {
     return lanes;
   }
 
+  /** The nodes, with those of each partition at the leading verdict next to each other. */
+  private byPartition(): number[] {
+    const verdict = leadingVerdict(this.result);
+    const at = verdict ? this.eventAt(verdict.time_ns, verdict.step) : -1;
+    const order = this.nodes.map((_, node) => node);
+    const groups = groupBy(order, (node) => this.spanAt(node, at).members[0]);
+    return groups.filter(([node]) => this.spanAt(node, at).ring).length > 1 ? groups.flat() : order;
+  }
+
   /**
    * A key that is equal for nodes with the same rings, syncs and quorum at the same times. All single-node rings count as
    * equal. Only the result of the first start counts, since nodes boot one after the other.
@@ -326,7 +363,7 @@ export class Run {
       const ring = span.members.length === 1 ? "alone" : span.ring?.join(".") ?? "";
       return `${i === boot ? "" : `${events.t[span.from]} ${events.step[span.from]}`} ${ring} ${Number(span.active)}${Number(span.quorate)}${Number(span.paused)}${span.totem ?? ""}`;
     });
-    const ownVerdict = result.verdicts.some((verdict) => verdict.node === nodes[node]) ? `verdict ${node}` : "";
+    const ownVerdict = result.verdicts.some((verdict) => verdict.node === nodes[node]) ? "verdict" : "";
     return `${ownVerdict};${spans.filter(Boolean).join(";")};`;
   }
 }

@@ -1,16 +1,21 @@
-/** The list of all runs: searched, filtered by verdict and theme, failures first. */
-import { useMemo, useRef } from "preact/hooks";
+/** The list of all runs, failures first: narrow beside a run, and with each run's timeline in the overview. */
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useVirtualizer } from "@tanstack/react-virtual";
-import { results, titleOf, textOf } from "./data";
-import { failsRun, LABELS, MEANINGS, SIGNS, outcomeOf, type Outcome } from "./verdicts";
+import { hashOf } from "./address";
+import { results, titleOf } from "./data";
+import { plural } from "./format";
+import { Run, stateOf } from "./run";
+import { StateKeys } from "./symbols";
+import { groupBy, headOf, LABELS, leadingVerdict, oneLine, SIGNS, outcomeOf, type Outcome } from "./verdicts";
 
 const ORDER: Outcome[] = ["failed", "finding", "hazard", "warning", "vacuous", "held"];
 export const outcomes = results.map(outcomeOf);
+const directories = groupBy(results, (result) => result.theme).sort(([a], [b]) => (a.theme < b.theme ? -1 : 1));
 
 export interface Filter {
   text: string;
   outcome: Outcome | "";
-  theme: string;
+  directory: string;
 }
 
 export function filtered(filter: Filter): number[] {
@@ -19,123 +24,83 @@ export function filtered(filter: Filter): number[] {
     .map((_, i) => i)
     .filter((i) => {
       const result = results[i];
-      if ((filter.outcome && outcomes[i] !== filter.outcome) || (filter.theme && result.theme !== filter.theme)) return false;
+      if ((filter.outcome && outcomes[i] !== filter.outcome) || (filter.directory && (result.theme || ".") !== filter.directory)) return false;
       const all = `${titleOf(result)} ${result.path} ${result.description} ${outcomes[i]} ${LABELS[outcomes[i]]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.warning ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
       return parts.every((part) => all.includes(part));
     })
     .sort((a, b) => ORDER.indexOf(outcomes[a]) - ORDER.indexOf(outcomes[b]) || a - b);
 }
 
-export function RunList({ chosen, filter, onFilter, hrefOf }: { chosen: number; filter: Filter; onFilter(filter: Filter): void; hrefOf(run: number): string }) {
-  const list = useMemo(() => filtered(filter), [filter]);
-  const themes = useMemo(() => [...new Set(results.map((r) => r.theme))].sort(), []);
-  const box = useRef<HTMLDivElement>(null);
-  const rows = useVirtualizer({ count: list.length, getScrollElement: () => box.current, estimateSize: () => 44, overscan: 12 });
+const THUMBNAIL_LANES = 8;
+
+/** By state: the outline of its bars in a unit square. Steps are equally wide, and so are the moments of a step. */
+function outlines(run: Run): Map<string, string> {
+  const all = run.lanes(() => true, run.nodes.length > THUMBNAIL_LANES).filter((lane) => lane.node >= 0 && lane.client < 0 && lane.program === undefined);
+  const lanes = all.filter((_, i) => i % Math.ceil(all.length / THUMBNAIL_LANES) === 0);
+  const starts = [...run.steps.filter((step) => step.from !== Infinity).map((step) => run.momentOf(step.from)), run.moments.length];
+  const x = (event: number) => {
+    const step = Math.min(run.stepAt(event), starts.length - 2);
+    return event === Infinity ? 1 : (step + (0.6 * (run.momentOf(event) - starts[step])) / (starts[step + 1] - starts[step])) / (starts.length - 1) || 0;
+  };
+  const paths = new Map<string, string>();
+  lanes.forEach(({ node }, row) => {
+    for (const span of run.spans[node])
+      if (x(span.to) > x(span.from)) paths.set(stateOf(span), `${paths.get(stateOf(span)) ?? ""}M${x(span.from)},${row / lanes.length}H${x(span.to)}v${0.82 / lanes.length}H${x(span.from)}Z`);
+  });
+  return paths;
+}
+
+const thumbnails = new Map<number, Map<string, string>>();
+
+/** A run is decoded only when its row is shown, after the first paint. */
+function Thumbnail({ index }: { index: number }) {
+  const [paths, setPaths] = useState(thumbnails.get(index));
+  useEffect(() => {
+    const timer = paths ? 0 : setTimeout(() => setPaths(thumbnails.set(index, outlines(new Run(index))).get(index)));
+    return () => clearTimeout(timer);
+  }, []);
+  return <svg class="thumbnail" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">{[...(paths ?? [])].map(([state, d]) => <path key={state} class={state} d={d} />)}</svg>;
+}
+
+function Row({ index, wide, chosen }: { index: number; wide: boolean; chosen: boolean }) {
+  const result = results[index];
+  const verdict = leadingVerdict(result);
   return (
-    <div class="runs">
+    <a href={hashOf({ run: index })} title={`${titleOf(result)}\n${result.path}`} class={`run ${outcomes[index]}`} aria-current={chosen || undefined}>
+      <span class="sign">{SIGNS[outcomes[index]]}<span class="unseen">{LABELS[outcomes[index]]}</span></span>
+      <span class="name">{wide ? titleOf(result) : result.scenario}<small>{wide ? result.path : result.variant || result.path.slice(result.path.lastIndexOf("/") + 1)}</small></span>
+      {wide && <Thumbnail index={index} />}
+      {wide && <span class="about">{verdict ? <><b>{headOf(verdict)}:</b> {oneLine(verdict)}</> : result.description}<small>{plural(result.callbacks, "callback")} and {plural(Object.keys(result.exercised).length, "rule")} checked{result.vacuous && "; expects nothing"}</small></span>}
+    </a>
+  );
+}
+
+export function RunList({ chosen, filter, onFilter }: { chosen: number; filter: Filter; onFilter(filter: Filter): void }) {
+  const list = useMemo(() => filtered(filter), [filter]);
+  const box = useRef<HTMLDivElement>(null);
+  const rows = useVirtualizer({ count: list.length, getScrollElement: () => box.current, estimateSize: () => 46, overscan: 4 });
+  const select = (label: string, key: "outcome" | "directory", options: string[][]) => (
+    <select aria-label={label} value={filter[key]} onChange={(e) => onFilter({ ...filter, [key]: e.currentTarget.value })}>
+      <option value="">any {label}</option>
+      {options.map(([value, text]) => <option key={value} value={value}>{text}</option>)}
+    </select>
+  );
+  return (
+    <div class={chosen < 0 ? "runs wide" : "runs"}>
       <div class="filters" role="search">
-        <label>
-          <span>Search <kbd>/</kbd></span>
-          <input id="search" type="search" value={filter.text} placeholder="name, file, rule, verdict" onInput={(e) => onFilter({ ...filter, text: e.currentTarget.value })} />
-        </label>
-        <div class="pair">
-          <label>
-            <span>Verdict</span>
-            <select value={filter.outcome} onChange={(e) => onFilter({ ...filter, outcome: e.currentTarget.value as Outcome | "" })}>
-              <option value="">all</option>
-              {ORDER.filter((outcome) => outcomes.includes(outcome)).map((outcome) => <option key={outcome} value={outcome}>{`${LABELS[outcome]} (${outcomes.filter((w) => w === outcome).length})`}</option>)}
-            </select>
-          </label>
-          <label>
-            <span>Theme</span>
-            <select value={filter.theme} onChange={(e) => onFilter({ ...filter, theme: e.currentTarget.value })}>
-              <option value="">all</option>
-              {themes.filter(Boolean).map((theme) => <option key={theme} value={theme}>{theme}</option>)}
-            </select>
-          </label>
-        </div>
+        <input id="search" type="search" aria-label="search" value={filter.text} placeholder="search: name, file, rule" onInput={(e) => onFilter({ ...filter, text: e.currentTarget.value })} />
+        {select("verdict", "outcome", ORDER.filter((outcome) => outcomes.includes(outcome)).map((outcome) => [outcome, `${LABELS[outcome]} (${outcomes.filter((one) => one === outcome).length})`]))}
+        {select("directory", "directory", directories.map((runs) => [runs[0].theme || ".", `${runs[0].theme || "."} (${runs.some((run) => run.failed) ? `${runs.filter((run) => run.failed).length} failed of ` : ""}${runs.length})`]))}
+        <p class="count" role="status">{`${list.length} of ${results.length} runs`}</p>
+        {chosen < 0 && <ul class="legend" aria-label="Legend"><StateKeys /></ul>}
       </div>
-      <p class="count" role="status">{`${list.length} of ${results.length} runs`}</p>
       <div class="run-list" ref={box} tabIndex={list.length ? -1 : 0}>
         <ul style={{ height: rows.getTotalSize() }}>
-          {rows.getVirtualItems().map((row) => {
-            const i = list[row.index];
-            return (
-              <li key={i} data-index={row.index} ref={rows.measureElement} style={{ transform: `translateY(${row.start}px)` }}>
-                <a href={hrefOf(i)} title={`${titleOf(results[i])}\n${results[i].path}`} class={`run ${outcomes[i]}`} aria-current={i === chosen ? "true" : undefined}>
-                  <span class="sign" title={MEANINGS[outcomes[i]]}>{SIGNS[outcomes[i]]}<span class="unseen">{LABELS[outcomes[i]]}</span></span>
-                  <span class="name">{results[i].scenario}</span>
-                  <span class="where">{results[i].variant || results[i].path.slice(results[i].path.lastIndexOf("/") + 1)}</span>
-                </a>
-              </li>
-            );
-          })}
+          {rows.getVirtualItems().map(({ index, start }) => (
+            <li key={list[index]} data-index={index} ref={rows.measureElement} style={{ transform: `translateY(${start}px)` }}><Row index={list[index]} wide={chosen < 0} chosen={list[index] === chosen} /></li>
+          ))}
         </ul>
       </div>
     </div>
   );
 }
-
-/** Verdicts by theme. */
-export function Themes({ onTheme }: { onTheme(theme: string, outcome: Outcome | ""): void }) {
-  const themes = [...new Set(results.map((r) => r.theme))].sort();
-  const shown = ORDER.filter((outcome) => outcomes.includes(outcome));
-  return (
-    <div class="scroll-x">
-      <table class="themes">
-        <thead>
-          <tr><th scope="col">Theme</th><th scope="col">Runs</th>{shown.map((outcome) => <th key={outcome} scope="col" title={MEANINGS[outcome]}><span class={`sign ${outcome}`} aria-hidden="true">{SIGNS[outcome]}</span> {LABELS[outcome]}</th>)}</tr>
-        </thead>
-        <tbody>
-          {themes.map((theme) => {
-            const inTheme = results.map((r, i) => (r.theme === theme ? outcomes[i] : null)).filter((w) => w !== null);
-            return (
-              <tr key={theme}>
-                <th scope="row"><button class="link" onClick={() => onTheme(theme, "")}>{theme || "(no directory)"}</button></th>
-                <td>{inTheme.length}</td>
-                {shown.map((outcome) => {
-                  const count = inTheme.filter((w) => w === outcome).length;
-                  return <td key={outcome} class={count ? outcome : "none"}>{count ? <button class="link" aria-label={`${count} ${LABELS[outcome]} in ${theme}`} onClick={() => onTheme(theme, outcome)}>{count}</button> : "–"}</td>;
-                })}
-              </tr>
-            );
-          })}
-        </tbody>
-        {themes.length > 1 && (
-          <tfoot>
-            <tr><th scope="row">all</th><td>{results.length}</td>{shown.map((outcome) => <td key={outcome}>{outcomes.filter((w) => w === outcome).length}</td>)}</tr>
-          </tfoot>
-        )}
-      </table>
-    </div>
-  );
-}
-
-const LISTED_MAX = 50;
-
-/** Lists the failures, each with its first verdict; if there are none, the warnings, hazards and findings. */
-export function NotableRuns({ hrefOf }: { hrefOf(run: number): string }) {
-  const failed = results.map((_, i) => i).filter((i) => outcomes[i] === "failed");
-  const list = failed.length ? failed : results.map((_, i) => i).filter((i) => outcomes[i] === "finding" || outcomes[i] === "hazard" || outcomes[i] === "warning");
-  if (!list.length) return null;
-  return (
-    <section aria-labelledby="worth">
-      <h2 id="worth">{failed.length ? "Failures" : list.some((i) => outcomes[i] === "warning") ? "Warnings, hazards and findings" : "Hazards and findings"}</h2>
-      <ul class="worth">
-        {list.slice(0, LISTED_MAX).map((i) => {
-          const verdict = results[i].verdicts.find((v) => !failed.length || failsRun(v));
-          return (
-            <li key={i} class={outcomes[i]}>
-              <span class="sign" aria-hidden="true">{SIGNS[outcomes[i]]}</span>
-              <a href={hrefOf(i)}>{titleOf(results[i])}</a> <span class="where">{results[i].path}{verdict?.line ? `:${verdict.line}` : ""}</span>
-              {verdict ? <p>{verdict.expected && <><b>expected</b> {oneLine(textOf(verdict).expected)} <b>got</b> </>}{oneLine(textOf(verdict).came)}</p> : results[i].stuck && <p>{results[i].stuck}</p>}
-            </li>
-          );
-        })}
-      </ul>
-      {list.length > LISTED_MAX && <p class="where">{`${list.length - LISTED_MAX} more are in the list of runs.`}</p>}
-    </section>
-  );
-}
-
-const oneLine = (text: string) => text.replace(/\n/g, "; ").replace(/:; /g, ": ");

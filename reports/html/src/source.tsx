@@ -1,13 +1,14 @@
 /** The scenario's YAML, with each failure shown at the line of its expectation. */
 import { memo } from "preact/compat";
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type * as Tokens from "prismjs";
 import Prism from "prismjs/components/prism-core.js";
 import "prismjs/components/prism-yaml";
-import { callbackPairs } from "./callbacks";
-import { data, textOf, type Verdict } from "./data";
+import { data, type Verdict } from "./data";
+import { plural } from "./format";
+import { Notes } from "./notes";
 import type { Run } from "./run";
-import { failsRun, groupVerdicts, isNote } from "./verdicts";
+import { classOf, failsRun, groupBy, headOf } from "./verdicts";
 
 type Piece = [content: string, type: string];
 
@@ -40,7 +41,7 @@ function cut(pieces: Piece[], from: number, to: number): Piece[] {
   });
 }
 
-/** A line in which the tokens at these columns (from 1) are underlined and marked with an arrow. */
+/** A line in which the tokens at these columns (from 1) are underlined. */
 const Line = memo(({ pieces, plain, columns }: { pieces: Piece[]; plain: string; columns: number[] }) => {
   const indent = /^[ -]*/.exec(plain)![0].length;
   const style = { paddingLeft: `${indent + 2}ch`, textIndent: `${-indent - 2}ch` };
@@ -49,7 +50,7 @@ const Line = memo(({ pieces, plain, columns }: { pieces: Piece[]; plain: string;
   for (const column of [...new Set(columns)].sort((a, b) => a - b)) {
     const end = column - 1 + (/^["'\w.-]+/.exec(plain.slice(column - 1))?.[0].length ?? 1);
     parts.push(...spans(cut(pieces, at, column - 1)));
-    parts.push(<span key={`u${column}`} class="under">{spans(cut(pieces, column - 1, end))}<span class="caret" aria-hidden="true">▲</span></span>);
+    parts.push(<span key={`u${column}`} class="under">{spans(cut(pieces, column - 1, end))}</span>);
     at = end;
   }
   return <code style={style}>{parts}{spans(cut(pieces, at, Infinity))}{plain ? "" : " "}</code>;
@@ -57,9 +58,32 @@ const Line = memo(({ pieces, plain, columns }: { pieces: Piece[]; plain: string;
 
 const NONE: number[] = [];
 
-export function Source({ run, at, verdict, onStep }: { run: Run; at: number; verdict: number; onStep(step: number): void }) {
+interface SourceProps {
+  run: Run;
+  at: number;
+  /** the verdicts that are shown in full */
+  entry: Verdict[];
+  /** scroll to them, rather than to the step at `at` */
+  atEntry: boolean;
+  onStep(step: number): void;
+  onVerdict(verdict: Verdict): void;
+}
+
+function Heading({ run, entry }: SourceProps) {
+  const [first] = entry;
+  const step = run.steps[first?.step ?? -1];
+  return (
+    <h2 id="source-head" class={first && classOf(first)}>
+      {first ? headOf(first) : "Scenario"}{step && ` in step ${step.number}: ${step.name ?? step.summary}`}{" "}
+      <small>{entry.length > 1 && failsRun(first) && `${plural(entry.length, "failure")} · `}{run.result.path}:{first?.line || run.result.line}</small>
+    </h2>
+  );
+}
+
+export function Source(props: SourceProps) {
+  const { run, at, entry, onStep } = props;
   const text = data.sources[run.result.path];
-  const lines = useMemo(() => (text === null || text === undefined ? [] : highlighted(text)), [text]);
+  const lines = useMemo(() => (text ? highlighted(text.trimEnd()) : []), [text]);
   const plain = useMemo(() => (text ?? "").split("\n"), [text]);
   const box = useRef<HTMLDivElement>(null);
   const step = run.stepAt(at);
@@ -67,16 +91,11 @@ export function Source({ run, at, verdict, onStep }: { run: Run; at: number; ver
   // A repeated step maps to its first round, and the next step's line may be an earlier one.
   const stepOfLine = useMemo(() => new Map(run.steps.map((s, i): [number, number] => [s.line, i]).reverse()), [run]);
   const ends = Math.min(...[...stepOfLine.keys()].filter((line) => line > begins));
-  const notes = useMemo(() => {
-    const byLine = new Map<number, { verdict: Verdict; index: number }[]>();
-    for (const group of groupVerdicts(run.result.verdicts)) {
-      const index = group.includes(verdict) ? verdict : group[0];
-      const v = run.result.verdicts[index];
-      if (v.line) byLine.set(v.line, [...(byLine.get(v.line) ?? []), { verdict: v, index }]);
-    }
-    return byLine;
-  }, [run, verdict]);
-  const columns = useMemo(() => new Map([...notes].map(([line, found]) => [line, found.filter((n) => !isNote(n.verdict)).map((n) => n.verdict.column)])), [notes]);
+  // Line 0 has the verdicts that no line shows.
+  const lineOf = (verdict: Verdict) => (verdict.line <= lines.length ? verdict.line : 0);
+  const notes = useMemo(() => new Map(groupBy(run.result.verdicts, lineOf).map((group) => [lineOf(group[0]), group])), [run]);
+  const columns = useMemo(() => new Map(groupBy(entry, lineOf).map((group) => [group[0].line, group.map((v) => v.column).filter(Boolean)])), [entry]);
+  const notesOf = (line: number) => notes.has(line) && <Notes run={run} verdicts={notes.get(line)!} entry={entry} onVerdict={props.onVerdict} />;
   const last = useMemo(() => {
     let end = run.steps.length ? run.steps[run.steps.length - 1].line : run.result.line;
     while (end < lines.length && !/^(---|scenario:)/.test(plain[end] ?? "")) end++;
@@ -89,54 +108,40 @@ export function Source({ run, at, verdict, onStep }: { run: Run; at: number; ver
     return begin + 1;
   }, [run, plain]);
 
-  const wanted = verdict >= 0 ? run.result.verdicts[verdict].line : begins;
-  useEffect(() => {
-    const parent = box.current;
-    const line = parent?.querySelector<HTMLElement>(`[data-line="${wanted || run.result.line}"]`);
-    if (!parent || !line) return;
-    const top = line.offsetTop - parent.offsetTop;
-    if (top < parent.scrollTop + 8 || top > parent.scrollTop + parent.clientHeight - 120) parent.scrollTop = Math.max(0, top - parent.clientHeight * 0.3);
-  }, [wanted, run, verdict]);
+  // Show the line, then as much of its entry as fits, then the start of its step.
+  const wanted = props.atEntry ? lineOf(entry[0]) : begins || run.result.line;
+  useLayoutEffect(() => {
+    const parent = box.current!;
+    const [line, end, start] = [wanted, props.atEntry ? Math.max(...columns.keys()) : wanted, begins].map((number) => parent.querySelector<HTMLElement>(`[data-line="${number}"]`));
+    if (!line) return;
+    const [top, bottom] = [line.offsetTop, (end ?? line).offsetTop + (end ?? line).offsetHeight + 4];
+    if (top >= parent.scrollTop && bottom <= parent.scrollTop + parent.clientHeight) return;
+    parent.scrollTop = Math.min(top, Math.max(bottom - parent.clientHeight, Math.min(top, start?.offsetTop ?? top) - parent.clientHeight / 3));
+  }, [wanted, entry]);
 
-  if (!lines.length) return <p class="empty">{run.result.path}: the file could not be read again, so its text is not shown.</p>;
   return (
-    <div class="source" ref={box} tabIndex={0} role="region" aria-label={`Scenario ${run.result.path}`}>
-      <ol>
-        {lines.map((line, i) => {
-          const number = i + 1;
-          const isStep = stepOfLine.get(number);
-          const inStep = number >= begins && number < Math.min(ends, last + 1);
-          const found = notes.get(number);
-          return (
-            <li key={number} data-line={number} class={`${inStep ? "now" : ""}${number >= first && number <= last ? " mine" : ""}${found ? " noted" : ""}${found?.some((n) => n.index === verdict) ? " chosen" : ""}`}>
-              {isStep === undefined
-                ? <span class="number" aria-hidden="true">{number}</span>
-                : <button class="number" title={`go to step ${run.steps[isStep].number}`} aria-label={`line ${number}: go to step ${run.steps[isStep].number}`} onClick={() => onStep(isStep)}>{number}</button>}
-              <Line pieces={line} plain={plain[i]} columns={columns.get(number) ?? NONE} />
-              {found?.map(({ verdict: v, index }) => <Note key={index} run={run} verdict={v} chosen={index === verdict} />)}
-            </li>
-          );
-        })}
-      </ol>
-    </div>
-  );
-}
-
-/** For callbacks, lists all that arrived; the checker's own text is truncated. */
-function gotText(run: Run, verdict: Verdict): string {
-  const came = callbackPairs(run, verdict)?.filter((pair) => pair.came);
-  return came?.length ? ["it received:", ...came.map((pair) => `${pair.came}${pair.remark ? `   <- ${pair.remark}` : ""}`)].join("\n") : textOf(verdict).came;
-}
-
-function Note({ run, verdict, chosen }: { run: Run; verdict: Verdict; chosen: boolean }) {
-  const came = useMemo(() => gotText(run, verdict), [run, verdict]);
-  const kind = isNote(verdict) ? "remark" : verdict.kind;
-  const content = textOf(verdict);
-  return (
-    <div class={`note ${failsRun(verdict) ? "bad" : kind}${chosen ? " chosen" : ""}`}>
-      {verdict.expected && <p><b>{failsRun(verdict) ? "expected" : kind}</b> <span class="pre">{content.expected}</span></p>}
-      <p><b>{verdict.expected ? "got" : kind}</b> <span class="pre">{came}</span></p>
-      {content.why && <p><b>{verdict.warning ? "fix" : "why"}</b> <span class="pre">{content.why}</span></p>}
-    </div>
+    <section aria-labelledby="source-head">
+      <Heading {...props} />
+      <div class="source" ref={box} tabIndex={0} role="group" aria-label={`Scenario ${run.result.path}`}>
+        <div data-line={0}>{notesOf(0)}</div>
+        {!lines.length && <p class="where">The file could not be read again, so its text is not shown.</p>}
+        <ol>
+          {lines.map((line, i) => {
+            const number = i + 1;
+            const isStep = stepOfLine.get(number);
+            const inStep = number >= begins && number < Math.min(ends, last + 1) && begins > 0;
+            return (
+              <li key={number} data-line={number} class={`${inStep ? "now" : ""}${number >= first && number <= last ? " mine" : ""}${Math.abs(number - wanted) > 40 ? " far" : ""}`}>
+                {isStep === undefined
+                  ? <span class="number" aria-hidden="true">{number}</span>
+                  : <button class="number" aria-label={`line ${number}: go to step ${run.steps[isStep].number}`} onClick={() => onStep(isStep)}>{number}</button>}
+                <Line pieces={line} plain={plain[i]} columns={columns.get(number) ?? NONE} />
+                {notesOf(number)}
+              </li>
+            );
+          })}
+        </ol>
+      </div>
+    </section>
   );
 }

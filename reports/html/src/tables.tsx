@@ -39,7 +39,7 @@ function stateCells(run: Run, node: number, at: number): string[] {
   const daemon = !span.ring ? "down" : span.paused ? "paused" : span.totem ?? (span.active ? "up" : "syncing");
   const votes = info ? [`${info.total_votes} of ${info.highest_expected}`, String(info.quorum)] : ["–", "–"];
   return [
-    run.nodeName(run.nodes[node]), daemon, span.ring ? (span.quorate ? "✓ quorate" : "✗ no quorum") : "–", ...votes,
+    run.nodeName(run.nodes[node]), daemon, span.ring ? (span.quorate ? "quorate" : "not quorate") : "–", ...votes,
     info ? describeFlags(info.flags as number) || "–" : "–", span.ring ? ringLabel(run, span) : "–", String(pending),
   ];
 }
@@ -76,7 +76,7 @@ export function StateTable({ run, at, node, onNode }: { run: Run; at: number; no
   );
 }
 
-const KIND_LABELS: Partial<Record<EventKind, string>> = { callback: "callbacks", call: "calls", reply: "replies", node: "nodes", ring: "rings", quorum: "quorum", notice: "log", message: "messages", step: "steps", state: "states", queue: "queue", reach: "network", timer: "timers", error: "errors", refused: "refused", resource: "resources", program: "programs", log: "nodes' logs", device: "quorum devices", echo: "devices' votes" };
+export const KIND_LABELS: Partial<Record<EventKind, string>> = { callback: "callbacks", call: "calls", reply: "replies", node: "nodes", ring: "rings", quorum: "quorum", notice: "log", message: "messages", step: "steps", state: "states", queue: "queue", reach: "network", timer: "timers", error: "errors", refused: "refused", resource: "resources", program: "programs", log: "nodes' logs", device: "quorum devices", echo: "devices' votes" };
 
 export function EventTable({ run, at, onMoment }: { run: Run; at: number; onMoment(at: number, node: number, event: number): void }) {
   const [hidden, setHidden] = useState<Set<EventKind>>(new Set(["message", "queue", "state", "log"]));

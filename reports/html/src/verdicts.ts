@@ -1,5 +1,5 @@
 /** Classifies and labels verdicts and runs. */
-import type { Result, Verdict } from "./data";
+import { textOf, type Result, type Verdict } from "./data";
 
 export const failsRun = (verdict: Verdict) => verdict.kind === "breach" || verdict.kind === "expectation" || verdict.kind === "mistake";
 
@@ -21,21 +21,36 @@ export function outcomeOf(result: Result): Outcome {
 export const SIGNS: Record<Outcome, string> = { failed: "✗", finding: "◆", hazard: "▲", warning: "△", vacuous: "○", held: "✓" };
 /** Display labels. */
 export const LABELS: Record<Outcome, string> = { failed: "failed", finding: "finding", hazard: "hazard", warning: "warning", vacuous: "expects nothing", held: "passed" };
-export const MEANINGS: Record<Outcome, string> = {
-  failed: "an expectation or a rule failed",
-  finding: "shows a known defect of corosync",
-  hazard: "shows a documented hazard",
-  warning: "has a check that cannot fail, or a result that no step checks",
-  vacuous: "no step expects anything",
-  held: "all passed",
-};
 
-/** Groups verdicts that differ only in their node. */
-export function groupVerdicts(verdicts: Verdict[]): number[][] {
-  const groups = new Map<string, number[]>();
-  verdicts.forEach((v, i) => {
-    const key = JSON.stringify([v.kind, v.rule, v.step, v.time_ns, v.client, v.came, v.expected.replace(/\bnode \d+\b/, "node")]);
-    groups.set(key, [...(groups.get(key) ?? []), i]);
-  });
+export function groupBy<T>(list: T[], keyOf: (item: T) => unknown): T[][] {
+  const groups = new Map<unknown, T[]>();
+  for (const item of list) {
+    const key = keyOf(item);
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
+  }
   return [...groups.values()];
+}
+
+const rank = (verdict: Verdict) => (failsRun(verdict) ? 0 : isNote(verdict) ? 2 : 1);
+
+/** One entry has the failures of a step, or its warnings, or its remarks. Failures come first. */
+export const entriesOf = (result: Result) => groupBy(result.verdicts, (v) => `${rank(v)} ${v.step}`).sort((a, b) => rank(a[0]) - rank(b[0]));
+
+/** The first failure, else the first hazard, finding or warning. */
+export const leadingVerdict = (result: Result) => result.verdicts.find(failsRun) ?? result.verdicts.find((v) => !isNote(v));
+
+export const classOf = (verdict: Verdict) => ["failed", "warning", "remark"][rank(verdict)];
+
+export function headOf(verdict: Verdict): string {
+  const strict = failsRun(verdict) ? ", with --strict" : "";
+  if (verdict.warning) return `Warning ${verdict.warning}${strict}`;
+  if (verdict.hazard) return `Hazard H${verdict.hazard}${strict}`;
+  if (verdict.rule) return verdict.kind === "finding" ? `Known finding ${verdict.rule}` : `Rule ${verdict.rule} was violated`;
+  return verdict.kind === "mistake" ? "Error in the file" : failsRun(verdict) ? "Expectation failed" : "Remark";
+}
+
+/** On one line. Only a failure says what was expected. */
+export function oneLine(verdict: Verdict): string {
+  const { expected, came } = textOf(verdict);
+  return (expected && failsRun(verdict) && !verdict.warning ? `expected ${expected}, got ${came}` : came).replace(/:\n/g, ": ").replace(/\n/g, "; ");
 }

@@ -8,7 +8,7 @@ const directory = process.env.VOTESIM_REPORTS;
 const tolerance = { maxDiffPixelRatio: 0.02, threshold: 0.25 };
 
 /** The fonts that harness/setup.sh installs, whatever others there are. */
-const fonts = `html { font-family: "DejaVu Sans" !important } code, .pre, dd, .caret { font-family: "DejaVu Sans Mono" !important }`;
+const fonts = `html { font-family: "DejaVu Sans" !important } code, .pre { font-family: "DejaVu Sans Mono" !important }`;
 
 async function open(page: Page, report: string, width: number, height: number, hash = "") {
   await page.setViewportSize({ width, height });
@@ -19,23 +19,23 @@ async function open(page: Page, report: string, width: number, height: number, h
 }
 
 test("layout: a failing run", async ({ page }) => {
-  await open(page, "out/deep", 1280, 800);
+  await open(page, "rolling-restart", 1440, 900);
   await expect(page).toHaveScreenshot("failing.png", tolerance);
 });
 
 test("layout: 384 nodes, failing", async ({ page }) => {
-  await open(page, "large", 1280, 800);
+  await open(page, "halves", 1440, 900);
   await expect(page).toHaveScreenshot("large.png", tolerance);
 });
 
 test("layout: dark", async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
-  await open(page, "two", 1280, 800);
+  await open(page, "split-brain", 1440, 900);
   await expect(page).toHaveScreenshot("dark.png", tolerance);
 });
 
 test("layout: the overview", async ({ page }) => {
-  await open(page, "two", 1000, 420, "#overview");
+  await open(page, "green", 1440, 600);
   await expect(page).toHaveScreenshot("overview.png", tolerance);
 });
 
@@ -50,10 +50,9 @@ test("layout: printed", async ({ page }) => {
   await expect(page).toHaveScreenshot("print.png", tolerance);
 });
 
-for (const [what, style] of [["columns that fall below each other", ".beside { display: block }"], ["lanes that lost their bars", ".span { display: none }"],
-  ["cards that lost their columns", ".pairs, .cards { display: block !important }"]])
+for (const [what, style] of [["columns that fall below each other", ".beside { display: block }"], ["lanes that lost their bars", ".span { display: none }"]])
   test(`layout: ${what} are noticed`, async ({ page }) => {
-    await open(page, "out/deep", 1280, 800);
+    await open(page, "rolling-restart", 1440, 900);
     await page.addStyleTag({ content: style });
     await expect(page).not.toHaveScreenshot("failing.png", { ...tolerance, timeout: 3000 });
   });

@@ -31,59 +31,41 @@ async function failureTime(page: Page): Promise<[number, string]> {
   return [ns, `${(ns / 1e9).toFixed(9).replace(/\.?0+$/, "")} s`];
 }
 
+const openMenu = (page: Page) => page.locator(".menu summary").click();
 const nothingInaccessible = async (page: Page) => expect(await violations(page)).toEqual([]);
 
 test("a failing run opens with expected, got and the location", async ({ page }) => {
   await open(page, "library");
   await expect(page.locator(".headline")).toHaveText(/3 of \d+ runs failed/);
   await expect(page.locator("h1")).toHaveText(/failed minority-loses-quorum/);
-  const card = page.locator(".card").first();
-  await expect(card).toContainText("node 3 is quorate");
-  await expect(card).toContainText("it is not quorate: 1 vote present, quorum is 2");
-  const [, when] = await failureTime(page);
-  await expect(card).toContainText(`splits/first.yaml:11:35, step 2 (partition), node 3, at ${when}`);
-  await expect(card).toBeInViewport();
-  const note = page.locator("li[data-line='11'] .note");
-  await expect(note).toContainText("expected node 3 is quorate");
-  await expect(note).toBeInViewport();
-  await expect(page.locator(".failure")).toHaveCount(2);
-  await expect(page.locator(".failure").first()).toBeInViewport();
-  await expect(page.locator("output")).toContainText(`${when} step 2: partition`);
+  await expect(page.locator("#source-head")).toHaveText("Expectation failed in step 2: partition 1, 2 | 3 2 failures · splits/first.yaml:11");
+  await expect(page.locator("li[data-line='11'] .note")).toContainText("expectednode 3 is quorategotit is not quorate: 1 vote present, quorum is 2");
+  await expect(page.locator(".diagram .flag")).toHaveCount(2);
+  await expect(page.locator("output")).toContainText(`${(await failureTime(page))[1]} step 2: partition`);
 });
 
 test("a failure is marked at its exact token", async ({ page }) => {
   await open(page, "out/deep");
-  const { caret, word } = await page.evaluate(() => {
-    const line = document.querySelector("li[data-line='11']")!;
-    const code = line.querySelector("code")!;
-    const range = document.createRange();
-    const walker = document.createTreeWalker(code, NodeFilter.SHOW_TEXT);
-    let before = 0;
-    for (let node = walker.nextNode(); node; node = walker.nextNode()) {
-      const size = node.textContent!.length;
-      if (before + size >= 35) {
-        range.setStart(node, 34 - before);
-        range.setEnd(node, 35 - before);
-        break;
-      }
-      before += size;
-    }
-    const box = line.querySelector(".caret")!.getBoundingClientRect();
-    return { caret: box.left + box.width / 2, word: range.getBoundingClientRect() };
-  });
-  expect(caret).toBeGreaterThan(word.left - 3);
-  expect(caret).toBeLessThan(word.right + 3);
+  await expect(page.locator("li[data-line='11'] .under")).toHaveText("3");
+});
+
+test("a run that does not finish fails at its step, and a scenario without a file still has its failure", async ({ page }) => {
+  await open(page, "stuck");
+  await expect(page.locator("li[data-line] .note.failed")).toContainText("expectedthe run finishes");
+  await page.goto("about:blank");
+  await open(page, "piped");
+  await expect(page.locator(".note.failed")).toContainText("node 3 is quorate");
 });
 
 test("nodes have their names, and steps of a repeat their round", async ({ page }) => {
   await open(page, "named");
-  const card = page.locator(".card").first();
-  await expect(card).toContainText("node db1 has the members [db1, db2, db3]");
-  await expect(card).toContainText("Node db1 at that time: 2 of 3 expected votes, quorum 2; ring 1.17 of db1, db2.");
-  await expect(card).toContainText("step 2.1.1 (crash), node db1");
-  await expect(page.locator(".labels")).toContainText("db3 (down)");
+  await expect(page.locator(".note")).toContainText("node db1 has the members [db1, db2, db3]");
+  await expect(page.locator(".partitions li")).toHaveText([/^quoratenodes db1, db2/, "downnode db3"]);
+  await expect(page.locator("#source-head")).toContainText("step 2.1.1: crash");
+  await expect(page.locator(".label:has(.down) > text")).toHaveText("db3");
   await expect(page.getByRole("table", { name: /^State/ })).toContainText("1.17 {db1, db2}");
   await expect(page.locator("li[data-line='7'].now")).toHaveCount(1);
+  await openMenu(page);
   await page.getByRole("textbox", { name: "nodes" }).fill("db2");
   await expect(page.locator(".labels")).not.toContainText("db1");
   await nothingInaccessible(page);
@@ -98,10 +80,10 @@ test("runs are searched and filtered", async ({ page }) => {
   await page.locator("#search").fill("no such run at all");
   await expect(page.locator(".count")).toHaveText(/^0 of/);
   await page.locator("#search").fill("");
-  await page.getByLabel("Verdict").selectOption("hazard");
+  await page.getByLabel("verdict").selectOption("hazard");
   await expect(page.locator(".run:not(.hazard)")).toHaveCount(0);
   const first = page.locator(".run").first();
-  const name = await first.locator(".name").textContent();
+  const name = await first.locator(".name").evaluate((element) => element.firstChild!.textContent);
   await first.click();
   await expect(page.locator("h1")).toContainText(name!);
   await expect(page).toHaveURL(/#run=/);
@@ -109,14 +91,14 @@ test("runs are searched and filtered", async ({ page }) => {
   await expect(page.locator("h1")).toContainText("minority-loses-quorum");
 });
 
-test("the overview counts verdicts by theme", async ({ page }) => {
+test("the overview lists the failures first, and is filtered by directory", async ({ page }) => {
   await open(page, "library", "#overview");
-  const row = page.locator(".themes tr", { hasText: "splits" });
-  await expect(row.locator("td").first()).toHaveText("1");
-  await expect(row.locator("td.failed")).toHaveText("1");
-  await page.getByRole("button", { name: "1 failed in splits" }).click();
-  await expect(page.locator(".count")).toHaveText(/^1 of/);
+  await expect(page.locator(".run").first()).toContainText("expected node 3 is quorate, got it is not quorate");
   await nothingInaccessible(page);
+  await page.getByLabel("directory").selectOption({ label: "trial (2 failed of 2)" });
+  await expect(page.locator(".count")).toHaveText(/^2 of/);
+  await page.locator(".run", { hasText: "device-keeps-half" }).click();
+  await expect(page.locator("h1")).toContainText("device-keeps-half");
 });
 
 test("a mark shows its full contents on hover and on focus", async ({ page }) => {
@@ -156,12 +138,12 @@ test("the diagram can be navigated with arrow keys, however slowly it is drawn",
 test("the slider shows every node's state at any moment", async ({ page }) => {
   await open(page, "out/deep");
   const row = (id: number) => page.locator(".state .row", { has: page.getByRole("button", { name: `show node ${id}`, exact: true }) });
-  await expect(row(3)).toContainText("no quorum");
+  await expect(row(3)).toContainText("not quorate");
   await expect(row(1)).toContainText("quorate");
   const slider = page.locator(".slider");
   await slider.focus();
   await page.keyboard.press("End");
-  await expect(row(3)).toContainText("✓ quorate");
+  await expect(row(3).locator("span").nth(2)).toHaveText("quorate");
   await expect(row(3).locator("span").nth(3)).toHaveText("3 of 3");
   await page.keyboard.press("Home");
   await expect(row(3)).toContainText("down");
@@ -195,6 +177,7 @@ test("the scenario scrolls along, and leads to its steps", async ({ page }) => {
 test("messages are arrows on demand", async ({ page }) => {
   await open(page, "out/deep");
   await expect(page.locator(".arrows")).toHaveCount(0);
+  await openMenu(page);
   await page.getByRole("combobox", { name: "messages" }).selectOption("all");
   expect((await page.locator(".arrows path").getAttribute("d"))!.length).toBeGreaterThan(100);
 });
@@ -231,7 +214,7 @@ test("on a phone there is one column, and nothing overflows", async ({ page }) =
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "library");
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
-  const tops = await page.evaluate(() => [".card", ".source", ".diagram", ".state"].map((name) => document.querySelector(name)!.getBoundingClientRect()).map((box) => [box.left, box.right, box.top]));
+  const tops = await page.evaluate(() => [".source", ".partitions", ".diagram", ".state"].map((name) => document.querySelector(name)!.getBoundingClientRect()).map((box) => [box.left, box.right, box.top]));
   for (const [left, right] of tops) {
     expect(left).toBeGreaterThanOrEqual(0);
     expect(right).toBeLessThanOrEqual(390);
@@ -243,7 +226,7 @@ test("on a phone there is one column, and nothing overflows", async ({ page }) =
 test("printed, it has the failures and the whole scenario, and no buttons", async ({ page }) => {
   await open(page, "out/deep");
   await page.emulateMedia({ media: "print" });
-  await expect(page.locator(".card").first()).toBeVisible();
+  await expect(page.locator(".note").first()).toBeVisible();
   await expect(page.locator("nav")).toBeHidden();
   await expect(page.locator(".slider")).toBeHidden();
   const source = await page.locator(".source").evaluate((box) => box.scrollHeight - box.clientHeight);
@@ -254,79 +237,68 @@ test("printed, it has the failures and the whole scenario, and no buttons", asyn
 
 test("nodes with the same history share a lane", async ({ page }) => {
   await open(page, "big");
-  await expect(page.locator(".label > text")).toHaveText(["node 1", "one", "190 nodes", "2–191", "node 192", "191 nodes", "193–383", "node 384", "last"]);
+  await expect(page.locator(".label > text")).toHaveText(["node 1", "one", "nodes 2–191", "node 192", "nodes 193–383", "node 384", "last"]);
+  await openMenu(page);
   await page.getByRole("textbox", { name: "nodes" }).fill("100");
   await expect(page.locator(".label > text")).toHaveText(["node 100"]);
 });
 
-test("a card shows the node's state, and the manual's explanation", async ({ page }) => {
+test("a partition shows its votes and features", async ({ page }) => {
   await open(page, "library", "#run=rolling-update");
-  await expect(page.locator(".why")).toHaveText([
-    "why last_man_standing lowers expected votes to 1 only with auto_tie_breaker",
-    "Node 1 at that time: 1 of 2 expected votes, quorum 2; expected votes went 4 → 3 → 2; ring 1.29 of 1; wait_for_all, last_man_standing.",
-  ]);
+  await expect(page.locator(".note")).toContainText("last_man_standing lowers expected votes to 1 only with auto_tie_breaker");
+  await expect(page.locator(".partitions p")).toHaveText("1 of 2 expected votes, quorum is 2 alone · wait_for_all, last_man_standing · expected votes went 4 → 3 → 2");
   await expect(page.locator(".mark.timer .name").last()).toHaveText("LMS");
 });
 
-test("failures that differ only in their node are grouped", async ({ page }) => {
+test("failures that differ only in their node are one note", async ({ page }) => {
   await open(page, "library", "#run=device-keeps-half");
-  await expect(page.locator(".card")).toHaveCount(1);
-  await expect(page.locator(".card .why").first()).toContainText("registered there and has not been polled in time");
-  await page.getByRole("button", { name: "show node 2", exact: true }).first().click();
-  await expect(page.locator(".label.chosen text")).toHaveText("node 2");
-  await expect(page.locator(".card")).toContainText("node 2 is quorate");
+  await expect(page.locator(".note dl")).toHaveCount(1);
+  await expect(page.locator(".note")).toContainText("the same at node 2");
+  await expect(page.locator(".note")).toContainText("registered there and has not been polled in time");
+  await expect(page.locator(".diagram .flag")).toHaveCount(2);
 });
 
 test("the quorum server has a lane, with its votes and its downtime", async ({ page }) => {
   await open(page, "library", "#run=served-halves-move-the-vote");
   await expect(page.locator(".label text").first()).toHaveText("qnetd");
   await expect(page.locator(".label")).toHaveCount(5); // and no client for each device
-  const spans = page.locator(".span.server text");
+  const spans = page.locator(".span.plain text");
   await expect(spans.filter({ hasText: "votes for 3, 4" }).first()).toBeAttached();
   await page.getByRole("button", { name: "zoom out" }).click();
   await expect(page.locator(".diagram .mark.device").last()).toHaveAttribute("aria-label", /its device is given the vote: /);
   await nothingInaccessible(page);
   await page.goto("about:blank");
   await open(page, "library", "#run=served-server-dies&t=1500000000&step=1");
-  await expect(page.locator(".label text").first()).toHaveText("qnetd (gone)");
+  await expect(page.locator(".partitions li").last()).toHaveText("downqnetd");
 });
 
 test("all received callbacks are aligned with the expected ones", async ({ page }) => {
   await open(page, "joining");
-  const rows = page.locator(".card").first().locator("tbody tr");
+  const rows = page.locator(".note").first().locator("tbody tr");
   await expect(rows).toHaveCount(8);
-  await expect(rows.nth(0)).toContainText("1. nodelist: {members: [1, 2]} not expected");
+  await expect(rows.nth(0)).toContainText("1. nodelist: {members: [1, 2]}not expected");
   await expect(rows.nth(6)).toHaveText("1. nodelist: {members: [1–5]}7. nodelist: {members: [1–5]}");
-  await expect(page.locator(".card").first().locator("mark")).toHaveCount(6);
-  const among = page.locator(".card").nth(1).locator("tbody tr");
-  await expect(among).toHaveText(["–1. nodelist: {members: [1–4]}", "1. nodelist: {members: [1, 2]}– missing", "2. quorum2. quorum: {quorate: true}"]);
+  await expect(page.locator(".note").first().locator("mark")).toHaveCount(6);
+  await page.keyboard.press("n");
+  const among = page.locator(".note").locator("tbody tr");
+  await expect(among).toHaveText(["–1. nodelist: {members: [1–4]}", "1. nodelist: {members: [1, 2]}–missing", "2. quorum2. quorum: {quorate: true}"]);
   await expect(page.locator("body")).not.toContainText(/and \d+ more/);
   await nothingInaccessible(page);
 });
 
-test("at 1,300 pixels no column is cut off, and labels over hatching have a plate", async ({ page }) => {
+test("at 1,300 pixels no column is cut off", async ({ page }) => {
   await page.setViewportSize({ width: 1300, height: 900 });
   await open(page, "wide");
   const cut = await page.locator(".table-box, .state .row > span").evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent));
   expect(cut).toEqual([]);
-  const hatched = page.locator(".diagram .span:not(.quorate):has(text)");
-  expect(await hatched.count()).toBeGreaterThan(1);
-  await expect(hatched.filter({ hasNot: page.locator(".plate") })).toHaveCount(0);
 });
 
-test("an expectation that fails at several nodes has one card and one note", async ({ page }) => {
-  await open(page, "wide");
-  await expect(page.locator(".card")).toHaveCount(1);
-  await expect(page.locator(".source .note")).toHaveCount(1);
-  await expect(page.locator(".diagram .failure")).toHaveCount(2);
-});
-
-test("a card explains the extra rings of nodes that start one by one", async ({ page }) => {
+test("a note explains the extra rings of nodes that start one by one", async ({ page }) => {
   await open(page, "joining");
-  await expect(page.locator(".card").first().locator(".why").last()).toHaveText("Nodes 2–5 joined one after the other, so 4 rings formed, each with its own callbacks; start: {nodes: [...], together: true} boots them at once.");
+  await expect(page.locator(".note").first().locator("dd").last()).toContainText("Nodes 2–5 joined one after the other, so 4 rings formed, each with its own callbacks; start: {nodes: [...], together: true} boots them at once.");
   await page.goto("about:blank");
   await open(page, "joining", "#run=two-at-once");
-  await expect(page.locator(".why").first()).toContainText("last_man_standing lowers expected votes only in a partition that stayed quorate");
+  await expect(page.locator(".note")).toContainText("last_man_standing lowers expected votes only in a partition that stayed quorate");
 });
 
 test("starts, stops, crashes and pauses have distinct symbols, which the legend lists", async ({ page }) => {
@@ -336,20 +308,19 @@ test("starts, stops, crashes and pauses have distinct symbols, which the legend 
   const shapes = await zoomed.evaluate((box) => Object.fromEntries(["starts", "stopped", "crashed", "paused", "resumed"].map((word) => [word, box.querySelector(`.mark.node[aria-label*='${word}'] .shape`)?.getAttribute("d")])));
   expect(Object.values(shapes)).not.toContain(undefined);
   expect(new Set(Object.values(shapes)).size).toBe(5);
-  await page.locator(".legend summary").click();
   const legend = await page.locator(".legend path").evaluateAll((paths) => paths.map((path) => path.getAttribute("d")));
   for (const shape of Object.values(shapes)) expect(legend).toContain(shape);
 });
 
 test("the axis marks omitted time", async ({ page }) => {
   await open(page, "out/deep");
-  await expect(page.locator(".diagram .gap text")).toHaveText(["8 s"]);
+  await expect(page.locator(".diagram .gap text")).toHaveText(["‹ 8 s ›"]);
 });
 
-test("neither the last step's label nor the last column is cut", async ({ page }) => {
+test("neither the last step's label nor the last column leaves the window", async ({ page }) => {
   await open(page, "joining");
   await page.locator(".diagram").evaluate((box) => (box.scrollLeft = box.scrollWidth));
-  await expect(page.locator(".steps text:not(.time)").last()).toHaveText("7 the last of all of them");
+  await expect(page.locator(".steps text:not(.time)").last()).toHaveText(/^7 the last of/);
   const past = (inner: string, outer: string) => page.evaluate(([inner, outer]) => [...document.querySelectorAll(inner)].pop()!.getBoundingClientRect().right - document.querySelector(outer)!.getBoundingClientRect().right, [inner, outer]);
   expect(await past(".steps text:not(.time)", ".diagram")).toBeLessThanOrEqual(0);
   await page.goto("about:blank");
@@ -357,26 +328,20 @@ test("neither the last step's label nor the last column is cut", async ({ page }
   expect(await past(".state [role=columnheader]", ".state")).toBeLessThanOrEqual(0);
 });
 
-test("the overview lists the failures", async ({ page }) => {
-  await open(page, "library", "#overview");
-  await expect(page.locator(".worth li")).toHaveCount(3);
-  await page.locator(".worth a", { hasText: "device-keeps-half" }).click();
-  await expect(page.locator("h1")).toContainText("device-keeps-half");
-});
-
 test("each resource has a lane, red while it runs on more nodes than it may", async ({ page }) => {
   await open(page, "programs");
   await expect(page.locator(".label text").first()).toHaveText("database");
-  await expect(page.locator(".span.resource.twice text")).toHaveText(/TWICE: 1, 2|TWICE|2×/);
+  await expect(page.locator(".diagram .span.split text")).toHaveText(/TWICE: 1, 2|TWICE|2×/);
   await expect(page.locator(".events")).toContainText("database starts");
   await nothingInaccessible(page);
 });
 
 test("384 nodes: only the visible part is drawn", async ({ page }) => {
   await open(page, "big");
-  await expect(page.locator(".facts summary")).toContainText("384 nodes");
+  await expect(page.locator(".facts")).toContainText("384 nodes");
   const drawn = () => page.evaluate(() => document.querySelectorAll(".diagram *").length);
   expect(await drawn()).toBeLessThan(3000);
+  await openMenu(page);
   await page.getByRole("checkbox", { name: "merge identical" }).uncheck();
   expect(await drawn()).toBeLessThan(3000);
   await expect(page.locator(".label text").first()).toHaveText("node 1");
@@ -394,11 +359,11 @@ test("384 nodes: only the visible part is drawn", async ({ page }) => {
 
 test("a node that is quorate in a sync that does not end is quorate everywhere", async ({ page }) => {
   await open(page, "held");
-  await expect(page.locator(".card").first()).toContainText("it is quorate: 3 votes present, quorum is 3");
+  await expect(page.locator(".note").first()).toContainText("it is quorate: 3 votes present, quorum is 3");
   const row = page.getByRole("table", { name: /^State of every node/ }).getByRole("row").nth(3);
   await expect(row).toContainText("syncing");
-  await expect(row).toContainText("✓ quorate");
-  await expect(page.locator(".diagram .span.quorate.syncing")).not.toHaveCount(0);
+  await expect(row.locator("span").nth(2)).toHaveText("quorate");
+  await expect(page.locator(".partitions li.changing", { hasText: "changing, quorate" })).toContainText("3");
 });
 
 test("a file with an error is shown with the error", async ({ page }) => {
@@ -406,8 +371,8 @@ test("a file with an error is shown with the error", async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
     await open(page, "mistake");
     await expect(page.locator(".headline")).toHaveText("✗ nothing was run: an error in 1 of 2 files");
-    await expect(page.locator(".card")).toContainText("unknown key in a step: 'heel': did you mean 'heal'?");
-    await expect(page.locator(".card")).toContainText("typo.yaml:9:5");
+    await expect(page.locator(".note")).toContainText("unknown key in a step: 'heel': did you mean 'heal'?");
+    await expect(page.locator("#source-head")).toContainText("typo.yaml:9");
     await expect(page.locator("li[data-line='9'] .note")).toBeInViewport();
     await nothingInaccessible(page);
   }

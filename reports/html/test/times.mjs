@@ -50,7 +50,7 @@ for (const file of files) {
   for (let i = 0; i < Number(times); i++) {
     const page = await browser.newPage({ viewport: { width: 1400, height: 1000 } });
     await page.goto(pathToFileURL(file).href);
-    await page.waitForSelector(".diagram svg, .themes");
+    await page.waitForSelector(".diagram svg, .run-list li");
     loads.push(await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime ?? performance.now()));
     if (await page.locator(".diagram").count()) acts.push(await page.evaluate(interact));
     await page.close();
