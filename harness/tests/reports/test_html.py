@@ -276,11 +276,11 @@ def test_the_same_runs_give_the_same_bytes(program, folder, page):
 
 def test_it_has_the_leading_coverage_and_a_link_to_its_report(program, folder, page):
     assert (read(page)[1]["coverage"], read(page)[1]["coverage_link"]) == ([], None)
-    assert votesim(program, "run", "--report", "a/runs", "--coverage", "a/covered #1", "calm", cwd=folder).returncode == 0
+    assert votesim(program, "run", "--report", "a/runs", "--coverage", "a/covered", "calm", cwd=folder).returncode == 0
     _, data = read(folder / "a/runs/index.html")
-    flags = json.loads((folder / "a/covered #1/coverage.json").read_text())["flags"]
+    flags = json.loads((folder / "a/covered/coverage.json").read_text())["flags"]
     assert [figure["name"] for figure in data["coverage"]] == ["flags", "CURRENT", "CHANGES", "CHANGES_ONLY", "rules", "errors", "failures"]
-    assert (data["coverage"][0]["covered"], data["coverage_link"]) == (flags["filled"], "../covered%20%231/coverage.html")
+    assert (data["coverage"][0]["covered"], data["coverage_link"]) == (flags["filled"], "../covered/coverage.html")
 
 
 def test_standard_input_has_no_source_to_show(program, folder):
@@ -352,7 +352,7 @@ def test_the_page_in_a_browser(program, folder, page):
         missing("chromium", "chromium")
     assert votesim(program, "run", "--only", "partition-384-nodes", "--report", "big", f"{ROOT}/scenarios/partitions/big-clusters.yaml", cwd=folder).returncode == 0
     assert votesim(program, "run", "-j", "2", "--report", "library", "splits", "trial", f"{ROOT}/scenarios/", cwd=folder).returncode == 1
-    assert votesim(program, "run", "-j", "2", "--report", f"{folder}/green", "--coverage", f"{folder}/coverage", "scenarios", cwd=ROOT).returncode == 0
+    assert votesim(program, "run", "-j", "2", "--report", f"{folder}/green", "--coverage", f"{folder}/coverage #1", "scenarios", cwd=ROOT).returncode == 0
     for name in ("split-brain", "rolling-restart", "lost-server", "halves"):
         assert votesim(program, "run", "--report", f"{folder}/{name}", f"{name}.yaml", cwd=f"{ROOT}/harness/tests/reports/inputs").returncode == 1
     (folder / "stuck.yaml").write_text(STUCK)

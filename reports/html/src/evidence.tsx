@@ -5,6 +5,7 @@ import { groupBy } from "./verdicts";
 
 const { core, summary, not_run: skipped = [] } = data.results;
 export const percent = (permille: number) => `${(permille / 10).toFixed(1)} %`;
+export const coverageUrl = data.coverage_link?.split("/").map(encodeURIComponent).join("/");
 export const coreName = core && `${core.kind === "real" ? "the real votequorum" : "the built-in model"} of corosync ${core.version}`;
 
 /** Each line has a text, and what it counts. */
@@ -38,7 +39,7 @@ export function Evidence() {
         {!omitted.length && <p>Nothing: each selected scenario ran, and no check was waived.</p>}
       </section>
       <section>
-        <h2>Coverage {data.coverage_link && <small><a href={data.coverage_link}>the gaps, and how to close them</a></small>}</h2>
+        <h2>Coverage {coverageUrl && <small><a href={coverageUrl}>the gaps, and how to close them</a></small>}</h2>
         {!data.coverage.length && <p>Not measured. Add <code>--coverage DIR</code> to see what is untested.</p>}
         <ul class="figures">{data.coverage.map(({ name, meaning, covered, all, permille }, i) => <li key={i} title={meaning}>{name}<progress aria-label={name} max={all} value={covered} /><b>{percent(permille)}</b><small>{covered} of {all}</small></li>)}</ul>
       </section>

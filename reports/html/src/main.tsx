@@ -3,7 +3,7 @@ import { render } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { hashOf, readHash } from "./address";
 import { data, results, titleOf } from "./data";
-import { coreName, Evidence, percent } from "./evidence";
+import { coreName, coverageUrl, Evidence, percent } from "./evidence";
 import { openRun } from "./run";
 import { filtered, RunList, outcomes, type Filter } from "./runs";
 import { opening, placeOf, RunView, type Chosen } from "./view";
@@ -92,7 +92,7 @@ function App() {
         <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run`, summary.vacuous && `${summary.vacuous} without expectations`, coreName && `on ${coreName}`].filter(Boolean).join(" · ")}</p>
         <span class="buttons">
           <a href="#overview">overview</a>
-          {figure && data.coverage_link && <a href={data.coverage_link}>coverage: {figure.name} {percent(figure.permille)}</a>}
+          {figure && coverageUrl && <a href={coverageUrl}>coverage: {figure.name} {percent(figure.permille)}</a>}
           <button onClick={toggleScheme} aria-label="dark or light">◐</button>
           <button onClick={() => help.current?.showModal()} aria-label="keys">?</button>
         </span>

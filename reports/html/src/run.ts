@@ -168,7 +168,7 @@ export class Run {
       else if (this.kind[i] === STATE) this.readState(events.node[i] - 1, i, text);
       else if (events.node[i]) this.readNode(events.node[i] - 1, i, texts[text]);
       else if (this.kind[i] === REACH) this.readReach(i, texts[text]);
-      else if (texts[text].settled) this.findSplitBrain(i, true);
+      else if (isEvent(text, "step_end") && texts[text].settled) this.findSplitBrain(i, true);
       else if (isEvent(text, "step_begin") && events.step[i] < this.steps.length) this.steps[events.step[i]].from = i;
     }
     this.findSplitBrain(this.last);

@@ -45,7 +45,7 @@ export function headOf(verdict: Verdict): string {
   const strict = failsRun(verdict) ? ", with --strict" : "";
   if (verdict.warning) return `Warning ${verdict.warning}${strict}`;
   if (verdict.hazard) return `Hazard H${verdict.hazard}${strict}`;
-  if (verdict.rule) return verdict.kind === "finding" ? `Known finding ${verdict.rule}` : `Rule ${verdict.rule} was violated`;
+  if (verdict.rule) return failsRun(verdict) ? `Rule ${verdict.rule} was violated` : `${verdict.kind === "finding" ? "Known finding" : "Hazard"} ${verdict.rule}`;
   return verdict.kind === "mistake" ? "Error in the file" : failsRun(verdict) ? "Expectation failed" : "Remark";
 }
 

@@ -37,7 +37,7 @@ for (const [report, line, why, partitions] of FAILED)
     await expect(failing.locator("> code")).toContainText(line);
     await expect(failing.locator(".note")).toContainText(why);
     await expect(page.locator(".partitions li")).toHaveText(partitions);
-    const parts = [failing, page.locator(".partitions li").last(), page.locator(".diagram"), page.locator(".label").last(), page.locator(".diagram .flag").first(), page.locator(".timeline .legend")];
+    const parts = [failing, page.locator(".partitions li").last(), page.locator(".diagram"), page.locator(".label").last(), page.locator(".diagram .flag").first(), page.locator(".steps .now text").first(), page.locator(".timeline .legend")];
     for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
     expect(await page.evaluate(() => scrollY)).toBe(0);
   });
@@ -86,7 +86,8 @@ test("a green report lists what was checked, what was left out, the coverage, an
   await open(page, "green");
   await expect(page.locator(".evidence section")).toHaveText([/^Checked\d+ runs[\d,]+ expectations/, /^Left out\d+ runs not run: it starts real programs/, /^Coverage.*flags100\.0 %43 of 43/]);
   await expect(page.locator(".run").nth(8).locator(".thumbnail")).toBeInViewport();
-  await expect(page.locator(".run").nth(8).locator(".thumbnail .quorate")).toBeAttached();
+  await page.locator("#search").fill("hazard-h03-two-node");
+  await expect(page.locator(".run").first().locator(".thumbnail :is(.inquorate, .quorate, .split)")).toHaveCount(3);
   await page.locator(".evidence a").click();
   await expect(page.locator("h1")).toHaveText("votesim coverage");
 });

@@ -5,7 +5,7 @@
 import { expect, test, type Page } from "@playwright/test";
 
 const directory = process.env.VOTESIM_REPORTS;
-const tolerance = { maxDiffPixelRatio: 0.02, threshold: 0.25 };
+const tolerance = { maxDiffPixelRatio: 0.01, threshold: 0.25 };
 
 /** The fonts that harness/setup.sh installs, whatever others there are. */
 const fonts = `html { font-family: "DejaVu Sans" !important } code, .pre { font-family: "DejaVu Sans Mono" !important }`;

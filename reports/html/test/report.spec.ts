@@ -64,7 +64,7 @@ test("nodes have their names, and steps of a repeat their round", async ({ page 
   await expect(page.locator("#source-head")).toContainText("step 2.1.1: crash");
   await expect(page.locator(".label:has(.down) > text")).toHaveText("db3");
   await expect(page.getByRole("table", { name: /^State/ })).toContainText("1.17 {db1, db2}");
-  await expect(page.locator("li[data-line='7'].now")).toHaveCount(1);
+  await expect(page.locator("li[data-line='6'].now")).toHaveCount(1);
   await openMenu(page);
   await page.getByRole("textbox", { name: "nodes" }).fill("db2");
   await expect(page.locator(".labels")).not.toContainText("db1");
