@@ -76,3 +76,11 @@ def test_instances_count_together(cover):
 def test_lines_and_branches_stand_beside_it(cover, tmp_path):
     output, _ = cover("initialize trackstart listen", SPLIT, executable=quorum_caller.build(tmp_path, "--coverage"))
     assert output.index("program coverage of app") < output.index("caller.c") < output.index("flag coverage")
+
+
+def test_the_summaries_begin_with_the_program(program, caller, tmp_path):
+    done = run(program, tmp_path, {"app": {"node": 1, "run": [caller, "initialize", "trackstart", "listen"]}}, SPLIT,
+               "--coverage", "out", "--markdown", "summary.md", "--report", "report")
+    assert done.returncode == 0, done.stdout + done.stderr
+    rows = (tmp_path / "summary.md").read_text().partition("### Coverage\n")[2].splitlines()[3:5]
+    assert [row.split(" | ")[0] for row in rows] == ["| program app", "| flags"] and "| 5 of 24 |" in rows[0]

@@ -266,6 +266,14 @@ void coverage_add_to_results(struct results *results, const struct coverage_tota
 					    COVERAGE_OF_CHANGES_ONLY, COVERAGE_RULES,      COVERAGE_ERRORS,
 					    COVERAGE_FAILURES};
 
+	for (uint32_t i = 0; i < total->programs.count; i++) {
+		const struct program_share share = program_coverage_share(&total->programs.programs[i]);
+		char *name = text_format("program %s", total->programs.programs[i].name);
+
+		add_figure(results, name, "behaviours of its flags, and errors of its calls",
+			   (struct coverage_share){.filled = share.covered, .all = share.total});
+		free(name);
+	}
 	for (size_t i = 0; i < sizeof measures / sizeof *measures; i++)
 		add_figure(results, coverage_measures[measures[i]], meanings[measures[i]],
 			   coverage_share(total, measures[i]));
