@@ -103,6 +103,8 @@ def _verb(run: dict, step: dict):
         return {"nodes": nodes, "together": step["together"]}
     if verb in ("stop", "crash"):
         return {"nodes": nodes, "wipe": step["wipe"], **({"via": step["via"]} if "via" in step else {})}
+    if "disable" in step:
+        return {"node": nodes, "disable": True}
     if "by" in step:
         return {"node": nodes[0], "by": step["by"]}
     if verb in ("kill", "pause", "freeze", "resume", "cancel_wait_for_all",

@@ -99,7 +99,7 @@ class Client:
     def setexpected(self, votes: int, **keys: Any) -> Error | None:
         return self._call("setexpected", keys, votes=votes)
 
-    def setvotes(self, of: Node, votes: int, **keys: Any) -> Error | None:
+    def setvotes(self, of: Node | None = None, votes: int | None = None, **keys: Any) -> Error | None:
         return self._call("setvotes", keys, of=of, votes=votes)
 
     def trackstart(self, flags: Flags = CS_TRACK_CHANGES, context: int | None = None, **keys: Any) -> Error | None:

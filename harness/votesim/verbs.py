@@ -150,6 +150,7 @@ class Verbs(abc.ABC):
         self._on_nodes("qdevice_start", nodes, keys)
 
     def qdevice_stop(self, *nodes: Nodes, **keys: Any) -> None:
+        """Key: disable, to keep it off through restarts of the node."""
         self._on_nodes("qdevice_stop", nodes, keys)
 
     def qdevice_kill(self, *nodes: Nodes, **keys: Any) -> None:
@@ -248,7 +249,8 @@ class Verbs(abc.ABC):
     def setexpected(self, node: Nodes, votes: int, *, client: str | Client | None = None, **keys: Any) -> Error | None:
         return self._call("setexpected", node, client, keys, votes=votes)
 
-    def setvotes(self, node: Nodes, of: Node, votes: int, *, client: str | Client | None = None, **keys: Any) -> Error | None:
+    def setvotes(self, node: Nodes, of: Node | None = None, votes: int | None = None, *, client: str | Client | None = None, **keys: Any) -> Error | None:
+        """setvotes(1, votes=2) sets the node's own votes."""
         return self._call("setvotes", node, client, keys, of=of, votes=votes)
 
     def trackstop(self, node: Nodes, *, client: str | Client | None = None, **keys: Any) -> Error | None:

@@ -10,7 +10,7 @@ steps:
     expect: {callbacks: {asleep: [], awake: [{nodelist: {context: 2, members: [1, 2]}}, {quorum: {quorate: true}}]}}
   - start: 3
   - setexpected: {node: 2, client: admin, votes: 4}
-  - setvotes: {node: 2, client: admin, of: 2, votes: 3}
+  - setvotes: {node: 2, client: admin, votes: 3}
   - crash: 3
   - crash: 2
   - name: the client finally dispatches

@@ -33,7 +33,7 @@ steps:
   - trackstart: {node: 2, client: monitor, dispatch: manual, flags: [CHANGES], context: 2}
   - dispatch: {node: 2, client: monitor, type: ALL}
     expect: {reply: {dispatched: 2}, callbacks: {monitor: [{nodelist: {members: [2, 3]}}, {quorum: {quorate: false}}]}}
-  - setvotes: {node: 3, client: admin, of: 3, votes: 2}
+  - setvotes: {node: 3, client: admin, votes: 2}
     expect: {reply: OK, quorate: {2: true, 3: true}}
   - dispatch: {node: 2, client: monitor, type: ALL}
     expect: {reply: {error: OK, dispatched: 1}, callbacks: {monitor: [{quorum: {context: 2, quorate: true, nodes: [[3, member], [2, member]]}}]}}

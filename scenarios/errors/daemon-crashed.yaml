@@ -18,7 +18,7 @@ steps:
     expect: {reply: LIBRARY}
   - setexpected: {node: 1, client: a, votes: 3}
     expect: {reply: LIBRARY}
-  - setvotes: {node: 1, client: a, of: 1, votes: 1}
+  - setvotes: {node: 1, client: a, votes: 1}
     expect: {reply: LIBRARY}
   - trackstop: {node: 1, client: a}
     expect: {reply: LIBRARY}

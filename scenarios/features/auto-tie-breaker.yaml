@@ -17,7 +17,7 @@ steps:
   - name: an even split
     partition: [[1, 3, 5, 7], [2, 4, 6, 8]]
     expect:
-      quorate: {1: true, 3: true, 5: true, 7: true, 2: false, 4: false, 6: false, 8: false}
+      quorate: {1: true, 3: true, 5: true, 7: true, others: false}
       split_brain: false
       info:
         1: {total_votes: 4, quorum: 5, flags: [AUTO_TIE_BREAKER, QUORATE]}
@@ -55,7 +55,7 @@ steps:
   - trackstart: {node: 6, client: six, context: 6, flags: [CHANGES_ONLY]}
   - partition: [[1, 2, 3], [4, 5, 6]]
     expect:
-      quorate: {1: false, 2: false, 3: false, 4: true, 5: true, 6: true}
+      quorate: {1: false, 2: false, 3: false, others: true}
       split_brain: false
       callbacks:
         one: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: false}]
@@ -63,7 +63,7 @@ steps:
   - heal: all
     expect: {quorate: {all: true}}
   - partition: [[1, 2, 6], [3, 4, 5]]
-    expect: {quorate: {1: true, 2: true, 6: true, 3: false, 4: false, 5: false}}
+    expect: {quorate: {1: true, 2: true, 6: true, others: false}}
   - heal: all
     expect: {quorate: {all: true}}
   - crash: 6
@@ -71,7 +71,7 @@ steps:
   - name: 5 is the highest now; 3 of 6 votes are half
     partition: [[1, 2], [3, 4, 5]]
     expect:
-      quorate: {1: false, 2: false, 3: true, 4: true, 5: true}
+      quorate: {1: false, 2: false, others: true}
       split_brain: false
 ---
 # Example configuration 2: "if the first node is present then it will be used to
@@ -90,7 +90,7 @@ steps:
   - name: 3 is the first in the list, so 1 and 5 together do not help
     partition: [[2, 3, 4, 8], [1, 5, 6, 7]]
     expect:
-      quorate: {2: true, 3: true, 4: true, 8: true, 1: false, 5: false, 6: false, 7: false}
+      quorate: {2: true, 3: true, 4: true, 8: true, others: false}
       split_brain: false
       callbacks:
         one: [nodelist: {members: [1, 5, 6, 7]}, quorum: {quorate: false}]
@@ -102,7 +102,7 @@ steps:
   - name: 3 was not a member before the split, so 1 decides
     partition: [[1, 2, 4, 6], [5, 7, 8]]
     expect:
-      quorate: {1: true, 2: true, 4: true, 6: true, 5: false, 7: false, 8: false}
+      quorate: {5: false, 7: false, 8: false, others: true}
       split_brain: false
   - heal: all
     expect: {quorate: {1: true, 8: true}}
@@ -117,7 +117,7 @@ steps:
   - name: now 5 decides
     partition: [[2, 8], [4, 5, 6, 7]]
     expect:
-      quorate: {2: false, 8: false, 4: true, 5: true, 6: true, 7: true}
+      quorate: {2: false, 8: false, others: true}
       callbacks: {five: [nodelist: {members: [4, 5, 6, 7]}, quorum: {quorate: true}]}
 ---
 # Finding 1: the remembered ids are unset until the node is first quorate by votes.
@@ -169,7 +169,7 @@ steps:
   - name: 2 is half of 5, rounded down, but 3 of 5 are a majority
     partition: [[1, 2], [3, 4, 5]]
     expect:
-      quorate: {1: false, 2: false, 3: true, 4: true, 5: true}
+      quorate: {1: false, 2: false, others: true}
       split_brain: false
       callbacks: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: false}]}
   - heal: all

@@ -24,7 +24,7 @@ steps:
   - qdevice_poll: {node: 2, client: device2, name: qd, cast_vote: 1}
     expect:
       reply: OK
-      quorate: {1: true, 2: true, 3: false, 4: false, 5: false}
+      quorate: {1: true, 2: true, others: false}
       callbacks: {one: [quorum: {quorate: true}]}
 ---
 scenario: quirk-master-wins-stays-off
@@ -49,5 +49,5 @@ steps:
   - qdevice_poll: {node: 2, client: device2, name: qd, cast_vote: 1}
     expect:
       reply: OK
-      quorate: {1: false, 2: true, 3: false, 4: false, 5: false}
+      quorate: {2: true, others: false}
       callbacks: {one: [quorum: {quorate: false}]}

@@ -15,7 +15,7 @@ steps:
   - getinfo: {node: 1, client: admin, of: 0}
     settle: false
     expect: {reply: {error: OK, node_expected_votes: 4, highest_expected: 4, quorum: 2}}
-  - setvotes: {node: 1, client: admin, of: 1, votes: 2}
+  - setvotes: {node: 1, client: admin, votes: 2}
     settle: false
     expect: {reply: OK}
   - name: the votes changed locally; quorum is not recalculated, and no other node knows
@@ -42,7 +42,7 @@ steps:
   - setexpected: {node: 1, client: admin, votes: 4}
     settle: false
     expect: {reply: OK}
-  - setvotes: {node: 1, client: admin, of: 1, votes: 2}
+  - setvotes: {node: 1, client: admin, votes: 2}
     settle: false
     expect: {reply: OK}
   - getinfo: {node: 1, client: admin, of: 0}

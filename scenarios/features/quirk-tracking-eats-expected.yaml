@@ -41,7 +41,7 @@ steps:
   - trackstart: {node: 1, client: one, flags: [CHANGES_ONLY]}
   - start: [3, 4]
     expect: {quorate: {all: true}}
-  - setvotes: {node: 1, client: op, of: 1, votes: 3}
+  - setvotes: {node: 1, client: op, votes: 3}
     expect: {reply: OK, info: {1: {highest_expected: 6, quorum: 4}}}
   - name: six votes were seen, so the restarted node expects six
     crash: 4

@@ -91,7 +91,7 @@ steps:
   - name: two nodes with 4 of 7 votes against three
     partition: [[2, 3], [1, 4, 5]]
     expect:
-      quorate: {1: false, 4: false, 5: false, 2: true, 3: true}
+      quorate: {2: true, 3: true, others: false}
       callbacks: {two: [nodelist: {members: [2, 3]}, quorum: {quorate: true}]}
   - heal: all
     expect: {quorate: {all: true}, info: {1: {of: 3, node_votes: 3}, 3: {node_votes: 3, total_votes: 7}}}

@@ -136,7 +136,7 @@ steps:
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 2, client: two, context: 2, flags: [CHANGES_ONLY]}
   - name: with these votes 1 and 2 would have a majority
-    setvotes: {node: 1, client: operator, of: 1, votes: 2}
+    setvotes: {node: 1, client: operator, votes: 2}
     expect: {info: {2: {total_votes: 3, quorum: 3, flags: [WAIT_FOR_ALL]}}}
   - name: the cancel discards the extra vote
     cancel_wait_for_all: 1

@@ -74,12 +74,12 @@ steps:
   - trackstart: {node: 2, client: a, context: 1, flags: "${flags}"}
     expect: {reply: OK}
   - name: rejected, because the total votes would be below quorum
-    setvotes: {node: 1, client: admin, of: 1, votes: 0}
+    setvotes: {node: 1, client: admin, votes: 0}
     expect:
       reply: INVALID_PARAM
       callbacks: {a: []}
   - name: 5 and 1 are 6 votes, more than the 5 expected (recording setvotes-inquorate-zero)
-    setvotes: {node: 1, client: admin, of: 1, votes: 5}
+    setvotes: {node: 1, client: admin, votes: 5}
     expect:
       reply: OK
       quorate: {1: true, 2: true}

@@ -8,15 +8,15 @@ steps:
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}
   - trackstart: {node: 3, client: c, flags: [CHANGES], context: 3}
   - partition: [[1, 2, 3], [4, 5]]
-    expect: {quorate: {1: true, 2: true, 3: true, 4: false, 5: false}}
+    expect: {quorate: {4: false, 5: false, others: true}}
   - wait: 3s
     expect: {info: {1: {node_expected_votes: 3, quorum: 2}, 3: {node_expected_votes: 3, quorum: 2}}}
   - partition: [[1, 2], [3], [4, 5]]
-    expect: {quorate: {1: true, 2: true, 3: false, 4: false, 5: false}}
+    expect: {quorate: {1: true, 2: true, others: false}}
   - name: three votes, and node 3 still expects three
     partition: [[1, 2], [3, 4, 5]]
     expect:
-      quorate: {1: true, 2: true, 3: true, 4: false, 5: false}
+      quorate: {4: false, 5: false, others: true}
       info:
         3: {node_expected_votes: 3, total_votes: 3, quorum: 2}
         4: {node_expected_votes: 5, total_votes: 3, quorum: 3, flags: [WAIT_FOR_ALL, LAST_MAN_STANDING]}

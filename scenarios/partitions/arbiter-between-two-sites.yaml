@@ -9,7 +9,7 @@ steps:
   - partition: [[db1, db2, arbiter], [db3, db4, arbiter]]
     expect:
       split_brain: false
-      quorate: {db1: true, db2: true, db3: false, db4: false, arbiter: true}
+      quorate: {db3: false, db4: false, others: true}
       members: {arbiter: [db1, db2, arbiter], db3: [db3, db4]}
       callbacks: {app: [nodelist: {members: [db1, db2, arbiter]}, quorum: {quorate: true}]}
   - heal

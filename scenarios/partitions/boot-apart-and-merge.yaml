@@ -9,7 +9,7 @@ steps:
     partition: [[1, 2], [3, 4, 5]]
   - start: all
     expect:
-      quorate: {1: false, 2: false, 3: true, 4: true, 5: true}
+      quorate: {1: false, 2: false, others: true}
       members: {1: [1, 2], 3: [3, 4, 5]}
       split_brain: false
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES]}

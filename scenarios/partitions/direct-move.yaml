@@ -12,7 +12,7 @@ steps:
   - trackstart: {node: 5, client: five, context: 5, flags: [CHANGES_ONLY]}
   - partition: [[1, 2, 3], [4, 5]]
     expect:
-      quorate: {1: true, 2: true, 3: true, 4: false, 5: false}
+      quorate: {4: false, 5: false, others: true}
       callbacks:
         one: [nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}, quorum: {quorate: true}]
         three: [nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}, quorum: {quorate: true}]
@@ -20,7 +20,7 @@ steps:
   - name: node 3 moves
     partition: [[1, 2], [3, 4, 5]]
     expect:
-      quorate: {1: false, 2: false, 3: true, 4: true, 5: true}
+      quorate: {1: false, 2: false, others: true}
       members: {1: [1, 2], 3: [3, 4, 5]}
       split_brain: false
       callbacks:
@@ -31,7 +31,7 @@ steps:
   - name: nodes 2 and 3 trade places
     partition: [[1, 3], [2, 4, 5]]
     expect:
-      quorate: {1: false, 3: false, 2: true, 4: true, 5: true}
+      quorate: {1: false, 3: false, others: true}
       members: {1: [1, 3], 2: [2, 4, 5]}
       split_brain: false
       callbacks_include:

@@ -18,7 +18,7 @@ steps:
   - name: node 1 changes sides
     partition: [[2], [1, 3, 4]]
     expect:
-      quorate: {1: true, 2: false, 3: true, 4: true}
+      quorate: {2: false, others: true}
       members: {1: [1, 3, 4], 2: [2]}
       split_brain: false
   - name: and back again

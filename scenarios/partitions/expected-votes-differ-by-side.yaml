@@ -11,7 +11,7 @@ steps:
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 5, client: five, context: 5, flags: [CHANGES_ONLY]}
   - partition: [[1, 2, 3], [4, 5]]
-    expect: {quorate: {1: true, 2: true, 3: true, 4: false, 5: false}, split_brain: false}
+    expect: {quorate: {4: false, 5: false, others: true}, split_brain: false}
   - name: the quorate side rejects a value that would lose quorum
     setexpected: {node: 1, client: admin, votes: 6}
     expect: {reply: INVALID_PARAM, callbacks: {one: [], five: []}}

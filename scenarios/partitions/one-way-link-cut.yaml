@@ -72,7 +72,7 @@ steps:
   - link: {from: 1, to: 2, up: false}
     expect:
       quorate: {all: true}
-      members: {1: [1, 2, 3, 4], 2: [2, 3, 4], 3: [2, 3, 4], 4: [2, 3, 4]}
+      members: {1: [1, 2, 3, 4], others: [2, 3, 4]}
       callbacks: {one: []}
       callbacks_include: {three: [nodelist: {members: [2, 3, 4]}, quorum: {quorate: true, nodes: {1: dead, 2: member, 3: member, 4: member}}]}
   - getinfo: {node: 1, client: one}
@@ -123,7 +123,7 @@ steps:
   - name: packets from 2 to 3 are lost
     link: {from: 2, to: 3, loss: 100%}
     expect:
-      quorate: {1: true, 2: false, 3: true, 4: true}
+      quorate: {2: false, others: true}
       members: {1: [1, 2, 3, 4], 2: [2]}
       split_brain: false
       callbacks: {three: []}

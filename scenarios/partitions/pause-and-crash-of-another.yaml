@@ -43,7 +43,7 @@ steps:
   - pause: 5
   - crash: 1
   - resume: 5
-  - setvotes: {node: 2, client: c, of: 2, votes: 2}
+  - setvotes: {node: 2, client: c, votes: 2}
     settle: false
     after: 3s
   - getinfo: {node: 3, client: d, of: 2}

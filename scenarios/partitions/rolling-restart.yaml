@@ -20,3 +20,15 @@ steps:
                 - nodelist: {members: [db1, db2, db3]}
         - restart: db1
     expect: {quorate: {all: true}, members: {all: [db1, db2, db3]}}
+---
+scenario: rolling-restart-of-five
+description: All five nodes restart in turn. The others stay quorate, and a client is never notified otherwise, even when its own node stops last.
+cluster: {nodes: 5}
+steps:
+  - start: all
+  - trackstart: {node: 5, client: app}
+  - restart: all
+    expect:
+      always: {quorate: {others: true}}
+      callbacks_exclude: {app: [quorum: {quorate: false}]}
+      callbacks_last: {app: [quorum: {quorate: true}]}

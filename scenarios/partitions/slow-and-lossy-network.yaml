@@ -18,7 +18,7 @@ steps:
   - trackstart: {node: 5, client: five, context: 5, flags: [CHANGES_ONLY]}
   - partition: [[1, 2, 3], [4, 5]]
     expect:
-      quorate: {1: true, 2: true, 3: true, 4: false, 5: false}
+      quorate: {4: false, 5: false, others: true}
       members: {1: [1, 2, 3], 4: [4, 5]}
       split_brain: false
       callbacks_include:

@@ -12,14 +12,14 @@ steps:
   - trackstart: {node: 3, client: three, context: 3, flags: [CHANGES_ONLY]}
   - trackstart: {node: 5, client: five, context: 5, flags: [CHANGES_ONLY]}
   - partition: [[1, 2], [3, 4, 5]]
-    expect: {quorate: {1: false, 2: false, 3: true, 4: true, 5: true}}
+    expect: {quorate: {1: false, 2: false, others: true}}
   - heal: all
   - name: the majority moves to the other side
     partition: [[1, 2, 3], [4, 5]]
     after: "${after}"
     expect:
-      quorate: {1: true, 2: true, 3: true, 4: false, 5: false}
-      members: {1: [1, 2, 3], 2: [1, 2, 3], 3: [1, 2, 3], 4: [4, 5], 5: [4, 5]}
+      quorate: {4: false, 5: false, others: true}
+      members: {4: [4, 5], 5: [4, 5], others: [1, 2, 3]}
       split_brain: false
       info: {1: {total_votes: 3, quorum: 3}, 4: {total_votes: 2, quorum: 3}}
       callbacks_include:

@@ -32,7 +32,7 @@ steps:
   - name: two partitions merge; their 4 votes are a quorum without the largest partition
     partition: [[1, 4, 7], [2, 3, 5, 6]]
     expect:
-      quorate: {1: false, 4: false, 7: false, 2: true, 3: true, 5: true, 6: true}
+      quorate: {1: false, 4: false, 7: false, others: true}
       members: {2: [2, 3, 5, 6]}
       # Nothing changed for the three.
       callbacks: {one: [], seven: []}

@@ -16,7 +16,7 @@ steps:
   - name: one against three
     partition: [[1], [2, 3, 4]]
     expect:
-      quorate: {1: true, 2: false, 3: false, 4: false}
+      quorate: {1: true, others: false}
       split_brain: false
       info: {1: {node_votes: 3, total_votes: 3, quorum: 3}, 3: {node_votes: 1, total_votes: 2, quorum: 3}}
       callbacks:

@@ -30,7 +30,7 @@ cluster: {nodes: 4, qnetd: true, quorum: {device: {model: net, net: {algorithm: 
 steps:
   - start: all
   - partition: [[1, 2], [3, 4]]
-    expect: {quorate: {1: false, 2: false, 3: true, 4: false}}
+    expect: {quorate: {3: true, others: false}}
 ---
 scenario: served-last-man-and-wait-for-all
 description: With wait_for_all, lms keeps the vote after qnetd dies, until the next ring change. Quorum is then lost, and is not restored by restarting qnetd until all nodes have joined.
@@ -67,4 +67,4 @@ steps:
   - partition: [[1, 2], [3, 4, 5]]
     expect: {quorate: {1: true, 2: true, 3: false, 4: false}}
   - start: 5
-    expect: {quorate: {1: true, 2: true, 3: true, 4: true, 5: false}, split_brain: true}
+    expect: {quorate: {5: false, others: true}, split_brain: true}

@@ -40,7 +40,7 @@ steps:
     expect: {info: {4: {total_votes: 5}}}
   - wait: 15s
     expect:
-      quorate: {1: true, 2: true, 3: true, 4: true, 5: false}
+      quorate: {5: false, others: true}
       info: {1: {total_votes: 4}, 2: {total_votes: 4}, 3: {total_votes: 4}, 4: {total_votes: 5}}
   - name: the next ring gets the vote
     partition: [[1, 2, 3], [4], [5]]

@@ -76,6 +76,6 @@ steps:
   - partition: [[1, 2], [3, 4]]
     expect: {quorate: {1: true, 2: true, 3: false, 4: false}}
   - qdevice_stop: 1
-    expect: {quorate: {1: false, 2: true, 3: false, 4: false}}
+    expect: {quorate: {2: true, others: false}}
   - qdevice_stop: 4
-    expect: {quorate: {1: false, 2: false, 3: true, 4: false}}
+    expect: {quorate: {3: true, others: false}}

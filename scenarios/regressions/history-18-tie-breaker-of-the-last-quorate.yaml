@@ -9,6 +9,6 @@ steps:
     expect: {quorate: {2: true}}
   - partition: [[2, 3, 4], [5, 6]]
     expect:
-      quorate: {2: true, 3: true, 4: true, 5: false, 6: false}
+      quorate: {5: false, 6: false, others: true}
       callbacks: {b: [{nodelist: {members: [2, 3, 4]}}, {quorum: {quorate: true}}]}
       split_brain: false

@@ -10,7 +10,7 @@ steps:
   - trackstart: {node: 1, client: a, flags: [CHANGES_ONLY]}
   - partition: [[1, 2], [3, 4, 5]]
     expect:
-      quorate: {1: false, 2: false, 3: true, 4: true, 5: true}
+      quorate: {1: false, 2: false, others: true}
       split_brain: false
       callbacks: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: false}}]}
 ---

@@ -209,7 +209,7 @@ static void print_timing(const struct against *against, const struct scenario *s
 	const struct step *step = &scenario->steps[timing->step];
 	char number[STEP_NUMBER_MAX];
 
-	printf("  step %s (%s), line %u: ", step_number(scenario, timing->step, number), step_verb_name(step),
+	printf("  step %s (%s), line %u: ", step_number(scenario, timing->step, number), step_label(step),
 	       step->at.line);
 	put_printable(stdout, timing->event);
 	putchar('\n');

@@ -52,7 +52,7 @@ static void show_progress(void *ctx, uint32_t step, uint32_t node, uint32_t pack
 	char number[STEP_NUMBER_MAX], id[NODE_ROOM];
 
 	printf("step %s (%s): node %s was crashed after each of %u packets%s\n", step_number(scenario, step, number),
-	       verb_name(scenario->steps[step].verb), node_called(scenario, node, id), packets,
+	       step_label(&scenario->steps[step]), node_called(scenario, node, id), packets,
 	       packets >= PACKETS_MAX ? ", which is the limit: later ones were not tried" : "");
 	fflush(stdout);
 }
@@ -96,7 +96,7 @@ static int print_finding(const struct explore_real *command, const struct scenar
 	if (finding->last > finding->first)
 		printf(" to %u", finding->last);
 	printf(" of step %s (%s)\n  expected  %s\n  got       ", step_number(scenario, finding->step, number),
-	       verb_name(scenario->steps[finding->step].verb), words.expected);
+	       step_label(&scenario->steps[finding->step]), words.expected);
 	print_hanging_indent(stdout, words.came, sizeof "  got       " - 1);
 	verdict_words_free(&words);
 	print_known_id("  ", command->known, &finding->verdict);

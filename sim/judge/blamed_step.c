@@ -5,8 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/base/amount.h"
 #include "sim/judge/real_checks.h"
 #include "sim/conf/conf.h"
+#include "sim/judge/twin_comparison.h"
 
 void why_append(char why[WHY_MAX], const char *format, ...)
 {
@@ -23,7 +25,7 @@ void why_append_step(const struct judge *judge, char why[WHY_MAX], uint32_t numb
 	char text[STEP_NUMBER_MAX];
 
 	why_append(why, "step %s (%s", step_number(judge->scenario, number, text),
-		   verb_name(judge->scenario->steps[number].verb));
+		   step_label(&judge->scenario->steps[number]));
 	if (node != NOBODY)
 		why_append(why, " " NODE_ID, judge->scenario->nodes[node].nodeid);
 	why_append(why, ")");
@@ -33,11 +35,15 @@ void why_append_step(const struct judge *judge, char why[WHY_MAX], uint32_t numb
 
 typedef uint32_t step_finder(const struct judge *judge, uint32_t node, enum node_action action);
 
+static uint32_t node_started(const struct judge *judge, uint32_t node)
+{
+	return later_step(last_at_node(judge, node, DID_START), last_at_node(judge, node, DID_RESTART));
+}
+
 bool why_down_as_told(const struct judge *judge, uint32_t node)
 {
-	uint32_t started = later_step(last_at_node(judge, node, DID_START), last_at_node(judge, node, DID_RESTART));
-
-	return !judge_node(judge, node)->up && !step_is_after(started, last_at_node(judge, node, DID_END));
+	return !judge_node(judge, node)->up &&
+	       !step_is_after(node_started(judge, node), last_at_node(judge, node, DID_END));
 }
 
 static void tell_ended(const struct judge *judge, step_finder *last, uint32_t node, char why[WHY_MAX])
@@ -53,7 +59,9 @@ static void tell_ended(const struct judge *judge, step_finder *last, uint32_t no
 	} else if (judge->is_sampling && started == judge->check->step) {
 		why_append(why, "node " NODE_ID " is down during ", judge_id(judge, node));
 		why_append_step(judge, why, started, node);
-		why_append(why, "; name only the nodes that stay up");
+		why_append(why, judge->scenario->steps[started].verb == VERB_RESTART
+					? "; 'others' leaves out the node that is being restarted"
+					: "; name only the nodes that stay up");
 	} else if (!judge_node(judge, node)->boot) {
 		why_append(why, "node " NODE_ID " refused to start in ", judge_id(judge, node));
 		why_append_step(judge, why, started, NOBODY);
@@ -106,6 +114,91 @@ static bool tell_sync(const struct judge *judge, uint32_t node, char why[WHY_MAX
 	return true;
 }
 
+/* ---- timing ---- */
+
+const struct step *why_acting_step(const struct judge *judge)
+{
+	uint32_t step = judge->check->step;
+
+	while (is_bare_expect(judge->scenario, step))
+		step--;
+	return judge_step(judge, step);
+}
+
+/* Did the next step end this one before the cluster had settled? */
+static bool is_cut_short(const struct judge *judge)
+{
+	const struct step *next = judge_step(judge, judge->check->step + 1);
+
+	return !judge->is_sampling && next && !next->settle && !judge->view->settled(judge->view->world);
+}
+
+static void append_cut_short(const struct judge *judge, char why[WHY_MAX])
+{
+	const struct step *next = judge_step(judge, judge->check->step + 1);
+
+	if (!is_cut_short(judge))
+		return;
+	why_append(why, "; '%s' in ",
+		   next->has_at      ? "at"
+		   : next->has_after ? "after"
+		   : next->during    ? "during"
+				     : "settle");
+	why_append_step(judge, why, judge->check->step + 1, NOBODY);
+	why_append(why, " ended this step before the cluster had settled");
+}
+
+static bool is_about_to_join(const struct judge *judge, uint32_t node, uint32_t other)
+{
+	return is_cut_short(judge) && !set_has(judge_ring(judge, node), other) &&
+	       judge->view->reaches(judge->view->world, node, other);
+}
+
+static bool tell_about_to_join(const struct judge *judge, uint32_t node, uint32_t other, char why[WHY_MAX])
+{
+	if (!is_about_to_join(judge, node, other))
+		return false;
+	why_append(why, "nodes " NODE_ID " and " NODE_ID " have formed no ring yet", judge_id(judge, node),
+		   judge_id(judge, other));
+	append_cut_short(judge, why);
+	return true;
+}
+
+/* Would the nodes that are about to join make it quorate, if each has a vote? */
+static bool tell_votes_to_come(const struct judge *judge, uint32_t node, const struct vq_info *info,
+			       char why[WHY_MAX])
+{
+	uint32_t votes = info->total_votes;
+
+	for (uint32_t i = 0; i < judge->check->node_count && votes < info->quorum; i++)
+		if (is_about_to_join(judge, node, i) && ++votes == info->quorum)
+			return tell_about_to_join(judge, node, i, why);
+	return false;
+}
+
+/* Has the step's own `for` undone a fault that had separated the two? `other` may be NOBODY. */
+static bool tell_undone(const struct judge *judge, uint32_t node, uint32_t other, char why[WHY_MAX])
+{
+	const struct step *step = why_acting_step(judge);
+	bool separates = step && (index_list_has(&step->nodes, node) || index_list_has(&step->nodes, other));
+	char duration[DURATION_TEXT];
+
+	if (!step || !step->for_ns || judge->is_sampling)
+		return false;
+	for (uint32_t i = 0; i < step->group_count; i++)
+		separates = separates || (index_list_has(&step->groups[i], node) &&
+					  (other == NOBODY ? 2 * step->groups[i].count <= judge->check->node_count
+							   : !index_list_has(&step->groups[i], other)));
+	if (!separates)
+		return false;
+	duration_text(step->for_ns, duration);
+	why_append(why, "'for' undid the %s after %s, and a step is checked when it ends", step_label(step),
+		   duration);
+	return true;
+}
+
+/* ---- quorum ---- */
+
 /* Of a device that a scenario's clients play. */
 static void tell_played_device(const struct judge *judge, uint32_t node, const struct vq_info *info,
 			       char why[WHY_MAX])
@@ -139,19 +232,27 @@ static void tell_favoured(const struct judge *judge, char why[WHY_MAX])
 	why_append(why, "its server has not given it the vote");
 }
 
+/* By a step. */
+static bool is_device_down(const struct judge *judge, uint32_t node)
+{
+	const uint32_t ended = last_at_node(judge, node, DID_END_DEVICE);
+
+	return step_is_after(ended, last_at_node(judge, node, DID_START_DEVICE)) &&
+	       (judge->scenario->steps[ended].disables || step_is_after(ended, node_started(judge, node)));
+}
+
 /* Of a device that asks a server by itself. */
 static void tell_served_device(const struct judge *judge, uint32_t node, const struct vq_info *info,
 			       char why[WHY_MAX])
 {
 	const char *refusal = judge->scenario->device->refusal;
 	uint32_t ended = last_at_node(judge, node, DID_END_DEVICE);
-	uint32_t device_started = last_at_node(judge, node, DID_START_DEVICE);
-	uint32_t started = later_step(device_started, last_at_node(judge, node, DID_START));
+	uint32_t started = later_step(last_at_node(judge, node, DID_START_DEVICE), node_started(judge, node));
 	uint32_t paused = last_at_node(judge, node, DID_PAUSE_DEVICE);
-	uint32_t resumed = later_step(device_started, last_at_node(judge, node, DID_RESUME_DEVICE));
+	uint32_t resumed = later_step(started, last_at_node(judge, node, DID_RESUME_DEVICE));
 	uint32_t server = server_down_since(judge);
 
-	if (step_is_after(ended, started)) {
+	if (is_device_down(judge, node)) {
 		why_append(why, "it has been down since ");
 		why_append_step(judge, why, ended, node);
 	} else if (step_is_after(paused, resumed)) {
@@ -208,25 +309,52 @@ static const struct vq_config *config_of(const struct judge *judge, uint32_t nod
 	return running;
 }
 
+static uint32_t window_ms_of(const struct judge *judge, uint32_t node)
+{
+	const struct vq_config *config = config_of(judge, node);
+
+	return config && config->given & VQ_KEY_LAST_MAN_STANDING_WINDOW ? config->last_man_standing_window_ms
+									 : VQ_LAST_MAN_STANDING_WINDOW_MS;
+}
+
+/* The first node outside its ring that has been up; NOBODY: there is none. */
+static uint32_t lost_node(const struct judge *judge, uint32_t node)
+{
+	for (uint32_t i = 0; i < judge->check->node_count; i++)
+		if (judge_node(judge, i)->boot && !set_has(judge_ring(judge, node), i))
+			return i;
+	return NOBODY;
+}
+
+/* Is last_man_standing about to lower expected votes to the votes present? */
+static bool tell_window(const struct judge *judge, uint32_t node, const struct vq_info *info, char why[WHY_MAX])
+{
+	if (!(info->flags & VQ_INFO_LAST_MAN_STANDING) || !(info->flags & VQ_INFO_QUORATE) ||
+	    info->total_votes >= info->highest_expected || lost_node(judge, node) == NOBODY ||
+	    (judge->check->sees_messages && !(twins_look(judge, node)->timers & 1u << VQ_TIMER_LAST_MAN_STANDING)))
+		return false;
+	why_append(why,
+		   "the window of last_man_standing has not ended: expected votes fall %u ms after the ring that "
+		   "lost nodes; add 'within', or wait longer",
+		   window_ms_of(judge, node));
+	return true;
+}
+
 /* Does a feature that is on not do what one may think? Each condition is votequorum's own. */
 static bool tell_feature(const struct judge *judge, uint32_t node, const struct vq_info *info, char why[WHY_MAX])
 {
-	const struct vq_config *config = config_of(judge, node);
-	uint32_t window = config->given & VQ_KEY_LAST_MAN_STANDING_WINDOW ? config->last_man_standing_window_ms
-									  : VQ_LAST_MAN_STANDING_WINDOW_MS;
-
 	if (info->flags & VQ_INFO_AUTO_TIE_BREAKER && info->total_votes * 2 == info->highest_expected)
 		why_append(why,
 			   "auto_tie_breaker: in an even split the half with the tie breaker stays quorate, and this "
 			   "half does not have it");
 	else if (info->flags & VQ_INFO_LAST_MAN_STANDING && info->total_votes == 1 && info->highest_expected == 2)
 		why_append(why, "last_man_standing lowers expected votes to 1 only with auto_tie_breaker");
-	else if (info->flags & VQ_INFO_LAST_MAN_STANDING)
+	else if (info->flags & VQ_INFO_LAST_MAN_STANDING && lost_node(judge, node) != NOBODY)
 		why_append(why,
 			   "last_man_standing lowers expected votes only in a partition that stayed quorate, %u ms "
 			   "after "
 			   "it lost nodes (last_man_standing_window)",
-			   window);
+			   window_ms_of(judge, node));
 	return *why;
 }
 
@@ -292,15 +420,26 @@ static void tell_still_member(const struct judge *judge, uint32_t node, uint32_t
 	if (node == other) {
 		why_append(why, "node " NODE_ID " is always a member of its own ring", judge_id(judge, node));
 	} else if (judge->view->reaches(judge->view->world, node, other)) {
-		why_append(why, "node " NODE_ID " is running, and node " NODE_ID " can reach it",
-			   judge_id(judge, other), judge_id(judge, node));
+		if (!tell_undone(judge, node, other, why))
+			why_append(why, "node " NODE_ID " is running, and node " NODE_ID " can reach it",
+				   judge_id(judge, other), judge_id(judge, node));
 	} else if (set_has(judge_ring(judge, node), other)) {
 		why_silent(judge, other, why);
 		if (!*why)
 			why_append(why, "the network between nodes " NODE_ID " and " NODE_ID " is cut",
 				   judge_id(judge, node), judge_id(judge, other));
 		why_append(why, ", but node " NODE_ID " has formed no new ring yet", judge_id(judge, node));
+		append_cut_short(judge, why);
 	}
+}
+
+bool why_no_ring_yet(const struct judge *judge, uint32_t node, char why[WHY_MAX])
+{
+	if (is_cut_short(judge) && unnoticed_loss(judge, node) != NOBODY)
+		tell_still_member(judge, node, unnoticed_loss(judge, node), why);
+	for (uint32_t i = 0; i < judge->check->node_count && !*why; i++)
+		(void)tell_about_to_join(judge, node, i, why);
+	return *why;
 }
 
 static bool tell_lowered(const struct judge *judge, uint32_t node, const struct vq_info *info, char why[WHY_MAX])
@@ -322,10 +461,7 @@ static uint32_t votes_set_in(const struct judge *judge, uint32_t node)
 	for (uint32_t i = 0; i < judge->check->node_count; i++)
 		if (set_has(judge_ring(judge, node), i))
 			set = later_step(set, last_at_node(judge, i, DID_SET_VOTES));
-	return step_is_after(set,
-			     later_step(last_at_node(judge, node, DID_START), last_at_node(judge, node, DID_RESTART)))
-		       ? set
-		       : NOBODY;
+	return step_is_after(set, node_started(judge, node)) ? set : NOBODY;
 }
 
 static bool tell_votes_set(const struct judge *judge, uint32_t node, const struct vq_info *info, char why[WHY_MAX])
@@ -340,28 +476,69 @@ static bool tell_votes_set(const struct judge *judge, uint32_t node, const struc
 	return true;
 }
 
+/* Has a setexpected to at most `most` votes been undone? */
+static bool tell_risen_again(const struct judge *judge, uint32_t node, const struct vq_info *info, uint32_t most,
+			     char why[WHY_MAX])
+{
+	const uint32_t set = votes_set_in(judge, node);
+	const struct step *step = judge_step(judge, set);
+
+	if (!step || step->verb != VERB_SETEXPECTED || step->request.votes > most ||
+	    step->request.votes >= info->highest_expected)
+		return false;
+	why_append(why, "expected votes were set to %u in ", step->request.votes);
+	why_append_step(judge, why, set, NOBODY);
+	why_append(why, ", but rose again to %u", info->highest_expected);
+	if (info->flags & VQ_INFO_QDEVICE_REGISTERED && !(info->flags & VQ_INFO_QDEVICE_CAST_VOTE) &&
+	    info->highest_expected == info->total_votes + info->qdevice_votes)
+		why_append(why, ": they include the votes of a registered quorum device, even if it casts none");
+	return true;
+}
+
+static void tell_device_vote(const struct judge *judge, uint32_t node, char why[WHY_MAX])
+{
+	if (!is_device_down(judge, node)) {
+		why_append(why, "the quorum device votes for node " NODE_ID "'s partition", judge_id(judge, node));
+		return;
+	}
+	why_append(why, "the last vote of node " NODE_ID "'s quorum device counts until its timeout",
+		   judge_id(judge, node));
+	append_cut_short(judge, why);
+}
+
 static void tell_quorate(const struct judge *judge, uint32_t node, const struct vq_info *info, char why[WHY_MAX])
 {
-	if (unnoticed_loss(judge, node) != NOBODY)
+	why_silent(judge, node, why);
+	if (*why)
+		why_append(why, ", and a paused daemon keeps its last state");
+	else if (unnoticed_loss(judge, node) != NOBODY)
 		tell_still_member(judge, node, unnoticed_loss(judge, node), why);
 	else if (info->flags & VQ_INFO_TWONODE && info->quorum == 1)
 		why_append(why, "two_node: one vote is enough");
 	else if (info->flags & VQ_INFO_AUTO_TIE_BREAKER && info->total_votes < info->quorum)
 		why_append(why, "auto_tie_breaker: half of the votes are enough for its side");
 	else if (info->flags & VQ_INFO_QDEVICE_CAST_VOTE && info->total_votes < info->quorum + info->qdevice_votes)
-		why_append(why, "the quorum device votes for node " NODE_ID "'s partition", judge_id(judge, node));
+		tell_device_vote(judge, node, why);
 	else if (info->total_votes * 2 <= judge_node(judge, node)->file.expected_votes &&
 		 !tell_lowered(judge, node, info, why))
 		(void)tell_votes_set(judge, node, info, why);
+	if (!*why)
+		(void)tell_undone(judge, node, NOBODY, why);
 }
 
 static void tell_inquorate(const struct judge *judge, uint32_t node, const struct vq_info *info, char why[WHY_MAX])
 {
-	if (tell_device(judge, node, info, why))
+	const bool lacks_votes = info->total_votes < info->quorum;
+
+	if (tell_votes_to_come(judge, node, info, why) ||
+	    (lacks_votes && info->total_votes &&
+	     tell_risen_again(judge, node, info, 2 * info->total_votes - 1, why)) ||
+	    tell_device(judge, node, info, why))
 		return;
-	if (info->total_votes < info->quorum)
+	if (lacks_votes && (info->total_votes * 2 <= judge_node(judge, node)->file.expected_votes ||
+			    !tell_votes_set(judge, node, info, why)))
 		tell_votes(judge, node, info, why);
-	if (info->total_votes < info->quorum || tell_sync(judge, node, why))
+	if (lacks_votes || tell_sync(judge, node, why))
 		return;
 	if (info->flags & VQ_INFO_WAIT_FOR_ALL)
 		why_append(why, "wait_for_all: node " NODE_ID " has not seen all nodes at once since it started",
@@ -394,7 +571,7 @@ static void tell_no_member(const struct judge *judge, uint32_t node, uint32_t mi
 	if (!*why && !judge->view->reaches(judge->view->world, node, missing))
 		why_append(why, "the network between nodes " NODE_ID " and " NODE_ID " is cut", judge_id(judge, node),
 			   judge_id(judge, missing));
-	if (!*why)
+	if (!*why && !tell_about_to_join(judge, node, missing, why))
 		(void)tell_sync(judge, node, why);
 }
 
@@ -437,26 +614,52 @@ static void tell_votes_present(const struct judge *judge, uint32_t node, const s
 	}
 }
 
+/* Why last_man_standing or allow_downscale has not lowered expected votes. */
+static void tell_not_lowered(const struct judge *judge, uint32_t node, const struct vq_info *info, char why[WHY_MAX])
+{
+	const uint32_t lost = lost_node(judge, node);
+	const struct step *ended = lost == NOBODY ? NULL : judge_step(judge, last_at_node(judge, lost, DID_END));
+
+	if (unnoticed_loss(judge, node) != NOBODY)
+		tell_still_member(judge, node, unnoticed_loss(judge, node), why);
+	else if (info->flags & VQ_INFO_LAST_MAN_STANDING && !(info->flags & VQ_INFO_QUORATE))
+		(void)tell_feature(judge, node, info, why);
+	else if (!tell_window(judge, node, info, why) && info->flags & VQ_INFO_ALLOW_DOWNSCALE && lost != NOBODY &&
+		 (judge_node(judge, lost)->up || (ended && ended->verb == VERB_CRASH)))
+		why_append(why,
+			   "allow_downscale lowers expected votes only for a clean stop, and node " NODE_ID " %s",
+			   judge_id(judge, lost), judge_node(judge, lost)->up ? "is still running" : "crashed");
+}
+
 static void tell_expected_votes(const struct judge *judge, uint32_t node, const struct vq_info *info, uint32_t wanted,
 				char why[WHY_MAX])
 {
 	const struct seen_file *file = &judge_node(judge, node)->file;
 
-	if (tell_votes_set(judge, node, info, why) || tell_lowered(judge, node, info, why))
+	if (tell_votes_set(judge, node, info, why) || tell_risen_again(judge, node, info, wanted, why))
+		return;
+	if (wanted < info->highest_expected && info->flags & (VQ_INFO_LAST_MAN_STANDING | VQ_INFO_ALLOW_DOWNSCALE)) {
+		if (wanted >= info->total_votes || unnoticed_loss(judge, node) != NOBODY)
+			tell_not_lowered(judge, node, info, why);
+		return;
+	}
+	if (tell_lowered(judge, node, info, why))
 		return;
 	if (info->highest_expected == file->expected_votes)
 		why_append(why, "the configuration of node " NODE_ID " gives %u expected votes",
 			   judge_id(judge, node), file->expected_votes);
 	else if (info->highest_expected == info->total_votes && info->total_votes > file->expected_votes)
 		why_append(why, "expected votes rise to the votes present, %u now", info->total_votes);
-	if (wanted < info->highest_expected && wanted >= info->total_votes &&
-	    !(info->flags & (VQ_INFO_LAST_MAN_STANDING | VQ_INFO_ALLOW_DOWNSCALE)))
+	if (wanted < info->highest_expected && wanted >= info->total_votes)
 		why_append(why, "%s when nodes leave only with last_man_standing or allow_downscale",
 			   *why ? "; they fall" : "expected votes fall");
 }
 
-static void tell_quorum(const struct vq_info *info, char why[WHY_MAX])
+static void tell_quorum(const struct judge *judge, struct wanted_state wanted, const struct vq_info *info,
+			char why[WHY_MAX])
 {
+	if (wanted.value == info->total_votes / 2 + 1 && tell_window(judge, wanted.node, info, why))
+		return;
 	if (info->flags & VQ_INFO_TWONODE && info->quorum == 1)
 		why_append(why, "two_node: one vote is enough");
 	else if (info->quorum == info->highest_expected / 2 + 1)
@@ -499,7 +702,7 @@ static void tell_votes_state(const struct judge *judge, struct wanted_state want
 	else if (wanted.kind == WANTS_EXPECTED && wanted.value != info.highest_expected)
 		tell_expected_votes(judge, wanted.node, &info, wanted.value, why);
 	else if (wanted.kind == WANTS_QUORUM && wanted.value != info.quorum)
-		tell_quorum(&info, why);
+		tell_quorum(judge, wanted, &info, why);
 }
 
 bool why_state(const struct judge *judge, struct wanted_state wanted, char why[WHY_MAX])

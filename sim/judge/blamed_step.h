@@ -32,6 +32,10 @@ void why_info(const struct judge *judge, const struct info_pattern *pattern, con
 	      char why[WHY_MAX]);
 /* getinfo at a node does not know this node id. */
 void why_unknown_node(const struct judge *judge, uint32_t node, uint32_t nodeid, char why[WHY_MAX]);
+/* The step has ended before the node could form the ring that is due. False: that is not so. */
+bool why_no_ring_yet(const struct judge *judge, uint32_t node, char why[WHY_MAX]);
+/* The current step, or the one with a verb that a bare `expect` follows. */
+const struct step *why_acting_step(const struct judge *judge);
 /* Is a node down because a step took it down, or none has started it? */
 bool why_down_as_told(const struct judge *judge, uint32_t node);
 /* A node whose daemon gives no answer. */

@@ -10,6 +10,7 @@
 
 #include "sim/judge/flag_rules.h"
 #include "sim/judge/exemptions.h"
+#include "sim/judge/latest_callbacks.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/run_properties.h"
 #include "sim/judge/twin_comparison.h"
@@ -65,6 +66,7 @@ static struct check layout(const struct scenario *scenario)
 	check.clients_at = add_part(&check, check.client_count * sizeof(struct seen_client));
 	check.told_at = add_part(&check, check.told_words * 8);
 	check.streams_at = add_part(&check, check.stream_count * check.stream_size);
+	check.latest_at = add_part(&check, sizes.keeps_latest ? latest_size(scenario) : 0);
 	check.twins_at = add_part(&check, twins_size(scenario));
 	check.programs_at = add_part(&check, programs_size(scenario));
 	check.resources_at = add_part(&check, resources_size(scenario));
@@ -96,7 +98,8 @@ bool check_fits(const struct check *check, const struct scenario *scenario, uint
 	added.step_count -= first;
 	needed = layout(&added);
 	return needed.client_count == check->client_count && needed.stream_count <= check->stream_count &&
-	       needed.seen_callbacks <= check->seen_callbacks && timed_bytes_of(&needed) <= timed_bytes_of(check);
+	       needed.seen_callbacks <= check->seen_callbacks && (!needed.latest_at || check->latest_at) &&
+	       timed_bytes_of(&needed) <= timed_bytes_of(check);
 }
 
 size_t check_size(const struct scenario *scenario)
@@ -315,6 +318,8 @@ static void taken(const struct judge *judge)
 		judge->check->callbacks++;
 		judge_exercise(judge, RULE_TRACKER_TOLD);
 	}
+	if (judge->check->latest_at)
+		latest_record(judge);
 	if (judge->check->stream_count)
 		expect_callback(judge);
 }

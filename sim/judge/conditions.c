@@ -390,10 +390,12 @@ uint32_t condition_count(const struct expectation *expect)
 	return expect_total(expect, SPAN_MOMENT);
 }
 
-/* `all` excludes the nodes that a step has stopped, unless all nodes are stopped. */
-static bool is_excluded(const struct judge *judge, const struct node_truth *truth)
+/* `all` and `others` exclude the nodes that a step has stopped, unless all nodes are stopped. */
+static bool is_excluded(const struct judge *judge, uint32_t node, enum node_scope scope)
 {
-	if (!truth->if_started || judge_node(judge, truth->node)->is_started)
+	if (scope == NODE_OF_OTHERS && judge->view->is_restarting(judge->view->world, node))
+		return true;
+	if (scope == NODE_NAMED || !judge->check->timed_at || judge_node(judge, node)->is_started)
 		return false;
 	for (uint32_t i = 0; i < judge->scenario->node_count; i++)
 		if (judge_node(judge, i)->is_started)
@@ -409,7 +411,7 @@ static bool is_unknown(const struct judge *judge, uint32_t node)
 static enum truth node_truth(const struct judge *judge, const struct node_truth *truth,
 			     bool (*holds)(const struct judge *, const struct node_truth *))
 {
-	if (is_excluded(judge, truth))
+	if (is_excluded(judge, truth->node, truth->scope))
 		return IS_TRUE;
 	if (is_unknown(judge, truth->node))
 		return IS_UNKNOWN;
@@ -426,6 +428,8 @@ enum truth condition_truth(const struct judge *judge, const struct expectation *
 	case EXPECT_MEMBERS:
 		return node_truth(judge, &expect->members[number], members_hold);
 	case EXPECT_INFO:
+		if (is_excluded(judge, expect->info[number].node, expect->info[number].scope))
+			return IS_TRUE;
 		if (is_unknown(judge, expect->info[number].node))
 			return IS_UNKNOWN;
 		return info_holds(judge, &expect->info[number]) ? IS_TRUE : IS_FALSE;

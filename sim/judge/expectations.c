@@ -8,13 +8,15 @@
 #include <string.h>
 
 #include "sim/judge/callback_text.h"
+#include "sim/judge/latest_callbacks.h"
 #include "sim/judge/twin.h"
 #include "sim/judge/why_clients.h"
 #include "sim/conf/conf.h"
 #include "sim/scenario/expect_keys.h"
 #include "sim/scenario/extra_info_key.h"
 
-#define FULL_CALLBACKS_MAX 6u /* of more, those before the first wrong one are only named, to leave room for it */
+#define FULL_CALLBACKS_MAX 6u     /* of more, those before the first wrong one are only named, to leave room for it */
+#define RESERVED_LATEST_NODES 32u /* a larger session is replayed for its first callbacks_last */
 
 /* ---- callbacks against patterns ---- */
 
@@ -25,8 +27,10 @@ struct expect_sizes expect_measure(const struct scenario *scenario)
 	uint32_t i, k, streams = 0; /* of a step and the bare `expect` steps after it */
 
 	if (scenario->has_reserve)
-		sizes = (struct expect_sizes){
-			.streams = 16 + scenario->node_count, .callbacks = 10, .is_timed = true};
+		sizes = (struct expect_sizes){.streams = 16 + scenario->node_count,
+					      .callbacks = 10,
+					      .is_timed = true,
+					      .keeps_latest = scenario->node_count <= RESERVED_LATEST_NODES};
 	for (i = 0; i < scenario->step_count; i++) {
 		const struct expectation *expect = &scenario->steps[i].expect;
 
@@ -34,6 +38,7 @@ struct expect_sizes expect_measure(const struct scenario *scenario)
 		if (!expect->at.line)
 			continue;
 		sizes.is_timed = sizes.is_timed || expect->always || expect->within_at.line;
+		sizes.keeps_latest = sizes.keeps_latest || expect_count(expect, EXPECT_CALLBACKS_LAST);
 		streams += expect->callbacks_count;
 		if (streams > sizes.streams)
 			sizes.streams = streams;
@@ -165,11 +170,9 @@ static uint32_t pattern_differs(const struct callback_pattern *pattern, const st
 	return bad & pattern->given;
 }
 
-static void keep_callback(const struct judge *judge, struct callback_stream *stream,
-			  const struct vq_notification *came)
+void callback_store(struct seen_callback *seen, const struct vq_notification *came, uint32_t entries)
 {
-	struct seen_callback *seen = seen_of(judge, stream, stream->came);
-	uint32_t kept = came->count < judge->check->seen_entries ? came->count : judge->check->seen_entries;
+	const uint32_t kept = came->count < entries ? came->count : entries;
 
 	seen->context = came->context;
 	seen->ring = came->ring;
@@ -214,15 +217,50 @@ static bool feed_streams(const struct judge *judge, const struct expectation *ex
 	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
 		struct callback_stream *stream = stream_of(judge, first + i);
 
-		if (expect->callbacks[i].client != judge->seen->client || (skip_empty && !expect->callbacks[i].count))
+		if (expect->callbacks[i].client != judge->seen->client || !takes_callbacks(&expect->callbacks[i]) ||
+		    (skip_empty && !expect->callbacks[i].count))
 			continue;
 		match(&expect->callbacks[i], stream, judge->seen->notification);
 		if (stream->came < judge->check->seen_callbacks)
-			keep_callback(judge, stream, judge->seen->notification);
+			callback_store(seen_of(judge, stream, stream->came), judge->seen->notification,
+				       judge->check->seen_entries);
 		stream->came++;
 		is_covered = true;
 	}
 	return is_covered;
+}
+
+static void match_excluded(const struct judge *judge, const struct callbacks_expected *expected,
+			   struct callback_stream *stream)
+{
+	const struct vq_notification *came = judge->seen->notification;
+
+	stream->came++;
+	stream->is_superseded |= stream->wrong && came->kind == stream->wrong_kind;
+	for (uint32_t i = 0; i < expected->count && !stream->wrong; i++) {
+		if (pattern_differs(&expected->patterns[i], came))
+			continue;
+		stream->wrong = stream->came;
+		stream->wrong_kind = (uint8_t)came->kind;
+		stream->wrong_ns = judge->seen->time_ns;
+		stream->matched = i;
+		callback_store(seen_of(judge, stream, 0), came, judge->check->seen_entries);
+	}
+}
+
+/* In a bare `expect`, callbacks_exclude sees all callbacks since the last verb, even those that other steps check. */
+static void feed_exclusions(const struct judge *judge)
+{
+	uint32_t number = judge->check->first_stream, step = judge->check->step;
+
+	do {
+		const struct expectation *expect = &judge->scenario->steps[step].expect;
+
+		for (uint32_t i = 0; i < expect->callbacks_count; i++, number++)
+			if (expect->callbacks[i].key == EXPECT_CALLBACKS_EXCLUDE &&
+			    expect->callbacks[i].client == judge->seen->client)
+				match_excluded(judge, &expect->callbacks[i], stream_of(judge, number));
+	} while (is_bare_expect(judge->scenario, ++step));
 }
 
 /* "Wait, then expect no callback" may mean "no more from here on": what came during the wait is only a warning. */
@@ -233,6 +271,8 @@ void expect_callback(const struct judge *judge)
 
 	if (!now)
 		return;
+	judge_client(judge, judge->seen->client)->last[DID_RECEIVE] = judge->check->step + 1;
+	feed_exclusions(judge);
 	for (uint32_t next = judge->check->step + 1;
 	     !expects_callbacks_of(&step->expect, judge->seen->client) && is_bare_expect(judge->scenario, next);
 	     next++)
@@ -247,9 +287,25 @@ static bool stream_holds(const struct callbacks_expected *expected, const struct
 	       (expected->key == EXPECT_CALLBACKS_INCLUDE || stream->came == expected->count);
 }
 
+/* The pattern_field bits in which the client's latest callback of that kind differs; DIFFERENT_KIND: it has none. */
+static uint32_t latest_differs(const struct judge *judge, uint32_t client, const struct callback_pattern *pattern)
+{
+	const struct vq_notification latest = latest_callback(judge, client, pattern->kind);
+
+	return pattern_differs(pattern, &latest);
+}
+
+static bool latest_hold(const struct judge *judge, const struct callbacks_expected *expected)
+{
+	for (uint32_t i = 0; i < expected->count; i++)
+		if (latest_differs(judge, expected->client, &expected->patterns[i]))
+			return false;
+	return true;
+}
+
 /* ---- words ---- */
 
-static struct vq_notification notification_of(const struct seen_callback *seen, uint32_t entries)
+struct vq_notification callback_load(const struct seen_callback *seen, uint32_t entries)
 {
 	struct vq_notification notification = {0};
 
@@ -322,7 +378,7 @@ static void describe_stream(const struct judge *judge, struct verdict *verdict,
 	say_text(text, stream->came ? "it received:" : "it received no callback");
 	for (i = 0; i < kept; i++) {
 		struct seen_callback *seen = seen_of(judge, stream, i);
-		struct vq_notification came = notification_of(seen, judge->check->seen_entries);
+		struct vq_notification came = callback_load(seen, judge->check->seen_entries);
 
 		identify_callback(verdict, &came, asks_context);
 		verdict_add_value(verdict, seen->count);
@@ -380,6 +436,63 @@ static void callbacks_end(const struct judge *judge, uint32_t number, const stru
 	}
 	describe_stream(judge, &verdict, expected, stream);
 	why_callbacks(judge, expected, stream, verdict.why);
+	judge_tell(judge, &verdict);
+}
+
+static void begin_pattern_failure(const struct judge *judge, struct verdict *verdict,
+				  const struct callbacks_expected *expected, const struct callback_pattern *pattern)
+{
+	const struct scenario_client *client = &judge->scenario->clients[expected->client];
+
+	judge_expectation(judge, verdict, EXPECTED_CALLBACKS, pattern->at, client->node, expected->client);
+	verdict_add_mode(verdict, expected->key);
+	verdict_add_text(verdict, client->name);
+	identify_pattern(verdict, pattern);
+	say(verdict->expected,
+	    expected->key == EXPECT_CALLBACKS_LAST ? "the latest such callback of client %s is "
+						   : "client %s never receives ",
+	    client->name);
+	say_pattern(verdict->expected, pattern);
+}
+
+static void excluded_end(const struct judge *judge, const struct callbacks_expected *expected,
+			 struct callback_stream *stream)
+{
+	const struct seen_callback *seen = seen_of(judge, stream, 0);
+	const struct vq_notification came = callback_load(seen, judge->check->seen_entries);
+	struct verdict verdict;
+
+	if (!stream->wrong)
+		return;
+	begin_pattern_failure(judge, &verdict, expected, &expected->patterns[stream->matched]);
+	identify_callback(&verdict, &came, false);
+	verdict.time_ns = stream->wrong_ns;
+	say(verdict.came, "it received ");
+	say_received(verdict.came, expected, &came, seen->count - came.count);
+	say(verdict.came, " as callback %u of %u", stream->wrong, stream->came);
+	why_excluded(judge, expected, stream, verdict.why);
+	judge_tell(judge, &verdict);
+}
+
+static void latest_end(const struct judge *judge, const struct callbacks_expected *expected,
+		       const struct callback_pattern *pattern)
+{
+	const struct vq_notification latest = latest_callback(judge, expected->client, pattern->kind);
+	const uint32_t differs = pattern_differs(pattern, &latest);
+	struct verdict verdict;
+
+	if (!differs)
+		return;
+	begin_pattern_failure(judge, &verdict, expected, pattern);
+	verdict_add_mode(&verdict, differs);
+	if (differs == DIFFERENT_KIND) {
+		say(verdict.came, "it has received no %s callback", callback_name(pattern->kind));
+	} else {
+		identify_callback(&verdict, &latest, pattern->given & PATTERN_CONTEXT);
+		say(verdict.came, "it is ");
+		say_received(verdict.came, expected, &latest, 0);
+	}
+	why_latest(judge, expected->client, pattern, differs, verdict.why);
 	judge_tell(judge, &verdict);
 }
 
@@ -810,7 +923,10 @@ bool expect_events_hold(const struct judge *judge, uint32_t step)
 	for (uint32_t i = judge->check->step; i < step; i++)
 		first += judge->scenario->steps[i].expect.callbacks_count;
 	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		if (!stream_holds(&expect->callbacks[i], stream_of(judge, first + i)))
+		if (takes_callbacks(&expect->callbacks[i])
+			    ? !stream_holds(&expect->callbacks[i], stream_of(judge, first + i))
+			    : expect->callbacks[i].key == EXPECT_CALLBACKS_LAST &&
+				      !latest_hold(judge, &expect->callbacks[i]))
 			return false;
 	for (uint32_t i = 0; i < expect->refused_count && i < 32; i++)
 		if (!((judge->check->refused_bits >> i) & 1))
@@ -839,8 +955,14 @@ void expect_report(const struct judge *judge, const struct step *step)
 		log_end(judge, &expect->logs[i]);
 	reply_end(judge, step);
 	report_conditions(judge, expect, 0, of_nodes);
-	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		callbacks_end(judge, i, &expect->callbacks[i]);
+	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
+		const struct callbacks_expected *expected = &expect->callbacks[i];
+
+		if (takes_callbacks(expected))
+			callbacks_end(judge, i, expected);
+		for (uint32_t k = 0; expected->key == EXPECT_CALLBACKS_LAST && k < expected->count; k++)
+			latest_end(judge, expected, &expected->patterns[k]);
+	}
 	programs_end(judge, expect);
 	report_conditions(judge, expect, of_nodes, condition_count(expect));
 }
@@ -856,8 +978,14 @@ static void check_step(const struct judge *judge, const struct step *step)
 		expect_report(judge, step);
 	resources_end(judge, expect);
 	stale_end(judge, expect);
-	for (uint32_t i = 0; i < expect->callbacks_count && judge->warns; i++)
-		listeners_end(judge, &expect->callbacks[i], stream_of(judge, judge->check->first_stream + i)->came);
+	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
+		struct callback_stream *stream = stream_of(judge, judge->check->first_stream + i);
+
+		if (expect->callbacks[i].key == EXPECT_CALLBACKS_EXCLUDE)
+			excluded_end(judge, &expect->callbacks[i], stream);
+		if (judge->warns)
+			listeners_end(judge, &expect->callbacks[i], stream->came);
+	}
 }
 
 void expect_end(const struct judge *judge)

@@ -112,9 +112,16 @@ struct seen_callback { /* for the words of a failed expectation */
 	/* entries follow: check.seen_entries of them at most */
 };
 
+/* Both with at most so many entries. */
+void callback_store(struct seen_callback *seen, const struct vq_notification *came, uint32_t entries);
+struct vq_notification callback_load(const struct seen_callback *seen, uint32_t entries);
+
 enum node_list_match { LISTS_OTHER_NODES, LISTS_OTHER_STATES, LISTS_SAME_STATES };
 
-struct callback_stream { /* of one callbacks expectation of the step under way */
+/* Of one callbacks expectation of the step under way. For callbacks_exclude, `wrong` is the first callback that matched a
+ * pattern, `matched` that pattern, and the first record that callback. */
+struct callback_stream {
+	uint64_t wrong_ns; /* only for callbacks_exclude */
 	uint32_t came;
 	uint32_t matched;
 	uint32_t wrong; /* 1 + index of the first that did not match */
@@ -198,6 +205,7 @@ struct check {
 	uint32_t timed_at;      /* what over_time.c keeps; 0: the scenario has no `always` and no `within` */
 	uint32_t properties_at; /* what run_properties.c keeps; 0: no `exclusive`, `never` or `sometimes` */
 	uint32_t listeners_at;  /* what warn_clients.c keeps; 0: no callbacks are expected */
+	uint32_t latest_at;     /* what latest_callbacks.c keeps; 0: no `callbacks_last` */
 	uint32_t told_at, streams_at, size;
 	uint32_t first_stream; /* of the step under way */
 	uint32_t told_words;
@@ -298,10 +306,16 @@ static inline bool is_bare_expect(const struct scenario *scenario, uint32_t step
 	return step > 0 && step < scenario->step_count && scenario->steps[step].verb == VERB_NONE;
 }
 
+/* Does it take the client's callbacks, so that a bare `expect` after it sees only later ones? */
+static inline bool takes_callbacks(const struct callbacks_expected *expected)
+{
+	return expected->key == EXPECT_CALLBACKS || expected->key == EXPECT_CALLBACKS_INCLUDE;
+}
+
 static inline bool expects_callbacks_of(const struct expectation *expect, uint32_t client)
 {
 	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		if (expect->callbacks[i].client == client)
+		if (expect->callbacks[i].client == client && takes_callbacks(&expect->callbacks[i]))
 			return true;
 	return false;
 }
@@ -409,7 +423,8 @@ void within_end(const struct judge *judge, const struct step *step);
 /* ---- expectations.c ---- */
 struct expect_sizes {
 	uint32_t streams, callbacks, entries;
-	bool is_timed; /* there is an `always`, a `within` or a `sometimes` */
+	bool is_timed;     /* there is an `always`, a `within` or a `sometimes` */
+	bool keeps_latest; /* for callbacks_last */
 };
 struct expect_sizes expect_measure(const struct scenario *scenario);
 void expect_begin(const struct judge *judge);

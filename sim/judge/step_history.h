@@ -29,6 +29,7 @@ enum client_action {
 	DID_FINALIZE,
 	DID_KILL,
 	DID_FAULT,
+	DID_RECEIVE, /* a callback; kept only if the scenario expects some */
 	CLIENT_ACTION_COUNT
 };
 

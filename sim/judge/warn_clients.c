@@ -3,6 +3,7 @@
 
 #include "sim/judge/callback_text.h"
 #include "sim/judge/check_steps.h"
+#include "sim/judge/warn_expectations.h"
 #include "sim/judge/why_clients.h"
 
 #define CALLBACKS_NAMED 4u
@@ -162,7 +163,7 @@ static void describe_unchecked(const struct judge *judge, const struct listener 
 						       .quorate = callback->quorate});
 		if (i + 1 == named || callback[1].step != callback->step)
 			say(came, " in step %s (%s)", step_number(judge->scenario, callback->step, number),
-			    step_verb_name(&judge->scenario->steps[callback->step]));
+			    step_label(&judge->scenario->steps[callback->step]));
 	}
 	if (listener->unchecked > named)
 		say(came, ", and %u more", listener->unchecked - named);
@@ -180,9 +181,11 @@ static void warn_of_unchecked(const struct judge *judge, const struct callbacks_
 	    judge->scenario->clients[expected->client].name, listener->unchecked,
 	    listener->unchecked == 1 ? "" : "s");
 	describe_unchecked(judge, listener, verdict.came);
-	warning_report(
-		judge, &verdict,
-		"expect them in the step that delivers them, with 'callbacks' or, more loosely, 'callbacks_include'");
+	warning_report(judge, &verdict,
+		       expected->key == EXPECT_CALLBACKS_EXCLUDE
+			       ? "move callbacks_exclude to the step that delivers them"
+			       : "expect them in the step that delivers them, with 'callbacks' or, more loosely, "
+				 "'callbacks_include'");
 }
 
 static void warn_of_no_connection(const struct judge *judge, const struct callbacks_expected *expected)
@@ -196,18 +199,38 @@ static void warn_of_no_connection(const struct judge *judge, const struct callba
 		return;
 	begin_client_warning(judge, &verdict, expected->client);
 	why_no_connection(judge, expected->client, why);
-	say(verdict.came, "the empty list of callbacks cannot fail: %s", why);
+	say(verdict.came, "%s cannot fail: %s", silence_name(expected), why);
 	warning_report(judge, &verdict,
 		       "call trackstart for this client before this step, or remove the expectation");
+}
+
+/* A `wait` appears to cover the step before it. */
+static bool misses_excluded(const struct judge *judge, const struct callbacks_expected *expected)
+{
+	const struct listener *listener = listener_of(judge, expected->client);
+	const struct step *wait = why_acting_step(judge);
+
+	if (expected->key != EXPECT_CALLBACKS_EXCLUDE || wait->verb != VERB_WAIT)
+		return false;
+	for (uint32_t i = 0; i < listener->unchecked && i < CALLBACKS_NAMED; i++) {
+		const struct unchecked_callback *callback = &listener->first[i];
+
+		for (uint32_t k = 0; judge->scenario->steps + callback->step < wait && k < expected->count; k++)
+			if (expected->patterns[k].kind == callback->kind &&
+			    (!(expected->patterns[k].given & PATTERN_QUORATE) ||
+			     expected->patterns[k].quorate == callback->quorate))
+				return true;
+	}
+	return false;
 }
 
 void listeners_end(const struct judge *judge, const struct callbacks_expected *expected, uint32_t came)
 {
 	struct listener *listener = listener_of(judge, expected->client);
 
-	if (expected->key == EXPECT_CALLBACKS && listener->unchecked)
+	if ((expected->key == EXPECT_CALLBACKS && listener->unchecked) || misses_excluded(judge, expected))
 		warn_of_unchecked(judge, expected);
-	else if (expected->key == EXPECT_CALLBACKS && !expected->count && !came && !listener->could_listen)
+	else if (silence_name(expected) && !came && !listener->could_listen)
 		warn_of_no_connection(judge, expected);
 	listener->unchecked = 0;
 	listener->is_checked_exactly = expected->key == EXPECT_CALLBACKS;

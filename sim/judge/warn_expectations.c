@@ -43,10 +43,10 @@ static void find_empty_parts(const struct finder *finder, const struct expectati
 	char id[NODE_ROOM];
 
 	for (uint32_t i = 0; i < expect->callbacks_count; i++)
-		if (expect->callbacks[i].key == EXPECT_CALLBACKS_INCLUDE && !expect->callbacks[i].count)
+		if (expect->callbacks[i].key != EXPECT_CALLBACKS && !expect->callbacks[i].count)
 			found(finder, WARNING_EMPTY_EXPECTATION, expect->callbacks[i].at,
 			      "use callbacks to expect none, or list the callbacks",
-			      "callbacks_include of %s is empty, so it always passes",
+			      "%s of %s is empty, so it always passes", expect_key_name(expect->callbacks[i].key),
 			      scenario->clients[expect->callbacks[i].client].name);
 	for (uint32_t i = 0; i < expect->info_count; i++)
 		if (!expect->info[i].given)
@@ -62,6 +62,18 @@ static void find_empty_parts(const struct finder *finder, const struct expectati
 		      "reply specifies neither an error nor a field");
 }
 
+static void find_impossible_exclusions(const struct finder *finder, const struct callbacks_expected *expected)
+{
+	const struct scenario_client *client = &finder->scenario->clients[expected->client];
+
+	for (uint32_t i = 0; expected->key == EXPECT_CALLBACKS_EXCLUDE && i < expected->count; i++)
+		if (!(client->callbacks & 1u << expected->patterns[i].kind))
+			found(finder, WARNING_CANNOT_FAIL, expected->patterns[i].at,
+			      "add it to the client's 'callbacks', or remove it",
+			      "callbacks_exclude cannot fail: client %s has no %s callback", client->name,
+			      callback_name(expected->patterns[i].kind));
+}
+
 static void find_in_expectation(const struct finder *finder, const struct expectation *expect)
 {
 	if (!expect || !expect->at.line)
@@ -70,6 +82,8 @@ static void find_in_expectation(const struct finder *finder, const struct expect
 		found(finder, WARNING_EMPTY_EXPECTATION, expect->at, "add an expectation, or remove it",
 		      "expect has nothing to compare");
 	find_empty_parts(finder, expect);
+	for (uint32_t i = 0; i < expect->callbacks_count; i++)
+		find_impossible_exclusions(finder, &expect->callbacks[i]);
 	if (expect->has_split_brain && !expect->split_brain && finder->scenario->node_count == 1)
 		found(finder, WARNING_CANNOT_FAIL, expect->split_brain_at, "remove it",
 		      "a single node cannot have a split brain");
@@ -104,6 +118,13 @@ static void find_role_without_rival(const struct finder *finder, const struct ex
 }
 
 /* ---- "no callbacks", of a client that does not dispatch ---- */
+
+const char *silence_name(const struct callbacks_expected *expected)
+{
+	if (expected->key == EXPECT_CALLBACKS_EXCLUDE && expected->count)
+		return "callbacks_exclude";
+	return expected->key == EXPECT_CALLBACKS && !expected->count ? "the empty list of callbacks" : NULL;
+}
 
 static bool is_call(const struct step *step, enum verb verb, uint32_t client)
 {
@@ -145,12 +166,11 @@ static void find_undispatched(struct finder *finder, uint32_t number)
 		for (uint32_t i = 0; tracks && finder->step >= first && i < step->expect.callbacks_count; i++) {
 			const struct callbacks_expected *expected = &step->expect.callbacks[i];
 
-			if (expected->client != number || expected->key == EXPECT_CALLBACKS_INCLUDE ||
-			    expected->count)
+			if (expected->client != number || !silence_name(expected))
 				continue;
 			found(finder, WARNING_CANNOT_FAIL, expected->at,
 			      "add a dispatch step for this client, and expect its callbacks there",
-			      "the empty list of callbacks cannot fail: client %s has 'dispatch: manual', and %s",
+			      "%s cannot fail: client %s has 'dispatch: manual', and %s", silence_name(expected),
 			      client->name, first ? "does not dispatch again" : "never dispatches");
 			return;
 		}

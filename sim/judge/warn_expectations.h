@@ -15,5 +15,7 @@ struct weakness {
 typedef void weakness_report(void *ctx, const struct weakness *weakness);
 /* Expectations that cannot fail, and programs that never start. The steps of a `repeat` are reported once. */
 void weaknesses_find(const struct scenario *scenario, weakness_report *report, void *ctx);
+/* Its name in warnings, if it passes for a client that receives nothing; else NULL. */
+const char *silence_name(const struct callbacks_expected *expected);
 
 #endif

@@ -199,7 +199,7 @@ static void check_cut(const struct judge *judge, const struct step *repair)
 	    "for a %s of %s, drop the wait and give the %s step 'after: %s'; if the long %s is intended, expect its "
 	    "effect "
 	    "in the %s step",
-	    what, written, step_verb_name(repair), written, what, step_verb_name(fault));
+	    what, written, step_label(repair), written, what, step_label(fault));
 	warning_report(judge, &verdict, fix);
 }
 

@@ -1,5 +1,6 @@
 #include "sim/judge/why_clients.h"
 
+#include "sim/base/amount.h"
 #include "sim/judge/callback_text.h"
 #include "sim/judge/twin_comparison.h"
 
@@ -126,14 +127,45 @@ static bool explain_queued(const struct judge *judge, uint32_t client, char why[
 {
 	const struct scenario_client *named = &judge->scenario->clients[client];
 	const uint32_t queued = judge_client(judge, client)->queued - judge_client(judge, client)->taken;
+	const struct step *step = why_acting_step(judge);
 
 	if (!queued || !judge->check->sees_messages)
 		return false;
+	if (step && step->verb == VERB_DISPATCH && step->client == client &&
+	    (step->dispatch_type == VQ_DISPATCH_ONE || step->dispatch_type == VQ_DISPATCH_ONE_NONBLOCKING)) {
+		why_append(why, "a dispatch of type %s delivers one callback, and %u more %s queued for %s",
+			   step->dispatch_type == VQ_DISPATCH_ONE ? "ONE" : "ONE_NONBLOCKING", queued,
+			   queued == 1 ? "is" : "are", named->name);
+		return true;
+	}
 	why_append(why, "%u %s queued for %s, which %s", queued,
 		   queued == 1 ? "notification is" : "notifications are", named->name,
 		   named->manual    ? "dispatches only in a dispatch step (dispatch: manual)"
 		   : named->slow_ns ? "has not read yet (slow)"
 				    : "has not dispatched");
+	return true;
+}
+
+/* A dispatch step has found nothing, because the client has had its callbacks. */
+static bool explain_dispatched_before(const struct judge *judge, uint32_t client, char why[WHY_MAX])
+{
+	const struct step *step = why_acting_step(judge);
+	const uint32_t received = last_of_client(judge, client, DID_RECEIVE);
+
+	if (!step || step->verb != VERB_DISPATCH || step->client != client || !judge_client(judge, client)->taken ||
+	    (received != NOBODY && received >= (uint32_t)(step - judge->scenario->steps)))
+		return false;
+	if (judge->scenario->clients[client].manual) {
+		if (received != NOBODY)
+			blame(judge, client, "has nothing queued: it got its last callback in", received, why);
+		return *why;
+	}
+	why_append(why, "%s dispatches by itself, and got its callbacks earlier", name_of(judge, client));
+	if (received != NOBODY) {
+		why_append(why, ", the last in ");
+		why_append_step(judge, why, received, NOBODY);
+	}
+	why_append(why, "; to hold them back, give its first call 'dispatch: manual'");
 	return true;
 }
 
@@ -152,18 +184,25 @@ static bool explain_checked_before(const struct callback_failure *failure, char 
 }
 
 /* What keeps callbacks from reaching the client, whatever happens in the cluster. */
+static bool explain_blocked(const struct judge *judge, uint32_t client, char why[WHY_MAX])
+{
+	const uint32_t node = node_of(judge, client);
+	const bool tracks = judge->check->sees_messages && !is_of_libquorum(judge, client) &&
+			    twin_tracks(twins_look(judge, node), client);
+	const uint32_t stopped =
+		later_step(last_of_client(judge, client, DID_TRACKSTOP), last_of_client(judge, client, DID_FINALIZE));
+
+	return explain_queued(judge, client, why) || (!tracks && explain_untracked(judge, client, stopped, why)) ||
+	       why_state(judge, (struct wanted_state){.node = node, .kind = WANTS_ANSWER}, why);
+}
+
 static bool explain_delivery(const struct callback_failure *failure, char why[WHY_MAX])
 {
 	const struct judge *judge = failure->judge;
 	const uint32_t client = failure->client;
-	const bool tracks = judge->check->sees_messages && !is_of_libquorum(judge, client) &&
-			    twin_tracks(twins_look(judge, failure->node), client);
-	const uint32_t stopped =
-		later_step(last_of_client(judge, client, DID_TRACKSTOP), last_of_client(judge, client, DID_FINALIZE));
 
-	if (explain_queued(judge, client, why) || (!tracks && explain_untracked(judge, client, stopped, why)) ||
-	    why_state(judge, (struct wanted_state){.node = failure->node, .kind = WANTS_ANSWER}, why) ||
-	    explain_checked_before(failure, why))
+	if (explain_blocked(judge, client, why) || explain_checked_before(failure, why) ||
+	    explain_dispatched_before(judge, client, why))
 		return true;
 	if (has_just_subscribed(failure) && !failure->rings && !(trackstart_of(failure)->flags & GETS_SNAPSHOT))
 		why_append(why, "%s tracks with CHANGES_ONLY, so it gets no callback until the next change",
@@ -203,6 +242,8 @@ static bool explain_state(const struct callback_failure *failure, uint32_t field
 	const struct wanted_state votes = {
 		.node = failure->node, .kind = WANTS_EXPECTED, .value = pattern->expected_votes};
 
+	if (failure->stream && why_acting_step(failure->judge)->for_ns) /* that is the state after the fault */
+		return false;
 	return (fields & PATTERN_QUORATE && why_state(failure->judge, quorate, why)) ||
 	       (fields & (PATTERN_MEMBERS | PATTERN_NODES | PATTERN_NODES_ORDERED) &&
 		explain_members(failure, why)) ||
@@ -290,6 +331,49 @@ static void explain_surplus(const struct callback_failure *failure, char why[WHY
 		why_append(why, "a change of quorum without a new ring is a quorum callback alone");
 }
 
+/* The step before this `wait` has lasted until the cluster settled. */
+static bool explain_early(const struct callback_failure *failure, char why[WHY_MAX])
+{
+	const struct judge *judge = failure->judge;
+	const uint32_t received = last_of_client(judge, failure->client, DID_RECEIVE);
+	enum verb verb;
+
+	if (why_acting_step(judge)->verb != VERB_WAIT || received == NOBODY || received + 1 != failure->first_step ||
+	    received == failure->tracked)
+		return false;
+	verb = judge->scenario->steps[received].verb;
+	if ((failure->pattern->kind == VQ_EXPECTED_VOTES) != (verb == VERB_SETEXPECTED || verb == VERB_SETVOTES))
+		return false; /* they were of other kinds */
+	blame(judge, failure->client, "got its callbacks before this wait, in", received, why);
+	why_append(why, ": expect them there");
+	return true;
+}
+
+static bool explain_short_fault(const struct callback_failure *failure, char why[WHY_MAX])
+{
+	const struct step *step = why_acting_step(failure->judge);
+	char duration[DURATION_TEXT];
+
+	if (!step->for_ns)
+		return false;
+	duration_text(step->for_ns, duration);
+	why_append(why, "'for' undid the %s after %s, before node " NODE_ID " had formed a new ring",
+		   step_label(step), duration, judge_id(failure->judge, failure->node));
+	return true;
+}
+
+static void explain_no_votes_callback(const struct callback_failure *failure, char why[WHY_MAX])
+{
+	const struct judge *judge = failure->judge;
+	struct vq_info info;
+
+	if (judge->view->getinfo(judge->view->world, failure->node, 0, &info) == VQ_OK &&
+	    info.flags & VQ_INFO_LAST_MAN_STANDING)
+		why_append(why, "last_man_standing lowers expected votes without an expected_votes callback");
+	else if (!explain_early(failure, why))
+		why_append(why, "an expected_votes callback comes only when expected votes change");
+}
+
 static void explain_absence(const struct callback_failure *failure, bool is_exact, char why[WHY_MAX])
 {
 	const uint32_t kind = failure->pattern->kind;
@@ -297,7 +381,10 @@ static void explain_absence(const struct callback_failure *failure, bool is_exac
 	if (explain_state(failure, failure->pattern->given, why) || kind == VQ_EXTRA_INFO)
 		return;
 	if (kind == VQ_EXPECTED_VOTES)
-		why_append(why, "an expected_votes callback comes only when expected votes change");
+		explain_no_votes_callback(failure, why);
+	else if (why_no_ring_yet(failure->judge, failure->node, why) ||
+		 (!failure->rings && (explain_short_fault(failure, why) || explain_early(failure, why))))
+		return;
 	else if (!failure->rings && has_just_subscribed(failure))
 		why_append(why, "trackstart delivers one snapshot, and node " NODE_ID " has formed no ring since",
 			   judge_id(failure->judge, failure->node));
@@ -337,6 +424,34 @@ void why_callbacks(const struct judge *judge, const struct callbacks_expected *e
 		explain_fields(&failure, why);
 	else if (!stream->differs && !explain_delivery(&failure, why))
 		explain_absence(&failure, expected->key == EXPECT_CALLBACKS, why);
+}
+
+/* The node's state explains only its latest callback. */
+void why_excluded(const struct judge *judge, const struct callbacks_expected *expected,
+		  const struct callback_stream *stream, char why[WHY_MAX])
+{
+	const struct callback_pattern *pattern = &expected->patterns[stream->matched];
+	const struct seen_client *client = judge_client(judge, expected->client);
+	const uint32_t node = node_of(judge, expected->client);
+
+	if (pattern->given & PATTERN_QUORATE && !stream->is_superseded && client->queued <= client->taken &&
+	    judge_node(judge, node)->up && client->boot == judge_node(judge, node)->boot)
+		(void)why_state(
+			judge, (struct wanted_state){.node = node, .kind = WANTS_QUORATE, .value = !pattern->quorate},
+			why);
+}
+
+void why_latest(const struct judge *judge, uint32_t client, const struct callback_pattern *pattern, uint32_t differs,
+		char why[WHY_MAX])
+{
+	const struct scenario_client *named = &judge->scenario->clients[client];
+	const struct callback_failure failure = {
+		.judge = judge, .pattern = pattern, .client = client, .node = named->node};
+
+	if (!(named->callbacks & 1u << pattern->kind))
+		why_append(why, "%s has no %s callback", named->name, callback_name(pattern->kind));
+	else if (!explain_blocked(judge, client, why) && differs != DIFFERENT_KIND)
+		(void)explain_state(&failure, differs, why);
 }
 
 /* ---- replies ---- */
@@ -398,10 +513,14 @@ void why_reply(const struct judge *judge, const struct step *step, int error, ch
 		blame(judge, client, "had this error injected in", fault, why);
 	} else if (error == VQ_ERR_BAD_HANDLE && finalized != NOBODY) {
 		blame(judge, client, "closed its handle in", finalized, why);
+	} else if (error == VQ_OK && step->verb == VERB_DISPATCH) {
+		if (step->expect.reply.dispatched && !judge->check->answer.count)
+			(void)explain_dispatched_before(judge, client, why);
 	} else if (error == VQ_ERR_LIBRARY || error == VQ_ERR_TRY_AGAIN) {
 		why_silent(judge, node_of(judge, client), why);
-		if (!*why)
-			(void)explain_lost_daemon(judge, client, 0, why);
+		if (!*why && !explain_lost_daemon(judge, client, 0, why) && error == VQ_ERR_TRY_AGAIN &&
+		    !judge_client(judge, client)->dispatch_fault)
+			(void)explain_dispatched_before(judge, client, why);
 		if (!*why && error == VQ_ERR_TRY_AGAIN && step->verb == VERB_DISPATCH &&
 		    step->dispatch_type == VQ_DISPATCH_ONE_NONBLOCKING &&
 		    !judge_client(judge, client)->dispatch_fault)

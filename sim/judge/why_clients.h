@@ -11,5 +11,10 @@ void why_callbacks(const struct judge *judge, const struct callbacks_expected *e
 void why_no_connection(const struct judge *judge, uint32_t client, char why[WHY_MAX]);
 /* error: the unexpected result of the step's call; 0: it has not returned. */
 void why_reply(const struct judge *judge, const struct step *step, int error, char why[WHY_MAX]);
+void why_excluded(const struct judge *judge, const struct callbacks_expected *expected,
+		  const struct callback_stream *stream, char why[WHY_MAX]);
+/* differs: the pattern_field bits in which the client's latest callback of that kind differs, or DIFFERENT_KIND. */
+void why_latest(const struct judge *judge, uint32_t client, const struct callback_pattern *pattern, uint32_t differs,
+		char why[WHY_MAX]);
 
 #endif

@@ -265,6 +265,20 @@ static void expectations_cover_earlier_steps_as_in_a_file(void **state)
 	assert_non_null(strstr(votesim_error(NULL), "always: node 1 is quorate"));
 }
 
+static void excluded_and_latest_callbacks_are_checked(void **state)
+{
+	(void)state;
+	connect_to("cluster: {nodes: 3}", 1, 0);
+	STEP("trackstart: {node: 2, client: app}");
+	STEP("restart: 3\nexpect: {always: {quorate: {others: true}}, callbacks_exclude: {app: [quorum: {quorate: "
+	     "0}]}}");
+	STEP("isolate: 2");
+	STEP("expect: {callbacks_last: {app: [quorum: {quorate: 0}]}}");
+	assert_int_equal(votesim_step(sim, "expect: {callbacks_exclude: {app: [quorum]}}"), VOTESIM_FAILED);
+	assert_error("client app never receives quorum");
+	close_with(VOTESIM_FAILED);
+}
+
 static void a_bad_scenario_opens_nothing(void **state)
 {
 	static const char *const texts[] = {"",
@@ -547,6 +561,7 @@ int main(void)
 		cmocka_unit_test(a_rejected_step_changes_nothing),
 		cmocka_unit_test(a_failed_expectation_fails_its_step_and_the_close),
 		cmocka_unit_test(expectations_cover_earlier_steps_as_in_a_file),
+		cmocka_unit_test(excluded_and_latest_callbacks_are_checked),
 		cmocka_unit_test(a_bad_scenario_opens_nothing),
 		cmocka_unit_test(a_handle_outlives_its_simulation),
 		cmocka_unit_test(a_quorum_device_votes),

@@ -39,6 +39,12 @@ struct expect_item { /* how the items of every key begin */
 	uint32_t owner; /* a node or a client */
 };
 
+struct expect_node_item { /* the same for ABOUT_NODE */
+	struct position at;
+	uint32_t node;
+	enum node_scope scope;
+};
+
 const char *expect_key_name(enum expect_key key);
 /* Has the key, in each column that `traits` mentions, one of the traits mentioned? */
 bool expect_key_is(enum expect_key key, uint32_t traits);

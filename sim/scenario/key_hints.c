@@ -191,6 +191,9 @@ static const struct {
 	{&words_expect, "node", "name the node inside each expectation, as in 'quorate: {$v: true}'"},
 	{&words_expect, "inquorate notquorate", "write 'quorate: {$n: false}', with the nodes that have no quorum"},
 	{&words_expect, "notifications events", "did you mean 'callbacks'?"},
+	{&words_expect, "callbacksnot notcallbacks callbacksnever nevercallbacks callbacksnone callbackswithout",
+	 "did you mean 'callbacks_exclude'?"},
+	{&words_expect, "lastcallback lastcallbacks callbackslatest", "did you mean 'callbacks_last'?"},
 	{&words_expect, "nocallbacks", "write 'callbacks: {app: []}', with the name of the client"},
 	{&words_expect, "status rc return returns", "write 'reply' for a library call, or 'exit' for a program"},
 	{&words_quorum_callback, "quorum", "did you mean 'quorate'?"},
@@ -257,7 +260,7 @@ static const struct vocabulary *arguments_of(enum verb verb)
 		[VERB_RESTART] = &words_restart, [VERB_LINK] = &words_link, [VERB_RELOAD] = &words_reload,
 		[VERB_FAULT] = &words_fault,     [VERB_KILL] = &words_kill, [VERB_INJECT] = &words_inject,
 		[VERB_RUN] = &words_run,         [VERB_FAIL] = &words_fail, [VERB_DISK] = &words_disk,
-		[VERB_CLOCK] = &words_clock,     [VERB_IPC] = &words_ipc,
+		[VERB_CLOCK] = &words_clock,     [VERB_IPC] = &words_ipc,   [VERB_QDEVICE_STOP] = &words_qdevice_stop,
 	};
 
 	return verb_is_call(verb) ? words_call(verb) : words[verb];

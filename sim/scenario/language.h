@@ -266,6 +266,9 @@ VOCABULARY(words_link, "link",
 	{"mtu", WORD_OTHER, OPTIONAL},
 	{"number", WORD_NUMBER, OPTIONAL},
 	{"up", WORD_BOOL, OPTIONAL});
+VOCABULARY(words_qdevice_stop, "qdevice_stop",
+	{"node", WORD_NODES, REQUIRED},
+	{"disable", WORD_BOOL, OPTIONAL});
 VOCABULARY(words_reload, "reload",
 	{"quorum", WORD_OTHER, OPTIONAL},
 	{"nodes", WORD_OTHER, OPTIONAL},
@@ -343,6 +346,8 @@ VOCABULARY(words_expect, "expect",
 	{"info", WORD_OTHER, OPTIONAL},
 	{"callbacks", WORD_OTHER, OPTIONAL},
 	{"callbacks_include", WORD_OTHER, OPTIONAL},
+	{"callbacks_exclude", WORD_OTHER, OPTIONAL},
+	{"callbacks_last", WORD_OTHER, OPTIONAL},
 	{"reply", WORD_OTHER, OPTIONAL},
 	{"refused", WORD_OTHER, OPTIONAL},
 	{"log", WORD_OTHER, OPTIONAL},
@@ -511,7 +516,7 @@ VOCABULARY(words_setvotes, "setvotes",
 	{"in_callback", WORD_TEXT, OPTIONAL},
 	{"library", WORD_TEXT, OPTIONAL},
 	{"model", WORD_NUMBER, OPTIONAL},
-	{"of", WORD_NODEID, REQUIRED},
+	{"of", WORD_NODEID, OPTIONAL},
 	{"votes", WORD_NUMBER, REQUIRED});
 VOCABULARY(words_trackstart, "trackstart",
 	{"node", WORD_NODE, REQUIRED},
@@ -665,6 +670,7 @@ static const struct alias aliases[] = {
 	{&words_clock, "nodes", "node"},
 	{&words_outage, "node", "nodes"},
 	{&words_isolate, "node", "nodes"},
+	{&words_qdevice_stop, "nodes", "node"},
 	{&words_expect, "result", "reply"},
 	{&words_expect, "error", "reply"},
 	{&words_setexpected, "expected_votes", "votes"},
@@ -695,6 +701,7 @@ static const struct alias aliases[] = {
 	{"isolate", &words_isolate}, \
 	{"partition", &words_partition}, \
 	{"link", &words_link}, \
+	{"qdevice_stop", &words_qdevice_stop}, \
 	{"reload", &words_reload}, \
 	{"fault", &words_fault}, \
 	{"outcome", &words_outcome}, \

@@ -1333,24 +1333,20 @@ mappings:
         group: corosync-qdevice
         value: nodes
         read: other
-        description: Restart corosync-qdevice after it was stopped or killed. It starts automatically with its node.
+        description: Restart corosync-qdevice after it was stopped or killed. It starts automatically with its node, if corosync.conf has a device.
         examples: [1]
-        manual: |
-          Start corosync-qdevice on these nodes, stop it cleanly, or kill it so that it does not notify corosync.
       qdevice_stop:
         group: corosync-qdevice
-        value: nodes
-        read: other
-        description: Stop corosync-qdevice cleanly, until qdevice_start.
-        examples: [1]
-        listed_with: qdevice_start
+        value: qdevice_stop
+        label: nodes or mapping
+        description: Stop corosync-qdevice cleanly, until qdevice_start or the next start of its node.
+        examples: [1, {node: 2, disable: true}]
       qdevice_kill:
         group: corosync-qdevice
         value: nodes
         read: other
-        description: Kill corosync-qdevice, so that it does not notify corosync. It stays down until qdevice_start.
+        description: Kill corosync-qdevice, so that it does not notify corosync. It stays down until qdevice_start or the next start of its node.
         examples: [1]
-        listed_with: qdevice_start
       qdevice_pause:
         group: corosync-qdevice
         value: nodes
@@ -1801,6 +1797,23 @@ mappings:
         value: boolean
         description: "`false`: no packet arrives, as with a loss of 100%."
         examples: [false]
+
+  qdevice_stop:
+    title: qdevice_stop
+    description: Quorum devices to stop.
+    short: nodes
+    keys:
+      node:
+        aliases: [nodes]
+        value: nodes
+        required: true
+        description: The nodes.
+        examples: [2]
+      disable:
+        value: boolean
+        description: It stays off through restarts of the node, until qdevice_start, as after `systemctl disable`.
+        examples: [true]
+        default: false
 
   reload:
     title: reload
@@ -2291,28 +2304,36 @@ mappings:
       quorate:
         value: "{nodes: switch} | boolean"
         label: mapping of ids to switches
-        description: "By node: whether it is quorate. A node that a step took down is not. `all` means every node that was started and not stopped. A bare `true` or `false` applies to `all`."
-        examples: [{1: true, 3: false}, {all: true}, true]
+        description: "By node: whether it is quorate. A node that a step took down is not. `all` means every node that was started and not stopped. `others` means those of them that the mapping does not name, except the one that a `restart` is restarting. A bare `true` or `false` applies to `all`."
+        examples: [{1: true, 3: false}, {3: false, others: true}, {all: true}, true]
         manual: |
           Whether the node is quorate.
+          Here and in
+          .Cm members
+          and
+          .Cm info ,
+          .Cm others
+          means the running nodes that the mapping does not name, except the one that a
+          .Cm restart
+          is restarting.
       members:
         value: "{nodes: idList}"
         label: mapping of ids to lists of ids
-        description: "By node: the members of its ring."
+        description: "By node: the members of its ring. `all` and `others` are as in `quorate`."
         examples: [{1: [1, 2]}]
         manual: |
           The members of the cluster, as this node sees them.
       info:
         value: "{nodes: info | [info]}"
         label: mapping of ids to one mapping or a list of them
-        description: "By node: what getinfo returns there. Use a list to ask about several nodes. `all` is as in `quorate`."
+        description: "By node: what getinfo returns there. Use a list to ask about several nodes. `all` and `others` are as in `quorate`."
         examples: [{1: {quorum: 2, flags: [QUORATE]}}]
         manual: |
           What getinfo returns on this node: the fields below.
       callbacks:
         value: "{name: [callback]}"
         label: mapping of clients to lists
-        description: "By client: exactly these callbacks, in this order, since the step started. A name that several nodes share applies to each running node; name@node or name@group selects some, and takes precedence."
+        description: "By client: exactly these callbacks, in this order, since the step started. A name that several nodes share applies to each running node; name@node or name@group selects some, and takes precedence. name@others is on the running nodes that are not named, and that the step does not restart."
         examples: [{a: [{quorum: {quorate: true}}]}]
         manual: |
           Exactly these callbacks, in this order, since the step started.
@@ -2322,6 +2343,16 @@ mappings:
         label: mapping of clients to lists
         description: Like `callbacks`, but other callbacks may occur in between.
         examples: [{a: [quorum]}]
+      callbacks_exclude:
+        value: "{name: [callback]}"
+        label: mapping of clients to lists
+        description: "By client: no callback since the step started matches any of these."
+        examples: [{a: [{quorum: {quorate: false}}]}]
+      callbacks_last:
+        value: "{name: [callback]}"
+        label: mapping of clients to lists
+        description: "By client: its latest callback of each listed kind, which may be from an earlier step."
+        examples: [{a: [{quorum: {quorate: true}}]}]
       reply:
         aliases: [result, error]
         value: reply
@@ -2423,8 +2454,8 @@ mappings:
     keys:
       quorate:
         value: "{nodes: switch} | boolean"
-        description: "By node: whether it is quorate. A node that is down is not, even during its own `restart`. `all` means every node that was started and not stopped, as of each step."
-        examples: [{1: true, 2: true}]
+        description: "By node: whether it is quorate. A node that is down is not, even during its own `restart`. `all` means every node that was started and not stopped, as of each step. `others` leaves out a node during its own `restart`."
+        examples: [{1: true, 2: true}, {others: true}]
       members:
         value: "{nodes: idList}"
         description: "By node: the members of its ring. A node that is down has none."
@@ -2774,9 +2805,9 @@ calls:
     keys:
       of:
         value: nodeid
-        required: true
         description: The node whose votes are set; 0 is the quorum device.
         examples: [2]
+        default: the client's own node
       votes:
         value: number
         required: true

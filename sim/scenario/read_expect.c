@@ -67,62 +67,103 @@ static _Noreturn void reject_all(struct reader *reader, const struct tree *key)
 {
 	for (uint32_t i = 0; i < reader->scenario->step_count; i++)
 		if (reader->scenario->steps[i].verb == VERB_START)
-			mistake(&reader->reading, key->at, "all: no node is running at this step");
+			mistake(&reader->reading, key->at, "%s: no node is running at this step", key->text);
 	if (reader->clients_incomplete)
 		mistake_follows(&reader->reading);
 	mistake(&reader->reading, key->at,
 		"no node is running at this step: nodes begin powered off, so make '- start: all' the first step");
 }
 
-/* `all` stands for the nodes that the script has running here and that are not named beside it. In the top-level
- * `always` these change from step to step, so the checker decides. */
-static uint32_t add_all(struct reader *reader, const struct tree *key, const struct node_truth *truth,
-			const bool *named, struct node_truth *to)
+static bool is_others(struct reader *reader, const struct tree *key)
 {
-	uint32_t count = 0;
+	uint32_t nodeid;
 
+	return strcmp(key->text, "others") == 0 && !is_group(reader, key) &&
+	       !find_nodeid(reader, key, "others", &nodeid);
+}
+
+struct node_entry { /* of a mapping by node */
+	struct expect_node_item head;
+	const struct tree *key, *value;
+};
+
+/* `all` and `others` stand for the running nodes that are not named beside them. Where these change while the
+ * expectation applies, every node gets an entry, and the checker decides. */
+static uint32_t add_unnamed(struct reader *reader, struct node_entry entry, const bool *named, struct node_entry *to)
+{
+	const bool is_all = strcmp(entry.key->text, "all") == 0,
+		   varies = is_all ? reader->spans_steps : reader->in_state;
+	uint32_t count = 0;
+	bool any_runs = false;
+
+	entry.head.scope = !is_all ? NODE_OF_OTHERS : varies ? NODE_OF_ALL : NODE_NAMED;
 	for (uint32_t i = 0; i < reader->scenario->node_count; i++) {
-		if ((!reader->running[i] && !reader->spans_steps) || named[i])
-			continue;
-		to[count] = *truth;
-		to[count].if_started = reader->spans_steps;
-		to[count++].node = i;
+		entry.head.node = i;
+		any_runs = any_runs || reader->running[i];
+		if (!named[i] && (varies || reader->running[i]))
+			to[count++] = entry;
 	}
-	if (count == 0 && !reader->spans_steps)
-		reject_all(reader, key);
+	if (count == 0 && !is_all && (any_runs || varies))
+		mistake(&reader->reading, entry.key->at, "others: every running node is named here: remove 'others'");
+	if (count == 0 && !varies)
+		reject_all(reader, entry.key);
 	return count;
+}
+
+static struct node_entry *read_node_entries(struct reader *reader, const struct tree *map, const char *what,
+					    uint32_t *count)
+{
+	struct node_entry *entries = take(&reader->reading, reader->scenario->node_count, sizeof(*entries)),
+			  rest = {0};
+	bool seen[NODES_MAX] = {false};
+
+	*count = 0;
+	for (size_t i = 0; i < map->count; i++) {
+		const struct tree *key = map->items[2 * i];
+		struct node_entry entry = {{.at = key->at}, key, map->items[2 * i + 1]};
+
+		if (strcmp(key->text, "all") != 0 && !is_others(reader, key)) {
+			entry.head.node = read_key_node(reader, key, what, seen);
+			entries[(*count)++] = entry;
+		} else if (rest.key != NULL) {
+			mistake(&reader->reading, key->at,
+				"%s: 'all' and 'others' in one mapping: remove one of them", what);
+		} else {
+			rest = entry;
+		}
+	}
+	if (rest.key != NULL)
+		*count += add_unnamed(reader, rest, seen, entries + *count);
+	return entries;
 }
 
 static uint32_t read_truths(struct reader *reader, const struct tree *tree, const char *key,
 			    const struct node_truth **to)
 {
-	struct node_truth *truths = take(&reader->reading, reader->scenario->node_count, sizeof(*truths)), all = {0};
-	const struct tree *all_key = NULL;
-	bool seen[NODES_MAX] = {false}, members = strcmp(key, "members") == 0;
-	uint32_t count = 0;
+	const bool members = strcmp(key, "members") == 0;
+	const struct node_entry *entries;
+	struct node_truth *truths;
+	uint32_t count;
 
 	expect_map(reader, tree, key, members ? "nodes to lists of nodes" : "nodes to true or false");
-	for (uint32_t i = 0; i < tree->count; i++) {
-		const struct tree *name = tree->items[2 * i], *value = tree->items[2 * i + 1];
-		bool is_all = strcmp(name->text, "all") == 0;
-		struct node_truth *truth = is_all ? &all : &truths[count];
+	entries = read_node_entries(reader, tree, key, &count);
+	truths = take(&reader->reading, count, sizeof(*truths));
+	for (uint32_t i = 0; i < count; i++) {
+		const struct node_entry *entry = &entries[i];
 
-		if (is_all)
-			all_key = name;
+		if (tree_is_null(entry->value))
+			mistake(&reader->reading, entry->key->at, "%s: missing value for %s: write '%s: %s'", key,
+				entry->key->text, entry->key->text, members ? "[...]" : "true");
+		if (i > 0 && entry->value == entry[-1].value)
+			truths[i] = truths[i - 1];
+		else if (members)
+			truths[i].members = read_ids(reader, entry->value, &truths[i].count);
 		else
-			truth->node = read_key_node(reader, name, key, seen);
-		truth->at = name->at;
-		if (tree_is_null(value))
-			mistake(&reader->reading, name->at, "%s: missing value for %s: write '%s: %s'", key,
-				name->text, name->text, members ? "[...]" : "true");
-		if (members)
-			truth->members = read_ids(reader, value, &truth->count);
-		else
-			truth->quorate = read_switch(reader, value, key);
-		count += !is_all;
+			truths[i].quorate = read_switch(reader, entry->value, key);
+		truths[i].at = entry->head.at;
+		truths[i].node = entry->head.node;
+		truths[i].scope = entry->head.scope;
 	}
-	if (all_key != NULL)
-		count += add_all(reader, all_key, &all, seen, truths + count);
 	qsort(truths, count, sizeof(*truths), by_node);
 	*to = truths;
 	return count;
@@ -185,71 +226,45 @@ static void read_info_fields(struct reader *reader, const struct fields *fields,
 	}
 }
 
-static void read_info(struct reader *reader, const struct tree *tree, uint32_t node, struct info_pattern *info)
+static void read_info(struct reader *reader, const struct tree *tree, struct expect_node_item head,
+		      struct info_pattern *info)
 {
 	struct fields fields;
 
 	fields_read(reader, &words_info, tree, &fields);
 	info->at = tree->at;
-	info->node = node;
+	info->node = head.node;
+	info->scope = head.scope;
 	if (field(&fields, "of") != NULL && field(&fields, "of")->number != 0)
 		info->of = reader->nodes[read_node(reader, field(&fields, "of")->tree, "of")].nodeid;
 	read_info_fields(reader, &fields, info);
 }
 
-/* Replaces the key `all` by the running nodes that are not named beside it. */
-static const struct tree *expand_all_key(struct reader *reader, const struct tree *map)
-{
-	const struct tree *value = tree_get(map, "all");
-	bool seen[NODES_MAX] = {false};
-	struct tree *copy;
-
-	if (value == NULL)
-		return map;
-	if (reader->spans_steps)
-		mistake(&reader->reading, map->at,
-			"info: the top-level 'always' and 'sometimes' do not take 'all' here: name the nodes");
-	copy = new_collection(reader, TREE_MAP, map->at, map->count + reader->scenario->node_count);
-	for (size_t i = 0; i < map->count; i++) {
-		if (strcmp(map->items[2 * i]->text, "all") == 0)
-			continue;
-		(void)read_key_node(reader, map->items[2 * i], "info", seen);
-		add_pair(copy, map->items[2 * i], map->items[2 * i + 1]);
-	}
-	for (uint32_t i = 0; i < reader->scenario->node_count; i++)
-		if (reader->running[i] && !seen[i])
-			add_pair(copy,
-				 new_scalar(reader, value->at,
-					    take_format(&reader->reading, "%u", reader->nodes[i].nodeid)),
-				 value);
-	if (copy->count == 0)
-		reject_all(reader, map);
-	return copy;
-}
-
 static void read_infos(struct reader *reader, const struct tree *tree, struct step *step)
 {
-	bool seen[NODES_MAX] = {false};
+	const struct node_entry *entries;
 	struct info_pattern *infos;
-	uint32_t count = 0;
+	uint32_t entry_count, count = 0;
 
 	expect_map(reader, tree, "info", "nodes to getinfo's fields");
 	if (tree->count > 0 && tree->items[1]->kind == TREE_SCALAR &&
 	    vocabulary_has(&words_info, tree->items[0]->text))
 		mistake(&reader->reading, tree->at, "info: name the node to ask: write {%s: {%s: %.40s}}",
 			example_node(reader), tree->items[0]->text, tree->items[1]->text);
-	tree = expand_all_key(reader, tree);
-	for (uint32_t i = 0; i < tree->count; i++)
-		count += tree->items[2 * i + 1]->kind == TREE_LIST ? tree->items[2 * i + 1]->count : 1;
+	if (reader->spans_steps && tree_get(tree, "all") != NULL)
+		mistake(&reader->reading, tree->at,
+			"info: the top-level 'always' and 'sometimes' do not take 'all' here: name the nodes");
+	entries = read_node_entries(reader, tree, "info", &entry_count);
+	for (uint32_t i = 0; i < entry_count; i++)
+		count += entries[i].value->kind == TREE_LIST ? entries[i].value->count : 1;
 	infos = take(&reader->reading, count, sizeof(*infos));
-	for (uint32_t i = 0; i < tree->count; i++) {
-		const struct tree *value = tree->items[2 * i + 1];
-		uint32_t node = read_key_node(reader, tree->items[2 * i], "info", seen);
+	for (uint32_t i = 0; i < entry_count; i++) {
+		const struct tree *value = entries[i].value;
 
 		if (value->kind != TREE_LIST)
-			read_info(reader, value, node, &infos[step->expect.info_count++]);
+			read_info(reader, value, entries[i].head, &infos[step->expect.info_count++]);
 		for (uint32_t j = 0; value->kind == TREE_LIST && j < value->count; j++)
-			read_info(reader, value->items[j], node, &infos[step->expect.info_count++]);
+			read_info(reader, value->items[j], entries[i].head, &infos[step->expect.info_count++]);
 	}
 	step->expect.info = infos;
 }
@@ -421,10 +436,15 @@ static void read_pattern(struct reader *reader, const struct tree *tree, const s
 
 #define CALLBACKS_EXAMPLE "[nodelist, quorum: {quorate: true}]"
 
-static void reject_callback_form(struct reader *reader, const struct tree *name, const struct tree *list)
+static void reject_callback_form(struct reader *reader, enum expect_key key, const struct tree *name,
+				 const struct tree *list)
 {
 	if (list->kind == TREE_LIST)
 		return;
+	if (key == EXPECT_CALLBACKS_EXCLUDE || key == EXPECT_CALLBACKS_LAST)
+		mistake(&reader->reading, tree_is_null(list) ? name->at : list->at,
+			"%s: expected a list of callbacks, as in '%s: [quorum: {quorate: %s}]'", expect_key_name(key),
+			name->text, key == EXPECT_CALLBACKS_LAST ? "true" : "false");
 	if (list->kind == TREE_SCALAR &&
 	    (tree_is_null(list) || strcmp(list->text, "none") == 0 || strcmp(list->text, "0") == 0))
 		mistake(&reader->reading, name->at, "callbacks: to expect none, write '%s: []'", name->text);
@@ -436,8 +456,15 @@ static void read_client_callbacks(struct reader *reader, const struct tree *list
 {
 	struct callback_pattern *patterns = take(&reader->reading, list->count, sizeof(*patterns));
 
-	for (uint32_t i = 0; i < list->count; i++)
+	for (uint32_t i = 0; i < list->count; i++) {
 		read_pattern(reader, list->items[i], &reader->clients[to->client], &patterns[i]);
+		for (uint32_t k = 0; to->key == EXPECT_CALLBACKS_LAST && k < i; k++)
+			if (patterns[k].kind == patterns[i].kind)
+				mistake(&reader->reading, patterns[i].at,
+					"callbacks_last: %s is listed twice, but only one is the latest: for a "
+					"sequence, use 'callbacks_include'",
+					callback_name(patterns[i].kind));
+	}
 	to->count = list->count;
 	to->patterns = patterns;
 }
@@ -453,13 +480,55 @@ static bool is_checked_in(const struct reader *reader, const struct flat_step *f
 	return flat->part_nodes[node] ? node == reader->clients[step->client].node : !flat->is_continued;
 }
 
+/* The name in `app@others`; NULL for any other key. */
+static const struct tree *name_at_others(struct reader *reader, const struct tree *key)
+{
+	const char *mark = strchr(key->text, '@');
+
+	if (mark == NULL || !is_others(reader, new_scalar(reader, key->at, mark + 1)))
+		return NULL;
+	return new_scalar(reader, key->at, take_text(&reader->reading, key->text, (size_t)(mark - key->text)));
+}
+
+/* Leaves those clients of key `own` that are on other running nodes than those of the other keys, and of a restart. */
+static void keep_others(struct reader *reader, const struct tree *map, struct index_list *lists, uint32_t own,
+			const struct step *step)
+{
+	const struct tree *key = map->items[2 * own];
+	uint32_t kept = 0;
+
+	for (uint32_t k = 0; k < lists[own].count; k++) {
+		const uint32_t client = lists[own].index[k], node = reader->clients[client].node;
+		bool is_other =
+			reader->running[node] && !(step->verb == VERB_RESTART && index_list_has(&step->nodes, node));
+
+		for (uint32_t j = 0; j < map->count; j++)
+			is_other = is_other && (j == own || !index_list_has(&lists[j], client));
+		if (is_other)
+			lists[own].index[kept++] = client;
+	}
+	if (kept == 0)
+		mistake(&reader->reading, key->at,
+			"%s: no such client is left: each is named here, or its node is down or restarted by this "
+			"step",
+			quoted(&reader->reading, key->text, key->size));
+	lists[own].count = kept;
+}
+
 /* The clients of each key. `app@3` takes precedence over `app`. */
-static struct index_list *read_client_keys(struct reader *reader, const struct tree *map, uint32_t *total)
+static struct index_list *read_client_keys(struct reader *reader, const struct tree *map, const struct step *step,
+					   uint32_t *total)
 {
 	struct index_list *lists = take(&reader->reading, map->count, sizeof(*lists));
 
+	for (uint32_t i = 0; i < map->count; i++) {
+		const struct tree *name = name_at_others(reader, map->items[2 * i]);
+
+		lists[i] = clients_named(reader, name != NULL ? name : map->items[2 * i]);
+	}
 	for (uint32_t i = 0; i < map->count; i++)
-		lists[i] = clients_named(reader, map->items[2 * i]);
+		if (name_at_others(reader, map->items[2 * i]) != NULL)
+			keep_others(reader, map, lists, i, step);
 	for (uint32_t i = 0; i < map->count; i++) {
 		uint32_t kept = 0;
 
@@ -494,7 +563,7 @@ static void read_callbacks(struct reader *reader, const struct tree *map, enum e
 			expect_key_name(key),
 			reader->scenario->client_count > 0 ? reader->clients[reader->scenario->client_count - 1].name
 							   : "app");
-	clients = read_client_keys(reader, map, &total);
+	clients = read_client_keys(reader, map, step, &total);
 	all = take(&reader->reading, total, sizeof(*all));
 	if (expect->callbacks_count > 0)
 		memcpy(all, expect->callbacks, expect->callbacks_count * sizeof(*all));
@@ -502,9 +571,9 @@ static void read_callbacks(struct reader *reader, const struct tree *map, enum e
 	for (uint32_t i = 0; i < map->count; i++) {
 		const struct tree *name = map->items[2 * i], *list = map->items[2 * i + 1];
 
-		reject_callback_form(reader, name, list);
+		reject_callback_form(reader, key, name, list);
 		for (uint32_t k = 0; k < clients[i].count; k++) {
-			if (!is_checked_in(reader, flat, step, clients[i].index[k]))
+			if (key != EXPECT_CALLBACKS_LAST && !is_checked_in(reader, flat, step, clients[i].index[k]))
 				continue;
 			all[expect->callbacks_count] = (struct callbacks_expected){
 				.at = name->at, .client = clients[i].index[k], .key = key};
@@ -677,6 +746,7 @@ const struct expectation *read_state(struct reader *reader, const struct tree *t
 	struct step holder = {.expect.at = tree->at};
 	struct fields fields;
 
+	reader->in_state = true;
 	if (tree->count > 0) {
 		fields_read(reader, &words_always, tree, &fields);
 		read_keys(reader, &fields, SPAN_MOMENT, NULL, &holder);
@@ -753,10 +823,11 @@ void read_expect(struct reader *reader, const struct tree *tree, const struct fl
 	if (tree->count == 0)
 		mistake(&reader->reading, tree->at, "expect: empty: add at least one expectation");
 	expect->at = tree->at;
+	reader->in_state = false;
 	if (flat->part_nodes != NULL)
 		reject_spread_effects(reader, &fields, step->verb);
 	/* The other keys describe the end of the whole step, so only its last part has them. */
-	read_keys(reader, &fields, flat->is_continued ? ABOUT_CLIENT | ABOUT_CALL : 0, flat, step);
+	read_keys(reader, &fields, flat->is_continued ? SPAN_EVENTS | ABOUT_CLIENT | ABOUT_CALL : 0, flat, step);
 	if ((given = field(&fields, "always")) != NULL)
 		expect->always = read_always(reader, given->tree);
 	if ((given = field(&fields, "within")) != NULL && (!flat->is_continued || expect_total(expect, WITHIN_WAITS)))

@@ -53,11 +53,14 @@ const char *suggest_groups(struct reader *reader, const struct tree *value)
 	return take_format(&reader->reading, "[%s]", groups);
 }
 
-static bool is_rest(const struct tree *value)
+static bool is_rest(struct reader *reader, const struct tree *value)
 {
+	uint32_t nodeid;
+
 	return value->kind == TREE_SCALAR &&
 	       (strcmp(value->text, "rest") == 0 || strcmp(value->text, "others") == 0 ||
-		strcmp(value->text, "other") == 0);
+		strcmp(value->text, "other") == 0) &&
+	       !find_nodeid(reader, value, "partition", &nodeid);
 }
 
 /* Rejects a plain list of nodes where a list of groups is expected. */
@@ -69,7 +72,7 @@ static void reject_bare_nodes(struct reader *reader, const struct tree *value)
 		if (is_group(reader, value->items[i]))
 			return;
 	for (uint32_t i = 0, nodeid; groups != NULL && value->kind == TREE_LIST && i < value->count; i++)
-		if (!is_rest(value->items[i]) && strcmp(value->items[i]->text, "qnetd") != 0 &&
+		if (!is_rest(reader, value->items[i]) && strcmp(value->items[i]->text, "qnetd") != 0 &&
 		    !find_nodeid(reader, value->items[i], "partition", &nodeid))
 			mistake(&reader->reading, value->items[i]->at,
 				"partition: there is no group %s: define it under cluster, as in 'groups: {%.64s: "
@@ -85,7 +88,8 @@ static void reject_bare_nodes(struct reader *reader, const struct tree *value)
 static bool read_group(struct reader *reader, const struct tree *value, struct index_list *group, bool *placed)
 {
 	value = expand_groups(reader, value);
-	if (is_rest(value) || (value->kind == TREE_LIST && value->count == 1 && is_rest(value->items[0])))
+	if (is_rest(reader, value) ||
+	    (value->kind == TREE_LIST && value->count == 1 && is_rest(reader, value->items[0])))
 		mistake(&reader->reading, value->at,
 			"partition: remove this group: unlisted nodes form a group automatically");
 	if (value->kind == TREE_SCALAR && !tree_is_null(value))

@@ -104,6 +104,7 @@ static void flatten_item(void *context)
 		add_flat_step(flat,
 			      (struct flat_step){
 				      .tree = tree,
+				      .written = list->items[flat->number],
 				      .next = flat->number + 1 < list->count ? list->items[flat->number + 1] : NULL,
 				      .round = flat->round,
 			      });

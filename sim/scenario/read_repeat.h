@@ -6,9 +6,10 @@
 
 struct flat_step {
 	const struct tree *tree;
-	const struct tree *next;   /* the next item of the same list, or NULL */
-	const struct tree *moment; /* the `repeat` that starts with this step and sets its timing, or NULL */
-	const struct round *round; /* NULL outside a repeat */
+	const struct tree *written; /* before aliases were resolved; may be NULL */
+	const struct tree *next;    /* the next item of the same list, or NULL */
+	const struct tree *moment;  /* the `repeat` that starts with this step and sets its timing, or NULL */
+	const struct round *round;  /* NULL outside a repeat */
 	const struct repeated
 		*closes; /* if not NULL, `tree` is a `repeat`, and only its `expect` remains to be parsed */
 	/* A client's step for several nodes has one part for each (client_steps.h). */

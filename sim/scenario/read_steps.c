@@ -218,6 +218,17 @@ static void follow_time(struct reader *reader, const struct step *step)
 	reader->earliest_ns = later(reader->earliest_ns, reader->began_ns + takes_ns);
 }
 
+static const char *verb_spelling(const struct tree *step)
+{
+	for (size_t i = 0; step != NULL && step->kind == TREE_MAP && i < step->count; i++) {
+		const enum verb verb = verb_by_name(canonical_key(&words_step, step->items[2 * i]->text));
+
+		if (verb != VERB_COUNT && verb != VERB_NONE)
+			return step->items[2 * i]->text;
+	}
+	return NULL;
+}
+
 static void read_step(void *context)
 {
 	const struct one *one = context;
@@ -247,6 +258,7 @@ static void read_step(void *context)
 		refuse_idle(one, &fields);
 	if (field(&fields, "name") != NULL)
 		step->name = read_one_line(reader, field(&fields, "name")->tree, "name");
+	step->spelling = verb_spelling(one->flat->written);
 	read_moment(one, &fields);
 	if (value != NULL)
 		read_verb(reader, value, step);

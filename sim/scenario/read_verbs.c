@@ -221,7 +221,9 @@ static void read_call(struct reader *reader, const struct tree *value, struct st
 	fields_read(reader, words_call(step->verb), value, &fields);
 	step->client = client_use(reader, &fields, step->verb);
 	request->op = request_of(step->verb);
-	request->nodeid = number_or(&fields, "of", 0);
+	request->nodeid =
+		number_or(&fields, "of",
+			  step->verb == VERB_SETVOTES ? reader->nodes[reader->clients[step->client].node].nodeid : 0);
 	request->votes = number_or(&fields, "votes", 0);
 	request->cast_vote = number_or(&fields, "cast_vote", step->verb == VERB_QDEVICE_POLL);
 	request->allow = number_or(&fields, "allow", step->verb == VERB_QDEVICE_MASTER_WINS);
@@ -291,6 +293,18 @@ static void read_device_nodes(struct reader *reader, const struct tree *value, s
 	read_some_nodes(reader, value, step);
 }
 
+static void read_device_stop(struct reader *reader, const struct tree *value, struct step *step)
+{
+	struct fields fields;
+
+	if (value->kind == TREE_MAP && read_located(reader, value) == NULL) {
+		fields_read(reader, &words_qdevice_stop, value, &fields);
+		step->disables = number_or(&fields, "disable", false);
+		value = field(&fields, "node")->tree;
+	}
+	read_device_nodes(reader, value, step);
+}
+
 /* May qnetd be named where nodes are? */
 static bool takes_server(const struct step *step)
 {
@@ -317,7 +331,7 @@ void read_verb(struct reader *reader, const struct tree *value, struct step *ste
 		[VERB_INJECT] = read_inject,
 		[VERB_IPC] = read_ipc,
 		[VERB_QDEVICE_START] = read_device_nodes,
-		[VERB_QDEVICE_STOP] = read_device_nodes,
+		[VERB_QDEVICE_STOP] = read_device_stop,
 		[VERB_QDEVICE_KILL] = read_device_nodes,
 		[VERB_QDEVICE_PAUSE] = read_device_nodes,
 		[VERB_QDEVICE_RESUME] = read_device_nodes,

@@ -37,6 +37,7 @@ struct reader {
 	const struct totem *totem; /* of these files, when a reload has changed it; NULL: the scenario's */
 	bool *running;             /* by node, as far as the script tells */
 	bool spans_steps;          /* the top-level `always` or `sometimes` is being read */
+	bool in_state;             /* any `always`, or `sometimes` */
 	struct scenario_client *clients;
 	struct client_use *client_uses;
 	uint32_t client_room;

@@ -157,6 +157,8 @@ struct scenario_client {
 	KEY(INFO, info, LIST(info_count, info), MOMENT, NODE, IDS, WAITS, AT_END) \
 	KEY(CALLBACKS, callbacks, SHARED(callbacks_count, callbacks), EVENTS, CLIENT, IDS, WAITS, DURING) \
 	KEY(CALLBACKS_INCLUDE, callbacks_include, SHARED(callbacks_count, callbacks), EVENTS, CLIENT, IDS, WAITS, DURING) \
+	KEY(CALLBACKS_EXCLUDE, callbacks_exclude, SHARED(callbacks_count, callbacks), EVENTS, CLIENT, IDS, IGNORES, DURING) \
+	KEY(CALLBACKS_LAST, callbacks_last, SHARED(callbacks_count, callbacks), END, CLIENT, IDS, WAITS, AT_END) \
 	KEY(REPLY, reply, ONE(reply.at.line, reply), EVENTS, CALL, IDS, WAITS, NEVER) \
 	KEY(REFUSED, refused, LIST(refused_count, refused), EVENTS, DAEMON, OTHER, WAITS, NEVER) \
 	KEY(LOG, log, LIST(log_count, logs), EVENTS, DAEMON, OTHER, WAITS, DURING) \
@@ -237,10 +239,17 @@ const char *info_flag_name(uint32_t flag);
 /* Of every field but the name; 0 for that. */
 uint32_t info_field_number(const struct vq_info *info, enum info_field field);
 
+enum node_scope {
+	NODE_NAMED,
+	NODE_OF_ALL,    /* in the top-level `always`: it applies while the steps have the node running */
+	NODE_OF_OTHERS, /* the same anywhere, but not while a `restart` is restarting it */
+};
+
 struct info_pattern {
 	struct position at;
 	uint32_t node; /* where getinfo is asked */
-	uint32_t of;   /* nodeid asked for; 0: the node itself */
+	enum node_scope scope;
+	uint32_t of; /* nodeid asked for; 0: the node itself */
 	uint32_t given;
 	struct vq_info info;
 };
@@ -248,8 +257,8 @@ struct info_pattern {
 struct node_truth { /* quorate, members by node */
 	struct position at;
 	uint32_t node;
+	enum node_scope scope;
 	bool quorate;
-	bool if_started; /* `all` in the top-level `always`: it applies while the steps have the node running */
 	uint32_t count;
 	const uint32_t *members; /* nodeids, ascending */
 };
@@ -404,6 +413,7 @@ struct step {
 	struct position at;
 	uint32_t position;             /* in its list, from 1 on: see scenario.numbered_steps */
 	const char *name;              /* NULL: none */
+	const char *spelling;          /* of its verb in the file; NULL: unknown */
 	const struct round *round;     /* that it happens in; NULL: none */
 	const struct repeated *closes; /* it does nothing, and has what is expected after this repeat; NULL: none */
 	bool settle;                   /* wait until the cluster has settled before the step begins */
@@ -427,6 +437,7 @@ struct step {
 	uint32_t file_links;  /* reload: the new file has only the first so many; 0: all */
 	enum stop_method via; /* stop */
 	bool freezes;         /* pause: written freeze: the whole machine stands still */
+	bool disables;        /* qdevice_stop: it does not start with its node any more */
 	bool has_down;        /* restart: each node is down for down_ns, else until the others have settled */
 	uint64_t down_ns;
 	bool server;              /* it is about the quorum devices' server, too, or about that alone */
@@ -548,6 +559,8 @@ static inline bool groups_overlap(const struct step *step, uint32_t node_count)
 const char *signal_name(int number);
 /* As it is written: a crash of the process alone is called kill. */
 const char *step_verb_name(const struct step *step);
+/* For messages: the same in the file's own spelling, such as isolate. */
+const char *step_label(const struct step *step);
 
 /* The corosync.conf of a node, as far as it counts here. */
 struct corosync_conf {

@@ -41,6 +41,17 @@ const char *step_verb_name(const struct step *step)
 	return verb_name(step->verb == VERB_CRASH && step->process ? VERB_KILL : step->verb);
 }
 
+/* A search may have changed the verb since it was read. */
+const char *step_label(const struct step *step)
+{
+	const char *name = step_verb_name(step);
+
+	return step->spelling && (same_key(canonical_key(&words_step, step->spelling), name) ||
+				  (step->verb == VERB_RUN && verb_by_name(step->spelling) == VERB_FAIL))
+		       ? step->spelling
+		       : name;
+}
+
 enum verb verb_by_name(const char *name)
 {
 	uint32_t verb = 0;

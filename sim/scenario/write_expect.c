@@ -6,16 +6,16 @@
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_programs.h"
 
-/* NULL: it is part of an `all` that has been written. */
-static const char *truth_key(const struct scenario *scenario, const struct node_truth *truth, bool *has_all,
-			     char key[NODE_ROOM])
+/* NULL: it is part of an `all` or `others` that has been written. */
+static const char *node_key(const struct scenario *scenario, uint32_t node, enum node_scope scope, bool *has_all,
+			    char key[NODE_ROOM])
 {
-	if (!truth->if_started)
-		return node_called(scenario, truth->node, key);
+	if (scope == NODE_NAMED)
+		return node_called(scenario, node, key);
 	if (*has_all)
 		return NULL;
 	*has_all = true;
-	return "all";
+	return scope == NODE_OF_ALL ? "all" : "others";
 }
 
 static void write_quorate(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
@@ -25,7 +25,7 @@ static void write_quorate(struct yaml *yaml, const struct scenario *scenario, co
 
 	yaml_open(yaml, "quorate", '{');
 	for (uint32_t i = 0; i < expect->quorate_count; i++) {
-		const char *key = truth_key(scenario, &expect->quorate[i], &has_all, id);
+		const char *key = node_key(scenario, expect->quorate[i].node, expect->quorate[i].scope, &has_all, id);
 
 		if (key)
 			yaml_bool(yaml, key, expect->quorate[i].quorate);
@@ -52,7 +52,7 @@ static void write_members(struct yaml *yaml, const struct scenario *scenario, co
 	yaml_open(yaml, "members", '{');
 	for (uint32_t i = 0; i < expect->members_count; i++) {
 		const struct node_truth *truth = &expect->members[i];
-		const char *key = truth_key(scenario, truth, &has_all, id);
+		const char *key = node_key(scenario, truth->node, truth->scope, &has_all, id);
 
 		if (key)
 			write_ids(yaml, scenario, key, truth->members, truth->count);
@@ -80,13 +80,19 @@ static void write_info_fields(struct yaml *yaml, const struct info_pattern *patt
 static void write_info(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
 {
 	char key[NODE_ROOM];
+	bool has_all = false;
 
 	yaml_open(yaml, "info", '{');
 	for (uint32_t i = 0; i < expect->info_count; i++) {
 		const struct info_pattern *pattern = &expect->info[i];
 
-		if (i == 0 || pattern[-1].node != pattern->node)
-			yaml_open(yaml, node_called(scenario, pattern->node, key), '[');
+		if (i == 0 || pattern[-1].node != pattern->node) {
+			const char *node = node_key(scenario, pattern->node, pattern->scope, &has_all, key);
+
+			if (!node) /* the others come last */
+				break;
+			yaml_open(yaml, node, '[');
+		}
 		yaml_open(yaml, NULL, '{');
 		if (pattern->of)
 			yaml_word(yaml, "of", nodeid_called(scenario, pattern->of, key));
@@ -367,15 +373,19 @@ static void dump_pattern(struct dump *dump, const struct callback_pattern *patte
 	json_close(&dump->json, '}');
 }
 
-static void dump_callbacks(struct dump *dump, const struct expectation *expect)
+/* Those of callbacks_include are listed under "callbacks". */
+static void dump_callbacks(struct dump *dump, const struct expectation *expect, enum expect_key key)
 {
-	json_open(&dump->json, "callbacks", '[');
+	json_open(&dump->json, expect_key_name(key), '[');
 	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
 		const struct callbacks_expected *callbacks = &expect->callbacks[i];
 
+		if ((callbacks->key == EXPECT_CALLBACKS_INCLUDE ? EXPECT_CALLBACKS : callbacks->key) != key)
+			continue;
 		json_open(&dump->json, NULL, '{');
 		dump_client(dump, callbacks->client);
-		json_bool(&dump->json, "include", callbacks->key == EXPECT_CALLBACKS_INCLUDE);
+		if (key == EXPECT_CALLBACKS)
+			json_bool(&dump->json, "include", callbacks->key == EXPECT_CALLBACKS_INCLUDE);
 		json_open(&dump->json, "patterns", '[');
 		for (uint32_t j = 0; j < callbacks->count; j++)
 			dump_pattern(dump, &callbacks->patterns[j]);
@@ -427,6 +437,29 @@ static void dump_logs(struct dump *dump, const struct expectation *expect)
 	json_close(&dump->json, '}');
 }
 
+/* "quorate_if_started": [1, 2] */
+static void dump_scope(struct dump *dump, const struct expectation *expect, enum expect_key key,
+		       enum node_scope scope)
+{
+	char name[64];
+	uint32_t previous = UINT32_MAX;
+
+	(void)snprintf(name, sizeof name, "%s_%s", expect_key_name(key),
+		       scope == NODE_OF_ALL ? "if_started" : "others");
+	for (uint32_t i = 0; i < expect_count(expect, key); i++) {
+		const struct expect_node_item *item = (const void *)expect_item_at(expect, key, i);
+
+		if (item->scope != scope || item->node == previous)
+			continue;
+		if (previous == UINT32_MAX)
+			json_open(&dump->json, name, '[');
+		previous = item->node;
+		json_number(&dump->json, NULL, id_of(dump, item->node));
+	}
+	if (previous != UINT32_MAX)
+		json_close(&dump->json, ']');
+}
+
 void dump_expected(struct dump *dump, const struct expectation *expect)
 {
 	dump_at(dump, expect->at);
@@ -436,8 +469,11 @@ void dump_expected(struct dump *dump, const struct expectation *expect)
 		dump_members(dump, expect);
 	if (expect->info_count)
 		dump_info(dump, expect);
-	if (expect->callbacks_count)
-		dump_callbacks(dump, expect);
+	if (expect_total(expect, SPAN_EVENTS | ABOUT_CLIENT | WITHIN_WAITS))
+		dump_callbacks(dump, expect, EXPECT_CALLBACKS);
+	for (enum expect_key key = EXPECT_CALLBACKS_EXCLUDE; key <= EXPECT_CALLBACKS_LAST; key++)
+		if (expect_count(expect, key))
+			dump_callbacks(dump, expect, key);
 	dump_reply(dump, &expect->reply);
 	if (expect->refused_count)
 		dump_refused(dump, expect);
@@ -446,4 +482,8 @@ void dump_expected(struct dump *dump, const struct expectation *expect)
 	dump_program_expect(&dump->json, dump->scenario, expect);
 	if (expect->has_split_brain)
 		json_bool(&dump->json, "split_brain", expect->split_brain);
+	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++)
+		for (enum node_scope scope = NODE_OF_ALL; expect_key_is(key, ABOUT_NODE) && scope <= NODE_OF_OTHERS;
+		     scope++)
+			dump_scope(dump, expect, key, scope);
 }

@@ -55,7 +55,7 @@ static void write_machines(struct scenario_writer *writer, const struct step *st
 		return;
 	}
 	if (!step->together && !step->wipe && !step->has_down && !step->packet && !step->via && !step->unsynced &&
-	    step->verb != VERB_DISK && step->verb != VERB_CLOCK) {
+	    !step->disables && step->verb != VERB_DISK && step->verb != VERB_CLOCK) {
 		write_step_nodes(writer, step, step_verb_name(step));
 		return;
 	}
@@ -64,6 +64,8 @@ static void write_machines(struct scenario_writer *writer, const struct step *st
 	write_machine_fault(&writer->yaml, step);
 	if (step->packet)
 		yaml_number(&writer->yaml, "packet", step->packet);
+	if (step->disables)
+		yaml_bool(&writer->yaml, "disable", true);
 	if (step->from_new_ring)
 		yaml_bool(&writer->yaml, "from_new_ring", true);
 	if (step->has_down)
@@ -231,11 +233,12 @@ static void write_poll_ring(struct scenario_writer *writer, const struct step *s
 static void write_argument(struct scenario_writer *writer, const struct step *step, const struct word *word)
 {
 	const struct vq_request *request = &step->request;
+	const uint32_t own = writer->scenario->nodes[writer->scenario->clients[step->client].node].nodeid;
 	const struct {
 		const char *name;
 		uint64_t value, default_value;
 	} numbers[] = {
-		{"of", request->nodeid, 0},
+		{"of", request->nodeid, step->verb == VERB_SETVOTES ? own : 0},
 		{"votes", request->votes, 0},
 		{"context", step->verb == VERB_CONTEXT_SET ? step->context : request->context, 0},
 		{"cast_vote", request->cast_vote, 1},
@@ -371,6 +374,7 @@ static void write_verb(struct scenario_writer *writer, const struct step *step)
 	case VERB_CRASH:
 	case VERB_RESTART:
 	case VERB_DISK:
+	case VERB_QDEVICE_STOP:
 	case VERB_CLOCK:
 		write_machines(writer, step);
 		break;
@@ -385,7 +389,6 @@ static void write_verb(struct scenario_writer *writer, const struct step *step)
 	case VERB_RESUME:
 	case VERB_CANCEL_WAIT_FOR_ALL:
 	case VERB_QDEVICE_START:
-	case VERB_QDEVICE_STOP:
 	case VERB_QDEVICE_KILL:
 	case VERB_QDEVICE_PAUSE:
 	case VERB_QDEVICE_RESUME:

@@ -7,6 +7,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
+#include "sim/judge/why_late.h"
 #include "sim/stage/event_hash.h"
 #include "sim/judge/known_ids.h"
 #include "sim/judge/rules.h"
@@ -160,7 +161,7 @@ static void describe_interruption(const struct run *run, char *text, size_t size
 		 "votesim was interrupted at %" PRIu64 ".%03" PRIu64
 		 " s of virtual time: step %s (%s) in line %u did not end",
 		 now_ms / 1000, now_ms % 1000, step_number(run->scenario, step, number),
-		 step_verb_name(&run->scenario->steps[step]), run->scenario->steps[step].at.line);
+		 step_label(&run->scenario->steps[step]), run->scenario->steps[step].at.line);
 }
 
 static void note_end(struct run *run)
@@ -324,6 +325,8 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 	if (run->all_events)
 		event_hash_add(run->all_events, observation);
 	run->has_synced = run->has_synced || observation->kind == OBSERVE_ACTIVATED;
+	if (run->result->failures)
+		why_late(run->scenario, observation, run->result->verdicts, run->result->verdict_count);
 	if (run->daemons.are_watched)
 		observe_daemons(run, observation);
 }
@@ -352,7 +355,7 @@ static void open_stage(struct run *run, const struct run_options *options)
 	const enum observer_sees sees = options->trace_all || options->hash_events ? SEES_MESSAGES : SEES_CLUSTER;
 
 	run->daemons.are_watched = run->scenario->daemons != NULL;
-	if (options->hash_events || run->daemons.are_watched || options->known)
+	if (options->hash_events || run->daemons.are_watched || options->known || run->scenario->program_count)
 		observers[plan.observer_count++] =
 			(struct observer){.ctx = run, .observe = observe_run, .sees = sees};
 	else

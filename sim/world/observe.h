@@ -241,6 +241,8 @@ struct world_view {
 	bool (*has_programs)(const void *world);
 	/* from one node to another, whether they are up or not */
 	struct network_way (*way)(const void *world, uint32_t from, uint32_t to);
+	/* a `restart` has begun to stop it, and the cluster has not settled since it came back */
+	bool (*is_restarting)(const void *world, uint32_t node);
 };
 
 enum observer_sees {

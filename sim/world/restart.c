@@ -4,8 +4,8 @@
  */
 #include "sim/world/participant.h"
 
-#define LOCATED_DONE \
-	UINT32_MAX /* script.part when the node is selected by a resource; 1 + its index while it is down */
+/* script.part when the node is selected by a resource: 1 + its index, and this bit once it is back */
+#define LOCATED_DONE (1u << 31)
 
 static uint32_t restart_machines(const struct step *step)
 {
@@ -16,7 +16,20 @@ bool restart_is_done(const struct world *world, const struct step *step)
 {
 	uint32_t part = state_of(world)->script.part;
 
-	return step->located ? part == LOCATED_DONE : part == 2 * restart_machines(step);
+	return step->located ? part >= LOCATED_DONE : part == 2 * restart_machines(step);
+}
+
+bool restart_has_node(const struct world *world, uint32_t node)
+{
+	const struct script *script = &state_of(world)->script;
+	const uint32_t index = script->step - script->behind, turn = (script->part - 1) / 2;
+	const struct step *step = index < world->scenario->step_count ? &world->scenario->steps[index] : NULL;
+
+	if (!step || step->verb != VERB_RESTART || (restart_is_done(world, step) && world_at_rest(world)))
+		return false;
+	if (step->located)
+		return (script->part & ~LOCATED_DONE) == node + 1;
+	return turn < step->nodes.count && step->nodes.index[turn] == node;
 }
 
 /* Acts as a `start` or `stop` step would. */
@@ -71,7 +84,7 @@ bool restart_next(struct world *world, const struct step *step)
 	start_or_stop(world, step, node, is_down);
 	script = &state_of(world)->script;
 	if (step->located)
-		script->part = is_down ? LOCATED_DONE : node + 1;
+		script->part = (is_down ? LOCATED_DONE : 0) | (node + 1);
 	else
 		script->part++;
 	script_wait_until(world, state_of(world)->now_ns + (is_down || !step->has_down ? 0 : step->down_ns));

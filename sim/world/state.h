@@ -745,6 +745,7 @@ bool temporary_fault_undo(struct world *world, const struct step *step);
 /* ---- restart.c ---- */
 /* True: a machine has gone down or come up. */
 bool restart_next(struct world *world, const struct step *step);
+bool restart_has_node(const struct world *world, uint32_t node);
 bool restart_is_done(const struct world *world, const struct step *step);
 
 #endif

@@ -710,10 +710,15 @@ static struct network_way view_way(const void *world, uint32_t from, uint32_t to
 	return way_between_nodes(world, from, to);
 }
 
+static bool view_is_restarting(const void *world, uint32_t node)
+{
+	return restart_has_node(world, node);
+}
+
 struct world_view world_view(const struct world *world)
 {
 	return (struct world_view){world,        view_reaches,      view_astray, view_getinfo,
-				   view_settled, view_has_programs, view_way};
+				   view_settled, view_has_programs, view_way,    view_is_restarting};
 }
 
 /* A snapshot has only what the block holds: the fixed part, the queue, and what is used of the pool.

@@ -42,6 +42,7 @@ class DeviceSteps:
         self.devices = devices
         self.speed = speed
         self.frozen: set[int] = set()  # machines that send nothing until they resume; the server's id is 0
+        self.disabled: set[int] = set()  # nodes whose device does not start with them
         self.timeout_s = float(device.get("timeout", TIMEOUT_MS)) / 1000
         self.heartbeat_s = min(max(0.8 * self.timeout_s, 1.0), 120.0)
         self.interval_s = float(settings.get("heuristics.interval", 3000 * self.timeout_s)) / 1000
@@ -88,7 +89,10 @@ class DeviceSteps:
             self.devices.stop_server(signal.SIGTERM if verb == "stop" else signal.SIGKILL)
         elif verb in ("qdevice_pause", "qdevice_resume"):
             self.devices.send(nodes, signal.SIGSTOP if verb == "qdevice_pause" else signal.SIGCONT)
+        elif step.get("disable"):
+            self.disabled |= set(nodes)
         elif verb == "qdevice_start":
+            self.disabled -= set(nodes)
             for nodeid in nodes:
                 self.devices.start(nodeid)
         elif verb == "heuristics":

@@ -343,7 +343,7 @@ class Player(Ground):
             for nodeid in some:
                 self._boot(nodeid)
             for nodeid in some if self.devices else []:
-                if self._await(nodeid, PROBE, "init"):
+                if self._await(nodeid, PROBE, "init") and nodeid not in self.device_steps.disabled:
                     self.devices.start(nodeid)
 
     def _ends_on_request(self, step: dict, nodeid: int) -> bool:

@@ -12,6 +12,11 @@ TRACK = "trackstart: {node: 1, client: a}"
 ONE = "{callbacks: {a: [nodelist]}}"
 DEVICE = "{nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 1s}}}"
 SERVED = "{nodes: 2, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}, qnetd: true}"
+LAST_MAN = "{nodes: 5, quorum: {last_man_standing: 1, wait_for_all: 1}}"
+MANUAL = "trackstart: {node: 1, client: a, flags: CHANGES_ONLY, dispatch: manual}"
+WINDOW = "the window of last_man_standing has not ended: expected votes fall 10000 ms after the ring that lost nodes; add 'within', or wait longer"
+RISEN = ("expected votes were set to 1 in step 2 (setexpected), but rose again to 2: they include the votes of a registered quorum device, "
+         "even if it casts none")
 REGISTER = "qdevice_register: {node: 1, client: q, name: Q}"
 
 # cluster, steps, the last step's expectation, the explanation
@@ -116,6 +121,44 @@ REASONS = {
                             "they fall when nodes leave only with last_man_standing or allow_downscale"),
     "expected votes were lowered": ("{nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}}", [START, "crash: 4", "wait: 1m", "crash: 3"],
                                     "{quorate: {1: false}}", "last_man_standing has lowered expected votes from 4 to 3"),
+    "within the window": (LAST_MAN, [START, "crash: [4, 5]", "wait: 1s"], "{info: {1: {node_expected_votes: 3}}}", WINDOW),
+    "quorum within the window": (LAST_MAN, [START, "crash: [4, 5]", "wait: 1s"], "{info: {1: {quorum: 2}}}", WINDOW),
+    "no callback after the window": (LAST_MAN, [START, TRACK, "crash: [4, 5]", "wait: 1m"], "{callbacks: {a: [expected_votes]}}",
+                                     "last_man_standing lowers expected votes without an expected_votes callback"),
+    "a last man who has lost nobody": ("{nodes: 5, quorum: {last_man_standing: 1}}", ["start: [1, 2]"], "{quorate: true}", None),
+    "no downscale after a crash": ("{nodes: 4, quorum: {allow_downscale: 1, expected_votes: 3}}", [START, "crash: 4"], "{info: {1: {highest_expected: 3}}}",
+                                   "allow_downscale lowers expected votes only for a clean stop, and node 4 crashed"),
+    "expected votes rose again": (SERVED, [START, "crash: [2, qnetd]", "setexpected: {node: 1, votes: 1}"], "{quorate: {1: true}}", RISEN),
+    "expected votes were raised": ("{nodes: 3}", [START, "setexpected: {node: 1, votes: 5}", "crash: 2"], "{quorate: {1: true}}",
+                                   "expected votes were set to 5 in step 1 (setexpected)"),
+    "a device that came back with its node": (SERVED, [START, "qdevice_stop: 1", "restart: 1", "crash: qnetd", "crash: 2"], "{quorate: {1: true}}",
+                                              "no device votes at node 1: its server has been down since step 3 (crash)"),
+    "a disabled device": (SERVED, [START, "qdevice_stop: {node: 1, disable: true}", "restart: 1", "crash: 2"], "{quorate: {1: true}}",
+                          "no device votes at node 1: it has been down since step 1 (qdevice_stop 1)"),
+    "dispatches by itself": ("{nodes: 3}", [START, TRACK, "isolate: 3", "dispatch: a"], "{callbacks: {a: [nodelist: {members: [1]}]}}",
+                             "a dispatches by itself, and got its callbacks earlier, the last in step 2 (isolate); "
+                             "to hold them back, give its first call 'dispatch: manual'"),
+    "dispatches one": ("{nodes: 3}", [START, MANUAL, "crash: 3", "dispatch: {client: a, type: ONE}"], "{callbacks: {a: [nodelist, quorum]}}",
+                       "a dispatch of type ONE delivers one callback, and 1 more is queued for a"),
+    "has dispatched": ("{nodes: 3}", [START, MANUAL, "crash: 3", "dispatch: a", "dispatch: a"], ONE,
+                       "a has nothing queued: it got its last callback in step 3 (dispatch)"),
+    "callbacks before the wait": ("{nodes: 3}", [START, TRACK, "crash: 3", "wait: 10s"], ONE,
+                                  "a got its callbacks before this wait, in step 2 (crash): expect them there"),
+    "a short fault": ("{nodes: 3}", [START, TRACK, "pause: {node: 3, for: 1s}"], "{callbacks: {a: [nodelist: {members: [1, 2]}]}}",
+                      "'for' undid the pause after 1s, before node 1 had formed a new ring"),
+    "a fault that is over": ("{nodes: 3}", [START, "isolate: {node: 3, for: 20s}"], "{quorate: {3: false}}",
+                             "'for' undid the isolate after 20s, and a step is checked when it ends"),
+    "a paused node": ("{nodes: 3}", [START, "pause: 3"], "{quorate: {3: false}}",
+                      "node 3 has been paused since step 1 (pause 3), and a paused daemon keeps its last state"),
+    "a loss that is cut short": ("{nodes: 3}", [START, TRACK, "{crash: 3, expect: " + ONE + "}", "after: 1s"], "{quorate: true}",
+                                 "node 3 has been down since step 2 (crash 3), but node 1 has formed no new ring yet; "
+                                 "'after' in step 3 (expect) ended this step before the cluster had settled"),
+    "a merge that is cut short": ("{nodes: 3}", ["start: 1", "{start: 2, expect: {quorate: true}}", "after: 1ms"], "{quorate: true}",
+                                  "nodes 1 and 2 have formed no ring yet; 'after' in step 2 (expect) ended this step before the cluster had settled"),
+    "an excluded callback": ("{nodes: 3}", [START, TRACK, "crash: [2, 3]"], "{callbacks_exclude: {a: [quorum: {quorate: false}]}}",
+                             "node 1 is not quorate: 1 vote present, quorum is 2"),
+    "a stale latest callback": ("{nodes: 3}", [START, TRACK, "trackstop: a", "crash: [2, 3]"], "{callbacks_last: {a: [quorum: {quorate: false}]}}",
+                                "a stopped tracking in step 2 (trackstop)"),
     "a split brain": ("{nodes: 2, quorum: {two_node: 1}}", [START, "partition: [[1], [2]]"], "{split_brain: false}", "two_node: one vote is enough"),
 }
 
@@ -204,3 +247,25 @@ def test_an_unknown_cause_gets_no_explanation(program, tmp_path):
 def test_a_call_that_failed_has_no_fields(program, tmp_path):
     verdict = first_verdict(program, tmp_path, "{nodes: 3}", [START, TRACK, "crash: 1", "getinfo: {node: 1, client: a}"], "{reply: {total_votes: 3}}")
     assert (verdict["expected"], verdict["came"]) == ("getinfo of client a returns {total_votes: 3}", "it returned LIBRARY")
+
+
+@pytest.mark.needs("namespaces, Debian's shell and tools")
+@pytest.mark.parametrize("expect, then, why", [
+    ("output: {p: [done]}", "wait: 5s", r"the line came [12]\.\d+ s after the step had ended; add 'within' to wait for it"),
+    ("exit: {p: 0}", "wait: 5s", r"it exited [12]\.\d+ s after the step had ended; add 'within' to wait for it"),
+    ("exit: {p: 1}", "wait: 5s", ""),
+    ("output: {p: [done]}", "crash: 2", ""),
+])
+def test_a_late_program_is_explained(program, tmp_path, expect, then, why):
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 3}\nprograms: {p: {node: 1, run: 'sleep 2; echo done'}}\n"
+                                     f"steps: [start: all, {{run: p, expect: {{{expect}}}}}, {then}]\n")
+    verdicts = json.loads(votesim(program, "run", "--programs", "--json", "-", "s.yaml", cwd=tmp_path).stdout)["runs"][0]["verdicts"]
+    assert re.fullmatch(why, next(verdict for verdict in verdicts if verdict["kind"] == "expectation").get("why", ""))
+
+
+def test_the_table_has_the_verb_as_written_and_a_sentence(program, tmp_path):
+    first_verdict(program, tmp_path, "{nodes: 3}", [START, TRACK, "isolate: 3"], ONE)
+    done = votesim(program, "run", "-v", "s.yaml", cwd=tmp_path)
+    text = " ".join((done.stdout + done.stderr).split())
+    for part in ("step 2 isolate 3 ", "step 2 (isolate), node 1", "the callbacks of client a are not as expected (details below)"):
+        assert part in text

@@ -23,7 +23,7 @@ except ImportError:
 SCHEMA = os.path.join(ROOT, "scenarios", "schema.json")
 
 # Which definition describes which mapping of the reader; "" is the top.
-PLACES = {"scenario": "", "stop": "stop", "nodelist_callback": "nodelistCallback", "quorum_callback": "quorumCallback",
+PLACES = {"scenario": "", "stop": "stop", "qdevice_stop": "qdeviceStop", "nodelist_callback": "nodelistCallback", "quorum_callback": "quorumCallback",
           "expected_votes_callback": "expectedVotesCallback", "extra_info_callback": "extraInfoCallback"}
 
 # How the schema says what the reader's types mean; keys that may be said in another way.
@@ -189,7 +189,7 @@ VALID = [
     step("qdevice_register: {node: 1, name: q, in_callback: qdevice_poll}"), step("trackstart: {node: 1, in_callback: none}"),
     step("dispatch: {node: 1, type: ONE_NONBLOCKING}"), step("dispatch: {node: 1, type: 9}"), step("fd_get: {node: 1}"),
     step("context_set: {node: 1, context: 18446744073709551615}"), step("getinfo: {node: 1, of: 99}"),
-    step("setexpected: {node: 1, votes: 0}"), step("setvotes: {node: 1, of: 0, votes: 3}"),
+    step("setexpected: {node: 1, votes: 0}"), step("setvotes: {node: 1, of: 0, votes: 3}"), step("setvotes: {node: 1, votes: 3}"),
     step("trackstart: {node: 1, flags: CS_TRACK_CURRENT}"), step("trackstart: {node: 1, flags: 0xffffffff}"),
     step("qdevice_poll: {node: 1, name: q, ring: [1, 8]}"), step("qdevice_poll: {node: 1, name: q, cast_vote: false, ring: stale}"),
     step("qdevice_update: {node: 1, name: '', new_name: x}"), step("qdevice_master_wins: {node: 1, name: q, allow: 1}"),
@@ -250,7 +250,7 @@ INVALID = [
     step("link: {between: [[1, 2]], up: false}"), step("link: {between: 1, up: false}"), step("link: {between: [[1], [2]]}"), step("link: {from: 1, to: 2, loss: x}"),
     step("reload: {quorm: {}}"), step("trackstart: 1"), step("trackstart: {node: 0, client: a}"), step("trackstart: {node: 1, flags: CHANGE}"),
     step("trackstart: {node: 1, flags: 4294967296}"), step("trackstart: {node: 1, context: -1}"), step("trackstart: {node: 1, flgs: 2}"),
-    step("setexpected: {node: 1}"), step("setvotes: {node: 1, votes: 1}"), step("qdevice_register: {node: 1}"),
+    step("setexpected: {node: 1}"), step("setvotes: {node: 1, of: 1}"), step("qdevice_register: {node: 1}"),
     step("qdevice_poll: {node: 1, name: q, ring: old}"), step("qdevice_poll: {node: 1, name: q, ring: {seq: 1}}"),
     step("qdevice_register: {node: 1, name: " + "x" * 255 + "}"), step("dispatch: {node: 1, type: SOME}"),
     step("dispatch: {node: 1, client: a@1}"), step("dispatch: {node: 1, client: ''}"), step("dispatch: {node: 1, dispatch: manul}"),

@@ -555,13 +555,20 @@ static char *verdict_line(const struct scenario *scenario, const struct verdict 
 {
 	struct verdict_words words = verdict_words(scenario, verdict);
 	int expected = (int)strcspn(words.expected, "\n"), came = (int)strcspn(words.came, "\n");
-	bool whole = !words.expected[expected] && !words.came[came];
+	const char *why = words.why[0] ? "; why: " : "";
 	char *text = NULL;
 
-	if (verdict_fails(verdict))
-		ALWAYS_GETS(asprintf(&text, "FAILED at line %u: expected %.*s%s%.*s%s%s", verdict->at.line, expected,
-				     words.expected, whole ? "; got: " : " others, see below", whole ? came : 0,
-				     words.came, words.why[0] ? "; why: " : "", words.why) > 0);
+	if (verdict_fails(verdict) && verdict->expectation == EXPECTED_CALLBACKS &&
+	    (words.expected[expected] || words.came[came]))
+		text = text_format(
+			"FAILED at line %u: the callbacks of client %s are not as expected (details below)%s%s",
+			verdict->at.line, scenario->clients[verdict->client].name, why, words.why);
+	else if (verdict_fails(verdict))
+		text = text_format("FAILED at line %u: expected %.*s; got: %.*s%s%s%s", verdict->at.line,
+				   expected - (expected && words.expected[expected - 1] == ':'), words.expected,
+				   came - (came && words.came[came - 1] == ':'), words.came,
+				   words.expected[expected] || words.came[came] ? " (details below)" : "", why,
+				   words.why);
 	else if (verdict->kind == VERDICT_REMARK)
 		text = text_format("REMARK: %.*s", came, words.came);
 	else if (verdict->kind == VERDICT_WARNING)

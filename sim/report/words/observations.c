@@ -138,7 +138,7 @@ void wording_step(const struct scenario *scenario, uint32_t index, FILE *to)
 		put_printable(to, step->name);
 		fputs(": ", to);
 	}
-	fputs(step_verb_name(step), to);
+	fputs(step_label(step), to);
 	if (step->located) {
 		fputs(step->located->primary ? " the node with the primary of " : " the node that has ", to);
 		put_printable(to, step->located->resource);
@@ -148,7 +148,12 @@ void wording_step(const struct scenario *scenario, uint32_t index, FILE *to)
 	case VERB_NONE:
 		break;
 	case VERB_PARTITION:
-		put_groups(scenario, step, " |", to);
+		if (strcmp(step_label(step), "isolate") != 0) {
+			put_groups(scenario, step, " |", to);
+			break;
+		}
+		put_nodes(scenario, &step->groups[0], to);
+		fputs(group_has_server(step, 0) ? " qnetd" : "", to);
 		break;
 	case VERB_HEAL:
 		fputs(" all", to);
@@ -177,7 +182,7 @@ void wording_step(const struct scenario *scenario, uint32_t index, FILE *to)
 			fputs(", failing:", to);
 			put_nodes(scenario, &step->fails, to);
 		}
-		fputs(step->together ? " together" : step->wipe ? " wipe" : "", to);
+		fputs(step->together ? " together" : step->wipe ? " wipe" : step->disables ? " disable" : "", to);
 		print_machine_fault(step, to);
 		if (step->via)
 			fprintf(to, " via %s", stop_method_names[step->via]);
@@ -209,7 +214,7 @@ void wording_place(const struct scenario *scenario, uint32_t step, FILE *to)
 
 	wording_step_number(scenario, step, to);
 	fputs(" (", to);
-	put_printable(to, at->name ? at->name : step_verb_name(at));
+	put_printable(to, at->name ? at->name : step_label(at));
 	for (const struct round *round = at->round; round; round = round->of->outer) {
 		fprintf(to, ", round %u of %u", round->number, round->of->times);
 		if (round->of->name) {

@@ -24,8 +24,16 @@ static bool is_missed(const void *ctx, enum expect_key key, void *item)
 	return found && callbacks->client == missed->client;
 }
 
-/* Of an `always` the condition that was violated; NULL: it is not there. `all` at the top level keeps its neighbours,
- * which it would otherwise stand for. */
+/* At the end of a step, one of the `others` can be named. */
+static bool is_missed_at_end(const void *missed, enum expect_key key, void *item)
+{
+	if (expect_key_is(key, ABOUT_NODE))
+		((struct expect_node_item *)item)->scope = NODE_NAMED;
+	return is_missed(missed, key, item);
+}
+
+/* Of an `always` the condition that was violated; NULL: it is not there. `all` and `others` keep their neighbours,
+ * which they would otherwise stand for. */
 static const struct expectation *only_violated(struct draft *draft, const struct verdict *missed,
 					       const struct expectation *always)
 {
@@ -35,8 +43,11 @@ static const struct expectation *only_violated(struct draft *draft, const struct
 		return NULL;
 	left = copy_draft(draft, always, 1, sizeof *left);
 	expect_filter(left, &draft->arena, is_missed, missed);
-	if ((left->quorate_count && left->quorate->if_started) || (left->members_count && left->members->if_started))
-		return always;
+	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++)
+		if (expect_key_is(key, ABOUT_NODE) && expect_count(left, key) &&
+		    ((const struct expect_node_item *)(const void *)expect_item_at(left, key, 0))->scope !=
+			    NODE_NAMED)
+			return always;
 	return expect_total(left, WITHIN_WAITS) ? left : NULL;
 }
 
@@ -50,9 +61,11 @@ static void keep_missed_of_step(struct draft *draft, const struct verdict *misse
 	for (uint32_t i = missed->step; i < draft->scenario.step_count && !always; i++)
 		always = only_violated(draft, missed, draft->steps[i].expect.always);
 	if (!here(missed, expect->within_at))
-		expect_filter(expect, &draft->arena, is_missed, missed);
+		expect_filter(expect, &draft->arena, is_missed_at_end, missed);
 	if (!expect_total(expect, 0))
 		*expect = (struct expectation){.at = always ? always->at : (struct position){0}};
+	if (!expect_total(expect, WITHIN_WAITS))
+		expect->within_at.line = 0;
 	expect->always = always;
 }
 

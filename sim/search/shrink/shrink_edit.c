@@ -31,8 +31,10 @@ void draft_begin(struct draft *draft, const struct scenario *scenario)
 	draft->steps = copy_draft(draft, scenario->steps, scenario->step_count, sizeof *draft->steps);
 	draft->nodes = copy_draft(draft, scenario->nodes, scenario->node_count, sizeof *draft->nodes);
 	draft->clients = copy_draft(draft, scenario->clients, scenario->client_count, sizeof *draft->clients);
-	for (uint32_t i = 0; i < scenario->step_count; i++)
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
 		draft->steps[i].closes = NULL; /* what is expected after a repeat stands by itself */
+		draft->steps[i].spelling = NULL;
+	}
 	if (scenario->step_count) /* a smaller scenario shows one failure, and need not reach anything else */
 		draft->steps[0].sometimes = NULL;
 	draft->scenario.steps = draft->steps;

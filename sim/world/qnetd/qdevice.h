@@ -68,7 +68,8 @@ struct device_state {                        /* of a node */
 	uint8_t checks;     /* enum device_check */
 	uint8_t algorithm;  /* enum qnetd_algorithm: that it asks its server for */
 	uint8_t elsewhere;  /* its server is none of the scenario's */
-	uint8_t reserved[7];
+	uint8_t is_disabled;
+	uint8_t reserved[6];
 	uint64_t takes_ns; /* that its heuristics run */
 	struct device_starts starts;
 };
@@ -192,6 +193,8 @@ static inline uint64_t *device_members(const struct world *world, uint32_t node)
 /* ---- qdevice_times.c ---- */
 /* That it read when it started. */
 struct corosync_conf device_file(const struct world *world, uint32_t node);
+/* Has the file with which the node would start a device? */
+bool device_is_configured(const struct world *world, uint32_t node);
 /* Its heuristics are those of the file that its node has read last: it looks at them after each reload. */
 const struct conf_device *device_heuristics_of(const struct world *world, uint32_t node);
 enum heuristics_mode device_heuristics_mode(const struct world *world, uint32_t node);

@@ -9,6 +9,11 @@ struct corosync_conf device_file(const struct world *world, uint32_t node)
 	return scenario_conf(world->scenario, node, world->daemon_ops->device_file(world, node));
 }
 
+bool device_is_configured(const struct world *world, uint32_t node)
+{
+	return scenario_conf(world->scenario, node, node_of(world, node)->file_config).config->device_model != NULL;
+}
+
 const struct conf_device *device_heuristics_of(const struct world *world, uint32_t node)
 {
 	return scenario_conf(world->scenario, node, node_of(world, node)->running_config).device;

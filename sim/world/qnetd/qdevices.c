@@ -167,7 +167,8 @@ static void qdevices_hear(struct world *world, enum node_news news, uint32_t nod
 {
 	switch (news) {
 	case NODE_BOOTS:
-		device_boot(world, node);
+		if (!device_of(world, node)->is_disabled && device_is_configured(world, node))
+			device_boot(world, node);
 		break;
 	case NODE_STOPS: /* it needs corosync, and ends before it */
 		device_stop(world, node);
@@ -216,6 +217,8 @@ static void step_on_server(struct world *world, const struct step *step)
 static void step_on_device(struct world *world, const struct step *step, uint32_t node)
 {
 	world_reserve_call(world);
+	if (step->disables || step->verb == VERB_QDEVICE_START)
+		device_of(world, node)->is_disabled = step->disables;
 	if (step->verb == VERB_QDEVICE_START)
 		device_start(world, node);
 	else if (step->verb == VERB_QDEVICE_STOP)

@@ -14,10 +14,12 @@ struct node_device {
 	uint64_t
 		unsettled_until_ns; /* a timer of the device or its server may expire until then, without any message */
 	uint32_t generation;        /* of the start event that is not stale */
-	uint8_t is_enabled;         /* no step has stopped it, and systemd has not given up on it */
+	uint8_t is_active;          /* no step has stopped it, and systemd has not given up on it */
 	uint8_t is_connected;
 	uint8_t vote; /* enum qnetd_answer: what it casts */
 	uint8_t paused;
+	uint8_t is_disabled; /* it does not start with its node */
+	uint8_t reserved[7];
 };
 
 struct real_devices_state {
@@ -133,9 +135,9 @@ static void schedule_start(struct world *world, uint32_t node, uint64_t delay_ns
 			  (struct event){.a = node, .b = ++device_at(world, node)->generation});
 }
 
-static void enable_device(struct world *world, uint32_t node, uint64_t delay_ns)
+static void activate_device(struct world *world, uint32_t node, uint64_t delay_ns)
 {
-	device_at(world, node)->is_enabled = 1;
+	device_at(world, node)->is_active = 1;
 	device_starts_reset(&device_at(world, node)->starts, state_of(world)->now_ns + delay_ns);
 	schedule_start(world, node, delay_ns);
 }
@@ -164,7 +166,7 @@ static void forget_process(struct world *world, uint32_t node)
 static void stop_device(struct world *world, uint32_t node, enum real_command_kind how)
 {
 	device_at(world, node)->generation++;
-	device_at(world, node)->is_enabled = 0;
+	device_at(world, node)->is_active = 0;
 	device_at(world, node)->unsettled_until_ns = state_of(world)->now_ns + 3 * device_times(world, node).cast_ns;
 	forget_process(world, node);
 	send_command(world, node, how);
@@ -196,8 +198,10 @@ static void set_heuristics(struct world *world, const struct step *step, uint32_
 
 static void step_on_device(struct world *world, const struct step *step, uint32_t node)
 {
-	if (step->verb == VERB_QDEVICE_START && !device_at(world, node)->is_enabled)
-		enable_device(world, node, 0);
+	if (step->disables || step->verb == VERB_QDEVICE_START)
+		device_at(world, node)->is_disabled = step->disables;
+	if (step->verb == VERB_QDEVICE_START && !device_at(world, node)->is_active)
+		activate_device(world, node, 0);
 	else if (step->verb == VERB_QDEVICE_STOP)
 		stop_device(world, node, REAL_CMD_DEVICE_STOP);
 	else if (step->verb == VERB_QDEVICE_KILL)
@@ -235,8 +239,10 @@ static void devices_on_node_event(struct world *world, enum node_news event, uin
 		await_drop(world, node);
 	if (event == NODE_BOOTS || event == NODE_DIES || event == NODE_LOSES_POWER)
 		forget_process(world, node);
-	if (event == NODE_BOOTS)
-		enable_device(world, node, DEVICE_BOOT_NS);
+	if (event == NODE_BOOTS && !device_at(world, node)->is_disabled && device_is_configured(world, node))
+		activate_device(world, node, DEVICE_BOOT_NS);
+	else if (event == NODE_BOOTS)
+		device_at(world, node)->is_active = 0;
 }
 
 /* ---- messages ---- */
@@ -248,13 +254,13 @@ static void handle_exit(struct world *world, uint32_t node, const char *error)
 
 	forget_process(world, node);
 	observe_device(world, node, DEVICE_ENDS, *error ? error : NULL);
-	if (!device->is_enabled || !node_of(world, node)->up || node_of(world, node)->leaving)
+	if (!device->is_active || !node_of(world, node)->up || node_of(world, node)->leaving)
 		return;
 	if (device_starts_try_restart(&device->starts, state_of(world)->now_ns + DEVICE_RESTART_NS)) {
 		schedule_start(world, node, DEVICE_RESTART_NS);
 		return;
 	}
-	device->is_enabled = 0;
+	device->is_active = 0;
 	remark_device_ends(world, node, error);
 }
 
@@ -313,7 +319,7 @@ static bool device_has_settled(const struct world *world, uint32_t node)
 
 	if (state_of(world)->now_ns < device->unsettled_until_ns)
 		return false;
-	if (!node_of(world, node)->up || node_of(world, node)->paused || !device->is_enabled || device->paused)
+	if (!node_of(world, node)->up || node_of(world, node)->paused || !device->is_active || device->paused)
 		return true;
 	return device->is_connected == is_reachable && device->vote != QNETD_NONE &&
 	       !real_daemon_is_in_sync(world, node);

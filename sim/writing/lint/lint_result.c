@@ -28,7 +28,7 @@ void lint_result(struct lint *lint, const struct scenario *scenario, const struc
 		if (!step->server && !lint_has(lint, LINT_IDLE_STEP, step->at)) /* votes move without any ring */
 			lint_add(lint, LINT_INERT_FAULT, step->at,
 				 "remove it, or make it matter: use another node, another time or a longer wait",
-				 "%s: %s", verb_name(step->verb), words.came);
+				 "%s: %s", step_label(step), words.came);
 		verdict_words_free(&words);
 	}
 	if (result->vacuous)

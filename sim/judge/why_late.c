@@ -1,0 +1,54 @@
+#include "sim/judge/why_late.h"
+
+#include "sim/judge/blamed_step.h"
+#include "sim/judge/run_properties.h"
+
+static bool is_awaited(const struct expectation *expect, const struct verdict *verdict,
+		       const struct observation *seen)
+{
+	const bool is_line = seen->kind == OBSERVE_PROGRAM_LINE;
+
+	if (verdict->expectation != (is_line ? EXPECTED_OUTPUT : EXPECTED_EXIT) ||
+	    verdict->awaited[0] != seen->context)
+		return false;
+	for (uint32_t i = 0; is_line && i < expect->output_count; i++)
+		if (expect->outputs[i].program == seen->context)
+			return verdict->awaited[1] < expect->outputs[i].count &&
+			       line_contains(seen->text, expect->outputs[i].lines[verdict->awaited[1]]);
+	for (uint32_t i = 0; !is_line && i < expect->exit_count; i++)
+		if (expect->exits[i].program == seen->context)
+			return verdict->awaited[1] &&
+			       (expect->exits[i].status == STATUS_ANY || expect->exits[i].status == seen->number);
+	return false;
+}
+
+/* Any other step may be what caused it. */
+static bool only_time_has_passed(const struct scenario *scenario, uint32_t from, uint32_t to)
+{
+	if (to >= scenario->step_count)
+		return false;
+	while (to > from && (scenario->steps[to].verb == VERB_WAIT || scenario->steps[to].verb == VERB_NONE))
+		to--;
+	return to == from;
+}
+
+void why_late(const struct scenario *scenario, const struct observation *seen, struct verdict *verdicts,
+	      uint32_t count)
+{
+	if (seen->kind != OBSERVE_PROGRAM_LINE && seen->kind != OBSERVE_PROGRAM_ENDED)
+		return;
+	for (struct verdict *verdict = verdicts; count--; verdict++) {
+		const uint64_t late_ms = (seen->time_ns - verdict->time_ns + SCENARIO_MS - 1) / SCENARIO_MS;
+		const struct expectation *expect;
+
+		if (*verdict->why || verdict->step >= scenario->step_count || !late_ms)
+			continue;
+		expect = &scenario->steps[verdict->step].expect;
+		if (!is_awaited(expect, verdict, seen) || !only_time_has_passed(scenario, verdict->step, seen->step))
+			continue;
+		why_append(verdict->why, "%s %llu.%03u s after the step had ended; %s",
+			   seen->kind == OBSERVE_PROGRAM_LINE ? "the line came" : "it exited",
+			   (unsigned long long)(late_ms / 1000), (uint32_t)(late_ms % 1000),
+			   expect->within_at.line ? "raise 'within'" : "add 'within' to wait for it");
+	}
+}
