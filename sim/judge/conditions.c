@@ -375,20 +375,29 @@ static void split_brain_report(const struct judge *judge, const struct expectati
 
 /* ---- conditions by index ---- */
 
+/* These two run between any two events, so they expand the table instead of searching it. */
+#define CONDITIONS(id, span) (SPAN_##span == SPAN_MOMENT ? expect_count(expect, EXPECT_##id) : 0)
+
 /* Turns `number` into the index within its key. */
 static enum expect_key key_of_condition(const struct expectation *expect, uint32_t *number)
 {
-	enum expect_key key = 0;
-
-	for (; !expect_key_is(key, SPAN_MOMENT) || *number >= expect_count(expect, key); key++)
-		*number -= expect_key_is(key, SPAN_MOMENT) ? expect_count(expect, key) : 0;
-	return key;
+#define SKIP_CONDITIONS(id, name, storage, span, ...)                                  \
+	if (SPAN_##span == SPAN_MOMENT && *number < expect_count(expect, EXPECT_##id)) \
+		return EXPECT_##id;                                                    \
+	*number -= CONDITIONS(id, span);
+	SCENARIO_CHECKS(SKIP_CONDITIONS, SKIP_ROW)
+	return EXPECT_KEY_COUNT;
 }
 
 uint32_t condition_count(const struct expectation *expect)
 {
-	return expect_total(expect, SPAN_MOMENT);
+#define ADD_CONDITIONS(id, name, storage, span, ...) CONDITIONS(id, span) +
+	return SCENARIO_CHECKS(ADD_CONDITIONS, SKIP_ROW) 0;
 }
+
+#undef ADD_CONDITIONS
+#undef SKIP_CONDITIONS
+#undef CONDITIONS
 
 /* `all` and `others` exclude the nodes that a step has stopped, unless all nodes are stopped. */
 static bool is_excluded(const struct judge *judge, uint32_t node, enum node_scope scope)

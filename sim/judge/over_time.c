@@ -200,7 +200,7 @@ static void find_violation(const struct judge *judge, struct always_watch *watch
 {
 	struct judge keeper = *judge;
 
-	for (uint32_t i = 0; i < condition_count(always); i++) {
+	for (uint32_t i = 0, count = condition_count(always); i < count; i++) {
 		if (condition_truth(judge, always, i) != IS_FALSE)
 			continue;
 		keeper.report = keep_verdict;
@@ -240,7 +240,7 @@ static enum truth within_truth(const struct judge *judge, uint32_t step)
 	const struct expectation *expect = &judge->scenario->steps[step].expect;
 	enum truth all = expect_events_hold(judge, step) ? IS_TRUE : IS_FALSE;
 
-	for (uint32_t i = 0; i < condition_count(expect) && all != IS_FALSE; i++) {
+	for (uint32_t i = 0, count = condition_count(expect); i < count && all != IS_FALSE; i++) {
 		enum truth truth = condition_truth(judge, expect, i);
 
 		all = truth == IS_TRUE ? all : truth;
