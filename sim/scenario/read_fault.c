@@ -114,14 +114,26 @@ void read_fault(struct reader *reader, const struct tree *value, struct step *st
 			step->fault_call == VERB_NONE ? "any call" : verb_name(step->fault_call), obstacle);
 }
 
+/* The next client of real programs on the node, wrapping around; `after` itself if there is none. */
+static uint32_t next_real_client(const struct scenario *scenario, uint32_t node, uint32_t after)
+{
+	for (uint32_t i = 1; i <= scenario->client_count; i++) {
+		const uint32_t client = (after + i) % scenario->client_count;
+
+		if (scenario->clients[client].real && scenario->clients[client].node == node)
+			return client;
+	}
+	return after;
+}
+
 void assign_program_faults(struct reader *reader)
 {
 	const struct scenario *scenario = reader->scenario;
 	struct step *steps = (struct step *)(uintptr_t)scenario->steps;
+	uint32_t client = 0;
 
 	for (struct step *step = steps; step < steps + scenario->step_count; step++)
-		for (uint32_t i = step->fault_programs.count ? scenario->client_count : 0; i-- > 0;)
-			if (scenario->clients[i].real &&
-			    scenario->clients[i].node == scenario->programs[step->fault_programs.first].node)
-				step->client = i;
+		if (step->fault_programs.count)
+			step->client = client = next_real_client(
+				scenario, scenario->programs[step->fault_programs.first].node, client);
 }

@@ -5,7 +5,10 @@
 #include "sim/scenario/reader.h"
 
 void read_fault(struct reader *reader, const struct tree *value, struct step *step);
-/* Call once the clients of real programs exist: gives each fault for a program the first of them on its node. */
+/*
+ * Call once the clients of real programs exist. Each fault for a program gets one of them, in whose queue the checker
+ * counts its uses. They take turns, so that no queue fills up.
+ */
 void assign_program_faults(struct reader *reader);
 
 #endif

@@ -176,6 +176,9 @@ static void refuse_steps(struct reader *reader, const struct tree *tree)
 
 static void read_for(struct reader *reader, const struct field *duration, struct step *step)
 {
+	if (step->verb == VERB_FAULT)
+		mistake(&reader->reading, duration->tree->at,
+			"for: write it inside the fault, as in 'fault: {program: app, error: TRY_AGAIN, for: 5s}'");
 	if (step->verb != VERB_PAUSE && step->verb != VERB_PARTITION)
 		mistake(&reader->reading, duration->tree->at,
 			"for: only pause, freeze, isolate and partition take it: undo this step with another one "

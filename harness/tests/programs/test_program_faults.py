@@ -131,6 +131,19 @@ def test_an_unused_fault_is_a_warning(program, caller, tmp_path):
     assert "unused" not in votesim(program, "lint", "s.yaml", cwd=tmp_path).stdout  # it cannot know
 
 
+def test_an_unused_fault_is_found_among_many(program, caller, tmp_path):
+    steps = [*[fault("getinfo", "ACCESS")] * 41, *FINISH]
+    done = run(program, tmp_path, {"app": {"node": 1, "run": [caller, "initialize", *["getinfo"] * 40]}}, steps, "--strict")
+    assert done.returncode == 1 and "step 41 (fault)" in done.stderr
+
+
+def test_shrink_simplifies_a_fault(program, caller, tmp_path):
+    steps = [fault("setvotes", "ACCESS"), fault("getinfo", "ACCESS", nth=2, **{"for": "5s"}), {"run": "app"}]
+    write_scenario(tmp_path, steps, programs={"app": {"node": 1, "run": [caller, "initialize", "getinfo", "getinfo"]}}, never={"output": {"app": ["ACCESS"]}})
+    done = votesim(program, "shrink", "--programs", "s.yaml", cwd=tmp_path)
+    assert [line.strip() for line in done.stdout.splitlines() if "fault" in line] == ["- fault: {program: app, call: getinfo, error: ACCESS}"], done.stderr
+
+
 def test_a_recording_replays_the_faults(program, calls, tmp_path):
     steps = [fault("initialize", "TRY_AGAIN", library="quorum"), fault("getquorate", "ACCESS", nth=2, **{"for": "1s"}), fault("dispatch", "LIBRARY")]
     calls("quorum initialize initialize getquorate getquorate trackstart dispatch", steps, "--record", "r.recording")
@@ -160,6 +173,11 @@ def test_refusals(program, tmp_path, keys, message):
     write_scenario(tmp_path, [{"fault": step}], programs={"app": {"node": 1, "run": ["true"]}})
     done = votesim(program, "check", "s.yaml", cwd=tmp_path)
     assert done.returncode == 2 and message in done.stderr, done.stderr
+
+
+def test_for_beside_the_fault_gets_a_hint(program, tmp_path):
+    write_scenario(tmp_path, [fault("getinfo", "ACCESS") | {"for": "5s"}], programs={"app": {"node": 1, "run": ["true"]}})
+    assert "for: write it inside the fault" in votesim(program, "check", "s.yaml", cwd=tmp_path).stderr
 
 
 @pytest.mark.parametrize("library, kinds", [("quorum", ["quorum"]), ("quorum1", ["nodelist", "quorum"])])

@@ -19,6 +19,11 @@ def test_a_stored_recording_opens_and_passes(program, name):
     assert shown.returncode == 0 and "the run ends" in shown.stdout
 
 
+def test_an_older_recording_has_no_libquorum_clients(program):
+    """It does not say whose connections they were, so it replays as it did: with the callbacks of libvotequorum alone."""
+    assert "; 24 callbacks checked" in votesim(program, "run", os.path.join(STORED, "service-follows-quorum.recording")).stdout
+
+
 def test_a_resource_that_runs_twice_is_reported(program, tmp_path):
     """The made-up recording, but with an expectation that forbids the database on two nodes."""
     with open(os.path.join(STORED, "runs-twice.recording"), encoding="utf-8") as file:

@@ -572,7 +572,7 @@ bool edit_step(struct draft *draft, uint32_t number, uint32_t n)
 	case 25:
 		return SET(step->for_ns, 0);
 	case 26:
-		return SET(step->fault_repeats, 0) || SET(step->fault_for_ns, 0) || SET(step->fault_nth, 0);
+		return SET(step->fault_repeats, 0);
 	case 27:
 		return SET(step->during, false);
 	default:

@@ -195,6 +195,24 @@ static bool edit_unsynced(struct draft *draft, uint32_t step)
 	return true;
 }
 
+static bool edit_fault_once(struct draft *draft, uint32_t step)
+{
+	if (step >= draft->scenario.step_count ||
+	    (!draft->steps[step].fault_repeats && !draft->steps[step].fault_for_ns))
+		return false;
+	draft->steps[step].fault_repeats = 0;
+	draft->steps[step].fault_for_ns = 0;
+	return true;
+}
+
+static bool edit_fault_first(struct draft *draft, uint32_t step)
+{
+	if (step >= draft->scenario.step_count || !draft->steps[step].fault_nth)
+		return false;
+	draft->steps[step].fault_nth = 0;
+	return true;
+}
+
 static bool edit_preemption(struct draft *draft, uint32_t n)
 {
 	const bool preempts = scenario_preempts(&draft->scenario);
@@ -216,6 +234,8 @@ static bool simplify_steps(void *ctx)
 
 	any |= try_edits(ctx, edit_request, count);
 	any |= try_edits(ctx, edit_unsynced, count);
+	any |= try_edits(ctx, edit_fault_once, count);
+	any |= try_edits(ctx, edit_fault_first, count);
 	return try_edits(ctx, edit_timing, count) || any;
 }
 
