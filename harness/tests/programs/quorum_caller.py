@@ -81,7 +81,8 @@ int main(int argc, char **argv)
 
 def build(directory: Path, *flags: str) -> str:
     (directory / "caller.c").write_text(SOURCE)
-    subprocess.run(["gcc", "-w", "-D_GNU_SOURCE", *flags, "caller.c", "-lvotequorum", "-lquorum", "-lcorosync_common", "-o", "caller"], cwd=directory, check=True)
+    subprocess.run(["gcc", "-w", "-D_GNU_SOURCE", *flags, "caller.c", "-lvotequorum", "-lquorum", "-lcorosync_common", "-o", "caller"],
+                   cwd=directory, check=True)
     return str(directory / "caller")
 
 

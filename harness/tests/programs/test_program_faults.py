@@ -141,7 +141,7 @@ def test_shrink_simplifies_a_fault(program, caller, tmp_path):
     steps = [fault("setvotes", "ACCESS"), fault("getinfo", "ACCESS", nth=2, **{"for": "5s"}), {"run": "app"}]
     write_scenario(tmp_path, steps, programs={"app": {"node": 1, "run": [caller, "initialize", "getinfo", "getinfo"]}}, never={"output": {"app": ["ACCESS"]}})
     done = votesim(program, "shrink", "--programs", "s.yaml", cwd=tmp_path)
-    assert [line.strip() for line in done.stdout.splitlines() if "fault" in line] == ["- fault: {program: app, call: getinfo, error: ACCESS}"], done.stderr
+    assert [line.strip() for line in done.stdout.splitlines() if "- fault" in line] == ["- fault: {program: app, call: getinfo, error: ACCESS}"], done.stderr
 
 
 def test_a_recording_replays_the_faults(program, calls, tmp_path):
