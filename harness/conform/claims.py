@@ -225,7 +225,7 @@ STATEMENTS: dict[str, Check] = {
     r"With token: \d+ \(now \d+, presumably\).*|A longer timeout is no remedy.*|.*ith a second link.*|With a quorum device.*": trivial,
     r"the same messages never arrived, .*": lambda c: any(
         line.text == cited.text and abs(line.time - cited.time) > 9 for cited in c.cited for line in c.excerpt if "Retransmit" in line.text),
-    rf'{WHO} logged a warning or error that votesim does not know(?:, \d+ times)?: "(?:pacemaker\S* )?(.*?)(?:\.\.\.|>)?"':
+    rf'{WHO} logged a warning or error that votesim (?:does not know|cannot explain)(?:, \d+ times)?: "(?:pacemaker\S* )?(.*?)(?:\.\.\.|>)?"':
         lambda c, who, text: c.logged(who, re.escape(text)),
     r"That token leaves little margin, .*|The simulation leaves out .*": trivial,
     rf"The token timeout is {TIME}": lambda c, duration: is_about(duration, c.history.timeout, 0),

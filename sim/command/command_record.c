@@ -127,7 +127,6 @@ static void read_confs(struct record_command *command)
 static void record_logs(void *context)
 {
 	struct record_command *command = context;
-	struct known_node *known;
 	const struct scenario *conf = NULL;
 	struct skeleton skeleton = {
 		.name = command->name ? command->name : "recorded",
@@ -143,10 +142,7 @@ static void record_logs(void *context)
 	if (command->live)
 		live_read(&command->record, command->seconds);
 	conf = command->conf_count ? &command->confs[0].scenarios[0] : NULL;
-	known = take(&command->record.reading, conf ? conf->node_count : 1, sizeof *known);
-	for (uint32_t i = 0; conf && i < conf->node_count; i++)
-		known[i] = (struct known_node){conf->nodes[i].nodeid, conf->nodes[i].name};
-	members_make(&members, &command->record, known, conf ? conf->node_count : 0);
+	members_make(&members, &command->record, conf ? conf->nodes : NULL, conf ? conf->node_count : 0);
 	if (conf && !members.token_ms) {
 		members.token_ms = (uint32_t)scenario_token_ms(conf);
 		members.consensus_ms = (uint32_t)scenario_consensus_ms(conf);

@@ -8,7 +8,6 @@
 
 #include "sim/base/printable.h"
 
-#define SHOWN_MAX 240u
 #define IDS_MAX 4096u
 #define SOURCES_MAX 4096u
 
@@ -23,10 +22,10 @@ static void *grown_list(struct log_record *record, const void *old, uint32_t cou
 	return grown;
 }
 
-const char *record_printable(struct log_record *record, const char *text, size_t size)
+const char *record_quote(struct log_record *record, const char *text, size_t size, size_t max)
 {
-	size_t cut = utf8_cut(text, size, SHOWN_MAX);
-	char shown[4 * SHOWN_MAX + 4], *printed;
+	size_t cut = utf8_cut(text, size, max);
+	char shown[4 * QUOTE_MAX + 4], *printed;
 
 	(void)snprintf(shown, sizeof shown, "%.*s%s", (int)cut, text, cut < size ? "..." : "");
 	printed = printable_copy(shown);

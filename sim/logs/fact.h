@@ -124,6 +124,7 @@ struct log_source {
 
 /* How far from routine a line is. From WEIGHT_SUSPECT on, it reports trouble. */
 enum line_weight {
+	WEIGHT_EXPECTED, /* at every start or stop, so it is only counted */
 	WEIGHT_ROUTINE,
 	WEIGHT_INFO,
 	WEIGHT_NOTICE,
@@ -141,7 +142,8 @@ struct log_warning {
 	enum line_weight weight;
 	bool has_level;
 	bool is_recognized; /* so an incident may explain it */
-	bool is_aftermath;  /* it follows any departure, and so says nothing beside an incident */
+	bool is_symptom;    /* a finder looks for it, and may find it harmless */
+	bool is_aftermath;  /* it follows any departure, and so says little beside an incident */
 	uint64_t shape;     /* equal for messages that differ only in numbers */
 	uint32_t count;
 	int64_t span_ms;          /* until the last repeat */
@@ -174,8 +176,10 @@ struct log_record {
 	} dmesg; /* the last one that can show a cause */
 };
 
-/* A copy in the record's memory that is fit to be shown, and not too long. */
-const char *record_printable(struct log_record *record, const char *text, size_t size);
+#define QUOTE_MAX 1000u
+/* A copy in the record's memory that is fit to be shown, of at most `max` bytes, which is at most QUOTE_MAX. */
+const char *record_quote(struct log_record *record, const char *text, size_t size, size_t max);
+#define record_printable(record, text, size) record_quote(record, text, size, 240)
 /* Either may be NULL. */
 bool is_same_name(const char *one, const char *other);
 static inline uint64_t hash_more(uint64_t hash, uint64_t value)

@@ -24,7 +24,6 @@
 #define UNKNOWN_PERCENT_MIN 10u
 #define WARNINGS_PER_FILE 4096u
 #define FOLD_GAP_MS (5 * MINUTE_MS) /* a warning that comes later may belong to another incident */
-#define QUOTE_MAX 1000u
 #define STAMP_LINE_MAX 128u
 #define HOUR_MS 3600000ll
 #define TIMES "that of corosync with 'timestamp: on', or of journalctl -u corosync -o short-iso-precise"
@@ -53,6 +52,9 @@ struct log {
 	bool may_name_status;      /* the next output of a status command is from that host */
 	char first_heading[STAMP_LINE_MAX];
 	bool has_several_headings;
+	char unit
+		[STAMP_LINE_MAX]; /* the heading of systemctl status for a cluster's unit, if the lines are below one */
+	uint32_t unit_line;       /* its number, until it is quoted */
 	char skipped[STAMP_LINE_MAX]; /* the beginning of the line before, if that was not kept */
 };
 
@@ -215,18 +217,6 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 	log->any = true;
 }
 
-static const char *quote_line(struct log_record *record, const char *line)
-{
-	const size_t size = strlen(line), cut = utf8_cut(line, size, QUOTE_MAX);
-	char *shown =
-		printable_copy(take_format(&record->reading, "%.*s%s", (int)cut, line, cut < size ? "..." : ""));
-	char copy[4 * QUOTE_MAX + 4];
-
-	(void)snprintf(copy, sizeof copy, "%s", shown); /* take_text() may not return */
-	free(shown);
-	return take_text(&record->reading, copy, strlen(copy));
-}
-
 static void add_warning(struct log *log, const struct kept_line *line)
 {
 	struct log_record *record = log->record;
@@ -247,7 +237,7 @@ static void add_warning(struct log *log, const struct kept_line *line)
 	words = entry.tag || !program
 			? warning->fact.words
 			: take_format(&record->reading, "%.*s: %s", (int)size, program, warning->fact.words);
-	warning->line = quote_line(record, line->text);
+	warning->line = record_quote(record, line->text, strlen(line->text), QUOTE_MAX);
 	warning->fact = (struct fact){.ms = has_time ? time_of(log, &stamp) : log->ms,
 				      .path = log->path,
 				      .line = line->number,
@@ -255,10 +245,27 @@ static void add_warning(struct log *log, const struct kept_line *line)
 				      .time = time_as_written(record, line->text, &stamp)};
 	warning->host = *host ? host : log->heading;
 	warning->count = line->repeats + 1;
+	record->recognized_lines +=
+		warning->weight == WEIGHT_EXPECTED && !warning->is_recognized ? warning->count : 0;
 	warning->span_ms = line->last_ms - line->first_ms;
 	warning->next = record->warnings;
 	record->warnings = warning;
 	record->warning_count++;
+}
+
+/* systemctl status: that a unit of the cluster does not run, or is not started at boot, is quoted with its heading. */
+static void keep_unit_status(struct log *log, const char *line, uint32_t number)
+{
+	if (strstr(line, ".service - ")) {
+		(void)snprintf(log->unit, sizeof log->unit, "%s", warning_names_unit(line) ? line : "");
+		log->unit_line = number;
+	} else if (*log->unit && (strstr(line, ".service; disabled") || strstr(line, "Loaded: masked") ||
+				  (strstr(line, "Active: ") && !strstr(line, "Active: active")))) {
+		if (log->unit_line)
+			log_tail_add(&log->routine, log->unit, log->unit_line);
+		log_tail_add(&log->routine, line, number);
+		log->unit_line = 0;
+	}
 }
 
 static void keep_warning(struct log *log, const char *line, const struct log_entry *entry, const struct fact *fact,
@@ -401,7 +408,9 @@ static void keep_line(void *ctx, const char *line, uint32_t number)
 		log_tail_add(&log->tail, line, number);
 	if (!fact.kind)
 		keep_dmesg_line(log, line, number);
-	if (log->scratch.is_lenient)
+	if (log->scratch.is_lenient && !*entry.source && log_entry_is_unit_status(line))
+		keep_unit_status(log, line, number);
+	else if (log->scratch.is_lenient)
 		keep_warning(log, line, &entry, &fact, number);
 	log->has_status |= fact.kind == FACT_STATUS;
 	if (*line)
@@ -520,12 +529,6 @@ void log_parse(struct log_record *record, const char *path, uint32_t nodeid, cha
 	record->reading.path = before;
 }
 
-void log_read(struct log_record *record, const char *path, uint32_t nodeid)
-{
-	log_parse(record, path, nodeid, NULL, 0);
-	record->reading.path = path;
-}
-
 bool log_try(struct log_record *record, const char *path)
 {
 	struct log log = {.record = record, .path = path};
@@ -547,5 +550,6 @@ void log_read_argument(struct log_record *record, const char *argument)
 		}
 		argument = equals + 1;
 	}
-	log_read(record, argument, (uint32_t)nodeid);
+	log_parse(record, argument, (uint32_t)nodeid, NULL, 0);
+	record->reading.path = argument;
 }

@@ -7,11 +7,9 @@
 #define LOG_MESSAGES_MAX 2000000u /* of a file, that matter */
 
 /*
- * Adds what a log says, lines of each host to a source of their own; "-" is standard input. nodeid: whose log it is; 0:
- * not said. A file that is none, or without times, is a mistake.
+ * Adds what a log says, lines of each host to a source of their own; "-" is standard input, and ID=FILE says
+ * whose log it is. A file that is none, or without times, is a mistake.
  */
-void log_read(struct log_record *record, const char *path, uint32_t nodeid);
-/* The same for FILE, or ID=FILE. */
 void log_read_argument(struct log_record *record, const char *argument);
 /* For a file that may be no log. False: it cannot be read. */
 bool log_try(struct log_record *record, const char *path);

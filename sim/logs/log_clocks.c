@@ -7,24 +7,36 @@
 #include <stdlib.h>
 
 #define YEAR_MS (366 * 86400000ll)
-#define SLIGHT_MS 300 /* a smaller difference is not corrected */
-#define JUMP_MS 5000  /* differences further apart are not those of one clock */
+#define JUMP_MS 5000     /* differences further apart are not those of one clock */
+#define PAUSE_MS 120000  /* after a pause, a node forms its side of a split late */
+#define SAME_SEQ_MAX 16u /* rings with one sequence number that are compared */
 
-struct shared_ring { /* a ring that another log has, too */
-	uint32_t at; /* fact */
-	int64_t behind_ms;
+struct timed_ring {
+	const struct fact *fact;
+	uint32_t at; /* among the facts */
+	int64_t ms;  /* corrected, once its log is aligned */
+	bool follows_pause;
 };
 
-struct rings {
+struct ring_list {
 	uint32_t count;
-	const struct fact **list; /* by sequence and node */
+	struct timed_ring *list; /* by sequence number */
+};
+
+struct shared_ring {
+	uint32_t at;
+	int64_t behind_ms;
+	bool is_split; /* the other log has only the other side of a split, which shows the time roughly */
 };
 
 struct aligner {
-	struct members *members;
-	struct rings *rings;        /* by member */
-	struct shared_ring *shared; /* room for those of any two */
-	bool *done;
+	struct reading *reading;
+	struct clock_limits limits;
+	struct log_clock *clocks;
+	uint32_t count;
+	struct ring_list *rings;    /* by clock */
+	struct shared_ring *shared; /* of the two that were compared last, in the order written */
+	uint32_t shared_count;
 };
 
 void clock_one_year(struct log_record *record)
@@ -42,25 +54,53 @@ void clock_one_year(struct log_record *record)
 	}
 }
 
-static int by_ring(const void *a, const void *b)
+static int by_seq(const void *a, const void *b)
 {
-	const struct fact *x = *(const struct fact *const *)a, *y = *(const struct fact *const *)b;
+	const struct timed_ring *x = a, *y = b;
 
-	if (x->seq != y->seq)
-		return x->seq < y->seq ? -1 : 1;
-	return x->nodeid < y->nodeid ? -1 : x->nodeid > y->nodeid;
+	return x->fact->seq != y->fact->seq ? (x->fact->seq < y->fact->seq ? -1 : 1)
+					    : (x->at > y->at) - (x->at < y->at);
 }
 
-static struct rings sorted_rings(struct reading *reading, const struct member *member)
+static struct ring_list sorted_rings(struct reading *reading, const struct log_clock *clock)
 {
-	struct rings rings = {0, take(reading, member->count + 1u, sizeof *rings.list)};
+	struct ring_list rings = {0, take(reading, clock->count + 1u, sizeof *rings.list)};
+	const struct fact *pause = NULL;
 
-	for (uint32_t i = 0; i < member->count; i++)
-		if (member->facts[i].kind == FACT_RING)
-			rings.list[rings.count++] = &member->facts[i];
-	if (rings.count)
-		qsort(rings.list, rings.count, sizeof *rings.list, by_ring);
+	for (uint32_t i = 0; i < clock->count; i++) {
+		const struct fact *fact = clock->facts[i];
+
+		pause = fact->kind == FACT_NOT_SCHEDULED || fact->kind == FACT_PROCESS_PAUSE ? fact : pause;
+		if (fact->kind == FACT_RING && fact->seq)
+			rings.list[rings.count++] =
+				(struct timed_ring){fact, i, fact->ms, pause && fact->ms - pause->ms <= PAUSE_MS};
+	}
+	qsort(rings.list, rings.count, sizeof *rings.list, by_seq);
 	return rings;
+}
+
+/* The same ring, or the other side of its split. Ids can recur, so the nearest counts. NULL: there is none. */
+static const struct timed_ring *counterpart(const struct ring_list *rings, const struct timed_ring *ring)
+{
+	const struct timed_ring *nearest = NULL;
+	uint32_t low = 0;
+
+	for (uint32_t high = rings->count; low < high;)
+		if (rings->list[(low + high) / 2].fact->seq < ring->fact->seq)
+			low = (low + high) / 2 + 1;
+		else
+			high = (low + high) / 2;
+	for (uint32_t i = low; i < rings->count && i < low + SAME_SEQ_MAX; i++) {
+		const struct timed_ring *other = &rings->list[i];
+		const struct fact *a = ring->fact, *b = other->fact;
+		const bool is_split = ids_have(&a->left, b->nodeid) && ids_have(&b->left, a->nodeid) &&
+				      !(other->ms > ring->ms ? other : ring)->follows_pause;
+
+		if (a->seq == b->seq && (a->nodeid == b->nodeid || is_split) &&
+		    (!nearest || llabs(other->ms - ring->ms) < llabs(nearest->ms - ring->ms)))
+			nearest = other;
+	}
+	return nearest;
 }
 
 static int by_place(const void *a, const void *b)
@@ -70,113 +110,127 @@ static int by_place(const void *a, const void *b)
 	return x->at < y->at ? -1 : x->at > y->at;
 }
 
-/* In the order of the member's log. */
-static uint32_t find_shared(const struct aligner *aligner, uint32_t reference, uint32_t member,
-			    struct shared_ring *shared)
+/* Returns how many of them are the same ring. */
+static uint32_t find_shared(struct aligner *aligner, uint32_t reference, uint32_t clock)
 {
-	const struct rings *other = &aligner->rings[reference], *its = &aligner->rings[member];
-	uint32_t count = 0;
+	const struct ring_list *own = &aligner->rings[clock];
+	uint32_t same = 0;
 
-	for (uint32_t i = 0, j = 0; i < its->count && j < other->count;) {
-		int order = by_ring(&its->list[i], &other->list[j]);
+	aligner->shared_count = 0;
+	for (const struct timed_ring *ring = own->list; ring < own->list + own->count; ring++) {
+		const struct timed_ring *other = counterpart(&aligner->rings[reference], ring);
+		const struct timed_ring *back = other ? counterpart(own, other) : NULL;
 
-		if (order == 0)
-			shared[count++] =
-				(struct shared_ring){(uint32_t)(its->list[i] - aligner->members->list[member].facts),
-						     other->list[j]->ms - its->list[i]->ms};
-		i += order <= 0;
-		j += order >= 0;
+		if (!back || llabs(back->ms - ring->ms) >= JUMP_MS ||
+		    llabs(other->ms - ring->ms) > aligner->limits.reach_ms)
+			continue;
+		aligner->shared[aligner->shared_count++] = (struct shared_ring){
+			ring->at, other->ms - ring->ms, other->fact->nodeid != ring->fact->nodeid};
+		same += other->fact->nodeid == ring->fact->nodeid;
 	}
-	if (count)
-		qsort(shared, count, sizeof *shared, by_place);
-	return count;
+	qsort(aligner->shared, aligner->shared_count, sizeof *aligner->shared, by_place);
+	return same;
 }
 
-static int ascending(const void *a, const void *b)
+/* A split takes the difference of the same ring before or after it, whichever fits better, and so places a step. */
+static void settle_splits(struct aligner *aligner)
 {
-	const struct shared_ring *x = a, *y = b;
+	struct shared_ring *const end = aligner->shared + aligner->shared_count, *before = NULL,
+				  *after = aligner->shared;
+	const int64_t last_ms = llabs(end[-1].behind_ms) > aligner->limits.split_ms ? end[-1].behind_ms : 0;
 
-	return x->behind_ms < y->behind_ms ? -1 : x->behind_ms > y->behind_ms;
+	for (struct shared_ring *one = aligner->shared; one < end; one++) {
+		while (after < end && (after < one || after->is_split))
+			after++;
+		if (after < end && (!before || llabs(after->behind_ms - one->behind_ms) <=
+						       llabs(before->behind_ms - one->behind_ms)))
+			before = after;
+		one->behind_ms = before ? before->behind_ms : last_ms;
+	}
 }
 
-/* Where a clock can have jumped between two rings: at a start, else once the first is done with. */
-static uint32_t jump_between(const struct member *member, uint32_t first, uint32_t second)
+/* The first of the shared rings after `first` that shows a step, or their count. */
+static uint32_t next_step(const struct aligner *aligner, uint32_t first)
 {
-	uint32_t at = first + 1;
+	uint32_t next = first;
 
-	for (uint32_t i = second; i > first; i--)
-		if (member->facts[i].kind == FACT_BOOT)
-			return i;
-	while (at < second && member->facts[at].ms - member->facts[first].ms < SLIGHT_MS)
-		at++;
-	return at;
+	while (next < aligner->shared_count &&
+	       llabs(aligner->shared[next].behind_ms - aligner->shared[first].behind_ms) < aligner->limits.delay_ms)
+		next++;
+	return next;
 }
 
-static void shift(const struct members *members, struct member *member, uint32_t from, uint32_t to, int64_t behind)
+static int64_t gap_before(const struct log_clock *clock, uint32_t at)
 {
-	/* Where times are whole seconds a second is no difference. */
-	if ((behind > -SLIGHT_MS && behind < SLIGHT_MS) ||
-	    (members->blur_ms && behind >= -members->blur_ms && behind <= members->blur_ms))
-		return;
-	member->clock_ms = behind;
-	for (uint32_t i = from; i < to; i++)
-		member->facts[i].ms += behind;
+	return clock->facts[at]->ms - clock->facts[at - 1]->ms;
+}
+
+/* Where a clock was stepped between two rings: where its time runs backwards, at a start, or in the longest silence. */
+static uint32_t step_between(const struct log_clock *clock, uint32_t first, uint32_t second)
+{
+	uint32_t boot = 0, longest = second;
+
+	for (uint32_t at = second; at > first; at--) {
+		if (gap_before(clock, at) <= -JUMP_MS)
+			return at;
+		if (clock->facts[at]->kind == FACT_MACHINE_BOOT ||
+		    (clock->facts[at]->kind == FACT_BOOT && (!boot || boot == at + 1)))
+			boot = at;
+		longest = gap_before(clock, at) >= gap_before(clock, longest) ? at : longest;
+	}
+	return boot ? boot : longest;
+}
+
+static int by_difference(const void *a, const void *b)
+{
+	const int64_t x = llabs(((const struct shared_ring *)a)->behind_ms),
+		      y = llabs(((const struct shared_ring *)b)->behind_ms);
+
+	return x != y ? (x > y) - (x < y) : by_place(a, b);
 }
 
 /* The median of each stretch in which the clock went evenly. */
-static void align(const struct members *members, struct member *member, struct shared_ring *shared, uint32_t count)
+static void align(struct aligner *aligner, uint32_t index)
 {
-	uint32_t from = 0;
+	struct log_clock *clock = &aligner->clocks[index];
+	struct shared_ring *shared = aligner->shared;
+	const struct ring_list *rings = &aligner->rings[index];
 
-	for (uint32_t first = 0, last; first < count; first = last) {
-		const int64_t behind = shared[first].behind_ms;
-		uint32_t to = member->count;
+	settle_splits(aligner);
+	clock->stretches = take(aligner->reading, aligner->shared_count, sizeof *clock->stretches);
+	for (uint32_t first = 0, from = 0, next; first < aligner->shared_count; first = next) {
+		struct clock_stretch *stretch = &clock->stretches[clock->stretch_count++];
 
-		for (last = first + 1; last < count && llabs(shared[last].behind_ms - behind) < JUMP_MS; last++)
-			;
-		if (last < count)
-			to = jump_between(member, shared[last - 1].at, shared[last].at);
-		member->clock_jumps += first > 0;
-		qsort(shared + first, last - first, sizeof *shared, ascending);
-		shift(members, member, from, to, shared[first + (last - first) / 2].behind_ms);
-		from = to;
+		next = next_step(aligner, first);
+		stretch->from = from;
+		from = next < aligner->shared_count ? step_between(clock, shared[next - 1].at, shared[next].at) : 0;
+		qsort(shared + first, next - first, sizeof *shared, by_difference);
+		if (llabs(shared[(first + next - 1) / 2].behind_ms) > aligner->limits.slight_ms)
+			stretch->shift_ms = shared[(first + next - 1) / 2].behind_ms;
 	}
-	for (uint32_t i = 1; i < member->count; i++)
-		if (member->facts[i].ms < member->facts[i - 1].ms)
-			member->facts[i].ms = member->facts[i - 1].ms;
+	for (struct timed_ring *ring = rings->list; ring < rings->list + rings->count; ring++)
+		ring->ms += clock_shift_ms(clock, ring->fact);
 }
 
-static uint32_t longest(const struct members *members)
+static bool runs_backwards(const struct log_clock *clock)
 {
-	uint32_t longest = 0;
-
-	for (uint32_t i = 0; i < members->count; i++)
-		if (members->list[i].count > members->list[longest].count)
-			longest = i;
-	return longest;
-}
-
-static bool jumps(const struct aligner *aligner, uint32_t reference, uint32_t member)
-{
-	uint32_t count = find_shared(aligner, reference, member, aligner->shared);
-
-	for (uint32_t i = 1; i < count; i++)
-		if (llabs(aligner->shared[i].behind_ms - aligner->shared[0].behind_ms) >= JUMP_MS)
+	for (uint32_t at = 1; at < clock->count; at++)
+		if (gap_before(clock, at) <= -JUMP_MS)
 			return true;
 	return false;
 }
 
-/* The longest log; when most others jump against it, it is its own clock that does, and one of them is taken. */
-static uint32_t reference_of(const struct aligner *aligner)
+/* When most others jump against a log, it is its own clock that does, and one of them is taken. */
+static uint32_t reference_of(struct aligner *aligner, uint32_t first)
 {
-	const uint32_t first = longest(aligner->members);
 	uint32_t others = 0, jumping = 0, another = first;
 
-	for (uint32_t i = 0; i < aligner->members->count; i++) {
-		if (i == first || !aligner->rings[i].count)
+	for (uint32_t i = 0; i < aligner->count; i++) {
+		if (i == first || !find_shared(aligner, first, i))
 			continue;
 		others++;
-		if (jumps(aligner, first, i)) {
+		settle_splits(aligner);
+		if (next_step(aligner, 0) < aligner->shared_count && !runs_backwards(&aligner->clocks[i])) {
 			jumping++;
 			another = i;
 		}
@@ -184,43 +238,59 @@ static uint32_t reference_of(const struct aligner *aligner)
 	return 2 * jumping > others ? another : first;
 }
 
-/* The one of those that are done which has most rings in common with the member; itself: none has any. */
-static uint32_t nearest(const struct aligner *aligner, uint32_t member)
+/* With the aligned log that has most rings in common with it. False: none has any. */
+static bool align_with_nearest(struct aligner *aligner, uint32_t index, bool uses_splits)
 {
-	uint32_t best = member, most = 0;
+	uint32_t best = index, most = 0;
 
-	for (uint32_t i = 0; i < aligner->members->count; i++) {
-		uint32_t common = aligner->done[i] ? find_shared(aligner, i, member, aligner->shared) : 0;
+	for (uint32_t i = 0; i < aligner->count; i++) {
+		uint32_t common = aligner->clocks[i].stretches ? find_shared(aligner, i, index) : 0;
 
-		if (common > most) {
-			most = common;
-			best = i;
-		}
+		common = uses_splits && aligner->clocks[i].stretches ? aligner->shared_count : common;
+		best = common > most ? i : best;
+		most = common > most ? common : most;
 	}
-	return best;
+	if (!most)
+		return false;
+	(void)find_shared(aligner, best, index);
+	align(aligner, index);
+	aligner->clocks[best].stretch_count += !aligner->clocks[best].stretch_count;
+	return true;
 }
 
-void clock_align(struct members *members)
+void clock_align(struct reading *reading, struct log_clock *clocks, uint32_t count, uint32_t first,
+		 struct clock_limits limits)
 {
-	struct reading *reading = &members->record->reading;
-	struct aligner aligner = {.members = members};
+	struct aligner aligner = {reading, limits, clocks, count, take(reading, count, sizeof *aligner.rings),
+				  NULL,    0};
+	size_t rings = 1;
 
-	aligner.rings = take(reading, members->count, sizeof *aligner.rings);
-	aligner.done = take(reading, members->count, sizeof *aligner.done);
-	aligner.shared = take(reading, members->list[longest(members)].count + 1u, sizeof *aligner.shared);
-	for (uint32_t i = 0; i < members->count; i++)
-		aligner.rings[i] = sorted_rings(reading, &members->list[i]);
-	aligner.done[reference_of(&aligner)] = true;
-	for (bool more = true; more;) {
-		more = false;
-		for (uint32_t i = 0; i < members->count; i++) {
-			uint32_t reference = aligner.done[i] ? i : nearest(&aligner, i);
-
-			if (reference == i)
-				continue;
-			align(members, &members->list[i], aligner.shared,
-			      find_shared(&aligner, reference, i, aligner.shared));
-			aligner.done[i] = more = true;
-		}
+	aligner.limits.delay_ms = limits.delay_ms > JUMP_MS ? limits.delay_ms : JUMP_MS;
+	for (uint32_t i = 0; i < count; i++) {
+		aligner.rings[i] = sorted_rings(reading, &clocks[i]);
+		rings += aligner.rings[i].count;
 	}
+	aligner.shared = take(reading, rings, sizeof *aligner.shared);
+	clocks[reference_of(&aligner, first)].stretches = take(reading, 1, sizeof *clocks->stretches);
+	/* A split counts only after a round in which no common ring has aligned anything. */
+	for (uint32_t idle = 0; idle++ < 2;)
+		for (uint32_t i = 0; i < count; i++)
+			if (aligner.rings[i].count && !clocks[i].stretches &&
+			    align_with_nearest(&aligner, i, idle == 2))
+				idle = 0;
+}
+
+int64_t clock_shift_ms(const struct log_clock *clock, const struct fact *line)
+{
+	for (uint32_t i = clock->stretch_count; i-- > 1;) {
+		const struct fact *after = clock->facts[clock->stretches[i].from];
+		const struct fact *before = clock->facts[clock->stretches[i].from - 1];
+
+		/* Times recur after a step back. */
+		if (line->path == after->path && before->path == after->path && before->line != after->line
+			    ? (before->line < after->line ? line->line >= after->line : line->line <= after->line)
+			    : line->ms - before->ms > after->ms - line->ms)
+			return clock->stretches[i].shift_ms;
+	}
+	return clock->stretch_count ? clock->stretches[0].shift_ms : 0;
 }

@@ -11,12 +11,12 @@
 #include "sim/logs/log_clocks.h"
 #include "sim/logs/rings.h"
 
+#define SLIGHT_MS 300 /* a smaller difference between two clocks is not corrected */
+
 /* ---- whose log ---- */
 
-static uint32_t by_name(const struct log_source *source, const char *name, const struct known_node *known,
-			uint32_t count)
+static uint32_t by_name(const char *name, const struct scenario_node *known, uint32_t count)
 {
-	(void)source;
 	for (uint32_t i = 0; name && *name && i < count; i++) {
 		size_t size = known[i].name ? strlen(known[i].name) : 0;
 
@@ -143,12 +143,12 @@ static bool use_given_id(struct log_record *record)
 }
 
 static uint32_t told_id(const struct log_record *record, const struct log_source *source,
-			const struct known_node *known, uint32_t count)
+			const struct scenario_node *known, uint32_t count)
 {
 	uint32_t id = source->nodeid ? source->nodeid : shares_its_file(record, source) ? 0 : source->given_nodeid;
 
 	if (!id)
-		id = by_name(source, source->host, known, count);
+		id = by_name(source->host, known, count);
 
 	for (uint32_t i = 0; !id && i < source->count; i++) {
 		const struct fact *fact = &source->facts[i];
@@ -156,7 +156,7 @@ static uint32_t told_id(const struct log_record *record, const struct log_source
 		if (fact->kind == FACT_OWN_ID)
 			id = fact->nodeid;
 		else if (fact->kind == FACT_ADDRESS)
-			id = by_name(source, fact->words, known, count);
+			id = by_name(fact->words, known, count);
 	}
 	return id;
 }
@@ -195,7 +195,7 @@ static uint32_t id_of_host(const struct log_record *record, const struct log_sou
 }
 
 /* What the others are leaves less for those that are open. */
-void sources_identify(struct log_record *record, const struct known_node *known, uint32_t count)
+void sources_identify(struct log_record *record, const struct scenario_node *known, uint32_t count)
 {
 	bool more = true;
 
@@ -225,7 +225,7 @@ void sources_identify(struct log_record *record, const struct known_node *known,
 			record->sources[i].nodeid = id_of_host(record, &record->sources[i], false);
 }
 
-static void name_sources(struct log_record *record, const struct known_node *known, uint32_t count)
+static void name_sources(struct log_record *record, const struct scenario_node *known, uint32_t count)
 {
 	sources_identify(record, known, count);
 	for (uint32_t i = 0; i < record->count; i++)
@@ -238,15 +238,16 @@ static void name_sources(struct log_record *record, const struct known_node *kno
 
 /* ---- members ---- */
 
-static void check_known(struct log_record *record, const struct fact *fact, const struct ids *ids,
-			const struct known_node *known, uint32_t count)
+static void add_known(struct log_record *record, struct ids *all, const struct fact *fact, const struct ids *ids,
+		      const struct scenario_node *known, uint32_t count)
 {
-	for (uint32_t i = 0; count && i < ids->count; i++) {
+	for (uint32_t i = 0; i < ids->count; i++) {
 		uint32_t j = 0;
 
 		while (j < count && known[j].nodeid != ids->list[i])
 			j++;
-		if (j < count)
+		ids_add(record, all, ids->list[i]);
+		if (j < count || !count)
 			continue;
 		record->reading.path = fact->path;
 		mistake(&record->reading, (struct position){fact->line, 0},
@@ -254,7 +255,7 @@ static void check_known(struct log_record *record, const struct fact *fact, cons
 	}
 }
 
-static struct ids all_ids(struct log_record *record, const struct known_node *known, uint32_t known_count)
+static struct ids all_ids(struct log_record *record, const struct scenario_node *known, uint32_t known_count)
 {
 	struct ids all = {0};
 
@@ -264,8 +265,7 @@ static struct ids all_ids(struct log_record *record, const struct known_node *kn
 		struct log_source *source = &record->sources[i];
 		struct fact self = {.list = {1, &source->nodeid}, .path = source->path};
 
-		check_known(record, &self, &self.list, known, known_count);
-		ids_add(record, &all, source->nodeid);
+		add_known(record, &all, &self, &self.list, known, known_count);
 		for (uint32_t j = 0; j < source->count; j++) {
 			const struct fact *fact = &source->facts[j];
 
@@ -273,15 +273,9 @@ static struct ids all_ids(struct log_record *record, const struct known_node *kn
 				ids_add(record, &all, fact->nodeid);
 			if (fact->kind != FACT_RING && fact->kind != FACT_MEMBERS)
 				continue;
-			check_known(record, fact, &fact->list, known, known_count);
-			for (uint32_t k = 0; k < fact->list.count; k++)
-				ids_add(record, &all, fact->list.list[k]);
-			check_known(record, fact, &fact->left, known, known_count);
-			check_known(record, fact, &fact->joined, known, known_count);
-			for (uint32_t k = 0; k < fact->left.count; k++)
-				ids_add(record, &all, fact->left.list[k]);
-			for (uint32_t k = 0; k < fact->joined.count; k++)
-				ids_add(record, &all, fact->joined.list[k]);
+			add_known(record, &all, fact, &fact->list, known, known_count);
+			add_known(record, &all, fact, &fact->left, known, known_count);
+			add_known(record, &all, fact, &fact->joined, known, known_count);
 		}
 	}
 	return all;
@@ -341,7 +335,37 @@ static int64_t blur_of(const struct members *members)
 	return 1000;
 }
 
-void members_make(struct members *members, struct log_record *record, const struct known_node *known,
+static void shift_facts(struct member *member, const struct log_clock *clock)
+{
+	for (uint32_t i = 0, next = 0; clock->stretch_count && i < member->count; i++) {
+		next += next < clock->stretch_count && clock->stretches[next].from == i;
+		member->facts[i].ms += member->clock_ms = clock->stretches[next - 1].shift_ms;
+		if (i && member->facts[i].ms < member->facts[i - 1].ms)
+			member->facts[i].ms = member->facts[i - 1].ms;
+	}
+	member->has_clock_step = clock->stretch_count > 1;
+}
+
+/* To that of the longest log. A split alone shows a clock too roughly for a scenario. */
+static void align_members(struct members *members)
+{
+	struct reading *reading = &members->record->reading;
+	struct log_clock *clocks = take(reading, members->count, sizeof *clocks);
+	uint32_t longest = 0;
+
+	for (uint32_t i = 0; i < members->count; i++) {
+		clocks[i].facts = take(reading, members->list[i].count + 1u, sizeof(struct fact *));
+		for (; clocks[i].count < members->list[i].count; clocks[i].count++)
+			clocks[i].facts[clocks[i].count] = &members->list[i].facts[clocks[i].count];
+		longest = clocks[i].count > clocks[longest].count ? i : longest;
+	}
+	clock_align(reading, clocks, members->count, longest,
+		    (struct clock_limits){members->blur_ms ? members->blur_ms : SLIGHT_MS, 0, INT64_MAX, INT64_MAX});
+	for (uint32_t i = 0; i < members->count; i++)
+		shift_facts(&members->list[i], &clocks[i]);
+}
+
+void members_make(struct members *members, struct log_record *record, const struct scenario_node *known,
 		  uint32_t known_count)
 {
 	struct ids all;
@@ -358,7 +382,7 @@ void members_make(struct members *members, struct log_record *record, const stru
 		gather_names(members, &members->list[members->count]);
 	}
 	members->blur_ms = blur_of(members);
-	clock_align(members);
+	align_members(members);
 	for (uint32_t i = 0; i < members->count; i++)
 		for (uint32_t j = 0; j < members->list[i].count; j++) {
 			const struct fact *fact = &members->list[i].facts[j];

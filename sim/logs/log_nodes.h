@@ -3,6 +3,7 @@
 #define SIM_LOGS_LOG_NODES_H
 
 #include "sim/logs/fact.h"
+#include "sim/scenario/scenario.h"
 
 #define LOGS_BEGIN_MS (INT64_MIN / 4) /* before all times; differences of it fit */
 
@@ -24,7 +25,7 @@ struct member {
 	uint32_t nodeid;
 	bool has_log;
 	int64_t clock_ms; /* what its clock was corrected by, the last time */
-	uint32_t clock_jumps;
+	bool has_clock_step;
 	uint32_t count;
 	struct fact *facts;
 	uint32_t life_count, life_room;
@@ -42,16 +43,11 @@ struct members {
 	uint32_t token_ms, consensus_ms; /* in force, as a log said; 0: none did */
 };
 
-struct known_node { /* of a corosync.conf */
-	uint32_t nodeid;
-	const char *name; /* NULL: none */
-};
-
 /* Sets the nodeid of each source for which the logs or the configuration show it; after rings_finish(). */
-void sources_identify(struct log_record *record, const struct known_node *known, uint32_t count);
+void sources_identify(struct log_record *record, const struct scenario_node *known, uint32_t count);
 /* Who said what. known: of the configuration, if there is one; mistakes when a log cannot be told apart or names a node
  * that is not known. */
-void members_make(struct members *members, struct log_record *record, const struct known_node *known,
+void members_make(struct members *members, struct log_record *record, const struct scenario_node *known,
 		  uint32_t known_count);
 struct member *members_find(const struct members *members, uint32_t nodeid);
 /* When each of them was up. */

@@ -361,7 +361,7 @@ static void put_lacks(const struct skeleton_maker *maker, FILE *to)
 				"GUESS: there is no log of node %s: its history is inferred from the rings of the "
 				"other nodes.\n",
 				name);
-		if (member->clock_jumps)
+		if (member->has_clock_step)
 			fprintf(to,
 				"The clock of node %s jumped: its times are corrected using the rings that other "
 				"logs also contain.\n",

@@ -69,6 +69,7 @@ enum sign {
 	SIGN_OUT_OF_MEMORY,
 	SIGN_CONNECT_FAILED, /* of corosync-qdevice */
 	SIGN_SEGFAULT,
+	SIGN_ABORT,
 	SIGN_STATEFUL_MERGE,
 	SIGN_SLOW_HA_LOOP,
 	SIGN_NO_ADDRESS, /* corosync misses its own */

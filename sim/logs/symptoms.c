@@ -307,6 +307,8 @@ static const struct symptom_pattern {
 	{FROM_KERNEL, FACT_KILLED, "corosync[*segfault", SIGN_SEGFAULT},
 	{FROM_SYSTEMD, FACT_KILLED, "corosync.service*timed out. Killing", SIGN_STOP_HANGS},
 	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited*/SEGV", SIGN_SEGFAULT},
+	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited*/ABRT", SIGN_ABORT},
+	{FROM_COROSYNC, FACT_KILLED, "^corosync: *: Assertion*failed", SIGN_ABORT},
 	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited, code=killed", 0},
 	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited, code=dumped", 0},
 	{FROM_SYSTEMD, FACT_ENDED, "corosync.service: Main process exited, code=exited", 0},

@@ -32,7 +32,19 @@ static const char *const *const trouble_words =
 /* Pacemaker logs these as notices. */
 static const char *const *const agent_output = LIST("error output [", ":stderr [");
 
-/* What a healthy cluster logs at every start, and lines that only continue another. */
+/* What a healthy cluster logs at every start or stop, below the level of a warning. */
+static const char *const *const expected = LIST(
+	"built-in features:", "Service engine loaded:", "Service engine unloaded:", "server name: ",
+	"withdrawing server sockets", "Configuring link ", "Configured link number", "totemknet initialized",
+	"kronosnet crypto initialized", "Initializing transmit/receive security", "crypto_nss.so has been loaded",
+	"crypto_openssl.so has been loaded", "Global data MTU changed", "MTU manually set to",
+	"Watchdog not enabled by", "missing a recovery key", "no resources configured", "]: Starting Corosync",
+	"]: Started Corosync", "]: Starting corosync.service", "]: Started corosync.service", "]: Starting Pacemaker",
+	"]: Started Pacemaker", "]: Started pacemaker.service", "Additional logging available in",
+	"successfully started and accepting", "Connecting to corosync cluster", "update cluster info",
+	"starting data syncronisation", "received all states", "all data is up to date");
+
+/* Harmless warnings of every start, and lines that only continue another. */
 static const char *const *const routine =
 	LIST("[WD ", "RLIMIT_MEMLOCK", "has no active", "downlist left_list", "pmtud: This can be caused",
 	     "No on-disk digest", "Input I_DC_TIMEOUT", "Input I_ELECTION_DC", "warning: No quorum", "Blind faith",
@@ -181,6 +193,8 @@ static bool is_from_cluster(const char *line, const struct log_entry *entry)
 {
 	const char *slash = strrchr(entry->source, '/'), *name = slash ? slash + 1 : entry->source;
 
+	if (!*entry->source && log_entry_is_unit_status(line))
+		return true;
 	if (strcmp(entry->source, "kernel") == 0)
 		return strstr(entry->text, "drbd") || strstr(entry->text, "dlm: ") || strstr(entry->text, "fs2: ") ||
 		       strstr(entry->text, "o2net: ");
@@ -193,6 +207,11 @@ static bool is_from_cluster(const char *line, const struct log_entry *entry)
 	       strstr(name, "fence_");
 }
 
+bool warning_names_unit(const char *line)
+{
+	return has_word_of(line, unit_words);
+}
+
 bool warning_parse(const char *line, const struct log_entry *entry, const struct fact *fact,
 		   struct log_warning *warning)
 {
@@ -202,8 +221,9 @@ bool warning_parse(const char *line, const struct log_entry *entry, const struct
 	const char *agent = find_agent(line, entry);
 	const char *message = entry->tag ? entry->tag : entry->text ? entry->text : line;
 	enum level level;
+	const bool is_from_agent_or_cluster = agent || is_from_cluster(line, entry);
 
-	if (!may_stay_unexplained(fact) || !(agent || is_from_cluster(line, entry)))
+	if (!is_from_agent_or_cluster && (!fact->kind || fact->kind == FACT_STATUS))
 		return false;
 	if (agent && agent != entry->program) {
 		message = agent + strcspn(agent, " \t");
@@ -211,13 +231,15 @@ bool warning_parse(const char *line, const struct log_entry *entry, const struct
 		message = entry->program ? entry->program : message; /* the level, behind the time */
 	}
 	level = find_level(line, &message);
-	if (fact->kind == FACT_CHANGE && level < LEVEL_WARNING)
+	if (level < LEVEL_WARNING &&
+	    (fact->kind == FACT_CHANGE || !may_stay_unexplained(fact) || !is_from_agent_or_cluster))
 		return false;
 	*warning = (struct log_warning){.fact.words = message,
 					.weight = weights[level],
 					.shape = shape_of(message),
 					.has_level = level != LEVEL_NOT_SHOWN,
-					.is_recognized = fact->kind != FACT_NONE};
+					.is_recognized = fact->kind != FACT_NONE,
+					.is_symptom = !may_stay_unexplained(fact)};
 	for (size_t i = 0; agent && i < agent_size(agent); i++)
 		warning->shape = hash_more(warning->shape, (unsigned char)agent[i]);
 	return true;
@@ -228,7 +250,11 @@ void warning_weigh(const char *line, struct log_warning *warning)
 	const char *message = warning->fact.words;
 
 	warning->is_aftermath = warning->weight >= WEIGHT_NOTICE && contains_any(message, aftermath);
-	if (warning->weight == WEIGHT_ROUTINE || contains_any(line, routine))
+	if (warning->weight < WEIGHT_WARNING && contains_any(line, expected))
+		warning->weight = WEIGHT_EXPECTED;
+	else if (log_entry_is_unit_status(line))
+		warning->weight = WEIGHT_NOTABLE;
+	else if (warning->weight == WEIGHT_ROUTINE || contains_any(line, routine))
 		warning->weight = WEIGHT_ROUTINE;
 	else if (warning->weight >= WEIGHT_WARNING)
 		return;

@@ -10,6 +10,7 @@ from harness.tests.cli.log_lines import (ALLEGEDLY, BOOT, CARD, CONF, COROSYNC_2
                                          RETRANSMITS, SAME_RING, SBD_DISK, START, STOPS_2, STOPS_3, TOKEN, VOTES, down, half, later, log, report, ring,
                                          stops, up)
 
+ABORT = "systemd[1]: corosync.service: Main process exited, code=dumped, status=6/ABRT"
 ORDINARY = "pvestatd[7]: status update time (5 seconds)"
 PVE_LOSS = (18, "pmxcfs[5]: [status] notice: node lost quorum")
 STOP_FAILS = [(2, "pengine[90]: warning: Processing failed stop of ip on db3: unknown error"), (2, "pengine[90]: warning: Node db3 will be fenced: ip failed")]
@@ -276,6 +277,10 @@ CLAIMS = {
     "a stall before the watchdog": (log("db1", (1, "pve-ha-lrm[8]: loop take too long (47 seconds)"),
                                         (9, "kernel: INFO: task txg_sync:712 blocked for more than 120 seconds."),
                                         (50, "watchdog-mux[4]: client watchdog expired")), ["held up", "suspect the stall"], ["whole log"]),
+    "an abort after a start without the address": (log("db1", (1, START), (2, "[TOTEM ] The network interface is down."), (30, ABORT)),
+                                                   ["started before its address existed, and aborted"], ["killed, or crashed"]),
+    "an abort long after the address was lost": (log("db1", (1, START), (90, "[TOTEM ] The network interface is down."), (300, ABORT)),
+                                                 ["corosync on db1 aborted"], ["started before"]),
     "a segmentation fault": (log("db1", (1, "systemd[1]: corosync.service: Main process exited, code=killed, status=11/SEGV")), ["segmentation fault"], []),
     "HANA's secondary is behind": (log("db1", (1, "SAPHana(db)[7]: INFO: DEC: secondary with sync status FAILED ==> EXCLUDE")) +
                                    "\n* hana_prd_sync_state   : SFAIL\n", ["does not promote"], ["Incident 2"]),
@@ -569,7 +574,7 @@ CLAIMS |= {
                                           ["refused its configuration"], ["address of a link"]),
     "a pause without memory": (log("db3", (16, "kernel: Out of memory: Killed process 44 (kvm)"), *PAUSE), ["ran out of memory"], ["does not say why"]),
     "sbd during a shutdown": (log("db1", (1, "sbd[6]: warning: pcmk health check: UNHEALTHY"), (2, "[SERV  ] Unloading all Corosync service engines.")),
-                              ["cannot tell"], []),
+                              ["cannot tell", "paste.txt:1:"], []),
     "killed by a peer": (log("db2", (1, "[CFG   ] Killed by node 1: dlm_controld")), ["at the request of a node"], []),
     "an offline node": ("Online: [ db1 ]\nOFFLINE: [ db2 ]\n", ["shows db2 as offline"], []),
     "one peer is off, and one link is down": (LINKS.format(0, "connected", 1, "disconnected") + "nodeid: 3: disconnected\n",

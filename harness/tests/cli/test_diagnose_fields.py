@@ -58,9 +58,8 @@ def test_an_unknown_error_is_neither_refused_nor_no_trouble(diagnose, line):
 
 
 @pytest.mark.parametrize("line", [
-    "sshd[7]: error: something new", "su(pam_unix)[7]: error: something new", "systemd[1]: usbdisk.service: Failed with result 'exit-code'.",
-    "pmxcfs[5]: [dcdb] crit: cpg_initialize failed: 2"])
-def test_other_programs_and_known_lines_are_not_quoted(diagnose, line):
+    "sshd[7]: error: something new", "su(pam_unix)[7]: error: something new", "systemd[1]: usbdisk.service: Failed with result 'exit-code'."])
+def test_other_programs_are_not_quoted(diagnose, line):
     diagnosis = diagnose(log("db1", (1, line), *ring(5, "1.9", "1 2", " joined: 2"), (5, QUORUM)))
     assert (diagnosis["incidents"], diagnosis["quotes"]) == ([], [])
 

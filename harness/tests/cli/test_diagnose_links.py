@@ -11,11 +11,18 @@ def fails(second, *peers, seconds=3):
     return [*(down(second, peer, 1) for peer in peers), *(up(second + seconds, peer, 1) for peer in peers)]
 
 
+def best(second, link):
+    return second, f"[KNET  ] host: host: 2 (passive) best link: {link} (pri: 1)"
+
+
 TRANSIENT = ring(18, "1.49", "1 2 3", " joined: 2 3 left: 2 3 4", "2 3 4")
 ALONE = {host: [down(11, peer) for peer in (1, 2, 3) if peer != host] + [(14, TOKEN), *ring(18, f"{host}.d", str(host), f" left: {left}", left)]
          for host, left in ((2, "1 3"), (3, "1 2"))}
 
 CASES = {
+    "traffic returns to the link": (log("db1", down(1, 2, 1), best(1, 0), best(46, 1)), ["went down for 45 s"], ["came up again"]),
+    "the best link when none works": (log("db1", down(1, 2), best(1, 1), down(40, 2, 1), best(40, 0)), ["came up again"], ["link 0 to node 2 come up"]),
+    "the best link at a start": (log("db1", down(1, 2), best(1, 1), (40, START), best(40, 0)), ["came up again"], ["come up"]),
     "two peers at different times": (log("db1", *fails(1, 2), *fails(100, 3, seconds=30)),
                                      ["between db1 and node 2 went down for 3 s", "between db1 and node 3 went down for 30 s"], ["of db1 flaps"]),
     "one peer fails, another flaps": (log("db1", *fails(1, 2), *fails(100, 3), *fails(200, 3)),

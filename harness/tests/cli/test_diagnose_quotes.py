@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from harness.support import ROOT, need, votesim
-from harness.tests.cli.log_lines import NEEDS_QUORUM, PLANS, QUORUM, log
+from harness.tests.cli import test_diagnose_claims
+from harness.tests.cli.log_lines import NEEDS_QUORUM, NO_COROSYNC, PLANS, QUORUM, START, log, ring
 
 EXCERPTS = Path(ROOT, "harness/tests/cli/excerpts")
 CONTROLD = "pacemaker-controld[92]: "
@@ -57,6 +58,65 @@ def test_the_least_routine_line_is_quoted_first_and_verbatim(diagnose, name, rec
 def test_cluster_software_agents_and_units_are_quoted_at_any_level(diagnose, line):
     assert quotes(diagnose(line + "\n")) == [f"  a.log:1: {line}"]
     assert [quote["text"] for quote in diagnose(line + "\n", "--format", "json")["quotes"]] == [line]
+
+
+SERIOUS = re.compile(r"(?:(?:pacemaker\S*|pengine|crmd|stonith-ng|sbd|pmxcfs)\[\d+\]: +(?:\[\w+\] )?(?:warning|error|crit):| corosync (?:warning|error|crit)) +(.*)")
+
+
+def shape(text):
+    """Repeats that differ only in numbers are quoted once."""
+    return " ".join(word for word in re.findall(r"[a-zA-Z0-9]+", text.partition("|")[0]) if word.isalpha())
+
+
+def assert_nothing_is_lost(program, path):
+    """Returns the number of lines that it has checked."""
+    report = json.loads(votesim(program, "diagnose", "--format", "json", path).stdout)
+    shown = {shape(line["text"]) for lines in [report["quotes"], *(one["evidence"] + one["quotes"] for one in report["incidents"])] for line in lines}
+    serious = [found for file in (path.glob("*.log") if path.is_dir() else [path]) for found in SERIOUS.findall(file.read_text())]
+    assert [line for line in set(serious) if not any(shape(re.sub(r"^\[.*?\]", "", line)) in text for text in shown)] == []
+    return len(serious)
+
+
+def test_each_warning_or_error_of_the_stored_logs_is_cited_or_quoted(program, tmp_path):
+    stored = sorted({path.parent for path in Path(ROOT, "harness/tests/data/logs").rglob("*.log")} | set(EXCERPTS.glob("*.log")))
+    assert sum(assert_nothing_is_lost(program, path) for path in stored) > 100
+
+
+def test_so_is_each_of_the_logs_that_test_the_claims(program, tmp_path):
+    checked = 0
+    for text, *_ in test_diagnose_claims.CLAIMS.values():
+        if SERIOUS.search(text):
+            (tmp_path / "a.log").write_text(text)
+            checked += assert_nothing_is_lost(program, tmp_path / "a.log")
+    assert checked > 50
+
+
+def test_a_recognized_error_outside_any_incident_is_quoted(diagnose):
+    lost = "pacemaker-attrd[93]: crit: Lost connection to cluster layer, shutting down"
+    report = diagnose(log("db1", (1, "[MAIN  ] Node was shut down by a signal"), (1, lost)))
+    assert quotes(report)[0].endswith(lost) and "cannot tell" not in report and "does not know" not in report
+
+
+def test_the_errors_of_a_boot_are_quoted_but_no_incident(diagnose):
+    report = diagnose(log("db1", (1, NO_COROSYNC), (2, START), *ring(3, "1.9", "1 2", " joined: 2"), (3, QUORUM)), "--format", "json")
+    assert report["incidents"] == [] and [quote["line"] for quote in report["quotes"]] == [1]
+
+
+@pytest.mark.parametrize("unit, enabled, active, quoted", [
+    ("pacemaker", "disabled; preset: disabled", "inactive (dead)", [1, 2, 3]),
+    ("sbd", "enabled; preset: disabled", "failed (Result: exit-code) since Tue 2026-04-07 11:00:01 UTC; 2min ago", [1, 3]),
+    ("corosync", "enabled; preset: disabled", "active (running)", []),
+    ("cups", "disabled; preset: disabled", "inactive (dead)", []),
+])
+def test_the_status_of_a_cluster_unit_that_does_not_run_is_quoted(diagnose, unit, enabled, active, quoted):
+    status = f"* {unit}.service - A daemon\n     Loaded: loaded (/usr/lib/systemd/system/{unit}.service; {enabled})\n     Active: {active}\n"
+    assert [quote["line"] for quote in diagnose(status + log("db1", (1, START)), "--format", "json")["quotes"]] == quoted
+
+
+def test_the_lines_of_every_start_are_counted_and_not_quoted(diagnose):
+    report = diagnose(log("db1", (1, "systemd[1]: Started Corosync Cluster Engine."), (1, "[QB    ] server name: quorum"), (1, "[TOTEM ] Configuring link 1"),
+                          (1, "[SERV  ] Service engine loaded: corosync profile loading service [4]")))
+    assert "cannot explain" not in report and "recognized 4 of 4 lines" in report and "Routine lines, as of every start or stop: 4" in report
 
 
 def test_a_quote_stays_text(program, tmp_path, diagnose):

@@ -234,9 +234,13 @@ def test_a_processor_that_failed_was_not_stopped(program, tmp_path, after, done)
     assert f"- {done}\n" in told and "- stop: 2" not in told
 
 
-def test_every_scenario_holds(program, tmp_path):
+SEEDS = pytest.mark.parametrize("seeds", [range(40), pytest.param(range(40, 150), marks=pytest.mark.full("many seeds"))], ids=["few", "many"])
+
+
+@SEEDS
+def test_every_scenario_holds(program, tmp_path, seeds):
     """Stories in each form, from all logs and from some, with and without corosync.conf. With everything at hand nothing is left open."""
-    for seed in range(150):
+    for seed in seeds:
         source = random.Random(seed)
         story, form, conf = source.choice(STORIES), source.choice(FORMS), source.random() < 0.5
         logs = written(story, form, tmp_path)
@@ -460,9 +464,10 @@ def broken(lines: list[bytes], source: random.Random) -> bytes:
     return b"".join(lines)
 
 
-def test_broken_logs_give_a_scenario_or_one_message(program, tmp_path):
+@SEEDS
+def test_broken_logs_give_a_scenario_or_one_message(program, tmp_path, seeds):
     made = refused = 0
-    for seed in range(150):
+    for seed in seeds:
         source = random.Random(seed)
         story = source.choice([name for name in STORIES if name not in ("two", "long")])
         paths = []
@@ -482,7 +487,7 @@ def test_broken_logs_give_a_scenario_or_one_message(program, tmp_path):
         (tmp_path / "made.yaml").write_text(done.stdout)
         checked = votesim(program, "check", str(tmp_path / "made.yaml"))
         assert checked.returncode == 0, (seed, checked.stderr)
-    assert made > 50 and refused > 0
+    assert made > len(seeds) // 3 and refused > 0
 
 
 # ---- live ----

@@ -213,6 +213,7 @@ VARIANT(KILLED_BY_PEER, CRASH, CERTAIN, "corosync on {who} exited at the request
 	"dlm_controld or an administrator evicts it")
 VARIANT(SEGFAULT, CRASH, CERTAIN, "corosync on {who} crashed with a segmentation fault")
 VARIANT(STOP_HANGS, CRASH, CERTAIN, "corosync on {who} did not stop in time, and was killed by systemd")
+VARIANT(ABORTED, CRASH, CERTAIN, "corosync on {who} [started before its address existed, and {?n}]aborted")
 VARIANT(KILLED, CRASH, CERTAIN, "corosync on {who} was killed, or crashed")
 VARIANT(LARGE_PACKETS_LOST, MTU, LIKELY, "the network dropped large packets: the MTU of the path from {node} to "
 	"[{peer}|node {n}] is smaller than that of the interfaces", .doubt = "Heavy packet loss gives the same "
@@ -538,7 +539,7 @@ VARIANT(DEVICE_NOT_STARTED, UNKNOWN, GUESS, "{node} failed to start corosync-qde
 VARIANT(COROSYNC_NOT_STARTED, UNKNOWN, GUESS, "{node} failed to start corosync", .doubt = WHOLE_JOURNAL)
 VARIANT(RESTARTED, UNKNOWN, GUESS, "{node} " NO_STOP, .doubt = WHOLE_JOURNAL)
 VARIANT(UNKNOWN_MESSAGE, UNKNOWN, GUESS,
-	"{node} logged a warning or error that votesim does not know[, {n} times{?n}]: \"{name}\"",
+	"{node} logged a warning or error that votesim [cannot explain{?m}|does not know][, {n} times{?n}]: \"{name}\"",
 	.doubt = "Such a line may be harmless, or state the cause. The whole journal of each node, from two minutes "
 	"before, may show more.")
 VARIANT(CARD_HANG, NETWORK, CERTAIN, "a network card of {node} stopped sending", .doubt = WHOLE_JOURNAL)

@@ -45,6 +45,7 @@ static bool condition_holds(const struct rendering *r, const char *field)
 		bool holds;
 	} conditions[] = {
 		{"n", r->claim->n},
+		{"m", r->claim->m},
 		{"several", r->claim->nodes.count > 1},
 		{"timed", !timeline->lacks_times},
 		{"conf", timeline->conf},

@@ -87,9 +87,6 @@ static bool explain_by_own_end(const struct departure *departure, struct inciden
 	} else if ((end = find_end(departure, node, KIND(FACT_KILLED), SLACK_MS)) &&
 		   end->ms < departure->begin_ms + departure->timeline->token_ms) {
 		conclude_kill(incident, end);
-		/* The kernel and systemd both log it. */
-		EACH_EVENT(departure->timeline, killed, KIND(FACT_KILLED), node, end->ms - SLACK_MS, end->ms)
-			incident_cite(incident, killed);
 		explain_events(departure->timeline, KIND(FACT_ENDED), node, end->ms, end->ms + SLACK_MS);
 	} else if ((end = find_end(departure, node, KIND(FACT_ENDED), SLACK_MS))) {
 		CLAIM(incident, VARIANT_EXITED, .node = node);

@@ -34,7 +34,7 @@ static const char *shifted_time(struct diagnosis *diagnosis, const char *text, i
 static const char *time_of_event(struct diagnosis *diagnosis, const struct log_event *event)
 {
 	const struct log_time *time = &event->fact->time;
-	int64_t shift_ms = time->is_uptime ? 0 : event->node->clock_ms;
+	int64_t shift_ms = time->is_uptime ? 0 : event->ms - event->fact->ms;
 
 	if (*time->text)
 		return shifted_time(diagnosis, time->text, shift_ms);
@@ -287,6 +287,20 @@ static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, cons
 		doc_item(section, DOC_PLAIN, "-", "%s", text.prevention.texts[i]);
 }
 
+static const char *clock_note(struct diagnosis *diagnosis, const struct log_clock *clock)
+{
+	const int64_t ms = clock->stretch_count ? clock->stretches[0].shift_ms : 0;
+
+	if (diagnosis->timeline.has_uptimes || (!ms && clock->stretch_count < 2))
+		return "";
+	return diagnosis_text(
+		diagnosis, " Its clock seems to %s; all times but those of the evidence are corrected for that.",
+		clock->stretch_count > 1
+			? "have been stepped"
+			: diagnosis_text(diagnosis, "be %s %s", timeline_duration(&diagnosis->timeline, llabs(ms)),
+					 ms > 0 ? "behind" : "ahead"));
+}
+
 static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident_notes *remarks)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -307,12 +321,7 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 				 : timeline->conf
 					 ? " Neither it nor corosync.conf shows its node id: write ID=LOG."
 					 : " It does not show its node id: pass --conf FILE, or write ID=LOG.",
-				 node->clock_ms ? diagnosis_text(diagnosis,
-								 " Its clock seems to be %s %s; all times but "
-								 "those of the evidence are corrected for that.",
-								 timeline_duration(timeline, llabs(node->clock_ms)),
-								 node->clock_ms > 0 ? "behind" : "ahead")
-						: "");
+				 clock_note(diagnosis, &node->clock));
 	}
 	if (timeline->count && timeline->events[timeline->count - 1].fact->kind == FACT_STATUS)
 		doc_item(section, DOC_PLAIN, "-", "The output of status commands, which shows one moment.");
@@ -320,7 +329,10 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 		doc_item(section, DOC_PLAIN, "-",
 			 has_unknown_id ? "No log could be matched to %s." : "No log of %s was recognized.",
 			 timeline_labels(timeline, &without_log));
-	if (timeline->record->warnings && !timeline->count)
+	if (diagnosis->routine_count)
+		doc_item(section, DOC_PLAIN, "-", "Routine lines, as of every start or stop: %u.",
+			 diagnosis->routine_count);
+	else if (timeline->record->warnings && !timeline->count)
 		doc_item(section, DOC_PLAIN, "-", "Only messages that votesim does not know.");
 	if (timeline->is_corosync2)
 		doc_item(section, DOC_PLAIN, "-", "These are logs of corosync 2%s.",
@@ -358,8 +370,7 @@ struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct in
 	const uint32_t factor = is_long ? LONG_FACTOR : 1, summarized = add_summary(doc, diagnosis, ranked);
 	const uint32_t detailed = is_long ? INCIDENTS_LISTED_MAX : summarized;
 	/* Routine lines must not push the incidents out of sight. */
-	const bool quotes_first =
-		diagnosis->quotes.count && diagnosis->quotes.list->warning->weight >= WEIGHT_NOTABLE;
+	const bool quotes_first = diagnosis->quotes.count && diagnosis->quotes.list->relevance == QUOTE_MAY_BE_CAUSE;
 	bool has_caution = false;
 
 	if (quotes_first)

@@ -293,7 +293,7 @@ void note_distant_log(struct diagnosis *diagnosis, struct incident_notes *remark
 
 	for (uint32_t i = 0; i < timeline->node_count && !timeline->lacks_times && diagnosis->count > 1; i++) {
 		const struct log_node *node = &timeline->nodes[i];
-		int64_t ms = node->path && !node->is_aligned && node->first_ms != NO_TIME
+		int64_t ms = node->path && !node->clock.stretch_count && node->first_ms != NO_TIME
 				     ? distance_ms(timeline, node)
 				     : 0;
 

@@ -15,7 +15,7 @@ struct quote {
 	const struct log_warning *warning;
 	struct incident *incident; /* NULL: it stands on its own */
 	uint32_t count, number;    /* of its repeats; in the order read */
-	bool is_late;              /* it follows that incident */
+	enum { QUOTE_MAY_BE_CAUSE, QUOTE_LATE, QUOTE_CONSEQUENCE, QUOTE_ROUTINE } relevance;
 };
 
 struct quotes {
@@ -65,6 +65,7 @@ struct diagnosis {
 	struct log_timeline timeline;
 	uint32_t count;
 	struct incident *first, *latest; /* latest: the one that was added last */
+	uint32_t routine_count;          /* of the lines of every start or stop, which are not quoted */
 	struct quotes quotes;            /* that belong to no incident, the least routine first */
 };
 

@@ -8,6 +8,7 @@
 #define RETRANSMITS_MIN 3u
 #define STANDARD_MTU 1500u
 #define SYNC_MS (2 * SECOND_MS)
+#define START_MS (10 * MINUTE_MS)
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
 #define STUCK_MS (10 * SECOND_MS) /* a lossy path delivers a message much sooner */
 #define NS_PER_MS 1000000
@@ -74,18 +75,30 @@ bool explain_by_pause(struct incident *incident, const struct log_node *node, in
 
 void conclude_kill(struct incident *incident, const struct log_event *killed)
 {
+	const struct log_timeline *timeline = incident->timeline;
+	const struct log_event *boot =
+		node_state(timeline, STATE_RUNNING, killed->node, killed->ms - START_MS, killed->ms);
+	struct log_event *no_address = NULL;
 	uint32_t sign = 0;
 
-	EACH_EVENT(incident->timeline, event, KIND(FACT_KILLED), killed->node, killed->ms - SYNC_MS,
-		   killed->ms + SYNC_MS)
+	/* The kernel, corosync and systemd each log it. */
+	EACH_EVENT(timeline, event, KIND(FACT_KILLED), killed->node, killed->ms - SYNC_MS, killed->ms + SYNC_MS) {
 		sign = sign ? sign : event->fact->detail;
+		incident_cite(incident, event);
+	}
+	if (boot && sign == SIGN_ABORT)
+		no_address = timeline_nearest(
+			timeline,
+			(struct event_query){KIND(FACT_NIC_DOWN), killed->node, boot->ms, boot->ms + SYNC_MS},
+			SIGN_NO_ADDRESS, boot->ms);
 	CLAIM(incident,
 	      sign == SIGN_OUT_OF_MEMORY    ? VARIANT_OUT_OF_MEMORY
 	      : sign == SIGN_KILLED_BY_PEER ? VARIANT_KILLED_BY_PEER
 	      : sign == SIGN_SEGFAULT       ? VARIANT_SEGFAULT
+	      : sign == SIGN_ABORT          ? VARIANT_ABORTED
 	      : sign == SIGN_STOP_HANGS     ? VARIANT_STOP_HANGS
 					    : VARIANT_KILLED,
-	      .node = killed->node);
+	      .node = killed->node, .n = incident_cite(incident, no_address) != NULL);
 }
 
 void note_quorum_losses(struct incident *incident, int64_t from_ms, int64_t to_ms)

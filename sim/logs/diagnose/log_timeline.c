@@ -134,6 +134,37 @@ static void infer_pauses(struct log_source *source)
 	}
 }
 
+/* knet names a best link also when none works: as one goes down, and at a start. */
+static bool has_failure_nearby(const struct log_source *source, const struct fact *best)
+{
+	for (int step = -1; step <= 1; step += 2)
+		for (int64_t i = best - source->facts, left = DUPLICATES_LOOKBACK;
+		     left-- && i >= 0 && i < source->count && llabs(source->facts[i].ms - best->ms) < SECOND_MS;
+		     i += step)
+			if (source->facts[i].nodeid == best->nodeid &&
+			    KIND(source->facts[i].kind) & (KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE)))
+				return true;
+	return false;
+}
+
+/* Traffic that has left a failed link, and returns to it, shows that it is up, also if the line "is up" is missing. */
+static void infer_link_return(struct log_source *source, struct fact *down)
+{
+	bool has_moved = false;
+
+	for (struct fact *fact = down + 1; fact < source->facts + source->count && fact - down < SCAN_MAX; fact++) {
+		const bool is_same = fact->nodeid == down->nodeid && fact->number == down->number;
+
+		if (KIND(fact->kind) & (KINDS_START | KIND(FACT_STOPPING) | (is_same ? KINDS_LINK : 0)))
+			return;
+		if (fact->kind == FACT_BEST_LINK && is_same && has_moved && !has_failure_nearby(source, fact)) {
+			fact->kind = FACT_LINK_UP;
+			return;
+		}
+		has_moved |= fact->kind == FACT_BEST_LINK && fact->nodeid == down->nodeid && !is_same;
+	}
+}
+
 static bool is_member_row(const struct fact *fact)
 {
 	return fact->nodeid && (fact->detail == STATUS_LOCAL_NAME || fact->detail == STATUS_MEMBER);
@@ -160,21 +191,21 @@ static void identify_sources(struct log_timeline *timeline)
 	const struct conf *file = timeline->conf ? timeline->conf->conf : NULL;
 	/* Without ids in the file, corosync 2 derives them from the addresses. */
 	uint32_t count = file && file->node_count && !file->ids_made_up ? timeline->conf->node_count : 0;
-	struct known_node *known = take(&record->reading, count, sizeof *known);
+	const struct scenario_node *known = count ? timeline->conf->nodes : NULL;
 
-	for (uint32_t i = 0; i < count; i++) {
-		const char *name = timeline->conf->nodes[i].name;
-
-		known[i] = (struct known_node){timeline->conf->nodes[i].nodeid, name};
+	for (uint32_t i = 0; i < count; i++)
 		timeline_add_node(timeline, known[i].nodeid,
-				  name ? record_printable(record, name, strlen(name)) : NULL);
-	}
+				  known[i].name ? record_printable(record, known[i].name, strlen(known[i].name))
+						: NULL);
 	timeline_complete_merged_rings(record);
 	for (uint32_t i = 0; i < record->count; i++) {
 		qsort(record->sources[i].facts, record->sources[i].count, sizeof(struct fact), compare_facts);
 		rings_finish(record, &record->sources[i]);
 		timeline_drop_transient_changes(record, &record->sources[i]);
 		infer_pauses(&record->sources[i]);
+		for (uint32_t k = 0; k < record->sources[i].count; k++)
+			if (record->sources[i].facts[k].kind == FACT_LINK_DOWN)
+				infer_link_return(&record->sources[i], &record->sources[i].facts[k]);
 	}
 	timeline_complete_split_rings(record);
 	sources_identify(record, known, count);

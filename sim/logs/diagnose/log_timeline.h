@@ -2,7 +2,7 @@
 #ifndef SIM_LOGS_DIAGNOSE_LOG_TIMELINE_H
 #define SIM_LOGS_DIAGNOSE_LOG_TIMELINE_H
 
-#include "sim/logs/fact.h"
+#include "sim/logs/log_clocks.h"
 #include "sim/logs/statement.h"
 #include "sim/scenario/scenario.h"
 
@@ -19,9 +19,8 @@ struct log_node {
 	const char *alias; /* NULL, or a second name: the configuration, the host and Pacemaker need not agree */
 	const char *path;  /* of its first log; NULL: it has none */
 	int64_t first_ms, last_ms;
-	int64_t clock_ms;     /* by which its times were corrected */
+	struct log_clock clock;
 	uint64_t kinds;       /* of the facts in its log, which show how that was filtered */
-	bool is_aligned;      /* its rings show how its clock relates to that of another log */
 	bool has_status;      /* the output of a status command shows its corosync running */
 	uint64_t quorate_seq; /* of the latest quorate ring in which such output lists it beside others; 0: none */
 	const struct fact *total_votes; /* the last line of such output with them; NULL: there is none */

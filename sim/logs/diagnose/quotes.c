@@ -1,4 +1,4 @@
-/* Quotes the lines that no pattern explains: a warning beside the incident that is nearest in time, others on their own. */
+/* Quotes the lines that no incident cites: a warning beside the incident that is nearest in time, others on their own. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,12 +24,27 @@ static struct log_node *host_of(const struct log_timeline *timeline, const struc
 	return node;
 }
 
-static bool is_cited(const struct log_timeline *timeline, const struct log_event *line)
+/* The same message may be cited from another file of its node. */
+static bool is_cited(const struct log_timeline *timeline, const struct quote *quote)
 {
-	EACH_EVENT(timeline, event, KINDS_ALL, line->node, line->ms - SECOND_MS, line->ms + SECOND_MS)
-		if (event->incident && event->fact->line == line->fact->line && event->fact->path == line->fact->path)
+	const struct log_event *line = &quote->event;
+	const int64_t slack_ms = timeline->lacks_times || timeline->has_uptimes ? NO_TIME / 2 : SECOND_MS;
+
+	EACH_EVENT(timeline, event, KINDS_ALL, NULL, line->ms - slack_ms, line->ms + slack_ms)
+		if (event->incident &&
+		    ((event->fact->line == line->fact->line && event->fact->path == line->fact->path) ||
+		     (event->node == line->node && strstr(quote->warning->line, event->fact->words))))
 			return true;
 	return false;
+}
+
+/* A finder has passed it over. An error still counts, unless corosync was up afterwards, as after those of a boot. */
+static bool is_harmless(const struct log_timeline *timeline, const struct quote *quote)
+{
+	return quote->warning->is_symptom &&
+	       (quote->warning->weight < WEIGHT_ERROR ||
+		first_event(timeline, KIND(FACT_RING) | KIND(FACT_MEMBERS) | KINDS_QUORUM, quote->event.node,
+			    quote->event.ms - SECOND_MS, NO_TIME));
 }
 
 /* The line belongs to the next evidence, unless it directly follows some, or none comes soon. */
@@ -46,7 +61,10 @@ static void find_incident(const struct log_timeline *timeline, struct quote *quo
 		after = before;
 	for (quote->incident = after ? after->incident : NULL; quote->incident && quote->incident->shown_by;)
 		quote->incident = quote->incident->shown_by;
-	quote->is_late = after && ms > after->incident->event->ms + SAME_MOMENT_MS;
+	if (after && (quote->warning->is_aftermath || quote->warning->is_symptom))
+		quote->relevance = QUOTE_CONSEQUENCE;
+	else if (after && ms > after->incident->event->ms + SAME_MOMENT_MS)
+		quote->relevance = QUOTE_LATE;
 }
 
 static int compare_incidents_of(const struct quote *a, const struct quote *b)
@@ -88,8 +106,8 @@ static int compare_by_weight(const void *one, const void *other)
 
 	if (a->incident != b->incident)
 		return compare_incidents_of(a, b);
-	if (a->is_late != b->is_late)
-		return ORDER(a->is_late, b->is_late);
+	if (a->relevance != b->relevance)
+		return ORDER(a->relevance, b->relevance);
 	if (weight != b->warning->weight)
 		return ORDER(b->warning->weight, weight);
 	if (!a->incident && a->count != b->count &&
@@ -121,14 +139,22 @@ void find_quotes(struct diagnosis *diagnosis)
 	for (const struct log_warning *warning = timeline->record->warnings; warning; warning = warning->next) {
 		struct log_node *node = host_of(timeline, warning);
 
-		all[count] = (struct quote){.event = {&warning->fact, node, .ms = warning->fact.ms + node->clock_ms},
-					    .warning = warning,
-					    .count = warning->count,
-					    .number = timeline->record->warning_count - count};
+		all[count] = (struct quote){
+			.event = {&warning->fact, node,
+				  .ms = warning->fact.ms + clock_shift_ms(&node->clock, &warning->fact)},
+			.warning = warning,
+			.count = warning->count,
+			.number = timeline->record->warning_count - count};
 		if (warning->weight >= WEIGHT_SUSPECT)
 			find_incident(timeline, &all[count]);
-		count += !(all[count].incident && warning->is_aftermath) &&
-			 !(warning->is_recognized && is_cited(timeline, &all[count].event));
+		if (warning->weight < WEIGHT_NOTABLE)
+			all[count].relevance = QUOTE_ROUTINE;
+		else if (!all[count].incident && is_harmless(timeline, &all[count]))
+			all[count].relevance = QUOTE_CONSEQUENCE;
+		if (warning->weight == WEIGHT_EXPECTED)
+			diagnosis->routine_count += warning->count;
+		else
+			count += !(warning->is_recognized && is_cited(timeline, &all[count]));
 	}
 	count = fold_repeats(all, count);
 	qsort(all, count, sizeof *all, compare_by_weight);
@@ -137,9 +163,9 @@ void find_quotes(struct diagnosis *diagnosis)
 
 		quotes->list = quotes->count++ ? quotes->list : quote;
 	}
-	if (diagnosis->first || !count || all->warning->weight < WEIGHT_SUSPECT)
+	if (diagnosis->first || !count || all->warning->weight < WEIGHT_SUSPECT || all->relevance)
 		return;
 	diagnosis->first = incident_open_at(diagnosis, &all->event);
 	CLAIM(diagnosis->first, VARIANT_UNKNOWN_MESSAGE, .node = all->event.node, .name = all->event.fact->words,
-	      .n = all->count > 1 ? all->count : 0);
+	      .n = all->count > 1 ? all->count : 0, .m = all->warning->is_symptom);
 }

@@ -4,13 +4,11 @@
 #include <time.h>
 
 #include "sim/logs/diagnose/timeline_steps.h"
-#include "sim/logs/rings.h"
 
 #define SPLIT_TOLERANCE_MS (10 * SECOND_MS)
 #define BOOT_MS (10 * MINUTE_MS) /* until a machine that boots logs about its cluster */
 #define DAY_MS (86400 * SECOND_MS)
 #define QUOTED_LINES_MAX 8u
-#define UPTIME_RINGS_MAX 16u
 
 /* The time within a leap year, as stamp_read() returns it for a date without a year. */
 static int64_t without_year(int64_t ms)
@@ -144,140 +142,49 @@ static void unify_times(struct log_timeline *timeline)
 	}
 }
 
-typedef bool ring_relation(const struct log_event *one, const struct log_event *other);
-
-static bool is_same_ring(const struct log_event *one, const struct log_event *other)
+static int by_order(const void *one, const void *other)
 {
-	return one->fact->seq && one->fact->seq == other->fact->seq && one->fact->nodeid == other->fact->nodeid;
+	const struct fact *a = *(const struct fact *const *)one, *b = *(const struct fact *const *)other;
+
+	return a->order != b->order ? (a->order > b->order) - (a->order < b->order) : (a > b) - (a < b);
 }
 
-/* The two sides form their rings at about the same time. */
-static bool is_same_split(const struct log_event *one, const struct log_event *other)
+/* Only a node's single file shows the order in which its lines were written. Several are merged by time. */
+static struct log_clock *collect_clocks(const struct log_timeline *timeline)
 {
-	return one->fact->seq && one->fact->seq == other->fact->seq &&
-	       ids_have(&one->fact->left, other->fact->nodeid) && ids_have(&other->fact->left, one->fact->nodeid);
-}
+	struct reading *reading = &timeline->record->reading;
+	struct log_clock *clocks = take(reading, timeline->node_count, sizeof *clocks);
+	uint32_t *counts = take(reading, timeline->node_count, sizeof *counts);
+	bool *has_other_file = take(reading, timeline->node_count, sizeof *has_other_file);
 
-/* A node that was paused forms its ring later by that much. */
-static bool is_split_without_pause(const struct log_timeline *timeline, const struct log_event *one,
-				   const struct log_event *other)
-{
-	const struct log_event *later = one->ms > other->ms ? one : other;
-	const struct event_query pauses = {KINDS_PAUSE, later->node, later->ms - 2 * MINUTE_MS,
-					   later->ms + CLOCK_TOLERANCE_MS};
-
-	return is_same_split(one, other) && !timeline_first(timeline, pauses);
-}
-
-static const struct log_event *ring_elsewhere(const struct log_timeline *timeline, const struct log_event *ring,
-					      const struct log_node *reference, bool is_split)
-{
-	const struct log_event *nearest = NULL;
-
-	EACH_EVENT(timeline, other, KIND(FACT_RING), reference, ring->ms - DAY_MS, ring->ms + DAY_MS)
-		if ((is_split ? is_split_without_pause(timeline, other, ring) : is_same_ring(other, ring)) &&
-		    (!nearest || llabs(other->ms - ring->ms) < llabs(nearest->ms - ring->ms)))
-			nearest = other;
-	return nearest;
-}
-
-/* On a lossy path, one member may install a ring seconds after another. Other rings then show that the clocks agree. */
-static bool may_be_delay(const struct log_timeline *timeline, int64_t ms)
-{
-	return ms && llabs(ms) <= (int64_t)timeline->token_ms + timeline->consensus_ms;
-}
-
-static void find_clocks(struct log_timeline *timeline, struct log_node *reference, bool is_split)
-{
-	/* One side of a split may need another round of timeouts. */
-	const int64_t tolerance_ms =
-		is_split ? SPLIT_TOLERANCE_MS + timeline->token_ms + timeline->consensus_ms : CLOCK_TOLERANCE_MS;
-	uint8_t *tries = take(&timeline->record->reading, timeline->node_count, 1);
-
-	for (uint32_t i = timeline->count; i-- > 0;) {
-		const struct log_event *event = &timeline->events[i], *same;
-		struct log_node *node = event->node;
-		uint8_t *tried = &tries[node - timeline->nodes];
-
-		if (event->fact->kind != FACT_RING || node == reference || *tried == UINT8_MAX ||
-		    (node->is_aligned && (is_split || !may_be_delay(timeline, node->clock_ms))))
-			continue;
-		++*tried;
-		if (!(same = ring_elsewhere(timeline, event, reference, is_split)))
-			continue;
-		if (llabs(same->ms - event->ms) <= tolerance_ms)
-			node->clock_ms = 0;
-		else if (!node->is_aligned)
-			node->clock_ms = same->ms - event->ms;
-		node->is_aligned = reference->is_aligned = true;
-	}
-}
-
-/*
- * All members install a ring at the same moment, which shows how their clocks differ from that of the first log.
- * Excerpts of one failure often have no ring in common, but only the two sides of a split.
- */
-static void align_clocks(struct log_timeline *timeline)
-{
-	const struct log_event *first = first_event(timeline, KIND(FACT_RING), NULL, -NO_TIME, NO_TIME);
-
-	if (!first || timeline->lacks_times)
-		return;
-	find_clocks(timeline, first->node, false);
-	find_clocks(timeline, first->node, true);
 	for (uint32_t i = 0; i < timeline->count; i++)
-		if (timeline->events[i].fact->kind != FACT_STATUS)
-			timeline->events[i].ms += timeline->events[i].node->clock_ms;
-}
+		counts[timeline->events[i].node - timeline->nodes]++;
+	for (const struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++) {
+		const ptrdiff_t node = event->node - timeline->nodes;
 
-/* A ring of `node`, and in `same` that of `reference`. NULL: there is none. */
-static const struct log_event *ring_in_common(const struct log_timeline *timeline, const struct log_node *node,
-					      const struct log_node *reference, ring_relation *is_same,
-					      const struct log_event **same)
-{
-	const struct event_query own = {KIND(FACT_RING), node, -NO_TIME, NO_TIME};
-	const struct event_query others = {KIND(FACT_RING), reference, -NO_TIME, NO_TIME};
-	const struct log_event *ring = timeline_first(timeline, own);
-
-	for (uint32_t tries = 0; ring && tries < UPTIME_RINGS_MAX;
-	     tries++, ring = timeline_next(timeline, ring, own)) {
-		const struct log_event *other = timeline_first(timeline, others);
-
-		while (other && !is_same(ring, other))
-			other = timeline_next(timeline, other, others);
-		if (other) {
-			*same = other;
-			return ring;
-		}
+		if (event->fact->kind == FACT_STATUS)
+			continue;
+		if (!clocks[node].facts)
+			clocks[node].facts = take(reading, counts[node], sizeof(struct fact *));
+		clocks[node].facts[clocks[node].count++] = event->fact;
+		has_other_file[node] |= event->fact->path != clocks[node].facts[0]->path;
 	}
-	return NULL;
+	for (uint32_t i = 0; i < timeline->node_count; i++)
+		if (clocks[i].count && !has_other_file[i])
+			qsort(clocks[i].facts, clocks[i].count, sizeof(struct fact *), by_order);
+	return clocks;
 }
 
 /* Without a ring in common, logs presumably begin together. The time that a reboot took is never known. */
-static void align_uptimes(struct log_timeline *timeline)
+static void guess_uptime(struct log_timeline *timeline, struct log_clock *clock)
 {
-	int64_t *shifts_ms = take(&timeline->record->reading, timeline->node_count, sizeof *shifts_ms);
-	const struct log_event *first = timeline->events;
-	bool has_reboot = false;
-
 	for (uint32_t i = 0; i < timeline->record->count; i++)
-		has_reboot |= timeline->record->sources[i].shift_ms != 0;
-	for (uint32_t i = 0; i < timeline->node_count; i++) {
-		const struct log_node *node = &timeline->nodes[i];
-		const struct log_event *same = first, *own;
-
-		if (!node->path || node == first->node)
-			continue;
-		own = ring_in_common(timeline, node, first->node, is_same_ring, &same);
-		own = own ? own : ring_in_common(timeline, node, first->node, is_same_split, &same);
-		timeline->is_order_guessed |= !own || has_reboot;
-		for (uint32_t k = 0; !own && k < timeline->count; k++)
-			own = timeline->events[k].node == node ? &timeline->events[k] : NULL;
-		shifts_ms[i] = own ? same->ms - own->ms : 0;
-	}
-	for (uint32_t i = 0; i < timeline->count; i++)
-		if (timeline->events[i].fact->kind != FACT_STATUS)
-			timeline->events[i].ms += shifts_ms[timeline->events[i].node - timeline->nodes];
+		timeline->is_order_guessed |= timeline->record->sources[i].shift_ms != 0;
+	if (clock->stretch_count)
+		return;
+	timeline->is_order_guessed = true;
+	clock->stretches = take(&timeline->record->reading, clock->stretch_count = 1, sizeof *clock->stretches);
+	clock->stretches->shift_ms = timeline->events->ms - clock->facts[0]->ms;
 }
 
 void timeline_unify_times(struct log_timeline *timeline)
@@ -292,8 +199,26 @@ void timeline_unify_times(struct log_timeline *timeline)
 
 void timeline_align_clocks(struct log_timeline *timeline)
 {
-	if (timeline->has_uptimes && timeline->count)
-		align_uptimes(timeline);
-	else
-		align_clocks(timeline);
+	const struct log_event *first =
+		first_event(timeline, timeline->has_uptimes ? KINDS_ALL : KIND(FACT_RING), NULL, -NO_TIME, NO_TIME);
+	/* On a lossy path, or on one side of a split, a ring may need another round of timeouts. */
+	const int64_t round_ms = (int64_t)timeline->token_ms + timeline->consensus_ms;
+	const struct clock_limits of_dates = {CLOCK_TOLERANCE_MS, round_ms + 1, SPLIT_TOLERANCE_MS + round_ms,
+					      DAY_MS};
+	const struct clock_limits of_uptimes = {0, round_ms + 1, 0, INT64_MAX};
+	struct log_clock *clocks;
+
+	if (!first || (timeline->lacks_times && !timeline->has_uptimes))
+		return;
+	clocks = collect_clocks(timeline);
+	clock_align(&timeline->record->reading, clocks, timeline->node_count,
+		    (uint32_t)(first->node - timeline->nodes), timeline->has_uptimes ? of_uptimes : of_dates);
+	for (uint32_t i = 0; i < timeline->node_count; i++) {
+		if (timeline->has_uptimes && clocks[i].count && &timeline->nodes[i] != first->node)
+			guess_uptime(timeline, &clocks[i]);
+		timeline->nodes[i].clock = clocks[i];
+	}
+	for (struct log_event *event = timeline->events; event < timeline->events + timeline->count; event++)
+		if (event->fact->kind != FACT_STATUS)
+			event->ms += clock_shift_ms(&event->node->clock, event->fact);
 }

@@ -61,6 +61,7 @@ static const struct entry_row {
 	{KIND(FACT_OLD_CONFIG), 0, NULL, "{node} found its corosync.conf outdated, and exited"},
 	{KIND(FACT_BAD_CONFIG), 0, NULL, "{node} refused its configuration"},
 	{KIND(FACT_NO_RING), 0, NULL, "{node} could not form a ring"},
+	{KIND(FACT_KILLED), SIGN_ABORT, NULL, "{node} lost its corosync, which aborted"},
 	{KIND(FACT_KILLED), 0, NULL, "{node} lost its corosync, which was killed or crashed"},
 	{KIND(FACT_DEVICE_LOST), 0, NULL, "{node} had no contact with the quorum device"},
 	{KIND(FACT_MACHINE_BOOT), 0, is_only_boot, "{node} booted"},
