@@ -119,6 +119,7 @@ class Cluster:
         self.nodes = tuple(range(1, len(config.votes) + 1))
         self.has_qnetd = config.algorithm == "lms" or (config.algorithm == "ffsplit" and set(config.votes) == {1})
         self.results: dict[str, list[Event]] = {}
+        self.reports: dict[tuple[str, ...], str] = {}
 
     def changed(self, config: Config) -> "Cluster":
         return Cluster(self.program, self.directory, config)
@@ -131,7 +132,9 @@ class Cluster:
         return votesim(self.program, *arguments, cwd=self.directory).stdout
 
     def explore(self, *options: str) -> str:
-        return self.call(self.config, "explore", "corosync.conf", "--for", self.config.software, "--ways", "0", *options)
+        if options not in self.reports:
+            self.reports[options] = self.call(self.config, "explore", "corosync.conf", "--for", self.config.software, "--ways", "0", *options)
+        return self.reports[options]
 
     def text(self) -> str:
         return " ".join(self.explore("--depth", "1").split())

@@ -100,12 +100,12 @@ def test_the_scheduler_starts_what_was_rewritten(tool, tmp_path, text, running):
         assert re.search(rf"(\* {resource}\t.*|\[{resource}\].*\n.*){re.escape(where)}", after), after
 
 
-@pytest.fixture(scope="module")
-def baseline(tool, tmp_path_factory) -> dict[str, str]:
-    """tool_cib's output for OLD, by part."""
+@pytest.fixture(scope="module", params=[pytest.param(NEW, id="new"), pytest.param(OLD, id="old", marks=pytest.mark.full("an upgrade of the schema"))])
+def baseline(tool, tmp_path_factory, request) -> tuple[str, dict[str, str]]:
+    """A CIB, and tool_cib's output for it by part."""
     path = tmp_path_factory.mktemp("cib") / "as-it-is.xml"
-    path.write_text(OLD)
-    return {part: run_tool(tool, part, path) for part in ("services", "agents")}
+    path.write_text(request.param)
+    return request.param, {part: run_tool(tool, part, path) for part in ("services", "agents")}
 
 
 @pytest.mark.parametrize("saved", [
@@ -118,8 +118,8 @@ def baseline(tool, tmp_path_factory) -> dict[str, str]:
     lambda text: text.replace(" ", "\n ").encode(),
 ], ids=["windows", "mark", "powershell", "terminal", "one-line", "quotes", "an-attribute-a-line"])
 def test_encoding_and_layout_do_not_matter(tool, baseline, tmp_path, saved):
-    (tmp_path / "saved.xml").write_bytes(saved(OLD))
-    for part, text in baseline.items():
+    (tmp_path / "saved.xml").write_bytes(saved(baseline[0]))
+    for part, text in baseline[1].items():
         assert run_tool(tool, part, tmp_path / "saved.xml") == text != ""
 
 

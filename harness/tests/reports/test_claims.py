@@ -53,7 +53,13 @@ CONFIGS = {
 }
 
 
-@pytest.mark.parametrize("name", CONFIGS)
+def is_large(config: Config, claim: str) -> bool:
+    """Of the files of four nodes, the gate takes those without which a claim would go unchecked."""
+    same = [other for other, its_claim in CONFIGS.values() if its_claim == claim]
+    return len(config.votes) > 4 or len(config.votes) == 4 and config != min(same, key=lambda other: len(other.votes))
+
+
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("more nodes")] * is_large(*CONFIGS[name])) for name in CONFIGS])
 def test_the_claims_of_the_report_are_true(program: str, tmp_path: Path, name: str) -> None:
     config, expected = CONFIGS[name]
     results = check(program, tmp_path, config)

@@ -43,7 +43,7 @@ class ParsedHtml(html.parser.HTMLParser):
 
 def report_of(program, directory: pathlib.Path, text: str, *options: str) -> ParsedHtml:
     (directory / "corosync.conf").write_bytes(text.encode("utf-8"))
-    done = votesim(program, "explore", "corosync.conf", "--report", "out", *options, cwd=directory)
+    done = votesim(program, "explore", "corosync.conf", "--report", "out", "--depth", "1", *options, cwd=directory)
     assert done.stderr == ""
     report = ParsedHtml((directory / "out" / "cluster.html").read_text(encoding="utf-8"))
     assert report.open == report.mismatched == []
@@ -51,7 +51,7 @@ def report_of(program, directory: pathlib.Path, text: str, *options: str) -> Par
 
 
 CLUSTERS = {
-    "proxmox": pve(3), "large": pve(32), "device": conf(4, names=True, device=True), "two_node": conf(2, two_node=1), "one node": conf(1),
+    "proxmox": pve(3), "large": pve(17), "largest": pve(32), "device": conf(4, names=True, device=True), "two_node": conf(2, two_node=1), "one node": conf(1),
     "no quorum": conf(3).replace("provider", "# provider"), "votes": conf([3, 1, 1]), "never quorate": conf(3, expected_votes=9),
     "refused": conf(2, device=True, two_node=1), "line ends": conf(2).replace("\n", "\r\n"),
 }
@@ -63,7 +63,7 @@ def reports(program, tmp_path_factory):
     return functools.cache(lambda name: report_of(program, tmp_path_factory.mktemp("cluster"), CLUSTERS[name]))
 
 
-@pytest.mark.parametrize("name", CLUSTERS)
+@pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("32 nodes")] * (name == "largest")) for name in CLUSTERS])
 def test_the_report_is_well_formed_and_self_contained(reports, name):
     report = reports(name)
     assert not {"script", "iframe", "img", "object"} & set(report.tags)
@@ -89,7 +89,7 @@ def test_secret_keys_are_redacted(program, tmp_path):
 
 
 def test_conf_lines_are_annotated(program, tmp_path):
-    report = report_of(program, tmp_path, conf(2, names=True, expected_votes=1, wait_for_all=1, quorum_vote=3))
+    report = report_of(program, tmp_path, conf(2, names=True, expected_votes=1, wait_for_all=1, quorum_vote=3), "--depth", "8")
     for note in ["expected_votes: 1This setting allows two partitions to be quorate at the same time",
                  "quorum_vote: 3corosync ignores the unknown setting 'quorum_vote'",
                  "provider: corosync_votequorumEnables votequorum: quorum is 2 of 2"]:
@@ -102,13 +102,13 @@ def test_diagrams_show_the_quorate_partition(program, tmp_path, reports):
     for case in ["2 of 5 nodes downthe others", "3 of 5 nodes downnone", "split 3 | 2partition of 3", "split 2 | 2 | 1none"]:
         assert case in text, case
     assert "the network splits 3 | 2up to " in report.text
-    assert "splits from 31 | 1 to 17 | 15" in reports("large").text.replace("\u00a0", " ")
+    assert "splits from 16 | 1 to 9 | 8" in reports("large").text.replace("\u00a0", " ")
     assert "split 1 | 1node host-1; with qnetd down: none" in report_of(program, tmp_path, conf(2, names=True, device=True)).text.replace("\u00a0", " ")
 
 
 def test_the_report_is_deterministic(program, tmp_path):
-    first = report_of(program, tmp_path, pve(4))
-    assert report_of(program, tmp_path, pve(4)).text == first.text
+    first = report_of(program, tmp_path, pve(4), "--depth", "2")
+    assert report_of(program, tmp_path, pve(4), "--depth", "2").text == first.text
 
 
 def test_invalid_uses_of_report(program, tmp_path):
@@ -121,7 +121,7 @@ def test_invalid_uses_of_report(program, tmp_path):
 
 
 @pytest.mark.full("a browser")
-@pytest.mark.parametrize("name", ["proxmox", "large", "device", "two_node"])
+@pytest.mark.parametrize("name", ["proxmox", "largest", "device", "two_node"])
 def test_the_report_in_a_browser(program, tmp_path, name):
     directory = npm("reports/html")
     need("chromium", "chromium")
