@@ -29,8 +29,8 @@ struct conf_asked {
 	uint32_t judged; /* versions whose word counts; others are asked to say what will come */
 
 	/* votequorum's */
-	enum vq_refusal refusal;
-	uint32_t notices; /* bit: enum vq_notice */
+	struct conf_refusal refusal; /* its words are NULL if there is none */
+	uint32_t notices;            /* bit: enum vq_notice */
 };
 
 /* ---- votequorum alone on the first node ---- */
@@ -93,11 +93,17 @@ static void ask_votequorum(struct conf_asked *asked)
 	struct vq_host host = {hear_message,   start_timer,  cancel_timer, notify,
 			       answer_getinfo, processed,    note_quorate, store_votes,
 			       hear_notice,    abort_daemon, NULL};
-	struct vq *vq = calloc(1, vq_size(&limits));
+	struct vq *vq = allocate(1, vq_size(&limits));
+	enum vq_refusal refusal;
 
-	host.scratch = calloc(limits.nodes + 1, sizeof(*host.scratch));
-	ALWAYS_GETS(vq != NULL && host.scratch != NULL);
-	asked->refusal = vq_start(vq, &limits, asked->conf.nodes[0].nodeid, &asked->conf.config, 0, &host, asked);
+	host.scratch = allocate(limits.nodes + 1, sizeof(*host.scratch));
+	refusal = vq_start(vq, &limits, asked->conf.nodes[0].nodeid, &asked->conf.config, 0, &host, asked);
+	if (refusal != VQ_ACCEPTED) {
+		const char *words = vq_refusal_message(refusal);
+
+		asked->refusal = (struct conf_refusal){asked->judged, start_line(&asked->conf, words), words,
+						       .instead = start_note(words), .at_start = true};
+	}
 	free(host.scratch);
 	free(vq);
 }
@@ -109,7 +115,7 @@ static bool is_refused(const struct conf_asked *asked)
 	for (uint32_t i = 0; i < asked->conf.refusal_count; i++)
 		if (asked->conf.refusals[i].versions & asked->judged)
 			return true;
-	return asked->refusal != VQ_ACCEPTED;
+	return asked->refusal.words != NULL;
 }
 
 static void put_line(FILE *to, uint32_t line, const char *text)
@@ -148,15 +154,13 @@ static void put_refusals(const struct conf_asked *asked)
 			put_refusal(asked, &asked->conf.refusals[i]);
 		starting &= ~asked->conf.refusals[i].versions;
 	}
-	if (asked->refusal != VQ_ACCEPTED) {
-		const char *words = vq_refusal_message(asked->refusal);
-		const uint32_t line = start_line(&asked->conf, words);
-
+	if (asked->refusal.words != NULL) {
 		put_printable_first(stderr, asked->path);
-		if (line != 0)
-			fprintf(stderr, ":%u", line);
-		fprintf(stderr, ": corosync does not start with this file: %s\n", words);
-		put_line(stderr, 0, start_advice(words));
+		if (asked->refusal.line != 0)
+			fprintf(stderr, ":%u", asked->refusal.line);
+		fprintf(stderr, ": corosync does not start with this file: %s\n", asked->refusal.words);
+		if (asked->refusal.instead != NULL)
+			put_line(stderr, 0, asked->refusal.instead);
 		put_line(stderr, 0, "corosync -t does not report this: votequorum detects it at startup");
 	} else if (starting != 0) {
 		fprintf(stderr, "  corosync %s start%s with it\n", corosync_names(starting),
@@ -248,14 +252,14 @@ static void put_remarks(const struct conf_asked *asked, FILE *to)
 	for (uint32_t i = 0; i < conf->remark_count; i++)
 		put_line(to, conf->remark[i].line, conf->remark[i].text);
 	if (conf->config.device_model != NULL && conf->device.refusal != NULL) {
-		fputs("  corosync-qdevice exits at startup, so the device never votes. Its error message:\n"
+		fputs("  corosync-qdevice exits at startup, so it never votes. Its error message:\n"
 		      "  ",
 		      to);
 		put_line(to, conf->device.refusal_line, conf->device.refusal);
-		if (start_advice(conf->device.refusal) != NULL)
-			put_line(to, 0, start_advice(conf->device.refusal));
+		if (start_note(conf->device.refusal) != NULL)
+			put_line(to, 0, start_note(conf->device.refusal));
 	}
-	for (uint32_t i = 1; i < VQ_NOTICE_COUNT && asked->refusal == VQ_ACCEPTED; i++)
+	for (uint32_t i = 1; i < VQ_NOTICE_COUNT && asked->refusal.words == NULL; i++)
 		if (asked->notices >> i & 1)
 			fprintf(to, "  corosync logs: %s\n", vq_notice_message((enum vq_notice)i));
 }
@@ -324,8 +328,9 @@ static void put_place(struct json *json, uint32_t line)
 static void put_json_refusals(struct json *json, const struct conf_asked *asked)
 {
 	json_open(json, "refusals", '[');
-	for (uint32_t i = 0; i < asked->conf.refusal_count; i++) {
-		const struct conf_refusal *refusal = &asked->conf.refusals[i];
+	for (uint32_t i = 0; i < asked->conf.refusal_count + (asked->refusal.words != NULL); i++) {
+		const struct conf_refusal *refusal =
+			i < asked->conf.refusal_count ? &asked->conf.refusals[i] : &asked->refusal;
 
 		json_open(json, NULL, '{');
 		put_versions(json, refusal->versions);
@@ -334,17 +339,6 @@ static void put_json_refusals(struct json *json, const struct conf_asked *asked)
 		json_text(json, "logged", refusal->logged);
 		json_text(json, "instead", refusal->instead);
 		json_bool(json, "at_start", refusal->at_start);
-		json_close(json, '}');
-	}
-	if (asked->refusal != VQ_ACCEPTED) {
-		const char *words = vq_refusal_message(asked->refusal);
-
-		json_open(json, NULL, '{');
-		put_versions(json, asked->judged);
-		put_place(json, start_line(&asked->conf, words));
-		json_text(json, "words", words);
-		json_text(json, "instead", start_advice(words));
-		json_bool(json, "at_start", true);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
@@ -416,19 +410,17 @@ static void add_diagnostics(const struct conf_asked *asked)
 				(struct position){refusal->line, 0}, problem, refusal->instead);
 		free(problem);
 	}
-	if (asked->refusal != VQ_ACCEPTED) {
-		const char *words = vq_refusal_message(asked->refusal);
-
+	if (asked->refusal.words != NULL)
 		diagnostics_add(diagnostics, true, "configuration", asked->path,
-				(struct position){start_line(conf, words), 0}, words, start_advice(words));
-	}
+				(struct position){asked->refusal.line, 0}, asked->refusal.words,
+				asked->refusal.instead);
 	for (uint32_t i = 0; i < conf->remark_count; i++)
 		diagnostics_add(diagnostics, false, "setting", asked->path,
 				(struct position){conf->remark[i].line, 0}, conf->remark[i].text, NULL);
 	if (conf->config.device_model != NULL && conf->device.refusal != NULL)
 		diagnostics_add(diagnostics, false, "setting", asked->path,
 				(struct position){conf->device.refusal_line, 0}, conf->device.refusal,
-				start_advice(conf->device.refusal));
+				start_note(conf->device.refusal));
 }
 
 static void ask_conf(void *context)

@@ -135,17 +135,17 @@ int cluster_file_read_for(const char *path, uint32_t versions, struct scenario_s
 
 static void tell_refusal(const char *path, const struct conf *conf, uint32_t nodeid, const char *refusal)
 {
-	const char *instead = start_advice(refusal);
+	const char *note = start_note(refusal);
 	const uint32_t line = start_line(conf, refusal);
 
 	put_printable_first(stderr, path);
+	if (line)
+		fprintf(stderr, ":%u", line);
 	fprintf(stderr, ": corosync would not start. Node %u would log:\n  ", nodeid);
 	put_printable(stderr, refusal);
 	fputc('\n', stderr);
-	if (instead && line)
-		fprintf(stderr, "What to do in line %u: %s\n", line, instead);
-	else if (instead)
-		fprintf(stderr, "What to do: %s\n", instead);
+	if (note)
+		fprintf(stderr, "  (%s)\n", note);
 }
 
 int cluster_file_starts(const char *path, const struct scenario *scenario)

@@ -59,7 +59,7 @@ struct explore_command {
 	const char *needs_real;          /* an option that was given, and works only with --real; NULL: none was */
 	struct known_ids known;
 	const struct scenario *cluster; /* with --against */
-	bool progress, has_start_defects, lists_json;
+	bool verbose, progress, has_start_defects, lists_json;
 	struct explore_pace pace;
 	struct services_command services;
 	char found[3][PATH_MAX];         /* path, other and the CIB, if directories were given */
@@ -109,6 +109,7 @@ static bool works_with_real(const struct option_given *given)
 	case OPTION_OUTPUT_FOLDER:
 	case OPTION_SEARCH_JOBS:
 	case OPTION_COROSYNC:
+	case OPTION_EXPLORE_VERBOSE:
 		return true;
 	default:
 		return false;
@@ -143,7 +144,11 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		return take_corosync(given, &command->versions);
 	case OPTION_KNOWN:
 		return take_known(given, &command->known);
+	case OPTION_EXPLORE_VERBOSE:
+		command->verbose = true;
+		return 0;
 	case OPTION_WAYS:
+		command->verbose = true;
 		command->ways_max = (uint32_t)given->number;
 		return 0;
 	case OPTION_DEPTH:
@@ -671,6 +676,8 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 		.folder = command->folder,
 		.other_path = name_of(command->other),
 		.json = command->format == FORMAT_JSON,
+		/* These options add to sections that the short report lacks. */
+		.verbose = command->verbose || command->folder || command->options.interleavings,
 		.ways_max = command->ways_max,
 		.report_folder = command->services.report_folder,
 		.software = command->software,

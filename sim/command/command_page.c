@@ -4,6 +4,7 @@
 #include "sim/command/command_page.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
@@ -120,8 +121,8 @@ static void write_web(void *ctx)
 	cluster_write_html(web->page, web->doc, web->file);
 }
 
-/* 0, or EXIT_USAGE, told. */
-static int write_report(const char *folder, const struct page *page, const struct doc_node *doc)
+/* 0, or EXIT_USAGE, told. Frees the document. */
+static int write_report(const char *folder, const struct page *page, struct doc_node *doc)
 {
 	struct web_file web = {page, doc, NULL};
 	char *path = text_format("%s/cluster.html", folder);
@@ -129,24 +130,9 @@ static int write_report(const char *folder, const struct page *page, const struc
 
 	web.file = output_open(path);
 	status = web.file ? output_write(web.file, path, write_web, &web) : cannot_write(path);
+	doc_free(doc);
 	free(path);
 	return status;
-}
-
-static uint32_t count_accepted(const struct page *page, const struct known_ids *known)
-{
-	const struct page_answer *const answers[] = {&page->answer, &page->unserved};
-	uint32_t count = 0;
-
-	for (size_t i = 0; i < sizeof answers / sizeof *answers; i++)
-		for (uint32_t k = 0; k < answers[i]->ways.count; k++) {
-			const struct way *way = &answers[i]->ways.ways[k];
-
-			count += way->rule != WAY_RULE_LOSS && way->defect && known_ids_accept(known, &way->verdict);
-		}
-	for (uint32_t i = 0; i < page->orders.count; i++)
-		count += known_ids_accept(known, &page->orders.all.findings[page->orders.found[i]].verdict);
-	return count;
 }
 
 static int status_of(const struct page *page, const struct known_ids *known)
@@ -155,40 +141,72 @@ static int status_of(const struct page *page, const struct known_ids *known)
 		return EXIT_USAGE;
 	if ((page->scenario->conf && !page->scenario->conf->has_quorum) || page_has_islands(page))
 		return EXIT_FAILED;
-	return page_count(page, true) > count_accepted(page, known) ? EXIT_FAILED : EXIT_HELD;
+	return page_count_defects(page, known) ? EXIT_FAILED : EXIT_HELD;
+}
+
+struct page_output {
+	const struct page_command *command;
+	struct page_look look;
+	size_t printed; /* bytes */
+};
+
+static void clear_progress(const struct page_command *command)
+{
+	if (command->options.progress)
+		fputs("\r\033[K", stderr);
+}
+
+/* Prints what this stage adds. A pipe gets all at once, so that a reader that leaves early stops no analysis. */
+static void print_stage(struct page_output *output, const struct page *page, enum page_stage stage)
+{
+	struct text_stream stream;
+	struct doc_node *doc;
+
+	clear_progress(output->command);
+	if (output->command->json || (stage != PAGE_COMPLETE && !output->look.is_live))
+		return;
+	output->look.stage = stage;
+	doc = page_document(page, &output->look);
+	doc_write_text(doc, wants_colour(1), text_open(&stream));
+	doc_free(doc);
+	ALWAYS(strlen(text_close(&stream)) >= output->printed);
+	fputs(stream.text + output->printed, stdout);
+	(void)fflush(stdout);
+	output->printed = strlen(stream.text);
+	free(stream.text);
+}
+
+static void survey_page(const struct page_command *command, const struct scenario *scenario, const char *path,
+			struct page *page)
+{
+	page_survey(page, scenario, path,
+		    command->software < SOFTWARE_COUNT ? command->software : software_of(scenario, path), false);
 }
 
 static int print_one(const struct page_command *command, const struct scenario *scenario, struct page *page)
 {
-	const struct page_look look = {command->ways_max};
+	const struct page_look whole = {.ways_max = command->ways_max};
+	const bool is_live = isatty(STDOUT_FILENO);
+	struct page_output output = {command, {command->ways_max, is_live, is_live && !command->verbose, 0}, 0};
 	struct page_files files = {.folder = command->folder};
-	struct doc_node *doc;
+	struct doc_node *web;
 	int status;
 
+	print_stage(&output, page, PAGE_SURVEYED);
+	page_search(page, &command->options);
+	print_stage(&output, page, PAGE_SEARCHED);
+	if (scenario->conf && !is_scenario_path(command->path))
+		recommendations_find(page, &command->options);
 	if (command->folder)
 		name_files(&files, scenario, page);
-	doc = page_document(page, &look);
-	if (!command->json) {
-		doc_write_text(doc, wants_colour(1), stdout);
-		(void)fflush(stdout);
-	}
+	print_stage(&output, page, PAGE_COMPLETE);
+	web = command->report_folder ? page_document(page, &whole) : NULL;
 	status = write_files(&files);
-	if (command->report_folder && write_report(command->report_folder, page, doc) != 0)
+	if (web && write_report(command->report_folder, page, web) != 0)
 		status = EXIT_USAGE;
-	doc_free(doc);
 	if (command->json) /* for programs: what is not there has no name */
 		page_json(page, stdout);
 	return status ? status : status_of(page, command->known);
-}
-
-static void make_page(const struct page_command *command, const struct scenario *scenario, const char *path,
-		      struct page *page)
-{
-	page_make_for(page, scenario, path,
-		      command->software < SOFTWARE_COUNT ? command->software : software_of(scenario, path),
-		      &command->options);
-	if (command->options.progress)
-		fputs("\r\033[K", stderr);
 }
 
 static int report_starved(void)
@@ -209,23 +227,22 @@ static void print_comparison(struct page *a, struct page *b, const struct page_l
 
 int command_page(const struct page_command *command, const struct scenario *scenario, const struct scenario *other)
 {
-	const struct page_look look = {command->ways_max};
+	const struct page_look look = {.ways_max = command->ways_max};
 	struct page page, other_page;
 	int status;
 
-	make_page(command, scenario, command->path, &page);
+	survey_page(command, scenario, command->path, &page);
 	if (!other) {
-		if (scenario->conf && !is_scenario_path(command->path))
-			recommendations_find(&page, &command->options);
-		if (command->options.progress)
-			fputs("\r\033[K", stderr);
 		status = print_one(command, scenario, &page);
 		if (page_starved(&page))
 			status = report_starved();
 		else if (page_stopped(&page))
 			fputs("votesim: interrupted; a smaller --depth N takes less time\n", stderr);
 	} else {
-		make_page(command, other, command->other_path, &other_page);
+		survey_page(command, other, command->other_path, &other_page);
+		page_search(&page, &command->options);
+		page_search(&other_page, &command->options);
+		clear_progress(command);
 		status = page.refusal || other_page.refusal ? EXIT_USAGE : EXIT_HELD;
 		if (page_starved(&page) || page_starved(&other_page))
 			status = report_starved();

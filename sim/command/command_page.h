@@ -16,6 +16,7 @@ struct page_command {
 	enum software software;        /* SOFTWARE_COUNT: the file tells */
 	const struct known_ids *known; /* these do not set the exit status; may be NULL */
 	bool json;
+	bool verbose;      /* the whole report, also in a terminal */
 	uint32_t ways_max; /* told of each kind; 0: all */
 	/* depth 0: as far as a budget goes; transitions_max and states_max 0: chosen by the number of nodes */
 	struct explore_options options;

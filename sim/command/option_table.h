@@ -222,6 +222,7 @@ OPTION(PAGE, "report", 0, TEXT("DIR"), 3, EXPLORE | SERVICES | DIAGNOSE,
 	"write the report as a self-contained HTML file in DIR")
 OPTION(FORMAT, "format", 0, ONE_OF("page|list|json"), 1, EXPLORE | SERVICES,
 	"the report as text (page), a list of violated rules, or the report as JSON")
+OPTION(EXPLORE_VERBOSE, "verbose", 'v', NOTHING, 5, EXPLORE | SERVICES, "print the whole report, also in a terminal")
 ALIAS(EXAMPLES, "examples", NUMBER("N", 0, UINT32_MAX), 4, EXPLORE)
 OPTION(WAYS, "ways", 0, NUMBER("N", 0, UINT32_MAX), 1, EXPLORE,
 	"show at most N examples of each failure mode (default 6, 0: all)")

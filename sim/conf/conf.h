@@ -176,10 +176,8 @@ struct conf_map conf_keys_of(struct reading *reading, const char *text, enum cor
 
 /* ---- a daemon that does not start with the file ---------------------------------- */
 
-/* By the words of its log, corosync's or corosync-qdevice's: a sentence or two; NULL: they are not known. */
-const char *start_advice(const char *words);
-/* What stands between its words and the advice, which begins with "What to do: ". */
-const char *start_advice_joint(const char *words);
+/* A fact that helps to read this message of corosync or corosync-qdevice, as a clause; NULL: there is none. */
+const char *start_note(const char *words);
 /* Which of votequorum's refusals the words have; VQ_ACCEPTED: none. */
 enum vq_refusal start_refusal(const char *words);
 /* The line that is to blame when votequorum says these words of the file; 0: none is. */

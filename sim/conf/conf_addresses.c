@@ -254,7 +254,7 @@ static void check_server(struct conf_file *file)
 			file->conf->has_server_on_node = true;
 			file->conf->server_node = node;
 			conf_warn(file, host->line,
-				  "qnetd runs on node %s. If that node fails, THE DEVICE'S VOTE IS LOST WITH IT. The "
+				  "qnetd runs on %s. If that node fails, THE DEVICE'S VOTE IS LOST WITH IT. The "
 				  "results for tolerance, splits and failover time allow for this; the rest assumes "
 				  "a separate machine.",
 				  file->conf->names[node] ? file->conf->names[node] : host->text);

@@ -733,7 +733,7 @@ static void refused_unexpectedly(const struct judge *judge)
 	for (uint32_t i = 0; i < check->node_count; i++)
 		is_up |= judge_node(judge, i)->up;
 	instead = judge->scenario->refusal && judge->scenario->conf ? judge->scenario->conf->refusals[0].instead
-								    : start_advice(check->refused_text);
+								    : start_note(check->refused_text);
 	*text = 0;
 	if (is_up)
 		say(text, "node " NODE_ID " does not start: ", judge->scenario->nodes[node].nodeid);
@@ -741,7 +741,7 @@ static void refused_unexpectedly(const struct judge *judge)
 		say(text, "no node starts: ");
 	say(text, "%s", check->refused_text);
 	if (instead)
-		say(text, "%sWhat to do: %s", start_advice_joint(check->refused_text), instead);
+		say(text, " (%s)", instead);
 	judge_note(judge, VERDICT_REMARK, check->step, "", text);
 	if ((!is_up || check->node_count == 1) && check->sees_only_refusals &&
 	    judge_warning(judge, &verdict, WARNING_NO_NODE_STARTED, judge_step(judge, check->step)->at)) {

@@ -389,7 +389,7 @@ void remark_ids(const char *words, uint8_t ids[512 / 8])
 
 void judge_remark(const struct judge *judge)
 {
-	const char *text = judge->seen->text, *instead = strstr(text, " ends: ") ? start_advice(text) : NULL;
+	const char *text = judge->seen->text, *instead = strstr(text, " ends: ") ? start_note(text) : NULL;
 	struct verdict verdict;
 	uint64_t number = 1;
 
@@ -402,7 +402,7 @@ void judge_remark(const struct judge *judge)
 	begin_verdict(judge, &verdict, VERDICT_REMARK, UINT32_MAX);
 	say_text(verdict.came, text);
 	if (instead)
-		say(verdict.came, "%sWhat to do: %s", start_advice_joint(text), instead);
+		say(verdict.came, " (%s)", instead);
 	remark_ids(verdict.came, verdict.came_ids);
 	judge_tell(judge, &verdict);
 }

@@ -222,6 +222,12 @@ def boot_needs_all(c: Cluster) -> bool:
     return c.boot_needs(len(c.nodes), len(c.nodes))
 
 
+@claim(r"(outage|is down), quorum (?:needs (?:only (one)|any (\d+)) node|DOES NOT RETURN)")
+def boots_with_any(c: Cluster, lead: str, one: str | None, count: str | None) -> bool:
+    c = c if lead == "outage" else c.unserved()
+    return c.boot_needs(int(count or 1), int(count or 1)) if one or count else not any(c.boots([c.nodes]))
+
+
 @claim(r"wait until (\d+) to (\d+) nodes are up")
 def boot_needs_between(c: Cluster, fewest: str, most: str) -> bool:
     return c.boot_needs(int(fewest), int(most))
@@ -328,7 +334,7 @@ def with_change(config: Config, change: str) -> Config:
     return replace(config, algorithm="ffsplit", device_votes=1) if "ffsplit" in change else config
 
 
-@claim(r"(?:Recommended change|\d\.) ((?:Remove|Set|Add) .*?) simulated effect before after (.*?split brain \w[\w ]+? (?:possible|not ruled out|none found))")
+@claim(r"(?:Recommended change|\d\.|instead:) ((?:Remove|Set|Add) .*?) simulated effect before after (.*?split brain \w[\w ]+? (?:possible|not ruled out|none found))")
 def recommendation(c: Cluster, change: str, effects: str) -> bool:
     after, count = c.changed(with_change(c.config, change)), r"(none|any \d+|all but one)(?: of \d+)?"
     tolerated = re.match(f"node failures tolerated {count} {count}", effects)

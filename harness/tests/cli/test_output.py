@@ -131,11 +131,11 @@ def test_an_escape_sequence_reaches_no_terminal(program, tmp_path):
 
 
 def test_a_cluster_that_does_not_start_is_told_once(program, tmp_path):
-    """With what to do, and without a word on each step that such nodes cannot take."""
+    """Without a word on each step that such nodes cannot take."""
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1, device: {model: net, votes: 1}}}\n"
                                      "steps:\n  - start: all\n  - crash: 1\n  - stop: 2\n")
     out = votesim(program, "run", "s.yaml", cwd=tmp_path).stdout
-    assert out.count("  note ") == 2 and out.count("no node starts: ") == out.count("[no-node-started]") == 1 and "What to do: Choose between two_node" in out
+    assert out.count("  note ") == 2 and out.count("no node starts: ") == out.count("[no-node-started]") == 1 and "two_node and quorum" in out
 
 
 def test_expected_votes_that_are_refused_are_told(program, tmp_path):
@@ -151,7 +151,7 @@ def test_devices_that_end_for_one_reason_are_told_once(program, tmp_path):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 4, quorum: {device: {model: net, votes: 3, net: {algorithm: ffsplit}}}, qnetd: true}\n"
                                      "steps:\n  - start: all\n")
     out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
-    assert out.count(" ends: ") == 1 and "What to do: Set votes: 1 in the device section." in out
+    assert out.count(" ends: ") == 1 and "quorum.device.votes configuration key is set to 1" in out
 
 
 @pytest.mark.parametrize("expected, remarks", [("", 1), ("\n    expect: {refused: {1: join timeout}}", 0)])

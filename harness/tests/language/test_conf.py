@@ -102,37 +102,38 @@ def test_votequorum_errors_are_reported_too(program, tmp_path):
 
 DEVICE = "device {;model: net;%snet {;host: 10.0.0.9;algorithm: ffsplit;};}"
 SETTINGS_THAT_EXCLUDE_EACH_OTHER = [
-    # quorum section, suggested fix, the section after the fix
-    ("two_node: 1;" + DEVICE % "votes: 1;", "Choose between two_node", DEVICE % "votes: 1;"),
-    ("last_man_standing: 1;" + DEVICE % "votes: 1;", "Choose between last_man_standing", DEVICE % "votes: 1;"),
-    ("auto_tie_breaker: 1;" + DEVICE % "votes: 1;", "Choose between auto_tie_breaker", DEVICE % "votes: 1;"),
-    ("allow_downscale: 1;" + DEVICE % "votes: 1;", "Choose between allow_downscale", DEVICE % "votes: 1;"),
-    ("expected_votes: 2;" + DEVICE % "", "state the device's votes too", DEVICE % "votes: 1;"),
-    ("expected_votes: 2;" + DEVICE % "votes: 3;", "Check expected_votes", DEVICE % "votes: 1;"),
+    # quorum section, a part of the error, the section without the setting in the line that it names
+    ("two_node: 1;" + DEVICE % "votes: 1;", "two_node and quorum device", DEVICE % "votes: 1;"),
+    ("last_man_standing: 1;" + DEVICE % "votes: 1;", "with last_man_standing", DEVICE % "votes: 1;"),
+    ("auto_tie_breaker: 1;" + DEVICE % "votes: 1;", "with auto_tie_breaker", DEVICE % "votes: 1;"),
+    ("allow_downscale: 1;" + DEVICE % "votes: 1;", "with allow_downscale", DEVICE % "votes: 1;"),
+    ("expected_votes: 2;" + DEVICE % "", "votes must be specified", DEVICE % "votes: 1;"),
+    ("expected_votes: 2;" + DEVICE % "votes: 3;", "expected_votes counts the votes of all nodes", DEVICE % "votes: 1;"),
 ]
 
 
 @pytest.mark.parametrize("quorum, message, instead", SETTINGS_THAT_EXCLUDE_EACH_OTHER)
 @pytest.mark.parametrize("command", ["check", "explore"])
-def test_the_suggested_fix_works(program, tmp_path, command, quorum, message, instead):
+def test_a_refusal_names_the_line_and_picks_no_setting(program, tmp_path, command, quorum, message, instead):
     """corosync's own message does not say which line to look at."""
     totem = "cluster_name: demo"
     (tmp_path / "corosync.conf").write_text(conf(totem, quorum=quorum))
     done = subprocess.run([program, command, "corosync.conf"], cwd=tmp_path, capture_output=True, text=True, check=False)
     output = done.stdout + done.stderr
     assert done.returncode == 2 and "configuration error: " in output
-    assert message in output and ("corosync.conf:19: " in output or "What to do in line 19: " in output), output
+    assert message in output and ("corosync.conf:19: " in output or "corosync.conf (line 19)" in output), output
+    assert "What to do" not in output and "Choose" not in output
     (tmp_path / "corosync.conf").write_text(conf(totem, quorum=instead))
     assert check(program, tmp_path, conf(totem, quorum=instead)).returncode == 0
     assert "exits at startup" not in check(program, tmp_path, conf(totem, quorum=instead)).stdout
 
 
 @pytest.mark.parametrize("net, message", [
-    ("algorithm: 50:50", "Unknown decision algorithm 50:50\n  Write algorithm: ffsplit or algorithm: lms.\n"),
-    ("keep_active_partition_tie_breaker: maybe", "tie_breaker value is not valid.\n  Write on or off.\n"),
-    ("connect_timeout: 5", "in range <1000,120000>\n  The unit is milliseconds: write 5000 for 5 s.\n"),
+    ("algorithm: 50:50", "Unknown decision algorithm 50:50\n  the algorithms are ffsplit, lms and 2nodelms\n"),
+    ("keep_active_partition_tie_breaker: maybe", "tie_breaker value is not valid.\n  the values are on and off\n"),
+    ("connect_timeout: 5", "in range <1000,120000>\n  the unit is milliseconds\n"),
 ])
-def test_suggested_fix_for_a_device_that_exits(program, tmp_path, net, message):
+def test_the_valid_values_for_a_device_that_exits(program, tmp_path, net, message):
     done = check(program, tmp_path, conf("cluster_name: demo", quorum=DEVICE.replace("algorithm: ffsplit", net) % "votes: 1;"))
     assert message in done.stdout
 

@@ -59,8 +59,17 @@ CONFS = {
     "sixteen": conf(16),
     "thirty-two": conf(32, last_man_standing=1, wait_for_all=1),
 }
-LARGE = {"seven", "sixteen", "thirty-two"}
+LARGE = {"five-last", "five-downscale", "seven", "sixteen", "thirty-two"}
 DEFECTS = {"four-wait", "four-ties", "five-last", "four-last-alone", "seven", "thirty-two"}
+
+
+# How deep the gate searches where the default takes seconds. `make test-all` checks that the default finds the same.
+DEPTHS = {"four-wait": 3, "five": 1, "four-last-alone": 3, "six": 1, "sixteen": 1}
+SHALLOW = ("--depth", "1")
+
+
+def depth_of(name: str) -> list[str]:
+    return ["--depth", str(DEPTHS[name])] if name in DEPTHS else []
 
 
 def by_tier(names) -> list:
@@ -83,7 +92,7 @@ def desk(tmp_path_factory):
 
 def explored_whole(program: str, desk: pathlib.Path, name: str) -> subprocess.CompletedProcess:
     """Every way is told, and has a scenario in the folder NAME where that is one for a breach."""
-    return votesim(program, "explore", f"{name}.conf", "--ways", "0", "--output", name, cwd=desk, timeout=300)
+    return votesim(program, "explore", f"{name}.conf", "--ways", "0", "--output", name, *depth_of(name), cwd=desk, timeout=300)
 
 
 @pytest.fixture(scope="module")
@@ -98,7 +107,7 @@ def told(program, desk):
 
     def page(name: str) -> dict:
         if name not in made:
-            made[name] = json.loads(votesim(program, "explore", f"{name}.conf", "--format", "json", cwd=desk, timeout=300).stdout)
+            made[name] = json.loads(votesim(program, "explore", f"{name}.conf", "--format", "json", *depth_of(name), cwd=desk, timeout=300).stdout)
         return made[name]
     return page
 
@@ -132,13 +141,23 @@ def test_a_page_takes_seconds(tmp_path, name, most_s):
     """Processor time, which other jobs on the machine do not lengthen much."""
     (tmp_path / f"{name}.conf").write_text(CONFS[name])
     before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
-    assert "Summary" in explored_whole(f"{BUILD}/release/votesim", tmp_path, name).stdout
+    assert "Summary" in votesim(f"{BUILD}/release/votesim", "explore", f"{name}.conf", cwd=tmp_path, timeout=300).stdout
     assert resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before < most_s
 
 
+@pytest.mark.full("a long search")
+@pytest.mark.parametrize("name", DEPTHS)
+def test_the_default_search_agrees_with_the_shallow_one(program, desk, pages, name):
+    deep, shallow = votesim(program, "explore", f"{name}.conf", cwd=desk, timeout=300), pages(name)
+    assert (deep.returncode, deep.stderr) == (shallow.returncode, "")
+    assert in_short(deep).partition("was found")[0].partition("SPLIT")[:2] == in_short(shallow).partition("was found")[0].partition("SPLIT")[:2]
+    assert in_short(deep).endswith({"six": "in any sequence of up to 2 failures and recoveries.",
+                                    "sixteen": " failures and recoveries that were tested (not exhaustive)."}.get(name, ""))
+
+
 def test_a_page_is_the_same_again(program, desk, pages):
-    first = pages("four-ties").stdout
-    assert explored_whole(program, desk, "four-ties").stdout == first
+    first = pages("four-last-alone").stdout
+    assert explored_whole(program, desk, "four-last-alone").stdout == first
 
 
 @pytest.mark.parametrize("name", [pytest.param(name, marks=[pytest.mark.full("a long search")] * (name in LARGE or "last" in name)) for name in CONFS])
@@ -185,7 +204,7 @@ def test_two_node_is_a_documented_hazard(pages):
 
 
 def test_wait_for_all_is_told_by_what_it_takes_to_come_back(pages):
-    assert re.search(r"after a power outage +all 5 nodes\n", pages("five-last").stdout)
+    assert re.search(r"after a power outage +all 4 nodes\n", pages("four-wait").stdout)
     assert re.search(r"after a power outage +any 3 of the nodes\n", pages("five").stdout)
 
 
@@ -229,7 +248,7 @@ def test_what_is_written_shows_what_was_told(program, desk, pages, name):
 def test_files_of_an_earlier_search_are_told(program, desk, tmp_path):
     """They lie among the new ones and say something else."""
     out = tmp_path / "out"
-    first = votesim(program, "explore", "four-ties.conf", "--output", str(out), cwd=desk)
+    first = votesim(program, "explore", "four-ties.conf", "--depth", "2", "--output", str(out), cwd=desk)
     written = {path.name for path in out.iterdir()}
     (out / "mine.yaml").write_text("")
     second = votesim(program, "explore", "two.conf", "--output", str(out), cwd=desk)
@@ -254,11 +273,11 @@ def test_in_short(pages):
     assert short["three"] == (f"{STARTS}. The cluster stays quorate if any 1 of its 3 nodes fails. "
                               f"{outages.format(4.5, 5.5, 3.6, 4.4)} {clean} failures and recoveries.")
     assert short["two"].startswith(f"{STARTS}. The cluster stays quorate as long as one of its 2 nodes is up. "
-                                   f"After a power outage, quorum needs both nodes (wait_for_all). "
+                                   f"After a power outage, quorum needs both nodes (two_node, wait_for_all). "
                                    f"{outages.format(3.7, 4.5, 2.9, 3.6)} SPLIT BRAIN IS POSSIBLE")
     assert short["six"] == (f"{STARTS}. The cluster stays quorate if any 2 of its 6 nodes fail. If the network splits 3 | 3, no partition is quorate. "
-                            f"{outages.format(7.3, 8.7, 5.8, 6.9)} {clean} up to 2 failures and recoveries.")
-    assert short["sixteen"].endswith(" failures and recoveries that were tested (not exhaustive).")
+                            f"{outages.format(7.3, 8.7, 5.8, 6.9)} No {NONE_FOUND} after any single failure.")
+    assert short["sixteen"].endswith(" after the single failures that were tested (not exhaustive).")
     assert "The cluster loses quorum if node 10.0.0.1 fails, but not if only one of nodes 10.0.0.2 10.0.0.3 10.0.0.4 fails." in short["votes"]
     assert "While the quorum server (qnetd) is down or unreachable, the cluster loses quorum if either node fails" in short["two-device"]
 
@@ -293,6 +312,7 @@ def test_in_short_names_what_the_settings_can_bring(pages, told):
     assert "H2 (not triggered by the sequences tested): " in section(pages("three-downscale").stdout, "Split brain")
 
 
+@pytest.mark.full("a long search")
 def test_no_kind_of_breach_is_lost_among_many_ways(pages, told):
     """Five nodes with allow_downscale lose quorum in more ways than are looked into before the first split brain."""
     assert [way["hazard"] for way in told("five-downscale")["ways"] if way["kind"] == "split_brain"] == [2]
@@ -317,7 +337,7 @@ def test_two_node_of_three_nodes_does_not_contradict_itself(pages):
     assert "two_node: quorum is 1 in any partition of one or two nodes, so each such partition is quorate" in text
 
 
-@pytest.mark.parametrize("most", [1, 2, 7])
+@pytest.mark.parametrize("most", [2, *(pytest.param(most, marks=pytest.mark.full("the search again")) for most in (1, 7))])
 def test_ways_are_as_many_as_asked_for(program, desk, pages, most):
     page = votesim(program, "explore", "four-ties.conf", "--ways", str(most), cwd=desk).stdout
     for heading in ["Failure sequences that lose quorum", "Other rule violations"]:
@@ -350,7 +370,7 @@ def line_in(text: str, key: str) -> int:
 
 @pytest.mark.parametrize("text, hazard, key, value, instead", [
     (conf(2, expected_votes=1), 13, "expected_votes", 1, "Remove expected_votes: 1 (line 17)"),
-    (conf(5, expected_votes=3), 13, "expected_votes", 3, "Remove expected_votes: 3 (line 29)"),
+    pytest.param(conf(5, expected_votes=3), 13, "expected_votes", 3, "Remove expected_votes: 3 (line 29)", marks=pytest.mark.full("a long search")),
     (conf(3, two_node=1), 14, "two_node", 1, "Remove two_node: 1 (line 21)"),
     (conf([3, 2, 2], auto_tie_breaker=1, wait_for_all=1), 15, "auto_tie_breaker", 1, "Remove auto_tie_breaker: 1 (line 24)"),
     (conf(2, two_node=1), 3, "two_node", 1, "Remove two_node: 1 (line 17). Add a quorum device"),
@@ -384,9 +404,8 @@ def test_wait_for_all_that_is_switched_off_is_named(program, tmp_path):
     assert "Remove wait_for_all: 0 (line 18). simulated effect" in words(page.stdout)
 
 
-def test_a_defect_names_the_settings_that_it_takes(program, tmp_path, told):
-    page = explore(program, tmp_path, conf(4, auto_tie_breaker=1))
-    assert "a defect in corosync with auto_tie_breaker: 1 (line 25)." in in_short(page)
+def test_a_defect_names_the_settings_that_it_takes(pages, told):
+    assert "a defect in corosync with auto_tie_breaker: 1 (line 25)." in in_short(pages("four-ties"))
     assert {tuple(way["needs"]) for way in told("four-ties")["ways"] if way["kind"] == "split_brain"} == {("auto_tie_breaker",)}
 
 
@@ -398,17 +417,19 @@ def test_a_misspelt_key_is_told_with_its_line(program, tmp_path):
 # ---- the quorum device --------------------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("text, log, instead", [
-    (conf(4, device=True, device_votes=None), "works only if quorum.device.votes configuration key is set to 1!", "Set votes: 1"),
-    (conf(2, device=True).replace("model: net", "timeout: 10000"), "Can't read quorum.device.model cmap key.", "If the cluster is to have a quorum device"),
-    (conf(2, device=True).replace("            host: 10.0.0.99\n", ""), "quorum.device.net.host", "Add host: ADDRESS"),
-    (conf(2, device=True, net={"tie_breaker": "first"}), "tie_breaker must be lowest|highest|valid_node_id", "Write tie_breaker: lowest"),
+@pytest.mark.parametrize("text, log", [
+    (conf(4, device=True, device_votes=None), "works only if quorum.device.votes configuration key is set to 1!"),
+    (conf(2, device=True).replace("model: net", "timeout: 10000"), "Can't read quorum.device.model cmap key."),
+    (conf(2, device=True).replace("            host: 10.0.0.99\n", ""), "quorum.device.net.host"),
+    (conf(2, device=True, net={"tie_breaker": "first"}), "tie_breaker must be lowest|highest|valid_node_id"),
+    (conf(2, device=True, net={"tls": "maybe"}), "is not valid. (line 23) Note: the values are on, off and required."),
+    (conf(2, device=True).replace("model: net", "model: witness"), "(line 18) Note: votesim knows only corosync-qdevice"),
 ])
-def test_a_device_that_does_not_start_is_no_device(program, tmp_path, text, log, instead):
-    page = explore(program, tmp_path, text)
+def test_a_device_that_does_not_start_is_no_device(program, tmp_path, text, log):
+    page = explore(program, tmp_path, text, *SHALLOW)
     short = in_short(page)
     assert short.startswith(f"{STARTS}. corosync-qdevice DOES NOT START with this file, so this report describes the cluster without the device's vote")
-    assert log in short and f"What to do: {instead}" in short
+    assert log in short and "What to do" not in page.stdout
     assert f"loses quorum if {'any one' if 'nodeid: 4' in text else 'either'} node fails" in short and "with the quorum device" not in page.stdout
 
 
@@ -419,7 +440,7 @@ def test_a_device_that_does_not_start_is_no_device(program, tmp_path, text, log,
     (3, {}, "1 | 1 | 1", "none"),
 ])
 def test_the_server_votes_as_the_file_says(program, tmp_path, nodes, net, split, who):
-    page = explore(program, tmp_path, conf(nodes, device=True, net=net)).stdout
+    page = explore(program, tmp_path, conf(nodes, device=True, net=net), *SHALLOW).stdout
     assert re.search(rf"^  {re.escape(split)} +{re.escape(who)}$", section(page, "Quorate partition after a network split with the"), re.M)
 
 
@@ -430,7 +451,7 @@ def test_the_server_votes_as_the_file_says(program, tmp_path, nodes, net, split,
     (conf(3, device=True, device_votes=None, net={"algorithm": "lms"}), "any 1 of the nodes"),
 ])
 def test_ffsplit_gives_no_vote_to_the_smaller_part(program, tmp_path, text, back):
-    page = explore(program, tmp_path, text).stdout
+    page = explore(program, tmp_path, text, *SHALLOW).stdout
     assert re.search(rf"after a power outage +{back}\n", section(page, "Failure tolerance with the quorum device"))
 
 
@@ -442,11 +463,11 @@ def test_heuristics_are_told(program, tmp_path):
 
 def test_wait_for_all_waits_for_the_vote_of_the_device(program, tmp_path):
     """Without it such a cluster never starts to be quorate."""
-    assert "The cluster stays quorate if any 2 of its 4 nodes fail." in in_short(explore(program, tmp_path, conf(4, device=True, wait_for_all=1)))
+    assert "The cluster stays quorate if any 2 of its 4 nodes fail." in in_short(explore(program, tmp_path, conf(4, device=True, wait_for_all=1), *SHALLOW))
 
 
 def explored(program: str, folder, text: str) -> dict:
-    return json.loads(explore(program, folder, text, "--format", "json").stdout)
+    return json.loads(explore(program, folder, text, "--format", "json", *SHALLOW).stdout)
 
 
 LMS = {"algorithm": "lms"}
@@ -542,7 +563,7 @@ def test_comparing_devices(program, tmp_path, other, same, differs):
 
 
 def test_scenarios_of_a_device_show_what_was_told(program, tmp_path):
-    page = explore(program, tmp_path, conf(3, names=True, device=True), "--output", "out")
+    page = explore(program, tmp_path, conf(3, names=True, device=True), "--depth", "3", "--output", "out")
     written = re.findall(r"votesim run (\S+)\n", page.stdout)
     assert written
     for path in written:
@@ -559,7 +580,7 @@ def no_room() -> None:
     resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
 
 
-@pytest.mark.parametrize("options, begins", [([], "Failure analysis of"), (["--format", "json"], "{"),
+@pytest.mark.parametrize("options, begins", [(["--depth", "2"], "Failure analysis of"), (["--depth", "2", "--format", "json"], "{"),
                                              (["--format", "list", "--depth", "2", "--stats", "stats"], "All sequences")])
 def test_a_full_disk_costs_files_not_the_answer(program, desk, tmp_path, options, begins):
     run = subprocess.run([program, "explore", str(desk / "four-ties.conf"), "--output", "out", *options], cwd=tmp_path, text=True,
@@ -576,11 +597,8 @@ def test_what_corosync_refuses_is_told_in_its_words(program, tmp_path):
     (tmp_path / "c.conf").write_text(conf(2, device=True, two_node=1))
     page = votesim(program, "explore", "c.conf", cwd=tmp_path)
     assert page.returncode == 2
-    assert page.stdout == ("corosync would not start with c.conf. It would log on node 1:\n"
-                           "  configuration error: two_node and quorum device cannot be configured at the same time!\n"
-                           "What to do in line 17: Choose between two_node and the quorum device.\n"
-                           "Caution: changing quorum, fencing or watchdog settings of a running cluster can\n"
-                           "reset nodes or restart resources, so follow the vendor's procedure.\n")
+    assert page.stdout == ("corosync would not start with c.conf (line 17). It would log on node 1:\n"
+                           "  configuration error: two_node and quorum device cannot be configured at the same time!\n")
 
 
 @pytest.mark.parametrize("search", [["explore", "--format", "list"], ["swarm", "--runs", "1"]], ids=" ".join)
@@ -588,9 +606,8 @@ def test_a_search_of_what_does_not_start_is_no_good_news(program, tmp_path, sear
     (tmp_path / "c.conf").write_text(conf(2, device=True, two_node=1))
     run = votesim(program, *search, "c.conf", cwd=tmp_path)
     assert (run.returncode, run.stdout) == (2, "")
-    assert run.stderr == ("c.conf: corosync would not start. Node 1 would log:\n"
-                          "  configuration error: two_node and quorum device cannot be configured at the same time!\n"
-                          "What to do in line 17: Choose between two_node and the quorum device.\n")
+    assert run.stderr == ("c.conf:17: corosync would not start. Node 1 would log:\n"
+                          "  configuration error: two_node and quorum device cannot be configured at the same time!\n")
 
 
 def test_a_configuration_from_standard_input(program):
@@ -646,13 +663,14 @@ def test_what_only_a_list_has_brings_the_list(program, desk, tmp_path):
 # ---- the comparison -----------------------------------------------------------------------------------------------
 
 
-def test_a_comparison_tells_what_changes(program, desk):
-    page = votesim(program, "explore", "five.conf", "--compare", "five-last.conf", cwd=desk, timeout=300)
+@pytest.mark.parametrize("nodes, name, tolerated", [(4, "four-last-alone", 1), pytest.param(5, "five-last", 2, marks=pytest.mark.full("a long search"))])
+def test_a_comparison_tells_what_changes(program, desk, tmp_path, nodes, name, tolerated):
+    page = explore(program, tmp_path, conf(nodes), "--compare", str(desk / f"{name}.conf"), *depth_of(name))
     assert (page.returncode, page.stderr) == (0, "")
     assert [line for line in page.stdout.splitlines() if len(line) > COLUMNS] == []
     assert re.search(r"^  last_man_standing +- +1$", section(page.stdout, "Effective settings"), re.M)
     survives = section(page.stdout, "Failure tolerance")
-    assert re.search(r"^  nodes crash a minute apart +any 2 of 5 +any 3 of 5$", survives, re.M)
+    assert re.search(rf"^  nodes crash a minute apart +any {tolerated} of {nodes} +any {tolerated + 1} of {nodes}$", survives, re.M)
     assert "crash at once" not in survives
     split = section(page.stdout, "Split brain")
     assert "With B:" in split and "With A:" not in split
@@ -681,6 +699,7 @@ def test_a_comparison_calls_nothing_the_same_that_differs(program, tmp_path):
     assert "A: partition of 1 with node 10.0.0.1\n    B: partition of 1 with node 10.0.0.2\n" in section(page, "Quorate partition after")
 
 
+@pytest.mark.full("the default search of six nodes")
 def test_a_sequence_that_only_one_search_reaches_is_no_difference(program, tmp_path):
     """The search with a device is less deep."""
     (tmp_path / "device.conf").write_text(conf(6, device=True))
@@ -690,7 +709,7 @@ def test_a_sequence_that_only_one_search_reaches_is_no_difference(program, tmp_p
 
 
 def test_no_single_setting_is_blamed_for_defects_with_different_causes(program, tmp_path):
-    page = explore(program, tmp_path, conf(4, last_man_standing=1, wait_for_all=1)).stdout
+    page = explore(program, tmp_path, conf(4, last_man_standing=1, wait_for_all=1), "--depth", "3").stdout
     others, split = (words(section(page, heading)) for heading in ("Other rule violations", "Split brain"))
     assert "Each of these sequences depends on one of wait_for_all" in others
     assert "depends on last_man_standing" in split

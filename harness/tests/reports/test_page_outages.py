@@ -8,10 +8,9 @@ import jsonschema
 import pytest
 
 from harness.support import ROOT, votesim
-from .test_page import conf, in_short, words
+from .test_page import SHALLOW, conf, in_short, words
 from .test_proxmox import QDEVICE, explore, explore_json, pve
 
-SHALLOW = ("--depth", "1")
 RRP = pve(2, old=True, totem="  transport: udpu\n  rrp_mode: passive\n", links=2)
 MULTICAST = ("totem {\nversion: 2\ninterface {\nringnumber: 0\nbindnetaddr: 10.0.0.0\nmcastaddr: 239.1.1.1\n}\n}\n"
              "quorum {\nprovider: corosync_votequorum\nexpected_votes: 3\n}\n")
@@ -143,7 +142,7 @@ def with_server(host: str, nodes: int = 2) -> str:
     (with_link("knet_ping_interval: 2000", 1, 2), "(1825 ms) is shorter than the time between pings (2000 ms)"),
     (with_link("token: 10000"), "It belongs in totem"),
     (pve(3, totem="  tokn: 10000\n"), "Did you mean 'token'"),
-    (with_server("10.0.0.2"), "qnetd runs on node pve2"),
+    (with_server("10.0.0.2"), "qnetd runs on pve2. If that node fails"),
     (with_server("localhost"), "each node asks its own qnetd"),
     (pve(3).replace("10.0.0.1", "10.0.9.1"), "10.0.9.1 is the only ring0_addr outside the /24 subnet"),
     (pve(3, links=2).replace("10.1.0.3", "10.11.0.3"), "If that is a typo, this node cannot use that link"),
@@ -152,7 +151,7 @@ def with_server(host: str, nodes: int = 2) -> str:
     (pve(2, totem=QDEVICE), "It belongs in quorum"),
     (pve(3).replace("  }\n  node {\n", "", 1), "and a node section for each node"),
     (with_server("10.0.0.9:5403"), "THE DEVICE NEVER VOTES"),
-    (with_server("pve2.home.lan"), "qnetd runs on node pve2"),
+    (with_server("pve2.home.lan"), "qnetd runs on pve2. If that node fails"),
     (pve(3) + pve(2), "This is a second nodelist"),
     (pve(1).replace("10.0.0.1", "127.0.0.1"), "no other node can join"),
     (RRP.replace("bindnetaddr: 10.0.0.1", "bindnetaddr: 192.168.1.0"), "bindnetaddr seems to be in another network"),
@@ -182,7 +181,7 @@ def test_what_invalidates_the_results_is_in_the_summary(program, tmp_path, text,
     (pve(3), "To start, corosync also needs"),
     (pve(3, old=True), "corosync 3 ignores bindnetaddr"),
     (with_server("10.0.0.9"), "qnetd is assumed to have a machine of its own"),
-    (with_server("10.0.0.9").replace("quorum_votes: 1", "quorum_votes: 2", 1), "1 vote, expected but never cast"),
+    (with_server("10.0.0.9").replace("quorum_votes: 1", "quorum_votes: 2", 1), "1 vote, expected, but not cast by corosync-qdevice"),
     (pve(3).replace("quorum_votes: 1", "quorum_votes: 0", 1), "power outage 2 or more nodes, depending on which"),
     (pve(4), "Add a quorum device"),
     (RRP, "On Proxmox VE"),

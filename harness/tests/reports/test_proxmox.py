@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from harness.support import votesim
-from .test_page import conf, in_short, line_in, section, words
+from .test_page import SHALLOW, conf, in_short, line_in, section, words
 
 
 def pve(nodes: int, totem: str = "", quorum: str = "", links: int = 1, old: bool = False) -> str:
@@ -41,7 +41,7 @@ def explore_json(program, directory, text: str, *options: str) -> dict:
 @pytest.fixture(scope="module")
 def report_of(program, tmp_path_factory):
     """The report for a default cluster of the given size, generated once."""
-    return functools.cache(lambda nodes: explore(program, tmp_path_factory.mktemp("pve"), pve(nodes)))
+    return functools.cache(lambda nodes: explore(program, tmp_path_factory.mktemp("pve"), pve(nodes), *SHALLOW))
 
 
 def guide(report: dict) -> dict[str, str]:
@@ -64,13 +64,13 @@ def guide(report: dict) -> dict[str, str]:
     (pve(3).replace("secauth: on", "crypto_cipher: aes256\n  crypto_hash: sha256"), "none"),
 ])
 def test_the_software_is_detected_from_the_file_format(program, tmp_path, text, software):
-    assert explore_json(program, tmp_path, text)["software"] == software
+    assert explore_json(program, tmp_path, text, *SHALLOW)["software"] == software
 
 
 @pytest.mark.parametrize("software, heading", [("proxmox", "On Proxmox VE"), ("pacemaker", "With Pacemaker"), ("none", None)])
 def test_the_for_option_overrides_detection(program, tmp_path, software, heading):
     for text in (pve(3), conf(3)):
-        report = explore(program, tmp_path, text, "--for", software).stdout
+        report = explore(program, tmp_path, text, "--for", software, *SHALLOW).stdout
         assert [line for line in report.splitlines() if line in ("On Proxmox VE", "With Pacemaker")] == [heading] * bool(heading)
         assert max(map(len, report.splitlines())) <= 80
 
@@ -96,7 +96,7 @@ def test_two_nodes_need_a_third_vote(program, tmp_path):
 def test_the_guide_follows_the_node_count(program, tmp_path, report_of, nodes, off, updates, back):
     report = report_of(nodes)
     assert f"Proxmox VE cluster: {off}. If more are down, guests keep running" in in_short(report)
-    rows = guide(explore_json(program, tmp_path, pve(nodes)))
+    rows = guide(explore_json(program, tmp_path, pve(nodes), *SHALLOW))
     assert updates in rows["updates"] and back in rows["power-cut"]
     assert "EVERY node with HA guests resets itself" in rows["switch-fails"]
     assert "restart on another node after 2 to 3 minutes" in rows["node-fails"]
@@ -152,7 +152,7 @@ def test_failover_of_32_nodes_approaches_the_watchdog_timeout(program, tmp_path,
     assert re.search(r"^  a node crashes +up to 49.5 s$", section(report.stdout, "Failover time"), re.M)
     assert "one crash takes up to 49.5 s, and a second crash during that time adds up to 27 s. The watchdog" in in_short(report)
     assert re.search("Set token_coefficient: 125 .*? failover time after a crash up to 49.5 s up to 14.9 s", words(report.stdout))
-    assert "ONE CRASH RESETS ALL OF THEM" in in_short(explore(program, tmp_path, pve(32, totem="  token: 20000\n")))
+    assert "ONE CRASH RESETS ALL OF THEM" in in_short(explore(program, tmp_path, pve(32, totem="  token: 20000\n"), *SHALLOW))
     assert "watchdog" not in in_short(report_of(5))
 
 
@@ -169,7 +169,7 @@ def test_a_crash_that_resets_all_nodes_is_the_headline(program, tmp_path):
 
 
 def test_failover_time_with_and_without_a_device(program, tmp_path):
-    plain = section(explore(program, tmp_path, conf(4)).stdout, "Failover time")
+    plain = section(explore(program, tmp_path, conf(4), *SHALLOW).stdout, "Failover time")
     for row in ["a node crashes +up to 9.5 s", r"the network splits 2 \| 2 +until it heals", "a node is stopped cleanly +no interruption"]:
         assert re.search(rf"^  {row}$", plain, re.M), row
     assert "token timeout (4.3 s)" in words(plain) and "consensus timeout (5.2 s)" in words(plain)
@@ -204,8 +204,8 @@ def test_expected_votes_undo_wait_for_all(program, tmp_path):
                                                *(pytest.param(nodes, {}, nodes == 4, marks=pytest.mark.full("time")) for nodes in (4, 5))])
 def test_a_device_without_benefit(program, tmp_path, nodes, net, helps):
     text = conf(nodes, device=True, net=net, device_votes=None if net else "1")
-    assert explore_json(program, tmp_path, text)["device"]["helps"] == helps
-    assert ("The quorum device HAS NO BENEFIT" in in_short(explore(program, tmp_path, text))) != helps
+    assert explore_json(program, tmp_path, text, *SHALLOW)["device"]["helps"] == helps
+    assert ("The quorum device HAS NO BENEFIT" in in_short(explore(program, tmp_path, text, *SHALLOW))) != helps
 
 
 def test_a_file_with_many_warnings(program, tmp_path):

@@ -17,6 +17,7 @@ from .test_proxmox import explore, explore_json, pve
 INPUTS = Path(ROOT, "harness/tests/reports/inputs")
 CAUTION = "so follow the vendor's procedure."
 DAEMON_MESSAGE = re.compile(r"(logs|would log on node \d+):(\s|<[^>]*>)*?<pre>.*?</pre>", re.S)
+RECORDED = "/(device|knet|tie|two)/"  # the files of the other recordings are plain majorities
 QUOTED_LINE = re.compile(r"^ *\S+:\d+: .*", re.M)
 
 
@@ -44,9 +45,9 @@ def assert_safe(program, tmp_path, *arguments, formats=("text", "json")):
     if "text" in outputs:
         texts.append(QUOTED_LINE.sub("", outputs["text"].stdout))
     for text in texts:
-        is_recommending = bool(re.search(r"Recommended change|What to do|With token: \d+ \(now|Only if it was the network|\(simulated\) -? ?With a second|"
+        is_recommending = bool(re.search(r"Recommended change|With token: \d+ \(now|Only if it was the network|\(simulated\) -? ?With a second|"
                                          r"ith a (second link|quorum device) \(.*(cluster continues|keeps quorum)", words(text)))
-        assert changing(text) == [] and words(text).count(CAUTION) == is_recommending, text
+        assert changing(text) == [] and "What to do" not in text and words(text).count(CAUTION) == is_recommending, text
     assert [block for block in blocks if not QUOTED_LINE.match(block) and not READ_ONLY.match(block)] == []
     pairs = strings(json.loads(outputs["json"].stdout))
     assert [found for _, text in pairs for found in changing(text)] == []
@@ -64,7 +65,8 @@ def test_a_command_or_procedure_is_found(text):
 
 @pytest.mark.needs("time")
 @pytest.mark.parametrize("software", ["pacemaker", "proxmox"])
-@pytest.mark.parametrize("path", [pytest.param(path, marks=[pytest.mark.full("eight nodes")] * ("/long/" in path)) for path in files("*.conf")])
+@pytest.mark.parametrize("path", [pytest.param(path, marks=[pytest.mark.full("more files of a recording")] * ("/logs/" in path and not re.search(RECORDED, path)))
+                                  for path in files("*.conf")])
 def test_the_report_on_a_cluster(program, tmp_path, path, software):
     assert_safe(program, tmp_path, "explore", path, "--for", software, "--depth", "2")
 
@@ -74,7 +76,7 @@ def test_the_diagnosis(program, tmp_path, path):
     assert_safe(program, tmp_path, "diagnose", path)
 
 
-@pytest.mark.parametrize("path", [pytest.param(path, marks=pytest.mark.needs("Pacemaker") if path == "scenarios/services/cib.xml" else
+@pytest.mark.parametrize("path", [pytest.param(path, marks=pytest.mark.needs("Pacemaker") if path == "scenarios/pacemaker/watched.xml" else
                                                pytest.mark.full("Pacemaker")) for path in files("*.xml")])
 def test_the_report_on_resources(program, tmp_path, path):
     """Its HTML has the same document as its text, so one run is enough."""
@@ -116,7 +118,7 @@ def test_a_recommendation_is_a_setting_and_its_effect(program):
         "Remove auto_tie_breaker: 1 (line 22). Add a quorum device (model: net, votes: 1, algorithm: ffsplit) with qnetd outside the cluster. "
         "simulated effect before after node failures tolerated none any 1 of 2 while qnetd is down - none split brain none found none found "
         "sbd is not simulated: without a disk, it resets all nodes unless its watchdog timeout (default 5 s) exceeds the device's sync_timeout")
-    assert len(text.splitlines()) <= 92
+    assert len(text.splitlines()) <= 93
 
 
 @pytest.mark.parametrize("option", ["last_man_standing", "allow_downscale", "auto_tie_breaker", "two_node"])
@@ -124,6 +126,39 @@ def test_a_device_is_recommended_only_in_place_of_what_it_excludes(program, tmp_
     rows = explore_json(program, tmp_path, conf(f"{option}: 1"))["guide"]
     with_device, = (row["text"] for row in rows if "Add a quorum device" in row["text"])
     assert with_device.startswith(f"Remove {option}: 1") and [row["id"] for row in rows].count("caution") == 1
+
+
+def recommendations(program, directory, text):
+    """Each change, and its table as {label: (before, after)}."""
+    rows = [row["text"].partition(" Simulated effect on ") for row in explore_json(program, directory, text, "--depth", "2")["guide"] if row["id"] == "recommendation"]
+    return [(change, {label.strip(): (before, after) for label, before, after in re.findall(r"([^;]*?): (.*?) before, (.*?) after", effects)})
+            for change, _, effects in rows]
+
+
+def weighted(text, *votes):
+    for node, count in enumerate(votes, 1):
+        text = text.replace(f"nodeid: {node}\n", f"nodeid: {node}\nquorum_votes: {count}\n")
+    return text
+
+
+@pytest.mark.parametrize("text, first", [
+    (weighted(conf("two_node: 1\nwait_for_all: 0"), 1, 3), r"Remove two_node: 1 \(line \d+\)\."),
+    (conf("two_node: 1\nwait_for_all: 0"), r"Remove two_node: 1 .* Add a quorum device .*"),
+    (conf("auto_tie_breaker: 1", (1, 2, 3, 4)), r"Remove auto_tie_breaker: 1 \(line \d+\)\."),
+    (pve(3, "  token: 30000\n", "  two_node: 1\n"), r"Remove two_node: 1 \(line \d+\)\."),
+], ids=["weighted", "equal", "tie breaker", "watchdog too"])
+def test_the_smallest_cure_of_a_split_brain_comes_first_and_each_table_improves(program, tmp_path, text, first):
+    (change, table), *others = recommendations(program, tmp_path, text)
+    assert re.fullmatch(first, change) and table["split brain"] == ("possible", "none found")
+    for _, table in others:
+        times = [float(time.split()[2]) for time in table.get("failover time after a crash", ["up to 0"] * 2)]
+        assert {("possible", "none found"), ("possible", "no")} & set(table.values()) or times[1] < times[0], table
+
+
+@pytest.mark.parametrize("software", ["pacemaker", "proxmox"])
+def test_fencing_is_the_usual_answer_for_two_nodes_with_pacemaker(program, tmp_path, software):
+    advice = words(section(explore(program, tmp_path, conf("two_node: 1"), "--for", software).stdout, "Recommended change"))
+    assert advice.startswith("For two nodes with Pacemaker, the usual answer is fencing with a delay; --cib checks it.") == (software == "pacemaker")
 
 
 @pytest.mark.parametrize("name", ["one-listed.conf", "proxmox-never-quorate.conf"])

@@ -15,30 +15,6 @@ static struct tolerance tolerance_of(const struct survive *survive, uint32_t n)
 				  survive->rows[SURVIVE_RETURN].always, survive->rows[SURVIVE_RETURN].best};
 }
 
-static enum device_role role_of(const struct page *page)
-{
-	if (page->served)
-		return page->settings.total_votes < page->settings.quorum ? ROLE_REQUIRED : ROLE_VOTES;
-	return page->settings.device_votes ? ROLE_BROKEN : ROLE_ABSENT;
-}
-
-static void note_violation(struct conclusions *found, uint32_t rule, uint32_t hazard, bool is_defect, uint32_t steps)
-{
-	if (rule != RULE_I1)
-		return;
-	if (!found->split_steps || steps < found->split_steps)
-		found->split_steps = steps;
-	found->split_by_defect |= is_defect;
-	found->split_hazards |= is_defect ? 0 : 1u << hazard;
-}
-
-static void note_sequences(struct conclusions *found, const struct ways *ways)
-{
-	for (uint32_t i = 0; i < ways->count; i++)
-		note_violation(found, ways->ways[i].rule, ways->ways[i].hazard, ways->ways[i].defect,
-			       ways->ways[i].step_count);
-}
-
 struct conclusions conclude(const struct page *page)
 {
 	const uint32_t n = page->scenario->node_count;
@@ -46,18 +22,16 @@ struct conclusions conclude(const struct page *page)
 	struct conclusions found = {
 		.tolerance = tolerance_of(&page->answer.survive, n),
 		.unserved = tolerance_of(page->served ? &page->unserved.survive : &page->answer.survive, n),
-		.device = role_of(page),
+		.needs_device = page->served && page->settings.total_votes < page->settings.quorum,
 	};
 
-	found.waits_at_boot = page->settings.flags & VQ_INFO_WAIT_FOR_ALL && found.tolerance.spare &&
-			      found.tolerance.boot_any + found.tolerance.spare > n;
-	note_sequences(&found, ways);
-	note_sequences(&found, &page->unserved.ways);
-	for (uint32_t i = 0; i < page->orders.count; i++) {
-		const struct explore_finding *finding = &page->orders.all.findings[page->orders.found[i]];
-
-		note_violation(&found, finding->verdict.rule, finding->verdict.hazard,
-			       finding->verdict.kind == VERDICT_BREACH, finding->step_count);
+	for (struct page_violation one = {0}; page_next_violation(page, &one);) {
+		if (one.verdict->rule != RULE_I1)
+			continue;
+		if (!found.split_steps || one.step_count < found.split_steps)
+			found.split_steps = one.step_count;
+		found.split_by_defect |= one.verdict->kind == VERDICT_BREACH;
+		found.split_hazards |= one.verdict->kind == VERDICT_BREACH ? 0 : 1u << one.verdict->hazard;
 	}
 	found.open_hazards = page->settings.hazards & ~found.split_hazards;
 	/* These need no event that the search lacks. */

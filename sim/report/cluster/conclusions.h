@@ -22,17 +22,9 @@ struct tolerance {
 	uint32_t boot_best; /* likewise, if they are the right ones */
 };
 
-enum device_role {
-	ROLE_ABSENT,
-	ROLE_BROKEN, /* configured, but corosync-qdevice does not start */
-	ROLE_VOTES,
-	ROLE_REQUIRED, /* all nodes together have too few votes without it */
-};
-
 struct conclusions {
 	struct tolerance tolerance, unserved; /* the latter while qnetd is down; the same without a device */
-	enum device_role device;
-	bool waits_at_boot; /* wait_for_all holds back nodes that would be enough for quorum */
+	bool needs_device;                    /* all nodes together have too few votes without it */
 
 	uint32_t split_steps;   /* of the shortest simulated sequence that leads to a split brain; 0: none does */
 	bool split_by_defect;   /* some such sequence is a defect of corosync */

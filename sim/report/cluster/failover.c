@@ -1,31 +1,14 @@
 #include "sim/report/cluster/failover.h"
 
-#include "sim/base/text.h"
+#include "sim/report/cluster/page_words.h"
 
 #define AT_ONCE_NS (100 * SCENARIO_MS)
 #define PROXMOX_TIMEOUT_MS 60000u
 #define PROXMOX_WATCHDOG_MS 50000u /* it is fed once in each round of 10 s */
 
-static uint64_t tenths_of(uint64_t ns)
-{
-	return (ns / SCENARIO_MS + 50) / 100;
-}
-
-/* "49.5 s" */
 static const char *format_seconds(const struct page *page, uint64_t ns)
 {
-	uint64_t tenths = tenths_of(ns);
-
-	return tenths % 10 ? page_format(page, "%llu.%llu s", (unsigned long long)tenths / 10,
-					 (unsigned long long)tenths % 10)
-			   : page_format(page, "%llu s", (unsigned long long)tenths / 10);
-}
-
-static const char *format_pause(const struct page *page, uint64_t ns)
-{
-	if (ns < AT_ONCE_NS)
-		return "no interruption";
-	return page_format(page, "up to %s", format_seconds(page, ns));
+	return words_tenths(page, (ns / SCENARIO_MS + 50) / 100);
 }
 
 const char *failover_time(const struct page *page, enum fault fault, bool alone)
@@ -36,7 +19,9 @@ const char *failover_time(const struct page *page, enum fault fault, bool alone)
 
 	if (!times->until_any.count)
 		return stall;
-	pause = format_pause(page, times->until_any.most_ns);
+	pause = times->until_any.most_ns < AT_ONCE_NS
+			? "no interruption"
+			: page_format(page, "up to %s", format_seconds(page, times->until_any.most_ns));
 	return times->can_stall
 		       ? page_format(page, "%s, or %s", pause, stall)
 		       : page_format(page, "%s%s", pause,

@@ -7,7 +7,7 @@
 
 #include "sim/base/text.h"
 #include "sim/report/cluster/failover.h"
-#include "sim/report/cluster/page_outages.h"
+#include "sim/report/cluster/printer.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/conf/conf.h"
 
@@ -248,7 +248,7 @@ static void add_device_fails(struct guide *guide, const struct page *page)
 
 	if (!page->served)
 		return;
-	if (page->conclusions.device == ROLE_REQUIRED)
+	if (page->conclusions.needs_device)
 		guide_add(guide, "device-fails", "QDevice failure",
 			  "ALL NODES LOSE QUORUM, because together they have too few votes. Those with HA guests "
 			  "reset themselves within a minute.");

@@ -14,51 +14,44 @@
 #include "sim/report/cluster/failover.h"
 #include "sim/base/printable.h"
 
-/* One answer in the making. What the cluster survives comes first for all: a search that is interrupted is the last. */
-struct answer_asking {
-	struct page_answer *answer;
-	const struct page *page;
-	struct probe_service service;
-	struct probe *probe;
-};
-
-static const struct probe_service *service_of(const struct answer_asking *asking)
+static struct probe *create_probe(const struct page *page, const struct probe_service *service)
 {
-	return asking->page->served ? &asking->service : NULL;
+	const uint32_t ways_steps = ways_steps_max(page->scenario->node_count);
+	const uint32_t survive_steps = survive_steps_max(page->scenario->node_count);
+
+	return probe_create_with_device(page->scenario, page->served ? service : NULL,
+					ways_steps > survive_steps ? ways_steps : survive_steps);
 }
 
-static uint32_t server_node_of(const struct answer_asking *asking)
+static uint32_t server_node_of(const struct page *page, const struct probe_service *service)
 {
-	return service_of(asking) && !asking->service.lost ? device_server_node(asking->page->scenario)
-							   : SERVER_ON_NO_NODE;
+	return page->served && !service->lost ? device_server_node(page->scenario) : SERVER_ON_NO_NODE;
 }
 
-static void ask_survive(struct answer_asking *asking)
+static void ask_survive(struct page *page, struct page_answer *answer)
 {
-	const struct scenario *scenario = asking->page->scenario;
-	uint32_t ways_steps = ways_steps_max(scenario->node_count);
-	uint32_t survive_steps = survive_steps_max(scenario->node_count);
+	const struct probe_service service = {&page->device.conf, answer == &page->unserved};
+	struct probe *probe = create_probe(page, &service);
 
-	asking->probe = probe_create_with_device(scenario, service_of(asking),
-						 ways_steps > survive_steps ? ways_steps : survive_steps);
-	survive_ask(&asking->answer->survive, scenario, &asking->page->classes, asking->probe,
-		    server_node_of(asking));
+	survive_ask(&answer->survive, page->scenario, &page->classes, probe, server_node_of(page, &service));
+	probe_destroy(probe);
 }
 
-static void ask_ways(struct answer_asking *asking, const struct explore_options *options)
+static void ask_ways(struct page *page, struct page_answer *answer, const struct explore_options *options)
 {
-	const struct page *page = asking->page;
-	struct page_answer *answer = asking->answer;
-	bool has_server_on_node = server_node_of(asking) != SERVER_ON_NO_NODE;
+	const struct probe_service service = {&page->device.conf, answer == &page->unserved};
+	const bool has_server_on_node = server_node_of(page, &service) != SERVER_ON_NO_NODE;
+	struct probe *probe = create_probe(page, &service);
 	struct survive apart = {0};
 
 	/* The search gives qnetd a machine of its own, so the failures that it begins with must too. */
 	if (has_server_on_node)
-		survive_ask(&apart, page->scenario, &page->classes, asking->probe, SERVER_ON_NO_NODE);
+		survive_ask(&apart, page->scenario, &page->classes, probe, SERVER_ON_NO_NODE);
 	ways_find(&answer->ways, page->scenario, &page->classes, has_server_on_node ? &apart : &answer->survive,
-		  asking->probe, service_of(asking), options);
+		  probe, page->served ? &service : NULL, options);
 	survive_free(&apart);
-	needs_find(&answer->ways, page->scenario, service_of(asking));
+	probe_destroy(probe);
+	needs_find(&answer->ways, page->scenario, page->served ? &service : NULL);
 }
 
 static void answer_free(struct page_answer *answer)
@@ -102,86 +95,66 @@ static void read_settings(struct page *page)
 	probe_destroy(probe);
 }
 
-/* As messages and rings mostly come. */
-static void make_usual(struct page *page, const struct scenario *scenario, const char *path,
-		       const struct explore_options *options, bool is_trial)
+static void survey_failures(struct page *page, bool is_trial)
 {
-	struct answer_asking served = {&page->answer, page, {&page->device.conf, false}, NULL};
-	struct answer_asking unserved = {&page->unserved, page, {&page->device.conf, true}, NULL};
+	const struct scenario *scenario = page->scenario;
 
+	faults_ask(&page->faults, scenario, page->served ? &page->device.conf : NULL);
+	if (!is_trial)
+		outage_limits_find(&page->limits, scenario);
+	ask_survive(page, &page->answer);
+	if (!page->served)
+		return;
+	if (!is_trial)
+		surprises_find(&page->surprises, scenario, &page->device.conf, &page->faults);
+	ask_survive(page, &page->unserved);
+	page->help = device_benefit(scenario, &page->answer.survive, &page->unserved.survive);
+}
+
+void page_survey(struct page *page, const struct scenario *scenario, const char *path, enum software software,
+		 bool is_trial)
+{
 	memset(page, 0, sizeof *page);
 	page->texts = allocate(1, sizeof *page->texts);
 	page->path = path;
 	page->shown_path = printable_copy(path);
 	page->scenario = scenario;
-	read_settings(page);
-	if (page->refusal || !page->settings.starts_quorate)
-		return;
-	faults_ask(&page->faults, scenario, page->served ? &page->device.conf : NULL);
-	if (!is_trial)
-		outage_limits_find(&page->limits, scenario);
-	if (page->served && !is_trial)
-		surprises_find(&page->surprises, scenario, &page->device.conf, &page->faults);
-	ask_survive(&served);
-	if (page->served) {
-		ask_survive(&unserved);
-		page->help = device_benefit(scenario, &page->answer.survive, &page->unserved.survive);
+	page->software = software;
+	if (scenario->has_islands) {
+		page->scenario = page->corrected = allocate(1, sizeof *page->corrected);
+		*page->corrected = *scenario;
+		page->corrected->has_islands = false;
 	}
-	if (options)
-		ask_ways(&served, options);
-	probe_destroy(served.probe);
-	if (!page->served)
+	read_settings(page);
+	if (page->refusal)
 		return;
-	if (options)
-		ask_ways(&unserved, options);
-	probe_destroy(unserved.probe);
-}
-
-static void interpret(struct page *page, const struct explore_options *options)
-{
+	page->is_quorate_uncorrected = page->corrected && starts_quorate(page, scenario);
+	if (page->settings.starts_quorate)
+		survey_failures(page, is_trial);
 	settings_describe(&page->settings, page->scenario, &page->classes, &page->device, &page->answer.survive,
-			  page->software);
-	if (page->settings.starts_quorate && options && options->interleavings)
-		orders_find(&page->orders, page->scenario, options);
+			  software);
 	page->conclusions = conclude(page);
 	if (page->settings.starts_quorate)
 		failover_warn(page);
 }
 
-void page_make_for(struct page *page, const struct scenario *scenario, const char *path, enum software software,
-		   const struct explore_options *options)
+void page_search(struct page *page, const struct explore_options *options)
 {
 	struct explore_options usual = *options;
-	struct scenario *corrected = scenario->has_islands ? allocate(1, sizeof *corrected) : NULL;
 
-	if (corrected) {
-		*corrected = *scenario;
-		corrected->has_islands = false;
-	}
-	usual.interleavings = 0;
-	make_usual(page, corrected ? corrected : scenario, path, &usual, false);
-	page->corrected = corrected;
-	page->software = software;
-	if (page->refusal)
+	if (page->refusal || !page->settings.starts_quorate)
 		return;
-	page->is_quorate_uncorrected = corrected && starts_quorate(page, scenario);
-	interpret(page, options);
-	if (page->settings.starts_quorate && software == SOFTWARE_PROXMOX)
-		guide_proxmox(&page->guide, page);
-	else if (page->settings.starts_quorate && software == SOFTWARE_PACEMAKER)
-		guide_pacemaker(&page->guide, page);
-}
-
-void page_make_trial(struct page *page, const struct scenario *scenario, enum software software,
-		     const struct explore_options *options)
-{
-	struct explore_options usual = options ? *options : (struct explore_options){0};
-
 	usual.interleavings = 0;
-	make_usual(page, scenario, scenario->path, options ? &usual : NULL, true);
-	page->software = software;
-	if (!page->refusal)
-		interpret(page, options);
+	ask_ways(page, &page->answer, &usual);
+	if (page->served)
+		ask_ways(page, &page->unserved, &usual);
+	if (options->interleavings)
+		orders_find(&page->orders, page->scenario, options);
+	page->conclusions = conclude(page);
+	if (page->software == SOFTWARE_PROXMOX)
+		guide_proxmox(&page->guide, page);
+	else if (page->software == SOFTWARE_PACEMAKER)
+		guide_pacemaker(&page->guide, page);
 }
 
 static void adopt_ways(struct page *page, const struct page *other, bool unserved)
@@ -235,24 +208,6 @@ bool page_has_islands(const struct page *page)
 	return page->corrected != NULL;
 }
 
-static uint32_t count_ways(const struct page_answer *answer, bool defects)
-{
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < answer->ways.count; i++)
-		count += answer->ways.ways[i].rule != WAY_RULE_LOSS && answer->ways.ways[i].defect == defects;
-	return count;
-}
-
-uint32_t page_count(const struct page *page, bool defects)
-{
-	uint32_t count = count_ways(&page->answer, defects) + count_ways(&page->unserved, defects);
-
-	for (uint32_t i = 0; i < page->orders.count; i++)
-		count += (page->orders.all.findings[page->orders.found[i]].verdict.hazard == 0) == defects;
-	return count;
-}
-
 bool page_is_split_brain_too(const struct page_answer *answer, const struct way *way)
 {
 	for (uint32_t i = 0; i < answer->ways.count; i++)
@@ -262,47 +217,43 @@ bool page_is_split_brain_too(const struct page_answer *answer, const struct way 
 	return false;
 }
 
-static const struct verdict *defect_of(const struct page_answer *answer, uint32_t rule)
+bool page_next_violation(const struct page *page, struct page_violation *one)
 {
-	for (uint32_t i = 0; i < answer->ways.count; i++) {
-		const struct way *way = &answer->ways.ways[i];
+	const uint32_t served = page->answer.ways.count, ordered = served + page->orders.count;
 
-		if (way->rule == rule && way->defect && !page_is_split_brain_too(answer, way))
-			return &way->verdict;
+	for (uint32_t i = one->next; i < ordered + page->unserved.ways.count; i++) {
+		const struct page_answer *answer = i < served ? &page->answer : &page->unserved;
+		const struct way *way = i < served    ? &answer->ways.ways[i]
+					: i < ordered ? NULL
+						      : &answer->ways.ways[i - ordered];
+		const struct explore_finding *found =
+			way ? NULL : &page->orders.all.findings[page->orders.found[i - served]];
+
+		if (way && way->rule == WAY_RULE_LOSS)
+			continue;
+		*one = (struct page_violation){way ? &way->verdict : &found->verdict,
+					       way ? way->step_count : found->step_count, i >= ordered,
+					       way && page_is_split_brain_too(answer, way), i + 1};
+		return true;
 	}
-	return NULL;
+	return false;
 }
 
-static const struct verdict *defect_of_orders(const struct orders *orders, uint32_t rule)
+uint32_t page_count_defects(const struct page *page, const struct known_ids *known)
 {
-	for (uint32_t i = 0; i < orders->count; i++) {
-		const struct verdict *verdict = &orders->all.findings[orders->found[i]].verdict;
+	uint32_t count = 0;
 
-		if (verdict->rule == rule && verdict->kind == VERDICT_BREACH)
-			return verdict;
-	}
-	return NULL;
+	for (struct page_violation one = {0}; page_next_violation(page, &one);)
+		count += one.verdict->kind == VERDICT_BREACH && !known_ids_accept(known, one.verdict);
+	return count;
 }
 
 bool page_blames_build(const struct page *page, uint32_t rule)
 {
-	const struct ways *const lists[] = {&page->answer.ways, &page->unserved.ways};
-
-	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
-		for (uint32_t k = 0; k < lists[i]->count; k++)
-			if (lists[i]->ways[k].rule == rule && verdict_blames_build(&lists[i]->ways[k].verdict))
-				return true;
+	for (struct page_violation one = {0}; page_next_violation(page, &one);)
+		if (one.verdict->rule == rule && verdict_blames_build(one.verdict))
+			return true;
 	return false;
-}
-
-const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *unserved)
-{
-	const struct verdict *defect = defect_of(&page->answer, rule);
-
-	if (!defect)
-		defect = defect_of_orders(&page->orders, rule);
-	*unserved = !defect;
-	return defect ? defect : defect_of(&page->unserved, rule);
 }
 
 bool page_starved(const struct page *page)

@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #include "sim/base/text.h"
+#include "sim/judge/known_ids.h"
 #include "sim/search/survey/page_device.h"
 #include "sim/search/survey/device_benefit.h"
 #include "sim/search/survey/faults.h"
@@ -61,12 +62,14 @@ struct page {
 	struct recommendations recommendations; /* empty until recommendations_find() */
 };
 
-/* scenario: its cluster, totem and network count; it and path must outlive the page. */
-void page_make_for(struct page *page, const struct scenario *scenario, const char *path, enum software software,
-		   const struct explore_options *options);
-/* Only what recommendations are measured by. options: NULL to leave out the search. */
-void page_make_trial(struct page *page, const struct scenario *scenario, enum software software,
-		     const struct explore_options *options);
+/*
+ * The quick part: settings, single failures and splits. The scenario and the path must outlive the page.
+ * is_trial: only what recommendations are measured by.
+ */
+void page_survey(struct page *page, const struct scenario *scenario, const char *path, enum software software,
+		 bool is_trial);
+/* The slow part: sequences of failures, and the guide, which depends on them. */
+void page_search(struct page *page, const struct explore_options *options);
 /* Before a comparison: two searches differ in depth, so each page tries the ways that only the other has found. */
 void page_exchange_ways(struct page *a, struct page *b);
 void page_free(struct page *page);
@@ -76,17 +79,21 @@ const char *page_keep(const struct page *page, char *text);
 #define page_format(page, ...) page_keep(page, text_format(__VA_ARGS__))
 /* Does some node never join? The results are those of the cluster in which it does. */
 bool page_has_islands(const struct page *page);
-/* Ways that are not mere losses of quorum: defects, else hazards. */
-uint32_t page_count(const struct page *page, bool defects);
+
+struct page_violation { /* of a rule, in any of the searches */
+	const struct verdict *verdict;
+	uint32_t step_count;
+	bool is_unserved, is_split_brain_too;
+	uint32_t next;
+};
+/* Begin with a zeroed one. False: there is no more. */
+bool page_next_violation(const struct page *page, struct page_violation *one);
+/* Those that `known` accepts do not count; it may be NULL. */
+uint32_t page_count_defects(const struct page *page, const struct known_ids *known);
 /* A way to a split brain by the same events is what matters of a breach of another rule. */
 bool page_is_split_brain_too(const struct page_answer *answer, const struct way *way);
-/* The first defect of that rule, but for those; NULL: there is none. unserved: it comes only while the quorum device's
- * server does not answer. */
-const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *unserved);
 /* Does a real core violate this rule in a sequence in which the built-in core does not? */
 bool page_blames_build(const struct page *page, uint32_t rule);
-/* Does it recommend a change, or correct the file? */
-bool page_recommends(const struct page *page);
 /* The change and its effect as one paragraph. */
 const char *page_recommendation_text(const struct page *page, const struct recommendation *one);
 /* The recommended change after which no split brain was found, or "". */
@@ -99,8 +106,14 @@ bool page_starved(const struct page *page);
 /* A way as exploration would have found it; what it points to is the page's. */
 struct explore_finding page_finding(const struct way *way);
 
+/* The document of each stage begins with that of the stage before, if page_look.is_live. */
+enum page_stage { PAGE_COMPLETE, PAGE_SURVEYED, PAGE_SEARCHED };
+
 struct page_look {
 	uint32_t ways_max; /* told of each kind; 0: all */
+	bool is_live;      /* printed while the analysis runs */
+	bool is_brief;     /* only the summary, the recommendations and the warnings */
+	enum page_stage stage;
 };
 /* The caller frees the document with doc_free(); it refers to the page. */
 struct doc_node *page_document(const struct page *page, const struct page_look *look);

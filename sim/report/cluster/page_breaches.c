@@ -5,7 +5,6 @@
 #include "sim/base/ensure.h"
 #include "sim/search/survey/causes.h"
 #include "sim/search/survey/needs.h"
-#include "sim/report/cluster/page_short.h"
 #include "sim/report/cluster/page_words.h"
 
 static void print_breach(const struct printer *printer, uint32_t way_number, uint32_t number)

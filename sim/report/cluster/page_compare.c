@@ -15,11 +15,8 @@
 #include "sim/search/explore/unique_names.h"
 #include "sim/search/survey/causes.h"
 #include "sim/report/cluster/failover.h"
-#include "sim/report/cluster/page_faults.h"
-#include "sim/report/cluster/page_short.h"
-#include "sim/report/cluster/page_outages.h"
-#include "sim/report/cluster/page_words.h"
 #include "sim/report/cluster/printer.h"
+#include "sim/report/cluster/page_words.h"
 
 #define LABEL_COLUMNS 41u
 #define SIDE_COLUMNS 19u
@@ -74,10 +71,7 @@ static const char *value_of(const struct page *page, const char *key)
 
 static bool has_setting(const struct page *page, const char *key)
 {
-	for (uint32_t i = 0; i < page->settings.setting_count; i++)
-		if (strcmp(page->settings.settings[i].key, key) == 0)
-			return true;
-	return false;
+	return strcmp(value_of(page, key), "-") != 0;
 }
 
 static const char *number_text(const struct page *page, uint32_t value)
@@ -150,16 +144,6 @@ static const char *device_host(const struct page *page)
 	return device_word(page, host ? host : "-");
 }
 
-static bool is_last_man(const struct page *page)
-{
-	return strcmp(page->device.conf.algorithm, "lms") == 0;
-}
-
-static bool is_ffsplit(const struct page *page)
-{
-	return strcmp(page->device.conf.algorithm, "ffsplit") == 0;
-}
-
 enum device_reads { READS_AT_RELOAD, READS_AT_START, WANTS_LIKE_OTHERS /* that are connected */ };
 
 /* What devices that run make of a reload from A to B. */
@@ -172,7 +156,7 @@ static void say_reload(struct pair *pair, enum device_reads reads)
 				       "algorithm or tie_breaker differs from that of the connected nodes."),
 	};
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
-	bool ends = is_ffsplit(a) &&
+	bool ends = strcmp(a->device.conf.algorithm, "ffsplit") == 0 &&
 		    (b->settings.device_votes != 1 || b->settings.total_votes != b->scenario->node_count);
 	const char *says = words[reads];
 
@@ -244,7 +228,8 @@ static bool compare_devices(struct pair *pair)
 	differ |= print_row(pair, "device.net.connect_timeout, ms", device_connects(a), device_connects(b));
 	differ |= compare_other_device_keys(pair, "net.");
 	read |= compare_other_device_keys(pair, "heuristics.");
-	differ |= is_last_man(a) && one->wait_for_all != other->wait_for_all; /* that has a row */
+	differ |= strcmp(a->device.conf.algorithm, "lms") == 0 &&
+		  one->wait_for_all != other->wait_for_all; /* that has a row */
 	if (read || differ || alike)
 		say_reload(pair, alike ? WANTS_LIKE_OTHERS : differ ? READS_AT_START : READS_AT_RELOAD);
 	return read || differ || alike;
@@ -758,33 +743,20 @@ static bool is_of(const struct way *way, enum sort sort)
 /* All that is told of it. */
 static const char *says_way(const struct page *page, const struct way *way)
 {
-	const char *events = words_way(page, way), *then, *text;
-
-	if (way->rule == WAY_RULE_LOSS) {
-		then = words_back(page, way);
-		text = page_format(page, "%s. %s", events, then);
-	} else {
-		then = words_came(page, way);
-		text = page_format(page, "%s. Result: %s", events, then);
-	}
-	return text;
+	return way->rule == WAY_RULE_LOSS
+		       ? page_format(page, "%s. %s", words_way(page, way), words_back(page, way))
+		       : page_format(page, "%s. Result: %s", words_way(page, way), words_came(page, way));
 }
 
 static bool has_way(struct pair *pair, uint32_t side, const struct way *way, const char *says)
 {
 	const struct ways *ways = &pair->answers[side]->ways;
-	bool has = false;
 
-	for (uint32_t i = 0; i < ways->count && !has; i++) {
-		const struct way *other = &ways->ways[i];
-		const char *text;
-
-		if (other->rule != way->rule || other->hazard != way->hazard || other->defect != way->defect)
-			continue;
-		text = says_way(pair->pages[side], other);
-		has = strcmp(text, says) == 0;
-	}
-	return has;
+	for (const struct way *other = ways->ways; other && other < ways->ways + ways->count; other++)
+		if (other->rule == way->rule && other->hazard == way->hazard && other->defect == way->defect &&
+		    strcmp(says_way(pair->pages[side], other), says) == 0)
+			return true;
+	return false;
 }
 
 static void print_way(struct doc_node *list, const struct page *page, const struct way *way, const char *says)
@@ -858,7 +830,7 @@ static void say_no_split_brain(struct pair *pair)
 
 		if (!page->settings.starts_quorate)
 			continue;
-		page_put_hazards(page, pair->doc->last, lead);
+		page_put_hazards(page, pair->doc->last, lead, true);
 		if (!count_of(pair->answers[side], SORT_SPLIT))
 			page_put_no_split_brain(page, pair->doc->last, lead, SPLIT_BRAIN_DEFINITION);
 	}

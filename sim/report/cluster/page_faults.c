@@ -1,10 +1,9 @@
-#include "sim/report/cluster/page_faults.h"
+#include "sim/report/cluster/printer.h"
 
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
 #include "sim/report/cluster/page_words.h"
-#include "sim/report/cluster/printer.h"
 
 #define LABEL_COLUMNS 34u
 #define NAMED_MAX 3u /* nodes of a part that are all named */
@@ -14,17 +13,16 @@ bool faults_split_needs_names(const struct page *page)
 	return (!page->classes.equal_votes || words_qnetd_is_on_node(page)) && page->scenario->node_count > 2;
 }
 
-static const char *named_split(const struct page *page, const char *lead)
+static const char *name_range(const struct page *page, uint32_t first, uint32_t count)
 {
-	uint32_t count = faults_first_part(page->scenario->node_count), *nodes = allocate(count, sizeof *nodes);
-	const char *names, *text;
+	uint32_t *nodes = allocate(count, sizeof *nodes);
+	const char *names;
 
-	for (uint32_t node = 0; node < count; node++)
-		nodes[node] = node;
+	for (uint32_t i = 0; i < count; i++)
+		nodes[i] = first + i;
 	names = words_nodes(page, nodes, count);
-	text = page_format(page, "%s%s %s split off", lead, names, count == 1 ? "is" : "are");
 	free(nodes);
-	return text;
+	return names;
 }
 
 const char *faults_label(const struct page *page, enum fault fault)
@@ -32,7 +30,8 @@ const char *faults_label(const struct page *page, enum fault fault)
 	uint32_t node_count = page->scenario->node_count, first = faults_first_part(node_count);
 
 	if ((fault == FAULT_SPLIT || fault == FAULT_BOOT_APART) && faults_split_needs_names(page))
-		return named_split(page, fault == FAULT_SPLIT ? "" : "boot while ");
+		return page_format(page, "%s%s %s split off", fault == FAULT_SPLIT ? "" : "boot while ",
+				   name_range(page, 0, first), first == 1 ? "is" : "are");
 	switch (fault) {
 	case FAULT_POWER_LOSS:
 		return "a node loses power";
@@ -53,14 +52,8 @@ const char *faults_label(const struct page *page, enum fault fault)
 
 static const char *says_part(const struct page *page, uint32_t first, uint32_t count)
 {
-	uint32_t nodes[NAMED_MAX] = {0};
-
-	for (uint32_t i = 0; i < count && i < NAMED_MAX; i++)
-		nodes[i] = first + i;
-	if (count <= NAMED_MAX)
-		return words_nodes(page, nodes, count);
-	return page_format(page, "partition of %u with node %s", count,
-			   page_keep(page, words_one_node(page->scenario, first)));
+	return count <= NAMED_MAX ? name_range(page, first, count)
+				  : page_format(page, "partition of %u with %s", count, name_range(page, first, 1));
 }
 
 static const char *says_who(const struct page *page, enum fault fault, enum who who)
@@ -111,8 +104,7 @@ static const char *says_exception(const struct page *page, enum fault fault, con
 {
 	if (told->who != WHO_DEPENDS || !fault_hits_node(fault))
 		return "";
-	return page_format(page, ", but possibly not if it is node %s",
-			   page_keep(page, words_one_node(page->scenario, told->fatal)));
+	return page_format(page, ", but possibly not if it is %s", words_nodes(page, &told->fatal, 1));
 }
 
 const char *faults_says(const struct page *page, enum fault fault, bool alone)

@@ -3,7 +3,6 @@
 
 #include "sim/base/text.h"
 #include "sim/report/cluster/failover.h"
-#include "sim/report/cluster/page_faults.h"
 
 #define TOPIC_COLUMNS 20u
 #define FAULT_COLUMNS 41u

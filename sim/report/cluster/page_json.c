@@ -1,7 +1,7 @@
 /*
  * The page as one JSON object: names are stable, nodes are told by their ids.
  */
-#include "sim/report/cluster/page_outages.h"
+#include "sim/report/cluster/printer.h"
 #include "sim/report/cluster/page.h"
 
 #include "sim/base/text.h"
@@ -104,7 +104,7 @@ static void put_start(struct json *json, const struct page *page)
 	json_bool(json, "starts", !page->device.refusal);
 	json_text(json, "refused", page->device.refusal);
 	json_number(json, "line", page->device.refusal_line);
-	json_text(json, "advice", page->device.instead);
+	json_text(json, "advice", page->device.refusal ? start_note(page->device.refusal) : NULL);
 	json_text(json, "algorithm", page->device.conf.algorithm);
 	json_text(json, "tie_breaker", page->device.conf.tie_breaker);
 	json_bool(json, "helps", page->served && page->help == BENEFIT_SOME);
@@ -146,7 +146,7 @@ static void put_guide(struct json *json, const struct page *page)
 					    .id = "recommendation",
 					    .about = "recommended change",
 					    .text = page_recommendation_text(page, &page->recommendations.list[i])});
-	if (page_recommends(page))
+	if (page->recommendations.count)
 		put_guide_row(json, &(struct guide_row){
 					    .id = "caution", .about = "changing a cluster", .text = CHANGE_CAUTION});
 	json_close(json, ']');

@@ -6,14 +6,6 @@
 #include "sim/search/explore/breach_story.h"
 #include "sim/report/cluster/page_words.h"
 
-static void print_order_step(const struct printer *printer, struct doc_node *item, const struct step *steps,
-			     uint32_t i)
-{
-	const char *text = printer_event(printer, steps, i);
-
-	doc_numbered(item, DOC_PLAIN, i + 1, "%s", text);
-}
-
 static void print_order_finding(const struct printer *printer, uint32_t number)
 {
 	const struct orders *orders = &printer->page->orders;
@@ -28,7 +20,7 @@ static void print_order_finding(const struct printer *printer, uint32_t number)
 		item = doc_numbered(printer->doc->last, DOC_BAD, number + 1,
 				    "DEFECT in corosync in some interleavings; rule: %s", says);
 	for (uint32_t i = 0; i < finding->step_count; i++)
-		print_order_step(printer, item, finding->steps, i);
+		printer_event(printer, item, finding->steps, i);
 	doc_item(item, DOC_PLAIN, "", "Result: %s", words_verdict(printer->page, &finding->verdict));
 	if (orders->files)
 		printer_command(printer->page, item, orders->files[number]);
@@ -42,7 +34,7 @@ static void print_order_loss(const struct printer *printer)
 			 "Some interleavings lose quorum where a partition keeps it in the default order. Example:");
 
 	for (uint32_t i = 0; i < orders->loss_steps; i++)
-		print_order_step(printer, item, &orders->all.events.steps[orders->loss[i]], i);
+		printer_event(printer, item, &orders->all.events.steps[orders->loss[i]], i);
 }
 
 void page_put_orders(const struct printer *printer)

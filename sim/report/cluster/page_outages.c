@@ -1,4 +1,4 @@
-#include "sim/report/cluster/page_outages.h"
+#include "sim/report/cluster/printer.h"
 
 #include <string.h>
 
@@ -19,12 +19,8 @@ static const char *const not_simulated[] = {
 
 static const char *seconds_text(const struct page *page, const char *lead, uint64_t limit_ms)
 {
-	const unsigned long long tenths = limit_ms / 100;
-
-	if (!tenths)
-		return "less than 0.1 s";
-	return tenths % 10 ? page_format(page, "%s%llu.%llu s", lead, tenths / 10, tenths % 10)
-			   : page_format(page, "%s%llu s", lead, tenths / 10);
+	return limit_ms < 100 ? "less than 0.1 s"
+			      : page_format(page, "%s%s", lead, words_tenths(page, limit_ms / 100));
 }
 
 const char *outages_limit_text(const struct page *page, uint64_t limit_ms)
@@ -128,10 +124,8 @@ static const char *link_advice(const struct page *page)
 
 static void add_limit(const struct page *page, struct doc_node *table, const char *label, uint64_t limit_ms)
 {
-	const char *limit = outages_limit_text(page, limit_ms),
-		   *text = page_format(page, "it stays a member for %s", limit);
-
-	doc_row(table, DOC_PLAIN, label, text, NULL);
+	doc_row(table, DOC_PLAIN, label,
+		page_format(page, "it stays a member for %s", outages_limit_text(page, limit_ms)), NULL);
 }
 
 const char *outages_link_in_use(const struct page *page)
@@ -248,12 +242,14 @@ void outages_add_never_joining(const struct page *page, struct doc_node *section
 	if (!page_has_islands(page))
 		return;
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
+		const char *name = words_names(page, &node, 1);
+
 		if (!scenario->nodes[node].island) {
 			votes += classes_votes(&page->classes, node);
 			continue;
 		}
-		doc_paragraph(section, DOC_BAD, "%sNode %s NEVER JOINS the cluster: %s.", lead,
-			      page_keep(page, words_one_node(scenario, node)), island_reason(scenario, node));
+		doc_paragraph(section, DOC_BAD, "%s%s%s NEVER JOINS the cluster: %s.", lead,
+			      words_title("Node ", name), name, island_reason(scenario, node));
 	}
 	doc_paragraph(
 		section, DOC_BAD,

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/judge/rules.h"
 #include "sim/report/words/caution.h"
 
 #define LABEL_COLUMNS 41u
@@ -14,6 +15,13 @@ void page_add_recommendations(const struct printer *printer)
 	struct doc_node *section = doc_section(printer->doc, NULL, "Recommended change%s",
 					       all->count > 1 ? "s, each simulated on its own" : "");
 
+	if (!all->count)
+		return;
+	if (printer->page->software == SOFTWARE_PACEMAKER &&
+	    printer->page->conclusions.split_hazards & 1u << HAZARD_TWO_NODE)
+		doc_paragraph(section, DOC_PLAIN,
+			      "For two nodes with Pacemaker, the usual answer is fencing with a delay; --cib checks "
+			      "it. To prevent the split brain by quorum instead:");
 	for (const struct recommendation *one = all->list; one < all->list + all->count; one++) {
 		struct doc_node *table;
 
@@ -29,8 +37,7 @@ void page_add_recommendations(const struct printer *printer)
 		if (*one->limits)
 			doc_paragraph(section, DOC_PLAIN, "%s", one->limits);
 	}
-	if (page_recommends(printer->page))
-		doc_paragraph(all->count ? section : printer->doc->first, DOC_WARNING, CHANGE_CAUTION);
+	doc_paragraph(section, DOC_WARNING, CHANGE_CAUTION);
 }
 
 const char *page_recommendation_text(const struct page *page, const struct recommendation *one)
@@ -46,14 +53,7 @@ const char *page_recommendation_text(const struct page *page, const struct recom
 
 const char *page_split_brain_cure(const struct page *page)
 {
-	for (uint32_t i = 0; i < page->recommendations.count; i++)
-		if (page->recommendations.list[i].cures_split_brain)
-			return page->recommendations.list[i].change;
-	return "";
-}
+	const struct recommendations *all = &page->recommendations;
 
-bool page_recommends(const struct page *page)
-{
-	return page->recommendations.count || page->device.instead ||
-	       (page->scenario->conf && !page->scenario->conf->has_quorum);
+	return all->count && all->list[0].rank == 0 ? all->list[0].change : "";
 }

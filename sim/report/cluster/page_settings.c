@@ -160,7 +160,7 @@ static void say_device(struct settings_writer *writer)
 
 	add_setting(writer, "device", writer->config->device_model, "a quorum device with %u vote%s%s%s%s%s%s",
 		    writer->settings->device_votes, writer->settings->device_votes == 1 ? "" : "s",
-		    device->refusal ? ", expected but never cast, because corosync-qdevice does not start"
+		    device->refusal ? ", expected, but not cast by corosync-qdevice, which does not start"
 				    : ", algorithm ",
 		    device->refusal ? "" : device->conf.algorithm, device->refusal || !ties ? "" : ", tie breaker ",
 		    device->refusal || !ties          ? ""
@@ -350,8 +350,8 @@ static void warn_of_votes(struct settings_writer *writer)
 			char *name = words_one_node(writer->scenario, class->first);
 
 			warn(writer, "one-decides",
-			     "Node %s has %u of %u votes and is quorate alone; without it, the others are not.", name,
-			     class->votes, settings->expected_votes);
+			     "%s%s has %u of %u votes and is quorate alone; without it, the others are not.",
+			     words_title("Node ", name), name, class->votes, settings->expected_votes);
 			free(name);
 		}
 	}
@@ -359,8 +359,17 @@ static void warn_of_votes(struct settings_writer *writer)
 
 static void warn_of_device(struct settings_writer *writer)
 {
-	if (!writer->settings->device_votes || writer->device->refusal)
+	const char *model = writer->config->device_model;
+
+	if (!model || !*model || writer->device->refusal)
 		return;
+	if (!writer->settings->device_votes) {
+		warn(writer, "device-no-votes", "The quorum device has no votes, so it has no effect%s.",
+		     writer->config->given & VQ_KEY_DEVICE_VOTES
+			     ? ""
+			     : ": by default it has one less than there are nodes");
+		return;
+	}
 	if (writer->device->rules.algorithm == QNETD_LMS && writer->config->given & VQ_KEY_DEVICE_VOTES &&
 	    writer->config->device_votes + 1 < writer->n && !can_be_quorate_alone(writer, SURVIVE_CRASH_AT_ONCE))
 		warn(writer, "device-votes",
@@ -455,7 +464,7 @@ void settings_make(struct page_settings *settings, const struct scenario *scenar
 	if (config->device_model && config->device_model[0])
 		settings->device_votes =
 			info.highest_expected > info.total_votes ? info.highest_expected - info.total_votes : 0;
-	if (settings->device_votes && config->given & VQ_KEY_DEVICE_VOTES && config->device_votes &&
+	if (settings->device_votes && config->given & VQ_KEY_DEVICE_VOTES &&
 	    config->device_votes != UINT32_MAX /* which corosync takes for unset */)
 		settings->device_votes = config->device_votes; /* expected_votes may count more than exist */
 }

@@ -1,7 +1,7 @@
 /*
  * The page in a few sentences, for who has a minute: does it go on, and can it split?
  */
-#include "sim/report/cluster/page_short.h"
+#include "sim/report/cluster/printer.h"
 
 #include <string.h>
 
@@ -9,7 +9,6 @@
 #include "sim/base/ensure.h"
 #include "sim/search/survey/causes.h"
 #include "sim/search/survey/needs.h"
-#include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/conf/conf.h"
 
@@ -56,25 +55,58 @@ static void put_survived(struct doc_node *section, const struct page *page)
 	if (!page->served)
 		return;
 	if (faults_power_loss_races(&page->faults)) {
-		text = page_keep(page, words_one_node(page->scenario, page->faults.served[FAULT_POWER_LOSS].fatal));
-		doc_paragraph(section, DOC_WARNING,
-			      "However, if node %s loses power, the others can lose quorum too.", text);
+		text = words_nodes(page, &page->faults.served[FAULT_POWER_LOSS].fatal, 1);
+		doc_paragraph(section, DOC_WARNING, "However, if %s loses power, the others can lose quorum too.",
+			      text);
 	}
-	text = page->conclusions.device == ROLE_REQUIRED
+	text = page->conclusions.needs_device
 		       ? "HAS NO QUORUM, even with all nodes up"
 		       : says_survived(page, &page->conclusions.unserved, &page->unserved.survive);
 	doc_paragraph(section, DOC_PLAIN, "While the quorum server (qnetd) is down or unreachable, the cluster %s.",
 		      text);
 }
 
-/* A cluster that runs on with fewer nodes does not start with them. */
-static void put_wait_for_all(const struct page *page, struct doc_node *section)
+/* After "quorum". */
+static const char *says_boot(const struct page *page, const struct tolerance *tolerance)
 {
-	uint32_t n = page->scenario->node_count;
+	const uint32_t n = page->scenario->node_count;
 
-	if (page->conclusions.waits_at_boot && page->conclusions.tolerance.boot_best == n)
-		doc_paragraph(section, DOC_PLAIN, "After a power outage, quorum needs %s nodes (wait_for_all).",
-			      n == 2 ? "both" : "all");
+	if (tolerance->boot_best > n)
+		return "DOES NOT RETURN, even with all nodes up";
+	if (tolerance->boot_best == n)
+		return n == 2 ? "needs both nodes" : "needs all nodes";
+	if (tolerance->boot_best < tolerance->boot_any)
+		return page_format(page, "needs %u or more nodes, depending on which", tolerance->boot_best);
+	return tolerance->boot_any == 1 ? "needs only one node"
+					: page_format(page, "needs any %u nodes", tolerance->boot_any);
+}
+
+/* Says nothing if a plain majority boots into quorum. */
+static void put_boot(const struct page *page, struct doc_node *section)
+{
+	static const char *const after_boot[] = {"last_man_standing", "allow_downscale", NULL};
+	const struct conclusions *found = &page->conclusions;
+	const struct page_settings *settings = &page->settings;
+	const char *keys = page->classes.equal_votes ? "" : ", quorum_votes";
+
+	for (const struct setting *one = settings->settings; one < settings->settings + settings->setting_count;
+	     one++)
+		if (!text_is_in(one->key, after_boot))
+			keys = page_format(page, "%s, %s", keys,
+					   strcmp(one->key, "device") ? one->key : "quorum device");
+	if ((settings->flags & (VQ_INFO_TWONODE | VQ_INFO_WAIT_FOR_ALL)) == VQ_INFO_TWONODE)
+		keys = page_format(page, "%s, wait_for_all: 0", keys);
+	if (!*keys || page->scenario->node_count < 2)
+		return;
+	doc_paragraph(section, DOC_PLAIN, "After a power outage, quorum %s (%s).%s%s",
+		      says_boot(page, &found->tolerance), keys + strlen(", "),
+		      page->served && settings->flags & VQ_INFO_WAIT_FOR_ALL &&
+				      found->tolerance.boot_best < page->scenario->node_count
+			      ? " With the device's vote, wait_for_all does not wait for the others."
+			      : "",
+		      page->served ? page_format(page, " While qnetd is down, quorum %s.",
+						 says_boot(page, &found->unserved))
+				   : "");
 }
 
 static void put_lost_split(struct doc_node *section, const struct page *page)
@@ -94,15 +126,15 @@ static void put_won_tie(struct doc_node *section, const struct page *page)
 	if (node == UINT32_MAX || !(page->settings.flags & VQ_INFO_AUTO_TIE_BREAKER))
 		return;
 	doc_paragraph(section, DOC_PLAIN,
-		      "If all nodes are up and the network splits %u | %u%s, only the half with node %s stays "
+		      "If all nodes are up and the network splits %u | %u%s, only the half with %s stays "
 		      "quorate (auto_tie_breaker).",
 		      tie->parts[0], tie->parts[1], words_one_vote_each(page) ? "" : " votes",
-		      page_keep(page, words_one_node(page->scenario, node)));
+		      words_nodes(page, &node, 1));
 }
 
 /* ---- split brains ---- */
 
-void page_put_hazards(const struct page *page, struct doc_node *section, const char *lead)
+void page_put_hazards(const struct page *page, struct doc_node *section, const char *lead, bool has_ids)
 {
 	uint32_t hazards = page->conclusions.open_hazards;
 
@@ -110,9 +142,10 @@ void page_put_hazards(const struct page *page, struct doc_node *section, const c
 		if (!(hazards >> hazard & 1))
 			continue;
 		doc_paragraph(section, DOC_WARNING,
-			      "%sA split brain is NOT RULED OUT with %s: this is a known hazard (H%u), but none of "
+			      "%sA split brain is NOT RULED OUT with %s: this is a known hazard%s, but none of "
 			      "the sequences tested triggers it in this cluster.",
-			      lead, page_keep(page, hazard_brief(page->scenario, hazard)), hazard);
+			      lead, page_keep(page, hazard_brief(page->scenario, hazard)),
+			      has_ids ? page_format(page, " (H%u)", hazard) : "");
 	}
 }
 
@@ -161,23 +194,22 @@ static const char *says_causes(const struct page *page)
 }
 
 /* What the settings can bring is told whether or not it came of the events that were tried. */
-static void put_split_brain(struct doc_node *section, const struct page *page)
+static void put_split_brain(struct doc_node *section, const struct page *page, bool is_brief)
 {
-	const char *causes = says_causes(page);
+	const char *causes = says_causes(page), *see = is_brief ? "" : " See \"Split brain\" below.";
 
 	if (page->conclusions.split_steps > 1)
 		doc_paragraph(
 			section, DOC_BAD,
 			"SPLIT BRAIN IS POSSIBLE, but not after any single failure that was tested: %u events in "
-			"a row can leave two partitions quorate at the same time. The cause is %s. See \"Split "
-			"brain\" below.",
-			page->conclusions.split_steps, causes);
+			"a row can leave two partitions quorate at the same time. The cause is %s.%s",
+			page->conclusions.split_steps, causes, see);
 	else if (*causes)
 		doc_paragraph(section, DOC_BAD,
 			      "SPLIT BRAIN IS POSSIBLE: two partitions can be quorate at the same time. The cause is "
-			      "%s. See \"Split brain\" below.",
-			      causes);
-	page_put_hazards(page, section, "");
+			      "%s.%s",
+			      causes, see);
+	page_put_hazards(page, section, "", !is_brief);
 	if (!*causes)
 		page_put_no_split_brain(page, section, "", SPLIT_BRAIN_DEFINITION);
 }
@@ -186,16 +218,17 @@ static void put_split_brain(struct doc_node *section, const struct page *page)
 
 static void put_other_defects(struct doc_node *section, const struct page *page)
 {
-	for (uint32_t rule = 0; rule < check_rule_count; rule++) {
-		bool unserved = false;
-		const struct verdict *verdict = rule == RULE_I1 ? NULL : page_defect(page, rule, &unserved);
-
-		if (!verdict)
-			continue;
-		doc_paragraph(section, DOC_BAD, "%s%s, because of %s: in one tested sequence, %s.",
-			      words_broken(rule), unserved ? " while the quorum device casts no vote" : "",
-			      cause_of(page, rule), words_verdict(page, verdict));
-	}
+	for (uint32_t rule = 0; rule < check_rule_count; rule++)
+		for (struct page_violation one = {0}; page_next_violation(page, &one);) {
+			if (rule == RULE_I1 || one.verdict->rule != rule || one.verdict->kind != VERDICT_BREACH ||
+			    one.is_split_brain_too)
+				continue;
+			doc_paragraph(section, DOC_BAD, "%s%s, because of %s: in one tested sequence, %s.",
+				      words_broken(rule),
+				      one.is_unserved ? " while the quorum device casts no vote" : "",
+				      cause_of(page, rule), words_verdict(page, one.verdict));
+			break;
+		}
 }
 
 static void put_stuck(struct doc_node *section, const struct page *page)
@@ -270,13 +303,14 @@ static void put_device(const struct page *page, const struct page_device *device
 {
 	const char *log = page_format(page, device->refusal_line ? "%s (line %u)" : "%s", device->refusal,
 				      device->refusal_line);
+	const char *note = start_note(device->refusal);
 
 	doc_paragraph(section, DOC_BAD,
 		      "corosync-qdevice DOES NOT START with this file, so this report describes the cluster without "
 		      "the device's vote. corosync-qdevice logs:");
 	doc_command(section, 2, log);
-	if (device->instead)
-		doc_item(section, DOC_ADVICE, "", "What to do: %s", device->instead);
+	if (note)
+		doc_paragraph(section, DOC_PLAIN, "Note: %s.", note);
 }
 
 /* ---- what decides ---- */
@@ -291,10 +325,9 @@ static void put_no_quorum(const struct page *page, struct doc_node *section)
 		      "THIS CLUSTER HAS NO QUORUM: quorum.provider is missing. corosync starts but does not count "
 		      "votes; corosync-quorumtool fails%s.",
 		      page->software == SOFTWARE_PROXMOX ? "" : ", and Pacemaker starts no resources");
-	doc_item(section, DOC_ADVICE, "",
-		 "What to do: Add 'provider: corosync_votequorum' to the quorum section%s. The rest of this report "
-		 "assumes that you have done so.",
-		 conf->provider_line ? hint : "");
+	doc_paragraph(section, DOC_PLAIN,
+		      "The rest of this report assumes 'provider: corosync_votequorum' in the quorum section%s.",
+		      conf->provider_line ? hint : "");
 }
 
 /* The cluster is another one than its file seems to say. */
@@ -390,8 +423,14 @@ void page_put_paste(const struct page *page, struct doc_node *section, const cha
 			      lead);
 }
 
+static void put_lead(const struct page *page, struct doc_node *section)
+{
+	if (page->guide.lead)
+		doc_paragraph(section, DOC_BOLD, "%s", page->guide.lead);
+}
+
 /* Ends early with an error that makes the rest hypothetical. */
-static void put_results(const struct page *page, struct doc_node *section)
+static void put_results(const struct page *page, const struct page_look *look, struct doc_node *section)
 {
 	if (page->scenario->conf && !page->scenario->conf->has_quorum) {
 		put_no_quorum(page, section);
@@ -402,8 +441,8 @@ static void put_results(const struct page *page, struct doc_node *section)
 	if (page_has_islands(page))
 		return;
 	put_wait_undone(page, section);
-	if (page->guide.lead)
-		doc_paragraph(section, DOC_BOLD, "%s", page->guide.lead);
+	if (!look->is_live)
+		put_lead(page, section);
 	if (page->scenario->conf && page->scenario->conf->is_corosync2)
 		put_corosync2(page->scenario->conf, section);
 	else if (page->scenario->conf)
@@ -416,22 +455,27 @@ static void put_results(const struct page *page, struct doc_node *section)
 	}
 	put_assumed_nodes(page, section);
 	put_survived(section, page);
-	put_wait_for_all(page, section);
+	put_boot(page, section);
 	put_lost_split(section, page);
 	put_won_tie(section, page);
 	outages_add_summary(page, section);
-	put_split_brain(section, page);
+	if (look->stage == PAGE_SURVEYED)
+		return;
+	if (look->is_live)
+		put_lead(page, section);
+	put_split_brain(section, page, look->is_brief);
 	put_fence_loop(page, section);
 	put_other_defects(section, page);
 	put_stuck(section, page);
 	put_help(page, section);
 }
 
-void page_put_short(const struct page *page, struct doc_node *section)
+void page_put_short(const struct page *page, const struct page_look *look, struct doc_node *section)
 {
-	if (page_stopped(page))
+	if (page_stopped(page) && !look->is_live)
 		doc_paragraph(section, DOC_BAD, "INTERRUPTED: this report may be incomplete.");
 	page_put_paste(page, section, "");
-	put_results(page, section);
-	put_watchdog(page, section);
+	put_results(page, look, section);
+	if (look->stage != PAGE_SURVEYED)
+		put_watchdog(page, section);
 }

@@ -25,38 +25,27 @@ static void print_failure(const struct printer *printer, const char *label, cons
 	doc_row(table_of(printer), DOC_PLAIN, label, always, best, lost, NULL);
 }
 
-static bool same_answer(const struct survive_row *a, const struct survive_row *b)
-{
-	return a->always == b->always && a->best == b->best;
-}
-
 /* With and without a minute between, on one line where it is the same. */
 static void print_in_turn(const struct printer *printer, const char *what, const struct survive_row *quick,
 			  const struct survive_row *with_time)
 {
-	const char *label;
+	const bool is_same = quick->always == with_time->always && quick->best == with_time->best;
 
-	if (!quick->asked)
-		return;
-	if (same_answer(quick, with_time)) {
-		label = page_format(printer->page, "nodes %s one after another", what);
-		print_failure(printer, label, quick);
-	} else {
-		label = page_format(printer->page, "nodes %s in quick succession", what);
-		print_failure(printer, label, quick);
-		label = page_format(printer->page, "nodes %s a minute apart", what);
-		print_failure(printer, label, with_time);
-	}
+	if (quick->asked)
+		print_failure(printer,
+			      page_format(printer->page, "nodes %s %s", what,
+					  is_same ? "one after another" : "in quick succession"),
+			      quick);
+	if (quick->asked && !is_same)
+		print_failure(printer, page_format(printer->page, "nodes %s a minute apart", what), with_time);
 }
 
 static void print_rolling(const struct printer *printer, const struct survive *survive)
 {
-	bool keeps = survive->rolling_lost == UINT32_MAX;
-	const char *node =
-		keeps ? NULL
-		      : page_keep(printer->page, words_one_node(printer->page->scenario, survive->rolling_lost));
-	const char *says =
-		keeps ? "stays quorate" : page_format(printer->page, "LOSES QUORUM when node %s is stopped", node);
+	const char *says = survive->rolling_lost == UINT32_MAX
+				   ? "stays quorate"
+				   : page_format(printer->page, "LOSES QUORUM when %s is stopped",
+						 words_nodes(printer->page, &survive->rolling_lost, 1));
 
 	doc_row(table_of(printer), DOC_PLAIN, "rolling restart, one node at a time", says, NULL);
 }
@@ -109,14 +98,11 @@ void page_put_survives(const struct printer *printer, const struct survive *surv
 static void print_split_range(const struct printer *printer, const struct survive_split *first,
 			      const struct survive_split *last)
 {
-	const char *from = words_parts(printer->page, first), *to = words_parts(printer->page, last),
-		   *who = words_who(printer->page, first);
-	const char *label = first == last ? from : page_format(printer->page, "%s  to  %s", from, to);
+	const char *from = words_parts(printer->page, first), *to = words_parts(printer->page, last);
 
-	if (first != last) {
-		who = words_who_of_range(first);
-	}
-	doc_row(table_of(printer), DOC_PLAIN, label, who, NULL);
+	doc_row(table_of(printer), DOC_PLAIN,
+		first == last ? from : page_format(printer->page, "%s  to  %s", from, to),
+		first == last ? words_who(printer->page, first) : words_who_of_range(first), NULL);
 }
 
 void page_put_splits(const struct printer *printer, const struct survive *survive, const char *which)

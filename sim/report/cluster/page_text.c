@@ -9,11 +9,8 @@
 #include "sim/conf/conf.h"
 #include "sim/base/ensure.h"
 #include "sim/report/cluster/cluster_html.h"
-#include "sim/report/cluster/page_short.h"
-#include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/base/printable.h"
-#include "sim/report/words/caution.h"
 
 /* ---- what was read ---- */
 
@@ -69,7 +66,6 @@ static void print_read(const struct printer *printer)
 				    ? "one vote each"
 				    : page_format(printer->page, "%u votes each", page->classes.class[0].votes);
 
-	page_put_short(page, doc_section(printer->doc, "points summary", "Summary"));
 	doc_figure(printer->doc->last, cluster_draw_topology, page);
 	if (settings->starts_quorate && n > 1)
 		doc_figure(doc_section(printer->doc, NULL, "Which nodes stay quorate"), cluster_draw_cases, page);
@@ -93,9 +89,6 @@ static void print_warnings(const struct printer *printer)
 	for (uint32_t i = 0; i < settings->warning_count; i++)
 		if (strcmp(settings->warnings[i].id, "watchdog") != 0)
 			doc_item(section, DOC_WARNING, "!", "%s", settings->warnings[i].says);
-	if (cluster_conf_lines(printer->page))
-		doc_figure(doc_section(printer->doc, NULL, "Annotated corosync.conf"), cluster_write_conf,
-			   printer->page);
 }
 
 /* ---- without the device's server ---- */
@@ -108,7 +101,7 @@ static void print_unserved(const struct printer *printer)
 
 	page_put_survives(&other, &other.answer->survive, which);
 	page_put_splits(&other, &other.answer->survive, which);
-	if (printer->page->conclusions.device != ROLE_REQUIRED)
+	if (!printer->page->conclusions.needs_device)
 		page_put_losses(&other, which);
 	page_put_split_brain_if_any(&other, which);
 	page_put_others(&other, which);
@@ -165,7 +158,7 @@ static void page_put_covered(const struct printer *printer)
 		doc_paragraph(printer->doc->last, DOC_PLAIN,
 			      "Fencing, and resets by sbd or another watchdog, depend on what runs on the cluster: "
 			      "add --for pacemaker or --for proxmox.");
-	if (page_count(page, true))
+	if (page_count_defects(page, NULL))
 		doc_paragraph(printer->doc->last, DOC_PLAIN,
 			      "The DEFECTS were found with a model of corosync 3.1.7. --output DIR saves each as a "
 			      "scenario, which can also be run against real daemons.");
@@ -175,19 +168,25 @@ static void page_put_covered(const struct printer *printer)
 
 static struct doc_node *refusal_document(const struct page *page)
 {
-	const char *instead = start_advice(page->refusal);
+	const char *note = start_note(page->refusal);
 	const uint32_t line = start_line(page->scenario->conf, page->refusal);
 	struct doc_node *doc = doc_create("%s", "");
 
-	doc_item(doc, DOC_BAD, "", "corosync would not start with %s. It would log on node %u:", page->shown_path,
-		 page->scenario->nodes[page->refused].nodeid);
+	doc_item(doc, DOC_BAD, "", "corosync would not start with %s%s. It would log on node %u:", page->shown_path,
+		 line ? page_format(page, " (line %u)", line) : "", page->scenario->nodes[page->refused].nodeid);
 	doc_command(doc, 2, page->refusal);
-	if (instead) {
-		doc_item(doc, DOC_ADVICE, "", "What to do%s: %s", line ? page_format(page, " in line %u", line) : "",
-			 instead);
-		doc_paragraph(doc, DOC_WARNING, CHANGE_CAUTION);
-	}
+	if (note)
+		doc_paragraph(doc, DOC_PLAIN, "Note: %s.", note);
 	return doc;
+}
+
+static void print_brief(const struct printer *printer)
+{
+	page_add_recommendations(printer);
+	print_warnings(printer);
+	if (page_stopped(printer->page))
+		doc_paragraph(printer->doc, DOC_BAD, "INTERRUPTED: this report may be incomplete.");
+	doc_paragraph(printer->doc, DOC_PLAIN, "-v adds failover times, failure sequences, and what was not tested.");
 }
 
 struct doc_node *page_document(const struct page *page, const struct page_look *look)
@@ -198,8 +197,17 @@ struct doc_node *page_document(const struct page *page, const struct page_look *
 	if (page->refusal)
 		return refusal_document(page);
 	printer.doc = doc_create("Failure analysis of %s", page->shown_path);
+	page_put_short(page, look, doc_section(printer.doc, "points summary", "Summary"));
+	if (look->stage != PAGE_COMPLETE)
+		return printer.doc;
+	if (look->is_brief) {
+		print_brief(&printer);
+		return printer.doc;
+	}
 	print_read(&printer);
 	print_warnings(&printer);
+	if (cluster_conf_lines(page))
+		doc_figure(doc_section(printer.doc, NULL, "Annotated corosync.conf"), cluster_write_conf, page);
 	if (!page->settings.starts_quorate) {
 		const char *lack = words_lack_of_votes(page);
 

@@ -3,7 +3,6 @@
  */
 #include "sim/report/cluster/page_words.h"
 
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,7 +37,7 @@ const char *words_nodes(const struct page *page, const uint32_t *nodes, uint32_t
 {
 	const char *names = words_names(page, nodes, count);
 
-	return page_format(page, "%s %s", count == 1 ? "node" : "nodes", names);
+	return page_format(page, "%s%s", words_title(count == 1 ? "node " : "nodes ", names), names);
 }
 
 const char *words_one_of(const struct page *page, const struct survive *survive, bool is_fatal)
@@ -62,6 +61,11 @@ const char *words_survived(const struct page *page, uint32_t count, uint32_t nod
 	if (count + 1 == node_count && count > 1)
 		return "all but one";
 	return page_format(page, "any %u of %u", count, node_count);
+}
+
+const char *words_tenths(const struct page *page, unsigned long long tenths)
+{
+	return page_format(page, tenths % 10 ? "%llu.%llu s" : "%llu s", tenths / 10, tenths % 10);
 }
 
 /* ---- splits ---- */
@@ -100,8 +104,7 @@ static void put_winner(const struct page *page, const struct survive_split *spli
 		fputs(size == 1 ? " vote" : " votes", file);
 	if (node == UINT32_MAX || (!sometimes && !tied))
 		return;
-	fputs(sometimes ? " if it contains node " : " with node ", file);
-	put_node(page->scenario, node, NAMES_INSTEAD, file);
+	fprintf(file, " %s %s", sometimes ? "if it contains" : "with", words_nodes(page, &node, 1));
 }
 
 static void put_share(uint32_t count, uint32_t tried, FILE *file)
@@ -185,14 +188,6 @@ bool words_way_is_example(const struct page *page, const struct way *way)
 	return way->step_count > 1 && (page->classes.count > 1 || strcmp(way->named, way->title) != 0);
 }
 
-static void put_example(const struct scenario *scenario, const struct way *way, FILE *file)
-{
-	for (uint32_t i = 0; i < way->step_count; i++) {
-		fputs(i ? ", then " : "", file);
-		tell_event(scenario, way->steps, i, NAMES_INSTEAD, file);
-	}
-}
-
 /* " (also ...; ...)", or "". */
 static const char *format_variants(const struct page *page, const struct way *way)
 {
@@ -221,10 +216,12 @@ const char *words_way(const struct page *page, const struct way *way)
 	struct text_stream stream;
 	FILE *file = text_open(&stream);
 
-	if (words_way_is_example(page, way))
-		put_example(page->scenario, way, file);
-	else
+	if (!words_way_is_example(page, way))
 		fputs(way->named, file);
+	for (uint32_t i = 0; i < way->step_count && words_way_is_example(page, way); i++) {
+		fputs(i ? ", then " : "", file);
+		tell_event(page->scenario, way->steps, i, NAMES_INSTEAD, file);
+	}
 	fputs(variants, file);
 	return page_close(page, &stream);
 }
@@ -255,10 +252,16 @@ static const char *next_ids(const char *text)
 }
 
 /* The judge's words have ids: "node 3" becomes "node gamma". */
-static void put_named(const struct scenario *scenario, const char *text, FILE *file)
+static void put_named(const struct page *page, const char *text, FILE *file)
 {
+	const struct scenario *scenario = page->scenario;
+
 	for (const char *next; (next = next_ids(text)) != NULL;) {
-		fwrite(text, 1, (size_t)(next - text), file);
+		const int first = scenario_node_index(page->scenario, (uint32_t)strtoull(next, NULL, 10));
+		const bool is_titled = first >= 0 && next[-2] == 'e' &&
+				       !*words_title("node ", words_names(page, &(uint32_t){(uint32_t)first}, 1));
+
+		fwrite(text, 1, (size_t)(next - text) - (is_titled ? strlen("node ") : 0), file);
 		for (text = next; *text >= '0' && *text <= '9';) {
 			char *end;
 			int node = scenario_node_index(scenario, (uint32_t)strtoull(text, &end, 10));
@@ -280,11 +283,10 @@ const char *words_verdict(const struct page *page, const struct verdict *verdict
 	FILE *file = text_open(&stream);
 
 	if (verdict->node != UINT32_MAX && strncmp(verdict->came, "node ", 5) != 0) {
-		fputs("node ", file);
-		put_node(page->scenario, verdict->node, NAMES_INSTEAD, file);
+		fputs(words_nodes(page, &verdict->node, 1), file);
 		fputs(verdict->rule == RULE_I3 ? " is " : ": ", file);
 	}
-	put_named(page->scenario, verdict->came, file);
+	put_named(page, verdict->came, file);
 	page_close(page, &stream);
 	if (verdict->hazard && strstr(stream.text, " (hazard H")) /* the page has words of its own for that */
 		*strstr(stream.text, " (hazard H") = 0;
@@ -358,7 +360,6 @@ static bool is_unserved(const struct page *page, const struct way *way)
 const char *words_back(const struct page *page, const struct way *way)
 {
 	const char *when = way->back_maybe_fewer ? "at the latest when" : "when";
-	const char *node, *text;
 
 	switch (way->back) {
 	case BACK_TIME:
@@ -370,11 +371,9 @@ const char *words_back(const struct page *page, const struct way *way)
 						 ? "Quorum returns when the node restarts."
 						 : "Quorum returns when any one of these nodes restarts.");
 	case BACK_START_SOME:
-		node = page_keep(page, words_one_node(page->scenario, way->back_node));
-		text = page_format(page, "Quorum returns when node %s restarts; %s.", node,
-				   way->back_node_only ? "no other single node is enough"
-						       : "some other nodes are not enough");
-		return text;
+		return page_format(
+			page, "Quorum returns when %s restarts; %s.", words_nodes(page, &way->back_node, 1),
+			way->back_node_only ? "no other single node is enough" : "some other nodes are not enough");
 	case BACK_START_ALL:
 		if (way->back_count)
 			return page_format(page, "Quorum returns %s any %u of these nodes have restarted.", when,

@@ -19,6 +19,8 @@ const char *words_without_vote(const struct page *page);
 const char *words_one_of(const struct page *page, const struct survive *survive, bool is_fatal);
 /* "any 2 of 5", "none", "all but one" */
 const char *words_survived(const struct page *page, uint32_t count, uint32_t node_count);
+/* "49.5 s" */
+const char *words_tenths(const struct page *page, unsigned long long tenths);
 /* "3 | 2" */
 const char *words_parts(const struct page *page, const struct survive_split *split);
 /* Who goes on: "the 3", "nobody", ... */

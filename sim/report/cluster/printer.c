@@ -6,26 +6,21 @@
 #include "sim/base/shell_word.h"
 #include "sim/report/cluster/page_words.h"
 
-const char *printer_event(const struct printer *printer, const struct step *steps, uint32_t number)
+void printer_event(const struct printer *printer, struct doc_node *item, const struct step *steps, uint32_t number)
 {
 	struct text_stream stream;
 
 	tell_event(printer->page->scenario, steps, number, NAMES_INSTEAD, text_open(&stream));
-	return page_close(printer->page, &stream);
+	doc_numbered(item, DOC_PLAIN, number + 1, "%s", page_close(printer->page, &stream));
 }
 
 void printer_steps(const struct printer *printer, struct doc_node *item, const struct way *way)
 {
-	struct doc_node *example;
+	struct doc_node *example =
+		words_way_is_example(printer->page, way) ? NULL : doc_item(item, DOC_PLAIN, "", "Example:");
 
-	if (words_way_is_example(printer->page, way))
-		return;
-	example = doc_item(item, DOC_PLAIN, "", "Example:");
-	for (uint32_t i = 0; i < way->step_count; i++) {
-		const char *text = printer_event(printer, way->steps, i);
-
-		doc_numbered(example, DOC_PLAIN, i + 1, "%s", text);
-	}
+	for (uint32_t i = 0; example && i < way->step_count; i++)
+		printer_event(printer, example, way->steps, i);
 }
 
 void printer_untold(struct doc_node *parent, uint32_t count)

@@ -10,14 +10,15 @@
 #include "sim/report/cluster/page_words.h"
 #include "sim/report/words/caution.h"
 
+/* The worst first. Curing one improves a row of the table. */
 enum cluster_problem {
 	HAS_SPLIT_BRAIN = 1 << 0,
-	HAS_OTHER_VIOLATION = 1 << 1,
-	NEEDS_EVERY_NODE = 1 << 2,
-	STALLS_IN_TIE = 1 << 3,
-	BOOTS_APART = 1 << 4, /* wait_for_all is turned off or defeated */
-	DEVICE_HARMS = 1 << 5,
-	RISKS_WATCHDOG = 1 << 6,
+	RISKS_WATCHDOG = 1 << 1,
+	HAS_OTHER_VIOLATION = 1 << 2,
+	BOOTS_APART = 1 << 3, /* wait_for_all is turned off or defeated */
+	NEEDS_EVERY_NODE = 1 << 4,
+	STALLS_IN_TIE = 1 << 5,
+	DEVICE_HARMS = 1 << 6,
 };
 
 #define MANY_NODES 16u /* beyond, trials are slow: no device, no unfinished level, and one recommendation */
@@ -42,14 +43,15 @@ struct recommender {
 	struct page *page;
 	struct explore_options options;
 	uint32_t problems, uncured; /* enum cluster_problem */
+	uint32_t costs;             /* those that the cure for a split brain adds, and a larger one may avoid */
 };
 
 /* ---- what a cluster is measured by ---- */
 
-static bool violates_other_rule(const struct page_answer *answer)
+static bool violates_other_rule(const struct page *page)
 {
-	for (const struct way *way = answer->ways.ways; way && way < answer->ways.ways + answer->ways.count; way++)
-		if (way->rule != WAY_RULE_LOSS && way->rule != RULE_I1 && !page_is_split_brain_too(answer, way))
+	for (struct page_violation one = {0}; page_next_violation(page, &one);)
+		if (one.verdict->rule != RULE_I1 && !one.is_split_brain_too)
 			return true;
 	return false;
 }
@@ -63,8 +65,7 @@ static uint32_t problems_of(const struct page *page)
 				  found->tolerance.boot_best < page->scenario->node_count);
 
 	return (found->split_steps || found->open_hazards ? HAS_SPLIT_BRAIN : 0) |
-	       (violates_other_rule(&page->answer) || violates_other_rule(&page->unserved) ? HAS_OTHER_VIOLATION
-											   : 0) |
+	       (violates_other_rule(page) ? HAS_OTHER_VIOLATION : 0) |
 	       (found->tolerance.spare ? 0 : NEEDS_EVERY_NODE) |
 	       (survive_lost_split(&page->answer.survive) ? STALLS_IN_TIE : 0) | (boots_apart ? BOOTS_APART : 0) |
 	       (page->help == BENEFIT_NEGATIVE || (page->served && faults_power_loss_races(&page->faults))
@@ -99,6 +100,10 @@ static const char *measure(const struct page *page, enum cluster_measure which)
 		return page_format(page, "%u of %u", found->tolerance.boot_best, n);
 	case MEASURE_FAILOVER:
 		return failover_time(page, FAULT_POWER_LOSS, false);
+	case MEASURE_BOOT_APART:
+		return problems_of(page) & BOOTS_APART ? "possible" : "no";
+	case MEASURE_DEVICE_HARM:
+		return problems_of(page) & DEVICE_HARMS ? "possible" : "no";
 	case MEASURE_VIOLATIONS:
 		return problems_of(page) & HAS_OTHER_VIOLATION ? "possible" : "none found";
 	default:
@@ -119,7 +124,7 @@ static bool is_worth_showing(const struct page *page, const struct page *changed
 	case MEASURE_BOOT:
 		return differs && (page->settings.flags | changed->settings.flags) & VQ_INFO_WAIT_FOR_ALL;
 	case MEASURE_FAILOVER:
-		return differs && page->conclusions.tolerance.spare;
+		return differs && (page->conclusions.tolerance.spare || problems_of(page) & RISKS_WATCHDOG);
 	default:
 		return differs;
 	}
@@ -140,15 +145,19 @@ static bool adds_split_brain(const struct conclusions *before, const struct conc
 	       (after->split_steps && (!before->split_steps || after->split_steps < before->split_steps));
 }
 
-/* Before the search, this errs only towards true. */
-static bool is_improvement(const struct recommender *recommender, const struct page *changed)
+/* The problems for which the change is worth recommending. Before the search, this errs only towards more. */
+static uint32_t cured_by(const struct recommender *recommender, const struct page *changed)
 {
-	uint32_t left;
+	uint32_t left, cured, accepted = recommender->problems;
 
 	if (changed->refusal || changed->device.refusal || !changed->settings.starts_quorate)
-		return false;
+		return 0;
 	left = problems_of(changed);
-	return recommender->uncured & ~left && !(left & ~recommender->problems);
+	cured = recommender->uncured & ~left;
+	/* The cure for a split brain may cost availability, unless the cluster then needs every node. */
+	if (cured & HAS_SPLIT_BRAIN && changed->conclusions.tolerance.best)
+		accepted |= NEEDS_EVERY_NODE | STALLS_IN_TIE;
+	return left & ~accepted ? 0 : cured | (recommender->costs ? HAS_SPLIT_BRAIN & ~left : 0);
 }
 
 static const char *describe_limits(const struct page *page, const struct page *changed)
@@ -174,43 +183,44 @@ static void add_recommendation(struct recommender *recommender, const struct pag
 		[MEASURE_EVEN_SPLIT] = "quorum after a two-way split",
 		[MEASURE_BOOT] = "fewest nodes that boot into quorum",
 		[MEASURE_FAILOVER] = "failover time after a crash",
-		[MEASURE_VIOLATIONS] = "other rule violations",
+		[MEASURE_BOOT_APART] = "nodes boot into quorum on both sides",
+		[MEASURE_DEVICE_HARM] = "the device makes a failure worse",
+		[MEASURE_VIOLATIONS] = "a node is wrong about having quorum",
 		[MEASURE_SPLIT_BRAIN] = "split brain",
 	};
 	struct page *page = recommender->page;
 	struct recommendation *added = &page->recommendations.list[page->recommendations.count++];
-	const uint32_t cured = recommender->problems & ~problems_of(changed);
+	const uint32_t cured = cured_by(recommender, changed);
+	const uint32_t rank = (uint32_t)__builtin_ctz(cured);
 
+	for (; added > page->recommendations.list && added[-1].rank > rank; added--)
+		*added = added[-1];
 	*added = (struct recommendation){.change = page_keep(page, conf_change_describe(page->scenario, change)),
 					 .limits = describe_limits(page, changed),
-					 .cures_split_brain = cured & HAS_SPLIT_BRAIN};
+					 .rank = rank};
 	for (enum cluster_measure which = 0; which < MEASURE_COUNT; which++)
 		if (is_worth_showing(page, changed, which))
 			added->effects[added->effect_count++] =
 				(struct recommended_effect){labels[which], measure(page, which),
 							    page_format(page, "%s", measure(changed, which))};
 	recommender->uncured &= ~cured;
+	if (cured & HAS_SPLIT_BRAIN)
+		recommender->costs = problems_of(changed) & ~recommender->problems;
 }
 
 static void try_scenario(struct recommender *recommender, const struct scenario *scenario,
 			 const struct conf_change *change)
 {
 	struct page *page = recommender->page, changed;
-	bool is_promising = scenario->node_count > MANY_NODES && recommender->uncured & HAS_SPLIT_BRAIN;
 
-	if (!is_promising) {
-		page_make_trial(&changed, scenario, page->software, NULL);
-		is_promising = is_improvement(recommender, &changed);
-		page_free(&changed);
-	}
-	if (!is_promising)
-		return;
-	page_make_trial(&changed, scenario, page->software, &recommender->options);
+	page_survey(&changed, scenario, scenario->path, page->software, true);
+	if (cured_by(recommender, &changed))
+		page_search(&changed, &recommender->options);
 	page->recommendations.stopped |= page_stopped(&changed);
 	page->recommendations.starved |= page_starved(&changed);
 	if (is_conclusive(&changed, &changed.answer.ways) &&
-	    (!changed.served || is_conclusive(&changed, &changed.unserved.ways)) &&
-	    is_improvement(recommender, &changed) && !adds_split_brain(&page->conclusions, &changed.conclusions))
+	    (!changed.served || is_conclusive(&changed, &changed.unserved.ways)) && cured_by(recommender, &changed) &&
+	    !adds_split_brain(&page->conclusions, &changed.conclusions))
 		add_recommendation(recommender, &changed, change);
 	page_free(&changed);
 }
@@ -221,7 +231,7 @@ static void try_change(struct recommender *recommender, const struct conf_change
 	struct scenario_set set;
 	char message[256], *text;
 
-	if (!change->edits || !recommender->uncured ||
+	if (!change->edits || !(recommender->uncured | recommender->costs) ||
 	    page->recommendations.count == (page->scenario->node_count > MANY_NODES ? 1 : RECOMMENDATIONS_MAX) ||
 	    page_stopped(page) || page_starved(page))
 		return;
@@ -266,7 +276,9 @@ void recommendations_find(struct page *page, const struct explore_options *optio
 	if (n > MANY_NODES && !options->depth && !page->served && page->answer.ways.exploration.cut)
 		recommender.options.depth = sufficient_depth(&page->answer.ways.exploration);
 	recommender.problems = recommender.uncured = problems_of(page);
-	if (recommender.problems & RISKS_WATCHDOG && failover_find_shorter(page, &timeouts.totem))
+	if (n > MANY_NODES && recommender.problems & HAS_SPLIT_BRAIN)
+		recommender.uncured = HAS_SPLIT_BRAIN;
+	if (recommender.uncured & RISKS_WATCHDOG && failover_find_shorter(page, &timeouts.totem))
 		try_change(&recommender, &timeouts);
 	possible = conf_possible_edits(page->scenario);
 	for (size_t i = 0; i < sizeof candidates / sizeof *candidates; i++) {

@@ -12,6 +12,8 @@ enum cluster_measure {
 	MEASURE_EVEN_SPLIT,
 	MEASURE_BOOT,
 	MEASURE_FAILOVER,
+	MEASURE_BOOT_APART,
+	MEASURE_DEVICE_HARM,
 	MEASURE_VIOLATIONS,
 	MEASURE_SPLIT_BRAIN,
 	MEASURE_COUNT
@@ -22,7 +24,7 @@ enum cluster_measure {
 struct recommendation {
 	const char *change; /* sentences, as is the next */
 	const char *limits; /* of the simulation; may be "" */
-	bool cures_split_brain;
+	uint32_t rank;      /* of the worst problem that it cures; 0: a split brain */
 	uint32_t effect_count;
 	struct recommended_effect {
 		const char *label, *before, *after;

@@ -33,16 +33,16 @@ static bool survives_more(const struct survive *a, const struct survive *b)
 enum device_benefit device_benefit(const struct scenario *scenario, const struct survive *served,
 				   const struct survive *unserved)
 {
-	struct scenario without;
+	struct cluster_variant variant;
 	struct survive survive;
 	enum device_benefit benefit = BENEFIT_SOME;
 
-	if (!device_take_out(scenario, &without))
+	if (!variant_open(&variant, scenario))
 		return BENEFIT_SOME;
-	survey_without_device(&without, &survive);
+	survey_without_device(variant_without_device(&variant), &survive);
 	if (!survives_more(served, &survive))
 		benefit = survives_more(&survive, unserved) ? BENEFIT_NEGATIVE : BENEFIT_NONE;
 	survive_free(&survive);
-	device_put_back(&without);
+	variant_close(&variant);
 	return benefit;
 }

@@ -5,6 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/search/explore/search_finding.h"
+#include "sim/search/survey/ways.h"
 
 struct origin { /* of a state: by which event it came first */
 	uint64_t from;
@@ -21,14 +22,6 @@ struct order_watch {
 	bool usually;
 	const struct explore_options *options; /* as they came */
 };
-
-static bool any_quorate(const struct explore_visit *visit)
-{
-	for (uint32_t node = 0; node < visit->node_count; node++)
-		if (visit->nodes[node].quorate)
-			return true;
-	return false;
-}
 
 static void keep_loss(struct order_watch *watch, const struct explore_visit *visit)
 {
@@ -47,12 +40,13 @@ static void keep_loss(struct order_watch *watch, const struct explore_visit *vis
 static void take_visit(void *ctx, const struct explore_visit *visit)
 {
 	struct order_watch *watch = ctx;
+	const bool is_quorate = any_quorate(visit->nodes, visit->node_count);
 	bool first = watch->from != visit->from || watch->event != visit->event;
 
 	if (first) {
 		watch->from = visit->from;
 		watch->event = visit->event;
-		watch->usually = visit->to != EXPLORE_NO_STATE && any_quorate(visit);
+		watch->usually = visit->to != EXPLORE_NO_STATE && is_quorate;
 	}
 	if (visit->is_new) {
 		ALWAYS(visit->to == watch->count);
@@ -60,7 +54,7 @@ static void take_visit(void *ctx, const struct explore_visit *visit)
 			grown_memory(watch->origins, (uint32_t)watch->count, &watch->room, sizeof *watch->origins);
 		watch->origins[watch->count++] = (struct origin){visit->from, visit->event};
 	}
-	if (!first && watch->usually && visit->to != EXPLORE_NO_STATE && !any_quorate(visit))
+	if (!first && watch->usually && visit->to != EXPLORE_NO_STATE && !is_quorate)
 		keep_loss(watch, visit);
 }
 

@@ -34,13 +34,6 @@ const char *need_name(uint32_t number)
 
 /* ---- a cluster without one setting ---- */
 
-struct variant {
-	struct scenario scenario;
-	struct scenario_node *nodes;
-	struct vq_config config;
-	struct vq_config_node *votes;
-};
-
 static bool drop_setting(struct vq_config *config, enum vq_key key, uint32_t *value)
 {
 	bool was = *value != 0;
@@ -50,7 +43,7 @@ static bool drop_setting(struct vq_config *config, enum vq_key key, uint32_t *va
 	return was;
 }
 
-static bool even_out(struct variant *variant)
+static bool even_out(struct cluster_variant *variant)
 {
 	bool uneven = false;
 
@@ -62,7 +55,7 @@ static bool even_out(struct variant *variant)
 }
 
 /* False: the cluster does not have it. */
-static bool leave_out(struct variant *variant, enum setting_need need)
+static bool leave_out(struct cluster_variant *variant, enum setting_need need)
 {
 	struct vq_config *config = &variant->config;
 
@@ -86,29 +79,6 @@ static bool leave_out(struct variant *variant, enum setting_need need)
 	}
 }
 
-static void make_variant(struct variant *variant, const struct scenario *scenario)
-{
-	const struct vq_config *config = scenario->nodes[0].config;
-
-	variant->scenario = *scenario;
-	variant->config = *config;
-	variant->votes = allocate(config->node_count + 1u, sizeof *variant->votes);
-	if (config->node_count)
-		memcpy(variant->votes, config->nodes, config->node_count * sizeof *config->nodes);
-	variant->config.nodes = variant->votes;
-	variant->nodes = allocate(scenario->node_count, sizeof *variant->nodes);
-	memcpy(variant->nodes, scenario->nodes, scenario->node_count * sizeof *scenario->nodes);
-	for (uint32_t node = 0; node < scenario->node_count; node++)
-		variant->nodes[node].config = &variant->config;
-	variant->scenario.nodes = variant->nodes;
-}
-
-static void free_variant(struct variant *variant)
-{
-	free(variant->votes);
-	free(variant->nodes);
-}
-
 /* ---- does it still come? ---- */
 
 static bool comes_to_it(struct probe *probe, const struct way *way)
@@ -129,13 +99,13 @@ static bool comes_to_it(struct probe *probe, const struct way *way)
 static void try_without(struct ways *ways, const struct scenario *scenario, const struct probe_service *service,
 			uint32_t steps, enum setting_need need)
 {
-	struct variant variant;
+	struct cluster_variant variant;
 	uint32_t refused;
 
-	if (need == DEVICE_VOTES &&
-	    (!service || strcmp(service->device->algorithm, "ffsplit") == 0)) /* which wants them */
+	/* ffsplit requires the device's votes. */
+	if ((need == DEVICE_VOTES && (!service || strcmp(service->device->algorithm, "ffsplit") == 0)) ||
+	    !variant_open(&variant, scenario))
 		return;
-	make_variant(&variant, scenario);
 	if (leave_out(&variant, need)) {
 		struct probe *probe = probe_create_with_device(&variant.scenario, service, steps);
 
@@ -144,7 +114,7 @@ static void try_without(struct ways *ways, const struct scenario *scenario, cons
 				ways->ways[i].needs |= 1u << need;
 		probe_destroy(probe);
 	}
-	free_variant(&variant);
+	variant_close(&variant);
 }
 
 void needs_find(struct ways *ways, const struct scenario *scenario, const struct probe_service *service)
@@ -154,9 +124,6 @@ void needs_find(struct ways *ways, const struct scenario *scenario, const struct
 	for (uint32_t i = 0; i < ways->count; i++)
 		if (ways->ways[i].defect && ways->ways[i].step_count > steps)
 			steps = ways->ways[i].step_count;
-	for (uint32_t node = 1; node < scenario->node_count; node++)
-		if (scenario->nodes[node].config != scenario->nodes[0].config)
-			return;
 	for (uint32_t need = 0; need < NEED_COUNT && steps; need++)
 		try_without(ways, scenario, service, steps, (enum setting_need)need);
 }

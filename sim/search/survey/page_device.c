@@ -23,7 +23,6 @@ void device_read(struct page_device *device, const struct scenario *scenario)
 	if (scenario->conf && scenario->conf->device.refusal) {
 		device->refusal = scenario->conf->device.refusal;
 		device->refusal_line = scenario->conf->device.refusal_line;
-		device->instead = start_advice(device->refusal);
 	}
 }
 
@@ -60,38 +59,38 @@ uint64_t device_connect_ms(const struct scenario *scenario, const struct conf_de
 	return heartbeat_ms < 1000 ? 1000 : heartbeat_ms > 120000 ? 120000 : heartbeat_ms;
 }
 
-static bool is_one_file(const struct scenario *scenario)
+bool variant_open(struct cluster_variant *variant, const struct scenario *scenario)
 {
+	const struct vq_config *config = scenario->nodes[0].config;
+
 	for (uint32_t node = 1; node < scenario->node_count; node++)
-		if (scenario->nodes[node].config != scenario->nodes[0].config)
+		if (scenario->nodes[node].config != config)
 			return false;
+	*variant =
+		(struct cluster_variant){*scenario, *config, allocate(scenario->node_count, sizeof *variant->nodes),
+					 allocate(config->node_count + 1u, sizeof *variant->votes)};
+	for (uint32_t i = 0; i < config->node_count; i++)
+		variant->votes[i] = config->nodes[i];
+	for (uint32_t node = 0; node < scenario->node_count; node++) {
+		variant->nodes[node] = scenario->nodes[node];
+		variant->nodes[node].config = &variant->config;
+	}
+	variant->config.nodes = variant->votes;
+	variant->scenario.nodes = variant->nodes;
 	return true;
 }
 
-bool device_take_out(const struct scenario *from, struct scenario *without)
+const struct scenario *variant_without_device(struct cluster_variant *variant)
 {
-	struct vq_config *config;
-	struct scenario_node *nodes;
-
-	if (!is_one_file(from))
-		return false;
-	config = allocate(1, sizeof *config);
-	nodes = allocate(from->node_count, sizeof *nodes);
-	*config = *from->nodes[0].config;
-	config->given &= ~(uint32_t)VQ_KEY_DEVICE_VOTES;
-	config->device_model = NULL;
-	config->device_votes = 0;
-	memcpy(nodes, from->nodes, from->node_count * sizeof *nodes);
-	for (uint32_t node = 0; node < from->node_count; node++)
-		nodes[node].config = config;
-	*without = *from;
-	without->nodes = nodes;
-	without->device = NULL;
-	return true;
+	variant->config.given &= ~(uint32_t)VQ_KEY_DEVICE_VOTES;
+	variant->config.device_model = NULL;
+	variant->config.device_votes = 0;
+	variant->scenario.device = NULL;
+	return &variant->scenario;
 }
 
-void device_put_back(struct scenario *without)
+void variant_close(struct cluster_variant *variant)
 {
-	free((void *)(uintptr_t)without->nodes[0].config);
-	free((void *)(uintptr_t)without->nodes);
+	free(variant->votes);
+	free(variant->nodes);
 }

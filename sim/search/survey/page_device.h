@@ -11,7 +11,6 @@
 
 struct page_device {
 	const char *refusal;   /* corosync-qdevice ends with this in its log; NULL: it runs */
-	const char *instead;   /* what to write so that it does run; NULL: nobody knows */
 	uint32_t refusal_line; /* 0: what is missing has no line */
 	struct qnetd_rules rules;
 	struct conf_device conf; /* all that corosync-qdevice reads */
@@ -28,8 +27,16 @@ struct step device_server_follows(struct step step, uint32_t node);
 /* How long an attempt to reach the server may take. */
 uint64_t device_connect_ms(const struct scenario *scenario, const struct conf_device *conf);
 
-/* The same cluster whose file has no quorum device; false: its nodes have different files. device_put_back() frees it. */
-bool device_take_out(const struct scenario *from, struct scenario *without);
-void device_put_back(struct scenario *without);
+struct cluster_variant { /* a copy of a cluster whose settings may be changed; it must not be moved */
+	struct scenario scenario;
+	struct vq_config config;
+	struct scenario_node *nodes;
+	struct vq_config_node *votes;
+};
+
+/* False: its nodes have different files, and there is nothing to close. */
+bool variant_open(struct cluster_variant *variant, const struct scenario *scenario);
+const struct scenario *variant_without_device(struct cluster_variant *variant);
+void variant_close(struct cluster_variant *variant);
 
 #endif

@@ -110,13 +110,13 @@ static void find_boot_alone(struct surprise_finder *finder)
 
 static bool survives_without_device(const struct surprise_finder *finder)
 {
-	struct scenario scenario;
+	struct cluster_variant variant;
 	enum who who;
 
-	if (!device_take_out(finder->scenario, &scenario))
+	if (!variant_open(&variant, finder->scenario))
 		return false;
-	who = faults_ask_one(&scenario, NULL, FAULT_POWER_LOSS).who;
-	device_put_back(&scenario);
+	who = faults_ask_one(variant_without_device(&variant), NULL, FAULT_POWER_LOSS).who;
+	variant_close(&variant);
 	return who == WHO_OTHERS;
 }
 

@@ -1,6 +1,7 @@
 #include "sim/search/survey/survey_words.h"
 
 #include <stdlib.h>
+#include <strings.h>
 
 #include "sim/base/text.h"
 #include "sim/search/explore/unique_names.h"
@@ -25,6 +26,11 @@ char *words_seconds(uint64_t min_ns, uint64_t max_ns)
 	free(from);
 	free(to);
 	return text;
+}
+
+const char *words_title(const char *title, const char *names)
+{
+	return strncasecmp(names, "node", strlen("node")) == 0 ? "" : title;
 }
 
 char *words_one_node(const struct scenario *scenario, uint32_t node)

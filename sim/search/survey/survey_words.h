@@ -9,5 +9,7 @@
 char *words_seconds(uint64_t min_ns, uint64_t max_ns);
 /* The node's display name: "alpha" */
 char *words_one_node(const struct scenario *scenario, uint32_t node);
+/* `title`, such as "node ", or "" if the names begin with that word themselves. */
+const char *words_title(const char *title, const char *names);
 
 #endif

@@ -491,19 +491,24 @@ static void note_split(struct survival_asker *asker, struct survive_split *split
 				split->lost_in[node] |= (uint8_t)(1u << i);
 }
 
+struct step survive_split_step(const uint8_t *part_of, uint32_t node_count, uint32_t part_count,
+			       struct index_list groups[3], uint32_t *index)
+{
+	for (uint32_t part = 0; part < part_count; index += groups[part++].count) {
+		groups[part] = (struct index_list){0, index};
+		for (uint32_t node = 0; node < node_count; node++)
+			if (part_of[node] == part)
+				index[groups[part].count++] = node;
+	}
+	return (struct step){.verb = VERB_PARTITION, .group_count = part_count, .groups = groups};
+}
+
 static void try_split(struct survival_asker *asker, uint32_t part_count)
 {
-	struct index_list groups[3] = {{0, NULL}};
-	uint32_t votes[3] = {0}, sorted[3], at = 0;
-	const struct step step = {.verb = VERB_PARTITION, .group_count = part_count, .groups = groups};
+	struct index_list groups[3];
+	uint32_t votes[3] = {0}, sorted[3];
+	const struct step step = survive_split_step(asker->part, asker->n, part_count, groups, asker->other);
 
-	for (uint32_t part = 0; part < part_count; part++) {
-		groups[part].index = &asker->other[at];
-		for (uint32_t node = 0; node < asker->n; node++)
-			if (asker->part[node] == part)
-				asker->other[at++] = node;
-		groups[part].count = (uint32_t)(&asker->other[at] - groups[part].index);
-	}
 	weigh_parts(asker->classes, &step, votes, sorted);
 	probe_restart(asker->probe);
 	do_step(asker, step);
@@ -557,26 +562,14 @@ static void sample_splits(struct survival_asker *asker)
 		rotate_halves(asker);
 }
 
-static bool goes_before(const struct survive_split *a, const struct survive_split *b)
+static int by_sizes(const void *one, const void *other)
 {
-	if (a->part_count != b->part_count)
-		return a->part_count < b->part_count;
-	for (uint32_t i = 0; i < a->part_count; i++)
+	const struct survive_split *a = one, *b = other;
+
+	for (uint32_t i = 0; i < a->part_count && a->part_count == b->part_count; i++)
 		if (a->parts[i] != b->parts[i])
-			return a->parts[i] > b->parts[i];
-	return false;
-}
-
-static void sort_splits(struct survive *survive)
-{
-	for (uint32_t i = 1; i < survive->split_count; i++) {
-		struct survive_split split = survive->splits[i];
-		uint32_t at = i;
-
-		for (; at > 0 && goes_before(&split, &survive->splits[at - 1]); at--)
-			survive->splits[at] = survive->splits[at - 1];
-		survive->splits[at] = split;
-	}
+			return a->parts[i] > b->parts[i] ? -1 : 1;
+	return (int)a->part_count - (int)b->part_count;
 }
 
 static void ask_splits(struct survival_asker *asker)
@@ -587,7 +580,8 @@ static void ask_splits(struct survival_asker *asker)
 		each_split(asker, 0, 0, 2);
 		each_split(asker, 0, 0, 3);
 	}
-	sort_splits(asker->survive);
+	if (asker->survive->split_count)
+		qsort(asker->survive->splits, asker->survive->split_count, sizeof *asker->survive->splits, by_sizes);
 }
 
 /* ---- all of it ---- */

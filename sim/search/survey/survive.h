@@ -73,6 +73,9 @@ uint64_t survive_late_loss_ns(const struct scenario *scenario);
 /* The splits into partitions with these votes, the largest first; NULL: none was tried. */
 const struct survive_split *survive_find_split(const struct survive *survive, const uint32_t *parts,
 					       uint32_t part_count);
+/* The step that puts each node into its part. It points into `groups` and `index`, which has room for all nodes. */
+struct step survive_split_step(const uint8_t *part_of, uint32_t node_count, uint32_t part_count,
+			       struct index_list groups[3], uint32_t *index);
 /* The first split in two after which no partition is quorate, whichever nodes it separates; NULL: there is none. */
 const struct survive_split *survive_lost_split(const struct survive *survive);
 /* The split into halves, if exactly one of them always stays quorate; else NULL. */

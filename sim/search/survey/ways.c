@@ -74,7 +74,7 @@ static uint64_t cost_of(uint32_t node_count, bool served)
 
 /* ---- candidates ---- */
 
-static bool any_quorate(const struct explore_node *nodes, uint32_t count)
+bool any_quorate(const struct explore_node *nodes, uint32_t count)
 {
 	for (uint32_t node = 0; node < count; node++)
 		if (nodes[node].quorate)
@@ -117,10 +117,8 @@ static struct candidate *new_candidate(struct way_finder *finder, uint64_t signa
 		if (finder->candidates[i].signature == signature &&
 		    violation_key_same(finder->candidates[i].goal, *goal))
 			return NULL;
-	if (finder->candidate_count >= CANDIDATES_MAX && !is_new_goal(finder, goal, finder->candidate_count)) {
-		finder->ways->dropped++;
+	if (finder->candidate_count >= CANDIDATES_MAX && !is_new_goal(finder, goal, finder->candidate_count))
 		return NULL;
-	}
 	candidate = &finder->candidates[finder->candidate_count++];
 	candidate->signature = signature;
 	candidate->goal = *goal;
@@ -690,8 +688,7 @@ static void try_alike(struct way_finder *finder, const struct failure_path *path
 		way->named = tell_title(finder, &classes, path, way);
 		classes_free(&classes);
 	} else {
-		way->named = strdup(way->title);
-		ALWAYS_GETS(way->named != NULL);
+		way->named = text_copy(way->title);
 	}
 	choices_free(&choices);
 }
@@ -740,14 +737,9 @@ static void lessen_all(struct way_finder *finder)
 		struct candidate *candidate = &finder->candidates[i];
 		bool known = false;
 
-		if (finder->ways->exploration.stopped && cost > STOPPED_COST_MAX) {
-			finder->ways->dropped++;
+		if ((finder->ways->exploration.stopped && cost > STOPPED_COST_MAX) ||
+		    (finder->ways->tried * cost > LESSEN_COST_MAX && !is_new_goal(finder, &candidate->goal, i)))
 			continue;
-		}
-		if (finder->ways->tried * cost > LESSEN_COST_MAX && !is_new_goal(finder, &candidate->goal, i)) {
-			finder->ways->dropped++;
-			continue;
-		}
 		candidate->path.count = steps_to(finder, &candidate->path, &candidate->goal);
 		if (!candidate->path.count) {
 			ALWAYS(survive_late_loss_ns(finder->scenario) > 0); /* later than a way can wait */
@@ -822,17 +814,10 @@ static void seed_split_brain(struct way_finder *finder, const struct step *step)
 static void seed_split(struct way_finder *finder, uint32_t part_count, const uint8_t *part_of,
 		       void (*seed_step)(struct way_finder *finder, const struct step *step))
 {
-	struct index_list groups[3] = {{0, NULL}};
-	uint32_t *index = allocate(finder->n, sizeof *index), at = 0;
-	const struct step step = {.verb = VERB_PARTITION, .group_count = part_count, .groups = groups};
+	struct index_list groups[3];
+	uint32_t *index = allocate(finder->n, sizeof *index);
+	const struct step step = survive_split_step(part_of, finder->n, part_count, groups, index);
 
-	for (uint32_t part = 0; part < part_count; part++) {
-		groups[part].index = &index[at];
-		for (uint32_t node = 0; node < finder->n; node++)
-			if (part_of[node] == part)
-				index[at++] = node;
-		groups[part].count = (uint32_t)(&index[at] - groups[part].index);
-	}
 	seed_step(finder, &step);
 	free(index);
 }
@@ -978,9 +963,8 @@ void ways_adopt(struct ways *ways, const struct ways *others, const struct scena
 
 void ways_free(struct ways *ways)
 {
-	for (uint32_t i = 0; i < ways->count; i++) {
+	for (uint32_t i = 0; i < ways->count; i++)
 		free_way(&ways->ways[i]);
-	}
 	free(ways->ways);
 	exploration_free(&ways->exploration);
 	events_free(&ways->events);

@@ -55,7 +55,6 @@ struct way {
 struct ways {
 	uint32_t count;
 	struct way *ways; /* the lightest first; owned */
-	uint32_t dropped; /* kinds that were met and not looked into: longer ones */
 	uint64_t tried;   /* events, beside the exploration's */
 	struct exploration exploration;
 	struct events events; /* what was explored */
@@ -71,6 +70,7 @@ void ways_find(struct ways *ways, const struct scenario *scenario, const struct 
 /* Adds those ways of another cluster with as many nodes that are minimal ways of this one too. */
 void ways_adopt(struct ways *ways, const struct ways *others, const struct scenario *scenario,
 		const struct classes *classes, const struct probe_service *service);
+bool any_quorate(const struct explore_node *nodes, uint32_t count);
 void ways_free(struct ways *ways);
 uint32_t ways_steps_max(uint32_t node_count);
 

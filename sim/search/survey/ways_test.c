@@ -22,8 +22,8 @@ static void make(const char *cluster, uint32_t depth, struct scenario_set *set, 
 
 	if (scenario_parse(text, (size_t)size, "ways_test.yaml", set, message, sizeof message) != 0)
 		fail_msg("%s", message);
-	page_make_for(page, set->scenarios, "ways_test.yaml", software_of(set->scenarios, "ways_test.yaml"),
-		      &options);
+	page_survey(page, set->scenarios, "ways_test.yaml", software_of(set->scenarios, "ways_test.yaml"), false);
+	page_search(page, &options);
 }
 
 static void forget(struct scenario_set *set, struct page *page)
@@ -85,8 +85,8 @@ static void three_nodes_lose_quorum_in_known_ways(void **unused)
 	assert_int_equal(way_of(&page, "the network splits 1 | 1 | 1")->back, BACK_HEAL);
 	(void)way_of(&page, "a node crashes, then the network splits 1 | 1");
 	(void)way_of(&page, "the network splits 2 | 1, then a node of the quorate side crashes");
-	assert_int_equal(page_count(&page, true), 0);
-	assert_int_equal(page_count(&page, false), 0);
+	assert_int_equal(page_count_defects(&page, NULL), 0);
+	assert_false(page_next_violation(&page, &(struct page_violation){0}));
 	forget(&set, &page);
 }
 
@@ -105,7 +105,7 @@ static void two_node_splits_in_the_documented_way(void **unused)
 	assert_false(way->defect);
 	assert_int_equal(way->side[0], 1);
 	assert_int_equal(way->side[1], 2);
-	assert_int_equal(page_count(&page, true), 0);
+	assert_int_equal(page_count_defects(&page, NULL), 0);
 	assert_true(page.answer.ways.exploration.exhausted);
 	forget(&set, &page);
 }
@@ -122,7 +122,7 @@ static void a_tie_breaker_that_is_fooled_is_a_defect(void **unused)
 	way = way_of(&page,
 		     "the network splits 3 | 1 (node 1), then the network splits differently, 2 (with node 1) | 2");
 	assert_true(way->defect);
-	assert_true(page_count(&page, true) > 0);
+	assert_true(page_count_defects(&page, NULL) > 0);
 	(void)way_of(&page, "node 1 and one of the other nodes crash at once");
 	forget(&set, &page);
 }
@@ -168,7 +168,7 @@ static void large_clusters_are_explored(void **unused)
 	(void)unused;
 	make("{nodes: 20, quorum: {last_man_standing: 1, wait_for_all: 1}}", 2, &set, &page);
 	assert_false(page.answer.ways.all_events);
-	assert_true(page_count(&page, true) > 0);
+	assert_true(page_count_defects(&page, NULL) > 0);
 	(void)way_of(&page, "10 nodes crash at once");
 	forget(&set, &page);
 }
