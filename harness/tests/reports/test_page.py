@@ -64,7 +64,7 @@ DEFECTS = {"four-wait", "four-ties", "five-last", "four-last-alone", "seven", "t
 
 
 # How deep the gate searches where the default takes seconds. `make test-all` checks that the default finds the same.
-DEPTHS = {"four-wait": 3, "five": 1, "four-last-alone": 3, "six": 1, "sixteen": 1}
+DEPTHS = {"votes": 3, "four-wait": 3, "four-ties": 4, "five": 1, "four-last-alone": 3, "six": 1, "sixteen": 1}
 SHALLOW = ("--depth", "1")
 
 
@@ -339,7 +339,7 @@ def test_two_node_of_three_nodes_does_not_contradict_itself(pages):
 
 @pytest.mark.parametrize("most", [2, *(pytest.param(most, marks=pytest.mark.full("the search again")) for most in (1, 7))])
 def test_ways_are_as_many_as_asked_for(program, desk, pages, most):
-    page = votesim(program, "explore", "four-ties.conf", "--ways", str(most), cwd=desk).stdout
+    page = votesim(program, "explore", "four-ties.conf", "--ways", str(most), *depth_of("four-ties"), cwd=desk).stdout
     for heading in ["Failure sequences that lose quorum", "Other rule violations"]:
         told, all_there_are = (re.findall(r"^ {1,2}\d+\. ", section(text, heading), re.M) for text in (page, pages("four-ties").stdout))
         assert len(all_there_are) > 7 and len(told) == most

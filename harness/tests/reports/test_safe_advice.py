@@ -76,7 +76,7 @@ def test_the_diagnosis(program, tmp_path, path):
     assert_safe(program, tmp_path, "diagnose", path)
 
 
-@pytest.mark.parametrize("path", [pytest.param(path, marks=pytest.mark.needs("Pacemaker") if path == "scenarios/pacemaker/watched.xml" else
+@pytest.mark.parametrize("path", [pytest.param(path, marks=pytest.mark.needs("Pacemaker") if path == "scenarios/services/cib.xml" else
                                                pytest.mark.full("Pacemaker")) for path in files("*.xml")])
 def test_the_report_on_resources(program, tmp_path, path):
     """Its HTML has the same document as its text, so one run is enough."""
