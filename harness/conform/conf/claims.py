@@ -334,7 +334,8 @@ def with_change(config: Config, change: str) -> Config:
     return replace(config, algorithm="ffsplit", device_votes=1) if "ffsplit" in change else config
 
 
-@claim(r"(?:Recommended change|\d\.|instead:) ((?:Remove|Set|Add) .*?) simulated effect before after (.*?split brain \w[\w ]+? (?:possible|not ruled out|none found))")
+@claim(r"(?:Recommended change|\d\.|instead:) ((?:Remove|Set|Add) .*?) simulated effect before after "
+       r"(.*?split brain \w[\w ]+? (?:possible|not ruled out|none found))")
 def recommendation(c: Cluster, change: str, effects: str) -> bool:
     after, count = c.changed(with_change(c.config, change)), r"(none|any \d+|all but one)(?: of \d+)?"
     tolerated = re.match(f"node failures tolerated {count} {count}", effects)

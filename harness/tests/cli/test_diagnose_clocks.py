@@ -29,7 +29,8 @@ def write_logs(directory, stepped, error_s, step_at_s):
         lines = [(3900, START), *ring(3900, f"{node}.5", str(node), f" joined: {node}"),
                  *ring(3903, "1.9", listed(NODES), " joined: " + listed(set(NODES) - {node})),
                  *later(FIRST_S, isolation(node, 3, 13)), *later(SECOND_S, isolation(node, 2, 21))]
-        (directory / f"{node}.log").write_text(log(f"db{node}", *[(second + error_s * (node == stepped and second < step_at_s), text) for second, text in lines]))
+        stamped = [(second + error_s * (node == stepped and second < step_at_s), text) for second, text in lines]
+        (directory / f"{node}.log").write_text(log(f"db{node}", *stamped))
     return [f"{node}.log" for node in NODES]
 
 

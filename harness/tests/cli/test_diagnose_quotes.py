@@ -60,7 +60,8 @@ def test_cluster_software_agents_and_units_are_quoted_at_any_level(diagnose, lin
     assert [quote["text"] for quote in diagnose(line + "\n", "--format", "json")["quotes"]] == [line]
 
 
-SERIOUS = re.compile(r"(?:(?:pacemaker\S*|pengine|crmd|stonith-ng|sbd|pmxcfs)\[\d+\]: +(?:\[\w+\] )?(?:warning|error|crit):| corosync (?:warning|error|crit)) +(.*)")
+SERIOUS = re.compile(r"(?:(?:pacemaker\S*|pengine|crmd|stonith-ng|sbd|pmxcfs)\[\d+\]: +(?:\[\w+\] )?(?:warning|error|crit):"
+                     r"| corosync (?:warning|error|crit)) +(.*)")
 
 
 def shape(text):

@@ -65,7 +65,7 @@ def test_a_command_or_procedure_is_found(text):
 
 @pytest.mark.needs("time")
 @pytest.mark.parametrize("software", ["pacemaker", "proxmox"])
-@pytest.mark.parametrize("path", [pytest.param(path, marks=[pytest.mark.full("more files of a recording")] * ("/logs/" in path and not re.search(RECORDED, path)))
+@pytest.mark.parametrize("path", [pytest.param(path, marks=[pytest.mark.full("more recordings")] * ("/logs/" in path and not re.search(RECORDED, path)))
                                   for path in files("*.conf")])
 def test_the_report_on_a_cluster(program, tmp_path, path, software):
     assert_safe(program, tmp_path, "explore", path, "--for", software, "--depth", "2")
@@ -130,7 +130,8 @@ def test_a_device_is_recommended_only_in_place_of_what_it_excludes(program, tmp_
 
 def recommendations(program, directory, text):
     """Each change, and its table as {label: (before, after)}."""
-    rows = [row["text"].partition(" Simulated effect on ") for row in explore_json(program, directory, text, "--depth", "2")["guide"] if row["id"] == "recommendation"]
+    guide = explore_json(program, directory, text, "--depth", "2")["guide"]
+    rows = [row["text"].partition(" Simulated effect on ") for row in guide if row["id"] == "recommendation"]
     return [(change, {label.strip(): (before, after) for label, before, after in re.findall(r"([^;]*?): (.*?) before, (.*?) after", effects)})
             for change, _, effects in rows]
 
