@@ -4,6 +4,9 @@
 #include <stdint.h>
 #include <stdlib.h>
 
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+
 #define LOOKED_AT 16u
 
 bool utf16_is_marked(const char *text, size_t size)
@@ -75,6 +78,28 @@ char *utf16_to_utf8(const char *text, size_t size, size_t *to_size)
 	}
 	if (to != NULL)
 		to[used] = '\0';
+	*to_size = used;
+	return to;
+}
+
+static size_t put_unit(uint32_t value, bool little, char *to)
+{
+	to[!little] = (char)value;
+	to[little] = (char)(value >> 8);
+	return 2;
+}
+
+char *utf16_from_utf8(const char *text, bool little, size_t *to_size)
+{
+	size_t size = strlen(text), used = 0;
+	char *to = allocate(size, 2);
+	uint32_t character;
+
+	for (size_t length; size && (length = utf8_decode(text, size, &character)); text += length, size -= length) {
+		if (character > 0xffff)
+			used += put_unit(0xd800 + ((character - 0x10000) >> 10), little, to + used);
+		used += put_unit(character > 0xffff ? 0xdc00 + (character & 0x3ff) : character, little, to + used);
+	}
 	*to_size = used;
 	return to;
 }

@@ -14,5 +14,7 @@ bool utf16_is_likely(const char *text, size_t size);
  * there is no memory.
  */
 char *utf16_to_utf8(const char *text, size_t size, size_t *to_size);
+/* The reverse, for valid UTF-8. The caller frees it. */
+char *utf16_from_utf8(const char *text, bool little, size_t *to_size);
 
 #endif

@@ -106,8 +106,8 @@ static int tell_laid_out(const struct fmt_command *command, const struct fmt_fil
 {
 	if (!layout_differs(file))
 		return EXIT_HELD;
-	if (command->diff &&
-	    difference_print(file->path, file->text, file->size, file->formatted, file->formatted_size) != 0) {
+	if (command->diff && difference_print(stdout, file->path, "formatted", file->text, file->size,
+					      file->formatted, file->formatted_size) != 0) {
 		fprintf(stderr, "votesim: cannot run diff: %s\n", strerror(errno));
 		return EXIT_USAGE;
 	}

@@ -79,7 +79,8 @@ int left_out_select(const struct backend_limits *limits, struct collection *coll
 		collection_skip(collection, collection->runs[i], obstacle);
 	}
 	collection->run_count = kept;
-	all_files_have_runs = report_skipped(limits, collection, skipped, total - kept, paths, path_count);
+	all_files_have_runs = collection->skips_are_known ||
+			      report_skipped(limits, collection, skipped, total - kept, paths, path_count);
 	free(skipped);
 	return all_files_have_runs ? 0 : EXIT_USAGE;
 }

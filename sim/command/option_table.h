@@ -99,6 +99,8 @@ OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "also fail on warnings, unex
 OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | LINT, "run N scenarios in parallel (default 1; auto: one per core)")
 OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN, "print only failures and the summary")
 OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | EXEC, "print each run as a table: rings, quorum, callbacks")
+OPTION(UPDATE, "update", 0, NOTHING, 6, RUN,
+	"fill in empty expectations and correct wrong ones in the files, print the diff, and run them")
 OPTION(WATCH, "watch", 0, NOTHING, 1, RUN, "run again whenever a file changes")
 TITLE(ORDER, RUN, "Order of events:")
 OPTION(SEED, "seed", 0, TEXT("N"), 1, RUN | EXEC | SHRINK | REPLAY,

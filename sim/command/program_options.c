@@ -241,7 +241,7 @@ int refuse_programs(const struct program_options *options, struct collection *co
 		}
 	}
 	collection->run_count = kept;
-	if (kept < total)
+	if (kept < total && !collection->skips_are_known)
 		fprintf(stderr, "votesim: skipped %u run%s with real programs: %s\n", total - kept,
 			total - kept == 1 ? "" : "s",
 			live_programs_left_out() ? live_programs_left_out() : "pass --programs to allow them");

@@ -204,7 +204,7 @@ static void name_files_that_need_udpu(const struct collection *collection)
 {
 	const char *last_path = NULL;
 
-	for (uint32_t i = 0; i < collection->run_count; i++) {
+	for (uint32_t i = 0; i < collection->run_count && !collection->skips_are_known; i++) {
 		const struct scenario *scenario = collection->runs[i];
 
 		if (scenario->totem.transport != TRANSPORT_UDPU || scenario->simulated_only ||

@@ -499,7 +499,7 @@ static void latest_end(const struct judge *judge, const struct callbacks_expecte
 /* ---- the step's own call, refused starts ---- */
 
 /* The call's own, or why no connection was made for it: then the call itself is not made. */
-static bool answers_step(const struct observation *seen, const struct step *step)
+bool reply_answers_step(const struct observation *seen, const struct step *step)
 {
 	bool unconnected = seen->verb == VERB_INITIALIZE && seen->number != VQ_OK && verb_is_call(step->verb);
 
@@ -513,7 +513,7 @@ void expect_reply(const struct judge *judge)
 	const struct vq_extra_info extra = {.size = (uint32_t)seen->size, .bytes = seen->data};
 	struct answer_seen *answer = &judge->check->answer;
 
-	if (!step || !step->expect.reply.at.line || answer->came || !answers_step(seen, step))
+	if (!step || !step->expect.reply.at.line || answer->came || !reply_answers_step(seen, step))
 		return;
 	answer->came = 1;
 	answer->error = (int32_t)seen->number;
@@ -771,7 +771,7 @@ static const char *was_logged(const struct seen_node *node, uint32_t line)
 }
 
 /* Is it part of what votequorum may say of its configuration? The simulator has these lines, and no others. */
-static bool is_of_a_notice(const char *line)
+bool log_is_of_a_notice(const char *line)
 {
 	for (uint32_t notice = 1; notice < VQ_NOTICE_COUNT; notice++) {
 		const char *message = vq_notice_message((enum vq_notice)notice);
@@ -802,7 +802,7 @@ void expect_log_line(const struct judge *judge)
 		pattern = log_pattern_of(++step, judge->seen->node);
 	if (pattern && node->found < pattern->count && node->found < UINT8_MAX &&
 	    strstr(judge->seen->text, pattern->lines[node->found]) &&
-	    is_of_a_notice(pattern->lines[node->found]) == (judge->seen->kind == OBSERVE_NOTICE))
+	    log_is_of_a_notice(pattern->lines[node->found]) == (judge->seen->kind == OBSERVE_NOTICE))
 		node->found++;
 }
 
@@ -920,6 +920,8 @@ bool expect_events_hold(const struct judge *judge, uint32_t step)
 	const struct expectation *expect = &judge->scenario->steps[step].expect;
 	uint32_t first = judge->check->first_stream;
 
+	if (expect->has_empty_values)
+		return false;
 	for (uint32_t i = judge->check->step; i < step; i++)
 		first += judge->scenario->steps[i].expect.callbacks_count;
 	for (uint32_t i = 0; i < expect->callbacks_count; i++)
@@ -988,6 +990,16 @@ static void check_step(const struct judge *judge, const struct step *step)
 	}
 }
 
+static void report_empty_values(const struct judge *judge, const struct step *step)
+{
+	struct verdict verdict;
+
+	judge_expectation(judge, &verdict, EXPECTED_OTHER, step->expect.at, NOBODY, NOBODY);
+	say(verdict.expected, "each key of expect has a value");
+	say(verdict.came, "--update has left one empty, so this step is not checked");
+	judge_tell(judge, &verdict);
+}
+
 void expect_end(const struct judge *judge)
 {
 	const struct step *step = step_now(judge);
@@ -997,6 +1009,8 @@ void expect_end(const struct judge *judge)
 	refused_unexpectedly(judge);
 	if (judge->check->programs_at)
 		programs_step_end(judge, step);
-	if (step->expect.at.line)
+	if (step->expect.at.line && step->expect.has_empty_values)
+		report_empty_values(judge, step);
+	else if (step->expect.at.line)
 		check_step(judge, step);
 }

@@ -429,6 +429,8 @@ struct expect_sizes {
 struct expect_sizes expect_measure(const struct scenario *scenario);
 void expect_begin(const struct judge *judge);
 void expect_callback(const struct judge *judge);
+bool reply_answers_step(const struct observation *seen, const struct step *step);
+bool log_is_of_a_notice(const char *line);
 void expect_reply(const struct judge *judge);
 void expect_refused(const struct judge *judge);
 void expect_logged(const struct judge *judge);
@@ -497,6 +499,9 @@ static inline bool lapse_take(struct lapse *lapse)
 size_t resources_size(const struct scenario *scenario);
 void resources_begin(const struct judge *judge);
 void resources_observe(const struct judge *judge);
+/* The name of a resource that the run has had, by a number from 0; NULL: there are fewer. */
+const char *resource_seen(const struct judge *judge, uint32_t number);
+bool resource_runs_on(const struct judge *judge, const char *name, uint32_t node);
 bool resource_is_placed(const struct judge *judge, const struct resource_pattern *pattern);
 void resource_report(const struct judge *judge, const struct resource_pattern *pattern);
 void resources_end(const struct judge *judge, const struct expectation *expect);

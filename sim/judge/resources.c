@@ -273,6 +273,18 @@ static const uint64_t *nodes_running(const struct judge *judge, const char *name
 	return resource ? nodes_of(judge, resource, RUNNING) : NULL;
 }
 
+const char *resource_seen(const struct judge *judge, uint32_t number)
+{
+	return number < RESOURCES_MAX && *resource_of(judge, number)->name ? resource_of(judge, number)->name : NULL;
+}
+
+bool resource_runs_on(const struct judge *judge, const char *name, uint32_t node)
+{
+	const uint64_t *runs = nodes_running(judge, name);
+
+	return runs && set_has(runs, node);
+}
+
 bool resource_is_placed(const struct judge *judge, const struct resource_pattern *pattern)
 {
 	const uint64_t *runs = nodes_running(judge, pattern->name);

@@ -76,7 +76,7 @@ static void find_impossible_exclusions(const struct finder *finder, const struct
 
 static void find_in_expectation(const struct finder *finder, const struct expectation *expect)
 {
-	if (!expect || !expect->at.line)
+	if (!expect || !expect->at.line || expect->has_empty_values)
 		return;
 	if (!expect_total(expect, 0) && !expect->always)
 		found(finder, WARNING_EMPTY_EXPECTATION, expect->at, "add an expectation, or remove it",

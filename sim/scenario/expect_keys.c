@@ -28,6 +28,20 @@ const char *expect_key_name(enum expect_key key)
 	return expect_rows[key].name;
 }
 
+enum expect_key expect_key_named(const char *name)
+{
+	enum expect_key key = 0;
+
+	while (key < EXPECT_KEY_COUNT && strcmp(expect_key_name(key), name) != 0)
+		key++;
+	return key;
+}
+
+bool expect_key_is_updated(enum expect_key key)
+{
+	return key < EXPECT_KEY_COUNT && expect_key_is(key, WITHIN_WAITS);
+}
+
 bool expect_key_is(enum expect_key key, uint32_t traits)
 {
 	static const uint32_t columns[] = {SPAN_MOMENT,  ABOUT_NODE,  COMPARES_QUORUM,

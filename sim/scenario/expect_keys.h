@@ -46,6 +46,10 @@ struct expect_node_item { /* the same for ABOUT_NODE */
 };
 
 const char *expect_key_name(enum expect_key key);
+/* EXPECT_KEY_COUNT: there is none of that name. */
+enum expect_key expect_key_named(const char *name);
+/* Does `run --update` write its value? Not if that is a limit or forbids something. */
+bool expect_key_is_updated(enum expect_key key);
 /* Has the key, in each column that `traits` mentions, one of the traits mentioned? */
 bool expect_key_is(enum expect_key key, uint32_t traits);
 /* The number of its items: nodes, clients, resources and so on. */

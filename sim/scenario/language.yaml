@@ -1151,7 +1151,7 @@ mappings:
       expect:
         aliases: [assert, check]
         value: expect
-        description: What must be true when the step ends. It can also be a step by itself.
+        description: What must be true when the step ends. It can also be a step by itself. `run --update` fills in empty values.
         examples: [{quorate: {all: true}}]
         manual: |
           What must be true when the step ends, see

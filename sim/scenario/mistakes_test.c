@@ -12,6 +12,7 @@
 #include "sim/scenario/fake_mistakes.h"
 #include "sim/scenario/scenario.h"
 
+#define UPDATE_HINT "; 'votesim run --update' fills in empty values"
 #define HEAD "scenario: s\ncluster: {nodes: 3}\nsteps:\n"
 #define TRACK "  - trackstart: {node: 1, client: a, flags: CHANGES}\n"
 #define CLUSTER(section) "scenario: s\ncluster: " section "\nsteps: [{start: all}]\n"
@@ -77,7 +78,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - start: all\n    expect: {quorate: [1, 3]}\n"),
 	 "5:23: quorate: expected a mapping of nodes to true or false, found a list: write {1: true, 3: true}"},
 	{MISTAKE(HEAD "  - start: all\n    expect: {quorate: {1, 3}}\n"),
-	 "5:24: quorate: missing value for 1: write '1: true'"},
+	 "5:24: quorate: missing value for 1: write '1: true'" UPDATE_HINT},
 	{MISTAKE(HEAD "  - start: all\n    expect: {members: [1, 3]}\n"),
 	 "5:23: members: expected a mapping of nodes to lists of nodes, found a list: write {all: [1, 3]}"},
 	{MISTAKE(HEAD "  - start: all\n    expect: {members: {1: all}}\n"),
@@ -547,7 +548,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - {start: all, expect: {refused: [1]}}\n"),
 	 "4:36: refused: expected a mapping of nodes to a substring of the message, found a list"},
 	{MISTAKE(HEAD "  - {start: all, expect: {log: {9: x}}}\n"), "4:33: log: there is no node 9"},
-	{MISTAKE(HEAD "  - {start: all, expect: {log: {1: }}}\n"), "4:36: log: expected text, found nothing"},
+	{MISTAKE(HEAD "  - {start: all, expect: {log: {1: }}}\n"), "4:36: log: expected text, found nothing" UPDATE_HINT},
 	{MISTAKE(HEAD "  - {start: all, expect: {log: {1: [a, b, c, d, e, f, g, h]}}}\n"),
 	 "4:36: log: more than 7 lines in a step"},
 	{MISTAKE(HEAD "  - inject: {node: 1, kind: nodinfo}\n"),
@@ -571,7 +572,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - {start: all, expect: {quorate: {x: true}}}\n"),
 	 "4:37: quorate: there is no node 'x': use an id; to name the nodes, write 'nodes: [alpha, beta]' under cluster"},
 	{MISTAKE(HEAD "  - start: 1\n" "    expect:\n"),
-	 "5:12: expect: expected a mapping with quorate or members or info, found nothing"},
+	 "5:12: expect: expected a mapping with quorate or members or info, found nothing" UPDATE_HINT},
 	{MISTAKE(CLUSTER("{nodes: 3, quorum: {auto_tie_breaker_node: [1, x]}}")),
 	 "2:57: auto_tie_breaker_node: there is no node 'x': use an id; to name the nodes, write 'nodes: [alpha, beta]' under cluster"},
 	{MISTAKE(CLUSTER("{nodes: 3, quorum: {auto_tie_breaker_node: {a: 1}}}")),
@@ -589,7 +590,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - start: [[1]]\n"),
 	 "4:13: start: expected a node's id or name, found a list"},
 	{MISTAKE(HEAD "  - {getinfo: {node: 1}, expect: {reply: }}\n"),
-	 "4:42: reply: expected an error name such as OK or TRY_AGAIN, found nothing"},
+	 "4:42: reply: expected an error name such as OK or TRY_AGAIN, found nothing" UPDATE_HINT},
 	{MISTAKE(HEAD
 	         "  - {getinfo: {node: 1}, expect: {reply: {qdevice_name: xxxxxxxxxxxxxxxxxxxxxxxxxxxx"
 	         "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"

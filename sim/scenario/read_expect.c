@@ -799,8 +799,7 @@ void read_top_always(struct reader *reader, const struct tree *tree)
 /* Such a call on one node has effects on the others, so these would not belong to any one part of the step. */
 static void reject_spread_effects(struct reader *reader, const struct fields *fields, enum verb verb)
 {
-	if (verb != VERB_SETEXPECTED && verb != VERB_SETVOTES &&
-	    (verb < VERB_QDEVICE_REGISTER || verb > VERB_SET_EXTRA_INFO))
+	if (!verb_affects_other_nodes(verb))
 		return;
 	for (enum expect_key key = 0; key < EXPECT_KEY_COUNT; key++) {
 		const struct field *given = field(fields, expect_key_name(key));

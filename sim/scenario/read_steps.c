@@ -9,6 +9,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
 #include "sim/scenario/expect_keys.h"
+#include "sim/scenario/empty_values.h"
 #include "sim/scenario/reader.h"
 #include "sim/scenario/read_repeat.h"
 #include "sim/scenario/key_hints.h"
@@ -303,10 +304,8 @@ static void refuse_since_begin(struct reader *reader, const struct tree *expect)
 static void read_step_expect(void *context)
 {
 	const struct one *one = context;
-	const struct tree *expect = tree_get(one->tree, "expect");
+	const struct tree *expect = expect_of_step(one->reader, one->flat, one->step);
 
-	if (expect != NULL)
-		expect = resolve_aliases(one->reader, &words_expect, expect);
 	if (expect != NULL && one->step->closes != NULL)
 		refuse_since_begin(one->reader, expect);
 	if (expect != NULL)
@@ -352,6 +351,7 @@ void read_flat_steps(struct reader *reader, struct step *steps)
 		reader->clients_so_far = client_counts[last];
 		follow_machines(reader, &steps[i]);
 		(void)attempt(&reader->reading, read_step_expect, &one);
+		reader->reading.advice = NULL;
 	}
 	if (!reader->reading.failed)
 		number_steps(reader->scenario, steps);

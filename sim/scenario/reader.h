@@ -36,6 +36,7 @@ struct reader {
 		*devices;          /* of these files, by node: what corosync-qdevice reads; NULL: no such file */
 	const struct totem *totem; /* of these files, when a reload has changed it; NULL: the scenario's */
 	bool *running;             /* by node, as far as the script tells */
+	bool allows_empty_values;  /* in `expect` */
 	bool spans_steps;          /* the top-level `always` or `sometimes` is being read */
 	bool in_state;             /* any `always`, or `sometimes` */
 	struct scenario_client *clients;

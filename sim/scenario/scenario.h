@@ -116,6 +116,13 @@ static inline bool verb_is_call(enum verb verb)
 	return verb >= VERB_INITIALIZE && verb <= VERB_GETQUORATE;
 }
 
+/* Has this call on one node effects on the others? */
+static inline bool verb_affects_other_nodes(enum verb verb)
+{
+	return verb == VERB_SETEXPECTED || verb == VERB_SETVOTES ||
+	       (verb >= VERB_QDEVICE_REGISTER && verb <= VERB_SET_EXTRA_INFO);
+}
+
 static inline bool verb_is_of_extra_info(enum verb verb)
 {
 	return verb == VERB_SET_EXTRA_INFO || verb == VERB_GET_EXTRA_INFO;
@@ -354,6 +361,7 @@ struct expectation {
 	const struct expectation *always; /* only quorate, members, info, split_brain and resources; NULL: none */
 	struct position within_at;        /* line 0: no `within` */
 	uint64_t within_ns;
+	bool has_empty_values; /* for --update: they are placeholders here, and the step cannot pass */
 };
 
 struct injected;
@@ -770,6 +778,7 @@ struct scenario_set {
 	uint32_t count;
 	struct scenario *scenarios; /* one per document and matrix combination, in order */
 	void *memory;               /* of the reader */
+	const char *text;           /* of the file, if it was read with empty values allowed; else NULL */
 	struct position mistake;    /* where the mistake stands that was told; line 0: in the whole file */
 };
 
@@ -784,6 +793,11 @@ int scenario_parse(const char *text, size_t size, const char *path, struct scena
 int scenario_read_all(const char *path, struct scenario_set *set, struct scenario_errors *mistakes);
 int scenario_parse_all(const char *text, size_t size, const char *path, struct scenario_set *set,
 		       struct scenario_errors *mistakes);
+
+/* As scenario_read_all() and scenario_parse(), but keys of `expect` may have no value: see empty_values.h. */
+int scenario_read_with_empty(const char *path, struct scenario_set *set, struct scenario_errors *mistakes);
+int scenario_parse_with_empty(const char *text, const char *path, struct scenario_set *set, char *message,
+			      size_t message_size);
 
 /* A corosync.conf ("-": standard input) instead of a scenario: its cluster, named after
  * the path, and one step, start: all. versions: of corosync (conf.h; 0: all that are released). */

@@ -124,13 +124,13 @@ static void add_path(struct collection *collection, const char *path)
 		collection_error(collection, path, "%s: no scenario files (*.yaml, *.yml) in this directory", path);
 }
 
-static void read_file(struct collection *collection, const char *path)
+static void read_file(struct collection *collection, const char *path, bool allows_empty_values)
 {
 	struct scenario_set *set = &collection->sets[collection->set_count];
 	struct scenario_errors mistakes;
 	char message[MESSAGE_ROOM];
 
-	if (scenario_read_all(path, set, &mistakes) != 0) {
+	if ((allows_empty_values ? scenario_read_with_empty : scenario_read_all)(path, set, &mistakes) != 0) {
 		for (uint32_t i = 0; i < mistakes.count; i++)
 			mistake(collection, path, mistakes.list[i].at, mistakes.list[i].message);
 		if (mistakes.omitted)
@@ -157,13 +157,18 @@ void collect_files(struct collection *collection, char *const *paths, int path_c
 		add_path(collection, paths[i]);
 }
 
-void collect(struct collection *collection, char *const *paths, int path_count, const char *only)
+void collect_all(struct collection *collection, char *const *paths, int path_count, bool allows_empty_values)
 {
 	collect_files(collection, paths, path_count);
 	collection->sets = calloc(collection->file_count + 1, sizeof *collection->sets);
 	ALWAYS_GETS(collection->sets != NULL);
 	for (uint32_t i = 0; i < collection->file_count; i++)
-		read_file(collection, collection->files[i]);
+		read_file(collection, collection->files[i], allows_empty_values);
+}
+
+void collect(struct collection *collection, char *const *paths, int path_count, const char *only)
+{
+	collect_all(collection, paths, path_count, false);
 	if (only)
 		selection_apply(&(struct selection){.names = &only, .name_count = 1}, collection, paths[0]);
 }

@@ -44,12 +44,15 @@ struct collection {
 	uint32_t mistakes;         /* each was told on standard error */
 	struct mistaken *mistaken; /* owned */
 	bool bad_selection;        /* the files are valid: the errors are names or tags that match nothing */
+	bool skips_are_known;      /* the same files were collected before, and the skipped runs reported */
 	uint32_t named_seed_count;
 	struct named_seed *named_seeds; /* owned */
 };
 
 /* Reads all files, and keeps the runs that `only` selects (see selection.h); NULL: all. */
 void collect(struct collection *collection, char *const *paths, int path_count, const char *only);
+/* Reads all files, and keeps all runs. */
+void collect_all(struct collection *collection, char *const *paths, int path_count, bool allows_empty_values);
 /* The text after "PATH:LINE:COLUMN: ", or all of it if it does not begin with this path. */
 const char *message_without_position(const char *message, const char *path);
 /* Prints an error and records it. */

@@ -171,6 +171,16 @@ static uint32_t doubts_during(const struct race_warner *warner, uint32_t step)
 	return doubts;
 }
 
+struct step_doubts race_open_doubts(const struct scenario *scenario, const struct race_log *log,
+				    uint32_t untried_step, uint32_t step)
+{
+	const struct race_warner warner = {&(struct rerun_setup){.scenario = scenario}, log,
+					   .untried_step = untried_step};
+
+	return (struct step_doubts){.during = doubts_during(&warner, step),
+				    .at_end = open_doubts(&warner, step).at_end};
+}
+
 static void warn_in_step(struct race_warner *warner, uint32_t step)
 {
 	const struct step *steps = warner->setup->scenario->steps;

@@ -268,6 +268,20 @@ static void mark_names(const struct selection *selection, struct collection *col
 	free(unseeded);
 }
 
+static bool are_variants(const struct scenario *one, const struct scenario *other)
+{
+	return one->path == other->path && one->at.line == other->at.line;
+}
+
+static void mark_variants(const struct collection *collection, bool *marks)
+{
+	for (uint32_t i = 1; i < collection->run_count; i++)
+		marks[i] = marks[i] || (marks[i - 1] && are_variants(collection->runs[i - 1], collection->runs[i]));
+	for (uint32_t i = collection->run_count; i-- > 1;)
+		marks[i - 1] =
+			marks[i - 1] || (marks[i] && are_variants(collection->runs[i - 1], collection->runs[i]));
+}
+
 /* A tag that nothing has is no error: the same job may run on directories with and without it. */
 static void skip_tagged(const struct selection *selection, struct collection *collection)
 {
@@ -297,7 +311,11 @@ void selection_apply(const struct selection *selection, struct collection *colle
 		if (!mark_tag(collection, selection->tags[i], tagged) && all_read)
 			report_no_match(collection, path, selection->tags[i], true);
 	for (uint32_t i = 0; i < collection->run_count; i++)
-		if (named[i] && (tagged[i] || !selection->tag_count))
+		tagged[i] = named[i] && (tagged[i] || !selection->tag_count);
+	if (selection->keeps_variants)
+		mark_variants(collection, tagged);
+	for (uint32_t i = 0; i < collection->run_count; i++)
+		if (tagged[i])
 			collection->runs[kept++] = collection->runs[i];
 	if (!kept && collection->run_count && !collection->mistakes)
 		report_disjoint(collection, path, named);

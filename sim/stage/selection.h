@@ -12,7 +12,8 @@ struct selection {
 	uint32_t tag_count;
 	const char **skipped_tags; /* likewise: a selected run that has one is skipped */
 	uint32_t skipped_tag_count;
-	bool accepts_seeds; /* "name [seed 7]" selects the run, and adds to collection.named_seeds */
+	bool keeps_variants; /* a selected run also selects the other variants of its scenario */
+	bool accepts_seeds;  /* "name [seed 7]" selects the run, and adds to collection.named_seeds */
 };
 
 /* The reason of each run that is skipped for its tag. */

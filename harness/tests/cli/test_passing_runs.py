@@ -139,7 +139,7 @@ def first_of_the_guides() -> dict[str, str]:
     for page, count in (("reports/manual/guide.md", 3), ("README.md", 1)):
         with open(f"{ROOT}/{page}", encoding="utf-8") as file:
             found = re.findall(r"```yaml (\S+)\.yaml\n(.*?)```", file.read(), re.S)
-        texts |= dict(found[:count])
+        texts |= dict([each for each in found if each[0] != "one"][:count])  # that one is for --update
     assert len(texts) == 4
     return texts
 

@@ -79,6 +79,12 @@ def test_the_manual_uses_standard_terms():
     assert [(page, word) for page in ["README.md", *MANUAL] for word in DIALECT.findall(re.sub(r"\]\([^)]*\)", "]", without_code(read(page))))] == []
 
 
+@pytest.mark.parametrize("page", ["README.md", "reports/manual/guide.md"])
+def test_only_the_reference_lists_synonyms(page):
+    synonyms = "assert check join leave reboot split sleep set_expected set_votes track subscribe untrack unsubscribe result"
+    assert re.findall(rf"(?:`|- |\{{|, |^ +)({synonyms.replace(' ', '|')}): ", read(page), re.M) == []
+
+
 def test_the_help_uses_standard_terms(program):
     commands = re.findall(r"^  (?:votesim )?([a-z]+) ", votesim(program, "--help").stdout, re.M)
     assert commands[0] == "run" and {"rules", "swarm", "explore", "bench"} <= set(commands)

@@ -34,7 +34,7 @@ static int in_memory(const char *bytes, size_t size)
 }
 
 /* A text may hold what a terminal or a CI server would obey: it is shown, and what can be shown stays as it is. */
-static void put_lines(int from)
+static void put_lines(int from, FILE *to)
 {
 	FILE *lines = fdopen(from, "r");
 	char *line = NULL;
@@ -44,8 +44,8 @@ static void put_lines(int from)
 	ALWAYS_GETS(lines != NULL);
 	while ((size = getline(&line, &room, lines)) > 0) {
 		line[size - (line[size - 1] == '\n')] = '\0';
-		put_printable_first(stdout, line);
-		putchar('\n');
+		put_printable_first(to, line);
+		fputc('\n', to);
 	}
 	free(line);
 	fclose(lines);
@@ -68,7 +68,7 @@ static int begin_diff(const char *const *arguments, pid_t *child, int *from)
 	return why;
 }
 
-static int run_diff(const char *path, int before, int after)
+static int run_diff(FILE *to, const char *path, const char *change, int before, int after)
 {
 	char *files[2], *labels[2];
 	pid_t child;
@@ -77,13 +77,13 @@ static int run_diff(const char *path, int before, int after)
 	ALWAYS_GETS(asprintf(&files[0], "/proc/self/fd/%d", before) > 0 &&
 		    asprintf(&files[1], "/proc/self/fd/%d", after) > 0);
 	labels[0] = printable_copy(path);
-	ALWAYS_GETS(asprintf(&labels[1], "%s (formatted)", labels[0]) > 0);
+	ALWAYS_GETS(asprintf(&labels[1], "%s (%s)", labels[0], change) > 0);
 	const char *const arguments[] = {"diff",    "-u", "--label", labels[0], "--label",
 					 labels[1], "--", files[0],  files[1],  NULL};
 
 	why = begin_diff(arguments, &child, &from);
 	if (why == 0) {
-		put_lines(from);
+		put_lines(from, to);
 		status = subprocess_wait(child);
 	}
 	if (why == 0 && status != -1 && (!WIFEXITED(status) || WEXITSTATUS(status) > 1))
@@ -96,13 +96,14 @@ static int run_diff(const char *path, int before, int after)
 	return why == 0 ? 0 : -1;
 }
 
-int difference_print(const char *path, const char *before, size_t before_size, const char *after, size_t after_size)
+int difference_print(FILE *to, const char *path, const char *change, const char *before, size_t before_size,
+		     const char *after, size_t after_size)
 {
 	int fds[2] = {in_memory(before, before_size), in_memory(after, after_size)};
 	int result = -1, why;
 
 	if (fds[0] >= 0 && fds[1] >= 0)
-		result = run_diff(path, fds[0], fds[1]);
+		result = run_diff(to, path, change, fds[0], fds[1]);
 	why = errno;
 	for (int i = 0; i < 2; i++)
 		if (fds[i] >= 0)

@@ -185,7 +185,7 @@ static void test_mistakes_are_the_reader_s(void **state)
 		{HEAD "findings: [zzzzzzzz]\nsteps: [{start: all}]\n", "s.yaml:3:12: unknown rule 'zzzzzzzz'"},
 		{"", "s.yaml:1:1: empty file: expected a scenario"},
 		{"%TAG !y! tag:yaml.org,2002:\n---\n" HEAD "steps: [{start: all}]\n",
-		 "s.yaml:1:1: a file with a %TAG line cannot be formatted: write the tags in full, and remove this "
+		 "s.yaml:1:1: a file with a %TAG line cannot be rewritten: write the tags in full, and remove this "
 		 "line"},
 	};
 	(void)state;

@@ -26,6 +26,8 @@ struct build {
 	struct extent *extents; /* of the scalars that are written */
 	uint32_t dash_count, dash_room, dash_next;
 	struct source_place *dashes;
+	uint32_t anchored_count, anchored_room;
+	struct node **anchored; /* of this document */
 	yaml_parser_t parser;
 	yaml_event_t event;
 };
@@ -326,6 +328,30 @@ static void build_map(struct build *build, struct node *node, int64_t block_colu
 	build_items(build, node, block_column);
 }
 
+static void count_use(struct node *node)
+{
+	node->uses++;
+	if (node->target != NULL)
+		count_use(node->target);
+	for (uint32_t i = 0; i < node->count * (node->kind == NODE_MAP ? 2 : 1); i++)
+		count_use(node->items[i]);
+}
+
+/* An anchor may be defined again, also inside its own node: the one that begins last counts. */
+static void link_anchor(struct build *build, struct node *node)
+{
+	if (node->kind != NODE_ALIAS) {
+		build->anchored = grow_source(build->reading, build->anchored, build->anchored_count,
+					      &build->anchored_room, sizeof(struct node *));
+		build->anchored[build->anchored_count++] = node;
+		return;
+	}
+	for (uint32_t i = 0; i < build->anchored_count; i++)
+		if (strcmp(build->anchored[i]->anchor, node->anchor) == 0 &&
+		    (node->target == NULL || build->anchored[i]->start.offset > node->target->start.offset))
+			node->target = build->anchored[i];
+}
+
 /* What begins with the event at hand; its last event is at hand after. */
 static struct node *build_node(struct build *build, int64_t block_column)
 {
@@ -346,6 +372,8 @@ static struct node *build_node(struct build *build, int64_t block_column)
 		ALWAYS(event->type == YAML_MAPPING_START_EVENT);
 		build_map(build, node, block_column);
 	}
+	if (node->anchor != NULL)
+		link_anchor(build, node);
 	return node;
 }
 
@@ -363,11 +391,13 @@ static void build_document(struct build *build)
 	document->marked = !event->data.document_start.implicit;
 	if (event->data.document_start.tag_directives.start != event->data.document_start.tag_directives.end)
 		mistake(build->reading, (struct position){document->start.line + 1, 1},
-			"a file with a %%TAG line cannot be formatted: write the tags in full, and remove this line");
+			"a file with a %%TAG line cannot be rewritten: write the tags in full, and remove this line");
 	if (version != NULL)
 		document->version = take_format(build->reading, "%%YAML %d.%d", version->major, version->minor);
 	advance_source(build);
+	build->anchored_count = 0;
 	document->root = build_node(build, -1);
+	count_use(document->root);
 	advance_source(build);
 	ALWAYS(build->event.type == YAML_DOCUMENT_END_EVENT);
 	document->end = place_of(build, build->event.start_mark);

@@ -34,6 +34,8 @@ struct node {
 	const char *raw; /* scalar: as written, without anchor and tag; NULL: nothing stands there */
 	size_t raw_size;
 	uint32_t count;      /* of items, or of pairs */
+	struct node *target; /* alias: the node that it refers to */
+	uint32_t uses;       /* how often it occurs when the aliases are expanded */
 	struct node **items; /* list: count; map: key, value, key, value... */
 };
 

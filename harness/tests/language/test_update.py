@@ -1,0 +1,346 @@
+"""`run --update`: what it writes, what it keeps, and what it refuses to write."""
+
+import json
+import re
+import shutil
+import textwrap
+
+import pytest
+
+from harness.support import ROOT, need, votesim
+
+HEAD = "scenario: s\ncluster: {nodes: 3}\nsteps:\n  - start: all\n  - trackstart: {node: 3, client: app, flags: CHANGES_ONLY, context: 7}\n"
+LOST = "[nodelist: {members: [3]}, quorum: {quorate: false}]"
+CUT = HEAD + "  - link: {between: [1, 3], up: false}\n"  # real daemons race: node 1 or node 3 ends up alone
+
+
+@pytest.fixture
+def update(program, tmp_path):
+    def run(text: str | bytes, *options: str):
+        path = tmp_path / "s.yaml"
+        path.write_bytes(text.encode() if isinstance(text, str) else text)
+        done = votesim(program, "run", "--update", *options, "s.yaml", cwd=tmp_path)
+        done.text = path.read_bytes().decode() if isinstance(text, str) else path.read_bytes()
+        return done
+    return run
+
+
+def versions(template: str) -> tuple[str, str]:
+    """‹old›new» gives the text before and after."""
+    return tuple(re.sub("‹(.*?)›(.*?)»", part, template, flags=re.S) for part in (r"\1", r"\2"))
+
+
+def steps(text: str) -> str:
+    return HEAD + textwrap.indent(textwrap.dedent(text), "  ")
+
+
+EDITS = {
+    "keys without a value": steps(f"""\
+        - isolate: 3
+          expect: {{quorate‹›: {{1: true, 2: true, 3: false}}», callbacks‹›: {{app: {LOST}}}»}}   # both
+        - expect:  # a step of its own‹›
+            quorate: {{1: true, 2: true, 3: false}}
+            callbacks: {{app: []}}»
+        """),
+    "no client": "scenario: s\ncluster: {nodes: 2}\nsteps:\n  - start: all\n    expect:‹›\n      quorate: {1: true, 2: true}»",
+    "spellings of nothing": steps("""\
+        - isolate: 3
+          check:
+            quorate: {1: ‹~›true», 2: ‹null›true», 3: ‹›false»}
+            members: ‹›{all: [1, 2], 3: [3]} »# who
+            info: {1: {quorum‹›: 2», flags‹›: [QUORATE]»}, 2‹›: {node_expected_votes: 3, total_votes: 2, quorum: 2}»}
+            split_brain:‹› false»
+            callbacks_include: {app: ‹›[nodelist: {members: [3]}, quorum: {quorate: false}]»}
+        """),
+    "spellings stay": steps("""\
+        - trackstart: {node: 3, client: app}
+          expect: {result: ‹CS_OK›CS_ERR_EXIST»}
+        - isolate: 3
+          expect:
+            quorate: {3: ‹1›0», 1: !!bool ‹false›true»}
+            members: {1: [2, ‹3, ›»1]}
+            info: {1: [{of: 3, node_state: ‹member›dead»}, {flags: ‹0›2»}]}
+            callbacks: {app: [{nodelist: {ring: [‹1›3», ‹1›17»]}}, quorum: {nodes: {1: ‹member›dead», ‹›2: dead, »3: member}}]}
+        """),
+    "fields stay": steps("""\
+        - isolate: 3
+          expect: {callbacks: {app: [‹quorum, quorum›nodelist, quorum»]}}
+        - heal: all
+          expect: {callbacks: {app: [‹›nodelist: {members: [1, 2, 3]}, »quorum: {context: 7}]}}
+        - restart: 1
+          expect: {callbacks: {app: [‹›nodelist: {context: 7}, quorum, »nodelist: {context: 7}, quorum]}}
+        """),
+    "comments stay": steps("""\
+        - isolate: 3
+          expect:
+            members:
+              1: [‹3,›» # three
+                  1, 2]
+            callbacks:
+              app:
+              # first
+              ‹- expected_votes:  # gone
+                  expected_votes: 3
+              ›- nodelist: {members: [3]}
+              # gone
+              »- quorum  # last
+        - wait: 1s
+          expect:
+            callbacks:
+              app:‹› []» # none
+        ‹      - quorum
+        ›»"""),
+    "a key for several gets exceptions": steps("""\
+        - trackstart: {node: [1, 2], client: app}
+        - isolate: 3
+          expect:
+            quorate: ‹true›{1: true, 2: true, 3: false}»
+            members: {all: [1, 2‹, 3]›], 3: [3]»}
+            callbacks:
+              app: [nodelist, quorum: {quorate: true}]‹›
+              app@3: [nodelist, quorum: {quorate: false}]»
+        """),
+    "names and groups": """\
+scenario: s
+cluster: {nodes: [db1, db2, db3], groups: {east: [db1, db2]}}
+steps:
+  - start: all
+  - isolate: db3
+    expect: {quorate: {east: ‹false›true», db3: ‹true›false»}, members: {db1: east, db2: [1‹›, 2»], db3: [‹db1›db3»]}}
+  - crash: db1
+    expect: {quorate‹›: {db2: false, db3: false}»}
+""",
+    "aliases that agree": steps("""\
+        - isolate: 3
+          expect: &lost {quorate: {3: &no ‹true›false»}}
+        - wait: 1s
+          expect: {<<: *lost, members: {3: &alone ‹›[3]»}}
+        - crash: 1
+          expect: {quorate: {2: *no}, members: {3: *alone}}
+        """),
+    "some callbacks": steps("""\
+        - restart: 1
+          expect: {callbacks_include: {app: [nodelist: {members: [2, 3]}‹, expected_votes›», quorum: {quorate: ‹false›true»}]}}
+        """),
+    "everyday claims": steps("""\
+        - isolate: 3
+          expect: {quorate: {3: false, others: ‹false›true»}, callbacks_last: {app: [quorum: {quorate: ‹true›false»}]}}
+        - crash: 2
+          expect: {quorate: {others: ‹›false»}, callbacks_last‹›: {app: [nodelist: {members: [3]}, quorum: {quorate: false}]}»}
+        """),
+    "replies": steps("""\
+        - getinfo: {node: 1}
+          expect: {reply‹›: {error: OK, node_expected_votes: 3, total_votes: 3, quorum: 2}»}
+        - setexpected: {node: 1, votes: 1}
+          expect: {reply‹›: INVALID_PARAM»}
+        - context_get: app
+          expect: {reply: {context: ‹5›0»}}
+        """),
+    "a long value becomes a block": steps("""\
+        - restart: 1
+          expect:
+            callbacks: # all‹›
+              app:
+                - nodelist: {members: [2, 3]}
+                - quorum: {quorate: true}
+                - nodelist: {members: [1, 2, 3]}
+                - quorum: {quorate: true}»
+        """),
+    "within waits for a timer, and later steps keep their time": """\
+scenario: s
+cluster: {nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1, last_man_standing_window: 20000}}
+steps:
+  - start: all
+  - crash: 4
+    expect: {within: 30s, info: {1: {quorum: ‹›2»}}}
+  - wait: 1s
+    expect: {within: 1s, quorate: {1: ‹false›true»}}
+""",
+    "several scenarios, with a matrix": """\
+---
+scenario: a
+description: "\\ud83c\\udf89 é"
+matrix: {n: [3, 5], how: [crash, stop]}
+cluster: {nodes: ${n}}
+steps:
+  - start: all
+  - {${how}: 1, expect: {quorate‹›: {all: true}», info: {2: {highest_expected: ${n}, node_votes: ‹2›1»}}}}
+...
+---
+scenario: b
+cluster: {nodes: 1}
+steps: [{start: all, expect: {quorate: ‹false›true»}}]
+""",
+}
+ENCODINGS = {"utf-8": str.encode, "crlf": lambda text: text.replace("\n", "\r\n").encode(), "bom": lambda text: text.encode("utf-8-sig"),
+             "utf-16": lambda text: text.replace("\n", "\r\n").encode("utf-16"), "utf-16-be": lambda text: f"\ufeff{text}".encode("utf-16-be")}
+
+
+@pytest.mark.parametrize("name", EDITS)
+def test_only_the_values_change(update, name):
+    before, after = versions(EDITS[name])
+    done = update(before, "-q")
+    assert (done.text, done.returncode, done.stderr) == (after, 0, "")
+
+
+@pytest.mark.parametrize("encoding", ENCODINGS)
+def test_the_encoding_stays_and_a_second_update_changes_nothing(program, tmp_path, encoding):
+    files = {f"{number}.yaml": [ENCODINGS[encoding]("# é \U0001f389\n" + text) for text in versions(each)] for number, each in enumerate(EDITS.values())}
+    for name, (before, _) in files.items():
+        (tmp_path / name).write_bytes(before)
+    for diffs in len(files), 0:
+        done = votesim(program, "run", "-q", "--update", ".", cwd=tmp_path)
+        assert (done.returncode, done.stdout.count("(updated)"), "\\x" in done.stdout) == (0, diffs, False)
+        assert [name for name, (_, after) in files.items() if (tmp_path / name).read_bytes() != after] == []
+
+
+def test_json_stays_json(update):
+    scenario = {"scenario": "s", "cluster": {"nodes": 2}, "steps": [{"start": "all"}, {"trackstart": {"node": 1}, "expect": None}]}
+    expect = json.loads(update(json.dumps(scenario, indent=1)).text)["steps"][1]["expect"]
+    assert expect == {"quorate": {"1": True, "2": True}, "callbacks": {"client": [{"nodelist": {"members": [1, 2]}}, {"quorum": {"quorate": True}}]}}
+
+
+def test_it_prints_a_diff_and_keeps_links_and_the_mode(program, tmp_path):
+    before, after = versions(steps("- crash: 1\n  expect: {quorate: {3: ‹false›true»}}\n"))
+    (tmp_path / "real.yaml").write_text(before)
+    (tmp_path / "real.yaml").chmod(0o640)
+    (tmp_path / "link.yaml").symlink_to("real.yaml")
+    done = votesim(program, "run", "--update", "--json", "-", "link.yaml", "real.yaml", cwd=tmp_path)
+    assert done.returncode == 0 and len(json.loads(done.stdout)["runs"]) == 2
+    assert done.stderr.startswith("--- link.yaml\n+++ link.yaml (updated)\n") and done.stderr.count("\n+    expect: {quorate: {3: true}}\n") == 1
+    assert (tmp_path / "link.yaml").is_symlink() and (tmp_path / "real.yaml").read_text() == after
+    assert (tmp_path / "real.yaml").stat().st_mode & 0o777 == 0o640
+
+
+@pytest.mark.parametrize("command", ["run", "check", "lint", "fmt"])
+@pytest.mark.parametrize("expect", ["", "{quorate}", "{members: {1: }}", "{callbacks: {app: [quorum: {quorate}]}}"])
+def test_without_the_option_an_empty_value_is_an_error_that_names_it(program, tmp_path, command, expect):
+    (tmp_path / "s.yaml").write_text(steps(f"- crash: 1\n  expect: {expect}\n"))
+    done = votesim(program, command, "s.yaml", cwd=tmp_path)
+    assert done.returncode == 2 and "--update" in done.stderr
+
+
+@pytest.mark.parametrize("arguments", [["-"], ["--list", "."], ["/dev/null"]])
+def test_what_cannot_be_updated_is_refused(program, tmp_path, arguments):
+    done = votesim(program, "run", "--update", *arguments, cwd=tmp_path)
+    assert done.returncode == 2 and done.stderr.startswith("votesim: --update ")
+
+
+# ---- what is not written ----
+
+MATRIX = HEAD.replace("cluster:", "matrix: {gone: [1, 2]}\ncluster:") + "  - isolate: ${gone}\n"
+MERGE = "scenario: s\ncluster: {nodes: 3}\nsteps:\n  - start: all\n  - partition: [[1], [2], [3]]\n  - trackstart: {node: 1, flags: CHANGES_ONLY}\n"
+PARTLY = {
+    "variants": (MATRIX + "    expect: {quorate‹›: {3: true}», callbacks‹›: {app: [nodelist, quorum: {quorate: true}]}»}\n", [],
+                 "left out: quorate: 1: it differs between variants"),
+    "variants that are not selected": (MATRIX + "    expect: {quorate‹›: {3: true}»}\n", ["--only", "s [gone=2]"], "between variants"),
+    "seeds": (MERGE + "  - heal: all\n    expect: {members‹›: {all: [1, 2, 3]}»‹, callbacks›»}\n", ["--seeds", "1..40"],
+              "left out: callbacks: client@1: it differs between seeds"),
+    "races": (CUT + "    expect:‹›\n      quorate: {2: true}»\n", ["--strict"], "left out: quorate: 3: it depends on a race"),
+    "nothing is left": (CUT + "‹    expect: {quorate: {3: }}\n›»  - heal: all\n    expect: {quorate: true}\n", [], "it depends on a race"),
+    "rounds": (steps("- repeat:\n    times: 2\n    steps:\n      - isolate: 3\n        expect: {quorate: {3‹›: false»}‹, callbacks›»}\n"), [],
+               "between the rounds of a repeat"),
+}
+
+
+@pytest.mark.parametrize("name", PARTLY)
+def test_what_runs_disagree_on_is_left_out(update, name):
+    template, options, note = PARTLY[name]
+    before, after = versions(template)
+    done = update(before, "-q", *options)
+    assert (done.text, done.returncode) == (after, 0) and note in done.stderr
+
+
+def library_file(name: str) -> str:
+    with open(f"{ROOT}/scenarios/{name}.yaml", encoding="utf-8") as file:
+        return file.read()
+
+
+ABORTS = re.sub(r"findings: .*\n", "", library_file("hazards/defect-two-reloads-abort"))
+STAYS_WRONG = {
+    "always": (steps("- isolate: 3\n  expect: {always: {quorate: {3: true}}, quorate: {1: ‹false›true»}}\n"), "always: node 3"),
+    "callbacks_exclude": (steps("- isolate: 3\n  expect: {callbacks_exclude: {app: [quorum]}, quorate: {3: ‹true›false»}}\n"), "never receives"),
+    "an exception that is a race": (CUT + "    expect: {quorate: {1: , 3: , others: true}}\n", "has left one empty"),
+    "within": (steps("- isolate: 3\n  expect: {within: 1ms, quorate: {3: ‹true›false»}}\n"), "within 1ms"),
+    "findings": (HEAD.replace("steps", "findings: [I1]\nsteps") + "    expect: {quorate: ‹false›true»}\n", "I1 did not occur"),
+    "an alias in always": (steps("- isolate: 3\n  expect: {always: {quorate: &q {3: true}}, quorate: *q}\n"), "an alias also uses it"),
+    "an alias in a step": (steps("- isolate: &gone [3]\n  expect: {members: {1: *gone}}\n"), "an alias also uses it"),
+    "an alias that is right elsewhere": (steps("- expect: {quorate: {3: &q true}}\n- isolate: 3\n  expect: {quorate: {3: *q}}\n"), "an alias also"),
+    "a value of the matrix": (MATRIX + '    expect: {members: {3: ["${gone}", 3]}}\n', "not updated: members: 3"),
+    "a race": (CUT + "    expect: {members: {3: [1]}}\n", "not updated: members: 3: it depends on a race"),
+    "a split brain": ("scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1}}\nsteps:\n  - start: all\n  - isolate: 1\n    expect: {split_brain: false}\n",
+                      "forbids a split brain"),
+    "a step of nothing but a race": (CUT + "  - expect: {quorate: {3: }}\n", "has left one empty"),
+    "a violated rule": (ABORTS + "  - expect: {members}\n", "s.yaml: not updated: defect-two-reloads-abort violates the rule no-abort"),
+    "a rule that another outcome violates": (
+        CUT.replace("3}", "3, quorum: {wait_for_all: 1}}", 1) + "  - link: {between: [2, 3], up: false}\n  - wait: 1m\n  - heal: all\n    expect:\n",
+        "violates the rule I2 in another outcome of a race"),
+    "a violated rule in another scenario": (steps("- crash: 1\n  expect:\n") + "---\n" + ABORTS, "violates the rule no-abort"),
+}
+
+
+@pytest.mark.parametrize("name", STAYS_WRONG)
+def test_what_must_not_be_blessed_still_fails(update, name):
+    template, message = STAYS_WRONG[name]
+    before, after = versions(template)
+    done = update(before, "-q")
+    assert (done.text, done.returncode) == (after, 1) and message in done.stderr
+
+
+def test_a_scenario_that_is_not_selected_keeps_its_empty_values(update):
+    other = "---\n" + steps("- crash: 1\n  expect: {quorate, callbacks}\n").replace("scenario: s", "scenario: t")
+    before, after = versions(EDITS["no client"] + "\n" + other)
+    done = update(before, "--only", "s")
+    assert (done.text, done.returncode) == (after, 0)
+
+
+# ---- other backends ----
+
+@pytest.mark.needs("corosync")
+@pytest.mark.parametrize("backend", ["--real-core", "--real"])
+def test_real_corosync_writes_the_same_and_no_outcome_of_a_race(update, backend):
+    need("corosync", "corosync")
+    for template in EDITS["keys without a value"], PARTLY["races"][0]:
+        before, after = versions(template)
+        done = update(before, backend)
+        assert (done.text, done.returncode) == (after, 0), done.stderr
+
+
+PROGRAMS = """\
+scenario: s
+cluster: {nodes: 2}
+programs:
+  app: {node: all, run: [sh, -c, 'echo up; sleep 5; echo "costs $""{3}"; exit 3']}
+steps:
+  - start: all
+  - run: {node: 1, command: 'echo one; echo two; exit 1'}
+    expect: {exit: ‹0›1», output‹›: [one, two]»}
+  - run: app
+    expect: {within: 10s, exit‹›: {app: 3}», output: {app: [up‹, never›»]}}
+  - run: {node: 1, command: [echo, "a: b"]}
+    expect: {output: [‹other›"a: b"»]}
+"""
+
+
+@pytest.mark.needs("virtual nodes")
+def test_the_output_and_status_of_programs(update):
+    before, after = versions(PROGRAMS)
+    done = update(before, "--programs")
+    assert (done.text, done.returncode) == (after, 0), done.stderr
+
+
+@pytest.mark.needs("virtual nodes")
+def test_a_run_that_does_not_finish_changes_nothing(update):
+    text = steps("- expect: {quorate}\n- run: {node: 1, command: sleep 9, timeout: 1s}\n- crash: 1\n  expect:\n")
+    done = update(text, "--programs")
+    assert (done.text, done.returncode) == (text, 1) and "s.yaml: not updated: s does not finish" in done.stderr
+
+
+@pytest.mark.full("Pacemaker")
+def test_the_nodes_of_resources(update, tmp_path):
+    need("pacemakerd", "pacemaker")
+    for name in "corosync.conf", "cib.xml":
+        shutil.copy(f"{ROOT}/scenarios/services/{name}", tmp_path)
+    done = update("scenario: s\ncluster: {corosync_conf: corosync.conf}\npacemaker: {cib: cib.xml, agents: stand-ins, fencing: votesim}\n"
+                  "steps:\n  - start: all\n  - wait: 2m\n    expect: {resources}\n", "--programs")
+    assert done.returncode == 0 and re.search(r"resources: \{[\w-]+: \[\d", done.text), done.stderr

@@ -1,0 +1,14 @@
+/* Writes what the runs of a file have shown into its text. */
+#ifndef SIM_WRITING_UPDATE_CORRECTIONS_H
+#define SIM_WRITING_UPDATE_CORRECTIONS_H
+
+#include "sim/writing/update/observed.h"
+
+/*
+ * Returns the new text, which the caller frees, and prints a line to `notes` for each value that is left out or left
+ * wrong. NULL: the file cannot be edited, and `notes` says why. Only the scenarios of `runs` are edited. Changes the values of `observed`.
+ */
+char *rewrite_expectations(const struct scenario_set *set, const struct scenario *const *runs, uint32_t run_count,
+			   struct observed *observed, FILE *notes);
+
+#endif

@@ -1,0 +1,307 @@
+#include "sim/writing/update/update.h"
+
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/base/text.h"
+#include "sim/judge/rules.h"
+#include "sim/scenario/expect_keys.h"
+#include "sim/stage/race_warnings.h"
+#include "sim/stage/selection.h"
+#include "sim/writing/update/corrections.h"
+#include "sim/writing/update/step_recorder.h"
+
+#define PASSES_MAX 8u
+#define TRIAL_EVENTS_FACTOR 50u /* another outcome of a race is given up after so many times the run's events */
+
+struct update {
+	const struct update_request *request;
+	const struct scenario **runs; /* those of the scenarios that have all their variants */
+	uint32_t run_count;
+	struct scenario_set candidate; /* the text of the last pass; count 0: there was none */
+	struct observed observed;
+	struct race_log races; /* of the current variant */
+	uint64_t events;       /* of its longest run */
+	char *refusal;         /* why the file must stay as it is; owned */
+};
+
+static uint32_t variant_of(const struct scenario_set *set, const struct scenario *run)
+{
+	uint32_t variant = 0;
+
+	while (set->scenarios[variant].steps != run->steps)
+		ALWAYS(++variant < set->count);
+	return variant;
+}
+
+/* ---- one run ---- */
+
+static void refuse_file(struct update *update, const struct scenario *scenario, const char *what, const char *detail)
+{
+	char *name = selection_name(scenario);
+
+	if (!update->refusal)
+		update->refusal = text_format("%s %s%s%s", name, what, detail,
+					      update->observed.is_trial ? " in another outcome of a race" : "");
+	free(name);
+}
+
+/* A step may declare that members of one ring disagree, but an empty value declares nothing. */
+static void refuse_violations(struct update *update, const struct run_result *result)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *verdict = &result->verdicts[i];
+
+		if (verdict->kind == VERDICT_BREACH ||
+		    (verdict->kind == VERDICT_HAZARD && !verdict->hazard && verdict->rule == RULE_I2 &&
+		     result->scenario->steps[verdict->step].expect.has_empty_values))
+			refuse_file(update, result->scenario, "violates the rule ", check_rules[verdict->rule].id);
+	}
+}
+
+static void add_step_doubts(void *ctx, uint32_t step, struct step_doubts doubts)
+{
+	if (doubts.during)
+		race_log_add(ctx, step, doubts);
+}
+
+/* The user's own spelling decides: a corosync.conf has names that a scenario need not use. */
+static struct node_naming naming_of(const struct scenario_set *set, const struct scenario *scenario)
+{
+	bool uses_names = false;
+
+	for (uint32_t i = 0; i < scenario->node_count && !uses_names; i++)
+		uses_names = scenario->nodes[i].called && strstr(set->text, scenario->nodes[i].called);
+	return (struct node_naming){scenario, uses_names};
+}
+
+static void observe_one_run(struct update *update, const struct scenario *scenario, struct run_options options)
+{
+	const struct scenario_set *set = update->request->set;
+	const bool is_trial = update->observed.is_trial, is_simulation = update->observed.is_simulation;
+	struct run_result result;
+	struct run *run = run_begin(scenario, &options, &result);
+	struct stage *stage = run_stage(run);
+	struct step_recorder *recorder = step_recorder_open(
+		stage, naming_of(set, &set->scenarios[update->observed.variant]), &update->observed);
+	uint32_t ended_count;
+
+	update->observed.run++;
+	if (!is_trial && !scenario->daemons)
+		world_watch_races(stage->world,
+				  (struct race_watcher){.ctx = &update->races, .step_ended = add_step_doubts});
+	while ((!is_trial || world_events(stage->world) / TRIAL_EVENTS_FACTOR <= update->events) && run_advance(run))
+		;
+	run_end(run);
+	ended_count = step_recorder_close(recorder);
+	if (!is_trial && result.events > update->events)
+		update->events = result.events;
+	if (!is_simulation)
+		refuse_violations(update, &result);
+	if (!is_simulation && !is_trial && (result.stuck || ended_count < scenario->step_count))
+		refuse_file(update, scenario, "does not finish", "");
+	run_result_free(&result);
+}
+
+/* ---- races ---- */
+
+/* Returns the step from which on some outcomes were not tried. */
+static uint32_t observe_outcomes(struct update *update, struct scenario scenario, struct run_options options)
+{
+	const struct rerun_setup setup = {&scenario, options.core, options.stop, .can_repeat = true,
+					  .policy = {&scenario, options.known, false}};
+	struct race_trials *trials = race_trials_run(&setup, &update->races);
+	const uint32_t untried_step = trials->untried_step;
+
+	update->observed.is_trial = true;
+	scenario.has_choices = true;
+	options.has_seed = false;
+	for (uint32_t i = 0; i < trials->complete_count; i++) {
+		scenario.choice_count = trials->outcomes[i].marks.count;
+		scenario.choices = trials->outcomes[i].marks.marks;
+		observe_one_run(update, &scenario, options);
+	}
+	update->observed.is_trial = false;
+	race_trials_free(trials);
+	return untried_step;
+}
+
+/* Real daemons may contradict these values in outcomes that the simulator does not have, or has not tried. */
+static void mark_doubted(struct update *update, const struct scenario *scenario, uint32_t untried_step)
+{
+	for (uint32_t i = 0; i < update->observed.use_count; i++) {
+		const struct fact_use *use = &update->observed.uses[i];
+		const struct step_doubts doubts = race_open_doubts(scenario, &update->races, untried_step, use->step);
+		const enum verb verb = scenario->steps[use->step].verb;
+		const bool is_state = expect_key_is(use->key, RACE_AT_END | RACE_VIA_PROGRAM) ||
+				      (use->key == EXPECT_REPLY && (verb == VERB_GETINFO || verb == VERB_GETQUORATE));
+
+		if (is_state ? doubts.at_end : doubts.during && expect_key_is(use->key, RACE_DURING))
+			use->fact->seen->unknown = observed_race;
+	}
+}
+
+/* Real daemons show one outcome of each race, so the simulator tells which values depend on it. */
+static void observe_races(struct update *update, struct scenario scenario, struct run_options options)
+{
+	uint32_t untried_step = 0;
+
+	if (scenario.daemons) {
+		scenario.daemons = NULL;
+		options.programs = NULL;
+		update->observed.is_simulation = true;
+		observe_one_run(update, &scenario, options);
+	}
+	if (update->races.step_count && !(options.programs && scenario_has_programs(&scenario)))
+		untried_step = observe_outcomes(update, scenario, options);
+	if (update->races.step_count)
+		mark_doubted(update, &scenario, untried_step);
+	update->observed.is_simulation = false;
+	update->observed.use_count = 0;
+	free(update->races.steps);
+	update->races = (struct race_log){0};
+	update->events = 0;
+}
+
+/* ---- the file ---- */
+
+static void observe_all_runs(struct update *update)
+{
+	const struct scenario_set *set = update->request->set;
+	const struct run_options *given = update->request->options;
+	const struct run_options options = {.has_seed = given->has_seed,
+					    .seed = given->seed,
+					    .known = given->known,
+					    .is_repetition = true,
+					    .stop = given->stop,
+					    .core = given->core,
+					    .programs = given->programs,
+					    .program_settings = given->program_settings};
+
+	observed_free(&update->observed);
+	update->observed = (struct observed){0};
+	for (uint32_t i = 0; i < update->run_count && !update->refusal; i++) {
+		struct scenario scenario = *update->runs[i];
+
+		update->observed.variant = variant_of(set, &scenario);
+		scenario.strict = false;
+		if (update->candidate.count)
+			scenario.steps = update->candidate.scenarios[update->observed.variant].steps;
+		observe_one_run(update, &scenario, options);
+		if (i + 1 == update->run_count || update->runs[i + 1]->steps != update->runs[i]->steps)
+			observe_races(update, scenario, options);
+	}
+}
+
+static bool is_same_document(const struct scenario *one, const struct scenario *other)
+{
+	return one->at.line == other->at.line && one->at.column == other->at.column;
+}
+
+/* A value must be true of each variant, so a scenario is updated only if all can run. */
+static void choose_runs(struct update *update, FILE *notes)
+{
+	const struct update_request *request = update->request;
+
+	update->runs = (const struct scenario **)allocate(request->run_count, sizeof(const struct scenario *));
+	for (uint32_t first = 0, end = 0; first < request->run_count; first = end) {
+		uint32_t missing = 0;
+
+		for (uint32_t i = 0; i < request->set->count; i++)
+			missing += is_same_document(&request->set->scenarios[i], request->runs[first]);
+		for (; end < request->run_count && is_same_document(request->runs[end], request->runs[first]); end++)
+			missing -= end == first || request->runs[end]->steps != request->runs[end - 1]->steps;
+		for (uint32_t i = first; i < end && !missing; i++)
+			update->runs[update->run_count++] = request->runs[i];
+		if (!missing)
+			continue;
+		put_printable_first(notes, request->runs[first]->path);
+		(void)fprintf(notes, ":%u: not updated: some variants of this scenario are skipped\n",
+			      request->runs[first]->at.line);
+	}
+}
+
+static bool waits_for_values(const struct update *update)
+{
+	for (uint32_t i = 0; i < update->run_count; i++)
+		for (uint32_t k = 0; k < update->runs[i]->step_count; k++)
+			if (update->runs[i]->steps[k].expect.within_at.line)
+				return true;
+	return false;
+}
+
+/* The edits are not trusted: the result must be a file with the same runs and steps. */
+static void read_candidate(struct update *update, const char *text)
+{
+	const struct scenario_set *set = update->request->set;
+	char message[2048] = "its steps would change";
+	bool is_same;
+
+	scenario_free(&update->candidate);
+	is_same = scenario_parse_with_empty(text, set->scenarios->path, &update->candidate, message,
+					    sizeof message) == 0 &&
+		  update->candidate.count == set->count;
+	for (uint32_t i = 0; is_same && i < set->count; i++)
+		is_same = update->candidate.scenarios[i].step_count == set->scenarios[i].step_count;
+	if (!is_same)
+		update->refusal = text_format("the result would not be valid (%s): edit it by hand", message);
+}
+
+/*
+ * A step with `within` lasts longer while a value is wrong, which may change what later steps show. So each pass runs
+ * the result of the last, until that stays the same. It always edits the original text.
+ */
+static char *run_passes(struct update *update, char **notes)
+{
+	const struct scenario_set *set = update->request->set;
+	char *text = text_copy(set->text);
+
+	for (uint32_t pass = 0;; pass++) {
+		struct text_stream stream;
+		char *before = text;
+		bool is_stable;
+
+		observe_all_runs(update);
+		text = rewrite_expectations(set, update->runs, update->run_count, &update->observed,
+					    text_open(&stream));
+		free(*notes);
+		*notes = text_close(&stream);
+		is_stable = !text || strcmp(text, before) == 0;
+		free(before);
+		if (!is_stable && !update->refusal)
+			read_candidate(update, text);
+		if (is_stable || update->refusal || !waits_for_values(update))
+			return text;
+		if (pass == PASSES_MAX)
+			update->refusal = text_copy("its values keep changing how long the steps with 'within' last");
+	}
+}
+
+char *update_text(const struct update_request *request, FILE *notes)
+{
+	struct update update = {.request = request};
+	char *text = NULL, *own_notes = NULL;
+	bool has_changed;
+
+	choose_runs(&update, notes);
+	if (update.run_count)
+		text = run_passes(&update, &own_notes);
+	has_changed = text && strcmp(text, request->set->text) != 0;
+	if (update.refusal && (has_changed || *own_notes)) {
+		put_printable_first(notes, request->set->scenarios->path);
+		(void)fputs(": not updated: ", notes);
+		put_printable(notes, update.refusal);
+		(void)fputc('\n', notes);
+	} else if (own_notes) {
+		(void)fputs(own_notes, notes);
+	}
+	if (update.refusal || !has_changed) {
+		free(text);
+		text = NULL;
+	}
+	free(own_notes);
+	free(update.refusal);
+	free((void *)update.runs);
+	observed_free(&update.observed);
+	scenario_free(&update.candidate);
+	return text;
+}
