@@ -147,9 +147,9 @@ def test_annotations_of_one_core_name_only_that_core(tmp_path):
 
 
 @pytest.mark.needs("corosync")
-def test_the_summaries_of_both_cores_fit_into_one_step(program, tmp_path):
+def test_the_summaries_of_both_cores_leave_a_third_of_the_step_for_a_probe(program, tmp_path):
     need(COROSYNC, "corosync")
     write_failing(tmp_path / "scenarios", 50, f"  - name: '{'*' * 200}'\n    wait: 1s\n    expect: {{quorate: false, members: {{1: [1]}}}}\n" * 10)
     assert ci_step("run", program, tmp_path).returncode == 1
     summary = (tmp_path / "summary").read_bytes()
-    assert 900_000 < len(summary) < 1 << 20 and len(re.findall(rb"^and \d+ more$", summary, re.M)) == 2
+    assert 600_000 < len(summary) < (1 << 20) * 2 // 3 and len(re.findall(rb"^and \d+ more$", summary, re.M)) == 2

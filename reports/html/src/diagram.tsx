@@ -225,7 +225,7 @@ function barsOf(run: Run, { node, client, resource, program }: Lane, rings: bool
       const where = names(on) + (promoted.length ? `, promoted ${names(promoted)}` : "");
       return !on.length ? ["down"] : twice ? ["split", `TWICE: ${where}`, "TWICE", "2×"] : ["plain", `on ${where}`, names(on)];
     });
-  if (program !== undefined) return barsFrom(run.activity.programs[program].lives, ({ exit }) => (exit === undefined ? ["plain"] : ["plain", `exits with ${exit}`]));
+  if (program !== undefined) return barsFrom(run.activity.programs[program].lives, ({ exit }) => (exit === undefined ? ["plain", "runs"] : ["plain", `runs, then exits with ${exit}`, `exit ${exit}`]));
   if (node < 0)
     return barsFrom(run.server, ({ state, votes }) => {
       if (state !== "up") return state === "gone" ? ["down", "down"] : ["paused", "paused"];
@@ -451,7 +451,7 @@ function laneName(run: Run, { node, client, resource, program, alike }: Lane): s
   if (resource !== undefined) return run.activity.resources[resource].name;
   if (program !== undefined) return run.activity.programs[program].name;
   if (node < 0) return "qnetd";
-  if (client >= 0) return run.clients[client].name;
+  if (client >= 0) return run.clients[client].real ? run.clients[client].name.replace("program", "connection") : run.clients[client].name;
   const names = ranges((alike.length ? alike : [node]).map((one) => run.nodes[one]), run.nodeName);
   return /^\d/.test(names) ? `node${alike.length ? "s" : ""} ${names}` : names;
 }

@@ -6,7 +6,7 @@ import { groupBy } from "./verdicts";
 const { core, summary, not_run: skipped = [] } = data.results;
 export const percent = (permille: number) => `${(permille / 10).toFixed(1)} %`;
 export const coverageUrl = data.coverage_link?.split("/").map(encodeURIComponent).join("/");
-export const coreName = core && `${core.kind === "real" ? "the real votequorum" : "the built-in model"} of corosync ${core.version}`;
+export const backend = core ? `on ${core.kind === "real" ? "the real votequorum" : "the built-in model"} of corosync ${core.version}` : results[0]?.waived ? "on real daemons" : "";
 
 /** Each line has a text, and what it counts. */
 function leftOut(): [string, string[]][] {
@@ -31,7 +31,7 @@ export function Evidence() {
       <section>
         <h2>Checked</h2>
         <ul class="counts">{([[summary.runs, "run"], [data.expectations, "expectation"], [summary.callbacks, "callback"], [rules.size, "rule"]] as const).map(([count, word]) => <li key={word}>{plural(count, word).split(" ").map((part, i) => (i ? ` ${part}` : <b>{part}</b>))}</li>)}</ul>
-        <p class="where">{plural(summary.files, "file")}, on {coreName ?? "real daemons"}</p>
+        <p class="where">{plural(summary.files, "file")} {backend}</p>
       </section>
       <section>
         <h2>Left out</h2>

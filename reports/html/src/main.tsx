@@ -3,7 +3,7 @@ import { render } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { hashOf, readHash } from "./address";
 import { data, results, titleOf } from "./data";
-import { coreName, coverageUrl, Evidence, percent } from "./evidence";
+import { backend, coverageUrl, Evidence, percent } from "./evidence";
 import { openRun } from "./run";
 import { filtered, RunList, outcomes, type Filter } from "./runs";
 import { opening, placeOf, RunView, type Chosen } from "./view";
@@ -89,7 +89,7 @@ function App() {
       <header class="top">
         <b>votesim</b>
         <p class={`headline ${hasFailed ? "failed" : "held"}`}><span aria-hidden="true">{hasFailed ? "✗" : "✓"} </span>{headline}</p>
-        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run`, summary.vacuous && `${summary.vacuous} without expectations`, coreName && `on ${coreName}`].filter(Boolean).join(" · ")}</p>
+        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run`, summary.vacuous && `${summary.vacuous} without expectations`, backend].filter(Boolean).join(" · ")}</p>
         <span class="buttons">
           <a href="#overview">overview</a>
           {figure && coverageUrl && <a href={coverageUrl}>coverage: {figure.name} {percent(figure.permille)}</a>}

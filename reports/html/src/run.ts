@@ -121,6 +121,8 @@ export class Run {
   private changed = false;
   /** the members of rings that were still quorate when a later ring had settled */
   private readonly stale = new Set<number[]>();
+  /** clients with a notification or an error; a real program's other connections get no lane */
+  private readonly notable = new Set<number>();
   private readonly infos: { at: number[]; text: number[] }[];
   private readonly queues: { at: number[]; pending: number[] }[];
 
@@ -206,6 +208,7 @@ export class Run {
       case "node_paused": return this.change(node, at, { paused: true });
       case "node_resumed": return this.change(node, at, { paused: false });
       case "ring": return this.enterRing(node, at, entry);
+      case "primary": return this.setQuorate(node, at, entry.value === 1);
       case "activated": return this.change(node, at, { active: true });
       case "totem": return this.readTotem(node, at, entry);
     }
@@ -225,15 +228,19 @@ export class Run {
     else if (entry.totem === "recovery") this.change(node, at, { totem: "recovering" });
   }
 
-  /** Uses the node's getinfo, not its last report to the quorum service, which is not updated during a sync that never ends. */
+  private setQuorate(node: number, at: number, quorate: boolean) {
+    if (quorate !== this.spans[node].at(-1)!.quorate) this.change(node, at, { quorate });
+  }
+
+  /** The node's getinfo counts as well as its reports to the quorum service, which a sync that never ends holds back. */
   private readState(node: number, at: number, text: number) {
-    const quorate = ((texts[text].flags as number) & QUORATE) !== 0;
-    if (quorate !== this.spans[node].at(-1)?.quorate) this.change(node, at, { quorate });
+    this.setQuorate(node, at, ((texts[text].flags as number) & QUORATE) !== 0);
     this.infos[node].at.push(at);
     this.infos[node].text.push(text);
   }
 
   private readClient(client: number, at: number, entry: TraceEntry) {
+    if (entry.event === "queued" || entry.event === "fault" || (entry.reply && entry.error !== 1)) this.notable.add(client);
     const queue = this.queues[client];
     const pending = queue.pending[queue.pending.length - 1] ?? 0;
     const next = entry.event === "queued" ? pending + 1 : entry.callback || entry.event === "consumed" ? Math.max(0, pending - 1)
@@ -318,7 +325,7 @@ export class Run {
     const byNode: number[][] = this.nodes.map(() => []);
     const served = this.server.length > 0;
     this.clients.forEach((client, i) => {
-      if (client.real && !this.queues[i].at.length) return;
+      if (client.real && !this.notable.has(i)) return;
       if (!served || client.name !== DEVICE_NAME) byNode[client.node]?.push(i);
     });
     const found = new Map<string, Lane>();

@@ -11,8 +11,8 @@ import { EventTable, KIND_LABELS, StateTable } from "./tables";
 import { classOf, entriesOf, failsRun, fileErrorOf, groupBy, isNote, LABELS, leadingVerdict, oneLine, SIGNS, outcomeOf } from "./verdicts";
 
 /** The kinds of marks that are drawn at first, and the others. */
-const SHOWN: EventKind[] = ["callback", "call", "error", "refused", "node", "notice", "timer", "device", "resource", "program"];
-const OPTIONAL: EventKind[] = ["reply", "quorum", "ring", "queue"];
+const SHOWN: EventKind[] = ["callback", "call", "error", "refused", "node", "timer", "device", "resource", "program"];
+const OPTIONAL: EventKind[] = ["reply", "notice", "quorum", "ring", "queue"];
 
 /** With more nodes than this, nodes with identical histories share a lane by default. */
 const MANY_NODES = 12;

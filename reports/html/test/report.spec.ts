@@ -262,7 +262,7 @@ test("the quorum server has a lane, with its votes and its downtime", async ({ p
   await open(page, "library", "#run=served-halves-move-the-vote");
   await expect(page.locator(".label text").first()).toHaveText("qnetd");
   await expect(page.locator(".label")).toHaveCount(5); // and no client for each device
-  const spans = page.locator(".span.plain text");
+  const spans = page.locator(".span.plain title");
   await expect(spans.filter({ hasText: "votes for 3, 4" }).first()).toBeAttached();
   await page.getByRole("button", { name: "zoom out" }).click();
   await expect(page.locator(".diagram .mark.device").last()).toHaveAttribute("aria-label", /its device is given the vote: /);
@@ -282,7 +282,7 @@ test("all received callbacks are aligned with the expected ones", async ({ page 
   await page.keyboard.press("n");
   const among = page.locator(".note").locator("tbody tr");
   await expect(among).toHaveText(["–1. nodelist: {members: [1–4]}", "1. nodelist: {members: [1, 2]}–missing", "2. quorum2. quorum: {quorate: true}"]);
-  await expect(page.locator("body")).not.toContainText(/and \d+ more/);
+  await expect(page.locator(".note")).not.toContainText(/and \d+ more/);
   await nothingInaccessible(page);
 });
 
@@ -331,7 +331,7 @@ test("neither the last step's label nor the last column leaves the window", asyn
 test("each resource has a lane, red while it runs on more nodes than it may", async ({ page }) => {
   await open(page, "programs");
   await expect(page.locator(".label text").first()).toHaveText("database");
-  await expect(page.locator(".diagram .span.split text")).toHaveText(/TWICE: 1, 2|TWICE|2×/);
+  await expect(page.locator(".diagram .span.split text").first()).toHaveText(/TWICE: 1, 2|TWICE|2×/);
   await expect(page.locator(".events")).toContainText("database starts");
   await nothingInaccessible(page);
 });
@@ -363,7 +363,7 @@ test("a node that is quorate in a sync that does not end is quorate everywhere",
   const row = page.getByRole("table", { name: /^State of every node/ }).getByRole("row").nth(3);
   await expect(row).toContainText("syncing");
   await expect(row.locator("span").nth(2)).toHaveText("quorate");
-  await expect(page.locator(".partitions li.changing", { hasText: "changing, quorate" })).toContainText("3");
+  await expect(page.locator(".partitions li.changing", { hasText: "node 3" })).toContainText("changing, quorate");
 });
 
 test("a file with an error is shown with the error", async ({ page }) => {

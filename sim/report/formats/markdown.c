@@ -17,7 +17,7 @@
 #include "sim/report/words/verdicts.h"
 #include "sim/report/words/repeated_failures.h"
 
-#define PAGE_BYTES 500000u /* of 1,048,576 for a step, in which the action runs two cores */
+#define PAGE_BYTES 340000u /* of 1,048,576 for a step, in which the action runs two cores and a probe */
 #define DIRECTORIES_SHOWN 100u
 #define RUNS_SHOWN 50u
 #define FAILURES_SHOWN 20u /* of a run */
