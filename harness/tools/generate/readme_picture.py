@@ -13,7 +13,7 @@ import tempfile
 from harness.support import ROOT, make
 
 PICTURE = os.path.join(ROOT, "reports", "manual", "report.png")
-SIZE = "1200,860"
+SIZE = "1200,744"
 
 
 def wrong_scenario() -> str:

@@ -24,7 +24,8 @@ function leftOut(): [string, string[]][] {
 }
 
 export function Evidence() {
-  const rules = new Set(results.flatMap((result) => Object.keys(result.exercised)));
+  const rules = new Set<string>();
+  for (const { exercised } of results) for (const rule in exercised) rules.add(rule);
   const omitted = leftOut();
   return (
     <div class="evidence">

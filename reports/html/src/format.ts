@@ -21,7 +21,7 @@ export function describeFlags(flags: number): string {
   return names.join(", ");
 }
 
-export const plural = (count: number, word: string) => `${count.toLocaleString("en")} ${word}${count === 1 ? "" : "s"}`;
+export const plural = (count: number, word: string) => `${String(count).replace(/\B(?=(\d{3})+$)/g, ",")} ${word}${count === 1 ? "" : "s"}`;
 
 /** "stop 3" or "partition 1, 2 | 3": a step's verb as written and, if it is short, its value from the scenario's line. */
 export function stepSummary(verb: string, line: string): string {

@@ -25,6 +25,7 @@ export function filtered(filter: Filter): number[] {
     .filter((i) => {
       const result = results[i];
       if ((filter.outcome && outcomes[i] !== filter.outcome) || (filter.directory && (result.theme || ".") !== filter.directory)) return false;
+      if (!parts.length) return true;
       const all = `${titleOf(result)} ${result.path} ${result.description} ${outcomes[i]} ${LABELS[outcomes[i]]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.warning ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
       return parts.every((part) => all.includes(part));
     })
@@ -44,8 +45,10 @@ function outlines(run: Run): Map<string, string> {
   };
   const paths = new Map<string, string>();
   lanes.forEach(({ node }, row) => {
-    for (const span of run.spans[node])
-      if (x(span.to) > x(span.from)) paths.set(stateOf(span), `${paths.get(stateOf(span)) ?? ""}M${x(span.from)},${row / lanes.length}H${x(span.to)}v${0.82 / lanes.length}H${x(span.from)}Z`);
+    for (const span of run.spans[node]) {
+      const [left, right, state] = [x(span.from), x(span.to), stateOf(span)];
+      if (right > left) paths.set(state, `${paths.get(state) ?? ""}M${left},${row / lanes.length}H${right}v${0.82 / lanes.length}H${left}Z`);
+    }
   });
   return paths;
 }
@@ -78,7 +81,7 @@ function Row({ index, wide, chosen }: { index: number; wide: boolean; chosen: bo
 export function RunList({ chosen, filter, onFilter }: { chosen: number; filter: Filter; onFilter(filter: Filter): void }) {
   const list = useMemo(() => filtered(filter), [filter]);
   const box = useRef<HTMLDivElement>(null);
-  const rows = useVirtualizer({ count: list.length, getScrollElement: () => box.current, estimateSize: () => 46, overscan: 4 });
+  const rows = useVirtualizer({ count: list.length, getScrollElement: () => box.current, estimateSize: () => 46, overscan: 2 });
   const select = (label: string, key: "outcome" | "directory", options: string[][]) => (
     <select aria-label={label} value={filter[key]} onChange={(e) => onFilter({ ...filter, [key]: e.currentTarget.value })}>
       <option value="">any {label}</option>
