@@ -207,6 +207,8 @@ def test_pip_installs_from_a_git_url(tmp_path):
     assert sorted(path.name.partition("-")[0] for path in site.iterdir()) == ["votesim", "votesim"]
     check_installation(tmp_path / "suite", {}, python)
     assert support.votesim(str(tmp_path / "venv/bin/votesim"), "--version").stdout.startswith("votesim ")
+    schema = support.votesim(str(tmp_path / "venv/bin/votesim"), "new", "--nodes", "1").stdout.partition("\n")[0].partition("$schema=")[2]
+    assert schema.startswith(str(site.resolve())) and os.path.isfile(schema)
 
 
 def test_each_row_of_a_matrix_is_a_test(tmp_path):
