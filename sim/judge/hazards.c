@@ -4,7 +4,6 @@
  */
 #include "sim/judge/hazards.h"
 
-#include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 
 /* ---- votes as configured ---- */
@@ -95,12 +94,6 @@ static uint32_t asked_for(const struct judge *judge, uint32_t a, uint32_t b)
 	return number ? number : what_grants(judge, b, &all);
 }
 
-/* A node that is given votes may be quorate against the others. */
-static bool real_votes_were_set(const struct judge *judge)
-{
-	return judge->check->real_at && real_checks(judge)->has_set_votes;
-}
-
 /* With master_wins, the device of one member is enough. */
 static bool has_device_vote(const struct judge *judge, uint32_t number)
 {
@@ -133,7 +126,7 @@ uint32_t hazard_of_split(const struct judge *judge, uint32_t a, uint32_t b)
 		return HAZARD_FILES_DIFFER;
 	if (one->downscale && judge->check->left_cleanly)
 		return HAZARD_DOWNSCALE;
-	if (judge->check->lowered || judge->check->cancelled || real_votes_were_set(judge))
+	if (judge->check->lowered || judge->check->cancelled || judge->check->has_set_votes)
 		return HAZARD_ADMINISTRATOR;
 	if (last_man && !one->wait_for_all && (was_lowered(judge, a) || was_lowered(judge, b)))
 		return HAZARD_LAST_MAN;
@@ -177,7 +170,7 @@ uint32_t hazard_of_disagreement(const struct judge *judge, uint32_t a, uint32_t 
 
 uint32_t hazard_of_tie(const struct judge *judge, uint32_t number)
 {
-	return real_votes_were_set(judge) ? HAZARD_ADMINISTRATOR : asked_for(judge, number, number);
+	return judge->check->has_set_votes ? HAZARD_ADMINISTRATOR : asked_for(judge, number, number);
 }
 
 static bool configured_alike(const struct judge *judge, uint32_t number)

@@ -218,6 +218,7 @@ struct check {
 	uint32_t lowered;      /* an administrator lowered expected votes, somewhere in this run */
 	uint32_t cancelled;    /* wait_for_all was cancelled */
 	uint32_t left_cleanly;
+	uint32_t has_set_votes;         /* a setvotes has succeeded */
 	uint32_t administered;          /* votes or expected votes were changed in this run */
 	uint32_t split_wanted;          /* the scenario expects this split brain */
 	uint32_t refusals;              /* daemons that would not start */

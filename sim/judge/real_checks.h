@@ -206,7 +206,6 @@ struct real_checks {
 	uint8_t votes_are_changing; /* the figures have not been checked since */
 	uint8_t votes_raced;        /* such a change has overlapped with other messages: any order is possible */
 	uint8_t is_stale_noted;
-	uint8_t has_set_votes;        /* a setvotes has succeeded */
 	uint8_t saw_device;           /* getinfo has shown a registered quorum device */
 	uint8_t reload_is_everywhere; /* the last one was for all nodes */
 	uint8_t reload_met_faults;    /* a node may have got that reload late */

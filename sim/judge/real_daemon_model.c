@@ -26,7 +26,7 @@ static void note_votes_set(const struct judge *judge, const struct twin *model)
 		return;
 	judge->check->administered = 1;
 	judge->check->vote_history.has_changed = 1;
-	real_checks(judge)->has_set_votes |= verb == VERB_SETVOTES;
+	judge->check->has_set_votes |= verb == VERB_SETVOTES;
 	judge->check->lowered |= verb == VERB_SETEXPECTED && step && step->verb == verb &&
 				 step->request.votes < twin_own(model)->expected_votes;
 }

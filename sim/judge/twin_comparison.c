@@ -499,6 +499,7 @@ static void ask_twin(const struct judge *judge, struct twin *twin, struct twin_a
 	if (error != VQ_OK && error != VQ_ERR_NO_RESOURCES)
 		return;
 	judge->check->administered = judge->check->vote_history.has_changed = 1;
+	judge->check->has_set_votes |= request->op == VQ_OP_SETVOTES;
 	/* What a full queue has kept from the others is set on one side only. */
 	judge->check->lowered |=
 		request->op == VQ_OP_SETEXPECTED ? request->votes < expected_votes : error == VQ_ERR_NO_RESOURCES;
