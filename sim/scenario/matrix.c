@@ -77,6 +77,8 @@ static void check_values(struct reading *reading, const struct tree *key, const 
 
 void matrix_read(struct reading *reading, const struct tree *matrix, const struct tree *document, struct matrix *to)
 {
+	uint32_t weight = document->weight; /* of one run, which has one value of each list */
+
 	memset(to, 0, sizeof(*to));
 	to->runs = 1;
 	if (matrix == NULL)
@@ -99,10 +101,11 @@ void matrix_read(struct reading *reading, const struct tree *matrix, const struc
 		if (to->values[i]->count > MATRIX_RUNS_MAX / to->runs)
 			mistake(reading, key->at, "matrix: more than %u combinations", MATRIX_RUNS_MAX);
 		to->runs *= to->values[i]->count;
+		weight -= to->values[i]->weight - to->values[i]->weight / to->values[i]->count;
 	}
-	if ((uint64_t)to->runs * document->weight > MATRIX_VALUES_MAX)
+	if ((uint64_t)to->runs * weight > MATRIX_VALUES_MAX)
 		mistake(reading, matrix->at, "matrix: too large: %u combinations of a document with %u values",
-			to->runs, document->weight);
+			to->runs, weight);
 	to->row_names = take(reading, to->count, sizeof(*to->row_names));
 	for (uint32_t i = 0; i < to->count; i++)
 		if (has_use(document, &(struct name_use){to, i, USE_FIELD, NULL}))

@@ -747,9 +747,10 @@ static void a_matrix_has_limits(void **state)
 	refused(repeated("scenario: s\ncluster: {nodes: 3}\nsteps: [{start: all}]\nmatrix: {", "n%u: [1], ", 65,
 			 "}\n"),
 		"f:4:9: matrix: more than 64 names");
-	refused(repeated("scenario: s ${a}\ncluster: {nodes: 3}\nsteps: [{start: all}]\nmatrix: {a: [", "%u, ", 4000,
-			 "]}\n"),
-		"f:4:9: matrix: too large: 4000 combinations of a document with 4017 values");
+	refused(repeated("scenario: s ${a}${b}${c}\ncluster: {nodes: 3}\nsteps: [{start: all}]\n"
+			 "matrix: {a: &v [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, a, b, c, d, e, f], b: *v, c: *v}\ntags: [",
+			 "t%u, ", 1000, "]\n"),
+		"f:4:9: matrix: too large: 4096 combinations of a document with 1025 values");
 	refused(repeated("scenario: s\ntags: [", "\"${a}\", ", 600000,
 			 "]\ncluster: {nodes: 3}\nsteps: [{start: all}]\nmatrix: {a: [[x, x, x]]}\n"),
 		"f:2:4000008: more than 2000000 values in one document [a=[x,x,x]]");
