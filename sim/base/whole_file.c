@@ -15,6 +15,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include "sim/base/new_file.h"
 #include "sim/base/output_digest.h"
 #include "sim/base/process_signals.h"
 #include "sim/base/temp_file.h"
@@ -32,6 +33,7 @@ static struct whole {
 	int why;          /* errno of what failed first; 0: nothing */
 	bool in_its_disk; /* it can be linked to its path */
 	bool direct;      /* no regular file */
+	bool is_result;   /* whole_file_outdate() */
 } * files;
 
 static char **made; /* folders, outer ones first */
@@ -247,13 +249,23 @@ static bool may_write(const char *path, bool there)
 	return may || is_awaited(path);
 }
 
+/* access(2) lets root write to any directory, even one of /proc. A full disk may have room by the end. */
+static bool can_create(const char *path)
+{
+	char *name = temp_file_name(path, UINT32_MAX);
+	const bool is_created = write_new_file(name, "", 0, 0600) && unlink(name) == 0;
+
+	free(name);
+	return is_created || errno == EEXIST || lacks_room(errno) || is_awaited(path);
+}
+
 static int open_nameless(struct whole *whole, bool there)
 {
 	if (!may_write(whole->path, there))
 		return -1;
 	whole->descriptor = open_folder_of(whole->path, O_TMPFILE | O_RDWR);
 	whole->in_its_disk = whole->descriptor >= 0;
-	if (whole->descriptor < 0 && errno != EMFILE && errno != ENFILE)
+	if (whole->descriptor < 0 && errno != EMFILE && errno != ENFILE && (there || can_create(whole->path)))
 		whole->descriptor = open_elsewhere();
 	return whole->descriptor;
 }
@@ -380,6 +392,18 @@ static void send_to_disk(const struct whole *whole)
 void whole_file_fail(FILE *file, int why)
 {
 	(*place_of(file))->why = why;
+}
+
+void whole_file_outdate(FILE *file)
+{
+	(*place_of(file))->is_result = true;
+}
+
+void whole_files_remove_outdated(void)
+{
+	for (const struct whole *whole = files; whole; whole = whole->next)
+		if (whole->is_result && !whole->direct && whole->descriptor >= 0)
+			(void)unlink(whole->path);
 }
 
 int whole_file_close(FILE *file)

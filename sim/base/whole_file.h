@@ -21,6 +21,10 @@ FILE *whole_file_open(const char *path);
 FILE *whole_file_with(const char *path, const char *text, size_t size, const char *attribute);
 /* Writes a file and gives it its name now. 0, or -1 with errno: the earlier file is then unchanged. */
 int whole_file_write(const char *path, const char *text, size_t size, const char *attribute);
+/* It is a result, for which the earlier file must not be taken. */
+void whole_file_outdate(FILE *file);
+/* Removes the earlier files of the results that have not taken their names; async-signal-safe. */
+void whole_files_remove_outdated(void);
 /* All of it is written, and waits for its name. Else -1, with errno of what failed first: nothing of it is left. */
 int whole_file_close(FILE *file);
 /* What was written is not all there was to write: whole_file_close() fails for this reason. */

@@ -4,11 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/command/build_changes.h"
 #include "sim/command/commands.h"
 #include "sim/command/corosync_features.h"
 #include "sim/command/interrupt.h"
-#include "sim/command/run_changes.h"
 #include "sim/command/run_timing.h"
+#include "sim/command/sometimes_report.h"
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
@@ -16,12 +17,16 @@
 #include "sim/stage/batch.h"
 #include "sim/stage/core_choice.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/judge/verdict_policy.h"
 #include "sim/report/words/verdicts.h"
+
+#define RUNS_PER_JOB 8u /* that the base build makes before the changed one follows */
 
 struct build_comparison {
 	const struct against *against;
-	struct run_result pending; /* the first build's result, until the second build's arrives */
-	bool has_pending;
+	struct seed_tally tallies[CHANGED_BUILD + 1];
+	struct run_result *base_results; /* of the runs that the changed build is making */
+	uint32_t base_count, compared_count;
 	uint32_t same, reordered, differ, errors;
 	uint32_t both_fail;     /* runs with a failure that both builds have */
 	uint32_t with_warning;  /* or with a hazard */
@@ -29,29 +34,45 @@ struct build_comparison {
 	char *first_error;      /* owned */
 	bool has_unexecuted;
 	const atomic_int *stop;
-	/* With --real-core: */
-	struct run_changes changes;
-	struct run_result *base_results; /* of the runs that the changed build is making */
-	uint32_t base_count, compared_count;
+	struct build_changes changes; /* with --real-core */
 };
 
-static bool same_verdict(const struct verdict *one, const struct verdict *other)
-{
-	return one->kind == other->kind && one->rule == other->rule && one->at.line == other->at.line &&
-	       one->at.column == other->at.column && one->node == other->node;
-}
+/* ---- what the other build has too ---- */
 
-static bool has_same_verdict(const struct run_result *result, const struct verdict *verdict)
+/* NULL: the run does not have it in that step. */
+static const struct verdict *find_match(const struct run_result *result, const struct verdict *verdict)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (same_verdict(&result->verdicts[i], verdict))
-			return true;
-	return false;
+		if (result->verdicts[i].step == verdict->step && verdicts_match(&result->verdicts[i], verdict))
+			return &result->verdicts[i];
+	return NULL;
+}
+
+static bool fails_in_both(const struct verdict *verdict, const struct run_result *other)
+{
+	const struct verdict *match = verdict_fails(verdict) ? find_match(other, verdict) : NULL;
+
+	return match && verdict_fails(match);
 }
 
 static bool fails_only_here(const struct verdict *verdict, const struct run_result *other)
 {
-	return verdict_fails(verdict) && !has_same_verdict(other, verdict);
+	return verdict_fails(verdict) && !fails_in_both(verdict, other);
+}
+
+static bool is_own_violation(const struct verdict *verdict, const struct run_result *other)
+{
+	return verdict_is_violation(verdict) && !find_match(other, verdict);
+}
+
+typedef bool verdict_test(const struct verdict *verdict, const struct run_result *other);
+
+static bool has_any(verdict_test *test, const struct run_result *result, const struct run_result *other)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (test(&result->verdicts[i], other))
+			return true;
+	return false;
 }
 
 static bool is_stuck_only_here(const struct run_result *result, const struct run_result *other)
@@ -61,11 +82,66 @@ static bool is_stuck_only_here(const struct run_result *result, const struct run
 
 static bool has_own_failure(const struct run_result *result, const struct run_result *other)
 {
-	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (fails_only_here(&result->verdicts[i], other))
-			return true;
-	return is_stuck_only_here(result, other);
+	return has_any(fails_only_here, result, other) || is_stuck_only_here(result, other);
 }
+
+/* ---- real cores: one entry for each change ---- */
+
+static struct search_finding finding_of(const struct scenario *scenario, const struct verdict *verdict)
+{
+	struct search_finding found = {.rule = verdict->rule, .hazard = verdict->hazard, .verdict = *verdict};
+	const size_t length = strlen(scenario->path);
+
+	found.kind = !verdict_is_violation(verdict)                       ? FINDING_EXPECTATION
+		     : verdict->hazard || verdict->kind == VERDICT_HAZARD ? FINDING_HAZARD
+									  : FINDING_VIOLATION;
+	if (found.kind == FINDING_EXPECTATION)
+		(void)snprintf(found.subject, sizeof found.subject, "%u %.64s", verdict->at.line,
+			       scenario->path + (length > 64 ? length - 64 : 0));
+	return found;
+}
+
+static void add_change(struct build_comparison *comparison, enum compared_build build,
+		       const struct run_result *result, struct search_finding found, bool is_own)
+{
+	const struct scenario *scenario = result->scenario;
+	const struct seed_tally *tally = &comparison->tallies[CHANGED_BUILD];
+	struct build_change *entry;
+
+	found.verdict.comparison |= is_own ? VERDICT_IS_NEW : 0;
+	entry = build_changes_add(
+		&comparison->changes,
+		(struct change_example){build, &found, 1, tally->collection->runs + tally->next,
+					(uint64_t)scenario->step_count << 32 | scenario->node_count});
+	if (!entry)
+		return;
+	free(entry->headline);
+	free(entry->command);
+	real_core_option_choose(build);
+	entry->headline = finding_headline(scenario, &found);
+	entry->command = run_command_text(result);
+	real_core_option_choose(BASE_BUILD);
+}
+
+/* An expectation that fails beside a changed rule is a consequence, and gets no entry. */
+static void add_changes(struct build_comparison *comparison, enum compared_build build,
+			const struct run_result *result, const struct run_result *other)
+{
+	const bool has_cause = has_any(is_own_violation, result, other) || has_any(is_own_violation, other, result);
+
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		const struct verdict *each = &result->verdicts[i];
+
+		if (verdict_is_violation(each) || (verdict_fails(each) && !has_cause))
+			add_change(comparison, build, result, finding_of(result->scenario, each),
+				   !find_match(other, each));
+	}
+	if (result->stuck)
+		add_change(comparison, build, result,
+			   (struct search_finding){.kind = FINDING_UNSETTLED, .rule = UINT32_MAX}, !other->stuck);
+}
+
+/* ---- real daemons: each run that differs ---- */
 
 /* Indents continuation lines: a list of callbacks has one per line. */
 static void print_labelled(const char *label, const char *text)
@@ -100,7 +176,7 @@ static void print_own_failures(const char *program, const struct run_result *res
 
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		const struct verdict *verdict = &result->verdicts[i];
-		bool is_own_remark = verdict->kind == VERDICT_REMARK && !has_same_verdict(other, verdict);
+		bool is_own_remark = verdict->kind == VERDICT_REMARK && !find_match(other, verdict);
 
 		if (!fails_only_here(verdict, other) && !is_own_remark)
 			continue;
@@ -116,19 +192,6 @@ static void print_own_failures(const char *program, const struct run_result *res
 		printf("  only with %s: %s\n", program, result->stuck);
 }
 
-static bool fails_in_both(const struct verdict *verdict, const struct run_result *other)
-{
-	return verdict_fails(verdict) && has_same_verdict(other, verdict);
-}
-
-static bool has_common_failure(const struct run_result *result, const struct run_result *other)
-{
-	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (fails_in_both(&result->verdicts[i], other))
-			return true;
-	return false;
-}
-
 static void print_common_failures(const struct run_result *result, const struct run_result *other)
 {
 	puts("  with both builds");
@@ -136,6 +199,8 @@ static void print_common_failures(const struct run_result *result, const struct 
 		if (fails_in_both(&result->verdicts[i], other))
 			print_verdict(result, &result->verdicts[i]);
 }
+
+/* ---- comparing ---- */
 
 static bool has_warning(const struct run_result *result)
 {
@@ -157,6 +222,15 @@ static char *comparison_error(const struct run_result *result, const struct run_
 	return NULL;
 }
 
+static void print_heading(const char *word, const struct scenario *scenario)
+{
+	printf("%s ", word);
+	put_run_title(stdout, scenario);
+	fputs(" (", stdout);
+	put_printable(stdout, scenario->path);
+	fputs(")\n", stdout);
+}
+
 static bool report_error(struct build_comparison *comparison, const struct run_result *result,
 			 const struct run_result *other)
 {
@@ -170,11 +244,8 @@ static bool report_error(struct build_comparison *comparison, const struct run_r
 	if (asprintf(&error, "with %s: %s", core_default() ? "--real-core" : result->scenario->daemons, reason) < 0)
 		memory_out();
 	free(reason);
-	fputs("NOT COMPARED ", stdout);
-	put_run_title(stdout, result->scenario);
-	fputs(" (", stdout);
-	put_printable(stdout, result->scenario->path);
-	fputs(")\n  ", stdout);
+	print_heading("NOT COMPARED", result->scenario);
+	fputs("  ", stdout);
 	put_printable(stdout, error);
 	putchar('\n');
 	comparison->has_unexecuted |= result->not_executed;
@@ -192,15 +263,6 @@ static bool fails_to_start(const struct run_result *result)
 
 	free(error);
 	return fails;
-}
-
-static void print_heading(const char *word, const struct scenario *scenario)
-{
-	printf("%s ", word);
-	put_run_title(stdout, scenario);
-	fputs(" (", stdout);
-	put_printable(stdout, scenario->path);
-	fputs(")\n", stdout);
 }
 
 static void print_timing(const struct against *against, const struct scenario *scenario,
@@ -222,15 +284,15 @@ static void print_timing(const struct against *against, const struct scenario *s
 	}
 }
 
-static void compare_results(struct build_comparison *comparison, const struct run_result *other)
+static void compare_results(struct build_comparison *comparison, const struct run_result *one,
+			    const struct run_result *other)
 {
-	const struct run_result *one = &comparison->pending;
 	bool differ = has_own_failure(one, other) || has_own_failure(other, one) ||
 		      fails_to_start(one) != fails_to_start(other);
 	struct timing_difference timing = run_timing_compare(one, other);
 	bool is_beyond = timing.gap_ns > comparison->against->margin_ns;
 	bool is_same = strcmp(one->hash, other->hash) == 0 && !is_beyond;
-	bool both_fail = has_common_failure(one, other) || (one->stuck && other->stuck);
+	bool both_fail = has_any(fails_in_both, one, other) || (one->stuck && other->stuck);
 
 	comparison->both_fail += both_fail;
 	comparison->with_warning += !one->strict && (has_warning(one) || has_warning(other));
@@ -238,8 +300,10 @@ static void compare_results(struct build_comparison *comparison, const struct ru
 	comparison->reordered += !is_same && !differ;
 	comparison->differ += differ;
 	comparison->beyond_margin += is_beyond;
-	if (core_default())
-		run_changes_add(&comparison->changes, one, other);
+	if (core_default()) {
+		add_changes(comparison, CHANGED_BUILD, other, one);
+		add_changes(comparison, BASE_BUILD, one, other);
+	}
 	if (core_default() ? differ || both_fail || !is_beyond : !differ && !is_beyond && !both_fail)
 		return;
 	print_heading(differ ? "DIFFERS" : both_fail ? "FAILED" : "TIMING", one->scenario);
@@ -254,24 +318,6 @@ static void compare_results(struct build_comparison *comparison, const struct ru
 	fflush(stdout);
 }
 
-/* Results arrive in pairs: the first build's, then the second's. */
-static void on_result(void *ctx, struct run_result *result)
-{
-	struct build_comparison *comparison = ctx;
-
-	if (!comparison->has_pending) {
-		comparison->pending = *result;
-		memset(result, 0, sizeof *result); /* take ownership */
-		comparison->has_pending = true;
-		return;
-	}
-	if (!atomic_load(comparison->stop) && !report_error(comparison, &comparison->pending, result) &&
-	    !report_error(comparison, result, &comparison->pending))
-		compare_results(comparison, result);
-	run_result_free(&comparison->pending);
-	comparison->has_pending = false;
-}
-
 /* The summary counts what was not compared. */
 static void skip_run(void *ctx, const struct scenario *scenario)
 {
@@ -283,6 +329,7 @@ static void keep_base_result(void *ctx, struct run_result *result)
 {
 	struct build_comparison *comparison = ctx;
 
+	seed_tally_add(&comparison->tallies[BASE_BUILD], result);
 	comparison->base_results[comparison->base_count++] = *result;
 	memset(result, 0, sizeof *result); /* take ownership */
 }
@@ -290,67 +337,61 @@ static void keep_base_result(void *ctx, struct run_result *result)
 static void compare_with_base_result(void *ctx, struct run_result *result)
 {
 	struct build_comparison *comparison = ctx;
+	const struct run_result *base = &comparison->base_results[comparison->compared_count++];
 
-	on_result(comparison, &comparison->base_results[comparison->compared_count++]);
-	on_result(comparison, result);
+	seed_tally_add(&comparison->tallies[CHANGED_BUILD], result);
+	if (!atomic_load(comparison->stop) && !report_error(comparison, base, result) &&
+	    !report_error(comparison, result, base))
+		compare_results(comparison, base, result);
 }
 
-/* A batch has one core, so the base build makes all its runs first. */
-static void compare_cores(struct build_comparison *comparison, const struct scenario *const *scenarios,
-			  uint32_t count)
+/* copies: for as many scenarios; they must outlive the results. */
+static void run_build(struct build_comparison *comparison, enum compared_build build, struct batch batch,
+		      struct scenario *copies)
 {
+	const struct against *against = comparison->against;
+	const struct scenario **runs = allocate(batch.count, sizeof *runs);
+
+	for (uint32_t i = 0; i < batch.count; i++) {
+		copies[i] = *batch.scenarios[i];
+		runs[i] = &copies[i];
+		if (core_default())
+			continue;
+		copies[i].daemons = build == BASE_BUILD ? against->one : against->other;
+		/* Both builds get the same corosync.conf. */
+		copies[i].daemon_features = corosync_features(against->one) | corosync_features(against->other);
+	}
+	batch.scenarios = runs;
+	batch.options.core = real_core_option_build(build);
+	batch.done = build == BASE_BUILD ? keep_base_result : compare_with_base_result;
+	batch_run(&batch);
+	free(runs);
+}
+
+static void compare_runs(struct build_comparison *comparison, const struct scenario *const *scenarios, uint32_t count)
+{
+	struct scenario *copies = allocate(2 * (size_t)count, sizeof *copies);
 	struct batch batch = {.scenarios = scenarios,
 			      .count = count,
 			      .jobs = comparison->against->jobs,
 			      .options = comparison->against->options,
-			      .done = keep_base_result,
 			      .skipped = skip_run,
 			      .ctx = comparison};
 
-	comparison->base_results = allocate(count, sizeof *comparison->base_results);
 	batch.options.stop = comparison->stop;
+	batch.options.tries_choices = true;
 	run_watch(&batch.options, &startup_watcher, NULL);
 	run_watch(&batch.options, &run_timing_watcher, NULL);
-	batch_run(&batch);
+	comparison->base_results = allocate(count, sizeof *comparison->base_results);
+	comparison->base_count = comparison->compared_count = 0;
+	run_build(comparison, BASE_BUILD, batch, copies);
 	batch.count = comparison->base_count;
-	batch.options.core = real_core_option_build(CHANGED_BUILD);
-	batch.done = compare_with_base_result;
-	batch_run(&batch);
+	if (batch.count)
+		run_build(comparison, CHANGED_BUILD, batch, copies + count);
 	for (uint32_t i = 0; i < count; i++)
 		run_result_free(&comparison->base_results[i]);
 	free(comparison->base_results);
-}
-
-/* Runs each scenario with both builds. */
-static void compare_runs(struct build_comparison *comparison, const struct scenario *const *scenarios, uint32_t count)
-{
-	const struct against *against = comparison->against;
-	struct scenario *both = allocate(2 * (size_t)count, sizeof *both);
-	const struct scenario **runs = allocate(2 * (size_t)count, sizeof *runs);
-	struct batch batch = {.scenarios = runs,
-			      .count = 2 * count,
-			      .jobs = against->jobs,
-			      .options = against->options,
-			      .done = on_result,
-			      .skipped = skip_run,
-			      .ctx = comparison};
-
-	for (uint32_t i = 0; i < 2 * count; i++) {
-		both[i] = *scenarios[i / 2];
-		both[i].daemons = i % 2 ? against->other : against->one;
-		/* Both builds get the same corosync.conf. */
-		both[i].daemon_features = corosync_features(against->one) | corosync_features(against->other);
-		runs[i] = &both[i];
-	}
-	batch.options.stop = comparison->stop;
-	run_watch(&batch.options, &startup_watcher, NULL);
-	run_watch(&batch.options, &run_timing_watcher, NULL);
-	batch_run(&batch);
-	if (comparison->has_pending)
-		run_result_free(&comparison->pending);
-	comparison->has_pending = false;
-	free(both);
-	free(runs);
+	free(copies);
 }
 
 static int report_comparison(const struct build_comparison *comparison, uint32_t count)
@@ -386,19 +427,22 @@ static int report_comparison(const struct build_comparison *comparison, uint32_t
 
 int run_against(const struct against *against, const struct collection *collection)
 {
-	struct build_comparison comparison = {.against = against, .stop = interrupt_stops()};
-	uint32_t count = collection->run_count;
+	struct build_comparison comparison = {.against = against,
+					      .tallies = {{collection}, {collection}},
+					      .stop = interrupt_stops(),
+					      .changes.unit = "run"};
+	const uint32_t count = collection->run_count;
 	int status;
 
-	if (core_default()) {
-		compare_cores(&comparison, collection->runs, count);
-		run_changes_print(&comparison.changes);
-	} else if (count) {
-		/* Run the first scenario alone, so that a build that does not start is reported at once. */
-		compare_runs(&comparison, collection->runs, 1);
-		if (count > 1 && !comparison.has_unexecuted)
-			compare_runs(&comparison, collection->runs + 1, count - 1);
+	/* The first scenario runs alone, so that a build that does not start is reported at once. */
+	for (uint32_t first = 0, size = 1; first < count; first += size, size = RUNS_PER_JOB * against->jobs) {
+		compare_runs(&comparison, collection->runs + first, size < count - first ? size : count - first);
+		if (!first && comparison.has_unexecuted && !core_default())
+			break;
 	}
+	if (core_default())
+		(void)build_changes_print(&comparison.changes, NULL);
+	build_changes_free(&comparison.changes);
 	status = report_comparison(&comparison, count);
 	free(comparison.first_error);
 	return status;

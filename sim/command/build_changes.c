@@ -38,22 +38,27 @@ struct build_change *build_changes_add(struct build_changes *changes, struct cha
 	const enum build_change_state state = example.build == BASE_BUILD   ? STATE_GONE
 					      : is_only_here(example.found) ? STATE_NEW
 									    : STATE_UNCHANGED;
-	struct build_change *change = find_change(changes, STATE_UNCHANGED, example.found);
+	struct build_change *change = find_change(changes, state, example.found);
 
 	if (state == STATE_GONE && !is_only_here(example.found))
 		return NULL;
-	if (state == STATE_GONE && change) {
-		change->gone_count += example.count;
-		return NULL;
-	}
-	change = find_change(changes, state, example.found);
+	if (!change && state != STATE_NEW) /* what some run still has is not gone */
+		change = find_change(changes, state == STATE_GONE ? STATE_UNCHANGED : STATE_GONE, example.found);
 	if (!change) {
 		changes->list = doubled(changes->list, changes->count, sizeof *changes->list);
 		change = &changes->list[changes->count++];
 		*change = (struct build_change){.state = state, .size = UINT64_MAX};
+	} else if (change->state == STATE_GONE && state == STATE_UNCHANGED) {
+		change->state = state;
+		change->gone_count = change->count;
+		change->count = 0;
+		change->size = UINT64_MAX;
 	}
-	change->count += example.count;
-	if (example.size >= change->size)
+	if (change->counted[example.build] == example.example)
+		return NULL;
+	change->counted[example.build] = example.example;
+	*(change->state == state ? &change->count : &change->gone_count) += example.count;
+	if (change->state != state || example.size >= change->size)
 		return NULL;
 	change->found = *example.found;
 	change->example = example.example;

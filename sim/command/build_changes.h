@@ -16,6 +16,7 @@ struct build_change {
 	uint64_t gone_count; /* of those in which only the base build has an unchanged finding */
 	const void *example; /* the caller's: the one of least `size` */
 	uint64_t size;
+	const void *counted[CHANGED_BUILD + 1]; /* the latest examples, which may show it again */
 	/* The caller sets these from the example. All are owned. */
 	char *headline;
 	char *scenario; /* as YAML; NULL: there is none, or `command` runs an existing file */
@@ -37,7 +38,7 @@ struct change_example {
 	uint64_t size;
 };
 
-/* Add those of the changed build first. Returns the entry if this is its best example so far, else NULL. */
+/* Returns the entry if this is its best example so far, else NULL. */
 struct build_change *build_changes_add(struct build_changes *changes, struct change_example example);
 /* The build whose run shows its example. */
 enum compared_build build_change_side(const struct build_change *change);

@@ -235,6 +235,7 @@ static int run_program(struct exec_command *command, const struct scenario *scen
 	command->programs.live.foreground_program = scenario->program_count - 1;
 	enable_programs(&command->programs, &command->options);
 	command->options.stop = interrupt_stops();
+	command->options.tries_choices = true;
 	run_scenario(scenario, &command->options, &result);
 	sometimes_tally_add(&tally, result.sometimes);
 	sometimes_fail_unreached(&tally, 1, &result);

@@ -869,6 +869,8 @@ int command_explore(int argc, char **argv)
 	if (status == 0 && !command.against)
 		status = command.format == FORMAT_LIST ? list_scenario(&command, &set.scenarios[0])
 						       : tell_page(&command, &set.scenarios[0]);
+	if (status == 0)
+		status = check_written_steps(&set.scenarios[0], &command.known);
 	if (command.format != FORMAT_LIST && status != EXIT_USAGE && !command.has_start_defects)
 		print_core(command.format == FORMAT_JSON ? stderr : stdout);
 	code_coverage_collect_core(&command.programs.coverage, &command.programs.coverage.counters);

@@ -187,37 +187,6 @@ static void complain(const struct scenario *scenario, const char *text)
 	fprintf(stderr, ": %s\n", text);
 }
 
-static int shrink_scenario(struct shrink_command *command, const struct scenario *scenario)
-{
-	const struct shrink_options options = {scenario->name, scenario->description, true, SHRINK_TESTS,
-					       interrupt_stops()};
-	struct choice_marks marks;
-	struct choice choice = run_choice(scenario, &command->options, &marks);
-	uint64_t seed = command->options.has_seed ? command->options.seed : scenario->seed;
-	struct shrunk shrunk;
-	int status;
-
-	look_for_target(command, scenario, choice, seed);
-	if (!command->has_target) {
-		complain(scenario, command->rule ? "the run does not violate this rule: there is nothing to shrink"
-						 : "the run passes: there is nothing to shrink");
-		return EXIT_FAILED;
-	}
-	if (!shrink_simulated(scenario, choice, seed, &command->target, &options, &shrunk)) {
-		complain(scenario, atomic_load(options.stop) ? "interrupted before the scenario was shrunk"
-							     : "the failing run cannot be written as a scenario");
-		return EXIT_FAILED;
-	}
-	fprintf(stderr, "shrunk to %u node%s and %u step%s from %u nodes and %u steps in %llu runs%s\n",
-		shrunk.set.scenarios[0].node_count, shrunk.set.scenarios[0].node_count == 1 ? "" : "s",
-		shrunk.set.scenarios[0].step_count, shrunk.set.scenarios[0].step_count == 1 ? "" : "s",
-		scenario->node_count, scenario->step_count, (unsigned long long)shrunk.tests,
-		shrunk.minimal ? "" : "; a smaller one may exist");
-	status = write_scenario(command, put_shrunk, &shrunk);
-	shrunk_free(&shrunk);
-	return status;
-}
-
 static void put_real(const void *ctx, FILE *to)
 {
 	const struct shrunk_real *shrunk = ctx;
@@ -228,7 +197,18 @@ static void put_real(const void *ctx, FILE *to)
 	absolute_scenario_free(&rooted);
 }
 
-static int shrink_by_real_runs(struct shrink_command *command, const struct scenario *scenario)
+static int write_whole_run(const struct shrink_command *command, const struct scenario *scenario,
+			   const struct shrunk_real *shrunk)
+{
+	if (shrunk->finding.verdict.warning == WARNING_EMPTY_EXPECTATION) /* a written scenario omits it */
+		return search_error(scenario, "it fails by an empty expectation, which needs no shrinking");
+	fprintf(stderr, "shrunk to %u step%s from %u in %u runs%s\n", shrunk->scenario.step_count,
+		shrunk->scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk->runs,
+		atomic_load(command->options.stop) ? "; interrupted: a smaller one may exist" : "");
+	return write_scenario(command, put_real, shrunk);
+}
+
+static int shrink_by_whole_runs(struct shrink_command *command, const struct scenario *scenario)
 {
 	struct scenario seeded = *scenario;
 	struct shrunk_real shrunk;
@@ -243,22 +223,51 @@ static int shrink_by_real_runs(struct shrink_command *command, const struct scen
 	}
 	enable_programs(&command->programs, &command->options);
 	command->options.stop = interrupt_stops();
+	command->options.tries_choices = scenario->strict;
 	if (shrink_real(scenario, &command->options, command->rule ? check_rule_find(command->rule) : UINT32_MAX,
 			&shrunk)) {
-		fprintf(stderr, "shrunk to %u step%s from %u in %u runs%s\n", shrunk.scenario.step_count,
-			shrunk.scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk.runs,
-			atomic_load(command->options.stop) ? "; interrupted: a smaller one may exist" : "");
-		status = write_scenario(command, put_real, &shrunk);
+		status = write_whole_run(command, scenario, &shrunk);
 	} else if (atomic_load(command->options.stop)) {
 		status = search_error(scenario, "interrupted before the scenario was shrunk");
 	} else if (shrunk.error) {
 		status = search_error(scenario, shrunk.error);
+	} else if (!command->rule && shrunk.misses_sometimes) {
+		status = search_error(scenario, "only 'sometimes' fails, which any shorter scenario would too: add "
+						"steps that reach it, or run more seeds");
 	} else {
 		complain(scenario, command->rule ? "the run does not violate this rule: there is nothing to shrink"
 						 : "the run passes: there is nothing to shrink");
 		status = EXIT_FAILED;
 	}
 	shrunk_real_free(&shrunk);
+	return status;
+}
+
+static int shrink_scenario(struct shrink_command *command, const struct scenario *scenario)
+{
+	const struct shrink_options options = {scenario->name, scenario->description, true, SHRINK_TESTS,
+					       interrupt_stops()};
+	struct choice_marks marks;
+	struct choice choice = run_choice(scenario, &command->options, &marks);
+	uint64_t seed = command->options.has_seed ? command->options.seed : scenario->seed;
+	struct shrunk shrunk;
+	int status;
+
+	look_for_target(command, scenario, choice, seed);
+	if (!command->has_target) /* it may still fail by `strict` or `findings` */
+		return shrink_by_whole_runs(command, scenario);
+	if (!shrink_simulated(scenario, choice, seed, &command->target, &options, &shrunk)) {
+		complain(scenario, atomic_load(options.stop) ? "interrupted before the scenario was shrunk"
+							     : "the failing run cannot be written as a scenario");
+		return EXIT_FAILED;
+	}
+	fprintf(stderr, "shrunk to %u node%s and %u step%s from %u nodes and %u steps in %llu runs%s\n",
+		shrunk.set.scenarios[0].node_count, shrunk.set.scenarios[0].node_count == 1 ? "" : "s",
+		shrunk.set.scenarios[0].step_count, shrunk.set.scenarios[0].step_count == 1 ? "" : "s",
+		scenario->node_count, scenario->step_count, (unsigned long long)shrunk.tests,
+		shrunk.minimal ? "" : "; a smaller one may exist");
+	status = write_scenario(command, put_shrunk, &shrunk);
+	shrunk_free(&shrunk);
 	return status;
 }
 
@@ -275,7 +284,7 @@ static int shrink_run(struct shrink_command *command, struct collection *collect
 		return status;
 	real_core_option_print(stderr);
 	if (scenario_has_programs(collection->runs[0]))
-		return shrink_by_real_runs(command, collection->runs[0]);
+		return shrink_by_whole_runs(command, collection->runs[0]);
 	return shrink_scenario(command, collection->runs[0]);
 }
 

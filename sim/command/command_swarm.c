@@ -127,7 +127,8 @@ static int take_swarm_option(void *ctx, const struct option_given *given)
 		command->findings_out = given->text;
 		return 0;
 	case OPTION_TELL:
-		command->findings_in = given->text;
+		command->loads = doubled(command->loads, command->load_count, sizeof *command->loads);
+		command->loads[command->load_count++] = given->text;
 		return 0;
 	case OPTION_SWARM_FORMAT:
 		command->json = given->number == 1;
@@ -142,7 +143,7 @@ static int check_against(const struct swarm_command *command)
 	const char *other = command->programs.corosync             ? "--real"
 			    : command->cib                         ? "--cib"
 			    : command->findings_out                ? "--findings"
-			    : command->findings_in                 ? "--tell (--load)"
+			    : command->load_count                  ? "--tell (--load)"
 			    : command->learns                      ? "--learn"
 			    : command->programs.coverage.directory ? "--coverage"
 								   : NULL;
@@ -176,9 +177,9 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 		return usage_error("swarm --corosync needs a corosync.conf");
 	if (command->cib && (!command->path || is_scenario_path(command->path)))
 		return usage_error("swarm --cib needs the corosync.conf of its cluster");
-	if (command->findings_in && (command->options.only || has_range))
+	if (command->load_count && (command->options.only || has_range))
 		return usage_error("swarm --tell (--load) executes no runs: omit --runs, --first and --run");
-	if (command->learns && (command->options.only || command->findings_in))
+	if (command->learns && (command->options.only || command->load_count))
 		return usage_error("swarm --learn needs a range of runs: omit %s",
 				   command->options.only ? "--run" : "--tell");
 	if (command->directory && (command->json || command->findings_out))
@@ -238,7 +239,7 @@ static int run_baseline(const struct swarm_command *command, struct inject_targe
 	target->options.known = NULL; /* the report applies it */
 	error = startup_error(&result);
 	if (atomic_load(command->options.stop)) { /* a search continues, and reports that it has no runs */
-		if (command->findings_in)
+		if (command->load_count)
 			status = search_error(target->scenario, "interrupted before the findings were reported");
 	} else if (error) {
 		status = search_error(target->scenario, error);
@@ -266,7 +267,7 @@ static int prepare_programs(struct swarm_command *command, struct inject_target 
 		status = run_baseline(command, target, warnings);
 	if (!status)
 		status = edge_guidance_decide(&command->programs, &is_instrumented);
-	if (is_instrumented && !command->options.only && !command->options.first && !command->findings_in)
+	if (is_instrumented && !command->options.only && !command->options.first && !command->load_count)
 		command->learns = true;
 	return status;
 }
@@ -302,23 +303,23 @@ static int search(struct swarm_command *command, struct inject_target *target)
 		status = EXIT_USAGE;
 	if (!status && command->against)
 		return swarm_against(command);
-	if (!status && command->findings_in)
-		status = swarm_read_findings(command->findings_in, &identity, &swarm);
+	if (!status && command->load_count)
+		status = swarm_load_findings(command, &identity, &swarm);
 	if (!status)
 		status = target ? prepare_programs(command, target, &warnings)
 				: code_coverage_open_core(&command->programs.coverage);
 	options->earlier = command->learns ? &earlier.discoveries : NULL;
-	if (!status && !command->findings_in) {
+	if (!status && !command->load_count) {
 		run_and_count(command, &swarm);
 		swarm.identity = identity;
 		if (options->progress)
 			fputs("\r\033[K", stderr);
 	}
-	if (!status && command->findings_in)
+	if (!status && command->load_count)
 		stored_findings_confirm(options, &swarm);
 	if (!status) {
 		code_counters_merge(&command->programs.coverage.counters, &swarm.counters);
-		status = command->findings_out ? swarm_write_findings(command->findings_out, &swarm)
+		status = command->findings_out ? swarm_write_findings(command, &swarm)
 					       : swarm_report(command, &swarm, warnings ? warnings : "");
 		status = swarm_status(&swarm, status, options->stop);
 	}
@@ -411,6 +412,8 @@ static int search_cluster(struct swarm_command *command)
 		status = require_votequorum(&set.scenarios[0]);
 	if (!status)
 		status = search(command, NULL);
+	if (!status && !command->options.only)
+		status = check_written_steps(&set.scenarios[0], &command->options.known);
 	scenario_free(&set);
 	return status;
 }
@@ -478,6 +481,22 @@ static int search_real(struct swarm_command *command)
 	return status;
 }
 
+static int search_any(struct swarm_command *command)
+{
+	if (command->findings_out && !(command->findings_file = output_open(command->findings_out)))
+		return cannot_write(command->findings_out);
+	command->options.folds_hazards =
+		core_default() && !command->path && !command->cib && !command->options.only && !command->json;
+	command->options.draw.has_extra_info = real_core_option_has_extra_info();
+	if (command->load_count && command->findings_out)
+		return swarm_merge_findings(command);
+	if (command->cib)
+		return search_services(command);
+	if (command->programs.corosync)
+		return search_real(command);
+	return command->path ? search_cluster(command) : search(command, NULL);
+}
+
 int command_swarm(int argc, char **argv)
 {
 	struct swarm_command command = {
@@ -490,17 +509,8 @@ int command_swarm(int argc, char **argv)
 	};
 	int status = parse_swarm(&command, argc, argv);
 
-	if (status)
-		return status;
-	command.options.folds_hazards =
-		core_default() && !command.path && !command.cib && !command.options.only && !command.json;
-	command.options.draw.has_extra_info = real_core_option_has_extra_info();
-	if (command.findings_in && command.findings_out)
-		return swarm_merge_findings(command.findings_in, command.findings_out,
-					    command.programs.coverage.directory);
-	if (command.cib)
-		return search_services(&command);
-	if (command.programs.corosync)
-		return search_real(&command);
-	return command.path ? search_cluster(&command) : search(&command, NULL);
+	if (!status)
+		status = search_any(&command);
+	free(command.loads);
+	return status;
 }

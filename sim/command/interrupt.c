@@ -22,7 +22,7 @@ static atomic_int stopped; /* the signal */
 static volatile sig_atomic_t waits;
 static struct timespec stopped_at;
 static pid_t stopped_by; /* 0: the terminal */
-static void (*volatile cleaner)(void);
+static void (*volatile cleaner)(int signal_number);
 
 static bool may_wait(int number)
 {
@@ -54,7 +54,7 @@ static bool take_interrupt(int number, siginfo_t *info, void *context)
 	if ((signals_was_ignored(number) && !is_deadline) || (may_wait(number) && is_first(number, info)))
 		return true;
 	if (cleaner)
-		cleaner();
+		cleaner(number);
 	signals_end_by(is_deadline ? atomic_load(&stopped) : number);
 	return true;
 }
@@ -72,7 +72,7 @@ void interrupt_is_looked_at(bool looked)
 	waits = looked;
 }
 
-void interrupt_cleans(void (*clean)(void))
+void interrupt_cleans(void (*clean)(int signal_number))
 {
 	cleaner = clean;
 	signals_claim(SIGNALS_INTERRUPT, take_interrupt, interrupts);
@@ -86,6 +86,6 @@ void interrupt_end(void)
 	if (!number)
 		return;
 	if (cleaner)
-		cleaner();
+		cleaner(number);
 	signals_end_by(number);
 }

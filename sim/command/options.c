@@ -17,6 +17,7 @@
 #include "sim/conf/conf.h"
 #include "sim/judge/known_ids.h"
 #include "sim/base/nearest_word.h"
+#include "sim/base/printable.h"
 #include "sim/programs/live_run.h"
 
 /* ---- which option is meant ---- */
@@ -302,9 +303,38 @@ static int check_built(const char *dashes, const char *name)
 	return 0;
 }
 
+/* Each of these adds to what it was given before, or refuses a second value. */
+static bool is_repeatable(enum command command, enum option_id option)
+{
+	static const enum option_id options[] = {OPTION_TAG,   OPTION_RUN_SEEDS, OPTION_COVERAGE_MIN, OPTION_SHARE,
+						 OPTION_KNOWN, OPTION_IGNORE,    OPTION_FAULT,        OPTION_CONF,
+						 OPTION_TRY,   OPTION_TELL,      OPTION_COMMANDS};
+
+	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+		if (options[i] == option)
+			return true;
+	return option == OPTION_ONLY && (command == COMMAND_RUN || command == COMMAND_EXEC);
+}
+
+/* values: by option, the last one that was given; "" for an optional one that was left out. */
+static void warn_if_replaced(enum command command, const struct option_given *given, const char *values[OPTION_COUNT])
+{
+	const char *earlier = values[given->option], *value = given->text ? given->text : "";
+
+	values[given->option] = value;
+	if (!earlier || strcmp(earlier, value) == 0 || is_repeatable(command, given->option))
+		return;
+	fprintf(stderr, "votesim: warning: --%s was given twice: '", option_table[given->option].name);
+	put_printable(stderr, value);
+	fputs("' replaces '", stderr);
+	put_printable(stderr, earlier);
+	fputs("'\n", stderr);
+}
+
 int take_options(enum command command, int argc, char **argv, take_option *use, void *ctx)
 {
 	struct option list[OPTIONS_MAX + 1] = {{0}};
+	const char *values[OPTION_COUNT] = {0};
 	char letters[3 * OPTIONS_MAX];
 	int found, status = check_built("", command_table[command].name);
 	bool has_daemons = false, is_time_running = false;
@@ -323,6 +353,8 @@ int take_options(enum command command, int argc, char **argv, take_option *use, 
 			status = real_core_option_parse(given.text);
 		else if (status == 0)
 			status = take_value(&given, use, ctx);
+		if (status == 0)
+			warn_if_replaced(command, &given, values);
 		has_daemons = has_daemons || (status == 0 && strcmp(option_table[given.option].name, "real") == 0);
 		if (status == 0 && (given.option == OPTION_TIME || given.option == OPTION_SPEED))
 			is_time_running = given.text && strcmp(given.text, "running") == 0;

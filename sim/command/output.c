@@ -37,6 +37,14 @@ const char *output_path(const char *path)
 	return path;
 }
 
+/* A pipeline has the status of its reader, so only the reports can show that the command did not end. */
+static void clean_up(int signal_number)
+{
+	if (signal_number == SIGPIPE)
+		whole_files_remove_outdated();
+	whole_folders_undo();
+}
+
 int output_parent(const char *path)
 {
 	const char *slash = strrchr(path, '/');
@@ -47,7 +55,7 @@ int output_parent(const char *path)
 	(void)snprintf(parent, sizeof parent, "%.*s", (int)(slash - path), path);
 	if (access(parent, F_OK) == 0 || errno != ENOENT)
 		return 0;
-	interrupt_cleans(whole_folders_undo);
+	interrupt_cleans(clean_up);
 	return whole_folder_make(parent);
 }
 
@@ -74,7 +82,12 @@ int cannot_write(const char *path)
 /* The directories come first: until `new` exists, new/../a.yaml leads nowhere. */
 FILE *output_open(const char *path)
 {
-	return output_parent(path) == 0 && !is_refused(path) ? whole_file_open(path) : NULL;
+	FILE *file = output_parent(path) == 0 && !is_refused(path) ? whole_file_open(path) : NULL;
+
+	if (file && overwrite_is_report(path))
+		whole_file_outdate(file);
+	interrupt_cleans(clean_up);
+	return file;
 }
 
 int output_replace(const char *path, const char *text, size_t size, const char *attribute)
@@ -128,7 +141,7 @@ int output_folder(const char *path)
 {
 	const char *why;
 
-	interrupt_cleans(whole_folders_undo);
+	interrupt_cleans(clean_up);
 	if (whole_folder_make(path) == 0)
 		return 0;
 	why = strerror(errno);

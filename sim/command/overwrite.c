@@ -73,6 +73,11 @@ const char *overwrite_refusal(const char *path)
 	return file_guard_refusal(path, content_written_to(path));
 }
 
+bool overwrite_is_report(const char *path)
+{
+	return content_written_to(path) == CONTENT_OTHER;
+}
+
 static const char *name_of(size_t output)
 {
 	return option_table[outputs[output].option].name;

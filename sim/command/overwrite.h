@@ -7,6 +7,8 @@
 #ifndef SIM_COMMAND_OVERWRITE_H
 #define SIM_COMMAND_OVERWRITE_H
 
+#include <stdbool.h>
+
 #include "sim/command/options.h"
 
 /* Notes the files that an option reads or writes, if any. `value` must stay valid. */
@@ -15,5 +17,7 @@ void overwrite_note_option(enum option_id option, const char *value);
 int overwrite_check_options(char *const *operands, int count);
 /* Why the file must not be replaced, valid until the next call; NULL: it may be. */
 const char *overwrite_refusal(const char *path);
+/* False for a scenario, a recording, findings or a checkpoint, which a later command reads. */
+bool overwrite_is_report(const char *path);
 
 #endif

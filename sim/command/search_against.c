@@ -8,11 +8,11 @@
 #include "sim/command/build_changes.h"
 #include "sim/command/commands.h"
 #include "sim/command/search_messages.h"
+#include "sim/command/sometimes_report.h"
 #include "sim/report/words/core_words.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/search/explore/start_defects.h"
 
-/* Whether a finding is gone depends on what the changed build has. */
 static const enum compared_build order[] = {CHANGED_BUILD, BASE_BUILD};
 #define BUILDS (sizeof order / sizeof *order)
 
@@ -78,11 +78,13 @@ static int report_swarm(const struct swarm_command *command, const struct swarm 
 	if (command->json) {
 		json_open(&json, NULL, '{');
 		swarm_write_totals(&json, changed);
+		sometimes_write_json(&json, command->sometimes, &changed->totals.sometimes);
 		end_json(changes, &json);
 		return 0;
 	}
 	printf("%" PRIu64 " run%s on each build; %" PRIu64 " callbacks checked on the changed one.\n", changed->runs,
 	       changed->runs == 1 ? "" : "s", changed->totals.callbacks);
+	sometimes_print(stdout, command->sometimes, &changed->totals.sometimes, changed->runs);
 	swarm_print_unexercised_rules(changed);
 	putchar('\n');
 	return build_changes_print(changes, command->directory);
@@ -107,6 +109,8 @@ int swarm_against(const struct swarm_command *command)
 		shrink_change(options, &changes.list[i]);
 	if (!status)
 		status = status_of(&changes, report_swarm(command, &swarms[0], &changes));
+	if (!status && swarm_misses_sometimes(command, &swarms[0]))
+		status = EXIT_FAILED;
 	build_changes_free(&changes);
 	for (size_t i = 0; i < BUILDS; i++)
 		swarm_free(&swarms[i]);

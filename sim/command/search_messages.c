@@ -8,6 +8,8 @@
 #include "sim/base/shell_word.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
+#include "sim/command/interrupt.h"
+#include "sim/command/real_core_option.h"
 #include "sim/command/finding_files.h"
 #include "sim/command/absolute_scenario.h"
 #include "sim/conf/conf.h"
@@ -35,6 +37,36 @@ void print_baseline_failure(const struct run_result *baseline)
 		verdicts.again = "the same command";
 	fputs("votesim: the scenario fails without any injected fault:\n", stderr);
 	verdicts_add(&verdicts, baseline);
+}
+
+/* Between two builds, a violation that both have is unchanged, and a changed behaviour may be meant. */
+static bool is_excused(const struct verdict *verdict)
+{
+	return verdict->kind == VERDICT_BREACH && verdict->comparison & VERDICT_OF_TWO_BUILDS &&
+	       (!(verdict->comparison & VERDICT_IS_NEW) || verdict_is_difference(verdict));
+}
+
+int check_written_steps(const struct scenario *scenario, const struct known_ids *known)
+{
+	struct run_result result;
+	uint32_t failures;
+
+	if (!is_scenario_path(scenario->path) || scenario_has_programs(scenario))
+		return 0;
+	if (real_core_option_build(CHANGED_BUILD))
+		real_core_option_compare(CHANGED_BUILD);
+	run_scenario(scenario,
+		     &(struct run_options){.known = known, .tries_choices = true, .stop = interrupt_stops()},
+		     &result);
+	failures = result.not_executed || result.interrupted ? 0 : result.failures;
+	for (uint32_t i = 0; failures && i < result.verdict_count; i++)
+		failures -= is_excused(&result.verdicts[i]);
+	if (failures) {
+		(void)fflush(stdout);
+		print_baseline_failure(&result);
+	}
+	run_result_free(&result);
+	return failures ? EXIT_FAILED : 0;
 }
 
 void print_run_options(FILE *to, const struct scenario *scenario, const struct program_options *programs)

@@ -9,6 +9,8 @@
 int search_error(const struct scenario *scenario, const char *reason);
 /* Reports on stderr that the run without injected faults has failed. */
 void print_baseline_failure(const struct run_result *baseline);
+/* For a search that has used only the cluster of a scenario: runs its steps. 0, or EXIT_FAILED after their failures. */
+int check_written_steps(const struct scenario *scenario, const struct known_ids *known);
 /* Prints the options that are needed to run this scenario as the search did, each after a space. */
 void print_run_options(FILE *to, const struct scenario *scenario, const struct program_options *programs);
 /* A line, after `indent`, that says which id accepts this finding, or has. Nothing if none can. */

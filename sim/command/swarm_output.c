@@ -66,8 +66,10 @@ int swarm_read_findings(const char *path, const struct search_identity *identity
 	size_t size;
 	char *text = file_read_bytes(path, FILE_MAX, false, &size, &why);
 
-	if (!text)
+	if (!text) {
+		swarm_free(swarm);
 		return usage_error("cannot read %s: %s", path, why);
+	}
 	error = findings_read(text, identity, swarm);
 	free(text);
 	if (error.problem != FINDINGS_VALID)
@@ -75,24 +77,44 @@ int swarm_read_findings(const char *path, const struct search_identity *identity
 	return findings_error_status(path, &error);
 }
 
-int swarm_write_findings(const char *path, const struct swarm *swarm)
+int swarm_load_findings(const struct swarm_command *command, const struct search_identity *identity,
+			struct swarm *swarm)
 {
-	FILE *to = output_open(path);
+	int status = 0;
 
-	if (!to)
-		return cannot_write(path);
-	findings_write(swarm, to);
-	return output_close(to, path);
+	for (uint32_t i = 0; i < command->load_count && !status; i++)
+		status = swarm_read_findings(command->loads[i], identity, swarm);
+	if (swarm->shared_runs)
+		fprintf(stderr,
+			"votesim: warning: the files overlap in %" PRIu64 " of their runs, which count twice in the "
+			"numbers of events, callbacks and runs with a finding\n",
+			swarm->shared_runs);
+	for (uint32_t i = 0; i < swarm->wanted.count && !command->findings_out; i++) {
+		const uint64_t first = i ? swarm->wanted.list[i - 1].end : 0, end = swarm->wanted.list[i].first;
+
+		if (first < end)
+			fprintf(stderr,
+				"votesim: warning: runs %" PRIu64 " to %" PRIu64 " are missing: no file has them\n",
+				first, end - 1);
+	}
+	return status;
 }
 
-int swarm_merge_findings(const char *from, const char *to, const char *coverage)
+int swarm_write_findings(const struct swarm_command *command, const struct swarm *swarm)
 {
+	findings_write(swarm, command->findings_file);
+	return output_close(command->findings_file, command->findings_out);
+}
+
+int swarm_merge_findings(const struct swarm_command *command)
+{
+	const char *coverage = command->programs.coverage.directory;
 	struct swarm swarm = {0};
-	int status = swarm_read_findings(from, NULL, &swarm);
+	int status = swarm_load_findings(command, NULL, &swarm);
 
 	if (status)
 		return status;
-	status = swarm_status(&swarm, swarm_write_findings(to, &swarm), NULL);
+	status = swarm_status(&swarm, swarm_write_findings(command, &swarm), NULL);
 	if (coverage && code_coverage_report(coverage, &swarm.counters, stderr) != 0)
 		status = EXIT_USAGE;
 	swarm_free(&swarm);
@@ -372,9 +394,14 @@ static void print_summary(const struct swarm_options *options, const struct swar
 		return;
 	}
 	if (options->folds_hazards) {
+		for (uint32_t i = 0; i < count; i++)
+			defects += !swarm_finding_is_uncompared(&results[i].finding);
 		printf(", %" PRIu64 " events, %" PRIu64
-		       " callbacks checked: %u finding%s that the built-in core does not have.\n",
-		       swarm->totals.events, swarm->totals.callbacks, count, plural(count));
+		       " callbacks checked: %u finding%s that the built-in core does not have",
+		       swarm->totals.events, swarm->totals.callbacks, defects, plural(defects));
+		if (defects < count)
+			printf(", and %u not reproduced", count - defects);
+		puts(".");
 		return;
 	}
 	for (uint32_t i = 0; i < count; i++) {
@@ -550,20 +577,23 @@ int swarm_report_baseline(const struct swarm_command *command, const struct run_
 	return EXIT_FAILED;
 }
 
+bool swarm_misses_sometimes(const struct swarm_command *command, const struct swarm *swarm)
+{
+	return !command->options.only && sometimes_any_unreached(command->sometimes, &swarm->totals.sometimes);
+}
+
 int swarm_report(const struct swarm_command *command, struct swarm *swarm, const char *given_warnings)
 {
 	struct swarm_result *results = allocate(swarm->finding_count, sizeof *results);
 	uint32_t count = command->options.workload->group(&command->options, swarm, results);
 	char *warnings = set_aside_inherent(results, &count, given_warnings);
-	bool has_defects = false;
+	bool has_defects = swarm_misses_sometimes(command, swarm);
 	int status = 0;
 
 	for (uint32_t i = 0; i < count; i++) {
 		results[i].is_defect &= !known_ids_accept(&command->options.known, &results[i].finding.found.verdict);
 		has_defects |= results[i].is_defect;
 	}
-	has_defects |=
-		!command->options.only && sometimes_any_unreached(command->sometimes, &swarm->totals.sometimes);
 	if (command->json)
 		report_json(command, swarm, results, count, warnings, NULL);
 	else

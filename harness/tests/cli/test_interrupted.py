@@ -183,6 +183,17 @@ def test_a_reader_that_has_had_enough_leaves_nothing(program, tmp_path):
     assert os.listdir(tmp_path) == ["s.yaml"]
 
 
+def test_a_reader_that_has_had_enough_leaves_no_earlier_report(program, tmp_path):
+    (tmp_path / "s.yaml").write_text(squared(2))
+    assert subprocess.run([program, "run", "s.yaml", *OUTPUTS], cwd=tmp_path, capture_output=True).returncode == 0
+    reader, writer = os.pipe()
+    os.close(reader)
+    done = subprocess.run([program, "run", "s.yaml", *OUTPUTS], cwd=tmp_path, stdout=writer, preexec_fn=heed_signals)
+    os.close(writer)
+    assert done.returncode == -signal.SIGPIPE
+    assert [path.name for path in tmp_path.rglob("*") if path.is_file()] == ["s.yaml"]
+
+
 def test_two_runs_at_once_in_one_folder(program, tmp_path):
     """The one that made the folders is interrupted, and takes them away under the other."""
     (tmp_path / "long.yaml").write_text(LONG)

@@ -143,3 +143,26 @@ def test_the_error_says_what_the_name_is(call, step, advice):
     assert advice in call(text % step, "check").stderr
     for suggestion in re.findall(r"write '(.*?)'", advice):
         assert json.loads(call(text % suggestion, "check", "--json").stdout)["steps"]
+
+
+@pytest.mark.parametrize("backend", [[], *(pytest.param([name], marks=pytest.mark.needs("corosync")) for name in ("--real-core", "--real"))])
+def test_votes_that_are_set_on_one_side_are_a_hazard_on_every_backend(call, backend):
+    text = TRACK + "  - isolate: 2\n  - setvotes: {node: 2, of: 2, votes: 4}\n"
+    done = call(text, "run", *backend)
+    assert done.returncode == 0 and "hazard H9" in " ".join(done.stdout.split())
+    assert call(text, "run", "--strict", *backend).returncode == 1
+
+
+@pytest.mark.parametrize("options, warning", [
+    ("--seed=1 --seed=2", "--seed was given twice: '2' replaces '1'"), ("--junit=a.xml --junit=b.xml", "--junit was given twice"),
+    ("--seed=1 --seed=1", ""), ("-q -q", ""), ("--only=s --only=s*", ""), ("--known=I1 --known=I2", ""),
+])
+def test_a_value_that_is_replaced_gets_a_warning(call, options, warning):
+    done = call(TRACK, "run", *options.split())
+    assert done.returncode == 0 and warning in done.stderr and bool(done.stderr) == bool(warning)
+
+
+def test_a_matrix_may_have_as_many_rows_as_combinations(call):
+    rows = "".join(f"    - {{id: {number}, victim: 3, quorate: true}}\n" for number in range(4096))
+    done = call(f"matrix:\n  case:\n{rows}" + HEAD + '  - crash: "${case.victim}"\n    expect: {quorate: {1: "${case.quorate}"}}\n', "run", "--list")
+    assert (done.returncode, len(done.stdout.splitlines())) == (0, 4096)

@@ -332,6 +332,7 @@ static bool first_failure(const struct run_result *result, uint32_t rule, struct
 bool shrink_real(const struct scenario *scenario, const struct run_options *options, uint32_t rule,
 		 struct shrunk_real *shrunk)
 {
+	const struct sometimes *sometimes = scenario_sometimes(scenario);
 	struct run_options watched = *options;
 	struct search_finding finding;
 	struct run_result result;
@@ -344,6 +345,8 @@ bool shrink_real(const struct scenario *scenario, const struct run_options *opti
 		first_failure(&result, rule, &finding);
 	if (!fails && !shrunk->error && result.stuck)
 		shrunk->error = text_copy(result.stuck);
+	for (uint32_t i = 0; sometimes && i < sometimes->count; i++)
+		shrunk->misses_sometimes |= !(result.sometimes >> i & 1);
 	run_result_free(&result);
 	if (!fails)
 		return false;

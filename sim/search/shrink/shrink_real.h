@@ -13,7 +13,8 @@ struct shrunk_real {
 	struct scenario scenario; /* may point into the original, and into `stages` */
 	struct search_finding finding;
 	uint32_t runs;
-	char *error; /* why the original did not start or did not finish; owned; NULL: it did both */
+	char *error;           /* why the original did not start or did not finish; owned; NULL: it did both */
+	bool misses_sometimes; /* of a run that does not fail otherwise */
 	uint32_t stage_count;
 	struct shrink_stage {
 		struct draft draft;

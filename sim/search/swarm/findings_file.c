@@ -220,6 +220,7 @@ struct findings_reader {
 	const struct findings_release *release; /* NULL: it has a format number */
 	uint64_t origin;
 	bool is_open, has_format, has_identity;
+	struct swarm part; /* only its runs, totals, counters and findings, until its last line */
 };
 
 static bool refuse(struct findings_reader *reader, enum findings_problem problem)
@@ -369,7 +370,7 @@ static bool parse_finding(struct findings_reader *reader, char *line)
 		finding.found.verdict.variant = findings_release_variant(&finding.found);
 	if (finding.origin == origin_here())
 		finding.origin = 0;
-	swarm_add(reader->swarm, &finding);
+	swarm_add(&reader->part, &finding);
 	return true;
 }
 
@@ -406,21 +407,22 @@ static bool add_exercised(struct findings_reader *reader, const char *id, char *
 {
 	uint32_t rule;
 
-	return id && find_rule(reader, id, &rule) && add_number(line, &reader->swarm->totals.exercised[rule]);
+	return id && find_rule(reader, id, &rule) && add_number(line, &reader->part.totals.exercised[rule]);
 }
 
 /* Without a format number, the line continues with a count for each rule of its release. */
 static bool parse_totals(struct findings_reader *reader, char *line)
 {
 	const char *digest = strsep(&line, " ");
-	struct swarm *swarm = reader->swarm;
+	struct swarm *swarm = &reader->part;
 	char id[FINDINGS_ID_SIZE];
 
+	swarm_init(swarm);
 	if (!digest || !add_number(&line, &swarm->runs) || !add_number(&line, &swarm->totals.events) ||
 	    !add_number(&line, &swarm->totals.callbacks) || !add_number(&line, &swarm->totals.virtual_ns))
 		return false;
 	reader->origin = XXH3_64bits(digest, strlen(digest));
-	swarm->has_other_builds |= reader->origin != origin_here();
+	reader->swarm->has_other_builds |= reader->origin != origin_here();
 	reader->release = line ? findings_release_find(digest) : NULL;
 	reader->is_open = true;
 	reader->has_format = reader->has_identity = false;
@@ -504,6 +506,26 @@ static bool parse_sometimes(char *line, struct sometimes_tally *tally)
 	return next_number(&line, SOMETIMES_MAX - 1, &index) && add_number(&line, &tally->runs[index]) && !line;
 }
 
+/* A file whose runs are all known adds only the findings that are new: a run with real programs may differ. */
+static void add_part(struct swarm *swarm, struct swarm *part)
+{
+	uint64_t first;
+	const uint64_t new_runs = run_ranges_missing(&part->done, &swarm->done, &first);
+
+	if (new_runs || !part->runs) {
+		swarm_merge(swarm, part);
+		code_counters_merge(&swarm->counters, &part->counters);
+		swarm->shared_runs += part->runs > new_runs ? part->runs - new_runs : 0;
+		swarm->runs += new_runs;
+	}
+	for (uint32_t i = 0; i < part->finding_count; i++)
+		if (!swarm_look_up(swarm, &part->findings[i]))
+			swarm_add(swarm, &part->findings[i]);
+	for (uint32_t i = 0; i < part->done.count; i++)
+		run_ranges_add(&swarm->done, part->done.list[i].first, part->done.list[i].end);
+	swarm_free(part);
+}
+
 static bool parse_line(struct findings_reader *reader, char *line)
 {
 	const char *word = strsep(&line, " ");
@@ -515,6 +537,7 @@ static bool parse_line(struct findings_reader *reader, char *line)
 		return strcmp(word, "format") == 0 && parse_format(reader, line);
 	if (strcmp(word, LAST_LINE) == 0) {
 		reader->is_open = false;
+		add_part(swarm, &reader->part);
 		return !line && reader->has_identity;
 	}
 	if (strcmp(word, "rule") == 0) {
@@ -523,7 +546,7 @@ static bool parse_line(struct findings_reader *reader, char *line)
 		return add_exercised(reader, id, &line) && !line;
 	}
 	if (strcmp(word, "sometimes") == 0)
-		return parse_sometimes(line, &swarm->totals.sometimes);
+		return parse_sometimes(line, &reader->part.totals.sometimes);
 	if (strcmp(word, "search") == 0)
 		return parse_identity(reader, line);
 	if (strcmp(word, GENERATION) == 0)
@@ -531,13 +554,13 @@ static bool parse_line(struct findings_reader *reader, char *line)
 	if (strcmp(word, "wanted") == 0)
 		return parse_range(line, &swarm->wanted);
 	if (strcmp(word, "done") == 0)
-		return parse_range(line, &swarm->done);
+		return parse_range(line, &reader->part.done);
 	if (strcmp(word, "error") == 0)
 		return parse_error(line, swarm);
 	if (strcmp(word, "sight") == 0)
 		return parse_discovery(line, &swarm->discoveries);
 	if (strcmp(word, "counters") == 0)
-		return parse_counters(line, &swarm->counters);
+		return parse_counters(line, &reader->part.counters);
 	return strcmp(word, "finding") == 0 && parse_finding(reader, line);
 }
 
@@ -557,12 +580,13 @@ struct findings_error findings_read(char *text, const struct search_identity *wa
 	struct findings_reader reader = {.swarm = swarm, .wanted = wanted, .error.problem = FINDINGS_DAMAGED};
 	bool is_valid;
 
-	*swarm = (struct swarm){.totals.exercised = allocate(check_rule_count, sizeof(uint64_t)),
-				.counters = CODE_COUNTERS_EMPTY};
+	if (!swarm->totals.exercised)
+		swarm_init(swarm);
 	do {
 		reader.error.line++;
 		is_valid = parse_line(&reader, strsep(&text, "\n"));
 	} while (is_valid && text && *text);
+	swarm_free(&reader.part);
 	discoveries_merge(&swarm->discoveries, &(struct discoveries){0});
 	drop_errors_of_done_runs(swarm);
 	if (is_valid && !reader.is_open)

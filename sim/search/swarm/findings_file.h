@@ -25,7 +25,8 @@ struct findings_error {
 };
 
 void findings_write(const struct swarm *swarm, FILE *to);
-/* wanted: NULL accepts any one search. Changes the text. Free the swarm with swarm_free(), also after an error. */
+/* Adds to the swarm, which is zeroed or has other files. wanted: NULL accepts any one search. Changes the text. Free the
+ * swarm with swarm_free(), also after an error. */
 struct findings_error findings_read(char *text, const struct search_identity *wanted, struct swarm *swarm);
 
 #endif

@@ -257,6 +257,7 @@ void inject_run_baseline(struct inject_target *target, struct run_result *result
 	struct run_options options = target->options;
 	const struct inject_observer *observer;
 
+	options.tries_choices = true;
 	run_watch(&options, &watcher, NULL);
 	run_watch(&options, &startup_watcher, NULL);
 	run_scenario(target->scenario, &options, result);

@@ -13,7 +13,13 @@
 
 /* ---- the table of findings ---- */
 
-static struct swarm_finding *look_up(const struct swarm *swarm, const struct swarm_finding *finding)
+void swarm_init(struct swarm *swarm)
+{
+	*swarm = (struct swarm){.totals.exercised = allocate(check_rule_count, sizeof(uint64_t)),
+				.counters = CODE_COUNTERS_EMPTY};
+}
+
+struct swarm_finding *swarm_look_up(const struct swarm *swarm, const struct swarm_finding *finding)
 {
 	for (uint32_t i = 0; i < swarm->finding_count; i++) {
 		struct swarm_finding *known = &swarm->findings[i];
@@ -27,7 +33,7 @@ static struct swarm_finding *look_up(const struct swarm *swarm, const struct swa
 
 void swarm_add(struct swarm *swarm, const struct swarm_finding *finding)
 {
-	struct swarm_finding *known = look_up(swarm, finding);
+	struct swarm_finding *known = swarm_look_up(swarm, finding);
 
 	if (!known) {
 		swarm->findings = realloc(swarm->findings, (swarm->finding_count + 1) * sizeof *swarm->findings);
@@ -68,7 +74,7 @@ void swarm_sort_by_run(struct swarm *swarm)
 		qsort(swarm->findings, swarm->finding_count, sizeof *swarm->findings, by_first_run);
 }
 
-static void merge_part(struct swarm *swarm, const struct swarm *part)
+void swarm_merge(struct swarm *swarm, const struct swarm *part)
 {
 	if (!part->totals.exercised) /* its thread executed no run */
 		return;
@@ -175,7 +181,7 @@ static void run_range(const struct swarm_options *options, const struct learning
 	for (uint32_t i = 0; i < options->jobs; i++) {
 		if (loop.workers[i].state)
 			workload->close(&loop.workers[i]);
-		merge_part(swarm, &loop.workers[i].part);
+		swarm_merge(swarm, &loop.workers[i].part);
 		swarm_free(&loop.workers[i].part);
 	}
 	free(loop.workers);
@@ -204,8 +210,7 @@ static void run_generations(const struct swarm_options *options, struct swarm *s
 
 void swarm_run(const struct swarm_options *options, struct swarm *swarm)
 {
-	*swarm = (struct swarm){.totals.exercised = allocate(check_rule_count, sizeof(uint64_t)),
-				.counters = CODE_COUNTERS_EMPTY};
+	swarm_init(swarm);
 	run_ranges_add(&swarm->wanted, options->first, options->first + options->count);
 	run_ranges_reserve(&swarm->done, options->jobs + 1); /* so that it need not grow when memory is short */
 	if (options->earlier)

@@ -46,6 +46,12 @@ struct swarm_finding {
 	bool is_unreproduced; /* it is from a file, and its run does not show it: see stored_findings.h */
 };
 
+/* On a real core: is it from a release that did not compare findings with the built-in core, and not reproduced? */
+static inline bool swarm_finding_is_uncompared(const struct swarm_finding *finding)
+{
+	return finding->is_unreproduced && !finding->found.verdict.comparison;
+}
+
 struct swarm_error { /* a run that could not be executed */
 	uint64_t run;
 	char reason[256];
@@ -67,6 +73,7 @@ struct swarm {
 	uint32_t error_count;
 	struct swarm_error *errors;     /* owned, sorted by run */
 	uint64_t runs;                  /* that are done */
+	uint64_t shared_runs;           /* that two of its files have, each with other runs too */
 	bool out_of_memory;             /* ended the search early */
 	struct find_totals totals;      /* exercised: owned */
 	enum learning_kind generations; /* to list in its file; LEARNING_NONE unless the search started at run 0 */
@@ -127,6 +134,11 @@ extern const struct swarm_workload
 extern const struct swarm_workload workload_real; /* random fault sequences on real corosync daemons */
 
 void swarm_run(const struct swarm_options *options, struct swarm *swarm);
+void swarm_init(struct swarm *swarm);
+/* Adds its findings, errors, totals and discoveries, but not its runs. */
+void swarm_merge(struct swarm *swarm, const struct swarm *part);
+/* NULL: it has no such finding. */
+struct swarm_finding *swarm_look_up(const struct swarm *swarm, const struct swarm_finding *finding);
 void swarm_add(struct swarm *swarm, const struct swarm_finding *finding);
 /* Keeps one error for each run. */
 void swarm_add_error(struct swarm *swarm, const struct swarm_error *error);

@@ -7,6 +7,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/search/explore/told_story.h"
 #include "sim/search/swarm/stored_findings.h"
+#include "sim/stage/core_choice.h"
 
 #define BLOCK_MAX 256u
 #define BLOCK_WORK (16u * 16 * BLOCK_MAX) /* the cost of a run grows with the square of its node count */
@@ -162,10 +163,15 @@ static int by_importance(const void *x, const void *y)
 }
 
 /* It says nothing about the build under test. */
-static bool is_inherent(const struct swarm_options *options, const struct search_finding *finding)
+static bool is_inherent(const struct swarm_options *options, const struct swarm_finding *finding)
 {
-	return finding->verdict.comparison & VERDICT_IN_BUILT_IN && !options->draw.base && !options->only &&
-	       (finding_is_defect(finding) || options->folds_hazards);
+	const struct search_finding *found = &finding->found;
+	const bool is_shared = core_default() && swarm_finding_is_uncompared(finding)
+				       ? verdict_is_in_every_corosync(&found->verdict) || !finding_is_defect(found)
+				       : found->verdict.comparison & VERDICT_IN_BUILT_IN;
+
+	return is_shared && !options->draw.base && !options->only &&
+	       (finding_is_defect(found) || options->folds_hazards);
 }
 
 void swarm_conclude(const struct swarm_options *options, struct swarm *swarm)
@@ -177,7 +183,7 @@ void swarm_conclude(const struct swarm_options *options, struct swarm *swarm)
 		struct swarm_finding finding = swarm->findings[i];
 
 		if (defers_features(&finding.found) && !finding.is_unreproduced &&
-		    !verdict_is_changed_behaviour(&finding.found.verdict) && !is_inherent(options, &finding.found)) {
+		    !verdict_is_changed_behaviour(&finding.found.verdict) && !is_inherent(options, &finding)) {
 			const struct drawn *drawn = draw_run(draw, options->seed, &finding.run);
 
 			finding.features = features_needed(&drawn->scenario, choice_at_rates(&drawn->rates),
@@ -290,7 +296,7 @@ static uint32_t group(const struct swarm_options *options, struct swarm *swarm, 
 	for (uint32_t i = 0; i < swarm->finding_count; i++) {
 		results[count].finding = swarm->findings[i];
 		results[count].earliest = run_number(&swarm->findings[i].run);
-		results[count].is_inherent = is_inherent(options, &swarm->findings[i].found);
+		results[count].is_inherent = is_inherent(options, &swarm->findings[i]);
 		if (merge_into_earlier(results, count))
 			continue;
 		if (results[count].is_inherent) {
