@@ -27,6 +27,8 @@ BY_OPTION: dict[str, list[str | None]] = {
     "notification": ["snapshot"], "skip-tag": ["other"],
     "scheduler": ["no address"],  # test_campaign_dask.py has a scheduler
 }
+# Each of these starts an interpreter, or tries many scenarios.
+SLOW = ("campaign", "new")
 # These flags change only what is printed, or how fast.
 PRESENTATION = {"quiet", "verbose", "json", "format", "jobs", "trace-all", "ways", "examples"}
 
@@ -65,6 +67,12 @@ class Case:
     def needs_nodes(self) -> bool:
         """It starts virtual nodes, which `make test` cannot rely on."""
         return self.backend == REAL or self.form in ("exec", "doctor") or self.has("cib") or bool({"cib", "programs"} & set(self.given.options))
+
+    @property
+    def options_key(self) -> str:
+        """As refused_options.txt has it: "fail-fast+against", with the value of an option that has several."""
+        names = [setting.name for setting in settings(self.form)]
+        return "+".join(setting.name + f"={setting.value}" * (names.count(setting.name) > 1) for setting in self.settings)
 
     def plus(self, *settings: Setting) -> "Case":
         return replace(self, settings=self.settings + settings)
@@ -126,6 +134,11 @@ def singles(plain: Case) -> list[Case]:
 
 def pairs(plain: Case) -> list[Case]:
     return [plain.plus(one, other) for one, other in itertools.combinations(settings(plain.form), 2) if one.name != other.name]
+
+
+def is_stored(case: Case) -> bool:
+    """Does refused_options.txt say whether it is refused?"""
+    return not case.needs_nodes and case.given.status != 2 and 0 < len(case.settings) <= (1 if case.form in SLOW else 2)
 
 
 def corrections(case: Case, error: str) -> list[Case]:

@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 
 from harness.support import votesim
 
-from . import cases, inputs, outputs
+from . import cases, inputs, outputs, refusals
 from .cases import Case
 
 TIMEOUT_S = 600
@@ -154,11 +154,23 @@ class Runner:
                 assert claim.fails == fails, f"{setting} contradicts the status"
                 assert outcome.status == 2 or claim.hashes in (None, outputs.hashes_in(loud.stdout)), f"{setting} has other hashes than the terminal"
 
+    def _check_stored(self, case: Case) -> None:
+        def is_listed(each: Case) -> bool:
+            return bool(refusals.stored(refusals.OPTIONS, each.form, each.backend, each.given.name, each.options_key))
+
+        if len(case.settings) == 2 and any(is_listed(replace(case, settings=(setting,))) for setting in case.settings):
+            return
+        outcome = self.run(case)
+        assert (outcome.status == 2) == is_listed(case), (f"{case}: status {outcome.status} contradicts {refusals.OPTIONS}; if it is right, run "
+                                                          f"python3 -m {__package__}.store_refusals {case.form}\n{outcome.stderr[-300:]}")
+
     def check_all(self, all_cases: list[Case]) -> list[Case]:
         """Reports every combination that is wrong. Returns the accepted ones, with those that follow the advice of a refusal."""
         problems, accepted, queue = [], [], list(all_cases)
-        for case in queue:
+        for number, case in enumerate(queue):
             try:
+                if number < len(all_cases) and cases.is_stored(case):
+                    self._check_stored(case)
                 if self.check(case):
                     accepted.append(case)
                 elif case.given.status != 2:

@@ -9,14 +9,12 @@ import pytest
 from harness.support import need
 
 from . import cases
-from .cases import COROSYNC, Case, Setting
+from .cases import COROSYNC, SLOW, Case, Setting
 from .inputs import BUILT_IN, INPUTS, REAL, REAL_CORE, given
 from .runner import Runner
 
 SEED = 1
 HAS_REAL_CORE = pytest.mark.skipif(not os.path.exists(COROSYNC) or os.uname().machine != "x86_64", reason="corosync for x86-64 is not installed")
-# Each of these starts an interpreter, or tries many scenarios.
-SLOW = ("campaign", "new")
 GUARD_TIMEOUT_S = 0.5  # of CPU time, in five ticks
 CHECKPOINT_PERIOD_S = 10
 # No input of these tests suits them. Options that only some backend accepts are not listed.

@@ -1,0 +1,114 @@
+"""A failing scenario for each key of the language that can fail, and for each warning, built from claims.yaml."""
+
+import copy
+import functools
+import pathlib
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
+
+import yaml
+
+from harness.support import ROOT
+
+BASE = {"scenario": "claim", "cluster": {"nodes": 3}, "steps": [{"start": "all"}, {"trackstart": {"node": 1, "client": "app"}}]}
+STEP = ("steps", -1)
+EXPECT = (*STEP, "expect")
+# By mapping of language.yaml: the paths in a scenario at which it can stand.
+PLACES: dict[str, dict[str, tuple]] = {
+    "scenario": {"": ()},
+    "program": {"programs": ("programs", "p")},
+    "never": {"never": ("never",)},
+    "sometimes": {"sometimes": ("sometimes",)},
+    "expect": {"expect": EXPECT},
+    "always": {"always": ("always",), "expect.always": (*EXPECT, "always")},
+    "info_keys": {"expect.info": (*EXPECT, "info", 1)},
+    "reply": {"expect.reply": (*EXPECT, "reply")},
+    **{f"{kind}_callback": {f"expect.callback.{kind}": (*EXPECT, "callbacks_include", "app", 0, kind)}
+       for kind in ("nodelist", "quorum", "expected_votes", "extra_info")},
+}
+# Real daemons race from here to the end, and votesim simulates only one outcome.
+RACE_KEYS = {"network": {"loss": "1%"}}
+RACE_STEP = {"link": {"between": [1, 3], "up": False}}
+CIB = """\
+<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0"><configuration>
+<crm_config><cluster_property_set id="c"><nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config><nodes/>
+<resources><primitive id="r" class="ocf" provider="pacemaker" type="Dummy"/>
+<clone id="clone"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>
+<primitive id="data" class="ocf" provider="pacemaker" type="Stateful"/></clone></resources>
+<constraints><rsc_location id="l" rsc="r" node="n1" score="100"/>
+<rsc_location id="k" rsc="clone" role="Promoted" node="n1" score="100"/></constraints></configuration><status/></cib>
+"""
+
+
+@dataclass(frozen=True)
+class Claim:
+    name: str
+    needs: str  # as in claims.yaml; "": nothing
+    failing: dict = field(compare=False)
+    passing: dict = field(compare=False)  # the same without the claim
+
+    @property
+    def is_of_step(self) -> bool:
+        return self.name.startswith("expect.")
+
+    def within(self) -> "Claim":
+        return replace(self, name=f"{self.name}+within", failing=with_value(self.failing, (*EXPECT, "within"), "20s"))
+
+    def in_race(self) -> "Claim":
+        steps = self.failing["steps"]
+        return replace(self, name=f"{self.name}+race", failing=self.failing | RACE_KEYS | {"steps": [*steps[:-1], RACE_STEP, steps[-1]]})
+
+
+def text_of(scenario: dict) -> str:
+    """The steps come last, each on one line."""
+    def line(value: object) -> str:
+        return yaml.safe_dump(value, default_flow_style=True, width=1 << 20, sort_keys=False)
+
+    head = "".join(line({key: value}).strip()[1:-1] + "\n" for key, value in scenario.items() if key != "steps")
+    return head + "steps:\n" + "".join(f"  - {line(step)}" for step in scenario["steps"])
+
+
+def with_value(scenario: dict, path: tuple, value: object) -> dict:
+    result = node = copy.deepcopy(scenario)
+    for key, following in zip(path, path[1:]):
+        if isinstance(node, dict):
+            node.setdefault(key, [{}] if following == 0 else {})
+        node = node[key]
+    node[path[-1]] = value
+    return result
+
+
+@functools.cache
+def table() -> dict:
+    return yaml.safe_load(pathlib.Path(__file__).with_suffix(".yaml").read_text())
+
+
+@functools.cache
+def _mappings() -> dict:
+    return yaml.load(pathlib.Path(ROOT, "sim/scenario/language.yaml").read_text(), getattr(yaml, "CSafeLoader", yaml.SafeLoader))["mappings"]
+
+
+def keys_of(mapping: str) -> set[str]:
+    """With those that it extends, unless they are checked at the same place of the code."""
+    inherited = _mappings()[mapping].get("extends")
+    return set(_mappings()[mapping]["keys"]) | (keys_of(inherited) if inherited and inherited != "info_keys" else set())
+
+
+def _scenario_of(entry: dict) -> dict:
+    scenario = BASE | entry.get("with", {})
+    return scenario | {"steps": scenario["steps"] + entry.get("steps", [{"crash": 3}])}
+
+
+def _claims() -> Iterator[Claim]:
+    for mapping, entries in table()["keys"].items():
+        for key, entry in entries.items():
+            passing = _scenario_of(entry)
+            for place, path in PLACES[mapping].items():
+                yield Claim(f"{place}.{key}".lstrip("."), entry.get("needs", ""), with_value(passing, (*path, key), entry["value"]), passing)
+    for warning, entry in table()["warnings"].items():
+        if "omitted" not in entry:
+            failing = _scenario_of(entry) | {"strict": True}
+            yield Claim(f"warning.{warning}", entry.get("needs", ""), failing, failing | {"tags": [warning]})
+
+
+CLAIMS = list(_claims())

@@ -1,0 +1,177 @@
+"""Whatever `run` fails, every command fails: each scenario of claims.yaml, on each backend and in each mode."""
+
+import ctypes
+import json
+import random
+import re
+import shlex
+
+import pytest
+
+from harness.support import need, votesim
+from harness.votesim.locate import library_path
+
+from . import claims, outputs, refusals
+from .cases import COROSYNC
+from .claims import CLAIMS, text_of
+from .test_options import HAS_REAL_CORE, SEED
+
+FAILS, PASSES, REFUSED = "fails", "passes", "refused"
+UNCHECKED = "warns"  # it passes, and says that it has not checked the claim
+STORED = refusals.CLAIMS
+BACKENDS = {"built-in": [], "real-core": ["--real-core"], "real": ["--real"]}
+REPORTS = " ".join(f"--{name}=out/{name}" for name in outputs.FORMATS)
+# Each gets the backend, and the file. Of several commands, the first that does not succeed decides.
+MODES = {
+    "run": ["run"],
+    "run-reports": [f"run -q {REPORTS}"],
+    "run-seeds": ["run --seeds=0,0 -j2 -x"],
+    "run-twice": ["run --twice"],
+    "run-against": [f"run --against={COROSYNC}"],
+    "run-recording": ["run --record=recording", "run recording"],
+    "exec": ["exec --node=1 FILE -- true"],
+    "shrink": ["shrink --output=small.yaml", "run small.yaml"],
+    "swarm": ["swarm --runs=1"],
+    "swarm-against": [f"swarm --runs=1 --against={COROSYNC}"],
+    "swarm-load": ["swarm --runs=1 --findings=found", "swarm --load=found"],
+    "explore": ["explore"],
+    "explore-against": [f"explore --against={COROSYNC}"],
+    "campaign": ["campaign --runs=1 -j1 -o campaign"],
+    "session": [],
+}
+VARIANT_MODES = ("run", "shrink", "session")  # for the scenarios with `within`
+PACEMAKER_MODES = ("run", "run-recording", "swarm", "shrink")  # each run takes seconds
+
+
+def arguments_of(command, claim, backend):
+    name, *words = shlex.split(command)
+    is_recording = "recording" in words
+    options = [] if is_recording else BACKENDS[backend] + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
+    if name == "explore":
+        options.append("--step=1" if backend == "real" else "--depth=1")
+    if "FILE" not in words and not is_recording and not (name == "run" and "small.yaml" in words):
+        words.append("FILE")
+    return [name, *options, *("s.yaml" if word == "FILE" else word for word in words)]
+
+
+def outcome_of_session(text, backend):
+    library = ctypes.CDLL(library_path())
+    library.votesim_open_core.restype = ctypes.c_void_p
+    sim = library.votesim_open_core(text.encode(), 1, COROSYNC.encode() if backend == "real-core" else b"0")
+    return (PASSES, FAILS, REFUSED)[library.votesim_close(ctypes.c_void_p(sim))] if sim else REFUSED
+
+
+@pytest.fixture
+def call(program, tmp_path_factory):
+    def run(text, *commands):
+        """Returns the last process, and the directory."""
+        directory = tmp_path_factory.mktemp("claim")
+        (directory / "s.yaml").write_text(text)
+        (directory / "cib.xml").write_text(claims.CIB)
+        for arguments in commands:
+            done = votesim(program, *arguments, cwd=directory, timeout=600)
+            assert done.returncode in (0, 1) or (done.returncode == 2 and arguments[-1] != "small.yaml"), done.stderr
+            if done.returncode == 2 or (done.returncode == 1 and "--record=recording" not in arguments):
+                break
+        return done, directory
+    return run
+
+
+def outcome_of(call, claim, backend, mode):
+    if mode == "session":
+        return outcome_of_session(text_of(claim.failing), backend), ""
+    done, directory = call(text_of(claim.failing), *(arguments_of(command, claim, backend) for command in MODES[mode]))
+    if done.returncode == 1 and mode == "run-reports":
+        for name, (suffix, read) in outputs.FORMATS.items():
+            assert read((directory / f"out/{name}{suffix}").read_text()).fails, f"{claim.name}: --{name} passes"
+    if done.returncode == 0:
+        return UNCHECKED if re.search("warning: .*(not checked here|are not started)", done.stderr) else PASSES, done.stdout + done.stderr
+    return REFUSED if done.returncode == 2 else PASSES if done.args[1] == "shrink" else FAILS, done.stdout + done.stderr
+
+
+def applies(claim, backend, mode):
+    """test_options.py has the options that a backend refuses whatever the file."""
+    if claim.needs == "daemons" and backend != "real":
+        return False
+    if claim.needs == "pacemaker":
+        return backend == "built-in" and mode in PACEMAKER_MODES
+    return not {"built-in": mode.endswith("against") or (mode == "run-recording" and not claim.needs),
+                "real-core": mode in ("exec", "run-recording"),
+                "real": mode in ("session", "swarm-against", "explore-against")}[backend]
+
+
+def cases_of(claim, backend):
+    variants = [claim.within()] if claim.is_of_step and claim.name != "expect.within" else []
+    found = [(claim, backend, mode) for mode in MODES] + [(variant, backend, mode) for variant in variants for mode in VARIANT_MODES]
+    return [case for case in found if applies(*case)]
+
+
+def check_all(call, cases):
+    problems = []
+    for claim, backend, mode in cases:
+        outcome, output = outcome_of(call, claim, backend, mode)
+        expected = refusals.stored(STORED, claim.name, claim.needs or "-", backend, mode) or FAILS
+        if outcome != expected or outcome == PASSES:
+            problems.append(f"{claim.name} | {claim.needs or '-'} | {backend} | {mode} | {outcome}, but {STORED} has: {expected}\n    {output[-300:].strip()}")
+    assert cases and not problems, "\n".join(problems)
+
+
+SIMULATED = [claim for claim in CLAIMS if not claim.needs]
+WITH_NODES = [pytest.param(claim, id=claim.name, marks=pytest.mark.full("seconds") if claim.needs == "pacemaker" else pytest.mark.needs("virtual nodes"))
+              for claim in CLAIMS if claim.needs]
+
+
+def test_every_key_and_warning_has_a_scenario(program):
+    table = claims.table()
+    for mapping in claims.PLACES:
+        listed = [*table["keys"].get(mapping, []), *table["not_claims"].get(mapping, [])]
+        assert sorted(listed) == sorted(claims.keys_of(mapping)), f"claims.yaml must list each key of '{mapping}' once"
+    rows = map(json.loads, votesim(program, "rules", "--json").stdout.splitlines())
+    assert set(table["warnings"]) == {row["id"] for row in rows if row["kind"] == "warning" and "run" in row["group"].split()}
+
+
+def check_cause(call, claim):
+    options = arguments_of("run", claim, "real" if claim.needs == "daemons" else "built-in")
+    runs = [call(text_of(scenario), options)[0] for scenario in (claim.passing, claim.failing)]
+    assert [done.returncode for done in runs] == [0, 1], claim.name + runs[0].stderr + runs[1].stderr
+
+
+def test_each_scenario_fails_only_by_its_claim(call):
+    for claim in SIMULATED:
+        check_cause(call, claim)
+
+
+@pytest.mark.parametrize("claim", WITH_NODES)
+def test_each_scenario_with_programs_fails_only_by_its_claim(call, claim):
+    check_cause(call, claim)
+
+
+def test_an_expectation_in_a_race_is_undecided(call):
+    wrong = []
+    for claim in (claim.in_race() for claim in SIMULATED if claim.is_of_step):
+        text = text_of(claim.failing)
+        if claim.failing["cluster"]["nodes"] < 3:
+            continue
+        done, _ = call(text, ["run", "--json=-", "s.yaml"])
+        warns = any(each.get("warning") == "undecided" and each["line"] == text.count("\n") for each in json.loads(done.stdout)["runs"][0]["verdicts"])
+        if warns == bool(refusals.stored(STORED, claim.name, "-", "built-in", "race")):
+            wrong.append(claim.name)
+    assert not wrong, f"unless {STORED} lists it, a claim in a race gets the warning"
+
+
+@pytest.mark.parametrize("backend", ["built-in", pytest.param("real-core", marks=HAS_REAL_CORE)])
+def test_some_claims_in_each_mode(call, backend):
+    """Those of a whole run take other paths through the commands than a step's, so one of each is always tried."""
+    cases = [case for claim in SIMULATED for case in cases_of(claim, backend) if case[2] not in ("exec", "campaign")]
+    chosen = [case for case in cases if case[0].name in ("expect.quorate", "findings", "strict", "sometimes.quorate", "warning.undecided")]
+    check_all(call, chosen + random.Random(SEED).sample(cases, 60))
+
+
+@HAS_REAL_CORE
+@pytest.mark.full("thousands of combinations")
+@pytest.mark.parametrize("backend", BACKENDS)
+@pytest.mark.parametrize("claim", CLAIMS, ids=lambda claim: claim.name)
+def test_each_claim_in_each_mode(call, claim, backend):
+    need("pacemakerd", "pacemaker")
+    if cases := cases_of(claim, backend):
+        check_all(call, cases)
