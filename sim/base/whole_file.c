@@ -198,8 +198,7 @@ static ssize_t put_into_whole(void *cookie, const char *bytes, size_t size)
 	return (ssize_t)done;
 }
 
-/* The descriptor of standard output or error when the file is the same, so that neither writes over the other. */
-static int standard_stream(const struct stat *file)
+int standard_stream(const struct stat *file)
 {
 	struct stat standard;
 

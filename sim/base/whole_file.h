@@ -14,7 +14,10 @@
 
 #include <stdbool.h>
 #include <stdio.h>
+#include <sys/stat.h>
 
+/* The descriptor of standard output or error, if that is the same file; else -1. */
+int standard_stream(const struct stat *file);
 /* NULL: errno says why. */
 FILE *whole_file_open(const char *path);
 /* The same, with its content. attribute: the extended attribute that gets its digest (output_digest.h); may be NULL. */

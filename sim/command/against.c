@@ -89,12 +89,9 @@ static bool has_own_failure(const struct run_result *result, const struct run_re
 
 static struct search_finding finding_of(const struct scenario *scenario, const struct verdict *verdict)
 {
-	struct search_finding found = {.rule = verdict->rule, .hazard = verdict->hazard, .verdict = *verdict};
+	struct search_finding found = finding_without_subject(verdict);
 	const size_t length = strlen(scenario->path);
 
-	found.kind = !verdict_is_violation(verdict)                       ? FINDING_EXPECTATION
-		     : verdict->hazard || verdict->kind == VERDICT_HAZARD ? FINDING_HAZARD
-									  : FINDING_VIOLATION;
 	if (found.kind == FINDING_EXPECTATION)
 		(void)snprintf(found.subject, sizeof found.subject, "%u %.64s", verdict->at.line,
 			       scenario->path + (length > 64 ? length - 64 : 0));

@@ -83,7 +83,7 @@ static bool is_new_violation(const struct build_change *change)
 
 static bool fails(const struct build_changes *changes, const struct build_change *change)
 {
-	return is_new_violation(change) && !known_ids_accept(changes->known, &change->found.verdict);
+	return is_new_violation(change) && finding_fails(changes->known, &change->found);
 }
 
 bool build_changes_fail(const struct build_changes *changes)

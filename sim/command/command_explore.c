@@ -275,9 +275,11 @@ static uint32_t count_defects(const struct exploration *exploration, const struc
 {
 	uint32_t defects = 0;
 
-	for (uint32_t i = 0; i < exploration->finding_count; i++)
-		defects += exploration->findings[i].verdict.hazard == 0 &&
-			   !known_ids_accept(known, &exploration->findings[i].verdict);
+	for (uint32_t i = 0; i < exploration->finding_count; i++) {
+		const struct search_finding found = explore_found(&exploration->findings[i]);
+
+		defects += finding_fails(known, &found);
+	}
 	return defects;
 }
 

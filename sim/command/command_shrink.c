@@ -11,7 +11,7 @@
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/real_core_option.h"
-#include "sim/judge/rules.h"
+#include "sim/judge/known_ids.h"
 #include "sim/command/output.h"
 #include "sim/command/overwrite.h"
 #include "sim/command/program_options.h"
@@ -21,7 +21,6 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/told_story.h"
 #include "sim/base/printable.h"
-#include "sim/base/nearest_word.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/shrink/shrink_simulated.h"
 #include "sim/search/shrink/shrink_real.h"
@@ -41,13 +40,10 @@ struct shrink_command {
 
 static int check_rule(const char *id)
 {
-	const char *ids[RULE_COUNT], *near;
+	const char *near = known_ids_nearest(id, true);
 
 	if (check_rule_find(id) < check_rule_count)
 		return 0;
-	for (uint32_t i = 0; i < check_rule_count; i++)
-		ids[i] = check_rules[i].id;
-	near = nearest_word(id, ids, check_rule_count);
 	return usage_error("no rule has the id '%s'%s%s%s", id, near ? ": did you mean '" : "", near ? near : "",
 			   near ? "'?" : "");
 }

@@ -7,6 +7,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
 #include "sim/command/cluster_file.h"
+#include "sim/base/text.h"
 #include "sim/command/commands.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/real_core_option.h"
@@ -101,16 +102,10 @@ void print_known_id(const char *indent, const struct known_ids *known, const str
 
 char *print_to_string(void (*print)(const void *ctx, FILE *to), const void *ctx)
 {
-	char *text = NULL;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream text;
 
-	if (!to)
-		memory_out();
-	print(ctx, to);
-	if (fclose(to) != 0)
-		memory_out();
-	return text;
+	print(ctx, text_open(&text));
+	return text_close(&text);
 }
 
 int save_finding(const char *directory, const char *name, const char *command,

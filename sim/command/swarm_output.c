@@ -307,7 +307,7 @@ static void write_result(struct json *json, const struct swarm_command *command,
 	json_open(json, NULL, '{');
 	json_text(json, "name", result->name);
 	json_text(json, "title", result->title);
-	json_bool(json, "defect", result->is_defect);
+	json_bool(json, "defect", finding_fails(&command->options.known, &result->finding.found));
 	json_text(json, "id", known_id_of(&result->finding.found.verdict));
 	json_bool(json, "known", known_ids_accept(&command->options.known, &result->finding.found.verdict));
 	json_text(json, "features", is_simulated ? features : NULL);
@@ -405,8 +405,7 @@ static void print_summary(const struct swarm_options *options, const struct swar
 		return;
 	}
 	for (uint32_t i = 0; i < count; i++) {
-		defects +=
-			results[i].is_defect || known_ids_accept(&options->known, &results[i].finding.found.verdict);
+		defects += finding_is_defect(&results[i].finding.found);
 		hazards += results[i].finding.found.kind == FINDING_HAZARD;
 	}
 	printf(", %" PRIu64 " events, %" PRIu64 " callbacks checked: %u defect%s, %u documented hazard%s, "
@@ -590,10 +589,8 @@ int swarm_report(const struct swarm_command *command, struct swarm *swarm, const
 	bool has_defects = swarm_misses_sometimes(command, swarm);
 	int status = 0;
 
-	for (uint32_t i = 0; i < count; i++) {
-		results[i].is_defect &= !known_ids_accept(&command->options.known, &results[i].finding.found.verdict);
-		has_defects |= results[i].is_defect;
-	}
+	for (uint32_t i = 0; i < count; i++)
+		has_defects |= finding_fails(&command->options.known, &results[i].finding.found);
 	if (command->json)
 		report_json(command, swarm, results, count, warnings, NULL);
 	else

@@ -6,15 +6,16 @@
 #include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
 
-static const char *nearest_id(const char *id)
+const char *known_ids_nearest(const char *id, bool only_rules)
 {
 	const char **ids = allocate(check_rule_count + corosync_defect_count, sizeof *ids), *nearest;
 	uint32_t count = 0;
 
-	ids[count++] = REFERENCE_MODEL_ID;
+	if (!only_rules)
+		ids[count++] = REFERENCE_MODEL_ID;
 	for (uint32_t i = 0; i < check_rule_count; i++)
 		ids[count++] = check_rules[i].id;
-	for (uint32_t i = 1; i < corosync_defect_count; i++)
+	for (uint32_t i = 1; i < corosync_defect_count && !only_rules; i++)
 		ids[count++] = corosync_defects[i].id;
 	nearest = nearest_word(id, ids, count);
 	free(ids);
@@ -33,7 +34,7 @@ bool known_ids_add(struct known_ids *known, const char *id, const char **nearest
 	else if (defect)
 		known->defects |= 1ull << defect;
 	else
-		*nearest = nearest_id(id);
+		*nearest = known_ids_nearest(id, false);
 	return rule < check_rule_count || defect;
 }
 

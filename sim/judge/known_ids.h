@@ -15,6 +15,8 @@ struct known_ids {
 	uint64_t defects; /* a bit for each index into corosync_defects */
 };
 
+/* The id that a misspelt one may stand for. NULL: none is similar. */
+const char *known_ids_nearest(const char *id, bool only_rules);
 /* False: no rule or defect has this id. *nearest is then a similar one, or NULL. */
 bool known_ids_add(struct known_ids *known, const char *id, const char **nearest);
 /* `known` may be NULL. */

@@ -3,22 +3,21 @@
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 
 static char *with_node_names(const struct scenario *scenario, const char *words, const uint8_t *ids)
 {
-	char *text = NULL, id[NODE_ROOM];
-	size_t size = 0;
+	char id[NODE_ROOM];
+	struct text_stream text;
 	uint32_t nodeid;
-	FILE *to = open_memstream(&text, &size);
+	FILE *to = text_open(&text);
 
-	ALWAYS_GETS(to != NULL);
 	for (size_t i = 0; words[i];)
 		if (verdict_text_read_id(words, ids, &i, &nodeid))
 			fputs(nodeid_called(scenario, nodeid, id), to);
 		else
 			fputc(words[i++], to);
-	ALWAYS_GETS(fclose(to) == 0);
-	return text;
+	return text_close(&text);
 }
 
 void remark_print(const struct scenario *scenario, const char *words, FILE *to)
@@ -59,11 +58,9 @@ char *verdict_node_legend(const struct scenario *scenario, const struct verdict 
 {
 	bool *found = allocate(scenario->node_count, sizeof *found);
 	const char *separator = "node ";
-	char *text = NULL;
-	size_t size = 0;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream text;
+	FILE *to = text_open(&text);
 
-	ALWAYS_GETS(to != NULL);
 	mark_named_nodes(scenario, verdict->expected, verdict->expected_ids, found);
 	mark_named_nodes(scenario, verdict->came, verdict->came_ids, found);
 	mark_named_nodes(scenario, verdict->why, verdict->why_ids, found);
@@ -72,9 +69,8 @@ char *verdict_node_legend(const struct scenario *scenario, const struct verdict 
 			fprintf(to, "%s%u is %s", separator, scenario->nodes[i].nodeid, scenario->nodes[i].called);
 			separator = ", ";
 		}
-	ALWAYS_GETS(fclose(to) == 0);
 	free(found);
-	return text;
+	return text_close(&text);
 }
 
 void verdict_words_free(struct verdict_words *words)

@@ -11,7 +11,7 @@ static bool is_named_finding(const struct scenario *scenario, const struct verdi
 	if (verdict->kind != VERDICT_BREACH &&
 	    (verdict->kind != VERDICT_HAZARD || (verdict->hazard && verdict->hazard < HAZARD_EXPECTED_VOTES)))
 		return false;
-	for (uint32_t i = 0; i < scenario->finding_count; i++)
+	for (uint32_t i = 0; scenario && i < scenario->finding_count; i++)
 		if (strcmp(scenario->findings[i].rule, check_rules[verdict->rule].id) == 0)
 			return true;
 	return false;

@@ -5,7 +5,7 @@
 #include "sim/judge/check.h"
 
 struct verdict_policy {
-	const struct scenario *scenario; /* for its `findings`, and the hazards that it declares */
+	const struct scenario *scenario; /* for its `findings`, and the hazards that it declares; NULL in a search */
 	const struct known_ids *known;   /* may be NULL */
 	bool strict;
 };

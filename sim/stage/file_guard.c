@@ -3,25 +3,16 @@
 #include <limits.h>
 #include <stdio.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "sim/base/input_files.h"
+#include "sim/base/whole_file.h"
 
-/* As in `--junit /dev/stderr 2>>job.log`: the shell has opened the file, and nothing in it is replaced. */
-static bool is_standard_stream(const char *path)
-{
-	struct stat file, stream;
-
-	for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd++)
-		if (stat(path, &file) == 0 && fstat(fd, &stream) == 0 && file.st_dev == stream.st_dev &&
-		    file.st_ino == stream.st_ino)
-			return true;
-	return false;
-}
-
+/* In `--junit /dev/stderr 2>>job.log` the shell has opened the file, and nothing in it is replaced. */
 enum file_content file_guard_content(const char *path)
 {
-	return is_standard_stream(path) ? CONTENT_OTHER : file_content_of(path);
+	struct stat file;
+
+	return stat(path, &file) == 0 && standard_stream(&file) >= 0 ? CONTENT_OTHER : file_content_of(path);
 }
 
 const char *file_guard_refusal(const char *path, enum file_content written)

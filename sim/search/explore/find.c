@@ -38,21 +38,17 @@ static void take_verdict(void *ctx, const struct verdict *verdict)
 {
 	struct finding_run *run = ctx;
 	const struct world_view view = world_view(run->stage.world);
-	struct search_finding found = {.rule = UINT32_MAX, .verdict = *verdict};
+	struct search_finding found = finding_without_subject(verdict);
 
 	switch (verdict->kind) {
 	case VERDICT_BREACH:
 	case VERDICT_HAZARD:
-		found.kind = verdict->kind == VERDICT_BREACH ? FINDING_VIOLATION : FINDING_HAZARD;
-		found.rule = verdict->rule;
-		found.hazard = verdict->hazard;
 		run->breached = run->breached || verdict_ends_sequence(verdict);
 		run->has_differed = run->has_differed || verdict_is_changed_behaviour(verdict);
 		if (verdict_is_changed_behaviour(verdict)) /* one change shows in many places of a rule */
 			found.verdict.variant = 0;
 		break;
 	case VERDICT_EXPECTATION:
-		found.kind = FINDING_EXPECTATION;
 		if (!wants_quorum(run, verdict))
 			break;
 		if (run->breached)

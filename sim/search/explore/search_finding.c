@@ -18,12 +18,19 @@ static void identify_by_place(struct search_finding *finding)
 		       place + length - tail);
 }
 
+struct search_finding finding_without_subject(const struct verdict *verdict)
+{
+	return (struct search_finding){.kind = verdict->kind == VERDICT_EXPECTATION ? FINDING_EXPECTATION
+					       : verdict->kind == VERDICT_HAZARD    ? FINDING_HAZARD
+										    : FINDING_VIOLATION,
+				       .rule = verdict->rule,
+				       .hazard = verdict->kind == VERDICT_HAZARD ? verdict->hazard : 0,
+				       .verdict = *verdict};
+}
+
 struct search_finding finding_of_verdict(const struct verdict *verdict)
 {
-	struct search_finding finding = {.kind = verdict->kind == VERDICT_BREACH ? FINDING_VIOLATION
-										 : FINDING_EXPECTATION,
-					 .rule = verdict->rule,
-					 .verdict = *verdict};
+	struct search_finding finding = finding_without_subject(verdict);
 
 	if (finding.kind == FINDING_EXPECTATION)
 		(void)snprintf(finding.subject, sizeof finding.subject, "line %u, column %u", verdict->at.line,
@@ -57,9 +64,16 @@ bool finding_same(const struct search_finding *a, const struct search_finding *b
 
 bool finding_is_defect(const struct search_finding *finding)
 {
-	return finding->kind == FINDING_VIOLATION || finding->kind == FINDING_UNSETTLED ||
-	       finding->kind == FINDING_EXPECTATION || finding->kind == FINDING_NOTHING_CHECKED ||
-	       (finding->kind == FINDING_NO_QUORUM && finding->why == WHY_UNKNOWN);
+	return finding->kind == FINDING_NO_QUORUM ? finding->why == WHY_UNKNOWN
+						  : finding->kind != FINDING_HAZARD && finding->kind != FINDING_NONE;
+}
+
+bool finding_fails(const struct known_ids *known, const struct search_finding *finding)
+{
+	struct verdict verdict = finding->verdict;
+
+	return finding_is_defect(finding) &&
+	       (verdict.kind != VERDICT_BREACH || verdict_decide(&(struct verdict_policy){.known = known}, &verdict));
 }
 
 void finding_print_title(const struct search_finding *finding, FILE *to)

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "sim/search/explore/quorate_why.h"
-#include "sim/judge/check.h"
+#include "sim/judge/verdict_policy.h"
 
 enum search_finding_kind {
 	FINDING_NONE,
@@ -31,6 +31,8 @@ struct search_finding {
 	char subject[80]; /* identifies it in place of its variant: a position, a program or a resource; may be "" */
 };
 
+/* For a failure, a hazard or an accepted violation. */
+struct search_finding finding_without_subject(const struct verdict *verdict);
 /* For a failure of a run with real programs. The subject of an expectation is its position in the scenario file. */
 struct search_finding finding_of_verdict(const struct verdict *verdict);
 /* Are they the same finding? The values of expectations are ignored. */
@@ -39,6 +41,8 @@ bool finding_same(const struct search_finding *a, const struct search_finding *b
 bool finding_fails_alike(const struct search_finding *a, const struct search_finding *b);
 /* True unless the manual, the configuration or a client's call explains it. */
 bool finding_is_defect(const struct search_finding *finding);
+/* Does it fail the search? known: may be NULL. */
+bool finding_fails(const struct known_ids *known, const struct search_finding *finding);
 /* "hazard H3 (documented in the manual), violated rule: At most ...", "DEFECT, violated rule: ...". */
 void finding_print_title(const struct search_finding *finding, FILE *to);
 /* One line that says what happened: "atb-two-tie-breakers: node 1, with members 1 3, and ...". scenario: NULL if there

@@ -59,8 +59,8 @@ uint32_t real_results_group(const struct swarm_options *options, struct swarm *s
 		while (result < results + count && !is_same_defect(&result->finding.found, &finding->found))
 			result++;
 		if (result == results + count) {
-			results[count++] = (struct swarm_result){
-				.finding = *finding, .earliest = run_number(&finding->run), .is_defect = true};
+			results[count++] =
+				(struct swarm_result){.finding = *finding, .earliest = run_number(&finding->run)};
 			continue;
 		}
 		runs = result->finding.runs + finding->runs;
@@ -76,7 +76,7 @@ uint32_t real_results_group(const struct swarm_options *options, struct swarm *s
 				      !options->draw.base && !options->only;
 		if (result->is_inherent)
 			continue;
-		if (!result->finding.is_unreproduced && !known_ids_accept(&options->known, verdict))
+		if (!result->finding.is_unreproduced && finding_fails(&options->known, &result->finding.found))
 			result->shrink_runs = shrink_runs_of(shrunk++);
 		(void)snprintf(result->name, sizeof result->name, "finding-%u", ++number);
 	}

@@ -87,7 +87,6 @@ struct swarm {
 struct swarm_result {
 	struct swarm_finding finding; /* runs: of all those findings */
 	uint64_t earliest;            /* the lowest run number among them */
-	bool is_defect;
 	bool is_inherent; /* every corosync has it, or the built-in core in the same run; in a cluster that the search drew */
 	uint32_t shrink_runs; /* the budget of workload_real; with real programs 0: it is not shrunk */
 	char name[64];        /* for its file */

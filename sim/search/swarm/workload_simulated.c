@@ -235,7 +235,6 @@ static void describe(struct swarm_result *result)
 	char *headline = result->has_scenario ? finding_headline(scenario, &result->shrunk.found)
 					      : finding_headline(NULL, &result->finding.found);
 
-	result->is_defect = finding_is_defect(&result->finding.found);
 	result->title =
 		text_format("%s%s", result->finding.found.kind == FINDING_VIOLATION ? "DEFECT " : "", headline);
 	free(headline);
