@@ -158,6 +158,7 @@ static int report_search(const struct explore_real *command, const struct packet
 		return search_error(scenario, "interrupted; --step K explores one step");
 	warnings = baseline_warnings(&search->baseline);
 	print_warnings(warnings);
+	warn_about_sometimes(scenario);
 	free(warnings);
 	if (search->error_count)
 		return search_error(scenario, search->errors[0].reason);

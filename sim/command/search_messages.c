@@ -133,18 +133,26 @@ int require_votequorum(const struct scenario *scenario)
 				      "'provider: corosync_votequorum' into the quorum section");
 }
 
-void warn_about_programs(const struct scenario *scenario)
+static void warn_about(const struct scenario *scenario, const char *text)
 {
-	if (!scenario_has_programs(scenario) && !scenario_sometimes(scenario))
-		return;
 	fputs("votesim: warning: ", stderr);
 	put_printable(stderr, scenario->path);
+	fprintf(stderr, ": %s\n", text);
+}
+
+void warn_about_sometimes(const struct scenario *scenario)
+{
+	if (scenario_sometimes(scenario))
+		warn_about(scenario, "'sometimes' is not checked here; votesim run and votesim swarm check it");
+}
+
+void warn_about_programs(const struct scenario *scenario)
+{
 	if (scenario_has_programs(scenario))
-		fputs(": its programs are not started, so the result does not cover them; votesim swarm --programs "
-		      "tests them\n",
-		      stderr);
+		warn_about(scenario, "its programs are not started, so the result does not cover them; votesim swarm "
+				     "--programs tests them");
 	else
-		fputs(": 'sometimes' is not checked here; votesim run and votesim swarm check it\n", stderr);
+		warn_about_sometimes(scenario);
 }
 
 struct cib_notes_reading {

@@ -23,6 +23,7 @@ int save_finding(const char *directory, const char *name, const char *command,
 		 void (*print)(const void *ctx, FILE *to), const void *ctx);
 /* Refuses a cluster without votequorum, to which the results would not apply. 0, or EXIT_USAGE after a message. */
 int require_votequorum(const struct scenario *scenario);
+void warn_about_sometimes(const struct scenario *scenario);
 /* For commands that use only the simulated cluster of a scenario: a warning if it has programs or Pacemaker. */
 void warn_about_programs(const struct scenario *scenario);
 /*

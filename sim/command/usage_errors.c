@@ -32,10 +32,6 @@ int take_seed(const char *text, struct run_options *options)
 {
 	if (seed_is_list(text))
 		return usage_error("--seed takes one seed; to run several, use: votesim run --seeds %s", text);
-	if (options->has_seed)
-		fputs("votesim: --seed is given twice; only the last one is used (for several seeds, use votesim run "
-		      "--seeds)\n",
-		      stderr);
 	if (!seed_from_text(text, &options->seed))
 		return usage_error("--seed expects a number or a string, not '%s'", text);
 	options->has_seed = true;

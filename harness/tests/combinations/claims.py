@@ -28,7 +28,7 @@ PLACES: dict[str, dict[str, tuple]] = {
 }
 # Real daemons race from here to the end, and votesim simulates only one outcome.
 RACE_KEYS = {"network": {"loss": "1%"}}
-RACE_STEP = {"link": {"between": [1, 3], "up": False}}
+RACE_STEP = {"link": {"between": [1, 2], "up": False}}
 CIB = """\
 <cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0"><configuration>
 <crm_config><cluster_property_set id="c"><nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config><nodes/>
@@ -55,8 +55,9 @@ class Claim:
         return replace(self, name=f"{self.name}+within", failing=with_value(self.failing, (*EXPECT, "within"), "20s"))
 
     def in_race(self) -> "Claim":
-        steps = self.failing["steps"]
-        return replace(self, name=f"{self.name}+race", failing=self.failing | RACE_KEYS | {"steps": [*steps[:-1], RACE_STEP, steps[-1]]})
+        *earlier, last = self.failing["steps"]
+        changed = RACE_KEYS | {"cluster": self.failing["cluster"] | {"nodes": 4}, "steps": [*earlier, RACE_STEP, last]}
+        return replace(self, name=f"{self.name}+race", failing=self.failing | changed)
 
 
 def text_of(scenario: dict) -> str:

@@ -48,7 +48,7 @@ def arguments_of(command, claim, backend):
     is_recording = "recording" in words
     options = [] if is_recording else BACKENDS[backend] + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
     if name == "explore":
-        options.append("--step=1" if backend == "real" else "--depth=1")
+        options.append("--step=0" if backend == "real" else "--depth=1")
     if "FILE" not in words and not is_recording and not (name == "run" and "small.yaml" in words):
         words.append("FILE")
     return [name, *options, *("s.yaml" if word == "FILE" else word for word in words)]
@@ -150,13 +150,11 @@ def test_an_expectation_in_a_race_is_undecided(call):
     wrong = []
     for claim in (claim.in_race() for claim in SIMULATED if claim.is_of_step):
         text = text_of(claim.failing)
-        if claim.failing["cluster"]["nodes"] < 3:
-            continue
         done, _ = call(text, ["run", "--json=-", "s.yaml"])
         warns = any(each.get("warning") == "undecided" and each["line"] == text.count("\n") for each in json.loads(done.stdout)["runs"][0]["verdicts"])
-        if warns == bool(refusals.stored(STORED, claim.name, "-", "built-in", "race")):
+        if warns == (refusals.stored(STORED, claim.name, "-", "built-in", "race") == "decided"):
             wrong.append(claim.name)
-    assert not wrong, f"unless {STORED} lists it, a claim in a race gets the warning"
+    assert not wrong, f"unless {STORED} lists it, a claim in a race gets the warning: {wrong}"
 
 
 @pytest.mark.parametrize("backend", ["built-in", pytest.param("real-core", marks=HAS_REAL_CORE)])
