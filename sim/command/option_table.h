@@ -2,7 +2,8 @@
  * All commands and options, as X macros. Option parsing, --help, shell completion and the option lists of votesim.1
  * are generated from these rows. The including file defines the macros that it needs.
  *
- * To add an option, add a row here and a `case OPTION_ID:` to the option handler of each of its commands.
+ * To add an option, add a row here and a `case OPTION_ID:` to the option handler of each of its commands. If it may
+ * be given several times, add it to is_repeatable() of options.c.
  *
  * COMMAND  id, name, operands, its line in votesim --help, help text (both NULL: a second form of the same command)
  * GROUP    id of a command, a heading in votesim --help for the commands from that one on
@@ -265,7 +266,7 @@ OPTION(FINDINGS, "findings", 0, TEXT("FILE"), 3, SWARM,
 	"save the findings to FILE instead of printing them; votesim campaign merges such files")
 ALIAS(LOAD, "load", TEXT("FILE"), 4, SWARM)
 OPTION(TELL, "tell", 0, TEXT("FILE"), 3, SWARM,
-	"run nothing; print the findings in FILE, one or more concatenated --findings files")
+	"run nothing; print the findings in FILE, one or more concatenated --findings files; may be repeated")
 OPTION(AROUND_CIB, "cib", 0, TEXT("CIB"), 2, SWARM | CAMPAIGN,
 	"with a corosync.conf: run Pacemaker with stub agents for this CIB, and report resources that run twice or "
 	"do not recover")

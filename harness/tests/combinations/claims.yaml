@@ -27,6 +27,8 @@ keys:
     members: {value: {1: [1, 2, 3]}}
     callbacks: {value: {app: []}}
     callbacks_include: {value: {app: [expected_votes]}}
+    callbacks_exclude: {value: {app: [nodelist]}}
+    callbacks_last: {value: {app: [quorum: {quorate: false}]}}
     refused: {value: {3: null}, steps: [stop: 3, start: 3]}
     log: {value: {1: [no such line]}}
     split_brain: {value: true}

@@ -506,11 +506,23 @@ static bool parse_sometimes(char *line, struct sometimes_tally *tally)
 	return next_number(&line, SOMETIMES_MAX - 1, &index) && add_number(&line, &tally->runs[index]) && !line;
 }
 
-/* A file whose runs are all known adds only the findings that are new: a run with real programs may differ. */
-static void add_part(struct swarm *swarm, struct swarm *part)
+/* Another build of votesim may draw another run for the same number. */
+static struct run_ranges *runs_of_origin(struct swarm *swarm, uint64_t origin)
 {
+	for (uint32_t i = 0; i < swarm->origin_count; i++)
+		if (swarm->origins[i].digest == origin)
+			return &swarm->origins[i].done;
+	swarm->origins = doubled(swarm->origins, swarm->origin_count, sizeof *swarm->origins);
+	swarm->origins[swarm->origin_count] = (struct swarm_origin){.digest = origin};
+	return &swarm->origins[swarm->origin_count++].done;
+}
+
+/* A file whose runs are all known adds only the findings that are new: a run with real programs may differ. */
+static void add_part(struct swarm *swarm, struct swarm *part, uint64_t origin)
+{
+	struct run_ranges *known = runs_of_origin(swarm, origin);
 	uint64_t first;
-	const uint64_t new_runs = run_ranges_missing(&part->done, &swarm->done, &first);
+	const uint64_t new_runs = run_ranges_missing(&part->done, known, &first);
 
 	if (new_runs || !part->runs) {
 		swarm_merge(swarm, part);
@@ -521,8 +533,10 @@ static void add_part(struct swarm *swarm, struct swarm *part)
 	for (uint32_t i = 0; i < part->finding_count; i++)
 		if (!swarm_look_up(swarm, &part->findings[i]))
 			swarm_add(swarm, &part->findings[i]);
-	for (uint32_t i = 0; i < part->done.count; i++)
+	for (uint32_t i = 0; i < part->done.count; i++) {
+		run_ranges_add(known, part->done.list[i].first, part->done.list[i].end);
 		run_ranges_add(&swarm->done, part->done.list[i].first, part->done.list[i].end);
+	}
 	swarm_free(part);
 }
 
@@ -537,7 +551,7 @@ static bool parse_line(struct findings_reader *reader, char *line)
 		return strcmp(word, "format") == 0 && parse_format(reader, line);
 	if (strcmp(word, LAST_LINE) == 0) {
 		reader->is_open = false;
-		add_part(swarm, &reader->part);
+		add_part(swarm, &reader->part, reader->origin);
 		return !line && reader->has_identity;
 	}
 	if (strcmp(word, "rule") == 0) {

@@ -224,6 +224,9 @@ void swarm_run(const struct swarm_options *options, struct swarm *swarm)
 
 void swarm_free(struct swarm *swarm)
 {
+	for (uint32_t i = 0; i < swarm->origin_count; i++)
+		free(swarm->origins[i].done.list);
+	free(swarm->origins);
 	free(swarm->findings);
 	free(swarm->wanted.list);
 	free(swarm->done.list);

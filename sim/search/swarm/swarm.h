@@ -70,6 +70,11 @@ struct swarm {
 	struct search_identity identity; /* sim/command/swarm_identity.h */
 	bool has_other_builds;           /* it was read from their files */
 	struct run_ranges wanted, done;  /* runs that were asked for, and those that were run and checked */
+	uint32_t origin_count;
+	struct swarm_origin { /* a build whose files were read */
+		uint64_t digest;
+		struct run_ranges done;
+	} * origins; /* owned */
 	uint32_t error_count;
 	struct swarm_error *errors;     /* owned, sorted by run */
 	uint64_t runs;                  /* that are done */
