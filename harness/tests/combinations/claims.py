@@ -89,10 +89,10 @@ def _mappings() -> dict:
     return yaml.load(pathlib.Path(ROOT, "sim/scenario/language.yaml").read_text(), getattr(yaml, "CSafeLoader", yaml.SafeLoader))["mappings"]
 
 
-def keys_of(mapping: str) -> set[str]:
-    """With those that it extends, unless they are checked at the same place of the code."""
+def keys_of(mapping: str) -> dict[str, dict]:
+    """With those that it extends. A reply's fields of getinfo are compared as those of `info` are."""
     inherited = _mappings()[mapping].get("extends")
-    return set(_mappings()[mapping]["keys"]) | (keys_of(inherited) if inherited and inherited != "info_keys" else set())
+    return (keys_of(inherited) if inherited and inherited != "info_keys" else {}) | _mappings()[mapping]["keys"]
 
 
 def _scenario_of(entry: dict) -> dict:
@@ -101,8 +101,11 @@ def _scenario_of(entry: dict) -> dict:
 
 
 def _claims() -> Iterator[Claim]:
-    for mapping, entries in table()["keys"].items():
-        for key, entry in entries.items():
+    for mapping in PLACES:
+        for key, description in keys_of(mapping).items():
+            if key in table()["not_claims"].get(mapping, []):
+                continue
+            entry = table()["keys"].get(mapping, {}).get(key) or {"value": description["examples"][-1]}
             passing = _scenario_of(entry)
             for place, path in PLACES[mapping].items():
                 yield Claim(f"{place}.{key}".lstrip("."), entry.get("needs", ""), with_value(passing, (*path, key), entry["value"]), passing)

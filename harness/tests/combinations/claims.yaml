@@ -1,5 +1,6 @@
 # For each key of sim/scenario/language.yaml that can fail, and each warning: a small scenario that fails by it.
 # claims.py builds the scenarios, and test_claims.py gives each to every command.
+# A key without an entry has its last example of language.yaml as its value.
 #
 # An entry extends this scenario:
 #   cluster: {nodes: 3}
@@ -30,7 +31,6 @@ keys:
     callbacks_exclude: {value: {app: [nodelist]}}
     callbacks_last: {value: {app: [quorum: {quorate: false}]}}
     refused: {value: {3: null}, steps: [stop: 3, start: 3]}
-    log: {value: {1: [no such line]}}
     split_brain: {value: true}
     within: {value: 1s, steps: [{crash: 3, expect: {members: {1: [1, 2]}}}]}
     output: {value: [goodbye], needs: programs, steps: [run: {node: 1, command: echo hello}]}

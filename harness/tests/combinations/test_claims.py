@@ -121,19 +121,15 @@ WITH_NODES = [pytest.param(claim, id=claim.name, marks=pytest.mark.full("seconds
               for claim in CLAIMS if claim.needs]
 
 
-def test_every_key_and_warning_has_a_scenario(program):
-    table = claims.table()
-    for mapping in claims.PLACES:
-        listed = [*table["keys"].get(mapping, []), *table["not_claims"].get(mapping, [])]
-        assert sorted(listed) == sorted(claims.keys_of(mapping)), f"claims.yaml must list each key of '{mapping}' once"
+def test_every_warning_has_a_scenario(program):
     rows = map(json.loads, votesim(program, "rules", "--json").stdout.splitlines())
-    assert set(table["warnings"]) == {row["id"] for row in rows if row["kind"] == "warning" and "run" in row["group"].split()}
+    assert set(claims.table()["warnings"]) == {row["id"] for row in rows if row["kind"] == "warning" and "run" in row["group"].split()}
 
 
 def check_cause(call, claim):
     options = arguments_of("run", claim, "real" if claim.needs == "daemons" else "built-in")
     runs = [call(text_of(scenario), options)[0] for scenario in (claim.passing, claim.failing)]
-    assert [done.returncode for done in runs] == [0, 1], claim.name + runs[0].stderr + runs[1].stderr
+    assert [done.returncode for done in runs] == [0, 1], f"{claim.name} needs a scenario in claims.yaml that fails by it\n{runs[0].stderr}{runs[1].stderr}"
 
 
 def test_each_scenario_fails_only_by_its_claim(call):
