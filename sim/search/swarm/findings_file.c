@@ -523,12 +523,13 @@ static void add_part(struct swarm *swarm, struct swarm *part, uint64_t origin)
 	struct run_ranges *known = runs_of_origin(swarm, origin);
 	uint64_t first;
 	const uint64_t new_runs = run_ranges_missing(&part->done, known, &first);
+	const uint64_t shared = run_ranges_missing(&part->done, &(struct run_ranges){0}, &first) - new_runs;
 
-	if (new_runs || !part->runs) {
+	if (new_runs || !shared) {
 		swarm_merge(swarm, part);
 		code_counters_merge(&swarm->counters, &part->counters);
-		swarm->shared_runs += part->runs > new_runs ? part->runs - new_runs : 0;
-		swarm->runs += new_runs;
+		swarm->shared_runs += shared;
+		swarm->runs += part->runs > shared ? part->runs - shared : 0;
 	}
 	for (uint32_t i = 0; i < part->finding_count; i++)
 		if (!swarm_look_up(swarm, &part->findings[i]))
