@@ -49,7 +49,8 @@ steps:
   - wait: 60s
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
-PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "idle_ratio", "stacks", "disks", "pages", "diagnose"]
+PARTS = ["changes", "queue", "start_up", "library", "cores", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "probe",
+         "idle_ratio", "stacks", "disks", "pages", "diagnose"]
 LONG = ["builds", "learning_real", "real_runs"]  # from five minutes to an hour each: only when they are named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -236,6 +237,23 @@ def programs(times: int) -> list[dict]:
             measured = f"{seconds:.3g} s for {story_s:.0f} s of virtual time, {ratio}"
             rows.append(row(what, measured + (f"; CPU {used:.3g} s" if used else ""), asked, [PROGRAM, *command[1:]], seconds))
     return rows
+
+
+def probe(times: int) -> list[dict]:
+    """votesim probe on a small C client: CPU time of all processes, and the peak memory of the largest."""
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run(["cc", "-O2", f"{ROOT}/scenarios/programs/poll.c", "-lvotequorum", "-o", f"{folder}/poll"], check=True, capture_output=True)
+        arguments, usages = ["probe", "-q", "--", "./poll"], []
+        for _ in range(times):
+            with subprocess.Popen([os.path.join(ROOT, PROGRAM), *arguments], cwd=folder, stdout=subprocess.DEVNULL) as process:
+                _, status, usage = os.wait4(process.pid, 0)
+            if status:
+                raise ValueError(f"votesim probe ended with wait status {status}")
+            usages.append(usage)
+    seconds = statistics.median(usage.ru_utime + usage.ru_stime for usage in usages)
+    megabytes = max(usage.ru_maxrss for usage in usages) / 1024
+    return [row("probe of a small client, CPU", f"{seconds:.2f} s", "<= 10 s", [PROGRAM, *arguments], seconds),
+            row("probe of a small client, memory", f"{megabytes:.0f} MiB", "<= 200 MB", [PROGRAM, *arguments], megabytes)]
 
 
 def idle_ratio(times: int) -> list[dict]:

@@ -22,17 +22,19 @@ static void quorum_changed(votequorum_handle_t handle, uint64_t context, uint32_
 	fflush(stdout);
 }
 
-/* corosync may not be running or ready yet, so retry. */
+/* corosync may not be running or ready yet, and either call can fail: pause, and begin again with a new handle. */
 static votequorum_handle_t connect_to_corosync(void)
 {
 	votequorum_callbacks_t callbacks = {.votequorum_quorum_notify_fn = quorum_changed};
 	votequorum_handle_t handle;
 
-	while (votequorum_initialize(&handle, &callbacks) != CS_OK)
-		sleep(1);
-	while (votequorum_trackstart(handle, 0, CS_TRACK_CHANGES) == CS_ERR_TRY_AGAIN)
-		sleep(1);
-	return handle;
+	for (;; sleep(1)) {
+		if (votequorum_initialize(&handle, &callbacks) != CS_OK)
+			continue;
+		if (votequorum_trackstart(handle, 0, CS_TRACK_CHANGES) == CS_OK)
+			return handle;
+		votequorum_finalize(handle);
+	}
 }
 
 static bool follow(votequorum_handle_t handle)

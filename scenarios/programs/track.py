@@ -30,7 +30,8 @@ def main() -> None:
     handle, fd = ctypes.c_uint64(), ctypes.c_int()
     if library.votequorum_initialize(ctypes.byref(handle), ctypes.byref(callbacks)) != CS_OK:
         sys.exit("corosync does not answer")
-    library.votequorum_trackstart(handle, ctypes.c_uint64(0), CS_TRACK_CHANGES)
+    if library.votequorum_trackstart(handle, ctypes.c_uint64(0), CS_TRACK_CHANGES) != CS_OK:
+        sys.exit("corosync refuses to track")
     library.votequorum_fd_get(handle, ctypes.byref(fd))
     while select.select([fd.value], [], []) and library.votequorum_dispatch(handle, CS_DISPATCH_ALL) == CS_OK:
         pass

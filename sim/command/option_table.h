@@ -13,7 +13,7 @@
  *
  * value    NOTHING, TEXT("FILE"), NUMBER("N", min, max), THREADS or ONE_OF("this|that").
  *          MAYBE_TEXT("FILE") and MAYBE_NUMBER("N", min, max) are optional values, given as --name=VALUE.
- * release  the release that added the option: 1 to 4, or 5 for the next. An ambiguous abbreviation resolves to the
+ * release  the release that added the option: 1 to 5, or 6 for the next. An ambiguous abbreviation resolves to the
  *          oldest option, so new options do not break existing command lines.
  */
 #ifndef COMMAND
@@ -55,7 +55,10 @@ COMMAND(SHRINK, shrink, "SCENARIO", "find the smallest scenario that still fails
 	"find the smallest scenario that still fails for the same reason")
 COMMAND(EXEC, exec, "SCENARIO --node N -- PROGRAM [ARG...]", "run a scenario with your own program on one node",
 	"run a scenario with your own program on one node")
-GROUP(EXPLORE, "Search for failures, without writing scenarios:")
+GROUP(PROBE, "Search for failures, without writing scenarios:")
+COMMAND(PROBE, probe, "[CONF] -- PROGRAM [ARG...]", "test your client program: does it cope with every event and error?",
+	"test a client of libvotequorum or libquorum: observe one run, then put it through every situation, error and "
+	"outage of corosync that it can meet; CONF is a corosync.conf or a scenario (default: three nodes)")
 COMMAND(EXPLORE, explore, "CONF", "systematic: which failures does your corosync.conf survive?",
 	"analyse how the cluster of a corosync.conf behaves under failures; for a scenario (*.yaml), list the rules "
 	"that can be violated")
@@ -84,6 +87,13 @@ OPTION(NODE, "node", 0, TEXT("N"), 2, EXEC, "the node to run the program on, by 
 OPTION(STEP, "step", 0, TEXT("K"), 2, EXEC, "start the program at step K (default: when the node is ready)")
 OPTION(WAIT, "wait", 0, NOTHING, 4, EXEC, "keep the cluster running until the program exits, and return its status")
 OPTION(USER, "user", 0, TEXT("NAME"), 3, EXEC, "run the program as this user of the node (default: root)")
+OPTION(ACTIVE, "active", 0, TEXT("TEXT"), 6, PROBE,
+	"the program starts to act when it prints a line with this text; it must stop when it loses quorum or corosync")
+OPTION(INACTIVE, "inactive", 0, TEXT("TEXT"), 6, PROBE, "it stops acting when it prints a line with this text, or exits")
+OPTION(GRACE, "grace", 0, TEXT("DURATION"), 6, PROBE, "how long it may take to notice a change, or to recover after a fault (default 60s)")
+OPTION(PROBE_OUTPUT, "output", 'o', TEXT("DIR"), 6, PROBE, "also write every scenario, for votesim run --programs DIR")
+OPTION(PROBE_STRICT, "strict", 0, NOTHING, 6, PROBE,
+	"also fail on warnings, such as a finding that needs an error which corosync 3.1 does not send there")
 OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), 1, REPLAY, "run these commands, separated by ';', and exit")
 OPTION(REPLAY_JSON, "json", 0, NOTHING, 1, REPLAY, "print JSON, one object per line")
 TITLE(COMMON, RUN, "Common options:")
@@ -97,9 +107,9 @@ OPTION(LIST, "list", 0, NOTHING, 4, RUN, "print the selected runs, one per line,
 OPTION(FAIL_FAST, "fail-fast", 'x', NOTHING, 4, RUN, "stop at the first run that fails")
 OPTION(TWICE, "twice", 0, NOTHING, 4, RUN, "run each scenario again, and fail at the first event that differs")
 OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "also fail on warnings, unexpected hazards and skipped runs")
-OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | LINT, "run N scenarios in parallel (default 1; auto: one per core)")
-OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN, "print only failures and the summary")
-OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | EXEC, "print each run as a table: rings, quorum, callbacks")
+OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | PROBE | LINT, "run N scenarios in parallel (default 1; auto: one per core)")
+OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN | PROBE, "print only failures and the summary")
+OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | PROBE | EXEC, "print each run as a table: rings, quorum, callbacks")
 OPTION(UPDATE, "update", 0, NOTHING, 6, RUN,
 	"fill in empty expectations and correct wrong ones in the files, print the diff, and run them")
 OPTION(WATCH, "watch", 0, NOTHING, 1, RUN, "run again whenever a file changes")
@@ -107,25 +117,25 @@ TITLE(ORDER, RUN, "Order of events:")
 OPTION(SEED, "seed", 0, TEXT("N"), 1, RUN | EXEC | SHRINK | REPLAY,
 	"randomise the order of events; the same number or text always gives the same order")
 OPTION(RUN_SEEDS, "seeds", 0, TEXT("A..B"), 4, RUN, "run each scenario once for each of these seeds: 1..100, or 3,7,20..25")
-TITLE(REPORTS, RUN, "Reports (missing directories are created):")
-OPTION(JUNIT, "junit", 0, TEXT("FILE"), 1, RUN, NULL)
-OPTION(JSON, "json", 0, TEXT("FILE"), 1, RUN, NULL)
-OPTION(TAP, "tap", 0, TEXT("FILE"), 1, RUN, NULL)
-OPTION(MARKDOWN, "markdown", 0, TEXT("FILE"), 1, RUN, "write the results in this format ('-': standard output)")
-OPTION(GITHUB, "github", 0, TEXT("FILE"), 1, RUN, NULL)
-OPTION(GITLAB, "gitlab", 0, TEXT("FILE"), 1, RUN,
+TITLE(REPORTS, RUN | PROBE, "Reports (missing directories are created):")
+OPTION(JUNIT, "junit", 0, TEXT("FILE"), 1, RUN | PROBE, NULL)
+OPTION(JSON, "json", 0, TEXT("FILE"), 1, RUN | PROBE, NULL)
+OPTION(TAP, "tap", 0, TEXT("FILE"), 1, RUN | PROBE, NULL)
+OPTION(MARKDOWN, "markdown", 0, TEXT("FILE"), 1, RUN | PROBE, "write the results in this format ('-': standard output)")
+OPTION(GITHUB, "github", 0, TEXT("FILE"), 1, RUN | PROBE, NULL)
+OPTION(GITLAB, "gitlab", 0, TEXT("FILE"), 1, RUN | PROBE,
 	"write failures as annotations of the scenario's lines: GitHub workflow commands, or a GitLab code quality "
 	"report")
-OPTION(REPORT, "report", 0, TEXT("DIR"), 1, RUN,
+OPTION(REPORT, "report", 0, TEXT("DIR"), 1, RUN | PROBE,
 	"write an HTML report to DIR/index.html: failures, a diagram of each run, and each node's state over time")
-OPTION(TRACE, "trace", 0, TEXT("FILE"), 1, RUN | EXEC,
+OPTION(TRACE, "trace", 0, TEXT("FILE"), 1, RUN | PROBE | EXEC,
 	"write the trace, one JSON object per line ('-': standard output)")
-OPTION(TRACE_ALL, "trace-all", 0, NOTHING, 1, RUN, "trace every event, not only what clients see")
-TITLE(COVERAGE, RUN, "Coverage:")
-OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN,
+OPTION(TRACE_ALL, "trace-all", 0, NOTHING, 1, RUN | PROBE, "trace every event, not only what clients see")
+TITLE(COVERAGE, RUN | PROBE, "Coverage:")
+OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN | PROBE,
 	"write DIR/coverage.html and .json: what your scenarios cover, and commands that generate the missing "
 	"scenarios; also the lines and branches of an instrumented corosync or program")
-OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN,
+OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN | PROBE,
 	"fail if coverage is lower; kinds: flags, CURRENT, CHANGES, CHANGES_ONLY, rules, errors, failures, ...")
 TITLE(REAL, RUN, "Real corosync and real programs:")
 OPTION(REAL_CORE, "real-core", 0, MAYBE_TEXT("PROGRAM"), 5, RUN | REPLAY | SHRINK | EXPLORE | SWARM | CAMPAIGN | BENCH,
@@ -254,7 +264,7 @@ OPTION(EVENTS, "events", 0, NUMBER("N", 1, DRAW_EVENTS_MAX), 1, SWARM | CAMPAIGN
 	"at most N faults and calls per run (default 8)")
 OPTION(NO_ADMINISTRATOR, "no-administrator", 0, NOTHING, 1, SWARM | CAMPAIGN,
 	"no administrative operations: reloads, setvotes, setexpected and the like")
-OPTION(KNOWN, "known", 0, TEXT("ID"), 4, RUN | EXPLORE | SWARM | CAMPAIGN,
+OPTION(KNOWN, "known", 0, TEXT("ID"), 4, RUN | PROBE | EXPLORE | SWARM | CAMPAIGN,
 	"a violation of this rule, or this known defect, is listed but does not fail; may be repeated. reference-model: every difference from that model")
 OPTION(OUTPUT_FOLDER, "output", 'o', TEXT("DIR"), 1, EXPLORE | SWARM, "write a scenario for each finding")
 OPTION(SEARCH_JOBS, "jobs", 'j', THREADS, 1, EXPLORE | SERVICES | SWARM, "use N threads (default 1; auto: one per core)")

@@ -292,7 +292,7 @@ static int find_option(enum command command, int argc, char **argv, int found, s
 
 static int check_built(const char *dashes, const char *name)
 {
-	static const char *const need_nodes[] = {"exec", "real", "programs", "cib"};
+	static const char *const need_nodes[] = {"exec", "probe", "real", "programs", "cib"};
 
 	for (size_t i = 0; live_programs_left_out() && i < sizeof need_nodes / sizeof *need_nodes; i++) {
 		if (strcmp(name, need_nodes[i]) != 0)

@@ -30,6 +30,7 @@ static const struct {
 	{RULE_PROCESS_GROUP, "Real daemons (--real)"},
 	{RULE_ASAN, "Real programs built with a sanitizer"},
 	{RULE_CPG_INTEGRITY, "The built-in workload (--real)"},
+	{RULE_CLIENT_CRASH, "Client programs (votesim probe, client_rules)"},
 };
 
 static const struct id_description warnings[] = {
@@ -46,6 +47,8 @@ static const struct id_description warnings[] = {
 	{"program-running",
 	 "A real program without boot: true was still running at the end, and no step expects anything of it."},
 	{"program-not-started", "No step starts a program that the scenario declares."},
+	{"client-rule", "A client violates a rule in a scenario with the tag unlikely-error, which probe sets for "
+			"an error that corosync 3.1 does not send there."},
 	{"no-node-started", "Every node refused its configuration."},
 	{"refused-syscall", "A real program made a system call that a virtual node does not support."},
 	{"preempted", "A real program computed for so long that the run may not be reproducible."},

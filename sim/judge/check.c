@@ -4,6 +4,7 @@
  * The order within an observation matters: first what is owed from before, then
  * the stream (grammar, flags, contents), last what the observation changes.
  */
+#include "sim/judge/client_rules.h"
 #include "sim/judge/judge.h"
 
 #include <string.h>
@@ -11,6 +12,7 @@
 #include "sim/judge/flag_rules.h"
 #include "sim/judge/exemptions.h"
 #include "sim/judge/latest_callbacks.h"
+#include "sim/judge/needs_quorum.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/run_properties.h"
 #include "sim/judge/twin_comparison.h"
@@ -76,6 +78,8 @@ static struct check layout(const struct scenario *scenario)
 	check.real_at = add_part(&check, check.sees_messages ? 0 : real_checks_size(scenario));
 	check.workload_at = add_part(&check, workload_checks_size(scenario));
 	check.properties_at = add_part(&check, scenario_has_properties(scenario) ? properties_size(scenario) : 0);
+	check.client_rules_at = add_part(&check, client_rules_size(scenario));
+	check.needs_quorum_at = add_part(&check, needs_quorum_size(scenario));
 	check.timed_at = add_part(&check, sizes.is_timed ? timed_size(scenario) : 0);
 	check.listeners_at = add_part(&check, sizes.streams ? listeners_size(scenario) : 0);
 	check.has_onlookers = scenario->data_count || check.libquorum_at || check.groups_at;
@@ -539,12 +543,22 @@ static void observe_everything(const struct judge *judge)
 		real_checks_before(judge);
 }
 
+static void observe_client_programs(const struct judge *judge)
+{
+	if (judge->check->client_rules_at)
+		client_rules_observe(judge);
+	if (judge->check->needs_quorum_at)
+		needs_quorum_observe(judge);
+}
+
 /* What can be seen from outside the nodes. Of a core and its messages, which are most, twins are the only judges but for
  * its answers. */
 static __attribute__((noinline)) void observe_cluster(const struct judge *judge)
 {
 	enum observation_kind kind = judge->seen->kind;
 
+	if (judge->check->programs_at && kind < OBSERVE_SENT)
+		observe_client_programs(judge);
 	if (judge->check->has_real_core)
 		flag_rules_observe(judge);
 	twins_observe(judge);
@@ -571,6 +585,13 @@ static __attribute__((noinline)) void observe_log(struct judge *judge)
 	judge->logged = NULL;
 }
 
+/* No daemon has written it. */
+static __attribute__((noinline)) void observe_instance_log(const struct judge *judge)
+{
+	observe_client_programs(judge);
+	observe_others(judge);
+}
+
 static void judge_observation(void *ctx, const struct world_view *view, const struct observation *observation)
 {
 	struct judge *judge = ctx;
@@ -578,7 +599,7 @@ static void judge_observation(void *ctx, const struct world_view *view, const st
 	judge->view = view;
 	judge->seen = observation;
 	if (observation->kind == OBSERVE_LOG && observation->number & LOG_OF_INSTANCE)
-		observe_others(judge); /* no daemon has written it */
+		observe_instance_log(judge);
 	else if (observation->kind == OBSERVE_LOG)
 		observe_log(judge);
 	else if (observation->kind < OBSERVE_SENT || observation->kind == OBSERVE_CORE_ANSWER ||

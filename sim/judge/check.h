@@ -83,6 +83,7 @@ enum expectation_kind {
 	EXPECTED_EXCLUSIVE,
 	EXPECTED_NEVER,
 	EXPECTED_SOMETIMES,
+	EXPECTED_NEEDS_QUORUM,
 };
 
 /* How a verdict about a real core compares with other runs of the same inputs (sim/stage/baseline.h). */

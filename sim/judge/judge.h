@@ -206,6 +206,8 @@ struct check {
 	uint32_t properties_at; /* what run_properties.c keeps; 0: no `exclusive`, `never` or `sometimes` */
 	uint32_t listeners_at;  /* what warn_clients.c keeps; 0: no callbacks are expected */
 	uint32_t latest_at;     /* what latest_callbacks.c keeps; 0: no `callbacks_last` */
+	/* Likewise for client_rules.c and needs_quorum.c. */
+	uint32_t client_rules_at, needs_quorum_at;
 	uint32_t told_at, streams_at, size;
 	uint32_t first_stream; /* of the step under way */
 	uint32_t told_words;
@@ -454,8 +456,8 @@ void programs_end(const struct judge *judge, const struct expectation *expect);
 void programs_run_end(const struct judge *judge);
 /* By `signal: STOP`, or with its machine. */
 bool program_is_suspended(const struct judge *judge, uint32_t program);
-/* Does any of its processes? */
-bool program_lives(const struct judge *judge, uint32_t program);
+/* Is the observation about the program in its `context`? */
+bool is_about_instance(const struct observation *seen);
 /* Is the observation the exit of the last process of the program in its `context`? */
 bool is_end_of_instance(const struct judge *judge);
 /* Has the last step ended, so that the programs are being stopped? */

@@ -40,7 +40,8 @@ bool known_ids_add(struct known_ids *known, const char *id, const char **nearest
 
 const char *known_ids_reason(const struct known_ids *known, const struct verdict *verdict)
 {
-	if (!known || verdict->kind != VERDICT_BREACH)
+	if (!known || verdict->rule >= check_rule_count ||
+	    (verdict->kind != VERDICT_BREACH && verdict->warning != WARNING_CLIENT_RULE))
 		return NULL;
 	if (known->rules[verdict->rule])
 		return check_rules[verdict->rule].id;

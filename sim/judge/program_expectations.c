@@ -423,7 +423,7 @@ static bool is_checked(const struct judge *judge, uint32_t program)
 	     i < scenario->step_count; i++)
 		if (expects_output(&scenario->steps[i], program) || exit_expected(&scenario->steps[i], program))
 			return true;
-	return properties_watch_program(scenario, program);
+	return scenario->programs[program].grace_ns || properties_watch_program(scenario, program);
 }
 
 /* Like is_exit_expected(), but only up to the step that restarts the program. */
@@ -475,7 +475,7 @@ static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 	struct verdict verdict;
 
 	if (!seen->status || !seen->step || programs_of(judge)->is_over || is_exec_program(judge, program) ||
-	    is_status_checked(judge, program))
+	    is_status_checked(judge, program) || judge->scenario->programs[program].grace_ns)
 		return;
 	if (is_killed &&
 	    (seen->status == 128 + seen->signal ||
@@ -594,9 +594,10 @@ bool program_is_suspended(const struct judge *judge, uint32_t program)
 	return program_of(judge, program)->is_stopped || program_of(judge, program)->is_frozen;
 }
 
-bool program_lives(const struct judge *judge, uint32_t program)
+bool is_about_instance(const struct observation *seen)
 {
-	return program_of(judge, program)->phase == RUNNING || program_of(judge, program)->lingers;
+	return (seen->kind >= OBSERVE_PROGRAM_STARTED && seen->kind <= OBSERVE_PROGRAM_ENDED) ||
+	       (seen->kind == OBSERVE_LOG && seen->number & LOG_OF_INSTANCE);
 }
 
 bool is_end_of_instance(const struct judge *judge)

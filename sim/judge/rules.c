@@ -326,6 +326,30 @@ const struct rule check_rules[] = {
 				 "CS_ERR_TRY_AGAIN, and each join and leave is confirmed.",
 				 "quorum_*(3): CS_ERR_TRY_AGAIN, resource temporarily unavailable; cpg_leave(3): "
 				 "expect to receive at least one confchg callback"},
+
+	[RULE_CLIENT_CRASH] = {"crash", RULE_ALWAYS,
+			       "No process of a client is killed by SIGSEGV, SIGABRT, SIGBUS, SIGFPE or SIGILL.",
+			       "signal(7): the signals of a program error"},
+	[RULE_CLIENT_SPIN] = {"spin", RULE_ALWAYS, "No thread of a client loops without ever sleeping.",
+			      "votequorum_fd_get(3): the descriptor is there to be used with poll(2)"},
+	[RULE_CLIENT_HOT_RETRY] = {"hot-retry", RULE_ALWAYS,
+				   "At most 100 calls or connection attempts of a client fail within 100 ms.",
+				   MAN_INIT "CS_ERR_TRY_AGAIN, resource temporarily unavailable"},
+	[RULE_CLIENT_DEAF] =
+		{"deaf", RULE_EVENTUALLY,
+		 "A client that lives on tracks or queries its node's state within its grace period after "
+		 "each change.",
+		 MAN_START "every time the quorum status changes the notification is queued"},
+	[RULE_CLIENT_UNREAD] =
+		{"unread", RULE_EVENTUALLY,
+		 "A client reads the quorum and nodelist events of each tracking connection within its "
+		 "grace period.",
+		 "votequorum_dispatch(3): callbacks are delivered only by this call"},
+	[RULE_CLIENT_LEAK] = {"leak", RULE_ALWAYS,
+			      "The open descriptors of a client do not grow at three reconnections in a row.",
+			      "votequorum_finalize(3): closes the connection"},
+	[RULE_CLIENT_STUCK] = {"stuck", RULE_EVENTUALLY, "All processes of a client exit within 90 s after SIGTERM.",
+			       "systemd-system.conf(5): DefaultTimeoutStopSec= is 90 s"},
 };
 
 const uint32_t check_rule_count = RULE_COUNT;

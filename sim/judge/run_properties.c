@@ -14,8 +14,6 @@
 #include "sim/base/printable.h"
 #include "sim/judge/judge.h"
 
-#define QUOTE_BYTES 104u /* two quotes must fit into a verdict */
-
 enum role_phase { ROLE_UNUSED, ROLE_TAKEN, ROLE_VIOLATED, ROLE_REPORTED };
 
 struct role_holder {                       /* one for each role and program */
@@ -25,7 +23,7 @@ struct role_holder {                       /* one for each role and program */
 	uint32_t was_active;  /* it held the role and was not suspended, after the previous instant */
 	uint32_t has_claimed; /* it has printed `from` in the current instant */
 	uint32_t is_suspended;
-	char line[QUOTE_BYTES]; /* its last line with `from` */
+	char line[ROLE_QUOTE_BYTES]; /* its last line with `from` */
 };
 
 struct role_watch {
@@ -89,6 +87,9 @@ bool properties_name_program(const struct scenario *scenario, uint32_t program)
 	for (uint32_t i = 0; i < scenario->role_count; i++)
 		if (role_has_program(&scenario->roles[i], program))
 			return true;
+	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
+		if (role_has_program(&scenario->quorum_needs[i].role, program))
+			return true;
 	for (uint32_t i = 0; i < scenario->never_count; i++)
 		if (range_has_program(scenario->never[i].programs, program))
 			return true;
@@ -100,7 +101,7 @@ bool properties_name_program(const struct scenario *scenario, uint32_t program)
 
 /* ---- quotes ---- */
 
-static void copy_quote(char *quote, size_t size, const char *line)
+void copy_quote(char *quote, size_t size, const char *line)
 {
 	const size_t length = strlen(line), kept = length < size ? length : utf8_cut(line, length, size - 4);
 
@@ -116,9 +117,7 @@ static void append_time(char text[512], uint64_t ns)
 	say_seconds(text, ns / SCENARIO_MS);
 }
 
-/* app@1 on node 1 at 12.345 s: "became leader" */
-static void append_quote(char text[512], const struct judge *judge, uint32_t number, uint64_t time_ns,
-			 const char *line)
+void append_quote(char text[512], const struct judge *judge, uint32_t number, uint64_t time_ns, const char *line)
 {
 	const struct scenario_program *program = &judge->scenario->programs[number];
 
@@ -246,20 +245,27 @@ static void give_up_role(struct role_holder *holder)
 }
 
 /* In a line with both texts, as with "leader" and "no longer leader", the longer one counts. */
+enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role)
+{
+	const char *line = judge->seen->text;
+	const bool has_from = line_contains(line, role->from);
+
+	if (role->until && line_contains(line, role->until) &&
+	    (!has_from || strlen(role->until) >= strlen(role->from)))
+		return ROLE_ENDS;
+	return has_from ? ROLE_BEGINS : ROLE_STAYS;
+}
+
 static void match_role(const struct judge *judge, uint32_t number, uint32_t program)
 {
 	const struct exclusive_role *role = &judge->scenario->roles[number];
 	struct role_watch *watch = &properties_of(judge)->roles[number];
 	struct role_holder *holder = &holders_of(judge, number)[program];
-	const char *line = judge->seen->text;
-	const bool has_from = line_contains(line, role->from);
+	const enum role_change change = role_change_of_line(judge, role);
 
-	if (role->until && line_contains(line, role->until) &&
-	    (!has_from || strlen(role->until) >= strlen(role->from))) {
+	if (change == ROLE_ENDS)
 		give_up_role(holder);
-		return;
-	}
-	if (!has_from)
+	if (change != ROLE_BEGINS)
 		return;
 	if (watch->phase == ROLE_UNUSED)
 		watch->phase = ROLE_TAKEN;
@@ -267,7 +273,7 @@ static void match_role(const struct judge *judge, uint32_t number, uint32_t prog
 		holder->resumed_ns = 0;
 	holder->holds = holder->has_claimed = 1;
 	holder->claimed_ns = judge->seen->time_ns;
-	copy_quote(holder->line, sizeof holder->line, line);
+	copy_quote(holder->line, sizeof holder->line, judge->seen->text);
 }
 
 static void warn_of_unused_role(const struct judge *judge, const struct exclusive_role *role)
@@ -293,7 +299,7 @@ static bool matches(const struct line_pattern *pattern, const struct observation
 static void report_forbidden_line(const struct judge *judge, const struct line_pattern *pattern)
 {
 	struct verdict verdict;
-	char quote[4 * QUOTE_BYTES];
+	char quote[4 * ROLE_QUOTE_BYTES];
 
 	judge_expectation(judge, &verdict, EXPECTED_NEVER, pattern->at, judge->seen->node, NOBODY);
 	say(verdict.expected, "never: %s prints no line with \"%s\"",

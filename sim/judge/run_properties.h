@@ -14,4 +14,16 @@ void properties_run_end(const struct judge *judge);
 bool properties_watch_program(const struct scenario *scenario, uint32_t program);
 bool properties_name_program(const struct scenario *scenario, uint32_t program);
 
+/* ---- shared with needs_quorum.c ---- */
+
+#define ROLE_QUOTE_BYTES 104u /* two quotes must fit into a verdict */
+
+enum role_change { ROLE_STAYS, ROLE_BEGINS, ROLE_ENDS };
+
+/* What the observed line means for the program that has printed it. */
+enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role);
+void copy_quote(char *quote, size_t size, const char *line);
+/* app@1 on node 1 at 12.345 s: "became leader" */
+void append_quote(char text[512], const struct judge *judge, uint32_t number, uint64_t time_ns, const char *line);
+
 #endif

@@ -35,6 +35,7 @@ const char *warning_id(enum warning_kind warning)
 		[WARNING_OUT_OF_MEMORY] = "out-of-memory",
 		[WARNING_EMPTY_EXPECTATION] = "empty-expectation",
 		[WARNING_CANNOT_FAIL] = "cannot-fail",
+		[WARNING_CLIENT_RULE] = "client-rule",
 		[WARNING_UNDECIDED] = "undecided",
 		[WARNING_PROGRAM_NOT_STARTED] = "program-not-started",
 	};
@@ -42,7 +43,7 @@ const char *warning_id(enum warning_kind warning)
 	return ids[warning];
 }
 
-static bool has_tag(const struct scenario *scenario, const char *tag)
+bool scenario_has_tag(const struct scenario *scenario, const char *tag)
 {
 	for (uint32_t i = 0; i < scenario->tag_count; i++)
 		if (strcmp(scenario->tags[i], tag) == 0)
@@ -52,7 +53,7 @@ static bool has_tag(const struct scenario *scenario, const char *tag)
 
 bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning)
 {
-	return has_tag(scenario, warning_id(warning));
+	return scenario_has_tag(scenario, warning_id(warning));
 }
 
 /* Suppresses duplicates, which each round of a repeat would produce. */
@@ -103,7 +104,7 @@ bool hazard_is_expected(const struct scenario *scenario, const struct verdict *v
 	char tag[16];
 
 	(void)snprintf(tag, sizeof tag, "H%u", verdict->hazard);
-	if (has_tag(scenario, tag))
+	if (scenario_has_tag(scenario, tag))
 		return true;
 	/* A split brain is reported only once in a run, so any later step may be the one that expects it. */
 	for (uint32_t i = verdict->step; i < scenario->step_count; i++) {

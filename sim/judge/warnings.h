@@ -31,11 +31,13 @@ enum warning_kind {
 	WARNING_SHARED_DATA,
 	WARNING_OUT_OF_MEMORY,
 	WARNING_UNDECIDED,
+	WARNING_CLIENT_RULE,
 	WARNING_COUNT,
 };
 
 /* Stable: reports and `lint --ignore` use it. */
 const char *warning_id(enum warning_kind warning);
+bool scenario_has_tag(const struct scenario *scenario, const char *tag);
 /* Is its id among the scenario's tags? */
 bool warning_is_accepted(const struct scenario *scenario, enum warning_kind warning);
 

@@ -1,6 +1,9 @@
 #include "sim/machine/program_processes.h"
 
-#include <stddef.h>
+#include <dirent.h>
+#include <stdio.h>
+
+#include "sim/machine/turns.h"
 
 static bool is_alive(const struct shared_thread *thread)
 {
@@ -40,4 +43,39 @@ const struct shared_thread *program_next_process(const struct shared *shared, ui
 		    (!next || thread->pid < next->pid))
 			next = thread;
 	return next;
+}
+
+uint64_t program_spin_ns(const struct shared *shared, uint32_t program)
+{
+	uint64_t longest_ns = 0;
+
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
+		const struct shared_thread *thread = &shared->threads[i];
+		const uint64_t spin_ns =
+			thread->tight_loop_ns ? thread->tight_loop_ns : thread_spin_ns(shared, thread);
+
+		if (program_has_thread(thread, program) && spin_ns > longest_ns)
+			longest_ns = spin_ns;
+	}
+	return longest_ns;
+}
+
+uint32_t program_count_descriptors(const struct shared *shared, uint32_t program)
+{
+	const struct shared_thread *process = NULL;
+	uint32_t count = 0;
+
+	while ((process = program_next_process(shared, program, process))) {
+		const struct dirent *entry;
+		char path[64];
+		DIR *descriptors;
+
+		(void)snprintf(path, sizeof path, "/proc/%u/fd", process->host_pid);
+		descriptors = opendir(path);
+		while (descriptors && (entry = readdir(descriptors)))
+			count += entry->d_name[0] != '.';
+		if (descriptors)
+			closedir(descriptors);
+	}
+	return count;
 }

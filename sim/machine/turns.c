@@ -323,18 +323,33 @@ static void send_signal(struct engine *engine, pid_t pid, int number)
 	}
 }
 
+static bool can_be_signalled(const struct shared_thread *thread)
+{
+	const uint32_t state = atomic_load(&thread->state);
+
+	return state != THREAD_FREE && state != THREAD_PROCESS_EXITING && thread->host_pid;
+}
+
+/* One thread stands for each process: its main thread, or the first of the others once that has exited. */
+static bool stands_for_process(const struct shared *shared, const struct shared_thread *thread)
+{
+	if (!can_be_signalled(thread) || thread->tid == thread->pid)
+		return can_be_signalled(thread);
+	for (const struct shared_thread *other = shared->threads; other < shared->threads + shared->slots_used;
+	     other++)
+		if (other->host_pid == thread->host_pid && can_be_signalled(other) &&
+		    (other < thread || other->tid == other->pid))
+			return false;
+	return true;
+}
+
 static void signal_all(struct engine *engine, int number)
 {
 	struct shared *shared = turns_of(engine)->shared;
 
-	for (uint32_t i = 0; i < shared->slots_used; i++) {
-		const struct shared_thread *thread = &shared->threads[i];
-		uint32_t state = atomic_load(&thread->state);
-
-		if (state != THREAD_FREE && state != THREAD_PROCESS_EXITING && thread->tid == thread->pid &&
-		    thread->host_pid)
-			send_signal(engine, (pid_t)thread->host_pid, number);
-	}
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (stands_for_process(shared, &shared->threads[i]))
+			send_signal(engine, (pid_t)shared->threads[i].host_pid, number);
 }
 
 void turns_signal_group(struct engine *engine, pid_t leader, int number)
@@ -342,12 +357,9 @@ void turns_signal_group(struct engine *engine, pid_t leader, int number)
 	struct shared *shared = turns_of(engine)->shared;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
-		const struct shared_thread *thread = &shared->threads[i];
-		const uint32_t state = atomic_load(&thread->state);
-		const pid_t pid = (pid_t)thread->host_pid;
+		const pid_t pid = (pid_t)shared->threads[i].host_pid;
 
-		if (state != THREAD_FREE && state != THREAD_PROCESS_EXITING && thread->tid == thread->pid && pid &&
-		    pid != leader && getpgid(pid) == leader)
+		if (stands_for_process(shared, &shared->threads[i]) && pid != leader && getpgid(pid) == leader)
 			send_signal(engine, pid, number);
 	}
 	send_signal(engine, leader, number);
@@ -377,6 +389,14 @@ static void set_time(struct engine *engine, uint64_t time_ns)
 	move_clock(turns_of(engine)->shared, time_ns);
 }
 
+uint64_t thread_spin_ns(const struct shared *shared, const struct shared_thread *thread)
+{
+	const uint64_t node_ns =
+		node_time_ns(&shared->boots[thread->node % SHARED_NODES], atomic_load(&shared->now_ns));
+
+	return thread->spin && node_ns <= thread->spin_until_ns ? node_ns - thread->spin_since_ns : 0;
+}
+
 struct process_spin turns_process_spin(const struct engine *engine, pid_t pid)
 {
 	const struct shared *shared = turns_of(engine)->shared;
@@ -384,11 +404,9 @@ struct process_spin turns_process_spin(const struct engine *engine, pid_t pid)
 
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		const struct shared_thread *thread = &shared->threads[i];
-		const uint64_t node_ns = node_time_ns(&shared->boots[thread->node % SHARED_NODES], now_ns(engine));
-		const uint64_t duration_ns = node_ns - thread->spin_since_ns;
+		const uint64_t duration_ns = thread_spin_ns(shared, thread);
 
-		if (belongs_to(thread, pid) && thread->spin && node_ns <= thread->spin_until_ns &&
-		    duration_ns > longest.duration_ns)
+		if (belongs_to(thread, pid) && duration_ns > longest.duration_ns)
 			longest = (struct process_spin){duration_ns, thread->spin == SPIN_ON_INPUT};
 	}
 	return longest;

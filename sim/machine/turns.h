@@ -27,6 +27,8 @@ struct process_spin {
 	uint64_t duration_ns; /* for which a thread has not blocked of its own accord; 0: none spins */
 	bool has_input; /* it polls a ready descriptor without reading it, as corosync does under flow control */
 };
+struct shared_thread;
+uint64_t thread_spin_ns(const struct shared *shared, const struct shared_thread *thread);
 struct process_spin turns_process_spin(const struct engine *engine, pid_t pid);
 /* Signals a process, and the others in the process group that it leads. */
 void turns_signal_group(struct engine *engine, pid_t leader, int number);

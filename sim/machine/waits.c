@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/machine/program_processes.h"
 #include "sim/machine/stalls.h"
 
 #define THREADS_SHOWN 3u
@@ -43,6 +44,8 @@ static void print_wait(const struct shared *shared, const struct shared_thread *
 		(void)fputs("is frozen", to);
 	else if (atomic_load(&thread->stop) == STOP_STOPPED)
 		(void)fputs("is stopped", to);
+	else if (thread->tight_loop_ns)
+		(void)fputs("loops without a system call, since it was", to);
 	else if (thread->spin && thread->spin_until_ns == thread->until_ns)
 		(void)fputs("loops without blocking, now", to);
 	else
@@ -52,27 +55,27 @@ static void print_wait(const struct shared *shared, const struct shared_thread *
 		print_descriptor(thread, to);
 }
 
-static bool is_blocked_in(const struct shared_thread *thread, pid_t pid)
+static bool is_blocked_in(const struct shared_thread *thread, uint32_t program)
 {
 	return atomic_load(&thread->state) == THREAD_BLOCKED && thread->host_pid &&
-	       ((pid_t)thread->host_pid == pid || getpgid((pid_t)thread->host_pid) == pid);
+	       program_has_thread(thread, program);
 }
 
-char *describe_waits(const struct shared *shared, pid_t pid)
+char *describe_waits(const struct shared *shared, uint32_t program)
 {
 	struct text_stream text;
 	FILE *to = text_open(&text);
 	uint32_t below = UINT32_MAX, count = 0;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++)
-		count += is_blocked_in(&shared->threads[i], pid);
+		count += is_blocked_in(&shared->threads[i], program);
 	for (uint32_t shown = 0; shown < count && shown < THREADS_SHOWN; shown++) {
 		const struct shared_thread *newest = NULL;
 
 		for (const struct shared_thread *thread = shared->threads;
 		     thread < shared->threads + shared->slots_used; thread++)
 			if (thread->tid < below && (!newest || thread->tid > newest->tid) &&
-			    is_blocked_in(thread, pid))
+			    is_blocked_in(thread, program))
 				newest = thread;
 		if (!newest)
 			break;

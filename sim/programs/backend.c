@@ -216,7 +216,10 @@ void backend_signal_programs(struct backend *backend, int number)
 	if (!spares_layers)
 		backend->engine->ops->signal_all(backend->engine, number);
 	for (uint32_t i = 0; spares_layers && i < backend->scenario->program_count; i++)
-		signal_program(backend, i, number);
+		if (backend->scenario->programs[i].grace_ns) /* all its processes have to exit */
+			backend_signal_processes(&backend->programs[i], number);
+		else
+			signal_program(backend, i, number);
 	for (uint32_t i = 0; number == SIGKILL && i < backend->scenario->program_count; i++)
 		backend_end_lingering(&backend->programs[i]); /* the preload engine may not have reached them */
 }
@@ -243,7 +246,8 @@ void backend_send(struct backend *backend, const struct outgoing *outgoing)
 	case OUT_END:
 		backend_warn_of_missed_faults(backend, true);
 		backend_signal_programs(backend, SIGTERM);
-		backend->kill_ns = engine_now_ns(backend->engine) + KILL_DELAY_NS;
+		backend->kill_ns =
+			engine_now_ns(backend->engine) + (backend->clients ? CLIENT_STOP_NS : KILL_DELAY_NS);
 		break;
 	default:
 		break;
@@ -256,6 +260,7 @@ static void observe_world(void *ctx, const struct world_view *view, const struct
 	const struct step *step = NULL;
 
 	backend->view = *view;
+	client_monitor_observe(backend->clients, observation);
 	if (observation->kind == OBSERVE_STEP_BEGIN && observation->step < backend->scenario->step_count) {
 		step = &backend->scenario->steps[observation->step];
 		node_files_on_step(step);
@@ -401,6 +406,7 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 			.backend = backend, .process = NO_PROCESS, .node = scenario->programs[i].node};
 	if (prepare_instrumentation(backend, why, why_size) && open_engine(backend, why, why_size) &&
 	    backend_open_faults(backend, why, why_size) && limit_memory(backend) &&
+	    client_monitor_open(backend, why, why_size) &&
 	    open_layer(backend, scenario->daemons ? &real_corosync_layer : &simulated_corosync_layer, why,
 		       why_size) &&
 	    (!scenario->pacemaker || open_layer(backend, &pacemaker_layer, why, why_size)))
@@ -438,6 +444,7 @@ void backend_close(struct backend *backend)
 		power_off(backend, i);
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		backend->layers[i]->close(backend);
+	client_monitor_close(backend->clients);
 	network_close(backend->network);
 	memory_limit_close(backend->memory);
 	disks_close(backend->disks);

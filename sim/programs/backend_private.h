@@ -6,6 +6,7 @@
 #include "sim/machine/node_network.h"
 #include "sim/machine/process.h"
 #include "sim/programs/backend.h"
+#include "sim/programs/client_monitor.h"
 #include "sim/programs/instrumented/sanitizer_logs.h"
 #include "sim/world/participant.h"
 
@@ -67,6 +68,7 @@ struct backend {
 	struct backend_program *programs;
 	struct sanitizer_logs *sanitizers;
 	struct counter_reader *counters;
+	struct client_monitor *clients; /* NULL: no program has `client_rules` */
 
 	const struct layer_ops *layers[2]; /* corosync, then Pacemaker if the scenario has it */
 	uint32_t layer_count;

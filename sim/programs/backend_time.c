@@ -93,6 +93,7 @@ static bool collect(struct backend *backend)
 	sanitizer_logs_collect(backend->sanitizers); /* a report precedes the exit that it causes */
 	backend_warn_of_refusals(backend);
 	found = backend_warn_of_memory(backend);
+	found |= client_monitor_collect(backend->clients); /* so does a crash */
 	found |= backend_collect_programs(backend, has_activity);
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		if (backend->layers[i]->collect)
@@ -123,6 +124,7 @@ static bool fire_due_event(struct backend *backend, uint64_t limit_ns)
 	if (!backend->kill_ns || backend->kill_ns > now_ns)
 		return backend->engine->ops->fire_timeout(backend->engine, limit_ns);
 	backend->kill_ns = 0;
+	client_monitor_report_survivors(backend->clients);
 	backend_signal_programs(backend, SIGKILL);
 	return true;
 }
@@ -192,6 +194,7 @@ static bool advance_idle(struct backend *backend, uint64_t until_ns)
 		disks_write_back(backend->disks);
 		until_ns = earlier(until_ns, disks_next_ns(backend->disks));
 	}
+	until_ns = earlier(until_ns, client_monitor_limit_ns(backend->clients));
 	fire_due_event(backend, earlier(next_outside_event_ns(backend), until_ns));
 	return true;
 }

@@ -126,7 +126,7 @@ bool backend_report_overdue(struct backend *backend)
 		program->overdue_ns = 0;
 		if (!program->process.pid)
 			continue;
-		line = describe_waits(turns_shared_state(backend->engine), program->process.pid);
+		line = describe_waits(turns_shared_state(backend->engine), i);
 		if (*line)
 			backend_emit_log(program, LOG_WAITS, line);
 		found |= *line != '\0';

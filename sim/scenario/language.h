@@ -32,6 +32,7 @@ VOCABULARY(words_scenario, "the scenario",
 	{"pacemaker", WORD_OTHER, OPTIONAL},
 	{"always", WORD_OTHER, OPTIONAL},
 	{"exclusive", WORD_OTHER, OPTIONAL},
+	{"needs_quorum", WORD_OTHER, OPTIONAL},
 	{"never", WORD_OTHER, OPTIONAL},
 	{"sometimes", WORD_OTHER, OPTIONAL},
 	{"steps", WORD_OTHER, REQUIRED});
@@ -301,7 +302,8 @@ VOCABULARY(words_program, "a program",
 	{"folder", WORD_TEXT, OPTIONAL},
 	{"user", WORD_TEXT, OPTIONAL},
 	{"boot", WORD_BOOL, OPTIONAL},
-	{"ready_after", WORD_DURATION, OPTIONAL});
+	{"ready_after", WORD_DURATION, OPTIONAL},
+	{"client_rules", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_run, "run",
 	{"node", WORD_OTHER, REQUIRED},
 	{"command", WORD_OTHER, REQUIRED},
@@ -370,6 +372,11 @@ VOCABULARY(words_exclusive, "exclusive",
 	{"program", WORD_OTHER, REQUIRED},
 	{"from", WORD_TEXT, REQUIRED},
 	{"until", WORD_TEXT, OPTIONAL});
+VOCABULARY(words_needs_quorum, "needs_quorum",
+	{"program", WORD_OTHER, REQUIRED},
+	{"from", WORD_TEXT, REQUIRED},
+	{"until", WORD_TEXT, OPTIONAL},
+	{"within", WORD_DURATION, REQUIRED});
 VOCABULARY(words_never, "never",
 	{"output", WORD_OTHER, REQUIRED});
 VOCABULARY(words_sometimes, "sometimes",
@@ -716,6 +723,7 @@ static const struct alias aliases[] = {
 	{"expect", &words_expect}, \
 	{"always", &words_always}, \
 	{"exclusive", &words_exclusive}, \
+	{"needs_quorum", &words_needs_quorum}, \
 	{"never", &words_never}, \
 	{"sometimes", &words_sometimes}, \
 	{"info", &words_info}, \

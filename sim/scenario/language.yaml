@@ -341,6 +341,12 @@ mappings:
           A role, such as leader, that at most one instance of a program may hold at a time, see
           .Sx PROPERTIES .
         default: none
+      needs_quorum:
+        value: "needs_quorum | [needs_quorum] 1..64"
+        label: mapping, or list of mappings
+        description: A role that a program must give up when its node has lost quorum or its corosync.
+        examples: [{program: agent, from: serving, until: suspended, within: 5s}]
+        default: none
       never:
         value: never
         description: Lines that programs must not print at any time.
@@ -2097,6 +2103,13 @@ mappings:
         description: A program that starts at boot is ready when it exits, or when it has run this long. The step waits for that, and so does the node's Pacemaker.
         examples: [2s]
         default: 30s with Pacemaker, otherwise 0s
+      client_rules:
+        value: boolean | duration
+        read: other
+        label: bool or duration
+        description: Check the program against the rules of `votesim probe`. It may take 60s to recover from a fault, or the time given.
+        examples: [true, 5m]
+        default: "false"
 
   run:
     title: run
@@ -2493,6 +2506,32 @@ mappings:
         description: It gives up the role when it prints a line with this text, exits, or its node loses power.
         examples: [stepped down]
         default: none
+
+  needs_quorum:
+    title: needs_quorum
+    description: A role that only an instance on a quorate node may hold. A paused corosync has lost nothing, and the time does not run while an instance is suspended or frozen.
+    keys:
+      program:
+        value: "text | [text] 1.."
+        label: name or list of names
+        required: true
+        description: The programs whose instances take the role.
+        examples: [agent]
+      from:
+        value: text
+        required: true
+        description: An instance takes the role when it prints a line with this text.
+        examples: [serving]
+      until:
+        value: text
+        description: It gives up the role when it prints a line with this text, exits, or its node loses power.
+        examples: [suspended]
+        default: none
+      within:
+        value: duration
+        required: true
+        description: How long after the loss of quorum or of corosync an instance may still hold or take the role.
+        examples: [5s]
 
   never:
     title: never

@@ -34,6 +34,7 @@ struct scenario_program {
 	bool boots;                   /* it also starts whenever its node boots */
 	bool has_ready_after;
 	uint64_t ready_after_ns; /* from its start at boot until it counts as ready, unless it exits earlier */
+	uint64_t grace_ns;       /* of `client_rules`: how long it may take to recover; 0: the rules do not apply */
 };
 
 /* One program, or all instances of one: these have consecutive indexes. */
@@ -53,6 +54,9 @@ static inline const char *range_name(const struct scenario_program *programs, st
 }
 
 #define READY_AFTER_NS 30000000000ull /* the default in a scenario with Pacemaker; without, it is 0 */
+
+#define CLIENT_GRACE_NS 60000000000ull /* with `client_rules: true` */
+#define CLIENT_STOP_NS 90000000000ull  /* from SIGTERM until such a program counts as stuck; systemd's default */
 
 struct required_package {
 	const char *name;

@@ -19,6 +19,12 @@ static inline bool program_fault_is_possible(enum verb call, int error)
 /* When corosync 3.1 returns a documented error from this call; NULL if it never does. */
 const char *program_fault_cause(enum verb call, int error);
 
+/* Whether this result of a call is an error, and not an answer such as "there is no such node". */
+static inline bool is_call_failure(int result)
+{
+	return result != VQ_OK && result != VQ_ERR_EXIST && result != VQ_ERR_NOT_EXIST;
+}
+
 /* Whether no client of the scenario's own steps can get this fault. */
 static inline bool fault_is_only_for_programs(const struct step *fault)
 {

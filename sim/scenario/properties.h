@@ -22,6 +22,11 @@ static inline bool role_has_program(const struct exclusive_role *role, uint32_t 
 	return false;
 }
 
+struct quorum_need { /* an entry of `needs_quorum` */
+	struct exclusive_role role;
+	uint64_t within_ns;
+};
+
 struct line_pattern { /* matches a line of any of the programs */
 	struct position at;
 	struct program_range programs;

@@ -99,6 +99,22 @@ static void read_boot(struct reader *reader, const struct fields *fields, struct
 	program->ready_after_ns = ready_after->number;
 }
 
+static uint64_t read_grace(struct reader *reader, const struct field *client_rules)
+{
+	const struct tree *tree = client_rules ? client_rules->tree : NULL;
+	uint64_t grace_ns;
+
+	if (tree == NULL)
+		return 0;
+	if (tree->kind == TREE_MAP || tree->kind == TREE_LIST || *tree->text < '0' || *tree->text > '9')
+		return read_bool(reader, tree, "client_rules") ? CLIENT_GRACE_NS : 0;
+	grace_ns = read_duration(reader, tree, "client_rules");
+	if (!grace_ns)
+		mistake(&reader->reading, tree->at,
+			"client_rules: no program recovers in no time: write true, or 5s");
+	return grace_ns;
+}
+
 static void reject_taken_name(struct reader *reader, const struct scenario_program *added)
 {
 	for (const struct scenario_program *other = reader->scenario->programs; other < added; other++)
@@ -144,6 +160,7 @@ static void read_program(struct reader *reader, const struct tree *name, const s
 		program.directory = field(&fields, "folder")->text;
 	program.user = read_user(reader, field(&fields, "user"));
 	read_boot(reader, &fields, &program);
+	program.grace_ns = read_grace(reader, field(&fields, "client_rules"));
 	nodes = field(&fields, "node")->tree;
 	if (names_several_nodes(reader, nodes)) {
 		add_instances(reader, &program, nodes);

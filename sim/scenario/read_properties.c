@@ -11,6 +11,7 @@
 #define ROLES_MAX 64u
 #define LINE_PATTERNS_MAX 1000u
 #define EXCLUSIVE_EXAMPLE "{program: app, from: became leader, until: stepped down}"
+#define NEEDS_QUORUM_EXAMPLE "{program: app, from: serving, until: suspended, within: 5s}"
 
 /* A single value counts as a list of one. */
 static uint32_t count_items(const struct tree *tree)
@@ -32,18 +33,14 @@ static const char *read_substring(struct reader *reader, const struct tree *tree
 	return text;
 }
 
-/* ---- exclusive ---- */
+/* ---- exclusive, needs_quorum ---- */
 
-static void read_role(struct reader *reader, const struct tree *tree, struct exclusive_role *role)
+static void read_role(struct reader *reader, const struct tree *tree, const struct fields *fields,
+		      struct exclusive_role *role)
 {
+	const struct tree *programs = field(fields, "program")->tree;
 	struct program_range *ranges;
-	const struct tree *programs;
-	struct fields fields;
 
-	if (tree->kind != TREE_MAP)
-		expected(reader, tree, "exclusive", "a mapping such as " EXCLUSIVE_EXAMPLE);
-	fields_read(reader, &words_exclusive, tree, &fields);
-	programs = field(&fields, "program")->tree;
 	if (count_items(programs) == 0)
 		mistake(&reader->reading, programs->at, "program: the list is empty");
 	ranges = take(&reader->reading, count_items(programs), sizeof(*ranges));
@@ -52,31 +49,65 @@ static void read_role(struct reader *reader, const struct tree *tree, struct exc
 		ranges[i] = find_programs(reader, item_at(programs, i));
 	}
 	*role = (struct exclusive_role){.at = tree->at, .range_count = count_items(programs), .ranges = ranges};
-	role->from = read_substring(reader, field(&fields, "from")->tree, "from");
-	if (field(&fields, "until") == NULL)
+	role->from = read_substring(reader, field(fields, "from")->tree, "from");
+	if (field(fields, "until") == NULL)
 		return;
-	role->until = read_substring(reader, field(&fields, "until")->tree, "until");
+	role->until = read_substring(reader, field(fields, "until")->tree, "until");
 	if (strcmp(role->from, role->until) == 0)
-		mistake(&reader->reading, field(&fields, "until")->tree->at,
+		mistake(&reader->reading, field(fields, "until")->tree->at,
 			"until: it is the same as 'from': write a part of the line with which a program gives up the "
 			"role");
 }
 
-static void read_exclusive(struct reader *reader, const struct tree *tree)
+/* `tree` is a mapping, or a list of them. */
+static uint32_t count_roles(struct reader *reader, const struct tree *tree, const char *key, const char *example)
 {
 	const uint32_t count = count_items(tree);
-	struct exclusive_role *roles;
 
 	if (count == 0)
-		mistake(&reader->reading, tree->at, "exclusive: the list is empty: write " EXCLUSIVE_EXAMPLE);
+		mistake(&reader->reading, tree->at, "%s: the list is empty: write %s", key, example);
 	if (count > ROLES_MAX)
-		mistake(&reader->reading, tree->at, "exclusive: too many roles (%u): the limit is %u", count,
+		mistake(&reader->reading, tree->at, "%s: too many roles (%u): the limit is %u", key, count,
 			ROLES_MAX);
-	roles = take(&reader->reading, count, sizeof(*roles));
 	for (uint32_t i = 0; i < count; i++)
-		read_role(reader, item_at(tree, i), &roles[i]);
+		if (item_at(tree, i)->kind != TREE_MAP)
+			expected(reader, item_at(tree, i), key,
+				 take_format(&reader->reading, "a mapping such as %s", example));
+	return count;
+}
+
+static void read_exclusive(struct reader *reader, const struct tree *tree)
+{
+	const uint32_t count = count_roles(reader, tree, "exclusive", EXCLUSIVE_EXAMPLE);
+	struct exclusive_role *roles = take(&reader->reading, count, sizeof(*roles));
+	struct fields fields;
+
+	for (uint32_t i = 0; i < count; i++) {
+		fields_read(reader, &words_exclusive, item_at(tree, i), &fields);
+		read_role(reader, item_at(tree, i), &fields, &roles[i]);
+	}
 	reader->scenario->role_count = count;
 	reader->scenario->roles = roles;
+}
+
+static void read_needs_quorum(struct reader *reader, const struct tree *tree)
+{
+	const uint32_t count = count_roles(reader, tree, "needs_quorum", NEEDS_QUORUM_EXAMPLE);
+	struct quorum_need *needs = take(&reader->reading, count, sizeof(*needs));
+	struct fields fields;
+
+	for (uint32_t i = 0; i < count; i++) {
+		fields_read(reader, &words_needs_quorum, item_at(tree, i), &fields);
+		read_role(reader, item_at(tree, i), &fields, &needs[i].role);
+		needs[i].within_ns = field(&fields, "within")->number;
+		for (uint32_t k = 0; k < reader->scenario->program_count; k++)
+			if (role_has_program(&needs[i].role, k) && reader->scenario->programs[k].node == SERVER_INDEX)
+				mistake(&reader->reading, field(&fields, "program")->tree->at,
+					"program: '%s' runs on qnetd, which has no quorum: name a program of a node",
+					reader->scenario->programs[k].name);
+	}
+	reader->scenario->quorum_need_count = count;
+	reader->scenario->quorum_needs = needs;
 }
 
 /* ---- never ---- */

@@ -177,6 +177,7 @@ struct scenario_client {
 	KEY(AWAY, away, LIST(away_count, away), EVENTS, RESOURCE, OTHER, IGNORES, AT_END) \
 	KEY(SPLIT_BRAIN, split_brain, ONE(has_split_brain, split_brain_at), MOMENT, CLUSTER, QUORUM, WAITS, AT_END) \
 	PROPERTY(exclusive, scenario->role_count, EACH_RUN) \
+	PROPERTY(needs_quorum, scenario->quorum_need_count, EACH_RUN) \
 	PROPERTY(never, scenario->never_count, EACH_RUN) \
 	PROPERTY(sometimes, scenario_sometimes(scenario) ? scenario_sometimes(scenario)->count : 0, SOME_RUN)
 /* clang-format on */
@@ -614,8 +615,14 @@ enum daemon_feature { /* of a build of corosync */
 		      DAEMON_HAS_QNETD = 4, /* corosync-qdevice and corosync-qnetd are installed */
 };
 
+struct generated_scenario { /* by a command that runs it at once */
+	const char *text;
+	const char *command; /* that writes its file; NULL: this one does */
+};
+
 struct scenario {
-	const char *path; /* as given on the command line */
+	const char *path;                           /* as given on the command line */
+	const struct generated_scenario *generated; /* NULL: it was read from that file */
 	const char *name;
 	const char *description;
 	const char *variant; /* "two_node=1 nodes=3": this run's matrix values; "" without a matrix */
@@ -666,6 +673,8 @@ struct scenario {
 	uint32_t role_count, never_count;
 	const struct exclusive_role *roles; /* `exclusive` */
 	const struct line_pattern *never;
+	uint32_t quorum_need_count;
+	const struct quorum_need *quorum_needs;
 	/* The real corosync that runs on each node: a program by its name or path; NULL: votesim's own. No file says so. */
 	const char *daemons;
 	uint32_t daemon_features; /* mask of enum daemon_feature */
@@ -723,6 +732,13 @@ static inline uint32_t scenario_property_count(const struct scenario *scenario, 
 static inline bool scenario_has_properties(const struct scenario *scenario)
 {
 	return scenario_property_count(scenario, SCOPE_ANY) > 0;
+}
+static inline bool scenario_has_client_rules(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		if (scenario->programs[i].grace_ns)
+			return true;
+	return false;
 }
 /* Is getinfo sampled for `sometimes`? */
 static inline bool sometimes_has_info(const struct sometimes *sometimes)

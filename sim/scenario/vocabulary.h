@@ -53,7 +53,8 @@ extern const struct vocabulary words_scenario, words_cluster, words_node, words_
 	words_expect, words_always, words_info, words_reply, words_nodelist_callback, words_quorum_callback,
 	words_expected_votes_callback, words_extra_info_callback, words_ring, words_outcome, words_workload,
 	words_disk, words_clock, words_overrides;
-extern const struct vocabulary words_outage, words_isolate, words_partition, words_qdevice_stop, words_ipc;
+extern const struct vocabulary words_outage, words_isolate, words_partition, words_qdevice_stop, words_ipc,
+	words_needs_quorum;
 
 /* The keys of a step: verbs and what modifies them. */
 extern const struct vocabulary words_step;

@@ -94,6 +94,10 @@ static void write_program(struct yaml *yaml, const struct scenario *scenario, co
 		yaml_bool(yaml, "boot", true);
 	if (program->has_ready_after)
 		yaml_duration(yaml, "ready_after", program->ready_after_ns);
+	if (program->grace_ns == CLIENT_GRACE_NS)
+		yaml_bool(yaml, "client_rules", true);
+	else if (program->grace_ns)
+		yaml_duration(yaml, "client_rules", program->grace_ns);
 	yaml_close(yaml, '}');
 	fputc('\n', yaml->to);
 }
@@ -345,6 +349,8 @@ void dump_programs(struct json *json, const struct scenario *scenario)
 				json_bool(json, "boot", true);
 			if (program->has_ready_after)
 				json_number(json, "ready_after_ns", program->ready_after_ns);
+			if (program->grace_ns)
+				json_number(json, "grace_ns", program->grace_ns);
 			json_close(json, '}');
 		}
 		json_close(json, ']');

@@ -48,6 +48,22 @@ static void write_exclusive(struct yaml *yaml, const struct scenario *scenario)
 	close_line(yaml, ']');
 }
 
+static void write_needs_quorum(struct yaml *yaml, const struct scenario *scenario)
+{
+	const bool is_list = scenario->quorum_need_count > 1;
+
+	open_line(yaml, "needs_quorum", is_list ? '[' : '{');
+	for (uint32_t i = 0; i < scenario->quorum_need_count; i++) {
+		if (is_list)
+			yaml_open(yaml, NULL, '{');
+		write_role(yaml, scenario, &scenario->quorum_needs[i].role);
+		yaml_duration(yaml, "within", scenario->quorum_needs[i].within_ns);
+		if (is_list)
+			yaml_close(yaml, '}');
+	}
+	close_line(yaml, is_list ? ']' : '}');
+}
+
 /* Two keys can name the same programs, as `app` and `app@1` do on one node, and a mapping must not repeat a key. */
 static bool has_same_key(const struct line_pattern *one, const struct line_pattern *other)
 {
@@ -94,6 +110,8 @@ void write_properties(struct yaml *yaml, const struct scenario *scenario)
 {
 	if (scenario->role_count)
 		write_exclusive(yaml, scenario);
+	if (scenario->quorum_need_count)
+		write_needs_quorum(yaml, scenario);
 	if (scenario->never_count) {
 		open_line(yaml, "never", '{');
 		write_line_patterns(yaml, scenario, scenario->never, scenario->never_count);
@@ -119,7 +137,8 @@ void dump_line_pattern(struct json *json, const struct line_pattern *pattern)
 	json_text(json, "text", pattern->text);
 }
 
-static void dump_role(struct json *json, const struct exclusive_role *role)
+/* `within_ns` may be NULL. */
+static void dump_role(struct json *json, const struct exclusive_role *role, const uint64_t *within_ns)
 {
 	json_open(json, NULL, '{');
 	json_open(json, "programs", '[');
@@ -128,6 +147,8 @@ static void dump_role(struct json *json, const struct exclusive_role *role)
 	json_close(json, ']');
 	json_text(json, "from", role->from);
 	json_text(json, "until", role->until);
+	if (within_ns)
+		json_number(json, "within_ns", *within_ns);
 	json_close(json, '}');
 }
 
@@ -136,7 +157,13 @@ void dump_program_properties(struct json *json, const struct scenario *scenario)
 	if (scenario->role_count) {
 		json_open(json, "exclusive", '[');
 		for (uint32_t i = 0; i < scenario->role_count; i++)
-			dump_role(json, &scenario->roles[i]);
+			dump_role(json, &scenario->roles[i], NULL);
+		json_close(json, ']');
+	}
+	if (scenario->quorum_need_count) {
+		json_open(json, "needs_quorum", '[');
+		for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
+			dump_role(json, &scenario->quorum_needs[i].role, &scenario->quorum_needs[i].within_ns);
 		json_close(json, ']');
 	}
 	if (!scenario->never_count)

@@ -612,6 +612,8 @@ const char *scenario_write(const struct scenario *scenario, const struct write_n
 	     scenario_has_build_settings(scenario)) &&
 	    realpath(scenario->conf->path, conf_path))
 		writing.conf_path = conf_path;
+	if (notes && notes->conf_path)
+		writing.conf_path = notes->conf_path;
 	if (notes)
 		put_comment(notes->head, "", to);
 	write_head(&writing);

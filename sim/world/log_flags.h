@@ -18,6 +18,13 @@ enum log_flag {
 	LOG_LINGERS = 128,   /* precedes the exit of its first process if others remain */
 	LOG_LAST_EXIT = 256, /* the last of those has exited */
 	LOG_MUTE = 512,      /* it lives, but has closed its output */
+	/* From the monitor of `client_rules`. */
+	LOG_REFUSED = 1024,     /* its first attempt to connect has found no corosync */
+	LOG_DESCRIPTORS = 2048, /* it has connected; the text begins with the number of its descriptors */
+	LOG_CRASH = 4096, /* the text begins with the signal's number, and ends with the process's name in quotes */
+	LOG_SPIN = 8192,
+	LOG_HOT_RETRY = 16384,
+	LOG_STUCK = 32768,
 };
 
 #define LOG_OF_INSTANCE (~(LOG_LINGERS - 1u)) /* a mask of those */

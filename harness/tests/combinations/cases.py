@@ -66,7 +66,7 @@ class Case:
     @property
     def needs_nodes(self) -> bool:
         """It starts virtual nodes, which `make test` cannot rely on."""
-        return self.backend == REAL or self.form in ("exec", "doctor") or self.has("cib") or bool({"cib", "programs"} & set(self.given.options))
+        return self.backend == REAL or self.form in ("exec", "probe", "doctor") or self.has("cib") or bool({"cib", "programs"} & set(self.given.options))
 
     @property
     def options_key(self) -> str:

@@ -21,6 +21,17 @@ keys:
       with: {programs: {p: {node: [1, 2], run: echo leader; sleep 9}}}
       steps: [run: p, {wait: 1s, expect: {exit: {p: running}}}]
       value: {program: p, from: leader, until: follower}
+    needs_quorum:
+      needs: programs
+      with: {programs: {p: {node: 1, run: echo serving; sleep 999}}}
+      steps: [run: p, stop: 1, {wait: 9s, expect: {exit: {p: running}}}]
+      value: {program: p, from: serving, within: 5s}
+  program:
+    client_rules:
+      needs: programs
+      with: {programs: {p: {node: 1, run: trap "" TERM; sleep 9999}}, tags: [cannot-fail]}
+      steps: [run: p, {wait: 1s, expect: {exit: {p: running}}}]
+      value: true
   never:
     output: {<<: *two_instances, value: {p: [leader]}}
   expect:
@@ -125,6 +136,10 @@ warnings:
   program-killed: {needs: programs, with: {programs: {p: {node: 1, run: kill -9 $$}}}, steps: [run: p, wait: 1s]}
   program-running: {needs: programs, with: {programs: {p: {node: 1, run: sleep 60}}}, steps: [run: p, wait: 1s]}
   program-not-started: {needs: programs, with: {programs: {p: {node: 1, run: "true"}}}}
+  client-rule:
+    needs: programs
+    with: {programs: {p: {node: 1, run: trap "" TERM; sleep 9999, client_rules: true}}, tags: [unlikely-error, cannot-fail]}
+    steps: [run: p, wait: 1s]
   refused-syscall: {needs: programs, steps: [{run: {node: 1, command: [perl, -e, syscall 999]}, expect: {exit: 0}}]}
   shared-data: {needs: programs, steps: [{run: {node: 1, command: echo x > data}, expect: {exit: 0}}, crash: {node: 1, unsynced: lost}]}
   out-of-memory:

@@ -61,6 +61,7 @@ FILES = {
     "two-node.conf": conf(2, "two_node: 1\n"),
     "cib.xml": CIB,
     "durations.txt": "r start 2\n",
+    "crashes.py": "import ctypes as c, os\nc.CDLL('libvotequorum.so.8').votequorum_initialize(c.byref(c.c_uint64()), None)\nos.abort()\n",
     "empty.log": "",
     "shared/file": "",
 }
@@ -94,6 +95,8 @@ INPUTS = {
     "replay": [given("passing", "pass.yaml", 0, command="end"), given("failing", "fail.yaml", 0, command="end")],
     "shrink": [given("passing", "pass.yaml", 1), given("failing", "fail.yaml", 0)],
     "exec": [given("passing", "pass.yaml", 0, ("true",), node="1"), given("failing", "fail.yaml", 1, ("true",), node="1")],
+    # A client that crashes at once gets a single scenario, which keeps this short.
+    "probe": [given("failing", "", 1, ("/usr/bin/python3", "-S", "crashes.py")), given("invalid", "", 2, ("true",))],
     "explore": [given("passing", "three.conf", 0, depth="1"), given("failing", "tie.yaml", 1, depth="2")],
     "explore --cib": [given("passing", "two-node.conf", 0, cib="cib.xml", depth="1", seeds="1"),
                       given("failing", "pass.conf", 1, cib="cib.xml", depth="1", seeds="1")],

@@ -2,7 +2,7 @@ name: votesim
 description: Runs votesim scenarios on the built-in core and on corosync's own votequorum, and publishes annotations, a summary and reports.
 inputs:
   scenarios:
-    description: Files and directories to run. If it is empty, votesim is only installed, for the steps that follow.
+    description: Files and directories to run. If it and `probe` are empty, votesim is only installed, for the steps that follow.
     default: scenarios
   options:
     description: More options of `votesim run`, for both cores.
@@ -19,6 +19,9 @@ inputs:
   programs:
     description: Whether votesim gets virtual nodes, and runs the scenarios' programs. A container must be privileged for that.
     default: "false"
+  probe:
+    description: Arguments of `votesim probe`, such as "-- ./mydaemon --foreground". It needs `programs`.
+    default: ""
   packages:
     description: Debian packages to install first.
     default: ""
@@ -75,10 +78,11 @@ runs:
         bash "$GITHUB_ACTION_PATH/steps.sh" environment >> "$GITHUB_ENV"
     - name: run the scenarios
       id: run
-      if: inputs.scenarios != ''
+      if: inputs.scenarios != '' || inputs.probe != ''
       shell: bash
       env:
         VOTESIM_CI_SCENARIOS: ${{ inputs.scenarios }}
+        VOTESIM_CI_PROBE: ${{ inputs.probe }}
         VOTESIM_CI_OPTIONS: ${{ inputs.options }}
         VOTESIM_CI_STRICT: ${{ inputs.strict }}
         VOTESIM_CI_COVERAGE_MIN: ${{ inputs.coverage-min }}

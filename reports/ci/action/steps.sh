@@ -23,6 +23,7 @@ boolean() {
 strict=$(boolean VOTESIM_CI_STRICT true)
 real_core=$(boolean VOTESIM_CI_REAL_CORE true)
 programs=$(boolean VOTESIM_CI_PROGRAMS false)
+[ -z "${VOTESIM_CI_PROBE:-}" ] || [ "$programs" = true ] || fail "probe needs virtual nodes: set programs (VOTESIM_CI_PROGRAMS) to true"
 
 checkout() {
 	cd "$(dirname "$0")/../../.."
@@ -79,15 +80,16 @@ environment() {
 	echo "PYTHONPATH=$VOTESIM_PREFIX/lib/python3/dist-packages${PYTHONPATH:+:$PYTHONPATH}"
 }
 
-# usage: run_on DIRECTORY TITLE OPTION...
+# usage: run_on DIRECTORY TITLE COMMAND ARGUMENT...
 run_on() {
-	local to=$results/$1 core=${1%-core} title=$2 result=0 format=(--gitlab "$results/$1/code-quality.json")
+	local to=$results/$1 core=${1%-core} title=$2 command=$3 result=0 format=(--gitlab "$results/$1/code-quality.json")
 
-	shift 2
+	shift 3
+	[ "$command" = run ] || core=built-in
 	[ -z "${GITHUB_ACTIONS:-}" ] || format=(--github "$to/annotations")
 	echo "Running the scenarios on $title"
 	rm -rf "$to"
-	votesim run -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" "${format[@]}" "$@" || result=$?
+	votesim "$command" -j auto -q --junit "$to/junit.xml" --markdown "$to/summary.md" --report "$to/report" "${format[@]}" "$@" || result=$?
 	# GitLab keeps only one of the test cases that have the same name.
 	[ ! -e "$to/junit.xml" ] || sed -i -E "s/^( *<testcase classname=\"[^\"]*\" name=\"[^\"]*)\"/\\1 ($core core)\"/" "$to/junit.xml"
 	[ ! -e "$to/annotations" ] || annotations+=("core=the $core core" "$to/annotations")
@@ -99,8 +101,8 @@ run_on() {
 	status=$((result > status ? result : status))
 }
 
-run() {
-	local status=0 annotations=() options minimums minimum patterns pattern matches paths=() built_in=(--coverage "$results/coverage")
+run_scenarios() {
+	local options minimums minimum patterns pattern matches paths=() built_in=(--coverage "$results/coverage")
 
 	split options "${VOTESIM_CI_OPTIONS:-}"
 	split patterns "${VOTESIM_CI_SCENARIOS:-scenarios}"
@@ -115,9 +117,24 @@ run() {
 	for minimum in "${minimums[@]}"; do
 		built_in+=(--coverage-min "$minimum")
 	done
-	run_on built-in "the built-in core" "${built_in[@]}" "${options[@]}" "${paths[@]}"
+	run_on built-in "the built-in core" run "${built_in[@]}" "${options[@]}" "${paths[@]}"
 	# Without --strict, which would fail each scenario that only the built-in core can perform.
-	[ "$real_core" = false ] || run_on real-core "corosync's own votequorum" --real-core "${options[@]}" "${paths[@]}"
+	[ "$real_core" = false ] || run_on real-core "corosync's own votequorum" run --real-core "${options[@]}" "${paths[@]}"
+}
+
+run_probe() {
+	local arguments options=(-o "$results/probe/scenarios" --coverage "$results/probe/coverage")
+
+	split arguments "$VOTESIM_CI_PROBE"
+	[ "$strict" = false ] || options+=(--strict)
+	run_on probe "your program, with votesim probe" probe "${options[@]}" "${arguments[@]}"
+}
+
+run() {
+	local status=0 annotations=()
+
+	[ -z "${VOTESIM_CI_PROBE:-}" ] || run_probe
+	[ -n "${VOTESIM_CI_PROBE:-}" ] && [ -z "${VOTESIM_CI_SCENARIOS:-}" ] || run_scenarios
 	[ ${#annotations[@]} = 0 ] || LC_ALL=C awk -f "$(dirname "$0")/annotations.awk" "${annotations[@]}"
 	exit $status
 }

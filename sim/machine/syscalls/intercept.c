@@ -3,6 +3,7 @@
  * shared state and enables interception. From then on each system call raises SIGSYS, and syscall_table.h decides
  * what becomes of it.
  */
+#include "sim/machine/syscalls/client_watch.h"
 #include "sim/machine/syscalls/turn.h"
 
 #include <elf.h>
@@ -283,6 +284,7 @@ __attribute__((constructor)) static void init_process(int count, char **argv, ch
 	unregister_rseq();
 	install_sigsys_handler(on_sigsys);
 	tsc_trap_start();
+	client_watch_start();
 	intercept_enable();
 	if (shared->uses_seccomp && !previous)
 		install_filter(linker);

@@ -31,6 +31,7 @@
 #define SHARED_PIPES 512u
 #define SHARED_REFUSALS 64u
 #define SHARED_EXITS 256u
+#define SHARED_CLIENTS 1024u      /* more than a scenario has programs */
 #define SHARED_FUTEX_VECTOR 128u  /* FUTEX_WAITV_MAX */
 #define SAMPLE_REQUEST 0x73616d70 /* the value of a SIGSYS from votesim: see tight_loops.c */
 #define SHARED_NEVER UINT64_MAX
@@ -109,6 +110,7 @@ struct shared_thread {
 	uint32_t futex_count, futex_index; /* how many futexes it waits for, and which one woke it */
 	uint32_t blocks_sigsys;            /* as the program sees it */
 	uint32_t can_be_sampled, has_tight_loop;
+	uint64_t tight_loop_ns; /* for how long it has been in one */
 	uint32_t lock_owner;    /* the pid that holds the record lock that it waits for */
 	uint64_t semaphore;     /* what it waits for in semop() */
 	uint64_t signal_due_ns; /* when it was last sampled: the time to its next timer signal; 0: unknown */
@@ -187,6 +189,14 @@ struct shared_refusal { /* see refusals.h */
 	char program[16], call[64], reason[160];
 };
 
+struct shared_client { /* see client_watch.h */
+	uint64_t refused_ns;
+	uint32_t is_watched;
+	uint32_t refusals;
+	uint32_t crash_signal; /* votesim resets it */
+	char crashed_name[16];
+};
+
 enum handoff_state { HANDOFF_FORBIDDEN, HANDOFF_ALLOWED, HANDOFF_IN_PROGRESS };
 
 struct shared_handoff {           /* see handoff.h */
@@ -258,6 +268,7 @@ struct shared {
 	uint32_t timers_used, timerfds; /* like slots_used; a counter */
 	struct shared_timer timers[SHARED_TIMERS];
 	struct shared_exit exits[SHARED_EXITS];
+	struct shared_client clients[SHARED_CLIENTS]; /* by program */
 	struct shared_file files[SHARED_FILES];
 	struct shared_network network;
 	uint64_t futex_vectors[SHARED_THREADS][SHARED_FUTEX_VECTOR]; /* by slot: the keys of futex_waitv() */

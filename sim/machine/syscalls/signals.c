@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "sim/machine/syscalls/client_watch.h"
 #include "sim/machine/syscalls/job_control.h"
 #include "sim/machine/syscalls/user_memory.h"
 
@@ -268,9 +269,11 @@ static long swap_action(int signal, const struct kernel_sigaction *action, struc
 	adjusted.flags |= RESTORER;
 	adjusted.restorer = (void *)signal_return;
 	adjusted.blocked &= ~SIGNAL_BIT(SIGSYS);
+	client_watch_wrap_action(signal, &adjusted);
 	error = K(rt_sigaction, signal, action ? &adjusted : NULL, old, 8);
 	if (error)
 		return error;
+	client_watch_unwrap_action(old);
 	if (masks_sigsys & SIGNAL_BIT(signal))
 		old->blocked |= SIGNAL_BIT(SIGSYS);
 	if (action && !thread_data()->spawned)

@@ -14,6 +14,7 @@
 #include <sys/vfs.h>
 
 #include "sim/machine/syscalls/carriers.h"
+#include "sim/machine/syscalls/client_watch.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/refusals.h"
@@ -240,12 +241,18 @@ long sys_accept(ucontext_t *context, long number, const long args[6])
 
 /* ---- connect ---- */
 
-static bool is_corosync_socket(const char *name)
+static bool is_corosync_socket(const struct sockaddr_un *address, uint32_t size)
 {
 	static const char *const services[] = {"cmap", "cfg", "cpg", "quorum", "votequorum"};
+	struct sockaddr_un copy = {0};
 
+	if (size <= offsetof(struct sockaddr_un, sun_path) + 1 || size > sizeof copy || !can_read(address, size) ||
+	    address->sun_family != AF_UNIX || address->sun_path[0])
+		return false;
+	memcpy(&copy, address, size);
+	copy.sun_path[sizeof copy.sun_path - 1] = '\0';
 	for (size_t i = 0; i < sizeof services / sizeof *services; i++)
-		if (text_equals(name, services[i]))
+		if (text_equals(copy.sun_path + 1, services[i]))
 			return true;
 	return false;
 }
@@ -253,18 +260,12 @@ static bool is_corosync_socket(const char *name)
 /* On nodes without namespaces, the names of corosync's sockets begin with the node's prefix. */
 static long connect_with_prefix(long fd, const struct sockaddr_un *address, uint32_t size)
 {
-	struct sockaddr_un local = {0};
+	struct sockaddr_un local = {.sun_family = AF_UNIX};
 	const char *end = local.sun_path + sizeof local.sun_path;
 	char *at = local.sun_path + 1;
 
-	if (!shared->prefix[0] || size <= offsetof(struct sockaddr_un, sun_path) + 1 || size > sizeof local ||
-	    !can_read(address, size) || address->sun_family != AF_UNIX)
+	if (!shared->prefix[0] || !is_corosync_socket(address, size))
 		return K(connect, fd, address, size);
-	memcpy(&local, address, size);
-	local.sun_path[sizeof local.sun_path - 1] = '\0';
-	if (local.sun_path[0] || !is_corosync_socket(local.sun_path + 1))
-		return K(connect, fd, address, size);
-	memset(local.sun_path, 0, sizeof local.sun_path);
 	at = text_append(text_append_number(text_append(at, end, shared->prefix), end, node), end, "-");
 	text_append(at, end, address->sun_path + 1);
 	return K(connect, fd, &local, sizeof local);
@@ -299,6 +300,8 @@ static long connect_native(ucontext_t *context, const long args[6])
 	invalidate_ports(args[0]);
 	if (result == 0)
 		wake_peer(args[0]);
+	if (result == -ECONNREFUSED && is_corosync_socket((const void *)args[1], (uint32_t)args[2]))
+		client_watch_note_refusal();
 	return result;
 }
 

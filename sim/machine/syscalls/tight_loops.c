@@ -73,7 +73,9 @@ static void wait_in_loop(struct loop_samples *samples)
 		samples->since_ns = start_ns;
 	wait_ns = (start_ns - samples->since_ns) / WAIT_DIVISOR;
 	wait_ns = wait_ns < WAIT_MIN_NS ? WAIT_MIN_NS : wait_ns > WAIT_MAX_NS ? WAIT_MAX_NS : wait_ns;
+	my_slot()->tight_loop_ns = start_ns - samples->since_ns;
 	yield_turn(after_ns(wait_ns < timer_ns ? wait_ns : timer_ns), WAIT_TIME, "in a loop");
+	my_slot()->tight_loop_ns = 0;
 	charge_cpu_time(now_ns() - start_ns, 0);
 	samples->resumed_ns = now_ns();
 	samples->count = SAMPLES_NEEDED - SAMPLES_AFTER_WAIT;

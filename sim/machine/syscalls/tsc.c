@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <sys/prctl.h>
 
+#include "sim/machine/syscalls/client_watch.h"
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/hardware.h"
@@ -89,6 +90,7 @@ static void on_sigsegv(int number, siginfo_t *info, void *context)
 	} else if (handler != (void *)SIG_DFL && handler != (void *)SIG_IGN) {
 		call_handler(info, context);
 	} else if (handler == (void *)SIG_DFL || !was_sent) {
+		client_watch_note_crash(SIGSEGV);
 		K(rt_sigaction, SIGSEGV, &default_action, 0, sizeof default_action.blocked);
 		raise_again(info, context, false);
 	}

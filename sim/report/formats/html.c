@@ -201,7 +201,9 @@ static void put_sources(struct json *json, const struct results *results)
 		if (last && strcmp(last, path) == 0)
 			continue;
 		last = path;
-		if (recorded_run_detect(path))
+		if (results->runs[i].scenario->generated)
+			text = text_copy(results->runs[i].scenario->generated->text);
+		else if (recorded_run_detect(path))
 			text = recorded_run_scenario(path, &size);
 		else if (strcmp(path, "-") != 0)
 			text = file_read(path, SOURCE_MAX, true, &size, &why);

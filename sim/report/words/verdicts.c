@@ -183,6 +183,10 @@ void put_run_command(FILE *file, const struct run_result *result)
 	char title[512];
 
 	title_without_seed(result, title, sizeof title);
+	if (result->scenario->generated && result->scenario->generated->command) {
+		fputs(result->scenario->generated->command, file);
+		return;
+	}
 	put_votesim(file, "run ");
 	put_shell_word(file, result->scenario->path);
 	fputs(*title == '-' ? " --only=" : " --only ", file);
@@ -422,13 +426,13 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 	if (repeated_causes_add(&verdicts->repeats, result))
 		return;
 	verdicts->first_printed = NULL;
-	for (uint32_t i = 0; i < result->verdict_count; i++)
+	for (uint32_t i = 0; i < result->verdict_count && !verdicts->are_deferred; i++)
 		verdicts_print_one(verdicts, result, &result->verdicts[i]);
 	if (result->limits && !verdicts->limits_told) {
 		fprintf(verdicts->err, "votesim: %s\n", result->limits);
 		verdicts->limits_told = true;
 	}
-	if (result->stuck)
+	if (result->stuck && !verdicts->are_deferred)
 		put_stuck(verdicts, result);
 }
 
@@ -443,13 +447,13 @@ static void put_failed(struct verdicts *verdicts)
 	uint32_t kept = verdicts->failed < VERDICTS_TITLES ? verdicts->failed : VERDICTS_TITLES;
 
 	for (uint32_t i = 0; i < kept; i++) {
-		if (verdicts->runs > 1 && !verdicts->quiet) {
+		if (verdicts->runs > 1 && !verdicts->quiet && !verdicts->are_deferred) {
 			paint_text(verdicts->out, verdicts->colour_out, RED, "failed");
 			fprintf(verdicts->out, "  %s\n", verdicts->titles[i]);
 		}
 		free(verdicts->titles[i]);
 	}
-	if (verdicts->failed > kept && !verdicts->quiet)
+	if (verdicts->failed > kept && !verdicts->quiet && !verdicts->are_deferred)
 		fprintf(verdicts->out, "failed  and %u more\n", verdicts->failed - kept);
 }
 

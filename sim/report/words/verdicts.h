@@ -16,6 +16,7 @@ struct verdicts {
 	FILE *out, *err;
 	bool colour_out, colour_err;
 	bool quiet, verbose;
+	bool are_deferred;   /* verdicts_add() prints only the run's line: the caller prints the verdicts later */
 	bool at_terminal;    /* standard output is one: a run's line is for people, not for scripts */
 	const char *daemons; /* the version of the real daemons that ran; "": unknown; NULL: none ran */
 	const char *again;   /* the command that brings such a run; NULL: votesim run, with the scenario's name */

@@ -1,0 +1,14 @@
+"""Builds the clients of harness/tests/data/clients."""
+
+import subprocess
+from pathlib import Path
+
+from harness.support import ROOT
+
+CLIENTS = Path(ROOT, "harness/tests/data/clients")
+
+
+def build_client(directory: Path, name: str, defect: str = "SOUND", sources: Path = CLIENTS) -> str:
+    """Returns its path, relative to the directory."""
+    subprocess.run(["gcc", f"-D{defect}", "-pthread", sources / f"{name}.c", "-lquorum", "-lvotequorum", "-lcmap", "-o", directory / name], check=True)
+    return f"./{name}"

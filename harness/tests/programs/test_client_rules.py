@@ -1,0 +1,108 @@
+"""client_rules and needs_quorum in written scenarios."""
+
+import json
+import re
+
+import pytest
+
+from harness.support import votesim
+
+from .client_programs import build_client
+from .machine_runs import write_scenario
+
+pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries")
+
+CHANGE = [{"stop": 3}, {"wait": "60s"}]
+RESTART = [{"stop": 1}, {"wait": "1s"}, {"start": 1}, {"wait": "9s"}]
+ALONE = [{"crash": [2, 3]}, {"wait": "30s"}]
+NEEDS = {"program": "app", "from": "serving", "until": "suspended", "within": "5s"}
+
+
+def check(program, tmp_path, run, steps, *options, rules=True, **keys):
+    programs = {"app": {"node": 1, "run": run, "client_rules": rules}}
+    write_scenario(tmp_path, [{"run": "app"}, {"wait": "1s"}, *steps], {"nodes": 3}, programs=programs, **keys)
+    return votesim(program, "run", "--programs", *options, "s.yaml", cwd=tmp_path)
+
+
+def violated(done):
+    return re.findall(r"^  rule +([\w-]+):", done.stdout + done.stderr, re.M)
+
+
+@pytest.mark.parametrize("client, defect, steps, rule, words", [
+    ("daemon", "DIVIDES", ALONE, "crash", "was killed by SIGFPE"),
+    ("ticks", "RECURSES", RESTART, "crash", "was killed by SIGSEGV"),
+    ("backoff", "IGNORES_HANGUP", RESTART, "spin", "corosync exited"),
+    ("daemon", "BUSY_WAITS", ALONE, "spin", "its node lost quorum"),
+    ("poller", "POLLS_HOT", ALONE, "spin", "more than 2000 calls"),
+    ("backoff", "NO_PAUSE", RESTART, "hot-retry", "corosync exited"),
+    ("poller", "ASKS_ONCE", CHANGE, "deaf", "neither tracked nor asked for changes for 60 s"),
+    ("threads", "ONE_THREAD_ENDS", RESTART + CHANGE, "deaf", "through libvotequorum"),
+    ("exits", "READS_ONE", CHANGE, "unread", "of libvotequorum unread"),
+    ("backoff", "NO_FINALIZE", RESTART * 3, "leak", "grown at each of 3 reconnections"),
+    ("daemon", "IGNORES_TERM", [], "stuck", "still running"),
+])
+def test_each_rule_tells_a_defect_from_its_fix_behind_a_shell(program, tmp_path, client, defect, steps, rule, words):
+    sound = check(program, tmp_path, f"{build_client(tmp_path, client)}; exit", steps, "--strict")
+    assert sound.returncode == 0, sound.stderr
+    done = check(program, tmp_path, f"{build_client(tmp_path, client, defect)}; exit", steps, "--record", "r")
+    assert (done.returncode, violated(done)) == (1, [rule]) and words in done.stderr
+    assert violated(votesim(program, "run", "r", cwd=tmp_path)) == [rule]
+
+
+def test_the_rules_are_off_by_default_and_the_grace_period_can_be_set(program, tmp_path):
+    poller = [build_client(tmp_path, "poller")]
+    assert violated(check(program, tmp_path, poller, CHANGE, rules="5s")) == ["deaf"]
+    assert check(program, tmp_path, [build_client(tmp_path, "poller", "ASKS_ONCE")], CHANGE, rules=False).returncode == 0
+
+
+@pytest.mark.parametrize("steps", [
+    [{"pause": 1, "for": "5m"}, {"wait": "30s"}],
+    [{"signal": {"app": "STOP"}}, *CHANGE, {"wait": "5m"}],
+    [{"freeze": 1, "for": "5m"}, {"wait": "30s"}],
+    [{"stop": 1}, {"wait": "5m"}, {"start": 1}, {"wait": "30s"}],
+    [{"signal": {"app": "KILL"}}, *CHANGE],
+])
+def test_what_a_scenario_does_to_a_client_is_not_its_fault(program, tmp_path, steps):
+    done = check(program, tmp_path, [build_client(tmp_path, "poller")], steps)
+    assert (done.returncode, violated(done)) == (0, []), done.stderr
+
+
+def test_a_program_that_never_connects_is_no_evidence(program, tmp_path):
+    done = check(program, tmp_path, "sleep 99", [], "--strict")
+    assert done.returncode == 1 and "it never connected" in done.stderr
+    assert check(program, tmp_path, "sleep 99", [], "--time", "running").returncode == 2
+
+
+def test_a_tag_makes_a_violation_a_warning(program, tmp_path):
+    client = [build_client(tmp_path, "daemon", "ASSERTS")]
+    steps = [{"fault": {"program": "app", "call": "trackstart", "error": "ACCESS"}}, *RESTART]
+    assert check(program, tmp_path, client, steps).returncode == 1
+    for options, status in ([], 0), (["--strict"], 1), (["--strict", "--known", "crash"], 0):
+        done = check(program, tmp_path, client, steps, *options, tags=["unlikely-error"])
+        assert (done.returncode, violated(done)) == (status, ["crash"])
+
+
+@pytest.mark.parametrize("script, steps, failure", [
+    ("echo serving", ALONE, "keeps the role, although its node has had no quorum since"),
+    ("echo serving", [{"stop": 1}, {"wait": "6s"}], "keeps the role, although its node has had no corosync since"),
+    ("sleep 25; echo serving; echo suspended", ALONE, "takes the role"),
+    ("echo serving; sleep 5; echo suspended", [{"stop": 1}, {"wait": "30s"}], None),
+    ("echo serving; sleep 7; echo suspended", [{"stop": 1}, {"wait": "30s"}], "keeps the role"),
+    ("echo serving; sleep 5; exit", [{"stop": 1}, {"wait": "30s"}], None),
+    ("echo serving", [{"stop": 1}, {"start": 1, "after": "2s"}, {"wait": "30s"}], None),
+    ("echo serving", [{"pause": 1}, {"wait": "30s"}], None),
+    ("echo serving", [{"crash": 1}, {"wait": "30s"}], None),
+    ("echo Serving", ALONE, "needs_quorum checked nothing"),
+])
+def test_needs_quorum(program, tmp_path, script, steps, failure):
+    done = check(program, tmp_path, script + "; sleep 999", steps, "--strict", rules=False, needs_quorum=NEEDS)
+    assert done.returncode == (failure is not None) and (failure or "") in done.stderr, done.stderr
+
+
+def test_a_shrunk_scenario_keeps_both_keys(program, tmp_path):
+    client = [build_client(tmp_path, "backoff", "IGNORES_LOSS")]
+    assert check(program, tmp_path, client, ALONE, rules="2m", needs_quorum=NEEDS).returncode == 1
+    assert votesim(program, "shrink", "--programs", "-o", "small.yaml", "s.yaml", cwd=tmp_path).returncode in (0, 1)
+    shrunk = json.dumps(json.loads(votesim(program, "check", "--json", "small.yaml", cwd=tmp_path).stdout))
+    assert '"grace_ns": 120000000000' in shrunk and '"within_ns": 5000000000' in shrunk
+    assert "needs_quorum: app" in votesim(program, "run", "--programs", "small.yaml", cwd=tmp_path).stderr

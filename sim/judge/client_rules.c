@@ -1,0 +1,544 @@
+/*
+ * A client may react to any error as it likes, also by exiting. It must not crash, loop, or ignore SIGTERM, which
+ * sim/programs/client_monitor.c measures. And while it lives, it must keep up with the cluster:
+ *
+ * 1. A change of membership or quorum leaves it behind in each library in which it has no tracking connection.
+ * 2. It catches up by a successful query or trackstart.
+ * 3. It is deaf if it stays behind for its grace period, in both libraries or in one that it has asked to track.
+ *
+ * The grace period begins anew at each failed call, and after each time in which it could not have reached corosync.
+ */
+#include "sim/judge/client_rules.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/judge/judge.h"
+#include "sim/scenario/program_faults.h"
+#include "sim/world/log_flags.h"
+
+#define LIBRARY_COUNT (LIBRARY_QUORUM + 1u)
+#define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
+#define RETRY_SLACK_NS (1000 * SCENARIO_MS) /* so that it may sleep for exactly its grace period after a failure */
+#define LEAK_GROWTHS 3u                     /* in a row; fewer may be one-time allocations */
+
+enum client_event_kind {
+	CLIENT_EVENT_NONE,
+	CLIENT_EVENT_FAILURE,
+	CLIENT_EVENT_DISCONNECTED,
+	CLIENT_EVENT_REFUSED,
+	CLIENT_EVENT_PAUSED,
+	CLIENT_EVENT_RING,
+	CLIENT_EVENT_QUORUM_LOST,
+	CLIENT_EVENT_QUORUM_GAINED,
+	CLIENT_EVENT_SUCCESS,
+};
+
+struct client_event {
+	uint64_t time_ns;
+	uint32_t kind;
+	uint32_t library, verb, error; /* of a call */
+};
+
+struct library_use {
+	uint64_t behind_since_ns;
+	uint32_t is_behind;
+	uint32_t wants_tracking;
+};
+
+struct watched_instance {
+	struct client_event setback; /* the latest failure, or the latest that happened to its corosync */
+	struct client_event change, last_call;
+	struct library_use libraries[LIBRARY_COUNT];
+	uint64_t excused_ns;
+	uint64_t sampled_ns;                      /* when `descriptors` was */
+	uint32_t descriptors, fewest_descriptors; /* the most at any reconnection; before they began to grow */
+	uint32_t growths;
+	uint32_t is_reconnecting; /* it has had a setback since its descriptors were counted */
+	uint32_t reported;        /* a bit for each rule, from RULE_CLIENT_CRASH on */
+	uint16_t lives, has_lost_corosync;
+	uint32_t has_called; /* this or an earlier start of it */
+};
+
+struct watched_connection {
+	uint64_t progress_ns;      /* when it last read an event, or got one to read */
+	uint32_t program_plus_one; /* 0: it is closed */
+	uint32_t asked_flags;
+	uint32_t is_tracking;
+	uint32_t queued, read;
+	uint32_t needed;   /* how many events it must read to get the latest of quorum or membership */
+	uint32_t nodelist; /* likewise for the latest of membership; 0: it has had none */
+};
+
+size_t client_rules_size(const struct scenario *scenario)
+{
+	if (!scenario_has_client_rules(scenario))
+		return 0;
+	return scenario->program_count * sizeof(struct watched_instance) +
+	       scenario->client_count * sizeof(struct watched_connection);
+}
+
+static struct watched_instance *instance_of(const struct judge *judge, uint32_t program)
+{
+	return (struct watched_instance *)(void *)((char *)judge->check + judge->check->client_rules_at) + program;
+}
+
+static struct watched_connection *watched_connection_of(const struct judge *judge, uint32_t client)
+{
+	return (struct watched_connection *)(void *)instance_of(judge, judge->scenario->program_count) + client;
+}
+
+static uint32_t home_of(const struct judge *judge, uint32_t program)
+{
+	return judge->scenario->programs[program].node;
+}
+
+/* ---- verdicts ---- */
+
+static void say_event(char text[512], const struct client_event *event)
+{
+	static const char *const words[] = {
+		[CLIENT_EVENT_DISCONNECTED] = "corosync exited",
+		[CLIENT_EVENT_REFUSED] = "it found that corosync was not running",
+		[CLIENT_EVENT_PAUSED] = "corosync was paused",
+		[CLIENT_EVENT_RING] = "the membership changed",
+		[CLIENT_EVENT_QUORUM_LOST] = "its node lost quorum",
+		[CLIENT_EVENT_QUORUM_GAINED] = "its node gained quorum",
+	};
+
+	if (event->kind == CLIENT_EVENT_FAILURE || event->kind == CLIENT_EVENT_SUCCESS)
+		say(text, "%s_%s() returned CS_%s%s", event->library == LIBRARY_QUORUM ? "quorum" : "votequorum",
+		    verb_name(event->verb), event->error == VQ_OK ? "" : "ERR_", say_error((int)event->error));
+	else
+		say(text, "%s", words[event->kind]);
+	say(text, " at ");
+	say_seconds(text, event->time_ns / SCENARIO_MS);
+}
+
+/* The events that may have led to it, the oldest first. */
+static void say_history(char text[512], const struct watched_instance *instance)
+{
+	const struct client_event *events[] = {&instance->setback, &instance->change, &instance->last_call};
+	const char *before = "\nafter ";
+
+	for (uint32_t i = 0; i < 3; i++) {
+		for (uint32_t k = i + 1; k < 3; k++)
+			if (events[k]->time_ns < events[i]->time_ns) {
+				const struct client_event *earlier = events[k];
+
+				events[k] = events[i];
+				events[i] = earlier;
+			}
+		if (!events[i]->kind)
+			continue;
+		say(text, "%s", before);
+		say_event(text, events[i]);
+		before = ",\nand ";
+	}
+}
+
+/* Each call has its own error handling, but one path handles a connection that is lost later on. */
+static uint32_t variant_of_setback(const struct client_event *setback)
+{
+	if (setback->kind != CLIENT_EVENT_FAILURE)
+		return setback->kind == CLIENT_EVENT_REFUSED ? CLIENT_EVENT_SUCCESS + VERB_INITIALIZE : setback->kind;
+	if (setback->error == VQ_ERR_LIBRARY && setback->verb != VERB_INITIALIZE && setback->verb != VERB_TRACKSTART)
+		return CLIENT_EVENT_DISCONNECTED;
+	return CLIENT_EVENT_SUCCESS + setback->verb;
+}
+
+static const struct {
+	const char *expected, *advice;
+} rule_words[] = {
+	{"does not crash", "a correct client checks each result before it uses what the call returns, and sets up "
+			   "each new handle like the first"},
+	{"sleeps while it has nothing to do",
+	 "a correct client blocks in poll() or in dispatch. When dispatch fails, the descriptor stays readable: it "
+	 "finalizes the handle, and reconnects or exits"},
+	{"pauses before it repeats a call that has failed",
+	 "a correct client sleeps between attempts, for 100 ms or so, or it exits"},
+	{"learns of each change of membership and quorum, or exits",
+	 "a correct client tracks with CS_TRACK_CHANGES, or asks regularly. After any error it finalizes, and "
+	 "repeats "
+	 "initialize and trackstart until both succeed; or it exits"},
+	{"reads the events that it tracks",
+	 "a correct client dispatches with CS_DISPATCH_ALL whenever the descriptor of a handle is readable: one "
+	 "change can queue several events"},
+	{"releases its old connection before it opens a new one",
+	 "a correct client calls finalize for each handle that it has initialized, also when corosync is gone"},
+	{"exits within 90 s after SIGTERM",
+	 "a correct client checks for SIGTERM in each loop, and waits in poll(): a blocking dispatch does not return "
+	 "when a signal arrives"},
+};
+
+void client_violation_report(const struct judge *judge, struct verdict *verdict)
+{
+	if (scenario_has_tag(judge->scenario, UNLIKELY_ERROR_TAG)) {
+		if (!judge->warns || warning_is_accepted(judge->scenario, WARNING_CLIENT_RULE))
+			return;
+		verdict->kind = VERDICT_WARNING;
+		verdict->warning = WARNING_CLIENT_RULE;
+	}
+	judge_tell(judge, verdict);
+}
+
+/* Each start of a program violates a rule at most once. */
+static void violate(const struct judge *judge, enum rule_number rule, uint32_t program, uint32_t variant,
+		    const char *what)
+{
+	const uint32_t number = (uint32_t)rule - RULE_CLIENT_CRASH;
+	struct watched_instance *instance = instance_of(judge, program);
+	const uint32_t node = home_of(judge, program);
+	struct verdict verdict;
+
+	if (instance->reported >> number & 1)
+		return;
+	instance->reported |= 1u << number;
+	judge_begin_breach(judge, &verdict, rule, node < judge->check->node_count ? node : NOBODY);
+	verdict.variant = variant;
+	verdict.values = instance->has_lost_corosync ? CLIENT_EVENT_DISCONNECTED : variant;
+	say(verdict.expected, "%s %s", judge->scenario->programs[program].name, rule_words[number].expected);
+	say_text(verdict.came, what);
+	say_history(verdict.came, instance);
+	(void)snprintf(verdict.why, sizeof verdict.why, "%s", rule_words[number].advice);
+	client_violation_report(judge, &verdict);
+}
+
+/* ---- deaf, unread ---- */
+
+static bool can_reach_corosync(const struct judge *judge, uint32_t program)
+{
+	const uint32_t node = home_of(judge, program);
+
+	return node < judge->check->node_count && judge_node(judge, node)->up && !judge_node(judge, node)->paused &&
+	       !program_is_suspended(judge, program);
+}
+
+static bool is_overdue(const struct judge *judge, uint32_t program, uint64_t since_ns)
+{
+	const uint64_t excused_ns = instance_of(judge, program)->excused_ns + RETRY_SLACK_NS;
+
+	return judge->seen->time_ns >=
+	       (since_ns > excused_ns ? since_ns : excused_ns) + judge->scenario->programs[program].grace_ns;
+}
+
+static void check_deaf(const struct judge *judge, uint32_t program)
+{
+	const struct watched_instance *instance = instance_of(judge, program);
+	const struct library_use *libraries = instance->libraries;
+	const char *library = "";
+	bool overdue[LIBRARY_COUNT];
+	char what[512] = "";
+
+	for (uint32_t i = 0; i < LIBRARY_COUNT; i++) {
+		overdue[i] = libraries[i].is_behind && is_overdue(judge, program, libraries[i].behind_since_ns);
+		if (overdue[i] && libraries[i].wants_tracking)
+			library = i == LIBRARY_QUORUM ? " through libquorum" : " through libvotequorum";
+	}
+	if (!*library && !(overdue[0] && overdue[1]))
+		return;
+	say(what, "it runs on, but has neither tracked nor asked for changes%s for ", library);
+	say_seconds(what, judge->scenario->programs[program].grace_ns / SCENARIO_MS);
+	violate(judge, RULE_CLIENT_DEAF, program, variant_of_setback(&instance->setback), what);
+}
+
+static bool is_tracker_of(const struct watched_connection *connection, uint32_t program)
+{
+	return connection->program_plus_one == program + 1 && connection->is_tracking;
+}
+
+/*
+ * corosync-quorumtool takes the nodelist of a change from libvotequorum, and its quorum from libquorum. It reads the quorum
+ * events of the first only with the next change, and has missed nothing.
+ */
+static bool has_it_from_elsewhere(const struct judge *judge, const struct watched_connection *behind)
+{
+	for (uint32_t i = 0; i < judge->check->client_count && behind->nodelist && behind->read >= behind->nodelist;
+	     i++) {
+		const struct watched_connection *other = watched_connection_of(judge, i);
+
+		if (is_tracker_of(other, behind->program_plus_one - 1) && other->read >= other->needed)
+			return true;
+	}
+	return false;
+}
+
+static void check_unread(const struct judge *judge, uint32_t program)
+{
+	for (uint32_t i = 0; i < judge->check->client_count; i++) {
+		const struct watched_connection *connection = watched_connection_of(judge, i);
+		const uint32_t unread = connection->queued - connection->read;
+		char what[512];
+
+		if (!is_tracker_of(connection, program) || connection->read >= connection->needed ||
+		    !is_overdue(judge, program, connection->progress_ns) || has_it_from_elsewhere(judge, connection))
+			continue;
+		(void)snprintf(what, sizeof what, "it has left %u event%s of lib%s unread for ", unread,
+			       unread == 1 ? "" : "s", is_of_libquorum(judge, i) ? "quorum" : "votequorum");
+		say_seconds(what, judge->scenario->programs[program].grace_ns / SCENARIO_MS);
+		violate(judge, RULE_CLIENT_UNREAD, program, CLIENT_VARIANT_GENERAL, what);
+	}
+}
+
+static bool has_tracker(const struct judge *judge, uint32_t program, uint32_t library)
+{
+	for (uint32_t i = 0; i < judge->check->client_count; i++)
+		if (is_tracker_of(watched_connection_of(judge, i), program) &&
+		    judge->scenario->clients[i].library == library)
+			return true;
+	return false;
+}
+
+static void fall_behind(const struct judge *judge, uint32_t program)
+{
+	for (uint32_t i = 0; i < LIBRARY_COUNT; i++) {
+		struct library_use *library = &instance_of(judge, program)->libraries[i];
+
+		if (library->is_behind || has_tracker(judge, program, i))
+			continue;
+		library->is_behind = 1;
+		library->behind_since_ns = judge->seen->time_ns;
+	}
+}
+
+/* ---- calls and events ---- */
+
+static void note_setback(struct watched_instance *instance, struct client_event setback)
+{
+	instance->setback = setback;
+	instance->excused_ns = setback.time_ns;
+	instance->is_reconnecting = 1;
+}
+
+static void note_reply(const struct judge *judge, struct watched_connection *connection)
+{
+	const struct observation *seen = judge->seen;
+	struct watched_instance *instance = instance_of(judge, seen->program_plus_one - 1);
+	struct client_event call = {seen->time_ns, CLIENT_EVENT_SUCCESS,
+				    judge->scenario->clients[seen->client].library, seen->verb,
+				    (uint32_t)seen->number};
+	struct library_use *library = &instance->libraries[call.library];
+
+	instance->has_called = 1;
+	if (is_call_failure((int)seen->number)) {
+		call.kind = CLIENT_EVENT_FAILURE;
+		note_setback(instance, call);
+		instance->last_call.kind = CLIENT_EVENT_NONE;
+		connection->is_tracking &= seen->number != VQ_ERR_LIBRARY;
+		return;
+	}
+	if (seen->verb == VERB_FINALIZE || seen->verb == VERB_TRACKSTOP) {
+		library->wants_tracking &= !connection->is_tracking;
+		connection->is_tracking = 0;
+		return;
+	}
+	instance->last_call = call;
+	if (seen->verb == VERB_TRACKSTART && connection->asked_flags & TRACKS_CHANGES)
+		connection->is_tracking = 1;
+	if (seen->verb == VERB_GETINFO || seen->verb == VERB_GETQUORATE ||
+	    (seen->verb == VERB_TRACKSTART && connection->is_tracking))
+		library->is_behind = 0;
+}
+
+static void note_queued(struct watched_connection *connection, uint32_t kind, uint64_t now_ns)
+{
+	if (connection->read >= connection->needed)
+		connection->progress_ns = now_ns;
+	connection->queued++;
+	if (kind == VQ_QUORUM || kind == VQ_NODELIST)
+		connection->needed = connection->queued;
+	if (kind == VQ_NODELIST)
+		connection->nodelist = connection->queued;
+}
+
+static void follow_connection(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	struct watched_connection *connection = watched_connection_of(judge, seen->client);
+	struct library_use *library = &instance_of(judge, seen->program_plus_one - 1)
+					       ->libraries[judge->scenario->clients[seen->client].library];
+
+	if (seen->kind == OBSERVE_CALL && seen->verb == VERB_INITIALIZE) {
+		*connection = (struct watched_connection){.program_plus_one = seen->program_plus_one};
+	} else if (seen->kind == OBSERVE_CALL && seen->verb == VERB_TRACKSTART) {
+		connection->asked_flags = seen->request->flags;
+		library->wants_tracking |= (seen->request->flags & TRACKS_CHANGES) != 0;
+	} else if (seen->kind == OBSERVE_REPLY) {
+		note_reply(judge, connection);
+	} else if (seen->kind == OBSERVE_QUEUED) {
+		note_queued(connection, seen->notification->kind, seen->time_ns);
+	} else if (seen->kind == OBSERVE_READ) {
+		connection->read += seen->count;
+		connection->progress_ns = seen->time_ns;
+		library->is_behind = 0; /* it may poll with CS_TRACK_CURRENT */
+	}
+}
+
+static void follow_node(const struct judge *judge, uint32_t program)
+{
+	const struct observation *seen = judge->seen;
+	struct watched_instance *instance = instance_of(judge, program);
+	struct client_event event = {seen->time_ns, .kind = CLIENT_EVENT_RING};
+
+	switch (seen->kind) {
+	case OBSERVE_NODE_DOWN:
+		for (uint32_t i = 0; i < judge->check->client_count; i++)
+			if (judge->scenario->clients[i].node == seen->node)
+				*watched_connection_of(judge, i) = (struct watched_connection){0};
+		event.kind = CLIENT_EVENT_DISCONNECTED;
+		instance->has_lost_corosync = 1;
+		note_setback(instance, event);
+		break;
+	case OBSERVE_NODE_PAUSED:
+		event.kind = CLIENT_EVENT_PAUSED;
+		instance->setback = event;
+		break;
+	case OBSERVE_PRIMARY:
+		if (judge_node(judge, seen->node)->quorate == (seen->number != 0))
+			break;
+		event.kind = seen->number ? CLIENT_EVENT_QUORUM_GAINED : CLIENT_EVENT_QUORUM_LOST;
+		__attribute__((fallthrough));
+	case OBSERVE_RING:
+		instance->change = event;
+		fall_behind(judge, program);
+		break;
+	default:
+		break;
+	}
+}
+
+/* ---- what the monitor reports ---- */
+
+/* They are counted at the first connection after each setback, when the program is at the same point of its code. */
+static void count_descriptors(const struct judge *judge, uint32_t program, uint32_t count)
+{
+	struct watched_instance *instance = instance_of(judge, program);
+	char what[512];
+
+	if (instance->descriptors && (!instance->is_reconnecting || instance->sampled_ns == judge->seen->time_ns))
+		return;
+	instance->growths = instance->descriptors && count > instance->descriptors ? instance->growths + 1 : 0;
+	if (count > instance->descriptors)
+		instance->descriptors = count;
+	if (!instance->growths)
+		instance->fewest_descriptors = count;
+	instance->sampled_ns = judge->seen->time_ns;
+	instance->is_reconnecting = 0;
+	if (instance->growths < LEAK_GROWTHS)
+		return;
+	(void)snprintf(what, sizeof what,
+		       "its open descriptors have grown at each of %u reconnections, from %u to %u", LEAK_GROWTHS,
+		       instance->fewest_descriptors, count);
+	violate(judge, RULE_CLIENT_LEAK, program, CLIENT_VARIANT_GENERAL, what);
+}
+
+static void report_crash(const struct judge *judge, uint32_t program, uint32_t signal, const char *process)
+{
+	static const char *const names[] = {[SIGILL] = "SIGILL",
+					    [SIGABRT] = "SIGABRT",
+					    [SIGBUS] = "SIGBUS",
+					    [SIGFPE] = "SIGFPE",
+					    [SIGSEGV] = "SIGSEGV"};
+	char what[512];
+
+	(void)snprintf(what, sizeof what, "its %s%s was killed by %s", process ? "process " : "first process",
+		       process ? process : "",
+		       signal < sizeof names / sizeof *names && names[signal] ? names[signal] : "a signal");
+	violate(judge, RULE_CLIENT_CRASH, program, signal, what);
+}
+
+static void follow_monitor(const struct judge *judge, uint32_t program)
+{
+	const struct observation *seen = judge->seen;
+	struct watched_instance *instance = instance_of(judge, program);
+	const uint32_t number = (uint32_t)strtoul(seen->text, NULL, 10);
+	const uint32_t node = home_of(judge, program);
+
+	if (seen->number & LOG_DESCRIPTORS)
+		count_descriptors(judge, program, number);
+	if (seen->number & LOG_REFUSED) {
+		note_setback(instance, (struct client_event){seen->time_ns, .kind = CLIENT_EVENT_REFUSED});
+		instance->has_called = 1;
+	}
+	if (seen->number & LOG_CRASH)
+		report_crash(judge, program, number, strchr(seen->text, '\''));
+	if (seen->number & LOG_SPIN)
+		violate(judge, RULE_CLIENT_SPIN, program, CLIENT_VARIANT_GENERAL, seen->text);
+	if (seen->number & LOG_HOT_RETRY)
+		violate(judge, RULE_CLIENT_HOT_RETRY, program,
+			instance->setback.kind == CLIENT_EVENT_DISCONNECTED ? CLIENT_EVENT_SUCCESS + VERB_INITIALIZE
+									    : variant_of_setback(&instance->setback),
+			seen->text);
+	if (seen->number & LOG_STUCK && !program_is_suspended(judge, program) &&
+	    !(node < judge->check->node_count && judge_node(judge, node)->paused))
+		violate(judge, RULE_CLIENT_STUCK, program, CLIENT_VARIANT_GENERAL, seen->text);
+}
+
+/* ---- the life of an instance ---- */
+
+static void warn_of_unchecked(const struct judge *judge, uint32_t program)
+{
+	const struct scenario_program *declared = &judge->scenario->programs[program];
+	struct verdict verdict;
+
+	if (instance_of(judge, program)->has_called || !judge->view->has_programs(judge->view->world) ||
+	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, declared->at))
+		return;
+	verdict.step = NOBODY;
+	say(verdict.came, "client_rules could not check whether %s is deaf, leaves events unread or leaks: %s",
+	    declared->name,
+	    judge->scenario->daemons ? "its calls to real daemons are not observed"
+				     : "it never connected to libvotequorum or libquorum");
+	warning_report(judge, &verdict,
+		       judge->scenario->daemons ? "run it without --real too" : "see what it prints with -v");
+}
+
+static void follow_instance(const struct judge *judge, uint32_t program)
+{
+	const struct observation *seen = judge->seen;
+	struct watched_instance *instance = instance_of(judge, program);
+
+	if (seen->kind == OBSERVE_PROGRAM_STARTED) {
+		*instance = (struct watched_instance){
+			.excused_ns = seen->time_ns, .lives = 1, .has_called = instance->has_called};
+		fall_behind(judge, program);
+		for (uint32_t rule = RULE_CLIENT_CRASH; rule <= RULE_CLIENT_STUCK; rule++)
+			judge_exercise(judge, rule);
+	}
+	if (seen->kind == OBSERVE_LOG)
+		follow_monitor(judge, program);
+	if (seen->kind == OBSERVE_PROGRAM_ENDED &&
+	    seen->number == 128 + SIGSEGV) /* no handler runs on a full stack */
+		report_crash(judge, program, SIGSEGV, NULL);
+	if (is_end_of_instance(judge))
+		instance->lives = 0;
+}
+
+static void follow_program(const struct judge *judge, uint32_t program)
+{
+	const struct observation *seen = judge->seen;
+	struct watched_instance *instance = instance_of(judge, program);
+
+	if (!can_reach_corosync(judge, program)) {
+		instance->excused_ns = seen->time_ns;
+	} else if (instance->lives && judge->check->sees_messages && !programs_are_ending(judge)) {
+		check_deaf(judge, program);
+		check_unread(judge, program);
+	}
+	if (seen->kind == OBSERVE_RUN_END)
+		warn_of_unchecked(judge, program);
+	else if (seen->program_plus_one == program + 1)
+		follow_connection(judge);
+	else if (is_about_instance(seen) && seen->context == program)
+		follow_instance(judge, program);
+	else if (seen->node == home_of(judge, program))
+		follow_node(judge, program);
+}
+
+void client_rules_observe(const struct judge *judge)
+{
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (judge->scenario->programs[i].grace_ns)
+			follow_program(judge, i);
+}

@@ -1,0 +1,23 @@
+/* The rules for programs with `client_rules`. */
+#ifndef SIM_JUDGE_CLIENT_RULES_H
+#define SIM_JUDGE_CLIENT_RULES_H
+
+#include "sim/judge/check.h"
+
+/* With this tag, a scenario reports the violations of these rules and of `needs_quorum` as warnings. */
+#define UNLIKELY_ERROR_TAG "unlikely-error"
+
+/*
+ * The `variant` of a violation names the failure that has caused it, and `values` an earlier one that may have done so too.
+ * This one stands for none.
+ */
+#define CLIENT_VARIANT_GENERAL 0u
+
+/* 0: no program has `client_rules`. */
+size_t client_rules_size(const struct scenario *scenario);
+/* Before the rest of the checker has seen the observation. */
+void client_rules_observe(const struct judge *judge);
+/* judge_tell() for both kinds of violation. */
+void client_violation_report(const struct judge *judge, struct verdict *verdict);
+
+#endif

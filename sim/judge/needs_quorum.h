@@ -1,0 +1,11 @@
+/* Checks the property `needs_quorum`. */
+#ifndef SIM_JUDGE_NEEDS_QUORUM_H
+#define SIM_JUDGE_NEEDS_QUORUM_H
+
+#include "sim/judge/check.h"
+
+size_t needs_quorum_size(const struct scenario *scenario);
+/* Before the rest of the checker has seen the observation. */
+void needs_quorum_observe(const struct judge *judge);
+
+#endif

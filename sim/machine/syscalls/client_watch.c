@@ -1,0 +1,77 @@
+/*
+ * Only a parent learns which signal killed a process, and votesim is the parent of just the first. So a handler stands in
+ * for the default action of the signals of a crash. That of SIGSEGV is in tsc.c.
+ */
+#include "sim/machine/syscalls/client_watch.h"
+
+#include <sys/prctl.h>
+
+#define REFUSALS_PER_TURN 128u
+
+static const int crash_signals[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL};
+#define CRASH_SIGNAL_COUNT (sizeof crash_signals / sizeof *crash_signals)
+
+/* NULL: the program is not watched. */
+static struct shared_client *my_client(void)
+{
+	const uint32_t program = my_slot()->program_plus_one - 1;
+
+	return program < SHARED_CLIENTS && shared->clients[program].is_watched ? &shared->clients[program] : NULL;
+}
+
+void client_watch_note_crash(int number)
+{
+	struct shared_client *client = my_client();
+
+	if (!client || client->crash_signal)
+		return;
+	K(prctl, PR_GET_NAME, client->crashed_name);
+	client->crash_signal = (uint32_t)number;
+}
+
+static void on_crash(int number)
+{
+	static const struct kernel_sigaction default_action;
+
+	client_watch_note_crash(number);
+	K(rt_sigaction, number, &default_action, 0, sizeof default_action.blocked);
+	K(tgkill, K(getpid), K(gettid), number);
+}
+
+void client_watch_wrap_action(int number, struct kernel_sigaction *action)
+{
+	for (size_t i = 0; i < CRASH_SIGNAL_COUNT; i++)
+		if (number == crash_signals[i] && action->handler == (void *)SIG_DFL && my_client())
+			action->handler = (void *)on_crash;
+}
+
+void client_watch_unwrap_action(struct kernel_sigaction *action)
+{
+	if (action->handler == (void *)on_crash)
+		action->handler = (void *)SIG_DFL;
+}
+
+void client_watch_start(void)
+{
+	for (size_t i = 0; i < CRASH_SIGNAL_COUNT && my_client(); i++) {
+		struct kernel_sigaction action = {0};
+
+		K(rt_sigaction, crash_signals[i], 0, &action, sizeof action.blocked);
+		handle_sigaction(crash_signals[i], &action, NULL, sizeof action.blocked);
+	}
+}
+
+/* votesim looks at the count when it is about to move the clock, so no other thread may do that for it. */
+void client_watch_note_refusal(void)
+{
+	struct shared_client *client = my_client();
+
+	if (!client || ++client->refusals % REFUSALS_PER_TURN != 0)
+		return;
+	if (client->refused_ns != now_ns()) { /* time passes anyway, and a delay would look like the end of a spin */
+		client->refused_ns = now_ns();
+		return;
+	}
+	shared->handoff.clock_limit_ns = 0;
+	yield_turn(after_ns(MILLISECOND_NS), WAIT_TIME, "for time to pass");
+}

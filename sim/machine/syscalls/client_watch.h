@@ -1,0 +1,17 @@
+/* What only the process itself can see of a program with `client_rules`: a crash, and a connection to a missing corosync. */
+#ifndef SIM_MACHINE_SYSCALLS_CLIENT_WATCH_H
+#define SIM_MACHINE_SYSCALLS_CLIENT_WATCH_H
+
+#include "sim/machine/syscalls/signals.h"
+
+/* At the start of each executable. */
+void client_watch_start(void);
+/* The process is about to be killed by this signal. */
+void client_watch_note_crash(int number);
+/* Changes an action that the program sets into the one for the kernel; and back. */
+void client_watch_wrap_action(int number, struct kernel_sigaction *action);
+void client_watch_unwrap_action(struct kernel_sigaction *action);
+/* No corosync listens at the socket. May yield the turn. */
+void client_watch_note_refusal(void);
+
+#endif

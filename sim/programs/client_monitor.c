@@ -1,0 +1,176 @@
+#include "sim/programs/client_monitor.h"
+
+#include <signal.h>
+#include <stdlib.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/machine/program_processes.h"
+#include "sim/machine/turns.h"
+#include "sim/machine/waits.h"
+#include "sim/programs/backend_private.h"
+#include "sim/scenario/program_faults.h"
+#include "sim/world/log_flags.h"
+
+#define WINDOW_NS (100 * SCENARIO_MS)
+#define FAILURES_MAX 100u /* in a window */
+#define CALLS_MAX 2000u   /* likewise; asking for each node of the largest cluster a few times stays below it */
+#define SPIN_NS (250 * SCENARIO_MS)
+#define STARTUP_SPIN_NS (2000 * SCENARIO_MS) /* before its first call, a daemon may close a million descriptors */
+
+struct monitored_client {
+	uint64_t window_ns;       /* when the current window began */
+	uint32_t calls, failures; /* in it */
+	uint32_t refusals;        /* shared_client.refusals, as far as `failures` includes them */
+	bool has_called;
+};
+
+struct client_monitor {
+	struct backend *backend;
+	struct shared *shared;
+	struct monitored_client clients[]; /* by program */
+};
+
+static bool is_monitored(const struct backend *backend, uint32_t program)
+{
+	return program < backend->scenario->program_count && backend->scenario->programs[program].grace_ns;
+}
+
+bool client_monitor_open(struct backend *backend, char *why, size_t why_size)
+{
+	const uint32_t count = backend->scenario->program_count;
+
+	if (!scenario_has_client_rules(backend->scenario))
+		return true;
+	if (!backend_has_interception(backend, "client_rules", why, why_size))
+		return false;
+	ALWAYS(count <= SHARED_CLIENTS);
+	backend->clients = allocate(1, sizeof *backend->clients + count * sizeof(struct monitored_client));
+	backend->clients->backend = backend;
+	backend->clients->shared = turns_shared_state(backend->engine);
+	for (uint32_t i = 0; i < count; i++)
+		backend->clients->shared->clients[i].is_watched = is_monitored(backend, i);
+	return true;
+}
+
+void client_monitor_close(struct client_monitor *monitor)
+{
+	free(monitor);
+}
+
+/* Frees `text`. */
+static void report(const struct client_monitor *monitor, uint32_t program, uint32_t flags, char *text)
+{
+	backend_emit_log(&monitor->backend->programs[program], flags, text);
+	free(text);
+}
+
+static void report_waits(const struct client_monitor *monitor, uint32_t program, uint32_t flags, const char *what)
+{
+	char *waits = describe_waits(monitor->shared, program);
+
+	report(monitor, program, flags, text_format("%s: %s", what, waits));
+	free(waits);
+}
+
+void client_monitor_observe(struct client_monitor *monitor, const struct observation *observation)
+{
+	const uint32_t program = observation->program_plus_one - 1;
+	struct monitored_client *client;
+
+	if (!monitor)
+		return;
+	if (observation->kind == OBSERVE_PROGRAM_STARTED)
+		monitor->clients[observation->context].has_called = false;
+	if (observation->kind != OBSERVE_REPLY || !is_monitored(monitor->backend, program))
+		return;
+	client = &monitor->clients[program];
+	client->has_called = true;
+	client->calls++;
+	client->failures += is_call_failure((int)observation->number);
+	if (observation->verb == VERB_INITIALIZE && observation->number == VQ_OK)
+		report(monitor, program, LOG_DESCRIPTORS,
+		       text_format("%u descriptors are open", program_count_descriptors(monitor->shared, program)));
+}
+
+static void report_crash(struct client_monitor *monitor, uint32_t program)
+{
+	struct shared_client *shared = &monitor->shared->clients[program];
+
+	if (!shared->crash_signal)
+		return;
+	report(monitor, program, LOG_CRASH,
+	       text_format("%u is the signal that has killed '%.*s'", shared->crash_signal,
+			   (int)sizeof shared->crashed_name, shared->crashed_name));
+	shared->crash_signal = 0;
+}
+
+/* A window can last longer than WINDOW_NS, as the monitor gets no turn while all programs sleep. */
+static bool exceeds(uint32_t count, uint32_t max, uint64_t window_ns)
+{
+	return count > max && count * (WINDOW_NS / max) > window_ns;
+}
+
+/* False: it does not loop. */
+static bool report_loop(struct client_monitor *monitor, uint32_t program, uint64_t now_ns)
+{
+	const struct monitored_client *client = &monitor->clients[program];
+	const uint64_t spin_ns = program_spin_ns(monitor->shared, program), window_ns = now_ns - client->window_ns;
+
+	if (exceeds(client->failures, FAILURES_MAX, window_ns))
+		report(monitor, program, LOG_HOT_RETRY,
+		       text_format("more than %u calls fail within 100 ms", FAILURES_MAX));
+	else if (exceeds(client->calls, CALLS_MAX, window_ns))
+		report(monitor, program, LOG_SPIN,
+		       text_format("it makes more than %u calls within 100 ms", CALLS_MAX));
+	else if (spin_ns >= (client->has_called ? SPIN_NS : STARTUP_SPIN_NS))
+		report_waits(monitor, program, LOG_SPIN, "it keeps a CPU busy");
+	else
+		return false;
+	return true;
+}
+
+static bool collect_client(struct client_monitor *monitor, uint32_t program)
+{
+	const uint64_t now_ns = engine_now_ns(monitor->backend->engine);
+	const uint32_t refusals = monitor->shared->clients[program].refusals;
+	struct monitored_client *client = &monitor->clients[program];
+	bool loops;
+
+	report_crash(monitor, program);
+	if (refusals != client->refusals && !client->has_called)
+		report(monitor, program, LOG_REFUSED, text_copy("it tries to connect, but corosync is not running"));
+	client->has_called |= refusals != client->refusals;
+	client->failures += refusals - client->refusals;
+	client->refusals = refusals;
+	loops = report_loop(monitor, program, now_ns);
+	if (loops)
+		backend_signal_processes(&monitor->backend->programs[program], SIGKILL);
+	if (loops || now_ns - client->window_ns >= WINDOW_NS) {
+		client->window_ns = now_ns;
+		client->calls = client->failures = 0;
+	}
+	return loops;
+}
+
+bool client_monitor_collect(struct client_monitor *monitor)
+{
+	bool has_killed = false;
+
+	for (uint32_t i = 0; monitor && i < monitor->backend->scenario->program_count; i++)
+		if (is_monitored(monitor->backend, i))
+			has_killed |= collect_client(monitor, i);
+	return has_killed;
+}
+
+uint64_t client_monitor_limit_ns(const struct client_monitor *monitor)
+{
+	return monitor ? engine_now_ns(monitor->backend->engine) + WINDOW_NS : UINT64_MAX;
+}
+
+void client_monitor_report_survivors(struct client_monitor *monitor)
+{
+	for (uint32_t i = 0; monitor && i < monitor->backend->scenario->program_count; i++)
+		if (is_monitored(monitor->backend, i) && backend_program_lives(&monitor->backend->programs[i]))
+			report_waits(monitor, i, LOG_STUCK, "it is still running");
+}
