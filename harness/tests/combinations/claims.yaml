@@ -136,10 +136,7 @@ warnings:
   program-killed: {needs: programs, with: {programs: {p: {node: 1, run: kill -9 $$}}}, steps: [run: p, wait: 1s]}
   program-running: {needs: programs, with: {programs: {p: {node: 1, run: sleep 60}}}, steps: [run: p, wait: 1s]}
   program-not-started: {needs: programs, with: {programs: {p: {node: 1, run: "true"}}}}
-  client-rule:
-    needs: programs
-    with: {programs: {p: {node: 1, run: trap "" TERM; sleep 9999, client_rules: true}}, tags: [unlikely-error, cannot-fail]}
-    steps: [run: p, wait: 1s]
+  client-rule: {omitted: "it needs another tag, and is a failure without that; see programs/test_client_rules.py"}
   refused-syscall: {needs: programs, steps: [{run: {node: 1, command: [perl, -e, syscall 999]}, expect: {exit: 0}}]}
   shared-data: {needs: programs, steps: [{run: {node: 1, command: echo x > data}, expect: {exit: 0}}, crash: {node: 1, unsynced: lost}]}
   out-of-memory:
