@@ -358,6 +358,8 @@ static void split_lines(struct process_output *output, uint32_t stream, const ch
 		}
 		if (output->size == output->line_max)
 			flush_line(output, stream, on_line, ctx);
+		if (output->size >= PROCESS_LINE_MAX)
+			output->line = doubled(output->line, output->size, 1);
 		output->line[output->size++] = bytes[i];
 	}
 }
@@ -378,7 +380,7 @@ bool process_read(struct process *process, process_line_fn *on_line, void *ctx)
 				break;
 			}
 			if (!output->line)
-				output->line = allocate(1, output->line_max);
+				output->line = allocate(1, PROCESS_LINE_MAX);
 			split_lines(output, i, bytes, (size_t)count, on_line, ctx);
 			has_read = true;
 		}

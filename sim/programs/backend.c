@@ -178,6 +178,7 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 		.base_directory = backend->plan.directory,
 		.directory = spec->directory,
 		.user = spec->user,
+		.line_max = BACKEND_OUTPUT_MAX, /* a text must not be cut in two */
 		.inherits_stdio = index == backend->plan.foreground_program,
 		.disables_aslr = backend->plan.time == TIME_MODE_STILL,
 	};

@@ -162,10 +162,10 @@ def test_a_node_reaches_its_own_addresses_and_nothing_outside():
     assert output_of(run_backend("--", sys.executable, "-c", program, "--", sys.executable, "-c", program), 1) == ["Network is unreachable"]
 
 
-def test_output_is_split_into_lines_and_long_lines_into_pieces():
+def test_output_is_split_into_whole_lines():
     lines = run_backend("--", "sh", "-c", "echo one; echo two >&2; sleep 1; head -c 5000 /dev/zero | tr '\\0' x; echo; printf partial")
     assert lines[1:3] == ["0.000000 0 line 1 one", "0.000000 0 line 2 two"]
-    assert lines[3:] == [f"1000.000000 0 line 1 {'x' * 4096}", f"1000.000000 0 line 1 {'x' * 904}", "1000.000000 0 line 1 partial", "1000.000000 0 ended 0"]
+    assert lines[3:] == [f"1000.000000 0 line 1 {'x' * 5000}", "1000.000000 0 line 1 partial", "1000.000000 0 ended 0"]
 
 
 @pytest.mark.parametrize("command, lines", [

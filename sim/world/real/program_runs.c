@@ -447,10 +447,13 @@ const char *resource_deed_name(enum resource_deed event)
 
 char *input_text(const struct incoming *input)
 {
-	char *text = allocate(input->size + 1, 1);
+	static const char nul[] = "\\x00"; /* as other control characters are printed; it must not end a line */
+	const char *data = input->data;
+	const bool escapes = input->kind == IN_LINE && input->size && memchr(data, 0, input->size);
+	char *text = allocate(input->size + 1, escapes ? strlen(nul) : 1), *at = text;
 
-	if (input->size)
-		memcpy(text, input->data, input->size);
+	for (size_t i = 0; i < input->size; i++)
+		at = escapes && !data[i] ? stpcpy(at, nul) : mempcpy(at, &data[i], 1);
 	return text;
 }
 
