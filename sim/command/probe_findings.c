@@ -26,6 +26,8 @@ static bool has_same_cause(const struct verdict *known, const struct verdict *ad
 {
 	if (known->rule != added->rule || known->expectation != added->expectation || known->hazard != added->hazard)
 		return false;
+	if (known->kind == VERDICT_REMARK || added->kind == VERDICT_REMARK)
+		return strcmp(known->came, added->came) == 0;
 	if (is_client_rule(known) || known->expectation == EXPECTED_NEEDS_QUORUM)
 		return known->variant == added->variant || known->variant == added->values ||
 		       known->variant == CLIENT_VARIANT_GENERAL;
@@ -74,7 +76,8 @@ void probe_findings_add(struct probe_findings *findings, const struct run_result
 		findings->plainest = result->scenario;
 	for (const struct verdict *verdict = result->verdicts; verdict < result->verdicts + result->verdict_count;
 	     verdict++)
-		if (verdict_fails(verdict) || verdict->kind == VERDICT_WARNING || verdict->kind == VERDICT_FINDING)
+		if (verdict_fails(verdict) || verdict->kind == VERDICT_WARNING || verdict->kind == VERDICT_FINDING ||
+		    verdict->kind == VERDICT_REMARK)
 			add_verdict(findings, result, verdict);
 	if (!result->stuck || result->interrupted)
 		return;
@@ -105,12 +108,12 @@ static void print_finding(struct probe_finding *finding, struct verdicts *verdic
 {
 	FILE *to = verdict_fails(&finding->verdict) ? verdicts->err : verdicts->out;
 
-	if (verdicts->quiet && finding->verdict.kind == VERDICT_FINDING)
-		return;
 	finding->result.verdicts = &finding->verdict;
 	finding->result.verdict_count = 1;
 	verdicts->first_printed = NULL;
 	verdicts_print_one(verdicts, &finding->result, &finding->verdict);
+	if (finding->verdict.kind == VERDICT_REMARK || (verdicts->quiet && finding->verdict.kind == VERDICT_FINDING))
+		return;
 	if (finding->runs > 1)
 		fprintf(to, "  %-10sin %u more scenario%s\n", "also", finding->runs - 1,
 			finding->runs == 2 ? "" : "s");
@@ -121,11 +124,12 @@ static void print_finding(struct probe_finding *finding, struct verdicts *verdic
 
 void probe_findings_print(struct probe_findings *findings, struct verdicts *verdicts, const char *program)
 {
-	uint32_t failures = 0, warnings = 0;
+	uint32_t failures = 0, warnings = 0, known = 0;
 
 	for (uint32_t i = 0; i < findings->count; i++) {
 		failures += verdict_fails(&findings->list[i].verdict);
 		warnings += findings->list[i].verdict.kind == VERDICT_WARNING;
+		known += findings->list[i].verdict.kind == VERDICT_FINDING;
 		if (!verdict_fails(&findings->list[i].verdict))
 			print_finding(&findings->list[i], verdicts);
 	}
@@ -135,8 +139,8 @@ void probe_findings_print(struct probe_findings *findings, struct verdicts *verd
 	put_printable_first(verdicts->out, program);
 	fprintf(verdicts->out, ": %u finding%s, %u warning%s", failures, failures == 1 ? "" : "s", warnings,
 		warnings == 1 ? "" : "s");
-	if (failures + warnings < findings->count)
-		fprintf(verdicts->out, ", %u known", findings->count - failures - warnings);
+	if (known)
+		fprintf(verdicts->out, ", %u known", known);
 	fputc('\n', verdicts->out);
 }
 

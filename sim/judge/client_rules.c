@@ -62,7 +62,7 @@ struct watched_instance {
 };
 
 struct watched_connection {
-	uint64_t progress_ns;      /* when it last read an event, or got one to read */
+	uint64_t progress_ns;      /* when it last read an event, or had none to read */
 	uint32_t program_plus_one; /* 0: it is closed */
 	uint32_t asked_flags;
 	uint32_t is_tracking;
@@ -267,12 +267,15 @@ static bool has_it_from_elsewhere(const struct judge *judge, const struct watche
 static void check_unread(const struct judge *judge, uint32_t program)
 {
 	for (uint32_t i = 0; i < judge->check->client_count; i++) {
-		const struct watched_connection *connection = watched_connection_of(judge, i);
+		struct watched_connection *connection = watched_connection_of(judge, i);
 		const uint32_t unread = connection->queued - connection->read;
 		char what[512];
 
-		if (!is_tracker_of(connection, program) || connection->read >= connection->needed ||
-		    !is_overdue(judge, program, connection->progress_ns) || has_it_from_elsewhere(judge, connection))
+		if (!is_tracker_of(connection, program))
+			continue;
+		if (connection->read >= connection->needed || has_it_from_elsewhere(judge, connection))
+			connection->progress_ns = judge->seen->time_ns;
+		if (!is_overdue(judge, program, connection->progress_ns))
 			continue;
 		(void)snprintf(what, sizeof what, "it has left %u event%s of lib%s unread for ", unread,
 			       unread == 1 ? "" : "s", is_of_libquorum(judge, i) ? "quorum" : "votequorum");

@@ -67,6 +67,13 @@ def test_what_a_scenario_does_to_a_client_is_not_its_fault(program, tmp_path, st
     assert (done.returncode, violated(done)) == (0, []), done.stderr
 
 
+def test_quorumtool_misses_only_changes_of_quorum_without_membership(program, tmp_path):
+    monitor = ["corosync-quorumtool", "-m"]
+    assert violated(check(program, tmp_path, monitor, [{"wait": "70s"}, *CHANGE, {"start": 3}, {"wait": "70s"}])) == []
+    twice = [*ALONE, {"setexpected": {"node": 1, "votes": 1}}, {"reload": {"on": [1]}}, {"wait": "70s"}]
+    assert violated(check(program, tmp_path, monitor, twice)) == ["unread"]
+
+
 def test_a_program_that_never_connects_is_no_evidence(program, tmp_path):
     done = check(program, tmp_path, "sleep 99", [], "--strict")
     assert done.returncode == 1 and "it never connected" in done.stderr

@@ -8,12 +8,12 @@ import time
 library = ctypes.CDLL("libquorum.so.5")
 
 
-def check(result):
+def check(result: int) -> None:
     if result != 1:
         raise ConnectionError(result)
 
 
-def follow():
+def follow() -> None:
     handle, fd = ctypes.c_uint64(), ctypes.c_int()
     check(library.quorum_initialize(ctypes.byref(handle), None, ctypes.byref(ctypes.c_uint32())))
     try:
