@@ -20,6 +20,7 @@ import pytest
 
 from harness.conform.live.processes import stat_fields
 from harness.support import BUILD, BACKEND_DRIVER, ROOT, need
+from harness.tests.sizes import small_and_large
 
 pytestmark = pytest.mark.needs("a compiler, Debian's shell and tools")
 
@@ -137,11 +138,12 @@ def test_a_blocked_thread_wakes_when_its_condition_is_met():
 
 # ---- determinism ----
 
-def test_a_hundred_runs_are_the_same(clients):
+@pytest.mark.parametrize("count", small_and_large(24, 100))
+def test_many_runs_are_the_same(clients, count):
     """Threads and children on two nodes wake each other by locks, semaphores, pipes and signals, with four runs competing for each CPU."""
     command = ("--", f"{clients}/crowd", "--", "sh", "-c", f"{clients}/crowd & date; sleep 0.015; {clients}/crowd | sort; wait")
     with concurrent.futures.ThreadPoolExecutor(4 * (os.cpu_count() or 1)) as pool:
-        runs = list(pool.map(lambda _: run_backend(*command), range(100)))
+        runs = list(pool.map(lambda _: run_backend(*command), range(count)))
     assert len(runs[0]) > 250
     assert [i for i, run in enumerate(runs) if run != runs[0]] == []
 

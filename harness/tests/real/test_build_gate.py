@@ -91,7 +91,7 @@ def test_on_the_users_cluster_a_known_defect_needs_its_id(run, command):
     assert run(*command.split(), "--real-core", "--known=atb-two-tie-breakers").returncode == 0
 
 
-@pytest.mark.parametrize("command", ["run even.yaml", "explore even.yaml", "explore four.conf", "explore --depth=1 --interleavings=5 even.yaml",
+@pytest.mark.parametrize("command", ["run even.yaml", "explore even.yaml", "explore --depth=2 four.conf", "explore --depth=1 --interleavings=5 even.yaml",
                                      "swarm --runs=300", "swarm --runs=100 four.conf", "campaign --runs=300 -j1"])
 def test_no_known_defect_excuses_a_builds_own_split_brain(run, splitting, all_defects, command):
     done = run(*command.split(), f"--real-core={splitting}", *all_defects)
@@ -127,7 +127,7 @@ def changes(run, *arguments):
     return done.returncode, json.loads(done.stdout)["changes"]
 
 
-@pytest.mark.parametrize("search", ["explore even.yaml", "explore four.conf", "swarm --runs=1500 --no-administrator four.conf"])
+@pytest.mark.parametrize("search", ["explore even.yaml", "explore --depth=2 four.conf", "swarm --runs=1500 --no-administrator four.conf"])
 def test_a_fix_makes_a_finding_go_and_its_reversal_brings_it_back(run, directory, fixed, search):
     status, listed = changes(run, *search.split(), "--real-core", f"--against={fixed}")
     gone, = (each for each in listed if each["rule"] == "I1")

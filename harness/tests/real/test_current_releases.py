@@ -76,9 +76,13 @@ def violated(result):
     return {verdict["rule"] for run in result["runs"] for verdict in run["verdicts"] if verdict["kind"] == "breach"}
 
 
-def test_the_library_passes_on_its_votequorum(run, tree, release):
-    done, result = run(f"--real-core={tree}", "scenarios")
-    assert done.returncode == 0 and len(result["runs"]) > 750, done.stderr
+@pytest.mark.parametrize("directories, runs", [
+    (["clients", "errors", "features", "flags", "qdevice", "reload"], 400),
+    pytest.param([""], 750, marks=pytest.mark.full("time")),
+])
+def test_the_library_passes_on_its_votequorum(run, tree, release, directories, runs):
+    done, result = run(f"--real-core={tree}", *(f"scenarios/{name}" for name in directories))
+    assert done.returncode == 0 and len(result["runs"]) > runs, done.stderr
     assert result["core"]["version"] == release.version, "a new release: run `make clean`, then update releases.py and install.md"
 
 

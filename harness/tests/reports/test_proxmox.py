@@ -146,7 +146,7 @@ def test_two_node_lets_guests_run_twice(program, tmp_path):
 # ---- failover time-----------------------------------------------------------------------------------------------------
 
 
-@pytest.mark.needs("time")
+@pytest.mark.full("time")
 def test_failover_of_32_nodes_approaches_the_watchdog_timeout(program, tmp_path, report_of):
     report = report_of(32)
     assert re.search(r"^  a node crashes +up to 49.5 s$", section(report.stdout, "Failover time"), re.M)

@@ -20,21 +20,25 @@ import pytest
 
 from harness.conform.truth import to_scenario as truth_to_scenario
 from harness.support import BUILD, ROOT, lock, missing, need
+from harness.tests.sizes import small_and_large
 
 FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"
 NO_MACHINE = b"this votesim was built with MACHINE=0, so it has no virtual nodes: build it again without that"
 RUNS = {"plain": [], "seeded": ["--seed", "7"]}
 
 
-@pytest.fixture(scope="session")
-def corpus() -> list[str]:
-    """Absolute paths: the scenario library, and every recording as a scenario."""
+with_whole_library = pytest.mark.parametrize("corpus", [[""]], indirect=True, ids=["whole"], scope="session")
+
+
+@pytest.fixture(scope="session", params=small_and_large(["clients", "flags", "reload"], [""]))
+def corpus(request) -> list[str]:
+    """Absolute paths: directories of the scenario library, and every recording as a scenario."""
     folder = os.path.join(BUILD, "determinism")
     with lock("determinism"):
         if not glob.glob(f"{folder}/*.yaml"):
             for recording in truth_to_scenario.read(os.path.join(ROOT, "harness", "conform", "truth", "shown.jsonl")):
                 truth_to_scenario.write(recording, folder)
-    return [os.path.join(ROOT, "scenarios"), folder]
+    return [*(os.path.join(ROOT, "scenarios", name).rstrip("/") for name in request.param), folder]
 
 
 def run(command: list[str], corpus: list[str], environment: dict | None = None, **options) -> dict[str, tuple]:
@@ -61,6 +65,7 @@ def reference(program, corpus) -> dict[str, tuple]:
     return results
 
 
+@with_whole_library
 def test_twice_in_a_row(program, corpus, reference):
     assert run([program], corpus) == reference
 
@@ -70,6 +75,7 @@ def test_twice_in_a_row(program, corpus, reference):
     pytest.param("clang", marks=[pytest.mark.builds("build-clang"), pytest.mark.full("another compiler")]),
     pytest.param("release", marks=[pytest.mark.builds("build-release"), pytest.mark.full("the release build")]),
 ])
+@with_whole_library
 def test_other_builds(build, corpus, reference):
     assert run([f"{BUILD}/{build}/votesim"], corpus) == reference
 
@@ -84,6 +90,7 @@ def is_native(program: str) -> bool:
 
 @pytest.mark.full("other machines")
 @pytest.mark.parametrize("architecture", [pytest.param(name, marks=pytest.mark.builds(f"build-{name}")) for name in ("i386", "s390x", "arm64")])
+@with_whole_library
 def test_other_machines(architecture, corpus, reference):
     program, emulator = f"{BUILD}/{architecture}/votesim", "qemu-" + architecture.replace("arm64", "aarch64")
     need(emulator, "qemu-user")
@@ -177,7 +184,7 @@ def test_other_addresses(program, corpus, reference):
 
 def test_every_scenario_alone_gives_its_part_of_the_trace(program, corpus):
     """What ran before in the same process leaves nothing behind."""
-    files = sorted(glob.glob(f"{corpus[1]}/*.yaml"))
+    files = sorted(glob.glob(f"{corpus[-1]}/*.yaml"))
     alone = b"".join(subprocess.run([program, "run", "--trace", "-", path], capture_output=True).stdout for path in files)
     together = subprocess.run([program, "run", "--trace", "-", *files], capture_output=True).stdout
     label = re.compile(rb',"(scenario|variant)":"[^"]*"')
