@@ -122,7 +122,7 @@ static struct scenario cluster_alone(const struct scenario *from)
 {
 	struct scenario cluster = *from;
 
-	cluster.finding_count = cluster.step_count = cluster.client_count = cluster.package_count = 0;
+	cluster.finding_count = cluster.step_count = cluster.package_count = 0;
 	cluster.role_count = cluster.never_count = 0;
 	cluster.strict = cluster.has_seed = cluster.has_choices = cluster.has_clean_environment = false;
 	cluster.simulated_only = NULL;
