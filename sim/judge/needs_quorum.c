@@ -68,7 +68,7 @@ static void follow_holder(const struct judge *judge, const struct quorum_need *n
 		holder->quorate_ns = seen->time_ns;
 	if (change == ROLE_BEGINS && !holder->holds) {
 		holder->claimed_ns = seen->time_ns;
-		copy_quote(holder->line, sizeof holder->line, seen->text);
+		copy_quote(holder->line, sizeof holder->line, seen->text, need->role.from);
 		holder->holds = holder->has_held = 1;
 	}
 	if (holder->holds && !holder->is_reported && seen->time_ns > holder->quorate_ns + need->within_ns)

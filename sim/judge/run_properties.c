@@ -11,6 +11,7 @@
 
 #include <string.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/judge/judge.h"
 
@@ -22,7 +23,8 @@ struct role_holder {                       /* one for each role and program */
 	uint32_t holds;
 	uint32_t was_active;  /* it held the role and was not suspended, after the previous instant */
 	uint32_t has_claimed; /* it has printed `from` in the current instant */
-	uint32_t is_suspended;
+	uint16_t is_suspended;
+	uint16_t has_matched;        /* it has printed `from` or `until` */
 	char line[ROLE_QUOTE_BYTES]; /* its last line with `from` */
 };
 
@@ -101,14 +103,16 @@ bool properties_name_program(const struct scenario *scenario, uint32_t program)
 
 /* ---- quotes ---- */
 
-void copy_quote(char *quote, size_t size, const char *line)
+void copy_quote(char *quote, size_t size, const char *line, const char *text)
 {
-	const size_t length = strlen(line), kept = length < size ? length : utf8_cut(line, length, size - 4);
+	const size_t whole = strlen(line), at = strstr(line, text) ? (size_t)(strstr(line, text) - line) : 0;
+	const size_t first = whole >= size && at > size / 2 ? utf8_cut(line, whole, at - ROLE_QUOTE_BYTES / 4) : 0;
+	const size_t room = size - (first ? 3 : 0), length = whole - first;
+	const size_t kept = length < room ? length : utf8_cut(line + first, length, room - 4);
 
 	memset(quote, 0, size);
-	memcpy(quote, line, kept);
-	if (kept < length)
-		memcpy(quote + kept, "...", sizeof "...");
+	(void)snprintf(quote, size, "%s%.*s%s", first ? "..." : "", (int)kept, line + first,
+		       kept < length ? "..." : "");
 }
 
 /* "12.345 s" */
@@ -166,6 +170,7 @@ static void begin_violation(const struct judge *judge, uint32_t role, uint32_t o
 	const struct role_holder *holders = holders_of(judge, role);
 	const bool is_in_order = holders[one].claimed_ns <= holders[other].claimed_ns;
 
+	ALWAYS(watch->phase == ROLE_TAKEN && one != other);
 	watch->phase = ROLE_VIOLATED;
 	watch->pair[0] = is_in_order ? one : other;
 	watch->pair[1] = is_in_order ? other : one;
@@ -244,14 +249,32 @@ static void give_up_role(struct role_holder *holder)
 	holder->holds = holder->was_active = 0;
 }
 
+static void warn_of_both_texts(const struct judge *judge, const struct exclusive_role *role, bool steps_down)
+{
+	struct verdict verdict;
+	char quote[ROLE_QUOTE_BYTES];
+
+	if (line_contains(role->until, role->from) || line_contains(role->from, role->until) ||
+	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
+		return;
+	say(verdict.came, "a line has both \"%s\" and \"%s\", and counts as %s the role: ", role->from, role->until,
+	    steps_down ? "giving up" : "taking");
+	copy_quote(quote, sizeof quote, judge->seen->text, role->from);
+	append_quote(verdict.came, judge, (uint32_t)judge->seen->context, judge->seen->time_ns, quote);
+	warning_report(judge, &verdict, "lengthen 'from' and 'until', so that each line has only one of them");
+}
+
 /* In a line with both texts, as with "leader" and "no longer leader", the longer one counts. */
 enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role)
 {
 	const char *line = judge->seen->text;
-	const bool has_from = line_contains(line, role->from);
+	const bool has_from = line_contains(line, role->from),
+		   has_until = role->until && line_contains(line, role->until);
+	const bool steps_down = has_until && (!has_from || strlen(role->until) >= strlen(role->from));
 
-	if (role->until && line_contains(line, role->until) &&
-	    (!has_from || strlen(role->until) >= strlen(role->from)))
+	if (has_from && has_until)
+		warn_of_both_texts(judge, role, steps_down);
+	if (steps_down)
 		return ROLE_ENDS;
 	return has_from ? ROLE_BEGINS : ROLE_STAYS;
 }
@@ -263,6 +286,7 @@ static void match_role(const struct judge *judge, uint32_t number, uint32_t prog
 	struct role_holder *holder = &holders_of(judge, number)[program];
 	const enum role_change change = role_change_of_line(judge, role);
 
+	holder->has_matched |= change != ROLE_STAYS;
 	if (change == ROLE_ENDS)
 		give_up_role(holder);
 	if (change != ROLE_BEGINS)
@@ -273,17 +297,34 @@ static void match_role(const struct judge *judge, uint32_t number, uint32_t prog
 		holder->resumed_ns = 0;
 	holder->holds = holder->has_claimed = 1;
 	holder->claimed_ns = judge->seen->time_ns;
-	copy_quote(holder->line, sizeof holder->line, judge->seen->text);
+	copy_quote(holder->line, sizeof holder->line, judge->seen->text, role->from);
 }
 
-static void warn_of_unused_role(const struct judge *judge, const struct exclusive_role *role)
+/* An instance may well be a follower throughout, but a program whose instances print neither text is not checked. */
+static bool is_unmatched(const struct role_holder *holders, struct program_range range)
 {
+	for (uint32_t i = 0; i < range.count; i++)
+		if (holders[range.first + i].has_matched)
+			return false;
+	return true;
+}
+
+static void warn_of_unmatched_role(const struct judge *judge, uint32_t number)
+{
+	const struct exclusive_role *role = &judge->scenario->roles[number];
+	const bool is_unused = properties_of(judge)->roles[number].phase == ROLE_UNUSED;
+	char programs[512] = "";
 	struct verdict verdict;
 
-	if (!judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
+	for (uint32_t i = 0; i < role->range_count && !is_unused; i++)
+		if (is_unmatched(holders_of(judge, number), role->ranges[i]))
+			say(programs, "%s%s", *programs ? ", " : " of ",
+			    range_name(judge->scenario->programs, role->ranges[i]));
+	if (!(is_unused || *programs) || !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
 		return;
 	verdict.step = NOBODY;
-	say(verdict.came, "exclusive checked nothing: no instance printed a line with \"%s\"", role->from);
+	say(verdict.came, "exclusive checked nothing%s: no instance printed a line with \"%s\"", programs,
+	    role->from);
 	warning_report(judge, &verdict,
 		       "compare 'from' with the output that -v shows, and let the program flush each line");
 }
@@ -304,7 +345,7 @@ static void report_forbidden_line(const struct judge *judge, const struct line_p
 	judge_expectation(judge, &verdict, EXPECTED_NEVER, pattern->at, judge->seen->node, NOBODY);
 	say(verdict.expected, "never: %s prints no line with \"%s\"",
 	    range_name(judge->scenario->programs, pattern->programs), pattern->text);
-	copy_quote(quote, sizeof quote, judge->seen->text);
+	copy_quote(quote, sizeof quote, judge->seen->text, pattern->text);
 	append_quote(verdict.came, judge, (uint32_t)judge->seen->context, judge->seen->time_ns, quote);
 	judge_tell(judge, &verdict);
 }
@@ -380,7 +421,7 @@ void properties_run_end(const struct judge *judge)
 		end_instant(judge, i);
 		if (watch->phase == ROLE_VIOLATED)
 			report_violation(judge, watch, judge->seen->time_ns);
-		if (watch->phase == ROLE_UNUSED && judge->view->has_programs(judge->view->world))
-			warn_of_unused_role(judge, &scenario->roles[i]);
+		if (judge->view->has_programs(judge->view->world))
+			warn_of_unmatched_role(judge, i);
 	}
 }

@@ -22,7 +22,8 @@ enum role_change { ROLE_STAYS, ROLE_BEGINS, ROLE_ENDS };
 
 /* What the observed line means for the program that has printed it. */
 enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role);
-void copy_quote(char *quote, size_t size, const char *line);
+/* Of a long line, the part that has the text. */
+void copy_quote(char *quote, size_t size, const char *line, const char *text);
 /* app@1 on node 1 at 12.345 s: "became leader" */
 void append_quote(char text[512], const struct judge *judge, uint32_t number, uint64_t time_ns, const char *line);
 

@@ -19,6 +19,14 @@ static bool has_idle_heuristics(const struct conf_device *device)
 	return false;
 }
 
+static bool has_idle_writeback(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (unsynced_of(scenario, &scenario->steps[i]) != UNSYNCED_KEPT)
+			return false;
+	return scenario_writeback_ns(scenario) != 0;
+}
+
 void idle_settings_find(const struct scenario *scenario, weakness_report *report, void *ctx)
 {
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
@@ -37,6 +45,11 @@ void idle_settings_find(const struct scenario *scenario, weakness_report *report
 		report(ctx, &(struct weakness){WARNING_SETTING, NOBODY, scenario->at,
 					       "the heuristics never run: their mode defaults to off",
 					       "add 'mode: on' to the heuristics"});
+	if (has_idle_writeback(scenario))
+		report(ctx, &(struct weakness){WARNING_SETTING, NOBODY, scenario->at,
+					       "writeback has no effect: a power loss keeps all unsynced changes",
+					       "add 'unsynced: lost' to the cluster, or tag the scenario 'setting' "
+					       "if it is meant for swarm"});
 }
 
 static const struct {

@@ -56,6 +56,26 @@ def test_a_role_that_nobody_takes_is_a_warning(program, tmp_path):
     assert done.returncode == 1 and 'no instance printed a line with "leads"' in done.stderr
 
 
+def test_a_line_with_two_unrelated_texts_is_a_warning(program, tmp_path):
+    done = rivals(program, tmp_path, "echo leads", "sleep 1; echo follows, then leads", [])
+    assert done.returncode == 1 and 'a line has both "leads" and "follows", and counts as giving up the role' in done.stderr
+
+
+@pytest.mark.parametrize("b, is_matched", [("echo LEADS", False), ("echo follows", True)])
+def test_a_listed_program_that_prints_neither_text_is_a_warning(program, tmp_path, b, is_matched):
+    done = rivals(program, tmp_path, "echo leads", b, [])
+    assert (done.returncode == 0) == is_matched == ("exclusive checked nothing of b:" not in done.stderr)
+
+
+@pytest.mark.parametrize("prefix, quoted", [("%04093d", "00"), ("%0200000d", "00"), ("key=\\0 %d", "key=\\x00 0")])
+def test_a_text_is_found_anywhere_in_its_line(program, tmp_path, prefix, quoted):
+    steps = [{"wait": "1s", "expect": {"output": {"app": ["leads now"]}}}]
+    done = check(program, tmp_path, steps, never={"output": {"app": ["now"]}}, exclusive={"program": "app", "from": "leads"},
+                 programs={"app": {"node": "all", "boot": True, "run": f"sleep 0.5; printf '{prefix}leads now\\n' 0; sleep 9"}})
+    assert "never: app" in done.stderr and "two at once" in done.stderr and "got no line" not in done.stderr
+    assert done.stderr.count(f'{quoted}leads now"') == 3
+
+
 def test_each_role_of_a_list_is_checked(program, tmp_path):
     roles = [{"program": "app", "from": "reads"}, {"program": "app", "from": "writes on node1"}]
     done = check(program, tmp_path, [{"wait": "1s"}], exclusive=roles,

@@ -52,6 +52,14 @@ def test_with_writeback_an_old_ring_id_survives(run, wait, sequence):
         "{nodes: 2, writeback: 30s}")
 
 
+@pytest.mark.parametrize("keys, crash, warns", [("writeback: 30s", "3", True), ("writeback: 30s, unsynced: kept", "3", True), ("writeback: never", "3", False),
+                                                ("writeback: 30s, unsynced: some", "3", False), ("writeback: 30s", "{node: 3, unsynced: lost}", False)])
+def test_writeback_without_unsynced_is_a_warning(program, tmp_path, keys, crash, warns):
+    scenario(tmp_path, [f"{{crash: {crash}, expect: {{quorate: {{1: true}}}}}}"], f"{{nodes: 3, {keys}}}")
+    done = votesim(program, "run", "--strict", "s.yaml", cwd=tmp_path)
+    assert done.returncode == warns and ("writeback has no effect" in done.stderr) == warns, done.stderr
+
+
 @pytest.mark.parametrize("writeback, memory, numbers", [("90s", "512M", (90 * 10**9, 512 << 20)), ("never", "2G", (0, 2 << 30))])
 def test_writeback_and_memory_are_dumped_and_written(program, tmp_path, writeback, memory, numbers):
     scenario(tmp_path, ["{crash: 3, expect: {quorate: {1: false}}}"], f"{{nodes: 3, writeback: {writeback}, memory: {memory}}}")
