@@ -11,6 +11,7 @@ void step_memory_add(struct step_memory *memory, struct step_arena arena)
 /* False: none of its steps is kept. */
 static bool move_arena(struct step_arena *arena, const struct step_move *moves)
 {
+	ALWAYS(arena->first < arena->end);
 	while (arena->first < arena->end && !moves[arena->first].is_kept)
 		arena->first++;
 	while (arena->first < arena->end && !moves[arena->end - 1].is_kept)

@@ -39,7 +39,10 @@ static uint32_t move_step(void *ctx, uint32_t step)
 {
 	const struct step_census *census = ctx;
 
-	return step < census->scenario->step_count ? census->moves[step].to : step;
+	if (step >= census->scenario->step_count)
+		return step;
+	ALWAYS(census->moves[step].is_kept && census->moves[step].to <= step);
+	return census->moves[step].to;
 }
 
 static void visit_all(struct stage *stage, struct run_result *result, struct step_visitor visitor)
@@ -106,6 +109,7 @@ static bool is_latest(struct step_census *census, uint32_t index)
 	bool *is_seen = census->is_seen + ((size_t)step->verb * TRAIT_COMBINATIONS + traits) * census->subject_count;
 	bool is_new = false;
 
+	ALWAYS(step->verb < VERB_COUNT && traits < TRAIT_COMBINATIONS);
 	if (verb_is_call(step->verb) || step->verb == VERB_FAULT || step->verb == VERB_KILL)
 		return see(&is_seen[step->client]);
 	if (step->server || !step->nodes.count || step->verb == VERB_IPC)
@@ -156,6 +160,8 @@ static void assign_places(struct step_census *census, uint32_t first)
 	}
 	for (uint32_t i = 1; i < scenario->step_count; i++)
 		moves[i].to = moves[i - 1].to + (i <= last_reload || moves[i].is_kept || moves[i - 1].is_kept);
+	ALWAYS(moves[last_reload].to == last_reload);
+	ALWAYS(moves[scenario->step_count - 1].to - moves[first].to == scenario->step_count - 1 - first);
 }
 
 uint32_t old_steps_forget(struct open_scenario *source, struct run *run, struct run_result *result, uint32_t first)
@@ -165,6 +171,7 @@ uint32_t old_steps_forget(struct open_scenario *source, struct run *run, struct 
 	struct step_census census = {.scenario = scenario,
 				     .moves = allocate(scenario->step_count, sizeof *census.moves)};
 
+	ALWAYS(first < scenario->step_count);
 	visit_all(stage, result, (struct step_visitor){keep_step, &census});
 	keep_after_hazards(&census, result);
 	keep_latest(&census, run_races(run), first);

@@ -39,6 +39,7 @@ bool session_trace_continues(const struct session_trace *trace, const struct ses
 {
 	const char *text = trace->rest.text;
 
+	NEVER(trace->dropped_size);
 	if (trace->rest.size < session_trace_size(old))
 		return false;
 	if (old->dropped_hash &&

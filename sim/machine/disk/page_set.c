@@ -24,6 +24,8 @@ static size_t find_range(const struct page_set *set, uint64_t index)
 
 static void insert_range(struct page_set *set, size_t at, struct page_range range)
 {
+	ALWAYS(range.first < range.end && at <= set->count);
+	ALWAYS(at == 0 || set->ranges[at - 1].end <= range.first);
 	set->ranges = doubled(set->ranges, set->count, sizeof range);
 	memmove(&set->ranges[at + 1], &set->ranges[at], (set->count++ - at) * sizeof range);
 	set->ranges[at] = range;

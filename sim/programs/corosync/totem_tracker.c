@@ -65,6 +65,7 @@ void totem_tracker_close(struct totem_tracker *tracker)
 
 void totem_tracker_restart(struct totem_tracker *tracker, uint32_t node)
 {
+	ALWAYS(node < tracker->count);
 	tracker->nodes[node] = (struct totem_node){.nodeid = tracker->nodes[node].nodeid};
 }
 
@@ -157,6 +158,7 @@ static void report_ring(struct totem_tracker *tracker, struct totem_node *node, 
 {
 	struct real_message message = {.kind = kind, .count = node->commit.count};
 
+	ALWAYS(message.count <= sizeof message.entries / sizeof *message.entries);
 	for (uint32_t i = 0; i < message.count; i++)
 		message.entries[i].nodeid = node->commit.list[i];
 	report_event(tracker, node, &message);
@@ -171,6 +173,7 @@ static void enter_recovery(struct totem_tracker *tracker, struct totem_node *nod
 
 static void enter_operational(struct totem_tracker *tracker, struct totem_node *node)
 {
+	ALWAYS(node->state == SRP_RECOVERY);
 	node->state = SRP_OPERATIONAL;
 	report_ring(tracker, node, REAL_MSG_OPERATIONAL);
 }
@@ -287,6 +290,15 @@ static void note_received(struct totem_tracker *tracker, struct totem_node *node
 		node->last_sender = 0;
 }
 
+/* These hold whatever a faulty build sends. */
+static void assert_invariants(const struct totem_node *node)
+{
+	ALWAYS(node->ring.seq == node->commit.ring.seq && node->ring.nodeid == node->commit.ring.nodeid);
+	ALWAYS(node->has_token || !node->holds_token);
+	ALWAYS(node->complete_tokens <= node->clear_tokens && node->clear_tokens <= node->tokens_sent);
+	ALWAYS(node->marked_rotations <= node->idle_rotations);
+}
+
 bool totem_tracker_packet(struct totem_tracker *tracker, uint64_t now_ns, uint32_t node, bool is_sent,
 			  const uint8_t *bytes, size_t size)
 {
@@ -296,6 +308,7 @@ bool totem_tracker_packet(struct totem_tracker *tracker, uint64_t now_ns, uint32
 		return false;
 	tracker->now_ns = now_ns;
 	(is_sent ? note_sent : note_received)(tracker, &tracker->nodes[node], &packet);
+	assert_invariants(&tracker->nodes[node]);
 	return is_sent && packet.type == PACKET_MESSAGE && is_called_for(&tracker->nodes[node], &packet);
 }
 
