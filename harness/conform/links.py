@@ -38,6 +38,7 @@ UNSIMULATED_PERCENT_MAX = 10
 UNFINISHED_PERCENT_MAX = 2
 LIMIT_S = 420  # after some cuts, real daemons flood each other with join messages
 DELAY_MS = 100
+VIOLATED_RULE = re.compile(r"Another outcome violates (\S+):")
 # No node meets this expectation, so its failure reports what a user's expectation would be compared with.
 PROBE = {"members": [], "info": {"highest_expected": 0, "total_votes": 0, "quorum": 0, "flags": []}}
 
@@ -60,6 +61,7 @@ class Warnings(NamedTuple):
     """The warnings `undecided` of one run."""
     with_choices: dict[Claim, str]
     under_doubt: dict[Claim, str]  # its id
+    rules: set[str]  # that another outcome violates; such a warning covers no expectation
     passing_choices: str  # with which all expectations are met, if the default run fails
 
 
@@ -195,6 +197,7 @@ def warnings_of(command: list[str], scenario: dict[str, Any], conf: str, claims:
         run, = json.loads(results.read_text(encoding="utf-8"))["runs"]
     with_choices: dict[Claim, str] = {}
     under_doubt: dict[Claim, str] = {}
+    rules: set[str] = set()
     passing = ""
     for verdict in run["verdicts"]:
         if verdict.get("warning") != "undecided":
@@ -202,11 +205,13 @@ def warnings_of(command: list[str], scenario: dict[str, Any], conf: str, claims:
         choices = verdict["why"].partition("\nchoices: ")[2]
         if "all expectations are met" in verdict["came"]:
             passing = choices
+        elif rule := VIOLATED_RULE.search(verdict["came"]):
+            rules.add(rule[1])
         elif choices:
             with_choices |= dict.fromkeys(covered[verdict["line"]], choices)
         else:
             under_doubt |= dict.fromkeys(covered[verdict["line"]], re.findall(r"\(([a-z-]+)\)", verdict["came"])[0])
-    return Warnings(with_choices, under_doubt, passing)
+    return Warnings(with_choices, under_doubt, rules, passing)
 
 
 class Store:
@@ -230,11 +235,12 @@ class Store:
 
 def all_warnings(command: list[str], scenario: dict[str, Any], conf: str, claims: list[Claim]) -> Warnings:
     """An `always` reports only its first violation, so each node gets a run of its own."""
-    found = Warnings({}, {}, "")
+    found = Warnings({}, {}, set(), "")
     for node in sorted({claim.node for claim in claims}):
         own = warnings_of(command, scenario, conf, [claim for claim in claims if claim.node == node])
         found.with_choices.update(own.with_choices)
         found.under_doubt.update(own.under_doubt)
+        found.rules.update(own.rules)
     return found
 
 
@@ -260,7 +266,7 @@ def check(seed: int, programs: tuple[list[str], list[str]], store: Store) -> Res
         excluded = sorted(excluded + states)
     contradicted = [claim for claim in failed if claim not in warnings.with_choices and claim not in warnings.under_doubt]
     return Result(seed, bool(real), sorted(contradicted), excluded, sorted(set(warnings.under_doubt.values())),
-                  bool(warnings.with_choices or warnings.under_doubt), bool(failed))
+                  bool(warnings.with_choices or warnings.under_doubt or warnings.rules), bool(failed))
 
 
 def differs_when_repeated(seed: int, command: list[str], store: Store) -> bool:

@@ -27,7 +27,7 @@ steps:
 ---
 scenario: served-sync-waits-for-next-vote
 description: Without qnetd, the sync of a new ring is held up until the device's next poll, for up to half of its timeout.
-tags: [qdevice, qnetd]
+tags: [qdevice, qnetd, undecided] # the next poll can also come at once
 cluster: {nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 60s}}}
 totem: {token: 1000, token_coefficient: 0}
 steps:

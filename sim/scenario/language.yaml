@@ -1087,7 +1087,7 @@ mappings:
           Unlisted packets get a random number.
       caller:
         value: picks
-        description: "Who stays together when a node reaches two that do not reach each other: 2k is the k-th possible division, and 2k + 1 the same with a sync that never finishes."
+        description: "Who stays together when a node reaches two that do not reach each other: 2k is the k-th possible division, and 2k + 1 the same with a sync that never finishes. Further alternatives stall one side until its quorum devices time out."
         examples: [{0: 2}]
       one_way:
         value: picks
@@ -1095,7 +1095,7 @@ mappings:
         examples: [{0: 2}]
       outage:
         value: picks
-        description: "The effect of an outage, failover or reload near a timeout: 0 is the modelled one, and k drops the k-th node at risk for a moment. A further alternative lets the links work in time."
+        description: "The effect of an outage, failover or reload near a timeout: 0 is the modelled one, and k drops the k-th node at risk for a moment. A further alternative lets the links work in time. With quorum devices, also which is the first to notice a change of qnetd, and when they poll in a short-lived ring."
         examples: [{0: 1}]
 
   step:

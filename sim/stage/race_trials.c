@@ -52,6 +52,7 @@ static void queue_other_answers(void *ctx, const struct race_question *question)
 	/* choice_from_marks() counts the questions of a kind in its stream */
 	const uint32_t number = (uint32_t)(question->stream - rng_choices(search->trial.marks.seed, question->kind));
 
+	ALWAYS(question->answer < question->answer_count);
 	if (search->asked++ < search->departures[search->index] || search->has_converged)
 		return;
 	if (search->index == 0 && search->asked == 1)
@@ -90,6 +91,7 @@ static void compare_step_end(void *ctx, uint32_t step, struct step_doubts doubts
 	const struct world *world = search->trial.stage.world;
 	uint64_t digest;
 
+	ALWAYS(step < search->setup->scenario->step_count);
 	if (doubts.during)
 		race_log_add(search->log, step, doubts);
 	if (search->index == 0) {
@@ -130,17 +132,16 @@ static void keep_failures(struct trial_search *search)
 		return;
 	}
 	trials->complete_count++;
-	for (uint32_t i = 0; i < search->trial.failure_count; i++)
-		if (search->trial.failures[i].kind == VERDICT_EXPECTATION) {
-			count_failure(trials, search->index, &search->trial.failures[i]);
-			passes = false;
-		}
+	for (uint32_t i = 0; i < search->trial.failure_count; i++) {
+		count_failure(trials, search->index, &search->trial.failures[i]);
+		passes = passes && verdict_is_violation(&search->trial.failures[i]);
+	}
 	if (passes && trials->passing == UINT32_MAX)
 		trials->passing = search->index;
 }
 
 /* Returns its work. */
-static uint64_t run_trial(struct trial_search *search)
+static uint64_t run_trial(struct trial_search *search, uint64_t work_max)
 {
 	const struct rerun_setup *setup = search->setup;
 
@@ -149,7 +150,7 @@ static uint64_t run_trial(struct trial_search *search)
 	rerun_open(&search->trial, setup, search->trials->outcomes[search->index].marks, setup->scenario->seed);
 	world_watch_races(search->trial.stage.world,
 			  (struct race_watcher){search, queue_other_answers, compare_step_end});
-	rerun_run(&search->trial, setup);
+	rerun_run(&search->trial, setup, work_max);
 	keep_failures(search);
 	rerun_close(&search->trial);
 	return search->trial.work;
@@ -169,16 +170,18 @@ static struct mark_list marks_without_races(const struct scenario *scenario)
 struct race_trials *race_trials_run(const struct rerun_setup *setup, struct race_log *log)
 {
 	struct race_trials *trials = allocate(1, sizeof *trials);
-	struct trial_search search = {setup, trials, log,
+	struct rerun_setup strict = *setup;
+	struct trial_search search = {&strict, trials, log,
 				      .usual = allocate(setup->scenario->step_count, sizeof(uint64_t)),
 				      .first_end = allocate(setup->scenario->step_count, sizeof(uint32_t))};
 	uint64_t work = 0;
 
+	strict.policy.strict = true; /* a warning must not depend on --strict, so hazards always count */
 	trials->passing = trials->untried_step = trials->differing_step = UINT32_MAX;
 	trials->outcomes[trials->outcome_count++].marks = marks_without_races(setup->scenario);
 	for (; search.index < trials->outcome_count; search.index++)
 		if (work < WORK_MAX && !(setup->stop && atomic_load(setup->stop)))
-			work += run_trial(&search);
+			work += run_trial(&search, WORK_MAX - work);
 		else
 			leave_untried(trials, trials->outcomes[search.index].step);
 	free(search.usual);

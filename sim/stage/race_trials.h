@@ -2,7 +2,8 @@
  * Tries the other answers of the races that a scenario meets, with the fewest departures first.
  *
  * Each trial runs the whole scenario. Its later races are varied only until a step ends as it did in an earlier trial: with the
- * same members, votes and flags at each node. So races that leave no trace add up, and do not multiply.
+ * same members, votes and flags at each node. So races that leave no trace add up, and do not multiply. All trials share
+ * one budget of events, and one that exhausts it counts as untried.
  */
 #ifndef SIM_STAGE_RACE_TRIALS_H
 #define SIM_STAGE_RACE_TRIALS_H
@@ -24,7 +25,7 @@ struct race_outcome { /* of one trial */
 	uint32_t step;    /* in which that was asked */
 };
 
-struct trial_failure { /* an expectation that some trial failed */
+struct trial_failure { /* what would fail a strict run in some trial: an expectation, or a rule */
 	struct verdict verdict;
 	uint32_t outcome;     /* the first that did */
 	uint32_t count, last; /* how many did, and the last of them */

@@ -54,31 +54,36 @@ static void say_race(const struct race_warner *warner, struct verdict *warning, 
 }
 
 static void report_with_choices(const struct race_warner *warner, struct verdict *warning,
-				const struct race_outcome *outcome)
+				const struct race_outcome *outcome, const char *fix)
 {
-	static const char fix[] = ACCEPT ". To see that outcome, run without a seed and with\n";
 	char *choices = mark_list_text(outcome->marks);
 
-	if (sizeof fix + strlen(choices) <= sizeof warning->why)
-		(void)snprintf(warning->why, sizeof warning->why, "%s%s", fix, choices);
-	else
+	if ((size_t)snprintf(warning->why, sizeof warning->why,
+			     "%s. To see that outcome, run without a seed and with\n%s", fix,
+			     choices) >= sizeof warning->why)
 		(void)snprintf(warning->why, sizeof warning->why,
-			       ACCEPT ". Remove the scenario's own choices to get those of that outcome");
+			       "%s. Remove the scenario's own choices to get those of that outcome", fix);
 	free(choices);
 	warner->report(warner->ctx, warning);
 }
 
-/* like: NULL for any. */
-static const struct verdict *failed_expectation(const struct race_warner *warner, const struct verdict *like)
+static const struct verdict *failed_expectation(const struct race_warner *warner)
 {
 	for (uint32_t i = 0; i < warner->verdict_count; i++) {
 		const struct verdict *verdict = &warner->result->verdicts[i];
 
-		if (verdict->kind == VERDICT_EXPECTATION && !verdict->warning && !verdict->hazard &&
-		    (!like || verdicts_match(verdict, like)))
+		if (verdict->kind == VERDICT_EXPECTATION && !verdict->warning && !verdict->hazard)
 			return verdict;
 	}
 	return NULL;
+}
+
+static bool run_shows(const struct race_warner *warner, const struct verdict *other)
+{
+	for (uint32_t i = 0; i < warner->verdict_count; i++)
+		if (verdicts_match(&warner->result->verdicts[i], other))
+			return true;
+	return false;
 }
 
 static void warn_of_failure(struct race_warner *warner, const struct race_trials *trials,
@@ -87,23 +92,27 @@ static void warn_of_failure(struct race_warner *warner, const struct race_trials
 	const struct verdict *other = &failure->verdict;
 	struct verdict warning;
 
-	if (failure->count == trials->complete_count || failed_expectation(warner, other) ||
+	if (failure->count == trials->complete_count || run_shows(warner, other) ||
 	    !begin_warning(warner, &warning, other->step, other->at))
 		return;
 	warning.node = other->node;
 	warning.client = other->client;
 	warning.time_ns = other->time_ns;
 	say_race(warner, &warning, &trials->outcomes[failure->outcome]);
-	say_more(&warning, "In another outcome this fails:\nexpected: ", NULL);
+	say_more(&warning,
+		 verdict_is_violation(other) ? "Another outcome violates " : "In another outcome this fails", NULL);
+	say_more(&warning, verdict_is_violation(other) ? check_rules[other->rule].id : "", NULL);
+	say_more(&warning, ":\nexpected: ", NULL);
 	say_more(&warning, other->expected, other->expected_ids);
 	say_more(&warning, "\ngot: ", NULL);
 	say_more(&warning, other->came, other->came_ids);
-	report_with_choices(warner, &warning, &trials->outcomes[failure->outcome]);
+	report_with_choices(warner, &warning, &trials->outcomes[failure->outcome],
+			    verdict_is_violation(other) ? "avoid the race, or add the tag undecided" : ACCEPT);
 }
 
 static void warn_of_pass(struct race_warner *warner, const struct race_trials *trials)
 {
-	const struct verdict *failure = failed_expectation(warner, NULL);
+	const struct verdict *failure = failed_expectation(warner);
 	struct verdict warning;
 
 	if (!failure || !warner->result->plain || trials->passing == UINT32_MAX ||
@@ -112,7 +121,7 @@ static void warn_of_pass(struct race_warner *warner, const struct race_trials *t
 	warning.time_ns = failure->time_ns;
 	say_race(warner, &warning, &trials->outcomes[trials->passing]);
 	say_more(&warning, "In another outcome all expectations are met", NULL);
-	report_with_choices(warner, &warning, &trials->outcomes[trials->passing]);
+	report_with_choices(warner, &warning, &trials->outcomes[trials->passing], ACCEPT);
 }
 
 /* ---- expectations under a doubt ---- */
@@ -219,7 +228,7 @@ static void warn_of_assertions(struct race_warner *warner, const struct race_tri
 	    begin_warning(warner, &warning, outcome->step, scenario->steps[outcome->step].at)) {
 		say_race(warner, &warning, outcome);
 		say_more(&warning, "In another outcome, the test would see other members or votes", NULL);
-		report_with_choices(warner, &warning, outcome);
+		report_with_choices(warner, &warning, outcome, ACCEPT);
 	}
 	for (uint32_t step = unchecked; step < scenario->step_count && !warner->warned_count; step++)
 		warn_of_doubt(warner, open_doubts(warner, step).at_end, step, scenario->steps[step].at);
@@ -247,8 +256,7 @@ void race_warnings_report(const struct rerun_setup *setup, struct race_log *log,
 				     .programs_use_corosync = uses_corosync(inputs)};
 	struct race_trials *trials = NULL;
 
-	if (warning_is_accepted(setup->scenario, WARNING_UNDECIDED) ||
-	    !(setup->is_session || scenario_checks_something(setup->scenario, 0)))
+	if (warning_is_accepted(setup->scenario, WARNING_UNDECIDED))
 		return;
 	if (setup->can_repeat) {
 		trials = race_trials_run(setup, log);
@@ -261,6 +269,9 @@ void race_warnings_report(const struct rerun_setup *setup, struct race_log *log,
 		warn_in_step(&warner, step);
 	if (setup->is_session)
 		warn_of_assertions(&warner, trials);
+	else if (trials && trials->untried_step != UINT32_MAX && !scenario_checks_something(setup->scenario, 0))
+		warn_of_doubt(&warner, open_doubts(&warner, trials->untried_step).during, trials->untried_step,
+			      setup->scenario->steps[trials->untried_step].at); /* the rules are all that it checks */
 	if (trials)
 		race_trials_free(trials);
 	free(warner.warned);

@@ -1,4 +1,4 @@
-/* The warning `undecided`: real daemons may contradict an expectation. */
+/* The warning `undecided`: real daemons may contradict an expectation, or violate a rule. */
 #ifndef SIM_STAGE_RACE_WARNINGS_H
 #define SIM_STAGE_RACE_WARNINGS_H
 

@@ -38,6 +38,7 @@ char *mark_list_text(struct mark_list list)
 	for (uint32_t i = 0; i < list.count; i++) {
 		const struct choice_made *mark = &list.marks[i];
 
+		ALWAYS(i == 0 || precedes(mark - 1, mark));
 		if (i && mark[-1].kind == mark->kind)
 			fputs(", ", to);
 		else
@@ -87,12 +88,14 @@ void rerun_open_with(struct rerun *rerun, const struct rerun_setup *setup, struc
 	open_stage(rerun, setup, choice, seed);
 }
 
-void rerun_run(struct rerun *rerun, const struct rerun_setup *setup)
+void rerun_run(struct rerun *rerun, const struct rerun_setup *setup, uint64_t work_max)
 {
-	while (stage_advance(&rerun->stage))
-		if (setup->stop && atomic_load_explicit(setup->stop, memory_order_relaxed))
+	while (stage_advance(&rerun->stage)) {
+		rerun->work += setup->scenario->node_count;
+		if (rerun->work >= work_max ||
+		    (setup->stop && atomic_load_explicit(setup->stop, memory_order_relaxed)))
 			return;
-	rerun->work = world_events(rerun->stage.world) * setup->scenario->node_count;
+	}
 	rerun->is_complete = !world_stuck(rerun->stage.world);
 }
 

@@ -31,13 +31,14 @@ struct rerun {
 	const struct verdict_policy *policy;
 	uint32_t failure_count;
 	struct verdict *failures; /* the first thousand, violations of rules included */
-	uint64_t work;            /* its events, times the nodes */
+	uint64_t work;            /* its events and steps, times the nodes */
 	bool is_complete;         /* it came to its end */
 };
 /* The rerun stays where it is, and the list lasts until rerun_close(). */
 void rerun_open(struct rerun *rerun, const struct rerun_setup *setup, struct mark_list list, uint64_t seed);
 void rerun_open_with(struct rerun *rerun, const struct rerun_setup *setup, struct choice choice, uint64_t seed);
-void rerun_run(struct rerun *rerun, const struct rerun_setup *setup);
+/* Gives up after so much work. */
+void rerun_run(struct rerun *rerun, const struct rerun_setup *setup, uint64_t work_max);
 void rerun_close(struct rerun *rerun);
 
 #endif

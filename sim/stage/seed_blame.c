@@ -5,6 +5,7 @@
 
 #define SHRINK_RUNS_MAX 128u
 #define SHRINK_WORK_MAX 4000000u
+#define RERUN_WORK_MAX 64000000u
 #define CHOICES_TEXT_MAX 80u
 
 struct blame {
@@ -30,7 +31,7 @@ static struct mark_list record_choices(const struct blame *blame, struct choice 
 	struct rerun rerun;
 
 	rerun_open_with(&rerun, blame->setup, choice_recorded(&recorder), blame->seed);
-	rerun_run(&rerun, blame->setup);
+	rerun_run(&rerun, blame->setup, UINT64_MAX); /* the same run has ended once */
 	rerun_close(&rerun);
 	choice_recorder_sort(&recorder);
 	return (struct mark_list){recorder.count, recorder.made};
@@ -49,7 +50,7 @@ static bool drop_marks(struct blame *blame, uint32_t first, uint32_t end)
 	memmove(&rest.marks[first], &rest.marks[end], (rest.count - end) * sizeof *rest.marks);
 	rest.count -= end - first;
 	rerun_open(&rerun, blame->setup, rest, blame->seed);
-	rerun_run(&rerun, blame->setup);
+	rerun_run(&rerun, blame->setup, RERUN_WORK_MAX);
 	still_fails = has_failure(&rerun, blame->failure);
 	blame->work += rerun.work;
 	rerun_close(&rerun);
@@ -123,7 +124,7 @@ void seed_blame(const struct rerun_setup *setup, struct choice source, struct ru
 	struct rerun plain;
 
 	rerun_open(&plain, setup, (struct mark_list){0}, result->seed);
-	rerun_run(&plain, setup);
+	rerun_run(&plain, setup, RERUN_WORK_MAX);
 	for (uint32_t i = 0; plain.is_complete && !blamed && i < result->verdict_count; i++) {
 		struct verdict *verdict = &result->verdicts[i];
 

@@ -223,7 +223,7 @@ const char *choice_description(uint32_t what)
 		[CHOOSE_PACKET] = "a packet is lost, duplicated or delayed",
 		[CHOOSE_CALLER] = "other nodes stay together after a partial cut",
 		[CHOOSE_ONE_WAY] = "the other nodes notice a one-way cut",
-		[CHOOSE_OUTAGE] = "an outage near a timeout ends differently",
+		[CHOOSE_OUTAGE] = "an outage ends differently, or a quorum device acts at another time",
 	};
 
 	return what < CHOOSE_KIND_COUNT && words[what] ? words[what] : "other events occur in a different order";

@@ -15,6 +15,7 @@
 
 #include "sim/world/knet_links.h"
 #include "sim/world/network.h"
+#include "sim/world/qnetd/device_races.h"
 #include "sim/world/races.h"
 
 #define SEVERAL (NONE - 1)
@@ -287,22 +288,25 @@ BY_WORDS bool leaves_out(const struct world *world, uint32_t words, const uint64
 
 /*
  * The caller takes all that reach each other, then the next that is left. A node that is left out hears the first message of
- * the caller's new ring, and its join can break that ring before the sync has ended, at each consensus timeout.
+ * the caller's new ring, and its join can break that ring before the sync has ended, at each consensus timeout. If the timer of
+ * one side expires first, that of the other starts again: the late side slips by a round, in which the early one ends its sync.
  */
 BY_WORDS void find_cliques(struct world *world, uint32_t words, const uint64_t *part)
 {
 	uint64_t *left = reach_scratch(world, words, SET_REMAINING);
 	const uint32_t chosen = find_chosen_caller(world, words, part);
 	const uint32_t caller = chosen != NONE ? chosen : find_caller(world, words, part);
-	const bool stalls = chosen != NONE && node_of(world, chosen)->cut.sync == SYNC_STALLS;
+	const enum cut_sync sync = chosen != NONE ? node_of(world, chosen)->cut.sync : SYNC_AS_MODELLED;
+	const enum pace late = sync == SYNC_STALLS ? PACE_STALLED : PACE_SLIPPED;
 	uint32_t contested = 0;
 
 	memcpy(left, part, words * sizeof *left);
 	while (set_next(words, left, 0) != NONE) {
 		const uint64_t *clique = take_clique(world, words, left, caller);
 
-		if (stalls && leaves_out(world, words, clique))
-			put_together(world, words, clique, contested++ ? PACE_CONSENSUS : PACE_STALLED);
+		if (sync != SYNC_AS_MODELLED && leaves_out(world, words, clique))
+			put_together(world, words, clique,
+				     (contested++ != 0) == (sync == SYNC_OF_OTHERS_SLIPS) ? late : PACE_CONSENSUS);
 		else
 			put_together(world, words, clique,
 				     is_disturbed(world, words, part, clique) ? PACE_CONSENSUS : PACE_NONE);
@@ -428,7 +432,8 @@ static uint16_t shape_of_cut(const struct world *world, uint32_t words, const ui
 static void ask_about_cut(struct world *world, uint32_t words, const uint64_t *part, enum cut_kind kind,
 			  uint32_t unheard)
 {
-	uint32_t callers[DIVISIONS_MAX], count, answer;
+	static const uint8_t syncs[2][2] = {{SYNC_AS_MODELLED, SYNC_STALLS}, {SYNC_SLIPS, SYNC_OF_OTHERS_SLIPS}};
+	uint32_t callers[DIVISIONS_MAX], count, answer, caller;
 
 	if (kind == CUT_ONE_WAY)
 		node_of(world, unheard)->cut.sync = (uint8_t)race_ask(world, DOUBT_ONE_WAY_CUT, CHOOSE_ONE_WAY, 3);
@@ -439,11 +444,11 @@ static void ask_about_cut(struct world *world, uint32_t words, const uint64_t *p
 	if (count > DIVISIONS_MAX || (world->server_links_at && !share_ring(world, words, part)))
 		node_of(world, callers[0])->cut.kind = CUT_TANGLED;
 	count = count < DIVISIONS_MAX ? count : DIVISIONS_MAX;
-	answer = race_ask(world, DOUBT_PARTIAL_CUT, CHOOSE_CALLER, 2 * count);
-	if (answer == 0)
-		return;
-	node_of(world, callers[answer / 2])->cut.calls = true;
-	node_of(world, callers[answer / 2])->cut.sync = answer % 2 ? SYNC_STALLS : SYNC_AS_MODELLED;
+	answer = race_ask(world, DOUBT_PARTIAL_CUT, CHOOSE_CALLER,
+			  (slip_loses_device(world, callers[0]) ? 4 : 2) * count);
+	caller = callers[answer / 2 % count];
+	node_of(world, caller)->cut.calls = answer != 0;
+	node_of(world, caller)->cut.sync = syncs[answer / 2 / count][answer % 2];
 }
 
 /* In a lossy world, chance takes paths down for a moment. Only those that a step has cut count. */

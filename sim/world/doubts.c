@@ -1,5 +1,6 @@
 #include "sim/world/doubts.h"
 
+#include "sim/base/ensure.h"
 #include "sim/world/qnetd/qdevice.h"
 
 #define BIT(doubt) (1u << (doubt))
@@ -28,6 +29,12 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 				 "it may first form a ring alone"},
 	[DOUBT_REJOIN] = {"rejoin", "a node resumes after the others have dropped it",
 			  "it may or may not first form a ring alone"},
+	[DOUBT_SERVER_RETURNS] = {"server-returns", "several partitions reconnect to qnetd at once",
+				  "the first to reach it gets the vote"},
+	[DOUBT_VOTE_ORDER] = {"vote-order", "votes change while the members of a ring expect different totals",
+			      "a node that loses quorum first may adopt another's total"},
+	[DOUBT_SHORT_RING] = {"short-ring", "a short-lived ring waits for a device that has no server",
+			      "its sync may or may not end before the next ring"},
 	[DOUBT_TANGLED_CUT] = {"tangled-cut",
 			       "a partial cut meets packet loss, other cuts, or a ring that has to form across it",
 			       "any nodes that reach each other can end up together"},
@@ -41,8 +48,6 @@ const struct doubt_text doubt_texts[DOUBT_COUNT] = {
 	[DOUBT_LMS_ORDER] = {"lms-order",
 			     "lms compares a new ring with the old rings of devices that have not reported yet",
 			     "any node can be refused the vote for a moment"},
-	[DOUBT_SERVER_RETURNS] = {"server-returns", "several partitions reconnect to qnetd at once",
-				  "the first to reach it gets the vote"},
 };
 
 static bool node_info(const struct world *world, uint32_t node, struct vq_info *info)
@@ -63,14 +68,9 @@ static uint32_t cuts_in_effect(const struct world *world)
 	return kinds & ~BIT(CUT_NONE);
 }
 
-static bool restores_link(const struct step *step)
-{
-	return step->verb == VERB_LINK && step->link_has_up && step->link_up;
-}
-
 static bool ends_outage(const struct step *step)
 {
-	return !step->server && (step->verb == VERB_HEAL || step->verb == VERB_RESUME || restores_link(step));
+	return !step->server && step_restores(step);
 }
 
 /* The timeouts of real daemons may run out up to a hold time earlier or later than the simulated ones. */
@@ -113,38 +113,23 @@ static bool is_cut_short_at_limit(const struct world *world, uint32_t index)
 
 /* ---- the quorum server ---- */
 
-static bool has_devices(const struct world *world)
-{
-	return world->server_links_at && participant_own(world, &quorum_devices);
-}
-
 static bool is_served(const struct world *world, uint32_t node)
 {
 	return node_active(world, node) && device_of(world, node)->way >= WAY_OPEN;
 }
 
-/* lms leaves its vote with the partition that has asked first. ffsplit does so only among equals. */
-static bool partitions_race_for_vote(const struct world *world)
+/* Has one ring the vote, while another asks for it? */
+static bool lms_has_rivals(const struct world *world)
 {
 	uint32_t winner = 0;
 
 	while (winner < world->node_count &&
 	       !(is_served(world, winner) && device_of(world, winner)->holds == QNETD_ACK))
 		winner++;
-	for (uint32_t node = 0; winner < world->node_count && node < world->node_count; node++) {
-		const uint32_t ring = node_of(world, node)->ring, winning = node_of(world, winner)->ring;
-
-		if (is_served(world, node) && ring != winning &&
-		    (device_of(world, node)->algorithm != QNETD_FFSPLIT ||
-		     ring_of(world, ring)->member_count == ring_of(world, winning)->member_count))
-			return true;
-	}
+	for (uint32_t node = 0; winner < world->node_count && node < world->node_count; node++)
+		if (is_served(world, node) && node_of(world, node)->ring != node_of(world, winner)->ring)
+			return device_of(world, node)->algorithm == QNETD_LMS;
 	return false;
-}
-
-static bool lms_has_rivals(const struct world *world)
-{
-	return device_of(world, 0)->algorithm == QNETD_LMS && partitions_race_for_vote(world);
 }
 
 /* The two sides then report their rings at different times. */
@@ -172,17 +157,6 @@ static bool joins_holder_of_lms_vote(const struct world *world, const struct ste
 	return false;
 }
 
-static void device_doubts_at_end(struct world *world, const struct step *step)
-{
-	struct races *races = &state_of(world)->races;
-
-	if ((cuts_one_way(step) && lms_has_rivals(world)) || joins_holder_of_lms_vote(world, step))
-		doubt_passes(world, DOUBT_LMS_ORDER);
-	if (races->server_returns && partitions_race_for_vote(world))
-		races->lasting |= BIT(DOUBT_SERVER_RETURNS);
-	races->server_returns &= !world_at_rest(world);
-}
-
 /* ---- beginnings ---- */
 
 static bool changes_members(const struct step *action)
@@ -201,12 +175,8 @@ void doubts_before_action(struct world *world, const struct step *action)
 		races->lasting |= BIT(DOUBT_RELOAD_IN_SYNC);
 	else if (action->verb == VERB_RELOAD && action->nodes.count == world->node_count)
 		races->was_reloaded = true;
-	if (!has_devices(world))
-		return;
-	if (changes_members(action) && lms_has_rivals(world))
+	if (devices(world) && changes_members(action) && lms_has_rivals(world))
 		doubt_passes(world, DOUBT_LMS_ORDER);
-	if (action->server && (action->verb == VERB_START || action->verb == VERB_RESUME || restores_link(action)))
-		races->server_returns = true;
 }
 
 /* ---- ends ---- */
@@ -250,33 +220,35 @@ static uint32_t standing_doubts(const struct world *world)
 		doubts |= BIT(DOUBT_ONE_WAY_CUT);
 	if (cuts & BIT(CUT_TANGLED))
 		doubts |= BIT(DOUBT_TANGLED_CUT);
-	if (cuts && !world->knet && has_devices(world))
+	if (cuts && !world->knet && devices(world))
 		doubts |= BIT(DOUBT_VOTE_IN_SYNC);
-	if (races->lasting & BIT(DOUBT_SERVER_RETURNS) && partitions_race_for_vote(world))
-		doubts |= BIT(DOUBT_SERVER_RETURNS);
 	if (races->lasting & BIT(DOUBT_RELOAD_IN_SYNC) && is_any_up(world) &&
 	    !(races->was_reloaded && is_one_ring_of_all(world)))
 		doubts |= BIT(DOUBT_RELOAD_IN_SYNC);
 	return doubts;
 }
 
-/* With these options, quorum depends on earlier rings until all nodes are together again. */
+/* Until all nodes are together again, quorum depends on the order of devices, and with these options on earlier rings. */
 static uint32_t remembered_doubts(const struct world *world)
 {
 	const struct races *races = &state_of(world)->races;
 	const uint32_t flags = VQ_INFO_WAIT_FOR_ALL | VQ_INFO_LAST_MAN_STANDING | VQ_INFO_ALLOW_DOWNSCALE;
 	const uint32_t doubts = races->lasting | races->passing;
 
-	return doubts && !is_one_ring_of_all(world) && has_flag(world, flags) ? doubts : 0;
+	if (!doubts || is_one_ring_of_all(world))
+		return 0;
+	return has_flag(world, flags) ? doubts : doubts & (BIT(DOUBT_SERVER_RETURNS) | BIT(DOUBT_VOTE_ORDER));
 }
 
 void doubts_step_ends(struct world *world, uint32_t index)
 {
 	struct races *races = &state_of(world)->races;
+	const struct step *step = &world->scenario->steps[index];
 	struct step_doubts doubts = {.end_ns = state_of(world)->now_ns};
 
-	if (has_devices(world))
-		device_doubts_at_end(world, &world->scenario->steps[index]);
+	if (devices(world) &&
+	    ((cuts_one_way(step) && lms_has_rivals(world)) || joins_holder_of_lms_vote(world, step)))
+		doubt_passes(world, DOUBT_LMS_ORDER);
 	doubts.at_end = standing_doubts(world) | remembered_doubts(world);
 	doubts.during = doubts.at_end | races->lasting | races->passing;
 	races->lasting = doubts.at_end;
@@ -291,5 +263,6 @@ void doubts_step_ends(struct world *world, uint32_t index)
 		doubts.during |= BIT(DOUBT_OUTAGE_AT_LIMIT);
 		doubts.at_end |= BIT(DOUBT_OUTAGE_AT_LIMIT);
 	}
+	NEVER(doubts.at_end & ~doubts.during);
 	world->race_watcher.step_ended(world->race_watcher.ctx, index, doubts);
 }

@@ -10,6 +10,12 @@ static inline void doubt_passes(struct world *world, enum doubt doubt)
 	state_of(world)->races.passing |= 1u << doubt;
 }
 
+static inline bool step_restores(const struct step *step)
+{
+	return step->verb == VERB_HEAL || step->verb == VERB_RESUME ||
+	       (step->verb == VERB_LINK && step->link_has_up && step->link_up);
+}
+
 /* These require a race watcher. */
 void doubts_before_action(struct world *world, const struct step *action);
 void doubts_step_ends(struct world *world, uint32_t index);

@@ -12,6 +12,7 @@
 #include "sim/world/consensus.h"
 #include "sim/world/knet_links.h"
 #include "sim/world/link_notes.h"
+#include "sim/world/qnetd/device_races.h"
 #include "sim/world/races.h"
 
 #define CONTACT_LATE 3u /* joins were lost: it takes as long as a lost member */
@@ -216,7 +217,7 @@ static void look_at_ring(struct world *world, uint32_t slot, uint32_t component)
 		ring_lose_token(world, slot);
 		return;
 	}
-	if (ring->flags & RING_UNSYNCED && world->pace[component] != PACE_STALLED)
+	if (ring->flags & RING_UNSYNCED && world->pace[component] < PACE_STALLED)
 		ring->flags |= RING_REFORM;
 	if (ring->broken_ns != NEVER_NS)
 		note_return(world, slot, component);
@@ -390,6 +391,8 @@ static uint64_t pace_ns(const struct world *world, uint32_t component)
 	const struct totem_times times = component_times(world, component);
 	bool token_too = world->pace[component] == PACE_CONSENSUS_AND_TOKEN;
 
+	if (world->pace[component] == PACE_SLIPPED)
+		return later_of(ms(2 * times.consensus_ms), 1);
 	return later_of(ms(times.consensus_ms + (token_too ? times.token_ms * 4 / 5 : 0)), 1);
 }
 
@@ -589,7 +592,7 @@ static void choose_movers(struct world *world, uint32_t component, const struct 
 	*forming = (struct forming){.phase = FORMING_CHOSEN, .component = component, .stages = some ? stages + 1 : 0};
 	if (some && count == found->size) /* all of them, once more (recording atb-two-steps-to-half) */
 		forming->flags = RING_TWICE;
-	if (world->pace[component] == PACE_STALLED)
+	if (world->pace[component] >= PACE_STALLED)
 		forming->flags |= RING_UNSYNCED;
 	if (found->has_lost)
 		state_of(world)->races.timeout_ns = state_of(world)->now_ns;
@@ -615,7 +618,11 @@ static void begin_opened(struct world *world)
 {
 	uint32_t slot = state_of(world)->forming.slot;
 
+	/* If this ring breaks at once, the next takes its own time. Otherwise rings could form for ever in one instant. */
+	for (uint32_t i = 0; !ring_of(world, slot)->stages && i < ring_of(world, slot)->member_count; i++)
+		node_of(world, ring_members(world, slot)[i])->met_ns = NEVER_NS;
 	state_of(world)->forming = (struct forming){0};
+	race_for_poll(world, slot);
 	ring_begin(world, slot);
 }
 
@@ -724,7 +731,7 @@ void membership_again(struct world *world, uint32_t slot, uint32_t generation)
 	stop_if_endless(world, component);
 	count = gather_members(world, component, NONE, NONE);
 	slot = ring_open(world, world->list, count);
-	if (world->pace[component] == PACE_STALLED)
+	if (world->pace[component] >= PACE_STALLED)
 		ring_of(world, slot)->flags |= RING_UNSYNCED;
 	ring_begin(world, slot);
 	membership_changed(world);

@@ -1,13 +1,16 @@
 #include "sim/world/races.h"
 
+#include "sim/base/ensure.h"
 #include "sim/world/doubts.h"
 #include "sim/world/knet_links.h"
 #include "sim/world/network.h"
+#include "sim/world/qnetd/device_races.h"
 
 uint32_t race_ask(struct world *world, enum doubt doubt, enum choice_kind kind, uint32_t count)
 {
 	struct race_question question = {doubt, kind, count, .stream = state_of(world)->streams[kind]};
 
+	ALWAYS(count > 1 && DOUBTS_WITH_CHOICE >> doubt & 1);
 	question.answer = world_pick(world, count, kind);
 	doubt_passes(world, doubt);
 	if (world->race_watcher.asked)
@@ -113,6 +116,7 @@ bool races_decide(struct world *world)
 
 void race_end_drop(struct world *world)
 {
+	ALWAYS(state_of(world)->races.dropped && state_of(world)->races.is_rejoining);
 	state_of(world)->races.dropped = state_of(world)->races.is_rejoining = 0;
 	world->is_reach_known = false;
 	membership_changed(world);
@@ -172,6 +176,7 @@ void races_before_action(struct world *world, const struct step *action)
 		doubts_before_action(world, action);
 	if (world->knet && !world->lossy && action->verb == VERB_PARTITION)
 		find_changed_sides(world, action);
+	race_for_device_order(world, action);
 }
 
 void races_after_action(struct world *world, const struct step *action)
@@ -218,6 +223,7 @@ uint64_t world_outcome(const struct world *world)
 		digest = mixed(digest, (uint64_t)ring_of(world, slot)->id.nodeid << 32 | info.total_votes);
 		digest = mixed(digest, (uint64_t)ring_of(world, slot)->member_count << 32 | info.quorum);
 		digest = mixed(digest, (uint64_t)info.node_votes << 32 | info.highest_expected);
+		digest = mixed(digest, info.node_expected_votes);
 	}
 	return digest;
 }

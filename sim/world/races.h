@@ -1,6 +1,6 @@
 /*
  * Races of real daemons, as choices. Answer 0 is what the models of totem and knet give by themselves. The races of a
- * lasting cut are asked in component.c; those of a moment are asked here.
+ * lasting cut are asked in component.c, those of quorum devices in qnetd/device_races.c, and the others here.
  */
 #ifndef SIM_WORLD_RACES_H
 #define SIM_WORLD_RACES_H
@@ -21,7 +21,7 @@ bool races_decide(struct world *world);
 /* EVENT_REJOIN */
 void race_end_drop(struct world *world);
 
-/* All members of the ring are back, so long after its token was last seen. True: the opposite of the modelled fate befalls it. */
+/* All members of the ring are back, so long after its token was last seen. True: invert whether they form a new ring. */
 bool race_for_token(struct world *world, const struct totem_times *times, uint64_t missed_ns);
 
 /* Around each action of the script, including those that undo a `for`. */

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/state.h"
+#include "sim/world/qnetd/device_races.h"
 
 /* totem's ring sequence moves in steps of 4, and by one more at a restart
  * (recording two-node: 5, 9, 13, ... and 26 after 21). */
@@ -771,7 +771,7 @@ void ring_begin(struct world *world, uint32_t slot)
 	struct ring_state *ring = ring_of(world, slot);
 	uint32_t count = ring->member_count;
 
-	ring->strictly = !world->token_order && count > 1 && world_pick(world, 2, CHOOSE_TOKEN);
+	ring->strictly = !world->token_order && count > 1 && race_for_token_order(world, slot);
 	ring->by_token = ring->strictly || world->token_order;
 	if (world->lossy)
 		token_begins(world, slot);

@@ -80,7 +80,7 @@ enum cut_kind {
 	CUT_TANGLED,  /* the same, with more outcomes than are simulated */
 };
 
-enum cut_sync { SYNC_AS_MODELLED, SYNC_STALLS, SYNC_FINISHES };
+enum cut_sync { SYNC_AS_MODELLED, SYNC_STALLS, SYNC_FINISHES, SYNC_SLIPS, SYNC_OF_OTHERS_SLIPS };
 
 struct node_cut {       /* the cut in a node's partition, and the answer to its race */
 	uint16_t shape; /* a digest of who hears whom */
@@ -294,8 +294,7 @@ struct races {
 	uint32_t passing, lasting; /* a bit for each enum doubt */
 	uint8_t is_rejoining;      /* an EVENT_REJOIN is under way */
 	uint8_t was_pause;         /* that last fault */
-	uint8_t server_returns, was_reloaded;
-	uint32_t reserved;
+	uint8_t was_reloaded, reserved[5];
 };
 
 struct state { /* the head of the block */
@@ -555,7 +554,8 @@ enum pace {
 	PACE_NONE,
 	PACE_CONSENSUS,
 	PACE_CONSENSUS_AND_TOKEN,
-	PACE_STALLED /* as PACE_CONSENSUS, with RING_UNSYNCED */
+	PACE_STALLED, /* as PACE_CONSENSUS, with RING_UNSYNCED */
+	PACE_SLIPPED, /* the same, but each round takes twice as long */
 };
 /* Who can make a ring with whom, into world->component, and world->pace of each component. */
 void find_components(struct world *world);

@@ -14,9 +14,9 @@ KNET = "totem: {transport: knet}"
 KEEPS = "expect: {always: {quorate: {%d: true}}}"
 
 
-def devices(nodes, algorithm):
+def devices(nodes, algorithm, times="", links=1):
     votes = nodes - 1 if algorithm == "lms" else 1
-    return f"{{nodes: {nodes}, qnetd: true, quorum: {{device: {{model: net, votes: {votes}, net: {{algorithm: {algorithm}}}}}}}}}"
+    return f"{{nodes: {nodes}, links: {links}, qnetd: true, quorum: {{device: {{model: net, votes: {votes}, {times}net: {{algorithm: {algorithm}}}}}}}}}"
 
 
 @pytest.fixture(name="run")
@@ -42,6 +42,8 @@ def choices(done):
 
 
 DROPPED = "expect: {callbacks_include: {app: [nodelist: {members: [1, 2]}]}}"
+QUICK = "timeout: 2000, sync_timeout: 6000, "
+UNEVEN = "{crash: 2}, {restart: 1}, "  # node 1 then expects one vote less than node 3
 TRACKED = "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, {wait: 20s}"
 
 
@@ -69,6 +71,15 @@ TRACKED = "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, {wait: 20s
     ("changed-sides", KNET, "{nodes: 3}", "{isolate: 3}, {isolate: 1, " + KEEPS % 2 + "}"),
     ("rejoin", "", "{nodes: 3}", "{pause: 3}, {resume: 3, " + KEEPS % 3 + "}"),
     ("rejoin", "", "{nodes: 4, quorum: {wait_for_all: 1}}", "{crash: 1}, {pause: {node: 3, for: 20s}}, {wait: 1m, expect: {quorate: {3: true}}}"),
+    *(("vote-order", "", devices(3, "ffsplit"), f"{UNEVEN}{{{fault}, expect: {{quorate: {{3: {usual}}}}}}}")
+      for fault, usual in (("stop: qnetd", "false"), ("crash: qnetd", "true"), ("link: {between: [[1, 3], [qnetd]], up: false}", "true"))),
+    ("vote-order", "", devices(3, "ffsplit", QUICK, 2), "{isolate: 3}, {restart: 1, expect: {info: {2: {highest_expected: 4}}}}"),
+    ("short-ring", "totem: {token: 1s, knet_pong_count: 1}", devices(2, "ffsplit", QUICK, 2),
+     "{wait: 12s}, {crash: qnetd}, {restart: 2}, {link: {from: 2, to: 1, number: 0, up: false}, " + KEEPS % 1 + "}"),
+    ("short-ring", "", devices(2, "ffsplit", "timeout: 60s, "), "{stop: qnetd}, {isolate: {node: 2, for: 8s}, " + KEEPS % 1 + "}"),
+    ("server-returns", "", devices(4, "ffsplit"), "{stop: qnetd}, {link: {between: [[1, 2], [3, 4]], up: false}}, {start: qnetd, expect: {quorate: {1: true}}}"),
+    ("server-returns", "", devices(2, "ffsplit"), "{pause: qnetd}, {link: {between: [1, 2], up: false}}, {resume: qnetd, expect: {quorate: {1: true}}}"),
+    ("server-returns", "", devices(3, "lms"), "{crash: qnetd}, {link: {between: [[1], [2, 3]], up: false}}, {start: qnetd, expect: {quorate: {1: true}}}"),
 ])
 def test_a_race_warns_and_its_choices_show_the_other_outcome(run, race, head, cluster, steps):
     done = run(steps, head=head, cluster=cluster)
@@ -87,6 +98,9 @@ def test_a_race_warns_and_its_choices_show_the_other_outcome(run, race, head, cl
     (KNET, "{nodes: 3}", "{wait: 20s}, {pause: 3, " + KEEPS % 1 + "}, {resume: 3, " + KEEPS % 1 + "}"),
     ("totem: {token: 1s}", "{nodes: 2, links: 2}", "{wait: 10s}, {link: {from: 1, to: 2, number: 0, up: false}}, {wait: 12s, " + KEEPS % 1 + "}"),
     ("", devices(4, "ffsplit"), "{stop: qnetd}, {isolate: 1}, {start: qnetd, expect: {quorate: {1: false, 2: true}}}"),
+    ("", devices(4, "ffsplit"), "{stop: qnetd}, {link: {between: [[1, 2], [3, 4]], up: false}}, {start: qnetd, expect: {split_brain: false}}"),
+    ("", devices(3, "ffsplit"), "{crash: 2}, {stop: qnetd, expect: {quorate: {1: false, 3: false}}}"),
+    ("", devices(3, "ffsplit"), "{restart: 1}, {crash: qnetd, " + KEEPS % 3 + "}"),
 ])
 def test_what_all_outcomes_share_has_no_warning(run, head, cluster, steps):
     done = run(steps, head=head, cluster=cluster)
@@ -98,13 +112,46 @@ def test_what_all_outcomes_share_has_no_warning(run, head, cluster, steps):
     ("tangled-cut", "", "{nodes: 4}", "{pause: 3}, {link: {from: 2, to: 3, up: false}}, {resume: 3", "{heal: all"),
     ("vote-in-sync", "", devices(3, "lms"), "{link: {from: [2, 3], to: 1, up: false}", "{heal: all"),
     ("reload-in-sync", "", "{nodes: 3}", PAIR + "}, {reload: {nodes: 3}}, {heal: all", "{reload: {nodes: 3}"),
-    ("server-returns", "", devices(4, "ffsplit"), "{stop: qnetd}, {link: {between: [[1, 2], [3, 4]], up: false}}, {start: qnetd", "{heal: all"),
 ])
 def test_an_unsimulated_race_warns_until_its_end(run, doubt, head, cluster, fault, end):
     expect = ", expect: {info: {2: {node_votes: 1}}}}"
     under = run(fault + "}, {wait: 1m" + expect, head=head, cluster=cluster)
     assert ids(under) == {doubt} and "choices:" not in under.stdout
     assert not run(f"{fault}}}, {end}{expect}", head=head, cluster=cluster).undecided
+
+
+@pytest.mark.parametrize("sync_timeout, is_undecided", [("6s", True), ("11s", False)])
+def test_a_device_times_out_if_a_stalled_side_slips_by_a_round(run, sync_timeout, is_undecided):
+    steps = "{link: {between: [[1], [qnetd]], up: false}}, {link: {between: [[1], [2, 4]], up: false}}, {wait: 30s, expect: {quorate: {2: true}}}"
+    done = run(steps, head="totem: {token: 3s, transport: knet}", cluster=devices(4, "ffsplit", f"timeout: 2s, sync_timeout: {sync_timeout}, "))
+    assert not done.failures and [("choices:" in each["why"]) for each in done.undecided] == [True] * is_undecided
+
+
+@pytest.mark.parametrize("rule, cluster, steps", [
+    ("I1", "{nodes: 3}", PAIR + "}, {wait: 20s}, {setvotes: {node: 1, of: 1, votes: 3}}"),
+    ("I1", "{nodes: 3}", PAIR + "}, {setexpected: {node: 1, votes: 1}, expect: {quorate: {2: true}}}"),
+    ("I2", "{nodes: 3, quorum: {wait_for_all: 1}}", PAIR + "}, {link: {between: [2, 3], up: false}}, {heal: all}"),
+])
+def test_a_rule_that_only_another_outcome_violates_is_undecided(run, rule, cluster, steps):
+    steps = "{trackstart: {node: 2}}, " + steps
+    done = run(steps, cluster=cluster)
+    assert done.returncode == 0 and [f"Another outcome violates {rule}:" in each["came"] for each in done.undecided] == [True]
+    assert run(steps, "--strict", cluster=cluster).returncode == 1
+    other = run(steps, head=choices(done), cluster=cluster)
+    assert rule in [each.get("rule") for each in other.verdicts] and not any("violates" in each["came"] for each in other.undecided)
+
+
+@pytest.mark.parametrize("nodes", [3, 4])
+@pytest.mark.parametrize("token", ["10s", "40s", "300s"])
+def test_each_outcome_of_a_very_late_failover_ends(run, nodes, token):
+    steps = "{wait: 10m}, {reload: {totem: {token: 1s}}}, {wait: 10m}, {link: {between: [[1], [2, 3]], number: 0, up: false}}, {wait: 10m, expect: {quorate: {1: true}}}"
+    done = run(steps, head=f"totem: {{token: {token}}}", cluster=f"{{nodes: {nodes}, links: 2}}")
+    assert done.returncode == 0 and not done.undecided
+
+
+def test_a_trial_that_exhausts_its_events_counts_as_untried(run):
+    [warning] = run(PAIR + "}, {wait: 1000h}").undecided
+    assert "too many outcomes" in warning["came"]
 
 
 def test_a_passing_doubt_covers_only_the_events_of_its_step(run):

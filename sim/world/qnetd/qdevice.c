@@ -62,7 +62,7 @@ static void stop_timer(struct world *world, uint32_t node, enum device_timer tim
 	device->late &= (uint8_t) ~(1u << timer);
 }
 
-static void start_timer(struct world *world, uint32_t node, enum device_timer timer, uint64_t after_ns)
+void device_timer_start(struct world *world, uint32_t node, enum device_timer timer, uint64_t after_ns)
 {
 	struct device_state *device = device_of(world, node);
 
@@ -99,7 +99,7 @@ static void begin_again(struct world *world, uint32_t node, const char *why)
 	uint64_t next_ns = state_of(world)->now_ns + DEVICE_RESTART_NS;
 
 	if (device_starts_try_restart(&device_of(world, node)->starts, next_ns))
-		start_timer(world, node, DEVICE_BEGIN, DEVICE_RESTART_NS);
+		device_timer_start(world, node, DEVICE_BEGIN, DEVICE_RESTART_NS);
 	else
 		remark_device_ends(world, node, why);
 }
@@ -159,7 +159,7 @@ static void hold_answer(struct world *world, uint32_t node, enum qnetd_answer an
 	device_of(world, node)->holds = (uint8_t)answer;
 	cast(world, node);
 	if (device_of(world, node)->phase == DEVICE_RUNS && !device_timer_runs(world, node, DEVICE_CAST))
-		start_timer(world, node, DEVICE_CAST, device_settings(world, node)->times.cast_ns);
+		device_timer_start(world, node, DEVICE_CAST, device_settings(world, node)->times.cast_ns);
 }
 
 static bool is_algorithm(const struct world *world, uint32_t node, enum qnetd_algorithm algorithm)
@@ -225,7 +225,7 @@ static void connect_to_server(struct world *world, uint32_t node)
 	device->way = WAY_OPENS;
 	device->connection++;
 	path_abandon(world, node);
-	start_timer(world, node, DEVICE_CONNECT, device_settings(world, node)->times.connect_ns);
+	device_timer_start(world, node, DEVICE_CONNECT, device_settings(world, node)->times.connect_ns);
 	send_to_server(world, node, PARCEL_HELLO);
 }
 
@@ -237,7 +237,7 @@ static void fall_asleep(struct world *world, uint32_t node)
 	if (device_of(world, node)->phase != DEVICE_RUNS)
 		return;
 	stop_timer(world, node, DEVICE_CONNECT);
-	start_timer(world, node, DEVICE_AWAKE, device_random(number) % most_ms * SCENARIO_MS);
+	device_timer_start(world, node, DEVICE_AWAKE, device_random(number) % most_ms * SCENARIO_MS);
 }
 
 /* There is no connection, or none came about. */
@@ -260,7 +260,7 @@ static void echo(struct world *world, uint32_t node)
 
 	if (device->unanswered && device_goes_on_alone(world, node)) { /* it asks no more, but looks each time */
 		device->way = WAY_IDLE;
-		start_timer(world, node, DEVICE_ECHO, device_settings(world, node)->times.heartbeat_ns);
+		device_timer_start(world, node, DEVICE_ECHO, device_settings(world, node)->times.heartbeat_ns);
 		return;
 	}
 	if (device->unanswered) {
@@ -270,7 +270,7 @@ static void echo(struct world *world, uint32_t node)
 		return;
 	}
 	device->unanswered = 1;
-	start_timer(world, node, DEVICE_ECHO, device_settings(world, node)->times.heartbeat_ns);
+	device_timer_start(world, node, DEVICE_ECHO, device_settings(world, node)->times.heartbeat_ns);
 	send_to_server(world, node, PARCEL_ECHO);
 }
 
@@ -316,14 +316,14 @@ static void check(struct world *world, uint32_t node, enum device_check what)
 		what = CHECKS_FOR_SERVER; /* which then hears of the ring, too */
 	device_of(world, node)->checks = (uint8_t)what;
 	if (takes_ns && device_settings(world, node)->heuristics != HEURISTICS_OFF)
-		start_timer(world, node, DEVICE_CHECKED, takes_ns < most_ns ? takes_ns : most_ns);
+		device_timer_start(world, node, DEVICE_CHECKED, takes_ns < most_ns ? takes_ns : most_ns);
 	else
 		checked(world, node);
 }
 
 static void run_at_interval(struct world *world, uint32_t node)
 {
-	start_timer(world, node, DEVICE_INTERVAL, device_settings(world, node)->times.interval_ns);
+	device_timer_start(world, node, DEVICE_INTERVAL, device_settings(world, node)->times.interval_ns);
 	if (device_of(world, node)->checks == CHECKS_NOTHING)
 		check(world, node, CHECKS_AGAIN);
 }
@@ -407,7 +407,7 @@ static void checked(struct world *world, uint32_t node)
 static void take_ring(struct world *world, uint32_t node)
 {
 	if (device_timer_runs(world, node, DEVICE_INTERVAL)) /* it begins anew */
-		start_timer(world, node, DEVICE_INTERVAL, device_settings(world, node)->times.interval_ns);
+		device_timer_start(world, node, DEVICE_INTERVAL, device_settings(world, node)->times.interval_ns);
 	if (device_of(world, node)->knows_ring && !is_connected(world, node))
 		withdraw(world, node);
 	check(world, node, CHECKS_RING);
@@ -578,7 +578,7 @@ static void begin_qdevice(struct world *world, uint32_t node)
 	(void)call_votequorum(world, node, &master);
 	device_of(world, node)->phase = DEVICE_RUNS;
 	if (device_settings(world, node)->heuristics == HEURISTICS_ON)
-		start_timer(world, node, DEVICE_INTERVAL, device_settings(world, node)->times.interval_ns);
+		device_timer_start(world, node, DEVICE_INTERVAL, device_settings(world, node)->times.interval_ns);
 }
 
 void device_wake(struct world *world, uint32_t node)
@@ -650,7 +650,7 @@ void device_start(struct world *world, uint32_t node)
 void device_boot(struct world *world, uint32_t node)
 {
 	device_starts_reset(&device_of(world, node)->starts, state_of(world)->now_ns + DEVICE_BOOT_NS);
-	start_timer(world, node, DEVICE_BEGIN, DEVICE_BOOT_NS);
+	device_timer_start(world, node, DEVICE_BEGIN, DEVICE_BOOT_NS);
 }
 
 static void fire(struct world *world, uint32_t node, enum device_timer timer)
@@ -658,7 +658,7 @@ static void fire(struct world *world, uint32_t node, enum device_timer timer)
 	device_of(world, node)->due_ns[timer] = NEVER_NS;
 	switch (timer) {
 	case DEVICE_CAST:
-		start_timer(world, node, DEVICE_CAST, device_settings(world, node)->times.cast_ns);
+		device_timer_start(world, node, DEVICE_CAST, device_settings(world, node)->times.cast_ns);
 		cast(world, node);
 		break;
 	case DEVICE_ECHO:
@@ -746,7 +746,7 @@ void device_reload(struct world *world, uint32_t node)
 	else if (device_settings(world, node)->heuristics != HEURISTICS_ON)
 		stop_timer(world, node, DEVICE_INTERVAL);
 	else if (!device_timer_runs(world, node, DEVICE_INTERVAL))
-		start_timer(world, node, DEVICE_INTERVAL, device_settings(world, node)->times.interval_ns);
+		device_timer_start(world, node, DEVICE_INTERVAL, device_settings(world, node)->times.interval_ns);
 }
 
 void device_new_nodelist(struct world *world, uint32_t node)
@@ -771,7 +771,7 @@ static void welcome_qdevice(struct world *world, uint32_t node)
 					  .context = device_of(world, node)->algorithm},
 		     NULL);
 	stop_timer(world, node, DEVICE_CONNECT);
-	start_timer(world, node, DEVICE_ECHO, device_settings(world, node)->times.heartbeat_ns);
+	device_timer_start(world, node, DEVICE_ECHO, device_settings(world, node)->times.heartbeat_ns);
 	check(world, node, CHECKS_FOR_SERVER);
 }
 
@@ -849,6 +849,6 @@ void device_pause(struct world *world, uint32_t node, bool pause)
 	for (uint32_t timer = 0; timer < DEVICE_TIMER_COUNT; timer++)
 		if (timer != DEVICE_AWAKE && device_of(world, node)->late >> timer & 1 && !is_frozen(world, node) &&
 		    device_timer_runs(world, node, (enum device_timer)timer))
-			start_timer(world, node, (enum device_timer)timer, 1);
+			device_timer_start(world, node, (enum device_timer)timer, 1);
 	device_resume(world, node);
 }

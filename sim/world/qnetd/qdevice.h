@@ -69,7 +69,8 @@ struct device_state {                        /* of a node */
 	uint8_t algorithm;  /* enum qnetd_algorithm: that it asks its server for */
 	uint8_t elsewhere;  /* its server is none of the scenario's */
 	uint8_t is_disabled;
-	uint8_t reserved[6];
+	uint8_t reserved[2];
+	uint32_t lag_ns;   /* by which a race delays each message to and from the server */
 	uint64_t takes_ns; /* that its heuristics run */
 	struct device_starts starts;
 };
@@ -126,6 +127,7 @@ struct server_parcel {
 struct device_times {
 	uint64_t cast_ns, heartbeat_ns, connect_ns, sleep_most_ns, interval_ns;
 	uint64_t check_ns, sync_check_ns; /* that heuristics may take */
+	uint64_t sync_ns;                 /* sync_timeout */
 };
 
 /* What the files say that a node's device and its daemon have read last. */
@@ -242,6 +244,7 @@ bool server_rests(const struct world *world, uint32_t node);
 
 /* ---- qdevice.c ---- */
 void device_hear(struct world *world, uint32_t node, const struct server_parcel *parcel);
+void device_timer_start(struct world *world, uint32_t node, enum device_timer timer, uint64_t after_ns);
 bool device_timer_runs(const struct world *world, uint32_t node, enum device_timer timer);
 /* Without the server, as long as its node is quorate: lms with wait_for_all. */
 bool device_goes_on_alone(const struct world *world, uint32_t node);

@@ -52,6 +52,7 @@ struct device_times device_times(const struct world *world, uint32_t node)
 
 	return (struct device_times){
 		.cast_ns = silent_ms * SCENARIO_MS / 2,
+		.sync_ns = sync_timeout_ms(file.config) * SCENARIO_MS,
 		.heartbeat_ns = heartbeat_ms * SCENARIO_MS,
 		.connect_ns = (conf->connect_timeout_ms ? conf->connect_timeout_ms : heartbeat_ms) * SCENARIO_MS,
 		.sleep_most_ns = silent_ms * 9 / 20 * SCENARIO_MS,

@@ -141,7 +141,8 @@ static void expect_first(struct world *world, uint32_t node, enum server_directi
 	parcels->moves = ++parcels->events;
 	arrival_ns = first->lost ? next_attempt_ns(world, node, first) + way_ns(world, node, way, first)
 				 : first->arrival_ns;
-	device_expect(world, arrival_ns > now_ns ? arrival_ns : now_ns, DEVICE_PARCEL, node, way, parcels->events);
+	device_expect(world, later_of(arrival_ns, now_ns) + device_of(world, node)->lag_ns, DEVICE_PARCEL, node, way,
+		      parcels->events);
 }
 
 void path_send(struct world *world, uint32_t node, enum server_direction way, const struct server_parcel *parcel,
