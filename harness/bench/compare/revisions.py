@@ -62,7 +62,7 @@ def votesim(tree: str, directory: str, *arguments: str) -> subprocess.CompletedP
                           stdin=subprocess.DEVNULL)
 
 
-def build_revision(revision: str | None) -> str:
+def build_revision(revision: str | None, targets: tuple[str, ...] = ("all", "test-programs", "bench-programs")) -> str:
     """Builds a revision (None: the working tree) and returns its directory. Raises RevisionError."""
     directory = ROOT
     if revision is not None:
@@ -72,7 +72,7 @@ def build_revision(revision: str | None) -> str:
         directory = os.path.join(BUILD, "revisions", parsed.stdout.strip())
         if not os.path.isdir(directory):
             unpack(parsed.stdout.strip(), directory)
-    build = run(["make", "--no-print-directory", f"-j{os.cpu_count()}", "all", "test-programs", "bench-programs"], directory)
+    build = run(["make", "--no-print-directory", f"-j{os.cpu_count()}", *targets], directory)
     if build.returncode:
         raise RevisionError(f"{revision or 'the working tree'} does not build: {build.stderr[-2000:]}")
     return directory

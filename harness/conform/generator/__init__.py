@@ -1,7 +1,8 @@
 """The generator of random scenarios. A seed always gives the same one. A profile supplies the cluster and the faults:
 
-link_faults   cuts, latency, outages and qnetd, for harness.conform.links
-client_calls  every votequorum feature and library call, for harness.conform.wild
+link_faults     cuts, latency, outages and qnetd, for harness.conform.links
+client_calls    every votequorum feature and library call, for harness.conform.wild
+large_timeouts  link faults with expectations, for harness.bench.compare.release
 """
 
 import random

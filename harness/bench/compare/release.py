@@ -1,0 +1,136 @@
+"""Compares this build with the previous release, on random scenarios with several links, reloads, quorum devices and large timeouts.
+
+usage: python3 -m harness.bench.compare.release [-n COUNT] [--seed FIRST] [--previous PROGRAM] [--votesim PROGRAM] [--write DIR] [-j N]
+
+Each seed gives one scenario, which both programs run with --strict. It is a regression if this build
+  hangs, or takes over 2 CPU seconds;
+  crashes, or refuses the scenario;
+  loses a failure: an expectation or a rule that fails in the previous release, in its default run or in another outcome of a race,
+  neither fails nor is `undecided` now.
+The previous release is built from the last release commit before HEAD, unless --previous names a program.
+--write DIR saves the scenarios with a regression.
+Exit status: 0; 1 if there is a regression; 2 if the previous release cannot be built, or ran less than 90 % of the scenarios.
+"""
+
+import argparse
+import json
+import os
+import subprocess
+import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from harness.bench.compare.revisions import RevisionError, build_revision, run
+from harness.conform.generator.large_timeouts import draw_scenario
+from harness.conform.links import VIOLATED_RULE, write_scenario
+from harness.support import ROOT, make
+
+CPU_LIMIT_S = 2
+WALL_LIMIT_S = 120  # for a hang that uses no CPU
+COMPARED_PERCENT_MIN = 90
+
+
+class Outcome(NamedTuple):
+    """Of one program on one scenario."""
+    error: str  # why it gave no verdicts
+    failures: set[str]
+    doubts: set[str]  # warnings that show no outcome in which it fails
+
+
+class Comparison(NamedTuple):
+    """Of one scenario."""
+    seed: int
+    previous: Outcome
+    regression: str
+
+
+def previous_release(tree: str) -> str:
+    """Its commit. HEAD itself does not count, since the release check runs on the new release's commit."""
+    log = run(["git", "log", "-1", "--format=%H", "--extended-regexp", r"--grep=^release: (version )?[0-9]+\.[0-9]+\.[0-9]+$", "HEAD^"], tree)
+    if not log.stdout:
+        raise RevisionError("no earlier commit has a subject such as 'release: 1.1.0': fetch the whole history, or use --previous")
+    return log.stdout.strip()
+
+
+def subject_of(verdict: dict[str, Any]) -> str:
+    """The rule that a verdict is about, or else its line, which is one step."""
+    other_outcome = VIOLATED_RULE.search(verdict["came"])
+    rule = other_outcome[1] if other_outcome else verdict.get("rule")
+    return f"rule {rule}" if rule else f"line {verdict['line']}"
+
+
+def outcome_of(program: str, path: Path) -> Outcome:
+    """Runs a scenario within the limits."""
+    results = path.with_name("results.json")
+    results.unlink(missing_ok=True)
+    command = ["prlimit", f"--cpu={CPU_LIMIT_S}", program, "run", "-q", "--strict", "--json", str(results), str(path)]
+    try:
+        done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=WALL_LIMIT_S, check=False)
+    except subprocess.TimeoutExpired:
+        return Outcome("hangs", set(), set())
+    if done.returncode == -9:
+        return Outcome(f"takes over {CPU_LIMIT_S} CPU seconds", set(), set())
+    if done.returncode not in (0, 1) or not results.exists():
+        return Outcome(f"exits with status {done.returncode}: {done.stderr.strip()}", set(), set())
+    result, = json.loads(results.read_text(encoding="utf-8"))["runs"]
+    outcome = Outcome("", {"the end of the run"} if result["stuck"] else set(), set())
+    for verdict in result["verdicts"]:
+        if verdict["kind"] in ("breach", "expectation") and verdict.get("warning", "undecided") == "undecided":
+            is_shown = "warning" not in verdict or "\nchoices: " in verdict["why"]
+            (outcome.failures if is_shown else outcome.doubts).add(subject_of(verdict))
+    return outcome
+
+
+def compare(seed: int, previous: str, current: str) -> Comparison:
+    """Runs one scenario with both programs."""
+    with tempfile.TemporaryDirectory() as name:
+        path = write_scenario(Path(name), draw_scenario(seed), "")
+        old, new = outcome_of(previous, path), outcome_of(current, path)
+    lost = sorted(old.failures - new.failures - new.doubts)
+    return Comparison(seed, old, new.error or (f"loses the failure of {', '.join(lost)}" if lost else ""))
+
+
+def summarize(comparisons: list[Comparison]) -> int:
+    """Prints the totals. Returns the exit status."""
+    compared = [each for each in comparisons if not each.previous.error]
+    regressions = sum(bool(each.regression) for each in comparisons)
+    print(f"{len(comparisons)} scenarios; the previous release finished {len(compared)}, "
+          f"and failed {sum(bool(each.previous.failures) for each in compared)} of them; regressions: {regressions}")
+    return 1 if regressions else 2 * (100 * len(compared) < COMPARED_PERCENT_MIN * len(comparisons))
+
+
+def main(arguments: list[str]) -> int:
+    """Builds, compares and reports. Returns the exit status."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter, usage=argparse.SUPPRESS)
+    parser.add_argument("-n", type=int, default=2000)
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("-j", type=int, default=os.cpu_count())
+    for option in ("--previous", "--votesim", "--write"):
+        parser.add_argument(option)
+    options = parser.parse_args(arguments)
+    if min(options.n, options.j) < 1:
+        parser.error("-n and -j must be at least 1")
+    try:
+        previous = options.previous or os.path.join(build_revision(previous_release(ROOT), ("votesim",)), "votesim")
+    except RevisionError as error:
+        print(f"compare: {error}", file=sys.stderr)
+        return 2
+    if not options.votesim:
+        make("votesim")
+    comparisons = []
+    with ThreadPoolExecutor(options.j) as pool:
+        for each in pool.map(partial(compare, previous=previous, current=options.votesim or os.path.join(ROOT, "votesim")),
+                             range(options.seed, options.seed + options.n)):
+            comparisons.append(each)
+            if each.regression:
+                print(f"seed {each.seed}: this build {each.regression}", flush=True)
+            if each.regression and options.write:
+                write_scenario(Path(options.write, str(each.seed)), draw_scenario(each.seed), "")
+    return summarize(comparisons)
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
