@@ -77,7 +77,8 @@ TRACKED = "{trackstart: {node: 1, client: app, flags: CHANGES_ONLY}}, {wait: 20s
     ("short-ring", "totem: {token: 1s, knet_pong_count: 1}", devices(2, "ffsplit", QUICK, 2),
      "{wait: 12s}, {crash: qnetd}, {restart: 2}, {link: {from: 2, to: 1, number: 0, up: false}, " + KEEPS % 1 + "}"),
     ("short-ring", "", devices(2, "ffsplit", "timeout: 60s, "), "{stop: qnetd}, {isolate: {node: 2, for: 8s}, " + KEEPS % 1 + "}"),
-    ("server-returns", "", devices(4, "ffsplit"), "{stop: qnetd}, {link: {between: [[1, 2], [3, 4]], up: false}}, {start: qnetd, expect: {quorate: {1: true}}}"),
+    ("server-returns", "", devices(4, "ffsplit"),
+     "{stop: qnetd}, {link: {between: [[1, 2], [3, 4]], up: false}}, {start: qnetd, expect: {quorate: {1: true}}}"),
     ("server-returns", "", devices(2, "ffsplit"), "{pause: qnetd}, {link: {between: [1, 2], up: false}}, {resume: qnetd, expect: {quorate: {1: true}}}"),
     ("server-returns", "", devices(3, "lms"), "{crash: qnetd}, {link: {between: [[1], [2, 3]], up: false}}, {start: qnetd, expect: {quorate: {1: true}}}"),
 ])
@@ -144,7 +145,8 @@ def test_a_rule_that_only_another_outcome_violates_is_undecided(run, rule, clust
 @pytest.mark.parametrize("nodes", [3, 4])
 @pytest.mark.parametrize("token", ["10s", "40s", "300s"])
 def test_each_outcome_of_a_very_late_failover_ends(run, nodes, token):
-    steps = "{wait: 10m}, {reload: {totem: {token: 1s}}}, {wait: 10m}, {link: {between: [[1], [2, 3]], number: 0, up: false}}, {wait: 10m, expect: {quorate: {1: true}}}"
+    steps = ("{wait: 10m}, {reload: {totem: {token: 1s}}}, {wait: 10m}, {link: {between: [[1], [2, 3]], number: 0, up: false}}, "
+             "{wait: 10m, expect: {quorate: {1: true}}}")
     done = run(steps, head=f"totem: {{token: {token}}}", cluster=f"{{nodes: {nodes}, links: 2}}")
     assert done.returncode == 0 and not done.undecided
 
