@@ -24,7 +24,7 @@ SCHEMA = os.path.join(ROOT, "scenarios", "schema.json")
 
 # Which definition describes which mapping of the reader; "" is the top.
 PLACES = {"scenario": "", "stop": "stop", "qdevice_stop": "qdeviceStop", "nodelist_callback": "nodelistCallback", "quorum_callback": "quorumCallback",
-          "expected_votes_callback": "expectedVotesCallback", "extra_info_callback": "extraInfoCallback"}
+          "expected_votes_callback": "expectedVotesCallback", "extra_info_callback": "extraInfoCallback", "needs_quorum": "needsQuorum"}
 
 # How the schema says what the reader's types mean; keys that may be said in another way.
 TYPES = {"text": ("text", "clientName", "deviceName", "userName", "nodeName"), "bool": ("boolean",), "switch": ("switch",), "number": ("number",),
@@ -380,7 +380,7 @@ def test_the_examples_are_read(schema, program, tmp_path):
             base = {"scenario": "s", "cluster": {"nodes": 3}, "steps": [{"start": "all"}], name: example}
             if name == "name":
                 del base["scenario"]
-            if name in ("exclusive", "never"):
+            if name in ("exclusive", "needs_quorum", "never"):
                 base |= PROGRAMS
             if name == "matrix":
                 base["description"] = "".join(f"${{{key}}}" for key in example)
