@@ -11,6 +11,7 @@ from . import cases, refusals
 from .inputs import INPUTS
 from .runner import Runner
 
+Groups = dict[tuple[str, str], list[str]]
 HEADER = """\
 # The options, and the pairs of options, that a command refuses. store_refusals.py writes this file.
 # A pair is not listed if one of its options is refused alone. Cases with virtual nodes are not listed.
@@ -29,13 +30,15 @@ def refused_cases(runner: Runner, form: str) -> list[cases.Case]:
 
 
 def rows_of(runner: Runner, form: str) -> list[str]:
-    inputs, backends, options = (collections.defaultdict(list) for _ in range(3))
+    inputs: Groups = collections.defaultdict(list)
+    backends: Groups = collections.defaultdict(list)
+    options: Groups = collections.defaultdict(list)
     for case in refused_cases(runner, form):
         inputs[case.backend, case.options_key].append(case.given.name)
-    for (backend, key), names in inputs.items():
-        backends[" ".join(names), key].append(backend)
-    for (names, key), listed in backends.items():
-        options[" ".join(listed), names].append(key)
+    for (backend, key), given in inputs.items():
+        backends[" ".join(given), key].append(backend)
+    for (names, key), refusing in backends.items():
+        options[" ".join(refusing), names].append(key)
     return [f"{form} | {listed} | {names} | {' '.join(keys[first:first + 5])} | refused\n"
             for (listed, names), keys in options.items() for first in range(0, len(keys), 5)]
 

@@ -48,7 +48,7 @@ def arguments_of(command, claim, backend):
     is_recording = "recording" in words
     options = [] if is_recording else BACKENDS[backend] + ["--programs"] * (bool(claim.needs) and name != "exec" and (name != "explore" or backend == "real"))
     if name == "explore":
-        options.append("--step=0" if backend == "real" else "--depth=1")
+        options.append("--step=1" if backend == "real" else "--depth=1")  # a step without a fault: only the baseline runs
     if "FILE" not in words and not is_recording and not (name == "run" and "small.yaml" in words):
         words.append("FILE")
     return [name, *options, *("s.yaml" if word == "FILE" else word for word in words)]
