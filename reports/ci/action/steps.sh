@@ -134,7 +134,7 @@ run() {
 	local status=0 annotations=()
 
 	[ -z "${VOTESIM_CI_PROBE:-}" ] || run_probe
-	[ -n "${VOTESIM_CI_PROBE:-}" ] && [ -z "${VOTESIM_CI_SCENARIOS:-}" ] || run_scenarios
+	[ -n "${VOTESIM_CI_PROBE:-}" ] && [ -z "${VOTESIM_CI_SCENARIOS-scenarios}" ] || run_scenarios
 	[ ${#annotations[@]} = 0 ] || LC_ALL=C awk -f "$(dirname "$0")/annotations.awk" "${annotations[@]}"
 	exit $status
 }
