@@ -67,7 +67,7 @@ COMMAND(SWARM, swarm, "[CONF]", "random, in seconds: run fault sequences and shr
 	"run random fault sequences and shrink the failures, on random clusters or on yours")
 COMMAND(CAMPAIGN, campaign, "[CONF...]", "random, overnight: swarm on all cores or many machines, resumable",
 	"overnight fuzzing, on all cores or on many machines; resumes after an interruption")
-GROUP(DIAGNOSE, "Investigate what happened on a real cluster:")
+GROUP(DIAGNOSE, "Investigate what happened on a real cluster, or check this installation:")
 COMMAND(DIAGNOSE, diagnose, "LOG...|DIR", "explain from logs what happened to a cluster",
 	"explain what happened to a cluster, and what would have prevented it, from logs or from a sosreport or "
 	"crm_report directory; ID=LOG names the node that wrote a log")
@@ -75,7 +75,6 @@ COMMAND(RECORD, record, "LOG...", "build a scenario from corosync logs",
 	"build a scenario from corosync logs, one per node; ID=LOG names the node that wrote a log")
 COMMAND(EXPLAIN, explain, "SCENARIO --recording FILE", "find an order of events that gives a recorded trace",
 	"find an order of events that gives exactly this recorded trace")
-GROUP(DOCTOR, "Check this installation:")
 COMMAND(DOCTOR, doctor, "", "check which features work on this host",
 	"check which features work on this host, and how to enable the others")
 COMMAND(BENCH, bench, "changes", "measure how fast votesim simulates membership changes",

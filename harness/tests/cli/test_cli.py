@@ -117,7 +117,7 @@ def test_help_is_no_failure(program, arguments):
 
 def test_help_groups_the_commands_by_job(program):
     groups = [re.findall(r"^  (\w+)  ", group, re.M) for group in re.split(r"^\w.*:\n", votesim(program, "--help").stdout, flags=re.M)[1:]]
-    assert groups[0][0] == "run" and groups[1:] == [["explore", "swarm", "campaign"], ["diagnose", "record", "explain"], ["doctor", "bench"]]
+    assert groups[0][0] == "run" and groups[1:] == [["probe", "explore", "swarm", "campaign"], ["diagnose", "record", "explain", "doctor", "bench"]]
 
 
 def test_the_help_of_run_has_the_common_options_first(program):

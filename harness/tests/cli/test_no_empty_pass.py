@@ -116,7 +116,7 @@ def test_other_text_files_may_have_a_byte_order_mark_too(program, call, tmp_path
 
 def test_the_quorum_device_is_not_one_of_your_clients(call):
     faults = "  - partition: [[1], [2]]\n  - heal: all\n  - crash: 2\n"
-    out = call(DEVICE + faults, "run", "--coverage", "out").stdout
+    out = call(DEVICE + faults, "run", "-v", "--coverage", "out").stdout
     assert "no client was subscribed" in out
     assert re.findall(r"^  (errors|pairs|tracking) +0\.0 %  0 of", out, re.M) == ["errors", "pairs", "tracking"]
     assert "your clients saw: quorum lost" in call(DEVICE + "  - trackstart: {node: 2}\n" + faults, "run", "--coverage", "out").stdout

@@ -41,9 +41,9 @@ class ParsedHtml(html.parser.HTMLParser):
         self.text += data
 
 
-def report_of(program, directory: pathlib.Path, text: str, *options: str) -> ParsedHtml:
+def report_of(program, directory: pathlib.Path, text: str, *options: str, depth: int = 1) -> ParsedHtml:
     (directory / "corosync.conf").write_bytes(text.encode("utf-8"))
-    done = votesim(program, "explore", "corosync.conf", "--report", "out", "--depth", "1", *options, cwd=directory)
+    done = votesim(program, "explore", "corosync.conf", "--report", "out", "--depth", str(depth), *options, cwd=directory)
     assert done.stderr == ""
     report = ParsedHtml((directory / "out" / "cluster.html").read_text(encoding="utf-8"))
     assert report.open == report.mismatched == []
@@ -89,7 +89,7 @@ def test_secret_keys_are_redacted(program, tmp_path):
 
 
 def test_conf_lines_are_annotated(program, tmp_path):
-    report = report_of(program, tmp_path, conf(2, names=True, expected_votes=1, wait_for_all=1, quorum_vote=3), "--depth", "8")
+    report = report_of(program, tmp_path, conf(2, names=True, expected_votes=1, wait_for_all=1, quorum_vote=3), depth=8)
     for note in ["expected_votes: 1This setting allows two partitions to be quorate at the same time",
                  "quorum_vote: 3corosync ignores the unknown setting 'quorum_vote'",
                  "provider: corosync_votequorumEnables votequorum: quorum is 2 of 2"]:
@@ -107,8 +107,8 @@ def test_diagrams_show_the_quorate_partition(program, tmp_path, reports):
 
 
 def test_the_report_is_deterministic(program, tmp_path):
-    first = report_of(program, tmp_path, pve(4), "--depth", "2")
-    assert report_of(program, tmp_path, pve(4), "--depth", "2").text == first.text
+    first = report_of(program, tmp_path, pve(4), depth=2)
+    assert report_of(program, tmp_path, pve(4), depth=2).text == first.text
 
 
 def test_invalid_uses_of_report(program, tmp_path):
