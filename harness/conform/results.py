@@ -144,12 +144,13 @@ def markdown(results: list[dict], found: dict, note: str = "") -> str:
     def listed(head, kind, text):
         chosen = [result for result in results if kind(result)]
         return [f"### {head}", "", *(f"- `{result['path'].removeprefix('scenarios/')}` {result['title']}: {text(result)}" for result in chosen), ""] if chosen else []
-    lines = [", ".join(f"{key} {value}" for key, value in found.items()) + ".", "", *([note, ""] if note else [])]
+    stated = {key: re.sub(r"^Corosync .* version '(.*)'$", r"\1", value) for key, value in found.items() if key not in ("kernel", "machine")}
+    lines = [", ".join(f"{key} {value}" for key, value in stated.items()) + ".", "", *([note, ""] if note else [])]
     lines += listed("Settled runs: intermediate rings differ, but every settled state is the same", lambda r: r["verdict"] == "settled",
                     lambda r: r["why"].splitlines()[0])
     lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: r["why"].partition("\n")[0])
     if repeated := sum("first" in result for result in results):
-        lines += [f"Runs that differed at first, were repeated under less load, and count with their last verdict: {repeated}.", ""]
+        lines += [f"{repeated} runs count with their second try.", ""]
     if partial := sum(count for count, _ in in_part(results)):
         lines += [f"{partial} runs were compared only up to their first unsupported step.", ""]
     reasons = skipped(results)

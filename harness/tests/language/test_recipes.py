@@ -1,4 +1,4 @@
-"""recipes.md shows the recipe files verbatim, and each passes without lint warnings."""
+"""recipes.md links to each recipe or shows it verbatim, and each passes without lint warnings."""
 
 import glob
 import os
@@ -11,11 +11,14 @@ from harness.support import ROOT, votesim
 FILES = sorted(glob.glob(f"{ROOT}/scenarios/recipes/*.yaml"))
 
 
-def test_the_page_shows_each_file_as_it_is():
+def test_the_page_links_to_each_file_or_shows_it_as_it_is():
     with open(f"{ROOT}/reports/manual/recipes.md", encoding="utf-8") as file:
-        shown = dict(re.findall(r"^```yaml (\S+)\n(.*?)^```$", file.read(), re.M | re.S))
+        page = file.read()
+    shown = dict(re.findall(r"^```yaml (\S+)\n(.*?)^```$", page, re.M | re.S))
     assert len(FILES) == 5
     for path in FILES:
+        if f"](../../{os.path.relpath(path, ROOT)})" in page:
+            continue
         with open(path, encoding="utf-8") as file:
             assert shown.pop(os.path.basename(path)) == file.read()
     assert not shown

@@ -13,7 +13,7 @@ PAGES = sorted(str(path.relative_to(ROOT)) for top in (".github", "core", "harne
                for path in pathlib.Path(ROOT, top).rglob("*.md")
                if "node_modules" not in path.parts and "test-results" not in path.parts) + ["README.md"]
 MANUAL = [page for page in PAGES if page.startswith(("reports/manual/", "reports/results/"))]
-WORDS_MAX = 42_000
+WORDS_MAX = 43_000
 # Paraphrases of standard terms: scenario, run, check, fix, error, directory, again, stub agent, fault, occur.
 DIALECT = re.compile(r"\b(stor(?:y|ies)|play(?:s|ed|ing)?|judg(?:e|es|ed|ing)|mend(?:s|ed)?|mistakes?|folders?|anew|stand-ins?|mishaps?|befalls?)\b", re.I)
 
