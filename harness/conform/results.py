@@ -150,7 +150,7 @@ def markdown(results: list[dict], found: dict, note: str = "") -> str:
                     lambda r: r["why"].splitlines()[0])
     lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: r["why"].partition("\n")[0])
     if repeated := sum("first" in result for result in results):
-        lines += [f"{repeated} runs count with their second try.", ""]
+        lines += [f"Runs that count with their second try: {repeated}.", ""]
     if partial := sum(count for count, _ in in_part(results)):
         lines += [f"{partial} runs were compared only up to their first unsupported step.", ""]
     reasons = skipped(results)

@@ -69,7 +69,7 @@ def test_pages_outside_the_manual_are_directory_maps():
 
 
 def test_the_guide_for_contributors_names_files_that_exist():
-    files = [str(path) for top in ("core", "sim", "harness/make") for path in pathlib.Path(ROOT, top).rglob("*")]
+    files = [str(path) for top in ("core", "sim", "harness/make", "harness/tests") for path in pathlib.Path(ROOT, top).rglob("*")]
     named = re.findall(r"`([\w/]+\.(?:c|h|mk|yaml))`", read(".github/CONTRIBUTING.md"))
     assert len(named) > 20 and [name for name in named if not any(file.endswith(f"/{name}") for file in files)] == []
 

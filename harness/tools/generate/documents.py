@@ -20,7 +20,7 @@ from harness.support import ROOT, make
 # The reference is generated, and test_schema.py checks its examples.
 DOCUMENTS = ["README.md", "reports/results/accuracy.md", "reports/results/performance.md",
              *sorted(f"reports/manual/{page.name}" for page in pathlib.Path(ROOT, "reports/manual").glob("*.md") if page.name != "reference.md")]
-AT_TERMINAL = ("README.md", "reports/manual/guide.md", "reports/manual/hazards.md")  # the others show what a CI log has
+AT_TERMINAL = ("README.md", "reports/manual/guide.md")  # the others show what a CI log has
 SHELL_TIMEOUT_S = 600  # a report on services takes two minutes on an idle host
 CONSOLE = re.compile(r"^```console\n(.*?)^```$", re.M | re.S)
 
