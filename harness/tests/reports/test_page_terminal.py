@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from harness.support import ROOT, votesim
+from harness.tests.cli.test_interrupted import heed_signals
 from .test_page import SHALLOW, conf, in_short, section, words
 from .test_proxmox import explore
 from .test_safe_advice import files
@@ -20,7 +21,8 @@ JARGON = r"\bH\d+\b|[Oo]ther rule violations|[Nn]odes? node|below\."
 
 def start(program, directory, *options):
     ours, theirs = pty.openpty()
-    process = subprocess.Popen([program, "explore", *options], cwd=directory, stdout=theirs, stderr=subprocess.DEVNULL, env={"NO_COLOR": "1"})
+    process = subprocess.Popen([program, "explore", *options], cwd=directory, stdout=theirs, stderr=subprocess.DEVNULL, env={"NO_COLOR": "1"},
+                               preexec_fn=heed_signals)
     os.close(theirs)
     return process, ours
 
