@@ -425,7 +425,7 @@ static int report_comparison(const struct build_comparison *comparison, uint32_t
 int run_against(const struct against *against, const struct collection *collection)
 {
 	struct build_comparison comparison = {.against = against,
-					      .tallies = {{collection}, {collection}},
+					      .tallies = {{.collection = collection}, {.collection = collection}},
 					      .stop = interrupt_stops(),
 					      .changes.unit = "run"};
 	const uint32_t count = collection->run_count;

@@ -11,6 +11,7 @@ import pytest
 
 from harness.tools.generate import reference
 from harness.support import ROOT, missing, scenario_files, votesim
+from harness.tests.sizes import with_stride
 
 try:
     import jsonschema
@@ -346,9 +347,10 @@ def test_what_only_the_reader_can_know(program, validator, tmp_path, what):
     assert verdicts(program, validator, tmp_path, BEYOND[what])[:2] == (False, True)
 
 
-def test_the_library_is_right_to_the_schema(validator):
+@with_stride
+def test_the_library_is_right_to_the_schema(validator, stride):
     """Bare ${name} between braces or brackets is put in quotes, as editors need it."""
-    for path in scenario_files():
+    for path in scenario_files()[::stride]:
         with open(os.path.join(ROOT, path), encoding="utf-8") as file:
             text = re.sub(r"(?<![\"'\w])\$\{[\w.-]+\}(?=[,}\]])", r'"\g<0>"', file.read())
         for document in documents(text):
