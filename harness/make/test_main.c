@@ -12,6 +12,7 @@ int main(int argc, char **argv)
 	*(void **)&test = dlsym(RTLD_DEFAULT, symbol);
 	if (test)
 		return test(argc, argv);
-	fprintf(stderr, "%s: no test has this name; run a link to this program, such as build/core/quorum_test\n", argv[0]);
+	fprintf(stderr, "%s: no test has this name; run a link to this program, such as build/core/quorum_test\n",
+		argv[0]);
 	return 2;
 }
