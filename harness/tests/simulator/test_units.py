@@ -47,7 +47,9 @@ def test_c_with_sanitizers(test):
 @pytest.mark.parametrize("test", TESTS)
 def test_c_under_valgrind(test):
     need("valgrind", "valgrind libc6-dbg")
-    execute([*BRIEF, *VALGRIND, f"build/{test}"], timeout=600)
+    # valgrind reports the static allocations of libxml2's dependencies as leaks unless they are loaded at startup.
+    preload = ["LD_PRELOAD=libxml2.so.2"] if test.startswith("sim/cib/") else []
+    execute([*BRIEF, *preload, *VALGRIND, f"build/{test}"], timeout=600)
 
 
 @pytest.mark.full("valgrind")
