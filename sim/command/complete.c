@@ -7,10 +7,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/command/new_cell.h"
+#include "sim/command/write/new_cell.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
-#include "sim/command/rule_catalogue.h"
+#include "sim/command/write/rule_catalogue.h"
 #include "sim/report/coverage/cells.h"
 #include "sim/report/coverage/total.h"
 #include "sim/judge/check.h"

@@ -13,7 +13,7 @@
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
-#include "sim/command/real_core_option.h"
+#include "sim/command/backend/real_core_option.h"
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"

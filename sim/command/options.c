@@ -13,7 +13,7 @@
 #include "sim/command/overwrite.h"
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
-#include "sim/command/real_core_option.h"
+#include "sim/command/backend/real_core_option.h"
 #include "sim/conf/conf.h"
 #include "sim/judge/known_ids.h"
 #include "sim/base/nearest_word.h"

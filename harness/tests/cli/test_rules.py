@@ -17,7 +17,7 @@ def test_every_id_is_listed_with_its_description_and_source(program):
     assert max(map(len, listing.splitlines())) <= 80
     words = " ".join(listing.split())
     for entry in entries:
-        assert entry["description"], f"describe {entry['id']} in sim/command/rule_catalogue.c"
+        assert entry["description"], f"describe {entry['id']} in sim/command/write/rule_catalogue.c"
         assert bool(entry["source"]) == (entry["kind"] in ("rule", "hazard", "defect"))
         assert f"{entry['id']} {entry['description']}" + (f" source: {entry['source']}" if entry["source"] else "") in words
 

@@ -67,7 +67,7 @@ struct search_identity {
 
 /* The raw result of a search. It can be saved to a file and merged with the results of other processes. */
 struct swarm {
-	struct search_identity identity; /* sim/command/swarm_identity.h */
+	struct search_identity identity; /* sim/command/search/swarm_identity.h */
 	bool has_other_builds;           /* it was read from their files */
 	struct run_ranges wanted, done;  /* runs that were asked for, and those that were run and checked */
 	uint32_t origin_count;

@@ -1,0 +1,310 @@
+#include "sim/command/backend/code_coverage.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/base/text.h"
+#include "sim/command/commands.h"
+#include "sim/command/output.h"
+#include "sim/counters/counter_layout.h"
+#include "sim/counters/program_modules.h"
+#include "sim/report/code/compiler_tools.h"
+#include "sim/report/code/source_formats.h"
+#include "sim/stage/core_choice.h"
+
+#define WHY_SIZE (PATH_MAX + 256)
+#define NOT_INSTRUMENTED                                                                               \
+	"no instrumented code ran: build corosync or your program with gcc --coverage, or with clang " \
+	"-fprofile-instr-generate -fcoverage-mapping"
+
+static int module_error(const char *module, const char *why)
+{
+	fputs("votesim: --coverage: ", stderr);
+	put_printable(stderr, module);
+	fputs(": ", stderr);
+	put_printable(stderr, why);
+	fputc('\n', stderr);
+	return EXIT_USAGE;
+}
+
+/* ---- before the runs ---- */
+
+/* Of a shell command, any word may name a program. */
+static void add_modules_of_command(struct texts *modules, const char *directory, const char *const *arguments)
+{
+	char *command =
+		arguments[1] && strcmp(arguments[1], "-c") == 0 && arguments[2] ? text_copy(arguments[2]) : NULL;
+
+	program_modules_add(modules, directory, arguments[0]);
+	for (char *rest = command, *word; (word = strsep(&rest, " \t\n;&|()'\""));)
+		if (*word)
+			program_modules_add(modules, directory, word);
+	free(command);
+}
+
+static void add_modules_of(struct texts *modules, const struct scenario *scenario)
+{
+	const char *slash = strrchr(scenario->path, '/');
+
+	if (scenario->daemons)
+		program_modules_add(modules, ".", scenario->daemons);
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		const char *own = scenario->programs[i].directory ? scenario->programs[i].directory : ".";
+		char *directory = text_format("%.*s%s", slash && *own != '/' ? (int)(slash + 1 - scenario->path) : 0,
+					      scenario->path, own);
+
+		add_modules_of_command(modules, directory, scenario->programs[i].arguments);
+		free(directory);
+	}
+}
+
+static int check_tools(const struct scenario *const *runs, uint32_t count)
+{
+	struct texts modules = {0};
+	char why[WHY_SIZE];
+	int status = 0;
+
+	for (uint32_t i = 0; i < count; i++)
+		add_modules_of(&modules, runs[i]);
+	for (uint32_t i = 0; i < modules.count && status == 0; i++) {
+		size_t size;
+		const char *module = texts_get(&modules, i, &size);
+
+		if (!compiler_tools_check(module, why, sizeof why))
+			status = module_error(module, why);
+	}
+	texts_free(&modules);
+	return status;
+}
+
+static int check_directory_name(const char *directory)
+{
+	if (!*directory || strcmp(directory, "-") == 0)
+		return usage_error("--coverage expects a directory, not '%s'", directory);
+	return 0;
+}
+
+static int begin_counting(struct code_coverage *coverage)
+{
+	if (coverage->is_open)
+		return 0;
+	if (output_folder(coverage->directory) != 0)
+		return EXIT_USAGE;
+	coverage->counters = CODE_COUNTERS_EMPTY;
+	coverage->is_open = true;
+	return 0;
+}
+
+static bool count_in_core(struct code_coverage *coverage, const struct counter_layout *layout)
+{
+	coverage->core = module_counters_new(real_core_path(core_default()), layout->counter_count);
+	coverage->core_ranges = allocate(layout->range_count, sizeof *coverage->core_ranges);
+	for (uint32_t i = 0; i < layout->range_count; i++)
+		coverage->core_ranges[i] =
+			(struct real_core_counter_range){layout->ranges[i].address, layout->ranges[i].count};
+	return real_core_count(core_default(), (struct real_core_counters){coverage->core_ranges, layout->range_count,
+									   coverage->core->values});
+}
+
+/* A build that was named and is not instrumented is reported at the end. Nobody expects that of the installed one. */
+static int open_core(struct code_coverage *coverage)
+{
+	const char *path = real_core_path(core_default());
+	struct counter_layout layout;
+	char why[WHY_SIZE];
+	bool is_counted;
+
+	if (!compiler_tools_check(path, why, sizeof why))
+		return module_error(path, why);
+	if (!counter_layout_open(&layout, path))
+		return core_default_argument() || !coverage->is_optional ? begin_counting(coverage) : 0;
+	is_counted = count_in_core(coverage, &layout);
+	counter_layout_close(&layout);
+	return is_counted ? begin_counting(coverage) : module_error(path, "its counters lie outside its data");
+}
+
+int code_coverage_open_core(struct code_coverage *coverage)
+{
+	int status;
+
+	if (!coverage->directory || !core_default())
+		return code_coverage_refuse(coverage);
+	status = check_directory_name(coverage->directory);
+	if (status == 0)
+		status = open_core(coverage);
+	return status || coverage->core ? status : code_coverage_require(coverage);
+}
+
+void code_coverage_collect_core(struct code_coverage *coverage, struct code_counters *to)
+{
+	if (!coverage->core)
+		return;
+	code_counters_add(to, coverage->core);
+	memset(coverage->core->values, 0, coverage->core->count * sizeof *coverage->core->values);
+}
+
+int code_coverage_open(struct code_coverage *coverage, struct live_settings *live, const struct scenario *const *runs,
+		       uint32_t count)
+{
+	const struct scenario *with_programs = NULL;
+	int status;
+
+	if (!coverage->directory)
+		return 0;
+	if (check_directory_name(coverage->directory) != 0)
+		return EXIT_USAGE;
+	for (uint32_t i = 0; i < count && !with_programs; i++)
+		if (scenario_has_programs(runs[i]))
+			with_programs = runs[i];
+	if (core_default() && open_core(coverage) != 0)
+		return EXIT_USAGE;
+	if (!with_programs)
+		return coverage->is_optional ? 0 : code_coverage_refuse(coverage);
+	if (!live_will_intercept(with_programs, live)) {
+		fputs("votesim: --coverage: the code of real programs is measured only with system call "
+		      "interception, "
+		      "and not with --time running\n",
+		      stderr);
+		return coverage->is_optional ? 0 : EXIT_USAGE;
+	}
+	status = check_tools(runs, count);
+	if (status == 0)
+		status = begin_counting(coverage);
+	if (status)
+		return status;
+	live->counters = &coverage->counters;
+	return 0;
+}
+
+int code_coverage_refuse(const struct code_coverage *coverage)
+{
+	if (!coverage->directory)
+		return 0;
+	return usage_error("--coverage measures the code of real programs here, and needs --real, --real-core or a "
+			   "scenario with "
+			   "programs; for what scenarios cover, use votesim run --coverage");
+}
+
+int code_coverage_require(const struct code_coverage *coverage)
+{
+	if (!coverage->is_open || coverage->is_optional || coverage->counters.module_count || coverage->core)
+		return 0;
+	fputs("votesim: --coverage: " NOT_INSTRUMENTED "\n", stderr);
+	return EXIT_USAGE;
+}
+
+/* ---- after the runs ---- */
+
+/* A module that cannot be read does not cost the others their report. */
+static int read_modules(struct code_coverage *coverage)
+{
+	const char *base = getenv("TMPDIR");
+	char *scratch = text_format("%s/votesim-XXXXXX", base && *base == '/' ? base : "/tmp"), why[WHY_SIZE];
+	const bool has_scratch = mkdtemp(scratch) != NULL;
+	int status = has_scratch ? 0 : cannot_write(scratch);
+
+	for (uint32_t i = 0; has_scratch && i < coverage->counters.module_count; i++)
+		if (!compiler_tools_read(coverage->counters.modules[i], scratch, &coverage->sources, why, sizeof why))
+			status = module_error(coverage->counters.modules[i]->path, why);
+	if (has_scratch)
+		(void)rmdir(scratch);
+	free(scratch);
+	source_coverage_finish(&coverage->sources);
+	return status;
+}
+
+static int write_summary_file(const struct code_coverage *coverage, const char *name,
+			      void (*write_report)(FILE *to, const struct source_coverage *sources))
+{
+	char *path = text_format("%s/%s", coverage->directory, name);
+	FILE *file = output_open(path);
+	int status;
+
+	if (file)
+		write_report(file, &coverage->sources);
+	status = file ? output_close(file, path) : cannot_write(path);
+	free(path);
+	return status;
+}
+
+static int write_source_page(const struct code_coverage *coverage, uint32_t index)
+{
+	char *name = source_page_name(&coverage->sources, index);
+	char *path = text_format("%s/code/%s", coverage->directory, name);
+	FILE *file = output_open(path);
+	int status;
+
+	if (file)
+		source_coverage_write_page(file, &coverage->sources, index);
+	status = file ? output_close(file, path) : cannot_write(path);
+	free(path);
+	free(name);
+	return status;
+}
+
+static int write_reports(const struct code_coverage *coverage)
+{
+	int status = write_summary_file(coverage, "cobertura.xml", source_coverage_write_cobertura);
+
+	if (status == 0)
+		status = write_summary_file(coverage, "lcov.info", source_coverage_write_lcov);
+	if (status == 0)
+		status = write_summary_file(coverage, CODE_COVERAGE_PAGE, source_coverage_write_index);
+	for (uint32_t i = 0; i < coverage->sources.file_count && status == 0; i++)
+		status = write_source_page(coverage, i);
+	return status;
+}
+
+int code_coverage_write(struct code_coverage *coverage)
+{
+	int status;
+
+	if (!coverage->is_open || !coverage->counters.module_count)
+		return code_coverage_require(coverage);
+	status = read_modules(coverage);
+	return coverage->sources.file_count && write_reports(coverage) != 0 ? EXIT_USAGE : status;
+}
+
+void code_coverage_close(struct code_coverage *coverage, FILE *to)
+{
+	if (!coverage->is_open)
+		return;
+	if (to && coverage->sources.file_count) {
+		source_coverage_print(to, &coverage->sources);
+		fputs("each line: ", to);
+		put_printable(to, coverage->directory);
+		fputs("/" CODE_COVERAGE_PAGE "; for CI servers: cobertura.xml and lcov.info\n", to);
+	} else if (to && coverage->is_optional && !coverage->counters.module_count) {
+		fputs("code coverage: " NOT_INSTRUMENTED "\n", to);
+	}
+	source_coverage_free(&coverage->sources);
+	code_counters_free(&coverage->counters);
+	if (coverage->core)
+		(void)real_core_count(core_default(), (struct real_core_counters){0});
+	free(coverage->core);
+	free(coverage->core_ranges);
+	coverage->core = NULL;
+	coverage->core_ranges = NULL;
+	coverage->is_open = false;
+}
+
+int code_coverage_finish(struct code_coverage *coverage, int status, FILE *to)
+{
+	/* After an error, that no code ran is no news. */
+	if ((status != EXIT_USAGE || coverage->counters.module_count) && code_coverage_write(coverage) != 0)
+		status = EXIT_USAGE;
+	code_coverage_close(coverage, to);
+	return status;
+}
+
+int code_coverage_report(const char *directory, const struct code_counters *counters, FILE *to)
+{
+	struct code_coverage coverage = {.directory = directory, .is_open = true, .counters = CODE_COUNTERS_EMPTY};
+
+	if (check_directory_name(directory) != 0 || output_folder(directory) != 0)
+		return EXIT_USAGE;
+	code_counters_merge(&coverage.counters, counters);
+	return code_coverage_finish(&coverage, 0, to);
+}

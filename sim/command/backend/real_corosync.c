@@ -1,0 +1,265 @@
+#include "sim/command/backend/real_corosync.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/command/commands.h"
+#include "sim/command/backend/corosync_features.h"
+#include "sim/command/backend/left_out.h"
+#include "sim/scenario/write_conf.h"
+#include "sim/stage/corosync_path.h"
+#include "sim/base/ensure.h"
+#include "sim/base/program_lookup.h"
+#include "sim/conf/build_settings.h"
+#include "sim/conf/conf.h"
+#include "sim/base/printable.h"
+#include "sim/base/yaml_text.h"
+#include "sim/world/real/client_protocol.h"
+
+/* A command line names at most two: --real and --against. */
+static char programs[2][PATH_MAX];
+static uint32_t program_count;
+
+static void print_problem(const char *program, const char *problem)
+{
+	fputs("votesim: ", stderr);
+	put_printable(stderr, program);
+	fprintf(stderr, ": %s\n", problem);
+}
+
+const char *real_corosync_find(const char *given)
+{
+	char path[PATH_MAX], why[256], *found = programs[program_count % 2];
+	const char *program = given ? found : "corosync", *problem;
+
+	if (!given && !program_lookup(program, X_OK, path)) {
+		fputs("votesim: --real: corosync is not installed: install it, or specify a build with "
+		      "--real=PROGRAM\n",
+		      stderr);
+		return NULL;
+	}
+	problem = given ? corosync_path_find(given, found) : NULL;
+	if (problem) {
+		print_problem(given, problem);
+		return NULL;
+	}
+	if (!corosync_is_supported(program, why, sizeof why)) {
+		print_problem(given ? found : path, why);
+		return NULL;
+	}
+	program_count += given != NULL;
+	if (given)
+		conf_expect_build_settings();
+	return program;
+}
+
+/* ---- scenarios that real daemons cannot run ---- */
+
+static const struct step *first_step(const struct scenario *scenario, bool (*matches)(const struct step *step))
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (matches(&scenario->steps[i]))
+			return &scenario->steps[i];
+	return NULL;
+}
+
+static bool injects(const struct step *step)
+{
+	return step->verb == VERB_INJECT;
+}
+
+static bool is_raw_request(const struct step *step)
+{
+	return step->verb == VERB_IPC;
+}
+
+static bool breaks_transport(const struct step *step)
+{
+	return step->verb == VERB_FAULT;
+}
+
+static bool is_refused_reload(const struct step *step)
+{
+	return step->verb == VERB_RELOAD && step->refused != RELOAD_TAKEN;
+}
+
+static bool links_libquorum(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->client_count; i++)
+		if (client_links_libquorum(scenario, i) && !scenario->clients[i].real)
+			return true;
+	return false;
+}
+
+static const char *find_transport_obstacle(const struct scenario *scenario, struct position *at)
+{
+	const struct step *own_delay = first_step(scenario, link_is_to_self);
+
+	if (scenario->totem.transport == TRANSPORT_UDPU && scenario->daemon_features & DAEMON_WITHOUT_UDPU)
+		return "this corosync was built without udpu: write 'transport: knet', or configure it with "
+		       "--enable-udpu";
+	if (scenario->totem.transport == TRANSPORT_UDPU && scenario->daemon_features & DAEMON_ENFORCES_ENCRYPTION)
+		return "this corosync enforces encryption, which udpu lacks: write 'transport: knet', or configure "
+		       "it with "
+		       "--enable-unencrypted";
+	if (scenario_transport(scenario) != TRANSPORT_KNET)
+		return NULL;
+	if (!scenario->conf && scenario->nodes[scenario->node_count - 1].nodeid > UINT16_MAX)
+		return "knet allows no node id above 65535: use lower ids, or udpu";
+	if (!own_delay)
+		return NULL;
+	*at = own_delay->at;
+	return "knet hands a node its own packets without the network, so they cannot be delayed: use udpu";
+}
+
+static bool counts_dropped_notifications(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (scenario->steps[i].verb == VERB_DISPATCH && scenario->steps[i].expect.reply.has_dispatched &&
+		    scenario->steps[i].expect.reply.dispatched &&
+		    !scenario->clients[scenario->steps[i].client].callbacks)
+			return true;
+	return false;
+}
+
+static bool uses_extra_info(const struct step *step)
+{
+	return verb_is_of_extra_info(step->verb);
+}
+
+/* Why the scenario cannot run, with its position in `at`; NULL if it can. */
+static const char *find_obstacle(const struct scenario *scenario, struct position *at)
+{
+	static const struct {
+		bool (*matches)(const struct step *step);
+		const char *reason;
+	} steps[] = {
+		{injects, "real daemons cannot send injected messages: remove this step, or run without --real"},
+		{is_raw_request, "an ipc step is only simulated: remove this step, or run without --real"},
+		{breaks_transport,
+		 "faults cannot be injected into the real client library: kill or pause its corosync instead"},
+		{is_refused_reload,
+		 "a reload that corosync refuses is only simulated: remove this step, or run without --real"},
+	};
+
+	const struct step *extra_info = first_step(scenario, uses_extra_info);
+	char path[PATH_MAX];
+
+	*at = scenario->simulated_only ? scenario->simulated_only_at : scenario->at;
+	if (scenario->simulated_only)
+		return scenario->simulated_only;
+	if (scenario->node_count > REAL_NODES_MAX)
+		return "at most 64 real daemons can run on one host: use fewer nodes, or run without --real";
+	if (scenario->version == VQ_VERSION_NEXT && !(scenario->daemon_features & DAEMON_HAS_EXTRA_INFO))
+		return "'corosync: next' needs a build whose libvotequorum has extra information: remove it, or run "
+		       "without --real";
+	if (scenario->quirks_off)
+		return "the quirks of a real daemon cannot be turned off: remove 'quirks' and 'profile', or run "
+		       "without "
+		       "--real";
+	if (scenario_is_served(scenario) &&
+	    !(program_lookup("corosync-qdevice", X_OK, path) && program_lookup("corosync-qnetd", X_OK, path)))
+		return "real quorum devices need the packages corosync-qdevice and corosync-qnetd";
+	if (links_libquorum(scenario))
+		return "libquorum clients are only simulated: remove 'library: quorum', or run a program that links "
+		       "libquorum with votesim exec --real";
+	if (counts_dropped_notifications(scenario))
+		return "the real library does not show how many notifications it has dropped for NULL callbacks: "
+		       "remove 'dispatched', or run without --real";
+	if (scenario->conf && !scenario->conf->has_quorum && !scenario->refusal)
+		return "its corosync.conf does not set quorum.provider, so corosync would run without votequorum";
+	if (!scenario->nodelist_count)
+		return "corosync 3 does not start without a nodelist";
+	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+		const struct step *step = first_step(scenario, steps[i].matches);
+
+		if (!step)
+			continue;
+		*at = step->at;
+		return steps[i].reason;
+	}
+	if (extra_info && scenario->version != VQ_VERSION_NEXT) {
+		*at = extra_info->at;
+		return "extra information needs 'corosync: next': add that to the cluster, or run without --real";
+	}
+	return find_transport_obstacle(scenario, at);
+}
+
+static const struct backend_limits limits = {"--real", "real daemons cannot perform", find_obstacle};
+
+static void use_daemons(struct scenario *scenario, const char *program)
+{
+	scenario->daemons = program;
+	scenario->daemon_features = corosync_features(program);
+	for (uint32_t i = 0; i < program_count && i < 2; i++) /* with --against, both builds need the calls */
+		if (!(corosync_features(programs[i]) & DAEMON_HAS_EXTRA_INFO))
+			scenario->daemon_features &= ~(uint32_t)DAEMON_HAS_EXTRA_INFO;
+}
+
+/* What is left out only with this build is named, also in a directory. */
+static void name_files_that_need_udpu(const struct collection *collection)
+{
+	const char *last_path = NULL;
+
+	for (uint32_t i = 0; i < collection->run_count && !collection->skips_are_known; i++) {
+		const struct scenario *scenario = collection->runs[i];
+
+		if (scenario->totem.transport != TRANSPORT_UDPU || scenario->simulated_only ||
+		    !(scenario->daemon_features & (DAEMON_WITHOUT_UDPU | DAEMON_ENFORCES_ENCRYPTION)) ||
+		    (last_path && strcmp(last_path, scenario->path) == 0))
+			continue;
+		if (!last_path)
+			fputs("votesim: this corosync has only knet, so the runs that need udpu are left out of:\n",
+			      stderr);
+		fputs("  ", stderr);
+		put_printable(stderr, last_path = scenario->path);
+		fputc('\n', stderr);
+	}
+}
+
+int real_corosync_use_for_all(struct collection *collection, const char *program, char *const *paths, int path_count)
+{
+	for (uint32_t i = 0; i < collection->set_count; i++)
+		for (uint32_t k = 0; k < collection->sets[i].count; k++)
+			use_daemons(&collection->sets[i].scenarios[k], program);
+	if (path_count != 1 || !collection->run_count || strcmp(paths[0], collection->runs[0]->path) != 0)
+		name_files_that_need_udpu(collection);
+	return left_out_select(&limits, collection, paths, path_count);
+}
+
+int real_corosync_use(struct scenario *scenario, const char *program)
+{
+	use_daemons(scenario, program);
+	return left_out_require(&limits, scenario);
+}
+
+int real_corosync_scenario(const char *conf, const char *steps, struct scenario_set *set)
+{
+	char message[2048], *text = NULL;
+	size_t size;
+	FILE *to = open_memstream(&text, &size);
+	int error;
+
+	ALWAYS_GETS(to != NULL);
+	fputs("scenario: real daemons\ncluster: {", to);
+	if (conf) {
+		fputs("corosync_conf: ", to);
+		yaml_put_text(conf, to);
+	} else {
+		fputs("nodes: 3", to);
+	}
+	fprintf(to, "}\nsteps:\n%s", steps);
+	ALWAYS_GETS(fclose(to) == 0);
+	error = scenario_parse(text, size, "", set, message, sizeof message);
+	free(text);
+	if (!error) {
+		set->scenarios[0].path = conf ? conf : "three nodes";
+		return 0;
+	}
+	put_printable(stderr, message);
+	fputc('\n', stderr);
+	return EXIT_USAGE;
+}

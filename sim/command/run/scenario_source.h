@@ -1,0 +1,26 @@
+/* A command that generates its scenarios, and leaves the options, the runs and the reports to `run` (command_run.c). */
+#ifndef SIM_COMMAND_RUN_SCENARIO_SOURCE_H
+#define SIM_COMMAND_RUN_SCENARIO_SOURCE_H
+
+#include "sim/command/options.h"
+#include "sim/report/words/verdicts.h"
+#include "sim/stage/collect.h"
+
+#define OPTION_IS_OF_RUN (-1)
+
+struct scenario_source {
+	enum command command;
+	void *ctx;
+	take_option *parse_option; /* or OPTION_IS_OF_RUN */
+	/* `options` can start programs. 0, or EXIT_USAGE after a message; the collection's errors reach the reports. */
+	int (*collect)(void *ctx, char **operands, int count, const struct run_options *options,
+		       struct collection *collection);
+	/* Instead of printing the verdicts of each run, and of all before the summary. */
+	void (*add_result)(void *ctx, const struct run_result *result);
+	void (*print_verdicts)(void *ctx, struct verdicts *verdicts);
+};
+
+/* Returns the exit status. */
+int run_from_source(const struct scenario_source *source, int argc, char **argv);
+
+#endif

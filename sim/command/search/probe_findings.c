@@ -1,0 +1,150 @@
+#include "sim/command/search/probe_findings.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/printable.h"
+#include "sim/base/text.h"
+#include "sim/judge/client_rules.h"
+#include "sim/judge/rules.h"
+
+struct probe_finding {
+	struct verdict verdict;   /* the best example */
+	struct run_result result; /* of its run: only what is needed to print the verdict */
+	uint32_t runs;
+	const struct scenario *last_scenario; /* of those */
+};
+
+static bool is_client_rule(const struct verdict *verdict)
+{
+	return verdict->rule >= RULE_CLIENT_CRASH && verdict->rule <= RULE_CLIENT_STUCK;
+}
+
+/* What a program does wrong when nothing has failed, it also does wrong after each failure. */
+static bool has_same_cause(const struct verdict *known, const struct verdict *added)
+{
+	if (known->rule != added->rule || known->expectation != added->expectation || known->hazard != added->hazard)
+		return false;
+	if (known->kind == VERDICT_REMARK || added->kind == VERDICT_REMARK)
+		return strcmp(known->came, added->came) == 0;
+	if (is_client_rule(known) || known->expectation == EXPECTED_NEEDS_QUORUM)
+		return known->variant == added->variant || known->variant == added->values ||
+		       known->variant == CLIENT_VARIANT_GENERAL;
+	return known->variant == added->variant && known->warning == added->warning;
+}
+
+/* An error that corosync really sends makes the better example; then the scenario with fewer steps. */
+static bool is_better_example(const struct verdict *added, const struct verdict *known)
+{
+	if (added->variant != known->variant)
+		return false;
+	if ((added->warning != WARNING_NONE) != (known->warning != WARNING_NONE))
+		return added->warning == WARNING_NONE;
+	return added->step < known->step;
+}
+
+static void add_verdict(struct probe_findings *findings, const struct run_result *result,
+			const struct verdict *verdict)
+{
+	struct probe_finding *finding = findings->list;
+
+	while (finding < findings->list + findings->count && !has_same_cause(&finding->verdict, verdict))
+		finding++;
+	if (finding == findings->list + findings->count) {
+		findings->list = doubled(findings->list, findings->count, sizeof *findings->list);
+		finding = &findings->list[findings->count++];
+		*finding = (struct probe_finding){0};
+	}
+	finding->runs += finding->last_scenario != result->scenario;
+	finding->last_scenario = result->scenario;
+	if (finding->result.scenario &&
+	    (finding->result.scenario == findings->plainest || !is_better_example(verdict, &finding->verdict)))
+		return;
+	finding->verdict = *verdict;
+	finding->result = (struct run_result){.scenario = result->scenario,
+					      .plain = result->plain,
+					      .strict = result->strict,
+					      .known = result->known};
+}
+
+void probe_findings_add(struct probe_findings *findings, const struct run_result *result)
+{
+	struct verdict unfinished = verdict_of_scenario(result->scenario->at, result->virtual_ns);
+
+	if (!findings->plainest)
+		findings->plainest = result->scenario;
+	for (const struct verdict *verdict = result->verdicts; verdict < result->verdicts + result->verdict_count;
+	     verdict++)
+		if (verdict_fails(verdict) || verdict->kind == VERDICT_WARNING || verdict->kind == VERDICT_FINDING ||
+		    verdict->kind == VERDICT_REMARK)
+			add_verdict(findings, result, verdict);
+	if (!result->stuck || result->interrupted)
+		return;
+	unfinished.step = result->stuck_step;
+	(void)snprintf(unfinished.expected, sizeof unfinished.expected, "%s", run_end_expected(result));
+	(void)snprintf(unfinished.came, sizeof unfinished.came, "%s", result->stuck);
+	add_verdict(findings, result, &unfinished);
+}
+
+/* Up to the step of the verdict: the later ones do not matter. */
+static void print_scenario(FILE *to, const struct scenario *scenario, uint32_t step)
+{
+	const uint32_t end = step < scenario->step_count - 1 ? scenario->steps[step + 1].at.line : UINT32_MAX;
+	const char *line = scenario->generated->text;
+
+	for (uint32_t number = 1; *line && number < end; number++) {
+		char *text = text_format("%.*s", (int)strcspn(line, "\n"), line);
+
+		fprintf(to, "  %-10s", number == 1 ? "scenario" : "");
+		put_printable(to, text);
+		fputc('\n', to);
+		line += strlen(text) + 1;
+		free(text);
+	}
+}
+
+static void print_finding(struct probe_finding *finding, struct verdicts *verdicts)
+{
+	FILE *to = verdict_fails(&finding->verdict) ? verdicts->err : verdicts->out;
+
+	finding->result.verdicts = &finding->verdict;
+	finding->result.verdict_count = 1;
+	verdicts->first_printed = NULL;
+	verdicts_print_one(verdicts, &finding->result, &finding->verdict);
+	if (finding->verdict.kind == VERDICT_REMARK || (verdicts->quiet && finding->verdict.kind == VERDICT_FINDING))
+		return;
+	if (finding->runs > 1)
+		fprintf(to, "  %-10sin %u more scenario%s\n", "also", finding->runs - 1,
+			finding->runs == 2 ? "" : "s");
+	print_scenario(to, finding->result.scenario, finding->verdict.step);
+	fputc('\n', to);
+	(void)fflush(to);
+}
+
+void probe_findings_print(struct probe_findings *findings, struct verdicts *verdicts, const char *program)
+{
+	uint32_t failures = 0, warnings = 0, known = 0;
+
+	for (uint32_t i = 0; i < findings->count; i++) {
+		failures += verdict_fails(&findings->list[i].verdict);
+		warnings += findings->list[i].verdict.kind == VERDICT_WARNING;
+		known += findings->list[i].verdict.kind == VERDICT_FINDING;
+		if (!verdict_fails(&findings->list[i].verdict))
+			print_finding(&findings->list[i], verdicts);
+	}
+	for (uint32_t i = 0; i < findings->count; i++) /* last, where they are seen */
+		if (verdict_fails(&findings->list[i].verdict))
+			print_finding(&findings->list[i], verdicts);
+	put_printable_first(verdicts->out, program);
+	fprintf(verdicts->out, ": %u finding%s, %u warning%s", failures, failures == 1 ? "" : "s", warnings,
+		warnings == 1 ? "" : "s");
+	if (known)
+		fprintf(verdicts->out, ", %u known", known);
+	fputc('\n', verdicts->out);
+}
+
+void probe_findings_free(struct probe_findings *findings)
+{
+	free(findings->list);
+}
