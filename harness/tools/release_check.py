@@ -1,6 +1,8 @@
 """Runs everything that a release must pass, in one fresh clone of the last commit. `make release-check` calls it.
 
-Each check runs even if an earlier one has failed. The exit status is 1 if one fails, and 2 if there are uncommitted changes.
+Each check runs even if an earlier one has failed. A second call for the same commit continues: it repeats only the checks that did not
+pass. To repeat all, delete build/release-check.
+The exit status is 1 if a check fails, 2 if there are uncommitted changes, and 130 after an interruption.
 """
 
 import os
@@ -17,6 +19,8 @@ CHECKS = {
     "gate": ["bash", ".ci/run"],
     "test-all": ["make", "test-all", "MARKS=full"],  # the gate has run the rest
     **{target: ["make", target] for target in ("coverage", "mutants", "mutants-real-core", "sensitivity")},
+    "links": [sys.executable, "-m", "harness.conform.links"],
+    "previous-release": [sys.executable, "-m", "harness.bench.compare.release", "--seed=2001"],  # test-all has the seeds before it
 }
 # Variables that would select another build, or fewer tests, than a fresh machine has.
 OVERRIDES = ("MAKEFLAGS", "MFLAGS", "MAKEOVERRIDES", "MAKELEVEL", "PYTEST_", "VOTESIM", "TESTS_BRIEF", "MUTANTS")
@@ -27,28 +31,47 @@ def git(tree: Path, *arguments: str) -> str:
     return subprocess.run(["git", "-C", tree, *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
 
 
-def passes(name: str, command: list[str], clone: Path) -> bool:
-    log = clone.with_name(f"{name}.log")
-    environment = {key: value for key, value in os.environ.items() if not key.startswith(OVERRIDES)}
-    begin = time.monotonic()
-    with log.open("wb") as file:
-        status = subprocess.run(command, cwd=clone, env=environment, stdin=subprocess.DEVNULL, stdout=file, stderr=file).returncode
-    print(f"{'FAILED' if status else 'passed'}  {name}  ({(time.monotonic() - begin) / 60:.0f} min)  {log}", flush=True)
-    if status:
+def passes(name: str, command: list[str], clone: Path, results: Path) -> bool:
+    """Runs a check, unless it has passed. NAME.failed stays, so that a check that needs several attempts is noticed."""
+    log, passed, failed = (results / f"{name}.{suffix}" for suffix in ("log", "passed", "failed"))
+    if passed.exists():
+        outcome, duration = "passed", "earlier"
+    else:
+        environment = {key: value for key, value in os.environ.items() if not key.startswith(OVERRIDES)}
+        begin = time.monotonic()
+        with log.open("wb") as file:
+            status = subprocess.run(command, cwd=clone, env=environment, stdin=subprocess.DEVNULL, stdout=file, stderr=file).returncode
+        outcome, duration = "FAILED" if status else "passed", f"{(time.monotonic() - begin) / 60:.0f} min"
+        if status:
+            shutil.copy(log, failed)
+        else:
+            passed.touch()
+    print(f"{outcome}  {name}  ({duration})  {log}", flush=True)
+    if not passed.exists():
         print("".join(f"    {line}\n" for line in log.read_text(encoding="utf-8", errors="replace").splitlines()[-LAST_LINES:]), end="", flush=True)
-    return status == 0
+    elif failed.exists():
+        print(f"    it is flaky: an earlier attempt failed, see {failed}", flush=True)
+    return passed.exists()
 
 
 def check(tree: Path, directory: Path, checks: dict[str, list[str]]) -> int:
     if git(tree, "status", "--porcelain"):
         print("release-check: there are uncommitted changes, which it would not check: commit or stash them", file=sys.stderr)
         return 2
-    clone = directory / "clone"
-    shutil.rmtree(directory, ignore_errors=True)
-    git(tree, "clone", "-q", ".", str(clone))
-    commit = git(clone, "rev-parse", "--short=12", "HEAD")
+    commit = git(tree, "rev-parse", "HEAD")[:12]
+    results = directory / commit
+    clone = results / "clone"
+    if not results.exists():
+        shutil.rmtree(directory, ignore_errors=True)
+    if not (results / f"{next(iter(checks))}.passed").exists():
+        shutil.rmtree(clone, ignore_errors=True)
+        git(tree, "clone", "-q", ".", str(clone))
     print(f"Checking {commit}", flush=True)
-    failed = [name for name, command in checks.items() if not passes(name, command, clone)]
+    try:
+        failed = [name for name, command in checks.items() if not passes(name, command, clone, results)]
+    except KeyboardInterrupt:
+        print("release-check: interrupted; run it again to continue", file=sys.stderr)
+        return 130
     print(f"{commit} must not be released; failed: {', '.join(failed)}" if failed else f"{commit} passed all checks")
     return 1 if failed else 0
 

@@ -1,6 +1,8 @@
 """`make release-check`, with stubs for its checks."""
 
+import importlib.util
 import re
+import signal
 
 import pytest
 
@@ -17,8 +19,19 @@ def tree(tmp_path):
     (tree / "built").write_text("")
     git(tree, "init", "-q")
     git(tree, "add", "-A")
-    git(tree, "-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-qm", "first")
+    commit(tree)
     return tree
+
+
+def commit(tree):
+    git(tree, "-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-qm", "a change", "--allow-empty")
+
+
+@pytest.fixture
+def interruptible():
+    earlier = signal.signal(signal.SIGINT, signal.default_int_handler)
+    yield
+    signal.signal(signal.SIGINT, earlier)
 
 
 def test_checks_see_only_the_commit(tree, tmp_path, monkeypatch, capsys):
@@ -32,6 +45,23 @@ def test_one_failed_check_fails_the_release_and_the_others_still_run(tree, tmp_p
     assert re.search(r"FAILED  first .*\n    the reason\npassed  second .*\n\w+ must not be released; failed: first\n$", capsys.readouterr().out)
 
 
+def test_it_continues_after_an_interruption_but_not_on_another_commit(tree, tmp_path, interruptible, capsys):
+    runs, flag = tmp_path / "runs", tmp_path / "interrupted"
+    checks = {name: ["sh", "-c", f"echo {name} >>{runs}; {rest}"] for name, rest in (
+        ("first", "touch built"), ("second", f"test -e {flag} || {{ touch {flag}; kill -INT $PPID; exec sleep 60; }}"), ("third", "test -e built"))}
+    assert [check(tree, tmp_path / "out", checks) for _ in range(2)] == [130, 0]
+    assert runs.read_text().split() == ["first", "second", "second", "third"] and "passed  first  (earlier)" in capsys.readouterr().out
+    runs.unlink()
+    commit(tree)
+    assert check(tree, tmp_path / "out", checks) == 0 and runs.read_text().split() == ["first", "second", "third"]
+
+
+def test_a_failed_first_check_is_repeated_in_a_fresh_clone_and_named_as_flaky(tree, tmp_path, capsys):
+    checks = {"gate": ["sh", "-c", f"test ! -e built && touch built && ! mkdir {tmp_path}/attempted"]}
+    assert [check(tree, tmp_path / "out", checks) for _ in range(2)] == [1, 0]
+    assert "it is flaky" in capsys.readouterr().out
+
+
 def test_uncommitted_changes_are_refused(tree, tmp_path):
     (tree / "new").write_text("")
     assert check(tree, tmp_path / "out", {"any": ["true"]}) == 2 and not (tmp_path / "out").exists()
@@ -40,6 +70,8 @@ def test_uncommitted_changes_are_refused(tree, tmp_path):
 def test_its_targets_exist():
     with open(f"{ROOT}/Makefile", encoding="utf-8") as file:
         assert {command[1] for command in CHECKS.values() if command[0] == "make"} <= set(re.findall(r"^([a-z-]+):", file.read(), re.M))
+    modules = [command[2] for command in CHECKS.values() if command[1] == "-m"]
+    assert modules and all(map(importlib.util.find_spec, modules))
 
 
 @pytest.mark.parametrize("uncovered, passes", [("sim/machine/a.c", True), ("sim/world/a.c", False), ("core/a.c", False)])
