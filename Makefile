@@ -397,7 +397,7 @@ sensitivity:  ## faulty builds of the whole daemon, against swarm --real; fails 
 	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutation.sensitivity --check
 
-release-check:  ## the gate, test-all, coverage and the mutation tests, in one fresh clone of HEAD (root, hours)
+release-check:  ## everything that a release must pass, in one fresh clone of HEAD; continues after an interruption (root, hours)
 	@$(PYTHON) -m harness.tools.release_check
 
 conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
@@ -475,7 +475,7 @@ install: release  ## install the program, library, documentation and scenarios; 
 	$(quiet)$(INSTALL) -d $(call to, $(docdir)/ci) $(call to, $(docdir)/reports) $(call to, $(docdir)/scenarios)
 	$(quiet)$(INSTALL) -m 644 reports/ci/*.yml $(call to, $(docdir)/ci)
 	$(quiet)$(INSTALL) -D -m 644 -t $(call to, $(docdir)/ci/action) reports/ci/action/*
-	$(if $(PORTABLE),$(quiet)for name in libyaml libxxhash; do $(INSTALL) -D -m 644 /usr/share/doc/$$name-dev/copyright $(call to, $(docdir))/licenses/$$name || exit; done)
+	$(quiet)$(call install_licenses,$(call to, $(docdir))/licenses)
 	$(quiet)ln -sfn ../ci $(call to, $(docdir)/reports/ci)
 	$(quiet)ln -sfn $(patsubst %,$(call relative,$(docdir)/scenarios,$(datadir)/votesim/scenarios)/%,$(sort $(foreach s,$(SCENARIOS),$(word 2,$(subst /, ,$s))))) \
 		$(call to, $(docdir)/scenarios)
@@ -499,6 +499,7 @@ FILL_IN = sed $(if $(PORTABLE),$(RELOCATE)) -e 's|@PREFIX@|$(prefix)|; s|@LIBDIR
 	-e 's|@INCLUDE@|$(call relative,$(prefix),$(includedir))|g; s|@SONAME@|$(SONAME)|'
 RELOCATE = -e 's|@PREFIX@|$${pcfiledir}/$(call relative,$(pkgconfigdir),$(prefix))|; s|@LIBDIR@|$${prefix}/@LIB@|; s|@INCLUDEDIR@|$${prefix}/@INCLUDE@|' \
 	-e '/^Libs:.* -lvotesim$$/s|$$| -Wl,-rpath,$${libdir}|'
+install_licenses = CC='$(CC) $(CPPFLAGS)' $(PACKAGING)/install-licenses $1 $(if $(PORTABLE),libyaml)
 relative = $(shell realpath -m -s --relative-to=$1 $2)
 
 uninstall:  ## remove the installed files

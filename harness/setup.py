@@ -3,11 +3,15 @@
 import os
 import pathlib
 import platform
-import sysconfig
 import subprocess
 
 import setuptools
 from setuptools.command.build_py import build_py
+
+try:
+    from setuptools.command.bdist_wheel import bdist_wheel
+except ImportError:  # before setuptools 70.1
+    from wheel.bdist_wheel import bdist_wheel
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 
@@ -31,7 +35,21 @@ class BuildWithNativeCode(build_py):
             make("python-bundle", f"PACKAGE={os.path.abspath(self.build_lib)}/votesim")
 
 
-# The library is loaded with ctypes, so the wheel fits every Python of its platform. An archive's programs were built for glibc 2.31.
-PLATFORM = f"manylinux_2_31_{platform.machine()}" if os.environ.get("VOTESIM_ARCHIVE") else sysconfig.get_platform()
+class NativeDistribution(setuptools.Distribution):
+    def has_ext_modules(self) -> bool:
+        return True
 
-setuptools.setup(version=make("python-version").strip(), cmdclass={"build_py": BuildWithNativeCode}, options={"bdist_wheel": {"plat_name": PLATFORM}})
+
+class PlatformWheel(bdist_wheel):
+    def get_tag(self) -> tuple[str, str, str]:
+        """The library is loaded with ctypes, so it fits every Python. An archive's programs were built for glibc 2.31."""
+        return "py3", "none", f"manylinux_2_31_{platform.machine()}" if os.environ.get("VOTESIM_ARCHIVE") else super().get_tag()[2]
+
+    def egg2dist(self, egginfo_path: str, distinfo_path: str) -> None:
+        """The key license-files cannot name files that are outside this directory, or that the build generates."""
+        super().egg2dist(egginfo_path, distinfo_path)
+        make("python-licenses", f"LICENSES={os.path.abspath(distinfo_path)}/licenses")
+
+
+setuptools.setup(version=make("python-version").strip(), license="BSD-2-Clause AND MIT", distclass=NativeDistribution,
+                 cmdclass={"build_py": BuildWithNativeCode, "bdist_wheel": PlatformWheel})

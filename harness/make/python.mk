@@ -44,7 +44,12 @@ python-bundle:
 	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/share/votesim/scenarios' scenarios/schema.json
 	$(quiet)$(call write_locations,'$(PACKAGE)',bundled/lib,bundled/bin)
 
+# For harness/setup.py: the licences of the package and of what it bundles, in the directory LICENSES.
+python-licenses:
+	$(quiet)$(if $(VOTESIM_ARCHIVE),cp -r '$(VOTESIM_ARCHIVE)/share/doc/votesim/licenses/.',$(call install_licenses,)) '$(LICENSES)'
+	$(quiet)$(INSTALL) -m 644 LICENSE '$(LICENSES)'
+
 python-version:
 	@echo $(FULL_VERSION)
 
-.PHONY: install-python uninstall-python python-bundle python-version
+.PHONY: install-python uninstall-python python-bundle python-licenses python-version

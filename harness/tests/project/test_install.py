@@ -111,6 +111,7 @@ def test_pages_that_installed_pages_link_to_are_installed(stage):
     assert links(folder / "scenarios" / "GUIDE.md") == ["../reports/manual/guide.md"]  # a path of earlier releases
     assert dead_links(folder) == []
     assert (folder / "LICENSE").read_text().startswith("BSD 2-Clause License")
+    assert "Yann Collet" in (folder / "licenses/libxxhash").read_text() and "==== preact" in (folder / "licenses/html-report").read_text()
 
 
 @pytest.mark.parametrize("header", ["<votequorum-core/votequorum.h>", '"core/votequorum.h"', '"votequorum.h"'])
@@ -353,6 +354,7 @@ def test_the_debian_packages_pass_lintian_and_work(tmp_path):
     package, = (tmp_path / "build/deb").glob("votesim_*.deb")
     fields = subprocess.run(["dpkg-deb", "-f", package, "Maintainer"], capture_output=True, text=True, check=True)
     assert fields.stdout == "Ada Example <ada@example.org>\n"
+    assert "python3" in subprocess.run(["dpkg-deb", "-f", package, "Depends"], capture_output=True, text=True, check=True).stdout
     assert "-flto" in (tmp_path / "build/deb/build.log").read_text()
     subprocess.run(["dpkg-deb", "-x", package, tmp_path / "root"], check=True)
     usr = tmp_path / "root/usr"

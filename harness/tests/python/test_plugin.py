@@ -205,6 +205,9 @@ def test_pip_installs_from_a_git_url(tmp_path):
                     f"git+file://{support.ROOT}#subdirectory=harness"], env={**os.environ, "GNUMAKEFLAGS": "OPT=-O0"}, check=True)
     site, = tmp_path.glob("venv/lib/*/site-packages")
     assert sorted(path.name.partition("-")[0] for path in site.iterdir()) == ["votesim", "votesim"]
+    metadata, = site.glob("votesim-*.dist-info")
+    assert sorted(path.name for path in (metadata / "licenses").iterdir()) == ["LICENSE", "html-report", "libxxhash"]
+    assert "Root-Is-Purelib: false\nTag: py3-none-linux_" in (metadata / "WHEEL").read_text()
     check_installation(tmp_path / "suite", {}, python)
     assert support.votesim(str(tmp_path / "venv/bin/votesim"), "--version").stdout.startswith("votesim ")
     schema = support.votesim(str(tmp_path / "venv/bin/votesim"), "new", "--nodes", "1").stdout.partition("\n")[0].partition("$schema=")[2]

@@ -342,7 +342,8 @@ def test_the_template_is_what_its_source_builds(tmp_path):
     assert checked.returncode == 0, checked.stdout
     done = subprocess.run(["node", "--preserve-symlinks", "--preserve-symlinks-main", "build.mjs"], cwd=tmp_path, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
-    assert (tmp_path / "dist" / "report.html").read_bytes() == open(f"{HTML}/dist/report.html", "rb").read(), "make report-template"
+    for name in ("dist/report.html", "dist/licenses.txt"):
+        assert (tmp_path / name).read_bytes() == open(f"{HTML}/{name}", "rb").read(), "make report-template"
 
 
 @pytest.mark.full("a browser")

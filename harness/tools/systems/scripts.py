@@ -57,6 +57,7 @@ END
 PYTHONPATH=moved/lib/python3/dist-packages python3 use.py
 python3 -m venv /root/venv
 /root/venv/bin/pip install --no-index /exchange/votesim-*.whl
+(cd /root/venv/lib/*/site-packages/votesim-*.dist-info/licenses && ls LICENSE html-report libxxhash libyaml)
 /root/venv/bin/python use.py
 /root/venv/bin/votesim run --real-core mine.yaml
 test ! -e /usr/bin/gcc
