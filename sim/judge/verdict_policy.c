@@ -31,6 +31,13 @@ bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict
 	return verdict_fails(verdict);
 }
 
+bool verdict_fails_search(const struct known_ids *known, const struct verdict *verdict)
+{
+	struct verdict decided = *verdict;
+
+	return verdict_decide(&(struct verdict_policy){.known = known}, &decided);
+}
+
 static bool is_note(const struct verdict *verdict)
 {
 	return verdict->kind == VERDICT_INERT || verdict->kind == VERDICT_VACUOUS ||
@@ -45,7 +52,7 @@ bool verdict_is_violation(const struct verdict *verdict)
 }
 
 /* Which node shows a violation first is chance. Two runs differ from the model alike only if they do the same instead. */
-uint64_t verdict_identity(const struct verdict *verdict)
+static uint64_t place_of(const struct verdict *verdict)
 {
 	const uint32_t violation[] = {verdict->rule, verdict->rule == RULE_NO_ABORT ? verdict->defect : 0};
 	const uint32_t other[] = {is_note(verdict) ? verdict->kind : 0,
@@ -62,7 +69,30 @@ uint64_t verdict_identity(const struct verdict *verdict)
 				    XXH3_64bits(violation, sizeof violation));
 }
 
-bool verdicts_match(const struct verdict *one, const struct verdict *other)
+uint64_t verdict_identity(const struct verdict *verdict, uint32_t traits)
 {
-	return verdict_identity(one) == verdict_identity(other);
+	const bool by_symptom = traits & BY_SYMPTOM && verdict->kind == VERDICT_EXPECTATION;
+	const bool by_defect =
+		traits & BY_DEFECT || (traits & BY_BUILDS && verdict->comparison & VERDICT_OF_TWO_BUILDS);
+	const bool by_assertion = traits & BY_DEFECT && verdict->rule == RULE_NO_ABORT && !verdict->defect;
+	const uint64_t fields[] = {
+		verdict_is_difference(verdict),
+		traits & BY_PLACE ? place_of(verdict) : 0,
+		traits & BY_RULE ? verdict->rule : 0,
+		traits & BY_RULE ? verdict->kind : 0,
+		(traits & BY_RULE && verdict->kind == VERDICT_HAZARD) || by_symptom ? verdict->hazard : 0,
+		by_symptom ? verdict->warning : 0,
+		by_defect ? verdict->defect : 0,
+		traits & BY_BUILDS ? verdict->comparison : 0,
+		traits & BY_CHECK ? verdict->check : 0,
+		traits & BY_CHECK || by_symptom || by_assertion ? verdict->variant : 0,
+		traits & BY_VALUES ? verdict->values : 0,
+	};
+
+	return XXH3_64bits(fields, sizeof fields);
+}
+
+bool verdicts_match(const struct verdict *one, const struct verdict *other, uint32_t traits)
+{
+	return verdict_identity(one, traits) == verdict_identity(other, traits);
 }

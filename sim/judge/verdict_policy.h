@@ -15,15 +15,33 @@ struct verdict_policy {
  * violation becomes a VERDICT_FINDING, and what fails only in strict mode a VERDICT_EXPECTATION.
  */
 bool verdict_decide(const struct verdict_policy *policy, struct verdict *verdict);
-
-/*
- * For two runs of one scenario: is it the same rule, or the same expectation or warning about the same node? The step
- * and the time do not count, nor does what verdict_decide() has made of them.
- */
-bool verdicts_match(const struct verdict *one, const struct verdict *other);
+/* The same answer in a search, where only --known can accept a violation. The verdict stays as it is. */
+bool verdict_fails_search(const struct known_ids *known, const struct verdict *verdict);
 /* Is it the violation of a rule, whether or not that fails the run? */
 bool verdict_is_violation(const struct verdict *verdict);
-/* Equal for verdicts that match. */
-uint64_t verdict_identity(const struct verdict *verdict);
+
+/*
+ * What tells two failures apart; a caller names the traits that matter to it. The step and the time never count, and a
+ * difference from the reference model is never the same as another violation.
+ */
+enum failure_trait {
+	/* For two runs of one scenario: the rule, or the expectation or warning and its node. What verdict_decide() has
+	 * made of them does not count. */
+	BY_PLACE = 1,
+	BY_RULE = 2,    /* the rule; whether it is a defect, a hazard or an expectation; which hazard */
+	BY_SYMPTOM = 4, /* how an expectation fails: a program that prints nothing, or one that never started */
+	BY_DEFECT = 8,  /* the known defect that explains it; without one, each assertion is a defect of its own */
+	BY_BUILDS =
+		16,    /* which builds have it; between two builds, one known defect may be gone and another remain */
+	BY_CHECK = 32, /* the failure mode, as the rule's own code numbers them */
+	BY_VALUES = 64, /* the expected and observed values of an expectation */
+
+	SAME_VIOLATION = BY_RULE | BY_BUILDS,               /* one finding of an exhaustive search */
+	SAME_CAUSE = SAME_VIOLATION | BY_DEFECT | BY_CHECK, /* one finding of a random search; shrinking keeps it */
+};
+
+/* Equal for the verdicts that agree in these bits of enum failure_trait. */
+uint64_t verdict_identity(const struct verdict *verdict, uint32_t traits);
+bool verdicts_match(const struct verdict *one, const struct verdict *other, uint32_t traits);
 
 #endif

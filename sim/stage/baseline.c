@@ -74,8 +74,8 @@ static void keep_verdict(void *ctx, const struct verdict *verdict)
 	struct baseline *baseline = ctx;
 
 	if (is_compared(verdict))
-		add_verdict(&baseline->progress,
-			    (struct baseline_verdict){verdict_identity(verdict), verdict->step, verdict->defect});
+		add_verdict(&baseline->progress, (struct baseline_verdict){verdict_identity(verdict, BY_PLACE),
+									   verdict->step, verdict->defect});
 	if (is_of_invariant(verdict))
 		judge_allow_repeat(&baseline->stage.judge, verdict);
 }
@@ -103,7 +103,7 @@ static void forget_before(struct baseline_progress *progress, uint32_t step)
 /* NULL: the baseline does not have it. */
 static const struct baseline_verdict *find_verdict(struct baseline *baseline, const struct verdict *verdict)
 {
-	const uint64_t key = verdict_identity(verdict);
+	const uint64_t key = verdict_identity(verdict, BY_PLACE);
 
 	run_until(baseline, verdict->step + 1);
 	baseline->copy_number = 0;

@@ -112,7 +112,7 @@ static void count_failure(struct race_trials *trials, uint32_t outcome, const st
 	for (uint32_t i = 0; i < trials->failure_count; i++) {
 		struct trial_failure *known = &trials->failures[i];
 
-		if (!verdicts_match(&known->verdict, verdict))
+		if (!verdicts_match(&known->verdict, verdict, BY_PLACE))
 			continue;
 		known->count += known->last != outcome;
 		known->last = outcome;

@@ -81,7 +81,7 @@ static const struct verdict *failed_expectation(const struct race_warner *warner
 static bool run_shows(const struct race_warner *warner, const struct verdict *other)
 {
 	for (uint32_t i = 0; i < warner->verdict_count; i++)
-		if (verdicts_match(&warner->result->verdicts[i], other))
+		if (verdicts_match(&warner->result->verdicts[i], other, BY_PLACE))
 			return true;
 	return false;
 }

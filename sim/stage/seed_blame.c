@@ -20,7 +20,7 @@ struct blame {
 static bool has_failure(const struct rerun *rerun, const struct verdict *failure)
 {
 	for (uint32_t i = 0; i < rerun->failure_count; i++)
-		if (verdicts_match(&rerun->failures[i], failure))
+		if (verdicts_match(&rerun->failures[i], failure, BY_PLACE))
 			return true;
 	return false;
 }

@@ -12,17 +12,12 @@ static const char *const state_names[STATE_COUNT] = {"unchanged", "gone", "new"}
 
 /* ---- collecting ---- */
 
-static bool is_same_change(const struct search_finding *a, const struct search_finding *b)
-{
-	return finding_same(a, b) && a->verdict.defect == b->verdict.defect &&
-	       (a->rule != RULE_NO_ABORT || a->verdict.defect || a->verdict.variant == b->verdict.variant);
-}
-
 static struct build_change *find_change(const struct build_changes *changes, enum build_change_state state,
 					const struct search_finding *found)
 {
 	for (uint32_t i = 0; i < changes->count; i++)
-		if (changes->list[i].state == state && is_same_change(&changes->list[i].found, found))
+		if (changes->list[i].state == state &&
+		    findings_match(&changes->list[i].found, found, BY_RULE | BY_SYMPTOM | BY_DEFECT))
 			return &changes->list[i];
 	return NULL;
 }

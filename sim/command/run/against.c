@@ -43,7 +43,8 @@ struct build_comparison {
 static const struct verdict *find_match(const struct run_result *result, const struct verdict *verdict)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (result->verdicts[i].step == verdict->step && verdicts_match(&result->verdicts[i], verdict))
+		if (result->verdicts[i].step == verdict->step &&
+		    verdicts_match(&result->verdicts[i], verdict, BY_PLACE))
 			return &result->verdicts[i];
 	return NULL;
 }

@@ -20,6 +20,7 @@
 #include "sim/base/printable.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/judge/verdict_policy.h"
 #include "sim/base/shell_word.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/base/text_wrap.h"
@@ -163,7 +164,7 @@ static int report_search(const struct explore_real *command, const struct packet
 	if (search->error_count)
 		return search_error(scenario, search->errors[0].reason);
 	for (uint32_t i = 0; i < search->finding_count; i++)
-		fails |= !known_ids_accept(command->known, &search->findings[i].verdict);
+		fails |= verdict_fails_search(command->known, &search->findings[i].verdict);
 	if (!fails && search->baseline.failures) {
 		fails = true;
 		print_baseline_failure(&search->baseline);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/judge/rules.h"
+#include "sim/judge/verdict_policy.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/probe.h"
 #include "sim/search/survey/needs.h"
@@ -244,7 +245,7 @@ uint32_t page_count_defects(const struct page *page, const struct known_ids *kno
 	uint32_t count = 0;
 
 	for (struct page_violation one = {0}; page_next_violation(page, &one);)
-		count += one.verdict->kind == VERDICT_BREACH && !known_ids_accept(known, one.verdict);
+		count += one.verdict->kind == VERDICT_BREACH && verdict_fails_search(known, one.verdict);
 	return count;
 }
 

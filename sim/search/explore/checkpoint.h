@@ -12,9 +12,8 @@
 #include "sim/search/explore/walker.h"
 
 struct checkpoint_finding {
-	struct violation_key shown;
+	uint64_t shown;        /* verdict_identity() */
 	uint32_t state, event; /* that showed it first */
-	uint32_t reserved;
 	uint64_t more;
 };
 

@@ -39,19 +39,19 @@ struct failure_search {
 
 /* ---- findings ---- */
 
-static struct explore_finding *same_finding(const struct exploration *exploration, const struct violation_key *shown)
+static struct explore_finding *same_finding(const struct exploration *exploration, uint64_t shown)
 {
 	for (uint32_t i = 0; i < exploration->finding_count; i++)
-		if (violation_key_same(*shown, violation_key_of(&exploration->findings[i].verdict)))
+		if (verdict_identity(&exploration->findings[i].verdict, SAME_VIOLATION) == shown)
 			return &exploration->findings[i];
 	return NULL;
 }
 
-static const struct verdict *verdict_of(const struct expansion *expansion, const struct violation_key *shown)
+static const struct verdict *verdict_of(const struct expansion *expansion, uint64_t shown)
 {
 	uint32_t i = 0;
 
-	while (!violation_key_same(*shown, violation_key_of(&expansion->told[i].verdict)))
+	while (verdict_identity(&expansion->told[i].verdict, SAME_VIOLATION) != shown)
 		ALWAYS(++i < expansion->told_count);
 	return &expansion->told[i].verdict;
 }
@@ -100,7 +100,7 @@ static struct explore_finding *new_finding(struct failure_search *search, const 
 		reallocate(exploration->findings, exploration->finding_count + 1, sizeof *exploration->findings);
 	search->firsts = reallocate(search->firsts, exploration->finding_count + 1, sizeof *search->firsts);
 	search->firsts[exploration->finding_count] = (struct checkpoint_finding){
-		.shown = violation_key_of(verdict),
+		.shown = verdict_identity(verdict, SAME_VIOLATION),
 		.state = outcome->state,
 		.event = outcome->event,
 	};
@@ -115,7 +115,7 @@ static uint64_t take_findings(struct failure_search *search, const struct expans
 	uint64_t bits = 0;
 
 	for (uint32_t i = 0; i < outcome->shown_count; i++) {
-		const struct violation_key *shown = &expansion->shown[outcome->shown_first + i];
+		const uint64_t shown = expansion->shown[outcome->shown_first + i];
 		struct explore_finding *finding = same_finding(search->exploration, shown);
 		uint64_t number;
 
@@ -359,8 +359,7 @@ static const struct event_outcome *outcome_that_showed(const struct expansion *e
 	for (uint32_t i = 0; i < expansion->outcome_count; i++)
 		for (uint32_t k = 0; k < expansion->outcomes[i].shown_count; k++)
 			if (expansion->outcomes[i].event == kept->event &&
-			    memcmp(&expansion->shown[expansion->outcomes[i].shown_first + k], &kept->shown,
-				   sizeof kept->shown) == 0)
+			    expansion->shown[expansion->outcomes[i].shown_first + k] == kept->shown)
 				return &expansion->outcomes[i];
 	ensure_failed(__FILE__, __LINE__, "the saved findings cannot be reproduced");
 }
@@ -375,7 +374,7 @@ static void find_again(struct failure_search *search, struct crew *crew, const s
 	crew_expand_one(crew, kept->state, &expansion);
 	outcome = outcome_that_showed(&expansion, kept);
 	finding = new_finding(search, outcome, expansion_departures(&expansion, outcome),
-			      verdict_of(&expansion, &kept->shown));
+			      verdict_of(&expansion, kept->shown));
 	finding->more = kept->more;
 	expansion_free(&expansion);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/search/explore/search_finding.h"
 #include "sim/search/explore/startup.h"
 #include "sim/stage/batch.h"
 #include "sim/judge/sanitizer_rules.h"
@@ -119,19 +120,28 @@ struct packet_trial { /* of one node in one step */
 	bool is_over;
 };
 
-/* A known defect does not hide another violation. */
-static const struct verdict *first_violation(const struct run_result *result)
+/* What --known accepts does not hide another violation, nor does a known defect. */
+static const struct verdict *worst_violation(const struct packet_search *search, const struct run_result *result)
 {
-	const struct verdict *known = NULL;
+	const struct verdict *worst = NULL;
+	int worst_rank = -1;
 
-	for (uint32_t i = 0; i < result->verdict_count; i++) {
-		if (result->verdicts[i].kind != VERDICT_BREACH)
-			continue;
-		if (!result->verdicts[i].defect)
-			return &result->verdicts[i];
-		known = known ? known : &result->verdicts[i];
+	for (const struct verdict *each = result->verdicts; each < result->verdicts + result->verdict_count; each++) {
+		const int rank = 2 * verdict_fails_search(search->known, each) + !each->defect;
+
+		if (each->kind == VERDICT_BREACH && rank > worst_rank) {
+			worst = each;
+			worst_rank = rank;
+		}
 	}
-	return known;
+	return worst;
+}
+
+static bool is_same_finding(const struct verdict *one, const struct verdict *other)
+{
+	const struct search_finding a = finding_of_verdict(one), b = finding_of_verdict(other);
+
+	return findings_match(&a, &b, BY_RULE);
 }
 
 static void add_finding(struct packet_trial *trial, const struct verdict *verdict)
@@ -140,9 +150,7 @@ static void add_finding(struct packet_trial *trial, const struct verdict *verdic
 	struct packet_finding *last = search->finding_count ? &search->findings[search->finding_count - 1] : NULL;
 
 	if (last && last->step == trial->step && last->node == trial->node && last->last + 1 == trial->packet &&
-	    last->verdict.rule == verdict->rule && last->verdict.defect == verdict->defect &&
-	    (!verdict_is_sanitizer_report(verdict) ||
-	     strncmp(last->verdict.came, verdict->came, strcspn(verdict->came, "\n") + 1) == 0)) {
+	    is_same_finding(&last->verdict, verdict)) {
 		last->last = trial->packet;
 		return;
 	}
@@ -178,7 +186,7 @@ static void run_finished(void *ctx, struct run_result *result)
 {
 	struct packet_trial *trial = ctx;
 	const struct times *times = run_left(result, &times_watcher);
-	const struct verdict *violation = first_violation(result);
+	const struct verdict *violation = worst_violation(trial->search, result);
 
 	if (trial->is_over || is_interrupted(trial->search))
 		return;
@@ -243,7 +251,7 @@ bool packets_run_baseline(struct packet_search *search)
 	search->error = startup_error(&search->baseline);
 	if (!search->error && search->baseline.stuck)
 		search->error = text_copy(search->baseline.stuck);
-	violation = first_violation(&search->baseline);
+	violation = worst_violation(search, &search->baseline);
 	return !search->error && (!violation || violation->defect || verdict_is_sanitizer_report(violation));
 }
 

@@ -24,7 +24,7 @@ struct packet_error { /* a run that could not be executed, or did not finish; la
 struct packet_search {
 	const struct scenario *scenario; /* with real daemons */
 	struct run_options options;
-	const struct known_ids *known; /* for the baseline; may be NULL */
+	const struct known_ids *known; /* may be NULL */
 	uint32_t first_step, last_step;
 	uint32_t jobs;
 	/* Called when a node is finished for a step, with the number of packets tried. May be NULL. */

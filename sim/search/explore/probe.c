@@ -47,7 +47,7 @@ static void take_verdict(void *ctx, const struct verdict *verdict)
 
 	if (verdict->kind != VERDICT_BREACH && verdict->kind != VERDICT_HAZARD)
 		return;
-	if (probe_verdict(probe, violation_key_of(verdict)))
+	if (probe_verdict(probe, verdict))
 		return;
 	if (probe->past.verdict_count < VERDICTS_KEPT)
 		probe->past.verdicts[probe->past.verdict_count++] = *verdict;
@@ -286,10 +286,10 @@ uint32_t probe_quorate(struct probe *probe)
 	return count;
 }
 
-const struct verdict *probe_verdict(const struct probe *probe, struct violation_key breach)
+const struct verdict *probe_verdict(const struct probe *probe, const struct verdict *breach)
 {
 	for (uint32_t i = 0; i < probe->past.verdict_count; i++)
-		if (violation_key_same(violation_key_of(&probe->past.verdicts[i]), breach))
+		if (verdicts_match(&probe->past.verdicts[i], breach, SAME_VIOLATION))
 			return &probe->past.verdicts[i];
 	return NULL;
 }

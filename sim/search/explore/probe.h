@@ -58,7 +58,7 @@ uint32_t probe_quorate(struct probe *probe);
 /* getinfo of a node that is up; false: it is down. */
 bool probe_getinfo(const struct probe *probe, uint32_t node, struct vq_info *info);
 /* The first verdict since the start that is the same; NULL: none. */
-const struct verdict *probe_verdict(const struct probe *probe, struct violation_key breach);
+const struct verdict *probe_verdict(const struct probe *probe, const struct verdict *breach);
 /* All that were told on the way here, one of each kind, in order; valid until the next call. */
 const struct verdict *probe_verdicts(const struct probe *probe, uint32_t *count);
 /* Of the state: the same, whatever way led to it. */

@@ -40,7 +40,7 @@ bool run_shows_finding(const struct run_result *result, const struct search_find
 		       struct search_finding *found)
 {
 	for (uint32_t i = 0; i <= result->verdict_count; i++)
-		if (failure_at(result, i, found) && finding_same(found, wanted))
+		if (failure_at(result, i, found) && findings_match(found, wanted, BY_RULE))
 			return true;
 	return false;
 }

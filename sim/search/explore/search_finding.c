@@ -44,22 +44,10 @@ struct search_finding finding_of_verdict(const struct verdict *verdict)
 	return finding;
 }
 
-bool finding_fails_alike(const struct search_finding *a, const struct search_finding *b)
+bool findings_match(const struct search_finding *a, const struct search_finding *b, uint32_t traits)
 {
-	/* With --strict, warnings and hazards fail as expectations do. */
-	return a->kind != FINDING_EXPECTATION ||
-	       (a->verdict.variant == b->verdict.variant && a->verdict.warning == b->verdict.warning &&
-		a->verdict.hazard == b->verdict.hazard);
-}
-
-bool finding_same(const struct search_finding *a, const struct search_finding *b)
-{
-	if (a->kind != b->kind || a->rule != b->rule || a->hazard != b->hazard || a->why != b->why ||
-	    a->refusal != b->refusal || verdict_is_difference(&a->verdict) != verdict_is_difference(&b->verdict))
-		return false;
-	if (*a->subject || *b->subject)
-		return strcmp(a->subject, b->subject) == 0;
-	return finding_fails_alike(a, b);
+	return a->kind == b->kind && a->why == b->why && a->refusal == b->refusal &&
+	       strcmp(a->subject, b->subject) == 0 && verdicts_match(&a->verdict, &b->verdict, traits);
 }
 
 bool finding_is_defect(const struct search_finding *finding)
@@ -70,10 +58,8 @@ bool finding_is_defect(const struct search_finding *finding)
 
 bool finding_fails(const struct known_ids *known, const struct search_finding *finding)
 {
-	struct verdict verdict = finding->verdict;
-
 	return finding_is_defect(finding) &&
-	       (verdict.kind != VERDICT_BREACH || verdict_decide(&(struct verdict_policy){.known = known}, &verdict));
+	       (finding->verdict.kind != VERDICT_BREACH || verdict_fails_search(known, &finding->verdict));
 }
 
 void finding_print_title(const struct search_finding *finding, FILE *to)

@@ -28,17 +28,15 @@ struct search_finding {
 	uint32_t refusal; /* of WHY_REFUSED: enum vq_refusal */
 	struct verdict verdict;
 	char reason[WHY_TEXT]; /* `why` as text */
-	char subject[80]; /* identifies it in place of its variant: a position, a program or a resource; may be "" */
+	char subject[80];      /* what it is about: a position, a program or a resource; may be "" */
 };
 
 /* For a failure, a hazard or an accepted violation. */
 struct search_finding finding_without_subject(const struct verdict *verdict);
 /* For a failure of a run with real programs. The subject of an expectation is its position in the scenario file. */
 struct search_finding finding_of_verdict(const struct verdict *verdict);
-/* Are they the same finding? The values of expectations are ignored. */
-bool finding_same(const struct search_finding *a, const struct search_finding *b);
-/* For two findings of one kind. False only for expectations that have different failure modes. */
-bool finding_fails_alike(const struct search_finding *a, const struct search_finding *b);
+/* Are they of one kind and subject, and do their verdicts match in these bits of enum failure_trait? */
+bool findings_match(const struct search_finding *a, const struct search_finding *b, uint32_t traits);
 /* True unless the manual, the configuration or a client's call explains it. */
 bool finding_is_defect(const struct search_finding *finding);
 /* Does it fail the search? known: may be NULL. */
@@ -55,29 +53,6 @@ void finding_summary(const struct scenario *scenario, const struct search_findin
 /* The part of a scenario's name that identifies the finding, such as "I1-hazard-H3" or "no-quorum-device". */
 #define FINDING_NAME_SIZE 48u
 void finding_slug(const struct search_finding *finding, char name[FINDING_NAME_SIZE]);
-
-/* ---- a compact key for violations, of which a search keeps very many ---- */
-
-struct violation_key {
-	uint32_t kind, rule, hazard;
-	uint32_t is_difference; /* --known may accept only one of the two */
-	uint32_t comparison;    /* a build's own violation is another finding than one that a baseline has too */
-	uint32_t defect;        /* only between two builds: one known defect may be gone, and another remain */
-};
-
-static inline struct violation_key violation_key_of(const struct verdict *verdict)
-{
-	return (struct violation_key){
-		verdict->kind,       verdict->rule,
-		verdict->hazard,     verdict_is_difference(verdict),
-		verdict->comparison, verdict->comparison & VERDICT_OF_TWO_BUILDS ? verdict->defect : 0};
-}
-
-static inline bool violation_key_same(struct violation_key a, struct violation_key b)
-{
-	return a.kind == b.kind && a.rule == b.rule && a.hazard == b.hazard && a.is_difference == b.is_difference &&
-	       a.comparison == b.comparison && a.defect == b.defect;
-}
 
 /* What follows a defect says nothing about the cluster. A changed behaviour may be meant, and may lead to a defect. */
 static inline bool verdict_ends_sequence(const struct verdict *verdict)

@@ -13,8 +13,8 @@
 
 static struct search_finding expectation(uint32_t variant, uint64_t values, const char *observed)
 {
-	struct search_finding finding = {
-		.kind = FINDING_EXPECTATION, .rule = UINT32_MAX, .verdict = {.variant = variant, .values = values}};
+	struct search_finding finding = finding_without_subject(&(struct verdict){
+		.kind = VERDICT_EXPECTATION, .rule = UINT32_MAX, .variant = variant, .values = values});
 
 	strcpy(finding.verdict.came, observed);
 	return finding;
@@ -53,24 +53,27 @@ static void expectations_differ_by_their_variant(void **state)
 				    another = expectation(2, 10, "2 votes of 4");
 
 	(void)state;
-	assert_true(finding_same(&one, &other));
-	assert_false(finding_same(&one, &another));
+	assert_true(findings_match(&one, &other, SAME_CAUSE | BY_SYMPTOM));
+	assert_false(findings_match(&one, &other, BY_VALUES));
+	assert_true(findings_match(&one, &another, BY_RULE | BY_VALUES));
+	assert_false(findings_match(&one, &another, BY_SYMPTOM));
+	assert_false(findings_match(&one, &another, SAME_CAUSE));
 }
 
-static void a_subject_takes_precedence_over_the_variant(void **state)
+static void findings_differ_by_their_subject(void **state)
 {
 	struct search_finding one = expectation(1, 10, "a"), other = expectation(2, 11, "b");
 
 	(void)state;
 	strcpy(one.subject, "line 8, column 5");
-	assert_false(finding_same(&one, &other));
+	assert_false(findings_match(&one, &other, BY_RULE));
 	strcpy(other.subject, "line 8, column 5");
-	assert_true(finding_same(&one, &other));
+	assert_true(findings_match(&one, &other, BY_RULE));
 	strcpy(other.subject, "line 9, column 5");
-	assert_false(finding_same(&one, &other));
+	assert_false(findings_match(&one, &other, BY_RULE));
 	other.kind = FINDING_MULTIPLE_ACTIVE;
 	strcpy(other.subject, one.subject);
-	assert_false(finding_same(&one, &other));
+	assert_false(findings_match(&one, &other, BY_RULE));
 }
 
 static void hazards_differ_from_violations(void **state)
@@ -79,10 +82,23 @@ static void hazards_differ_from_violations(void **state)
 			     hazard = {.kind = VERDICT_HAZARD, .rule = RULE_I1, .hazard = HAZARD_TWO_NODE};
 
 	(void)state;
-	assert_true(violation_key_same(violation_key_of(&hazard), violation_key_of(&hazard)));
-	assert_false(violation_key_same(violation_key_of(&violation), violation_key_of(&hazard)));
+	assert_true(verdicts_match(&hazard, &hazard, SAME_VIOLATION));
+	assert_false(verdicts_match(&violation, &hazard, SAME_VIOLATION));
 	assert_true(finding_is_defect(&(struct search_finding){.kind = FINDING_VIOLATION}));
 	assert_false(finding_is_defect(&(struct search_finding){.kind = FINDING_HAZARD}));
+}
+
+static void known_defects_differ_between_two_builds_and_in_a_random_search(void **state)
+{
+	struct verdict one = {.kind = VERDICT_BREACH, .rule = RULE_I1, .defect = 1}, other = one;
+
+	(void)state;
+	other.defect = 2;
+	assert_true(verdicts_match(&one, &other, SAME_VIOLATION | BY_PLACE));
+	assert_false(verdicts_match(&one, &other, SAME_CAUSE));
+	one.comparison = other.comparison = VERDICT_OF_REAL_CORE | VERDICT_OF_TWO_BUILDS;
+	assert_false(verdicts_match(&one, &other, SAME_VIOLATION));
+	assert_true(verdicts_match(&one, &other, BY_RULE));
 }
 
 int main(void)
@@ -90,8 +106,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(findings_have_names_and_titles),
 		cmocka_unit_test(expectations_differ_by_their_variant),
-		cmocka_unit_test(a_subject_takes_precedence_over_the_variant),
+		cmocka_unit_test(findings_differ_by_their_subject),
 		cmocka_unit_test(hazards_differ_from_violations),
+		cmocka_unit_test(known_defects_differ_between_two_builds_and_in_a_random_search),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

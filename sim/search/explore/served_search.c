@@ -126,8 +126,7 @@ static uint64_t keep_findings(struct served_search *search, uint32_t known, cons
 
 		*breached = *breached || verdict_ends_sequence(&verdicts[i]);
 		while (at < exploration->finding_count &&
-		       !violation_key_same(violation_key_of(&exploration->findings[at].verdict),
-					   violation_key_of(&verdicts[i])))
+		       !verdicts_match(&exploration->findings[at].verdict, &verdicts[i], SAME_VIOLATION))
 			at++;
 		if (at == exploration->finding_count) {
 			exploration->findings = doubled(exploration->findings, at, sizeof *exploration->findings);

@@ -53,7 +53,7 @@ struct walker {
 
 /* ---- what is found ---- */
 
-static void add_shown(struct expansion *expansion, struct violation_key shown)
+static void add_shown(struct expansion *expansion, uint64_t shown)
 {
 	expansion->shown =
 		grown_memory(expansion->shown, expansion->shown_count, &expansion->shown_room, sizeof shown);
@@ -67,8 +67,7 @@ static void keep_told(struct walker *walker, const struct verdict *verdict)
 	struct first_breach *told = expansion->told;
 	uint32_t i = 0;
 
-	while (i < expansion->told_count &&
-	       !violation_key_same(violation_key_of(verdict), violation_key_of(&told[i].verdict)))
+	while (i < expansion->told_count && !verdicts_match(verdict, &told[i].verdict, SAME_VIOLATION))
 		i++;
 	if (i < expansion->told_count && (told[i].state != walker->state || told[i].event <= walker->event))
 		return;
@@ -90,7 +89,7 @@ static void take_verdict(void *ctx, const struct verdict *verdict)
 	if (!outcome->shown_count)
 		outcome->shown_first = walker->expansion->shown_count;
 	outcome->shown_count++;
-	add_shown(walker->expansion, violation_key_of(verdict));
+	add_shown(walker->expansion, verdict_identity(verdict, SAME_VIOLATION));
 	keep_told(walker, verdict);
 }
 

@@ -40,7 +40,7 @@ struct expansion { /* of some states, in their order; zeroed before first use, m
 	uint32_t outcome_count, shown_count, told_count;
 	uint32_t outcome_room, shown_room, told_room;
 	struct event_outcome *outcomes;
-	struct violation_key *shown;
+	uint64_t *shown; /* verdict_identity() */
 	struct first_breach *told;
 	uint32_t *words; /* lists of departures, the first word unused */
 	uint32_t word_count, word_room;

@@ -32,19 +32,11 @@ enum fate_how { FATE_NEVER_STARTED, FATE_RUNS, FATE_PAUSED, FATE_STOPPED, FATE_C
 
 /* ---- identity ---- */
 
-bool cause_alike(const struct search_finding *a, const struct search_finding *b)
-{
-	return finding_same(a, b) && a->verdict.check == b->verdict.check &&
-	       a->verdict.variant == b->verdict.variant && a->verdict.defect == b->verdict.defect &&
-	       a->verdict.comparison == b->verdict.comparison;
-}
-
 static bool is_told(const void *ctx, const struct search_finding *found)
 {
 	const struct cause *wanted = ctx;
 
-	return cause_alike(found, &wanted->found) &&
-	       (!wanted->person || found->verdict.values == wanted->found.verdict.values);
+	return findings_match(found, &wanted->found, SAME_CAUSE | (wanted->person ? BY_VALUES : 0));
 }
 
 bool cause_told(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct cause *wanted,

@@ -34,9 +34,6 @@ struct cause {
 	uint64_t waited_ns; /* ... and how long the steps wait */
 };
 
-/* As far as two findings tell without their runs. Violations are compared by rule, check, variant, defect and comparison. */
-bool cause_alike(const struct search_finding *a, const struct search_finding *b);
-
 /* `found` in this run, which it is found in. person: see above; a breach never is. */
 void cause_read(const struct scenario *scenario, struct choice choice, uint64_t seed,
 		const struct search_finding *found, bool person, struct cause *cause);

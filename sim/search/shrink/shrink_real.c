@@ -54,7 +54,7 @@ static bool shows_finding(const struct real_shrinking *shrinking, const struct s
 	run_scenario(scenario, shrinking->options, &result);
 	/* The signal of an interrupt may also have hit the programs. */
 	shows = !(shrinking->shrinker.stop && atomic_load(shrinking->shrinker.stop)) &&
-		run_shows_finding(&result, target, found) && finding_fails_alike(found, target);
+		run_shows_finding(&result, target, found) && findings_match(found, target, BY_SYMPTOM);
 	run_result_free(&result);
 	return shows;
 }

@@ -36,7 +36,7 @@ static void assert_shrinks(const char *text, const char *left)
 	came = written(&shrunk.set.scenarios[0]);
 	assert_string_equal(came, left);
 	target = first_found(&shrunk.set.scenarios[0]);
-	assert_true(cause_alike(&target, &shrunk.found));
+	assert_true(findings_match(&target, &shrunk.found, SAME_CAUSE));
 	free(came);
 	shrunk_free(&shrunk);
 	scenario_free(&set);
@@ -148,7 +148,7 @@ static void choices_that_matter_are_written_down(void **state)
 	assert_in_range(shrunk.set.scenarios[0].choice_count, 1, 2);
 	assert_false(shrunk.set.scenarios[0].has_seed);
 	target = first_found(&shrunk.set.scenarios[0]);
-	assert_true(cause_alike(&target, &shrunk.found));
+	assert_true(findings_match(&target, &shrunk.found, SAME_CAUSE));
 	shrunk_free(&shrunk);
 	scenario_free(&set);
 }

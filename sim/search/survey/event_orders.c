@@ -61,7 +61,7 @@ static void take_visit(void *ctx, const struct explore_visit *visit)
 static bool is_usual(const struct exploration *usual, const struct verdict *verdict)
 {
 	for (uint32_t i = 0; i < usual->finding_count; i++)
-		if (violation_key_same(violation_key_of(&usual->findings[i].verdict), violation_key_of(verdict)))
+		if (verdicts_match(&usual->findings[i].verdict, verdict, SAME_VIOLATION))
 			return true;
 	return false;
 }

@@ -30,11 +30,11 @@
 #define STATES_DEFAULT 2000000u
 
 /* The goal of ways after which nobody is quorate. */
-static const struct violation_key the_loss = {.rule = WAY_RULE_LOSS};
+static const struct verdict the_loss = {.rule = WAY_RULE_LOSS};
 
 struct candidate {
 	uint64_t signature;
-	struct violation_key goal; /* what a way must come to */
+	struct verdict goal; /* what a way must come to */
 	struct failure_path path;
 };
 
@@ -99,23 +99,22 @@ static void keep_state(struct way_finder *finder, uint64_t signature, const stru
 }
 
 /* Is none of the first `count` candidates of that goal? */
-static bool is_new_goal(const struct way_finder *finder, const struct violation_key *goal, uint32_t count)
+static bool is_new_goal(const struct way_finder *finder, const struct verdict *goal, uint32_t count)
 {
 	for (uint32_t i = 0; i < count; i++)
-		if (violation_key_same(finder->candidates[i].goal, *goal))
+		if (verdicts_match(&finder->candidates[i].goal, goal, SAME_VIOLATION))
 			return false;
 	return true;
 }
 
 /* There is room for one of each goal, however many were kept of others. */
-static struct candidate *new_candidate(struct way_finder *finder, uint64_t signature,
-				       const struct violation_key *goal)
+static struct candidate *new_candidate(struct way_finder *finder, uint64_t signature, const struct verdict *goal)
 {
 	struct candidate *candidate;
 
 	for (uint32_t i = 0; i < finder->candidate_count; i++)
 		if (finder->candidates[i].signature == signature &&
-		    violation_key_same(finder->candidates[i].goal, *goal))
+		    verdicts_match(&finder->candidates[i].goal, goal, SAME_VIOLATION))
 			return NULL;
 	if (finder->candidate_count >= CANDIDATES_MAX && !is_new_goal(finder, goal, finder->candidate_count))
 		return NULL;
@@ -142,7 +141,7 @@ static void walk_back(struct way_finder *finder, uint64_t state, struct failure_
 }
 
 static void keep_candidate(struct way_finder *finder, const struct explore_visit *visit, uint64_t signature,
-			   const struct violation_key *goal)
+			   const struct verdict *goal)
 {
 	struct candidate *candidate = new_candidate(finder, signature, goal);
 
@@ -165,13 +164,9 @@ static void take_visit(void *ctx, const struct explore_visit *visit)
 		return;
 	signature = path_mix(from->signature, path_signature(finder->classes, event->verbs[0], event->marks,
 							     &finder->nodes[visit->from * finder->n]));
-	for (uint32_t i = 0; i < exploration->finding_count && i < EXPLORE_FINDINGS_TOLD; i++) {
-		const struct verdict *verdict = &exploration->findings[i].verdict;
-		const struct violation_key goal = violation_key_of(verdict);
-
+	for (uint32_t i = 0; i < exploration->finding_count && i < EXPLORE_FINDINGS_TOLD; i++)
 		if (visit->findings >> i & 1)
-			keep_candidate(finder, visit, signature, &goal);
-	}
+			keep_candidate(finder, visit, signature, &exploration->findings[i].verdict);
 	if (lost)
 		keep_candidate(finder, visit, signature, &the_loss);
 	if (visit->is_new)
@@ -180,15 +175,15 @@ static void take_visit(void *ctx, const struct explore_visit *visit)
 
 /* ---- does a path come to that? ---- */
 
-static bool is_reached(struct way_finder *finder, const struct violation_key *goal)
+static bool is_reached(struct way_finder *finder, const struct verdict *goal)
 {
 	if (goal->rule == WAY_RULE_LOSS)
 		return probe_quorate(finder->probe) == 0;
-	return probe_verdict(finder->probe, *goal) != NULL;
+	return probe_verdict(finder->probe, goal) != NULL;
 }
 
 /* How many steps it takes, 0: it does not come to that. */
-static uint32_t steps_to(struct way_finder *finder, const struct failure_path *path, const struct violation_key *goal)
+static uint32_t steps_to(struct way_finder *finder, const struct failure_path *path, const struct verdict *goal)
 {
 	void *memory;
 	struct step *steps = path_steps(path, &memory);
@@ -208,7 +203,7 @@ static uint32_t steps_to(struct way_finder *finder, const struct failure_path *p
 
 /* ---- lessening ---- */
 
-static bool accept_way(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
+static bool accept_way(struct way_finder *finder, struct failure_path *path, const struct verdict *goal)
 {
 	uint32_t count = steps_to(finder, &finder->trial, goal);
 
@@ -219,7 +214,7 @@ static bool accept_way(struct way_finder *finder, struct failure_path *path, con
 	return true;
 }
 
-static bool drop_a_step(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
+static bool drop_a_step(struct way_finder *finder, struct failure_path *path, const struct verdict *goal)
 {
 	for (uint32_t at = 0; at < path->count && path->count > 1; at++) {
 		path_copy(&finder->trial, path);
@@ -244,7 +239,7 @@ static uint32_t count_marked(const uint32_t *marks, uint32_t n)
 }
 
 /* In large clusters only the highest node of a set: any of them would do. */
-static bool drop_a_node(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
+static bool drop_a_node(struct way_finder *finder, struct failure_path *path, const struct verdict *goal)
 {
 	for (uint32_t at = 0; at < path->count; at++) {
 		if (path->verbs[at] == VERB_PARTITION || count_marked(path_marks(path, at), finder->n) < 2)
@@ -261,7 +256,7 @@ static bool drop_a_node(struct way_finder *finder, struct failure_path *path, co
 	return false;
 }
 
-static bool crash_instead(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
+static bool crash_instead(struct way_finder *finder, struct failure_path *path, const struct verdict *goal)
 {
 	for (uint32_t at = 0; at < path->count; at++) {
 		if (path->verbs[at] != VERB_STOP)
@@ -274,7 +269,7 @@ static bool crash_instead(struct way_finder *finder, struct failure_path *path, 
 	return false;
 }
 
-static bool crash_at_once(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
+static bool crash_at_once(struct way_finder *finder, struct failure_path *path, const struct verdict *goal)
 {
 	for (uint32_t at = 0; at + 1 < path->count; at++) {
 		uint32_t *marks;
@@ -305,7 +300,7 @@ static uint32_t count_parts(const uint32_t *marks, uint32_t n)
 	return most + 1;
 }
 
-static bool join_two_parts(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
+static bool join_two_parts(struct way_finder *finder, struct failure_path *path, const struct verdict *goal)
 {
 	for (uint32_t at = 0; at < path->count; at++) {
 		uint32_t parts = count_parts(path_marks(path, at), finder->n);
@@ -327,7 +322,7 @@ static bool join_two_parts(struct way_finder *finder, struct failure_path *path,
 	return false;
 }
 
-static bool lessen_once(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
+static bool lessen_once(struct way_finder *finder, struct failure_path *path, const struct verdict *goal)
 {
 	return drop_a_step(finder, path, goal) || crash_instead(finder, path, goal) ||
 	       crash_at_once(finder, path, goal) || drop_a_node(finder, path, goal) ||
@@ -430,8 +425,8 @@ static bool has_tie_breaker(const struct way_finder *finder)
 }
 
 /* A tie breaker passes from node to node, so the order can count. These runs do not use up the budget for ways. */
-static void try_other_orders(struct way_finder *finder, const struct failure_path *path,
-			     const struct violation_key *goal, struct way *way, bool all)
+static void try_other_orders(struct way_finder *finder, const struct failure_path *path, const struct verdict *goal,
+			     struct way *way, bool all)
 {
 	uint32_t orders = count_orders(path);
 	bool is_sample = !all || orders > ORDERS_MAX || finder->n > SURVIVE_ALL_NODES;
@@ -447,7 +442,7 @@ static void try_other_orders(struct way_finder *finder, const struct failure_pat
 }
 
 /* Nodes that crash at once: the same one after another? */
-static void try_in_turn(struct way_finder *finder, const struct failure_path *path, const struct violation_key *goal,
+static void try_in_turn(struct way_finder *finder, const struct failure_path *path, const struct verdict *goal,
 			struct way *way)
 {
 	way->in_turn_too = count_orders(path) > 1 && crash_in_turn(finder, path, 0) &&
@@ -455,8 +450,7 @@ static void try_in_turn(struct way_finder *finder, const struct failure_path *pa
 	try_other_orders(finder, path, goal, way, true);
 }
 
-static bool comes_by_stop_too(struct way_finder *finder, const struct failure_path *path,
-			      const struct violation_key *goal)
+static bool comes_by_stop_too(struct way_finder *finder, const struct failure_path *path, const struct verdict *goal)
 {
 	bool any = false;
 
@@ -610,7 +604,7 @@ static void keep_script(struct way_finder *finder, struct way *way)
 }
 
 /* Run it once more: the words of it, the judge's, and the way back. */
-static void run_way(struct way_finder *finder, const struct failure_path *path, const struct violation_key *goal,
+static void run_way(struct way_finder *finder, const struct failure_path *path, const struct verdict *goal,
 		    struct way *way)
 {
 	struct probe_mark *end;
@@ -622,7 +616,7 @@ static void run_way(struct way_finder *finder, const struct failure_path *path, 
 		find_back(finder, end, way);
 		probe_mark_free(end);
 	} else {
-		const struct verdict *verdict = probe_verdict(finder->probe, *goal);
+		const struct verdict *verdict = probe_verdict(finder->probe, goal);
 
 		ALWAYS(verdict != NULL);
 		way->verdict = *verdict;
@@ -651,7 +645,7 @@ static bool is_told(const struct ways *ways)
 
 struct like { /* whether a path comes to a goal, for alike_nodes.h */
 	struct way_finder *finder;
-	const struct violation_key *goal;
+	const struct verdict *goal;
 	struct way *way;
 };
 
@@ -666,7 +660,7 @@ static bool comes_to_the_same(void *ctx, const struct failure_path *path)
 }
 
 /* Which like nodes can take each other's places? */
-static void try_alike(struct way_finder *finder, const struct failure_path *path, const struct violation_key *goal,
+static void try_alike(struct way_finder *finder, const struct failure_path *path, const struct verdict *goal,
 		      struct way *way)
 {
 	bool few = finder->n <= SURVIVE_ALL_NODES;
@@ -750,7 +744,7 @@ static void lessen_all(struct way_finder *finder)
 		candidate->signature = signature_of(finder, &candidate->path);
 		for (uint32_t k = 0; k < i && !known; k++)
 			known = finder->candidates[k].signature == candidate->signature &&
-				violation_key_same(finder->candidates[k].goal, candidate->goal);
+				verdicts_match(&finder->candidates[k].goal, &candidate->goal, SAME_VIOLATION);
 		if (!known)
 			add_way(finder, candidate);
 	}
@@ -770,7 +764,7 @@ static void sort_ways(struct ways *ways)
 
 /* ---- what is known before exploration ---- */
 
-static void seed_with(struct way_finder *finder, const struct step *step, const struct violation_key *goal)
+static void seed_with(struct way_finder *finder, const struct step *step, const struct verdict *goal)
 {
 	struct failure_path path;
 	struct candidate *candidate;
@@ -802,11 +796,8 @@ static void seed_split_brain(struct way_finder *finder, const struct step *step)
 	verdicts = probe_verdicts(finder->probe, &count);
 	while (i < count && verdicts[i].rule != RULE_I1)
 		i++;
-	if (i < count) {
-		const struct violation_key goal = violation_key_of(&verdicts[i]);
-
-		seed_with(finder, step, &goal);
-	}
+	if (i < count)
+		seed_with(finder, step, &verdicts[i]);
 	probe_restart(finder->probe);
 }
 
@@ -947,7 +938,7 @@ void ways_adopt(struct ways *ways, const struct ways *others, const struct scena
 
 		if (has_title(ways, way))
 			continue;
-		candidate.goal = way->rule == WAY_RULE_LOSS ? the_loss : violation_key_of(&way->verdict);
+		candidate.goal = way->rule == WAY_RULE_LOSS ? the_loss : way->verdict;
 		candidate.path.count = 0;
 		for (uint32_t k = 0; k < way->step_count; k++)
 			path_append(&candidate.path, &way->steps[k]);

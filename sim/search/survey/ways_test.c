@@ -45,14 +45,14 @@ static const struct way *way_of(const struct page *page, const char *title)
 static bool comes_to_it(const struct page *page, const struct way *way, uint32_t without)
 {
 	struct probe *probe = probe_create(page->scenario, way->step_count);
-	struct violation_key goal = {
+	const struct verdict goal = {
 		.kind = way->defect ? VERDICT_BREACH : VERDICT_HAZARD, .rule = way->rule, .hazard = way->hazard};
 	bool comes;
 
 	for (uint32_t i = 0; i < way->step_count; i++)
 		if (i != without)
 			probe_do(probe, &way->steps[i]);
-	comes = way->rule == WAY_RULE_LOSS ? probe_quorate(probe) == 0 : probe_verdict(probe, goal) != NULL;
+	comes = way->rule == WAY_RULE_LOSS ? probe_quorate(probe) == 0 : probe_verdict(probe, &goal) != NULL;
 	probe_destroy(probe);
 	return comes;
 }

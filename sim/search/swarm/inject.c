@@ -322,7 +322,7 @@ static bool still_fails(void *ctx, const struct scenario *candidate)
 		if (shrink_is_over(&shrinking->shrinker)) /* the signal may also have hit the programs */
 			break;
 		for (uint32_t i = 0; i < outcome.findings.count; i++)
-			if (finding_same(&outcome.findings.list[i], shrinking->finding)) {
+			if (findings_match(&outcome.findings.list[i], shrinking->finding, BY_RULE)) {
 				*shrinking->finding = outcome.findings.list[i];
 				return true;
 			}

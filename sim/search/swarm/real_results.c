@@ -43,7 +43,8 @@ static uint32_t shrink_runs_of(uint32_t earlier_findings)
 
 static bool is_same_defect(const struct search_finding *one, const struct search_finding *other)
 {
-	return finding_same(one, other) || (one->verdict.defect && one->verdict.defect == other->verdict.defect);
+	return findings_match(one, other, BY_RULE) ||
+	       (one->verdict.defect && one->verdict.defect == other->verdict.defect);
 }
 
 uint32_t real_results_group(const struct swarm_options *options, struct swarm *swarm, struct swarm_result *results)

@@ -8,13 +8,10 @@
 /* Checks and variants are numbered by each build, so they only break ties. 0: the findings differ. */
 static uint32_t likeness(const struct search_finding *stored, const struct search_finding *found)
 {
-	struct search_finding renumbered = *found;
-
-	renumbered.verdict.variant = stored->verdict.variant;
-	renumbered.verdict.warning = stored->verdict.warning;
-	if (!finding_same(stored, &renumbered))
+	if (!findings_match(stored, found, BY_RULE))
 		return 0;
-	return 1u + cause_alike(stored, found) + 2u * (strcmp(stored->verdict.came, found->verdict.came) == 0);
+	return 1u + findings_match(stored, found, SAME_CAUSE) +
+	       2u * (strcmp(stored->verdict.came, found->verdict.came) == 0);
 }
 
 bool stored_finding_match(struct search_finding *stored, const struct search_finding *found, uint32_t count)
@@ -34,7 +31,7 @@ static void renumber(struct swarm_finding *finding, const struct swarm *swarm, c
 {
 	for (uint32_t i = 0; i < swarm->finding_count; i++)
 		if (!swarm->findings[i].is_unreproduced && stored[i].origin == finding->origin &&
-		    cause_alike(&stored[i].found, &finding->found)) {
+		    findings_match(&stored[i].found, &finding->found, SAME_CAUSE)) {
 			finding->found.verdict.check = swarm->findings[i].found.verdict.check;
 			finding->found.verdict.variant = swarm->findings[i].found.verdict.variant;
 			return;

@@ -25,7 +25,8 @@ struct swarm_finding *swarm_look_up(const struct swarm *swarm, const struct swar
 		struct swarm_finding *known = &swarm->findings[i];
 
 		if (known->features == finding->features && known->origin == finding->origin &&
-		    known->is_unreproduced == finding->is_unreproduced && cause_alike(&known->found, &finding->found))
+		    known->is_unreproduced == finding->is_unreproduced &&
+		    findings_match(&known->found, &finding->found, SAME_CAUSE))
 			return known;
 	}
 	return NULL;

@@ -103,7 +103,7 @@ static void threads_change_nothing(void **state)
 	assert_int_equal(three.totals.events, one.totals.events);
 	assert_int_equal(three.totals.callbacks, one.totals.callbacks);
 	for (uint32_t i = 0; i < one.finding_count; i++) {
-		assert_true(cause_alike(&one.findings[i].found, &three.findings[i].found));
+		assert_true(findings_match(&one.findings[i].found, &three.findings[i].found, SAME_CAUSE));
 		assert_int_equal(one.findings[i].run.parts[0].run, three.findings[i].run.parts[0].run);
 		assert_int_equal(one.findings[i].runs, three.findings[i].runs);
 		assert_string_equal(one.findings[i].found.verdict.came, three.findings[i].found.verdict.came);
@@ -255,7 +255,8 @@ static void a_story_says_who_breaks_a_tie(void **state)
 		  "node 3, the highest when the votes last sufficed, is not in this partition\n"}},
 		{"2 3",
 		 "partition: [[1, 2, 3], [4]], partition: [[1, 2], [3, 4]]",
-		 {"node 2, the first of '2 3' in this partition, decides\n", "node 3, the first of '2 3' in this partition, decides\n",
+		 {"node 2, the first of '2 3' in this partition, decides\n",
+		  "node 3, the first of '2 3' in this partition, decides\n",
 		  "node 2, listed before node 3, was in this partition until now\n"}},
 	};
 

@@ -58,7 +58,7 @@ static void collect_finding(void *ctx, const struct search_finding *finding)
 	struct simulated_worker *state = ctx;
 
 	for (uint32_t i = 0; i < state->finding_count; i++)
-		if (cause_alike(&state->findings[i], finding))
+		if (findings_match(&state->findings[i], finding, SAME_CAUSE))
 			return;
 	if (state->finding_count < FINDINGS_PER_RUN_MAX)
 		state->findings[state->finding_count++] = *finding;
@@ -266,8 +266,9 @@ static bool belongs_to(const struct swarm_result *result, const struct swarm_res
 
 	if (result->is_inherent && earlier->is_inherent && found->verdict.defect)
 		return found->verdict.defect == first->verdict.defect;
-	return cause_alike(first, found) && (result->is_inherent || verdict_is_changed_behaviour(&found->verdict) ||
-					     !(earlier->finding.features & ~result->finding.features));
+	return findings_match(first, found, SAME_CAUSE) &&
+	       (result->is_inherent || verdict_is_changed_behaviour(&found->verdict) ||
+		!(earlier->finding.features & ~result->finding.features));
 }
 
 /* Adds results[count] to an earlier result that it belongs to. */
