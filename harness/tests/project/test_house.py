@@ -2,6 +2,7 @@
 every folder and the Makefile say.
 """
 
+import fnmatch
 import glob
 import os
 import re
@@ -160,6 +161,16 @@ def test_readmes_name_files_that_are_there():
                 if not any(glob.glob(os.path.join(folder, name), recursive=True) for folder in (f"{os.path.dirname(path)}/**", ROOT, f"{ROOT}/sim", f"{ROOT}/build")):
                     missing.append((os.path.relpath(path, ROOT), name))
     assert missing == []
+
+
+def test_every_source_file_is_in_a_readme():
+    """In that of its directory, or of one above. A file and its header count as one."""
+    named: dict[str, list[str]] = {}
+    for path in glob.glob("core/README.md", root_dir=ROOT) + glob.glob("sim/**/README.md", root_dir=ROOT, recursive=True):
+        with open(f"{ROOT}/{path}", encoding="utf-8") as file:
+            named[os.path.dirname(path) + "/"] = [name for name in re.findall(r"([\w*]+)\.(?:[ch*]|\[ch\])`", file.read()) if name != "*"]
+    assert [path for path in filter(is_product, sources("core") + sources("sim"))
+            if not any(fnmatch.fnmatch(os.path.basename(path)[:-2], name) for directory in named if path.startswith(directory) for name in named[directory])] == []
 
 
 def test_worlds_are_made_and_judges_wired_on_the_stage_alone():
