@@ -302,7 +302,7 @@ void shrink_real_finding(const struct scenario *scenario, const struct run_optio
 	static shrink_pass *const once[] = {remove_preemption, remove_later_steps, remove_earlier_steps,
 					    simplify_workload, remove_steps,       remove_choices,
 					    simplify_settings, simplify_steps,     NULL};
-	struct real_shrinking shrinking = {.shrinker = {still_fails, &shrinking, 0, runs_max, options->stop},
+	struct real_shrinking shrinking = {.shrinker = {still_fails, &shrinking, 0, runs_max, options->stop, 0},
 					   .options = options,
 					   .shrunk = shrunk};
 	char message[MESSAGE_BYTES];

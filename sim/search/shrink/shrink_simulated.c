@@ -436,7 +436,7 @@ bool shrink_simulated(const struct scenario *scenario, struct choice choice, uin
 		      const struct search_finding *target, const struct shrink_options *options,
 		      struct shrunk *shrunk)
 {
-	struct shrinking shrinking = {.shrinker = {still_fails, &shrinking, 0, options->tests_max, options->stop}};
+	struct shrinking shrinking = {.shrinker = {still_fails, &shrinking, 0, options->tests_max, options->stop, 0}};
 	bool shown;
 
 	memset(shrunk, 0, sizeof *shrunk);

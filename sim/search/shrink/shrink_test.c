@@ -9,10 +9,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
 #include "sim/search/shrink/fake_found.h"
+#include "sim/search/shrink/shrink.h"
 #include "sim/search/shrink/shrink_edit.h"
 #include "sim/stage/run.h"
 
@@ -474,11 +478,36 @@ static void a_server_is_left_out_with_all_that_is_about_it(void **state)
 	scenario_free(&set);
 }
 
+static bool fails_after_work_in_child(void *ctx, const struct scenario *candidate)
+{
+	const pid_t child = fork();
+
+	(void)ctx, (void)candidate;
+	while (child == 0)
+		if (clock() > CLOCKS_PER_SEC / 10)
+			_exit(0);
+	return waitpid(child, NULL, 0) == child;
+}
+
+static void shrinking_stops_at_its_cpu_time_with_that_of_children(void **state)
+{
+	struct shrinker shrinker = {.still_fails = fails_after_work_in_child, .runs_max = UINT64_MAX};
+
+	(void)state;
+	assert_true(shrink_try(&shrinker, NULL));
+	assert_false(shrink_is_over(&shrinker));
+	shrinker.deadline_ms -= 90000 - 180; /* the second run passes it */
+	assert_true(shrink_try(&shrinker, NULL));
+	assert_true(shrink_is_over(&shrinker));
+	assert_false(shrink_try(&shrinker, NULL));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_server_is_left_out_with_all_that_is_about_it),
 		cmocka_unit_test(what_does_not_matter_is_left_out),
+		cmocka_unit_test(shrinking_stops_at_its_cpu_time_with_that_of_children),
 		cmocka_unit_test(expectations_shrink_to_the_one_that_fails),
 		cmocka_unit_test(values_omit_rings_times_and_unasked_contexts),
 		cmocka_unit_test(the_text_of_a_failure_does_not_identify_it),
