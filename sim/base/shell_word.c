@@ -65,3 +65,15 @@ void put_votesim(FILE *file, const char *command)
 	put_shell_word(file, program_called);
 	fprintf(file, " %s", command);
 }
+
+char *votesim_command_copy(const char *command, char *const *arguments)
+{
+	struct text_stream text;
+
+	put_votesim(text_open(&text), command);
+	for (; *arguments; arguments++) {
+		fputc(' ', text.file);
+		put_shell_word(text.file, *arguments);
+	}
+	return text_close(&text);
+}

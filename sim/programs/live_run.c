@@ -441,7 +441,13 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	orphans_reap();
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	live->child_pid = fork();
-	ALWAYS_GETS(live->child_pid >= 0);
+	if (live->child_pid < 0) {
+		(void)fail_with_errno(why, why_size, "cannot start a process (see ulimit -u)");
+		close(ends[0]);
+		close(ends[1]);
+		free(live);
+		return NULL;
+	}
 	if (live->child_pid == 0) {
 		catch_interrupts();
 		close(ends[0]);

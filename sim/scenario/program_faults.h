@@ -4,6 +4,8 @@
 
 #include "sim/scenario/scenario.h"
 
+#define CLIENT_LIBRARY_COUNT (LIBRARY_QUORUM + 1u)
+
 /* The errors (enum vq_error) that the manual pages of libvotequorum and libquorum list for each call. */
 #define DOCUMENTED_ERROR_COUNT 8u
 extern const int documented_errors[DOCUMENTED_ERROR_COUNT];

@@ -10,5 +10,7 @@ CLIENTS = Path(ROOT, "harness/tests/data/clients")
 
 def build_client(directory: Path, name: str, defect: str = "SOUND", sources: Path = CLIENTS) -> str:
     """Returns its path, relative to the directory."""
-    subprocess.run(["gcc", f"-D{defect}", "-pthread", sources / f"{name}.c", "-lquorum", "-lvotequorum", "-lcmap", "-o", directory / name], check=True)
+    package = {"glib_loop": "glib-2.0", "qb_loop": "libqb"}.get(name)
+    flags = subprocess.check_output(["pkg-config", "--cflags", "--libs", package], text=True).split() if package else []
+    subprocess.run(["gcc", f"-D{defect}", "-pthread", sources / f"{name}.c", *flags, "-lquorum", "-lvotequorum", "-lcmap", "-o", directory / name], check=True)
     return f"./{name}"

@@ -17,6 +17,7 @@ pytestmark = pytest.mark.needs("namespaces", "corosync's client libraries")
 
 EXAMPLES = Path(ROOT, "scenarios/programs")
 ROLE = ["--active", "serving", "--inactive", "suspended"]
+ROLES = {"backoff": ROLE, "glib_loop": ROLE}
 PYTHON = ["/usr/bin/python3", "-S"]
 
 
@@ -43,6 +44,8 @@ def test_a_finding_its_reports_and_its_files_in_another_checkout(program, tmp_pa
     assert (done.returncode, findings(done)) == (1, (["crash"], [])), done.stderr
     assert "  scenario  scenario: probe-" in done.stderr and "1 finding, 0 warnings" in done.stdout
     assert "client_rules: true" in (checkout / "report/index.html").read_text()
+    linked = json.loads((checkout / "coverage/coverage.json").read_text())["scenarios"][0]["file"]
+    assert linked == "../tests/probe/probe-leave-and-join.yaml"
     moved = checkout.rename(tmp_path / "b")
     assert votesim(program, "fmt", "--check", "tests", cwd=moved).returncode == 0
     assert votesim(program, "run", "-q", "--programs", "--json", "again.json", "b/tests", cwd=tmp_path).returncode == 1
@@ -73,7 +76,8 @@ def test_a_program_that_is_broken_from_the_start_gets_one_scenario(program, tmp_
     (["sh", "-c", "corosync-cmapctl >/dev/null; sleep 999"], [], "uses other services"),
     (["corosync-quorumtool", "-s"], [], "needs a program that keeps running"),
     (["./daemon"], ROLE, "closed its output"),
-    (["./poller"], ROLE, 'printed no line with "serving".*"3 votes"'),
+    (["./poller"], ROLE, 'printed a line with "serving".*"3 votes"'),
+    (["./poller"], ["--active", "votes", "--inactive", " votes"], 'printed a line with "votes"'),
 ])
 def test_no_pass_without_evidence(program, tmp_path, command, options, words):
     if options:
@@ -81,6 +85,18 @@ def test_no_pass_without_evidence(program, tmp_path, command, options, words):
     done = probe(program, tmp_path, command, "--junit", "r.xml", *options)
     assert done.returncode == 2 and re.search(words, done.stderr), done.stderr
     assert "cannot probe" in (tmp_path / "r.xml").read_text()
+
+
+def test_a_host_that_cannot_start_a_process(program, tmp_path):
+    calls = "clone,clone3,fork,vfork"
+    refusing = ["strace", "-o", "/dev/null", "-e", f"trace={calls}", "-e", f"inject={calls}:error=EAGAIN"]
+    done = subprocess.run([*refusing, program, "probe", "--", "true"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.returncode == 2 and "cannot probe true: cannot start a process" in done.stderr, done.stderr
+
+
+def test_a_short_grace_period_causes_no_warning(program, tmp_path):
+    done = probe(program, tmp_path, [build_client(tmp_path, "exits")], "--strict", "--grace", "1s")
+    assert done.returncode == 0, done.stderr
 
 
 @pytest.mark.parametrize("arguments, words", [
@@ -99,9 +115,9 @@ def test_usage_errors(program, tmp_path, arguments, words):
 
 
 @pytest.mark.full("a probe for each")
-@pytest.mark.parametrize("client", ["backoff", "daemon", "threads", "poller", "exits", "supervisor", "ticks"])
+@pytest.mark.parametrize("client", ["backoff", "daemon", "threads", "poller", "exits", "supervisor", "ticks", "glib_loop", "qb_loop", "asks"])
 def test_sound_clients(program, tmp_path, client):
-    done = probe(program, tmp_path, [build_client(tmp_path, client)], "--strict", *(ROLE if client == "backoff" else []))
+    done = probe(program, tmp_path, [build_client(tmp_path, client)], "--strict", *ROLES.get(client, []))
     assert done.returncode == 0, done.stderr
 
 
@@ -127,9 +143,18 @@ def test_sound_clients(program, tmp_path, client):
     ("poller", "POLLS_HOT", ["spin"], []),
     ("exits", "READS_ONE", ["unread"], []),
     ("supervisor", "RESPAWNS_HOT", ["hot-retry"], ["hot-retry"]),
+    ("glib_loop", "KEEPS_WATCH", ["spin"], []),
+    ("glib_loop", "TRACKS_ONCE", ["deaf"], []),
+    ("glib_loop", "ASSUMES_QUORUM", ["needs_quorum"], []),
+    ("glib_loop", "ONE_ATTEMPT", ["deaf"] * 3, []),
+    ("qb_loop", "WATCHES_ONE", ["unread", "deaf"], []),
+    ("qb_loop", "DROPS_WATCH", ["deaf"], []),
+    ("asks", "LEAKS_ON_ERROR", ["leak"], []),
+    ("asks", "LEAKS_QUERIES", ["leak"], []),
+    ("asks", "DEADLOCKS", ["unread"], []),
 ])
 def test_faulty_clients(program, tmp_path, client, defect, failures, warnings):
-    done = probe(program, tmp_path, [build_client(tmp_path, client, defect)], *(ROLE if client == "backoff" else []))
+    done = probe(program, tmp_path, [build_client(tmp_path, client, defect)], *ROLES.get(client, []))
     assert (done.returncode, findings(done)) == (1 if failures else 0, (failures, warnings)), done.stderr
 
 

@@ -183,11 +183,9 @@ struct program_exit {
 
 static void *watch_begin(const struct scenario *scenario, const void *settings)
 {
-	struct program_exit *end = calloc(1, sizeof *end);
+	struct program_exit *end = allocate(1, sizeof *end);
 
 	(void)settings;
-	if (!end)
-		memory_out();
 	end->program = scenario->program_count - 1;
 	end->last_step = scenario->step_count - 1;
 	return end;
@@ -297,37 +295,19 @@ static int run_one(struct exec_command *command, const struct collection *collec
 	return status;
 }
 
-static char *quote_command_line(int argc, char **argv)
-{
-	char *text = NULL;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
-
-	ALWAYS_GETS(to != NULL);
-	fputs("votesim", to);
-	for (int i = 0; i < argc; i++) {
-		fputc(' ', to);
-		put_shell_word(to, argv[i]);
-	}
-	ALWAYS_GETS(fclose(to) == 0);
-	return text;
-}
-
 int command_exec(int argc, char **argv)
 {
 	struct exec_command command = {.programs = PROGRAM_OPTIONS_NONE};
 	struct collection collection;
 	int status;
 
-	command.command_line = quote_command_line(argc, argv); /* before getopt reorders argv */
+	command.command_line = votesim_command_copy("exec", argv + 1); /* before getopt reorders argv */
 	status = parse_exec(&command, argc, argv);
-	if (status) {
-		free(command.command_line);
-		return status;
+	if (status == 0) {
+		collect(&collection, argv + optind, 1, command.only);
+		status = collection.mistakes ? EXIT_USAGE : run_one(&command, &collection);
+		collection_free(&collection);
 	}
-	collect(&collection, argv + optind, 1, command.only);
-	status = collection.mistakes ? EXIT_USAGE : run_one(&command, &collection);
-	collection_free(&collection);
 	free(command.command_line);
 	return status;
 }

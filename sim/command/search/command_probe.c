@@ -1,10 +1,9 @@
 /* votesim probe: observes one run of a client program, and derives the scenarios that test it. */
-#include <limits.h>
 #include <stdlib.h>
 
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
-#include "sim/base/printable.h"
+#include "sim/base/relative_path.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 #include "sim/command/cluster_file.h"
@@ -29,14 +28,11 @@ struct probe_command {
 	char **arguments; /* the program's */
 	const char *conf, *directory;
 	char *save_command; /* this command, with -o; owned */
-	char *conf_path;    /* as in `client`; owned */
 	struct probed_client client;
-	struct portable_command portable;
 	struct scenario_set cluster;
-	struct generated_scenario *generated; /* by run; owned, as are their texts */
-	uint32_t generated_count;
+	struct client_survey survey;
+	struct client_scenarios scenarios;
 	struct probe_findings findings;
-	bool is_broken;
 };
 
 static int parse_text(const struct option_given *given, const char **text)
@@ -50,7 +46,7 @@ static int parse_text(const struct option_given *given, const char **text)
 static int parse_probe_option(void *ctx, const struct option_given *given)
 {
 	struct probe_command *command = ctx;
-	uint64_t *grace_ns = &command->client.grace_ns;
+	uint64_t *grace_ns = &command->client.program.grace_ns;
 
 	switch (given->option) {
 	case OPTION_ACTIVE:
@@ -88,96 +84,88 @@ static int read_cluster(struct probe_command *command)
 
 /* ---- from texts to runs ---- */
 
-static void refuse(const struct probe_command *command, struct collection *collection, const char *reason)
+/* Frees `reason`. */
+static int refuse(const struct probe_command *command, struct collection *collection, char *reason)
 {
 	collection_error(collection, command->arguments[0], "votesim: cannot probe %s: %s", command->arguments[0],
 			 reason);
+	free(reason);
+	return EXIT_USAGE;
 }
 
-static int run_survey(struct probe_command *command, const struct run_options *options, struct client_survey *survey,
-		      struct collection *collection)
+/* The caller frees it. */
+static char *path_of(const struct probe_command *command, const struct client_scenario *scenario)
 {
-	struct run_options observed = {
-		.programs = options->programs, .program_settings = options->program_settings, .stop = options->stop};
-	char *path = text_format("%s/survey.yaml", command->directory ? command->directory : "."), *obstacle;
-	struct client_scenarios written = {0};
-	struct scenario_set set;
-	struct run_result result;
-	char error[ERROR_BYTES];
+	return text_format("%s%s%s.yaml", command->directory ? command->directory : "", command->directory ? "/" : "",
+			   scenario->name);
+}
 
-	client_scenarios_add_survey(&written, &command->client);
+static int run_survey(struct probe_command *command, const struct run_options *options, struct collection *collection)
+{
+	struct client_scenarios written = client_scenarios_write(&command->client, NULL);
+	char error[ERROR_BYTES], *path = path_of(command, written.list), *obstacle;
+	struct scenario_set set;
+
 	if (written.problem) {
 		obstacle = text_format("a scenario cannot describe %s of %s", written.problem, command->conf);
 	} else if (scenario_parse(written.list->text, strlen(written.list->text), path, &set, error, sizeof error)) {
 		obstacle = text_copy(message_without_position(error, path));
 	} else {
 		referenced_files_add(set.scenarios);
-		run_watch(&observed, &survey_watcher, NULL);
-		run_scenario(set.scenarios, &observed, &result);
-		if (run_left(&result, &survey_watcher))
-			*survey = *(const struct client_survey *)run_left(&result, &survey_watcher);
-		obstacle = survey_obstacle(survey, &result);
-		run_result_free(&result);
+		obstacle = client_survey_run(set.scenarios, options, &command->survey);
 		scenario_free(&set);
 	}
-	if (obstacle)
-		refuse(command, collection, obstacle);
-	free(obstacle);
 	free(path);
 	client_scenarios_free(&written);
-	return collection->mistakes ? EXIT_USAGE : 0;
+	return obstacle ? refuse(command, collection, obstacle) : 0;
 }
 
-static int add_run(struct probe_command *command, const struct client_scenario *written,
-		   struct collection *collection)
+static int add_run(struct probe_command *command, struct client_scenario *written, struct collection *collection)
 {
-	struct generated_scenario *generated = &command->generated[command->generated_count];
 	struct scenario_set *set = &collection->sets[collection->set_count];
-	char name[PATH_MAX], error[ERROR_BYTES], *text, *path;
+	char **path = &collection->files[collection->file_count++], error[ERROR_BYTES], *text;
 	size_t size;
 
-	(void)snprintf(name, sizeof name, "%s%s%s.yaml", command->directory ? command->directory : "",
-		       command->directory ? "/" : "", written->name);
-	if (fmt_text(written->text, strlen(written->text), name, &text, &size, error, sizeof error) != FMT_DONE) {
-		refuse(command, collection, error); /* the cluster does not allow one of its steps */
-		return EXIT_USAGE;
+	*path = path_of(command, written);
+	if (fmt_text(written->text, strlen(written->text), *path, &text, &size, error, sizeof error) != FMT_DONE)
+		return refuse(command, collection,
+			      text_copy(error)); /* the cluster does not allow one of its steps */
+	free(written->text);
+	written->text = text;
+	written->generated = (struct generated_scenario){text, command->directory ? NULL : command->save_command};
+	if (command->directory) {
+		free(*path);
+		*path = finding_file_path(command->directory, written->name, text);
 	}
-	path = command->directory ? finding_file_path(command->directory, written->name, text) : text_copy(name);
-	*generated = (struct generated_scenario){text, command->directory ? NULL : command->save_command};
-	ALWAYS_GETS(scenario_parse(text, size, path, set, error, sizeof error) == 0);
-	set->scenarios->generated = generated;
-	collection->files[collection->file_count++] = path;
+	ALWAYS_GETS(scenario_parse(text, size, *path, set, error, sizeof error) == 0);
+	set->scenarios->generated = &written->generated;
 	collection->runs[collection->run_count++] = set->scenarios;
 	collection->set_count++;
-	command->generated_count++;
-	return command->directory ? finding_file_write(path, text) : 0;
+	return command->directory ? finding_file_write(*path, text) : 0;
 }
 
-static int add_runs(struct probe_command *command, const struct client_survey *survey, struct collection *collection)
+static int add_runs(struct probe_command *command, struct collection *collection)
 {
-	struct client_scenarios written = {0};
-	int status = 0;
+	struct client_scenarios *written = &command->scenarios;
 
-	client_scenarios_derive(&written, &command->client, survey);
-	command->generated = allocate(written.count, sizeof *command->generated);
-	collection->sets = allocate(written.count, sizeof *collection->sets);
-	collection->files = allocate(written.count, sizeof *collection->files);
-	collection->runs = allocate(written.count, sizeof(const struct scenario *));
-	for (uint32_t i = 0; i < written.count && status == 0; i++)
-		status = add_run(command, &written.list[i], collection);
-	if (status == 0 && command->directory)
+	*written = client_scenarios_write(&command->client, &command->survey);
+	collection->sets = allocate(written->count, sizeof *collection->sets);
+	collection->files = allocate(written->count, sizeof *collection->files);
+	collection->runs = allocate(written->count, sizeof(const struct scenario *));
+	for (uint32_t i = 0; i < written->count; i++)
+		if (add_run(command, &written->list[i], collection) != 0)
+			return EXIT_USAGE;
+	if (command->directory)
 		output_tell_older(command->directory, PROBE_PREFIX);
-	client_scenarios_free(&written);
-	return status;
+	return 0;
 }
 
 static int collect_runs(void *ctx, char **operands, int count, const struct run_options *options,
 			struct collection *collection)
 {
 	struct probe_command *command = ctx;
-	const struct probed_client *client = &command->client;
+	struct probed_client *client = &command->client;
 	const char *directory = command->directory ? command->directory : ".";
-	struct client_survey survey = {0};
 
 	if (count > 1)
 		return usage_error("probe takes one corosync.conf or scenario before --, not also '%s'", operands[1]);
@@ -187,17 +175,11 @@ static int collect_runs(void *ctx, char **operands, int count, const struct run_
 	command->conf = count ? operands[0] : NULL;
 	if (read_cluster(command) != 0 || (command->directory && output_folder(directory) != 0))
 		return EXIT_USAGE;
-	if (!portable_command_make(&command->portable, command->arguments, directory))
+	if (!portable_command_set(&client->program, command->arguments, directory))
 		return cannot_write(directory);
 	if (client->cluster->conf && client->cluster->conf->path)
-		command->client.conf_path = command->conf_path =
-			portable_path(client->cluster->conf->path, directory);
-	command->client.arguments = (const char *const *)command->portable.arguments;
-	command->client.directory = command->portable.directory;
-	if (run_survey(command, options, &survey, collection) != 0)
-		return EXIT_USAGE;
-	command->is_broken = survey.is_broken;
-	return add_runs(command, &survey, collection);
+		client->conf_path = relative_path(directory, client->cluster->conf->path);
+	return run_survey(command, options, collection) != 0 ? EXIT_USAGE : add_runs(command, collection);
 }
 
 /* ---- results ---- */
@@ -214,28 +196,15 @@ static void print_verdicts(void *ctx, struct verdicts *verdicts)
 	struct probe_command *command = ctx;
 
 	probe_findings_print(&command->findings, verdicts, command->arguments[0]);
-	if (command->is_broken)
+	if (command->survey.is_broken)
 		fputs("no other situation and no error was tried, because it crashes or loops when nothing has "
 		      "failed\n",
 		      verdicts->out);
 }
 
-static char *quote_save_command(int argc, char **argv)
-{
-	struct text_stream text;
-	FILE *to = text_open(&text);
-
-	put_votesim(to, "probe -o probe");
-	for (int i = 1; i < argc; i++) {
-		fputc(' ', to);
-		put_shell_word(to, argv[i]);
-	}
-	return text_close(&text);
-}
-
 int command_probe(int argc, char **argv)
 {
-	struct probe_command command = {.client.grace_ns = CLIENT_GRACE_NS};
+	struct probe_command command = {.client.program = {.name = "app", .grace_ns = CLIENT_GRACE_NS}};
 	const struct scenario_source source = {COMMAND_PROBE, &command,   parse_probe_option,
 					       collect_runs,  add_result, print_verdicts};
 	int end = 1, status;
@@ -250,15 +219,13 @@ int command_probe(int argc, char **argv)
 			return usage_error(
 				"a scenario reads ${...} as a matrix value: write $NAME in '%s', or use a script",
 				*argument);
-	command.save_command = quote_save_command(argc, argv); /* before getopt reorders argv */
+	command.save_command = votesim_command_copy("probe -o probe", argv + 1); /* before getopt reorders argv */
 	status = run_from_source(&source, end, argv);
-	for (uint32_t i = 0; i < command.generated_count; i++)
-		free((void *)(uintptr_t)command.generated[i].text);
-	free(command.generated);
 	free(command.save_command);
-	free(command.conf_path);
-	probe_findings_free(&command.findings);
-	portable_command_free(&command.portable);
+	free(command.client.conf_path);
+	free(command.findings.list);
+	client_scenarios_free(&command.scenarios);
+	portable_command_free(&command.client.program);
 	scenario_free(&command.cluster);
 	return status;
 }

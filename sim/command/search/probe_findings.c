@@ -37,11 +37,9 @@ static bool has_same_cause(const struct verdict *known, const struct verdict *ad
 /* An error that corosync really sends makes the better example; then the scenario with fewer steps. */
 static bool is_better_example(const struct verdict *added, const struct verdict *known)
 {
-	if (added->variant != known->variant)
-		return false;
 	if ((added->warning != WARNING_NONE) != (known->warning != WARNING_NONE))
 		return added->warning == WARNING_NONE;
-	return added->step < known->step;
+	return added->variant == known->variant && added->step < known->step;
 }
 
 static void add_verdict(struct probe_findings *findings, const struct run_result *result,
@@ -142,9 +140,4 @@ void probe_findings_print(struct probe_findings *findings, struct verdicts *verd
 	if (known)
 		fprintf(verdicts->out, ", %u known", known);
 	fputc('\n', verdicts->out);
-}
-
-void probe_findings_free(struct probe_findings *findings)
-{
-	free(findings->list);
 }

@@ -5,7 +5,7 @@
 #include "sim/report/words/verdicts.h"
 
 struct probe_findings {
-	struct probe_finding *list; /* owned */
+	struct probe_finding *list; /* the caller frees it */
 	uint32_t count;
 	const struct scenario *plainest; /* the first: nothing fails in it, so no other is a better example */
 };
@@ -13,6 +13,5 @@ struct probe_findings {
 /* The result's scenario must be generated, and outlive the findings. */
 void probe_findings_add(struct probe_findings *findings, const struct run_result *result);
 void probe_findings_print(struct probe_findings *findings, struct verdicts *verdicts, const char *program);
-void probe_findings_free(struct probe_findings *findings);
 
 #endif

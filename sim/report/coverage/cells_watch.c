@@ -678,7 +678,8 @@ static void coverage_observe(void *ctx, const struct world_view *view, const str
 	struct coverage_watch *watch = ctx;
 
 	flag_observe(watch->flags, view, seen);
-	program_observe(watch->programs, seen);
+	if (seen->program_plus_one)
+		program_observe(watch->programs, &flag_observer_nodes(watch->flags)[seen->node], seen);
 	if (client_links_libquorum(watch->scenario, seen->client)) {
 		see_libquorum(watch, seen);
 		return;

@@ -5,50 +5,39 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/report/coverage/relative_link.h"
 #include "sim/report/coverage/coverage_summary.h"
 #include "sim/report/coverage/flag_report.h"
+#include "sim/base/embedded_file.h"
 #include "sim/base/ensure.h"
 #include "sim/report/formats/html.h"
 #include "sim/base/json_text.h"
+#include "sim/base/relative_path.h"
 #include "sim/base/text.h"
 #include "sim/report/words/verdicts.h"
 
 /* The page, from reports/coverage: its script reads the same JSON. */
-__asm__(".pushsection .rodata\n"
-	".global coverage_template\n"
-	".global coverage_template_end\n"
-	"coverage_template:\n"
-	".incbin \"reports/coverage/coverage.html\"\n"
-	"coverage_template_end:\n"
-	".byte 0\n"
-	".popsection\n");
-extern const char coverage_template[], coverage_template_end[];
+EMBED_FILE(coverage_template, "reports/coverage/coverage.html")
 
 /* ---- links ---- */
 
-/* NULL where there is no such file, as for standard input. */
-static const char *link_to(char *text, size_t size, const struct coverage_places *places, const char *path)
+/* NULL where there is no such file, as for standard input. That of a generated scenario appears at the end. */
+static char *link_to(const struct coverage_places *places, const struct scenario *scenario)
 {
-	char folder[PATH_MAX], file[PATH_MAX];
+	char file[PATH_MAX];
 
-	if (!path || !realpath(places->folder, folder) || !realpath(path, file))
-		return NULL;
-	coverage_link(text, size, folder, file);
-	return text;
+	if (scenario->generated)
+		return scenario->generated->command ? NULL : relative_path(places->folder, scenario->path);
+	return scenario->path && realpath(scenario->path, file) ? relative_path(places->folder, file) : NULL;
 }
 
 /* From one report's directory to a page of another, which need not be written yet. NULL: one of them is not wanted. */
 static char *link_between(const char *from, const char *to, const char *page)
 {
-	char folder[PATH_MAX], other[PATH_MAX], link[PATH_MAX], *file;
+	char *file = from && to ? text_format("%s/%s", to, page) : NULL;
+	char *link = file ? relative_path(from, file) : NULL;
 
-	if (!from || !to || !realpath(from, folder) || !realpath(to, other))
-		return NULL;
-	file = text_format("%s/%s", other, page);
-	coverage_link(link, sizeof link, folder, file);
 	free(file);
-	return text_copy(link);
+	return link;
 }
 
 static void put_report(struct json *json, const struct coverage_places *places)
@@ -61,11 +50,12 @@ static void put_report(struct json *json, const struct coverage_places *places)
 
 static void put_sources(struct json *json, const struct coverage_total *total, const struct coverage_places *places)
 {
-	char link[PATH_MAX], title[512];
+	char title[512];
 
 	json_open(json, "scenarios", '[');
 	for (uint32_t i = 0; i < total->source_count; i++) {
 		const struct scenario *scenario = total->sources[i].scenario;
+		char *link = link_to(places, scenario);
 
 		run_title(scenario, title, sizeof title);
 		json_open(json, NULL, '{');
@@ -73,8 +63,9 @@ static void put_sources(struct json *json, const struct coverage_total *total, c
 		json_number(json, "line", scenario->at.line);
 		json_text(json, "scenario", scenario->name);
 		json_text(json, "first_run", title);
-		json_text(json, "file", link_to(link, sizeof link, places, scenario->path));
+		json_text(json, "file", link);
 		json_close(json, '}');
+		free(link);
 	}
 	json_close(json, ']');
 }
@@ -223,15 +214,12 @@ void coverage_write_json(FILE *to, const struct coverage_total *total, const str
 
 void coverage_write_page(FILE *to, const struct coverage_total *total, const struct coverage_places *places)
 {
-	size_t size;
-	char *data;
-	FILE *memory = open_memstream(&data, &size);
+	struct text_stream data;
 
-	ALWAYS_GETS(memory != NULL);
-	coverage_write_json(memory, total, places);
-	ALWAYS_GETS(fclose(memory) == 0);
-	page_fill(to, coverage_template, coverage_template_end, data, size);
-	free(data);
+	coverage_write_json(text_open(&data), total, places);
+	(void)text_close(&data);
+	page_fill(to, coverage_template, coverage_template_end, data.text, data.size);
+	free(data.text);
 }
 
 /* ---- summaries ---- */
@@ -267,11 +255,10 @@ void coverage_add_to_results(struct results *results, const struct coverage_tota
 					    COVERAGE_FAILURES};
 
 	for (uint32_t i = 0; i < total->programs.count; i++) {
-		const struct program_share share = program_coverage_share(&total->programs.programs[i]);
 		char *name = text_format("program %s", total->programs.programs[i].name);
 
 		add_figure(results, name, "behaviours of its flags, and errors of its calls",
-			   (struct coverage_share){.filled = share.covered, .all = share.total});
+			   program_coverage_share(&total->programs.programs[i].cells));
 		free(name);
 	}
 	for (size_t i = 0; i < sizeof measures / sizeof *measures; i++)

@@ -19,14 +19,6 @@
 #define WHEN(condition, outcome) ((condition) ? 1u << (outcome) : 0u)
 _Static_assert(OUTCOME_COUNT <= 32, "outcomes fit a mask");
 
-/* The counters only grow, so two copies give the changes between them. */
-struct flag_node {
-	uint64_t ring_seq;
-	uint32_t members, rings, joins, leaves;
-	uint32_t became[2]; /* inquorate, quorate */
-	bool quorate, in_sync;
-};
-
 struct flag_interval {
 	struct flag_node before;
 	uint32_t expected_votes_before; /* 0: unknown */
@@ -86,6 +78,11 @@ void flag_observer_free(struct flag_observer *observer)
 	free(observer->nodes);
 	free(observer->clients);
 	free(observer);
+}
+
+const struct flag_node *flag_observer_nodes(const struct flag_observer *observer)
+{
+	return observer->nodes;
 }
 
 static const struct flag_node *node_of_client(const struct flag_observer *observer, uint32_t index)

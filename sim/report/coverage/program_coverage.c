@@ -1,49 +1,49 @@
 #include "sim/report/coverage/program_coverage.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
+#include "sim/report/coverage/total.h"
 
 /* A longer list would wrap; the HTML report has them all. */
 #define PROGRAM_GAPS_LISTED_MAX 3u
 
-/* ---- adding runs ---- */
+struct cell_meaning {
+	const char *library;
+	const struct flag_behaviour *behaviour; /* NULL: it is an error of a call */
+	enum verb call;
+	int error;
+};
 
-static void tally_cells(struct program_share *share, const struct program_cell *cells, uint32_t count)
+static struct cell_meaning meaning_of_cell(uint32_t cell)
 {
-	for (uint32_t i = 0; i < count; i++) {
-		share->covered += cells[i].count != 0;
-		share->total += cells[i].applies != 0;
-	}
+	const char *library = client_library_name((enum client_library)(cell / LIBRARY_CELL_COUNT));
+
+	cell %= LIBRARY_CELL_COUNT;
+	if (cell < FLAG_BEHAVIOUR_COUNT)
+		return (struct cell_meaning){library, .behaviour = &flag_behaviours[cell]};
+	cell -= FLAG_BEHAVIOUR_COUNT;
+	return (struct cell_meaning){library, .call = (enum verb)(VERB_INITIALIZE + cell / DOCUMENTED_ERROR_COUNT),
+				     .error = documented_errors[cell % DOCUMENTED_ERROR_COUNT]};
 }
 
-static struct program_share share_of_cells(const struct program_cells *cells)
+static struct coverage_share share_of_cells(const struct program_cells *cells, uint32_t first, uint32_t end)
 {
-	struct program_share share = {0};
+	struct coverage_share share = {0};
 
-	for (uint32_t library = 0; library < PROGRAM_LIBRARY_COUNT; library++) {
-		tally_cells(&share, cells->libraries[library].behaviours, FLAG_BEHAVIOUR_COUNT);
-		for (uint32_t call = 0; call < PROGRAM_CALL_COUNT; call++)
-			tally_cells(&share, cells->libraries[library].errors[call], DOCUMENTED_ERROR_COUNT);
+	for (uint32_t i = first; i < end; i++) {
+		share.filled += cells->list[i].count != 0;
+		share.all += cells->list[i].applies != 0;
 	}
 	return share;
 }
 
-struct program_share program_coverage_share(const struct covered_program *program)
+struct coverage_share program_coverage_share(const struct program_cells *cells)
 {
-	return share_of_cells(&program->cells);
+	return share_of_cells(cells, 0, PROGRAM_CELL_COUNT);
 }
 
-static void add_cells(struct program_cell *sums, const struct program_cell *cells, uint32_t count)
-{
-	for (uint32_t i = 0; i < count; i++) {
-		sums[i].applies |= cells[i].applies;
-		sums[i].count += cells[i].count;
-	}
-}
+/* ---- adding runs ---- */
 
 /* The file name of the first word of its command line. The caller frees it. */
 static char *executable_of(const struct scenario_program *program)
@@ -65,8 +65,8 @@ static struct covered_program *find_or_add(struct program_coverage *coverage, co
 		    strcmp(coverage->programs[i].executable, executable) == 0)
 			return &coverage->programs[i];
 	coverage->programs = doubled(coverage->programs, coverage->count, sizeof *coverage->programs);
-	coverage->programs[coverage->count] = (struct covered_program){.name = text_format("%s", name),
-								       .executable = text_format("%s", executable)};
+	coverage->programs[coverage->count] =
+		(struct covered_program){.name = text_copy(name), .executable = text_copy(executable)};
 	return &coverage->programs[coverage->count++];
 }
 
@@ -78,14 +78,11 @@ static void add_program(struct program_coverage *coverage, const struct scenario
 
 	/* A step runs corosync's tools to inspect the cluster, not to test them. */
 	if (name || strncmp(executable, "corosync-", strlen("corosync-")) != 0) {
-		struct library_cells *sums =
-			find_or_add(coverage, name ? name : executable, executable)->cells.libraries;
+		struct program_cell *sums = find_or_add(coverage, name ? name : executable, executable)->cells.list;
 
-		for (uint32_t i = 0; i < PROGRAM_LIBRARY_COUNT; i++) {
-			add_cells(sums[i].behaviours, cells->libraries[i].behaviours, FLAG_BEHAVIOUR_COUNT);
-			for (uint32_t call = 0; call < PROGRAM_CALL_COUNT; call++)
-				add_cells(sums[i].errors[call], cells->libraries[i].errors[call],
-					  DOCUMENTED_ERROR_COUNT);
+		for (uint32_t i = 0; i < PROGRAM_CELL_COUNT; i++) {
+			sums[i].applies |= cells->list[i].applies;
+			sums[i].count += cells->list[i].count;
 		}
 	}
 	free(executable);
@@ -97,7 +94,7 @@ void program_coverage_add(struct program_coverage *coverage, const struct scenar
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		coverage->has_candidates |= scenario->programs[i].name && !scenario->daemons;
 		coverage->has_real_daemons |= scenario->programs[i].name && scenario->daemons;
-		if (share_of_cells(&cells[i]).total)
+		if (program_coverage_share(&cells[i]).all)
 			add_program(coverage, &scenario->programs[i], &cells[i]);
 	}
 }
@@ -114,61 +111,45 @@ void program_coverage_free(struct program_coverage *coverage)
 
 /* ---- the terminal ---- */
 
-/* Prints nothing if no cell applies. */
-static void print_cells(FILE *to, enum client_library library, const char *subject, const struct program_cell *cells,
-			const char *const *names, uint32_t count)
+/* Prints the line of one flag or call, unless the program does not use it. Returns the cell after its last. */
+static uint32_t print_cell_group(FILE *to, const struct program_cells *cells, uint32_t first)
 {
-	struct program_share share = {0};
+	const struct cell_meaning group = meaning_of_cell(first);
+	const uint32_t end =
+		first + (group.behaviour ? flag_group_at(first % LIBRARY_CELL_COUNT).count : DOCUMENTED_ERROR_COUNT);
+	const struct coverage_share share = share_of_cells(cells, first, end);
 	uint32_t gaps = 0;
-	char label[64];
 
-	tally_cells(&share, cells, count);
-	if (!share.total)
-		return;
-	(void)snprintf(label, sizeof label, "%s%s", client_library_name(library), subject);
-	fprintf(to, "  %-30s %2u of %u", label, share.covered, share.total);
-	for (uint32_t i = 0; i < count; i++)
-		if (cells[i].applies && !cells[i].count && gaps++ < PROGRAM_GAPS_LISTED_MAX)
-			fprintf(to, "%s%s", gaps > 1 ? ", " : "  missing: ", names[i]);
+	if (!share.all)
+		return end;
+	fprintf(to, "  %s%c%-*s %2u of %u", group.library, group.behaviour ? ' ' : '_',
+		29 - (int)strlen(group.library),
+		group.behaviour ? flag_value_name(group.behaviour->flags) : verb_name(group.call), share.filled,
+		share.all);
+	for (uint32_t i = first; i < end; i++)
+		if (cells->list[i].applies && !cells->list[i].count && gaps++ < PROGRAM_GAPS_LISTED_MAX)
+			fprintf(to, "%s%s", gaps > 1 ? ", " : "  missing: ",
+				group.behaviour ? meaning_of_cell(i).behaviour->name
+						: vq_error_name(meaning_of_cell(i).error));
 	if (gaps > PROGRAM_GAPS_LISTED_MAX)
 		fprintf(to, " and %u more", gaps - PROGRAM_GAPS_LISTED_MAX);
 	fputc('\n', to);
-}
-
-static void print_library(FILE *to, enum client_library library, const struct library_cells *cells)
-{
-	const char *behaviours[FLAG_BEHAVIOUR_COUNT], *errors[DOCUMENTED_ERROR_COUNT];
-	char subject[48];
-
-	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++)
-		behaviours[i] = flag_behaviours[i].name;
-	for (uint32_t i = 0; i < DOCUMENTED_ERROR_COUNT; i++)
-		errors[i] = vq_error_name(documented_errors[i]);
-	for (struct flag_group group = flag_group_at(0); group.count;
-	     group = flag_group_at(group.first + group.count)) {
-		(void)snprintf(subject, sizeof subject, " %s", group.name);
-		print_cells(to, library, subject, cells->behaviours + group.first, behaviours + group.first,
-			    group.count);
-	}
-	for (uint32_t call = 0; call < PROGRAM_CALL_COUNT; call++) {
-		(void)snprintf(subject, sizeof subject, "_%s", verb_name((enum verb)(VERB_INITIALIZE + call)));
-		print_cells(to, library, subject, cells->errors[call], errors, DOCUMENTED_ERROR_COUNT);
-	}
+	return end;
 }
 
 void program_coverage_print(FILE *to, const struct program_coverage *coverage, bool is_brief)
 {
 	for (uint32_t i = 0; i < coverage->count; i++) {
 		const struct covered_program *program = &coverage->programs[i];
-		const struct program_share share = program_coverage_share(program);
-		const uint32_t permille = 1000 * share.covered / share.total;
+		const struct coverage_share share = program_coverage_share(&program->cells);
+		const uint32_t permille = coverage_permille(share);
 
 		fputs("program coverage of ", to);
 		put_printable(to, program->name);
 		fprintf(to, ": %u.%u %% (%u of %u behaviours of its flags and errors of its calls)\n", permille / 10,
-			permille % 10, share.covered, share.total);
-		for (uint32_t library = 0; library < PROGRAM_LIBRARY_COUNT && !is_brief; library++)
-			print_library(to, (enum client_library)library, &program->cells.libraries[library]);
+			permille % 10, share.filled, share.all);
+		for (uint32_t cell = 0; cell < PROGRAM_CELL_COUNT && !is_brief;)
+			cell = print_cell_group(to, &program->cells, cell);
 	}
 	if (!coverage->count && coverage->has_candidates)
 		fputs("program coverage: none, because no program connected to libvotequorum or libquorum\n", to);
@@ -178,75 +159,43 @@ void program_coverage_print(FILE *to, const struct program_coverage *coverage, b
 
 /* ---- JSON ---- */
 
-static const char *describe_outcome(enum flag_outcome outcome)
+static void write_cells(struct json *json, const struct program_cells *cells, bool of_behaviours)
 {
-	static const char *const descriptions[OUTCOME_COUNT] = {
-		[OUTCOME_SNAPSHOT] = "It reads the snapshot that trackstart delivers.",
-		[OUTCOME_JOIN] = "It reads that a node has joined.",
-		[OUTCOME_LEAVE] = "It reads that a node has left.",
-		[OUTCOME_QUORUM_LOST] = "It reads a loss of quorum.",
-		[OUTCOME_QUORUM_GAINED] = "It reads a gain of quorum.",
-		[OUTCOME_QUORUM_ALONE] = "It reads a change of quorum without a change of membership.",
-		[OUTCOME_EXPECTED_VOTES] = "It reads a change of expected votes.",
-	};
+	json_open(json, of_behaviours ? "behaviours" : "errors", '[');
+	for (uint32_t i = 0; i < PROGRAM_CELL_COUNT; i++) {
+		const struct cell_meaning cell = meaning_of_cell(i);
 
-	return descriptions[outcome];
-}
-
-static void write_behaviours(struct json *json, enum client_library library, const struct program_cell *cells)
-{
-	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++) {
-		if (!cells[i].applies)
+		if (!cells->list[i].applies || of_behaviours != (cell.behaviour != NULL))
 			continue;
 		json_open(json, NULL, '{');
-		json_text(json, "library", client_library_name(library));
-		json_text(json, "flags", flag_value_name(flag_behaviours[i].flags));
-		json_text(json, "name", flag_behaviours[i].name);
-		json_text(json, "description", describe_outcome(flag_behaviours[i].outcome));
-		json_number(json, "count", cells[i].count);
+		json_text(json, "library", cell.library);
+		if (cell.behaviour) {
+			json_text(json, "flags", flag_value_name(cell.behaviour->flags));
+			json_text(json, "name", cell.behaviour->name);
+			json_text(json, "description", outcomes_as_read[cell.behaviour->outcome]);
+		} else {
+			json_text(json, "call", verb_name(cell.call));
+			json_text(json, "error", vq_error_name(cell.error));
+			if (program_fault_cause(cell.call, cell.error))
+				json_text(json, "cause", program_fault_cause(cell.call, cell.error));
+		}
+		json_number(json, "count", cells->list[i].count);
 		json_close(json, '}');
 	}
-}
-
-static void write_errors(struct json *json, enum client_library library, enum verb call,
-			 const struct program_cell *cells)
-{
-	for (uint32_t i = 0; i < DOCUMENTED_ERROR_COUNT; i++) {
-		const char *cause = program_fault_cause(call, documented_errors[i]);
-
-		if (!cells[i].applies)
-			continue;
-		json_open(json, NULL, '{');
-		json_text(json, "library", client_library_name(library));
-		json_text(json, "call", verb_name(call));
-		json_text(json, "error", vq_error_name(documented_errors[i]));
-		if (cause)
-			json_text(json, "cause", cause);
-		json_number(json, "count", cells[i].count);
-		json_close(json, '}');
-	}
+	json_close(json, ']');
 }
 
 static void write_program(struct json *json, const struct covered_program *program)
 {
-	const struct library_cells *libraries = program->cells.libraries;
-	const struct program_share share = program_coverage_share(program);
+	const struct coverage_share share = program_coverage_share(&program->cells);
 
 	json_open(json, NULL, '{');
 	json_text(json, "name", program->name);
 	json_text(json, "executable", program->executable);
-	json_number(json, "covered", share.covered);
-	json_number(json, "total", share.total);
-	json_open(json, "behaviours", '[');
-	for (uint32_t i = 0; i < PROGRAM_LIBRARY_COUNT; i++)
-		write_behaviours(json, (enum client_library)i, libraries[i].behaviours);
-	json_close(json, ']');
-	json_open(json, "errors", '[');
-	for (uint32_t i = 0; i < PROGRAM_LIBRARY_COUNT; i++)
-		for (uint32_t call = 0; call < PROGRAM_CALL_COUNT; call++)
-			write_errors(json, (enum client_library)i, (enum verb)(VERB_INITIALIZE + call),
-				     libraries[i].errors[call]);
-	json_close(json, ']');
+	json_number(json, "covered", share.filled);
+	json_number(json, "total", share.all);
+	write_cells(json, &program->cells, true);
+	write_cells(json, &program->cells, false);
 	json_close(json, '}');
 }
 

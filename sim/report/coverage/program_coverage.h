@@ -19,15 +19,11 @@ struct program_coverage {
 	bool has_real_daemons; /* some run on real daemons had one; its calls cannot be observed */
 };
 
-struct program_share {
-	uint32_t covered, total;
-};
-
 /* `cells` has an element for each of the scenario's programs. */
 void program_coverage_add(struct program_coverage *coverage, const struct scenario *scenario,
 			  const struct program_cells *cells);
 void program_coverage_free(struct program_coverage *coverage);
-struct program_share program_coverage_share(const struct covered_program *program);
+struct coverage_share program_coverage_share(const struct program_cells *cells);
 /* Prints nothing if no scenario has a program. A brief report has one line for each. */
 void program_coverage_print(FILE *to, const struct program_coverage *coverage, bool is_brief);
 /* The key `programs` of coverage.json, if any has connected. */
