@@ -18,7 +18,6 @@
 #include "sim/scenario/program_faults.h"
 #include "sim/world/log_flags.h"
 
-#define LIBRARY_COUNT (LIBRARY_QUORUM + 1u)
 #define TRACKS_CHANGES (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)
 #define RETRY_SLACK_NS (1000 * SCENARIO_MS) /* so that it may sleep for exactly its grace period after a failure */
 #define LEAK_GROWTHS 3u                     /* in a row; fewer may be one-time allocations */
@@ -50,7 +49,7 @@ struct library_use {
 struct watched_instance {
 	struct client_event setback; /* the latest failure, or the latest that happened to its corosync */
 	struct client_event change, last_call;
-	struct library_use libraries[LIBRARY_COUNT];
+	struct library_use libraries[CLIENT_LIBRARY_COUNT];
 	uint64_t excused_ns;
 	uint64_t sampled_ns;                      /* when `descriptors` was */
 	uint32_t descriptors, fewest_descriptors; /* the most at any reconnection; before they began to grow */
@@ -108,8 +107,8 @@ static void say_event(char text[512], const struct client_event *event)
 	};
 
 	if (event->kind == CLIENT_EVENT_FAILURE || event->kind == CLIENT_EVENT_SUCCESS)
-		say(text, "%s_%s() returned CS_%s%s", event->library == LIBRARY_QUORUM ? "quorum" : "votequorum",
-		    verb_name(event->verb), event->error == VQ_OK ? "" : "ERR_", say_error((int)event->error));
+		say(text, "%s_%s() returned CS_%s%s", client_library_name(event->library), verb_name(event->verb),
+		    event->error == VQ_OK ? "" : "ERR_", say_error((int)event->error));
 	else
 		say(text, "%s", words[event->kind]);
 	say(text, " at ");
@@ -228,10 +227,10 @@ static void check_deaf(const struct judge *judge, uint32_t program)
 	const struct watched_instance *instance = instance_of(judge, program);
 	const struct library_use *libraries = instance->libraries;
 	const char *library = "";
-	bool overdue[LIBRARY_COUNT];
+	bool overdue[CLIENT_LIBRARY_COUNT];
 	char what[512] = "";
 
-	for (uint32_t i = 0; i < LIBRARY_COUNT; i++) {
+	for (uint32_t i = 0; i < CLIENT_LIBRARY_COUNT; i++) {
 		overdue[i] = libraries[i].is_behind && is_overdue(judge, program, libraries[i].behind_since_ns);
 		if (overdue[i] && libraries[i].wants_tracking)
 			library = i == LIBRARY_QUORUM ? " through libquorum" : " through libvotequorum";
@@ -278,7 +277,7 @@ static void check_unread(const struct judge *judge, uint32_t program)
 		if (!is_overdue(judge, program, connection->progress_ns))
 			continue;
 		(void)snprintf(what, sizeof what, "it has left %u event%s of lib%s unread for ", unread,
-			       unread == 1 ? "" : "s", is_of_libquorum(judge, i) ? "quorum" : "votequorum");
+			       unread == 1 ? "" : "s", client_library_name(judge->scenario->clients[i].library));
 		say_seconds(what, judge->scenario->programs[program].grace_ns / SCENARIO_MS);
 		violate(judge, RULE_CLIENT_UNREAD, program, CLIENT_VARIANT_GENERAL, what);
 	}
@@ -295,7 +294,7 @@ static bool has_tracker(const struct judge *judge, uint32_t program, uint32_t li
 
 static void fall_behind(const struct judge *judge, uint32_t program)
 {
-	for (uint32_t i = 0; i < LIBRARY_COUNT; i++) {
+	for (uint32_t i = 0; i < CLIENT_LIBRARY_COUNT; i++) {
 		struct library_use *library = &instance_of(judge, program)->libraries[i];
 
 		if (library->is_behind || has_tracker(judge, program, i))
@@ -483,18 +482,19 @@ static void follow_monitor(const struct judge *judge, uint32_t program)
 static void warn_of_unchecked(const struct judge *judge, uint32_t program)
 {
 	const struct scenario_program *declared = &judge->scenario->programs[program];
+	const bool is_real = judge->scenario->daemons != NULL;
 	struct verdict verdict;
 
-	if (instance_of(judge, program)->has_called || !judge->view->has_programs(judge->view->world) ||
-	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, declared->at))
+	if ((instance_of(judge, program)->has_called && !is_real) || !judge->view->has_programs(judge->view->world) ||
+	    !judge_warning(judge, &verdict, is_real ? WARNING_UNCHECKED_CALLBACKS : WARNING_CANNOT_FAIL,
+			   declared->at))
 		return;
 	verdict.step = NOBODY;
 	say(verdict.came, "client_rules could not check whether %s is deaf, leaves events unread or leaks: %s",
 	    declared->name,
-	    judge->scenario->daemons ? "its calls to real daemons are not observed"
-				     : "it never connected to libvotequorum or libquorum");
-	warning_report(judge, &verdict,
-		       judge->scenario->daemons ? "run it without --real too" : "see what it prints with -v");
+	    is_real ? "its calls to real daemons are not observed"
+		    : "it never connected to libvotequorum or libquorum");
+	warning_report(judge, &verdict, is_real ? "run it without --real too" : "see what it prints with -v");
 }
 
 static void follow_instance(const struct judge *judge, uint32_t program)
