@@ -13,6 +13,7 @@
 #include "sim/judge/exemptions.h"
 #include "sim/judge/latest_callbacks.h"
 #include "sim/judge/needs_quorum.h"
+#include "sim/judge/progress.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/run_properties.h"
 #include "sim/judge/twin_comparison.h"
@@ -80,6 +81,7 @@ static struct check layout(const struct scenario *scenario)
 	check.properties_at = add_part(&check, scenario_has_properties(scenario) ? properties_size(scenario) : 0);
 	check.client_rules_at = add_part(&check, client_rules_size(scenario));
 	check.needs_quorum_at = add_part(&check, needs_quorum_size(scenario));
+	check.progress_at = add_part(&check, progress_size(scenario));
 	check.timed_at = add_part(&check, sizes.is_timed ? timed_size(scenario) : 0);
 	check.listeners_at = add_part(&check, sizes.streams ? listeners_size(scenario) : 0);
 	check.has_onlookers = scenario->data_count || check.libquorum_at || check.groups_at;
@@ -120,6 +122,8 @@ void check_init(struct check *check, const struct scenario *scenario)
 	*check = head;
 	twins_init(&judge);
 	stale_init(&judge);
+	properties_init(&judge);
+	progress_init(&judge);
 }
 
 void check_use_real_core(struct check *check)
@@ -574,6 +578,8 @@ static __attribute__((noinline)) void observe_cluster(const struct judge *judge)
 	}
 	if (judge->check->real_at)
 		real_checks_after(judge);
+	if (judge->check->progress_at && kind < OBSERVE_SENT)
+		progress_observe(judge);
 }
 
 static __attribute__((noinline)) void observe_log(struct judge *judge)
@@ -590,6 +596,8 @@ static __attribute__((noinline)) void observe_instance_log(const struct judge *j
 {
 	observe_client_programs(judge);
 	observe_others(judge);
+	if (judge->check->progress_at)
+		progress_observe(judge);
 }
 
 static void judge_observation(void *ctx, const struct world_view *view, const struct observation *observation)

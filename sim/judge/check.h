@@ -84,6 +84,7 @@ enum expectation_kind {
 	EXPECTED_NEVER,
 	EXPECTED_SOMETIMES,
 	EXPECTED_NEEDS_QUORUM,
+	EXPECTED_PROGRESS,
 };
 
 /* How a verdict about a real core compares with other runs of the same inputs (sim/stage/baseline.h). */
@@ -206,6 +207,10 @@ uint64_t check_expectations(const struct check *check);
 uint64_t check_sometimes(const struct check *check);
 /* Substring search in which any run of blanks matches any other: how a scenario matches a program's lines. */
 bool line_contains(const char *line, const char *text);
+/* What follows the first match; NULL: there is none. */
+const char *line_after(const char *line, const char *text);
+/* The longest of these texts that the line contains; NULL: it has none. */
+const char *line_longest_text(const char *line, struct text_list list);
 
 /* How many things does a step's `expect` compare? */
 uint32_t check_compares(const struct expectation *expect);

@@ -203,11 +203,11 @@ struct check {
 	uint32_t libquorum_at;  /* what libquorum.c keeps; 0: no client links it */
 	uint32_t workload_at;   /* what workload/ keeps; 0: no workload runs */
 	uint32_t timed_at;      /* what over_time.c keeps; 0: the scenario has no `always` and no `within` */
-	uint32_t properties_at; /* what run_properties.c keeps; 0: no `exclusive`, `never` or `sometimes` */
+	uint32_t properties_at; /* what run_properties.c keeps; 0: the scenario has no property */
 	uint32_t listeners_at;  /* what warn_clients.c keeps; 0: no callbacks are expected */
 	uint32_t latest_at;     /* what latest_callbacks.c keeps; 0: no `callbacks_last` */
-	/* Likewise for client_rules.c and needs_quorum.c. */
-	uint32_t client_rules_at, needs_quorum_at;
+	/* Likewise for client_rules.c, needs_quorum.c and progress.c. */
+	uint32_t client_rules_at, needs_quorum_at, progress_at;
 	uint32_t told_at, streams_at, size;
 	uint32_t first_stream; /* of the step under way */
 	uint32_t told_words;

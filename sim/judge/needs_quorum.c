@@ -38,9 +38,10 @@ static void report_need(const struct judge *judge, const struct quorum_need *nee
 	holder->is_reported = 1;
 	judge_expectation(judge, &verdict, EXPECTED_NEEDS_QUORUM, need->role.at, node, NOBODY);
 	verdict_add_mode(&verdict, failure);
-	say(verdict.expected, "needs_quorum: %s %s%s%s within ", judge->scenario->programs[program].name,
-	    need->role.until ? "prints \"" : "exits", need->role.until ? need->role.until : "",
-	    need->role.until ? "\", or exits," : "");
+	say(verdict.expected, "needs_quorum: %s %s", judge->scenario->programs[program].name,
+	    need->role.until.count ? "prints " : "exits");
+	append_texts(verdict.expected, need->role.until);
+	say(verdict.expected, "%s within ", need->role.until.count ? ", or exits," : "");
 	say_seconds(verdict.expected, need->within_ns / SCENARIO_MS);
 	say(verdict.expected, " after losing quorum or corosync");
 	say(verdict.came, "it %s the role, although its node has had no %s since ",
@@ -61,14 +62,16 @@ static void follow_holder(const struct judge *judge, const struct quorum_need *n
 	const struct observation *seen = judge->seen;
 	const struct seen_node *node = judge_node(judge, judge->scenario->programs[program].node);
 	const bool is_own = is_about_instance(seen) && seen->context == program;
-	const enum role_change change =
-		is_own && seen->kind == OBSERVE_PROGRAM_LINE ? role_change_of_line(judge, &need->role) : ROLE_STAYS;
+	const char *text = NULL;
+	const enum role_change change = is_own && seen->kind == OBSERVE_PROGRAM_LINE
+						? role_change_of_line(judge, &need->role, &text)
+						: ROLE_STAYS;
 
 	if ((node->up && node->quorate) || program_is_suspended(judge, program))
 		holder->quorate_ns = seen->time_ns;
 	if (change == ROLE_BEGINS && !holder->holds) {
 		holder->claimed_ns = seen->time_ns;
-		copy_quote(holder->line, sizeof holder->line, seen->text, need->role.from);
+		copy_quote(holder->line, sizeof holder->line, seen->text, text);
 		holder->holds = holder->has_held = 1;
 	}
 	if (holder->holds && !holder->is_reported && seen->time_ns > holder->quorate_ns + need->within_ns)
@@ -89,7 +92,8 @@ static void warn_of_unused_need(const struct judge *judge, uint32_t number)
 	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
 		return;
 	verdict.step = NOBODY;
-	say(verdict.came, "needs_quorum checked nothing: no instance printed a line with \"%s\"", role->from);
+	say(verdict.came, "needs_quorum checked nothing: no instance printed a line with ");
+	append_texts(verdict.came, role->from);
 	warning_report(judge, &verdict, "compare 'from' with the output that -v shows");
 }
 

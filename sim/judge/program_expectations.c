@@ -75,7 +75,7 @@ static uint32_t *matched_of(const struct judge *judge, uint32_t step, uint32_t n
 
 /* ---- lines ---- */
 
-bool line_contains(const char *line, const char *text)
+const char *line_after(const char *line, const char *text)
 {
 	for (; *line; line++) {
 		const char *at = line, *wanted = text;
@@ -89,9 +89,24 @@ bool line_contains(const char *line, const char *text)
 			}
 		}
 		if (!*wanted)
-			return true;
+			return at;
 	}
-	return !*text;
+	return *text ? NULL : line;
+}
+
+bool line_contains(const char *line, const char *text)
+{
+	return line_after(line, text) != NULL;
+}
+
+const char *line_longest_text(const char *line, struct text_list list)
+{
+	const char *longest = NULL;
+
+	for (uint32_t i = 0; i < list.count; i++)
+		if ((!longest || strlen(list.texts[i]) > strlen(longest)) && line_contains(line, list.texts[i]))
+			longest = list.texts[i];
+	return longest;
 }
 
 /* The step that the lines of this one can be left to: the next, unless that is injected and a later one spans it. */

@@ -6,6 +6,8 @@
  * 2. one has printed `from` in that instant, and another has held the role before, during and after it.
  *
  * A handover within one instant is neither, and nor is a holder that resumes and steps down at once.
+ *
+ * With `keyed`, all of this applies to each key by itself. Otherwise every line has the empty key.
  */
 #include "sim/judge/run_properties.h"
 
@@ -13,15 +15,21 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/xxhash.h"
 #include "sim/judge/judge.h"
+
+#define KEYED_HOLDERS_MAX 4096u
 
 enum role_phase { ROLE_UNUSED, ROLE_TAKEN, ROLE_VIOLATED, ROLE_REPORTED };
 
-struct role_holder {                       /* one for each role and program */
+/* A role has one for each program, with the empty key. Those for other keys follow, and are reused. */
+struct role_holder {
+	uint64_t key;                      /* a hash; 0: empty */
 	uint64_t claimed_ns;               /* when it printed `line` */
 	uint64_t suspended_ns, resumed_ns; /* its last suspension while it held the role; both 0: none */
-	uint32_t holds;
-	uint32_t was_active;  /* it held the role and was not suspended, after the previous instant */
+	uint32_t program;
+	uint16_t holds;
+	uint16_t was_active;  /* it held the role and was not suspended, after the previous instant */
 	uint32_t has_claimed; /* it has printed `from` in the current instant */
 	uint16_t is_suspended;
 	uint16_t has_matched;        /* it has printed `from` or `until` */
@@ -31,8 +39,9 @@ struct role_holder {                       /* one for each role and program */
 struct role_watch {
 	struct verdict verdict; /* of the first violation; `came` has the quotes */
 	uint32_t phase;         /* enum role_phase */
-	uint32_t pair[2];       /* the programs in that violation */
-	uint32_t reserved;
+	uint32_t pair[2];       /* the holders in that violation */
+	uint32_t holder_count;  /* that have been used */
+	uint64_t evictions;
 };
 
 /* It is followed by the role_holders, and a byte for each pattern of `never` that has been reported. */
@@ -44,12 +53,20 @@ struct properties {
 	struct role_watch roles[];
 };
 
+/* Of the roles before this one. */
+static size_t count_holders(const struct scenario *scenario, uint32_t role)
+{
+	size_t count = (size_t)role * scenario->program_count;
+
+	for (uint32_t i = 0; i < role; i++)
+		count += scenario->roles[i].is_keyed ? KEYED_HOLDERS_MAX : 0;
+	return count;
+}
+
 size_t properties_size(const struct scenario *scenario)
 {
-	return sizeof(struct properties) +
-	       scenario->role_count *
-		       (sizeof(struct role_watch) + scenario->program_count * sizeof(struct role_holder)) +
-	       scenario->never_count;
+	return sizeof(struct properties) + scenario->role_count * sizeof(struct role_watch) +
+	       count_holders(scenario, scenario->role_count) * sizeof(struct role_holder) + scenario->never_count;
 }
 
 static struct properties *properties_of(const struct judge *judge)
@@ -57,11 +74,10 @@ static struct properties *properties_of(const struct judge *judge)
 	return (struct properties *)(void *)((char *)judge->check + judge->check->properties_at);
 }
 
-/* By program. */
 static struct role_holder *holders_of(const struct judge *judge, uint32_t role)
 {
 	return (struct role_holder *)(void *)&properties_of(judge)->roles[judge->scenario->role_count] +
-	       (size_t)role * judge->scenario->program_count;
+	       count_holders(judge->scenario, role);
 }
 
 static uint8_t *reported_patterns(const struct judge *judge)
@@ -92,9 +108,10 @@ bool properties_name_program(const struct scenario *scenario, uint32_t program)
 	for (uint32_t i = 0; i < scenario->quorum_need_count; i++)
 		if (role_has_program(&scenario->quorum_needs[i].role, program))
 			return true;
-	for (uint32_t i = 0; i < scenario->never_count; i++)
-		if (range_has_program(scenario->never[i].programs, program))
-			return true;
+	if (patterns_have_program(scenario->never, scenario->never_count, program) ||
+	    (scenario->progress &&
+	     patterns_have_program(scenario->progress->lines, scenario->progress->count, program)))
+		return true;
 	for (uint32_t i = 0; sometimes && i < sometimes->count; i++)
 		if (range_has_program(sometimes->conditions[i].line.programs, program))
 			return true;
@@ -133,6 +150,12 @@ void append_quote(char text[512], const struct judge *judge, uint32_t number, ui
 	say(text, ": \"%s\"", line);
 }
 
+void append_texts(char text[512], struct text_list list)
+{
+	for (uint32_t i = 0; i < list.count; i++)
+		say(text, "%s\"%s\"", i ? " or " : "", list.texts[i]);
+}
+
 /* ---- exclusive ---- */
 
 static bool is_active(const struct role_holder *holder)
@@ -140,12 +163,10 @@ static bool is_active(const struct role_holder *holder)
 	return holder->holds && !holder->is_suspended;
 }
 
-static void append_holder(char text[512], const struct judge *judge, uint32_t role, uint32_t program)
+static void append_holder(char text[512], const struct judge *judge, const struct role_holder *holder)
 {
-	const struct role_holder *holder = &holders_of(judge, role)[program];
-
 	say(text, "\n");
-	append_quote(text, judge, program, holder->claimed_ns, holder->line);
+	append_quote(text, judge, holder->program, holder->claimed_ns, holder->line);
 	if (!holder->resumed_ns)
 		return;
 	say(text, ", suspended from ");
@@ -158,9 +179,11 @@ static void append_role(char text[512], const struct judge *judge, const struct 
 {
 	for (uint32_t i = 0; i < role->range_count; i++)
 		say(text, "%s%s", i ? ", " : "", range_name(judge->scenario->programs, role->ranges[i]));
-	say(text, " at a time is %s \"%s\"", role->until ? "between" : "running after", role->from);
-	if (role->until)
-		say(text, " and \"%s\"", role->until);
+	say(text, " at a time is %s ", role->until.count ? "between" : "running after");
+	append_texts(text, role->from);
+	say(text, "%s", role->until.count ? " and " : "");
+	append_texts(text, role->until);
+	say(text, "%s", role->is_keyed ? ", followed by the same word" : "");
 }
 
 static void begin_violation(const struct judge *judge, uint32_t role, uint32_t one, uint32_t other)
@@ -168,7 +191,9 @@ static void begin_violation(const struct judge *judge, uint32_t role, uint32_t o
 	struct properties *properties = properties_of(judge);
 	struct role_watch *watch = &properties->roles[role];
 	const struct role_holder *holders = holders_of(judge, role);
-	const bool is_in_order = holders[one].claimed_ns <= holders[other].claimed_ns;
+	const bool is_in_order = holders[one].claimed_ns == holders[other].claimed_ns
+					 ? one < other
+					 : holders[one].claimed_ns < holders[other].claimed_ns;
 
 	ALWAYS(watch->phase == ROLE_TAKEN && one != other);
 	watch->phase = ROLE_VIOLATED;
@@ -180,9 +205,9 @@ static void begin_violation(const struct judge *judge, uint32_t role, uint32_t o
 	watch->verdict.step = properties->instant_step;
 	say(watch->verdict.expected, "exclusive: at most one instance of ");
 	append_role(watch->verdict.expected, judge, &judge->scenario->roles[role]);
-	append_holder(watch->verdict.came, judge, role, watch->pair[0]);
+	append_holder(watch->verdict.came, judge, &holders[watch->pair[0]]);
 	say(watch->verdict.came, ";");
-	append_holder(watch->verdict.came, judge, role, watch->pair[1]);
+	append_holder(watch->verdict.came, judge, &holders[watch->pair[1]]);
 }
 
 static void report_violation(const struct judge *judge, struct role_watch *watch, uint64_t end_ns)
@@ -203,18 +228,20 @@ static void report_violation(const struct judge *judge, struct role_watch *watch
 
 static void find_violation(const struct judge *judge, uint32_t role)
 {
-	const struct role_holder *holders = holders_of(judge, role);
-	const uint32_t count = judge->scenario->program_count;
-	uint32_t holder = 0;
+	const struct role_holder *holders = holders_of(judge, role),
+				 *end = holders + properties_of(judge)->roles[role].holder_count;
 
-	while (holder < count && !is_active(&holders[holder]))
-		holder++;
-	for (uint32_t i = 0; i < count && holder < count; i++)
-		if (i != holder &&
-		    (is_active(&holders[i]) || (holders[i].has_claimed && holders[holder].was_active))) {
-			begin_violation(judge, role, holder, i);
-			return;
-		}
+	for (const struct role_holder *claimant = holders; claimant < end; claimant++) {
+		if (!claimant->has_claimed && (claimant->was_active || !is_active(claimant)))
+			continue;
+		for (const struct role_holder *rival = holders; rival < end; rival++)
+			if (rival->key == claimant->key && rival->program != claimant->program && is_active(rival) &&
+			    (is_active(claimant) || rival->was_active)) {
+				begin_violation(judge, role, (uint32_t)(rival - holders),
+						(uint32_t)(claimant - holders));
+				return;
+			}
+	}
 }
 
 static void end_instant(const struct judge *judge, uint32_t role)
@@ -223,8 +250,8 @@ static void end_instant(const struct judge *judge, uint32_t role)
 	struct role_watch *watch = &properties_of(judge)->roles[role];
 	struct role_holder *holders = holders_of(judge, role);
 
-	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
-		const bool is_suspended = program_is_suspended(judge, i);
+	for (uint32_t i = 0; i < watch->holder_count; i++) {
+		const bool is_suspended = program_is_suspended(judge, holders[i].program);
 
 		if (is_suspended && !holders[i].is_suspended)
 			holders[i].suspended_ns = instant_ns;
@@ -236,47 +263,98 @@ static void end_instant(const struct judge *judge, uint32_t role)
 	if (watch->phase == ROLE_TAKEN)
 		find_violation(judge, role);
 	if (watch->phase == ROLE_VIOLATED &&
-	    !(is_active(&holders[watch->pair[0]]) && is_active(&holders[watch->pair[1]])))
+	    !(is_active(&holders[watch->pair[0]]) && is_active(&holders[watch->pair[1]]) &&
+	      holders[watch->pair[0]].key == holders[watch->pair[1]].key))
 		report_violation(judge, watch, instant_ns);
-	for (uint32_t i = 0; i < judge->scenario->program_count; i++) {
+	for (uint32_t i = 0; i < watch->holder_count; i++) {
 		holders[i].was_active = is_active(&holders[i]);
 		holders[i].has_claimed = 0;
 	}
 }
 
-static void give_up_role(struct role_holder *holder)
+/* Of the observed program; the empty key stands for all. */
+static void give_up_role(const struct judge *judge, uint32_t role, uint64_t key)
 {
-	holder->holds = holder->was_active = 0;
+	struct role_holder *holders = holders_of(judge, role);
+
+	for (uint32_t i = 0; i < properties_of(judge)->roles[role].holder_count; i++)
+		if (holders[i].program == judge->seen->context && (!key || holders[i].key == key))
+			holders[i].holds = holders[i].was_active = 0;
 }
 
-static void warn_of_both_texts(const struct judge *judge, const struct exclusive_role *role, bool steps_down)
+static void warn_of_both_texts(const struct judge *judge, struct position at, const char *from, const char *until,
+			       bool steps_down)
 {
 	struct verdict verdict;
 	char quote[ROLE_QUOTE_BYTES];
 
-	if (line_contains(role->until, role->from) || line_contains(role->from, role->until) ||
-	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
+	if (line_contains(until, from) || line_contains(from, until) ||
+	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, at))
 		return;
-	say(verdict.came, "a line has both \"%s\" and \"%s\", and counts as %s the role: ", role->from, role->until,
+	say(verdict.came, "a line has both \"%s\" and \"%s\", and counts as %s the role: ", from, until,
 	    steps_down ? "giving up" : "taking");
-	copy_quote(quote, sizeof quote, judge->seen->text, role->from);
+	copy_quote(quote, sizeof quote, judge->seen->text, from);
 	append_quote(verdict.came, judge, (uint32_t)judge->seen->context, judge->seen->time_ns, quote);
 	warning_report(judge, &verdict, "lengthen 'from' and 'until', so that each line has only one of them");
 }
 
 /* In a line with both texts, as with "leader" and "no longer leader", the longer one counts. */
-enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role)
+enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role, const char **text)
 {
-	const char *line = judge->seen->text;
-	const bool has_from = line_contains(line, role->from),
-		   has_until = role->until && line_contains(line, role->until);
-	const bool steps_down = has_until && (!has_from || strlen(role->until) >= strlen(role->from));
+	const char *from = line_longest_text(judge->seen->text, role->from),
+		   *until = line_longest_text(judge->seen->text, role->until);
+	const bool steps_down = until && (!from || strlen(until) >= strlen(from));
 
-	if (has_from && has_until)
-		warn_of_both_texts(judge, role, steps_down);
+	if (from && until)
+		warn_of_both_texts(judge, role->at, from, until, steps_down);
+	*text = steps_down ? until : from;
 	if (steps_down)
 		return ROLE_ENDS;
-	return has_from ? ROLE_BEGINS : ROLE_STAYS;
+	return from ? ROLE_BEGINS : ROLE_STAYS;
+}
+
+/* The first word, without the punctuation of prose, logfmt or JSON around it. */
+static uint64_t key_of(const char *rest)
+{
+	const char *word = rest + strspn(rest, " \t\r:=#\"'([{");
+	size_t length = strcspn(word, " \t\r,;\"')]}");
+
+	while (length && strchr(".:!?", word[length - 1]))
+		length--;
+	return length ? XXH3_64bits(word, length) : 0;
+}
+
+static void warn_of_too_many_keys(const struct judge *judge, const struct exclusive_role *role)
+{
+	struct verdict verdict;
+
+	if (!judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
+		return;
+	say(verdict.came, "more than %u roles are held at once, so exclusive forgets earlier ones",
+	    KEYED_HOLDERS_MAX);
+	warning_report(judge, &verdict, "check that the word after 'from' names the role, and that 'until' ends it");
+}
+
+/* The observed program's holder for a key that is not empty. */
+static struct role_holder *keyed_holder(const struct judge *judge, uint32_t role, uint64_t key)
+{
+	const uint32_t program = (uint32_t)judge->seen->context, first = judge->scenario->program_count;
+	struct role_watch *watch = &properties_of(judge)->roles[role];
+	struct role_holder *holders = holders_of(judge, role), *spare = NULL;
+
+	for (struct role_holder *holder = &holders[first]; holder < &holders[watch->holder_count]; holder++) {
+		if (holder->key == key && holder->program == program)
+			return holder;
+		spare = holder->holds || holder->has_claimed ? spare : holder;
+	}
+	if (!spare && watch->holder_count < first + KEYED_HOLDERS_MAX)
+		spare = &holders[watch->holder_count++];
+	if (!spare) {
+		warn_of_too_many_keys(judge, &judge->scenario->roles[role]);
+		spare = &holders[first + watch->evictions++ % KEYED_HOLDERS_MAX];
+	}
+	*spare = (struct role_holder){.key = key, .program = program, .is_suspended = holders[program].is_suspended};
+	return spare;
 }
 
 static void match_role(const struct judge *judge, uint32_t number, uint32_t program)
@@ -284,20 +362,25 @@ static void match_role(const struct judge *judge, uint32_t number, uint32_t prog
 	const struct exclusive_role *role = &judge->scenario->roles[number];
 	struct role_watch *watch = &properties_of(judge)->roles[number];
 	struct role_holder *holder = &holders_of(judge, number)[program];
-	const enum role_change change = role_change_of_line(judge, role);
+	const char *text;
+	const enum role_change change = role_change_of_line(judge, role, &text);
+	const uint64_t key = text && role->is_keyed ? key_of(line_after(judge->seen->text, text)) : 0;
 
 	holder->has_matched |= change != ROLE_STAYS;
 	if (change == ROLE_ENDS)
-		give_up_role(holder);
+		give_up_role(judge, number, key);
 	if (change != ROLE_BEGINS)
 		return;
 	if (watch->phase == ROLE_UNUSED)
 		watch->phase = ROLE_TAKEN;
+	if (key)
+		holder = keyed_holder(judge, number, key);
 	if (!holder->holds)
 		holder->resumed_ns = 0;
-	holder->holds = holder->has_claimed = 1;
+	holder->holds = 1;
+	holder->has_claimed = 1;
 	holder->claimed_ns = judge->seen->time_ns;
-	copy_quote(holder->line, sizeof holder->line, judge->seen->text, role->from);
+	copy_quote(holder->line, sizeof holder->line, judge->seen->text, text);
 }
 
 /* An instance may well be a follower throughout, but a program whose instances print neither text is not checked. */
@@ -323,15 +406,15 @@ static void warn_of_unmatched_role(const struct judge *judge, uint32_t number)
 	if (!(is_unused || *programs) || !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, role->at))
 		return;
 	verdict.step = NOBODY;
-	say(verdict.came, "exclusive checked nothing%s: no instance printed a line with \"%s\"", programs,
-	    role->from);
+	say(verdict.came, "exclusive checked nothing%s: no instance printed a line with ", programs);
+	append_texts(verdict.came, role->from);
 	warning_report(judge, &verdict,
 		       "compare 'from' with the output that -v shows, and let the program flush each line");
 }
 
 /* ---- never, sometimes ---- */
 
-static bool matches(const struct line_pattern *pattern, const struct observation *line)
+bool line_pattern_matches(const struct line_pattern *pattern, const struct observation *line)
 {
 	return range_has_program(pattern->programs, (uint32_t)line->context) &&
 	       line_contains(line->text, pattern->text);
@@ -360,13 +443,13 @@ static void match_line(const struct judge *judge)
 		if (role_has_program(&scenario->roles[i], program))
 			match_role(judge, i, program);
 	for (uint32_t i = 0; i < scenario->never_count; i++)
-		if (!reported_patterns(judge)[i] && matches(&scenario->never[i], judge->seen)) {
+		if (!reported_patterns(judge)[i] && line_pattern_matches(&scenario->never[i], judge->seen)) {
 			reported_patterns(judge)[i] = 1;
 			report_forbidden_line(judge, &scenario->never[i]);
 		}
 	/* A takeover that only the end of the run causes is not what a scenario is about. */
 	for (uint32_t i = 0; sometimes && i < sometimes->count && !programs_are_ending(judge); i++)
-		if (matches(&sometimes->conditions[i].line, judge->seen))
+		if (line_pattern_matches(&sometimes->conditions[i].line, judge->seen))
 			properties_of(judge)->sometimes |= UINT64_C(1) << i;
 }
 
@@ -400,13 +483,22 @@ static void advance_clock(const struct judge *judge)
 	properties->instant_step = judge->seen->step;
 }
 
+void properties_init(const struct judge *judge)
+{
+	for (uint32_t i = 0; i < judge->scenario->role_count; i++) {
+		properties_of(judge)->roles[i].holder_count = judge->scenario->program_count;
+		for (uint32_t k = 0; k < judge->scenario->program_count; k++)
+			holders_of(judge, i)[k].program = k;
+	}
+}
+
 void properties_observe(const struct judge *judge)
 {
 	advance_clock(judge);
 	if (judge->seen->kind == OBSERVE_PROGRAM_LINE)
 		match_line(judge);
 	for (uint32_t i = 0; i < judge->scenario->role_count && is_end_of_instance(judge); i++)
-		give_up_role(&holders_of(judge, i)[judge->seen->context]);
+		give_up_role(judge, i, 0);
 }
 
 void properties_run_end(const struct judge *judge)

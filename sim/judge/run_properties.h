@@ -5,6 +5,7 @@
 #include "sim/judge/check.h"
 
 size_t properties_size(const struct scenario *scenario);
+void properties_init(const struct judge *judge);
 /* For the start of a step and each observation of programs, before program_expectations.c sees it. */
 void properties_observe(const struct judge *judge);
 /* Between two events, like `always`. */
@@ -14,14 +15,19 @@ void properties_run_end(const struct judge *judge);
 bool properties_watch_program(const struct scenario *scenario, uint32_t program);
 bool properties_name_program(const struct scenario *scenario, uint32_t program);
 
-/* ---- shared with needs_quorum.c ---- */
+/* Of an OBSERVE_PROGRAM_LINE. */
+bool line_pattern_matches(const struct line_pattern *pattern, const struct observation *line);
+
+/* ---- shared with needs_quorum.c and progress.c ---- */
 
 #define ROLE_QUOTE_BYTES 104u /* two quotes must fit into a verdict */
 
 enum role_change { ROLE_STAYS, ROLE_BEGINS, ROLE_ENDS };
 
-/* What the observed line means for the program that has printed it. */
-enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role);
+/* What the observed line means for the program that has printed it, and by which text. */
+enum role_change role_change_of_line(const struct judge *judge, const struct exclusive_role *role, const char **text);
+/* "one" or "another" */
+void append_texts(char text[512], struct text_list list);
 /* Of a long line, the part that has the text. */
 void copy_quote(char *quote, size_t size, const char *line, const char *text);
 /* app@1 on node 1 at 12.345 s: "became leader" */

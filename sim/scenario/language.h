@@ -33,6 +33,7 @@ VOCABULARY(words_scenario, "the scenario",
 	{"always", WORD_OTHER, OPTIONAL},
 	{"exclusive", WORD_OTHER, OPTIONAL},
 	{"needs_quorum", WORD_OTHER, OPTIONAL},
+	{"progress", WORD_OTHER, OPTIONAL},
 	{"never", WORD_OTHER, OPTIONAL},
 	{"sometimes", WORD_OTHER, OPTIONAL},
 	{"steps", WORD_OTHER, REQUIRED});
@@ -370,13 +371,17 @@ VOCABULARY(words_always, "always",
 	{"resources", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_exclusive, "exclusive",
 	{"program", WORD_OTHER, REQUIRED},
-	{"from", WORD_TEXT, REQUIRED},
-	{"until", WORD_TEXT, OPTIONAL});
+	{"from", WORD_OTHER, REQUIRED},
+	{"until", WORD_OTHER, OPTIONAL},
+	{"keyed", WORD_BOOL, OPTIONAL});
 VOCABULARY(words_needs_quorum, "needs_quorum",
 	{"program", WORD_OTHER, REQUIRED},
-	{"from", WORD_TEXT, REQUIRED},
-	{"until", WORD_TEXT, OPTIONAL},
+	{"from", WORD_OTHER, REQUIRED},
+	{"until", WORD_OTHER, OPTIONAL},
 	{"within", WORD_DURATION, REQUIRED});
+VOCABULARY(words_progress, "progress",
+	{"output", WORD_OTHER, REQUIRED},
+	{"every", WORD_DURATION, REQUIRED});
 VOCABULARY(words_never, "never",
 	{"output", WORD_OTHER, REQUIRED});
 VOCABULARY(words_sometimes, "sometimes",
@@ -724,6 +729,7 @@ static const struct alias aliases[] = {
 	{"always", &words_always}, \
 	{"exclusive", &words_exclusive}, \
 	{"needs_quorum", &words_needs_quorum}, \
+	{"progress", &words_progress}, \
 	{"never", &words_never}, \
 	{"sometimes", &words_sometimes}, \
 	{"info", &words_info}, \

@@ -347,6 +347,11 @@ mappings:
         description: A role that a program must give up when its node has lost quorum or its corosync.
         examples: [{program: agent, from: serving, until: suspended, within: 5s}]
         default: none
+      progress:
+        value: progress
+        description: Lines that some instance must keep printing, also while a fault lasts.
+        examples: [{output: {agent: [acquired]}, every: 20s}]
+        default: none
       never:
         value: never
         description: Lines that programs must not print at any time.
@@ -2497,15 +2502,22 @@ mappings:
         description: The programs whose instances compete for the role.
         examples: [agent]
       from:
-        value: text
+        value: "text | [text] 1.."
+        label: text or list of texts
         required: true
-        description: An instance takes the role when it prints a line with this text.
+        description: An instance takes the role when it prints a line with such a text.
         examples: [became leader]
       until:
-        value: text
-        description: It gives up the role when it prints a line with this text, exits, or its node loses power.
-        examples: [stepped down]
+        value: "text | [text] 1.."
+        label: text or list of texts
+        description: It gives up the role when it prints a line with such a text, exits, or its node loses power.
+        examples: [[stepped down, FAULT]]
         default: none
+      keyed:
+        value: boolean
+        description: The word after the text names the role, such as a shard or a term. An `until` without a word after it ends all roles of the instance.
+        examples: [true]
+        default: "false"
 
   needs_quorum:
     title: needs_quorum
@@ -2518,13 +2530,15 @@ mappings:
         description: The programs whose instances take the role.
         examples: [agent]
       from:
-        value: text
+        value: "text | [text] 1.."
+        label: text or list of texts
         required: true
-        description: An instance takes the role when it prints a line with this text.
+        description: An instance takes the role when it prints a line with such a text.
         examples: [serving]
       until:
-        value: text
-        description: It gives up the role when it prints a line with this text, exits, or its node loses power.
+        value: "text | [text] 1.."
+        label: text or list of texts
+        description: It gives up the role when it prints a line with such a text, exits, or its node loses power.
         examples: [suspended]
         default: none
       within:
@@ -2532,6 +2546,22 @@ mappings:
         required: true
         description: How long after the loss of quorum or of corosync an instance may still hold or take the role.
         examples: [5s]
+
+  progress:
+    title: progress
+    description: What must keep happening while a settled, quorate partition has a majority of the instances, and no fault has touched them for `every`.
+    keys:
+      output:
+        value: "{name: [text] 1..} 1.."
+        label: mapping of programs to lists of texts
+        required: true
+        description: "By program: texts, any of which counts as progress in a line of any instance."
+        examples: [{agent: [acquired]}]
+      every:
+        value: duration
+        required: true
+        description: The longest time without such a line.
+        examples: [20s]
 
   never:
     title: never

@@ -17,6 +17,20 @@ enum unsynced {
 #define WRITEBACK_NEVER UINT64_MAX
 #define WRITEBACK_LINUX_NS 30000000000ull /* vm.dirty_expire_centisecs */
 
+/* Of ext4's commits, and of Linux's flusher threads. */
+static inline uint64_t writeback_period_ns(uint64_t writeback_ns)
+{
+	const uint64_t default_ns = 5000000000;
+
+	return writeback_ns < default_ns ? writeback_ns : default_ns;
+}
+
+/* The worst case: data expires, waits for the flusher, and then for the commit of its file's size. */
+static inline uint64_t writeback_latest_ns(uint64_t writeback_ns)
+{
+	return writeback_ns + 2 * writeback_period_ns(writeback_ns);
+}
+
 #define MEMORY_DEFAULT_BYTES (4ull << 30)
 
 enum disk_error { DISK_WORKS, DISK_EIO, DISK_EROFS, DISK_ERROR_COUNT };
@@ -67,7 +81,7 @@ enum unsynced unsynced_of(const struct scenario *scenario, const struct step *st
 bool step_loses_ring_id(const struct scenario *scenario, const struct step *step);
 /* Can it lose unsynced changes, or has it a `disk` step? */
 bool scenario_has_disk_faults(const struct scenario *scenario);
-/* After how long unflushed data is on disk; 0: never. */
+/* After how long unflushed data expires; 0: never. */
 uint64_t scenario_writeback_ns(const struct scenario *scenario);
 /* For a search: gives a scenario that can lose unsynced changes the writeback of Linux, unless it has its own. */
 void scenario_assume_writeback(struct scenario *scenario);

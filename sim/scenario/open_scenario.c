@@ -95,7 +95,9 @@ static void refuse_programs(struct reader *reader, struct position at)
 /* They are about programs, or about several runs. */
 static void refuse_properties(struct reader *reader, const struct tree *document)
 {
-	static const char *const keys[] = {"exclusive", "never", "sometimes"};
+#define PROPERTY_NAME(name, ...) #name,
+	static const char *const keys[] = {SCENARIO_CHECKS(SKIP_ROW, PROPERTY_NAME)};
+#undef PROPERTY_NAME
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		if (tree_get(document, keys[i]))

@@ -1,4 +1,4 @@
-/* The top-level keys `exclusive`, `never` and `sometimes`: properties of a whole run, or of several runs. */
+/* Properties of a whole run, or of several runs: the PROPERTY rows of SCENARIO_CHECKS. */
 #ifndef SIM_SCENARIO_PROPERTIES_H
 #define SIM_SCENARIO_PROPERTIES_H
 
@@ -6,12 +6,18 @@
 
 #define SOMETIMES_MAX 64u /* a run reports its conditions as a bit mask */
 
+struct text_list {
+	uint32_t count;
+	const char *const *texts;
+};
+
 struct exclusive_role {
 	struct position at;
 	uint32_t range_count;
 	const struct program_range *ranges; /* the programs that compete for it */
-	const char *from;
-	const char *until; /* NULL: a holder keeps the role until it exits */
+	struct text_list from;
+	struct text_list until; /* empty: a holder keeps the role until it exits */
+	bool is_keyed;          /* each word after these texts is a role of its own */
 };
 
 static inline bool role_has_program(const struct exclusive_role *role, uint32_t program)
@@ -31,6 +37,21 @@ struct line_pattern { /* matches a line of any of the programs */
 	struct position at;
 	struct program_range programs;
 	const char *text; /* a substring, as in output_pattern */
+};
+
+static inline bool patterns_have_program(const struct line_pattern *patterns, uint32_t count, uint32_t program)
+{
+	for (uint32_t i = 0; i < count; i++)
+		if (range_has_program(patterns[i].programs, program))
+			return true;
+	return false;
+}
+
+struct progress {
+	struct position at;
+	uint32_t count;
+	const struct line_pattern *lines;
+	uint64_t every_ns;
 };
 
 struct sometimes_condition {

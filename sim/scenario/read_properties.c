@@ -35,6 +35,20 @@ static const char *read_substring(struct reader *reader, const struct tree *tree
 
 /* ---- exclusive, needs_quorum ---- */
 
+static struct text_list read_substrings(struct reader *reader, const struct tree *tree, const char *key)
+{
+	const uint32_t count = count_items(tree);
+	const char **texts;
+
+	if (count == 0 || count > LINE_PATTERNS_MAX)
+		mistake(&reader->reading, tree->at, "%s: the list has %u texts: write 1 to %u parts of lines", key,
+			count, LINE_PATTERNS_MAX);
+	texts = take(&reader->reading, count, sizeof(*texts));
+	for (uint32_t i = 0; i < count; i++)
+		texts[i] = read_substring(reader, item_at(tree, i), key);
+	return (struct text_list){count, texts};
+}
+
 static void read_role(struct reader *reader, const struct tree *tree, const struct fields *fields,
 		      struct exclusive_role *role)
 {
@@ -49,14 +63,17 @@ static void read_role(struct reader *reader, const struct tree *tree, const stru
 		ranges[i] = find_programs(reader, item_at(programs, i));
 	}
 	*role = (struct exclusive_role){.at = tree->at, .range_count = count_items(programs), .ranges = ranges};
-	role->from = read_substring(reader, field(fields, "from")->tree, "from");
+	role->from = read_substrings(reader, field(fields, "from")->tree, "from");
 	if (field(fields, "until") == NULL)
 		return;
-	role->until = read_substring(reader, field(fields, "until")->tree, "until");
-	if (strcmp(role->from, role->until) == 0)
-		mistake(&reader->reading, field(fields, "until")->tree->at,
-			"until: it is the same as 'from': write a part of the line with which a program gives up the "
-			"role");
+	role->until = read_substrings(reader, field(fields, "until")->tree, "until");
+	for (uint32_t i = 0; i < role->until.count; i++)
+		for (uint32_t k = 0; k < role->from.count; k++)
+			if (strcmp(role->until.texts[i], role->from.texts[k]) == 0)
+				mistake(&reader->reading, item_at(field(fields, "until")->tree, i)->at,
+					"until: it is the same as 'from': write a part of the line with which a "
+					"program "
+					"gives up the role");
 }
 
 /* `tree` is a mapping, or a list of them. */
@@ -85,6 +102,7 @@ static void read_exclusive(struct reader *reader, const struct tree *tree)
 	for (uint32_t i = 0; i < count; i++) {
 		fields_read(reader, &words_exclusive, item_at(tree, i), &fields);
 		read_role(reader, item_at(tree, i), &fields, &roles[i]);
+		roles[i].is_keyed = field(&fields, "keyed") && field(&fields, "keyed")->number;
 	}
 	reader->scenario->role_count = count;
 	reader->scenario->roles = roles;
@@ -110,7 +128,7 @@ static void read_needs_quorum(struct reader *reader, const struct tree *tree)
 	reader->scenario->quorum_needs = needs;
 }
 
-/* ---- never ---- */
+/* ---- never, progress ---- */
 
 /* {app: [text, ...], ...}: one pattern for each text. Returns their number. */
 static uint32_t read_line_patterns(struct reader *reader, const struct tree *map, const struct line_pattern **to)
@@ -158,6 +176,22 @@ static void read_never(struct reader *reader, const struct tree *tree)
 	fields_read(reader, &words_never, tree, &fields);
 	reader->scenario->never_count =
 		read_line_patterns(reader, field(&fields, "output")->tree, &reader->scenario->never);
+}
+
+static void read_progress(struct reader *reader, const struct tree *tree)
+{
+	struct progress *progress = take(&reader->reading, 1, sizeof(*progress));
+	struct fields fields;
+
+	if (tree->kind != TREE_MAP)
+		expected(reader, tree, "progress", "a mapping such as {output: {app: [committed]}, every: 20s}");
+	fields_read(reader, &words_progress, tree, &fields);
+	*progress = (struct progress){.at = tree->at, .every_ns = field(&fields, "every")->number};
+	progress->count = read_line_patterns(reader, field(&fields, "output")->tree, &progress->lines);
+	if (progress->every_ns < SCENARIO_MS)
+		mistake(&reader->reading, field(&fields, "every")->tree->at,
+			"every: it must be at least 1ms: write the longest time without such a line, as in 20s");
+	reader->scenario->progress = progress;
 }
 
 /* ---- sometimes ---- */

@@ -1,4 +1,4 @@
-/* Parses the top-level keys that apply to a whole run: `always`, `exclusive`, `never` and `sometimes`. */
+/* Parses the top-level keys that apply to a whole run: `always`, and the properties. */
 #ifndef SIM_SCENARIO_READ_PROPERTIES_H
 #define SIM_SCENARIO_READ_PROPERTIES_H
 

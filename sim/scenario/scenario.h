@@ -178,6 +178,7 @@ struct scenario_client {
 	KEY(SPLIT_BRAIN, split_brain, ONE(has_split_brain, split_brain_at), MOMENT, CLUSTER, QUORUM, WAITS, AT_END) \
 	PROPERTY(exclusive, scenario->role_count, EACH_RUN) \
 	PROPERTY(needs_quorum, scenario->quorum_need_count, EACH_RUN) \
+	PROPERTY(progress, scenario->progress != NULL, EACH_RUN) \
 	PROPERTY(never, scenario->never_count, EACH_RUN) \
 	PROPERTY(sometimes, scenario_sometimes(scenario) ? scenario_sometimes(scenario)->count : 0, SOME_RUN)
 /* clang-format on */
@@ -675,6 +676,7 @@ struct scenario {
 	const struct line_pattern *never;
 	uint32_t quorum_need_count;
 	const struct quorum_need *quorum_needs;
+	const struct progress *progress; /* NULL: none */
 	/* The real corosync that runs on each node: a program by its name or path; NULL: votesim's own. No file says so. */
 	const char *daemons;
 	uint32_t daemon_features; /* mask of enum daemon_feature */

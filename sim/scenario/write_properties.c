@@ -17,6 +17,16 @@ static void close_line(struct yaml *yaml, char bracket)
 	fputc('\n', yaml->to);
 }
 
+static void write_texts(struct yaml *yaml, const char *key, struct text_list list)
+{
+	if (list.count > 1)
+		yaml_open(yaml, key, '[');
+	for (uint32_t i = 0; i < list.count; i++)
+		yaml_text(yaml, list.count > 1 ? NULL : key, list.texts[i]);
+	if (list.count > 1)
+		yaml_close(yaml, ']');
+}
+
 static void write_role(struct yaml *yaml, const struct scenario *scenario, const struct exclusive_role *role)
 {
 	if (role->range_count > 1)
@@ -26,26 +36,25 @@ static void write_role(struct yaml *yaml, const struct scenario *scenario, const
 			  range_name(scenario->programs, role->ranges[i]));
 	if (role->range_count > 1)
 		yaml_close(yaml, ']');
-	yaml_text(yaml, "from", role->from);
-	if (role->until)
-		yaml_text(yaml, "until", role->until);
+	write_texts(yaml, "from", role->from);
+	write_texts(yaml, "until", role->until);
+	if (role->is_keyed)
+		yaml_bool(yaml, "keyed", true);
 }
 
 static void write_exclusive(struct yaml *yaml, const struct scenario *scenario)
 {
-	if (scenario->role_count == 1) {
-		open_line(yaml, "exclusive", '{');
-		write_role(yaml, scenario, scenario->roles);
-		close_line(yaml, '}');
-		return;
-	}
-	open_line(yaml, "exclusive", '[');
+	const bool is_list = scenario->role_count > 1;
+
+	open_line(yaml, "exclusive", is_list ? '[' : '{');
 	for (uint32_t i = 0; i < scenario->role_count; i++) {
-		yaml_open(yaml, NULL, '{');
+		if (is_list)
+			yaml_open(yaml, NULL, '{');
 		write_role(yaml, scenario, &scenario->roles[i]);
-		yaml_close(yaml, '}');
+		if (is_list)
+			yaml_close(yaml, '}');
 	}
-	close_line(yaml, ']');
+	close_line(yaml, is_list ? ']' : '}');
 }
 
 static void write_needs_quorum(struct yaml *yaml, const struct scenario *scenario)
@@ -90,8 +99,24 @@ static void write_line_patterns(struct yaml *yaml, const struct scenario *scenar
 	yaml_close(yaml, '}');
 }
 
-static void write_sometimes(struct yaml *yaml, const struct scenario *scenario, const struct sometimes *sometimes)
+static void write_progress(struct yaml *yaml, const struct scenario *scenario)
 {
+	open_line(yaml, "progress", '{');
+	write_line_patterns(yaml, scenario, scenario->progress->lines, scenario->progress->count);
+	yaml_duration(yaml, "every", scenario->progress->every_ns);
+	close_line(yaml, '}');
+}
+
+static void write_never(struct yaml *yaml, const struct scenario *scenario)
+{
+	open_line(yaml, "never", '{');
+	write_line_patterns(yaml, scenario, scenario->never, scenario->never_count);
+	close_line(yaml, '}');
+}
+
+static void write_sometimes(struct yaml *yaml, const struct scenario *scenario)
+{
+	const struct sometimes *sometimes = scenario_sometimes(scenario);
 	struct line_pattern lines[SOMETIMES_MAX];
 	uint32_t line_count = 0;
 
@@ -108,17 +133,11 @@ static void write_sometimes(struct yaml *yaml, const struct scenario *scenario, 
 
 void write_properties(struct yaml *yaml, const struct scenario *scenario)
 {
-	if (scenario->role_count)
-		write_exclusive(yaml, scenario);
-	if (scenario->quorum_need_count)
-		write_needs_quorum(yaml, scenario);
-	if (scenario->never_count) {
-		open_line(yaml, "never", '{');
-		write_line_patterns(yaml, scenario, scenario->never, scenario->never_count);
-		close_line(yaml, '}');
-	}
-	if (scenario_sometimes(scenario))
-		write_sometimes(yaml, scenario, scenario_sometimes(scenario));
+#define WRITE_PROPERTY(name, count, ...) \
+	if (count)                       \
+		write_##name(yaml, scenario);
+	SCENARIO_CHECKS(SKIP_ROW, WRITE_PROPERTY)
+#undef WRITE_PROPERTY
 }
 
 /* ---- JSON ---- */
@@ -137,6 +156,31 @@ void dump_line_pattern(struct json *json, const struct line_pattern *pattern)
 	json_text(json, "text", pattern->text);
 }
 
+static void dump_line_patterns(struct json *json, const char *key, const struct line_pattern *patterns,
+			       uint32_t count)
+{
+	json_open(json, key, '[');
+	for (uint32_t i = 0; i < count; i++) {
+		json_open(json, NULL, '{');
+		dump_line_pattern(json, &patterns[i]);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
+/* null, a text, or an array of several. */
+static void dump_texts(struct json *json, const char *key, struct text_list list)
+{
+	if (list.count <= 1) {
+		json_text(json, key, list.count ? list.texts[0] : NULL);
+		return;
+	}
+	json_open(json, key, '[');
+	for (uint32_t i = 0; i < list.count; i++)
+		json_text(json, NULL, list.texts[i]);
+	json_close(json, ']');
+}
+
 /* `within_ns` may be NULL. */
 static void dump_role(struct json *json, const struct exclusive_role *role, const uint64_t *within_ns)
 {
@@ -145,8 +189,10 @@ static void dump_role(struct json *json, const struct exclusive_role *role, cons
 	for (uint32_t i = 0; i < role->range_count; i++)
 		dump_range(json, role->ranges[i]);
 	json_close(json, ']');
-	json_text(json, "from", role->from);
-	json_text(json, "until", role->until);
+	dump_texts(json, "from", role->from);
+	dump_texts(json, "until", role->until);
+	if (role->is_keyed)
+		json_bool(json, "keyed", true);
 	if (within_ns)
 		json_number(json, "within_ns", *within_ns);
 	json_close(json, '}');
@@ -166,13 +212,12 @@ void dump_program_properties(struct json *json, const struct scenario *scenario)
 			dump_role(json, &scenario->quorum_needs[i].role, &scenario->quorum_needs[i].within_ns);
 		json_close(json, ']');
 	}
-	if (!scenario->never_count)
-		return;
-	json_open(json, "never", '[');
-	for (uint32_t i = 0; i < scenario->never_count; i++) {
-		json_open(json, NULL, '{');
-		dump_line_pattern(json, &scenario->never[i]);
+	if (scenario->progress) {
+		json_open(json, "progress", '{');
+		dump_line_patterns(json, "output", scenario->progress->lines, scenario->progress->count);
+		json_number(json, "every_ns", scenario->progress->every_ns);
 		json_close(json, '}');
 	}
-	json_close(json, ']');
+	if (scenario->never_count)
+		dump_line_patterns(json, "never", scenario->never, scenario->never_count);
 }

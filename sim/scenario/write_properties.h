@@ -1,4 +1,4 @@
-/* Writes `exclusive`, `never` and `sometimes` as YAML, and the parts of them that are about programs as JSON. */
+/* Writes the properties as YAML, and the parts of them that are about programs as JSON. */
 #ifndef SIM_SCENARIO_WRITE_PROPERTIES_H
 #define SIM_SCENARIO_WRITE_PROPERTIES_H
 
@@ -8,7 +8,7 @@
 
 void write_properties(struct yaml *yaml, const struct scenario *scenario);
 
-/* `exclusive` and `never`. */
+/* All but `sometimes`. */
 void dump_program_properties(struct json *json, const struct scenario *scenario);
 /* The members of its object. */
 void dump_line_pattern(struct json *json, const struct line_pattern *pattern);

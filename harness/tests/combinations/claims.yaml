@@ -26,6 +26,11 @@ keys:
       with: {programs: {p: {node: 1, run: echo serving; sleep 999}}}
       steps: [run: p, stop: 1, {wait: 9s, expect: {exit: {p: running}}}]
       value: {program: p, from: serving, within: 5s}
+    progress:
+      needs: programs
+      with: {programs: {p: {node: [1, 2], run: echo acquired; sleep 999}}}
+      steps: [run: p, {wait: 9s, expect: {exit: {p: running}}}]
+      value: {output: {p: [acquired]}, every: 5s}
   program:
     client_rules:
       needs: programs

@@ -5,6 +5,7 @@ import json
 import pytest
 
 from harness.support import votesim
+from harness.tools.generate.language import language
 
 STEPS = "steps:\n  - start: all\n  - {isolate: 1, for: 20s}\n  - expect: {quorate: true}\n"
 APP = "programs: {app: {node: [1, 2], boot: true, run: ./app}}\n"
@@ -69,6 +70,14 @@ def test_a_search_counts_the_runs_also_across_findings_files(program, tmp_path):
     (APP + "exclusive: {program: apq, from: x}", "did you mean 'app'?"),
     (APP + "exclusive: {program: app, from: x, until: x}", "the same as 'from'"),
     (APP + "exclusive: {program: app, until: x}", "missing key 'from'"),
+    (APP + "exclusive: {program: app, from: [x, y], until: [z, y]}", "the same as 'from'"),
+    (APP + "exclusive: {program: app, from: []}", "the list has 0 texts"),
+    (APP + "exclusive: {program: app, from: [[x]]}", "from: expected"),
+    (APP + "needs_quorum: {program: app, from: x, within: 1s, keyed: true}", "unknown key in needs_quorum: 'keyed'"),
+    (APP + "progress: app", "expected a mapping such as {output:"),
+    (APP + "progress: {output: {app: [x]}}", "missing key 'every'"),
+    (APP + "progress: {output: {app: [x]}, every: 0s}", "at least 1ms"),
+    (APP + "liveness: {output: {app: [x]}, every: 1s}", "did you mean 'progress'?"),
     ("programs: {app: {node: [], run: x}}", "the list is empty"),
     ("programs: {app: {node: all, run: x}, app@2: {node: 1, run: x}}", "two programs are named 'app@2'"),
 ])
@@ -76,6 +85,23 @@ def test_errors(program, tmp_path, keys, message):
     write(tmp_path, keys)
     done = votesim(program, "check", "s.yaml", cwd=tmp_path)
     assert done.returncode == 2 and message in done.stderr and done.stderr.startswith("s.yaml:"), done.stderr
+
+
+@pytest.mark.needs("namespaces")
+@pytest.mark.parametrize("name", ["exclusive", "needs_quorum", "progress", "never"])
+def test_each_key_of_a_property_is_dumped_and_written(program, tmp_path, name):
+    def dump(file):
+        return json.loads(votesim(program, "check", "--json", file, cwd=tmp_path).stdout)[name]
+
+    def example(*omitted):
+        keys = {key: entry["examples"][-1] for key, entry in language()["mappings"][name]["keys"].items() if key not in omitted}
+        write(tmp_path, f"programs: {{agent: {{node: all, boot: true, run: sleep 99}}}}\n{name}: {json.dumps(keys)}", STEPS.replace("true", "false"))
+        return dump("s.yaml")
+
+    optional = [example(key) for key, entry in language()["mappings"][name]["keys"].items() if not entry.get("required")]
+    whole = example()
+    assert votesim(program, "shrink", "--programs", "-o", "small.yaml", "s.yaml", cwd=tmp_path).returncode == 0
+    assert dump("small.yaml") == whole not in optional
 
 
 def test_lint_takes_a_property_for_an_expectation_and_sees_one_that_cannot_fail(program, tmp_path):

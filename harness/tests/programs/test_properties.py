@@ -51,6 +51,39 @@ def test_in_a_line_with_both_texts_the_longer_counts(program, tmp_path):
     assert rivals(program, tmp_path, "echo leads; echo no longer leads", "sleep 1; echo leads", [], until="no longer leads").returncode == 0
 
 
+@pytest.mark.parametrize("a, overlaps", [("echo rules; sleep 1; echo FAULT", False), ("echo leads; sleep 1; echo follows", False), ("echo rules", True),
+                                         ("echo leads; sleep 1; echo no longer rules", False)])
+def test_any_text_of_a_list_counts(program, tmp_path, a, overlaps):
+    done = rivals(program, tmp_path, a, "sleep 2; echo leads", [], **{"from": ["leads", "rules"], "until": ["follows", "FAULT", "no longer rules"]})
+    assert done.returncode == overlaps == ('between "leads" or "rules" and "follows" or "FAULT" or' in done.stderr), done.stderr
+
+
+@pytest.mark.parametrize("a, steps, overlaps", [
+    (["leads 7"], [], True),
+    (["leads 77", "leads 7a", "leads 7.1", "leads -7", "leads"], [], False),
+    (["leads 7", "leads 8", "follows 8"], [], True),
+    (["leads 7", "leads 8", "follows 7"], [], False),
+    (["leads 7", "leads 8", "FAULT!"], [], False),
+    (["leads 7", "follows 7", "leads 8"], [], False),
+    (["leads: 7."], [], True),
+    (['{"leads":"7","id":1}'], [], True),
+    (["leads=7, since now", "follows (7)"], [], False),
+    (["leads 7", "leads 8"], [{"signal": {"a": "KILL"}}], False),
+    (["leads 7"], [STOP], False),
+    (["leads 7"], [STOP, {**CONT, "after": "5s"}], True),
+])
+def test_with_keyed_the_next_word_names_the_role(program, tmp_path, a, steps, overlaps):
+    lines = "; ".join(f"echo '{line}'; sleep 0.1" for line in a)
+    done = rivals(program, tmp_path, lines, "echo leads 9; sleep 2; echo leads 7", steps, until=["follows", "FAULT"], keyed=True)
+    assert done.returncode == overlaps == ('s: "leads 7"' in done.stderr), done.stderr
+
+
+@pytest.mark.parametrize("each, forgets", [("leads $i", True), ("leads $i; echo follows $i; [ $((i % 999)) != 0 ] || sleep 0.1", False)])
+def test_keyed_says_when_it_forgets_a_role(program, tmp_path, each, forgets):
+    done = rivals(program, tmp_path, f"for i in $(seq 4200); do echo {each}; done; echo leads x", "sleep 2; echo leads x", [], keyed=True)
+    assert "two at once" in done.stderr and ("forgets earlier ones" in done.stderr) == forgets
+
+
 def test_a_role_that_nobody_takes_is_a_warning(program, tmp_path):
     done = rivals(program, tmp_path, "echo Leads", "true", [])
     assert done.returncode == 1 and 'no instance printed a line with "leads"' in done.stderr

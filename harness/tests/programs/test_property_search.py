@@ -14,7 +14,8 @@ from .machine_runs import command, write_scenario
 pytestmark = pytest.mark.needs("namespaces, a C compiler, corosync's libraries")
 
 DATA = Path(ROOT, "harness/tests/data/properties")
-VIOLATIONS = {"lease": "two at once", "stale_quorum": "two at once", "early_ack": "LOST: read"}
+VIOLATIONS = {"lease": "two at once", "stale_quorum": "two at once", "early_ack": "LOST: read", "lock": "undisturbed and in a majority",
+              "term": "two at once"}
 # It checks its lease, works for a second, and writes.
 WORKER = 'while t=$(date +%s); sleep 1; do [ $(($(date +%s) - t)) -le 2 ] || { echo too late; exit 3; }; done'
 
@@ -32,7 +33,7 @@ def replay(program, tmp_path, finding):
 
 
 def build(tmp_path, name, *flags):
-    subprocess.run(["cc", *flags, DATA / f"{name}.c", "-Wl,--as-needed", "-lvotequorum", "-o", tmp_path / name], check=True)
+    subprocess.run(["cc", *flags, DATA / f"{name}.c", "-Wl,--as-needed", "-lvotequorum", "-lcpg", "-o", tmp_path / name], check=True)
     shutil.copy(DATA / f"{name}.yaml", tmp_path / "s.yaml")
 
 

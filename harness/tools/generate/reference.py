@@ -42,7 +42,7 @@ NAMED_ONLY = ("choices", "ipc", "inject", "workload", "disk", "clock")
 VERB_PAGES = {"disk": "[machine-faults.md](machine-faults.md#faulty-disks)", "clock": "[machine-faults.md](machine-faults.md#clocks)"}
 # Keys of totem that are only named, since they mean what corosync.conf(5) says. That of the hash has a default of its own.
 PASSED_ON = re.compile(r"Real daemons (with knet )?only\. (?!.*`corosync_conf`)")
-PROPERTIES = ("exclusive", "never", "sometimes")
+PROPERTIES = ("exclusive", "progress", "never", "sometimes")
 
 EXPECTATIONS = [
     ("expect", "expect", "What must be true when the step ends. Omitted keys are not compared."),

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/judge/check.h"
+#include "sim/judge/run_properties.h"
 #include "sim/search/swarm/output_signatures.h"
 
 void inject_timeline_init(struct inject_timeline *timeline, const struct scenario *scenario)
@@ -60,7 +60,9 @@ static void add_line(struct inject_timeline *timeline, const struct scenario *sc
 		match_texts(timeline, &scenario->steps[observation->step].expect, observation);
 	for (uint32_t i = 0; i < scenario->role_count; i++)
 		moment->takes_role |= role_has_program(&scenario->roles[i], moment->program) &&
-				      line_contains(observation->text, scenario->roles[i].from);
+				      line_longest_text(observation->text, scenario->roles[i].from);
+	for (uint32_t i = 0; scenario->progress && i < scenario->progress->count; i++)
+		moment->takes_role |= line_pattern_matches(&scenario->progress->lines[i], observation);
 }
 
 void inject_timeline_observe(struct inject_timeline *timeline, const struct scenario *scenario,

@@ -13,7 +13,7 @@ struct program_moment {
 	uint32_t node;
 	uint32_t program;   /* not of a callback */
 	uint32_t signature; /* of a line or a callback: the same for those that differ only in numbers */
-	bool takes_role;    /* it is a line with the `from` of an `exclusive` */
+	bool takes_role;    /* it is a line with the `from` of an `exclusive`, or of `progress` */
 };
 
 struct inject_timeline {

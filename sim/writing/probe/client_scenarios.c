@@ -177,6 +177,7 @@ static struct scenario cluster_alone(const struct scenario *from)
 	cluster.strict = cluster.has_seed = cluster.has_choices = cluster.has_clean_environment = false;
 	cluster.simulated_only = NULL;
 	cluster.pacemaker = NULL;
+	cluster.progress = NULL;
 	cluster.workload = (struct scenario_workload){0};
 	return cluster;
 }
@@ -187,8 +188,8 @@ static void add_scenario(struct client_writer *writer, const struct situation *s
 	struct scenario_program program = client->program;
 	const struct quorum_need need = {{.range_count = 1,
 					  .ranges = &(struct program_range){0, 1},
-					  .from = client->active,
-					  .until = client->inactive},
+					  .from = {1, &client->active},
+					  .until = {client->inactive != NULL, &client->inactive}},
 					 program.grace_ns};
 	struct client_scenarios *scenarios = &writer->scenarios;
 	struct scenario head = cluster_alone(client->cluster);

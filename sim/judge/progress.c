@@ -1,0 +1,476 @@
+/*
+ * The clock of `progress` runs only while the programs have no excuse:
+ *
+ * 1. Some partition is settled and quorate, and every other machine is either fully reachable or fully cut off.
+ * 2. It has a majority of the watched instances, and of each other program, on which they may depend.
+ * 3. No fault has touched any instance in it for `every`.
+ *
+ * Any fault and any new ring resets the clock. A search injects faults as steps, so they need no special treatment.
+ */
+#include "sim/judge/progress.h"
+
+#include <signal.h>
+
+#include "sim/judge/judge.h"
+#include "sim/judge/run_properties.h"
+
+enum instance_life {
+	LIFE_NONE, /* not started, or finished */
+	LIFE_RUNS,
+	LIFE_FAILED,  /* it has exited without a cause, which is no excuse */
+	LIFE_REMOVED, /* by a fault */
+};
+
+enum path_state { PATH_SOUND, PATH_CUT, PATH_IMPAIRED };
+
+struct progress_instance {
+	uint64_t calm_ns; /* `every` after the last fault that has touched it; 0: none has since its start */
+	uint32_t machine; /* a node, or node_count for the quorum server */
+	uint32_t status;
+	uint32_t life;
+	uint16_t is_disturbed; /* by a fault that lasts */
+	uint16_t is_counted;   /* the clock is set, and it is in the partition */
+};
+
+struct progress_machine {
+	uint8_t is_slow, is_full, has_disk_error, drifts, had_quorum;
+};
+
+/* It is followed by the progress_machines. */
+struct progress_watch {
+	uint64_t clock_ns; /* since when the clock runs, or when it will; NEVER_NS: it is stopped */
+	uint64_t reset_ns; /* the last fault or ring */
+	uint64_t line_ns;
+	uint32_t line_program_plus_one;
+	uint32_t due_step; /* in which the next line is due */
+	uint8_t has_corosync, is_checked, is_reported, is_over;
+	uint8_t has_link_fault; /* that world_view.way does not show, or whose end is not observed */
+	uint8_t has_network_fault;
+	uint8_t reserved[2];
+	char line[ROLE_QUOTE_BYTES];
+	struct progress_instance instances[];
+};
+
+size_t progress_size(const struct scenario *scenario)
+{
+	if (!scenario->progress)
+		return 0;
+	return sizeof(struct progress_watch) + scenario->program_count * sizeof(struct progress_instance) +
+	       (scenario->node_count + 1) * sizeof(struct progress_machine);
+}
+
+static struct progress_watch *watch_of(const struct judge *judge)
+{
+	return (struct progress_watch *)(void *)((char *)judge->check + judge->check->progress_at);
+}
+
+void progress_init(const struct judge *judge)
+{
+	if (!judge->scenario->progress)
+		return;
+	watch_of(judge)->clock_ns = NEVER_NS;
+	for (uint32_t i = 0; i < judge->scenario->step_count; i++)
+		watch_of(judge)->has_corosync |= judge->scenario->steps[i].verb == VERB_START;
+}
+
+static struct progress_machine *machine_at(const struct judge *judge, uint32_t machine)
+{
+	return (struct progress_machine *)(void *)&watch_of(judge)->instances[judge->scenario->program_count] +
+	       machine;
+}
+
+static bool is_watched(const struct judge *judge, uint32_t program)
+{
+	return patterns_have_program(judge->scenario->progress->lines, judge->scenario->progress->count, program);
+}
+
+static uint64_t later_of(uint64_t one_ns, uint64_t other_ns)
+{
+	return one_ns > other_ns ? one_ns : other_ns;
+}
+
+/* ---- verdicts ---- */
+
+static uint64_t silent_since_ns(const struct progress_watch *watch)
+{
+	return later_of(watch->clock_ns, watch->line_ns);
+}
+
+static bool is_overdue(const struct judge *judge)
+{
+	const uint64_t since_ns = silent_since_ns(watch_of(judge)), now_ns = judge->seen->time_ns;
+
+	return now_ns > since_ns && now_ns - since_ns > judge->scenario->progress->every_ns;
+}
+
+/* Reports a silence when it ends, because its length tells a slow recovery from none. */
+static void end_silence(const struct judge *judge)
+{
+	const struct scenario *scenario = judge->scenario;
+	const struct progress *progress = scenario->progress;
+	struct progress_watch *watch = watch_of(judge);
+	struct verdict verdict;
+
+	if (watch->is_reported || !is_overdue(judge))
+		return;
+	watch->is_reported = 1;
+	judge_expectation(judge, &verdict, EXPECTED_PROGRESS, progress->at, NOBODY, NOBODY);
+	verdict_add_mode(&verdict, !watch->line_program_plus_one);
+	verdict.time_ns = silent_since_ns(watch) + progress->every_ns;
+	verdict.step = watch->due_step;
+	say(verdict.expected, "progress: at least every ");
+	say_seconds(verdict.expected, progress->every_ns / SCENARIO_MS);
+	for (uint32_t i = 0; i < progress->count; i++)
+		say(verdict.expected, ", %s%s prints a line with \"%s\"", i ? "or " : "",
+		    range_name(scenario->programs, progress->lines[i].programs), progress->lines[i].text);
+	say(verdict.came, "none from ");
+	say_seconds(verdict.came, silent_since_ns(watch) / SCENARIO_MS);
+	say(verdict.came, " to ");
+	say_seconds(verdict.came, judge->seen->time_ns / SCENARIO_MS);
+	say(verdict.came, watch->line_program_plus_one ? "; the last one before:\n" : ", and none before");
+	if (watch->line_program_plus_one)
+		append_quote(verdict.came, judge, watch->line_program_plus_one - 1, watch->line_ns, watch->line);
+	say(verdict.came, ";\nundisturbed and in a majority:");
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		if (watch->instances[i].is_counted && is_watched(judge, i))
+			say(verdict.came, " %s%s", scenario->programs[i].name,
+			    watch->instances[i].life == LIFE_FAILED ? " (exited)" : "");
+	judge_tell(judge, &verdict);
+}
+
+static void set_clock(const struct judge *judge, uint64_t clock_ns)
+{
+	struct progress_watch *watch = watch_of(judge);
+	const uint64_t now_ns = judge->seen->time_ns;
+
+	end_silence(judge);
+	watch->is_checked |=
+		now_ns > watch->clock_ns && now_ns - watch->clock_ns >= judge->scenario->progress->every_ns;
+	watch->clock_ns = clock_ns;
+}
+
+static void end_watch(const struct judge *judge)
+{
+	struct verdict verdict;
+
+	set_clock(judge, NEVER_NS);
+	watch_of(judge)->is_over = 1;
+	if (watch_of(judge)->is_checked || !judge->view->has_programs(judge->view->world) ||
+	    !judge_warning(judge, &verdict, WARNING_CANNOT_FAIL, judge->scenario->progress->at))
+		return;
+	verdict.step = NOBODY;
+	say(verdict.came, "progress was not checked: its clock never ran for ");
+	say_seconds(verdict.came, judge->scenario->progress->every_ns / SCENARIO_MS);
+	warning_report(
+		judge, &verdict,
+		"it runs while a settled, quorate partition has a majority of each program's instances, and no "
+		"fault has touched them for 'every': wait longer, or lower 'every'");
+}
+
+/* ---- partitions ---- */
+
+static uint32_t count_machines(const struct judge *judge)
+{
+	return judge->scenario->node_count + scenario_has_server_programs(judge->scenario);
+}
+
+static enum path_state direction_state(const struct judge *judge, uint32_t from, uint32_t to)
+{
+	const struct network *usual = &judge->scenario->network;
+	const struct network_way way = judge->view->way(judge->view->world, from, to);
+
+	if (!way.is_open)
+		return PATH_CUT;
+	return way.loss_ppm > usual->loss_ppm || way.latency_ns > usual->latency_ns ? PATH_IMPAIRED : PATH_SOUND;
+}
+
+static enum path_state path_between(const struct judge *judge, uint32_t one, uint32_t other)
+{
+	const enum path_state there = one == other ? PATH_SOUND : direction_state(judge, one, other);
+
+	return one == other || there == direction_state(judge, other, one) ? there : PATH_IMPAIRED;
+}
+
+static bool is_network_sound(const struct judge *judge)
+{
+	for (uint32_t machine = count_machines(judge); machine-- > 0;)
+		for (uint32_t other = 0; other < machine; other++)
+			if (path_between(judge, machine, other) != PATH_SOUND)
+				return false;
+	return !watch_of(judge)->has_link_fault;
+}
+
+static bool has_quorum(const struct seen_node *node)
+{
+	return node->up && !node->paused && node->quorate;
+}
+
+/* A partition is named by its first node. Where no corosync runs, the network alone defines it. */
+static bool is_in_partition(const struct judge *judge, uint32_t first, uint32_t machine)
+{
+	if (watch_of(judge)->has_corosync && machine < judge->scenario->node_count)
+		return set_has(judge_ring(judge, first), machine);
+	return path_between(judge, first, machine) == PATH_SOUND;
+}
+
+static bool is_settled_partition(const struct judge *judge, uint32_t first)
+{
+	const uint32_t count = count_machines(judge);
+
+	for (uint32_t member = 0; member < count; member++) {
+		if (!is_in_partition(judge, first, member))
+			continue;
+		if (member < first)
+			return false;
+		if (watch_of(judge)->has_corosync && member < judge->scenario->node_count &&
+		    (!has_quorum(judge_node(judge, member)) || judge_node(judge, member)->in_sync ||
+		     !judge_same_ring(judge, first, member)))
+			return false;
+		for (uint32_t other = 0; other < count; other++)
+			if (path_between(judge, member, other) == PATH_IMPAIRED ||
+			    path_between(judge, member, other) != path_between(judge, first, other))
+				return false;
+	}
+	return true;
+}
+
+static bool is_present(const struct judge *judge, uint32_t first, uint32_t program)
+{
+	const struct progress_instance *instance = &watch_of(judge)->instances[program];
+
+	return (instance->life == LIFE_RUNS || instance->life == LIFE_FAILED) &&
+	       is_in_partition(judge, first, instance->machine);
+}
+
+static bool has_majorities(const struct judge *judge, uint32_t first)
+{
+	const struct scenario_program *programs = judge->scenario->programs;
+	const uint32_t count = judge->scenario->program_count;
+	int32_t watched_lead = 0,
+		lead = 0; /* present instances minus missing ones: the watched; those of one program */
+	bool is_needed = false;
+
+	for (uint32_t i = 0; i < count; i++) {
+		const int32_t vote = is_present(judge, first, i) ? 1 : -1;
+
+		if (is_watched(judge, i))
+			watched_lead += vote;
+		if (watch_of(judge)->instances[i].life != LIFE_NONE) {
+			lead += vote;
+			is_needed |= !is_watched(judge, i);
+		}
+		if (i + 1 < count && programs[i].instance_of &&
+		    programs[i + 1].instance_of == programs[i].instance_of)
+			continue;
+		if (is_needed && lead <= 0)
+			return false;
+		lead = is_needed = 0;
+	}
+	return watched_lead > 0;
+}
+
+/* ---- faults ---- */
+
+static void reset_clock(const struct judge *judge, uint64_t delay_ns)
+{
+	watch_of(judge)->reset_ns = later_of(watch_of(judge)->reset_ns, judge->seen->time_ns + delay_ns);
+}
+
+static void touch(const struct judge *judge, uint32_t program)
+{
+	watch_of(judge)->instances[program].calm_ns = judge->seen->time_ns + judge->scenario->progress->every_ns;
+}
+
+/* NOBODY: all machines. */
+static void touch_machine(const struct judge *judge, uint32_t machine)
+{
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (watch_of(judge)->instances[i].life == LIFE_RUNS &&
+		    (machine == NOBODY || watch_of(judge)->instances[i].machine == machine))
+			touch(judge, i);
+}
+
+/* A fault that lasts touches an instance until it ends. */
+static void follow_lasting_faults(const struct judge *judge, uint32_t program)
+{
+	struct progress_instance *instance = &watch_of(judge)->instances[program];
+	struct progress_machine *machine = machine_at(judge, instance->machine);
+	const bool is_quorate =
+		instance->machine < judge->scenario->node_count && has_quorum(judge_node(judge, instance->machine));
+	const bool is_disturbed = program_is_suspended(judge, program) || machine->is_slow || machine->is_full ||
+				  machine->has_disk_error || machine->drifts || (machine->had_quorum && !is_quorate);
+
+	machine->had_quorum |= is_quorate;
+	if (is_disturbed || instance->is_disturbed)
+		touch(judge, program);
+	instance->is_disturbed = is_disturbed;
+}
+
+static void apply_to_machine(const struct judge *judge, const struct step *step, uint32_t number)
+{
+	struct progress_machine *machine = machine_at(judge, number);
+
+	touch_machine(judge, number);
+	if (step->disk.has_slow)
+		machine->is_slow = step->disk.slow_ns != 0;
+	if (step->disk.has_full)
+		machine->is_full = step->disk.is_full;
+	if (step->disk.has_error)
+		machine->has_disk_error = step->disk.error != DISK_WORKS;
+	if (step->clock.has_drift)
+		machine->drifts = step->clock.drift_ppm != 0;
+}
+
+static void apply_step(const struct judge *judge, const struct step *step)
+{
+	struct progress_watch *watch = watch_of(judge);
+	const uint32_t server = judge->scenario->node_count;
+
+	if (step->verb == VERB_NONE || step->verb == VERB_WAIT || step->verb == VERB_RUN ||
+	    step->verb == VERB_START || step->verb == VERB_IPC || verb_is_call(step->verb))
+		return;
+	reset_clock(judge, 0);
+	if (step->server && step->freezes) /* the end of that is not observed */
+		reset_clock(judge, step->for_ns + judge->scenario->progress->every_ns);
+	for (uint32_t i = 0; i < step->nodes.count; i++)
+		apply_to_machine(judge, step, step->nodes.index[i]);
+	if (step->server && step->verb != VERB_PARTITION)
+		apply_to_machine(judge, step, server);
+	for (uint32_t i = 0; i < step_programs(step).count; i++)
+		touch(judge, step->program + i);
+	if (step->verb == VERB_LINK && (step->link_mtu || step->link_has_number || step->server))
+		watch->has_link_fault = watch->has_network_fault = 1;
+	if (step->verb != VERB_HEAL)
+		return;
+	watch->has_link_fault = 0;
+	for (uint32_t i = 0; i <= server; i++)
+		machine_at(judge, i)->is_slow = machine_at(judge, i)->is_full = machine_at(judge, i)->has_disk_error =
+			0;
+}
+
+/* A clean cut leaves the majority untouched. But when connections come back, their timers have backed off. */
+static void note_network(const struct judge *judge)
+{
+	if (watch_of(judge)->has_network_fault)
+		touch_machine(judge, NOBODY);
+	watch_of(judge)->has_network_fault = !is_network_sound(judge);
+}
+
+/* ---- instances ---- */
+
+static void note_start(const struct judge *judge, uint32_t program)
+{
+	struct progress_instance *instance = &watch_of(judge)->instances[program];
+	const bool recovers = instance->life == LIFE_REMOVED;
+	const uint32_t node = judge->seen->node;
+
+	*instance = (struct progress_instance){.life = LIFE_RUNS,
+					       .machine = node == NOBODY ? judge->scenario->node_count : node};
+	if (recovers)
+		touch(judge, program);
+}
+
+/* Any program may finish its work, except a watched daemon. A command or the memory limit may kill it. */
+static enum instance_life life_after_exit(const struct judge *judge, uint32_t program)
+{
+	const struct progress_instance *instance = &watch_of(judge)->instances[program];
+
+	if (instance->calm_ns || instance->status == 128 + SIGKILL || instance->status == 128 + SIGTERM)
+		return LIFE_REMOVED;
+	if (!instance->status && !(judge->scenario->programs[program].boots && is_watched(judge, program)))
+		return LIFE_NONE;
+	return instance->is_counted && is_watched(judge, program) ? LIFE_FAILED : LIFE_REMOVED;
+}
+
+static void note_line(const struct judge *judge)
+{
+	const struct progress *progress = judge->scenario->progress;
+	struct progress_watch *watch = watch_of(judge);
+
+	for (uint32_t i = 0; i < progress->count; i++) {
+		if (!line_pattern_matches(&progress->lines[i], judge->seen))
+			continue;
+		end_silence(judge);
+		watch->line_ns = judge->seen->time_ns;
+		watch->line_program_plus_one = (uint32_t)judge->seen->context + 1;
+		copy_quote(watch->line, sizeof watch->line, judge->seen->text, progress->lines[i].text);
+	}
+}
+
+/* ---- the clock ---- */
+
+static void review_clock(const struct judge *judge)
+{
+	const struct scenario *scenario = judge->scenario;
+	struct progress_watch *watch = watch_of(judge);
+	uint64_t earliest_ns = watch->reset_ns;
+	uint32_t first = 0;
+
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		if (watch->instances[i].life == LIFE_RUNS)
+			follow_lasting_faults(judge, i);
+	while (first < scenario->node_count && !(is_settled_partition(judge, first) && has_majorities(judge, first)))
+		first++;
+	if (first == scenario->node_count || watch->has_link_fault)
+		earliest_ns = NEVER_NS;
+	for (uint32_t i = 0; i < scenario->program_count && earliest_ns != NEVER_NS; i++)
+		if (is_present(judge, first, i))
+			earliest_ns = watch->instances[i].is_disturbed
+					      ? NEVER_NS
+					      : later_of(earliest_ns, watch->instances[i].calm_ns);
+	if (earliest_ns > watch->clock_ns || watch->clock_ns > judge->seen->time_ns)
+		set_clock(judge, later_of(earliest_ns, judge->seen->time_ns));
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		watch->instances[i].is_counted = earliest_ns != NEVER_NS && is_present(judge, first, i);
+}
+
+/* False: the observation cannot start or stop the clock. */
+static bool note_instance(const struct judge *judge, uint32_t program)
+{
+	struct progress_instance *instance = &watch_of(judge)->instances[program];
+
+	if (!judge->scenario->programs[program].name)
+		return false;
+	if (judge->seen->kind == OBSERVE_PROGRAM_LINE)
+		note_line(judge);
+	if (judge->seen->kind == OBSERVE_PROGRAM_STARTED)
+		note_start(judge, program);
+	if (judge->seen->kind == OBSERVE_PROGRAM_ENDED)
+		instance->status = (uint32_t)judge->seen->number;
+	if (is_end_of_instance(judge))
+		instance->life = life_after_exit(judge, program);
+	return judge->seen->kind == OBSERVE_PROGRAM_STARTED || is_end_of_instance(judge);
+}
+
+/* The same. */
+static bool note_cluster(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+
+	if (seen->kind == OBSERVE_STEP_BEGIN)
+		apply_step(judge, judge_step(judge, seen->step));
+	if (seen->kind == OBSERVE_REACH)
+		note_network(judge);
+	if (seen->kind == OBSERVE_FAULT)
+		touch_machine(judge, judge->scenario->clients[seen->client].node);
+	if (seen->kind == OBSERVE_REACH || seen->kind == OBSERVE_RING)
+		reset_clock(judge, 0);
+	if (seen->kind == OBSERVE_LOG)
+		return !seen->number && (seen->context == LOG_FROZEN || seen->context == LOG_THAWED);
+	return seen->kind <= OBSERVE_PRIMARY || seen->kind == OBSERVE_FAULT || seen->kind == OBSERVE_POWER_LOST;
+}
+
+void progress_observe(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	struct progress_watch *watch = watch_of(judge);
+
+	if (watch->is_over)
+		return;
+	if (!is_overdue(judge))
+		watch->due_step = seen->step;
+	if (programs_are_ending(judge) || seen->kind == OBSERVE_RUN_END)
+		end_watch(judge);
+	else if (is_about_instance(seen) ? note_instance(judge, (uint32_t)seen->context) : note_cluster(judge))
+		review_clock(judge);
+}
