@@ -228,6 +228,17 @@ BY_WORDS uint64_t count_lost(const struct world *world, uint32_t words, const ui
 	return lost_ppm;
 }
 
+/* A lowest node that reaches all gets their consent to one ring, whose commit token is then lost at the cut. */
+BY_WORDS bool lowest_commits(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	return !set_lacks_any(words, met_by(world, words, set_next(words, part, 0)), part);
+}
+
+BY_WORDS enum pace slipped_pace(const struct world *world, uint32_t words, const uint64_t *part)
+{
+	return lowest_commits(world, words, part) ? PACE_COMMITS_LOST : PACE_SLIPPED;
+}
+
 /*
  * Who calls the others first, as they hear it. A lowest node that reaches all sends a commit token, and the first node that
  * misses it gives up its predecessor. Otherwise several time out together, and the lowest mostly wins.
@@ -235,7 +246,7 @@ BY_WORDS uint64_t count_lost(const struct world *world, uint32_t words, const ui
 BY_WORDS uint32_t find_caller(const struct world *world, uint32_t words, const uint64_t *part)
 {
 	const uint32_t lowest = set_next(words, part, 0);
-	const bool commits = !set_lacks_any(words, met_by(world, words, lowest), part);
+	const bool commits = lowest_commits(world, words, part);
 	uint32_t gap = world->lossy || (commits && world->links_at) ? find_gap(world, words, part) : lowest,
 		 caller = gap;
 	uint64_t least =
@@ -297,7 +308,7 @@ BY_WORDS void find_cliques(struct world *world, uint32_t words, const uint64_t *
 	const uint32_t chosen = find_chosen_caller(world, words, part);
 	const uint32_t caller = chosen != NONE ? chosen : find_caller(world, words, part);
 	const enum cut_sync sync = chosen != NONE ? node_of(world, chosen)->cut.sync : SYNC_AS_MODELLED;
-	const enum pace late = sync == SYNC_STALLS ? PACE_STALLED : PACE_SLIPPED;
+	const enum pace late = sync == SYNC_STALLS ? PACE_STALLED : slipped_pace(world, words, part);
 	uint32_t contested = 0;
 
 	memcpy(left, part, words * sizeof *left);
@@ -445,7 +456,7 @@ static void ask_about_cut(struct world *world, uint32_t words, const uint64_t *p
 		node_of(world, callers[0])->cut.kind = CUT_TANGLED;
 	count = count < DIVISIONS_MAX ? count : DIVISIONS_MAX;
 	answer = race_ask(world, DOUBT_PARTIAL_CUT, CHOOSE_CALLER,
-			  (slip_loses_device(world, callers[0]) ? 4 : 2) * count);
+			  (slip_loses_device(world, callers[0], slipped_pace(world, words, part)) ? 4 : 2) * count);
 	caller = callers[answer / 2 % count];
 	node_of(world, caller)->cut.calls = answer != 0;
 	node_of(world, caller)->cut.sync = syncs[answer / 2 / count][answer % 2];

@@ -384,16 +384,15 @@ static uint64_t due_ns(const struct component *found)
 	return found->first_ready_ns < NEVER_NS ? found->first_ready_ns : found->ready_ns;
 }
 
-/* How long a ring lasts that totem breaks up again and again. Recorded with tokens of
- * 600 and 1500 ms and consensus times of 720 to 2000. */
-static uint64_t pace_ns(const struct world *world, uint32_t component)
+/* Recorded with tokens of 600 and 1500 ms and consensus times of 720 to 2000. */
+uint64_t pace_ns(enum pace pace, struct totem_times times)
 {
-	const struct totem_times times = component_times(world, component);
-	bool token_too = world->pace[component] == PACE_CONSENSUS_AND_TOKEN;
+	const uint64_t more_ms = pace == PACE_COMMITS_LOST          ? later_of(times.consensus_ms, 2 * times.token_ms)
+				 : pace == PACE_SLIPPED             ? times.consensus_ms
+				 : pace == PACE_CONSENSUS_AND_TOKEN ? times.token_ms * 4 / 5
+								    : 0;
 
-	if (world->pace[component] == PACE_SLIPPED)
-		return later_of(ms(2 * times.consensus_ms), 1);
-	return later_of(ms(times.consensus_ms + (token_too ? times.token_ms * 4 / 5 : 0)), 1);
+	return later_of(ms(times.consensus_ms + more_ms), 1);
 }
 
 static void keep_pace(struct world *world, uint32_t component, uint32_t slot)
@@ -403,7 +402,8 @@ static void keep_pace(struct world *world, uint32_t component, uint32_t slot)
 	if (world->pace[component] == PACE_NONE || ring->flags & RING_AGAIN)
 		return;
 	ring->flags |= RING_AGAIN;
-	event_push(world, state_of(world)->now_ns + pace_ns(world, component),
+	event_push(world,
+		   state_of(world)->now_ns + pace_ns(world->pace[component], component_times(world, component)),
 		   (struct event){.kind = EVENT_AGAIN, .a = slot, .b = ring->generation});
 }
 
@@ -712,7 +712,9 @@ static void stop_if_endless(struct world *world, uint32_t component)
 
 	if (until_ns == NEVER_NS || until_ns <= state->now_ns)
 		return;
-	if (state->ring_generation + (until_ns - state->now_ns) / pace_ns(world, component) > RINGS_MAX)
+	if (state->ring_generation +
+		    (until_ns - state->now_ns) / pace_ns(world->pace[component], component_times(world, component)) >
+	    RINGS_MAX)
 		state->stuck = STUCK_RINGS;
 }
 

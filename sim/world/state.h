@@ -554,8 +554,9 @@ enum pace {
 	PACE_NONE,
 	PACE_CONSENSUS,
 	PACE_CONSENSUS_AND_TOKEN,
-	PACE_STALLED, /* as PACE_CONSENSUS, with RING_UNSYNCED */
-	PACE_SLIPPED, /* the same, but each round takes twice as long */
+	PACE_STALLED,      /* as PACE_CONSENSUS, with RING_UNSYNCED */
+	PACE_SLIPPED,      /* the same, but each round takes twice as long */
+	PACE_COMMITS_LOST, /* the same, or as long as it takes to lose two commit tokens first */
 };
 /* Who can make a ring with whom, into world->component, and world->pace of each component. */
 void find_components(struct world *world);
@@ -563,6 +564,8 @@ void find_components(struct world *world);
 /* ---- membership.c ---- */
 /* Who is up, or who reaches whom, has changed. */
 void membership_changed(struct world *world);
+/* How long a ring lasts that totem breaks up again and again. */
+uint64_t pace_ns(enum pace pace, struct totem_times times);
 /* EVENT_FORM */
 void membership_form(struct world *world);
 /* Where it has halted. */

@@ -128,6 +128,16 @@ def test_a_device_times_out_if_a_stalled_side_slips_by_a_round(run, sync_timeout
     assert not done.failures and [("choices:" in each["why"]) for each in done.undecided] == [True] * is_undecided
 
 
+@pytest.mark.parametrize("cut, center, sync_timeout, is_undecided", [
+    ("[[2, 3], [4]]", 1, "6s", True), ("[[2, 3], [4]]", 1, "7s", True), ("[[2, 3], [4]]", 1, "8s", False), ("[[1], [2, 3]]", 4, "6s", False),
+])
+def test_a_device_times_out_while_the_commit_tokens_of_the_lowest_node_are_lost(run, cut, center, sync_timeout, is_undecided):
+    """Real daemons fail exactly the undecided ones. Their rounds last 7.4 s if the lowest node reaches all others."""
+    steps = f"{{wait: 13s}}, {{link: {{between: {cut}, up: false}}}}, {{wait: 30s, expect: {{quorate: {{{center}: true}}}}}}"
+    done = run(steps, head="totem: {token: 1s, transport: knet}", cluster=devices(4, "ffsplit", f"timeout: 2s, sync_timeout: {sync_timeout}, "))
+    assert not done.failures and [("choices:" in each["why"]) for each in done.undecided] == [True] * is_undecided
+
+
 @pytest.mark.parametrize("rule, cluster, steps", [
     ("I1", "{nodes: 3}", PAIR + "}, {wait: 20s}, {setvotes: {node: 1, of: 1, votes: 3}}"),
     ("I1", "{nodes: 3}", PAIR + "}, {setexpected: {node: 1, votes: 1}, expect: {quorate: {2: true}}}"),

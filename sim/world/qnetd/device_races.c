@@ -124,8 +124,8 @@ void race_for_poll(struct world *world, uint32_t ring)
 	}
 }
 
-bool slip_loses_device(const struct world *world, uint32_t node)
+bool slip_loses_device(const struct world *world, uint32_t node, enum pace pace)
 {
 	return devices(world) &&
-	       device_settings(world, node)->times.sync_ns < 2 * daemon_times(world, node).consensus_ms * SCENARIO_MS;
+	       device_settings(world, node)->times.sync_ns < pace_ns(pace, daemon_times(world, node));
 }

@@ -10,7 +10,7 @@ void race_for_device_order(struct world *world, const struct step *action);
 void race_for_poll(struct world *world, uint32_t ring);
 /* Asks CHOOSE_TOKEN for a new ring. It is a race if the order decides whose expected votes the members adopt. */
 bool race_for_token_order(struct world *world, uint32_t ring);
-/* Does the node's device time out in a sync that stalls for two consensus timeouts? */
-bool slip_loses_device(const struct world *world, uint32_t node);
+/* Does the node's device time out in a sync that stalls for one round at this pace? */
+bool slip_loses_device(const struct world *world, uint32_t node, enum pace pace);
 
 #endif
