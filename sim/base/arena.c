@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/ensure.h"
+
 #include "sim/base/arena.h"
 
 /* The first block of each arena, and the largest that holds more than one thing: whoever edits a scenario
@@ -51,6 +53,15 @@ void *arena_alloc(struct arena *arena, size_t count, size_t size)
 		return NULL;
 	block->used += need;
 	return memset(block->bytes + block->used - need, 0, need);
+}
+
+void *arena_take(struct arena *arena, size_t count, size_t size)
+{
+	void *memory = arena_alloc(arena, count, size);
+
+	if (memory == NULL)
+		memory_out();
+	return memory;
 }
 
 void arena_free(struct arena_block *blocks)

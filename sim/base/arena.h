@@ -21,6 +21,8 @@ struct arena {
 /* Zeroed memory for count objects, aligned for any type; NULL when there is no
  * more or ARENA_MAX is reached. A count of 0 yields memory as well. */
 void *arena_alloc(struct arena *arena, size_t count, size_t size);
+/* The same, but never NULL: without memory it calls memory_out(). */
+void *arena_take(struct arena *arena, size_t count, size_t size);
 /* Free everything; what arena->blocks held may be given instead. */
 void arena_free(struct arena_block *blocks);
 

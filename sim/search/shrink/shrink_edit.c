@@ -9,10 +9,7 @@
 
 void *take_draft_memory(struct draft *draft, size_t count, size_t size)
 {
-	void *memory = arena_alloc(&draft->arena, count, size);
-
-	ALWAYS_GETS(memory != NULL);
-	return memory;
+	return arena_take(&draft->arena, count, size);
 }
 
 void *copy_draft(struct draft *draft, const void *from, size_t count, size_t size)
@@ -55,6 +52,47 @@ void edit_drop_steps(struct draft *draft, uint32_t first, uint32_t count)
 	draft->scenario.step_count -= count;
 }
 
+void edit_drop_choices(struct draft *draft, uint32_t first, uint32_t count)
+{
+	struct scenario *scenario = &draft->scenario;
+	struct choice_made *left = copy_draft(draft, scenario->choices, scenario->choice_count, sizeof *left);
+
+	scenario->choice_count -= count;
+	memmove(left + first, left + first + count, (scenario->choice_count - first) * sizeof *left);
+	scenario->choices = left;
+}
+
+/* Returns `config` itself if it stays as it is. */
+typedef const struct vq_config *config_edit(struct draft *draft, const struct vq_config *config, uint32_t n);
+
+static bool edit_file(struct draft *draft, const struct vq_config **file, config_edit *edit, uint32_t n)
+{
+	const struct vq_config *before = *file;
+
+	*file = before ? edit(draft, before, n) : NULL;
+	return *file != before;
+}
+
+/* Those of the start, and those of reloads. */
+static bool edit_all_files(struct draft *draft, config_edit *edit, uint32_t n)
+{
+	const uint32_t count = draft->scenario.node_count;
+	bool changed = false;
+
+	for (uint32_t i = 0; i < count; i++)
+		changed |= edit_file(draft, &draft->nodes[i].config, edit, n);
+	for (struct step *step = draft->steps; step < draft->steps + draft->scenario.step_count; step++) {
+		const struct vq_config **configs;
+
+		if (step->verb != VERB_RELOAD)
+			continue;
+		step->configs = configs = copy_draft(draft, step->configs, count, sizeof *configs);
+		for (uint32_t i = 0; i < count; i++)
+			changed |= edit_file(draft, &configs[i], edit, n);
+	}
+	return changed;
+}
+
 /* ---- a node less ---- */
 
 struct dropping {
@@ -73,17 +111,14 @@ static struct index_list list_without(const struct dropping *dropping, const str
 	return left;
 }
 
-static const struct vq_config *config_without(const struct dropping *dropping, const struct vq_config *config)
+static const struct vq_config *config_without(struct draft *draft, const struct vq_config *config, uint32_t nodeid)
 {
-	struct vq_config *left = copy_draft(dropping->draft, config, config ? 1 : 0, sizeof *left);
-	struct vq_config_node *nodes;
+	struct vq_config *left = copy_draft(draft, config, 1, sizeof *left);
+	struct vq_config_node *nodes = take_draft_memory(draft, config->node_count, sizeof *nodes);
 
-	if (!config)
-		return NULL;
-	nodes = take_draft_memory(dropping->draft, config->node_count, sizeof *nodes);
 	left->node_count = 0;
 	for (uint32_t i = 0; i < config->node_count; i++)
-		if (config->nodes[i].nodeid != dropping->nodeid)
+		if (config->nodes[i].nodeid != nodeid)
 			nodes[left->node_count++] = config->nodes[i];
 	left->nodes = nodes;
 	return left;
@@ -186,28 +221,15 @@ static bool groups_without(const struct dropping *dropping, struct step *step)
 	return step->verb != VERB_LINK || kept > 1;
 }
 
-static void devices_without(const struct dropping *dropping, struct step *step)
+/* A copy of an array that has a pointer for each node; NULL stays NULL. */
+static void *entries_without(const struct dropping *dropping, const void *entries)
 {
-	uint32_t count = dropping->draft->scenario.node_count;
-	const struct conf_device **devices;
+	const uint32_t count = dropping->draft->scenario.node_count, node = dropping->node;
+	void **left = entries ? copy_draft(dropping->draft, entries, count + 1, sizeof *left) : NULL;
 
-	if (!step->devices)
-		return;
-	devices = take_draft_memory(dropping->draft, count, sizeof *devices);
-	for (uint32_t i = 0; i < count; i++)
-		devices[i] = step->devices[i + (i >= dropping->node)];
-	step->devices = devices;
-}
-
-static void configs_without(const struct dropping *dropping, struct step *step)
-{
-	uint32_t count = dropping->draft->scenario.node_count;
-	const struct vq_config **configs = take_draft_memory(dropping->draft, count, sizeof *configs);
-
-	for (uint32_t i = 0; i < count; i++)
-		configs[i] = config_without(dropping, step->configs[i + (i >= dropping->node)]);
-	step->configs = configs;
-	devices_without(dropping, step);
+	if (left)
+		memmove(left + node, left + node + 1, (count - node) * sizeof *left);
+	return left;
 }
 
 /* False: nothing is left of the step. */
@@ -230,8 +252,10 @@ static bool step_without(const struct dropping *dropping, struct step *step)
 		return false;
 	step->has_killer &= step->killer != dropping->node;
 	step->killer -= step->killer > dropping->node;
-	if (step->verb == VERB_RELOAD)
-		configs_without(dropping, step);
+	if (step->verb == VERB_RELOAD) {
+		step->configs = entries_without(dropping, step->configs);
+		step->devices = entries_without(dropping, step->devices);
+	}
 	if (step->verb == VERB_LINK && !step->group_count) {
 		if (step->link_from == dropping->node || step->link_to == dropping->node)
 			return false;
@@ -255,8 +279,6 @@ bool edit_drop_node(struct draft *draft, uint32_t node)
 	memmove(&draft->nodes[node], &draft->nodes[node + 1],
 		(scenario->node_count - node - 1) * sizeof *draft->nodes);
 	scenario->node_count--;
-	for (uint32_t i = 0; i < scenario->node_count; i++)
-		draft->nodes[i].config = config_without(&dropping, draft->nodes[i].config);
 	scenario->nodelist_count -= scenario->nodelist_count > 0;
 	drop_clients(&dropping);
 	for (uint32_t i = 0; i < scenario->step_count; i++) {
@@ -264,6 +286,7 @@ bool edit_drop_node(struct draft *draft, uint32_t node)
 		left += step_without(&dropping, &draft->steps[left]);
 	}
 	scenario->step_count = left;
+	edit_all_files(draft, config_without, dropping.nodeid);
 	return left > 0;
 }
 
@@ -311,14 +334,12 @@ static uint32_t new_id(const struct draft *draft, uint32_t nodeid)
 	return nodeid && nodeid <= draft->scenario.node_count ? draft->scenario.node_count + 1 : nodeid;
 }
 
-static const struct vq_config *renumbered(struct draft *draft, const struct vq_config *config)
+static const struct vq_config *renumbered(struct draft *draft, const struct vq_config *config, uint32_t unused)
 {
-	struct vq_config *other = copy_draft(draft, config, config ? 1 : 0, sizeof *other);
-	struct vq_config_node *nodes;
+	struct vq_config *other = copy_draft(draft, config, 1, sizeof *other);
+	struct vq_config_node *nodes = copy_draft(draft, config->nodes, config->node_count, sizeof *nodes);
 
-	if (!config)
-		return NULL;
-	nodes = copy_draft(draft, config->nodes, config->node_count, sizeof *nodes);
+	(void)unused;
 	for (uint32_t i = 0; i < config->node_count; i++)
 		nodes[i].nodeid = new_id(draft, nodes[i].nodeid);
 	other->nodes = nodes;
@@ -331,20 +352,9 @@ bool edit_renumber(struct draft *draft)
 
 	if (draft->nodes[count - 1].nodeid == count || has_ids_elsewhere(draft))
 		return false;
-	for (uint32_t i = 0; i < count; i++)
-		draft->nodes[i].config = renumbered(draft, draft->nodes[i].config);
-	for (uint32_t s = 0; s < draft->scenario.step_count; s++) {
-		struct step *step = &draft->steps[s];
-		const struct vq_config **configs;
-
-		step->request.nodeid = new_id(draft, step->request.nodeid);
-		if (step->verb != VERB_RELOAD)
-			continue;
-		configs = take_draft_memory(draft, count, sizeof *configs);
-		for (uint32_t i = 0; i < count; i++)
-			configs[i] = renumbered(draft, step->configs[i]);
-		step->configs = configs;
-	}
+	edit_all_files(draft, renumbered, 0);
+	for (uint32_t i = 0; i < draft->scenario.step_count; i++)
+		draft->steps[i].request.nodeid = new_id(draft, draft->steps[i].request.nodeid);
 	for (uint32_t i = 0; i < count; i++)
 		draft->nodes[i].nodeid = i + 1;
 	return true;
@@ -437,42 +447,12 @@ static const struct vq_config *simpler_config(struct draft *draft, const struct 
 	return changed ? simpler : config;
 }
 
-static bool edit_all_configs(struct draft *draft, uint32_t n)
-{
-	bool changed = false;
-
-	for (uint32_t i = 0; i < draft->scenario.node_count; i++)
-		if (draft->nodes[i].config) {
-			const struct vq_config *simpler = simpler_config(draft, draft->nodes[i].config, n);
-
-			changed = changed || simpler != draft->nodes[i].config;
-			draft->nodes[i].config = simpler;
-		}
-	for (uint32_t s = 0; s < draft->scenario.step_count; s++) {
-		struct step *step = &draft->steps[s];
-		const struct vq_config **configs;
-
-		if (step->verb != VERB_RELOAD)
-			continue;
-		configs = copy_draft(draft, step->configs, draft->scenario.node_count, sizeof *configs);
-		for (uint32_t i = 0; i < draft->scenario.node_count; i++)
-			if (configs[i]) {
-				const struct vq_config *simpler = simpler_config(draft, configs[i], n);
-
-				changed = changed || simpler != configs[i];
-				configs[i] = simpler;
-			}
-		step->configs = configs;
-	}
-	return changed;
-}
-
 bool edit_config(struct draft *draft, uint32_t node, uint32_t n)
 {
 	const struct vq_config *config, *simpler;
 
 	if (node == UINT32_MAX)
-		return edit_all_configs(draft, n);
+		return edit_all_files(draft, simpler_config, n);
 	config = draft->nodes[node].config;
 	simpler = config ? simpler_config(draft, config, n) : config;
 	if (simpler == config)
@@ -493,13 +473,9 @@ static bool shorter(uint64_t *ns, uint64_t to_ns)
 	return true;
 }
 
-static bool rounder(uint64_t *ns, uint64_t unit_ns)
-{
-	return shorter(ns, *ns / unit_ns * unit_ns);
-}
-
 static bool edit_moment(struct step *step, uint32_t n)
 {
+	static const uint64_t units_ns[] = {1000000000, 100000000, 10000000, 1000000, 100000};
 	bool timed = step->has_at || step->has_after;
 
 	switch (n) {
@@ -512,20 +488,13 @@ static bool edit_moment(struct step *step, uint32_t n)
 		return true;
 	case 1:
 		return step->has_after && shorter(&step->after_ns, 0);
-	case 2:
-		return step->has_after && rounder(&step->after_ns, 1000000000);
-	case 3:
-		return step->has_after && rounder(&step->after_ns, 100000000);
-	case 4:
-		return step->has_after && rounder(&step->after_ns, 10000000);
-	case 5:
-		return step->has_after && rounder(&step->after_ns, 1000000);
-	case 6:
-		return step->has_after && rounder(&step->after_ns, 100000);
 	case 7:
 		return step->has_after && step->after_ns > 1000000 && shorter(&step->after_ns, step->after_ns / 2);
-	default:
+	case 8:
 		return timed && !step->settle && !step->during && (step->settle = true);
+	default:
+		return step->has_after &&
+		       shorter(&step->after_ns, step->after_ns / units_ns[n - 2] * units_ns[n - 2]);
 	}
 }
 

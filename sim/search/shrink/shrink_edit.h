@@ -24,6 +24,7 @@ void *copy_draft(struct draft *draft, const void *from, size_t count, size_t siz
 void *take_draft_memory(struct draft *draft, size_t count, size_t size);
 
 void edit_drop_steps(struct draft *draft, uint32_t first, uint32_t count);
+void edit_drop_choices(struct draft *draft, uint32_t first, uint32_t count);
 /* And all that is about it. False: it is the last one, or a reload lists it first. */
 bool edit_drop_node(struct draft *draft, uint32_t node);
 /* Ids from 1 on. False: they are, or stand where they cannot be told from other text. */

@@ -243,13 +243,7 @@ static bool simplify_steps(void *ctx)
 
 static bool try_without_choices(void *ctx, uint32_t first, uint32_t count)
 {
-	struct draft *draft = begin_draft(ctx);
-	struct scenario *scenario = &draft->scenario;
-	struct choice_made *left = copy_draft(draft, scenario->choices, scenario->choice_count, sizeof *left);
-
-	scenario->choice_count -= count;
-	memmove(left + first, left + first + count, (scenario->choice_count - first) * sizeof *left);
-	scenario->choices = left;
+	edit_drop_choices(begin_draft(ctx), first, count);
 	return try_draft(ctx);
 }
 

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/shrink/missed.h"
 #include "sim/search/shrink/shrink.h"
@@ -57,19 +58,16 @@ static bool adopt_smaller(struct shrinking *shrinking, const struct scenario *sc
 {
 	struct scenario_set set;
 	struct cause cause;
-	char *text, message[256];
-	const char *problem;
-	size_t size;
-	FILE *file = open_memstream(&text, &size);
+	struct text_stream stream;
+	char message[256];
+	const char *problem = scenario_write(scenario, NULL, text_open(&stream));
+	char *text = text_close(&stream);
+	const bool is_read =
+		!problem && scenario_parse(text, stream.size, "shrunk", &set, message, sizeof message) == 0;
 
-	ALWAYS_GETS(file != NULL);
-	problem = scenario_write(scenario, NULL, file);
-	ALWAYS_GETS(fclose(file) == 0);
-	if (problem || scenario_parse(text, size, "shrunk", &set, message, sizeof message) != 0) {
-		free(text);
-		return false;
-	}
 	free(text);
+	if (!is_read)
+		return false;
 	shrinking->shrinker.runs++;
 	if (!shows_cause(shrinking, &set.scenarios[0], &cause)) {
 		scenario_free(&set);
@@ -86,8 +84,7 @@ static bool accept_smaller(struct shrinking *shrinking, const struct cause *caus
 {
 	if (shrinking->draft.scenario.choice_count <= CHOICES_WRITTEN)
 		return adopt_smaller(shrinking, &shrinking->draft.scenario);
-	shrinking->kept = realloc(shrinking->kept, (shrinking->kept_count + 1) * sizeof *shrinking->kept);
-	ALWAYS_GETS(shrinking->kept != NULL);
+	shrinking->kept = doubled(shrinking->kept, shrinking->kept_count, sizeof *shrinking->kept);
 	shrinking->kept[shrinking->kept_count++] = shrinking->draft;
 	shrinking->now = shrinking->draft.scenario;
 	shrinking->cause = *cause;
@@ -119,16 +116,13 @@ static bool attempt_drawn(struct shrinking *shrinking, struct choice source, uin
 	struct scenario *scenario = &shrinking->draft.scenario;
 	struct choice_recorder recorder = {.source = source};
 	bool shown = tells(shrinking, scenario, choice_recorded(&recorder), seed);
-	struct choice_made *made;
 
 	shrinking->shrinker.runs++;
 	if (shown) {
 		choice_recorder_sort(&recorder);
-		made = take_draft_memory(&shrinking->draft, recorder.count, sizeof *made);
-		if (recorder.count)
-			memcpy(made, recorder.made, recorder.count * sizeof *made);
 		scenario->has_choices = true;
-		scenario->choices = made;
+		scenario->choices =
+			copy_draft(&shrinking->draft, recorder.made, recorder.count, sizeof *recorder.made);
 		scenario->choice_count = recorder.count;
 		scenario->seed = seed;
 		scenario->has_seed = scenario->network.jitter_ns || scenario->network.loss_ppm || scenario->has_seed;
@@ -181,14 +175,9 @@ static bool attempt_otherwise(struct shrinking *shrinking)
 static bool try_without_choices(void *ctx, uint32_t first, uint32_t count)
 {
 	struct shrinking *shrinking = ctx;
-	struct scenario *scenario = &shrinking->draft.scenario;
-	struct choice_made *left;
 
 	draft_begin(&shrinking->draft, &shrinking->now);
-	left = copy_draft(&shrinking->draft, scenario->choices, scenario->choice_count, sizeof *left);
-	scenario->choice_count -= count;
-	memmove(left + first, left + first + count, (scenario->choice_count - first) * sizeof *left);
-	scenario->choices = left;
+	edit_drop_choices(&shrinking->draft, first, count);
 	return attempt(shrinking);
 }
 
@@ -211,8 +200,8 @@ static bool lower_choices(void *ctx)
 		if (shrinking->now.choices[i].picked <= 1)
 			continue;
 		draft_begin(&shrinking->draft, &shrinking->now);
-		made = take_draft_memory(&shrinking->draft, shrinking->now.choice_count, sizeof *made);
-		memcpy(made, shrinking->now.choices, shrinking->now.choice_count * sizeof *made);
+		made = copy_draft(&shrinking->draft, shrinking->now.choices, shrinking->now.choice_count,
+				  sizeof *made);
 		made[i].picked = 1;
 		shrinking->draft.scenario.choices = made;
 		any = attempt(shrinking) || any;
