@@ -15,7 +15,7 @@
 #include "sim/command/search/real_search.h"
 #include "sim/command/findings/absolute_scenario.h"
 #include "sim/command/findings/search_messages.h"
-#include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/search/explore/packets.h"
 #include "sim/base/printable.h"
 #include "sim/scenario/write_scenario.h"
@@ -31,11 +31,9 @@
 static char *default_steps(const struct scenario *scenario)
 {
 	uint32_t last = scenario->nodes[scenario->node_count - 1].nodeid;
-	size_t size;
-	char *text = NULL;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	fputs("  - start: all\n", to);
 	if (scenario->node_count > 1) {
 		fprintf(to, "  - partition: [[%u], [", scenario->nodes[0].nodeid);
@@ -43,8 +41,7 @@ static char *default_steps(const struct scenario *scenario)
 			fprintf(to, i > 1 ? ", %u" : "%u", scenario->nodes[i].nodeid);
 		fprintf(to, "]]\n  - heal: all\n  - stop: %u\n  - start: %u\n", last, last);
 	}
-	ALWAYS_GETS(fclose(to) == 0);
-	return text;
+	return text_close(&stream);
 }
 
 static void show_progress(void *ctx, uint32_t step, uint32_t node, uint32_t packets)

@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/report/words/facts.h"
 #include "sim/scenario/machine_keys.h"
 #include "sim/scenario/node_lists.h"
@@ -227,15 +228,12 @@ void wording_place(const struct scenario *scenario, uint32_t step, FILE *to)
 
 char *wording_round(const struct scenario *scenario, uint32_t step)
 {
-	char *text = NULL;
-	size_t size = 0;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	if (step < scenario->step_count && scenario->steps[step].round)
 		wording_place(scenario, step, to);
-	ALWAYS_GETS(fclose(to) == 0);
-	return text;
+	return text_close(&stream);
 }
 
 /* ---- notifications ---- */
@@ -360,34 +358,36 @@ static void put_message(const struct scenario *scenario, const struct observatio
 
 static void put_node_event(const struct scenario *scenario, const struct observation *observation, FILE *to)
 {
-	char id[NODE_ROOM];
+	static const char *const phrases[OBSERVE_KIND_COUNT] = {
+		[OBSERVE_NODE_UP] = "has started",
+		[OBSERVE_NODE_PAUSED] = "is paused",
+		[OBSERVE_NODE_RESUMED] = "resumes",
+		[OBSERVE_RELOADED] = "has reloaded its configuration",
+		[OBSERVE_CANCEL_WFA] = "cancels wait_for_all",
+		[OBSERVE_POWER_LOST] = "has lost power",
+	};
 	static const char *const ends[] = {
 		[DOWN_STOP] = "has stopped", [DOWN_CRASH] = "has crashed", [DOWN_ABORT] = "has aborted"};
+	char id[NODE_ROOM];
 
 	fprintf(to, "node %s ", node_called(scenario, observation->node, id));
+	if (phrases[observation->kind]) {
+		fputs(phrases[observation->kind], to);
+		return;
+	}
 	switch (observation->kind) {
-	case OBSERVE_NODE_UP:
-		fputs("has started", to);
-		break;
 	case OBSERVE_NODE_REFUSED:
-		fputs("refuses to start: ", to);
-		put_printable(to, observation->text);
+	case OBSERVE_NOTICE:
+	case OBSERVE_LOG:
+		fputs(observation->kind == OBSERVE_NODE_REFUSED ? "refuses to start: " : "logs: ", to);
+		put_printable(to, observation->text ? observation->text : "");
 		break;
 	case OBSERVE_NODE_DOWN:
 		fprintf(to, "%s%s%s", ends[observation->number], observation->text ? ": " : "",
 			observation->text ? observation->text : "");
 		break;
-	case OBSERVE_NODE_PAUSED:
-		fputs("is paused", to);
-		break;
-	case OBSERVE_NODE_RESUMED:
-		fputs("resumes", to);
-		break;
-	case OBSERVE_RELOADED:
-		fputs("has reloaded its configuration", to);
-		break;
-	case OBSERVE_CANCEL_WFA:
-		fputs("cancels wait_for_all", to);
+	case OBSERVE_FENCED:
+		fprintf(to, "is fenced (%s)", power_name((enum power)observation->number));
 		break;
 	case OBSERVE_RING:
 		fprintf(to, "installs ring %u.%llu: ", observation->ring.nodeid,
@@ -403,10 +403,6 @@ static void put_node_event(const struct scenario *scenario, const struct observa
 		break;
 	case OBSERVE_PRIMARY:
 		fputs(observation->number ? "reports that it is quorate" : "reports that it is not quorate", to);
-		break;
-	case OBSERVE_NOTICE:
-		fputs("logs: ", to);
-		put_printable(to, observation->text ? observation->text : "");
 		break;
 	case OBSERVE_STORED:
 		fprintf(to, "stores expected votes %llu", (unsigned long long)observation->number);
@@ -557,13 +553,6 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 		fprintf(to, " %s on node %s", resource_deed_name((enum resource_deed)observation->number),
 			node_called(scenario, observation->node, id));
 		return true;
-	case OBSERVE_FENCED:
-		fprintf(to, "node %s is fenced (%s)", node_called(scenario, observation->node, id),
-			power_name((enum power)observation->number));
-		return true;
-	case OBSERVE_POWER_LOST:
-		fprintf(to, "node %s has lost power", node_called(scenario, observation->node, id));
-		return true;
 	case OBSERVE_TOTEM:
 		return put_totem_event(scenario, observation, to);
 	case OBSERVE_SETTING:
@@ -571,10 +560,6 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 	case OBSERVE_SPIN:
 	case OBSERVE_ADMIN_CALL:
 		return false;
-	case OBSERVE_LOG:
-		fprintf(to, "node %s logs: ", node_called(scenario, observation->node, id));
-		put_printable(to, observation->text);
-		return true;
 	case OBSERVE_DEVICE:
 		if (observation->node != UINT32_MAX)
 			fprintf(to, "the device of node %s ", node_called(scenario, observation->node, id));
@@ -588,15 +573,11 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 
 char *wording_line(const struct scenario *scenario, const struct observation *observation)
 {
-	char *text = NULL;
-	size_t size = 0;
-	FILE *words = open_memstream(&text, &size);
-	bool worth;
+	struct text_stream stream;
+	const bool is_worth_a_line = wording_observation(scenario, observation, text_open(&stream));
+	char *text = text_close(&stream);
 
-	ALWAYS_GETS(words != NULL);
-	worth = wording_observation(scenario, observation, words);
-	ALWAYS_GETS(fclose(words) == 0);
-	if (worth)
+	if (is_worth_a_line)
 		return text;
 	free(text);
 	return NULL;

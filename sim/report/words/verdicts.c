@@ -204,14 +204,10 @@ void put_run_command(FILE *file, const struct run_result *result)
 
 char *run_command_text(const struct run_result *result)
 {
-	char *text = NULL;
-	size_t size = 0;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
 
-	ALWAYS_GETS(to != NULL);
-	put_run_command(to, result);
-	ALWAYS_GETS(fclose(to) == 0);
-	return text;
+	put_run_command(text_open(&stream), result);
+	return text_close(&stream);
 }
 
 static void put_reproduce(FILE *file, const struct verdicts *verdicts, const struct run_result *result)
@@ -317,15 +313,12 @@ static void put_file_and_title(FILE *file, const struct scenario *scenario)
 
 static void remember_failed(struct verdicts *verdicts, const struct run_result *result)
 {
-	size_t size = 0;
-	FILE *to;
+	struct text_stream stream;
 
 	if (verdicts->failed > VERDICTS_TITLES)
 		return;
-	to = open_memstream(&verdicts->titles[verdicts->failed - 1], &size);
-	ALWAYS_GETS(to != NULL);
-	put_file_and_title(to, result->scenario);
-	ALWAYS_GETS(fclose(to) == 0);
+	put_file_and_title(text_open(&stream), result->scenario);
+	verdicts->titles[verdicts->failed - 1] = text_close(&stream);
 }
 
 /* Where it could listen, and the line to write there. */
@@ -334,7 +327,7 @@ static void remember_unheard(struct verdicts *verdicts, const struct run_result 
 	const struct verdict *verdict = result->verdicts;
 	struct verdict_words words;
 	const char *line;
-	size_t size = 0;
+	struct text_stream stream;
 	FILE *to;
 
 	if (verdicts->unheard++)
@@ -343,15 +336,14 @@ static void remember_unheard(struct verdicts *verdicts, const struct run_result 
 		verdict++;
 	words = verdict_words(result->scenario, verdict);
 	line = strstr(words.came, "- trackstart");
-	to = open_memstream(&verdicts->mend_unheard, &size);
-	ALWAYS_GETS(to != NULL);
+	to = text_open(&stream);
 	if (line) {
 		fputs(" To track changes, add this step after ", to);
 		put_printable(to, result->scenario->path);
 		fprintf(to, ":%u:\n          %s", verdict->at.line, line);
 	}
 	verdict_words_free(&words);
-	ALWAYS_GETS(fclose(to) == 0);
+	verdicts->mend_unheard = text_close(&stream);
 }
 
 static void put_run(struct verdicts *verdicts, const struct run_result *result)
@@ -439,6 +431,14 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 static void put_count(FILE *file, uint64_t count, const char *one, const char *many)
 {
 	fprintf(file, "%llu %s", (unsigned long long)count, count == 1 ? one : many);
+}
+
+static void put_count_if_any(FILE *file, uint64_t count, const char *one, const char *many)
+{
+	if (!count)
+		return;
+	fputs("; ", file);
+	put_count(file, count, one, many);
 }
 
 /* What failed, once more, where many lines of what held have come between. */
@@ -531,35 +531,14 @@ void verdicts_end(struct verdicts *verdicts)
 		put_count(out, verdicts->expectations, "expectation checked", "expectations checked");
 	for (uint32_t i = 0; i < check_waiver_count; i++)
 		waived += verdicts->waived[i];
-	if (waived) {
-		fputs("; ", out);
-		put_count(out, waived, "check waived", "checks waived");
-	}
-	if (verdicts->with_finding) {
-		fputs("; ", out);
-		put_count(out, verdicts->with_finding, "run shows a known finding", "runs show a known finding");
-	}
-	if (verdicts->with_hazard) {
-		fputs("; ", out);
-		put_count(out, verdicts->with_hazard, "run shows a documented hazard",
-			  "runs show a documented hazard");
-	}
-	if (verdicts->with_warning) {
-		fputs("; ", out);
-		put_count(out, verdicts->with_warning, "run has a warning", "runs have a warning");
-	}
-	if (verdicts->with_remark) {
-		fputs("; ", out);
-		put_count(out, verdicts->with_remark, "run has a remark", "runs have a remark");
-	}
-	if (verdicts->vacuous) {
-		fputs("; ", out);
-		put_count(out, verdicts->vacuous, "run expects nothing", "runs expect nothing");
-	}
-	if (verdicts->inert) {
-		fputs("; ", out);
-		put_count(out, verdicts->inert, "step changed nothing", "steps changed nothing");
-	}
+	put_count_if_any(out, waived, "check waived", "checks waived");
+	put_count_if_any(out, verdicts->with_finding, "run shows a known finding", "runs show a known finding");
+	put_count_if_any(out, verdicts->with_hazard, "run shows a documented hazard",
+			 "runs show a documented hazard");
+	put_count_if_any(out, verdicts->with_warning, "run has a warning", "runs have a warning");
+	put_count_if_any(out, verdicts->with_remark, "run has a remark", "runs have a remark");
+	put_count_if_any(out, verdicts->vacuous, "run expects nothing", "runs expect nothing");
+	put_count_if_any(out, verdicts->inert, "step changed nothing", "steps changed nothing");
 	if (verdicts->not_run)
 		fprintf(out, "; %u not run", verdicts->not_run);
 	if (verdicts->skipped_by_tag)

@@ -176,18 +176,13 @@ static void mark_step(const struct scenario *scenario, struct told_story *story,
 {
 	struct verdict_words words;
 	char *text, **place;
-	size_t size;
-	FILE *to;
 
 	if (found->verdict.step >= story->count)
 		return;
 	words = verdict_words(scenario, &found->verdict);
 	place = &story->after[found->verdict.step];
-	to = open_memstream(&text, &size);
-	ALWAYS_GETS(to != NULL);
-	fprintf(to, "%s^ %s: %s\n", *place ? *place : "",
-		found->rule < check_rule_count ? check_rules[found->rule].id : "here", words.came);
-	ALWAYS_GETS(fclose(to) == 0);
+	text = text_format("%s^ %s: %s\n", *place ? *place : "",
+			   found->rule < check_rule_count ? check_rules[found->rule].id : "here", words.came);
 	verdict_words_free(&words);
 	free(*place);
 	*place = text;
