@@ -23,7 +23,6 @@
 #include "sim/report/words/core_words.h"
 #include "sim/search/explore/events.h"
 #include "sim/search/explore/explore.h"
-#include "sim/search/explore/served_search.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/search/explore/start_defects.h"
 #include "sim/search/explore/version.h"
@@ -243,7 +242,7 @@ static void tell_cause(const struct scenario *scenario, uint32_t hazard)
 static void tell_finding(const struct scenario *scenario, const struct explore_finding *finding, uint32_t number)
 {
 	const struct verdict *verdict = &finding->verdict;
-	const struct search_finding found = explore_found(finding);
+	const struct search_finding found = finding_without_subject(verdict);
 	struct verdict_words words = verdict_words(scenario, verdict);
 
 	printf("\n%u. ", number);
@@ -275,11 +274,8 @@ static uint32_t count_defects(const struct exploration *exploration, const struc
 {
 	uint32_t defects = 0;
 
-	for (uint32_t i = 0; i < exploration->finding_count; i++) {
-		const struct search_finding found = explore_found(&exploration->findings[i]);
-
-		defects += finding_fails(known, &found);
-	}
+	for (uint32_t i = 0; i < exploration->finding_count; i++)
+		defects += verdict_fails_search(known, &exploration->findings[i].verdict);
 	return defects;
 }
 
@@ -477,7 +473,8 @@ static bool wants_calls(const struct explore_options *options)
 static void search_failures(struct explore_command *command, const struct scenario *scenario,
 			    struct exploration *exploration)
 {
-	const struct conf_device *device = served_device(scenario);
+	const struct probe_service service = {.device = served_device(scenario)};
+	struct explore_options options;
 
 	if (!command->options.depth)
 		command->options.depth = DEPTH_DEFAULT;
@@ -486,10 +483,9 @@ static void search_failures(struct explore_command *command, const struct scenar
 	command->options.timed_states_max = TIMED_STATES_MAX;
 	command->options.ctx = command;
 	command->options.keep_now = keep_now;
-	if (device && !wants_calls(&command->options))
-		explore_devices(scenario, device, &command->options, exploration);
-	else
-		explore(scenario, &command->options, exploration);
+	options = command->options;
+	options.service = service.device && !wants_calls(&options) ? &service : NULL;
+	explore(scenario, &options, exploration);
 	if (command->progress)
 		fputs("\r\033[K", stderr);
 }

@@ -129,7 +129,7 @@ static void add_sequences(struct build_changes *changes, enum compared_build bui
 {
 	for (uint32_t i = 0; i < exploration->finding_count; i++) {
 		const struct explore_finding *finding = &exploration->findings[i];
-		const struct search_finding found = explore_found(finding);
+		const struct search_finding found = finding_without_subject(&finding->verdict);
 		struct build_change *change =
 			build_changes_add(changes, (struct change_example){build, &found, 1 + finding->more, finding,
 									   finding->step_count});

@@ -5,9 +5,8 @@
 
 #include "sim/base/ensure.h"
 #include "sim/search/explore/told_story.h"
-#include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_scenario.h"
-#include "sim/world/choice.h"
+#include "sim/stage/rerun.h"
 
 #define EACH_NODE_MAX 8u /* of more nodes ranges of ids are told */
 
@@ -45,22 +44,13 @@ void tell_nodes(const struct scenario *scenario, const struct index_list *nodes,
 	}
 }
 
-#define SERVER UINT32_MAX /* in place of a node */
-
-static bool is_hit(const struct step *step, uint32_t node)
-{
-	for (uint32_t i = 0; !step->server && i < step->nodes.count; i++)
-		if (step->nodes.index[i] == node)
-			return true;
-	return step->server && node == SERVER;
-}
-
 static bool is_down_at(const struct saying *saying, const struct step *step, uint32_t node)
 {
 	bool is_down = false;
 
 	for (const struct step *at = saying->first; at < step; at++)
-		if (is_hit(at, node) && (at->verb == VERB_CRASH || at->verb == VERB_STOP || at->verb == VERB_START))
+		if ((at->server ? node == SERVER_INDEX : index_list_has(&at->nodes, node)) &&
+		    (at->verb == VERB_CRASH || at->verb == VERB_STOP || at->verb == VERB_START))
 			is_down = at->verb != VERB_START;
 	return is_down;
 }
@@ -71,7 +61,8 @@ static uint32_t say_members(const struct saying *saying, const struct step *step
 {
 	const struct index_list *all = &step->groups[side];
 	uint32_t *index = allocate(all->count + 1, sizeof *index), count = 0;
-	bool has_server = step->server && step->server_group == side && is_down_at(saying, step, SERVER) == down;
+	bool has_server =
+		step->server && step->server_group == side && is_down_at(saying, step, SERVER_INDEX) == down;
 
 	for (uint32_t i = 0; i < all->count; i++)
 		if (is_down_at(saying, step, all->index[i]) == down)
@@ -96,23 +87,6 @@ static void say_partition(const struct saying *saying, const struct step *step)
 			fputs(down == 1 ? " is down)" : " are down)", saying->to);
 		fputs(side + 1 < step->group_count ? " | " : "", saying->to);
 	}
-}
-
-static void say_server(const struct saying *saying, const struct step *step)
-{
-	const char *what = step->verb == VERB_START ? "qnetd starts"
-			   : step->process          ? "qnetd dies"
-						    : "qnetd loses power";
-
-	fputs(what, saying->to);
-}
-
-/* "node 3 crashes", "nodes 1 2 crash at once" */
-static void say_nodes(const struct saying *saying, const struct step *step, const char *one, const char *several)
-{
-	fputs(step->nodes.count == 1 ? "node " : "nodes ", saying->to);
-	tell_nodes(saying->scenario, &step->nodes, saying->naming, saying->to);
-	fprintf(saying->to, " %s", step->nodes.count == 1 ? one : several);
 }
 
 static void say_call(const struct saying *saying, const struct step *step)
@@ -143,175 +117,99 @@ static void say_call(const struct saying *saying, const struct step *step)
 void tell_event(const struct scenario *scenario, const struct step *steps, uint32_t number, enum naming naming,
 		FILE *file)
 {
+	static const char *const deeds[VERB_COUNT][2] = {
+		/* of one node, and of several */
+		[VERB_QDEVICE_KILL] = {"loses its quorum device", "lose their quorum devices"},
+		[VERB_QDEVICE_START] = {"starts its quorum device", "start their quorum devices"},
+		[VERB_CRASH] = {"crashes", "crash at once"},
+		[VERB_STOP] = {"is stopped cleanly", "are stopped cleanly at once"},
+		[VERB_START] = {"starts", "start at once"},
+	};
 	const struct saying saying = {scenario, naming, file, steps};
 	const struct step *step = &steps[number];
 
 	if (verb_is_call(step->verb)) {
 		say_call(&saying, step);
-		return;
-	}
-	if (step->server && step->verb != VERB_PARTITION) {
-		say_server(&saying, step);
-		return;
-	}
-	switch (step->verb) {
-	case VERB_QDEVICE_KILL:
-		say_nodes(&saying, step, "loses its quorum device", "lose their quorum devices");
-		break;
-	case VERB_QDEVICE_START:
-		say_nodes(&saying, step, "starts its quorum device", "start their quorum devices");
-		break;
-	case VERB_CRASH:
-		say_nodes(&saying, step, "crashes", "crash at once");
-		break;
-	case VERB_STOP:
-		say_nodes(&saying, step, "is stopped cleanly", "are stopped cleanly at once");
-		break;
-	case VERB_START:
-		say_nodes(&saying, step, "starts", step->together ? "start at once" : "start one after the other");
-		break;
-	case VERB_PARTITION:
+	} else if (step->verb == VERB_PARTITION) {
 		say_partition(&saying, step);
-		break;
-	case VERB_HEAL:
-		fputs("the network heals", file);
-		break;
-	case VERB_CANCEL_WAIT_FOR_ALL:
+	} else if (step->server) {
+		fputs(step->verb == VERB_START ? "qnetd starts"
+		      : step->process          ? "qnetd dies"
+					       : "qnetd loses power",
+		      file);
+	} else if (deeds[step->verb][0]) {
+		fputs(step->nodes.count == 1 ? "node " : "nodes ", file);
+		tell_nodes(scenario, &step->nodes, naming, file);
+		fprintf(file, " %s", deeds[step->verb][step->nodes.count > 1]);
+	} else if (step->verb == VERB_CANCEL_WAIT_FOR_ALL) {
 		fputs("an administrator cancels wait_for_all at node ", file);
 		tell_nodes(scenario, &step->nodes, naming, file);
-		break;
-	default:
-		fputs("a minute passes", file);
+	} else {
+		fputs(step->verb == VERB_HEAL ? "the network heals" : "a minute passes", file);
 	}
 }
 
 /* ---- as a scenario ---- */
 
+/* Messages go round each ring, as those of real daemons do, but for what the finding says. */
+static struct mark_list choices_of(const struct explore_finding *finding)
+{
+	return mark_list_copy(finding->choices, finding->choice_count,
+			      &(struct choice_made){CHOOSE_TOKEN, CHOICE_ALL, 1});
+}
+
 void tell_choices(const struct explore_finding *finding, FILE *file)
 {
-	bool token = false;
+	const struct mark_list choices = choices_of(finding);
+	char *text = mark_list_text(choices);
 
-	fputs("choices: {", file);
-	for (uint32_t i = 0; i < finding->choice_count; i++) {
-		const struct choice_made *made = &finding->choices[i];
-
-		if (i == 0 || made[-1].kind != made->kind)
-			fprintf(file, "%s%s: {", i ? "}, " : "", words_choices.words[made->kind].name);
-		else
-			fputs(", ", file);
-		if (made->kind == CHOOSE_TOKEN && !token) {
-			fputs("all: 1, ", file);
-			token = true;
-		}
-		fprintf(file, "%u: %u", made->number, made->picked);
-	}
-	if (!token)
-		fprintf(file, "%stoken: {all: 1", finding->choice_count ? "}, " : "");
-	fputs("}}", file);
-}
-
-struct telling {
-	struct scenario scenario;
-	char name[TELL_NAME], description[80];
-	struct step *steps;
-	uint32_t *all;
-	struct scenario_client *clients;
-	struct choice_made *choices;
-};
-
-/* All start, then the events. */
-static void take_steps(struct telling *telling, const struct explore_finding *finding)
-{
-	uint32_t nodes = telling->scenario.node_count;
-
-	telling->steps = allocate(finding->step_count + 1, sizeof *telling->steps);
-	telling->all = allocate(nodes, sizeof *telling->all);
-	telling->clients = allocate(nodes, sizeof *telling->clients);
-	for (uint32_t i = 0; i < nodes; i++) {
-		telling->all[i] = i;
-		telling->clients[i] = (struct scenario_client){
-			.name = EXPLORE_CLIENT,
-			.node = i,
-			.qdevice = telling->scenario.device != NULL,
-			.callbacks = CLIENT_ALL_CALLBACKS,
-		};
-	}
-	telling->steps[0] =
-		(struct step){.verb = VERB_START, .settle = true, .together = true, .nodes = {nodes, telling->all}};
-	for (uint32_t i = 0; i < finding->step_count; i++) {
-		telling->steps[i + 1] = finding->steps[i];
-		telling->steps[i + 1].settle = true;
-		if (verb_is_call(finding->steps[i].verb))
-			telling->scenario.client_count = nodes;
-	}
-	if (telling->scenario.device)
-		telling->scenario.client_count = nodes;
-	telling->scenario.clients = telling->clients;
-	telling->scenario.steps = telling->steps;
-	telling->scenario.step_count = finding->step_count + 1;
-}
-
-/* Messages go round each ring, as those of real daemons do, but for what the finding says: by kind, then number. */
-static void take_choices(struct telling *telling, const struct explore_finding *finding)
-{
-	uint32_t before = 0;
-
-	telling->choices = allocate(finding->choice_count + 1, sizeof *telling->choices);
-	while (before < finding->choice_count && finding->choices[before].kind <= CHOOSE_TOKEN)
-		before++;
-	for (uint32_t i = 0; i < finding->choice_count; i++)
-		telling->choices[i + (i >= before)] = finding->choices[i];
-	telling->choices[before] = (struct choice_made){CHOOSE_TOKEN, CHOICE_ALL, 1};
-	telling->scenario.has_choices = true;
-	telling->scenario.choices = telling->choices;
-	telling->scenario.choice_count = finding->choice_count + 1;
-}
-
-struct search_finding explore_found(const struct explore_finding *finding)
-{
-	const struct verdict *verdict = &finding->verdict;
-
-	return (struct search_finding){.kind = verdict->hazard ? FINDING_HAZARD : FINDING_VIOLATION,
-				       .rule = verdict->rule,
-				       .hazard = verdict->hazard,
-				       .verdict = *verdict};
+	fputs(text, file);
+	free(text);
+	free(choices.marks);
 }
 
 void tell_name(const struct verdict *verdict, uint32_t number, char name[TELL_NAME])
 {
-	const struct search_finding found = explore_found(&(struct explore_finding){.verdict = *verdict});
+	const struct search_finding found = finding_without_subject(verdict);
 	char what[FINDING_NAME_SIZE];
 
 	finding_slug(&found, what);
 	(void)snprintf(name, TELL_NAME, "found-%u-%s", number, what);
 }
 
-static void name_it(struct telling *telling, const struct explore_finding *finding, uint32_t number)
-{
-	tell_name(&finding->verdict, number, telling->name);
-	(void)snprintf(telling->description, sizeof telling->description,
-		       "Found by votesim explore, %u event%s from a settled cluster.", finding->step_count,
-		       finding->step_count == 1 ? "" : "s");
-	telling->scenario.name = telling->name;
-	telling->scenario.description = telling->description;
-	telling->scenario.variant = "";
-}
-
 void tell_scenario(const struct scenario *scenario, const struct explore_finding *finding, uint32_t number,
 		   FILE *file)
 {
-	struct telling telling = {.scenario = *scenario};
-	struct search_finding found = explore_found(finding);
+	const struct mark_list choices = choices_of(finding);
+	struct search_finding found = finding_without_subject(&finding->verdict);
+	struct event_script script;
+	struct scenario *told = &script.scenario;
+	char name[TELL_NAME], description[80];
+	bool has_calls = false;
 
-	telling.scenario.tag_count = telling.scenario.finding_count = telling.scenario.client_count = 0;
-	telling.scenario.has_seed = false;
-	take_steps(&telling, finding);
-	take_choices(&telling, finding);
-	name_it(&telling, finding, number);
+	for (uint32_t i = 0; i < finding->step_count; i++)
+		has_calls |= verb_is_call(finding->steps[i].verb);
+	event_script_open(&script, scenario, &(struct probe_service){.device = scenario->device}, has_calls,
+			  finding->step_count);
+	for (uint32_t i = 0; i < finding->step_count; i++) {
+		script.steps[i + 1] = finding->steps[i];
+		script.steps[i + 1].settle = true;
+	}
+	tell_name(&finding->verdict, number, name);
+	(void)snprintf(description, sizeof description,
+		       "Found by votesim explore, %u event%s from a settled cluster.", finding->step_count,
+		       finding->step_count == 1 ? "" : "s");
+	told->name = name;
+	told->description = description;
+	told->variant = "";
+	told->tag_count = told->finding_count = 0;
+	told->has_seed = false;
+	told->has_choices = true;
+	told->choices = choices.marks;
+	told->choice_count = choices.count;
+	told->step_count = finding->step_count + 1;
 	found.verdict.step = finding->step_count;
-	story_write(&telling.scenario, &found, file);
-	free(telling.steps);
-	free(telling.all);
-	free(telling.clients);
-	free(telling.choices);
+	story_write(told, &found, file);
+	event_script_close(&script);
+	free(choices.marks);
 }

@@ -22,7 +22,7 @@ struct crew_block {
 
 struct shift { /* one range of states */
 	struct crew *crew;
-	uint64_t first, end;
+	uint64_t first, end, block_size;
 	uint64_t next, taken, count; /* blocks */
 	struct crew_block *window;
 	uint32_t window_size;
@@ -78,11 +78,6 @@ static bool expand_one(const struct crew *crew, struct walker *walker, uint64_t 
 	return walker_expand(walker, (uint32_t)state, way_to(&way, crew->states, (uint32_t)state), expansion);
 }
 
-static uint64_t block_end(uint64_t first, uint64_t end)
-{
-	return first + BLOCK < end ? first + BLOCK : end;
-}
-
 void crew_expand_one(const struct crew *crew, uint64_t state, struct expansion *expansion)
 {
 	MAYBE(expand_one(crew, crew->walkers[0], state, expansion));
@@ -100,7 +95,8 @@ static void do_part(void *ctx)
 {
 	struct crew_part *part = ctx;
 	const struct shift *shift = part->shift;
-	uint64_t first = shift->first + part->block * BLOCK, end = block_end(first, shift->end);
+	uint64_t first = shift->first + part->block * shift->block_size;
+	const uint64_t end = first + shift->block_size < shift->end ? first + shift->block_size : shift->end;
 
 	if (!part->walker) {
 		part->more = shift->crew->take(shift->crew->ctx, part->expansion, first, end - first);
@@ -221,11 +217,13 @@ static void expand_together(struct shift *shift)
 
 void crew_expand(struct crew *crew, uint64_t first, uint64_t end)
 {
+	const uint64_t block_size = crew->options->service ? 1 : BLOCK; /* with a server, each state takes long */
 	struct shift shift = {
 		.crew = crew,
 		.first = first,
 		.end = end,
-		.count = (end - first + BLOCK - 1) / BLOCK,
+		.block_size = block_size,
+		.count = (end - first + block_size - 1) / block_size,
 		.window_size = crew->jobs == 1 ? 1 : WINDOW * crew->jobs,
 	};
 

@@ -1,102 +1,148 @@
-/*
- * Partitions are numbered by restricted growth strings: node 0 is in group 0, each
- * further node in a group of a node before it or in the next new one.
- */
 #include "sim/search/explore/events.h"
-
-#include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/conf/conf_values.h"
 
-#define WAIT_NS (60ull * 1000 * SCENARIO_MS) /* beyond every timer's default */
-#define EVENT_VOTES_MAX 64u                  /* setexpected is tried up to here */
-#define PARTITIONS_MAX 4140u                 /* Bell number of EVENT_NODES_MAX */
+#define EVENT_VOTES_MAX 64u /* setexpected is tried up to here */
+#define DEVICE_NAME "device"
 
-struct event_room { /* for one event's lists */
-	uint32_t index[EVENT_NODES_MAX];
-	struct index_list groups[EVENT_NODES_MAX + 1];
-};
+/* ---- one event ---- */
 
-struct event_maker {
-	struct events *events;
-	struct event_room *rooms;
-	uint32_t node_count;
-	uint32_t group[EVENT_NODES_MAX];
-};
-
-static struct step *add_event(struct event_maker *maker, enum verb verb)
+static struct index_list nodes_marked(uint32_t *index, const uint32_t *marks, uint32_t node_count, uint32_t mark)
 {
-	struct step *step = &maker->events->steps[maker->events->count++];
+	struct index_list list = {0, index};
 
-	step->verb = verb;
-	step->settle = true;
+	for (uint32_t node = 0; node < node_count; node++)
+		if (marks[node] == mark)
+			index[list.count++] = node;
+	return list;
+}
+
+struct step event_step(struct arena *arena, enum verb verb, const uint32_t *marks, uint32_t node_count)
+{
+	struct step step = {.verb = verb, .settle = true, .wait_ns = verb == VERB_WAIT ? EVENT_WAIT_NS : 0};
+	uint32_t *index = arena_take(arena, node_count, sizeof *index);
+	struct index_list *groups;
+
+	if (verb != VERB_PARTITION) {
+		if (verb != VERB_HEAL && verb != VERB_WAIT)
+			step.nodes = nodes_marked(index, marks, node_count, 1);
+		step.together = verb == VERB_START && step.nodes.count > 1;
+		return step;
+	}
+	step.groups = groups = arena_take(arena, node_count + 1, sizeof *groups); /* one more for the server */
+	for (uint32_t mark = 0, placed = 0; placed < node_count; mark++) {
+		groups[step.group_count] = nodes_marked(index + placed, marks, node_count, mark);
+		placed += groups[step.group_count].count;
+		step.group_count += groups[step.group_count].count > 0;
+	}
 	return step;
 }
 
-static struct event_room *room_of(const struct event_maker *maker)
+/* Valid until the next one is added. */
+static struct step *add_marked(struct events *events, enum verb verb)
 {
-	return &maker->rooms[maker->events->count - 1];
+	events->steps = doubled(events->steps, events->count, sizeof *events->steps);
+	events->steps[events->count] = event_step(&events->arena, verb, events->marks, events->node_count);
+	return &events->steps[events->count++];
 }
 
-static void add_node_event(struct event_maker *maker, enum verb verb, uint32_t node)
+/* Hits `count` nodes from `first` on; a partition separates them from the others. */
+static struct step *add_range(struct events *events, enum verb verb, uint32_t first, uint32_t count)
 {
-	struct step *step = add_event(maker, verb);
-
-	room_of(maker)->index[0] = node;
-	step->nodes = (struct index_list){1, room_of(maker)->index};
+	for (uint32_t node = 0; node < events->node_count; node++)
+		events->marks[node] = node - first < count;
+	return add_marked(events, verb);
 }
 
-static void add_partition(struct event_maker *maker, uint32_t group_count)
+static struct step *add_event(struct events *events, enum verb verb)
 {
-	struct step *step = add_event(maker, group_count == 1 ? VERB_HEAL : VERB_PARTITION);
-	struct event_room *room = room_of(maker);
-	uint32_t at = 0;
-
-	if (group_count == 1)
-		return;
-	for (uint32_t group = 0; group < group_count; group++) {
-		room->groups[group].index = &room->index[at];
-		for (uint32_t node = 0; node < maker->node_count; node++)
-			if (maker->group[node] == group)
-				room->index[at++] = node;
-		room->groups[group].count = (uint32_t)(&room->index[at] - room->groups[group].index);
-	}
-	step->group_count = group_count;
-	step->groups = room->groups;
+	return add_range(events, verb, 0, 0);
 }
 
-static void add_partitions(struct event_maker *maker, uint32_t node, uint32_t group_count)
+static void add_for_each_node(struct events *events, enum verb verb)
 {
-	if (node == maker->node_count) {
-		add_partition(maker, group_count);
+	for (uint32_t node = 0; node < events->node_count; node++)
+		add_range(events, verb, node, 1);
+}
+
+/* ---- nodes and the network ---- */
+
+/* Restricted growth strings: node 0 is in group 0, each further node in the group of an earlier one, or in the next new one. */
+static void add_partitions(struct events *events, uint32_t node, uint32_t group_count)
+{
+	if (node == events->node_count) {
+		add_marked(events, group_count == 1 ? VERB_HEAL : VERB_PARTITION);
 		return;
 	}
 	for (uint32_t group = 0; group <= group_count; group++) {
-		maker->group[node] = group;
-		add_partitions(maker, node + 1, group == group_count ? group_count + 1 : group_count);
+		events->marks[node] = group;
+		add_partitions(events, node + 1, group == group_count ? group_count + 1 : group_count);
 	}
+}
+
+static void add_partitions_in_two(struct events *events)
+{
+	for (uint32_t mask = 1; mask < 1u << (events->node_count - 1); mask++) {
+		for (uint32_t node = 0; node < events->node_count; node++)
+			events->marks[node] = mask << 1 >> node & 1;
+		add_marked(events, VERB_PARTITION);
+	}
+}
+
+/* The first nodes, the next ones, and the rest. */
+static void add_cut(struct events *events, uint32_t first, uint32_t second)
+{
+	for (uint32_t node = 0; node < events->node_count; node++)
+		events->marks[node] = node < first ? 0 : node < first + second ? 1 : 2;
+	add_marked(events, VERB_PARTITION);
+}
+
+/* For more than EVENT_NODES_MAX nodes: events that differ in how many they hit, and whether the lowest or the highest. */
+static void add_samples(struct events *events)
+{
+	const uint32_t n = events->node_count;
+	const uint32_t sets[] = {1, 2, (n - 1) / 2, n / 2, n / 2 + 1};
+	const uint32_t cuts[] = {1, 2, n / 3, (n - 1) / 2, n / 2, n / 2 + 1, n - n / 3, n - 2, n - 1};
+
+	for (size_t i = 0; i < sizeof sets / sizeof *sets; i++) {
+		if (i && sets[i] == sets[i - 1])
+			continue;
+		add_range(events, VERB_CRASH, 0, sets[i]);
+		add_range(events, VERB_CRASH, n - sets[i], sets[i]);
+		add_range(events, VERB_START, 0, sets[i]);
+		add_range(events, VERB_START, n - sets[i], sets[i]);
+	}
+	add_range(events, VERB_STOP, 0, 1);
+	add_range(events, VERB_STOP, 1, 1);
+	add_range(events, VERB_STOP, n - 1, 1);
+	for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++)
+		if (!i || cuts[i] != cuts[i - 1])
+			add_cut(events, cuts[i], n - cuts[i]);
+	for (uint32_t node = 0; node < n; node++)
+		events->marks[node] = node % 2;
+	add_marked(events, VERB_PARTITION);
+	add_range(events, VERB_PARTITION, 1, n / 2); /* the lowest with the upper half */
+	add_cut(events, n / 3, n / 3);
+	add_cut(events, 1, (n - 1) / 2);
 }
 
 /* ---- calls ---- */
 
-#define DEVICE_NAME "device"
-
-static struct vq_request *add_call(struct event_maker *maker, enum verb verb, enum vq_op op, uint32_t node)
+static struct vq_request *add_call(struct events *events, enum verb verb, enum vq_op op, uint32_t node)
 {
-	struct step *step = add_event(maker, verb);
+	struct step *step = add_event(events, verb);
 
 	step->client = node;
 	step->request.op = op;
 	return &step->request;
 }
 
-static void add_device_events(struct event_maker *maker, uint32_t node)
+static void add_device_events(struct events *events, uint32_t node)
 {
-	strcpy(add_call(maker, VERB_QDEVICE_REGISTER, VQ_OP_QDEVICE_REGISTER, node)->name, DEVICE_NAME);
+	strcpy(add_call(events, VERB_QDEVICE_REGISTER, VQ_OP_QDEVICE_REGISTER, node)->name, DEVICE_NAME);
 	for (uint32_t cast = 0; cast <= 1; cast++) {
-		struct vq_request *request = add_call(maker, VERB_QDEVICE_POLL, VQ_OP_QDEVICE_POLL, node);
+		struct vq_request *request = add_call(events, VERB_QDEVICE_POLL, VQ_OP_QDEVICE_POLL, node);
 
 		strcpy(request->name, DEVICE_NAME);
 		request->cast_vote = 1 - cast;
@@ -113,15 +159,15 @@ static uint32_t votes_of(const struct scenario *scenario, uint32_t node)
 	return conf_effective(config, VQ_KEY_VOTES);
 }
 
-static void add_set_votes(struct event_maker *maker, const struct scenario *scenario, uint32_t node, uint32_t votes)
+static void add_set_votes(struct events *events, const struct scenario *scenario, uint32_t node, uint32_t votes)
 {
-	struct vq_request *request = add_call(maker, VERB_SETVOTES, VQ_OP_SETVOTES, node);
+	struct vq_request *request = add_call(events, VERB_SETVOTES, VQ_OP_SETVOTES, node);
 
 	request->nodeid = scenario->nodes[node].nodeid;
 	request->votes = votes;
 }
 
-static void add_admin_events(struct event_maker *maker, const struct scenario *scenario, uint32_t node)
+static void add_admin_events(struct events *events, const struct scenario *scenario, uint32_t node)
 {
 	const struct vq_config *config = scenario->nodes[node].config;
 	uint32_t all = 0;
@@ -129,82 +175,54 @@ static void add_admin_events(struct event_maker *maker, const struct scenario *s
 	for (uint32_t i = 0; i < scenario->node_count; i++)
 		all += votes_of(scenario, i);
 	for (uint32_t votes = 1; votes <= all && votes <= EVENT_VOTES_MAX; votes++)
-		add_call(maker, VERB_SETEXPECTED, VQ_OP_SETEXPECTED, node)->votes = votes;
-	add_set_votes(maker, scenario, node, 0);
-	add_set_votes(maker, scenario, node, votes_of(scenario, node) + 1);
+		add_call(events, VERB_SETEXPECTED, VQ_OP_SETEXPECTED, node)->votes = votes;
+	add_set_votes(events, scenario, node, 0);
+	add_set_votes(events, scenario, node, votes_of(scenario, node) + 1);
 	if (config->wait_for_all || config->two_node)
-		add_node_event(maker, VERB_CANCEL_WAIT_FOR_ALL, node);
+		add_range(events, VERB_CANCEL_WAIT_FOR_ALL, node, 1);
 }
 
 /* ---- quorum devices that vote by themselves ---- */
 
-/* The server dies; its machine does, and nobody is told; it is back. */
-static void add_server_events(struct event_maker *maker)
+static void add_server_events(struct events *events)
 {
-	add_event(maker, VERB_CRASH)->process = true;
-	(void)add_event(maker, VERB_CRASH);
-	(void)add_event(maker, VERB_START);
-	for (uint32_t i = maker->events->count - 3; i < maker->events->count; i++)
-		maker->events->steps[i].server = true;
-}
+	struct step *cut;
 
-/* One node is cut off from everybody, the server too. */
-static void add_server_split(struct event_maker *maker, uint32_t node)
-{
-	struct step *step = add_event(maker, VERB_PARTITION);
-	struct event_room *room = room_of(maker);
-
-	for (uint32_t i = 0; i < maker->node_count; i++)
-		room->index[i] = i < node ? i : i + 1;
-	room->index[maker->node_count - 1] = node;
-	room->groups[0] = (struct index_list){maker->node_count - 1, room->index};
-	room->groups[1] = (struct index_list){1, &room->index[maker->node_count - 1]};
-	step->groups = room->groups;
-	step->group_count = 2;
-	step->server = true;
-}
-
-static void add_server_cut(struct event_maker *maker)
-{
-	struct step *step = add_event(maker, VERB_PARTITION);
-	struct event_room *room = room_of(maker);
-
-	for (uint32_t i = 0; i < maker->node_count; i++)
-		room->index[i] = i;
-	room->groups[0] = (struct index_list){maker->node_count, room->index};
-	room->groups[1] = (struct index_list){0, room->index};
-	step->groups = room->groups;
-	step->group_count = 2;
-	step->server = true;
-	step->server_group = 1;
+	for (uint32_t node = 0; node < events->node_count; node++) {
+		add_range(events, VERB_QDEVICE_KILL, node, 1);
+		add_range(events, VERB_QDEVICE_START, node, 1);
+		if (events->node_count > 1) /* it is cut off from the server, too */
+			add_range(events, VERB_PARTITION, node, 1)->server = true;
+	}
+	cut = add_event(events, VERB_PARTITION);
+	cut->server = true;
+	cut->server_group = cut->group_count++;
+	/* The server dies; its machine does, and no device is notified; it is back. */
+	add_event(events, VERB_CRASH)->process = true;
+	add_event(events, VERB_CRASH);
+	add_event(events, VERB_START);
+	for (uint32_t i = events->count - 3; i < events->count; i++)
+		events->steps[i].server = true;
 }
 
 /* ---- all of them ---- */
 
-static struct event_maker make_events(struct events *events, uint32_t node_count)
+static void begin_events(struct events *events, uint32_t node_count)
 {
-	struct event_maker maker = {.events = events, .node_count = node_count};
-	uint32_t most = node_count * (EVENT_VOTES_MAX + 9) + PARTITIONS_MAX + 1;
-
-	ALWAYS(node_count >= 1 && node_count <= EVENT_NODES_MAX);
-	memset(events, 0, sizeof *events);
-	events->steps = allocate(most, sizeof *events->steps);
-	maker.rooms = allocate(most, sizeof *maker.rooms);
-	events->memory = maker.rooms;
-	for (uint32_t node = 0; node < node_count; node++)
-		add_node_event(&maker, VERB_CRASH, node);
-	add_partitions(&maker, 1, 1);
-	for (uint32_t node = 0; node < node_count; node++)
-		add_node_event(&maker, VERB_START, node);
-	for (uint32_t node = 0; node < node_count; node++)
-		add_node_event(&maker, VERB_STOP, node);
-	add_event(&maker, VERB_WAIT)->wait_ns = WAIT_NS;
-	return maker;
+	*events = (struct events){.node_count = node_count};
+	events->marks = arena_take(&events->arena, node_count, sizeof *events->marks);
 }
 
 void events_make(struct events *events, uint32_t node_count)
 {
-	make_events(events, node_count);
+	ALWAYS(node_count >= 1 && node_count <= EVENT_NODES_MAX);
+	begin_events(events, node_count);
+	add_for_each_node(events, VERB_CRASH);
+	events->marks[0] = 0;
+	add_partitions(events, 1, 1);
+	add_for_each_node(events, VERB_START);
+	add_for_each_node(events, VERB_STOP);
+	add_event(events, VERB_WAIT);
 }
 
 uint32_t events_called_for(const struct scenario *scenario)
@@ -214,35 +232,42 @@ uint32_t events_called_for(const struct scenario *scenario)
 	return model && *model ? EVENTS_DEVICE : 0;
 }
 
-void events_make_for(struct events *events, const struct scenario *scenario, uint32_t calls)
+void events_make_for(struct events *events, const struct scenario *scenario, uint32_t further)
 {
-	struct event_maker maker = make_events(events, scenario->node_count);
-
+	events_make(events, scenario->node_count);
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
-		if (calls & EVENTS_DEVICE)
-			add_device_events(&maker, node);
-		if (calls & EVENTS_ADMIN)
-			add_admin_events(&maker, scenario, node);
+		if (further & EVENTS_DEVICE)
+			add_device_events(events, node);
+		if (further & EVENTS_ADMIN)
+			add_admin_events(events, scenario, node);
 	}
+	if (further & EVENTS_SERVER)
+		add_server_events(events);
 }
 
-void events_make_served(struct events *events, uint32_t node_count)
+bool events_make_some(struct events *events, uint32_t node_count)
 {
-	struct event_maker maker = make_events(events, node_count);
-
-	for (uint32_t node = 0; node < node_count; node++) {
-		add_node_event(&maker, VERB_QDEVICE_KILL, node);
-		add_node_event(&maker, VERB_QDEVICE_START, node);
-		if (node_count > 1)
-			add_server_split(&maker, node);
+	if (node_count <= EVENT_ALL_NODES) {
+		events_make(events, node_count);
+		return true;
 	}
-	add_server_cut(&maker);
-	add_server_events(&maker);
+	begin_events(events, node_count);
+	if (node_count <= EVENT_NODES_MAX) {
+		add_for_each_node(events, VERB_CRASH);
+		add_partitions_in_two(events);
+		add_for_each_node(events, VERB_START);
+		add_for_each_node(events, VERB_STOP);
+	} else {
+		add_samples(events);
+	}
+	add_event(events, VERB_HEAL);
+	add_event(events, VERB_WAIT);
+	return false;
 }
 
 void events_free(struct events *events)
 {
 	free(events->steps);
-	free(events->memory);
-	memset(events, 0, sizeof *events);
+	arena_free(events->arena.blocks);
+	*events = (struct events){0};
 }

@@ -56,17 +56,24 @@ static const struct verdict *verdict_of(const struct expansion *expansion, uint6
 	return &expansion->told[i].verdict;
 }
 
+void explore_visit_events(const struct explore_visit *visit, uint32_t *events)
+{
+	struct long_way way;
+
+	memcpy(events, way_to(&way, visit->states, (uint32_t)visit->from).events, visit->depth * sizeof *events);
+	events[visit->depth] = visit->event;
+}
+
 static void copy_way(const struct failure_search *search, const struct event_outcome *outcome,
 		     struct explore_finding *finding)
 {
-	uint32_t at = outcome->state;
+	struct long_way memory;
+	const struct walked_way way = way_to(&memory, &search->states, outcome->state);
 
-	finding->step_count = states_at(&search->states, at)->depth + 1;
+	finding->step_count = way.count + 1;
 	finding->steps = allocate(finding->step_count, sizeof *finding->steps);
-	finding->steps[finding->step_count - 1] = search->events->steps[outcome->event];
-	for (; states_at(&search->states, at)->parent != STATES_NONE; at = states_at(&search->states, at)->parent)
-		finding->steps[states_at(&search->states, at)->depth - 1] =
-			search->events->steps[states_at(&search->states, at)->event];
+	for (uint32_t i = 0; i < finding->step_count; i++)
+		finding->steps[i] = search->events->steps[i < way.count ? way.events[i] : outcome->event];
 }
 
 /* The whole way is gone once more, to see which questions its departures answer. */
@@ -159,12 +166,6 @@ static uint64_t take_state(struct failure_search *search, const struct event_out
 	return search->states.count - 1;
 }
 
-static void visit(const struct failure_search *search, const struct explore_visit *visit)
-{
-	if (search->options->visit)
-		search->options->visit(search->options->ctx, visit);
-}
-
 static void take_outcome(struct failure_search *search, const struct expansion *expansion, uint32_t number)
 {
 	const struct event_outcome *outcome = &expansion->outcomes[number];
@@ -174,6 +175,7 @@ static void take_outcome(struct failure_search *search, const struct expansion *
 		.event = outcome->event,
 		.to = EXPLORE_NO_STATE,
 		.node_count = search->node_count,
+		.states = &search->states,
 	};
 
 	if (search->options->visit)
@@ -186,7 +188,8 @@ static void take_outcome(struct failure_search *search, const struct expansion *
 	if (!outcome->breached && !outcome->unfinished)
 		visited.to = take_state(search, outcome, expansion_departures(expansion, outcome), &visited.is_new);
 	search->exploration->states = search->states.count;
-	visit(search, &visited);
+	if (search->options->visit)
+		search->options->visit(search->options->ctx, &visited);
 }
 
 static void tell_runs(void *ctx, uint64_t runs)
@@ -282,16 +285,16 @@ static void keep_search(struct failure_search *search)
 			 search->options->resume_path, strerror(errno));
 }
 
-static void add_interleavings(struct explore_interleavings *to, const struct explore_interleavings *from)
+void interleavings_add(struct explore_interleavings *to, struct explore_interleavings from)
 {
-	to->runs += from->runs;
-	to->ways = explore_sum_ways(to->ways, from->ways);
-	to->cut += from->cut;
-	to->full += from->full;
-	to->dropped += from->dropped;
-	to->most = from->most > to->most ? from->most : to->most;
-	if (from->cut && from->complete < to->complete)
-		to->complete = from->complete;
+	to->runs += from.runs;
+	to->ways = explore_sum_ways(to->ways, from.ways);
+	to->cut += from.cut;
+	to->full += from.full;
+	to->dropped += from.dropped;
+	to->most = from.most > to->most ? from.most : to->most;
+	if (from.cut && from.complete < to->complete)
+		to->complete = from.complete;
 }
 
 static bool is_stopped(const struct failure_search *search)
@@ -328,7 +331,7 @@ static bool take_expansion(void *ctx, const struct expansion *expansion, uint64_
 		}
 		take_outcome(search, expansion, i);
 	}
-	add_interleavings(&search->exploration->interleavings, &expansion->interleavings);
+	interleavings_add(&search->exploration->interleavings, expansion->interleavings);
 	search->next = first + count;
 	tell_progress(search, first + count);
 	if (is_stopped(search))
@@ -467,7 +470,7 @@ static bool has_too_many_times(const struct failure_search *search)
 	const struct explore_options *options = search->options;
 
 	return options->timed_states_max && search->level_end > options->timed_states_max && !options->exact &&
-	       !options->interleavings && scenario_has_timers(search->scenario);
+	       !options->interleavings && !options->service && scenario_has_timers(search->scenario);
 }
 
 /* A search that was kept has done so at an earlier depth. */
@@ -558,7 +561,8 @@ void explore(const struct scenario *scenario, const struct explore_options *opti
 	exploration->interleavings.complete = UINT32_MAX;
 	if (!options->events)
 		events_make_for(&exploration->events, scenario,
-				events_called_for(scenario) | (options->admin ? EVENTS_ADMIN : 0));
+				options->service ? EVENTS_SERVER
+						 : events_called_for(scenario) | (options->admin ? EVENTS_ADMIN : 0));
 	search.events = crew.events = options->events ? options->events : &exploration->events;
 	states_open(&search.states, most_states(options));
 	exploration->states_most = search.states.most;

@@ -16,7 +16,6 @@
 #include "sim/scenario/scenario.h"
 
 #define EXPLORE_DEPTH_MAX 64u
-#define EXPLORE_CLIENT "caller" /* who makes the calls of events, at each node */
 #define EXPLORE_NO_STATE UINT64_MAX
 #define EXPLORE_FINDINGS_TOLD 64u /* findings that a visit can name */
 
@@ -34,7 +33,10 @@ struct explore_visit {     /* one event tried in one state */
 	uint64_t findings; /* bit i: exploration.findings[i] was shown here; those beyond 63 have no bit */
 	uint32_t node_count;
 	const struct explore_node *nodes; /* valid during the call */
+	const struct states *states;
 };
+/* The depth + 1 events from the start up to the visit's own. */
+void explore_visit_events(const struct explore_visit *visit, uint32_t *events);
 
 struct explore_progress {
 	uint32_t depth; /* of what is tried now */
@@ -64,8 +66,11 @@ struct explore_options {
 	/* Each event goes all the ways in which it can (interleave.h), by so many runs at most; 0: the usual
 	 * way only. Not with symmetry. */
 	uint32_t interleavings;
+	/* Devices that vote by themselves; NULL: clients play them. The server remembers what was, so each event is run,
+	 * and all that the world holds tells states apart. */
+	const struct probe_service *service;
 	bool admin; /* an administrator's calls are among the events */
-	/* What may befall; NULL: events_make_for(), with the device's where one is configured. Calls are
+	/* What may befall; NULL: events_make_for(), with the server's or the device's. Calls are
 	 * made by a client of the index of its node. Must outlive the exploration. */
 	const struct events *events;
 	/* Called for each event tried, from one thread, always in the same order: `from` ascending, in it
@@ -97,9 +102,6 @@ struct explore_finding { /* the shortest way to one kind of breach */
 	struct choice_made *choices;
 };
 
-/* What the manual does not admit is a defect, known quirks included. */
-struct search_finding explore_found(const struct explore_finding *finding);
-
 /* Ways are many: UINT64_MAX says that many or more. */
 static inline uint64_t explore_sum_ways(uint64_t a, uint64_t b)
 {
@@ -119,6 +121,7 @@ struct explore_interleavings { /* of the events tried, when asked for */
 		complete; /* of each event all ways with so many departures from the usual one were run; UINT32_MAX: all */
 	uint32_t most; /* runs of one event */
 };
+void interleavings_add(struct explore_interleavings *to, struct explore_interleavings from);
 
 struct exploration {
 	char problem[512];    /* with resume_path; "": there was none, else nothing was explored */

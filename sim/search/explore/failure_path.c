@@ -9,8 +9,6 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/unique_names.h"
 
-#define MINUTE_NS (60ull * 1000 * SCENARIO_MS)
-
 void path_make(struct failure_path *path, uint32_t node_count, uint32_t room)
 {
 	*path = (struct failure_path){.node_count = node_count, .room = room};
@@ -47,59 +45,20 @@ void path_append(struct failure_path *path, const struct step *step)
 	path->verbs[path->count++] = step->verb;
 }
 
-/* ---- as steps ---- */
-
-struct path_room { /* memory of steps: nodes' indices, then groups */
-	uint32_t *index;
-	struct index_list *groups;
-};
-
-static void fill_groups(const uint32_t *marks, uint32_t node_count, struct path_room *room, struct step *step)
+void path_drop(struct failure_path *path, uint32_t step)
 {
-	step->groups = room->groups;
-	for (uint32_t group = 0; group < node_count; group++) {
-		struct index_list *list = &room->groups[step->group_count];
+	const size_t later = --path->count - step;
 
-		list->index = room->index;
-		list->count = 0;
-		for (uint32_t node = 0; node < node_count; node++)
-			if (marks[node] == group)
-				list->index[list->count++] = node;
-		room->index += list->count;
-		step->group_count += list->count > 0;
-	}
-	room->groups += step->group_count;
+	memmove(&path->verbs[step], &path->verbs[step + 1], later * sizeof *path->verbs);
+	memmove(path_marks(path, step), path_marks(path, step + 1), later * path->node_count * sizeof *path->marks);
 }
 
-static void fill_nodes(const uint32_t *marks, uint32_t node_count, struct path_room *room, struct step *step)
+struct step *path_steps(const struct failure_path *path, struct arena *arena)
 {
-	step->nodes.index = room->index;
-	for (uint32_t node = 0; node < node_count; node++)
-		if (marks[node])
-			step->nodes.index[step->nodes.count++] = node;
-	room->index += step->nodes.count;
-}
+	struct step *steps = arena_take(arena, path->count, sizeof *steps);
 
-struct step *path_steps(const struct failure_path *path, void **memory)
-{
-	size_t most = (size_t)path->count * path->node_count;
-	struct step *steps = allocate(path->count + 1u, sizeof *steps);
-	struct path_room room;
-
-	room.groups = *memory = allocate(most + 1, sizeof(struct index_list) + sizeof(uint32_t));
-	room.index = (uint32_t *)(void *)(room.groups + most + 1);
-	for (uint32_t i = 0; i < path->count; i++) {
-		struct step *step = &steps[i];
-
-		step->verb = path->verbs[i];
-		step->settle = true;
-		step->wait_ns = step->verb == VERB_WAIT ? MINUTE_NS : 0;
-		if (step->verb == VERB_PARTITION)
-			fill_groups(path_marks(path, i), path->node_count, &room, step);
-		else if (step->verb != VERB_WAIT && step->verb != VERB_HEAL)
-			fill_nodes(path_marks(path, i), path->node_count, &room, step);
-		step->together = step->verb == VERB_START && step->nodes.count > 1;
-	}
+	for (uint32_t i = 0; i < path->count; i++)
+		steps[i] = event_step(arena, path->verbs[i], path_marks(path, i), path->node_count);
 	return steps;
 }
 

@@ -21,13 +21,13 @@ void path_make(struct failure_path *path, uint32_t node_count, uint32_t room);
 void path_free(struct failure_path *path);
 void path_copy(struct failure_path *to, const struct failure_path *from); /* room must suffice */
 void path_append(struct failure_path *path, const struct step *step);
+void path_drop(struct failure_path *path, uint32_t step);
 static inline uint32_t *path_marks(const struct failure_path *path, uint32_t step)
 {
 	return path->marks + (size_t)step * path->node_count;
 }
 
-/* The same as steps. *memory: what they point to; both are the caller's to free(). */
-struct step *path_steps(const struct failure_path *path, void **memory);
+struct step *path_steps(const struct failure_path *path, struct arena *arena);
 
 /* What one step is in general words, as "2 nodes crash at once": which of several like
  * nodes they are is not told. before: the nodes as they are before it. */

@@ -52,7 +52,7 @@ struct interleaver {
 	uint32_t leg_count, leg_room;
 	size_t kept_bytes, kept_most; /* of snapshots */
 	uint64_t table_most;          /* bytes of all that grows with runs */
-	struct interleaved done;
+	struct explore_interleavings done;
 	struct seen_fork *seen;
 	uint32_t seen_room, seen_count;
 	uint64_t event;
@@ -163,7 +163,7 @@ const struct choice_made *interleaver_made(struct interleaver *interleaver, uint
 
 static void drop_departure(struct interleaver *interleaver, uint32_t departures_of_it)
 {
-	struct interleaved *done = &interleaver->done;
+	struct explore_interleavings *done = &interleaver->done;
 
 	done->dropped++;
 	if (departures_of_it - 1 < done->complete)
@@ -245,7 +245,7 @@ void interleaver_begin(struct interleaver *interleaver, struct stage *stage, con
 	interleaver->step = step;
 	interleaver->budget = budget;
 	interleaver->way_count = interleaver->next = 0;
-	interleaver->done = (struct interleaved){.complete = UINT32_MAX};
+	interleaver->done = (struct explore_interleavings){.complete = UINT32_MAX};
 	interleaver->event++;
 	interleaver->seen_count = 0;
 	world_halt(stage->world, true);
@@ -532,11 +532,12 @@ static uint64_t count_ways(const struct interleaver *interleaver)
 	return ways;
 }
 
-struct interleaved interleaver_done(const struct interleaver *interleaver)
+struct explore_interleavings interleaver_done(const struct interleaver *interleaver)
 {
-	struct interleaved done = interleaver->done;
+	struct explore_interleavings done = interleaver->done;
 
-	done.forks = interleaver->fork_count;
+	done.cut = done.dropped != 0;
+	done.most = (uint32_t)done.runs;
 	done.ways = count_ways(interleaver);
 	return done;
 }

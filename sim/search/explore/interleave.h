@@ -13,6 +13,7 @@
 #ifndef SIM_SEARCH_EXPLORE_INTERLEAVE_H
 #define SIM_SEARCH_EXPLORE_INTERLEAVE_H
 
+#include "sim/search/explore/explore.h"
 #include "sim/stage/stage.h"
 
 /* Departures of a run: how many, then each as question << 8 | picked; questions are counted
@@ -42,15 +43,8 @@ bool interleaver_run(struct interleaver *interleaver, bool *breached);
 /* Of the run under way; valid until the next. */
 const uint32_t *interleaver_departures(const struct interleaver *interleaver);
 
-struct interleaved { /* what was done of an event */
-	uint64_t runs;
-	uint64_t dropped;  /* runs that are known to be missing; there may be more behind them */
-	bool full;         /* memory was the limit */
-	uint64_t forks;    /* different ones */
-	uint64_t ways;     /* that the runs stand for, UINT64_MAX: that many or more; of a cut event those known */
-	uint32_t complete; /* all with so many departures were made; UINT32_MAX: all there are */
-};
-struct interleaved interleaver_done(const struct interleaver *interleaver);
+/* What was done of the event. */
+struct explore_interleavings interleaver_done(const struct interleaver *interleaver);
 
 /* The event that comes now goes this way. */
 void interleaver_follow(struct interleaver *interleaver, const uint32_t *departures);

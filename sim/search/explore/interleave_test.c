@@ -211,7 +211,7 @@ static bool enumerate(struct trial *trial, struct results *results)
 static void interleave(struct trial *trial, uint32_t bits, struct results *results)
 {
 	struct interleaver *interleaver = interleaver_create(trial->exact, 0);
-	struct interleaved done;
+	struct explore_interleavings done;
 
 	memset(results, 0, sizeof *results);
 	trial->results = results;

@@ -26,10 +26,7 @@ struct probe_mark {
 };
 
 struct probe {
-	struct scenario scenario;
-	struct step *steps;
-	uint32_t *all;
-	struct scenario_client *clients; /* the devices', one at each node; NULL: there are none */
+	struct event_script script;
 	struct stage stage;
 	struct past past;
 	struct probe_mark *start;
@@ -73,109 +70,44 @@ static void take_step(struct probe *probe)
 	stage_take_step(&probe->stage, probe->past.step++);
 }
 
-static void make_step(struct probe *probe, const struct step *step)
+struct probe *probe_create_watched(const struct scenario *scenario, const struct probe_service *service,
+				   const struct observer *watch, uint32_t steps_max)
 {
-	ALWAYS(probe->past.step + 1 < probe->scenario.step_count);
-	probe->steps[probe->past.step] = *step;
-	probe->steps[probe->past.step].settle = true;
-	take_step(probe);
-}
-
-static void make_devices(struct probe *probe)
-{
-	probe->scenario.client_count = probe->scenario.node_count;
-	probe->clients = allocate(probe->scenario.node_count, sizeof *probe->clients);
-	probe->scenario.clients = probe->clients;
-	for (uint32_t node = 0; node < probe->scenario.node_count; node++)
-		probe->clients[node] = (struct scenario_client){
-			.name = "corosync-qdevice", .node = node, .qdevice = true, .callbacks = CLIENT_ALL_CALLBACKS};
-}
-
-struct probe_plan {
-	const struct scenario *scenario;
-	uint32_t steps_max;
-	const struct conf_device *device; /* what devices read; NULL: there are none */
-	bool server_lost;                 /* once all nodes are up, for good */
-	const struct observer *watch;     /* NULL: nobody else looks on */
-};
-
-static void make_scenario(struct probe *probe, const struct probe_plan *plan)
-{
-	const struct scenario *scenario = plan->scenario;
-	uint32_t count = plan->steps_max + 3; /* the last is never reached */
-
-	probe->scenario = *scenario;
-	probe->scenario.client_count = 0;
-	probe->scenario.device = plan->device;
-	if (plan->device)
-		make_devices(probe);
-	probe->steps = allocate(count, sizeof *probe->steps);
-	probe->scenario.steps = probe->steps;
-	probe->scenario.step_count = count;
-	for (uint32_t i = 0; i < count; i++)
-		probe->steps[i] = (struct step){.verb = VERB_NONE, .settle = true};
-	probe->all = allocate(scenario->node_count, sizeof *probe->all);
-	for (uint32_t node = 0; node < scenario->node_count; node++)
-		probe->all[node] = node;
-	probe->steps[0].verb = VERB_START;
-	probe->steps[0].together = true;
-	probe->steps[0].nodes = (struct index_list){scenario->node_count, probe->all};
-}
-
-static struct probe *create(const struct probe_plan *plan)
-{
-	const struct step server_dies = {.verb = VERB_CRASH, .process = true, .server = true};
 	struct probe *probe = allocate(1, sizeof *probe);
-	struct observer observers[2] = {{.ctx = probe, .observe = observe_probe}};
+	const struct observer observers[] = {{.ctx = probe, .observe = observe_probe},
+					     watch ? *watch : (struct observer){0}};
 
-	make_scenario(probe, plan);
-	probe->nodes = allocate(plan->scenario->node_count, sizeof *probe->nodes);
-	if (plan->watch)
-		observers[1] = *plan->watch;
-	stage_open(&probe->stage, &(struct stage_plan){.scenario = &probe->scenario,
+	event_script_open(&probe->script, scenario, service, false, steps_max + 1);
+	probe->nodes = allocate(scenario->node_count, sizeof *probe->nodes);
+	stage_open(&probe->stage, &(struct stage_plan){.scenario = &probe->script.scenario,
 						       .choice = choice_token,
 						       .steady = true,
 						       .report = take_verdict,
 						       .ctx = probe,
 						       .observers = observers,
-						       .observer_count = plan->watch ? 2 : 1});
-	take_step(probe);
-	if (plan->server_lost)
-		make_step(probe, &server_dies);
+						       .observer_count = watch ? 2 : 1});
+	while (probe->past.step < probe->script.first_event)
+		take_step(probe);
 	probe->start = probe_mark(probe);
 	return probe;
 }
 
 struct probe *probe_create(const struct scenario *scenario, uint32_t steps_max)
 {
-	return create(&(struct probe_plan){.scenario = scenario, .steps_max = steps_max});
+	return probe_create_watched(scenario, NULL, NULL, steps_max);
 }
 
 struct probe *probe_create_with_device(const struct scenario *scenario, const struct probe_service *service,
 				       uint32_t steps_max)
 {
-	return create(&(struct probe_plan){
-		.scenario = scenario,
-		.steps_max = steps_max,
-		.device = service ? service->device : NULL,
-		.server_lost = service && service->lost,
-	});
-}
-
-struct probe *probe_create_watched(const struct scenario *scenario, const struct conf_device *device,
-				   struct observer watch, uint32_t steps_max)
-{
-	return create(&(struct probe_plan){
-		.scenario = scenario, .steps_max = steps_max, .device = device, .watch = &watch});
+	return probe_create_watched(scenario, service, NULL, steps_max);
 }
 
 void probe_destroy(struct probe *probe)
 {
 	probe_mark_free(probe->start);
 	stage_close(&probe->stage);
-	free(probe->steps);
-	free(probe->all);
-	free(probe->clients);
+	event_script_close(&probe->script);
 	free(probe->nodes);
 	free(probe);
 }
@@ -187,14 +119,17 @@ void probe_restart(struct probe *probe)
 
 void probe_do(struct probe *probe, const struct step *step)
 {
-	make_step(probe, step);
+	ALWAYS(probe->past.step + 1 < probe->script.scenario.step_count);
+	probe->script.steps[probe->past.step] = *step;
+	probe->script.steps[probe->past.step].settle = true;
+	take_step(probe);
 }
 
 void probe_do_both(struct probe *probe, const struct step *step, const struct step *soon)
 {
-	struct step *next = &probe->steps[probe->past.step + 1];
+	struct step *next = &probe->script.steps[probe->past.step + 1];
 
-	ALWAYS(probe->past.step + 2 < probe->scenario.step_count);
+	ALWAYS(probe->past.step + 2 < probe->script.scenario.step_count);
 	*next = *soon;
 	next->settle = false;
 	next->has_after = true;
@@ -217,11 +152,6 @@ void probe_return(struct probe *probe, const struct probe_mark *mark)
 {
 	stage_restore(&probe->stage, &mark->stage);
 	probe->past = mark->past;
-}
-
-size_t probe_mark_bytes(const struct probe *probe, const struct probe_mark *mark)
-{
-	return sizeof *mark + stage_copy_bytes(&probe->stage, &mark->stage);
 }
 
 void probe_mark_free(struct probe_mark *mark)
@@ -254,7 +184,7 @@ const struct explore_node *probe_nodes(struct probe *probe)
 {
 	const struct world_view view = world_view(probe->stage.world);
 
-	for (uint32_t node = 0; node < probe->scenario.node_count; node++) {
+	for (uint32_t node = 0; node < probe->script.scenario.node_count; node++) {
 		struct vq_info info;
 		bool up = probe_getinfo(probe, node, &info);
 		uint32_t other = 0;
@@ -274,7 +204,7 @@ uint32_t probe_quorate(struct probe *probe)
 	const struct explore_node *nodes = probe_nodes(probe);
 	uint32_t count = 0;
 
-	for (uint32_t node = 0; node < probe->scenario.node_count; node++) {
+	for (uint32_t node = 0; node < probe->script.scenario.node_count; node++) {
 		uint32_t other = 0;
 
 		if (!nodes[node].quorate)
@@ -303,10 +233,10 @@ const struct verdict *probe_verdicts(const struct probe *probe, uint32_t *count)
 const struct step *probe_script(const struct probe *probe, uint32_t *count)
 {
 	*count = probe->past.step - 1;
-	return probe->steps + 1;
+	return probe->script.steps + 1;
 }
 
 void probe_hash(const struct probe *probe, uint64_t hash[2])
 {
-	(probe->clients ? world_hash_served : world_hash_settled)(probe->stage.world, hash);
+	(probe->script.scenario.device ? world_hash_served : world_hash_settled)(probe->stage.world, hash);
 }

@@ -17,17 +17,13 @@ struct probe_mark; /* a state to go back to; owned by who asked for it */
 /* All nodes up and settled. scenario: its cluster, totem and network count, its steps do
  * not; it must outlive the probe. steps_max: events between two probe_restart(). */
 struct probe *probe_create(const struct scenario *scenario, uint32_t steps_max);
-struct probe_service {                    /* quorum devices that vote by themselves, and their server */
-	const struct conf_device *device; /* what they read of the files; it must outlive the probe */
-	bool lost;                        /* once all nodes are up the server dies, for good */
-};
 /* The same with corosync-qdevice on each node and corosync-qnetd beside them, which go by their own clocks
  * (sim/world/qnetd/qdevice.h). NULL: there are none, as above. */
 struct probe *probe_create_with_device(const struct scenario *scenario, const struct probe_service *service,
 				       uint32_t steps_max);
-/* device: what devices read of the files; NULL: there are none. `watch` is told all that happens. */
-struct probe *probe_create_watched(const struct scenario *scenario, const struct conf_device *device,
-				   struct observer watch, uint32_t steps_max);
+/* The same, and `watch` observes all that happens. */
+struct probe *probe_create_watched(const struct scenario *scenario, const struct probe_service *service,
+				   const struct observer *watch, uint32_t steps_max);
 void probe_destroy(struct probe *probe);
 
 /* Why a daemon refused to start, in corosync's words, and which node's; NULL: all are up. */
@@ -48,7 +44,6 @@ void probe_do_both(struct probe *probe, const struct step *step, const struct st
 
 struct probe_mark *probe_mark(const struct probe *probe);
 void probe_return(struct probe *probe, const struct probe_mark *mark);
-size_t probe_mark_bytes(const struct probe *probe, const struct probe_mark *mark);
 void probe_mark_free(struct probe_mark *mark);
 
 /* By node; valid until the next call. */

@@ -2,7 +2,7 @@
  * What real clusters did with corosync-qdevice on each node and one corosync-qnetd
  * (corosync 3.1.7, 3.0.3): after each step who is quorate (Q, else -), with how many votes.
  */
-#include "sim/search/explore/served_search.h"
+#include "sim/search/explore/probe.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -81,9 +81,7 @@ static void describe_nodes(const struct probe *probe, uint32_t nodes, char seen[
 
 static void run_and_compare(struct probe *probe, uint32_t nodes, const char *text)
 {
-	void *memory[STEPS];
-	struct step *steps[STEPS];
-	uint32_t count = 0;
+	struct arena arena = {0};
 
 	for (bool first = true; *text; first = false) {
 		const char *equals = strstr(text, " = ");
@@ -92,12 +90,13 @@ static void run_and_compare(struct probe *probe, uint32_t nodes, const char *tex
 
 		if (!first) {
 			struct failure_path path;
+			struct step *step;
 
 			path_make(&path, nodes, 1);
 			path.verbs[path.count++] = parse_step(text, path.marks);
-			steps[count] = path_steps(&path, &memory[count]);
-			steps[count]->process = true; /* as recorded: only the process is killed */
-			probe_do(probe, steps[count++]);
+			step = path_steps(&path, &arena);
+			step->process = true; /* as recorded: only the process is killed */
+			probe_do(probe, step);
 			path_free(&path);
 		}
 		memcpy(expected, equals + 3, size);
@@ -106,10 +105,7 @@ static void run_and_compare(struct probe *probe, uint32_t nodes, const char *tex
 		text = equals + 3 + size;
 		text += strspn(text, "; ");
 	}
-	while (count-- > 0) {
-		free(steps[count]);
-		free(memory[count]);
-	}
+	arena_free(arena.blocks);
 }
 
 static void simulated_clusters_match_the_recordings(void **state)
@@ -172,7 +168,8 @@ static void server_failures_are_among_the_events(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < 2; i++) {
-		struct explore_options options = {.depth = 2, .states_max = 100000};
+		struct probe_service service = {0};
+		const struct explore_options options = {.depth = 2, .states_max = 100000, .service = &service};
 		struct exploration exploration;
 		struct scenario_set set;
 		char text[512], message[512];
@@ -184,7 +181,8 @@ static void server_failures_are_among_the_events(void **state)
 				 i ? "" : ", votes: 1", i ? "lms" : "ffsplit");
 
 		assert_int_equal(scenario_parse(text, (size_t)size, "t.yaml", &set, message, sizeof message), 0);
-		explore_devices(&set.scenarios[0], set.scenarios[0].device, &options, &exploration);
+		service.device = set.scenarios[0].device;
+		explore(&set.scenarios[0], &options, &exploration);
 		assert_int_equal(first_steps(&exploration, RULE_I1), steps[i]);
 		for (uint32_t event = 0; event < exploration.events.count; event++)
 			server += exploration.events.steps[event].server;

@@ -14,6 +14,7 @@
 #include "sim/search/explore/symmetry.h"
 #include "sim/stage/baseline.h"
 #include "sim/stage/stage.h"
+#include "sim/world/hash_served.h"
 #include "sim/world/world.h"
 
 #define CHANGES_BYTES (32ull << 20)
@@ -22,10 +23,9 @@
 struct walker {
 	const struct explore_options *options;
 	const struct events *events;
-	struct scenario scenario; /* step 0 starts all, then room for the way */
-	struct step *steps;
-	uint32_t *all;                   /* nodes */
-	struct scenario_client *clients; /* one at each node, when some event makes calls */
+	uint32_t node_count;
+	bool has_essences;          /* they tell states apart; otherwise all of the world does */
+	struct event_script script; /* with the events of the way */
 	struct stage stage;
 	struct stage_copy *snapshots; /* after so many events of the way */
 	uint32_t *way;
@@ -121,13 +121,17 @@ static void start_walker(struct walker *walker)
 	if (walker->started)
 		return;
 	walker->started = true;
-	stage_take_step(&walker->stage, 0);
+	stage_take_step(&walker->stage, walker->script.first_event - 1);
 	stage_save(&walker->stage, &walker->snapshots[0]);
 }
 
-static void set_step(struct walker *walker, uint32_t step, uint32_t event)
+/* It is the next on the way. Returns the index of its step. */
+static uint32_t write_event(struct walker *walker, uint32_t event)
 {
-	walker->steps[step] = walker->events->steps[event];
+	const uint32_t step = walker->script.first_event + walker->way_count;
+
+	walker->script.steps[step] = walker->events->steps[event];
+	return step;
 }
 
 static void walk_to(struct walker *walker, struct walked_way way)
@@ -147,8 +151,7 @@ static void walk_to(struct walker *walker, struct walked_way way)
 		walker->way_departures[walker->way_count] = way.departures ? way.departures[walker->way_count] : NULL;
 		if (walker->interleaver)
 			interleaver_follow(walker->interleaver, walker->way_departures[walker->way_count]);
-		set_step(walker, walker->way_count + 1, event);
-		stage_take_step(&walker->stage, walker->way_count + 1);
+		stage_take_step(&walker->stage, write_event(walker, event));
 		walker->way[walker->way_count++] = event;
 	}
 }
@@ -168,7 +171,7 @@ static void look_at(struct walker *walker, uint32_t node)
 	seen->by_votes = seen->up && info.total_votes >= info.quorum;
 	seen->registered = seen->up && info.flags & VQ_INFO_QDEVICE_REGISTERED;
 	seen->group = world_group(walker->stage.world, node);
-	if (walker->options->exact)
+	if (!walker->has_essences)
 		return;
 	walker->groups[node] = seen->group;
 	world_essence(walker->stage.world, node, walker->requests, essence);
@@ -180,7 +183,7 @@ static void look_at(struct walker *walker, uint32_t node)
 
 static void look_at_cluster(struct walker *walker)
 {
-	for (uint32_t node = 0; node < walker->scenario.node_count; node++)
+	for (uint32_t node = 0; node < walker->node_count; node++)
 		look_at(walker, node);
 }
 
@@ -189,7 +192,7 @@ static void hash_real_cores(const struct walker *walker, uint64_t hash[2])
 {
 	const struct world_view view = world_view(walker->stage.world);
 
-	for (uint32_t node = 0; node < walker->scenario.node_count; node++) {
+	for (uint32_t node = 0; node < walker->node_count; node++) {
 		struct vq_info info;
 
 		if (view.getinfo(view.world, node, 0, &info) == VQ_OK)
@@ -199,19 +202,21 @@ static void hash_real_cores(const struct walker *walker, uint64_t hash[2])
 
 static void hash_state(const struct walker *walker, uint64_t hash[2])
 {
-	if (walker->options->exact)
+	if (walker->options->service)
+		world_hash_served(walker->stage.world, hash);
+	else if (walker->options->exact)
 		world_hash_settled(walker->stage.world, hash);
 	else if (walker->symmetry)
 		symmetry_hash(walker->symmetry, walker->essences, walker->groups, hash);
 	else
-		shortcut_hash(walker->nodes, walker->scenario.node_count, hash);
+		shortcut_hash(walker->nodes, walker->node_count, hash);
 	if (walker->stage.baselines && baselines_have_diverged(walker->stage.baselines))
 		hash_real_cores(walker, hash);
 }
 
 static bool any_quorate(const struct walker *walker)
 {
-	for (uint32_t node = 0; node < walker->scenario.node_count; node++)
+	for (uint32_t node = 0; node < walker->node_count; node++)
 		if (walker->nodes[node].quorate)
 			return true;
 	return false;
@@ -219,7 +224,7 @@ static bool any_quorate(const struct walker *walker)
 
 static void tell_nodes(struct walker *walker, uint32_t event)
 {
-	uint32_t count = walker->scenario.node_count;
+	uint32_t count = walker->node_count;
 	struct explore_node *seen = walker->seen ? &walker->seen[(size_t)event * count] : NULL;
 
 	for (uint32_t node = 0; seen && node < count; node++) {
@@ -254,8 +259,7 @@ static void run_event(struct walker *walker, uint32_t event)
 {
 	begin_outcome(walker, event);
 	walker->outcomes[event].simulated = true;
-	set_step(walker, walker->way_count + 1, event);
-	stage_take_step(&walker->stage, walker->way_count + 1);
+	stage_take_step(&walker->stage, write_event(walker, event));
 	look_at_cluster(walker);
 	end_outcome(walker, event);
 	if (walker->shortcuts)
@@ -298,31 +302,36 @@ static bool is_idle_call(const struct step *event, const struct shortcut_node *n
 	       (event->verb == VERB_QDEVICE_POLL && !node->registered);
 }
 
-/* An event that can change nothing is not tried: a start of a node that is up. */
-static bool is_idle(const struct step *event, const struct shortcut_node *now)
+/* An event that can change nothing is not tried: a start of a node that is up; time, if devices never fall silent. */
+static bool is_idle(const struct walker *walker, const struct step *event)
 {
 	if (verb_is_call(event->verb))
-		return is_idle_call(event, now);
-	if (event->verb != VERB_START && event->verb != VERB_STOP && event->verb != VERB_CRASH &&
-	    event->verb != VERB_CANCEL_WAIT_FOR_ALL)
-		return false;
+		return is_idle_call(event, walker->nodes);
+	if (event->verb == VERB_WAIT)
+		return walker->options->service != NULL;
 	for (uint32_t i = 0; i < event->nodes.count; i++)
-		if (now[event->nodes.index[i]].up != (event->verb == VERB_START))
+		if (walker->nodes[event->nodes.index[i]].up != (event->verb == VERB_START))
 			return false;
-	return true;
+	return event->nodes.count > 0;
 }
 
+/* Nor are those after the one at which the search is certain to be cut. */
 static void mark_idle(struct walker *walker)
 {
-	for (uint32_t event = 0; event < walker->events->count; event++)
-		walker->outcomes[event].event =
-			is_idle(&walker->events->steps[event], walker->nodes) ? UINT32_MAX : event;
+	const uint64_t most = walker->options->transitions_max;
+
+	for (uint32_t event = 0, tried = 0; event < walker->events->count; event++) {
+		const bool is_tried = (!most || tried <= most) && !is_idle(walker, &walker->events->steps[event]);
+
+		walker->outcomes[event].event = is_tried ? event : UINT32_MAX;
+		tried += is_tried;
+	}
 }
 
 static void add_outcome(struct walker *walker, uint32_t event)
 {
 	struct expansion *expansion = walker->expansion;
-	uint32_t nodes = walker->scenario.node_count, at = expansion->outcome_count, room = expansion->outcome_room;
+	uint32_t nodes = walker->node_count, at = expansion->outcome_count, room = expansion->outcome_room;
 
 	expansion->outcomes =
 		grown_memory(expansion->outcomes, at, &expansion->outcome_room, sizeof *expansion->outcomes);
@@ -394,18 +403,6 @@ static void keep_run(struct walker *walker, uint32_t first)
 	add_outcome(walker, walker->event);
 }
 
-static void add_interleaved(struct explore_interleavings *to, const struct interleaved *done)
-{
-	to->runs += done->runs;
-	to->ways = explore_sum_ways(to->ways, done->ways);
-	to->cut += done->dropped != 0;
-	to->full += done->full;
-	to->dropped += done->dropped;
-	to->most = done->runs > to->most ? (uint32_t)done->runs : to->most;
-	if (done->dropped && done->complete < to->complete)
-		to->complete = done->complete;
-}
-
 static void count_run(struct walker *walker)
 {
 	if (++walker->untold < RUNS_TOLD || !walker->watch.tell)
@@ -416,11 +413,9 @@ static void count_run(struct walker *walker)
 
 static void run_all_ways(struct walker *walker, uint32_t event)
 {
-	uint32_t step = walker->way_count + 1, first = walker->expansion->outcome_count;
+	uint32_t step = write_event(walker, event), first = walker->expansion->outcome_count;
 	struct event_outcome *outcome = &walker->outcomes[event];
-	struct interleaved done;
 
-	set_step(walker, step, event);
 	interleaver_begin(walker->interleaver, &walker->stage, &walker->snapshots[walker->way_count], step,
 			  walker->options->interleavings);
 	while (interleaver_next(walker->interleaver)) {
@@ -436,8 +431,7 @@ static void run_all_ways(struct walker *walker, uint32_t event)
 		count_run(walker);
 	}
 	go_back(walker);
-	done = interleaver_done(walker->interleaver);
-	add_interleaved(&walker->expansion->interleavings, &done);
+	interleavings_add(&walker->expansion->interleavings, interleaver_done(walker->interleaver));
 }
 
 /* In large clusters a single event takes seconds. A search that is kept ends with whole states: it has to get on. */
@@ -465,8 +459,7 @@ const struct choice_made *walker_choices(struct walker *walker, struct walked_wa
 	ALWAYS(!walker->started && walker->interleaver);
 	walk_to(walker, way);
 	interleaver_follow(walker->interleaver, departures);
-	set_step(walker, way.count + 1, event);
-	stage_take_step(&walker->stage, way.count + 1);
+	stage_take_step(&walker->stage, write_event(walker, event));
 	return interleaver_made(walker->interleaver, count);
 }
 
@@ -511,42 +504,10 @@ static bool makes_requests(const struct events *events)
 	return false;
 }
 
-static void make_clients(struct walker *walker)
-{
-	if (!walker->requests)
-		return;
-	walker->scenario.client_count = walker->scenario.node_count;
-	walker->clients = allocate(walker->scenario.node_count, sizeof *walker->clients);
-	walker->scenario.clients = walker->clients;
-	for (uint32_t node = 0; node < walker->scenario.node_count; node++)
-		walker->clients[node] = (struct scenario_client){.name = EXPLORE_CLIENT, .node = node};
-}
-
-static void make_scenario(struct walker *walker, const struct scenario *scenario)
-{
-	uint32_t count = walker->options->depth + 2; /* the last is never reached: a run must not end */
-
-	walker->scenario = *scenario;
-	walker->scenario.client_count = 0;
-	walker->requests = makes_requests(walker->events);
-	make_clients(walker);
-	walker->steps = allocate(count, sizeof *walker->steps);
-	walker->scenario.steps = walker->steps;
-	walker->scenario.step_count = count;
-	for (uint32_t i = 0; i < count; i++)
-		walker->steps[i] = (struct step){.verb = VERB_NONE, .settle = true};
-	walker->steps[0].verb = VERB_START;
-	walker->steps[0].together = true;
-	walker->all = allocate(scenario->node_count, sizeof *walker->all);
-	for (uint32_t node = 0; node < scenario->node_count; node++)
-		walker->all[node] = node;
-	walker->steps[0].nodes = (struct index_list){scenario->node_count, walker->all};
-}
-
 static void set_stage(struct walker *walker)
 {
 	struct stage_plan plan = {
-		.scenario = &walker->scenario,
+		.scenario = &walker->script.scenario,
 		.choice = choice_token,
 		.report = take_verdict,
 		.ctx = walker,
@@ -560,11 +521,11 @@ static void set_stage(struct walker *walker)
 	}
 	stage_open(&walker->stage, &plan);
 	walker->essence_bytes = world_essence_size(walker->stage.world);
-	walker->essences = allocate(walker->scenario.node_count, walker->essence_bytes);
-	walker->groups = allocate(walker->scenario.node_count, sizeof *walker->groups);
+	walker->essences = allocate(walker->node_count, walker->essence_bytes);
+	walker->groups = allocate(walker->node_count, sizeof *walker->groups);
 	/* who called shows in where the token is: names matter */
-	if (walker->options->symmetry && !walker->options->exact && !walker->requests)
-		walker->symmetry = symmetry_create(&walker->scenario, walker->essence_bytes);
+	if (walker->options->symmetry && walker->has_essences && !walker->requests)
+		walker->symmetry = symmetry_create(&walker->script.scenario, walker->essence_bytes);
 }
 
 uint64_t walker_changes_bytes(const struct explore_options *options)
@@ -582,7 +543,10 @@ struct walker *walker_create(const struct scenario *scenario, const struct explo
 
 	walker->options = options;
 	walker->events = events;
-	make_scenario(walker, scenario);
+	walker->node_count = scenario->node_count;
+	walker->has_essences = !options->exact && !options->service;
+	walker->requests = makes_requests(events);
+	event_script_open(&walker->script, scenario, options->service, walker->requests, options->depth);
 	set_stage(walker);
 	walker->snapshots = allocate(options->depth + 1, sizeof *walker->snapshots);
 	walker->way = allocate(options->depth + 1, sizeof *walker->way);
@@ -591,7 +555,8 @@ struct walker *walker_create(const struct scenario *scenario, const struct explo
 	walker->outcomes = allocate(events->count, sizeof *walker->outcomes);
 	if (options->visit)
 		walker->seen = allocate(events->count * nodes, sizeof *walker->seen);
-	if (!options->exact && !options->run_all && !walker->stage.core && !walker->symmetry && !walker->interleaver)
+	if (walker->has_essences && !options->run_all && !walker->stage.core && !walker->symmetry &&
+	    !walker->interleaver)
 		walker->shortcuts =
 			shortcuts_create(scenario, events, walker->requests, walker_changes_bytes(options));
 	return walker;
@@ -615,9 +580,7 @@ void walker_destroy(struct walker *walker)
 		stage_copy_free(&walker->snapshots[i]);
 	}
 	free(walker->snapshots);
-	free(walker->steps);
-	free(walker->all);
-	free(walker->clients);
+	event_script_close(&walker->script);
 	free(walker->way);
 	free(walker->way_departures);
 	interleaver_destroy(walker->interleaver);

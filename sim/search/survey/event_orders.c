@@ -7,34 +7,13 @@
 #include "sim/search/explore/search_finding.h"
 #include "sim/search/survey/ways.h"
 
-struct origin { /* of a state: by which event it came first */
-	uint64_t from;
-	uint32_t event;
-};
-
 struct order_watch {
 	struct orders *orders;
-	struct origin *origins;
-	uint64_t count;
-	uint32_t room;
 	uint64_t from; /* the event that is told now, and whether somebody is quorate as it goes usually */
 	uint32_t event;
 	bool usually;
 	const struct explore_options *options; /* as they came */
 };
-
-static void keep_loss(struct order_watch *watch, const struct explore_visit *visit)
-{
-	struct orders *orders = watch->orders;
-	uint64_t state = visit->from;
-
-	if (orders->losses++)
-		return;
-	orders->loss_steps = visit->depth + 1;
-	orders->loss[visit->depth] = visit->event;
-	for (uint32_t step = visit->depth; step > 0; step--, state = watch->origins[state].from)
-		orders->loss[step - 1] = watch->origins[state].event;
-}
 
 /* Of an event the usual way is told first. */
 static void take_visit(void *ctx, const struct explore_visit *visit)
@@ -48,14 +27,10 @@ static void take_visit(void *ctx, const struct explore_visit *visit)
 		watch->event = visit->event;
 		watch->usually = visit->to != EXPLORE_NO_STATE && is_quorate;
 	}
-	if (visit->is_new) {
-		ALWAYS(visit->to == watch->count);
-		watch->origins =
-			grown_memory(watch->origins, (uint32_t)watch->count, &watch->room, sizeof *watch->origins);
-		watch->origins[watch->count++] = (struct origin){visit->from, visit->event};
-	}
-	if (!first && watch->usually && visit->to != EXPLORE_NO_STATE && !is_quorate)
-		keep_loss(watch, visit);
+	if (first || !watch->usually || visit->to == EXPLORE_NO_STATE || is_quorate || watch->orders->losses++)
+		return;
+	watch->orders->loss_steps = visit->depth + 1;
+	explore_visit_events(visit, watch->orders->loss);
 }
 
 static bool is_usual(const struct exploration *usual, const struct verdict *verdict)
@@ -80,7 +55,7 @@ static void pass_progress(void *ctx, const struct explore_progress *progress)
 
 void orders_find(struct orders *orders, const struct scenario *scenario, const struct explore_options *options)
 {
-	struct order_watch watch = {.orders = orders, .from = EXPLORE_NO_STATE, .count = 1, .options = options};
+	struct order_watch watch = {.orders = orders, .from = EXPLORE_NO_STATE, .options = options};
 	struct explore_options own = *options, usual_options;
 	struct exploration usual;
 
@@ -98,8 +73,6 @@ void orders_find(struct orders *orders, const struct scenario *scenario, const s
 	own.visit = take_visit;
 	own.progress = options->progress ? pass_progress : NULL;
 	own.ctx = &watch;
-	watch.origins = grown_memory(NULL, 0, &watch.room, sizeof *watch.origins);
-	watch.origins[0] = (struct origin){EXPLORE_NO_STATE, 0};
 	explore(scenario, &own, &orders->all);
 	explore(scenario, &usual_options, &usual);
 	orders->found = allocate(orders->all.finding_count + 1, sizeof *orders->found);
@@ -107,7 +80,6 @@ void orders_find(struct orders *orders, const struct scenario *scenario, const s
 		if (!is_usual(&usual, &orders->all.findings[i].verdict))
 			orders->found[orders->count++] = i;
 	exploration_free(&usual);
-	free(watch.origins);
 }
 
 void orders_free(struct orders *orders)

@@ -171,7 +171,7 @@ void outage_limits_find(struct outage_limits *limits, const struct scenario *sce
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		search.nodes[node] = node;
 	search.probe = probe_create_watched(scenario, NULL,
-					    (struct observer){.ctx = &search.watch, .observe = watch_rings}, 3);
+					    &(struct observer){.ctx = &search.watch, .observe = watch_rings}, 3);
 	limits->outage_ms = find_limit_ms(&search, false);
 	limits->pause_ms = find_limit_ms(&search, true);
 	probe_destroy(search.probe);

@@ -15,7 +15,6 @@
 #define MET_MAX 4096u       /* states of one question that are gone on from */
 #define THREE_NODES_MAX 40u /* three-way splits are not asked of more nodes */
 #define EVERY_COUNT_MAX 64u /* of more nodes not every number of failures is asked */
-#define MINUTE_NS (60ull * 1000 * SCENARIO_MS)
 
 struct survival_asker {
 	struct survive *survive;
@@ -49,7 +48,7 @@ static void happen(struct survival_asker *asker, enum verb verb, uint32_t *nodes
 		.verb = verb,
 		.together = verb == VERB_START,
 		.nodes = {count, nodes},
-		.wait_ns = MINUTE_NS,
+		.wait_ns = EVENT_WAIT_NS,
 	};
 
 	do_step(asker, step);

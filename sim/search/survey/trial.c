@@ -80,8 +80,9 @@ void trial_open(struct page_trial *trial, const struct scenario *scenario, const
 	trial->groups = allocate((size_t)2 * EVENTS_MAX, sizeof *trial->groups);
 	for (uint32_t node = 0; node < n; node++)
 		trial->order[node] = node;
-	trial->probe = probe_create_watched(
-		scenario, device, (struct observer){.ctx = trial, .observe = observe_trial}, 2 * EVENTS_MAX);
+	trial->probe =
+		probe_create_watched(scenario, &(struct probe_service){.device = device},
+				     &(struct observer){.ctx = trial, .observe = observe_trial}, 2 * EVENTS_MAX);
 	memcpy(trial->start, trial->nodes, n * sizeof *trial->nodes);
 }
 

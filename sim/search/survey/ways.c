@@ -12,7 +12,6 @@
 #include "sim/judge/rules.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/failure_path.h"
-#include "sim/search/explore/served_search.h"
 #include "sim/search/survey/alike_nodes.h"
 #include "sim/search/survey/causes.h"
 
@@ -38,14 +37,6 @@ struct candidate {
 	struct failure_path path;
 };
 
-struct known_way { /* a state of the exploration */
-	uint64_t signature;
-	uint64_t parent;
-	uint32_t event;
-	uint32_t depth;
-	bool quorate;
-};
-
 struct way_finder {
 	struct ways *ways;
 	const struct scenario *scenario;
@@ -53,10 +44,9 @@ struct way_finder {
 	struct probe *probe;
 	bool served; /* it has quorum devices */
 	uint32_t n;
-	struct failure_path *events; /* each of one step */
-	struct known_way *states;
+	uint64_t *signatures;       /* by state of the exploration */
 	struct explore_node *nodes; /* state * n + node */
-	uint64_t state_count, state_room;
+	uint64_t state_count;
 	struct candidate *candidates;
 	uint32_t candidate_count;
 	struct failure_path trial;
@@ -87,14 +77,9 @@ static void keep_state(struct way_finder *finder, uint64_t signature, const stru
 	uint64_t number = finder->state_count++;
 
 	ALWAYS(number == 0 || visit->to == number);
-	if (number == finder->state_room) {
-		finder->state_room = finder->state_room ? 2 * finder->state_room : 1024;
-		finder->states = realloc(finder->states, finder->state_room * sizeof *finder->states);
-		finder->nodes = realloc(finder->nodes, finder->state_room * finder->n * sizeof *finder->nodes);
-		ALWAYS_GETS(finder->states != NULL && finder->nodes != NULL);
-	}
-	finder->states[number] = (struct known_way){signature, visit->from, visit->event, visit->depth + 1,
-						    any_quorate(visit->nodes, finder->n)};
+	finder->signatures = doubled(finder->signatures, number, sizeof signature);
+	finder->nodes = doubled(finder->nodes, number, finder->n * sizeof *finder->nodes);
+	finder->signatures[number] = signature;
 	memcpy(&finder->nodes[number * finder->n], visit->nodes, finder->n * sizeof *visit->nodes);
 }
 
@@ -125,45 +110,39 @@ static struct candidate *new_candidate(struct way_finder *finder, uint64_t signa
 	return candidate;
 }
 
-static void append_event(struct failure_path *path, const struct failure_path *event)
-{
-	path->verbs[path->count] = event->verbs[0];
-	memcpy(path_marks(path, path->count), event->marks, path->node_count * sizeof *event->marks);
-	path->count++;
-}
-
-static void walk_back(struct way_finder *finder, uint64_t state, struct failure_path *path)
-{
-	if (state == 0)
-		return;
-	walk_back(finder, finder->states[state].parent, path);
-	append_event(path, &finder->events[finder->states[state].event]);
-}
-
 static void keep_candidate(struct way_finder *finder, const struct explore_visit *visit, uint64_t signature,
 			   const struct verdict *goal)
 {
 	struct candidate *candidate = new_candidate(finder, signature, goal);
+	uint32_t events[EXPLORE_DEPTH_MAX];
 
 	if (!candidate)
 		return;
-	walk_back(finder, visit->from, &candidate->path);
-	append_event(&candidate->path, &finder->events[visit->event]);
+	explore_visit_events(visit, events);
+	for (uint32_t i = 0; i <= visit->depth; i++)
+		path_append(&candidate->path, &finder->ways->events.steps[events[i]]);
+}
+
+/* Of the way to a state, and one more step. */
+static uint64_t signature_after(struct way_finder *finder, uint64_t state, const struct step *step)
+{
+	finder->trial.count = 0;
+	path_append(&finder->trial, step);
+	return path_mix(finder->signatures[state], path_signature(finder->classes, step->verb, finder->trial.marks,
+								  &finder->nodes[state * finder->n]));
 }
 
 static void take_visit(void *ctx, const struct explore_visit *visit)
 {
 	struct way_finder *finder = ctx;
 	const struct exploration *exploration = &finder->ways->exploration;
-	const struct known_way *from = &finder->states[visit->from];
-	bool lost = from->quorate && !any_quorate(visit->nodes, finder->n);
-	const struct failure_path *event = &finder->events[visit->event];
+	bool lost = any_quorate(&finder->nodes[visit->from * finder->n], finder->n) &&
+		    !any_quorate(visit->nodes, finder->n);
 	uint64_t signature;
 
 	if (!visit->is_new && !lost && !visit->findings)
 		return;
-	signature = path_mix(from->signature, path_signature(finder->classes, event->verbs[0], event->marks,
-							     &finder->nodes[visit->from * finder->n]));
+	signature = signature_after(finder, visit->from, &finder->ways->events.steps[visit->event]);
 	for (uint32_t i = 0; i < exploration->finding_count && i < EXPLORE_FINDINGS_TOLD; i++)
 		if (visit->findings >> i & 1)
 			keep_candidate(finder, visit, signature, &exploration->findings[i].verdict);
@@ -185,8 +164,8 @@ static bool is_reached(struct way_finder *finder, const struct verdict *goal)
 /* How many steps it takes, 0: it does not come to that. */
 static uint32_t steps_to(struct way_finder *finder, const struct failure_path *path, const struct verdict *goal)
 {
-	void *memory;
-	struct step *steps = path_steps(path, &memory);
+	struct arena arena = {0};
+	struct step *steps = path_steps(path, &arena);
 	uint32_t at = 0;
 
 	probe_restart(finder->probe);
@@ -196,8 +175,7 @@ static uint32_t steps_to(struct way_finder *finder, const struct failure_path *p
 		at = is_reached(finder, goal) ? i + 1 : 0;
 	}
 	probe_restart(finder->probe);
-	free(steps);
-	free(memory);
+	arena_free(arena.blocks);
 	return at;
 }
 
@@ -218,11 +196,7 @@ static bool drop_a_step(struct way_finder *finder, struct failure_path *path, co
 {
 	for (uint32_t at = 0; at < path->count && path->count > 1; at++) {
 		path_copy(&finder->trial, path);
-		finder->trial.count--;
-		memmove(&finder->trial.verbs[at], &finder->trial.verbs[at + 1],
-			(path->count - at - 1) * sizeof *path->verbs);
-		memmove(path_marks(&finder->trial, at), path_marks(&finder->trial, at + 1),
-			(size_t)(path->count - at - 1) * finder->n * sizeof *path->marks);
+		path_drop(&finder->trial, at);
 		if (accept_way(finder, path, goal))
 			return true;
 	}
@@ -280,11 +254,7 @@ static bool crash_at_once(struct way_finder *finder, struct failure_path *path, 
 		marks = path_marks(&finder->trial, at);
 		for (uint32_t node = 0; node < finder->n; node++)
 			marks[node] |= marks[finder->n + node];
-		finder->trial.count--;
-		memmove(&finder->trial.verbs[at + 1], &finder->trial.verbs[at + 2],
-			(path->count - at - 2) * sizeof *path->verbs);
-		memmove(marks + finder->n, marks + 2 * (size_t)finder->n,
-			(size_t)(path->count - at - 2) * finder->n * sizeof *path->marks);
+		path_drop(&finder->trial, at + 1);
 		if (accept_way(finder, path, goal))
 			return true;
 	}
@@ -333,8 +303,8 @@ static bool lessen_once(struct way_finder *finder, struct failure_path *path, co
 
 static uint64_t signature_of(struct way_finder *finder, const struct failure_path *path)
 {
-	void *memory;
-	struct step *steps = path_steps(path, &memory);
+	struct arena arena = {0};
+	struct step *steps = path_steps(path, &arena);
 	uint64_t signature = 0;
 
 	probe_restart(finder->probe);
@@ -345,8 +315,7 @@ static uint64_t signature_of(struct way_finder *finder, const struct failure_pat
 		finder->ways->tried++;
 	}
 	probe_restart(finder->probe);
-	free(steps);
-	free(memory);
+	arena_free(arena.blocks);
 	return signature;
 }
 
@@ -471,7 +440,7 @@ static bool helps(struct way_finder *finder, const struct probe_mark *lost, bool
 	const struct step steps[] = {
 		{.verb = VERB_HEAL},
 		{.verb = VERB_START, .together = count > 1, .nodes = {count, nodes}},
-		{.verb = VERB_WAIT, .wait_ns = 60ull * 1000 * SCENARIO_MS},
+		{.verb = VERB_WAIT, .wait_ns = EVENT_WAIT_NS},
 	};
 	bool quorate;
 
@@ -691,8 +660,7 @@ static void free_way(struct way *way)
 {
 	free(way->title);
 	free(way->named);
-	free(way->steps);
-	free(way->memory);
+	arena_free(way->arena.blocks);
 	free(way->side);
 	free(way->script);
 }
@@ -702,15 +670,14 @@ static void add_way(struct way_finder *finder, const struct candidate *candidate
 	struct ways *ways = finder->ways;
 	struct way *way;
 
-	ways->ways = realloc(ways->ways, (ways->count + 1) * sizeof *ways->ways);
-	ALWAYS_GETS(ways->ways != NULL);
+	ways->ways = reallocate(ways->ways, ways->count + 1, sizeof *ways->ways);
 	way = &ways->ways[ways->count++];
 	*way = (struct way){.rule = candidate->goal.rule,
 			    .hazard = candidate->goal.hazard,
 			    .defect = candidate->goal.kind == VERDICT_BREACH,
 			    .step_count = candidate->path.count,
 			    .weight = weight_of(&candidate->path)};
-	way->steps = path_steps(&candidate->path, &way->memory);
+	way->steps = path_steps(&candidate->path, &way->arena);
 	run_way(finder, &candidate->path, &candidate->goal, way);
 	if (is_told(ways)) {
 		free_way(way);
@@ -766,19 +733,13 @@ static void sort_ways(struct ways *ways)
 
 static void seed_with(struct way_finder *finder, const struct step *step, const struct verdict *goal)
 {
-	struct failure_path path;
-	struct candidate *candidate;
+	struct candidate *candidate = new_candidate(finder, signature_after(finder, 0, step), goal);
 
-	path_make(&path, finder->n, 1);
-	path_append(&path, step);
-	candidate = new_candidate(
-		finder, path_mix(0, path_signature(finder->classes, step->verb, path.marks, finder->nodes)), goal);
-	if (candidate) {
-		append_event(&candidate->path, &path);
-		/* The goal may come late. What follows it is cut off. */
-		path_append(&candidate->path, &(struct step){.verb = VERB_WAIT});
-	}
-	path_free(&path);
+	if (!candidate)
+		return;
+	path_append(&candidate->path, step);
+	/* The goal may come late. What follows it is cut off. */
+	path_append(&candidate->path, &(struct step){.verb = VERB_WAIT});
 }
 
 static void seed_loss(struct way_finder *finder, const struct step *step)
@@ -833,30 +794,18 @@ static void seed(struct way_finder *finder, const struct survive *survive)
 
 static void begin_ways(struct way_finder *finder)
 {
-	const struct explore_visit start = {.nodes = probe_nodes(finder->probe)};
-	const struct events *events = &finder->ways->events;
-
-	keep_state(finder, 0, &start);
-	finder->states[0].depth = 0;
-	finder->events = allocate(events->count, sizeof *finder->events);
-	for (uint32_t i = 0; i < events->count; i++) {
-		path_make(&finder->events[i], finder->n, 1);
-		path_append(&finder->events[i], &events->steps[i]);
-	}
+	keep_state(finder, 0, &(struct explore_visit){.nodes = probe_nodes(finder->probe)});
 	finder->candidates = allocate(CANDIDATES_MAX + GOALS_MAX, sizeof *finder->candidates);
 	path_make(&finder->trial, finder->n, ways_steps_max(finder->n));
 }
 
 static void end_ways(struct way_finder *finder)
 {
-	for (uint32_t i = 0; i < finder->ways->events.count; i++)
-		path_free(&finder->events[i]);
 	for (uint32_t i = 0; i < finder->candidate_count; i++)
 		path_free(&finder->candidates[i].path);
 	path_free(&finder->trial);
-	free(finder->events);
 	free(finder->candidates);
-	free(finder->states);
+	free(finder->signatures);
 	free(finder->nodes);
 }
 
@@ -886,6 +835,7 @@ void ways_find(struct ways *ways, const struct scenario *scenario, const struct 
 	own.depth = own.depth ? own.depth : EXPLORE_DEPTH_MAX;
 	own.states_max = own.states_max ? own.states_max : STATES_DEFAULT;
 	own.events = &ways->events;
+	own.service = service;
 	own.visit = take_visit;
 	own.progress = options->progress ? pass_progress : NULL;
 	own.ctx = &finder;
@@ -895,10 +845,7 @@ void ways_find(struct ways *ways, const struct scenario *scenario, const struct 
 	seed(&finder, survive);
 	if (own.looks)
 		own.looks(true);
-	if (service)
-		explore_served(scenario, service, &own, &ways->exploration);
-	else
-		explore(scenario, &own, &ways->exploration);
+	explore(scenario, &own, &ways->exploration);
 	if (own.looks && !ways->exploration.stopped)
 		own.looks(false);
 	lessen_all(&finder);

@@ -49,7 +49,7 @@ struct way {
 	struct verdict verdict; /* not of a loss */
 	uint32_t *side;         /* of two quorate parts: by node, the number of the quorate part it is in, from 1;
 				 * 0: none. NULL: a loss; owned */
-	void *memory;           /* of steps */
+	struct arena arena;     /* of steps */
 };
 
 struct ways {

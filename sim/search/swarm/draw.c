@@ -8,7 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/write_conf.h"
 #include "sim/scenario/write_scenario.h"
-#include "sim/search/explore/served_search.h"
+#include "sim/search/explore/event_script.h"
 #include "sim/search/swarm/draw_parts.h"
 
 enum drawn_fault {
